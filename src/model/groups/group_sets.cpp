@@ -31,7 +31,7 @@ Status change_set(Context context, const std::string& cluster_id, Body&& body) {
 template <class Describe>
 Result<std::string> create(Context context, const std::string& cluster_id, const std::string& name,
                            Describe&& describe) {
-  const std::string id = make_guid(context.clock, context.random);
+  std::string id = make_guid(context.clock, context.random);  // not const: a copy could fail after the commit
   const Status created = change_set(context, cluster_id, [&](Transaction& tx) -> Status {
     if (const Status free = may_be_called(tx, cluster_id, "GroupSets", name); !free) return free;
     Record key{id, {}};

@@ -67,7 +67,7 @@ Error has_another(Transaction& tx, const std::string& cluster_id, const std::str
 
 Result<std::string> create_resource(Context context, const std::string& cluster_id, const std::string& group_id,
                                     const std::string& name, const std::string& type, bool separate_monitor) {
-  const std::string id = make_guid(context.clock, context.random);
+  std::string id = make_guid(context.clock, context.random);   // not const: a copy could fail after the commit
   const Status created = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     if (const auto cluster = complete_cluster(tx, cluster_id); !cluster) return cluster.error();
     if (!tx.read(keys::reg_group(cluster_id, group_id))) return Error::GroupNotFound;
