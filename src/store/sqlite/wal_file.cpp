@@ -2,20 +2,26 @@
 
 #include <cstddef>
 #include <cstring>
+#include <memory>
 #include <new>
 #include <utility>
 
 namespace clus::store {
 namespace {
 
-constexpr int kHead = 24, kPage = 4096;  // bytes of a frame
+// A frame: https://sqlite.org/fileformat2.html#wal_file_format.
+constexpr int kHead = 24, kPage = 4096, kFrame = kHead + kPage;  // bytes
+constexpr int kRoom = 31 * kFrame;                               // SQLite's VFS writes less than 128 KiB at once
+
+// Only the last frame of a commit tells the size of the database.
+bool ends_commit(const char* head) { return (head[4] | head[5] | head[6] | head[7]) != 0; }
 
 // SQLite's own object for the file lies right behind it.
 struct WalFile : sqlite3_file {
-  sqlite3_int64 at = 0;  // of the head that waits for its page
-  bool has_head = false;
-  bool has_read = false;  // since the last write
-  char frame[kHead + kPage] = {};
+  bool gathers = false;
+  std::unique_ptr<char[]> frames;  // kRoom bytes, from the first commit on
+  int waiting = 0;                 // bytes of them
+  sqlite3_int64 at = 0;            // where they belong
 };
 constexpr std::size_t kFrontSize = (sizeof(WalFile) + 15) / 16 * 16;
 
@@ -25,52 +31,55 @@ sqlite3_file* real_of(sqlite3_file* file) {
 }
 
 // Before anything else is done with the file.
-int write_head(sqlite3_file* file) {
+int flush(sqlite3_file* file) {
   WalFile& self = front(file);
-  if (!std::exchange(self.has_head, false)) return SQLITE_OK;
-  return real_of(file)->pMethods->xWrite(real_of(file), self.frame, kHead, self.at);
-}
-
-int write(sqlite3_file* file, const void* bytes, int size, sqlite3_int64 at) {
-  WalFile& self = front(file);
-  const auto& real = *real_of(file)->pMethods;
-  if (self.has_head && size == kPage && at == self.at + kHead) {
-    self.has_head = false;
-    std::memcpy(self.frame + kHead, bytes, kPage);
-    return real.xWrite(real_of(file), self.frame, kHead + kPage, self.at);
-  }
-  if (const int code = write_head(file); code != SQLITE_OK) return code;
-  // A head whose checksum is corrected has its page already. It follows a read, and nothing may follow it.
-  if (std::exchange(self.has_read, false) || size != kHead) return real.xWrite(real_of(file), bytes, size, at);
-  std::memcpy(self.frame, bytes, kHead);
-  self.at = at;
-  self.has_head = true;
-  return SQLITE_OK;
+  if (self.waiting == 0) return SQLITE_OK;
+  return real_of(file)->pMethods->xWrite(real_of(file), self.frames.get(), std::exchange(self.waiting, 0), self.at);
 }
 
 // Calls a method of SQLite's own object.
 template <auto Method, class... Arguments>
 int pass_on(sqlite3_file* file, Arguments... arguments) {
-  if (const int code = write_head(file); code != SQLITE_OK) return code;
+  if (const int code = flush(file); code != SQLITE_OK) return code;
   return (real_of(file)->pMethods->*Method)(real_of(file), arguments...);
 }
 
-int read(sqlite3_file* file, void* bytes, int size, sqlite3_int64 at) {
-  front(file).has_read = true;
-  return pass_on<&sqlite3_io_methods::xRead>(file, bytes, size, at);
+int write(sqlite3_file* file, const void* bytes, int size, sqlite3_int64 at) {
+  WalFile& self = front(file);
+  if (self.waiting == 0) self.at = at;
+  const bool is_next = at == self.at + self.waiting && size == (self.waiting % kFrame == 0 ? kHead : kPage);
+  if (!self.gathers || !is_next) {
+    self.gathers = self.gathers && at == 0;  // frames follow the header of a new log; any other order ends it
+    return pass_on<&sqlite3_io_methods::xWrite>(file, bytes, size, at);
+  }
+  std::memcpy(self.frames.get() + self.waiting, bytes, static_cast<std::size_t>(size));
+  self.waiting += size;
+  if (size == kHead) return SQLITE_OK;
+  self.gathers = !ends_commit(self.frames.get() + self.waiting - kFrame);
+  return self.gathers && self.waiting < kRoom ? SQLITE_OK : flush(file);
+}
+
+int control(sqlite3_file* file, int code, void* argument) {
+  if (code != kWalCommitBegins && code != kWalCommitEnds)
+    return pass_on<&sqlite3_io_methods::xFileControl>(file, code, argument);
+  WalFile& self = front(file);
+  if (!self.frames) self.frames.reset(new (std::nothrow) char[kRoom]);
+  self.gathers = code == kWalCommitBegins && self.frames;
+  self.waiting = 0;
+  return SQLITE_OK;
 }
 
 int close(sqlite3_file* file) {
-  const int written = write_head(file), closed = real_of(file)->pMethods->xClose(real_of(file));
+  front(file).frames.reset();
   file->pMethods = nullptr;
-  return written != SQLITE_OK ? written : closed;
+  return real_of(file)->pMethods->xClose(real_of(file));
 }
 
 // Nobody locks a log or maps it.
 const sqlite3_io_methods kMethods = {
     1,
     close,
-    read,
+    pass_on<&sqlite3_io_methods::xRead, void*, int, sqlite3_int64>,
     write,
     pass_on<&sqlite3_io_methods::xTruncate, sqlite3_int64>,
     pass_on<&sqlite3_io_methods::xSync, int>,
@@ -78,7 +87,7 @@ const sqlite3_io_methods kMethods = {
     pass_on<&sqlite3_io_methods::xLock, int>,
     pass_on<&sqlite3_io_methods::xUnlock, int>,
     pass_on<&sqlite3_io_methods::xCheckReservedLock, int*>,
-    pass_on<&sqlite3_io_methods::xFileControl, int, void*>,
+    control,
     [](sqlite3_file* file) { return real_of(file)->pMethods->xSectorSize(real_of(file)); },
     [](sqlite3_file* file) { return real_of(file)->pMethods->xDeviceCharacteristics(real_of(file)); },
     nullptr,
