@@ -216,7 +216,13 @@ TEST_F(KnownReads, touch_no_file_also_after_own_changes) {
   EXPECT_EQ(*get(store_, "b"), (Kv{"b", "1", 3, 3, 1}));
   EXPECT_EQ(read(store_, {.key = "x", .end = "z"}).revision, 3);
   EXPECT_EQ(vfs_.met, 0);
-  EXPECT_EQ(store_.range({.key = "c"}).error(), Error::ReadFault) << "this one had to be read";
+}
+
+TEST_F(KnownReads, include_the_pages_that_this_process_has_written) {
+  put(store_, "a", "1");
+  cut_off();
+  EXPECT_EQ(keys_of(read(store_, {.key = "a", .end = "z"})), "a");
+  EXPECT_EQ(vfs_.met, 0);
 }
 
 TEST_F(KnownReads, are_none_once_another_has_changed_something) {

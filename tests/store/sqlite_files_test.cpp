@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <sstream>
+#include <thread>
 
 #include "base/log.hpp"
 #include "store/sqlite/sqlite_store.hpp"
@@ -246,6 +247,16 @@ mode_t mode_of(const fs::path& path) {
   struct stat status = {};
   EXPECT_EQ(::stat(path.c_str(), &status), 0);
   return status.st_mode & 07777;
+}
+
+TEST_F(StateFiles, that_are_deleted_are_missed_by_a_writer_at_once_and_by_a_reader_soon) {
+  const Opened writing = open(), reading = open();
+  EXPECT_FALSE(get(*reading.store, "a"));
+  EXPECT_FALSE(get(*writing.store, "a"));
+  fs::remove(database_);
+  EXPECT_EQ(writing.store->txn({.then = {Put{"a", ""}}}).error(), Error::RpcServerUnavailable);
+  std::this_thread::sleep_for(std::chrono::milliseconds(1));
+  EXPECT_EQ(reading.store->range({.key = "b"}).error(), Error::RpcServerUnavailable);
 }
 
 TEST_F(StateFiles, are_made_for_their_owner_alone) {

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <mutex>
 #include <new>
-#include <type_traits>
 #include <utility>
 
 #include "base/visit.hpp"
@@ -89,20 +88,37 @@ SqliteCore::~SqliteCore() {
 
 template <class Connection>
 Connection& SqliteCore::opened(std::optional<Connection>& connection) {
-  if (connection && connection->has_moved()) connection.reset();
-  // Who writes tells the others on the page that they look at. Who reads may learn later of another one.
-  if (!connection || std::is_same_v<Connection, Writer>) page_.follow();
+  if (connection && connection->has_moved_lately(page_.count())) connection.reset();
+  if (!connection) page_.follow();
   else page_.follow_now_and_then();
   if (connection) return *connection;
   if (file_size(path_) < 0) fail(Error::RpcServerUnavailable, "The state is gone: somebody has deleted " + path_);
   return connection.emplace(path_, vfs_.c_str(), busy_limit_ms_);
 }
 
+// Who writes tells the others on the page that they look at. Who reads may learn later of another one.
+Writer& SqliteCore::writer() {
+  if (!writer_ || writer_->has_moved()) {
+    writer_.reset();
+    return opened(writer_);
+  }
+  page_.follow();
+  return *writer_;
+}
+
+// Waits for one reader at most.
+std::unique_lock<Mutex> SqliteCore::lock_writer() {
+  ++waiting_writers_;
+  std::unique_lock lock(write_mutex_);
+  --waiting_writers_;
+  return lock;
+}
+
 // A turn at writing: the database is locked from its beginning until its transaction ends.
 class SqliteCore::Writing {
  public:
   Writing(SqliteCore& core, bool durable)
-      : lock_(core.write_mutex_), turn_{core.writer(), core.page_.writers()}, transaction_(begin(core.busy_limit_ms_, durable)) {}
+      : lock_(core.lock_writer()), turn_{core.writer(), core.page_.writers()}, transaction_(begin(core.busy_limit_ms_, durable)) {}
 
   Writer& writer() noexcept { return turn_.writer; }
   Transaction& transaction() noexcept { return transaction_; }
@@ -126,7 +142,7 @@ class SqliteCore::Writing {
     return turn_.writer.begun();
   }
 
-  const std::lock_guard<Mutex> lock_;
+  const std::unique_lock<Mutex> lock_;
   Turn turn_;
   Transaction transaction_;
 };
@@ -176,10 +192,17 @@ bool SqliteCore::holds(Writer& writer, const Guard& guard, Revision newest) {
 }
 
 TxnResult SqliteCore::read(const Txn& txn) {
-  TxnResult result;
-  if (known(txn, result)) return result;
+  if (TxnResult result; known(txn, result)) return result;
+  if (waiting_writers_ == 0) {
+    const std::unique_lock borrowed(write_mutex_, std::try_to_lock);
+    if (borrowed) return read(opened(writer_), txn);
+  }
   const std::lock_guard lock(read_mutex_);
-  Reader& reader = this->reader();
+  return read(reader(), txn);
+}
+
+TxnResult SqliteCore::read(Reader& reader, const Txn& txn) {
+  TxnResult result;
   const std::uint64_t count = page_.count();
   const Transaction snapshot = reader.snapshot();
   result.revision = reader.newest();
@@ -202,7 +225,11 @@ bool SqliteCore::known(const Txn& txn, TxnResult& result) {
 }
 
 Result<RangeResult> SqliteCore::range(const Range& query, Revision at) {
-  if (at == 0) return std::get<RangeResult>(read({.then = {query}}).responses.front());
+  if (at == 0) {
+    Txn txn;
+    txn.then.emplace_back(query);
+    return std::get<RangeResult>(std::move(read(txn).responses.front()));
+  }
   const std::lock_guard lock(read_mutex_);
   Reader& reader = this->reader();
   const Transaction snapshot = reader.snapshot();
@@ -281,7 +308,7 @@ void SqliteCore::trim(Writer& writer, const LogMark& before, const LogMark& now)
 
 // Between two transactions; a thread in the middle of one is waited for.
 void SqliteCore::before_fork() noexcept {
-  write_mutex_.lock();
+  lock_writer().release();
   read_mutex_.lock();
   cache_mutex_.lock();
   if (writer_) writer_->leave_log_when_closed();
@@ -298,6 +325,7 @@ void SqliteCore::after_fork_in_parent() noexcept {
 
 // Made anew: its one thread has another id than the one that has locked them, and unlocking would leave them locked.
 void SqliteCore::after_fork_in_child() noexcept {
+  waiting_writers_ = 0;
   new (&write_mutex_) Mutex;
   new (&read_mutex_) Mutex;
   new (&cache_mutex_) Mutex;

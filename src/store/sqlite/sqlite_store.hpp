@@ -3,7 +3,10 @@
 //
 //   - Two connections: writers of this process queue for one by its mutex and with other processes' writers in a Queue;
 //     readers share the other and wait for no writer. What is known to be current is not read again.
+//   - A read of the newest state borrows the writers' connection while none of them wants it: SQLite empties the page cache of
+//     every connection but the one that has committed.
 //   - The files may be replaced while they are open, or deleted: then the connections are opened anew at the next use.
+//     Reads that follow each other closely share one look at the files.
 //   - Both are closed before a fork, and opened again when next used: a child would share the open files of its parent, and
 //     with them the locks.
 //   - SqliteCore is what a store and its watches share; a watch may outlive its store, and then keeps the files open.
@@ -49,7 +52,9 @@ class SqliteCore final : private ForkMember {
   RevisionPage& page() noexcept { return page_; }
 
  private:
-  Writer& writer() { return opened(writer_); }
+  Writer& writer();
+  std::unique_lock<Mutex> lock_writer();
+  TxnResult read(Reader& reader, const Txn& txn);
   Reader& reader() { return opened(reader_); }
   bool known(const Txn& txn, TxnResult& result);
   KnownRow known_row(const Bytes& key, Revision newest);
@@ -71,6 +76,7 @@ class SqliteCore final : private ForkMember {
   const std::string path_, vfs_;
   const int busy_limit_ms_;
   const Kept kept_;
+  std::atomic<int> waiting_writers_{0};   // for write_mutex_
   Mutex write_mutex_;
   std::optional<Writer> writer_;   // both under write_mutex_
   BatchWriter batch_;

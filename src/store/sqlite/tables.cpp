@@ -16,6 +16,16 @@ Facts facts_of(const Query& row) {
 Reader::Reader(const std::string& path, const char* vfs, int busy_limit_ms)
     : database_(path, vfs, busy_limit_ms) {}
 
+bool Reader::has_moved_lately(std::uint64_t count) noexcept {
+  constexpr std::chrono::microseconds kMoment{200};   // less than it takes to make a state anew
+  const auto now = std::chrono::steady_clock::now();
+  if (count == looked_count_ && now - looked_at_ < kMoment) return false;
+  if (has_moved()) return true;
+  looked_at_ = now;
+  looked_count_ = count;
+  return false;
+}
+
 template <class Visit>
 void Reader::each(Span span, Visit&& visit) {
   const auto run = [&visit](Query&& row) {

@@ -19,6 +19,9 @@ class Reader {
   void leave_log_when_closed() noexcept { database_.leave_log_when_closed(true); }
   bool has_moved() const noexcept { return database_.has_moved(); }
 
+  // The same without a system call, if it has looked a moment ago and the count of changes is still the same.
+  bool has_moved_lately(std::uint64_t count) noexcept;
+
   // The first read fixes the snapshot.
   Transaction snapshot() { return Transaction(database_, begin_, commit_, rollback_); }
 
@@ -50,6 +53,8 @@ class Reader {
  private:
   Changes changes_of(const Query& row);
 
+  std::chrono::steady_clock::time_point looked_at_;   // both of has_moved_lately()
+  std::uint64_t looked_count_ = 0;
   Statement last_{database_, "SELECT rev, written FROM log ORDER BY rev DESC LIMIT 1"};
   Statement oldest_{database_, "SELECT min(rev) FROM log"};
   Statement one_{database_, "SELECT key, create_rev, mod_rev, version, value FROM kv WHERE key = ?1"};
