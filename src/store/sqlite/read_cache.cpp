@@ -34,10 +34,15 @@ RangeResult select(const Range& query, const std::optional<Kv>& kv, Revision rev
 
 }  // namespace
 
-void ReadCache::forget() noexcept {
-  revision_ = 0;
+void ReadCache::forget_keys() noexcept {
   bytes_ = 0;
   keys_.clear();
+  hashes_.reset();
+}
+
+void ReadCache::forget() noexcept {
+  revision_ = 0;
+  forget_keys();
   ranges_.clear();
 }
 
@@ -53,6 +58,7 @@ bool ReadCache::answer(const std::vector<Op>& reads, std::uint64_t count, TxnRes
   for (const Op& op : reads) {
     const Range& query = std::get<Range>(op);
     if (span_of(query).single()) {
+      if (!may_know(query.key)) return false;
       const auto known = keys_.find(query.key);
       if (known == keys_.end()) return false;
       responses.emplace_back(select(query, known->second, revision_));
@@ -71,7 +77,7 @@ bool ReadCache::answer(const std::vector<Op>& reads, std::uint64_t count, TxnRes
 }
 
 KnownRow ReadCache::find(const Bytes& key, Revision revision, std::uint64_t count) const {
-  if (revision != revision_ || count != count_) return {};
+  if (revision != revision_ || count != count_ || !may_know(key)) return {};
   const auto known = keys_.find(key);
   return known == keys_.end() ? KnownRow{} : KnownRow{true, known->second};
 }
@@ -94,10 +100,8 @@ void ReadCache::keep(const Range& query, const RangeResult& result) {
     return;
   }
   if (query.count_only || query.keys_only) return;               // not all of it
-  if (bytes_ > kMaxBytes) {
-    keys_.clear();
-    bytes_ = 0;
-  }
+  if (bytes_ > kMaxBytes) forget_keys();
+  hashes_[bit_of(query.key)] = true;
   auto kv = result.kvs.empty() ? std::nullopt : std::optional(result.kvs.front());
   const std::size_t bytes = size_of(query.key, kv);
   if (keys_.try_emplace(query.key, std::move(kv)).second) bytes_ += bytes;
@@ -128,6 +132,7 @@ void ReadCache::apply(const std::vector<Op>& changes, Revision revision) {
 
 void ReadCache::change(const Put& put, Revision revision) {
   std::erase_if(ranges_, [&](const Found& found) { return span_of(found.query).contains(put.key); });
+  if (!may_know(put.key)) return;
   const auto known = keys_.find(put.key);
   if (known == keys_.end()) return;
   std::optional<Kv>& kv = known->second;

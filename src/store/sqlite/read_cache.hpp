@@ -5,6 +5,7 @@
 // It holds for one revision, and while the count of the RevisionPage has not moved: then nothing acknowledged has changed
 // the store. A transaction of this process takes it along to its own revision, unless somebody else came in between.
 // It locks nothing.
+#include <bitset>
 #include <map>
 #include <optional>
 
@@ -42,6 +43,9 @@ class ReadCache {
     RangeResult result;
   };
 
+  std::size_t bit_of(const Bytes& key) const noexcept { return std::hash<Bytes>()(key) % hashes_.size(); }
+  bool may_know(const Bytes& key) const noexcept { return !keys_.empty() && hashes_[bit_of(key)]; }
+  void forget_keys() noexcept;
   void forget() noexcept;
   void apply(const std::vector<Op>& changes, Revision revision);
   const Found* find(const Range& query) const;
@@ -52,6 +56,7 @@ class ReadCache {
   std::uint64_t count_ = 0;
   Revision revision_ = 0;                                        // 0: nothing is known
   std::map<Bytes, std::optional<Kv>, std::less<>> keys_;         // none: there is no such key
+  std::bitset<1 << 15> hashes_;                                  // of keys_: it spares most searches that find nothing
   std::vector<Found> ranges_;                                    // the oldest first
   std::size_t bytes_ = 0;                                        // of keys_
 };
