@@ -6,11 +6,20 @@
 namespace clus::model::keys {
 namespace {
 
+constexpr std::string_view kRunNodes = "run/node/", kRunGroups = "run/group/", kRunResources = "run/resource/";
+
 std::string join(std::string_view a, std::string_view b) { return std::string(a).append(b); }
 
-std::string within(std::string_view cluster_id, std::string_view rest) {
-  std::string key = "c/";
-  return key.append(cluster_id).append("/").append(rest);
+// Allocates once.
+template <class... Parts>
+std::string within(std::string_view cluster_id, const Parts&... rest) {
+  const std::string_view parts[] = {"c/", cluster_id, "/", rest...};
+  std::size_t size = 0;
+  for (const std::string_view part : parts) size += part.size();
+  std::string key(size, '\0');
+  char* at = key.data();
+  for (const std::string_view part : parts) at += part.copy(at, part.size());
+  return key;
 }
 
 }  // namespace
@@ -32,7 +41,7 @@ std::string reg(std::string_view cluster_id, std::string_view path) {
   const auto cut = path.rfind('\\');
   const auto parent = cut == std::string_view::npos ? std::string_view() : path.substr(0, cut);
   const auto child = cut == std::string_view::npos ? path : path.substr(cut + 1);
-  return reg_children(cluster_id, parent) + fold_case(child);
+  return within(cluster_id, "reg/", fold_case(parent), "\x01", fold_case(child));
 }
 
 std::string reg_group(std::string_view cluster_id, const std::string& group_id) {
@@ -47,7 +56,7 @@ std::string reg_parameters(std::string_view cluster_id, const std::string& resou
 }
 
 std::string reg_children(std::string_view cluster_id, std::string_view path) {
-  return within(cluster_id, "reg/") + fold_case(path) + '\x01';
+  return within(cluster_id, "reg/", fold_case(path), "\x01");
 }
 
 std::vector<std::string> reg_subtree(std::string_view cluster_id, std::string_view path) {
@@ -63,34 +72,34 @@ std::string reg_value(std::string_view cluster_id, std::string_view path, std::s
 }
 
 std::string reg_values(std::string_view cluster_id, std::string_view path) {
-  return within(cluster_id, "val/") + fold_case(path) + '\x01';
+  return within(cluster_id, "val/", fold_case(path), "\x01");
 }
 
 std::string reg_security(std::string_view cluster_id, std::string_view path) {
-  return within(cluster_id, "sec/") + fold_case(path) + '\x01';
+  return within(cluster_id, "sec/", fold_case(path), "\x01");
 }
 
 std::string called(std::string_view cluster_id, std::string_view holder, std::string_view name) {
-  return within(cluster_id, "called/") + fold_case(holder) + '/' + fold_case(name) + '\0';
+  return within(cluster_id, "called/", fold_case(holder), "/", fold_case(name), std::string_view("\0", 1));
 }
 
 std::string batch(std::string_view cluster_id) { return within(cluster_id, "seq/batch"); }
 
-std::string run_nodes(std::string_view cluster_id) { return within(cluster_id, "run/node/"); }
-std::string run_groups(std::string_view cluster_id) { return within(cluster_id, "run/group/"); }
-std::string run_resources(std::string_view cluster_id) { return within(cluster_id, "run/resource/"); }
+std::string run_nodes(std::string_view cluster_id) { return within(cluster_id, kRunNodes); }
+std::string run_groups(std::string_view cluster_id) { return within(cluster_id, kRunGroups); }
+std::string run_resources(std::string_view cluster_id) { return within(cluster_id, kRunResources); }
 
 std::string run_node(std::string_view cluster_id, std::uint32_t node) {
   const std::string digits = std::to_string(node);
-  return run_nodes(cluster_id) + std::string(10 - digits.size(), '0') + digits;   // sorts by number
+  return within(cluster_id, kRunNodes, std::string(10 - digits.size(), '0'), digits);   // sorts by number
 }
 
 std::string run_group(std::string_view cluster_id, std::string_view group_id) {
-  return join(run_groups(cluster_id), group_id);
+  return within(cluster_id, kRunGroups, group_id);
 }
 
 std::string run_resource(std::string_view cluster_id, std::string_view resource_id) {
-  return join(run_resources(cluster_id), resource_id);
+  return within(cluster_id, kRunResources, resource_id);
 }
 
 namespace {

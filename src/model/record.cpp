@@ -101,19 +101,35 @@ class RecordReader {
 };
 
 void append_text(std::string& data, std::string_view utf8) {
+  if (std::all_of(utf8.begin(), utf8.end(), [](unsigned char c) { return c < 0x80; })) {   // nearly every text
+    const std::size_t before = data.size();
+    data.resize(before + (utf8.size() + 1) * sizeof(char16_t));
+    char* const units = data.data() + before;
+    for (std::size_t i = 0; i < utf8.size(); ++i) units[i * sizeof(char16_t)] = utf8[i];
+    return;
+  }
   const std::u16string text = to_utf16(utf8);
   data.append(reinterpret_cast<const char*>(text.c_str()), (text.size() + 1) * sizeof(char16_t));
 }
 
 // The next text of a buffer of UTF-16LE, up to its terminator or the end, which is taken away.
 std::string take_text(std::string_view& data) {
-  std::u16string text;
-  while (data.size() >= sizeof(char16_t)) {
-    const auto unit = get_int<char16_t>(data);
-    data.remove_prefix(sizeof unit);
+  std::size_t cb = 0;
+  unsigned bits = 0;
+  for (; cb + sizeof(char16_t) <= data.size(); cb += sizeof(char16_t)) {
+    const auto unit = get_int<char16_t>(data.substr(cb));
     if (unit == 0) break;
-    text += unit;
+    bits |= unit;
   }
+  const char* const units = data.data();
+  data.remove_prefix(std::min(cb + sizeof(char16_t), data.size()));
+  if (bits < 0x80) {
+    std::string ascii(cb / sizeof(char16_t), '\0');
+    for (std::size_t i = 0; i < ascii.size(); ++i) ascii[i] = units[i * sizeof(char16_t)];
+    return ascii;
+  }
+  std::u16string text(cb / sizeof(char16_t), u'\0');
+  std::memcpy(text.data(), units, cb);
   return to_utf8(text).value_or("");
 }
 

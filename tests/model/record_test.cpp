@@ -198,6 +198,7 @@ const ListRow kLists[] = {
     {"as_it_is_written", "a\0\0\0b\0\0\0\0\0"s, {"a", "b"}},
     {"without_its_last_terminator", "a\0\0\0b\0\0\0"s, {"a", "b"}},
     {"without_any_terminator", "a\0\0\0b\0"s, {"a", "b"}},
+    {"of_ascii_and_other_texts", "\x7F\0\0\0x\0\xE4\0\0\0\0\x01\0\0\0\0"s, {"\x7F", "x\u00E4", "\u0100"}},
     {"of_nothing", ""s, {}},
     {"of_one_terminator", "\0\0"s, {}},
     {"with_half_a_character_at_its_end", "a\0\0\0b"s, {"a"}},

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/ip_address.hpp"
+#include "base/text.hpp"
 #include "model/keys.hpp"
 #include "model/state/group_rows.hpp"
 #include "model/state/object_names.hpp"
@@ -213,18 +214,37 @@ void write_root(Transaction& tx, const Plan& plan) {
   for (const char* holder : kHolderKeys) tx.write(keys::reg(plan.cluster_id, holder), Record{holder, {}});
 }
 
-void write_type(Transaction& tx, const std::string& cluster_id, const ResourceType& type) {
-  Record key{type.name, {}};
-  key.set_text("Name", type.display);
-  key.set_text("DllName", type.dll);
-  key.set_number("LooksAlivePollInterval", type.looks_alive_ms);
-  key.set_number("IsAlivePollInterval", type.is_alive_ms);
-  tx.write(keys::reg(cluster_id, path("ResourceTypes", type.name)), key);
+namespace {
+
+void describe_type(Record& key, std::string_view display, std::string_view dll) {
+  key.set_text("Name", display);
+  key.set_text("DllName", dll);
 }
 
+Record type_key(const ResourceType& type) {
+  Record key{type.name, {}};
+  describe_type(key, type.display, type.dll);
+  key.set_number("LooksAlivePollInterval", type.looks_alive_ms);
+  key.set_number("IsAlivePollInterval", type.is_alive_ms);
+  return key;
+}
+
+}  // namespace
+
+void write_type(Transaction& tx, const std::string& cluster_id, const ResourceType& type) {
+  tx.write(keys::reg(cluster_id, path("ResourceTypes", type.name)), type_key(type));
+}
+
+// They are half of the rows of a small cluster, so one record serves for all.
 void write_types(Transaction& tx, const Plan& plan) {
-  for (const StandardType& type : standard_types())
-    write_type(tx, plan.cluster_id, {type.name, type.display ? type.display : type.name, type.dll});
+  Record key = type_key({});
+  std::string at = keys::reg_children(plan.cluster_id, "ResourceTypes");
+  const std::size_t prefix = at.size();
+  for (const StandardType& type : standard_types()) {
+    key.name = type.name;
+    describe_type(key, type.display ? type.display : type.name, type.dll);
+    tx.write(at.erase(prefix).append(fold_case(key.name)), key);
+  }
 }
 
 void write_groups(Transaction& tx, const Plan& plan, std::uint32_t owner) {
