@@ -53,6 +53,28 @@ TEST_F(StateFiles, keep_what_was_written_for_the_next_one_who_opens) {
   EXPECT_EQ(get(*opened.store, "a", 2)->value, "1");
 }
 
+TEST_F(StateFiles, tell_new_keys_from_old_ones_among_many_puts) {
+  const auto key = [](int i) { return "key/" + std::to_string(i); };
+  const auto is_old = [](int i) { return i > 30 && (i % 7 == 0 || i > 80); };
+  Txn first, second;
+  for (int i = 0; i < 100; ++i) {
+    if (is_old(i)) first.then.push_back(Put{key(i), "old"});
+    second.then.push_back(Put{key(i), key(-i)});
+    if (i == 50) second.then.push_back(Delete{"none", {}});
+  }
+  commit(*open().store, first);
+  EXPECT_EQ(open().store->txn(second)->responses.size(), 101u);
+  const Opened opened = open();
+  const auto events = (*opened.store->watch("k", "l", 3))->next(0)->events;
+  ASSERT_EQ(events.size(), 100u);
+  for (int i = 0; const Event& event : events) {
+    EXPECT_EQ(event.kv, (Kv{key(i), key(-i), is_old(i) ? 2 : 3, 3, is_old(i) ? 2 : 1}));
+    EXPECT_EQ(get(*opened.store, key(i)), event.kv);
+    EXPECT_EQ(event.before ? event.before->value : "", is_old(i) ? "old" : "");
+    ++i;
+  }
+}
+
 TEST_F(StateFiles, work_under_long_and_foreign_names) {
   std::string path = clus::test::utf8(folder_.path() / fs::path(u8"größe-状態"));
   while (path.size() < 400) path += "/a-folder-with-a-rather-long-name";

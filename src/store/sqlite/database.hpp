@@ -86,10 +86,10 @@ class Query {
   std::int64_t integer(int column) const noexcept { return sqlite3_column_int64(handle_, column); }
   std::string_view blob(int column) const;   // until the next step
 
- private:
   void bind(int index, std::int64_t value) { sqlite3_bind_int64(handle_, index, value); }
   void bind(int index, std::string_view value);
 
+ private:
   Database& database_;
   sqlite3_stmt* const handle_;
 };

@@ -158,7 +158,12 @@ TxnResult SqliteCore::write(const Txn& txn) {
   if (!result.succeeded && txn.otherwise.empty()) writing.keep_turn();
   const auto& branch = result.succeeded ? txn.then : txn.otherwise;
   result.responses.reserve(branch.size());
-  for (const Op& op : branch) {
+  while (result.responses.size() < branch.size()) {
+    const auto rest = std::span(branch).subspan(result.responses.size());
+    if (const std::size_t done = writer.put_several(rest, before + 1, batch_)) {
+      result.responses.insert(result.responses.end(), done, PutResult{});
+      continue;
+    }
     result.responses.push_back(std::visit(overloaded{
         [&](const Put& put) -> Response {
           writer.put(put.key, put.value, before + 1, known_row(put.key, before), batch_);
@@ -166,7 +171,7 @@ TxnResult SqliteCore::write(const Txn& txn) {
         },
         [&](const Delete& erase) -> Response { return DeleteResult{writer.erase({erase.key, erase.end}, batch_)}; },
         [&](const Range& query) -> Response { return writer.select(query, before + (batch_.empty() ? 0 : 1)); },
-    }, op));
+    }, rest.front()));
   }
   result.revision = before + (batch_.empty() ? 0 : 1);
   if (batch_.empty()) {

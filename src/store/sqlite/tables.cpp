@@ -1,5 +1,6 @@
 #include "store/sqlite/tables.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace clus::store {
@@ -9,6 +10,14 @@ enum Column { kKey, kCreateRev, kModRev, kVersion, kValue };
 
 Facts facts_of(const Query& row) {
   return {row.integer(kCreateRev), row.integer(kModRev), row.integer(kVersion), row.blob(kValue)};
+}
+
+constexpr std::size_t kSeveral = 12;
+
+std::string insert_several_sql() {
+  std::string sql = "INSERT OR IGNORE INTO kv(create_rev, mod_rev, version, key, value) VALUES(?1, ?1, 1, ?, ?)";
+  for (std::size_t i = 1; i < kSeveral; ++i) sql += ", (?1, ?1, 1, ?, ?)";
+  return sql;
 }
 
 }  // namespace
@@ -115,11 +124,39 @@ void Writer::put(std::string_view key, std::string_view value, Revision revision
     batch.replaced(key, value, facts_of(*known.kv));
     Query(update_, key, revision, value).run();
     if (database_.changes() != 1) fail(Error::DatabaseCorrupt, "a row of the database is gone");
+    replaces_ = true;
     return;
   }
   if (!known.is_known && replaces_ && replace(key, value, revision, batch)) return;
   replaces_ = !create(key, value, revision, batch);
   if (replaces_ && !replace(key, value, revision, batch)) fail(Error::DatabaseCorrupt, "a row of the database comes and goes");
+}
+
+std::size_t Writer::put_several(std::span<const Op> ops, Revision revision, BatchWriter& batch) {
+  if (replaces_ || ops.size() < kSeveral) return 0;
+  ops = ops.first(kSeveral);
+  if (!std::all_of(ops.begin(), ops.end(), [](const Op& op) { return std::holds_alternative<Put>(op); })) return 0;
+  if (!insert_several_) insert_several_.emplace(database_, insert_several_sql().c_str());
+  Query insert(*insert_several_, revision);
+  for (int index = 1; const Op& op : ops) {
+    insert.bind(++index, std::get<Put>(op).key);
+    insert.bind(++index, std::get<Put>(op).value);
+  }
+  insert.run();
+  const bool all_new = std::cmp_equal(database_.changes(), kSeveral);
+  for (const Op& op : ops) {
+    const Put& put = std::get<Put>(op);
+    if (!all_new) {
+      each({put.key, {}}, [&](const Query& row) {
+        replaces_ = row.integer(kModRev) != revision;
+        if (replaces_) batch.replaced(put.key, put.value, facts_of(row));
+        return false;
+      });
+    }
+    if (replaces_) Query(update_, put.key, revision, put.value).run();
+    else batch.created(put.key, put.value);
+  }
+  return kSeveral;
 }
 
 // False: it is there already.

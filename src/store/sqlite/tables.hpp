@@ -1,5 +1,7 @@
 #pragma once
 // The statements over kv and log, prepared once: Reader for what is read inside a transaction, Writer for all of it.
+#include <span>
+
 #include "store/sqlite/batch.hpp"
 #include "store/sqlite/read_cache.hpp"
 #include "store/sqlite/schema.hpp"
@@ -78,6 +80,10 @@ class Writer : public Reader {
 
   // What is known of the key is neither looked for nor tried.
   void put(std::string_view key, std::string_view value, Revision revision, const KnownRow& known, BatchWriter& batch);
+
+  // Performs the first operations by one statement, if enough of them are puts and keys are just being created. Returns how
+  // many it has performed, which may be 0. No other operation of this revision may put their keys.
+  std::size_t put_several(std::span<const Op> ops, Revision revision, BatchWriter& batch);
   std::size_t erase(Span span, BatchWriter& batch);
   LogMark append(const LogMark& last, const BatchWriter& batch);
 
@@ -91,6 +97,7 @@ class Writer : public Reader {
 
   bool syncs_ = true;               // as the connection is set
   bool replaces_ = false;           // whether the last put has found its key
+  std::optional<Statement> insert_several_;   // from its first use on
   Statement begin_immediate_{database_, "BEGIN IMMEDIATE"};
   Statement insert_{database_, "INSERT INTO kv VALUES(?1, ?2, ?2, 1, ?3) ON CONFLICT DO NOTHING"};
   Statement update_{database_, "UPDATE kv SET mod_rev = ?2, version = version + 1, value = ?3 WHERE key = ?1"};
