@@ -16,9 +16,16 @@ figure(read clusapi)
 figure(groups clusapi)
 figure(registry clusapi clus_store deps::sqlite $<$<PLATFORM_ID:Windows>:psapi>)
 
-if(TARGET clus_store_copy)
-  figure(copy clus_store_copy)
+if(TARGET clus_store_replica)
+  figure(copy clus_store_replica)
   set(copy bench_copy)
+endif()
+
+if(TARGET clusnode)
+  figure(site clusapi clus_store_etcd clus_net_tls)
+  target_sources(bench_site PRIVATE ${PROJECT_SOURCE_DIR}/tests/child.cpp)
+  add_dependencies(bench_site clusnode clusapi_net)
+  set(site bench_site)
 endif()
 
 # Starts itself as the other process.
@@ -35,4 +42,4 @@ add_dependencies(bench_load clusapi bench_empty)
 target_compile_definitions(bench_load PRIVATE
   CLUS_LIBRARY="$<TARGET_FILE_NAME:clusapi>" EMPTY_LIBRARY="$<TARGET_FILE_NAME:bench_empty>")
 
-add_custom_target(bench DEPENDS bench_create bench_scale bench_read bench_groups bench_registry bench_load bench_notify ${copy})
+add_custom_target(bench DEPENDS bench_create bench_scale bench_read bench_groups bench_registry bench_load bench_notify ${copy} ${site})

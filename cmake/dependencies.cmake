@@ -61,12 +61,14 @@ if(WIN32)
 endif()
 add_library(deps::asio ALIAS deps_asio)
 
-# No program that calls the library needs it. For Windows it is built from source, which takes minutes.
-set(with_tls ${CLUSAPI_TESTS})
-if(CMAKE_CROSSCOMPILING)
-  set(with_tls OFF)
+# The embedded engine needs no OpenSSL, so it builds without. For Windows OpenSSL is built from source, which takes minutes: the
+# presets ask for that.
+set(with_tls OFF)
+if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_CROSSCOMPILING)
+  find_package(OpenSSL 3.0)
+  set(with_tls ${OPENSSL_FOUND})
 endif()
-option(CLUSAPI_TLS "Build src/net/tls, with OpenSSL" ${with_tls})
+option(CLUSAPI_TLS "Build clusnode and the network module, which the engine for several machines needs, with OpenSSL" ${with_tls})
 
 include(${CMAKE_CURRENT_LIST_DIR}/sqlite.cmake)
 if(CMAKE_CROSSCOMPILING)

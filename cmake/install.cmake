@@ -76,6 +76,16 @@ if(CLUSAPI_SAMPLES)
     FILES_MATCHING PATTERN "*.c" PATTERN "*.h")
 endif()
 
+# ---- several machines ----------------------------------------------------------------------------------------------------
+if(TARGET clusapi_net)  # beside the library, which loads it. Nobody links it
+  install(TARGETS clusapi_net RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR}
+    ARCHIVE EXCLUDE_FROM_ALL COMPONENT unused)
+endif()
+if(TARGET clusnode)
+  install(TARGETS clusnode RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
+  install(DIRECTORY ${PROJECT_SOURCE_DIR}/src/node/systemd/ DESTINATION lib/systemd/system)
+endif()
+
 # ---- other languages -----------------------------------------------------------------------------------------------------
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/python/clusapi DESTINATION ${common_folder}/python COMPONENT common
   PATTERN __pycache__ EXCLUDE)
@@ -91,6 +101,11 @@ add_custom_target(installed DEPENDS clusapi)   # everything that an installation
 if(CLUSAPI_SAMPLES)
   add_dependencies(installed clusctl ${programs})
 endif()
+foreach(target clusapi_net clusnode)
+  if(TARGET ${target})
+    add_dependencies(installed ${target})
+  endif()
+endforeach()
 
 if(PROJECT_IS_TOP_LEVEL)
   include(${CMAKE_CURRENT_LIST_DIR}/package.cmake)

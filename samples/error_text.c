@@ -51,6 +51,7 @@ static const ErrorText known[] = {
     KNOWN(ERROR_REQUEST_ABORTED, "The request was given up; nothing was changed."),
     OF_CALL(ERROR_INTERNAL_ERROR, "There was an internal error.", "The library has made an error."),
     OF_CALL(ERROR_FILE_CORRUPT, "A file is damaged.", "The state of the cluster is damaged."),
+    KNOWN(ERROR_MUTUAL_AUTH_FAILED, "The server is not the one that was expected."),
     OF_CALL(ERROR_TIMEOUT, "It took too long.", "No majority of the nodes came up in time."),
     KNOWN(ERROR_BAD_CONFIGURATION, "A configuration is not valid."),
     OF_CALL(RPC_S_SERVER_UNAVAILABLE, "It cannot be reached.", "There is no such cluster, or it cannot be reached."),

@@ -160,6 +160,7 @@ static WatchEnd follow(HCHANGE port, const WatchOptions *options, DWORD *error) 
   Event event;
   unsigned long shown = 0;
   WatchEnd end = WatchDone;
+  WatchEnd unavailable = WatchFailed; /* the end of a cluster is told by an event first; a lost connection is not */
   memset(&event, 0, sizeof event);
   while (end == WatchDone && (options->count == 0 || shown < options->count)) {
     *error = wait_for_event(port, &event, options);
@@ -167,8 +168,10 @@ static WatchEnd follow(HCHANGE port, const WatchOptions *options, DWORD *error) 
     if (*error == ERROR_SUCCESS) {
       show(&event, options->json);
       ++shown;
+      unavailable = event.what.dwObjectType == CLUSTER_OBJECT_TYPE_CLUSTER &&
+                    event.what.FilterFlags == CLUSTER_CHANGE_CLUSTER_STATE_V2 ? WatchDestroyed : WatchFailed;
     } else {
-      end = *error == WAIT_TIMEOUT ? WatchQuiet : *error == RPC_S_SERVER_UNAVAILABLE ? WatchDestroyed : WatchFailed;
+      end = *error == WAIT_TIMEOUT ? WatchQuiet : *error == RPC_S_SERVER_UNAVAILABLE ? unavailable : WatchFailed;
     }
   }
   free_event(&event);

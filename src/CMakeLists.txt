@@ -10,8 +10,9 @@ add_subdirectory(engine)
 add_subdirectory(notify)
 add_subdirectory(api)
 
-# What a daemon and its clients elsewhere need beside them. No program that calls the library links these.
+# The engine for several machines.
 add_subdirectory(net)
+add_subdirectory(store/remote)
 if(CMAKE_SYSTEM_NAME STREQUAL Linux)  # where the daemon runs
   add_subdirectory(store/copy)
   add_subdirectory(store/etcd)

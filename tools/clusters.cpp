@@ -96,6 +96,12 @@ class Stored {
 
 }  // namespace
 
+bool uses_site() {
+  clus::config::Problem problem;
+  const auto config = clus::config::load(clus::config::system_environment(), problem);
+  return config && config->engine == clus::config::Engine::Clusnode;
+}
+
 std::vector<KnownCluster> read_clusters() {
   std::vector<KnownCluster> known;
   const auto engine = clus::engine::Engine::open(clus::config::system_environment());
@@ -104,6 +110,7 @@ std::vector<KnownCluster> read_clusters() {
   if (!ids) fail(ids.error());
   for (const auto& id : *ids) {
     const auto view = clus::model::read_view((*engine)->model(), id);
+    if (view.error() == clus::Error::Unavailable) fail(view.error());
     if (!view || !view->exists) continue;
     const auto up = std::count_if(view->nodes.begin(), view->nodes.end(),
                                   [](const auto& node) { return node.state == clus::model::NodeState::Up; });

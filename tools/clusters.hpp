@@ -21,4 +21,7 @@ std::vector<KnownCluster> known_clusters();
 // The name of the cluster that a name, or an empty one, stands for if it has lost its quorum; else an empty text.
 std::string cluster_without_quorum(const std::string& name);
 
+// Returns whether the configuration has the engine clusnode.
+bool uses_site();
+
 }  // namespace clusctl

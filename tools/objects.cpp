@@ -72,7 +72,9 @@ void fail_to_open(Failure failed, HCLUSTER cluster, Kind kind, const std::string
 
 void fail_to_open_cluster(Failure failed, const std::string& name) {
   const bool not_found = failed.code == RPC_S_SERVER_UNAVAILABLE || failed.code == EPT_S_NOT_REGISTERED;
-  if (not_found && cluster_without_quorum(name).empty()) failed.hint = hint_for_cluster(failed.code, name);
+  // A site that is out of reach would keep a hint waiting, and the cause names the clusters of one that is not.
+  if (not_found && !uses_site() && cluster_without_quorum(name).empty())
+    failed.hint = hint_for_cluster(failed.code, name);
   throw Failure(std::move(failed));
 }
 

@@ -68,6 +68,12 @@ Error restate(Error error) noexcept {
   return error;
 }
 
+std::string_view kept_for(Error error) noexcept {
+  const Causes* const causes = causes_of_thread();
+  if (!causes || error == Error::None || causes->told.error != error) return {};
+  return {causes->told.text, causes->told.size};
+}
+
 void forget() noexcept {
   if (Causes* const causes = causes_of_thread()) causes->told.error = Error::None;
 }

@@ -22,6 +22,9 @@ Error tell(Error error, std::string_view text) noexcept;
 // The call is to end with another error than the one for which the text was told. Returns that error.
 Error restate(Error error) noexcept;
 
+// Returns the text that this thread has kept for `error`, to pass it on; empty: none. Valid until it keeps another.
+std::string_view kept_for(Error error) noexcept;
+
 // Drops what this thread has told since its last call ended: the error was dealt with.
 void forget() noexcept;
 

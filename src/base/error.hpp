@@ -115,9 +115,12 @@ enum class Error : std::uint32_t {
   GroupSetNotFound = 5992,
   NoDnsServers = 9852,     // DNS_ERROR_NO_DNS_SERVERS
   CoNotInitialized = 0x800401F0,
+  Unavailable = 0x200006BA,   // the store is out of reach for now. Callers see 1722; inside, that code says that a cluster is gone
 };
 
-constexpr std::uint32_t to_win32(Error error) noexcept { return static_cast<std::uint32_t>(error); }
+constexpr std::uint32_t to_win32(Error error) noexcept {
+  return static_cast<std::uint32_t>(error == Error::Unavailable ? Error::RpcServerUnavailable : error);
+}
 constexpr Error from_win32(std::uint32_t code) noexcept { return static_cast<Error>(code); }
 
 }  // namespace clus

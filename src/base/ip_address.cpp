@@ -89,4 +89,11 @@ IpAddress host_at(IpAddress network, std::uint32_t number) {
   return network;
 }
 
+bool is_host_name(const std::string& text) {
+  return !text.empty() && text.size() <= 253 && std::all_of(text.begin(), text.end(), [](unsigned char c) {
+    return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '.' || c == '-' ||
+           c == '_';
+  });
+}
+
 }  // namespace clus

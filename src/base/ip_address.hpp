@@ -38,4 +38,7 @@ struct HostNumbers {
 HostNumbers host_numbers(const IpAddress& network, std::uint32_t prefix);
 IpAddress host_at(IpAddress network, std::uint32_t number);
 
+// Returns whether it has only letters, digits, dots, hyphens and underscores, as host names do.
+bool is_host_name(const std::string& text);
+
 }  // namespace clus

@@ -209,8 +209,24 @@ void read_log(const JsonCursor& at, log::Settings& log) {
 }
 
 Engine read_engine(const JsonCursor& at) {
-  if (at.is_text("etcd")) at.refuse("is \"etcd\", but this build has only the embedded engine; expected \"embedded\"");
-  return at.choice<Engine>({{"embedded", Engine::Embedded}});
+  if (at.is_text("etcd")) at.refuse("is \"etcd\", which programs reach through a daemon; expected \"clusnode\"");
+  return at.choice<Engine>({{"embedded", Engine::Embedded}, {"clusnode", Engine::Clusnode}});
+}
+
+void read_site(const JsonCursor& at, Site& site) {
+  at.members({
+      {"machines",
+       [&](const JsonCursor& value) {
+         value.each_text([&](const std::string& text, const JsonCursor& entry) {
+           if (const auto machine = parse_endpoint(text)) site.machines.push_back(*machine);
+           else entry.refuse("is " + entry.described() + "; expected HOST, HOST:PORT or [IPv6]:PORT");
+         });
+       }},
+      {"certificate", [&](const JsonCursor& value) { site.certificate = value.text(); }},
+      {"folder", [&](const JsonCursor& value) { site.folder = value.text(); }},
+      {"port", [&](const JsonCursor& value) { site.port = static_cast<std::uint16_t>(value.number(1, 0xFFFF)); }},
+  });
+  if (site.machines.empty() != site.certificate.empty()) at.refuse("has one of machines and certificate; expected both, or neither");
 }
 
 // The whole file. Paths stay as they are written.
@@ -234,6 +250,7 @@ std::optional<JsonFault> read_config(const JsonValue& root, Config& config) {
              {"resources", [&](const JsonCursor& resources) { read_resources(resources, config.scenario); }},
          });
        }},
+      {"clusnode", [&](const JsonCursor& value) { read_site(value, config.clusnode); }},
   });
   return fault;
 }
@@ -319,8 +336,24 @@ std::optional<Problem> read_into(const std::string& file, Config& config) {
   if (const auto* fault = std::get_if<JsonFault>(&json)) return problem_of(file, *fault);
   if (const auto fault = read_config(std::get<JsonValue>(json), config)) return problem_of(file, *fault);
 
-  if (!config.state_dir.empty()) config.state_dir = absolute_from(folder, config.state_dir);
-  if (!config.log.file.empty()) config.log.file = absolute_from(folder, config.log.file);
+  for (std::string* path : {&config.state_dir, &config.log.file, &config.clusnode.certificate, &config.clusnode.folder})
+    if (!path->empty()) *path = absolute_from(folder, *path);
+  return std::nullopt;
+}
+
+// Who names a state folder wants the clusters that are there, also on a machine of a site.
+std::optional<std::string> file_to_read(const Environment& environment) {
+  if (environment.config_file || environment.state_dir || !environment.machine_root) return environment.config_file;
+  const std::string file = absolute_from(to_path(*environment.machine_root), kMachineConfiguration);
+  std::error_code unknown;             // it may be there, then: reading it tells what is wrong
+  return fs::exists(to_path(file), unknown) || unknown == std::errc::permission_denied ? std::optional(file) : std::nullopt;
+}
+
+std::optional<Problem> find_daemon(const Environment& environment, const std::string& file, Site& site) {
+  if (!site.machines.empty() || !site.folder.empty()) return std::nullopt;
+  if (!environment.machine_root)
+    return Problem{file + ": clusnode: names no daemon, and none runs on this system; expected machines and certificate"};
+  site.folder = absolute_from(to_path(*environment.machine_root), kDaemonFolder);
   return std::nullopt;
 }
 
@@ -335,12 +368,16 @@ std::optional<Problem> fill(const Environment& environment, Config& config) {
   const auto console = console_level(environment);
   if (!console) return Problem{"CLUSAPI_LOG is \"" + *environment.log + "\"; expected stderr, or stderr:LEVEL with debug, info, warning or error"};
   config.log.console = *console;
-  if (environment.config_file) {
-    if (auto problem = read_into(*environment.config_file, config)) return problem;
+  if (const auto file = file_to_read(environment)) {
+    if (auto problem = read_into(*file, config)) return problem;
+    if (config.engine == Engine::Clusnode) {
+      if (auto problem = find_daemon(environment, *file, config.clusnode)) return problem;
+    }
   }
   const fs::path here;
   if (environment.state_dir) config.state_dir = absolute_from(here, *environment.state_dir);
   if (config.state_dir.empty()) {
+    if (environment.default_state_dir.empty() && config.engine == Engine::Clusnode) return std::nullopt;   // only the log is there
     if (environment.default_state_dir.empty()) return Problem{kNoFolder};
     config.state_dir = absolute_from(here, environment.default_state_dir);
   }

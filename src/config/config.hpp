@@ -10,10 +10,11 @@
 #include "base/clock.hpp"
 #include "base/log.hpp"
 #include "base/result.hpp"
+#include "config/site.hpp"
 
 namespace clus::config {
 
-enum class Engine { Embedded };
+enum class Engine { Embedded, Clusnode };
 
 // What happens to a virtual node in one step of a setup call.
 struct Fault {
@@ -65,6 +66,7 @@ struct Config {
   Timeouts timeouts;
   std::vector<Disk> disks;
   Scenario scenario;
+  Site clusnode;
 };
 
 // Where the values come from, so that tests need not touch the environment. Values are UTF-8; a variable that is set
@@ -75,6 +77,7 @@ struct Environment {
   std::string default_state_dir;               // %ProgramData%\clusapi, or $XDG_STATE_HOME/clusapi,
                                                // ~/.local/state/clusapi; empty when the system names no such folder
   std::optional<std::string> log{};            // CLUSAPI_LOG: "stderr", or "stderr:<level>"
+  std::optional<std::string> machine_root{};   // the folder that has etc and run: "/", or Z:\ under Wine; none on Windows
 };
 Environment system_environment();
 

@@ -41,6 +41,11 @@ std::string default_state_dir() {
   return folder ? *folder + "\\clusapi" : std::string();
 }
 
+std::optional<std::string> machine_root() {
+  if (!GetProcAddress(GetModuleHandleW(L"ntdll.dll"), "wine_get_version")) return std::nullopt;
+  return "Z:\\";
+}
+
 #define CLUS_VARIABLE(name) L##name
 
 #else
@@ -67,6 +72,8 @@ std::string default_state_dir() {
   return folder ? *folder + "/.local/state/clusapi" : std::string();
 }
 
+std::optional<std::string> machine_root() { return "/"; }
+
 #define CLUS_VARIABLE(name) name
 
 #endif
@@ -75,7 +82,7 @@ std::string default_state_dir() {
 
 Environment system_environment() {
   return {variable(CLUS_VARIABLE("CLUSAPI_CONFIG")), variable(CLUS_VARIABLE("CLUSAPI_STATE_DIR")), default_state_dir(),
-          variable(CLUS_VARIABLE("CLUSAPI_LOG"))};
+          variable(CLUS_VARIABLE("CLUSAPI_LOG")), machine_root()};
 }
 
 }  // namespace clus::config

@@ -8,6 +8,7 @@
 #include "base/log.hpp"
 #include "engine/computer_name.hpp"
 #include "engine/explain.hpp"
+#include "engine/site.hpp"
 #include "model/cluster/outage.hpp"
 #include "model/names.hpp"
 #include "model/state/addresses.hpp"
@@ -75,9 +76,12 @@ Result<std::shared_ptr<Engine>> Engine::open(const config::Environment& environm
     return config.error();
   }
   const Status usable = open_log(config->state_dir, config->log);
-  auto opened = usable ? store::open_sqlite(config->state_dir) : usable.error();
+  // The state folder of a program on a site has only its log, and it can do without.
+  const bool on_site = config->engine == config::Engine::Clusnode;
+  if (on_site) cause::forget();
+  auto opened = on_site ? open_site(config->clusnode) : usable ? store::open_sqlite(config->state_dir) : usable.error();
   if (!opened) {
-    log::error("state folder " + config->state_dir + ": status " + std::to_string(to_win32(opened.error())));
+    log::error(place_of(*config) + ": status " + std::to_string(to_win32(opened.error())));
     log::close();
     return opened.error();
   }
@@ -99,29 +103,44 @@ std::shared_ptr<model::ViewCache> Engine::views(const std::string& cluster_id) {
 
 Result<std::shared_ptr<const model::ClusterView>> Engine::look(model::ViewCache& views) {
   auto view = views.get(model());
+  if (view && (!(*view)->complete || !(*view)->quorum) && opened_.store->is_replicated()) {   // as in find()
+    const auto newest = opened_.store->catch_up();
+    view = newest ? views.get(model()) : newest.error();
+  }
   if (view && (*view)->next_due_ms != 0 && (*view)->next_due_ms <= clock_.now()) {
     const Status settled = model::settle(model(), views.cluster_id(), config_.timeouts.rejoin_ms,
                                          [this](const std::string& node) { return setup::rejoin(config_.scenario, node); });
+    if (settled.error() == Error::Unavailable) return Error::Unavailable;
     if (settled) view = views.get(model());
     else log::warning("what is due could not be done: status " + std::to_string(to_win32(settled.error())));
     if (!settled) cause::forget();
   }
-  if (view.error() == Error::DatabaseCorrupt) return database_is_damaged(config_.state_dir);
+  if (view.error() == Error::DatabaseCorrupt) return database_is_damaged(config_);
   if (view && (!(*view)->exists || !(*view)->quorum)) return cluster_is_down(**view);
   return view;
+}
+
+Result<std::string> Engine::look_up(const std::string& name) {
+  auto found = name.empty() ? model::local_cluster(model(), computer_name()) : model::find_cluster(model(), name);
+  if (found.error() == Error::RpcServerUnavailable && is_this_computer(name)) {
+    if (auto local = model::local_cluster(model(), computer_name()); local || local.error() != Error::EndpointNotRegistered) found = std::move(local);
+  }
+  return found;
 }
 
 Result<std::string> Engine::find(const std::string& name) {
   (void)setup::recover(setup());       // what cannot be ended now, on a full disk, does not concern the others
   cause::forget();
-  auto found = name.empty() ? model::local_cluster(model(), computer_name()) : model::find_cluster(model(), name);
-  if (found.error() == Error::RpcServerUnavailable && is_this_computer(name)) {
-    if (auto local = model::local_cluster(model(), computer_name()); local || local.error() != Error::EndpointNotRegistered) found = std::move(local);
+  auto found = look_up(name);
+  const bool is_unknown = found.error() == Error::RpcServerUnavailable || found.error() == Error::EndpointNotRegistered;
+  if (is_unknown && opened_.store->is_replicated()) {     // another machine may just have made it
+    const auto newest = opened_.store->catch_up();
+    found = newest ? look_up(name) : newest.error();
   }
   switch (found.error()) {
-    case Error::DatabaseCorrupt: return database_is_damaged(config_.state_dir);
-    case Error::EndpointNotRegistered: return no_local_cluster(model(), config_.state_dir, computer_name());
-    case Error::RpcServerUnavailable: return no_such_cluster(model(), config_.state_dir, name);
+    case Error::DatabaseCorrupt: return database_is_damaged(config_);
+    case Error::EndpointNotRegistered: return no_local_cluster(model(), config_, computer_name());
+    case Error::RpcServerUnavailable: return no_such_cluster(model(), config_, name);
     default: return found;
   }
 }

@@ -1,5 +1,5 @@
 #pragma once
-// The embedded engine: one state folder, opened with one configuration, and the clusters in it. Several handles share
+// An engine: one state folder or one site, opened with one configuration, and the clusters in it. Several handles share
 // one engine; it is let go with the last of them.
 #include <map>
 #include <memory>
@@ -48,6 +48,8 @@ class Engine {
 
  private:
   Engine(config::Config config, store::Opened opened) : config_(std::move(config)), opened_(std::move(opened)) {}
+
+  Result<std::string> look_up(const std::string& name);
 
   config::Config config_;
   const setup::ResourceBehaviour behaviour_{config_};

@@ -19,35 +19,43 @@ std::string listed(const std::vector<std::string>& names) {
   return text;
 }
 
-std::string no_cluster_in(const std::string& folder) {
-  return "There is no cluster in the state folder " + folder +
-         ". Create one first, or let CLUSAPI_STATE_DIR name the folder that has it.";
+bool on_site(const config::Config& config) { return config.engine == config::Engine::Clusnode; }
+
+std::string no_cluster_in(const config::Config& config) {
+  return "There is no cluster in " + place_of(config) + ". Create one first" +
+         (on_site(config) ? "." : ", or let CLUSAPI_STATE_DIR name the folder that has it.");
 }
 
 }  // namespace
 
-Error no_such_cluster(model::Context context, const std::string& folder, const std::string& name) {
+std::string place_of(const config::Config& config) {
+  return on_site(config) ? "the site" : "the state folder " + config.state_dir;
+}
+
+Error no_such_cluster(model::Context context, const config::Config& config, const std::string& name) {
   const auto known = model::cluster_names(context);
   if (!known) return Error::RpcServerUnavailable;
-  const std::string text = known->empty() ? no_cluster_in(folder)
-                                          : "No cluster, node or address in the state folder " + folder +
-                                                " is called " + name + ". The clusters there: " + listed(*known) + ".";
+  const std::string text = known->empty() ? no_cluster_in(config)
+                                          : "No cluster, node or address in " + place_of(config) + " is called " +
+                                                name + ". The clusters there: " + listed(*known) + ".";
   return cause::keep(Error::RpcServerUnavailable, text);
 }
 
-Error no_local_cluster(model::Context context, const std::string& folder, const std::string& computer) {
+Error no_local_cluster(model::Context context, const config::Config& config, const std::string& computer) {
   const auto known = model::cluster_names(context);
   if (!known) return Error::EndpointNotRegistered;
-  const std::string text = known->empty() ? no_cluster_in(folder)
+  const std::string text = known->empty() ? no_cluster_in(config)
                                           : "This computer, " + computer + ", is a node of none of the clusters in " +
-                                                folder + ". Name one of them: " + listed(*known) + ".";
+                                                place_of(config) + ". Name one of them: " + listed(*known) + ".";
   return cause::keep(Error::EndpointNotRegistered, text);
 }
 
-Error database_is_damaged(const std::string& folder) {
-  return cause::keep_default(Error::DatabaseCorrupt,
-                             "The database in the state folder " + folder +
-                                 " is damaged. It is left as it is; move the folder away to begin anew.");
+Error database_is_damaged(const config::Config& config) {
+  if (on_site(config))
+    return cause::keep_default(Error::DatabaseCorrupt, "A record in the state of the site is damaged.");
+  return cause::keep_default(
+      Error::DatabaseCorrupt,
+      "The database in " + place_of(config) + " is damaged. It is left as it is; move the folder away to begin anew.");
 }
 
 Error cluster_is_down(const model::ClusterView& view) {

@@ -9,10 +9,10 @@ target_include_directories(clus_model_types INTERFACE ${PROJECT_BINARY_DIR}/laye
 # folder, so that it cannot use the subjects that stand on it: the cluster, its groups, resources, properties and registry.
 set(shown ${PROJECT_BINARY_DIR}/layers/model_ground/model)
 file(MAKE_DIRECTORY ${shown})
-foreach(header keys look names record transaction)
+foreach(header keys look names record transaction turn)
   file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR}/${header}.hpp ${shown}/${header}.hpp SYMBOLIC)
 endforeach()
-add_library(clus_model_ground STATIC keys.cpp names.cpp record.cpp transaction.cpp)
+add_library(clus_model_ground STATIC keys.cpp names.cpp record.cpp transaction.cpp turn.cpp)
 target_include_directories(clus_model_ground PUBLIC ${PROJECT_BINARY_DIR}/layers/model_ground)
 target_link_libraries(clus_model_ground PUBLIC clus_options clus_base clus_store)
 

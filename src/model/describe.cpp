@@ -35,7 +35,7 @@ Result<std::vector<Described>> describe(Context context, const std::string& clus
                                         const Wanted& wanted, Fill&& fill) {
   const auto settable = of_list(kind, wanted.properties, false), fixed = of_list(kind, wanted.read_only, true);
   std::vector<Described> all;
-  const Status done = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+  const Status done = inspect(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     all.clear();
     const auto fill_one = fill(tx);
     for (const auto& [key, record] : tx.list(keys::reg_children(cluster_id, holder))) {

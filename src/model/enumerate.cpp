@@ -67,7 +67,7 @@ const Holder& holder_of(std::uint32_t type) {
 
 Result<std::vector<Listed>> list_cluster(Context context, const std::string& cluster_id, std::uint32_t types) {
   std::vector<Listed> listed;
-  const Status done = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+  const Status done = inspect(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     listed.clear();
     for (const Holder& holder : kHolders) {
       if ((types & holder.type) == 0) continue;
@@ -82,7 +82,7 @@ Result<std::vector<Listed>> list_cluster(Context context, const std::string& clu
 Result<std::vector<Listed>> list_node(Context context, const std::string& cluster_id, std::uint32_t number,
                                       std::uint32_t types) {
   std::vector<Listed> listed;
-  const Status done = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+  const Status done = inspect(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     listed.clear();
     if (!tx.read(keys::reg(cluster_id, node_path(number)))) return Error::NodeNotFound;
     if (types & list::kNodeInterfaces) {

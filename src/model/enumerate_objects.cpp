@@ -73,7 +73,7 @@ class Reader {
 template <class Fill>
 Result<Listing> list_of(Context context, const std::string& cluster_id, Fill&& fill) {
   Listing listing;
-  const Status done = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+  const Status done = inspect(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     listing.clear();
     Reader reader(tx, cluster_id);
     return fill(reader, listing);

@@ -9,6 +9,8 @@
 //   addresses/<block>                   all of 256 neighbouring IP addresses are taken
 //   addresses/<block>/<cluster>         who in the cluster has which of them
 //   attempts/<attempt>                  a setup call under way, by the id its owner holds
+//   turns/<number>                      on several machines: a transaction that others let go first, see Turn
+//   owners/, site                       on several machines: not the model's, but the store's and the daemon's
 //   c/<cluster>/seq                     moves with every change of the cluster
 //   c/<cluster>/seq/batch               the commands of the last batch, for those who follow batches; beside seq, as both
 //                                       are written together
@@ -41,6 +43,7 @@ inline constexpr std::string_view kNames = "names/";
 inline constexpr std::string_view kHosts = "hosts/";
 inline constexpr std::string_view kClusters = "clusters/";
 inline constexpr std::string_view kAttempts = "attempts/";
+inline constexpr std::string_view kTurns = "turns/";
 
 std::string name(std::string_view cluster_name);
 std::string host(std::string_view node_name);

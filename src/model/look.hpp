@@ -12,7 +12,7 @@ namespace clus::model {
 template <class T, class Read>
 Result<T> look(Context context, const std::string& cluster_id, Read&& read) {
   T found{};
-  const Status done = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+  const Status done = inspect(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     Result<T> result = read(tx);
     if (!result) return result.error();
     found = *std::move(result);

@@ -1,16 +1,21 @@
 #include "model/transaction.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <iterator>
 #include <string_view>
 
+#include "base/cause.hpp"
+#include "base/log.hpp"
 #include "model/keys.hpp"
+#include "model/turn.hpp"
 
 namespace clus::model {
 namespace {
 
 constexpr int kMaxRuns = 1'000;              // of a body whose scope keeps moving
 constexpr int kMaxQuestions = 8;             // about the outcome of one commit
+constexpr std::chrono::seconds kLongestDoubt{30};   // on a replicated store they end by time instead
 
 std::size_t size_of(const store::Op& op) {
   if (const auto* put = std::get_if<store::Put>(&op)) return put->key.size() + put->value.size();
@@ -26,6 +31,11 @@ std::string make_signature(Random& random) {
 bool is_transient(Error error) { return error == Error::Busy || error == Error::OutcomeUnknown; }
 
 }  // namespace
+
+Error left_in_doubt(Error why) {
+  if (why != Error::Unavailable) return why;
+  return cause::keep(why, std::string(cause::kept_for(why)) + " The change was on its way, and may have been made.");
+}
 
 // Thrown by a read that finds the scopes moved: what the body goes by does not hold any more, and it is run again.
 struct Transaction::Moved {};
@@ -246,6 +256,12 @@ Result<Transaction::Outcome> Transaction::confirm() {
   return Outcome::Done;
 }
 
+Result<Transaction::Outcome> Transaction::confirm_with_origin() {
+  const auto newest = context_.store.catch_up();
+  if (!newest) return newest.error();
+  return *newest == as_of_ ? Outcome::Done : confirm();
+}
+
 // One guarded transaction: it happens exactly when no scope has moved.
 Result<Transaction::Outcome> Transaction::submit(std::vector<store::Op> ops, bool durable) {
   const std::string signature = make_signature(context_.random);
@@ -256,15 +272,27 @@ Result<Transaction::Outcome> Transaction::submit(std::vector<store::Op> ops, boo
   txn.then = std::move(ops);
   for (const auto& seq : seqs_)
     if (!erased(seq.key)) txn.then.push_back(store::Put{seq.key, signature});
-  for (int question = 0; question < kMaxQuestions; ++question) {
+  const auto last = std::chrono::steady_clock::now() + kLongestDoubt;
+  const auto may_ask = [&](int question) {
+    return context_.store.is_replicated() ? std::chrono::steady_clock::now() < last : question < kMaxQuestions;
+  };
+  for (int question = 0; may_ask(question); ++question) {
     auto answer = context_.store.txn(txn);
+    if (question > 0 && answer.error() == Error::Unavailable) return left_in_doubt(answer.error());
+    if (answer.error() == Error::DiskFull && context_.store.is_replicated()) {   // etcd may make the change that fills it
+      if (auto made = outcome_of(signature); made && *made == Outcome::Done) return made;
+    }
     if (!answer && answer.error() != Error::OutcomeUnknown) return answer.error();
     if (answer && answer->succeeded) return done(answer->revision);
     if (answer && question == 0) return Outcome::Moved;
     // Lost, or refused after an answer that was lost: the refusal may be the work of our own first try.
     auto outcome = outcome_of(signature);
+    if (outcome && !answer)
+      log::info(*outcome == Outcome::Done ? "The answer to a change was lost; the change was made."
+                                          : "The answer to a change was lost; the change is sent again.");
     if (outcome && *outcome == Outcome::Done) return outcome;
     if (outcome && answer) return Outcome::Moved;
+    if (outcome.error() == Error::Unavailable) return left_in_doubt(outcome.error());
     if (!outcome && !is_transient(outcome.error())) return Error::OutcomeUnknown;
   }
   return Error::OutcomeUnknown;
@@ -272,6 +300,9 @@ Result<Transaction::Outcome> Transaction::submit(std::vector<store::Op> ops, boo
 
 // The first change of a scope after it was read is ours, or keeps ours from ever happening.
 Result<Transaction::Outcome> Transaction::outcome_of(const std::string& signature) {
+  if (context_.store.is_replicated()) {
+    if (const auto newest = context_.store.catch_up(); !newest) return newest.error();
+  }
   for (const auto& seq : seqs_) {
     const auto history = context_.store.watch(seq.key, "", as_of_ + 1);
     if (!history) return history.error();
@@ -339,24 +370,44 @@ Result<Transaction::Outcome> Transaction::commit() {
   return submit(std::move(ops), durable_);
 }
 
-Status run(Context context, std::vector<std::string> scopes, const std::function<Status(Transaction&)>& body,
-           const Foreseen& foreseen) {
+Status Transaction::repeat(Context context, const std::vector<std::string>& scopes, const Body& body, const Foreseen& foreseen,
+                           Purpose purpose) {
+  const bool replicated = context.store.is_replicated();
+  bool caught_up = !replicated || purpose == Purpose::Read;   // a later run reads a state that was the newest during this call
+  Turn turn(context.store, context.random, scopes);
   for (int runs = 0; runs < kMaxRuns; ++runs) {
+    if (replicated) {
+      if (const Status come = turn.await(runs, purpose == Purpose::Change); !come) return come;
+    }
     Transaction transaction(context, scopes);
     if (auto opened = transaction.open(foreseen); !opened) return opened;
     Status result;
     try {
       result = body(transaction);
-    } catch (const Transaction::Moved&) {
+    } catch (const Moved&) {
       continue;
     }
     if (transaction.error_ != Error::None) return transaction.error_;
-    if (!result) return result;                    // all that was read was true at once, by look_up()
-    const auto outcome = transaction.commit();
+    const bool commits = result && transaction.has_changes();
+    if (!commits && std::exchange(caught_up, true)) return result;   // all that was read was true at once, by look_up()
+    if (commits && !turn.ticket().empty()) transaction.erase(turn.ticket());
+    const auto outcome = commits ? transaction.commit() : transaction.confirm_with_origin();
     if (!outcome) return outcome.error();
-    if (*outcome == Transaction::Outcome::Done) return result;
+    if (*outcome == Outcome::Moved) continue;
+    if (commits) turn.ticket_is_erased();
+    return result;
   }
   return Error::Busy;
+}
+
+Status run(Context context, std::vector<std::string> scopes, const std::function<Status(Transaction&)>& body,
+           const Foreseen& foreseen) {
+  return Transaction::repeat(context, scopes, body, foreseen, Transaction::Purpose::Change);
+}
+
+Status inspect(Context context, std::vector<std::string> scopes, const std::function<Status(Transaction&)>& body,
+               const Foreseen& foreseen) {
+  return Transaction::repeat(context, scopes, body, foreseen, Transaction::Purpose::Read);
 }
 
 }  // namespace clus::model

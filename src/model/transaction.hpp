@@ -79,7 +79,13 @@ class Transaction {
   void leave_durability_to_later() { durable_ = false; }
 
  private:
-  friend Result<void> run(Context, std::vector<std::string>, const std::function<Status(Transaction&)>&, const Foreseen&);
+  using Body = std::function<Status(Transaction&)>;
+  friend Status run(Context, std::vector<std::string>, const Body&, const Foreseen&);
+  friend Status inspect(Context, std::vector<std::string>, const Body&, const Foreseen&);
+
+  enum class Purpose { Change, Read };
+  static Status repeat(Context context, const std::vector<std::string>& scopes, const Body& body, const Foreseen& foreseen,
+                       Purpose purpose);
 
   Transaction(Context context, std::vector<std::string> scopes)
       : context_(context), now_(context.clock.now()), scopes_(std::move(scopes)) {}
@@ -99,6 +105,8 @@ class Transaction {
   bool has_scope(std::string_view key) const;
   std::vector<store::Op> erasures() const;
   Result<Outcome> confirm();                       // nothing has moved since open()
+  Result<Outcome> confirm_with_origin();           // the same of what other machines have changed by now
+  bool has_changes() const { return !writes_.empty() || !erased_prefixes_.empty() || !ahead_.empty(); }
   Result<Outcome> commit();
   Result<Outcome> submit(std::vector<store::Op> ops, bool durable);
   Result<Outcome> outcome_of(const std::string& signature);
@@ -123,7 +131,15 @@ class Transaction {
 // Runs `body` in a transaction over the scopes: keys::kSeq, keys::seq(cluster), or both. What the body returns is
 // returned once it holds; when that is an error, nothing is written. Busy: others kept moving the same scope.
 // NoSystemResources: what becomes visible at once is more than one transaction of the store takes.
+// On a replicated store, a body that ends without a change is confirmed by a majority, so its result is linearizable, too.
 Status run(Context context, std::vector<std::string> scopes, const std::function<Status(Transaction&)>& body,
            const Foreseen& foreseen = {});
+
+// The same for a body that only reads. It asks no other machine, and may miss what one has changed a moment ago.
+Status inspect(Context context, std::vector<std::string> scopes, const std::function<Status(Transaction&)>& body,
+               const Foreseen& foreseen = {});
+
+// Returns the error of a call that has sent a change. The cause of Unavailable then says that the change may have been made.
+Error left_in_doubt(Error why);
 
 }  // namespace clus::model

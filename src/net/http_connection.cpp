@@ -15,6 +15,7 @@
 #include <sstream>
 
 #include "base/cause.hpp"
+#include "net/resolver.hpp"
 
 namespace clus::net {
 namespace {
@@ -35,6 +36,15 @@ std::string request_text(const Address& to, std::string_view target, const Heade
   return std::move(text).str().append(body);
 }
 
+// A program that this one starts would keep the connection open beyond its end.
+void keep_from_children(Socket& socket) {
+#if defined(_WIN32)
+  SetHandleInformation(reinterpret_cast<HANDLE>(static_cast<SOCKET>(socket.native_handle())), HANDLE_FLAG_INHERIT, 0);
+#else
+  ::fcntl(socket.native_handle(), F_SETFD, FD_CLOEXEC);
+#endif
+}
+
 }  // namespace
 
 // Each operation is started asynchronously and then awaited, because only so it can have a deadline.
@@ -48,11 +58,13 @@ class HttpConnection::Stream {
   Status connect(Deadline deadline) {
     if (connected_) return {};
     close();
-    const auto ends = endpoints();
+    const auto ends = endpoints(deadline);
     if (!ends) return ends.error();
     Socket socket(io_);
     for (const auto& end : *ends) {
       socket = Socket(io_);
+      if (socket.open(end.protocol(), error_)) continue;
+      keep_from_children(socket);
       start();
       socket.async_connect(end, [this](error_code result) { finish(result); });
       if (!await(deadline)) {
@@ -64,7 +76,8 @@ class HttpConnection::Stream {
     }
     if (error_) return nobody_there();
     if (address_.socket.empty()) socket.set_option(asio::ip::tcp::no_delay(true), error_);
-    transport_ = address_.tls ? address_.tls->to_server(std::move(socket), address_.host)
+    const std::string& certified = address_.certified_as.empty() ? address_.host : address_.certified_as;
+    transport_ = address_.tls ? address_.tls->to_server(std::move(socket), certified)
                               : std::make_unique<Transport>(std::move(socket));
     start();
     transport_->shake_hands(finished());
@@ -76,10 +89,7 @@ class HttpConnection::Stream {
 
   Status post(std::string_view target, const Headers& headers, std::string_view body, Deadline deadline) {
     if (!connected_) return Error::ReadFault;
-    parser_.emplace();
-    parser_->body_limit(boost::none);
-    parser_->eager(true);
-    searched_ = 0;
+    expect_answer();
     const std::string text = request_text(address_, target, headers, body);
     for (asio::const_buffer rest = asio::buffer(text); rest.size() != 0; rest += count_) {
       start();
@@ -93,9 +103,18 @@ class HttpConnection::Stream {
   Result<Answer> answer(Deadline deadline) {
     if (!connected_ || !parser_) return Error::ReadFault;
     while (!parser_->is_done()) {
-      if (const Status read = read_some(deadline); !read) return read.error();
+      if (const Status read = read_some(deadline, &woken_); !read) {
+        if (read.error() == Error::WaitTimeout) woken_ = false;
+        return read.error();
+      }
     }
     Answer result{parser_->get().result_int(), std::move(parser_->get().body())};
+    if (result.status == kProcessing) {
+      expect_answer();
+      parse();  // it may have come together with this
+      if (error_) return fail().error();
+      return result;
+    }
     const bool stays = parser_->keep_alive();
     parser_.reset();
     if (!stays) close();
@@ -124,6 +143,8 @@ class HttpConnection::Stream {
     }
   }
 
+  int descriptor() noexcept { return transport_ ? transport_->descriptor() : -1; }
+
   void wake() {
     asio::post(io_, [this] { woken_ = true; });
   }
@@ -143,7 +164,7 @@ class HttpConnection::Stream {
  private:
   using Endpoints = std::vector<Socket::endpoint_type>;
 
-  Result<Endpoints> endpoints() {
+  Result<Endpoints> endpoints(Deadline deadline) {
     if (!address_.socket.empty()) {
 #if defined(BOOST_ASIO_HAS_LOCAL_SOCKETS)
       try {
@@ -155,10 +176,10 @@ class HttpConnection::Stream {
       return cause::keep(Error::NotSupported, "There are no Unix sockets here: use the host and port of the server.");
 #endif
     }
-    const auto found = asio::ip::tcp::resolver(io_).resolve(address_.host, std::to_string(address_.port), error_);
+    const auto found = resolve(address_.host, deadline, error_);
     if (error_) return nobody_there().error();
     Endpoints ends;
-    for (const auto& entry : found) ends.emplace_back(entry.endpoint());
+    for (const auto& entry : found) ends.emplace_back(asio::ip::tcp::endpoint(entry, address_.port));
     return ends;
   }
 
@@ -169,6 +190,13 @@ class HttpConnection::Stream {
                                                   "and of its folder say who may.");
     return cause::keep(Error::HostNodeNotAvailable, "There is no connection to " + name_ + ": " + error_.message() +
                                                         ". Start the server there, or correct the address.");
+  }
+
+  void expect_answer() {
+    parser_.emplace();
+    parser_->body_limit(boost::none);
+    parser_->eager(true);
+    searched_ = 0;
   }
 
   void start() { done_ = false; }
@@ -262,7 +290,19 @@ Status HttpConnection::post(std::string_view target, const Headers& headers, con
 }
 Result<Answer> HttpConnection::answer(Deadline deadline) { return stream_->answer(deadline); }
 Result<std::string> HttpConnection::line(Deadline deadline) { return stream_->line(deadline); }
+int HttpConnection::descriptor() noexcept { return stream_->descriptor(); }
 void HttpConnection::wake() { stream_->wake(); }
 void HttpConnection::close() noexcept { stream_->close(); }
+
+Result<Answer> ask_once(const Address& address, std::string_view target, const std::string& body, Deadline deadline) {
+  HttpConnection connection(address);
+  Status sent = connection.connect(deadline);
+  if (sent) sent = connection.post(target, {}, body, deadline);
+  Result<Answer> answer = sent ? connection.answer(deadline) : sent.error();
+  while (answer && answer->status == kProcessing) answer = connection.answer(deadline);
+  if (answer.error() == Error::WaitTimeout)
+    return cause::keep(Error::WaitTimeout, text_of(address) + " does not answer in time.");
+  return answer;
+}
 
 }  // namespace clus::net

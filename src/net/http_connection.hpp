@@ -17,6 +17,9 @@ using Deadline = Clock::time_point;
 
 using Headers = std::vector<std::pair<std::string, std::string>>;
 
+// The status of a heartbeat, see Limits::tells_progress. The answer itself is still to be read.
+inline constexpr unsigned kProcessing = 102;
+
 struct Answer {
   unsigned status = 0;
   std::string body;
@@ -42,7 +45,7 @@ class HttpConnection {
   const Address& address() const noexcept;
   bool connected() const noexcept;
 
-  // Does nothing when it is connected. The system resolves a host name without regard to the deadline.
+  // Does nothing when it is connected.
   Status connect(Deadline deadline);
 
   // Sends a request with a JSON body over the open connection. Its answer is read either whole or line by line. After
@@ -55,14 +58,18 @@ class HttpConnection {
   // WaitTimeout: none came in time, or wake() was called. NoMoreItems: the answer has ended.
   Result<std::string> line(Deadline deadline);
 
-  // From any thread: a line() that waits, or else the next that would, returns WaitTimeout at once.
+  // From any thread: an answer() or line() that waits, or else the next that would, returns WaitTimeout at once.
   void wake();
 
   void close() noexcept;
+  int descriptor() noexcept;  // of the socket; -1: there is none
 
  private:
   class Stream;
   std::unique_ptr<Stream> stream_;
 };
+
+// Sends one request over a connection of its own.
+Result<Answer> ask_once(const Address& address, std::string_view target, const std::string& body, Deadline deadline);
 
 }  // namespace clus::net

@@ -4,12 +4,6 @@
 
 namespace clus::net {
 
-std::string text_of(const Address& address) {
-  if (!address.socket.empty()) return address.socket;
-  const bool v6 = address.host.find(':') != std::string::npos;
-  return (v6 ? "[" + address.host + "]" : address.host) + ":" + std::to_string(address.port);
-}
-
 void Transport::shake_hands(Done done) {
   boost::asio::post(socket_.get_executor(), [done = std::move(done)] { done({}, 0); });
 }

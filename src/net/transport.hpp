@@ -44,6 +44,7 @@ class Transport {
   // Tells the other side that nothing more comes. It may still send.
   void finish_writing() noexcept;
   void close() noexcept;
+  int descriptor() noexcept { return static_cast<int>(socket_.native_handle()); }
 
  protected:
   Socket socket_;

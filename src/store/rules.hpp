@@ -10,6 +10,10 @@ namespace clus::store {
 // An `end` of one zero byte means "no end", as in etcd: no key lies below it, so nothing else could be meant.
 inline constexpr std::string_view kNoEnd{"\0", 1};
 
+// The cause of Unavailable where the daemon itself is well.
+inline constexpr char kNoMajority[] =
+    "The clusnode daemon reaches no majority of the site's voters. \"clusnode status\" shows which are missing.";
+
 // The keys that a (key, end) pair names. Views only: the pair outlives it.
 struct Span {
   std::string_view key, end;
@@ -27,6 +31,13 @@ Status check(const Txn& txn);
 
 // Whether either branch could change something; if not, the transaction needs no write lock.
 bool writes(const Txn& txn) noexcept;
+
+// The keys and values of a batch, as Kept counts them.
+inline std::size_t bytes_of(const Batch& batch) noexcept {
+  std::size_t bytes = 0;
+  for (const Event& event : batch.events) bytes += event.kv.key.size() + event.kv.value.size() + (event.before ? event.before->value.size() : 0);
+  return bytes;
+}
 
 // What a guard looks at in one key.
 struct Facts {

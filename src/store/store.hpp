@@ -30,6 +30,9 @@ using Revision = std::int64_t;
 inline constexpr std::size_t kMaxOps = 16'384;              // guards + then, or guards + otherwise, in one transaction
 inline constexpr std::size_t kMaxTxnBytes = 8u << 20;       // keys and values of one transaction
 
+// So long a store waits for a majority of its machines before it is Unavailable: a call then ends within 5 seconds.
+inline constexpr std::int32_t kPatience_ms = 4'600;
+
 // So much history stays for reads in the past and for watches; what is older is forgotten without being asked, as soon as
 // either bound is passed, or a little later. Bytes are keys and values, those before a change as well as those after it.
 struct Kept {
@@ -115,7 +118,7 @@ class Store {
   virtual ~Store() = default;
 
   // Errors: InvalidParameter (empty or duplicate key, more than kMaxOps or kMaxTxnBytes), Busy (another writer held on
-  // too long), DiskFull, WriteFault, ReadFault, DatabaseCorrupt, NoQuorum, OutcomeUnknown.
+  // too long), DiskFull, WriteFault, ReadFault, DatabaseCorrupt, Unavailable, OutcomeUnknown.
   // A transaction of nothing but Range operations takes no write lock.
   virtual Result<TxnResult> txn(const Txn& txn) = 0;
 
@@ -126,6 +129,9 @@ class Store {
   // whose files then stay open with it.
   virtual Result<std::unique_ptr<Watch>> watch(Bytes key, Bytes end, Revision from) = 0;
 
+  // A watch of all keys whose events may lack `before`, for a caller that knows it. That can be much cheaper.
+  virtual Result<std::unique_ptr<Watch>> follow(Revision from) { return watch(Bytes(1, '\0'), Bytes(1, '\0'), from); }
+
   // Forgets what only reads before `revision` and watches from before it need; nothing to do when that is done already.
   // InvalidData: there is no such revision yet. What is not Kept goes by itself.
   virtual Status compact(Revision revision) = 0;
@@ -133,6 +139,17 @@ class Store {
   // A number that has moved since an earlier look when anything acknowledged in between has changed the store; equal
   // numbers mean that nothing has. Neither takes a lock nor makes a system call where the implementation can.
   virtual std::uint64_t change_count() const noexcept = 0;
+
+  // Returns whether reads and watches go to a copy, which may miss what other machines have changed a moment ago. They never go
+  // backwards, and they have what the transactions of this store have changed or were refused for.
+  virtual bool is_replicated() const noexcept { return false; }
+
+  // Returns the newest revision, once reads and watches have it.
+  virtual Result<Revision> catch_up() {
+    const auto found = range({.key = Bytes(1, '\0'), .keys_only = true});
+    if (!found) return found.error();
+    return found->revision;
+  }
 };
 
 // End of the range of all keys that begin with `prefix`: one zero byte when no key can follow them.

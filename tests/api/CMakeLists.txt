@@ -52,6 +52,10 @@ clus_test(api_tests
   USES clusapi clus_engine clus_base ${CMAKE_DL_LIBS} $<$<BOOL:${WIN32}>:ole32>)
 set_tests_properties(api_tests PROPERTIES COST 100)
 
+# What only the embedded engine has: a database in the state folder. All other tests here run on a site, too.
+clus_test(state_folder_tests SOURCES cluster_fixture.cpp state_folder_test.cpp
+  USES clusapi clus_engine clus_base $<$<BOOL:${WIN32}>:ole32>)
+
 add_executable(c_caller_test c_caller_test.c)
 target_link_libraries(c_caller_test PRIVATE clusapi $<$<BOOL:${WIN32}>:ole32>)
 target_compile_options(c_caller_test PRIVATE -Wall -Wextra -Wpedantic -Wshadow -Werror)
@@ -86,6 +90,3 @@ clus_test(real_cluster_tests
   USES clusapi clus_engine clus_base ${CMAKE_DL_LIBS} $<$<BOOL:${WIN32}>:ole32>)
 target_include_directories(real_cluster_tests PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
 set_target_properties(real_cluster_tests PROPERTIES UNITY_BUILD OFF)
-if(TARGET clus_store_etcd)
-  add_subdirectory(etcd)
-endif()

@@ -7,6 +7,8 @@
 #include <utility>
 
 #include "base/text.hpp"
+#include "engine/site.hpp"
+#include "config/config.hpp"
 
 #if defined(_WIN32)
 #include <objbase.h>
@@ -232,20 +234,49 @@ void set_variable(const char* name, const std::string* value) {
 #endif
 }
 
+namespace {
+
+constexpr char kSiteVariable[] = "CLUS_SITE_DAEMON";
+
+// Leaves the daemon's own key.
+void empty_site() {
+  config::Problem problem;
+  const auto site = engine::open_site(config::load(config::system_environment(), problem)->clusnode);
+  const std::string zero(1, '\0');
+  const store::Txn erase{.then = {store::Delete{zero, "site"}, store::Delete{"site" + zero, zero}}};
+  EXPECT_TRUE(wait_until([&] { return static_cast<bool>(site.store->txn(erase)); }, 60'000));
+}
+
+}  // namespace
+
+bool on_site() { return std::getenv(kSiteVariable) != nullptr; }
+
 ClusterTest::ClusterTest() {
   const std::string state = utf8(folder_.path());
   set_variable("CLUSAPI_STATE_DIR", &state);
-  set_variable("CLUSAPI_CONFIG", nullptr);
+  configure_nothing();
+  if (on_site()) empty_site();
 }
 
 ClusterTest::~ClusterTest() {
+  EXPECT_FALSE(on_site() && std::filesystem::exists(folder_ / "cluster.db")) << "it has used the embedded engine";
   set_variable("CLUSAPI_STATE_DIR", nullptr);
   set_variable("CLUSAPI_CONFIG", nullptr);
 }
 
 void ClusterTest::configure(std::string_view json) {
-  const std::string file = folder_.write("config.json", json);
+  std::string text(json);
+  if (const auto brace = text.find('{'); on_site() && brace != std::string::npos) {
+    const bool has_keys = text.find('"') != std::string::npos;
+    text.insert(brace + 1, std::string(R"("engine": "clusnode", "clusnode": )") + std::getenv(kSiteVariable) + (has_keys ? "," : ""));
+  }
+  const std::string file = folder_.write("config.json", text);
   set_variable("CLUSAPI_CONFIG", &file);
+}
+
+void ClusterTest::configure_nothing() {
+  if (on_site()) configure("{}");
+  else set_variable("CLUSAPI_CONFIG", nullptr);
 }
 
 // Leaves the last error alone: on Windows reading a file sets it, and tests look at what the library has left there.

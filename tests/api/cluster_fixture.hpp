@@ -143,6 +143,9 @@ bool wait_until(const std::function<bool()>& reached, int limit_ms = 10'000);
 
 // ---- the fixture --------------------------------------------------------------------------------------------------
 
+// Under tests/node/loopback_site.py every test has the engine clusnode, and finds the site empty.
+bool on_site();
+
 class ClusterTest : public ::testing::Test {
  protected:
   ClusterTest();
@@ -150,6 +153,7 @@ class ClusterTest : public ::testing::Test {
 
   // The text of the configuration file. Open handles keep the configuration with which they were opened.
   void configure(std::string_view json);
+  void configure_nothing();
 
   std::string log_text() const;
   // The name opens nothing, and none of the nodes believes to be one.

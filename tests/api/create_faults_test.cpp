@@ -19,7 +19,7 @@ class CreateFaults : public ClusterTest {
   }
   // With the last handle closed and the faults gone, the same create succeeds.
   void expect_success_without_faults(const Names& nodes) {
-    set_variable("CLUSAPI_CONFIG", nullptr);
+    configure_nothing();
     const Cluster cluster = create("C1", nodes);
     ASSERT_NE(cluster, nullptr) << GetLastError();
     EXPECT_EQ(listed(cluster, CLUSTER_ENUM_NODE), nodes);
@@ -229,7 +229,7 @@ TEST_F(CreateFaults, of_a_node_that_refused_leave_it_free_for_another_cluster) {
   ASSERT_NE(cluster, nullptr) << GetLastError();
   EXPECT_EQ(listed(cluster, CLUSTER_ENUM_NODE), (Names{"N1", "N2"}));
   EXPECT_EQ(computer_state("N3"), DWORD{ClusterStateNotConfigured});
-  set_variable("CLUSAPI_CONFIG", nullptr);
+  configure_nothing();
 }
 
 // ---- resources ----------------------------------------------------------------------------------------------------

@@ -1,39 +1,13 @@
 // ClusapiGetErrorCause: what it tells of each failure, and whose failure that is.
-#include "cluster_fixture.hpp"
 #include "engine/faults.hpp"
-
-#if !defined(_WIN32)
-#include <sys/stat.h>
-#include <unistd.h>
-#endif
+#include "failures.hpp"
 
 namespace clus::test {
 namespace {
 
-// The text; "(not known)" when there is none.
-std::string cause() {
-  DWORD count = 0;
-  const DWORD asked = ClusapiGetErrorCause(nullptr, &count);
-  if (asked == ERROR_NOT_FOUND) return "(not known)";
-  EXPECT_EQ(asked, DWORD{ERROR_MORE_DATA});
-  Text text(count + 1, 0);
-  ++count;
-  EXPECT_EQ(ClusapiGetErrorCause(text.data(), &count), DWORD{ERROR_SUCCESS});
-  EXPECT_EQ(count, text.size() - 1);
-  return narrow(text.c_str());
-}
-
-void expect_cause(DWORD error, const std::vector<std::string>& parts) {
-  EXPECT_EQ(GetLastError(), error);
-  const std::string text = cause();
-  for (const std::string& part : parts) EXPECT_NE(text.find(part), std::string::npos) << part << "\n" << text;
-}
-
 class ErrorCause : public ClusterTest {
  protected:
   ErrorCause() { SetLastError(kUntouched); }
-  std::string state() const { return utf8(folder_.path()); }
-  void use_state(const std::string& folder) { set_variable("CLUSAPI_STATE_DIR", &folder); }
 };
 
 // ---- the function ---------------------------------------------------------------------------------------------------
@@ -102,62 +76,13 @@ TEST_F(ErrorCause, names_a_log_variable_that_says_nothing) {
   expect_cause(ERROR_BAD_CONFIGURATION, {"CLUSAPI_LOG is \"stdout\"", "stderr"});
 }
 
-// ---- the state folder -----------------------------------------------------------------------------------------------
-
-TEST_F(ErrorCause, says_that_a_file_is_in_the_place_of_the_state_folder) {
-  const std::string file = folder_.write("file", "");
-  for (const std::string& folder : {file, utf8(folder_ / "file" / "below")}) {
-    use_state(folder);
-    EXPECT_EQ(open("C1"), nullptr);
-    expect_cause(ERROR_ACCESS_DENIED, {file.substr(file.rfind("clus-test")) + " is a file", "CLUSAPI_STATE_DIR"});
-  }
-}
-
-TEST_F(ErrorCause, says_that_the_database_is_damaged) {
-  folder_.write("cluster.db", std::string(8192, 'x'));
-  EXPECT_EQ(open("C1"), nullptr);
-  expect_cause(ERROR_FILE_CORRUPT, {"cluster.db", "left as it is", "begin anew"});
-}
-
-#if !defined(_WIN32)
-TEST_F(ErrorCause, says_how_to_keep_others_out_of_the_state_folder) {
-  ASSERT_EQ(chmod(folder_.path().c_str(), 0775), 0);
-  EXPECT_EQ(open("C1"), nullptr);
-  expect_cause(ERROR_ACCESS_DENIED, {"\"chmod 700 " + state() + "\" keeps them out."});
-  ASSERT_EQ(chmod(folder_.path().c_str(), 0700), 0);
-}
-
-TEST_F(ErrorCause, quotes_a_folder_for_the_shell) {
-  const std::string folder = utf8(folder_ / "it's here");
-  std::filesystem::create_directory(folder);
-  ASSERT_EQ(chmod(folder.c_str(), 0775), 0);
-  use_state(folder);
-  EXPECT_EQ(open("C1"), nullptr);
-  expect_cause(ERROR_ACCESS_DENIED, {"\"chmod 700 '" + state() + "/it'\\''s here'\" keeps them out."});
-}
-
-TEST_F(ErrorCause, names_the_owner_of_the_state_folder) {
-  std::string folder = "/usr", owner = "0";  // to root a folder of somebody else has to be made
-  if (geteuid() == 0) {
-    folder = utf8(folder_ / "other");
-    owner = "12345";
-    std::filesystem::create_directory(folder);
-    ASSERT_EQ(chown(folder.c_str(), 12345, 12345), 0);
-  }
-  use_state(folder);
-  EXPECT_EQ(open("C1"), nullptr);
-  expect_cause(ERROR_ACCESS_DENIED,
-               {folder + " belongs to user " + owner, "runs as user " + std::to_string(geteuid())});
-}
-#endif
-
 // ---- clusters -------------------------------------------------------------------------------------------------------
 
 TEST_F(ErrorCause, tells_a_folder_without_clusters_from_one_with_others) {
   for (const char* name : {"C1", ""}) {
     EXPECT_EQ(open(name), nullptr);
     expect_cause(*name ? RPC_S_SERVER_UNAVAILABLE : EPT_S_NOT_REGISTERED,
-                 {"There is no cluster in the state folder", "CLUSAPI_STATE_DIR"});
+                 {"There is no cluster in the ", on_site() ? "the site" : "CLUSAPI_STATE_DIR"});
   }
   create("A1", {"N1"});
   create("B1", {"N2"});

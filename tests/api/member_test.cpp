@@ -103,7 +103,7 @@ TEST_P(AddFails, and_the_node_is_as_before) {
   EXPECT_EQ(computer_state("N2"), DWORD{ClusterStateNotConfigured});
 
   cluster.reset();
-  set_variable("CLUSAPI_CONFIG", nullptr);
+  configure_nothing();
   cluster = open("C1");
   EXPECT_NE(add(cluster, "N2"), nullptr) << GetLastError();
   EXPECT_EQ(listed(cluster, CLUSTER_ENUM_NODE), (Names{"N1", "N2"}));
@@ -355,7 +355,7 @@ TEST_F(Evict, without_its_clean_up_keeps_the_node_from_every_cluster_until_it_wo
   EXPECT_EQ(open("N2"), nullptr);
 
   cluster.reset();
-  set_variable("CLUSAPI_CONFIG", nullptr);
+  configure_nothing();
   EXPECT_NE(create("C2", {"N2"}), nullptr) << GetLastError();
   EXPECT_EQ(computer_state("N2"), DWORD{ClusterStateRunning});
 }

@@ -10,6 +10,6 @@ clus_test(model_tests
           state/address_index_test.cpp state/addresses_test.cpp state/cluster_test.cpp state/common_properties_test.cpp
           state/dependency_graph_test.cpp state/dependency_test.cpp state/group_rows_test.cpp state/key_values_test.cpp
           state/object_names_test.cpp state/quorum_test.cpp state/requirements_test.cpp state/standard_types_test.cpp
-          state/start_order_test.cpp state/status_test.cpp
+          state/start_order_test.cpp state/status_test.cpp turn_test.cpp
   USES clus_model clus_public)
 set_tests_properties(model_tests PROPERTIES COST 200)   # the longest of all under sanitizers: it begins first

@@ -26,6 +26,7 @@ internal static partial class Win32
         [1355] = "There is no such domain.",
         [1359] = "The library has made an internal error.",
         [1392] = "The state of the cluster is damaged.",
+        [1397] = "The server is not the one that was expected.",
         [1460] = "No majority of the nodes came up in time.",
         [1610] = "The configuration file is not valid. cluster.log says why.",
         [1722] = "The RPC server is unavailable.",

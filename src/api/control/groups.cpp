@@ -10,7 +10,7 @@ namespace {
 // The names of what stands below a holder, those of these ids in their order; all by name when `ids` is null.
 Bytes names_below(const Request& request, const std::string& holder, const std::vector<std::string>* ids) {
   std::vector<std::string> names;
-  const Status read = model::run(request.context(), {model::keys::seq(request.cluster_id())}, [&](model::Transaction& tx) -> Status {
+  const Status read = model::inspect(request.context(), {model::keys::seq(request.cluster_id())}, [&](model::Transaction& tx) -> Status {
     names.clear();
     if (!ids)
       for (const auto& [key, record] : tx.list(model::keys::reg_children(request.cluster_id(), holder))) names.push_back(record.text("Name"));
@@ -35,7 +35,7 @@ Bytes groups_named_in(const Request& request, const char* value) {
 Bytes providers(const Request& request, bool sets) {
   if (const auto key = request.key(); !key) return key.error();
   std::vector<std::string> ids;
-  const Status read = model::run(request.context(), {model::keys::seq(request.cluster_id())}, [&](model::Transaction& tx) -> Status {
+  const Status read = model::inspect(request.context(), {model::keys::seq(request.cluster_id())}, [&](model::Transaction& tx) -> Status {
     model::GroupGraph graph(tx, request.cluster_id());
     ids = graph.dependencies().providers(request.id());
     std::erase_if(ids, [&](const std::string& id) { return (graph.set(id) != nullptr) != sets; });

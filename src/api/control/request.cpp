@@ -7,7 +7,7 @@ namespace clus::api {
 
 Result<std::optional<model::Record>> Request::record(const std::string& store_key) const {
   std::optional<model::Record> found;
-  const Status read = model::run(context(), {model::keys::seq(cluster_id())}, [&](model::Transaction& tx) -> Status {
+  const Status read = model::inspect(context(), {model::keys::seq(cluster_id())}, [&](model::Transaction& tx) -> Status {
     found = tx.read(store_key);
     return {};
   });

@@ -18,7 +18,7 @@ bool is_called(Transaction& tx, const std::string& cluster_id, const Record& res
 
 Result<NameResource> name_resource(Context context, const std::string& cluster_id) {
   NameResource kind = NameResource::None;
-  const Status read = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+  const Status read = inspect(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     kind = NameResource::None;
     const auto root = tx.read(keys::reg(cluster_id, ""));
     const std::string id = root ? root->text("ClusterNameResource") : std::string();

@@ -106,7 +106,7 @@ Status write_choice(Transaction& tx, const std::string& cluster_id, const failov
 
 Result<QuorumChoice> quorum_choice(Context context, const std::string& cluster_id) {
   QuorumChoice found;
-  const Status read = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+  const Status read = inspect(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     found = QuorumChoice();
     const std::string id = witness_of(tx, cluster_id);
     const auto resource = id.empty() ? std::nullopt : tx.read(keys::reg_resource(cluster_id, id));

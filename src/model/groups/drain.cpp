@@ -30,7 +30,7 @@ bool is_draining(Transaction& tx, const std::string& cluster_id, std::uint32_t n
 
 Status settled(Context context, const std::string& cluster_id, std::uint32_t number) {
   (void)settle_groups(context, cluster_id);
-  return run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+  return inspect(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     return is_draining(tx, cluster_id, number) ? Error::IoPending : Error::None;
   });
 }
@@ -58,7 +58,7 @@ Status pause_node(Context context, const std::string& cluster_id, std::uint32_t 
     if (drain.wanted) hosting.drain(number, drain.target == 0 ? failover::kAnyNode : drain.target);
     return {};
   });
-  return paused && drain.wanted ? settled(context, cluster_id, number) : paused;
+  return paused && drain.wanted ? left_in_doubt(settled(context, cluster_id, number).error()) : paused;
 }
 
 Status resume_node(Context context, const std::string& cluster_id, std::uint32_t number, DrainedGroups groups) {

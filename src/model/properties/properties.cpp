@@ -288,7 +288,7 @@ Result<std::vector<ListedProperty>> read_properties(Context context, const std::
                                                     const Selection& selection) {
   std::vector<ListedProperty> found;
   if (target.kind == ObjectKind::Interface && selection.common && selection.read_only) make_sure_of_address(context, cluster_id, target);
-  const Status done = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+  const Status done = inspect(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     found.clear();
     const auto key = key_of(tx, cluster_id, target);
     if (!key) return missing(target.kind);
@@ -318,7 +318,7 @@ std::vector<ListedProperty> read_common(Transaction& tx, Context context, const 
 
 Result<std::span<const Property>> known_properties(Context context, const std::string& cluster_id, const Target& target, bool common) {
   std::span<const Property> table;
-  const Status done = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+  const Status done = inspect(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     const auto key = key_of(tx, cluster_id, target);
     if (!key) return missing(target.kind);
     table = known(target, *key, common);

@@ -69,7 +69,7 @@ Status change(Context context, const std::string& cluster_id, const std::string&
 Result<std::vector<std::string>> list_checkpoints(Context context, const std::string& cluster_id, const std::string& resource_id,
                                                   Checkpoint kind) {
   std::vector<std::string> all;
-  const Status read = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+  const Status read = inspect(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     all.clear();
     if (!is_resource(tx, cluster_id, resource_id)) return refusal::kResourceGone;
     Record list = tx.read(list_key(cluster_id, resource_id, kind)).value_or(Record{});

@@ -94,15 +94,20 @@ Result<Key> open(Context context, const Key& key, std::string_view subkey) {
 Result<Opened> create(Context context, const Key& key, std::string_view subkey) {
   const auto path = subkey_path(key.path, subkey);
   if (!path) return path.error();
-  if (auto there = open(context, key, subkey); there || there.error() != Error::FileNotFound) {
-    if (!there) return there.error();
-    return Opened{std::move(*there), false};
+  auto there = open(context, key, subkey);
+  if (there && context.store.is_replicated()) {      // another machine may just have deleted it
+    if (const auto newest = context.store.catch_up(); !newest) return newest.error();
+    there = open(context, key, subkey);
   }
+  if (there) return Opened{std::move(*there), false};
+  if (there.error() != Error::FileNotFound) return there.error();
   bool is_new = false;
   const Status made = change(context, key, [&](Tree& tree) { return tree.make(*path, is_new); });
   if (!made) return made.error();
   auto opened = open(context, key, subkey);
-  if (!opened) return opened.error();
+  const bool is_deleted_again = opened.error() == Error::FileNotFound || opened.error() == Error::KeyDeleted;
+  if (is_deleted_again) return Opened{Key{key.cluster_id, *path, -1}, is_new};      // no key has this revision
+  if (!opened) return left_in_doubt(opened.error());
   return Opened{std::move(*opened), is_new};
 }
 
@@ -128,7 +133,7 @@ Status remove_value(Context context, const Key& key, const std::string& name) {
 
 Result<std::string> security(Context context, const Key& key) {
   std::string descriptor;
-  const Status read = run(context, {keys::seq(key.cluster_id)}, [&](Transaction& tx) -> Status {
+  const Status read = inspect(context, {keys::seq(key.cluster_id)}, [&](Transaction& tx) -> Status {
     Tree tree(tx, key.cluster_id);
     if (tree.created(key.path) != key.created) return Error::KeyDeleted;
     descriptor = tree.security(key.path);

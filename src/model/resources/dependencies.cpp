@@ -100,7 +100,7 @@ class Graph : public DependencyGraph {
 
 template <class Body>
 Status look(Context context, const std::string& cluster_id, const std::string& id, Body&& body) {
-  return run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+  return inspect(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     Graph graph(tx, cluster_id);
     if (!graph.resource(id)) return refusal::kResourceGone;
     return body(graph);
@@ -174,7 +174,7 @@ Status may_depend(Context context, const std::string& cluster_id, const std::str
 
 Result<std::string> network_name(Context context, const std::string& cluster_id, const std::string& id) {
   std::string name;
-  const Status found = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+  const Status found = inspect(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     Graph graph(tx, cluster_id);
     if (!graph.resource(id)) return refusal::kResourceGone;
     const auto provider = graph.search(id, [&](const std::string& at) {

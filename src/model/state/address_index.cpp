@@ -152,7 +152,7 @@ void make_address_index(Context context) {
   constexpr std::size_t kMostScopes = 4'000;  // of one transaction
   constexpr int kTries = 3;
   std::optional<std::vector<std::string>> scopes;
-  const Status looked = run(context, {std::string(keys::kSeq)}, [&](Transaction& tx) -> Status {
+  const Status looked = inspect(context, {std::string(keys::kSeq)}, [&](Transaction& tx) -> Status {
     scopes = tx.has_address_index() ? std::nullopt : all_scopes(tx);
     return {};
   });

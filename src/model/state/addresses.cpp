@@ -159,7 +159,7 @@ PlannedAddresses plan_addresses(Transaction& tx, const Plan& plan) {
 Result<std::map<std::size_t, std::string>> addresses_in_use(Context context, const Plan& plan) {
   std::map<std::size_t, std::string> in_use;
   if (!any_fixed(plan)) return in_use;
-  const Status read = run(context, {std::string(keys::kSeq)}, [&](Transaction& tx) -> Status {
+  const Status read = inspect(context, {std::string(keys::kSeq)}, [&](Transaction& tx) -> Status {
     in_use.clear();
     AddressBook book(tx);
     for (std::size_t i = 0; i < plan.addresses.size(); ++i) {
@@ -181,7 +181,7 @@ Result<std::map<std::size_t, std::string>> addresses_in_use(Context context, con
 
 Result<std::optional<AddressHolder>> find_holder(Context context, const IpAddress& address) {
   std::optional<AddressHolder> found;
-  const Status read = run(context, {std::string(keys::kSeq)}, [&](Transaction& tx) -> Status {
+  const Status read = inspect(context, {std::string(keys::kSeq)}, [&](Transaction& tx) -> Status {
     found.reset();
     AddressBook book(tx);
     for (const AddressHolder& holder : book.holders(address)) {

@@ -55,7 +55,7 @@ std::optional<Record> find_object(Transaction& tx, const std::string& cluster_id
 Result<std::optional<Record>> find_object(Context context, const std::string& cluster_id, const std::string& holder,
                                           const std::string& id_or_name) {
   std::optional<Record> found;
-  const Status done = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+  const Status done = inspect(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     found = find_object(tx, cluster_id, holder, id_or_name);
     return {};
   }, {{key_of(cluster_id, holder, id_or_name)}, {keys::called(cluster_id, holder, id_or_name)}});

@@ -159,7 +159,7 @@ bool decides_votes(std::string_view path, std::string_view value) {
 
 Result<bool> keeps_quorum_without(Context context, const std::string& cluster_id, const std::string& voter, VoterLoss loss) {
   bool kept = false;
-  const Status read = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+  const Status read = inspect(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     Votes votes(tx, cluster_id);
     if (!votes.lose(voter, loss)) return Error::InvalidParameter;
     kept = votes.majority();

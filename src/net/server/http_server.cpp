@@ -94,7 +94,9 @@ class HttpServer::Core {
     for (const auto& entry : found) {
       const tcp::endpoint end(entry.endpoint().address(), port);
       const auto acceptor = std::make_shared<tcp::acceptor>(io_);
-      acceptor->open(end.protocol());
+      acceptor->open(end.protocol(), error);
+      if (error == asio::error::address_family_not_supported && found.size() > 1) continue;  // a system without IPv6
+      if (error) return refuse(where, error.message());
       acceptor->set_option(asio::socket_base::reuse_address(true));
       if (end.protocol() == tcp::v6()) acceptor->set_option(asio::ip::v6_only(true));  // the other half has its own
       acceptor->bind(end, error);

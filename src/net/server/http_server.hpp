@@ -40,6 +40,9 @@ struct Limits {
   // No limit: an answer in lines gets an empty one when there was no other for so long.
   std::chrono::milliseconds heartbeat{1'000};
 
+  // No limit: until its answer begins, a request gets "102 Processing" as a heartbeat.
+  bool tells_progress = false;
+
   // No limit: so many handlers run at once, and other requests wait for them.
   unsigned handlers = 8;
 };
@@ -65,7 +68,10 @@ struct Request {
   std::string target;
   std::string body;
   std::shared_ptr<Caller> caller;
+  std::string origin;  // "127.0.0.1:40312", or "user 1000" of a Unix socket
 };
+
+inline constexpr char kJson[] = "application/json";
 
 class Connection;
 
@@ -79,7 +85,7 @@ class Reply {
   Reply(Reply&& other) noexcept = default;
   Reply& operator=(Reply&& other) noexcept = delete;
 
-  void answer(unsigned status, std::string body);  // JSON
+  void answer(unsigned status, std::string body, const char* type = kJson);
 
   // Sends a line of text, which has no line end in it. Begin with an empty one if the first may take long: heartbeats
   // follow it. Returns false when the client has gone.

@@ -2,9 +2,9 @@
 
 namespace clus::net {
 
-void Reply::answer(unsigned status, std::string body) {
+void Reply::answer(unsigned status, std::string body, const char* type) {
   if (!connection_) return;
-  connection_->tell([status, body = std::move(body)](Session& session) { session.answer(status, body); });
+  connection_->tell([status, type, body = std::move(body)](Session& session) { session.answer(status, body, type); });
   connection_.reset();
 }
 

@@ -117,11 +117,11 @@ void Session::hand_over() {
   if (message.version() != 11) return refuse(505, "This server speaks HTTP/1.1.");
   if (message.method() != http::verb::get && message.method() != http::verb::post)
     return refuse(405, "This server answers GET and POST.");
-  within({}, nullptr);
   state_ = State::Answering;
   in_lines_ = complete_ = false;
+  plan_beat();
   Request request{std::string(message.method_string()), std::string(message.target()), std::move(message.body()),
-                  connection_};
+                  connection_, origin_};
   asio::post(around_.handlers,
              [&handler = around_.handler, request = std::move(request), reply = Reply(connection_)]() mutable {
                if (request.caller->gone()) return;
@@ -148,16 +148,16 @@ void Session::refuse(unsigned status, std::string_view why) {
 
 // ---- answers -------------------------------------------------------------------------------------------------------
 
-void Session::head(unsigned status, std::string_view framing) {
+void Session::head(unsigned status, std::string_view framing, const char* type) {
   waiting_.append("HTTP/1.1 ").append(std::to_string(status)).append(" ");
   waiting_.append(std::string(http::obsolete_reason(http::int_to_status(status))));
-  waiting_.append("\r\nContent-Type: application/json\r\n").append(framing);
+  waiting_.append("\r\nContent-Type: ").append(type).append("\r\n").append(framing);
   waiting_.append(last_ ? "\r\nConnection: close\r\n\r\n" : "\r\n\r\n");
 }
 
-void Session::answer(unsigned status, std::string_view body) {
+void Session::answer(unsigned status, std::string_view body, const char* type) {
   if (state_ != State::Answering || complete_) return;
-  head(status, "Content-Length: " + std::to_string(body.size()));
+  head(status, "Content-Length: " + std::to_string(body.size()), type);
   waiting_ += body;
   complete_ = true;
   flush();
@@ -182,8 +182,13 @@ void Session::end() {
   flush();
 }
 
+void Session::plan_beat() {
+  within(around_.limits.heartbeat, in_lines_ || around_.limits.tells_progress ? &Session::beat : nullptr);
+}
+
 void Session::beat() {
-  waiting_ += "1\r\n\n\r\n";
+  if (complete_) return;
+  waiting_ += in_lines_ ? "1\r\n\n\r\n" : "HTTP/1.1 102 Processing\r\n\r\n";
   flush();
 }
 
@@ -215,7 +220,7 @@ void Session::write() {
 // All that there is to say for now is said.
 void Session::written() {
   if (state_ != State::Answering) return;
-  if (!complete_) return in_lines_ ? within(around_.limits.heartbeat, &Session::beat) : within({}, nullptr);
+  if (!complete_) return plan_beat();
   if (last_) {
     state_ = State::Leaving;
     arrived_.clear();

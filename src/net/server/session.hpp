@@ -40,7 +40,7 @@ class Session : public std::enable_shared_from_this<Session> {
   void close();
 
   // The answer to the request that has come last.
-  void answer(unsigned status, std::string_view body);
+  void answer(unsigned status, std::string_view body, const char* type = kJson);
   void go_on();    // there are lines
   void cut_off();  // they are not read
   void end();
@@ -54,12 +54,13 @@ class Session : public std::enable_shared_from_this<Session> {
   void parse();
   void hand_over();
   void refuse(unsigned status, std::string_view why);
-  void head(unsigned status, std::string_view framing);
+  void head(unsigned status, std::string_view framing, const char* type = kJson);
   void flush();
   void write();
   void written();
   void within(std::chrono::milliseconds time, void (Session::*action)());
   void too_late();
+  void plan_beat();
   void beat();
 
   Surroundings& around_;

@@ -8,6 +8,7 @@
 #include <boost/asio/ssl/stream.hpp>
 #include <cerrno>
 #include <cstring>
+#include <filesystem>
 #include <fstream>
 #include <sstream>
 
@@ -163,7 +164,7 @@ Result<std::shared_ptr<const Tls>> make_tls(const Identity& identity, const Iden
 }
 
 Result<std::string> read(const std::string& path) {
-  std::ifstream file(path, std::ios::binary);
+  std::ifstream file(std::filesystem::path(std::u8string(path.begin(), path.end())), std::ios::binary);
   std::ostringstream text;
   if (!file || !(text << file.rdbuf()))
     return cause::keep(Error::BadConfiguration, "The file " + path + " cannot be read: " + std::strerror(errno) + ".");

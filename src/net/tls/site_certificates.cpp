@@ -133,14 +133,6 @@ std::string authorities(const SiteKeys& keys, std::string_view purpose) {
   return text;
 }
 
-// Letters, digits, dots, hyphens and underscores, as host names have them.
-bool is_host_name(const std::string& text) {
-  return !text.empty() && text.size() <= 253 && std::all_of(text.begin(), text.end(), [](unsigned char c) {
-    return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '.' || c == '-' ||
-           c == '_';
-  });
-}
-
 // In the words of OpenSSL's configuration. Nothing: a host is neither a name nor an address.
 std::optional<std::string> alternative_names(const std::vector<std::string>& hosts) {
   std::string text;

@@ -18,8 +18,6 @@ using Clock = std::chrono::steady_clock;
 constexpr char kLate[] =
     "The change was sent, but the clusnode service of this machine does not tell what became of it.";
 
-constexpr char kBehind[] = "The clusnode service of this machine does not keep up with the other machines of the site.";
-
 class CopyWatch final : public Watch {
  public:
   CopyWatch(std::shared_ptr<CopyReader> copy, Bytes key, Bytes end, CopyReader::Position position)
@@ -46,7 +44,7 @@ class CopyWatch final : public Watch {
       const std::uint32_t ticket = copy_->page().ticket();  // before looking: what comes after wakes us
       const bool is_current = copy_->await(0, &cancelled_);
       if (cancelled_) return Error::Aborted;
-      if (!is_current) return Error::NoQuorum;
+      if (!is_current) return copy_->why_not_current();
       const Revision before = position_.revision;
       auto found = copy_->look({key_, end_}, position_);
       if (!found || !found->events.empty()) return found;
@@ -94,7 +92,7 @@ class CopyStore final : public Store {
       auto result = writes_->txn(txn);
       if (!result || copy_->await(result->revision)) return result;
       const bool may_have_changed = writes({.then = result->succeeded ? txn.then : txn.otherwise});
-      return cause::keep(may_have_changed ? Error::OutcomeUnknown : Error::NoQuorum, kLate);
+      return cause::keep(may_have_changed ? Error::OutcomeUnknown : Error::Unavailable, kLate);
     });
   }
 
@@ -108,7 +106,6 @@ class CopyStore final : public Store {
   Result<std::unique_ptr<Watch>> watch(Bytes key, Bytes end, Revision from) override {
     return contain([&]() -> Result<std::unique_ptr<Watch>> {
       if (key.empty() || from < 0) return Error::InvalidParameter;
-      if (const Status caught_up = from == 0 ? Status{} : catch_up(); !caught_up) return caught_up.error();
       const auto position = copy_->watch_from(from);
       return std::unique_ptr<Watch>(std::make_unique<CopyWatch>(copy_, std::move(key), std::move(end), position));
     });
@@ -116,16 +113,18 @@ class CopyStore final : public Store {
 
   Status compact(Revision revision) override { return writes_->compact(revision); }
   std::uint64_t change_count() const noexcept override { return copy_->change_count(); }
+  bool is_replicated() const noexcept override { return true; }
 
- private:
-  // Waits until the copy has all that the origin has now.
-  Status catch_up() {
-    copy_->require_current();
-    const auto newest = writes_->range({.key = Bytes(kNoEnd), .keys_only = true}, 0);
-    if (!newest) return newest.error();
-    return copy_->await(newest->revision) ? Status{} : cause::keep(Error::NoQuorum, kBehind);
+  Result<Revision> catch_up() override {
+    return contain([&]() -> Result<Revision> {
+      copy_->require_current();
+      auto newest = writes_->catch_up();
+      if (newest && !copy_->await(*newest)) return copy_->why_not_current();
+      return newest;
+    });
   }
 
+ private:
   const std::shared_ptr<CopyReader> copy_;
   const std::shared_ptr<Store> writes_;
 };

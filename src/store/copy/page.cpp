@@ -72,14 +72,14 @@ std::uint32_t CopyClock::now_ms() noexcept {
   return static_cast<std::uint32_t>(std::int64_t{time.tv_sec} * 1'000 + time.tv_nsec / 1'000'000);
 }
 
-std::uint64_t CopyClock::until(std::uint32_t confirmed_ms) const noexcept {
-  return boot_ | static_cast<std::uint32_t>(confirmed_ms + kValid_ms);
+std::uint64_t CopyClock::until(std::uint32_t from_ms, std::int32_t time_ms) const noexcept {
+  return boot_ | static_cast<std::uint32_t>(from_ms + time_ms);
 }
 
 bool CopyClock::is_before(std::uint64_t until) const noexcept {
   if ((until ^ boot_) >> 32 != 0) return false;
   const auto left = static_cast<std::int32_t>(static_cast<std::uint32_t>(until) - now_ms());
-  return left > 0 && left <= kValid_ms;
+  return left > 0 && left <= kPatience_ms;
 }
 
 void let_all_read(const std::string& path) {
@@ -116,7 +116,7 @@ void CopyPageWriter::set_origin(const std::string& origin) noexcept {
 
 void CopyPageWriter::confirm(std::uint32_t confirmed_ms) noexcept {
   const bool was_current = clock_.is_before(page_->current_until.load());
-  page_->current_until.store(clock_.until(confirmed_ms));
+  page_->current_until.store(clock_.until(confirmed_ms, CopyClock::kValid_ms));
   if (!was_current) wake();
 }
 
@@ -158,6 +158,7 @@ bool CopyPageReader::await(Revision revision, std::int64_t limit_ms, const std::
     const std::int64_t left_ms = ceil<milliseconds>(deadline - steady_clock::now()).count();
     if (left_ms <= 0 || (given_up != nullptr && given_up->load())) return false;
     follow();
+    if (!is_expected()) return false;
     wait(ticket, std::min(left_ms, kLook_ms));
   }
 }

@@ -24,6 +24,8 @@ struct CopyPage {
   std::atomic<std::uint32_t> opened;      // moves when the files are to be opened anew
   std::atomic<std::uint32_t> overwrites;  // moves before something is overwritten that readers may need, see CopyVfs
   std::atomic<std::uint32_t> wakes;       // readers sleep on it
+  std::atomic<std::uint64_t> expected_until;  // so long readers wait for it to become current
+  std::atomic<std::uint64_t> running_until;   // the daemon's own sign of life, with or without its origin
 };
 static_assert(sizeof(CopyPage) <= CopyPage::kSize);
 static_assert(std::atomic<std::uint64_t>::is_always_lock_free && std::atomic<std::uint32_t>::is_always_lock_free);
@@ -35,7 +37,7 @@ class CopyClock {
   static constexpr std::int32_t kValid_ms = 3'000;
 
   CopyClock();
-  std::uint64_t until(std::uint32_t confirmed_ms) const noexcept;
+  std::uint64_t until(std::uint32_t from_ms, std::int32_t time_ms) const noexcept;
   bool is_before(std::uint64_t until) const noexcept;
   static std::uint32_t now_ms() noexcept;  // goes round
 
@@ -62,6 +64,8 @@ class CopyPageWriter {
 
   // The copy has all that the origin had at this time of the CopyClock.
   void confirm(std::uint32_t confirmed_ms) noexcept;
+  void expect(std::uint32_t heard_ms) noexcept { page_->expected_until.store(clock_.until(heard_ms, kPatience_ms)); }
+  void beat() noexcept { page_->running_until.store(clock_.until(CopyClock::now_ms(), CopyClock::kValid_ms)); }
   void doubt() noexcept { page_->current_until.store(0); }
 
  private:
@@ -81,12 +85,15 @@ class CopyPageReader {
   const CopyPage* operator->() const noexcept { return page_; }
   bool is_current() const noexcept { return clock_.is_before(page_->current_until.load(std::memory_order_acquire)); }
 
+  bool is_expected() const noexcept { return clock_.is_before(page_->expected_until.load()); }
+  bool has_daemon() const noexcept { return clock_.is_before(page_->running_until.load()); }
   bool may_read() const noexcept;  // as far as the system's permissions go
 
   // Goes on with the file that is there now. Others may use the page meanwhile.
   void follow() noexcept;
 
-  // Waits until the copy is current and has this revision. False: not in time, or it was given up.
+  // Waits until the copy is current and has this revision. False: not in time, it is no longer expected, or the caller
+  // has given up.
   bool await(Revision revision, std::int64_t limit_ms, const std::atomic<bool>* given_up = nullptr) noexcept;
 
   // Sleeps until something has happened since the ticket was taken, at most for the time given, and perhaps shorter.

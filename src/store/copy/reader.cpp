@@ -12,11 +12,12 @@
 namespace clus::store {
 namespace {
 
-constexpr std::int64_t kPatience_ms = 4'800;  // so that a call ends within 5 seconds
+constexpr std::int64_t kLongestWait_ms = 30'000;  // for a daemon that hears its origin and is behind
 
-constexpr char kNotCurrent[] =
-    "The state of the clusters cannot be confirmed. Either the clusnode service of this machine does not run, or it "
-    "reaches no majority of the site's machines.";
+constexpr char kNoDaemon[] =
+    "The clusnode daemon of this machine does not run, or stands still. \"clusnode status\" tells how to start it.";
+
+constexpr char kBehind[] = "The clusnode service of this machine does not keep up with the other machines of the site.";
 
 constexpr int kBusy_ms = 1'000;  // for a reader whose pages are overwritten again and again
 
@@ -39,16 +40,17 @@ CopyReader::~CopyReader() {
 }
 
 bool CopyReader::await(Revision revision, const std::atomic<bool>* given_up) noexcept {
-  return page_.await(revision, kPatience_ms, given_up);
+  return page_.await(revision, kLongestWait_ms, given_up);
 }
 
 void CopyReader::require_current() {
-  if (page_.is_current()) return;
-  if (!page_.may_read()) {
-    const std::string why = "This user may not read the machine's copy of the clusters, " + database_;
-    throw Failure{cause::keep(Error::AccessDenied, why)};
-  }
-  if (!await(0)) throw Failure{cause::keep(Error::NoQuorum, kNotCurrent)};
+  if (!page_.is_current() && !await(0)) throw Failure{why_not_current()};
+}
+
+Error CopyReader::why_not_current() const {
+  if (!page_.may_read())
+    return cause::keep(Error::AccessDenied, "This user may not read the machine's copy of the clusters, " + database_);
+  return cause::keep(Error::Unavailable, page_.is_expected() ? kBehind : page_.has_daemon() ? kNoMajority : kNoDaemon);
 }
 
 Reader& CopyReader::reader() {
@@ -65,7 +67,7 @@ auto CopyReader::in_snapshot(Body&& body) {
   using Clock = std::chrono::steady_clock;
   constexpr std::int64_t kPause_us = 200;
   constexpr int kFailures = 20;  // when the daemon opens its files a few may come, and more are none of its making
-  const auto deadline = Clock::now() + std::chrono::milliseconds(kPatience_ms);
+  const auto deadline = Clock::now() + std::chrono::milliseconds(kLongestWait_ms);
   for (int failures = 0;;) {
     require_current();
     const bool is_last = failures == kFailures || Clock::now() >= deadline;

@@ -24,8 +24,9 @@ class CopyReader final : private ForkMember {
   Result<RangeResult> range(const Range& query, Revision at);
   std::uint64_t change_count() const noexcept;
 
-  // Waits until the copy is current. Fails with NoQuorum when that takes too long.
+  // Waits until the copy is current. Fails with Unavailable when that takes too long.
   void require_current();
+  Error why_not_current() const;  // keeps the cause
 
   // Waits until the copy is current and has this revision. False: not in time, or given up.
   bool await(Revision revision, const std::atomic<bool>* given_up = nullptr) noexcept;

@@ -23,7 +23,8 @@ using Clock = std::chrono::steady_clock;
 constexpr milliseconds kQuestionEvery = 500ms;
 constexpr milliseconds kSilence = 3'000ms;                      // a watch that owes a revision for so long is given up
 constexpr milliseconds kPause = 50ms, kLongestPause = 1'000ms;  // between two sessions
-constexpr std::size_t kRows = 1'000;                            // that are asked for at once
+constexpr milliseconds kEarlier = 20ms;  // readers give up before the origin does, in spite of their coarse clock
+constexpr std::size_t kRows = 1'000;     // that are asked for at once
 
 template <class T>
 T value_of(Result<T> result) {
@@ -43,10 +44,12 @@ class Follower final : public Replica {
   Follower(Store& origin, const std::string& folder, const ReplicaOptions& options)
       : origin_(origin),
         name_(options.origin),
+        last_contact_(options.last_contact),
         copy_(folder, options.kept),
         page_(folder + "/copy"),
         changes_(*this),
-        thread_([this] { run(); }) {}
+        thread_([this] { run(); }),
+        heart_([this](const std::stop_token& stop) { beat(stop); }) {}
   Follower(const Follower&) = delete;
   Follower& operator=(const Follower&) = delete;
 
@@ -62,7 +65,12 @@ class Follower final : public Replica {
 
   Revision revision() const noexcept override { return copy_.revision(); }
   Status wait(Revision revision, std::int64_t timeout_ms) override {
-    return page_.await(revision, timeout_ms) ? Status{} : Error::WaitTimeout;
+    const auto deadline = Clock::now() + milliseconds(timeout_ms);
+    while (!page_.await(revision, std::chrono::ceil<milliseconds>(deadline - Clock::now()).count())) {
+      if (Clock::now() >= deadline) return Error::WaitTimeout;
+      std::this_thread::sleep_for(kPause);  // programs have stopped waiting for it
+    }
+    return {};
   }
   Store& origin() noexcept override { return changes_; }
 
@@ -136,6 +144,24 @@ class Follower final : public Replica {
     });
   }
 
+  // Lets readers tell a daemon that waits for its origin from one that is gone.
+  void beat(const std::stop_token& stop) {
+    std::unique_lock lock(page_mutex_);
+    while (!beats_.wait_for(lock, stop, kQuestionEvery, [&] { return stop.stop_requested(); })) {
+      copy_.beat();
+      if (!last_contact_ || !is_open_) continue;  // nobody is to wait for files that fail
+      lock.unlock();
+      const auto contact = contain([this] { return Result(last_contact_()); });
+      lock.lock();
+      if (contact && is_open_) expect(*contact);
+    }
+  }
+
+  void expect(Clock::time_point contact) {
+    const auto age_ms = (std::chrono::ceil<milliseconds>(Clock::now() - contact) + kEarlier).count();
+    if (age_ms < kPatience_ms) copy_.page().expect(CopyClock::now_ms() - static_cast<std::uint32_t>(age_ms));
+  }
+
   void run() noexcept {
     milliseconds pause{0};
     for (;;) {
@@ -143,7 +169,7 @@ class Follower final : public Replica {
       const Error error = contain([this] { return session(); }).error();
       if (error == Error::InvalidData) is_stale_ = true;
       if (error == Error::DatabaseCorrupt) copy_.discard();
-      is_open_ = is_open_ && (error == Error::InvalidData || error == Error::Aborted || error == Error::NoQuorum);
+      is_open_ = is_open_ && (error == Error::InvalidData || error == Error::Aborted || error == Error::Unavailable);
 
       std::unique_lock lock(mutex_);
       if (stops_) return;
@@ -157,7 +183,10 @@ class Follower final : public Replica {
 
   // Ends with an error. InvalidData: the copy does not fit to the origin. Aborted: the next session finds out whether it does.
   Status session() {
-    if (!is_open_) copy_.open();
+    if (!is_open_) {
+      const std::lock_guard lock(page_mutex_);
+      copy_.open();
+    }
     is_open_ = true;
     auto watch = resume();
     if (!watch) watch = renew();
@@ -166,10 +195,12 @@ class Follower final : public Replica {
     return follow(*watch);
   }
 
-  Revision newest() { return value_of(origin_.range({.key = Bytes(kNoEnd), .keys_only = true}, 0)).revision; }
-  std::unique_ptr<Watch> watch_from(Revision revision) {
-    return value_of(origin_.watch(Bytes(kNoEnd), Bytes(kNoEnd), revision));
+  Revision newest() {
+    const Revision revision = value_of(origin_.catch_up());
+    expect(Clock::now());
+    return revision;
   }
+  std::unique_ptr<Watch> watch_from(Revision revision) { return value_of(origin_.follow(revision)); }
 
   // A watch of what comes after the copy; none when the origin does not have the copy's revision, or not any more.
   std::unique_ptr<Watch> resume() {
@@ -178,7 +209,7 @@ class Follower final : public Replica {
     if (mine == 1) return newest == 1 ? watch_from(2) : nullptr;
     auto watch = watch_from(mine);
     const auto batch = watch->next(kSilence.count());
-    if (!batch && batch.error() != Error::InvalidData) throw Failure{Error::NoQuorum};
+    if (!batch && batch.error() != Error::InvalidData) throw Failure{Error::Unavailable};
     return batch && copy_.has(*batch) ? std::move(watch) : nullptr;
   }
 
@@ -186,9 +217,9 @@ class Follower final : public Replica {
     Range query{.key = Bytes(kNoEnd), .end = Bytes(kNoEnd), .limit = kRows, .uncounted = true};
     RangeResult rows = value_of(origin_.range(query, 0));
     const Revision revision = rows.revision;
-    auto watch = watch_from(std::max<Revision>(revision, 2));
     Batch newest{revision, {}};
-    if (revision > 1) newest = value_of(watch->next(kSilence.count()));
+    if (revision > 1)
+      newest = value_of(value_of(origin_.watch(Bytes(kNoEnd), Bytes(kNoEnd), revision))->next(kSilence.count()));
     if (newest.revision != revision) throw Failure{Error::InvalidData};
     copy_.page().set_origin("");
     copy_.replace(newest, [&] {
@@ -202,7 +233,7 @@ class Follower final : public Replica {
       return found;
     });
     copy_.page().set_origin(name_);
-    return watch;
+    return watch_from(revision + 1);
   }
 
   Status follow(Watch& watch) {
@@ -224,31 +255,34 @@ class Follower final : public Replica {
         if (std::exchange(told_, Error::None) != Error::None)
           log::info("store: the copy in " + copy_.folder() + " is current");
         moved = now;
-      } else if (now - moved > kSilence) {
-        return Error::NoQuorum;
       }
       const auto left = std::chrono::ceil<milliseconds>(question - Clock::now());
       const auto batch = watch.next(std::max(left, 0ms).count());
       if (batch.error() == Error::InvalidData) return Error::Aborted;  // also when only the watch was behind
       if (!batch && batch.error() != Error::WaitTimeout) return batch.error();
+      if (!batch && copy_.revision() < owed && Clock::now() - moved > kSilence) return Error::Unavailable;
       if (!batch) continue;
       take(*batch);
-      moved = now;
+      moved = Clock::now();
     }
   }
 
   Store& origin_;
   const std::string name_;
+  const std::function<Clock::time_point()> last_contact_;
   CopyWriter copy_;  // used by the thread, and under mutex_ by others while there is a watch
   CopyPageReader page_;
   Changes changes_;
   std::mutex mutex_;
   std::condition_variable stopped_;
-  Watch* watch_ = nullptr;                   // of the session, under mutex_
-  std::atomic<bool> stops_{false};           // changes under mutex_
-  bool is_open_ = false, is_stale_ = false;  // the thread's
-  Error told_ = Error::None;                 // in the log, the thread's, too
-  std::thread thread_;                       // last: it uses all of them
+  Watch* watch_ = nullptr;          // of the session, under mutex_
+  std::atomic<bool> stops_{false};  // changes under mutex_
+  std::mutex page_mutex_;           // for who may replace the page, and for the heart
+  std::condition_variable_any beats_;
+  std::atomic<bool> is_open_{false};  // changed by the thread
+  bool is_stale_ = false;             // the thread's
+  Error told_ = Error::None;          // in the log, the thread's, too
+  std::jthread thread_, heart_;       // last: they use all of them
 };
 
 }  // namespace

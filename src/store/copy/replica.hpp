@@ -8,6 +8,8 @@
 //     anew then, and when its newest revision is not one of the origin: that is another one, or was restored from a backup.
 //   - Twice a second the origin is asked for its newest revision. The copy is current for 3 seconds after a question, once it
 //     has that revision. So it is no longer when the daemon dies or is cut off, and programs wait, see make_copy_store().
+#include <chrono>
+#include <functional>
 #include <memory>
 #include <string>
 
@@ -20,6 +22,9 @@ struct ReplicaOptions {
   // origin that was restored is not told from what it was when it makes the same change again at the copy's newest revision.
   std::string origin{};
   Kept kept{};  // of the copy, whatever the origin keeps
+
+  // Returns when the origin was last known to be there. With it, programs also wait for an origin that is too busy to answer.
+  std::function<std::chrono::steady_clock::time_point()> last_contact{};
 };
 
 class Replica {

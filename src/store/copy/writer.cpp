@@ -78,6 +78,8 @@ class CopyWriter::Tables final : public Writer {
 CopyWriter::Place::Place(const std::string& name)
     : folder(made(name)), lock(lock_alone(folder)), page(folder.path() + "/copy") {
   page.doubt();
+  page.expect(CopyClock::now_ms());
+  page.beat();
 }
 
 CopyWriter::CopyWriter(std::string folder, const Kept& kept) : name_(std::move(folder)), kept_(kept) {

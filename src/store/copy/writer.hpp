@@ -31,6 +31,9 @@ class CopyWriter {
   const std::string& folder() const noexcept { return name_; }
   Revision revision() const noexcept { return revision_; }  // for any thread; 0: there is no copy yet
   CopyPageWriter& page() noexcept { return place_->page; }
+  void beat() noexcept {
+    if (place_) place_->page.beat();
+  }
   bool is_in_place() const noexcept { return place_->page.is_in_place(); }
 
   // Opens the database that is there, or makes an empty one. One that is damaged or of another format is thrown away. Once

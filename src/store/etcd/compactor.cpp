@@ -2,26 +2,20 @@
 
 #include <algorithm>
 
+#include "store/rules.hpp"
+
 namespace clus::store {
 namespace {
 
 const Bytes kFirst(1, '\0');  // key
 
-std::int64_t size_of(const Batch& batch) {
-  std::size_t bytes = 0;
-  for (const Event& event : batch.events) {
-    bytes += event.kv.key.size() + event.kv.value.size() + (event.before ? event.before->value.size() : 0);
-  }
-  return static_cast<std::int64_t>(bytes);
-}
-
 }  // namespace
 
 Status Compactor::run() {
-  Status done = watch_ ? Status{} : begin();
+  Status done = history_.empty() ? begin() : Status{};
   if (done) done = follow();
   if (done) done = forget();
-  if (!done) watch_.reset();
+  if (!done) history_.clear();
   return done;
 }
 
@@ -30,9 +24,6 @@ Status Compactor::begin() {
   if (!now) return now.error();
   const auto first = oldest(now->revision);
   if (!first) return first.error();
-  auto watch = store_.watch(kFirst, kFirst, *first + 1);
-  if (!watch) return watch.error();
-  watch_ = *std::move(watch);
   history_.assign(1, {.revision = *first});
   return {};
 }
@@ -42,7 +33,8 @@ Result<Revision> Compactor::oldest(Revision newest) {
   Revision forgotten = std::max<Revision>(newest - kept_.revisions, 1) - 1, known = newest;
   while (known - forgotten > 1) {
     const Revision middle = forgotten + (known - forgotten) / 2;
-    const auto found = store_.range({.key = kFirst, .count_only = true}, middle);
+    const auto watch = store_.follow(middle);
+    const auto found = watch ? (*watch)->next(0) : watch.error();
     if (!found && found.error() != Error::InvalidData) return found.error();
     (found ? known : forgotten) = middle;
   }
@@ -50,12 +42,16 @@ Result<Revision> Compactor::oldest(Revision newest) {
 }
 
 Status Compactor::follow() {
-  for (;;) {
-    const auto batch = watch_->next(0);
-    if (batch.error() == Error::WaitTimeout) return {};
+  const auto newest = store_.catch_up();
+  if (!newest) return newest.error();
+  const auto watch = store_.watch(kFirst, kFirst, history_.back().revision + 1);
+  if (!watch) return watch.error();
+  while (history_.back().revision < *newest) {
+    const auto batch = (*watch)->next(0);
     if (!batch) return batch.error();
-    history_.push_back({batch->revision, history_.back().bytes + size_of(*batch)});
+    history_.push_back({batch->revision, history_.back().bytes + static_cast<std::int64_t>(bytes_of(*batch))});
   }
+  return {};
 }
 
 Status Compactor::forget() {

@@ -1,7 +1,6 @@
 #pragma once
 // Forgets the history that is not Kept. etcd leaves that to whoever runs the cluster, and has no limit in bytes.
 #include <deque>
-#include <memory>
 
 #include "store/store.hpp"
 
@@ -29,7 +28,6 @@ class Compactor {
 
   Store& store_;
   const Kept kept_;
-  std::unique_ptr<Watch> watch_;
   std::deque<Counted> history_;  // the oldest revision that stays, and those after it
   Revision compacted_ = 0;
 };

@@ -1,6 +1,6 @@
 #include "store/etcd/etcd_owners.hpp"
 
-#include "store/etcd/contain.hpp"
+#include "store/contain.hpp"
 #include "store/etcd/lease.hpp"
 #include "store/owner_id.hpp"
 

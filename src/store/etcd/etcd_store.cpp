@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <atomic>
 
-#include "store/etcd/contain.hpp"
+#include "store/contain.hpp"
 #include "store/etcd/etcd_owners.hpp"
 #include "store/etcd/members.hpp"
 #include "store/etcd/messages.hpp"
@@ -50,15 +50,12 @@ class EtcdStore final : public Store {
   }
 
   Result<std::unique_ptr<Watch>> watch(Bytes key, Bytes end, Revision from) override {
-    if (key.empty() || from < 0) return Error::InvalidParameter;
-    return contain(Error::NoSystemResources, [&]() -> Result<std::unique_ptr<Watch>> {
-      if (from == 0) {
-        const auto newest = members_->revision();
-        if (!newest) return newest.error();
-        from = *newest + 1;
-      }
-      return std::unique_ptr<Watch>(std::make_unique<EtcdWatch>(members_, std::move(key), std::move(end), from));
-    });
+    return make_watch(std::move(key), std::move(end), from, true);
+  }
+
+  // etcd reads what was before for each key by itself, which is very slow for large transactions.
+  Result<std::unique_ptr<Watch>> follow(Revision from) override {
+    return make_watch(Bytes(kNoEnd), Bytes(kNoEnd), from, false);
   }
 
   // Leaves one revision more than asked for: a watch needs it to tell what was there before.
@@ -80,6 +77,19 @@ class EtcdStore final : public Store {
   }
 
  private:
+  Result<std::unique_ptr<Watch>> make_watch(Bytes key, Bytes end, Revision from, bool with_before) {
+    if (key.empty() || from < 0) return Error::InvalidParameter;
+    return contain(Error::NoSystemResources, [&]() -> Result<std::unique_ptr<Watch>> {
+      if (from == 0) {
+        const auto newest = members_->revision();
+        if (!newest) return newest.error();
+        from = *newest + 1;
+      }
+      return std::unique_ptr<Watch>(
+          std::make_unique<EtcdWatch>(members_, std::move(key), std::move(end), from, with_before));
+    });
+  }
+
   // A transaction of guards alone. Without a read in it, a member would answer by what it knows, and not ask a majority.
   Result<TxnResult> compare(const Txn& guards) {
     const Op read = Range{.key = Bytes(1, '\0'), .count_only = true};
@@ -94,9 +104,12 @@ class EtcdStore final : public Store {
 
 }  // namespace
 
+Opened open_etcd(const std::shared_ptr<Members>& members) {
+  return {std::make_unique<EtcdStore>(members), make_owners(members)};
+}
+
 Opened open_etcd(std::vector<net::Address> members, std::chrono::milliseconds longest) {
-  const auto shared = std::make_shared<Members>(std::move(members), longest);
-  return {std::make_unique<EtcdStore>(shared), make_owners(shared)};
+  return open_etcd(std::make_shared<Members>(std::move(members), Timing{.longest = longest}));
 }
 
 }  // namespace clus::store

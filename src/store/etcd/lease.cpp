@@ -3,7 +3,7 @@
 #include <condition_variable>
 #include <mutex>
 
-#include "store/etcd/contain.hpp"
+#include "store/contain.hpp"
 
 namespace clus::store::etcd {
 
@@ -16,7 +16,7 @@ Result<std::unique_ptr<Lease>> Lease::take(std::shared_ptr<Members> members, con
     const auto lease = lease_answer(*granted);
     if (!lease) return Error::ReadFault;
     const auto claimed = members->ask("/v3/kv/txn", claim_request(key, value, lease->id), true);
-    if (!claimed) return claimed.error() == Error::NotFound ? Error::NoQuorum : claimed.error();
+    if (!claimed) return claimed.error() == Error::NotFound ? Error::Unavailable : claimed.error();
     const auto ours = claim_answer(*claimed, lease->id);
     if (!ours) return Error::ReadFault;
     if (!*ours) return Error::ObjectAlreadyExists;

@@ -6,6 +6,7 @@
 
 #include "base/cause.hpp"
 #include "store/etcd/messages.hpp"
+#include "store/rules.hpp"
 
 namespace clus::store::etcd {
 namespace {
@@ -13,12 +14,12 @@ namespace {
 using net::Clock;
 using std::chrono::milliseconds;
 
-constexpr milliseconds kPause{50};       // before a request is tried again
-constexpr milliseconds kFresh{100};      // so long after an answer the member needs not show that it has a leader
-constexpr milliseconds kSilence{1'000};  // of a member, before it is asked whether it has a leader
-constexpr milliseconds kProof{2'000};    // for the answer to that
+constexpr milliseconds kPause{50};   // before a request is tried again
+constexpr milliseconds kFresh{100};  // so long after an answer the member needs not show that it has a leader
+constexpr milliseconds kBelief{
+    2'000};  // so long a member may believe in a leader that has no majority: four election timeouts
 
-constexpr std::string_view kRange = "/v3/kv/range";
+constexpr std::string_view kRange = "/v3/kv/range", kMemberList = "/v3/cluster/member/list";
 
 const Range& smallest_read() {
   static const Range kQuery{.key = Bytes(1, '\0'), .count_only = true};
@@ -37,7 +38,8 @@ std::optional<Error> end_of(const Refusal& refusal, bool repeatable) {
     case DataLoss:
       return Error::DatabaseCorrupt;
     case ResourceExhausted:
-      if (says("space exceeded")) return Error::DiskFull;
+      if (says("space exceeded"))
+        return cause::keep(Error::DiskFull, "The state of the site has reached the quota of etcd.");
       if (says("too many requests")) return std::nullopt;
       [[fallthrough]];
     case InvalidArgument:
@@ -59,7 +61,9 @@ const net::Headers& with_leader() {
 }
 
 Result<std::string> Members::ask(std::string_view path, const std::string& body, bool repeatable, net::Deadline last) {
-  for (const auto longest = Clock::now() + longest_;; std::this_thread::sleep_for(kPause)) {
+  if (const auto given_up = heard_.load() + kPatience; timing_.is_polled && Clock::now() < given_up)
+    last = std::min(last, given_up);
+  for (const auto longest = Clock::now() + timing_.longest;; std::this_thread::sleep_for(kPause)) {
     auto line = take();
     const bool reused = line->http.connected();
     Status done = send(*line, path, body, repeatable, last);
@@ -73,11 +77,12 @@ Result<std::string> Members::ask(std::string_view path, const std::string& body,
       if (answer) {
         if (const auto error = end_of(refusal(answer->body), repeatable)) return *error;
       }
-      done = answer ? Error::NoQuorum : answer.error();
+      done = answer ? Error::Unavailable : answer.error();
     }
     // A member that was started anew has closed the connections that it had, and may be well.
     if (!reused || done.error() != Error::ReadFault) leave(line->http.address());
-    if (Clock::now() >= std::min(last, longest)) return Error::NoQuorum;
+    if (timing_.is_polled) last = std::max(last, heard_.load() + kPatience);
+    if (Clock::now() >= std::min(last, longest)) return cause::keep(Error::Unavailable, kNoMajority);
   }
 }
 
@@ -95,9 +100,33 @@ Result<Revision> Members::revision(net::Deadline last) {
   return answer->revision;
 }
 
-void Members::leave(const net::Address& failed) noexcept {
-  std::size_t index = current_.load();
-  if (addresses_[index % addresses_.size()] == failed) current_.compare_exchange_strong(index, index + 1);
+Clock::time_point Members::last_contact() {
+  if (Clock::now() - heard_.load() > timing_.proof) {
+    auto line = take();
+    net::Deadline last = Clock::now() + kPatience;
+    if (follow_leader(*line, last))
+      give_back(std::move(line));
+    else
+      leave(line->http.address());
+  }
+  return heard_;
+}
+
+net::Address Members::current() const {
+  const std::lock_guard lock(mutex_);
+  return addresses_[current_];
+}
+
+void Members::leave(const net::Address& failed) {
+  const std::lock_guard lock(mutex_);
+  if (addresses_[current_] == failed) current_ = (current_ + 1) % addresses_.size();
+}
+
+void Members::use(std::vector<net::Address> addresses, bool to_first) {
+  const std::lock_guard lock(mutex_);
+  const auto same = std::find(addresses.begin(), addresses.end(), addresses_[current_]);
+  current_ = to_first || same == addresses.end() ? 0 : static_cast<std::size_t>(same - addresses.begin());
+  addresses_ = std::move(addresses);
 }
 
 std::unique_ptr<Members::Line> Members::take() {
@@ -105,9 +134,9 @@ std::unique_ptr<Members::Line> Members::take() {
   while (!idle_.empty()) {
     auto line = std::move(idle_.back());
     idle_.pop_back();
-    if (line->http.address() == current()) return line;
+    if (line->http.address() == addresses_[current_]) return line;
   }
-  return std::make_unique<Line>(current());
+  return std::make_unique<Line>(addresses_[current_]);
 }
 
 void Members::give_back(std::unique_ptr<Line> line) {
@@ -117,27 +146,31 @@ void Members::give_back(std::unique_ptr<Line> line) {
 
 // After an error the member has not got the request.
 Status Members::send(Line& line, std::string_view path, const std::string& body, bool repeatable, net::Deadline& last) {
-  if (const Status connected = line.http.connect(std::min(last, Clock::now() + kProof)); !connected) return connected;
+  if (const Status connected = line.http.connect(std::min(last, Clock::now() + timing_.proof)); !connected)
+    return connected;
   if (!repeatable && Clock::now() - line.heard > kFresh) {
     if (const Status following = follow_leader(line, last); !following) return following;
   }
   return line.http.post(path, with_leader(), body, Clock::now() + kPatience);
 }
 
-// Asks for a read that a majority has to confirm.
+// Asks for a read that a majority has to confirm, or for something that a member refuses without a leader.
 Status Members::follow_leader(Line& line, net::Deadline& last) {
-  const auto deadline = std::min(last, Clock::now() + kProof);
+  const auto deadline = std::min(last, Clock::now() + timing_.proof);
   if (const Status connected = line.http.connect(deadline); !connected) return connected;
-  if (const Status sent = line.http.post(kRange, with_leader(), range_request(smallest_read(), 0), deadline); !sent)
-    return sent;
+  const Status sent = timing_.is_polled
+                          ? line.http.post(kMemberList, with_leader(), "{}", deadline)
+                          : line.http.post(kRange, with_leader(), range_request(smallest_read(), 0), deadline);
+  if (!sent) return sent;
   const auto answer = line.http.answer(deadline);
   if (!answer) {
     line.http.close();  // the answer to this is none to the next request
     return answer.error();
   }
-  if (answer->status != 200) return Error::NoQuorum;
-  line.hear(*answer);
-  last = Clock::now() + kPatience;
+  if (answer->status != 200) return Error::Unavailable;
+  const milliseconds age = timing_.is_polled ? kBelief : milliseconds(0);
+  hear(line, *answer, age);
+  last = std::max(last, Clock::now() - age + kPatience);
   return {};
 }
 
@@ -145,9 +178,9 @@ Status Members::follow_leader(Line& line, net::Deadline& last) {
 // one is lost, as a rule, and then the member itself would only say so after 7 seconds.
 Result<net::Answer> Members::await_answer(Line& line, net::Deadline& last) {
   std::optional<Line> other;
-  for (const auto longest = Clock::now() + longest_; Clock::now() < longest;) {
-    auto answer = line.http.answer(std::min(last, Clock::now() + kSilence));
-    if (answer) line.hear(*answer);
+  for (const auto longest = Clock::now() + timing_.longest; Clock::now() < longest;) {
+    auto answer = line.http.answer(std::min(last, Clock::now() + timing_.silence));
+    if (answer) hear(line, *answer);
     if (answer || answer.error() != Error::WaitTimeout) return answer;
     if (!other) other.emplace(line.http.address());
     if (const Status following = follow_leader(*other, last); !following) {
@@ -160,10 +193,13 @@ Result<net::Answer> Members::await_answer(Line& line, net::Deadline& last) {
   return Error::WaitTimeout;
 }
 
-void Members::Line::hear(const net::Answer& answer) {
+void Members::hear(Line& line, const net::Answer& answer, milliseconds age) {
   if (answer.status != 200) return;
-  heard = Clock::now();
-  term = term_of(answer.body);
+  line.heard = Clock::now();
+  for (auto known = heard_.load();
+       known < line.heard - age && !heard_.compare_exchange_weak(known, line.heard - age);) {
+  }
+  line.term = term_of(answer.body);
 }
 
 }  // namespace clus::store::etcd

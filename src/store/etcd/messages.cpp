@@ -238,11 +238,11 @@ std::string compaction_request(Revision revision) {
   return json += '}';
 }
 
-std::string watch_request(Revision from) {
+std::string watch_request(Revision from, bool with_before) {
   std::string json = "{\"create_request\":{";
   add_keys(json, Bytes(1, '\0'), Bytes(1, '\0'));
   add(json, "start_revision", from);
-  add_true(json, "prev_kv");
+  if (with_before) add_true(json, "prev_kv");
   add_true(json, "fragment");  // else a thousand revisions come as one line, however large they are
   return json += "}}";
 }

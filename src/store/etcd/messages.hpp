@@ -13,7 +13,7 @@ namespace clus::store::etcd {
 std::string range_request(const Range& query, Revision at);
 std::string txn_request(const Txn& txn);
 std::string compaction_request(Revision revision);
-std::string watch_request(Revision from);  // of every key, with what was there before
+std::string watch_request(Revision from, bool with_before);  // of every key
 
 using LeaseId = std::int64_t;
 std::string grant_request(std::chrono::seconds time);

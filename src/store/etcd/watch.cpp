@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <thread>
 
-#include "store/etcd/contain.hpp"
+#include "store/contain.hpp"
 #include "store/etcd/messages.hpp"
 #include "store/rules.hpp"
 
@@ -15,7 +15,8 @@ using std::chrono::milliseconds;
 
 constexpr milliseconds kHeartbeat{1'000};  // while nothing comes, the newest revision is asked for so often
 constexpr milliseconds kOverdue{3'000};    // a stream that owes a revision and is silent for so long is dead
-constexpr milliseconds kHopeless{15'000};  // so long without a new revision that is owed, over any number of streams
+constexpr milliseconds kHopeless{60'000};  // so long without a new revision that is owed, over any number of streams
+constexpr milliseconds kGlance{250};       // a stream is listened to for so long before anything else is considered
 constexpr milliseconds kRenewal{50};       // before the next stream
 constexpr std::chrono::years kForever{1};  // what no clock could add to the present is cut off
 
@@ -34,9 +35,11 @@ Result<Batch> EtcdWatch::next(std::int64_t timeout_ms) {
 // Asks for the newest revision, and reads the stream until it has come so far.
 Result<Batch> EtcdWatch::wait(milliseconds timeout) {
   const auto start = Clock::now(), deadline = start + std::min<milliseconds>(timeout, kForever);
-  Revision newest = 0;  // 0: to be asked for
-  auto heard = start;   // when a majority or the stream last said something
-  auto moved = start;   // when the stream last owed nothing, or brought some of it
+  Revision newest = 0;              // 0: to be asked for
+  auto heard = start;               // when a majority or the stream last said something
+  auto moved = start;               // when the stream last owed nothing, or brought some of it
+  milliseconds overdue = kOverdue;  // doubles with each stream: what is owed may be large
+  if (const Status listened = listen(std::min(deadline, start + kGlance)); !listened) return listened.error();
   for (;;) {
     if (cancelled_) return Error::Aborted;
     if (!found_.empty()) {
@@ -53,7 +56,7 @@ Result<Batch> EtcdWatch::wait(milliseconds timeout) {
     const bool owes = position_ <= newest;
     if (!owes && (Clock::now() >= deadline || interrupted_.exchange(false))) return Error::WaitTimeout;
     const Revision before = position_;
-    const Status received = receive(owes ? heard + kOverdue : std::min(deadline, heard + kHeartbeat));
+    const Status received = receive(owes ? Clock::now() + kGlance : std::min(deadline, heard + kHeartbeat));
     const auto now = Clock::now();
     if (received) heard = now;
     if (!owes || position_ != before) moved = now;
@@ -62,10 +65,26 @@ Result<Batch> EtcdWatch::wait(milliseconds timeout) {
     if (now >= moved + kHopeless) return Error::ReadFault;
     const bool late = received.error() == Error::WaitTimeout;
     if (late && !owes && now < heard + kHeartbeat) continue;  // it was woken, or the time is up
-    if (late && owes && now < heard + kOverdue) continue;
+    if (late && owes && now < heard + overdue) continue;
+    if (late && owes) overdue *= 2;
     if (!late || owes) change_stream(received.error());
     newest = 0;
   }
+}
+
+// Takes a batch that comes by itself. While changes follow each other, that spares a question to the majority for each.
+Status EtcdWatch::listen(net::Deadline deadline) {
+  while (found_.empty() && has_stream() && !cancelled_ && !interrupted_ && Clock::now() < deadline) {
+    const Error error = receive(deadline).error();
+    if (error == Error::InvalidData) return error;
+    if (error != Error::None && error != Error::WaitTimeout) change_stream(error);
+  }
+  return {};
+}
+
+// A member that has failed other requests is not waited for.
+bool EtcdWatch::has_stream() const {
+  return stream_ && stream_->connected() && stream_->address() == members_->current();
 }
 
 // The member that ended the stream in order may be well; one that is silent or gone is not.
@@ -77,7 +96,7 @@ void EtcdWatch::change_stream(Error reason) {
 
 // Takes one line of the stream, if any comes in time.
 Status EtcdWatch::receive(net::Deadline deadline) {
-  if (!stream_ || !stream_->connected()) {
+  if (!has_stream()) {
     if (const Status connected = connect(); !connected || cancelled_ || interrupted_) return connected;
   }
   const auto line = stream_->line(deadline);
@@ -92,10 +111,11 @@ Status EtcdWatch::connect() {
     stream_ = std::make_unique<net::HttpConnection>(members_->current());
   }
   arriving_ = {};
-  const auto deadline = Clock::now() + kOverdue;
+  const auto deadline = Clock::now() + kHeartbeat;
   Status done = stream_->connect(deadline);
   if (done)
-    done = stream_->post("/v3/watch", with_leader(), watch_request(std::max<Revision>(position_ - 1, 1)), deadline);
+    done = stream_->post("/v3/watch", with_leader(), watch_request(std::max<Revision>(position_ - 1, 1), with_before_),
+                         deadline);
   return done.error() == Error::WaitTimeout ? Error::ReadFault : done;
 }
 
@@ -109,7 +129,7 @@ Status EtcdWatch::take(std::string_view line) {
     if (event.kv.mod_rev != arriving_.revision) finish_batch();
     arriving_.revision = event.kv.mod_rev;
     if (!Span{key_, end_}.contains(event.kv.key)) continue;
-    if (!is_whole(event)) {
+    if (with_before_ && !is_whole(event)) {
       stream_->close();
       return Error::InvalidData;
     }

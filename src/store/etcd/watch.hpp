@@ -15,10 +15,11 @@ namespace clus::store::etcd {
 // etcd says nothing to a watch for whose keys there is no change, and nothing when its connection is dead, either.
 class EtcdWatch final : public Watch {
  public:
-  EtcdWatch(std::shared_ptr<Members> members, Bytes key, Bytes end, Revision from)
+  EtcdWatch(std::shared_ptr<Members> members, Bytes key, Bytes end, Revision from, bool with_before)
       : members_(std::move(members)),
         key_(std::move(key)),
         end_(std::move(end)),
+        with_before_(with_before),
         position_(std::max<Revision>(from, 2)) {}  // nothing has happened in the first revision
 
   Result<Batch> next(std::int64_t timeout_ms) override;
@@ -27,6 +28,8 @@ class EtcdWatch final : public Watch {
 
  private:
   Result<Batch> wait(std::chrono::milliseconds timeout);
+  Status listen(net::Deadline deadline);
+  bool has_stream() const;
   Status receive(net::Deadline deadline);
   void change_stream(Error reason);
   Status connect();
@@ -36,6 +39,7 @@ class EtcdWatch final : public Watch {
 
   const std::shared_ptr<Members> members_;
   const Bytes key_, end_;
+  const bool with_before_;
   Revision position_;  // the first revision that has not wholly arrived
   Batch arriving_;     // of which more may come
   std::deque<Batch> found_;

@@ -41,7 +41,7 @@ TEST_F(Copies, have_what_made_a_guard_fail) {
   }
 }
 
-TEST_F(Copies, are_behind_for_a_moment_but_not_for_a_watch_of_the_past) {
+TEST_F(Copies, are_behind_for_a_moment_but_catch_up_when_asked) {
   const auto from_now_on = *copy_->watch("a", {}, 0);
   line_.hold_watches();
   const Revision made = put(*origin_, "a", "1");
@@ -50,16 +50,15 @@ TEST_F(Copies, are_behind_for_a_moment_but_not_for_a_watch_of_the_past) {
     std::this_thread::sleep_for(std::chrono::milliseconds(100));
     line_.let_watches_go_on();
   });
-  const auto past = copy_->watch("a", {}, made);
-  ASSERT_TRUE(past);
-  EXPECT_EQ((*past)->next(0).error(), Error::None);
+  EXPECT_EQ(*copy_->catch_up(), made);
+  EXPECT_EQ(from_now_on->next(0).error(), Error::None);
   later.join();
 }
 
 TEST_F(Copies, change_nothing_while_they_are_not_current) {
   line_.cut();
   while (replica_->wait(1, 0)) std::this_thread::yield();
-  EXPECT_EQ(copy_->txn(put_of("a", "1")).error(), Error::NoQuorum);
+  EXPECT_EQ(copy_->txn(put_of("a", "1")).error(), Error::Unavailable);
   EXPECT_FALSE(get(*origin_, "a"));
 }
 
@@ -92,7 +91,7 @@ TEST_F(Copies, say_that_the_outcome_of_a_change_is_unknown_when_they_do_not_get_
     return copy->txn({.guards = {there}, .then = {Put{"a", "2"}}});
   });
   EXPECT_EQ(copy->txn({.then = {Put{"a", "1"}}}).error(), Error::OutcomeUnknown);
-  EXPECT_EQ(refused.get().error(), Error::NoQuorum) << "it has changed nothing";
+  EXPECT_EQ(refused.get().error(), Error::Unavailable) << "it has changed nothing";
   EXPECT_EQ(get(*origin_, "a")->value, "1");
 }
 
@@ -100,10 +99,10 @@ TEST_F(Copies, can_be_opened_before_there_is_one) {
   const std::string later = state() + "-later";
   const auto copy = make_copy_store(later, to(*origin_));
   EXPECT_NE(copy->change_count(), copy->change_count());
-  std::thread reader([&] { EXPECT_EQ(get(*copy, "a")->value, "1"); });
+  EXPECT_EQ(copy->range({.key = "a"}).error(), Error::Unavailable);
   put(*origin_, "a", "1");
   const auto replica = follow(*origin_, later);
-  reader.join();
+  EXPECT_EQ(get(*copy, "a")->value, "1");
 }
 
 // The log of changes begins anew several times meanwhile, which readers do not keep from happening.

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "../../files.hpp"
+#include "../remote/served.hpp"
 #include "store/copy/copy_store.hpp"
 #include "store/copy/replica.hpp"
 #include "store/memory/memory_owners.hpp"
@@ -17,7 +18,7 @@ namespace clus::store::test {
 
 using clus::test::Folder;
 
-inline constexpr const char* kKinds[] = {"copy"};
+inline constexpr const char* kKinds[] = {"copy", "remote"};
 inline constexpr const char* kSharedKind = "copy";
 inline constexpr int kMany = 5'000;    // writes that take a moment
 inline constexpr unsigned kSeeds = 8;  // of random tests
@@ -38,11 +39,16 @@ inline std::unique_ptr<Replica> follow(Store& origin, const std::string& folder,
 inline std::shared_ptr<Store> to(Store& store) { return {std::shared_ptr<void>(), &store}; }
 
 struct Fixture {
-  explicit Fixture(const std::string& /*kind*/, Kept kept = {})
-      : replica(follow(*origin.store, state_in(folder), {.kept = kept})), opened(open_again()) {}
+  explicit Fixture(const std::string& kind, Kept kept = {})
+      : replica(follow(*origin.store, state_in(folder), {.kept = kept})),
+        served(kind == "remote" ? std::make_unique<Served>(*replica, state_in(folder), *origin.owners) : nullptr),
+        opened(open_again()) {}
 
   // The same state once more, as another process opens it.
-  Opened open_again() const { return {make_copy_store(state_in(folder), to(replica->origin())), make_memory_owners()}; }
+  Opened open_again() const {
+    if (served) return served->open();
+    return {make_copy_store(state_in(folder), to(replica->origin())), make_memory_owners()};
+  }
 
   // Returns when what is not Kept is forgotten, which the copy does by itself.
   void forget() {}
@@ -50,6 +56,7 @@ struct Fixture {
   const Folder folder;
   const Opened origin = open_memory();
   const std::unique_ptr<Replica> replica;
+  const std::unique_ptr<Served> served;
   Opened opened;
 };
 

@@ -22,15 +22,15 @@ class Line final : public Store {
   void lead_to(Store& end) { end_ = &end; }  // watches that are open go on with the old one, and hear nothing more
 
   Result<TxnResult> txn(const Txn& txn) override {
-    if (is_cut_) return Error::NoQuorum;
+    if (is_cut_) return Error::Unavailable;
     return end()->txn(txn);
   }
   Result<RangeResult> range(const Range& query, Revision at) override {
-    if (is_cut_) return Error::NoQuorum;
+    if (is_cut_) return Error::Unavailable;
     return end()->range(query, at);
   }
   Result<std::unique_ptr<Watch>> watch(Bytes key, Bytes end, Revision from) override {
-    if (is_cut_) return Error::NoQuorum;
+    if (is_cut_) return Error::Unavailable;
     auto watch = this->end()->watch(std::move(key), std::move(end), from);
     if (!watch) return watch;
     return std::unique_ptr<Watch>(std::make_unique<Hearing>(*this, *std::move(watch)));
@@ -43,7 +43,7 @@ class Line final : public Store {
    public:
     Hearing(const Line& line, std::unique_ptr<Watch> watch) : line_(line), watch_(std::move(watch)) {}
     Result<Batch> next(std::int64_t timeout_ms) override {
-      if (line_.is_cut_) return Error::NoQuorum;
+      if (line_.is_cut_) return Error::Unavailable;
       if (!heard_) {
         auto batch = watch_->next(timeout_ms);
         if (!batch) return batch;

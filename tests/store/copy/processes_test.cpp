@@ -95,7 +95,7 @@ TEST_F(Processes, go_on_when_a_killed_daemon_is_back) {
   daemon->kill();
   std::string answer = reader.ask("get a");
   while (answer == "1") answer = reader.ask("get a");
-  EXPECT_EQ(answer, "error 5925") << "nobody can confirm it";
+  EXPECT_EQ(answer, "error 1722") << "nobody can confirm it";
   put(*origin_, "a", "2");
   daemon = std::make_unique<Peer>(*this, "daemon");
   EXPECT_EQ(reader.ask("next"), "2");

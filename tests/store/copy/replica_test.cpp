@@ -204,10 +204,10 @@ TEST_F(Following, has_no_current_copy_while_it_is_cut_off) {
   auto range = at_once([&] { return copy_->range({.key = "later"}).error(); });
   auto txn = at_once([&] { return copy_->txn({.then = {Range{.key = "later"}}}).error(); });
   auto another = at_once([&] { return copy_->watch("later", {}, 0).error(); });
-  EXPECT_EQ(watch->next(0).error(), Error::NoQuorum);
-  EXPECT_EQ(range.get(), Error::NoQuorum);
-  EXPECT_EQ(txn.get(), Error::NoQuorum);
-  EXPECT_EQ(another.get(), Error::NoQuorum);
+  EXPECT_EQ(watch->next(0).error(), Error::Unavailable);
+  EXPECT_EQ(range.get(), Error::Unavailable);
+  EXPECT_EQ(txn.get(), Error::Unavailable);
+  EXPECT_EQ(another.get(), Error::Unavailable);
   line_.heal();
   const auto batch = watch->next(kLongEnough_ms);
   ASSERT_TRUE(batch);

@@ -51,7 +51,7 @@ class Writer {
   void run() {
     while (!stops_) {
       const Error end = opened_.store->txn(put_of(key(ends_.size()), "")).error();
-      EXPECT_TRUE(end == Error::None || end == Error::OutcomeUnknown || end == Error::NoQuorum) << to_win32(end);
+      EXPECT_TRUE(end == Error::None || end == Error::OutcomeUnknown || end == Error::Unavailable) << to_win32(end);
       ends_.push_back(end);
       if (end != Error::None) continue;
       std::unique_lock lock(mutex_);
@@ -77,7 +77,7 @@ void expect_every_revision(Store& store) {
   const auto watch = *store.watch(Bytes(1, '\0'), Bytes(1, '\0'), 2);
   for (Revision expected = 2;;) {
     const auto batch = watch->next(kLong_ms);
-    if (batch.error() == Error::NoQuorum) continue;  // an election may take longer than the store waits
+    if (batch.error() == Error::Unavailable) continue;  // an election may take longer than the store waits
     ASSERT_EQ(batch.error(), Error::None);
     ASSERT_EQ(batch->revision, expected++);
     if (batch->events.at(0).kv.key == "end") return;

@@ -22,7 +22,7 @@ class Majority : public testing::TestWithParam<bool> {
   static std::thread expect_no_quorum(Call call) {
     return std::thread([call] {
       const auto start = net::Clock::now();
-      EXPECT_EQ(call().error(), Error::NoQuorum);
+      EXPECT_EQ(call().error(), Error::Unavailable);
       EXPECT_LT(net::Clock::now() - start, 3 * etcd::kPatience) << "while the machine is busy";
     });
   }

@@ -5,7 +5,7 @@
 
 #include "base/error.hpp"
 
-namespace clus::store::etcd {
+namespace clus::store {
 
 // Runs a body that returns a Result. `error` stands for whatever it throws, which is want of memory or of file handles.
 template <class Body>
@@ -17,4 +17,4 @@ auto contain(Error error, Body&& body) noexcept -> decltype(body()) {
   }
 }
 
-}  // namespace clus::store::etcd
+}  // namespace clus::store

@@ -1,0 +1,17 @@
+# The library has only the loader. Sockets, HTTP and TLS are in a module that it loads when a program first asks a daemon.
+add_library(clus_net_loader STATIC loader.cpp)
+target_include_directories(clus_net_loader PUBLIC ${PROJECT_BINARY_DIR}/layers/net)
+target_link_libraries(clus_net_loader PUBLIC clus_base PRIVATE ${CMAKE_DL_LIBS})
+if(NOT CLUSAPI_TLS)
+  return()
+endif()
+
+add_library(clusapi_net SHARED module.cpp)
+target_link_libraries(clusapi_net PRIVATE clus_net_tls)
+set_target_properties(clusapi_net PROPERTIES OUTPUT_NAME clusapi-net)
+if(WIN32)
+  set_target_properties(clusapi_net PROPERTIES PREFIX "")
+else()
+  file(CONFIGURE OUTPUT exports.map CONTENT "{ global: clusapi_open_channel_1; local: *; };\n")
+  target_link_options(clusapi_net PRIVATE -Wl,--version-script=${CMAKE_CURRENT_BINARY_DIR}/exports.map)
+endif()

@@ -1,0 +1,73 @@
+#include "net/module/loader.hpp"
+
+#include <atomic>
+
+#include "base/cause.hpp"
+
+#if defined(_WIN32)
+#include <windows.h>
+#else
+#include <dlfcn.h>
+#endif
+
+namespace clus::net {
+namespace {
+
+constinit std::atomic<OpenChannel*> g_entry{nullptr};
+
+#if defined(_WIN32)
+
+constexpr char kModule[] = "clusapi-net.dll";
+
+OpenChannel* load_module(std::string& why_not) {
+  HMODULE own = nullptr;
+  GetModuleHandleExW(GET_MODULE_HANDLE_EX_FLAG_FROM_ADDRESS | GET_MODULE_HANDLE_EX_FLAG_UNCHANGED_REFCOUNT,
+                     reinterpret_cast<LPCWSTR>(&g_entry), &own);
+  std::wstring path(32'768, L'\0');
+  path.resize(GetModuleFileNameW(own, path.data(), static_cast<DWORD>(path.size())));
+  path.erase(path.find_last_of(L"\\/") + 1).append(kModule, kModule + sizeof kModule - 1);
+  const HMODULE loaded = LoadLibraryExW(path.c_str(), nullptr, LOAD_WITH_ALTERED_SEARCH_PATH);
+  const FARPROC entry = loaded != nullptr ? GetProcAddress(loaded, kOpenChannel) : nullptr;
+  if (entry == nullptr) why_not = "error " + std::to_string(GetLastError());
+  return reinterpret_cast<OpenChannel*>(reinterpret_cast<void*>(entry));
+}
+
+#else
+
+constexpr char kModule[] = "libclusapi-net.so";
+
+OpenChannel* load_module(std::string& why_not) {
+  Dl_info own{};
+  std::string path = ::dladdr(kModule, &own) != 0 ? own.dli_fname : "";
+  path.erase(path.rfind('/') + 1).append(kModule);
+  void* loaded = ::dlopen(path.c_str(), RTLD_NOW | RTLD_LOCAL);
+  if (loaded == nullptr) {
+    why_not = ::dlerror();
+    loaded = ::dlopen(kModule, RTLD_NOW | RTLD_LOCAL);
+  }
+  if (loaded == nullptr) return nullptr;
+  why_not = "it is of another version";
+  return reinterpret_cast<OpenChannel*>(::dlsym(loaded, kOpenChannel));
+}
+
+#endif
+
+}  // namespace
+
+Result<OwnedChannel> open_channel(const Address& address, const std::string& certificate_file) {
+  OpenChannel* entry = g_entry.load();
+  if (entry == nullptr) {
+    std::string why_not;
+    entry = load_module(why_not);
+    if (entry == nullptr)
+      return cause::keep(Error::BadConfiguration, std::string("The engine clusnode needs ") + kModule +
+                                                      ", which cannot be loaded (" + why_not +
+                                                      "). Put it beside the library.");
+    g_entry.store(entry);
+  }
+  OwnedChannel channel(entry(address.host.c_str(), address.port, certificate_file.c_str(), address.socket.c_str()));
+  if (!channel) return Error::NotEnoughMemory;
+  return channel;
+}
+
+}  // namespace clus::net

@@ -1,0 +1,53 @@
+#include "net/resolver.hpp"
+
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+#include <future>
+#include <map>
+#include <mutex>
+#include <thread>
+
+namespace clus::net {
+namespace {
+
+using Addresses = std::vector<boost::asio::ip::address>;
+
+struct Found {
+  std::mutex mutex;
+  std::map<std::string, Addresses> by_name;
+};
+
+// Never destroyed: a thread may still look something up when the process ends.
+Found& found_so_far() {
+  static auto* const found = new Found;
+  return *found;
+}
+
+error_code look_up(const std::string& host) {
+  boost::asio::io_context io(1);
+  error_code error;
+  Addresses addresses;
+  for (const auto& entry : boost::asio::ip::tcp::resolver(io).resolve(host, "", error))
+    addresses.push_back(entry.endpoint().address());
+  const std::lock_guard lock(found_so_far().mutex);
+  if (!error) found_so_far().by_name[host] = std::move(addresses);
+  return error;
+}
+
+}  // namespace
+
+Addresses resolve(const std::string& host, std::chrono::steady_clock::time_point deadline, error_code& error) {
+  if (const auto numeric = boost::asio::ip::make_address(host, error); !error) return {numeric};
+  std::packaged_task<error_code()> task([host] { return look_up(host); });
+  auto outcome = task.get_future();
+  std::thread(std::move(task)).detach();
+  const bool has_ended =
+      outcome.wait_for((deadline - std::chrono::steady_clock::now()) / 2) == std::future_status::ready;
+  const std::lock_guard lock(found_so_far().mutex);
+  const Addresses& addresses = found_so_far().by_name[host];
+  error.clear();
+  if (addresses.empty()) error = has_ended ? outcome.get() : boost::asio::error::host_not_found_try_again;
+  return addresses;
+}
+
+}  // namespace clus::net

@@ -1,0 +1,158 @@
+#include "store/remote/service.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/cause.hpp"
+#include "store/copy/copy_store.hpp"
+#include "store/remote/wire.hpp"
+#include "store/rules.hpp"
+
+namespace clus::store::remote {
+namespace {
+
+constexpr std::int64_t kLongestWait_ms = 1'000;
+constexpr std::size_t kEnoughChanges = 256u << 10;  // bytes of one answer
+
+template <class T>
+void send(net::Reply& reply, const Result<T>& result) {
+  const Error error = result.error();
+  reply.answer(200, result ? to_wire(error, *result) : to_wire(error, std::string(cause::kept_for(error))),
+               "application/octet-stream");
+}
+
+}  // namespace
+
+Service::Service(Replica& replica, const std::string& folder, Owners& owners)
+    : replica_(replica),
+      owners_(owners),
+      copy_(make_copy_store(folder, {std::shared_ptr<void>(), &replica.origin()})) {}
+
+net::Limits Service::limits() {
+  return {.connections = 4'000, .heartbeat = std::chrono::milliseconds(250), .tells_progress = true, .handlers = 32};
+}
+
+template <class Request>
+bool Service::serve_as(const net::Request& request, net::Reply& reply) {
+  if (request.target != Request::kTarget) return false;
+  const auto asked = from_wire<Request>(request.body, kMaxOps);
+  send<typename Request::Answer>(reply, asked ? answer(*asked, request.caller) : asked.error());
+  return true;
+}
+
+void Service::serve(const net::Request& request, net::Reply reply) {
+  cause::forget();
+  if (request.target == WaitRequest::kTarget) return park(request, std::move(reply));
+  const bool is_known = serve_as<TxnRequest>(request, reply) || serve_as<RangeRequest>(request, reply) ||
+                        serve_as<CatchUpRequest>(request, reply) || serve_as<CompactRequest>(request, reply) ||
+                        serve_as<ChangesRequest>(request, reply) || serve_as<HoldRequest>(request, reply) ||
+                        serve_as<ReleaseRequest>(request, reply) || serve_as<HeldRequest>(request, reply);
+  if (!is_known) reply.answer(404, R"({"error":"This version of clusnode does not know the request."})");
+}
+
+// ---- the store -------------------------------------------------------------------------------------------------------
+
+// A program that comes from another daemon may know more than this copy.
+Status Service::reach(Revision seen) { return seen > replica_.revision() ? copy_->catch_up().error() : Error::None; }
+
+Result<Revision> Service::current_revision() {
+  const auto found = copy_->range({.key = Bytes(kNoEnd)});
+  if (!found) return found.error();
+  return found->revision;
+}
+
+Result<TxnResult> Service::answer(const TxnRequest& request, const Client&) {
+  if (const Status reached = reach(request.seen); !reached) return reached.error();
+  return copy_->txn(request.txn);
+}
+
+Result<RangeResult> Service::answer(const RangeRequest& request, const Client&) {
+  if (const Status reached = reach(request.seen); !reached) return reached.error();
+  return copy_->range(request.query, request.at);
+}
+
+Result<Revision> Service::answer(const CatchUpRequest&, const Client&) { return copy_->catch_up(); }
+
+Result<Nothing> Service::answer(const CompactRequest& request, const Client&) {
+  if (const Status done = copy_->compact(request.revision); !done) return done.error();
+  return Nothing{};
+}
+
+Result<ChangesRequest::Answer> Service::answer(const ChangesRequest& request, const Client&) {
+  if (const Status reached = reach(request.seen); !reached) return reached.error();
+  const auto newest = current_revision();
+  if (!newest) return newest.error();
+  const auto watch = copy_->watch(request.key, request.end, request.from);
+  if (!watch) return watch.error();
+  ChangesRequest::Answer changes{.next = request.from};
+  for (std::size_t bytes = 0; bytes < kEnoughChanges;) {
+    auto batch = (*watch)->next(0);
+    if (batch.error() == Error::WaitTimeout) {
+      changes.next = std::max(changes.next, *newest + 1);
+      break;
+    }
+    if (!batch) return batch.error();
+    bytes += bytes_of(*batch);
+    changes.next = batch->revision + 1;
+    changes.batches.push_back(*std::move(batch));
+  }
+  return changes;
+}
+
+void Service::park(const net::Request& request, net::Reply reply) {
+  const auto asked = from_wire<WaitRequest>(request.body);
+  if (!asked) return send<Nothing>(reply, asked.error());
+  const std::lock_guard lock(mutex_);
+  const Revision now = replica_.revision();
+  if (now >= asked->revision) return send<Nothing>(reply, Nothing{});
+  if (parked_.empty()) parked_at_ = now;
+  parked_.push_back(std::move(reply));
+  has_parked_.notify_one();
+}
+
+void Service::wake_parked(const std::stop_token& stop) {
+  std::unique_lock lock(mutex_);
+  while (has_parked_.wait(lock, stop, [this] { return !parked_.empty(); })) {
+    const Revision next = parked_at_ + 1;
+    lock.unlock();
+    (void)replica_.wait(next, kLongestWait_ms);
+    lock.lock();
+    for (net::Reply& reply : std::exchange(parked_, {})) send<Nothing>(reply, Nothing{});
+  }
+}
+
+// ---- owners ----------------------------------------------------------------------------------------------------------
+// Each looks at the copy first, so that nobody waits for a majority that is known to be lost. No hold ends under the mutex.
+
+Result<Nothing> Service::answer(const HoldRequest& request, const Client& caller) {
+  if (const auto current = current_revision(); !current) return current.error();
+  auto hold = owners_.hold(request.id);
+  if (!hold) return hold.error();
+  std::unique_lock lock(mutex_);
+  const auto [entry, is_first] = holds_.try_emplace(caller);
+  entry->second.swap(*hold);
+  lock.unlock();
+  if (is_first) {
+    caller->when_gone([this, entry = entry] {
+      std::unique_lock again(mutex_);
+      const auto ended = holds_.extract(entry);
+      again.unlock();
+    });
+  }
+  return Nothing{};
+}
+
+Result<Nothing> Service::answer(const ReleaseRequest&, const Client& caller) {
+  if (const auto current = current_revision(); !current) return current.error();
+  std::unique_ptr<Owners::Hold> ended;
+  const std::lock_guard lock(mutex_);
+  if (const auto entry = holds_.find(caller); entry != holds_.end()) ended = std::move(entry->second);
+  return Nothing{};
+}
+
+Result<bool> Service::answer(const HeldRequest& request, const Client&) {
+  if (const auto current = current_revision(); !current) return current.error();
+  return owners_.held(request.id);
+}
+
+}  // namespace clus::store::remote

@@ -1,0 +1,59 @@
+#pragma once
+// The daemon's side of protocol.hpp. It reads in the machine's copy, and answers a change once the copy has it.
+#include <condition_variable>
+#include <list>
+#include <map>
+#include <memory>
+#include <mutex>
+#include <thread>
+
+#include "net/server/http_server.hpp"
+#include "store/copy/replica.hpp"
+#include "store/owner.hpp"
+#include "store/remote/protocol.hpp"
+
+namespace clus::store::remote {
+
+// Outlives the server that calls it.
+class Service {
+ public:
+  // The replica keeps its copy in `folder`.
+  Service(Replica& replica, const std::string& folder, Owners& owners);
+
+  static net::Limits limits();  // of that server
+  void serve(const net::Request& request, net::Reply reply);
+
+  Store& copy() noexcept { return *copy_; }
+
+ private:
+  using Client = std::shared_ptr<net::Caller>;
+
+  template <class Request>
+  bool serve_as(const net::Request& request, net::Reply& reply);
+
+  Result<TxnResult> answer(const TxnRequest& request, const Client&);
+  Result<RangeResult> answer(const RangeRequest& request, const Client&);
+  Result<Revision> answer(const CatchUpRequest&, const Client&);
+  Result<Nothing> answer(const CompactRequest& request, const Client&);
+  Result<ChangesRequest::Answer> answer(const ChangesRequest& request, const Client&);
+  Result<Nothing> answer(const HoldRequest& request, const Client& caller);
+  Result<Nothing> answer(const ReleaseRequest&, const Client& caller);
+  Result<bool> answer(const HeldRequest& request, const Client&);
+
+  Status reach(Revision seen);
+  Result<Revision> current_revision();
+  void park(const net::Request& request, net::Reply reply);
+  void wake_parked(const std::stop_token& stop);
+
+  Replica& replica_;
+  Owners& owners_;
+  const std::unique_ptr<Store> copy_;
+  std::mutex mutex_;  // of what follows
+  std::map<Client, std::unique_ptr<Owners::Hold>> holds_;
+  std::list<net::Reply> parked_;  // they wait without a thread of their own
+  Revision parked_at_ = 0;        // of the copy, when the first of them came
+  std::condition_variable_any has_parked_;
+  std::jthread waker_{[this](const std::stop_token& stop) { wake_parked(stop); }};
+};
+
+}  // namespace clus::store::remote

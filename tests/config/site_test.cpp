@@ -1,0 +1,60 @@
+#include <gtest/gtest.h>
+
+#include "../files.hpp"
+#include "config/config.hpp"
+
+namespace clus::config {
+namespace {
+
+TEST(Endpoints, are_hosts_with_or_without_a_port) {
+  EXPECT_EQ(parse_endpoint("n1.example.org"), (Endpoint{"n1.example.org", 3343}));
+  EXPECT_EQ(parse_endpoint("10.0.0.1:80"), (Endpoint{"10.0.0.1", 80}));
+  EXPECT_EQ(parse_endpoint("fd00::1"), (Endpoint{"fd00::1", 3343}));
+  EXPECT_EQ(parse_endpoint("[fd00::1]:80"), (Endpoint{"fd00::1", 80}));
+  for (const char* wrong : {"", ":80", "n1:", "n1:0", "n1:65536", "n1:8x", "[n1]", "[", "n 1", "https://n1", "n1,n2"})
+    EXPECT_FALSE(parse_endpoint(wrong)) << wrong;
+}
+
+class MachineOfSite : public testing::Test {
+ protected:
+  MachineOfSite() {
+    std::filesystem::create_directories(root_ / "etc/clusapi");
+    root_.write(kMachineConfiguration, R"({"engine": "clusnode"})");
+    environment_.machine_root = environment_.default_state_dir = test::utf8(root_.path());
+  }
+  Result<Config> loaded() { return load(environment_, problem_); }
+
+  const test::Folder root_;
+  Environment environment_;
+  Problem problem_;
+};
+
+TEST_F(MachineOfSite, leads_programs_to_its_daemon_also_without_a_home_folder) {
+  environment_.default_state_dir.clear();
+  EXPECT_EQ(loaded()->engine, Engine::Clusnode);
+  EXPECT_EQ(loaded()->clusnode.folder, test::utf8(root_ / "run" / "clusapi"));
+}
+
+TEST_F(MachineOfSite, leaves_programs_alone_that_name_a_state_folder_or_a_file) {
+  environment_.state_dir = environment_.default_state_dir;
+  EXPECT_EQ(loaded()->engine, Engine::Embedded);
+  environment_.state_dir.reset();
+  environment_.config_file = root_.write("own.json", "{}");
+  EXPECT_EQ(loaded()->engine, Engine::Embedded);
+}
+
+TEST_F(MachineOfSite, is_named_by_programs_elsewhere_together_with_a_certificate) {
+  environment_.machine_root.reset();
+  for (const char* wrong : {R"({"engine": "clusnode"})", R"({"clusnode": {"machines": ["n1"]}})"}) {
+    environment_.config_file = root_.write("own.json", wrong);
+    EXPECT_EQ(loaded().error(), Error::BadConfiguration);
+    EXPECT_NE(problem_.text.find("machines and certificate"), std::string::npos) << problem_.text;
+  }
+  root_.write("own.json",
+              R"({"engine": "clusnode", "clusnode": {"machines": ["n1", "n2:7"], "certificate": "a.pem"}})");
+  EXPECT_EQ(loaded()->clusnode.machines, (std::vector<Endpoint>{{"n1"}, {"n2", 7}}));
+  EXPECT_EQ(loaded()->clusnode.certificate, test::utf8(root_ / "a.pem"));
+}
+
+}  // namespace
+}  // namespace clus::config

@@ -1,0 +1,91 @@
+// Transactions over a store that several machines share.
+#include "model/turn.hpp"
+
+#include <atomic>
+#include <thread>
+
+#include "fixture.hpp"
+
+namespace clus::model {
+namespace {
+
+class ReplicatedStore final : public store::Store {
+ public:
+  Result<store::TxnResult> txn(const store::Txn& txn) override { return rows_->txn(txn); }
+  Result<store::RangeResult> range(const store::Range& query, store::Revision at) override {
+    return rows_->range(query, at);
+  }
+  Result<std::unique_ptr<store::Watch>> watch(store::Bytes key, store::Bytes end, store::Revision from) override {
+    return rows_->watch(std::move(key), std::move(end), from);
+  }
+  Status compact(store::Revision revision) override { return rows_->compact(revision); }
+  std::uint64_t change_count() const noexcept override { return rows_->change_count(); }
+  bool is_replicated() const noexcept override { return true; }
+  Result<store::Revision> catch_up() override {
+    if (missed) std::exchange(missed, {})();
+    return rows_->catch_up();
+  }
+
+  std::function<void()> missed;  // what another machine has done, and this one has not heard of
+
+ private:
+  const std::unique_ptr<store::Store> rows_ = store::open_memory().store;
+};
+
+class SeveralMachines : public testing::Test {
+ protected:
+  Status write(const std::string& scope = "seq") {
+    return run(context_, {scope}, [](Transaction& tx) { return tx.write_bytes("a", "1"), Status(); });
+  }
+  std::size_t tickets() { return store_.range(store::below(std::string(keys::kTurns)), 0)->count; }
+
+  ReplicatedStore store_;
+  SystemRandom random_;
+  SystemClock clock_;
+  const Context context_{store_, random_, clock_};
+  const std::vector<std::string> scopes_{"seq"};
+};
+
+TEST_F(SeveralMachines, confirm_the_error_of_a_change_but_not_that_of_a_read) {
+  const auto find = [](Transaction& tx) -> Status { return tx.exists("a") ? Error::None : Error::NotFound; };
+  store_.missed = [this] { EXPECT_TRUE(write()); };
+  EXPECT_EQ(inspect(context_, scopes_, find).error(), Error::NotFound);
+  EXPECT_EQ(run(context_, scopes_, find).error(), Error::None);
+}
+
+TEST_F(SeveralMachines, let_a_long_transaction_through_beside_short_ones) {
+  std::atomic<bool> stops{false};
+  std::thread hasty([&] {
+    while (!stops) EXPECT_TRUE(write());
+  });
+  int runs = 0;
+  EXPECT_TRUE(run(context_, scopes_, [&](Transaction& tx) -> Status {
+    if (++runs > 20) return Error::Busy;
+    const std::uint64_t before = store_.change_count();
+    while (store_.change_count() == before && tickets() == 0)
+      std::this_thread::yield();  // without a ticket it always loses
+    std::this_thread::sleep_for(std::chrono::milliseconds(20));
+    tx.write_bytes("b", "1");
+    return {};
+  }));
+  stops = true;
+  hasty.join();
+  EXPECT_EQ(tickets(), 0u);
+}
+
+TEST_F(SeveralMachines, pass_over_a_ticket_that_is_not_used) {
+  {
+    Turn stalled(store_, random_, scopes_);
+    ASSERT_TRUE(stalled.await(2, true));
+    EXPECT_TRUE(write("another scope"));
+    EXPECT_EQ(tickets(), 1u);
+    EXPECT_TRUE(write());
+    EXPECT_EQ(tickets(), 0u);
+    ASSERT_TRUE(stalled.await(3, true));
+    EXPECT_EQ(tickets(), 1u);
+  }
+  EXPECT_EQ(tickets(), 0u) << "one that ends without a commit gives it back";
+}
+
+}  // namespace
+}  // namespace clus::model

@@ -1,0 +1,43 @@
+#pragma once
+// A replica behind a server on loopback, as a daemon has it.
+#include <atomic>
+#include <functional>
+
+#include "../../files.hpp"
+#include "../../net/site.hpp"
+#include "store/remote/remote_store.hpp"
+#include "store/remote/service.hpp"
+
+namespace clus::store::test {
+
+class Served {
+ public:
+  // Sees each request first, and returns false when it has dealt with it.
+  using Filter = std::function<bool(const net::Request&, net::Reply&)>;
+
+  Served(Replica& replica, const std::string& copy, Owners& owners, const Filter& filter = {},
+         const net::Limits& limits = remote::Service::limits())
+      : service_(replica, copy, owners),
+        server_(
+            [this, filter](const net::Request& request, net::Reply reply) {
+              if (!filter || filter(request, reply)) service_.serve(request, std::move(reply));
+            },
+            limits),
+        address_{"127.0.0.1", *server_.listen({"127.0.0.1", 0, net::test::tls(net::test::machine())})} {
+    const net::Identity program = net::test::program();
+    certificate_ = folder_.write("program.pem", program.certificate + program.key + program.authorities);
+  }
+
+  Opened open() const { return open_remote({address_}, certificate_); }
+  Opened open_before(const Served& next) const { return open_remote({address_, next.address_}, certificate_); }
+  void stop() { server_.stop(); }
+
+ private:
+  const clus::test::Folder folder_;
+  remote::Service service_;
+  net::HttpServer server_;
+  const net::Address address_;
+  std::string certificate_;
+};
+
+}  // namespace clus::store::test
