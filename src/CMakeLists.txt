@@ -16,4 +16,7 @@ add_subdirectory(store/remote)
 if(CMAKE_SYSTEM_NAME STREQUAL Linux)  # where the daemon runs
   add_subdirectory(store/copy)
   add_subdirectory(store/etcd)
+  if(CLUSAPI_TLS AND CLUSAPI_SAMPLES)
+    add_subdirectory(node)
+  endif()
 endif()

@@ -49,7 +49,17 @@ main_job() {
     fail "the samples cannot be built"
   fi
   for name in create_cluster clusctl cluster_info; do [[ -e $programs/$name$suffix ]] || fail "$name is missing"; done
-  if ((runs)); then
+  if ((${#emulator[@]} == 0)); then
+    run "$programs/clusnode" --version
+    [[ -e $prefix/lib/systemd/system/clusnode.service ]] || fail "the units are missing"
+  fi
+  if ((runs)); then   # only the network module reads certificates
+    echo '{"engine": "clusnode", "clusnode": {"machines": ["127.0.0.1"], "certificate": "site.json"}}' >site.json
+    for name in cluster_info "clusctl cluster list"; do
+      read -ra words <<<"$name"
+      CLUSAPI_CONFIG=site.json "${emulator[@]}" "$programs/${words[0]}$suffix" "${words[@]:1}" </dev/null >output 2>&1 || true
+      expect 'certificate .*site.json cannot be used'
+    done
     if ((${#emulator[@]})); then cp "$programs/clusapi.dll" samples-build/; fi
     run "samples-build/cluster_info$suffix" C1
     expect '^ *N2 .*Up'

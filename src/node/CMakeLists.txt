@@ -1,0 +1,14 @@
+# clusnode: the daemon of a machine, and the commands that make machines a site.
+clus_layer(node
+  SOURCES daemon.cpp enrolment.cpp etcd_admin.cpp files.cpp launcher.cpp member.cpp process.cpp programs.cpp roster.cpp
+          settings.cpp status.cpp survey.cpp upkeep.cpp
+  USES clus_config clus_store_etcd clus_net_tls deps::json
+  HIDES clus_store_service clus_model_ground)
+
+add_executable(clusnode main.cpp)
+target_link_libraries(clusnode PRIVATE clus_node deps::cli)
+target_compile_definitions(clusnode PRIVATE CLUSAPI_VERSION_TEXT="${PROJECT_VERSION}")
+
+# Requests of programs are served by the layers below. What is here runs once a second at most, and compiles in half the time so.
+target_compile_options(clus_node PRIVATE -Og)
+target_compile_options(clusnode PRIVATE -O0)

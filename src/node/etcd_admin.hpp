@@ -1,0 +1,50 @@
+#pragma once
+// What clusnode asks of etcd beside keys: its members and their health.
+#include <chrono>
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "net/address.hpp"
+
+namespace clus::node {
+
+// Sends one request in JSON, to a member or a daemon. Throws a Refusal with the reason.
+nlohmann::json ask_json(const net::Address& address, const std::string& target,
+                        const nlohmann::json& request = nlohmann::json::object(),
+                        std::chrono::milliseconds limit = std::chrono::seconds(3));
+
+struct MemberStatus {
+  bool has_leader = false, leads = false;
+  bool is_full = false;  // the site has reached its quota, and takes no changes
+  std::string term{};
+  std::int64_t bytes = 0;  // of its database
+};
+std::optional<MemberStatus> member_status(const net::Address& member);  // nothing: it does not answer within a second
+
+// These throw a Refusal.
+void confirm_majority(const net::Address& member);
+void defragment(const net::Address& member);
+void clear_full_alarms(const net::Address& member);
+
+// Changes who is a member. Each step does nothing when it is done already, and throws a Refusal when it cannot be done now.
+// Members go by the URL at which their peers reach them.
+class MemberList {
+ public:
+  explicit MemberList(std::vector<net::Address> members) : members_(std::move(members)) {}
+
+  // Returns FirstStart::members.
+  std::string add_learner(const std::string& name, const std::string& url);
+  void promote(const std::string& url);
+  void remove(const std::string& url);
+
+ private:
+  nlohmann::json ask(const std::string& target, const nlohmann::json& request);
+  nlohmann::json list();
+
+  const std::vector<net::Address> members_;
+  std::size_t asked_ = 0;  // the next one after a failure
+};
+
+}  // namespace clus::node

@@ -1,0 +1,58 @@
+#pragma once
+// The files of a machine. Failures are thrown.
+#include <sys/types.h>
+
+#include <filesystem>
+#include <optional>
+#include <string>
+
+#include "config/site.hpp"
+
+namespace clus::node {
+
+using Path = std::filesystem::path;
+
+struct Files {
+  Path root = "/";
+
+  Path configuration() const { return root / config::kMachineConfiguration; }  // of programs
+  Path site_key() const { return configuration().parent_path() / "site.key"; }
+
+  Path data() const { return root / "var/lib/clusapi"; }  // for the daemon's user alone
+  Path settings() const { return data() / "machine.json"; }
+  Path member_data() const { return data() / "etcd"; }
+  Path member_identity() const { return data() / "member.pem"; }
+  Path member_authorities() const { return data() / "authorities.pem"; }
+  Path daemon_lock() const { return data() / "daemon.lock"; }
+  Path command_lock() const { return data() / "command.lock"; }
+
+  Path run() const { return root / config::kDaemonFolder; }  // who may enter it may use the site
+  Path socket() const { return run() / config::kDaemonSocket; }
+  Path copy() const { return run() / config::kCopyFolder; }
+  Path local_certificate() const { return run() / config::kLocalCertificate; }
+
+  Path log() const { return root / "var/log/clusapi/clusnode.log"; }
+};
+
+void make_folder(const Path& folder, mode_t mode);  // one that is there gets the mode, too
+
+std::optional<std::string> read_file(const Path& file);  // nothing: there is no such file
+
+// Replaces the file as a whole. It is on the disk when this returns.
+void write_file(const Path& file, const std::string& text, mode_t mode);
+
+// A lock that ends with its process at the latest, and by which others find that process.
+class ProcessLock {
+ public:
+  ProcessLock(const Path& file, const std::string& if_taken);
+  ~ProcessLock();
+  ProcessLock(const ProcessLock&) = delete;
+  ProcessLock& operator=(const ProcessLock&) = delete;
+
+  static std::optional<pid_t> holder(const Path& file);  // not for the holder itself
+
+ private:
+  const int file_;
+};
+
+}  // namespace clus::node

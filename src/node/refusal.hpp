@@ -1,0 +1,31 @@
+#pragma once
+// How a command of clusnode fails: with sentences for the operator, which main() prints.
+#include <stdexcept>
+#include <string>
+#include <type_traits>
+
+#include "base/cause.hpp"
+#include "base/result.hpp"
+
+namespace clus::node {
+
+struct Refusal : std::runtime_error {
+  using std::runtime_error::runtime_error;
+};
+
+inline constexpr char kInNoSite[] =
+    "This machine is in no site. \"clusnode init\" makes one, and \"clusnode join MACHINE\" joins one.";
+
+inline std::string in_words(Error error) {
+  const std::string_view text = cause::kept_for(error);
+  return text.empty() ? "Error " + std::to_string(to_win32(error)) + "." : std::string(text);
+}
+
+// Returns the value, or refuses with the cause of the error.
+template <class T>
+T must(Result<T> result) {
+  if (!result) throw Refusal(in_words(result.error()));
+  if constexpr (!std::is_void_v<T>) return *std::move(result);
+}
+
+}  // namespace clus::node

@@ -1,0 +1,25 @@
+clus_test(node_tests SOURCES roster_test.cpp status_test.cpp USES clus_node)
+set_tests_properties(node_tests PROPERTIES LABELS no-sanitizer)
+
+add_executable(site_program program.cpp)
+target_link_libraries(site_program PRIVATE clusapi clus_engine clus_options)
+target_compile_options(site_program PRIVATE -O0)
+
+# Sites of real daemons and etcd members. They end with 77, skipped, where etcd or namespaces are missing.
+function(site_test name script)
+  add_test(NAME site.${name} COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${ARGN})
+  set_tests_properties(site.${name} PROPERTIES
+    ENVIRONMENT CLUSAPI_BIN=$<TARGET_FILE_DIR:clusnode> LABELS "long;no-sanitizer" SKIP_RETURN_CODE 77 COST 150)
+endfunction()
+
+site_test(api_tests loopback_site.py $<TARGET_FILE:api_tests>)
+site_test(real_cluster_tests loopback_site.py --elsewhere $<TARGET_FILE:real_cluster_tests>)
+site_test(programs programs_test.py)
+site_test(enrolment enrolment_test.py)
+site_test(faults faults_test.py)
+site_test(wine wine_test.py)
+site_test(history history_test.py)
+set_tests_properties(site.api_tests PROPERTIES COST 300 TIMEOUT 1500)
+set_tests_properties(site.api_tests site.faults PROPERTIES PROCESSORS 2)
+set_tests_properties(site.wine PROPERTIES LABELS mixed)
+set_tests_properties(site.history PROPERTIES LABELS no-sanitizer COST 0)

@@ -1,0 +1,129 @@
+"""The commands of clusnode, as an operator uses them."""
+import json
+import shutil
+
+from machines import BIN, PROJECT, MachinesTest, main, soon
+
+
+class Enrolment(MachinesTest):
+    def tearDown(self):
+        self.machines("down")
+
+    def copy_key(self, *machines):
+        for machine in machines:
+            self.file(machine, "/etc/clusapi").mkdir(exist_ok=True)
+            shutil.copy(self.file("n1", "/etc/clusapi/site.key"), self.file(machine, "/etc/clusapi"))
+
+    def expect_votes(self, votes, machine="n1"):
+        soon(lambda: {each["name"]: each["votes"] for each in self.site(machine)["machines"]} == votes)
+
+    def test_machines_join_at_once_are_replaced_and_survive_a_power_failure(self):
+        self.machines("start", "n1", "n2", "n3", "n4")
+        self.on("n1", "clusnode init")
+        self.on("n1", "create_cluster --name C1 --node N1")
+        self.copy_key("n2", "n3", "n4")
+        for join in [self.begin(machine, "clusnode join n1") for machine in ("n2", "n3")]:
+            self.assertIn("as a voter", self.finish(join))
+        self.assertIn("without a vote", self.on("n4", "clusnode join n3 --etcd /missing"))
+        self.assertIn("already", self.on("n4", "clusnode join n3"))
+        self.on("n4", "registry_example --keep C1")
+
+        self.machines("kill", "n1")
+        self.assertRegex(self.on("n2", "clusnode status", None), r"n1:3343 +yes +down +down")
+        self.on("n4", "clusnode leave n1")
+        self.expect_votes({"n2": True, "n3": True, "n4": False}, "n2")
+        self.finish(self.spawn("start", "n1"), None)
+        soon(lambda: "taken out of its site" in self.file("n1", "/var/log/clusapi/clusnode.log").read_text())
+        self.on("n1", "clusnode leave")
+        self.on("n1", "clusnode join n4")
+        self.on("n2", "clusnode leave")
+        self.assertIn("state folder", self.on("n2", "cluster_info C1", 1))
+        self.expect_votes({"n1": True, "n3": True, "n4": False})
+
+        for machine in ("n1", "n3", "n4"):
+            self.machines("kill", machine)
+        self.machines("start", "n1", "n3", "n4")
+        self.await_health()
+        self.on("n1", "registry_example --keep C1", 2)  # the settings are there
+
+    def test_mistakes_are_explained_and_change_nothing(self):
+        self.machines("start", "n1", "n2")
+        for command, status, text in (("status", 1, "in no site"), ("leave", 1, "in no site"), ("run", 1, "in no site"),
+                                      ("", 64, "Usage"), ("init --voters 2", 64, "--voters"),
+                                      ("init --name 'a b'", 1, "--name"), ("init --group none", 1, "no group"),
+                                      ("init --etcd /missing", 1, "etcd-server"), ("init --etcd true", 1, "etcd has ended"),
+                                      ("join n2:x", 1, "HOST:PORT")):
+            self.assertIn(text, self.on("n1", "clusnode " + command, status))
+        configuration = self.file("n1", "/etc/clusapi/clusapi.json")
+        configuration.write_text('{"strict": false}')
+        self.on("n1", "clusnode init")
+        self.assertIn("runs already", self.on("n1", "clusnode run", 1))
+        self.assertIn("site.key is missing", self.on("n2", "clusnode join n1", 1))
+        self.copy_key("n2")
+        self.file("n2", "/etc/clusapi/site.key").write_text("ab" * 32)
+        self.assertIn("need the same", self.on("n2", "clusnode join n1", 1))
+        self.copy_key("n2")
+        self.assertIn("named n1 already", self.on("n2", "clusnode join n1 --name N1", 1))
+        self.assertIn("undone", self.on("n2", "clusnode join n1 --etcd true", 1))
+        self.expect_votes({"n1": True})
+        self.assertIn("no machine named", self.on("n1", "clusnode leave ''", 1))
+        self.assertIn("last machine", self.on("n1", "clusnode leave", 1))
+        self.on("n1", "clusnode leave --force")
+        self.assertEqual(json.loads(configuration.read_text()), {"strict": False})
+
+    def test_a_join_that_was_killed_goes_on(self):
+        self.machines("up", "1")
+        self.machines("start", "n2")
+        self.copy_key("n2")
+        etcd = self.file("n2", "/tmp/etcd")
+        etcd.write_text('#!/bin/sh\n[ "$1" = --version ] || kill -KILL $PPID\n')
+        etcd.chmod(0o755)
+        self.on("n2", "clusnode join n1 --etcd /tmp/etcd", None)
+        self.on("n1", "create_cluster --name C1 --node N1")
+        self.on("n1", "clusnode status")
+        self.on("n1", "clusnode leave n2")
+        etcd.write_text('#!/bin/sh\nexec etcd "$@"\n')
+        self.assertIn("goes on", self.on("n2", "clusnode join n1"))
+        self.on("n2", "cluster_info C1")
+        self.expect_votes({"n1": True, "n2": True})
+
+    def test_a_new_site_with_the_old_key_and_address_is_not_followed(self):
+        self.machines("up", "2")
+        self.on("n1", "clusnode leave --force")
+        self.on("n1", "clusnode init")
+        self.assertIn("No majority", self.on("n2", "clusnode leave", 1))
+        self.assertRegex(self.on("n2", "clusnode status", 2), r"n1:3343 +yes +down +down")
+
+    def test_a_group_keeps_other_users_out(self):
+        self.machines("start", "n1")
+        self.on("n1", "clusnode init --group users")
+        self.on("n1", "create_cluster --name C1 --node N1")
+        for name in ("cluster_info", "libclusapi.so.1"):
+            shutil.copy(BIN / name, self.file("n1", "/tmp"))
+        show = "setpriv --reuid 65534 --regid %s --clear-groups env -i LD_LIBRARY_PATH=/tmp /tmp/cluster_info C1"
+        self.on("n1", show % "users")
+        self.assertIn("(5): This user may not", self.on("n1", show % "65534", 1))
+
+    def test_a_site_that_is_full_of_history_recovers(self):
+        self.machines("start", "n1")
+        self.on("n1", "env ETCD_QUOTA_BACKEND_BYTES=16000000 clusnode init")
+        self.on("n1", "create_cluster --name C1 --node N1")
+        program = self.program("n1", "C1")
+        soon(lambda: program.call("large", "Key").status == 112)
+        soon(lambda: program.call("large", "Key").status == 0)
+
+    def test_the_commands_of_the_units_run_a_machine(self):
+        self.machines("up", "1")
+        self.on("n1", "clusnode stop")
+        units = sorted((PROJECT / "src/node/systemd").iterdir())
+        services = [self.begin("n1", unit.read_text().split("ExecStart=")[1].splitlines()[0]) for unit in units]
+        soon(lambda: "is formed" in self.on("n1", "create_cluster --name C1 --node N1", None))
+        if shutil.which("systemd-analyze"):
+            self.on("n1", f"mount --bind '{BIN}' /usr/local/bin")
+            self.assertEqual(self.machines("run", "n1", "systemd-analyze", "verify", *units), "")
+        self.machines("kill", "n1")
+        for service in services:
+            self.finish(service, None)
+
+
+main()

@@ -1,0 +1,103 @@
+"""What programs meet on a site that was made as docs/machines.md says, and elsewhere."""
+import json
+import re
+import shutil
+
+from machines import BIN, UNAVAILABLE, MachinesTest, main, soon
+
+
+class Programs(MachinesTest):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.machines("up")
+        cls.on("n1", "clusctl cluster create C1 --node N1,N2,N3 --ip 10.0.0.10/24")
+        cls.equip_outsider("n4")
+
+    def setUp(self):
+        self.await_health()
+
+    def open_elsewhere(self, machines, certificate):
+        configuration = {"engine": "clusnode", "clusnode": {"machines": machines, "certificate": certificate}}
+        self.file("n4", "/tmp/c.json").write_text(json.dumps(configuration))
+        return self.program("n4", variables="CLUSAPI_CONFIG=/tmp/c.json").call("open", "C1")
+
+    def test_machines_share_no_files(self):
+        for folder in ("/etc", "/run", "/var", "/tmp"):
+            self.on("n1", f"touch {folder}/of-n1")
+            self.on("n2", f"test ! -e {folder}/of-n1")
+
+    def test_see_one_state(self):
+        for writer, watcher in (("n1", "n2"), ("n4", "n3"), ("n2", "n4")):
+            self.expect_one_state(writer, "registry_example", watcher, "watch_cluster")
+
+    def test_apply_what_has_become_due_on_another_machine(self):
+        self.on("n1", "clusctl --cluster C1 node down N1")
+        soon(lambda: re.search("Cluster Group +Online +N[23]", self.on("n3", "cluster_info C1")))
+        self.on("n4", "clusctl --cluster C1 node up N1 --wait")
+
+    def test_need_neither_root_nor_a_home_folder_but_the_network_module_to_write(self):
+        folder = self.file("n2", "/tmp")
+        for name in ("registry_example", "cluster_info", "libclusapi.so.1"):
+            shutil.copy(BIN / name, folder)
+        nobody = "setpriv --reuid 65534 --regid 65534 --clear-groups env -i LD_LIBRARY_PATH=/tmp /tmp/"
+        self.assertIn("N3", self.on("n2", nobody + "cluster_info C1"))
+        self.assertRegex(self.on("n2", nobody + "registry_example C1", 1), r"1610.*libclusapi-net\.so")
+        shutil.copy(BIN / "libclusapi-net.so", folder)
+        self.on("n2", nobody + "registry_example C1")
+
+    def test_with_a_state_folder_have_clusters_of_their_own(self):
+        self.assertNotIn("C1", self.on("n1", "clusctl run -- clusctl cluster list"))
+        self.assertIn("names a site", self.on("n1", "env CLUSAPI_CONFIG=/etc/clusapi/clusapi.json clusctl run -- true", 1))
+
+    def test_are_told_what_is_wrong_with_their_certificate(self):
+        self.expect(self.open_elsewhere(["n1"], "/tmp/none.pem"), 1610, "/tmp/none.pem")
+        key = self.file("n4", "/tmp/other/etc/clusapi/site.key")
+        key.parent.mkdir(parents=True)
+        key.write_text("ab" * 32)
+        key.chmod(0o600)
+        foreign = self.on("n4", "clusnode --root /tmp/other certificate x --output -")
+        own = self.file("n4", "/etc/clusapi/agent.pem").read_text()
+        for text, status, cause in ((foreign, 1397, "another site"),
+                                    (foreign + own[own.rindex("-----BEGIN"):], 5, "refuses the certificate"),
+                                    (self.on("n1", "cat /run/clusapi/local.pem"), 5, "on a machine of the site only"),
+                                    ("no certificate", 1610, "/tmp/x.pem")):
+            self.file("n4", "/tmp/x.pem").write_text(text)
+            self.expect(self.open_elsewhere(["n1", "n2"], "/tmp/x.pem"), status, cause)
+
+    def test_elsewhere_take_the_first_daemon_that_answers(self):
+        self.expect(self.open_elsewhere(["n9", "n1:9", "10.33.43.2"], "/etc/clusapi/agent.pem"), 0)
+        self.expect(self.open_elsewhere(["n1:9"], "/etc/clusapi/agent.pem"), UNAVAILABLE, "daemon at n1:9 does not answer")
+
+    def test_elsewhere_leave_a_daemon_that_falls_silent(self):
+        program = self.program("n4", "C1")
+        watch = self.begin("n4", "watch_cluster --count 1 C1")
+        self.assertIn("Watching", watch.stderr.readline())
+        self.on("n1", "pkill -STOP -x clusnode")
+        self.addCleanup(self.on, "n1", "pkill -CONT -x clusnode")
+        self.assertEqual(self.expect(program.call("create", "Silence"), 0).number, 1)
+        self.finish(watch)
+
+    def test_are_told_of_a_dead_daemon_and_keep_their_handles(self):
+        program = self.program("n3", "C1")
+        self.expect(program.call("create", "Before"), 0)
+        watch = self.begin("n3", "watch_cluster C1")
+        self.assertIn("Watching", watch.stderr.readline())
+        self.on("n3", "pkill -KILL -x clusnode")
+        self.expect(program.call("create", "After"), UNAVAILABLE, "clusnode daemon")
+        self.expect(program.call("count", "Before"), UNAVAILABLE, "does not run")
+        self.assertIn("(1722)", self.finish(watch, 1))
+        self.assertIn("clusnode start", self.on("n3", "clusnode status", 1))
+        self.on("n3", "clusnode start")
+        self.await_health()
+        self.assertEqual(self.expect(program.call("create", "After"), 0).number, 1)
+
+    def test_that_die_in_a_create_leave_nothing_although_their_child_lives(self):
+        process = self.expect(self.program("n1").call("hang", "Hung"), 0).number
+        create = "create_cluster --name Hung --node H1"
+        self.assertIn("5900", self.on("n2", create, None))
+        self.on("n1", f"kill -KILL {process}")
+        soon(lambda: "is formed" in self.on("n2", create, None))
+
+
+main()
