@@ -72,7 +72,7 @@ class Request {
   Request& operator=(const Request&) = delete;
 
   const Text& first_node() const { return nodes_.front(); }
-  HCLUSTER create() { return CreateCluster(&config_, nullptr, nullptr); }
+  HCLUSTER create(PCLUSTER_SETUP_PROGRESS_CALLBACK callback = nullptr) { return CreateCluster(&config_, callback, nullptr); }
 
  private:
   Text name_;
@@ -114,10 +114,10 @@ double seconds_of(Body&& body) {
 }
 
 // One iteration of a benchmark with UseManualTime(): that the cluster is destroyed again is not in the time.
-inline bool create_and_destroy(benchmark::State& state, std::size_t nodes) {
+inline bool create_and_destroy(benchmark::State& state, std::size_t nodes, PCLUSTER_SETUP_PROGRESS_CALLBACK callback = nullptr) {
   Request request(nodes);
   HCLUSTER cluster = nullptr;
-  state.SetIterationTime(seconds_of([&] { cluster = request.create(); }));
+  state.SetIterationTime(seconds_of([&] { cluster = request.create(callback); }));
   if (cluster) destroy(cluster);
   else state.SkipWithError(("CreateCluster: " + std::to_string(GetLastError())).c_str());
   return cluster != nullptr;

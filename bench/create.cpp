@@ -1,5 +1,5 @@
-// CreateCluster of three nodes against what one durable commit costs on the same disk. A create commits three times, so
-// that a crash leaves nothing half made; the aim leaves two more commits' time for everything else.
+// CreateCluster of three nodes against what one durable commit costs on the same disk. With a progress callback a create
+// commits three times, so that the callback finds what it is told of.
 #include "figure.hpp"
 #include "sqlite_peer.hpp"
 
@@ -21,12 +21,16 @@ class Peer : private SqlitePeer {
   sqlite3_stmt* const insert_ = prepare("INSERT INTO rows VALUES('a plain row of a plain table')");
 };
 
+BOOL WINAPI ignore_progress(PVOID, CLUSTER_SETUP_PHASE, CLUSTER_SETUP_PHASE_TYPE, CLUSTER_SETUP_PHASE_SEVERITY, DWORD, PCWSTR, DWORD) {
+  return TRUE;
+}
+
 // By turns, because the same disk may take a tenth of a millisecond for a commit in one second and three in the next.
-void create_and_commit(benchmark::State& state, Peer& peer) {
+void create_and_commit(benchmark::State& state, Peer& peer, PCLUSTER_SETUP_PROGRESS_CALLBACK callback = nullptr) {
   double commits = 0;
   for (auto each : state) {
     (void)each;
-    if (!create_and_destroy(state, 3)) return;
+    if (!create_and_destroy(state, 3, callback)) return;
     commits += seconds_of([&] { peer.commit_row(); });
   }
   state.counters["sqlite_commit"] = benchmark::Counter(commits, benchmark::Counter::kAvgIterations);
@@ -40,8 +44,12 @@ int main(int argc, char** argv) {
   Peer peer;
   benchmark::RegisterBenchmark("create_3_nodes", [&](benchmark::State& state) { create_and_commit(state, peer); })
       ->UseManualTime()->Unit(benchmark::kMicrosecond);
+  benchmark::RegisterBenchmark("with_callback", [&](benchmark::State& state) { create_and_commit(state, peer, ignore_progress); })
+      ->UseManualTime()->Unit(benchmark::kMicrosecond);
   return run_figures(argc, argv, {
       {.text = "create of 3 nodes / one durable SQLite commit",
        .measured = {"create_3_nodes"}, .peer = {"create_3_nodes:sqlite_commit"}, .aimed = 5},
+      {.text = "the same with a progress callback",
+       .measured = {"with_callback"}, .peer = {"with_callback:sqlite_commit"}, .aim = Figure::Aim::None},
   });
 }

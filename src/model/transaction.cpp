@@ -217,9 +217,13 @@ void Transaction::erase_all(const std::string& prefix) {
 }
 
 void Transaction::write_ahead(const std::string& key, const Record& record) {
+  if (has_parts_) return write(key, record);
   ahead_.push_back(store::Put{key, encode(record, now_)});
 }
-void Transaction::erase_ahead(const std::string& key) { ahead_.push_back(store::Delete{key, ""}); }
+void Transaction::erase_ahead(const std::string& key) {
+  if (has_parts_) return erase(key);
+  ahead_.push_back(store::Delete{key, ""});
+}
 
 Status Transaction::open(const Foreseen& foreseen) {
   store::Txn reads;
@@ -370,8 +374,22 @@ Result<Transaction::Outcome> Transaction::commit() {
   return submit(std::move(ops), durable_);
 }
 
+Status Transaction::run_part(const std::vector<std::string>& scopes, const Body& body, const Foreseen& foreseen) {
+  has_parts_ = true;
+  foresee(foreseen.keys);
+  for (const std::string& scope : scopes) {
+    if (has_scope(scope)) continue;
+    const store::Kv* const kv = stored(scope);
+    seqs_.push_back({scope, kv ? kv->mod_rev : 0});
+    scopes_.push_back(scope);
+  }
+  const Status result = body(*this);
+  return error_ != Error::None ? error_ : result;
+}
+
 Status Transaction::repeat(Context context, const std::vector<std::string>& scopes, const Body& body, const Foreseen& foreseen,
                            Purpose purpose) {
+  if (context.whole) return context.whole->run_part(scopes, body, foreseen);
   const bool replicated = context.store.is_replicated();
   bool caught_up = !replicated || purpose == Purpose::Read;   // a later run reads a state that was the newest during this call
   Turn turn(context.store, context.random, scopes);

@@ -27,11 +27,17 @@ class Behaviour;
 
 namespace clus::model {
 
+class Transaction;
+
 struct Context {
   store::Store& store;
   Random& random;
   const Clock& clock;
   const failover::Behaviour* behaviour = nullptr;   // of the resources; null: they do at once what they are told
+
+  // Not null: what runs with this context is a part of that transaction, and is committed with it. When a part fails, the whole
+  // has to, because what the part has written stays.
+  Transaction* whole = nullptr;
 };
 
 // What a body is going to read, as far as that is known before: it is read at once, together with the scopes.
@@ -76,7 +82,7 @@ class Transaction {
   void has_made_address_index() { makes_address_index_ = true; }
 
   // Nobody is told of what this transaction writes before a later one has made it durable: it need not be by itself.
-  void leave_durability_to_later() { durable_ = false; }
+  void leave_durability_to_later() { durable_ = has_parts_; }
 
  private:
   using Body = std::function<Status(Transaction&)>;
@@ -96,6 +102,7 @@ class Transaction {
   struct Moved;
 
   Status open(const Foreseen& foreseen);
+  Status run_part(const std::vector<std::string>& scopes, const Body& body, const Foreseen& foreseen);
   Status stay(store::Revision revision);
   Result<store::RangeResult> look_up(const store::Range& query);       // as the scopes stand since open()
   const store::Kv* stored(const std::string& key);
@@ -124,6 +131,7 @@ class Transaction {
   std::set<std::string> erased_prefixes_;                      // none of which begins with another
   std::vector<store::Op> ahead_;
   bool durable_ = true;
+  bool has_parts_ = false;                                     // then nothing is left to an earlier or later commit
   bool makes_address_index_ = false;
   Error error_ = Error::None;
 };

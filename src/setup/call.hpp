@@ -27,9 +27,10 @@ struct Environment {
   const Clock& clock;
   const config::Config& config;
   const failover::Behaviour* behaviour = nullptr;   // of resources; null: as in model::Context
+  model::Transaction* whole = nullptr;              // the same
 
-  model::Context model() const { return {store, random, clock, behaviour}; }
-  Environment with(const config::Config& other) const { return {store, owners, random, clock, other, behaviour}; }
+  model::Context model() const { return {store, random, clock, behaviour, whole}; }
+  Environment with(const config::Config& other) const { return {store, owners, random, clock, other, behaviour, whole}; }
 };
 
 // One call of the progress callback; `object` is UTF-8 and lives for the time of the call.

@@ -7,9 +7,12 @@
 #include "base/log.hpp"
 #include "base/text.hpp"
 #include "model/cluster/members.hpp"
+#include "model/keys.hpp"
 #include "model/state/addresses.hpp"
+#include "setup/embedded_link.hpp"
 #include "setup/recover.hpp"
 #include "setup/scenario.hpp"
+#include "store/memory/memory_owners.hpp"
 
 namespace clus::setup {
 namespace {
@@ -152,26 +155,63 @@ void CreateCall::explain() const {
   if (!why.empty()) (void)cause::tell(status(), why);
 }
 
+namespace {
+
+constexpr std::size_t kMostInterfacesAtOnce = 256;
+
+Status carry_out(CreateCall& call, WaitingLink& link, model::Attempt& attempt) {
+  attempt.id = call.plan().attempt_id;
+  attempt.cluster_id = call.plan().cluster_id;
+  run(call, link);
+  if (call.status() == Error::None) return {};
+  log::error("cluster " + call.plan().name + " was not created: status " + std::to_string(to_win32(call.status())));
+  call.explain();
+  return call.status();
+}
+
+// Makes the commits of a call as one. Nobody sees its attempt then, so that needs no owner. Returns false when nothing was
+// tried, because the index of addresses has to be made first.
+Result<bool> create_at_once(const Environment& environment, const model::Plan& plan, model::Attempt& attempt) {
+  const auto unseen = store::make_memory_owners();
+  bool tried = false;
+  const Status made = model::run(environment.model(), {std::string(model::keys::kSeq)}, [&](model::Transaction& tx) -> Status {
+    tried = tx.has_address_index();
+    if (!tried) return {};
+    const Environment inside{environment.store, *unseen, environment.random, environment.clock, environment.config,
+                             environment.behaviour, &tx};
+    const auto link = make_embedded_link(inside);
+    CreateCall call(inside, *link, plan, {});
+    return carry_out(call, *link, attempt);
+  });
+  if (made.error() == Error::OutcomeUnknown) (void)model::undo_create(environment.model(), attempt.id, attempt.cluster_id);
+  if (!made) return made.error();
+  return tried;
+}
+
+}  // namespace
+
 Result<std::string> create_cluster(const Environment& environment, WaitingLink& link, const CreateRequest& request,
                                    const Progress& progress) {
   auto plan = validate(request, environment.config.strict);
   if (!plan) return plan.error();
   if (const Status recovered = recover(environment); !recovered) return recovered.error();
   if (const Status freed = free_if_cleaned(environment, plan->nodes); !freed) return freed.error();
-  CreateCall call(environment, link, std::move(*plan), progress);
+  const std::string created = "cluster " + plan->name + " was created with " + std::to_string(plan->nodes.size()) + " nodes asked for";
+  const bool is_small = plan->nodes.size() * std::max<std::size_t>(plan->addresses.size(), 1) <= kMostInterfacesAtOnce;
+  model::Attempt attempt;
   try {
-    run(call, link);
-    if (call.status() == Error::None) {
-      log::info("cluster " + call.plan().name + " was created with " + std::to_string(call.plan().nodes.size()) + " nodes asked for");
-      return std::string(call.plan().cluster_id);
+    const auto at_once = !progress && is_small && link.answers_at_once() ? create_at_once(environment, *plan, attempt) : false;
+    if (!at_once) return at_once.error();
+    if (!*at_once) {
+      CreateCall call(environment, link, std::move(*plan), progress);
+      if (const Status made = carry_out(call, link, attempt); !made) return made.error();
     }
   } catch (...) {   // memory was short, perhaps after the last commit: nobody will be told of this cluster
-    (void)model::undo_create(environment.model(), call.plan().attempt_id, call.plan().cluster_id);
+    (void)model::undo_create(environment.model(), attempt.id, attempt.cluster_id);
     throw;
   }
-  log::error("cluster " + call.plan().name + " was not created: status " + std::to_string(to_win32(call.status())));
-  call.explain();
-  return call.status();
+  log::info(created);
+  return std::move(attempt.cluster_id);
 }
 
 Status take_back(const Environment& environment, const std::string& cluster_id) {

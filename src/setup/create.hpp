@@ -37,7 +37,7 @@ class CreateCall final : public Call {
   membership::Form machine_;
 };
 
-// The whole call on the caller's thread; returns the id of the cluster.
+// The whole call on the caller's thread; returns the id of the cluster. A small one that neither reports nor waits is one commit.
 Result<std::string> create_cluster(const Environment& environment, WaitingLink& link, const CreateRequest& request,
                                    const Progress& progress);
 

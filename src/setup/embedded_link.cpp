@@ -31,6 +31,8 @@ class EmbeddedLink final : public WaitingLink {
     return rest.status == Error::None ? rest.delay_ms : environment_.config.timeouts.rejoin_ms;
   }
 
+  bool answers_at_once() const override { return environment_.config.scenario.nodes.empty(); }
+
   Event next() override {
     while (arrived_.empty()) {
       start_timers();

@@ -34,6 +34,9 @@ class NodeLink {
 class WaitingLink : public NodeLink {
  public:
   virtual membership::Event next() = 0;
+
+  // Returns whether all nodes are simulated and without faults, so that a call never waits.
+  virtual bool answers_at_once() const { return false; }
 };
 
 }  // namespace clus::setup

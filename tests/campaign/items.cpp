@@ -139,7 +139,9 @@ std::string see_node(const Session& session, const std::string& item) {
 lifecycle::Names nodes_of(const std::string& cluster) { return {cluster + "-1", cluster + "-2"}; }
 
 DWORD create_or_destroy(const Session&, const std::string& item, unsigned nth) {
-  const HCLUSTER cluster = is_odd(nth) ? lifecycle::create(kApi, item, nodes_of(item)) : lifecycle::open(kApi, item);
+  const HCLUSTER cluster =
+      is_odd(nth) ? lifecycle::create(kApi, item, nodes_of(item), nth % 4 == 1 ? lifecycle::ignore_progress : nullptr)
+                  : lifecycle::open(kApi, item);
   if (!cluster) return GetLastError();
   const DWORD error = is_odd(nth) ? DWORD{ERROR_SUCCESS} : DestroyCluster(cluster, nullptr, nullptr, TRUE);
   CloseCluster(cluster);

@@ -41,6 +41,11 @@ inline std::string narrow(const Text& text) {
   return ascii;
 }
 
+// With it a create makes three commits instead of one.
+inline BOOL WINAPI ignore_progress(PVOID, CLUSTER_SETUP_PHASE, CLUSTER_SETUP_PHASE_TYPE, CLUSTER_SETUP_PHASE_SEVERITY, DWORD, PCWSTR, DWORD) {
+  return TRUE;
+}
+
 // With an address, so that there are networks and resources too, and every phase takes place.
 inline HCLUSTER create(const Api& api, std::string_view name, const Names& nodes,
                        PCLUSTER_SETUP_PROGRESS_CALLBACK callback = nullptr, void* argument = nullptr) {

@@ -6,6 +6,7 @@
 #include <cstdlib>
 
 #include "../files.hpp"
+#include "api.hpp"
 #include "measure.h"
 
 extern "C" {
@@ -38,13 +39,13 @@ void* realloc(void* memory, size_t size) noexcept { return fails() ? nullptr : _
 namespace clus::lifecycle {
 namespace {
 
-HCLUSTER form(PCWSTR name, PCWSTR node) {
+HCLUSTER form(PCWSTR name, PCWSTR node, PCLUSTER_SETUP_PROGRESS_CALLBACK callback = nullptr) {
   CREATE_CLUSTER_CONFIG config = {};
   config.dwVersion = CLUSAPI_VERSION;
   config.lpszClusterName = name;
   config.cNodes = 1;
   config.ppszNodeNames = &node;
-  return CreateCluster(&config, nullptr, nullptr);
+  return CreateCluster(&config, callback, nullptr);
 }
 
 class ShortMemory : public testing::Test {
@@ -80,12 +81,13 @@ class ShortMemory : public testing::Test {
 };
 
 TEST_F(ShortMemory, leaves_no_cluster_behind) {
-  expect_all_or_nothing([] { return form(CLUSAPI_TEXT("C1"), CLUSAPI_TEXT("M1")); },
-                        [] { return OpenCluster(CLUSAPI_TEXT("C1")); },
-                        [](HCLUSTER made) {
-                          EXPECT_EQ(DestroyCluster(made, nullptr, nullptr, TRUE), DWORD{ERROR_SUCCESS});
-                          CloseCluster(made);
-                        });
+  for (const auto callback : {PCLUSTER_SETUP_PROGRESS_CALLBACK{}, &ignore_progress})
+    expect_all_or_nothing([&] { return form(CLUSAPI_TEXT("C1"), CLUSAPI_TEXT("M1"), callback); },
+                          [] { return OpenCluster(CLUSAPI_TEXT("C1")); },
+                          [](HCLUSTER made) {
+                            EXPECT_EQ(DestroyCluster(made, nullptr, nullptr, TRUE), DWORD{ERROR_SUCCESS});
+                            CloseCluster(made);
+                          });
 }
 
 TEST_F(ShortMemory, leaves_no_node_behind) {

@@ -33,6 +33,30 @@ class Embedded : public SetupTest {
   }
 };
 
+TEST_F(Embedded, a_create_that_nobody_watches_is_one_commit_with_the_same_rows) {
+  time_to_create("CL", 2);
+  EXPECT_EQ(store_.commits, 1u);
+  const auto rows = everything();
+  ASSERT_TRUE(inner().txn({.then = {store::Delete{std::string(1, '\0'), std::string(1, '\0')}}}));
+  random_ = {};
+  EXPECT_EQ(status_of_create({"CL-n0", "CL-n1"}), Error::None);
+  EXPECT_EQ(store_.commits, 4u);
+  EXPECT_EQ(everything().size(), rows.size());
+  for (const auto& [key, value] : everything()) EXPECT_TRUE(key.ends_with("/seq") || rows.at(key) == value) << key;
+}
+
+TEST_F(Embedded, a_create_in_one_commit_loses_its_name_to_one_that_comes_between) {
+  bool is_first = true;
+  store_.before_commit = [&] {
+    if (std::exchange(is_first, false)) time_to_create("CL", 1);
+  };
+  CreateRequest request;
+  request.name = "CL";
+  request.nodes = {"N1"};
+  EXPECT_EQ(create_cluster(environment(), *make_embedded_link(environment()), request, {}).error(), Error::ClusterNameExists);
+  EXPECT_FALSE(everything().contains(model::keys::host("N1")));
+}
+
 TEST_F(Embedded, a_thousand_slow_nodes_cost_the_time_of_one) {
   constexpr Millis kDelay = 40;
   constexpr int kSteps = 8;
