@@ -38,5 +38,14 @@ TEST(LogOfChanges, stays_small_while_several_write_and_read) {
   EXPECT_LT(std::filesystem::file_size(folder / "state" / "cluster.db-wal"), kBound);
 }
 
+TEST(LogOfChanges, has_room_for_several_large_transactions_and_no_more) {
+  const Folder folder;
+  const Opened opened = *open_sqlite(state_in(folder));
+  for (int i = 0; i < 30; ++i) put(*opened.store, "k" + std::to_string(i), Bytes(600'000, 'v'));
+  const auto size = std::filesystem::file_size(folder / "state" / "cluster.db-wal");
+  EXPECT_GT(size, kBound / 2);
+  EXPECT_LT(size, kBound);
+}
+
 }  // namespace
 }  // namespace clus::store::test

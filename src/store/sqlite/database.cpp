@@ -182,10 +182,14 @@ int Database::note_frames(void* database, sqlite3*, const char*, int frames) noe
 }
 
 // A passive checkpoint, which is what SQLite does by itself, never gets to the end while others go on writing.
-void Database::tidy_log() noexcept {
+void Database::tidy_log(std::size_t written) noexcept {
   constexpr int kFrames = 1'000;   // 4 MiB
+  constexpr int kFramesOfLarge = 4'000;
+  constexpr std::size_t kLarge = 512 << 10;
+  has_large_ = has_large_ || written >= kLarge;
   if (frames_ < tidied_) tidied_ = 0;   // it has begun anew
-  if (frames_ - tidied_ < kFrames) return;
+  if (frames_ - tidied_ < kFrames || (has_large_ && frames_ < kFramesOfLarge)) return;
+  has_large_ = false;
   tidied_ = frames_;
   const auto limit = std::exchange(busy_limit_, std::min(busy_limit_, std::chrono::milliseconds(100)));
   sqlite3_wal_checkpoint_v2(handle_, nullptr, SQLITE_CHECKPOINT_RESTART, nullptr, nullptr);

@@ -38,7 +38,8 @@ class Database {
 
   // Brings the whole log of changes into the database once it has grown by enough since that was last tried, so that the
   // next writer begins it anew. Keeps other writers away meanwhile. Nothing is lost when it fails: it is tried again later.
-  void tidy_log() noexcept;
+  // `written`: bytes of the last transaction. Large ones get a longer log, or nearly each would wait for this, too.
+  void tidy_log(std::size_t written) noexcept;
 
   [[noreturn]] void fail_with(int code, const char* doing) const;
 
@@ -51,6 +52,7 @@ class Database {
   std::chrono::milliseconds busy_limit_;   // 0: does not wait
   int frames_ = 0;                         // in the log after the last commit
   int tidied_ = 0;                         // when tidy_log() last did something
+  bool has_large_ = false;                 // transactions, since then
   std::chrono::steady_clock::time_point busy_since_;
 };
 

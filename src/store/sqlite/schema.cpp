@@ -86,7 +86,7 @@ void StateDatabase::settle() {
   }
   // The cache, in KiB, holds some ten thousand objects; less than that would be read from the file again and again.
   exec("PRAGMA synchronous=FULL; PRAGMA temp_store=MEMORY; PRAGMA trusted_schema=OFF; PRAGMA cache_size=-16384;"
-       " PRAGMA journal_size_limit=8388608");   // after a large transaction
+       " PRAGMA journal_size_limit=25165824");   // after a large transaction
 }
 
 }  // namespace clus::store

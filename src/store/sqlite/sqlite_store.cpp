@@ -118,7 +118,7 @@ std::unique_lock<Mutex> SqliteCore::lock_writer() {
 class SqliteCore::Writing {
  public:
   Writing(SqliteCore& core, bool durable)
-      : lock_(core.lock_writer()), turn_{core.writer(), core.page_.writers()}, transaction_(begin(core.busy_limit_ms_, durable)) {}
+      : lock_(core.lock_writer()), turn_{core.writer(), core.page_.writers(), core.batch_}, transaction_(begin(core.busy_limit_ms_, durable)) {}
 
   Writer& writer() noexcept { return turn_.writer; }
   Transaction& transaction() noexcept { return transaction_; }
@@ -128,9 +128,10 @@ class SqliteCore::Writing {
   struct Turn {
     Writer& writer;
     Queue others;
+    const BatchWriter& batch;
     bool kept = false;
     ~Turn() {
-      writer.tidy_log();
+      writer.tidy_log(batch.bytes().size());
       if (kept) others.released_and_kept();
       else others.released();
     }

@@ -76,7 +76,7 @@ class Writer : public Reader {
   bool try_begin(bool durable);
   Transaction begun() noexcept { return Transaction(database_, commit_, rollback_); }
 
-  void tidy_log() noexcept { database_.tidy_log(); }   // between transactions
+  void tidy_log(std::size_t written) noexcept { database_.tidy_log(written); }   // between transactions
 
   // What is known of the key is neither looked for nor tried.
   void put(std::string_view key, std::string_view value, Revision revision, const KnownRow& known, BatchWriter& batch);
