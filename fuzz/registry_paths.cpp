@@ -238,7 +238,7 @@ class Play {
     const bool deleted = reference_.is_deleted(held.theirs);
     const auto theirs = deleted ? Result<model::Value>(Error::KeyDeleted) : reference_.value(held.theirs.path, name);
     same_error(one.error(), theirs.error(), "one value");
-    require(!one || same(*one, *theirs), "the value");
+    require(!one || same(**one, *theirs), "the value");
     const auto summary = held.reader.summary(context_);
     same_error(summary.error(), deleted ? Error::KeyDeleted : Error::None, "summary");
     if (deleted) return;

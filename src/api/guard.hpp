@@ -63,9 +63,12 @@ T guard_value(T failure, Body&& body) noexcept {
 // small: a call that succeeds clears this one error.
 template <class T, class Body>
 T guard_state(T failure, Body&& body) noexcept {
-  const T state = guard_value(failure, std::forward<Body>(body));
-  if (state != failure && last_error() == to_win32(Error::MoreData)) set_last_error(0);
-  return state;
+  const DWORD before = last_error();
+  const Result<T> state = caught([&]() -> Result<T> { return body(); });
+  cause::end_call(state.error());
+  const bool clears = state && *state != failure && before == to_win32(Error::MoreData);
+  set_last_error(!state ? to_win32(state.error()) : clears ? 0 : before);
+  return state ? *state : failure;
 }
 
 // Functions that return a handle, or null. The body returns Result<void*>.

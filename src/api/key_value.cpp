@@ -58,8 +58,8 @@ LONG WINAPI ClusterRegQueryValue(HKEY hKey, LPCWSTR lpszValueName, LPDWORD lpdwV
     if (!key) return key.error();
     const auto value = (*key)->reader.value((*key)->model(), *name);
     if (!value) return value.error();
-    if (lpdwValueType) *lpdwValueType = static_cast<DWORD>(value->type);
-    return copy_data(value->data, lpData, lpcbData);
+    if (lpdwValueType) *lpdwValueType = static_cast<DWORD>((*value)->type);
+    return copy_data((*value)->data, lpData, lpcbData);
   }));
 }
 

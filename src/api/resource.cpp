@@ -26,7 +26,8 @@ Result<CLUSTER_RESOURCE_STATE> state_of(HRESOURCE hResource, LPWSTR node, LPDWOR
   const auto resource = standing(object_of<ResourceObject>(hResource));
   if (!resource) return resource.error();
   const auto& cluster = *(*resource)->cluster;
-  const auto status = model::resource_status(cluster.engine->model(), cluster.id(), (*resource)->id);
+  const auto read = node_count || group_count ? model::resource_status : model::bare_resource_status;
+  const auto status = read(cluster.engine->model(), cluster.id(), (*resource)->id);
   if (!status) return status.error();
   const Status node_copied = copy_out_optional(status->owner, node, node_count);
   const Status group_copied = copy_out_optional(status->group, group, group_count);

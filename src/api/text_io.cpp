@@ -48,9 +48,9 @@ Status copy_out_list(const std::vector<std::string>& texts, LPWSTR buffer, LPDWO
 }
 
 void copy_field(std::string_view text, WCHAR* field, std::size_t capacity) {
-  const std::u16string units = to_utf16(text).substr(0, capacity - 1);
+  const std::u16string units = to_utf16(text);
   std::fill(field, field + capacity, WCHAR{0});
-  std::memcpy(field, units.data(), units.size() * sizeof(WCHAR));
+  std::memcpy(field, units.data(), std::min(units.size(), capacity - 1) * sizeof(WCHAR));
 }
 
 }  // namespace clus::api

@@ -164,9 +164,8 @@ std::optional<std::string> to_utf8(std::u16string_view text) {
 
 std::u16string to_utf16(std::string_view text) {
   const std::size_t plain = plain_start(text);
-  std::u16string out;
-  out.reserve(text.size());
-  out.assign(text.begin(), text.begin() + static_cast<std::ptrdiff_t>(plain));
+  std::u16string out(text.begin(), text.begin() + static_cast<std::ptrdiff_t>(plain));
+  if (plain < text.size()) out.reserve(text.size());
   for (std::size_t at = plain; at < text.size();) {
     const Step step = decode(text, at);
     at += step.length;

@@ -44,7 +44,7 @@ class RegistryTest : public ModelTest {
   // The data of a value, or what went wrong: "error 2".
   std::string get(const Key& key, const std::string& name) {
     const auto value = KeyReader(key).value(context_, name);
-    return value ? value->data : "error " + std::to_string(to_win32(value.error()));
+    return value ? (*value)->data : "error " + std::to_string(to_win32(value.error()));
   }
 
   template <class At>

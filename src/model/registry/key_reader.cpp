@@ -47,23 +47,24 @@ Result<std::shared_ptr<const KeyReader::State>> KeyReader::state(Context context
   return std::shared_ptr<const State>(fresh);
 }
 
-Result<Value> KeyReader::value(Context context, const std::string& name) {
-  const auto now = state(context);
+Result<std::shared_ptr<const Value>> KeyReader::value(Context context, const std::string& name) {
+  auto now = state(context);
   if (!now) return now.error();
-  if (const Value* here = (*now)->record.find(name)) return *here;
+  if (const Value* here = (*now)->record.find(name)) return std::shared_ptr<const Value>(*std::move(now), here);
   if (!(*now)->record.apart) return Error::FileNotFound;
   {
     const std::shared_lock lock(mutex_);
-    if (state_ == *now && found_apart_ && same_name(found_apart_->name, name)) return *found_apart_;
+    if (state_ == *now && found_apart_ && same_name(found_apart_->name, name)) return found_apart_;
   }
   const auto row = context.store.range({keys::reg_value(key_.cluster_id, key_.path, name), "", 1});
   if (!row) return row.error();
   if (row->kvs.empty()) return Error::FileNotFound;
   auto value = decode_value(row->kvs.front().value);
   if (!value) return Error::DatabaseCorrupt;
+  auto found = std::make_shared<const Value>(*std::move(value));
   const std::lock_guard lock(mutex_);
-  if (state_ == *now) found_apart_ = std::make_shared<const Value>(*value);
-  return std::move(*value);
+  if (state_ == *now) found_apart_ = found;
+  return found;
 }
 
 Result<Value> KeyReader::value_at(Context context, std::size_t index) {

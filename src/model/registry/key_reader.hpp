@@ -30,7 +30,7 @@ class KeyReader {
   const Key& key() const { return key_; }
 
   // KeyDeleted, here and below. FileNotFound: there is no such value.
-  Result<Value> value(Context context, const std::string& name);
+  Result<std::shared_ptr<const Value>> value(Context context, const std::string& name);
 
   // NoMoreItems: there are not so many. Values in the order in which they came, those that stand apart behind them by name;
   // subkeys by name.

@@ -64,6 +64,15 @@ Result<ResourceStatus> resource_status(Context context, const std::string& clust
   });
 }
 
+Result<ResourceStatus> bare_resource_status(Context context, const std::string& cluster_id, const std::string& resource_id) {
+  const auto found = context.store.range({keys::run_resource(cluster_id, resource_id)});
+  if (!found) return found.error();
+  if (found->kvs.empty()) return refusal::kResourceGone;
+  const auto row = decode(found->kvs.front().value);
+  if (!row) return Error::DatabaseCorrupt;
+  return ResourceStatus{resource_state(*row), {}, {}};
+}
+
 Result<NetworkState> interface_status(Context context, const std::string& cluster_id, const std::string& interface_id) {
   return look<NetworkState>(context, cluster_id, [&](Transaction& tx) -> Result<NetworkState> {
     const auto interface = tx.read(keys::reg(cluster_id, object("NetworkInterfaces", interface_id)));

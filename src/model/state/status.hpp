@@ -27,6 +27,9 @@ struct ResourceStatus {
 };
 Result<ResourceStatus> resource_status(Context context, const std::string& cluster_id, const std::string& resource_id);   // ResourceNotFound
 
+// The same without the names, which takes one row instead of four.
+Result<ResourceStatus> bare_resource_status(Context context, const std::string& cluster_id, const std::string& resource_id);
+
 // An interface is as its node is: up, or unavailable. A network is up while one of its interfaces is.
 Result<NetworkState> interface_status(Context context, const std::string& cluster_id, const std::string& interface_id);   // InterfaceNotFound
 Result<NetworkState> network_status(Context context, const std::string& cluster_id, const std::string& network_id);       // NetworkNotFound

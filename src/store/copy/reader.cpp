@@ -119,7 +119,7 @@ bool CopyReader::known(const Txn& txn, TxnResult& result) {
 }
 
 Result<RangeResult> CopyReader::range(const Range& query, Revision at) {
-  if (at == 0) return std::get<RangeResult>(read({.then = {query}}).responses.front());
+  if (at == 0) return std::get<RangeResult>(std::move(read({.then = {query}}).responses.front()));
   return in_snapshot([&](Reader& reader) -> Result<RangeResult> {
     const Revision newest = reader.newest();
     if (at == newest) return reader.select(query, newest);

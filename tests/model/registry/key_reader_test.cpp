@@ -54,13 +54,13 @@ TEST_F(KeyReaderTest, reads_the_store_again_only_when_it_has_moved) {
   KeyReader reader(key);
   EXPECT_EQ(reads([&] { EXPECT_TRUE(reader.value(context_, "v")); }), 1u);
   EXPECT_EQ(reads([&] {
-              for (int i = 0; i < 100; ++i) EXPECT_EQ(reader.value(context_, "V")->data, "1");
+              for (int i = 0; i < 100; ++i) EXPECT_EQ((*reader.value(context_, "V"))->data, "1");
               EXPECT_EQ(reader.value(context_, "none").error(), Error::FileNotFound);
               EXPECT_TRUE(reader.value_at(context_, 0));
             }),
             0u);
   set(key, "v", "2");
-  EXPECT_EQ(reads([&] { EXPECT_EQ(reader.value(context_, "v")->data, "2"); }), 1u);
+  EXPECT_EQ(reads([&] { EXPECT_EQ((*reader.value(context_, "v"))->data, "2"); }), 1u);
 }
 
 TEST_F(KeyReaderTest, keeps_the_value_apart_that_was_asked_for_last) {
@@ -69,11 +69,11 @@ TEST_F(KeyReaderTest, keeps_the_value_apart_that_was_asked_for_last) {
   set(key, "w", "w");
   KeyReader reader(key);
   EXPECT_TRUE(reader.value(context_, "v"));
-  EXPECT_EQ(reads([&] { for (int i = 0; i < 10; ++i) EXPECT_EQ(reader.value(context_, "V")->data.size(), 3'000u); }), 0u);
-  EXPECT_EQ(reads([&] { EXPECT_EQ(reader.value(context_, "w")->data, "w"); }), 1u);
+  EXPECT_EQ(reads([&] { for (int i = 0; i < 10; ++i) EXPECT_EQ((*reader.value(context_, "V"))->data.size(), 3'000u); }), 0u);
+  EXPECT_EQ(reads([&] { EXPECT_EQ((*reader.value(context_, "w"))->data, "w"); }), 1u);
   EXPECT_EQ(reads([&] { EXPECT_EQ(reader.value(context_, "none").error(), Error::FileNotFound); }), 1u);
   set(key, "w", "changed");
-  EXPECT_EQ(reader.value(context_, "w")->data, "changed");
+  EXPECT_EQ((*reader.value(context_, "w"))->data, "changed");
   unset(key, "w");
   EXPECT_EQ(reader.value(context_, "w").error(), Error::FileNotFound);
 }

@@ -236,7 +236,7 @@ TEST_F(RegistryValue, is_what_was_set_last) {
   EXPECT_EQ(set(key, "V", "two", ValueType::Text), Error::None);
   const auto value = KeyReader(key).value(context_, "v");
   ASSERT_TRUE(value);
-  EXPECT_EQ(*value, (Value{"v", ValueType::Text, "two"}));
+  EXPECT_EQ(**value, (Value{"v", ValueType::Text, "two"}));
   EXPECT_EQ(values_of(key), (Names{"v"}));
 }
 
@@ -255,7 +255,7 @@ TEST_F(RegistryValue, may_have_any_type) {
   const Key key = made("A");
   for (const std::uint32_t type : {5u, 6u, 12u, 0xFFFFFFFFu}) {
     EXPECT_EQ(set(key, "v", "x", static_cast<ValueType>(type)), Error::None);
-    EXPECT_EQ(static_cast<std::uint32_t>(KeyReader(key).value(context_, "v")->type), type);
+    EXPECT_EQ(static_cast<std::uint32_t>((*KeyReader(key).value(context_, "v"))->type), type);
   }
 }
 
