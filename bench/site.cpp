@@ -147,12 +147,11 @@ class BareEtcd {
 };
 
 void measure(const char* name, const std::function<double()>& once) {
-  benchmark::RegisterBenchmark(name,
-                               [once](benchmark::State& state) {
-                                 while (state.KeepRunning()) state.SetIterationTime(once());
-                               })
-      ->UseManualTime()
-      ->Unit(benchmark::kMillisecond);
+  const auto repeat = [once](benchmark::State& state) {
+    while (state.KeepRunning()) state.SetIterationTime(once());
+  };
+  // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks): the library owns it
+  benchmark::RegisterBenchmark(name, repeat)->UseManualTime()->Unit(benchmark::kMillisecond);
 }
 
 double ask(test::Child& program, const char* verb) { return std::stod(program.ask(verb)); }

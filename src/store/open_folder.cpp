@@ -1,4 +1,4 @@
-// Alone in its object file, so that a program can be linked with another open_sqlite().
+// A state folder that cannot be written is opened as a snapshot.
 #include "store/memory/memory_owners.hpp"
 #include "store/open.hpp"
 #include "store/read_only_store.hpp"
@@ -13,10 +13,12 @@ Result<Opened> open_sqlite(const std::string& folder_utf8) {
   if (!StateFolder::is_read_only(folder_utf8)) return open_sqlite(folder_utf8, SqliteOptions{});
   return contain([&]() -> Result<Opened> {
     const StateFolder folder(folder_utf8);
-    return Opened{make_read_only(read_snapshot(folder), "The clusters in the state folder " + folder.path() +
-                                                            " can only be read, as nothing can be written there. Set "
-                                                            "CLUSAPI_STATE_DIR to a folder of your own."),
-                  make_memory_owners()};
+    Opened opened;
+    opened.store = make_read_only(read_snapshot(folder), "The clusters in the state folder " + folder.path() +
+                                                             " can only be read, as nothing can be written there. Set "
+                                                             "CLUSAPI_STATE_DIR to a folder of your own.");
+    opened.owners = make_memory_owners();
+    return opened;
   });
 }
 

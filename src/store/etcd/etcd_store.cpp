@@ -105,7 +105,10 @@ class EtcdStore final : public Store {
 }  // namespace
 
 Opened open_etcd(const std::shared_ptr<Members>& members) {
-  return {std::make_unique<EtcdStore>(members), make_owners(members)};
+  Opened opened;
+  opened.store = std::make_unique<EtcdStore>(members);
+  opened.owners = make_owners(members);
+  return opened;
 }
 
 Opened open_etcd(std::vector<net::Address> members, std::chrono::milliseconds longest) {

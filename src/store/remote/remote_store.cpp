@@ -77,7 +77,10 @@ class RemoteStore final : public Store {
 
 Opened open_remote(std::vector<net::Address> daemons, std::string certificate_file) {
   const auto shared = std::make_shared<remote::Daemons>(std::move(daemons), std::move(certificate_file));
-  return {std::make_unique<remote::RemoteStore>(shared), remote::make_owners(shared)};
+  Opened opened;
+  opened.store = std::make_unique<remote::RemoteStore>(shared);
+  opened.owners = remote::make_owners(shared);
+  return opened;
 }
 
 }  // namespace clus::store
