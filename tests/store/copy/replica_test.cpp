@@ -209,6 +209,7 @@ TEST_F(Following, has_no_current_copy_while_it_is_cut_off) {
   EXPECT_EQ(txn.get(), Error::Unavailable);
   EXPECT_EQ(another.get(), Error::Unavailable);
   line_.heal();
+  ASSERT_TRUE(replica_->wait(1, kLongEnough_ms));  // after so long nobody waits for it any more
   const auto batch = watch->next(kLongEnough_ms);
   ASSERT_TRUE(batch);
   EXPECT_EQ(batch->events.at(0).kv.value, "1");
