@@ -26,7 +26,7 @@ class Daemon {
   Daemon(const Files& files, const Settings& settings, const net::SiteKeys& keys)
       : identity_(identity_of(keys, settings)),
         tls_(must(net::make_tls(identity_))),
-        members_(std::make_shared<store::etcd::Members>(settings.members(tls_), kTiming)),
+        members_(std::make_shared<store::etcd::Members>(members_for_daemon(files, settings, tls_), kTiming)),
         origin_(store::open_etcd(members_)),
         replica_(must(store::start_replica(
             *origin_.store, files.copy(),

@@ -21,6 +21,7 @@ struct Files {
   Path data() const { return root / "var/lib/clusapi"; }  // for the daemon's user alone
   Path settings() const { return data() / "machine.json"; }
   Path member_data() const { return data() / "etcd"; }
+  Path member_socket() const { return data() / "etcd:0"; }  // etcd wants a port in the name
   Path member_identity() const { return data() / "member.pem"; }
   Path member_authorities() const { return data() / "authorities.pem"; }
   Path daemon_lock() const { return data() / "daemon.lock"; }

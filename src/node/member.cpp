@@ -44,11 +44,13 @@ Command prepare_member(const Files& files, const Settings& settings, const std::
   const std::string listen = settings.listen.empty() ? "0.0.0.0" : settings.listen;
   Command command = {
       "env",
-      "NO_PROXY=*",  // members talk to each other directly
+      "--chdir=" + files.data().string(),  // etcd 3.4 takes no path for its socket
+      "NO_PROXY=*",                        // members talk to each other directly
       settings.etcd,
       "--name=" + self.name,
       "--data-dir=" + files.member_data().string(),
-      "--listen-client-urls=" + url_of(listen, self.client_port()),
+      "--listen-client-urls=" + url_of(listen, self.client_port()) + ",unix://" +
+          files.member_socket().filename().string(),
       "--advertise-client-urls=" + url_of(self.host, self.client_port()),
       "--listen-peer-urls=" + url_of(listen, self.peer_port()),
       "--initial-advertise-peer-urls=" + peer_url(self),

@@ -27,8 +27,9 @@ gid_t group_id(const std::string& name) {
 void check_programs_can_be_served(const Files& files, const Settings& settings) {
   read_configuration(files);
   if (!settings.group.empty()) group_id(settings.group);
-  if (files.socket().string().size() >= sizeof(sockaddr_un::sun_path))
-    throw Refusal("The path " + files.socket().string() + " is too long for a Unix socket. Choose a shorter --root.");
+  if (files.member_socket().string().size() >= sizeof(sockaddr_un::sun_path))
+    throw Refusal("The path " + files.member_socket().string() +
+                  " is too long for a Unix socket. Choose a shorter --root.");
 }
 
 void open_to_programs(const Files& files, const Settings& settings, const net::SiteKeys& keys) {

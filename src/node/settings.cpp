@@ -29,6 +29,12 @@ std::vector<net::Address> Settings::members(const Tls& tls) const {
   return found;
 }
 
+std::vector<net::Address> members_for_daemon(const Files& files, const Settings& settings, const Tls& tls) {
+  std::vector<net::Address> members = settings.members(tls);
+  if (settings.self.votes) members.front() = {.socket = files.member_socket()};
+  return members;
+}
+
 std::optional<Settings> find_settings(const Files& files) {
   const auto text = read_file(files.settings());
   if (!text) return std::nullopt;

@@ -26,7 +26,7 @@ void Upkeep::round(unsigned number) {
   const Settings settings = survey_.settings();
   is_dismissed_ = !settings.roster.has(settings.self);
   if (is_dismissed_) return;
-  const std::vector<net::Address> members = settings.members(tls_);
+  const std::vector<net::Address> members = members_for_daemon(files_, settings, tls_);
   const auto own = settings.self.votes ? member_status(members.front()) : std::nullopt;
   members_.use(members, own && own->has_leader);
   const auto any = own ? own : member_status(members_.current());
