@@ -63,11 +63,16 @@ T guard_value(T failure, Body&& body) noexcept {
 // small: a call that succeeds clears this one error.
 template <class T, class Body>
 T guard_state(T failure, Body&& body) noexcept {
-  const DWORD before = last_error();
-  const Result<T> state = caught([&]() -> Result<T> { return body(); });
-  cause::end_call(state.error());
-  const bool clears = state && *state != failure && before == to_win32(Error::MoreData);
-  set_last_error(!state ? to_win32(state.error()) : clears ? 0 : before);
+  const Result<T> state = [&] {
+#if defined(_WIN32)   // elsewhere only a callback could change it, and these functions have none
+    const KeptLastError kept;
+#endif
+    Result<T> made = caught([&]() -> Result<T> { return body(); });
+    cause::end_call(made.error());
+    return made;
+  }();
+  if (!state) set_last_error(to_win32(state.error()));
+  else if (*state != failure && last_error() == to_win32(Error::MoreData)) set_last_error(0);
   return state ? *state : failure;
 }
 

@@ -103,6 +103,13 @@ std::shared_ptr<model::ViewCache> Engine::views(const std::string& cluster_id) {
 
 Result<std::shared_ptr<const model::ClusterView>> Engine::look(model::ViewCache& views) {
   auto view = views.get(model());
+  const bool is_at_rest = view && (*view)->complete && (*view)->quorum && (*view)->next_due_ms == 0;
+  if (!is_at_rest) view = settle_and_view(views, std::move(view));
+  return view;
+}
+
+Result<std::shared_ptr<const model::ClusterView>> Engine::settle_and_view(model::ViewCache& views,
+                                                                         Result<std::shared_ptr<const model::ClusterView>> view) {
   if (view && (!(*view)->complete || !(*view)->quorum) && opened_.store->is_replicated()) {   // as in find()
     const auto newest = opened_.store->catch_up();
     view = newest ? views.get(model()) : newest.error();

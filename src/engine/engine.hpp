@@ -49,6 +49,8 @@ class Engine {
  private:
   Engine(config::Config config, store::Opened opened) : config_(std::move(config)), opened_(std::move(opened)) {}
 
+  Result<std::shared_ptr<const model::ClusterView>> settle_and_view(model::ViewCache& views,
+                                                                    Result<std::shared_ptr<const model::ClusterView>> view);
   Result<std::string> look_up(const std::string& name);
 
   config::Config config_;
