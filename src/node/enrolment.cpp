@@ -110,7 +110,7 @@ void take_out(const Settings& settings, const Machine& machine, const Tls& tls) 
 
 void delete_data(const Files& files) {
   for (const Path& path : {files.settings(), files.member_data(), files.member_identity(), files.member_authorities(),
-                           files.copy(), files.local_certificate()})
+                           files.member_socket(), files.copy(), files.local_certificate()})
     remove_all(path);
 }
 

@@ -40,6 +40,7 @@ Command prepare_member(const Files& files, const Settings& settings, const std::
   const net::Identity identity = identity_of(must(net::read_site_keys(files.site_key())), settings);
   write_file(files.member_identity(), identity.certificate + identity.key, 0600);
   write_file(files.member_authorities(), identity.authorities, 0600);
+  remove(files.member_socket());  // etcd does not replace the socket of one that was killed
 
   const std::string listen = settings.listen.empty() ? "0.0.0.0" : settings.listen;
   Command command = {
