@@ -106,6 +106,8 @@ class Follower final : public Replica {
     Session(Follower& follower, Watch& watch) : follower_(follower) {
       const std::lock_guard lock(follower_.mutex_);
       if (follower_.stops_) throw Failure{Error::Aborted};
+      if (follower_.to_forget_ != 0) follower_.copy_.forget_before(follower_.to_forget_);
+      follower_.to_forget_ = 0;
       follower_.watch_ = &watch;
     }
     Session(const Session&) = delete;
@@ -139,7 +141,10 @@ class Follower final : public Replica {
   Status forget_before(Revision revision) {
     return contain([&]() -> Status {
       const std::lock_guard lock(mutex_);
-      if (watch_ != nullptr) copy_.forget_before(revision);
+      if (watch_ != nullptr)
+        copy_.forget_before(revision);
+      else
+        to_forget_ = std::max(to_forget_, revision);
       return {};
     });
   }
@@ -276,6 +281,7 @@ class Follower final : public Replica {
   std::mutex mutex_;
   std::condition_variable stopped_;
   Watch* watch_ = nullptr;          // of the session, under mutex_
+  Revision to_forget_ = 0;          // a compaction between two sessions: it ends a watch that lags
   std::atomic<bool> stops_{false};  // changes under mutex_
   std::mutex page_mutex_;           // for who may replace the page, and for the heart
   std::condition_variable_any beats_;
