@@ -21,16 +21,12 @@ constexpr std::size_t kMostIdle = 8;
 Result<std::string> Daemons::ask(const char* target, const std::string& body, Kind kind, Line* kept) {
   using End = Attempt::End;
   Trouble trouble = recent_trouble();
-  auto deadline = trouble.since + milliseconds(kPatience_ms);
+  const auto deadline = trouble.since + milliseconds(kPatience_ms);
   if (Clock::now() >= deadline) return cause::keep(trouble.attempt.error, trouble.attempt.text);
   trouble.attempt = {};
   for (std::size_t tries = 1;; ++tries) {
     auto line = take();
     if (!line) return line.error();
-    if (trouble.last == Clock::time_point{}) {  // the time to load the network module is not the daemon's silence
-      trouble.since = Clock::now();
-      deadline = trouble.since + milliseconds(kPatience_ms);
-    }
     Attempt made = attempt(*line, target, body, deadline, trouble.last == Clock::time_point{} && addresses_.size() > 1);
     if (made.end == End::Answered) {
       if (kept != nullptr && made.error == Error::None)
