@@ -56,11 +56,12 @@ class StateFolder : public Folder {
 // A CREATE_CLUSTER_CONFIG with its texts; every one has names of its own.
 class Request {
  public:
-  explicit Request(std::size_t nodes) {
+  // The nodes are called `stem` with a number, where that is given.
+  explicit Request(std::size_t nodes, const char* stem = nullptr) {
     static int number = 0;
     const std::string prefix = std::string("B").append(std::to_string(++number));
     name_ = wide(prefix + "C");
-    for (std::size_t i = 1; i <= nodes; ++i) nodes_.push_back(wide(prefix + "N" + std::to_string(i)));
+    for (std::size_t i = 1; i <= nodes; ++i) nodes_.push_back(wide((stem ? stem : prefix + "N") + std::to_string(i)));
     for (const Text& node : nodes_) pointers_.push_back(node.c_str());
     config_.dwVersion = CLUSAPI_VERSION;
     config_.lpszClusterName = name_.c_str();

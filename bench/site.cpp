@@ -39,6 +39,8 @@ class Program {
  public:
   double perform(const std::string& verb) {
     if (verb == "drain") return drain();
+    if (verb == "create") return create(nullptr);
+    if (verb == "report") return create([](PVOID, auto...) -> BOOL { return TRUE; });
     return seconds_of([&] {
       if (verb == "prepare") prepare();
       if (verb == "open") open();
@@ -62,6 +64,17 @@ class Program {
           made(CreateClusterResource(all.back(), resource_name(i).c_str(), CLUSAPI_TEXT("Generic Application"), 0)));
     }
     return all;
+  }
+
+  // Of the three machines. The pause lets the daemons finish with the last one.
+  static double create(PCLUSTER_SETUP_PROGRESS_CALLBACK callback) {
+    static const Request kTaken[] = {Request(0), Request(0)};  // the names of kSmall and kLarge
+    Request request(3, "n");
+    HCLUSTER cluster = nullptr;
+    const double seconds = seconds_of([&] { cluster = made(request.create(callback)); });
+    destroy(cluster);
+    std::this_thread::sleep_for(std::chrono::milliseconds(20));
+    return seconds;
   }
 
   void prepare() {
@@ -179,7 +192,8 @@ int main(int argc, char** argv) {
     return {argv[0], "--program",
             std::string("CLUSAPI_CONFIG=") + site + "/n" + std::to_string(machine) + "/etc/clusapi/clusapi.json"};
   };
-  test::Child embedded({argv[0], "--program", "CLUSAPI_CONFIG="}), admin(on(1));
+  test::Child embedded({argv[0], "--program", "CLUSAPI_CONFIG="}),
+      admin({argv[0], "--program", std::string("CLUSAPI_CONFIG=") + site + "/simulated.json"});
   ask(embedded, "prepare");
   ask(admin, "prepare");
   std::deque<test::Child> writers;
@@ -187,7 +201,8 @@ int main(int argc, char** argv) {
   BareEtcd bare(site, members);
 
   // Through each machine in turn, because the leader's is faster.
-  measure("write", [&] { return ask(writers[0], "write") + ask(writers[1], "write") + ask(writers[2], "write"); });
+  for (const char* verb : {"write", "create", "report"})
+    measure(verb, [&writers, verb] { return ask(writers[0], verb) + ask(writers[1], verb) + ask(writers[2], verb); });
   measure("bare write", [&] { return bare.write(0) + bare.write(1) + bare.write(2); });
   measure("node", [&] { return ask(admin, "node"); });
   measure("embedded node", [&] { return ask(embedded, "node"); });
@@ -217,6 +232,14 @@ int main(int argc, char** argv) {
         .measured = {"write", 3 * kWrites},
         .peer = {"bare write", 3 * kWrites},
         .aimed = 1.5},
+       {.text = "site: create of 3 machines / a transaction of bare etcd",
+        .measured = {"create", 3},
+        .peer = {"bare write", 3 * kWrites},
+        .aimed = 10},
+       {.text = "site: the same with a progress callback",
+        .measured = {"report", 3},
+        .peer = {"bare write", 3 * kWrites},
+        .aimed = 10},
        {.text = "site: GetClusterNodeState / embedded",
         .measured = {"node", kReads},
         .peer = {"embedded node", kReads}},

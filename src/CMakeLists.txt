@@ -17,6 +17,7 @@ if(CMAKE_SYSTEM_NAME STREQUAL Linux)  # where the daemon runs
   add_subdirectory(store/copy)
   add_subdirectory(store/etcd)
   if(CLUSAPI_TLS AND CLUSAPI_SAMPLES)
+    add_subdirectory(keeper)
     add_subdirectory(node)
   endif()
 endif()

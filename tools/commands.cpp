@@ -176,7 +176,7 @@ std::vector<Command> node_commands() {
        {node},
        kWaits,
        "Fault: take a node away, with all that runs there",
-       "It stays down until \"clusctl node up\". Its groups start on other nodes.",
+       "It stays down until \"clusctl node up\", or until its machine reboots. Its groups start on other nodes.",
        lose_node},
       {"node up",
        {},
@@ -333,7 +333,13 @@ std::vector<Command> quorum_commands() {
        set_witness},
       {"quorum majority", {}, {}, {}, "Let the nodes alone decide, without a witness", {}, set_majority},
       {"quorum cut", {}, {}, {}, "Fault: take away at once as many nodes as the quorum needs", {}, cut_quorum},
-      {"quorum restore", {}, {}, kWaits, "Bring all nodes back that are down", {}, restore_quorum},
+      {"quorum restore",
+       {},
+       {},
+       kWaits,
+       "Bring all nodes back that are down",
+       "Of machines, those that are alive come back. They go on without the others, even as a minority.",
+       restore_quorum},
   };
 }
 

@@ -11,12 +11,12 @@
 #include "api/progress.hpp"
 #include "api/text_io.hpp"
 #include "base/cause.hpp"
-#include "engine/computer_name.hpp"
 #include "engine/computer_state.hpp"
 #include "model/names.hpp"
 #include "model/state/objects.hpp"
 #include "setup/create.hpp"
 #include "setup/destroy.hpp"
+#include "setup/machine_link.hpp"
 
 using namespace clus;
 using namespace clus::api;
@@ -39,10 +39,10 @@ Result<void*> create(const CREATE_CLUSTER_CONFIG* config, Naming naming, const s
   const bool strict = (*engine)->config().strict;
   auto request = read_config(config, strict);
   if (!request) return request.error();
-  for (std::string& node : request->nodes) node = engine::node_name(node);
+  for (std::string& node : request->nodes) node = (*engine)->node_name(node);
   if (naming == Naming::None) request = without_name(std::move(*request));
   if (const Status ready = check_com(strict); !ready) return ready.error();
-  const auto link = (*engine)->make_link();
+  const auto link = setup::make_link((*engine)->setup());
   auto id = setup::create_cluster((*engine)->setup(), *link, *request, progress);
   if (!id) return id.error() == Error::NodeUnreachable ? cause::restate(Error::RpcServerUnavailable) : id.error();
   return open_created([&] { return open_handle<ClusterObject>(*engine, *id, true); },
@@ -131,8 +131,10 @@ DWORD WINAPI DestroyCluster(HCLUSTER hCluster, PCLUSTER_SETUP_PROGRESS_CALLBACK 
     const auto cluster = changeable_cluster(hCluster);
     if (!cluster) return cluster.error();
     auto& engine = *(*cluster)->engine;
-    const auto link = engine.make_link();
-    return setup::destroy_cluster(engine.setup(), *link, (*cluster)->id(), progress_to(pfnProgressCallback, pvCallbackArg));
+    const auto view = (*cluster)->views->get(engine.model());
+    if (!view) return view.error();
+    const auto link = setup::make_link(engine.setup(**view));
+    return setup::destroy_cluster(engine.setup(**view), *link, (*cluster)->id(), progress_to(pfnProgressCallback, pvCallbackArg));
   });
 }
 

@@ -35,8 +35,8 @@ Result<CLUSTER_GROUP_STATE> state_of(HGROUP hGroup, LPWSTR node, LPDWORD count) 
 constexpr std::uint32_t kUnknownType = ClusGroupTypeUnknown;
 
 // The node that a new group is on: this computer's, if it is up; else the first that is.
-std::uint32_t first_owner(const model::ClusterView& view) {
-  const auto* local = engine::Engine::local_node(view);
+std::uint32_t first_owner(const engine::Engine& engine, const model::ClusterView& view) {
+  const auto* local = engine.local_node(view);
   if (local && local->state == model::NodeState::Up) return local->number;
   for (const auto& node : view.nodes)
     if (node.state == model::NodeState::Up) return node.number;
@@ -58,7 +58,7 @@ Result<void*> create_group(HCLUSTER hCluster, LPCWSTR name, const CLUSTER_CREATE
   if (!cluster) return cluster.error();
   const auto view = (*cluster)->look();
   if (!view) return view.error();
-  const auto id = model::create_group((*cluster)->engine->model(), (*cluster)->id(), *text, *type, first_owner(**view));
+  const auto id = model::create_group((*cluster)->engine->model(), (*cluster)->id(), *text, *type, first_owner(*(*cluster)->engine, **view));
   if (!id) return id.error();
   return open_created([&] { return open_handle<GroupObject>(*cluster, *id, *text, true); },
                       [&] { return model::delete_group((*cluster)->engine->model(), (*cluster)->id(), *id); });

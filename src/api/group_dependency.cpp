@@ -4,7 +4,6 @@
 #include "api/guard.hpp"
 #include "api/objects.hpp"
 #include "api/text_io.hpp"
-#include "engine/computer_name.hpp"
 
 using namespace clus;
 using namespace clus::api;
@@ -48,7 +47,7 @@ DWORD set_expression(const void* handle, LPCWSTR text) {
 
 // Of this computer by any of its names, the local cluster's name.
 std::string cluster_called(engine::Engine& engine, const std::string& name) {
-  const auto id = engine::is_this_computer(name) ? engine.find(name) : Error::RpcServerUnavailable;
+  const auto id = engine.is_own_name(name) ? engine.find(name) : Error::RpcServerUnavailable;
   const auto view = id ? engine.look(*engine.views(*id)) : id.error();
   return view ? (*view)->name : name;
 }

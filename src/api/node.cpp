@@ -9,10 +9,10 @@
 #include "api/progress.hpp"
 #include "api/text_io.hpp"
 #include "base/text.hpp"
-#include "engine/computer_name.hpp"
 #include "model/groups/drain.hpp"
 #include "setup/add.hpp"
 #include "setup/evict.hpp"
+#include "setup/machine_link.hpp"
 
 using namespace clus;
 using namespace clus::api;
@@ -22,19 +22,19 @@ namespace {
 Result<void*> add(HCLUSTER hCluster, PCWSTR lpszNodeName, const setup::Progress& progress) {
   auto name = read_text(lpszNodeName, kNameLimit);
   if (!name) return name.error();
-  *name = engine::node_name(*name);
   const auto cluster = changeable_cluster(hCluster);
   if (!cluster) return cluster.error();
   const auto view = (*cluster)->look();
   if (!view) return view.error();
   auto& engine = *(*cluster)->engine;
-  if (const Status ready = check_age((*view)->created_ms, engine.config().strict); !ready) return ready.error();
-  const auto link = engine.make_link();
-  auto number = setup::add_node(engine.setup(), *link, (*cluster)->id(), *name, progress);
+  *name = engine.node_name(*name);
+  if (const Status ready = check_age(engine.clock().now() - (*view)->created_ms, engine.config().strict); !ready) return ready.error();
+  const auto link = setup::make_link(engine.setup(**view));
+  auto number = setup::add_node(engine.setup(**view), *link, (*cluster)->id(), *name, progress);
   if (!number) return number.error();
   const std::string node(first_label(*name));
   return open_created([&] { return open_handle<NodeObject>(*cluster, *number, node, true); },
-                      [&] { return setup::take_back_node(engine.setup(), (*cluster)->id(), *number, node); });
+                      [&] { return setup::take_back_node(engine.setup(**view), (*cluster)->id(), *number, node); });
 }
 
 HRESULT to_hresult(Error error) {
@@ -47,9 +47,10 @@ DWORD evict(HNODE hNode, DWORD timeout_ms, HRESULT* cleanup) {
     const auto node = changeable_node(hNode);
     if (!node) return node.error();
     auto& engine = *(*node)->cluster->engine;
-    if (const auto view = (*node)->cluster->look(); !view) return view.error();
-    const auto link = engine.make_link();
-    const auto evicted = setup::evict_node(engine.setup(), *link, (*node)->cluster->id(), (*node)->number, (*node)->name,
+    const auto view = (*node)->cluster->look();
+    if (!view) return view.error();
+    const auto link = setup::make_link(engine.setup(**view));
+    const auto evicted = setup::evict_node(engine.setup(**view), *link, (*node)->cluster->id(), (*node)->number, (*node)->name,
                                            timeout_ms);
     if (cleanup) *cleanup = to_hresult(evicted.cleanup);
     return evicted.status;
@@ -106,7 +107,7 @@ Result<std::uint32_t> number_of(HNODE hNode) {
   if (!id) return id.error();
   const auto view = (*engine)->look(*(*engine)->views(*id));
   if (!view) return view.error();
-  const auto* local = engine::Engine::local_node(**view);
+  const auto* local = (*engine)->local_node(**view);
   if (!local) return Error::NodeNotFound;
   return local->number;
 }
@@ -179,7 +180,7 @@ HNODE WINAPI OpenClusterNodeEx(HCLUSTER hCluster, LPCWSTR lpszNodeName, DWORD dw
     if (!cluster) return cluster.error();
     if (!(*cluster)->writable) *access = Access{GENERIC_READ, false};   // no more than its cluster has
     auto handle = lpszNodeName ? open_named(hCluster, lpszNodeName, *access)
-                               : open_node(hCluster, *access, [](const model::ClusterView& view, auto&&) { return engine::Engine::local_node(view); });
+                               : open_node(hCluster, *access, [](const model::ClusterView& view, auto& engine) { return engine.local_node(view); });
     if (handle && lpdwGrantedAccess) *lpdwGrantedAccess = access->granted;
     return handle;
   });

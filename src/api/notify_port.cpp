@@ -62,7 +62,7 @@ notify::Source source_of(const std::shared_ptr<ClusterObject>& cluster) {
   const auto settle = [engine = cluster->engine, views = cluster->views]() -> std::optional<std::int64_t> {
     const auto view = engine->look(*views);
     if (!view || (*view)->next_due_ms == 0) return std::nullopt;
-    const std::int64_t due_ms = (*view)->next_due_ms - SystemClock().now();
+    const std::int64_t due_ms = (*view)->next_due_ms - engine->clock().now();
     return due_ms > 0 ? due_ms : kRetry_ms;
   };
   return {cluster->engine->model().store, cluster->id(), settle};

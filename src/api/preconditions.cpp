@@ -43,8 +43,8 @@ Status check_com(bool strict) {
                    Error::CoNotInitialized, strict);
 }
 
-Status check_age(std::int64_t created_ms, bool strict) {
-  if (SystemClock().now() - created_ms >= kSettlingTime) return {};
+Status check_age(std::int64_t age_ms, bool strict) {
+  if (age_ms >= kSettlingTime) return {};
   return object_to("AddClusterNode: less than 30 seconds after the cluster was created", Error::JoinInProgress, strict);
 }
 

@@ -11,6 +11,6 @@ namespace clus::api {
 Status check_com(bool strict);
 
 // AddClusterNode: the cluster has existed for 30 seconds. `created_ms` as in base/clock.hpp. JoinInProgress.
-Status check_age(std::int64_t created_ms, bool strict);
+Status check_age(std::int64_t age_ms, bool strict);
 
 }  // namespace clus::api

@@ -225,6 +225,7 @@ void read_site(const JsonCursor& at, Site& site) {
       {"certificate", [&](const JsonCursor& value) { site.certificate = value.text(); }},
       {"folder", [&](const JsonCursor& value) { site.folder = value.text(); }},
       {"port", [&](const JsonCursor& value) { site.port = static_cast<std::uint16_t>(value.number(1, 0xFFFF)); }},
+      {"nodes", [&](const JsonCursor& value) { site.simulates_nodes = value.choice<bool>({{"machines", false}, {"simulated", true}}); }},
   });
   if (site.machines.empty() != site.certificate.empty()) at.refuse("has one of machines and certificate; expected both, or neither");
 }
@@ -315,8 +316,10 @@ std::variant<std::string, Problem> read_file(const std::string& name) {
     if (errno == ENOENT || errno == ENOTDIR) return refused("does not exist, but CLUSAPI_CONFIG names it");
     return refused("cannot be opened (error " + std::to_string(errno) + ")");
   }
-  std::string text(kMaxFileBytes + 1, '\0');
-  text.resize(std::fread(text.data(), 1, text.size(), file.get()));
+  std::string text;
+  char piece[4'096];
+  for (std::size_t size = sizeof piece; size == sizeof piece && text.size() <= kMaxFileBytes; text.append(piece, size))
+    size = std::fread(piece, 1, sizeof piece, file.get());
   if (std::ferror(file.get())) return refused("cannot be read (error " + std::to_string(errno) + ")");
   if (text.size() > kMaxFileBytes) return refused("is larger than 1 MiB");
   return text;
@@ -350,10 +353,12 @@ std::optional<std::string> file_to_read(const Environment& environment) {
 }
 
 std::optional<Problem> find_daemon(const Environment& environment, const std::string& file, Site& site) {
-  if (!site.machines.empty() || !site.folder.empty()) return std::nullopt;
-  if (!environment.machine_root)
+  if (!site.machines.empty()) return std::nullopt;
+  if (site.folder.empty() && !environment.machine_root)
     return Problem{file + ": clusnode: names no daemon, and none runs on this system; expected machines and certificate"};
-  site.folder = absolute_from(to_path(*environment.machine_root), kDaemonFolder);
+  if (site.folder.empty()) site.folder = absolute_from(to_path(*environment.machine_root), kDaemonFolder);
+  const auto name = read_file(absolute_from(to_path(site.folder), kNameFile));
+  if (const auto* line = std::get_if<std::string>(&name)) site.machine_name = line->substr(0, line->find('\n'));
   return std::nullopt;
 }
 

@@ -16,6 +16,7 @@ inline constexpr char kDaemonFolder[] = "run/clusapi";
 
 // In the daemon's folder. The certificate is for programs under Wine, which has no Unix sockets.
 inline constexpr char kDaemonSocket[] = "socket", kCopyFolder[] = "state", kLocalCertificate[] = "local.pem";
+inline constexpr char kNameFile[] = "name", kClockFile[] = "clock";  // of the machine; of the site, as a ClockSetting
 
 struct Endpoint {
   std::string host;
@@ -34,6 +35,9 @@ struct Site {
   // Of the daemon of this machine, when no machines are named.
   std::string folder{};
   std::uint16_t port = kDaemonPort;
+  std::string machine_name{};  // as that folder says; empty: it does not
+
+  bool simulates_nodes = false;  // in the clusters that this program creates
 };
 
 }  // namespace clus::config

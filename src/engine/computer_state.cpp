@@ -1,25 +1,11 @@
 #include "engine/computer_state.hpp"
 
-#include <algorithm>
-
-#include "engine/computer_name.hpp"
-
 namespace clus::engine {
 namespace {
 
-bool runs(const model::NodeView& node) {
-  return node.state == model::NodeState::Up || node.state == model::NodeState::Paused;
-}
-
 ComputerState state_of(const model::NodeView* node) {
   if (!node) return ComputerState::NotConfigured;
-  return runs(*node) ? ComputerState::Running : ComputerState::NotRunning;
-}
-
-// The computer that answers by the name or an address of the cluster.
-const model::NodeView* who_answers(const model::ClusterView& view) {
-  const auto found = std::find_if(view.nodes.begin(), view.nodes.end(), runs);
-  return found == view.nodes.end() ? nullptr : &*found;
+  return node->runs() ? ComputerState::Running : ComputerState::NotRunning;
 }
 
 // Of the node that `choose` finds in a cluster.
@@ -39,10 +25,10 @@ Result<ComputerState> state_in(Engine& engine, const std::string& cluster_id, co
 Result<ComputerState> computer_state(Engine& engine, const std::string& name) {
   auto id = engine.find(name);
   if (!id && id.error() != Error::RpcServerUnavailable && id.error() != Error::EndpointNotRegistered) return id.error();
-  const bool is_here = name.empty() || is_this_computer(name);
-  std::string computer = name.empty() ? computer_name() : name;
+  const bool is_here = name.empty() || engine.is_own_name(name);
+  std::string computer = name.empty() ? engine.own_name() : name;
   auto host = model::find_host(engine.model(), computer);
-  if (host && !*host && is_here) host = model::find_host(engine.model(), computer = computer_name());
+  if (host && !*host && is_here) host = model::find_host(engine.model(), computer = engine.own_name());
   if (!host) return host.error();
   if (*host && (*host)->evicted) return ComputerState::NotRunning;
   if (*host)
@@ -50,9 +36,9 @@ Result<ComputerState> computer_state(Engine& engine, const std::string& name) {
   if (is_here) id = engine.find({});
   if (!id) return ComputerState::NotConfigured;
   return state_in(engine, *id, [&](const model::ClusterView& view) {
-    if (is_here) return Engine::local_node(view);
+    if (is_here) return engine.local_node(view);
     const model::NodeView* const node = engine.find_node(view, name);
-    return node ? node : who_answers(view);
+    return node ? node : view.first_running();  // which answers by the name or an address of the cluster
   });
 }
 

@@ -12,7 +12,7 @@
 #include "model/cluster/outage.hpp"
 #include "model/names.hpp"
 #include "model/state/addresses.hpp"
-#include "setup/embedded_link.hpp"
+#include "model/state/machines.hpp"
 #include "setup/recover.hpp"
 #include "setup/scenario.hpp"
 
@@ -90,7 +90,21 @@ Result<std::shared_ptr<Engine>> Engine::open(const config::Environment& environm
 
 Engine::~Engine() { log::close(); }
 
-std::unique_ptr<setup::WaitingLink> Engine::make_link() { return setup::make_embedded_link(setup()); }
+std::string Engine::own_name() const { return is_on_machine() ? config_.clusnode.machine_name : computer_name(); }
+
+// The host name still means this machine, unless another one has joined with it.
+bool Engine::is_own_name(const std::string& name) {
+  if (!is_on_machine()) return is_this_computer(name);
+  if (model::name_key(name) == model::name_key(own_name())) return true;
+  if (!is_this_computer(name)) return false;
+  const auto other = model::find_presence(model(), name);
+  return !other || other->arrived == 0;
+}
+
+std::string Engine::node_name(const std::string& name) {
+  if (!is_on_machine()) return engine::node_name(name);
+  return model::name_key(name) != model::name_key(own_name()) && is_own_name(name) ? own_name() : name;
+}
 
 std::shared_ptr<model::ViewCache> Engine::views(const std::string& cluster_id) {
   std::lock_guard lock(mutex_);
@@ -128,9 +142,9 @@ Result<std::shared_ptr<const model::ClusterView>> Engine::settle_and_view(model:
 }
 
 Result<std::string> Engine::look_up(const std::string& name) {
-  auto found = name.empty() ? model::local_cluster(model(), computer_name()) : model::find_cluster(model(), name);
-  if (found.error() == Error::RpcServerUnavailable && is_this_computer(name)) {
-    if (auto local = model::local_cluster(model(), computer_name()); local || local.error() != Error::EndpointNotRegistered) found = std::move(local);
+  auto found = name.empty() ? model::local_cluster(model(), own_name()) : model::find_cluster(model(), name);
+  if (found.error() == Error::RpcServerUnavailable && is_own_name(name)) {
+    if (auto local = model::local_cluster(model(), own_name()); local || local.error() != Error::EndpointNotRegistered) found = std::move(local);
   }
   return found;
 }
@@ -146,23 +160,24 @@ Result<std::string> Engine::find(const std::string& name) {
   }
   switch (found.error()) {
     case Error::DatabaseCorrupt: return database_is_damaged(config_);
-    case Error::EndpointNotRegistered: return no_local_cluster(model(), config_, computer_name());
+    case Error::EndpointNotRegistered: return no_local_cluster(model(), config_, own_name());
     case Error::RpcServerUnavailable: return no_such_cluster(model(), config_, name);
     default: return found;
   }
 }
 
-const model::NodeView* Engine::local_node(const model::ClusterView& view) {
+const model::NodeView* Engine::local_node(const model::ClusterView& view) const {
   if (view.nodes.empty()) return nullptr;
-  const model::NodeView* here = view.find(computer_name());
+  const model::NodeView* here = view.find(own_name());
+  if (!here && view.of_machines) here = view.first_running();
   return here ? here : &view.nodes.front();
 }
 
 const model::NodeView* Engine::find_node(const model::ClusterView& view, const std::string& computer) {
   const auto address = parse_ip(computer);
   if (const model::NodeView* named = address ? nullptr : view.find(computer)) return named;
-  if (is_this_computer(computer)) {
-    const auto local = model::local_cluster(model(), computer_name());
+  if (is_own_name(computer)) {
+    const auto local = model::local_cluster(model(), own_name());
     return local && *local == view.id ? local_node(view) : nullptr;
   }
   const auto holder = address ? model::find_holder(model(), *address) : std::optional<model::AddressHolder>();

@@ -25,8 +25,16 @@ class Engine {
 
   const config::Config& config() const { return config_; }
   model::Context model() { return {*opened_.store, random_, clock_, &behaviour_}; }
-  setup::Environment setup() { return {*opened_.store, *opened_.owners, random_, clock_, config_, &behaviour_}; }
-  std::unique_ptr<setup::WaitingLink> make_link();
+  const Clock& clock() const { return clock_; }
+
+  // For a call that creates a cluster, and for one that changes the nodes of this one.
+  setup::Environment setup() { return setup(creates_of_machines()); }
+  setup::Environment setup(const model::ClusterView& view) { return setup(view.of_machines); }
+
+  // This computer: on a machine of a site, by the name with which that has joined. See computer_name.hpp.
+  std::string own_name() const;
+  bool is_own_name(const std::string& name);
+  std::string node_name(const std::string& name);
 
   // The views of a cluster, the same for all handles on it.
   std::shared_ptr<model::ViewCache> views(const std::string& cluster_id);
@@ -39,8 +47,8 @@ class Engine {
   // of a node; empty or a name of this computer: the local one.
   Result<std::string> find(const std::string& name);
 
-  // The node of a cluster that is this computer; else its first. Null: it has none.
-  static const model::NodeView* local_node(const model::ClusterView& view);
+  // The node of a cluster that is this computer; else its first, of machines the first that runs. Null: it has none.
+  const model::NodeView* local_node(const model::ClusterView& view) const;
 
   // The node that a computer is: by its name, with or without a domain, or an address. This computer is a node of the local cluster
   // by any of its names. Null: it is none of this cluster.
@@ -53,11 +61,18 @@ class Engine {
                                                                     Result<std::shared_ptr<const model::ClusterView>> view);
   Result<std::string> look_up(const std::string& name);
 
+  bool creates_of_machines() const { return config_.engine == config::Engine::Clusnode && !config_.clusnode.simulates_nodes; }
+  bool is_on_machine() const { return creates_of_machines() && !config_.clusnode.machine_name.empty(); }
+  setup::Environment setup(bool of_machines) {
+    return {*opened_.store, *opened_.owners, random_, clock_, config_, &behaviour_, nullptr, of_machines};
+  }
+
   config::Config config_;
   const setup::ResourceBehaviour behaviour_{config_};
   SystemRandom random_;
-  SystemClock clock_;
+  SystemClock system_clock_;
   store::Opened opened_;
+  const Clock& clock_ = opened_.clock ? *opened_.clock : system_clock_;
   Mutex mutex_;
   std::map<std::string, std::weak_ptr<model::ViewCache>> views_;
 };

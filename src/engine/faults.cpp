@@ -1,6 +1,7 @@
 #include "engine/faults.hpp"
 
 #include "base/log.hpp"
+#include "model/cluster/machine_nodes.hpp"
 #include "model/cluster/outage.hpp"
 
 namespace clus::engine {
@@ -46,6 +47,10 @@ Status Faults::bring_back(const std::string& node) { return change(node, model::
 
 Status Faults::cut_quorum() { return change_quorum(model::cut_quorum, " is cut"); }
 
-Status Faults::restore_quorum() { return change_quorum(model::restore_quorum, " is restored"); }
+Status Faults::restore_quorum() {
+  const auto view = look();
+  if (!view) return view.error();
+  return change_quorum((*view)->of_machines ? model::force_quorum : model::restore_quorum, " is restored");
+}
 
 }  // namespace clus::engine

@@ -1,5 +1,5 @@
 #pragma once
-// Faults of virtual nodes, for whoever wants to see what a program makes of them. No function of the API causes them.
+// Faults of nodes, for whoever wants to see what a program makes of them. No function of the API causes them.
 #include <memory>
 #include <string>
 #include <vector>
@@ -22,7 +22,7 @@ class Faults {
   Status bring_back(const std::string& node);
 
   // As many nodes are lost in one moment as it takes for the cluster to have no quorum; NodeAlreadyDown: it has none. All nodes
-  // that are down are back; NodeAlreadyUp: none is.
+  // that are down are back; NodeAlreadyUp: none is. Of machines: see model::force_quorum().
   Status cut_quorum();
   Status restore_quorum();
 

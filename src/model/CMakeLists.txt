@@ -30,7 +30,7 @@ endfunction()
 
 clus_model_room(state
   SOURCES address_index.cpp address_resources.cpp addresses.cpp affinities.cpp agenda.cpp cluster.cpp common_properties.cpp
-          dependency.cpp dependency_graph.cpp group_graph.cpp group_rows.cpp group_set.cpp key_values.cpp object_names.cpp
+          dependency.cpp dependency_graph.cpp group_graph.cpp group_rows.cpp group_set.cpp key_values.cpp machines.cpp object_names.cpp
           objects.cpp quorum.cpp requirements.cpp resource_rows.cpp standard_types.cpp standing.cpp start_order.cpp status.cpp
           virtual_disks.cpp witness.cpp
   USES clus_model_ground clus_failover clus_membership)
@@ -47,7 +47,7 @@ clus_model_room(resources
   SOURCES dependencies.cpp disks.cpp resource_types.cpp resources.cpp shared_volumes.cpp
   USES clus_model_groups clus_model_registry)
 clus_model_room(cluster
-  SOURCES attempt.cpp members.cpp name_resource.cpp outage.cpp view.cpp witness.cpp
+  SOURCES attempt.cpp machine_nodes.cpp members.cpp name_resource.cpp outage.cpp view.cpp witness.cpp
   USES clus_model_groups)
 clus_model_room(properties
   SOURCES present_values.cpp private_properties.cpp properties.cpp property_list.cpp

@@ -26,6 +26,8 @@ std::string within(std::string_view cluster_id, const Parts&... rest) {
 
 std::string name(std::string_view cluster_name) { return join(kNames, name_key(cluster_name)); }
 std::string host(std::string_view node_name) { return join(kHosts, name_key(node_name)); }
+std::string alive(std::string_view machine_name) { return join("site/alive/", name_key(machine_name)); }
+std::string arrived(std::string_view machine_name) { return join("site/arrived/", name_key(machine_name)); }
 std::string cluster(std::string_view cluster_id) { return join(kClusters, cluster_id); }
 std::string attempt(std::string_view attempt_id) { return join(kAttempts, attempt_id); }
 

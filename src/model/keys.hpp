@@ -10,7 +10,9 @@
 //   addresses/<block>/<cluster>         who in the cluster has which of them
 //   attempts/<attempt>                  a setup call under way, by the id its owner holds
 //   turns/<number>                      on several machines: a transaction that others let go first, see Turn
-//   owners/, site                       on several machines: not the model's, but the store's and the daemon's
+//   site/alive/<NODE>                   on several machines: stands while the daemon of that machine renews its lease
+//   site/arrived/<NODE>                 the same record, written with it, which stays
+//   owners/, site, site/keeper          on several machines: not the model's, but the store's and the daemon's
 //   c/<cluster>/seq                     moves with every change of the cluster
 //   c/<cluster>/seq/batch               the commands of the last batch, for those who follow batches; beside seq, as both
 //                                       are written together
@@ -47,6 +49,8 @@ inline constexpr std::string_view kTurns = "turns/";
 
 std::string name(std::string_view cluster_name);
 std::string host(std::string_view node_name);
+std::string alive(std::string_view machine_name);
+std::string arrived(std::string_view machine_name);
 std::string cluster(std::string_view cluster_id);
 std::string attempt(std::string_view attempt_id);
 

@@ -176,6 +176,11 @@ store::Revision Transaction::created(const std::string& key) {
   return kv ? kv->create_rev : 0;
 }
 
+store::Revision Transaction::rely_on(const std::string& key) {
+  const store::Kv* const kv = stored(key);
+  return relied_on_[key] = kv ? kv->mod_rev : 0;
+}
+
 // What is stored and what this transaction has written, both in order.
 std::vector<std::pair<std::string, Record>> Transaction::list(const std::string& prefix) {
   std::vector<std::pair<std::string, Record>> records;
@@ -251,12 +256,18 @@ Status Transaction::open(const Foreseen& foreseen) {
 Result<Transaction::Outcome> Transaction::confirm() {
   store::Txn reads;
   for (const auto& seq : seqs_) reads.then.push_back(store::Range{seq.key, "", 1, true});
+  for (const auto& [key, mod_rev] : relied_on_) reads.then.push_back(store::Range{key, "", 1, true});
   auto answer = context_.store.txn(reads);
   if (!answer) return answer.error();
-  for (std::size_t i = 0; i < seqs_.size(); ++i) {
-    const auto& found = std::get<store::RangeResult>(answer->responses[i]).kvs;
-    if ((found.empty() ? 0 : found[0].mod_rev) != seqs_[i].mod_rev) return Outcome::Moved;
-  }
+  auto response = answer->responses.begin();
+  const auto next = [&] {
+    const auto& found = std::get<store::RangeResult>(*response++).kvs;
+    return found.empty() ? 0 : found[0].mod_rev;
+  };
+  for (const auto& seq : seqs_)
+    if (next() != seq.mod_rev) return Outcome::Moved;
+  for (const auto& [key, mod_rev] : relied_on_)
+    if (next() != mod_rev) return Outcome::Moved;
   return Outcome::Done;
 }
 
@@ -273,6 +284,7 @@ Result<Transaction::Outcome> Transaction::submit(std::vector<store::Op> ops, boo
   txn.durable = durable;
   for (const auto& seq : seqs_)
     txn.guards.push_back({seq.key, "", store::Guard::Target::ModRev, store::Guard::Cmp::Eq, seq.mod_rev, ""});
+  for (const auto& [key, mod_rev] : relied_on_) txn.guards.push_back({.key = key, .number = mod_rev});
   txn.then = std::move(ops);
   for (const auto& seq : seqs_)
     if (!erased(seq.key)) txn.then.push_back(store::Put{seq.key, signature});
@@ -348,7 +360,7 @@ Result<Transaction::Outcome> Transaction::commit() {
     else ops.push_back(store::Delete{std::move(write.key()), ""});
   }
   const bool keeps_index = has_scope(keys::kSeq) && (makes_address_index_ || has_address_index());
-  const std::size_t spare = 2 * seqs_.size() + 3;
+  const std::size_t spare = 2 * seqs_.size() + relied_on_.size() + 3;
   std::size_t bytes = 16 * 1024;                      // keys and signatures of the scopes
   for (const auto& op : ops) bytes += size_of(op);
   const std::size_t count = ops.size() + spare;

@@ -54,6 +54,10 @@ class Transaction {
   bool any(const std::string& prefix);
   store::Revision created(const std::string& key);   // the revision at which a key that is stored came to be; 0: it is not
 
+  // For a key that changes outside every scope: this transaction is committed only while that key is as it was read. Returns the
+  // revision of its last change; 0: it is missing.
+  store::Revision rely_on(const std::string& key);
+
   // What is going to be read one by one is read at once.
   void foresee(const std::vector<std::string>& keys);
 
@@ -124,6 +128,7 @@ class Transaction {
   std::int64_t now_;                                           // when all that it writes is written
   std::vector<std::string> scopes_;
   std::vector<Seq> seqs_;
+  std::map<std::string, store::Revision> relied_on_;
   store::Revision as_of_ = 0;                                  // by which the scopes are known
   std::map<std::string, std::vector<store::Kv>> known_keys_;   // each with one row, or none
   std::map<std::string, std::vector<store::Kv>> foreseen_prefixes_;

@@ -1,14 +1,14 @@
 # clusnode: the daemon of a machine, and the commands that make machines a site.
 clus_layer(node
-  SOURCES daemon.cpp enrolment.cpp etcd_admin.cpp files.cpp launcher.cpp member.cpp process.cpp programs.cpp roster.cpp
-          settings.cpp status.cpp survey.cpp upkeep.cpp
+  SOURCES alive_key.cpp daemon.cpp election.cpp enrolment.cpp etcd_admin.cpp files.cpp launcher.cpp member.cpp process.cpp
+          programs.cpp roster.cpp rounds.cpp settings.cpp site_clock.cpp status.cpp survey.cpp timekeeping.cpp upkeep.cpp
   USES clus_config clus_store_etcd clus_net_tls deps::json
-  HIDES clus_store_service clus_model_ground)
+  HIDES clus_store_service clus_keeper)
+target_compile_definitions(clus_node PUBLIC CLUSAPI_VERSION_TEXT="${PROJECT_VERSION}")
 
 add_executable(clusnode main.cpp)
 target_link_libraries(clusnode PRIVATE clus_node deps::cli)
-target_compile_definitions(clusnode PRIVATE CLUSAPI_VERSION_TEXT="${PROJECT_VERSION}")
 
-# Requests of programs are served by the layers below. What is here runs once a second at most, and compiles in half the time so.
+# Requests of programs are served by the layers below. What is here runs a few times a second, and compiles in half the time so.
 target_compile_options(clus_node PRIVATE -Og)
 target_compile_options(clusnode PRIVATE -O0)

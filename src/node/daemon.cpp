@@ -6,9 +6,12 @@
 #include <csignal>
 
 #include "base/log.hpp"
+#include "node/alive_key.hpp"
+#include "node/election.hpp"
 #include "node/member.hpp"
 #include "node/programs.hpp"
 #include "node/refusal.hpp"
+#include "node/timekeeping.hpp"
 #include "node/upkeep.hpp"
 #include "store/etcd/etcd_store.hpp"
 #include "store/remote/service.hpp"
@@ -28,12 +31,16 @@ class Daemon {
         tls_(must(net::make_tls(identity_))),
         members_(std::make_shared<store::etcd::Members>(members_for_daemon(files, settings, tls_), kTiming)),
         origin_(store::open_etcd(members_)),
+        alive_key_(settings.self, members_, *origin_.store),
+        time_(files, settings, tls_),
         replica_(must(store::start_replica(
             *origin_.store, files.copy(),
             {.origin = settings.roster.id, .last_contact = [this] { return members_->last_contact(); }}))),
-        service_(*replica_, files.copy(), *origin_.owners),
-        survey_(settings, tls_, *replica_, service_.copy()),
+        service_(*replica_, files.copy(), *origin_.owners, time_.clock()),
+        survey_(settings, tls_, *replica_, service_.copy(), time_.clock()),
         upkeep_(files, tls_, survey_, *members_, service_.copy()),
+        election_(files, settings.self.name, members_, service_.copy(), time_.clock()),
+        time_rounds_(1s, [this] { time_.round(survey_.settings(), survey_.keeper()); }),
         server_([this](const net::Request& request, net::Reply reply) { serve(request, std::move(reply)); },
                 store::remote::Service::limits()) {
     const Tls for_programs = must(
@@ -60,10 +67,14 @@ class Daemon {
   const Tls tls_;  // trusts machines alone
   const std::shared_ptr<store::etcd::Members> members_;
   const store::Opened origin_;
+  AliveKey alive_key_;
+  Timekeeping time_;
   const std::unique_ptr<store::Replica> replica_;
   store::remote::Service service_;
   Survey survey_;
   Upkeep upkeep_;
+  Election election_;
+  Rounds time_rounds_;
   net::HttpServer server_;
 };
 
@@ -111,7 +122,7 @@ int run_daemon(const Files& files, bool runs_member) {
   open_to_programs(files, settings, keys);
 
   Supervisor supervisor(files, settings);
-  const Daemon daemon(files, settings, keys);
+  Daemon daemon(files, settings, keys);
   log::info("The daemon of " + settings.self.name + " listens on port " + std::to_string(settings.self.port) + ".");
   for (const timespec second{1, 0}; !daemon.is_dismissed();) {
     if (runs_member && settings.self.votes) supervisor.look();

@@ -4,6 +4,8 @@
 //   program here ------ reads ------> the copy <-- replica --+
 //        `-- changes, Unix socket --> service ---------------+--> its etcd member, or another while that fails
 //   program elsewhere --- HTTPS -------^
+//
+// It holds the alive key of its machine, follows the time of the site, and may be elected the keeper.
 #include "node/files.hpp"
 
 namespace clus::node {

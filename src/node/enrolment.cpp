@@ -11,7 +11,7 @@
 #include "node/member.hpp"
 #include "node/programs.hpp"
 #include "node/refusal.hpp"
-#include "node/status.hpp"
+#include "node/survey.hpp"
 #include "store/etcd/etcd_store.hpp"
 
 namespace clus::node {
@@ -105,12 +105,18 @@ void take_out(const Settings& settings, const Machine& machine, const Tls& tls) 
   if (machine.votes)
     insist("a majority of the other voters has been connected for 5 seconds", 20s,
            [&] { list.remove(peer_url(machine)); });
-  change_roster(*store::open_etcd(others).store, [&](Roster& roster) { roster.dismiss(machine); });
+  const store::Opened site = store::open_etcd(others);
+  change_roster(*site.store, [&](Roster& roster) { roster.dismiss(machine); });
+  if (const std::string cluster = cluster_of(*site.store, machine.name); !cluster.empty())
+    say("The node " + machine.name + " stays in the cluster " + cluster +
+        ", and is Down until a machine of that name joins. To remove it, run on a machine of the site: clusctl "
+        "--cluster " +
+        cluster + " node evict " + machine.name);
 }
 
 void delete_data(const Files& files) {
   for (const Path& path : {files.settings(), files.member_data(), files.member_identity(), files.member_authorities(),
-                           files.member_socket(), files.copy(), files.local_certificate()})
+                           files.member_socket(), files.copy(), files.local_certificate(), files.name(), files.clock()})
     remove_all(path);
 }
 

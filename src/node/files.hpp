@@ -31,6 +31,8 @@ struct Files {
   Path socket() const { return run() / config::kDaemonSocket; }
   Path copy() const { return run() / config::kCopyFolder; }
   Path local_certificate() const { return run() / config::kLocalCertificate; }
+  Path name() const { return run() / config::kNameFile; }
+  Path clock() const { return run() / config::kClockFile; }
 
   Path log() const { return root / "var/log/clusapi/clusnode.log"; }
 };

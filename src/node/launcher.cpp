@@ -52,7 +52,7 @@ void start_daemon(const Files& files) {
 }
 
 bool await_service(const Files& files) {
-  return soon(kStart, [&] { return own_report(files).value_or(Report{}).serves; });
+  return soon(kStart, [&] { return own_report(files).value_or(Report{}).is_alive; });
 }
 
 void stop_daemon(const Files& files) {

@@ -36,6 +36,7 @@ void open_to_programs(const Files& files, const Settings& settings, const net::S
   make_folder(files.run(), settings.group.empty() ? 0755 : 0750);
   if (!settings.group.empty() && ::chown(files.run().c_str(), ::geteuid(), group_id(settings.group)) != 0)
     throw Refusal(files.run().string() + " cannot be given to the group " + settings.group + ".");
+  write_file(files.name(), settings.self.name + '\n', 0644);
   write_file(files.local_certificate(), program_certificate(keys, kLocalPrograms, std::chrono::days(3'650)), 0644);
 }
 
@@ -44,6 +45,8 @@ void direct_programs_to_site(const Files& files, const Settings& settings) {
   nlohmann::json configuration = before;
   configuration["engine"] = "clusnode";
   configuration.erase("clusnode");
+  if (const nlohmann::json::json_pointer nodes("/clusnode/nodes"); before.contains(nodes))
+    configuration[nodes] = before[nodes];
   if (files.root != Files().root) configuration["clusnode"]["folder"] = files.run().string();
   if (settings.self.port != config::kDaemonPort) configuration["clusnode"]["port"] = settings.self.port;
   if (configuration == before) return;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.hpp"
+#include "model/keys.hpp"
 #include "node/refusal.hpp"
 
 namespace clus::node {
@@ -78,7 +79,13 @@ Roster change_roster(store::Store& store, const std::function<void(Roster&)>& ch
     change(roster);
     if (roster == before) return roster;
     const store::Guard unchanged{.key = kRosterKey, .number = found.empty() ? 0 : found.front().mod_rev};
-    auto written = store.txn({.guards = {unchanged}, .then = {store::Put{kRosterKey, nlohmann::json(roster).dump()}}});
+    store::Txn txn{.guards = {unchanged}, .then = {store::Put{kRosterKey, nlohmann::json(roster).dump()}}};
+    for (const Machine& each : before.machines) {
+      if (!roster.has(each))
+        txn.then.insert(txn.then.end(),
+                        {store::Delete{model::keys::alive(each.name)}, store::Delete{model::keys::arrived(each.name)}});
+    }
+    auto written = store.txn(txn);
     if (written.error() != Error::OutcomeUnknown && must(std::move(written)).succeeded) return roster;
   }
 }

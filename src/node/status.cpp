@@ -19,6 +19,8 @@ std::string time_text(Millis time_ms) {
   return {text, std::strftime(text, sizeof text, "%F %T UTC", &parts)};
 }
 
+std::string or_dash(const std::string& text) { return text.empty() ? "-" : text; }
+
 std::string table_text(const std::vector<std::vector<std::string>>& rows) {
   std::vector<std::size_t> widths(rows.front().size());
   for (const auto& row : rows) {
@@ -47,12 +49,14 @@ SiteStatus ask_status(const Files& files) {
 
 std::string status_text(const SiteStatus& status) {
   std::size_t voters = 0, up = 0;
-  std::vector<std::vector<std::string>> rows = {{"Machine", "Address", "Vote", "etcd", "Daemon", "Since", "Revision"}};
+  std::vector<std::vector<std::string>> rows = {
+      {"Machine", "Address", "Vote", "etcd", "Daemon", "Since", "Revision", "Version", "Cluster"}};
   for (const MachineStatus& each : status.machines) {
     voters += each.votes;
     up += each.votes && each.member != "down";
     rows.push_back({each.name, each.address, each.votes ? "yes" : "no", each.member, each.daemon,
-                    time_text(each.since_ms), each.revision == 0 ? "-" : std::to_string(each.revision)});
+                    time_text(each.since_ms), each.revision == 0 ? "-" : std::to_string(each.revision),
+                    or_dash(each.version), or_dash(each.cluster)});
   }
   const std::size_t needed = voters / 2 + 1;
   const std::string outlook = !status.majority ? "there is NO MAJORITY, and calls fail with 1722"
@@ -62,7 +66,8 @@ std::string status_text(const SiteStatus& status) {
              {{"Site", status.site + ", as " + status.seen_from + " sees it"},
               {"Voters", std::to_string(up) + " of " + std::to_string(voters) + " up, " + std::to_string(needed) +
                              " needed: " + outlook},
-              {"Leader", (status.leader.empty() ? "none" : status.leader) + " since " + time_text(status.since_ms)}}) +
+              {"Leader", (status.leader.empty() ? "none" : status.leader) + " since " + time_text(status.since_ms)},
+              {"Keeper", status.keeper.empty() ? "none" : status.keeper}}) +
          '\n' + table_text(rows);
 }
 

@@ -21,8 +21,11 @@ struct Report {
   store::Revision revision = 0;
   std::string term{};  // of the leader that it knows; empty: none
   Millis term_since_ms = 0;
+  Millis time_ms = 0, utc_offset_ms = 0;  // of the site
+  bool is_alive = false;                  // its copy has its alive key
 };
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Report, id, started_ms, serves, revision, term, term_since_ms)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Report, id, started_ms, serves, revision, term, term_since_ms, time_ms,
+                                                utc_offset_ms, is_alive)
 
 struct MachineStatus {
   std::string name{}, address{};
@@ -32,8 +35,11 @@ struct MachineStatus {
   Millis since_ms = 0;   // when the daemon started, or was first missed
   Millis joined_ms = 0;
   store::Revision revision = 0;
+  std::string cluster{};  // of which it is a node; empty: none, or not known
+  std::string version{};  // in its alive key; empty: it has none, or that is not known
 };
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(MachineStatus, name, address, votes, member, daemon, since_ms, joined_ms, revision)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(MachineStatus, name, address, votes, member, daemon, since_ms,
+                                                joined_ms, revision, cluster, version)
 
 struct SiteStatus {
   std::string site{}, seen_from{};
@@ -41,8 +47,10 @@ struct SiteStatus {
   std::string leader{};  // empty: there is none
   Millis since_ms = 0;   // when that began
   std::vector<MachineStatus> machines{};
+  std::string keeper{};  // empty: there is none, or it is not known
 };
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(SiteStatus, site, seen_from, majority, leader, since_ms, machines)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(SiteStatus, site, seen_from, majority, leader, since_ms, machines,
+                                                keeper)
 
 // Asks the daemon of this machine. Throws a Refusal.
 SiteStatus ask_status(const Files& files);

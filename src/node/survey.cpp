@@ -2,6 +2,9 @@
 
 #include <future>
 
+#include "keeper/keeper.hpp"
+#include "model/state/cluster.hpp"
+#include "model/state/machines.hpp"
 #include "node/etcd_admin.hpp"
 
 namespace clus::node {
@@ -15,10 +18,29 @@ const char* role_of(const Machine& machine, const std::optional<MemberStatus>& m
 
 }  // namespace
 
+std::string cluster_of(store::Store& store, const std::string& machine) {
+  SystemRandom random;
+  const SystemClock clock{};
+  const model::Context context{store, random, clock};
+  const auto id = model::local_cluster(context, machine);
+  const auto view = id ? model::read_view(context, *id) : id.error();
+  return view && view->of_machines ? view->name : std::string();
+}
+
+std::string Survey::keeper() {
+  const auto term = is_current() ? keeper::read_term(copy_) : Error::Unavailable;
+  return term ? keeper::machine_of(*term) : std::string();
+}
+
+std::string Survey::version_of(const Machine& machine) {
+  SystemRandom random;
+  const auto found = is_current() ? model::find_presence({copy_, random, clock_}, machine.name) : Error::Unavailable;
+  return found && found->alive && found->alive->machine_id == machine.id ? found->alive->version : std::string();
+}
+
 Settings Survey::settings() {
   const std::lock_guard lock(mutex_);
-  if (auto roster = replica_.wait(0, 0) ? read_roster(copy_) : Error::Unavailable)
-    settings_.roster = *std::move(roster);
+  if (auto roster = is_current() ? read_roster(copy_) : Error::Unavailable) settings_.roster = *std::move(roster);
   return settings_;
 }
 
@@ -29,8 +51,16 @@ void Survey::see_term(const std::string& term) {
 
 Report Survey::report() {
   const std::lock_guard lock(mutex_);
-  return {settings_.self.id,   started_ms_, static_cast<bool>(replica_.wait(0, 0)),
-          replica_.revision(), term_,       term_since_ms_};
+  const bool is_alive = !version_of(settings_.self).empty();
+  return {.id = settings_.self.id,
+          .started_ms = started_ms_,
+          .serves = is_current(),
+          .revision = replica_.revision(),
+          .term = term_,
+          .term_since_ms = term_since_ms_,
+          .time_ms = clock_.now(),
+          .utc_offset_ms = clock_.utc_offset(),
+          .is_alive = is_alive};
 }
 
 std::optional<Report> Survey::report_of(const Machine& machine, const Settings& known) {
@@ -81,8 +111,11 @@ SiteStatus Survey::status() {
          .daemon = told ? (told->serves ? "up" : "waiting") : "down",
          .since_ms = told ? told->started_ms : missed_since_ms_.try_emplace(machine.id, clock_.now()).first->second,
          .joined_ms = machine.joined_ms,
-         .revision = told ? told->revision : 0});
+         .revision = told ? told->revision : 0,
+         .cluster = is_current() ? cluster_of(copy_, machine.name) : std::string(),
+         .version = version_of(machine)});
   }
+  status.keeper = keeper();
   status.majority = !status.leader.empty();  // without one a leader steps down
   status.since_ms = first_seen_ms.try_emplace(term, clock_.now()).first->second;
   return status;

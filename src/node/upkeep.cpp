@@ -1,25 +1,9 @@
 #include "node/upkeep.hpp"
 
-#include <condition_variable>
-
 #include "base/log.hpp"
 #include "node/refusal.hpp"
 
 namespace clus::node {
-
-void Upkeep::run(const std::stop_token& stop) {
-  std::mutex mutex;
-  std::condition_variable_any stopped;
-  std::unique_lock lock(mutex);
-  for (unsigned number = 1; !stop.stop_requested(); ++number) {
-    try {
-      round(number);
-    } catch (const std::exception& e) {
-      log::warning(e.what());
-    }
-    stopped.wait_for(lock, stop, std::chrono::seconds(1), [] { return false; });
-  }
-}
 
 void Upkeep::round(unsigned number) {
   constexpr unsigned kRarely = 10;

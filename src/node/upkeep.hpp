@@ -2,9 +2,9 @@
 // What a daemon does once a second, in a thread of its own: it follows the roster, goes back to its own member when that is well,
 // and keeps etcd from filling up.
 #include <atomic>
-#include <thread>
 
 #include "node/etcd_admin.hpp"
+#include "node/rounds.hpp"
 #include "node/survey.hpp"
 #include "store/etcd/compactor.hpp"
 #include "store/etcd/members.hpp"
@@ -19,7 +19,6 @@ class Upkeep {
   bool is_dismissed() const noexcept { return is_dismissed_; }  // the site no longer has this machine
 
  private:
-  void run(const std::stop_token& stop);
   void round(unsigned number);
   void remember(const Roster& roster);
   void make_room(const net::Address& member, const MemberStatus& status);
@@ -32,7 +31,7 @@ class Upkeep {
   store::Compactor compactor_{copy_, {}};  // counts in the copy, and compacts etcd with it
   Roster remembered_;
   std::atomic<bool> is_dismissed_{false};
-  std::jthread thread_{[this](const std::stop_token& stop) { run(stop); }};
+  Rounds rounds_{std::chrono::seconds(1), [this, number = 0U]() mutable { round(++number); }};
 };
 
 }  // namespace clus::node

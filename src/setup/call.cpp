@@ -88,7 +88,7 @@ void Call::report(const membership::Report& line) {
 
 std::string Call::describe_stopped() const {
   const auto found = stopped_.find(status_);
-  return found == stopped_.end() ? std::string() : describe(environment_.model(), found->second);
+  return found == stopped_.end() ? std::string() : describe(environment_.model(), found->second, environment_.of_machines);
 }
 
 // A success is no success while the machine has yet to hear that the callback threw.

@@ -28,9 +28,10 @@ struct Environment {
   const config::Config& config;
   const failover::Behaviour* behaviour = nullptr;   // of resources; null: as in model::Context
   model::Transaction* whole = nullptr;              // the same
+  bool of_machines = false;                         // the nodes of the call are machines of the site
 
   model::Context model() const { return {store, random, clock, behaviour, whole}; }
-  Environment with(const config::Config& other) const { return {store, owners, random, clock, other, behaviour, whole}; }
+  Environment with(const config::Config& other) const { return {store, owners, random, clock, other, behaviour, whole, of_machines}; }
 };
 
 // One call of the progress callback; `object` is UTF-8 and lives for the time of the call.

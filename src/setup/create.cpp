@@ -27,6 +27,7 @@ model::Plan with_ids(model::Plan plan, const Environment& environment, const std
   model::complete_plan(plan, environment.clock, environment.random);
   plan.created_ms = environment.clock.now();
   plan.attempt_id = attempt_id;
+  plan.of_machines = environment.of_machines;
   return plan;
 }
 
@@ -178,7 +179,7 @@ Result<bool> create_at_once(const Environment& environment, const model::Plan& p
     tried = tx.has_address_index();
     if (!tried) return {};
     const Environment inside{environment.store, *unseen, environment.random, environment.clock, environment.config,
-                             environment.behaviour, &tx};
+                             environment.behaviour, &tx, environment.of_machines};
     const auto link = make_embedded_link(inside);
     CreateCall call(inside, *link, plan, {});
     return carry_out(call, *link, attempt);
@@ -200,7 +201,7 @@ Result<std::string> create_cluster(const Environment& environment, WaitingLink& 
   const bool is_small = plan->nodes.size() * std::max<std::size_t>(plan->addresses.size(), 1) <= kMostInterfacesAtOnce;
   model::Attempt attempt;
   try {
-    const auto at_once = !progress && is_small && link.answers_at_once() ? create_at_once(environment, *plan, attempt) : false;
+    const auto at_once = !progress && is_small && link.answers_at_once(plan->nodes) ? create_at_once(environment, *plan, attempt) : false;
     if (!at_once) return at_once.error();
     if (!*at_once) {
       CreateCall call(environment, link, std::move(*plan), progress);

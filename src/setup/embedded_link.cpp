@@ -31,7 +31,7 @@ class EmbeddedLink final : public WaitingLink {
     return rest.status == Error::None ? rest.delay_ms : environment_.config.timeouts.rejoin_ms;
   }
 
-  bool answers_at_once() const override { return environment_.config.scenario.nodes.empty(); }
+  bool answers_at_once(const std::vector<std::string>&) const override { return environment_.config.scenario.nodes.empty(); }
 
   Event next() override {
     while (arrived_.empty()) {

@@ -2,6 +2,7 @@
 
 #include "model/cluster/view.hpp"
 #include "model/state/cluster.hpp"
+#include "model/state/machines.hpp"
 
 namespace clus::setup {
 namespace {
@@ -14,9 +15,23 @@ std::string cluster_of(model::Context context, const std::string& node) {
   return view ? view->name : std::string();
 }
 
+// Empty: it was not the machine's own answer.
+std::string describe_machine(model::Context context, const Stopped& stopped) {
+  if (stopped.status == Error::RpcServerUnavailable)
+    return "The site did not say whether " + stopped.node + " is there. See \"clusnode status\".";
+  const auto presence = model::find_presence(context, stopped.node);
+  if (!presence) return {};
+  if (!presence->alive)
+    return stopped.status == Error::NodeUnreachable ? model::why_absent(stopped.node, *presence) : std::string();
+  if (stopped.status != Error::IncompatibleVersions || presence->alive->format == model::kSiteFormat) return {};
+  return "The machine " + stopped.node + " runs clusnode " + presence->alive->version +
+         ", which this library cannot work with. Update the older one.";
+}
+
 }  // namespace
 
-std::string describe(model::Context context, const Stopped& stopped) {
+std::string describe(model::Context context, const Stopped& stopped, bool is_machine) {
+  if (std::string told = is_machine ? describe_machine(context, stopped) : std::string(); !told.empty()) return told;
   const std::string node = "Node " + stopped.node;
   if (stopped.status == Error::NodeUnreachable) return "Nobody answers at node " + stopped.node + ".";
   if (stopped.status == Error::NodeAlreadyMember) {

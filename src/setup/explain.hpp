@@ -15,6 +15,6 @@ struct Stopped {
 };
 
 // A sentence on it, with the remedy where there is one.
-std::string describe(model::Context context, const Stopped& stopped);
+std::string describe(model::Context context, const Stopped& stopped, bool is_machine);
 
 }  // namespace clus::setup

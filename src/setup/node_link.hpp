@@ -1,7 +1,8 @@
 #pragma once
-// The way to the nodes: questions go out, answers and alarms come back as events of the machines. Embedded: the nodes are
-// virtual; the simulator has its own. A link serves one setup call.
+// The way to the nodes: questions go out, answers and alarms come back as events of the machines. There is one for simulated
+// nodes and one for the machines of a site; the simulator has its own. A link serves one setup call.
 #include <string>
+#include <vector>
 
 #include "base/clock.hpp"
 #include "membership/machine.hpp"
@@ -35,8 +36,8 @@ class WaitingLink : public NodeLink {
  public:
   virtual membership::Event next() = 0;
 
-  // Returns whether all nodes are simulated and without faults, so that a call never waits.
-  virtual bool answers_at_once() const { return false; }
+  // Returns whether these nodes agree to every step without delay, so that a call never waits.
+  virtual bool answers_at_once(const std::vector<std::string>&) const { return false; }
 };
 
 }  // namespace clus::setup

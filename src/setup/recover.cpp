@@ -3,6 +3,7 @@
 #include "base/log.hpp"
 #include "model/cluster/members.hpp"
 #include "model/state/cluster.hpp"
+#include "setup/machine_link.hpp"
 #include "setup/scenario.hpp"
 
 namespace clus::setup {
@@ -37,6 +38,7 @@ Status free_if_cleaned(const Environment& environment, const std::vector<std::st
   for (const auto& node : *evicted) {
     ScenarioRun scenario(environment.config.scenario);
     if (scenario.next(node, model::Phase::CleanupNode).status != Error::None) continue;
+    if (environment.of_machines && machine_answer(environment.model(), node, model::Phase::CleanupNode) != Error::None) continue;
     if (const Status released = model::release_host(environment.model(), node); !released) return released;
   }
   return {};

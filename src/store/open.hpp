@@ -12,6 +12,7 @@ namespace clus::store {
 struct Opened {
   std::unique_ptr<Store> store;
   std::unique_ptr<Owners> owners;
+  std::unique_ptr<Clock> clock{};   // by which all its users go; null: the system's
 };
 
 // State in process memory, for tests and the simulator.

@@ -238,12 +238,12 @@ namespace {
 
 constexpr char kSiteVariable[] = "CLUS_SITE_DAEMON";
 
-// Leaves the daemon's own key.
+// Leaves the daemon's own keys.
 void empty_site() {
   config::Problem problem;
   const auto site = engine::open_site(config::load(config::system_environment(), problem)->clusnode);
   const std::string zero(1, '\0');
-  const store::Txn erase{.then = {store::Delete{zero, "site"}, store::Delete{"site" + zero, zero}}};
+  const store::Txn erase{.then = {store::Delete{zero, "site"}, store::Delete{store::prefix_end("site"), zero}}};
   EXPECT_TRUE(wait_until([&] { return static_cast<bool>(site.store->txn(erase)); }, 60'000));
 }
 

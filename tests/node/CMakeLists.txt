@@ -1,9 +1,12 @@
-clus_test(node_tests SOURCES roster_test.cpp status_test.cpp USES clus_node)
+clus_test(node_tests SOURCES alive_key_test.cpp roster_test.cpp site_clock_test.cpp status_test.cpp USES clus_node)
 set_tests_properties(node_tests PROPERTIES LABELS no-sanitizer)
 
 add_executable(site_program program.cpp)
 target_link_libraries(site_program PRIVATE clusapi clus_engine clus_options)
 target_compile_options(site_program PRIVATE -O0)
+
+add_library(skewed_clock SHARED skewed_clock.cpp)
+target_link_libraries(skewed_clock PRIVATE clus_options ${CMAKE_DL_LIBS})
 
 # Sites of real daemons and etcd members. They end with 77, skipped, where etcd or namespaces are missing.
 function(site_test name script)
@@ -17,9 +20,14 @@ site_test(real_cluster_tests loopback_site.py --elsewhere $<TARGET_FILE:real_clu
 site_test(programs programs_test.py)
 site_test(enrolment enrolment_test.py)
 site_test(faults faults_test.py)
+site_test(nodes nodes_test.py)
+site_test(killed_callers killed_callers_test.py)
+site_test(lost_machines lost_machines_test.py)
+site_test(random_faults random_faults_test.py)
+site_test(failovers failovers_test.py)
 site_test(wine wine_test.py)
 site_test(history history_test.py)
 set_tests_properties(site.api_tests PROPERTIES COST 300 TIMEOUT 1500)
 set_tests_properties(site.api_tests site.faults PROPERTIES PROCESSORS 2)
 set_tests_properties(site.wine PROPERTIES LABELS mixed)
-set_tests_properties(site.history PROPERTIES LABELS no-sanitizer COST 0)
+set_tests_properties(site.history site.failovers PROPERTIES LABELS no-sanitizer COST 0)

@@ -2,7 +2,7 @@
 import json
 import shutil
 
-from machines import BIN, PROJECT, MachinesTest, main, soon
+from machines import BIN, PROJECT, SIMULATED, MachinesTest, main, soon
 
 
 class Enrolment(MachinesTest):
@@ -20,7 +20,8 @@ class Enrolment(MachinesTest):
     def test_machines_join_at_once_are_replaced_and_survive_a_power_failure(self):
         self.machines("start", "n1", "n2", "n3", "n4")
         self.on("n1", "clusnode init")
-        self.on("n1", "create_cluster --name C1 --node N1")
+        self.simulate_on("n1")
+        self.on("n1", f"env {SIMULATED} create_cluster --name C1 --node S1")
         self.copy_key("n2", "n3", "n4")
         for join in [self.begin(machine, "clusnode join n1") for machine in ("n2", "n3")]:
             self.assertIn("as a voter", self.finish(join))

@@ -1,15 +1,12 @@
 """Programs on two machines create 1,000 keys while etcd's leader is killed, frozen or cut off. In between they fight over a few
 keys, and read. CLUS_SITE_RUNS says how often each fault comes (1), and CLUS_SITE_SEED what is drawn."""
 import concurrent.futures
-import os
 import random
 import time
 
 from history import CREATED, violations
-from machines import UNAVAILABLE, MachinesTest, main, soon
+from machines import RUNS, SEED, SIMULATED, UNAVAILABLE, MachinesTest, main, soon
 
-RUNS = int(os.environ.get("CLUS_SITE_RUNS", 1))
-SEED = int(os.environ.get("CLUS_SITE_SEED", 1))
 KEYS = 1000
 NO_EVENT = 258
 VOTERS = ("n1", "n2", "n3")
@@ -44,6 +41,7 @@ class Faults(MachinesTest):
     def setUpClass(cls):
         super().setUpClass()
         cls.machines("up")
+        cls.simulate_on(*VOTERS)
         cls.equip_outsider("n4")
 
     def lost_answers(self):
@@ -55,7 +53,7 @@ class Faults(MachinesTest):
         draw = random.Random("%d %s" % (SEED, cluster))
         leader = self.await_health()
         others = [machine for machine in VOTERS if machine != leader]
-        self.on(leader, f"create_cluster --name {cluster} --node {cluster}N")
+        self.on(leader, f"env {SIMULATED} create_cluster --name {cluster} --node {cluster}N")
         writers = [Writer(machine, self.program(machine, cluster), draw.random())
                    for machine in (others[0], (leader, others[1], "n4")[run % 3])]
         with concurrent.futures.ThreadPoolExecutor() as pool:
@@ -110,7 +108,7 @@ class Faults(MachinesTest):
 
     def test_without_a_majority_calls_fail_and_with_it_handles_work_again(self):
         self.await_health()
-        self.on("n1", "create_cluster --name Minority --node M1")
+        self.on("n1", f"env {SIMULATED} create_cluster --name Minority --node M1")
         users = [(self.program(machine, "Minority"), verb, key) for machine in ("n1", "n4")
                  for verb, key in (("count", "Nodes"), ("create", "Of-" + machine), ("open", "Minority"), ("event", "-"))]
         for program, verb, key in users:

@@ -4,8 +4,8 @@
   loopback_site.py [--elsewhere] [--bare-etcd] COMMAND...
 
 The command gets CLUS_SITE, a folder with the roots n1, n2 and n3, and CLUS_SITE_DAEMON, a value for the key "clusnode" of a
-configuration. With --elsewhere that leads to the daemons over HTTPS. --bare-etcd starts three more members that no daemon uses,
-with the same certificates; CLUS_BARE_ETCD has their hosts and ports.
+configuration, with simulated nodes. simulated.json in the folder has it, too. With --elsewhere it leads to the daemons over HTTPS.
+--bare-etcd starts three more members that no daemon uses, with the same certificates; CLUS_BARE_ETCD has their hosts and ports.
 """
 import contextlib
 import json
@@ -77,6 +77,8 @@ def main(command):
             daemon = {"machines": ["%s:%d" % (host, PORT) for host in HOSTS.values()], "certificate": str(folder / "tests.pem")}
             subprocess.run([BIN / "clusnode", "--root", folder / "n1", "certificate", "tests"], cwd=folder, check=True,
                            stdout=subprocess.DEVNULL)
+        daemon["nodes"] = "simulated"
+        (folder / "simulated.json").write_text(json.dumps({"engine": "clusnode", "clusnode": daemon}))
         environment = dict(os.environ, CLUS_SITE=str(folder), CLUS_SITE_DAEMON=json.dumps(daemon))
         if "--bare-etcd" in options:
             environment["CLUS_BARE_ETCD"] = " ".join(start_bare_member(stack, folder, name) for name in HOSTS)

@@ -4,6 +4,7 @@ import contextlib
 import json
 import os
 import pathlib
+import re
 import shlex
 import shutil
 import signal
@@ -18,6 +19,9 @@ BIN = pathlib.Path(os.environ.get("CLUSAPI_BIN", PROJECT / "build/linux/bin")).r
 ETCD = os.environ.get("CLUS_ETCD", "etcd")
 LONG_S = 120  # for a busy machine; nothing waits so long when all is well
 UNAVAILABLE = 1722
+RUNS = int(os.environ.get("CLUS_SITE_RUNS", 1))
+SEED = int(os.environ.get("CLUS_SITE_SEED", 1))
+SIMULATED = "CLUSAPI_CONFIG=/etc/simulated.json"  # see simulate_on()
 
 Call = collections.namedtuple("Call", "verb key status number begin end cause")
 
@@ -103,7 +107,8 @@ class MachinesTest(unittest.TestCase):
         """Returns the leader, once all machines are well."""
         def leader():
             site = cls.site(machine)
-            return all(each["daemon"] == "up" and each["member"] not in ("down", "no leader") for each in site["machines"]) and site["leader"]
+            return all(each["daemon"] == "up" and each["version"] and each["member"] not in ("down", "no leader")
+                       for each in site["machines"]) and site["keeper"] and site["leader"]
         return soon(leader)
 
     @classmethod
@@ -114,6 +119,23 @@ class MachinesTest(unittest.TestCase):
         cls.file(machine, "/etc/clusapi").mkdir(exist_ok=True)
         shutil.move(cls.file("n1", "/tmp/agent.pem"), cls.file(machine, "/etc/clusapi"))
         cls.file(machine, "/etc/clusapi/clusapi.json").write_text(printed.splitlines()[-1])
+
+    @classmethod
+    def simulate_on(cls, *machines):
+        """Programs there that have the variable SIMULATED create clusters of simulated nodes."""
+        for machine in machines:
+            cls.file(machine, SIMULATED.split("=")[1]).write_text('{"engine": "clusnode", "clusnode": {"nodes": "simulated"}}')
+
+    @classmethod
+    def listed(cls, machine, kind, *fields, cluster="C1"):
+        """Returns fields of the nodes, groups or resources by their names; nothing while the cluster does not answer."""
+        process = cls.begin(machine, f"clusctl --cluster {cluster} {kind} list --json")
+        printed = cls.finish(process, None)
+        return {each["name"]: " ".join(each[field] for field in fields) for each in json.loads(printed)} if process.returncode == 0 else {}
+
+    @classmethod
+    def await_nodes(cls, machine, **states):
+        soon(lambda: cls.listed(machine, "node", "state") == states)
 
     def program(self, machine, cluster=None, variables=""):
         process = self.begin(machine, "env %s site_program" % variables)
@@ -131,6 +153,9 @@ class MachinesTest(unittest.TestCase):
         self.assertIn(cause, call.cause)
         return call
 
+    def await_line(self, process, pattern):
+        self.assertTrue(any(re.search(pattern, line) for line in process.stdout), pattern)
+
     def expect_one_state(self, writer, write_command, watcher, watch_command):
         """The one runs registry_example, and the other watch_cluster."""
         watch = self.begin(watcher, watch_command + " --count 3 --timeout %d C1" % (1000 * LONG_S))
@@ -147,6 +172,8 @@ def main():
     try:
         unittest.main(verbosity=2)
     except KeyboardInterrupt:
-        for each in MachinesTest.__subclasses__():
+        classes = [MachinesTest]
+        for each in classes:
+            classes += each.__subclasses__()
             each.doClassCleanups()
         raise

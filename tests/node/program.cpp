@@ -4,10 +4,14 @@
 //   open CLUSTER    create KEY (1: it is new)    delete KEY    count KEY (its subkeys)    large KEY (sets a value of 1 MiB)
 //   version KEY (of its row in the store)        hang CLUSTER (answers in the middle of a create, forks, and stays there)
 //   event - (the first opens a port for new keys; each later one waits a moment there)
+//   form CLUSTER,NODE...    add NODE    destroy -    die LINE (at that line of the progress callback, counted from now)
+//   state - (of this computer)    id - (of the local node)
 #include <unistd.h>
 
 #include <chrono>
+#include <csignal>
 #include <iostream>
+#include <sstream>
 
 #include "base/text.hpp"
 #include "clusapi.h"
@@ -25,6 +29,20 @@ BOOL WINAPI hang(PVOID, CLUSTER_SETUP_PHASE phase, CLUSTER_SETUP_PHASE_TYPE, CLU
   for (;;) ::pause();
 }
 
+BOOL WINAPI count_down(PVOID lines, CLUSTER_SETUP_PHASE, CLUSTER_SETUP_PHASE_TYPE, CLUSTER_SETUP_PHASE_SEVERITY, DWORD,
+                       PCWSTR, DWORD) {
+  if (--*static_cast<int*>(lines) == 0) std::raise(SIGKILL);
+  return TRUE;
+}
+
+DWORD local_id(DWORD& number) {
+  WCHAR id[16] = {'0'};
+  DWORD size = 16;
+  const DWORD status = GetClusterNodeId(nullptr, id, &size);
+  number = static_cast<DWORD>(std::stoul(*to_utf8(id)));
+  return status;
+}
+
 class Program {
  public:
   DWORD call(const std::string& verb, const std::string& name, DWORD& number) {
@@ -32,20 +50,17 @@ class Program {
     PCWSTR text = wide.c_str();
     if (verb == "open") {
       cluster_ = name;
-      const HCLUSTER cluster = OpenCluster(text);
-      root_ = cluster != nullptr ? GetClusterKey(cluster, KEY_ALL_ACCESS) : nullptr;
+      handle_ = OpenCluster(text);
+      root_ = handle_ != nullptr ? GetClusterKey(handle_, KEY_ALL_ACCESS) : nullptr;
       return root_ != nullptr ? 0 : GetLastError();
     }
-    if (verb == "hang") {
-      PCWSTR node = CLUSAPI_TEXT("H1");
-      CREATE_CLUSTER_CONFIG config = {};
-      config.dwVersion = CLUSAPI_VERSION;
-      config.lpszClusterName = text;
-      config.cNodes = 1;
-      config.ppszNodeNames = &node;
-      CreateCluster(&config, hang, nullptr);
-      return GetLastError();
-    }
+    if (verb == "hang") return form(name + ",H1", hang);
+    if (verb == "form") return form(name, count_down);
+    if (verb == "add") return AddClusterNode(handle_, text, count_down, &lines_) != nullptr ? 0 : GetLastError();
+    if (verb == "destroy") return DestroyCluster(handle_, count_down, &lines_, FALSE);
+    if (verb == "die") return lines_ = std::stoi(name), 0;
+    if (verb == "state") return GetNodeClusterState(nullptr, &number);
+    if (verb == "id") return local_id(number);
     if (verb == "event") return event();
     if (verb == "version") return version(name, number);
     if (verb == "delete") return ClusterRegDeleteKey(root_, text);
@@ -61,6 +76,21 @@ class Program {
   }
 
  private:
+  DWORD form(const std::string& list, PCLUSTER_SETUP_PROGRESS_CALLBACK callback) {
+    std::vector<std::u16string> names;
+    std::istringstream words(list);
+    for (std::string word; std::getline(words, word, ',');) names.push_back(to_utf16(word));
+    std::vector<PCWSTR> nodes;
+    for (std::size_t i = 1; i < names.size(); ++i) nodes.push_back(names[i].c_str());
+    CREATE_CLUSTER_CONFIG config = {};
+    config.dwVersion = CLUSAPI_VERSION;
+    config.lpszClusterName = names.front().c_str();
+    config.cNodes = static_cast<DWORD>(nodes.size());
+    config.ppszNodeNames = nodes.data();
+    handle_ = CreateCluster(&config, callback, &lines_);
+    return handle_ != nullptr ? 0 : GetLastError();
+  }
+
   DWORD event() {
     if (port_ == nullptr) {
       port_ = CreateClusterNotifyPort(static_cast<HCHANGE>(INVALID_HANDLE_VALUE),
@@ -82,6 +112,8 @@ class Program {
   }
 
   std::string cluster_;
+  HCLUSTER handle_ = nullptr;
+  int lines_ = 0;
   HKEY root_ = nullptr;
   HCHANGE port_ = nullptr;
   std::shared_ptr<engine::Engine> engine_;

@@ -3,7 +3,7 @@ import json
 import re
 import shutil
 
-from machines import BIN, UNAVAILABLE, MachinesTest, main, soon
+from machines import BIN, SIMULATED, UNAVAILABLE, MachinesTest, main, soon
 
 
 class Programs(MachinesTest):
@@ -11,7 +11,8 @@ class Programs(MachinesTest):
     def setUpClass(cls):
         super().setUpClass()
         cls.machines("up")
-        cls.on("n1", "clusctl cluster create C1 --node N1,N2,N3 --ip 10.0.0.10/24")
+        cls.simulate_on("n1", "n2")
+        cls.on("n1", f"env {SIMULATED} clusctl cluster create C1 --node N1,N2,N3 --ip 10.0.0.10/24")
         cls.equip_outsider("n4")
 
     def setUp(self):
@@ -93,8 +94,8 @@ class Programs(MachinesTest):
         self.assertEqual(self.expect(program.call("create", "After"), 0).number, 1)
 
     def test_that_die_in_a_create_leave_nothing_although_their_child_lives(self):
-        process = self.expect(self.program("n1").call("hang", "Hung"), 0).number
-        create = "create_cluster --name Hung --node H1"
+        process = self.expect(self.program("n1", variables=SIMULATED).call("hang", "Hung"), 0).number
+        create = f"env {SIMULATED} create_cluster --name Hung --node H1"
         self.assertIn("5900", self.on("n2", create, None))
         self.on("n1", f"kill -KILL {process}")
         soon(lambda: "is formed" in self.on("n2", create, None))

@@ -2,9 +2,11 @@
 
 #include <map>
 
+#include "base/cause.hpp"
 #include "membership/quorum.hpp"
 #include "model/keys.hpp"
 #include "model/state/addresses.hpp"
+#include "model/state/machines.hpp"
 #include "model/state/node_rows.hpp"
 #include "model/state/quorum.hpp"
 #include "model/state/standing.hpp"
@@ -101,6 +103,7 @@ Result<Reservation> reserve(Context context, const Plan& plan) {
     cluster.set_text(value::kName, plan.name);
     cluster.set_text(value::kAttempt, plan.attempt_id);
     cluster.set_number(value::kStage, static_cast<std::uint32_t>(Stage::Reserved));
+    if (plan.of_machines) cluster.set_number(value::kOfMachines, 1);
     tx.write(keys::cluster(plan.cluster_id), cluster);
 
     Record attempt{plan.name, {}};
@@ -159,6 +162,13 @@ Status form(Context context, const Plan& plan, const std::vector<PlannedMember>&
 
 namespace {
 
+// A machine may have gone since it answered. Its node waits for no time, but for its alive key.
+void go_by_machine(Transaction& tx, const std::string& machine, Record& row) {
+  const auto alive = presence_of(tx, machine).alive;
+  if (!alive) set_state(row, NodeState::Down, 0);
+  else if (state_of(row) == NodeState::Up) row.set_text(value::kBoot, alive->boot_mark());
+}
+
 // As count_votes() does it later: all weights are still 1, and there is no witness.
 void give_votes(Transaction& tx, std::map<std::string, Record>& rows) {
   std::vector<membership::Vote> nodes;
@@ -182,15 +192,19 @@ Status complete(Context context, const Plan& plan, const std::vector<PlannedMemb
     if (!tx.read(keys::attempt(plan.attempt_id))) return Error::Aborted;
     std::map<std::string, Record> rows;
     for (auto& [key, row] : tx.list(keys::run_nodes(plan.cluster_id))) rows.emplace(key, std::move(row));
-    std::uint32_t owner = 0;
+    std::uint32_t owner = 0, up = 0;
     for (const auto& member : members) {
-      const auto row = rows.find(keys::run_node(plan.cluster_id, numbers.at(member.node)));
+      const std::uint32_t number = numbers.at(member.node);
+      const auto row = rows.find(keys::run_node(plan.cluster_id, number));
       if (row == rows.end()) return Error::Aborted;
-      if (owner == 0 && member.state == NodeState::Up) owner = numbers.at(member.node);
-      if (state_of(row->second) == member.state) continue;
-      set_state(row->second, member.state, member.due_ms);
-      tx.write(row->first, row->second);
+      const bool has_changed = state_of(row->second) != member.state;
+      if (has_changed) set_state(row->second, member.state, member.due_ms);
+      if (plan.of_machines) go_by_machine(tx, plan.nodes[member.node], row->second);
+      if (has_changed || plan.of_machines) tx.write(row->first, row->second);
+      if (state_of(row->second) == NodeState::Up && up++ == 0) owner = number;
     }
+    if (plan.of_machines && !members.empty() && up < membership::majority_of(static_cast<std::uint32_t>(plan.nodes.size())))
+      return cause::keep(Error::NodeUnreachable, "Machines were lost while the cluster was formed. The others are no majority.");
     give_votes(tx, rows);
     write_root(tx, plan);
     write_types(tx, plan);

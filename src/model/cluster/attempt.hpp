@@ -32,7 +32,8 @@ struct PlannedMember {
 Status form(Context context, const Plan& plan, const std::vector<PlannedMember>& members);
 
 // `statuses`: what came of bringing each address resource, then the name resource, online. `members` as at form(); only
-// those whose state has changed since need to be among them.
+// those whose state has changed since need to be among them, unless they are machines. NodeUnreachable: no majority of
+// these has an alive key.
 Status complete(Context context, const Plan& plan, const std::vector<PlannedMember>& members,
                 const std::vector<Error>& statuses);
 

@@ -7,6 +7,7 @@
 #include "model/hosting/voters.hpp"
 #include "model/keys.hpp"
 #include "model/state/addresses.hpp"
+#include "model/state/machines.hpp"
 #include "model/state/node_rows.hpp"
 #include "model/state/objects.hpp"
 #include "model/state/standing.hpp"
@@ -138,7 +139,7 @@ Status member_up(Context context, const std::string& cluster_id, const std::stri
   const Status up = run(context, both_scopes(cluster_id), [&](Transaction& tx) -> Status {
     auto row = tx.read(keys::run_node(cluster_id, number));
     if (!row || !tx.read(keys::attempt(attempt_id))) return Error::JoinAborted;    // evicted, or the cluster destroyed
-    set_state(*row, NodeState::Up, 0);
+    if (!try_to_rise(tx, cluster_id, number, *row)) return Error::NodeUnreachable;
     tx.write(keys::run_node(cluster_id, number), *row);
     tx.erase(keys::attempt(attempt_id));
     nodes_are_up(tx, context, cluster_id, {number});            // also to groups of a cluster that had no node yet

@@ -4,6 +4,7 @@
 #include "model/hosting/voters.hpp"
 #include "model/keys.hpp"
 #include "model/state/clock_steps.hpp"
+#include "model/state/machines.hpp"
 #include "model/state/node_rows.hpp"
 #include "model/state/objects.hpp"
 #include "model/state/resource_rows.hpp"
@@ -20,10 +21,10 @@ std::vector<std::uint32_t> settle_nodes(Transaction& tx, const std::string& clus
     if (due == 0 || (due > now_ms && !is_ahead_of(now_ms, row.written_ms))) continue;
     const auto record = tx.read(keys::reg(cluster_id, node_path(number_at(key))));
     const Error why_not = record ? rejoin(record->text("NodeName")) : Error::NodeNotFound;
-    if (why_not == Error::None) set_state(row, NodeState::Up, 0);
-    else set_state(row, NodeState::Down, now_ms + again_ms);
+    if (why_not != Error::None) set_state(row, NodeState::Down, now_ms + again_ms);
+    else if (try_to_rise(tx, cluster_id, number_at(key), row)) come.push_back(number_at(key));
+    else set_state(row, NodeState::Down, 0);
     tx.write(key, row);
-    if (why_not == Error::None) come.push_back(number_at(key));
   }
   return come;
 }
@@ -42,7 +43,8 @@ Status set_states(Transaction& tx, const std::string& cluster_id, const std::vec
     auto row = tx.read(key);
     if (!row) return Error::NodeNotFound;
     if ((state_of(*row) == NodeState::Up) == up) return up ? Error::NodeAlreadyUp : Error::NodeAlreadyDown;
-    set_state(*row, up ? NodeState::Up : NodeState::Down, 0);
+    if (!up) set_state(*row, NodeState::Down, 0);
+    else if (!try_to_rise(tx, cluster_id, number, *row)) return Error::NodeUnreachable;
     tx.write(key, *row);
   }
   return {};

@@ -19,7 +19,8 @@ Status settle(Context context, const std::string& cluster_id, std::int64_t again
 // with them. NodeNotFound; NodeAlreadyDown.
 Status take_nodes_down(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers);
 
-// They are up, and take groups again unless they are paused. NodeNotFound; NodeAlreadyUp.
+// They are up, and take groups again unless they are paused. NodeNotFound; NodeAlreadyUp; NodeUnreachable: a machine has no
+// alive key.
 Status bring_nodes_up(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers);
 
 // As few of the nodes as it takes are down, and the cluster with them; every node that is down is up again, and the cluster with

@@ -23,7 +23,10 @@ store::Range first_on_agenda(const std::string& cluster_id) {
 
 // What waits for a clock that has been set back since is due now.
 void consider_due(ClusterView& view, std::int64_t due_ms, std::int64_t written_ms, std::int64_t now_ms) {
-  if (is_ahead_of(now_ms, written_ms)) due_ms = std::min(due_ms, now_ms);
+  if (is_ahead_of(now_ms, written_ms)) {
+    due_ms = std::min(due_ms, now_ms);
+    view.is_ahead = true;
+  }
   if (view.next_due_ms == 0 || due_ms < view.next_due_ms) view.next_due_ms = due_ms;
 }
 
@@ -68,6 +71,12 @@ const NodeView* ClusterView::find(std::string_view node_name) const {
   return nullptr;
 }
 
+const NodeView* ClusterView::first_running() const {
+  for (const NodeView& node : nodes)
+    if (node.runs()) return &node;
+  return nullptr;
+}
+
 namespace {
 
 store::Txn reads_of(const std::string& cluster_id) {
@@ -89,6 +98,7 @@ Result<ClusterView> decode_view(const std::string& cluster_id, const store::TxnR
   if (!cluster) return Error::DatabaseCorrupt;
   const auto stage = static_cast<Stage>(cluster->number(value::kStage));
   view.complete = stage == Stage::Complete;
+  view.of_machines = cluster->number(value::kOfMachines) != 0;
   view.created_ms = static_cast<std::int64_t>(cluster->big(value::kCreated));
   view.exists = view.complete || stage == Stage::Formed;
   if (!found(1).empty()) {

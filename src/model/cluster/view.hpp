@@ -18,19 +18,24 @@ struct NodeView {
   std::string name, key;          // key: folded first label
   NodeState state = NodeState::Down;
   std::uint32_t vote = 1;         // what it counts now
+
+  bool runs() const { return state == NodeState::Up || state == NodeState::Paused; }
 };
 
 struct ClusterView {
   std::string id, name;
   bool exists = false;            // formed, and not condemned
   bool complete = false;
+  bool of_machines = false;       // its nodes are machines of the site, not simulated
   bool quorum = true;             // without it the cluster answers nobody
   std::vector<NodeView> nodes;    // by number
   std::int64_t created_ms = 0;
   std::int64_t next_due_ms = 0;   // 0: nothing is due
+  bool is_ahead = false;          // something is due now because the clock was set back
 
   const NodeView* find(std::uint32_t number) const;
   const NodeView* find(std::string_view node_name) const;
+  const NodeView* first_running() const;
 };
 
 Result<ClusterView> read_view(Context context, const std::string& cluster_id);

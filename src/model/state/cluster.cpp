@@ -59,12 +59,13 @@ Result<std::string> find_cluster(Context context, std::string_view name) {
   return Error::RpcServerUnavailable;
 }
 
-Result<std::vector<std::string>> list_clusters(Context context) {
+Result<std::vector<std::string>> list_clusters(Context context, Clusters which) {
   auto rows = list_rows(context, std::string(keys::kClusters));
   if (!rows) return rows.error();
   std::vector<std::string> ids;
   for (const auto& [key, cluster] : *rows) {
-    if (is_seen(cluster)) ids.push_back(key.substr(keys::kClusters.size()));
+    const Clusters kind = cluster.number(value::kOfMachines) != 0 ? Clusters::OfMachines : Clusters::Simulated;
+    if (is_seen(cluster) && (which == Clusters::All || which == kind)) ids.push_back(key.substr(keys::kClusters.size()));
   }
   return ids;
 }
@@ -75,7 +76,7 @@ Result<std::string> local_cluster(Context context, std::string_view computer) {
   auto id = seen(context, *host);
   if (!id) return id.error();
   if (*id) return **id;
-  auto clusters = list_clusters(context);
+  auto clusters = list_clusters(context, Clusters::Simulated);
   if (!clusters) return clusters.error();
   if (clusters->size() != 1) return Error::EndpointNotRegistered;
   return clusters->front();

@@ -14,9 +14,10 @@ namespace clus::model {
 Result<std::string> find_cluster(Context context, std::string_view name);
 
 // The ids of all clusters that can be found so, the oldest first.
-Result<std::vector<std::string>> list_clusters(Context context);
+enum class Clusters { All, Simulated, OfMachines };
+Result<std::vector<std::string>> list_clusters(Context context, Clusters which = Clusters::All);
 
-// The cluster that has `computer` as a node; if none has, the only one there is. EndpointNotRegistered: none, or several.
+// The cluster that has `computer` as a node; if none has, the only one of simulated nodes. EndpointNotRegistered: none, or several.
 Result<std::string> local_cluster(Context context, std::string_view computer);
 
 // The names of all clusters that are to be seen, in their order in the store.

@@ -45,6 +45,8 @@ inline constexpr char kVote[] = "Vote";         // of a node: the vote it has no
 inline constexpr char kNoQuorum[] = "NoQuorum", kWitnessVote[] = "WitnessVote", kWitnessLost[] = "WitnessLost";   // of the quorum
 inline constexpr char kKind[] = "Kind", kNode[] = "Node", kCreated[] = "Created";
 inline constexpr char kAddresses[] = "Addresses";   // of a host: those of its interfaces
+inline constexpr char kOfMachines[] = "OfMachines";   // of a cluster whose nodes are machines of the site
+inline constexpr char kBoot[] = "Boot";         // of such a node: with which it came up, unless it was lost since
 }  // namespace value
 
 struct NodeRow {

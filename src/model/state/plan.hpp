@@ -37,6 +37,7 @@ enum class NameResource { None, NetworkName, DistributedNetworkName };
 struct Plan {
   std::string cluster_id, attempt_id, name;
   std::vector<std::string> nodes;           // first labels, in the order of the request
+  bool of_machines = false;                 // they are machines of the site, not simulated
   std::vector<Address> addresses;
   std::vector<PlannedDisk> disks;
   NameResource name_resource = NameResource::None;

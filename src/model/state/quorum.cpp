@@ -42,6 +42,10 @@ class Votes {
 
   QuorumChange count() { return take(membership::count(standing(), nodes(), witness_, rules_)); }
   QuorumChange recount() { return lost() ? count() : take(membership::recount(standing(), nodes(), witness_, rules_)); }
+  QuorumChange force() {
+    rules_.dynamic = true;
+    return take(membership::recount(standing(), nodes(), witness_, rules_));
+  }
 
   // False: there is no such voter.
   bool lose(const std::string& voter, VoterLoss loss) {
@@ -148,6 +152,8 @@ bool witness_votes(Transaction& tx, const std::string& cluster_id) {
 QuorumChange count_votes(Transaction& tx, const std::string& cluster_id) { return Votes(tx, cluster_id).count(); }
 
 QuorumChange recount_votes(Transaction& tx, const std::string& cluster_id) { return Votes(tx, cluster_id).recount(); }
+
+QuorumChange force_votes(Transaction& tx, const std::string& cluster_id) { return Votes(tx, cluster_id).force(); }
 
 bool decides_votes(std::string_view path, std::string_view value) {
   if (path.empty()) return same_name(value, kDynamicQuorum) || same_name(value, kYields);

@@ -25,6 +25,9 @@ QuorumChange count_votes(Transaction& tx, const std::string& cluster_id);
 // To be called when there are other members, weights or rules, or another witness. Without quorum the same.
 QuorumChange recount_votes(Transaction& tx, const std::string& cluster_id);
 
+// Gives the votes to those that are up, as a dynamic quorum does, whether or not they have a majority of the votes there were.
+QuorumChange force_votes(Transaction& tx, const std::string& cluster_id);
+
 // Whether recount_votes() is to be called when this value of the registry has changed.
 bool decides_votes(std::string_view path, std::string_view value);
 

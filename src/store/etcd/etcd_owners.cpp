@@ -27,7 +27,7 @@ class EtcdOwners final : public Owners {
   Result<std::unique_ptr<Hold>> hold(const std::string& id) override {
     if (!valid_owner_id(id)) return Error::InvalidParameter;
     return contain(Error::NoSystemResources, [&]() -> Result<std::unique_ptr<Hold>> {
-      auto lease = Lease::take(members_, key_of(id), {}, kTime);
+      auto lease = Lease::take(members_, {.key = key_of(id)}, kTime);
       if (!lease) return lease.error();
       return std::unique_ptr<Hold>(std::make_unique<LeaseHold>(*std::move(lease)));
     });

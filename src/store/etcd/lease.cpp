@@ -8,14 +8,14 @@
 namespace clus::store::etcd {
 
 // All requests may be repeated: a lease that is granted twice ends by itself, and a key that is on the lease is ours.
-Result<std::unique_ptr<Lease>> Lease::take(std::shared_ptr<Members> members, const Bytes& key, const Bytes& value,
+Result<std::unique_ptr<Lease>> Lease::take(std::shared_ptr<Members> members, const Claim& claim,
                                            std::chrono::seconds time) {
   return contain(Error::NoSystemResources, [&]() -> Result<std::unique_ptr<Lease>> {
     const auto granted = members->ask("/v3/lease/grant", grant_request(time), true);
     if (!granted) return granted.error();
     const auto lease = lease_answer(*granted);
     if (!lease) return Error::ReadFault;
-    const auto claimed = members->ask("/v3/kv/txn", claim_request(key, value, lease->id), true);
+    const auto claimed = members->ask("/v3/kv/txn", claim_request(claim, lease->id), true);
     if (!claimed) return claimed.error() == Error::NotFound ? Error::Unavailable : claimed.error();
     const auto ours = claim_answer(*claimed, lease->id);
     if (!ours) return Error::ReadFault;
@@ -33,7 +33,7 @@ Lease::Lease(std::shared_ptr<Members> members, LeaseId id, std::chrono::seconds 
 Lease::~Lease() {
   keeper_.request_stop();
   keeper_.join();
-  if (!lost_) {
+  if (!lost_ && !runs_out_) {
     (void)contain(Error::NoSystemResources,
                   [&] { return members_->ask("/v3/lease/revoke", lease_request(id_), true); });
   }
@@ -43,7 +43,12 @@ void Lease::keep(const std::stop_token& stop) {
   std::mutex mutex;
   std::condition_variable_any stopped;
   std::unique_lock lock(mutex);
-  while (!lost_ && !stopped.wait_for(lock, stop, interval_, [&] { return stop.stop_requested(); })) lost_ = !renew();
+  // Counts from the start of a renewal, so one that has failed slowly is repeated at once.
+  auto next = net::Clock::now() + interval_;
+  while (!lost_ && !stopped.wait_until(lock, stop, next, [&] { return stop.stop_requested(); })) {
+    next = net::Clock::now() + interval_;
+    lost_ = !renew();
+  }
 }
 
 bool Lease::renew() {

@@ -16,8 +16,8 @@ namespace clus::store::etcd {
 //   - A lost key is never taken again, because others may have acted upon its absence.
 class Lease {
  public:
-  // ObjectAlreadyExists: the key is there. etcd lengthens a `time` below two of its election timeouts.
-  static Result<std::unique_ptr<Lease>> take(std::shared_ptr<Members> members, const Bytes& key, const Bytes& value,
+  // ObjectAlreadyExists: the claim does not hold. etcd lengthens a `time` below two of its election timeouts.
+  static Result<std::unique_ptr<Lease>> take(std::shared_ptr<Members> members, const Claim& claim,
                                              std::chrono::seconds time);
 
   // Removes the key. Without a majority it stays until the lease ends.
@@ -28,6 +28,9 @@ class Lease {
   // Returns whether etcd has said that the lease has ended. The holder hears of that later than others may.
   bool lost() const noexcept { return lost_; }
 
+  // The key is to stay when this object ends, for the rest of its time.
+  void let_run_out() noexcept { runs_out_ = true; }
+
  private:
   Lease(std::shared_ptr<Members> members, LeaseId id, std::chrono::seconds time);
   void keep(const std::stop_token& stop);
@@ -37,6 +40,7 @@ class Lease {
   const LeaseId id_;
   const std::chrono::milliseconds interval_;
   std::atomic<bool> lost_{false};
+  bool runs_out_ = false;
   std::jthread keeper_;
 };
 

@@ -259,15 +259,22 @@ std::string lease_request(LeaseId lease) {
   return json += '}';
 }
 
-std::string claim_request(const Bytes& key, const Bytes& value, LeaseId lease) {
+std::string claim_request(const Claim& claim, LeaseId lease) {
+  std::vector<Guard> guards = claim.guards;
+  guards.push_back({.key = claim.key, .number = claim.replaces});
   std::string json = "{";
-  add_list(json, "compare", std::vector{Guard{.key = key, .target = Guard::Target::CreateRev}});
+  add_list(json, "compare", guards);
   json += R"(,"success":[{"request_put":{)";
-  add(json, "key", key);
-  add(json, "value", value);
+  add(json, "key", claim.key);
+  add(json, "value", claim.value);
   add(json, "lease", lease);
+  if (!claim.lasting_key.empty()) {
+    json += R"(}},{"request_put":{)";
+    add(json, "key", claim.lasting_key);
+    add(json, "value", claim.value);
+  }
   json += "}}]";
-  add_list(json, "failure", std::vector<Op>{Range{.key = key}});
+  add_list(json, "failure", std::vector<Op>{Range{.key = claim.key}});
   return json += '}';
 }
 
@@ -301,8 +308,8 @@ Result<LeaseState> lease_answer(std::string_view body) {
 Result<bool> claim_answer(std::string_view body, LeaseId lease) {
   return understand(body, [&](const Json& object) {
     if (flag(object, "succeeded")) return true;
-    const Json& found = part(list(object, "responses").at(0), "response_range");
-    return number(list(found, "kvs").at(0), "lease") == lease;
+    const Json& found = list(part(list(object, "responses").at(0), "response_range"), "kvs");
+    return !found.empty() && number(found.at(0), "lease") == lease;
   });
 }
 

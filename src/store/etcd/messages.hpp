@@ -17,8 +17,16 @@ std::string watch_request(Revision from, bool with_before);  // of every key
 
 using LeaseId = std::int64_t;
 std::string grant_request(std::chrono::seconds time);
-std::string lease_request(LeaseId lease);                                        // to renew or to end it
-std::string claim_request(const Bytes& key, const Bytes& value, LeaseId lease);  // puts a key that is missing
+std::string lease_request(LeaseId lease);  // to renew or to end it
+
+// Puts a key on a lease.
+struct Claim {
+  Bytes key{}, value{};
+  Revision replaces = 0;        // the revision at which the key was last changed; 0: it has to be missing
+  std::vector<Guard> guards{};  // have to hold, too
+  Bytes lasting_key{};          // gets the same value in the same transaction, without a lease; empty: none
+};
+std::string claim_request(const Claim& claim, LeaseId lease);
 
 // BadStubData: the text is not what etcd answers.
 Result<RangeResult> range_answer(const Range& query, std::string_view body);

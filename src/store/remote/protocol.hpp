@@ -77,6 +77,14 @@ struct HeldRequest {
   std::string id{};
 };
 
+// Asks for the time of the site.
+struct TimeRequest {
+  static constexpr char kTarget[] = "/v1/time";
+  struct Answer {
+    std::int64_t now_ms = 0, utc_offset_ms = 0;
+  };
+};
+
 // The members of each structure, in the order in which they travel.
 inline auto fields(Kv& v) { return std::tie(v.key, v.value, v.create_rev, v.mod_rev, v.version); }
 inline auto fields(Guard& v) { return std::tie(v.key, v.end, v.target, v.cmp, v.number, v.value); }
@@ -97,6 +105,7 @@ inline auto fields(ChangesRequest::Answer& v) { return std::tie(v.batches, v.nex
 inline auto fields(WaitRequest& v) { return std::tie(v.revision); }
 inline auto fields(HoldRequest& v) { return std::tie(v.id); }
 inline auto fields(HeldRequest& v) { return std::tie(v.id); }
+inline auto fields(TimeRequest::Answer& v) { return std::tie(v.now_ms, v.utc_offset_ms); }
 
 // The greatest value of each enumeration.
 constexpr auto last_of(Guard::Target) { return Guard::Target::Value; }

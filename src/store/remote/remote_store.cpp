@@ -1,5 +1,6 @@
 #include "store/remote/remote_store.hpp"
 
+#include "base/following_clock.hpp"
 #include "store/contain.hpp"
 #include "store/remote/remote_owners.hpp"
 #include "store/remote/remote_watch.hpp"
@@ -72,6 +73,14 @@ class RemoteStore final : public Store {
   mutable std::atomic<std::uint64_t> unknown_{0};
 };
 
+// A daemon tells the time also without a majority. That answer must not renew the patience of a call that is failing.
+std::optional<ClockSetting> ask_time(Daemons& daemons) {
+  if (daemons.has_just_failed()) return std::nullopt;
+  const auto time = contain(Error::NotEnoughMemory, [&] { return daemons.ask(TimeRequest{}); });
+  if (!time) return std::nullopt;
+  return ClockSetting{time->now_ms - steady_ms(), time->utc_offset_ms};
+}
+
 }  // namespace
 }  // namespace remote
 
@@ -80,6 +89,7 @@ Opened open_remote(std::vector<net::Address> daemons, std::string certificate_fi
   Opened opened;
   opened.store = std::make_unique<remote::RemoteStore>(shared);
   opened.owners = remote::make_owners(shared);
+  opened.clock = std::make_unique<FollowingClock>([shared] { return remote::ask_time(*shared); });
   return opened;
 }
 

@@ -23,9 +23,10 @@ void send(net::Reply& reply, const Result<T>& result) {
 
 }  // namespace
 
-Service::Service(Replica& replica, const std::string& folder, Owners& owners)
+Service::Service(Replica& replica, const std::string& folder, Owners& owners, const Clock& clock)
     : replica_(replica),
       owners_(owners),
+      clock_(clock),
       copy_(make_copy_store(folder, {std::shared_ptr<void>(), &replica.origin()})) {}
 
 net::Limits Service::limits() {
@@ -46,8 +47,13 @@ void Service::serve(const net::Request& request, net::Reply reply) {
   const bool is_known = serve_as<TxnRequest>(request, reply) || serve_as<RangeRequest>(request, reply) ||
                         serve_as<CatchUpRequest>(request, reply) || serve_as<CompactRequest>(request, reply) ||
                         serve_as<ChangesRequest>(request, reply) || serve_as<HoldRequest>(request, reply) ||
-                        serve_as<ReleaseRequest>(request, reply) || serve_as<HeldRequest>(request, reply);
+                        serve_as<ReleaseRequest>(request, reply) || serve_as<HeldRequest>(request, reply) ||
+                        serve_as<TimeRequest>(request, reply);
   if (!is_known) reply.answer(404, R"({"error":"This version of clusnode does not know the request."})");
+}
+
+Result<TimeRequest::Answer> Service::answer(const TimeRequest&, const Client&) {
+  return TimeRequest::Answer{clock_.now(), clock_.utc_offset()};
 }
 
 // ---- the store -------------------------------------------------------------------------------------------------------

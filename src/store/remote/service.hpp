@@ -7,6 +7,7 @@
 #include <mutex>
 #include <thread>
 
+#include "base/clock.hpp"
 #include "net/server/http_server.hpp"
 #include "store/copy/replica.hpp"
 #include "store/owner.hpp"
@@ -18,7 +19,7 @@ namespace clus::store::remote {
 class Service {
  public:
   // The replica keeps its copy in `folder`.
-  Service(Replica& replica, const std::string& folder, Owners& owners);
+  Service(Replica& replica, const std::string& folder, Owners& owners, const Clock& clock);
 
   static net::Limits limits();  // of that server
   void serve(const net::Request& request, net::Reply reply);
@@ -39,6 +40,7 @@ class Service {
   Result<Nothing> answer(const HoldRequest& request, const Client& caller);
   Result<Nothing> answer(const ReleaseRequest&, const Client& caller);
   Result<bool> answer(const HeldRequest& request, const Client&);
+  Result<TimeRequest::Answer> answer(const TimeRequest&, const Client&);
 
   Status reach(Revision seen);
   Result<Revision> current_revision();
@@ -47,6 +49,7 @@ class Service {
 
   Replica& replica_;
   Owners& owners_;
+  const Clock& clock_;
   const std::unique_ptr<Store> copy_;
   std::mutex mutex_;  // of what follows
   std::map<Client, std::unique_ptr<Owners::Hold>> holds_;

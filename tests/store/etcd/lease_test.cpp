@@ -14,7 +14,7 @@ using std::chrono::seconds;
 class Leases : public testing::Test {
  protected:
   static Result<std::unique_ptr<Lease>> take(const net::Address& member, seconds time) {
-    return Lease::take(std::make_shared<Members>(std::vector{member}), "k", "v", time);
+    return Lease::take(std::make_shared<Members>(std::vector{member}), {"k", "v"}, time);
   }
 
   const std::unique_ptr<EtcdMembers> members_ = EtcdMembers::take();

@@ -17,7 +17,7 @@ class Served {
 
   Served(Replica& replica, const std::string& copy, Owners& owners, const Filter& filter = {},
          const net::Limits& limits = remote::Service::limits())
-      : service_(replica, copy, owners),
+      : service_(replica, copy, owners, clock_),
         server_(
             [this, filter](const net::Request& request, net::Reply reply) {
               if (!filter || filter(request, reply)) service_.serve(request, std::move(reply));
@@ -34,6 +34,7 @@ class Served {
 
  private:
   const clus::test::Folder folder_;
+  const SystemClock clock_{};
   remote::Service service_;
   net::HttpServer server_;
   const net::Address address_;

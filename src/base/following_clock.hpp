@@ -1,0 +1,40 @@
+#pragma once
+// A clock that shows the time of another process, whatever the system's clock says here. Threads: any.
+#include <atomic>
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "base/clock.hpp"
+
+namespace clus {
+
+// Returns a time that nobody can set. On Linux all processes of a machine share it.
+Millis steady_ms();
+
+// Says what a clock shows, now and later.
+struct ClockSetting {
+  Millis ahead_of_steady_ms = 0, utc_offset_ms = 0;
+};
+std::string to_text(const ClockSetting& setting);
+std::optional<ClockSetting> parse_clock_setting(std::string_view text);
+
+class FollowingClock final : public Clock {
+ public:
+  // Is asked when the time is needed and its last answer is a second old. Until its first answer the system's clock counts.
+  using Source = std::function<std::optional<ClockSetting>()>;
+
+  explicit FollowingClock(Source source) : source_(std::move(source)) {}
+
+  Millis now() const override;
+  Millis utc_offset() const override;
+
+ private:
+  bool follow() const;  // whether there is a setting
+
+  const Source source_;
+  mutable std::atomic<Millis> ahead_ms_{0}, utc_offset_ms_{0}, ask_at_ms_{0};
+};
+
+}  // namespace clus

@@ -1,0 +1,34 @@
+#pragma once
+// A store that changes only while a key has a value. Afterwards changes are Aborted.
+#include <utility>
+
+#include "store/store.hpp"
+
+namespace clus::keeper {
+
+class FencedStore final : public store::Store {
+ public:
+  FencedStore(store::Store& inner, store::Bytes key, store::Bytes value)
+      : inner_(inner),
+        fence_{.key = std::move(key), .target = store::Guard::Target::Value, .value = std::move(value)} {}
+
+  // `otherwise` only reads.
+  Result<store::TxnResult> txn(const store::Txn& txn) override;
+
+  Result<store::RangeResult> range(const store::Range& query, store::Revision at) override {
+    return inner_.range(query, at);
+  }
+  Result<std::unique_ptr<store::Watch>> watch(store::Bytes key, store::Bytes end, store::Revision from) override {
+    return inner_.watch(std::move(key), std::move(end), from);
+  }
+  Status compact(store::Revision revision) override { return inner_.compact(revision); }
+  std::uint64_t change_count() const noexcept override { return inner_.change_count(); }
+  bool is_replicated() const noexcept override { return inner_.is_replicated(); }
+  Result<store::Revision> catch_up() override { return inner_.catch_up(); }
+
+ private:
+  store::Store& inner_;
+  const store::Guard fence_;
+};
+
+}  // namespace clus::keeper

@@ -1,0 +1,91 @@
+#include "keeper/keeper.hpp"
+
+#include <utility>
+
+#include "base/log.hpp"
+#include "model/cluster/machine_nodes.hpp"
+#include "model/cluster/outage.hpp"
+#include "model/state/cluster.hpp"
+#include "setup/scenario.hpp"
+
+namespace clus::keeper {
+namespace {
+
+constexpr Millis kLongestRest_ms = 500;
+
+void tell(const model::ClusterView& view, const model::NodeChange& change) {
+  using Why = model::NodeChange::Why;
+  const std::string node = "Node " + change.node->name + " of " + view.name;
+  if (change.why == Why::Came) return log::info(node + " is up.");
+  log::warning(
+      node + (change.why == Why::Lost ? " is down: its machine is lost." : " is down: its machine has started anew."));
+}
+
+bool concerns_the_site(Error error) {
+  return error == Error::Aborted || error == Error::Unavailable || error == Error::DiskFull;
+}
+
+bool is_overdue(const model::ClusterView& view, Millis now_ms) {
+  return view.next_due_ms != 0 && (view.is_ahead || view.next_due_ms <= now_ms - kLeftToPrograms_ms);
+}
+
+}  // namespace
+
+Result<std::string> read_term(store::Store& store) {
+  const auto found = store.range({.key = kKeeperKey});
+  if (!found) return found.error();
+  return found->kvs.empty() ? std::string() : found->kvs.front().value;
+}
+
+Status Keeper::round() {
+  const std::uint64_t count = store_.change_count();
+  if (count == compared_count_ && absences_.empty() && inputs_.steady_ms() < compare_again_ms_) return {};
+  compared_count_ = count;
+  compare_again_ms_ = inputs_.steady_ms() + kLongestRest_ms;
+  const Status kept = keep_all();
+  if (!kept) absences_.clear();  // no machine could take its key either
+  return kept;
+}
+
+Status Keeper::keep_all() {
+  if (!absences_.empty()) {
+    if (const auto newest = store_.catch_up(); !newest) return newest.error();
+    absences_.pass(inputs_.steady_ms());
+  }
+  const auto clusters = model::list_clusters({store_, inputs_.random, inputs_.clock}, model::Clusters::OfMachines);
+  if (!clusters) return clusters.error();
+  auto told = std::exchange(failing_, {});
+  for (const std::string& id : *clusters) {
+    const Error error = keep(id).error();
+    if (error == Error::None) continue;
+    if (concerns_the_site(error)) return error;
+    failing_[id] = error;
+    if (told[id] != error)
+      log::error("The cluster " + id + " cannot be kept: error " + std::to_string(to_win32(error)) + ".");
+  }
+  return {};
+}
+
+// What is due has happened before nodes come or go.
+Status Keeper::keep(const std::string& cluster_id) {
+  model::Context context{store_, inputs_.random, inputs_.clock};
+  const auto view = model::read_view(context, cluster_id);
+  if (!view || !view->complete) return view.error();
+  const model::IsLost is_lost = std::bind_front(&Absences::is_lost, &absences_);
+  const auto expected = model::compare_with_machines(context, *view, is_lost);
+  if (!expected) return expected.error();
+  if (expected->empty() && !is_overdue(*view, inputs_.clock.now())) return {};
+
+  const config::Config config = inputs_.configuration();
+  const setup::ResourceBehaviour behaviour(config);
+  context.behaviour = &behaviour;
+  const Status settled = model::settle(context, cluster_id, config.timeouts.rejoin_ms,
+                                       [&](const std::string& node) { return setup::rejoin(config.scenario, node); });
+  if (expected->empty() || concerns_the_site(settled.error())) return settled;
+  const auto changes = model::follow_machines(context, *view, is_lost);
+  if (!changes) return changes.error();
+  for (const model::NodeChange& change : *changes) tell(*view, change);
+  return settled;
+}
+
+}  // namespace clus::keeper

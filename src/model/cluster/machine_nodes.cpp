@@ -1,0 +1,109 @@
+#include "model/cluster/machine_nodes.hpp"
+
+#include "model/hosting/hosting.hpp"
+#include "model/hosting/voters.hpp"
+#include "model/keys.hpp"
+#include "model/state/machines.hpp"
+#include "model/state/node_rows.hpp"
+#include "model/state/standing.hpp"
+
+namespace clus::model {
+namespace {
+
+using Why = NodeChange::Why;
+
+std::optional<Why> judge_node(const std::string& name, const Record& row, const Presence& presence,
+                              const IsLost& is_lost) {
+  const bool is_up = state_of(row) == NodeState::Up;
+  if (!presence.alive) return is_up && is_lost(name, presence.arrived) ? std::optional(Why::Lost) : std::nullopt;
+  if (row.text(value::kBoot) == presence.alive->boot_mark()) return std::nullopt;
+  if (is_up) return Why::Rebooted;
+  return state_of(row) == NodeState::Down && row.big(value::kDue) == 0 ? std::optional(Why::Came) : std::nullopt;
+}
+
+std::vector<NodeChange> next_changes(Transaction& tx, const ClusterView& view, const IsLost& is_lost) {
+  if (!standing_cluster(tx, view.id)) return {};
+  std::vector<NodeChange> come, gone;
+  for (const NodeView& node : view.nodes) {
+    const auto row = tx.read(keys::run_node(view.id, node.number));
+    const auto why = row ? judge_node(node.name, *row, presence_of(tx, node.name), is_lost) : std::nullopt;
+    if (why) (*why == Why::Came ? come : gone).push_back({&node, *why});
+  }
+  return come.empty() ? gone : come;
+}
+
+Foreseen compared_keys(const ClusterView& view) {
+  Foreseen all{{keys::cluster(view.id)}, {}};
+  for (const NodeView& node : view.nodes)
+    all.keys.insert(all.keys.end(),
+                    {keys::run_node(view.id, node.number), keys::alive(node.name), keys::arrived(node.name)});
+  return all;
+}
+
+void apply_changes(Transaction& tx, Context context, const std::string& cluster_id,
+                   const std::vector<NodeChange>& changes) {
+  const bool come = changes.front().why == Why::Came;
+  std::vector<std::uint32_t> numbers;
+  for (const NodeChange& change : changes) {
+    const std::string key = keys::run_node(cluster_id, numbers.emplace_back(change.node->number));
+    Record row = tx.read(key).value_or(Record{});
+    if (come) {
+      try_to_rise(tx, cluster_id, change.node->number, row);
+    } else {
+      set_state(row, NodeState::Down, 0);
+      row.remove(value::kBoot);
+    }
+    tx.write(key, row);
+  }
+  (come ? nodes_are_up : nodes_are_down)(tx, context, cluster_id, numbers);
+}
+
+}  // namespace
+
+Result<std::vector<NodeChange>> compare_with_machines(Context context, const ClusterView& view, const IsLost& is_lost) {
+  std::vector<NodeChange> changes;
+  const auto body = [&](Transaction& tx) {
+    changes = next_changes(tx, view, is_lost);
+    return Status();
+  };
+  if (const Status done = inspect(context, {keys::seq(view.id)}, body, compared_keys(view)); !done) return done.error();
+  return changes;
+}
+
+Result<std::vector<NodeChange>> follow_machines(Context context, const ClusterView& view, const IsLost& is_lost) {
+  std::vector<NodeChange> changes;
+  const auto body = [&](Transaction& tx) {
+    changes = next_changes(tx, view, is_lost);
+    if (!changes.empty()) apply_changes(tx, context, view.id, changes);
+    return Status();
+  };
+  const Status done = and_settle(run(context, {keys::seq(view.id)}, body, compared_keys(view)), context, view.id);
+  if (!done) return done.error();
+  return changes;
+}
+
+Status force_quorum(Context context, const std::string& cluster_id) {
+  const Status forced = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+    if (const auto cluster = standing_cluster(tx, cluster_id); !cluster) return cluster.error();
+    const bool had_quorum = has_quorum(tx, cluster_id);
+    bool any_down = false;
+    std::vector<std::uint32_t> come;
+    for (auto& [key, row] : tx.list(keys::run_nodes(cluster_id))) {
+      if (state_of(row) != NodeState::Down) continue;
+      any_down = true;
+      if (!try_to_rise(tx, cluster_id, number_at(key), row)) continue;
+      tx.write(key, row);
+      come.push_back(number_at(key));
+    }
+    nodes_are_up(tx, context, cluster_id, come);
+    if (!has_quorum(tx, cluster_id)) {
+      const QuorumChange quorum = force_votes(tx, cluster_id);
+      Hosting(tx, context, cluster_id).follow(quorum);
+    }
+    if (!come.empty() || has_quorum(tx, cluster_id) != had_quorum) return {};
+    return any_down ? Error::NodeUnreachable : Error::NodeAlreadyUp;
+  });
+  return and_settle(forced, context, cluster_id);
+}
+
+}  // namespace clus::model

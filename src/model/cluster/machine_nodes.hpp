@@ -1,0 +1,39 @@
+#pragma once
+// Nodes that are machines of a site follow their alive keys.
+//
+//   row                        alive key                  the node
+//   Up                         missing for long enough    goes down
+//   Up                         of another boot            goes down, and comes up in the next step
+//   Down                       stands                     comes up
+//   Down by take_nodes_down()  of the same boot           stays
+//   Joining, or with a time    any                        stays: its setup call, or settle(), decides
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "model/cluster/view.hpp"
+
+namespace clus::model {
+
+// Returns whether a machine without an alive key has been so for long enough. `arrived`: as in Presence.
+using IsLost = std::function<bool(const std::string& machine, store::Revision arrived)>;
+
+struct NodeChange {
+  enum class Why { Came, Lost, Rebooted };
+  const NodeView* node;
+  Why why;
+};
+
+// Returns the next step for the nodes of a view: those that come up, or else those that go down. So votes that are there count
+// before any are lost. It reads once, and asks no other machine.
+Result<std::vector<NodeChange>> compare_with_machines(Context context, const ClusterView& view, const IsLost& is_lost);
+
+// Takes that step, with what follows for votes and groups, and returns it.
+Result<std::vector<NodeChange>> follow_machines(Context context, const ClusterView& view, const IsLost& is_lost);
+
+// Brings up every node that is down while its machine is alive. If there is no quorum even then, those that are up get all votes.
+// That cannot split the cluster, because the site has one state. NodeAlreadyUp: no node is down. NodeUnreachable: nothing has
+// changed, because no machine of such a node is alive.
+Status force_quorum(Context context, const std::string& cluster_id);
+
+}  // namespace clus::model

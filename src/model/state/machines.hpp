@@ -1,0 +1,45 @@
+#pragma once
+// What the machines of a site say of themselves in their alive keys.
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "model/transaction.hpp"
+
+namespace clus::model {
+
+// Machines and programs work together while they agree on it. What only adds to the state leaves it as it is.
+inline constexpr std::uint32_t kSiteFormat = 1;
+
+struct Alive {
+  std::string machine_id{};
+  std::string boot{};     // changes when the machine starts, and not when its daemon does
+  std::string version{};  // of its clusnode
+  std::uint32_t format = kSiteFormat;
+
+  // What the row of its node keeps. Another machine of the same name counts as another boot.
+  std::string boot_mark() const { return machine_id + '/' + boot; }
+};
+std::string encode_alive(const std::string& machine, const Alive& alive);
+
+struct Presence {
+  std::optional<Alive> alive{};
+
+  // When it last took its key, so that two absences can be told apart. 0: the site does not know it.
+  store::Revision arrived = 0;
+};
+
+// The transaction is committed only while this holds.
+Presence presence_of(Transaction& tx, const std::string& machine);
+Result<Presence> find_presence(Context context, const std::string& machine);
+
+// Returns in words why a machine has no alive key, with the remedy.
+std::string why_absent(const std::string& machine, const Presence& presence);
+
+bool is_of_machines(Transaction& tx, const std::string& cluster_id);
+
+// Sets the row of a node Up. Returns false, and leaves the row alone, when the node is a machine without its alive key.
+// The cause of NodeUnreachable says so then.
+bool try_to_rise(Transaction& tx, const std::string& cluster_id, std::uint32_t number, Record& row);
+
+}  // namespace clus::model

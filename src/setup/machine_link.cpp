@@ -1,0 +1,65 @@
+#include "setup/machine_link.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "model/state/machines.hpp"
+#include "setup/embedded_link.hpp"
+
+namespace clus::setup {
+namespace {
+
+using membership::Phase;
+
+class MachineLink final : public WaitingLink {
+ public:
+  explicit MachineLink(const Environment& environment)
+      : context_(environment.model()), scenario_(make_embedded_link(environment)) {}
+
+  void ask(const Question& question) override {
+    asked_.insert_or_assign(question.index, question);
+    scenario_->ask(question);
+  }
+
+  void arm(const membership::Event& event, Millis delay_ms) override { scenario_->arm(event, delay_ms); }
+  Millis left_behind(const std::string& node, Phase step) override { return scenario_->left_behind(node, step); }
+
+  membership::Event next() override {
+    membership::Event event = scenario_->next();
+    auto* const answer = std::get_if<membership::NodeAnswered>(&event);
+    if (answer != nullptr && answer->status == Error::None) {
+      const Question& question = asked_.at(answer->node);
+      answer->status = machine_answer(context_, question.node, question.step);
+    }
+    return event;
+  }
+
+  bool answers_at_once(const std::vector<std::string>& nodes) const override {
+    return scenario_->answers_at_once(nodes) && std::all_of(nodes.begin(), nodes.end(), [&](const std::string& node) {
+             return machine_answer(context_, node, Phase::ValidateNodeState) == Error::None;
+           });
+  }
+
+ private:
+  const model::Context context_;
+  const std::unique_ptr<WaitingLink> scenario_;
+  std::map<membership::NodeIndex, Question> asked_;  // last, of each node: answers to earlier questions do not count
+};
+
+}  // namespace
+
+Error machine_answer(model::Context context, const std::string& machine, Phase step) {
+  const auto presence = model::find_presence(context, machine);
+  if (!presence) return Error::RpcServerUnavailable;
+  const bool cleans_up = step == Phase::CleanupNode || step == Phase::FailureCleanup;
+  if (cleans_up && presence->arrived == 0) return Error::None;  // nothing is left of one that is not in the site
+  if (!presence->alive) return Error::NodeUnreachable;
+  return cleans_up || presence->alive->format == model::kSiteFormat ? Error::None : Error::IncompatibleVersions;
+}
+
+std::unique_ptr<WaitingLink> make_link(const Environment& environment) {
+  if (environment.of_machines) return std::make_unique<MachineLink>(environment);
+  return make_embedded_link(environment);
+}
+
+}  // namespace clus::setup

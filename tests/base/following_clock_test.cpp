@@ -1,0 +1,25 @@
+#include "base/following_clock.hpp"
+
+#include <gtest/gtest.h>
+
+namespace clus {
+namespace {
+
+TEST(FollowingClock, shows_the_time_of_the_system_until_its_source_answers) {
+  std::optional<ClockSetting> setting;
+  const FollowingClock clock([&] { return setting; });
+  const Millis before = SystemClock().now();
+  EXPECT_GE(clock.now(), before);
+  setting = ClockSetting{-steady_ms(), 60'000};
+  EXPECT_LT(clock.now(), 3'600'000);
+  setting.reset();
+  EXPECT_EQ(clock.utc_offset(), 60'000);
+}
+
+TEST(ClockSetting, is_read_as_it_was_written_or_not_at_all) {
+  EXPECT_EQ(to_text(*parse_clock_setting(to_text(ClockSetting{-5, 7}))), "-5 7\n");
+  for (const char* text : {"", "5", "5 ", "x 7"}) EXPECT_FALSE(parse_clock_setting(text)) << text;
+}
+
+}  // namespace
+}  // namespace clus

@@ -1,0 +1,1 @@
+clus_test(keeper_tests SOURCES keeper_test.cpp USES clus_keeper)
