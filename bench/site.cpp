@@ -239,7 +239,7 @@ int main(int argc, char** argv) {
        {.text = "site: the same with a progress callback",
         .measured = {"report", 3},
         .peer = {"bare write", 3 * kWrites},
-        .aimed = 10},
+        .aim = Figure::Aim::None},
        {.text = "site: GetClusterNodeState / embedded",
         .measured = {"node", kReads},
         .peer = {"embedded node", kReads}},

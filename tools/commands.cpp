@@ -115,7 +115,7 @@ std::vector<Command> cluster_commands() {
       {"cluster destroy",
        {},
        {{"NAME", Count::One, Kind::Cluster}},
-       {},
+       {{"--force", {}, "also when it has no quorum"}},
        "Delete a cluster with all that it has",
        {},
        destroy_cluster},
@@ -336,9 +336,9 @@ std::vector<Command> quorum_commands() {
       {"quorum restore",
        {},
        {},
-       kWaits,
+       {{"--force", {}, "machines that are alive get the votes of those that are not"}, kWait, kTimeout},
        "Bring all nodes back that are down",
-       "Of machines, those that are alive come back. They go on without the others, even as a minority.",
+       "A node that is a machine comes back only if that is alive.",
        restore_quorum},
   };
 }

@@ -31,6 +31,8 @@ int bring_node_back(const Call& call) {
 
 int cut_quorum(const Call& call) { return finish(call, fault_cut_quorum(cluster_of(call))); }
 
-int restore_quorum(const Call& call) { return finish(call, fault_restore_quorum(cluster_of(call))); }
+int restore_quorum(const Call& call) {
+  return finish(call, fault_restore_quorum(cluster_of(call), call.has("--force") ? TRUE : FALSE));
+}
 
 }  // namespace clusctl

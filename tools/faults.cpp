@@ -39,8 +39,12 @@ DWORD fault_cut_quorum(const char* cluster) {
   return on_faults(cluster, [](engine::Faults& faults) { return faults.cut_quorum(); });
 }
 
-DWORD fault_restore_quorum(const char* cluster) {
-  return on_faults(cluster, [](engine::Faults& faults) { return faults.restore_quorum(); });
+DWORD fault_restore_quorum(const char* cluster, BOOL force) {
+  return on_faults(cluster, [&](engine::Faults& faults) { return faults.restore_quorum(force != FALSE); });
+}
+
+DWORD fault_discard_cluster(const char* cluster) {
+  return on_faults(cluster, [](engine::Faults& faults) { return faults.discard(); });
 }
 
 const char* fault_cause(void) {

@@ -18,8 +18,11 @@ DWORD fault_bring_node_back(const char *cluster, const char *node);
 /* As many nodes are lost in one moment as it takes. ERROR_CLUSTER_NODE_ALREADY_DOWN: there is no quorum already. */
 DWORD fault_cut_quorum(const char *cluster);
 
-/* Every node that is down is back. ERROR_CLUSTER_NODE_ALREADY_UP: none is. */
-DWORD fault_restore_quorum(const char *cluster);
+/* Every node that is down is back. ERROR_CLUSTER_NODE_ALREADY_UP: none is. `force`: machines that are alive go on without the others. */
+DWORD fault_restore_quorum(const char *cluster, BOOL force);
+
+/* Deletes a cluster without quorum. ERROR_INVALID_STATE: it has one. */
+DWORD fault_discard_cluster(const char *cluster);
 
 /* Why the last of these has failed, until the next one is called; null: nothing is known beyond its code. */
 const char *fault_cause(void);

@@ -10,7 +10,7 @@ namespace clus::api {
 // CreateCluster: COM is initialised on this thread (Windows). CoNotInitialized.
 Status check_com(bool strict);
 
-// AddClusterNode: the cluster has existed for 30 seconds. `created_ms` as in base/clock.hpp. JoinInProgress.
+// AddClusterNode: the cluster has existed for 30 seconds. JoinInProgress.
 Status check_age(std::int64_t age_ms, bool strict);
 
 }  // namespace clus::api

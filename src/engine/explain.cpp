@@ -62,12 +62,12 @@ Error cluster_is_down(const model::ClusterView& view) {
   if (!view.exists) return cause::keep(Error::RpcServerUnavailable, "The cluster has been destroyed.");
   const auto up = std::count_if(view.nodes.begin(), view.nodes.end(), [](const auto& node) { return node.runs(); });
   const char* const remedy =
-      view.of_machines ? "lets it go on with the machines that are alive." : "brings all nodes back.";
+      view.of_machines ? " --force\" lets it go on with the machines that are alive." : "\" brings all nodes back.";
   return cause::keep(Error::RpcServerUnavailable,
                      "Cluster " + view.name + " has no quorum: " + std::to_string(up) + " of its " +
                          std::to_string(view.nodes.size()) +
                          " nodes are up, without a majority of the votes. \"clusctl --cluster " + view.name +
-                         " quorum restore\" " + remedy);
+                         " quorum restore" + remedy);
 }
 
 }  // namespace clus::engine

@@ -2,6 +2,7 @@
 
 #include "base/log.hpp"
 #include "model/cluster/machine_nodes.hpp"
+#include "model/cluster/members.hpp"
 #include "model/cluster/outage.hpp"
 
 namespace clus::engine {
@@ -33,7 +34,7 @@ Status Faults::change(const std::string& node, Change how, const char* what) {
   return changed;
 }
 
-Status Faults::change_quorum(Status (*how)(model::Context, const std::string&), const char* what) {
+Status Faults::change_quorum(const std::function<Status(model::Context, const std::string&)>& how, const char* what) {
   const auto view = look();
   if (!view) return view.error();
   const Status changed = how(engine_->model(), cluster_id_);
@@ -47,10 +48,14 @@ Status Faults::bring_back(const std::string& node) { return change(node, model::
 
 Status Faults::cut_quorum() { return change_quorum(model::cut_quorum, " is cut"); }
 
-Status Faults::restore_quorum() {
+Status Faults::restore_quorum(bool forces) {
   const auto view = look();
   if (!view) return view.error();
-  return change_quorum((*view)->of_machines ? model::force_quorum : model::restore_quorum, " is restored");
+  return change_quorum([&](model::Context context, const std::string& id) {
+    return (*view)->of_machines ? model::bring_machines_up(context, id, forces) : model::restore_quorum(context, id);
+  }, " is restored");
 }
+
+Status Faults::discard() { return change_quorum(model::discard_cluster, " is given up, and the cluster destroyed"); }
 
 }  // namespace clus::engine

@@ -1,5 +1,6 @@
 #pragma once
 // Faults of nodes, for whoever wants to see what a program makes of them. No function of the API causes them.
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
@@ -22,9 +23,12 @@ class Faults {
   Status bring_back(const std::string& node);
 
   // As many nodes are lost in one moment as it takes for the cluster to have no quorum; NodeAlreadyDown: it has none. All nodes
-  // that are down are back; NodeAlreadyUp: none is. Of machines: see model::force_quorum().
+  // that are down are back; NodeAlreadyUp: none is. Of machines: see model::bring_machines_up().
   Status cut_quorum();
-  Status restore_quorum();
+  Status restore_quorum(bool forces = false);
+
+  // The cluster, which has no quorum, is no more.
+  Status discard();
 
  private:
   Faults(std::shared_ptr<Engine> engine, std::string cluster_id)
@@ -33,7 +37,7 @@ class Faults {
   using Change = Status (*)(model::Context, const std::string& cluster_id, const std::vector<std::uint32_t>& nodes);
   Result<std::shared_ptr<const model::ClusterView>> look();
   Status change(const std::string& node, Change how, const char* what);
-  Status change_quorum(Status (*how)(model::Context, const std::string& cluster_id), const char* what);
+  Status change_quorum(const std::function<Status(model::Context, const std::string& cluster_id)>& how, const char* what);
 
   std::shared_ptr<Engine> engine_;
   std::string cluster_id_;

@@ -15,7 +15,10 @@ void Absences::pass(Millis steady_ms) {
 bool Absences::is_lost(const std::string& machine, store::Revision arrived) {
   Absence& absence = absences_[{machine, arrived}];
   absence.is_asked = true;
-  return absence.time_ms >= kLostAfter_ms;
+  const auto follows_soon = [&](const auto& other) {
+    return other.second.time_ms < kLostAfter_ms && other.second.time_ms >= absence.time_ms - kTogether_ms;
+  };
+  return absence.time_ms >= kLostAfter_ms && std::none_of(absences_.begin(), absences_.end(), follows_soon);
 }
 
 }  // namespace clus::keeper

@@ -10,6 +10,9 @@ namespace clus::keeper {
 
 inline constexpr Millis kLostAfter_ms = 3'000;
 
+// The keys of machines that die together go up to so far apart. The first waits for the others, which must not get its vote and groups.
+inline constexpr Millis kTogether_ms = 1'500;
+
 class Absences {
  public:
   // The site has just answered. Of a long time since the last call only a little counts: the keeper or the site stood still.

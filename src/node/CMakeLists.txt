@@ -9,6 +9,4 @@ target_compile_definitions(clus_node PUBLIC CLUSAPI_VERSION_TEXT="${PROJECT_VERS
 add_executable(clusnode main.cpp)
 target_link_libraries(clusnode PRIVATE clus_node deps::cli)
 
-# Requests of programs are served by the layers below. What is here runs a few times a second, and compiles in half the time so.
-target_compile_options(clus_node PRIVATE -Og)
-target_compile_options(clusnode PRIVATE -O0)
+# Both need full optimization: the linker takes the first copy of a template, and the store parses JSON with it.

@@ -4,6 +4,7 @@
 #include <sstream>
 
 #include "base/log.hpp"
+#include "model/cluster/members.hpp"
 #include "model/keys.hpp"
 #include "model/state/machines.hpp"
 #include "node/refusal.hpp"
@@ -49,6 +50,8 @@ void AliveKey::take(store::Revision replaces) {
   taken->let_run_out();
   if (lease_) log::warning("The alive key of this machine had gone, and stands again.");
   lease_ = std::move(taken);
+  SystemRandom random;
+  must(model::release_host({origin_, random, SystemClock()}, self_.name));  // if it was evicted in its absence
 }
 
 }  // namespace clus::node

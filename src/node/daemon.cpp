@@ -31,15 +31,14 @@ class Daemon {
         tls_(must(net::make_tls(identity_))),
         members_(std::make_shared<store::etcd::Members>(members_for_daemon(files, settings, tls_), kTiming)),
         origin_(store::open_etcd(members_)),
-        alive_key_(settings.self, members_, *origin_.store),
-        time_(files, settings, tls_),
-        replica_(must(store::start_replica(
-            *origin_.store, files.copy(),
-            {.origin = settings.roster.id, .last_contact = [this] { return members_->last_contact(); }}))),
+        time_(files, tls_),
+        replica_(must(store::start_replica(*origin_.store, files.copy(),
+                                           {.origin = settings.roster.id,
+                                            .last_contact = [this] { return members_->last_contact(); },
+                                            .before_current = [this, settings] { time_.begin(settings); }}))),
         service_(*replica_, files.copy(), *origin_.owners, time_.clock()),
         survey_(settings, tls_, *replica_, service_.copy(), time_.clock()),
         upkeep_(files, tls_, survey_, *members_, service_.copy()),
-        election_(files, settings.self.name, members_, service_.copy(), time_.clock()),
         time_rounds_(1s, [this] { time_.round(survey_.settings(), survey_.keeper()); }),
         server_([this](const net::Request& request, net::Reply reply) { serve(request, std::move(reply)); },
                 store::remote::Service::limits()) {
@@ -48,6 +47,8 @@ class Daemon {
     for (const net::Address& address : settings.listeners(for_programs)) must(server_.listen(address));
     must(server_.listen({.socket = files.socket()}));
     ::chmod(files.socket().c_str(), 0666);  // its folder decides
+    alive_key_.emplace(settings.self, members_, *origin_.store);
+    election_.emplace(files, settings.self.name, members_, service_.copy(), time_.clock());
   }
 
   bool is_dismissed() const noexcept { return upkeep_.is_dismissed(); }
@@ -67,15 +68,15 @@ class Daemon {
   const Tls tls_;  // trusts machines alone
   const std::shared_ptr<store::etcd::Members> members_;
   const store::Opened origin_;
-  AliveKey alive_key_;
   Timekeeping time_;
   const std::unique_ptr<store::Replica> replica_;
   store::remote::Service service_;
   Survey survey_;
   Upkeep upkeep_;
-  Election election_;
   Rounds time_rounds_;
   net::HttpServer server_;
+  std::optional<AliveKey> alive_key_;  // last: a daemon that fails to start must not keep its node up
+  std::optional<Election> election_;
 };
 
 // Keeps the member running. While it does not, the daemon uses the others.

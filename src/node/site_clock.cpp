@@ -6,13 +6,14 @@
 namespace clus::node {
 
 SiteClock::SiteClock(const Clock& own, std::function<Millis()> steady) : own_(own), steady_(std::move(steady)) {
-  follow(own.now(), own.utc_offset());
+  ahead_of_steady_ms_ = own.now() - steady_();
 }
 
 void SiteClock::follow(Millis now_ms, Millis utc_offset_ms) {
   ahead_of_steady_ms_ = now_ms - steady_();
   ahead_of_own_ms_ = now_ms - own_.now();
   utc_offset_ms_ = utc_offset_ms;
+  is_set_ = true;
 }
 
 void SiteClock::lead() {

@@ -16,6 +16,7 @@ class SiteClock final : public Clock {
   Millis utc_offset() const override { return utc_offset_ms_; }
   ClockSetting setting() const { return {ahead_of_steady_ms_, utc_offset_ms_}; }
 
+  bool is_set() const { return is_set_; }  // by follow()
   void follow(Millis now_ms, Millis utc_offset_ms);
 
   // The keeper calls it once a second. The time goes on from where the last keeper left it, and draws nearer to the own clock by
@@ -26,6 +27,7 @@ class SiteClock final : public Clock {
   const Clock& own_;
   const std::function<Millis()> steady_;
   std::atomic<Millis> ahead_of_steady_ms_{0}, utc_offset_ms_{0};
+  std::atomic<bool> is_set_{false};
   Millis ahead_of_own_ms_ = 0;  // when it was last set
 };
 

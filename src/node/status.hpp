@@ -21,7 +21,7 @@ struct Report {
   store::Revision revision = 0;
   std::string term{};  // of the leader that it knows; empty: none
   Millis term_since_ms = 0;
-  Millis time_ms = 0, utc_offset_ms = 0;  // of the site
+  Millis time_ms = 0, utc_offset_ms = 0;  // of the site; 0: not known yet
   bool is_alive = false;                  // its copy has its alive key
 };
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Report, id, started_ms, serves, revision, term, term_since_ms, time_ms,

@@ -58,7 +58,7 @@ Report Survey::report() {
           .revision = replica_.revision(),
           .term = term_,
           .term_since_ms = term_since_ms_,
-          .time_ms = clock_.now(),
+          .time_ms = clock_.is_set() ? clock_.now() : 0,
           .utc_offset_ms = clock_.utc_offset(),
           .is_alive = is_alive};
 }

@@ -4,6 +4,7 @@
 #include <mutex>
 
 #include "node/settings.hpp"
+#include "node/site_clock.hpp"
 #include "node/status.hpp"
 #include "store/copy/replica.hpp"
 
@@ -14,7 +15,7 @@ std::string cluster_of(store::Store& store, const std::string& machine);
 
 class Survey {
  public:
-  Survey(Settings settings, Tls tls, store::Replica& replica, store::Store& copy, const Clock& clock)
+  Survey(Settings settings, Tls tls, store::Replica& replica, store::Store& copy, const SiteClock& clock)
       : clock_(clock), tls_(std::move(tls)), replica_(replica), copy_(copy), settings_(std::move(settings)) {}
 
   Settings settings();  // with the roster of the copy when that is current, else with the last one
@@ -30,7 +31,7 @@ class Survey {
   bool is_current() { return static_cast<bool>(replica_.wait(0, 0)); }
   std::string version_of(const Machine& machine);  // as in MachineStatus
 
-  const Clock& clock_;
+  const SiteClock& clock_;
   const Millis started_ms_ = clock_.now();
   const Tls tls_;
   store::Replica& replica_;

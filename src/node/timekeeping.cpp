@@ -7,38 +7,40 @@
 
 namespace clus::node {
 
-Timekeeping::Timekeeping(Files files, const Settings& settings, Tls tls)
-    : files_(std::move(files)), tls_(std::move(tls)) {
+// The file may be of another boot.
+Timekeeping::Timekeeping(Files files, Tls tls) : files_(std::move(files)), tls_(std::move(tls)) {
+  remove(files_.clock());
+}
+
+void Timekeeping::begin(const Settings& settings) {
+  const std::lock_guard lock(mutex_);
   for (const Machine& voter : settings.roster.voters())
-    if (voter.id != settings.self.id && follow(settings, voter)) break;
+    if (!clock_.is_set() && voter.id != settings.self.id) follow(settings, voter);
+  if (!clock_.is_set()) clock_.follow(own_.now(), own_.utc_offset());
   publish();
 }
 
 void Timekeeping::round(const Settings& settings, const std::string& keeper) {
-  constexpr Millis kAskEvery_ms = 10'000;
   const Machine* const machine = settings.roster.find(keeper);
   if (machine == nullptr) return;
-  if (machine->id == settings.self.id) {
+  const std::lock_guard lock(mutex_);
+  if (machine->id == settings.self.id)
     clock_.lead();
-  } else if ((keeper != followed_ || steady_ms() >= ask_again_ms_) && follow(settings, *machine)) {
-    followed_ = keeper;
-    ask_again_ms_ = steady_ms() + kAskEvery_ms;
-  }
+  else
+    follow(settings, *machine);
   publish();
 }
 
 // A late answer says nothing about the present.
-bool Timekeeping::follow(const Settings& settings, const Machine& machine) {
+void Timekeeping::follow(const Settings& settings, const Machine& machine) {
   constexpr std::chrono::milliseconds kLimit{500};
   try {
     const Millis asked_ms = steady_ms();
     const Report report =
         ask_json(settings.address_of(machine, machine.port, tls_), kReportTarget, nlohmann::json::object(), kLimit);
-    if (report.time_ms == 0 || steady_ms() - asked_ms > kLimit.count()) return false;
-    clock_.follow(report.time_ms, report.utc_offset_ms);
-    return true;
-  } catch (const std::exception&) {
-    return false;
+    if (report.time_ms != 0 && steady_ms() - asked_ms <= kLimit.count())
+      clock_.follow(report.time_ms, report.utc_offset_ms);
+  } catch (const std::exception&) {  // the clock runs on
   }
 }
 

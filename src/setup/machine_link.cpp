@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 #include "model/state/machines.hpp"
 #include "setup/embedded_link.hpp"
@@ -30,6 +31,9 @@ class MachineLink final : public WaitingLink {
     if (answer != nullptr && answer->status == Error::None) {
       const Question& question = asked_.at(answer->node);
       answer->status = machine_answer(context_, question.node, question.step);
+      // The copy may not have what happened just before the call.
+      if (answer->status == Error::NodeUnreachable && !std::exchange(has_caught_up_, true) && context_.store.catch_up())
+        answer->status = machine_answer(context_, question.node, question.step);
     }
     return event;
   }
@@ -43,6 +47,7 @@ class MachineLink final : public WaitingLink {
  private:
   const model::Context context_;
   const std::unique_ptr<WaitingLink> scenario_;
+  bool has_caught_up_ = false;
   std::map<membership::NodeIndex, Question> asked_;  // last, of each node: answers to earlier questions do not count
 };
 

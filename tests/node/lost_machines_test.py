@@ -1,5 +1,5 @@
 """What becomes of nodes and groups when machines fail. No program looks at the cluster meanwhile, so the keeper does it all.
-CLUS_SITE_RUNS says how often machines are killed and frozen (1). Times are printed, not judged."""
+CLUS_SITE_RUNS says how often machines are killed and frozen (1). Times are printed, and judged only when it is set."""
 import time
 
 from machines import RUNS, UNAVAILABLE, main, soon
@@ -17,10 +17,15 @@ class LostMachines(ObservedCluster):
         self.known += len(losses)
         return [loss.machine + (" lost" if loss.gone_s else " rebooted") for loss in losses]
 
+    def tell(self, what, seconds):
+        print(f"{what} after {seconds:.1f} s", flush=True)
+        if RUNS > 1:
+            self.assertLess(seconds, 15)
+
     def test_a_killed_machine_loses_its_groups_and_gets_them_back(self):
         for run in range(RUNS):
             leads, keeps = run % 2 == 0, run % 4 < 2
-            print(f"leader {leads}, keeper {keeps}: groups moved after {self.time_a_kill(leads, keeps):.1f} s", flush=True)
+            self.tell(f"leader {leads}, keeper {keeps}: groups moved", self.time_a_kill(leads, keeps))
             self.assertRegex(" ".join(self.new_losses()), r"^n\d lost$")
 
     def test_a_machine_that_is_cut_off_is_down_and_changes_nothing(self):
@@ -62,13 +67,14 @@ class LostMachines(ObservedCluster):
             self.on(machine, end)
             soon(lambda: self.on(machine, "sh -c 'clusnode start && clusnode status'", None).startswith("Site"))
             time.sleep(1)
-        self.assertEqual(self.new_losses(), [])
+        self.assertNotIn(machine + " rebooted", self.new_losses())  # a restart that took too long is a loss
         moved, begin = self.failovers().moved, time.monotonic()
         self.machines("kill", machine)
         self.machines("start", machine)
-        print(f"restarted within {time.monotonic() - begin:.1f} s", flush=True)
+        seconds = time.monotonic() - begin
+        self.tell("started again", seconds)
         soon(lambda: self.failovers().moved > moved)
-        self.assertEqual(self.new_losses(), [machine + " rebooted"])
+        self.assertRegex(" ".join(self.new_losses()), f"^{machine} rebooted$" if seconds < 3 else machine)
 
     def test_delays_go_by_one_clock_also_after_the_keeper_is_killed(self):
         home = self.beside(self.keeper)
@@ -76,12 +82,17 @@ class LostMachines(ObservedCluster):
         for command in ("set Slow RestartDelay=240000", "online Slow --wait", "fail Slow", f"set R{home} RestartDelay=500"):
             self.on("n3", "clusctl resource " + command)
         begin = time.monotonic()
-        self.on("n1", f"clusctl resource fail R{home}")
+        self.on(self.keeper, "pkill -STOP -x clusnode")  # so that it leaves the restart to the next one
+        self.on(min(set(self.MACHINES) - {self.keeper}), f"clusctl resource fail R{home}")  # whose clock is ahead
         self.machines("kill", self.keeper)
         soon(lambda: self.observer.catch_up().running("resource")[self.ids["R" + home]]["State"] == ONLINE)
-        print(f"restarted after {time.monotonic() - begin:.1f} s", flush=True)
+        self.tell("restarted", time.monotonic() - begin)
         self.machines("start", self.keeper)
         self.await_health()
+        self.on("n1", "clusnode stop")
+        self.machines("cut", "n1")
+        self.on("n1", "clusnode start")  # nobody tells it the time
+        self.machines("heal", "n1")
         for machine in self.MACHINES:
             self.assertEqual(soon(lambda: self.listed(machine, "resource", "state"))["Slow"], "Failed")
         for command in ("offline Slow --wait", "delete Slow"):

@@ -75,7 +75,8 @@ class Nodes(MachinesTest):
         self.on("n1", "clusctl cluster create C1 --node n4,n1 --ip 10.0.0.10/24")
         self.assertIn("node evict n4", self.on("n4", "clusnode leave"))
         soon(lambda: "has no quorum" in self.on("n1", "cluster_info C1", None))
-        self.on("n1", "clusctl quorum restore --wait")
+        self.assertIn("5051", self.on("n1", "clusctl quorum restore", 1))
+        self.on("n1", "clusctl quorum restore --force --wait")
         self.assertEqual(self.listed("n1", "group", "state", "owner")["Cluster Group"], "Online n1")
 
         self.on("n4", "clusnode join n1 --name web")
@@ -83,10 +84,23 @@ class Nodes(MachinesTest):
         self.await_nodes("n4", n1="Up", n4="Down", web="Up")
         self.assertEqual(self.program("n4").call("id", "-").number, 3)
         self.on("n4", "clusctl node evict web")
+        self.on("n4", "clusctl cluster create Alone --node web")
         self.on("n4", "clusnode leave")
+        soon(lambda: "has no quorum" in self.on("n1", "cluster_info Alone", None))
+        self.on("n1", "clusctl cluster destroy Alone --force")
+        self.assertNotIn("Alone", self.on("n1", "clusctl cluster list"))
 
         self.on("n4", "clusnode join n1")
         self.await_nodes("n1", n1="Up", n4="Up")
+
+    def test_a_machine_that_was_evicted_in_its_absence_cleans_itself_up(self):
+        self.on("n1", "clusctl cluster create C1 --node n1,n4")
+        self.on("n4", "clusnode stop")
+        soon(lambda: not self.site()["machines"][3]["version"])
+        self.assertIn("5896", self.on("n1", "clusctl node evict n4", 1))
+        self.on("n4", "clusnode start")
+        program = self.program("n4")
+        soon(lambda: program.call("state", "-").number == NOT_CONFIGURED)
 
     def test_a_machine_with_a_full_disk_works_through_the_other_members(self):
         self.on("n3", "clusnode stop")
@@ -97,11 +111,12 @@ class Nodes(MachinesTest):
         self.assertIn("No space", self.on("n3", "env LC_ALL=C cp /dev/zero /var/full", 1))
         program = self.program("n3", "C1")
         soon(lambda: self.expect(program.call("large", "Key"), 0) and self.site()["machines"][2]["member"] == "down")
+        self.assertEqual(self.listed("n3", "group", "state", "owner")["Cluster Group"], "Online n3")
         self.on("n3", "sh -ec 'clusnode stop; clusnode start'")
         soon(lambda: program.call("create", "Full").status == 0)
         self.on("n3", "rm /var/full")
         self.await_health()
-        self.assertEqual(self.listed("n3", "group", "state", "owner")["Cluster Group"], "Online n3")
+        self.await_nodes("n3", n1="Up", n2="Up", n3="Up")
 
 
 main()

@@ -57,8 +57,9 @@ class ObservedCluster(MachinesTest):
         return leader, soon(lambda: self.site()["keeper"])
 
     def await_loss(self, machine):
-        groups = ["Cluster Group"] + ["G" + each for each in self.MACHINES]
-        soon(lambda: self.state_of(machine) == DOWN and all(self.runs_on(group) in set(self.MACHINES) - {machine} for group in groups))
+        soon(lambda: self.state_of(machine) == DOWN
+             and all("n%d" % row["Owner"] != machine for row in self.observer.running("group").values())
+             and all(row["State"] == ONLINE for row in self.observer.running("resource").values()))
 
     def let_lead(self, machine):
         def ask(asked, target, request):

@@ -1,5 +1,5 @@
 """Four machines fail at random, also two at a time. Then etcd's history has to justify every failover.
-CLUS_SITE_SECONDS says for how long (20), and CLUS_SITE_SEED what is drawn."""
+CLUS_SITE_SECONDS says for how long (30), and CLUS_SITE_SEED what is drawn."""
 import os
 import random
 import time
@@ -7,7 +7,7 @@ import time
 from machines import SEED, main
 from observed_cluster import ObservedCluster
 
-SECONDS = int(os.environ.get("CLUS_SITE_SECONDS", 20))
+SECONDS = int(os.environ.get("CLUS_SITE_SECONDS", 30))
 
 # Arguments of scripts/machines that begin and end a fault.
 FAULTS = [("kill {}", "start {}"), ("cut {}", "heal {}"),
@@ -21,7 +21,8 @@ class RandomFaults(ObservedCluster):
 
     def test_no_group_leaves_a_node_before_it_is_lost(self):
         draw, faults, end = random.Random(SEED), 0, time.monotonic() + SECONDS
-        while time.monotonic() < end or not self.failovers().moved:
+        self.time_a_kill(leads=False, keeps=False)  # so that there is something to judge
+        while time.monotonic() < end:
             chosen = [(machine, draw.choice(FAULTS)) for machine in draw.sample(self.MACHINES, draw.choice((1, 1, 2)))]
             for side, longest_s in ((0, 10 / len(chosen)), (1, 2)):
                 for machine, fault in draw.sample(chosen, len(chosen)):
@@ -32,6 +33,7 @@ class RandomFaults(ObservedCluster):
                 self.mend()
         self.mend()
         found = self.failovers()
+        self.assertGreater(found.moved, 0)
         gone = sorted(loss.gone_s for loss in found.losses if loss.gone_s)
         print(f"seed {SEED}: {faults} faults, {len(gone)} losses, {len(found.losses) - len(gone)} reboots, {found.moved} groups failed over;",
               "the shortest absences:", *("%.2f to %.2f s" % each for each in gone[:3]), flush=True)

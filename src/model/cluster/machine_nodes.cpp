@@ -82,8 +82,8 @@ Result<std::vector<NodeChange>> follow_machines(Context context, const ClusterVi
   return changes;
 }
 
-Status force_quorum(Context context, const std::string& cluster_id) {
-  const Status forced = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+Status bring_machines_up(Context context, const std::string& cluster_id, bool forces) {
+  const Status done = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     if (const auto cluster = standing_cluster(tx, cluster_id); !cluster) return cluster.error();
     const bool had_quorum = has_quorum(tx, cluster_id);
     bool any_down = false;
@@ -96,14 +96,14 @@ Status force_quorum(Context context, const std::string& cluster_id) {
       come.push_back(number_at(key));
     }
     nodes_are_up(tx, context, cluster_id, come);
-    if (!has_quorum(tx, cluster_id)) {
+    if (forces && !has_quorum(tx, cluster_id)) {
       const QuorumChange quorum = force_votes(tx, cluster_id);
       Hosting(tx, context, cluster_id).follow(quorum);
     }
     if (!come.empty() || has_quorum(tx, cluster_id) != had_quorum) return {};
     return any_down ? Error::NodeUnreachable : Error::NodeAlreadyUp;
   });
-  return and_settle(forced, context, cluster_id);
+  return and_settle(done, context, cluster_id);
 }
 
 }  // namespace clus::model

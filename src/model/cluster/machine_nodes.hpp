@@ -31,9 +31,8 @@ Result<std::vector<NodeChange>> compare_with_machines(Context context, const Clu
 // Takes that step, with what follows for votes and groups, and returns it.
 Result<std::vector<NodeChange>> follow_machines(Context context, const ClusterView& view, const IsLost& is_lost);
 
-// Brings up every node that is down while its machine is alive. If there is no quorum even then, those that are up get all votes.
-// That cannot split the cluster, because the site has one state. NodeAlreadyUp: no node is down. NodeUnreachable: nothing has
-// changed, because no machine of such a node is alive.
-Status force_quorum(Context context, const std::string& cluster_id);
+// Brings up every node that is down while its machine is alive. `forces`: if there is no quorum even then, those that are up get all
+// votes. NodeAlreadyUp: no node is down. NodeUnreachable: nothing has changed, because no machine of such a node is alive.
+Status bring_machines_up(Context context, const std::string& cluster_id, bool forces);
 
 }  // namespace clus::model

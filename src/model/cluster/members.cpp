@@ -226,6 +226,16 @@ Status forget_condemned(Context context, const std::string& cluster_id, const st
   return undo_create(context, attempt_id, cluster_id);     // what there is to forget is the same
 }
 
+Status discard_cluster(Context context, const std::string& cluster_id) {
+  return run(context, both_scopes(cluster_id), [&](Transaction& tx) -> Status {
+    const auto cluster = standing_cluster(tx, cluster_id);
+    if (!cluster) return cluster.error();
+    if (has_quorum(tx, cluster_id)) return Error::InvalidState;
+    undo_create(tx, cluster->text(value::kAttempt), cluster_id);
+    return {};
+  });
+}
+
 // ---- what others have left ----------------------------------------------------------------------------------------
 
 Result<bool> end_abandoned(Context context, const Attempt& attempt) {

@@ -38,6 +38,9 @@ Status end_eviction(Context context, const std::string& attempt_id);
 Status condemn(Context context, const std::string& cluster_id, const std::string& attempt_id);
 Status forget_condemned(Context context, const std::string& cluster_id, const std::string& attempt_id);
 
+// Erases a cluster without quorum, which no call can destroy. InvalidState: it has its quorum.
+Status discard_cluster(Context context, const std::string& cluster_id);
+
 // ---- what others have left ----------------------------------------------------------------------------------------
 
 // An attempt whose owner was found dead: a create or an add is undone, a destroy carried to its end. False: there is no such

@@ -82,7 +82,11 @@ class HttpChannel final : public Channel {
       const Error error = body();
       if (error != Error::None) text_ = cause::kept_for(error);
       return error;
-    } catch (const std::exception&) {
+    } catch (const std::exception& e) {
+      try {
+        text_ = std::string("The network module of this program has failed: ") + e.what();
+      } catch (const std::bad_alloc&) {  // the error says it
+      }
       return Error::NoSystemResources;
     }
   }

@@ -45,6 +45,7 @@ class Follower final : public Replica {
       : origin_(origin),
         name_(options.origin),
         last_contact_(options.last_contact),
+        before_current_(options.before_current),
         copy_(folder, options.kept),
         page_(folder + "/copy"),
         changes_(*this),
@@ -196,6 +197,7 @@ class Follower final : public Replica {
     auto watch = resume();
     if (!watch) watch = renew();
     is_stale_ = false;
+    if (before_current_) before_current_();
     const Session session(*this, *watch);
     return follow(*watch);
   }
@@ -275,6 +277,7 @@ class Follower final : public Replica {
   Store& origin_;
   const std::string name_;
   const std::function<Clock::time_point()> last_contact_;
+  const std::function<void()> before_current_;
   CopyWriter copy_;  // used by the thread, and under mutex_ by others while there is a watch
   CopyPageReader page_;
   Changes changes_;

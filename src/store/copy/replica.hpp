@@ -25,6 +25,9 @@ struct ReplicaOptions {
 
   // Returns when the origin was last known to be there. With it, programs also wait for an origin that is too busy to answer.
   std::function<std::chrono::steady_clock::time_point()> last_contact{};
+
+  // Is called whenever the origin has been reached anew, before readers are let in.
+  std::function<void()> before_current{};
 };
 
 class Replica {

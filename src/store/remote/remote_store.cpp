@@ -73,7 +73,6 @@ class RemoteStore final : public Store {
   mutable std::atomic<std::uint64_t> unknown_{0};
 };
 
-// A daemon tells the time also without a majority. That answer must not renew the patience of a call that is failing.
 std::optional<ClockSetting> ask_time(Daemons& daemons) {
   if (daemons.has_just_failed()) return std::nullopt;
   const auto time = contain(Error::NotEnoughMemory, [&] { return daemons.ask(TimeRequest{}); });

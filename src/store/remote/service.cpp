@@ -53,6 +53,7 @@ void Service::serve(const net::Request& request, net::Reply reply) {
 }
 
 Result<TimeRequest::Answer> Service::answer(const TimeRequest&, const Client&) {
+  if (const auto current = current_revision(); !current) return current.error();  // until then it may not know
   return TimeRequest::Answer{clock_.now(), clock_.utc_offset()};
 }
 
