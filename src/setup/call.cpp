@@ -86,9 +86,14 @@ void Call::report(const membership::Report& line) {
   }
 }
 
-std::string Call::describe_stopped() const {
+const Stopped* Call::stopped() const {
   const auto found = stopped_.find(status_);
-  return found == stopped_.end() ? std::string() : describe(environment_.model(), found->second, environment_.of_machines);
+  return found == stopped_.end() ? nullptr : &found->second;
+}
+
+std::string Call::describe_stopped() const {
+  const Stopped* const node = stopped();
+  return node ? describe(environment_.model(), *node, environment_.of_machines) : std::string();
 }
 
 // A success is no success while the machine has yet to hear that the callback threw.

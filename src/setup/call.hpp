@@ -67,7 +67,8 @@ class Call {
   virtual std::string node_name(membership::NodeIndex node) const = 0;
   virtual std::string cluster_id() const = 0;
 
-  // The last node that stopped with the status of the call, in words; empty: it was no node.
+  // The last node that stopped with the status of the call, and the same in words; null, empty: it was no node.
+  const Stopped* stopped() const;
   std::string describe_stopped() const;
 
   Environment environment_;

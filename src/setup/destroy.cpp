@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "base/cause.hpp"
 #include "base/log.hpp"
 #include "model/cluster/members.hpp"
 #include "model/cluster/view.hpp"
@@ -36,6 +37,11 @@ std::string DestroyCall::object_of(const membership::Report& report) const {
   return report.phase == Phase::CleanupCOs ? name_ : model::kCoreGroup;
 }
 
+void DestroyCall::explain() const {
+  if (const Stopped* const node = destroyed() ? stopped() : nullptr)
+    (void)cause::keep(status(), "Cluster " + name_ + " is destroyed, but node " + node->node + " did not confirm its clean-up. It is free all the same.");
+}
+
 Status destroy_cluster(const Environment& environment, WaitingLink& link, const std::string& cluster_id,
                        const Progress& progress) {
   if (const Status recovered = recover(environment); !recovered) return recovered;
@@ -50,6 +56,7 @@ Status destroy_cluster(const Environment& environment, WaitingLink& link, const 
   if (!call.destroyed()) log::warning("cluster " + view->name + " was not destroyed" + status);
   else if (call.status() != Error::None) log::warning("cluster " + view->name + " was destroyed, and not all went well" + status);
   else log::info("cluster " + view->name + " was destroyed");
+  call.explain();
   return call.status();
 }
 

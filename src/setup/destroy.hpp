@@ -12,6 +12,9 @@ class DestroyCall final : public Call {
 
   bool destroyed() const { return machine_.state() == membership::Destroy::State::Done; }   // also when not all went well
 
+  // Tells that it is destroyed, where a node has made the call fail.
+  void explain() const;
+
  protected:
   membership::Effects first() override { return machine_.begin(); }
   membership::Effects next(const membership::Event& event) override { return machine_.step(event); }

@@ -89,11 +89,14 @@ class LostMachines(ObservedCluster):
         self.tell("restarted", time.monotonic() - begin)
         self.machines("start", self.keeper)
         self.await_health()
-        self.on("n1", "clusnode stop")
-        self.machines("cut", "n1")
-        self.on("n1", "clusnode start")  # nobody tells it the time
-        self.machines("heal", "n1")
-        for machine in self.MACHINES:
+        self.equip_outsider("n4")
+        self.skew("n4", 600)
+        late = "n2" if home == "n3" else "n3"  # its clock is not the site's
+        self.on(late, "clusnode stop")
+        self.machines("cut", late)
+        self.on(late, "clusnode start")  # nobody tells it the time
+        self.machines("heal", late)
+        for machine in (late, *self.MACHINES, "n4"):
             self.assertEqual(soon(lambda: self.listed(machine, "resource", "state"))["Slow"], "Failed")
         for command in ("offline Slow --wait", "delete Slow"):
             self.on("n1", "clusctl resource " + command)

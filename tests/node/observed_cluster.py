@@ -20,10 +20,7 @@ class ObservedCluster(MachinesTest):
         super().setUpClass()
         cls.machines("start", *cls.MACHINES)
         for machine, seconds in cls.SKEWS_S.items():
-            cls.file(machine, "/etc/clock-skew").write_text(str(seconds))
-            cls.file(machine, "/etc/ld.so.preload").write_text(str(BIN / "libskewed_clock.so"))
-            before, shown, after = time.time(), int(cls.on(machine, "date +%s")), time.time()
-            assert before - 1 <= shown - seconds <= after, "the clock of %s is not set" % machine
+            cls.skew(machine, seconds)
         cls.machines("up", str(len(cls.MACHINES)))
         cls.observer = Observer([cls.socket_of(machine) for machine in cls.VOTERS])
         cls.addClassCleanup(cls.observer.close)
@@ -33,6 +30,13 @@ class ObservedCluster(MachinesTest):
                             "resource create R{0} --group G{0} --type 'Generic Application'", "group online G{0} {0} --wait"):
                 cls.on(machine, "clusctl " + command.format(machine))
         cls.ids = cls.listed("n1", "group", "id") | cls.listed("n1", "resource", "id")
+
+    @classmethod
+    def skew(cls, machine, seconds):
+        cls.file(machine, "/etc/clock-skew").write_text(str(seconds))
+        cls.file(machine, "/etc/ld.so.preload").write_text(str(BIN / "libskewed_clock.so"))
+        before, shown, after = time.time(), int(cls.on(machine, "date +%s")), time.time()
+        assert before - 1 <= shown - seconds <= after, "the clock of %s is not set" % machine
 
     @classmethod
     def socket_of(cls, machine):

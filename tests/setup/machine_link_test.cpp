@@ -59,5 +59,13 @@ TEST_F(MachineLink, a_machine_that_was_evicted_in_its_absence_is_free_when_it_is
   EXPECT_TRUE(add_node(site(), *make_link(site()), id_, "C", {}));
 }
 
+TEST_F(MachineLink, a_destroy_names_the_machine_that_is_missing_and_frees_it) {
+  ASSERT_EQ(form(), Error::None);
+  vanish("B");
+  const Error error = destroy_cluster(site(), *make_link(site()), id_, {}).error();
+  EXPECT_TRUE(cause::kept_for(error).starts_with("Cluster C1 is destroyed, but node B"));
+  EXPECT_TRUE(is_free("B"));
+}
+
 }  // namespace
 }  // namespace clus::setup::test
