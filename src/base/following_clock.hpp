@@ -13,6 +13,12 @@ namespace clus {
 // Returns a time that nobody can set. On Linux all processes of a machine share it.
 Millis steady_ms();
 
+// Returns the present time of a clock that has answered `told_ms` to a question of `age_ms` ago. That is `believed_ms` if the
+// answer permits it, so a slow answer sets no clock back.
+constexpr Millis time_by_answer(Millis told_ms, Millis age_ms, Millis believed_ms) {
+  return believed_ms >= told_ms && believed_ms <= told_ms + age_ms + 1 ? believed_ms : told_ms;
+}
+
 // Says what a clock shows, now and later.
 struct ClockSetting {
   Millis ahead_of_steady_ms = 0, utc_offset_ms = 0;

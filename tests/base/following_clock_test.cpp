@@ -16,6 +16,12 @@ TEST(FollowingClock, shows_the_time_of_the_system_until_its_source_answers) {
   EXPECT_EQ(clock.utc_offset(), 60'000);
 }
 
+TEST(TimeByAnswer, changes_only_what_the_answer_contradicts) {
+  EXPECT_EQ(time_by_answer(1'000, 300, 1'250), 1'250);
+  EXPECT_EQ(time_by_answer(1'000, 100, 1'250), 1'000);
+  EXPECT_EQ(time_by_answer(1'000, 300, 900), 1'000);
+}
+
 TEST(ClockSetting, is_read_as_it_was_written_or_not_at_all) {
   EXPECT_EQ(to_text(*parse_clock_setting(to_text(ClockSetting{-5, 7}))), "-5 7\n");
   for (const char* text : {"", "5", "5 ", "x 7"}) EXPECT_FALSE(parse_clock_setting(text)) << text;

@@ -75,9 +75,11 @@ class RemoteStore final : public Store {
 
 std::optional<ClockSetting> ask_time(Daemons& daemons) {
   if (daemons.has_just_failed()) return std::nullopt;
+  const Millis asked_ms = steady_ms();
   const auto time = contain(Error::NotEnoughMemory, [&] { return daemons.ask(TimeRequest{}); });
   if (!time) return std::nullopt;
-  return ClockSetting{time->now_ms - steady_ms(), time->utc_offset_ms};
+  const Millis own_ms = SystemClock().now(), answered_ms = steady_ms();
+  return ClockSetting{time_by_answer(time->now_ms, answered_ms - asked_ms, own_ms) - answered_ms, time->utc_offset_ms};
 }
 
 }  // namespace
