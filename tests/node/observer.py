@@ -96,7 +96,9 @@ class Observer:
         member.sock.settimeout(5)
         stream = member.ask("watch", {"create_request": dict(ALL, start_revision=self.revision() + 1)})
         while self.revision() < newest:
-            for event in json.loads(stream.readline())["result"].get("events", []):
+            told = json.loads(stream.readline())["result"]
+            assert "compact_revision" not in told, "etcd has dropped its history before revision " + told["compact_revision"]
+            for event in told.get("events", []):
                 key, revision = base64.b64decode(event["kv"]["key"]).decode("latin-1"), int(event["kv"]["mod_revision"])
                 if revision > self.revision():
                     self.changes.append((revision, {}))

@@ -54,14 +54,17 @@ Status Compactor::follow() {
   return {};
 }
 
+// The history of a copy begins where the copy has begun, or where it has trimmed itself. Only the second is a reason to
+// forget as much in its origin, and leaves a history near the limit.
 Status Compactor::forget() {
   const Counted newest = history_.back();
+  const bool is_large = newest.bytes - history_.front().bytes > kept_.bytes / 2;
   while (newest.revision - history_.front().revision > kept_.revisions ||
          newest.bytes - history_.front().bytes > kept_.bytes) {
     history_.pop_front();
   }
-  const Revision first = history_.front().revision;
-  if (first == compacted_) return {};
+  const Revision first = is_large ? history_.front().revision : newest.revision - kept_.revisions;
+  if (first <= 1 || first == compacted_) return {};
   const Status done = store_.compact(first);
   if (done) compacted_ = first;
   return done;

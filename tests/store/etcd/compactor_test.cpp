@@ -23,6 +23,41 @@ class Compaction : public testing::Test {
   Store& store_ = *opened_.store;
 };
 
+// A copy that has begun late: it has less history than the origin which it compacts.
+class YoungCopy final : public Store {
+ public:
+  YoungCopy(Store& origin, Revision first) : origin_(origin), first_(first) {}
+
+  Result<TxnResult> txn(const Txn& txn) override { return origin_.txn(txn); }
+  Result<RangeResult> range(const Range& query, Revision at) override { return origin_.range(query, at); }
+  Result<std::unique_ptr<Watch>> watch(Bytes key, Bytes end, Revision from) override {
+    if (from < first_) return Error::InvalidData;
+    return origin_.watch(std::move(key), std::move(end), from);
+  }
+  Status compact(Revision revision) override { return origin_.compact(revision); }
+  std::uint64_t change_count() const noexcept override { return origin_.change_count(); }
+
+ private:
+  Store& origin_;
+  const Revision first_;
+};
+
+TEST_F(Compaction, through_a_young_copy_leaves_the_origin_what_is_kept) {
+  write(100);
+  YoungCopy copy(store_, 99);
+  ASSERT_TRUE(Compactor(copy, {}).run());
+  EXPECT_EQ(oldest(), 1);
+  ASSERT_TRUE(Compactor(copy, {50, 1'000'000}).run());
+  EXPECT_EQ(oldest(), 51);
+}
+
+TEST_F(Compaction, follows_a_copy_that_has_trimmed_itself_to_the_limit) {
+  write(100);
+  YoungCopy copy(store_, 91);
+  ASSERT_TRUE(Compactor(copy, {1'000, 2'100}).run());
+  EXPECT_EQ(oldest(), 91);
+}
+
 TEST_F(Compaction, counts_what_was_there_before) {
   write(100);
   ASSERT_TRUE(Compactor(store_, {1'000, 2'010}).run());
