@@ -41,7 +41,11 @@ bool FollowingClock::follow() const {
   const cause::Interlude of_the_caller;
   const auto setting = source_();
   if (!setting) return ask_at_ms_ != 0;
-  if (std::abs(setting->ahead_of_steady_ms - ahead_ms_) > kPrecision_ms) ahead_ms_ = setting->ahead_of_steady_ms;
+  const bool is_first = ask_at_ms_ == 0;
+  const Millis believed = is_first ? SystemClock().now() - steady_ms() : ahead_ms_.load();
+  Millis ahead = time_by_answer(setting->ahead_of_steady_ms, setting->age_ms, believed);
+  if (is_first && ahead + kPrecision_ms < believed) ahead = setting->ahead_of_steady_ms;  // the system is not in step
+  if (std::abs(ahead - ahead_ms_) > kPrecision_ms) ahead_ms_ = ahead;
   utc_offset_ms_ = setting->utc_offset_ms;
   ask_at_ms_ = steady_ms() + kAskEvery_ms;
   return true;

@@ -2,6 +2,9 @@
 
 #include <gtest/gtest.h>
 
+#include <chrono>
+#include <thread>
+
 namespace clus {
 namespace {
 
@@ -16,9 +19,24 @@ TEST(FollowingClock, shows_the_time_of_the_system_until_its_source_answers) {
   EXPECT_EQ(clock.utc_offset(), 60'000);
 }
 
+TEST(FollowingClock, is_not_set_back_by_a_slow_answer) {
+  ClockSetting setting{-steady_ms(), 0};
+  const FollowingClock clock([&] { return setting; });
+  const Millis before = clock.now();
+  setting = {setting.ahead_of_steady_ms - 600'000, 60'000, 700'000};
+  while (clock.utc_offset() == 0) std::this_thread::sleep_for(std::chrono::milliseconds(50));
+  EXPECT_GE(clock.now(), before);
+}
+
+TEST(FollowingClock, believes_the_system_at_first_only_if_the_answer_permits_it) {
+  const Millis before = SystemClock().now(), told = before - steady_ms() - 7'200'000;
+  EXPECT_GE(FollowingClock([&] { return ClockSetting{told, 0, 8'000'000}; }).now(), before - 600'000);
+  EXPECT_LT(FollowingClock([&] { return ClockSetting{told, 0, 7'000'000}; }).now(), before - 3'600'000);
+}
+
 TEST(TimeByAnswer, changes_only_what_the_answer_contradicts) {
   EXPECT_EQ(time_by_answer(1'000, 300, 1'250), 1'250);
-  EXPECT_EQ(time_by_answer(1'000, 100, 1'250), 1'000);
+  EXPECT_EQ(time_by_answer(1'000, 100, 1'250), 1'100);
   EXPECT_EQ(time_by_answer(1'000, 300, 900), 1'000);
 }
 

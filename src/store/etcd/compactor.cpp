@@ -55,7 +55,7 @@ Status Compactor::follow() {
 }
 
 // The history of a copy begins where the copy has begun, or where it has trimmed itself. Only the second is a reason to
-// forget as much in its origin, and leaves a history near the limit.
+// forget as much in its origin. It is assumed from half the limit on, because trimming drops whole revisions, also large ones.
 Status Compactor::forget() {
   const Counted newest = history_.back();
   const bool is_large = newest.bytes - history_.front().bytes > kept_.bytes / 2;

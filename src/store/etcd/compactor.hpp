@@ -28,7 +28,7 @@ class Compactor {
 
   Store& store_;
   const Kept kept_;
-  std::deque<Counted> history_;  // the oldest revision that stays, and those after it
+  std::deque<Counted> history_;  // the oldest revision that is counted, and those after it
   Revision compacted_ = 0;
 };
 

@@ -78,8 +78,8 @@ std::optional<ClockSetting> ask_time(Daemons& daemons) {
   const Millis asked_ms = steady_ms();
   const auto time = contain(Error::NotEnoughMemory, [&] { return daemons.ask(TimeRequest{}); });
   if (!time) return std::nullopt;
-  const Millis own_ms = SystemClock().now(), answered_ms = steady_ms();
-  return ClockSetting{time_by_answer(time->now_ms, answered_ms - asked_ms, own_ms) - answered_ms, time->utc_offset_ms};
+  const Millis answered_ms = steady_ms();
+  return ClockSetting{time->now_ms - answered_ms, time->utc_offset_ms, answered_ms - asked_ms};
 }
 
 }  // namespace
