@@ -3,7 +3,7 @@
 set(shown ${PROJECT_BINARY_DIR}/layers/fuzz_api)
 file(MAKE_DIRECTORY ${shown})
 file(CREATE_LINK ${PROJECT_SOURCE_DIR}/src/api ${shown}/api SYMBOLIC)
-add_library(fuzz_api STATIC ${PROJECT_SOURCE_DIR}/src/api/security_descriptor.cpp)
+add_library(fuzz_api STATIC ${PROJECT_SOURCE_DIR}/src/api/security/security_descriptor.cpp)
 target_include_directories(fuzz_api PUBLIC ${shown})
 target_link_libraries(fuzz_api PUBLIC clus_options clus_public clus_base)
 

@@ -1,6 +1,6 @@
 // Security descriptors as they are kept, damaged in every way, and as callers pass them. What a caller passes has no size and is
 // trusted, so here it is one that holds within its bounds: nothing beyond them may be read of it.
-#include "api/security_descriptor.hpp"
+#include "api/security/security_descriptor.hpp"
 
 #include <cstring>
 #include <memory>

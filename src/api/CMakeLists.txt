@@ -9,16 +9,20 @@ file(MAKE_DIRECTORY ${shown})
 file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR} ${shown}/api SYMBOLIC)
 
 add_library(clus_api OBJECT
-  access_list.cpp
-  account.cpp
-  affinity_rule.cpp
-  batch.cpp
-  batch_port.cpp
-  cluster.cpp
-  control/control.cpp
+  cluster/cluster.cpp
+  cluster/create_config.cpp
+  cluster/functional_level.cpp
+  cluster/network.cpp
+  cluster/node.cpp
+  cluster/preconditions.cpp
+  cluster/progress.cpp
+  cluster/quorum.cpp
+  cluster/reason.cpp
+  cluster/surroundings.cpp
   control/checkpoints.cpp
   control/cluster.cpp
   control/codes.cpp
+  control/control.cpp
   control/disks.cpp
   control/groups.cpp
   control/history.cpp
@@ -27,48 +31,44 @@ add_library(clus_api OBJECT
   control/properties.cpp
   control/request.cpp
   control/shared_volumes.cpp
-  create_config.cpp
-  enumerate.cpp
-  enumerate_described.cpp
-  enumerate_objects.cpp
-  error_cause.cpp
-  functional_level.cpp
-  get_notify.cpp
-  group.cpp
-  group_dependency.cpp
-  group_set.cpp
-  handle_table.cpp
-  key.cpp
-  key_force_sync.cpp
-  key_object.cpp
-  key_security.cpp
-  key_value.cpp
-  last_error.cpp
-  move_options.cpp
-  network.cpp
-  node.cpp
-  notify.cpp
-  notify_numbers.cpp
-  notify_port.cpp
-  objects.cpp
-  owners.cpp
-  preconditions.cpp
-  process.cpp
-  progress.cpp
-  quorum.cpp
-  read_batch.cpp
-  reason.cpp
-  resource.cpp
-  resource_dependency.cpp
-  resource_type.cpp
-  security_descriptor.cpp
-  shared_volume.cpp
-  surroundings.cpp
-  text_io.cpp
+  edge/error_cause.cpp
+  edge/handle_table.cpp
+  edge/last_error.cpp
+  edge/objects.cpp
+  edge/process.cpp
+  edge/text_io.cpp
+  groups/affinity_rule.cpp
+  groups/group.cpp
+  groups/group_dependency.cpp
+  groups/group_set.cpp
+  groups/move_options.cpp
+  groups/owners.cpp
+  lists/enumerate.cpp
+  lists/enumerate_described.cpp
+  lists/enumerate_objects.cpp
   not_implemented/cluster.cpp
   not_implemented/node.cpp
   not_implemented/refuse.cpp
-  not_implemented/unknown.cpp)
+  not_implemented/unknown.cpp
+  notify/get_notify.cpp
+  notify/notify.cpp
+  notify/notify_numbers.cpp
+  notify/notify_port.cpp
+  registry/batch.cpp
+  registry/batch_port.cpp
+  registry/key.cpp
+  registry/key_force_sync.cpp
+  registry/key_object.cpp
+  registry/key_security.cpp
+  registry/key_value.cpp
+  registry/read_batch.cpp
+  resources/resource.cpp
+  resources/resource_dependency.cpp
+  resources/resource_type.cpp
+  resources/shared_volume.cpp
+  security/access_list.cpp
+  security/account.cpp
+  security/security_descriptor.cpp)
 target_include_directories(clus_api PUBLIC ${shown})
 target_link_libraries(clus_api PUBLIC clus_options clus_public clus_base clus_engine clus_setup clus_model
   clus_notify)
@@ -85,7 +85,7 @@ if(WIN32)
   target_sources(clusapi PRIVATE ${exports} ${CMAKE_CURRENT_BINARY_DIR}/version.rc)
   set_target_properties(clusapi PROPERTIES PREFIX "")
   if(MINGW)
-    target_sources(clusapi PRIVATE runtime_windows.cpp)
+    target_sources(clusapi PRIVATE edge/runtime_windows.cpp)
     target_link_options(clusapi PRIVATE -static)  # the C++ runtime comes along: only system DLLs are imported
     if(CMAKE_SIZEOF_VOID_P EQUAL 4)
       clus_export_undecorated(clusapi ${exports})

@@ -3,8 +3,8 @@
 
 #include <cstring>
 
-#include "api/guard.hpp"
-#include "api/text_io.hpp"
+#include "api/edge/guard.hpp"
+#include "api/edge/text_io.hpp"
 #include "model/groups/affinity.hpp"
 #include "model/state/group_set.hpp"
 #include "model/state/status.hpp"

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "api/objects.hpp"
+#include "api/edge/objects.hpp"
 #include "model/properties/properties.hpp"
 
 namespace clus::api {

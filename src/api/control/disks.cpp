@@ -4,7 +4,7 @@
 #include <iterator>
 
 #include "api/control/answers.hpp"
-#include "api/text_io.hpp"
+#include "api/edge/text_io.hpp"
 #include "base/crc32.hpp"
 #include "model/properties/property_list.hpp"
 #include "model/resources/disks.hpp"

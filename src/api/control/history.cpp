@@ -2,7 +2,7 @@
 #include <chrono>
 
 #include "api/control/answers.hpp"
-#include "api/key_object.hpp"
+#include "api/registry/key_object.hpp"
 #include "model/history.hpp"
 
 namespace clus::api {

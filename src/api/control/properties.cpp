@@ -1,9 +1,9 @@
 // Control codes of properties.
 #include <algorithm>
 
-#include "api/access_list.hpp"
+#include "api/security/access_list.hpp"
 #include "api/control/answers.hpp"
-#include "api/security_descriptor.hpp"
+#include "api/security/security_descriptor.hpp"
 #include "model/properties/private_properties.hpp"
 #include "model/properties/property_list.hpp"
 

@@ -1,6 +1,6 @@
 // What a control code finds: its object, and its input.
 #include "api/control/answers.hpp"
-#include "api/text_io.hpp"
+#include "api/edge/text_io.hpp"
 #include "model/properties/property_list.hpp"
 
 namespace clus::api {

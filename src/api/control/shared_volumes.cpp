@@ -2,7 +2,7 @@
 #include <iterator>
 
 #include "api/control/answers.hpp"
-#include "api/text_io.hpp"
+#include "api/edge/text_io.hpp"
 #include "model/properties/property_list.hpp"
 #include "model/resources/shared_volumes.hpp"
 #include "model/state/virtual_disks.hpp"

@@ -4,8 +4,8 @@
 // Each name is logged once, at the first call that finds a log open. Definitions are checked against the declarations of the public header.
 #include <atomic>
 
-#include "api/exported.hpp"
-#include "api/last_error.hpp"
+#include "api/edge/exported.hpp"
+#include "api/edge/last_error.hpp"
 #include "clusapi.h"
 
 namespace clus::api {

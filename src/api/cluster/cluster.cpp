@@ -1,0 +1,200 @@
+// Clusters: formed and destroyed, opened, named, described.
+#include <algorithm>
+#include <cstddef>
+#include <cstring>
+
+#include "api/cluster/create_config.hpp"
+#include "api/edge/created.hpp"
+#include "api/edge/guard.hpp"
+#include "api/edge/objects.hpp"
+#include "api/cluster/preconditions.hpp"
+#include "api/cluster/progress.hpp"
+#include "api/edge/text_io.hpp"
+#include "base/cause.hpp"
+#include "engine/computer_state.hpp"
+#include "model/names.hpp"
+#include "model/state/objects.hpp"
+#include "setup/create.hpp"
+#include "setup/destroy.hpp"
+#include "setup/machine_link.hpp"
+
+using namespace clus;
+using namespace clus::api;
+
+namespace {
+
+enum class Naming { AsAsked, None };
+
+// Without a name it does not matter how the cluster would be reached by it.
+setup::CreateRequest without_name(setup::CreateRequest request) {
+  request.without_name = true;
+  request.management_point = CLUSTER_MGMT_POINT_TYPE_CNO;
+  request.management_resource = CLUSTER_MGMT_POINT_RESTYPE_AUTO;
+  return request;
+}
+
+Result<void*> create(const CREATE_CLUSTER_CONFIG* config, Naming naming, const setup::Progress& progress) {
+  auto engine = process().engine();
+  if (!engine) return engine.error();
+  const bool strict = (*engine)->config().strict;
+  auto request = read_config(config, strict);
+  if (!request) return request.error();
+  for (std::string& node : request->nodes) node = (*engine)->node_name(node);
+  if (naming == Naming::None) request = without_name(std::move(*request));
+  if (const Status ready = check_com(strict); !ready) return ready.error();
+  const auto link = setup::make_link((*engine)->setup());
+  auto id = setup::create_cluster((*engine)->setup(), *link, *request, progress);
+  if (!id) return id.error() == Error::NodeUnreachable ? cause::restate(Error::RpcServerUnavailable) : id.error();
+  return open_created([&] { return open_handle<ClusterObject>(*engine, *id, true); },
+                      [&] { return setup::take_back((*engine)->setup(), *id); });
+}
+
+constexpr char kVendor[] = "clusapi";
+
+// Null and empty are the local cluster.
+Result<std::string> read_cluster_name(LPCWSTR name) {
+  return name ? read_text(name, kNameLimit) : Result<std::string>(std::string());
+}
+
+Result<void*> open_cluster(LPCWSTR lpszClusterName, const Access& access) {
+  auto name = read_cluster_name(lpszClusterName);
+  if (!name) return name.error();
+  auto engine = process().engine();
+  if (!engine) return engine.error();
+  auto id = (*engine)->find(*name);
+  if (!id) return id.error();
+  if (const auto view = (*engine)->look(*(*engine)->views(*id)); !view)    // it is no more, or has no quorum
+    return name->empty() && view.error() == Error::RpcServerUnavailable ? cause::restate(Error::EndpointNotRegistered) : view.error();
+  return open_handle<ClusterObject>(*engine, *id, access.writable);
+}
+
+// A later header may have a larger structure, of which only the members known here are filled.
+bool size_ok(const CLUSTERVERSIONINFO* info) {
+  return !info || info->dwVersionInfoSize >= sizeof(CLUSTERVERSIONINFO) ||
+         info->dwVersionInfoSize == sizeof(CLUSTERVERSIONINFO_NT4);
+}
+
+// The caller may have no more memory than the short form takes.
+void copy_version(CLUSTERVERSIONINFO* out) {
+  CLUSTERVERSIONINFO info = {};
+  info.dwVersionInfoSize = out->dwVersionInfoSize;
+  info.MajorVersion = model::kOsMajor;
+  info.MinorVersion = model::kOsMinor;
+  info.BuildNumber = model::kOsBuild;
+  copy_field(kVendor, info.szVendorId, std::size(info.szVendorId));
+  info.dwClusterHighestVersion = model::kHighestVersion;
+  info.dwClusterLowestVersion = model::kLowestVersion;
+  std::memcpy(out, &info, std::min<std::size_t>(info.dwVersionInfoSize, sizeof info));
+}
+
+Status rename(HCLUSTER hCluster, LPCWSTR lpszNewClusterName) {
+  auto name = read_text(lpszNewClusterName, kNameLimit);
+  if (!name) return name.error();
+  auto cluster = changeable_cluster(hCluster);
+  if (!cluster) return cluster.error();
+  std::string why;
+  auto checked = model::check_name(*name, why);
+  if (!checked) {
+    return cause::tell(checked.error(), "SetClusterName: " + why);
+  }
+  const Status renamed = model::rename_cluster((*cluster)->engine->model(), (*cluster)->id(), *checked);
+  if (renamed.error() == Error::InvalidName) return cause::tell(renamed.error(), "SetClusterName: a node of the cluster has this name");
+  return renamed;
+}
+
+DWORD cluster_state_of(engine::ComputerState state) {
+  switch (state) {
+    case engine::ComputerState::NotConfigured: return ClusterStateNotConfigured;
+    case engine::ComputerState::NotRunning: return ClusterStateNotRunning;
+    case engine::ComputerState::Running: break;
+  }
+  return ClusterStateRunning;
+}
+
+}  // namespace
+
+HCLUSTER WINAPI CreateCluster(PCREATE_CLUSTER_CONFIG pConfig, PCLUSTER_SETUP_PROGRESS_CALLBACK pfnProgressCallback,
+                              PVOID pvCallbackArg) {
+  return guard_handle<HCLUSTER>(
+      [&] { return create(pConfig, Naming::AsAsked, progress_to(pfnProgressCallback, pvCallbackArg)); });
+}
+
+HCLUSTER WINAPI CreateClusterCNOless(PCREATE_CLUSTER_CONFIG pConfig, PCLUSTER_SETUP_PROGRESS_CALLBACK pfnProgressCallback,
+                                     PVOID pvCallbackArg) {
+  return guard_handle<HCLUSTER>(
+      [&] { return create(pConfig, Naming::None, progress_to(pfnProgressCallback, pvCallbackArg)); });
+}
+
+DWORD WINAPI DestroyCluster(HCLUSTER hCluster, PCLUSTER_SETUP_PROGRESS_CALLBACK pfnProgressCallback, PVOID pvCallbackArg,
+                            BOOL) {
+  return guard([&]() -> Status {
+    const auto cluster = changeable_cluster(hCluster);
+    if (!cluster) return cluster.error();
+    auto& engine = *(*cluster)->engine;
+    const auto view = (*cluster)->views->get(engine.model());
+    if (!view) return view.error();
+    const auto link = setup::make_link(engine.setup(**view));
+    return setup::destroy_cluster(engine.setup(**view), *link, (*cluster)->id(), progress_to(pfnProgressCallback, pvCallbackArg));
+  });
+}
+
+HCLUSTER WINAPI OpenCluster(LPCWSTR lpszClusterName) {
+  return guard_handle<HCLUSTER>([&] { return open_cluster(lpszClusterName, Access{GENERIC_ALL, true}); });
+}
+
+HCLUSTER WINAPI OpenClusterEx(LPCWSTR lpszClusterName, DWORD DesiredAccess, DWORD* GrantedAccess) {
+  return guard_handle<HCLUSTER>([&]() -> Result<void*> {
+    const auto access = read_access(DesiredAccess);
+    if (!access) return access.error();
+    auto handle = open_cluster(lpszClusterName, *access);
+    if (handle && GrantedAccess) *GrantedAccess = access->granted;
+    return handle;
+  });
+}
+
+BOOL WINAPI CloseCluster(HCLUSTER hCluster) {
+  const DWORD error = guard([&]() -> Status {
+    const auto cluster = process().handles.remove<ClusterObject>(hCluster);
+    if (!cluster) return Error::InvalidHandle;
+    cluster->closed = true;
+    return {};
+  });
+  if (error != ERROR_SUCCESS) set_last_error(error);
+  return TRUE;
+}
+
+DWORD WINAPI GetClusterInformation(HCLUSTER hCluster, LPWSTR lpszClusterName, LPDWORD lpcchClusterName,
+                                   LPCLUSTERVERSIONINFO lpClusterInfo) {
+  return guard([&]() -> Status {
+    if (!lpcchClusterName || !size_ok(lpClusterInfo)) return Error::InvalidParameter;
+    const auto cluster = cluster_of(hCluster);
+    if (!cluster) return cluster.error();
+    const auto view = (*cluster)->look();
+    if (!view) return view.error();
+    if (lpClusterInfo) copy_version(lpClusterInfo);
+    return copy_out((*view)->name, lpszClusterName, lpcchClusterName);
+  });
+}
+
+DWORD WINAPI SetClusterName(HCLUSTER hCluster, LPCWSTR lpszNewClusterName) {
+  return guard([&] { return rename(hCluster, lpszNewClusterName); });
+}
+
+DWORD WINAPI SetClusterNameEx(HCLUSTER hCluster, LPCWSTR lpszNewClusterName, LPCWSTR lpszReason) {
+  log_reason("SetClusterNameEx", hCluster, lpszReason);
+  return SetClusterName(hCluster, lpszNewClusterName);
+}
+
+DWORD WINAPI GetNodeClusterState(LPCWSTR lpszNodeName, LPDWORD pdwClusterState) {
+  return guard([&]() -> Status {
+    if (!pdwClusterState) return Error::InvalidParameter;
+    auto node = read_cluster_name(lpszNodeName);
+    if (!node) return node.error();
+    auto engine = process().engine();
+    if (!engine) return engine.error();
+    const auto state = engine::computer_state(**engine, *node);
+    if (!state) return state.error();
+    *pdwClusterState = cluster_state_of(*state);
+    return {};
+  });
+}

@@ -1,0 +1,89 @@
+#include "api/cluster/create_config.hpp"
+
+#include "api/edge/enumeration.hpp"
+#include "api/edge/text_io.hpp"
+
+namespace clus::api {
+namespace {
+
+using setup::refuse;
+
+// From what mingw's own header passes on; such callers have the form of Server 2008.
+constexpr DWORD kOldestVersion = 0x0500;
+constexpr DWORD kNewestVersion = CLUSAPI_VERSION_DT;
+
+// The version whose members are there, or 0. Within a major that is known any minor is taken for the newest known one.
+DWORD form_of(DWORD version) {
+  if (version < kOldestVersion) return 0;
+  if (version < CREATE_CLUSTER_VERSION) return CREATE_CLUSTER_VERSION;
+  const DWORD major = version & CREATE_CLUSTER_MAJOR_VERSION_MASK;
+  return major <= (kNewestVersion & CREATE_CLUSTER_MAJOR_VERSION_MASK) ? version : 0;
+}
+
+Result<std::string> read_member(LPCWSTR text, const std::string& member) {
+  auto read = read_text(text, kNameLimit);
+  if (read) return read;
+  if (read.error() == Error::InvalidParameter) return refuse(read.error(), member, "it is null");
+  return refuse(read.error(), member, "it has an unpaired surrogate, or no end within 1024 characters");
+}
+
+Error read_nodes(const CREATE_CLUSTER_CONFIG& config, bool strict, setup::CreateRequest& request) {
+  if (config.cNodes == 0) return refuse(Error::InvalidParameter, "cNodes", "a cluster that is not empty has nodes");
+  if (const Error error = setup::check_node_count(config.cNodes, strict); error != Error::None) return error;
+  if (!config.ppszNodeNames) return refuse(Error::InvalidParameter, "ppszNodeNames", "it is null");
+  for (DWORD i = 0; i < config.cNodes; ++i) {
+    auto node = read_member(config.ppszNodeNames[i], "ppszNodeNames[" + std::to_string(i) + "]");
+    if (!node) return node.error();
+    request.nodes.push_back(std::move(*node));
+  }
+  return Error::None;
+}
+
+constexpr DWORD kMaxAddresses = 1'024;
+
+Error read_addresses(const CREATE_CLUSTER_CONFIG& config, setup::CreateRequest& request) {
+  if (config.cIpEntries > kMaxAddresses)
+    return refuse(Error::InvalidParameter, "cIpEntries", "more than " + std::to_string(kMaxAddresses));
+  if (config.cIpEntries > 0 && !config.pIpEntries) return refuse(Error::InvalidParameter, "pIpEntries", "it is null");
+  for (DWORD i = 0; i < config.cIpEntries; ++i) {
+    const CLUSTER_IP_ENTRY& entry = config.pIpEntries[i];
+    auto text = read_member(entry.lpszIpAddress, "pIpEntries[" + std::to_string(i) + "].lpszIpAddress");
+    if (!text) return text.error() == Error::InvalidName ? Error::InvalidParameter : text.error();   // it is no name
+    request.addresses.push_back({std::move(*text), entry.dwPrefixLength});
+  }
+  return Error::None;
+}
+
+// Of nodes and addresses, that is: an empty cluster takes neither.
+Error expect_nothing(const CREATE_CLUSTER_CONFIG& config) {
+  constexpr char kNoNodes[] = "an empty cluster has no nodes", kNoAddresses[] = "an empty cluster has no addresses";
+  if (config.ppszNodeNames) return refuse(Error::InvalidParameter, "ppszNodeNames", kNoNodes);
+  if (config.cNodes != 0) return refuse(Error::InvalidParameter, "cNodes", kNoNodes);
+  if (config.pIpEntries) return refuse(Error::InvalidParameter, "pIpEntries", kNoAddresses);
+  if (config.cIpEntries != 0) return refuse(Error::InvalidParameter, "cIpEntries", kNoAddresses);
+  return Error::None;
+}
+
+}  // namespace
+
+Result<setup::CreateRequest> read_config(const CREATE_CLUSTER_CONFIG* config, bool strict) {
+  if (!config) return refuse(Error::InvalidParameter, "(itself)", "the pointer is null");
+  const DWORD version = form_of(config->dwVersion);
+  if (version == 0)
+    return refuse(Error::InvalidParameter, "dwVersion", std::to_string(config->dwVersion) + " is not a version known here");
+  setup::CreateRequest request;
+  auto name = read_member(config->lpszClusterName, "lpszClusterName");
+  if (!name) return name.error();
+  request.name = std::move(*name);
+  if (config->fEmptyCluster != 0) {      // whose management point does not matter
+    const Error error = expect_nothing(*config);
+    return error == Error::None ? Result(std::move(request)) : error;
+  }
+  if (version >= CLUSAPI_VERSION_WINDOWSBLUE) request.management_point = number_of(config->managementPointType);
+  if (version >= CLUSAPI_VERSION_RS3) request.management_resource = number_of(config->managementPointResType);
+  if (const Error error = read_nodes(*config, strict, request); error != Error::None) return error;
+  if (const Error error = read_addresses(*config, request); error != Error::None) return error;
+  return request;
+}
+
+}  // namespace clus::api

@@ -1,0 +1,40 @@
+// The functional level of a cluster. Each has the highest one of its nodes from the start.
+#include <algorithm>
+
+#include "api/edge/guard.hpp"
+#include "api/edge/objects.hpp"
+
+using namespace clus;
+using namespace clus::api;
+
+namespace {
+
+// NodeDown: an upgrade takes all nodes.
+Status check_upgrade(const ClusterObject& cluster) {
+  const auto view = cluster.look();
+  if (!view) return view.error();
+  const auto is_up = [](const model::NodeView& node) {
+    return node.state == model::NodeState::Up || node.state == model::NodeState::Paused;
+  };
+  return std::all_of((*view)->nodes.begin(), (*view)->nodes.end(), is_up) ? Error::None : Error::NodeDown;
+}
+
+}  // namespace
+
+DWORD WINAPI ClusterUpgradeFunctionalLevel(HCLUSTER hCluster, BOOL perform,
+                                           PCLUSTER_UPGRADE_PROGRESS_CALLBACK pfnProgressCallback, PVOID pvCallbackArg) {
+  return guard([&]() -> Status {
+    const auto cluster = perform ? changeable_cluster(hCluster) : cluster_of(hCluster);
+    if (!cluster) return cluster.error();
+    const auto tell = [&](CLUSTER_UPGRADE_PHASE phase) {
+      if (!perform || !pfnProgressCallback) return;
+      const cause::Interlude interlude;
+      pfnProgressCallback(pvCallbackArg, phase);
+    };
+    tell(ClusterUpgradePhaseInitialize);
+    tell(ClusterUpgradePhaseValidatingUpgrade);
+    if (const Status possible = check_upgrade(**cluster); !possible) return possible;
+    tell(ClusterUpgradePhaseUpgradeComplete);
+    return {};
+  });
+}

@@ -1,0 +1,15 @@
+// The cause of the last failing call, in words.
+#include "api/edge/guard.hpp"
+#include "api/edge/text_io.hpp"
+
+using namespace clus;
+using namespace clus::api;
+
+// Not within a guard, which would take a failure for the last one.
+DWORD WINAPI ClusapiGetErrorCause(LPWSTR lpszCause, LPDWORD lpcchCause) {
+  if (!lpcchCause) return ERROR_INVALID_PARAMETER;
+  const KeptLastError kept;
+  const std::string_view text = cause::of_last_failure();
+  if (text.empty()) return ERROR_NOT_FOUND;
+  return to_win32(caught([&]() -> Status { return copy_out(text, lpszCause, lpcchCause); }).error());
+}

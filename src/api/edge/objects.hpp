@@ -1,0 +1,132 @@
+#pragma once
+// What the handles of clusters, nodes and lists stand for.
+#include <atomic>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "api/edge/process.hpp"
+#include "clusapi.h"
+#include "model/enumerate.hpp"
+
+namespace clus::api {
+
+struct ClusterObject : Object {
+  static constexpr Kind kKind = Kind::Cluster;
+  ClusterObject(std::shared_ptr<engine::Engine> opened, const std::string& cluster_id, bool may_change)
+      : Object(kKind), engine(std::move(opened)), views(engine->views(cluster_id)), writable(may_change) {}
+
+  Result<std::shared_ptr<const model::ClusterView>> look() const { return engine->look(*views); }
+  const std::string& id() const { return views->cluster_id(); }
+
+  // A real cluster keeps an object usable when its cluster handle has been closed first, though the documentation forbids
+  // it. Strict mode takes the documentation at its word.
+  bool lets_use_objects() const { return !closed || !engine->config().strict; }
+
+  const std::shared_ptr<engine::Engine> engine;
+  const std::shared_ptr<model::ViewCache> views;
+  const bool writable;                    // opened with more than GENERIC_READ
+  std::atomic<bool> closed{false};
+};
+
+struct NodeObject : Object {
+  static constexpr Kind kKind = Kind::Node;
+  NodeObject(std::shared_ptr<ClusterObject> its_cluster, std::uint32_t its_number, std::string its_name, bool may_change)
+      : Object(kKind), cluster(std::move(its_cluster)), number(its_number), name(std::move(its_name)), writable(may_change) {}
+
+  const std::shared_ptr<ClusterObject> cluster;
+  const std::uint32_t number;
+  const std::string name;                 // as it was when the handle was opened
+  const bool writable;
+};
+
+// A group, group set, resource, network or interface.
+template <Kind K>
+struct NamedObject : Object {
+  static constexpr Kind kKind = K;
+  NamedObject(std::shared_ptr<ClusterObject> its_cluster, std::string its_id, std::string its_name, bool may_change)
+      : Object(K), cluster(std::move(its_cluster)), id(std::move(its_id)), name(std::move(its_name)), writable(may_change) {}
+
+  const std::shared_ptr<ClusterObject> cluster;
+  const std::string id;
+  const std::string name;                 // as it was when the handle was opened
+  const bool writable;
+};
+using GroupObject = NamedObject<Kind::Group>;
+using GroupSetObject = NamedObject<Kind::GroupSet>;
+using ResourceObject = NamedObject<Kind::Resource>;
+using NetworkObject = NamedObject<Kind::Network>;
+using NetInterfaceObject = NamedObject<Kind::NetInterface>;
+
+// All kinds of lists hold the same: what there was when they were opened.
+template <Kind K>
+struct ListObject : Object {
+  static constexpr Kind kKind = K;
+  explicit ListObject(std::vector<model::Listed> listed) : Object(K), items(std::move(listed)) {}
+  const std::vector<model::Listed> items;
+};
+
+// InvalidHandle unless live.
+Result<std::shared_ptr<ClusterObject>> cluster_of(HCLUSTER handle);
+
+// The same for an object of a cluster.
+template <class T>
+Result<std::shared_ptr<T>> object_of(const void* handle) {
+  auto object = process().handles.find<T>(handle);
+  if (!object || !object->cluster->lets_use_objects()) return Error::InvalidHandle;
+  return object;
+}
+inline Result<std::shared_ptr<NodeObject>> node_of(HNODE handle) { return object_of<NodeObject>(handle); }
+
+// Tells that a handle may only read, and is to change something. Returns AccessDenied.
+Error refuse_to_change() noexcept;
+
+// The same, for a call that changes something: AccessDenied through a handle that was opened for reading.
+Result<std::shared_ptr<ClusterObject>> changeable_cluster(HCLUSTER handle);
+template <class T>
+Result<std::shared_ptr<T>> changeable_object(const void* handle) {
+  auto object = object_of<T>(handle);
+  if (object && !(*object)->writable) return refuse_to_change();
+  return object;
+}
+inline Result<std::shared_ptr<NodeObject>> changeable_node(HNODE handle) { return changeable_object<NodeObject>(handle); }
+
+// The same object when its cluster is there and has quorum; what is due by now has happened. RpcServerUnavailable.
+inline const ClusterObject& cluster_behind(const ClusterObject& cluster) { return cluster; }
+template <class T>
+const ClusterObject& cluster_behind(const T& object) { return *object.cluster; }
+template <class T>
+Result<std::shared_ptr<T>> standing(Result<std::shared_ptr<T>> object) {
+  if (!object) return object;
+  if (const auto view = cluster_behind(**object).look(); !view) return view.error();
+  return object;
+}
+
+// The name that a node has in its cluster, by any name or address of the computer. Unknown ones stay as they are.
+std::string name_in_cluster(const ClusterObject& cluster, const std::string& computer);
+
+// Two objects of one cluster that is still there, the first of them to be changed or only asked about. InvalidParameter: they
+// are of two clusters.
+template <class A, class B>
+Result<std::pair<std::shared_ptr<A>, std::shared_ptr<B>>> pair_of(const void* first, const void* second, bool changing) {
+  auto one = changing ? changeable_object<A>(first) : object_of<A>(first);
+  if (!one) return one.error();
+  auto other = object_of<B>(second);
+  if (!other) return other.error();
+  if ((*one)->cluster->id() != (*other)->cluster->id()) return Error::InvalidParameter;
+  if (const auto view = (*one)->cluster->look(); !view) return view.error();
+  return std::pair(std::move(*one), std::move(*other));
+}
+
+// DesiredAccess of the Ex openers: any of GENERIC_READ, GENERIC_ALL and MAXIMUM_ALLOWED together. InvalidParameter.
+struct Access { DWORD granted; bool writable; };
+Result<Access> read_access(DWORD desired);
+
+// A new handle of the object.
+template <class T, class... Args>
+Result<void*> open_handle(Args&&... args) {
+  return process().handles.add(std::make_shared<T>(std::forward<Args>(args)...));
+}
+
+}  // namespace clus::api

@@ -1,0 +1,56 @@
+#include "api/edge/text_io.hpp"
+
+#include <algorithm>
+#include <cstring>
+
+#include "api/edge/guard.hpp"
+#include "base/log.hpp"
+#include "base/text.hpp"
+
+namespace clus::api {
+
+static_assert(sizeof(WCHAR) == sizeof(char16_t));
+
+Result<std::string> read_text(LPCWSTR text, std::size_t limit) {
+  if (!text) return Error::InvalidParameter;
+  std::size_t length = 0;
+  while (length <= limit && text[length] != 0) ++length;
+  if (length > limit) return Error::InvalidName;
+  auto utf8 = to_utf8({reinterpret_cast<const char16_t*>(text), length});
+  if (!utf8) return Error::InvalidName;
+  return std::move(*utf8);
+}
+
+Status copy_out(std::string_view text, LPWSTR buffer, LPDWORD count) {
+  const std::u16string units = to_utf16(text);
+  const DWORD capacity = *count;
+  *count = static_cast<DWORD>(units.size());
+  if (!buffer || capacity < units.size() + 1) return Error::MoreData;
+  std::memcpy(buffer, units.c_str(), (units.size() + 1) * sizeof(WCHAR));
+  return {};
+}
+
+Status copy_out_optional(std::string_view text, LPWSTR buffer, LPDWORD count) {
+  if (!count) return buffer ? Error::InvalidParameter : Error::None;
+  const Status copied = copy_out(text, buffer, count);
+  return buffer ? copied : Status();
+}
+
+Status copy_out_list(const std::vector<std::string>& texts, LPWSTR buffer, LPDWORD bytes) {
+  std::u16string units;
+  for (const std::string& text : texts) units.append(to_utf16(text)) += u'\0';
+  units += u'\0';
+  const DWORD capacity = *bytes;
+  *bytes = static_cast<DWORD>(units.size() * sizeof(WCHAR));
+  if (!buffer || capacity < *bytes) return Error::MoreData;
+  std::memcpy(buffer, units.data(), *bytes);
+  return {};
+}
+
+void copy_field(std::string_view text, WCHAR* field, std::size_t capacity) {
+  const std::u16string units = to_utf16(text);
+  std::fill(field, field + capacity, WCHAR{0});
+  std::memcpy(field, units.data(), std::min(units.size(), capacity - 1) * sizeof(WCHAR));
+}
+
+}  // namespace clus::api

@@ -1,0 +1,215 @@
+#include "api/notify/notify_port.hpp"
+
+#include <algorithm>
+#include <atomic>
+#include <mutex>
+#include <utility>
+
+#include "api/registry/key_object.hpp"
+#include "base/clock.hpp"
+#include "base/text.hpp"
+
+namespace clus::api {
+
+// ---- ports --------------------------------------------------------------------------------------------------------
+
+// Holds the port loosely: it may be closed long before the handle.
+class NotifyPortObject::Listener final : public CloseListener {
+ public:
+  Listener(std::weak_ptr<notify::Port> port, const void* handle, std::optional<notify::Delivery> last)
+      : port_(std::move(port)), handle_(handle), last_(std::move(last)) {}
+
+  void handle_closed() noexcept override {
+    try {
+      if (const auto port = port_.lock()) port->handle_closed(handle_, last_);
+    } catch (...) {  // no memory for the event: the handle is closed all the same
+    }
+    told_ = true;
+  }
+  bool told() const { return told_; }
+  bool does(const void* handle, const std::optional<notify::Delivery>& last) const {
+    return handle_ == handle && (!last || (last_ && last_->notify_key == last->notify_key));
+  }
+
+ private:
+  const std::weak_ptr<notify::Port> port_;
+  const void* const handle_;
+  const std::optional<notify::Delivery> last_;
+  std::atomic<bool> told_{false};
+};
+
+Status NotifyPortObject::follow(const void* handle, std::optional<notify::Delivery> last) {
+  const std::lock_guard lock(mutex_);
+  std::erase_if(listeners_, [](const auto& listener) { return listener->told(); });
+  const auto known = [&](const auto& listener) { return listener->does(handle, last); };
+  if (std::any_of(listeners_.begin(), listeners_.end(), known)) return {};
+  listeners_.push_back(std::make_shared<Listener>(port, handle, std::move(last)));
+  if (process().handles.listen(handle, listeners_.back())) return {};
+  listeners_.pop_back();
+  return Error::InvalidHandle;
+}
+
+Result<std::shared_ptr<NotifyPortObject>> port_of(HCHANGE handle, notify::Version version) {
+  auto port = process().handles.find<NotifyPortObject>(handle);
+  if (!port) return Error::InvalidHandle;
+  if (port->port->version() != version) return Error::InvalidParameter;
+  return port;
+}
+
+// What is due and stays so for now, on a full disk for example, is tried again after a while.
+notify::Source source_of(const std::shared_ptr<ClusterObject>& cluster) {
+  static constexpr std::int64_t kRetry_ms = 1'000;
+  const auto settle = [engine = cluster->engine, views = cluster->views]() -> std::optional<std::int64_t> {
+    const auto view = engine->look(*views);
+    if (!view || (*view)->next_due_ms == 0) return std::nullopt;
+    const std::int64_t due_ms = (*view)->next_due_ms - engine->clock().now();
+    return due_ms > 0 ? due_ms : kRetry_ms;
+  };
+  return {cluster->engine->model().store, cluster->id(), settle};
+}
+
+// ---- what handles stand for -----------------------------------------------------------------------------------------
+
+namespace {
+
+using notify::ObjectType;
+
+Watched watched(std::shared_ptr<ClusterObject> cluster, ObjectType type, std::string id, std::string name) {
+  return {std::move(cluster), type, std::move(id), std::move(name), {}};
+}
+
+template <class T>
+Watched named(const Object& object, ObjectType type) {
+  const auto& named = static_cast<const T&>(object);
+  return watched(named.cluster, type, named.id, named.name);
+}
+
+std::optional<Watched> watched_object(const std::shared_ptr<Object>& object) {
+  switch (object->kind) {
+    case Kind::Cluster: {
+      auto cluster = std::static_pointer_cast<ClusterObject>(object);
+      const std::string id = cluster->id();
+      return watched(std::move(cluster), ObjectType::Cluster, id, {});
+    }
+    case Kind::Node: {
+      const auto& node = static_cast<const NodeObject&>(*object);
+      return watched(node.cluster, ObjectType::Node, std::to_string(node.number), node.name);
+    }
+    case Kind::Group: return named<GroupObject>(*object, ObjectType::Group);
+    case Kind::GroupSet: return named<GroupSetObject>(*object, ObjectType::GroupSet);
+    case Kind::Resource: return named<ResourceObject>(*object, ObjectType::Resource);
+    case Kind::Network: return named<NetworkObject>(*object, ObjectType::Network);
+    case Kind::NetInterface: return named<NetInterfaceObject>(*object, ObjectType::Interface);
+    case Kind::Key: {
+      const auto& key = static_cast<const KeyObject&>(*object);
+      Watched found = watched(key.cluster, ObjectType::Registry, {}, key.key().path);
+      found.key = fold_case(key.key().path);
+      return found;
+    }
+    default: return std::nullopt;
+  }
+}
+
+Status check_key(const KeyObject& key) {
+  return (key.access & KEY_NOTIFY) == 0 ? Error::AccessDenied : key.exists().error();
+}
+
+}  // namespace
+
+Result<Watched> watched_of(const void* handle) {
+  const auto object = process().handles.find_any(handle);
+  auto found = object ? watched_object(object) : std::nullopt;
+  if (!found) return Error::InvalidHandle;
+  if (found->type != ObjectType::Cluster && !found->cluster->lets_use_objects()) return Error::InvalidHandle;
+  const auto view = found->cluster->look();
+  if (!view) return view.error();
+  if (object->kind == Kind::Key)
+    if (const Status usable = check_key(static_cast<const KeyObject&>(*object)); !usable) return usable.error();
+  if (found->type == ObjectType::Cluster) found->name = (*view)->name;
+  return *std::move(found);
+}
+
+// ---- filters --------------------------------------------------------------------------------------------------------
+
+namespace {
+
+namespace change = notify::change;
+
+// What there is to report of objects of a type, and what tells that a handle is closed (0: there are no handles of it).
+struct TypeBits {
+  ObjectType type;
+  std::uint32_t changes;
+  std::uint64_t flags, close_flag;
+};
+
+constexpr TypeBits kTypeBits[] = {
+    {ObjectType::Cluster, ~std::uint32_t{0}, notify::cluster_flag::kAll, notify::cluster_flag::kHandleClose},
+    {ObjectType::Group, change::kGroupState | change::kGroupDeleted | change::kGroupProperty, notify::group_flag::kAll,
+     notify::group_flag::kHandleClose},
+    {ObjectType::Resource, change::kResourceState | change::kResourceDeleted | change::kResourceProperty,
+     notify::resource_flag::kAll, notify::resource_flag::kHandleClose},
+    {ObjectType::ResourceType, 0, notify::type_flag::kAll, 0},
+    {ObjectType::Interface, change::kInterfaceState | change::kInterfaceDeleted | change::kInterfaceProperty,
+     notify::interface_flag::kAll, notify::interface_flag::kHandleClose},
+    {ObjectType::Network, change::kNetworkState | change::kNetworkDeleted | change::kNetworkProperty,
+     notify::network_flag::kAll, notify::network_flag::kHandleClose},
+    {ObjectType::Node, change::kNodeState | change::kNodeDeleted | change::kNodeProperty, notify::node_flag::kAll,
+     notify::node_flag::kHandleClose},
+    {ObjectType::Registry, change::kRegistry, notify::registry_flag::kAll, notify::registry_flag::kHandleClose},
+    {ObjectType::Quorum, 0, CLUSTER_CHANGE_QUORUM_ALL_V2, 0},
+    {ObjectType::SharedVolume, 0, notify::shared_volume_flag::kAll, 0},
+    {ObjectType::GroupSet, 0, notify::set_flag::kAll, notify::set_flag::kHandleClose},
+};
+
+const TypeBits* bits_of(ObjectType type) {
+  const auto found = std::find_if(std::begin(kTypeBits), std::end(kTypeBits),
+                                  [type](const TypeBits& bits) { return bits.type == type; });
+  return found == std::end(kTypeBits) ? nullptr : found;
+}
+
+// A cluster stands for all its objects, and for the root of its registry.
+void aim(notify::Registration& registration, const Watched& watched) {
+  if (watched.type == ObjectType::Registry) registration.key = watched.key;
+  else if (watched.type != ObjectType::Cluster) registration.object = watched.id;
+}
+
+}  // namespace
+
+Result<notify::Registration> registration_of(const Watched& watched, DWORD changes) {
+  const std::uint32_t own = bits_of(watched.type)->changes;
+  if ((changes & ~(own | change::kHandleClose)) != 0 || (changes & own) == 0) return Error::InvalidParameter;
+  notify::Registration registration;
+  registration.changes = changes;
+  aim(registration, watched);
+  return registration;
+}
+
+Result<notify::Registration> registration_of(const Watched& watched, const NOTIFY_FILTER_AND_TYPE& filter) {
+  const auto type = static_cast<ObjectType>(filter.dwObjectType);
+  const auto flags = static_cast<std::uint64_t>(filter.FilterFlags);
+  const TypeBits* bits = bits_of(type);
+  if (!bits || flags == 0 || (flags & ~bits->flags) != 0) return Error::InvalidParameter;
+  if (watched.type != ObjectType::Cluster && watched.type != type) return Error::InvalidParameter;
+  notify::Registration registration;
+  registration.type = type;
+  registration.flags = flags;
+  aim(registration, watched);
+  return registration;
+}
+
+std::optional<notify::Delivery> told_of_close(const Watched& watched, const notify::Registration& registration) {
+  const std::uint64_t flag = bits_of(watched.type)->close_flag;
+  const bool asked = (registration.changes & change::kHandleClose) != 0 ||
+                     (registration.type == watched.type && (registration.flags & flag) != 0);
+  if (!asked) return std::nullopt;
+  notify::Event event;
+  event.change = change::kHandleClose;
+  event.type = watched.type;
+  event.flag = flag;
+  event.subject = watched.id;
+  event.id = watched.id;
+  event.name = watched.name;
+  return notify::Delivery{std::move(event), registration.notify_key};
+}
+
+}  // namespace clus::api

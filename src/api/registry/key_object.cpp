@@ -1,0 +1,79 @@
+#include "api/registry/key_object.hpp"
+
+#include <cstring>
+
+#include "api/edge/text_io.hpp"
+#include "base/cause.hpp"
+
+namespace clus::api {
+namespace {
+
+constexpr REGSAM kDelete = 0x10000, kWriteDac = 0x40000, kWriteOwner = 0x80000;
+constexpr REGSAM kGenericWrite = 0x40000000, kGenericExecute = 0x20000000;
+constexpr REGSAM kChanging = KEY_SET_VALUE | KEY_CREATE_SUB_KEY | kDelete | kWriteDac | kWriteOwner;
+constexpr REGSAM kSpecific = KEY_ALL_ACCESS;
+
+}  // namespace
+
+Result<REGSAM> read_rights(REGSAM desired, bool writable) {
+  REGSAM rights = desired & kSpecific;
+  if (desired & GENERIC_READ) rights |= KEY_READ;
+  if (desired & kGenericWrite) rights |= KEY_WRITE;
+  if (desired & kGenericExecute) rights |= KEY_READ;
+  if (desired & GENERIC_ALL) rights |= KEY_ALL_ACCESS;
+  if (desired & MAXIMUM_ALLOWED) rights |= writable ? KEY_ALL_ACCESS : KEY_READ;
+  if (!writable && (rights & kChanging) != 0) return refuse_to_change();
+  return rights;
+}
+
+Result<std::shared_ptr<KeyObject>> key_of(HKEY handle, REGSAM right) {
+  auto key = object_of<KeyObject>(handle);
+  if (!key) return key.error();
+  if (((*key)->access & right) != right)
+    return cause::keep(Error::AccessDenied, "The key was opened without the right that the call needs. Open it with more in samDesired.");
+  return standing(std::move(key));
+}
+
+Result<std::shared_ptr<KeyObject>> existing_key(HKEY handle, REGSAM right) {
+  auto key = key_of(handle, right);
+  if (!key) return key;
+  if (const Status there = (*key)->exists(); !there) return there.error();
+  return key;
+}
+
+Result<std::shared_ptr<KeyObject>> changeable_key(HKEY handle) {
+  auto key = key_of(handle, 0);
+  if (key && !(*key)->writable) return refuse_to_change();
+  return key;
+}
+
+Result<void*> open_key(const std::shared_ptr<ClusterObject>& cluster, model::registry::Key key, REGSAM desired,
+                       bool writable) {
+  const auto rights = read_rights(desired, writable);
+  if (!rights) return rights.error();
+  return open_handle<KeyObject>(cluster, std::move(key), *rights, writable);
+}
+
+Result<std::string> read_path(LPCWSTR text) { return read_text(text, kPathLimit); }
+
+Result<std::string> read_value_name(LPCWSTR text) {
+  return text ? read_text(text, kPathLimit) : Result<std::string>(std::string());
+}
+
+FILETIME to_filetime(std::int64_t ms) {
+  constexpr std::int64_t kFrom1601_ms = 11'644'473'600'000;
+  const auto ticks = static_cast<std::uint64_t>((ms + kFrom1601_ms) * 10'000);
+  return {static_cast<DWORD>(ticks), static_cast<DWORD>(ticks >> 32)};
+}
+
+Status copy_data(std::string_view data, LPBYTE buffer, LPDWORD bytes) {
+  if (!bytes) return buffer ? Error::InvalidParameter : Error::None;
+  const DWORD capacity = *bytes;
+  *bytes = static_cast<DWORD>(data.size());
+  if (!buffer) return {};
+  if (capacity < data.size()) return Error::MoreData;
+  if (!data.empty()) std::memcpy(buffer, data.data(), data.size());
+  return {};
+}
+
+}  // namespace clus::api
