@@ -9,7 +9,7 @@
 #include "model/registry/key_reader.hpp"
 #include "model/registry/read.hpp"
 #include "model/state/cluster.hpp"
-#include "model/state/objects.hpp"
+#include "model/state/objects/objects.hpp"
 #include "model/state/standing.hpp"
 #include "reference.hpp"
 #include "store/open.hpp"

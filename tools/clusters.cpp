@@ -9,7 +9,7 @@
 #include "model/describe.hpp"
 #include "model/enumerate.hpp"
 #include "model/state/cluster.hpp"
-#include "model/state/status.hpp"
+#include "model/state/objects/status.hpp"
 #include "records.hpp"
 #include "states.hpp"
 

@@ -11,8 +11,8 @@
 #include "engine/site.hpp"
 #include "model/cluster/outage.hpp"
 #include "model/names.hpp"
-#include "model/state/addresses.hpp"
-#include "model/state/machines.hpp"
+#include "model/state/addresses/addresses.hpp"
+#include "model/state/nodes/machines.hpp"
 #include "setup/recover.hpp"
 #include "setup/scenario.hpp"
 

@@ -29,10 +29,12 @@ function(clus_model_room name)
 endfunction()
 
 clus_model_room(state
-  SOURCES address_index.cpp address_resources.cpp addresses.cpp affinities.cpp agenda.cpp cluster.cpp common_properties.cpp
-          dependency.cpp dependency_graph.cpp group_graph.cpp group_rows.cpp group_set.cpp key_values.cpp machines.cpp object_names.cpp
-          objects.cpp quorum.cpp requirements.cpp resource_rows.cpp standard_types.cpp standing.cpp start_order.cpp status.cpp
-          virtual_disks.cpp witness.cpp
+  SOURCES addresses/address_index.cpp addresses/address_resources.cpp addresses/addresses.cpp cluster.cpp
+          dependencies/dependency.cpp dependencies/dependency_graph.cpp groups/affinities.cpp groups/agenda.cpp
+          groups/group_graph.cpp groups/group_rows.cpp groups/group_set.cpp groups/start_order.cpp nodes/machines.cpp
+          nodes/quorum.cpp nodes/witness.cpp objects/common_properties.cpp objects/key_values.cpp
+          objects/object_names.cpp objects/objects.cpp objects/status.cpp resources/requirements.cpp
+          resources/resource_rows.cpp resources/standard_types.cpp resources/virtual_disks.cpp standing.cpp
   USES clus_model_ground clus_failover clus_membership)
 clus_model_room(hosting
   SOURCES effects.cpp hosting.cpp voters.cpp

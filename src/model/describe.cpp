@@ -4,9 +4,9 @@
 
 #include "model/keys.hpp"
 #include "model/names.hpp"
-#include "model/state/node_rows.hpp"
-#include "model/state/objects.hpp"
-#include "model/state/status.hpp"
+#include "model/state/nodes/node_rows.hpp"
+#include "model/state/objects/objects.hpp"
+#include "model/state/objects/status.hpp"
 
 namespace clus::model {
 namespace {

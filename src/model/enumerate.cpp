@@ -6,10 +6,10 @@
 
 #include "model/keys.hpp"
 #include "model/names.hpp"
-#include "model/state/affinities.hpp"
-#include "model/state/node_rows.hpp"
-#include "model/state/objects.hpp"
-#include "model/state/virtual_disks.hpp"
+#include "model/state/groups/affinities.hpp"
+#include "model/state/nodes/node_rows.hpp"
+#include "model/state/objects/objects.hpp"
+#include "model/state/resources/virtual_disks.hpp"
 
 namespace clus::model {
 namespace {

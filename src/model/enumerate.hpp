@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "model/state/affinities.hpp"
+#include "model/state/groups/affinities.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {

@@ -6,8 +6,8 @@
 #include "model/enumerate.hpp"
 #include "model/keys.hpp"
 #include "model/names.hpp"
-#include "model/state/dependency_graph.hpp"
-#include "model/state/objects.hpp"
+#include "model/state/dependencies/dependency_graph.hpp"
+#include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
 
 namespace clus::model {

@@ -5,7 +5,7 @@
 #include "model/hosting/hosting.hpp"
 #include "model/keys.hpp"
 #include "model/look.hpp"
-#include "model/state/objects.hpp"
+#include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
 
 namespace clus::model {

@@ -1,8 +1,8 @@
 #include "model/rename.hpp"
 
 #include "model/keys.hpp"
-#include "model/state/address_resources.hpp"
-#include "model/state/object_names.hpp"
+#include "model/state/addresses/address_resources.hpp"
+#include "model/state/objects/object_names.hpp"
 #include "model/state/refusals.hpp"
 #include "model/state/standing.hpp"
 

@@ -6,7 +6,7 @@
 #include "base/log.hpp"
 #include "model/cluster/members.hpp"
 #include "model/keys.hpp"
-#include "model/state/machines.hpp"
+#include "model/state/nodes/machines.hpp"
 #include "node/refusal.hpp"
 
 namespace clus::node {

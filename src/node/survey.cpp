@@ -4,7 +4,7 @@
 
 #include "keeper/keeper.hpp"
 #include "model/state/cluster.hpp"
-#include "model/state/machines.hpp"
+#include "model/state/nodes/machines.hpp"
 #include "node/etcd_admin.hpp"
 
 namespace clus::node {

@@ -6,7 +6,7 @@
 
 #include "base/text.hpp"
 #include "model/keys.hpp"
-#include "model/state/objects.hpp"
+#include "model/state/objects/objects.hpp"
 
 namespace clus::notify {
 namespace {

@@ -2,10 +2,10 @@
 
 #include "base/text.hpp"
 #include "model/keys.hpp"
-#include "model/state/group_set.hpp"
-#include "model/state/objects.hpp"
-#include "model/state/status.hpp"
-#include "model/state/virtual_disks.hpp"
+#include "model/state/groups/group_set.hpp"
+#include "model/state/objects/objects.hpp"
+#include "model/state/objects/status.hpp"
+#include "model/state/resources/virtual_disks.hpp"
 #include "notify/shared_volume.hpp"
 
 namespace clus::notify {

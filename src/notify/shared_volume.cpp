@@ -4,8 +4,8 @@
 #include <string_view>
 
 #include "base/text.hpp"
-#include "model/state/objects.hpp"
-#include "model/state/virtual_disks.hpp"
+#include "model/state/objects/objects.hpp"
+#include "model/state/resources/virtual_disks.hpp"
 
 namespace clus::notify {
 namespace {

@@ -8,9 +8,9 @@
 
 #include "base/contains.hpp"
 #include "base/text.hpp"
-#include "model/state/dependency.hpp"
-#include "model/state/group_set.hpp"
-#include "model/state/virtual_disks.hpp"
+#include "model/state/dependencies/dependency.hpp"
+#include "model/state/groups/group_set.hpp"
+#include "model/state/resources/virtual_disks.hpp"
 #include "notify/membership.hpp"
 #include "notify/shared_volume.hpp"
 

@@ -8,7 +8,7 @@
 #include "base/text.hpp"
 #include "model/cluster/members.hpp"
 #include "model/keys.hpp"
-#include "model/state/addresses.hpp"
+#include "model/state/addresses/addresses.hpp"
 #include "setup/embedded_link.hpp"
 #include "setup/recover.hpp"
 #include "setup/scenario.hpp"

@@ -6,7 +6,7 @@
 #include "base/log.hpp"
 #include "model/cluster/members.hpp"
 #include "model/cluster/view.hpp"
-#include "model/state/plan.hpp"
+#include "model/state/objects/plan.hpp"
 #include "setup/recover.hpp"
 
 namespace clus::setup {

@@ -2,7 +2,7 @@
 
 #include "model/cluster/view.hpp"
 #include "model/state/cluster.hpp"
-#include "model/state/machines.hpp"
+#include "model/state/nodes/machines.hpp"
 
 namespace clus::setup {
 namespace {

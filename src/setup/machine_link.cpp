@@ -4,7 +4,7 @@
 #include <map>
 #include <utility>
 
-#include "model/state/machines.hpp"
+#include "model/state/nodes/machines.hpp"
 #include "setup/embedded_link.hpp"
 
 namespace clus::setup {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "base/result.hpp"
-#include "model/state/plan.hpp"
+#include "model/state/objects/plan.hpp"
 
 namespace clus::setup {
 

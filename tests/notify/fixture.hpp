@@ -3,7 +3,7 @@
 #include "../model/fixture.hpp"
 #include "event_text.hpp"
 #include "model/registry/registry.hpp"
-#include "model/state/objects.hpp"
+#include "model/state/objects/objects.hpp"
 #include "notify/port.hpp"
 
 namespace clus::notify::test {

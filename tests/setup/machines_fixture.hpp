@@ -1,7 +1,7 @@
 #pragma once
 // Machines that are nothing but their alive keys.
 #include "fixture.hpp"
-#include "model/state/machines.hpp"
+#include "model/state/nodes/machines.hpp"
 #include "setup/machine_link.hpp"
 
 namespace clus::setup::test {

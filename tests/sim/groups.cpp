@@ -25,8 +25,8 @@
 #include "model/registry/registry.hpp"
 #include "model/resources/dependencies.hpp"
 #include "model/resources/resources.hpp"
-#include "model/state/object_names.hpp"
-#include "model/state/witness.hpp"
+#include "model/state/objects/object_names.hpp"
+#include "model/state/nodes/witness.hpp"
 #include "sim/world.hpp"
 
 namespace clus::sim {

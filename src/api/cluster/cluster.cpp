@@ -13,7 +13,7 @@
 #include "base/cause.hpp"
 #include "engine/computer_state.hpp"
 #include "model/names.hpp"
-#include "model/state/objects.hpp"
+#include "model/state/objects/objects.hpp"
 #include "setup/create.hpp"
 #include "setup/destroy.hpp"
 #include "setup/machine_link.hpp"

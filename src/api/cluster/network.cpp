@@ -1,8 +1,8 @@
 // Networks and network interfaces.
 #include "api/edge/open_object.hpp"
 #include "model/rename.hpp"
-#include "model/state/object_names.hpp"
-#include "model/state/status.hpp"
+#include "model/state/objects/object_names.hpp"
+#include "model/state/objects/status.hpp"
 
 using namespace clus;
 using namespace clus::api;

@@ -3,7 +3,7 @@
 #include "api/edge/objects.hpp"
 #include "api/edge/text_io.hpp"
 #include "model/cluster/witness.hpp"
-#include "model/state/witness.hpp"
+#include "model/state/nodes/witness.hpp"
 
 using namespace clus;
 using namespace clus::api;

@@ -3,7 +3,7 @@
 #include "base/log.hpp"
 #include "model/cluster/outage.hpp"
 #include "model/properties/property_list.hpp"
-#include "model/state/quorum.hpp"
+#include "model/state/nodes/quorum.hpp"
 
 namespace clus::api {
 namespace {

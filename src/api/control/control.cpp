@@ -6,8 +6,8 @@
 #include "api/edge/guard.hpp"
 #include "api/edge/text_io.hpp"
 #include "model/groups/affinity.hpp"
-#include "model/state/group_set.hpp"
-#include "model/state/status.hpp"
+#include "model/state/groups/group_set.hpp"
+#include "model/state/objects/status.hpp"
 
 using namespace clus;
 using namespace clus::api;

@@ -8,7 +8,7 @@
 #include "base/crc32.hpp"
 #include "model/properties/property_list.hpp"
 #include "model/resources/disks.hpp"
-#include "model/state/virtual_disks.hpp"
+#include "model/state/resources/virtual_disks.hpp"
 
 namespace clus::api {
 namespace {

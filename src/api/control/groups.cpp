@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "api/control/answers.hpp"
-#include "model/state/group_graph.hpp"
+#include "model/state/groups/group_graph.hpp"
 
 namespace clus::api {
 namespace {

@@ -4,7 +4,7 @@
 #include "model/cluster/name_resource.hpp"
 #include "model/properties/property_list.hpp"
 #include "model/state/refusals.hpp"
-#include "model/state/standard_types.hpp"
+#include "model/state/resources/standard_types.hpp"
 
 namespace clus::api {
 namespace {

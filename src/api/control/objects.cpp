@@ -1,7 +1,7 @@
 // Control codes that tell what an object is.
 #include "api/control/answers.hpp"
 #include "model/properties/property_list.hpp"
-#include "model/state/objects.hpp"
+#include "model/state/objects/objects.hpp"
 
 namespace clus::api {
 namespace {

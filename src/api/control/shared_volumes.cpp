@@ -5,7 +5,7 @@
 #include "api/edge/text_io.hpp"
 #include "model/properties/property_list.hpp"
 #include "model/resources/shared_volumes.hpp"
-#include "model/state/virtual_disks.hpp"
+#include "model/state/resources/virtual_disks.hpp"
 
 namespace clus::api {
 namespace {

@@ -4,7 +4,7 @@
 #include "api/edge/guard.hpp"
 #include "api/edge/objects.hpp"
 #include "api/edge/text_io.hpp"
-#include "model/state/object_names.hpp"
+#include "model/state/objects/object_names.hpp"
 
 namespace clus::api {
 

@@ -5,9 +5,9 @@
 #include "api/edge/open_object.hpp"
 #include "model/groups/groups.hpp"
 #include "model/rename.hpp"
-#include "model/state/object_names.hpp"
+#include "model/state/objects/object_names.hpp"
 #include "model/state/refusals.hpp"
-#include "model/state/status.hpp"
+#include "model/state/objects/status.hpp"
 
 using namespace clus;
 using namespace clus::api;

@@ -8,7 +8,7 @@
 #include "api/notify/notify_port.hpp"
 #include "api/edge/text_io.hpp"
 #include "base/text.hpp"
-#include "model/state/object_names.hpp"
+#include "model/state/objects/object_names.hpp"
 
 using namespace clus;
 using namespace clus::api;

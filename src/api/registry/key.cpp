@@ -2,7 +2,7 @@
 #include "api/edge/guard.hpp"
 #include "api/registry/key_object.hpp"
 #include "api/edge/text_io.hpp"
-#include "model/state/node_rows.hpp"
+#include "model/state/nodes/node_rows.hpp"
 #include "model/state/refusals.hpp"
 
 using namespace clus;

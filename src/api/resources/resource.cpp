@@ -5,8 +5,8 @@
 #include "model/rename.hpp"
 #include "model/resources/dependencies.hpp"
 #include "model/resources/resources.hpp"
-#include "model/state/object_names.hpp"
-#include "model/state/status.hpp"
+#include "model/state/objects/object_names.hpp"
+#include "model/state/objects/status.hpp"
 
 using namespace clus;
 using namespace clus::api;

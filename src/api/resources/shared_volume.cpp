@@ -3,7 +3,7 @@
 #include "api/edge/objects.hpp"
 #include "api/edge/text_io.hpp"
 #include "model/resources/shared_volumes.hpp"
-#include "model/state/virtual_disks.hpp"
+#include "model/state/resources/virtual_disks.hpp"
 
 using namespace clus;
 using namespace clus::api;

@@ -5,10 +5,10 @@
 #include "base/cause.hpp"
 #include "membership/quorum.hpp"
 #include "model/keys.hpp"
-#include "model/state/addresses.hpp"
-#include "model/state/machines.hpp"
-#include "model/state/node_rows.hpp"
-#include "model/state/quorum.hpp"
+#include "model/state/addresses/addresses.hpp"
+#include "model/state/nodes/machines.hpp"
+#include "model/state/nodes/node_rows.hpp"
+#include "model/state/nodes/quorum.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {

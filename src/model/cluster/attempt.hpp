@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "model/state/objects.hpp"
-#include "model/state/plan.hpp"
+#include "model/state/objects/objects.hpp"
+#include "model/state/objects/plan.hpp"
 #include "model/state/standing.hpp"
 #include "model/transaction.hpp"
 

@@ -6,10 +6,10 @@
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/voters.hpp"
 #include "model/keys.hpp"
-#include "model/state/addresses.hpp"
-#include "model/state/machines.hpp"
-#include "model/state/node_rows.hpp"
-#include "model/state/objects.hpp"
+#include "model/state/addresses/addresses.hpp"
+#include "model/state/nodes/machines.hpp"
+#include "model/state/nodes/node_rows.hpp"
+#include "model/state/objects/objects.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {

@@ -2,7 +2,7 @@
 // The resource by whose name a cluster is reached.
 #include <string>
 
-#include "model/state/plan.hpp"
+#include "model/state/objects/plan.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {

@@ -3,11 +3,11 @@
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/voters.hpp"
 #include "model/keys.hpp"
-#include "model/state/clock_steps.hpp"
-#include "model/state/machines.hpp"
-#include "model/state/node_rows.hpp"
-#include "model/state/objects.hpp"
-#include "model/state/resource_rows.hpp"
+#include "model/state/groups/clock_steps.hpp"
+#include "model/state/nodes/machines.hpp"
+#include "model/state/nodes/node_rows.hpp"
+#include "model/state/objects/objects.hpp"
+#include "model/state/resources/resource_rows.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {

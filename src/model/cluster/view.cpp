@@ -6,9 +6,9 @@
 
 #include "model/keys.hpp"
 #include "model/names.hpp"
-#include "model/state/clock_steps.hpp"
-#include "model/state/node_rows.hpp"
-#include "model/state/objects.hpp"
+#include "model/state/groups/clock_steps.hpp"
+#include "model/state/nodes/node_rows.hpp"
+#include "model/state/objects/objects.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {

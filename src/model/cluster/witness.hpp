@@ -3,7 +3,7 @@
 #include <optional>
 #include <string>
 
-#include "model/state/witness.hpp"
+#include "model/state/nodes/witness.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {

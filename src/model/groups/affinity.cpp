@@ -5,9 +5,9 @@
 #include "base/contains.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/keys.hpp"
-#include "model/state/affinities.hpp"
-#include "model/state/object_names.hpp"
-#include "model/state/objects.hpp"
+#include "model/state/groups/affinities.hpp"
+#include "model/state/objects/object_names.hpp"
+#include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
 
 namespace clus::model {

@@ -5,11 +5,11 @@
 #include "model/groups/affinity.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/keys.hpp"
-#include "model/state/common_properties.hpp"
-#include "model/state/group_graph.hpp"
-#include "model/state/group_set.hpp"
-#include "model/state/object_names.hpp"
-#include "model/state/objects.hpp"
+#include "model/state/objects/common_properties.hpp"
+#include "model/state/groups/group_graph.hpp"
+#include "model/state/groups/group_set.hpp"
+#include "model/state/objects/object_names.hpp"
+#include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
 
 namespace clus::model {

@@ -3,7 +3,7 @@
 #include <optional>
 #include <string>
 
-#include "model/state/group_set.hpp"
+#include "model/state/groups/group_set.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {

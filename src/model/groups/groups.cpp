@@ -4,14 +4,14 @@
 #include "model/groups/group_sets.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/keys.hpp"
-#include "model/state/group_rows.hpp"
-#include "model/state/node_rows.hpp"
-#include "model/state/object_names.hpp"
-#include "model/state/objects.hpp"
+#include "model/state/groups/group_rows.hpp"
+#include "model/state/nodes/node_rows.hpp"
+#include "model/state/objects/object_names.hpp"
+#include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
-#include "model/state/resource_rows.hpp"
+#include "model/state/resources/resource_rows.hpp"
 #include "model/state/standing.hpp"
-#include "model/state/witness.hpp"
+#include "model/state/nodes/witness.hpp"
 
 namespace clus::model {
 namespace {

@@ -6,10 +6,10 @@
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/voters.hpp"
 #include "model/keys.hpp"
-#include "model/state/address_index.hpp"
-#include "model/state/dependency_graph.hpp"
-#include "model/state/quorum.hpp"
-#include "model/state/virtual_disks.hpp"
+#include "model/state/addresses/address_index.hpp"
+#include "model/state/dependencies/dependency_graph.hpp"
+#include "model/state/nodes/quorum.hpp"
+#include "model/state/resources/virtual_disks.hpp"
 
 namespace clus::model {
 namespace {

@@ -7,11 +7,11 @@
 #include <string>
 
 #include "failover/planner.hpp"
-#include "model/state/address_resources.hpp"
-#include "model/state/affinities.hpp"
-#include "model/state/agenda.hpp"
-#include "model/state/quorum.hpp"
-#include "model/state/start_order.hpp"
+#include "model/state/addresses/address_resources.hpp"
+#include "model/state/groups/affinities.hpp"
+#include "model/state/groups/agenda.hpp"
+#include "model/state/nodes/quorum.hpp"
+#include "model/state/groups/start_order.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {

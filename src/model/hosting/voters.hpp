@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "model/state/quorum.hpp"
+#include "model/state/nodes/quorum.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {

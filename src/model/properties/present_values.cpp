@@ -6,10 +6,10 @@
 
 #include "model/hosting/hosting.hpp"
 #include "model/keys.hpp"
-#include "model/state/group_rows.hpp"
-#include "model/state/node_rows.hpp"
-#include "model/state/objects.hpp"
-#include "model/state/virtual_disks.hpp"
+#include "model/state/groups/group_rows.hpp"
+#include "model/state/nodes/node_rows.hpp"
+#include "model/state/objects/objects.hpp"
+#include "model/state/resources/virtual_disks.hpp"
 
 namespace clus::model {
 namespace {

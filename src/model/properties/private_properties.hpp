@@ -4,7 +4,7 @@
 #include <span>
 #include <string_view>
 
-#include "model/state/property.hpp"
+#include "model/state/objects/property.hpp"
 
 namespace clus::model {
 

@@ -10,10 +10,10 @@
 #include "model/properties/present_values.hpp"
 #include "model/properties/private_properties.hpp"
 #include "model/registry/tree.hpp"
-#include "model/state/address_resources.hpp"
+#include "model/state/addresses/address_resources.hpp"
 #include "model/state/cluster.hpp"
-#include "model/state/group_set.hpp"
-#include "model/state/objects.hpp"
+#include "model/state/groups/group_set.hpp"
+#include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
 #include "model/state/standing.hpp"
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "model/properties/property_list.hpp"
-#include "model/state/common_properties.hpp"
+#include "model/state/objects/common_properties.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {

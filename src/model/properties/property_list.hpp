@@ -9,7 +9,7 @@
 
 #include "base/result.hpp"
 #include "model/record.hpp"
-#include "model/state/property.hpp"
+#include "model/state/objects/property.hpp"
 
 namespace clus::model {
 

@@ -5,9 +5,9 @@
 
 #include "base/text.hpp"
 #include "model/keys.hpp"
-#include "model/state/dependency_graph.hpp"
-#include "model/state/object_names.hpp"
-#include "model/state/objects.hpp"
+#include "model/state/dependencies/dependency_graph.hpp"
+#include "model/state/objects/object_names.hpp"
+#include "model/state/objects/objects.hpp"
 
 namespace clus::model::registry {
 namespace {

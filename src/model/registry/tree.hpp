@@ -7,7 +7,7 @@
 
 #include "model/hosting/effects.hpp"
 #include "model/registry/registry.hpp"
-#include "model/state/key_values.hpp"
+#include "model/state/objects/key_values.hpp"
 
 namespace clus::model::registry {
 

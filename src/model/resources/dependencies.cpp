@@ -5,12 +5,12 @@
 
 #include "model/hosting/hosting.hpp"
 #include "model/keys.hpp"
-#include "model/state/dependency_graph.hpp"
-#include "model/state/object_names.hpp"
-#include "model/state/objects.hpp"
+#include "model/state/dependencies/dependency_graph.hpp"
+#include "model/state/objects/object_names.hpp"
+#include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
-#include "model/state/resource_rows.hpp"
-#include "model/state/witness.hpp"
+#include "model/state/resources/resource_rows.hpp"
+#include "model/state/nodes/witness.hpp"
 
 namespace clus::model {
 namespace {

@@ -3,11 +3,11 @@
 #include <string_view>
 
 #include "model/keys.hpp"
-#include "model/state/objects.hpp"
+#include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
 #include "model/state/standing.hpp"
-#include "model/state/virtual_disks.hpp"
-#include "model/state/witness.hpp"
+#include "model/state/resources/virtual_disks.hpp"
+#include "model/state/nodes/witness.hpp"
 
 namespace clus::model {
 namespace {

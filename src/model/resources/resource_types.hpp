@@ -2,7 +2,7 @@
 // Resource types that come and go.
 #include <string>
 
-#include "model/state/objects.hpp"
+#include "model/state/objects/objects.hpp"
 
 namespace clus::model {
 

@@ -6,15 +6,15 @@
 #include "failover/needs.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/keys.hpp"
-#include "model/state/dependency_graph.hpp"
-#include "model/state/object_names.hpp"
-#include "model/state/objects.hpp"
+#include "model/state/dependencies/dependency_graph.hpp"
+#include "model/state/objects/object_names.hpp"
+#include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
-#include "model/state/resource_rows.hpp"
-#include "model/state/standard_types.hpp"
+#include "model/state/resources/resource_rows.hpp"
+#include "model/state/resources/standard_types.hpp"
 #include "model/state/standing.hpp"
-#include "model/state/virtual_disks.hpp"
-#include "model/state/witness.hpp"
+#include "model/state/resources/virtual_disks.hpp"
+#include "model/state/nodes/witness.hpp"
 
 namespace clus::model {
 namespace {

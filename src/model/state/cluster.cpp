@@ -4,8 +4,8 @@
 #include "base/text.hpp"
 #include "model/keys.hpp"
 #include "model/names.hpp"
-#include "model/state/addresses.hpp"
-#include "model/state/objects.hpp"
+#include "model/state/addresses/addresses.hpp"
+#include "model/state/objects/objects.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {

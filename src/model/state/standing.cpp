@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "model/keys.hpp"
-#include "model/state/objects.hpp"
-#include "model/state/quorum.hpp"
+#include "model/state/objects/objects.hpp"
+#include "model/state/nodes/quorum.hpp"
 
 namespace clus::model {
 

@@ -1,5 +1,5 @@
 #include "model/groups/affinity.hpp"
-#include "model/state/affinities.hpp"
+#include "model/state/groups/affinities.hpp"
 
 #include "group_fixture.hpp"
 #include "model/enumerate.hpp"

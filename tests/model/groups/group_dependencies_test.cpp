@@ -1,7 +1,7 @@
 #include "model/groups/group_dependencies.hpp"
 
 #include "group_fixture.hpp"
-#include "model/state/group_graph.hpp"
+#include "model/state/groups/group_graph.hpp"
 #include "model/state/refusals.hpp"
 
 namespace clus::model::test {

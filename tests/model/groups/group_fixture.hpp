@@ -3,8 +3,8 @@
 #include "../fixture.hpp"
 #include "model/groups/group_dependencies.hpp"
 #include "model/groups/group_sets.hpp"
-#include "model/state/object_names.hpp"
-#include "model/state/objects.hpp"
+#include "model/state/objects/object_names.hpp"
+#include "model/state/objects/objects.hpp"
 
 namespace clus::model::test {
 

@@ -1,5 +1,5 @@
 #include "model/groups/group_sets.hpp"
-#include "model/state/group_set.hpp"
+#include "model/state/groups/group_set.hpp"
 
 #include "group_fixture.hpp"
 #include "model/enumerate.hpp"

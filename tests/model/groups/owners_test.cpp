@@ -4,7 +4,7 @@
 #include "model/cluster/outage.hpp"
 #include "model/groups/groups.hpp"
 #include "model/state/refusals.hpp"
-#include "model/state/status.hpp"
+#include "model/state/objects/status.hpp"
 
 namespace clus::model {
 namespace {

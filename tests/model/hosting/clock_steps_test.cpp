@@ -3,7 +3,7 @@
 #include "failover/world.hpp"
 #include "model/groups/groups.hpp"
 #include "model/resources/resources.hpp"
-#include "model/state/status.hpp"
+#include "model/state/objects/status.hpp"
 
 namespace clus::model::test {
 namespace {

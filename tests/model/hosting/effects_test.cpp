@@ -1,6 +1,6 @@
 // A property works the same whether control code, a registry function or a batch has written it.
 #include "model/hosting/effects.hpp"
-#include "model/state/virtual_disks.hpp"
+#include "model/state/resources/virtual_disks.hpp"
 
 #include "../registry_fixture.hpp"
 #include "failover/needs.hpp"
@@ -8,9 +8,9 @@
 #include "model/groups/owners.hpp"
 #include "model/properties/properties.hpp"
 #include "model/resources/resources.hpp"
-#include "model/state/group_rows.hpp"
-#include "model/state/objects.hpp"
-#include "model/state/resource_rows.hpp"
+#include "model/state/groups/group_rows.hpp"
+#include "model/state/objects/objects.hpp"
+#include "model/state/resources/resource_rows.hpp"
 
 namespace clus::model::test {
 namespace {

@@ -4,8 +4,8 @@
 #include "../registry_fixture.hpp"
 #include "model/enumerate.hpp"
 #include "model/registry/read.hpp"
-#include "model/state/key_values.hpp"
-#include "model/state/object_names.hpp"
+#include "model/state/objects/key_values.hpp"
+#include "model/state/objects/object_names.hpp"
 
 namespace clus::model::registry {
 namespace {

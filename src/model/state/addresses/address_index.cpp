@@ -1,0 +1,241 @@
+#include "model/state/addresses/address_index.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <optional>
+#include <utility>
+
+#include "base/contains.hpp"
+#include "model/keys.hpp"
+#include "model/state/objects/objects.hpp"
+#include "model/state/standing.hpp"
+
+namespace clus::model {
+namespace {
+
+// A row of a block and a cluster has two lists of entries: "fe N1" is the node N1 with the address whose last byte is 0xfe.
+constexpr char kNodes[] = "Nodes", kResources[] = "Resources";
+constexpr std::size_t kIdAt = 3;
+
+constexpr char kBlocks[] = "Blocks";  // of a cluster, in a row of its own
+
+std::string hex(std::uint8_t byte) {
+  constexpr char kDigits[] = "0123456789abcdef";
+  return {kDigits[byte >> 4], kDigits[byte & 15]};
+}
+
+std::uint8_t byte_in(std::string_view hex) {
+  std::uint8_t byte = 0;
+  std::from_chars(hex.data(), hex.data() + 2, byte, 16);
+  return byte;
+}
+
+std::size_t last_byte(const IpAddress& address) { return address.bits() / 8 - 1; }
+
+// As keys name it.
+std::string block_name(const IpAddress& address) {
+  std::string name;
+  for (std::size_t i = 0; i < last_byte(address); ++i) name += hex(address.bytes[i]);
+  return name;
+}
+
+std::string entry(const IpAddress& address, const std::string& id) {
+  return hex(address.bytes[last_byte(address)]) + ' ' + id;
+}
+
+// Everything that stands in the store for these holders.
+std::map<std::string, Record> rows_for(const AddressHolders& holders) {
+  struct Entries {
+    std::vector<std::string> nodes, resources;
+  };
+  std::map<std::string, std::map<std::string, Entries>> clusters;  // by block
+  for (const auto& [address, all] : holders) {
+    const std::string block = block_name(address);
+    for (const AddressHolder& holder : all) {
+      Entries& entries = clusters[holder.cluster_id][block];
+      if (holder.node.empty())
+        entries.resources.push_back(entry(address, holder.resource_id));
+      else
+        entries.nodes.push_back(entry(address, holder.node));
+    }
+  }
+  std::map<std::string, Record> rows;
+  for (const auto& [cluster_id, blocks] : clusters) {
+    std::vector<std::string> names;
+    for (const auto& [block, entries] : blocks) {
+      Record& row = rows[keys::addresses(block, cluster_id)];
+      if (!entries.nodes.empty()) row.set_list(kNodes, entries.nodes);
+      if (!entries.resources.empty()) row.set_list(kResources, entries.resources);
+      names.push_back(block);
+    }
+    rows[keys::address_blocks(cluster_id)].set_list(kBlocks, names);
+  }
+  return rows;
+}
+
+void read_resources(Transaction& tx, const std::string& cluster_id, AddressHolders& found) {
+  std::vector<std::string> ids, parameters;
+  for (const auto& [key, resource] : tx.list(keys::reg_children(cluster_id, "Resources"))) {
+    if (!is_address_type(resource.text("Type"))) continue;
+    ids.push_back(resource.name);
+    parameters.push_back(keys::reg_parameters(cluster_id, resource.name));
+  }
+  tx.foresee(parameters);
+  for (std::size_t i = 0; i < ids.size(); ++i) {
+    const auto record = tx.read(parameters[i]);
+    const auto address = record ? parse_ip(record->text("Address")) : std::nullopt;
+    if (address) found[*address].push_back({cluster_id, {}, ids[i]});
+  }
+}
+
+}  // namespace
+
+bool is_address_type(std::string_view type) { return same_name(type, "IP Address") || same_name(type, "IPv6 Address"); }
+
+// ---- reading --------------------------------------------------------------------------------------------------------
+
+AddressHolders read_all_holders(Transaction& tx) {
+  AddressHolders found;
+  for (const auto& [key, host] : tx.list(std::string(keys::kHosts)))
+    for (const std::string& text : host.list(value::kAddresses))
+      if (const auto address = parse_ip(text)) found[*address].push_back({host.text(value::kCluster), host.name, {}});
+  for (const auto& [key, cluster] : tx.list(std::string(keys::kClusters)))
+    if (is_seen(cluster)) read_resources(tx, key.substr(keys::kClusters.size()), found);
+  return found;
+}
+
+IpAddress block_of(const IpAddress& address) { return network_of(address, address.bits() - 8); }
+
+AddressHolders read_holders(Transaction& tx, const IpAddress& block) {
+  AddressHolders found;
+  const auto at = [&](const std::string& entry) -> std::vector<AddressHolder>& {
+    IpAddress address = block;
+    address.bytes[last_byte(block)] = byte_in(entry);
+    return found[address];
+  };
+  const std::string prefix = keys::addresses(block_name(block));
+  for (const auto& [key, row] : tx.list(prefix)) {
+    const std::string cluster_id = key.substr(prefix.size());
+    for (const std::string& each : row.list(kNodes)) at(each).push_back({cluster_id, each.substr(kIdAt), {}});
+    for (const std::string& each : row.list(kResources)) at(each).push_back({cluster_id, {}, each.substr(kIdAt)});
+  }
+  return found;
+}
+
+void foresee_holders(Foreseen& foreseen, const IpAddress& block) {
+  foreseen.keys.push_back(keys::full_addresses(block_name(block)));
+  foreseen.prefixes.push_back(keys::addresses(block_name(block)));
+}
+
+// ---- writing --------------------------------------------------------------------------------------------------------
+
+void write_holders(Transaction& tx, const AddressHolders& holders) {
+  for (const auto& [key, row] : rows_for(holders)) tx.write(key, row);
+}
+
+namespace {
+
+// The global scope and those of all clusters. Nothing: one is being created, and some of its addresses stand nowhere else yet.
+std::optional<std::vector<std::string>> all_scopes(Transaction& tx) {
+  std::vector<std::string> scopes{std::string(keys::kSeq)};
+  for (const auto& [key, cluster] : tx.list(std::string(keys::kClusters))) {
+    const auto stage = static_cast<Stage>(cluster.number(value::kStage));
+    if (stage == Stage::Reserved || stage == Stage::Formed) return std::nullopt;
+    scopes.push_back(keys::seq(key.substr(keys::kClusters.size())));
+  }
+  return scopes;
+}
+
+}  // namespace
+
+void make_address_index(Context context) {
+  constexpr std::size_t kMostScopes = 4'000;  // of one transaction
+  constexpr int kTries = 3;
+  std::optional<std::vector<std::string>> scopes;
+  const Status looked = inspect(context, {std::string(keys::kSeq)}, [&](Transaction& tx) -> Status {
+    scopes = tx.has_address_index() ? std::nullopt : all_scopes(tx);
+    return {};
+  });
+  if (!looked || !scopes || scopes->size() > kMostScopes) return;
+  int tries = 0;
+  (void)run(context, *scopes, [&](Transaction& tx) -> Status {
+    if (++tries > kTries || tx.has_address_index() || all_scopes(tx) != scopes) return {};
+    const auto rows = rows_for(read_all_holders(tx));
+    for (const auto& [key, row] : tx.list(std::string(keys::kAddresses)))
+      if (!rows.contains(key)) tx.erase_ahead(key);
+    for (const auto& [key, row] : rows) tx.write_ahead(key, row);
+    tx.has_made_address_index();
+    return {};
+  });
+}
+
+bool is_full(Transaction& tx, const IpAddress& block) { return tx.exists(keys::full_addresses(block_name(block))); }
+
+void set_full(Transaction& tx, const IpAddress& block) { tx.write(keys::full_addresses(block_name(block)), Record{}); }
+
+namespace {
+
+void set_not_full(Transaction& tx, const std::string& block) {
+  if (const std::string key = keys::full_addresses(block); tx.exists(key)) tx.erase(key);
+}
+
+}  // namespace
+
+void set_addresses(Transaction& tx, const AddressHolder& holder, const std::vector<std::string>& addresses) {
+  const char* const kind = holder.node.empty() ? kResources : kNodes;
+  const std::string& id = holder.node.empty() ? holder.resource_id : holder.node;
+  const std::string blocks_at = keys::address_blocks(holder.cluster_id);
+  Record all = tx.read(blocks_at).value_or(Record{});
+  const std::vector<std::string> before = all.list(kBlocks);
+  std::vector<std::string> blocks = before, kept;
+  std::map<std::string, std::vector<std::string>> wanted;
+  for (const std::string& text : addresses) {
+    const auto address = parse_ip(text);
+    if (!address) continue;
+    const std::string block = block_name(*address);
+    wanted[block].push_back(entry(*address, id));
+    if (!contains(blocks, block)) blocks.push_back(block);
+  }
+  std::vector<std::string> read;
+  for (const std::string& block : blocks) read.push_back(keys::addresses(block, holder.cluster_id));
+  tx.foresee(read);
+  for (const std::string& block : blocks) {
+    const std::string key = keys::addresses(block, holder.cluster_id);
+    const Record old = tx.read(key).value_or(Record{});
+    auto entries = old.list(kind);
+    if (std::erase_if(entries, [&](const std::string& each) { return each.substr(kIdAt) == id; }) > 0)
+      set_not_full(tx, block);
+    entries.insert(entries.end(), wanted[block].begin(), wanted[block].end());
+    Record row = old;
+    row.remove(kind);
+    if (!entries.empty()) row.set_list(kind, entries);
+    if (row.values.empty())
+      tx.erase(key);
+    else
+      kept.push_back(block);
+    if (!row.values.empty() && !(row == old)) tx.write(key, row);
+  }
+  if (kept == before) return;
+  all.set_list(kBlocks, kept);
+  tx.write(blocks_at, all);
+}
+
+void follow_address(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
+  const auto resource = tx.read(keys::reg_resource(cluster_id, resource_id));
+  if (!resource) return;
+  if (!is_address_type(resource->text("Type"))) return set_addresses(tx, {cluster_id, {}, resource_id}, {});
+  const auto parameters = tx.read(keys::reg_parameters(cluster_id, resource_id));
+  set_addresses(tx, {cluster_id, {}, resource_id}, {parameters ? parameters->text("Address") : std::string()});
+}
+
+void forget_addresses(Transaction& tx, const std::string& cluster_id) {
+  const auto all = tx.read(keys::address_blocks(cluster_id));
+  if (!all) return;
+  for (const std::string& block : all->list(kBlocks)) {
+    tx.erase(keys::addresses(block, cluster_id));
+    set_not_full(tx, block);
+  }
+  tx.erase(keys::address_blocks(cluster_id));
+}
+
+}  // namespace clus::model

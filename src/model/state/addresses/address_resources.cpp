@@ -1,0 +1,170 @@
+#include "model/state/addresses/address_resources.hpp"
+
+#include <algorithm>
+
+#include "model/keys.hpp"
+#include "model/state/objects/common_properties.hpp"
+#include "model/state/objects/objects.hpp"
+
+namespace clus::model {
+namespace {
+
+constexpr std::uint32_t kForNodes = 1, kForClients = 2;  // bits of CLUSTER_NETWORK_ROLE
+
+bool is_v6(const Record& resource) { return same_name(resource.text("Type"), "IPv6 Address"); }
+
+// The address, if it is of the resource's kind.
+std::optional<IpAddress> address_in(const Record& resource, const Record& parameters) {
+  const auto address = parse_ip(parameters.text("Address"));
+  return address && address->v6 == is_v6(resource) ? address : std::nullopt;
+}
+
+bool has_mask(const Record& resource, const Record& parameters) {
+  return is_v6(resource) ? parameters.number("PrefixLength") != 0
+                         : prefix_of(parameters.text("SubnetMask")).has_value();
+}
+
+// An address that hosts of the network can have.
+bool fits(const Subnet& subnet, const IpAddress& address) {
+  if (!subnet.contains(address) || why_no_host(address, subnet.prefix)) return false;
+  return address != subnet.network || host_numbers(subnet.network, subnet.prefix).first == 0;
+}
+
+}  // namespace
+
+// ---- networks -------------------------------------------------------------------------------------------------------
+
+const std::vector<AddressResources::Network>& AddressResources::networks() {
+  if (networks_) return *networks_;
+  networks_.emplace();
+  for (const auto& [key, network] : tx_.list(keys::reg_children(cluster_id_, "Networks")))
+    networks_->push_back(
+        {network.name, network.text("Name"), number_of(network, ObjectKind::Network, "Role"), subnet_of(network)});
+  return *networks_;
+}
+
+const AddressResources::Network* AddressResources::named(const std::string& name) {
+  for (const Network& network : networks())
+    if (same_name(network.name, name) || same_name(network.id, name)) return &network;
+  return nullptr;
+}
+
+// 6cacc0e left the old name in the resources when a network was renamed. Then the address tells which one is meant.
+const AddressResources::Network* AddressResources::network_of(const Record& parameters) {
+  const std::string name = parameters.text("Network");
+  const Network* const found = named(name);
+  if (found || name.empty()) return found;
+  const auto address = parse_ip(parameters.text("Address"));
+  for (const Network& network : networks())
+    if (address && network.subnet && network.subnet->contains(*address)) return &network;
+  return nullptr;
+}
+
+Error AddressResources::objection_to_role(const Record& network, std::uint32_t role) {
+  const std::uint32_t before = number_of(network, ObjectKind::Network, "Role");
+  if (role == before) return Error::None;
+  if ((role & kForClients) == 0) {
+    for (const auto& [key, resource] : tx_.list(keys::reg_children(cluster_id_, "Resources"))) {
+      if (!is_address_type(resource.text("Type"))) continue;
+      const auto parameters = tx_.read(keys::reg_parameters(cluster_id_, resource.name));
+      const Network* const used = parameters ? network_of(*parameters) : nullptr;
+      if (used && used->id == network.name) return Error::NetworkHasDependents;
+    }
+  }
+  if ((before & kForNodes) == 0 || (role & kForNodes) != 0) return Error::None;
+  const bool any_other = std::any_of(networks().begin(), networks().end(), [&](const Network& other) {
+    return other.id != network.name && (other.role & kForNodes) != 0;
+  });
+  return any_other ? Error::None : Error::LastInternalNetwork;
+}
+
+void follow_network_name(Transaction& tx, const std::string& cluster_id, const std::string& old_name,
+                         const std::string& new_name) {
+  for (const auto& [key, resource] : tx.list(keys::reg_children(cluster_id, "Resources"))) {
+    if (!is_address_type(resource.text("Type"))) continue;
+    const std::string at = keys::reg_parameters(cluster_id, resource.name);
+    auto parameters = tx.read(at);
+    if (!parameters || !same_name(parameters->text("Network"), old_name)) continue;
+    parameters->set_text("Network", new_name);
+    tx.write(at, *parameters);
+  }
+}
+
+// ---- addresses ------------------------------------------------------------------------------------------------------
+
+bool AddressResources::is_taken(const IpAddress& address, const std::string& resource_id, const IsOnline& is_online) {
+  const auto& holders = book_.holders(address);
+  return std::any_of(holders.begin(), holders.end(), [&](const AddressHolder& holder) {
+    if (holder.cluster_id == cluster_id_ && holder.resource_id == resource_id) return false;
+    return !holder.node.empty() || (is_online ? is_online(holder) : has_online(tx_, holder));
+  });
+}
+
+// By DHCP, or from the prefix of an IPv6 network. 6cacc0e left the latter empty when it created a cluster.
+bool AddressResources::is_leased(const Record& resource, const Record& parameters, const Network& network) {
+  if (!is_v6(resource)) return parameters.number("EnableDhcp") != 0;
+  const auto address = address_in(resource, parameters);
+  if (address) return *address == network.subnet->network && !fits(*network.subnet, *address);
+  const auto row = tx_.read(keys::run_resource(cluster_id_, resource.name));
+  return parameters.text("Address").empty() && row && row->number(value::kCore) != 0;
+}
+
+// The fixed address, or the lease that there is.
+bool AddressResources::is_usable(const Record& resource, const Record& parameters, const Network& network) {
+  const auto address = address_in(resource, parameters);
+  if (!address) return false;
+  if (parameters.number("OverrideAddressMatch") != 0) return !why_no_host(*address, address->bits());
+  return fits(*network.subnet, *address);
+}
+
+Error AddressResources::objection(const std::string& resource_id, const IsOnline& is_online) {
+  const auto resource = tx_.read(keys::reg_resource(cluster_id_, resource_id));
+  if (!resource || !is_address_type(resource->text("Type"))) return Error::None;
+  const Record parameters = tx_.read(keys::reg_parameters(cluster_id_, resource_id)).value_or(Record{});
+  const Network* const network = network_of(parameters);
+  if (!network || !network->subnet || (network->role & kForClients) == 0) return Error::NetworkNotFound;
+  const auto address = address_in(*resource, parameters);
+  const bool usable = is_usable(*resource, parameters, *network);
+  const bool is_free = usable && !is_taken(*address, resource_id, is_online);
+  if (is_leased(*resource, parameters, *network))
+    return is_free || book_.find_free(*network->subnet) ? Error::None : Error::AddressInUse;
+  if (!usable || !has_mask(*resource, parameters)) return Error::InvalidParameter;
+  return is_free ? Error::None : Error::AddressInUse;
+}
+
+Error AddressResources::objection_to_change(const Record& resource, const Record& before, const Record& after) {
+  if (!is_address_type(resource.text("Type"))) return Error::None;
+  const auto is_new = [&](const char* value) {
+    return !after.text(value).empty() && after.text(value) != before.text(value);
+  };
+  if (is_new("SubnetMask") && !prefix_of(after.text("SubnetMask"))) return Error::InvalidParameter;
+  if (is_new("Network") && !named(after.text("Network"))) return Error::NetworkNotFound;
+  if (!is_new("Address")) return Error::None;
+  const auto address = address_in(resource, after);
+  if (!address || why_no_host(*address, address->bits())) return Error::InvalidParameter;
+  const bool leased = after.number("EnableDhcp") != 0;
+  return !leased && is_taken(*address, resource.name, {}) ? Error::AddressInUse : Error::None;
+}
+
+void AddressResources::lease(const std::string& resource_id) {
+  const auto resource = tx_.read(keys::reg_resource(cluster_id_, resource_id));
+  const std::string at = keys::reg_parameters(cluster_id_, resource_id);
+  auto parameters = tx_.read(at);
+  if (!resource || !parameters || !is_address_type(resource->text("Type"))) return;
+  const Network* const network = network_of(*parameters);
+  if (!network || !network->subnet || !is_leased(*resource, *parameters, *network)) return;
+  const Record before = *parameters;
+  const auto address = address_in(*resource, *parameters);
+  if (!is_usable(*resource, *parameters, *network) || is_taken(*address, resource_id, {})) {
+    const std::string leased = book_.take_free(*network->subnet);
+    parameters->set_text("Address", leased);
+    book_.add(leased, {cluster_id_, {}, resource_id});
+  }
+  if (!is_v6(*resource)) {
+    parameters->set_text("DhcpAddress", parameters->text("Address"));
+    parameters->set_text("DhcpSubnetMask", netmask(network->subnet->prefix));
+  }
+  if (!(*parameters == before)) tx_.write(at, *parameters);
+}
+
+}  // namespace clus::model

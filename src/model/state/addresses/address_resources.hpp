@@ -1,0 +1,58 @@
+#pragma once
+// Resources that are an IP address: which addresses work, and the networks that they need.
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/state/addresses/addresses.hpp"
+#include "model/transaction.hpp"
+
+namespace clus::model {
+
+// The addresses of one cluster within a transaction. It reads what it needs once.
+class AddressResources {
+ public:
+  AddressResources(Transaction& tx, const std::string& cluster_id) : tx_(tx), cluster_id_(cluster_id), book_(tx) {}
+
+  // Returns whether another resource has its address online. By default its row says so.
+  using IsOnline = std::function<bool(const AddressHolder&)>;
+
+  // Why a resource cannot come online. InvalidParameter: its address or mask is missing, malformed or of another subnet;
+  // NetworkNotFound: it names no network, or one that has no clients; AddressInUse: a node or an online resource of any cluster has the
+  // address, or there is none left to lease.
+  Error objection(const std::string& resource_id, const IsOnline& is_online = {});
+
+  // Why new private properties of a resource are refused, as far as they are wrong whatever is set later. The same errors.
+  Error objection_to_change(const Record& resource, const Record& before, const Record& after);
+
+  // Gives an address to a resource that leases one, when it has come online.
+  void lease(const std::string& resource_id);
+
+  // Why a network cannot have a role. NetworkHasDependents: resources need its clients; LastInternalNetwork: the nodes have no other.
+  Error objection_to_role(const Record& network, std::uint32_t role);
+
+ private:
+  struct Network {
+    std::string id, name;
+    std::uint32_t role = 0;
+    std::optional<Subnet> subnet;
+  };
+  const std::vector<Network>& networks();
+  const Network* named(const std::string& name);
+  const Network* network_of(const Record& parameters);
+  bool is_leased(const Record& resource, const Record& parameters, const Network& network);
+  bool is_usable(const Record& resource, const Record& parameters, const Network& network);
+  bool is_taken(const IpAddress& address, const std::string& resource_id, const IsOnline& is_online);
+
+  Transaction& tx_;
+  const std::string cluster_id_;
+  AddressBook book_;
+  std::optional<std::vector<Network>> networks_;
+};
+
+// Resources name their network: they follow when it gets another name.
+void follow_network_name(Transaction& tx, const std::string& cluster_id, const std::string& old_name,
+                         const std::string& new_name);
+
+}  // namespace clus::model

@@ -1,0 +1,228 @@
+#include "model/state/addresses/addresses.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "model/keys.hpp"
+#include "model/state/objects/objects.hpp"
+#include "model/state/standing.hpp"
+
+namespace clus::model {
+namespace {
+
+bool any_fixed(const Plan& plan) {
+  return std::any_of(plan.addresses.begin(), plan.addresses.end(),
+                     [](const Address& address) { return !address.dhcp; });
+}
+
+}  // namespace
+
+bool has_online(Transaction& tx, const AddressHolder& holder) {
+  if (!holder.node.empty()) return true;
+  const auto cluster = tx.read(keys::cluster(holder.cluster_id));
+  if (!cluster || !is_seen(*cluster)) return false;
+  const auto row = tx.read(keys::run_resource(holder.cluster_id, holder.resource_id));
+  return row && row->number(value::kState) == static_cast<std::uint32_t>(ResourceState::Online);
+}
+
+bool Subnet::contains(const IpAddress& address) const {
+  return address.v6 == network.v6 && network_of(address, prefix) == network;
+}
+
+std::optional<Subnet> subnet_of(const Record& network) {
+  for (const auto& [addresses, prefixes] :
+       {std::pair("IPv4Addresses", "IPv4PrefixLengths"), std::pair("IPv6Addresses", "IPv6PrefixLengths")}) {
+    const auto address = network.list(addresses), prefix = network.list(prefixes);
+    if (address.empty() || prefix.empty()) continue;
+    const auto ip = parse_ip(address.front());
+    const auto length = static_cast<std::uint32_t>(std::strtoul(prefix.front().c_str(), nullptr, 10));
+    if (ip && length <= ip->bits()) return Subnet{*ip, length};
+  }
+  return std::nullopt;
+}
+
+// ---- the book -------------------------------------------------------------------------------------------------------
+
+namespace {
+
+constexpr std::uint32_t kBlockSize = 256;
+constexpr std::uint32_t kHighest = 0xFFFE;  // host number: in large networks those above are tried last
+
+}  // namespace
+
+bool AddressBook::has_index() {
+  if (!has_index_) {
+    has_index_ = tx_.has_address_index();
+    if (!*has_index_) take_over(read_all_holders(tx_));
+  }
+  return *has_index_;
+}
+
+void AddressBook::take_over(const AddressHolders& found) {
+  for (const auto& [address, holders] : found) {
+    auto& known = holders_[address];
+    known.insert(known.end(), holders.begin(), holders.end());
+  }
+}
+
+void AddressBook::add(const std::string& address, const AddressHolder& holder) {
+  if (const auto ip = parse_ip(address)) holders_[*ip].push_back(holder);
+}
+
+void AddressBook::know(const IpAddress& address) {
+  if (has_index() && known_.insert(block_of(address)).second) take_over(read_holders(tx_, block_of(address)));
+}
+
+// Once for each block.
+bool AddressBook::is_in_full_block(const IpAddress& address) {
+  if (!has_index()) return false;
+  const auto [found, is_new] = full_.try_emplace(block_of(address), false);
+  if (is_new) found->second = is_full(tx_, found->first);
+  return found->second;
+}
+
+const std::vector<AddressHolder>& AddressBook::holders(const IpAddress& address) {
+  static const std::vector<AddressHolder> kNone;
+  know(address);
+  const auto found = holders_.find(address);
+  return found == holders_.end() ? kNone : found->second;
+}
+
+std::optional<IpAddress> AddressBook::find_free(const Subnet& subnet) {
+  const HostNumbers numbers = host_numbers(subnet.network, subnet.prefix);
+  const std::uint32_t below = std::min(numbers.last, kHighest) - numbers.first;
+  std::uint32_t& tried = tried_[{subnet.network, subnet.prefix}];
+  for (; tried <= numbers.last - numbers.first; ++tried) {
+    const bool falls = tried <= below;
+    const std::uint32_t number = falls ? numbers.first + below - tried : numbers.first + tried;
+    const IpAddress address = host_at(subnet.network, number);
+    if (is_in_full_block(address)) {
+      const std::uint32_t at = number % kBlockSize;
+      tried += falls ? std::min(at, below - tried) : kBlockSize - 1 - at;
+      continue;
+    }
+    know(address);
+    if (!holders_.contains(address)) return address;
+  }
+  bool passed_over = false;  // blocks that were said to be full, perhaps wrongly
+  for (auto& [block, full] : full_) passed_over = std::exchange(full, false) || passed_over;
+  if (!passed_over) return std::nullopt;
+  tried = 0;
+  return find_free(subnet);
+}
+
+bool AddressBook::is_taken_up(const IpAddress& block) const {
+  const auto first = holders_.lower_bound(block), end = holders_.upper_bound(host_at(block, kBlockSize - 1));
+  return std::distance(first, end) == kBlockSize;
+}
+
+// The addresses of a block are taken from the highest to the lowest.
+std::string AddressBook::take_free(const Subnet& subnet) {
+  const auto address = find_free(subnet);
+  if (!address) return {};
+  holders_[*address];
+  if (has_index() && *address == block_of(*address) && is_taken_up(*address)) set_full(tx_, *address);
+  return ip_text(*address);
+}
+
+// ---- of a cluster that is being created -----------------------------------------------------------------------------
+
+Foreseen foreseen_addresses(const Plan& plan) {
+  Foreseen foreseen;
+  std::set<IpAddress> blocks;
+  for (const Plan::Network& network : plan.networks) {
+    const auto ip = parse_ip(network.address);
+    if (ip) blocks.insert(block_of(host_at(*ip, std::min(host_numbers(*ip, network.prefix).last, kHighest))));
+  }
+  for (const IpAddress& block : blocks) foresee_holders(foreseen, block);
+  return foreseen;
+}
+
+PlannedAddresses plan_addresses(Transaction& tx, const Plan& plan) {
+  AddressBook book(tx);
+  for (const Address& address : plan.addresses)
+    if (!address.dhcp) book.add(address.text, {plan.cluster_id, {}, {}});
+  const auto take = [&](const std::string& network, std::uint32_t prefix) {
+    const auto ip = parse_ip(network);
+    return ip ? book.take_free({*ip, prefix}) : std::string();
+  };
+  PlannedAddresses planned;
+  for (const Address& address : plan.addresses)
+    planned.leases.push_back(address.dhcp ? take(address.network, address.prefix) : std::string());
+  for (std::size_t node = 0; node < plan.nodes.size(); ++node)
+    for (const Plan::Network& network : plan.networks)
+      planned.interfaces.push_back(take(network.address, network.prefix));
+  return planned;
+}
+
+Result<std::map<std::size_t, std::string>> addresses_in_use(Context context, const Plan& plan) {
+  std::map<std::size_t, std::string> in_use;
+  if (!any_fixed(plan)) return in_use;
+  const Status read = inspect(context, {std::string(keys::kSeq)}, [&](Transaction& tx) -> Status {
+    in_use.clear();
+    AddressBook book(tx);
+    for (std::size_t i = 0; i < plan.addresses.size(); ++i) {
+      const auto ip = plan.addresses[i].dhcp ? std::nullopt : parse_ip(plan.addresses[i].text);
+      if (!ip) continue;
+      for (const AddressHolder& holder : book.holders(*ip)) {
+        if (holder.cluster_id == plan.cluster_id || !has_online(tx, holder)) continue;
+        const auto cluster = tx.read(keys::cluster(holder.cluster_id));
+        if (cluster && is_seen(*cluster)) in_use.emplace(i, cluster->text(value::kName));
+      }
+    }
+    return {};
+  });
+  if (!read) return read.error();
+  return in_use;
+}
+
+// ---- of clusters that are there -------------------------------------------------------------------------------------
+
+Result<std::optional<AddressHolder>> find_holder(Context context, const IpAddress& address) {
+  std::optional<AddressHolder> found;
+  const Status read = inspect(context, {std::string(keys::kSeq)}, [&](Transaction& tx) -> Status {
+    found.reset();
+    AddressBook book(tx);
+    for (const AddressHolder& holder : book.holders(address)) {
+      const auto cluster = tx.read(keys::cluster(holder.cluster_id));
+      if (!cluster || !is_seen(*cluster)) continue;
+      const bool answers = has_online(tx, holder);
+      if (!found || answers) found = holder;
+      if (answers) break;
+    }
+    return {};
+  });
+  if (!read) return read.error();
+  return found;
+}
+
+void give_addresses(Transaction& tx, const std::string& cluster_id) {
+  AddressBook book(tx);
+  auto interfaces = tx.list(keys::reg_children(cluster_id, "NetworkInterfaces"));
+  const auto node_of = [](const auto& interface) {
+    return std::strtoul(interface.second.text("Node").c_str(), nullptr, 10);
+  };
+  std::stable_sort(interfaces.begin(), interfaces.end(),
+                   [&](const auto& a, const auto& b) { return node_of(a) < node_of(b); });
+  for (auto& [key, interface] : interfaces) {
+    if (has_address(interface)) continue;
+    const auto network = tx.read(keys::reg(cluster_id, "Networks\\" + interface.text("Network")));
+    const auto subnet = network ? subnet_of(*network) : std::nullopt;
+    const std::string address = subnet ? book.take_free(*subnet) : std::string();
+    const auto node = tx.read(keys::reg(cluster_id, "Nodes\\" + interface.text("Node")));
+    auto host = node ? tx.read(keys::host(node->text("NodeName"))) : std::nullopt;
+    if (!host || host->text(value::kCluster) != cluster_id || (address.empty() && was_given_addresses(interface)))
+      continue;
+    set_address(interface, address);
+    tx.write(key, interface);
+    if (address.empty()) continue;
+    auto addresses = host->list(value::kAddresses);
+    addresses.push_back(address);
+    host->set_list(value::kAddresses, addresses);
+    tx.write(keys::host(node->text("NodeName")), *host);
+    set_addresses(tx, {cluster_id, host->name, {}}, addresses);
+  }
+}
+
+}  // namespace clus::model

@@ -1,0 +1,158 @@
+#include "model/state/groups/group_rows.hpp"
+
+#include <cstdlib>
+#include <string>
+#include <vector>
+
+#include "model/state/objects/objects.hpp"
+#include "model/state/resources/resource_rows.hpp"
+
+namespace clus::model {
+namespace {
+
+using failover::NodeNumber;
+using failover::Place;
+using State = Place::State;
+
+std::vector<NodeNumber> numbers(const std::vector<std::string>& texts) {
+  std::vector<NodeNumber> found;
+  for (const std::string& text : texts)
+    if (const auto number = static_cast<NodeNumber>(std::strtoul(text.c_str(), nullptr, 10))) found.push_back(number);
+  return found;
+}
+
+// 0 is not stored.
+void put_number(Record& row, const char* value, std::uint32_t number) {
+  if (number != 0)
+    row.set_number(value, number);
+  else
+    row.remove(value);
+}
+
+void put_nodes(Record& row, const char* value, const std::vector<NodeNumber>& nodes) {
+  std::vector<std::string> texts;
+  for (const NodeNumber node : nodes) texts.push_back(std::to_string(node));
+  if (texts.empty())
+    row.remove(value);
+  else
+    row.set_list(value, texts);
+}
+
+void put_tally(Record& row, const failover::Tally& tally) {
+  put_number(row, value::kFailures, tally.count);
+  put_time(row, value::kFailuresSince, tally.since_ms);
+}
+failover::Tally tally_in(const Record& row) {
+  return {row.number(value::kFailures), time_in(row, value::kFailuresSince)};
+}
+
+State state_in(const Record& row) {
+  if (row.number(value::kLost) != 0) return State::Lost;
+  if (row.number(value::kMoveTo) != 0) return State::Moving;
+  if (row.number(value::kStays) != 0) return State::Staying;
+  return row.number(value::kReturnTo) != 0 ? State::Arriving : State::Settled;
+}
+
+}  // namespace
+
+std::int64_t time_in(const Record& row, const char* value) { return static_cast<std::int64_t>(row.big(value)); }
+
+void put_time(Record& row, const char* value, std::int64_t time_ms) {
+  if (time_ms != 0)
+    row.set_big(value, static_cast<std::uint64_t>(time_ms));
+  else
+    row.remove(value);
+}
+
+// ---- settings -------------------------------------------------------------------------------------------------------
+
+void read_settings(failover::Group& group, const Record& key) {
+  group.id = key.name;
+  group.name = key.text("Name");
+  group.preferred = numbers(key.list("PreferredOwners"));
+  group.failovers_allowed = key.number("FailoverThreshold", group.failovers_allowed);
+  group.failover_period_h = key.number("FailoverPeriod", group.failover_period_h);
+  group.goes_back = key.number("AutoFailbackType") == 1;
+  group.back_from_h = key.number("FailbackWindowStart", group.back_from_h);
+  group.back_to_h = key.number("FailbackWindowEnd", group.back_to_h);
+  group.priority = key.number("Priority", group.priority);
+  group.locked = key.number("LockedFromMoving") == 1;
+  group.persistent_state = key.number("PersistentState");
+}
+
+void read_settings(failover::Resource& resource, const Record& key) {
+  resource.id = key.name;
+  resource.name = key.text("Name");
+  resource.type = key.text("Type");
+  resource.possible = numbers(key.list("PossibleOwners"));
+  const std::uint32_t action = key.number("RestartAction", static_cast<std::uint32_t>(resource.action));
+  if (action <= static_cast<std::uint32_t>(failover::RestartAction::Failover))
+    resource.action = static_cast<failover::RestartAction>(action);
+  resource.restarts = key.number("RestartThreshold", resource.restarts);
+  resource.restart_period_ms = key.number("RestartPeriod", resource.restart_period_ms);
+  resource.restart_delay_ms = key.number("RestartDelay", resource.restart_delay_ms);
+  resource.retry_ms = key.number("RetryPeriodOnFailure", resource.retry_ms);
+  resource.pending_limit_ms = key.number("PendingTimeout", resource.pending_limit_ms);
+  resource.persistent_state = key.number("PersistentState");
+}
+
+// ---- running --------------------------------------------------------------------------------------------------------
+
+Place read_place(const Record& row) {
+  Place::Memory memory;
+  memory.away = row.number(value::kAway) != 0;
+  memory.failed_on = numbers(row.list(value::kFailedOn));
+  memory.drained_from = row.number(value::kDrainedFrom);
+  memory.exempt_on = row.number(value::kExempt);
+  memory.activated_on = row.number(value::kActivatedOn);
+  memory.held = row.number(value::kHeld) != 0;
+  return {state_in(row), row.number(value::kOwner), row.number(value::kMoveTo), row.number(value::kReturnTo),
+          std::move(memory)};
+}
+
+void write_place(Record& row, const Place& place) {
+  row.set_number(value::kOwner, place.owner());
+  put_number(row, value::kLost, place.state() == State::Lost ? 1 : 0);
+  put_number(row, value::kStays, place.state() == State::Staying ? 1 : 0);
+  put_number(row, value::kMoveTo, place.target());
+  put_number(row, value::kReturnTo, place.source());
+  const Place::Memory& memory = place.memory();
+  put_number(row, value::kAway, memory.away ? 1 : 0);
+  put_nodes(row, value::kFailedOn, memory.failed_on);
+  put_number(row, value::kDrainedFrom, memory.drained_from);
+  put_number(row, value::kExempt, memory.exempt_on);
+  put_number(row, value::kActivatedOn, memory.activated_on);
+  put_number(row, value::kHeld, memory.held ? 1 : 0);
+}
+
+void read_running(failover::Group& group, const Record& row) {
+  group.place = read_place(row);
+  group.failovers = tally_in(row);
+  group.online_since_ms = time_in(row, value::kOnlineSince);
+}
+
+void write_running(Record& row, const failover::Group& group) {
+  write_place(row, group.place);
+  put_tally(row, group.failovers);
+  put_time(row, value::kOnlineSince, group.online_since_ms);
+}
+
+void read_running(failover::Resource& resource, const Record& row) {
+  resource.wanted = row.number(value::kWanted) != 0;
+  resource.state = resource_state(row);
+  resource.status = from_win32(row.number(value::kStatus));
+  resource.due_ms = time_in(row, value::kDue);
+  resource.failures = tally_in(row);
+  resource.restarting = row.number(value::kRestarting) != 0;
+}
+
+void write_running(Record& row, const failover::Resource& resource) {
+  row.set_number(value::kState, static_cast<std::uint32_t>(resource.state));
+  row.set_number(value::kStatus, to_win32(resource.status));
+  put_time(row, value::kDue, resource.due_ms);
+  put_tally(row, resource.failures);
+  put_number(row, value::kWanted, resource.wanted ? 1 : 0);
+  put_number(row, value::kRestarting, resource.restarting ? 1 : 0);
+}
+
+}  // namespace clus::model

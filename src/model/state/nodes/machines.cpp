@@ -1,0 +1,69 @@
+#include "model/state/nodes/machines.hpp"
+
+#include "base/cause.hpp"
+#include "model/keys.hpp"
+#include "model/state/nodes/node_rows.hpp"
+
+namespace clus::model {
+namespace {
+
+constexpr char kAliveMachine[] = "Machine", kAliveVersion[] = "Version", kAliveFormat[] = "Format";
+
+}  // namespace
+
+std::string encode_alive(const std::string& machine, const Alive& alive) {
+  Record record{machine, {}};
+  record.set_text(kAliveMachine, alive.machine_id);
+  record.set_text(value::kBoot, alive.boot);
+  record.set_text(kAliveVersion, alive.version);
+  record.set_number(kAliveFormat, alive.format);
+  return encode(record);
+}
+
+Presence presence_of(Transaction& tx, const std::string& machine) {
+  const std::string alive = keys::alive(machine), arrived = keys::arrived(machine);
+  tx.foresee({alive, arrived});
+  tx.rely_on(alive);
+  Presence presence{.arrived = tx.rely_on(arrived)};
+  if (const auto record = tx.read(alive))
+    presence.alive = Alive{record->text(kAliveMachine), record->text(value::kBoot), record->text(kAliveVersion),
+                           record->number(kAliveFormat)};
+  return presence;
+}
+
+Result<Presence> find_presence(Context context, const std::string& machine) {
+  Presence presence;
+  const auto read = [&](Transaction& tx) {
+    presence = presence_of(tx, machine);
+    return Status();
+  };
+  const Status done = inspect(context, {}, read, {{keys::alive(machine), keys::arrived(machine)}, {}});
+  if (!done) return done.error();
+  return presence;
+}
+
+std::string why_absent(const std::string& machine, const Presence& presence) {
+  if (presence.arrived == 0) return machine + " is no machine of the site. \"clusnode status\" lists them.";
+  return "The machine " + machine + " does not answer. Start it and its clusnode daemon, and check its network.";
+}
+
+bool is_of_machines(Transaction& tx, const std::string& cluster_id) {
+  const auto cluster = tx.read(keys::cluster(cluster_id));
+  return cluster && cluster->number(value::kOfMachines) != 0;
+}
+
+bool try_to_rise(Transaction& tx, const std::string& cluster_id, std::uint32_t number, Record& row) {
+  if (is_of_machines(tx, cluster_id)) {
+    const std::string machine = tx.read(keys::reg(cluster_id, node_path(number))).value_or(Record{}).text("NodeName");
+    const Presence presence = presence_of(tx, machine);
+    if (!presence.alive) {
+      cause::keep(Error::NodeUnreachable, why_absent(machine, presence));
+      return false;
+    }
+    row.set_text(value::kBoot, presence.alive->boot_mark());
+  }
+  set_state(row, NodeState::Up, 0);
+  return true;
+}
+
+}  // namespace clus::model

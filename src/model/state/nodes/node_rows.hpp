@@ -1,0 +1,30 @@
+#pragma once
+// The run-time row of a node.
+#include <string>
+
+#include "model/state/objects/objects.hpp"
+
+namespace clus::model {
+
+inline NodeState state_of(const Record& row) { return static_cast<NodeState>(row.number(value::kState)); }
+
+inline void set_state(Record& row, NodeState state, std::int64_t due_ms) {
+  row.set_number(value::kState, static_cast<std::uint32_t>(state));
+  row.set_big(value::kDue, static_cast<std::uint64_t>(due_ms));
+}
+
+// The vote that a node has now, whatever its weight: 1, unless its row says something else.
+inline std::uint32_t vote_in(const Record& row) { return row.number(value::kVote, 1); }
+
+inline void set_vote(Record& row, std::uint32_t vote) {
+  if (vote == 1) row.remove(value::kVote);
+  else row.set_number(value::kVote, vote);
+}
+
+inline std::string node_path(std::uint32_t number) { return "Nodes\\" + std::to_string(number); }
+
+inline std::uint32_t number_at(const std::string& run_node_key) {
+  return static_cast<std::uint32_t>(std::stoul(run_node_key.substr(run_node_key.rfind('/') + 1)));
+}
+
+}  // namespace clus::model

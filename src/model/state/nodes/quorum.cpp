@@ -1,0 +1,198 @@
+#include "model/state/nodes/quorum.hpp"
+
+#include <algorithm>
+
+#include "membership/quorum.hpp"
+#include "model/keys.hpp"
+#include "model/state/nodes/node_rows.hpp"
+#include "model/state/objects/objects.hpp"
+#include "model/state/nodes/witness.hpp"
+
+namespace clus::model {
+namespace {
+
+constexpr char kYields[] = "LowerQuorumPriorityNodeID", kWeight[] = "NodeWeight";
+
+struct Voter {
+  std::uint32_t number = 0;
+  std::string key;              // of its row
+  Record row;
+  std::uint32_t weight = 1;     // as configured
+  bool up = false;
+};
+
+// The nodes of a cluster, its witness and its rules, as they stand in one transaction.
+class Votes {
+ public:
+  Votes(Transaction& tx, const std::string& cluster_id) : tx_(tx), cluster_id_(cluster_id) {
+    for (auto& [key, row] : tx.list(keys::run_nodes(cluster_id))) {
+      const auto node = tx.read(keys::reg(cluster_id, node_path(number_at(key))));
+      voters_.push_back({number_at(key), key, row, node ? std::min(node->number(kWeight, 1), 1U) : 0, state_of(row) == NodeState::Up});
+    }
+    row_ = tx.read(keys::run_quorum(cluster_id)).value_or(Record{});
+    read_witness();
+    read_rules();
+  }
+
+  std::vector<Voter>& voters() { return voters_; }
+  bool lost() const { return row_.number(value::kNoQuorum) != 0; }
+
+  // By the votes there are.
+  bool majority() const { return membership::decides(standing(), nodes(), witness_); }
+
+  QuorumChange count() { return take(membership::count(standing(), nodes(), witness_, rules_)); }
+  QuorumChange recount() { return lost() ? count() : take(membership::recount(standing(), nodes(), witness_, rules_)); }
+  QuorumChange force() {
+    rules_.dynamic = true;
+    return take(membership::recount(standing(), nodes(), witness_, rules_));
+  }
+
+  // False: there is no such voter.
+  bool lose(const std::string& voter, VoterLoss loss) {
+    if (witness_.configured && witness_of(tx_, cluster_id_) == voter) {
+      (loss == VoterLoss::Down ? witness_.up : witness_.configured) = false;
+      return true;
+    }
+    const auto found = std::find_if(voters_.begin(), voters_.end(), [&](const Voter& each) { return std::to_string(each.number) == voter; });
+    if (found == voters_.end()) return false;
+    if (loss == VoterLoss::Down) found->up = false;
+    else voters_.erase(found);
+    return true;
+  }
+
+ private:
+  std::vector<membership::Vote> nodes() const {
+    std::vector<membership::Vote> nodes;
+    for (const Voter& voter : voters_) nodes.push_back({voter.weight, voter.up});
+    return nodes;
+  }
+
+  membership::Electorate standing() const {
+    membership::Electorate votes;
+    for (const Voter& voter : voters_) votes.nodes.push_back(vote_in(voter.row));
+    votes.witness = witness_.configured && row_.number(value::kWitnessVote) != 0;
+    return votes;
+  }
+
+  QuorumChange take(const membership::Count& counted) {
+    const bool had = !lost();
+    for (std::size_t i = 0; i < voters_.size(); ++i) give(voters_[i], counted.votes.nodes[i]);
+    Record row = row_;
+    set(row, value::kWitnessVote, counted.votes.witness);
+    set(row, value::kNoQuorum, !counted.quorum);
+    if (had != counted.quorum) note_witness(row, !counted.quorum);
+    if (!(row == row_)) tx_.write(keys::run_quorum(cluster_id_), row);
+    if (had == counted.quorum) return QuorumChange::None;
+    return counted.quorum ? QuorumChange::Regained : QuorumChange::Lost;
+  }
+
+  // Without quorum its resource is offline, and this alone tells that it had failed, and when it is tried again.
+  void note_witness(Record& row, bool lost) const {
+    row.remove(value::kWitnessLost);
+    row.remove(value::kDue);
+    if (!lost || !witness_.configured || witness_.up) return;
+    row.set_number(value::kWitnessLost, 1);
+    row.set_big(value::kDue, witness_due_);
+  }
+
+  void read_witness() {
+    const std::string id = witness_of(tx_, cluster_id_);
+    const auto resource = id.empty() ? std::nullopt : tx_.read(keys::run_resource(cluster_id_, id));
+    if (!resource) return;
+    witness_.configured = true;
+    // One that is only offline for now, as all is without quorum, is there to be taken.
+    const bool failed = resource->number(value::kState) == static_cast<std::uint32_t>(ResourceState::Failed);
+    witness_.up = lost() ? row_.number(value::kWitnessLost) == 0 : !failed;
+    witness_due_ = resource->big(value::kDue);
+  }
+
+  void read_rules() {
+    const auto root = tx_.read(keys::reg(cluster_id_, ""));
+    const auto choice = tx_.read(keys::reg(cluster_id_, quorum_key::kPath));
+    if (choice && choice->number(quorum_key::kType) == quorum_type::kLegacy) rules_.kind = membership::QuorumKind::DiskOnly;
+    rules_.dynamic = !root || root->number(kDynamicQuorum, 1) != 0;
+    const std::uint32_t yields = root ? root->number(kYields) : 0;
+    for (std::size_t i = 0; i < voters_.size(); ++i)
+      if (voters_[i].number == yields) rules_.yields = i;
+  }
+
+  void give(Voter& voter, std::uint32_t vote) {
+    if (vote_in(voter.row) == vote) return;
+    set_vote(voter.row, vote);
+    tx_.write(voter.key, voter.row);
+  }
+
+  static void set(Record& row, const char* value, bool on) {
+    if ((row.number(value) != 0) == on) return;
+    if (on) row.set_number(value, 1);
+    else row.remove(value);
+  }
+
+  Transaction& tx_;
+  const std::string& cluster_id_;
+  std::vector<Voter> voters_;
+  Record row_;
+  membership::Witness witness_;
+  std::uint64_t witness_due_ = 0;      // when its resource, which has failed, is tried again
+  membership::VoteRules rules_;
+};
+
+}  // namespace
+
+bool has_quorum(Transaction& tx, const std::string& cluster_id) {
+  const auto row = tx.read(keys::run_quorum(cluster_id));
+  return !row || row->number(value::kNoQuorum) == 0;
+}
+
+bool witness_votes(Transaction& tx, const std::string& cluster_id) {
+  const auto row = tx.read(keys::run_quorum(cluster_id));
+  return row && row->number(value::kWitnessVote) != 0;
+}
+
+QuorumChange count_votes(Transaction& tx, const std::string& cluster_id) { return Votes(tx, cluster_id).count(); }
+
+QuorumChange recount_votes(Transaction& tx, const std::string& cluster_id) { return Votes(tx, cluster_id).recount(); }
+
+QuorumChange force_votes(Transaction& tx, const std::string& cluster_id) { return Votes(tx, cluster_id).force(); }
+
+bool decides_votes(std::string_view path, std::string_view value) {
+  if (path.empty()) return same_name(value, kDynamicQuorum) || same_name(value, kYields);
+  if (same_name(path, quorum_key::kPath)) return same_name(value, quorum_key::kResource) || same_name(value, quorum_key::kType);
+  const auto cut = path.find('\\');
+  return same_name(path.substr(0, cut), "Nodes") && cut != std::string_view::npos &&
+         path.find('\\', cut + 1) == std::string_view::npos && same_name(value, kWeight);
+}
+
+Result<bool> keeps_quorum_without(Context context, const std::string& cluster_id, const std::string& voter, VoterLoss loss) {
+  bool kept = false;
+  const Status read = inspect(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+    Votes votes(tx, cluster_id);
+    if (!votes.lose(voter, loss)) return Error::InvalidParameter;
+    kept = votes.majority();
+    return {};
+  });
+  if (!read) return read.error();
+  return kept;
+}
+
+std::vector<std::uint32_t> nodes_to_lose(Transaction& tx, const std::string& cluster_id) {
+  Votes votes(tx, cluster_id);
+  std::vector<Voter*> up;
+  for (auto voter = votes.voters().rbegin(); voter != votes.voters().rend(); ++voter)
+    if (voter->up) up.push_back(&*voter);
+  const auto keeps_majority_without = [&](std::size_t count) {
+    for (std::size_t i = 0; i < up.size(); ++i) up[i]->up = i >= count;
+    return votes.majority();
+  };
+  std::size_t fewest = 0, most = up.size();
+  while (fewest < most) {
+    const std::size_t middle = fewest + (most - fewest) / 2;
+    if (keeps_majority_without(middle)) fewest = middle + 1;
+    else most = middle;
+  }
+  std::vector<std::uint32_t> lost;
+  for (std::size_t i = 0; i < fewest; ++i) lost.push_back(up[i]->number);
+  return lost;
+}
+
+}  // namespace clus::model

@@ -1,0 +1,289 @@
+#include "model/state/objects/objects.hpp"
+
+#include <algorithm>
+
+#include "base/ip_address.hpp"
+#include "base/text.hpp"
+#include "model/keys.hpp"
+#include "model/state/groups/group_rows.hpp"
+#include "model/state/objects/object_names.hpp"
+
+namespace clus::model {
+namespace {
+
+std::string path(const char* parent, const std::string& child) { return std::string(parent) + '\\' + child; }
+
+std::string numbered(const std::string& name, std::size_t index) {
+  return index == 0 ? name : name + " " + std::to_string(index + 1);
+}
+
+void write_group(Transaction& tx, const Plan& plan, const std::string& id, const char* name, std::uint32_t type,
+                 const std::vector<std::string>& contains, std::uint32_t owner) {
+  Record key{id, {}};
+  key.set_text("Name", name);
+  key.set_number("GroupType", type);
+  key.set_number("PersistentState", 1);
+  key.set_list("Contains", contains);
+  write_object(tx, plan.cluster_id, "Groups", key);
+  Record row;
+  write_place(row, failover::Place(owner));
+  tx.write(keys::run_group(plan.cluster_id, id), row);
+}
+
+struct Made {
+  ResourceState state = ResourceState::Online;
+  Error status = Error::None;
+  bool core = true;
+};
+
+void write_resource(Transaction& tx, const Plan& plan, const std::string& id, const std::string& name, const char* type,
+                    const Record& parameters, const Made& made) {
+  Record key{id, {}};
+  key.set_text("Name", name);
+  key.set_text("Type", type);
+  key.set_number("PersistentState", 1);
+  write_object(tx, plan.cluster_id, "Resources", key);
+  tx.write(keys::reg(plan.cluster_id, path("Resources", id) + "\\Parameters"), parameters);
+  Record row;
+  row.set_number(value::kState, static_cast<std::uint32_t>(made.state));
+  row.set_number(value::kStatus, to_win32(made.status));
+  row.set_number(value::kWanted, 1);
+  row.set_text(value::kGroup, made.core ? plan.core_group_id : plan.storage_group_id);
+  if (made.core) row.set_number(value::kCore, 1);
+  tx.write(keys::run_resource(plan.cluster_id, id), row);
+}
+
+Made made_with(Error status) {
+  return {status == Error::None ? ResourceState::Online : ResourceState::Failed, status, true};
+}
+
+void write_address(Transaction& tx, const Plan& plan, std::size_t index, Error status) {
+  const Address& address = plan.addresses[index];
+  Record parameters{"Parameters", {}};
+  const std::string lease = address.dhcp && index < plan.given.leases.size() ? plan.given.leases[index] : std::string();
+  parameters.set_text("Address", address.dhcp ? lease : address.text);
+  for (std::size_t n = 0; n < plan.networks.size(); ++n)
+    if (plan.networks[n].address == address.network && plan.networks[n].prefix == address.prefix)
+      parameters.set_text("Network", "Cluster Network " + std::to_string(n + 1));
+  if (address.v6) {
+    parameters.set_number("PrefixLength", address.prefix);
+  } else {
+    parameters.set_text("SubnetMask", netmask(address.prefix));
+    parameters.set_number("EnableDhcp", address.dhcp ? 1 : 0);
+    if (!lease.empty()) {
+      parameters.set_text("DhcpAddress", lease);
+      parameters.set_text("DhcpSubnetMask", netmask(address.prefix));
+    }
+  }
+  write_resource(tx, plan, plan.address_ids[index], address_resource_name(plan, index),
+                 address.v6 ? "IPv6 Address" : "IP Address", parameters, made_with(status));
+}
+
+std::string plain_address_name(const Plan& plan, std::size_t address) {
+  return plan.addresses[address].v6 ? "Cluster IPv6 Address" : "Cluster IP Address";
+}
+
+// Of the same kind.
+std::size_t addresses_before(const Plan& plan, std::size_t address) {
+  std::size_t before = 0;
+  for (std::size_t i = 0; i < address; ++i) before += plan.addresses[i].v6 == plan.addresses[address].v6 ? 1 : 0;
+  return before;
+}
+
+}  // namespace
+
+std::string address_resource_name(const Plan& plan, std::size_t address) {
+  const std::string name = plain_address_name(plan, address);
+  return addresses_before(plan, address) == 0 ? name : name + ' ' + plan.addresses[address].text;
+}
+
+std::string former_address_resource_name(const Plan& plan, std::size_t address) {
+  return numbered(plain_address_name(plan, address), addresses_before(plan, address));
+}
+
+void complete_plan(Plan& plan, const Clock& clock, Random& source) {
+  DrawnRandom random(source);
+  plan.cluster_id = make_guid(clock, random);
+  plan.attempt_id = make_guid(clock, random);
+  plan.core_group_id = make_guid(clock, random);
+  plan.storage_group_id = make_guid(clock, random);
+  plan.name_resource_id = make_guid(clock, random);
+  for (PlannedDisk& disk : plan.disks) disk.resource_id = make_guid(clock, random);
+  for (const Address& address : plan.addresses) {
+    plan.address_ids.push_back(make_guid(clock, random));
+    const auto known = std::find_if(plan.networks.begin(), plan.networks.end(), [&](const Plan::Network& network) {
+      return network.address == address.network && network.prefix == address.prefix;
+    });
+    if (known != plan.networks.end()) known->dhcp = known->dhcp || address.dhcp;
+    else plan.networks.push_back({make_guid(clock, random), address.network, address.prefix, address.v6, address.dhcp});
+  }
+  if (plan.networks.empty()) plan.networks.push_back({make_guid(clock, random), kDefaultNetwork, kDefaultPrefix, false});
+  for (std::size_t i = 0; i < plan.nodes.size() * plan.networks.size(); ++i)
+    plan.interface_ids.push_back(make_guid(clock, random));
+}
+
+void write_node(Transaction& tx, const std::string& cluster_id, const NodeRow& node) {
+  const std::string number = std::to_string(node.number);
+  Record key{number, {}};
+  key.set_text("NodeName", node.name);
+  key.set_number("NodeWeight", 1);
+  key.set_number("MajorVersion", kOsMajor);
+  key.set_number("MinorVersion", kOsMinor);
+  key.set_number("BuildNumber", kOsBuild);
+  key.set_number("NodeHighestVersion", kHighestVersion);
+  key.set_number("NodeLowestVersion", kLowestVersion);
+  tx.write_ahead(keys::reg(cluster_id, path("Nodes", number)), key);
+  Record row;
+  row.set_number(value::kState, static_cast<std::uint32_t>(node.state));
+  row.set_big(value::kDue, static_cast<std::uint64_t>(node.due_ms));
+  if (node.state != NodeState::Up) row.set_number(value::kVote, 0);    // it has none before it is up
+  tx.write_ahead(keys::run_node(cluster_id, node.number), row);
+}
+
+std::string adapter_name(std::size_t network) { return numbered("Ethernet", network); }
+
+bool has_address(const Record& interface) {
+  return !interface.text("Address").empty() || !interface.list("IPv6Addresses").empty();
+}
+
+bool was_given_addresses(const Record& interface) { return interface.find("IPv4Addresses") || interface.find("IPv6Addresses"); }
+
+void set_address(Record& interface, const std::string& address) {
+  const bool v6 = address.find(':') != std::string::npos;
+  if (!v6) interface.set_text("Address", address);
+  interface.set_list(v6 ? "IPv6Addresses" : "IPv4Addresses", address.empty() ? std::vector<std::string>() : std::vector{address});
+}
+
+void write_interface(Transaction& tx, const std::string& cluster_id, const NodeRow& node, const Interface& interface) {
+  Record key{interface.id, {}};
+  key.set_text("Name", node.name + " - " + interface.adapter);
+  key.set_text("Node", std::to_string(node.number));
+  key.set_text("Network", interface.network_id);
+  key.set_text("Adapter", interface.adapter);
+  set_address(key, interface.address);
+  if (interface.dhcp) key.set_number("DhcpEnabled", 1);
+  write_object_ahead(tx, cluster_id, "NetworkInterfaces", key);
+}
+
+void write_network(Transaction& tx, const std::string& cluster_id, const Plan::Network& network, std::size_t index) {
+  Record key{network.id, {}};
+  key.set_text("Name", "Cluster Network " + std::to_string(index + 1));
+  key.set_number("Role", 3);      // cluster and clients
+  const std::vector<std::string> address{network.address}, prefix{std::to_string(network.prefix)};
+  if (network.v6) {
+    key.set_list("IPv6Addresses", address);
+    key.set_list("IPv6PrefixLengths", prefix);
+  } else {
+    key.set_text("Address", network.address);
+    key.set_text("AddressMask", netmask(network.prefix));
+    key.set_list("IPv4Addresses", address);
+    key.set_list("IPv4PrefixLengths", prefix);
+  }
+  write_object_ahead(tx, cluster_id, "Networks", key);
+}
+
+void erase_object(Transaction& tx, const std::string& cluster_id, const std::string& holder, const std::string& id) {
+  const std::string at = path(holder.c_str(), id);
+  if (const auto object = tx.read(keys::reg(cluster_id, at))) move_name(tx, cluster_id, holder, id, object->text("Name"), {});
+  erase_key(tx, cluster_id, at);
+}
+
+// Only what there is, so that one transaction may delete as many keys as it can name.
+void erase_key(Transaction& tx, const std::string& cluster_id, const std::string& at) {
+  const bool has_subkeys = tx.any(keys::reg_children(cluster_id, at));     // else nothing lies further down either
+  const auto prefixes = has_subkeys ? keys::reg_subtree(cluster_id, at)
+                                    : std::vector{keys::reg_values(cluster_id, at), keys::reg_security(cluster_id, at)};
+  for (const auto& prefix : prefixes)
+    if (tx.any(prefix)) tx.erase_all(prefix);
+  tx.erase(keys::reg(cluster_id, at));
+}
+
+void touch_holder(Transaction& tx, const std::string& cluster_id, const std::string& holder) {
+  const std::string key = keys::reg(cluster_id, holder);
+  if (const auto record = tx.read(key)) tx.write(key, *record);
+}
+
+void write_root(Transaction& tx, const Plan& plan) {
+  Record root;
+  root.set_text("ClusterName", plan.name);
+  root.set_text("ClusterInstanceID", plan.cluster_id);
+  if (plan.name_resource != NameResource::None) root.set_text("ClusterNameResource", plan.name_resource_id);
+  if (plan.management_point != ManagementPoint::Cno)
+    root.set_number("AdminAccessPoint", static_cast<std::uint32_t>(plan.management_point));
+  tx.write(keys::reg(plan.cluster_id, ""), root);
+  for (const char* holder : kHolderKeys) tx.write(keys::reg(plan.cluster_id, holder), Record{holder, {}});
+}
+
+namespace {
+
+void describe_type(Record& key, std::string_view display, std::string_view dll) {
+  key.set_text("Name", display);
+  key.set_text("DllName", dll);
+}
+
+Record type_key(const ResourceType& type) {
+  Record key{type.name, {}};
+  describe_type(key, type.display, type.dll);
+  key.set_number("LooksAlivePollInterval", type.looks_alive_ms);
+  key.set_number("IsAlivePollInterval", type.is_alive_ms);
+  return key;
+}
+
+}  // namespace
+
+void write_type(Transaction& tx, const std::string& cluster_id, const ResourceType& type) {
+  tx.write(keys::reg(cluster_id, path("ResourceTypes", type.name)), type_key(type));
+}
+
+// They are half of the rows of a small cluster, so one record serves for all.
+void write_types(Transaction& tx, const Plan& plan) {
+  Record key = type_key({});
+  std::string at = keys::reg_children(plan.cluster_id, "ResourceTypes");
+  const std::size_t prefix = at.size();
+  for (const StandardType& type : standard_types()) {
+    key.name = type.name;
+    describe_type(key, type.display ? type.display : type.name, type.dll);
+    tx.write(at.erase(prefix).append(fold_case(key.name)), key);
+  }
+}
+
+void write_groups(Transaction& tx, const Plan& plan, std::uint32_t owner) {
+  std::vector<std::string> core = plan.address_ids;
+  if (plan.name_resource != NameResource::None) core.push_back(plan.name_resource_id);
+  write_group(tx, plan, plan.core_group_id, kCoreGroup, kGroupTypeCore, core, owner);
+  std::vector<std::string> disks;
+  for (const PlannedDisk& disk : plan.disks) disks.push_back(disk.resource_id);
+  write_group(tx, plan, plan.storage_group_id, kStorageGroup, kGroupTypeStorage, disks, owner);
+}
+
+void write_disks(Transaction& tx, const Plan& plan, std::uint32_t owner) {
+  const Made made{owner != 0 ? ResourceState::Online : ResourceState::Offline, Error::None, false};
+  for (std::size_t i = 0; i < plan.disks.size(); ++i) {
+    const PlannedDisk& disk = plan.disks[i];
+    const bool has_guid = !disk.guid.empty();
+    Record parameters{"Parameters", {}};
+    parameters.set_number("DiskIdType", has_guid ? 1 : 0);
+    if (has_guid) parameters.set_text("DiskIdGuid", "{" + disk.guid + "}");
+    else parameters.set_number("DiskSignature", disk.signature);
+    write_resource(tx, plan, disk.resource_id, "Cluster Disk " + std::to_string(i + 1), "Physical Disk", parameters, made);
+  }
+}
+
+void write_resources(Transaction& tx, const Plan& plan, const std::vector<Error>& statuses) {
+  for (std::size_t i = 0; i < plan.addresses.size(); ++i) write_address(tx, plan, i, statuses[i]);
+  if (plan.name_resource == NameResource::None) return;
+  Record parameters{"Parameters", {}};
+  parameters.set_text("Name", plan.name);
+  parameters.set_text("DnsName", plan.name);
+  write_resource(tx, plan, plan.name_resource_id, kNameResource,
+                 plan.name_resource == NameResource::NetworkName ? "Network Name" : "Distributed Network Name",
+                 parameters, made_with(statuses.back()));
+  std::string expression;       // depends on any one of its addresses
+  for (const auto& id : plan.address_ids) expression += (expression.empty() ? "[" : " or [") + id + "]";
+  if (expression.empty()) return;
+  Record dependencies{"Dependencies", {}};
+  dependencies.set_text(plan.name_resource_id, expression);
+  tx.write(keys::reg(plan.cluster_id, "Dependencies"), dependencies);
+}
+
+}  // namespace clus::model

@@ -1,0 +1,96 @@
+#pragma once
+// The records that the objects of a cluster are made of: registry keys as the real service names them, and the run-time
+// rows beside them. Every function writes one kind of object, with what it is by default.
+#include "model/state/objects/plan.hpp"
+#include "model/state/resources/standard_types.hpp"
+#include "model/transaction.hpp"
+#include "model/types.hpp"
+
+namespace clus::model {
+
+// Version of the cluster software that is told to callers: Windows Server 2022.
+inline constexpr std::uint32_t kOsMajor = 10, kOsMinor = 0, kOsBuild = 20348;
+inline constexpr std::uint32_t kHighestVersion = 0x000B0004, kLowestVersion = 0x000A0003;   // major << 16 | upgrade
+
+// CLUSGROUP_TYPE
+inline constexpr std::uint32_t kGroupTypeCore = 1, kGroupTypeStorage = 2, kGroupTypeSharedVolume = 4;
+
+// The keys right below the root that every cluster has, and those of them whose subkeys are the objects of one kind.
+inline constexpr const char* kHolderKeys[] = {
+    "AffinityRules", "Checkpoints", "Dependencies", "GroupDependencies", "Groups", "GroupSets", "NetworkInterfaces", "Networks",
+    "Nodes", "Quorum", "Resources", "ResourceTypes"};
+inline constexpr const char* kObjectHolders[] = {"AffinityRules", "Groups", "GroupSets", "NetworkInterfaces", "Networks",
+                                                 "Nodes", "Resources", "ResourceTypes"};
+
+// Names of the values of run-time rows and of clusters/, names/, hosts/ and attempts/.
+namespace value {
+inline constexpr char kState[] = "State", kDue[] = "Due", kPaused[] = "Paused", kOwner[] = "Owner", kStatus[] = "Status";
+inline constexpr char kCluster[] = "Cluster", kName[] = "Name", kStage[] = "Stage", kAttempt[] = "Attempt";
+inline constexpr char kNextNode[] = "NextNode", kNumber[] = "Number", kEvicted[] = "Evicted", kPending[] = "Pending";
+inline constexpr char kGroup[] = "Group";       // of a resource: id of the group that contains it
+inline constexpr char kLost[] = "Lost", kMoveTo[] = "MoveTo", kAway[] = "Away", kDrainedFrom[] = "DrainedFrom";   // of a group
+inline constexpr char kReturnTo[] = "ReturnTo", kHeld[] = "Held", kOnlineSince[] = "OnlineSince", kAgenda[] = "Agenda";
+inline constexpr char kFailures[] = "Failures", kFailuresSince[] = "FailuresSince", kRestarting[] = "Restarting";
+inline constexpr char kFailedOn[] = "FailedOn", kExempt[] = "Exempt", kStays[] = "Stays";   // of a group
+inline constexpr char kActivatedOn[] = "ActivatedOn";   // the same; 6cacc0e does not know it, and leaves it as it is
+inline constexpr char kWanted[] = "Wanted";      // of a resource
+inline constexpr char kStateSince[] = "StateSince";   // of a resource, ms since 1970; none: since it was made
+inline constexpr char kOwnerSince[] = "OwnerSince";   // of a group, the same
+inline constexpr char kCore[] = "Core";         // of a resource without which the cluster is not one
+inline constexpr char kBackup[] = "Backup", kRedirected[] = "Redirected", kVolumeMaintenance[] = "VolumeMaintenance";   // of a shared volume
+inline constexpr char kMaintained[] = "Maintained";   // of a disk in maintenance: where it was when that began
+inline constexpr char kDrainTarget[] = "DrainTarget";   // of a paused node whose groups were sent to one
+inline constexpr char kDrained[] = "Drained";   // of a node: its groups were sent away since it was paused
+inline constexpr char kVote[] = "Vote";         // of a node: the vote it has now, where that is not 1
+inline constexpr char kNoQuorum[] = "NoQuorum", kWitnessVote[] = "WitnessVote", kWitnessLost[] = "WitnessLost";   // of the quorum
+inline constexpr char kKind[] = "Kind", kNode[] = "Node", kCreated[] = "Created";
+inline constexpr char kAddresses[] = "Addresses";   // of a host: those of its interfaces
+inline constexpr char kOfMachines[] = "OfMachines";   // of a cluster whose nodes are machines of the site
+inline constexpr char kBoot[] = "Boot";         // of such a node: with which it came up, unless it was lost since
+}  // namespace value
+
+struct NodeRow {
+  std::uint32_t number = 0;
+  std::string name;
+  NodeState state = NodeState::Joining;
+  std::int64_t due_ms = 0;          // when a member that is not up looks again whether it can join; 0: never by itself
+};
+
+void write_node(Transaction& tx, const std::string& cluster_id, const NodeRow& node);       // ahead: key and row
+
+struct Interface {
+  std::string id, network_id, adapter;
+  std::string address;              // empty: its network has none left
+  bool dhcp = false;
+};
+void write_interface(Transaction& tx, const std::string& cluster_id, const NodeRow& node, const Interface& interface);   // ahead
+bool has_address(const Record& interface);           // by its key in the registry
+bool was_given_addresses(const Record& interface);   // perhaps none; those that 6cacc0e made were not
+void set_address(Record& interface, const std::string& address);
+
+std::string adapter_name(std::size_t network);    // "Ethernet", "Ethernet 2": of every node on the first network, the second
+void write_network(Transaction& tx, const std::string& cluster_id, const Plan::Network& network, std::size_t index);
+
+struct ResourceType {
+  std::string name, display, dll;
+  std::uint32_t looks_alive_ms = kLooksAliveInterval_ms, is_alive_ms = kIsAliveInterval_ms;
+};
+void write_type(Transaction& tx, const std::string& cluster_id, const ResourceType& type);
+
+// The key of an object, with all that others have put into and below it.
+void erase_object(Transaction& tx, const std::string& cluster_id, const std::string& holder, const std::string& id);
+
+// A key of the registry with all below it.
+void erase_key(Transaction& tx, const std::string& cluster_id, const std::string& path);
+
+// To be called when objects have come or gone: the record of the key that holds them moves too, as for any other key, and
+// so those who list its subkeys look again.
+void touch_holder(Transaction& tx, const std::string& cluster_id, const std::string& holder);
+
+void write_root(Transaction& tx, const Plan& plan);              // the root key and the keys that hold the objects
+void write_types(Transaction& tx, const Plan& plan);             // those that every cluster has
+void write_groups(Transaction& tx, const Plan& plan, std::uint32_t owner);
+void write_disks(Transaction& tx, const Plan& plan, std::uint32_t owner);                          // in Available Storage
+void write_resources(Transaction& tx, const Plan& plan, const std::vector<Error>& statuses);   // addresses, then the name
+
+}  // namespace clus::model

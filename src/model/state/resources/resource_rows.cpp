@@ -1,0 +1,69 @@
+#include "model/state/resources/resource_rows.hpp"
+
+#include "base/contains.hpp"
+#include "model/keys.hpp"
+#include "model/state/addresses/address_index.hpp"
+#include "model/state/dependencies/dependency_graph.hpp"
+
+namespace clus::model {
+namespace {
+
+constexpr std::uint32_t kNotWanted = 0, kWanted = 1;
+
+void write_contains(Transaction& tx, const std::string& cluster_id, const std::string& group_id, auto&& edit) {
+  const std::string key = keys::reg_group(cluster_id, group_id);
+  auto record = tx.read(key);
+  if (!record) return;
+  auto contains = record->list("Contains");
+  edit(contains);
+  record->set_list("Contains", contains);
+  tx.write(key, *record);
+}
+
+}  // namespace
+
+void set_persistent_state(Transaction& tx, const std::string& object_key, bool wanted) {
+  auto record = tx.read(object_key);
+  if (!record || record->number("PersistentState", ~0u) == (wanted ? kWanted : kNotWanted)) return;
+  record->set_number("PersistentState", wanted ? kWanted : kNotWanted);
+  tx.write(object_key, *record);
+}
+
+bool is_core(Transaction& tx, const std::string& cluster_id, const std::string& id) {
+  const auto row = tx.read(keys::run_resource(cluster_id, id));
+  return row && row->number(value::kCore) != 0;
+}
+
+void erase_resource(Transaction& tx, const std::string& cluster_id, const std::string& id) {
+  set_addresses(tx, {cluster_id, {}, id}, {});
+  erase_object(tx, cluster_id, "Resources", id);
+  tx.erase(keys::run_resource(cluster_id, id));
+  DependencyGraph(tx, cluster_id, kResourceDependencies).set(id, {});
+}
+
+void put_into_group(Transaction& tx, const std::string& cluster_id, const std::vector<std::string>& ids,
+                    const std::string& group_id) {
+  write_contains(tx, cluster_id, group_id,
+                 [&](auto& contains) { contains.insert(contains.end(), ids.begin(), ids.end()); });
+}
+
+void take_out_of_group(Transaction& tx, const std::string& cluster_id, const std::vector<std::string>& ids,
+                       const std::string& group_id) {
+  write_contains(tx, cluster_id, group_id,
+                 [&](auto& all) { std::erase_if(all, [&](const std::string& each) { return contains(ids, each); }); });
+}
+
+void move_to_group(Transaction& tx, const std::string& cluster_id, const std::vector<std::string>& ids,
+                   const std::string& from, const std::string& to) {
+  for (const std::string& id : ids) {
+    const std::string key = keys::run_resource(cluster_id, id);
+    auto row = tx.read(key);
+    if (!row) continue;
+    row->set_text(value::kGroup, to);
+    tx.write(key, *row);
+  }
+  take_out_of_group(tx, cluster_id, ids, from);
+  put_into_group(tx, cluster_id, ids, to);
+}
+
+}  // namespace clus::model

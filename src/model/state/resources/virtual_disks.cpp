@@ -1,0 +1,135 @@
+#include "model/state/resources/virtual_disks.hpp"
+
+#include <algorithm>
+#include <cstdio>
+
+#include "base/text.hpp"
+#include "model/keys.hpp"
+#include "model/look.hpp"
+#include "model/state/objects/objects.hpp"
+
+namespace clus::model {
+namespace {
+
+// Where a disk is: another text in another group, and after each change of the owner of its group.
+std::string place_of(Transaction& tx, const std::string& cluster_id, const Record& row) {
+  const std::string group = row.text(value::kGroup);
+  const Record of_group = tx.read(keys::run_group(cluster_id, group)).value_or(Record{});
+  return group + '/' + std::to_string(of_group.number(value::kOwner)) + '/' +
+         std::to_string(of_group.big(value::kOwnerSince));
+}
+
+VirtualDisk read_disk(Transaction& tx, const std::string& cluster_id, const Record& resource) {
+  VirtualDisk disk;
+  disk.resource_id = resource.name;
+  disk.name = resource.text("Name");
+  const Record parameters = tx.read(keys::reg_parameters(cluster_id, resource.name)).value_or(Record{});
+  disk.id = disk_id(parameters);
+  disk.maintenance = maintenance_mode(tx, cluster_id, resource.name);
+  const std::string letter = resource.text(kDriveLetter);
+  if (letter.size() == 1) disk.letter = letter.front();
+  disk.volume = resource.text(kSharedVolume);
+  const Record row = tx.read(keys::run_resource(cluster_id, resource.name)).value_or(Record{});
+  disk.online = row.number(value::kState) == static_cast<std::uint32_t>(ResourceState::Online);
+  disk.redirected = row.number(value::kRedirected) != 0;
+  disk.backup = row.number(value::kBackup) != 0;
+  disk.volume_maintenance = row.number(value::kVolumeMaintenance) != 0;
+  return disk;
+}
+
+// A path as places are told: what Windows takes for the same. Behind \\?\ a slash is part of a name.
+std::string plain_path(std::string_view path) {
+  constexpr std::string_view kVerbatim = "\\\\?\\";
+  const bool is_verbatim = path.substr(0, kVerbatim.size()) == kVerbatim;
+  const bool has_drive = is_verbatim && path.size() > kVerbatim.size() + 1 && path[kVerbatim.size() + 1] == ':';
+  std::string plain(has_drive ? path.substr(kVerbatim.size()) : path);
+  if (!is_verbatim) std::replace(plain.begin(), plain.end(), '/', '\\');
+  return plain;
+}
+
+// Whether `path` is `place`, which ends with a backslash, or lies below it.
+bool lies_in(std::string_view path, const std::string& place) {
+  const std::string folded = fold_case(std::string(path)), in = fold_case(place);
+  return folded.substr(0, in.size()) == in || folded + '\\' == in;
+}
+
+}  // namespace
+
+std::optional<DiskId> disk_id(const Record& parameters) {
+  std::string guid = parameters.text("DiskIdGuid");
+  if (guid.size() > 2 && guid.front() == '{') guid = guid.substr(1, guid.size() - 2);
+  std::transform(guid.begin(), guid.end(), guid.begin(),
+                 [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c | 0x20) : c; });
+  if (!guid.empty()) return DiskId{0, guid};
+  const std::uint32_t signature = parameters.number("DiskSignature");
+  return signature != 0 ? std::optional(DiskId{signature, {}}) : std::nullopt;
+}
+
+std::string volume_guid(const DiskId& id) {
+  if (!id.guid.empty()) return id.guid;
+  char text[40];
+  std::snprintf(text, sizeof text, "%08x-0000-0000-0000-%012llx", static_cast<unsigned>(id.signature),
+                static_cast<unsigned long long>(kPartitionOffset));
+  return text;
+}
+
+std::vector<VirtualDisk> read_disks(Transaction& tx, const std::string& cluster_id) {
+  std::vector<VirtualDisk> disks;
+  for (const auto& [key, record] : tx.list(keys::reg_children(cluster_id, "Resources")))
+    if (same_name(record.text("Type"), kDiskType)) disks.push_back(read_disk(tx, cluster_id, record));
+  std::sort(disks.begin(), disks.end(),
+            [](const VirtualDisk& a, const VirtualDisk& b) { return fold_case(a.name) < fold_case(b.name); });
+  for (std::size_t i = 0; i < disks.size(); ++i) disks[i].number = static_cast<std::uint32_t>(i + 1);
+  return disks;
+}
+
+Result<std::vector<VirtualDisk>> list_disks(Context context, const std::string& cluster_id) {
+  using Disks = std::vector<VirtualDisk>;
+  return look<Disks>(context, cluster_id, [&](Transaction& tx) -> Result<Disks> { return read_disks(tx, cluster_id); });
+}
+
+const VirtualDisk* disk_of_path(const std::vector<VirtualDisk>& disks, std::string_view any_path) {
+  const std::string path = plain_path(any_path);
+  for (const VirtualDisk& disk : disks) {
+    if (disk.id && lies_in(path, volume_path(*disk.id))) return &disk;
+    if (const std::string place = mount_point(disk); !place.empty() && lies_in(path, place)) return &disk;
+  }
+  return nullptr;
+}
+
+std::string mount_point(const VirtualDisk& disk) {
+  if (!disk.volume.empty()) return shared_volume_path(disk.volume) + '\\';
+  return disk.letter != 0 ? std::string(1, disk.letter) + ":\\" : std::string();
+}
+
+std::string volume_path(const DiskId& id) { return "\\\\?\\Volume{" + volume_guid(id) + "}\\"; }
+
+std::uint32_t maintenance_mode(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
+  const Record row = tx.read(keys::run_resource(cluster_id, resource_id)).value_or(Record{});
+  const std::string began = row.text(value::kMaintained);
+  if (!began.empty() && began != place_of(tx, cluster_id, row)) return 0;
+  return tx.read(keys::reg_parameters(cluster_id, resource_id)).value_or(Record{}).number(kMaintenanceMode);
+}
+
+void begin_maintenance(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
+  const std::string key = keys::run_resource(cluster_id, resource_id);
+  auto row = tx.read(key);
+  if (!row) return;
+  row->set_text(value::kMaintained, place_of(tx, cluster_id, *row));
+  tx.write(key, *row);
+}
+
+// ---- shared volumes -------------------------------------------------------------------------------------------------
+
+bool is_shared_volume(const Record& resource) { return !resource.text(kSharedVolume).empty(); }
+
+bool is_shared_volume(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
+  const auto resource = tx.read(keys::reg_resource(cluster_id, resource_id));
+  return resource && is_shared_volume(*resource);
+}
+
+std::string shared_volume_path(std::string_view volume) {
+  return std::string(kSharedVolumesRoot) + '\\' + std::string(volume);
+}
+
+}  // namespace clus::model
