@@ -5,7 +5,7 @@ project(clusapi VERSION 0.1.0 DESCRIPTION "Drop-in replacement for the Windows F
 option(CLUSAPI_TESTS "Build the tests" ${PROJECT_IS_TOP_LEVEL})
 option(CLUSAPI_BENCH "Build the benchmarks" OFF)
 option(CLUSAPI_FUZZ "Build the fuzz targets with libFuzzer, which takes clang; without it they are tests" OFF)
-option(CLUSAPI_SAMPLES "Build the samples, and clusctl, which shares their source" ${PROJECT_IS_TOP_LEVEL})
+option(CLUSAPI_SAMPLES "Build clusctl, the other programs and the samples" ${PROJECT_IS_TOP_LEVEL})
 option(CLUSAPI_INSTALL "Install the library, and what else is built, with the project" ${PROJECT_IS_TOP_LEVEL})
 
 set(CMAKE_CXX_STANDARD 20)

@@ -40,7 +40,7 @@ install(FILES ${CMAKE_CURRENT_BINARY_DIR}/clusapi.pc DESTINATION ${pkgconfig})
 
 # ---- clusctl and the samples ---------------------------------------------------------------------------------------------
 if(CLUSAPI_SAMPLES)
-  get_property(targets DIRECTORY ${PROJECT_SOURCE_DIR}/samples PROPERTY BUILDSYSTEM_TARGETS)
+  get_property(targets DIRECTORY ${PROJECT_SOURCE_DIR}/tools/programs PROPERTY BUILDSYSTEM_TARGETS)
   set(programs "")
   foreach(target IN LISTS targets)
     get_target_property(type ${target} TYPE)
@@ -54,7 +54,7 @@ if(CLUSAPI_SAMPLES)
     set_target_properties(clusctl ${programs} PROPERTIES INSTALL_RPATH $ORIGIN:$ORIGIN/${library_folder})
   endif()
 
-  set(tools ${PROJECT_SOURCE_DIR}/tools)
+  set(tools ${PROJECT_SOURCE_DIR}/tools/clusctl)
   if(NOT WIN32)
     install(FILES ${tools}/clusctl.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1 COMPONENT common OPTIONAL)
     install(FILES ${tools}/completion/clusctl.bash RENAME clusctl DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions
@@ -64,7 +64,8 @@ if(CLUSAPI_SAMPLES)
   install(FILES ${tools}/completion/clusctl.ps1 DESTINATION ${common_folder}/completion COMPONENT common OPTIONAL)
 
   # Their source, with a project that builds them against the installed library.
-  file(GLOB parts RELATIVE ${PROJECT_SOURCE_DIR}/samples CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/samples/*.c)
+  file(GLOB parts CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tools/programs/*.c ${PROJECT_SOURCE_DIR}/tools/common/*.c)
+  list(TRANSFORM parts REPLACE ".*/" "")
   list(TRANSFORM programs APPEND .c OUTPUT_VARIABLE sources)
   list(REMOVE_ITEM parts ${sources})
   list(JOIN programs " " program_names)
@@ -72,7 +73,8 @@ if(CLUSAPI_SAMPLES)
   configure_file(${CMAKE_CURRENT_LIST_DIR}/samples_project.cmake.in ${CMAKE_CURRENT_BINARY_DIR}/samples_project.cmake @ONLY)
   install(FILES ${CMAKE_CURRENT_BINARY_DIR}/samples_project.cmake RENAME CMakeLists.txt DESTINATION ${common_folder}/samples
     COMPONENT common)
-  install(DIRECTORY ${PROJECT_SOURCE_DIR}/samples/ DESTINATION ${common_folder}/samples COMPONENT common
+  install(DIRECTORY ${PROJECT_SOURCE_DIR}/tools/programs/ ${PROJECT_SOURCE_DIR}/tools/common/
+    DESTINATION ${common_folder}/samples COMPONENT common
     FILES_MATCHING PATTERN "*.c" PATTERN "*.h")
 endif()
 

@@ -80,7 +80,7 @@ get_property(targets DIRECTORY abi PROPERTY BUILDSYSTEM_TARGETS)
 add_custom_target(abi_tests DEPENDS ${targets})
 add_custom_target(interface_tests DEPENDS abi_tests api_tests state_folder_tests c_caller_test)
 if(CLUSAPI_SAMPLES)
-  get_property(targets DIRECTORY ${PROJECT_SOURCE_DIR}/samples PROPERTY BUILDSYSTEM_TARGETS)
+  get_property(targets DIRECTORY ${PROJECT_SOURCE_DIR}/tools/programs PROPERTY BUILDSYSTEM_TARGETS)
   add_dependencies(interface_tests ${targets} clusctl lifecycle_guest make_group)
 endif()
 

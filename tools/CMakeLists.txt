@@ -1,14 +1,4 @@
-# clusctl: uses the library as any program does. What no function of the API does - the faults of nodes, and the list of clusters -
-# is done by the layers themselves, which are part of the program for that.
-add_executable(clusctl
-  change.cpp cluster_actions.cpp clusctl.cpp clusters.cpp command.cpp command_line.cpp commands.cpp completion.cpp dump.c
-  failure.cpp fault_actions.cpp faults.cpp forming.cpp group_actions.cpp help.cpp node_actions.cpp object_actions.cpp objects.cpp
-  print.cpp properties.cpp quorum_actions.cpp records.cpp relations.cpp resource_actions.cpp run.cpp show_actions.cpp states.cpp
-  suggest.cpp text.cpp wait.cpp $<IF:$<BOOL:${WIN32}>,process_windows.cpp,process_posix.cpp>)
-target_link_libraries(clusctl PRIVATE sample_views clus_engine clus_options deps::cli deps::json $<$<BOOL:${WIN32}>:ole32>)
-target_compile_definitions(clusctl PRIVATE CLUSAPI_VERSION_TEXT="${PROJECT_VERSION}")
-target_compile_options(clusctl PRIVATE ${clus_warnings})
-set_target_properties(clusctl PROPERTIES C_EXTENSIONS OFF)
-if(NOT WIN32)  # it finds the library beside it
-  set_target_properties(clusctl PROPERTIES BUILD_RPATH_USE_ORIGIN ON BUILD_RPATH $ORIGIN)
-endif()
+# The programs that are installed with the library.
+add_subdirectory(common)
+add_subdirectory(programs)
+add_subdirectory(clusctl)

@@ -7,7 +7,7 @@ here=$(cd "$(dirname "$0")" && pwd)
 
 name=$1 clusctl=$2 create_cluster=$3 make_group=$4
 emulator=("${@:5}")
-. "$here/../programs.sh"
+. "$here/../../programs.sh"
 
 ctl() { run "$clusctl" "$@"; }
 

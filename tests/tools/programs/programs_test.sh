@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# One case about the samples.
-#   samples_test.sh CASE CREATE_CLUSTER CLUSTER_INFO WATCH_CLUSTER REGISTRY_EXAMPLE SPREAD_GROUPS GUEST MAKE_GROUP [EMULATOR...]
+# One case about the installed programs.
+#   programs_test.sh CASE CREATE_CLUSTER CLUSTER_INFO WATCH_CLUSTER REGISTRY_EXAMPLE SPREAD_GROUPS GUEST MAKE_GROUP [EMULATOR...]
 # GUEST is lifecycle_guest, the process that changes what there is; MAKE_GROUP makes a group on a node.
 # shellcheck disable=SC2317,SC2034,SC2154,SC1091  # cases are called by name; variables are shared with programs.sh
 set -euo pipefail
@@ -8,7 +8,7 @@ here=$(cd "$(dirname "$0")" && pwd)
 
 name=$1 create_cluster=$2 cluster_info=$3 watch_cluster=$4 registry_example=$5 spread_groups=$6 guest=$7 make_group=$8
 emulator=("${@:9}")
-. "$here/../programs.sh"
+. "$here/../../programs.sh"
 
 create() { run "$create_cluster" "$@"; }
 info() { run "$cluster_info" "$@"; }

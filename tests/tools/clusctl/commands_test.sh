@@ -7,7 +7,7 @@ here=$(cd "$(dirname "$0")" && pwd)
 
 name=$1 clusctl=$2
 emulator=("${@:3}")
-. "$here/../programs.sh"
+. "$here/../../programs.sh"
 
 ctl() { run "$clusctl" "$@"; }
 
@@ -50,7 +50,7 @@ make_web() {
 # The file was made by the library of that commit: a cluster with the group Web, a paused node, and values in the registry.
 state_of_6cacc0e_opens_whole() {
   install -d -m 700 "$state"
-  install -m 600 "$here/../data/state-6cacc0e.db" "$state/cluster.db"
+  install -m 600 "$here/../../data/state-6cacc0e.db" "$state/cluster.db"
   ctl show
   expect_code 0
   expect_line '^  N1 +1 +Up +1$'
@@ -350,16 +350,16 @@ N3' complete -- group move 'Web Site' ''
 # ---- Linux ----------------------------------------------------------------------------------------------------------
 
 pages_are_those_of_the_program() {
-  local project=$here/../..
+  local project=$here/../../..
   mkdir -p "$temp/project/docs" "$temp/project/tools"
   cp "$project/docs/clusctl.md" "$temp/project/docs"
   "$project/tools/write-pages" "$clusctl" "$temp/project"
   local file
-  for file in docs/clusctl.md tools/clusctl.1 tools/completion/clusctl.bash tools/completion/_clusctl tools/completion/clusctl.ps1; do
+  for file in docs/clusctl.md tools/clusctl/{clusctl.1,completion/{clusctl.bash,_clusctl,clusctl.ps1}}; do
     diff "$project/$file" "$temp/project/$file" || fail "$file is older than the program: tools/write-pages $clusctl"
   done
   if command -v man >/dev/null; then
-    [[ -z $(man --warnings -l "$project/tools/clusctl.1" 2>&1 >/dev/null) ]] || fail 'man complains'
+    [[ -z $(man --warnings -l "$project/tools/clusctl/clusctl.1" 2>&1 >/dev/null) ]] || fail 'man complains'
   fi
 }
 

@@ -7,7 +7,7 @@ here=$(cd "$(dirname "$0")" && pwd)
 
 name=$1 clusctl=$2
 emulator=("${@:3}")
-. "$here/../programs.sh"
+. "$here/../../programs.sh"
 
 ctl() { run "$clusctl" "$@"; }
 own=$(program_path "$clusctl") # for a command that it runs

@@ -1,0 +1,72 @@
+# clusctl as a tester uses it: what it prints, what others see of it, and how it ends.
+set(cases
+  lost_node_is_told_in_order_and_its_group_comes_back
+  group_stays_away_outside_its_hours
+  resource_that_fails_comes_back
+  json_tells_the_same
+  groups_go_where_they_are_told
+  drained_node_is_left_and_found_again
+  quorum_is_cut_and_restored
+  votes_and_the_witness_are_shown
+  dump_shows_keys_and_values
+  unknown_names_are_told
+  without_a_cluster_nothing_is_done
+  wrong_usage_is_refused_and_does_nothing
+  words_behind_two_dashes_are_names)
+if(NOT CMAKE_CROSSCOMPILING)
+  list(APPEND cases
+    killed_at_work_leaves_a_cluster_that_works
+    output_that_cannot_be_written_is_an_error)
+endif()
+
+foreach(case IN LISTS cases)
+  add_test(NAME clusctl.${case} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/clusctl_test.sh ${case}
+    $<TARGET_FILE:clusctl> $<TARGET_FILE:create_cluster> $<TARGET_FILE:make_group> ${CMAKE_CROSSCOMPILING_EMULATOR})
+  set_tests_properties(clusctl.${case} PROPERTIES SKIP_RETURN_CODE 77)
+endforeach()
+
+# clusctl_tests(<script> CASES <cases> [NATIVE_CASES <cases>]): the second are about what only Linux has.
+function(clusctl_tests script)
+  cmake_parse_arguments(TEST "" "" "CASES;NATIVE_CASES" ${ARGN})
+  set(chosen ${TEST_CASES})
+  if(NOT CMAKE_CROSSCOMPILING)
+    list(APPEND chosen ${TEST_NATIVE_CASES})
+  endif()
+  foreach(case IN LISTS chosen)
+    add_test(NAME clusctl.${case} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${case} $<TARGET_FILE:clusctl>
+      ${CMAKE_CROSSCOMPILING_EMULATOR})
+    set_tests_properties(clusctl.${case} PROPERTIES SKIP_RETURN_CODE 77)
+  endforeach()
+endfunction()
+
+clusctl_tests(commands_test.sh
+  CASES
+    group_prefers_a_node_and_comes_back_to_it
+    clusters_are_made_listed_and_destroyed
+    nodes_are_added_and_evicted
+    groups_and_resources_are_renamed_moved_and_deleted
+    owners_and_dependencies_are_shown_and_set
+    properties_are_shown_and_set
+    witness_and_majority_are_set
+    lost_quorum_is_explained_and_shown
+    state_of_6cacc0e_opens_whole
+    list_of_clusters_says_why_there_is_none
+    change_that_takes_too_long_is_told
+    names_and_values_cannot_command_a_terminal
+    wrong_words_are_quoted_and_the_right_ones_suggested
+    options_may_stand_anywhere_and_names_may_be_any_words
+    every_command_has_help
+    words_are_completed
+  NATIVE_CASES
+    everything_shown_is_there_as_json
+    pages_are_those_of_the_program
+    bash_completes_words)
+
+clusctl_tests(run_test.sh
+  CASES
+    command_sees_a_cluster_of_its_own
+    exit_status_is_that_of_the_command
+  NATIVE_CASES
+    signal_ends_the_command_and_is_told
+    killed_run_leaves_nothing_behind
+    what_still_runs_is_ended)

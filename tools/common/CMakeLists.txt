@@ -1,0 +1,15 @@
+# The code that clusctl and the programs share, in C with nothing but the public header.
+set(CMAKE_UNITY_BUILD OFF)
+
+# Does not link the library, because create_cluster loads it by name.
+add_library(tools_text STATIC error_text.c text.c)
+target_include_directories(tools_text INTERFACE ${CMAKE_CURRENT_SOURCE_DIR})
+target_link_libraries(tools_text PUBLIC clus_public PRIVATE ${CMAKE_DL_LIBS} $<$<BOOL:${WIN32}>:shell32>)
+
+add_library(tools_views STATIC change_names.c cluster_table.c key_values.c property_numbers.c table.c watch.c)
+target_link_libraries(tools_views PUBLIC tools_text clusapi)
+
+foreach(target tools_text tools_views)
+  target_compile_options(${target} PRIVATE ${clus_warnings})
+  set_target_properties(${target} PROPERTIES C_EXTENSIONS OFF)
+endforeach()
