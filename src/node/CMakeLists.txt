@@ -1,7 +1,9 @@
 # clusnode: the daemon of a machine, and the commands that make machines a site.
 clus_layer(node
-  SOURCES alive_key.cpp daemon.cpp election.cpp enrolment.cpp etcd_admin.cpp files.cpp launcher.cpp member.cpp process.cpp
-          programs.cpp roster.cpp rounds.cpp settings.cpp site_clock.cpp status.cpp survey.cpp timekeeping.cpp upkeep.cpp
+  SOURCES commands/enrolment.cpp commands/launcher.cpp daemon/alive_key.cpp daemon/daemon.cpp daemon/election.cpp
+          daemon/rounds.cpp daemon/timekeeping.cpp daemon/upkeep.cpp host/files.cpp host/process.cpp host/programs.cpp
+          host/settings.cpp site/etcd_admin.cpp site/member.cpp site/roster.cpp site/site_clock.cpp site/status.cpp
+          site/survey.cpp
   USES clus_config clus_store_etcd clus_net_tls deps::json
   HIDES clus_store_service clus_keeper)
 target_compile_definitions(clus_node PUBLIC CLUSAPI_VERSION_TEXT="${PROJECT_VERSION}")

@@ -1,4 +1,6 @@
-clus_test(node_tests SOURCES alive_key_test.cpp roster_test.cpp site_clock_test.cpp status_test.cpp USES clus_node)
+clus_test(node_tests
+  SOURCES daemon/alive_key_test.cpp site/roster_test.cpp site/site_clock_test.cpp site/status_test.cpp
+  USES clus_node)
 set_tests_properties(node_tests PROPERTIES LABELS no-sanitizer)
 
 add_executable(site_program program.cpp)

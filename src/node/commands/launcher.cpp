@@ -1,0 +1,74 @@
+#include "node/commands/launcher.hpp"
+
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <csignal>
+
+#include "node/site/etcd_admin.hpp"
+#include "node/host/process.hpp"
+#include "node/refusal.hpp"
+#include "node/host/settings.hpp"
+#include "node/site/status.hpp"
+
+namespace clus::node {
+namespace {
+
+constexpr char kDaemonUnit[] = "clusnode.service", kMemberUnit[] = "clusapi-etcd.service";
+constexpr std::chrono::seconds kStart{30}, kStop{10};
+
+bool has_units(const Files& files) {
+  return files.root == Files().root && exists(Path("/run/systemd/system")) &&
+         succeeds({"systemctl", "cat", kDaemonUnit}, -1);
+}
+
+void tell_systemd(const std::string& verb) {
+  if (!succeeds({"systemctl", "--quiet", verb, kDaemonUnit, kMemberUnit}, STDERR_FILENO))
+    throw Refusal("systemd cannot " + verb + " " + kDaemonUnit + ".");
+}
+
+std::optional<Report> own_report(const Files& files) {
+  try {
+    return ask_json({.socket = files.socket()}, kReportTarget).get<Report>();
+  } catch (const Refusal&) {
+    return std::nullopt;
+  }
+}
+
+}  // namespace
+
+void start_daemon(const Files& files) {
+  load_settings(files);
+  if (ProcessLock::holder(files.daemon_lock())) return;
+  pid_t child = 0;
+  if (has_units(files)) {
+    tell_systemd("enable");
+    tell_systemd("start");
+  } else {
+    child = spawn({read_symlink(Path("/proc/self/exe")), "run", "--root", files.root}, -1, Lifetime::Detached);
+  }
+  soon(kStart, [&] { return own_report(files) || (child != 0 && ::waitpid(child, nullptr, WNOHANG) != 0); });
+  if (!own_report(files)) throw Refusal("The daemon does not start. Its log says why: " + files.log().string());
+}
+
+bool await_service(const Files& files) {
+  return soon(kStart, [&] { return own_report(files).value_or(Report{}).is_alive; });
+}
+
+void stop_daemon(const Files& files) {
+  if (has_units(files)) tell_systemd("stop");
+  for (const int signal : {SIGTERM, SIGKILL}) {
+    const auto daemon = ProcessLock::holder(files.daemon_lock());
+    if (!daemon) return;
+    if (*daemon <= 0) throw Refusal("The daemon runs in another container. Stop it there.");
+    ::kill(*daemon, signal);
+    soon(kStop, [&] { return !ProcessLock::holder(files.daemon_lock()); });
+  }
+}
+
+void retire_daemon(const Files& files) {
+  if (has_units(files)) tell_systemd("disable");
+  stop_daemon(files);
+}
+
+}  // namespace clus::node

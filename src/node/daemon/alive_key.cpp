@@ -1,0 +1,57 @@
+#include "node/daemon/alive_key.hpp"
+
+#include <fstream>
+#include <sstream>
+
+#include "base/log.hpp"
+#include "model/cluster/members.hpp"
+#include "model/keys.hpp"
+#include "model/state/nodes/machines.hpp"
+#include "node/refusal.hpp"
+
+namespace clus::node {
+
+// What this user may not read is left out.
+std::string boot_of(const std::string& proc_folder) {
+  constexpr int kFirstAfterName = 3, kStartTime = 22;  // fields of stat, see proc(5)
+  std::string kernel, stat, started;
+  std::ifstream(proc_folder + "/sys/kernel/random/boot_id") >> kernel;
+  std::getline(std::ifstream(proc_folder + "/1/stat"), stat, '\0');
+  std::istringstream fields(stat.substr(stat.rfind(')') + 1));
+  for (int field = kFirstAfterName; field <= kStartTime; ++field) fields >> started;
+  return kernel + '/' + started;
+}
+
+AliveKey::AliveKey(Machine self, std::shared_ptr<store::etcd::Members> members, store::Store& origin)
+    : self_(std::move(self)),
+      key_(model::keys::alive(self_.name)),
+      value_(model::encode_alive(self_.name, {self_.id, boot_of("/proc"), CLUSAPI_VERSION_TEXT})),
+      members_(std::move(members)),
+      origin_(origin) {}
+
+// Only a daemon that starts replaces a key. Else two copies of one machine would reboot its node for ever.
+void AliveKey::round() {
+  const std::vector<store::Kv> found = must(origin_.range({.key = key_})).kvs;
+  if (found.empty() || !lease_) return take(found.empty() ? 0 : found.front().mod_rev);
+  if (found.front().value != value_)
+    throw Refusal("Another machine holds the alive key of " + self_.name +
+                  ". If it is a copy of this one, run \"clusnode leave --force\" there.");
+}
+
+// A machine that was taken out must not speak for the next one of its name.
+void AliveKey::take(store::Revision replaces) {
+  const store::Revision seen = must(origin_.catch_up());
+  if (!must(read_roster(origin_)).has(self_)) return;
+  const store::Guard same_roster{.key = kRosterKey, .cmp = store::Guard::Cmp::Lt, .number = seen + 1};
+  auto lease = store::etcd::Lease::take(
+      members_, {key_, value_, replaces, {same_roster}, model::keys::arrived(self_.name)}, kLeaseTime);
+  if (lease.error() == Error::ObjectAlreadyExists) return;
+  auto taken = must(std::move(lease));
+  taken->let_run_out();
+  if (lease_) log::warning("The alive key of this machine had gone, and stands again.");
+  lease_ = std::move(taken);
+  SystemRandom random;
+  must(model::release_host({origin_, random, SystemClock()}, self_.name));  // if it was evicted in its absence
+}
+
+}  // namespace clus::node

@@ -1,0 +1,47 @@
+#include "node/daemon/election.hpp"
+
+#include "base/following_clock.hpp"
+#include "base/log.hpp"
+#include "node/daemon/alive_key.hpp"
+#include "node/refusal.hpp"
+
+namespace clus::node {
+
+// A keeper that cannot read its copy makes way for another.
+void Election::round() {
+  const auto term = keeper::read_term(copy_);
+  if (keeper_ && (!term || *term != term_)) resign();
+  if (term && term->empty()) stand();
+  if (!keeper_) return;
+  const Status kept = keeper_->round();
+  if (kept.error() != Error::Aborted) must(kept);
+}
+
+void Election::stand() {
+  term_ = machine_ + ' ' + make_guid(clock_, random_);
+  auto lease = store::etcd::Lease::take(members_, {keeper::kKeeperKey, term_}, kLeaseTime);
+  must(copy_.catch_up());
+  if (lease.error() == Error::ObjectAlreadyExists) return;
+  lease_ = must(std::move(lease));
+  keeper_.emplace(keeper::Keeper::Inputs{copy_, random_, clock_, steady_ms, [this] { return configuration(); }}, term_);
+  log::info("This machine is the keeper.");
+}
+
+void Election::resign() {
+  log::info("This machine is the keeper no longer.");
+  keeper_.reset();
+  lease_.reset();
+}
+
+config::Config Election::configuration() {
+  config::Problem problem;
+  auto found = config::load({files_.configuration(), {}, files_.data(), {}, files_.root}, problem);
+  if (found)
+    config_ = *std::move(found);
+  else if (problem.text != problem_)
+    log::warning("The keeper stays with the configuration that it had. " + problem.text);
+  problem_ = problem.text;
+  return config_;
+}
+
+}  // namespace clus::node

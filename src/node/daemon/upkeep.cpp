@@ -1,0 +1,42 @@
+#include "node/daemon/upkeep.hpp"
+
+#include "base/log.hpp"
+#include "node/refusal.hpp"
+
+namespace clus::node {
+
+void Upkeep::round(unsigned number) {
+  constexpr unsigned kRarely = 10;
+  const Settings settings = survey_.settings();
+  is_dismissed_ = !settings.roster.has(settings.self);
+  if (is_dismissed_) return;
+  const std::vector<net::Address> members = members_for_daemon(files_, settings, tls_);
+  const auto own = settings.self.votes ? member_status(members.front()) : std::nullopt;
+  members_.use(members, own && own->has_leader);
+  const auto any = own ? own : member_status(members_.current());
+  if (any) survey_.see_term(any->has_leader ? any->term : "");
+  if (own && own->is_full) make_room(members.front(), *own);
+  if (number % kRarely == 0) {
+    survey_.status();  // notes who is missing
+    if (own && own->leads) (void)compactor_.run();
+  }
+  remember(settings.roster);
+}
+
+// Other settings in the file are the operator's, who may have changed them for the next start.
+void Upkeep::remember(const Roster& roster) {
+  if (roster == remembered_) return;
+  Settings stored = load_settings(files_);
+  if (std::exchange(stored.roster, roster) != roster) save_settings(files_, stored);
+  remembered_ = roster;
+}
+
+// While some member is still too large, the next change raises the alarm again.
+void Upkeep::make_room(const net::Address& member, const MemberStatus& status) {
+  log::warning("etcd has reached its quota with " + std::to_string(status.bytes) + " bytes: its history is dropped.");
+  must(copy_.compact(must(copy_.catch_up())));
+  defragment(member);
+  clear_full_alarms(member);
+}
+
+}  // namespace clus::node

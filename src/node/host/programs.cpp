@@ -1,0 +1,72 @@
+#include "node/host/programs.hpp"
+
+#include <grp.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+#include "node/refusal.hpp"
+
+namespace clus::node {
+namespace {
+
+nlohmann::json read_configuration(const Files& files) {
+  auto found = nlohmann::json::parse(read_file(files.configuration()).value_or("{}"), nullptr, false);
+  if (!found.is_object())
+    throw Refusal(files.configuration().string() + " is no JSON object in UTF-8. Correct or remove it.");
+  return found;
+}
+
+gid_t group_id(const std::string& name) {
+  const group* const found = ::getgrnam(name.c_str());
+  if (found == nullptr) throw Refusal("There is no group of users named " + name + ".");
+  return found->gr_gid;
+}
+
+}  // namespace
+
+void check_programs_can_be_served(const Files& files, const Settings& settings) {
+  read_configuration(files);
+  if (!settings.group.empty()) group_id(settings.group);
+  if (files.member_socket().string().size() >= sizeof(sockaddr_un::sun_path))
+    throw Refusal("The path " + files.member_socket().string() +
+                  " is too long for a Unix socket. Choose a shorter --root.");
+}
+
+void open_to_programs(const Files& files, const Settings& settings, const net::SiteKeys& keys) {
+  make_folder(files.run(), settings.group.empty() ? 0755 : 0750);
+  if (!settings.group.empty() && ::chown(files.run().c_str(), ::geteuid(), group_id(settings.group)) != 0)
+    throw Refusal(files.run().string() + " cannot be given to the group " + settings.group + ".");
+  write_file(files.name(), settings.self.name + '\n', 0644);
+  write_file(files.local_certificate(), program_certificate(keys, kLocalPrograms, std::chrono::days(3'650)), 0644);
+}
+
+void direct_programs_to_site(const Files& files, const Settings& settings) {
+  const nlohmann::json before = read_configuration(files);
+  nlohmann::json configuration = before;
+  configuration["engine"] = "clusnode";
+  configuration.erase("clusnode");
+  if (const nlohmann::json::json_pointer nodes("/clusnode/nodes"); before.contains(nodes))
+    configuration[nodes] = before[nodes];
+  if (files.root != Files().root) configuration["clusnode"]["folder"] = files.run().string();
+  if (settings.self.port != config::kDaemonPort) configuration["clusnode"]["port"] = settings.self.port;
+  if (configuration == before) return;
+  make_folder(files.configuration().parent_path(), 0755);
+  write_file(files.configuration(), configuration.dump(2) + '\n', 0644);
+}
+
+void direct_programs_away(const Files& files) {
+  nlohmann::json configuration = read_configuration(files);
+  configuration.erase("engine");
+  configuration.erase("clusnode");
+  if (configuration.empty())
+    remove(files.configuration());
+  else
+    write_file(files.configuration(), configuration.dump(2) + '\n', 0644);
+}
+
+std::string program_certificate(const net::SiteKeys& keys, const std::string& name, std::chrono::days valid) {
+  const net::Identity identity = must(net::program_identity(keys, name, valid));
+  return identity.certificate + identity.key + identity.authorities;
+}
+
+}  // namespace clus::node

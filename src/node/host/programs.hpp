@@ -1,0 +1,26 @@
+#pragma once
+// What lets programs use the site. Failures are thrown.
+#include <chrono>
+#include <string>
+
+#include "node/host/settings.hpp"
+
+namespace clus::node {
+
+// The name in the certificate that programs of this machine may read. It counts on loopback only.
+inline constexpr char kLocalPrograms[] = "(programs of this machine)";
+
+// Refuses now what the next two functions would refuse.
+void check_programs_can_be_served(const Files& files, const Settings& settings);
+
+// Makes the daemon's folder, for the users who may use the site.
+void open_to_programs(const Files& files, const Settings& settings, const net::SiteKeys& keys);
+
+// Set the engine in the machine's configuration, and take it out. Other keys stay.
+void direct_programs_to_site(const Files& files, const Settings& settings);
+void direct_programs_away(const Files& files);
+
+// Returns the one file that a program elsewhere needs.
+std::string program_certificate(const net::SiteKeys& keys, const std::string& name, std::chrono::days valid);
+
+}  // namespace clus::node

@@ -1,0 +1,42 @@
+#pragma once
+// The etcd member of a voter. Failures are thrown.
+#include <string>
+#include <thread>
+
+#include "node/host/process.hpp"
+#include "node/host/settings.hpp"
+
+namespace clus::node {
+
+std::string peer_url(const Machine& machine);
+bool has_member_data(const Files& files);
+
+// Only init and join know this. So a member that has lost its data never founds a second site.
+struct FirstStart {
+  std::string members{};  // "name=url,...", with the new one
+  bool founds_site = false;
+};
+
+// Writes the certificates of the member, and returns the command that starts it.
+Command prepare_member(const Files& files, const Settings& settings, const std::optional<FirstStart>& first = {});
+
+// Runs while this object and the thread that made it exist. What it prints goes to the log.
+class Member {
+ public:
+  explicit Member(const Command& command);
+  ~Member();
+  Member(const Member&) = delete;
+  Member& operator=(const Member&) = delete;
+
+  void require_running();  // refuses with its last words
+
+ private:
+  bool has_ended();
+  void pass_on(int output);
+
+  pid_t process_ = 0;      // 0: it has ended
+  std::string last_line_;  // the thread's
+  std::jthread reader_;
+};
+
+}  // namespace clus::node

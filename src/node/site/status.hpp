@@ -1,0 +1,60 @@
+#pragma once
+// A site as one of its machines sees it: what `clusnode status` shows.
+#include <string>
+#include <vector>
+
+#include "node/host/files.hpp"
+#include "node/site/roster.hpp"
+
+namespace clus::node {
+
+// What daemons answer in JSON, beside the requests of programs.
+inline constexpr char kStatusTarget[] = "/v1/status";  // SiteStatus
+inline constexpr char kReportTarget[] = "/v1/report";  // Report
+inline constexpr char kRosterTarget[] = "/v1/roster";  // Roster
+
+// What a daemon knows without asking anybody.
+struct Report {
+  std::string id{};  // of its machine
+  Millis started_ms = 0;
+  bool serves = false;  // its copy is current
+  store::Revision revision = 0;
+  std::string term{};  // of the leader that it knows; empty: none
+  Millis term_since_ms = 0;
+  Millis time_ms = 0, utc_offset_ms = 0;  // of the site; 0: not known yet
+  bool is_alive = false;                  // its copy has its alive key
+};
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Report, id, started_ms, serves, revision, term, term_since_ms, time_ms,
+                                                utc_offset_ms, is_alive)
+
+struct MachineStatus {
+  std::string name{}, address{};
+  bool votes = false;
+  std::string member{};  // "leader", "follower", "no leader" or "down"; "none" without a vote
+  std::string daemon{};  // "up", "waiting" for a majority, or "down"
+  Millis since_ms = 0;   // when the daemon started, or was first missed
+  Millis joined_ms = 0;
+  store::Revision revision = 0;
+  std::string cluster{};  // of which it is a node; empty: none, or not known
+  std::string version{};  // in its alive key; empty: it has none, or that is not known
+};
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(MachineStatus, name, address, votes, member, daemon, since_ms,
+                                                joined_ms, revision, cluster, version)
+
+struct SiteStatus {
+  std::string site{}, seen_from{};
+  bool majority = false;
+  std::string leader{};  // empty: there is none
+  Millis since_ms = 0;   // when that began
+  std::vector<MachineStatus> machines{};
+  std::string keeper{};  // empty: there is none, or it is not known
+};
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(SiteStatus, site, seen_from, majority, leader, since_ms, machines,
+                                                keeper)
+
+// Asks the daemon of this machine. Throws a Refusal.
+SiteStatus ask_status(const Files& files);
+
+std::string status_text(const SiteStatus& status);
+
+}  // namespace clus::node
