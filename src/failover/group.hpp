@@ -6,13 +6,12 @@
 #include <string>
 #include <vector>
 
+#include "base/cluster_types.hpp"
 #include "base/error.hpp"
 #include "failover/place.hpp"
-#include "model/types.hpp"
 
 namespace clus::failover {
 
-using model::ResourceState;
 inline constexpr std::uint32_t kUnlimited = 0xFFFFFFFF;   // as the properties say: for ever, never, by itself
 
 inline constexpr std::uint32_t kDefaultPriority = 2'000;

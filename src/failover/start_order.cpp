@@ -6,8 +6,6 @@
 namespace clus::failover {
 namespace {
 
-using model::GroupState;
-
 std::size_t needed(std::uint32_t count, std::size_t groups) {
   if (count == kMajorityOfGroups) return groups == 0 ? 0 : groups / 2 + 1;
   return std::min<std::size_t>(count, groups);

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "model/types.hpp"
+#include "base/cluster_types.hpp"
 
 namespace clus::failover {
 
@@ -17,7 +17,7 @@ enum class StartupSetting : std::uint32_t { Delay = 1, Online = 2, OsHeartbeat =
 inline constexpr std::uint32_t kAllGroups = 0xFFFFFFFF, kMajorityOfGroups = 0;
 
 struct ProviderGroup {
-  model::GroupState state = model::GroupState::Offline;
+  GroupState state = GroupState::Offline;
   std::int64_t online_since_ms = 0;  // 0: nobody knows, long ago
 };
 
@@ -49,6 +49,6 @@ inline constexpr std::int64_t kLookElsewhere_ms = 1'000;
 
 // The property StatusInformation of a group set.
 inline constexpr std::uint32_t kSetPending = 1, kSetOnline = 2;
-std::uint32_t set_status(std::uint32_t count, const std::vector<model::GroupState>& groups);
+std::uint32_t set_status(std::uint32_t count, const std::vector<GroupState>& groups);
 
 }  // namespace clus::failover

@@ -1,3 +1,3 @@
 clus_layer(membership
   SOURCES destroy.cpp evict.cpp form.cpp frames.cpp join.cpp machine.cpp quorum.cpp walk.cpp
-  USES clus_base clus_model_types)
+  USES clus_base)

@@ -7,15 +7,10 @@
 #include <vector>
 
 #include "base/clock.hpp"
+#include "base/cluster_types.hpp"
 #include "base/error.hpp"
-#include "model/types.hpp"
 
 namespace clus::membership {
-
-using model::Mark;
-using model::NodeState;
-using model::Phase;
-using model::Severity;
 
 using NodeIndex = std::uint32_t;   // position in the request
 

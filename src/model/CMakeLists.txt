@@ -1,10 +1,3 @@
-# model/types.hpp alone: the words that the membership machines share with the model, and nothing else of it.
-set(shown ${PROJECT_BINARY_DIR}/layers/model_types/model)
-file(MAKE_DIRECTORY ${shown})
-file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR}/types.hpp ${shown}/types.hpp SYMBOLIC)
-add_library(clus_model_types INTERFACE)
-target_include_directories(clus_model_types INTERFACE ${PROJECT_BINARY_DIR}/layers/model_types)
-
 # The ground of the model: records with their keys and names, and transactions over them. It is shown no other header of this
 # folder, so that it cannot use the subjects that stand on it: the cluster, its groups, resources, properties and registry.
 set(shown ${PROJECT_BINARY_DIR}/layers/model_ground/model)

@@ -6,13 +6,13 @@
 
 #include "base/log.hpp"
 #include "base/text.hpp"
-#include "node/daemon.hpp"
-#include "node/enrolment.hpp"
-#include "node/launcher.hpp"
-#include "node/member.hpp"
-#include "node/programs.hpp"
+#include "node/daemon/daemon.hpp"
+#include "node/commands/enrolment.hpp"
+#include "node/commands/launcher.hpp"
+#include "node/site/member.hpp"
+#include "node/host/programs.hpp"
 #include "node/refusal.hpp"
-#include "node/status.hpp"
+#include "node/site/status.hpp"
 
 namespace clus::node {
 namespace {

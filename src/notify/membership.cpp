@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "model/types.hpp"
+#include "base/cluster_types.hpp"
 
 namespace clus::notify {
 namespace {

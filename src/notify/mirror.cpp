@@ -11,9 +11,7 @@
 namespace clus::notify {
 namespace {
 
-using model::NodeState;
 using model::Record;
-using model::ResourceState;
 
 template <class State>
 std::uint32_t number(State state) { return static_cast<std::uint32_t>(state); }
@@ -22,9 +20,9 @@ std::uint32_t number(State state) { return static_cast<std::uint32_t>(state); }
 std::uint32_t first_state(ObjectType type) {
   if (type == ObjectType::Node) return number(NodeState::Down);
   if (type == ObjectType::Resource) return number(ResourceState::Offline);
-  if (type == ObjectType::Group) return number(model::GroupState::Offline);
+  if (type == ObjectType::Group) return number(GroupState::Offline);
   if (type == ObjectType::GroupSet) return 0;
-  return number(model::NetworkState::Unavailable);
+  return number(NetworkState::Unavailable);
 }
 
 struct RowPrefix { RowChange::Kind kind; std::string prefix; };
@@ -160,7 +158,7 @@ void Mirror::derive() {
   for (auto& [id, network] : all(ObjectType::Network)) network.state = number(state_of_network(*this, network));
 }
 
-model::GroupState state_of_group(Mirror& mirror, const Object& group) {
+GroupState state_of_group(Mirror& mirror, const Object& group) {
   std::vector<ResourceState> states;
   for (const auto& id : group.contains)
     if (const Object* resource = mirror.find(ObjectType::Resource, id))
@@ -169,21 +167,21 @@ model::GroupState state_of_group(Mirror& mirror, const Object& group) {
 }
 
 std::uint32_t state_of_set(Mirror& mirror, const Object& set) {
-  std::vector<model::GroupState> states;
+  std::vector<GroupState> states;
   for (const auto& id : set.contains)
-    if (const Object* group = mirror.find(ObjectType::Group, id)) states.push_back(static_cast<model::GroupState>(group->state));
+    if (const Object* group = mirror.find(ObjectType::Group, id)) states.push_back(static_cast<GroupState>(group->state));
   return failover::set_status(set.startup_count, states);
 }
 
-model::NetworkState state_of_interface(Mirror& mirror, const Object& interface) {
+NetworkState state_of_interface(Mirror& mirror, const Object& interface) {
   const Object* node = mirror.find(ObjectType::Node, interface.node);
-  return node && is_up(*node) ? model::NetworkState::Up : model::NetworkState::Unavailable;
+  return node && is_up(*node) ? NetworkState::Up : NetworkState::Unavailable;
 }
 
-model::NetworkState state_of_network(const Mirror& mirror, const Object& network) {
+NetworkState state_of_network(const Mirror& mirror, const Object& network) {
   for (const auto& [id, interface] : mirror.all(ObjectType::Interface))
-    if (interface.network == network.id && interface.state == number(model::NetworkState::Up)) return model::NetworkState::Up;
-  return model::NetworkState::Unavailable;
+    if (interface.network == network.id && interface.state == number(NetworkState::Up)) return NetworkState::Up;
+  return NetworkState::Unavailable;
 }
 
 }  // namespace clus::notify

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "model/types.hpp"
+#include "base/cluster_types.hpp"
 #include "notify/changes.hpp"
 #include "notify/kinds.hpp"
 
@@ -71,9 +71,9 @@ std::uint32_t state_in(const RowChange& row);
 bool is_up(const Object& node);                      // paused ones are up, too
 
 // States that follow from those of other objects.
-model::GroupState state_of_group(Mirror& mirror, const Object& group);
+GroupState state_of_group(Mirror& mirror, const Object& group);
 std::uint32_t state_of_set(Mirror& mirror, const Object& set);                       // from the states of its groups
-model::NetworkState state_of_interface(Mirror& mirror, const Object& interface);
-model::NetworkState state_of_network(const Mirror& mirror, const Object& network);   // from the states of its interfaces
+NetworkState state_of_interface(Mirror& mirror, const Object& interface);
+NetworkState state_of_network(const Mirror& mirror, const Object& network);   // from the states of its interfaces
 
 }  // namespace clus::notify

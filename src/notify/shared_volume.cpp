@@ -28,7 +28,7 @@ void put(std::string& out, std::string_view text) {
 }  // namespace
 
 std::uint32_t volume_state_in(const RowChange& row) {
-  if (state_in(row) != static_cast<std::uint32_t>(model::ResourceState::Online) || !row.after) return kUnavailable;
+  if (state_in(row) != static_cast<std::uint32_t>(ResourceState::Online) || !row.after) return kUnavailable;
   if (row.after->number(model::value::kVolumeMaintenance) != 0) return kPaused;
   const bool redirected = row.after->number(model::value::kRedirected) != 0 || row.after->number(model::value::kBackup) != 0;
   return redirected ? kRedirected : kActive;

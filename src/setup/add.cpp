@@ -42,7 +42,7 @@ Committed AddCall::commit(const membership::Commit& commit) {
 // Before its node is a member an add has reserved nothing: whoever has the node by then is somebody else, this cluster
 // included.
 std::optional<Error> AddCall::known_answer(const membership::AskNode& ask) const {
-  if (ask.step != membership::Phase::ValidateNodeState) return std::nullopt;
+  if (ask.step != Phase::ValidateNodeState) return std::nullopt;
   const auto host = model::find_host(environment_.model(), node_);
   if (!host) return host.error();
   return *host ? std::optional(Error::NodeAlreadyMember) : std::nullopt;

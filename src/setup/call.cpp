@@ -70,9 +70,9 @@ void Call::effect(const membership::ArmGrace& grace) {
 // that was begun gets its end; a further exception changes nothing.
 void Call::report(const membership::Report& line) {
   const std::string object = object_of(line);
-  if (line.severity != membership::Severity::Informational && line.node != membership::kNoNode)
+  if (line.severity != Severity::Informational && line.node != membership::kNoNode)
     stopped_.insert_or_assign(line.status, Stopped{object, line.phase, line.status});
-  if (line.severity != membership::Severity::Informational)
+  if (line.severity != Severity::Informational)
     log::warning("setup phase " + std::to_string(static_cast<std::uint32_t>(line.phase)) + " of " + object +
                  ": status " + std::to_string(to_win32(line.status)));
   if (!progress_) return;

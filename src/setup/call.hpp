@@ -36,9 +36,9 @@ struct Environment {
 
 // One call of the progress callback; `object` is UTF-8 and lives for the time of the call.
 struct ProgressLine {
-  membership::Phase phase;
-  membership::Mark mark;
-  membership::Severity severity;
+  Phase phase;
+  Mark mark;
+  Severity severity;
   std::uint32_t percent;
   const std::string& object;
   Error status;

@@ -19,8 +19,6 @@ namespace {
 
 using membership::Change;
 using membership::Committed;
-using membership::NodeState;
-using membership::Phase;
 
 model::Plan with_ids(model::Plan plan, const Environment& environment, const std::string& attempt_id) {
   for (const config::Disk& disk : environment.config.disks) plan.disks.push_back({disk.signature, disk.guid});

@@ -13,7 +13,6 @@ namespace clus::setup {
 
 using membership::Change;
 using membership::Committed;
-using membership::Phase;
 
 DestroyCall::DestroyCall(const Environment& environment, NodeLink& link, std::string cluster_id, std::string name,
                          std::vector<std::string> nodes, Progress progress)

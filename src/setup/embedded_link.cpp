@@ -12,7 +12,6 @@ namespace clus::setup {
 namespace {
 
 using membership::Event;
-using membership::Phase;
 
 class EmbeddedLink final : public WaitingLink {
  public:

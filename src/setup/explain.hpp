@@ -10,7 +10,7 @@ namespace clus::setup {
 // A node that stopped: where, and with which status.
 struct Stopped {
   std::string node;
-  membership::Phase phase;
+  Phase phase;
   Error status;
 };
 

@@ -10,8 +10,6 @@
 namespace clus::setup {
 namespace {
 
-using membership::Phase;
-
 class MachineLink final : public WaitingLink {
  public:
   explicit MachineLink(const Environment& environment)

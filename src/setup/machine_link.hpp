@@ -9,7 +9,7 @@ namespace clus::setup {
 
 // Returns what a machine says to a step. NodeUnreachable: it has no alive key. IncompatibleVersions. RpcServerUnavailable: the site
 // cannot tell. The calls themselves find out whether it is in a cluster, because they reserve it.
-Error machine_answer(model::Context context, const std::string& machine, membership::Phase step);
+Error machine_answer(model::Context context, const std::string& machine, Phase step);
 
 // Returns the link to the kind of nodes that the environment names.
 std::unique_ptr<WaitingLink> make_link(const Environment& environment);

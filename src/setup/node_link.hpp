@@ -13,7 +13,7 @@ struct Question {
   membership::NodeIndex index = 0;      // repeated in the answer, with `ask`
   std::uint32_t ask = 0;
   std::string node;
-  membership::Phase step = membership::Phase::ValidateNodeState;
+  Phase step = Phase::ValidateNodeState;
   std::string cluster_id, attempt_id;   // for which the node is asked; it undoes nothing but this
 };
 
@@ -28,7 +28,7 @@ class NodeLink {
   virtual void arm(const membership::Event& event, Millis delay_ms) = 0;
 
   // A member is left on its way at `step`: how long it will take to have joined by itself.
-  virtual Millis left_behind(const std::string& node, membership::Phase step) = 0;
+  virtual Millis left_behind(const std::string& node, Phase step) = 0;
 };
 
 // What an exported function waits on, on the caller's thread.

@@ -37,8 +37,8 @@ Status free_if_cleaned(const Environment& environment, const std::vector<std::st
   if (!evicted) return evicted.error();
   for (const auto& node : *evicted) {
     ScenarioRun scenario(environment.config.scenario);
-    if (scenario.next(node, model::Phase::CleanupNode).status != Error::None) continue;
-    if (environment.of_machines && machine_answer(environment.model(), node, model::Phase::CleanupNode) != Error::None) continue;
+    if (scenario.next(node, Phase::CleanupNode).status != Error::None) continue;
+    if (environment.of_machines && machine_answer(environment.model(), node, Phase::CleanupNode) != Error::None) continue;
     if (const Status released = model::release_host(environment.model(), node); !released) return released;
   }
   return {};

@@ -9,8 +9,6 @@
 namespace clus::setup {
 namespace {
 
-using model::Phase;
-
 constexpr char kEvery[] = "*";
 
 Error status_of(const config::Fault& fault) { return fault.unreachable ? Error::NodeUnreachable : fault.status; }

@@ -6,9 +6,9 @@
 #include <utility>
 
 #include "base/clock.hpp"
+#include "base/cluster_types.hpp"
 #include "config/config.hpp"
 #include "failover/world.hpp"
-#include "model/types.hpp"
 
 namespace clus::setup {
 
@@ -22,16 +22,16 @@ class ScenarioRun {
  public:
   explicit ScenarioRun(const config::Scenario& scenario) : scenario_(scenario) {}
 
-  Behaviour next(const std::string& node, model::Phase step);
+  Behaviour next(const std::string& node, Phase step);
 
   // As it would be now, with nothing used up: time until a member that is left at `step` has joined by itself, or why it
   // will not.
-  Behaviour rest_of_the_way(const std::string& node, model::Phase step) const;
+  Behaviour rest_of_the_way(const std::string& node, Phase step) const;
 
  private:
   using Used = std::set<std::pair<std::string, std::size_t>>;   // folded node with the entry, and number of its fault
 
-  Behaviour look(const std::string& node, model::Phase step, Used& used) const;
+  Behaviour look(const std::string& node, Phase step, Used& used) const;
 
   const config::Scenario& scenario_;
   Used used_;

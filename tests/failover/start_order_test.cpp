@@ -12,8 +12,6 @@ void PrintTo(const StartOrder& order, std::ostream* out) {
 
 namespace {
 
-using model::GroupState;
-
 constexpr std::int64_t kNow = 1'000'000;
 constexpr StartOrder kMay{}, kNotYet{false, 0};
 constexpr StartOrder at(std::int64_t ms) { return {false, ms}; }

@@ -73,7 +73,7 @@ class NotifyTest : public model::test::ModelTest {
   void make_key(const std::string& path, const std::string& leaf) {
     commit([&](Transaction& tx) { tx.write(reg(path), Record{leaf, {}}); });
   }
-  void set_state(Transaction& tx, const std::string& resource_id, model::ResourceState state) {
+  void set_state(Transaction& tx, const std::string& resource_id, ResourceState state) {
     edit(tx, keys::run_resource(id(), resource_id),
          [&](Record& row) { row.set_number(model::value::kState, static_cast<std::uint32_t>(state)); });
   }

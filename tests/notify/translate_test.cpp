@@ -6,7 +6,6 @@
 namespace clus::notify::test {
 namespace {
 
-using model::ResourceState;
 using T = NotifyTest;
 
 struct TranslateRow {

@@ -165,7 +165,7 @@ TEST_F(Evict, groups_come_online_elsewhere_as_the_configuration_says) {
   const auto rows = inner().range({prefix, store::prefix_end(prefix)});
   unsigned pending = 0;
   for (const auto& kv : rows->kvs)
-    pending += model::decode(kv.value)->number(model::value::kState) == static_cast<std::uint32_t>(model::ResourceState::OnlinePending);
+    pending += model::decode(kv.value)->number(model::value::kState) == static_cast<std::uint32_t>(ResourceState::OnlinePending);
   EXPECT_EQ(pending, 1u) << "the address; the name waits for it";
 }
 

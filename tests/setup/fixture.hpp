@@ -20,11 +20,6 @@
 
 namespace clus::setup::test {
 
-using membership::Mark;
-using membership::Phase;
-using membership::Severity;
-using model::NodeState;
-
 class HandClock final : public Clock {
  public:
   Millis now() const override { return now_; }

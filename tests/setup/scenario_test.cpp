@@ -8,7 +8,6 @@ namespace clus::setup {
 namespace {
 
 using config::Fault;
-using model::Phase;
 
 constexpr std::uint32_t kCleanup = 405;
 

@@ -8,10 +8,6 @@
 
 namespace clus::sim {
 
-using membership::Mark;
-using membership::Phase;
-using membership::Severity;
-
 // ---- the network ------------------------------------------------------------------------------------------------
 
 class Caller::Link final : public setup::NodeLink {
@@ -204,7 +200,7 @@ void Caller::check_created(const setup::CreateCall& call, Error status) {
     for (const auto& member : view->nodes) {
       const Node& node = world_.node(member.name);
       promises_.members[plan.cluster_id].insert(member.name);
-      if (member.state != model::NodeState::Up) continue;
+      if (member.state != NodeState::Up) continue;
       world_.check(node.running && node.cluster_id == plan.cluster_id, member.name + " is Up and does not run");
       ++up;
     }
@@ -246,7 +242,7 @@ void Caller::add(const std::string& cluster_id) {
     if (!view || !view->exists) return;
     const auto* member = view->find(node);
     world_.check(member != nullptr, "a member is reported before it is one");
-    world_.check(line.phase != Phase::NodeUp || member->state == model::NodeState::Up, "Up is reported before it is so");
+    world_.check(line.phase != Phase::NodeUp || member->state == NodeState::Up, "Up is reported before it is so");
   };
   begin(std::make_unique<setup::AddCall>(world_.environment(), *link_, cluster_id, node, progress()),
         world_.config.timeouts.create_ms, [this, cluster_id, node](Error status) {

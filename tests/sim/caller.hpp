@@ -61,7 +61,7 @@ class Caller {
   std::uint64_t throw_at_ = 0, reports_ = 0;               // the callback throws at this report
   bool threw_ = false;
   std::set<Error> node_statuses_;                          // heard in this call
-  std::map<std::pair<std::string, membership::Phase>, unsigned> asked_;
+  std::map<std::pair<std::string, Phase>, unsigned> asked_;
   std::set<std::string> uncleaned_;                        // nodes whose clean-up may not have reached them
 };
 

@@ -2,9 +2,6 @@
 
 namespace clus::sim {
 
-using membership::Mark;
-using membership::Severity;
-
 void FrameCheck::see(const setup::ProgressLine& line) {
   const Key key{line.phase, line.object};
   const std::string what = "phase " + std::to_string(static_cast<unsigned>(line.phase)) + " of " + line.object;

@@ -18,14 +18,14 @@ class FrameCheck {
   void over(Error status);
 
   // Objects that ended the phase without a warning.
-  const std::set<std::string>& passed(membership::Phase phase) { return passed_[phase]; }
+  const std::set<std::string>& passed(Phase phase) { return passed_[phase]; }
 
  private:
-  using Key = std::pair<membership::Phase, std::string>;
+  using Key = std::pair<Phase, std::string>;
 
   World& world_;
   std::set<Key> open_, ended_;
-  std::map<membership::Phase, std::set<std::string>> passed_;
+  std::map<Phase, std::set<std::string>> passed_;
   std::uint32_t percent_ = 0;
   bool over_ = false, any_ = false;
 };

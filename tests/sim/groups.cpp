@@ -35,7 +35,6 @@ namespace {
 using failover::Group;
 using failover::NodeNumber;
 using failover::is_active;
-using model::ResourceState;
 
 constexpr int kActs = 40, kPeaceful = 3'000;
 
@@ -86,7 +85,7 @@ class GroupsRun {
     std::vector<model::PlannedMember> members;
     for (std::uint64_t i = 0; i < nodes; ++i) {
       plan.nodes.push_back("N" + std::to_string(i + 1));
-      members.push_back({static_cast<std::size_t>(i), model::NodeState::Up, 0});
+      members.push_back({static_cast<std::size_t>(i), NodeState::Up, 0});
     }
     model::complete_plan(plan, world_.clock, world_.random);
     id_ = plan.cluster_id;
@@ -426,7 +425,7 @@ class GroupsRun {
     std::uint32_t total = 0, up = 0;
     bool any_up = false, dynamic = true;
     for (const model::NodeView& node : view.nodes) {
-      const bool is_up = node.state == model::NodeState::Up || node.state == model::NodeState::Paused;
+      const bool is_up = node.state == NodeState::Up || node.state == NodeState::Paused;
       any_up = any_up || is_up;
       total += node.vote;
       if (is_up) up += node.vote;
@@ -454,7 +453,7 @@ class GroupsRun {
     const SceneSeen now = see();
     const auto view = model::read_view(context(), id_);
     if (!view) return;
-    const auto is_up = [](const model::NodeView& node) { return node.state == model::NodeState::Up || node.state == model::NodeState::Paused; };
+    const auto is_up = [](const model::NodeView& node) { return node.state == NodeState::Up || node.state == NodeState::Paused; };
     const auto up = std::count_if(view->nodes.begin(), view->nodes.end(), is_up);
     check_votes(*view);
     world_.check(!view->quorum || up > 0, "no node is up, and there is a quorum");

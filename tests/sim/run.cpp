@@ -133,7 +133,7 @@ class Run {
       const auto view = model::read_view(context, id);
       world_.check(view && view->complete, "a cluster is left half made");
       for (const auto& node : view->nodes)
-        world_.check(node.state == model::NodeState::Up, node.name + " does not come up");
+        world_.check(node.state == NodeState::Up, node.name + " does not come up");
     }
     check_hosts();
   }

@@ -6,8 +6,6 @@
 
 namespace clus::sim {
 
-using membership::Phase;
-
 std::uint64_t SeededRandom::next() {   // splitmix64
   std::uint64_t z = state_ += 0x9E3779B97F4A7C15ULL;
   z = (z ^ (z >> 30)) * 0xBF58476D1CE4E5B9ULL;

@@ -80,7 +80,7 @@ struct Node {
   std::string cluster_id;                 // empty: none
   bool running = false;                   // its cluster service has been started
   Millis unreachable_until = 0;
-  std::map<membership::Phase, Error> refusals;   // what it always answers
+  std::map<Phase, Error> refusals;   // what it always answers
   unsigned slow_percent = 0;
   std::set<std::string> forgotten;        // attempts that were undone: a late question of one changes nothing
 };

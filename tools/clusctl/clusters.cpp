@@ -113,7 +113,7 @@ std::vector<KnownCluster> read_clusters() {
     if (view.error() == clus::Error::Unavailable) fail(view.error());
     if (!view || !view->exists) continue;
     const auto up = std::count_if(view->nodes.begin(), view->nodes.end(),
-                                  [](const auto& node) { return node.state == clus::model::NodeState::Up; });
+                                  [](const auto& node) { return node.state == clus::NodeState::Up; });
     known.push_back({view->name, view->quorum, view->nodes.size(), static_cast<std::size_t>(up)});
   }
   std::sort(known.begin(), known.end(), [](const auto& a, const auto& b) { return a.name < b.name; });

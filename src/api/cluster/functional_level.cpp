@@ -14,7 +14,7 @@ Status check_upgrade(const ClusterObject& cluster) {
   const auto view = cluster.look();
   if (!view) return view.error();
   const auto is_up = [](const model::NodeView& node) {
-    return node.state == model::NodeState::Up || node.state == model::NodeState::Paused;
+    return node.state == NodeState::Up || node.state == NodeState::Paused;
   };
   return std::all_of((*view)->nodes.begin(), (*view)->nodes.end(), is_up) ? Error::None : Error::NodeDown;
 }

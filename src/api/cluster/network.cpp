@@ -12,14 +12,14 @@ namespace {
 constexpr Lookup kNetworks{"Networks", Error::NetworkNotFound};
 constexpr Lookup kNetInterfaces{"NetworkInterfaces", Error::InterfaceNotFound};
 
-static_assert(static_cast<int>(model::NetworkState::Unavailable) == ClusterNetworkUnavailable);
-static_assert(static_cast<int>(model::NetworkState::Up) == ClusterNetworkUp);
-static_assert(static_cast<int>(model::NetworkState::Unavailable) == ClusterNetInterfaceUnavailable);
-static_assert(static_cast<int>(model::NetworkState::Up) == ClusterNetInterfaceUp);
+static_assert(static_cast<int>(NetworkState::Unavailable) == ClusterNetworkUnavailable);
+static_assert(static_cast<int>(NetworkState::Up) == ClusterNetworkUp);
+static_assert(static_cast<int>(NetworkState::Unavailable) == ClusterNetInterfaceUnavailable);
+static_assert(static_cast<int>(NetworkState::Up) == ClusterNetInterfaceUp);
 
 template <class State, class T>
 State state_of(const void* handle, State unknown,
-               Result<model::NetworkState> (*ask)(model::Context, const std::string&, const std::string&)) {
+               Result<NetworkState> (*ask)(model::Context, const std::string&, const std::string&)) {
   return guard_state(unknown, [&]() -> Result<State> {
     const auto object = standing(object_of<T>(handle));
     if (!object) return object.error();

@@ -140,10 +140,10 @@ Status resume(HNODE hNode, std::uint32_t groups, DWORD flags) {
 static_assert(static_cast<int>(model::DrainedGroups::Stay) == DoNotFailbackGroups);
 static_assert(static_cast<int>(model::DrainedGroups::ComeBack) == FailbackGroupsImmediately);
 static_assert(static_cast<int>(model::DrainedGroups::AsTheyMay) == FailbackGroupsPerPolicy);
-static_assert(static_cast<int>(model::NodeState::Up) == ClusterNodeUp);
-static_assert(static_cast<int>(model::NodeState::Down) == ClusterNodeDown);
-static_assert(static_cast<int>(model::NodeState::Paused) == ClusterNodePaused);
-static_assert(static_cast<int>(model::NodeState::Joining) == ClusterNodeJoining);
+static_assert(static_cast<int>(NodeState::Up) == ClusterNodeUp);
+static_assert(static_cast<int>(NodeState::Down) == ClusterNodeDown);
+static_assert(static_cast<int>(NodeState::Paused) == ClusterNodePaused);
+static_assert(static_cast<int>(NodeState::Joining) == ClusterNodeJoining);
 
 }  // namespace
 

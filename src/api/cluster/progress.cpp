@@ -5,11 +5,11 @@
 
 namespace clus::api {
 
-static_assert(static_cast<int>(model::Phase::FailureCleanup) == ClusterSetupPhaseFailureCleanup);
-static_assert(static_cast<int>(model::Phase::FormingCluster) == ClusterSetupPhaseFormingCluster);
-static_assert(static_cast<int>(model::Phase::NodeUp) == ClusterSetupPhaseNodeUp);
-static_assert(static_cast<int>(model::Mark::End) == ClusterSetupPhaseEnd);
-static_assert(static_cast<int>(model::Severity::Fatal) == ClusterSetupPhaseFatal);
+static_assert(static_cast<int>(Phase::FailureCleanup) == ClusterSetupPhaseFailureCleanup);
+static_assert(static_cast<int>(Phase::FormingCluster) == ClusterSetupPhaseFormingCluster);
+static_assert(static_cast<int>(Phase::NodeUp) == ClusterSetupPhaseNodeUp);
+static_assert(static_cast<int>(Mark::End) == ClusterSetupPhaseEnd);
+static_assert(static_cast<int>(Severity::Fatal) == ClusterSetupPhaseFatal);
 
 setup::Progress progress_to(PCLUSTER_SETUP_PROGRESS_CALLBACK callback, PVOID argument) {
   if (!callback) return {};

@@ -16,11 +16,11 @@ namespace {
 
 constexpr Lookup kGroups{"Groups", Error::GroupNotFound};
 
-static_assert(static_cast<int>(model::GroupState::Online) == ClusterGroupOnline);
-static_assert(static_cast<int>(model::GroupState::Offline) == ClusterGroupOffline);
-static_assert(static_cast<int>(model::GroupState::Failed) == ClusterGroupFailed);
-static_assert(static_cast<int>(model::GroupState::PartialOnline) == ClusterGroupPartialOnline);
-static_assert(static_cast<int>(model::GroupState::Pending) == ClusterGroupPending);
+static_assert(static_cast<int>(GroupState::Online) == ClusterGroupOnline);
+static_assert(static_cast<int>(GroupState::Offline) == ClusterGroupOffline);
+static_assert(static_cast<int>(GroupState::Failed) == ClusterGroupFailed);
+static_assert(static_cast<int>(GroupState::PartialOnline) == ClusterGroupPartialOnline);
+static_assert(static_cast<int>(GroupState::Pending) == ClusterGroupPending);
 
 Result<CLUSTER_GROUP_STATE> state_of(HGROUP hGroup, LPWSTR node, LPDWORD count) {
   const auto group = standing(object_of<GroupObject>(hGroup));
@@ -37,9 +37,9 @@ constexpr std::uint32_t kUnknownType = ClusGroupTypeUnknown;
 // The node that a new group is on: this computer's, if it is up; else the first that is.
 std::uint32_t first_owner(const engine::Engine& engine, const model::ClusterView& view) {
   const auto* local = engine.local_node(view);
-  if (local && local->state == model::NodeState::Up) return local->number;
+  if (local && local->state == NodeState::Up) return local->number;
   for (const auto& node : view.nodes)
-    if (node.state == model::NodeState::Up) return node.number;
+    if (node.state == NodeState::Up) return node.number;
   return local ? local->number : 0;
 }
 

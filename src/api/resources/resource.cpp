@@ -15,11 +15,11 @@ namespace {
 
 constexpr Lookup kResources{"Resources", Error::ResourceNotFound};
 
-static_assert(static_cast<int>(model::ResourceState::Online) == ClusterResourceOnline);
-static_assert(static_cast<int>(model::ResourceState::Offline) == ClusterResourceOffline);
-static_assert(static_cast<int>(model::ResourceState::Failed) == ClusterResourceFailed);
-static_assert(static_cast<int>(model::ResourceState::OnlinePending) == ClusterResourceOnlinePending);
-static_assert(static_cast<int>(model::ResourceState::OfflinePending) == ClusterResourceOfflinePending);
+static_assert(static_cast<int>(ResourceState::Online) == ClusterResourceOnline);
+static_assert(static_cast<int>(ResourceState::Offline) == ClusterResourceOffline);
+static_assert(static_cast<int>(ResourceState::Failed) == ClusterResourceFailed);
+static_assert(static_cast<int>(ResourceState::OnlinePending) == ClusterResourceOnlinePending);
+static_assert(static_cast<int>(ResourceState::OfflinePending) == ClusterResourceOfflinePending);
 
 // Both lengths are told also when only one of the buffers is too small.
 Result<CLUSTER_RESOURCE_STATE> state_of(HRESOURCE hResource, LPWSTR node, LPDWORD node_count, LPWSTR group, LPDWORD group_count) {

@@ -61,9 +61,9 @@ Result<std::string> read_account(const CREATE_CLUSTER_NAME_ACCOUNT* config) {
 Error ask_directory(const std::string& name, const setup::Progress& progress) {
   const Error status = cause::tell(Error::NoSuchDomain, kNoDomain);
   if (!progress) return status;
-  const auto phase = model::Phase::QueryClusterNameAccount;
-  progress({phase, model::Mark::Start, model::Severity::Informational, 0, name, Error::None});
-  progress({phase, model::Mark::End, model::Severity::Fatal, 0, name, status});
+  const auto phase = Phase::QueryClusterNameAccount;
+  progress({phase, Mark::Start, Severity::Informational, 0, name, Error::None});
+  progress({phase, Mark::End, Severity::Fatal, 0, name, status});
   return status;
 }
 

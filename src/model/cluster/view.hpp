@@ -7,9 +7,9 @@
 #include <string_view>
 #include <vector>
 
+#include "base/cluster_types.hpp"
 #include "base/sync.hpp"
 #include "model/transaction.hpp"
-#include "model/types.hpp"
 
 namespace clus::model {
 

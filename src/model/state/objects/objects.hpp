@@ -1,10 +1,10 @@
 #pragma once
 // The records that the objects of a cluster are made of: registry keys as the real service names them, and the run-time
 // rows beside them. Every function writes one kind of object, with what it is by default.
+#include "base/cluster_types.hpp"
 #include "model/state/objects/plan.hpp"
 #include "model/state/resources/standard_types.hpp"
 #include "model/transaction.hpp"
-#include "model/types.hpp"
 
 namespace clus::model {
 

@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
+#include "base/cluster_types.hpp"
 #include "model/transaction.hpp"
-#include "model/types.hpp"
 
 namespace clus::model {
 

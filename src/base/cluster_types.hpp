@@ -2,7 +2,7 @@
 // Words shared by the model and the membership machines. Numbers equal those of the public header (src/api checks it).
 #include <cstdint>
 
-namespace clus::model {
+namespace clus {
 
 enum class NodeState : std::uint32_t { Up = 0, Down = 1, Paused = 2, Joining = 3 };
 enum class GroupState : std::uint32_t { Online = 0, Offline = 1, Failed = 2, PartialOnline = 3, Pending = 4 };
@@ -43,4 +43,4 @@ enum class Phase : std::uint32_t {
 enum class Mark : std::uint32_t { Start = 1, Continue = 2, End = 3 };
 enum class Severity : std::uint32_t { Informational = 1, Warning = 2, Fatal = 3 };
 
-}  // namespace clus::model
+}  // namespace clus
