@@ -1,0 +1,11 @@
+# The manual against the sources. These tests read files and need no build.
+find_package(Python3 3.9 COMPONENTS Interpreter)
+foreach(name codes pages)
+  if(Python3_Interpreter_FOUND)
+    add_test(NAME docs.${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py)
+  else()
+    add_test(NAME docs.${name} COMMAND ${CMAKE_COMMAND} -E echo "skipped: there is no Python 3.9 or newer")
+    set_tests_properties(docs.${name} PROPERTIES SKIP_REGULAR_EXPRESSION "^skipped")
+  endif()
+  set_tests_properties(docs.${name} PROPERTIES LABELS native-only)
+endforeach()

@@ -1,0 +1,125 @@
+"""The error codes and setup phases of the manual against those of the sources and the public header."""
+import re
+import unittest
+
+from manual import ROOT, Page, pages
+
+# The name of a Win32 code
+NAME = r"\b(?:ERROR|RPC_[SX]|EPT_S|DNS_ERROR|CO_E)_[A-Z0-9_]+\b|\bWAIT_TIMEOUT\b"
+NUMBER = r"0x[0-9A-F]+|\d+"
+
+
+def read(folder, *patterns):
+    return "\n".join(path.read_text(encoding="utf-8") for each in patterns for path in (ROOT / folder).rglob(each))
+
+
+HEADER = read("include", "*.h")
+SOURCES = re.sub(r"//.*", "", read("src", "*.cpp", "*.hpp", "*.inc"))
+REFUSALS = read("src", "refusals.hpp")
+ERRORS_PAGE = Page.read(ROOT / "docs/errors.md")
+PHASES = {name: int(number) for name, number in re.findall(r"\bClusterSetupPhase(\w+) *= *(\d+)", HEADER)}
+
+NUMBERS = {name: int(number, 0)
+           for name, number in re.findall(rf"#define ({NAME}) +(?:\(\(HRESULT\))?({NUMBER})", HEADER)}
+# The header does not name every code of a refusal. The comment beside the refusal does.
+for number, name in re.findall(rf"from_win32\((\d+)\); +// ({NAME})", REFUSALS):
+    NUMBERS.setdefault(name, int(number))
+
+
+def errors_in_use():
+    """Returns the Win32 code of each `Error` that a source names outside its definition."""
+    enumeration = re.search(r"enum class Error\b.*?\{(.*?)\};", SOURCES, re.DOTALL)[1]
+    named = set(re.findall(r"\bError::(\w+)", SOURCES)) - {"None"}
+    # Callers see only the low word of an error that has the customer bit: see to_win32().
+    values = {name: int(number, 0) for name, number in re.findall(rf"(\w+) = ({NUMBER})", enumeration) if name in named}
+    errors = {name: value & 0xFFFF if value & 0x20000000 else value for name, value in values.items()}
+    for name, number in re.findall(r"Error (k\w+) = from_win32\((\d+)\)", REFUSALS):
+        if SOURCES.count(name) > 1:
+            errors[name] = int(number)
+    return errors
+
+
+def listed_errors(page):
+    """Returns the number, the Win32 name and the `Error` of each code in the table."""
+    rows = page.table("code", "name", "when", "`Error`")
+    return [(int(code, 0), name, error) for code, name, _, error in rows if code]
+
+
+def faults_of_table(page):
+    in_use, listed = errors_in_use(), listed_errors(page)
+    for number, name, error in listed:
+        if NUMBERS.get(name) != number:
+            yield f"{name} is not {number} in the header"
+        if error not in in_use:
+            yield f"no source uses {error}"
+        elif in_use[error] != number:
+            yield f"{error} is {in_use[error]}, not {number}"
+    for error in sorted(in_use.keys() - {error for _, _, error in listed}):
+        yield f"{error} ({in_use[error]}) has no row"
+
+
+def wrong_codes(page):
+    for pair in re.finditer(rf"({NAME})`?(?:\s+\(({NUMBER})\b)?", page.text):
+        if pair[1] not in NUMBERS:
+            yield f"{page.place(pair)}: the header has no {pair[1]}"
+        elif pair[2] and NUMBERS[pair[1]] != int(pair[2], 0):
+            yield f"{page.place(pair)}: {pair[1]} is {NUMBERS[pair[1]]}, not {pair[2]}"
+    # A bare number from 5001 to 5999 is a code of clusters: figures of this size are written with a comma.
+    listed = {number for number, _, _ in listed_errors(ERRORS_PAGE)}
+    for code in re.finditer(rf"(?:{NAME})`?\s+\(\d+|(?<![\w.-])(?!5000)(5\d\d\d)(?![\w-])", page.prose()):
+        if code[1] and int(code[1]) not in listed:
+            yield f"{page.place(code)}: the library never returns {code[1]}"
+
+
+def wrong_phases(page):
+    for pair in re.finditer(r"`((?:[A-Z]+[a-z]+){2,})`\s+\((10\d|20\d|30\d|40\d|999)\)", page.prose()):
+        if PHASES.get(pair[1]) != int(pair[2]):
+            yield f"{page.place(pair)}: phase {pair[2]} is not {pair[1]}"
+
+
+def faults_planted_by(right, wrong):
+    planted = Page(ERRORS_PAGE.name, ERRORS_PAGE.text.replace(right, wrong))
+    return set(faults_of_table(planted)) - set(faults_of_table(ERRORS_PAGE))
+
+
+class Codes(unittest.TestCase):
+    def assert_no(self, faults):
+        if found := list(faults):
+            self.fail("\n" + "\n".join(found))
+
+    def test_the_table_of_errors_has_those_of_the_sources_and_no_others(self):
+        self.assert_no(faults_of_table(ERRORS_PAGE))
+
+    def test_the_table_of_errors_is_in_order(self):
+        numbers = [number for number, _, _ in listed_errors(ERRORS_PAGE)]
+        self.assertEqual(numbers, sorted(numbers))
+
+    def test_codes_in_the_pages_are_those_of_the_header(self):
+        self.assert_no(fault for page in pages() for fault in wrong_codes(page))
+
+    def test_phases_in_the_pages_are_those_of_the_header(self):
+        self.assert_no(fault for page in pages() for fault in wrong_phases(page))
+
+    def test_the_phases_of_a_scenario_are_those_that_the_configuration_takes(self):
+        rows = Page.read(ROOT / "docs/configuration.md").table("number", "name")
+        taken = re.findall(r'NodePhase\{\w+, "(\w+)"\}', SOURCES)
+        self.assertEqual([(int(number), name) for number, name in rows], [(PHASES[name], name) for name in taken])
+
+    def test_a_planted_wrong_number_is_found_in_the_table(self):
+        self.assertEqual(faults_planted_by("| 5007 |", "| 5008 |"),
+                         {"ERROR_RESOURCE_NOT_FOUND is not 5008 in the header", "ResourceNotFound is 5007, not 5008"})
+
+    def test_a_planted_unknown_error_and_a_missing_row_are_found(self):
+        self.assertEqual(faults_planted_by("`kGroupGone`", "`kGone`"),
+                         {"no source uses kGone", "kGroupGone (5012) has no row"})
+
+    def test_planted_wrong_codes_and_phases_are_found_in_prose(self):
+        page = Page("planted.md", "`ERROR_BUSY` (170), 5023, `NodeUp` (302)\n`ERROR_BUSY`\n(171)\n"
+                                  "ERROR_NONE\ngives 5999.\n`NodeUp` (301)")
+        self.assertEqual([*wrong_codes(page), *wrong_phases(page)], [
+            "planted.md:2: ERROR_BUSY is 170, not 171", "planted.md:4: the header has no ERROR_NONE",
+            "planted.md:5: the library never returns 5999", "planted.md:6: phase 301 is not NodeUp"])
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,61 @@
+"""The form of the manual: its links lead somewhere, and its prose is wrapped."""
+import re
+import unittest
+
+from manual import ROOT, Page, pages
+
+WIDTH = 120
+
+
+def links(page):
+    """Yields the place, the file and the anchor of each link within the project."""
+    prose = re.sub(r"`[^`\n]*`", "code", page.prose())
+    for link in re.finditer(r"\]\(([^)#]*)(?:#([^)]*))?\)", prose):
+        if not re.match(r"[a-z]+:", link[1]):
+            own = ROOT / page.name
+            yield page.place(link), (own.parent / link[1]).resolve() if link[1] else own, link[2]
+
+
+def broken_links(page):
+    for place, target, anchor in links(page):
+        if not target.exists():
+            yield f"{place}: there is no {target.name}"
+        elif anchor is not None and (target.suffix != ".md" or anchor not in Page.read(target).anchors()):
+            yield f"{place}: {target.name} has no heading #{anchor}"
+
+
+def long_lines(page):
+    for line in re.finditer(r"(?m)^(?! *\|).{%d,}$" % (WIDTH + 1), page.prose()):
+        yield f"{page.place(line)}: {len(line[0])} columns"
+
+
+class Pages(unittest.TestCase):
+    def assert_no(self, faults):
+        if found := list(faults):
+            self.fail("\n" + "\n".join(found))
+
+    def test_every_link_has_its_file_and_heading(self):
+        self.assert_no(fault for page in pages() for fault in broken_links(page))
+
+    def test_a_link_leads_to_every_page(self):
+        linked = {target for page in pages() for _, target, _ in links(page) if target != ROOT / page.name}
+        linked.add(ROOT / "README.md")
+        self.assert_no(f"no link leads to {page.name}" for page in pages() if ROOT / page.name not in linked)
+
+    def test_prose_is_wrapped(self):
+        self.assert_no(fault for page in pages() for fault in long_lines(page))
+
+    def test_planted_broken_links_are_found(self):
+        text = "[a](errors.md#codes) `[b](none.md)` [c](https://example.org)\n[d](none.md)\n[`e`](errors.md#none)"
+        self.assertEqual(
+            list(broken_links(Page("docs/planted.md", text))),
+            ["docs/planted.md:2: there is no none.md", "docs/planted.md:3: errors.md has no heading #none"])
+
+    def test_a_planted_long_line_is_found_outside_tables_and_code(self):
+        full = "x" * WIDTH
+        text = f"{full}\n| {full} |\n```sh\n{full} x\n```\n{full}x\n"
+        self.assertEqual(list(long_lines(Page("planted.md", text))), ["planted.md:6: 121 columns"])
+
+
+if __name__ == "__main__":
+    unittest.main()
