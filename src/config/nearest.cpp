@@ -21,22 +21,24 @@ std::string bare(std::string_view word) {
   return letters;
 }
 
-// How many letters have to be added, dropped or replaced.
-std::size_t distance(std::string_view a, std::string_view b) {
-  std::vector<std::size_t> row(b.size() + 1);
+}  // namespace
+
+// `row[i]` is the distance between the first j letters of `to` and the first i of `from`.
+std::size_t edit_distance(std::string_view from, std::string_view to, Swap swap) {
+  std::vector<std::size_t> before_last, last(from.size() + 1), row(from.size() + 1);
   std::iota(row.begin(), row.end(), std::size_t{0});
-  for (std::size_t i = 0; i < a.size(); ++i) {
-    std::size_t diagonal = std::exchange(row[0], i + 1);
-    for (std::size_t j = 0; j < b.size(); ++j) {
-      const std::size_t replaced = diagonal + (a[i] == b[j] ? 0 : 1);
-      diagonal = row[j + 1];
-      row[j + 1] = std::min({replaced, diagonal + 1, row[j] + 1});
+  for (std::size_t j = 1; j <= to.size(); ++j) {
+    before_last = std::exchange(last, row);
+    row[0] = j;
+    for (std::size_t i = 1; i <= from.size(); ++i) {
+      const bool same = from[i - 1] == to[j - 1];
+      row[i] = std::min({last[i] + 1, row[i - 1] + 1, last[i - 1] + (same ? 0 : 1)});
+      const bool swapped = i > 1 && j > 1 && from[i - 1] == to[j - 2] && from[i - 2] == to[j - 1];
+      if (swapped && swap == Swap::OneEdit) row[i] = std::min(row[i], before_last[i - 2] + 1);
     }
   }
   return row.back();
 }
-
-}  // namespace
 
 std::string_view nearest(std::string_view written, const std::vector<std::string_view>& known) {
   constexpr std::size_t kPart = 3;
@@ -48,7 +50,8 @@ std::string_view nearest(std::string_view written, const std::vector<std::string
     const std::string other = bare(candidate);
     const bool part =
         std::min(word.size(), other.size()) >= kPart && (other.starts_with(word) || word.starts_with(other));
-    const std::size_t cost = part ? std::min<std::size_t>(1, distance(word, other)) : distance(word, other);
+    const std::size_t distance = edit_distance(word, other, Swap::TwoEdits);
+    const std::size_t cost = part ? std::min<std::size_t>(1, distance) : distance;
     if (cost < least) {
       least = cost;
       best = candidate;
