@@ -38,7 +38,7 @@ string(REGEX REPLACE "/$" "" clusapi_prefix "${clusapi_prefix}")
 configure_file(${CMAKE_CURRENT_LIST_DIR}/clusapi.pc.in ${CMAKE_CURRENT_BINARY_DIR}/clusapi.pc @ONLY)
 install(FILES ${CMAKE_CURRENT_BINARY_DIR}/clusapi.pc DESTINATION ${pkgconfig})
 
-# ---- clusctl and the samples ---------------------------------------------------------------------------------------------
+# ---- clusctl, the other programs and the samples ---------------------------------------------------------------------
 if(CLUSAPI_SAMPLES)
   get_property(targets DIRECTORY ${PROJECT_SOURCE_DIR}/tools/programs PROPERTY BUILDSYSTEM_TARGETS)
   set(programs "")
@@ -63,19 +63,12 @@ if(CLUSAPI_SAMPLES)
   endif()
   install(FILES ${tools}/completion/clusctl.ps1 DESTINATION ${common_folder}/completion COMPONENT common OPTIONAL)
 
-  # Their source, with a project that builds them against the installed library.
-  file(GLOB parts CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tools/programs/*.c ${PROJECT_SOURCE_DIR}/tools/common/*.c)
-  list(TRANSFORM parts REPLACE ".*/" "")
-  list(TRANSFORM programs APPEND .c OUTPUT_VARIABLE sources)
-  list(REMOVE_ITEM parts ${sources})
-  list(JOIN programs " " program_names)
-  list(JOIN parts " " part_names)
+  # The samples come as source, with a project that builds them against the installed library.
   configure_file(${CMAKE_CURRENT_LIST_DIR}/samples_project.cmake.in ${CMAKE_CURRENT_BINARY_DIR}/samples_project.cmake @ONLY)
   install(FILES ${CMAKE_CURRENT_BINARY_DIR}/samples_project.cmake RENAME CMakeLists.txt DESTINATION ${common_folder}/samples
     COMPONENT common)
-  install(DIRECTORY ${PROJECT_SOURCE_DIR}/tools/programs/ ${PROJECT_SOURCE_DIR}/tools/common/
-    DESTINATION ${common_folder}/samples COMPONENT common
-    FILES_MATCHING PATTERN "*.c" PATTERN "*.h")
+  install(DIRECTORY ${PROJECT_SOURCE_DIR}/samples/ DESTINATION ${common_folder}/samples COMPONENT common
+    FILES_MATCHING PATTERN "*.c")
 endif()
 
 # ---- several machines ----------------------------------------------------------------------------------------------------

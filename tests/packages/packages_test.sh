@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Unpacks a package of build/packages into an empty folder, and does the main job there: creates a cluster, shows it, builds
-# the samples with the package's headers and library, and shows it with one of those.
+# the samples with the package's headers and library, and runs some of those.
 #   packages_test.sh deb|tar|zip_x64|zip_x86 VERSION
 # Exit status: 0 passed, 77 skipped, else failed.
 set -euo pipefail
@@ -48,7 +48,9 @@ main_job() {
     tail -n 30 log
     fail "the samples cannot be built"
   fi
-  for name in create_cluster clusctl cluster_info; do [[ -e $programs/$name$suffix ]] || fail "$name is missing"; done
+  for name in clusctl create_cluster cluster_info watch_cluster registry_example spread_groups; do
+    [[ -e $programs/$name$suffix ]] || fail "$name is missing"
+  done
   if ((${#emulator[@]} == 0)); then
     run "$programs/clusnode" --version
     [[ -e $prefix/lib/systemd/system/clusnode.service ]] || fail "the units are missing"
@@ -61,7 +63,11 @@ main_job() {
       expect 'certificate .*site.json cannot be used'
     done
     if ((${#emulator[@]})); then cp "$programs/clusapi.dll" samples-build/; fi
-    run "samples-build/cluster_info$suffix" C1
+    run "samples-build/registry$suffix"
+    expect '^Runs = 1$'
+    run "samples-build/console_caller$suffix"
+    expect '^ *Online +Cluster IP Address$'
+    run "$programs/cluster_info$suffix" C1
     expect '^ *N2 .*Up'
   fi
 }

@@ -1,0 +1,153 @@
+// Forms a cluster, and shows its progress and its resources. The library is loaded by name, so the program also starts
+// where there is none. On Windows, put clusapi.dll beside the program.
+//
+// Compile for Linux or for Windows, with CLUSAPI set to the folder that has the library's include and lib:
+//   cc console_caller.c -I"$CLUSAPI/include" -Wl,-rpath,"$CLUSAPI/lib" -ldl -o console_caller
+//   x86_64-w64-mingw32-gcc console_caller.c -I"$CLUSAPI/include" -lole32 -o console_caller.exe
+// Run:
+//   console_caller                  forms DEMO of NODE1, NODE2 and NODE3, with the address 10.0.0.10/24
+//   console_caller CLUSTER NODE...  forms a cluster of these nodes, which has no address and so no resources
+#include <clusapi.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+typedef void (*Function)(void);  // Cast it to the function's PCLUSAPI_ type before you call it.
+static void* library;
+
+static void fail(const char* what, const char* detail) {
+  fprintf(stderr, "console_caller: %s %s\n", what, detail);
+  exit(EXIT_FAILURE);
+}
+
+#ifdef _WIN32
+static Function find(const char* name) { return (Function)GetProcAddress(library, name); }
+static DWORD last_error(void) { return GetLastError(); }
+static void load_library(void) {
+  if (FAILED(CoInitializeEx(NULL, COINIT_MULTITHREADED))) fail("CreateCluster needs COM,", "which does not start.");
+  library = LoadLibraryW(L"clusapi.dll");
+  if (!library) fail("cannot load the library:", "put clusapi.dll beside this program.");
+}
+#else
+#include <dlfcn.h>
+static Function find(const char* name) { return (Function)(uintptr_t)dlsym(library, name); }
+static DWORD last_error(void) { return ((DWORD(*)(void))find("GetLastError"))(); }  // On Linux the library has it.
+static void load_library(void) {
+  library = dlopen("libclusapi.so", RTLD_NOW);
+  if (!library) fail("cannot load the library:", dlerror());
+}
+#endif
+
+static Function require(const char* name) {
+  const Function function = find(name);
+  if (!function) fail("the library that was loaded has no function", name);
+  return function;
+}
+
+// Text of the API is UTF-16, also on Linux. To stay short, these two functions convert ASCII only.
+static PCWSTR widen(const char* text) {
+  WCHAR* wide = calloc(strlen(text) + 1, sizeof *wide);
+  if (!wide) fail("no memory for", text);
+  for (size_t i = 0; text[i]; ++i) {
+    wide[i] = (unsigned char)text[i];
+    if (wide[i] > 127) fail("this name is not ASCII:", text);
+  }
+  return wide;
+}
+
+static void put_line(FILE* stream, PCWSTR text) {
+  for (; text && *text; ++text) fputc(*text < 128 ? *text : '?', stream);
+  fputc('\n', stream);
+}
+
+// Ends the program after a call has failed. Windows' own library has no ClusapiGetErrorCause, so it is optional.
+static void fail_in(const char* call) {
+  fprintf(stderr, "console_caller: %s failed with error %u. ", call, (unsigned)last_error());
+  const PCLUSAPI_GET_ERROR_CAUSE get_cause = (PCLUSAPI_GET_ERROR_CAUSE)find("ClusapiGetErrorCause");
+  WCHAR cause[1001];
+  DWORD cch = sizeof cause / sizeof *cause;
+  put_line(stderr, get_cause && get_cause(cause, &cch) == ERROR_SUCCESS ? cause : NULL);
+  exit(EXIT_FAILURE);
+}
+
+static const char* phase_name(CLUSTER_SETUP_PHASE phase) {
+#define PHASE(name) [ClusterSetupPhase##name] = #name
+  // clang-format off
+  static const char* const kNames[] = {
+      PHASE(Initialize), PHASE(ValidateNodeState), PHASE(ValidateNetft), PHASE(ValidateClusDisk),
+      PHASE(ConfigureClusSvc), PHASE(StartingClusSvc), PHASE(QueryClusterNameAccount),
+      PHASE(ValidateClusterNameAccount), PHASE(CreateClusterAccount), PHASE(ConfigureClusterAccount),
+      PHASE(FormingCluster), PHASE(GettingCurrentMembership), PHASE(AddNodeToCluster), PHASE(NodeUp),
+      PHASE(AddClusterProperties), PHASE(CreateResourceTypes), PHASE(CreateGroups), PHASE(CreateIPAddressResources),
+      PHASE(CreateNetworkName), PHASE(ClusterGroupOnline), PHASE(FailureCleanup)};
+  // clang-format on
+  return (size_t)phase < sizeof kNames / sizeof *kNames && kNames[phase] ? kNames[phase] : "(another phase)";
+}
+
+// CreateCluster calls this when a phase starts, continues and ends. It is the only place that learns of a node or a
+// resource that fails while the cluster still forms.
+static BOOL WINAPI show_progress(PVOID argument, CLUSTER_SETUP_PHASE phase, CLUSTER_SETUP_PHASE_TYPE type,
+                                 CLUSTER_SETUP_PHASE_SEVERITY severity, DWORD percent, PCWSTR object, DWORD status) {
+  (void)argument;
+  if (type != ClusterSetupPhaseEnd && severity == ClusterSetupPhaseInformational) return TRUE;
+  printf("%3u%%  %-26s  ", (unsigned)percent, phase_name(phase));
+  if (status != ERROR_SUCCESS) printf("error %u: ", (unsigned)status);
+  put_line(stdout, object);
+  fflush(stdout);
+  return TRUE;
+}
+
+static const char* state_name(CLUSTER_RESOURCE_STATE state) {
+  if (state == ClusterResourceOnline) return "Online";
+  if (state == ClusterResourceOffline) return "Offline";
+  if (state == ClusterResourceFailed) return "Failed";
+  return state == ClusterResourceStateUnknown ? "Unknown" : "Pending";
+}
+
+static void show_resources(HCLUSTER cluster) {
+  const HCLUSENUM list = ((PCLUSAPI_CLUSTER_OPEN_ENUM)require("ClusterOpenEnum"))(cluster, CLUSTER_ENUM_RESOURCE);
+  if (!list) fail_in("ClusterOpenEnum");
+  const PCLUSAPI_CLUSTER_ENUM get_item = (PCLUSAPI_CLUSTER_ENUM)require("ClusterEnum");
+  const PCLUSAPI_OPEN_CLUSTER_RESOURCE open_resource = (PCLUSAPI_OPEN_CLUSTER_RESOURCE)require("OpenClusterResource");
+  const PCLUSAPI_GET_CLUSTER_RESOURCE_STATE get_state =
+      (PCLUSAPI_GET_CLUSTER_RESOURCE_STATE)require("GetClusterResourceState");
+  for (DWORD index = 0;; ++index) {
+    WCHAR name[256];  // The resources of a new cluster have short names. events.c grows a buffer.
+    DWORD type, cch = sizeof name / sizeof *name;
+    if (get_item(list, index, &type, name, &cch) != ERROR_SUCCESS) break;  // ERROR_NO_MORE_ITEMS follows the last.
+    const HRESOURCE resource = open_resource(cluster, name);
+    if (!resource) fail_in("OpenClusterResource");
+    printf("  %-7s  ", state_name(get_state(resource, NULL, NULL, NULL, NULL)));
+    put_line(stdout, name);
+    ((PCLUSAPI_CLOSE_CLUSTER_RESOURCE)require("CloseClusterResource"))(resource);
+  }
+  ((PCLUSAPI_CLUSTER_CLOSE_ENUM)require("ClusterCloseEnum"))(list);
+}
+
+int main(int argc, char** argv) {
+  static PCWSTR nodes[64] = {CLUSAPI_TEXT("NODE1"), CLUSAPI_TEXT("NODE2"), CLUSAPI_TEXT("NODE3")};
+  static CLUSTER_IP_ENTRY address = {CLUSAPI_TEXT("10.0.0.10"), 24};
+  const BOOL named = argc > 1;
+  if (argc == 2 || argc - 2 > 64) fail("expected no arguments, or", "CLUSTER NODE... with at most 64 nodes.");
+  for (int i = 2; i < argc; ++i) nodes[i - 2] = widen(argv[i]);
+
+  CREATE_CLUSTER_CONFIG config = {
+      .dwVersion = CLUSAPI_VERSION,  // It tells the library which members this structure has.
+      .lpszClusterName = named ? widen(argv[1]) : CLUSAPI_TEXT("DEMO"),
+      .cNodes = named ? argc - 2 : 3,
+      .ppszNodeNames = nodes,
+      .cIpEntries = named ? 0 : 1,
+      .pIpEntries = &address,
+      .managementPointType = CLUSTER_MGMT_POINT_TYPE_CNO,  // The default is NONE, which permits no address.
+  };
+  load_library();
+  const PCLUSAPI_CREATE_CLUSTER create_cluster = (PCLUSAPI_CREATE_CLUSTER)require("CreateCluster");
+  const HCLUSTER cluster = create_cluster(&config, show_progress, NULL);
+  if (!cluster) fail_in("CreateCluster");
+
+  printf("Cluster %s is formed.\n", named ? argv[1] : "DEMO");
+  show_resources(cluster);
+  ((PCLUSAPI_CLOSE_CLUSTER)require("CloseCluster"))(cluster);  // The cluster stays, for every other program.
+  return EXIT_SUCCESS;
+}

@@ -1,0 +1,129 @@
+// Prints each change of state of a cluster's nodes, groups and resources, whichever program causes it. It ends when the
+// cluster is destroyed, or by Ctrl+C. On Windows, put clusapi.dll beside the program.
+//
+// Compile for Linux or for Windows, with CLUSAPI set to the folder that has the library's include and lib:
+//   cc events.c -I"$CLUSAPI/include" -L"$CLUSAPI/lib" -Wl,-rpath,"$CLUSAPI/lib" -lclusapi -o events
+//   x86_64-w64-mingw32-gcc events.c -I"$CLUSAPI/include" -L"$CLUSAPI/lib" -lclusapi -o events.exe
+// Run, after console_caller has formed a cluster:
+//   events
+//   clusctl node down NODE1     in another terminal
+#include <clusapi.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+static void fail_in(const char* call, DWORD error) {
+  const char* hint = error == EPT_S_NOT_REGISTERED ? " There is no cluster, or there are several." : "";
+  fprintf(stderr, "events: %s failed with error %u.%s\n", call, (unsigned)error, hint);
+  exit(EXIT_FAILURE);
+}
+
+// Text of the API is UTF-16, also on Linux. To stay short, this function converts ASCII only.
+static void put_line(PCWSTR text) {
+  for (; *text; ++text) putchar(*text < 128 ? *text : '?');
+  putchar('\n');
+}
+
+// An event names the object that has changed, but not its state, so these three functions read it. The state may be
+// newer than the event, and the object may be gone.
+static const char* node_state(HCLUSTER cluster, PCWSTR name) {
+  const HNODE node = OpenClusterNode(cluster, name);
+  if (!node) return "Unknown";
+  const CLUSTER_NODE_STATE state = GetClusterNodeState(node);
+  CloseClusterNode(node);
+  if (state == ClusterNodeUp) return "Up";
+  if (state == ClusterNodeDown) return "Down";
+  if (state == ClusterNodePaused) return "Paused";
+  return state == ClusterNodeJoining ? "Joining" : "Unknown";
+}
+
+static const char* group_state(HCLUSTER cluster, PCWSTR name) {
+  const HGROUP group = OpenClusterGroup(cluster, name);
+  if (!group) return "Unknown";
+  const CLUSTER_GROUP_STATE state = GetClusterGroupState(group, NULL, NULL);
+  CloseClusterGroup(group);
+  if (state == ClusterGroupOnline) return "Online";
+  if (state == ClusterGroupOffline) return "Offline";
+  if (state == ClusterGroupFailed) return "Failed";
+  if (state == ClusterGroupPartialOnline) return "Partial";
+  return state == ClusterGroupPending ? "Pending" : "Unknown";
+}
+
+static const char* resource_state(HCLUSTER cluster, PCWSTR name) {
+  const HRESOURCE resource = OpenClusterResource(cluster, name);
+  if (!resource) return "Unknown";
+  const CLUSTER_RESOURCE_STATE state = GetClusterResourceState(resource, NULL, NULL, NULL, NULL);
+  CloseClusterResource(resource);
+  if (state == ClusterResourceOnline) return "Online";
+  if (state == ClusterResourceOffline) return "Offline";
+  if (state == ClusterResourceFailed) return "Failed";
+  return state == ClusterResourceStateUnknown ? "Unknown" : "Pending";
+}
+
+typedef struct Event {
+  NOTIFY_FILTER_AND_TYPE what;  // the type of the object, and one flag of its filter
+  WCHAR* name;
+  DWORD cch_capacity;
+} Event;
+
+// Waits for the next event. If its name does not fit, the event stays in the port, and the call stores the length that
+// it needs, without the terminator. Most functions of the API that return text work like this.
+static DWORD wait_for_event(HCHANGE port, Event* event) {
+  for (;;) {
+    DWORD_PTR key;
+    DWORD cch = event->cch_capacity;
+    const DWORD result = GetClusterNotifyV2(port, &key, &event->what, NULL, NULL, NULL, NULL, NULL, NULL, event->name,
+                                            &cch, NULL, NULL, INFINITE);
+    if (result != ERROR_MORE_DATA) return result;
+    free(event->name);
+    event->cch_capacity = cch + 1;
+    event->name = calloc(event->cch_capacity, sizeof *event->name);
+    if (!event->name) return ERROR_NOT_ENOUGH_MEMORY;
+  }
+}
+
+static void show(HCLUSTER cluster, const Event* event) {
+  switch (event->what.dwObjectType) {
+    case CLUSTER_OBJECT_TYPE_NODE:
+      printf("node      %-7s  ", node_state(cluster, event->name));
+      break;
+    case CLUSTER_OBJECT_TYPE_GROUP:
+      printf("group     %-7s  ", group_state(cluster, event->name));
+      break;
+    case CLUSTER_OBJECT_TYPE_RESOURCE:
+      printf("resource  %-7s  ", resource_state(cluster, event->name));
+      break;
+    default:  // The port was read too late. A program that keeps states must read them all again now.
+      printf("events were lost in ");
+  }
+  put_line(event->name);
+  fflush(stdout);
+}
+
+int main(void) {
+  const HCLUSTER cluster = OpenCluster(NULL);  // Null means the cluster of this computer, or else the only one.
+  if (!cluster) fail_in("OpenCluster", GetLastError());
+
+  NOTIFY_FILTER_AND_TYPE filters[] = {
+      {CLUSTER_OBJECT_TYPE_NODE, CLUSTER_CHANGE_NODE_STATE_V2},
+      {CLUSTER_OBJECT_TYPE_GROUP, CLUSTER_CHANGE_GROUP_STATE_V2},
+      {CLUSTER_OBJECT_TYPE_RESOURCE, CLUSTER_CHANGE_RESOURCE_STATE_V2},
+      {CLUSTER_OBJECT_TYPE_CLUSTER, CLUSTER_CHANGE_CLUSTER_LOST_NOTIFICATIONS_V2},
+  };
+  // INVALID_HANDLE_VALUE asks for a new port. From here on it collects events, also while nobody waits for them.
+  const HCHANGE port =
+      CreateClusterNotifyPortV2((HCHANGE)INVALID_HANDLE_VALUE, cluster, filters, sizeof filters / sizeof *filters, 0);
+  if (!port) fail_in("CreateClusterNotifyPortV2", GetLastError());
+  fputs("Watching. Ctrl+C ends.\n", stderr);
+  fflush(stderr);
+
+  Event event = {.name = NULL};
+  DWORD result;
+  while ((result = wait_for_event(port, &event)) == ERROR_SUCCESS) show(cluster, &event);
+  if (result != RPC_S_SERVER_UNAVAILABLE) fail_in("GetClusterNotifyV2", result);
+  puts("The cluster is gone.");
+
+  free(event.name);
+  CloseClusterNotifyPort(port);
+  CloseCluster(cluster);
+  return EXIT_SUCCESS;
+}
