@@ -13,9 +13,9 @@ namespace {
 
 using Names = std::map<std::string, std::string>;   // by id
 
-Names names_of(Transaction& tx, const std::string& cluster_id, const char* holder, const char* value) {
+Names names_of(Transaction& tx, const std::string& cluster_id, ObjectKind kind, const char* value) {
   Names names;
-  for (const auto& [key, record] : tx.list(keys::reg_children(cluster_id, holder))) names[record.name] = record.text(value);
+  for (const auto& [key, record] : tx.list(keys::reg_objects(cluster_id, kind))) names[record.name] = record.text(value);
   return names;
 }
 
@@ -31,14 +31,14 @@ std::vector<std::string> of_list(ObjectKind kind, const std::vector<std::string>
 }
 
 template <class Fill>
-Result<std::vector<Described>> describe(Context context, const std::string& cluster_id, const char* holder, ObjectKind kind,
+Result<std::vector<Described>> describe(Context context, const std::string& cluster_id, ObjectKind kind,
                                         const Wanted& wanted, Fill&& fill) {
   const auto settable = of_list(kind, wanted.properties, false), fixed = of_list(kind, wanted.read_only, true);
   std::vector<Described> all;
   const Status done = inspect(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     all.clear();
     const auto fill_one = fill(tx);
-    for (const auto& [key, record] : tx.list(keys::reg_children(cluster_id, holder))) {
+    for (const auto& [key, record] : tx.list(keys::reg_objects(cluster_id, kind))) {
       Described& one = all.emplace_back();
       one.id = record.name;
       one.name = record.text("Name");
@@ -59,8 +59,8 @@ Result<std::vector<Described>> describe_groups(Context context, const std::strin
   for (const auto* names : {&wanted.properties, &wanted.read_only})
     for (const std::string& name : *names)
       if (!find_property(common_properties(ObjectKind::Group), name)) return Error::InvalidParameter;
-  return describe(context, cluster_id, "Groups", ObjectKind::Group, wanted, [&](Transaction& tx) {
-    return [&, nodes = names_of(tx, cluster_id, "Nodes", "NodeName")](Described& one, const Record& key) {
+  return describe(context, cluster_id, ObjectKind::Group, wanted, [&](Transaction& tx) {
+    return [&, nodes = names_of(tx, cluster_id, ObjectKind::Node, "NodeName")](Described& one, const Record& key) {
       const std::uint32_t type = key.number("GroupType");
       one.core = type == kGroupTypeCore || type == kGroupTypeStorage;
       one.state = group_state(tx, cluster_id, key);
@@ -72,8 +72,8 @@ Result<std::vector<Described>> describe_groups(Context context, const std::strin
 }
 
 Result<std::vector<Described>> describe_resources(Context context, const std::string& cluster_id, const Wanted& wanted) {
-  return describe(context, cluster_id, "Resources", ObjectKind::Resource, wanted, [&](Transaction& tx) {
-    return [&, groups = names_of(tx, cluster_id, "Groups", "Name")](Described& one, const Record&) {
+  return describe(context, cluster_id, ObjectKind::Resource, wanted, [&](Transaction& tx) {
+    return [&, groups = names_of(tx, cluster_id, ObjectKind::Group, "Name")](Described& one, const Record&) {
       const auto row = tx.read(keys::run_resource(cluster_id, one.id));
       if (!row) return;
       one.group_id = row->text(value::kGroup);

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <functional>
-#include <string_view>
 
 #include "model/keys.hpp"
 #include "model/names.hpp"
@@ -17,18 +16,22 @@ namespace {
 // Adds the objects below one holder key whose record passes `wanted`. Ids are the names of their keys.
 struct Holder {
   std::uint32_t type;
-  const char* path;
+  ObjectKind kind;
   const char* name_value;       // null: the name of the key is the name
 };
 
 constexpr Holder kHolders[] = {
-    {list::kNodes, "Nodes", "NodeName"},       {list::kTypes, "ResourceTypes", nullptr},
-    {list::kResources, "Resources", "Name"},   {list::kGroups, "Groups", "Name"},
-    {list::kNetworks, "Networks", "Name"},     {list::kInterfaces, "NetworkInterfaces", "Name"},
-    {list::kSharedVolumeGroups, "Groups", "Name"},
-    {list::kSharedVolumeResources, "Resources", "Name"},
-    {list::kInternalNetworks, "Networks", "Name"},
-    {list::kGroupSets, "GroupSets", "Name"},   {list::kAffinityRules, "AffinityRules", "Name"},
+    {list::kNodes, ObjectKind::Node, "NodeName"},
+    {list::kTypes, ObjectKind::ResourceType, nullptr},
+    {list::kResources, ObjectKind::Resource, "Name"},
+    {list::kGroups, ObjectKind::Group, "Name"},
+    {list::kNetworks, ObjectKind::Network, "Name"},
+    {list::kInterfaces, ObjectKind::Interface, "Name"},
+    {list::kSharedVolumeGroups, ObjectKind::Group, "Name"},
+    {list::kSharedVolumeResources, ObjectKind::Resource, "Name"},
+    {list::kInternalNetworks, ObjectKind::Network, "Name"},
+    {list::kGroupSets, ObjectKind::GroupSet, "Name"},
+    {list::kAffinityRules, ObjectKind::AffinityRule, "Name"},
 };
 
 constexpr std::uint32_t kRoleInternal = 1;     // CLUSTER_NETWORK_ROLE
@@ -52,9 +55,9 @@ using Wanted = std::function<bool(const Record&)>;
 void add(Transaction& tx, const std::string& cluster_id, const Holder& holder, const Wanted& wanted,
          std::vector<Listed>& out) {
   const std::size_t first = out.size();
-  for (const auto& [key, record] : tx.list(keys::reg_children(cluster_id, holder.path)))
+  for (const auto& [key, record] : tx.list(keys::reg_objects(cluster_id, holder.kind)))
     if (wanted(record)) out.push_back(listed_as(holder, record));
-  if (std::string_view(holder.path) != "Nodes") return sort_by_name(out, first);     // the same bit means interfaces in a node's list
+  if (holder.kind != ObjectKind::Node) return sort_by_name(out, first);     // the same bit means interfaces in a node's list
   std::sort(out.begin() + static_cast<std::ptrdiff_t>(first), out.end(),
             [](const Listed& a, const Listed& b) { return std::stoul(a.id) < std::stoul(b.id); });
 }

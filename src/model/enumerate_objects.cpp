@@ -20,22 +20,22 @@ class Reader {
  public:
   Reader(Transaction& tx, const std::string& cluster_id) : tx_(tx), cluster_id_(cluster_id) {}
 
-  std::optional<Record> object(const char* holder, const std::string& id) {
-    return tx_.read(keys::reg(cluster_id_, std::string(holder) + '\\' + id));
+  std::optional<Record> object(ObjectKind kind, const std::string& id) {
+    return tx_.read(keys::reg_object(cluster_id_, kind, id));
   }
-  std::vector<std::pair<std::string, Record>> all(const char* holder) { return tx_.list(keys::reg_children(cluster_id_, holder)); }
+  std::vector<std::pair<std::string, Record>> all(ObjectKind kind) { return tx_.list(keys::reg_objects(cluster_id_, kind)); }
 
   void add_resource(const std::string& id, std::uint32_t type, Listing& out) {
-    if (const auto resource = object("Resources", id)) out.push_back({type, id, resource->text("Name")});
+    if (const auto resource = object(ObjectKind::Resource, id)) out.push_back({type, id, resource->text("Name")});
   }
 
   // The nodes of these numbers in their order; all nodes by number when there are none.
   void add_nodes(const std::vector<std::string>& numbers, bool all_if_none, std::uint32_t type, Listing& out) {
     for (const auto& number : numbers)
-      if (const auto node = object("Nodes", number)) out.push_back({type, number, node->text("NodeName")});
+      if (const auto node = object(ObjectKind::Node, number)) out.push_back({type, number, node->text("NodeName")});
     if (!numbers.empty() || !all_if_none) return;
     const auto first = static_cast<std::ptrdiff_t>(out.size());
-    for (const auto& [key, node] : all("Nodes")) out.push_back({type, node.name, node.text("NodeName")});
+    for (const auto& [key, node] : all(ObjectKind::Node)) out.push_back({type, node.name, node.text("NodeName")});
     std::sort(out.begin() + first, out.end(), [](const Listed& a, const Listed& b) {
       return a.id.size() != b.id.size() ? a.id.size() < b.id.size() : a.id < b.id;       // decimal numbers
     });
@@ -43,7 +43,7 @@ class Reader {
 
   void add_interfaces(std::uint32_t type, const std::string& node, const std::string& network, Listing& out) {
     const std::size_t first = out.size();
-    for (const auto& [key, record] : all("NetworkInterfaces")) {
+    for (const auto& [key, record] : all(ObjectKind::Interface)) {
       if (!node.empty() && record.text("Node") != node) continue;
       if (!network.empty() && record.text("Network") != network) continue;
       out.push_back({type, record.name, record.text("Name")});
@@ -59,7 +59,7 @@ class Reader {
   // All in its group.
   std::vector<std::string> dependents(const std::string& resource_id) {
     const auto row = tx_.read(keys::run_resource(cluster_id_, resource_id));
-    const auto group = row ? object("Groups", row->text(value::kGroup)) : std::nullopt;
+    const auto group = row ? object(ObjectKind::Group, row->text(value::kGroup)) : std::nullopt;
     if (!group) return {};
     return dependencies().dependents_among(group->list("Contains"), resource_id);
   }
@@ -86,7 +86,7 @@ Result<Listing> list_of(Context context, const std::string& cluster_id, Fill&& f
 
 Result<Listing> list_group(Context context, const std::string& cluster_id, const std::string& id, std::uint32_t types) {
   return list_of(context, cluster_id, [&](Reader& reader, Listing& out) -> Status {
-    const auto group = reader.object("Groups", id);
+    const auto group = reader.object(ObjectKind::Group, id);
     if (!group) return refusal::kGroupGone;
     if (types & list::kGroupResources)
       for (const auto& resource : group->list("Contains")) reader.add_resource(resource, list::kGroupResources, out);
@@ -97,7 +97,7 @@ Result<Listing> list_group(Context context, const std::string& cluster_id, const
 
 Result<Listing> list_resource(Context context, const std::string& cluster_id, const std::string& id, std::uint32_t types) {
   return list_of(context, cluster_id, [&](Reader& reader, Listing& out) -> Status {
-    const auto resource = reader.object("Resources", id);
+    const auto resource = reader.object(ObjectKind::Resource, id);
     if (!resource) return refusal::kResourceGone;
     if (types & list::kResourceDepends)
       for (const auto& other : reader.dependencies().providers(id)) reader.add_resource(other, list::kResourceDepends, out);
@@ -110,12 +110,12 @@ Result<Listing> list_resource(Context context, const std::string& cluster_id, co
 
 Result<Listing> list_type(Context context, const std::string& cluster_id, const std::string& name, std::uint32_t types) {
   return list_of(context, cluster_id, [&](Reader& reader, Listing& out) -> Status {
-    const auto type = name.find('\\') == std::string::npos ? reader.object("ResourceTypes", name) : std::nullopt;
+    const auto type = name.find('\\') == std::string::npos ? reader.object(ObjectKind::ResourceType, name) : std::nullopt;
     if (!type || name.empty()) return Error::ResourceTypeNotFound;
     if (types & list::kTypeNodes) reader.add_nodes(type->list("PossibleOwners"), true, list::kTypeNodes, out);
     if ((types & list::kTypeResources) == 0) return {};
     const std::size_t first = out.size();
-    for (const auto& [key, resource] : reader.all("Resources"))
+    for (const auto& [key, resource] : reader.all(ObjectKind::Resource))
       if (same_name(resource.text("Type"), type->name))
         out.push_back({list::kTypeResources, resource.name, resource.text("Name")});
     sort_by_name(out, first);
@@ -125,7 +125,7 @@ Result<Listing> list_type(Context context, const std::string& cluster_id, const 
 
 Result<Listing> list_network(Context context, const std::string& cluster_id, const std::string& id, std::uint32_t types) {
   return list_of(context, cluster_id, [&](Reader& reader, Listing& out) -> Status {
-    if (!reader.object("Networks", id)) return refusal::kNetworkGone;
+    if (!reader.object(ObjectKind::Network, id)) return refusal::kNetworkGone;
     if (types & list::kNetworkInterfaces) reader.add_interfaces(list::kNetworkInterfaces, "", id, out);
     return {};
   });
@@ -134,19 +134,19 @@ Result<Listing> list_network(Context context, const std::string& cluster_id, con
 Result<Listing> list_interfaces(Context context, const std::string& cluster_id, const std::string& node,
                                 const std::string& network) {
   return list_of(context, cluster_id, [&](Reader& reader, Listing& out) -> Status {
-    const auto id_called = [&](const char* holder, const char* value, const std::string& name, auto&& same) {
-      for (const auto& [key, record] : reader.all(holder))
+    const auto id_called = [&](ObjectKind kind, const char* value, const std::string& name, auto&& same) {
+      for (const auto& [key, record] : reader.all(kind))
         if (same(record.text(value), name)) return record.name;
       return std::string();
     };
     std::string number, network_id;
     if (!node.empty()) {
-      number = id_called("Nodes", "NodeName", node,
+      number = id_called(ObjectKind::Node, "NodeName", node,
                          [](const std::string& a, const std::string& b) { return name_key(a) == name_key(b); });
       if (number.empty()) return Error::NodeNotFound;
     }
     if (!network.empty()) {
-      network_id = id_called("Networks", "Name", network, same_name);
+      network_id = id_called(ObjectKind::Network, "Name", network, same_name);
       if (network_id.empty()) return Error::NetworkNotFound;
     }
     reader.add_interfaces(0, number, network_id, out);

@@ -46,12 +46,20 @@ std::string reg(std::string_view cluster_id, std::string_view path) {
   return within(cluster_id, "reg/", fold_case(parent), "\x01", fold_case(child));
 }
 
+std::string reg_object(std::string_view cluster_id, ObjectKind kind, std::string_view id) {
+  return reg(cluster_id, object_path(kind, id));
+}
+
+std::string reg_objects(std::string_view cluster_id, ObjectKind kind) {
+  return within(cluster_id, "reg/", folded_holder(kind), "\x01");
+}
+
 std::string reg_group(std::string_view cluster_id, const std::string& group_id) {
-  return reg(cluster_id, "Groups\\" + group_id);
+  return reg_object(cluster_id, ObjectKind::Group, group_id);
 }
 
 std::string reg_resource(std::string_view cluster_id, const std::string& resource_id) {
-  return reg(cluster_id, "Resources\\" + resource_id);
+  return reg_object(cluster_id, ObjectKind::Resource, resource_id);
 }
 std::string reg_parameters(std::string_view cluster_id, const std::string& resource_id) {
   return reg_resource(cluster_id, resource_id + "\\Parameters");
@@ -81,8 +89,8 @@ std::string reg_security(std::string_view cluster_id, std::string_view path) {
   return within(cluster_id, "sec/", fold_case(path), "\x01");
 }
 
-std::string called(std::string_view cluster_id, std::string_view holder, std::string_view name) {
-  return within(cluster_id, "called/", fold_case(holder), "/", fold_case(name), std::string_view("\0", 1));
+std::string called(std::string_view cluster_id, ObjectKind kind, std::string_view name) {
+  return within(cluster_id, "called/", folded_holder(kind), "/", fold_case(name), std::string_view("\0", 1));
 }
 
 std::string batch(std::string_view cluster_id) { return within(cluster_id, "seq/batch"); }

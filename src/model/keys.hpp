@@ -36,6 +36,8 @@
 #include <string_view>
 #include <vector>
 
+#include "model/object_kind.hpp"
+
 namespace clus::model::keys {
 
 inline constexpr std::string_view kSeq = "seq";
@@ -63,6 +65,8 @@ std::string address_blocks(std::string_view cluster_id);
 
 // `path` has no leading backslash; empty: the root.
 std::string reg(std::string_view cluster_id, std::string_view path);
+std::string reg_object(std::string_view cluster_id, ObjectKind kind, std::string_view id);
+std::string reg_objects(std::string_view cluster_id, ObjectKind kind);   // prefix of the records of all of that kind
 std::string reg_group(std::string_view cluster_id, const std::string& group_id);
 std::string reg_resource(std::string_view cluster_id, const std::string& resource_id);
 std::string reg_parameters(std::string_view cluster_id, const std::string& resource_id);   // of a resource
@@ -74,7 +78,7 @@ std::vector<std::string> reg_subtree(std::string_view cluster_id, std::string_vi
 std::string reg_value(std::string_view cluster_id, std::string_view path, std::string_view value);
 std::string reg_values(std::string_view cluster_id, std::string_view path);     // prefix of the values of a key
 std::string reg_security(std::string_view cluster_id, std::string_view path);
-std::string called(std::string_view cluster_id, std::string_view holder, std::string_view name);   // prefix of ids
+std::string called(std::string_view cluster_id, ObjectKind kind, std::string_view name);   // prefix of ids
 std::string batch(std::string_view cluster_id);
 
 std::string run_nodes(std::string_view cluster_id);        // prefixes of run-time states

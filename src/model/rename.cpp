@@ -13,16 +13,16 @@ namespace {
 using Follow = void (*)(Transaction& tx, const std::string& cluster_id, const std::string& old_name,
                         const std::string& new_name);
 
-Status rename(Context context, const std::string& cluster_id, const char* holder, const std::string& id,
+Status rename(Context context, const std::string& cluster_id, ObjectKind kind, const std::string& id,
               const std::string& name, Error missing, Follow follow = nullptr) {
   return run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     if (const auto cluster = complete_cluster(tx, cluster_id); !cluster) return cluster.error();
-    const std::string key = keys::reg(cluster_id, std::string(holder) + '\\' + id);
+    const std::string key = keys::reg_object(cluster_id, kind, id);
     auto record = tx.read(key);
     if (!record) return missing;
-    if (const Status free = may_be_called(tx, cluster_id, holder, name, id); !free)
+    if (const Status free = may_be_called(tx, cluster_id, kind, name, id); !free)
       return free.error() == Error::ObjectAlreadyExists ? Status(Error::AlreadyExists) : free;
-    move_name(tx, cluster_id, holder, id, record->text("Name"), name);
+    move_name(tx, cluster_id, kind, id, record->text("Name"), name);
     if (follow) follow(tx, cluster_id, record->text("Name"), name);
     record->set_text("Name", name);
     tx.write(key, *record);
@@ -33,15 +33,15 @@ Status rename(Context context, const std::string& cluster_id, const char* holder
 }  // namespace
 
 Status rename_group(Context context, const std::string& cluster_id, const std::string& id, const std::string& name) {
-  return rename(context, cluster_id, "Groups", id, name, refusal::kGroupGone);
+  return rename(context, cluster_id, ObjectKind::Group, id, name, refusal::kGroupGone);
 }
 
 Status rename_resource(Context context, const std::string& cluster_id, const std::string& id, const std::string& name) {
-  return rename(context, cluster_id, "Resources", id, name, refusal::kResourceGone);
+  return rename(context, cluster_id, ObjectKind::Resource, id, name, refusal::kResourceGone);
 }
 
 Status rename_network(Context context, const std::string& cluster_id, const std::string& id, const std::string& name) {
-  return rename(context, cluster_id, "Networks", id, name, refusal::kNetworkGone, follow_network_name);
+  return rename(context, cluster_id, ObjectKind::Network, id, name, refusal::kNetworkGone, follow_network_name);
 }
 
 }  // namespace clus::model

@@ -2,36 +2,39 @@
 // The kinds of objects that stand in the registry below a key of their own: what their events are called.
 #include <string_view>
 
+#include "model/object_kind.hpp"
 #include "notify/event.hpp"
 
 namespace clus::notify {
 
 struct ObjectKind {
   ObjectType type;
-  std::string_view holder;             // folded: the key that holds those of the objects, by their ids
+  model::ObjectKind stored_as;         // its holder has the keys of the objects, by their ids
   const char* name_value;              // null: the id is the name
   std::uint32_t added, deleted, property, state;             // CLUSTER_CHANGE
   std::uint64_t deleted_flag, common_flag, private_flag, state_flag;
 };
 
 inline constexpr ObjectKind kObjectKinds[] = {
-    {ObjectType::Group, "GROUPS", "Name", change::kGroupAdded, change::kGroupDeleted, change::kGroupProperty,
-     change::kGroupState, group_flag::kDeleted, group_flag::kCommonProperty, group_flag::kPrivateProperty, group_flag::kState},
-    {ObjectType::Resource, "RESOURCES", "Name", change::kResourceAdded, change::kResourceDeleted, change::kResourceProperty,
-     change::kResourceState, resource_flag::kDeleted, resource_flag::kCommonProperty, resource_flag::kPrivateProperty,
-     resource_flag::kState},
-    {ObjectType::ResourceType, "RESOURCETYPES", nullptr, change::kTypeAdded, change::kTypeDeleted, change::kTypeProperty, 0,
-     type_flag::kDeleted, type_flag::kCommonProperty, type_flag::kPrivateProperty, 0},
-    {ObjectType::Interface, "NETWORKINTERFACES", "Name", change::kInterfaceAdded, change::kInterfaceDeleted,
+    {ObjectType::Group, model::ObjectKind::Group, "Name", change::kGroupAdded, change::kGroupDeleted,
+     change::kGroupProperty, change::kGroupState, group_flag::kDeleted, group_flag::kCommonProperty,
+     group_flag::kPrivateProperty, group_flag::kState},
+    {ObjectType::Resource, model::ObjectKind::Resource, "Name", change::kResourceAdded, change::kResourceDeleted,
+     change::kResourceProperty, change::kResourceState, resource_flag::kDeleted, resource_flag::kCommonProperty,
+     resource_flag::kPrivateProperty, resource_flag::kState},
+    {ObjectType::ResourceType, model::ObjectKind::ResourceType, nullptr, change::kTypeAdded, change::kTypeDeleted,
+     change::kTypeProperty, 0, type_flag::kDeleted, type_flag::kCommonProperty, type_flag::kPrivateProperty, 0},
+    {ObjectType::Interface, model::ObjectKind::Interface, "Name", change::kInterfaceAdded, change::kInterfaceDeleted,
      change::kInterfaceProperty, change::kInterfaceState, interface_flag::kDeleted, interface_flag::kCommonProperty,
      interface_flag::kPrivateProperty, interface_flag::kState},
-    {ObjectType::Network, "NETWORKS", "Name", change::kNetworkAdded, change::kNetworkDeleted, change::kNetworkProperty,
-     change::kNetworkState, network_flag::kDeleted, network_flag::kCommonProperty, network_flag::kPrivateProperty,
-     network_flag::kState},
-    {ObjectType::Node, "NODES", "NodeName", change::kNodeAdded, change::kNodeDeleted, change::kNodeProperty, change::kNodeState,
-     node_flag::kDeleted, node_flag::kCommonProperty, node_flag::kPrivateProperty, node_flag::kState},
-    {ObjectType::GroupSet, "GROUPSETS", "Name", 0, 0, 0, 0, set_flag::kDeleted, set_flag::kCommonProperty,
-     set_flag::kPrivateProperty, set_flag::kState},
+    {ObjectType::Network, model::ObjectKind::Network, "Name", change::kNetworkAdded, change::kNetworkDeleted,
+     change::kNetworkProperty, change::kNetworkState, network_flag::kDeleted, network_flag::kCommonProperty,
+     network_flag::kPrivateProperty, network_flag::kState},
+    {ObjectType::Node, model::ObjectKind::Node, "NodeName", change::kNodeAdded, change::kNodeDeleted,
+     change::kNodeProperty, change::kNodeState, node_flag::kDeleted, node_flag::kCommonProperty,
+     node_flag::kPrivateProperty, node_flag::kState},
+    {ObjectType::GroupSet, model::ObjectKind::GroupSet, "Name", 0, 0, 0, 0, set_flag::kDeleted,
+     set_flag::kCommonProperty, set_flag::kPrivateProperty, set_flag::kState},
 };
 
 constexpr const ObjectKind* kind_of(ObjectType type) {
@@ -56,7 +59,7 @@ constexpr Place place_of(std::string_view folded_path) {
   const bool is_private = end != std::string_view::npos;
   if (is_private && id.substr(end + 1) != "PARAMETERS") return {};
   for (const ObjectKind& kind : kObjectKinds)
-    if (kind.holder == holder) return {&kind, id.substr(0, end), is_private};
+    if (model::folded_holder(kind.stored_as) == holder) return {&kind, id.substr(0, end), is_private};
   return {};
 }
 

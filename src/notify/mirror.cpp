@@ -45,7 +45,7 @@ Result<Mirror::Loaded> Mirror::load(store::Store& store, const std::string& clus
   store::Txn reads;
   reads.then.push_back(store::Range{model::keys::reg(cluster_id, ""), "", 1});
   for (const ObjectKind& kind : kObjectKinds)
-    reads.then.push_back(store::below(model::keys::reg_children(cluster_id, kind.holder)));
+    reads.then.push_back(store::below(model::keys::reg_objects(cluster_id, kind.stored_as)));
   const auto rows = row_prefixes(cluster_id);
   for (const auto& [kind, prefix] : rows) reads.then.push_back(store::below(prefix));
   reads.then.push_back(store::Range{model::keys::run_quorum(cluster_id), "", 1});

@@ -129,5 +129,15 @@ TEST(NameKeys, are_the_same_in_any_case_up_to_the_first_dot) {
   EXPECT_NE(name("n1"), host("n1"));
 }
 
+TEST(ObjectKeys, are_those_of_their_paths_in_the_registry) {
+  for (std::size_t i = 1; i < std::size(kHolderNames); ++i) {
+    const auto kind = static_cast<ObjectKind>(i);
+    const std::string holder = holder_name(kind);
+    EXPECT_EQ(reg_objects("c1", kind), reg_children("c1", holder));
+    EXPECT_EQ(reg_object("c1", kind, "id"), reg("c1", holder + "\\id"));
+  }
+  EXPECT_EQ(reg_object("c1", ObjectKind::Cluster, "id"), reg("c1", ""));
+}
+
 }  // namespace
 }  // namespace clus::model::keys

@@ -104,7 +104,7 @@ class GroupsRun {
   }
 
   std::string core_group() {
-    const auto found = model::find_object(context(), id_, "Groups", "Cluster Group");
+    const auto found = model::find_object(context(), id_, model::ObjectKind::Group, "Cluster Group");
     return found && *found ? (*found)->name : std::string();
   }
 

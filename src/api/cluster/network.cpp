@@ -9,8 +9,8 @@ using namespace clus::api;
 
 namespace {
 
-constexpr Lookup kNetworks{"Networks", Error::NetworkNotFound};
-constexpr Lookup kNetInterfaces{"NetworkInterfaces", Error::InterfaceNotFound};
+constexpr Lookup kNetworks{model::ObjectKind::Network, Error::NetworkNotFound};
+constexpr Lookup kNetInterfaces{model::ObjectKind::Interface, Error::InterfaceNotFound};
 
 static_assert(static_cast<int>(NetworkState::Unavailable) == ClusterNetworkUnavailable);
 static_assert(static_cast<int>(NetworkState::Up) == ClusterNetworkUp);

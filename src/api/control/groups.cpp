@@ -8,15 +8,15 @@ namespace clus::api {
 namespace {
 
 // The names of what stands below a holder, those of these ids in their order; all by name when `ids` is null.
-Bytes names_below(const Request& request, const std::string& holder, const std::vector<std::string>* ids) {
+Bytes names_below(const Request& request, model::ObjectKind kind, const std::vector<std::string>* ids) {
   std::vector<std::string> names;
   const Status read = model::inspect(request.context(), {model::keys::seq(request.cluster_id())}, [&](model::Transaction& tx) -> Status {
     names.clear();
     if (!ids)
-      for (const auto& [key, record] : tx.list(model::keys::reg_children(request.cluster_id(), holder))) names.push_back(record.text("Name"));
+      for (const auto& [key, record] : tx.list(model::keys::reg_objects(request.cluster_id(), kind))) names.push_back(record.text("Name"));
     else
       for (const std::string& id : *ids)
-        if (const auto record = tx.read(model::keys::reg(request.cluster_id(), holder + '\\' + id))) names.push_back(record->text("Name"));
+        if (const auto record = tx.read(model::keys::reg_object(request.cluster_id(), kind, id))) names.push_back(record->text("Name"));
     return {};
   });
   if (!read) return read.error();
@@ -28,7 +28,7 @@ Bytes groups_named_in(const Request& request, const char* value) {
   const auto key = request.key();
   if (!key) return key.error();
   const auto ids = key->list(value);
-  return names_below(request, "Groups", &ids);
+  return names_below(request, model::ObjectKind::Group, &ids);
 }
 
 // What the object depends on by itself, sets or groups.
@@ -41,14 +41,14 @@ Bytes providers(const Request& request, bool sets) {
     std::erase_if(ids, [&](const std::string& id) { return (graph.set(id) != nullptr) != sets; });
     return {};
   });
-  return read ? names_below(request, sets ? "GroupSets" : "Groups", &ids) : read.error();
+  return read ? names_below(request, sets ? model::ObjectKind::GroupSet : model::ObjectKind::Group, &ids) : read.error();
 }
 
 }  // namespace
 
 Bytes groups_of_set(const Request& request) { return groups_named_in(request, "Contains"); }
 Bytes groups_of_rule(const Request& request) { return groups_named_in(request, "Groups"); }
-Bytes rule_names(const Request& request) { return names_below(request, "AffinityRules", nullptr); }
+Bytes rule_names(const Request& request) { return names_below(request, model::ObjectKind::AffinityRule, nullptr); }
 Bytes provider_groups(const Request& request) { return providers(request, false); }
 Bytes provider_sets(const Request& request) { return providers(request, true); }
 

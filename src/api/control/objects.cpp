@@ -21,10 +21,10 @@ bool has_type(const Request& request) {
 }
 
 // The name of the node or network that an interface belongs to.
-Bytes name_of_other(const Request& request, const char* reference, const char* holder, const char* value) {
+Bytes name_of_other(const Request& request, const char* reference, ObjectKind kind, const char* value) {
   const auto key = request.key();
   if (!key) return key.error();
-  const auto other = request.record(model::keys::reg(request.cluster_id(), std::string(holder) + '\\' + key->text(reference)));
+  const auto other = request.record(model::keys::reg_object(request.cluster_id(), kind, key->text(reference)));
   if (!other) return other.error();
   return model::text_bytes(*other ? (*other)->text(value) : std::string());
 }
@@ -59,7 +59,7 @@ Bytes upgrade_dll(const Request& request) {
   if (!key) return key.error();
   const auto path = request.text();
   if (!path) return path.error();
-  const auto type = request.record(model::keys::reg(request.cluster_id(), "ResourceTypes\\" + key->text("Type")));
+  const auto type = request.record(model::keys::reg_object(request.cluster_id(), ObjectKind::ResourceType, key->text("Type")));
   if (!type) return type.error();
   const auto file_of = [](const std::string& whole) { return whole.substr(whole.find_last_of('\\') + 1); };
   const std::string dll = *type ? file_of((*type)->text("DllName")) : std::string();
@@ -129,8 +129,8 @@ Bytes arbitration_timeout(const Request& request) {
   return model::number_bytes(model::number_of(root->value_or(model::Record{}), ObjectKind::Cluster, "QuorumArbitrationTimeMax"));
 }
 
-Bytes node_of_interface(const Request& request) { return name_of_other(request, "Node", "Nodes", "NodeName"); }
-Bytes network_of_interface(const Request& request) { return name_of_other(request, "Network", "Networks", "Name"); }
+Bytes node_of_interface(const Request& request) { return name_of_other(request, "Node", ObjectKind::Node, "NodeName"); }
+Bytes network_of_interface(const Request& request) { return name_of_other(request, "Network", ObjectKind::Network, "Name"); }
 
 Bytes is_not(const Request& request) {
   const auto key = request.key();

@@ -10,7 +10,7 @@ namespace clus::api {
 
 // Below which key of the registry an object is found, and what is said when it is not.
 struct Lookup {
-  const char* holder;
+  model::ObjectKind kind;
   Error missing;
 };
 
@@ -20,9 +20,11 @@ Result<void*> open_object(HCLUSTER hCluster, LPCWSTR name, const Access& access,
   if (!text) return text.error();
   const auto cluster = standing(cluster_of(hCluster));
   if (!cluster) return cluster.error();
-  const auto found = model::find_object((*cluster)->engine->model(), (*cluster)->id(), lookup.holder, *text);
+  const auto found = model::find_object((*cluster)->engine->model(), (*cluster)->id(), lookup.kind, *text);
   if (!found) return found.error();
-  if (!*found) return cause::keep(lookup.missing, *text + " is not among the " + lookup.holder + " of the cluster.");
+  if (!*found)
+    return cause::keep(lookup.missing,
+                       *text + " is not among the " + model::holder_name(lookup.kind) + " of the cluster.");
   return open_handle<T>(*cluster, (*found)->name, (*found)->text("Name"), access.writable && (*cluster)->writable);
 }
 

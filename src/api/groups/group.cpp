@@ -14,7 +14,7 @@ using namespace clus::api;
 
 namespace {
 
-constexpr Lookup kGroups{"Groups", Error::GroupNotFound};
+constexpr Lookup kGroups{model::ObjectKind::Group, Error::GroupNotFound};
 
 static_assert(static_cast<int>(GroupState::Online) == ClusterGroupOnline);
 static_assert(static_cast<int>(GroupState::Offline) == ClusterGroupOffline);

@@ -10,7 +10,7 @@ using namespace clus::api;
 
 namespace {
 
-constexpr Lookup kGroupSets{"GroupSets", Error::GroupSetNotFound};
+constexpr Lookup kGroupSets{model::ObjectKind::GroupSet, Error::GroupSetNotFound};
 using GroupSetList = ListObject<Kind::GroupSetEnum>;
 
 static_assert(static_cast<int>(failover::StartupSetting::Delay) == GROUPSET_READY_SETTING_DELAY);

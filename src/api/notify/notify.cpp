@@ -101,7 +101,8 @@ Status register_type(HCHANGE hChange, HCLUSTER hCluster, LONGLONG flags, LPCWSTR
   if (!watched) return watched.error();
   auto registration = registration_of(*watched, NOTIFY_FILTER_AND_TYPE{CLUSTER_OBJECT_TYPE_RESOURCE_TYPE, flags});
   if (!registration) return registration.error();
-  const auto type = model::find_object(watched->cluster->engine->model(), watched->cluster->id(), "ResourceTypes", *text);
+  const auto type = model::find_object(watched->cluster->engine->model(), watched->cluster->id(),
+                                       model::ObjectKind::ResourceType, *text);
   if (!type) return type.error();
   if (!*type) return Error::ResourceTypeNotFound;
   registration->object = fold_case((*type)->name);

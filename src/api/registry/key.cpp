@@ -23,11 +23,11 @@ Result<void*> open_object_key(const std::shared_ptr<ClusterObject>& cluster, con
 }
 
 template <class T>
-HKEY key_of_object(const void* handle, const char* holder, REGSAM desired, Error missing) {
+HKEY key_of_object(const void* handle, model::ObjectKind kind, REGSAM desired, Error missing) {
   return guard_handle<HKEY>([&]() -> Result<void*> {
     const auto object = object_of<T>(handle);
     if (!object) return object.error();
-    return open_object_key((*object)->cluster, std::string(holder) + '\\' + (*object)->id, desired,
+    return open_object_key((*object)->cluster, model::object_path(kind, (*object)->id), desired,
                            (*object)->writable, missing);
   });
 }
@@ -111,19 +111,19 @@ HKEY WINAPI GetClusterNodeKey(HNODE hNode, REGSAM samDesired) {
 }
 
 HKEY WINAPI GetClusterGroupKey(HGROUP hGroup, REGSAM samDesired) {
-  return key_of_object<GroupObject>(hGroup, "Groups", samDesired, model::refusal::kGroupGone);
+  return key_of_object<GroupObject>(hGroup, model::ObjectKind::Group, samDesired, model::refusal::kGroupGone);
 }
 
 HKEY WINAPI GetClusterResourceKey(HRESOURCE hResource, REGSAM samDesired) {
-  return key_of_object<ResourceObject>(hResource, "Resources", samDesired, model::refusal::kResourceGone);
+  return key_of_object<ResourceObject>(hResource, model::ObjectKind::Resource, samDesired, model::refusal::kResourceGone);
 }
 
 HKEY WINAPI GetClusterNetworkKey(HNETWORK hNetwork, REGSAM samDesired) {
-  return key_of_object<NetworkObject>(hNetwork, "Networks", samDesired, model::refusal::kNetworkGone);
+  return key_of_object<NetworkObject>(hNetwork, model::ObjectKind::Network, samDesired, model::refusal::kNetworkGone);
 }
 
 HKEY WINAPI GetClusterNetInterfaceKey(HNETINTERFACE hNetInterface, REGSAM samDesired) {
-  return key_of_object<NetInterfaceObject>(hNetInterface, "NetworkInterfaces", samDesired, Error::InterfaceNotFound);
+  return key_of_object<NetInterfaceObject>(hNetInterface, model::ObjectKind::Interface, samDesired, Error::InterfaceNotFound);
 }
 
 HKEY WINAPI GetClusterResourceTypeKey(HCLUSTER hCluster, LPCWSTR lpszTypeName, REGSAM samDesired) {
@@ -133,8 +133,8 @@ HKEY WINAPI GetClusterResourceTypeKey(HCLUSTER hCluster, LPCWSTR lpszTypeName, R
     const auto cluster = cluster_of(hCluster);
     if (!cluster) return cluster.error();
     if (name->empty() || name->find('\\') != std::string::npos) return Error::ResourceTypeNotFound;
-    return open_object_key(*cluster, "ResourceTypes\\" + *name, samDesired, (*cluster)->writable,
-                           Error::ResourceTypeNotFound);
+    return open_object_key(*cluster, model::object_path(model::ObjectKind::ResourceType, *name), samDesired,
+                           (*cluster)->writable, Error::ResourceTypeNotFound);
   });
 }
 

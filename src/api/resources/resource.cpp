@@ -13,7 +13,7 @@ using namespace clus::api;
 
 namespace {
 
-constexpr Lookup kResources{"Resources", Error::ResourceNotFound};
+constexpr Lookup kResources{model::ObjectKind::Resource, Error::ResourceNotFound};
 
 static_assert(static_cast<int>(ResourceState::Online) == ClusterResourceOnline);
 static_assert(static_cast<int>(ResourceState::Offline) == ClusterResourceOffline);

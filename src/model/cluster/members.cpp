@@ -23,12 +23,12 @@ std::vector<std::string> both_scopes(const std::string& cluster_id) {
 // Returns their addresses.
 std::vector<std::string> add_interfaces(Transaction& tx, const Context& context, const std::string& cluster_id, const NodeRow& node) {
   std::map<std::string, Record> others;            // an interface of each network, by the id of the network
-  for (const auto& [key, record] : tx.list(keys::reg_children(cluster_id, "NetworkInterfaces")))
+  for (const auto& [key, record] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Interface)))
     others.emplace(record.text("Network"), record);
   std::size_t next = others.size();
   std::vector<std::string> addresses;
   AddressBook book(tx);
-  for (const auto& [key, network] : tx.list(keys::reg_children(cluster_id, "Networks"))) {
+  for (const auto& [key, network] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Network))) {
     Interface interface{make_guid(context.clock, context.random), network.name, {}, {}, false};
     const auto other = others.find(network.name);
     interface.adapter = other != others.end() ? other->second.text("Adapter") : adapter_name(next++);
@@ -41,16 +41,16 @@ std::vector<std::string> add_interfaces(Transaction& tx, const Context& context,
 }
 
 void touch_holders(Transaction& tx, const std::string& cluster_id) {
-  for (const char* holder : {"Nodes", "NetworkInterfaces"}) touch_holder(tx, cluster_id, holder);
+  for (const ObjectKind kind : {ObjectKind::Node, ObjectKind::Interface}) touch_holder(tx, cluster_id, kind);
 }
 
 // Everything the cluster knows of a node that is no member any more.
 void erase_node(Transaction& tx, const std::string& cluster_id, std::uint32_t number) {
   if (const auto node = tx.read(keys::reg(cluster_id, node_path(number)))) set_addresses(tx, {cluster_id, node->text("NodeName"), {}}, {});
-  erase_object(tx, cluster_id, "Nodes", std::to_string(number));
+  erase_object(tx, cluster_id, ObjectKind::Node, std::to_string(number));
   tx.erase(keys::run_node(cluster_id, number));
-  for (const auto& [key, record] : tx.list(keys::reg_children(cluster_id, "NetworkInterfaces")))
-    if (record.text("Node") == std::to_string(number)) erase_object(tx, cluster_id, "NetworkInterfaces", record.name);
+  for (const auto& [key, record] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Interface)))
+    if (record.text("Node") == std::to_string(number)) erase_object(tx, cluster_id, ObjectKind::Interface, record.name);
   forget_owner(tx, cluster_id, number);
   touch_holders(tx, cluster_id);
 }

@@ -45,7 +45,7 @@ Status check_new_name(Context context, const std::string& cluster_id, const std:
   return run(context, {std::string(keys::kSeq), keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     if (tx.read(keys::name(name))) return Error::ClusterNameExists;
     if (tx.read(keys::host(name))) return Error::ObjectAlreadyExists;
-    for (const auto& [key, resource] : tx.list(keys::reg_children(cluster_id, "Resources")))
+    for (const auto& [key, resource] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Resource)))
       if (is_called(tx, cluster_id, resource, name)) return Error::ObjectAlreadyExists;
     return {};
   });

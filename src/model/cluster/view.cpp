@@ -82,7 +82,7 @@ namespace {
 store::Txn reads_of(const std::string& cluster_id) {
   store::Txn reads;
   reads.then = {store::Range{keys::cluster(cluster_id), "", 1}, store::Range{keys::reg(cluster_id, ""), "", 1},
-                store::below(keys::reg_children(cluster_id, "Nodes")), store::below(keys::run_nodes(cluster_id)),
+                store::below(keys::reg_objects(cluster_id, ObjectKind::Node)), store::below(keys::run_nodes(cluster_id)),
                 first_on_agenda(cluster_id), store::Range{keys::run_quorum(cluster_id), "", 1}};
   return reads;
 }

@@ -40,7 +40,7 @@ Error objection(const HostedResource& chosen) {
 }
 
 std::string core_group(Transaction& tx, const std::string& cluster_id) {
-  for (const auto& [key, group] : tx.list(keys::reg_children(cluster_id, "Groups")))
+  for (const auto& [key, group] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Group)))
     if (group.number("GroupType") == kGroupTypeCore) return group.name;
   return {};
 }

@@ -16,7 +16,7 @@ namespace {
 using failover::RuleType;
 
 std::string rule_key(const std::string& cluster_id, const std::string& id) {
-  return keys::reg(cluster_id, std::string(kAffinityRules) + '\\' + id);
+  return keys::reg_object(cluster_id, ObjectKind::AffinityRule, id);
 }
 
 // A change of what the rules say: groups that they kept waiting may start.
@@ -33,7 +33,7 @@ Status change(Context context, const std::string& cluster_id, Body&& body) {
 template <class How>
 Status change_groups(Context context, const std::string& cluster_id, const std::string& name, How&& how) {
   return change(context, cluster_id, [&](Transaction& tx) -> Status {
-    auto key = find_object(tx, cluster_id, kAffinityRules, name);
+    auto key = find_object(tx, cluster_id, ObjectKind::AffinityRule, name);
     if (!key) return Error::NotFound;
     auto groups = key->list("Groups");
     if (const Status changed = how(tx, groups); !changed) return changed;
@@ -48,30 +48,30 @@ Status change_groups(Context context, const std::string& cluster_id, const std::
 Status create_affinity_rule(Context context, const std::string& cluster_id, const std::string& name, RuleType type) {
   const std::string id = make_guid(context.clock, context.random);
   return change(context, cluster_id, [&](Transaction& tx) -> Status {
-    if (const Status free = may_be_called(tx, cluster_id, kAffinityRules, name); !free) return free;
+    if (const Status free = may_be_called(tx, cluster_id, ObjectKind::AffinityRule, name); !free) return free;
     Record key{id, {}};
     key.set_text("Name", name);
     key.set_number("RuleType", static_cast<std::uint32_t>(type));
     key.set_list("Groups", {});
     key.set_number("Enabled", 1);
-    write_object(tx, cluster_id, kAffinityRules, key);
-    touch_holder(tx, cluster_id, kAffinityRules);
+    write_object(tx, cluster_id, ObjectKind::AffinityRule, key);
+    touch_holder(tx, cluster_id, ObjectKind::AffinityRule);
     return {};
   });
 }
 
 Status remove_affinity_rule(Context context, const std::string& cluster_id, const std::string& name) {
   return change(context, cluster_id, [&](Transaction& tx) -> Status {
-    const auto rule = find_object(tx, cluster_id, kAffinityRules, name);
+    const auto rule = find_object(tx, cluster_id, ObjectKind::AffinityRule, name);
     if (!rule) return Error::NotFound;
-    erase_object(tx, cluster_id, kAffinityRules, rule->name);
-    touch_holder(tx, cluster_id, kAffinityRules);
+    erase_object(tx, cluster_id, ObjectKind::AffinityRule, rule->name);
+    touch_holder(tx, cluster_id, ObjectKind::AffinityRule);
     return {};
   });
 }
 
 Result<std::string> find_affinity_rule(Context context, const std::string& cluster_id, const std::string& name) {
-  const auto rule = find_object(context, cluster_id, kAffinityRules, name);
+  const auto rule = find_object(context, cluster_id, ObjectKind::AffinityRule, name);
   if (!rule) return rule.error();
   if (!*rule) return Error::NotFound;
   return (*rule)->name;
@@ -95,7 +95,7 @@ Status remove_group_from_rule(Context context, const std::string& cluster_id, co
 }
 
 void forget_in_rules(Transaction& tx, const std::string& cluster_id, const std::string& group_id) {
-  for (auto& [key, rule] : tx.list(keys::reg_children(cluster_id, kAffinityRules))) {
+  for (auto& [key, rule] : tx.list(keys::reg_objects(cluster_id, ObjectKind::AffinityRule))) {
     auto groups = rule.list("Groups");
     if (std::erase(groups, group_id) == 0) continue;
     rule.set_list("Groups", groups);

@@ -19,7 +19,7 @@ namespace clus::model {
 namespace {
 
 std::string key_of(const std::string& cluster_id, const GroupOrSet& object) {
-  return keys::reg(cluster_id, (object.is_set ? "GroupSets\\" : "Groups\\") + object.id);
+  return keys::reg_object(cluster_id, object.is_set ? ObjectKind::GroupSet : ObjectKind::Group, object.id);
 }
 
 Error missing(const GroupOrSet& object) { return object.is_set ? Error::GroupSetNotAvailable : refusal::kGroupGone; }
@@ -67,8 +67,8 @@ bool depends_on_a_set(GroupGraph& graph, const GroupOrSet& dependent) {
 
 std::optional<std::string> id_of(Transaction& tx, const std::string& cluster_id, const GroupOrSet& dependent,
                                  const std::string& name) {
-  auto object = dependent.is_set ? std::nullopt : find_object(tx, cluster_id, "Groups", name);
-  if (!object) object = find_object(tx, cluster_id, "GroupSets", name);
+  auto object = dependent.is_set ? std::nullopt : find_object(tx, cluster_id, ObjectKind::Group, name);
+  if (!object) object = find_object(tx, cluster_id, ObjectKind::GroupSet, name);
   return object ? std::optional(object->name) : std::nullopt;
 }
 

@@ -16,7 +16,7 @@ namespace clus::model {
 namespace {
 
 std::string set_key(const std::string& cluster_id, const std::string& id) {
-  return keys::reg(cluster_id, "GroupSets\\" + id);
+  return keys::reg_object(cluster_id, ObjectKind::GroupSet, id);
 }
 
 template <class Body>
@@ -33,13 +33,13 @@ Result<std::string> create(Context context, const std::string& cluster_id, const
                            Describe&& describe) {
   std::string id = make_guid(context.clock, context.random);  // not const: a copy could fail after the commit
   const Status created = change_set(context, cluster_id, [&](Transaction& tx) -> Status {
-    if (const Status free = may_be_called(tx, cluster_id, "GroupSets", name); !free) return free;
+    if (const Status free = may_be_called(tx, cluster_id, ObjectKind::GroupSet, name); !free) return free;
     Record key{id, {}};
     key.set_text("Name", name);
     key.set_list("Contains", {});
     describe(key);
-    write_object(tx, cluster_id, "GroupSets", key);
-    touch_holder(tx, cluster_id, "GroupSets");
+    write_object(tx, cluster_id, ObjectKind::GroupSet, key);
+    touch_holder(tx, cluster_id, ObjectKind::GroupSet);
     return {};
   });
   if (!created) return created.error();
@@ -95,8 +95,8 @@ Status delete_group_set(Context context, const std::string& cluster_id, const st
     DependencyGraph dependencies(tx, cluster_id, kGroupDependencies);
     if (!dependencies.dependents(id).empty()) return Error::DirNotEmpty;
     dependencies.forget(id);
-    erase_object(tx, cluster_id, "GroupSets", id);
-    touch_holder(tx, cluster_id, "GroupSets");
+    erase_object(tx, cluster_id, ObjectKind::GroupSet, id);
+    touch_holder(tx, cluster_id, ObjectKind::GroupSet);
     return {};
   });
 }

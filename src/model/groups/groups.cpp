@@ -51,20 +51,20 @@ void write_new_group(Transaction& tx, const std::string& cluster_id, const std::
   key.set_number("GroupType", type);
   key.set_number("PersistentState", 0);
   key.set_list("Contains", {});
-  write_object(tx, cluster_id, "Groups", key);
+  write_object(tx, cluster_id, ObjectKind::Group, key);
   Record row;
   write_place(row, failover::Place(owner));
   tx.write(keys::run_group(cluster_id, id), row);
-  touch_holder(tx, cluster_id, "Groups");
+  touch_holder(tx, cluster_id, ObjectKind::Group);
 }
 
 void erase_group(Transaction& tx, Hosting& hosting, const std::string& cluster_id, const std::string& id) {
   hosting.forget(id);
   forget_group(tx, cluster_id, id);
   forget_in_rules(tx, cluster_id, id);
-  erase_object(tx, cluster_id, "Groups", id);
+  erase_object(tx, cluster_id, ObjectKind::Group, id);
   tx.erase(keys::run_group(cluster_id, id));
-  touch_holder(tx, cluster_id, "Groups");
+  touch_holder(tx, cluster_id, ObjectKind::Group);
 }
 
 namespace {
@@ -83,7 +83,7 @@ Result<std::string> create_group(Context context, const std::string& cluster_id,
   std::string id = make_guid(context.clock, context.random);
   const Status created = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     if (const auto cluster = complete_cluster(tx, cluster_id); !cluster) return cluster.error();
-    if (const Status free = may_be_called(tx, cluster_id, "Groups", name); !free) return free;
+    if (const Status free = may_be_called(tx, cluster_id, ObjectKind::Group, name); !free) return free;
     write_new_group(tx, cluster_id, id, name, type, member(tx, cluster_id, owner));
     return {};
   });
@@ -104,7 +104,7 @@ Status remove_group(Context context, const std::string& cluster_id, const std::s
       if (is_witness(tx, cluster_id, resource.id)) return Error::QuorumResource;
       erase_resource(tx, cluster_id, resource.id);
     }
-    if (!group.resources.empty()) touch_holder(tx, cluster_id, "Resources");
+    if (!group.resources.empty()) touch_holder(tx, cluster_id, ObjectKind::Resource);
     erase_group(tx, hosting, cluster_id, id);
     return {};
   });

@@ -19,7 +19,7 @@ constexpr char kPreferred[] = "PreferredOwners", kPossible[] = "PossibleOwners";
 using Nodes = std::vector<std::string>;  // numbers, as they stand in the registry
 
 std::string node_key(const std::string& cluster_id, const std::string& node) {
-  return keys::reg(cluster_id, "Nodes\\" + node);
+  return keys::reg_object(cluster_id, ObjectKind::Node, node);
 }
 
 void put_list(Record& key, const char* value, const Nodes& nodes) {
@@ -31,7 +31,7 @@ void put_list(Record& key, const char* value, const Nodes& nodes) {
 
 Nodes node_numbers(Transaction& tx, const std::string& cluster_id) {
   Nodes nodes;
-  for (const auto& [key, node] : tx.list(keys::reg_children(cluster_id, "Nodes"))) nodes.push_back(node.name);
+  for (const auto& [key, node] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Node))) nodes.push_back(node.name);
   std::sort(nodes.begin(), nodes.end(),
             [](const std::string& a, const std::string& b) { return std::stoul(a) < std::stoul(b); });
   return nodes;
@@ -111,12 +111,13 @@ Status remove_possible_owner(Context context, const std::string& cluster_id, con
 void forget_owner(Transaction& tx, const std::string& cluster_id, std::uint32_t node) {
   const std::string gone = std::to_string(node);
   struct Kept {
-    const char* holder;
+    ObjectKind kind;
     const char* value;
   };
-  for (const auto& [holder, value] :
-       {Kept{"Groups", kPreferred}, Kept{"Resources", kPossible}, Kept{"ResourceTypes", kPossible}})
-    for (auto& [key, record] : tx.list(keys::reg_children(cluster_id, holder))) {
+  for (const auto& [kind, value] :
+       {Kept{ObjectKind::Group, kPreferred}, Kept{ObjectKind::Resource, kPossible},
+        Kept{ObjectKind::ResourceType, kPossible}})
+    for (auto& [key, record] : tx.list(keys::reg_objects(cluster_id, kind))) {
       Nodes nodes = record.list(value);
       if (!contains(nodes, gone)) continue;
       std::erase(nodes, gone);

@@ -41,12 +41,13 @@ void Effects::note(std::string_view path, std::string_view value) {
   std::string_view rest = path;
   const std::string_view holder = take_first(rest), id = take_first(rest);
   if (same_name(holder, kResourceDependencies)) resources_.emplace(value);
-  if (same_name(holder, kGroupDependencies) || same_name(holder, "GroupSets") || same_name(holder, "AffinityRules"))
+  if (same_name(holder, kGroupDependencies) || same_name(holder, holder_name(ObjectKind::GroupSet)) ||
+      same_name(holder, holder_name(ObjectKind::AffinityRule)))
     others_ = true;
   if (rest.empty() && is_one_of(kPlacing, value)) others_ = true;
   if (id.empty() || is_one_of(kWords, value)) return;
-  if (same_name(holder, "Groups") && rest.empty()) groups_.emplace(id);
-  if (!same_name(holder, "Resources") || !(rest.empty() || same_name(rest, "Parameters"))) return;
+  if (same_name(holder, holder_name(ObjectKind::Group)) && rest.empty()) groups_.emplace(id);
+  if (!same_name(holder, holder_name(ObjectKind::Resource)) || !(rest.empty() || same_name(rest, "Parameters"))) return;
   resources_.emplace(id);
   if (!rest.empty() && same_name(value, kMaintenanceMode)) maintained_.emplace(id);
   if (same_name(value, rest.empty() ? "Type" : "Address")) addressed_.emplace(id);

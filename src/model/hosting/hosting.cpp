@@ -82,7 +82,7 @@ bool Hosting::has_online(const AddressHolder& holder) const {
 std::vector<failover::Node> Hosting::read_nodes() {
   const bool quorum = has_quorum(tx_, cluster_id_);  // without it nothing runs anywhere
   std::vector<failover::Node> nodes;
-  for (const auto& [key, record] : tx_.list(keys::reg_children(cluster_id_, "Nodes"))) {
+  for (const auto& [key, record] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::Node))) {
     failover::Node node;
     node.number = static_cast<NodeNumber>(std::strtoul(record.name.c_str(), nullptr, 10));
     node.name = record.text("NodeName");

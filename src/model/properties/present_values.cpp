@@ -158,9 +158,11 @@ std::string instance_id(const std::string& node) {
 
 // The key of an interface has ids where names are told.
 struct PresentName {
-  const char *property, *holder, *value;
+  const char* property;
+  ObjectKind kind;
+  const char* value;
 };
-constexpr PresentName kOfInterfaces[] = {{"Node", "Nodes\\", "NodeName"}, {"Network", "Networks\\", "Name"}};
+constexpr PresentName kOfInterfaces[] = {{"Node", ObjectKind::Node, "NodeName"}, {"Network", ObjectKind::Network, "Name"}};
 
 }  // namespace
 
@@ -185,7 +187,7 @@ std::optional<Value> present_value(Transaction& tx, Context context, const std::
   }
   for (const PresentName& each : kOfInterfaces) {
     if (target.kind != ObjectKind::Interface || !same_name(each.property, property.name)) continue;
-    told.set_text(property.name, row_at(subject, keys::reg(cluster_id, each.holder + key.text(each.property))).text(each.value));
+    told.set_text(property.name, row_at(subject, keys::reg_object(cluster_id, each.kind, key.text(each.property))).text(each.value));
     return told.values.front();
   }
   return std::nullopt;

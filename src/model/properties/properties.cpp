@@ -254,20 +254,7 @@ void make_sure_of_address(Context context, const std::string& cluster_id, const 
 
 }  // namespace
 
-std::string path_of(const Target& target) {
-  switch (target.kind) {
-    case ObjectKind::Cluster: return {};
-    case ObjectKind::Node: return "Nodes\\" + target.id;
-    case ObjectKind::Group: return "Groups\\" + target.id;
-    case ObjectKind::Resource: return "Resources\\" + target.id;
-    case ObjectKind::ResourceType: return "ResourceTypes\\" + target.id;
-    case ObjectKind::Network: return "Networks\\" + target.id;
-    case ObjectKind::Interface: return "NetworkInterfaces\\" + target.id;
-    case ObjectKind::GroupSet: return "GroupSets\\" + target.id;
-    case ObjectKind::AffinityRule: break;
-  }
-  return "AffinityRules\\" + target.id;
-}
+std::string path_of(const Target& target) { return object_path(target.kind, target.id); }
 
 Error missing(ObjectKind kind) {
   switch (kind) {

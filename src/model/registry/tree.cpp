@@ -26,24 +26,28 @@ bool is_holder(const std::string& path) {
                      [&](const char* holder) { return same_name(path, holder); });
 }
 
-bool is_object(const std::string& path) {
+// Returns the kind of the object that has this key as its own.
+std::optional<ObjectKind> kind_at(const std::string& path) {
+  if (depth_of(path) != 2) return std::nullopt;
   const std::string parent = parent_of(path);
-  return depth_of(path) == 2 && std::any_of(std::begin(kObjectHolders), std::end(kObjectHolders),
-                                            [&](const char* holder) { return same_name(parent, holder); });
+  for (std::size_t i = 1; i < std::size(kHolderNames); ++i)   // the first kind, the cluster, has no holder
+    if (same_name(parent, kHolderNames[i].name)) return static_cast<ObjectKind>(i);
+  return std::nullopt;
 }
+
+bool is_object(const std::string& path) { return kind_at(path).has_value(); }
 
 // That of a resource type is only shown: it goes by its key.
 bool is_name_of_object(const std::string& path, const std::string& value) {
-  return same_name(value, "Name") && is_object(path) && !same_name(parent_of(path), "ResourceTypes");
+  return same_name(value, "Name") && is_object(path) && kind_at(path) != ObjectKind::ResourceType;
 }
 
 // By these the cluster finds its nodes and what belongs to what: the functions for it change them, and keep the rest in step.
 bool is_fixed(const std::string& path, const std::string& value) {
   if (path.empty()) return same_name(value, "ClusterName");
-  if (!is_object(path)) return false;
-  const std::string holder = parent_of(path);
-  if (same_name(holder, "Nodes")) return same_name(value, "NodeName");
-  return (same_name(holder, "Groups") || same_name(holder, "GroupSets")) && same_name(value, "Contains");
+  const auto kind = kind_at(path);
+  if (kind == ObjectKind::Node) return same_name(value, "NodeName");
+  return (kind == ObjectKind::Group || kind == ObjectKind::GroupSet) && same_name(value, "Contains");
 }
 
 // What the cluster is made of is read from the records of these keys: no value of theirs stands apart. Dependencies, of which
@@ -138,7 +142,7 @@ Status Tree::unset(const std::string& path, const std::string& name) {
 void Tree::follow_name(const std::string& path, const Value* name) {
   const auto text = [](const Value* value) { return value ? Record{{}, {*value}}.text(value->name) : std::string(); };
   const auto old = in_hand(path).find("Name");
-  move_name(tx_, cluster_id_, parent_of(path), leaf_of(path), text(old ? &*old : nullptr), text(name));
+  move_name(tx_, cluster_id_, *kind_at(path), leaf_of(path), text(old ? &*old : nullptr), text(name));
 }
 
 void Tree::write_batch(std::string row) { tx_.write_bytes(keys::batch(cluster_id_), std::move(row)); }

@@ -80,7 +80,7 @@ class Graph : public DependencyGraph {
 
   // The id of what an expression calls by its id or its name.
   std::optional<std::string> id_of(const std::string& name) {
-    const auto resource = find_object(tx_, cluster_id_, "Resources", name);
+    const auto resource = find_object(tx_, cluster_id_, ObjectKind::Resource, name);
     return resource ? std::optional(resource->name) : std::nullopt;
   }
 

@@ -9,7 +9,7 @@ namespace clus::model {
 namespace {
 
 std::string key_of(const std::string& cluster_id, const std::string& name) {
-  return keys::reg(cluster_id, "ResourceTypes\\" + name);
+  return keys::reg_object(cluster_id, ObjectKind::ResourceType, name);
 }
 
 // A type goes by the name of its key.
@@ -27,7 +27,7 @@ Status create_type(Context context, const std::string& cluster_id, const Resourc
     if (const auto cluster = complete_cluster(tx, cluster_id); !cluster) return cluster.error();
     if (tx.read(key_of(cluster_id, type.name))) return Error::ObjectAlreadyExists;
     write_type(tx, cluster_id, type);
-    touch_holder(tx, cluster_id, "ResourceTypes");
+    touch_holder(tx, cluster_id, ObjectKind::ResourceType);
     return {};
   });
 }
@@ -38,10 +38,10 @@ Status delete_type(Context context, const std::string& cluster_id, const std::st
     if (const auto cluster = complete_cluster(tx, cluster_id); !cluster) return cluster.error();
     const auto type = tx.read(key_of(cluster_id, name));
     if (!type) return Error::ResourceTypeNotFound;
-    for (const auto& [key, resource] : tx.list(keys::reg_children(cluster_id, "Resources")))
+    for (const auto& [key, resource] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Resource)))
       if (same_name(resource.text("Type"), type->name)) return Error::DirNotEmpty;
-    erase_object(tx, cluster_id, "ResourceTypes", type->name);
-    touch_holder(tx, cluster_id, "ResourceTypes");
+    erase_object(tx, cluster_id, ObjectKind::ResourceType, type->name);
+    touch_holder(tx, cluster_id, ObjectKind::ResourceType);
     return {};
   });
 }

@@ -53,7 +53,7 @@ Error has_another(Transaction& tx, const std::string& cluster_id, const std::str
   const StandardType* known = find_standard_type(type);
   const auto is_of_type = [&](const std::optional<Record>& key) { return key && same_name(key->text("Type"), type); };
   if (known && (known->characteristics & characteristic::kSingleInCluster) != 0)
-    for (const auto& [key, resource] : tx.list(keys::reg_children(cluster_id, "Resources")))
+    for (const auto& [key, resource] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Resource)))
       if (is_of_type(resource)) return Error::SingletonResource;
   if (known && (known->characteristics & characteristic::kSingleInGroup) != 0)
     for (const std::string& id : tx.read(keys::reg_group(cluster_id, group_id))->list("Contains"))
@@ -72,9 +72,9 @@ Result<std::string> create_resource(Context context, const std::string& cluster_
     if (const auto cluster = complete_cluster(tx, cluster_id); !cluster) return cluster.error();
     if (!tx.read(keys::reg_group(cluster_id, group_id))) return Error::GroupNotFound;
     if (is_of_shared_volume(tx, cluster_id, group_id)) return Error::UseSharedVolumesApi;
-    if (const Status free = may_be_called(tx, cluster_id, "Resources", name); !free) return free;
+    if (const Status free = may_be_called(tx, cluster_id, ObjectKind::Resource, name); !free) return free;
     const bool plain = !type.empty() && type.find('\\') == std::string::npos;
-    const auto known = plain ? tx.read(keys::reg(cluster_id, "ResourceTypes\\" + type)) : std::nullopt;
+    const auto known = plain ? tx.read(keys::reg_object(cluster_id, ObjectKind::ResourceType, type)) : std::nullopt;
     if (!known) return Error::ResourceTypeNotFound;
     if (const Error another = has_another(tx, cluster_id, group_id, known->name); another != Error::None) return another;
     Record key{id, {}};
@@ -82,7 +82,7 @@ Result<std::string> create_resource(Context context, const std::string& cluster_
     key.set_text("Type", known->name);
     key.set_number("PersistentState", 0);   // it is not to be online
     if (separate_monitor) key.set_number("SeparateMonitor", 1);
-    write_object(tx, cluster_id, "Resources", key);
+    write_object(tx, cluster_id, ObjectKind::Resource, key);
     tx.write(keys::reg_parameters(cluster_id, id), Record{"Parameters", {}});
     Record row;
     row.set_number(value::kState, static_cast<std::uint32_t>(ResourceState::Offline));
@@ -90,7 +90,7 @@ Result<std::string> create_resource(Context context, const std::string& cluster_
     row.set_text(value::kGroup, group_id);
     tx.write(keys::run_resource(cluster_id, id), row);
     put_into_group(tx, cluster_id, {id}, group_id);
-    touch_holder(tx, cluster_id, "Resources");
+    touch_holder(tx, cluster_id, ObjectKind::Resource);
     return {};
   });
   if (!created) return created.error();
@@ -108,7 +108,7 @@ Status delete_resource(Context context, const std::string& cluster_id, const std
       if (i != member.at && failover::with_needs(member.group, i).contains(member.at)) return Error::DependentExists;
     erase_resource(tx, cluster_id, id);
     take_out_of_group(tx, cluster_id, {id}, member.group.id);
-    touch_holder(tx, cluster_id, "Resources");
+    touch_holder(tx, cluster_id, ObjectKind::Resource);
     hosting.put_on_agenda(member.group.id);
     return Error::None;
   });

@@ -38,7 +38,7 @@ std::uint32_t type_of_group(Transaction& tx, const std::string& cluster_id, cons
 }
 
 std::string available_storage(Transaction& tx, const std::string& cluster_id) {
-  for (const auto& [key, group] : tx.list(keys::reg_children(cluster_id, "Groups")))
+  for (const auto& [key, group] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Group)))
     if (group.number("GroupType") == kGroupTypeStorage) return group.name;
   return {};
 }

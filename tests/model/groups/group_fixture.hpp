@@ -39,7 +39,7 @@ class GroupTest : public ModelTest {
         Record key{id, {}};
         key.set_text("Name", name);
         key.set_list("Contains", {resource});
-        write_object(tx, in.id, "Groups", key);
+        write_object(tx, in.id, ObjectKind::Group, key);
         tx.write(keys::run_group(in.id, id), Record{});
         tx.write(keys::run_resource(in.id, resource), Record{});
       });

@@ -372,7 +372,7 @@ TEST_F(RegistryValue, of_an_object_never_stands_apart) {
   const Key group = made(storage), below = made(storage + "\\Mine");
   EXPECT_EQ(unset(group, "Name"), Error::None);
   EXPECT_EQ(set(group, "Name", "S\0t\0\0\0"s, ValueType::Text), Error::None);
-  const auto found = find_object(context_, id(), "Groups", "st");
+  const auto found = find_object(context_, id(), ObjectKind::Group, "st");
   ASSERT_TRUE(found);
   ASSERT_TRUE(*found);
   EXPECT_EQ((*found)->name, plan_.storage_group_id);

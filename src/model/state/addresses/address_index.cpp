@@ -75,7 +75,7 @@ std::map<std::string, Record> rows_for(const AddressHolders& holders) {
 
 void read_resources(Transaction& tx, const std::string& cluster_id, AddressHolders& found) {
   std::vector<std::string> ids, parameters;
-  for (const auto& [key, resource] : tx.list(keys::reg_children(cluster_id, "Resources"))) {
+  for (const auto& [key, resource] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Resource))) {
     if (!is_address_type(resource.text("Type"))) continue;
     ids.push_back(resource.name);
     parameters.push_back(keys::reg_parameters(cluster_id, resource.name));

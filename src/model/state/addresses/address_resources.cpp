@@ -37,7 +37,7 @@ bool fits(const Subnet& subnet, const IpAddress& address) {
 const std::vector<AddressResources::Network>& AddressResources::networks() {
   if (networks_) return *networks_;
   networks_.emplace();
-  for (const auto& [key, network] : tx_.list(keys::reg_children(cluster_id_, "Networks")))
+  for (const auto& [key, network] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::Network)))
     networks_->push_back(
         {network.name, network.text("Name"), number_of(network, ObjectKind::Network, "Role"), subnet_of(network)});
   return *networks_;
@@ -64,7 +64,7 @@ Error AddressResources::objection_to_role(const Record& network, std::uint32_t r
   const std::uint32_t before = number_of(network, ObjectKind::Network, "Role");
   if (role == before) return Error::None;
   if ((role & kForClients) == 0) {
-    for (const auto& [key, resource] : tx_.list(keys::reg_children(cluster_id_, "Resources"))) {
+    for (const auto& [key, resource] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::Resource))) {
       if (!is_address_type(resource.text("Type"))) continue;
       const auto parameters = tx_.read(keys::reg_parameters(cluster_id_, resource.name));
       const Network* const used = parameters ? network_of(*parameters) : nullptr;
@@ -80,7 +80,7 @@ Error AddressResources::objection_to_role(const Record& network, std::uint32_t r
 
 void follow_network_name(Transaction& tx, const std::string& cluster_id, const std::string& old_name,
                          const std::string& new_name) {
-  for (const auto& [key, resource] : tx.list(keys::reg_children(cluster_id, "Resources"))) {
+  for (const auto& [key, resource] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Resource))) {
     if (!is_address_type(resource.text("Type"))) continue;
     const std::string at = keys::reg_parameters(cluster_id, resource.name);
     auto parameters = tx.read(at);

@@ -199,7 +199,7 @@ Result<std::optional<AddressHolder>> find_holder(Context context, const IpAddres
 
 void give_addresses(Transaction& tx, const std::string& cluster_id) {
   AddressBook book(tx);
-  auto interfaces = tx.list(keys::reg_children(cluster_id, "NetworkInterfaces"));
+  auto interfaces = tx.list(keys::reg_objects(cluster_id, ObjectKind::Interface));
   const auto node_of = [](const auto& interface) {
     return std::strtoul(interface.second.text("Node").c_str(), nullptr, 10);
   };
@@ -207,10 +207,10 @@ void give_addresses(Transaction& tx, const std::string& cluster_id) {
                    [&](const auto& a, const auto& b) { return node_of(a) < node_of(b); });
   for (auto& [key, interface] : interfaces) {
     if (has_address(interface)) continue;
-    const auto network = tx.read(keys::reg(cluster_id, "Networks\\" + interface.text("Network")));
+    const auto network = tx.read(keys::reg_object(cluster_id, ObjectKind::Network, interface.text("Network")));
     const auto subnet = network ? subnet_of(*network) : std::nullopt;
     const std::string address = subnet ? book.take_free(*subnet) : std::string();
-    const auto node = tx.read(keys::reg(cluster_id, "Nodes\\" + interface.text("Node")));
+    const auto node = tx.read(keys::reg_object(cluster_id, ObjectKind::Node, interface.text("Node")));
     auto host = node ? tx.read(keys::host(node->text("NodeName"))) : std::nullopt;
     if (!host || host->text(value::kCluster) != cluster_id || (address.empty() && was_given_addresses(interface)))
       continue;

@@ -27,7 +27,7 @@ bool have_one_in_common(const std::vector<std::string>& a, const std::vector<std
 const std::vector<Affinities::Rule>& Affinities::rules() {
   if (!rules_) {
     rules_.emplace();
-    for (const auto& [key, rule] : tx_.list(keys::reg_children(cluster_id_, kAffinityRules)))
+    for (const auto& [key, rule] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::AffinityRule)))
       if (number_of(rule, ObjectKind::AffinityRule, "Enabled") != 0)
         rules_->push_back({static_cast<RuleType>(number_of(rule, ObjectKind::AffinityRule, "RuleType")),
                            number_of(rule, ObjectKind::AffinityRule, "SoftAntiAffinity") != 0, rule.list("Groups")});
@@ -38,7 +38,7 @@ const std::vector<Affinities::Rule>& Affinities::rules() {
 const std::map<std::string, std::vector<std::string>>& Affinities::classes() {
   if (!classes_) {
     classes_.emplace();
-    for (const auto& [key, group] : tx_.list(keys::reg_children(cluster_id_, "Groups")))
+    for (const auto& [key, group] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::Group)))
       if (auto names = group.list(kClassNames); !names.empty()) classes_->emplace(group.name, std::move(names));
   }
   return *classes_;
@@ -65,7 +65,7 @@ std::vector<NodeNumber> Affinities::hosts_of(const std::vector<std::string>& gro
 // FaultDomainId of the nodes, or else the first of the fault domains that they are in.
 std::map<NodeNumber, std::string> Affinities::domains() {
   std::map<NodeNumber, std::string> found;
-  for (const auto& [key, node] : tx_.list(keys::reg_children(cluster_id_, "Nodes"))) {
+  for (const auto& [key, node] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::Node))) {
     const auto domains = node.list("FaultDomain");
     std::string domain = node.text("FaultDomainId");
     if (domain.empty() && !domains.empty()) domain = domains.front();

@@ -11,8 +11,6 @@
 
 namespace clus::model {
 
-inline constexpr char kAffinityRules[] = "AffinityRules";
-
 // What rules and classes say of the groups of a cluster within one transaction. Rules are read when first needed, and
 // once; where groups run whenever it is asked. Without rules a group that has no anti-affinity class costs two reads.
 class Affinities {

@@ -67,7 +67,7 @@ DependencyGraph& GroupGraph::dependencies() {
 const std::vector<GroupSet>& GroupGraph::sets() {
   if (!sets_) {
     sets_.emplace();
-    for (const auto& [key, record] : tx_.list(keys::reg_children(cluster_id_, "GroupSets")))
+    for (const auto& [key, record] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::GroupSet)))
       sets_->push_back(group_set(record));
   }
   return *sets_;
@@ -111,7 +111,7 @@ std::vector<std::string> GroupGraph::dependents(const std::string& group_id) {
     add_all(found, waiting ? waiting->groups : std::vector<std::string>{id});
   }
   if (!own || !own->is_global) return found;
-  for (const auto& [key, group] : tx_.list(keys::reg_children(cluster_id_, "Groups")))
+  for (const auto& [key, group] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::Group)))
     if (!is_global(group.name)) add_all(found, {group.name});
   return found;
 }
@@ -130,7 +130,7 @@ std::optional<FoundElsewhere> find_elsewhere(Transaction& tx, const SetElsewhere
   const auto row = tx.read(keys::name(wanted.cluster));
   if (!row || row->number(value::kPending) != 0) return std::nullopt;
   const std::string cluster_id = row->text(value::kCluster);
-  const auto key = complete_cluster(tx, cluster_id) ? find_object(tx, cluster_id, "GroupSets", wanted.set) : std::nullopt;
+  const auto key = complete_cluster(tx, cluster_id) ? find_object(tx, cluster_id, ObjectKind::GroupSet, wanted.set) : std::nullopt;
   if (!key) return std::nullopt;
   return FoundElsewhere{cluster_id, group_set(*key)};
 }

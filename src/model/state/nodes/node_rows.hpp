@@ -21,7 +21,7 @@ inline void set_vote(Record& row, std::uint32_t vote) {
   else row.set_number(value::kVote, vote);
 }
 
-inline std::string node_path(std::uint32_t number) { return "Nodes\\" + std::to_string(number); }
+inline std::string node_path(std::uint32_t number) { return object_path(ObjectKind::Node, std::to_string(number)); }
 
 inline std::uint32_t number_at(const std::string& run_node_key) {
   return static_cast<std::uint32_t>(std::stoul(run_node_key.substr(run_node_key.rfind('/') + 1)));

@@ -159,7 +159,7 @@ bool decides_votes(std::string_view path, std::string_view value) {
   if (path.empty()) return same_name(value, kDynamicQuorum) || same_name(value, kYields);
   if (same_name(path, quorum_key::kPath)) return same_name(value, quorum_key::kResource) || same_name(value, quorum_key::kType);
   const auto cut = path.find('\\');
-  return same_name(path.substr(0, cut), "Nodes") && cut != std::string_view::npos &&
+  return same_name(path.substr(0, cut), holder_name(ObjectKind::Node)) && cut != std::string_view::npos &&
          path.find('\\', cut + 1) == std::string_view::npos && same_name(value, kWeight);
 }
 

@@ -6,13 +6,12 @@
 #include <span>
 #include <string_view>
 
+#include "model/object_kind.hpp"
 #include "model/record.hpp"
 #include "model/state/groups/group_set.hpp"
 #include "model/state/objects/property.hpp"
 
 namespace clus::model {
-
-enum class ObjectKind { Cluster, Node, Group, Resource, ResourceType, Network, Interface, GroupSet, AffinityRule };
 
 std::span<const Property> common_properties(ObjectKind kind);
 

@@ -4,28 +4,29 @@
 #include <optional>
 #include <string>
 
+#include "model/object_kind.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {
 
 // A new object below a key that holds objects of one kind: its record, with the value Name, and the row. Ahead: as
 // Transaction::write_ahead() does.
-void write_object(Transaction& tx, const std::string& cluster_id, const std::string& holder, const Record& object);
-void write_object_ahead(Transaction& tx, const std::string& cluster_id, const std::string& holder, const Record& object);
+void write_object(Transaction& tx, const std::string& cluster_id, ObjectKind kind, const Record& object);
+void write_object_ahead(Transaction& tx, const std::string& cluster_id, ObjectKind kind, const Record& object);
 
 // Only the row, for who writes or erases the record.
-void move_name(Transaction& tx, const std::string& cluster_id, const std::string& holder, const std::string& id,
+void move_name(Transaction& tx, const std::string& cluster_id, ObjectKind kind, const std::string& id,
                const std::string& old_name, const std::string& new_name);
 
 // The object below a holder that has this id, or else is called so, in any case.
-std::optional<Record> find_object(Transaction& tx, const std::string& cluster_id, const std::string& holder,
+std::optional<Record> find_object(Transaction& tx, const std::string& cluster_id, ObjectKind kind,
                                   const std::string& id_or_name);
-Result<std::optional<Record>> find_object(Context context, const std::string& cluster_id, const std::string& holder,
+Result<std::optional<Record>> find_object(Context context, const std::string& cluster_id, ObjectKind kind,
                                           const std::string& id_or_name);
 
 // Whether an object below a holder, a new one or that of `own_id`, can be called so. InvalidName: as check_object_name()
 // says. ObjectAlreadyExists: another one is, or has this id.
-Status may_be_called(Transaction& tx, const std::string& cluster_id, const std::string& holder, const std::string& name,
+Status may_be_called(Transaction& tx, const std::string& cluster_id, ObjectKind kind, const std::string& name,
                      const std::string& own_id = {});
 
 }  // namespace clus::model

@@ -11,8 +11,6 @@
 namespace clus::model {
 namespace {
 
-std::string path(const char* parent, const std::string& child) { return std::string(parent) + '\\' + child; }
-
 std::string numbered(const std::string& name, std::size_t index) {
   return index == 0 ? name : name + " " + std::to_string(index + 1);
 }
@@ -24,7 +22,7 @@ void write_group(Transaction& tx, const Plan& plan, const std::string& id, const
   key.set_number("GroupType", type);
   key.set_number("PersistentState", 1);
   key.set_list("Contains", contains);
-  write_object(tx, plan.cluster_id, "Groups", key);
+  write_object(tx, plan.cluster_id, ObjectKind::Group, key);
   Record row;
   write_place(row, failover::Place(owner));
   tx.write(keys::run_group(plan.cluster_id, id), row);
@@ -42,8 +40,8 @@ void write_resource(Transaction& tx, const Plan& plan, const std::string& id, co
   key.set_text("Name", name);
   key.set_text("Type", type);
   key.set_number("PersistentState", 1);
-  write_object(tx, plan.cluster_id, "Resources", key);
-  tx.write(keys::reg(plan.cluster_id, path("Resources", id) + "\\Parameters"), parameters);
+  write_object(tx, plan.cluster_id, ObjectKind::Resource, key);
+  tx.write(keys::reg_parameters(plan.cluster_id, id), parameters);
   Record row;
   row.set_number(value::kState, static_cast<std::uint32_t>(made.state));
   row.set_number(value::kStatus, to_win32(made.status));
@@ -132,7 +130,7 @@ void write_node(Transaction& tx, const std::string& cluster_id, const NodeRow& n
   key.set_number("BuildNumber", kOsBuild);
   key.set_number("NodeHighestVersion", kHighestVersion);
   key.set_number("NodeLowestVersion", kLowestVersion);
-  tx.write_ahead(keys::reg(cluster_id, path("Nodes", number)), key);
+  tx.write_ahead(keys::reg_object(cluster_id, ObjectKind::Node, number), key);
   Record row;
   row.set_number(value::kState, static_cast<std::uint32_t>(node.state));
   row.set_big(value::kDue, static_cast<std::uint64_t>(node.due_ms));
@@ -162,7 +160,7 @@ void write_interface(Transaction& tx, const std::string& cluster_id, const NodeR
   key.set_text("Adapter", interface.adapter);
   set_address(key, interface.address);
   if (interface.dhcp) key.set_number("DhcpEnabled", 1);
-  write_object_ahead(tx, cluster_id, "NetworkInterfaces", key);
+  write_object_ahead(tx, cluster_id, ObjectKind::Interface, key);
 }
 
 void write_network(Transaction& tx, const std::string& cluster_id, const Plan::Network& network, std::size_t index) {
@@ -179,12 +177,12 @@ void write_network(Transaction& tx, const std::string& cluster_id, const Plan::N
     key.set_list("IPv4Addresses", address);
     key.set_list("IPv4PrefixLengths", prefix);
   }
-  write_object_ahead(tx, cluster_id, "Networks", key);
+  write_object_ahead(tx, cluster_id, ObjectKind::Network, key);
 }
 
-void erase_object(Transaction& tx, const std::string& cluster_id, const std::string& holder, const std::string& id) {
-  const std::string at = path(holder.c_str(), id);
-  if (const auto object = tx.read(keys::reg(cluster_id, at))) move_name(tx, cluster_id, holder, id, object->text("Name"), {});
+void erase_object(Transaction& tx, const std::string& cluster_id, ObjectKind kind, const std::string& id) {
+  const std::string at = object_path(kind, id);
+  if (const auto object = tx.read(keys::reg(cluster_id, at))) move_name(tx, cluster_id, kind, id, object->text("Name"), {});
   erase_key(tx, cluster_id, at);
 }
 
@@ -198,8 +196,8 @@ void erase_key(Transaction& tx, const std::string& cluster_id, const std::string
   tx.erase(keys::reg(cluster_id, at));
 }
 
-void touch_holder(Transaction& tx, const std::string& cluster_id, const std::string& holder) {
-  const std::string key = keys::reg(cluster_id, holder);
+void touch_holder(Transaction& tx, const std::string& cluster_id, ObjectKind kind) {
+  const std::string key = keys::reg(cluster_id, holder_name(kind));
   if (const auto record = tx.read(key)) tx.write(key, *record);
 }
 
@@ -232,13 +230,13 @@ Record type_key(const ResourceType& type) {
 }  // namespace
 
 void write_type(Transaction& tx, const std::string& cluster_id, const ResourceType& type) {
-  tx.write(keys::reg(cluster_id, path("ResourceTypes", type.name)), type_key(type));
+  tx.write(keys::reg_object(cluster_id, ObjectKind::ResourceType, type.name), type_key(type));
 }
 
 // They are half of the rows of a small cluster, so one record serves for all.
 void write_types(Transaction& tx, const Plan& plan) {
   Record key = type_key({});
-  std::string at = keys::reg_children(plan.cluster_id, "ResourceTypes");
+  std::string at = keys::reg_objects(plan.cluster_id, ObjectKind::ResourceType);
   const std::size_t prefix = at.size();
   for (const StandardType& type : standard_types()) {
     key.name = type.name;

@@ -2,6 +2,7 @@
 // The records that the objects of a cluster are made of: registry keys as the real service names them, and the run-time
 // rows beside them. Every function writes one kind of object, with what it is by default.
 #include "base/cluster_types.hpp"
+#include "model/object_kind.hpp"
 #include "model/state/objects/plan.hpp"
 #include "model/state/resources/standard_types.hpp"
 #include "model/transaction.hpp"
@@ -15,12 +16,12 @@ inline constexpr std::uint32_t kHighestVersion = 0x000B0004, kLowestVersion = 0x
 // CLUSGROUP_TYPE
 inline constexpr std::uint32_t kGroupTypeCore = 1, kGroupTypeStorage = 2, kGroupTypeSharedVolume = 4;
 
-// The keys right below the root that every cluster has, and those of them whose subkeys are the objects of one kind.
+// The keys right below the root that every cluster has.
 inline constexpr const char* kHolderKeys[] = {
-    "AffinityRules", "Checkpoints", "Dependencies", "GroupDependencies", "Groups", "GroupSets", "NetworkInterfaces", "Networks",
-    "Nodes", "Quorum", "Resources", "ResourceTypes"};
-inline constexpr const char* kObjectHolders[] = {"AffinityRules", "Groups", "GroupSets", "NetworkInterfaces", "Networks",
-                                                 "Nodes", "Resources", "ResourceTypes"};
+    holder_name(ObjectKind::AffinityRule), "Checkpoints", "Dependencies", "GroupDependencies",
+    holder_name(ObjectKind::Group), holder_name(ObjectKind::GroupSet), holder_name(ObjectKind::Interface),
+    holder_name(ObjectKind::Network), holder_name(ObjectKind::Node), "Quorum", holder_name(ObjectKind::Resource),
+    holder_name(ObjectKind::ResourceType)};
 
 // Names of the values of run-time rows and of clusters/, names/, hosts/ and attempts/.
 namespace value {
@@ -78,14 +79,14 @@ struct ResourceType {
 void write_type(Transaction& tx, const std::string& cluster_id, const ResourceType& type);
 
 // The key of an object, with all that others have put into and below it.
-void erase_object(Transaction& tx, const std::string& cluster_id, const std::string& holder, const std::string& id);
+void erase_object(Transaction& tx, const std::string& cluster_id, ObjectKind kind, const std::string& id);
 
 // A key of the registry with all below it.
 void erase_key(Transaction& tx, const std::string& cluster_id, const std::string& path);
 
 // To be called when objects have come or gone: the record of the key that holds them moves too, as for any other key, and
 // so those who list its subkeys look again.
-void touch_holder(Transaction& tx, const std::string& cluster_id, const std::string& holder);
+void touch_holder(Transaction& tx, const std::string& cluster_id, ObjectKind kind);
 
 void write_root(Transaction& tx, const Plan& plan);              // the root key and the keys that hold the objects
 void write_types(Transaction& tx, const Plan& plan);             // those that every cluster has

@@ -12,12 +12,10 @@
 namespace clus::model {
 namespace {
 
-std::string object(const char* holder, const std::string& id) { return std::string(holder) + '\\' + id; }
-
 // Name of the node that owns the group; empty when there is no such node any more.
 std::string owner_of(Transaction& tx, const std::string& cluster_id, const std::string& group_id) {
   const auto row = tx.read(keys::run_group(cluster_id, group_id));
-  const auto node = row ? tx.read(keys::reg(cluster_id, object("Nodes", std::to_string(row->number(value::kOwner)))))
+  const auto node = row ? tx.read(keys::reg_object(cluster_id, ObjectKind::Node, std::to_string(row->number(value::kOwner))))
                         : std::nullopt;
   return node ? node->text("NodeName") : std::string();
 }
@@ -48,7 +46,7 @@ GroupState group_state(Transaction& tx, const std::string& cluster_id, const Rec
 
 Result<GroupStatus> group_status(Context context, const std::string& cluster_id, const std::string& group_id) {
   return look<GroupStatus>(context, cluster_id, [&](Transaction& tx) -> Result<GroupStatus> {
-    const auto group = tx.read(keys::reg(cluster_id, object("Groups", group_id)));
+    const auto group = tx.read(keys::reg_object(cluster_id, ObjectKind::Group, group_id));
     if (!group) return refusal::kGroupGone;
     return GroupStatus{group_state(tx, cluster_id, *group), owner_of(tx, cluster_id, group_id)};
   });
@@ -59,7 +57,7 @@ Result<ResourceStatus> resource_status(Context context, const std::string& clust
     const auto row = tx.read(keys::run_resource(cluster_id, resource_id));
     if (!row) return refusal::kResourceGone;
     const std::string group_id = row->text(value::kGroup);
-    const auto group = tx.read(keys::reg(cluster_id, object("Groups", group_id)));
+    const auto group = tx.read(keys::reg_object(cluster_id, ObjectKind::Group, group_id));
     return ResourceStatus{resource_state(*row), owner_of(tx, cluster_id, group_id), group ? group->text("Name") : ""};
   });
 }
@@ -75,7 +73,7 @@ Result<ResourceStatus> bare_resource_status(Context context, const std::string& 
 
 Result<NetworkState> interface_status(Context context, const std::string& cluster_id, const std::string& interface_id) {
   return look<NetworkState>(context, cluster_id, [&](Transaction& tx) -> Result<NetworkState> {
-    const auto interface = tx.read(keys::reg(cluster_id, object("NetworkInterfaces", interface_id)));
+    const auto interface = tx.read(keys::reg_object(cluster_id, ObjectKind::Interface, interface_id));
     if (!interface) return Error::InterfaceNotFound;
     return is_up(tx, cluster_id, *interface) ? NetworkState::Up : NetworkState::Unavailable;
   });
@@ -83,8 +81,8 @@ Result<NetworkState> interface_status(Context context, const std::string& cluste
 
 Result<NetworkState> network_status(Context context, const std::string& cluster_id, const std::string& network_id) {
   return look<NetworkState>(context, cluster_id, [&](Transaction& tx) -> Result<NetworkState> {
-    if (!tx.read(keys::reg(cluster_id, object("Networks", network_id)))) return refusal::kNetworkGone;
-    for (const auto& [key, interface] : tx.list(keys::reg_children(cluster_id, "NetworkInterfaces")))
+    if (!tx.read(keys::reg_object(cluster_id, ObjectKind::Network, network_id))) return refusal::kNetworkGone;
+    for (const auto& [key, interface] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Interface)))
       if (interface.text("Network") == network_id && is_up(tx, cluster_id, interface)) return NetworkState::Up;
     return NetworkState::Unavailable;
   });

@@ -36,7 +36,7 @@ bool is_core(Transaction& tx, const std::string& cluster_id, const std::string& 
 
 void erase_resource(Transaction& tx, const std::string& cluster_id, const std::string& id) {
   set_addresses(tx, {cluster_id, {}, id}, {});
-  erase_object(tx, cluster_id, "Resources", id);
+  erase_object(tx, cluster_id, ObjectKind::Resource, id);
   tx.erase(keys::run_resource(cluster_id, id));
   DependencyGraph(tx, cluster_id, kResourceDependencies).set(id, {});
 }

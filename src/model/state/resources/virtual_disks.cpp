@@ -75,7 +75,7 @@ std::string volume_guid(const DiskId& id) {
 
 std::vector<VirtualDisk> read_disks(Transaction& tx, const std::string& cluster_id) {
   std::vector<VirtualDisk> disks;
-  for (const auto& [key, record] : tx.list(keys::reg_children(cluster_id, "Resources")))
+  for (const auto& [key, record] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Resource)))
     if (same_name(record.text("Type"), kDiskType)) disks.push_back(read_disk(tx, cluster_id, record));
   std::sort(disks.begin(), disks.end(),
             [](const VirtualDisk& a, const VirtualDisk& b) { return fold_case(a.name) < fold_case(b.name); });
