@@ -3,7 +3,7 @@
 BeforeAll {
     Import-Module FailoverClusters
     $module = Get-Module FailoverClusters
-    $rows = Get-Content -Path "$PSScriptRoot/parameters.tsv" | Where-Object { $_ -notlike '#*' } | ConvertFrom-Csv -Delimiter "`t"
+    $rows = Get-Content -Path "$PSScriptRoot/../module/parameters.tsv" | Where-Object { $_ -notlike '#*' } | ConvertFrom-Csv -Delimiter "`t"
     $common = [System.Management.Automation.PSCmdlet]::CommonParameters + [System.Management.Automation.PSCmdlet]::OptionalCommonParameters
 
     # Types of the table that have another name here. Objects of CIM are taken as any object, as .NET Standard has no such type.
