@@ -2,7 +2,7 @@
 // How SQLite reaches a database here. On POSIX systems it is SQLite's own "unix" VFS with other locks: SQLite's belong to
 // the process, and the system drops them when anything in the process closes the same file - a backup, another copy of
 // this library, an SQLite of the program. Ours belong to the open file (F_OFD_SETLK). Both kinds exclude each other between
-// processes, so that every other SQLite can share the database.
+// processes, so that every other SQLite can share the database. On every system a CheckpointGuard watches the locks.
 #include <sqlite3.h>
 
 #include <string>

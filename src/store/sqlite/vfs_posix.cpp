@@ -9,6 +9,7 @@
 #include <new>
 #include <string>
 
+#include "store/sqlite/checkpoint_guard.hpp"
 #include "store/sqlite/vfs.hpp"
 #include "store/sqlite/wal_file.hpp"
 #include "store/sqlite/wal_index.hpp"
@@ -34,6 +35,7 @@ struct DatabaseFile {
   int level;   // SQLITE_LOCK_*
   WalIndex* index;
   const char* path;  // SQLite keeps it as long as the file is open
+  CheckpointGuard guard;
 };
 constexpr std::size_t kFrontSize = (sizeof(DatabaseFile) + 15) / 16 * 16;
 
@@ -199,6 +201,7 @@ int open(sqlite3_vfs*, const char* path, sqlite3_file* file, int flags, int* ope
   self.index = nullptr;
   self.path = path;
   self.base.pMethods = &kDatabaseMethods;
+  self.guard.stand_before(self.base);
   if (opened != nullptr) *opened = how;
   return SQLITE_OK;
 }
