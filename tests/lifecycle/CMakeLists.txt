@@ -9,7 +9,7 @@ else()
 endif()
 target_link_libraries(lifecycle_measure PRIVATE clus_options)
 
-if(NOT WIN32)  # where a library finds its functions by the name of their DLL, too
+if(clus_sqlite_is_hidden AND NOT WIN32)  # where a library finds its functions by the name of their DLL, too
   add_executable(own_sqlite_test own_sqlite_test.c)
   target_link_libraries(own_sqlite_test PRIVATE clusapi clus_options)
   add_test(NAME own_sqlite_test COMMAND own_sqlite_test)

@@ -6,7 +6,7 @@ endif()
 set(old_library ${CMAKE_CURRENT_BINARY_DIR}/library)
 find_package(SQLite3 QUIET)  # which it takes from the system; without one it gets today's copy
 if(NOT SQLite3_FOUND)
-  set(sqlite -DSQLite3_INCLUDE_DIR=${PROJECT_SOURCE_DIR}/third_party/sqlite -DSQLite3_LIBRARY=$<TARGET_FILE:deps_sqlite>)
+  set(sqlite -DSQLite3_INCLUDE_DIR=${PROJECT_BINARY_DIR}/sqlite -DSQLite3_LIBRARY=$<TARGET_FILE:deps_sqlite>)
 endif()
 add_test(NAME old_version.library
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/build_library.sh ${PROJECT_SOURCE_DIR} ${old_library}

@@ -35,7 +35,7 @@ replace() {
 }
 
 mkdir -p "$tree"
-for part in CMakeLists.txt CMakePresets.json LICENSE vcpkg.json cmake fuzz src include tests scripts third_party exports.def; do
+for part in CMakeLists.txt CMakePresets.json LICENSE vcpkg.json cmake fuzz src include tests scripts exports.def; do
   mkdir -p "$tree"
   rm -rf "${tree:?}/$part"
   cp -a "$source/$part" "$tree/$part"

@@ -1,3 +1,5 @@
+# The hidden copy of SQLite, from the folder sqlite_source.
+#
 # Compiled alike in every kind of build, so that ccache compiles it once for all of them. Sanitizers would double that time
 # and watch code that its authors watch themselves; locks and memory are seen all the same, as the C library's calls are.
 if(NOT MSVC)
@@ -8,10 +10,15 @@ if(NOT MSVC)
   endforeach()
 endif()
 
+# Copies, so that the build tree outlives a cache that is deleted, and nothing else of that folder is found as a header.
+foreach(file sqlite3.c sqlite3.h)
+  file(COPY_FILE ${sqlite_source}/${file} ${CMAKE_CURRENT_BINARY_DIR}/${file} ONLY_IF_DIFFERENT)
+endforeach()
+
 # No names that others could find by accident, and nothing that is not used. Temporary tables stay in memory, because unloading
 # must leave no file.
-add_library(deps_sqlite STATIC sqlite3.c)
-target_include_directories(deps_sqlite SYSTEM INTERFACE ${CMAKE_CURRENT_SOURCE_DIR})
+add_library(deps_sqlite STATIC ${CMAKE_CURRENT_BINARY_DIR}/sqlite3.c)
+target_include_directories(deps_sqlite SYSTEM INTERFACE ${CMAKE_CURRENT_BINARY_DIR})
 set_target_properties(deps_sqlite PROPERTIES C_VISIBILITY_PRESET hidden POSITION_INDEPENDENT_CODE ON UNITY_BUILD OFF)
 target_compile_definitions(deps_sqlite PRIVATE
   SQLITE_THREADSAFE=1
