@@ -8,12 +8,15 @@ execute_process(COMMAND ${recipe} where ${triplet}
 # The folder's name changes with the recipe, so a changed recipe configures again.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${recipe} ${CMAKE_CURRENT_LIST_DIR}/../scripts/versions)
 
-# Builds what is missing; a no-op that takes milliseconds otherwise.
+# cross_library(<name> <libraries>) is the target deps_<name>. The library is built when the first target that uses it is, so a
+# build of the DLL alone builds none of them. Where it is in the cache already, that step takes milliseconds.
 function(cross_library name)
-  execute_process(COMMAND ${recipe} build ${triplet} ${name} RESULT_VARIABLE result)
-  if(result)
-    message(FATAL_ERROR "${name} could not be built for ${triplet}: run scripts/install-dependencies cross")
-  endif()
+  add_custom_target(deps_build_${name} COMMAND ${recipe} build ${triplet} ${name} VERBATIM)
+  add_library(deps_${name} INTERFACE)
+  add_dependencies(deps_${name} deps_build_${name})
+  target_include_directories(deps_${name} SYSTEM INTERFACE ${cache}/${name}/include)
+  target_link_directories(deps_${name} INTERFACE ${cache}/${name}/lib)
+  target_link_libraries(deps_${name} INTERFACE ${ARGN})
 endfunction()
 
 # The archive and not what find_package() prefers, the import library of a DLL that would have to come along.
@@ -23,24 +26,20 @@ set_target_properties(deps_zlib PROPERTIES IMPORTED_LOCATION ${CLUSAPI_ZLIB})
 add_library(deps::zlib ALIAS deps_zlib)
 
 if(CLUSAPI_TESTS)
-  cross_library(googletest)
-  find_package(GTest CONFIG REQUIRED
-    PATHS ${cache}/googletest NO_DEFAULT_PATH NO_CMAKE_FIND_ROOT_PATH)
-  add_library(deps::gtest ALIAS GTest::gtest)
-  add_library(deps::gtest_main ALIAS GTest::gtest_main)
+  cross_library(googletest gtest Threads::Threads)
+  add_library(deps::gtest ALIAS deps_googletest)
+  add_library(deps_gtest_main INTERFACE)
+  target_link_libraries(deps_gtest_main INTERFACE gtest_main deps_googletest)
+  add_library(deps::gtest_main ALIAS deps_gtest_main)
 endif()
 
 if(CLUSAPI_BENCH)
-  cross_library(benchmark)
-  find_package(benchmark CONFIG REQUIRED
-    PATHS ${cache}/benchmark NO_DEFAULT_PATH NO_CMAKE_FIND_ROOT_PATH)
-  add_library(deps::benchmark ALIAS benchmark::benchmark)
+  cross_library(benchmark benchmark shlwapi Threads::Threads)
+  target_compile_definitions(deps_benchmark INTERFACE BENCHMARK_STATIC_DEFINE)
+  add_library(deps::benchmark ALIAS deps_benchmark)
 endif()
 
 if(CLUSAPI_TLS)
-  cross_library(openssl)
-  add_library(deps_openssl INTERFACE)
-  target_include_directories(deps_openssl SYSTEM INTERFACE ${cache}/openssl/include)
-  target_link_libraries(deps_openssl INTERFACE ${cache}/openssl/lib/libssl.a ${cache}/openssl/lib/libcrypto.a ws2_32 crypt32)
+  cross_library(openssl ssl crypto ws2_32 crypt32)
   add_library(deps::openssl ALIAS deps_openssl)
 endif()
