@@ -133,6 +133,7 @@ TEST(RecordBytes, random_damage_is_refused) {
 TEST(RecordBytes, random_damage_under_a_right_checksum_is_refused_or_reads_as_a_record) {
   std::mt19937_64 random(2);
   const std::string whole = encode(sample());
+  int decoded = 0;
   for (int i = 0; i < 20'000; ++i) {
     std::string bytes = whole;
     for (auto flips = 1 + random() % 4; flips > 0; --flips) bytes[5 + random() % (bytes.size() - 5)] = static_cast<char>(random());
@@ -140,8 +141,11 @@ TEST(RecordBytes, random_damage_under_a_right_checksum_is_refused_or_reads_as_a_
     bytes = sealed(bytes);
     if (const auto record = decode_exactly(bytes)) {
       EXPECT_EQ(encode(*record), bytes);
+      ++decoded;
     }
   }
+  EXPECT_GT(decoded, 1'000) << "too few records were compared";
+  EXPECT_LT(decoded, 19'000) << "too few records were refused";
 }
 
 TEST(RecordBytes, random_bytes_are_refused) {
