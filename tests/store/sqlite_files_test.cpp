@@ -346,12 +346,32 @@ TEST_F(StateFiles, reached_by_somebody_elses_link_are_refused) {
   EXPECT_EQ(refusal(), Error::AccessDenied);
 }
 
+// Root may write everywhere. While this lives, root acts as another user, to whom it has given the folder.
+class OrdinaryUser {
+ public:
+  explicit OrdinaryUser(const fs::path& folder) {
+    if (!was_root_) return;
+    EXPECT_EQ(::chown(folder.c_str(), 12345, 12345), 0);
+    EXPECT_EQ(::seteuid(12345), 0);
+  }
+  ~OrdinaryUser() {
+    if (!was_root_) return;
+    EXPECT_EQ(::seteuid(0), 0);
+  }
+  OrdinaryUser(const OrdinaryUser&) = delete;
+  OrdinaryUser& operator=(const OrdinaryUser&) = delete;
+
+ private:
+  const bool was_root_ = ::geteuid() == 0;
+};
+
 TEST_F(StateFiles, of_a_read_only_folder_are_refused) {
-  if (::geteuid() == 0) GTEST_SKIP() << "root may write everywhere";
+  const OrdinaryUser user(folder_.path());
   fs::create_directories(state_);
   ASSERT_EQ(::chmod(state_.c_str(), 0500), 0);
   EXPECT_EQ(refusal(), Error::AccessDenied);
-  ::chmod(state_.c_str(), 0700);
+  ASSERT_EQ(::chmod(state_.c_str(), 0700), 0);
+  EXPECT_EQ(refusal(), Error::None) << "the mode was the only reason";
 }
 
 std::size_t count_in(const char* folder) {
