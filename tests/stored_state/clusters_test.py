@@ -1,0 +1,95 @@
+#!/usr/bin/env python3
+"""The clusters that e3a016d has stored show what they showed then, and can still be changed.
+
+  clusters_test.py CLUSCTL LOAD_SITE [CLASS]
+"""
+import json
+import os
+import pathlib
+import shlex
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+
+DATA = pathlib.Path(__file__).resolve().parents[1] / "data/e3a016d"
+CLUSCTL, LOAD_SITE = sys.argv[1:3]
+
+
+def known_part(now, then):
+    """Returns `now` without the members that `then` lacks: a later version may show more."""
+    if isinstance(now, dict) and isinstance(then, dict):
+        return {name: known_part(now[name], then[name]) for name in then if name in now}
+    if isinstance(now, list) and isinstance(then, list) and len(now) == len(then):
+        return [known_part(*pair) for pair in zip(now, then)]
+    return now
+
+
+class StoredCluster:
+    """The tests of both kinds of state. A subclass has `kind` and `install()`."""
+    maxDiff = None
+
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.state = pathlib.Path(folder.name)
+        self.install()
+
+    def clusctl(self, line):
+        environment = {name: value for name, value in os.environ.items() if not name.startswith("CLUSAPI_")}
+        environment["CLUSAPI_STATE_DIR"] = str(self.state)
+        result = subprocess.run([CLUSCTL, "--cluster", "C1", *shlex.split(line)], env=environment, capture_output=True,
+                                encoding="utf-8", check=False)
+        self.assertEqual(result.returncode, 0, f"clusctl {line}: {result.stderr}")
+        return result.stdout
+
+    def expect_group(self, name, state, owner):
+        group = json.loads(self.clusctl(f"group show {name} --json"))
+        self.assertEqual((group["state"], group["owner"].upper()), (state, owner))
+
+    def test_opens_whole(self):
+        self.assertEqual(self.clusctl("dump"), (DATA / f"{self.kind}-registry.txt").read_text(encoding="utf-8"))
+        rows = (DATA / f"{self.kind}-shown.jsonl").read_text(encoding="utf-8").splitlines()
+        self.assertTrue(rows)
+        for line, then in map(json.loads, rows):
+            self.assertEqual(known_part(json.loads(self.clusctl(line)), then), then, "clusctl " + line)
+
+    def test_can_be_changed(self):
+        self.clusctl("resource create New --group Web --type 'Generic Application' --needs 'Web App'")
+        self.clusctl("resource online New --wait")
+        self.clusctl("group move Web N1 --wait")
+        self.expect_group("Web", "Online", "N1")
+        self.clusctl("resource online Job --wait")
+        self.expect_group("Batch", "PartialOnline", "N1")
+        self.clusctl("node resume N3")
+        self.clusctl("group move Batch N3 --wait")
+        self.expect_group("Batch", "PartialOnline", "N3")
+        self.clusctl("cluster set Description=Changed")
+        self.assertEqual(self.clusctl("cluster get Description"), "Changed\n")
+
+
+class Folder(StoredCluster, unittest.TestCase):
+    kind = "folder"
+
+    def install(self):
+        shutil.copyfile(DATA / "cluster.db", self.state / "cluster.db")
+        (self.state / "cluster.db").chmod(0o600)
+
+    def test_nodes_come_and_go(self):
+        self.clusctl("node up N5 --wait")
+        self.clusctl("node add N6")
+        self.clusctl("node down N2 --wait")
+        self.expect_group("Web", "Online", "N1")
+        nodes = {each["name"]: each["state"] for each in json.loads(self.clusctl("node list --json"))}
+        self.assertEqual(nodes, {"N1": "Up", "N2": "Down", "N3": "Paused", "N5": "Up", "N6": "Up"})
+
+
+class Site(StoredCluster, unittest.TestCase):
+    kind = "site"
+
+    def install(self):
+        subprocess.run([LOAD_SITE, DATA / "site-keys.txt", self.state], check=True)
+
+
+unittest.main(argv=[sys.argv[0], *sys.argv[3:]])
