@@ -1,3 +1,4 @@
+set_directory_properties(PROPERTIES LABELS site)
 if(NOT CLUSAPI_TLS)
   return()
 endif()

@@ -1,5 +1,6 @@
 # Copies of the library lie beside programs for years: an old one and today's use a state folder at the same time. The old one
 # is built from the history of the repository when the tests run.
+set_directory_properties(PROPERTIES LABELS long)
 if(WIN32 OR CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   return()
 endif()
@@ -12,7 +13,7 @@ add_test(NAME old_version.library
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/build_library.sh ${PROJECT_SOURCE_DIR} ${old_library}
           -DCMAKE_C_COMPILER=${CMAKE_C_COMPILER} -DCMAKE_CXX_COMPILER=${CMAKE_CXX_COMPILER} ${sqlite})
 set_tests_properties(old_version.library PROPERTIES
-  FIXTURES_SETUP old_library SKIP_RETURN_CODE 77 LABELS long TIMEOUT 1800 PROCESSORS 2 COST 200)
+  FIXTURES_SETUP old_library SKIP_RETURN_CODE 77 TIMEOUT 1800 PROCESSORS 2 COST 200)
 
 add_executable(old_version_neighbour neighbour.cpp)
 target_link_libraries(old_version_neighbour PRIVATE clusapi clus_options ${CMAKE_DL_LIBS})
@@ -22,12 +23,12 @@ clus_test(old_version_tests SOURCES ../child.cpp neighbours_test.cpp USES clus_p
 add_dependencies(old_version_tests old_version_neighbour)
 target_compile_definitions(old_version_tests PRIVATE
   CLUS_NEIGHBOUR="$<TARGET_FILE:old_version_neighbour>" CLUS_OLD_LIBRARY="${old_library}/bin")
-set_tests_properties(old_version_tests PROPERTIES FIXTURES_REQUIRED old_library LABELS long)
+set_tests_properties(old_version_tests PROPERTIES FIXTURES_REQUIRED old_library)
 
 add_test(NAME old_version.campaign
   COMMAND ${PROJECT_SOURCE_DIR}/tests/campaign/run.sh disk $<TARGET_FILE:state_campaign> 6)
 set_tests_properties(old_version.campaign PROPERTIES
-  FIXTURES_REQUIRED old_library SKIP_RETURN_CODE 77 LABELS long
+  FIXTURES_REQUIRED old_library SKIP_RETURN_CODE 77
   ENVIRONMENT "CLUS_OLD_LIBRARY=${old_library}/bin")
 
 if(IS_DIRECTORY /dev/shm)  # who dies here leaves the system alive: the disk would only take time

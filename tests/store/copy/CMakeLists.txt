@@ -1,3 +1,4 @@
+set_directory_properties(PROPERTIES LABELS site)
 add_executable(copy_peer peer.cpp)
 target_link_libraries(copy_peer PRIVATE clus_store_replica clus_options)
 

@@ -1,0 +1,108 @@
+# shellcheck shell=bash disable=SC2034  # scripts/test reads the variables
+# The stages of scripts/test: which ring each is in, what it needs, what it runs, and which changes affect it.
+# To be sourced by scripts/test, which provides build, run_tests, run_counting, check and skip.
+
+first_ring=(quick)
+second_ring=(site install wine asan powershell lint)
+third_ring=(processes simulators long-site newer-etcd old-library more-asan tsan more-wine mixed x86 packages consumers
+  system-sqlite)
+
+# Prints the group of scripts/install-dependencies that a stage needs.
+needs_of() {
+  case $1 in
+    site | long-site | newer-etcd) echo machines ;;
+    wine | more-wine) echo windows ;;
+    mixed) echo machines windows ;;
+    x86) echo x86 ;;
+    packages) echo package x86 ;;
+    lint | system-sqlite) echo lint ;;
+    *) echo native ;;
+  esac
+}
+
+# Prints the stages of the third ring that the change of a file may break.
+affected_by() {
+  case $1 in
+    *.md) ;;
+    CMake* | cmake/* | scripts/versions | tests/CMakeLists.txt) echo "${third_ring[@]}" ;;
+    scripts/*-dependencies | scripts/sqlite-source | scripts/private-apt.sh | scripts/package) echo packages consumers ;;
+    scripts/newer-etcd | scripts/machines) echo long-site newer-etcd mixed ;;
+    scripts/wine) echo more-wine mixed x86 ;;
+    src/store/* | tests/store/*)
+      echo processes long-site newer-etcd old-library more-asan tsan more-wine mixed system-sqlite ;;
+    src/net/* | src/node/* | src/keeper/* | tests/net/* | tests/node/*) echo long-site more-asan tsan mixed ;;
+    src/model/* | src/setup/* | src/membership/* | src/failover/*)
+      echo processes simulators long-site old-library more-asan more-wine ;;
+    src/api/* | include/* | exports.def | tests/api/* | tests/abi/*) echo long-site tsan x86 packages ;;
+    src/*) echo processes more-asan tsan more-wine mixed x86 ;;
+    tools/* | samples/* | tests/tools/* | tests/samples/*) echo more-asan more-wine x86 packages ;;
+    python/* | powershell/* | tests/packages/*) echo packages ;;
+    tests/sim/*) echo simulators ;;
+    tests/consumers/*) echo consumers ;;
+    tests/old_version/* | tests/campaign/*) echo old-library ;;
+    tests/*) echo processes more-asan tsan more-wine mixed ;;
+  esac
+}
+
+# Two stages part the tests of one preset between them by such a pattern: one takes what matches, the other the rest.
+wine_first='^(exports_test|function_test_.*|not_implemented_test|api_tests|c_caller_.*|old_caller_test|left_open_test'
+wine_first+='|lifecycle_tests|samples\..*|programs\..*)$'
+asan_first='^(api_tests|state_folder_tests|store_tests|store_copy_tests|fuzz\..*|stress\..*)$'
+simulators='^sim\.' long_site='^(site\.|store_etcd_|net_etcd_)' old_library='^old_version' consumers='^consumers\.'
+
+# ---- the first ring: scripts/test ------------------------------------------------------------------------------------
+
+stage_quick() { build linux quick_tests && run_tests quick; }
+
+# ---- the second ring: every submission -------------------------------------------------------------------------------
+
+stage_site() { build linux && run_tests site; }
+stage_install() { build linux installed && run_tests install; }
+
+stage_wine() {
+  build mingw64 interface_tests lifecycle_tests old_caller_test left_open_test && run_tests mingw64 -R "$wine_first"
+}
+
+stage_asan() {
+  build asan api_tests state_folder_tests store_tests store_copy_tests fuzz api_stress && run_tests asan -R "$asan_first"
+}
+
+stage_powershell() {
+  command -v dotnet >/dev/null || { skip "the PowerShell module, which needs the .NET SDK"; return; }
+  build linux clusapi clusctl && run_counting powershell/test
+}
+
+stage_lint() { check scripts/lint; }
+
+# ---- the third ring: scripts/test all --------------------------------------------------------------------------------
+
+stage_processes() { build linux && run_tests long -E "$simulators|$long_site|$old_library|$consumers"; }
+stage_simulators() { build linux cluster_sim && run_tests long -R "$simulators"; }
+stage_long-site() { build linux && run_tests long -R "$long_site"; }
+stage_old-library() { build linux && run_tests long -R "$old_library"; }
+stage_consumers() { build linux clusapi && run_tests long -R "$consumers"; }
+stage_more-asan() { build asan && run_tests asan -E "$asan_first"; }
+stage_tsan() { build tsan && run_tests tsan; }
+stage_more-wine() { build mingw64 && run_tests mingw64 -E "$wine_first"; }
+stage_mixed() { build linux && build mingw64 && run_tests mixed; }
+stage_packages() { build linux installed && prepare scripts/package && run_tests packages; }
+
+stage_newer-etcd() {
+  local etcd
+  etcd=$(scripts/newer-etcd) || { skip "the store on a newer etcd, which is not to be had"; return; }
+  build linux store_etcd_tests && CLUS_ETCD=$etcd run_tests newer-etcd
+}
+
+stage_x86() {
+  if scripts/wine --runs-x86; then
+    build mingw32 && run_tests mingw32
+  else
+    skip "x86 programs, which this system does not run; their ABI is checked"
+    build mingw32 abi_tests && run_tests mingw32-abi
+  fi
+}
+
+stage_system-sqlite() {
+  build system-sqlite api_tests state_folder_tests store_tests store_copy_tests kill_tests state_campaign &&
+    run_tests system-sqlite -R '^((api|state_folder|store|store_copy|kill)_tests|campaign\..*)$'
+}

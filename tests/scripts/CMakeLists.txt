@@ -1,0 +1,9 @@
+# What scripts/test and the build decide by themselves. These tests build nothing.
+find_package(Python3 3.9 COMPONENTS Interpreter)
+if(CMAKE_CROSSCOMPILING OR NOT Python3_Interpreter_FOUND)
+  return()
+endif()
+foreach(name count_cases sqlite_source stages)
+  add_test(NAME scripts.${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py)
+  set_tests_properties(scripts.${name} PROPERTIES LABELS no-sanitizer)
+endforeach()

@@ -1,0 +1,67 @@
+"""Which stages scripts/test chooses, and how it ends. It runs in a repository that has only the scripts."""
+import os
+import pathlib
+import shutil
+import subprocess
+import tempfile
+import unittest
+
+SCRIPTS = pathlib.Path(__file__).resolve().parents[2] / "scripts"
+ENVIRONMENT = {name: value for name, value in os.environ.items() if not name.startswith("GIT_")}
+
+
+@unittest.skipUnless(shutil.which("git"), "git is not installed")
+class Stages(unittest.TestCase):
+    def setUp(self):
+        self.root = pathlib.Path(tempfile.mkdtemp())
+        self.addCleanup(shutil.rmtree, self.root)
+        shutil.copytree(SCRIPTS, self.root / "scripts")
+        self.fake("install-dependencies", 0)
+        git = ["git", "-c", "user.name=test", "-c", "user.email=test@clusapi.invalid", "-c", "commit.gpgsign=false"]
+        for words in (["init"], ["add", "."], ["commit", "--message=scripts"]):
+            subprocess.run(git + words, cwd=self.root, env=ENVIRONMENT, capture_output=True, check=True)
+
+    def fake(self, script, status):
+        (self.root / "scripts" / script).write_text(f"#!/bin/sh\nexit {status}\n")
+
+    def run_script(self, *words):
+        result = subprocess.run([self.root / "scripts/test", *words], env=ENVIRONMENT, capture_output=True, text=True)
+        return result.returncode, (result.stdout.splitlines() or [""])[-1]
+
+    def stages(self, *words):
+        return self.run_script("--list", *words)[1].split()
+
+    def change(self, name):
+        (self.root / name).parent.mkdir(parents=True)
+        (self.root / name).touch()
+
+    def test_change_runs_two_rings_and_what_its_folders_affect(self):
+        rings = self.stages() + self.stages("wider")
+        self.change("docs/page.md")
+        self.assertEqual(self.stages("changed", "HEAD"), rings)
+        self.change("tests/sim/world.cpp")
+        self.assertEqual(self.stages("changed", "HEAD"), rings + ["simulators"])
+        self.change("cmake/sqlite.cmake")
+        self.assertEqual(self.stages("changed", "HEAD"), self.stages("all"))
+
+    def test_unknown_stage_or_commit_is_refused(self):
+        self.assertEqual(self.run_script("quick", "nonsense"), (2, ""))
+        self.assertEqual(self.run_script("changed", "nonsense"), (2, ""))
+
+    def test_build_that_fails_is_a_failure(self):
+        self.fake("build", 1)
+        self.assertEqual(self.run_script(), (1, "0 passed, 1 failed, 0 skipped"))
+
+    def test_run_that_finds_no_test_is_a_failure(self):
+        self.fake("build", 0)
+        self.assertEqual(self.run_script(), (1, "0 passed, 1 failed, 0 skipped"))
+
+    def test_continued_run_keeps_earlier_failures_and_a_new_one_forgets_them(self):
+        self.fake("lint", 1)
+        self.run_script("lint")
+        self.fake("lint", 0)
+        self.assertEqual(self.run_script("--continue", "lint"), (1, "1 passed, 1 failed, 0 skipped"))
+        self.assertEqual(self.run_script("lint"), (0, "1 passed, 0 failed, 0 skipped"))
+
+
+unittest.main()
