@@ -1,8 +1,10 @@
 # Programs of others, which come to the library by an installed copy or build it with themselves.
-foreach(way pkg_config find_package fetch_content)
+set_directory_properties(PROPERTIES LABELS install)
+foreach(way pkg_config find_package fetch_content plain_cmake)
   add_test(NAME consumers.${way}
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/consume.sh ${way} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR} ${CLUSAPI_CCACHE})
   set_tests_properties(consumers.${way} PROPERTIES LABELS "native-only;no-sanitizer" SKIP_RETURN_CODE 77)
 endforeach()
-# It compiles the whole library.
-set_tests_properties(consumers.fetch_content PROPERTIES LABELS "long;native-only;no-sanitizer" TIMEOUT 1800 PROCESSORS 2 COST 300)
+# They compile the whole library.
+set_tests_properties(consumers.fetch_content consumers.plain_cmake PROPERTIES
+  LABELS "long;native-only;no-sanitizer" TIMEOUT 1800 PROCESSORS 2 COST 300)

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds form_cluster.c in one of the ways in which a program of somebody else comes to the library, and runs it.
-#   consume.sh pkg_config|find_package|fetch_content SOURCE BUILD [COMPILER LAUNCHER]
+#   consume.sh pkg_config|find_package|fetch_content|plain_cmake SOURCE BUILD [COMPILER LAUNCHER]
 # SOURCE is this project, BUILD its build folder; both are only read. Exit status: 0 passed, 77 skipped, else failed.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
@@ -37,7 +37,25 @@ find_package() {
   expect_nodes "$temp/build/form_cluster"
 }
 
-# The sources are compiled alone here, not in batches.
+# Runs a command without a network. Where no namespace can be made, CMake is only kept from downloading.
+offline() {
+  if unshare --net --map-root-user true 2>/dev/null; then
+    unshare --net --map-root-user "$@"
+  else
+    "$@" -DCLUSAPI_SQLITE_URL="file://$temp/nothing"
+  fi
+}
+
+# As on a computer that has never run our scripts, and has no network: SQLite is the system's.
+plain_cmake() {
+  CLUSAPI_CACHE=$temp/cache offline cmake -S "$source" -B "$temp/build" -DCLUSAPI_TESTS=OFF 2>&1 | tee "$temp/configured"
+  grep -q 'There is no source of SQLite' "$temp/configured" || { echo "FAILED: no word of the system's SQLite"; exit 1; }
+  cmake --build "$temp/build" --parallel "$(nproc)" --target clusapi
+  cc -I"$source/include" "$here/form_cluster.c" -o "$temp/form_cluster" -L"$temp/build/bin" -lclusapi
+  LD_LIBRARY_PATH=$temp/build/bin expect_nodes "$temp/form_cluster"
+}
+
+# The sources are compiled alone here, not in batches. Without a network, too.
 fetch_content() {
   local commit problem from=()
   if commit=$(git -C "$source" rev-parse HEAD 2>&1) && problem=$(git ls-remote "file://$source" HEAD 2>&1); then
@@ -52,7 +70,7 @@ fetch_content() {
     export CCACHE_BASEDIR=$temp
     from+=(-DCMAKE_C_COMPILER_LAUNCHER="$launcher" -DCMAKE_CXX_COMPILER_LAUNCHER="$launcher")
   fi
-  cmake -S "$here/fetch_content" -B "$temp/build" "${from[@]}"
+  offline cmake -S "$here/fetch_content" -B "$temp/build" "${from[@]}"
   cmake --build "$temp/build" --parallel "$(nproc)"
   expect_nodes "$temp/build/form_cluster"
   cmake --install "$temp/build" --prefix "$prefix"
