@@ -126,15 +126,17 @@ static void show_resources(HCLUSTER cluster) {
 }
 
 int main(int argc, char** argv) {
+  static PCWSTR name = CLUSAPI_TEXT("DEMO");
   static PCWSTR nodes[64] = {CLUSAPI_TEXT("NODE1"), CLUSAPI_TEXT("NODE2"), CLUSAPI_TEXT("NODE3")};
   static CLUSTER_IP_ENTRY address = {CLUSAPI_TEXT("10.0.0.10"), 24};
   const BOOL named = argc > 1;
   if (argc == 2 || argc - 2 > 64) fail("expected no arguments, or", "CLUSTER NODE... with at most 64 nodes.");
+  if (named) name = widen(argv[1]);
   for (int i = 2; i < argc; ++i) nodes[i - 2] = widen(argv[i]);
 
   CREATE_CLUSTER_CONFIG config = {
       .dwVersion = CLUSAPI_VERSION,  // It tells the library which members this structure has.
-      .lpszClusterName = named ? widen(argv[1]) : CLUSAPI_TEXT("DEMO"),
+      .lpszClusterName = name,
       .cNodes = named ? argc - 2 : 3,
       .ppszNodeNames = nodes,
       .cIpEntries = named ? 0 : 1,
