@@ -375,11 +375,12 @@ DWORD WINAPI OfflineClusterGroupEx2(HGROUP hGroup, DWORD dwOfflineFlags, PBYTE l
  *   hDestinationNode  null: the best node but the present one.
  *   dwMoveFlags       Ex: CLUSAPI_GROUP_MOVE_IGNORE_RESOURCE_STATUS (also if its property LockedFromMoving is set),
  *                     _RETURN_TO_SOURCE_NODE_ON_ERROR (it goes back if a resource fails there), _IGNORE_AFFINITY_RULE;
- *                     _QUEUE_ENABLED, _HIGH_PRIORITY_START and _FAILBACK change nothing: no move has to wait for another.
+ *                     _QUEUE_ENABLED (also while a resource is pending, which is ERROR_INVALID_STATE, 5023, otherwise);
+ *                     _HIGH_PRIORITY_START and _FAILBACK change nothing.
  *   lpInBuffer, cbInBufferSize  Ex: as in OnlineClusterGroupEx.
  * Returns ERROR_SUCCESS (the node owns it; what came of its resources there is not told), ERROR_IO_PENDING (997: resources are
  * going offline), ERROR_HOST_NODE_NOT_AVAILABLE (5005: the node is down; without one: none takes it),
- * ERROR_SHARING_PAUSED (70), ERROR_NODE_CANT_HOST_RESOURCE (5071), ERROR_CLUSTER_GROUP_MOVING (5908),
+ * ERROR_SHARING_PAUSED (70), ERROR_CLUSTER_AFFINITY_CONFLICT (5971), ERROR_CLUSTER_GROUP_MOVING (5908),
  * ERROR_CLUSTER_RESOURCE_LOCKED_STATUS (5960), and the rest of OnlineClusterGroup.
  * Source: Microsoft Learn, "MoveClusterGroup function", "MoveClusterGroupEx function". Silent there: most codes. */
 DWORD WINAPI MoveClusterGroup(HGROUP hGroup, HNODE hDestinationNode);
