@@ -31,7 +31,8 @@ use_suite() {
   apt-get indextargets --no-release-info --format "$1 \$(REPO_URI) $2 main" 'Created-By: Packages' 'Release: bookworm' |
     sort -u >"$list"
   [[ -s $list ]] || { echo "No mirror of Debian 12 is configured." >&2; return 1; }
-  apt-get "${apt_options[@]}" update
+  # Repositories of others call their suite bookworm, too, and lack this one. If Debian's is missing, the download fails.
+  apt-get "${apt_options[@]}" update || true
 }
 
 # download_upstream PACKAGE: prints the path of the upstream archive of the newest source package that the mirror serves.
