@@ -14,6 +14,9 @@ if(clus_sqlite_is_hidden AND NOT WIN32)  # where a library finds its functions b
   target_link_libraries(own_sqlite_test PRIVATE clusapi clus_options)
   add_test(NAME own_sqlite_test COMMAND own_sqlite_test)
   set_tests_properties(own_sqlite_test PROPERTIES ENVIRONMENT CLUSAPI_STATE_DIR=${CMAKE_CURRENT_BINARY_DIR}/own_sqlite_state)
+elseif(NOT WIN32)
+  add_test(NAME own_sqlite_test COMMAND ${CMAKE_COMMAND} -E echo "skipped: the library shares the system's SQLite")
+  set_tests_properties(own_sqlite_test PROPERTIES SKIP_REGULAR_EXPRESSION "^skipped")
 endif()
 
 add_library(lifecycle_empty SHARED empty_library.cpp)
