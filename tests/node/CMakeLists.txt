@@ -2,7 +2,6 @@ set_directory_properties(PROPERTIES LABELS site)
 clus_test(node_tests
   SOURCES daemon/alive_key_test.cpp site/roster_test.cpp site/site_clock_test.cpp site/status_test.cpp
   USES clus_node)
-set_tests_properties(node_tests PROPERTIES LABELS no-sanitizer)
 
 add_executable(site_program program.cpp)
 target_link_libraries(site_program PRIVATE clusapi clus_engine clus_options)
@@ -33,5 +32,6 @@ site_test(history history_test.py)
 set_tests_properties(site.api_tests PROPERTIES COST 300 TIMEOUT 1500)
 set_tests_properties(site.api_tests site.faults PROPERTIES PROCESSORS 2)
 set_tests_properties(site.wine PROPERTIES LABELS mixed)
-set_tests_properties(site.real_cluster_tests site.faults site.lost_machines PROPERTIES LABELS no-sanitizer)  # not long: on every change
+set_tests_properties(site.faults site.lost_machines PROPERTIES LABELS no-sanitizer)  # not long: on every submission
+set_tests_properties(site.real_cluster_tests PROPERTIES LABELS "")  # the same, and with the daemons under sanitizers
 set_tests_properties(site.history site.failovers PROPERTIES LABELS no-sanitizer COST 0)
