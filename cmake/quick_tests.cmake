@@ -1,5 +1,5 @@
-# The target quick_tests: what the innermost ring of tests runs, and no more. That is every target of the programs and the tests,
-# but for the folders that have a label. Such a label gives all tests of its folder to a wider ring: see CONTRIBUTING.md.
+# The target quick_tests, which the first ring of tests builds: every target of the programs and the tests, but for the folders
+# that have a label. Such a label gives all tests of its folder to a wider ring: see CONTRIBUTING.md.
 function(clus_add_to_quick_tests folder)
   get_property(labels DIRECTORY ${folder} PROPERTY LABELS)
   if(labels)

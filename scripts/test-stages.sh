@@ -11,9 +11,9 @@ third_ring=(processes simulators long-site newer-etcd old-library more-asan tsan
 needs_of() {
   case $1 in
     site | long-site | newer-etcd) echo machines ;;
-    wine | more-wine) echo windows ;;
+    wine | more-wine) echo native windows ;;
     mixed) echo machines windows ;;
-    x86) echo x86 ;;
+    x86) echo native x86 ;;
     packages) echo package x86 ;;
     lint | system-sqlite) echo lint ;;
     *) echo native ;;
@@ -32,14 +32,15 @@ affected_by() {
       echo processes long-site newer-etcd old-library more-asan tsan more-wine mixed system-sqlite ;;
     src/net/* | src/node/* | src/keeper/* | tests/net/* | tests/node/*) echo long-site more-asan tsan mixed ;;
     src/model/* | src/setup/* | src/membership/* | src/failover/*)
-      echo processes simulators long-site old-library more-asan more-wine ;;
-    src/api/* | include/* | exports.def | tests/api/* | tests/abi/*) echo long-site tsan x86 packages ;;
+      echo processes simulators long-site old-library more-asan tsan more-wine ;;
+    src/api/* | include/* | exports.def | tests/api/* | tests/abi/*)
+      echo processes long-site more-asan tsan more-wine mixed x86 packages ;;
     src/*) echo processes more-asan tsan more-wine mixed x86 ;;
     tools/* | samples/* | tests/tools/* | tests/samples/*) echo more-asan more-wine x86 packages ;;
     python/* | powershell/* | tests/packages/*) echo packages ;;
     tests/sim/*) echo simulators ;;
     tests/consumers/*) echo consumers ;;
-    tests/old_version/* | tests/campaign/*) echo old-library ;;
+    tests/old_version/* | tests/campaign/*) echo old-library more-asan system-sqlite ;;
     tests/*) echo processes more-asan tsan more-wine mixed ;;
   esac
 }

@@ -22,5 +22,3 @@ clus_test(stored_state.machines
   USES clus_model_state deps::json)
 target_include_directories(stored_state.machines PRIVATE ${PROJECT_SOURCE_DIR}/src)
 target_compile_definitions(stored_state.machines PRIVATE CLUS_STORED_SITE="${PROJECT_SOURCE_DIR}/tests/data/e3a016d")
-
-add_custom_target(stored_state_tests DEPENDS clusctl load_site stored_state.machines)
