@@ -6,12 +6,12 @@
 
 #include "base/log.hpp"
 #include "base/text.hpp"
-#include "node/daemon/daemon.hpp"
 #include "node/commands/enrolment.hpp"
 #include "node/commands/launcher.hpp"
-#include "node/site/member.hpp"
+#include "node/daemon/daemon.hpp"
 #include "node/host/programs.hpp"
 #include "node/refusal.hpp"
+#include "node/site/member.hpp"
 #include "node/site/status.hpp"
 
 namespace clus::node {

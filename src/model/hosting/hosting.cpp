@@ -8,16 +8,16 @@
 #include "failover/node_events.hpp"
 #include "model/keys.hpp"
 #include "model/state/addresses/address_index.hpp"
-#include "model/state/groups/clock_steps.hpp"
 #include "model/state/cluster.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
+#include "model/state/groups/clock_steps.hpp"
 #include "model/state/groups/group_rows.hpp"
+#include "model/state/nodes/witness.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
 #include "model/state/resources/requirements.hpp"
 #include "model/state/resources/resource_rows.hpp"
 #include "model/state/standing.hpp"
-#include "model/state/nodes/witness.hpp"
 #include "store/store.hpp"
 
 namespace clus::model {

@@ -6,9 +6,9 @@
 #include "model/hosting/hosting.hpp"
 #include "model/keys.hpp"
 #include "model/state/nodes/node_rows.hpp"
+#include "model/state/nodes/witness.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/resources/resource_rows.hpp"
-#include "model/state/nodes/witness.hpp"
 
 namespace clus::model {
 namespace {

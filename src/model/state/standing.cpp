@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "model/keys.hpp"
-#include "model/state/objects/objects.hpp"
 #include "model/state/nodes/quorum.hpp"
+#include "model/state/objects/objects.hpp"
 
 namespace clus::model {
 

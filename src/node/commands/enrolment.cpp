@@ -6,11 +6,11 @@
 #include "base/ip_address.hpp"
 #include "model/names.hpp"
 #include "net/server/http_server.hpp"
-#include "node/site/etcd_admin.hpp"
 #include "node/commands/launcher.hpp"
-#include "node/site/member.hpp"
 #include "node/host/programs.hpp"
 #include "node/refusal.hpp"
+#include "node/site/etcd_admin.hpp"
+#include "node/site/member.hpp"
 #include "node/site/survey.hpp"
 #include "store/etcd/etcd_store.hpp"
 

@@ -5,10 +5,10 @@
 
 #include <csignal>
 
-#include "node/site/etcd_admin.hpp"
 #include "node/host/process.hpp"
-#include "node/refusal.hpp"
 #include "node/host/settings.hpp"
+#include "node/refusal.hpp"
+#include "node/site/etcd_admin.hpp"
 #include "node/site/status.hpp"
 
 namespace clus::node {

@@ -1,8 +1,8 @@
 #pragma once
 // Holds the alive key of this machine, and takes it again whenever it has gone: etcd also ends leases of machines that are well.
 // The key outlives the daemon by the rest of its lease, so a restart goes unnoticed.
-#include "node/site/roster.hpp"
 #include "node/daemon/rounds.hpp"
+#include "node/site/roster.hpp"
 #include "store/etcd/lease.hpp"
 
 namespace clus::node {

@@ -4,8 +4,8 @@
 #include <optional>
 
 #include "keeper/keeper.hpp"
-#include "node/host/files.hpp"
 #include "node/daemon/rounds.hpp"
+#include "node/host/files.hpp"
 #include "store/etcd/lease.hpp"
 
 namespace clus::node {

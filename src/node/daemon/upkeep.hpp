@@ -3,8 +3,8 @@
 // and keeps etcd from filling up.
 #include <atomic>
 
-#include "node/site/etcd_admin.hpp"
 #include "node/daemon/rounds.hpp"
+#include "node/site/etcd_admin.hpp"
 #include "node/site/survey.hpp"
 #include "store/etcd/compactor.hpp"
 #include "store/etcd/members.hpp"

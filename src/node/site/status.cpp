@@ -5,8 +5,8 @@
 
 #include "base/text.hpp"
 #include "net/http_connection.hpp"
-#include "node/site/etcd_admin.hpp"
 #include "node/refusal.hpp"
+#include "node/site/etcd_admin.hpp"
 
 namespace clus::node {
 namespace {

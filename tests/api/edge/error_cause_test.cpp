@@ -1,6 +1,6 @@
 // ClusapiGetErrorCause: what it tells of each failure, and whose failure that is.
-#include "engine/faults.hpp"
 #include "../failures.hpp"
+#include "engine/faults.hpp"
 
 namespace clus::test {
 namespace {

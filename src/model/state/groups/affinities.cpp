@@ -5,8 +5,8 @@
 #include "base/contains.hpp"
 #include "base/text.hpp"
 #include "model/keys.hpp"
-#include "model/state/objects/common_properties.hpp"
 #include "model/state/groups/group_rows.hpp"
+#include "model/state/objects/common_properties.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/objects/status.hpp"
 

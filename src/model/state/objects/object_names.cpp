@@ -11,14 +11,16 @@
 namespace clus::model {
 namespace {
 
-bool is_one_key(const std::string& id) { return id.find('\\') == std::string::npos; }     // else it could lie below an object
+bool is_one_key(const std::string& id) {
+  return id.find('\\') == std::string::npos;
+}  // else it could lie below an object
 
 std::string row_of(const std::string& cluster_id, ObjectKind kind, const std::string& name, const std::string& id) {
   return keys::called(cluster_id, kind, name) + fold_case(id);
 }
 
 // Who writes the registry can write a name that no object can be given or opened by.
-bool has_row(const std::string& name) { return !name.empty() && name.size() <= 3 * kMaxObjectName; }      // bytes of UTF-8
+bool has_row(const std::string& name) { return !name.empty() && name.size() <= 3 * kMaxObjectName; }  // bytes of UTF-8
 
 }  // namespace
 
@@ -45,16 +47,20 @@ std::optional<Record> find_object(Transaction& tx, const std::string& cluster_id
     if (auto object = tx.read(keys::reg_object(cluster_id, kind, id_or_name))) return object;
   const std::string prefix = keys::called(cluster_id, kind, id_or_name);
   const auto rows = tx.list(prefix);
-  return rows.empty() ? std::nullopt : tx.read(keys::reg_object(cluster_id, kind, rows.front().first.substr(prefix.size())));
+  return rows.empty() ? std::nullopt
+                      : tx.read(keys::reg_object(cluster_id, kind, rows.front().first.substr(prefix.size())));
 }
 
 Result<std::optional<Record>> find_object(Context context, const std::string& cluster_id, ObjectKind kind,
                                           const std::string& id_or_name) {
   std::optional<Record> found;
-  const Status done = inspect(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
-    found = find_object(tx, cluster_id, kind, id_or_name);
-    return {};
-  }, {{keys::reg_object(cluster_id, kind, id_or_name)}, {keys::called(cluster_id, kind, id_or_name)}});
+  const Status done =
+      inspect(context, {keys::seq(cluster_id)},
+              [&](Transaction& tx) -> Status {
+                found = find_object(tx, cluster_id, kind, id_or_name);
+                return {};
+              },
+              {{keys::reg_object(cluster_id, kind, id_or_name)}, {keys::called(cluster_id, kind, id_or_name)}});
   if (!done) return done.error();
   return found;
 }
@@ -62,7 +68,8 @@ Result<std::optional<Record>> find_object(Context context, const std::string& cl
 Status may_be_called(Transaction& tx, const std::string& cluster_id, ObjectKind kind, const std::string& name,
                      const std::string& own_id) {
   if (const Status valid = check_object_name(name); !valid) return valid;
-  const bool is_id = is_one_key(name) && !same_name(name, own_id) && tx.exists(keys::reg_object(cluster_id, kind, name));
+  const bool is_id =
+      is_one_key(name) && !same_name(name, own_id) && tx.exists(keys::reg_object(cluster_id, kind, name));
   const auto rows = tx.list(keys::called(cluster_id, kind, name));
   const std::string own_row = row_of(cluster_id, kind, name, own_id);
   const bool is_taken = std::any_of(rows.begin(), rows.end(), [&](const auto& row) { return row.first != own_row; });
