@@ -69,6 +69,8 @@ add_library(clus_api OBJECT
   security/access_list.cpp
   security/account.cpp
   security/security_descriptor.cpp)
+# Within one batch clang inlines SetLastError, and the copies of the library in a program would each have their own last error.
+set_source_files_properties(edge/last_error.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 target_include_directories(clus_api PUBLIC ${shown})
 target_link_libraries(clus_api PUBLIC clus_options clus_public clus_base clus_engine clus_setup clus_model
   clus_notify)
