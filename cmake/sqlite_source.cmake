@@ -14,7 +14,6 @@ function(clus_pinned name)
   set(${name} ${value} PARENT_SCOPE)
 endfunction()
 
-# The pinned version, or else the oldest of those that are newer.
 function(clus_cached_sqlite result)
   set(cache "$ENV{HOME}/.cache/clusapi")  # as clusapi_cache in scripts/versions
   if(NOT "$ENV{CLUSAPI_CACHE}" STREQUAL "")
@@ -23,15 +22,11 @@ function(clus_cached_sqlite result)
     set(cache "$ENV{XDG_CACHE_HOME}/clusapi")
   endif()
   clus_pinned(sqlite_version)
-  file(GLOB versions RELATIVE "${cache}/sqlite" "${cache}/sqlite/[0-9]*")
-  list(SORT versions COMPARE NATURAL)
-  set(${result} "" PARENT_SCOPE)
-  foreach(version IN LISTS versions)
-    if(version VERSION_GREATER_EQUAL sqlite_version AND EXISTS "${cache}/sqlite/${version}/sqlite3.c")
-      set(${result} "${cache}/sqlite/${version}" PARENT_SCOPE)
-      return()
-    endif()
-  endforeach()
+  set(folder "${cache}/sqlite/for-${sqlite_version}")
+  if(NOT EXISTS "${folder}/sqlite3.c")
+    set(folder "")
+  endif()
+  set(${result} "${folder}" PARENT_SCOPE)
 endfunction()
 
 # Downloads once for each build tree. FetchContent would end the build where there is no network.

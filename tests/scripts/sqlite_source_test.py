@@ -42,10 +42,9 @@ class Source(unittest.TestCase):
 
     def test_named_folder_comes_before_the_cache_and_that_before_the_archive(self):
         self.expect(0, "SQLite 3.98.0: a hidden copy", self.publish("3.98.0"))
-        for version in ("3.41.0", "3.99.0"):
-            self.make("cache/sqlite/" + version, version)
-        self.expect(0, "SQLite 3.99.0: a hidden copy")
-        self.make("cache/sqlite/" + PINNED, PINNED)
+        self.make("cache/sqlite/for-3.41.0", "3.41.0")
+        self.expect(0, "SQLite 3.98.0: a hidden copy")
+        self.make("cache/sqlite/for-" + PINNED, PINNED)
         self.expect(0, f"SQLite {PINNED}: a hidden copy")
         self.expect(0, "SQLite 3.45.0: a hidden copy", f"-DCLUSAPI_SQLITE_SOURCE={self.make('mine', '3.45.0')}")
 
