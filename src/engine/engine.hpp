@@ -24,7 +24,7 @@ class Engine {
   Engine& operator=(const Engine&) = delete;
 
   const config::Config& config() const { return config_; }
-  model::Context model() { return {*opened_.store, random_, clock_, &behaviour_}; }
+  model::Context model() { return {*opened_.store, random_, clock_, &simulation_}; }
   const Clock& clock() const { return clock_; }
 
   // For a call that creates a cluster, and for one that changes the nodes of this one.
@@ -64,11 +64,11 @@ class Engine {
   bool creates_of_machines() const { return config_.engine == config::Engine::Clusnode && !config_.clusnode.simulates_nodes; }
   bool is_on_machine() const { return creates_of_machines() && !config_.clusnode.machine_name.empty(); }
   setup::Environment setup(bool of_machines) {
-    return {*opened_.store, *opened_.owners, random_, clock_, config_, &behaviour_, nullptr, of_machines};
+    return {*opened_.store, *opened_.owners, random_, clock_, config_, &simulation_, nullptr, of_machines};
   }
 
   config::Config config_;
-  const setup::ResourceBehaviour behaviour_{config_};
+  const faults::Simulation simulation_ = setup::simulation_of(config_);
   SystemRandom random_;
   SystemClock system_clock_;
   store::Opened opened_;

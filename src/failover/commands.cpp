@@ -33,12 +33,19 @@ Result<NodeNumber> destination(const Group& group, const World& world, const Des
   return to.node;
 }
 
-// What has failed begins anew.
-void want(Resource& resource, bool wanted, bool lasts) {
+// What has failed begins anew, once nothing is left of it.
+void want(Running& running, Group& group, std::size_t at, bool wanted, bool lasts) {
+  Resource& resource = group.resources[at];
   if (!wanted && resource.is_witness) return;
   resource.wanted = wanted;
   if (lasts) resource.persistent_state = wanted ? kStarted : kStopped;
-  if (resource.state == ResourceState::Failed) rest(resource);
+  if (resource.state == ResourceState::Failed) running.terminate(at);
+}
+
+void want_all(Group& group, const World& world, bool wanted) {
+  Running running(group, world);
+  group.persistent_state = wanted ? kStarted : kStopped;
+  for (std::size_t i = 0; i < group.resources.size(); ++i) want(running, group, i, wanted, true);
 }
 
 bool is_going_offline(const Resource& resource) { return resource.state == ResourceState::OfflinePending; }
@@ -62,21 +69,25 @@ Error start(Group& group, const World& world, const Destination& to) {
     if (!node) return node.error();
     if (*node != place.owner()) {
       if (group.locked && !to.ignores_locks && world.is_up(place.owner())) return Error::ResourceLocked;
-      place.move(*node);
+      place.move(*node, MoveReason::Command);
     }
   } else if (!world.takes_groups(place.owner())) {
     return Error::SharingPaused;
   }
   place.release();
   if (to.ignores_rules) place.exempt();
-  group.persistent_state = kStarted;
-  for (Resource& each : group.resources) want(each, true, true);
+  want_all(group, world, true);
   return Error::None;
 }
 
-void stop(Group& group) {
-  group.persistent_state = kStopped;
-  for (Resource& each : group.resources) want(each, false, true);
+void stop(Group& group, const World& world) { want_all(group, world, false); }
+
+void terminate(Group& group, const World& world) {
+  stop(group, world);
+  Running running(group, world);
+  const std::vector<std::size_t> order = in_order_of_needs(group);
+  for (auto i = order.rbegin(); i != order.rend(); ++i)
+    if (!group.resources[*i].is_stuck) running.terminate(*i);
 }
 
 Error move(Group& group, const World& world, const Destination& to) {
@@ -92,6 +103,7 @@ Error move(Group& group, const World& world, const Destination& to) {
   if (waits) place.queue();
   if (to.to_persistent) want_what_persists(group);
   if (to.ignores_rules) place.exempt();
+  if (is_stuck(group)) Running(group, world).retry_stuck();
   return Error::None;
 }
 
@@ -119,31 +131,36 @@ Error start(Group& group, std::size_t resource, const World& world, const Wish& 
   }
   const NodeNumber there = node == place.owner() && place.is_moving() ? place.target() : node;
   if (!can_start(group, resource, there, world)) return Error::NodeCannotHost;
-  if (node != place.owner()) place.move(node);
+  if (node != place.owner()) place.move(node, MoveReason::Start);
   place.release();
   if (wish.ignores_rules) place.exempt();
-  for (const std::size_t each : with_needs(group, resource)) want(group.resources[each], true, wish.lasts);
+  Running running(group, world);
+  for (const std::size_t each : with_needs(group, resource)) want(running, group, each, true, wish.lasts);
   return Error::None;
 }
 
-Error stop(Group& group, std::size_t resource, const Wish& wish) {
+Error stop(Group& group, std::size_t resource, const World& world, const Wish& wish) {
   if (group.resources[resource].is_witness) return Error::InvalidOperationOnQuorum;
   if (is_pending(group.resources[resource].state)) return Error::InvalidState;
-  want(group.resources[resource], false, wish.lasts);
+  Running running(group, world);
+  want(running, group, resource, false, wish.lasts);
+  std::vector<std::size_t> ended;
   std::vector<bool> wanted(group.resources.size(), false);
   for (const std::size_t i : in_order_of_needs(group)) {
     Resource& each = group.resources[i];
     const bool served = has_what_it_needs(each, wanted);
-    if (each.wanted && !served && with_needs(group, i).contains(resource)) want(each, false, wish.lasts);
+    if (each.wanted && !served && with_needs(group, i).contains(resource)) want(running, group, i, false, wish.lasts);
     wanted[i] = each.wanted && served;
-    if (wish.terminates && (i == resource || (!served && with_needs(group, i).contains(resource)))) rest(each);
+    if (wish.terminates && (i == resource || (!served && with_needs(group, i).contains(resource)))) ended.push_back(i);
   }
+  for (auto i = ended.rbegin(); i != ended.rend(); ++i)
+    if (!group.resources[*i].is_stuck) running.terminate(*i);
   return Error::None;
 }
 
 Error restart(Group& group, std::size_t resource, const World& world) {
   if (group.resources[resource].state != ResourceState::Online) return Error::InvalidState;
-  if (!persists(group, group.resources[resource])) return stop(group, resource, Wish{.lasts = false});
+  if (!persists(group, group.resources[resource])) return stop(group, resource, world, Wish{.lasts = false});
   if (!may_start_on(group.resources[resource], world, group.place.owner())) return Error::SharingPaused;
   group.resources[resource].restarting = true;
   return Error::None;
@@ -153,7 +170,7 @@ Error fail(Group& group, std::size_t resource, Error status, const World& world)
   const ResourceState state = group.resources[resource].state;
   if (!is_active(state)) return Error::InvalidState;
   if (state == ResourceState::OfflinePending)
-    rest(group.resources[resource]);  // it was to stop anyway, so there is nothing to recover
+    Running(group, world).terminate(resource);  // it was to stop anyway, so there is nothing to recover
   else
     Running(group, world).fail(resource, status);
   return Error::None;
@@ -164,7 +181,7 @@ Error fail(Group& group, std::size_t resource, Error status, const World& world)
 Error outcome(const Group& group, const World& world) {
   const auto any = [&](auto&& is) { return std::any_of(group.resources.begin(), group.resources.end(), is); };
   if (is_under_way(group)) return Error::IoPending;
-  if (any([](const Resource& each) { return each.wanted && each.state == ResourceState::Failed; }))
+  if (any([](const Resource& each) { return each.wanted && each.state == ResourceState::Failed; }) || any(stays_failed))
     return Error::ResourceFailed;
   if (any([](const Resource& each) { return each.wanted && each.lacks_required; })) return Error::DependencyNotFound;
   if (!any([](const Resource& each) { return each.wanted && each.state != ResourceState::Online; })) return Error::None;
@@ -183,7 +200,11 @@ Error outcome_of_start(const Group& group, std::size_t resource, const World& wo
 }
 
 Error outcome_of_stop(const Group& group, std::size_t resource) {
-  return group.resources[resource].state == ResourceState::Offline ? Error::None : Error::IoPending;
+  const Resource& it = group.resources[resource];
+  if (it.state == ResourceState::Offline) return Error::None;
+  if (it.order.is_open()) return Error::IoPending;
+  return it.state == ResourceState::Failed || (is_stuck(group) && !is_under_way(group)) ? Error::ResourceFailed
+                                                                                        : Error::IoPending;
 }
 
 }  // namespace clus::failover

@@ -28,7 +28,8 @@ struct Destination {
 
 // ---- a group ----
 Error start(Group& group, const World& world, const Destination& to);  // with all its resources
-void stop(Group& group);
+void stop(Group& group, const World& world);
+void terminate(Group& group, const World& world);                     // stops it by force
 Error move(Group& group, const World& world, const Destination& to);  // without a node: to the best but its owner
 // A move is given up: the group stays, and what persists starts again.
 Error cancel(Group& group);
@@ -37,12 +38,12 @@ struct Wish {
   bool lasts = true;           // it holds after the loss of a node, too: it is written to PersistentState
   bool best_node = false;      // the group goes to the best possible node first
   bool ignores_rules = false;  // about other groups
-  bool terminates = false;     // what stops is offline at once, without its clean-up
+  bool terminates = false;     // what stops is terminated, without its clean-up
 };
 
 // ---- a resource, by its position ----
 Error start(Group& group, std::size_t resource, const World& world, const Wish& wish);  // with all that it needs
-Error stop(Group& group, std::size_t resource, const Wish& wish);                       // with all that need it
+Error stop(Group& group, std::size_t resource, const World& world, const Wish& wish);   // with all that need it
 Error restart(Group& group, std::size_t resource, const World& world);                  // to its persistent state
 Error fail(Group& group, std::size_t resource, Error status, const World& world);       // as if by itself
 

@@ -42,7 +42,7 @@ std::int64_t go_home(Group& group, const World& world) {
   const std::int64_t offset_ms = has_window(group) && world.utc_offset_ms ? world.utc_offset_ms() : 0;
   const std::int64_t when = failback_time(group, world.now_ms, offset_ms);
   if (when > world.now_ms) return when;
-  group.place.move(home);  // away until it is there: home may be lost again on the way
+  group.place.move(home, MoveReason::Failback);  // away until it is there: home may be lost again on the way
   return 0;
 }
 
@@ -52,7 +52,7 @@ void follow_recall(Group& group, const World& world) {
   if (node == 0 || node == place.owner() || place.is_moving()) return;
   const bool fails_back = place.memory().away && group.goes_back && way_back(group, world) == node;
   const bool leaves_paused = !world.takes_groups(place.owner()) && !group.locked && suits(group, world, node);
-  if (fails_back || leaves_paused) place.move(node);
+  if (fails_back || leaves_paused) place.move(node, MoveReason::Resume);
 }
 
 }  // namespace clus::failover

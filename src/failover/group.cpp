@@ -30,9 +30,18 @@ bool is_pending(ResourceState state) {
 
 bool is_active(ResourceState state) { return state == ResourceState::Online || is_pending(state); }
 
+bool is_active(const Resource& resource) {
+  return is_active(resource.state) || resource.order.is_open() || resource.is_stuck;
+}
+
 bool is_active(const Group& group) {
   return std::any_of(group.resources.begin(), group.resources.end(),
-                     [](const Resource& each) { return is_active(each.state); });
+                     [](const Resource& each) { return is_active(each); });
+}
+
+bool is_stuck(const Group& group) {
+  return std::any_of(group.resources.begin(), group.resources.end(),
+                     [](const Resource& each) { return each.is_stuck; });
 }
 
 bool is_offline(const Group& group) {
@@ -44,7 +53,7 @@ bool is_under_way(const Group& group) { return group.place.is_moving() || has_pe
 
 bool has_pending(const Group& group) {
   return std::any_of(group.resources.begin(), group.resources.end(),
-                     [](const Resource& each) { return is_pending(each.state); });
+                     [](const Resource& each) { return is_pending(each.state) || each.order.is_open(); });
 }
 
 GroupState group_state(const ResourceStates& resources, const std::function<ResourceStates()>& top_level) {

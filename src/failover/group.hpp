@@ -5,10 +5,12 @@
 #include <cstdint>
 #include <functional>
 #include <string>
+#include <variant>
 #include <vector>
 
 #include "base/cluster_types.hpp"
 #include "base/error.hpp"
+#include "failover/order.hpp"
 #include "failover/place.hpp"
 
 namespace clus::failover {
@@ -36,6 +38,38 @@ enum class RestartAction : std::uint32_t {
   Failover = 2,    // and when that does not help its group goes to another node
 };
 
+struct Failure {
+  enum class In : std::uint32_t { Nothing = 0, Start = 1, Stop = 2, Terminate = 3, Service = 4, Request = 5 };
+
+  In in = In::Nothing;                              // Service: while it was online; Request: a caller has made it fail
+  Error status = Error::None;
+  NodeNumber node = 0;
+  std::int64_t at_ms = 0;
+  std::string why{};                                // as its runner says
+  bool operator==(const Failure&) const = default;
+};
+
+struct Move {
+  NodeNumber from = 0, to = 0;
+  MoveReason reason = MoveReason::Unknown;
+  std::int64_t at_ms = 0;
+  bool operator==(const Move&) const = default;
+};
+
+// What has happened to a group, for the log. Resources are told by their positions.
+struct Failed {
+  std::size_t resource = 0;
+  Failure failure;
+  bool operator==(const Failed&) const = default;
+};
+struct Restarted {
+  std::size_t resource = 0;
+  NodeNumber node = 0;
+  Error after = Error::None;
+  bool operator==(const Restarted&) const = default;
+};
+using Happening = std::variant<Failed, Restarted, Move>;
+
 struct Resource {
   // as it is meant
   std::string id, name, type;
@@ -47,12 +81,16 @@ struct Resource {
   RestartAction action = RestartAction::Failover;
   std::uint32_t restarts = 1;                       // RestartThreshold
   std::uint32_t restart_period_ms = 900'000, restart_delay_ms = 500, retry_ms = 3'600'000, pending_limit_ms = 180'000;
+  std::uint32_t deadlock_limit_ms = 300'000;        // DeadlockTimeout
 
   // as it is
   bool wanted = false;                              // to be online, as whoever spoke last has it
   ResourceState state = ResourceState::Offline;
   Error status = Error::None;                       // why it failed
-  std::int64_t due_ms = 0;                          // when what is pending ends, or what has failed is tried again
+  std::int64_t due_ms = 0;                          // when what has failed is tried again
+  Order order;
+  bool is_stuck = false;                            // it has failed and could not be terminated: it may still run
+  Failure last_failure;
   Tally failures;
   bool restarting = false;                          // goes offline first, with those that need it, and then online again
   bool operator==(const Resource&) const = default;
@@ -75,7 +113,9 @@ struct Group {
   Tally failovers;
   std::int64_t due_ms = 0;       // when to look at it again by itself
   std::int64_t online_since_ms = 0;                 // since when every resource is online, which is more than its state says
+  Move last_move;
   std::vector<Resource> resources;
+  std::vector<Happening> journal;                   // since it was loaded
   bool operator==(const Group&) const = default;
 };
 
@@ -86,12 +126,14 @@ inline bool persists(const Group& group, const Resource& resource) {
 
 bool is_pending(ResourceState state);
 bool is_active(ResourceState state);  // there is something of it on the owner: it is online, or pending
+bool is_active(const Resource& resource);  // the same, or it has failed and its end is not confirmed
 bool is_active(const Group& group);   // some resource is
+bool is_stuck(const Group& group);    // some resource is, so the group must not start on another node
 // Every resource is offline, and none has failed: the group can be handed over.
 bool is_offline(const Group& group);
 // Something is being brought online or offline, or the group is about to move.
 bool is_under_way(const Group& group);
-bool has_pending(const Group& group);  // some resource is
+bool has_pending(const Group& group);  // some resource waits for a report
 
 // Returns the state of a group by those of its resources (MS-CMRP 3.1.4.2.46). It is Failed if one has failed, else
 // Pending if one is on its way. Otherwise only the top-level resources count, on which no other depends: Online if all of

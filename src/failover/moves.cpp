@@ -25,6 +25,13 @@ NodeNumber where_it_may_wait(const Group& group, const World& world) {
   return best == world.nodes.end() ? group.place.owner() : best->number;
 }
 
+NodeNumber where_it_wakes(const Group& group, const World& world) {
+  if (world.is_up(group.place.owner())) return group.place.owner();  // it is back already
+  const auto nodes = successors(group, world);
+  if (nodes.empty()) return where_it_may_wait(group, world);
+  return contains(nodes, group.place.target()) ? group.place.target() : nodes.front();
+}
+
 // A witness that runs alone on a paused node does not keep the rest of its group there.
 bool waits_to_start(const Group& group, const World& world) {
   const bool paused = !world.takes_groups(group.place.owner());
@@ -73,10 +80,14 @@ void leave_lost_node(Group& group, const World& world) {
   if (ran && group.priority == 0) group.place.hold();
   for (Resource& resource : group.resources) rest(resource);
   want_what_persists(group);
-  if (world.is_up(group.place.owner())) return group.place.wake_on(group.place.owner());  // it is back already
-  const auto nodes = successors(group, world);
-  if (nodes.empty()) return group.place.wake_on(where_it_may_wait(group, world));
-  group.place.wake_on(contains(nodes, group.place.target()) ? group.place.target() : nodes.front());
+  const NodeNumber lost = group.place.owner();
+  group.place.wake_on(where_it_wakes(group, world));
+  if (lost != 0 && lost != group.place.owner()) note_move(group, lost, MoveReason::NodeLost, world);
+}
+
+void note_move(Group& group, NodeNumber from, MoveReason reason, const World& world) {
+  group.last_move = {from, group.place.owner(), reason, world.now_ms};
+  group.journal.emplace_back(group.last_move);
 }
 
 void leave_for_a_start(Group& group, const World& world) {
@@ -87,7 +98,7 @@ void leave_for_a_start(Group& group, const World& world) {
   if (stays && can_host(group, owner) && is_allowed(group, world, owner)) return;
   if (!waits_to_start(group, world)) return;
   const auto nodes = candidates(group, world, owner);
-  if (!nodes.empty()) group.place.move(nodes.front());
+  if (!nodes.empty()) group.place.move(nodes.front(), MoveReason::Start);
 }
 
 bool turn_back(Group& group, const World& world) {
@@ -97,6 +108,7 @@ bool turn_back(Group& group, const World& world) {
 
 bool fail_over(Group& group, const World& world) {
   Place& place = group.place;
+  if (is_stuck(group)) return false;
   if (turn_back(group, world) || place.is_moving()) return true;
   if (!may_fail_over(group, world.nodes.size(), world.now_ms)) return false;
   const auto others = successors(group, world);

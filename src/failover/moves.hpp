@@ -10,6 +10,9 @@ namespace clus::failover {
 // wanted again on the next node. Where none takes the group, it waits on one that is up.
 void leave_lost_node(Group& group, const World& world);
 
+// Notes that the group has just come to its owner.
+void note_move(Group& group, NodeNumber from, MoveReason reason, const World& world);
+
 // The group is to start, nothing of it runs, and another node suits it while its owner does not: it goes there.
 void leave_for_a_start(Group& group, const World& world);
 

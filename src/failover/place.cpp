@@ -22,15 +22,17 @@ void Place::head_for(NodeNumber to) {
 void Place::end_move() {
   target_ = source_ = 0;
   memory_.move = MoveKind::Plain;
+  memory_.reason = MoveReason::Unknown;
 }
 
-void Place::move(NodeNumber to) {
+void Place::move(NodeNumber to, MoveReason reason) {
   end_move();
+  memory_.reason = reason;
   head_for(to);
 }
 
 void Place::send(NodeNumber to, bool may_return) {
-  move(to);
+  move(to, MoveReason::Command);
   source_ = may_return ? owner_ : 0;
   memory_.away = false;
   memory_.failed_on.clear();
@@ -49,6 +51,7 @@ void Place::redirect(NodeNumber to) {
 void Place::arrive() {
   const NodeNumber left = std::exchange(owner_, std::exchange(target_, 0));
   memory_.move = MoveKind::Plain;
+  memory_.reason = MoveReason::Unknown;
   if (memory_.exempt_on != owner_) memory_.exempt_on = 0;
   if (memory_.activated_on == 0) memory_.activated_on = left;
   if (memory_.activated_on == owner_) memory_.activated_on = 0;
@@ -65,6 +68,7 @@ bool Place::turn_back(bool takes_it) {
   const NodeNumber source = std::exchange(source_, 0);
   if (state_ == State::Arriving) state_ = State::Settled;
   if (source == 0 || !takes_it) return false;
+  memory_.reason = MoveReason::Return;
   head_for(source);
   return true;
 }
@@ -80,7 +84,7 @@ void Place::fail_over(NodeNumber to, bool begins_period) {
   if (begins_period) memory_.failed_on.clear();
   if (!has_failed_on(owner_)) memory_.failed_on.push_back(owner_);
   memory_.away = true;
-  move(to);
+  move(to, MoveReason::Failover);
 }
 
 void Place::lose() { state_ = State::Lost; }
@@ -101,7 +105,7 @@ void Place::wait_on(NodeNumber node) { owner_ = node; }
 // ---- nodes ----------------------------------------------------------------------------------------------------------
 
 void Place::drain(NodeNumber target, bool forced) {
-  move(target);
+  move(target, MoveReason::Drain);
   memory_.move = forced ? MoveKind::ForcedDrain : MoveKind::Drain;
   memory_.drained_from = owner_;
 }
@@ -112,7 +116,7 @@ void Place::end_drain(DrainedGroups then) {
     end_move();
     if (state_ == State::Moving) state_ = State::Settled;
   } else if (then == DrainedGroups::ComeBack) {
-    move(node);
+    move(node, MoveReason::Resume);
   } else if (then == DrainedGroups::AsTheyMay) {
     memory_.away = true;
   }

@@ -35,6 +35,19 @@ enum class MoveKind : std::uint32_t {
   ForcedDrain = 3,  // the group leaves even so, and may have to wait offline on its new owner
 };
 
+// Why a group goes to another node. The numbers are stored.
+enum class MoveReason : std::uint32_t {
+  Unknown = 0,
+  Command = 1,
+  Drain = 2,
+  Resume = 3,    // the node that it goes to has been resumed
+  Failover = 4,  // a resource has failed
+  Return = 5,    // a resource has failed before a move was complete
+  Failback = 6,
+  NodeLost = 7,
+  Start = 8,  // it is to start, and cannot where it is
+};
+
 class Place {
  public:
   enum class State { Settled, Moving, Arriving, Staying, Lost };
@@ -48,6 +61,7 @@ class Place {
     bool held = false;                  // it lost its node and does not start by itself: it waits to be told
     NodeNumber recalled_to = 0;         // the node has just been resumed, and asks for groups by their policy
     MoveKind move = MoveKind::Plain;    // while it is moving
+    MoveReason reason = MoveReason::Unknown;  // the same
     bool operator==(const Memory&) const = default;
   };
 
@@ -69,11 +83,11 @@ class Place {
   NodeNumber default_owner() const { return memory_.activated_on != 0 ? memory_.activated_on : owner_; }
 
   // ---- moving ----
-  void move(NodeNumber to);                   // by itself, or to start
-  void send(NodeNumber to, bool may_return);  // by command: that is its home from now on, and no failback follows
-  void queue();                               // the move waits
-  void begin_move();                          // it waits no longer
-  void redirect(NodeNumber to);               // its target does not take it any more
+  void move(NodeNumber to, MoveReason reason);  // by itself, or to start
+  void send(NodeNumber to, bool may_return);    // by command: that is its home from now on, and no failback follows
+  void queue();                                 // the move waits
+  void begin_move();                            // it waits no longer
+  void redirect(NodeNumber to);                 // its target does not take it any more
   void arrive();
   void give_up();
   bool turn_back(bool takes_it);  // whether it does: it was to come back, and the node that it left takes it

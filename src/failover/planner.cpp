@@ -16,6 +16,7 @@ class Planner {
   Planner(Group& group, const World& world) : group_(group), world_(world), running_(group, world) {}
 
   void advance() {
+    running_.hear_reports();
     running_.end_what_is_due();
     follow_recall(group_, world_);
     while (step()) {
@@ -30,7 +31,9 @@ class Planner {
     if (moves_ >= kMovesAtOnce) return running_.wake_at(world_.now_ms + kMoment_ms), false;
     Place& place = group_.place;
     if (!world_.is_up(place.owner())) return false;
-    if (!place.is_moving()) running_.wake_at(go_home(group_, world_));
+    const bool may_leave = !is_stuck(group_);
+    if (place.is_moving() && !may_leave) place.give_up();
+    if (!place.is_moving() && may_leave) running_.wake_at(go_home(group_, world_));
     if (!place.is_moving()) leave_for_a_start(group_, world_);
     if (place.is_moving()) find_target(group_, world_);
     if (!place.is_moving()) return running_.step();
@@ -44,7 +47,10 @@ class Planner {
 
   void hand_over() {
     if (group_.place.is_drained()) want_what_persists(group_);
+    const NodeNumber from = group_.place.owner();
+    const MoveReason reason = group_.place.memory().reason;
     group_.place.arrive();
+    note_move(group_, from, reason, world_);
     for (Resource& resource : group_.resources) rest(resource);
     ++moves_;
   }

@@ -4,7 +4,7 @@
 // A group runs on the owner of its place (place.hpp), its resources in the order of what they need (running.hpp). Events
 // change what is wanted (commands.hpp) and where the group is (place.hpp); settings are looked up whenever they matter.
 // After each of them advance() does what follows: it moves the group for the reasons in moves.hpp and failback.hpp, and
-// brings its resources online and offline.
+// gives orders to its resources (order.hpp). Their reports are events, too: advance() takes them from the mailbox.
 #include "failover/group.hpp"
 #include "failover/world.hpp"
 

@@ -1,6 +1,7 @@
 #include "failover/running.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/contains.hpp"
 #include "failover/candidates.hpp"
@@ -9,6 +10,16 @@
 #include "failover/thresholds.hpp"
 
 namespace clus::failover {
+namespace {
+
+// A resource that is still wanted keeps the count of its failures while it is offline for a while.
+void go_offline(Resource& resource) {
+  const Tally failures = resource.wanted && !resource.restarting ? resource.failures : Tally{};
+  rest(resource);
+  resource.failures = failures;
+}
+
+}  // namespace
 
 void rest(Resource& resource) {
   resource.state = ResourceState::Offline;
@@ -16,6 +27,14 @@ void rest(Resource& resource) {
   resource.due_ms = 0;
   resource.failures = {};
   resource.restarting = false;
+  resource.order = {resource.order.number};
+  resource.is_stuck = false;
+}
+
+bool stays_failed(const Resource& resource) {
+  const Failure::In in = resource.last_failure.in;
+  return resource.state == ResourceState::Failed && !resource.wanted &&
+         (in == Failure::In::Stop || in == Failure::In::Terminate);
 }
 
 void want_what_persists(Group& group) {
@@ -38,23 +57,64 @@ Running::Running(Group& group, const World& world)
       for (const std::size_t provider : part) dependents_[provider].push_back(i);
 }
 
+// ---- orders and reports ---------------------------------------------------------------------------------------------
+
+void Running::give(std::size_t i, Task task) {
+  Resource& resource = group_.resources[i];
+  const std::int64_t limit_ms = task == Task::Terminate ? resource.deadlock_limit_ms : resource.pending_limit_ms;
+  resource.order = {resource.order.number + 1, task, group_.place.owner(),
+                    world_.now_ms + std::max(limit_ms, kMoment_ms)};
+  resource.due_ms = 0;
+  resource.is_stuck = false;
+  world_.mailbox->send(group_, resource);
+  hear_reports(i);
+}
+
+void Running::hear_reports() {
+  for (const std::size_t i : order_) hear_reports(i);
+}
+
+void Running::hear_reports(std::size_t i) {
+  const Resource& resource = group_.resources[i];
+  while (auto report = world_.mailbox->receive(group_, resource)) {
+    if (report->order != resource.order.number) continue;
+    if (resource.order.is_open())
+      end_order(i, report->status, std::move(report->why));
+    else if (is_online(i) && report->status != Error::None)
+      fail(i, Failure::In::Service, report->status, std::move(report->why));
+  }
+}
+
+void Running::end_order(std::size_t i, Error status, std::string why) {
+  Resource& resource = group_.resources[i];
+  const Task task = std::exchange(resource.order, {resource.order.number}).task;
+  if (status == Error::None) {
+    if (task == Task::Start)
+      resource.state = ResourceState::Online;
+    else if (resource.state == ResourceState::Failed)
+      recover(resource);
+    else
+      go_offline(resource);
+  } else if (task == Task::Terminate) {
+    note_failure(i, Failure::In::Terminate, status, std::move(why));
+    resource.is_stuck = true;
+    retry_later(resource);
+  } else {
+    fail(i, task == Task::Start ? Failure::In::Start : Failure::In::Stop, status, std::move(why));
+  }
+}
+
 // ---- time -----------------------------------------------------------------------------------------------------------
 
 void Running::end_what_is_due() {
-  for (Resource& resource : group_.resources) {
-    const bool given_up = resource.state == ResourceState::Failed && resource.due_ms == 0;
-    if (given_up && resource.action != RestartAction::None) retry_later(resource);  // its policy has changed since
-    if (!is_due(resource)) continue;
-    switch (resource.state) {
-      case ResourceState::OnlinePending:
-        finish_online(resource);
-        break;
-      case ResourceState::Failed:
-        try_again(resource);
-        break;
-      default:
-        rest(resource);
-        break;
+  for (std::size_t i = 0; i < group_.resources.size(); ++i) {
+    Resource& resource = group_.resources[i];
+    if (resource.order.is_open()) {
+      if (has_come(resource.order.deadline_ms)) end_order(i, Error::Timeout, {});
+    } else if (resource.state == ResourceState::Failed) {
+      const bool retries = resource.is_stuck || (resource.action != RestartAction::None && !stays_failed(resource));
+      if (retries && resource.due_ms == 0) retry_later(resource);  // its policy has changed since
+      if (has_come(resource.due_ms)) try_again(i);
     }
   }
 }
@@ -65,8 +125,10 @@ void Running::wake_at(std::int64_t time_ms) {
 
 std::int64_t Running::next_due() const {
   std::int64_t next = wake_ms_;
-  for (const Resource& each : group_.resources)
-    if (each.due_ms != 0 && (next == 0 || each.due_ms < next)) next = each.due_ms;
+  for (const Resource& each : group_.resources) {
+    const std::int64_t due_ms = each.order.is_open() ? each.order.deadline_ms : each.due_ms;
+    if (due_ms != 0 && (next == 0 || due_ms < next)) next = due_ms;
+  }
   return next;
 }
 
@@ -79,7 +141,7 @@ bool Running::step() {
   for (const std::size_t i : order_) {
     const bool served = has_what_it_needs(group_.resources[i], serves);
     if (!meant[i])
-      changed = bring_offline(i) || changed;
+      changed = (!stays_failed(group_.resources[i]) && bring_offline(i)) || changed;
     else
       changed = (served ? bring_online(i) : pull_down(i)) || changed;
     serves[i] = served && is_online(i);
@@ -97,7 +159,7 @@ bool Running::stop_all() {
 bool Running::is_relied_on(std::size_t provider) const {
   return std::any_of(dependents_[provider].begin(), dependents_[provider].end(), [&](std::size_t dependent) {
     const Resource& each = group_.resources[dependent];
-    if (!is_active(each.state)) return false;
+    if (!is_active(each)) return false;
     return std::any_of(each.needs.begin(), each.needs.end(), [&](const auto& part) {
       return contains(part, provider) && std::none_of(part.begin(), part.end(), [&](std::size_t other) {
                return other != provider && is_online(other);
@@ -124,27 +186,17 @@ bool Running::bring_online(std::size_t i) {
   const NodeNumber owner = group_.place.owner();
   if (resource.state != ResourceState::Offline || !can_run_on(resource, owner) || !may_start(resource)) return false;
   group_.place.activate();
-  const Outcome outcome = world_.behaviour->online(resource, *world_.find(owner));
   resource.status = Error::None;
   resource.state = ResourceState::OnlinePending;
-  resource.due_ms = world_.now_ms + std::min(outcome.delay_ms, Millis{resource.pending_limit_ms});
-  if (is_due(resource)) finish_online(resource);
+  give(i, Task::Start);
   return true;
-}
-
-void Running::finish_online(Resource& resource) {
-  const Outcome outcome = world_.behaviour->online(resource, *world_.find(group_.place.owner()));
-  const bool late = outcome.delay_ms > Millis{resource.pending_limit_ms};
-  const Error status = late ? Error::Timeout : outcome.status;
-  if (status != Error::None) return fail(resource, status);
-  resource.state = ResourceState::Online;
-  resource.due_ms = 0;
 }
 
 // ---- stopping -------------------------------------------------------------------------------------------------------
 
 bool Running::bring_offline(std::size_t i) {
   if (group_.resources[i].state != ResourceState::Failed) return pull_down(i);
+  if (is_active(group_.resources[i])) return false;
   rest(group_.resources[i]);
   return true;
 }
@@ -154,31 +206,45 @@ bool Running::pull_down(std::size_t i) {
   Resource& resource = group_.resources[i];
   if (resource.state != ResourceState::Online && resource.state != ResourceState::OnlinePending) return false;
   if (is_relied_on(i)) return false;
-  begin_offline(resource);
+  resource.state = ResourceState::OfflinePending;
+  give(i, Task::Stop);
   return true;
 }
 
-void Running::begin_offline(Resource& resource) {
-  const Tally failures = resource.failures;
-  const Node& node = *world_.find(group_.place.owner());
-  const Millis delay = world_.behaviour->offline(resource, node).delay_ms;
-  if (delay == 0) {
-    rest(resource);
-  } else {
-    resource.state = ResourceState::OfflinePending;
-    resource.due_ms = world_.now_ms + delay;
-  }
-  resource.failures = failures;
+void Running::terminate(std::size_t i) {
+  Resource& resource = group_.resources[i];
+  if (!is_active(resource)) return rest(resource);
+  resource.state = ResourceState::OfflinePending;
+  resource.failures = {};
+  if (resource.order.task != Task::Terminate) give(i, Task::Terminate);
+}
+
+void Running::retry_stuck() {
+  for (std::size_t i = 0; i < group_.resources.size(); ++i)
+    if (group_.resources[i].is_stuck) terminate(i);
 }
 
 // ---- failure --------------------------------------------------------------------------------------------------------
 
-void Running::fail(std::size_t resource, Error status) { fail(group_.resources[resource], status); }
+void Running::fail(std::size_t resource, Error status) { fail(resource, Failure::In::Request, status, {}); }
 
-void Running::fail(Resource& resource, Error status) {
+void Running::note_failure(std::size_t i, Failure::In in, Error status, std::string why) {
+  Resource& resource = group_.resources[i];
   resource.state = ResourceState::Failed;
   resource.status = status;
-  resource.due_ms = 0;
+  resource.last_failure = {in, status, group_.place.owner(), world_.now_ms, std::move(why)};
+  group_.journal.emplace_back(Failed{i, resource.last_failure});
+}
+
+void Running::fail(std::size_t i, Failure::In in, Error status, std::string why) {
+  note_failure(i, in, status, std::move(why));
+  give(i, Task::Terminate);
+}
+
+// Applies the restart policy to a resource that has failed and is terminated.
+void Running::recover(Resource& resource) {
+  if (stays_failed(resource)) return;
+  if (resource.last_failure.in == Failure::In::Stop) return go_offline(resource);
   if (resource.action == RestartAction::None) return static_cast<void>(turn_back(group_, world_));
   resource.failures = counted(resource.failures, world_.now_ms, resource.restart_period_ms);
   const bool may_move = resource.action == RestartAction::Failover;
@@ -192,7 +258,10 @@ void Running::fail(Resource& resource, Error status) {
   if (!turn_back(group_, world_) && may_move) fail_over(group_, world_);
 }
 
-void Running::try_again(Resource& resource) {
+void Running::try_again(std::size_t i) {
+  Resource& resource = group_.resources[i];
+  if (resource.is_stuck) return give(i, Task::Terminate);
+  group_.journal.emplace_back(Restarted{i, group_.place.owner(), resource.status});
   const Tally failures = resource.failures.count > resource.restarts ? Tally{} : resource.failures;
   rest(resource);
   resource.failures = failures;

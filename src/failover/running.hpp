@@ -1,13 +1,21 @@
 #pragma once
 // How the resources of a group start, stop and fail on its owner. Pure.
 //
-//   Offline --> OnlinePending --> Online --> OfflinePending --> Offline
-//      ^             |              | fails
-//      |             v              v
-//      +--- again --- Failed <------+    after its delay, as often as its threshold says within its period;
-//                       |                then, if it may, the whole group goes to another node;
-//                       +-- at last      then again after RetryPeriodOnFailure
+//           start            report            stop             report
+//   Offline ----> OnlinePending ----> Online ----> OfflinePending ----> Offline
+//      ^               |                |               |
+//      |               +----------------+---------------+  it fails, or no report comes in time
+//      |                                v
+//      |                   Failed, and ordered to terminate ----> Failed and stuck: its group cannot leave. It is
+//      |                                | report          fails   terminated again after RetryPeriodOnFailure, or at
+//      |                                v                         the next command
+//      +----------------------------- Failed
+//
+// What has failed starts again after its delay, as often as its threshold says within its period. Then, if it may, the
+// whole group goes to another node. At last it starts again after RetryPeriodOnFailure. A stop that has failed counts
+// for none of this: the group goes on its way, and a resource that is not wanted stays failed.
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "failover/group.hpp"
@@ -18,8 +26,11 @@ namespace clus::failover {
 // In one moment, so that what fails at once and for ever comes to rest: then it goes on a moment later.
 inline constexpr std::int64_t kMoment_ms = 1;
 
-// It is offline, and nothing of its past counts.
+// It is offline, and nothing of its past counts. Only for a resource of which nothing can run any more.
 void rest(Resource& resource);
+
+// Returns whether a resource that is not wanted has failed on its way offline. It stays failed until the next command.
+bool stays_failed(const Resource& resource);
 
 // From now on each resource is wanted as its PersistentState says.
 void want_what_persists(Group& group);
@@ -32,33 +43,46 @@ class Running {
  public:
   Running(Group& group, const World& world);
 
-  // What was pending, or waited to be tried again, and is due by now.
+  // Acts on the reports that have arrived.
+  void hear_reports();
+
+  // Ends the orders whose time is up, and tries again what has waited long enough.
   void end_what_is_due();
 
   // Each of the two returns whether anything has changed.
   bool step();      // towards what is meant to be online
   bool stop_all();  // those first that others do not rely on
 
-  // The resource fails: it is restarted after a delay, or the group leaves, or it is tried again much later.
+  // Lets the resource fail at a caller's request.
   void fail(std::size_t resource, Error status);
+
+  // Ends whatever runs of the resource by force. It is offline once that is confirmed, and no failure counts.
+  void terminate(std::size_t resource);
+
+  // Orders what is stuck to terminate once more.
+  void retry_stuck();
 
   void wake_at(std::int64_t time_ms);  // 0: never mind
   std::int64_t next_due() const;       // when to look at the group again by itself; 0: not
 
  private:
   bool is_online(std::size_t i) const { return group_.resources[i].state == ResourceState::Online; }
-  bool is_due(const Resource& resource) const { return resource.due_ms != 0 && resource.due_ms <= world_.now_ms; }
+  bool has_come(std::int64_t time_ms) const { return time_ms != 0 && time_ms <= world_.now_ms; }
   bool is_relied_on(std::size_t provider) const;
   bool may_start(const Resource& resource);
 
   bool bring_online(std::size_t i);
   bool bring_offline(std::size_t i);
   bool pull_down(std::size_t i);
-  void finish_online(Resource& resource);
-  void begin_offline(Resource& resource);
 
-  void fail(Resource& resource, Error status);
-  void try_again(Resource& resource);
+  void give(std::size_t i, Task task);
+  void hear_reports(std::size_t i);
+  void end_order(std::size_t i, Error status, std::string why);
+
+  void note_failure(std::size_t i, Failure::In in, Error status, std::string why);
+  void fail(std::size_t i, Failure::In in, Error status, std::string why);
+  void recover(Resource& resource);
+  void try_again(std::size_t i);
   void retry_later(Resource& resource) const;
 
   Group& group_;

@@ -17,19 +17,6 @@ struct Node {
   bool paused = false;      // takes nothing more
 };
 
-// What comes of bringing a resource online or offline, and after how long.
-struct Outcome {
-  Error status = Error::None;
-  Millis delay_ms = 0;
-};
-
-class Behaviour {
- public:
-  virtual ~Behaviour() = default;
-  virtual Outcome online(const Resource& resource, const Node& node) const = 0;
-  virtual Outcome offline(const Resource& resource, const Node& node) const = 0;
-};
-
 struct World {
   std::int64_t now_ms = 0;
   std::function<std::int64_t()> utc_offset_ms;   // of the clock by which windows are meant; none: no offset
@@ -41,7 +28,7 @@ struct World {
   std::function<std::vector<NodeNumber>(const Group&, std::vector<NodeNumber> nodes)> rank;
 
   std::function<StartOrder(const Group&)> start_order;
-  const Behaviour* behaviour = nullptr;
+  Mailbox* mailbox = nullptr;
 
   const Node* find(NodeNumber number) const;
   bool is_up(NodeNumber number) const;

@@ -77,8 +77,8 @@ Status Keeper::keep(const std::string& cluster_id) {
   if (expected->empty() && !is_overdue(*view, inputs_.clock.now())) return {};
 
   const config::Config config = inputs_.configuration();
-  const setup::ResourceBehaviour behaviour(config);
-  context.behaviour = &behaviour;
+  const faults::Simulation simulation = setup::simulation_of(config);
+  context.simulation = &simulation;
   const Status settled = model::settle(context, cluster_id, config.timeouts.rejoin_ms,
                                        [&](const std::string& node) { return setup::rejoin(config.scenario, node); });
   if (expected->empty() || concerns_the_site(settled.error())) return settled;

@@ -125,6 +125,8 @@ std::string digits(std::uint64_t number, std::size_t width) {
 
 std::string run_quorum(std::string_view cluster_id) { return within(cluster_id, "run/quorum"); }
 
+std::string faults(std::string_view cluster_id) { return within(cluster_id, "faults"); }
+
 std::string agenda(std::string_view cluster_id) { return within(cluster_id, "due/"); }
 
 std::string agenda_until(std::string_view cluster_id, std::int64_t time_ms) {

@@ -28,6 +28,7 @@
 //   c/<cluster>/run/group/<id>
 //   c/<cluster>/run/resource/<id>
 //   c/<cluster>/run/quorum              whether the nodes that are up are the cluster; the witness and its vote
+//   c/<cluster>/faults                  the faults that were asked for
 //   c/<cluster>/due/<time>/<rank>/<group>   the agenda: groups to be looked at from that time on, urgent ones first
 //
 // NAME and NODE are folded first labels. In the registry the record of a key stands at its parent's path, 0x01, and its
@@ -91,6 +92,7 @@ std::string run_group(std::string_view cluster_id, std::string_view group_id);
 std::string run_resource(std::string_view cluster_id, std::string_view resource_id);
 
 std::string run_quorum(std::string_view cluster_id);
+std::string faults(std::string_view cluster_id);
 
 std::string agenda(std::string_view cluster_id);           // prefix
 std::string agenda_until(std::string_view cluster_id, std::int64_t time_ms);   // end of the range of what is due by then

@@ -424,7 +424,9 @@ Status Transaction::repeat(Context context, const std::vector<std::string>& scop
     const auto outcome = commits ? transaction.commit() : transaction.confirm_with_origin();
     if (!outcome) return outcome.error();
     if (*outcome == Outcome::Moved) continue;
-    if (commits) turn.ticket_is_erased();
+    if (!commits) return result;
+    turn.ticket_is_erased();
+    for (const Line& line : transaction.lines_) (line.warns ? log::warning : log::info)(line.text);
     return result;
   }
   return Error::Busy;

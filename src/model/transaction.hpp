@@ -21,8 +21,8 @@
 #include "model/record.hpp"
 #include "store/store.hpp"
 
-namespace clus::failover {
-class Behaviour;
+namespace clus::faults {
+struct Simulation;
 }
 
 namespace clus::model {
@@ -33,11 +33,14 @@ struct Context {
   store::Store& store;
   Random& random;
   const Clock& clock;
-  const failover::Behaviour* behaviour = nullptr;   // of the resources; null: they do at once what they are told
+  const faults::Simulation* simulation = nullptr;   // as this program has configured it; null: orders take no time
 
   // Not null: what runs with this context is a part of that transaction, and is committed with it. When a part fails, the whole
   // has to, because what the part has written stays.
   Transaction* whole = nullptr;
+
+  // The program only does what is due. Groups go by the configuration that they keep, not by `simulation`.
+  bool only_looks = false;
 };
 
 // What a body is going to read, as far as that is known before: it is read at once, together with the scopes.
@@ -88,6 +91,10 @@ class Transaction {
   // Nobody is told of what this transaction writes before a later one has made it durable: it need not be by itself.
   void leave_durability_to_later() { durable_ = has_parts_; }
 
+  // Writes a line to the log once this transaction is committed, and so once only.
+  void log_when_done(std::string line) { lines_.push_back({false, std::move(line)}); }
+  void warn_when_done(std::string line) { lines_.push_back({true, std::move(line)}); }
+
  private:
   using Body = std::function<Status(Transaction&)>;
   friend Status run(Context, std::vector<std::string>, const Body&, const Foreseen&);
@@ -102,6 +109,8 @@ class Transaction {
 
   enum class Outcome { Done, Moved };
   struct Seq { std::string key; store::Revision mod_rev = 0; };
+
+  struct Line { bool warns = false; std::string text; };
 
   struct Moved;
 
@@ -135,6 +144,7 @@ class Transaction {
   std::map<std::string, std::optional<std::string>> writes_;   // nullopt: erased
   std::set<std::string> erased_prefixes_;                      // none of which begins with another
   std::vector<store::Op> ahead_;
+  std::vector<Line> lines_;
   bool durable_ = true;
   bool has_parts_ = false;                                     // then nothing is left to an earlier or later commit
   bool makes_address_index_ = false;

@@ -26,12 +26,12 @@ struct Environment {
   Random& random;
   const Clock& clock;
   const config::Config& config;
-  const failover::Behaviour* behaviour = nullptr;   // of resources; null: as in model::Context
+  const faults::Simulation* simulation = nullptr;   // of resources; null: as in model::Context
   model::Transaction* whole = nullptr;              // the same
   bool of_machines = false;                         // the nodes of the call are machines of the site
 
-  model::Context model() const { return {store, random, clock, behaviour, whole}; }
-  Environment with(const config::Config& other) const { return {store, owners, random, clock, other, behaviour, whole, of_machines}; }
+  model::Context model() const { return {store, random, clock, simulation, whole}; }
+  Environment with(const config::Config& other) const { return {store, owners, random, clock, other, simulation, whole, of_machines}; }
 };
 
 // One call of the progress callback; `object` is UTF-8 and lives for the time of the call. With Mark::Report it is no name,

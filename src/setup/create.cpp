@@ -8,7 +8,6 @@
 #include "base/text.hpp"
 #include "model/cluster/members.hpp"
 #include "model/keys.hpp"
-#include "model/state/addresses/addresses.hpp"
 #include "setup/embedded_link.hpp"
 #include "setup/recover.hpp"
 #include "setup/scenario.hpp"
@@ -38,13 +37,21 @@ membership::FormRequest form_request(const model::Plan& plan, const config::Conf
   return request;
 }
 
-// A configuration may name an address as a released version did.
-std::string name_in_scenario(const config::Scenario& scenario, const model::Plan& plan, std::size_t address) {
-  const std::string name = model::address_resource_name(plan, address);
-  if (scenario.resources.empty() || scenario.resources.contains(fold_case(name))) return name;
-  for (const std::string& former : model::former_address_resource_names(plan, address))
-    if (scenario.resources.contains(fold_case(former))) return former;
-  return name;
+// A scenario may name the addresses of a create as a released version did.
+faults::Simulation with_present_names(faults::Simulation simulation, const model::Plan& plan) {
+  const std::vector<faults::Fault> scenario = simulation.scenario;
+  const auto is_named = [&](const std::string& name) {
+    return std::any_of(scenario.begin(), scenario.end(), [&](const auto& fault) { return same_folded(fault.name, name); });
+  };
+  for (std::size_t i = 0; i < plan.addresses.size() && !scenario.empty(); ++i) {
+    const std::string name = model::address_resource_name(plan, i);
+    const auto formers = model::former_address_resource_names(plan, i);
+    const auto former = std::find_if(formers.begin(), formers.end(), is_named);
+    if (is_named(name) || former == formers.end()) continue;
+    for (const faults::Fault& fault : scenario)
+      if (same_folded(fault.name, *former)) simulation.scenario.emplace_back(fault).name = name;
+  }
+  return simulation;
 }
 
 }  // namespace
@@ -80,40 +87,12 @@ std::optional<Error> CreateCall::known_answer(const membership::AskNode& ask) co
 }
 
 Committed CreateCall::complete(const membership::Commit& commit) {
-  auto statuses = bring_online(commit);
+  const faults::Simulation simulation = with_present_names(simulation_of(environment_.config), plan_);
+  model::Context context = environment_.model();
+  context.simulation = &simulation;
+  auto statuses = model::complete(context, plan_, planned(commit));
   if (!statuses) return {commit.change, statuses.error()};
-  const Status completed = model::complete(environment_.model(), plan_, planned(commit), *statuses);
-  return {commit.change, completed.error(), std::move(*statuses)};
-}
-
-// The node that has the core group.
-std::string CreateCall::first_up(const membership::Commit& commit) const {
-  for (const auto& member : commit.members)
-    if (member.state == NodeState::Up) return plan_.nodes[member.node];
-  return {};
-}
-
-// What comes of each address resource, then of the name resource.
-Result<std::vector<Error>> CreateCall::bring_online(const membership::Commit& commit) const {
-  const auto& scenario = environment_.config.scenario;
-  const std::string owner_node = first_up(commit);
-  const auto taken = model::addresses_in_use(environment_.model(), plan_);
-  if (!taken) return taken.error();
-  std::vector<Error> statuses;
-  for (std::size_t i = 0; i < plan_.addresses.size(); ++i) {
-    statuses.push_back(online(scenario, name_in_scenario(scenario, plan_, i), owner_node));
-    if (plan_.addresses[i].dhcp && plan_.given.leases[i].empty() && statuses.back() == Error::None) statuses.back() = Error::AddressInUse;
-    const auto owner = taken->find(i);
-    if (owner == taken->end() || statuses.back() != Error::None) continue;
-    log::warning("address " + plan_.addresses[i].text + " is in use by cluster " + owner->second);
-    statuses.back() = Error::AddressInUse;
-  }
-  if (plan_.name_resource == model::NameResource::None) return statuses;
-  Error status = online(scenario, model::kNameResource, owner_node);
-  const bool any_address = statuses.empty() || std::count(statuses.begin(), statuses.end(), Error::None) > 0;
-  if (status == Error::None && !any_address) status = statuses.front();   // it depends on one of them
-  statuses.push_back(status);
-  return statuses;
+  return {commit.change, Error::None, std::move(*statuses)};
 }
 
 std::vector<model::PlannedMember> CreateCall::planned(const membership::Commit& commit) {
@@ -187,7 +166,7 @@ Result<bool> create_at_once(const Environment& environment, const model::Plan& p
     tried = tx.has_address_index();
     if (!tried) return {};
     const Environment inside{environment.store, *unseen, environment.random, environment.clock, environment.config,
-                             environment.behaviour, &tx, environment.of_machines};
+                             environment.simulation, &tx, environment.of_machines};
     const auto link = make_embedded_link(inside);
     CreateCall call(inside, *link, plan, {});
     return carry_out(call, *link, attempt);

@@ -30,8 +30,6 @@ class CreateCall final : public Call {
  private:
   std::string why(Error status) const;     // the call fails; empty: a lower layer knows
   membership::Committed complete(const membership::Commit& commit);
-  Result<std::vector<Error>> bring_online(const membership::Commit& commit) const;
-  std::string first_up(const membership::Commit& commit) const;
   std::vector<model::PlannedMember> planned(const membership::Commit& commit);
 
   model::Plan plan_;

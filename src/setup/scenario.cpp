@@ -5,7 +5,6 @@
 #include "base/text.hpp"
 #include "membership/walk.hpp"
 #include "model/names.hpp"
-#include "model/state/objects/plan.hpp"
 
 namespace clus::setup {
 namespace {
@@ -77,43 +76,19 @@ Error rejoin(const config::Scenario& scenario, const std::string& node) {
   return go(membership::kCreateSteps.front(), [&](Phase step) { return look(scenario, node, step, over); }).status;
 }
 
-namespace {
-
-const config::ResourceFault& fault_of(const config::Scenario& scenario, const std::string& resource) {
-  static const config::ResourceFault kNone;
-  for (const std::string& entry : {fold_case(resource), std::string(kEvery)}) {
-    const auto fault = scenario.resources.find(entry);
-    if (fault != scenario.resources.end()) return fault->second;
+// An entry always yields the fault for its start: so it exempts its resource from the entry for all.
+faults::Simulation simulation_of(const config::Config& config) {
+  const config::Timeouts usual;
+  faults::Simulation simulation{config.timeouts.online_ms, config.timeouts.offline_ms};
+  for (const auto& [name, entry] : config.scenario.resources) {
+    auto& all = simulation.scenario;
+    all.push_back({.name = name, .step = faults::Step::Start, .delay_ms = entry.online_ms});
+    if (entry.status != Error::None)
+      all.push_back({.name = name, .step = faults::Step::Start, .nodes = {entry.nodes.begin(), entry.nodes.end()}, .status = entry.status});
+    if (entry.offline_ms) all.push_back({.name = name, .step = faults::Step::Stop, .delay_ms = entry.offline_ms});
   }
-  return kNone;
-}
-
-// A configuration may name the IPv6 addresses of a create as released versions did.
-std::string entry_of(const config::Scenario& scenario, const failover::Resource& resource) {
-  const bool is_core_ipv6 = resource.name.starts_with(model::kAddressResource) && same_folded(resource.type, "IPv6 Address");
-  if (!is_core_ipv6 || scenario.resources.contains(fold_case(resource.name))) return resource.name;
-  const std::string plain(model::kFormerIpv6Resource);
-  for (const std::string& former : {plain + resource.name.substr(model::kAddressResource.size()), plain})
-    if (scenario.resources.contains(fold_case(former))) return former;
-  return resource.name;
-}
-
-}  // namespace
-
-Error online(const config::Scenario& scenario, const std::string& resource, const std::string& node) {
-  const config::ResourceFault& fault = fault_of(scenario, resource);
-  return fault.nodes.empty() || fault.nodes.contains(model::name_key(node)) ? fault.status : Error::None;
-}
-
-failover::Outcome ResourceBehaviour::online(const failover::Resource& resource, const failover::Node& node) const {
-  const std::string entry = entry_of(config_.scenario, resource);
-  const auto& fault = fault_of(config_.scenario, entry);
-  return {setup::online(config_.scenario, entry, node.name), fault.online_ms.value_or(config_.timeouts.online_ms)};
-}
-
-failover::Outcome ResourceBehaviour::offline(const failover::Resource& resource, const failover::Node&) const {
-  const auto& fault = fault_of(config_.scenario, entry_of(config_.scenario, resource));
-  return {Error::None, fault.offline_ms.value_or(config_.timeouts.offline_ms)};
+  simulation.is_default = simulation.scenario.empty() && simulation.start_ms == usual.online_ms && simulation.stop_ms == usual.offline_ms;
+  return simulation;
 }
 
 }  // namespace clus::setup

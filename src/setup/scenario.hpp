@@ -8,7 +8,7 @@
 #include "base/clock.hpp"
 #include "base/cluster_types.hpp"
 #include "config/config.hpp"
-#include "failover/world.hpp"
+#include "faults/fault.hpp"
 
 namespace clus::setup {
 
@@ -40,18 +40,7 @@ class ScenarioRun {
 // What comes of a member that tries to join by itself once its time has come. Faults that happen once are over by then.
 Error rejoin(const config::Scenario& scenario, const std::string& node);
 
-// What comes of bringing a resource online on a node.
-Error online(const config::Scenario& scenario, const std::string& resource, const std::string& node);
-
-// The same with the time that it takes, for the planner.
-class ResourceBehaviour final : public failover::Behaviour {
- public:
-  explicit ResourceBehaviour(const config::Config& config) : config_(config) {}
-  failover::Outcome online(const failover::Resource& resource, const failover::Node& node) const override;
-  failover::Outcome offline(const failover::Resource& resource, const failover::Node& node) const override;
-
- private:
-  const config::Config& config_;
-};
+// Returns the times of resources, and the faults that the scenario has for them.
+faults::Simulation simulation_of(const config::Config& config);
 
 }  // namespace clus::setup

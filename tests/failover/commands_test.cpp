@@ -46,7 +46,7 @@ TEST_F(Command, start_of_a_resource_is_also_of_what_it_needs_and_of_nothing_else
 
 TEST_F(Command, stop_of_a_resource_is_also_of_all_that_need_it) {
   add_chain(S::Online);
-  EXPECT_EQ(stop(group_, 1, {}), Error::None);
+  EXPECT_EQ(stop(group_, 1, world_, {}), Error::None);
   play();
   EXPECT_EQ(states(), (States{S::Online, S::Offline, S::Offline, S::Online}));
   EXPECT_EQ(start(group_, 1, world_, {}), Error::None);
@@ -58,15 +58,15 @@ TEST_F(Command, stop_of_a_resource_leaves_those_that_have_another_one) {
   add("first", {}, S::Online);
   add("second", {}, S::Online);
   add("name", {{0, 1}}, S::Online);
-  EXPECT_EQ(stop(group_, 0, {}), Error::None);
+  EXPECT_EQ(stop(group_, 0, world_, {}), Error::None);
   EXPECT_EQ(wanted(), (std::vector<bool>{false, true, true}));
-  EXPECT_EQ(stop(group_, 1, {}), Error::None);
+  EXPECT_EQ(stop(group_, 1, world_, {}), Error::None);
   EXPECT_EQ(wanted(), (std::vector<bool>{false, false, false}));
 }
 
 TEST_F(Command, stop_of_a_group_holds_after_the_loss_of_its_node) {
   add_chain(S::Online);
-  stop(group_);
+  stop(group_, world_);
   play();
   node(1).up = false;
   play();
@@ -93,8 +93,8 @@ TEST_F(Command, start_begins_anew_with_what_has_failed) {
 TEST_F(Command, stop_never_reaches_the_quorum_resource) {
   add("a", {}, S::Online);
   add("witness", {}, S::Online).is_witness = true;
-  EXPECT_EQ(stop(group_, 1, {}), Error::InvalidOperationOnQuorum);
-  stop(group_);
+  EXPECT_EQ(stop(group_, 1, world_, {}), Error::InvalidOperationOnQuorum);
+  stop(group_, world_);
   EXPECT_EQ(wanted(), (std::vector<bool>{false, true}));
 }
 
@@ -154,7 +154,7 @@ class ResourceThatIs : public Command, public testing::WithParamInterface<Answer
 TEST_P(ResourceThatIs, takes_some_commands_and_no_others) {
   EXPECT_EQ(answer([&] { return start(group_, 0, world_, {}); }), GetParam().start);
   EXPECT_EQ(answer([&] { return start(group_, world_, {}); }), GetParam().start) << "with its group";
-  EXPECT_EQ(answer([&] { return stop(group_, 0, {}); }), GetParam().stop);
+  EXPECT_EQ(answer([&] { return stop(group_, 0, world_, {}); }), GetParam().stop);
   EXPECT_EQ(answer([&] { return fail(group_, 0, Error::GenFailure, world_); }), GetParam().fail);
   EXPECT_EQ(answer([&] { return restart(group_, 0, world_); }), GetParam().restart);
 }

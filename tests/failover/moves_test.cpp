@@ -16,7 +16,7 @@ TEST_F(Moves, begin_when_all_is_offline) {
   add("address", {}, S::Online);
   add("name", {{0}}, S::Online);
   offline_ms_ = 10;
-  group_.place.move(2);
+  group_.place.move(2, MoveReason::Command);
   play();
   EXPECT_EQ(states(), (States{S::Online, S::OfflinePending}));
   play_after(10);
@@ -29,7 +29,7 @@ TEST_F(Moves, begin_when_all_is_offline) {
 
 TEST_F(Moves, happen_at_once_when_nothing_runs) {
   add("a").wanted = false;
-  group_.place.move(3);
+  group_.place.move(3, MoveReason::Command);
   play();
   EXPECT_EQ(group_.place.owner(), 3u);
   EXPECT_EQ(states(), States{S::Offline});
@@ -38,7 +38,7 @@ TEST_F(Moves, happen_at_once_when_nothing_runs) {
 TEST_F(Moves, end_elsewhere_when_the_destination_has_gone) {
   add("a", {}, S::Online);
   offline_ms_ = 10;
-  group_.place.move(2);
+  group_.place.move(2, MoveReason::Command);
   play();
   node(2).up = false;
   play_after(10);
@@ -48,7 +48,7 @@ TEST_F(Moves, end_elsewhere_when_the_destination_has_gone) {
 TEST_F(Moves, are_given_up_when_no_node_takes_the_group) {
   add("a", {}, S::Online);
   node(2).paused = node(3).paused = true;
-  group_.place.move(kAnyNode);
+  group_.place.move(kAnyNode, MoveReason::Command);
   play();
   EXPECT_EQ(group_.place.owner(), 1u);
   EXPECT_EQ(group_.place.target(), 0u);
@@ -58,7 +58,7 @@ TEST_F(Moves, are_given_up_when_no_node_takes_the_group) {
 TEST_F(Moves, go_to_the_best_node_when_none_is_named) {
   add("a", {}, S::Online);
   group_.preferred = {1, 3};
-  group_.place.move(kAnyNode);
+  group_.place.move(kAnyNode, MoveReason::Command);
   play();
   EXPECT_EQ(group_.place.owner(), 3u);
 }
@@ -129,7 +129,7 @@ TEST_F(Moves, bring_back_what_they_had_stopped_when_no_node_is_left) {
   add("a", {}, S::Online);
   add("b", {{0}}, S::Online);
   offline_ms_ = 10;
-  group_.place.move(2);
+  group_.place.move(2, MoveReason::Command);
   node(1).paused = true;
   play();
   EXPECT_EQ(states(), (States{S::Online, S::OfflinePending}));
@@ -277,7 +277,7 @@ TEST_F(GroupOfALostNode, goes_on_to_where_it_was_moving_when_its_node_goes_down)
   add("a", {}, S::Online);
   offline_ms_ = 10;
   group_.preferred = {2};
-  group_.place.move(3);
+  group_.place.move(3, MoveReason::Command);
   play();
   node(1).up = false;
   play();

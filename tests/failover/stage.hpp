@@ -2,6 +2,7 @@
 // A group on a stage: three nodes, a clock, and resources that take the time and come to the end that a test says.
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <map>
 #include <string>
 #include <vector>
@@ -16,12 +17,12 @@ namespace clus::failover::test {
 
 using S = ResourceState;
 
-class Stage : public testing::Test, protected Behaviour {
+class Stage : public testing::Test, protected Mailbox {
  protected:
   Stage() {
     world_.now_ms = 1'000'000;
     world_.nodes = {{1, "N1", true, false}, {2, "N2", true, false}, {3, "N3", true, false}};
-    world_.behaviour = this;
+    world_.mailbox = this;
     group_.id = "g";
     group_.place = Place(1);
   }
@@ -41,11 +42,22 @@ class Stage : public testing::Test, protected Behaviour {
 
   // Of every resource, and of one on one node; the strongest said last.
   Millis online_ms_ = 0, offline_ms_ = 0;
+  bool answers_ = true;  // or else the test reports
   std::map<std::pair<std::string, NodeNumber>, Error> fails_;   // node 0: everywhere
 
   // ---- letting it play ----
 
-  void play() { advance(group_, world_); }
+  void play() {
+    advance(group_, world_);
+    for (const Resource& each : group_.resources) {
+      const auto coming = coming_.find(each.name);
+      if (coming != coming_.end() && each.order.is_open()) group_.due_ms = std::min(group_.due_ms, coming->second.first);
+    }
+  }
+  void report(const std::string& name, std::uint32_t order, Error status = Error::None) {
+    coming_[name] = {world_.now_ms, Report{order, status}};
+    play();
+  }
   void play_after(Millis ms) {
     world_.now_ms += ms;
     play();
@@ -66,14 +78,25 @@ class Stage : public testing::Test, protected Behaviour {
     return found;
   }
 
-  Outcome online(const Resource& resource, const Node& where) const override {
-    for (const NodeNumber number : {where.number, NodeNumber{0}})
-      if (const auto found = fails_.find({resource.name, number}); found != fails_.end())
-        return {found->second, online_ms_};
-    return {Error::None, online_ms_};
+  Error status_of_start(const Resource& resource) const {
+    for (const NodeNumber number : {resource.order.node, NodeNumber{0}})
+      if (const auto found = fails_.find({resource.name, number}); found != fails_.end()) return found->second;
+    return Error::None;
   }
-  Outcome offline(const Resource&, const Node&) const override { return {Error::None, offline_ms_}; }
+  void send(const Group&, const Resource& resource) override {
+    if (!answers_) return;
+    const Task task = resource.order.task;
+    const Millis delay_ms = task == Task::Start ? online_ms_ : task == Task::Stop ? offline_ms_ : 0;
+    coming_[resource.name] = {world_.now_ms + delay_ms,
+                              Report{resource.order.number, task == Task::Start ? status_of_start(resource) : Error::None}};
+  }
+  std::optional<Report> receive(const Group&, const Resource& resource) override {
+    const auto found = coming_.find(resource.name);
+    if (found == coming_.end() || found->second.first > world_.now_ms) return std::nullopt;
+    return coming_.extract(found).mapped().second;
+  }
 
+  std::map<std::string, std::pair<std::int64_t, Report>> coming_;
   Group group_;
   World world_;
 };

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "faults/fault.hpp"
 #include "model/cluster/attempt.hpp"
 #include "model/cluster/members.hpp"
 #include "model/cluster/outage.hpp"
@@ -125,9 +126,12 @@ class ModelTest : public testing::Test {
     return members;
   }
 
-  static std::vector<Error> all_online(const Plan& plan) {
-    return std::vector<Error>(plan.addresses.size() + (plan.name_resource == NameResource::None ? 0 : 1), Error::None);
+  // Returns a context in which resources of this name fail to start; "*": all do.
+  Context failing(const std::string& resource, Error status) {
+    simulation_ = {0, 0, {{.name = resource, .step = faults::Step::Start, .status = status}}, false};
+    return {store_, random_, clock_, &simulation_};
   }
+  faults::Simulation simulation_;
 
   // Reserves, forms and completes it.
   Plan make(const Plan& plan) { return make(plan, all_up(plan)); }
@@ -136,7 +140,7 @@ class ModelTest : public testing::Test {
     EXPECT_EQ(reservation.error(), Error::None);
     if (reservation) plan.given = std::move(reservation->given);
     EXPECT_EQ(form(context_, plan, members).error(), Error::None);
-    EXPECT_EQ(complete(context_, plan, members, all_online(plan)).error(), Error::None);
+    EXPECT_EQ(complete(context_, plan, members).error(), Error::None);
     return plan;
   }
 

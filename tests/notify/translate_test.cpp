@@ -378,7 +378,7 @@ TEST_F(NotifyTest, cluster_that_is_still_being_created_can_be_followed) {
   EXPECT_EQ(Follower::begin({inner(), plan.cluster_id, {}}).error(), Error::RpcServerUnavailable);
   EXPECT_EQ(model::form(context_, plan, all_up(plan)).error(), Error::None);
   auto follower = *Follower::begin({inner(), plan.cluster_id, {}});
-  EXPECT_EQ(model::complete(context_, plan, all_up(plan), all_online(plan)).error(), Error::None);
+  EXPECT_EQ(model::complete(context_, plan, all_up(plan)).error(), Error::None);
   const auto all = texts(told(*follower));
   EXPECT_EQ(std::count(all.begin(), all.end(), "GROUP_ADDED | cluster GROUP_ADDED: Cluster Group in N1"), 1);
   EXPECT_EQ(std::count(all.begin(), all.end(), "TYPE_ADDED | cluster TYPE_ADDED: Generic Service"), 1);

@@ -153,9 +153,9 @@ TEST_F(Evict, the_time_that_was_given_bounds_the_clean_up) {
 
 TEST_F(Evict, groups_come_online_elsewhere_as_the_configuration_says) {
   config_.timeouts.online_ms = 60'000;
-  const ResourceBehaviour behaviour(config_);
+  const faults::Simulation simulation = simulation_of(config_);
   Environment engine = environment();
-  engine.behaviour = &behaviour;
+  engine.simulation = &simulation;
   CreateRequest request;
   request.name = "WEB";
   request.nodes = {"N8", "N9"};

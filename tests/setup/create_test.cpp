@@ -144,8 +144,9 @@ TEST_F(Create, a_resource_that_does_not_come_online_is_a_warning) {
   const auto prefix = model::keys::run_resources(*id);
   const auto rows = inner().range({prefix, store::prefix_end(prefix)});
   ASSERT_EQ(rows->kvs.size(), 2u);
-  for (const auto& kv : rows->kvs)
-    EXPECT_EQ(model::decode(kv.value)->number(model::value::kStatus), 5007u) << "the name depends on its only address";
+  std::set<std::uint32_t> statuses;
+  for (const auto& kv : rows->kvs) statuses.insert(model::decode(kv.value)->number(model::value::kStatus));
+  EXPECT_EQ(statuses, (std::set{0u, 5007u})) << "the name waits for its only address";
 }
 
 TEST_F(Create, each_commit_that_the_store_refuses_fails_the_call_and_leaves_nothing) {

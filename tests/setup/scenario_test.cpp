@@ -152,35 +152,21 @@ TEST_P(Rejoin, of_a_member_by_itself) {
 
 INSTANTIATE_TEST_SUITE_P(rows, Rejoin, testing::ValuesIn(kRejoins), [](const auto& row) { return row.param.name; });
 
-TEST(Online, resource_fails_by_name_in_any_case_or_by_the_star) {
-  config::Scenario scenario;
-  scenario.resources["CLUSTER NAME"].status = Error::ResourceNotFound;
-  EXPECT_EQ(online(scenario, "Cluster Name", "N1"), Error::ResourceNotFound);
-  EXPECT_EQ(online(scenario, "Cluster IP Address", "N1"), Error::None);
-  scenario.resources["*"].status = Error::GenFailure;
-  EXPECT_EQ(online(scenario, "Cluster IP Address", "N1"), Error::GenFailure);
-  EXPECT_EQ(online(scenario, "Cluster Name", "N1"), Error::ResourceNotFound);
-}
-
-TEST(Online, resource_fails_on_the_nodes_that_are_named) {
-  config::Scenario scenario;
-  scenario.resources["DISK"] = {Error::GenFailure, {"N2"}, {}, {}};
-  EXPECT_EQ(online(scenario, "Disk", "n2.example.com"), Error::GenFailure);
-  EXPECT_EQ(online(scenario, "Disk", "N1"), Error::None);
-}
-
-TEST(Behaviour, of_a_resource_takes_its_own_time_or_that_of_all) {
+TEST(SimulationOf, has_the_times_and_a_fault_for_each_thing_that_an_entry_says) {
   config::Config config;
+  EXPECT_TRUE(simulation_of(config).is_default);
   config.timeouts.online_ms = 7;
-  config.timeouts.offline_ms = 3;
-  config.scenario.resources["SLOW"].online_ms = 500;
-  const ResourceBehaviour behaviour(config);
-  failover::Resource resource;
-  resource.name = "slow";
-  EXPECT_EQ(behaviour.online(resource, {1, "N1"}).delay_ms, 500);
-  EXPECT_EQ(behaviour.offline(resource, {1, "N1"}).delay_ms, 3);
-  resource.name = "other";
-  EXPECT_EQ(behaviour.online(resource, {1, "N1"}).delay_ms, 7);
+  EXPECT_FALSE(simulation_of(config).is_default);
+  config.scenario.resources["DISK"] = {Error::GenFailure, {"N2"}, 500, 3};
+  const faults::Simulation simulation = simulation_of(config);
+  EXPECT_EQ(simulation.start_ms, 7);
+  EXPECT_EQ(simulation.stop_ms, config.timeouts.offline_ms);
+  const auto effect = [&](faults::Step step, const char* node) {
+    return faults::effect_of(simulation.scenario, [&](const auto& fault) { return fault.step == step && fault.is_on(node); });
+  };
+  EXPECT_EQ(effect(faults::Step::Start, "n2.example.com"), (faults::Effect{500, Error::GenFailure}));
+  EXPECT_EQ(effect(faults::Step::Start, "N1"), faults::Effect{500});
+  EXPECT_EQ(effect(faults::Step::Stop, "N2"), faults::Effect{3});
 }
 
 }  // namespace

@@ -25,6 +25,7 @@
 #include "model/registry/registry.hpp"
 #include "model/resources/dependencies.hpp"
 #include "model/resources/resources.hpp"
+#include "model/state/faults/stored_faults.hpp"
 #include "model/state/objects/object_names.hpp"
 #include "model/state/objects/status.hpp"
 #include "model/state/nodes/witness.hpp"
@@ -41,24 +42,11 @@ constexpr int kActs = 40, kPeaceful = 3'000;
 
 bool is_starting(ResourceState state) { return state == ResourceState::OnlinePending; }
 
-// Every resource takes its time, and fails where it was struck.
-class Nature final : public failover::Behaviour {
- public:
-  failover::Outcome online(const failover::Resource& resource, const failover::Node& node) const override {
-    const bool fails = struck.contains({resource.id, 0}) || struck.contains({resource.id, node.number});
-    return {fails ? Error::GenFailure : Error::None, online_ms};
-  }
-  failover::Outcome offline(const failover::Resource&, const failover::Node&) const override { return {Error::None, offline_ms}; }
-
-  std::set<std::pair<std::string, NodeNumber>> struck;    // node 0: everywhere
-  Millis online_ms = 1, offline_ms = 1;                   // never nothing: what happens is to be seen
-};
-
 class GroupsRun {
  public:
   GroupsRun(std::uint64_t seed, bool tracing) : world_(seed, tracing) {
-    nature_.online_ms = world_.random.between(1, 50);
-    nature_.offline_ms = world_.random.between(1, 50);
+    pace_.start_ms = world_.random.between(1, 50);
+    pace_.stop_ms = world_.random.between(1, 50);   // never nothing: what happens is to be seen
     world_.store.fault_percent = 0;
     form(2 + world_.random.below(3));
     (void)see();
@@ -76,7 +64,7 @@ class GroupsRun {
   }
 
  private:
-  model::Context context() { return {world_.store, world_.random, world_.clock, &nature_}; }
+  model::Context context() { return {world_.store, world_.random, world_.clock, &pace_}; }
 
   // ---- the cluster ------------------------------------------------------------------------------------------------------
 
@@ -93,7 +81,7 @@ class GroupsRun {
     nodes_ = static_cast<NodeNumber>(nodes);
     world_.check(static_cast<bool>(model::reserve(context(), plan)), "no cluster to begin with");
     world_.check(static_cast<bool>(model::form(context(), plan, members)), "no cluster to begin with");
-    world_.check(static_cast<bool>(model::complete(context(), plan, members, {})), "no cluster to begin with");
+    world_.check(static_cast<bool>(model::complete(context(), plan, members)), "no cluster to begin with");
     groups_.push_back(core_group());
     for (int i = 0; i < 3; ++i) make_group();
     for (int i = 0; i < 6; ++i) make_resource();
@@ -247,7 +235,7 @@ class GroupsRun {
     const std::string& witness = any(witnesses_);
     switch (world_.random.below(5)) {
       case 0: return set_value("Quorum", "Resource", text_of(world_.random.chance(50) ? witness : std::string()));
-      case 1: nature_.struck.emplace(witness, world_.random.chance(50) ? 0 : any_node()); [[fallthrough]];
+      case 1: strike(witness); [[fallthrough]];
       case 2:
         failed_ = witness;
         return said("fail " + witness, model::fail_resource(context(), id_, witness, Error::GenFailure));
@@ -346,8 +334,21 @@ class GroupsRun {
   }
   void strike() {
     if (resources_.empty()) return;
-    if (world_.random.chance(30)) nature_.struck.clear();
-    else nature_.struck.emplace(any(resources_), world_.random.chance(50) ? 0 : any_node());
+    if (world_.random.chance(30)) set_faults({});
+    else strike(any(resources_));
+  }
+  void strike(const std::string& resource) {
+    faults::Fault fault{.id = resource, .step = faults::Step::Start, .status = Error::GenFailure};
+    if (world_.random.chance(50)) fault.nodes = {"N" + std::to_string(any_node())};
+    struck_.push_back(fault);
+    set_faults(struck_);
+  }
+  void set_faults(std::vector<faults::Fault> all) {
+    struck_ = std::move(all);
+    said("faults are set", model::run(context(), {model::keys::seq(id_)}, [&](model::Transaction& tx) -> Status {
+      model::StoredFaults(tx, id_).replace(struck_);
+      return {};
+    }));
   }
 
   void wait_for_a_group() {
@@ -529,9 +530,7 @@ class GroupsRun {
     world_.check(world.find(group.place.owner()) != nullptr, group.name + " is on a node that is not there");
     if (old.place.state() == failover::Place::State::Lost || !world.is_up(old.place.owner())) return;
     for (const auto& each : old.resources) {
-      const bool ends = each.state == ResourceState::OfflinePending && each.due_ms <= world_.clock.now();
-      const bool ran_out = each.due_ms != 0 && each.due_ms <= world_.clock.now();
-      world_.check(!is_active(each.state) || ends || ran_out || each.id == failed_, each.name + " runs on two nodes");
+      world_.check(!is_active(each.state) || each.order.is_open() || each.id == failed_, each.name + " runs on two nodes");
     }
     for (const auto& each : group.resources)
       world_.check(each.state != ResourceState::Online, each.name + " is online at once where it has come to");
@@ -541,7 +540,7 @@ class GroupsRun {
 
   void calm_down() {
     world_.store.fault_percent = 0;
-    nature_.struck.clear();
+    set_faults({});
     (void)model::restore_quorum(context(), id_);       // first: without quorum no node is resumed
     const unsigned resumed = world_.random.chance(50) ? 100 : 50;
     for (NodeNumber node = 1; node <= nodes_; ++node)
@@ -637,7 +636,8 @@ class GroupsRun {
   }
 
   World world_;
-  Nature nature_;
+  faults::Simulation pace_;
+  std::vector<faults::Fault> struck_;
   SceneSeen scene_;
   std::pair<std::uint64_t, std::size_t> seen_at_;
   std::string id_, failed_;        // the cluster; the resource that has been made to fail in this act

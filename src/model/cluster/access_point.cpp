@@ -72,7 +72,7 @@ Status check_name_resource(Transaction& tx, const Plan& plan) {
 }
 
 void add_name_resource(Transaction& tx, const Plan& plan) {
-  write_offline_resources(tx, plan);
+  write_resources(tx, plan);
   std::vector<std::string> ids = plan.address_ids;
   if (!ids.empty()) DependencyGraph(tx, plan.cluster_id, kResourceDependencies).set(plan.name_resource_id, {ids});
   ids.push_back(plan.name_resource_id);

@@ -4,6 +4,7 @@
 
 #include "base/cause.hpp"
 #include "membership/quorum.hpp"
+#include "model/hosting/first_start.hpp"
 #include "model/keys.hpp"
 #include "model/state/addresses/addresses.hpp"
 #include "model/state/nodes/machines.hpp"
@@ -183,16 +184,27 @@ void give_votes(Transaction& tx, std::map<std::string, Record>& rows) {
   }
 }
 
+// A name that waits for its addresses has the status of the first one.
+std::vector<Error> statuses_in(const failover::Group& core) {
+  std::vector<Error> statuses;
+  for (const failover::Resource& each : core.resources) {
+    const bool waits = each.state == ResourceState::Offline && !statuses.empty();
+    statuses.push_back(waits ? statuses.front() : each.status);
+  }
+  return statuses;
+}
+
 }  // namespace
 
-Status complete(Context context, const Plan& plan, const std::vector<PlannedMember>& members,
-                const std::vector<Error>& statuses) {
+Result<std::vector<Error>> complete(Context context, const Plan& plan, const std::vector<PlannedMember>& members) {
   const auto numbers = number_members(members);
-  return run(context, {keys::seq(plan.cluster_id)}, [&](Transaction& tx) -> Status {
+  std::vector<Error> statuses;
+  const Status completed = run(context, {keys::seq(plan.cluster_id)}, [&](Transaction& tx) -> Status {
     if (!tx.read(keys::attempt(plan.attempt_id))) return Error::Aborted;
     std::map<std::string, Record> rows;
     for (auto& [key, row] : tx.list(keys::run_nodes(plan.cluster_id))) rows.emplace(key, std::move(row));
     std::uint32_t owner = 0, up = 0;
+    std::vector<failover::Node> nodes;
     for (const auto& member : members) {
       const std::uint32_t number = numbers.at(member.node);
       const auto row = rows.find(keys::run_node(plan.cluster_id, number));
@@ -201,7 +213,8 @@ Status complete(Context context, const Plan& plan, const std::vector<PlannedMemb
       if (has_changed) set_state(row->second, member.state, member.due_ms);
       if (plan.of_machines) go_by_machine(tx, plan.nodes[member.node], row->second);
       if (has_changed || plan.of_machines) tx.write(row->first, row->second);
-      if (state_of(row->second) == NodeState::Up && up++ == 0) owner = number;
+      nodes.push_back({number, plan.nodes[member.node], state_of(row->second) == NodeState::Up});
+      if (nodes.back().up && up++ == 0) owner = number;
     }
     if (plan.of_machines && !members.empty() && up < membership::majority_of(static_cast<std::uint32_t>(plan.nodes.size())))
       return cause::keep(Error::NodeUnreachable, "Machines were lost while the cluster was formed. The others are no majority.");
@@ -209,17 +222,22 @@ Status complete(Context context, const Plan& plan, const std::vector<PlannedMemb
     write_root(tx, plan);
     write_types(tx, plan);
     write_groups(tx, plan, owner);
-    write_disks(tx, plan, owner);
-    write_resources(tx, plan, statuses);
+    write_disks(tx, plan);
+    write_resources(tx, plan);
+    write_name_dependency(tx, plan);
     if (numbers.size() < plan.nodes.size()) {
       release_others(tx, plan, numbers);
       forget_addresses(tx, plan.cluster_id);
       write_holders(tx, planned_holders(plan, plan.given, [&](std::size_t node) { return !numbers.contains(node); }));
     }
+    if (!plan.disks.empty()) start_new_group(tx, context, plan.cluster_id, plan.storage_group_id, nodes);
+    statuses = statuses_in(start_new_group(tx, context, plan.cluster_id, plan.core_group_id, std::move(nodes)));
     set_stage(tx, plan.cluster_id, Stage::Complete);
     tx.erase(keys::attempt(plan.attempt_id));
     return {};
   }, {{keys::cluster(plan.cluster_id), keys::attempt(plan.attempt_id)}, {keys::run_nodes(plan.cluster_id)}});
+  if (!completed) return completed.error();
+  return statuses;
 }
 
 void undo_create(Transaction& tx, const std::string& attempt_id, const std::string& cluster_id) {

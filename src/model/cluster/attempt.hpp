@@ -31,11 +31,9 @@ struct PlannedMember {
 };
 Status form(Context context, const Plan& plan, const std::vector<PlannedMember>& members);
 
-// `statuses`: what came of bringing each address resource, then the name resource, online. `members` as at form(); only
-// those whose state has changed since need to be among them, unless they are machines. NodeUnreachable: no majority of
-// these has an alive key.
-Status complete(Context context, const Plan& plan, const std::vector<PlannedMember>& members,
-                const std::vector<Error>& statuses);
+// Brings the resources online, and returns what came of each address, then of the name. `members` as at form(), in their
+// present states. NodeUnreachable: they are machines, and no majority of them has an alive key.
+Result<std::vector<Error>> complete(Context context, const Plan& plan, const std::vector<PlannedMember>& members);
 
 // Everything of the attempt is gone: nodes free, name free, no cluster. None also when there is no such attempt.
 Status undo_create(Context context, const std::string& attempt_id, const std::string& cluster_id);

@@ -1,6 +1,7 @@
 #include "model/cluster/machine_nodes.hpp"
 
 #include "model/hosting/hosting.hpp"
+#include "model/hosting/settle.hpp"
 #include "model/hosting/voters.hpp"
 #include "model/keys.hpp"
 #include "model/state/nodes/machines.hpp"

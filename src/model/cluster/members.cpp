@@ -5,6 +5,7 @@
 #include "model/cluster/node_numbers.hpp"
 #include "model/groups/owners.hpp"
 #include "model/hosting/hosting.hpp"
+#include "model/hosting/settle.hpp"
 #include "model/hosting/voters.hpp"
 #include "model/keys.hpp"
 #include "model/names.hpp"

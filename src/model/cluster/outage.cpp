@@ -1,6 +1,6 @@
 #include "model/cluster/outage.hpp"
 
-#include "model/hosting/hosting.hpp"
+#include "model/hosting/settle.hpp"
 #include "model/hosting/voters.hpp"
 #include "model/keys.hpp"
 #include "model/state/groups/clock_steps.hpp"
@@ -53,6 +53,7 @@ Status set_states(Transaction& tx, const std::string& cluster_id, const std::vec
 }  // namespace
 
 Status settle(Context context, const std::string& cluster_id, std::int64_t again_ms, const Rejoin& rejoin) {
+  context.only_looks = true;
   const Status nodes = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     if (!standing_cluster(tx, cluster_id)) return {};
     const auto come = settle_nodes(tx, cluster_id, context.clock.now(), again_ms, rejoin);

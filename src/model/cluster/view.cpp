@@ -104,7 +104,7 @@ Result<ClusterView> decode_view(const std::string& cluster_id, const store::TxnR
   if (found(0).empty()) return view;
   const auto cluster = decode(found(0)[0].value);
   if (!cluster) return Error::DatabaseCorrupt;
-  const auto stage = static_cast<Stage>(cluster->number(value::kStage));
+  const Stage stage = stage_of(*cluster);
   view.complete = stage == Stage::Complete;
   view.of_machines = cluster->number(value::kOfMachines) != 0;
   view.created_ms = static_cast<std::int64_t>(cluster->big(value::kCreated));

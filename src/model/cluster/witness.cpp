@@ -5,6 +5,7 @@
 #include "failover/candidates.hpp"
 #include "failover/needs.hpp"
 #include "model/hosting/hosting.hpp"
+#include "model/hosting/settle.hpp"
 #include "model/hosting/voters.hpp"
 #include "model/keys.hpp"
 #include "model/state/nodes/node_rows.hpp"

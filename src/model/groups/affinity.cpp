@@ -4,6 +4,7 @@
 
 #include "base/contains.hpp"
 #include "model/hosting/hosting.hpp"
+#include "model/hosting/settle.hpp"
 #include "model/keys.hpp"
 #include "model/state/groups/affinities.hpp"
 #include "model/state/objects/object_names.hpp"

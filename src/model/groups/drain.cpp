@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "model/hosting/hosting.hpp"
+#include "model/hosting/settle.hpp"
 #include "model/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/node_rows.hpp"

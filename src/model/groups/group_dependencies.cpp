@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "model/hosting/hosting.hpp"
+#include "model/hosting/settle.hpp"
 #include "model/keys.hpp"
 #include "model/look.hpp"
 #include "model/names.hpp"

@@ -4,6 +4,7 @@
 
 #include "model/groups/affinity.hpp"
 #include "model/hosting/hosting.hpp"
+#include "model/hosting/settle.hpp"
 #include "model/keys.hpp"
 #include "model/state/objects/common_properties.hpp"
 #include "model/state/groups/group_graph.hpp"

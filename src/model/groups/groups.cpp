@@ -1,5 +1,6 @@
 #include "model/groups/groups.hpp"
 
+#include "base/cause.hpp"
 #include "model/groups/affinity.hpp"
 #include "model/groups/group_sets.hpp"
 #include "model/hosting/hosting.hpp"
@@ -99,21 +100,30 @@ Result<std::string> create_group(Context context, const std::string& cluster_id,
 
 namespace {
 
+// Resources that may run are terminated first. If that takes its time or fails, they are left on their way.
 Status remove_group(Context context, const std::string& cluster_id, const std::string& id, bool with_resources) {
-  return change_group(context, cluster_id, id, [&](Transaction& tx, Hosting& hosting, Group& group) -> Status {
+  bool still_runs = false;
+  const Status done = change_group(context, cluster_id, id, [&](Transaction& tx, Hosting& hosting, Group& group) -> Status {
     const auto key = tx.read(keys::reg_group(cluster_id, id));
     const std::uint32_t type = key ? key->number("GroupType") : 0;
     if (type == kGroupTypeCore || type == kGroupTypeStorage) return Error::CoreResource;
     if (type == kGroupTypeSharedVolume) return Error::UseSharedVolumesApi;
     if (!group.resources.empty() && !with_resources) return Error::DirNotEmpty;
-    for (const auto& resource : group.resources) {
-      if (is_witness(tx, cluster_id, resource.id)) return Error::QuorumResource;
-      erase_resource(tx, cluster_id, resource.id);
+    for (const auto& resource : group.resources)
+      if (resource.is_witness) return Error::QuorumResource;
+    if (failover::is_active(group)) {
+      failover::terminate(group, hosting.world());
+      hosting.advance(group);
     }
+    still_runs = failover::is_active(group);
+    if (still_runs) return {};
+    for (const auto& resource : group.resources) erase_resource(tx, cluster_id, resource.id);
     if (!group.resources.empty()) touch_holder(tx, cluster_id, ObjectKind::Resource);
     erase_group(tx, hosting, cluster_id, id);
     return {};
   });
+  if (!done || !still_runs) return done;
+  return cause::keep(Error::InvalidState, "A resource of the group is not terminated yet. Delete the group when it is offline.");
 }
 
 }  // namespace
@@ -141,7 +151,7 @@ Status online_group(Context context, const std::string& cluster_id, const std::s
 Status offline_group(Context context, const std::string& cluster_id, const std::string& id) {
   return begin(context, cluster_id, id, [&](Transaction& tx, Hosting& hosting, Group& group) -> Error {
     if (is_special_group(tx, cluster_id, id)) return refusal::kSpecialGroup;
-    failover::stop(group);
+    failover::stop(group, hosting.world());
     hosting.advance(group);
     return failover::outcome(group, hosting.world());
   });
@@ -164,7 +174,8 @@ Status move_group(Context context, const std::string& cluster_id, const std::str
     const Error refused = failover::move(group, hosting.world(), to);
     if (refused != Error::None || !group.place.is_moving()) return refused;
     hosting.advance(group);
-    return group.place.is_moving() ? Error::IoPending : Error::None;
+    if (group.place.is_moving()) return Error::IoPending;
+    return group.place.state() == failover::Place::State::Staying && failover::is_stuck(group) ? Error::ResourceFailed : Error::None;
   });
 }
 

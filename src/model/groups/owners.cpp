@@ -5,6 +5,7 @@
 
 #include "base/contains.hpp"
 #include "model/hosting/hosting.hpp"
+#include "model/hosting/settle.hpp"
 #include "model/keys.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"

@@ -1,13 +1,14 @@
 #pragma once
-// Groups as they run: read for the planner of src/failover, advanced, and written back with their place on the agenda.
-#include <functional>
+// Groups as they run in their cluster: what the planner of src/failover is told of the world, what follows for other groups
+// when one has advanced, and which groups an event puts on the agenda.
 #include <map>
 #include <optional>
 #include <set>
 #include <string>
 
 #include "failover/planner.hpp"
-#include "model/state/addresses/address_resources.hpp"
+#include "model/hosting/dispatch.hpp"
+#include "model/hosting/group_store.hpp"
 #include "model/state/groups/affinities.hpp"
 #include "model/state/groups/agenda.hpp"
 #include "model/state/nodes/quorum.hpp"
@@ -32,10 +33,11 @@ class Hosting {
   Hosting& operator=(const Hosting&) = delete;
 
   // Nothing: there is no such group.
-  std::optional<failover::Group> load(const std::string& group_id);
+  std::optional<failover::Group> load(const std::string& group_id) { return groups_.load(group_id); }
   Result<HostedResource> load_resource_with_group(const std::string& resource_id);   // refusal::kResourceGone
 
   const failover::World& world() const { return world_; }
+  Dispatch& dispatch() { return dispatch_; }
 
   // Returns whether the owner of the group runs one of its anti-affinity class, and the cluster forbids that.
   bool is_barred_by_rival(const failover::Group& group);
@@ -73,18 +75,6 @@ class Hosting {
   void forget(const std::string& group_id);
 
  private:
-  // The behaviour of the configuration, and that an address which cannot work does not come online.
-  class Checked final : public failover::Behaviour {
-   public:
-    explicit Checked(Hosting& hosting) : hosting_(hosting) {}
-    failover::Outcome online(const failover::Resource& resource, const failover::Node& node) const override;
-    failover::Outcome offline(const failover::Resource& resource, const failover::Node& node) const override;
-
-   private:
-    Hosting& hosting_;
-  };
-  bool has_online(const AddressHolder& holder) const;
-
   void advance_entries(const std::vector<std::string>& entries);
   void set_back(const std::string& group_id);
   void look_soon(const std::string& row_key, Record& row);
@@ -92,18 +82,10 @@ class Hosting {
   bool waits(const std::string& row_key, const Record& row);
   template <class Event>
   void for_each_place(Event&& event);
-  void foresee(const std::vector<std::string>& resources);
-  failover::Resource load_resource(const std::string& id);
-  void find_needs(failover::Group& group);
-  static void find_lacks(failover::Group& group);
+  void leave_simulation(Record& row, const std::string& group_id) const;
   std::vector<failover::Node> read_nodes();
   std::size_t load_of(failover::NodeNumber node);
 
-  // Both return whether the group has come online, or is so no longer.
-  bool save(const failover::Group& before, const failover::Group& group);
-  bool save_row(const failover::Group& group, GroupState was);
-  void save_row(const failover::Resource& resource, ResourceState before);
-  void save_wishes(const failover::Group& before, const failover::Group& group);
   void react(const failover::Group& before, const failover::Group& group);
   void tell_related(const failover::Group& before, const failover::Group& group);
 
@@ -111,25 +93,13 @@ class Hosting {
   const Context context_;
   const std::string cluster_id_;
   failover::World world_;
-  const Checked checked_{*this};
-  AddressResources addresses_;
-  const failover::Group* advancing_ = nullptr;                   // its resources are ahead of their rows
+  Dispatch dispatch_;
+  GroupStore groups_;
   bool has_followed_ = false;                                    // so all groups stand on the agenda for this moment
-  std::map<std::string, failover::Group> as_stored_;             // of those that have been loaded
   StartOrders orders_;
   Affinities affinities_;
   Agenda agenda_;
   std::optional<std::map<failover::NodeNumber, std::size_t>> loads_;
 };
-
-// Everything that is due on the agenda, one moment after the other, as if somebody had looked all the time.
-Status settle_groups(Context context, const std::string& cluster_id);
-
-// The same after something that has been done, which stays done. What cannot be settled now stays due: the disk is full, or
-// memory is short.
-Status and_settle(Status done, Context context, const std::string& cluster_id);
-
-// Changes a complete cluster in what its groups wait for: `body`, then whoever may start.
-Status change_conditions(Context context, const std::string& cluster_id, const std::function<Status(Transaction&, Hosting&)>& body);
 
 }  // namespace clus::model

@@ -14,13 +14,13 @@ namespace clus::model {
 namespace {
 
 // The node that is up and has the resource work, the owner of its group before others; 0: none.
-failover::NodeNumber where_it_works(Transaction& tx, const Hosting& hosting, const std::string& cluster_id,
+failover::NodeNumber where_it_works(Transaction& tx, Hosting& hosting, const std::string& cluster_id,
                                     const HostedResource& chosen) {
   failover::NodeNumber found = 0;
   for (const failover::Node& node : hosting.world().nodes) {
     const auto row = tx.read(keys::run_node(cluster_id, node.number));
     if (!row || state_of(*row) != NodeState::Up || !failover::can_run_on(chosen.resource(), node.number)) continue;
-    if (hosting.world().behaviour->online(chosen.resource(), node).status != Error::None) continue;
+    if (!hosting.dispatch().try_out(chosen.group, chosen.resource(), node)) continue;
     if (found == 0 || node.number == chosen.group.place.owner()) found = node.number;
   }
   return found;

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "base/text.hpp"
-#include "model/hosting/hosting.hpp"
+#include "model/hosting/settle.hpp"
 #include "model/keys.hpp"
 #include "model/registry/implied.hpp"
 #include "model/registry/tree.hpp"

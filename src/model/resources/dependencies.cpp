@@ -6,6 +6,7 @@
 
 #include "base/contains.hpp"
 #include "model/hosting/hosting.hpp"
+#include "model/hosting/settle.hpp"
 #include "model/keys.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/objects/object_names.hpp"

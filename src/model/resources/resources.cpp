@@ -111,11 +111,10 @@ Result<std::string> create_resource(Context context, const std::string& cluster_
 
 Status delete_resource(Context context, const std::string& cluster_id, const std::string& id) {
   return change_resource(context, cluster_id, id, [&](Transaction& tx, Hosting& hosting, HostedResource& member) {
-    const ResourceState state = member.resource().state;
     if (is_core(tx, cluster_id, id)) return Error::CoreResource;
     if (is_witness(tx, cluster_id, id)) return Error::QuorumResource;
     if (is_shared_volume(tx, cluster_id, id)) return Error::UseSharedVolumesApi;
-    if (state != ResourceState::Offline && state != ResourceState::Failed) return Error::InvalidState;
+    if (failover::is_active(member.resource())) return Error::InvalidState;
     for (std::size_t i = 0; i < member.group.resources.size(); ++i)
       if (i != member.at && failover::with_needs(member.group, i).contains(member.at)) return Error::DependentExists;
     erase_resource(tx, cluster_id, id);
@@ -139,7 +138,7 @@ Status online_resource(Context context, const std::string& cluster_id, const std
 
 Status offline_resource(Context context, const std::string& cluster_id, const std::string& id, const Wish& wish) {
   return change_resource(context, cluster_id, id, [&](Transaction&, Hosting& hosting, HostedResource& member) {
-    const Error refused = failover::stop(member.group, member.at, wish);
+    const Error refused = failover::stop(member.group, member.at, hosting.world(), wish);
     if (refused != Error::None) return refused;
     hosting.advance(member.group);
     return failover::outcome_of_stop(member.group, member.at);
@@ -185,7 +184,7 @@ Status change_resource_group(Context context, const std::string& cluster_id, con
     if (group_key->number("GroupType") == kGroupTypeStorage && is_witness(tx, cluster_id, id)) return refusal::kNotInThisGroup;
     const failover::NodeNumber there = target->place.owner();
     if (source.place.owner() != there) {
-      if (any([](const Resource& each) { return failover::is_active(each.state); })) return Error::ResourceOnline;
+      if (any([](const Resource& each) { return failover::is_active(each); })) return Error::ResourceOnline;
       if (any([&](const Resource& each) { return !failover::can_run_on(each, there); })) return Error::HostNodeNotResourceOwner;
       return Error::HostNodeNotGroupOwner;
     }

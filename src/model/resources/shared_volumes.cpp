@@ -7,6 +7,7 @@
 #include "failover/needs.hpp"
 #include "model/groups/groups.hpp"
 #include "model/hosting/hosting.hpp"
+#include "model/hosting/settle.hpp"
 #include "model/keys.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"

@@ -7,10 +7,27 @@
 #include "model/state/objects/objects.hpp"
 
 namespace clus::model {
+namespace {
+
+constexpr char kHasRunners[] = "HasRunners";
+
+}  // namespace
+
+Stage stage_of(const Record& cluster) {
+  const auto stage = static_cast<Stage>(cluster.number(value::kStage));
+  return stage == Stage::Formed && cluster.number(kHasRunners) != 0 ? Stage::Complete : stage;
+}
+
+bool close_to_released_libraries(Record& cluster) {
+  if (cluster.number(kHasRunners) != 0) return false;
+  cluster.set_number(value::kStage, static_cast<std::uint32_t>(Stage::Formed));
+  cluster.set_number(kHasRunners, 1);
+  return true;
+}
 
 Result<Record> standing_cluster(Transaction& tx, const std::string& cluster_id) {
   auto cluster = tx.read(keys::cluster(cluster_id));
-  const auto stage = cluster ? static_cast<Stage>(cluster->number(value::kStage)) : Stage::Condemned;
+  const auto stage = cluster ? stage_of(*cluster) : Stage::Condemned;
   if (stage == Stage::Complete) return std::move(*cluster);
   return stage == Stage::Formed ? Error::InvalidState : Error::RpcServerUnavailable;
 }
@@ -22,7 +39,7 @@ Result<Record> complete_cluster(Transaction& tx, const std::string& cluster_id) 
 }
 
 bool is_seen(const Record& cluster) {
-  const auto stage = static_cast<Stage>(cluster.number(value::kStage));
+  const Stage stage = stage_of(cluster);
   return stage == Stage::Formed || stage == Stage::Complete;
 }
 

@@ -10,6 +10,14 @@ namespace clus::model {
 // How far a cluster has come; the value of `Stage`.
 enum class Stage : std::uint32_t { Reserved = 1, Formed = 2, Complete = 3, Condemned = 4 };
 
+Stage stage_of(const Record& cluster);
+
+// Released libraries declare a pending resource online when its time has come, and start what is wanted. They must not do
+// that to a resource that really runs. They read a cluster whose `Stage` is Formed, but neither change nor advance it. So
+// this changes the row of a complete cluster to that stage, with a mark that only later libraries know. Returns whether
+// the row has changed.
+bool close_to_released_libraries(Record& cluster);
+
 // What a row of attempts/ is about; the value of `Kind`.
 enum class AttemptKind : std::uint32_t { Create = 1, Add = 2, Destroy = 3 };
 

@@ -274,7 +274,7 @@ TEST_F(CreateFaults, of_an_address_that_another_cluster_has_are_a_warning) {
   EXPECT_EQ(end("Cluster IP Address").severity, kWarning);
   EXPECT_EQ(end("Cluster IP Address 10.0.0.0").status, DWORD{ERROR_SUCCESS}) << "a leased one is nobody else's";
   EXPECT_EQ(recorder.end_of(ClusterSetupPhaseCreateNetworkName).status, DWORD{ERROR_SUCCESS}) << "it has another address";
-  EXPECT_NE(log_text().find("10.0.0.10 is in use by cluster C1"), std::string::npos) << log_text();
+  EXPECT_NE(log_text().find(R"(10.0.0.10 is in use by resource "Cluster IP Address" of cluster C1)"), std::string::npos) << log_text();
 
   ASSERT_EQ(destroy(cluster), DWORD{ERROR_SUCCESS});
   Recorder later;

@@ -121,7 +121,7 @@ TEST_F(AttemptTest, complete_takes_over_what_became_of_the_members_since) {
   const Plan plan = two();
   ASSERT_TRUE(reserve(context_, plan));
   ASSERT_TRUE(form(context_, plan, {{0, NodeState::Up, 0}, {1, NodeState::Joining, 500}}));
-  ASSERT_TRUE(complete(context_, plan, {{0, NodeState::Up, 0}, {1, NodeState::Down, 700}}, all_online(plan)));
+  ASSERT_TRUE(complete(context_, plan, {{0, NodeState::Up, 0}, {1, NodeState::Down, 700}}));
   EXPECT_EQ(members_of(plan), "1 N1 Up, 2 N2 Down");
   EXPECT_EQ(view_of(plan).next_due_ms, 700);
 }
@@ -135,12 +135,13 @@ TEST_F(AttemptTest, resource_that_failed_keeps_its_status) {
   const Plan plan = two();
   ASSERT_TRUE(reserve(context_, plan));
   ASSERT_TRUE(form(context_, plan, all_up(plan)));
-  ASSERT_TRUE(complete(context_, plan, all_up(plan), {Error::ResourceNotFound, Error::None}));
+  const auto statuses = complete(failing("Cluster IP Address", Error::ResourceNotFound), plan, all_up(plan));
+  EXPECT_EQ(*statuses, std::vector(2, Error::ResourceNotFound)) << "the name waits for it";
   const auto address = read(keys::run_resource(plan.cluster_id, plan.address_ids[0]));
   EXPECT_EQ(address->number(value::kState), static_cast<std::uint32_t>(ResourceState::Failed));
   EXPECT_EQ(address->number(value::kStatus), 5007u);
   const auto name = read(keys::run_resource(plan.cluster_id, plan.name_resource_id));
-  EXPECT_EQ(name->number(value::kState), static_cast<std::uint32_t>(ResourceState::Online));
+  EXPECT_EQ(name->number(value::kState), static_cast<std::uint32_t>(ResourceState::Offline));
 }
 
 // ---- whole or absent ----------------------------------------------------------------------------------------------
@@ -150,7 +151,7 @@ class EachCommit : public AttemptTest {
   std::vector<std::function<Status()>> commits_of(const Plan& plan) {
     return {[&] { return Status(reserve(context_, plan).error()); },
             [&] { return form(context_, plan, all_up(plan)); },
-            [&] { return complete(context_, plan, all_up(plan), all_online(plan)); },
+            [&] { return Status(complete(context_, plan, all_up(plan)).error()); },
             [&] { return undo_create(context_, plan.attempt_id, plan.cluster_id); }};
   }
 };
@@ -200,7 +201,7 @@ TEST_F(AttemptTest, undone_attempt_can_neither_form_nor_complete) {
   ASSERT_TRUE(reserve(context_, plan));
   ASSERT_TRUE(undo_create(context_, plan.attempt_id, plan.cluster_id));
   EXPECT_EQ(form(context_, plan, all_up(plan)).error(), Error::Aborted);
-  EXPECT_EQ(complete(context_, plan, all_up(plan), all_online(plan)).error(), Error::Aborted);
+  EXPECT_EQ(complete(context_, plan, all_up(plan)).error(), Error::Aborted);
   EXPECT_TRUE(everything().empty());
 }
 
@@ -209,7 +210,7 @@ TEST_F(AttemptTest, formed_attempt_undone_by_another_cannot_complete) {
   ASSERT_TRUE(reserve(context_, plan));
   ASSERT_TRUE(form(context_, plan, all_up(plan)));
   ASSERT_TRUE(undo_create(context_, plan.attempt_id, plan.cluster_id));
-  EXPECT_EQ(complete(context_, plan, all_up(plan), all_online(plan)).error(), Error::Aborted);
+  EXPECT_EQ(complete(context_, plan, all_up(plan)).error(), Error::Aborted);
   EXPECT_TRUE(everything().empty());
 }
 

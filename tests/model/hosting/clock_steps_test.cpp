@@ -1,20 +1,11 @@
 // What is under way goes on when the clock of the machine is set back.
 #include "../fixture.hpp"
-#include "failover/world.hpp"
 #include "model/groups/groups.hpp"
 #include "model/resources/resources.hpp"
 #include "model/state/objects/status.hpp"
 
 namespace clus::model::test {
 namespace {
-
-class SlowToStart final : public failover::Behaviour {
- public:
-  failover::Outcome online(const failover::Resource&, const failover::Node&) const override {
-    return {Error::None, 50};
-  }
-  failover::Outcome offline(const failover::Resource&, const failover::Node&) const override { return {}; }
-};
 
 class ClockSetBack : public ModelTest {
  protected:
@@ -26,14 +17,14 @@ class ClockSetBack : public ModelTest {
     group_ = *create_group(slow(), cluster_, "Web", 9'999, 1);
     EXPECT_TRUE(static_cast<bool>(create_resource(slow(), cluster_, group_, "App", "Generic Service", false)));
   }
-  Context slow() { return {store_, random_, clock_, &behaviour_}; }
+  Context slow() { return {store_, random_, clock_, &slow_}; }
   GroupState state_after(Millis ms) {
     clock_.now_ms += ms;
     EXPECT_TRUE(static_cast<bool>(settle(slow(), cluster_, 1'000, [](const std::string&) { return Error::None; })));
     return group_status(slow(), cluster_, group_)->state;
   }
 
-  SlowToStart behaviour_;
+  const faults::Simulation slow_{.start_ms = 50};
   std::string cluster_, group_;
 };
 

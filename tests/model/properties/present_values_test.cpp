@@ -8,14 +8,6 @@
 namespace clus::model::test {
 namespace {
 
-class Slow final : public failover::Behaviour {
- public:
-  failover::Outcome online(const failover::Resource&, const failover::Node&) const override { return {}; }
-  failover::Outcome offline(const failover::Resource&, const failover::Node&) const override {
-    return {Error::None, 50};
-  }
-};
-
 class PresentValue : public ModelTest {
  protected:
   PresentValue() {
@@ -23,7 +15,7 @@ class PresentValue : public ModelTest {
     group_ = *create_group(slow(), cluster_, "Web", 9'999, 1);
     EXPECT_TRUE(static_cast<bool>(create_resource(slow(), cluster_, group_, "App", "Generic Service", false)));
   }
-  Context slow() { return {store_, random_, clock_, &behaviour_}; }
+  Context slow() { return {store_, random_, clock_, &slow_}; }
   Status pass(Millis ms) {
     clock_.now_ms += ms;
     return settle(slow(), cluster_, 1'000, [](const std::string&) { return Error::None; });
@@ -44,7 +36,7 @@ class PresentValue : public ModelTest {
   std::uint32_t of_node(const std::string& name) { return value(ObjectKind::Node, "1", name, true); }
   std::uint32_t default_owner() { return value(ObjectKind::Group, group_, "DefaultOwner", false); }
 
-  Slow behaviour_;
+  const faults::Simulation slow_{.stop_ms = 50};
   std::string cluster_, group_;
 };
 

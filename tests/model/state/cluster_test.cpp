@@ -37,7 +37,7 @@ TEST_F(Finding, by_an_address_that_several_have_gives_the_one_that_has_it_online
     plan.cluster_id = name;
     ASSERT_TRUE(reserve(context_, plan));
     ASSERT_TRUE(form(context_, plan, all_up(plan)));
-    ASSERT_TRUE(complete(context_, plan, all_up(plan), {Error::AddressInUse, Error::AddressInUse}));
+    ASSERT_TRUE(complete(failing("*", Error::AddressInUse), plan, all_up(plan)));
   }
   EXPECT_EQ(found("10.0.0.9"), "A") << "one of them, when none has it";
   Plan plan = plan_of("B", {"NB"}, {v4("10.0.0.9", "10.0.0.0")});

@@ -139,7 +139,7 @@ namespace {
 std::optional<std::vector<std::string>> all_scopes(Transaction& tx) {
   std::vector<std::string> scopes{std::string(keys::kSeq)};
   for (const auto& [key, cluster] : tx.list(std::string(keys::kClusters))) {
-    const auto stage = static_cast<Stage>(cluster.number(value::kStage));
+    const Stage stage = stage_of(cluster);
     if (stage == Stage::Reserved || stage == Stage::Formed) return std::nullopt;
     scopes.push_back(keys::seq(key.substr(keys::kClusters.size())));
   }

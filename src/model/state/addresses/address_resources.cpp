@@ -30,6 +30,16 @@ bool fits(const Subnet& subnet, const IpAddress& address) {
   return address != subnet.network || host_numbers(subnet.network, subnet.prefix).first == 0;
 }
 
+Objection lacks(const std::string& property) {
+  return {Error::InvalidParameter, "It has no valid " + property + ". Set this private property."};
+}
+
+std::string why_no_network(const Record& parameters) {
+  const std::string name = parameters.text("Network");
+  return (name.empty() ? "It has no Network." : "Its Network \"" + name + "\" does not exist.") +
+         " Set this private property to the name of a network of the cluster.";
+}
+
 }  // namespace
 
 // ---- networks -------------------------------------------------------------------------------------------------------
@@ -92,12 +102,22 @@ void follow_network_name(Transaction& tx, const std::string& cluster_id, const s
 
 // ---- addresses ------------------------------------------------------------------------------------------------------
 
-bool AddressResources::is_taken(const IpAddress& address, const std::string& resource_id, const IsOnline& is_online) {
-  const auto& holders = book_.holders(address);
-  return std::any_of(holders.begin(), holders.end(), [&](const AddressHolder& holder) {
-    if (holder.cluster_id == cluster_id_ && holder.resource_id == resource_id) return false;
-    return !holder.node.empty() || (is_online ? is_online(holder) : has_online(tx_, holder));
-  });
+// Returns another holder that has the address; null: it is free.
+const AddressHolder* AddressResources::rival(const IpAddress& address, const std::string& resource_id,
+                                             const IsOnline& is_online) {
+  for (const AddressHolder& holder : book_.holders(address)) {
+    if (holder.cluster_id == cluster_id_ && holder.resource_id == resource_id) continue;
+    if (!holder.node.empty() || (is_online ? is_online(holder) : has_online(tx_, holder))) return &holder;
+  }
+  return nullptr;
+}
+
+std::string AddressResources::describe(const AddressHolder& holder) {
+  const std::string cluster =
+      " of cluster " + tx_.read(keys::cluster(holder.cluster_id)).value_or(Record{}).text(value::kName);
+  if (!holder.node.empty()) return "node " + holder.node + cluster;
+  const auto resource = tx_.read(keys::reg_resource(holder.cluster_id, holder.resource_id));
+  return "resource \"" + resource.value_or(Record{}).text("Name") + "\"" + cluster;
 }
 
 // By DHCP, or from the prefix of an IPv6 network. 6cacc0e left the latter empty when it created a cluster.
@@ -117,19 +137,29 @@ bool AddressResources::is_usable(const Record& resource, const Record& parameter
   return fits(*network.subnet, *address);
 }
 
-Error AddressResources::objection(const std::string& resource_id, const IsOnline& is_online) {
+Objection AddressResources::objection(const std::string& resource_id, const IsOnline& is_online) {
   const auto resource = tx_.read(keys::reg_resource(cluster_id_, resource_id));
-  if (!resource || !is_address_type(resource->text("Type"))) return Error::None;
+  if (!resource || !is_address_type(resource->text("Type"))) return {};
   const Record parameters = tx_.read(keys::reg_parameters(cluster_id_, resource_id)).value_or(Record{});
   const Network* const network = network_of(parameters);
-  if (!network || !network->subnet || (network->role & kForClients) == 0) return Error::NetworkNotFound;
+  if (!network || !network->subnet) return {Error::NetworkNotFound, why_no_network(parameters)};
+  const std::string its_network = "network \"" + network->name + "\"";
+  if ((network->role & kForClients) == 0)
+    return {Error::NetworkNotFound, "Its " + its_network + " takes no clients. Set the Role of the network to 3."};
   const auto address = address_in(*resource, parameters);
   const bool usable = is_usable(*resource, parameters, *network);
-  const bool is_free = usable && !is_taken(*address, resource_id, is_online);
-  if (is_leased(*resource, parameters, *network))
-    return is_free || book_.find_free(*network->subnet) ? Error::None : Error::AddressInUse;
-  if (!usable || !has_mask(*resource, parameters)) return Error::InvalidParameter;
-  return is_free ? Error::None : Error::AddressInUse;
+  const AddressHolder* const holder = usable ? rival(*address, resource_id, is_online) : nullptr;
+  if (is_leased(*resource, parameters, *network)) {
+    if ((usable && !holder) || book_.find_free(*network->subnet)) return {};
+    return {Error::AddressInUse, "Its " + its_network + " has no address left to lease."};
+  }
+  if (!address) return lacks("Address");
+  const std::string its_address = "Its Address " + parameters.text("Address");
+  if (!usable)
+    return {Error::InvalidParameter, its_address + " is no host of its " + its_network + ". Change one of the two."};
+  if (!has_mask(*resource, parameters)) return lacks(is_v6(*resource) ? "PrefixLength" : "SubnetMask");
+  if (!holder) return {};
+  return {Error::AddressInUse, its_address + " is in use by " + describe(*holder) + ". Choose another one."};
 }
 
 Error AddressResources::objection_to_change(const Record& resource, const Record& before, const Record& after) {
@@ -143,10 +173,10 @@ Error AddressResources::objection_to_change(const Record& resource, const Record
   const auto address = address_in(resource, after);
   if (!address || why_no_host(*address, address->bits())) return Error::InvalidParameter;
   const bool leased = after.number("EnableDhcp") != 0;
-  return !leased && is_taken(*address, resource.name, {}) ? Error::AddressInUse : Error::None;
+  return !leased && rival(*address, resource.name, {}) ? Error::AddressInUse : Error::None;
 }
 
-void AddressResources::lease(const std::string& resource_id) {
+void AddressResources::lease(const std::string& resource_id, const IsOnline& is_online) {
   const auto resource = tx_.read(keys::reg_resource(cluster_id_, resource_id));
   const std::string at = keys::reg_parameters(cluster_id_, resource_id);
   auto parameters = tx_.read(at);
@@ -155,7 +185,7 @@ void AddressResources::lease(const std::string& resource_id) {
   if (!network || !network->subnet || !is_leased(*resource, *parameters, *network)) return;
   const Record before = *parameters;
   const auto address = address_in(*resource, *parameters);
-  if (!is_usable(*resource, *parameters, *network) || is_taken(*address, resource_id, {})) {
+  if (!is_usable(*resource, *parameters, *network) || rival(*address, resource_id, is_online)) {
     const std::string leased = book_.take_free(*network->subnet);
     parameters->set_text("Address", leased);
     book_.add(leased, {cluster_id_, {}, resource_id});

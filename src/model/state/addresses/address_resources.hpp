@@ -10,6 +10,12 @@
 
 namespace clus::model {
 
+// Why a resource cannot work.
+struct Objection {
+  Error status = Error::None;
+  std::string why{};  // in whole sentences, with the remedy
+};
+
 // The addresses of one cluster within a transaction. It reads what it needs once.
 class AddressResources {
  public:
@@ -21,13 +27,13 @@ class AddressResources {
   // Why a resource cannot come online. InvalidParameter: its address or mask is missing, malformed or of another subnet;
   // NetworkNotFound: it names no network, or one that has no clients; AddressInUse: a node or an online resource of any cluster has the
   // address, or there is none left to lease.
-  Error objection(const std::string& resource_id, const IsOnline& is_online = {});
+  Objection objection(const std::string& resource_id, const IsOnline& is_online = {});
 
   // Why new private properties of a resource are refused, as far as they are wrong whatever is set later. The same errors.
   Error objection_to_change(const Record& resource, const Record& before, const Record& after);
 
-  // Gives an address to a resource that leases one, when it has come online.
-  void lease(const std::string& resource_id);
+  // Gives an address to a resource that leases one, when it is to come online.
+  void lease(const std::string& resource_id, const IsOnline& is_online);
 
   // Why a network cannot have a role. NetworkHasDependents: resources need its clients; LastInternalNetwork: the nodes have no other.
   Error objection_to_role(const Record& network, std::uint32_t role);
@@ -43,7 +49,8 @@ class AddressResources {
   const Network* network_of(const Record& parameters);
   bool is_leased(const Record& resource, const Record& parameters, const Network& network);
   bool is_usable(const Record& resource, const Record& parameters, const Network& network);
-  bool is_taken(const IpAddress& address, const std::string& resource_id, const IsOnline& is_online);
+  const AddressHolder* rival(const IpAddress& address, const std::string& resource_id, const IsOnline& is_online);
+  std::string describe(const AddressHolder& holder);
 
   Transaction& tx_;
   const std::string cluster_id_;

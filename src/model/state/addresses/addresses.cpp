@@ -6,6 +6,7 @@
 
 #include "model/keys.hpp"
 #include "model/state/objects/objects.hpp"
+#include "model/state/resources/order_rows.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {
@@ -24,6 +25,12 @@ bool has_online(Transaction& tx, const AddressHolder& holder) {
   if (!cluster || !is_seen(*cluster)) return false;
   const auto row = tx.read(keys::run_resource(holder.cluster_id, holder.resource_id));
   return row && row->number(value::kState) == static_cast<std::uint32_t>(ResourceState::Online);
+}
+
+bool has_or_gets(Transaction& tx, const AddressHolder& holder) {
+  if (has_online(tx, holder)) return true;
+  const auto row = tx.read(keys::run_resource(holder.cluster_id, holder.resource_id));
+  return row && is_pledged_online(*row);
 }
 
 bool Subnet::contains(const IpAddress& address) const {
@@ -154,27 +161,6 @@ PlannedAddresses plan_addresses(Transaction& tx, const Plan& plan) {
     for (const Plan::Network& network : plan.networks)
       planned.interfaces.push_back(take(network.address, network.prefix));
   return planned;
-}
-
-Result<std::map<std::size_t, std::string>> addresses_in_use(Context context, const Plan& plan) {
-  std::map<std::size_t, std::string> in_use;
-  if (!any_fixed(plan)) return in_use;
-  const Status read = inspect(context, {std::string(keys::kSeq)}, [&](Transaction& tx) -> Status {
-    in_use.clear();
-    AddressBook book(tx);
-    for (std::size_t i = 0; i < plan.addresses.size(); ++i) {
-      const auto ip = plan.addresses[i].dhcp ? std::nullopt : parse_ip(plan.addresses[i].text);
-      if (!ip) continue;
-      for (const AddressHolder& holder : book.holders(*ip)) {
-        if (holder.cluster_id == plan.cluster_id || !has_online(tx, holder)) continue;
-        const auto cluster = tx.read(keys::cluster(holder.cluster_id));
-        if (cluster && is_seen(*cluster)) in_use.emplace(i, cluster->text(value::kName));
-      }
-    }
-    return {};
-  });
-  if (!read) return read.error();
-  return in_use;
 }
 
 // ---- of clusters that are there -------------------------------------------------------------------------------------

@@ -17,6 +17,8 @@ namespace clus::model {
 
 // Whether a node has it, or a resource that is online.
 bool has_online(Transaction& tx, const AddressHolder& holder);
+// The same, or it is on its way online and will get there.
+bool has_or_gets(Transaction& tx, const AddressHolder& holder);
 
 // A range of addresses, as a network of a cluster has it.
 struct Subnet {
@@ -64,10 +66,6 @@ PlannedAddresses plan_addresses(Transaction& tx, const Plan& plan);
 // The node, or else the cluster, that an address leads to. A resource that is online goes before one that is not. Nothing: nobody
 // has it.
 Result<std::optional<AddressHolder>> find_holder(Context context, const IpAddress& address);
-
-// The addresses of a plan that a node or an online resource of another cluster has, by their position, each with the name of that
-// cluster. One that is to be leased is nobody's.
-Result<std::map<std::size_t, std::string>> addresses_in_use(Context context, const Plan& plan);
 
 // Gives an address to the interfaces of a cluster that have none, by the numbers of their nodes, as long as their networks have
 // any left. The transaction has the scopes keys::kSeq and that of the cluster.

@@ -15,21 +15,16 @@ using failover::Place;
 using State = Place::State;
 
 // Released versions do not know these values, and leave them as they are.
-constexpr char kMoveKind[] = "MoveKind", kRecalledTo[] = "RecalledTo";
+constexpr char kMoveKind[] = "MoveKind", kRecalledTo[] = "RecalledTo", kMoveReason[] = "MoveFor";
+constexpr char kMovedFrom[] = "MovedFrom", kMovedFor[] = "MovedFor", kMovedAt[] = "MovedAt";
+constexpr char kFailedIn[] = "FailedIn", kFailedWith[] = "FailedWith", kFailedNode[] = "FailedNode";
+constexpr char kFailedAt[] = "FailedAt", kFailedWhy[] = "FailedWhy";
 
 std::vector<NodeNumber> numbers(const std::vector<std::string>& texts) {
   std::vector<NodeNumber> found;
   for (const std::string& text : texts)
     if (const auto number = static_cast<NodeNumber>(std::strtoul(text.c_str(), nullptr, 10))) found.push_back(number);
   return found;
-}
-
-// 0 is not stored.
-void put_number(Record& row, const char* value, std::uint32_t number) {
-  if (number != 0)
-    row.set_number(value, number);
-  else
-    row.remove(value);
 }
 
 void put_nodes(Record& row, const char* value, const std::vector<NodeNumber>& nodes) {
@@ -71,6 +66,20 @@ void put_time(Record& row, const char* value, std::int64_t time_ms) {
     row.remove(value);
 }
 
+void put_number(Record& row, const char* value, std::uint32_t number) {
+  if (number != 0)
+    row.set_number(value, number);
+  else
+    row.remove(value);
+}
+
+void put_text(Record& row, const char* value, const std::string& text) {
+  if (!text.empty())
+    row.set_text(value, text);
+  else
+    row.remove(value);
+}
+
 // ---- settings -------------------------------------------------------------------------------------------------------
 
 void read_settings(failover::Group& group, const Record& key) {
@@ -100,6 +109,7 @@ void read_settings(failover::Resource& resource, const Record& key) {
   resource.restart_delay_ms = key.number("RestartDelay", resource.restart_delay_ms);
   resource.retry_ms = key.number("RetryPeriodOnFailure", resource.retry_ms);
   resource.pending_limit_ms = key.number("PendingTimeout", resource.pending_limit_ms);
+  resource.deadlock_limit_ms = key.number("DeadlockTimeout", resource.deadlock_limit_ms);
   resource.persistent_state = key.number("PersistentState");
 }
 
@@ -114,7 +124,10 @@ Place read_place(const Record& row) {
   memory.activated_on = row.number(value::kActivatedOn);
   memory.held = row.number(value::kHeld) != 0;
   memory.recalled_to = row.number(kRecalledTo);
-  if (row.number(value::kMoveTo) != 0) memory.move = static_cast<failover::MoveKind>(row.number(kMoveKind));
+  if (row.number(value::kMoveTo) != 0) {
+    memory.move = static_cast<failover::MoveKind>(row.number(kMoveKind));
+    memory.reason = static_cast<failover::MoveReason>(row.number(kMoveReason));
+  }
   // A released library leaves the kind of a drain behind when it ends one.
   const bool is_drain = memory.move == failover::MoveKind::Drain || memory.move == failover::MoveKind::ForcedDrain;
   if (is_drain && memory.drained_from == 0) memory.move = failover::MoveKind::Plain;
@@ -137,18 +150,26 @@ void write_place(Record& row, const Place& place) {
   put_number(row, value::kHeld, memory.held ? 1 : 0);
   put_number(row, kRecalledTo, memory.recalled_to);
   put_number(row, kMoveKind, static_cast<std::uint32_t>(memory.move));
+  put_number(row, kMoveReason, static_cast<std::uint32_t>(memory.reason));
 }
 
 void read_running(failover::Group& group, const Record& row) {
   group.place = read_place(row);
   group.failovers = tally_in(row);
   group.online_since_ms = time_in(row, value::kOnlineSince);
+  const std::int64_t moved_ms = time_in(row, kMovedAt);
+  if (moved_ms != 0 && moved_ms >= time_in(row, value::kOwnerSince))  // or else a released library has moved it since
+    group.last_move = {row.number(kMovedFrom), group.place.owner(),
+                       static_cast<failover::MoveReason>(row.number(kMovedFor)), moved_ms};
 }
 
 void write_running(Record& row, const failover::Group& group) {
   write_place(row, group.place);
   put_tally(row, group.failovers);
   put_time(row, value::kOnlineSince, group.online_since_ms);
+  put_number(row, kMovedFrom, group.last_move.from);
+  put_number(row, kMovedFor, static_cast<std::uint32_t>(group.last_move.reason));
+  put_time(row, kMovedAt, group.last_move.at_ms);
 }
 
 bool note_state(Record& row, GroupState was, GroupState is, std::int64_t now_ms) {
@@ -171,6 +192,9 @@ void read_running(failover::Resource& resource, const Record& row) {
   resource.due_ms = time_in(row, value::kDue);
   resource.failures = tally_in(row);
   resource.restarting = row.number(value::kRestarting) != 0;
+  if (const std::uint32_t in = row.number(kFailedIn); in != 0)
+    resource.last_failure = {static_cast<failover::Failure::In>(in), from_win32(row.number(kFailedWith)),
+                             row.number(kFailedNode), time_in(row, kFailedAt), row.text(kFailedWhy)};
 }
 
 void write_running(Record& row, const failover::Resource& resource) {
@@ -180,6 +204,13 @@ void write_running(Record& row, const failover::Resource& resource) {
   put_tally(row, resource.failures);
   put_number(row, value::kWanted, resource.wanted ? 1 : 0);
   put_number(row, value::kRestarting, resource.restarting ? 1 : 0);
+  const failover::Failure& failure = resource.last_failure;
+  if (failure.in == failover::Failure::In::Nothing) return;
+  put_number(row, kFailedIn, static_cast<std::uint32_t>(failure.in));
+  put_number(row, kFailedWith, to_win32(failure.status));
+  put_number(row, kFailedNode, failure.node);
+  put_time(row, kFailedAt, failure.at_ms);
+  put_text(row, kFailedWhy, failure.why);
 }
 
 }  // namespace clus::model

@@ -30,5 +30,8 @@ std::int64_t in_state_since(const Record& row, GroupState state);
 // A time in a row, in ms since 1970. 0, for never, is not stored.
 std::int64_t time_in(const Record& row, const char* value);
 void put_time(Record& row, const char* value, std::int64_t time_ms);
+// Neither are 0 and an empty text.
+void put_number(Record& row, const char* value, std::uint32_t number);
+void put_text(Record& row, const char* value, const std::string& text);
 
 }  // namespace clus::model

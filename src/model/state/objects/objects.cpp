@@ -33,14 +33,8 @@ void write_group(Transaction& tx, const Plan& plan, const std::string& id, const
   tx.write(keys::run_group(plan.cluster_id, id), row);
 }
 
-struct Made {
-  ResourceState state = ResourceState::Online;
-  Error status = Error::None;
-  bool core = true;
-};
-
 void write_resource(Transaction& tx, const Plan& plan, const std::string& id, const std::string& name, const char* type,
-                    const Record& parameters, const Made& made) {
+                    const Record& parameters, bool is_core) {
   Record key{id, {}};
   key.set_text("Name", name);
   key.set_text("Type", type);
@@ -48,19 +42,15 @@ void write_resource(Transaction& tx, const Plan& plan, const std::string& id, co
   write_object(tx, plan.cluster_id, ObjectKind::Resource, key);
   tx.write(keys::reg_parameters(plan.cluster_id, id), parameters);
   Record row;
-  row.set_number(value::kState, static_cast<std::uint32_t>(made.state));
-  row.set_number(value::kStatus, to_win32(made.status));
+  row.set_number(value::kState, static_cast<std::uint32_t>(ResourceState::Offline));
+  row.set_number(value::kStatus, 0);
   row.set_number(value::kWanted, 1);
-  row.set_text(value::kGroup, made.core ? plan.core_group_id : plan.storage_group_id);
-  if (made.core) row.set_number(value::kCore, 1);
+  row.set_text(value::kGroup, is_core ? plan.core_group_id : plan.storage_group_id);
+  if (is_core) row.set_number(value::kCore, 1);
   tx.write(keys::run_resource(plan.cluster_id, id), row);
 }
 
-Made made_with(Error status) {
-  return {status == Error::None ? ResourceState::Online : ResourceState::Failed, status, true};
-}
-
-void write_address(Transaction& tx, const Plan& plan, std::size_t index, const Made& made) {
+void write_address(Transaction& tx, const Plan& plan, std::size_t index) {
   const Address& address = plan.addresses[index];
   Record parameters{"Parameters", {}};
   const std::string lease = address.dhcp && index < plan.given.leases.size() ? plan.given.leases[index] : std::string();
@@ -79,7 +69,7 @@ void write_address(Transaction& tx, const Plan& plan, std::size_t index, const M
     }
   }
   write_resource(tx, plan, plan.address_ids[index], address_resource_name(plan, index),
-                 address.v6 ? "IPv6 Address" : "IP Address", parameters, made);
+                 address.v6 ? "IPv6 Address" : "IP Address", parameters, true);
 }
 
 // The first IPv4 address, or else the first of all.
@@ -270,8 +260,7 @@ void write_groups(Transaction& tx, const Plan& plan, std::uint32_t owner) {
   write_group(tx, plan, plan.storage_group_id, kStorageGroup, kGroupTypeStorage, disks, owner);
 }
 
-void write_disks(Transaction& tx, const Plan& plan, std::uint32_t owner) {
-  const Made made{owner != 0 ? ResourceState::Online : ResourceState::Offline, Error::None, false};
+void write_disks(Transaction& tx, const Plan& plan) {
   for (std::size_t i = 0; i < plan.disks.size(); ++i) {
     const PlannedDisk& disk = plan.disks[i];
     const bool has_guid = !disk.guid.empty();
@@ -279,38 +268,35 @@ void write_disks(Transaction& tx, const Plan& plan, std::uint32_t owner) {
     parameters.set_number("DiskIdType", has_guid ? 1 : 0);
     if (has_guid) parameters.set_text("DiskIdGuid", "{" + disk.guid + "}");
     else parameters.set_number("DiskSignature", disk.signature);
-    write_resource(tx, plan, disk.resource_id, "Cluster Disk " + std::to_string(i + 1), "Physical Disk", parameters, made);
+    write_resource(tx, plan, disk.resource_id, "Cluster Disk " + std::to_string(i + 1), "Physical Disk", parameters, false);
   }
 }
 
 namespace {
 
-void write_name(Transaction& tx, const Plan& plan, const Made& made) {
+void write_name(Transaction& tx, const Plan& plan) {
   Record parameters{"Parameters", {}};
   parameters.set_text("Name", netbios_name(plan.name));
   parameters.set_text("DnsName", plan.name);
   write_resource(tx, plan, plan.name_resource_id, kNameResource,
-                 plan.name_resource == NameResource::NetworkName ? "Network Name" : "Distributed Network Name", parameters, made);
+                 plan.name_resource == NameResource::NetworkName ? "Network Name" : "Distributed Network Name", parameters, true);
 }
 
 }  // namespace
 
-void write_resources(Transaction& tx, const Plan& plan, const std::vector<Error>& statuses) {
-  for (std::size_t i = 0; i < plan.addresses.size(); ++i) write_address(tx, plan, i, made_with(statuses[i]));
+void write_resources(Transaction& tx, const Plan& plan) {
+  for (std::size_t i = 0; i < plan.addresses.size(); ++i) write_address(tx, plan, i);
+  if (plan.name_resource != NameResource::None) write_name(tx, plan);
+}
+
+void write_name_dependency(Transaction& tx, const Plan& plan) {
   if (plan.name_resource == NameResource::None) return;
-  write_name(tx, plan, made_with(statuses.back()));
   std::string expression;       // depends on any one of its addresses
   for (const auto& id : plan.address_ids) expression += (expression.empty() ? "[" : " or [") + id + "]";
   if (expression.empty()) return;
   Record dependencies{"Dependencies", {}};
   dependencies.set_text(plan.name_resource_id, expression);
   tx.write(keys::reg(plan.cluster_id, "Dependencies"), dependencies);
-}
-
-void write_offline_resources(Transaction& tx, const Plan& plan) {
-  const Made offline{ResourceState::Offline, Error::None, true};
-  for (std::size_t i = 0; i < plan.addresses.size(); ++i) write_address(tx, plan, i, offline);
-  write_name(tx, plan, offline);
 }
 
 }  // namespace clus::model

@@ -94,8 +94,9 @@ void touch_holder(Transaction& tx, const std::string& cluster_id, ObjectKind kin
 void write_root(Transaction& tx, const Plan& plan);              // the root key and the keys that hold the objects
 void write_types(Transaction& tx, const Plan& plan);             // those that every cluster has
 void write_groups(Transaction& tx, const Plan& plan, std::uint32_t owner);
-void write_disks(Transaction& tx, const Plan& plan, std::uint32_t owner);                          // in Available Storage
-void write_resources(Transaction& tx, const Plan& plan, const std::vector<Error>& statuses);   // addresses, then the name
-void write_offline_resources(Transaction& tx, const Plan& plan);     // the same for a cluster that runs; without the dependency
+// Resources are written offline, and wanted online.
+void write_disks(Transaction& tx, const Plan& plan);             // in Available Storage
+void write_resources(Transaction& tx, const Plan& plan);         // the addresses and the name
+void write_name_dependency(Transaction& tx, const Plan& plan);   // the first dependency of the cluster
 
 }  // namespace clus::model

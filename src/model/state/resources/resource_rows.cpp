@@ -4,6 +4,7 @@
 #include "model/keys.hpp"
 #include "model/state/addresses/address_index.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
+#include "model/state/faults/stored_faults.hpp"
 
 namespace clus::model {
 namespace {
@@ -39,6 +40,7 @@ void erase_resource(Transaction& tx, const std::string& cluster_id, const std::s
   erase_object(tx, cluster_id, ObjectKind::Resource, id);
   tx.erase(keys::run_resource(cluster_id, id));
   DependencyGraph(tx, cluster_id, kResourceDependencies).set(id, {});
+  StoredFaults(tx, cluster_id).remove([&](const faults::Fault& fault) { return fault.id == id; });
 }
 
 void put_into_group(Transaction& tx, const std::string& cluster_id, const std::vector<std::string>& ids,

@@ -171,7 +171,7 @@ TEST_F(AddressIndex, is_not_made_while_addresses_of_a_create_stand_nowhere_else)
   ASSERT_TRUE(form(context_, two, all_up(two)));
   make(plan_of("FOUR", {"N5"}));
   EXPECT_FALSE(is_kept());
-  ASSERT_TRUE(complete(context_, two, all_up(two), all_online(two)));
+  ASSERT_TRUE(complete(context_, two, all_up(two)));
   make(plan_of("FIVE", {"N6"}));
   EXPECT_TRUE(indexed().contains("10.0.0.20 " + two.cluster_id + ' ' + two.address_ids.at(0)));
   EXPECT_EQ(indexed(), stored());

@@ -1,3 +1,4 @@
+#include "model/state/faults/stored_faults.hpp"
 #include "model/state/nodes/quorum.hpp"
 #include "model/state/nodes/witness.hpp"
 
@@ -11,16 +12,6 @@
 
 namespace clus::model::test {
 namespace {
-
-// Resources work on one node, or on none.
-class OneNode final : public failover::Behaviour {
- public:
-  failover::Outcome online(const failover::Resource&, const failover::Node& node) const override {
-    return {node.number == number ? Error::None : Error::GenFailure, 0};
-  }
-  failover::Outcome offline(const failover::Resource&, const failover::Node&) const override { return {}; }
-  failover::NodeNumber number = 0;
-};
 
 class ClusterQuorum : public ModelTest {
  protected:
@@ -203,14 +194,20 @@ TEST_F(ClusterQuorum, lost_with_a_witness_that_decides_alone_is_restored) {
 TEST_F(ClusterQuorum, is_back_on_the_node_where_the_witness_works) {
   const std::string witness = make_witness(), core = *resource_group(witness);
   ASSERT_EQ(choose_quorum(context_, c_, witness, std::nullopt, quorum_type::kLegacy).error(), Error::None);
-  OneNode nature;
-  const Context context{store_, random_, clock_, &nature};
+  const Context context = context_;
+  const auto fail_on = [&](const std::vector<std::string>& nodes) {
+    EXPECT_TRUE(run(context, {keys::seq(c_)}, [&](Transaction& tx) -> Status {
+      StoredFaults(tx, c_).replace({{.id = witness, .step = faults::Step::Start, .nodes = nodes, .status = Error::GenFailure}});
+      return {};
+    }));
+  };
+  fail_on({"N1", "N2", "N3"});
   ASSERT_EQ(fail_resource(context, c_, witness, Error::GenFailure).error(), Error::None);
   EXPECT_EQ(votes(), "000 lost");
   pass(1'000, context);
   EXPECT_EQ(votes(), "000 lost") << "it works nowhere";
   EXPECT_EQ(restore_quorum(context, c_).error(), Error::NodeAlreadyUp);
-  nature.number = 2;
+  fail_on({"N1", "N3"});
   pass(1'000, context);
   EXPECT_EQ(votes(), "000 lost") << "nobody has tried it since";
   pass(3'600'000, context);

@@ -53,7 +53,7 @@ class StatusTest : public ModelTest {
     for (std::size_t i = 0; i < nodes.size(); ++i) members.push_back({i, nodes[i], 0});
     EXPECT_TRUE(reserve(context_, plan));
     EXPECT_TRUE(form(context_, plan, members));
-    EXPECT_TRUE(complete(context_, plan, members, {Error::None, name_status}));
+    EXPECT_TRUE(complete(failing("Cluster Name", name_status), plan, members));
     return plan;
   }
   std::string interface_of(const Plan& plan, std::size_t node) { return plan.interface_ids[node]; }

@@ -1,0 +1,3 @@
+clus_layer(faults
+  SOURCES fault.cpp
+  USES clus_base)

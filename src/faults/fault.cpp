@@ -1,0 +1,43 @@
+#include "faults/fault.hpp"
+
+#include <algorithm>
+
+#include "base/text.hpp"
+
+namespace clus::faults {
+
+bool Fault::is_on(std::string_view node) const {
+  const auto is_it = [&](const std::string& each) { return same_folded(first_label(each), first_label(node)); };
+  return nodes.empty() || std::any_of(nodes.begin(), nodes.end(), is_it);
+}
+
+Effect effect_of(const std::vector<Fault>& faults, const Applies& applies, Effect before) {
+  Effect sum = before;
+  for (const Fault& fault : faults) {
+    if (sum.has_outcome()) break;
+    if (!applies(fault)) continue;
+    if (fault.delay_ms) sum.delay_ms = sum.delay_ms.value_or(0) + *fault.delay_ms;
+    if (fault.has_outcome()) sum = {sum.delay_ms, fault.status, fault.hangs, fault.number};
+  }
+  return sum;
+}
+
+bool use_up(std::vector<Fault>& faults, const Applies& applies) {
+  bool counted = false;
+  for (auto fault = faults.begin(); fault != faults.end();) {
+    const bool is_met = applies(*fault), is_last = is_met && fault->has_outcome();
+    const bool counts = is_met && fault->times != kAlways;
+    counted = counted || counts;
+    fault = counts && --fault->times == 0 ? faults.erase(fault) : fault + 1;
+    if (is_last) break;
+  }
+  return counted;
+}
+
+std::string origin_of(const Effect& effect) {
+  if (effect.fault == 0) return "The scenario of a configuration file asks for this.";
+  return "Fault " + std::to_string(effect.fault) +
+         " asks for this. \"clusctl fault list\" shows the faults that are left.";
+}
+
+}  // namespace clus::faults

@@ -1,0 +1,76 @@
+#pragma once
+// A fault that somebody asks for, and what it does to whoever meets it. Pure. The cluster stores faults for all
+// programs; the scenario of a configuration file is a list of them, too. docs/faults.md
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/clock.hpp"
+#include "base/error.hpp"
+
+namespace clus::faults {
+
+// The numbers of both enums are stored.
+enum class Kind : std::uint32_t { Resource = 1, Type = 2, Interface = 3, Network = 4, Phase = 5, Function = 6 };
+enum class Step : std::uint32_t { None = 0, Start = 1, Stop = 2, Terminate = 3, Health = 4 };
+
+inline constexpr std::uint32_t kAlways = 0;
+inline constexpr std::string_view kEvery = "*";  // in a scenario: the name of whatever has no fault of its own
+
+struct Fault {
+  std::uint32_t number = 0;  // by which it is cleared; 0: it is of a scenario
+
+  // who meets it
+  Kind kind = Kind::Resource;
+  std::string name{};                // of the resource, type, interface, network, setup call or function
+  std::string id{};                  // of a resource, interface or network; without one, the name decides
+  Step step = Step::None;            // of a resource or type
+  std::uint32_t phase = 0;           // of a setup call: CLUSTER_SETUP_PHASE
+  std::vector<std::string> nodes{};  // by name; empty: everywhere
+  std::uint32_t times = kAlways;     // that are left
+
+  // what it does
+  std::optional<Millis> delay_ms{};  // in place of the usual time
+  Error status = Error::None;
+  bool hangs = false;
+
+  bool has_outcome() const { return hangs || status != Error::None; }
+  bool is_on(std::string_view node) const;
+  bool operator==(const Fault&) const = default;
+};
+
+// The sum of the faults that somebody meets.
+struct Effect {
+  std::optional<Millis> delay_ms{};
+  Error status = Error::None;
+  bool hangs = false;
+  std::uint32_t fault = 0;  // number of the one that has the outcome
+
+  bool has_outcome() const { return hangs || status != Error::None; }
+  bool operator==(const Effect&) const = default;
+};
+
+using Applies = std::function<bool(const Fault&)>;
+
+// Returns what the faults do that apply, after what `before` has done. They follow each other up to the first one with an
+// outcome, and their delays add up.
+Effect effect_of(const std::vector<Fault>& faults, const Applies& applies, Effect before = {});
+
+// Counts one use of each fault that effect_of() has met, and removes those that are used up. Returns whether any was
+// counted.
+bool use_up(std::vector<Fault>& faults, const Applies& applies);
+
+// Returns the sentences that tell a person who has asked for the outcome, and how to end that.
+std::string origin_of(const Effect& effect);
+
+// How simulated resources behave by the configuration of one program.
+struct Simulation {
+  Millis start_ms = 0, stop_ms = 0;
+  std::vector<Fault> scenario{};
+  bool is_default = true;  // the program has configured none of it
+};
+
+}  // namespace clus::faults

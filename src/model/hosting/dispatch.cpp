@@ -1,0 +1,86 @@
+#include "model/hosting/dispatch.hpp"
+
+#include <utility>
+
+namespace clus::model {
+
+Runner& Dispatch::runner_of(const Errand& errand) {
+  auto& runner = runners_[errand.runner];
+  if (!runner) runner = make_runner(errand.runner, tx_, cluster_id_);
+  return *runner;
+}
+
+Job Dispatch::job_of(const failover::Group& group, const failover::Resource& resource, const failover::Node& node) {
+  return {group, resource, node, simulations_[group.id], world_.now_ms};
+}
+
+Errand Dispatch::errand_of(const std::string& resource_id) const {
+  const auto found = errands_.find(resource_id);
+  return found == errands_.end() ? Errand{} : found->second;
+}
+
+void Dispatch::load(const std::string& resource_id, Errand errand) {
+  if (errand == Errand{})
+    errands_.erase(resource_id);
+  else
+    errands_[resource_id] = std::move(errand);
+}
+
+void Dispatch::simulate(const std::string& group_id, faults::Simulation simulation) {
+  simulations_[group_id] = std::move(simulation);
+}
+
+void Dispatch::set_pledge(const std::string& resource_id, Pledge pledge) {
+  Errand& errand = errands_[resource_id];
+  errand.pledge = std::move(pledge);
+  errand.is_adopted = false;
+  changed_.insert(resource_id);
+}
+
+void Dispatch::deliver(const std::string& resource_id, failover::Report report) {
+  errands_[resource_id].pledge = {world_.now_ms, std::move(report)};
+}
+
+// A command may give an order before advance() has noticed that the node is lost. Nobody is there to take it.
+void Dispatch::send(const failover::Group& group, const failover::Resource& resource) {
+  const failover::Node* const node = world_.find(resource.order.node);
+  Pledge pledge = node && node->up ? runner_of(errand_of(resource.id)).take(job_of(group, resource, *node)) : Pledge{};
+  set_pledge(resource.id, pledge.at_ms > resource.order.deadline_ms ? Pledge{} : std::move(pledge));
+}
+
+std::optional<failover::Report> Dispatch::receive(const failover::Group& group, const failover::Resource& resource) {
+  const Errand errand = errand_of(resource.id);
+  const failover::Node* const node = world_.find(group.place.owner());
+  Pledge pledge = errand.pledge;
+  if (!node || (!resource.order.is_open() && resource.state != ResourceState::Online)) {
+    pledge = {};
+  } else if (!resource.order.is_open()) {
+    pledge = runner_of(errand).watch(job_of(group, resource, *node), pledge);
+  } else if (errand.is_adopted) {  // it ends when the released library has said
+    pledge = runner_of(errand).take(job_of(group, resource, *node));
+    if (pledge.report) pledge.at_ms = resource.order.deadline_ms;
+  }
+  std::optional<failover::Report> arrived;
+  if (pledge.report && pledge.at_ms <= world_.now_ms) arrived = std::exchange(pledge, {}).report;
+  if (errand.is_adopted || pledge != errand.pledge) set_pledge(resource.id, std::move(pledge));
+  return arrived;
+}
+
+bool Dispatch::try_out(const failover::Group& group, const failover::Resource& resource, const failover::Node& node) {
+  failover::Resource starting = resource;
+  starting.order.task = failover::Task::Start;
+  const Pledge pledge = runner_of(errand_of(resource.id)).take(job_of(group, starting, node));
+  return pledge.report && pledge.report->status == Error::None;
+}
+
+std::int64_t Dispatch::next_due(const failover::Group& group) const {
+  std::int64_t next_ms = group.due_ms;
+  for (const failover::Resource& resource : group.resources) {
+    const auto found = errands_.find(resource.id);
+    const std::int64_t at_ms = found == errands_.end() ? 0 : found->second.pledge.at_ms;
+    if (at_ms != 0 && (next_ms == 0 || at_ms < next_ms)) next_ms = at_ms;
+  }
+  return next_ms;
+}
+
+}  // namespace clus::model

@@ -1,0 +1,16 @@
+#pragma once
+// The first start of the groups that a create makes.
+#include <string>
+#include <vector>
+
+#include "failover/world.hpp"
+#include "model/transaction.hpp"
+
+namespace clus::model {
+
+// Advances a group that this transaction has written, and returns it. Its simulated orders take no time. A new cluster
+// has no rules about groups, and its maker knows the nodes, so neither is read.
+failover::Group start_new_group(Transaction& tx, Context context, const std::string& cluster_id,
+                                const std::string& group_id, std::vector<failover::Node> nodes);
+
+}  // namespace clus::model

@@ -1,0 +1,169 @@
+#include "model/hosting/group_store.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "failover/needs.hpp"
+#include "model/hosting/journal.hpp"
+#include "model/keys.hpp"
+#include "model/state/dependencies/dependency_graph.hpp"
+#include "model/state/groups/group_rows.hpp"
+#include "model/state/groups/group_simulation.hpp"
+#include "model/state/nodes/witness.hpp"
+#include "model/state/resources/backup_mode.hpp"
+#include "model/state/resources/requirements.hpp"
+#include "model/state/resources/resource_rows.hpp"
+
+namespace clus::model {
+namespace {
+
+using failover::Group;
+using failover::Resource;
+
+// What each resource depends on, directly or through others, against what its type asks for.
+void find_lacks(Group& group) {
+  for (std::size_t i = 0; i < group.resources.size(); ++i) {
+    Resource& resource = group.resources[i];
+    const StandardType* type = find_standard_type(resource.type);
+    if (!type || type->needs.empty()) continue;
+    std::vector<std::string> providers;
+    for (const std::size_t each : failover::with_needs(group, i))
+      if (each != i) providers.push_back(group.resources[each].type);
+    resource.lacks_required = !lacking(*type, providers).empty();
+  }
+}
+
+}  // namespace
+
+GroupStore::GroupStore(Transaction& tx, Context context, std::string cluster_id, const failover::World& world,
+                       Dispatch& dispatch)
+    : tx_(tx),
+      context_(context),
+      cluster_id_(std::move(cluster_id)),
+      world_(world),
+      dispatch_(dispatch),
+      agenda_(tx, cluster_id_) {}
+
+// ---- reading --------------------------------------------------------------------------------------------------------
+
+std::optional<Group> GroupStore::load(const std::string& group_id) {
+  const auto key = tx_.read(keys::reg_group(cluster_id_, group_id));
+  const auto row = tx_.read(keys::run_group(cluster_id_, group_id));
+  if (!key || !row) return std::nullopt;
+  Group group;
+  read_settings(group, *key);
+  read_running(group, *row);
+  const std::string witness = witness_of(tx_, cluster_id_);
+  const auto contained = key->list("Contains");
+  foresee(contained);
+  for (const std::string& id : contained) {
+    group.resources.push_back(load_resource(id, group.place.owner()));
+    if (id == witness) group.resources.back().wanted = group.resources.back().is_witness = true;
+  }
+  find_needs(group);
+  find_lacks(group);
+  auto simulation = context_.only_looks ? simulation_in(*row) : std::nullopt;
+  if (!simulation && context_.simulation) simulation = simulation_for(tx_, cluster_id_, group_id, *context_.simulation);
+  if (simulation && !context_.only_looks) commanded_[group_id] = *simulation;
+  dispatch_.simulate(group_id, std::move(simulation).value_or(faults::Simulation{}));
+  stored_[group_id] = group;
+  return group;
+}
+
+void GroupStore::foresee(const std::vector<std::string>& resources) {
+  std::vector<std::string> read;
+  for (const std::string& id : resources) {
+    read.push_back(keys::reg_resource(cluster_id_, id));
+    read.push_back(keys::run_resource(cluster_id_, id));
+    read.push_back(keys::reg_value(cluster_id_, kResourceDependencies, id));
+  }
+  tx_.foresee(read);
+}
+
+Resource GroupStore::load_resource(const std::string& id, failover::NodeNumber owner) {
+  Resource resource;
+  resource.id = id;
+  if (const auto key = tx_.read(keys::reg_resource(cluster_id_, id))) read_settings(resource, *key);
+  const Record row = tx_.read(keys::run_resource(cluster_id_, id)).value_or(Record{});
+  read_running(resource, row);
+  Errand errand = read_order(resource, row);
+  if (errand.is_adopted) resource.order.node = owner;
+  dispatch_.load(id, std::move(errand));
+  return resource;
+}
+
+void GroupStore::find_needs(Group& group) {
+  if (group.resources.empty()) return;
+  const DependencyGraph graph(tx_, cluster_id_, kResourceDependencies);
+  std::map<std::string, std::size_t> positions;
+  for (std::size_t i = 0; i < group.resources.size(); ++i) positions[group.resources[i].id] = i;
+  for (Resource& resource : group.resources) {
+    for (const auto& part : graph.of(resource.id)) {
+      auto& needed = resource.needs.emplace_back();
+      for (const std::string& id : part)
+        if (const auto at = positions.find(id); at != positions.end()) needed.push_back(at->second);
+    }
+  }
+}
+
+// ---- writing --------------------------------------------------------------------------------------------------------
+
+bool GroupStore::save(Group& group) {
+  log_journal(tx_, cluster_id_, group, world_);
+  group.journal.clear();
+  group.due_ms = dispatch_.next_due(group);
+  Group& before = stored_.at(group.id);
+  for (std::size_t i = 0; i < group.resources.size(); ++i)
+    if (dispatch_.take_change(group.resources[i].id) || before.resources[i] != group.resources[i])
+      save_row(group.resources[i], before.resources[i].state);
+  save_wishes(before, group);
+  const bool concerns_dependents = save_row(group, failover::group_state(before));
+  before = group;
+  return concerns_dependents;
+}
+
+void GroupStore::save_row(const Resource& resource, ResourceState before) {
+  const std::string key = keys::run_resource(cluster_id_, resource.id);
+  const Record stored = tx_.read(key).value_or(Record{});
+  Record row = stored;
+  write_running(row, resource);
+  write_order(row, resource, dispatch_.errand_of(resource.id));
+  if (resource.state != before) put_time(row, value::kStateSince, world_.now_ms);
+  if (row != stored) tx_.write(key, row);
+}
+
+bool GroupStore::save_row(const Group& group, GroupState was) {
+  const std::string key = keys::run_group(cluster_id_, group.id);
+  const Record before = tx_.read(key).value_or(Record{});
+  Record row = before;
+  if (row.number(value::kOwner) != group.place.owner()) put_time(row, value::kOwnerSince, world_.now_ms);
+  const std::int64_t due_ms = follow_backup(tx_, cluster_id_, row, group, world_.now_ms);
+  write_running(row, group);
+  if (const auto simulation = commanded_.find(group.id); simulation != commanded_.end())
+    put_simulation(row, simulation->second);
+  const GroupState is = failover::group_state(group);
+  const bool is_news = note_state(row, was, is, world_.now_ms);
+  agenda_.put(row, group.id, due_ms == 0 ? 0 : std::max(due_ms, world_.now_ms + 1));
+  if (!(row == before)) tx_.write(key, row);
+  return is_news && (is == GroupState::Online || was == GroupState::Online);
+}
+
+// Properties follow what callers do: PersistentState, and DefaultOwner, which is told by the place of the group unless
+// somebody has set it since.
+void GroupStore::save_wishes(const Group& before, const Group& group) {
+  if (before.place.default_owner() != group.place.default_owner()) {
+    const std::string at = keys::reg_group(cluster_id_, group.id);
+    if (auto key = tx_.read(at); key && key->find("DefaultOwner")) {
+      key->remove("DefaultOwner");
+      tx_.write(at, *key);
+    }
+  }
+  if (before.persistent_state != group.persistent_state)
+    set_persistent_state(tx_, keys::reg_group(cluster_id_, group.id), group.persistent_state);
+  for (std::size_t i = 0; i < group.resources.size(); ++i)
+    if (before.resources[i].persistent_state != group.resources[i].persistent_state)
+      set_persistent_state(tx_, keys::reg_resource(cluster_id_, group.resources[i].id),
+                           group.resources[i].persistent_state);
+}
+
+}  // namespace clus::model

@@ -1,0 +1,110 @@
+#include "model/hosting/journal.hpp"
+
+#include "base/visit.hpp"
+#include "model/keys.hpp"
+#include "model/state/objects/objects.hpp"
+
+namespace clus::model {
+namespace {
+
+using failover::Failure;
+using failover::MoveReason;
+
+std::string name_of_node(const failover::World& world, failover::NodeNumber number) {
+  const failover::Node* const node = world.find(number);
+  return node ? node->name : "the evicted node " + std::to_string(number);
+}
+
+const char* what_it_did(Failure::In in) {
+  switch (in) {
+    case Failure::In::Start:
+      return "failed to come online";
+    case Failure::In::Stop:
+      return "failed to go offline";
+    case Failure::In::Terminate:
+      return "could not be terminated";
+    case Failure::In::Request:
+      return "was made to fail by FailClusterResource";
+    default:
+      return "failed";
+  }
+}
+
+std::string why_of(const failover::Resource& resource, const Failure& failure) {
+  if (!failure.why.empty()) return " " + failure.why;
+  if (failure.status != Error::Timeout || failure.in == Failure::In::Service) return {};
+  if (failure.in == Failure::In::Terminate)
+    return " It did not report within its DeadlockTimeout of " + std::to_string(resource.deadlock_limit_ms) + " ms.";
+  return " It did not report within its PendingTimeout of " + std::to_string(resource.pending_limit_ms) + " ms.";
+}
+
+// Returns the resource whose failure was the last one on the node that the group has left; null: none is known.
+const failover::Resource* culprit_of(const failover::Group& group, const failover::Move& move) {
+  const failover::Resource* culprit = nullptr;
+  for (const failover::Resource& each : group.resources) {
+    const Failure& failure = each.last_failure;
+    const bool counts = failure.in != Failure::In::Stop && failure.node == move.from && failure.at_ms <= move.at_ms;
+    if (counts && (!culprit || failure.at_ms > culprit->last_failure.at_ms)) culprit = &each;
+  }
+  return culprit;
+}
+
+std::string reason_of(const failover::Group& group, const failover::Move& move, const failover::World& world) {
+  const failover::Resource* const culprit = culprit_of(group, move);
+  const std::string failed = culprit ? "resource \"" + culprit->name + "\" had failed" : "a resource had failed";
+  const std::string from = name_of_node(world, move.from), to = name_of_node(world, move.to);
+  switch (move.reason) {
+    case MoveReason::Command:
+      return "a program asked for it";
+    case MoveReason::Drain:
+      return from + " was drained";
+    case MoveReason::Resume:
+      return to + " was resumed";
+    case MoveReason::Failover:
+      return failed;
+    case MoveReason::Return:
+      return failed + " before a move was complete";
+    case MoveReason::Failback:
+      return "it fails back to a preferred owner";
+    case MoveReason::NodeLost:
+      return from + " was lost";
+    case MoveReason::Start:
+      return "it could not start on " + from;
+    default:
+      return {};
+  }
+}
+
+}  // namespace
+
+std::string describe_failure(const failover::Resource& resource, const Failure& failure, const failover::World& world) {
+  const bool stays = failure.in == Failure::In::Terminate;
+  return "Resource \"" + resource.name + "\" " + what_it_did(failure.in) + " on " + name_of_node(world, failure.node) +
+         ", with error " + std::to_string(to_win32(failure.status)) + "." + why_of(resource, failure) +
+         (stays ? " It may still run, so its group stays there." : "");
+}
+
+std::string describe_move(const failover::Group& group, const failover::Move& move, const failover::World& world) {
+  const std::string reason = reason_of(group, move, world);
+  return "Group \"" + group.name + "\" moved from " + name_of_node(world, move.from) + " to " +
+         name_of_node(world, move.to) + (reason.empty() ? "" : ", because " + reason) + ".";
+}
+
+void log_journal(Transaction& tx, const std::string& cluster_id, const failover::Group& group,
+                 const failover::World& world) {
+  if (group.journal.empty()) return;
+  const std::string cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{}).text(value::kName) + ": ";
+  const auto log = overloaded{
+      [&](const failover::Failed& failed) {
+        tx.warn_when_done(cluster + describe_failure(group.resources[failed.resource], failed.failure, world));
+      },
+      [&](const failover::Restarted& restart) {
+        tx.log_when_done(cluster + "Resource \"" + group.resources[restart.resource].name + "\" is restarted on " +
+                         name_of_node(world, restart.node) + ", after error " +
+                         std::to_string(to_win32(restart.after)) + ".");
+      },
+      [&](const failover::Move& move) { tx.log_when_done(cluster + describe_move(group, move, world)); }};
+  for (const failover::Happening& each : group.journal) std::visit(log, each);
+}
+
+}  // namespace clus::model

@@ -1,0 +1,21 @@
+#pragma once
+// Failures, restarts and moves in words, for the log and for whoever asks why.
+#include <string>
+
+#include "failover/world.hpp"
+#include "model/transaction.hpp"
+
+namespace clus::model {
+
+// Returns whole sentences: which resource has failed, on which node, in what, with which code, and why.
+std::string describe_failure(const failover::Resource& resource, const failover::Failure& failure,
+                             const failover::World& world);
+
+// Returns a sentence: from where to where the group has moved, and why.
+std::string describe_move(const failover::Group& group, const failover::Move& move, const failover::World& world);
+
+// Writes the journal of a group to the log, once the transaction is committed.
+void log_journal(Transaction& tx, const std::string& cluster_id, const failover::Group& group,
+                 const failover::World& world);
+
+}  // namespace clus::model

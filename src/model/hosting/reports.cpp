@@ -1,0 +1,63 @@
+#include "model/hosting/reports.hpp"
+
+#include "model/hosting/hosting.hpp"
+#include "model/hosting/settle.hpp"
+#include "model/look.hpp"
+#include "model/state/groups/group_rows.hpp"
+#include "model/state/refusals.hpp"
+#include "model/state/resources/order_rows.hpp"
+#include "model/state/standing.hpp"
+
+namespace clus::model {
+
+Status assign_runner(Context context, const std::string& cluster_id, const std::string& resource_id,
+                     const std::string& runner) {
+  return run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+    auto cluster = complete_cluster(tx, cluster_id);
+    if (!cluster) return cluster.error();
+    const std::string key = keys::run_resource(cluster_id, resource_id);
+    auto row = tx.read(key);
+    if (!row) return refusal::kResourceGone;
+    failover::Resource resource;
+    read_running(resource, *row);
+    (void)read_order(resource, *row);
+    if (failover::is_active(resource)) return Error::InvalidState;
+    put_text(*row, kRunnerValue, runner);
+    tx.write(key, *row);
+    if (!runner.empty() && close_to_released_libraries(*cluster)) tx.write(keys::cluster(cluster_id), *cluster);
+    return {};
+  });
+}
+
+Result<std::vector<OpenOrder>> open_orders(Context context, const std::string& cluster_id, const std::string& runner) {
+  return look<std::vector<OpenOrder>>(context, cluster_id, [&](Transaction& tx) -> Result<std::vector<OpenOrder>> {
+    std::vector<OpenOrder> orders;
+    for (const auto& [key, row] : tx.list(keys::run_resources(cluster_id))) {
+      failover::Resource resource;
+      read_running(resource, row);
+      if (read_order(resource, row).runner == runner && resource.order.is_open())
+        orders.push_back({key.substr(key.rfind('/') + 1), resource.order});
+    }
+    return orders;
+  });
+}
+
+// Timeouts come first, so that it makes no difference whether anybody has looked since they were due.
+Status report(Context context, const std::string& cluster_id, const std::string& resource_id,
+              const failover::Report& report) {
+  context.only_looks = true;
+  if (const Status settled = settle_groups(context, cluster_id); !settled) return settled;
+  const Status heard = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+    if (const auto cluster = standing_cluster(tx, cluster_id); !cluster) return cluster.error();
+    Hosting hosting(tx, context, cluster_id);
+    auto hosted = hosting.load_resource_with_group(resource_id);
+    if (!hosted) return hosted.error();
+    if (hosting.dispatch().errand_of(resource_id).runner.empty()) return Error::InvalidRequest;
+    hosting.dispatch().deliver(resource_id, report);
+    hosting.advance(hosted->group);
+    return {};
+  });
+  return and_settle(heard, context, cluster_id);
+}
+
+}  // namespace clus::model

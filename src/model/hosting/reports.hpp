@@ -1,0 +1,29 @@
+#pragma once
+// What a runner with a process of its own does: it takes resources over, reads their orders, and reports.
+#include <string>
+#include <vector>
+
+#include "failover/order.hpp"
+#include "model/transaction.hpp"
+
+namespace clus::model {
+
+// Gives a resource to the runner of this name; an empty one: to the simulation. From the first named runner on, released
+// libraries can only read the cluster. InvalidState: something of the resource may run.
+Status assign_runner(Context context, const std::string& cluster_id, const std::string& resource_id,
+                     const std::string& runner);
+
+struct OpenOrder {
+  std::string resource_id;
+  failover::Order order;
+};
+
+// Returns the orders that wait for a report of this runner.
+Result<std::vector<OpenOrder>> open_orders(Context context, const std::string& cluster_id, const std::string& runner);
+
+// Takes a report and does what follows, in one transaction. A late one changes nothing, and is no error. InvalidRequest:
+// the resource is simulated.
+Status report(Context context, const std::string& cluster_id, const std::string& resource_id,
+              const failover::Report& report);
+
+}  // namespace clus::model

@@ -1,0 +1,151 @@
+#include "model/hosting/runners/simulated.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "model/keys.hpp"
+#include "model/state/addresses/address_index.hpp"
+#include "model/state/addresses/address_resources.hpp"
+#include "model/state/faults/stored_faults.hpp"
+#include "model/state/objects/common_properties.hpp"
+
+namespace clus::model {
+namespace {
+
+using faults::Effect;
+using faults::Fault;
+using faults::Step;
+
+bool concerns(const Fault& fault, const Job& job, Step step) {
+  if (fault.step != step || !fault.is_on(job.node.name)) return false;
+  if (fault.kind == faults::Kind::Type) return same_name(fault.name, job.resource.type);
+  return fault.kind == faults::Kind::Resource && fault.id == job.resource.id;
+}
+
+// The entry for every resource counts only for those that have none of their own.
+Effect effect_of_scenario(const Job& job, Step step, const Effect& before) {
+  const std::vector<Fault>& scenario = job.simulation.scenario;
+  if (scenario.empty()) return before;
+  const auto is_own = [&](const Fault& fault) { return fault.id == job.resource.id; };
+  const bool is_named = std::any_of(scenario.begin(), scenario.end(), is_own);
+  const auto applies = [&](const Fault& fault) {
+    return (is_named ? is_own(fault) : fault.id.empty()) && fault.step == step && fault.is_on(job.node.name);
+  };
+  return faults::effect_of(scenario, applies, before);
+}
+
+Pledge pledge_after(Millis delay_ms, const Job& job, Error status = Error::None, std::string why = {}) {
+  return {job.now_ms + delay_ms, failover::Report{job.resource.order.number, status, std::move(why)}};
+}
+
+Pledge pledge_of(const Effect& effect, Millis usual_ms, const Job& job) {
+  if (effect.hangs) return {};
+  const std::string why = effect.has_outcome() ? faults::origin_of(effect) : std::string();
+  return pledge_after(effect.delay_ms.value_or(usual_ms), job, effect.status, why);
+}
+
+// Windows ends the process of a resource that does not return from a call within DeadlockTimeout.
+bool is_deadlock(const Effect& effect, const Job& job) {
+  return effect.hangs || effect.delay_ms.value_or(0) > Millis{job.resource.deadlock_limit_ms};
+}
+
+class SimulatedRunner final : public Runner {
+ public:
+  SimulatedRunner(Transaction& tx, const std::string& cluster_id)
+      : tx_(tx), cluster_id_(cluster_id), faults_(tx, cluster_id), addresses_(tx, cluster_id) {}
+
+  Pledge take(const Job& job) override {
+    if (job.resource.order.task == failover::Task::Start) return start(job);
+    if (job.resource.order.task == failover::Task::Stop)
+      return pledge_of(meet(job, Step::Stop), job.simulation.stop_ms, job);
+    const Effect effect = meet(job, Step::Terminate);
+    return is_deadlock(effect, job) ? pledge_after(job.resource.deadlock_limit_ms, job) : pledge_of(effect, 0, job);
+  }
+
+  // Checks that pass leave no trace, so none is made until a fault waits for one.
+  Pledge watch(const Job& job, const Pledge& pledge) override {
+    if (pledge.report) return pledge;
+    if (faults_.all().empty()) return {};
+    if (pledge.at_ms != 0 && pledge.at_ms <= job.now_ms) {
+      if (Pledge failure = check(job); failure.report) return failure;
+    }
+    if (!has_use_for_checks(job)) return {};
+    const std::int64_t next_ms = job.now_ms + check_interval(job.resource);
+    return {pledge.at_ms > job.now_ms ? std::min(pledge.at_ms, next_ms) : next_ms};
+  }
+
+ private:
+  Effect meet(const Job& job, Step step) {
+    return effect_of_scenario(job, step, faults_.meet([&](const Fault& fault) { return concerns(fault, job, step); }));
+  }
+
+  Pledge start(const Job& job) {
+    const Effect effect = meet(job, Step::Start);
+    const std::string& id = job.resource.id;
+    if (!effect.has_outcome() && is_address_type(job.resource.type)) {
+      const auto has_it = [&](const AddressHolder& holder) { return has_address(job.group, holder); };
+      Objection objection = addresses_.objection(id, has_it);
+      if (objection.status != Error::None) return pledge_after(0, job, objection.status, std::move(objection.why));
+      addresses_.lease(id, has_it);
+      given_addresses_.insert(id);
+    } else {
+      given_addresses_.erase(id);
+    }
+    return pledge_of(effect, job.simulation.start_ms, job);
+  }
+
+  // Returns whether a holder has its address online, or has been promised it.
+  bool has_address(const failover::Group& group, const AddressHolder& holder) {
+    if (holder.cluster_id != cluster_id_) return has_or_gets(tx_, holder);
+    for (const failover::Resource& each : group.resources) {
+      if (each.id != holder.resource_id) continue;
+      if (each.state != ResourceState::OnlinePending) return each.state == ResourceState::Online;
+      if (given_addresses_.contains(each.id)) return true;
+    }
+    return has_or_gets(tx_, holder);
+  }
+
+  Pledge check(const Job& job) {
+    const Effect effect = meet(job, Step::Health);
+    if (!is_deadlock(effect, job)) return effect.has_outcome() ? pledge_of(effect, 0, job) : Pledge{};
+    return pledge_after(job.resource.deadlock_limit_ms, job, Error::Timeout,
+                        "A health check has not returned within DeadlockTimeout, because of a fault.");
+  }
+
+  bool has_use_for_checks(const Job& job) {
+    const auto applies = [&](const Fault& fault) { return concerns(fault, job, Step::Health); };
+    const auto is_counted = [&](const Fault& fault) { return fault.times != faults::kAlways && applies(fault); };
+    const std::vector<Fault>& all = faults_.all();
+    const Effect effect = faults::effect_of(all, applies);
+    return effect.has_outcome() || is_deadlock(effect, job) || std::any_of(all.begin(), all.end(), is_counted);
+  }
+
+  // Returns the shorter of the two poll intervals. A resource that sets none has those of its type.
+  Millis check_interval(const failover::Resource& resource) {
+    const Record own = tx_.read(keys::reg_resource(cluster_id_, resource.id)).value_or(Record{});
+    const Record type =
+        tx_.read(keys::reg_object(cluster_id_, ObjectKind::ResourceType, resource.type)).value_or(Record{});
+    std::uint32_t shortest_ms = failover::kUnlimited;
+    for (const char* property : {"LooksAlivePollInterval", "IsAlivePollInterval"}) {
+      std::uint32_t interval_ms = number_of(own, ObjectKind::Resource, property);
+      if (interval_ms == failover::kUnlimited) interval_ms = number_of(type, ObjectKind::ResourceType, property);
+      if (interval_ms != 0) shortest_ms = std::min(shortest_ms, interval_ms);
+    }
+    return shortest_ms;
+  }
+
+  Transaction& tx_;
+  const std::string cluster_id_;
+  StoredFaults faults_;
+  AddressResources addresses_;
+  std::set<std::string> given_addresses_;  // resources whose start in this transaction will succeed
+};
+
+}  // namespace
+
+std::unique_ptr<Runner> make_simulated_runner(Transaction& tx, const std::string& cluster_id) {
+  return std::make_unique<SimulatedRunner>(tx, cluster_id);
+}
+
+}  // namespace clus::model

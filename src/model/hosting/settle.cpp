@@ -1,0 +1,57 @@
+#include "model/hosting/settle.hpp"
+
+#include <new>
+
+#include "model/keys.hpp"
+#include "model/state/standing.hpp"
+
+namespace clus::model {
+namespace {
+
+constexpr std::size_t kGroupsAtOnce = 128;  // in one transaction
+constexpr int kMomentsRelived = 1'000;      // of a past that nobody has seen; all that is left then happens now
+
+}  // namespace
+
+// Whatever a power failure undoes of it is due again.
+Status settle_groups(Context context, const std::string& cluster_id) {
+  context.only_looks = true;
+  int moments = 0;
+  for (bool more = true; more; ++moments) {
+    const Status done = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+      tx.leave_durability_to_later();
+      more = false;
+      const Agenda::Work work = Agenda(tx, cluster_id).work(context.clock.now());
+      if (work == Agenda::Work::None || !standing_cluster(tx, cluster_id)) return {};
+      Hosting hosting(tx, context, cluster_id);
+      if (work == Agenda::Work::ClockSetBack)
+        more = hosting.follow_clock(kGroupsAtOnce);
+      else
+        more = moments < kMomentsRelived ? hosting.advance_first(kGroupsAtOnce) : hosting.advance_all(kGroupsAtOnce);
+      return {};
+    });
+    if (!done) return done;
+  }
+  return {};
+}
+
+Status and_settle(Status done, Context context, const std::string& cluster_id) {
+  if (!done) return done;
+  try {
+    (void)settle_groups(context, cluster_id);
+  } catch (const std::bad_alloc&) {
+  }
+  return done;
+}
+
+Status change_conditions(Context context, const std::string& cluster_id,
+                         const std::function<Status(Transaction&, Hosting&)>& body) {
+  const Status changed = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+    if (const auto cluster = complete_cluster(tx, cluster_id); !cluster) return cluster.error();
+    Hosting hosting(tx, context, cluster_id);
+    return body(tx, hosting);
+  });
+  return and_settle(changed, context, cluster_id);
+}
+
+}  // namespace clus::model

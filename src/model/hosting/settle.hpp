@@ -1,0 +1,21 @@
+#pragma once
+// Does what is due on the agenda of a cluster.
+#include <functional>
+#include <string>
+
+#include "model/hosting/hosting.hpp"
+
+namespace clus::model {
+
+// Everything that is due on the agenda, one moment after the other, as if somebody had looked all the time.
+Status settle_groups(Context context, const std::string& cluster_id);
+
+// The same after something that has been done, which stays done. What cannot be settled now stays due: the disk is full, or
+// memory is short.
+Status and_settle(Status done, Context context, const std::string& cluster_id);
+
+// Changes a complete cluster in what its groups wait for: `body`, then whoever may start.
+Status change_conditions(Context context, const std::string& cluster_id,
+                         const std::function<Status(Transaction&, Hosting&)>& body);
+
+}  // namespace clus::model

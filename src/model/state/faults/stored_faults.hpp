@@ -1,0 +1,46 @@
+#pragma once
+// The faults that a cluster keeps for all programs. They stand in one record. The row of the cluster counts them, so that
+// a cluster without faults is asked for nothing more.
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "faults/fault.hpp"
+#include "model/transaction.hpp"
+
+namespace clus::model {
+
+inline constexpr std::size_t kMostFaults = 1'000;  // of one cluster
+
+// Faults as the values of a record, in their order, and back.
+Record record_of(const std::vector<faults::Fault>& all);
+std::vector<faults::Fault> faults_in(const Record& record);
+
+// Returns whether the cluster of this row in clusters/ has a fault.
+bool has_faults(const Record& cluster);
+
+// The faults of one cluster within a transaction over its scope. It reads them once, so one transaction must not change
+// them through two of these.
+class StoredFaults {
+ public:
+  StoredFaults(Transaction& tx, std::string cluster_id) : tx_(tx), cluster_id_(std::move(cluster_id)) {}
+
+  const std::vector<faults::Fault>& all();  // by their numbers
+  void replace(std::vector<faults::Fault> all);
+
+  // Returns what the faults do that apply, and uses them up.
+  faults::Effect meet(const faults::Applies& applies);
+
+  // Removes those that apply, and returns how many they were.
+  std::size_t remove(const faults::Applies& applies);
+
+ private:
+  std::vector<faults::Fault>& loaded();
+  void save();
+
+  Transaction& tx_;
+  const std::string cluster_id_;
+  std::optional<std::vector<faults::Fault>> all_;
+};
+
+}  // namespace clus::model

@@ -1,0 +1,90 @@
+#include "model/state/resources/order_rows.hpp"
+
+#include <algorithm>
+
+#include "model/state/groups/group_rows.hpp"
+#include "model/state/resources/resource_rows.hpp"
+
+namespace clus::model {
+namespace {
+
+using failover::Task;
+
+constexpr char kOrderNumber[] = "Order", kOrderTask[] = "Task", kOrderNode[] = "OrderNode", kDeadline[] = "Deadline";
+constexpr char kPledgedAt[] = "ReportAt", kPledgedStatus[] = "Report", kPledgedWhy[] = "ReportWhy", kStuck[] = "Stuck";
+
+bool fits_state(Task task, ResourceState state) {
+  if (state == ResourceState::OnlinePending) return task == Task::Start;
+  if (state == ResourceState::OfflinePending) return task == Task::Stop || task == Task::Terminate;
+  return state == ResourceState::Failed && task == Task::Terminate;
+}
+
+std::int64_t end_of(const failover::Order& order, const Pledge& pledge) {
+  return pledge.at_ms == 0 ? order.deadline_ms : std::min(order.deadline_ms, pledge.at_ms);
+}
+
+Pledge pledge_in(const Record& row) {
+  Pledge pledge{time_in(row, kPledgedAt)};
+  if (pledge.at_ms != 0 && row.find(kPledgedStatus))
+    pledge.report = {row.number(kOrderNumber), from_win32(row.number(kPledgedStatus)), row.text(kPledgedWhy)};
+  return pledge;
+}
+
+void put_pledge(Record& row, const Pledge& pledge) {
+  put_time(row, kPledgedAt, pledge.at_ms);
+  if (pledge.report)
+    row.set_number(kPledgedStatus, to_win32(pledge.report->status));
+  else
+    row.remove(kPledgedStatus);
+  put_text(row, kPledgedWhy, pledge.report ? pledge.report->why : std::string());
+}
+
+}  // namespace
+
+Errand read_order(failover::Resource& resource, const Record& row) {
+  Errand errand{row.text(kRunnerValue), pledge_in(row)};
+  const failover::Order order{row.number(kOrderNumber), static_cast<Task>(row.number(kOrderTask)),
+                              row.number(kOrderNode), time_in(row, kDeadline)};
+  resource.order = {order.number};
+  resource.is_stuck = resource.state == ResourceState::Failed && row.number(kStuck) != 0;
+  const bool is_timely = !errand.runner.empty() || resource.due_ms == end_of(order, errand.pledge);
+  if (fits_state(order.task, resource.state) && is_timely) {
+    resource.order = order;
+    resource.due_ms = 0;
+    return errand;
+  }
+  if (order.is_open() || resource.state != ResourceState::Online) errand.pledge = {};
+  if (!failover::is_pending(resource.state)) return errand;
+  const Task task = resource.state == ResourceState::OnlinePending ? Task::Start : Task::Stop;
+  resource.order = {order.number + 1, task, 0, std::max<std::int64_t>(resource.due_ms, 1)};
+  resource.due_ms = 0;
+  errand.is_adopted = true;
+  return errand;
+}
+
+void write_order(Record& row, const failover::Resource& resource, const Errand& errand) {
+  const failover::Order& order = resource.order;
+  put_number(row, kOrderNumber, order.number);
+  put_number(row, kOrderTask, static_cast<std::uint32_t>(order.task));
+  put_number(row, kOrderNode, order.node);
+  put_time(row, kDeadline, order.deadline_ms);
+  put_number(row, kStuck, resource.is_stuck ? 1 : 0);
+  put_pledge(row, errand.pledge);
+  if (order.is_open() && errand.runner.empty()) put_time(row, value::kDue, end_of(order, errand.pledge));
+}
+
+bool is_pledged_online(const Record& row) {
+  return resource_state(row) == ResourceState::OnlinePending && row.number(kPledgedStatus, 1) == 0;
+}
+
+bool bring_forward(Record& row, std::int64_t by_ms) {
+  bool waits = false;
+  for (const char* name : {value::kDue, kDeadline, kPledgedAt}) {
+    const std::int64_t time_ms = time_in(row, name);
+    if (time_ms != 0) put_time(row, name, time_ms - by_ms);
+    waits = waits || time_ms != 0;
+  }
+  return waits;
+}
+
+}  // namespace clus::model

@@ -1,0 +1,3 @@
+clus_test(faults_tests
+  SOURCES fault_test.cpp
+  USES clus_faults)

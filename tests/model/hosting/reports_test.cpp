@@ -1,0 +1,64 @@
+#include "model/hosting/reports.hpp"
+
+#include "hosted.hpp"
+
+namespace clus::model::test {
+namespace {
+
+class Reports : public Hosted {
+ protected:
+  Reports() {
+    EXPECT_EQ(assign_runner(context_, cluster_, app_, "test").error(), Error::None);
+    EXPECT_EQ(online_group(program(), cluster_, group_, {}).error(), Error::IoPending);
+  }
+  Error say(std::uint32_t order, Error status = Error::None, const std::string& why = {}) {
+    return report(context_, cluster_, app_, {order, status, why}).error();
+  }
+};
+
+TEST_F(Reports, an_order_waits_in_its_row_until_the_runner_reports) {
+  pass(179'000);
+  const auto orders = *open_orders(context_, cluster_, "test");
+  ASSERT_EQ(orders.size(), 1U);
+  EXPECT_EQ(orders[0].resource_id, app_);
+  EXPECT_EQ(orders[0].order.task, failover::Task::Start);
+  EXPECT_EQ(say(orders[0].order.number), Error::None);
+  EXPECT_EQ(app().state, S::Online);
+  EXPECT_TRUE(open_orders(context_, cluster_, "test")->empty());
+}
+
+TEST_F(Reports, one_after_the_deadline_is_late_though_nobody_has_looked) {
+  clock_.now_ms += 180'001;
+  EXPECT_EQ(say(1), Error::None);
+  EXPECT_EQ(app().status, Error::Timeout);
+}
+
+TEST_F(Reports, a_late_one_writes_nothing) {
+  ASSERT_EQ(say(1), Error::None);
+  const auto changes = store_.change_count();
+  EXPECT_EQ(say(1), Error::None);
+  EXPECT_EQ(say(7, Error::GenFailure), Error::None);
+  EXPECT_EQ(store_.change_count(), changes);
+}
+
+TEST_F(Reports, the_reason_of_a_failure_is_kept) {
+  ASSERT_EQ(say(1, Error::AccessDenied, "It is not allowed."), Error::None);
+  EXPECT_EQ(app().last_failure, (failover::Failure{failover::Failure::In::Start, Error::AccessDenied, 1, clock_.now_ms,
+                                                   "It is not allowed."}));
+}
+
+TEST_F(Reports, are_refused_for_a_simulated_resource) {
+  EXPECT_EQ(report(context_, cluster_, add("Other"), {1}).error(), Error::InvalidRequest);
+}
+
+TEST_F(Reports, a_resource_that_may_run_keeps_its_runner_and_is_not_deleted) {
+  ASSERT_EQ(say(1, Error::GenFailure), Error::None);
+  EXPECT_EQ(assign_runner(context_, cluster_, app_, "").error(), Error::InvalidState);
+  EXPECT_EQ(delete_resource(context_, cluster_, app_).error(), Error::InvalidState);
+  EXPECT_EQ(destroy_group(context_, cluster_, group_).error(), Error::InvalidState);
+  ASSERT_EQ(say(2), Error::None);
+  EXPECT_EQ(destroy_group(context_, cluster_, group_).error(), Error::None);
+}
+
+}  // namespace
+}  // namespace clus::model::test
