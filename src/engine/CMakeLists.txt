@@ -1,4 +1,5 @@
 clus_layer(engine
   SOURCES computer_name.cpp computer_state.cpp engine.cpp explain.cpp faults.cpp site.cpp
+          stored_faults.cpp
   USES clus_base clus_config clus_store clus_model clus_setup
   HIDES clus_store_remote $<TARGET_NAME_IF_EXISTS:clus_store_copy>)

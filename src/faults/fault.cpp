@@ -11,6 +11,15 @@ bool Fault::is_on(std::string_view node) const {
   return nodes.empty() || std::any_of(nodes.begin(), nodes.end(), is_it);
 }
 
+bool Fault::is_about(std::string_view resource_id, std::string_view type) const {
+  return kind == Kind::Type ? same_folded(name, type) : kind == Kind::Resource && id == resource_id;
+}
+
+bool is_of_create(const Fault& fault) {
+  return fault.kind == Kind::Phase ? fault.name == kCreate
+                                   : fault.kind == Kind::Function && fault.name == "CreateCluster";
+}
+
 Effect effect_of(const std::vector<Fault>& faults, const Applies& applies, Effect before) {
   Effect sum = before;
   for (const Fault& fault : faults) {

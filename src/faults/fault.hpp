@@ -20,6 +20,9 @@ enum class Step : std::uint32_t { None = 0, Start = 1, Stop = 2, Terminate = 3, 
 inline constexpr std::uint32_t kAlways = 0;
 inline constexpr std::string_view kEvery = "*";  // in a scenario: the name of whatever has no fault of its own
 
+// The names of the setup calls, for faults of their phases.
+inline constexpr std::string_view kCreate = "create", kAdd = "add", kEvict = "evict", kDestroy = "destroy";
+
 struct Fault {
   std::uint32_t number = 0;  // by which it is cleared; 0: it is of a scenario
 
@@ -39,8 +42,12 @@ struct Fault {
 
   bool has_outcome() const { return hangs || status != Error::None; }
   bool is_on(std::string_view node) const;
+  bool is_about(std::string_view resource_id, std::string_view type) const;
   bool operator==(const Fault&) const = default;
 };
+
+// Returns whether a create meets the fault. Such a fault has to be there before its cluster.
+bool is_of_create(const Fault& fault);
 
 // The sum of the faults that somebody meets.
 struct Effect {

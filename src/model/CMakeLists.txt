@@ -37,6 +37,9 @@ clus_model_room(hosting
   SOURCES dispatch.cpp effects.cpp first_start.cpp group_store.cpp hosting.cpp journal.cpp reports.cpp settle.cpp voters.cpp
           runners/runner.cpp runners/simulated.cpp
   USES clus_model_state)
+clus_model_room(faults
+  SOURCES faults.cpp follow.cpp
+  USES clus_model_hosting)
 clus_model_room(groups
   SOURCES affinity.cpp drain.cpp group_dependencies.cpp group_sets.cpp groups.cpp owners.cpp
   USES clus_model_hosting)
@@ -57,4 +60,4 @@ clus_model_room(properties
 
 clus_layer(model
   SOURCES access.cpp describe.cpp enumerate.cpp enumerate_objects.cpp history.cpp rename.cpp
-  USES clus_model_cluster clus_model_properties clus_model_resources)
+  USES clus_model_cluster clus_model_faults clus_model_properties clus_model_resources)

@@ -127,6 +127,8 @@ std::string run_quorum(std::string_view cluster_id) { return within(cluster_id, 
 
 std::string faults(std::string_view cluster_id) { return within(cluster_id, "faults"); }
 
+std::string faults_of_create(std::string_view cluster_name) { return join("faults/create/", name_key(cluster_name)); }
+
 std::string agenda(std::string_view cluster_id) { return within(cluster_id, "due/"); }
 
 std::string agenda_until(std::string_view cluster_id, std::int64_t time_ms) {

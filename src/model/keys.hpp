@@ -9,6 +9,8 @@
 //   addresses/<block>                   all of 256 neighbouring IP addresses are taken
 //   addresses/<block>/<cluster>         who in the cluster has which of them
 //   attempts/<attempt>                  a setup call under way, by the id its owner holds
+//   faults/last                         the number of the last fault that was added
+//   faults/create/<NAME>                faults that a create of this name meets
 //   turns/<number>                      on several machines: a transaction that others let go first, see Turn
 //   site/alive/<NODE>                   on several machines: stands while the daemon of that machine renews its lease
 //   site/arrived/<NODE>                 the same record, written with it, which stays
@@ -50,6 +52,7 @@ inline constexpr std::string_view kNames = "names/";
 inline constexpr std::string_view kHosts = "hosts/";
 inline constexpr std::string_view kClusters = "clusters/";
 inline constexpr std::string_view kAttempts = "attempts/";
+inline constexpr std::string_view kLastFault = "faults/last";
 inline constexpr std::string_view kTurns = "turns/";
 
 std::string name(std::string_view cluster_name);
@@ -93,6 +96,7 @@ std::string run_resource(std::string_view cluster_id, std::string_view resource_
 
 std::string run_quorum(std::string_view cluster_id);
 std::string faults(std::string_view cluster_id);
+std::string faults_of_create(std::string_view cluster_name);
 
 std::string agenda(std::string_view cluster_id);           // prefix
 std::string agenda_until(std::string_view cluster_id, std::int64_t time_ms);   // end of the range of what is due by then

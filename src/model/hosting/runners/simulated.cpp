@@ -18,9 +18,7 @@ using faults::Fault;
 using faults::Step;
 
 bool concerns(const Fault& fault, const Job& job, Step step) {
-  if (fault.step != step || !fault.is_on(job.node.name)) return false;
-  if (fault.kind == faults::Kind::Type) return same_name(fault.name, job.resource.type);
-  return fault.kind == faults::Kind::Resource && fault.id == job.resource.id;
+  return fault.step == step && fault.is_on(job.node.name) && fault.is_about(job.resource.id, job.resource.type);
 }
 
 // The entry for every resource counts only for those that have none of their own.

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "model/keys.hpp"
+#include "model/state/groups/group_rows.hpp"
 
 namespace clus::model {
 namespace {
@@ -58,10 +59,19 @@ std::vector<faults::Fault> faults_in(const Record& record) {
 
 bool has_faults(const Record& cluster) { return cluster.number(kFaultCount) != 0; }
 
+StoredFaults::StoredFaults(Transaction& tx, std::string cluster_id)
+    : tx_(tx), cluster_id_(std::move(cluster_id)), key_(keys::faults(cluster_id_)) {}
+
+StoredFaults StoredFaults::of_create(Transaction& tx, const std::string& cluster_name) {
+  StoredFaults stored(tx, {});
+  stored.key_ = keys::faults_of_create(cluster_name);
+  return stored;
+}
+
 std::vector<faults::Fault>& StoredFaults::loaded() {
   if (all_) return *all_;
-  const auto cluster = tx_.read(keys::cluster(cluster_id_));
-  const auto record = cluster && has_faults(*cluster) ? tx_.read(keys::faults(cluster_id_)) : std::nullopt;
+  const bool may_be_there = cluster_id_.empty() || has_faults(tx_.read(keys::cluster(cluster_id_)).value_or(Record{}));
+  const auto record = may_be_there ? tx_.read(key_) : std::nullopt;
   return all_.emplace(record ? faults_in(*record) : std::vector<faults::Fault>());
 }
 
@@ -78,23 +88,22 @@ faults::Effect StoredFaults::meet(const faults::Applies& applies) {
   return effect;
 }
 
-std::size_t StoredFaults::remove(const faults::Applies& applies) {
-  const std::size_t removed = std::erase_if(loaded(), applies);
-  if (removed != 0) save();
+std::vector<faults::Fault> StoredFaults::remove(const faults::Applies& applies) {
+  std::vector<faults::Fault> kept, removed;
+  for (const faults::Fault& fault : loaded()) (applies(fault) ? removed : kept).push_back(fault);
+  if (!removed.empty()) replace(std::move(kept));
   return removed;
 }
 
 void StoredFaults::save() {
-  auto cluster = tx_.read(keys::cluster(cluster_id_));
-  if (!cluster) return;
   const std::vector<faults::Fault>& all = loaded();
-  if (all.empty()) {
-    tx_.erase(keys::faults(cluster_id_));
-    cluster->remove(kFaultCount);
-  } else {
-    tx_.write(keys::faults(cluster_id_), record_of(all));
-    cluster->set_number(kFaultCount, static_cast<std::uint32_t>(all.size()));
-  }
+  if (all.empty())
+    tx_.erase(key_);
+  else
+    tx_.write(key_, record_of(all));
+  auto cluster = cluster_id_.empty() ? std::nullopt : tx_.read(keys::cluster(cluster_id_));
+  if (!cluster) return;
+  put_number(*cluster, kFaultCount, static_cast<std::uint32_t>(all.size()));
   tx_.write(keys::cluster(cluster_id_), *cluster);
 }
 

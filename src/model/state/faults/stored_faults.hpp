@@ -23,7 +23,10 @@ bool has_faults(const Record& cluster);
 // them through two of these.
 class StoredFaults {
  public:
-  StoredFaults(Transaction& tx, std::string cluster_id) : tx_(tx), cluster_id_(std::move(cluster_id)) {}
+  StoredFaults(Transaction& tx, std::string cluster_id);
+
+  // Returns those of a create of this name instead, within a transaction over keys::kSeq.
+  static StoredFaults of_create(Transaction& tx, const std::string& cluster_name);
 
   const std::vector<faults::Fault>& all();  // by their numbers
   void replace(std::vector<faults::Fault> all);
@@ -31,15 +34,16 @@ class StoredFaults {
   // Returns what the faults do that apply, and uses them up.
   faults::Effect meet(const faults::Applies& applies);
 
-  // Removes those that apply, and returns how many they were.
-  std::size_t remove(const faults::Applies& applies);
+  // Removes those that apply, and returns them.
+  std::vector<faults::Fault> remove(const faults::Applies& applies);
 
  private:
   std::vector<faults::Fault>& loaded();
   void save();
 
   Transaction& tx_;
-  const std::string cluster_id_;
+  const std::string cluster_id_;  // empty: they are of a create
+  std::string key_;
   std::optional<std::vector<faults::Fault>> all_;
 };
 

@@ -1,0 +1,58 @@
+#include "engine/stored_faults.hpp"
+
+#include "base/cause.hpp"
+#include "faults/words.hpp"
+#include "model/names.hpp"
+
+namespace clus::engine {
+namespace {
+
+// What is due by now has happened before faults come or go, also in a cluster without quorum.
+Result<model::FaultTarget> find_target(Engine& engine, const std::string& cluster, bool must_exist) {
+  const auto id = engine.find(cluster);
+  std::string why_no_name;
+  const bool may_be_created = id.error() == Error::RpcServerUnavailable && model::check_name(cluster, why_no_name);
+  if (!id && (must_exist || !may_be_created)) return id.error();
+  if (!id) return model::FaultTarget{{}, cluster};
+  const auto views = engine.views(*id);
+  (void)engine.look(*views);
+  const auto view = views->get(engine.model());
+  if (!view) return view.error();
+  return model::FaultTarget{*id, (*view)->name};
+}
+
+template <class Body>
+auto on_target(const config::Environment& environment, const std::string& cluster, bool must_exist, Body&& body)
+    -> decltype(body(std::declval<model::Context>(), model::FaultTarget{})) {
+  const auto engine = Engine::open(environment);
+  if (!engine) return engine.error();
+  const auto target = find_target(**engine, cluster, must_exist);
+  if (!target) return target.error();
+  cause::forget();
+  return body((*engine)->model(), *target);
+}
+
+}  // namespace
+
+Result<std::uint32_t> add_fault(const config::Environment& environment, const std::string& cluster,
+                                const faults::Fault& fault) {
+  if (const std::string why = faults::objection_to(fault); !why.empty())
+    return cause::keep(Error::InvalidParameter, why);
+  return on_target(environment, cluster, !faults::is_of_create(fault), [&](model::Context context, const auto& target) {
+    return model::add_fault(context, target, fault);
+  });
+}
+
+Result<std::vector<faults::Fault>> list_faults(const config::Environment& environment, const std::string& cluster) {
+  return on_target(environment, cluster, false,
+                   [](model::Context context, const auto& target) { return model::list_faults(context, target); });
+}
+
+Status clear_faults(const config::Environment& environment, const std::string& cluster,
+                    const std::vector<std::uint32_t>& numbers) {
+  return on_target(environment, cluster, false, [&](model::Context context, const auto& target) {
+    return model::clear_faults(context, target, numbers);
+  });
+}
+
+}  // namespace clus::engine

@@ -1,0 +1,22 @@
+#pragma once
+// The faults that a cluster keeps for all programs, for whoever asks for them. docs/faults.md
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "engine/engine.hpp"
+#include "model/faults/faults.hpp"
+
+namespace clus::engine {
+
+// The cluster is named as for OpenCluster; an empty name means the local one. One that does not exist can only have faults of
+// its create. Errors are those of Engine::open, Engine::find and model/faults/faults.hpp, each with its cause.
+
+// InvalidParameter: the fault makes no sense.
+Result<std::uint32_t> add_fault(const config::Environment& environment, const std::string& cluster,
+                                const faults::Fault& fault);
+Result<std::vector<faults::Fault>> list_faults(const config::Environment& environment, const std::string& cluster);
+Status clear_faults(const config::Environment& environment, const std::string& cluster,
+                    const std::vector<std::uint32_t>& numbers);
+
+}  // namespace clus::engine

@@ -1,0 +1,156 @@
+#include "model/faults/faults.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "base/cause.hpp"
+#include "base/contains.hpp"
+#include "base/text.hpp"
+#include "faults/words.hpp"
+#include "model/faults/follow.hpp"
+#include "model/hosting/settle.hpp"
+#include "model/keys.hpp"
+#include "model/state/faults/stored_faults.hpp"
+#include "model/state/objects/object_names.hpp"
+#include "model/state/standing.hpp"
+
+namespace clus::model {
+namespace {
+
+using faults::Fault;
+using faults::Kind;
+
+constexpr char kLastNumber[] = "Last";
+
+struct Subject {
+  Kind kind;
+  ObjectKind object;
+  const char* word;
+  Error not_found;
+};
+constexpr Subject kSubjects[] = {{Kind::Resource, ObjectKind::Resource, "resource", Error::ResourceNotFound},
+                                 {Kind::Interface, ObjectKind::Interface, "interface", Error::InterfaceNotFound},
+                                 {Kind::Network, ObjectKind::Network, "network", Error::NetworkNotFound}};
+
+const Subject* subject_of(const Fault& fault) {
+  const auto* found = std::find_if(std::begin(kSubjects), std::end(kSubjects),
+                                   [&](const Subject& each) { return each.kind == fault.kind; });
+  return found == std::end(kSubjects) ? nullptr : found;
+}
+
+Error refuse_unknown(Error error, const FaultTarget& target, const std::string& word, const std::string& name) {
+  return cause::keep(error, "Cluster " + target.name + " has no " + word + " \"" + printable(name) + "\".");
+}
+
+// Gives the fault the id of its object, and the names as the cluster spells them.
+Status resolve_names(Transaction& tx, const FaultTarget& target, Fault& fault) {
+  if (const Subject* const subject = subject_of(fault)) {
+    const auto object = find_object(tx, target.cluster_id, subject->object, fault.name);
+    if (!object) return refuse_unknown(subject->not_found, target, subject->word, fault.name);
+    fault.id = object->name;
+    fault.name = object->text("Name");
+  } else if (fault.kind == Kind::Type) {
+    const bool is_plain = fault.name.find('\\') == std::string::npos;
+    const auto type =
+        is_plain ? tx.read(keys::reg_object(target.cluster_id, ObjectKind::ResourceType, fault.name)) : std::nullopt;
+    if (!type) return refuse_unknown(Error::ResourceTypeNotFound, target, "resource type", fault.name);
+    fault.name = type->name;
+  }
+  if (fault.kind == Kind::Phase || fault.nodes.empty()) return {};  // a node that is to be added is not known yet
+  const auto nodes = tx.list(keys::reg_objects(target.cluster_id, ObjectKind::Node));
+  for (std::string& name : fault.nodes) {
+    const auto is_it = [&](const auto& node) { return same_name(node.second.text("NodeName"), first_label(name)); };
+    const auto node = std::find_if(nodes.begin(), nodes.end(), is_it);
+    if (node == nodes.end()) return refuse_unknown(Error::NodeNotFound, target, "node", name);
+    name = node->second.text("NodeName");
+  }
+  return {};
+}
+
+std::uint32_t take_number(Transaction& tx) {
+  Record row = tx.read(std::string(keys::kLastFault)).value_or(Record{});
+  row.set_number(kLastNumber, row.number(kLastNumber) + 1);
+  tx.write(std::string(keys::kLastFault), row);
+  return row.number(kLastNumber);
+}
+
+std::vector<std::string> scopes_of(const FaultTarget& target) {
+  if (target.cluster_id.empty()) return {std::string(keys::kSeq)};
+  return {std::string(keys::kSeq), keys::seq(target.cluster_id)};
+}
+
+// Runs a change, and settles what follows from it.
+Status change_faults(Context context, const FaultTarget& target, const std::function<Status(Transaction&)>& body) {
+  if (target.cluster_id.empty()) return run(context, scopes_of(target), body);
+  const Status changed = run(context, scopes_of(target), [&](Transaction& tx) -> Status {
+    const auto cluster = standing_cluster(tx, target.cluster_id);
+    return cluster ? body(tx) : cluster.error();
+  });
+  return and_settle(changed, context, target.cluster_id);
+}
+
+}  // namespace
+
+Result<std::uint32_t> add_fault(Context context, const FaultTarget& target, Fault fault) {
+  const bool is_of_create = faults::is_of_create(fault);
+  if (!is_of_create && target.cluster_id.empty()) return Error::RpcServerUnavailable;
+  const Status added = change_faults(context, target, [&](Transaction& tx) -> Status {
+    if (const Status resolved = resolve_names(tx, target, fault); !resolved) return resolved;
+    StoredFaults stored = is_of_create ? StoredFaults::of_create(tx, target.name) : StoredFaults(tx, target.cluster_id);
+    std::vector<Fault> all = stored.all();
+    if (all.size() >= kMostFaults)
+      return cause::keep(Error::NoSystemResources,
+                         "A cluster has at most " + std::to_string(kMostFaults) + " faults. Clear some first.");
+    fault.number = take_number(tx);
+    all.push_back(fault);
+    stored.replace(std::move(all));
+    if (!is_of_create) follow_faults(tx, context, target.cluster_id, {fault});
+    tx.log_when_done(target.name + ": Fault " + std::to_string(fault.number) + " is added: " + faults::describe(fault) +
+                     ".");
+    return {};
+  });
+  if (!added) return added.error();
+  return fault.number;
+}
+
+Result<std::vector<Fault>> list_faults(Context context, const FaultTarget& target) {
+  std::vector<Fault> all;
+  const Status read = inspect(context, scopes_of(target), [&](Transaction& tx) -> Status {
+    all = StoredFaults::of_create(tx, target.name).all();
+    if (target.cluster_id.empty()) return {};
+    StoredFaults stored(tx, target.cluster_id);
+    for (Fault fault : stored.all()) {
+      const Subject* const subject = subject_of(fault);
+      const auto object =
+          subject ? tx.read(keys::reg_object(target.cluster_id, subject->object, fault.id)) : std::nullopt;
+      if (object) fault.name = object->text("Name");
+      all.push_back(std::move(fault));
+    }
+    return {};
+  });
+  if (!read) return read.error();
+  std::sort(all.begin(), all.end(), [](const Fault& a, const Fault& b) { return a.number < b.number; });
+  return all;
+}
+
+Status clear_faults(Context context, const FaultTarget& target, const std::vector<std::uint32_t>& numbers) {
+  return change_faults(context, target, [&](Transaction& tx) -> Status {
+    const auto is_meant = [&](const Fault& fault) { return numbers.empty() || contains(numbers, fault.number); };
+    std::vector<Fault> cleared = StoredFaults::of_create(tx, target.name).remove(is_meant);
+    if (!target.cluster_id.empty()) {
+      const std::vector<Fault> own = StoredFaults(tx, target.cluster_id).remove(is_meant);
+      follow_faults(tx, context, target.cluster_id, own);
+      cleared.insert(cleared.end(), own.begin(), own.end());
+    }
+    for (const std::uint32_t number : numbers)
+      if (std::none_of(cleared.begin(), cleared.end(), [&](const Fault& fault) { return fault.number == number; }))
+        return cause::keep(Error::NotFound, "Cluster " + target.name + " has no fault " + std::to_string(number) +
+                                                ". It may have been used up.");
+    for (const Fault& fault : cleared)
+      tx.log_when_done(target.name + ": Fault " + std::to_string(fault.number) + " is cleared.");
+    return {};
+  });
+}
+
+}  // namespace clus::model

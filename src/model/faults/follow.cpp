@@ -1,0 +1,33 @@
+#include "model/faults/follow.hpp"
+
+#include <algorithm>
+
+#include "model/hosting/hosting.hpp"
+#include "model/keys.hpp"
+
+namespace clus::model {
+namespace {
+
+// The runner checks a resource only while a fault waits for that, so it has to look at the groups.
+void follow_health_faults(Transaction& tx, Context context, const std::string& cluster_id,
+                          const std::vector<faults::Fault>& changed) {
+  const auto is_of_health = [](const faults::Fault& fault) { return fault.step == faults::Step::Health; };
+  if (std::none_of(changed.begin(), changed.end(), is_of_health)) return;
+  Hosting hosting(tx, context, cluster_id);
+  for (const auto& stored : tx.list(keys::reg_objects(cluster_id, ObjectKind::Resource))) {
+    const Record& resource = stored.second;
+    const auto is_about_it = [&](const faults::Fault& fault) {
+      return is_of_health(fault) && fault.is_about(resource.name, resource.text("Type"));
+    };
+    if (std::any_of(changed.begin(), changed.end(), is_about_it)) hosting.put_group_of_on_agenda(resource.name);
+  }
+}
+
+}  // namespace
+
+void follow_faults(Transaction& tx, Context context, const std::string& cluster_id,
+                   const std::vector<faults::Fault>& changed) {
+  follow_health_faults(tx, context, cluster_id, changed);
+}
+
+}  // namespace clus::model
