@@ -4,26 +4,37 @@ set_directory_properties(PROPERTIES LABELS long)
 if(WIN32 OR CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   return()
 endif()
-set(old_library ${CMAKE_CURRENT_BINARY_DIR}/library)
+set(old_libraries ${CMAKE_CURRENT_BINARY_DIR})
+set(old_library ${old_libraries}/6cacc0e)
 find_package(SQLite3 QUIET)  # which it takes from the system; without one it gets today's copy
 if(NOT SQLite3_FOUND)
   set(sqlite -DSQLite3_INCLUDE_DIR=${PROJECT_BINARY_DIR}/sqlite -DSQLite3_LIBRARY=$<TARGET_FILE:deps_sqlite>)
 endif()
-add_test(NAME old_version.library
-  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/build_library.sh ${PROJECT_SOURCE_DIR} ${old_library}
-          -DCMAKE_C_COMPILER=${CMAKE_C_COMPILER} -DCMAKE_CXX_COMPILER=${CMAKE_CXX_COMPILER} ${sqlite})
-set_tests_properties(old_version.library PROPERTIES
-  FIXTURES_SETUP old_library SKIP_RETURN_CODE 77 TIMEOUT 1800 PROCESSORS 2 COST 200)
+foreach(commit 6cacc0e0be543a5e7ccdb02989d797fbb9aa7163 e3a016d19d961e5c6bc3c569b8d6b513e11cd00e)
+  string(SUBSTRING ${commit} 0 7 release)
+  add_test(NAME old_version.library_${release}
+    COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/build_library.sh ${PROJECT_SOURCE_DIR} ${commit} ${old_libraries}/${release}
+            -DCMAKE_C_COMPILER=${CMAKE_C_COMPILER} -DCMAKE_CXX_COMPILER=${CMAKE_CXX_COMPILER} ${sqlite})
+  set_tests_properties(old_version.library_${release} PROPERTIES
+    FIXTURES_SETUP old_library SKIP_RETURN_CODE 77 TIMEOUT 1800 PROCESSORS 2 COST 200)
+endforeach()
 
 add_executable(old_version_neighbour neighbour.cpp)
 target_link_libraries(old_version_neighbour PRIVATE clusapi clus_options ${CMAKE_DL_LIBS})
 target_compile_options(old_version_neighbour PRIVATE ${test_options})
 
-clus_test(old_version_tests SOURCES ../child.cpp neighbours_test.cpp USES clus_public)
+clus_test(old_version_tests SOURCES ../child.cpp neighbours_test.cpp orders_test.cpp USES clus_engine clus_public)
 add_dependencies(old_version_tests old_version_neighbour)
 target_compile_definitions(old_version_tests PRIVATE
-  CLUS_NEIGHBOUR="$<TARGET_FILE:old_version_neighbour>" CLUS_OLD_LIBRARY="${old_library}/bin")
+  CLUS_NEIGHBOUR="$<TARGET_FILE:old_version_neighbour>" CLUS_OLD_LIBRARIES="${old_libraries}")
 set_tests_properties(old_version_tests PROPERTIES FIXTURES_REQUIRED old_library)
+
+if(TARGET clusnode)
+  add_test(NAME old_version.site
+    COMMAND python3 -B ${PROJECT_SOURCE_DIR}/tests/node/loopback_site.py $<TARGET_FILE:old_version_tests> --gtest_filter=*SharedOrders*/e3a016d)
+  set_tests_properties(old_version.site PROPERTIES
+    FIXTURES_REQUIRED old_library SKIP_RETURN_CODE 77 ENVIRONMENT CLUSAPI_BIN=$<TARGET_FILE_DIR:clusnode>)
+endif()
 
 add_test(NAME old_version.campaign
   COMMAND ${PROJECT_SOURCE_DIR}/tests/campaign/run.sh disk $<TARGET_FILE:state_campaign> 6)

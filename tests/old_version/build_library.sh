@@ -1,11 +1,10 @@
 #!/bin/sh
 # Builds the library as it was at an old commit, in FOLDER/bin; what is there already stays.
-#   build_library.sh REPOSITORY FOLDER [CMAKE_OPTION...]
+#   build_library.sh REPOSITORY COMMIT FOLDER [CMAKE_OPTION...]
 # Ends with 77, skipped, where the history is not there: in an unpacked archive or a shallow clone.
 set -eu
-commit=6cacc0e0be543a5e7ccdb02989d797fbb9aa7163
-repository=$1 folder=$2
-shift 2
+repository=$1 commit=$2 folder=$3
+shift 3
 
 if ! git -C "$repository" cat-file -e "$commit^{commit}" 2>/dev/null; then
   echo "the history lacks $commit"
@@ -13,10 +12,13 @@ if ! git -C "$repository" cat-file -e "$commit^{commit}" 2>/dev/null; then
 fi
 if [ ! -e "$folder/source" ]; then
   mkdir -p "$folder/unpacked"
-  git -C "$repository" archive "$commit" CMakeLists.txt LICENSE cmake exports.def include src | tar -x -C "$folder/unpacked"
+  git -C "$repository" archive "$commit" | tar -x -C "$folder/unpacked"
   mv "$folder/unpacked" "$folder/source"
 fi
 # Few large sources, hardly optimised: headers take most of the time.
 cmake -S "$folder/source" -B "$folder" -G Ninja -DCMAKE_BUILD_TYPE=None -DCMAKE_CXX_FLAGS="-O0 -w" \
   -DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=27 -DCLUSAPI_TESTS=OFF -DCLUSAPI_SAMPLES=OFF "$@"
 cmake --build "$folder" --target clusapi
+if [ -e "$folder/source/src/net/module" ]; then  # with which it reaches a site
+  cmake --build "$folder" --target clusapi_net
+fi

@@ -2,11 +2,14 @@
 // NAME, 1, 2, 3..., and after each a group NAME-1, NAME-2... Obeys one line at a time and answers each with one.
 //   old_version_neighbour STATE_FOLDER NAME
 //     library          which copy it uses
-//     create | open    the cluster "k"; from then on it is told of changes
+//     create | open [CLUSTER]   "k" if it is not named; from then on it is told of changes
 //     write COUNT      so many more
 //     flood            writes on, with a line for each, until it is killed
 //     has WHO          the value and the number of groups of the one who writes as WHO
 //     told WHO COUNT   waits until it has been told of so many writes of WHO: of each value and each group, in their order
+//     role             makes the group Web with the resource App
+//     online | offline | move | fail   calls that function for them, and answers with its code
+//     state            of App, as a number
 #include <dlfcn.h>
 
 #include <algorithm>
@@ -43,13 +46,17 @@ class Neighbour {
     unsigned count = 0;
     words >> verb;
     if (verb == "library") return library();
-    if (verb == "create") return start(lifecycle::create(kApi, "k", {"n1", "n2"}));
-    if (verb == "open") return start(lifecycle::open(kApi, "k"));
+    if (verb == "create" || verb == "open") {
+      const std::string name = words >> who ? who : "k";
+      return start(verb == "open" ? lifecycle::open(kApi, name)
+                                  : lifecycle::create(kApi, name, {name + "1", name + "2"}));
+    }
+    if (verb == "role") return make_role();
     if (verb == "write") return words >> count, write(count);
     if (verb == "flood") return flood();
     if (verb == "has") return words >> who, has(who);
     if (verb == "told") return words >> who >> count, told(who, count);
-    return "what?";
+    return on_role(verb);
   }
 
  private:
@@ -67,6 +74,30 @@ class Neighbour {
         reinterpret_cast<HCHANGE>(INVALID_HANDLE_VALUE), cluster_,
         CLUSTER_CHANGE_REGISTRY_VALUE | CLUSTER_CHANGE_REGISTRY_SUBTREE | CLUSTER_CHANGE_GROUP_ADDED, 1);
     return port_ ? kOk : failed("CreateClusterNotifyPort", GetLastError());
+  }
+
+  std::string make_role() const {
+    const HGROUP group = CreateClusterGroup(cluster_, wide("Web").c_str());
+    if (!group) return failed("CreateClusterGroup", GetLastError());
+    const HRESOURCE app = CreateClusterResource(group, wide("App").c_str(), wide("Generic Service").c_str(), 0);
+    std::string answer = app ? kOk : failed("CreateClusterResource", GetLastError());
+    CloseClusterResource(app);
+    CloseClusterGroup(group);
+    return answer;
+  }
+
+  std::string on_role(const std::string& verb) const {
+    const HGROUP group = OpenClusterGroup(cluster_, wide("Web").c_str());
+    const HRESOURCE app = OpenClusterResource(cluster_, wide("App").c_str());
+    std::string answer = "what?";
+    if (verb == "online") answer = std::to_string(OnlineClusterGroup(group, nullptr));
+    if (verb == "offline") answer = std::to_string(OfflineClusterGroup(group));
+    if (verb == "move") answer = std::to_string(MoveClusterGroup(group, nullptr));
+    if (verb == "fail") answer = std::to_string(FailClusterResource(app));
+    if (verb == "state") answer = std::to_string(GetClusterResourceState(app, nullptr, nullptr, nullptr, nullptr));
+    CloseClusterResource(app);
+    CloseClusterGroup(group);
+    return answer;
   }
 
   std::string write_one() {

@@ -2,12 +2,11 @@
 #include <gtest/gtest.h>
 
 #include <array>
-#include <filesystem>
 #include <memory>
 #include <sstream>
 
-#include "../child.hpp"
 #include "../files.hpp"
+#include "program.hpp"
 
 namespace clus::old_version {
 namespace {
@@ -18,31 +17,18 @@ constexpr std::array<const char*, 2> kNames = {"old", "new"};
 
 Version other_than(Version version) { return version == Old ? New : Old; }
 
-class Program : public test::Child {
- public:
-  Program(Version version, const std::string& state, const std::string& name) : Child(command(version, state, name)) {
-    EXPECT_EQ(ask("library").starts_with(CLUS_OLD_LIBRARY), version == Old);
-  }
-
- private:
-  static std::vector<std::string> command(Version version, const std::string& state, const std::string& name) {
-    std::vector<std::string> words = {CLUS_NEIGHBOUR, state, name};
-    if (version == Old) words.insert(words.begin(), {"env", "LD_LIBRARY_PATH=" CLUS_OLD_LIBRARY});
-    return words;
-  }
-};
+std::string release_of(Version version) { return version == Old ? "6cacc0e" : ""; }
 
 // The parameter is the version that creates the state.
 class Neighbours : public testing::TestWithParam<Version> {
  protected:
   void SetUp() override {
-    if (!std::filesystem::exists(CLUS_OLD_LIBRARY "/libclusapi.so"))
-      GTEST_SKIP() << "no old library: see old_version.library";
+    if (!is_built(release_of(Old))) GTEST_SKIP() << "no old library: see old_version.library_6cacc0e";
     start(GetParam(), "create");
     start(other_than(GetParam()), "open");
   }
   void start(Version version, const std::string& how) {
-    programs_[version] = std::make_unique<Program>(version, state_, kNames[version]);
+    programs_[version] = std::make_unique<Program>(release_of(version), state_, kNames[version]);
     EXPECT_EQ(program(version).ask(how), "ok") << kNames[version];
   }
   Program& program(Version version) { return *programs_[version]; }
@@ -51,7 +37,7 @@ class Neighbours : public testing::TestWithParam<Version> {
   void expect_left(const std::string& who, const std::string& what) {
     for (auto& program : programs_) program.reset();
     for (const Version version : kBoth) {
-      Program later(version, state_, "later");
+      Program later(release_of(version), state_, "later");
       EXPECT_EQ(later.ask("open"), "ok");
       EXPECT_EQ(later.ask("has " + who), what) << "read by the " << kNames[version] << " one";
     }
@@ -92,7 +78,7 @@ TEST_P(Neighbours, lose_nothing_when_they_write_at_once) {
 TEST_P(Neighbours, go_on_when_one_is_killed) {
   for (const Version killed : kBoth) {
     const std::string who = std::string(kNames[killed]) + "victim";
-    Program victim(killed, state_, who);
+    Program victim(release_of(killed), state_, who);
     ASSERT_EQ(victim.ask("open"), "ok");
     victim.tell("flood");
     ASSERT_EQ(program(other_than(killed)).ask("write 50"), "ok") << "while the other writes, too";

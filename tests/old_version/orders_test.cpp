@@ -1,0 +1,107 @@
+// A released library knows no orders, and shares a cluster with today's: in a state folder, or on the site that CLUS_SITE names.
+#include <chrono>
+#include <cstdlib>
+#include <memory>
+#include <thread>
+
+#include "../files.hpp"
+#include "engine/stored_faults.hpp"
+#include "model/hosting/reports.hpp"
+#include "model/state/objects/object_names.hpp"
+#include "program.hpp"
+
+namespace clus::old_version {
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr char kOnline[] = "2", kOffline[] = "3", kFailed[] = "4", kOnlinePending[] = "129";
+
+class SharedOrders : public testing::TestWithParam<std::string> {
+ protected:
+  void SetUp() override {
+    if (!is_built(GetParam())) GTEST_SKIP() << "no old library: see old_version.library_" << GetParam();
+    if (const char* const site = std::getenv("CLUS_SITE"))
+      setenv("CLUSAPI_CONFIG", (std::string(site) + "/simulated.json").c_str(), 1);
+    environment_ = config::system_environment();
+    environment_.state_dir = state_;
+    old_ = std::make_unique<Program>(GetParam(), state_, "old");
+    new_ = std::make_unique<Program>("", state_, "new");
+    ASSERT_EQ(old_->ask("create " + cluster_), "ok");
+    ASSERT_EQ(old_->ask("role"), "ok");
+    ASSERT_EQ(new_->ask("open " + cluster_), "ok");
+    engine_ = *engine::Engine::open(environment_);
+    cluster_id_ = *engine_->find(cluster_);
+    app_ = (*model::find_object(engine_->model(), cluster_id_, model::ObjectKind::Resource, "App"))->name;
+  }
+
+  static bool sees(Program& program, const std::string& state) {
+    const auto end = std::chrono::steady_clock::now() + 2min;
+    while (program.ask("state") != state && std::chrono::steady_clock::now() < end) std::this_thread::sleep_for(10ms);
+    return std::chrono::steady_clock::now() < end;
+  }
+
+  // Lets the old library look for longer than any simulated start or restart takes.
+  void expect_kept(const std::string& state) {
+    ASSERT_TRUE(sees(*old_, state));
+    for (int i = 0; i < 20; ++i) {
+      std::this_thread::sleep_for(50ms);
+      ASSERT_EQ(old_->ask("state"), state);
+    }
+    for (const char* command : {"offline", "online", "move", "fail"}) EXPECT_EQ(old_->ask(command), "5023") << command;
+    EXPECT_EQ(old_->ask("state"), state);
+  }
+
+  void report(Error status) {
+    const auto orders = model::open_orders(engine_->model(), cluster_id_, "real");
+    ASSERT_TRUE(orders && orders->size() == 1);
+    ASSERT_TRUE(model::report(engine_->model(), cluster_id_, app_, {orders->front().order.number, status}));
+  }
+
+  static inline int made_ = 0;
+  const test::Folder folder_;
+  const std::string state_ = test::utf8(folder_ / "state"), cluster_ = "k" + std::to_string(++made_) + "x";
+  config::Environment environment_;
+  std::unique_ptr<Program> old_, new_;
+  std::shared_ptr<engine::Engine> engine_;
+  std::string cluster_id_, app_;
+};
+INSTANTIATE_TEST_SUITE_P(with, SharedOrders, testing::Values("6cacc0e", "e3a016d"),
+                         [](const auto& row) { return row.param; });
+
+TEST_P(SharedOrders, each_library_ends_the_simulated_starts_and_stops_of_the_other) {
+  for (auto [commands, looks] : {std::pair(old_.get(), new_.get()), std::pair(new_.get(), old_.get())}) {
+    ASSERT_EQ(commands->ask("online"), "997");
+    ASSERT_TRUE(sees(*looks, kOnline));
+    ASSERT_EQ(commands->ask("offline"), "997");
+    ASSERT_TRUE(sees(*looks, kOffline));
+  }
+}
+
+TEST_P(SharedOrders, a_start_that_the_old_library_begins_meets_a_stored_fault) {
+  const faults::Fault fault{.name = "App", .step = faults::Step::Start, .status = Error::GenFailure};
+  ASSERT_TRUE(engine::add_fault(environment_, cluster_, fault));
+  ASSERT_EQ(old_->ask("online"), "997");
+  EXPECT_TRUE(sees(*new_, kFailed));
+  EXPECT_EQ(old_->ask("write 1"), "ok") << "faults do not keep it out";
+}
+
+TEST_P(SharedOrders, the_old_library_cannot_turn_an_order_that_waits_for_a_report_into_online) {
+  ASSERT_TRUE(model::assign_runner(engine_->model(), cluster_id_, app_, "real"));
+  ASSERT_EQ(new_->ask("online"), "997");
+  expect_kept(kOnlinePending);
+  report(Error::None);
+  EXPECT_TRUE(sees(*old_, kOnline)) << "it still reads";
+}
+
+TEST_P(SharedOrders, the_old_library_does_not_restart_a_resource_that_has_a_runner) {
+  ASSERT_TRUE(model::assign_runner(engine_->model(), cluster_id_, app_, "real"));
+  ASSERT_EQ(new_->ask("online"), "997");
+  report(Error::GenFailure);
+  report(Error::None);
+  expect_kept(kFailed);
+  EXPECT_TRUE(sees(*new_, kOnlinePending));
+}
+
+}  // namespace
+}  // namespace clus::old_version
