@@ -119,6 +119,7 @@ clus_test(real_cluster_tests
     statements/remarks_lists.cpp
     statements/remarks_objects.cpp
     statements/resource_dependencies.cpp
+    statements/resource_failures.cpp
     statements/resource_objects.cpp
     statements/resource_places.cpp
     statements/resource_states.cpp

@@ -1,0 +1,68 @@
+// Resources whose stop, termination or health check fails.
+#include <chrono>
+#include <thread>
+
+#include "engine/stored_faults.hpp"
+#include "resource_fixture.hpp"
+
+namespace clus::test::of_resources {
+namespace {
+
+using faults::Step;
+
+constexpr DWORD kResourceFailed = ERROR_RESOURCE_FAILED;
+
+void let_app_fail_at(Step step) {
+  EXPECT_TRUE(engine::add_fault(config::system_environment(), "C1", {.name = "App", .step = step, .status = Error::GenFailure}));
+}
+
+bool has_failed_soon(HRESOURCE resource) {
+  const auto end = std::chrono::steady_clock::now() + std::chrono::minutes(2);
+  while (state_of(resource) != ClusterResourceFailed && std::chrono::steady_clock::now() < end)
+    std::this_thread::sleep_for(std::chrono::milliseconds(10));
+  return state_of(resource) == ClusterResourceFailed;
+}
+
+constexpr Statement kResourceFailures[] = {
+    {"3.1.4.2.19", "a resource that cannot be taken offline ends failed",
+     [](World& world) {
+       const HRESOURCE app = world.online();
+       let_app_fail_at(Step::Stop);
+       EXPECT_EQ(OfflineClusterResource(app), kResourceFailed);
+       EXPECT_EQ(state_of(app), ClusterResourceFailed);
+       EXPECT_EQ(number_of(app, "LastOperationStatusCode"), DWORD{ERROR_GEN_FAILURE});
+     }},
+    {"3.1.4.2.18", "a resource that is online is checked, and fails by its check",
+     [](World& world) {
+       const HRESOURCE app = world.online();
+       world.set_number(app, "RestartAction", 0);
+       world.set_number(app, "LooksAlivePollInterval", 10);
+       let_app_fail_at(Step::Health);
+       EXPECT_TRUE(has_failed_soon(app));
+     }},
+    {"page Offline", "a resource whose stop fails is terminated, and its group moves",
+     [](World& world) {
+       const Trio trio(world);
+       trio.start();
+       let_app_fail_at(Step::Stop);
+       EXPECT_EQ(MoveClusterGroup(trio.group, world.node("N3")), kSuccess);
+       EXPECT_EQ(node_of(trio.app), "N3");
+       EXPECT_EQ(state_of(trio.app), ClusterResourceOnline);
+     }},
+    {"3.1.1.1.4", "a group is on one node only, so it stays while a resource may run",
+     [](World& world) {
+       const Trio trio(world);
+       trio.start();
+       let_app_fail_at(Step::Stop);
+       let_app_fail_at(Step::Terminate);
+       EXPECT_EQ(MoveClusterGroup(trio.group, world.node("N3")), kResourceFailed);
+       EXPECT_EQ(node_of(trio.app), "N2");
+       EXPECT_EQ(state_of(trio.base), ClusterResourceOnline);
+       EXPECT_EQ(DeleteClusterResource(trio.app), kInvalidState);
+       EXPECT_EQ(DestroyClusterGroup(trio.group), kInvalidState);
+     }},
+};
+INSTANTIATE_TEST_SUITE_P(resource_failures, Statements, testing::ValuesIn(kResourceFailures));
+
+}  // namespace
+}  // namespace clus::test::of_resources
