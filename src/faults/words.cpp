@@ -1,9 +1,96 @@
 #include "faults/words.hpp"
 
+#include <algorithm>
+
+#include "base/text.hpp"
+
 namespace clus::faults {
 namespace {
 
-std::string subject_in_words(const Fault& fault) {
+bool is_of_resources(const Fault& fault) { return fault.kind == Kind::Resource || fault.kind == Kind::Type; }
+bool is_of_a_link(const Fault& fault) { return fault.kind == Kind::Interface || fault.kind == Kind::Network; }
+
+// ---- objections -----------------------------------------------------------------------------------------------------
+
+// Returns null for a kind of a later library.
+const char* noun_of(Kind kind) {
+  switch (kind) {
+    case Kind::Resource:
+      return "a resource";
+    case Kind::Type:
+      return "a resource type";
+    case Kind::Interface:
+      return "an interface";
+    case Kind::Network:
+      return "a network";
+    case Kind::Phase:
+      return "a setup call";
+    case Kind::Function:
+      return "a function";
+  }
+  return nullptr;
+}
+
+std::string objection_to_subject(const Fault& fault) {
+  if (!noun_of(fault.kind)) return "There are no faults of this kind.";
+  const std::string noun = noun_of(fault.kind);
+  if (fault.name.empty()) return "The fault needs the name of " + noun + ".";
+  if (has_unseen(fault.name)) return '"' + printable(fault.name) + "\" cannot be the name of " + noun + ".";
+  if (!is_of_resources(fault) && fault.step != Step::None)
+    return "Only resources have a start, a stop, a terminate and a health check; " + noun + " has none.";
+  if (is_of_resources(fault) && (fault.step < Step::Start || fault.step > Step::Health))
+    return "A fault of " + noun + " needs a step: start, stop, terminate or health.";
+  if (fault.kind != Kind::Phase) return fault.phase == 0 ? "" : "Only setup calls have phases; " + noun + " has none.";
+  if (fault.name != kCreate && fault.name != kAdd && fault.name != kEvict && fault.name != kDestroy)
+    return '"' + fault.name + "\" is no setup call. There are create, add, evict and destroy.";
+  return fault.phase == 0 ? "A fault of a setup call needs a phase." : "";
+}
+
+std::string objection_to_link(const Fault& fault) {
+  const std::string start = fault.kind == Kind::Network ? "A network" : "An interface";
+  const std::string is_down = start + " is down until its fault is cleared. ";
+  if (fault.status != Error::None) return is_down + "It has no error code.";
+  if (fault.hangs) return is_down + "It cannot hang.";
+  if (fault.delay_ms) return is_down + "It has no delay.";
+  if (fault.times != kAlways) return is_down + "That is not counted.";
+  if (fault.nodes.empty()) return {};
+  return fault.kind == Kind::Network ? "A network is down on all nodes. For one node, take its interface down."
+                                     : "An interface belongs to one node, so its fault names none.";
+}
+
+std::string objection_to_effect(const Fault& fault) {
+  if (fault.hangs && !is_of_resources(fault)) return "Only resources can hang. Ask for a long delay instead.";
+  if (fault.hangs && fault.status != Error::None) return "What hangs never answers, so it has no error code.";
+  if (fault.hangs && fault.delay_ms) return "What hangs never answers, so it has no delay.";
+  const Millis delay_ms = fault.delay_ms.value_or(0);
+  if (delay_ms < 0 || delay_ms > kLongestDelay_ms)
+    return "A delay is from 0 to " + std::to_string(kLongestDelay_ms) + " ms, which is an hour.";
+  if (fault.status == Error::IoPending && fault.kind != Kind::Function)
+    return "997 is no failure: it says that the work goes on. Ask for a delay instead.";
+  if (fault.status == Error::Unavailable) return "The library keeps this code for itself. Callers see it as 1722.";
+  const bool replaces_a_time = fault.delay_ms && (fault.step == Step::Start || fault.step == Step::Stop);
+  if (!fault.has_outcome() && delay_ms == 0 && !replaces_a_time)
+    return "The fault would do nothing. It needs an error code other than 0, or a delay.";
+  return {};
+}
+
+std::string objection_to_nodes(const Fault& fault) {
+  const std::vector<std::string>& nodes = fault.nodes;
+  if (fault.kind == Kind::Function && !nodes.empty())
+    return "A function is called by a program and not on a node, so its fault names no nodes.";
+  if (nodes.size() > kMostNodesOfAFault)
+    return "A fault names at most " + std::to_string(kMostNodesOfAFault) + " nodes. Without any, it holds on all.";
+  for (auto node = nodes.begin(); node != nodes.end(); ++node) {
+    if (node->empty() || has_unseen(*node)) return '"' + printable(*node) + "\" cannot be the name of a node.";
+    const auto is_it = [&](const std::string& each) { return same_folded(first_label(each), first_label(*node)); };
+    if (std::any_of(nodes.begin(), node, is_it)) return "The node " + *node + " is named twice.";
+  }
+  return {};
+}
+
+// ---- descriptions ---------------------------------------------------------------------------------------------------
+
+std::string subject_in_words(const Fault& fault, const NumberNames& names) {
   const std::string quoted = '"' + fault.name + '"';
   switch (fault.kind) {
     case Kind::Resource:
@@ -14,19 +101,59 @@ std::string subject_in_words(const Fault& fault) {
       return "interface " + quoted;
     case Kind::Network:
       return "network " + quoted;
-    case Kind::Phase:
-      return "phase " + std::to_string(fault.phase) + " of " + fault.name;
-    default:
+    case Kind::Phase: {
+      const char* const name = names.of_phase ? names.of_phase(fault.phase) : nullptr;
+      return "phase " + (name ? std::string(name) : std::to_string(fault.phase)) + " of " + fault.name;
+    }
+    case Kind::Function:
       return fault.name;
   }
+  return quoted;
+}
+
+std::string effect_in_words(const Fault& fault, const NumberNames& names) {
+  if (is_of_a_link(fault)) return "is down";
+  if (fault.hangs) return "hangs";
+  const std::string time = std::to_string(fault.delay_ms.value_or(0)) + " ms";
+  if (fault.status == Error::None) return (is_of_resources(fault) ? "takes " : "is delayed by ") + time;
+  const std::string number = std::to_string(to_win32(fault.status));
+  const char* const name = names.of_error ? names.of_error(to_win32(fault.status)) : nullptr;
+  return "fails with " + (name ? name + (" (" + number + ")") : number) + (fault.delay_ms ? " after " + time : "");
+}
+
+const char* step_in_words(Step step) {
+  switch (step) {
+    case Step::Start:
+      return " at its start";
+    case Step::Stop:
+      return " at its stop";
+    case Step::Terminate:
+      return " when it is terminated";
+    case Step::Health:
+      return " at its health check";
+    case Step::None:
+      break;
+  }
+  return "";
 }
 
 }  // namespace
 
 std::string objection_to(const Fault& fault) {
-  return fault.name.empty() ? "A fault needs a name of what is to meet it." : "";
+  std::string why = objection_to_subject(fault);
+  if (why.empty()) why = is_of_a_link(fault) ? objection_to_link(fault) : objection_to_effect(fault);
+  if (why.empty()) why = objection_to_nodes(fault);
+  return why;
 }
 
-std::string describe(const Fault& fault) { return subject_in_words(fault); }
+std::string describe(const Fault& fault, const NumberNames& names) {
+  if (!noun_of(fault.kind)) return subject_in_words(fault, names) + " has a fault that only a later version knows";
+  std::string text = subject_in_words(fault, names) + ' ' + effect_in_words(fault, names) + step_in_words(fault.step);
+  for (std::size_t i = 0; i < fault.nodes.size(); ++i)
+    text += (i == 0 ? ", on " : i + 1 == fault.nodes.size() ? " and " : ", ") + fault.nodes[i];
+  if (fault.times != kAlways)
+    text += ", " + std::to_string(fault.times) + (fault.times == 1 ? " more time" : " more times");
+  return text;
+}
 
 }  // namespace clus::faults
