@@ -18,7 +18,7 @@ Result<model::FaultTarget> find_target(Engine& engine, const std::string& cluste
   (void)engine.look(*views);
   const auto view = views->get(engine.model());
   if (!view) return view.error();
-  return model::FaultTarget{*id, (*view)->name};
+  return model::FaultTarget{*id, (*view)->exists ? (*view)->name : cluster};
 }
 
 template <class Body>

@@ -15,6 +15,8 @@ namespace clus::engine {
 // InvalidParameter: the fault makes no sense.
 Result<std::uint32_t> add_fault(const config::Environment& environment, const std::string& cluster,
                                 const faults::Fault& fault);
+
+// Neither fails for a valid name without a cluster: it has no faults then, or those of its create.
 Result<std::vector<faults::Fault>> list_faults(const config::Environment& environment, const std::string& cluster);
 Status clear_faults(const config::Environment& environment, const std::string& cluster,
                     const std::vector<std::uint32_t>& numbers);

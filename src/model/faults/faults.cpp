@@ -11,6 +11,7 @@
 #include "model/faults/follow.hpp"
 #include "model/hosting/settle.hpp"
 #include "model/keys.hpp"
+#include "model/names.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/objects/object_names.hpp"
 #include "model/state/standing.hpp"
@@ -43,6 +44,18 @@ Error refuse_unknown(Error error, const FaultTarget& target, const std::string& 
   return cause::keep(error, "Cluster " + target.name + " has no " + word + " \"" + printable(name) + "\".");
 }
 
+Error refuse_missing_cluster(const FaultTarget& target) {
+  return cause::keep(Error::RpcServerUnavailable, "There is no cluster " + target.name + ".");
+}
+
+// A node of a create or an add need not be in the cluster yet.
+Status check_future_nodes(const Fault& fault) {
+  for (const std::string& name : fault.nodes)
+    if (std::string reason; !check_name(name, reason))
+      return cause::keep(Error::InvalidName, "No node can be called \"" + printable(name) + "\": " + reason + ".");
+  return {};
+}
+
 // Gives the fault the id of its object, and the names as the cluster spells them.
 Status resolve_names(Transaction& tx, const FaultTarget& target, Fault& fault) {
   if (const Subject* const subject = subject_of(fault)) {
@@ -57,7 +70,9 @@ Status resolve_names(Transaction& tx, const FaultTarget& target, Fault& fault) {
     if (!type) return refuse_unknown(Error::ResourceTypeNotFound, target, "resource type", fault.name);
     fault.name = type->name;
   }
-  if (fault.kind == Kind::Phase || fault.nodes.empty()) return {};  // a node that is to be added is not known yet
+  if (fault.nodes.empty()) return {};
+  if (fault.kind == Kind::Phase && (fault.name == faults::kCreate || fault.name == faults::kAdd))
+    return check_future_nodes(fault);
   const auto nodes = tx.list(keys::reg_objects(target.cluster_id, ObjectKind::Node));
   for (std::string& name : fault.nodes) {
     const auto is_it = [&](const auto& node) { return same_name(node.second.text("NodeName"), first_label(name)); };
@@ -85,17 +100,22 @@ Status change_faults(Context context, const FaultTarget& target, const std::func
   if (target.cluster_id.empty()) return run(context, scopes_of(target), body);
   const Status changed = run(context, scopes_of(target), [&](Transaction& tx) -> Status {
     const auto cluster = standing_cluster(tx, target.cluster_id);
-    return cluster ? body(tx) : cluster.error();
+    if (cluster.error() == Error::InvalidState)
+      return cause::keep(Error::InvalidState,
+                         "Cluster " + target.name + " is still being created. Change its faults after that.");
+    return cluster ? body(tx) : refuse_missing_cluster(target);
   });
   return and_settle(changed, context, target.cluster_id);
 }
 
 }  // namespace
 
-Result<std::uint32_t> add_fault(Context context, const FaultTarget& target, Fault fault) {
-  const bool is_of_create = faults::is_of_create(fault);
-  if (!is_of_create && target.cluster_id.empty()) return Error::RpcServerUnavailable;
+Result<std::uint32_t> add_fault(Context context, const FaultTarget& target, const Fault& asked) {
+  const bool is_of_create = faults::is_of_create(asked);
+  if (!is_of_create && target.cluster_id.empty()) return refuse_missing_cluster(target);
+  Fault fault;
   const Status added = change_faults(context, target, [&](Transaction& tx) -> Status {
+    fault = asked;  // the body may run again, after the object has been renamed
     if (const Status resolved = resolve_names(tx, target, fault); !resolved) return resolved;
     StoredFaults stored = is_of_create ? StoredFaults::of_create(tx, target.name) : StoredFaults(tx, target.cluster_id);
     std::vector<Fault> all = stored.all();
