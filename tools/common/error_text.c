@@ -105,6 +105,9 @@ static const ErrorText known[] = {
     KNOWN(ERROR_CLUSTER_NETWORK_NOT_FOUND, "The cluster has no such network."),
     KNOWN(ERROR_CLUSTER_NETINTERFACE_NOT_FOUND, "The cluster has no such network interface."),
     KNOWN(ERROR_CLUSTER_RESOURCE_TYPE_NOT_FOUND, "The cluster has no such resource type."),
+    KNOWN(ERROR_NOT_FOUND, "It was not found."),
+    KNOWN(ERROR_NO_SYSTEM_RESOURCES, "A limit has been reached."),
+    KNOWN(ERROR_CLUSTER_JOIN_IN_PROGRESS, "A node is joining the cluster."),
     KNOWN(CO_E_NOTINITIALIZED, "COM is not initialized."),
 };
 
@@ -119,6 +122,12 @@ static const ErrorText *find(DWORD code) {
 const char *error_name(DWORD code) {
   const ErrorText *entry = find(code);
   return entry ? entry->name : NULL;
+}
+
+const char *error_name_at(size_t index, DWORD *code) {
+  if (index >= sizeof known / sizeof *known) return NULL;
+  *code = known[index].code;
+  return known[index].name;
 }
 
 #if defined(_WIN32)

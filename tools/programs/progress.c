@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "error_text.h"
+#include "phase_names.h"
 
 #define BAR_CELLS 20
 #define PHASE_COLUMNS 27 /* the longest name of a phase while a cluster forms */
@@ -12,41 +13,6 @@ typedef struct Name {
   int value;
   const char *text;
 } Name;
-
-static const Name phase_names[] = {
-    {ClusterSetupPhaseInitialize, "Initialize"},
-    {ClusterSetupPhaseValidateNodeState, "ValidateNodeState"},
-    {ClusterSetupPhaseValidateNetft, "ValidateNetft"},
-    {ClusterSetupPhaseValidateClusDisk, "ValidateClusDisk"},
-    {ClusterSetupPhaseConfigureClusSvc, "ConfigureClusSvc"},
-    {ClusterSetupPhaseStartingClusSvc, "StartingClusSvc"},
-    {ClusterSetupPhaseQueryClusterNameAccount, "QueryClusterNameAccount"},
-    {ClusterSetupPhaseValidateClusterNameAccount, "ValidateClusterNameAccount"},
-    {ClusterSetupPhaseCreateClusterAccount, "CreateClusterAccount"},
-    {ClusterSetupPhaseConfigureClusterAccount, "ConfigureClusterAccount"},
-    {ClusterSetupPhaseFormingCluster, "FormingCluster"},
-    {ClusterSetupPhaseAddClusterProperties, "AddClusterProperties"},
-    {ClusterSetupPhaseCreateResourceTypes, "CreateResourceTypes"},
-    {ClusterSetupPhaseCreateGroups, "CreateGroups"},
-    {ClusterSetupPhaseCreateIPAddressResources, "CreateIPAddressResources"},
-    {ClusterSetupPhaseCreateNetworkName, "CreateNetworkName"},
-    {ClusterSetupPhaseClusterGroupOnline, "ClusterGroupOnline"},
-    {ClusterSetupPhaseGettingCurrentMembership, "GettingCurrentMembership"},
-    {ClusterSetupPhaseAddNodeToCluster, "AddNodeToCluster"},
-    {ClusterSetupPhaseNodeUp, "NodeUp"},
-    {ClusterSetupPhaseApplyNetworkATCIntents, "ApplyNetworkATCIntents"},
-    {ClusterSetupPhaseMoveGroup, "MoveGroup"},
-    {ClusterSetupPhaseDeleteGroup, "DeleteGroup"},
-    {ClusterSetupPhaseCleanupCOs, "CleanupCOs"},
-    {ClusterSetupPhaseOfflineGroup, "OfflineGroup"},
-    {ClusterSetupPhaseEvictNode, "EvictNode"},
-    {ClusterSetupPhaseCleanupNode, "CleanupNode"},
-    {ClusterSetupPhaseCoreGroupCleanup, "CoreGroupCleanup"},
-    {ClusterSetupPhaseRepairCNOAccount, "RepairCNOAccount"},
-    {ClusterSetupPhaseRepairDNSPermissions, "RepairDNSPermissions"},
-    {ClusterSetupPhaseFailureCleanup, "FailureCleanup"},
-    {0, NULL},
-};
 
 static const Name type_names[] = {
     {ClusterSetupPhaseStart, "Start"},
@@ -69,6 +35,11 @@ static const char *name_of(const Name *names, int value) {
   return names->text ? names->text : "Unknown";
 }
 
+static const char *phase_text(int phase) {
+  const char *name = name_of_phase((DWORD)phase);
+  return name ? name : "Unknown";
+}
+
 /* ---- the three forms --------------------------------------------------------------------------------------------- */
 
 typedef struct Report {
@@ -80,7 +51,7 @@ typedef struct Report {
 
 static void print_json(const Report *report) {
   printf("{\"phase\":%d,\"phaseName\":\"%s\",\"type\":\"%s\",\"severity\":\"%s\",\"percent\":%u,\"object\":",
-         report->phase, name_of(phase_names, report->phase), name_of(type_names, report->type),
+         report->phase, phase_text(report->phase), name_of(type_names, report->type),
          name_of(severity_names, report->severity), report->percent);
   print_json_text(stdout, report->object);
   printf(",\"status\":%lu}\n", (unsigned long)report->status);
@@ -102,7 +73,7 @@ static char *about(const Report *report) {
 static void print_line(const Report *report) {
   char *what = about(report);
   make_one_line(what, strlen(what));
-  printf("%3u%%  %-*s  %s\n", report->percent, PHASE_COLUMNS, name_of(phase_names, report->phase), what);
+  printf("%3u%%  %-*s  %s\n", report->percent, PHASE_COLUMNS, phase_text(report->phase), what);
   free(what);
 }
 
@@ -118,7 +89,7 @@ static void draw_bar(Progress *progress, const Report *report) {
   memset(cells, '.', BAR_CELLS);
   memset(cells, '#', filled);
   cells[BAR_CELLS] = 0;
-  line = format_text("[%s] %3u%%  %s  %s", cells, report->percent, name_of(phase_names, report->phase),
+  line = format_text("[%s] %3u%%  %s  %s", cells, report->percent, phase_text(report->phase),
                      report->object ? report->object : "");
   make_one_line(line, terminal_width(stdout) - 1); /* a full line would wrap and could not be drawn over */
   width = text_width(line);
