@@ -33,6 +33,11 @@ int bring_node_back(const Call& call);
 int cut_quorum(const Call& call);
 int restore_quorum(const Call& call);
 
+// fault_store_actions.cpp
+int add_fault(const Call& call);
+int list_faults(const Call& call);
+int clear_faults(const Call& call);
+
 // quorum_actions.cpp
 int show_quorum(const Call& call);
 int set_witness(const Call& call);

@@ -25,7 +25,8 @@ struct Option {
   std::string text;
   bool repeated = false;
   std::optional<Kind> names = {};
-  unsigned long least = 0;  // of a number
+  unsigned long least = 0;                          // of a number
+  std::vector<std::string> (*choices)() = nullptr;  // values that a shell can complete without a cluster
 };
 
 struct Command {

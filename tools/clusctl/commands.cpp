@@ -1,6 +1,7 @@
 #include <iterator>
 
 #include "actions.hpp"
+#include "fault_options.hpp"
 
 namespace clusctl {
 namespace {
@@ -360,6 +361,41 @@ std::vector<Command> network_commands() {
   return all;
 }
 
+std::vector<Command> fault_commands() {
+  const Option wait{"--wait", {}, "for an interface or a network: return when the groups have come to rest"};
+  std::vector<Option> options = fault_options();
+  options.insert(options.end(), {wait, kTimeout});
+  return {
+      {"fault add",
+       {},
+       {},
+       options,
+       "Fault: let something fail, hang or be slow, for all programs",
+       "Prints the number of the fault. It holds until it is cleared or used up. One of --resource, --type, "
+       "--interface, --network, --call and --function says what has it. Without --error, --hang and --delay, a "
+       "resource or a phase fails with 31, and a function with 1722. For a create, --cluster names the cluster that is "
+       "to be created.\n"
+       "clusctl fault add --resource App --at stop --error 1067 --times 2 --node N1\n"
+       "clusctl fault add --cluster C2 --call create --phase FormingCluster\n"
+       "clusctl fault add --function OnlineClusterGroup --error 1722 --times 3",
+       add_fault},
+      {"fault list",
+       {},
+       {},
+       {kJson},
+       "List the faults that are not used up",
+       "The faults in the scenario of a configuration file are not among them.",
+       list_faults},
+      {"fault clear",
+       "remove",
+       {{"NUMBER", Count::Any}},
+       {{"--all", {}, "every fault of the cluster"}, wait, kTimeout},
+       "Remove faults",
+       "If one of the numbers is not there, none is removed. A start or a stop that has begun keeps its outcome.",
+       clear_faults},
+  };
+}
+
 std::vector<Command> help_commands() {
   return {
       {"help",
@@ -405,7 +441,7 @@ const std::vector<Command>& commands() {
   static const std::vector<Command> all = [] {
     std::vector<Command> joined;
     for (auto* part : {general_commands, cluster_commands, node_commands, group_commands, resource_commands,
-                       quorum_commands, network_commands, help_commands}) {
+                       quorum_commands, network_commands, fault_commands, help_commands}) {
       auto some = part();
       joined.insert(joined.end(), std::make_move_iterator(some.begin()), std::make_move_iterator(some.end()));
     }

@@ -94,7 +94,7 @@ Words objects(const Before& before, std::optional<Kind> kind) {
 }
 
 Words candidates(const Before& before, const std::string& last) {
-  if (before.open) return objects(before, before.open->names);
+  if (before.open) return before.open->choices ? before.open->choices() : objects(before, before.open->names);
   if (last.starts_with('-')) {
     Words names;
     for (const auto* options : {before.command ? &before.command->options : nullptr, &common_options()}) {

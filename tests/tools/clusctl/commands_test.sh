@@ -8,33 +8,7 @@ here=$(cd "$(dirname "$0")" && pwd)
 name=$1 clusctl=$2
 emulator=("${@:3}")
 . "$here/../../programs.sh"
-
-ctl() { run "$clusctl" "$@"; }
-
-# Says nothing, and has done it.
-does() {
-  ctl "$@"
-  expect_code 0
-  expect_empty "$out"
-  expect_empty "$err"
-}
-
-# Prints exactly these lines.
-prints() {
-  local expected=$1
-  shift
-  ctl "$@"
-  expect_code 0
-  [[ $(cat "$out") == "$expected" ]] || { fail "$last: not '$expected'"; show "$out"; }
-}
-
-fails() {
-  local expected=$1
-  shift
-  ctl "$@"
-  expect_code 1
-  expect_err "$expected"
-}
+. "$here/ctl.sh"
 
 begin() { does cluster create C1 --node N1,N2 --node N3; }
 

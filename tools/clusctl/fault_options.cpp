@@ -1,0 +1,179 @@
+#include "fault_options.hpp"
+
+#include <charconv>
+#include <optional>
+
+#include "failure.hpp"
+#include "faults/fault.hpp"
+#include "phase_names.h"
+#include "suggest.hpp"
+#include "text.hpp"
+extern "C" {
+#include "error_text.h"
+}
+
+namespace clusctl {
+namespace {
+
+using clus::faults::Fault;
+using clus::faults::Step;
+using FaultKind = clus::faults::Kind;
+
+struct SubjectOption {
+  FaultKind kind;
+  const char* word;
+};
+constexpr SubjectOption kSubjectOptions[] = {{FaultKind::Resource, "resource"},   {FaultKind::Type, "type"},
+                                             {FaultKind::Interface, "interface"}, {FaultKind::Network, "network"},
+                                             {FaultKind::Phase, "call"},          {FaultKind::Function, "function"}};
+
+struct StepWord {
+  Step step;
+  const char* word;
+};
+constexpr StepWord kStepWords[] = {
+    {Step::Start, "start"}, {Step::Stop, "stop"}, {Step::Terminate, "terminate"}, {Step::Health, "health"}};
+
+std::vector<std::string> step_words() {
+  std::vector<std::string> words;
+  for (const StepWord& each : kStepWords) words.emplace_back(each.word);
+  return words;
+}
+
+std::vector<std::string> setup_call_words() {
+  using namespace clus::faults;
+  return {std::string(kCreate), std::string(kAdd), std::string(kEvict), std::string(kDestroy)};
+}
+
+using NameAt = const char* (*)(std::size_t index, DWORD* number);
+
+std::vector<std::string> all_names(NameAt name_at) {
+  std::vector<std::string> names;
+  DWORD number = 0;
+  while (const char* name = name_at(names.size(), &number)) names.emplace_back(name);
+  return names;
+}
+
+[[noreturn]] void refuse_fault(const Call& call, const std::string& why) { throw WrongUsage{why, call.command->words}; }
+
+std::optional<std::uint32_t> decimal_or_hex(const std::string& word) {
+  const bool is_hex = word.starts_with("0x") || word.starts_with("0X");
+  const char* const end = word.data() + word.size();
+  std::uint32_t number = 0;
+  const auto read = std::from_chars(word.data() + (is_hex ? 2 : 0), end, number, is_hex ? 16 : 10);
+  if (read.ec != std::errc() || read.ptr != end) return std::nullopt;
+  return number;
+}
+
+// Returns the index of the option's value among the words.
+std::size_t choice_of(const Call& call, const std::string& option, const std::vector<std::string>& words) {
+  const std::string given = call.text(option);
+  for (std::size_t i = 0; i < words.size(); ++i)
+    if (same_name(words[i], given)) return i;
+  const std::string meant = did_you_mean(given, words);
+  refuse_fault(call, '"' + given + "\" is no value of " + option +
+                         (meant.empty() ? "; there are: " + joined(words, ", ") : meant));
+}
+
+// Reads a number, or its name with or without the prefix.
+std::uint32_t number_or_name(const Call& call, const std::string& option, NameAt name_at, const std::string& prefix) {
+  const std::string given = call.text(option);
+  if (const auto number = decimal_or_hex(given)) return *number;
+  DWORD named = 0;
+  for (std::size_t i = 0; const char* name = name_at(i, &named); ++i)
+    if (same_name(name, given) || same_name(name, prefix + given) || same_name(prefix + name, given)) return named;
+  refuse_fault(call, option + " needs a number, or a name that is known, not \"" + given + '"' +
+                         did_you_mean(given, all_names(name_at)));
+}
+
+Fault subject_asked_for(const Call& call) {
+  Fault fault;
+  std::vector<std::string> all, given;
+  for (const SubjectOption& each : kSubjectOptions) {
+    const std::string option = std::string("--") + each.word;
+    all.push_back(option);
+    if (!call.has(option)) continue;
+    given.push_back(option);
+    fault.kind = each.kind;
+    fault.name = call.text(option);
+  }
+  if (given.empty()) refuse_fault(call, "what is to have the fault? Give one of " + joined(all, ", "));
+  if (given.size() > 1) refuse_fault(call, joined(given, " and ") + " need a fault each");
+  if (fault.kind == FaultKind::Phase) fault.name = setup_call_words()[choice_of(call, "--call", setup_call_words())];
+  return fault;
+}
+
+clus::Error status_asked_for(const Call& call, FaultKind kind) {
+  if (call.has("--error")) {
+    const std::uint32_t code = number_or_name(call, "--error", error_name_at, "ERROR_");
+    if (code == ERROR_SUCCESS) refuse_fault(call, "--error needs a failure, and 0 means success");
+    return clus::from_win32(code);
+  }
+  const bool goes_down = kind == FaultKind::Interface || kind == FaultKind::Network;
+  if (goes_down || call.has("--hang") || call.has("--delay")) return clus::Error::None;
+  return kind == FaultKind::Function ? clus::Error::RpcServerUnavailable : clus::Error::GenFailure;
+}
+
+}  // namespace
+
+std::vector<Option> fault_options() {
+  const auto phases = [] { return all_names(phase_name_at); };
+  const auto errors = [] { return all_names(error_name_at); };
+  return {
+      {"--resource", "RESOURCE", "this resource has the fault", false, Kind::Resource},
+      {"--type", "TYPE", "every resource of this type has it", false, Kind::Type},
+      {"--at", "STEP", "of a resource: start (default), stop, terminate or health", false, {}, 0, step_words},
+      {"--interface", "INTERFACE", "this network interface is down", false, Kind::Interface},
+      {"--network", "NETWORK", "this network is down", false, Kind::Network},
+      {"--call", "CALL", "a setup call has it: create, add, evict or destroy", false, {}, 0, setup_call_words},
+      {"--phase", "PHASE", "of that call, by name or number: FormingCluster or 200", false, {}, 0, phases},
+      {"--function", "FUNCTION", "this function of the API has it: OnlineClusterGroup"},
+      {"--error", "CODE", "it fails with this code, by number or name: 1460 or ERROR_TIMEOUT", false, {}, 0, errors},
+      {"--hang", {}, "the resource never answers"},
+      {"--delay", "MS", "it takes so many milliseconds, at most an hour"},
+      {"--times", "N", "only the next N times (default: until it is cleared)", false, {}, 1},
+      {"--node", "NODE", "only on this node; once for each, or with commas", true, Kind::Node},
+  };
+}
+
+Fault fault_asked_for(const Call& call) {
+  for (const Option& option : fault_options())
+    if (!option.repeated && call.texts(option.name).size() > 1)
+      refuse_fault(call, option.name + " is given twice; add a fault for each");
+  Fault fault = subject_asked_for(call);
+  if (call.has("--at"))
+    fault.step = kStepWords[choice_of(call, "--at", step_words())].step;
+  else if (fault.kind == FaultKind::Resource || fault.kind == FaultKind::Type)
+    fault.step = Step::Start;
+  if (call.has("--phase")) {
+    fault.phase = number_or_name(call, "--phase", phase_name_at, "ClusterSetupPhase");
+    if (fault.phase == 0) refuse_fault(call, "there is no phase 0");
+  }
+  fault.nodes = call.nodes("--node");
+  if (call.has("--node") && fault.nodes.empty()) refuse_fault(call, "--node needs the name of a node");
+  fault.times = static_cast<std::uint32_t>(call.number("--times", clus::faults::kAlways, 1));
+  if (call.has("--delay")) fault.delay_ms = static_cast<clus::Millis>(call.number("--delay", 0));
+  fault.hangs = call.has("--hang");
+  fault.status = status_asked_for(call, fault.kind);
+  return fault;
+}
+
+std::uint32_t fault_number_in(const Call& call, const std::string& word) {
+  const std::uint32_t number = decimal_or_hex(word).value_or(0);
+  if (number == 0) refuse_fault(call, '"' + word + "\" is no number of a fault; \"clusctl fault list\" shows them");
+  return number;
+}
+
+std::string kind_word(const Fault& fault) {
+  for (const SubjectOption& each : kSubjectOptions)
+    if (each.kind == fault.kind) return each.word;
+  return {};
+}
+
+std::string step_word(const Fault& fault) {
+  for (const StepWord& each : kStepWords)
+    if (each.step == fault.step) return each.word;
+  return {};
+}
+
+}  // namespace clusctl
