@@ -62,6 +62,22 @@ clusctl_tests(commands_test.sh
     pages_are_those_of_the_program
     bash_completes_words)
 
+clusctl_tests(faults_test.sh
+  CASES
+    faults_of_every_kind_are_added_listed_and_cleared
+    senseless_faults_are_refused_and_not_stored
+    faults_of_a_create_stand_under_its_name
+    mistyped_cluster_does_not_look_free_of_faults
+    faults_need_no_quorum_and_go_with_their_cluster
+    words_of_faults_are_completed
+    stored_fault_and_scenario_hold_beside_a_watcher
+    counted_fault_is_used_up
+    fault_on_one_node_moves_the_group
+    start_that_hangs_keeps_hanging_when_its_fault_is_cleared
+    stop_that_fails_leaves_the_resource_failed_and_lets_its_group_move
+    terminate_that_fails_keeps_the_group
+    health_fault_fails_what_is_online)
+
 clusctl_tests(run_test.sh
   CASES
     command_sees_a_cluster_of_its_own
