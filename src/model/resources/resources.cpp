@@ -179,7 +179,8 @@ Status change_resource_group(Context context, const std::string& cluster_id, con
       return std::any_of(tree.begin(), tree.end(), [&](std::size_t each) { return is(source.resources[each]); });
     };
     if (any([&](const Resource& each) { return is_shared_volume(tx, cluster_id, each.id); })) return Error::UseSharedVolumesApi;
-    if (source.place.is_moving() || target->place.is_moving()) return Error::GroupMoving;
+    for (const failover::Place& place : {source.place, target->place})   // a lost group is about to move
+      if (place.is_moving() || place.state() == failover::Place::State::Lost) return Error::GroupMoving;
     const auto group_key = tx.read(keys::reg_group(cluster_id, group_id));
     if (group_key->number("GroupType") == kGroupTypeStorage && is_witness(tx, cluster_id, id)) return refusal::kNotInThisGroup;
     const failover::NodeNumber there = target->place.owner();
