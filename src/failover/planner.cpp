@@ -34,7 +34,7 @@ class Planner {
     const bool may_leave = !is_stuck(group_);
     if (place.is_moving() && !may_leave) place.give_up();
     if (!place.is_moving() && may_leave) running_.wake_at(go_home(group_, world_));
-    if (!place.is_moving()) leave_for_a_start(group_, world_);
+    if (!place.is_moving() && may_leave) leave_for_a_start(group_, world_);
     if (place.is_moving()) find_target(group_, world_);
     if (!place.is_moving()) return running_.step();
     if (place.is_queued() && has_pending(group_)) return false;

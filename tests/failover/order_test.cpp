@@ -124,6 +124,15 @@ TEST_F(Orders, a_group_stays_while_a_resource_cannot_be_terminated) {
   EXPECT_EQ(group_.place.owner(), 2U);
 }
 
+TEST_F(Orders, a_group_with_a_stuck_witness_does_not_set_out_from_a_paused_node) {
+  Resource& witness = add("witness", {}, S::Failed);
+  witness.is_witness = witness.is_stuck = true;
+  add("app");
+  node(1).paused = true;
+  play();
+  EXPECT_FALSE(is_under_way(group_));
+}
+
 TEST_F(Orders, what_may_still_run_keeps_its_provider_online) {
   add("disk", {}, S::Online);
   add("app", {{0}}, S::Online);
