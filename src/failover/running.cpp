@@ -37,6 +37,12 @@ bool stays_failed(const Resource& resource) {
          (in == Failure::In::Stop || in == Failure::In::Terminate);
 }
 
+bool is_late(const Report& report, const Resource& resource) {
+  if (report.order != resource.order.number) return true;
+  const bool fails_in_service = resource.state == ResourceState::Online && report.status != Error::None;
+  return !resource.order.is_open() && !fails_in_service;
+}
+
 void want_what_persists(Group& group) {
   for (Resource& resource : group.resources) resource.wanted = persists(group, resource);
 }
@@ -77,10 +83,10 @@ void Running::hear_reports() {
 void Running::hear_reports(std::size_t i) {
   const Resource& resource = group_.resources[i];
   while (auto report = world_.mailbox->receive(group_, resource)) {
-    if (report->order != resource.order.number) continue;
+    if (is_late(*report, resource)) continue;
     if (resource.order.is_open())
       end_order(i, report->status, std::move(report->why));
-    else if (is_online(i) && report->status != Error::None)
+    else
       fail(i, Failure::In::Service, report->status, std::move(report->why));
   }
 }

@@ -32,6 +32,9 @@ void rest(Resource& resource);
 // Returns whether a resource that is not wanted has failed on its way offline. It stays failed until the next command.
 bool stays_failed(const Resource& resource);
 
+// Returns whether the report tells nothing new: it neither ends the open order, nor tells that what is online has failed.
+bool is_late(const Report& report, const Resource& resource);
+
 // From now on each resource is wanted as its PersistentState says.
 void want_what_persists(Group& group);
 

@@ -1,14 +1,25 @@
 #include "model/hosting/reports.hpp"
 
+#include "failover/running.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/settle.hpp"
 #include "model/look.hpp"
 #include "model/state/groups/group_rows.hpp"
+#include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
 #include "model/state/resources/order_rows.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {
+namespace {
+
+// Such a group keeps its orders until it is advanced, though its node may be back by then.
+bool is_of_lost_group(Transaction& tx, const std::string& cluster_id, const Record& resource_row) {
+  const auto group = tx.read(keys::run_group(cluster_id, resource_row.text(value::kGroup)));
+  return group && read_place(*group).state() == failover::Place::State::Lost;
+}
+
+}  // namespace
 
 Status assign_runner(Context context, const std::string& cluster_id, const std::string& resource_id,
                      const std::string& runner) {
@@ -35,7 +46,8 @@ Result<std::vector<OpenOrder>> open_orders(Context context, const std::string& c
     for (const auto& [key, row] : tx.list(keys::run_resources(cluster_id))) {
       failover::Resource resource;
       read_running(resource, row);
-      if (read_order(resource, row).runner == runner && resource.order.is_open())
+      if (read_order(resource, row).runner == runner && resource.order.is_open() &&
+          !is_of_lost_group(tx, cluster_id, row))
         orders.push_back({key.substr(key.rfind('/') + 1), resource.order});
     }
     return orders;
@@ -53,6 +65,7 @@ Status report(Context context, const std::string& cluster_id, const std::string&
     auto hosted = hosting.load_resource_with_group(resource_id);
     if (!hosted) return hosted.error();
     if (hosting.dispatch().errand_of(resource_id).runner.empty()) return Error::InvalidRequest;
+    if (failover::is_late(report, hosted->resource())) return {};
     hosting.dispatch().deliver(resource_id, report);
     hosting.advance(hosted->group);
     return {};

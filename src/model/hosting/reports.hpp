@@ -18,7 +18,9 @@ struct OpenOrder {
   failover::Order order;
 };
 
-// Returns the orders that wait for a report of this runner.
+// Returns the orders that wait for a report of this runner. One may be overtaken as soon as it is read, so a runner keeps
+// two rules. It never carries out an order after one with a higher number for the same resource. When its node or the
+// quorum is lost, it ends all that it runs, and drops all orders that it has read.
 Result<std::vector<OpenOrder>> open_orders(Context context, const std::string& cluster_id, const std::string& runner);
 
 // Takes a report and does what follows, in one transaction. A late one changes nothing, and is no error. InvalidRequest:
