@@ -1,14 +1,16 @@
 #!/usr/bin/env bash
-# Puts ten faults, one at a time, into a copy of the membership and setup code, and expects the simulator alone to catch each.
-#   faults.sh SOURCE_DIR WORK_DIR [SEEDS]
+# Puts ten faults, one at a time, into a copy of the code, and expects the simulator alone to catch each. Those of the world
+# `setup` are in src/membership and src/setup, and those of the world `reports` in src/failover.
+#   faults.sh SOURCE_DIR WORK_DIR [WORLD [SEEDS]]
 set -euo pipefail
 source=$(cd "$1" && pwd)
 work=$2
-seeds=${3:-2000}
+world=${3:-setup}
+seeds=${4:-2000}
 tree=$work/tree
 
 # name | file | what stands there | what the fault makes of it
-faults=(
+faults_of_setup=(
   'quorum off by one|src/membership/quorum.hpp|return total / 2 + 1;|return (total + 1) / 2;'
   'node counted twice|src/membership/form.cpp|turnout.votes += node.weight;|turnout.votes += 2 * node.weight;'
   'clean-up skipped|src/membership/form.cpp|if (node.configured && !node.cleaning && !node.cleaned) clean(index);|'
@@ -24,6 +26,25 @@ faults=(
   'attempt not guarded|src/setup/recover.cpp|  if (held && *held) return {};|'
   'retry unbounded|src/membership/walk.cpp|is_unreachable(answer.status) && walk.tries < retries|is_unreachable(answer.status)'
 )
+faults_of_reports=(
+  'late report heard|src/failover/running.cpp|  if (report.order != resource.order.number) return true;|'
+  'number of an order used again|src/failover/running.cpp|  resource.order = {resource.order.number};|  resource.order = {};'
+  'deadline ignored|src/failover/running.cpp|if (has_come(resource.order.deadline_ms)) end_order(i, Error::Timeout, {});|'
+  'timeout taken for success|src/failover/running.cpp|end_order(i, Error::Timeout, {});|end_order(i, Error::None, {});'
+  'failure not terminated|src/failover/running.cpp|  give(i, Task::Terminate);
+}|  recover(group_.resources[i]);
+}'
+  'failure in service not heard|src/failover/running.cpp|!resource.order.is_open() && !fails_in_service;|!resource.order.is_open();'
+  'provider stopped first|src/failover/running.cpp|  if (is_relied_on(i)) return false;|'
+  'stuck taken for ended|src/failover/group.cpp|resource.order.is_open() \|\| resource.is_stuck;|resource.order.is_open();'
+  'handed over before the stop is confirmed|src/failover/planner.cpp|    if (!is_offline(group_)) return false;|'
+  'move of a stuck group not given up|src/failover/planner.cpp|    if (place.is_moving() && !may_leave) place.give_up();|'
+)
+case $world in
+  setup) faults=("${faults_of_setup[@]}") ;;
+  reports) faults=("${faults_of_reports[@]}") ;;
+  *) echo "The world is setup or reports, not $world." >&2; exit 2 ;;
+esac
 
 # Replaces the only place where TEXT stands in FILE.
 replace() {
@@ -40,14 +61,16 @@ for part in CMakeLists.txt CMakePresets.json LICENSE vcpkg.json cmake fuzz src i
   rm -rf "${tree:?}/$part"
   cp -a "$source/$part" "$tree/$part"
 done
-for fault in "${faults[@]}"; do      # which an earlier run has left built with the fault
+for fault in "${faults[@]}"; do
   IFS='|' read -r _ file _ <<<"$fault"
-  touch "$tree/$file"
+  touch "$tree/$file"                # which an earlier run has left built with the fault
+  # A fault then costs the compilation of one file, and not of its whole batch.
+  echo "set_source_files_properties(${file##*/} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)" >>"$tree/${file%/*}/CMakeLists.txt"
 done
 cmake -S "$tree" --preset linux -DCLUSAPI_SAMPLES=OFF >"$work/log" 2>&1   # so that ccache knows most of it already
 simulate() {
   cmake --build "$tree/build/linux" --target cluster_sim >>"$work/log" 2>&1 || { tail -n 30 "$work/log"; exit 1; }
-  "$tree/build/linux/bin/cluster_sim" --seeds "$seeds" >"$work/run" 2>&1
+  "$tree/build/linux/bin/cluster_sim" --world "$world" --seeds "$seeds" >"$work/run" 2>&1
 }
 
 failed=0

@@ -9,7 +9,6 @@
 
 #include "failover/candidates.hpp"
 #include "failover/needs.hpp"
-#include "model/cluster/attempt.hpp"
 #include "model/cluster/members.hpp"
 #include "model/cluster/outage.hpp"
 #include "model/cluster/view.hpp"
@@ -29,6 +28,7 @@
 #include "model/state/objects/object_names.hpp"
 #include "model/state/objects/status.hpp"
 #include "model/state/nodes/witness.hpp"
+#include "sim/forming.hpp"
 #include "sim/world.hpp"
 
 namespace clus::sim {
@@ -69,19 +69,8 @@ class GroupsRun {
   // ---- the cluster ------------------------------------------------------------------------------------------------------
 
   void form(std::uint64_t nodes) {
-    model::Plan plan;
-    plan.name = "C";
-    std::vector<model::PlannedMember> members;
-    for (std::uint64_t i = 0; i < nodes; ++i) {
-      plan.nodes.push_back("N" + std::to_string(i + 1));
-      members.push_back({static_cast<std::size_t>(i), NodeState::Up, 0});
-    }
-    model::complete_plan(plan, world_.clock, world_.random);
-    id_ = plan.cluster_id;
+    id_ = form_cluster(world_, context(), static_cast<std::size_t>(nodes));
     nodes_ = static_cast<NodeNumber>(nodes);
-    world_.check(static_cast<bool>(model::reserve(context(), plan)), "no cluster to begin with");
-    world_.check(static_cast<bool>(model::form(context(), plan, members)), "no cluster to begin with");
-    world_.check(static_cast<bool>(model::complete(context(), plan, members)), "no cluster to begin with");
     groups_.push_back(core_group());
     for (int i = 0; i < 3; ++i) make_group();
     for (int i = 0; i < 6; ++i) make_resource();
@@ -116,6 +105,7 @@ class GroupsRun {
   struct Scene {
     std::map<std::string, Group> groups;
     std::vector<failover::Node> nodes;
+    std::map<std::string, model::Pledge> pledges;   // of the resources that have an open order
   };
   using SceneSeen = std::shared_ptr<const Scene>;
 
@@ -132,6 +122,9 @@ class GroupsRun {
       found->nodes = hosting.world().nodes;
       for (const std::string& each : groups_)
         if (auto group = hosting.load(each)) found->groups.emplace(each, std::move(*group));
+      for (const auto& [id, group] : found->groups)
+        for (const auto& each : group.resources)
+          if (each.order.is_open()) found->pledges[each.id] = hosting.dispatch().errand_of(each.id).pledge;
       return {};
     });
     world_.store.fault_percent = faults;
@@ -493,7 +486,7 @@ class GroupsRun {
       const auto old = before->groups.find(id);
       check_order(group, old == before->groups.end() ? nullptr : &old->second);
       check_thresholds(group);
-      if (old != before->groups.end() && old->second.place.owner() != group.place.owner()) check_move(old->second, group, world);
+      if (old != before->groups.end() && old->second.place.owner() != group.place.owner()) check_move(*before, group, world);
     }
   }
 
@@ -525,13 +518,21 @@ class GroupsRun {
     most_allowed_[group.id] = std::max<std::size_t>(most_allowed_[group.id], allowed);
   }
 
+  // Returns whether the report is due that the resource has stopped, or has failed to start.
+  bool has_ended(const Scene& scene, const failover::Resource& resource) const {
+    if (!resource.order.is_open()) return false;
+    const model::Pledge& pledge = scene.pledges.at(resource.id);
+    if (!pledge.report || pledge.at_ms > world_.clock.now()) return false;
+    return (resource.order.task == failover::Task::Start) == (pledge.report->status != Error::None);
+  }
+
   // A group is handed over with nothing running, unless the node that had it has gone.
-  void check_move(const Group& old, const Group& group, const failover::World& world) {
+  void check_move(const Scene& before, const Group& group, const failover::World& world) {
+    const Group& old = before.groups.at(group.id);
     world_.check(world.find(group.place.owner()) != nullptr, group.name + " is on a node that is not there");
     if (old.place.state() == failover::Place::State::Lost || !world.is_up(old.place.owner())) return;
-    for (const auto& each : old.resources) {
-      world_.check(!is_active(each.state) || each.order.is_open() || each.id == failed_, each.name + " runs on two nodes");
-    }
+    for (const auto& each : old.resources)
+      world_.check(!is_active(each) || has_ended(before, each) || each.id == failed_, each.name + " runs on two nodes");
     for (const auto& each : group.resources)
       world_.check(each.state != ResourceState::Online, each.name + " is online at once where it has come to");
   }

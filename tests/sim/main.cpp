@@ -1,5 +1,6 @@
-// cluster_sim [--world setup|groups] [--seeds COUNT] [--first SEED] [--jobs N] [--trace SEED]
-// Runs seeded worlds, of setup calls or of groups; the first that goes wrong is played again with a trace. Exit code 1 then.
+// cluster_sim [--world setup|groups|reports] [--seeds COUNT] [--first SEED] [--jobs N] [--trace SEED]
+// Runs seeded worlds, of setup calls, of groups or of reports; the first that goes wrong is played again with a trace.
+// Exit code 1 then.
 #include <atomic>
 #include <cstdio>
 #include <cstdlib>
@@ -9,6 +10,7 @@
 #include <vector>
 
 #include "sim/groups.hpp"
+#include "sim/reports.hpp"
 #include "sim/run.hpp"
 #include "sim/world.hpp"
 
@@ -36,6 +38,7 @@ bool parse(int argc, char** argv, Options& options) {
   for (int i = 1; i + 1 < argc; i += 2) {
     if (std::strcmp(argv[i], "--world") == 0) {
       if (std::strcmp(argv[i + 1], "groups") == 0) options.run = clus::sim::run_groups_seed;
+      else if (std::strcmp(argv[i + 1], "reports") == 0) options.run = clus::sim::run_reports_seed;
       else if (std::strcmp(argv[i + 1], "setup") != 0) return false;
       continue;
     }
@@ -54,7 +57,7 @@ bool parse(int argc, char** argv, Options& options) {
 int main(int argc, char** argv) {
   Options options;
   if (!parse(argc, argv, options)) {
-    std::fprintf(stderr, "usage: cluster_sim [--world setup|groups] [--seeds COUNT] [--first SEED] [--jobs N] [--trace SEED]\n");
+    std::fprintf(stderr, "usage: cluster_sim [--world setup|groups|reports] [--seeds COUNT] [--first SEED] [--jobs N] [--trace SEED]\n");
     return 2;
   }
   std::string why;

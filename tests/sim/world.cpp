@@ -24,6 +24,7 @@ Result<store::TxnResult> FaultyStore::txn(const store::Txn& txn) {
   bool writes = false;
   for (const auto& op : txn.then) writes = writes || !std::holds_alternative<store::Range>(op);
   if (!writes) return inner_->txn(txn);
+  if (refuses_settling && !txn.durable) return fault(Error::Busy);
   if (fault_percent == 0 || !random_.chance(fault_percent)) return change(txn);
   switch (random_.below(4)) {
     case 0: return fault(Error::Busy);

@@ -63,6 +63,7 @@ class FaultyStore final : public store::Store {
 
   std::function<void()> on_change;        // after every transaction that has written something
   unsigned fault_percent = 0;
+  bool refuses_settling = false;          // as if each program were killed after its own change: what is due stays due
   std::uint64_t faults = 0;               // so far
   Error last_fault = Error::None;
 
