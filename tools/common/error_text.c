@@ -132,11 +132,10 @@ const char *error_name_at(size_t index, DWORD *code) {
 
 #if defined(_WIN32)
 
-/* By its name: the system's own clusapi.dll has no such function. */
-static PCLUSAPI_GET_ERROR_CAUSE find_cause_function(void) {
+AnyFunction find_own_function(const char *name) {
   const HMODULE library = GetModuleHandleW(L"clusapi.dll");
-  const FARPROC address = library ? GetProcAddress(library, "ClusapiGetErrorCause") : NULL;
-  PCLUSAPI_GET_ERROR_CAUSE function;
+  const FARPROC address = library ? GetProcAddress(library, name) : NULL;
+  AnyFunction function;
   memcpy(&function, &address, sizeof function);
   return function;
 }
@@ -160,10 +159,10 @@ static char *system_meaning(DWORD code) {
 
 #else
 
-static PCLUSAPI_GET_ERROR_CAUSE find_cause_function(void) {
+AnyFunction find_own_function(const char *name) {
   void *const program = dlopen(NULL, RTLD_LAZY); /* and the libraries with which it is linked */
-  void *const address = program ? dlsym(program, "ClusapiGetErrorCause") : NULL;
-  PCLUSAPI_GET_ERROR_CAUSE function;
+  void *const address = program ? dlsym(program, name) : NULL;
+  AnyFunction function;
   memcpy(&function, &address, sizeof function);
   if (program) dlclose(program);
   return function;
@@ -191,7 +190,7 @@ char *error_cause(PCLUSAPI_GET_ERROR_CAUSE function) {
   DWORD length = 0;
   WCHAR *wide;
   char *text = NULL;
-  if (!function) function = find_cause_function();
+  if (!function) function = (PCLUSAPI_GET_ERROR_CAUSE)find_own_function("ClusapiGetErrorCause");
   if (!function || function(NULL, &length) != ERROR_MORE_DATA) return NULL;
   wide = allocate(++length * sizeof *wide);
   if (function(wide, &length) == ERROR_SUCCESS) text = to_utf8(wide);

@@ -24,6 +24,11 @@ const char *error_name_at(size_t index, DWORD *code);
  * table. */
 char *error_meaning(DWORD code);
 
+/* Finds a function that the system's own clusapi.dll does not have, in the library with which the program is linked. Returns
+ * null if it is missing. The caller casts it to its type. */
+typedef void (*AnyFunction)(void);
+AnyFunction find_own_function(const char *name);
+
 /* Why the last failing call of this thread has failed, to be freed; null when that is not known. `function` is
  * ClusapiGetErrorCause; null: that of the library with which the program is linked, if it has one. */
 char *error_cause(PCLUSAPI_GET_ERROR_CAUSE function);
