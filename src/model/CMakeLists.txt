@@ -34,14 +34,15 @@ clus_model_room(state
           resources/standard_types.cpp resources/virtual_disks.cpp standing.cpp
   USES clus_model_ground clus_failover clus_faults clus_membership)
 clus_model_room(hosting
-  SOURCES dispatch.cpp effects.cpp first_start.cpp group_store.cpp hosting.cpp journal.cpp reports.cpp settle.cpp voters.cpp
+  SOURCES dispatch.cpp effects.cpp first_start.cpp group_store.cpp hosting.cpp journal.cpp
+          obstacles.cpp prospects.cpp reports.cpp settle.cpp voters.cpp
           runners/runner.cpp runners/simulated.cpp
   USES clus_model_state)
 clus_model_room(faults
   SOURCES faults.cpp follow.cpp
   USES clus_model_hosting)
 clus_model_room(groups
-  SOURCES affinity.cpp drain.cpp group_dependencies.cpp group_sets.cpp groups.cpp owners.cpp
+  SOURCES affinity.cpp drain.cpp explanations.cpp group_dependencies.cpp group_sets.cpp groups.cpp owners.cpp
   USES clus_model_hosting)
 clus_model_room(registry
   SOURCES batch.cpp checkpoints.cpp follow.cpp implied.cpp key_reader.cpp numbered_rows.cpp read.cpp registry.cpp

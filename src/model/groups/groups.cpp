@@ -4,6 +4,7 @@
 #include "model/groups/affinity.hpp"
 #include "model/groups/group_sets.hpp"
 #include "model/hosting/hosting.hpp"
+#include "model/hosting/obstacles.hpp"
 #include "model/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/node_rows.hpp"
@@ -32,12 +33,13 @@ Status change_group(Context context, const std::string& cluster_id, const std::s
   });
 }
 
-// The same for what takes its time.
+// The same for what takes its time. `named` is the node that the caller has named; 0: none.
 template <class Body>
-Status begin(Context context, const std::string& cluster_id, const std::string& id, Body&& body) {
+Status begin(Context context, const std::string& cluster_id, const std::string& id, NodeNumber named, Body&& body) {
   Error outcome = Error::None;
   const Status done = change_group(context, cluster_id, id, [&](Transaction& tx, Hosting& hosting, Group& group) -> Status {
     outcome = body(tx, hosting, group);
+    with_cause(outcome, group, std::nullopt, hosting.world(), named);
     return is_begun(outcome) ? Error::None : outcome;
   });
   return done ? Status(outcome) : done;
@@ -137,7 +139,7 @@ Status destroy_group(Context context, const std::string& cluster_id, const std::
 }
 
 Status online_group(Context context, const std::string& cluster_id, const std::string& id, const Destination& to) {
-  return begin(context, cluster_id, id, [&](Transaction& tx, Hosting& hosting, Group& group) -> Error {
+  return begin(context, cluster_id, id, to.node, [&](Transaction& tx, Hosting& hosting, Group& group) -> Error {
     if (is_special_group(tx, cluster_id, id)) return refusal::kSpecialGroup;
     const bool starts_here = to.node == 0 && !to.best && !group.resources.empty() && failover::is_offline(group);
     if (starts_here && !to.ignores_rules && hosting.is_barred_by_rival(group)) return Error::NodeCannotHost;
@@ -149,7 +151,7 @@ Status online_group(Context context, const std::string& cluster_id, const std::s
 }
 
 Status offline_group(Context context, const std::string& cluster_id, const std::string& id) {
-  return begin(context, cluster_id, id, [&](Transaction& tx, Hosting& hosting, Group& group) -> Error {
+  return begin(context, cluster_id, id, 0, [&](Transaction& tx, Hosting& hosting, Group& group) -> Error {
     if (is_special_group(tx, cluster_id, id)) return refusal::kSpecialGroup;
     failover::stop(group, hosting.world());
     hosting.advance(group);
@@ -163,6 +165,7 @@ Result<Progress> group_progress(Context context, const std::string& cluster_id, 
     const auto row = tx.read(keys::run_group(cluster_id, id));
     progress = {failover::outcome(group, hosting.world()), failover::is_under_way(group),
                 row && !row->text(value::kAgenda).empty()};
+    with_cause(progress.outcome, group, std::nullopt, hosting.world());
     return {};
   });
   if (!looked) return looked.error();
@@ -170,7 +173,7 @@ Result<Progress> group_progress(Context context, const std::string& cluster_id, 
 }
 
 Status move_group(Context context, const std::string& cluster_id, const std::string& id, const Destination& to) {
-  return begin(context, cluster_id, id, [&](Transaction&, Hosting& hosting, Group& group) -> Error {
+  return begin(context, cluster_id, id, to.node, [&](Transaction&, Hosting& hosting, Group& group) -> Error {
     const Error refused = failover::move(group, hosting.world(), to);
     if (refused != Error::None || !group.place.is_moving()) return refused;
     hosting.advance(group);
@@ -180,7 +183,7 @@ Status move_group(Context context, const std::string& cluster_id, const std::str
 }
 
 Status cancel_group_operation(Context context, const std::string& cluster_id, const std::string& id) {
-  return begin(context, cluster_id, id, [&](Transaction&, Hosting& hosting, Group& group) -> Error {
+  return begin(context, cluster_id, id, 0, [&](Transaction&, Hosting& hosting, Group& group) -> Error {
     const Error refused = failover::cancel(group);
     if (refused != Error::None) return refused;
     hosting.advance(group);

@@ -32,7 +32,7 @@ Status offline_group(Context context, const std::string& cluster_id, const std::
 Status move_group(Context context, const std::string& cluster_id, const std::string& id, const Destination& to);
 Status cancel_group_operation(Context context, const std::string& cluster_id, const std::string& id);
 
-// What has come of it by now.
+// What has come of it by now. An outcome that is an error is kept with its cause, as by the functions above.
 struct Progress {
   Error outcome = Error::None;      // as online_group() would say; IoPending: something is not online yet
   bool under_way = false;           // and is being brought there

@@ -10,11 +10,6 @@ namespace {
 using failover::Failure;
 using failover::MoveReason;
 
-std::string name_of_node(const failover::World& world, failover::NodeNumber number) {
-  const failover::Node* const node = world.find(number);
-  return node ? node->name : "the evicted node " + std::to_string(number);
-}
-
 const char* what_it_did(Failure::In in) {
   switch (in) {
     case Failure::In::Start:
@@ -24,18 +19,20 @@ const char* what_it_did(Failure::In in) {
     case Failure::In::Terminate:
       return "could not be terminated";
     case Failure::In::Request:
-      return "was made to fail by FailClusterResource";
-    default:
       return "failed";
+    default:
+      return "failed while it was online";
   }
 }
 
 std::string why_of(const failover::Resource& resource, const Failure& failure) {
   if (!failure.why.empty()) return " " + failure.why;
+  if (failure.in == Failure::In::Request) return " A program asked for this by FailClusterResource.";
   if (failure.status != Error::Timeout || failure.in == Failure::In::Service) return {};
   if (failure.in == Failure::In::Terminate)
     return " It did not report within its DeadlockTimeout of " + std::to_string(resource.deadlock_limit_ms) + " ms.";
-  return " It did not report within its PendingTimeout of " + std::to_string(resource.pending_limit_ms) + " ms.";
+  return " It did not report within its PendingTimeout of " + std::to_string(resource.pending_limit_ms) +
+         " ms. Raise this property if it needs longer.";
 }
 
 // Returns the resource whose failure was the last one on the node that the group has left; null: none is known.
@@ -51,7 +48,9 @@ const failover::Resource* culprit_of(const failover::Group& group, const failove
 
 std::string reason_of(const failover::Group& group, const failover::Move& move, const failover::World& world) {
   const failover::Resource* const culprit = culprit_of(group, move);
-  const std::string failed = culprit ? "resource \"" + culprit->name + "\" had failed" : "a resource had failed";
+  const std::string failed = culprit ? "resource " + in_quotes(culprit->name) + " had failed with error " +
+                                           std::to_string(to_win32(culprit->last_failure.status))
+                                     : "a resource had failed";
   const std::string from = name_of_node(world, move.from), to = name_of_node(world, move.to);
   switch (move.reason) {
     case MoveReason::Command:
@@ -77,16 +76,25 @@ std::string reason_of(const failover::Group& group, const failover::Move& move, 
 
 }  // namespace
 
+std::string name_of_node(const failover::World& world, failover::NodeNumber number) {
+  const failover::Node* const node = world.find(number);
+  return node ? node->name : "the evicted node " + std::to_string(number);
+}
+
+std::string describe_need(const failover::Resource& resource, const failover::Resource& provider) {
+  return "Resource " + in_quotes(resource.name) + " needs resource " + in_quotes(provider.name) + ".";
+}
+
 std::string describe_failure(const failover::Resource& resource, const Failure& failure, const failover::World& world) {
-  const bool stays = failure.in == Failure::In::Terminate;
-  return "Resource \"" + resource.name + "\" " + what_it_did(failure.in) + " on " + name_of_node(world, failure.node) +
-         ", with error " + std::to_string(to_win32(failure.status)) + "." + why_of(resource, failure) +
-         (stays ? " It may still run, so its group stays there." : "");
+  const bool stays = failure.in == Failure::In::Terminate && resource.is_stuck;
+  return "Resource " + in_quotes(resource.name) + " " + what_it_did(failure.in) + " on " +
+         name_of_node(world, failure.node) + ", with error " + std::to_string(to_win32(failure.status)) + "." +
+         why_of(resource, failure) + (stays ? " It may still run, so its group stays there." : "");
 }
 
 std::string describe_move(const failover::Group& group, const failover::Move& move, const failover::World& world) {
   const std::string reason = reason_of(group, move, world);
-  return "Group \"" + group.name + "\" moved from " + name_of_node(world, move.from) + " to " +
+  return "Group " + in_quotes(group.name) + " moved from " + name_of_node(world, move.from) + " to " +
          name_of_node(world, move.to) + (reason.empty() ? "" : ", because " + reason) + ".";
 }
 
@@ -99,9 +107,9 @@ void log_journal(Transaction& tx, const std::string& cluster_id, const failover:
         tx.warn_when_done(cluster + describe_failure(group.resources[failed.resource], failed.failure, world));
       },
       [&](const failover::Restarted& restart) {
-        tx.log_when_done(cluster + "Resource \"" + group.resources[restart.resource].name + "\" is restarted on " +
-                         name_of_node(world, restart.node) + ", after error " +
-                         std::to_string(to_win32(restart.after)) + ".");
+        tx.log_when_done(cluster + "Resource " + in_quotes(group.resources[restart.resource].name) +
+                         " is restarted on " + name_of_node(world, restart.node) +
+                         ", because it had failed with error " + std::to_string(to_win32(restart.after)) + ".");
       },
       [&](const failover::Move& move) { tx.log_when_done(cluster + describe_move(group, move, world)); }};
   for (const failover::Happening& each : group.journal) std::visit(log, each);

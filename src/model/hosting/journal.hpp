@@ -7,6 +7,14 @@
 
 namespace clus::model {
 
+inline std::string in_quotes(const std::string& name) { return '"' + name + '"'; }
+
+// Also names a node that is no member any more.
+std::string name_of_node(const failover::World& world, failover::NodeNumber number);
+
+// Returns a sentence: the resource cannot run without the provider.
+std::string describe_need(const failover::Resource& resource, const failover::Resource& provider);
+
 // Returns whole sentences: which resource has failed, on which node, in what, with which code, and why.
 std::string describe_failure(const failover::Resource& resource, const failover::Failure& failure,
                              const failover::World& world);

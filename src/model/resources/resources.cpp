@@ -5,6 +5,7 @@
 #include "failover/candidates.hpp"
 #include "failover/needs.hpp"
 #include "model/hosting/hosting.hpp"
+#include "model/hosting/obstacles.hpp"
 #include "model/keys.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/groups/group_rows.hpp"
@@ -36,6 +37,15 @@ Status change_resource(Context context, const std::string& cluster_id, const std
     return is_begun(outcome) ? Error::None : outcome;
   });
   return done ? Status(outcome) : done;
+}
+
+// The same for a command to the planner, whose answer gets its cause.
+template <class Body>
+Status command_resource(Context context, const std::string& cluster_id, const std::string& id, Body&& body) {
+  return change_resource(context, cluster_id, id, [&](Transaction&, Hosting& hosting, HostedResource& member) {
+    const Error answer = body(hosting, member);
+    return with_cause(answer, member.group, member.at, hosting.world());
+  });
 }
 
 bool is_of_shared_volume(Transaction& tx, const std::string& cluster_id, const std::string& group_id) {
@@ -128,7 +138,7 @@ Status delete_resource(Context context, const std::string& cluster_id, const std
 // ---- online, offline, failure ---------------------------------------------------------------------------------------------
 
 Status online_resource(Context context, const std::string& cluster_id, const std::string& id, const Wish& wish) {
-  return change_resource(context, cluster_id, id, [&](Transaction&, Hosting& hosting, HostedResource& member) {
+  return command_resource(context, cluster_id, id, [&](Hosting& hosting, HostedResource& member) {
     const Error refused = failover::start(member.group, member.at, hosting.world(), wish);
     if (refused != Error::None) return refused;
     hosting.advance(member.group);
@@ -137,7 +147,7 @@ Status online_resource(Context context, const std::string& cluster_id, const std
 }
 
 Status offline_resource(Context context, const std::string& cluster_id, const std::string& id, const Wish& wish) {
-  return change_resource(context, cluster_id, id, [&](Transaction&, Hosting& hosting, HostedResource& member) {
+  return command_resource(context, cluster_id, id, [&](Hosting& hosting, HostedResource& member) {
     const Error refused = failover::stop(member.group, member.at, hosting.world(), wish);
     if (refused != Error::None) return refused;
     hosting.advance(member.group);
@@ -146,7 +156,7 @@ Status offline_resource(Context context, const std::string& cluster_id, const st
 }
 
 Status fail_resource(Context context, const std::string& cluster_id, const std::string& id, Error status) {
-  return change_resource(context, cluster_id, id, [&](Transaction&, Hosting& hosting, HostedResource& member) {
+  return command_resource(context, cluster_id, id, [&](Hosting& hosting, HostedResource& member) {
     const Error refused = failover::fail(member.group, member.at, status, hosting.world());
     if (refused == Error::None) hosting.advance(member.group);
     return refused;
@@ -154,7 +164,7 @@ Status fail_resource(Context context, const std::string& cluster_id, const std::
 }
 
 Status restart_resource(Context context, const std::string& cluster_id, const std::string& id) {
-  return change_resource(context, cluster_id, id, [&](Transaction&, Hosting& hosting, HostedResource& member) {
+  return command_resource(context, cluster_id, id, [&](Hosting& hosting, HostedResource& member) {
     const Error refused = failover::restart(member.group, member.at, hosting.world());
     if (refused != Error::None) return refused;
     hosting.advance(member.group);

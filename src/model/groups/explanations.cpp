@@ -1,0 +1,60 @@
+#include "model/groups/explanations.hpp"
+
+#include "model/hosting/journal.hpp"
+#include "model/look.hpp"
+#include "model/state/refusals.hpp"
+
+namespace clus::model {
+namespace {
+
+// Returns what `tell` makes of the group of the object.
+template <class T, class Tell>
+Result<T> look_at_group_of(Context context, const std::string& cluster_id, const GroupOrResource& object, Tell&& tell) {
+  context.only_looks = true;
+  return look<T>(context, cluster_id, [&](Transaction& tx) -> Result<T> {
+    Hosting hosting(tx, context, cluster_id);
+    Prospects prospects(tx, cluster_id, hosting);
+    if (object.is_resource) {
+      const auto member = hosting.load_resource_with_group(object.id);
+      if (!member) return member.error();
+      return tell(prospects, member->group, Part(member->at), hosting.world());
+    }
+    const auto group = hosting.load(object.id);
+    if (!group) return refusal::kGroupGone;
+    return tell(prospects, *group, Part(), hosting.world());
+  });
+}
+
+Explanation last_failure_in(const failover::Group& group, Part part, const failover::World& world) {
+  const failover::Resource* last = nullptr;
+  for (std::size_t i = 0; i < group.resources.size(); ++i) {
+    const failover::Resource& each = group.resources[i];
+    if ((part && i != *part) || each.last_failure.in == failover::Failure::In::Nothing) continue;
+    if (!last || each.last_failure.at_ms > last->last_failure.at_ms) last = &each;
+  }
+  if (!last) return {};
+  return {describe_failure(*last, last->last_failure, world), last->last_failure.at_ms};
+}
+
+}  // namespace
+
+Result<Prospect> prospect_of(Context context, const std::string& cluster_id, const GroupOrResource& object, Goal goal) {
+  const auto tell = [&](Prospects& prospects, const failover::Group& group, Part part, const failover::World&) {
+    return prospects.of(group, part, goal);
+  };
+  return look_at_group_of<Prospect>(context, cluster_id, object, tell);
+}
+
+Result<Explanation> explanation_of(Context context, const std::string& cluster_id, const GroupOrResource& object,
+                                   Topic topic) {
+  const auto tell = [&](Prospects& prospects, const failover::Group& group, Part part,
+                        const failover::World& world) -> Explanation {
+    if (topic == Topic::Wait) return {prospects.of_what_is_wanted(group, part).why, world.now_ms};
+    if (topic == Topic::LastFailure) return last_failure_in(group, part, world);
+    if (group.last_move.at_ms == 0) return {};
+    return {describe_move(group, group.last_move, world), group.last_move.at_ms};
+  };
+  return look_at_group_of<Explanation>(context, cluster_id, object, tell);
+}
+
+}  // namespace clus::model

@@ -1,0 +1,151 @@
+#include "model/hosting/obstacles.hpp"
+
+#include <algorithm>
+#include <set>
+#include <vector>
+
+#include "base/cause.hpp"
+#include "failover/candidates.hpp"
+#include "failover/needs.hpp"
+#include "failover/running.hpp"
+#include "model/hosting/journal.hpp"
+#include "model/state/resources/requirements.hpp"
+
+namespace clus::model {
+namespace {
+
+std::string what_follows_failure(const failover::Resource& resource, const failover::World& world) {
+  if (resource.order.is_open()) return "It is being terminated.";
+  if (resource.is_stuck) return "Take it offline to terminate it again.";
+  if (failover::stays_failed(resource)) return "It has been terminated. Take it offline again to clear the failure.";
+  if (restarts_soon(resource, world.now_ms)) return "It will be restarted.";
+  const std::string remedy = " Bring it online when the cause is removed.";
+  if (resource.action == failover::RestartAction::None) return "Its RestartAction allows no restart." + remedy;
+  if (resource.due_ms == 0) return "No restart is left." + remedy;
+  return "No restart is left before its RetryPeriodOnFailure has passed." + remedy;
+}
+
+std::string words_of_need(const Need& need) {
+  if (need.resource_class == ResourceClass::Storage) return "a storage resource";
+  if (need.resource_class != ResourceClass::Unknown)
+    return "a resource of class " + std::to_string(static_cast<std::uint32_t>(need.resource_class));
+  std::string types;
+  for (const char* type : need.types)
+    if (type) types += (types.empty() ? "" : " or ") + in_quotes(type);
+  return "a resource of type " + types;
+}
+
+struct NodeObjection {
+  std::string reason, remedy;  // both empty: there is none
+};
+
+NodeObjection objection_of_node(const failover::Group& group, const failover::World& world,
+                                const failover::Node& node) {
+  for (const failover::Resource& each : group.resources)
+    if (!failover::can_run_on(each, node.number))
+      return {node.name + " is no possible owner of resource " + in_quotes(each.name) + ".", "add a possible owner"};
+  if (!node.up) return {node.name + " is down.", "start a node that is down"};
+  if (node.paused) return {node.name + " is paused.", "resume a paused node"};
+  if (failover::is_allowed(group, world, node.number)) return {};
+  return {"An affinity rule or an anti-affinity class keeps it from " + node.name + ".",
+          "move the other groups or change the rule"};
+}
+
+// Prefers the resource that was asked about, and then one that is stuck.
+const failover::Resource* first_failed(const failover::Group& group, Part part) {
+  const auto& all = group.resources;
+  const auto has_failed = [](const failover::Resource& each) { return each.state == ResourceState::Failed; };
+  if (part && has_failed(all[*part])) return &all[*part];
+  auto found = std::find_if(all.begin(), all.end(), [](const failover::Resource& each) { return each.is_stuck; });
+  if (found == all.end()) found = std::find_if(all.begin(), all.end(), has_failed);
+  return found == all.end() ? nullptr : &*found;
+}
+
+std::string cause_of_answer(Error answer, const failover::Group& group, Part part, const failover::World& world,
+                            failover::NodeNumber node) {
+  const auto& all = group.resources;
+  switch (answer) {
+    case Error::ResourceFailed: {
+      const failover::Resource* const failed = first_failed(group, part);
+      return failed ? why_failed(*failed, world) : std::string();
+    }
+    case Error::ProviderFailed:
+      for (const std::size_t i : part ? failover::with_needs(group, *part) : std::set<std::size_t>())
+        if (all[i].state == ResourceState::Failed)
+          return describe_need(all[*part], all[i]) + " " + why_failed(all[i], world);
+      return {};
+    case Error::DependencyNotFound:
+      for (std::size_t i = 0; i < all.size(); ++i)
+        if (all[i].lacks_required && (part ? i == *part : all[i].wanted)) return why_lacking(group, i);
+      return {};
+    case Error::SharingPaused:
+      return why_not_on(group, world, node != 0 ? node : group.place.owner());
+    case Error::NodeCannotHost:
+    case Error::HostNodeNotAvailable:
+    case Error::HostNodeNotGroupOwner:
+      return why_not_on(group, world, node);
+    default:
+      return {};
+  }
+}
+
+}  // namespace
+
+// Either test is enough, because the policy may have changed since the failure.
+bool restarts_soon(const failover::Resource& resource, std::int64_t now_ms) {
+  if (resource.state != ResourceState::Failed || resource.is_stuck || resource.due_ms == 0) return false;
+  const bool is_within_threshold = resource.failures.count != 0 && resource.failures.count <= resource.restarts;
+  return is_within_threshold || resource.due_ms - now_ms <= std::int64_t{resource.restart_delay_ms};
+}
+
+std::string why_failed(const failover::Resource& resource, const failover::World& world) {
+  const std::string next = " " + what_follows_failure(resource, world);
+  const failover::Failure& failure = resource.last_failure;
+  if (failure.in != failover::Failure::In::Nothing && failure.status == resource.status)
+    return describe_failure(resource, failure, world) + next;
+  // A released library has noted only the code.
+  return "Resource " + in_quotes(resource.name) + " failed with error " + std::to_string(to_win32(resource.status)) +
+         "." + next;
+}
+
+std::string why_lacking(const failover::Group& group, std::size_t resource) {
+  const failover::Resource& it = group.resources[resource];
+  std::vector<std::string> providers;
+  for (const std::size_t each : failover::with_needs(group, resource))
+    if (each != resource) providers.push_back(group.resources[each].type);
+  std::string needs;
+  if (const StandardType* const type = find_standard_type(it.type))
+    for (const Need& need : lacking(*type, providers))
+      needs += (needs.empty() ? "" : ", and on ") + words_of_need(need);
+  return "Resource " + in_quotes(it.name) + " cannot come online, because a " + it.type + " must depend on " + needs +
+         ". Add the dependency.";
+}
+
+std::string why_not_on(const failover::Group& group, const failover::World& world, failover::NodeNumber node) {
+  std::string reasons, remedies;
+  for (const failover::Node& each : world.nodes) {
+    if (node != 0 && each.number != node) continue;
+    const NodeObjection objection = objection_of_node(group, world, each);
+    if (objection.reason.empty()) continue;
+    reasons += " " + objection.reason;
+    if (remedies.find(objection.remedy) == std::string::npos)
+      remedies += (remedies.empty() ? "" : ", or ") + objection.remedy;
+  }
+  const failover::NodeNumber owner = group.place.owner();
+  std::string lead = "Group " + in_quotes(group.name);
+  if (node != 0)
+    lead += " cannot run on " + name_of_node(world, node) + ".";
+  else if (failover::suits(group, world, owner))
+    lead += " has no other node to go to.";
+  else
+    lead += " is on " + name_of_node(world, owner) + ", which does not suit it.";
+  return reasons.empty() ? lead : lead + reasons + " To change that, " + remedies + ".";
+}
+
+Error with_cause(Error answer, const failover::Group& group, Part part, const failover::World& world,
+                 failover::NodeNumber node) {
+  const std::string text = cause_of_answer(answer, group, part, world, node);
+  return text.empty() ? answer : cause::keep(answer, text);
+}
+
+}  // namespace clus::model
