@@ -44,6 +44,7 @@ add_library(clus_api OBJECT
   groups/group_dependency.cpp
   groups/group_set.cpp
   groups/move_options.cpp
+  groups/outcome.cpp
   groups/owners.cpp
   lists/enumerate.cpp
   lists/enumerate_described.cpp

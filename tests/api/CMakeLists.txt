@@ -29,6 +29,7 @@ clus_test(api_tests
     groups/affinity_rule_test.cpp
     groups/group_set_test.cpp
     groups/group_test.cpp
+    groups/outcome_test.cpp
     groups/owners_test.cpp
     groups/waiting_group_test.cpp
     lists/described_test.cpp

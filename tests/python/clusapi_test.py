@@ -49,6 +49,18 @@ class Calls(WithState):
         self.assertIn("N2", [name for _, name in seen])
         self.assertEqual(100, seen[-1][0])
 
+    def test_wait_that_cannot_end_tells_why(self):
+        group = self.api.CreateClusterGroup(self.create("N1"), "Web")
+        self.addCleanup(self.api.CloseClusterGroup, group)
+        self.api.CloseClusterResource(self.api.CreateClusterResource(group, "Web Name", "Network Name", 0))
+        self.api.OnlineClusterGroup(group, None)
+        error = self.api.error(self.api.ClusapiGetOutcome(group, 1))  # CLUSAPI_GOAL_ONLINE
+        self.assertEqual(errors.ERROR_DEPENDENCY_NOT_FOUND, error.winerror)
+        self.assertIn('"Web Name"', error.cause)
+        text = clusapi.TextBuffer(1000)
+        self.assertEqual(0, self.api.ClusapiGetExplanation(group, 0, None, text, clusapi.DWORD(len(text))))
+        self.assertEqual(error.cause, text.value)
+
     def test_text_comes_back_as_it_went_in(self):
         cluster = self.create("N1")
         for name in ("Web", "Größe", "\U0001F600 group"):

@@ -132,7 +132,7 @@ DWORD move(HGROUP hGroup, HNODE hNode, DWORD flags, const void* buffer, DWORD si
       to->returns = (flags & CLUSAPI_GROUP_MOVE_RETURN_TO_SOURCE_NODE_ON_ERROR) != 0;
       to->to_persistent = arrival == Arrival::Persistent;
       const Status moved = model::move_group(context, group.cluster->id(), group.id, *to);
-      return moved.error() == Error::NodeCannotHost ? Status(model::refusal::kAffinityConflict) : moved;
+      return moved.error() == Error::NodeCannotHost ? Status(cause::restate(model::refusal::kAffinityConflict)) : moved;
     });
   });
 }
