@@ -12,7 +12,8 @@ int finish_change(const Call& call, HCLUSTER cluster, DWORD result, const std::v
   constexpr unsigned long kUsualLimit = 60'000;
   const Limit limit{call.number("--timeout", kUsualLimit)};
   const bool waits = call.has("--wait");
-  const bool goes_on = result == ERROR_IO_PENDING || (waits && result == ERROR_RESOURCE_FAILED);  // it is tried again
+  const bool may_recover = result == ERROR_RESOURCE_FAILED || result == ERROR_CLUSTER_RESOURCE_PROVIDER_FAILED;
+  const bool goes_on = result == ERROR_IO_PENDING || (waits && may_recover);
   if (!goes_on) check(result);
   if (waits)
     wait_for_groups(cluster, groups, limit, reached);

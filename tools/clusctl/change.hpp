@@ -9,7 +9,8 @@
 namespace clusctl {
 
 // How a change ends that the API has begun with this result, on these groups: prints `pending` when it goes on by itself, or with
-// --wait returns once it is complete, which is when `reached` says so.
+// --wait returns once it is complete, which is when `reached` says so. No other call of the API may fail between the change and
+// this function, or the cause of an error is lost.
 int finish_change(const Call& call, HCLUSTER cluster, DWORD result, const std::vector<std::string>& groups,
                   const std::function<bool()>& reached);
 

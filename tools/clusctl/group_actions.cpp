@@ -3,6 +3,7 @@
 #include "actions.hpp"
 #include "change.hpp"
 #include "failure.hpp"
+#include "outcomes.hpp"
 #include "print.hpp"
 #include "relations.hpp"
 #include "text.hpp"
@@ -20,7 +21,30 @@ void prefer(HCLUSTER cluster, HGROUP group, const std::vector<std::string>& name
   check(SetClusterGroupNodeList(group, static_cast<DWORD>(handles.size()), handles.data()));
 }
 
-bool is_online(HGROUP group) { return GetClusterGroupState(group, nullptr, nullptr) == ClusterGroupOnline; }
+// A group may move and come back, so its owner alone does not tell whether it has moved.
+struct Whereabouts {
+  std::string owner;
+  std::optional<Explanation> last_move;
+  bool operator==(const Whereabouts&) const = default;
+};
+
+Whereabouts whereabouts_of(HGROUP group) {
+  Whereabouts found{{}, explanation_of(group, CLUSAPI_EXPLAIN_LAST_MOVE)};
+  check(read_text(found.owner, [&](WCHAR* buffer, DWORD* cch) {
+    return GetClusterGroupState(group, buffer, cch) == ClusterGroupStateUnknown ? GetLastError() : DWORD{ERROR_SUCCESS};
+  }));
+  return found;
+}
+
+// Returns whether a move that has begun is over. Throws if it was given up.
+bool has_moved(HGROUP group, const std::string& name, const Whereabouts& before) {
+  if (is_on_its_way(group)) return false;
+  if (whereabouts_of(group) != before) return true;
+  check_not_stuck(group);
+  const std::string cause = "Group \"" + name + "\" stays on " + before.owner +
+                            ". Its move was cancelled, or the other node no longer takes it. Move it again.";
+  throw failure_for(ERROR_HOST_NODE_NOT_AVAILABLE, one_line(cause).c_str());
+}
 
 // The node that is named behind the group; null: none is.
 Node destination(const Call& call, HCLUSTER cluster) {
@@ -53,23 +77,28 @@ int online_group(const Call& call) {
   const Cluster cluster = open_cluster(call.cluster);
   const Group group = open_group(cluster.get(), call.word(0));
   const Node node = destination(call, cluster.get());
-  const DWORD result = OnlineClusterGroup(group.get(), node.get());
   const bool empty = call.has("--wait") && resources_of(group.get()).empty();
-  return finish_change(call, cluster.get(), result, {call.word(0)}, [&] { return empty || is_online(group.get()); });
+  return finish_change(call, cluster.get(), OnlineClusterGroup(group.get(), node.get()), {call.word(0)},
+                       [&] { return empty || has_reached(group.get(), CLUSAPI_GOAL_ONLINE); });
 }
 
 int offline_group(const Call& call) {
   const Cluster cluster = open_cluster(call.cluster);
   const Group group = open_group(cluster.get(), call.word(0));
-  return finish_change(call, cluster.get(), OfflineClusterGroup(group.get()), {call.word(0)}, [] { return true; });
+  return finish_change(call, cluster.get(), OfflineClusterGroup(group.get()), {call.word(0)},
+                       [&] { return has_reached(group.get(), CLUSAPI_GOAL_OFFLINE); });
 }
 
 int move_group(const Call& call) {
   const Cluster cluster = open_cluster(call.cluster);
   const Group group = open_group(cluster.get(), call.word(0));
   const Node node = destination(call, cluster.get());
-  return finish_change(call, cluster.get(), MoveClusterGroup(group.get(), node.get()), {call.word(0)},
-                       [] { return true; });
+  const bool follows = call.has("--wait") && library_explains();
+  const Whereabouts before = follows ? whereabouts_of(group.get()) : Whereabouts{};
+  const DWORD result = MoveClusterGroup(group.get(), node.get());
+  return finish_change(call, cluster.get(), result, {call.word(0)}, [&] {
+    return !follows || result == ERROR_SUCCESS || has_moved(group.get(), call.word(0), before);
+  });
 }
 
 int group_owners(const Call& call) {

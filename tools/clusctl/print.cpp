@@ -33,6 +33,11 @@ std::string words_of(const std::string& member) {
   return words;
 }
 
+// These get a line only when there is something to tell.
+bool is_explanation(const std::string& member) {
+  return member == "waiting" || member == "lastFailure" || member == "lastMove";
+}
+
 void add(Table& table, const std::string& text) { table_add(&table, format_text("%s", text.c_str())); }
 
 void print_list(const char* title, Kind kind, const Json& objects) {
@@ -91,8 +96,12 @@ void print_members(const Json& object) {
   Table table;
   table_begin_plain(&table, 2);
   for (const auto& [member, value] : object.items()) {
+    if (value.is_null() && is_explanation(member)) continue;
     add(table, words_of(member));
-    add(table, value.is_array() ? joined(value.get<std::vector<std::string>>(), ", ") : cell(object, member.c_str()));
+    if (value.is_object() && is_explanation(member))
+      add(table, cell(value, "time") + "  " + cell(value, "text"));
+    else
+      add(table, value.is_array() ? joined(value.get<std::vector<std::string>>(), ", ") : cell(object, member.c_str()));
   }
   table_end(&table);
 }

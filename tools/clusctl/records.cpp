@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "failure.hpp"
+#include "outcomes.hpp"
 #include "properties.hpp"
 #include "relations.hpp"
 #include "states.hpp"
@@ -103,6 +104,18 @@ Json read_resource(const Named& named, const std::string& group, const std::stri
   }));
   return {{"name", named.name}, {"id", named.id}, {"state", state_name(state)},
           {"group", group},     {"owner", owner}, {"type", type}};
+}
+
+Json read_happening(HANDLE object, DWORD topic) {
+  const auto told = explanation_of(object, topic);
+  return told ? Json{{"time", told->time}, {"text", told->text}} : Json();
+}
+
+void add_explanations(Json& record, HANDLE object) {
+  const auto wait = explanation_of(object, CLUSAPI_EXPLAIN_WAIT);
+  record["waiting"] = wait ? Json(wait->text) : Json();
+  record["lastFailure"] = read_happening(object, CLUSAPI_EXPLAIN_LAST_FAILURE);
+  record["lastMove"] = read_happening(object, CLUSAPI_EXPLAIN_LAST_MOVE);
 }
 
 Json read_type(HCLUSTER, const Named& named) { return Json::object({{"name", named.name}}); }
@@ -289,6 +302,7 @@ Json read_object(HCLUSTER cluster, Kind kind, const std::string& name) {
     Json group = read_group(named, target.group());
     group["preferredOwners"] = preferred_owners(target.group());
     group["resources"] = resources_of(target.group());
+    add_explanations(group, target.group());
     return group;
   }
   std::string group;
@@ -300,6 +314,7 @@ Json read_object(HCLUSTER cluster, Kind kind, const std::string& name) {
   resource["possibleOwners"] = possible_owners(target.resource());
   resource["dependencies"] = dependencies_of(cluster, target.resource());
   resource["dependents"] = dependents_of(target.resource());
+  add_explanations(resource, target.resource());
   return resource;
 }
 

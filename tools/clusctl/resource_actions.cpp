@@ -4,6 +4,7 @@
 #include "actions.hpp"
 #include "change.hpp"
 #include "failure.hpp"
+#include "outcomes.hpp"
 #include "print.hpp"
 #include "relations.hpp"
 #include "text.hpp"
@@ -20,18 +21,12 @@ std::string group_of(HRESOURCE resource) {
   return group;
 }
 
-bool is_online(HRESOURCE resource) {
-  return GetClusterResourceState(resource, nullptr, nullptr, nullptr, nullptr) == ClusterResourceOnline;
-}
-
-enum class Goal { Online, Settled };
-
-int change(const Call& call, DWORD (*begin)(HRESOURCE), Goal goal) {
+int change(const Call& call, DWORD (*begin)(HRESOURCE), DWORD goal) {
   const Cluster cluster = open_cluster(call.cluster);
   const Resource resource = open_resource(cluster.get(), call.word(0));
-  const DWORD result = begin(resource.get());
-  return finish_change(call, cluster.get(), result, {group_of(resource.get())},
-                       [&] { return goal == Goal::Settled || is_online(resource.get()); });
+  const std::string group = group_of(resource.get());
+  return finish_change(call, cluster.get(), begin(resource.get()), {group},
+                       [&] { return goal == CLUSAPI_GOAL_SETTLED || has_reached(resource.get(), goal); });
 }
 
 std::vector<Resource> open_all(HCLUSTER cluster, const std::vector<std::string>& names) {
@@ -79,22 +74,22 @@ int delete_resource(const Call& call) {
 
 int online_resource(const Call& call) {
   return change(
-      call, [](HRESOURCE resource) { return OnlineClusterResource(resource); }, Goal::Online);
+      call, [](HRESOURCE resource) { return OnlineClusterResource(resource); }, CLUSAPI_GOAL_ONLINE);
 }
 
 int offline_resource(const Call& call) {
   return change(
-      call, [](HRESOURCE resource) { return OfflineClusterResource(resource); }, Goal::Settled);
+      call, [](HRESOURCE resource) { return OfflineClusterResource(resource); }, CLUSAPI_GOAL_OFFLINE);
 }
 
 int fail_resource(const Call& call) {
   return change(
-      call, [](HRESOURCE resource) { return FailClusterResource(resource); }, Goal::Settled);
+      call, [](HRESOURCE resource) { return FailClusterResource(resource); }, CLUSAPI_GOAL_SETTLED);
 }
 
 int restart_resource(const Call& call) {
   return change(
-      call, [](HRESOURCE resource) { return RestartClusterResource(resource, 0); }, Goal::Online);
+      call, [](HRESOURCE resource) { return RestartClusterResource(resource, 0); }, CLUSAPI_GOAL_ONLINE);
 }
 
 int move_resource(const Call& call) {

@@ -1,13 +1,12 @@
 #include "wait.hpp"
 
-#include <algorithm>
 #include <chrono>
-#include <map>
+#include <optional>
 #include <thread>
 
 #include "failure.hpp"
-#include "properties.hpp"
-#include "relations.hpp"
+#include "outcomes.hpp"
+#include "text.hpp"
 
 namespace clusctl {
 namespace {
@@ -15,68 +14,19 @@ namespace {
 using Clock = std::chrono::steady_clock;
 using std::chrono::milliseconds;
 
-// Groups on their way to an end. Whatever is due happens when somebody looks.
-class Settling {
- public:
-  Settling(HCLUSTER cluster, std::vector<std::string> groups) : cluster_(cluster), groups_(std::move(groups)) {}
-
-  enum class State { OnItsWay, Failed, Quiet };
-
-  State look() {
-    State worst = State::Quiet;
-    for (const auto& group : groups_.empty() ? names_of(cluster_, Kind::Group) : groups_) {
-      worst = std::min(worst, look(group));
-    }
-    return worst;
+// Returns the first of the groups that is on its way; null: none is. Whatever is due happens when somebody looks.
+Group first_on_its_way(HCLUSTER cluster, const std::vector<std::string>& groups) {
+  for (const auto& name : groups.empty() ? names_of(cluster, Kind::Group) : groups) {
+    Group group = open_group(cluster, name);
+    if (is_on_its_way(group.get())) return group;
   }
+  return {};
+}
 
- private:
-  State look(const std::string& name) {
-    const Group group = open_group(cluster_, name);
-    switch (GetClusterGroupState(group.get(), nullptr, nullptr)) {
-      case ClusterGroupStateUnknown:
-        check(GetLastError());
-        return State::OnItsWay;
-      case ClusterGroupPending:
-        return State::OnItsWay;
-      case ClusterGroupFailed:
-        return look_at_resources(group.get());
-      default:
-        return State::Quiet;
-    }
-  }
-
-  State look_at_resources(HGROUP group) {
-    State worst = State::Quiet;
-    for (const auto& name : resources_of(group)) {
-      const Resource resource = open_resource(cluster_, name);
-      const auto state = GetClusterResourceState(resource.get(), nullptr, nullptr, nullptr, nullptr);
-      if (state != ClusterResourceFailed) failed_since_.erase(name);
-      if (state >= ClusterResourcePending) worst = State::OnItsWay;
-      if (state == ClusterResourceFailed) worst = std::min(worst, stays_failed(name) ? State::Failed : State::OnItsWay);
-    }
-    return worst;
-  }
-
-  // What is to be started again is started after its RestartDelay.
-  bool stays_failed(const std::string& name) {
-    const auto now = Clock::now();
-    const auto [since, is_new] = failed_since_.try_emplace(name, now);
-    if (is_new) return false;
-    return now - since->second > restart_delay(name) + milliseconds(200);
-  }
-
-  milliseconds restart_delay(const std::string& name) {
-    for (const auto& each : read_properties(Target(cluster_, Kind::Resource, name), Which::Common)) {
-      if (each.name == "RestartDelay") return milliseconds(value_of(each).get<std::uint32_t>());
-    }
-    return milliseconds(0);
-  }
-
-  const HCLUSTER cluster_;
-  const std::vector<std::string> groups_;
-  std::map<std::string, Clock::time_point> failed_since_;
-};
+std::optional<Explanation> what_is_waited_for(HCLUSTER cluster, const std::vector<std::string>& groups) {
+  const Group group = groups.size() == 1 ? open_group(cluster, groups.front()) : first_on_its_way(cluster, groups);
+  return group ? explanation_of(group.get(), CLUSAPI_EXPLAIN_WAIT) : std::nullopt;
+}
 
 }  // namespace
 
@@ -94,14 +44,16 @@ void wait_until(Limit limit, const std::function<bool()>& reached) {
 
 void wait_for_groups(HCLUSTER cluster, const std::vector<std::string>& groups, Limit limit,
                      const std::function<bool()>& reached) {
-  Settling settling(cluster, groups);
-  wait_until(limit, [&] {
-    const auto state = settling.look();
-    if (state == Settling::State::OnItsWay) return false;
-    if (reached()) return true;
-    if (state == Settling::State::Failed) throw failure_for(ERROR_RESOURCE_FAILED, nullptr);
-    return false;
-  });
+  try {
+    wait_until(limit, [&] {
+      const bool is_settled = !first_on_its_way(cluster, groups);
+      return reached() && is_settled;
+    });
+  } catch (Failure& failed) {
+    const auto wait = failed.status == kTimeUp ? what_is_waited_for(cluster, groups) : std::nullopt;
+    if (wait) failed.text += " " + one_line(wait->text);
+    throw;
+  }
 }
 
 }  // namespace clusctl

@@ -12,9 +12,8 @@ struct Limit {
   unsigned long milliseconds = 0;
 };
 
-// Until nothing of these groups is on its way and what has failed is not about to be started again; without groups until that is
-// so of the whole cluster. Then `reached` has to be true, else the wait goes on while nothing has failed. Fails when a resource
-// stays failed, and with the status kTimeUp at the limit.
+// Waits until `reached` is true and none of the groups is on its way; without groups, none of the cluster. `reached` throws when
+// it never will be true. At the limit this fails with the status kTimeUp, and says what it was waiting for.
 void wait_for_groups(HCLUSTER cluster, const std::vector<std::string>& groups, Limit limit,
                      const std::function<bool()>& reached);
 

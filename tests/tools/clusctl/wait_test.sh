@@ -1,0 +1,92 @@
+#!/usr/bin/env bash
+# One case about how a wait of clusctl ends, and what it shows of failures and moves.
+#   wait_test.sh CASE CLUSCTL [EMULATOR...]
+# shellcheck disable=SC2317,SC2034,SC2154,SC1091  # cases are called by name; variables are shared with programs.sh
+set -euo pipefail
+here=$(cd "$(dirname "$0")" && pwd)
+
+name=$1 clusctl=$2
+emulator=("${@:3}")
+. "$here/../../programs.sh"
+
+ctl() { run "$clusctl" "$@"; }
+
+does() {
+  ctl "$@"
+  expect_code 0
+}
+
+fails() {
+  local expected=$1
+  shift
+  ctl "$@"
+  expect_code 1
+  expect_err "$expected"
+}
+
+begin() {
+  does cluster create C1 --node N1,N2,N3
+  does group create Web
+  does resource create App --group Web --type 'Generic Service'
+}
+
+wait_names_the_resource_that_has_failed() {
+  begin
+  does resource create Address --group Web --type 'IP Address'
+  does resource set Address --private Address=10.0.0.20 SubnetMask=255.255.255.0
+  does resource set Address RestartDelay=1
+  fails 'Resource "Address" failed to come online on N' group online Web --wait
+  expect_err 'It has no Network.'
+  does group show Web
+  expect_line '^  Last failure +20[0-9]{2}-[0-9]{2}-[0-9]{2}T[0-9:.]{12}Z  Resource "Address" failed'
+  expect_line '^  Last move +20.* moved from N. to N., because '
+  does resource show App --json
+  expect_out '"lastFailure": null'
+  does node down N1 --wait
+  does group offline Web --wait
+}
+
+wait_for_what_cannot_come_ends() {
+  begin
+  does resource create 'Web Name' --group Web --type 'Network Name'
+  fails '"Web Name" cannot come online' group online Web --wait
+  expect_err 'ERROR_DEPENDENCY_NOT_FOUND'
+  does group show Web
+  expect_line '^  Waiting +.*"IP Address"'
+}
+
+wait_outlasts_a_restart_and_a_failover() {
+  begin
+  does group online Web N1 --wait
+  does resource fail App --wait
+  does resource fail App --wait
+  does group show Web
+  expect_line '^  State +Online$'
+  expect_line '^  Last move +.* from N1 to N., because resource "App" had failed'
+}
+
+wait_that_runs_out_says_for_what() {
+  configure '{"timeouts": {"online_ms": 170000}}'
+  begin
+  ctl group online Web --wait --timeout 50
+  expect_code 2
+  expect_err 'Resource "App" is coming online on N'
+}
+
+wait_tells_of_a_move_that_is_given_up() {
+  configure '{"timeouts": {"offline_ms": 170000}}'
+  begin
+  does group online Web N1 --wait
+  does node pause N3
+  "${emulator[@]}" "$clusctl" group move Web N2 --wait --timeout 170000 2>"$temp/move" &
+  local mover=$! status=0
+  until ctl group show Web && grep -q 'is leaving N1' "$out" || ! kill -0 "$mover" 2>/dev/null; do sleep 0.05; done
+  does node pause N2
+  does resource fail App # which ends its stop
+  wait "$mover" || status=$?
+  ((status == 1)) || fail "the move ends with $status"
+  expect_in "$temp/move" -F 'Group "Web" stays on N1.'
+}
+
+"$name"
+exit "$failures"

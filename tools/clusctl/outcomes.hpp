@@ -1,0 +1,33 @@
+#pragma once
+// What the library says of a group or a resource beyond its state. Released libraries and Windows' own say nothing, and then
+// the state has to do.
+#include <optional>
+#include <string>
+
+#include "clusapi/outcome.h"
+#include "objects.hpp"
+
+namespace clusctl {
+
+// Returns whether the goal is reached, CLUSAPI_GOAL_ONLINE or _OFFLINE. Throws the reason if it never will be.
+bool has_reached(HGROUP group, DWORD goal);
+bool has_reached(HRESOURCE resource, DWORD goal);
+
+// Returns whether something of the group is pending, or has failed and is about to be restarted or moved.
+bool is_on_its_way(HGROUP group);
+
+// Throws the reason if a resource keeps the group on its node.
+void check_not_stuck(HGROUP group);
+
+struct Explanation {
+  std::string time;  // such as 2026-03-01T12:00:00.250Z
+  std::string text;
+  bool operator==(const Explanation&) const = default;
+};
+
+bool library_explains();
+
+// Returns nothing if there is nothing to tell about the topic, a CLUSAPI_EXPLAIN_*.
+std::optional<Explanation> explanation_of(HANDLE object, DWORD topic);
+
+}  // namespace clusctl
