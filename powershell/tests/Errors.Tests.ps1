@@ -52,6 +52,22 @@ Describe 'with a cluster' {
         $null = Start-VirtualClusterNode NODE2
     }
 
+    It 'a refusal tells its cause below the first sentence' {
+        $null = Add-ClusterGroup Lacking | Add-ClusterResource -Name Lonely -ResourceType 'Network Name'
+        Start-ClusterGroup Lacking -ErrorAction SilentlyContinue -ErrorVariable failure
+        $failure[0].Exception.Message | Should -BeExactly "An error occurred while starting the clustered role 'Lacking'."
+        "$($failure[0])" | Should -BeLike '*"Lonely" cannot come online*'
+        Remove-ClusterGroup Lacking -RemoveResources -Force
+    }
+
+    It 'a wait for what cannot come ends with a warning, and returns the role' {
+        $null = Add-ClusterGroup Lacking | Add-ClusterResource -Name Lonely -ResourceType 'Network Name'
+        $null = Add-ClusterResource -Group Lacking -Name Slow -ResourceType 'Generic Service'
+        (Start-ClusterGroup Lacking -WarningAction SilentlyContinue -WarningVariable told).Name | Should -Be 'Lacking'
+        "$told" | Should -BeLike '*"Lonely" cannot come online*'
+        Remove-ClusterGroup Lacking -RemoveResources -Force
+    }
+
     It 'parameters of no object are an argument error' {
         Get-ClusterParameter -ErrorAction SilentlyContinue -ErrorVariable failure
         $failure[0].FullyQualifiedErrorId | Should -BeExactly "PSArgument,$space.GetParameterCommand"

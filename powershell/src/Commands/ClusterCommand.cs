@@ -61,7 +61,9 @@ public abstract class ClusterCommand : PSCmdlet, IDisposable
         }
         catch (Win32Failure failure)
         {
-            Fail(Errors.Of(failure.Code, activity));
+            var error = Errors.Of(failure.Code, activity);
+            error.Explanation = failure.Explanation;
+            Fail(error);
         }
         catch (ClusterCmdletException failure)
         {
@@ -86,6 +88,27 @@ public abstract class ClusterCommand : PSCmdlet, IDisposable
             if (seconds != NoLimit && clock.Elapsed >= TimeSpan.FromSeconds(seconds)) return false;
             if (stopped.Wait(pause)) throw new PipelineStoppedException();
         }
+    }
+
+    /// <summary>Waits while a role is pending, or has failed and is tried again. Warns if it will not reach its goal.</summary>
+    private protected void WaitFor(GroupHandle group, Goal goal, int seconds) => WaitUntil(seconds, () =>
+    {
+        _ = ClusterGroup.ReadState(group, out var state);
+        return IsOver(group, goal, state == ClusterGroupState.Pending, state == ClusterGroupState.Failed);
+    });
+
+    /// <summary>Does the same for a resource.</summary>
+    private protected void WaitFor(ResourceHandle resource, Goal goal, int seconds) => WaitUntil(seconds, () =>
+    {
+        var state = ClusterResource.ReadState(resource, out _, out _);
+        return IsOver(resource, goal, state >= ClusterResourceState.Pending, state == ClusterResourceState.Failed);
+    });
+
+    private bool IsOver(ObjectHandle handle, Goal goal, bool isPending, bool hasFailed)
+    {
+        var outcome = Outcome.Of(handle, goal);
+        if (outcome.IsHopeless) WriteWarning(outcome.Cause ?? Win32.Describe(outcome.Code));
+        return outcome.IsHopeless || !(isPending || (hasFailed && outcome.GoesOn));
     }
 
     /// <summary>

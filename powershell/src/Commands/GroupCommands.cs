@@ -21,6 +21,8 @@ public abstract class GroupStateCommand : ClusterObjectCommand
 
     private protected abstract string Doing { get; }
 
+    private protected abstract Goal Goal { get; }
+
     private protected override void Process(Connection connection, ClusterObject? input)
     {
         foreach (var group in Targets(connection, input is ClusterResource resource ? resource.OwnerGroup : input, Kinds.Group, Name))
@@ -28,7 +30,7 @@ public abstract class GroupStateCommand : ClusterObjectCommand
             Attempt($"{Doing} the clustered role '{group.Name}'", () =>
             {
                 using var handle = Win32.Check(ClusApi.OpenClusterGroup(connection.Handle, group.Key));
-                if (Win32.CheckStarted(Act(connection, handle))) WaitUntil(Wait, () => IsDone(connection, group));
+                if (Win32.CheckStarted(Act(connection, handle))) WaitFor(handle, Goal, Wait);
                 WriteObject(One(connection, Kinds.Group, group.Key));
             });
         }
@@ -36,9 +38,6 @@ public abstract class GroupStateCommand : ClusterObjectCommand
 
     /// <summary>Begins it; returns the code of the library.</summary>
     private protected abstract uint Act(Connection connection, GroupHandle group);
-
-    private protected virtual bool IsDone(Connection connection, ClusterGroup before) =>
-        One(connection, Kinds.Group, before.Key) is { State: not ClusterGroupState.Pending };
 }
 
 [Cmdlet(VerbsLifecycle.Start, "ClusterGroup")]
@@ -59,6 +58,8 @@ public sealed class StartClusterGroupCommand : GroupStateCommand
 
     private protected override string Doing => "starting";
 
+    private protected override Goal Goal => Goal.Online;
+
     private protected override uint Act(Connection connection, GroupHandle group)
     {
         var flags = (IgnoreLocked ? IgnoreStatus : 0) | (ChooseBestNode ? BestNode : 0) | (IgnoreAffinityRule ? IgnoreRule : 0);
@@ -74,6 +75,8 @@ public sealed class StopClusterGroupCommand : GroupStateCommand
     public string? Reason { get; set; }
 
     private protected override string Doing => "stopping";
+
+    private protected override Goal Goal => Goal.Offline;
 
     private protected override uint Act(Connection connection, GroupHandle group) =>
         ClusApi.OfflineClusterGroupEx2(group, IgnoreLocked ? IgnoreStatus : 0, IntPtr.Zero, 0, Reason);
@@ -91,6 +94,8 @@ public abstract class MoveGroupCommand : GroupStateCommand
     public SwitchParameter IgnoreAffinityRule { get; set; }
 
     private protected override string Doing => "moving";
+
+    private protected override Goal Goal => Goal.Settled;
 
     private protected virtual string? Why => null;
 

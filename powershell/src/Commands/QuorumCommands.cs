@@ -132,7 +132,13 @@ public sealed class SetClusterQuorumCommand : ClusterObjectCommand
     private void MoveTo(Connection connection, GroupHandle group, string node)
     {
         Win32.CheckStarted(MoveGroupCommand.Move(connection, group, node, 0, null));
-        WaitUntil(NoLimit, () => string.Equals(ClusterGroup.ReadState(group, out _), node, StringComparison.OrdinalIgnoreCase));
+        WaitUntil(NoLimit, () =>
+        {
+            var outcome = Outcome.Of(group, Goal.Settled);
+            if (string.Equals(ClusterGroup.ReadState(group, out _), node, StringComparison.OrdinalIgnoreCase)) return true;
+            if (outcome.GoesOn) return false;
+            throw new Win32Failure(outcome.IsHopeless ? outcome.Code : Win32.HostNodeNotAvailable, outcome.Cause);
+        });
     }
 
     private void Delete(ResourceHandle handle)
@@ -159,7 +165,10 @@ public sealed class SetClusterQuorumCommand : ClusterObjectCommand
                 WaitUntil(NoLimit, () => ClusterResource.ReadState(handle, out _, out _) < ClusterResourceState.Pending);
             }
 
-            if (ClusterResource.ReadState(handle, out _, out _) != ClusterResourceState.Online) throw new Win32Failure(Win32.ResourceFailed);
+            if (ClusterResource.ReadState(handle, out _, out _) != ClusterResourceState.Online)
+            {
+                throw new Win32Failure(Win32.ResourceFailed, Outcome.Of(handle, Goal.Online).Cause);
+            }
         }
         catch (Exception failure) when (failure is Win32Failure || failure is ClusterCmdletException)
         {

@@ -27,9 +27,6 @@ public abstract class ResourceCommand : ClusterObjectCommand
 
     /// <summary>Does it; returns whether there is something to show.</summary>
     private protected abstract bool Act(Connection connection, ResourceHandle handle, ClusterResource resource);
-
-    private protected void WaitWhilePending(ResourceHandle handle, int seconds) =>
-        WaitUntil(seconds, () => ClusterResource.ReadState(handle, out _, out _) < ClusterResourceState.Pending);
 }
 
 [Cmdlet(VerbsLifecycle.Start, "ClusterResource")]
@@ -60,7 +57,7 @@ public sealed class StartClusterResourceCommand : ResourceCommand
     private protected override bool Act(Connection connection, ResourceHandle handle, ClusterResource resource)
     {
         var flags = (IgnoreLocked ? IgnoreStatus : 0) | (ChooseBestNode ? BestNode : 0) | (IgnoreAffinityRule ? IgnoreRule : 0);
-        if (Win32.CheckStarted(ClusApi.OnlineClusterResourceEx2(handle, flags, IntPtr.Zero, 0, Reason))) WaitWhilePending(handle, Wait);
+        if (Win32.CheckStarted(ClusApi.OnlineClusterResourceEx2(handle, flags, IntPtr.Zero, 0, Reason))) WaitFor(handle, Goal.Online, Wait);
         return true;
     }
 }
@@ -85,7 +82,7 @@ public sealed class StopClusterResourceCommand : ResourceCommand
     private protected override bool Act(Connection connection, ResourceHandle handle, ClusterResource resource)
     {
         var flags = IgnoreLocked ? IgnoreStatus : 0;
-        if (Win32.CheckStarted(ClusApi.OfflineClusterResourceEx2(handle, flags, IntPtr.Zero, 0, Reason))) WaitWhilePending(handle, Wait);
+        if (Win32.CheckStarted(ClusApi.OfflineClusterResourceEx2(handle, flags, IntPtr.Zero, 0, Reason))) WaitFor(handle, Goal.Offline, Wait);
         return true;
     }
 }

@@ -59,7 +59,7 @@ public abstract class AddRoleCommand : ClusterObjectCommand
 
             if (Win32.CheckStarted(ClusApi.OnlineClusterGroupEx2(handle, NodeHandle.None, 0, IntPtr.Zero, 0, null)))
             {
-                WaitUntil(Wait, () => One(connection, Kinds.Group, group.Key).State != ClusterGroupState.Pending);
+                WaitFor(handle, Goal.Online, Wait);
             }
 
             WriteObject(One(connection, Kinds.Group, group.Key));

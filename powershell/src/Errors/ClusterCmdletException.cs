@@ -39,4 +39,7 @@ public sealed class ClusterCmdletException : Exception
 
     /// <summary>What the code means; null without one.</summary>
     internal string? Cause { get; }
+
+    /// <summary>Which object has failed, where and why, as the library tells it; may be null.</summary>
+    internal string? Explanation { get; set; }
 }

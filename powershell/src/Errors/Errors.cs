@@ -48,7 +48,8 @@ internal static class Errors
     internal static ErrorRecord Record(ClusterCmdletException error, string cmdlet)
     {
         var record = new ErrorRecord(error, error.Id ?? cmdlet, error.Category, null);
-        if (error.Cause != null) record.ErrorDetails = new ErrorDetails($"{error.Message}\n    {error.Cause}");
+        var explanation = error.Explanation is null ? "" : $"\n    {error.Explanation}";
+        if (error.Cause != null) record.ErrorDetails = new ErrorDetails($"{error.Message}\n    {error.Cause}{explanation}");
         return record;
     }
 }

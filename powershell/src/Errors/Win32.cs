@@ -5,9 +5,16 @@ namespace Microsoft.FailoverClusters.PowerShell;
 /// <summary>A function of the library failed with this code. What users are told depends on what they wanted: see <see cref="Errors"/>.</summary>
 internal sealed class Win32Failure : Exception
 {
-    internal Win32Failure(uint code) : base(Win32.Describe(code)) => Code = code;
+    internal Win32Failure(uint code, string? explanation = null) : base(Win32.Describe(code))
+    {
+        Code = code;
+        Explanation = explanation;
+    }
 
     internal uint Code { get; }
+
+    /// <summary>The cause as the library tells it; may be null.</summary>
+    internal string? Explanation { get; }
 }
 
 /// <summary>The codes that the module reacts to, and checking for success.</summary>
@@ -23,6 +30,7 @@ internal static partial class Win32
     internal const uint IoPending = 997;
     internal const uint ServerUnavailable = 1722;
     internal const uint EndpointNotRegistered = 1753;
+    internal const uint HostNodeNotAvailable = 5005;
     internal const uint ResourceNotFound = 5007;
     internal const uint AlreadyExists = 5010;
     internal const uint GroupNotFound = 5013;
@@ -45,7 +53,7 @@ internal static partial class Win32
     /// <summary>As <see cref="Check"/>; what goes on by itself is a success, too. Returns whether it does.</summary>
     internal static bool CheckStarted(uint code)
     {
-        if (code != IoPending) Check(code);
+        if (code != IoPending && code != Success) throw new Win32Failure(code, Outcome.LastCause());
         return code == IoPending;
     }
 

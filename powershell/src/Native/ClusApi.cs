@@ -15,6 +15,14 @@ internal static class ClusApi
 {
     private const string Name = Library.Name;
 
+    // ---- of this library alone
+
+    [DllImport(Name, CharSet = CharSet.Unicode)]
+    internal static extern uint ClusapiGetErrorCause([Out] char[] cause, ref uint length);
+
+    [DllImport(Name)]
+    internal static extern uint ClusapiGetOutcome(ObjectHandle groupOrResource, uint goal);
+
     // ---- clusters
 
     [DllImport(Name, CharSet = CharSet.Unicode, SetLastError = true)]
