@@ -26,15 +26,15 @@ clus_model_room(state
           dependencies/dependency.cpp dependencies/dependency_graph.cpp
           faults/stored_faults.cpp
           groups/affinities.cpp groups/agenda.cpp groups/group_graph.cpp groups/group_rows.cpp groups/group_set.cpp
-          groups/group_simulation.cpp groups/start_order.cpp
-          nodes/machines.cpp nodes/quorum.cpp nodes/witness.cpp
+          groups/group_simulation.cpp groups/start_order.cpp nodes/isolation.cpp nodes/links.cpp
+          nodes/machines.cpp nodes/network_states.cpp nodes/quorum.cpp nodes/witness.cpp
           objects/common_properties.cpp objects/key_values.cpp objects/object_names.cpp objects/objects.cpp
           objects/private_properties.cpp objects/private_values.cpp objects/status.cpp
           resources/backup_mode.cpp resources/order_rows.cpp resources/requirements.cpp resources/resource_rows.cpp
           resources/standard_types.cpp resources/virtual_disks.cpp standing.cpp
   USES clus_model_ground clus_failover clus_faults clus_membership)
 clus_model_room(hosting
-  SOURCES dispatch.cpp effects.cpp first_start.cpp group_store.cpp hosting.cpp journal.cpp
+  SOURCES dispatch.cpp effects.cpp first_start.cpp group_store.cpp hosting.cpp journal.cpp network_changes.cpp
           obstacles.cpp prospects.cpp reports.cpp settle.cpp voters.cpp
           runners/runner.cpp runners/simulated.cpp
   USES clus_model_state)

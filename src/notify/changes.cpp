@@ -27,6 +27,7 @@ class Reader {
     else if (take(rest, "run/group/")) read_row(RowChange::Kind::Group, rest, event);
     else if (take(rest, "run/resource/")) read_row(RowChange::Kind::Resource, rest, event);
     else if (rest == "run/quorum") changes_.quorum = quorum_in(record_of(event.kv.value));
+    else if (rest == "faults") changes_.faults = record_of(event.kv.value);
   }
 
   Changes finish();

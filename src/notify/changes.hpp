@@ -45,6 +45,7 @@ struct Changes {
   std::vector<KeyChange> keys;             // in the order in which the batch first names them
   std::vector<RowChange> rows;
   std::optional<bool> quorum;              // whether there is one from now on, if that was written
+  std::optional<model::Record> faults;     // those of the cluster from now on, if they were written
   std::int64_t written_ms = 0;             // when the transaction ran; 0: it has written no record
   bool destroyed = false;                  // the root is gone, and the cluster with it
 };

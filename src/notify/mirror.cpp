@@ -6,6 +6,7 @@
 #include "model/history.hpp"
 #include "model/keys.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
+#include "model/state/faults/stored_faults.hpp"
 #include "model/state/groups/group_set.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/objects/status.hpp"
@@ -59,13 +60,15 @@ std::uint32_t state_of_set(Mirror& mirror, const Object& set) {
 
 NetworkState state_of_interface(Mirror& mirror, const Object& interface) {
   const Object* node = mirror.find(ObjectType::Node, interface.node);
-  return node && is_up(*node) ? NetworkState::Up : NetworkState::Unavailable;
+  if (!node) return NetworkState::Unavailable;
+  return mirror.network_faults().interface_state({interface.id, interface.network, node->name}, is_up(*node));
 }
 
 NetworkState state_of_network(const Mirror& mirror, const Object& network) {
+  std::vector<NetworkState> states;
   for (const auto& [id, interface] : mirror.all(ObjectType::Interface))
-    if (interface.network == network.id && interface.state == number(NetworkState::Up)) return NetworkState::Up;
-  return NetworkState::Unavailable;
+    if (interface.network == network.id) states.push_back(static_cast<NetworkState>(interface.state));
+  return model::network_state(states);
 }
 
 }  // namespace
@@ -98,6 +101,12 @@ void Mirror::read_picture() {
   for (const RowPrefix& rows : row_prefixes(cluster_id_))
     each_record(rows.prefix, [&](std::string_view id, const Record& row) { read({rows.kind, row_id(rows.kind, id), row}); });
   each_record(model::keys::run_quorum(cluster_id_), [this](auto, const Record& row) { set_quorum(quorum_in(row)); });
+  each_record(model::keys::faults(cluster_id_), [this](auto, const Record& record) { read_faults(record); });
+}
+
+bool Mirror::read_faults(const Record& record) {
+  const model::NetworkFaults before = std::exchange(network_faults_, model::NetworkFaults(model::faults_in(record)));
+  return before != network_faults_;
 }
 
 Object* Mirror::find(ObjectType type, const std::string& folded_id) {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "base/cluster_types.hpp"
+#include "model/state/nodes/network_states.hpp"
 #include "notify/changes.hpp"
 #include "notify/kinds.hpp"
 #include "notify/picture.hpp"
@@ -52,6 +53,9 @@ class Mirror {
   bool has_quorum() const { return quorum_; }
   void set_quorum(bool quorum) { quorum_ = quorum; }
 
+  const model::NetworkFaults& network_faults() const { return network_faults_; }
+  bool read_faults(const model::Record& record);     // returns whether those of networks have changed
+
   void read_root(const model::Record& record);
   Object& read(const ObjectKind& kind, const std::string& folded_id, const model::Record& record);
   void remove(ObjectType type, const std::string& folded_id);
@@ -70,6 +74,7 @@ class Mirror {
   std::string cluster_id_, name_;
   std::unique_ptr<Picture> picture_;
   bool quorum_ = true;
+  model::NetworkFaults network_faults_;
   std::array<Objects, kObjectTypes> objects_;        // by ObjectType
   Objects evicted_;
   std::map<std::string, std::string> groups_;        // folded ids: of a resource, that of its group

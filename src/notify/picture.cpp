@@ -16,6 +16,7 @@ std::vector<store::Range> rows_of_objects(const std::string& cluster_id) {
                                       {keys::reg(cluster_id, "")},
                                       {keys::reg(cluster_id, model::quorum_key::kPath)},
                                       {keys::run_quorum(cluster_id)},
+                                      {keys::faults(cluster_id)},
                                       store::below(keys::run_nodes(cluster_id)),
                                       store::below(keys::run_groups(cluster_id)),
                                       store::below(keys::run_resources(cluster_id))};

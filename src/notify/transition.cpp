@@ -17,6 +17,7 @@ Transition::Transition(const store::Batch& batch, const Changes& changes, Mirror
   for (const RowChange& row : changes.rows) take_over(row);
   other_quorum_ = changes.quorum && *changes.quorum != mirror_.has_quorum();
   if (other_quorum_) mirror_.set_quorum(*changes.quorum);
+  const bool other_faults = changes.faults && mirror_.read_faults(*changes.faults);
 
   derive_group_states();
   const auto concerns = [this](ObjectType type) { return !touched(type).empty(); };
@@ -26,7 +27,7 @@ Transition::Transition(const store::Batch& batch, const Changes& changes, Mirror
   };
   if (concerns(ObjectType::GroupSet) || std::any_of(groups.begin(), groups.end(), has_other_state))
     derive_states(ObjectType::GroupSet);
-  if (concerns(ObjectType::Node) || concerns(ObjectType::Interface) || concerns(ObjectType::Network)) {
+  if (other_faults || concerns(ObjectType::Node) || concerns(ObjectType::Interface) || concerns(ObjectType::Network)) {
     derive_states(ObjectType::Interface);
     derive_states(ObjectType::Network);
   }

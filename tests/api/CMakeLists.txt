@@ -108,6 +108,7 @@ clus_test(real_cluster_tests
     statements/group_states.cpp
     statements/handles_and_hosts.cpp
     statements/members.cpp
+    statements/network_outages.cpp
     statements/networks.cpp
     statements/paused_nodes.cpp
     statements/ports.cpp

@@ -4,6 +4,7 @@
 #include "model/hosting/settle.hpp"
 #include "model/hosting/voters.hpp"
 #include "model/keys.hpp"
+#include "model/state/nodes/isolation.hpp"
 #include "model/state/nodes/machines.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/standing.hpp"
@@ -42,22 +43,29 @@ Foreseen compared_keys(const ClusterView& view) {
   return all;
 }
 
-void apply_changes(Transaction& tx, Context context, const std::string& cluster_id,
-                   const std::vector<NodeChange>& changes) {
+// Returns the changes that have taken place. A node without a network does not come; its row notes the boot, so that it is not
+// tried again.
+std::vector<NodeChange> apply_changes(Transaction& tx, Context context, const std::string& cluster_id,
+                                      const std::vector<NodeChange>& changes) {
   const bool come = changes.front().why == Why::Came;
+  Isolation isolation(tx, cluster_id);
+  std::vector<NodeChange> made;
   std::vector<std::uint32_t> numbers;
   for (const NodeChange& change : changes) {
-    const std::string key = keys::run_node(cluster_id, numbers.emplace_back(change.node->number));
+    const std::string key = keys::run_node(cluster_id, change.node->number);
     Record row = tx.read(key).value_or(Record{});
-    if (come) {
-      try_to_rise(tx, cluster_id, change.node->number, row);
-    } else {
+    if (!come) {
       set_state(row, NodeState::Down, 0);
       row.remove(value::kBoot);
     }
+    if (!come || try_to_rise(tx, cluster_id, change.node->number, row, isolation)) {
+      made.push_back(change);
+      numbers.push_back(change.node->number);
+    }
     tx.write(key, row);
   }
-  (come ? nodes_are_up : nodes_are_down)(tx, context, cluster_id, numbers);
+  if (!made.empty()) (come ? nodes_are_up : nodes_are_down)(tx, context, cluster_id, numbers);
+  return made;
 }
 
 }  // namespace
@@ -76,7 +84,7 @@ Result<std::vector<NodeChange>> follow_machines(Context context, const ClusterVi
   std::vector<NodeChange> changes;
   const auto body = [&](Transaction& tx) {
     changes = next_changes(tx, view, is_lost);
-    if (!changes.empty()) apply_changes(tx, context, view.id, changes);
+    if (!changes.empty()) changes = apply_changes(tx, context, view.id, changes);
     return Status();
   };
   const Status done = and_settle(run(context, {keys::seq(view.id)}, body, compared_keys(view)), context, view.id);
@@ -88,12 +96,13 @@ Status bring_machines_up(Context context, const std::string& cluster_id, bool fo
   const Status done = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     if (const auto cluster = standing_cluster(tx, cluster_id); !cluster) return cluster.error();
     const bool had_quorum = has_quorum(tx, cluster_id);
+    Isolation isolation(tx, cluster_id);
     bool any_down = false;
     std::vector<std::uint32_t> come;
     for (auto& [key, row] : tx.list(keys::run_nodes(cluster_id))) {
       if (state_of(row) != NodeState::Down) continue;
       any_down = true;
-      if (!try_to_rise(tx, cluster_id, number_at(key), row)) continue;
+      if (!try_to_rise(tx, cluster_id, number_at(key), row, isolation)) continue;
       tx.write(key, row);
       come.push_back(number_at(key));
     }

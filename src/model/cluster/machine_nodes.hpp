@@ -6,6 +6,7 @@
 //   Up                         of another boot            goes down, and comes up in the next step
 //   Down                       stands                     comes up
 //   Down by take_nodes_down()  of the same boot           stays
+//   Down, with no network      stands                     stays, and comes up when it has one: see state/nodes/isolation.hpp
 //   Joining, or with a time    any                        stays: its setup call, or settle(), decides
 #include <functional>
 #include <string>
@@ -32,7 +33,7 @@ Result<std::vector<NodeChange>> compare_with_machines(Context context, const Clu
 Result<std::vector<NodeChange>> follow_machines(Context context, const ClusterView& view, const IsLost& is_lost);
 
 // Brings up every node that is down while its machine is alive. `forces`: if there is no quorum even then, those that are up get all
-// votes. NodeAlreadyUp: no node is down. NodeUnreachable: nothing has changed, because no machine of such a node is alive.
+// votes. NodeAlreadyUp: no node is down. NodeUnreachable: nothing has changed, because no such node has its machine and a network.
 Status bring_machines_up(Context context, const std::string& cluster_id, bool forces);
 
 }  // namespace clus::model

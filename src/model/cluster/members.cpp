@@ -1,6 +1,7 @@
 #include "model/cluster/members.hpp"
 
 #include <map>
+#include <set>
 
 #include "model/cluster/node_numbers.hpp"
 #include "model/groups/owners.hpp"
@@ -10,6 +11,7 @@
 #include "model/keys.hpp"
 #include "model/names.hpp"
 #include "model/state/addresses/addresses.hpp"
+#include "model/state/faults/stored_faults.hpp"
 #include "model/state/nodes/machines.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/objects/objects.hpp"
@@ -52,8 +54,13 @@ void erase_node(Transaction& tx, const std::string& cluster_id, std::uint32_t nu
   if (const auto node = tx.read(keys::reg(cluster_id, node_path(number)))) set_addresses(tx, {cluster_id, node->text("NodeName"), {}}, {});
   erase_object(tx, cluster_id, ObjectKind::Node, std::to_string(number));
   tx.erase(keys::run_node(cluster_id, number));
+  std::set<std::string> interfaces;
   for (const auto& [key, record] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Interface)))
-    if (record.text("Node") == std::to_string(number)) erase_object(tx, cluster_id, ObjectKind::Interface, record.name);
+    if (record.text("Node") == std::to_string(number)) interfaces.insert(record.name);
+  for (const std::string& id : interfaces) erase_object(tx, cluster_id, ObjectKind::Interface, id);
+  StoredFaults(tx, cluster_id).remove([&](const faults::Fault& fault) {
+    return fault.kind == faults::Kind::Interface && interfaces.contains(fault.id);
+  });
   forget_owner(tx, cluster_id, number);
   touch_holders(tx, cluster_id);
 }

@@ -18,7 +18,8 @@ Status may_be_named(Context context, const std::string& cluster_id, const std::s
 // InvalidName as above.
 Result<std::uint32_t> add_member(Context context, const std::string& cluster_id, const std::string& attempt_id,
                                  const std::string& node);
-// JoinAborted: it was evicted, or the cluster destroyed, while it joined. NodeUnreachable: its machine has no alive key.
+// JoinAborted: it was evicted, or the cluster destroyed, while it joined. NodeUnreachable: its machine has no alive key, or no
+// network connects it to the cluster.
 Status member_up(Context context, const std::string& cluster_id, const std::string& attempt_id, std::uint32_t number);
 Status undo_add(Context context, const std::string& cluster_id, const std::string& attempt_id);
 

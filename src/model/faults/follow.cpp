@@ -3,7 +3,9 @@
 #include <algorithm>
 
 #include "model/hosting/hosting.hpp"
+#include "model/hosting/network_changes.hpp"
 #include "model/keys.hpp"
+#include "model/state/nodes/network_states.hpp"
 
 namespace clus::model {
 namespace {
@@ -27,6 +29,7 @@ void follow_health_faults(Transaction& tx, Context context, const std::string& c
 
 void follow_faults(Transaction& tx, Context context, const std::string& cluster_id,
                    const std::vector<faults::Fault>& changed) {
+  if (std::any_of(changed.begin(), changed.end(), is_of_networks)) networks_are_changed(tx, context, cluster_id);
   follow_health_faults(tx, context, cluster_id, changed);
 }
 

@@ -1,4 +1,5 @@
 // Events of the cluster, its nodes, networks, interfaces, quorum and registry.
+#include "../network_faults.hpp"
 #include "model/keys.hpp"
 #include "play.hpp"
 
@@ -28,6 +29,12 @@ struct OtherWriter {
 };
 
 engine::Faults faults_of_c1() { return *engine::Faults::open(config::system_environment(), "C1"); }
+
+// N1 is left with the only vote, so it stays up without a network.
+void leave_n1_alone() {
+  World::lose("N3");
+  World::lose("N2");
+}
 
 Content of_connection() { return {"C1", OtherWriter().cluster_id}; }
 
@@ -216,6 +223,15 @@ std::vector<Play> plays_of_cluster() {
          EXPECT_TRUE(faults_of_c1().restore_quorum());
          return of_network(scene.world, number_bytes(ClusterNetworkUnavailable));
        }},
+      {"CLUSTER_CHANGE_NETWORK_STATE_V2", "CLUSTER_CHANGE_NETWORK_STATE",
+       [](Scene& scene) {
+         leave_n1_alone();
+         scene.listen();
+         cut_network("C1", "Cluster Network 1");
+         EXPECT_TRUE(repair("C1"));
+         EXPECT_TRUE(faults_of_c1().restore_quorum());
+         return of_network(scene.world, number_bytes(ClusterNetworkDown));
+       }},
       {"CLUSTER_CHANGE_NETWORK_HANDLE_CLOSE_V2", nullptr,
        [](Scene& scene) {
          close_after_listening(scene, OpenClusterNetwork(scene.world.cluster(), wide("Cluster Network 1").c_str()));
@@ -245,6 +261,15 @@ std::vector<Play> plays_of_cluster() {
          scene.listen();
          EXPECT_TRUE(faults_of_c1().bring_back("N1"));
          return of_interface(scene.world, number_bytes(ClusterNetInterfaceUp));
+       }},
+      {"CLUSTER_CHANGE_NETINTERFACE_STATE_V2", "CLUSTER_CHANGE_NETINTERFACE_STATE",
+       [](Scene& scene) {
+         leave_n1_alone();
+         scene.listen();
+         fail_interface("C1", "N1 - Ethernet");
+         EXPECT_TRUE(repair("C1"));
+         EXPECT_TRUE(faults_of_c1().restore_quorum());
+         return of_interface(scene.world, number_bytes(ClusterNetInterfaceFailed));
        }},
       {"CLUSTER_CHANGE_NETINTERFACE_HANDLE_CLOSE_V2", nullptr,
        [](Scene& scene) -> Content {

@@ -3,8 +3,10 @@
 #include <map>
 #include <random>
 #include <set>
+#include <utility>
 
 #include "../../lifecycle/seed.hpp"
+#include "../network_faults.hpp"
 #include "heard.hpp"
 
 namespace clus::test {
@@ -89,6 +91,17 @@ Objects enumerate(HCLUSTER cluster) {
     known.needs = narrow(text);
     known.properties = properties_of(resource.get());
   }
+  for (const std::string& name : names_of(cluster, CLUSTER_ENUM_NETWORK)) {
+    const Network network(OpenClusterNetwork(cluster, wide(name).c_str()));
+    objects[id_by_control(network.get())] = {CLUSTER_OBJECT_TYPE_NETWORK, name, "",
+                                             static_cast<DWORD>(GetClusterNetworkState(network.get()))};
+  }
+  for (const std::string& name : names_of(cluster, CLUSTER_ENUM_NETINTERFACE)) {
+    const NetInterface it(OpenClusterNetInterface(cluster, wide(name).c_str()));
+    objects[id_by_control(it.get())] = {CLUSTER_OBJECT_TYPE_NETWORK_INTERFACE, name,
+                                        node_ids[name.substr(0, name.find(" - "))],
+                                        static_cast<DWORD>(GetClusterNetInterfaceState(it.get()))};
+  }
   return objects;
 }
 
@@ -115,13 +128,17 @@ void follow(const ToldV2& event, Objects& objects) {
   if (is(CLUSTER_OBJECT_TYPE_GROUP, CLUSTER_CHANGE_GROUP_RESOURCE_ADDED_V2))
     return add(
         {CLUSTER_OBJECT_TYPE_RESOURCE, event.name, text_in(event.buffer), ClusterResourceOffline, all_nodes(objects)});
-  if (is(CLUSTER_OBJECT_TYPE_NODE, CLUSTER_CHANGE_NODE_NETINTERFACE_ADDED_V2)) return;
+  if (is(CLUSTER_OBJECT_TYPE_NODE, CLUSTER_CHANGE_NODE_NETINTERFACE_ADDED_V2))
+    return add(
+        {CLUSTER_OBJECT_TYPE_NETWORK_INTERFACE, event.name, text_in(event.buffer), ClusterNetInterfaceUnavailable});
   if (is(CLUSTER_OBJECT_TYPE_NODE, CLUSTER_CHANGE_NODE_GROUP_LOST_V2)) return;  // may follow its eviction
 
   ASSERT_TRUE(objects.contains(event.id)) << "of an object that is not there: " << event;
   Known& known = objects[event.id];
   known.name = event.name;
-  if (is_any(CLUSTER_CHANGE_NODE_STATE_V2, CLUSTER_CHANGE_GROUP_STATE_V2, CLUSTER_CHANGE_RESOURCE_STATE_V2))
+  if (is_any(CLUSTER_CHANGE_NODE_STATE_V2, CLUSTER_CHANGE_GROUP_STATE_V2, CLUSTER_CHANGE_RESOURCE_STATE_V2) ||
+      is(CLUSTER_OBJECT_TYPE_NETWORK, CLUSTER_CHANGE_NETWORK_STATE_V2) ||
+      is(CLUSTER_OBJECT_TYPE_NETWORK_INTERFACE, CLUSTER_CHANGE_NETINTERFACE_STATE_V2))
     known.state = as<DWORD>(event.buffer);
   else if (is_any(0, CLUSTER_CHANGE_GROUP_OWNER_NODE_V2, CLUSTER_CHANGE_RESOURCE_OWNER_GROUP_V2))
     known.parent = text_in(event.buffer);
@@ -132,7 +149,9 @@ void follow(const ToldV2& event, Objects& objects) {
   else if (is_any(CLUSTER_CHANGE_NODE_COMMON_PROPERTY_V2, CLUSTER_CHANGE_GROUP_COMMON_PROPERTY_V2,
                   CLUSTER_CHANGE_RESOURCE_COMMON_PROPERTY_V2))
     note(known.properties, event.buffer);
-  else if (is_any(CLUSTER_CHANGE_NODE_DELETED_V2, CLUSTER_CHANGE_GROUP_DELETED_V2, CLUSTER_CHANGE_RESOURCE_DELETED_V2))
+  else if (is_any(CLUSTER_CHANGE_NODE_DELETED_V2, CLUSTER_CHANGE_GROUP_DELETED_V2,
+                  CLUSTER_CHANGE_RESOURCE_DELETED_V2) ||
+           is(CLUSTER_OBJECT_TYPE_NETWORK_INTERFACE, CLUSTER_CHANGE_NETINTERFACE_DELETED_V2))
     objects.erase(event.id);
 }
 
@@ -164,7 +183,7 @@ class Changer {
     const Group group = any_group(), other_group = any_group();
     const Resource resource = any_resource(), other = any_resource();
     HNODE preferred = node.get();
-    switch (below(27)) {
+    switch (below(32)) {
       case 0:
         return (void)world_.group(name);
       case 1:
@@ -214,6 +233,15 @@ class Changer {
         return (void)AddResourceToClusterSharedVolumes(resource.get());
       case 25:
         return add_or_evict(node.get(), name);
+      case 26:
+        return standing_faults_.push_back(fail_interface("C1", node_name + " - Ethernet 2"));
+      case 27:
+        return cut_second_network(node_name);
+      case 28:
+      case 29:
+        return repair_second_network();
+      case 30:
+        return isolate_or_bring_back(node_name);
       default:
         return lose_or_bring_back(node_name);
     }
@@ -232,11 +260,32 @@ class Changer {
 
   // At most one node is down, so the quorum stays.
   void lose_or_bring_back(const std::string& node) {
+    if (!isolating_.empty()) return isolate_or_bring_back(node);
     auto faults = *engine::Faults::open(config::system_environment(), "C1");
     if (down_.empty() ? !!faults.lose(node) : !!faults.bring_back(down_)) down_ = down_.empty() ? node : "";
   }
+  void isolate_or_bring_back(const std::string& node) {
+    if (!down_.empty()) return lose_or_bring_back(node);
+    if (isolating_.empty())
+      isolating_ = {fail_interface("C1", node + " - Ethernet"), fail_interface("C1", node + " - Ethernet 2")};
+    else
+      EXPECT_TRUE(repair("C1", std::exchange(isolating_, {})));
+  }
+
+  // The first network keeps the nodes together.
+  void cut_second_network(const std::string& node) {
+    const auto nodes = below(2) == 0 ? std::vector{node} : std::vector<std::string>();
+    standing_faults_.push_back(cut_network("C1", "Cluster Network 2", nodes));
+  }
+  void repair_second_network() {
+    if (standing_faults_.empty()) return;
+    const auto fault = standing_faults_.begin() + static_cast<std::ptrdiff_t>(below(standing_faults_.size()));
+    repair("C1", {*fault});  // it may have gone with its node
+    standing_faults_.erase(fault);
+  }
+
   void add_or_evict(HNODE node, const std::string& name) {
-    if (!down_.empty()) return;
+    if (!down_.empty() || !isolating_.empty()) return;
     if (names_of(world_.cluster(), CLUSTER_ENUM_NODE).size() > 3)
       EvictClusterNode(node);
     else
@@ -247,6 +296,15 @@ class Changer {
   std::mt19937 random_;
   int made_ = 0;
   std::string down_;
+  std::vector<std::uint32_t> isolating_, standing_faults_;  // numbers: of one node, and of the second network
+};
+
+class WorldOfTwoNetworks : public World {
+ public:
+  WorldOfTwoNetworks() {
+    Request request("C1", {"N1", "N2", "N3"}, {{"10.0.0.10", 24}, {"10.0.2.10", 24}});
+    cluster_ = create(request);
+  }
 };
 
 class Rebuilt : public testing::TestWithParam<unsigned> {};
@@ -256,18 +314,21 @@ TEST_P(Rebuilt, from_events_alone_is_what_the_enumerations_say) {
   constexpr std::size_t kSteps = kSlow ? 40 : 100;
   const unsigned seed = lifecycle::variable_or("CLUS_SEED", 0) + GetParam();
   SCOPED_TRACE("seed " + std::to_string(seed));
-  World world;
-  world.set_up();
+  WorldOfTwoNetworks world;
+  ASSERT_NE(world.cluster(), nullptr);
   if (seed % 3 == 1) world.slow_down();
   if (seed % 3 == 2) world.again(R"({"timeouts": {"online_ms": 3, "offline_ms": 3}})");
   NOTIFY_FILTER_AND_TYPE filters[] = {
       {CLUSTER_OBJECT_TYPE_CLUSTER, CLUSTER_CHANGE_CLUSTER_NODE_ADDED_V2 | CLUSTER_CHANGE_CLUSTER_GROUP_ADDED_V2},
       {CLUSTER_OBJECT_TYPE_NODE, CLUSTER_CHANGE_NODE_ALL_V2},
       {CLUSTER_OBJECT_TYPE_GROUP, CLUSTER_CHANGE_GROUP_ALL_V2},
-      {CLUSTER_OBJECT_TYPE_RESOURCE, CLUSTER_CHANGE_RESOURCE_ALL_V2}};
+      {CLUSTER_OBJECT_TYPE_RESOURCE, CLUSTER_CHANGE_RESOURCE_ALL_V2},
+      {CLUSTER_OBJECT_TYPE_NETWORK, CLUSTER_CHANGE_NETWORK_STATE_V2},
+      {CLUSTER_OBJECT_TYPE_NETWORK_INTERFACE,
+       CLUSTER_CHANGE_NETINTERFACE_STATE_V2 | CLUSTER_CHANGE_NETINTERFACE_DELETED_V2}};
   const Key marks = make_key(Key(GetClusterKey(world.cluster(), KEY_ALL_ACCESS)), "Marks");
   Objects rebuilt = enumerate(world.cluster());
-  const Port port(CreateClusterNotifyPortV2(kNoPort, world.cluster(), filters, 4, 0));
+  const Port port(CreateClusterNotifyPortV2(kNoPort, world.cluster(), filters, 6, 0));
   ASSERT_EQ(RegisterClusterNotifyV2(port.get(), {CLUSTER_OBJECT_TYPE_REGISTRY, CLUSTER_CHANGE_REGISTRY_VALUE_V2},
                                     marks.get(), 0),
             kSuccess);

@@ -63,8 +63,12 @@ class SimulatedRunner final : public Runner {
 
   // Checks that pass leave no trace, so none is made until a fault waits for one.
   Pledge watch(const Job& job, const Pledge& pledge) override {
+    if (faults_.all().empty()) return pledge.report ? pledge : Pledge{};
+    if (is_address_type(job.resource.type)) {
+      Objection outage = addresses_.outage(job.resource.id, job.node.number);
+      if (outage.status != Error::None) return pledge_after(0, job, outage.status, std::move(outage.why));
+    }
     if (pledge.report) return pledge;
-    if (faults_.all().empty()) return {};
     if (pledge.at_ms != 0 && pledge.at_ms <= job.now_ms) {
       if (Pledge failure = check(job); failure.report) return failure;
     }
@@ -84,6 +88,7 @@ class SimulatedRunner final : public Runner {
     if (!effect.has_outcome() && is_address_type(job.resource.type)) {
       const auto has_it = [&](const AddressHolder& holder) { return has_address(job.group, holder); };
       Objection objection = addresses_.objection(id, has_it);
+      if (objection.status == Error::None) objection = addresses_.outage(id, job.node.number);
       if (objection.status != Error::None) return pledge_after(0, job, objection.status, std::move(objection.why));
       addresses_.lease(id, has_it);
       given_addresses_.insert(id);

@@ -1,6 +1,7 @@
 #include "model/state/addresses/address_resources.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "model/keys.hpp"
 #include "model/state/objects/common_properties.hpp"
@@ -9,7 +10,7 @@
 namespace clus::model {
 namespace {
 
-constexpr std::uint32_t kForNodes = 1, kForClients = 2;  // bits of CLUSTER_NETWORK_ROLE
+constexpr Error kNetworkIsDown = from_win32(5035);  // ERROR_NETWORK_NOT_AVAILABLE
 
 bool is_v6(const Record& resource) { return same_name(resource.text("Type"), "IPv6 Address"); }
 
@@ -73,7 +74,7 @@ const AddressResources::Network* AddressResources::network_of(const Record& para
 Error AddressResources::objection_to_role(const Record& network, std::uint32_t role) {
   const std::uint32_t before = number_of(network, ObjectKind::Network, "Role");
   if (role == before) return Error::None;
-  if ((role & kForClients) == 0) {
+  if ((role & kRoleForClients) == 0) {
     for (const auto& [key, resource] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::Resource))) {
       if (!is_address_type(resource.text("Type"))) continue;
       const auto parameters = tx_.read(keys::reg_parameters(cluster_id_, resource.name));
@@ -81,9 +82,9 @@ Error AddressResources::objection_to_role(const Record& network, std::uint32_t r
       if (used && used->id == network.name) return Error::NetworkHasDependents;
     }
   }
-  if ((before & kForNodes) == 0 || (role & kForNodes) != 0) return Error::None;
+  if ((before & kRoleForNodes) == 0 || (role & kRoleForNodes) != 0) return Error::None;
   const bool any_other = std::any_of(networks().begin(), networks().end(), [&](const Network& other) {
-    return other.id != network.name && (other.role & kForNodes) != 0;
+    return other.id != network.name && (other.role & kRoleForNodes) != 0;
   });
   return any_other ? Error::None : Error::LastInternalNetwork;
 }
@@ -144,7 +145,7 @@ Objection AddressResources::objection(const std::string& resource_id, const IsOn
   const Network* const network = network_of(parameters);
   if (!network || !network->subnet) return {Error::NetworkNotFound, why_no_network(parameters)};
   const std::string its_network = "network \"" + network->name + "\"";
-  if ((network->role & kForClients) == 0)
+  if ((network->role & kRoleForClients) == 0)
     return {Error::NetworkNotFound, "Its " + its_network + " takes no clients. Set the Role of the network to 3."};
   const auto address = address_in(*resource, parameters);
   const bool usable = is_usable(*resource, parameters, *network);
@@ -160,6 +161,16 @@ Objection AddressResources::objection(const std::string& resource_id, const IsOn
   if (!has_mask(*resource, parameters)) return lacks(is_v6(*resource) ? "PrefixLength" : "SubnetMask");
   if (!holder) return {};
   return {Error::AddressInUse, its_address + " is in use by " + describe(*holder) + ". Choose another one."};
+}
+
+Objection AddressResources::outage(const std::string& resource_id, std::uint32_t node) {
+  if (!links_) links_.emplace(tx_, cluster_id_);
+  if (links_->all_work()) return {};
+  const Network* const network =
+      network_of(tx_.read(keys::reg_parameters(cluster_id_, resource_id)).value_or(Record{}));
+  std::string why = network ? links_->why_down(node, network->id) : std::string();
+  if (why.empty()) return {};
+  return {kNetworkIsDown, std::move(why)};
 }
 
 Error AddressResources::objection_to_change(const Record& resource, const Record& before, const Record& after) {
@@ -194,7 +205,10 @@ void AddressResources::lease(const std::string& resource_id, const IsOnline& is_
     parameters->set_text("DhcpAddress", parameters->text("Address"));
     parameters->set_text("DhcpSubnetMask", netmask(network->subnet->prefix));
   }
-  if (!(*parameters == before)) tx_.write(at, *parameters);
+  if (*parameters == before) return;
+  tx_.write(at, *parameters);
+  follow_address(tx_, cluster_id_,
+                 resource_id);  // or the next start would find the address free while this one is pending
 }
 
 }  // namespace clus::model

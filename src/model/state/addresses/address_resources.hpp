@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "model/state/addresses/addresses.hpp"
+#include "model/state/nodes/links.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {
@@ -28,6 +29,10 @@ class AddressResources {
   // NetworkNotFound: it names no network, or one that has no clients; AddressInUse: a node or an online resource of any cluster has the
   // address, or there is none left to lease.
   Objection objection(const std::string& resource_id, const IsOnline& is_online = {});
+
+  // Why an address resource can neither start nor go on on a node. ERROR_NETWORK_NOT_AVAILABLE: a fault has taken its network
+  // down there.
+  Objection outage(const std::string& resource_id, std::uint32_t node);
 
   // Why new private properties of a resource are refused, as far as they are wrong whatever is set later. The same errors.
   Error objection_to_change(const Record& resource, const Record& before, const Record& after);
@@ -56,6 +61,7 @@ class AddressResources {
   const std::string cluster_id_;
   AddressBook book_;
   std::optional<std::vector<Network>> networks_;
+  std::optional<Links> links_;
 };
 
 // Resources name their network: they follow when it gets another name.

@@ -10,14 +10,6 @@
 #include "model/state/standing.hpp"
 
 namespace clus::model {
-namespace {
-
-bool any_fixed(const Plan& plan) {
-  return std::any_of(plan.addresses.begin(), plan.addresses.end(),
-                     [](const Address& address) { return !address.dhcp; });
-}
-
-}  // namespace
 
 bool has_online(Transaction& tx, const AddressHolder& holder) {
   if (!holder.node.empty()) return true;

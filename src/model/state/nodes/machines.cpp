@@ -2,6 +2,7 @@
 
 #include "base/cause.hpp"
 #include "model/keys.hpp"
+#include "model/state/nodes/isolation.hpp"
 #include "model/state/nodes/node_rows.hpp"
 
 namespace clus::model {
@@ -53,16 +54,31 @@ bool is_of_machines(Transaction& tx, const std::string& cluster_id) {
 }
 
 bool try_to_rise(Transaction& tx, const std::string& cluster_id, std::uint32_t number, Record& row) {
+  Isolation isolation(tx, cluster_id);
+  return try_to_rise(tx, cluster_id, number, row, isolation);
+}
+
+bool try_to_rise(Transaction& tx, const std::string& cluster_id, std::uint32_t number, Record& row,
+                 Isolation& isolation) {
   if (is_of_machines(tx, cluster_id)) {
     const std::string machine = tx.read(keys::reg(cluster_id, node_path(number))).value_or(Record{}).text("NodeName");
     const Presence presence = presence_of(tx, machine);
     if (!presence.alive) {
       cause::keep(Error::NodeUnreachable, why_absent(machine, presence));
+      if (awaits_network(row)) row.remove(value::kBoot);  // it is lost now, and joins when its machine is back
+      set_awaits_network(row, false);
       return false;
     }
     row.set_text(value::kBoot, presence.alive->boot_mark());
   }
+  const std::string why_not = isolation.why_cannot_join(number);
+  set_awaits_network(row, !why_not.empty());
+  if (!why_not.empty()) {
+    cause::keep(Error::NodeUnreachable, why_not);
+    return false;
+  }
   set_state(row, NodeState::Up, 0);
+  isolation.note_up(number);
   return true;
 }
 

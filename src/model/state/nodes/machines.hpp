@@ -8,6 +8,8 @@
 
 namespace clus::model {
 
+class Isolation;
+
 // Machines and programs work together while they agree on it. What only adds to the state leaves it as it is.
 inline constexpr std::uint32_t kSiteFormat = 1;
 
@@ -38,8 +40,12 @@ std::string why_absent(const std::string& machine, const Presence& presence);
 
 bool is_of_machines(Transaction& tx, const std::string& cluster_id);
 
-// Sets the row of a node Up. Returns false, and leaves the row alone, when the node is a machine without its alive key.
-// The cause of NodeUnreachable says so then.
+// Sets the row of a node Up. Returns false when the node is a machine without its alive key, or no network connects it to the
+// cluster. The cause of NodeUnreachable says so then. A caller that writes the row all the same has the node join when its
+// network is back.
 bool try_to_rise(Transaction& tx, const std::string& cluster_id, std::uint32_t number, Record& row);
+// The same for one of many nodes.
+bool try_to_rise(Transaction& tx, const std::string& cluster_id, std::uint32_t number, Record& row,
+                 Isolation& isolation);
 
 }  // namespace clus::model

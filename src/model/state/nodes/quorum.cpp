@@ -175,6 +175,15 @@ Result<bool> keeps_quorum_without(Context context, const std::string& cluster_id
   return kept;
 }
 
+std::vector<Side> sides_with_quorum(Transaction& tx, const std::string& cluster_id, std::vector<Side> sides) {
+  Votes votes(tx, cluster_id);
+  std::erase_if(sides, [&](const Side& side) {
+    for (Voter& voter : votes.voters()) voter.up = side.contains(voter.number);
+    return !votes.majority();
+  });
+  return sides;
+}
+
 std::vector<std::uint32_t> nodes_to_lose(Transaction& tx, const std::string& cluster_id) {
   Votes votes(tx, cluster_id);
   std::vector<Voter*> up;

@@ -4,6 +4,7 @@
 // nobody, and its votes stay as they were until enough of those who have them are back.
 // All of it stands in rows: of the nodes (node_rows.hpp) and run/quorum. At any time there is a quorum if and only if those that
 // are up have a majority of the votes that stand there.
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -37,6 +38,10 @@ bool witness_votes(Transaction& tx, const std::string& cluster_id);
 // and no witness any more. InvalidParameter: it is neither.
 enum class VoterLoss { Down, Evicted };
 Result<bool> keeps_quorum_without(Context context, const std::string& cluster_id, const std::string& voter, VoterLoss loss);
+
+// Returns those of the sides, in their order, that would have a quorum if their nodes alone were up. Each counts the witness.
+using Side = std::set<std::uint32_t>;
+std::vector<Side> sides_with_quorum(Transaction& tx, const std::string& cluster_id, std::vector<Side> sides);
 
 // Of the nodes that are up, the last ones without which there would be no quorum, as few as it takes.
 std::vector<std::uint32_t> nodes_to_lose(Transaction& tx, const std::string& cluster_id);

@@ -5,6 +5,8 @@
 #include "model/keys.hpp"
 #include "model/look.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
+#include "model/state/faults/stored_faults.hpp"
+#include "model/state/nodes/network_states.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
 #include "model/state/resources/resource_rows.hpp"
@@ -20,10 +22,26 @@ std::string owner_of(Transaction& tx, const std::string& cluster_id, const std::
   return node ? node->text("NodeName") : std::string();
 }
 
-bool is_up(Transaction& tx, const std::string& cluster_id, const Record& interface) {
+NetworkState state_of_interface(Transaction& tx, const std::string& cluster_id, const Record& interface, const NetworkFaults& down) {
   const auto number = static_cast<std::uint32_t>(std::strtoul(interface.text("Node").c_str(), nullptr, 10));
   const auto row = tx.read(keys::run_node(cluster_id, number));
-  return row && row->number(value::kState, 1) == static_cast<std::uint32_t>(NodeState::Up);
+  const bool is_up = row && row->number(value::kState, 1) == static_cast<std::uint32_t>(NodeState::Up);
+  const auto node = down.empty() ? std::nullopt : tx.read(keys::reg_object(cluster_id, ObjectKind::Node, interface.text("Node")));
+  return down.interface_state({interface.name, interface.text("Network"), node ? node->text("NodeName") : ""}, is_up);
+}
+
+// Gives `read` the key of a network or an interface. The row that tells of faults comes with the same request.
+template <class Read>
+Result<NetworkState> look_with_faults(Context context, const std::string& cluster_id, const std::string& key, Error missing, Read&& read) {
+  NetworkState state = NetworkState::Unavailable;
+  const Status done = inspect(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+    const auto object = tx.read(key);
+    if (!object) return missing;
+    state = read(tx, *object, NetworkFaults(StoredFaults(tx, cluster_id).all()));
+    return {};
+  }, {{key, keys::cluster(cluster_id)}, {}});
+  if (!done) return done.error();
+  return state;
 }
 
 ResourceStates states_of(Transaction& tx, const std::string& cluster_id, const std::vector<std::string>& ids) {
@@ -75,20 +93,23 @@ Result<ResourceStatus> bare_resource_status(Context context, const std::string& 
 }
 
 Result<NetworkState> interface_status(Context context, const std::string& cluster_id, const std::string& interface_id) {
-  return look<NetworkState>(context, cluster_id, [&](Transaction& tx) -> Result<NetworkState> {
-    const auto interface = tx.read(keys::reg_object(cluster_id, ObjectKind::Interface, interface_id));
-    if (!interface) return Error::InterfaceNotFound;
-    return is_up(tx, cluster_id, *interface) ? NetworkState::Up : NetworkState::Unavailable;
-  });
+  const auto read = [&](Transaction& tx, const Record& interface, const NetworkFaults& down) {
+    return state_of_interface(tx, cluster_id, interface, down);
+  };
+  return look_with_faults(context, cluster_id, keys::reg_object(cluster_id, ObjectKind::Interface, interface_id), Error::InterfaceNotFound, read);
 }
 
 Result<NetworkState> network_status(Context context, const std::string& cluster_id, const std::string& network_id) {
-  return look<NetworkState>(context, cluster_id, [&](Transaction& tx) -> Result<NetworkState> {
-    if (!tx.read(keys::reg_object(cluster_id, ObjectKind::Network, network_id))) return refusal::kNetworkGone;
-    for (const auto& [key, interface] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Interface)))
-      if (interface.text("Network") == network_id && is_up(tx, cluster_id, interface)) return NetworkState::Up;
-    return NetworkState::Unavailable;
-  });
+  const auto read = [&](Transaction& tx, const Record& network, const NetworkFaults& down) {
+    std::vector<NetworkState> states;
+    for (const auto& [key, interface] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Interface))) {
+      if (interface.text("Network") != network.name) continue;
+      states.push_back(state_of_interface(tx, cluster_id, interface, down));
+      if (down.empty() && states.back() == NetworkState::Up) break;      // the others cannot change the answer
+    }
+    return network_state(states);
+  };
+  return look_with_faults(context, cluster_id, keys::reg_object(cluster_id, ObjectKind::Network, network_id), refusal::kNetworkGone, read);
 }
 
 }  // namespace clus::model

@@ -33,7 +33,7 @@ Result<ResourceStatus> resource_status(Context context, const std::string& clust
 // The same without the names, which takes one row instead of four.
 Result<ResourceStatus> bare_resource_status(Context context, const std::string& cluster_id, const std::string& resource_id);
 
-// An interface is as its node is: up, or unavailable. A network is up while one of its interfaces is.
+// By the rules of nodes/network_states.hpp.
 Result<NetworkState> interface_status(Context context, const std::string& cluster_id, const std::string& interface_id);   // InterfaceNotFound
 Result<NetworkState> network_status(Context context, const std::string& cluster_id, const std::string& network_id);       // NetworkNotFound
 

@@ -1,0 +1,72 @@
+#include "model/state/nodes/links.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+#include <utility>
+
+#include "model/keys.hpp"
+#include "model/state/faults/stored_faults.hpp"
+#include "model/state/nodes/network_states.hpp"
+#include "model/state/objects/common_properties.hpp"
+
+namespace clus::model {
+namespace {
+
+std::string outage_in_words(const faults::Fault& fault, const Record& interface, const Record& network) {
+  const std::string what = fault.kind == faults::Kind::Interface
+                               ? "has failed. "
+                               : "does not reach network \"" + network.text("Name") + "\". ";
+  return "Interface \"" + interface.text("Name") + "\" " + what + faults::origin_of({.fault = fault.number});
+}
+
+}  // namespace
+
+Links::Links(Transaction& tx, const std::string& cluster_id) {
+  const NetworkFaults down(StoredFaults(tx, cluster_id).all());
+  if (down.empty()) return;
+  std::map<std::string, std::vector<Record>> interfaces;  // by the ids of their networks
+  for (auto& stored : tx.list(keys::reg_objects(cluster_id, ObjectKind::Interface)))
+    interfaces[stored.second.text("Network")].push_back(std::move(stored.second));
+  const auto number_in = [](const std::string& id) {
+    return static_cast<std::uint32_t>(std::strtoul(id.c_str(), nullptr, 10));
+  };
+  for (const auto& stored : tx.list(keys::reg_objects(cluster_id, ObjectKind::Node)))
+    nodes_[number_in(stored.second.name)].name = stored.second.text("NodeName");
+
+  auto networks = tx.list(keys::reg_objects(cluster_id, ObjectKind::Network));
+  std::sort(networks.begin(), networks.end(),
+            [](const auto& a, const auto& b) { return a.second.text("Name") < b.second.text("Name"); });
+  for (const auto& stored : networks) {
+    const Record& network = stored.second;
+    const bool is_for_nodes = (number_of(network, ObjectKind::Network, "Role") & kRoleForNodes) != 0;
+    for (const Record& interface : interfaces[network.name]) {
+      Node& node = nodes_[number_in(interface.text("Node"))];
+      const faults::Fault* const fault = down.of({interface.name, network.name, node.name});
+      node.links.push_back({network.name, is_for_nodes, fault ? outage_in_words(*fault, interface, network) : ""});
+    }
+  }
+}
+
+std::string Links::why_down(std::uint32_t node, const std::string& network_id) const {
+  const auto found = nodes_.find(node);
+  if (found == nodes_.end()) return {};
+  for (const Link& link : found->second.links)
+    if (link.network_id == network_id) return link.why_down;
+  return {};
+}
+
+// One interface is named, because it is enough to clear the faults of one.
+std::string Links::why_isolated(std::uint32_t node) const {
+  const auto found = nodes_.find(node);
+  if (found == nodes_.end()) return {};
+  const Link* first = nullptr;
+  for (const Link& link : found->second.links) {
+    if (!link.is_for_nodes) continue;
+    if (link.why_down.empty()) return {};
+    if (!first) first = &link;
+  }
+  if (!first) return {};
+  return "Node " + found->second.name + " has no working network to other nodes. " + first->why_down;
+}
+
+}  // namespace clus::model

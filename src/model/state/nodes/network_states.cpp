@@ -1,0 +1,44 @@
+#include "model/state/nodes/network_states.hpp"
+
+#include <algorithm>
+#include <iterator>
+
+#include "base/contains.hpp"
+
+namespace clus::model {
+
+bool is_of_networks(const faults::Fault& fault) {
+  return fault.kind == faults::Kind::Interface || fault.kind == faults::Kind::Network;
+}
+
+NetworkFaults::NetworkFaults(const std::vector<faults::Fault>& all) {
+  std::copy_if(all.begin(), all.end(), std::back_inserter(faults_), is_of_networks);
+}
+
+const faults::Fault* NetworkFaults::of(const Attachment& attachment) const {
+  const faults::Fault* of_network = nullptr;
+  for (const faults::Fault& fault : faults_) {
+    if (fault.kind == faults::Kind::Interface) {
+      if (fault.id == attachment.interface_id) return &fault;
+    } else if (!of_network && fault.id == attachment.network_id && fault.is_on(attachment.node_name)) {
+      of_network = &fault;
+    }
+  }
+  return of_network;
+}
+
+NetworkState NetworkFaults::interface_state(const Attachment& attachment, bool node_is_up) const {
+  if (!node_is_up) return NetworkState::Unavailable;
+  const faults::Fault* const fault = of(attachment);
+  if (!fault) return NetworkState::Up;
+  return fault->kind == faults::Kind::Interface ? kInterfaceFailed : kInterfaceUnreachable;
+}
+
+// An interface is Up while it reaches all that have not failed, so a failed one does not partition the network.
+NetworkState network_state(const std::vector<NetworkState>& interfaces) {
+  const bool any_unreachable = contains(interfaces, kInterfaceUnreachable);
+  if (contains(interfaces, NetworkState::Up)) return any_unreachable ? NetworkState::Partitioned : NetworkState::Up;
+  return any_unreachable || contains(interfaces, kInterfaceFailed) ? NetworkState::Down : NetworkState::Unavailable;
+}
+
+}  // namespace clus::model

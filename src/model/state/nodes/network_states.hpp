@@ -1,0 +1,44 @@
+#pragma once
+// The states of interfaces and networks, which follow from nodes and faults (MS-CMRP 3.1.4.2.83 and 3.1.4.2.94). Pure.
+// Calls and ports both go by these rules.
+#include <string_view>
+#include <vector>
+
+#include "base/cluster_types.hpp"
+#include "faults/fault.hpp"
+
+namespace clus::model {
+
+// Interfaces share the numbers of Unavailable and Up with networks, and have other names for the two between.
+inline constexpr NetworkState kInterfaceFailed{1}, kInterfaceUnreachable{2};
+
+// An interface, as faults name it.
+struct Attachment {
+  std::string_view interface_id, network_id, node_name;
+};
+
+bool is_of_networks(const faults::Fault& fault);
+
+// Those faults of a cluster that take interfaces and networks down.
+class NetworkFaults {
+ public:
+  NetworkFaults() = default;
+  explicit NetworkFaults(const std::vector<faults::Fault>& all);
+
+  bool empty() const { return faults_.empty(); }
+
+  // Returns the first fault of the interface itself, or else of its network on its node; null: it works.
+  const faults::Fault* of(const Attachment& attachment) const;
+
+  NetworkState interface_state(const Attachment& attachment, bool node_is_up) const;
+
+  bool operator==(const NetworkFaults&) const = default;
+
+ private:
+  std::vector<faults::Fault> faults_;
+};
+
+// Returns the state of a network whose interfaces have these.
+NetworkState network_state(const std::vector<NetworkState>& interfaces);
+
+}  // namespace clus::model
