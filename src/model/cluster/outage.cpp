@@ -4,6 +4,7 @@
 #include "model/hosting/voters.hpp"
 #include "model/keys.hpp"
 #include "model/state/groups/clock_steps.hpp"
+#include "model/state/nodes/isolation.hpp"
 #include "model/state/nodes/machines.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/objects/objects.hpp"
@@ -42,7 +43,8 @@ Status set_states(Transaction& tx, const std::string& cluster_id, const std::vec
     const std::string key = keys::run_node(cluster_id, number);
     auto row = tx.read(key);
     if (!row) return Error::NodeNotFound;
-    if ((state_of(*row) == NodeState::Up) == up) return up ? Error::NodeAlreadyUp : Error::NodeAlreadyDown;
+    if ((state_of(*row) == NodeState::Up) == up && !awaits_network(*row)) return up ? Error::NodeAlreadyUp : Error::NodeAlreadyDown;
+    set_awaits_network(*row, false);      // one that is taken down stays so when its network is back
     if (!up) set_state(*row, NodeState::Down, 0);
     else if (!try_to_rise(tx, cluster_id, number, *row)) return Error::NodeUnreachable;
     tx.write(key, *row);
