@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "model/hosting/hosting.hpp"
+#include "model/hosting/network_changes.hpp"
 #include "model/hosting/voters.hpp"
 #include "model/keys.hpp"
 #include "model/state/addresses/address_index.hpp"
@@ -45,6 +46,7 @@ void Effects::note(std::string_view path, std::string_view value) {
       same_name(holder, holder_name(ObjectKind::AffinityRule)))
     others_ = true;
   if (rest.empty() && is_one_of(kPlacing, value)) others_ = true;
+  if (same_name(holder, holder_name(ObjectKind::Network)) && rest.empty() && same_name(value, "Role")) roles_ = true;
   if (id.empty() || is_one_of(kWords, value)) return;
   if (same_name(holder, holder_name(ObjectKind::Group)) && rest.empty()) groups_.emplace(id);
   if (!same_name(holder, holder_name(ObjectKind::Resource)) || !(rest.empty() || same_name(rest, "Parameters"))) return;
@@ -55,6 +57,7 @@ void Effects::note(std::string_view path, std::string_view value) {
 
 void Effects::take(Transaction& tx, Context context, const std::string& cluster_id) const {
   if (votes_) votes_are_changed(tx, context, cluster_id);
+  if (roles_) networks_are_changed(tx, context, cluster_id);
   if (!others_ && groups_.empty() && resources_.empty()) return;
   Hosting hosting(tx, context, cluster_id);
   for (const std::string& group : groups_)
