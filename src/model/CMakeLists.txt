@@ -39,7 +39,7 @@ clus_model_room(hosting
           runners/runner.cpp runners/simulated.cpp
   USES clus_model_state)
 clus_model_room(faults
-  SOURCES faults.cpp follow.cpp
+  SOURCES faults.cpp follow.cpp function_faults.cpp
   USES clus_model_hosting)
 clus_model_room(groups
   SOURCES affinity.cpp drain.cpp explanations.cpp group_dependencies.cpp group_sets.cpp groups.cpp owners.cpp

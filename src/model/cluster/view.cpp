@@ -6,6 +6,7 @@
 
 #include "model/keys.hpp"
 #include "model/names.hpp"
+#include "model/state/faults/stored_faults.hpp"
 #include "model/state/groups/clock_steps.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/objects/objects.hpp"
@@ -108,6 +109,7 @@ Result<ClusterView> decode_view(const std::string& cluster_id, const store::TxnR
   view.complete = stage == Stage::Complete;
   view.of_machines = cluster->number(value::kOfMachines) != 0;
   view.created_ms = static_cast<std::int64_t>(cluster->big(value::kCreated));
+  view.faulty_functions = faulty_functions(*cluster);
   view.exists = view.complete || stage == Stage::Formed;
   if (!found(1).empty()) {
     const auto root = decode(found(1)[0].value);
@@ -149,6 +151,11 @@ std::vector<ViewCache::Mark> ViewCache::marks_of(const store::TxnResult& answer)
     for (const store::Kv& kv : kvs) mark.newest = std::max(mark.newest, kv.mod_rev);
   }
   return marks;
+}
+
+std::shared_ptr<const ClusterView> ViewCache::last() {
+  std::shared_lock lock(mutex_);
+  return view_;
 }
 
 Result<std::shared_ptr<const ClusterView>> ViewCache::get(const Context& context) {

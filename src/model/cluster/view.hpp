@@ -33,6 +33,7 @@ struct ClusterView {
   std::int64_t created_ms = 0;
   std::int64_t next_due_ms = 0;   // 0: nothing is due
   bool is_ahead = false;          // something is due now because the clock was set back
+  std::vector<std::string> faulty_functions;   // the exported functions that have a fault
 
   const NodeView* find(std::uint32_t number) const;
   const NodeView* find(std::string_view node_name) const;
@@ -50,6 +51,9 @@ class ViewCache {
   // The present view. While the store has not moved this reads memory only, and while the cluster's rows are the same nothing is
   // decoded again.
   Result<std::shared_ptr<const ClusterView>> get(const Context& context);
+
+  // The view that get() has returned last, which may be old. Null: there is none yet.
+  std::shared_ptr<const ClusterView> last();
 
   const std::string& cluster_id() const { return cluster_id_; }
 

@@ -2,13 +2,14 @@
 
 #include <utility>
 
+#include "base/contains.hpp"
 #include "model/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
 
 namespace clus::model {
 namespace {
 
-constexpr char kFaultCount[] = "Faults";
+constexpr char kFaultCount[] = "Faults", kFaultyFunctions[] = "FaultyFunctions";
 
 Record record_of_one(const faults::Fault& fault) {
   Record record{fault.name, {}};
@@ -41,6 +42,16 @@ faults::Fault one_fault_in(const Record& record) {
   return fault;
 }
 
+void put_faulty_functions(Record& cluster, const std::vector<faults::Fault>& all) {
+  std::vector<std::string> names;
+  for (const faults::Fault& fault : all)
+    if (fault.kind == faults::Kind::Function && !contains(names, fault.name)) names.push_back(fault.name);
+  if (names.empty())
+    cluster.remove(kFaultyFunctions);
+  else
+    cluster.set_list(kFaultyFunctions, names);
+}
+
 }  // namespace
 
 Record record_of(const std::vector<faults::Fault>& all) {
@@ -58,6 +69,8 @@ std::vector<faults::Fault> faults_in(const Record& record) {
 }
 
 bool has_faults(const Record& cluster) { return cluster.number(kFaultCount) != 0; }
+
+std::vector<std::string> faulty_functions(const Record& cluster) { return cluster.list(kFaultyFunctions); }
 
 StoredFaults::StoredFaults(Transaction& tx, std::string cluster_id)
     : tx_(tx), cluster_id_(std::move(cluster_id)), key_(keys::faults(cluster_id_)) {}
@@ -104,6 +117,7 @@ void StoredFaults::save() {
   auto cluster = cluster_id_.empty() ? std::nullopt : tx_.read(keys::cluster(cluster_id_));
   if (!cluster) return;
   put_number(*cluster, kFaultCount, static_cast<std::uint32_t>(all.size()));
+  put_faulty_functions(*cluster, all);
   tx_.write(keys::cluster(cluster_id_), *cluster);
 }
 

@@ -19,6 +19,9 @@ std::vector<faults::Fault> faults_in(const Record& record);
 // Returns whether the cluster of this row in clusters/ has a fault.
 bool has_faults(const Record& cluster);
 
+// Returns the exported functions that have a fault in it. Calls of all others need not read the faults.
+std::vector<std::string> faulty_functions(const Record& cluster);
+
 // The faults of one cluster within a transaction over its scope. It reads them once, so one transaction must not change
 // them through two of these.
 class StoredFaults {
