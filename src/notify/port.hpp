@@ -49,6 +49,12 @@ class Port : public std::enable_shared_from_this<Port> {
   using Take = std::function<Status(const Delivery&)>;
   Status next(std::int64_t timeout_ms, const Take& take);
 
+  // Returns whether the next event has been read from the store already.
+  bool holds_event() {
+    const std::lock_guard lock(mutex_);
+    return !queue_.empty();
+  }
+
   // Signalled while next() would not wait. It is the port's, and closed with it. From then on the port has a thread, which
   // reads on when no event is left.
   Result<void*> event_handle();
