@@ -16,8 +16,8 @@ bool Fault::is_about(std::string_view resource_id, std::string_view type) const 
 }
 
 bool is_of_create(const Fault& fault) {
-  return fault.kind == Kind::Phase ? fault.name == kCreate
-                                   : fault.kind == Kind::Function && fault.name == "CreateCluster";
+  if (fault.kind == Kind::Phase) return fault.name == kCreate;
+  return fault.kind == Kind::Function && (fault.name == "CreateCluster" || fault.name == "CreateClusterCNOless");
 }
 
 Effect effect_of(const std::vector<Fault>& faults, const Applies& applies, Effect before) {
