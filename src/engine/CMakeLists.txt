@@ -1,5 +1,9 @@
 clus_layer(engine
-  SOURCES computer_name.cpp computer_state.cpp engine.cpp explain.cpp faults.cpp site.cpp
+  SOURCES computer_name.cpp computer_state.cpp engine.cpp explain.cpp faults.cpp faulty_functions.cpp site.cpp
           stored_faults.cpp
   USES clus_base clus_config clus_store clus_model clus_setup
   HIDES clus_store_remote $<TARGET_NAME_IF_EXISTS:clus_store_copy>)
+
+include(exported_names.cmake)
+clus_exported_names(${CMAKE_CURRENT_BINARY_DIR}/generated)
+target_include_directories(clus_engine PUBLIC ${CMAKE_CURRENT_BINARY_DIR}/generated)

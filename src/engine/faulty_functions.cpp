@@ -1,0 +1,79 @@
+#include "engine/faulty_functions.hpp"
+
+#include <vector>
+
+#include "base/text.hpp"
+#include "config/nearest.hpp"
+
+namespace clus::engine {
+namespace {
+
+struct ExportedFunction {
+  std::string_view name;
+  bool is_implemented;
+};
+
+constexpr ExportedFunction kExportedFunctions[] = {
+#define IMPLEMENTED(Name) {#Name, true},
+#define IMPLEMENTED_ON_X64(Name) {#Name, true},
+#define NOT_IMPLEMENTED(Name) {#Name, false},
+#include "exported_names.inc"
+#undef IMPLEMENTED
+#undef IMPLEMENTED_ON_X64
+#undef NOT_IMPLEMENTED
+};
+
+const ExportedFunction* find_exported(std::string_view name) {
+  for (const ExportedFunction& function : kExportedFunctions)
+    if (same_folded(function.name, name)) return &function;
+  return nullptr;
+}
+
+// Returns the rest of a sentence that begins with the name; empty: the function reaches a cluster. The names of the API tell
+// what kind a function is of. A test calls every function that passes here.
+std::string_view why_no_fault(const ExportedFunction& function) {
+  std::string_view name = function.name;
+  if (name.ends_with("Ex")) name.remove_suffix(2);
+  const auto has = [name](std::string_view part) { return name.find(part) != std::string_view::npos; };
+  if (!function.is_implemented) return "is not implemented.";
+  if (has("Close") && name != "ClusterRegCloseBatch" && name != "ClusterRegCloseReadBatch")
+    return "only closes a handle, and does not ask the cluster.";
+  if (name.ends_with("EnumCount") || (name.ends_with("Enum") && !name.ends_with("OpenEnum")))
+    return "only reads a list that the program has already. Give the fault to the function that opens the list.";
+  if (name.ends_with("Command"))
+    return "only works on a batch that the program holds. Give the fault to the function that sends or fetches the "
+           "batch.";
+  if (name == "GetNotifyEventHandle")
+    return "does not ask the cluster. Give the fault to GetClusterNotify or GetClusterNotifyV2.";
+  if (name.starts_with("Clusapi") || name.ends_with("FromNodelist") || name == "GetNodeCloudTypeDW")
+    return "is not about a cluster.";
+  return {};
+}
+
+std::string objection_to_unknown(const std::string& name) {
+  std::vector<std::string_view> known;
+  for (const ExportedFunction& function : kExportedFunctions)
+    if (why_no_fault(function).empty()) known.push_back(function.name);
+  const std::string_view meant = config::nearest(name, known);
+  return "The library has no function \"" + printable(name) + "\"." +
+         (meant.empty() ? "" : " Did you mean " + std::string(meant) + "?");
+}
+
+}  // namespace
+
+std::string_view exported_name(std::string_view name) {
+  const ExportedFunction* const function = find_exported(name);
+  return function ? function->name : std::string_view();
+}
+
+std::string objection_to_function(const faults::Fault& fault) {
+  const ExportedFunction* const function = find_exported(fault.name);
+  if (!function) return objection_to_unknown(fault.name);
+  if (const std::string_view why = why_no_fault(*function); !why.empty())
+    return std::string(function->name) + " cannot have a fault: it " + std::string(why);
+  if (fault.hangs) return "A function cannot hang. Give it a long delay.";
+  if (!fault.nodes.empty()) return "A fault of a function holds for all programs, and cannot name a node.";
+  return {};
+}
+
+}  // namespace clus::engine
