@@ -91,6 +91,7 @@ if(WIN32)
   set_target_properties(clusapi PROPERTIES PREFIX "")
   if(MINGW)
     target_sources(clusapi PRIVATE edge/runtime_windows.cpp)
+    target_sources(clus_api PRIVATE edge/call_mingw.cpp)
     target_link_options(clusapi PRIVATE -static)  # the C++ runtime comes along: only system DLLs are imported
     if(CMAKE_SIZEOF_VOID_P EQUAL 4)
       clus_export_undecorated(clusapi ${exports})

@@ -10,19 +10,21 @@ ComputerState state_of(const model::NodeView* node) {
 
 // Of the node that `choose` finds in a cluster.
 template <class Choose>
-Result<ComputerState> state_in(Engine& engine, const std::string& cluster_id, const Choose& choose) {
+Result<ComputerState> state_in(Engine& engine, const std::string& cluster_id, const ReachedCluster& reached,
+                               const Choose& choose) {
   const auto views = engine.views(cluster_id);
   (void)engine.look(*views);
   const auto view = views->get(engine.model());  // also of one that has no quorum
   if (!view) return view.error();
   if (!(*view)->exists) return ComputerState::NotConfigured;
+  if (const Status told = reached ? reached(**view) : Status(); !told) return told.error();
   return (*view)->quorum ? state_of(choose(**view)) : ComputerState::NotRunning;
 }
 
 }  // namespace
 
 // A computer that no cluster knows has none. One that was evicted and not cleaned up still believes it has.
-Result<ComputerState> computer_state(Engine& engine, const std::string& name) {
+Result<ComputerState> computer_state(Engine& engine, const std::string& name, const ReachedCluster& reached) {
   auto id = engine.find(name);
   if (!id && id.error() != Error::RpcServerUnavailable && id.error() != Error::EndpointNotRegistered) return id.error();
   const bool is_here = name.empty() || engine.is_own_name(name);
@@ -32,10 +34,11 @@ Result<ComputerState> computer_state(Engine& engine, const std::string& name) {
   if (!host) return host.error();
   if (*host && (*host)->evicted) return ComputerState::NotRunning;
   if (*host)
-    return state_in(engine, (*host)->cluster_id, [&](const model::ClusterView& view) { return view.find(computer); });
+    return state_in(engine, (*host)->cluster_id, reached,
+                    [&](const model::ClusterView& view) { return view.find(computer); });
   if (is_here) id = engine.find({});
   if (!id) return ComputerState::NotConfigured;
-  return state_in(engine, *id, [&](const model::ClusterView& view) {
+  return state_in(engine, *id, reached, [&](const model::ClusterView& view) {
     if (is_here) return engine.local_node(view);
     const model::NodeView* const node = engine.find_node(view, name);
     return node ? node : view.first_running();  // which answers by the name or an address of the cluster

@@ -115,10 +115,11 @@ std::shared_ptr<model::ViewCache> Engine::views(const std::string& cluster_id) {
   return views;
 }
 
-Result<std::shared_ptr<const model::ClusterView>> Engine::look(model::ViewCache& views) {
+Result<std::shared_ptr<const model::ClusterView>> Engine::look(model::ViewCache& views, const char* function) {
   auto view = views.get(model());
   const bool is_at_rest = view && (*view)->complete && (*view)->quorum && (*view)->next_due_ms == 0;
-  if (!is_at_rest) view = settle_and_view(views, std::move(view));
+  if (!is_at_rest || !(*view)->faulty_functions.empty())
+    view = settle_and_meet_faults(views, std::move(view), function);
   return view;
 }
 

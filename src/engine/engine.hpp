@@ -40,8 +40,15 @@ class Engine {
   std::shared_ptr<model::ViewCache> views(const std::string& cluster_id);
 
   // The cluster as it is now: what is due by now is applied first; where the store refuses that, on a full disk, it stays
-  // due. RpcServerUnavailable: it is no more, or has no quorum.
-  Result<std::shared_ptr<const model::ClusterView>> look(model::ViewCache& views);
+  // due. RpcServerUnavailable: it is no more, or has no quorum. With a function, a call of that meets its faults first.
+  Result<std::shared_ptr<const model::ClusterView>> look(model::ViewCache& views, const char* function = nullptr);
+
+  // Lets one call of an exported function meet its faults: waits as long as they say, and returns their code with its
+  // cause. Reads nothing unless the view names the function. A null function has no faults.
+  Status meet_faults(const model::ClusterView& view, const char* function);
+
+  // The same for a call that is going to create a cluster of this name.
+  Status meet_faults_of_create(const std::string& cluster_name, const char* function);
 
   // Ends what dead callers have left, as far as that can be done now, then finds a cluster: by its name or address, or one
   // of a node; empty or a name of this computer: the local one.
@@ -59,6 +66,8 @@ class Engine {
 
   Result<std::shared_ptr<const model::ClusterView>> settle_and_view(model::ViewCache& views,
                                                                     Result<std::shared_ptr<const model::ClusterView>> view);
+  using Viewed = Result<std::shared_ptr<const model::ClusterView>>;
+  Viewed settle_and_meet_faults(model::ViewCache& views, Viewed view, const char* function);
   Result<std::string> look_up(const std::string& name);
 
   bool creates_of_machines() const { return config_.engine == config::Engine::Clusnode && !config_.clusnode.simulates_nodes; }

@@ -43,6 +43,8 @@ Result<void*> create(const CREATE_CLUSTER_CONFIG* config, Naming naming, const s
   for (std::string& node : request->nodes) node = (*engine)->node_name(node);
   if (naming == Naming::None) request = without_name(std::move(*request));
   if (const Status ready = check_com(strict); !ready) return ready.error();
+  if (const Status met = (*engine)->meet_faults_of_create(request->name, Call::take_name()); !met)
+    return met.error();
   const auto link = setup::make_link((*engine)->setup());
   auto id = setup::create_cluster((*engine)->setup(), *link, *request, progress);
   if (!id) return id.error() == Error::NodeUnreachable ? cause::restate(Error::RpcServerUnavailable) : id.error();
@@ -68,6 +70,7 @@ Result<void*> open_cluster(LPCWSTR lpszClusterName, const Access& access) {
   if (!view)  // it is no more, or has no quorum
     return name->empty() && view.error() == Error::RpcServerUnavailable ? cause::restate(Error::EndpointNotRegistered)
                                                                         : view.error();
+  if (const Status met = meet_faults(**engine, **view); !met) return met.error();
   const model::NodeView* node = name->empty() ? nullptr : (*engine)->find_node(**view, *name);
   return open_handle<ClusterObject>(*engine, *id, access.writable, node ? node->name : std::string());
 }
@@ -110,6 +113,7 @@ Status rename(HCLUSTER hCluster, LPCWSTR lpszNewClusterName) {
   if (!checked) {
     return cause::tell(checked.error(), "SetClusterName: " + why);
   }
+  if (const Status met = meet_faults(*(*cluster)->engine, *(*cluster)->views); !met) return met;
   const Status renamed = model::rename_cluster((*cluster)->engine->model(), (*cluster)->id(), *checked);
   if (renamed.error() == Error::InvalidName)
     return cause::tell(renamed.error(), "SetClusterName: a node of the cluster has this name");
@@ -150,6 +154,7 @@ DWORD WINAPI DestroyCluster(HCLUSTER hCluster, PCLUSTER_SETUP_PROGRESS_CALLBACK 
     auto& engine = *(*cluster)->engine;
     const auto view = (*cluster)->views->get(engine.model());
     if (!view) return view.error();
+    if (const Status met = meet_faults(engine, **view); !met) return met;
     const auto link = setup::make_link(engine.setup(**view));
     return setup::destroy_cluster(engine.setup(**view), *link, (*cluster)->id(),
                                   progress_to(pfnProgressCallback, pvCallbackArg));
@@ -200,6 +205,7 @@ DWORD WINAPI SetClusterName(HCLUSTER hCluster, LPCWSTR lpszNewClusterName) {
 
 DWORD WINAPI SetClusterNameEx(HCLUSTER hCluster, LPCWSTR lpszNewClusterName, LPCWSTR lpszReason) {
   log_reason("SetClusterNameEx", hCluster, lpszReason);
+  const Call call(__func__);
   return SetClusterName(hCluster, lpszNewClusterName);
 }
 
@@ -210,7 +216,8 @@ DWORD WINAPI GetNodeClusterState(LPCWSTR lpszNodeName, LPDWORD pdwClusterState) 
     if (!node) return node.error();
     auto engine = process().engine();
     if (!engine) return engine.error();
-    const auto state = engine::computer_state(**engine, *node);
+    const auto state = engine::computer_state(
+        **engine, *node, [&](const model::ClusterView& view) { return meet_faults(**engine, view); });
     if (!state) return state.error();
     *pdwClusterState = cluster_state_of(*state);
     return {};

@@ -19,7 +19,8 @@ static_assert(static_cast<int>(NetworkState::Up) == ClusterNetInterfaceUp);
 
 template <class State, class T>
 State state_of(const void* handle, State unknown,
-               Result<NetworkState> (*ask)(model::Context, const std::string&, const std::string&)) {
+               Result<NetworkState> (*ask)(model::Context, const std::string&, const std::string&),
+               const Call& = __builtin_FUNCTION()) {
   return guard_state(unknown, [&]() -> Result<State> {
     const auto object = standing(object_of<T>(handle));
     if (!object) return object.error();

@@ -49,7 +49,7 @@ HRESULT to_hresult(Error error) {
   return error == Error::None ? 0 : static_cast<HRESULT>(kWin32Facility | (to_win32(error) & 0xFFFF));
 }
 
-DWORD evict(HNODE hNode, DWORD timeout_ms, HRESULT* cleanup) {
+DWORD evict(HNODE hNode, DWORD timeout_ms, HRESULT* cleanup, const Call& = __builtin_FUNCTION()) {
   return guard([&]() -> Status {
     const auto node = changeable_node(hNode);
     if (!node) return node.error();
@@ -85,13 +85,14 @@ Result<void*> open_named(HCLUSTER hCluster, LPCWSTR lpszNodeName, const Access& 
     return name->find_first_of(".:") == std::string::npos ? engine.find_node(view, *name) : nullptr;
   });
   if (node.error() != Error::NodeNotFound) return node;
-  return cause::keep(Error::NodeNotFound, *name + " is not among the nodes of the cluster, which go by their names without a domain.");
+  return cause::keep_default(Error::NodeNotFound, *name + " is not among the nodes of the cluster, "
+                                                          "which go by their names without a domain.");
 }
 
-Result<CLUSTER_NODE_STATE> state_of(HNODE hNode) {
+Result<CLUSTER_NODE_STATE> state_of(HNODE hNode, const char* function) {
   const auto node = object_of<NodeObject>(hNode);
   if (!node) return node.error();
-  const auto view = (*node)->cluster->look();
+  const auto view = (*node)->cluster->look(function);
   if (!view) return view.error();
   const auto* found = (*node)->in(**view);
   if (!found) return Error::NodeNotFound;
@@ -112,7 +113,7 @@ Result<std::uint32_t> number_of(HNODE hNode) {
   if (!engine) return engine.error();
   const auto id = (*engine)->find("");
   if (!id) return id.error();
-  const auto view = (*engine)->look(*(*engine)->views(*id));
+  const auto view = (*engine)->look(*(*engine)->views(*id), Call::take_name());
   if (!view) return view.error();
   const auto* local = (*engine)->local_node(**view);
   if (!local) return Error::NodeNotFound;
@@ -157,6 +158,7 @@ static_assert(static_cast<int>(NodeState::Joining) == ClusterNodeJoining);
 
 HNODE WINAPI AddClusterNode(HCLUSTER hCluster, PCWSTR lpszNodeName, PCLUSTER_SETUP_PROGRESS_CALLBACK pfnProgressCallback,
                             PVOID pvCallbackArg) {
+  const Call call(__func__);
   return AddClusterNodeEx(hCluster, lpszNodeName, 0, pfnProgressCallback, pvCallbackArg);
 }
 
@@ -206,7 +208,8 @@ BOOL WINAPI CloseClusterNode(HNODE hNode) { return close_object<NodeObject>(hNod
 HCLUSTER WINAPI GetClusterFromNode(HNODE hNode) { return cluster_from<NodeObject>(hNode); }
 
 CLUSTER_NODE_STATE WINAPI GetClusterNodeState(HNODE hNode) {
-  return guard_state(ClusterNodeStateUnknown, [&] { return state_of(hNode); });
+  const char* const function = __func__;
+  return guard_state(ClusterNodeStateUnknown, [&] { return state_of(hNode, function); }, UnnamedCall{});
 }
 
 DWORD WINAPI GetClusterNodeId(HNODE hNode, LPWSTR lpszNodeId, LPDWORD lpcchName) {
@@ -229,6 +232,7 @@ DWORD WINAPI PauseClusterNodeEx(HNODE hNode, BOOL bDrainNode, DWORD dwPauseFlags
 DWORD WINAPI PauseClusterNodeEx2(HNODE hNode, BOOL bDrainNode, DWORD dwPauseFlags, HNODE hNodeDrainTarget,
                                  LPCWSTR lpszReason) {
   log_reason("PauseClusterNodeEx2", hNode, lpszReason);
+  const Call call(__func__);
   return PauseClusterNodeEx(hNode, bDrainNode, dwPauseFlags, hNodeDrainTarget);
 }
 

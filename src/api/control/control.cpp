@@ -69,7 +69,8 @@ Status send(const ControlTarget& target, HNODE host, DWORD code, bool writable, 
   return answer ? copy_answer(*answer, buffers, code) : answer.error();
 }
 
-DWORD control_cluster(HCLUSTER hCluster, HNODE host, DWORD code, const Buffers& buffers) {
+DWORD control_cluster(HCLUSTER hCluster, HNODE host, DWORD code, const Buffers& buffers,
+                      const Call& = __builtin_FUNCTION()) {
   return guard([&]() -> Status {
     const auto cluster = cluster_of(hCluster);
     if (!cluster) return cluster.error();
@@ -77,7 +78,7 @@ DWORD control_cluster(HCLUSTER hCluster, HNODE host, DWORD code, const Buffers& 
   });
 }
 
-DWORD control_node(HNODE hNode, HNODE host, DWORD code, const Buffers& buffers) {
+DWORD control_node(HNODE hNode, HNODE host, DWORD code, const Buffers& buffers, const Call& = __builtin_FUNCTION()) {
   return guard([&]() -> Status {
     const auto node = node_of(hNode);
     if (!node) return node.error();
@@ -87,7 +88,8 @@ DWORD control_node(HNODE hNode, HNODE host, DWORD code, const Buffers& buffers) 
 }
 
 template <class T>
-DWORD control_object(const void* handle, ObjectKind kind, HNODE host, DWORD code, const Buffers& buffers) {
+DWORD control_object(const void* handle, ObjectKind kind, HNODE host, DWORD code, const Buffers& buffers,
+                     const Call& = __builtin_FUNCTION()) {
   return guard([&]() -> Status {
     const auto object = object_of<T>(handle);
     if (!object) return object.error();
@@ -111,7 +113,8 @@ DWORD control_named(HCLUSTER hCluster, LPCWSTR name, ObjectKind kind, HNODE host
   });
 }
 
-DWORD control_type(HCLUSTER hCluster, LPCWSTR name, HNODE host, DWORD code, const Buffers& buffers) {
+DWORD control_type(HCLUSTER hCluster, LPCWSTR name, HNODE host, DWORD code, const Buffers& buffers,
+                   const Call& = __builtin_FUNCTION()) {
   const auto find = [](const ClusterObject&, const std::string& text) -> Result<std::string> {
     if (text.empty() || text.find('\\') != std::string::npos) return Error::ResourceTypeNotFound;
     return text;  // its key is named so, in any case
@@ -119,7 +122,8 @@ DWORD control_type(HCLUSTER hCluster, LPCWSTR name, HNODE host, DWORD code, cons
   return control_named(hCluster, name, ObjectKind::ResourceType, host, code, buffers, find);
 }
 
-DWORD control_rule(HCLUSTER hCluster, LPCWSTR name, HNODE host, DWORD code, const Buffers& buffers) {
+DWORD control_rule(HCLUSTER hCluster, LPCWSTR name, HNODE host, DWORD code, const Buffers& buffers,
+                   const Call& = __builtin_FUNCTION()) {
   const auto find = [](const ClusterObject& cluster, const std::string& text) {
     return model::find_affinity_rule(cluster.engine->model(), cluster.id(), text);
   };
@@ -138,6 +142,7 @@ DWORD WINAPI ClusterControlEx(HCLUSTER hCluster, HNODE hHostNode, DWORD dwContro
                               DWORD nInBufferSize, LPVOID lpOutBuffer, DWORD nOutBufferSize, LPDWORD lpBytesReturned,
                               LPCWSTR lpszReason) {
   log_reason("ClusterControlEx", hCluster, lpszReason);
+  const Call call(__func__);
   return ClusterControl(hCluster, hHostNode, dwControlCode, lpInBuffer, nInBufferSize, lpOutBuffer, nOutBufferSize,
                         lpBytesReturned);
 }
@@ -153,6 +158,7 @@ DWORD WINAPI ClusterNodeControlEx(HNODE hNode, HNODE hHostNode, DWORD dwControlC
                                   DWORD nInBufferSize, LPVOID lpOutBuffer, DWORD nOutBufferSize,
                                   LPDWORD lpBytesReturned, LPCWSTR lpszReason) {
   log_reason("ClusterNodeControlEx", hNode, lpszReason);
+  const Call call(__func__);
   return ClusterNodeControl(hNode, hHostNode, dwControlCode, lpInBuffer, nInBufferSize, lpOutBuffer, nOutBufferSize,
                             lpBytesReturned);
 }
@@ -168,6 +174,7 @@ DWORD WINAPI ClusterGroupControlEx(HGROUP hGroup, HNODE hHostNode, DWORD dwContr
                                    DWORD nInBufferSize, LPVOID lpOutBuffer, DWORD nOutBufferSize,
                                    LPDWORD lpBytesReturned, LPCWSTR lpszReason) {
   log_reason("ClusterGroupControlEx", hGroup, lpszReason);
+  const Call call(__func__);
   return ClusterGroupControl(hGroup, hHostNode, dwControlCode, lpInBuffer, nInBufferSize, lpOutBuffer, nOutBufferSize,
                              lpBytesReturned);
 }
@@ -183,6 +190,7 @@ DWORD WINAPI ClusterGroupSetControlEx(HGROUPSET hGroupSet, HNODE hHostNode, DWOR
                                       DWORD cbInBufferSize, LPVOID lpOutBuffer, DWORD cbOutBufferSize,
                                       LPDWORD lpBytesReturned, LPCWSTR lpszReason) {
   log_reason("ClusterGroupSetControlEx", hGroupSet, lpszReason);
+  const Call call(__func__);
   return ClusterGroupSetControl(hGroupSet, hHostNode, dwControlCode, lpInBuffer, cbInBufferSize, lpOutBuffer,
                                 cbOutBufferSize, lpBytesReturned);
 }
@@ -205,6 +213,7 @@ DWORD WINAPI ClusterResourceControlEx(HRESOURCE hResource, HNODE hHostNode, DWOR
                                       DWORD cbInBufferSize, LPVOID lpOutBuffer, DWORD cbOutBufferSize,
                                       LPDWORD lpBytesReturned, LPCWSTR lpszReason) {
   log_reason("ClusterResourceControlEx", hResource, lpszReason);
+  const Call call(__func__);
   return ClusterResourceControl(hResource, hHostNode, dwControlCode, lpInBuffer, cbInBufferSize, lpOutBuffer,
                                 cbOutBufferSize, lpBytesReturned);
 }
@@ -212,6 +221,7 @@ DWORD WINAPI ClusterResourceControlEx(HRESOURCE hResource, HNODE hHostNode, DWOR
 DWORD WINAPI ClusterResourceControlAsUser(HRESOURCE hResource, HNODE hHostNode, DWORD dwControlCode, LPVOID lpInBuffer,
                                           DWORD cbInBufferSize, LPVOID lpOutBuffer, DWORD cbOutBufferSize,
                                           LPDWORD lpBytesReturned) {
+  const Call call(__func__);
   return ClusterResourceControl(hResource, hHostNode, dwControlCode, lpInBuffer, cbInBufferSize, lpOutBuffer,
                                 cbOutBufferSize, lpBytesReturned);
 }
@@ -220,6 +230,7 @@ DWORD WINAPI ClusterResourceControlAsUserEx(HRESOURCE hResource, HNODE hHostNode
                                             LPVOID lpInBuffer, DWORD cbInBufferSize, LPVOID lpOutBuffer,
                                             DWORD cbOutBufferSize, LPDWORD lpBytesReturned, LPCWSTR lpszReason) {
   log_reason("ClusterResourceControlAsUserEx", hResource, lpszReason);
+  const Call call(__func__);
   return ClusterResourceControl(hResource, hHostNode, dwControlCode, lpInBuffer, cbInBufferSize, lpOutBuffer,
                                 cbOutBufferSize, lpBytesReturned);
 }
@@ -236,6 +247,7 @@ DWORD WINAPI ClusterResourceTypeControlEx(HCLUSTER hCluster, LPCWSTR lpszResourc
                                           LPVOID lpOutBuffer, DWORD nOutBufferSize, LPDWORD lpBytesReturned,
                                           LPCWSTR lpszReason) {
   log_reason("ClusterResourceTypeControlEx", hCluster, lpszReason);
+  const Call call(__func__);
   return ClusterResourceTypeControl(hCluster, lpszResourceTypeName, hHostNode, dwControlCode, lpInBuffer, nInBufferSize,
                                     lpOutBuffer, nOutBufferSize, lpBytesReturned);
 }
@@ -243,6 +255,7 @@ DWORD WINAPI ClusterResourceTypeControlEx(HCLUSTER hCluster, LPCWSTR lpszResourc
 DWORD WINAPI ClusterResourceTypeControlAsUser(HCLUSTER hCluster, LPCWSTR lpszResourceTypeName, HNODE hHostNode,
                                               DWORD dwControlCode, LPVOID lpInBuffer, DWORD nInBufferSize,
                                               LPVOID lpOutBuffer, DWORD nOutBufferSize, LPDWORD lpBytesReturned) {
+  const Call call(__func__);
   return ClusterResourceTypeControl(hCluster, lpszResourceTypeName, hHostNode, dwControlCode, lpInBuffer, nInBufferSize,
                                     lpOutBuffer, nOutBufferSize, lpBytesReturned);
 }
@@ -252,6 +265,7 @@ DWORD WINAPI ClusterResourceTypeControlAsUserEx(HCLUSTER hCluster, LPCWSTR lpszR
                                                 LPVOID lpOutBuffer, DWORD nOutBufferSize, LPDWORD lpBytesReturned,
                                                 LPCWSTR lpszReason) {
   log_reason("ClusterResourceTypeControlAsUserEx", hCluster, lpszReason);
+  const Call call(__func__);
   return ClusterResourceTypeControl(hCluster, lpszResourceTypeName, hHostNode, dwControlCode, lpInBuffer, nInBufferSize,
                                     lpOutBuffer, nOutBufferSize, lpBytesReturned);
 }
@@ -267,6 +281,7 @@ DWORD WINAPI ClusterNetworkControlEx(HNETWORK hNetwork, HNODE hHostNode, DWORD d
                                      DWORD nInBufferSize, LPVOID lpOutBuffer, DWORD nOutBufferSize,
                                      LPDWORD lpBytesReturned, LPCWSTR lpszReason) {
   log_reason("ClusterNetworkControlEx", hNetwork, lpszReason);
+  const Call call(__func__);
   return ClusterNetworkControl(hNetwork, hHostNode, dwControlCode, lpInBuffer, nInBufferSize, lpOutBuffer,
                                nOutBufferSize, lpBytesReturned);
 }
@@ -282,6 +297,7 @@ DWORD WINAPI ClusterNetInterfaceControlEx(HNETINTERFACE hNetInterface, HNODE hHo
                                           LPVOID lpInBuffer, DWORD nInBufferSize, LPVOID lpOutBuffer,
                                           DWORD nOutBufferSize, LPDWORD lpBytesReturned, LPCWSTR lpszReason) {
   log_reason("ClusterNetInterfaceControlEx", hNetInterface, lpszReason);
+  const Call call(__func__);
   return ClusterNetInterfaceControl(hNetInterface, hHostNode, dwControlCode, lpInBuffer, nInBufferSize, lpOutBuffer,
                                     nOutBufferSize, lpBytesReturned);
 }

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "api/edge/call_faults.hpp"
 #include "api/edge/process.hpp"
 #include "clusapi.h"
 #include "model/enumerate.hpp"
@@ -17,7 +18,10 @@ struct ClusterObject : Object {
   ClusterObject(std::shared_ptr<engine::Engine> opened, const std::string& cluster_id, bool may_change, std::string node = {})
       : Object(kKind), engine(std::move(opened)), views(engine->views(cluster_id)), writable(may_change), by_node(std::move(node)) {}
 
-  Result<std::shared_ptr<const model::ClusterView>> look() const { return engine->look(*views); }
+  // The first look of a call meets the faults of its function.
+  Result<std::shared_ptr<const model::ClusterView>> look(const char* function = Call::take_name()) const {
+    return engine->look(*views, function);
+  }
   const std::string& id() const { return views->cluster_id(); }
 
   // A real cluster keeps an object usable when its cluster handle has been closed first, though the documentation forbids

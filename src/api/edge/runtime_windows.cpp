@@ -10,6 +10,7 @@
 #include <atomic>
 #include <cstdint>
 
+#include "api/edge/call.hpp"
 #include "api/edge/process.hpp"
 #include "base/cause_storage.hpp"
 
@@ -185,6 +186,7 @@ void unload() {
   unloading = true;
   drop_process();
   cause::end_all();
+  NameOfThread::end_all();
 }
 
 }  // namespace clus::api

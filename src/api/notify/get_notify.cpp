@@ -100,6 +100,7 @@ DWORD WINAPI GetClusterNotify(HCHANGE hChange, DWORD_PTR* lpdwNotifyKey, LPDWORD
     if (!lpdwNotifyKey || !lpdwFilterType || !paired(lpszName, lpcchName)) return Error::InvalidParameter;
     const auto port = port_of(hChange, Version::First);
     if (!port) return port.error();
+    if (const Status met = (*port)->meet_faults(); !met) return met;
     return (*port)->port->next(timeout_of(dwMilliseconds), [&](const Delivery& delivery) {
       return hand_out(delivery, lpdwNotifyKey, lpdwFilterType, lpszName, lpcchName);
     });
@@ -116,6 +117,7 @@ DWORD WINAPI GetClusterNotifyV2(HCHANGE hChange, DWORD_PTR* lpdwNotifyKey, PNOTI
     if (!out.are_valid()) return Error::InvalidParameter;
     const auto port = port_of(hChange, Version::Second);
     if (!port) return port.error();
+    if (const Status met = (*port)->meet_faults(); !met) return met;
     return (*port)->port->next(timeout_of(dwMilliseconds),
                                [&](const Delivery& delivery) { return hand_out(delivery, out); });
   });

@@ -28,6 +28,7 @@ Status add(NotifyPortObject& port, const void* handle, const Watched& watched, s
   }
   const Status added = port.port->add(source_of(watched.cluster), std::move(registrations));
   if (!added) return added;
+  port.bind(*watched.cluster);
   for (auto& last : closes) {
     if (const Status following = port.follow(handle, std::move(last)); following) continue;
     port.port->handle_closed(handle, std::nullopt);        // by another thread, just now

@@ -49,6 +49,24 @@ Status NotifyPortObject::follow(const void* handle, std::optional<notify::Delive
   return Error::InvalidHandle;
 }
 
+void NotifyPortObject::bind(const ClusterObject& cluster) {
+  const std::lock_guard lock(mutex_);
+  engine_ = cluster.engine;
+  views_ = cluster.views;
+}
+
+// On a site a new view may cost a request, which an event that is here already should not.
+Status NotifyPortObject::meet_faults() {
+  std::unique_lock lock(mutex_);
+  const auto engine = engine_.lock();
+  const auto views = views_.lock();
+  lock.unlock();
+  if (!engine || !views) return {};
+  if (!engine->model().store.is_replicated() || !port->holds_event()) return api::meet_faults(*engine, *views);
+  const auto view = views->last();
+  return view ? api::meet_faults(*engine, *view) : Status();
+}
+
 Result<std::shared_ptr<NotifyPortObject>> port_of(HCHANGE handle, notify::Version version) {
   auto port = process().handles.find<NotifyPortObject>(handle);
   if (!port) return Error::InvalidHandle;

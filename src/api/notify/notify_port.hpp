@@ -21,6 +21,12 @@ class NotifyPortObject : public Object {
   // The port is told when the handle is closed, and tells `last` then. InvalidHandle: it is closed already.
   Status follow(const void* handle, std::optional<notify::Delivery> last);
 
+  // The port follows this cluster.
+  void bind(const ClusterObject& cluster);
+
+  // Lets a call that asks for an event meet the faults of its function, if the port has a cluster.
+  Status meet_faults();
+
   const std::shared_ptr<notify::Port> port;
 
  private:
@@ -28,6 +34,8 @@ class NotifyPortObject : public Object {
 
   Mutex mutex_;
   std::vector<std::shared_ptr<Listener>> listeners_;      // under the mutex; the handle table only knows them
+  std::weak_ptr<engine::Engine> engine_;                  // under the mutex; the port holds both
+  std::weak_ptr<model::ViewCache> views_;
 };
 
 // InvalidHandle: no live port. InvalidParameter: of the other kind.

@@ -75,15 +75,15 @@ Status close_batch(HREGBATCH hRegBatch, bool commit, int& failed) {
   const auto batch = process().handles.remove<BatchObject>(hRegBatch);
   if (!batch) return Error::InvalidHandle;
   if (!commit) return {};
-  const std::lock_guard lock(batch->mutex);
   if (const auto view = batch->key->cluster->look(); !view) return view.error();
+  const std::lock_guard lock(batch->mutex);
   if (batch->commands.empty()) return {};
   return registry::commit_batch(batch->key->model(), batch->key->key(), batch->commands, failed);
 }
 
 // Whatever goes wrong, the caller learns which command was to blame, or that it was none.
 template <class Body>
-LONG guard_batch(INT* failed_command, Body&& body) {
+LONG guard_batch(INT* failed_command, Body&& body, const Call& = __builtin_FUNCTION()) {
   int failed = -1;
   const DWORD error = guard([&] { return body(failed); });
   if (error != ERROR_SUCCESS && failed_command) *failed_command = failed;

@@ -128,6 +128,8 @@ LONG WINAPI ClusterRegGetBatchNotification(HREGBATCHPORT hBatchNotify, HREGBATCH
     if (!phBatchNotification) return Error::InvalidParameter;
     const auto port = process().handles.find<PortObject>(hBatchNotify);
     if (!port) return Error::InvalidHandle;
+    const ClusterObject& cluster = *port->key->cluster;
+    if (const Status met = meet_faults(*cluster.engine, *cluster.views); !met) return met;
     auto commands = next_batch(*port);
     if (!commands) return commands.error();
     const auto handle = open_handle<NotificationObject>(std::move(*commands));

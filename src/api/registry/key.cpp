@@ -23,7 +23,8 @@ Result<void*> open_object_key(const std::shared_ptr<ClusterObject>& cluster, con
 }
 
 template <class T>
-HKEY key_of_object(const void* handle, model::ObjectKind kind, REGSAM desired, Error missing) {
+HKEY key_of_object(const void* handle, model::ObjectKind kind, REGSAM desired, Error missing,
+                   const Call& = __builtin_FUNCTION()) {
   return guard_handle<HKEY>([&]() -> Result<void*> {
     const auto object = object_of<T>(handle);
     if (!object) return object.error();
@@ -33,7 +34,8 @@ HKEY key_of_object(const void* handle, model::ObjectKind kind, REGSAM desired, E
 }
 
 // Options are ignored (MS-CMRP 3.1.4.2.30): no key is volatile.
-LONG create_key(HKEY hKey, LPCWSTR lpszSubKey, REGSAM samDesired, PHKEY phkResult, LPDWORD lpdwDisposition) {
+LONG create_key(HKEY hKey, LPCWSTR lpszSubKey, REGSAM samDesired, PHKEY phkResult, LPDWORD lpdwDisposition,
+                const Call& = __builtin_FUNCTION()) {
   return static_cast<LONG>(guard([&]() -> Status {
     if (!lpszSubKey || !phkResult) return Error::InvalidParameter;
     const auto subkey = read_path(lpszSubKey);
@@ -59,7 +61,7 @@ LONG create_key(HKEY hKey, LPCWSTR lpszSubKey, REGSAM samDesired, PHKEY phkResul
   }));
 }
 
-LONG delete_key(HKEY hKey, LPCWSTR lpszSubKey) {
+LONG delete_key(HKEY hKey, LPCWSTR lpszSubKey, const Call& = __builtin_FUNCTION()) {
   return static_cast<LONG>(guard([&]() -> Status {
     const auto subkey = read_path(lpszSubKey);
     if (!subkey) return subkey.error();
@@ -80,6 +82,7 @@ Result<registry::Subkey> subkey_at(HKEY hKey, DWORD index) {
   if (!engine) return engine.error();
   const auto id = (*engine)->find("");
   if (!id) return id.error();
+  if (const Status met = meet_faults(**engine, *(*engine)->views(*id)); !met) return met.error();
   auto root = registry::open_root((*engine)->model(), *id);
   if (!root) return root.error();
   return registry::KeyReader(std::move(*root)).subkey_at((*engine)->model(), index);

@@ -41,8 +41,8 @@ Status close_read_batch(HREGREADBATCH hRegReadBatch, HREGREADBATCHREPLY* reply) 
   if (!reply) return Error::InvalidParameter;
   const auto batch = process().handles.remove<ReadBatchObject>(hRegReadBatch);
   if (!batch) return Error::InvalidHandle;
-  const std::lock_guard lock(batch->mutex);
   if (const auto view = batch->key->cluster->look(); !view) return view.error();
+  const std::lock_guard lock(batch->mutex);
   const auto answers = registry::read_all(batch->key->model(), batch->key->key(), batch->commands);
   if (!answers) return answers.error();
   std::vector<ReplyObject::Line> lines;

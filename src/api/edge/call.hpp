@@ -1,0 +1,62 @@
+#pragma once
+// The name of the exported function that a thread is in, from the start of the call until it first reaches a cluster. There
+// it meets the faults of that name: call_faults.hpp. From then on the thread has no name, so a call meets faults once, and
+// the calls that a callback makes have their own names.
+//
+// A guard names the function that calls it. A helper that holds the guard for several exports takes a last parameter
+// `const Call& = __builtin_FUNCTION()`. An export that calls another one declares a Call before. The first name holds.
+
+namespace clus::api {
+
+#if defined(__MINGW32__)
+
+// As in base/cause_storage_mingw.cpp, a thread-local variable would outlive the library. None of this changes the last error.
+class NameOfThread {
+ public:
+  const char* get() const noexcept;
+  void set(const char* name) const noexcept;
+
+  // For the library's entry point: it is unloaded.
+  static void end_all() noexcept;
+};
+
+#else
+
+// Finds the variable of the thread once.
+class NameOfThread {
+ public:
+  const char* get() const noexcept { return *name_; }
+  void set(const char* name) const noexcept { *name_ = name; }
+
+ private:
+  static inline constinit thread_local const char* of_this_thread_ = nullptr;
+  const char** const name_ = &of_this_thread_;
+};
+
+#endif
+
+class Call {
+ public:
+  Call(const char* function) noexcept {  // NOLINT(google-explicit-constructor): a default argument converts
+    if (!name_.get()) name_.set(function);
+  }
+  ~Call() { name_.set(nullptr); }
+  Call(const Call&) = delete;
+  Call& operator=(const Call&) = delete;
+
+  // Returns the name, and forgets it. Null: the call has reached a cluster before.
+  static const char* take_name() noexcept {
+    const NameOfThread name{};
+    const char* const function = name.get();
+    name.set(nullptr);
+    return function;
+  }
+
+ private:
+  const NameOfThread name_{};
+};
+
+// In place of a Call, for the cheapest functions: they reach no cluster, or pass their name on themselves.
+struct UnnamedCall {};
+
+}  // namespace clus::api
