@@ -64,9 +64,12 @@ DWORD change(HRESOURCE hResource, Operation&& operation) {
   });
 }
 
-DWORD erase(HRESOURCE hResource) { return change(hResource, model::delete_resource); }
+DWORD erase(HRESOURCE hResource, const Call& = __builtin_FUNCTION()) {
+  return change(hResource, model::delete_resource);
+}
 
-DWORD bring_online(HRESOURCE hResource, DWORD flags, const void* buffer, DWORD size) {
+DWORD bring_online(HRESOURCE hResource, DWORD flags, const void* buffer, DWORD size,
+                   const Call& = __builtin_FUNCTION()) {
   constexpr DWORD kMask = CLUSAPI_RESOURCE_ONLINE_IGNORE_RESOURCE_STATUS |
                           CLUSAPI_RESOURCE_ONLINE_DO_NOT_UPDATE_PERSISTENT_STATE |
                           CLUSAPI_RESOURCE_ONLINE_NECESSARY_FOR_QUORUM | CLUSAPI_RESOURCE_ONLINE_BEST_POSSIBLE_NODE |
@@ -81,7 +84,8 @@ DWORD bring_online(HRESOURCE hResource, DWORD flags, const void* buffer, DWORD s
   });
 }
 
-DWORD take_offline(HRESOURCE hResource, DWORD flags, const void* buffer, DWORD size) {
+DWORD take_offline(HRESOURCE hResource, DWORD flags, const void* buffer, DWORD size,
+                   const Call& = __builtin_FUNCTION()) {
   constexpr DWORD kMask = CLUSAPI_RESOURCE_OFFLINE_IGNORE_RESOURCE_STATUS |
                           CLUSAPI_RESOURCE_OFFLINE_FORCE_WITH_TERMINATION |
                           CLUSAPI_RESOURCE_OFFLINE_DO_NOT_UPDATE_PERSISTENT_STATE |
@@ -97,16 +101,18 @@ DWORD take_offline(HRESOURCE hResource, DWORD flags, const void* buffer, DWORD s
   });
 }
 
-DWORD fail(HRESOURCE hResource) {
+DWORD fail(HRESOURCE hResource, const Call& = __builtin_FUNCTION()) {
   return change(hResource, [](model::Context context, const std::string& cluster_id, const std::string& id) {
     return model::fail_resource(context, cluster_id, id, Error::ResourceFailed);
   });
 }
 
 // The flags of the exports are reserved, and a cluster ignores them (MS-CMRP 3.1.4.2.142).
-DWORD restart(HRESOURCE hResource) { return change(hResource, model::restart_resource); }
+DWORD restart(HRESOURCE hResource, const Call& = __builtin_FUNCTION()) {
+  return change(hResource, model::restart_resource);
+}
 
-DWORD change_group(HRESOURCE hResource, HGROUP hGroup, ULONGLONG flags) {
+DWORD change_group(HRESOURCE hResource, HGROUP hGroup, ULONGLONG flags, const Call& = __builtin_FUNCTION()) {
   return guard([&]() -> Status {
     if ((flags & ~ULONGLONG{CLUSAPI_VALID_CHANGE_RESOURCE_GROUP_FLAGS}) != 0) return Error::InvalidParameter;
     const auto resource = changeable_object<ResourceObject>(hResource);
@@ -131,6 +137,7 @@ HRESOURCE WINAPI CreateClusterResource(HGROUP hGroup, LPCWSTR lpszResourceName, 
 HRESOURCE WINAPI CreateClusterResourceEx(HGROUP hGroup, LPCWSTR lpszResourceName, LPCWSTR lpszResourceType, DWORD dwFlags,
                                          LPCWSTR lpszReason) {
   log_reason("CreateClusterResourceEx", hGroup, lpszReason);
+  const Call call(__func__);
   return CreateClusterResource(hGroup, lpszResourceName, lpszResourceType, dwFlags);
 }
 

@@ -11,7 +11,8 @@ using namespace clus::api;
 namespace {
 
 
-DWORD change_volume(HRESOURCE hResource, Status (*change)(model::Context, const std::string&, const std::string&)) {
+DWORD change_volume(HRESOURCE hResource, Status (*change)(model::Context, const std::string&, const std::string&),
+                    const Call& = __builtin_FUNCTION()) {
   return guard([&]() -> Status {
     const auto resource = standing(changeable_object<ResourceObject>(hResource));
     if (!resource) return resource.error();
@@ -24,6 +25,7 @@ DWORD change_volume(HRESOURCE hResource, Status (*change)(model::Context, const 
 struct Local {
   std::shared_ptr<engine::Engine> engine;
   std::string id;
+  std::shared_ptr<const model::ClusterView> view;
 };
 
 // EndpointNotRegistered: there is none, or it has no quorum.
@@ -32,13 +34,14 @@ Result<Local> local_cluster() {
   if (!engine) return engine.error();
   auto id = (*engine)->find({});
   if (!id) return id.error();
-  if (const auto view = (*engine)->look(*(*engine)->views(*id)); !view)
-    return view.error() == Error::RpcServerUnavailable ? Error::EndpointNotRegistered : view.error();
-  return Local{*std::move(engine), *std::move(id)};
+  const auto view = (*engine)->look(*(*engine)->views(*id));
+  if (!view) return view.error() == Error::RpcServerUnavailable ? Error::EndpointNotRegistered : view.error();
+  return Local{*std::move(engine), *std::move(id), *view};
 }
 
 // The resource of the shared volume that a path lies on; empty: on none.
 Result<std::string> shared_volume_at(const Local& local, const std::string& path) {
+  if (const Status met = meet_faults(*local.engine, *local.view); !met) return met.error();
   const auto disks = model::list_disks(local.engine->model(), local.id);
   if (!disks) return disks.error();
   const model::VirtualDisk* disk = model::disk_of_path(*disks, path);
