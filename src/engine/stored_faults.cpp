@@ -1,6 +1,7 @@
 #include "engine/stored_faults.hpp"
 
 #include "base/cause.hpp"
+#include "engine/faulty_functions.hpp"
 #include "faults/words.hpp"
 #include "model/names.hpp"
 
@@ -35,7 +36,13 @@ auto on_target(const config::Environment& environment, const std::string& cluste
 }  // namespace
 
 Result<std::uint32_t> add_fault(const config::Environment& environment, const std::string& cluster,
-                                const faults::Fault& fault) {
+                                const faults::Fault& asked) {
+  faults::Fault fault = asked;
+  if (fault.kind == faults::Kind::Function) {
+    if (const std::string why = objection_to_function(fault); !why.empty())
+      return cause::keep(Error::InvalidParameter, why);
+    fault.name = exported_name(asked.name);
+  }
   if (const std::string why = faults::objection_to(fault); !why.empty())
     return cause::keep(Error::InvalidParameter, why);
   return on_target(environment, cluster, !faults::is_of_create(fault), [&](model::Context context, const auto& target) {
