@@ -88,6 +88,8 @@ clus_test(real_cluster_tests
     codes/registry.cpp
     codes/resources.cpp
     control/live_properties_test.cpp
+    edge/call_faults_test.cpp
+    edge/every_function_fault_test.cpp
     events/events_test.cpp
     events/heard.cpp
     events/plays_of_cluster.cpp
