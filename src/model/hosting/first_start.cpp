@@ -9,7 +9,8 @@
 namespace clus::model {
 
 failover::Group start_new_group(Transaction& tx, Context context, const std::string& cluster_id,
-                                const std::string& group_id, std::vector<failover::Node> nodes) {
+                                const std::string& group_id, std::vector<failover::Node> nodes,
+                                const std::vector<faults::Fault>& first_faults) {
   failover::World world;
   world.now_ms = context.clock.now();
   world.nodes = std::move(nodes);
@@ -21,6 +22,7 @@ failover::Group start_new_group(Transaction& tx, Context context, const std::str
 
   faults::Simulation at_once;
   if (context.simulation) at_once.scenario = simulation_for(tx, cluster_id, group_id, *context.simulation).scenario;
+  at_once.scenario.insert(at_once.scenario.begin(), first_faults.begin(), first_faults.end());
   for (faults::Fault& fault : at_once.scenario) fault.delay_ms.reset();
   dispatch.simulate(group_id, std::move(at_once));
   failover::advance(*group, world);

@@ -4,13 +4,16 @@
 #include <vector>
 
 #include "failover/world.hpp"
+#include "faults/fault.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {
 
 // Advances a group that this transaction has written, and returns it. Its simulated orders take no time. A new cluster
-// has no rules about groups, and its maker knows the nodes, so neither is read.
+// has no rules about groups, and its maker knows the nodes, so neither is read. `first_faults` name resources by
+// their ids, and hold for this start only.
 failover::Group start_new_group(Transaction& tx, Context context, const std::string& cluster_id,
-                                const std::string& group_id, std::vector<failover::Node> nodes);
+                                const std::string& group_id, std::vector<failover::Node> nodes,
+                                const std::vector<faults::Fault>& first_faults = {});
 
 }  // namespace clus::model
