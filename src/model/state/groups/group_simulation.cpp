@@ -15,16 +15,15 @@ constexpr char kPace[] = "Pace";  // the time of a start in the upper half, that
 constexpr char kScenario[] = "Scenario";
 constexpr int kHalf_bits = 32;
 
-// Returns the names by which a scenario may mean a resource, the best first. Released versions had other ones for the IPv6
-// addresses of a create.
+}  // namespace
+
+// Released versions had other names for the IPv6 addresses of a create.
 std::vector<std::string> names_in_scenario(const Record& resource) {
   const std::string name = resource.text("Name");
   if (!name.starts_with(kAddressResource) || !same_name(resource.text("Type"), "IPv6 Address")) return {name};
   const std::string former(kFormerIpv6Resource);
   return {name, former + name.substr(kAddressResource.size()), former};
 }
-
-}  // namespace
 
 bool has_simulation(const Record& group_row) { return group_row.find(kPace) != nullptr; }
 

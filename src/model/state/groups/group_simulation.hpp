@@ -4,11 +4,15 @@
 // has commanded it last.
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "faults/fault.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {
+
+// Returns the names by which a scenario may mean a resource, the best first.
+std::vector<std::string> names_in_scenario(const Record& resource);
 
 bool has_simulation(const Record& group_row);
 
