@@ -1,6 +1,7 @@
 #include "setup/scenario.hpp"
 
 #include <optional>
+#include <utility>
 
 #include "base/text.hpp"
 #include "membership/walk.hpp"
@@ -9,9 +10,19 @@
 namespace clus::setup {
 namespace {
 
-constexpr char kEvery[] = "*";
+std::vector<faults::Fault> faults_of_entry(const config::Scenario& scenario, const std::string& key) {
+  std::vector<faults::Fault> all;
+  const auto entries = scenario.nodes.find(key);
+  if (entries == scenario.nodes.end()) return all;
+  for (const config::Fault& entry : entries->second)
+    all.push_back({.kind = faults::Kind::Phase, .phase = entry.phase, .times = entry.once ? 1u : faults::kAlways,
+                   .delay_ms = entry.delay_ms, .status = entry.status, .hangs = entry.unreachable});
+  return all;
+}
 
-Error status_of(const config::Fault& fault) { return fault.unreachable ? Error::NodeUnreachable : fault.status; }
+NodeScenario scenario_of_node(const config::Scenario& scenario, const std::string& node) {
+  return {faults_of_entry(scenario, model::name_key(node)), faults_of_entry(scenario, std::string(faults::kEvery))};
+}
 
 // A clean-up is one step whatever it follows.
 std::uint32_t number_of(Phase step) {
@@ -20,37 +31,28 @@ std::uint32_t number_of(Phase step) {
 
 // A fault without a phase holds for every step. A clean-up is not asked whether it may: there it can only come late or
 // not at all, and to fail with a status it has to be named.
-bool applies(const config::Fault& fault, Phase step) {
+bool applies(const faults::Fault& fault, Phase step) {
   if (fault.phase != 0) return fault.phase == number_of(step);
-  return number_of(step) != static_cast<std::uint32_t>(Phase::CleanupNode) || fault.unreachable ||
-         fault.status == Error::None;
+  return number_of(step) != static_cast<std::uint32_t>(Phase::CleanupNode) || fault.status == Error::None;
 }
 
-// What happens to a node in a step: its own faults, or if it has none there everybody's. They follow each other up to the
-// first with a status: what only takes time hides nothing. `happens` is asked about those that happen once.
-template <class Happens>
-Behaviour look(const config::Scenario& scenario, const std::string& node, Phase step, const Happens& happens) {
-  for (const std::string& entry : {model::name_key(node), std::string(kEvery)}) {
-    const auto faults = scenario.nodes.find(entry);
-    if (faults == scenario.nodes.end()) continue;
-    Behaviour found;
-    for (std::size_t i = 0; i < faults->second.size(); ++i) {
-      const config::Fault& fault = faults->second[i];
-      if (!applies(fault, step) || (fault.once && !happens(entry, i))) continue;
-      found = {status_of(fault), found.delay_ms + fault.delay_ms};
-      if (found.status != Error::None) return found;
-    }
-    if (found.delay_ms != 0) return found;
+// What happens to a node in a step: its own faults, or if it has none there everybody's.
+Behaviour take_step(NodeScenario& node, Phase step) {
+  const faults::Applies is_met = [step](const faults::Fault& fault) { return applies(fault, step); };
+  for (std::vector<faults::Fault>* const list : {&node.own, &node.everybodys}) {
+    const faults::Effect effect = faults::effect_of(*list, is_met);
+    faults::use_up(*list, is_met);
+    const Behaviour found{effect.hangs ? Error::NodeUnreachable : effect.status, effect.delay_ms.value_or(0)};
+    if (effect.has_outcome() || found.delay_ms != 0) return found;
   }
   return {};
 }
 
 // From a step on until one fails: the time of all of them, and why it ends.
-template <class Step>
-Behaviour go(Phase first, const Step& step) {
+Behaviour go(NodeScenario node, Phase first) {
   Behaviour sum;
   for (std::optional<Phase> at = first; at && sum.status == Error::None; at = membership::step_after(membership::kCreateSteps, *at)) {
-    const Behaviour one = step(*at);
+    const Behaviour one = take_step(node, *at);
     sum = {one.status, sum.delay_ms + one.delay_ms};
   }
   return sum;
@@ -58,22 +60,23 @@ Behaviour go(Phase first, const Step& step) {
 
 }  // namespace
 
-Behaviour ScenarioRun::look(const std::string& node, Phase step, Used& used) const {
-  return setup::look(scenario_, node, step, [&](const std::string& entry, std::size_t fault) {
-    return used.insert({model::name_key(node) + '\n' + entry, fault}).second;
-  });
+Behaviour ScenarioRun::next(const std::string& node, Phase step) {
+  if (scenario_.nodes.empty()) return {};
+  const auto [left, is_new] = left_.try_emplace(model::name_key(node));
+  if (is_new) left->second = scenario_of_node(scenario_, node);
+  return take_step(left->second, step);
 }
 
-Behaviour ScenarioRun::next(const std::string& node, Phase step) { return look(node, step, used_); }
-
 Behaviour ScenarioRun::rest_of_the_way(const std::string& node, Phase step) const {
-  Used used = used_;
-  return go(step, [&](Phase each) { return look(node, each, used); });
+  const auto left = left_.find(model::name_key(node));
+  return go(left == left_.end() ? scenario_of_node(scenario_, node) : left->second, step);
 }
 
 Error rejoin(const config::Scenario& scenario, const std::string& node) {
-  const auto over = [](const std::string&, std::size_t) { return false; };
-  return go(membership::kCreateSteps.front(), [&](Phase step) { return look(scenario, node, step, over); }).status;
+  NodeScenario lasting = scenario_of_node(scenario, node);
+  for (std::vector<faults::Fault>* const list : {&lasting.own, &lasting.everybodys})
+    std::erase_if(*list, [](const faults::Fault& fault) { return fault.times != faults::kAlways; });
+  return go(std::move(lasting), membership::kCreateSteps.front()).status;
 }
 
 // An entry always yields the fault for its start: so it exempts its resource from the entry for all.

@@ -1,9 +1,9 @@
 #pragma once
-// How virtual nodes and resources behave: the faults of the configuration, looked up.
+// How virtual nodes and resources behave: the scenario of the configuration, as faults.
 #include <cstdint>
-#include <set>
+#include <map>
 #include <string>
-#include <utility>
+#include <vector>
 
 #include "base/clock.hpp"
 #include "base/cluster_types.hpp"
@@ -17,7 +17,12 @@ struct Behaviour {
   Millis delay_ms = 0;
 };
 
-// The faults as one setup call meets them: those that happen once are used up by it.
+// The faults that a scenario has for one node. One that `hangs` stands for a node that does not answer.
+struct NodeScenario {
+  std::vector<faults::Fault> own, everybodys;
+};
+
+// The faults as one setup call meets them. Each node has a copy, on which it uses up those that happen once.
 class ScenarioRun {
  public:
   explicit ScenarioRun(const config::Scenario& scenario) : scenario_(scenario) {}
@@ -29,12 +34,8 @@ class ScenarioRun {
   Behaviour rest_of_the_way(const std::string& node, Phase step) const;
 
  private:
-  using Used = std::set<std::pair<std::string, std::size_t>>;   // folded node with the entry, and number of its fault
-
-  Behaviour look(const std::string& node, Phase step, Used& used) const;
-
   const config::Scenario& scenario_;
-  Used used_;
+  std::map<std::string, NodeScenario> left_;   // by folded name, of the nodes that were asked
 };
 
 // What comes of a member that tries to join by itself once its time has come. Faults that happen once are over by then.
