@@ -5,14 +5,16 @@
 
 namespace clus::membership {
 
-Destroy::Destroy(std::uint32_t nodes, std::uint32_t retries)
-    : retries_(retries), walks_(nodes), frames_(3 + 2 * std::uint64_t{nodes}) {}   // 403, 402, 406; 404 and 405 a node
+Destroy::Destroy(std::uint32_t nodes, std::uint32_t retries, std::set<Phase> checked)
+    : retries_(retries),
+      walks_(nodes),
+      frames_(3 + 2 * std::uint64_t{nodes}),   // 403, 402, 406; 404 and 405 a node
+      checks_(std::move(checked)) {}
 
 Effects Destroy::begin() {
   out_.clear();
   state_ = State::Condemning;
-  frames_.start(out_, Phase::OfflineGroup);
-  out_.push_back(Commit{Change::Condemn});
+  begin_phase(Phase::OfflineGroup);
   return std::move(out_);
 }
 
@@ -30,24 +32,30 @@ void Destroy::on(const CallerFailed& failure) {
 }
 
 void Destroy::on(const NodeAnswered& answer) {
+  if (answer.node == kNoNode) {
+    if (const auto phase = checks_.hear(answer)) checked(*phase, answer.status);
+    return;
+  }
   if (answer.node >= walks_.size()) return;
   Walk& walk = walks_[answer.node];
   switch (hear(walk, answer, retries_)) {
     case WalkNews::Nothing: return;
     case WalkNews::Retry:
-      frames_.go_on(out_, Phase::CleanupNode, Severity::Warning, answer.node, answer.status);
+      frames_.go_on(out_, walk.step, Severity::Warning, answer.node, answer.status);
       out_.push_back(ArmRetry{answer.node, walk.ask, walk.tries});
       return;
     case WalkNews::Passed:
       walk.state = Walk::State::Arrived;
-      return cleaned(answer.node, Error::None);
-    case WalkNews::Stopped: return cleaned(answer.node, walk.status);
+      break;
+    case WalkNews::Stopped: break;
   }
+  if (walk.step == Phase::EvictNode) return evicted(answer.node, answer.status);
+  cleaned(answer.node, answer.status);
 }
 
 void Destroy::on(const RetryDue& due) {
   if (due.node >= walks_.size()) return;
-  if (wake(walks_[due.node], due)) out_.push_back(ask(walks_[due.node], due.node, Phase::CleanupNode));
+  if (wake(walks_[due.node], due)) out_.push_back(ask(walks_[due.node], due.node, walks_[due.node].step));
 }
 
 void Destroy::on(const Committed& done) {
@@ -66,22 +74,45 @@ void Destroy::on(const Committed& done) {
   }
 }
 
+void Destroy::begin_phase(Phase phase) {
+  frames_.start(out_, phase);
+  if (!checks_.put(out_, phase)) checked(phase, Error::None);
+}
+
+void Destroy::checked(Phase phase, Error status) {
+  if (phase == Phase::CleanupCOs) {
+    end_phase(phase, kNoNode, status);
+    return begin_phase(Phase::CoreGroupCleanup);
+  }
+  const Change change = phase == Phase::OfflineGroup ? Change::Condemn : Change::Undo;
+  if (status != Error::None) return on(Committed{change, status});
+  out_.push_back(Commit{change});
+}
+
 void Destroy::condemned() {
   state_ = State::Cleaning;
   for (NodeIndex node = 0; node < walks_.size(); ++node) {
     frames_.start(out_, Phase::EvictNode, node);
-    frames_.end(out_, Phase::EvictNode, node);
-    frames_.start(out_, Phase::CleanupNode, node);
-    out_.push_back(ask(walks_[node], node, Phase::CleanupNode));
+    if (checks_.has(Phase::EvictNode)) out_.push_back(ask(walks_[node], node, Phase::EvictNode));
+    else evicted(node, Error::None);
   }
   if (walks_.empty()) return undo();
   out_.push_back(ArmGrace{1});
 }
 
-void Destroy::cleaned(NodeIndex node, Error status) {
+void Destroy::end_phase(Phase phase, NodeIndex node, Error status) {
   if (status != Error::None) status_ = status;
-  frames_.end(out_, Phase::CleanupNode, node,
-              status == Error::None ? Severity::Informational : Severity::Warning, status);
+  frames_.end(out_, phase, node, status == Error::None ? Severity::Informational : Severity::Warning, status);
+}
+
+void Destroy::evicted(NodeIndex node, Error status) {
+  end_phase(Phase::EvictNode, node, status);
+  frames_.start(out_, Phase::CleanupNode, node);
+  out_.push_back(ask(walks_[node], node, Phase::CleanupNode));
+}
+
+void Destroy::cleaned(NodeIndex node, Error status) {
+  end_phase(Phase::CleanupNode, node, status);
   if (std::none_of(walks_.begin(), walks_.end(), [](const Walk& walk) { return walk.moving(); })) undo();
 }
 
@@ -89,13 +120,11 @@ void Destroy::undo() {
   for (NodeIndex node = 0; node < walks_.size(); ++node) {
     if (!walks_[node].moving()) continue;
     walks_[node].state = Walk::State::Stopped;
-    status_ = Error::Timeout;
-    frames_.end(out_, Phase::CleanupNode, node, Severity::Warning, Error::Timeout);
+    end_phase(walks_[node].step, node, Error::Timeout);
+    if (walks_[node].step == Phase::EvictNode) frames_.skip(1);
   }
   state_ = State::Undoing;
-  frames_.both(out_, Phase::CleanupCOs);
-  frames_.start(out_, Phase::CoreGroupCleanup);
-  out_.push_back(Commit{Change::Undo});
+  begin_phase(Phase::CleanupCOs);
 }
 
 }  // namespace clus::membership

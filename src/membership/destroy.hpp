@@ -11,8 +11,12 @@
 //   Refused  Finish{status}
 //
 // The status is None when everything went, else that of the last operation that failed.
+// Checks (checks.hpp): 403 and 406 are asked before their commits, and fail as these do. 404 is then a step of each node. A
+// failure of 402 or 404 is a warning.
+#include <set>
 #include <vector>
 
+#include "membership/checks.hpp"
 #include "membership/frames.hpp"
 #include "membership/machine.hpp"
 #include "membership/walk.hpp"
@@ -23,7 +27,7 @@ class Destroy {
  public:
   enum class State { Idle, Condemning, Cleaning, Undoing, Done, Refused };
 
-  Destroy(std::uint32_t nodes, std::uint32_t retries);
+  Destroy(std::uint32_t nodes, std::uint32_t retries, std::set<Phase> checked = {});
 
   Effects begin();
   Effects step(const Event& event);
@@ -39,13 +43,18 @@ class Destroy {
   void on(const DeadlinePassed&) { if (state_ == State::Cleaning) undo(); }
   void on(const CallerFailed& failure);
 
+  void begin_phase(Phase phase);
+  void checked(Phase phase, Error status);
   void condemned();
+  void evicted(NodeIndex node, Error status);
   void cleaned(NodeIndex node, Error status);
+  void end_phase(Phase phase, NodeIndex node, Error status);
   void undo();
 
   std::uint32_t retries_;
   std::vector<Walk> walks_;
   Frames frames_;
+  Checks checks_;
   State state_ = State::Idle;
   Error status_ = Error::None;
   Effects out_;

@@ -8,8 +8,11 @@ constexpr NodeIndex kNode = 0;
 }
 
 Effects Evict::begin() {
-  state_ = State::Removing;
-  return {Commit{Change::Remove}};
+  out_.clear();
+  state_ = State::Checking;
+  if (checks_) out_.push_back(ask(walk_, kNode, Phase::EvictNode));
+  else remove();
+  return std::move(out_);
 }
 
 Effects Evict::step(const Event& event) {
@@ -22,9 +25,10 @@ void Evict::on(const NodeAnswered& answer) {
   switch (hear(walk_, answer, retries_)) {
     case WalkNews::Nothing: return;
     case WalkNews::Retry: out_.push_back(ArmRetry{kNode, walk_.ask, walk_.tries}); return;
-    case WalkNews::Stopped: return leave(walk_.status);
+    case WalkNews::Stopped: return state_ == State::Checking ? finish(State::Refused, walk_.status) : leave(walk_.status);
     case WalkNews::Passed:
       walk_.state = Walk::State::Arrived;
+      if (state_ == State::Checking) return remove();
       state_ = State::Releasing;
       out_.push_back(Commit{Change::Release});
   }
@@ -43,6 +47,16 @@ void Evict::on(const Committed& done) {
     if (done.status != Error::None) return leave(done.status);
     finish(State::Done, Error::None);
   }
+}
+
+void Evict::on(const DeadlinePassed&) {
+  if (state_ == State::Checking) finish(State::Refused, Error::Timeout);
+  else if (state_ == State::Cleaning) leave(Error::Timeout);
+}
+
+void Evict::remove() {
+  state_ = State::Removing;
+  out_.push_back(Commit{Change::Remove});
 }
 
 void Evict::leave(Error cleanup) {

@@ -9,6 +9,8 @@
 //     | refused         v
 //     v               Evicted   Finish{5896}, cleanup_status() says why
 //   Refused  Finish{status}
+//
+// A driver that checks 404 (checks.hpp) is asked in Checking, before the first commit. A failure or the deadline leads to Refused.
 #include "membership/machine.hpp"
 #include "membership/walk.hpp"
 
@@ -16,9 +18,9 @@ namespace clus::membership {
 
 class Evict {
  public:
-  enum class State { Idle, Removing, Cleaning, Releasing, Done, Evicted, Refused };
+  enum class State { Idle, Checking, Removing, Cleaning, Releasing, Done, Evicted, Refused };
 
-  explicit Evict(std::uint32_t retries) : retries_(retries) {}
+  explicit Evict(std::uint32_t retries, bool checks = false) : retries_(retries), checks_(checks) {}
 
   Effects begin();
   Effects step(const Event& event);
@@ -32,13 +34,15 @@ class Evict {
   void on(const Committed& done);
   void on(const RetryDue& due);
   void on(const GracePassed&) {}
-  void on(const DeadlinePassed&) { if (state_ == State::Cleaning) leave(Error::Timeout); }
+  void on(const DeadlinePassed&);
   void on(const CallerFailed&) {}
 
+  void remove();
   void leave(Error cleanup);
   void finish(State state, Error status);
 
   std::uint32_t retries_;
+  bool checks_;
   Walk walk_;
   State state_ = State::Idle;
   Error cleanup_ = Error::None;

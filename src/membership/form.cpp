@@ -25,7 +25,7 @@ std::uint64_t steps_before_forming(const FormRequest& request) {
 
 }  // namespace
 
-Form::Form(FormRequest request) : request_(std::move(request)), frames_(count_steps(request_)) {
+Form::Form(FormRequest request) : request_(std::move(request)), frames_(count_steps(request_)), checks_(request_.checked) {
   nodes_.resize(request_.weights.size());
   std::uint32_t total = 0;
   for (std::size_t i = 0; i < nodes_.size(); ++i) total += nodes_[i].weight = request_.weights[i];
@@ -35,8 +35,7 @@ Form::Form(FormRequest request) : request_(std::move(request)), frames_(count_st
 Effects Form::begin() {
   out_.clear();
   state_ = State::Reserving;
-  frames_.start(out_, Phase::Initialize);
-  out_.push_back(Commit{Change::Reserve});
+  begin_phase(Phase::Initialize);
   return std::move(out_);
 }
 
@@ -50,7 +49,11 @@ Effects Form::step(const Event& event) {
 // ---- events ----------------------------------------------------------------------------------------------------
 
 void Form::on(const NodeAnswered& answer) {
-  if (answer.node >= nodes_.size()) return;
+  if (answer.node == kNoNode) {
+    if (const auto phase = checks_.hear(answer)) checked(*phase, answer.status);
+    return;
+  }
+  if (answer.node >= nodes_.size() || state_ == State::Closing) return;   // the members are written by then
   Node& node = nodes_[answer.node];
   const WalkNews news = hear(node.walk, answer, request_.retries);
   if (news == WalkNews::Nothing) return;
@@ -65,7 +68,7 @@ void Form::on(const NodeAnswered& answer) {
 }
 
 void Form::on(const RetryDue& due) {
-  if (due.node >= nodes_.size()) return;
+  if (due.node >= nodes_.size() || state_ == State::Closing) return;
   Node& node = nodes_[due.node];
   if (wake(node.walk, due)) out_.push_back(ask(node.walk, due.node, node.walk.step));
 }
@@ -120,9 +123,7 @@ void Form::passed(NodeIndex index) {
 // The name account is looked for once a node is there to look from. There is no directory, and none is asked.
 void Form::validated_first() {
   validated_ = true;
-  if (!request_.network_name) return;
-  frames_.both(out_, Phase::QueryClusterNameAccount);
-  frames_.both(out_, Phase::ValidateClusterNameAccount);
+  if (request_.network_name) begin_phase(Phase::QueryClusterNameAccount);
 }
 
 void Form::joined(NodeIndex index) {
@@ -135,7 +136,8 @@ void Form::joined(NodeIndex index) {
 void Form::stopped(NodeIndex index) {
   Node& node = nodes_[index];
   status_ = node.walk.status;
-  node.refused = state_ == State::Joining && is_refusal(node.walk.step, node.walk.status);
+  const bool may_be_left_out = state_ == State::Joining || (state_ == State::Forming && checks_.is_open());
+  node.refused = may_be_left_out && is_refusal(node.walk.step, node.walk.status);
   const bool hopeless = votes_within_reach(is_formed() ? &Node::up : &Node::joined) < needed_;
   frames_.end(out_, node.walk.step, index, node.refused || hopeless ? Severity::Fatal : Severity::Warning, node.walk.status);
   if (hopeless) node_was_fatal_ = true;
@@ -183,6 +185,32 @@ void Form::look_for_majority(News news) {
   if (grace_round_ < round) out_.push_back(ArmGrace{grace_round_ = round});
 }
 
+void Form::begin_phase(Phase phase) {
+  frames_.start(out_, phase);
+  if (!checks_.put(out_, phase)) checked(phase, Error::None);
+}
+
+void Form::checked(Phase phase, Error status) {
+  const bool is_of_resource = phase == Phase::CreateIPAddressResources || phase == Phase::CreateNetworkName ||
+                              phase == Phase::ClusterGroupOnline;
+  const bool ok = status == Error::None;
+  if (phase == Phase::QueryClusterNameAccount || phase == Phase::ValidateClusterNameAccount) {
+    frames_.end(out_, phase, kNoNode, ok ? Severity::Informational : Severity::Fatal, status);
+    account_failed_ = !ok;
+  }
+  if (!ok && !is_of_resource) return give_up(status);
+  switch (phase) {
+    case Phase::Initialize: return out_.push_back(Commit{Change::Reserve});
+    case Phase::QueryClusterNameAccount: return begin_phase(Phase::ValidateClusterNameAccount);
+    case Phase::ValidateClusterNameAccount: return waits_to_form_ ? form() : void();
+    case Phase::FormingCluster: return out_.push_back(Commit{Change::Form, members()});
+    case Phase::AddClusterProperties: return out_.push_back(Commit{Change::Complete, members()});
+    default:
+      closed(status);
+      return close();
+  }
+}
+
 void Form::reserved() {
   frames_.end(out_, Phase::Initialize, kNoNode);
   state_ = State::Joining;
@@ -191,9 +219,10 @@ void Form::reserved() {
 }
 
 void Form::form() {
+  waits_to_form_ = checks_.is_open();
+  if (waits_to_form_) return;
   state_ = State::Forming;
-  frames_.start(out_, Phase::FormingCluster);
-  out_.push_back(Commit{Change::Form, members()});
+  begin_phase(Phase::FormingCluster);
 }
 
 void Form::formed() {
@@ -216,33 +245,42 @@ void Form::formed() {
 
 void Form::complete() {
   state_ = State::Completing;
-  frames_.start(out_, Phase::AddClusterProperties);
-  out_.push_back(Commit{Change::Complete, members()});
-}
-
-// A phase whose work is already done, and may have failed without harm to the rest.
-void Form::resource(Phase phase, NodeIndex object, std::uint64_t steps, Error status) {
-  if (status != Error::None && first_failure_ == Error::None) first_failure_ = status;
-  frames_.start(out_, phase, object, steps);
-  frames_.end(out_, phase, object, status == Error::None ? Severity::Informational : Severity::Warning, status);
-}
-
-void Form::resources(const std::vector<Error>& online) {
-  const auto status_of = [&online](std::size_t i) { return i < online.size() ? online[i] : Error::None; };
-  for (NodeIndex i = 0; i < request_.addresses; ++i)
-    resource(Phase::CreateIPAddressResources, i, i == 0 ? 1 : 0, status_of(i));
-  if (!request_.network_name) return;
-  resource(Phase::CreateNetworkName, kNoNode, 1, status_of(request_.addresses));
-  frames_.both(out_, Phase::ConfigureClusterAccount);
+  begin_phase(Phase::AddClusterProperties);
 }
 
 void Form::completed(const std::vector<Error>& online) {
-  state_ = State::Done;
+  const auto status_of = [&online](std::size_t i) { return i < online.size() ? online[i] : Error::None; };
+  state_ = State::Closing;
   frames_.end(out_, Phase::AddClusterProperties, kNoNode);
-  frames_.both(out_, Phase::CreateResourceTypes);
-  frames_.both(out_, Phase::CreateGroups);
-  resources(online);
-  frames_.start(out_, Phase::ClusterGroupOnline);
+  closing_.push_back({Phase::CreateResourceTypes});
+  closing_.push_back({Phase::CreateGroups});
+  for (NodeIndex i = 0; i < request_.addresses; ++i)
+    closing_.push_back({Phase::CreateIPAddressResources, status_of(i), i, i == 0 ? 1u : 0u});
+  if (request_.network_name) {
+    closing_.push_back({Phase::CreateNetworkName, status_of(request_.addresses)});
+    closing_.push_back({Phase::ConfigureClusterAccount});
+  }
+  closing_.push_back({Phase::ClusterGroupOnline});
+  close();
+}
+
+void Form::close() {
+  while (state_ == State::Closing) {
+    const Closing& next = closing_.front();
+    frames_.start(out_, next.phase, next.object, next.steps);
+    if (checks_.put(out_, next.phase)) return;
+    closed(Error::None);
+  }
+}
+
+void Form::closed(Error status) {
+  const Closing done = closing_.front();
+  closing_.pop_front();
+  if (done.status != Error::None) status = done.status;
+  if (first_failure_ == Error::None) first_failure_ = status;
+  if (!closing_.empty())
+    return frames_.end(out_, done.phase, done.object, status == Error::None ? Severity::Informational : Severity::Warning, status);
+  state_ = State::Done;
   for (NodeIndex index = 0; index < nodes_.size(); ++index) {
     Node& node = nodes_[index];
     if (!node.walk.moving()) continue;
@@ -256,10 +294,13 @@ void Form::completed(const std::vector<Error>& online) {
 
 void Form::give_up(Error status) {
   const bool reserved = state_ != State::Reserving;
-  const bool formed = state_ == State::Rising || state_ == State::Completing || state_ == State::Done;
+  const bool may_be_complete = state_ == State::Completing || state_ == State::Closing || state_ == State::Done;
+  const bool formed = state_ == State::Rising || may_be_complete;
   const bool fails_in_nodes = state_ == State::Rising && !node_was_fatal_;   // no phase of the cluster is open then
   status_ = status;
-  if (state_ == State::Completing || state_ == State::Done) condemn();
+  checks_.drop();
+  if (may_be_complete) condemn();
+  if (state_ == State::Closing) frames_.end(out_, closing_.front().phase, closing_.front().object, Severity::Fatal, status);
   state_ = State::Cleaning;
   frames_.end(out_, Phase::Initialize, kNoNode, Severity::Fatal, status);
   for (NodeIndex index = 0; index < nodes_.size(); ++index) {
@@ -269,7 +310,9 @@ void Form::give_up(Error status) {
     else if (node.walk.moving()) frames_.end(out_, node.walk.step, index, Severity::Warning, Error::Timeout);
     node.walk.state = Walk::State::Stopped;
   }
-  if (reserved && !formed && !frames_.is_open(Phase::FormingCluster, kNoNode)) {
+  for (const Phase phase : {Phase::QueryClusterNameAccount, Phase::ValidateClusterNameAccount})
+    frames_.end(out_, phase, kNoNode, Severity::Warning, Error::Timeout);
+  if (reserved && !formed && !account_failed_ && !frames_.is_open(Phase::FormingCluster, kNoNode)) {
     frames_.skip_to(steps_before_forming(request_));   // the phase has the percent that it has in a success
     frames_.start(out_, Phase::FormingCluster);
   }

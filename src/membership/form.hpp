@@ -26,12 +26,18 @@
 //   stopped      nobody answered after all repeats, or a later step failed: a member that is Down, End Warning
 //   left behind  still walking when the call ends: a member that is Joining, End Warning 1460
 // A call that fails has a phase that ends as Fatal: 1, 200 or 201, and while it is Rising that of a node.
+// Checks (checks.hpp): 1, 200 and 201 are asked before their commits. The nodes go on during 106 and 107, but Forming waits
+// for both. The phases after the last commit are asked in Closing, which stands before Done and is left as Done is. A
+// failure is a warning in 204, 205 and 206, and Fatal in all others.
 // Deadlines: that of the call, armed by the driver, is for a majority to have joined. ArmGrace round 1 begins when it has,
 // round 2 when a majority is up, or at the deadline for one that has joined and is not, round 3 with the cleaning.
 #include <cstdint>
+#include <deque>
 #include <optional>
+#include <set>
 #include <vector>
 
+#include "membership/checks.hpp"
 #include "membership/frames.hpp"
 #include "membership/machine.hpp"
 #include "membership/walk.hpp"
@@ -43,11 +49,12 @@ struct FormRequest {
   std::uint32_t addresses = 0;         // IP Address and IPv6 Address resources that are made
   bool network_name = false;           // a Network Name (or Distributed Network Name) resource is made
   std::uint32_t retries = 5;           // repeats of a question that nobody answers
+  std::set<Phase> checked{};           // see checks.hpp
 };
 
 class Form {
  public:
-  enum class State { Idle, Reserving, Joining, Forming, Rising, Completing, Cleaning, Undoing, Done, Failed };
+  enum class State { Idle, Reserving, Joining, Forming, Rising, Completing, Closing, Cleaning, Undoing, Done, Failed };
 
   explicit Form(FormRequest request);
 
@@ -74,6 +81,14 @@ class Form {
     std::uint32_t votes = 0;
   };
 
+  // A phase whose work the last commit has done. `status`: of its resource, which may fail without harm to the rest.
+  struct Closing {
+    Phase phase;
+    Error status = Error::None;
+    NodeIndex object = kNoNode;
+    std::uint64_t steps = 1;
+  };
+
   void on(const NodeAnswered& answer);
   void on(const Committed& done);
   void on(const RetryDue& due);
@@ -93,13 +108,15 @@ class Form {
   // After a node has come: whether the rest can still come is asked only after something that may have made it worse.
   enum class News { NodeCame, Other };
   void look_for_majority(News news = News::Other);
+  void begin_phase(Phase phase);
+  void checked(Phase phase, Error status);
   void reserved();
   void form();
   void formed();
   void complete();
   void completed(const std::vector<Error>& online);
-  void resources(const std::vector<Error>& online);
-  void resource(Phase phase, NodeIndex object, std::uint64_t steps, Error status);
+  void close();
+  void closed(Error status);
   void give_up(Error status);
   void condemn();
   void condemned(Error status);
@@ -118,6 +135,8 @@ class Form {
   std::size_t seen_moving_ = 0;       // where a moving node was found last: the next search begins there
   std::uint32_t needed_ = 0;          // votes
   Frames frames_;
+  Checks checks_;
+  std::deque<Closing> closing_;       // that have not ended; while it is Closing, the first has begun
   State state_ = State::Idle;
   Error status_ = Error::None;        // of the failure that ends the call
   Error first_failure_ = Error::None; // of a resource
@@ -126,6 +145,8 @@ class Form {
   bool late_ = false;                 // the deadline has passed
   bool node_was_fatal_ = false;       // a node has made a majority impossible, and that is reported
   bool validated_ = false;            // some node has been validated
+  bool waits_to_form_ = false;        // for the phases of the account
+  bool account_failed_ = false;
   Effects out_;
 };
 

@@ -46,6 +46,7 @@ using Event = std::variant<NodeAnswered, Committed, RetryDue, GracePassed, Deadl
 // ---- effects ---------------------------------------------------------------------------------------------------
 
 // Put the question of `step` to a node. FailureCleanup and CleanupNode: be as if this attempt had never been.
+// EvictNode, and a question to kNoNode, are for the driver itself: see checks.hpp.
 struct AskNode { NodeIndex node; Phase step; std::uint32_t ask; bool operator==(const AskNode&) const = default; };
 
 struct ArmRetry { NodeIndex node; std::uint32_t ask; std::uint32_t tries; bool operator==(const ArmRetry&) const = default; };
