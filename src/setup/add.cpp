@@ -15,8 +15,8 @@ using membership::Change;
 using membership::Committed;
 
 AddCall::AddCall(const Environment& environment, NodeLink& link, std::string cluster_id, std::string node,
-                 Progress progress)
-    : Call(environment, link, std::move(progress)),
+                 Progress progress, PhaseFaults stored)
+    : Call(environment, link, std::move(progress), std::move(stored)),
       cluster_id_(std::move(cluster_id)),
       node_(std::move(node)),
       machine_(environment.config.timeouts.retries) {}
@@ -55,9 +55,9 @@ Status AddCall::undo() {
 }
 
 std::string AddCall::why(Error status) const {
-  if (status != Error::Timeout) return describe_stopped(status);
+  if (status != Error::Timeout || is_asked_for(status)) return describe_stopped(status);
   return "Node " + node_ + " has not joined in time. timeouts.create_ms allows " +
-         std::to_string(environment_.config.timeouts.create_ms) + " ms.";
+         std::to_string(environment_.config.timeouts.create_ms) + " ms." + hint_at_delays();
 }
 
 void AddCall::explain() const {
@@ -77,7 +77,9 @@ Result<std::uint32_t> add_node(const Environment& environment, WaitingLink& link
   }
   if (const Status recovered = recover(environment); !recovered) return recovered.error();
   if (const Status freed = free_if_cleaned(environment, {*name}); !freed) return freed.error();
-  AddCall call(environment, link, cluster_id, *name, progress);
+  auto stored = PhaseFaults::read(environment.model(), faults::kAdd, cluster_id);
+  if (!stored) return stored.error();
+  AddCall call(environment, link, cluster_id, *name, progress, std::move(*stored));
   try {
     run(call, link);
     if (call.status() == Error::None) {

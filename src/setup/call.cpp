@@ -12,9 +12,10 @@ constexpr Millis kLongestRetry = 5'000;
 
 }  // namespace
 
-Call::Call(Environment environment, NodeLink& link, Progress progress)
+Call::Call(Environment environment, NodeLink& link, Progress progress, PhaseFaults stored)
     : environment_(environment),
       link_(link),
+      faults_(std::move(stored)),
       attempt_id_(make_guid(environment.clock, environment.random)),
       progress_(std::move(progress)) {}
 
@@ -53,7 +54,15 @@ void Call::effect(const membership::AskNode& ask) {
     queue_.push_back(membership::NodeAnswered{ask.node, ask.ask, *known});
     return;
   }
-  link_.ask({ask.node, ask.ask, node_name(ask.node), ask.step, cluster_id(), attempt_id_});
+  const std::string node = ask.node == membership::kNoNode ? std::string() : node_name(ask.node);
+  const faults::Effect met = faults_.meet(environment_.model(), ask.step, node);
+  const Millis delay_ms = met.delay_ms.value_or(0);
+  if (delay_ms != 0) held_until_ms_[ask.node] = environment_.clock.now() + delay_ms;
+  if (met.fault != 0) met_[{ask.node, ask.step}] = met;
+  else met_.erase({ask.node, ask.step});
+  const bool is_check = ask.node == membership::kNoNode || ask.step == Phase::EvictNode;
+  if (is_check || met.status != Error::None) link_.arm(membership::NodeAnswered{ask.node, ask.ask, met.status}, delay_ms);
+  else link_.ask({ask.node, ask.ask, node, ask.step, cluster_id(), attempt_id_, delay_ms});
 }
 
 void Call::effect(const membership::ArmRetry& retry) {
@@ -69,15 +78,22 @@ void Call::effect(const membership::ArmGrace& grace) {
 // As on a real cluster, a warning with the reason in place of the name precedes the end of a phase that fails.
 void Call::report(const membership::Report& line) {
   const std::string object = object_of(line);
-  if (line.severity != Severity::Informational && line.node != membership::kNoNode)
-    stopped_.insert_or_assign(line.status, Stopped{object, line.phase, line.status});
-  if (line.severity != Severity::Informational)
-    log::warning("setup phase " + std::to_string(static_cast<std::uint32_t>(line.phase)) + " of " + object +
-                 ": status " + std::to_string(to_win32(line.status)));
+  if (line.severity != Severity::Informational) note_stop(line, object);
   if (!progress_) return;
   if (const std::string why = line.severity == Severity::Fatal ? why_fatal(line) : std::string(); !why.empty())
     tell({line.phase, Mark::Report, Severity::Warning, line.percent, why, line.status});
   tell({line.phase, line.mark, line.severity, line.percent, object, line.status});
+}
+
+// A call that fails ends the phases of other nodes with Timeout. That must not hide a fault which has this status.
+void Call::note_stop(const membership::Report& line, const std::string& object) {
+  const auto asked = stopped_by_fault(line.node, line.phase, line.status);
+  if (asked && line.mark == Mark::End)
+    stopped_.insert_or_assign(line.status, *asked);
+  else if (line.node != membership::kNoNode && !asked && !(line.status == Error::Timeout && is_asked_for(line.status)))
+    stopped_.insert_or_assign(line.status, Stopped{object, line.phase, line.status});
+  log::warning("setup phase " + std::to_string(static_cast<std::uint32_t>(line.phase)) + " of " + object + ": status " +
+               std::to_string(to_win32(line.status)) + (asked ? ", by fault " + std::to_string(asked->asked.fault) : ""));
 }
 
 // A callback that throws undoes the call. What is left of the present effects is still performed, so that every phase
@@ -101,6 +117,27 @@ const Stopped* Call::stopped(Error status) const {
 std::string Call::describe_stopped(Error status) const {
   const Stopped* const node = stopped(status);
   return node ? describe(environment_.model(), *node, environment_.of_machines) : std::string();
+}
+
+std::optional<Stopped> Call::stopped_by_fault(membership::NodeIndex node, Phase phase, Error status) const {
+  if (phase == Phase::CreateIPAddressResources) node = membership::kNoNode;   // it is reported for an address
+  const auto met = met_.find({node, phase});
+  if (met == met_.end() || met->second.status != status) return std::nullopt;
+  return Stopped{node == membership::kNoNode ? std::string() : node_name(node), phase, status, met->second};
+}
+
+bool Call::is_asked_for(Error status) const {
+  const Stopped* const last = stopped(status);
+  return last && last->is_asked_for();
+}
+
+std::string Call::hint_at_delays() const {
+  return held_until_ms_.empty() ? "" : " A fault has made a phase slow. \"clusctl fault list\" shows the faults that are left.";
+}
+
+Millis Call::held_back_ms(membership::NodeIndex node) const {
+  const auto held = held_until_ms_.find(node);
+  return held == held_until_ms_.end() ? 0 : std::max<Millis>(held->second - environment_.clock.now(), 0);
 }
 
 // A success is no success while the machine has yet to hear that the callback threw.

@@ -7,6 +7,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/guid.hpp"
@@ -15,6 +16,7 @@
 #include "model/transaction.hpp"
 #include "setup/explain.hpp"
 #include "setup/node_link.hpp"
+#include "setup/phase_faults.hpp"
 #include "store/owner.hpp"
 
 namespace clus::setup {
@@ -48,7 +50,7 @@ using Progress = std::function<void(const ProgressLine&)>;   // may be empty; ma
 
 class Call {
  public:
-  Call(Environment environment, NodeLink& link, Progress progress);
+  Call(Environment environment, NodeLink& link, Progress progress, PhaseFaults stored);
   virtual ~Call() = default;
   Call(const Call&) = delete;
   Call& operator=(const Call&) = delete;
@@ -74,8 +76,19 @@ class Call {
   const Stopped* stopped(Error status) const;
   std::string describe_stopped(Error status) const;
 
+  // Returns the stop that a stored fault has brought about with the last answer to a question, if it has this status.
+  std::optional<Stopped> stopped_by_fault(membership::NodeIndex node, Phase phase, Error status) const;
+  bool is_asked_for(Error status) const;       // the last stop with it was by a stored fault
+
+  // Returns what to add to the cause of a timeout, after a space; empty: no stored fault has taken time.
+  std::string hint_at_delays() const;
+
+  // Returns how long a stored fault still holds back the answer of a node.
+  Millis held_back_ms(membership::NodeIndex node) const;
+
   Environment environment_;
   NodeLink& link_;
+  PhaseFaults faults_;
   std::string attempt_id_;
   std::unique_ptr<store::Owners::Hold> hold_;
 
@@ -83,6 +96,7 @@ class Call {
   void perform(const membership::Effects& effects);
   void drain();
   void report(const membership::Report& report);
+  void note_stop(const membership::Report& line, const std::string& object);
   void tell(const ProgressLine& line);
 
   void effect(const membership::AskNode& ask);
@@ -97,6 +111,8 @@ class Call {
   bool caller_failed_ = false, over_ = false;
   Error status_ = Error::None;
   std::map<Error, Stopped> stopped_;    // the last node of each status
+  std::map<std::pair<membership::NodeIndex, Phase>, faults::Effect> met_;   // outcomes of stored faults, of the last questions
+  std::map<membership::NodeIndex, Millis> held_until_ms_;
 };
 
 // Begins the call and waits on the link until it is over.

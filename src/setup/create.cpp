@@ -28,12 +28,13 @@ model::Plan with_ids(model::Plan plan, const Environment& environment, const std
   return plan;
 }
 
-membership::FormRequest form_request(const model::Plan& plan, const config::Config& config) {
+membership::FormRequest form_request(const model::Plan& plan, const config::Config& config, const PhaseFaults& stored) {
   membership::FormRequest request;
   request.weights.assign(plan.nodes.size(), 1);
   request.addresses = static_cast<std::uint32_t>(plan.addresses.size());
   request.network_name = plan.name_resource != model::NameResource::None;
   request.retries = config.timeouts.retries;
+  request.checked = stored.phases();
   return request;
 }
 
@@ -56,10 +57,10 @@ faults::Simulation with_present_names(faults::Simulation simulation, const model
 
 }  // namespace
 
-CreateCall::CreateCall(const Environment& environment, NodeLink& link, model::Plan plan, Progress progress)
-    : Call(environment, link, std::move(progress)),
+CreateCall::CreateCall(const Environment& environment, NodeLink& link, model::Plan plan, Progress progress, PhaseFaults stored)
+    : Call(environment, link, std::move(progress), std::move(stored)),
       plan_(with_ids(std::move(plan), environment, attempt_id_)),
-      machine_(form_request(plan_, environment.config)) {}
+      machine_(form_request(plan_, environment.config, faults_)) {}
 
 Committed CreateCall::commit(const membership::Commit& commit) {
   const auto model = environment_.model();
@@ -86,13 +87,46 @@ std::optional<Error> CreateCall::known_answer(const membership::AskNode& ask) co
   return Error::NodeAlreadyMember;
 }
 
+// The last commit starts the core resources, so the faults of their phases are met before it. The name stands for the group:
+// it comes online last.
+Result<std::vector<faults::Fault>> CreateCall::meet_faults_of_resources() {
+  std::vector<faults::Fault> of_starts;
+  for (const Phase earlier : {Phase::CreateResourceTypes, Phase::CreateGroups})
+    if (faults_.foresee(earlier).has_outcome()) return of_starts;   // the call will not get so far
+  std::vector<std::pair<Phase, std::string>> resources;
+  for (const std::string& id : plan_.address_ids) resources.emplace_back(Phase::CreateIPAddressResources, id);
+  if (plan_.name_resource != model::NameResource::None) {
+    resources.emplace_back(Phase::CreateNetworkName, plan_.name_resource_id);
+    if (!faults_.foresee(Phase::ConfigureClusterAccount).has_outcome())
+      resources.emplace_back(Phase::ClusterGroupOnline, plan_.name_resource_id);
+  }
+  for (const auto& [phase, id] : resources) {
+    const faults::Effect met = faults_.meet_ahead(environment_.model(), phase);
+    if (met.status == Error::None) continue;
+    if (met.fault == 0) return met.status;
+    of_starts.push_back({.number = met.fault, .id = id, .step = faults::Step::Start, .status = met.status});
+  }
+  return of_starts;
+}
+
 Committed CreateCall::complete(const membership::Commit& commit) {
+  const auto first_faults = meet_faults_of_resources();
+  if (!first_faults) return {commit.change, first_faults.error()};
   const faults::Simulation simulation = with_present_names(simulation_of(environment_.config), plan_);
   model::Context context = environment_.model();
   context.simulation = &simulation;
-  auto statuses = model::complete(context, plan_, planned(commit));
+  auto statuses = model::complete(context, plan_, planned(commit), *first_faults);
   if (!statuses) return {commit.change, statuses.error()};
   return {commit.change, Error::None, std::move(*statuses)};
+}
+
+Millis CreateCall::time_to_join(membership::NodeIndex node) {
+  const Phase step = machine_.step_of(node);
+  Millis sum_ms = link_.left_behind(plan_.nodes[node], step) + held_back_ms(node);
+  const auto after = [](Phase each) { return membership::step_after(membership::kCreateSteps, each); };
+  for (auto later = after(step); later; later = after(*later))
+    sum_ms += faults_.foresee(*later, plan_.nodes[node]).delay_ms.value_or(0);
+  return sum_ms;
 }
 
 std::vector<model::PlannedMember> CreateCall::planned(const membership::Commit& commit) {
@@ -100,7 +134,7 @@ std::vector<model::PlannedMember> CreateCall::planned(const membership::Commit& 
   for (const auto& member : commit.members) {
     model::PlannedMember planned{member.node, member.state, 0};
     if (member.state == NodeState::Joining)
-      planned.due_ms = environment_.clock.now() + link_.left_behind(plan_.nodes[member.node], machine_.step_of(member.node));
+      planned.due_ms = environment_.clock.now() + time_to_join(member.node);
     else if (member.state == NodeState::Down)
       planned.due_ms = environment_.clock.now() + environment_.config.timeouts.rejoin_ms;
     members.push_back(planned);
@@ -123,11 +157,13 @@ std::string CreateCall::object_of(const membership::Report& report) const {
 }
 
 std::string CreateCall::why(Error status) const {
-  if (status == Error::ClusterNameExists)
+  const bool is_by_fault = is_asked_for(status);
+  if (is_by_fault && stopped(status)->node.empty()) return describe_stopped(status);
+  if (status == Error::ClusterNameExists && !is_by_fault)
     return "A cluster named " + plan_.name + " is there already, or is being created. Choose another name, or destroy that cluster.";
-  if (status == Error::Timeout)
+  if (status == Error::Timeout && !is_by_fault)
     return "No majority of the " + std::to_string(plan_.nodes.size()) + " nodes has joined in time. timeouts.create_ms allows " +
-           std::to_string(environment_.config.timeouts.create_ms) + " ms.";
+           std::to_string(environment_.config.timeouts.create_ms) + " ms." + hint_at_delays();
   const std::string node = describe_stopped(status);
   return !node.empty() && plan_.nodes.size() > 1 ? node + " The other nodes are no majority." : node;
 }
@@ -158,22 +194,31 @@ Status carry_out(CreateCall& call, WaitingLink& link, model::Attempt& attempt) {
 }
 
 // Makes the commits of a call as one. Nobody sees its attempt then, so that needs no owner. Returns false when nothing was
-// tried, because the index of addresses has to be made first.
+// tried, because the index of addresses has to be made first, or because there are faults: their uses outlast a
+// create that fails.
 Result<bool> create_at_once(const Environment& environment, const model::Plan& plan, model::Attempt& attempt) {
   const auto unseen = store::make_memory_owners();
   bool tried = false;
   const Status made = model::run(environment.model(), {std::string(model::keys::kSeq)}, [&](model::Transaction& tx) -> Status {
-    tried = tx.has_address_index();
+    tried = tx.has_address_index() && PhaseFaults::has_none_for_create(tx, plan.name);
     if (!tried) return {};
     const Environment inside{environment.store, *unseen, environment.random, environment.clock, environment.config,
                              environment.simulation, &tx, environment.of_machines};
     const auto link = make_embedded_link(inside);
     CreateCall call(inside, *link, plan, {});
     return carry_out(call, *link, attempt);
-  });
+  }, {{model::keys::faults_of_create(plan.name)}, {}});
   if (made.error() == Error::OutcomeUnknown) (void)model::undo_create(environment.model(), attempt.id, attempt.cluster_id);
   if (!made) return made.error();
   return tried;
+}
+
+Status create_in_steps(const Environment& environment, WaitingLink& link, model::Plan plan, const Progress& progress,
+                       model::Attempt& attempt) {
+  auto stored = PhaseFaults::read(environment.model(), faults::kCreate, plan.name);
+  if (!stored) return stored.error();
+  CreateCall call(environment, link, std::move(plan), progress, std::move(*stored));
+  return carry_out(call, link, attempt);
 }
 
 }  // namespace
@@ -189,10 +234,9 @@ Result<std::string> create_cluster(const Environment& environment, WaitingLink& 
   model::Attempt attempt;
   try {
     const auto at_once = !progress && is_small && link.answers_at_once(plan->nodes) ? create_at_once(environment, *plan, attempt) : false;
-    if (!at_once) return at_once.error();
-    if (!*at_once) {
-      CreateCall call(environment, link, std::move(*plan), progress);
-      if (const Status made = carry_out(call, link, attempt); !made) return made.error();
+    const Status made = !at_once || *at_once ? at_once.error() : create_in_steps(environment, link, std::move(*plan), progress, attempt);
+    if (!made) {
+      return made.error();
     }
   } catch (...) {   // memory was short, perhaps after the last commit: nobody will be told of this cluster
     (void)model::undo_create(environment.model(), attempt.id, attempt.cluster_id);

@@ -10,7 +10,7 @@ namespace clus::setup {
 class CreateCall final : public Call {
  public:
   // `plan` comes from validate(); its ids are chosen here.
-  CreateCall(const Environment& environment, NodeLink& link, model::Plan plan, Progress progress);
+  CreateCall(const Environment& environment, NodeLink& link, model::Plan plan, Progress progress, PhaseFaults stored = {});
 
   const model::Plan& plan() const { return plan_; }
 
@@ -30,6 +30,8 @@ class CreateCall final : public Call {
  private:
   std::string why(Error status) const;     // the call fails; empty: a lower layer knows
   membership::Committed complete(const membership::Commit& commit);
+  Result<std::vector<faults::Fault>> meet_faults_of_resources();
+  Millis time_to_join(membership::NodeIndex node);
   std::vector<model::PlannedMember> planned(const membership::Commit& commit);
 
   model::Plan plan_;
@@ -37,7 +39,8 @@ class CreateCall final : public Call {
   membership::Form machine_;
 };
 
-// The whole call on the caller's thread; returns the id of the cluster. A small one that neither reports nor waits is one commit.
+// The whole call on the caller's thread; returns the id of the cluster. A small one that neither reports, waits nor has a stored
+// fault is one commit.
 Result<std::string> create_cluster(const Environment& environment, WaitingLink& link, const CreateRequest& request,
                                    const Progress& progress);
 

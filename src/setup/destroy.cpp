@@ -15,12 +15,12 @@ using membership::Change;
 using membership::Committed;
 
 DestroyCall::DestroyCall(const Environment& environment, NodeLink& link, std::string cluster_id, std::string name,
-                         std::vector<std::string> nodes, Progress progress)
-    : Call(environment, link, std::move(progress)),
+                         std::vector<std::string> nodes, Progress progress, PhaseFaults stored)
+    : Call(environment, link, std::move(progress), std::move(stored)),
       cluster_id_(std::move(cluster_id)),
       name_(std::move(name)),
       nodes_(std::move(nodes)),
-      machine_(static_cast<std::uint32_t>(nodes_.size()), environment.config.timeouts.retries) {}
+      machine_(static_cast<std::uint32_t>(nodes_.size()), environment.config.timeouts.retries, faults_.phases()) {}
 
 Committed DestroyCall::commit(const membership::Commit& commit) {
   const auto model = environment_.model();
@@ -37,8 +37,12 @@ std::string DestroyCall::object_of(const membership::Report& report) const {
 }
 
 void DestroyCall::explain() const {
-  if (const Stopped* const node = destroyed() ? stopped(status()) : nullptr)
-    (void)cause::keep(status(), "Cluster " + name_ + " is destroyed, but node " + node->node + " did not confirm its clean-up. It is free all the same.");
+  if (is_asked_for(status()))
+    (void)cause::keep(status(), "Cluster " + name_ + (destroyed() ? " is destroyed, but not all went well. " : " is not destroyed. ") +
+                                    describe_stopped(status()));
+  else if (const Stopped* const node = destroyed() ? stopped(status()) : nullptr)
+    (void)cause::keep(status(), "Cluster " + name_ + " is destroyed, but node " + node->node + " did not confirm its clean-up. It is free all the same." +
+                                    (status() == Error::Timeout ? hint_at_delays() : ""));
 }
 
 Status destroy_cluster(const Environment& environment, WaitingLink& link, const std::string& cluster_id,
@@ -49,7 +53,9 @@ Status destroy_cluster(const Environment& environment, WaitingLink& link, const 
   if (!view->exists) return Error::RpcServerUnavailable;
   std::vector<std::string> nodes;
   for (const auto& node : view->nodes) nodes.push_back(node.name);
-  DestroyCall call(environment, link, cluster_id, view->name, std::move(nodes), progress);
+  auto stored = PhaseFaults::read(environment.model(), faults::kDestroy, cluster_id);
+  if (!stored) return stored.error();
+  DestroyCall call(environment, link, cluster_id, view->name, std::move(nodes), progress, std::move(*stored));
   run(call, link);
   const std::string status = ": status " + std::to_string(to_win32(call.status()));
   if (!call.destroyed()) log::warning("cluster " + view->name + " was not destroyed" + status);

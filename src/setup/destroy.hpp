@@ -8,11 +8,11 @@ namespace clus::setup {
 class DestroyCall final : public Call {
  public:
   DestroyCall(const Environment& environment, NodeLink& link, std::string cluster_id, std::string name,
-              std::vector<std::string> nodes, Progress progress);
+              std::vector<std::string> nodes, Progress progress, PhaseFaults stored = {});
 
   bool destroyed() const { return machine_.state() == membership::Destroy::State::Done; }   // also when not all went well
 
-  // Tells that it is destroyed, where a node has made the call fail.
+  // Tells that it is destroyed, where a node or a fault has made the call fail.
   void explain() const;
 
  protected:

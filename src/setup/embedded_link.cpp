@@ -20,7 +20,7 @@ class EmbeddedLink final : public WaitingLink {
 
   void ask(const Question& question) override {
     const Behaviour behaviour = scenario_.next(question.node, question.step);
-    deliver(membership::NodeAnswered{question.index, question.ask, behaviour.status}, behaviour.delay_ms);
+    deliver(membership::NodeAnswered{question.index, question.ask, behaviour.status}, question.delay_ms + behaviour.delay_ms);
   }
 
   void arm(const Event& event, Millis delay_ms) override { deliver(event, delay_ms); }

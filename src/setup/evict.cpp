@@ -17,12 +17,12 @@ using membership::Committed;
 }  // namespace
 
 EvictCall::EvictCall(const Environment& environment, NodeLink& link, std::string cluster_id, std::uint32_t number,
-                     std::string node)
-    : Call(environment, link, {}),
+                     std::string node, PhaseFaults stored)
+    : Call(environment, link, {}, std::move(stored)),
       cluster_id_(std::move(cluster_id)),
       node_(std::move(node)),
       number_(number),
-      machine_(environment.config.timeouts.retries) {}
+      machine_(environment.config.timeouts.retries, faults_.phases().contains(Phase::EvictNode)) {}
 
 Committed EvictCall::commit(const membership::Commit& commit) {
   const auto model = environment_.model();
@@ -31,6 +31,16 @@ Committed EvictCall::commit(const membership::Commit& commit) {
     case Change::Release: return {commit.change, model::release_host(model, node_, attempt_id_).error()};
     default: return {commit.change, Error::InternalError};
   }
+}
+
+void EvictCall::explain() const {
+  const bool is_out = is_left_uncleaned();
+  const Error why = is_out ? cleanup_status() : status();
+  const std::string result = "Node " + node_ + (is_out ? " is evicted, but not cleaned up." : " is not evicted.");
+  if (const auto stop = stopped_by_fault(0, is_out ? Phase::CleanupNode : Phase::EvictNode, why))
+    (void)cause::keep(status(), result + " " + describe(environment_.model(), *stop, environment_.of_machines));
+  else if (why == Error::Timeout && !hint_at_delays().empty())
+    (void)cause::keep(status(), result + hint_at_delays());
 }
 
 void EvictCall::leave_uncleaned() {
@@ -43,14 +53,17 @@ Evicted evict_node(const Environment& environment, WaitingLink& link, const std:
   if (const Status recovered = recover(environment); !recovered) return {recovered.error()};
   config::Config config = environment.config;
   config.timeouts.create_ms = std::min(config.timeouts.create_ms, timeout_ms);
-  EvictCall call(environment.with(config), link, cluster_id, number, node);
+  auto stored = PhaseFaults::read(environment.model(), faults::kEvict, cluster_id);
+  if (!stored) return {stored.error()};
+  EvictCall call(environment.with(config), link, cluster_id, number, node, std::move(*stored));
   run(call, link);
   const Evicted evicted{call.status(), call.cleanup_status()};
-  if (evicted.status == Error::EvictWithoutCleanup) call.leave_uncleaned();
+  if (call.is_left_uncleaned()) call.leave_uncleaned();
   if (evicted.status == Error::CantEvictActiveNode)
     (void)cause::keep(evicted.status, "Without node " + node + " the cluster would have no node, or no majority of its votes.");
+  call.explain();
   if (evicted.status == Error::None) log::info("node " + node + " was evicted");
-  else if (evicted.status != Error::EvictWithoutCleanup)
+  else if (!call.is_left_uncleaned())
     log::warning("node " + node + " was not evicted: status " + std::to_string(to_win32(evicted.status)));
   else log::warning("node " + node + " was evicted and not cleaned up: status " + std::to_string(to_win32(evicted.cleanup)));
   return evicted;

@@ -8,9 +8,11 @@ namespace clus::setup {
 class EvictCall final : public Call {
  public:
   EvictCall(const Environment& environment, NodeLink& link, std::string cluster_id, std::uint32_t number,
-            std::string node);
+            std::string node, PhaseFaults stored = {});
 
   Error cleanup_status() const { return machine_.cleanup_status(); }
+  bool is_left_uncleaned() const { return machine_.state() == membership::Evict::State::Evicted; }
+  void explain() const;       // tells of a stored fault that has made it fail
   void leave_uncleaned();     // the node stays taken until somebody cleans it up
 
  protected:

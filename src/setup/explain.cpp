@@ -29,9 +29,17 @@ std::string describe_machine(model::Context context, const Stopped& stopped) {
          ", which this library cannot work with. Update the older one.";
 }
 
+std::string describe_failed_phase(const Stopped& stopped) {
+  const std::string phase = std::to_string(static_cast<std::uint32_t>(stopped.phase));
+  const std::string status = " with status " + std::to_string(to_win32(stopped.status)) + ".";
+  if (stopped.node.empty()) return "Setup phase " + phase + " has failed" + status;
+  return "Node " + stopped.node + " has failed in setup phase " + phase + status;
+}
+
 }  // namespace
 
 std::string describe(model::Context context, const Stopped& stopped, bool is_machine) {
+  if (stopped.is_asked_for()) return describe_failed_phase(stopped) + " " + faults::origin_of(stopped.asked);
   if (std::string told = is_machine ? describe_machine(context, stopped) : std::string(); !told.empty()) return told;
   const std::string node = "Node " + stopped.node;
   if (stopped.status == Error::NodeUnreachable) return "Nobody answers at node " + stopped.node + ".";
@@ -40,14 +48,12 @@ std::string describe(model::Context context, const Stopped& stopped, bool is_mac
     return node + " belongs to " + (cluster.empty() ? "another cluster" : "cluster " + cluster) +
            " already. Evict it there first, or name another node.";
   }
-  return node + " has failed in setup phase " + std::to_string(static_cast<std::uint32_t>(stopped.phase)) +
-         " with status " + std::to_string(to_win32(stopped.status)) + ".";
+  return describe_failed_phase(stopped);
 }
 
 std::string describe_phase(Phase phase, Error status) {
   if (const std::string_view told = cause::kept_for(status); !told.empty()) return std::string(told);
-  return "Setup phase " + std::to_string(static_cast<std::uint32_t>(phase)) + " has failed with status " +
-         std::to_string(to_win32(status)) + ".";
+  return describe_failed_phase({{}, phase, status});
 }
 
 }  // namespace clus::setup

@@ -2,16 +2,20 @@
 // Why a setup call has failed, in words: base/cause.hpp.
 #include <string>
 
+#include "faults/fault.hpp"
 #include "membership/machine.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::setup {
 
-// A node that stopped: where, and with which status.
+// A node that stopped: where, and with which status. By a stored fault the cluster as a whole may stop, too.
 struct Stopped {
-  std::string node;
+  std::string node;  // empty: the cluster
   Phase phase;
   Error status;
+  faults::Effect asked{};  // of the stored fault that has made it stop
+
+  bool is_asked_for() const { return asked.fault != 0; }
 };
 
 // A sentence on it, with the remedy where there is one.

@@ -26,8 +26,9 @@ class MachineLink final : public WaitingLink {
   membership::Event next() override {
     membership::Event event = scenario_->next();
     auto* const answer = std::get_if<membership::NodeAnswered>(&event);
-    if (answer != nullptr && answer->status == Error::None) {
-      const Question& question = asked_.at(answer->node);
+    const auto asked = answer != nullptr && answer->status == Error::None ? asked_.find(answer->node) : asked_.end();
+    if (asked != asked_.end() && asked->second.ask == answer->ask) {  // else it is late, or the call's own
+      const Question& question = asked->second;
       answer->status = machine_answer(context_, question.node, question.step);
       // The copy may not have what happened just before the call.
       if (answer->status == Error::NodeUnreachable && !std::exchange(has_caught_up_, true) && context_.store.catch_up())

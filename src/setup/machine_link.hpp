@@ -1,5 +1,5 @@
 #pragma once
-// The machines of a site as nodes. The caller's scenario comes first. Where that lets a step pass, the machine's alive key answers.
+// The machines of a site as nodes. Stored faults and the caller's scenario come first. Where they let a step pass, the machine's alive key answers.
 #include <memory>
 
 #include "setup/call.hpp"

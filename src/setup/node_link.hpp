@@ -15,6 +15,7 @@ struct Question {
   std::string node;
   Phase step = Phase::ValidateNodeState;
   std::string cluster_id, attempt_id;   // for which the node is asked; it undoes nothing but this
+  Millis delay_ms = 0;                  // a stored fault holds the answer back so much longer
 };
 
 class NodeLink {

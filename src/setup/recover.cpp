@@ -20,6 +20,16 @@ Status end_abandoned(const Environment& environment, const model::Attempt& attem
   return ended.error();
 }
 
+// The clean-up is still that of the evict, so it meets the faults which the former cluster of the node has for one.
+Result<bool> is_clean_up_failed_by_fault(const Environment& environment, const std::string& node) {
+  const auto host = model::find_host(environment.model(), node);
+  if (!host) return host.error();
+  if (!*host) return false;
+  auto stored = PhaseFaults::read(environment.model(), faults::kEvict, (*host)->cluster_id);
+  if (!stored) return stored.error();
+  return stored->meet(environment.model(), Phase::CleanupNode, node).has_outcome();
+}
+
 }  // namespace
 
 Status recover(const Environment& environment) {
@@ -36,6 +46,9 @@ Status free_if_cleaned(const Environment& environment, const std::vector<std::st
   const auto evicted = model::evicted_among(environment.model(), nodes);
   if (!evicted) return evicted.error();
   for (const auto& node : *evicted) {
+    const auto fails = is_clean_up_failed_by_fault(environment, node);
+    if (!fails) return fails.error();
+    if (*fails) continue;
     ScenarioRun scenario(environment.config.scenario);
     if (scenario.next(node, Phase::CleanupNode).status != Error::None) continue;
     if (environment.of_machines && machine_answer(environment.model(), node, Phase::CleanupNode) != Error::None) continue;

@@ -52,7 +52,7 @@ class ScriptedLink final : public WaitingLink {
       answer = found->second.front();
       if (found->second.size() > 1) found->second.erase(found->second.begin());
     }
-    later(membership::NodeAnswered{question.index, question.ask, answer.status}, answer.delay_ms);
+    later(membership::NodeAnswered{question.index, question.ask, answer.status}, question.delay_ms + answer.delay_ms);
   }
 
   void arm(const membership::Event& event, Millis delay_ms) override {

@@ -196,7 +196,8 @@ std::vector<Error> statuses_in(const failover::Group& core) {
 
 }  // namespace
 
-Result<std::vector<Error>> complete(Context context, const Plan& plan, const std::vector<PlannedMember>& members) {
+Result<std::vector<Error>> complete(Context context, const Plan& plan, const std::vector<PlannedMember>& members,
+                                    const std::vector<faults::Fault>& first_faults) {
   const auto numbers = number_members(members);
   std::vector<Error> statuses;
   const Status completed = run(context, {keys::seq(plan.cluster_id)}, [&](Transaction& tx) -> Status {
@@ -231,7 +232,7 @@ Result<std::vector<Error>> complete(Context context, const Plan& plan, const std
       write_holders(tx, planned_holders(plan, plan.given, [&](std::size_t node) { return !numbers.contains(node); }));
     }
     if (!plan.disks.empty()) start_new_group(tx, context, plan.cluster_id, plan.storage_group_id, nodes);
-    statuses = statuses_in(start_new_group(tx, context, plan.cluster_id, plan.core_group_id, std::move(nodes)));
+    statuses = statuses_in(start_new_group(tx, context, plan.cluster_id, plan.core_group_id, std::move(nodes), first_faults));
     set_stage(tx, plan.cluster_id, Stage::Complete);
     tx.erase(keys::attempt(plan.attempt_id));
     return {};

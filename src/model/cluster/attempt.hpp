@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "faults/fault.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/objects/plan.hpp"
 #include "model/state/standing.hpp"
@@ -32,8 +33,10 @@ struct PlannedMember {
 Status form(Context context, const Plan& plan, const std::vector<PlannedMember>& members);
 
 // Brings the resources online, and returns what came of each address, then of the name. `members` as at form(), in their
-// present states. NodeUnreachable: they are machines, and no majority of them has an alive key.
-Result<std::vector<Error>> complete(Context context, const Plan& plan, const std::vector<PlannedMember>& members);
+// present states. NodeUnreachable: they are machines, and no majority of them has an alive key. `first_faults`: of core
+// resources, by their ids, for their first start only.
+Result<std::vector<Error>> complete(Context context, const Plan& plan, const std::vector<PlannedMember>& members,
+                                    const std::vector<faults::Fault>& first_faults = {});
 
 // Everything of the attempt is gone: nodes free, name free, no cluster. None also when there is no such attempt.
 Status undo_create(Context context, const std::string& attempt_id, const std::string& cluster_id);
