@@ -1,5 +1,6 @@
 #include "model/cluster/outage.hpp"
 
+#include "model/cluster/join_faults.hpp"
 #include "model/hosting/settle.hpp"
 #include "model/hosting/voters.hpp"
 #include "model/keys.hpp"
@@ -22,7 +23,7 @@ std::vector<std::uint32_t> settle_nodes(Transaction& tx, const std::string& clus
     if (due == 0 || (due > now_ms && !is_ahead_of(now_ms, row.written_ms))) continue;
     const auto record = tx.read(keys::reg(cluster_id, node_path(number_at(key))));
     const Error why_not = record ? rejoin(record->text("NodeName")) : Error::NodeNotFound;
-    if (why_not != Error::None) set_state(row, NodeState::Down, now_ms + again_ms);
+    if (why_not != Error::None || is_kept_from_joining(tx, cluster_id, record->text("NodeName"))) set_state(row, NodeState::Down, now_ms + again_ms);
     else if (try_to_rise(tx, cluster_id, number_at(key), row)) come.push_back(number_at(key));
     else set_state(row, NodeState::Down, 0);
     tx.write(key, row);
