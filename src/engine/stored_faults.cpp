@@ -4,6 +4,7 @@
 #include "engine/faulty_functions.hpp"
 #include "faults/words.hpp"
 #include "model/names.hpp"
+#include "setup/phases.hpp"
 
 namespace clus::engine {
 namespace {
@@ -44,6 +45,8 @@ Result<std::uint32_t> add_fault(const config::Environment& environment, const st
     fault.name = exported_name(asked.name);
   }
   if (const std::string why = faults::objection_to(fault); !why.empty())
+    return cause::keep(Error::InvalidParameter, why);
+  if (const std::string why = setup::objection_to_phase(fault); !why.empty())
     return cause::keep(Error::InvalidParameter, why);
   return on_target(environment, cluster, !faults::is_of_create(fault), [&](model::Context context, const auto& target) {
     return model::add_fault(context, target, fault);
