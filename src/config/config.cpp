@@ -116,15 +116,21 @@ class Names {
   std::map<std::string, Seen> seen_;
 };
 
+// read_into() puts the file before the place.
+void mention(Scenario& scenario, bool is_of_node, const std::string& name, const JsonCursor& at) {
+  scenario.mentions.push_back({is_of_node, name, std::to_string(at.line()) + ": " + at.path()});
+}
+
 void read_nodes(const JsonCursor& at, Scenario& scenario) {
   Names names;
   at.each_member([&](const std::string& name, const JsonCursor& entry) {
     std::vector<Fault>& faults = scenario.nodes[names.key(name, entry, first_label)];
+    if (first_label(name) != "*") mention(scenario, true, name, entry);
     entry.each_of_one_or_more([&](const JsonCursor& fault) { read_fault(fault, faults); });
   });
 }
 
-void read_resource(const JsonCursor& at, ResourceFault& fault) {
+void read_resource(const JsonCursor& at, ResourceFault& fault, Scenario& scenario) {
   Names nodes;
   at.members({
       {"status", [&](const JsonCursor& value) { fault.status = read_status(value); }},
@@ -132,6 +138,7 @@ void read_resource(const JsonCursor& at, ResourceFault& fault) {
        [&](const JsonCursor& value) {
          value.each_text([&](const std::string& name, const JsonCursor& entry) {
            fault.nodes.insert(nodes.key(name, entry, first_label));
+           mention(scenario, true, name, entry);
          });
        }},
       {"online_ms", [&](const JsonCursor& value) { fault.online_ms = value.number(0, kHour); }},
@@ -145,7 +152,8 @@ void read_resources(const JsonCursor& at, Scenario& scenario) {
   Names names;
   at.each_member([&](const std::string& name, const JsonCursor& entry) {
     const std::string key = names.key(name, entry, [](std::string_view whole) { return whole; });
-    read_resource(entry, scenario.resources[key]);
+    if (name != "*") mention(scenario, false, name, entry);
+    read_resource(entry, scenario.resources[key], scenario);
   });
 }
 
@@ -341,6 +349,7 @@ std::optional<Problem> read_into(const std::string& file, Config& config) {
   if (const auto* fault = std::get_if<JsonFault>(&json)) return problem_of(file, *fault);
   if (const auto fault = read_config(std::get<JsonValue>(json), config)) return problem_of(file, *fault);
 
+  for (Mention& each : config.scenario.mentions) each.place.insert(0, file + ":");
   for (std::string* path : {&config.state_dir, &config.log.file, &config.clusnode.certificate, &config.clusnode.folder})
     if (!path->empty()) *path = absolute_from(folder, *path);
   return std::nullopt;

@@ -36,11 +36,19 @@ struct ResourceFault {
   bool operator==(const ResourceFault&) const = default;
 };
 
+// A name of a node or a resource as the scenario has it written, and where.
+struct Mention {
+  bool is_of_node = false;
+  std::string name;
+  std::string place;                   // "<file>:<line>: <key>", as in a Problem
+};
+
 // Names are folded (base/text.hpp); that of a node is its first label. The entry "*" holds for every node or resource,
 // after the named ones. An entry of the file that makes nothing happen ("unreachable": false) is not in the list.
 struct Scenario {
   std::map<std::string, std::vector<Fault>> nodes;
   std::map<std::string, ResourceFault> resources;
+  std::vector<Mention> mentions{};     // in the order of the file, without the entries "*"
 };
 
 // A virtual disk that all nodes of a cluster see: a Physical Disk resource of every cluster that is made. One of the two says

@@ -60,6 +60,7 @@ class JsonCursor {
   // The value for a message: "a string", but the number 7 and the text "x" themselves.
   std::string described() const;
 
+  const std::string& path() const { return path_; }
   std::size_t line() const { return value_.line; }
   void refuse(std::string what) const;
 

@@ -8,6 +8,7 @@
 #include "model/names.hpp"
 #include "model/state/cluster.hpp"
 #include "setup/recover.hpp"
+#include "setup/scenario_names.hpp"
 
 namespace clus::setup {
 
@@ -91,6 +92,7 @@ Result<std::uint32_t> add_node(const Environment& environment, WaitingLink& link
     throw;
   }
   log::error("node " + *name + " was not added: status " + std::to_string(to_win32(call.status())));
+  note_nodes_asked_for(environment.config.scenario, environment.store, {*name});
   call.explain();
   return call.status();
 }

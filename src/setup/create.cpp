@@ -11,6 +11,7 @@
 #include "setup/embedded_link.hpp"
 #include "setup/recover.hpp"
 #include "setup/scenario.hpp"
+#include "setup/scenario_names.hpp"
 #include "store/memory/memory_owners.hpp"
 
 namespace clus::setup {
@@ -236,6 +237,7 @@ Result<std::string> create_cluster(const Environment& environment, WaitingLink& 
     const auto at_once = !progress && is_small && link.answers_at_once(plan->nodes) ? create_at_once(environment, *plan, attempt) : false;
     const Status made = !at_once || *at_once ? at_once.error() : create_in_steps(environment, link, std::move(*plan), progress, attempt);
     if (!made) {
+      note_nodes_asked_for(environment.config.scenario, environment.store, request.nodes);
       return made.error();
     }
   } catch (...) {   // memory was short, perhaps after the last commit: nobody will be told of this cluster
