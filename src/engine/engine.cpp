@@ -88,7 +88,10 @@ Result<std::shared_ptr<Engine>> Engine::open(const config::Environment& environm
   return std::shared_ptr<Engine>(new Engine(std::move(*config), std::move(*opened)));
 }
 
-Engine::~Engine() { log::close(); }
+Engine::~Engine() {
+  scenario_names_.warn_of_unmatched();
+  log::close();
+}
 
 std::string Engine::own_name() const { return is_on_machine() ? config_.clusnode.machine_name : computer_name(); }
 

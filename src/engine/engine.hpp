@@ -10,6 +10,7 @@
 #include "model/state/cluster.hpp"
 #include "setup/call.hpp"
 #include "setup/scenario.hpp"
+#include "setup/scenario_names.hpp"
 #include "store/open.hpp"
 
 namespace clus::engine {
@@ -26,6 +27,7 @@ class Engine {
   const config::Config& config() const { return config_; }
   model::Context model() { return {*opened_.store, random_, clock_, &simulation_}; }
   const Clock& clock() const { return clock_; }
+  setup::ScenarioNames& scenario_names() { return scenario_names_; }
 
   // For a call that creates a cluster, and for one that changes the nodes of this one.
   setup::Environment setup() { return setup(creates_of_machines()); }
@@ -82,6 +84,7 @@ class Engine {
   SystemClock system_clock_;
   store::Opened opened_;
   const Clock& clock_ = opened_.clock ? *opened_.clock : system_clock_;
+  setup::ScenarioNames scenario_names_{config_.scenario, *opened_.store};
   Mutex mutex_;
   std::map<std::string, std::weak_ptr<model::ViewCache>> views_;
 };
