@@ -6,7 +6,8 @@ add_executable(clusctl
   fault_options.cpp
   fault_store_actions.cpp faults.cpp forming.cpp group_actions.cpp help.cpp node_actions.cpp object_actions.cpp objects.cpp
   outcomes.cpp
-  print.cpp properties.cpp quorum_actions.cpp records.cpp relations.cpp resource_actions.cpp run.cpp show_actions.cpp states.cpp
+  print.cpp properties.cpp quorum_actions.cpp records.cpp relations.cpp resource_actions.cpp run.cpp
+  scenario_warnings.cpp show_actions.cpp states.cpp
   suggest.cpp text.cpp wait.cpp $<IF:$<BOOL:${WIN32}>,process_windows.cpp,process_posix.cpp>)
 target_link_libraries(clusctl PRIVATE tools_views clus_config clus_engine clus_options deps::cli deps::json $<$<BOOL:${WIN32}>:ole32>)
 target_compile_definitions(clusctl PRIVATE CLUSAPI_VERSION_TEXT="${PROJECT_VERSION}")

@@ -3,9 +3,11 @@
 #include <cstdio>
 #include <new>
 
+#include "actions.hpp"
 #include "command_line.hpp"
 #include "failure.hpp"
 #include "help.hpp"
+#include "scenario_warnings.hpp"
 #include "text.hpp"
 
 namespace clusctl {
@@ -20,7 +22,10 @@ int perform(const CommandLine& line) {
     std::fputs(help_text(line.call.command ? line.call.command->words : line.about).c_str(), stdout);
     return kDone;
   }
-  return line.call.command->run(line.call);
+  const auto action = line.call.command->run;
+  if (action == run_command || action == complete || action == completion) return action(line.call);
+  const ScenarioWarnings warnings(ScenarioWarnings::Of::Command);
+  return action(line.call);
 }
 
 int run(const std::vector<std::string>& arguments) {

@@ -3,6 +3,7 @@
 #include "failure.hpp"
 #include "forming.hpp"
 #include "process.hpp"
+#include "scenario_warnings.hpp"
 
 namespace clusctl {
 
@@ -12,6 +13,7 @@ int run_command(const Call& call) {
   if (uses_site())
     throw Failure{kFailed, "CLUSAPI_CONFIG names a site, where a command has no clusters of its own",
                   "Unset it, or name a file with the embedded engine."};
+  const ScenarioWarnings warnings(ScenarioWarnings::Of::Run);
   const std::vector<std::string> nodes = call.nodes("--node");
   if (!nodes.empty()) form_cluster(call.cluster.empty() ? "C1" : call.cluster, nodes, call.texts("--ip"));
   if (const auto interrupted = held_signal()) return *interrupted;

@@ -1,0 +1,66 @@
+#include "scenario_warnings.hpp"
+
+#include <cstdio>
+#include <cstdlib>
+#include <functional>
+#include <string>
+
+#include "base/cause.hpp"
+#include "engine/engine.hpp"
+#include "text.hpp"
+
+namespace clusctl {
+namespace {
+
+// A run tells the commands that it starts which scenario it judges. They would warn of what a later command creates.
+constexpr char kJudgedScenario[] = "CLUSCTL_JUDGED_SCENARIO";
+
+// Returns a short text that stands for the names of the scenario; empty: it has none.
+std::string mark_of_scenario() {
+  clus::config::Problem problem;
+  const auto config = clus::config::load(clus::config::system_environment(), problem);
+  if (!config || config->scenario.mentions.empty()) return {};
+  std::string names;
+  for (const auto& mention : config->scenario.mentions) names += mention.name + '\n';
+  return std::to_string(std::hash<std::string>()(names));
+}
+
+void tell_commands(const std::string& mark) {
+#if defined(_WIN32)
+  _putenv_s(kJudgedScenario, mark.c_str());
+#else
+  setenv(kJudgedScenario, mark.c_str(), 1);
+#endif
+}
+
+}  // namespace
+
+ScenarioWarnings::ScenarioWarnings(Of of) {
+  const std::string mark = mark_of_scenario();
+  if (mark.empty()) return;
+  if (of == Of::Run) {
+    tell_commands(mark);
+    since_ = clus::setup::kEmptyStore;
+    return;
+  }
+  if (const char* const judged = std::getenv(kJudgedScenario); judged && judged == mark) return;
+  const auto engine = clus::engine::Engine::open(clus::config::system_environment());
+  if (engine) since_ = (*engine)->scenario_names().hand_over();
+  clus::cause::forget();  // the command meets the same error, and tells it
+}
+
+ScenarioWarnings::~ScenarioWarnings() {
+  if (since_ == 0) return;
+  try {
+    const auto engine = clus::engine::Engine::open(clus::config::system_environment());
+    if (!engine) return;
+    (void)(*engine)->scenario_names().hand_over();
+    std::fflush(stdout);
+    for (const auto& line :
+         clus::setup::unmatched_names((*engine)->config().scenario, (*engine)->model().store, since_))
+      std::fprintf(stderr, "Warning: %s\n", one_line(line).c_str());
+  } catch (...) {  // a warning does not change the result of the command
+  }
+}
+
+}  // namespace clusctl
