@@ -3,6 +3,7 @@
 #else
 #include <sys/random.h>
 #endif
+#include <atomic>
 #include <cstdlib>
 #include <random>
 
@@ -26,6 +27,27 @@ bool ask_system(std::span<std::uint64_t> numbers) {
 #endif
 }
 
+constexpr int kCounter_bits = 12;
+constexpr std::uint64_t kCounterMask = (1U << kCounter_bits) - 1;
+constexpr std::uint64_t kLongestLead = std::uint64_t{1'000} << kCounter_bits;   // beyond it, the clock has been set back
+
+// Returns the time with a counter behind it, so that the ids of this process ascend (RFC 9562, 6.2, method 1). It takes no
+// lock, which a fork could inherit. The 62 random bits keep apart the ids of processes that count alike.
+std::uint64_t next_stamp(std::uint64_t time) {
+  static std::atomic<std::uint64_t> last{0};
+  std::uint64_t before = last.load(), next = 0;
+  do {
+    next = before >= time && before - time < kLongestLead ? before + 1 : time;
+  } while (!last.compare_exchange_weak(before, next));
+  return next;
+}
+
+// The ids of another source depend on nothing but its numbers and the clock, so that a seed can be played again.
+std::uint64_t stamp_of(const Clock& clock, Random& random) {
+  const std::uint64_t time = static_cast<std::uint64_t>(clock.now()) << kCounter_bits;
+  return dynamic_cast<SystemRandom*>(&random) ? next_stamp(time) : time | (random.next() & kCounterMask);
+}
+
 }  // namespace
 
 std::uint64_t SystemRandom::next() {
@@ -41,7 +63,8 @@ void SystemRandom::fill(std::span<std::uint64_t> numbers) {
 
 std::string make_guid(const Clock& clock, Random& random) {
   constexpr char kHex[] = "0123456789abcdef";
-  const std::uint64_t high = static_cast<std::uint64_t>(clock.now()) << 16 | 0x7000 | (random.next() & 0xFFF);
+  const std::uint64_t stamp = stamp_of(clock, random);
+  const std::uint64_t high = stamp >> kCounter_bits << 16 | 0x7000 | (stamp & kCounterMask);
   const std::uint64_t low = 0x8000000000000000 | random.next() >> 2;   // the variant of the RFC
   std::string text;
   text.reserve(36);

@@ -35,6 +35,28 @@ TEST(Guid, of_a_later_time_stands_behind_the_earlier_ones) {
   }
 }
 
+TEST(Guid, of_the_system_ascends_within_a_millisecond_also_when_its_counter_is_full) {
+  StoppedClock clock;
+  clock.time = 2'000'000'000;
+  SystemRandom random;
+  std::string last;
+  for (int i = 0; i < 5'000; ++i) {
+    const std::string next = make_guid(clock, random);
+    ASSERT_LT(last, next);
+    ASSERT_EQ(next[14], '7');
+    last = next;
+  }
+}
+
+TEST(Guid, of_the_system_follows_a_clock_that_is_set_back) {
+  StoppedClock clock;
+  SystemRandom random;
+  clock.time = 0x0123456789AB;
+  (void)make_guid(clock, random);
+  clock.time = 0x012345670000;
+  EXPECT_EQ(make_guid(clock, random).substr(0, 18), "01234567-0000-7000");
+}
+
 TEST(Guid, differs_from_others_of_the_same_time) {
   const StoppedClock clock;
   SystemRandom random;
