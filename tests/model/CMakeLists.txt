@@ -13,6 +13,7 @@ clus_test(model_tests
           resources/resource_types_test.cpp state/addresses/address_index_test.cpp
           state/addresses/address_resources_test.cpp state/addresses/addresses_test.cpp
           state/cluster_test.cpp state/dependencies/dependency_graph_test.cpp state/dependencies/dependency_test.cpp
+          state/groups/agenda_test.cpp
           state/groups/group_rows_test.cpp state/groups/start_order_test.cpp state/nodes/quorum_test.cpp
           state/objects/common_properties_test.cpp state/objects/key_values_test.cpp state/objects/object_names_test.cpp
           state/objects/status_test.cpp state/resources/requirements_test.cpp state/resources/standard_types_test.cpp

@@ -1,10 +1,9 @@
 #include "model/cluster/outage.hpp"
 
-#include "model/cluster/join_faults.hpp"
+#include "model/cluster/comebacks.hpp"
 #include "model/hosting/settle.hpp"
 #include "model/hosting/voters.hpp"
 #include "model/keys.hpp"
-#include "model/state/groups/clock_steps.hpp"
 #include "model/state/nodes/isolation.hpp"
 #include "model/state/nodes/machines.hpp"
 #include "model/state/nodes/node_rows.hpp"
@@ -14,28 +13,6 @@
 
 namespace clus::model {
 namespace {
-
-// The nodes that have come up.
-std::vector<std::uint32_t> settle_nodes(Transaction& tx, const std::string& cluster_id, std::int64_t now_ms, std::int64_t again_ms, const Rejoin& rejoin) {
-  std::vector<std::uint32_t> come;
-  for (auto& [key, row] : tx.list(keys::run_nodes(cluster_id))) {
-    const auto due = static_cast<std::int64_t>(row.big(value::kDue));
-    if (due == 0 || (due > now_ms && !is_ahead_of(now_ms, row.written_ms))) continue;
-    const auto record = tx.read(keys::reg(cluster_id, node_path(number_at(key))));
-    const Error why_not = record ? rejoin(record->text("NodeName")) : Error::NodeNotFound;
-    if (why_not != Error::None || is_kept_from_joining(tx, cluster_id, record->text("NodeName"))) set_state(row, NodeState::Down, now_ms + again_ms);
-    else if (try_to_rise(tx, cluster_id, number_at(key), row)) come.push_back(number_at(key));
-    else set_state(row, NodeState::Down, 0);
-    tx.write(key, row);
-  }
-  return come;
-}
-
-bool is_witness_due(Transaction& tx, const std::string& cluster_id, std::int64_t now_ms) {
-  const auto row = tx.read(keys::run_quorum(cluster_id));
-  const auto due = row ? static_cast<std::int64_t>(row->big(value::kDue)) : 0;
-  return due != 0 && (due <= now_ms || is_ahead_of(now_ms, row->written_ms));
-}
 
 // Gives rows of nodes another state, with and without quorum.
 Status set_states(Transaction& tx, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers, bool up) {
@@ -56,14 +33,8 @@ Status set_states(Transaction& tx, const std::string& cluster_id, const std::vec
 }  // namespace
 
 Status settle(Context context, const std::string& cluster_id, std::int64_t again_ms, const Rejoin& rejoin) {
-  context.only_looks = true;
-  const Status nodes = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
-    if (!standing_cluster(tx, cluster_id)) return {};
-    const auto come = settle_nodes(tx, cluster_id, context.clock.now(), again_ms, rejoin);
-    if (!come.empty() || is_witness_due(tx, cluster_id, context.clock.now())) nodes_are_up(tx, context, cluster_id, come);
-    return {};
-  });
-  return nodes ? settle_groups(context, cluster_id) : nodes;
+  Comebacks comebacks(context, cluster_id, again_ms, rejoin);
+  return settle_groups(context, cluster_id, [&](Transaction& tx, Millis until_ms) { return comebacks.apply_first(tx, until_ms); });
 }
 
 namespace {

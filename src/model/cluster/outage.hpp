@@ -11,8 +11,9 @@ namespace clus::model {
 // What happens when a member that is down or late tries to join by itself: None, or why it cannot. Pure.
 using Rejoin = std::function<Error(const std::string& node)>;
 
-// Applies every transition that is due: members whose time has come are up, or wait for `again_ms` more; then what groups and
-// resources do at their times.
+// Applies every transition that is due, each as of its time and in their order. Members whose time has come are up, or try again
+// as their create has said, or else every `again_ms`. A witness that is missing for the quorum is tried.
+// Groups and resources go on.
 Status settle(Context context, const std::string& cluster_id, std::int64_t again_ms, const Rejoin& rejoin);
 
 // The nodes are down until they are brought up, all in one moment: what ran there runs elsewhere, unless they take the quorum

@@ -1,5 +1,6 @@
 #include "model/hosting/settle.hpp"
 
+#include <algorithm>
 #include <new>
 
 #include "model/keys.hpp"
@@ -14,20 +15,24 @@ constexpr int kMomentsRelived = 1'000;      // of a past that nobody has seen; a
 }  // namespace
 
 // Whatever a power failure undoes of it is due again.
-Status settle_groups(Context context, const std::string& cluster_id) {
+Status settle_groups(Context context, const std::string& cluster_id, const OtherChanges& others) {
   context.only_looks = true;
+  const Millis began_ms =
+      context.clock.now();  // others that recur faster than they are applied must not hold the caller
   int moments = 0;
   for (bool more = true; more; ++moments) {
     const Status done = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+      const Millis now_ms = context.clock.now();
+      const Agenda::Next next = Agenda(tx, cluster_id).next(now_ms);
+      const bool relives = next.work == Agenda::Work::Due && moments < kMomentsRelived;
+      more = others && others(tx, relives ? next.at_ms : std::min(began_ms, now_ms));
+      if (more || next.work == Agenda::Work::None || !standing_cluster(tx, cluster_id)) return {};
       tx.leave_durability_to_later();
-      more = false;
-      const Agenda::Work work = Agenda(tx, cluster_id).work(context.clock.now());
-      if (work == Agenda::Work::None || !standing_cluster(tx, cluster_id)) return {};
       Hosting hosting(tx, context, cluster_id);
-      if (work == Agenda::Work::ClockSetBack)
+      if (next.work == Agenda::Work::ClockSetBack)
         more = hosting.follow_clock(kGroupsAtOnce);
       else
-        more = moments < kMomentsRelived ? hosting.advance_first(kGroupsAtOnce) : hosting.advance_all(kGroupsAtOnce);
+        more = relives ? hosting.advance_first(kGroupsAtOnce) : hosting.advance_all(kGroupsAtOnce);
       return {};
     });
     if (!done) return done;

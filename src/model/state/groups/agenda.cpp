@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "base/text.hpp"
 #include "failover/group.hpp"
 #include "model/keys.hpp"
+#include "model/names.hpp"
 #include "model/state/groups/clock_steps.hpp"
 #include "model/state/objects/objects.hpp"
 #include "store/store.hpp"
@@ -12,6 +14,17 @@ namespace clus::model {
 namespace {
 
 constexpr std::uint32_t kHighestPriority = 9'999;
+constexpr std::size_t kLongestName = 3 * kMaxObjectName;  // bytes; only the registry lets a group have a longer one
+
+// Returns what orders groups of one priority: the core group comes first, and the others follow by name. All versions
+// find the parts of an entry by its last two slashes, so this has none. Its last byte puts "web" before "web 2".
+std::string rank_among_equals(const Record& group) {
+  if (group.number("GroupType") == kGroupTypeCore) return "0";
+  std::string name = fold_case(group.text("Name"));
+  if (name.size() > kLongestName) name.clear();
+  std::replace(name.begin(), name.end(), '/', '\x02');
+  return '1' + name + '\x01';
+}
 
 }  // namespace
 
@@ -29,11 +42,11 @@ bool Agenda::is_ahead_of(std::int64_t now_ms, const std::string& entry) const {
   return record && model::is_ahead_of(now_ms, record->written_ms);
 }
 
-Agenda::Work Agenda::work(std::int64_t now_ms) const {
+Agenda::Next Agenda::next(std::int64_t now_ms) const {
   const auto entries = first(1);
-  if (entries.empty()) return Work::None;
-  if (keys::agenda_time(entries.front()) <= now_ms) return Work::Due;
-  return is_ahead_of(now_ms, entries.front()) ? Work::ClockSetBack : Work::None;
+  if (entries.empty()) return {};
+  if (const std::int64_t at_ms = keys::agenda_time(entries.front()); at_ms <= now_ms) return {Work::Due, at_ms};
+  return {is_ahead_of(now_ms, entries.front()) ? Work::ClockSetBack : Work::None};
 }
 
 std::vector<std::string> Agenda::take_ahead_of(std::int64_t now_ms, std::size_t limit) {
@@ -51,6 +64,7 @@ void Agenda::put(Record& row, const std::string& group_id, std::int64_t due_ms) 
     const std::uint32_t priority = key ? key->number("Priority", failover::kDefaultPriority) : 0;
     const std::uint32_t rank = kHighestPriority - std::min(priority, kHighestPriority);
     entry = keys::agenda_entry(cluster_id_, due_ms, rank, group_id);
+    if (key) entry.insert(entry.rfind('/'), rank_among_equals(*key));
   }
   const std::string before = row.text(value::kAgenda);
   if (entry == before) return;

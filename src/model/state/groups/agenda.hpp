@@ -1,6 +1,6 @@
 #pragma once
 // The agenda of a cluster: which group is to be looked at, and when. A group stands there once at most, and its run-time
-// row says where. Groups that are due at the same time come by their priority.
+// row says where. Groups that are due at the same time come by their priority, then the core group, then by name.
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -17,8 +17,12 @@ class Agenda {
   std::vector<std::string> due_by(std::int64_t time_ms, std::size_t limit) const;
 
   enum class Work { None, Due, ClockSetBack };
-  // By what comes first. ClockSetBack: it is not due, but was written later than now.
-  Work work(std::int64_t now_ms) const;
+  struct Next {
+    Work work = Work::None;
+    std::int64_t at_ms = 0;  // of what is Due
+  };
+  // Tells of the first entry. ClockSetBack: it is not due, but was written later than now.
+  Next next(std::int64_t now_ms) const;
   // The first entries, those of them that were written later than now. They count as written now.
   std::vector<std::string> take_ahead_of(std::int64_t now_ms, std::size_t limit);
 

@@ -85,6 +85,15 @@ std::size_t addresses_before(const Plan& plan, std::size_t address) {
   return before;
 }
 
+// The store lists objects by their ids. So it lists those of a create in the same order every time.
+void give_ascending_ids(const std::vector<std::string*>& ids, const Clock& clock, Random& source) {
+  DrawnRandom random(source);
+  std::vector<std::string> made(ids.size());
+  for (std::string& id : made) id = make_guid(clock, random);
+  std::sort(made.begin(), made.end());
+  for (std::size_t i = 0; i < ids.size(); ++i) *ids[i] = std::move(made[i]);
+}
+
 }  // namespace
 
 std::string address_resource_name(const Plan& plan, std::size_t address) {
@@ -100,28 +109,25 @@ std::vector<std::string> former_address_resource_names(const Plan& plan, std::si
 }
 
 void complete_plan(Plan& plan, const Clock& clock, Random& source) {
-  DrawnRandom random(source);
-  plan.cluster_id = make_guid(clock, random);
-  plan.attempt_id = make_guid(clock, random);
-  plan.core_group_id = make_guid(clock, random);
-  plan.storage_group_id = make_guid(clock, random);
-  plan.name_resource_id = make_guid(clock, random);
-  for (PlannedDisk& disk : plan.disks) disk.resource_id = make_guid(clock, random);
   for (const Address& address : plan.addresses) {
-    plan.address_ids.push_back(make_guid(clock, random));
     const auto known = std::find_if(plan.networks.begin(), plan.networks.end(), [&](const Plan::Network& network) {
       return network.address == address.network && network.prefix == address.prefix;
     });
     if (known != plan.networks.end()) known->dhcp = known->dhcp || address.dhcp;
-    else plan.networks.push_back({make_guid(clock, random), address.network, address.prefix, address.v6, address.dhcp});
+    else plan.networks.push_back({{}, address.network, address.prefix, address.v6, address.dhcp});
   }
-  if (plan.name_resource == NameResource::DistributedNetworkName) {     // it has the addresses of the nodes
-    plan.addresses.clear();
-    plan.address_ids.clear();
-  }
-  if (plan.networks.empty()) plan.networks.push_back({make_guid(clock, random), kDefaultNetwork, kDefaultPrefix, false});
-  for (std::size_t i = 0; i < plan.nodes.size() * plan.networks.size(); ++i)
-    plan.interface_ids.push_back(make_guid(clock, random));
+  if (plan.name_resource == NameResource::DistributedNetworkName) plan.addresses.clear();     // it has the addresses of the nodes
+  if (plan.networks.empty()) plan.networks.push_back({{}, kDefaultNetwork, kDefaultPrefix, false});
+  plan.address_ids.resize(plan.addresses.size());
+  plan.interface_ids.resize(plan.nodes.size() * plan.networks.size());
+
+  std::vector<std::string*> ids{&plan.cluster_id, &plan.attempt_id, &plan.core_group_id, &plan.storage_group_id};
+  for (std::string& id : plan.address_ids) ids.push_back(&id);
+  ids.push_back(&plan.name_resource_id);
+  for (PlannedDisk& disk : plan.disks) ids.push_back(&disk.resource_id);
+  for (Plan::Network& network : plan.networks) ids.push_back(&network.id);
+  for (std::string& id : plan.interface_ids) ids.push_back(&id);
+  give_ascending_ids(ids, clock, source);
 }
 
 void write_node(Transaction& tx, const std::string& cluster_id, const NodeRow& node) {
