@@ -24,6 +24,9 @@ std::vector<std::string> both_scopes(const std::string& cluster_id) {
   return {std::string(keys::kSeq), keys::seq(cluster_id)};
 }
 
+// A setup call has looked at the cluster when it began. What has become due since happens among the nodes that there were.
+void settle_before_change(Context context, const std::string& cluster_id) { (void)settle_groups(context, cluster_id); }
+
 // One on every network, with the adapter that the other nodes have there. Where nobody has one the next free adapter serves.
 // Returns their addresses.
 std::vector<std::string> add_interfaces(Transaction& tx, const Context& context, const std::string& cluster_id, const NodeRow& node) {
@@ -145,6 +148,7 @@ Result<std::uint32_t> add_member(Context context, const std::string& cluster_id,
 }
 
 Status member_up(Context context, const std::string& cluster_id, const std::string& attempt_id, std::uint32_t number) {
+  settle_before_change(context, cluster_id);
   const Status up = run(context, both_scopes(cluster_id), [&](Transaction& tx) -> Status {
     auto row = tx.read(keys::run_node(cluster_id, number));
     if (!row || !tx.read(keys::attempt(attempt_id))) return Error::JoinAborted;    // evicted, or the cluster destroyed
@@ -158,6 +162,7 @@ Status member_up(Context context, const std::string& cluster_id, const std::stri
 }
 
 Status undo_add(Context context, const std::string& cluster_id, const std::string& attempt_id) {
+  settle_before_change(context, cluster_id);
   return run(context, both_scopes(cluster_id), [&](Transaction& tx) -> Status {
     undo_add(tx, context, cluster_id, attempt_id);
     return {};
@@ -170,6 +175,7 @@ namespace {
 
 Status remove(Context context, const std::string& cluster_id, std::uint32_t number, bool in_any_case, const std::string& attempt_id,
               const std::string& meant) {
+  settle_before_change(context, cluster_id);
   const Status removed = run(context, both_scopes(cluster_id), [&](Transaction& tx) -> Status {
     const auto cluster = in_any_case ? standing_cluster(tx, cluster_id) : complete_cluster(tx, cluster_id);
     if (!cluster) return cluster.error();
