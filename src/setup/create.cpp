@@ -133,7 +133,7 @@ Millis CreateCall::time_to_join(membership::NodeIndex node) {
 std::vector<model::PlannedMember> CreateCall::planned(const membership::Commit& commit) {
   std::vector<model::PlannedMember> members;
   for (const auto& member : commit.members) {
-    model::PlannedMember planned{member.node, member.state, 0};
+    model::PlannedMember planned{member.node, member.state, 0, environment_.config.timeouts.rejoin_ms};
     if (member.state == NodeState::Joining)
       planned.due_ms = environment_.clock.now() + time_to_join(member.node);
     else if (member.state == NodeState::Down)

@@ -4,6 +4,7 @@
 
 #include "base/cause.hpp"
 #include "membership/quorum.hpp"
+#include "model/cluster/comebacks.hpp"
 #include "model/hosting/first_start.hpp"
 #include "model/keys.hpp"
 #include "model/state/addresses/addresses.hpp"
@@ -213,7 +214,9 @@ Result<std::vector<Error>> complete(Context context, const Plan& plan, const std
       const bool has_changed = state_of(row->second) != member.state;
       if (has_changed) set_state(row->second, member.state, member.due_ms);
       if (plan.of_machines) go_by_machine(tx, plan.nodes[member.node], row->second);
-      if (has_changed || plan.of_machines) tx.write(row->first, row->second);
+      const bool tries_again = member.state != NodeState::Up && member.again_ms != 0;
+      if (tries_again) put_rejoin_interval(row->second, member.again_ms);
+      if (has_changed || tries_again || plan.of_machines) tx.write(row->first, row->second);
       nodes.push_back({number, plan.nodes[member.node], state_of(row->second) == NodeState::Up});
       if (nodes.back().up && up++ == 0) owner = number;
     }

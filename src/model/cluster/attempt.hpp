@@ -29,6 +29,7 @@ struct PlannedMember {
   std::size_t node = 0;
   NodeState state = NodeState::Up;
   std::int64_t due_ms = 0;
+  std::int64_t again_ms = 0;     // between the tries that follow the one at `due_ms`
 };
 Status form(Context context, const Plan& plan, const std::vector<PlannedMember>& members);
 
