@@ -1,12 +1,12 @@
 clus_test(model_tests
-  SOURCES cluster/attempt_test.cpp cluster/members_test.cpp
+  SOURCES cluster/attempt_test.cpp cluster/comebacks_test.cpp cluster/members_test.cpp
           faults/faults_test.cpp groups/affinity_test.cpp groups/group_dependencies_test.cpp
           groups/group_sets_test.cpp groups/owners_test.cpp hosting/clock_steps_test.cpp hosting/effects_test.cpp
           hosting/journal_test.cpp
           hosting/network_changes_test.cpp
           hosting/overtaken_orders_test.cpp
           hosting/prospects_test.cpp
-          hosting/reports_test.cpp hosting/runners/simulated_test.cpp
+          hosting/reports_test.cpp hosting/same_commands_test.cpp hosting/runners/simulated_test.cpp
           keys_test.cpp names_test.cpp properties/present_values_test.cpp properties/property_list_test.cpp
           record_test.cpp registry/batch_test.cpp registry/follow_test.cpp registry/key_reader_test.cpp
           registry/numbered_rows_test.cpp registry/registry_test.cpp resources/dependencies_test.cpp
