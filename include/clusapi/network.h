@@ -133,13 +133,15 @@ typedef BOOL(WINAPI *PCLUSAPI_CLOSE_CLUSTER_NET_INTERFACE)(HNETINTERFACE hNetInt
 HCLUSTER WINAPI GetClusterFromNetInterface(HNETINTERFACE hNetInterface);
 typedef HCLUSTER(WINAPI *PCLUSAPI_GET_CLUSTER_FROM_NET_INTERFACE)(HNETINTERFACE hNetInterface);
 
-/* State of a network: ClusterNetworkUp while one of its interfaces is, else Unavailable; or ClusterNetworkStateUnknown
+/* State of a network: ClusterNetworkUp; Partitioned: an interface is up, another unreachable; Down: none is up, and one is
+ * failed or unreachable; Unavailable: all its nodes are down; or ClusterNetworkStateUnknown
  * (-1); GetLastError: ERROR_CLUSTER_NETWORK_NOT_FOUND, ERROR_INVALID_HANDLE, RPC_S_SERVER_UNAVAILABLE.
  * Source: Microsoft Learn, "GetClusterNetworkState function". */
 CLUSTER_NETWORK_STATE WINAPI GetClusterNetworkState(HNETWORK hNetwork);
 typedef CLUSTER_NETWORK_STATE(WINAPI *PCLUSAPI_GET_CLUSTER_NETWORK_STATE)(HNETWORK hNetwork);
 
-/* State of an interface: ClusterNetInterfaceUp while its node is up, else Unavailable; or
+/* State of an interface: ClusterNetInterfaceUnavailable while its node is not up; else Failed by a fault of its own,
+ * Unreachable by one of its network, or Up; or
  * ClusterNetInterfaceStateUnknown (-1); GetLastError: ERROR_CLUSTER_NETINTERFACE_NOT_FOUND, ERROR_INVALID_HANDLE,
  * RPC_S_SERVER_UNAVAILABLE.
  * Source: Microsoft Learn, "GetClusterNetInterfaceState function". */

@@ -53,9 +53,9 @@ std::string objection_to_link(const Fault& fault) {
   if (fault.hangs) return is_down + "It cannot hang.";
   if (fault.delay_ms) return is_down + "It has no delay.";
   if (fault.times != kAlways) return is_down + "That is not counted.";
-  if (fault.nodes.empty()) return {};
-  return fault.kind == Kind::Network ? "A network is down on all nodes. For one node, take its interface down."
-                                     : "An interface belongs to one node, so its fault names none.";
+  return fault.kind == Kind::Interface && !fault.nodes.empty()
+             ? "An interface belongs to one node, so its fault names none."
+             : "";
 }
 
 std::string objection_to_effect(const Fault& fault) {

@@ -69,7 +69,6 @@ TEST(FaultWords, senseless_faults_are_told_why) {
       {{.kind = Kind::Network, .name = "W", .step = Step::Start}, "a network has none"},
       {{.kind = Kind::Network, .name = "W", .status = kBroken}, "no error code"},
       {{.kind = Kind::Network, .name = "W", .hangs = true}, "cannot hang"},
-      {{.kind = Kind::Network, .name = "W", .nodes = {"N1"}}, "take its interface down"},
       {{.kind = Kind::Interface, .name = "I", .delay_ms = 0}, "no delay"},
       {{.kind = Kind::Interface, .name = "I", .times = 1}, "not counted"},
       {{.kind = Kind::Interface, .name = "I", .nodes = {"N1"}}, "belongs to one node"},
