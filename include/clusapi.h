@@ -35,6 +35,7 @@
 #include "clusapi/notify.h"
 #include "clusapi/registry.h"
 #include "clusapi/cause.h"
+#include "clusapi/outcome.h"
 
 #include "clusapi/names.h"
 #include "clusapi/properties.h"

@@ -62,6 +62,21 @@ clusctl_tests(commands_test.sh
     pages_are_those_of_the_program
     bash_completes_words)
 
+clusctl_tests(wait_test.sh
+  CASES
+    wait_names_the_resource_that_has_failed
+    wait_for_what_cannot_come_ends
+    wait_outlasts_a_restart_and_a_failover
+    wait_that_runs_out_says_for_what
+    wait_tells_of_a_move_that_is_given_up)
+
+clusctl_tests(scenario_test.sh
+  CASES
+    wrong_names_of_a_scenario_are_told
+    node_that_a_scenario_refuses_has_matched
+  NATIVE_CASES
+    resource_that_comes_and_goes_in_a_run_has_matched)
+
 clusctl_tests(faults_test.sh
   CASES
     faults_of_every_kind_are_added_listed_and_cleared
