@@ -42,10 +42,10 @@ std::uint64_t next_stamp(std::uint64_t time) {
   return next;
 }
 
-// The ids of another source depend on nothing but its numbers and the clock, so that a seed can be played again.
+// The ids of a seeded source depend on nothing but its numbers and the clock, so that a seed can be played again.
 std::uint64_t stamp_of(const Clock& clock, Random& random) {
   const std::uint64_t time = static_cast<std::uint64_t>(clock.now()) << kCounter_bits;
-  return dynamic_cast<SystemRandom*>(&random) ? next_stamp(time) : time | (random.next() & kCounterMask);
+  return random.can_be_replayed() ? time | (random.next() & kCounterMask) : next_stamp(time);
 }
 
 }  // namespace

@@ -18,6 +18,7 @@ class Random {
   virtual void fill(std::span<std::uint64_t> numbers) {
     for (std::uint64_t& number : numbers) number = next();
   }
+  virtual bool can_be_replayed() const { return true; }
 };
 
 // Drawn from std::random_device; may be used from several threads.
@@ -25,6 +26,7 @@ class SystemRandom final : public Random {
  public:
   std::uint64_t next() override;
   void fill(std::span<std::uint64_t> numbers) override;
+  bool can_be_replayed() const override { return false; }
 };
 
 // Draws many numbers at once from another source, which takes a fraction of the time. It must not outlive a function call: a

@@ -9,6 +9,7 @@
 //   addresses/<block>                   all of 256 neighbouring IP addresses are taken
 //   addresses/<block>/<cluster>         who in the cluster has which of them
 //   attempts/<attempt>                  a setup call under way, by the id its owner holds
+//   asked/<NODE>                        a node of a scenario in a create or add that failed; erased at once, for the history
 //   faults/last                         the number of the last fault that was added
 //   faults/create/<NAME>                faults that a create of this name meets
 //   turns/<number>                      on several machines: a transaction that others let go first, see Turn
@@ -31,7 +32,8 @@
 //   c/<cluster>/run/resource/<id>
 //   c/<cluster>/run/quorum              whether the nodes that are up are the cluster; the witness and its vote
 //   c/<cluster>/faults                  the faults that were asked for
-//   c/<cluster>/due/<time>/<rank>/<group>   the agenda: groups to be looked at from that time on, urgent ones first
+//   c/<cluster>/due/<time>/<rank>/<group>   the agenda: groups to be looked at from that time on, in the order of
+//                                       state/groups/agenda.hpp
 //
 // NAME and NODE are folded first labels. In the registry the record of a key stands at its parent's path, 0x01, and its
 // own name, all folded: the subkeys of a key are neighbours, whatever lies below them. A value stands likewise at its key's
@@ -52,6 +54,7 @@ inline constexpr std::string_view kNames = "names/";
 inline constexpr std::string_view kHosts = "hosts/";
 inline constexpr std::string_view kClusters = "clusters/";
 inline constexpr std::string_view kAttempts = "attempts/";
+inline constexpr std::string_view kAskedNodes = "asked/";
 inline constexpr std::string_view kLastFault = "faults/last";
 inline constexpr std::string_view kTurns = "turns/";
 

@@ -20,7 +20,6 @@
 namespace clus::setup {
 namespace {
 
-constexpr std::string_view kAskedNodes = "asked/";  // such rows are erased at once: only the history keeps them
 constexpr std::int64_t kWaitForHistory_ms = 250;
 
 // The names that rows of the store have shown.
@@ -37,7 +36,7 @@ class SeenNames {
 
   // Takes the row of a node, or of a resource whose cluster it has seen. It passes over all others.
   void see(const store::Kv& row) {
-    if (row.key.starts_with(model::keys::kHosts) || row.key.starts_with(kAskedNodes)) {
+    if (row.key.starts_with(model::keys::kHosts) || row.key.starts_with(model::keys::kAskedNodes)) {
       if (const auto host = model::decode(row.value)) nodes_.emplace(model::name_key(host->name), host->name);
       return;
     }
@@ -148,7 +147,7 @@ void note_nodes_asked_for(const config::Scenario& scenario, store::Store& store,
   store::Txn write{.durable = false}, erase{.durable = false};
   for (const std::string& node : nodes) {
     if (named.erase(model::name_key(node)) == 0) continue;
-    const std::string key = std::string(kAskedNodes) + model::name_key(node);
+    const std::string key = std::string(model::keys::kAskedNodes) + model::name_key(node);
     write.then.emplace_back(store::Put{key, model::encode(model::Record{std::string(first_label(node)), {}})});
     erase.then.emplace_back(store::Delete{key, ""});
   }
