@@ -46,6 +46,7 @@ struct Failure {
   NodeNumber node = 0;
   std::int64_t at_ms = 0;
   std::string why{};                                // as its runner says
+  std::int64_t restarted_ms = 0;  // by its policy, on that node
   bool operator==(const Failure&) const = default;
 };
 
@@ -53,6 +54,8 @@ struct Move {
   NodeNumber from = 0, to = 0;
   MoveReason reason = MoveReason::Unknown;
   std::int64_t at_ms = 0;
+  std::string culprit{};  // name of the resource whose failure is the reason
+  Error status = Error::None;  // of that failure
   bool operator==(const Move&) const = default;
 };
 
@@ -68,7 +71,12 @@ struct Restarted {
   Error after = Error::None;
   bool operator==(const Restarted&) const = default;
 };
-using Happening = std::variant<Failed, Restarted, Move>;
+struct GaveUp {  // a move
+  NodeNumber owner = 0;
+  bool is_stuck = false;  // or else no node takes the group
+  bool operator==(const GaveUp&) const = default;
+};
+using Happening = std::variant<Failed, Restarted, Move, GaveUp>;
 
 struct Resource {
   // as it is meant

@@ -32,6 +32,17 @@ NodeNumber where_it_wakes(const Group& group, const World& world) {
   return contains(nodes, group.place.target()) ? group.place.target() : nodes.front();
 }
 
+// A stop that fails is a consequence of a move, not its cause.
+const Resource* last_to_fail_on(const Group& group, NodeNumber node) {
+  const Resource* last = nullptr;
+  for (const Resource& each : group.resources) {
+    const Failure& failure = each.last_failure;
+    if (failure.in == Failure::In::Stop || failure.node != node) continue;
+    if (!last || failure.at_ms > last->last_failure.at_ms) last = &each;
+  }
+  return last;
+}
+
 // A witness that runs alone on a paused node does not keep the rest of its group there.
 bool waits_to_start(const Group& group, const World& world) {
   const bool paused = !world.takes_groups(group.place.owner());
@@ -87,6 +98,11 @@ void leave_lost_node(Group& group, const World& world) {
 
 void note_move(Group& group, NodeNumber from, MoveReason reason, const World& world) {
   group.last_move = {from, group.place.owner(), reason, world.now_ms};
+  const bool has_failed = reason == MoveReason::Failover || reason == MoveReason::Return;
+  if (const Resource* const culprit = has_failed ? last_to_fail_on(group, from) : nullptr) {
+    group.last_move.culprit = culprit->name;
+    group.last_move.status = culprit->last_failure.status;
+  }
   group.journal.emplace_back(group.last_move);
 }
 
@@ -121,10 +137,15 @@ bool fail_over(Group& group, const World& world) {
   return true;
 }
 
+void give_up(Group& group) {
+  group.place.give_up();
+  group.journal.emplace_back(GaveUp{group.place.owner(), is_stuck(group)});
+}
+
 void find_target(Group& group, const World& world) {
   const NodeNumber target = group.place.is_drained() ? target_of_drain(group, world) : target_of_move(group, world);
   if (target == 0)
-    group.place.give_up();
+    give_up(group);
   else
     group.place.redirect(target);
 }

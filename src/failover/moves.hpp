@@ -23,6 +23,9 @@ bool turn_back(Group& group, const World& world);
 // FailoverThreshold allows another node. It goes to the next one, and prefers one where it has not failed.
 bool fail_over(Group& group, const World& world);
 
+// The group cannot make its move, and stays.
+void give_up(Group& group);
+
 // The group is on its way to a node that does not take it any more, or to the best: it goes to the best there is, or stays.
 // A drain also asks what a caller's move would ask: see MoveKind.
 void find_target(Group& group, const World& world);

@@ -32,7 +32,7 @@ class Planner {
     Place& place = group_.place;
     if (!world_.is_up(place.owner())) return false;
     const bool may_leave = !is_stuck(group_);
-    if (place.is_moving() && !may_leave) place.give_up();
+    if (place.is_moving() && !may_leave) give_up(group_);
     if (!place.is_moving() && may_leave) running_.wake_at(go_home(group_, world_));
     if (!place.is_moving() && may_leave) leave_for_a_start(group_, world_);
     if (place.is_moving()) find_target(group_, world_);

@@ -267,6 +267,7 @@ void Running::recover(Resource& resource) {
 void Running::try_again(std::size_t i) {
   Resource& resource = group_.resources[i];
   if (resource.is_stuck) return give(i, Task::Terminate);
+  resource.last_failure.restarted_ms = world_.now_ms;
   group_.journal.emplace_back(Restarted{i, group_.place.owner(), resource.status});
   const Tally failures = resource.failures.count > resource.restarts ? Tally{} : resource.failures;
   rest(resource);

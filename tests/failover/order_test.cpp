@@ -79,7 +79,7 @@ TEST_F(Orders, a_group_fails_over_only_after_its_resource_is_terminated) {
   answer(Error::GenFailure);
   EXPECT_EQ(group_.place.owner(), 1U);
   answer();
-  EXPECT_EQ(group_.last_move, (Move{1, 2, MoveReason::Failover, world_.now_ms}));
+  EXPECT_EQ(group_.last_move, (Move{1, 2, MoveReason::Failover, world_.now_ms, "app", Error::GenFailure}));
 }
 
 TEST_F(Orders, a_failed_stop_leaves_the_resource_failed_until_the_next_command) {

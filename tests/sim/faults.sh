@@ -38,7 +38,7 @@ faults_of_reports=(
   'provider stopped first|src/failover/running.cpp|  if (is_relied_on(i)) return false;|'
   'stuck taken for ended|src/failover/group.cpp|resource.order.is_open() \|\| resource.is_stuck;|resource.order.is_open();'
   'handed over before the stop is confirmed|src/failover/planner.cpp|    if (!is_offline(group_)) return false;|'
-  'move of a stuck group not given up|src/failover/planner.cpp|    if (place.is_moving() && !may_leave) place.give_up();|'
+  'move of a stuck group not given up|src/failover/planner.cpp|    if (place.is_moving() && !may_leave) give_up(group_);|'
 )
 case $world in
   setup) faults=("${faults_of_setup[@]}") ;;

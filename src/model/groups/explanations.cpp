@@ -33,7 +33,11 @@ Explanation last_failure_in(const failover::Group& group, Part part, const failo
     if (!last || each.last_failure.at_ms > last->last_failure.at_ms) last = &each;
   }
   if (!last) return {};
-  return {describe_failure(*last, last->last_failure, world), last->last_failure.at_ms};
+  const failover::Failure& failure = last->last_failure;
+  std::string text = describe_failure(*last, failure, world);
+  if (failure.restarted_ms != 0)
+    text += " It was restarted " + std::to_string(failure.restarted_ms - failure.at_ms) + " ms later.";
+  return {std::move(text), failure.at_ms};
 }
 
 }  // namespace

@@ -35,22 +35,10 @@ std::string why_of(const failover::Resource& resource, const Failure& failure) {
          " ms. Raise this property if it needs longer.";
 }
 
-// Returns the resource whose failure was the last one on the node that the group has left; null: none is known.
-const failover::Resource* culprit_of(const failover::Group& group, const failover::Move& move) {
-  const failover::Resource* culprit = nullptr;
-  for (const failover::Resource& each : group.resources) {
-    const Failure& failure = each.last_failure;
-    const bool counts = failure.in != Failure::In::Stop && failure.node == move.from && failure.at_ms <= move.at_ms;
-    if (counts && (!culprit || failure.at_ms > culprit->last_failure.at_ms)) culprit = &each;
-  }
-  return culprit;
-}
-
-std::string reason_of(const failover::Group& group, const failover::Move& move, const failover::World& world) {
-  const failover::Resource* const culprit = culprit_of(group, move);
-  const std::string failed = culprit ? "resource " + in_quotes(culprit->name) + " had failed with error " +
-                                           std::to_string(to_win32(culprit->last_failure.status))
-                                     : "a resource had failed";
+std::string reason_of(const failover::Move& move, const failover::World& world) {
+  std::string failed = move.culprit.empty() ? "a resource had failed"
+                                            : "resource " + in_quotes(move.culprit) + " had failed with error " +
+                                                  std::to_string(to_win32(move.status));
   const std::string from = name_of_node(world, move.from), to = name_of_node(world, move.to);
   switch (move.reason) {
     case MoveReason::Command:
@@ -93,7 +81,7 @@ std::string describe_failure(const failover::Resource& resource, const Failure& 
 }
 
 std::string describe_move(const failover::Group& group, const failover::Move& move, const failover::World& world) {
-  const std::string reason = reason_of(group, move, world);
+  const std::string reason = reason_of(move, world);
   return "Group " + in_quotes(group.name) + " moved from " + name_of_node(world, move.from) + " to " +
          name_of_node(world, move.to) + (reason.empty() ? "" : ", because " + reason) + ".";
 }
@@ -110,6 +98,11 @@ void log_journal(Transaction& tx, const std::string& cluster_id, const failover:
         tx.log_when_done(cluster + "Resource " + in_quotes(group.resources[restart.resource].name) +
                          " is restarted on " + name_of_node(world, restart.node) +
                          ", because it had failed with error " + std::to_string(to_win32(restart.after)) + ".");
+      },
+      [&](const failover::GaveUp& gave_up) {
+        tx.warn_when_done(
+            cluster + "Group " + in_quotes(group.name) + " stays on " + name_of_node(world, gave_up.owner) +
+            (gave_up.is_stuck ? ", because a resource could not be terminated." : ", because no other node takes it."));
       },
       [&](const failover::Move& move) { tx.log_when_done(cluster + describe_move(group, move, world)); }};
   for (const failover::Happening& each : group.journal) std::visit(log, each);

@@ -5,6 +5,7 @@
 #include "../../files.hpp"
 #include "base/log.hpp"
 #include "hosted.hpp"
+#include "model/groups/explanations.hpp"
 
 namespace clus::model::test {
 namespace {
@@ -61,6 +62,25 @@ TEST_F(Journal, has_nothing_of_a_change_that_the_store_refuses) {
   store_.refused = store_.commits + 1;
   EXPECT_EQ(move_group(context_, cluster_, group_, {.node = 2}).error(), Error::DiskFull);
   EXPECT_EQ(logged(), Lines{});
+}
+
+TEST_F(Journal, has_a_move_that_is_given_up) {
+  set_faults({{.id = app_, .step = faults::Step::Stop, .status = Error::GenFailure},
+              {.id = app_, .step = faults::Step::Terminate, .status = Error::GenFailure}});
+  EXPECT_EQ(move_group(context_, cluster_, group_, {.node = 2}).error(), Error::ResourceFailed);
+  EXPECT_EQ(logged().back(), "Group \"Web\" stays on N1, because a resource could not be terminated.");
+}
+
+TEST_F(Journal, leaves_the_culprit_of_the_last_move_and_the_restart_after_the_last_failure) {
+  set_faults({{.id = app_, .step = faults::Step::Start, .nodes = {"N1"}, .status = Error::GenFailure}});
+  for (int i = 0; i < 2; ++i) {
+    ASSERT_TRUE(fail_resource(context_, cluster_, app_, Error::ResourceFailed));
+    pass(10'000);
+  }
+  const auto told = [&](Topic topic) { return explanation_of(context_, cluster_, {.id = group_}, topic)->text; };
+  EXPECT_EQ(told(Topic::LastMove),
+            "Group \"Web\" moved from N1 to N2, because resource \"App\" had failed with error 31.");
+  EXPECT_TRUE(told(Topic::LastFailure).ends_with(" It was restarted 500 ms later."));
 }
 
 TEST_F(Journal, names_the_timeout_that_has_ended_an_order) {

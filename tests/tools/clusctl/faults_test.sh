@@ -222,7 +222,7 @@ stop_that_fails_leaves_the_resource_failed_and_lets_its_group_move() {
   prints 1 fault add --resource App --at stop --times 2
   commands group move Web N2
   app_becomes Online N2
-  commands group offline Web
+  fails "failed to go offline" group offline Web --wait
   app_becomes Failed N2
   does fault list
 }
@@ -234,6 +234,7 @@ terminate_that_fails_keeps_the_group() {
   commands group move Web N2
   app_becomes Failed N1
   fails ERROR_RESOURCE_FAILED group move Web N2
+  fails "could not be terminated" group move Web N2 --wait
   app_becomes Failed N1
   does fault clear --all
   commands group move Web N2

@@ -18,7 +18,8 @@ using State = Place::State;
 constexpr char kMoveKind[] = "MoveKind", kRecalledTo[] = "RecalledTo", kMoveReason[] = "MoveFor";
 constexpr char kMovedFrom[] = "MovedFrom", kMovedFor[] = "MovedFor", kMovedAt[] = "MovedAt";
 constexpr char kFailedIn[] = "FailedIn", kFailedWith[] = "FailedWith", kFailedNode[] = "FailedNode";
-constexpr char kFailedAt[] = "FailedAt", kFailedWhy[] = "FailedWhy";
+constexpr char kFailedAt[] = "FailedAt", kFailedWhy[] = "FailedWhy", kRestartedAt[] = "RestartedAt";
+constexpr char kMovedBy[] = "MovedBy", kMovedWith[] = "MovedWith";
 
 std::vector<NodeNumber> numbers(const std::vector<std::string>& texts) {
   std::vector<NodeNumber> found;
@@ -159,8 +160,12 @@ void read_running(failover::Group& group, const Record& row) {
   group.online_since_ms = time_in(row, value::kOnlineSince);
   const std::int64_t moved_ms = time_in(row, kMovedAt);
   if (moved_ms != 0 && moved_ms >= time_in(row, value::kOwnerSince))  // or else a released library has moved it since
-    group.last_move = {row.number(kMovedFrom), group.place.owner(),
-                       static_cast<failover::MoveReason>(row.number(kMovedFor)), moved_ms};
+    group.last_move = {row.number(kMovedFrom),
+                       group.place.owner(),
+                       static_cast<failover::MoveReason>(row.number(kMovedFor)),
+                       moved_ms,
+                       row.text(kMovedBy),
+                       from_win32(row.number(kMovedWith))};
 }
 
 void write_running(Record& row, const failover::Group& group) {
@@ -170,6 +175,8 @@ void write_running(Record& row, const failover::Group& group) {
   put_number(row, kMovedFrom, group.last_move.from);
   put_number(row, kMovedFor, static_cast<std::uint32_t>(group.last_move.reason));
   put_time(row, kMovedAt, group.last_move.at_ms);
+  put_text(row, kMovedBy, group.last_move.culprit);
+  put_number(row, kMovedWith, to_win32(group.last_move.status));
 }
 
 bool note_state(Record& row, GroupState was, GroupState is, std::int64_t now_ms) {
@@ -193,8 +200,12 @@ void read_running(failover::Resource& resource, const Record& row) {
   resource.failures = tally_in(row);
   resource.restarting = row.number(value::kRestarting) != 0;
   if (const std::uint32_t in = row.number(kFailedIn); in != 0)
-    resource.last_failure = {static_cast<failover::Failure::In>(in), from_win32(row.number(kFailedWith)),
-                             row.number(kFailedNode), time_in(row, kFailedAt), row.text(kFailedWhy)};
+    resource.last_failure = {static_cast<failover::Failure::In>(in),
+                             from_win32(row.number(kFailedWith)),
+                             row.number(kFailedNode),
+                             time_in(row, kFailedAt),
+                             row.text(kFailedWhy),
+                             time_in(row, kRestartedAt)};
 }
 
 void write_running(Record& row, const failover::Resource& resource) {
@@ -211,6 +222,7 @@ void write_running(Record& row, const failover::Resource& resource) {
   put_number(row, kFailedNode, failure.node);
   put_time(row, kFailedAt, failure.at_ms);
   put_text(row, kFailedWhy, failure.why);
+  put_time(row, kRestartedAt, failure.restarted_ms);
 }
 
 }  // namespace clus::model
