@@ -46,7 +46,10 @@ Errand read_order(failover::Resource& resource, const Record& row) {
   const failover::Order order{row.number(kOrderNumber), static_cast<Task>(row.number(kOrderTask)),
                               row.number(kOrderNode), time_in(row, kDeadline)};
   resource.order = {order.number};
-  resource.is_stuck = resource.state == ResourceState::Failed && row.number(kStuck) != 0;
+  const bool has_failed = resource.state == ResourceState::Failed;
+  // If the state is younger than the failure, a released library has started the resource since.
+  resource.is_stuck =
+      has_failed && row.number(kStuck) != 0 && time_in(row, value::kStateSince) <= resource.last_failure.at_ms;
   const bool is_timely = !errand.runner.empty() || resource.due_ms == end_of(order, errand.pledge);
   if (fits_state(order.task, resource.state) && is_timely) {
     resource.order = order;
@@ -54,7 +57,10 @@ Errand read_order(failover::Resource& resource, const Record& row) {
     return errand;
   }
   if (order.is_open() || resource.state != ResourceState::Online) errand.pledge = {};
-  if (!failover::is_pending(resource.state)) return errand;
+  if (!failover::is_pending(resource.state)) {
+    if (!has_failed) resource.due_ms = 0;
+    return errand;
+  }
   const Task task = resource.state == ResourceState::OnlinePending ? Task::Start : Task::Stop;
   resource.order = {order.number + 1, task, 0, std::max<std::int64_t>(resource.due_ms, 1)};
   resource.due_ms = 0;

@@ -137,6 +137,30 @@ TEST_F(Simulated, a_start_of_a_released_library_ends_at_its_time) {
   EXPECT_EQ(app().state, S::Online);
 }
 
+TEST_F(Simulated, a_time_that_a_released_library_leaves_with_an_offline_resource_is_not_due_for_ever) {
+  change([&](Transaction& tx) {
+    Record row = *tx.read(keys::run_resource(cluster_, app_));
+    put_time(row, value::kDue, clock_.now_ms);
+    tx.write(keys::run_resource(cluster_, app_), row);
+    Hosting(tx, context_, cluster_).put_on_agenda(group_);
+  });
+  pass(10);
+  EXPECT_EQ(read_view(context_, cluster_)->next_due_ms, 0);
+}
+
+TEST_F(Simulated, a_resource_that_a_released_library_has_failed_anew_is_not_stuck) {
+  run_app();
+  set_faults({{.id = app_, .step = Step::Terminate, .status = Error::GenFailure}});
+  ASSERT_TRUE(fail_resource(program(), cluster_, app_, Error::GenFailure));
+  ASSERT_TRUE(app().is_stuck);
+  change([&](Transaction& tx) {
+    Record row = *tx.read(keys::run_resource(cluster_, app_));
+    put_time(row, value::kStateSince, clock_.now_ms + 1);
+    tx.write(keys::run_resource(cluster_, app_), row);
+  });
+  EXPECT_FALSE(app().is_stuck);
+}
+
 TEST_F(Simulated, an_order_that_a_released_library_has_replaced_counts_no_more) {
   set_faults({{.id = app_, .step = Step::Start, .times = 1, .status = Error::GenFailure}});
   start();
