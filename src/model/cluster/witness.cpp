@@ -46,18 +46,16 @@ std::string core_group(Transaction& tx, const std::string& cluster_id) {
 }
 
 // It goes on where the core group is.
-void move_to_core_group(Transaction& tx, Hosting& hosting, const std::string& cluster_id, const HostedResource& chosen) {
+Status move_to_core_group(Transaction& tx, Hosting& hosting, const std::string& cluster_id, const HostedResource& chosen) {
   const auto core = hosting.load(core_group(tx, cluster_id));
-  if (!core || core->id == chosen.group.id) return;
-  move_to_group(tx, cluster_id, {chosen.resource().id}, chosen.group.id, core->id);
+  if (!core || core->id == chosen.group.id) return {};
   if (core->place.owner() != chosen.group.place.owner()) {
-    const std::string key = keys::run_resource(cluster_id, chosen.resource().id);
-    Record row = tx.read(key).value_or(Record{});
-    row.set_number(value::kState, static_cast<std::uint32_t>(ResourceState::Offline));
-    tx.write(key, row);
+    if (const Status ended = hosting.withdraw(chosen); !ended) return ended;
   }
+  move_to_group(tx, cluster_id, {chosen.resource().id}, chosen.group.id, core->id);
   hosting.put_on_agenda(chosen.group.id);
   hosting.put_on_agenda(core->id);
+  return {};
 }
 
 // A path on a disk. Either part may be empty.
@@ -167,7 +165,7 @@ Status choose_quorum(Context context, const std::string& cluster_id, const std::
     if (is_shared_volume(tx, cluster_id, resource_id)) return Error::NotQuorumCapable;
     if (const Error error = objection(*found); error != Error::None) return error;
     if (maintenance_mode(tx, cluster_id, resource_id) != 0) return Error::InvalidState;
-    move_to_core_group(tx, hosting, cluster_id, *found);
+    if (const Status moved = move_to_core_group(tx, hosting, cluster_id, *found); !moved) return moved;
     const std::uint32_t kind = kind_of_quorum(type, found->resource().type);
     if (const Status written = write_choice(tx, cluster_id, &found->resource(), path, kind); !written) return written;
     votes_are_changed(tx, context, cluster_id);

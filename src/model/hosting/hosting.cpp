@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/cause.hpp"
 #include "base/contains.hpp"
 #include "failover/node_events.hpp"
+#include "failover/running.hpp"
 #include "model/keys.hpp"
 #include "model/state/addresses/address_index.hpp"
 #include "model/state/cluster.hpp"
@@ -101,6 +103,14 @@ void Hosting::advance(Group& group) {
     for (const std::string& dependent : orders_.dependents_of(group.id)) put_on_agenda(dependent);
   tell_related(before, group);
   react(before, group);
+}
+
+Status Hosting::withdraw(HostedResource hosted) {
+  failover::Running(hosted.group, world_).terminate(hosted.at);
+  if (failover::is_active(hosted.resource()))
+    return cause::keep(Error::InvalidState, "Resource \"" + hosted.resource().name + "\" has to go to another node, and may still run. Move its group there first.");
+  groups_.save(hosted.group);
+  return {};
 }
 
 // Those who wait for it to come to a node, or to leave one.

@@ -45,6 +45,10 @@ class Hosting {
   // Takes the group as far as it gets and writes what has changed. Groups that wait for this one are looked at soon.
   void advance(failover::Group& group);
 
+  // Terminates a resource that is to go on in a group on another node, and writes that. InvalidState, with its cause: its
+  // end is not confirmed at once, so the transaction has to fail.
+  Status withdraw(HostedResource hosted);
+
   // What stands first on the agenda by now, done at the moment it stands there for, up to `limit` groups. Whether there was any.
   bool advance_first(std::size_t limit);
   // Everything that stands there by now, at this moment, up to `limit` groups. Whether there may be more.

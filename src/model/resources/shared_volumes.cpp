@@ -150,13 +150,15 @@ Status remove_shared_volume(Context context, const std::string& cluster_id, cons
     const std::string from = row.text(value::kGroup), storage = available_storage(tx, cluster_id);
     const auto source = hosting.load(from), target = hosting.load(storage);
     if (!source || !target) return Error::GroupNotFound;
-    if (source->resources.size() > 1) return Error::InvalidRequest;  // its group would be deleted under the others
+    if (source->resources.size() != 1) return Error::InvalidRequest;  // its group would be deleted under the others
     resource.remove(kSharedVolume);
     resource.remove(kSharedVolumeGuid);
     tx.write(keys::reg_resource(cluster_id, resource_id), resource);
     clear_modes(row);
-    if (source->place.owner() != target->place.owner()) row.set_number(value::kState, static_cast<std::uint32_t>(ResourceState::Offline));
     tx.write(keys::run_resource(cluster_id, resource_id), row);
+    if (source->place.owner() != target->place.owner()) {
+      if (const Status ended = hosting.withdraw({*source, 0}); !ended) return ended;
+    }
     move_to_group(tx, cluster_id, {resource_id}, from, storage);
     erase_group(tx, hosting, cluster_id, from);
     hosting.put_on_agenda(storage);

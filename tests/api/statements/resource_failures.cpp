@@ -12,8 +12,9 @@ using faults::Step;
 
 constexpr DWORD kResourceFailed = ERROR_RESOURCE_FAILED;
 
-void let_app_fail_at(Step step) {
-  EXPECT_TRUE(engine::add_fault(config::system_environment(), "C1", {.name = "App", .step = step, .status = Error::GenFailure}));
+void let_fail(const std::string& resource, Step step) {
+  EXPECT_TRUE(engine::add_fault(config::system_environment(), "C1",
+                                {.name = resource, .step = step, .status = Error::GenFailure}));
 }
 
 bool has_failed_soon(HRESOURCE resource) {
@@ -27,7 +28,7 @@ constexpr Statement kResourceFailures[] = {
     {"3.1.4.2.19", "a resource that cannot be taken offline ends failed",
      [](World& world) {
        const HRESOURCE app = world.online();
-       let_app_fail_at(Step::Stop);
+       let_fail("App", Step::Stop);
        EXPECT_EQ(OfflineClusterResource(app), kResourceFailed);
        EXPECT_EQ(state_of(app), ClusterResourceFailed);
        EXPECT_EQ(number_of(app, "LastOperationStatusCode"), DWORD{ERROR_GEN_FAILURE});
@@ -37,14 +38,14 @@ constexpr Statement kResourceFailures[] = {
        const HRESOURCE app = world.online();
        world.set_number(app, "RestartAction", 0);
        world.set_number(app, "LooksAlivePollInterval", 10);
-       let_app_fail_at(Step::Health);
+       let_fail("App", Step::Health);
        EXPECT_TRUE(has_failed_soon(app));
      }},
     {"page Offline", "a resource whose stop fails is terminated, and its group moves",
      [](World& world) {
        const Trio trio(world);
        trio.start();
-       let_app_fail_at(Step::Stop);
+       let_fail("App", Step::Stop);
        EXPECT_EQ(MoveClusterGroup(trio.group, world.node("N3")), kSuccess);
        EXPECT_EQ(node_of(trio.app), "N3");
        EXPECT_EQ(state_of(trio.app), ClusterResourceOnline);
@@ -53,13 +54,29 @@ constexpr Statement kResourceFailures[] = {
      [](World& world) {
        const Trio trio(world);
        trio.start();
-       let_app_fail_at(Step::Stop);
-       let_app_fail_at(Step::Terminate);
+       let_fail("App", Step::Stop);
+       let_fail("App", Step::Terminate);
        EXPECT_EQ(MoveClusterGroup(trio.group, world.node("N3")), kResourceFailed);
        EXPECT_EQ(node_of(trio.app), "N2");
        EXPECT_EQ(state_of(trio.base), ClusterResourceOnline);
        EXPECT_EQ(DeleteClusterResource(trio.app), kInvalidState);
        EXPECT_EQ(DestroyClusterGroup(trio.group), kInvalidState);
+     }},
+    {"3.1.1.1.4", "a disk that may still run does not become the witness on another node",
+     [](World& world) {
+       ASSERT_EQ(MoveClusterGroup(world.open_group("Available Storage"), world.node("N2")), kSuccess);
+       let_fail("Cluster Disk 1", Step::Terminate);
+       EXPECT_EQ(SetClusterQuorumResource(world.disk(), nullptr, 1024), kInvalidState);
+       EXPECT_EQ(node_of(world.disk()), "N2");
+       EXPECT_EQ(state_of(world.disk()), ClusterResourceOnline);
+     }},
+    {"3.1.1.1.4", "a shared volume that may still run does not return to the storage on another node",
+     [](World& world) {
+       const HRESOURCE volume = world.volume();
+       ASSERT_EQ(MoveClusterGroup(world.open_group(group_of(volume)), world.node("N2")), kSuccess);
+       let_fail("Cluster Disk 1", Step::Terminate);
+       EXPECT_EQ(RemoveResourceFromClusterSharedVolumes(volume), kInvalidState);
+       EXPECT_EQ(node_of(volume), "N2");
      }},
 };
 INSTANTIATE_TEST_SUITE_P(resource_failures, Statements, testing::ValuesIn(kResourceFailures));
