@@ -66,11 +66,8 @@ std::optional<failover::Report> Dispatch::receive(const failover::Group& group, 
   return arrived;
 }
 
-bool Dispatch::try_out(const failover::Group& group, const failover::Resource& resource, const failover::Node& node) {
-  failover::Resource starting = resource;
-  starting.order.task = failover::Task::Start;
-  const Pledge pledge = runner_of(errand_of(resource.id)).take(job_of(group, starting, node));
-  return pledge.report && pledge.report->status == Error::None;
+bool Dispatch::arbitrate(const failover::Group& group, const failover::Resource& witness, const failover::Node& node) {
+  return runner_of(errand_of(witness.id)).arbitrate(job_of(group, witness, node));
 }
 
 std::int64_t Dispatch::next_due(const failover::Group& group) const {

@@ -27,8 +27,8 @@ class Dispatch final : public failover::Mailbox {
   // Puts in a report from outside the transaction.
   void deliver(const std::string& resource_id, failover::Report report);
 
-  // Returns whether a start of the resource on the node is reported as a success without a wait for another process.
-  bool try_out(const failover::Group& group, const failover::Resource& resource, const failover::Node& node);
+  // Asks the runner of the witness whether the node can get hold of it.
+  bool arbitrate(const failover::Group& group, const failover::Resource& witness, const failover::Node& node);
 
   // Returns what the row of the resource is to hold, and whether that is news since it was asked last.
   Errand errand_of(const std::string& resource_id) const;

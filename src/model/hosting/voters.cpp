@@ -16,14 +16,15 @@ namespace {
 // The node that is up and has the resource work, the owner of its group before others; 0: none.
 failover::NodeNumber where_it_works(Transaction& tx, Hosting& hosting, const std::string& cluster_id,
                                     const HostedResource& chosen) {
-  failover::NodeNumber found = 0;
-  for (const failover::Node& node : hosting.world().nodes) {
+  std::vector<failover::Node> nodes = hosting.world().nodes;
+  std::stable_partition(nodes.begin(), nodes.end(),
+                        [&](const failover::Node& node) { return node.number == chosen.group.place.owner(); });
+  for (const failover::Node& node : nodes) {
     const auto row = tx.read(keys::run_node(cluster_id, node.number));
     if (!row || state_of(*row) != NodeState::Up || !failover::can_run_on(chosen.resource(), node.number)) continue;
-    if (!hosting.dispatch().try_out(chosen.group, chosen.resource(), node)) continue;
-    if (found == 0 || node.number == chosen.group.place.owner()) found = node.number;
+    if (hosting.dispatch().arbitrate(chosen.group, chosen.resource(), node)) return node.number;
   }
-  return found;
+  return 0;
 }
 
 }  // namespace

@@ -33,6 +33,9 @@ class Runner {
 
   // Watches a resource that is online, whenever its group is advanced. Returns what replaces the pledge.
   virtual Pledge watch(const Job& job, const Pledge& pledge) = 0;
+
+  // Returns whether a node can get hold of the witness. Without quorum no order is given, so this alone can bring it back.
+  virtual bool arbitrate(const Job&) { return false; }
 };
 
 // Returns the runner of this name for one transaction over the cluster.

@@ -77,6 +77,16 @@ class SimulatedRunner final : public Runner {
     return {pledge.at_ms > job.now_ms ? std::min(pledge.at_ms, next_ms) : next_ms};
   }
 
+  // A failure uses up its fault. After a success the start that follows meets the faults.
+  bool arbitrate(const Job& job) override {
+    const auto applies = [&](const Fault& fault) { return concerns(fault, job, Step::Start); };
+    const Effect effect = effect_of_scenario(job, Step::Start, faults::effect_of(faults_.all(), applies));
+    const bool is_late = effect.delay_ms.value_or(job.simulation.start_ms) > Millis{job.resource.pending_limit_ms};
+    if (!effect.has_outcome() && !is_late) return true;
+    faults_.meet(applies);
+    return false;
+  }
+
  private:
   Effect meet(const Job& job, Step step) {
     return effect_of_scenario(job, step, faults_.meet([&](const Fault& fault) { return concerns(fault, job, step); }));

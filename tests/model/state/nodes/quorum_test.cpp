@@ -216,6 +216,18 @@ TEST_F(ClusterQuorum, is_back_on_the_node_where_the_witness_works) {
   EXPECT_EQ(resource_status(context_, c_, witness)->state, ResourceState::Online);
 }
 
+TEST_F(ClusterQuorum, a_witness_that_is_tried_leaves_a_delay_to_its_start) {
+  const std::string witness = make_witness();
+  ASSERT_EQ(choose_quorum(context_, c_, witness, std::nullopt, quorum_type::kLegacy).error(), Error::None);
+  ASSERT_TRUE(run(context_, {keys::seq(c_)}, [&](Transaction& tx) -> Status {
+    StoredFaults(tx, c_).replace({{.id = witness, .step = faults::Step::Start, .times = 1, .delay_ms = 3'000}});
+    return {};
+  }));
+  ASSERT_EQ(fail_resource(context_, c_, witness, Error::GenFailure).error(), Error::None);
+  pass(1'000);
+  EXPECT_EQ(resource_status(context_, c_, witness)->state, ResourceState::OnlinePending);
+}
+
 TEST_F(ClusterQuorum, rules_that_would_outvote_those_that_are_up_wait_for_more) {
   EXPECT_EQ(after_down({3}), "100");
   EXPECT_EQ(after_down({2}), "100");
