@@ -5,6 +5,7 @@
 #include "model/groups/group_sets.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/obstacles.hpp"
+#include "model/hosting/prospects.hpp"
 #include "model/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/node_rows.hpp"
@@ -166,6 +167,10 @@ Result<Progress> group_progress(Context context, const std::string& cluster_id, 
     progress = {failover::outcome(group, hosting.world()), failover::is_under_way(group),
                 row && !row->text(value::kAgenda).empty()};
     with_cause(progress.outcome, group, std::nullopt, hosting.world());
+    if (progress.outcome != Error::IoPending || progress.under_way) return {};
+    const Prospect prospect = Prospects(tx, cluster_id, hosting).of_what_is_wanted(group, std::nullopt);
+    progress.due = progress.due && prospect.outcome == Error::IoPending;
+    if (!prospect.why.empty()) (void)cause::keep(Error::IoPending, prospect.why);
     return {};
   });
   if (!looked) return looked.error();

@@ -36,7 +36,7 @@ Status cancel_group_operation(Context context, const std::string& cluster_id, co
 struct Progress {
   Error outcome = Error::None;      // as online_group() would say; IoPending: something is not online yet
   bool under_way = false;           // and is being brought there
-  bool due = false;                 // or will be looked at again by itself
+  bool due = false;                 // or will be looked at again by itself, and may still get there
 };
 Result<Progress> group_progress(Context context, const std::string& cluster_id, const std::string& id);
 
