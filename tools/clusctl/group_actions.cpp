@@ -96,9 +96,11 @@ int move_group(const Call& call) {
   const bool follows = call.has("--wait") && library_explains();
   const Whereabouts before = follows ? whereabouts_of(group.get()) : Whereabouts{};
   const DWORD result = MoveClusterGroup(group.get(), node.get());
-  return finish_change(call, cluster.get(), result, {call.word(0)}, [&] {
+  const int status = finish_change(call, cluster.get(), result, {call.word(0)}, [&] {
     return !follows || result == ERROR_SUCCESS || has_moved(group.get(), call.word(0), before);
   });
+  if (follows) warn_if_failed(group.get());
+  return status;
 }
 
 int group_owners(const Call& call) {

@@ -2,6 +2,8 @@
 #include "change.hpp"
 #include "failure.hpp"
 #include "forming.hpp"
+#include "outcomes.hpp"
+#include "relations.hpp"
 
 namespace clusctl {
 
@@ -22,7 +24,10 @@ int pause_node(const Call& call) {
   const Node node = open_node(cluster.get(), call.word(0));
   const DWORD result = PauseClusterNodeEx(node.get(), call.has("--drain"),
                                           CLUSAPI_NODE_PAUSE_REMAIN_ON_PAUSED_NODE_ON_MOVE_ERROR, nullptr);
-  return finish_change(call, cluster.get(), result, {}, [] { return true; });
+  const int status = finish_change(call, cluster.get(), result, {}, [] { return true; });
+  if (call.has("--drain") && call.has("--wait"))
+    for (const std::string& left : groups_of(node.get())) check_not_stuck(open_group(cluster.get(), left).get());
+  return status;
 }
 
 int resume_node(const Call& call) {

@@ -79,6 +79,12 @@ void check_not_stuck(HGROUP group) {
   if (ask && ask(group, CLUSAPI_GOAL_SETTLED) == ERROR_RESOURCE_FAILED) throw failure(ERROR_RESOURCE_FAILED);
 }
 
+void warn_if_failed(HGROUP group) {
+  if (GetClusterGroupState(group, nullptr, nullptr) != ClusterGroupFailed) return;
+  if (const auto last = explanation_of(group, CLUSAPI_EXPLAIN_LAST_FAILURE))
+    std::fprintf(stderr, "clusctl: warning: %s\n", one_line(last->text).c_str());
+}
+
 bool library_explains() { return explanation_function() != nullptr; }
 
 std::optional<Explanation> explanation_of(HANDLE object, DWORD topic) {

@@ -19,6 +19,9 @@ bool is_on_its_way(HGROUP group);
 // Throws the reason if a resource keeps the group on its node.
 void check_not_stuck(HGROUP group);
 
+// Prints the last failure on standard error if the group is Failed.
+void warn_if_failed(HGROUP group);
+
 struct Explanation {
   std::string time;  // such as 2026-03-01T12:00:00.250Z
   std::string text;

@@ -235,10 +235,21 @@ terminate_that_fails_keeps_the_group() {
   app_becomes Failed N1
   fails ERROR_RESOURCE_FAILED group move Web N2
   fails "could not be terminated" group move Web N2 --wait
+  fails "could not be terminated" node pause N1 --drain --wait
+  does node resume N1 --wait
   app_becomes Failed N1
   does fault clear --all
   commands group move Web N2
   app_becomes Online N2
+}
+
+move_that_ends_in_a_failure_warns_of_it() {
+  begin_online
+  does resource set App RestartAction=0
+  prints 1 fault add --resource App --error 1067
+  ctl group move Web N2 --wait
+  expect_code 0
+  expect_err 'warning: Resource "App" failed to come online on N2, with error 1067'
 }
 
 health_fault_fails_what_is_online() {
