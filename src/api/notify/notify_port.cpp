@@ -55,14 +55,14 @@ void NotifyPortObject::bind(const ClusterObject& cluster) {
   views_ = cluster.views;
 }
 
-// On a site a new view may cost a request, which an event that is here already should not.
+// A new view may cost a read or a request, which an event that is here already should not.
 Status NotifyPortObject::meet_faults() {
   std::unique_lock lock(mutex_);
   const auto engine = engine_.lock();
   const auto views = views_.lock();
   lock.unlock();
   if (!engine || !views) return {};
-  if (!engine->model().store.is_replicated() || !port->holds_event()) return api::meet_faults(*engine, *views);
+  if (!port->holds_event()) return api::meet_faults(*engine, *views);
   const auto view = views->last();
   return view ? api::meet_faults(*engine, *view) : Status();
 }
