@@ -57,6 +57,11 @@ Process& process() {
 
 void drop_process() { delete the_process.exchange(nullptr); }
 
+// The library is being unloaded, on Windows under the loader's lock. That is no place to ask the store for names.
+Process::~Process() {
+  if (const auto open = engine_.lock()) (void)open->scenario_names().hand_over();
+}
+
 Result<std::shared_ptr<engine::Engine>> Process::engine() {
   std::lock_guard lock(mutex_);
   if (auto shared = engine_.lock()) return shared;

@@ -10,6 +10,9 @@ namespace clus::api {
 class Process {
  public:
   explicit Process(std::uint64_t salt) : handles(salt) {}
+  ~Process();
+  Process(const Process&) = delete;
+  Process& operator=(const Process&) = delete;
 
   // The engine that open handles share, or a new one. The configuration is read when there is none yet.
   Result<std::shared_ptr<engine::Engine>> engine();
