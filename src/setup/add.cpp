@@ -33,6 +33,7 @@ Committed AddCall::commit(const membership::Commit& commit) {
     case Change::MemberUp: {
       const Status risen = model::member_up(model, cluster_id_, attempt_id_, number_);
       up_ = static_cast<bool>(risen);
+      if (risen.error() == Error::NodeUnreachable) why_unreachable_ = cause::kept_for(risen.error());
       return {commit.change, risen.error()};
     }
     case Change::Undo: return {commit.change, undo().error()};
@@ -56,6 +57,7 @@ Status AddCall::undo() {
 }
 
 std::string AddCall::why(Error status) const {
+  if (status == Error::NodeUnreachable && !why_unreachable_.empty()) return why_unreachable_;
   if (status != Error::Timeout || is_asked_for(status)) return describe_stopped(status);
   return "Node " + node_ + " has not joined in time. timeouts.create_ms allows " +
          std::to_string(environment_.config.timeouts.create_ms) + " ms." + hint_at_delays();

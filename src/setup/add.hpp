@@ -34,6 +34,7 @@ class AddCall final : public Call {
   std::string cluster_id_, node_;
   std::uint32_t number_ = 0;
   bool up_ = false;                                   // and no attempt any more
+  std::string why_unreachable_;     // as the model has told it: the node answers, but cannot come up
   membership::Join machine_;
 };
 

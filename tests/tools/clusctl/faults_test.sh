@@ -59,11 +59,14 @@ faults_of_every_kind_are_added_listed_and_cleared() {
   prints 2 fault add --resource App --at stop --error 1067 --delay 20 --times 2 --node n1,N2
   prints 3 fault add --type 'generic service' --at Terminate --hang
   prints 4 fault add --call add --phase nodeup --node N4 --error timeout
-  prints 5 fault add --call create --phase 200 --delay 500
+  prints 5 fault add --cluster C1 --call create --phase 200 --delay 500
   prints 6 fault add --function OnlineClusterGroup --times 3 --wait
   prints 7 fault add --function MoveClusterGroup --error 0x139F
   prints 8 fault add --interface 'n3 - ethernet' --wait
   prints 9 fault add --network 'cluster network 1'
+  ctl fault add --call create --phase 200
+  expect_code 64
+  expect_err 'needs the name of the cluster'
   ctl fault list
   lists 1 'resource "App" fails with ERROR_GEN_FAILURE \(31\) at its start'
   lists 2 'resource "App" fails with 1067 after 20 ms at its stop, on N1 and N2, 2 more times'
@@ -250,6 +253,13 @@ move_that_ends_in_a_failure_warns_of_it() {
   ctl group move Web N2 --wait
   expect_code 0
   expect_err 'warning: Resource "App" failed to come online on N2, with error 1067'
+}
+
+add_of_an_isolated_node_names_the_fault() {
+  begin_online
+  prints 1 fault add --network 'Cluster Network 1' --node N3
+  does node evict N3
+  fails 'Fault 1' node add N3
 }
 
 health_fault_fails_what_is_online() {
