@@ -71,8 +71,6 @@ std::string objection_to_function(const faults::Fault& fault) {
   if (!function) return objection_to_unknown(fault.name);
   if (const std::string_view why = why_no_fault(*function); !why.empty())
     return std::string(function->name) + " cannot have a fault: it " + std::string(why);
-  if (fault.hangs) return "A function cannot hang. Give it a long delay.";
-  if (!fault.nodes.empty()) return "A fault of a function holds for all programs, and cannot name a node.";
   return {};
 }
 

@@ -4,7 +4,6 @@
 #include <cstdint>
 
 #include "base/text.hpp"
-#include "model/names.hpp"
 
 namespace clus::setup {
 namespace {
@@ -84,11 +83,6 @@ std::string objection_to_phase(const faults::Fault& fault) {
     return "Phase " + named + " is one of the whole cluster, so its fault takes no node. The phases of a node are " +
            list_of_phases(phases) + ".";
   }
-  if (fault.hangs)
-    return "A phase cannot hang. Give it a long delay, or the status 5051 of a node that does not answer.";
-  for (const std::string& node : fault.nodes)
-    if (std::string why; !model::check_name(node, why))
-      return "No node can be called \"" + printable(node) + "\": " + why + ".";
   return {};
 }
 

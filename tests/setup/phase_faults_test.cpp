@@ -158,7 +158,8 @@ class EachPhase : public FaultsOfPhases, public testing::WithParamInterface<Phas
     if (row_.call != kCreate) {
       ASSERT_EQ(play(kCreate), Error::None);
     }
-    fault.nodes = {"B", "C", "D"};
+    fault.nodes = {"B", "C"};
+    if (row_.call == kAdd) fault.nodes = {"D"};
     if (!objection_to_phase(fault).empty()) fault.nodes.clear();
     ask_for(fault);
     if (is_clean_up()) ask_for(fault_in(row_.call, 105, {}, Error::AccessDenied));
@@ -377,10 +378,6 @@ TEST(ObjectionToPhase, says_what_can_be_met_instead) {
   EXPECT_EQ(objection_to_phase(fault_in(kDestroy, 403, {"A"})),
             "Phase 403 OfflineGroup is one of the whole cluster, so its fault takes no node. The phases of a node are "
             "404 EvictNode, 405 CleanupNode.");
-  EXPECT_EQ(objection_to_phase(fault_in(kAdd, 100, {"17"})), "No node can be called \"17\": it has digits only.");
-  faults::Fault hanging = fault_in(kAdd, 100, {}, Error::None);
-  hanging.hangs = true;
-  EXPECT_NE(objection_to_phase(hanging), "");
   EXPECT_EQ(objection_to_phase({.kind = faults::Kind::Resource, .name = "App"}), "");
 }
 

@@ -231,10 +231,10 @@ TEST_F(FunctionFaults, OneThatNoCallWouldMeetIsRefusedWithTheReason) {
   expect_refused(fault_of("ClusapiGetErrorCause", kNoServer), "not about a cluster");
   clus::faults::Fault odd = fault_of("OpenCluster", 0);
   odd.hangs = true;
-  expect_refused(odd, "cannot hang");
+  expect_refused(odd, "Only resources can hang");
   odd = fault_of("OpenCluster", kNoServer);
   odd.nodes = {"N1"};
-  expect_refused(odd, "cannot name a node");
+  expect_refused(odd, "names no nodes");
   EXPECT_EQ(left(), FunctionNames());
 }
 
