@@ -163,8 +163,8 @@ const TranslateRow kTranslateRows[] = {
     {"resource_at_the_top_decides_the_state_of_the_group",
      [](T& t) { set_states(t, ResourceState::Offline, ResourceState::Online); },
      [](T& t) { set_states(t, ResourceState::Online, ResourceState::Offline); },
-     {"RESOURCE_STATE | resource STATE: Cluster Name of Network Name in Cluster Group",
-      "RESOURCE_STATE | resource STATE: Cluster IP Address of IP Address in Cluster Group",
+     {"RESOURCE_STATE | resource STATE: Cluster IP Address of IP Address in Cluster Group",
+      "RESOURCE_STATE | resource STATE: Cluster Name of Network Name in Cluster Group",
       "GROUP_STATE | group STATE: Cluster Group in N1"}},
     {"row_of_a_resource_with_the_same_state_is_no_event", nothing,
      [](T& t) {

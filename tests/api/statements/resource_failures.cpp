@@ -31,7 +31,10 @@ constexpr Statement kResourceFailures[] = {
        let_fail("App", Step::Stop);
        EXPECT_EQ(OfflineClusterResource(app), kResourceFailed);
        EXPECT_EQ(state_of(app), ClusterResourceFailed);
-       EXPECT_EQ(number_of(app, "LastOperationStatusCode"), DWORD{ERROR_GEN_FAILURE});
+       EXPECT_EQ(
+           as<DWORD>(value_in(answer_of(app, CLUSCTL_RESOURCE_GET_RO_COMMON_PROPERTIES), "LastOperationStatusCode")
+                         .substr(0, 4)),
+           DWORD{ERROR_GEN_FAILURE});
      }},
     {"3.1.4.2.18", "a resource that is online is checked, and fails by its check",
      [](World& world) {
