@@ -33,10 +33,16 @@ clus_model_room(state
           resources/backup_mode.cpp resources/order_rows.cpp resources/requirements.cpp resources/resource_rows.cpp
           resources/standard_types.cpp resources/virtual_disks.cpp standing.cpp
   USES clus_model_ground clus_failover clus_faults clus_membership)
+# The kinds of runner: each is hosting/runners/NAME.cpp, with a function make_NAME_runner.
+set(runners simulated)
+list(TRANSFORM runners REPLACE "(.+)" "runners/\\1.cpp" OUTPUT_VARIABLE runner_sources)
+list(TRANSFORM runners REPLACE "(.+)" "CLUS_RUNNER(\\1)\n" OUTPUT_VARIABLE runner_lines)
+list(JOIN runner_lines "" runner_lines)
+file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/layers/model_hosting/runner_kinds.inc CONTENT "${runner_lines}")
 clus_model_room(hosting
   SOURCES dispatch.cpp effects.cpp first_start.cpp group_store.cpp hosting.cpp journal.cpp network_changes.cpp
           obstacles.cpp prospects.cpp reports.cpp settle.cpp voters.cpp
-          runners/runner.cpp runners/simulated.cpp
+          runners/runner.cpp ${runner_sources}
   USES clus_model_state)
 clus_model_room(faults
   SOURCES faults.cpp follow.cpp function_faults.cpp

@@ -2,9 +2,12 @@
 
 #include <string_view>
 
-#include "model/hosting/runners/simulated.hpp"
-
 namespace clus::model {
+
+#define CLUS_RUNNER(name) std::unique_ptr<Runner> make_##name##_runner(Transaction& tx, const std::string& cluster_id);
+#include "runner_kinds.inc"
+#undef CLUS_RUNNER
+
 namespace {
 
 struct RunnerKind {
@@ -13,10 +16,12 @@ struct RunnerKind {
 };
 
 constexpr RunnerKind kRunnerKinds[] = {
-    {"", make_simulated_runner},
+#define CLUS_RUNNER(name) {#name, make_##name##_runner},
+#include "runner_kinds.inc"
+#undef CLUS_RUNNER
 };
 
-// Stands for every runner that has no line above, also for those of later versions. Its orders wait in their rows.
+// Stands for every runner that is not among these, also for those of later versions. Its orders wait in their rows.
 class RunnerElsewhere final : public Runner {
  public:
   Pledge take(const Job&) override { return {}; }
@@ -27,7 +32,7 @@ class RunnerElsewhere final : public Runner {
 
 std::unique_ptr<Runner> make_runner(const std::string& name, Transaction& tx, const std::string& cluster_id) {
   for (const RunnerKind& kind : kRunnerKinds)
-    if (kind.name == name) return kind.make(tx, cluster_id);
+    if (kind.name == (name.empty() ? "simulated" : std::string_view(name))) return kind.make(tx, cluster_id);
   return std::make_unique<RunnerElsewhere>();
 }
 

@@ -4,7 +4,7 @@
 // A transaction may be repeated, so a runner does nothing here but read and write the store. One with a process of its
 // own finds its orders in the rows, and answers by report() of reports.hpp. One without leaves a pledge in the row.
 //
-// To add a kind of runner, write its file and name it in the table of runner.cpp.
+// To add a kind of runner, write its file here and name it in the list `runners` of src/model/CMakeLists.txt.
 #include <memory>
 #include <string>
 
@@ -38,7 +38,7 @@ class Runner {
   virtual bool arbitrate(const Job&) { return false; }
 };
 
-// Returns the runner of this name for one transaction over the cluster.
+// Returns the runner of this name for one transaction over the cluster. An empty name means the simulation.
 std::unique_ptr<Runner> make_runner(const std::string& name, Transaction& tx, const std::string& cluster_id);
 
 }  // namespace clus::model

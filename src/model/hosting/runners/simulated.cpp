@@ -1,9 +1,10 @@
-#include "model/hosting/runners/simulated.hpp"
-
+// The runner of simulated resources. It has no process: it settles what an order brings when it takes the order, by the
+// faults of the cluster, the configuration that the group keeps, and the addresses that are free.
 #include <algorithm>
 #include <set>
 #include <utility>
 
+#include "model/hosting/runners/runner.hpp"
 #include "model/keys.hpp"
 #include "model/state/addresses/address_index.hpp"
 #include "model/state/addresses/address_resources.hpp"
