@@ -19,6 +19,15 @@ void go_offline(Resource& resource) {
   resource.failures = failures;
 }
 
+std::vector<bool> meant_online(const Group& group, const std::vector<std::size_t>& order) {
+  std::vector<bool> online(group.resources.size(), false);
+  for (const std::size_t i : order) {
+    const Resource& each = group.resources[i];
+    online[i] = each.wanted && !each.restarting && !each.lacks_required && has_what_it_needs(each, online);
+  }
+  return online;
+}
+
 }  // namespace
 
 void rest(Resource& resource) {
@@ -47,14 +56,7 @@ void want_what_persists(Group& group) {
   for (Resource& resource : group.resources) resource.wanted = persists(group, resource);
 }
 
-std::vector<bool> meant_online(const Group& group) {
-  std::vector<bool> online(group.resources.size(), false);
-  for (const std::size_t i : in_order_of_needs(group)) {
-    const Resource& each = group.resources[i];
-    online[i] = each.wanted && !each.restarting && !each.lacks_required && has_what_it_needs(each, online);
-  }
-  return online;
-}
+std::vector<bool> meant_online(const Group& group) { return meant_online(group, in_order_of_needs(group)); }
 
 Running::Running(Group& group, const World& world)
     : group_(group), world_(world), order_(in_order_of_needs(group)), dependents_(group.resources.size()) {
@@ -140,17 +142,23 @@ std::int64_t Running::next_due() const {
 
 // ---- one step after another -----------------------------------------------------------------------------------------
 
+// A provider that is to stop starts no dependent. It keeps one running only while an alternative may be on its way.
 bool Running::step() {
-  const auto meant = meant_online(group_);
-  std::vector<bool> serves(group_.resources.size(), false);  // online, with all that it needs
+  const auto meant = meant_online(group_, order_);
+  std::vector<bool> serves(group_.resources.size(), false);  // online and meant to be, with all that it needs
+  std::vector<bool> holds(group_.resources.size(), false);   // the same, whether it is meant to be or not
   bool changed = false;
   for (const std::size_t i : order_) {
-    const bool served = has_what_it_needs(group_.resources[i], serves);
+    const Resource& resource = group_.resources[i];
+    const bool served = has_what_it_needs(resource, serves), held = has_what_it_needs(resource, holds);
     if (!meant[i])
-      changed = (!stays_failed(group_.resources[i]) && bring_offline(i)) || changed;
-    else
-      changed = (served ? bring_online(i) : pull_down(i)) || changed;
-    serves[i] = served && is_online(i);
+      changed = (!stays_failed(resource) && bring_offline(i)) || changed;
+    else if (served)
+      changed = bring_online(i) || changed;
+    else if (!held || !has_pending(group_))
+      changed = pull_down(i) || changed;
+    serves[i] = meant[i] && served && is_online(i);
+    holds[i] = held && is_online(i);
   }
   return changed;
 }

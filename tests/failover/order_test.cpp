@@ -144,6 +144,26 @@ TEST_F(Orders, what_may_still_run_keeps_its_provider_online) {
   EXPECT_EQ(outcome_of_stop(group_, 0), Error::ResourceFailed);
 }
 
+TEST_F(Orders, a_provider_goes_offline_though_its_alternative_has_failed_for_good) {
+  add("failed", {}, S::Failed).action = RestartAction::None;
+  add("provider", {}, S::Online);
+  add("app", {{0, 1}}, S::Online);
+  ASSERT_EQ(stop(group_, 1, world_, {}), Error::None);
+  play();
+  answer();
+  EXPECT_EQ(states(), (std::vector{S::Failed, S::OfflinePending, S::Offline}));
+}
+
+TEST_F(Orders, a_provider_that_is_to_stop_waits_while_its_alternative_starts) {
+  add("other");
+  add("provider", {}, S::Online);
+  add("app", {{0, 1}}, S::Online);
+  ASSERT_EQ(stop(group_, 1, world_, {}), Error::None);
+  play();
+  report("other", 1);
+  EXPECT_EQ(states(), (std::vector{S::Online, S::OfflinePending, S::Online}));
+}
+
 TEST_F(Orders, the_loss_of_its_node_frees_a_stuck_group) {
   run_app();
   answer(Error::GenFailure);
