@@ -32,9 +32,14 @@ void Dispatch::simulate(const std::string& group_id, faults::Simulation simulati
 
 void Dispatch::set_pledge(const std::string& resource_id, Pledge pledge) {
   Errand& errand = errands_[resource_id];
+  in_rows_.try_emplace(resource_id, errand);
   errand.pledge = std::move(pledge);
   errand.is_adopted = false;
-  changed_.insert(resource_id);
+}
+
+bool Dispatch::take_change(const std::string& resource_id) {
+  const auto in_row = in_rows_.extract(resource_id);
+  return in_row && in_row.mapped() != errand_of(resource_id);
 }
 
 void Dispatch::deliver(const std::string& resource_id, failover::Report report) {

@@ -4,7 +4,6 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <set>
 #include <string>
 
 #include "failover/world.hpp"
@@ -32,7 +31,7 @@ class Dispatch final : public failover::Mailbox {
 
   // Returns what the row of the resource is to hold, and whether that is news since it was asked last.
   Errand errand_of(const std::string& resource_id) const;
-  bool take_change(const std::string& resource_id) { return changed_.erase(resource_id) != 0; }
+  bool take_change(const std::string& resource_id);
 
   // Returns when the planner or a pledge needs the group to be advanced next; 0: never.
   std::int64_t next_due(const failover::Group& group) const;
@@ -48,7 +47,7 @@ class Dispatch final : public failover::Mailbox {
   std::map<std::string, std::unique_ptr<Runner>> runners_;
   std::map<std::string, Errand> errands_;  // of the resources that have one
   std::map<std::string, faults::Simulation> simulations_;
-  std::set<std::string> changed_;
+  std::map<std::string, Errand> in_rows_;  // of those whose errand has been replaced
 };
 
 }  // namespace clus::model

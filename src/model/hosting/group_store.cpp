@@ -113,9 +113,13 @@ bool GroupStore::save(Group& group) {
   group.journal.clear();
   group.due_ms = dispatch_.next_due(group);
   Group& before = stored_.at(group.id);
-  for (std::size_t i = 0; i < group.resources.size(); ++i)
-    if (dispatch_.take_change(group.resources[i].id) || before.resources[i] != group.resources[i])
-      save_row(group.resources[i], before.resources[i].state);
+  for (std::size_t i = 0; i < group.resources.size(); ++i) {
+    Resource& resource = group.resources[i];
+    if (!needs_order_number(resource, dispatch_.errand_of(resource.id)))
+      resource.order.number = before.resources[i].order.number;
+    if (dispatch_.take_change(resource.id) || before.resources[i] != resource)
+      save_row(resource, before.resources[i].state);
+  }
   save_wishes(before, group);
   const bool concerns_dependents = save_row(group, failover::group_state(before));
   before = group;

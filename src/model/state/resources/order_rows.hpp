@@ -35,6 +35,12 @@ Errand read_order(failover::Resource& resource, const Record& row);
 // Completes a row that write_running() has written.
 void write_order(Record& row, const failover::Resource& resource, const Errand& errand);
 
+// Returns whether a report may still name the last order. If none can, its number need not be stored: so a simulated move
+// that takes no time writes no row of a resource.
+inline bool needs_order_number(const failover::Resource& resource, const Errand& errand) {
+  return resource.order.is_open() || !errand.runner.empty() || errand.pledge.report.has_value();
+}
+
 // Returns whether the resource of the row is on its way online, and its report will say that it has arrived.
 bool is_pledged_online(const Record& row);
 
