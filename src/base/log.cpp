@@ -15,6 +15,7 @@
 #include <string>
 #include <utility>
 
+#include "base/log_batch.hpp"
 #include "base/log_file.hpp"
 #include "base/sleep.hpp"
 #include "base/sync.hpp"
@@ -26,22 +27,35 @@ namespace {
 
 constexpr std::size_t kMaxMessage = 8192;  // bytes; the bound on the file needs one on the line
 constexpr int kForkedChildTries = 100;     // of a millisecond
+constexpr std::size_t kMaxBatch = 4096;    // bytes: the least size of a log file
 
 class FileSink final : public spdlog::sinks::base_sink<spdlog::details::null_mutex> {
  public:
   FileSink(const std::string& path, std::size_t max_bytes) : file_(path, max_bytes) {}
   Status check() { return file_.check(); }
+  void collect() { collects_ = true; }     // until the next flush
 
  protected:
   void sink_it_(const spdlog::details::log_msg& message) override {
     spdlog::memory_buf_t line;
     formatter_->format(message, line);
-    file_.append({line.data(), line.size()});
+    if (collected_.size() + line.size() > kMaxBatch) write_collected();
+    if (collects_) collected_.append(line.data(), line.size());
+    else file_.append({line.data(), line.size()});
   }
-  void flush_() override {}
+  void flush_() override {
+    collects_ = false;
+    write_collected();
+  }
 
  private:
+  void write_collected() {
+    if (!collected_.empty()) file_.append(std::exchange(collected_, {}));
+  }
+
   LogFile file_;
+  std::string collected_;
+  bool collects_ = false;
 };
 
 class ConsoleSink final : public spdlog::sinks::base_sink<spdlog::details::null_mutex> {
@@ -172,6 +186,16 @@ void close() noexcept {
   g_level.store(Level::Off, std::memory_order_relaxed);
   delete std::exchange(g_file, nullptr);
   delete std::exchange(g_console, nullptr);
+}
+
+Batch::Batch() noexcept {
+  const Locked locked;
+  if (locked && g_file) static_cast<FileSink&>(*g_file->sinks().front()).collect();
+}
+
+Batch::~Batch() {
+  const Locked locked;
+  if (locked && g_file) g_file->flush();     // which lets no exception out
 }
 
 bool takes(Level level) noexcept { return level != Level::Off && level >= g_level.load(std::memory_order_relaxed); }

@@ -47,7 +47,8 @@ std::string reg(std::string_view cluster_id, std::string_view path) {
 }
 
 std::string reg_object(std::string_view cluster_id, ObjectKind kind, std::string_view id) {
-  return reg(cluster_id, object_path(kind, id));
+  if (kind == ObjectKind::Cluster || id.find('\\') != std::string_view::npos) return reg(cluster_id, object_path(kind, id));
+  return within(cluster_id, "reg/", folded_holder(kind), "\x01", fold_case(id));
 }
 
 std::string reg_objects(std::string_view cluster_id, ObjectKind kind) {
@@ -78,7 +79,7 @@ std::vector<std::string> reg_subtree(std::string_view cluster_id, std::string_vi
 }
 
 std::string reg_value(std::string_view cluster_id, std::string_view path, std::string_view value) {
-  return reg_values(cluster_id, path) + fold_case(value);
+  return within(cluster_id, "val/", fold_case(path), "\x01", fold_case(value));
 }
 
 std::string reg_values(std::string_view cluster_id, std::string_view path) {

@@ -7,6 +7,7 @@
 
 #include "base/cause.hpp"
 #include "base/log.hpp"
+#include "base/log_batch.hpp"
 #include "model/keys.hpp"
 #include "model/turn.hpp"
 
@@ -58,19 +59,18 @@ Result<store::RangeResult> Transaction::look_up(const store::Range& query) {
 }
 
 void Transaction::foresee(const std::vector<std::string>& keys) {
-  std::vector<std::string> fresh;
   store::Txn reads;
   for (const std::string& key : keys) {
     if (known_keys_.contains(key) || reads.then.size() == store::kMaxOps) continue;
+    if (reads.then.empty()) reads.then.reserve(std::min(keys.size(), store::kMaxOps));
     reads.then.push_back(store::Range{key, "", 1});
-    fresh.push_back(key);
   }
-  if (error_ != Error::None || fresh.empty()) return;
+  if (error_ != Error::None || reads.then.empty()) return;
   auto answer = context_.store.txn(reads);
   const Status read = answer ? stay(answer->revision) : answer.error();
   if (!read) return fail(read.error());
-  for (std::size_t i = 0; i < fresh.size(); ++i)
-    known_keys_[fresh[i]] = std::move(std::get<store::RangeResult>(answer->responses[i]).kvs);
+  for (std::size_t i = 0; i < reads.then.size(); ++i)
+    known_keys_[std::move(std::get<store::Range>(reads.then[i]).key)] = std::move(std::get<store::RangeResult>(answer->responses[i]).kvs);
 }
 
 // What the store has and this transaction has not erased.
@@ -426,6 +426,8 @@ Status Transaction::repeat(Context context, const std::vector<std::string>& scop
     if (*outcome == Outcome::Moved) continue;
     if (!commits) return result;
     turn.ticket_is_erased();
+    std::optional<log::Batch> batch;
+    if (transaction.lines_.size() > 1) batch.emplace();
     for (const Line& line : transaction.lines_) (line.warns ? log::warning : log::info)(line.text);
     return result;
   }

@@ -14,6 +14,7 @@
 
 #include "../files.hpp"
 #include "../slow.hpp"
+#include "base/log_batch.hpp"
 #include "base/log_system.hpp"
 
 #if defined(_WIN32)
@@ -101,6 +102,23 @@ TEST_F(Log, line_has_time_in_utc_process_level_and_message) {
   const auto minutes = std::chrono::duration_cast<std::chrono::minutes>(before.time_since_epoch()).count() % 1440;
   const long written = std::stol(first.substr(11, 2)) * 60 + std::stol(first.substr(14, 2));
   EXPECT_LE((written - minutes + 1440) % 1440, 1) << first;
+}
+
+TEST_F(Log, a_batch_writes_all_its_lines_in_order_by_its_end) {
+  ASSERT_TRUE(log::open(settings()));
+  std::vector<std::string> expected;
+  {
+    const log::Batch batch;
+    for (int i = 0; i < 200; ++i) {
+      log::info(std::to_string(i));
+      expected.push_back("INFO " + std::to_string(i));
+    }
+    EXPECT_LT(messages(file()).size(), expected.size());
+  }
+  log::info("alone");
+  expected.push_back("INFO alone");
+  EXPECT_EQ(messages(file()), expected);
+  log::close();
 }
 
 TEST_F(Log, what_is_below_the_level_is_left_out) {

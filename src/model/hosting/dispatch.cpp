@@ -50,10 +50,15 @@ void Dispatch::deliver(const std::string& resource_id, failover::Report report) 
 void Dispatch::send(const failover::Group& group, const failover::Resource& resource) {
   const failover::Node* const node = world_.find(resource.order.node);
   Pledge pledge = node && node->up ? runner_of(errand_of(resource.id)).take(job_of(group, resource, *node)) : Pledge{};
+  if (pledge.report && pledge.at_ms <= world_.now_ms && !errands_.contains(resource.id)) {
+    at_once_ = {&resource, std::move(pledge.report)};
+    return;
+  }
   set_pledge(resource.id, pledge.at_ms > resource.order.deadline_ms ? Pledge{} : std::move(pledge));
 }
 
 std::optional<failover::Report> Dispatch::receive(const failover::Group& group, const failover::Resource& resource) {
+  if (at_once_.first == &resource) return std::exchange(at_once_, {}).second;
   const Errand errand = errand_of(resource.id);
   const failover::Node* const node = world_.find(group.place.owner());
   Pledge pledge = errand.pledge;

@@ -5,6 +5,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "failover/world.hpp"
 #include "model/hosting/runners/runner.hpp"
@@ -47,6 +48,8 @@ class Dispatch final : public failover::Mailbox {
   std::map<std::string, std::unique_ptr<Runner>> runners_;
   std::map<std::string, Errand> errands_;  // of the resources that have one
   std::map<std::string, faults::Simulation> simulations_;
+  // A report that has come with its order. The planner looks for one right after each order, so it needs no errand.
+  std::pair<const failover::Resource*, std::optional<failover::Report>> at_once_;
   std::map<std::string, Errand> in_rows_;  // of those whose errand has been replaced
 };
 

@@ -56,6 +56,7 @@ std::optional<Group> GroupStore::load(const std::string& group_id) {
   const std::string witness = witness_of(tx_, cluster_id_);
   const auto contained = key->list("Contains");
   foresee(contained);
+  group.resources.reserve(contained.size());
   for (const std::string& id : contained) {
     group.resources.push_back(load_resource(id, group.place.owner()));
     if (id == witness) group.resources.back().wanted = group.resources.back().is_witness = true;
@@ -72,6 +73,7 @@ std::optional<Group> GroupStore::load(const std::string& group_id) {
 
 void GroupStore::foresee(const std::vector<std::string>& resources) {
   std::vector<std::string> read;
+  read.reserve(3 * resources.size());
   for (const std::string& id : resources) {
     read.push_back(keys::reg_resource(cluster_id_, id));
     read.push_back(keys::run_resource(cluster_id_, id));
