@@ -23,10 +23,15 @@ Error from_errno(int code) {
   }
 }
 
-struct stat status_of(int descriptor) {
+// Asks for no time of the file where it can. Once asked, Linux 6.13 and later stamp its next write with the exact time, and
+// with it the next write of any other file. The next commit to a database may then have to sync an inode, too.
+bool is_regular(int descriptor) {
+#if defined(STATX_TYPE)
+  struct statx type {};
+  if (statx(descriptor, "", AT_EMPTY_PATH, STATX_TYPE, &type) == 0) return S_ISREG(type.stx_mode);
+#endif
   struct stat status {};
-  if (fstat(descriptor, &status) != 0) status = {};
-  return status;
+  return fstat(descriptor, &status) == 0 && S_ISREG(status.st_mode);
 }
 
 struct flock of_first_byte(short type) {
@@ -50,7 +55,7 @@ Result<File> File::open_log(const std::string& path) {
   const int descriptor = open_owned(path, O_APPEND);
   if (descriptor < 0) return from_errno(errno);
   File file{descriptor};
-  if (!S_ISREG(status_of(descriptor).st_mode)) return Error::NotSupported;
+  if (!is_regular(descriptor)) return Error::NotSupported;
   return file;
 }
 
@@ -67,7 +72,10 @@ File::~File() {
   ::close(descriptor_of(handle_));
 }
 
-std::size_t File::size() const { return static_cast<std::size_t>(status_of(descriptor_of(handle_)).st_size); }
+std::size_t File::size() const {
+  const off_t end = lseek(descriptor_of(handle_), 0, SEEK_END);     // not fstat: see is_regular()
+  return end < 0 ? 0 : static_cast<std::size_t>(end);
+}
 
 bool File::try_lock() {
   // A lock of the open file, not of the process: it also holds between two copies of this library in one process,
