@@ -91,7 +91,7 @@ std::string objection_to_nodes(const Fault& fault) {
 // ---- descriptions ---------------------------------------------------------------------------------------------------
 
 std::string subject_in_words(const Fault& fault, const NumberNames& names) {
-  const std::string quoted = '"' + fault.name + '"';
+  std::string quoted = '"' + fault.name + '"';
   switch (fault.kind) {
     case Kind::Resource:
       return "resource " + quoted;

@@ -12,7 +12,7 @@ constexpr unsigned kInCreate = 1, kInAdd = 2, kInEvict = 4, kInDestroy = 8;
 
 struct PhaseInCalls {
   CallPhase phase;
-  unsigned calls;
+  unsigned calls = 0;
 };
 constexpr PhaseInCalls kPhasesInCalls[] = {
     {{Phase::Initialize, "Initialize", false}, kInCreate},

@@ -69,8 +69,8 @@ TEST_F(AskedFaults, a_resource_that_is_named_by_its_id_may_be_renamed_during_the
 TEST_F(AskedFaults, an_unknown_name_is_told_and_nothing_is_stored) {
   const struct {
     Fault fault;
-    Error error;
-    const char* cause;
+    Error error = Error::None;
+    const char* cause = nullptr;
   } rows[] = {
       {of_resource("Web"), Error::ResourceNotFound, "no resource \"Web\""},
       {of_resource("App", {"N1", "N9"}), Error::NodeNotFound, "no node \"N9\""},
