@@ -46,6 +46,9 @@ struct Fault {
   bool operator==(const Fault&) const = default;
 };
 
+// Returns whether the fault takes something down until it is cleared. Nobody has to meet such a one.
+constexpr bool takes_down(Kind kind) { return kind == Kind::Interface || kind == Kind::Network; }
+
 // Returns whether a create meets the fault. Such a fault has to be there before its cluster.
 bool is_of_create(const Fault& fault);
 

@@ -8,7 +8,6 @@ namespace clus::faults {
 namespace {
 
 bool is_of_resources(const Fault& fault) { return fault.kind == Kind::Resource || fault.kind == Kind::Type; }
-bool is_of_a_link(const Fault& fault) { return fault.kind == Kind::Interface || fault.kind == Kind::Network; }
 
 // ---- objections -----------------------------------------------------------------------------------------------------
 
@@ -112,7 +111,7 @@ std::string subject_in_words(const Fault& fault, const NumberNames& names) {
 }
 
 std::string effect_in_words(const Fault& fault, const NumberNames& names) {
-  if (is_of_a_link(fault)) return "is down";
+  if (takes_down(fault.kind)) return "is down";
   if (fault.hangs) return "hangs";
   const std::string time = std::to_string(fault.delay_ms.value_or(0)) + " ms";
   if (fault.status == Error::None) return (is_of_resources(fault) ? "takes " : "is delayed by ") + time;
@@ -141,7 +140,7 @@ const char* step_in_words(Step step) {
 
 std::string objection_to(const Fault& fault) {
   std::string why = objection_to_subject(fault);
-  if (why.empty()) why = is_of_a_link(fault) ? objection_to_link(fault) : objection_to_effect(fault);
+  if (why.empty()) why = takes_down(fault.kind) ? objection_to_link(fault) : objection_to_effect(fault);
   if (why.empty()) why = objection_to_nodes(fault);
   return why;
 }

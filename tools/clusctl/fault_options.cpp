@@ -109,8 +109,7 @@ clus::Error status_asked_for(const Call& call, FaultKind kind) {
     if (code == ERROR_SUCCESS) refuse_fault(call, "--error needs a failure, and 0 means success");
     return clus::from_win32(code);
   }
-  const bool goes_down = kind == FaultKind::Interface || kind == FaultKind::Network;
-  if (goes_down || call.has("--hang") || call.has("--delay")) return clus::Error::None;
+  if (clus::faults::takes_down(kind) || call.has("--hang") || call.has("--delay")) return clus::Error::None;
   return kind == FaultKind::Function ? clus::Error::RpcServerUnavailable : clus::Error::GenFailure;
 }
 

@@ -65,9 +65,7 @@ std::vector<Fault> stored_faults(const Call& call) {
 
 // Only interfaces and networks change at once. To wait for another fault could use it up.
 int finish_faults(const Call& call, const std::vector<Fault>& changed) {
-  const auto acts_at_once = [](const Fault& fault) {
-    return fault.kind == FaultKind::Interface || fault.kind == FaultKind::Network;
-  };
+  const auto acts_at_once = [](const Fault& fault) { return clus::faults::takes_down(fault.kind); };
   if (!call.has("--wait") || std::none_of(changed.begin(), changed.end(), acts_at_once)) return kDone;
   std::fflush(stdout);
   return finish_change(call, open_cluster(call.cluster).get(), ERROR_SUCCESS, {}, [] { return true; });

@@ -7,9 +7,7 @@
 
 namespace clus::model {
 
-bool is_of_networks(const faults::Fault& fault) {
-  return fault.kind == faults::Kind::Interface || fault.kind == faults::Kind::Network;
-}
+bool is_of_networks(const faults::Fault& fault) { return faults::takes_down(fault.kind); }
 
 NetworkFaults::NetworkFaults(const std::vector<faults::Fault>& all) {
   std::copy_if(all.begin(), all.end(), std::back_inserter(faults_), is_of_networks);
