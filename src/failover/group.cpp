@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "failover/needs.hpp"
+
 namespace clus::failover {
 namespace {
 
@@ -12,13 +14,8 @@ GroupState settled_state(const ResourceStates& resources) {
 }
 
 ResourceStates top_level_states(const Group& group) {
-  std::vector<bool> needed(group.resources.size(), false);
-  for (const Resource& each : group.resources)
-    for (const auto& part : each.needs)
-      for (const std::size_t provider : part) needed[provider] = true;
   ResourceStates states;
-  for (std::size_t i = 0; i < needed.size(); ++i)
-    if (!needed[i]) states.push_back(group.resources[i].state);
+  for (const std::size_t i : top_level(group)) states.push_back(group.resources[i].state);
   return states;
 }
 

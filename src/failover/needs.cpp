@@ -41,6 +41,17 @@ std::set<std::size_t> whole_tree(const Group& group, std::size_t resource) {
   return found;
 }
 
+std::vector<std::size_t> top_level(const Group& group) {
+  std::vector<bool> needed(group.resources.size(), false);
+  for (const Resource& each : group.resources)
+    for (const auto& part : each.needs)
+      for (const std::size_t provider : part) needed[provider] = true;
+  std::vector<std::size_t> top;
+  for (std::size_t i = 0; i < needed.size(); ++i)
+    if (!needed[i]) top.push_back(i);
+  return top;
+}
+
 std::vector<std::size_t> in_order_of_needs(const Group& group) {
   enum class Mark { Unknown, Open, Known };
   const std::vector<Resource>& resources = group.resources;

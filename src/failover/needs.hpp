@@ -16,6 +16,9 @@ std::set<std::size_t> with_needs(const Group& group, std::size_t resource);
 // All that hang together by what they need, in either direction.
 std::set<std::size_t> whole_tree(const Group& group, std::size_t resource);
 
+// Returns the positions of those that no other one needs.
+std::vector<std::size_t> top_level(const Group& group);
+
 // All positions, each behind all that it needs.
 std::vector<std::size_t> in_order_of_needs(const Group& group);
 

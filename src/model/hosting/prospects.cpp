@@ -44,15 +44,7 @@ std::vector<Part> culprits(const failover::Group& group, IsObstacle&& is_obstacl
 
 // Returns the resources that must be online for the goal. A group is online when those are on which no other depends.
 std::vector<std::size_t> decisive(const failover::Group& group, Part part) {
-  if (part) return {*part};
-  std::vector<bool> is_needed(group.resources.size(), false);
-  for (const failover::Resource& each : group.resources)
-    for (const auto& any_of : each.needs)
-      for (const std::size_t provider : any_of) is_needed[provider] = true;
-  std::vector<std::size_t> top;
-  for (std::size_t i = 0; i < is_needed.size(); ++i)
-    if (!is_needed[i]) top.push_back(i);
-  return top;
+  return part ? std::vector{*part} : failover::top_level(group);
 }
 
 const char* words_of_task(failover::Task task) {
