@@ -8,59 +8,51 @@ here=$(cd "$(dirname "$0")" && pwd)
 name=$1 clusctl=$2
 emulator=("${@:3}")
 . "$here/../../programs.sh"
+. "$here/ctl.sh"
 
-ctl() { run "$clusctl" "$@"; }
-
-does() {
+# Whatever it prints.
+succeeds() {
   ctl "$@"
   expect_code 0
 }
 
-fails() {
-  local expected=$1
-  shift
-  ctl "$@"
-  expect_code 1
-  expect_err "$expected"
-}
-
 begin() {
-  does cluster create C1 --node N1,N2,N3
-  does group create Web
-  does resource create App --group Web --type 'Generic Service'
+  succeeds cluster create C1 --node N1,N2,N3
+  succeeds group create Web
+  succeeds resource create App --group Web --type 'Generic Service'
 }
 
 wait_names_the_resource_that_has_failed() {
   begin
-  does resource create Address --group Web --type 'IP Address'
-  does resource set Address --private Address=10.0.0.20 SubnetMask=255.255.255.0
-  does resource set Address RestartDelay=1
+  succeeds resource create Address --group Web --type 'IP Address'
+  succeeds resource set Address --private Address=10.0.0.20 SubnetMask=255.255.255.0
+  succeeds resource set Address RestartDelay=1
   fails 'Resource "Address" failed to come online on N' group online Web --wait
   expect_err 'It has no Network.'
-  does group show Web
+  succeeds group show Web
   expect_line '^  Last failure +20[0-9]{2}-[0-9]{2}-[0-9]{2}T[0-9:.]{12}Z  Resource "Address" failed'
   expect_line '^  Last move +20.* moved from N. to N., because '
-  does resource show App --json
+  succeeds resource show App --json
   expect_out '"lastFailure": null'
-  does node down N1 --wait
-  does group offline Web --wait
+  succeeds node down N1 --wait
+  succeeds group offline Web --wait
 }
 
 wait_for_what_cannot_come_ends() {
   begin
-  does resource create 'Web Name' --group Web --type 'Network Name'
+  succeeds resource create 'Web Name' --group Web --type 'Network Name'
   fails '"Web Name" cannot come online' group online Web --wait
   expect_err 'ERROR_DEPENDENCY_NOT_FOUND'
-  does group show Web
+  succeeds group show Web
   expect_line '^  Waiting +.*"IP Address"'
 }
 
 wait_outlasts_a_restart_and_a_failover() {
   begin
-  does group online Web N1 --wait
-  does resource fail App --wait
-  does resource fail App --wait
-  does group show Web
+  succeeds group online Web N1 --wait
+  succeeds resource fail App --wait
+  succeeds resource fail App --wait
+  succeeds group show Web
   expect_line '^  State +Online$'
   expect_line '^  Last move +.* from N1 to N., because resource "App" had failed'
 }
@@ -76,13 +68,13 @@ wait_that_runs_out_says_for_what() {
 wait_tells_of_a_move_that_is_given_up() {
   configure '{"timeouts": {"offline_ms": 170000}}'
   begin
-  does group online Web N1 --wait
-  does node pause N3
+  succeeds group online Web N1 --wait
+  succeeds node pause N3
   "${emulator[@]}" "$clusctl" group move Web N2 --wait --timeout 170000 2>"$temp/move" &
   local mover=$! status=0
   until ctl group show Web && grep -q 'is leaving N1' "$out" || ! kill -0 "$mover" 2>/dev/null; do sleep 0.05; done
-  does node pause N2
-  does resource fail App # which ends its stop
+  succeeds node pause N2
+  succeeds resource fail App # which ends its stop
   wait "$mover" || status=$?
   ((status == 1)) || fail "the move ends with $status"
   expect_in "$temp/move" -F 'Group "Web" stays on N1.'
