@@ -1,14 +1,14 @@
 # clusnode: the daemon of a machine, and the commands that make machines a site.
 clus_layer(node
   SOURCES commands/enrolment.cpp commands/launcher.cpp daemon/alive_key.cpp daemon/daemon.cpp daemon/election.cpp
-          daemon/rounds.cpp daemon/timekeeping.cpp daemon/upkeep.cpp host/files.cpp host/process.cpp host/programs.cpp
-          host/settings.cpp site/etcd_admin.cpp site/member.cpp site/roster.cpp site/site_clock.cpp site/status.cpp
-          site/survey.cpp
+          daemon/front.cpp daemon/life.cpp daemon/rounds.cpp daemon/timekeeping.cpp daemon/upkeep.cpp host/files.cpp
+          host/process.cpp host/programs.cpp host/settings.cpp site/etcd_admin.cpp site/member.cpp site/roster.cpp
+          site/site_clock.cpp site/status.cpp site/supervisor.cpp site/survey.cpp
   USES clus_config clus_store_etcd clus_net_tls deps::json
   HIDES clus_store_service clus_keeper)
 target_compile_definitions(clus_node PUBLIC CLUSAPI_VERSION_TEXT="${PROJECT_VERSION}")
 
-add_executable(clusnode main.cpp)
+add_executable(clusnode main.cpp cli/access_cli.cpp cli/daemon_cli.cpp cli/enrolment_cli.cpp cli/status_cli.cpp)
 target_link_libraries(clusnode PRIVATE clus_node deps::cli)
 
 # Both need full optimization: the linker takes the first copy of a template, and the store parses JSON with it.

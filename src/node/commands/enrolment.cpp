@@ -72,8 +72,10 @@ void complete(const Files& files, Settings& settings) {
   check_programs_can_be_served(files, settings);
 }
 
+net::SiteKeys keys_of(const Files& files) { return must(net::read_site_keys(files.site_key())); }
+
 Tls tls_of(const Files& files, const Settings& settings) {
-  return must(net::make_tls(identity_of(must(net::read_site_keys(files.site_key())), settings)));
+  return must(net::make_tls(identity_of(keys_of(files), settings)));
 }
 
 // A voter whose daemon then fails to start would cost the site a vote.
@@ -146,7 +148,8 @@ void become_voter(const Files& files, const Settings& settings, const Tls& tls, 
     insist("all voters have been connected for 5 seconds, and no other machine joins", 60s,
            [&] { first.members = list.add_learner(self.name, peer_url(self)); });
   }
-  member.emplace(prepare_member(files, settings, has_member_data(files) ? std::nullopt : std::optional(first)));
+  member.emplace(
+      prepare_member(files, settings, keys_of(files), has_member_data(files) ? std::nullopt : std::optional(first)));
   insist(
       "the other voters reach " + peer_url(self) + " and have sent it the state", 60s,
       [&] { list.promote(peer_url(self)); }, &*member);
@@ -204,8 +207,8 @@ void found_site(const Files& files, Settings settings) {
   check_can_run(settings, tls);
   save_settings(files, settings);
   try {
-    Member member(
-        prepare_member(files, settings, FirstStart{settings.self.name + '=' + peer_url(settings.self), true}));
+    Member member(prepare_member(files, settings, keys_of(files),
+                                 FirstStart{settings.self.name + '=' + peer_url(settings.self), true}));
     await_member(member, settings, tls);
     change_roster(*store::open_etcd(settings.members(tls)).store, [&](Roster& roster) { roster = settings.roster; });
   } catch (const Refusal&) {

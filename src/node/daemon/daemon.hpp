@@ -6,15 +6,20 @@
 //   program elsewhere --- HTTPS -------^
 //
 // It holds the alive key of its machine, follows the time of the site, and may be elected the keeper.
-#include "node/host/files.hpp"
+#include <memory>
+
+#include "node/host/settings.hpp"
 
 namespace clus::node {
 
-// The exit status of a daemon whose machine was taken out of its site. systemd does not start it again.
-inline constexpr int kDismissed = 3;
+class Daemon {
+ public:
+  virtual ~Daemon() = default;  // stops
 
-// Serves until SIGTERM or SIGINT comes, and returns the exit status. The process has no other thread yet. `runs_member`: it also
-// starts the etcd member of a voter, again whenever that ends. Throws a Refusal when it cannot start.
-int run_daemon(const Files& files, bool runs_member);
+  virtual bool is_dismissed() const noexcept = 0;  // the site no longer has this machine
+};
+
+// Returns when it listens. It serves in threads of its own. Throws a Refusal.
+std::unique_ptr<Daemon> open_daemon(const Files& files, const Settings& settings, const net::SiteKeys& keys);
 
 }  // namespace clus::node

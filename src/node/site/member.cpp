@@ -32,12 +32,13 @@ std::string peer_url(const Machine& machine) { return url_of(machine.host, machi
 
 bool has_member_data(const Files& files) { return exists(files.member_data() / "member" / "wal"); }
 
-Command prepare_member(const Files& files, const Settings& settings, const std::optional<FirstStart>& first) {
+Command prepare_member(const Files& files, const Settings& settings, const net::SiteKeys& keys,
+                       const std::optional<FirstStart>& first) {
   if (!first && !has_member_data(files))
     throw Refusal("The data of this machine's etcd member is missing in " + files.member_data().string() +
                   ". Run \"clusnode leave\", and join again.");
   const Machine& self = settings.self;
-  const net::Identity identity = identity_of(must(net::read_site_keys(files.site_key())), settings);
+  const net::Identity identity = identity_of(keys, settings);
   write_file(files.member_identity(), identity.certificate + identity.key, 0600);
   write_file(files.member_authorities(), identity.authorities, 0600);
   remove(files.member_socket());  // etcd does not replace the socket of one that was killed

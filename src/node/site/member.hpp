@@ -18,7 +18,8 @@ struct FirstStart {
 };
 
 // Writes the certificates of the member, and returns the command that starts it.
-Command prepare_member(const Files& files, const Settings& settings, const std::optional<FirstStart>& first = {});
+Command prepare_member(const Files& files, const Settings& settings, const net::SiteKeys& keys,
+                       const std::optional<FirstStart>& first = {});
 
 // Runs while this object and the thread that made it exist. What it prints goes to the log.
 class Member {

@@ -1,0 +1,42 @@
+#pragma once
+// The command line of clusnode. Each file of this folder declares some commands, with their options and what they do.
+#include <CLI/CLI.hpp>
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+
+#include "node/host/files.hpp"
+
+namespace clus::node {
+
+inline constexpr int kFailed = 1, kNoMajority = 2, kWrongUsage = 64;  // exit statuses, beside kDismissed
+
+class CommandLine {
+ public:
+  using Action = std::function<int(const Files&)>;  // returns the exit status, or throws a Refusal
+
+  explicit CommandLine(CLI::App& app) : app_(app) {}
+
+  // Returns the command, to which the caller adds its options.
+  CLI::App& add(const std::string& name, const std::string& description, Action action) {
+    actions_[name] = std::move(action);
+    return *app_.add_subcommand(name, description);
+  }
+
+  int perform(const std::string& name, const Files& files) const { return actions_.at(name)(files); }
+
+ private:
+  CLI::App& app_;
+  std::map<std::string, Action> actions_;
+};
+
+void declare_enrolment(CommandLine& line);
+void declare_status(CommandLine& line);
+void declare_access(CommandLine& line);
+void declare_daemon(CommandLine& line);
+
+// Ends a command that has brought the machine into a site: starts the daemon, or goes on as it.
+int serve(const Files& files, bool in_foreground);
+
+}  // namespace clus::node

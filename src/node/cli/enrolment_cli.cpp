@@ -1,0 +1,74 @@
+#include "node/cli/cli.hpp"
+#include "node/commands/enrolment.hpp"
+#include "node/refusal.hpp"
+
+namespace clus::node {
+namespace {
+
+struct EnrolmentOptions {
+  Settings settings;
+  std::string machine;
+  std::optional<std::string> leaver;
+  bool foreground = false, force = false;
+};
+
+void declare_machine(CLI::App& command, EnrolmentOptions& options) {
+  Settings& settings = options.settings;
+  command.add_option("--name", settings.self.name, "Name of this machine in the site (its host name)");
+  command.add_option("--address", settings.self.host,
+                     "Host name or address at which the others reach it (its host name)");
+  command.add_option("--port", settings.self.port, "Port of the daemon; etcd takes the next two (3343)")
+      ->check(CLI::Range(1, 65'533));
+  command.add_option("--listen", settings.listen, "The one numeric address to listen on (all)");
+  command.add_option("--group", settings.group, "Only users of this group may use the site (all users)");
+  command.add_option("--etcd", settings.etcd, "The etcd program (the one in the PATH)");
+  command.add_flag("--foreground", options.foreground, "Go on as the daemon, as a container does");
+}
+
+int init(const Files& files, const EnrolmentOptions& options) {
+  found_site(files, options.settings);
+  return serve(files, options.foreground);
+}
+
+int join(const Files& files, const EnrolmentOptions& options) {
+  const auto other = config::parse_endpoint(options.machine);
+  if (!other) throw Refusal("\"" + options.machine + "\" is no machine. Expected HOST, HOST:PORT or [IPv6]:PORT.");
+  join_site(files, options.settings, *other);
+  return serve(files, options.foreground);
+}
+
+int leave(const Files& files, const EnrolmentOptions& options) {
+  if (options.force)
+    forget_site(files);
+  else if (options.leaver)
+    remove_machine(files, *options.leaver);
+  else
+    leave_site(files);
+  return 0;
+}
+
+}  // namespace
+
+void declare_enrolment(CommandLine& line) {
+  const auto options = std::make_shared<EnrolmentOptions>();
+  const auto add = [&](const char* name, const char* description, auto action) -> CLI::App& {
+    return line.add(name, description, [options, action](const Files& files) { return action(files, *options); });
+  };
+
+  CLI::App& founding = add("init", "Make a new site of this machine, and start its daemon", init);
+  declare_machine(founding, *options);
+  founding.add_option("--voters", options->settings.roster.wanted_voters, "So many machines get a vote (3)")
+      ->check(CLI::IsMember({3, 5, 7}));
+
+  CLI::App& joining = add("join", "Join the site whose key is in /etc/clusapi/site.key, and start the daemon", join);
+  joining.add_option("machine", options->machine, "Any machine of the site: HOST or HOST:PORT")->required();
+  declare_machine(joining, *options);
+
+  CLI::App& leaving = add("leave", "Take this machine, or a lost one, out of the site", leave);
+  CLI::Option* const named = leaving.add_option_function<std::string>(
+      "machine", [options](const std::string& name) { options->leaver = name; }, "Its name (this machine)");
+  leaving.add_flag("--force", options->force, "Delete this machine's part of the site without asking the others")
+      ->excludes(named);
+}
+
+}  // namespace clus::node

@@ -1,0 +1,18 @@
+#include <iostream>
+
+#include "node/cli/cli.hpp"
+#include "node/site/status.hpp"
+
+namespace clus::node {
+
+void declare_status(CommandLine& line) {
+  const auto as_json = std::make_shared<bool>();
+  const auto show = [as_json](const Files& files) {
+    const SiteStatus status = ask_status(files);
+    std::cout << (*as_json ? nlohmann::json(status).dump(2) + '\n' : status_text(status));
+    return status.majority ? 0 : kNoMajority;
+  };
+  line.add("status", "Show the machines, the voters and the leader", show).add_flag("--json", *as_json, "As JSON");
+}
+
+}  // namespace clus::node
