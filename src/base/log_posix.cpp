@@ -68,7 +68,7 @@ Result<File> File::open_lock(const std::string& path) {
 File::~File() {
   if (handle_ == kNone) return;
   struct flock first_byte = of_first_byte(F_UNLCK);   // a child that has just been forked holds the same open file
-  fcntl(descriptor_of(handle_), F_OFD_SETLK, &first_byte);
+  if (is_locked_) fcntl(descriptor_of(handle_), F_OFD_SETLK, &first_byte);
   ::close(descriptor_of(handle_));
 }
 
@@ -81,16 +81,16 @@ bool File::try_lock() {
   // A lock of the open file, not of the process: it also holds between two copies of this library in one process,
   // and it is the same kind as that which Wine takes for a Windows process.
   struct flock first_byte = of_first_byte(F_WRLCK);
-  return fcntl(descriptor_of(handle_), F_OFD_SETLK, &first_byte) == 0;
+  is_locked_ = fcntl(descriptor_of(handle_), F_OFD_SETLK, &first_byte) == 0;
+  return is_locked_;
 }
 
 void File::append(std::string_view line, bool alone) {
-  const std::size_t before = size();
   ssize_t written = 0;
   do written = ::write(descriptor_of(handle_), line.data(), line.size());
   while (written < 0 && errno == EINTR);
   const bool torn = written > 0 && static_cast<std::size_t>(written) < line.size();
-  if (torn && alone && ftruncate(descriptor_of(handle_), static_cast<off_t>(before)) != 0) return;  // the disk is full
+  if (torn && alone && ftruncate(descriptor_of(handle_), static_cast<off_t>(size()) - written) != 0) return;  // the disk is full
 }
 
 bool replace_file(const std::string& from, const std::string& to) { return rename(from.c_str(), to.c_str()) == 0; }

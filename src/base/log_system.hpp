@@ -15,7 +15,7 @@ class File {
  public:
   static Result<File> open_log(const std::string& path);  // to append; a regular file and nothing else
   static Result<File> open_lock(const std::string& path);
-  File(File&& other) noexcept : handle_(std::exchange(other.handle_, kNone)) {}
+  File(File&& other) noexcept : handle_(std::exchange(other.handle_, kNone)), is_locked_(other.is_locked_) {}
   File& operator=(File&&) = delete;
   ~File();
 
@@ -33,6 +33,7 @@ class File {
   explicit File(Handle handle) : handle_(handle) {}
 
   Handle handle_;
+  bool is_locked_ = false;
 };
 
 // Renames, over an older file of the new name.
