@@ -58,6 +58,15 @@ Result<store::RangeResult> Transaction::look_up(const store::Range& query) {
   return found;
 }
 
+const Transaction::Row& Transaction::know(std::string_view key, const std::vector<store::Kv>& found) {
+  const auto kept = [this](std::string_view bytes) {
+    char* const room = static_cast<char*>(known_bytes_.allocate(bytes.size() + 1, 1));
+    return std::string_view(room, bytes.copy(room, bytes.size()));
+  };
+  const Row row = found.empty() ? Row{} : Row{kept(found[0].value), found[0].create_rev, found[0].mod_rev};
+  return known_keys_.insert_or_assign(kept(key), row).first->second;
+}
+
 void Transaction::foresee(const std::vector<std::string>& keys) {
   store::Txn reads;
   for (const std::string& key : keys) {
@@ -70,19 +79,20 @@ void Transaction::foresee(const std::vector<std::string>& keys) {
   const Status read = answer ? stay(answer->revision) : answer.error();
   if (!read) return fail(read.error());
   for (std::size_t i = 0; i < reads.then.size(); ++i)
-    known_keys_[std::move(std::get<store::Range>(reads.then[i]).key)] = std::move(std::get<store::RangeResult>(answer->responses[i]).kvs);
+    know(std::get<store::Range>(reads.then[i]).key, std::get<store::RangeResult>(answer->responses[i]).kvs);
 }
 
 // What the store has and this transaction has not erased.
-const store::Kv* Transaction::stored(const std::string& key) {
+const Transaction::Row* Transaction::stored(const std::string& key) {
   if (error_ != Error::None) return nullptr;
-  auto known = known_keys_.find(key);
-  if (known == known_keys_.end()) {
-    auto found = look_up({key, "", 1});
+  const auto known = known_keys_.find(key);
+  const Row* row = known == known_keys_.end() ? nullptr : &known->second;
+  if (!row) {
+    const auto found = look_up({key, "", 1});
     if (!found) return fail(found.error()), nullptr;
-    known = known_keys_.emplace(key, std::move(found->kvs)).first;
+    row = &know(key, found->kvs);
   }
-  return known->second.empty() || erased(key) ? nullptr : &known->second.front();
+  return !row->value.data() || erased(key) ? nullptr : row;
 }
 
 std::vector<store::Kv> Transaction::stored_below(const std::string& prefix) {
@@ -108,7 +118,7 @@ bool Transaction::erased(const std::string& key) const {
 std::optional<std::string_view> Transaction::bytes_of(const std::string& key) {
   if (error_ != Error::None) return std::nullopt;
   if (const auto own = writes_.find(key); own != writes_.end()) return own->second;
-  const store::Kv* const kv = stored(key);
+  const Row* const kv = stored(key);
   return kv ? std::optional<std::string_view>(kv->value) : std::nullopt;
 }
 
@@ -139,7 +149,7 @@ bool Transaction::has_address_index() {
   const std::string seq(keys::kSeq), index(keys::kAddressesSeq);
   foresee({seq, index});
   const auto modified = [this](const std::string& key) {
-    const store::Kv* const kv = stored(key);
+    const Row* const kv = stored(key);
     return kv ? kv->mod_rev : 0;
   };
   return modified(seq) == modified(index);
@@ -172,12 +182,12 @@ bool Transaction::any(const std::string& prefix) {
 }
 
 store::Revision Transaction::created(const std::string& key) {
-  const store::Kv* const kv = stored(key);
+  const Row* const kv = stored(key);
   return kv ? kv->create_rev : 0;
 }
 
 store::Revision Transaction::rely_on(const std::string& key) {
-  const store::Kv* const kv = stored(key);
+  const Row* const kv = stored(key);
   return relied_on_[key] = kv ? kv->mod_rev : 0;
 }
 
@@ -244,12 +254,12 @@ Status Transaction::open(const Foreseen& foreseen) {
   for (const auto& scope : scopes_) {
     auto& found = next();
     seqs_.push_back({scope, found.empty() ? 0 : found[0].mod_rev});
-    known_keys_[scope] = std::move(found);
+    know(scope, found);
   }
   as_of_ = answer->revision;
-  for (const auto& key : foreseen.keys) known_keys_[key] = std::move(next());
+  for (const auto& key : foreseen.keys) know(key, next());
   for (const auto& prefix : foreseen.prefixes) foreseen_prefixes_[prefix] = std::move(next());
-  if (global) known_keys_[std::string(keys::kAddressesSeq)] = std::move(next());
+  if (global) know(keys::kAddressesSeq, next());
   return {};
 }
 
@@ -391,7 +401,7 @@ Status Transaction::run_part(const std::vector<std::string>& scopes, const Body&
   foresee(foreseen.keys);
   for (const std::string& scope : scopes) {
     if (has_scope(scope)) continue;
-    const store::Kv* const kv = stored(scope);
+    const Row* const kv = stored(scope);
     seqs_.push_back({scope, kv ? kv->mod_rev : 0});
     scopes_.push_back(scope);
   }

@@ -6,12 +6,15 @@
 // that it never sees two states at once; it must do nothing but read and write through the transaction. The value of seq is
 // the signature of the one who wrote it last: after an answer that was lost, the transaction looks for its own in the
 // store's history before anything is repeated.
+#include <array>
 #include <functional>
 #include <map>
+#include <memory_resource>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -112,13 +115,16 @@ class Transaction {
 
   struct Line { bool warns = false; std::string text; };
 
+  struct Row { std::string_view value; store::Revision create_rev = 0, mod_rev = 0; };   // a null value: the key is missing
+
   struct Moved;
 
   Status open(const Foreseen& foreseen);
   Status run_part(const std::vector<std::string>& scopes, const Body& body, const Foreseen& foreseen);
   Status stay(store::Revision revision);
   Result<store::RangeResult> look_up(const store::Range& query);       // as the scopes stand since open()
-  const store::Kv* stored(const std::string& key);
+  const Row& know(std::string_view key, const std::vector<store::Kv>& found);
+  const Row* stored(const std::string& key);
   std::vector<store::Kv> stored_below(const std::string& prefix);
   std::optional<std::string_view> bytes_of(const std::string& key);    // until it is written
   bool erased(const std::string& key) const;       // by a prefix of it
@@ -139,7 +145,9 @@ class Transaction {
   std::vector<Seq> seqs_;
   std::map<std::string, store::Revision> relied_on_;
   store::Revision as_of_ = 0;                                  // by which the scopes are known
-  std::map<std::string, std::vector<store::Kv>> known_keys_;   // each with one row, or none
+  std::array<std::byte, 4096> first_bytes_;
+  std::pmr::monotonic_buffer_resource known_bytes_{first_bytes_.data(), first_bytes_.size()};   // of what follows: it is only added to
+  std::pmr::unordered_map<std::string_view, Row> known_keys_{&known_bytes_};
   std::map<std::string, std::vector<store::Kv>> foreseen_prefixes_;
   std::map<std::string, std::optional<std::string>> writes_;   // nullopt: erased
   std::set<std::string> erased_prefixes_;                      // none of which begins with another
