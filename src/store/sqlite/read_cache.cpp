@@ -28,7 +28,7 @@ std::size_t size_of(const RangeResult& result) {
 RangeResult select(const Range& query, const std::optional<Kv>& kv, Revision revision) {
   Selection selection(query);
   if (kv && selection.take())
-    selection.add({kv->key, selection.with_value() ? kv->value : Bytes(), kv->create_rev, kv->mod_rev, kv->version});
+    selection.add({query.key, selection.with_value() ? kv->value : Bytes(), kv->create_rev, kv->mod_rev, kv->version});
   return std::move(selection).finish(revision);
 }
 
@@ -51,24 +51,27 @@ const ReadCache::Found* ReadCache::find(const Range& query) const {
   return found == ranges_.end() ? nullptr : &*found;
 }
 
+std::optional<RangeResult> ReadCache::answer(const Range& query, std::uint64_t count) const {
+  if (revision_ == 0 || count != count_) return std::nullopt;
+  if (span_of(query).single()) {
+    const auto known = may_know(query.key) ? keys_.find(query.key) : keys_.end();
+    return known == keys_.end() ? std::nullopt : std::optional(select(query, known->second, revision_));
+  }
+  const Found* const found = find(query);
+  if (!found) return std::nullopt;
+  RangeResult copy = found->result;
+  copy.revision = revision_;
+  return copy;
+}
+
 bool ReadCache::answer(const std::vector<Op>& reads, std::uint64_t count, TxnResult& result) const {
   if (revision_ == 0 || count != count_) return false;
   std::vector<Response> responses;
   responses.reserve(reads.size());
   for (const Op& op : reads) {
-    const Range& query = std::get<Range>(op);
-    if (span_of(query).single()) {
-      if (!may_know(query.key)) return false;
-      const auto known = keys_.find(query.key);
-      if (known == keys_.end()) return false;
-      responses.emplace_back(select(query, known->second, revision_));
-    } else {
-      const Found* const found = find(query);
-      if (!found) return false;
-      RangeResult copy = found->result;
-      copy.revision = revision_;
-      responses.emplace_back(std::move(copy));
-    }
+    auto known = answer(std::get<Range>(op), count);
+    if (!known) return false;
+    responses.emplace_back(*std::move(known));
   }
   result.succeeded = true;
   result.revision = revision_;

@@ -23,6 +23,7 @@ class ReadCache {
  public:
   // Answers reads of the newest state. False: the count has moved, or one of the answers is not known.
   bool answer(const std::vector<Op>& reads, std::uint64_t count, TxnResult& result) const;
+  std::optional<RangeResult> answer(const Range& query, std::uint64_t count) const;
 
   // For a writer, who has the store locked and has found it at this revision.
   KnownRow find(const Bytes& key, Revision revision, std::uint64_t count) const;

@@ -232,6 +232,10 @@ bool SqliteCore::known(const Txn& txn, TxnResult& result) {
 
 Result<RangeResult> SqliteCore::range(const Range& query, Revision at) {
   if (at == 0) {
+    {
+      const std::lock_guard lock(cache_mutex_);
+      if (auto known = cache_.answer(query, page_.count())) return *std::move(known);
+    }
     Txn txn;
     txn.then.emplace_back(query);
     return std::get<RangeResult>(std::move(read(txn).responses.front()));
