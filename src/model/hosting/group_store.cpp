@@ -53,14 +53,7 @@ std::optional<Group> GroupStore::load(const std::string& group_id) {
   Group group;
   read_settings(group, *key);
   read_running(group, *row);
-  const std::string witness = witness_of(tx_, cluster_id_);
-  const auto contained = key->list("Contains");
-  foresee(contained);
-  group.resources.reserve(contained.size());
-  for (const std::string& id : contained) {
-    group.resources.push_back(load_resource(id, group.place.owner()));
-    if (id == witness) group.resources.back().wanted = group.resources.back().is_witness = true;
-  }
+  load_resources(group, key->list("Contains"));
   find_needs(group);
   find_lacks(group);
   auto simulation = context_.only_looks ? simulation_in(*row) : std::nullopt;
@@ -71,33 +64,34 @@ std::optional<Group> GroupStore::load(const std::string& group_id) {
   return group;
 }
 
-void GroupStore::foresee(const std::vector<std::string>& resources) {
-  std::vector<std::string> read;
-  read.reserve(3 * resources.size());
-  for (const std::string& id : resources) {
-    read.push_back(keys::reg_resource(cluster_id_, id));
-    read.push_back(keys::run_resource(cluster_id_, id));
-    read.push_back(keys::reg_value(cluster_id_, kResourceDependencies, id));
+void GroupStore::load_resources(Group& group, std::vector<std::string> ids) {
+  std::vector<std::string> rows;
+  rows.reserve(3 * ids.size());
+  for (const std::string& id : ids) {
+    rows.push_back(keys::reg_resource(cluster_id_, id));
+    rows.push_back(keys::run_resource(cluster_id_, id));
+    rows.push_back(keys::reg_value(cluster_id_, kResourceDependencies, id));
   }
-  tx_.foresee(read);
-}
-
-Resource GroupStore::load_resource(const std::string& id, failover::NodeNumber owner) {
-  Resource resource;
-  resource.id = id;
-  if (const auto key = tx_.read(keys::reg_resource(cluster_id_, id))) read_settings(resource, *key);
-  const Record row = tx_.read(keys::run_resource(cluster_id_, id)).value_or(Record{});
-  read_running(resource, row);
-  Errand errand = read_order(resource, row);
-  if (errand.is_adopted) resource.order.node = owner;
-  dispatch_.load(id, std::move(errand));
-  return resource;
+  tx_.foresee(rows);
+  const std::string witness = witness_of(tx_, cluster_id_);
+  group.resources.resize(ids.size());
+  for (std::size_t i = 0; i < ids.size(); ++i) {
+    Resource& resource = group.resources[i];
+    resource.id = std::move(ids[i]);
+    if (const auto key = tx_.read(rows[3 * i])) read_settings(resource, *key);
+    const Record running = tx_.read(rows[3 * i + 1]).value_or(Record{});
+    read_running(resource, running);
+    Errand errand = read_order(resource, running);
+    if (errand.is_adopted) resource.order.node = group.place.owner();
+    dispatch_.load(resource.id, std::move(errand));
+    if (resource.id == witness) resource.wanted = resource.is_witness = true;
+  }
 }
 
 void GroupStore::find_needs(Group& group) {
   if (group.resources.empty()) return;
   const DependencyGraph graph(tx_, cluster_id_, kResourceDependencies);
-  std::map<std::string, std::size_t> positions;
+  std::map<std::string_view, std::size_t> positions;
   for (std::size_t i = 0; i < group.resources.size(); ++i) positions[group.resources[i].id] = i;
   for (Resource& resource : group.resources) {
     for (const auto& part : graph.of(resource.id)) {

@@ -30,8 +30,7 @@ class GroupStore {
   bool save(failover::Group& group);
 
  private:
-  failover::Resource load_resource(const std::string& id, failover::NodeNumber owner);
-  void foresee(const std::vector<std::string>& resources);
+  void load_resources(failover::Group& group, std::vector<std::string> ids);
   void find_needs(failover::Group& group);
 
   bool save_row(const failover::Group& group, GroupState was);

@@ -91,11 +91,23 @@ bool Hosting::is_barred_by_rival(const Group& group) {
 
 // ---- advancing --------------------------------------------------------------------------------------------------------
 
+// What others react to when it changes.
+struct Hosting::Outline {
+  explicit Outline(const Group& group) : owner(group.place.owner()), is_active(failover::is_active(group)) {
+    states.reserve(group.resources.size());
+    for (const Resource& resource : group.resources) states.push_back(resource.state);
+  }
+
+  NodeNumber owner;
+  bool is_active;
+  std::vector<ResourceState> states;
+};
+
 void Hosting::advance(Group& group) {
-  const Group before = groups_.stored(group.id);
+  const Outline before(groups_.stored(group.id));
   failover::advance(group, world_);
   const bool concerns_dependents = groups_.save(group);
-  if (const NodeNumber from = before.place.owner(), to = group.place.owner(); loads_ && from != to) {
+  if (const NodeNumber from = before.owner, to = group.place.owner(); loads_ && from != to) {
     --(*loads_)[from];
     ++(*loads_)[to];
   }
@@ -108,24 +120,26 @@ void Hosting::advance(Group& group) {
 Status Hosting::withdraw(HostedResource hosted) {
   failover::Running(hosted.group, world_).terminate(hosted.at);
   if (failover::is_active(hosted.resource()))
-    return cause::keep(Error::InvalidState, "Resource \"" + hosted.resource().name + "\" has to go to another node, and may still run. Move its group there first.");
+    return cause::keep(Error::InvalidState,
+                       "Resource \"" + hosted.resource().name +
+                           "\" has to go to another node, and may still run. Move its group there first.");
   groups_.save(hosted.group);
   return {};
 }
 
 // Those who wait for it to come to a node, or to leave one.
-void Hosting::tell_related(const Group& before, const Group& group) {
-  if (before.place.owner() != group.place.owner() || failover::is_active(before) != failover::is_active(group))
+void Hosting::tell_related(const Outline& before, const Group& group) {
+  if (before.owner != group.place.owner() || before.is_active != failover::is_active(group))
     for (const std::string& other : affinities_.related_to(group.id)) look_if_waiting(other);
 }
 
 // Some resources mean something to the whole cluster: its name comes into effect when it is online, and the witness votes
 // unless it has failed.
-void Hosting::react(const Group& before, const Group& group) {
+void Hosting::react(const Outline& before, const Group& group) {
   bool witness_changed = false;
   for (std::size_t i = 0; i < group.resources.size(); ++i) {
     const Resource& resource = group.resources[i];
-    const ResourceState was = before.resources[i].state, is = resource.state;
+    const ResourceState was = before.states[i], is = resource.state;
     if (is == ResourceState::Online && was != is && is_address_type(resource.type))
       follow_address(tx_, cluster_id_, resource.id);  // who changed it may not have kept the index
     if (is == ResourceState::Online && was != is && is_core(tx_, cluster_id_, resource.id))
@@ -196,7 +210,8 @@ void Hosting::leave_simulation(Record& row, const std::string& group_id) const {
 // An event is no command. A program that has configured nothing does not take away the scenario of another one by it.
 void Hosting::look_soon(const std::string& row_key, Record& row) {
   const std::string group_id = row_key.substr(row_key.rfind('/') + 1);
-  if (!has_simulation(row) || (context_.simulation && !context_.simulation->is_default)) leave_simulation(row, group_id);
+  if (!has_simulation(row) || (context_.simulation && !context_.simulation->is_default))
+    leave_simulation(row, group_id);
   agenda_.put(row, group_id, world_.now_ms);
   tx_.write(row_key, row);
 }

@@ -11,8 +11,8 @@
 #include "model/hosting/group_store.hpp"
 #include "model/state/groups/affinities.hpp"
 #include "model/state/groups/agenda.hpp"
-#include "model/state/nodes/quorum.hpp"
 #include "model/state/groups/start_order.hpp"
+#include "model/state/nodes/quorum.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {
@@ -34,7 +34,7 @@ class Hosting {
 
   // Nothing: there is no such group.
   std::optional<failover::Group> load(const std::string& group_id) { return groups_.load(group_id); }
-  Result<HostedResource> load_resource_with_group(const std::string& resource_id);   // refusal::kResourceGone
+  Result<HostedResource> load_resource_with_group(const std::string& resource_id);  // refusal::kResourceGone
 
   const failover::World& world() const { return world_; }
   Dispatch& dispatch() { return dispatch_; }
@@ -79,6 +79,8 @@ class Hosting {
   void forget(const std::string& group_id);
 
  private:
+  struct Outline;
+
   void advance_entries(const std::vector<std::string>& entries);
   void set_back(const std::string& group_id);
   void look_soon(const std::string& row_key, Record& row);
@@ -90,8 +92,8 @@ class Hosting {
   std::vector<failover::Node> read_nodes();
   std::size_t load_of(failover::NodeNumber node);
 
-  void react(const failover::Group& before, const failover::Group& group);
-  void tell_related(const failover::Group& before, const failover::Group& group);
+  void react(const Outline& before, const failover::Group& group);
+  void tell_related(const Outline& before, const failover::Group& group);
 
   Transaction& tx_;
   const Context context_;
@@ -99,7 +101,7 @@ class Hosting {
   failover::World world_;
   Dispatch dispatch_;
   GroupStore groups_;
-  bool has_followed_ = false;                                    // so all groups stand on the agenda for this moment
+  bool has_followed_ = false;  // so all groups stand on the agenda for this moment
   StartOrders orders_;
   Affinities affinities_;
   Agenda agenda_;
