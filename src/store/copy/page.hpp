@@ -26,6 +26,7 @@ struct CopyPage {
   std::atomic<std::uint32_t> wakes;       // readers sleep on it
   std::atomic<std::uint64_t> expected_until;  // so long readers wait for it to become current
   std::atomic<std::uint64_t> running_until;   // the daemon's own sign of life, with or without its origin
+  std::atomic<Error> fault;                   // why the daemon cannot write the copy; it counts as long as that sign
 };
 static_assert(sizeof(CopyPage) <= CopyPage::kSize);
 static_assert(std::atomic<std::uint64_t>::is_always_lock_free && std::atomic<std::uint32_t>::is_always_lock_free);
@@ -65,7 +66,10 @@ class CopyPageWriter {
   // The copy has all that the origin had at this time of the CopyClock.
   void confirm(std::uint32_t confirmed_ms) noexcept;
   void expect(std::uint32_t heard_ms) noexcept { page_->expected_until.store(clock_.until(heard_ms, kPatience_ms)); }
-  void beat() noexcept { page_->running_until.store(clock_.until(CopyClock::now_ms(), CopyClock::kValid_ms)); }
+  void beat(Error fault) noexcept {
+    page_->fault.store(fault);
+    page_->running_until.store(clock_.until(CopyClock::now_ms(), CopyClock::kValid_ms));
+  }
   void doubt() noexcept { page_->current_until.store(0); }
 
  private:

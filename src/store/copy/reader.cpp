@@ -50,6 +50,12 @@ void CopyReader::require_current() {
 Error CopyReader::why_not_current() const {
   if (!page_.may_read())
     return cause::keep(Error::AccessDenied, "This user may not read the machine's copy of the clusters, " + database_);
+  if (const Error fault = page_->fault.load(); fault != Error::None && page_.has_daemon()) {
+    return cause::keep(
+        Error::Unavailable,
+        "The clusnode daemon cannot write this machine's copy of the clusters, " + database_ +
+            (fault == Error::DiskFull ? ": its file system is full. Free some space there." : ". Its log says why."));
+  }
   return cause::keep(Error::Unavailable, page_.is_expected() ? kBehind : page_.has_daemon() ? kNoMajority : kNoDaemon);
 }
 

@@ -4,6 +4,7 @@
 #include <atomic>
 #include <chrono>
 #include <condition_variable>
+#include <filesystem>
 #include <mutex>
 #include <thread>
 #include <utility>
@@ -65,6 +66,8 @@ class Follower final : public Replica {
   }
 
   Revision revision() const noexcept override { return copy_.revision(); }
+  Usage usage() const override { return copy_.usage(); }
+  Error fault() const noexcept override { return fault_; }
   Status wait(Revision revision, std::int64_t timeout_ms) override {
     const auto deadline = Clock::now() + milliseconds(timeout_ms);
     while (!page_.await(revision, std::chrono::ceil<milliseconds>(deadline - Clock::now()).count())) {
@@ -154,7 +157,7 @@ class Follower final : public Replica {
   void beat(const std::stop_token& stop) {
     std::unique_lock lock(page_mutex_);
     while (!beats_.wait_for(lock, stop, kQuestionEvery, [&] { return stop.stop_requested(); })) {
-      copy_.beat();
+      copy_.beat(fault_);
       if (!last_contact_ || !is_open_) continue;  // nobody is to wait for files that fail
       lock.unlock();
       const auto contact = contain([this] { return Result(last_contact_()); });
@@ -176,6 +179,7 @@ class Follower final : public Replica {
       if (error == Error::InvalidData) is_stale_ = true;
       if (error == Error::DatabaseCorrupt) copy_.discard();
       is_open_ = is_open_ && (error == Error::InvalidData || error == Error::Aborted || error == Error::Unavailable);
+      note_fault(is_open_ ? Error::None : error);
 
       std::unique_lock lock(mutex_);
       if (stops_) return;
@@ -185,6 +189,17 @@ class Follower final : public Replica {
       pause = copy_.revision() != before ? 0ms : std::clamp(2 * pause, kPause, kLongestPause);
       stopped_.wait_for(lock, pause, [this] { return stops_.load(); });
     }
+  }
+
+  // A full file system may also show as a failure to write or to map.
+  void note_fault(Error error) noexcept {
+    constexpr std::uintmax_t kNextToNothing = 64 << 10;
+    std::error_code unknown;
+    if (error != Error::None && std::filesystem::space(copy_.folder(), unknown).available < kNextToNothing)
+      error = Error::DiskFull;
+    const std::lock_guard lock(page_mutex_);
+    fault_ = error;
+    copy_.beat(error);
   }
 
   // Ends with an error. InvalidData: the copy does not fit to the origin. Aborted: the next session finds out whether it does.
@@ -258,6 +273,7 @@ class Follower final : public Replica {
         question = now + kQuestionEvery;
       }
       if (copy_.revision() >= owed) {
+        if (fault_ != Error::None) note_fault(Error::None);
         copy_.page().confirm(asked_ms);
         if (std::exchange(told_, Error::None) != Error::None)
           log::info("store: the copy in " + copy_.folder() + " is current");
@@ -288,10 +304,11 @@ class Follower final : public Replica {
   std::atomic<bool> stops_{false};  // changes under mutex_
   std::mutex page_mutex_;           // for who may replace the page, and for the heart
   std::condition_variable_any beats_;
-  std::atomic<bool> is_open_{false};  // changed by the thread
-  bool is_stale_ = false;             // the thread's
-  Error told_ = Error::None;          // in the log, the thread's, too
-  std::jthread thread_, heart_;       // last: they use all of them
+  std::atomic<bool> is_open_{false};       // changed by the thread
+  std::atomic<Error> fault_{Error::None};  // likewise
+  bool is_stale_ = false;                  // the thread's
+  Error told_ = Error::None;               // in the log, the thread's, too
+  std::jthread thread_, heart_;            // last: they use all of them
 };
 
 }  // namespace

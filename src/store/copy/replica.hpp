@@ -13,6 +13,7 @@
 #include <memory>
 #include <string>
 
+#include "store/copy/usage.hpp"
 #include "store/store.hpp"
 
 namespace clus::store {
@@ -21,7 +22,7 @@ struct ReplicaOptions {
   // Names the origin, like the id of an etcd cluster, in up to 64 bytes: a copy of another one is replaced. Without a name, an
   // origin that was restored is not told from what it was when it makes the same change again at the copy's newest revision.
   std::string origin{};
-  Kept kept{};  // of the copy, whatever the origin keeps
+  Kept kept{};  // of the copy, whatever the origin keeps; but no more than a sixteenth of its file system
 
   // Returns when the origin was last known to be there. With it, programs also wait for an origin that is too busy to answer.
   std::function<std::chrono::steady_clock::time_point()> last_contact{};
@@ -36,6 +37,11 @@ class Replica {
 
   // How far the copy is; 0: there is none yet. It may not be current.
   virtual Revision revision() const noexcept = 0;
+
+  virtual Usage usage() const = 0;  // at that revision
+
+  // Why the files of the copy cannot be written, such as DiskFull; None: they can.
+  virtual Error fault() const noexcept = 0;
 
   // Waits until the copy is current and has this revision. WaitTimeout.
   virtual Status wait(Revision revision, std::int64_t timeout_ms) = 0;

@@ -24,6 +24,8 @@ constexpr std::int64_t kTrimEveryBytes = 1 << 20;
 // Readers that are at work when the log of changes begins anew have to read again, so that is done rarely.
 constexpr std::int64_t kLongLog = 16 << 20;
 
+constexpr std::int64_t kShares = 16;  // see CopyWriter::share_
+
 const std::string& made(const std::string& folder) {
   if (std::filesystem::create_directories(folder)) ::chmod(folder.c_str(), 0755);
   return folder;
@@ -46,6 +48,16 @@ void note(const Event& event, BatchWriter& batch) {
     batch.created(event.kv.key, event.kv.value);
 }
 
+Size size_after(Size size, const BatchWriter& batch, Revision revision) {
+  const auto changes = read_batch(batch.bytes(), revision);
+  if (!changes) throw Failure{Error::InvalidData};
+  for (const Change& change : *changes) {
+    if (change.before) size.remove(change.key.size(), change.before->value.size());
+    if (change.after) size.add(change.key.size(), change.after->value.size());
+  }
+  return size;
+}
+
 }  // namespace
 
 class CopyWriter::Tables final : public Writer {
@@ -64,6 +76,14 @@ class CopyWriter::Tables final : public Writer {
   }
   void insert(const Kv& kv) { Query(insert_, kv.key, kv.create_rev, kv.mod_rev, kv.version, kv.value).run(); }
 
+  Usage usage() {
+    Usage found{.written = last().written};
+    Statement lengths(database_, "SELECT length(key), length(value) FROM kv");
+    for (Query row(lengths); row.step();)
+      found.state.add(static_cast<std::size_t>(row.integer(0)), static_cast<std::size_t>(row.integer(1)));
+    return found;
+  }
+
   // Whether the whole log is in the database now.
   bool checkpoint(int mode) noexcept {
     int frames = -1, done = 0;
@@ -79,7 +99,7 @@ CopyWriter::Place::Place(const std::string& name)
     : folder(made(name)), lock(lock_alone(folder)), page(folder.path() + "/copy") {
   page.doubt();
   page.expect(CopyClock::now_ms());
-  page.beat();
+  page.beat(Error::None);
 }
 
 CopyWriter::CopyWriter(std::string folder, const Kept& kept) : name_(std::move(folder)), kept_(kept) {
@@ -114,8 +134,25 @@ void CopyWriter::open_files() {
   tables_ = std::make_unique<Tables>(path);
   tables_->compare_with_log();
   let_all_read(path + "-shm");
+  look_at_space();
+  const Usage found = tables_->usage();
+  {
+    const std::lock_guard lock(usage_mutex_);
+    usage_ = found;
+  }
   revision_ = tables_->newest();
   page()->revision.store(revision_);
+}
+
+void CopyWriter::look_at_space() {
+  std::error_code unknown;
+  const std::uintmax_t bytes = std::filesystem::space(name_, unknown).capacity;
+  share_ = unknown || bytes == 0 ? kept_.bytes + kLongLog : static_cast<std::int64_t>(bytes / kShares);
+}
+
+Usage CopyWriter::usage() const {
+  const std::lock_guard lock(usage_mutex_);
+  return usage_;
 }
 
 void CopyWriter::discard() noexcept {
@@ -144,12 +181,13 @@ void CopyWriter::replace(const Batch& newest, const std::function<std::vector<Kv
     page()->history.fetch_add(1);  // first, so that nobody takes the new state for the next one of the old
     transaction.commit();
   }
-  publish(newest.revision);
+  publish(newest.revision, tables_->usage());
   shorten_log();
 }
 
 template <class Body>
 void CopyWriter::write(Revision revision, Body&& body) {
+  Usage next = usage();
   {
     Transaction transaction = tables_->begin();
     const LogMark last = tables_->last();
@@ -158,9 +196,10 @@ void CopyWriter::write(Revision revision, Body&& body) {
     body();
     const LogMark now = tables_->append(last, batch_);
     trim(last, now);
+    next = {size_after(next.state, batch_, revision), now.written};
     transaction.commit();
   }
-  publish(revision);
+  publish(revision, next);
   shorten_log();
 }
 
@@ -191,8 +230,10 @@ void CopyWriter::apply(Revision revision, const std::vector<Op>& changes) {
 }
 
 void CopyWriter::trim(const LogMark& before, const LogMark& now) {
-  if (now.revision % kTrimEvery != 0 && now.written / kTrimEveryBytes == before.written / kTrimEveryBytes) return;
-  const Revision fitting = tables_->first_from(now.written - kept_.bytes, now.revision);
+  const std::int64_t step = std::min(kTrimEveryBytes, share_ / 4 + 1);
+  if (now.revision % kTrimEvery != 0 && now.written / step == before.written / step) return;
+  look_at_space();
+  const Revision fitting = tables_->first_from(now.written - std::min(kept_.bytes, share_), now.revision);
   tables_->forget_before(std::max(now.revision - kept_.revisions, fitting));
 }
 
@@ -206,7 +247,11 @@ void CopyWriter::forget_before(Revision revision) {
 }
 
 // The count first: who waits for a revision must not find an answer of before it in his cache.
-void CopyWriter::publish(Revision revision) noexcept {
+void CopyWriter::publish(Revision revision, const Usage& usage) noexcept {
+  {
+    const std::lock_guard lock(usage_mutex_);
+    usage_ = usage;
+  }
   page()->count.fetch_add(1);
   page()->revision.store(revision);
   revision_ = revision;
@@ -216,7 +261,7 @@ void CopyWriter::publish(Revision revision) noexcept {
 // Readers that began before the first step may need what it overwrites in the database, and those that began before the
 // second one what was in the log.
 void CopyWriter::shorten_log() {
-  if (store::file_size(place_->folder.database() + "-wal") < kLongLog) return;
+  if (store::file_size(place_->folder.database() + "-wal") < std::min(kLongLog, share_)) return;
   page()->overwrites.fetch_add(1);
   if (!tables_->checkpoint(SQLITE_CHECKPOINT_PASSIVE)) return;
   page()->overwrites.fetch_add(1);

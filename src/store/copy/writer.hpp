@@ -8,11 +8,13 @@
 #include <atomic>
 #include <functional>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "store/copy/page.hpp"
+#include "store/copy/usage.hpp"
 #include "store/copy/vfs.hpp"
 #include "store/sqlite/state_folder.hpp"
 #include "store/sqlite/tables.hpp"
@@ -30,9 +32,10 @@ class CopyWriter {
 
   const std::string& folder() const noexcept { return name_; }
   Revision revision() const noexcept { return revision_; }  // for any thread; 0: there is no copy yet
+  Usage usage() const;                                      // for any thread
   CopyPageWriter& page() noexcept { return place_->page; }
-  void beat() noexcept {
-    if (place_) place_->page.beat();
+  void beat(Error fault) noexcept {
+    if (place_) place_->page.beat(fault);
   }
   bool is_in_place() const noexcept { return place_->page.is_in_place(); }
 
@@ -71,7 +74,8 @@ class CopyWriter {
   template <class Body>
   void write(Revision revision, Body&& body);
   void trim(const LogMark& before, const LogMark& now);
-  void publish(Revision revision) noexcept;
+  void publish(Revision revision, const Usage& usage) noexcept;
+  void look_at_space();
   void shorten_log();
 
   const CopyVfs vfs_;
@@ -81,6 +85,9 @@ class CopyWriter {
   std::unique_ptr<Tables> tables_;
   BatchWriter batch_;
   std::atomic<Revision> revision_{0};
+  std::int64_t share_ = 0;  // of the file system: so many bytes the history may take, and as many the log of SQLite
+  mutable std::mutex usage_mutex_;
+  Usage usage_;
 };
 
 }  // namespace clus::store

@@ -76,6 +76,24 @@ TEST_F(Following, has_the_same_changes_from_then_on) {
   EXPECT_EQ(get(*copy_, "k1", first), get(*origin_, "k1", first));
 }
 
+TEST_F(Following, knows_the_size_of_the_state_however_it_came_there) {
+  const auto expect_size = [&] {
+    expect_copy_of(*origin_);
+    Size size;
+    for (const Kv& kv : read(*origin_, everything()).kvs) size.add(kv.key.size(), kv.value.size());
+    EXPECT_EQ(replica_->usage().state, size);
+  };
+  change_some(*origin_);
+  start();
+  expect_size();
+  change_some(*origin_);
+  change_some(replica_->origin(), 41);
+  expect_size();
+  stop();
+  start();
+  expect_size();
+}
+
 TEST_F(Following, goes_on_after_a_restart_where_it_stood) {
   change_some(*origin_);
   start();

@@ -1,0 +1,36 @@
+#pragma once
+// How much room a state takes.
+#include <cstddef>
+#include <cstdint>
+
+namespace clus::store {
+
+// Returns what one key counts for: its bytes, and what the databases add. SQLite gives a long row pages of its own, and
+// may leave the last one nearly empty.
+constexpr std::int64_t weight_of(std::size_t key_bytes, std::size_t value_bytes) noexcept {
+  constexpr std::int64_t kRow = 128, kLongRow = 960, kPage = 4'096;
+  const auto bytes = static_cast<std::int64_t>(key_bytes + value_bytes);
+  return bytes + (bytes > kLongRow ? kPage : kRow);
+}
+
+struct Size {
+  std::int64_t bytes = 0;  // as weight_of() counts them
+  std::int64_t keys = 0;
+
+  void add(std::size_t key_bytes, std::size_t value_bytes) noexcept {
+    bytes += weight_of(key_bytes, value_bytes);
+    ++keys;
+  }
+  void remove(std::size_t key_bytes, std::size_t value_bytes) noexcept {
+    bytes -= weight_of(key_bytes, value_bytes);
+    --keys;
+  }
+  bool operator==(const Size&) const = default;
+};
+
+struct Usage {
+  Size state{};
+  std::int64_t written = 0;  // the bytes of all changes, as Kept counts them; only differences mean something
+};
+
+}  // namespace clus::store
