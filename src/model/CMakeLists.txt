@@ -2,10 +2,10 @@
 # folder, so that it cannot use the subjects that stand on it: the cluster, its groups, resources, properties and registry.
 set(shown ${PROJECT_BINARY_DIR}/layers/model_ground/model)
 file(MAKE_DIRECTORY ${shown})
-foreach(header keys look names object_kind record transaction turn)
+foreach(header key_use keys look names object_kind record transaction turn)
   file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR}/${header}.hpp ${shown}/${header}.hpp SYMBOLIC)
 endforeach()
-add_library(clus_model_ground STATIC keys.cpp names.cpp record.cpp transaction.cpp turn.cpp)
+add_library(clus_model_ground STATIC key_use.cpp keys.cpp names.cpp record.cpp transaction.cpp turn.cpp)
 target_include_directories(clus_model_ground PUBLIC ${PROJECT_BINARY_DIR}/layers/model_ground)
 target_link_libraries(clus_model_ground PUBLIC clus_options clus_base clus_store)
 
