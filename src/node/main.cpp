@@ -17,7 +17,8 @@ int main(int argc, char** argv) {
     app.require_subcommand(0, 1)->fallthrough();
     app.add_option("--root", root, "Keep etc, run and var below this folder");
     app.footer(
-        "Exit status: 0 done, 1 failed, 2 no majority, 3 the machine was taken out of its site, 64 wrong usage.");
+        "Exit status: 0 done, 1 failed, 2 no majority, 3 the machine was taken out of its site, 4 changes fail, "
+        "64 wrong usage.");
     CommandLine line(app);
     for (const auto declare : {declare_enrolment, declare_status, declare_access, declare_daemon}) declare(line);
 

@@ -10,7 +10,8 @@
 
 namespace clus::node {
 
-inline constexpr int kFailed = 1, kNoMajority = 2, kWrongUsage = 64;  // exit statuses, beside kDismissed
+inline constexpr int kFailed = 1, kNoMajority = 2, kChangesFail = 4,
+                     kWrongUsage = 64;  // exit statuses, beside kDismissed
 
 class CommandLine {
  public:

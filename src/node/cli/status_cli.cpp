@@ -10,7 +10,8 @@ void declare_status(CommandLine& line) {
   const auto show = [as_json](const Files& files) {
     const SiteStatus status = ask_status(files);
     std::cout << (*as_json ? nlohmann::json(status).dump(2) + '\n' : status_text(status));
-    return status.majority ? 0 : kNoMajority;
+    if (!status.majority) return kNoMajority;
+    return status.obstacles.empty() ? 0 : kChangesFail;
   };
   line.add("status", "Show the machines, the voters and the leader", show).add_flag("--json", *as_json, "As JSON");
 }

@@ -3,6 +3,7 @@
 #include "node/daemon/alive_key.hpp"
 #include "node/daemon/election.hpp"
 #include "node/daemon/front.hpp"
+#include "node/daemon/intake.hpp"
 #include "node/daemon/timekeeping.hpp"
 #include "node/daemon/upkeep.hpp"
 #include "node/refusal.hpp"
@@ -29,9 +30,12 @@ class Parts final : public Daemon {
                                            {.origin = settings.roster.id,
                                             .last_contact = [this] { return members_->last_contact(); },
                                             .before_current = [this, settings] { time_.begin(settings); }}))),
-        service_(*replica_, files.copy(), *origin_.owners, time_.clock()),
-        survey_(settings, tls_, *replica_, service_.copy(), time_.clock()),
-        upkeep_(files, tls_, survey_, *members_, service_.copy()),
+        room_(files, settings.self.name),
+        intake_(*replica_, files.copy(), room_),
+        service_(*replica_, files.copy(), *origin_.owners, time_.clock(),
+                 [this](const store::Txn& txn) { return intake_.txn(txn); }),
+        survey_(files, settings, tls_, *replica_, service_.copy(), time_.clock(), room_),
+        upkeep_(files, tls_, survey_, *members_, service_.copy(), room_),
         time_rounds_(1s, [this] { time_.round(survey_.settings(), survey_.keeper()); }),
         front_(files, settings, keys, identity_, service_, routes()) {
     alive_key_.emplace(settings.self, members_, *origin_.store);
@@ -53,6 +57,8 @@ class Parts final : public Daemon {
   const store::Opened origin_;
   Timekeeping time_;
   const std::unique_ptr<store::Replica> replica_;
+  Room room_;
+  Intake intake_;
   store::remote::Service service_;
   Survey survey_;
   Upkeep upkeep_;

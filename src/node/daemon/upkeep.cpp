@@ -6,7 +6,7 @@
 namespace clus::node {
 
 void Upkeep::round(unsigned number) {
-  constexpr unsigned kRarely = 10;
+  constexpr unsigned kRarely = 10, kForQuota = 300;
   const Settings settings = survey_.settings();
   is_dismissed_ = !settings.roster.has(settings.self);
   if (is_dismissed_) return;
@@ -15,11 +15,17 @@ void Upkeep::round(unsigned number) {
   members_.use(members, own && own->has_leader);
   const auto any = own ? own : member_status(members_.current());
   if (any) survey_.see_term(any->has_leader ? any->term : "");
-  if (own && own->is_full) make_room(members.front(), *own);
-  if (number % kRarely == 0) {
-    survey_.status();  // notes who is missing
-    if (own && own->leads) (void)compactor_.run();
+  room_.measure();
+  if (!own) {
+    knows_quota_ = false;
+  } else if (!knows_quota_ || number % kForQuota == 0) {
+    const std::int64_t quota = quota_of(members.front());
+    knows_quota_ = quota != 0;
+    room_.note_quota(quota);
   }
+  if (number <= kRarely || number % kRarely == 0) survey_.look_around();  // at first the others may be starting, too
+  if (own && own->is_full) make_room(members.front(), *own);
+  if (own && own->leads && number % kRarely == 0) (void)compactor_.run();
   remember(settings.roster);
 }
 
@@ -31,12 +37,18 @@ void Upkeep::remember(const Roster& roster) {
   remembered_ = roster;
 }
 
-// While some member is still too large, the next change raises the alarm again.
+// While some member is still too large, the next change raises the alarm again. A member that is defragmented answers nobody, so
+// that is done rarely. The alarm stays, for all to see, while the own member is too large.
 void Upkeep::make_room(const net::Address& member, const MemberStatus& status) {
-  log::warning("etcd has reached its quota with " + std::to_string(status.bytes) + " bytes: its history is dropped.");
-  must(copy_.compact(must(copy_.catch_up())));
-  defragment(member);
-  clear_full_alarms(member);
+  constexpr std::chrono::seconds kRest{60};
+  if (net::Clock::now() >= next_defragmentation_) {
+    next_defragmentation_ = net::Clock::now() + kRest;
+    log::warning("etcd has reached its quota with " + std::to_string(status.bytes) + " bytes: its history is dropped.");
+    must(copy_.compact(must(copy_.catch_up())));
+    defragment(member);
+  }
+  const auto now = member_status(member);
+  if (now && now->bytes < quota_of(member)) clear_full_alarms(member);
 }
 
 }  // namespace clus::node

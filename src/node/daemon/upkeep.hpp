@@ -13,8 +13,8 @@ namespace clus::node {
 
 class Upkeep {
  public:
-  Upkeep(Files files, Tls tls, Survey& survey, store::etcd::Members& members, store::Store& copy)
-      : files_(std::move(files)), tls_(std::move(tls)), survey_(survey), members_(members), copy_(copy) {}
+  Upkeep(Files files, Tls tls, Survey& survey, store::etcd::Members& members, store::Store& copy, Room& room)
+      : files_(std::move(files)), tls_(std::move(tls)), survey_(survey), members_(members), copy_(copy), room_(room) {}
 
   bool is_dismissed() const noexcept { return is_dismissed_; }  // the site no longer has this machine
 
@@ -28,6 +28,9 @@ class Upkeep {
   Survey& survey_;
   store::etcd::Members& members_;
   store::Store& copy_;
+  Room& room_;
+  bool knows_quota_ = false;  // since the member last started
+  net::Deadline next_defragmentation_{};
   store::Compactor compactor_{copy_, {}};  // counts in the copy, and compacts etcd with it
   Roster remembered_;
   std::atomic<bool> is_dismissed_{false};

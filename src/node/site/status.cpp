@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <ctime>
+#include <fstream>
 
 #include "base/text.hpp"
 #include "net/http_connection.hpp"
@@ -10,6 +11,9 @@
 
 namespace clus::node {
 namespace {
+
+constexpr char kWithoutMajority[] =
+    "Bring the missing voters back. If they are lost for good, run \"clusnode recover\" on a voter that is left.\n";
 
 std::string time_text(Millis time_ms) {
   const std::time_t seconds = time_ms / 1'000;
@@ -34,16 +38,45 @@ std::string table_text(const std::vector<std::vector<std::string>>& rows) {
   return text;
 }
 
+// Returns what the log says last, if that is an error.
+std::string last_error(const Path& log) {
+  constexpr std::streamoff kTail = 16 << 10;
+  constexpr std::string_view kMark = " ERROR ";
+  std::ifstream stream(log, std::ios::ate);
+  stream.seekg(std::max<std::streamoff>(stream.tellg() - kTail, 0));
+  std::string last;
+  for (std::string line; std::getline(stream, line);) {
+    if (line.find(" etcd: ") == std::string::npos) last = line;  // it ends after the daemon
+  }
+  const std::size_t at = last.find(kMark);
+  return at == std::string::npos ? std::string() : last.substr(at + kMark.size());
+}
+
+std::string why_no_daemon(const Files& files) {
+  if (!exists(files.configuration())) return kInNoSite;
+  const std::string error = last_error(files.log());
+  return "The daemon of this machine does not run. " +
+         (error.empty() ? "\"clusnode start\" starts it." : "It ended with: " + error) +
+         " Its log: " + files.log().string();
+}
+
+std::string troubles_text(const SiteStatus& status) {
+  std::string text;
+  for (const std::string& obstacle : status.obstacles) text += "CHANGES FAIL. " + printable(obstacle) + '\n';
+  if (!status.majority) text += kWithoutMajority;
+  for (const MachineStatus& each : status.machines) {
+    for (const std::string& trouble : each.troubles) text += printable(each.name + ": " + trouble) + '\n';
+  }
+  return text.empty() ? text : '\n' + text;
+}
+
 }  // namespace
 
 SiteStatus ask_status(const Files& files) {
   constexpr std::chrono::seconds kLimit{15};
   const net::Address daemon{.socket = files.socket()};
   if (net::HttpConnection(daemon).connect(net::Clock::now() + kLimit).error() == Error::HostNodeNotAvailable)
-    throw Refusal(exists(files.configuration())
-                      ? "The daemon of this machine does not run. \"clusnode start\" starts it. Its log: " +
-                            files.log().string()
-                      : kInNoSite);
+    throw Refusal(why_no_daemon(files));
   return ask_json(daemon, kStatusTarget, nlohmann::json::object(), kLimit);
 }
 
@@ -62,13 +95,15 @@ std::string status_text(const SiteStatus& status) {
   const std::string outlook = !status.majority ? "there is NO MAJORITY, and calls fail with 1722"
                               : up > needed    ? std::to_string(up - needed) + " may fail"
                                                : "none may fail";
-  return table_text(
-             {{"Site", status.site + ", as " + status.seen_from + " sees it"},
-              {"Voters", std::to_string(up) + " of " + std::to_string(voters) + " up, " + std::to_string(needed) +
-                             " needed: " + outlook},
-              {"Leader", (status.leader.empty() ? "none" : status.leader) + " since " + time_text(status.since_ms)},
-              {"Keeper", status.keeper.empty() ? "none" : status.keeper}}) +
-         '\n' + table_text(rows);
+  std::vector<std::vector<std::string>> head = {
+      {"Site", status.site + ", as " + status.seen_from + " sees it"},
+      {"Voters",
+       std::to_string(up) + " of " + std::to_string(voters) + " up, " + std::to_string(needed) + " needed: " + outlook},
+      {"Leader", (status.leader.empty() ? "none" : status.leader) + " since " + time_text(status.since_ms)},
+      {"Keeper", status.keeper.empty() ? "none" : status.keeper}};
+  if (status.limit_bytes != 0)
+    head.push_back({"State", bytes_text(status.state_bytes) + " of " + bytes_text(status.limit_bytes)});
+  return table_text(head) + '\n' + table_text(rows) + troubles_text(status);
 }
 
 }  // namespace clus::node

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "node/host/files.hpp"
+#include "node/site/capacity.hpp"
 #include "node/site/roster.hpp"
 
 namespace clus::node {
@@ -23,9 +24,11 @@ struct Report {
   Millis term_since_ms = 0;
   Millis time_ms = 0, utc_offset_ms = 0;  // of the site; 0: not known yet
   bool is_alive = false;                  // its copy has its alive key
+  Capacity demand{.bytes = 0};            // see Room; no bytes: none
+  std::vector<std::string> troubles{};    // of its machine, each with its remedy
 };
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Report, id, started_ms, serves, revision, term, term_since_ms, time_ms,
-                                                utc_offset_ms, is_alive)
+                                                utc_offset_ms, is_alive, demand, troubles)
 
 struct MachineStatus {
   std::string name{}, address{};
@@ -35,11 +38,12 @@ struct MachineStatus {
   Millis since_ms = 0;   // when the daemon started, or was first missed
   Millis joined_ms = 0;
   store::Revision revision = 0;
-  std::string cluster{};  // of which it is a node; empty: none, or not known
-  std::string version{};  // in its alive key; empty: it has none, or that is not known
+  std::string cluster{};                // of which it is a node; empty: none, or not known
+  std::string version{};                // in its alive key; empty: it has none, or that is not known
+  std::vector<std::string> troubles{};  // why it is down or in danger, each with its remedy
 };
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(MachineStatus, name, address, votes, member, daemon, since_ms,
-                                                joined_ms, revision, cluster, version)
+                                                joined_ms, revision, cluster, version, troubles)
 
 struct SiteStatus {
   std::string site{}, seen_from{};
@@ -47,10 +51,12 @@ struct SiteStatus {
   std::string leader{};  // empty: there is none
   Millis since_ms = 0;   // when that began
   std::vector<MachineStatus> machines{};
-  std::string keeper{};  // empty: there is none, or it is not known
+  std::string keeper{};                           // empty: there is none, or it is not known
+  std::int64_t state_bytes = 0, limit_bytes = 0;  // 0: not known
+  std::vector<std::string> obstacles{};           // why changes from this machine fail although there is a majority
 };
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(SiteStatus, site, seen_from, majority, leader, since_ms, machines,
-                                                keeper)
+                                                keeper, state_bytes, limit_bytes, obstacles)
 
 // Asks the daemon of this machine. Throws a Refusal.
 SiteStatus ask_status(const Files& files);

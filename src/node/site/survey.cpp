@@ -5,15 +5,40 @@
 #include "keeper/keeper.hpp"
 #include "model/state/cluster.hpp"
 #include "model/state/nodes/machines.hpp"
+#include "node/refusal.hpp"
+#include "node/site/diagnosis.hpp"
 #include "node/site/etcd_admin.hpp"
+#include "node/site/etcd_diet.hpp"
+#include "node/site/supervisor.hpp"
 
 namespace clus::node {
+inline std::string member_trouble(const Files&) { return {}; }  // TEMPORARY
 namespace {
 
 const char* role_of(const Machine& machine, const std::optional<MemberStatus>& member) {
   if (!machine.votes) return "none";
   if (!member) return "down";
   return member->leads ? "leader" : member->has_leader ? "follower" : "no leader";
+}
+
+// Returns the alarms of etcd, which make it refuse changes.
+std::vector<std::string> alarms_at(const net::Address& member) {
+  std::string alarms;
+  try {
+    alarms = ask_json(member, "/v3/maintenance/status", nlohmann::json::object(), std::chrono::seconds(1))
+                 .value("errors", nlohmann::json())
+                 .dump();
+  } catch (const Refusal&) {  // the table shows that
+  }
+  std::vector<std::string> found;
+  if (alarms.find("NOSPACE") != std::string::npos)
+    found.emplace_back(
+        "etcd has reached its quota, and the daemons drop its history. If this lasts, restart the voters with a larger "
+        "ETCD_QUOTA_BACKEND_BYTES.");
+  if (alarms.find("CORRUPT") != std::string::npos)
+    found.emplace_back(
+        "etcd has found that the data of its members differ. Make the site anew with \"clusnode restore\".");
+  return found;
 }
 
 }  // namespace
@@ -49,6 +74,21 @@ void Survey::see_term(const std::string& term) {
   if (std::exchange(term_, term) != term) term_since_ms_ = clock_.now();
 }
 
+std::string Survey::copy_fault() {
+  const Error fault = replica_.fault();
+  if (fault == Error::None) return {};
+  return "The copy of the state in " + files_.copy().string() +
+         " cannot be written, so programs on the machine get 1722" +
+         (fault == Error::DiskFull ? ": its file system is full. Free some space there, or enlarge it."
+                                   : ". The log says why: " + files_.log().string());
+}
+
+std::vector<std::string> Survey::troubles(const Machine& self) {
+  std::vector<std::string> found = {copy_fault(), self.votes ? member_trouble(files_) : std::string()};
+  std::erase(found, std::string());
+  return found.empty() ? room_.shortages(self.votes) : found;
+}
+
 Report Survey::report() {
   const std::lock_guard lock(mutex_);
   const bool is_alive = !version_of(settings_.self).empty();
@@ -60,7 +100,9 @@ Report Survey::report() {
           .term_since_ms = term_since_ms_,
           .time_ms = clock_.is_set() ? clock_.now() : 0,
           .utc_offset_ms = clock_.utc_offset(),
-          .is_alive = is_alive};
+          .is_alive = is_alive,
+          .demand = room_.demand().value_or(Report().demand),
+          .troubles = troubles(settings_.self)};
 }
 
 std::optional<Report> Survey::report_of(const Machine& machine, const Settings& known) {
@@ -75,6 +117,39 @@ std::optional<Report> Survey::report_of(const Machine& machine, const Settings& 
 }
 
 SiteStatus Survey::status() {
+  Status tried = propose_nothing(replica_.origin());
+  for (int again = 0; again < 2 && tried.error() == Error::OutcomeUnknown; ++again)  // as the library would
+    tried = propose_nothing(replica_.origin());
+  const std::string why_not = tried ? std::string() : in_words(tried.error());
+  SiteStatus status = look_around();
+  status.majority = tried.error() != Error::Unavailable || !status.leader.empty();  // the leader may be out of reach
+  for (MachineStatus& each : status.machines) each.troubles = diagnose(each, status.majority);
+  if (!status.majority) return status;
+
+  const Settings known = settings();
+  for (const MachineStatus& each : status.machines) {
+    const Machine* const machine = known.roster.find(each.name);
+    if (machine == nullptr || (each.member != "leader" && each.member != "follower")) continue;
+    status.obstacles = alarms_at(known.address_of(*machine, machine->client_port(), tls_));
+    break;
+  }
+  if (!tried) status.obstacles.push_back("A change was tried just now: " + why_not);
+  if (!copy_fault().empty()) {
+    status.obstacles.emplace_back("This machine has no current copy of the state; see below.");
+  } else if (tried && !replica_.wait(0, store::kPatience_ms)) {
+    status.obstacles.push_back("This machine's copy of the state is behind. If that lasts, read " +
+                               files_.log().string());
+  } else {
+    const Capacity capacity = room_.of_site();
+    const store::Size state = replica_.usage().state;
+    status.state_bytes = state.bytes;
+    status.limit_bytes = capacity.bytes;
+    if (capacity.is_reached_by(state)) status.obstacles.push_back(why_full(capacity, state));
+  }
+  return status;
+}
+
+SiteStatus Survey::look_around() {
   const Settings known = settings();
   const std::vector<Machine>& machines = known.roster.machines;
   std::vector<std::future<std::optional<Report>>> reports;
@@ -97,6 +172,8 @@ SiteStatus Survey::status() {
       status.leader = machine.name;
       term = member->term;
     }
+    if (told && machine.id != known.self.id)
+      room_.note_demand(machine, told->demand.bytes > 0 ? std::optional(told->demand) : std::nullopt);
     const std::lock_guard lock(mutex_);
     if (told) {
       missed_since_ms_.erase(machine.id);
@@ -113,10 +190,11 @@ SiteStatus Survey::status() {
          .joined_ms = machine.joined_ms,
          .revision = told ? told->revision : 0,
          .cluster = is_current() ? cluster_of(copy_, machine.name) : std::string(),
-         .version = version_of(machine)});
+         .version = version_of(machine),
+         .troubles = told ? told->troubles : std::vector<std::string>()});
   }
   status.keeper = keeper();
-  status.majority = !status.leader.empty();  // without one a leader steps down
+  room_.keep_only(known.roster);
   status.since_ms = first_seen_ms.try_emplace(term, clock_.now()).first->second;
   return status;
 }

@@ -4,6 +4,7 @@
 #include <mutex>
 
 #include "node/host/settings.hpp"
+#include "node/site/room.hpp"
 #include "node/site/site_clock.hpp"
 #include "node/site/status.hpp"
 #include "store/copy/replica.hpp"
@@ -15,15 +16,26 @@ std::string cluster_of(store::Store& store, const std::string& machine);
 
 class Survey {
  public:
-  Survey(Settings settings, Tls tls, store::Replica& replica, store::Store& copy, const SiteClock& clock)
-      : clock_(clock), tls_(std::move(tls)), replica_(replica), copy_(copy), settings_(std::move(settings)) {}
+  Survey(Files files, Settings settings, Tls tls, store::Replica& replica, store::Store& copy, const SiteClock& clock,
+         Room& room)
+      : files_(std::move(files)),
+        clock_(clock),
+        tls_(std::move(tls)),
+        replica_(replica),
+        copy_(copy),
+        room_(room),
+        settings_(std::move(settings)) {}
 
   Settings settings();  // with the roster of the copy when that is current, else with the last one
   void see_term(const std::string& term);
   Report report();
   std::string keeper();  // its machine; empty: none is known
 
-  // Asks all daemons and members at once. It takes a second when one of them does not answer.
+  // Asks all daemons and members at once, and notes who is missing and what room they have. It takes a second when one of
+  // them does not answer.
+  SiteStatus look_around();
+
+  // The same, after it has tried a change. Without a majority that may take as long as a call of a program.
   SiteStatus status();
 
  private:
@@ -31,11 +43,16 @@ class Survey {
   bool is_current() { return static_cast<bool>(replica_.wait(0, 0)); }
   std::string version_of(const Machine& machine);  // as in MachineStatus
 
+  std::vector<std::string> troubles(const Machine& self);
+  std::string copy_fault();  // empty: none
+
+  const Files files_;
   const SiteClock& clock_;
   const Millis started_ms_ = clock_.now();
   const Tls tls_;
   store::Replica& replica_;
   store::Store& copy_;
+  Room& room_;
   std::mutex mutex_;  // of what follows
   Settings settings_;
   std::string term_;

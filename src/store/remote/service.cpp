@@ -23,11 +23,12 @@ void send(net::Reply& reply, const Result<T>& result) {
 
 }  // namespace
 
-Service::Service(Replica& replica, const std::string& folder, Owners& owners, const Clock& clock)
+Service::Service(Replica& replica, const std::string& folder, Owners& owners, const Clock& clock, Intake intake)
     : replica_(replica),
       owners_(owners),
       clock_(clock),
-      copy_(make_copy_store(folder, {std::shared_ptr<void>(), &replica.origin()})) {}
+      copy_(make_copy_store(folder, {std::shared_ptr<void>(), &replica.origin()})),
+      intake_(std::move(intake)) {}
 
 net::Limits Service::limits() {
   return {.connections = 4'000, .heartbeat = std::chrono::milliseconds(250), .tells_progress = true, .handlers = 32};
@@ -70,7 +71,7 @@ Result<Revision> Service::current_revision() {
 
 Result<TxnResult> Service::answer(const TxnRequest& request, const Client&) {
   if (const Status reached = reach(request.seen); !reached) return reached.error();
-  return copy_->txn(request.txn);
+  return intake_ ? intake_(request.txn) : copy_->txn(request.txn);
 }
 
 Result<RangeResult> Service::answer(const RangeRequest& request, const Client&) {

@@ -1,6 +1,7 @@
 #pragma once
 // The daemon's side of protocol.hpp. It reads in the machine's copy, and answers a change once the copy has it.
 #include <condition_variable>
+#include <functional>
 #include <list>
 #include <map>
 #include <memory>
@@ -18,8 +19,10 @@ namespace clus::store::remote {
 // Outlives the server that calls it.
 class Service {
  public:
-  // The replica keeps its copy in `folder`.
-  Service(Replica& replica, const std::string& folder, Owners& owners, const Clock& clock);
+  using Intake = std::function<Result<TxnResult>(const Txn&)>;
+
+  // The replica keeps its copy in `folder`. The transactions of programs go to `intake`, or without one to copy().
+  Service(Replica& replica, const std::string& folder, Owners& owners, const Clock& clock, Intake intake = {});
 
   static net::Limits limits();  // of that server
   void serve(const net::Request& request, net::Reply reply);
@@ -51,6 +54,7 @@ class Service {
   Owners& owners_;
   const Clock& clock_;
   const std::unique_ptr<Store> copy_;
+  const Intake intake_;
   std::mutex mutex_;  // of what follows
   std::map<Client, std::unique_ptr<Owners::Hold>> holds_;
   std::list<net::Reply> parked_;  // they wait without a thread of their own

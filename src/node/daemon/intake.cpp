@@ -1,0 +1,30 @@
+#include "node/daemon/intake.hpp"
+
+#include "store/copy/copy_store.hpp"
+#include "store/rules.hpp"
+
+namespace clus::node {
+
+Intake::Intake(store::Replica& replica, const std::string& folder, const Room& room)
+    : replica_(replica),
+      room_(room),
+      copy_(store::make_copy_store(folder, {std::shared_ptr<void>(), &replica.origin()})) {}
+
+Result<store::TxnResult> Intake::txn(const store::Txn& txn) {
+  constexpr std::int64_t kSmallParts = 1'024;  // of the capacity
+  if (!store::writes(txn)) return copy_->txn(txn);
+  if (!replica_.wait(0, 0)) {  // a read waits for the copy, or says why it does not come
+    if (const auto read = copy_->range({.key = store::Bytes(store::kNoEnd)}); !read) return read.error();
+  }
+  const Capacity capacity = room_.of_site();
+  const std::int64_t bytes = bytes_carried(txn);
+  std::unique_lock alone(large_, std::defer_lock);
+  if (bytes > capacity.bytes / kSmallParts) alone.lock();
+  const store::Usage usage = replica_.usage();
+  if (const Status taken = admission_.judge(txn, usage.state, capacity); !taken) return taken.error();
+  (void)diet_.shorten_history(usage.written, replica_.revision(), capacity.history_bytes);  // else the next one does
+  diet_.thin_out(bytes);
+  return copy_->txn(txn);
+}
+
+}  // namespace clus::node

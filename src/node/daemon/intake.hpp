@@ -1,0 +1,30 @@
+#pragma once
+// The way of a program's change into the site: it is judged, etcd is readied for it, and it is made.
+#include <memory>
+#include <mutex>
+
+#include "node/daemon/admission.hpp"
+#include "node/site/etcd_diet.hpp"
+#include "node/site/room.hpp"
+#include "store/copy/replica.hpp"
+
+namespace clus::node {
+
+// May be used from several threads.
+class Intake {
+ public:
+  // `folder` has the copy of the replica.
+  Intake(store::Replica& replica, const std::string& folder, const Room& room);
+
+  Result<store::TxnResult> txn(const store::Txn& txn);
+
+ private:
+  store::Replica& replica_;
+  const Room& room_;
+  const std::unique_ptr<store::Store> copy_;
+  Admission admission_{*copy_};
+  EtcdDiet diet_{replica_.origin()};
+  std::mutex large_;  // large changes go one by one: each is judged with the last, and small ones get in between
+};
+
+}  // namespace clus::node

@@ -1,0 +1,27 @@
+#include "node/site/diagnosis.hpp"
+
+namespace clus::node {
+
+std::vector<std::string> diagnose(const MachineStatus& machine, bool site_has_majority) {
+  if (!machine.troubles.empty()) return machine.troubles;
+  const bool is_member_down = machine.member == "down", holds_alive_key = !machine.version.empty();
+  if (machine.daemon == "down") {
+    if (holds_alive_key)
+      return {
+          "It does not answer this machine, but its alive key stands. If that lasts, check the network between the "
+          "two."};
+    if (machine.votes && !is_member_down)
+      return {"Its etcd answers, but its daemon does not. Run \"clusnode status\" there."};
+    return {"It does not answer. Check its power and its network, and run \"clusnode status\" there." +
+            (site_has_majority ? " If it is lost for good, run \"clusnode leave " + machine.name + "\" here." : "")};
+  }
+  if (is_member_down)
+    return {
+        "Its daemon answers, but its etcd does not. It may be starting. If not, look for a firewall, and read the log "
+        "there."};
+  if (machine.member == "no leader" && site_has_majority)
+    return {"Its etcd does not reach the leader. If that lasts, check the network between the two."};
+  return {};
+}
+
+}  // namespace clus::node

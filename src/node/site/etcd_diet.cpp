@@ -1,0 +1,44 @@
+#include "node/site/etcd_diet.hpp"
+
+#include <algorithm>
+#include <atomic>
+#include <thread>
+#include <utility>
+#include <vector>
+
+namespace clus::node {
+
+Status propose_nothing(store::Store& origin) { return origin.txn({.then = {store::Delete{"site/nothing"}}}).error(); }
+
+void EtcdDiet::thin_out(std::int64_t bytes) {
+  constexpr std::int64_t kAtOnce = 16;  // they share a write to the disk
+  std::atomic<std::int64_t> owed = 0;
+  {
+    const std::lock_guard lock(mutex_);
+    excess_ = std::max<std::int64_t>(excess_ + bytes - kBytesPerChange, 0);
+    if (excess_ <= kBurst) return;
+    owed = (excess_ - kBurst) / kBytesPerChange;
+    excess_ -= owed * kBytesPerChange;
+  }
+  const auto pay = [&] {
+    while (owed-- > 0) {
+      if (!propose_nothing(origin_)) owed = 0;  // the change itself will meet the same trouble, and tell it
+    }
+  };
+  std::vector<std::jthread> threads;
+  for (std::int64_t count = std::min(kAtOnce, owed.load()); count > 1; --count) threads.emplace_back(pay);
+  pay();
+}
+
+Status EtcdDiet::shorten_history(std::int64_t written, store::Revision revision, std::int64_t kept_bytes) {
+  Mark last;
+  {
+    const std::lock_guard lock(mutex_);
+    if (mark_.revision == 0 || written < mark_.written || revision < mark_.revision) mark_ = {written, revision};
+    if (written - mark_.written < kept_bytes) return {};
+    last = std::exchange(mark_, {written, revision});
+  }
+  return origin_.compact(last.revision);
+}
+
+}  // namespace clus::node

@@ -1,0 +1,38 @@
+#include "node/site/diagnosis.hpp"
+
+#include <gtest/gtest.h>
+
+namespace clus::node {
+namespace {
+
+std::string said_of(const char* member, const char* daemon, const char* version, bool has_majority = true) {
+  const auto found = diagnose(
+      {.name = "n3", .votes = member != std::string("none"), .member = member, .daemon = daemon, .version = version},
+      has_majority);
+  return found.empty() ? "" : found.front();
+}
+
+TEST(Diagnosis, finds_nothing_on_a_machine_that_is_well_or_only_waits_for_the_others) {
+  EXPECT_EQ(said_of("follower", "up", "1"), "");
+  EXPECT_EQ(said_of("none", "up", "1"), "");
+  EXPECT_EQ(said_of("no leader", "waiting", "", false), "");
+}
+
+TEST(Diagnosis, advises_to_take_a_silent_machine_out_only_where_that_can_work) {
+  EXPECT_NE(said_of("down", "down", "").find("clusnode leave n3"), std::string::npos);
+  EXPECT_NE(said_of("none", "down", "").find("clusnode leave n3"), std::string::npos);
+  EXPECT_EQ(said_of("down", "down", "", false).find("leave"), std::string::npos);
+}
+
+TEST(Diagnosis, tells_a_broken_link_and_a_stopped_daemon_from_a_lost_machine) {
+  EXPECT_NE(said_of("down", "down", "1").find("between the two"), std::string::npos);
+  EXPECT_NE(said_of("follower", "down", "").find("its daemon does not"), std::string::npos);
+}
+
+TEST(Diagnosis, prefers_what_the_machine_says_of_itself) {
+  const MachineStatus machine{.votes = true, .member = "down", .daemon = "up", .troubles = {"The disk is full."}};
+  EXPECT_EQ(diagnose(machine, true), machine.troubles);
+}
+
+}  // namespace
+}  // namespace clus::node
