@@ -134,6 +134,23 @@ class MachinesTest(unittest.TestCase):
         return {each["name"]: " ".join(each[field] for field in fields) for each in json.loads(printed)} if process.returncode == 0 else {}
 
     @classmethod
+    def give_key(cls, *machines):
+        """Copies the key of n1."""
+        for machine in machines:
+            cls.file(machine, "/etc/clusapi").mkdir(exist_ok=True)
+            shutil.copy(cls.file("n1", "/etc/clusapi/site.key"), cls.file(machine, "/etc/clusapi"))
+
+    @classmethod
+    def users_of(cls, machine):
+        """Returns the users as which the daemon and etcd run."""
+        lines = cls.on(machine, "ps -C clusnode,etcd -o stat=,comm=,ruser=,euser=,suser=", None).splitlines()
+        users = collections.defaultdict(set)
+        for state, program, *names in map(str.split, lines):
+            if not state.startswith("Z"):
+                users[program].update(names)
+        return {program: " ".join(sorted(names)) for program, names in users.items()}
+
+    @classmethod
     def await_nodes(cls, machine, **states):
         soon(lambda: cls.listed(machine, "node", "state") == states)
 
@@ -162,6 +179,25 @@ class MachinesTest(unittest.TestCase):
         self.assertIn("Watching", watch.stderr.readline())
         self.on(writer, write_command + " C1")
         self.assertIn("Example Application", self.finish(watch))
+
+
+class SystemdTest(MachinesTest):
+    """Its machines have systemd as process 1, and a /usr and packages of their own. `up` gives them the units."""
+
+    @classmethod
+    def setUpClass(cls):
+        if not os.path.exists("/lib/systemd/systemd") or "cgroup2" not in pathlib.Path("/proc/mounts").read_text():
+            raise unittest.SkipTest("it takes systemd and cgroups of version 2")
+        super().setUpClass()
+
+    @classmethod
+    def spawn(cls, *arguments):
+        return super().spawn("--systemd", *arguments)
+
+    @classmethod
+    def unit(cls, machine, name, key):
+        """Returns a property of a unit, such as ActiveState."""
+        return cls.on(machine, f"systemctl show --value --property {key} {name}").strip()
 
 
 def main():
