@@ -1,7 +1,8 @@
 set_directory_properties(PROPERTIES LABELS site)
 clus_test(node_tests
-  SOURCES daemon/admission_test.cpp daemon/alive_key_test.cpp site/capacity_test.cpp site/diagnosis_test.cpp
-          site/etcd_diet_test.cpp site/roster_test.cpp site/site_clock_test.cpp site/status_test.cpp
+  SOURCES daemon/admission_test.cpp daemon/alive_key_test.cpp host/service_manager_test.cpp site/capacity_test.cpp
+          site/diagnosis_test.cpp site/etcd_diet_test.cpp site/roster_test.cpp site/site_clock_test.cpp
+          site/status_test.cpp
   USES clus_node)
 
 add_executable(site_program program.cpp)

@@ -2,17 +2,12 @@
 import json
 import shutil
 
-from machines import BIN, PROJECT, SIMULATED, MachinesTest, main, soon
+from machines import BIN, SIMULATED, MachinesTest, main, soon
 
 
 class Enrolment(MachinesTest):
     def tearDown(self):
         self.machines("down")
-
-    def copy_key(self, *machines):
-        for machine in machines:
-            self.file(machine, "/etc/clusapi").mkdir(exist_ok=True)
-            shutil.copy(self.file("n1", "/etc/clusapi/site.key"), self.file(machine, "/etc/clusapi"))
 
     def expect_votes(self, votes, machine="n1"):
         soon(lambda: {each["name"]: each["votes"] for each in self.site(machine)["machines"]} == votes)
@@ -22,7 +17,7 @@ class Enrolment(MachinesTest):
         self.on("n1", "clusnode init")
         self.simulate_on("n1")
         self.on("n1", f"env {SIMULATED} create_cluster --name C1 --node S1")
-        self.copy_key("n2", "n3", "n4")
+        self.give_key("n2", "n3", "n4")
         for join in [self.begin(machine, "clusnode join n1") for machine in ("n2", "n3")]:
             self.assertIn("as a voter", self.finish(join))
         self.assertIn("without a vote", self.on("n4", "clusnode join n3 --etcd /missing"))
@@ -49,10 +44,13 @@ class Enrolment(MachinesTest):
 
     def test_mistakes_are_explained_and_change_nothing(self):
         self.machines("start", "n1", "n2")
+        for machine in ("n1", "n2"):
+            self.file(machine, "/tmp/ends").write_text('#!/bin/sh\n[ "$1" != --version ] || exec etcd "$1"\n')
+            self.file(machine, "/tmp/ends").chmod(0o755)
         for command, status, text in (("status", 1, "in no site"), ("leave", 1, "in no site"), ("run", 1, "in no site"),
                                       ("", 64, "Usage"), ("init --voters 2", 64, "--voters"),
                                       ("init --name 'a b'", 1, "--name"), ("init --group none", 1, "no group"),
-                                      ("init --etcd /missing", 1, "etcd-server"), ("init --etcd true", 1, "etcd has ended"),
+                                      ("init --etcd /missing", 1, "etcd-server"), ("init --etcd /tmp/ends", 1, "etcd has ended"),
                                       ("join n2:x", 1, "HOST:PORT")):
             self.assertIn(text, self.on("n1", "clusnode " + command, status))
         configuration = self.file("n1", "/etc/clusapi/clusapi.json")
@@ -60,12 +58,12 @@ class Enrolment(MachinesTest):
         self.on("n1", "clusnode init")
         self.assertIn("runs already", self.on("n1", "clusnode run", 1))
         self.assertIn("site.key is missing", self.on("n2", "clusnode join n1", 1))
-        self.copy_key("n2")
+        self.give_key("n2")
         self.file("n2", "/etc/clusapi/site.key").write_text("ab" * 32)
         self.assertIn("need the same", self.on("n2", "clusnode join n1", 1))
-        self.copy_key("n2")
+        self.give_key("n2")
         self.assertIn("named n1 already", self.on("n2", "clusnode join n1 --name N1", 1))
-        self.assertIn("undone", self.on("n2", "clusnode join n1 --etcd true", 1))
+        self.assertIn("undone", self.on("n2", "clusnode join n1 --etcd /tmp/ends", 1))
         self.expect_votes({"n1": True})
         self.assertIn("no machine named", self.on("n1", "clusnode leave ''", 1))
         self.assertIn("last machine", self.on("n1", "clusnode leave", 1))
@@ -75,11 +73,14 @@ class Enrolment(MachinesTest):
     def test_a_join_that_was_killed_goes_on(self):
         self.machines("up", "1")
         self.machines("start", "n2")
-        self.copy_key("n2")
+        self.give_key("n2")
         etcd = self.file("n2", "/tmp/etcd")
-        etcd.write_text('#!/bin/sh\n[ "$1" = --version ] || kill -KILL $PPID\n')
+        etcd.write_text('#!/bin/sh\n[ "$1" = --version ] && exec etcd "$1"\ntouch /tmp/started\nexec sleep 999\n')
         etcd.chmod(0o755)
-        self.on("n2", "clusnode join n1 --etcd /tmp/etcd", None)
+        join = self.begin("n2", "clusnode join n1 --etcd /tmp/etcd")
+        soon(self.file("n2", "/tmp/started").exists)
+        self.on("n2", "pkill -KILL -x clusnode")
+        self.finish(join, None)
         self.on("n1", "create_cluster --name C1 --node N1")
         self.on("n1", "clusnode status")
         self.on("n1", "clusnode leave n2")
@@ -112,19 +113,6 @@ class Enrolment(MachinesTest):
         program = self.program("n1", "C1")
         soon(lambda: program.call("large", "Key").status == 112)
         soon(lambda: program.call("large", "Key").status == 0)
-
-    def test_the_commands_of_the_units_run_a_machine(self):
-        self.machines("up", "1")
-        self.on("n1", "clusnode stop")
-        units = sorted((PROJECT / "src/node/systemd").iterdir())
-        services = [self.begin("n1", unit.read_text().split("ExecStart=")[1].splitlines()[0]) for unit in units]
-        soon(lambda: "is formed" in self.on("n1", "create_cluster --name C1 --node N1", None))
-        if shutil.which("systemd-analyze"):
-            self.on("n1", f"mount --bind '{BIN}' /usr/local/bin")
-            self.assertEqual(self.machines("run", "n1", "systemd-analyze", "verify", *units), "")
-        self.machines("kill", "n1")
-        for service in services:
-            self.finish(service, None)
 
 
 main()

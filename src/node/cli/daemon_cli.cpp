@@ -4,22 +4,39 @@
 #include "node/cli/cli.hpp"
 #include "node/commands/launcher.hpp"
 #include "node/daemon/life.hpp"
+#include "node/host/system_user.hpp"
 #include "node/refusal.hpp"
 #include "node/site/supervisor.hpp"
 
 namespace clus::node {
 namespace {
 
+// Also what fails before root is given up belongs into the log.
+void log_failure(const Files& files, const std::string& failure) {
+  try {
+    if (is_root_of_system(files) && exists(files.settings())) leave_root(files);
+  } catch (const Refusal&) {  // the first failure is the one to tell
+  }
+  open_log_file(files);
+  log::error(failure);
+}
+
 int run(const Files& files, bool runs_member) {
-  std::error_code without_file;
-  create_directories(files.log().parent_path(), without_file);
-  (void)log::open({.file = files.log(), .console = log::Level::Info});
+  (void)log::open({.file = {}, .console = log::Level::Info});
   try {
     return run_daemon(files, runs_member);
   } catch (const std::exception& e) {
-    log::error(e.what());
+    log_failure(files, e.what());
     return kFailed;
   }
+}
+
+int member(const Files& files) {
+  const Settings settings = load_settings(files);
+  if (!settings.self.votes) return 0;
+  const net::SiteKeys keys = must(net::read_site_keys(files.site_key()));
+  leave_root(files);
+  return run_member(files, settings, keys);
 }
 
 }  // namespace
@@ -45,9 +62,10 @@ void declare_daemon(CommandLine& line) {
   line.add("run", "Run the daemon in the foreground",
            [without_member](const Files& files) { return run(files, !*without_member); })
       .add_flag("--without-member", *without_member, "Leave etcd to \"clusnode member\"");
-  line.add("member", "Run the etcd member alone, as its systemd unit does", [](const Files& files) {
-    const Settings settings = load_settings(files);
-    return settings.self.votes ? run_member(files, settings, must(net::read_site_keys(files.site_key()))) : 0;
+  line.add("member", "Run the etcd member alone, as its systemd unit does", member);
+  line.add("prepare", "Make the system user and its folders, as the package and the units do", [](const Files& files) {
+    prepare_machine(files);
+    return 0;
   });
 }
 

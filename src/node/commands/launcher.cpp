@@ -7,6 +7,7 @@
 
 #include "node/host/process.hpp"
 #include "node/host/settings.hpp"
+#include "node/host/system_user.hpp"
 #include "node/refusal.hpp"
 #include "node/site/etcd_admin.hpp"
 #include "node/site/status.hpp"
@@ -19,12 +20,33 @@ constexpr std::chrono::seconds kStart{30}, kStop{10};
 
 bool has_units(const Files& files) {
   return files.root == Files().root && exists(Path("/run/systemd/system")) &&
-         succeeds({"systemctl", "cat", kDaemonUnit}, -1);
+         succeeds_as_caller({"systemctl", "cat", kDaemonUnit}, -1);
+}
+
+bool systemd_does(const std::string& verb, int output) {
+  return succeeds_as_caller({"systemctl", "--quiet", verb, kDaemonUnit, kMemberUnit}, output);
 }
 
 void tell_systemd(const std::string& verb) {
-  if (!succeeds({"systemctl", "--quiet", verb, kDaemonUnit, kMemberUnit}, STDERR_FILENO))
-    throw Refusal("systemd cannot " + verb + " " + kDaemonUnit + ".");
+  if (!systemd_does(verb, STDERR_FILENO)) throw Refusal("systemd cannot " + verb + " " + kDaemonUnit + ".");
+}
+
+std::string log_text(const Files& files) {
+  try {
+    return read_file(files.log()).value_or("");
+  } catch (const Refusal&) {  // a daemon starts without its log, too
+    return {};
+  }
+}
+
+// Returns the last error that the log has gained since it was `before`.
+std::string new_error(const Files& files, const std::string& before) {
+  constexpr std::string_view kLevel = "] ERROR ";
+  const std::string text = log_text(files);
+  const std::size_t found = text.rfind(kLevel);
+  if (found == std::string::npos || (found < before.size() && text.starts_with(before))) return {};
+  const std::size_t begin = found + kLevel.size();
+  return text.substr(begin, text.find('\n', begin) - begin);
 }
 
 std::optional<Report> own_report(const Files& files) {
@@ -40,15 +62,22 @@ std::optional<Report> own_report(const Files& files) {
 void start_daemon(const Files& files) {
   load_settings(files);
   if (ProcessLock::holder(files.daemon_lock())) return;
-  pid_t child = 0;
-  if (has_units(files)) {
+  prepare_machine(files);
+  const std::string logged = log_text(files);
+  const bool by_systemd = has_units(files);
+  if (by_systemd) {
     tell_systemd("enable");
-    tell_systemd("start");
+    if (systemd_does("start", -1) && soon(kStart, [&] { return own_report(files).has_value(); })) return;
   } else {
-    child = spawn({read_symlink(Path("/proc/self/exe")), "run", "--root", files.root}, -1, Lifetime::Detached);
+    const pid_t child =
+        spawn({read_symlink(Path("/proc/self/exe")), "run", "--root", files.root}, -1, Lifetime::Detached);
+    soon(kStart, [&] { return own_report(files) || ::waitpid(child, nullptr, WNOHANG) != 0; });
   }
-  soon(kStart, [&] { return own_report(files) || (child != 0 && ::waitpid(child, nullptr, WNOHANG) != 0); });
-  if (!own_report(files)) throw Refusal("The daemon does not start. Its log says why: " + files.log().string());
+  if (own_report(files)) return;
+  const std::string error = new_error(files, logged);
+  if (!error.empty()) throw Refusal("The daemon does not start. " + error);
+  throw Refusal(std::string("The daemon does not start. This says why: ") +
+                (by_systemd ? "journalctl -u clusnode -u clusapi-etcd" : "clusnode run"));
 }
 
 bool await_service(const Files& files) {

@@ -7,7 +7,11 @@
 #include "base/log.hpp"
 #include "node/daemon/daemon.hpp"
 #include "node/host/programs.hpp"
+#include "node/host/service_manager.hpp"
+#include "node/host/system_user.hpp"
 #include "node/refusal.hpp"
+#include "node/site/etcd_admin.hpp"
+#include "node/site/status.hpp"
 #include "node/site/supervisor.hpp"
 
 namespace clus::node {
@@ -20,7 +24,49 @@ void allow_many_connections() {
   ::setrlimit(RLIMIT_NOFILE, &files);
 }
 
+// Tells systemd how the daemon is. It asks at the socket as a program would, so a daemon that hangs falls silent.
+class Vitals {
+ public:
+  Vitals(const Files& files, const ServiceManager& manager) : socket_(files.socket()), manager_(manager) {}
+
+  bool is_starting() const { return is_starting_; }
+
+  void look() {
+    const auto now = std::chrono::steady_clock::now();
+    const auto watchdog = manager_.watchdog();
+    if (!is_starting_ && (!watchdog || now < told_ + *watchdog / kSignsPerWatchdog)) return;
+    const auto report = ask();
+    if (!report || (is_starting_ && !report->is_alive && now < told_ + kWaitForMajority)) return;
+    manager_.tell(std::exchange(is_starting_, false) ? "READY=1" : "WATCHDOG=1");
+    told_ = now;
+  }
+
+ private:
+  static constexpr int kSignsPerWatchdog = 6;
+  static constexpr std::chrono::seconds kWaitForMajority{10};  // a boot must not hang on other machines
+
+  std::optional<Report> ask() const {
+    try {
+      return ask_json({.socket = socket_}, kReportTarget).get<Report>();
+    } catch (const std::exception&) {
+      return std::nullopt;
+    }
+  }
+
+  const Path socket_;
+  const ServiceManager& manager_;
+  bool is_starting_ = manager_.listens();
+  std::chrono::steady_clock::time_point told_ = std::chrono::steady_clock::now();
+};
+
 }  // namespace
+
+void open_log_file(const Files& files) {
+  if (is_root_of_system(files)) return;
+  std::error_code without_file;
+  create_directories(files.log().parent_path(), without_file);
+  (void)log::open({.file = files.log()});
+}
 
 int run_daemon(const Files& files, bool runs_member) {
   const Settings settings = load_settings(files);
@@ -32,14 +78,19 @@ int run_daemon(const Files& files, bool runs_member) {
   ::pthread_sigmask(SIG_BLOCK, &ends, nullptr);
   std::signal(SIGPIPE, SIG_IGN);
   allow_many_connections();
+  const ServiceManager manager;
   open_to_programs(files, settings, keys);
+  leave_root(files);
+  open_log_file(files);
 
   Supervisor supervisor(files, settings, keys);
   const std::unique_ptr<Daemon> daemon = open_daemon(files, settings, keys);
   log::info("The daemon of " + settings.self.name + " listens on port " + std::to_string(settings.self.port) + ".");
-  for (const timespec second{1, 0}; !daemon->is_dismissed();) {
+  const timespec second{1, 0}, moment{0, 50'000'000};
+  for (Vitals vitals(files, manager); !daemon->is_dismissed();) {
     if (runs_member && settings.self.votes) supervisor.look();
-    if (::sigtimedwait(&ends, nullptr, &second) < 0) continue;
+    vitals.look();
+    if (::sigtimedwait(&ends, nullptr, vitals.is_starting() ? &moment : &second) < 0) continue;
     log::info("The daemon ends.");
     return 0;
   }

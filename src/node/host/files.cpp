@@ -1,19 +1,33 @@
 #include "node/host/files.hpp"
 
+#include <dirent.h>
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <atomic>
 #include <cerrno>
 #include <cstring>
-#include <fstream>
+#include <memory>
 
+#include "node/host/held_file.hpp"
 #include "node/refusal.hpp"
 
 namespace clus::node {
 namespace {
 
+std::atomic<bool> g_has_opened_exposed{false};
+
+bool is_exposed(const Path& path) {
+  const Files system;
+  for (const Path& folder : {system.data(), system.run(), system.log().parent_path()})
+    if (path.native().starts_with(folder.native() + '/')) return ::geteuid() == 0;
+  return false;
+}
+
 [[noreturn]] void cannot_be(const char* what, const Path& path, int code = errno) {
+  if (code == ELOOP && is_exposed(path))
+    throw Refusal(path.string() + " is a link, which root does not follow there. Put the file itself in its place.");
   const bool needs_root = (code == EACCES || code == EPERM) && ::geteuid() != 0;
   throw Refusal(path.string() + " cannot be " + what + ": " + std::strerror(code) + "." +
                 (needs_root ? " Run this command as root." : ""));
@@ -25,45 +39,105 @@ struct flock whole_file() {
   return lock;
 }
 
+HeldFile open_path(const Path& path, int flags, mode_t mode = 0) {
+  if (!is_exposed(path)) return HeldFile(::open(path.c_str(), flags | O_CLOEXEC, mode));
+  g_has_opened_exposed = true;
+  const HeldFile folder = open_path(path.parent_path(), O_PATH | O_DIRECTORY);
+  return HeldFile(folder ? ::openat(*folder, path.filename().c_str(), flags | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC, mode)
+                         : -1);
+}
+
+HeldFile open_folder_of(const Path& path) { return open_path(absolute(path).parent_path(), O_PATH | O_DIRECTORY); }
+
+bool take_owner_of_folder(const Path& path, const HeldFile& file, const HeldFile& folder) {
+  struct stat found = {};
+  return !is_exposed(path) || (::fstat(*folder, &found) == 0 && ::fchown(*file, found.st_uid, found.st_gid) == 0);
+}
+
+// `entry` is open with O_PATH, so it stays the same file whatever becomes of its name.
+void hand_over_entry(const HeldFile& entry, const Path& path, uid_t user, gid_t group) {
+  struct stat found = {};
+  if (!entry && errno == ENOENT) return;
+  if (!entry || ::fstat(*entry, &found) != 0) cannot_be("read", path);
+  if (found.st_uid != user) {
+    if (!S_ISDIR(found.st_mode) && found.st_nlink > 1)
+      throw Refusal(path.string() + " cannot be given to the system user, because the file has another name, too. " +
+                    "Replace it by a copy.");
+    if (::fchownat(*entry, "", user, group, AT_EMPTY_PATH) != 0)
+      throw Refusal(path.string() + " cannot be given to the system user: " + std::strerror(errno) +
+                    ". Root needs the capability CHOWN, and a file system that keeps owners.");
+  }
+  if (!S_ISDIR(found.st_mode)) return;
+  const std::unique_ptr<DIR, int (*)(DIR*)> names(::fdopendir(::openat(*entry, ".", O_RDONLY | O_CLOEXEC)), ::closedir);
+  if (!names) cannot_be("read", path);
+  while (const dirent* const each = ::readdir(names.get())) {
+    const std::string name = each->d_name;
+    if (name == "." || name == "..") continue;
+    const Path inner = path / name;
+    hand_over_entry(HeldFile(::openat(*entry, name.c_str(), O_PATH | O_NOFOLLOW | O_CLOEXEC)), inner, user, group);
+  }
+}
+
 }  // namespace
 
 void make_folder(const Path& folder, mode_t mode) {
   std::error_code error;
-  std::filesystem::create_directories(folder.parent_path(), error);
+  if (!is_exposed(folder))
+    std::filesystem::create_directories(folder.parent_path(), error);
+  else if (!exists(folder.parent_path()))
+    make_folder(folder.parent_path(), mode);
   if (error) cannot_be("made", folder, error.value());
-  if ((::mkdir(folder.c_str(), mode) != 0 && errno != EEXIST) || ::chmod(folder.c_str(), mode) != 0)
+  const HeldFile parent = open_folder_of(folder);
+  if (!parent || (::mkdirat(*parent, folder.filename().c_str(), mode) != 0 && errno != EEXIST))
     cannot_be("written", folder);
+  const HeldFile made = open_path(folder, O_RDONLY | O_DIRECTORY);
+  if (!made || ::fchmod(*made, mode) != 0 || !take_owner_of_folder(folder, made, parent)) cannot_be("written", folder);
 }
 
 std::optional<std::string> read_file(const Path& file) {
-  std::ifstream stream(file, std::ios::binary);
-  if (!stream && errno == ENOENT) return std::nullopt;
-  if (!stream) cannot_be("read", file);
-  return std::string(std::istreambuf_iterator<char>(stream), {});
+  const HeldFile opened = open_path(file, O_RDONLY);
+  if (!opened && errno == ENOENT) return std::nullopt;
+  if (!opened) cannot_be("read", file);
+  std::string text;
+  char bytes[16'384];
+  for (ssize_t size = 0; (size = ::read(*opened, bytes, sizeof bytes)) != 0;) {
+    if (size < 0) cannot_be("read", file);
+    text.append(bytes, static_cast<std::size_t>(size));
+  }
+  return text;
 }
 
 void write_file(const Path& file, const std::string& text, mode_t mode) {
-  std::string fresh = file.string() + ".XXXXXX";
-  const int descriptor = ::mkostemp(fresh.data(), O_CLOEXEC);
-  if (descriptor < 0) cannot_be("written", file);
+  const HeldFile folder = open_folder_of(file);
+  if (!folder) cannot_be("written", file);
+  const std::string name = file.filename();
+  std::string fresh;
+  int descriptor = -1;
+  for (unsigned number = 0; descriptor < 0; ++number) {
+    fresh = name + '.' + std::to_string(::getpid()) + '-' + std::to_string(number);
+    descriptor = ::openat(*folder, fresh.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+    if (descriptor < 0 && errno != EEXIST) cannot_be("written", file);
+  }
+  const HeldFile opened(descriptor);
   errno = ENOSPC;  // what a short write means
-  const bool written = ::write(descriptor, text.data(), text.size()) == static_cast<ssize_t>(text.size()) &&
-                       ::fchmod(descriptor, mode) == 0 && ::fsync(descriptor) == 0 &&
-                       ::rename(fresh.c_str(), file.c_str()) == 0;
-  const int code = errno;
-  ::close(descriptor);
-  if (!written) {
-    ::unlink(fresh.c_str());
+  if (::write(*opened, text.data(), text.size()) != static_cast<ssize_t>(text.size()) || ::fchmod(*opened, mode) != 0 ||
+      !take_owner_of_folder(file, opened, folder) || ::fsync(*opened) != 0 ||
+      ::renameat(*folder, fresh.c_str(), *folder, name.c_str()) != 0) {
+    const int code = errno;
+    ::unlinkat(*folder, fresh.c_str(), 0);
     cannot_be("written", file, code);
   }
-  const int folder = ::open(std::filesystem::absolute(file).parent_path().c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  if (folder < 0) return;
-  ::fsync(folder);
-  ::close(folder);
+  if (const HeldFile names(::openat(*folder, ".", O_RDONLY | O_CLOEXEC)); names) ::fsync(*names);
 }
 
+void hand_over(const Path& folder, uid_t user, gid_t group) {
+  hand_over_entry(open_path(folder, O_PATH | O_DIRECTORY), folder, user, group);
+}
+
+bool has_opened_system_users_file() { return g_has_opened_exposed; }
+
 ProcessLock::ProcessLock(const Path& file, const std::string& if_taken)
-    : file_(::open(file.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600)) {
+    : file_(open_path(file, O_RDWR | O_CREAT, 0600).release()) {
   if (file_ < 0) cannot_be("written", file);
   const struct flock lock = whole_file();
   if (::fcntl(file_, F_SETLK, &lock) == 0) return;
@@ -74,12 +148,11 @@ ProcessLock::ProcessLock(const Path& file, const std::string& if_taken)
 ProcessLock::~ProcessLock() { ::close(file_); }
 
 std::optional<pid_t> ProcessLock::holder(const Path& file) {
-  const int descriptor = ::open(file.c_str(), O_RDWR | O_CLOEXEC);
-  if (descriptor < 0 && errno == ENOENT) return std::nullopt;
-  if (descriptor < 0) cannot_be("read", file);
+  const HeldFile opened = open_path(file, O_RDWR);
+  if (!opened && errno == ENOENT) return std::nullopt;
+  if (!opened) cannot_be("read", file);
   struct flock lock = whole_file();
-  const bool is_held = ::fcntl(descriptor, F_GETLK, &lock) == 0 && lock.l_type != F_UNLCK;
-  ::close(descriptor);
+  const bool is_held = ::fcntl(*opened, F_GETLK, &lock) == 0 && lock.l_type != F_UNLCK;
   return is_held ? std::optional(lock.l_pid) : std::nullopt;
 }
 

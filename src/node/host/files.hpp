@@ -1,5 +1,8 @@
 #pragma once
 // The files of a machine. Failures are thrown.
+//
+// Below "/", the folders of data(), run() and log() belong to the system user, who may put anything there. Within them
+// root follows no link, and what it makes belongs to the owner of the folder.
 #include <sys/types.h>
 
 #include <filesystem>
@@ -43,6 +46,12 @@ std::optional<std::string> read_file(const Path& file);  // nothing: there is no
 
 // Replaces the file as a whole. It is on the disk when this returns.
 void write_file(const Path& file, const std::string& text, mode_t mode);
+
+// Gives a folder and all that is in it to a user. Links in it are not followed. A group of -1 stays as it is.
+void hand_over(const Path& folder, uid_t user, gid_t group);
+
+// Returns whether this process has, as root, opened a file that the system user can write.
+bool has_opened_system_users_file();
 
 // A lock that ends with its process at the latest, and by which others find that process.
 class ProcessLock {

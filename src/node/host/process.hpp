@@ -1,5 +1,8 @@
 #pragma once
 // Programs that clusnode starts. Failures are thrown.
+//
+// The system user can write which program is etcd. So once root has opened a file of that user, the programs that it
+// starts run as that user, and the data is handed over first. Only a Detached one and succeeds_as_caller() stay root.
 #include <sys/types.h>
 
 #include <chrono>
@@ -18,6 +21,12 @@ pid_t spawn(const Command& command, int output, Lifetime lifetime);
 
 // Returns whether it has ended with status 0.
 bool succeeds(const Command& command, int output);
+
+// The same for a tool of the system that needs root. No file may have named it.
+bool succeeds_as_caller(const Command& command, int output);
+
+// Refuses a program whose path is closed to the user of this process. Every start does so, too.
+void require_reach(const std::string& program);
 
 // Puts the program in the place of this one.
 [[noreturn]] void become(const Command& command);

@@ -1,0 +1,114 @@
+#include "node/host/system_user.hpp"
+
+#include <grp.h>
+#include <linux/capability.h>
+#include <pwd.h>
+#include <sys/prctl.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include <csignal>
+#include <cstring>
+
+#include "node/host/process.hpp"
+#include "node/host/settings.hpp"
+#include "node/refusal.hpp"
+
+namespace clus::node {
+namespace {
+
+constexpr gid_t kSameGroup = static_cast<gid_t>(-1);
+
+bool has_low_port() {
+  constexpr std::uint16_t kFirstFreePort = 1'024;
+  try {
+    const auto settings = find_settings(Files());
+    return settings && settings->self.port < kFirstFreePort;
+  } catch (const Refusal&) {  // whoever needs the settings will say so
+    return false;
+  }
+}
+
+void add_system_user() {
+  const bool has_group = ::getgrnam(kSystemUser) != nullptr;
+  const Command useradd = {"/usr/sbin/useradd",
+                           "--system",
+                           has_group ? std::string("--gid=") + kSystemUser : "--user-group",
+                           "--home-dir=/nonexistent",
+                           "--shell=/usr/sbin/nologin",
+                           kSystemUser};
+  if (succeeds_as_caller(useradd, STDERR_FILENO) || ::getpwnam(kSystemUser) != nullptr) return;
+  throw Refusal(std::string("There is no user ") + kSystemUser + ", as which the daemon and etcd run, and " +
+                useradd.front() +
+                " cannot make it. Add a system user of that name, to the image if this is a container.");
+}
+
+// A full disk may have no room for the folder of the log. The daemon does without.
+void make_own_folders(const Files& files, const SystemUser& user) {
+  make_folder(files.data(), 0700);
+  hand_over(files.data(), user.id, user.group);
+  std::error_code without_log;
+  create_directories(files.log().parent_path(), without_log);
+  hand_over(files.log().parent_path(), user.id, user.group);
+}
+
+// Leaves the process no capability but, if it is wanted and to be had, the one for low ports. Programs inherit that.
+bool limit_capabilities(bool binds_low_ports) noexcept {
+  constexpr unsigned kBind = 1U << CAP_NET_BIND_SERVICE;
+  __user_cap_header_struct header{_LINUX_CAPABILITY_VERSION_3, 0};
+  const __user_cap_data_struct none[2] = {}, one[2] = {{kBind, kBind, kBind}, {}};
+  if (!binds_low_ports || ::syscall(SYS_capset, &header, one) != 0) return ::syscall(SYS_capset, &header, none) == 0;
+  ::prctl(PR_CAP_AMBIENT, PR_CAP_AMBIENT_RAISE, CAP_NET_BIND_SERVICE, 0, 0);
+  return true;
+}
+
+}  // namespace
+
+bool is_root_of_system(const Files& files) { return files.root == Files().root && ::geteuid() == 0; }
+
+void prepare_machine(const Files& files) {
+  if (is_root_of_system(files)) make_own_folders(files, make_system_user());
+}
+
+void leave_root(const Files& files) {
+  if (!is_root_of_system(files)) return;
+  const SystemUser user = make_system_user();
+  make_own_folders(files, user);
+  if (!exists(files.run())) make_folder(files.run(), 0755);  // the member may come before the daemon
+  hand_over(files.run(), user.id, kSameGroup);               // its group says who may use the site
+  if (::chdir("/") != 0 || !enter(user)) refuse_entry(errno);
+}
+
+SystemUser make_system_user() {
+  if (::getpwnam(kSystemUser) == nullptr) add_system_user();
+  const bool binds_low_ports = has_low_port();
+  const passwd* const found = ::getpwnam(kSystemUser);
+  if (found == nullptr || found->pw_uid == 0)
+    throw Refusal(std::string("The user ") + kSystemUser + " needs an id of its own, other than that of root.");
+  return {found->pw_uid, found->pw_gid, binds_low_ports};
+}
+
+// The kernel forgets the signal for the death of the parent when the user changes.
+bool enter(const SystemUser& user) noexcept {
+  int signal = 0;
+  const pid_t parent = ::getppid();
+  if (::prctl(PR_GET_PDEATHSIG, &signal) != 0 || (user.binds_low_ports && ::prctl(PR_SET_KEEPCAPS, 1, 0, 0, 0) != 0) ||
+      ::setgroups(0, nullptr) != 0 || ::setresgid(user.group, user.group, user.group) != 0 ||
+      ::setresuid(user.id, user.id, user.id) != 0 || !limit_capabilities(user.binds_low_ports) ||
+      ::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0 || ::prctl(PR_SET_PDEATHSIG, signal) != 0)
+    return false;
+  if (signal != 0 && ::getppid() != parent) ::kill(::getpid(), signal);
+  return true;
+}
+
+void refuse_entry(int code) {
+  throw Refusal(std::string("Root cannot become the user ") + kSystemUser + ": " + std::strerror(code) +
+                ". Give it the capabilities SETUID and SETGID, or start clusnode as a user who owns its folders.");
+}
+
+std::string name_of_user(uid_t id) {
+  const passwd* const found = ::getpwuid(id);
+  return found == nullptr ? std::to_string(id) : found->pw_name;
+}
+
+}  // namespace clus::node
