@@ -2,6 +2,7 @@
 
 #include "net/transport.hpp"
 
+#include <algorithm>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/local/stream_protocol.hpp>
@@ -11,6 +12,7 @@
 #include <boost/beast/http/parser.hpp>
 #include <boost/beast/http/string_body.hpp>
 #include <boost/beast/http/write.hpp>
+#include <limits>
 #include <optional>
 #include <sstream>
 
@@ -24,9 +26,11 @@ namespace asio = boost::asio;
 namespace http = boost::beast::http;
 
 constexpr std::size_t kReadSize = 64u << 10;
+constexpr std::chrono::milliseconds kHeadStart{250};  // of an address, before the next is tried beside it
 
-std::string request_text(const Address& to, std::string_view target, const Headers& headers, std::string_view body) {
-  http::request<http::empty_body> request(http::verb::post, {target.data(), target.size()}, 11);
+std::string request_text(http::verb verb, const Address& to, std::string_view target, const Headers& headers,
+                         std::string_view body) {
+  http::request<http::empty_body> request(verb, {target.data(), target.size()}, 11);
   request.set(http::field::host, to.socket.empty() ? text_of(to) : "localhost");
   request.set(http::field::content_type, "application/json");
   for (const auto& [name, value] : headers) request.set(name, value);
@@ -61,20 +65,9 @@ class HttpConnection::Stream {
     const auto ends = endpoints(deadline);
     if (!ends) return ends.error();
     Socket socket(io_);
-    for (const auto& end : *ends) {
-      socket = Socket(io_);
-      if (socket.open(end.protocol(), error_)) continue;
-      keep_from_children(socket);
-      start();
-      socket.async_connect(end, [this](error_code result) { finish(result); });
-      if (!await(deadline)) {
-        error_code ignored;
-        socket.close(ignored);
-        return give_up();
-      }
-      if (!error_) break;
-    }
-    if (error_) return nobody_there();
+    const auto reached = reach_any(*ends, deadline, socket);
+    if (!reached) return reached.error();
+    if (ends->size() > 1) prefer(address_.host, resolved_[*reached]);
     if (address_.socket.empty()) socket.set_option(asio::ip::tcp::no_delay(true), error_);
     const std::string& certified = address_.certified_as.empty() ? address_.host : address_.certified_as;
     transport_ = address_.tls ? address_.tls->to_server(std::move(socket), certified)
@@ -87,10 +80,11 @@ class HttpConnection::Stream {
     return {};
   }
 
-  Status post(std::string_view target, const Headers& headers, std::string_view body, Deadline deadline) {
+  Status send(http::verb verb, std::string_view target, const Headers& headers, std::string_view body,
+              Deadline deadline) {
     if (!connected_) return Error::ReadFault;
     expect_answer();
-    const std::string text = request_text(address_, target, headers, body);
+    const std::string text = request_text(verb, address_, target, headers, body);
     for (asio::const_buffer rest = asio::buffer(text); rest.size() != 0; rest += count_) {
       start();
       transport_->write_some(rest, finished());
@@ -176,11 +170,52 @@ class HttpConnection::Stream {
       return cause::keep(Error::NotSupported, "There are no Unix sockets here: use the host and port of the server.");
 #endif
     }
-    const auto found = resolve(address_.host, deadline, error_);
+    resolved_ = resolve(address_.host, deadline, error_);
     if (error_) return nobody_there().error();
     Endpoints ends;
-    for (const auto& entry : found) ends.emplace_back(asio::ip::tcp::endpoint(entry, address_.port));
+    for (const auto& entry : resolved_) ends.emplace_back(asio::ip::tcp::endpoint(entry, address_.port));
     return ends;
+  }
+
+  // Connects `socket`, and returns to which end. An end that is silent does not keep the next from being tried.
+  Result<std::size_t> reach_any(const Endpoints& ends, Deadline deadline, Socket& socket) {
+    struct Race {  // the attempts that lose end after this function
+      std::size_t failed = 0;
+      error_code error = asio::error::host_not_found;
+      std::optional<std::size_t> winner;
+    };
+    const auto race = std::make_shared<Race>();
+    std::vector<Socket> attempts;
+    attempts.reserve(ends.size());
+    for (std::size_t i = 0; i < ends.size() && !race->winner; ++i) {
+      const auto ended = [race, i](error_code result) {
+        if (result) {
+          ++race->failed;
+          race->error = result;
+        } else if (!race->winner) {
+          race->winner = i;
+        }
+      };
+      Socket& attempt = attempts.emplace_back(io_);
+      if (attempt.open(ends[i].protocol(), error_)) {
+        ended(error_);
+      } else {
+        keep_from_children(attempt);
+        attempt.async_connect(ends[i], ended);
+      }
+      const auto now = Clock::now();
+      const auto left = static_cast<int>(ends.size() - i);
+      const Deadline next = left == 1 ? deadline : now + std::min<Clock::duration>(kHeadStart, (deadline - now) / left);
+      while (!race->winner && race->failed <= i && run_one(next)) {
+      }
+    }
+    if (race->winner) {
+      socket = std::move(attempts[*race->winner]);
+      return *race->winner;
+    }
+    if (race->failed < ends.size()) return Error::WaitTimeout;
+    error_ = race->error;
+    return nobody_there().error();
   }
 
   Status nobody_there() {
@@ -194,7 +229,7 @@ class HttpConnection::Stream {
 
   void expect_answer() {
     parser_.emplace();
-    parser_->body_limit(boost::none);
+    parser_->body_limit(std::numeric_limits<std::uint64_t>::max());  // Beast 1.74 takes "none" as exceeded
     parser_->eager(true);
     searched_ = 0;
   }
@@ -248,12 +283,15 @@ class HttpConnection::Stream {
 
   // Returns whether the operation has ended, with or without an error.
   bool await(Deadline deadline, const bool* woken = nullptr) {
-    while (!done_ && (woken == nullptr || !*woken)) {
-      io_.restart();
-      if (io_.run_one_until(deadline) == 0 && io_.poll_one() == 0)
-        break;  // the former does nothing when it is too late
+    while (!done_ && (woken == nullptr || !*woken) && run_one(deadline)) {
     }
     return done_;
+  }
+
+  // Returns whether anything has happened in time.
+  bool run_one(Deadline deadline) {
+    io_.restart();
+    return io_.run_one_until(deadline) != 0 || io_.poll_one() != 0;  // the former does nothing when it is too late
   }
 
   Status give_up() {
@@ -268,6 +306,7 @@ class HttpConnection::Stream {
 
   const Address address_;
   const std::string name_;
+  std::vector<asio::ip::address> resolved_;  // of the host, at the last connect
   asio::io_context io_{1};
   std::unique_ptr<Transport> transport_;
   boost::beast::flat_buffer buffer_;
@@ -286,7 +325,10 @@ bool HttpConnection::connected() const noexcept { return stream_->connected(); }
 Status HttpConnection::connect(Deadline deadline) { return stream_->connect(deadline); }
 Status HttpConnection::post(std::string_view target, const Headers& headers, const std::string& body,
                             Deadline deadline) {
-  return stream_->post(target, headers, body, deadline);
+  return stream_->send(http::verb::post, target, headers, body, deadline);
+}
+Status HttpConnection::get(std::string_view target, Deadline deadline) {
+  return stream_->send(http::verb::get, target, {}, {}, deadline);
 }
 Result<Answer> HttpConnection::answer(Deadline deadline) { return stream_->answer(deadline); }
 Result<std::string> HttpConnection::line(Deadline deadline) { return stream_->line(deadline); }

@@ -45,12 +45,14 @@ class HttpConnection {
   const Address& address() const noexcept;
   bool connected() const noexcept;
 
-  // Does nothing when it is connected.
+  // Does nothing when it is connected. Of the addresses of a name it takes the first that answers.
   Status connect(Deadline deadline);
 
   // Sends a request with a JSON body over the open connection. Its answer is read either whole or line by line. After
   // an error the other side has not got the whole request. It may answer before it has: then this succeeds.
   Status post(std::string_view target, const Headers& headers, const std::string& body, Deadline deadline);
+
+  Status get(std::string_view target, Deadline deadline);  // the same without a body
 
   Result<Answer> answer(Deadline deadline);
 

@@ -1,5 +1,6 @@
 #include "net/resolver.hpp"
 
+#include <algorithm>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <future>
@@ -15,6 +16,7 @@ using Addresses = std::vector<boost::asio::ip::address>;
 struct Found {
   std::mutex mutex;
   std::map<std::string, Addresses> by_name;
+  std::map<std::string, boost::asio::ip::address> preferred;
 };
 
 // Never destroyed: a thread may still look something up when the process ends.
@@ -44,10 +46,17 @@ Addresses resolve(const std::string& host, std::chrono::steady_clock::time_point
   const bool has_ended =
       outcome.wait_for((deadline - std::chrono::steady_clock::now()) / 2) == std::future_status::ready;
   const std::lock_guard lock(found_so_far().mutex);
-  const Addresses& addresses = found_so_far().by_name[host];
+  Addresses addresses = found_so_far().by_name[host];
   error.clear();
   if (addresses.empty()) error = has_ended ? outcome.get() : boost::asio::error::host_not_found_try_again;
+  if (const auto known = found_so_far().preferred.find(host); known != found_so_far().preferred.end())
+    std::stable_partition(addresses.begin(), addresses.end(), [&](const auto& each) { return each == known->second; });
   return addresses;
+}
+
+void prefer(const std::string& host, const boost::asio::ip::address& address) {
+  const std::lock_guard lock(found_so_far().mutex);
+  found_so_far().preferred[host] = address;
 }
 
 }  // namespace clus::net

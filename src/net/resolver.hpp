@@ -13,4 +13,7 @@ namespace clus::net {
 std::vector<boost::asio::ip::address> resolve(const std::string& host, std::chrono::steady_clock::time_point deadline,
                                               error_code& error);
 
+// Puts this address first in what resolve() returns for the name from now on.
+void prefer(const std::string& host, const boost::asio::ip::address& address);
+
 }  // namespace clus::net

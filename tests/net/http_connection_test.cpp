@@ -78,6 +78,16 @@ TEST_F(HttpConnectionTest, waits_again_for_an_answer_that_was_late) {
   EXPECT_EQ(connection_.answer(soon())->body, "late");
 }
 
+TEST_F(HttpConnectionTest, reads_an_answer_whose_head_comes_without_its_body) {
+  connect_and_post();
+  say("HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\n");
+  EXPECT_EQ(connection_.answer(Clock::now() + std::chrono::milliseconds(20)).error(), Error::WaitTimeout);
+  say("body");
+  const auto answer = connection_.answer(soon());
+  ASSERT_TRUE(answer);
+  EXPECT_EQ(answer->body, "body");
+}
+
 TEST_F(HttpConnectionTest, gives_each_line_before_the_next_one_begins) {
   connect_and_post();
   say(kInParts);
