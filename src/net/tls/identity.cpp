@@ -69,7 +69,9 @@ bool refuses_certificate(int reason) {
 class TlsTransport final : public Transport {
  public:
   TlsTransport(Socket socket, Context context, ssl::stream_base::handshake_type side)
-      : Transport(std::move(socket)), context_(std::move(context)), stream_(socket_, *context_), side_(side) {}
+      : Transport(std::move(socket)), context_(std::move(context)), stream_(socket_, *context_), side_(side) {
+    if (side == ssl::stream_base::client) SSL_set_min_proto_version(stream_.native_handle(), TLS1_2_VERSION);
+  }
 
   // The server has to be this host.
   void expect(const std::string& host) {
@@ -148,6 +150,8 @@ Result<std::shared_ptr<const Tls>> make_tls(const Identity& identity, const Iden
   const auto context = std::make_shared<ssl::context>(ssl::context::tls);
   SSL_CTX* const handle = context->native_handle();
   SSL_CTX_set_min_proto_version(handle, TLS1_3_VERSION);
+  SSL_CTX_set_cipher_list(handle, "ECDHE+AESGCM:ECDHE+CHACHA20");  // of TLS 1.2, those that TLS 1.3 has kept
+  SSL_CTX_set_options(handle, SSL_OP_NO_RENEGOTIATION);
   SSL_CTX_set_session_cache_mode(handle, SSL_SESS_CACHE_OFF);
   SSL_CTX_set_num_tickets(handle, 0);
   context->set_verify_mode(ssl::verify_peer | ssl::verify_fail_if_no_peer_cert);

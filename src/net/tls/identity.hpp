@@ -1,5 +1,6 @@
 #pragma once
-// Who one side of a TLS connection is, and whom it trusts. Connections are TLS 1.3.
+// Who one side of a TLS connection is, and whom it trusts. A server demands TLS 1.3. A client also takes
+// TLS 1.2, at which etcd 3.5.7 and older stop.
 #include <memory>
 #include <string>
 
