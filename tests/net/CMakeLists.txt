@@ -11,9 +11,9 @@ if(WIN32)  # where no server runs
 endif()
 
 clus_test(net_tests
-  SOURCES ../child.cpp ../loopback.cpp clients_test.cpp http_connection_test.cpp resolver_test.cpp
-          server/http_server_test.cpp tls/identity_test.cpp tls/site_certificates_test.cpp tls/site_key_test.cpp
-          tls/versions_test.cpp
+  SOURCES ../child.cpp ../loopback.cpp clients_test.cpp http_connection_test.cpp module/winsock_test.cpp
+          resolver_test.cpp server/http_server_test.cpp tls/identity_test.cpp tls/site_certificates_test.cpp
+          tls/site_key_test.cpp tls/versions_test.cpp
   USES clus_net_server clus_net_tls)
 target_compile_definitions(net_tests PRIVATE CLUS_NET_NATIVE_CLIENT="$<TARGET_FILE:net_client>")
 add_dependencies(net_tests net_client)

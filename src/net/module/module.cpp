@@ -5,6 +5,7 @@
 #include "base/cause.hpp"
 #include "net/http_connection.hpp"
 #include "net/module/channel.hpp"
+#include "net/module/winsock.hpp"
 #include "net/tls/identity.hpp"
 
 namespace clus::net {
@@ -16,6 +17,8 @@ class HttpChannel final : public Channel {
  public:
   HttpChannel(Address address, const std::string& certificate) {
     unusable_ = told([&] {
+      if (const int failure = start_sockets(); failure != 0)
+        return cause::keep(Error::NoSystemResources, "Winsock does not start: error " + std::to_string(failure) + ".");
       if (!certificate.empty()) {
         auto tls = load_tls({certificate, certificate, certificate});
         if (!tls) return tls.error();
