@@ -1,6 +1,7 @@
 #include "store/etcd/members.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <optional>
 #include <thread>
 
@@ -26,6 +27,18 @@ const Range& smallest_read() {
   return kQuery;
 }
 
+constexpr char kAtQuota[] = "The state of the site has reached the quota of etcd.";
+
+// Returns the revision in the header of an answer; 0: it names none.
+Revision revision_in_header(std::string_view body) {
+  constexpr std::string_view kField = "\"revision\":\"";
+  body = body.substr(0, body.find('}'));
+  Revision revision = 0;
+  if (const auto field = body.find(kField); field != std::string_view::npos)
+    std::from_chars(body.data() + field + kField.size(), body.data() + body.size(), revision);
+  return revision;
+}
+
 // What a refused request ends with; nothing when it was not carried out and may be sent again.
 std::optional<Error> end_of(const Refusal& refusal, bool repeatable) {
   const auto says = [&](std::string_view text) { return refusal.text.find(text) != std::string::npos; };
@@ -38,8 +51,7 @@ std::optional<Error> end_of(const Refusal& refusal, bool repeatable) {
     case DataLoss:
       return Error::DatabaseCorrupt;
     case ResourceExhausted:
-      if (says("space exceeded"))
-        return cause::keep(Error::DiskFull, "The state of the site has reached the quota of etcd.");
+      if (says("space exceeded")) return cause::keep(Error::DiskFull, kAtQuota);
       if (says("too many requests")) return std::nullopt;
       [[fallthrough]];
     case InvalidArgument:
@@ -66,6 +78,7 @@ Result<std::string> Members::ask(std::string_view path, const std::string& body,
   for (const auto longest = Clock::now() + timing_.longest;; std::this_thread::sleep_for(kPause)) {
     auto line = take();
     const bool reused = line->http.connected();
+    const Revision before = seen_;
     Status done = send(*line, path, body, repeatable, last);
     if (done) {
       auto answer = await_answer(*line, last);
@@ -75,7 +88,8 @@ Result<std::string> Members::ask(std::string_view path, const std::string& body,
       }
       if (!answer && !repeatable) return Error::OutcomeUnknown;
       if (answer) {
-        if (const auto error = end_of(refusal(answer->body), repeatable)) return *error;
+        if (const auto error = end_of(refusal(answer->body), repeatable))
+          return *error == Error::DiskFull && !repeatable ? end_at_quota(before) : *error;
       }
       done = answer ? Error::Unavailable : answer.error();
     }
@@ -98,6 +112,12 @@ Result<Revision> Members::revision(net::Deadline last) {
   const auto answer = range(smallest_read(), 0, last);
   if (!answer) return answer.error();
   return answer->revision;
+}
+
+// `before`: a revision that the store had reached before the change was sent.
+Error Members::end_at_quota(Revision before) {
+  if (const auto now = revision(); now && *now == before) return cause::keep(Error::DiskFull, kAtQuota);
+  return cause::keep(Error::OutcomeUnknown, std::string(kAtQuota) + " The change may have been made all the same.");
 }
 
 Clock::time_point Members::last_contact() {
@@ -200,6 +220,7 @@ void Members::hear(Line& line, const net::Answer& answer, milliseconds age) {
        known < line.heard - age && !heard_.compare_exchange_weak(known, line.heard - age);) {
   }
   line.term = term_of(answer.body);
+  if (const Revision revision = revision_in_header(answer.body); revision != 0) seen_ = revision;
 }
 
 }  // namespace clus::store::etcd

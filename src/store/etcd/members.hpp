@@ -5,6 +5,8 @@
 //   - A change is sent only to a member that has just shown that it follows a leader, so that it is rarely lost.
 //   - A request waits for a leader up to kPatience. Then it ends with Unavailable.
 //   - A request that only reads is asked again, here or elsewhere. One that changes something never is, once it was sent.
+//   - etcd may make the change that fills it, and refuse it all the same. So a change ends with DiskFull only when the
+//     revision shows that it was not made. Otherwise its outcome is unknown, and the next attempt tells.
 #include <atomic>
 #include <chrono>
 #include <memory>
@@ -65,6 +67,7 @@ class Members {
   };
 
   void hear(Line& line, const net::Answer& answer, std::chrono::milliseconds age = {});
+  Error end_at_quota(Revision before);
   std::unique_ptr<Line> take();
   void give_back(std::unique_ptr<Line> line);
 
@@ -75,6 +78,7 @@ class Members {
 
   const Timing timing_;
   std::atomic<net::Deadline> heard_{net::Clock::now()};  // when any member last had a leader
+  std::atomic<Revision> seen_{0};                        // in some recent answer
   mutable std::mutex mutex_;                             // of what follows
   std::vector<net::Address> addresses_;
   std::size_t current_ = 0;
