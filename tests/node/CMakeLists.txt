@@ -1,8 +1,9 @@
 set_directory_properties(PROPERTIES LABELS site)
 clus_test(node_tests
   SOURCES daemon/admission_test.cpp daemon/alive_key_test.cpp host/service_manager_test.cpp site/capacity_test.cpp
-          site/diagnosis_test.cpp site/etcd_diet_test.cpp site/roster_test.cpp site/site_clock_test.cpp
-          site/status_test.cpp
+          site/diagnosis_test.cpp site/etcd_diet_test.cpp site/etcd_program_test.cpp site/etcd_version_test.cpp
+          site/roster_test.cpp site/site_clock_test.cpp site/status_test.cpp site/supervisor_test.cpp
+          site/trouble_test.cpp
   USES clus_node)
 
 add_executable(site_program program.cpp)

@@ -6,6 +6,7 @@
 
 #include "base/ip_address.hpp"
 #include "node/refusal.hpp"
+#include "node/site/etcd_program.hpp"
 
 namespace clus::node {
 
@@ -31,7 +32,8 @@ std::vector<net::Address> Settings::members(const Tls& tls) const {
 
 std::vector<net::Address> members_for_daemon(const Files& files, const Settings& settings, const Tls& tls) {
   std::vector<net::Address> members = settings.members(tls);
-  if (settings.self.votes) members.front() = {.socket = files.member_socket()};
+  const auto version = started_version(files);
+  if (settings.self.votes && (!version || serves_socket(*version))) members.front() = {.socket = files.member_socket()};
   return members;
 }
 

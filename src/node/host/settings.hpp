@@ -16,7 +16,7 @@ struct Settings {
   int format = 1;
   Machine self{};
   std::string listen{};       // a numeric address; empty: all
-  std::string etcd = "etcd";  // the program
+  std::string etcd = "etcd";  // the program; a bare name is looked up in the PATH at each start
   std::string group{};        // whose users may use the site; empty: all users
   bool has_joined = false;    // false: init or join has not come to its end
   Roster roster{};            // as last seen, to find the others at the next start
@@ -29,8 +29,8 @@ struct Settings {
   std::string site_name() const { return roster.id + ".site.invalid"; }  // in certificates
 };
 
-// Returns the members as the daemon asks them. It reaches its own through a Unix socket: TLS would cost etcd twice, because
-// its gateway speaks that to etcd itself, too.
+// Returns the members as the daemon asks them. It reaches its own through a Unix socket, if that etcd serves one: TLS
+// would cost etcd twice, because its gateway speaks that to etcd itself, too.
 std::vector<net::Address> members_for_daemon(const Files& files, const Settings& settings, const Tls& tls);
 
 std::optional<Settings> find_settings(const Files& files);

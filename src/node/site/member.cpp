@@ -4,26 +4,36 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <csignal>
 
 #include "base/log.hpp"
 #include "node/refusal.hpp"
+#include "node/site/etcd_program.hpp"
+#include "node/site/trouble.hpp"
 
 namespace clus::node {
 namespace {
 
 std::string url_of(const std::string& host, std::uint16_t port) { return "https://" + net::text_of({host, port}); }
 
-// etcd logs JSON.
-std::string readable(const std::string& line) {
-  const auto entry = nlohmann::json::parse(line, nullptr, false);
-  if (!entry.is_object()) return line;
-  std::string text;
-  for (const char* part : {"msg", "error"}) {
-    if (const auto found = entry.find(part); found != entry.end() && found->is_string())
-      text += (text.empty() ? "" : ": ") + found->get<std::string>();
-  }
-  return text;
+// Without its log of changes, etcd would take itself for a new member.
+bool has_member_log(const Files& files) {
+  if (!has_member_data(files)) return false;
+  const std::filesystem::directory_iterator entries(files.member_data() / "member" / "wal");
+  return std::any_of(begin(entries), end(entries),
+                     [](const auto& entry) { return entry.path().extension() == ".wal"; });
+}
+
+// The other voters are asked only when the version is new here, so that a usual start waits for nobody.
+EtcdProgram admit_program(const Files& files, const Settings& settings, const net::Identity& identity,
+                          const std::optional<FirstStart>& first) {
+  EtcdProgram program = find_etcd(settings.etcd);
+  const auto before = first ? std::nullopt : started_version(files);
+  if (before == program.version) return program;
+  if (!first || !first->founds_site) check_etcd_fits(program, settings, must(net::make_tls(identity)), before);
+  write_file(started_version_file(files), program.version.text() + '\n', 0644);
+  return program;
 }
 
 }  // namespace
@@ -34,41 +44,38 @@ bool has_member_data(const Files& files) { return exists(files.member_data() / "
 
 Command prepare_member(const Files& files, const Settings& settings, const net::SiteKeys& keys,
                        const std::optional<FirstStart>& first) {
-  if (!first && !has_member_data(files))
-    throw Refusal("The data of this machine's etcd member is missing in " + files.member_data().string() +
-                  ". Run \"clusnode leave\", and join again.");
+  if (!first && !has_member_log(files)) throw Refusal(missing_data(files, settings).text());
+  if (first) publish_trouble(files, {});
   const Machine& self = settings.self;
   const net::Identity identity = identity_of(keys, settings);
+  const EtcdProgram program = admit_program(files, settings, identity, first);
   write_file(files.member_identity(), identity.certificate + identity.key, 0600);
   write_file(files.member_authorities(), identity.authorities, 0600);
   remove(files.member_socket());  // etcd does not replace the socket of one that was killed
 
   const std::string listen = settings.listen.empty() ? "0.0.0.0" : settings.listen;
-  Command command = {
-      "env",
-      "--chdir=" + files.data().string(),  // etcd 3.4 takes no path for its socket
-      "NO_PROXY=*",                        // members talk to each other directly
-      settings.etcd,
+  const std::string socket = ",unix://" + files.member_socket().filename().string();  // etcd 3.4 takes no path here
+  const Command flags = {
       "--name=" + self.name,
       "--data-dir=" + files.member_data().string(),
-      "--listen-client-urls=" + url_of(listen, self.client_port()) + ",unix://" +
-          files.member_socket().filename().string(),
+      "--listen-client-urls=" + url_of(listen, self.client_port()) + (serves_socket(program.version) ? socket : ""),
       "--advertise-client-urls=" + url_of(self.host, self.client_port()),
       "--listen-peer-urls=" + url_of(listen, self.peer_port()),
       "--initial-advertise-peer-urls=" + peer_url(self),
       "--initial-cluster=" + (first ? first->members : self.name + '=' + peer_url(self)),
       "--initial-cluster-token=" + settings.roster.id,
       first && first->founds_site ? "--initial-cluster-state=new" : "--initial-cluster-state=existing",
-      "--experimental-peer-skip-client-san-verification",  // the site's key decides, not the address that a peer comes from
       "--max-txn-ops=20000",
       "--max-request-bytes=12582912",
       "--heartbeat-interval=50",
       "--election-timeout=500",  // so that several elections fit into the time that a call waits
       "--pre-vote",
-      "--snapshot-count=10000",  // so many changes stay in memory
       "--logger=zap",
       "--log-level=warn",
   };
+  Command command = etcd_command(program.path, files.data());
+  for (const Command& more : {flags, flags_for(program.version)})
+    command.insert(command.end(), more.begin(), more.end());
   for (const std::string side : {"--", "--peer-"}) {
     command.insert(
         command.end(),
@@ -76,6 +83,12 @@ Command prepare_member(const Files& files, const Settings& settings, const net::
          side + "trusted-ca-file=" + files.member_authorities().string(), side + "client-cert-auth"});
   }
   return command;
+}
+
+std::string Ending::text() const {
+  const std::string how = WIFSIGNALED(status) ? "by the signal " + std::to_string(WTERMSIG(status))
+                                              : "with the status " + std::to_string(WEXITSTATUS(status));
+  return "etcd has ended " + how + "." + (last_words.empty() ? "" : " Its last message: " + last_words);
 }
 
 Member::Member(const Command& command) {
@@ -96,26 +109,31 @@ Member::~Member() {
 }
 
 bool Member::has_ended() {
-  if (process_ != 0 && ::waitpid(process_, nullptr, WNOHANG) != 0) process_ = 0;
+  if (process_ != 0 && ::waitpid(process_, &status_, WNOHANG) != 0) process_ = 0;
   return process_ == 0;
 }
 
-void Member::require_running() {
-  if (!has_ended()) return;
+Ending Member::ending() {
   if (reader_.joinable()) reader_.join();
-  throw Refusal("etcd has ended." + (last_line_.empty() ? "" : " Its last message: " + last_line_));
+  return {status_, output_.last_words()};
+}
+
+void Member::require_running() {
+  if (has_ended()) throw Refusal(ending().text());
 }
 
 void Member::pass_on(int output) {
+  const auto take = [this](const std::string& line) {
+    if (const std::string text = output_.take(line); !text.empty()) log::warning("etcd: " + text);
+  };
   std::string pending;
   char bytes[4'096];
   for (ssize_t size = 0; (size = ::read(output, bytes, sizeof bytes)) > 0;) {
     pending.append(bytes, static_cast<std::size_t>(size));
-    for (std::size_t end = 0; (end = pending.find('\n')) != std::string::npos; pending.erase(0, end + 1)) {
-      const std::string line = readable(pending.substr(0, end));
-      if (line != std::exchange(last_line_, line)) log::warning("etcd: " + line);
-    }
+    for (std::size_t end = 0; (end = pending.find('\n')) != std::string::npos; pending.erase(0, end + 1))
+      take(pending.substr(0, end));
   }
+  take(pending);
   ::close(output);
 }
 

@@ -5,6 +5,7 @@
 
 #include "node/host/process.hpp"
 #include "node/host/settings.hpp"
+#include "node/site/etcd_output.hpp"
 
 namespace clus::node {
 
@@ -17,9 +18,17 @@ struct FirstStart {
   bool founds_site = false;
 };
 
-// Writes the certificates of the member, and returns the command that starts it.
+// Writes the certificates of the member, and returns the command that starts it. Refuses an etcd that cannot be the
+// member.
 Command prepare_member(const Files& files, const Settings& settings, const net::SiteKeys& keys,
                        const std::optional<FirstStart>& first = {});
+
+struct Ending {
+  int status = 0;  // of waitpid()
+  std::string last_words{};
+
+  std::string text() const;
+};
 
 // Runs while this object and the thread that made it exist. What it prints goes to the log.
 class Member {
@@ -30,13 +39,15 @@ class Member {
   Member& operator=(const Member&) = delete;
 
   void require_running();  // refuses with its last words
+  bool has_ended();
+  Ending ending();  // of one that has ended
 
  private:
-  bool has_ended();
   void pass_on(int output);
 
-  pid_t process_ = 0;      // 0: it has ended
-  std::string last_line_;  // the thread's
+  pid_t process_ = 0;  // 0: it has ended
+  int status_ = 0;
+  EtcdOutput output_;  // the thread's
   std::jthread reader_;
 };
 

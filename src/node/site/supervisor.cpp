@@ -1,23 +1,103 @@
 #include "node/site/supervisor.hpp"
 
-#include <utility>
+#include <algorithm>
+#include <csignal>
 
 #include "base/log.hpp"
+#include "node/site/etcd_admin.hpp"
 
 namespace clus::node {
+namespace {
 
-void Supervisor::look() {
+constexpr std::chrono::seconds kLongestRestartPause{16};
+constexpr std::chrono::seconds kWellAfter{5};     // a member that has run so long has overcome what ended it
+constexpr std::chrono::seconds kSteadyAfter{60};  // and now its next end begins a new count
+constexpr int kEndsOfLoop = 3;
+
+}  // namespace
+
+Supervisor::Supervisor(const Files& files, const Settings& settings, const net::SiteKeys& keys)
+    : files_(files), settings_(settings), keys_(keys) {
+  if (!settings.self.votes) publish_trouble(files, {});
+  if (!member_trouble(files).empty()) trouble_.emplace();  // of an earlier process
+}
+
+void Supervisor::look(Clock::time_point now) {
+  if (member_) {
+    if (!member_->has_ended()) return see_running(now);
+    see_end(now);
+  }
+  if (now >= next_start_) start(now);
+}
+
+void Supervisor::start(Clock::time_point now) {
   try {
-    if (!member_) member_.emplace(prepare_member(files_, settings_, keys_));
-    member_->require_running();
+    member_.emplace(prepare_member(files_, settings_, keys_));
+    started_ = now;
   } catch (const std::exception& e) {
-    member_.reset();
-    if (std::exchange(told_, e.what()) != e.what()) log::error(told_);
+    tell(diagnose(e.what(), files_, settings_).value_or(Trouble{.cause = e.what()}));
+    pause(now);
   }
 }
 
+// One end without a known cause is no trouble: the member is back in a moment.
+void Supervisor::see_end(Clock::time_point now) {
+  const Ending ending = member_->ending();
+  member_.reset();
+  ++ends_;
+  if (const auto known = diagnose(ending.last_words, files_, settings_))
+    tell(*known);
+  else if (ends_ >= kEndsOfLoop)
+    tell(crash_loop(ending.text(), files_, settings_));
+  else
+    log::warning(ending.text());
+  pause(now);
+}
+
+void Supervisor::see_running(Clock::time_point now) {
+  if (now - started_ < kWellAfter) return;
+  pause_ = {};
+  if (now - started_ >= kSteadyAfter) ends_ = 0;
+  if (!trouble_ || (trouble_->needs_long_run && ends_ != 0) || (trouble_->shows_with_leader && !hears_leader())) return;
+  trouble_.reset();
+  publish_trouble(files_, {});
+  log::info("etcd runs again.");
+}
+
+void Supervisor::pause(Clock::time_point now) {
+  next_start_ = now + pause_;
+  pause_ = std::clamp(2 * pause_, std::chrono::seconds(1), kLongestRestartPause);
+}
+
+void Supervisor::tell(const Trouble& trouble) {
+  if (member_trouble(files_) != trouble.text()) publish_trouble(files_, trouble.text());
+  if (!trouble_ || trouble_->cause != trouble.cause) log::error(trouble.text());
+  trouble_ = trouble;
+}
+
+bool Supervisor::hears_leader() const {
+  const std::string identity = files_.member_identity();
+  const auto tls = net::load_tls({files_.member_authorities(), identity, identity});
+  const auto status = tls ? member_status(members_for_daemon(files_, settings_, *tls).front()) : std::nullopt;
+  return status && status->has_leader;
+}
+
 int run_member(const Files& files, const Settings& settings, const net::SiteKeys& keys) {
-  become(prepare_member(files, settings, keys));
+  sigset_t ends;
+  ::sigemptyset(&ends);
+  for (const int signal : {SIGTERM, SIGINT}) ::sigaddset(&ends, signal);
+  ::pthread_sigmask(SIG_BLOCK, &ends, nullptr);
+  std::signal(SIGPIPE, SIG_IGN);
+  std::error_code without_file;
+  create_directories(files.log().parent_path(), without_file);
+  (void)log::open({.file = files.log(), .console = log::Level::Info});
+
+  Supervisor supervisor(files, settings, keys);
+  const timespec second{1, 0};
+  do {
+    supervisor.look();
+  } while (::sigtimedwait(&ends, nullptr, &second) < 0);
+  return 0;
 }
 
 }  // namespace clus::node

@@ -1,28 +1,42 @@
 #pragma once
-// Keeps the etcd member of a voter running. While it does not, the daemon uses the others.
+// Keeps the etcd member of a voter running. While it does not, the daemon uses the others, and member_trouble() says why.
+#include <chrono>
 #include <optional>
 
 #include "node/site/member.hpp"
+#include "node/site/trouble.hpp"
 
 namespace clus::node {
 
 // What it is given outlives it.
 class Supervisor {
  public:
-  Supervisor(const Files& files, const Settings& settings, const net::SiteKeys& keys)
-      : files_(files), settings_(settings), keys_(keys) {}
+  using Clock = std::chrono::steady_clock;
 
-  void look();  // starts the member if that does not run
+  Supervisor(const Files& files, const Settings& settings, const net::SiteKeys& keys);
+
+  // Starts the member if that does not run. The pause before that grows while it keeps ending.
+  void look(Clock::time_point now = Clock::now());
 
  private:
+  void start(Clock::time_point now);
+  void see_end(Clock::time_point now);
+  void see_running(Clock::time_point now);
+  void pause(Clock::time_point now);
+  void tell(const Trouble& trouble);
+  bool hears_leader() const;
+
   const Files& files_;
   const Settings& settings_;
   const net::SiteKeys& keys_;
   std::optional<Member> member_;
-  std::string told_;
+  Clock::time_point started_{}, next_start_{};
+  std::chrono::seconds pause_{0};
+  int ends_ = 0;  // in a row, without a long run between them
+  std::optional<Trouble> trouble_;
 };
 
-// Runs the member without a daemon, as its systemd unit does. Returns the exit status.
+// Runs the member without a daemon, as its systemd unit does, until SIGTERM or SIGINT. Returns the exit status.
 int run_member(const Files& files, const Settings& settings, const net::SiteKeys& keys);
 
 }  // namespace clus::node

@@ -1,0 +1,72 @@
+#include "node/site/etcd_version.hpp"
+
+#include <charconv>
+
+namespace clus::node {
+namespace {
+
+constexpr EtcdVersion kOldestEtcd{3, 4, 0};
+constexpr EtcdVersion kFirstSound35{3, 5, 3};
+constexpr EtcdVersion kLastStopBefore36{3, 5, 26};  // mends the list of members, which 3.6 takes from the database
+
+std::string by_way_of(const std::string& from, const std::string& next) {
+  return from + ", and etcd is updated by one step at a time. Bring all voters to etcd " + next + " first.";
+}
+
+}  // namespace
+
+std::string EtcdVersion::series() const { return std::to_string(major) + '.' + std::to_string(minor); }
+std::string EtcdVersion::text() const { return series() + '.' + std::to_string(patch); }
+
+std::optional<EtcdVersion> parse_etcd_version(std::string_view text) {
+  EtcdVersion version;
+  for (int* const number : {&version.major, &version.minor, &version.patch}) {
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), *number);
+    if (error != std::errc() || *number < 0 || *number > 9'999) return std::nullopt;
+    text.remove_prefix(static_cast<std::size_t>(end - text.data()));
+    if (number == &version.patch) break;
+    if (!text.starts_with('.')) return std::nullopt;
+    text.remove_prefix(1);
+  }
+  return version;
+}
+
+// etcd holds in memory the changes since its last snapshot, and the catch-up entries before it: 5,000 unless it is told.
+std::vector<std::string> flags_for(const EtcdVersion& version) {
+  const std::string young = version < EtcdVersion{3, 6, 0} ? "--experimental-" : "--";
+  std::vector<std::string> flags = {
+      young + "peer-skip-client-san-verification",  // the site's key decides, not the address that a peer comes from
+      "--snapshot-count=1000",
+      "--max-wals=2",
+  };
+  if (version >= EtcdVersion{3, 5, 14}) flags.push_back(young + "snapshot-catchup-entries=1000");
+  if (version < EtcdVersion{3, 8, 0}) flags.emplace_back("--max-snapshots=2");
+  return flags;
+}
+
+// In between, etcd's gateway calls the socket by an address that its own gRPC refuses.
+bool serves_socket(const EtcdVersion& version) {
+  return version < EtcdVersion{3, 4, 28} || version >= EtcdVersion{3, 5, 13};
+}
+
+std::string objection_to(const EtcdVersion& version, const EtcdSurroundings& around) {
+  const auto& [site, before, has_peers] = around;
+  if (version < kOldestEtcd) return "A site needs etcd " + kOldestEtcd.series() + " or newer. Install that.";
+  if (version.major != kOldestEtcd.major) return "This clusnode knows only etcd 3. Install that, or update clusnode.";
+  if (version.minor == kFirstSound35.minor && version < kFirstSound35)
+    return "That version can lose changes when it crashes. Install etcd " + kFirstSound35.text() + " or newer.";
+  if (site && version.minor < site->minor)
+    return "The site runs etcd " + site->series() + ", and cannot go back. Install etcd " + site->series() +
+           " on this machine.";
+  if (site && version.minor > site->minor + 1)
+    return by_way_of("The site runs etcd " + site->series(), EtcdVersion{site->major, site->minor + 1}.series());
+  if (!before || version.minor <= before->minor) return {};
+  const std::string from = "This machine has last run etcd " + before->text();
+  if (version.minor > before->minor + 1) return by_way_of(from, EtcdVersion{before->major, before->minor + 1}.series());
+  if (has_peers && before->minor == kLastStopBefore36.minor && *before < kLastStopBefore36)
+    return from + ", whose list of members etcd 3.6 may refuse. Bring all voters to etcd " + kLastStopBefore36.text() +
+           " or a later 3.5 first.";
+  return {};
+}
+
+}  // namespace clus::node
