@@ -30,7 +30,8 @@ affected_by() {
     scripts/wine) echo more-wine mixed x86 ;;
     src/store/* | tests/store/*)
       echo processes long-site newer-etcd old-library more-asan tsan more-wine mixed system-sqlite ;;
-    src/net/* | src/node/* | src/keeper/* | tests/net/* | tests/node/*) echo long-site more-asan tsan mixed ;;
+    src/net/* | src/node/* | src/keeper/* | tests/net/* | tests/node/*)
+      echo long-site newer-etcd more-asan tsan mixed ;;
     src/model/* | src/setup/* | src/membership/* | src/failover/*)
       echo processes simulators long-site old-library more-asan tsan more-wine ;;
     src/api/* | include/* | exports.def | tests/api/* | tests/abi/*)
@@ -50,6 +51,7 @@ wine_first='^(exports_test|function_test_.*|not_implemented_test|api_tests|c_cal
 wine_first+='|lifecycle_tests|samples\..*|programs\..*)$'
 asan_first='^(api_tests|state_folder_tests|store_tests|store_copy_tests|fuzz\..*|stress\..*)$'
 simulators='^sim\.' long_site='^(site\.|store_etcd_|net_etcd_)' old_library='^old_version' consumers='^consumers\.'
+etcd_update='^site\.etcd_update$'  # takes two versions of etcd
 
 # ---- the first ring: scripts/test ------------------------------------------------------------------------------------
 
@@ -79,7 +81,7 @@ stage_lint() { check scripts/lint; }
 
 stage_processes() { build linux && run_tests long -E "$simulators|$long_site|$old_library|$consumers"; }
 stage_simulators() { build linux cluster_sim && run_tests long -R "$simulators"; }
-stage_long-site() { build linux && run_tests long -R "$long_site"; }
+stage_long-site() { build linux && run_tests long -R "$long_site" -E "$etcd_update"; }
 stage_old-library() { build linux && run_tests long -R "$old_library"; }
 stage_consumers() { build linux clusapi && run_tests long -R "$consumers"; }
 stage_more-asan() { build asan && run_tests asan -E "$asan_first"; }
@@ -90,8 +92,10 @@ stage_packages() { build linux installed && prepare scripts/package && run_tests
 
 stage_newer-etcd() {
   local etcd
-  etcd=$(scripts/newer-etcd) || { skip "the store on a newer etcd, which is not to be had"; return; }
-  build linux store_etcd_tests && CLUS_ETCD=$etcd run_tests newer-etcd
+  etcd=$(scripts/newer-etcd) || { skip "the store and the daemon on a newer etcd, which is not to be had"; return; }
+  # The user who runs etcd on a machine may not enter the cache.
+  build linux && install -D "$etcd" build/linux/newer-etcd/etcd &&
+    CLUS_ETCD=$PWD/build/linux/newer-etcd/etcd run_tests newer-etcd
 }
 
 stage_x86() {
