@@ -8,7 +8,7 @@ import threading
 from machines import BIN, ETCD, MachinesTest, main, require_etcd, skip, soon
 
 OLD, NEW = shutil.which("etcd"), shutil.which(ETCD)
-FOLDER = "/var/opt"  # of each machine, with a link that plays its package of etcd
+FOLDER = "/var/opt"  # of each machine, with the etcd that it has installed
 VOTERS = ("n1", "n2", "n3")
 
 
@@ -18,7 +18,7 @@ def series(program):
 
 class EtcdUpdate(MachinesTest):
     def install(self, machine, program):
-        self.on(machine, f"sh -ec 'mkdir -p {FOLDER}; ln -sf {program} {FOLDER}/etcd'")
+        self.on(machine, f"sh -ec 'mkdir -p {FOLDER}; cp --remove-destination {program} {FOLDER}/etcd'")
 
     def enrol(self, machine, verb, status=0):
         if machine != "n1":
