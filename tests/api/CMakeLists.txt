@@ -1,54 +1,19 @@
 # Conformance of the exported functions, against the shared library that a program gets.
 clus_test(api_tests
   SOURCES
-    cluster/broken_test.cpp
-    cluster/create_cnoless_test.cpp
-    cluster/create_config_forms_test.cpp
-    cluster/create_config_test.cpp
-    cluster/create_faults_test.cpp
-    cluster/create_scale_test.cpp
-    cluster/create_test.cpp
-    cluster/destroy_test.cpp
-    cluster/member_test.cpp
-    cluster/node_loss_test.cpp
-    cluster/node_test.cpp
-    cluster/open_test.cpp
-    cluster/quorum_test.cpp
-    cluster/reason_test.cpp
-    cluster/surroundings_test.cpp
-    cluster_fixture.cpp
-    control/control_test.cpp
-    control/history_test.cpp
-    control/names_test.cpp
-    control/properties_test.cpp
-    control/storage_test.cpp
-    edge/error_cause_test.cpp
-    edge/handles_test.cpp
-    edge/object_handle_test.cpp
-    edge/threads_test.cpp
-    groups/affinity_rule_test.cpp
-    groups/group_set_test.cpp
-    groups/group_test.cpp
-    groups/outcome_test.cpp
-    groups/owners_test.cpp
-    groups/waiting_group_test.cpp
-    lists/described_test.cpp
-    lists/enumerate_test.cpp
-    lists/object_lists_test.cpp
-    not_implemented_test.cpp
-    notify/notify_test.cpp
-    notify/notify_v2_test.cpp
-    registry/batch_port_test.cpp
-    registry/batch_test.cpp
-    registry/key_security_test.cpp
-    registry/key_test.cpp
-    registry/key_value_test.cpp
-    registry/read_batch_test.cpp
-    registry_fixture.cpp
-    resources/address_test.cpp
-    resources/resource_test.cpp
-    resources/resource_type_test.cpp
-    resources/shared_volume_test.cpp
+    cluster/broken_test.cpp cluster/create_cnoless_test.cpp cluster/create_config_forms_test.cpp
+    cluster/create_config_test.cpp cluster/create_faults_test.cpp cluster/create_scale_test.cpp
+    cluster/create_test.cpp cluster/destroy_test.cpp cluster/member_test.cpp cluster/node_loss_test.cpp
+    cluster/node_test.cpp cluster/open_test.cpp cluster/quorum_test.cpp cluster/reason_test.cpp
+    cluster/surroundings_test.cpp cluster_fixture.cpp control/control_test.cpp control/history_test.cpp
+    control/names_test.cpp control/properties_test.cpp control/storage_test.cpp edge/error_cause_test.cpp
+    edge/handles_test.cpp edge/object_handle_test.cpp edge/threads_test.cpp groups/affinity_rule_test.cpp
+    groups/group_set_test.cpp groups/group_test.cpp groups/outcome_test.cpp groups/owners_test.cpp
+    groups/waiting_group_test.cpp limits_test.cpp lists/described_test.cpp lists/enumerate_test.cpp
+    lists/object_lists_test.cpp not_implemented_test.cpp notify/notify_test.cpp notify/notify_v2_test.cpp
+    registry/batch_port_test.cpp registry/batch_test.cpp registry/key_security_test.cpp registry/key_test.cpp
+    registry/key_value_test.cpp registry/read_batch_test.cpp registry_fixture.cpp resources/address_test.cpp
+    resources/resource_test.cpp resources/resource_type_test.cpp resources/shared_volume_test.cpp
     security/account_test.cpp
   USES clusapi clus_engine clus_base ${CMAKE_DL_LIBS} $<$<BOOL:${WIN32}>:ole32>)
 set_tests_properties(api_tests PROPERTIES COST 100)

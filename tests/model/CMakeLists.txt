@@ -6,8 +6,8 @@ clus_test(model_tests
           hosting/reports_test.cpp hosting/same_commands_test.cpp hosting/runners/simulated_test.cpp key_use_test.cpp
           keys_test.cpp names_test.cpp properties/present_values_test.cpp properties/property_list_test.cpp
           record_test.cpp registry/batch_test.cpp registry/follow_test.cpp registry/key_reader_test.cpp
-          registry/numbered_rows_test.cpp registry/registry_test.cpp resources/dependencies_test.cpp
-          resources/resource_types_test.cpp state/addresses/address_index_test.cpp
+          registry/numbered_rows_test.cpp registry/read_test.cpp registry/registry_test.cpp
+          resources/dependencies_test.cpp resources/resource_types_test.cpp state/addresses/address_index_test.cpp
           state/addresses/address_resources_test.cpp state/addresses/addresses_test.cpp state/cluster_test.cpp
           state/dependencies/dependency_graph_test.cpp state/dependencies/dependency_test.cpp
           state/groups/agenda_test.cpp state/groups/group_rows_test.cpp state/groups/start_order_test.cpp

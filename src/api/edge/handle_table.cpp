@@ -3,6 +3,8 @@
 #include <mutex>
 #include <shared_mutex>
 
+#include "base/limit.hpp"
+
 namespace clus::api {
 namespace {
 
@@ -31,7 +33,8 @@ Result<void*> HandleTable::add(std::shared_ptr<Object> object) {
     index = free_.front();
     free_.pop_front();
   } else if (slots_.size() > mask(kIndexBits)) {
-    return Error::NotEnoughMemory;
+    return limit::exceeded(Error::NotEnoughMemory, "The program would have", limit::count(slots_.size(), "open handles"),
+                           "Close those that it no longer needs.");
   } else {
     slots_.emplace_back();
   }

@@ -4,6 +4,7 @@
 #include <cstring>
 
 #include "api/edge/guard.hpp"
+#include "base/limit.hpp"
 #include "base/log.hpp"
 #include "base/text.hpp"
 
@@ -15,9 +16,11 @@ Result<std::string> read_text(LPCWSTR text, std::size_t limit) {
   if (!text) return Error::InvalidParameter;
   std::size_t length = 0;
   while (length <= limit && text[length] != 0) ++length;
-  if (length > limit) return Error::InvalidName;
+  if (length > limit)
+    return limit::exceeded(Error::InvalidName, "A text that was passed has", limit::count(limit, "characters"),
+                           "Shorten it, or end it with a null character. The name of an object has a lower limit still.");
   auto utf8 = to_utf8({reinterpret_cast<const char16_t*>(text), length});
-  if (!utf8) return Error::InvalidName;
+  if (!utf8) return cause::keep(Error::InvalidName, "A text that was passed is not valid UTF-16: it has an unpaired surrogate.");
   return std::move(*utf8);
 }
 

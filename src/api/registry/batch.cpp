@@ -6,6 +6,7 @@
 #include "api/edge/guard.hpp"
 #include "api/registry/key_object.hpp"
 #include "api/edge/text_io.hpp"
+#include "model/registry/limits.hpp"
 
 using namespace clus;
 using namespace clus::api;
@@ -52,10 +53,14 @@ bool has_data(Command command) {
   return command == Command::SetValue || (command >= Command::IsEqual && command <= Command::IsLess);
 }
 
+bool names_key(Command command) {
+  return command == Command::CreateKey || command == Command::DeleteKey || command >= Command::KeyExists;
+}
+
 Status add_command(BatchObject& batch, registry::BatchCommand command) {
   const std::lock_guard lock(batch.mutex);
   const std::size_t bytes = batch.bytes + command.name.size() + command.data.size();
-  if (batch.commands.size() == registry::kMaxCommands || bytes > registry::kMaxBatchBytes) return Error::NoSystemResources;
+  if (const Status fits = registry::check_batch_size(batch.commands.size() + 1, bytes); !fits) return fits;
   switch (command.command) {
     case Command::CreateKey: batch.has_key = true; break;
     case Command::DeleteKey: batch.has_key = false; break;
@@ -111,12 +116,12 @@ LONG WINAPI ClusterRegBatchAddCommand(HREGBATCH hRegBatch, CLUSTER_REG_COMMAND d
     if (!batch) return Error::InvalidHandle;
     const auto known = read_command(dwCommand);
     if (!known) return Error::InvalidFunction;
-    auto name = read_value_name(wzName);
+    auto name = names_key(*known) ? read_subkey(wzName) : read_value_name(wzName);
     if (!name) return name.error();
     registry::BatchCommand command{*known, std::move(*name), 0, {}};
     if (has_data(command.command)) {
       if (!lpData && cbData != 0) return Error::InvalidParameter;
-      if (cbData > registry::kMaxData) return Error::NoSystemResources;
+      if (const Status fits = registry::check_data(cbData); !fits) return fits;
       command.type = dwOptions;
       command.data.assign(static_cast<const char*>(lpData), cbData);
     }

@@ -4,6 +4,7 @@
 
 #include "api/edge/text_io.hpp"
 #include "base/cause.hpp"
+#include "model/registry/limits.hpp"
 
 namespace clus::api {
 namespace {
@@ -56,8 +57,15 @@ Result<void*> open_key(const std::shared_ptr<ClusterObject>& cluster, model::reg
 
 Result<std::string> read_path(LPCWSTR text) { return read_text(text, kPathLimit); }
 
+Result<std::string> read_subkey(LPCWSTR text) { return text ? read_path(text) : Result<std::string>(std::string()); }
+
+// A name that is too long to be read is told its own limit, which is lower.
 Result<std::string> read_value_name(LPCWSTR text) {
-  return text ? read_text(text, kPathLimit) : Result<std::string>(std::string());
+  auto name = read_subkey(text);
+  if (name) return name;
+  for (std::size_t i = 0; i <= model::registry::kMaxValueName; ++i)
+    if (text[i] == 0) return name;
+  return model::registry::refuse_value_name(name.error());
 }
 
 FILETIME to_filetime(std::int64_t ms) {

@@ -42,6 +42,7 @@ Result<void*> open_key(const std::shared_ptr<ClusterObject>& cluster, model::reg
 
 // The text of a path or of the name of a value. A null name is that of the default value.
 Result<std::string> read_path(LPCWSTR text);
+Result<std::string> read_subkey(LPCWSTR text);       // in a batch, where null is the key itself
 Result<std::string> read_value_name(LPCWSTR text);
 
 // What protects the key: its own descriptor, that of a key above, or the default.

@@ -2,6 +2,7 @@
 #include "api/edge/guard.hpp"
 #include "api/registry/key_object.hpp"
 #include "api/edge/text_io.hpp"
+#include "model/registry/limits.hpp"
 
 using namespace clus;
 using namespace clus::api;
@@ -15,7 +16,7 @@ Status set_value(HKEY hKey, LPCWSTR lpszValueName, DWORD dwType, const BYTE* lpD
   if (!name) return name.error();
   const auto key = key_of(hKey, KEY_SET_VALUE);
   if (!key) return key.error();
-  if (cbData > registry::kMaxData) return Error::NoSystemResources;     // before it is copied
+  if (const Status fits = registry::check_data(cbData); !fits) return fits;     // before it is copied
   std::string data(reinterpret_cast<const char*>(lpData), cbData);
   return registry::set_value((*key)->model(), (*key)->key(), *name, dwType, std::move(data));
 }

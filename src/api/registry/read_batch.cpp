@@ -5,6 +5,7 @@
 #include "api/registry/key_object.hpp"
 #include "api/edge/text_io.hpp"
 #include "base/text.hpp"
+#include "model/registry/limits.hpp"
 #include "model/registry/read.hpp"
 
 using namespace clus;
@@ -20,6 +21,7 @@ struct ReadBatchObject : Object {
   const std::shared_ptr<KeyObject> key;
   Mutex mutex;
   std::vector<registry::ReadCommand> commands;
+  std::size_t bytes = 0;      // of their paths and names
 };
 
 // The pointers that callers get live in it.
@@ -43,16 +45,16 @@ Status close_read_batch(HREGREADBATCH hRegReadBatch, HREGREADBATCHREPLY* reply) 
   if (!batch) return Error::InvalidHandle;
   if (const auto view = batch->key->cluster->look(); !view) return view.error();
   const std::lock_guard lock(batch->mutex);
-  const auto answers = registry::read_all(batch->key->model(), batch->key->key(), batch->commands);
+  auto answers = registry::read_all(batch->key->model(), batch->key->key(), batch->commands);
   if (!answers) return answers.error();
   std::vector<ReplyObject::Line> lines;
   for (std::size_t i = 0; i < answers->size(); ++i) {
     const auto& command = batch->commands[i];
-    const auto& answer = (*answers)[i];
+    auto& answer = (*answers)[i];
     ReplyObject::Line line{to_utf16(command.subkey), to_utf16(command.value), answer.error(), 0, {}};
     if (answer) {
       line.type = static_cast<std::uint32_t>(answer->type);
-      line.data = answer->data;
+      line.data = std::move(answer->data);
     }
     lines.push_back(std::move(line));
   }
@@ -80,11 +82,14 @@ LONG WINAPI ClusterRegReadBatchAddCommand(HREGREADBATCH hRegReadBatch, LPCWSTR w
   return static_cast<LONG>(guard([&]() -> Status {
     const auto batch = process().handles.find<ReadBatchObject>(hRegReadBatch);
     if (!batch) return Error::InvalidHandle;
-    auto subkey = read_value_name(wzSubkeyName), value = read_value_name(wzValueName);
+    auto subkey = read_subkey(wzSubkeyName);
     if (!subkey) return subkey.error();
+    auto value = read_value_name(wzValueName);
     if (!value) return value.error();
     const std::lock_guard lock(batch->mutex);
-    if (batch->commands.size() == registry::kMaxReads) return Error::NoSystemResources;
+    const std::size_t bytes = batch->bytes + subkey->size() + value->size();
+    if (const Status fits = registry::check_read_batch_size(batch->commands.size() + 1, bytes); !fits) return fits;
+    batch->bytes = bytes;
     batch->commands.push_back({std::move(*subkey), std::move(*value)});
     return {};
   }));

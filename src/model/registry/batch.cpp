@@ -4,6 +4,7 @@
 
 #include "base/text.hpp"
 #include "model/keys.hpp"
+#include "model/registry/limits.hpp"
 #include "model/registry/registry.hpp"
 #include "model/registry/tree.hpp"
 
@@ -53,6 +54,7 @@ class Runner {
   Runner(Tree& tree, const std::string& base) : tree_(tree), base_(base), current_(base) {}
 
   Status run(const BatchCommand& command) {
+    read_bytes_ += (current_ ? *current_ : base_).size();
     switch (command.command) {
       case Command::CreateKey: return create(command.name);
       case Command::DeleteKey: return remove(command.name);
@@ -62,6 +64,13 @@ class Runner {
       case Command::KeyNotExists: return check_key(command);
       default: return check_value(command);
     }
+  }
+
+  // A short command can make hundreds of keys, or read a large value. Such a batch ends long before its commit.
+  Status check_work() const {
+    if (tree_.made().keys > store::kMaxOps) return refuse_batch("The batch makes", limit::count(store::kMaxOps, "keys"));
+    if (read_bytes_ + tree_.made().path_bytes <= kMaxReadBytes) return {};
+    return refuse_batch("The paths of the batch and the values that its conditions read have", limit::mebibytes(kMaxReadBytes));
   }
 
   // Returns the implied value that this command is going to replace or delete.
@@ -89,8 +98,7 @@ class Runner {
 
   Status set(const BatchCommand& command) {
     if (!current_) return Error::InvalidParameter;
-    if (is_longer(command.name, kMaxValueName)) return Error::InvalidParameter;
-    if (command.data.size() > kMaxData) return Error::NoSystemResources;
+    if (const Status fits = check_value_size(command.name, command.data.size()); !fits) return fits;
     return tree_.set(*current_, {command.name, static_cast<ValueType>(command.type), command.data});
   }
 
@@ -115,12 +123,14 @@ class Runner {
     if (!path) return path.error();
     std::optional<Value> value;
     if (tree_.exists(*path)) value = tree_.value(*path, elsewhere ? command.name.substr(cut + 1) : command.name);
+    if (value) read_bytes_ += value->data.size();
     return holds(value, command) ? Error::None : Error::ConditionFailed;
   }
 
   Tree& tree_;
   const std::string base_;
   std::optional<std::string> current_;     // none: after DeleteKey
+  std::size_t read_bytes_ = 0;
 };
 
 bool changes(const BatchCommand& command) { return command.command <= Command::DeleteValue; }
@@ -179,7 +189,7 @@ Status commit_batch(Context context, const Key& key, const std::vector<BatchComm
   failed = -1;
   std::size_t bytes = 0;
   for (const BatchCommand& command : commands) bytes += command.name.size() + command.data.size();
-  if (commands.size() > kMaxCommands || bytes > kMaxBatchBytes) return Error::NoSystemResources;
+  if (const Status fits = check_batch_size(commands.size(), bytes); !fits) return fits;
   int at = -1;
   const Status done = change(context, key, [&](Tree& tree) -> Status {
     at = -1;
@@ -190,6 +200,10 @@ Status commit_batch(Context context, const Key& key, const std::vector<BatchComm
       ++at;
       if (auto old = runner.replaced_by(command)) replaced.values.push_back({std::to_string(changed), old->type, std::move(old->data)});
       if (const Status ran = runner.run(command); !ran) return ran;
+      if (const Status fits = runner.check_work(); !fits) {
+        at = -1;      // no single command is to blame
+        return fits;
+      }
       if (changes(command)) ++changed;
     }
     if (changed != 0) tree.write_batch(encode_batch(key.path, commands), replaced);

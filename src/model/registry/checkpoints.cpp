@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <set>
 
+#include "base/text.hpp"
 #include "model/keys.hpp"
 #include "model/state/refusals.hpp"
 #include "model/state/standing.hpp"
@@ -28,8 +30,10 @@ std::string numbered(std::size_t number) {
 }
 
 std::string free_name(const Record& list) {
+  std::set<std::string> taken;
+  for (const Value& value : list.values) taken.insert(fold_case(value.name));
   for (std::size_t number = 1;; ++number)
-    if (std::string name = numbered(number); !list.find(name)) return name;
+    if (std::string name = numbered(number); !taken.contains(fold_case(name))) return name;
 }
 
 const Value* find_text(const Record& list, const std::string& text) {

@@ -14,7 +14,7 @@ struct ReadCommand {
 };
 
 // One answer for each command, in order: the value, or FileNotFound (no such key or value), BadPathname... of the command
-// alone. KeyDeleted: the key itself is no more. NoSystemResources: more text than one read of the store takes.
+// alone. KeyDeleted: the key itself is no more. NoSystemResources: a limit of registry/limits.hpp.
 Result<std::vector<Result<Value>>> read_all(Context context, const Key& key, const std::vector<ReadCommand>& commands);
 
 }  // namespace clus::model::registry

@@ -6,6 +6,7 @@
 #include "model/hosting/settle.hpp"
 #include "model/keys.hpp"
 #include "model/registry/implied.hpp"
+#include "model/registry/limits.hpp"
 #include "model/registry/tree.hpp"
 #include "model/state/standing.hpp"
 
@@ -24,13 +25,8 @@ store::Range one_key(const Key& key, const std::string& path) { return {keys::re
 Status check_name(std::string_view name) {
   if (name.empty()) return Error::BadPathname;
   if (std::any_of(name.begin(), name.end(), is_control)) return Error::InvalidName;
-  if (is_longer(name, kMaxKeyName)) return Error::InvalidParameter;
-  return {};
-}
-
-Status check_value(const std::string& name, std::size_t bytes) {
-  if (is_longer(name, kMaxValueName)) return Error::InvalidParameter;
-  if (bytes > kMaxData) return Error::NoSystemResources;
+  if (is_longer(name, kMaxKeyName))
+    return limit::exceeded(Error::InvalidParameter, "The name of a key has", limit::count(kMaxKeyName, "characters"), "Shorten it.");
   return {};
 }
 
@@ -62,7 +58,9 @@ Result<std::string> subkey_path(const std::string& path, std::string_view subkey
     if (const Status valid = check_name(subkey.substr(from, to - from)); !valid) return valid.error();
   }
   std::string whole = path.empty() ? std::string(subkey) : path + '\\' + std::string(subkey);
-  if (static_cast<std::size_t>(std::count(whole.begin(), whole.end(), '\\')) >= kMaxDepth) return Error::InvalidParameter;
+  if (static_cast<std::size_t>(std::count(whole.begin(), whole.end(), '\\')) >= kMaxDepth)
+    return limit::exceeded(Error::InvalidParameter, "The path of the key from the root has", limit::count(kMaxDepth, "levels"),
+                           "Nest the keys less deeply.");
   return whole;
 }
 
@@ -123,7 +121,7 @@ Status remove(Context context, const Key& key, std::string_view subkey) {
 }
 
 Status set_value(Context context, const Key& key, const std::string& name, std::uint32_t type, std::string data) {
-  if (const Status valid = check_value(name, data.size()); !valid) return valid;
+  if (const Status valid = check_value_size(name, data.size()); !valid) return valid;
   const Value value{name, static_cast<ValueType>(type), std::move(data)};
   return change(context, key, [&](Tree& tree) { return tree.set(key.path, value); });
 }

@@ -66,29 +66,32 @@ std::string parent_of(const std::string& path) {
   return cut == std::string::npos ? std::string() : path.substr(0, cut);
 }
 
-bool is_longer(std::string_view utf8, std::size_t characters) {
-  return utf8.size() > characters && to_utf16(utf8).size() > characters;    // no character takes less than a byte
-}
-
 KeyValues& Tree::in_hand(const std::string& path) {
-  if (key_ && key_path_ == path) return *key_;
-  put_down();
-  key_path_ = path;
-  key_is_whole_ = is_read_whole(path);
-  return key_.emplace(tx_, cluster_id_, path);
+  return in_hand_.try_emplace(fold_case(path), tx_, cluster_id_, path).first->second;
 }
 
 void Tree::put_down() {
-  if (key_) key_->put_down();
-  key_.reset();
+  for (auto& [path, key] : in_hand_) key.put_down();
+  in_hand_.clear();
+}
+
+void Tree::put_down_others(const std::string& path) {
+  auto kept = in_hand_.extract(fold_case(path));
+  put_down();
+  in_hand_.insert(std::move(kept));
+}
+
+void Tree::put_down_subtree(const std::string& path) {
+  const std::string own = fold_case(path), below = own + '\\';
+  if (auto key = in_hand_.extract(own)) key.mapped().put_down();
+  for (auto at = in_hand_.lower_bound(below); at != in_hand_.end() && at->first.starts_with(below); at = in_hand_.erase(at))
+    at->second.put_down();
 }
 
 store::Revision Tree::created(const std::string& path) { return tx_.created(keys::reg(cluster_id_, anchor_of(path))); }
 
-bool Tree::exists(const std::string& path) {
-  put_down();
-  return tx_.exists(keys::reg(cluster_id_, anchor_of(path)));
-}
+// A key that is in hand has been written before, or is implied and goes by its anchor.
+bool Tree::exists(const std::string& path) { return tx_.exists(keys::reg(cluster_id_, anchor_of(path))); }
 
 bool Tree::has_subkeys(const std::string& path) {
   put_down();
@@ -104,12 +107,14 @@ Status Tree::make(const std::string& path, bool& is_new) {
   if (const Status above = make(parent, ignored); !above) return above;
   touch(parent);
   tx_.write(keys::reg(cluster_id_, path), Record{leaf_of(path), {}});
+  ++made_.keys;
+  made_.path_bytes += path.size();
   return {};
 }
 
 Status Tree::remove(const std::string& path) {
   if (path.empty() || is_holder(path) || is_object(path)) return Error::AccessDenied;
-  put_down();
+  put_down_subtree(path);
   if (same_name(leaf_of(path), "Parameters")) effects_.note(path, "Address");    // its values are gone, too
   erase_key(tx_, cluster_id_, path);
   touch(parent_of(path));
@@ -127,6 +132,7 @@ std::optional<Value> Tree::value(const std::string& path, const std::string& nam
 std::optional<Value> Tree::implied(const std::string& path, const std::string& name) {
   if (!has_implied_values(path)) return std::nullopt;
   if (tells_state(name)) put_down();      // the state may go by the record
+  else put_down_others(path);
   const auto stored = in_hand(path).find(name);
   return ImpliedValues(tx_, cluster_id_, path).find(name, stored ? &*stored : nullptr);
 }
@@ -138,8 +144,7 @@ Status Tree::set(const std::string& path, const Value& value) {
   }
   effects_.note(path, value.name);
   if (is_name_of_object(path, value.name)) follow_name(path, &value);
-  KeyValues& key = in_hand(path);
-  key.set(value, key_is_whole_);
+  in_hand(path).set(value, is_read_whole(path));
   return {};
 }
 
@@ -147,7 +152,9 @@ Status Tree::unset(const std::string& path, const std::string& name) {
   if (is_fixed(path, name)) return Error::AccessDenied;
   effects_.note(path, name);
   if (is_name_of_object(path, name)) follow_name(path, nullptr);
-  const bool was_implied = has_implied_values(path) && ImpliedValues(tx_, cluster_id_, path).hide(name);
+  const bool implies = has_implied_values(path);
+  if (implies) put_down_others(path);
+  const bool was_implied = implies && ImpliedValues(tx_, cluster_id_, path).hide(name);
   if (was_implied) touch(path);
   return in_hand(path).remove(name) || was_implied ? Error::None : Error::FileNotFound;
 }

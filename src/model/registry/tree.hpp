@@ -1,11 +1,13 @@
 #pragma once
 // The registry of one cluster within one transaction: what the calls and commands of model/registry.hpp are made of.
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "model/hosting/effects.hpp"
+#include "model/registry/limits.hpp"
 #include "model/registry/registry.hpp"
 #include "model/state/objects/key_values.hpp"
 
@@ -39,18 +41,22 @@ class Tree {
   const std::string& cluster_id() const { return cluster_id_; }
   const Effects& effects() const { return effects_; }                // of the values that were set or removed
 
+  struct Made { std::size_t keys = 0, path_bytes = 0; };
+  const Made& made() const { return made_; }
+
  private:
-  // One key at a time is in hand, so that a thousand values of a batch do not read and write its record a thousand times.
+  // Keys stay in hand, so that a thousand commands of a batch do not read and write one record a thousand times.
   KeyValues& in_hand(const std::string& path);
   void put_down();
+  void put_down_others(const std::string& path);
+  void put_down_subtree(const std::string& path);
   void touch(const std::string& path);
   void follow_name(const std::string& path, const Value* name);      // of an object; null: it has none any more
 
   Transaction& tx_;
   const std::string cluster_id_;
-  std::optional<KeyValues> key_;
-  std::string key_path_;
-  bool key_is_whole_ = false;       // no value of it stands apart
+  std::map<std::string, KeyValues> in_hand_;      // by their folded paths
+  Made made_;
   Effects effects_;
 };
 
@@ -58,9 +64,6 @@ class Tree {
 // cluster is not to be changed, as complete_cluster() says. KeyDeleted: `key` is no more. `also_foreseen`: keys of the store.
 Status change(Context context, const Key& key, const std::function<Status(Tree&)>& body,
               const std::vector<std::string>& also_foreseen = {});
-
-// Whether a text has more characters than that.
-bool is_longer(std::string_view utf8, std::size_t characters);
 
 // Path of the key above; of the root: the root.
 std::string parent_of(const std::string& path);
