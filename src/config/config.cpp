@@ -172,6 +172,8 @@ void read_disk(const JsonCursor& at, std::vector<Disk>& disks) {
       {"guid",
        [&](const JsonCursor& value) {
          disk.guid = value.text();
+         const bool in_braces = disk.guid.starts_with('{') && disk.guid.ends_with('}');   // as Windows writes it
+         if (in_braces) disk.guid = disk.guid.substr(1, disk.guid.size() - 2);
          if (!is_guid(disk.guid)) value.refuse("is " + value.described() + "; expected a GUID of 36 characters");
          for (char& c : disk.guid) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
        }},

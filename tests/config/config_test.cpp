@@ -336,7 +336,7 @@ TEST(Config, every_value_arrives) {
       "log": {"level": "debug", "max_bytes": 4096},
       "timeouts": {"create_ms": 1, "grace_ms": 0, "retry_ms": 3, "retries": 0, "rejoin_ms": 3600000,
                    "online_ms": 8, "offline_ms": 9},
-      "disks": [{"signature": 305419896}, {"guid": "0F8FAD5B-D9CB-469F-A165-70867728950E"}]})");
+      "disks": [{"signature": 305419896}, {"guid": "{0F8FAD5B-D9CB-469F-A165-70867728950E}"}]})");
   ASSERT_TRUE(loaded.config) << loaded.problem;
   const Config& config = *loaded.config;
   EXPECT_EQ(config.engine, Engine::Embedded);
