@@ -32,10 +32,10 @@ static void fail_in(const char* call) {
 // Text of the API is UTF-16, also on Linux. To stay short, these two functions convert ASCII only.
 static PCWSTR widen(const char* text) {
   WCHAR* wide = calloc(strlen(text) + 1, sizeof *wide);
-  if (!wide) fail("no memory for", text);
+  if (!wide) fail("no memory for", "a name");
   for (size_t i = 0; text[i]; ++i) {
     wide[i] = (unsigned char)text[i];
-    if (wide[i] > 127) fail("this name is not ASCII:", text);
+    if (wide[i] > 127) fail("a name is not", "ASCII");
   }
   return wide;
 }

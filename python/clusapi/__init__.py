@@ -21,7 +21,7 @@ import re
 import sys
 from typing import Any, Dict, Mapping, Optional, Sequence, Union
 
-from . import errors
+from . import _meanings, errors
 
 __all__ = ["load", "Library", "ClusterError", "TextBuffer", "errors", "CREATE_CLUSTER_CONFIG", "CLUSTER_IP_ENTRY",
            "NOTIFY_FILTER_AND_TYPE", "GUID", "PCLUSTER_SETUP_PROGRESS_CALLBACK", "PCLUSTER_UPGRADE_PROGRESS_CALLBACK",
@@ -46,8 +46,8 @@ else:
     def _last_error(library: Library) -> int:
         return int(library.GetLastError())
 
-    def _text_of(_: int) -> str:
-        return ""
+    def _text_of(code: int) -> str:
+        return _meanings.MEANINGS.get(code, _meanings.OTHER) if code else ""
 
 # ---- numbers and handles -------------------------------------------------------------------------------------------------
 
@@ -176,6 +176,10 @@ class ClusterError(OSError):
         super().__init__("%s (%d)%s" % (errors.name_of(code) or "Win32 error", code, text and ": " + text))
         self.winerror = code
         self.cause = cause
+
+    def __reduce__(self) -> Any:
+        """Lets pickle and copy call the constructor with the code; OSError would pass the message."""
+        return type(self), (self.winerror, self.cause), self.__dict__
 
 
 # ---- the library ---------------------------------------------------------------------------------------------------------

@@ -5,6 +5,7 @@ import ctypes
 import io
 import os
 import pathlib
+import pickle
 import re
 import tempfile
 import unittest
@@ -99,6 +100,16 @@ class Calls(WithState):
     def test_returned_code_becomes_an_error(self):
         error = self.api.error(self.api.GetNodeClusterState("N1", None))
         self.assertEqual(errors.ERROR_INVALID_PARAMETER, error.winerror)
+
+    def test_error_without_a_cause_has_words(self):
+        self.assertRegex(str(clusapi.ClusterError(5896)), r"^ERROR_CLUSTER_EVICT_WITHOUT_CLEANUP \(5896\): .*evicted")
+
+    def test_error_reaches_another_process_as_it_is(self):
+        self.assertFalse(self.api.OpenCluster("Missing"))
+        error = self.api.error()
+        copy = pickle.loads(pickle.dumps(error))
+        self.assertIsInstance(copy, clusapi.ClusterError)
+        self.assertEqual((error.winerror, error.cause, str(error)), (copy.winerror, copy.cause, str(copy)))
 
 
 class Loading(unittest.TestCase):

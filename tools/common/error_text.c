@@ -52,7 +52,7 @@ static const ErrorText known[] = {
     OF_CALL(ERROR_INTERNAL_ERROR, "There was an internal error.", "The library has made an error."),
     OF_CALL(ERROR_FILE_CORRUPT, "A file is damaged.", "The state of the cluster is damaged."),
     KNOWN(ERROR_MUTUAL_AUTH_FAILED, "The server is not the one that was expected."),
-    OF_CALL(ERROR_TIMEOUT, "It took too long.", "No majority of the nodes came up in time."),
+    OF_CALL(ERROR_TIMEOUT, "It took too long.", "Nodes did not come up, or did not answer, in time."),
     KNOWN(ERROR_BAD_CONFIGURATION, "A configuration is not valid."),
     OF_CALL(RPC_S_SERVER_UNAVAILABLE, "It cannot be reached.", "There is no such cluster, or it cannot be reached."),
     OF_CALL(EPT_S_NOT_REGISTERED, "Nothing answers there.", "This computer is not a node of a cluster."),
@@ -108,6 +108,44 @@ static const ErrorText known[] = {
     KNOWN(ERROR_NOT_FOUND, "It was not found."),
     KNOWN(ERROR_NO_SYSTEM_RESOURCES, "A limit has been reached."),
     KNOWN(ERROR_CLUSTER_JOIN_IN_PROGRESS, "A node is joining the cluster."),
+    KNOWN(ERROR_INVALID_FUNCTION, "The object does not support this function, command or control code."),
+    KNOWN(ERROR_WRONG_DISK, "The disk is neither configured nor a resource."),
+    KNOWN(ERROR_INSUFFICIENT_BUFFER, "A buffer is too small for what it is to hold."),
+    KNOWN(ERROR_MORE_DATA, "The buffer is too small for the answer."),
+    KNOWN(ERROR_NO_MORE_ITEMS, "There are no more items."),
+    KNOWN(ERROR_NOTIFY_ENUM_DIR, "The port was not read for so long that it has lost changes."),
+    KNOWN(ERROR_NONE_MAPPED, "Nobody knows this account."),
+    KNOWN(ERROR_INVALID_SECURITY_DESCR, "The security descriptor is not valid."),
+    KNOWN(ERROR_NO_SUCH_DOMAIN, "That needs a domain, and there is none."),
+    KNOWN(ERROR_SPECIAL_GROUP, "The group of a shared volume does not permit that."),
+    KNOWN(RPC_S_STRING_TOO_LONG, "The name is too long."),
+    KNOWN(RPC_X_BAD_STUB_DATA, "The control code needs an input, and got none."),
+    KNOWN(ERROR_RESOURCE_NOT_AVAILABLE, "The resource has been deleted."),
+    KNOWN(ERROR_GROUP_NOT_AVAILABLE, "The group has been deleted."),
+    KNOWN(ERROR_RESOURCE_PROPERTIES_STORED, "The change is stored, and takes effect when the resource next comes online."),
+    KNOWN(ERROR_NETWORK_NOT_AVAILABLE, "The network is down, or has been deleted."),
+    KNOWN(ERROR_NODE_NOT_AVAILABLE, "The node has been evicted."),
+    KNOWN(ERROR_CLUSTER_INVALID_REQUEST, "The request does not fit this object, or its state."),
+    KNOWN(ERROR_CLUSTER_LAST_INTERNAL_NETWORK, "The nodes would have no network left to reach each other."),
+    KNOWN(ERROR_CLUSTER_NETWORK_HAS_DEPENDENTS, "Address resources use the network, so it must stay open to clients."),
+    KNOWN(ERROR_CLUSTER_JOIN_ABORTED, "The node was evicted, or the cluster destroyed, while it joined."),
+    KNOWN(ERROR_CLUSTER_RESTYPE_NOT_SUPPORTED, "A resource of this type does not support that."),
+    KNOWN(ERROR_NO_ADMIN_ACCESS_POINT, "The cluster has no name resource."),
+    KNOWN(ERROR_CLUSTER_EVICT_WITHOUT_CLEANUP, "The node is evicted, but it could not be cleaned up."),
+    KNOWN(ERROR_QUORUM_NOT_ALLOWED_IN_THIS_GROUP, "The witness cannot be in this group."),
+    KNOWN(ERROR_DEPENDENCY_TREE_TOO_COMPLEX, "A chain of dependencies would be too long."),
+    KNOWN(ERROR_FILE_SHARE_RESOURCE_CONFLICT, "A share on a node of the cluster cannot be its witness."),
+    KNOWN(ERROR_CLUSTER_NOT_SHARED_VOLUME, "The disk is no shared volume, or the path is on none."),
+    KNOWN(ERROR_CLUSTER_USE_SHARED_VOLUMES_API, "The disk is a shared volume. Remove it from the shared volumes first."),
+    KNOWN(ERROR_CLUSTER_BACKUP_IN_PROGRESS, "The volume is in backup mode."),
+    KNOWN(ERROR_NON_CSV_PATH, "The path is on no shared volume."),
+    KNOWN(ERROR_DISK_NOT_CSV_CAPABLE, "The disk has neither a signature nor a GUID, so it cannot be a shared volume."),
+    KNOWN(ERROR_RESOURCE_NOT_IN_AVAILABLE_STORAGE, "The disk is not in Available Storage."),
+    KNOWN(ERROR_CLUSTER_AFFINITY_CONFLICT, "An affinity rule keeps the group from this node."),
+    KNOWN(ERROR_CLUSTER_UPGRADE_INCOMPATIBLE_VERSIONS, "No node has a higher version to upgrade to."),
+    KNOWN(ERROR_GROUPSET_NOT_AVAILABLE, "The group set has been deleted."),
+    KNOWN(ERROR_GROUPSET_NOT_FOUND, "The cluster has no such group set."),
+    KNOWN(DNS_ERROR_NO_DNS_SERVERS, "There are no DNS servers."),
     KNOWN(CO_E_NOTINITIALIZED, "COM is not initialized."),
 };
 
@@ -178,7 +216,7 @@ static char *system_meaning(DWORD code) {
 static char *status_meaning(DWORD code) {
   const ErrorText *entry = find(code);
   char *text = entry ? format_text("%s", entry->meaning) : system_meaning(code);
-  return text ? text : format_text("Unknown error.");
+  return text ? text : format_text("The library has no such code of its own. A fault, a scenario or the system has given it.");
 }
 
 char *error_meaning(DWORD code) {

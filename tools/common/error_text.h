@@ -1,4 +1,4 @@
-/* Names and texts of the errors that forming and describing a cluster may end with. */
+/* Names and texts of all errors that the library returns. tests/docs/words_test.py checks that none is missing. */
 #ifndef SAMPLES_ERROR_TEXT_H
 #define SAMPLES_ERROR_TEXT_H
 
@@ -12,6 +12,11 @@
 #endif
 #ifndef ERROR_PROC_NOT_FOUND
 #define ERROR_PROC_NOT_FOUND 127L
+#endif
+
+/* Of a control code of disks; the public header does not name it. */
+#ifndef ERROR_WRONG_DISK
+#define ERROR_WRONG_DISK 34L
 #endif
 
 /* The name that the SDK gives a code; null when it is not in the table. */

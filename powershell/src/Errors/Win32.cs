@@ -47,7 +47,7 @@ internal static partial class Win32
 
     internal static void Check(uint code)
     {
-        if (code != Success) throw new Win32Failure(code);
+        if (code != Success) throw new Win32Failure(code, Outcome.LastCause());
     }
 
     /// <summary>As <see cref="Check"/>; what goes on by itself is a success, too. Returns whether it does.</summary>
@@ -61,8 +61,9 @@ internal static partial class Win32
     {
         if (!handle.IsInvalid) return handle;
         var code = Library.LastError();
+        var cause = Outcome.LastCause();
         handle.Dispose();
-        throw new Win32Failure(code);
+        throw new Win32Failure(code, cause);
     }
 
     internal static IntPtr Check(IntPtr list) => list != IntPtr.Zero ? list : throw new Win32Failure(Library.LastError());

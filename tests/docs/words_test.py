@@ -1,0 +1,37 @@
+"""Every code that the library returns has words in clusctl and the programs, in Python and in PowerShell."""
+import re
+import runpy
+import unittest
+
+from codes_test import NUMBER, NUMBERS, errors_in_use, read
+from manual import ROOT
+
+CODES = set(errors_in_use().values())
+OF_TOOLS = {NUMBERS[name]: words
+            for name, words in re.findall(r'(?:KNOWN|OF_CALL)\((\w+),\s*"([^"]+)"', read("tools", "error_text.c"))
+            if name in NUMBERS}
+
+
+def python_names(module):
+    return runpy.run_path(str(ROOT / "python/clusapi" / module))
+
+
+class Words(unittest.TestCase):
+    def test_the_codes_are_found(self):
+        self.assertLessEqual({87, 1460, 5896, 5929}, CODES)
+
+    def test_the_tools_have_words_for_every_code(self):
+        self.assertEqual(CODES - OF_TOOLS.keys(), set())
+
+    def test_python_has_a_name_and_the_same_words(self):
+        name_of, meanings = python_names("errors.py")["name_of"], python_names("_meanings.py")["MEANINGS"]
+        self.assertEqual([code for code in CODES if not name_of(code)], [])
+        self.assertEqual(meanings, {code: OF_TOOLS.get(code) for code in CODES})
+
+    def test_powershell_has_words_for_every_code(self):
+        listed = re.findall(rf'\[({NUMBER})\] = "\w', read("powershell/src", "Win32Texts.cs"))
+        self.assertEqual(CODES - {int(code, 0) for code in listed}, set())
+
+
+if __name__ == "__main__":
+    unittest.main()
