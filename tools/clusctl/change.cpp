@@ -3,6 +3,7 @@
 #include <cstdio>
 
 #include "failure.hpp"
+#include "text.hpp"
 #include "wait.hpp"
 
 namespace clusctl {
@@ -23,5 +24,11 @@ int finish_change(const Call& call, HCLUSTER cluster, DWORD result, const std::v
 }
 
 void tell_stored() { std::puts("stored: it takes effect when the resource comes online again"); }
+
+std::string waiting_command(const Call& call, const std::string& words) {
+  const std::string cluster = call.cluster.empty() ? "" : "--cluster " + for_shell(call.cluster) + " ";
+  const std::string name = for_shell(call.word(0));
+  return "clusctl " + cluster + words + (call.word(0).starts_with('-') ? " --wait -- " + name : " " + name + " --wait");
+}
 
 }  // namespace clusctl

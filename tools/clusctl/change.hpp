@@ -17,4 +17,7 @@ int finish_change(const Call& call, HCLUSTER cluster, DWORD result, const std::v
 // Says that something is stored, and when it takes effect.
 void tell_stored();
 
+// Returns a command for a hint, which can be pasted into a shell: `words` for the object of the call, with --wait.
+std::string waiting_command(const Call& call, const std::string& words);
+
 }  // namespace clusctl

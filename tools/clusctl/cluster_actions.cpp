@@ -22,9 +22,9 @@ int list_clusters(const Call& call) {
 }
 
 int create_cluster(const Call& call) {
-  const std::vector<std::string> nodes = call.nodes("--node");
+  const std::vector<std::string> nodes = call.list("--node");
   if (nodes.empty()) throw WrongUsage{"--node is missing", call.command->words};
-  form_cluster(call.word(0), nodes, call.texts("--ip"), call.has("--distributed"));
+  form_cluster(call.word(0), nodes, call.list("--ip"), call.has("--distributed"));
   return kDone;
 }
 

@@ -74,14 +74,10 @@ std::vector<std::string> Call::texts(const std::string& option) const {
   return all ? *all : std::vector<std::string>();
 }
 
-std::vector<std::string> Call::nodes(const std::string& option) const {
+std::vector<std::string> Call::list(const std::string& option) const {
   std::vector<std::string> names;
   for (const auto& value : texts(option)) {
-    for (std::size_t at = 0; at <= value.size();) {
-      const std::size_t comma = std::min(value.find(',', at), value.size());
-      if (comma > at) names.push_back(value.substr(at, comma - at));
-      at = comma + 1;
-    }
+    for (auto& name : split_at_commas(value)) names.push_back(std::move(name));
   }
   return names;
 }

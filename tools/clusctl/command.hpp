@@ -68,7 +68,7 @@ class Call {
   bool has(const std::string& option) const;
   std::string text(const std::string& option) const;                // the last one; empty without
   std::vector<std::string> texts(const std::string& option) const;  // all
-  std::vector<std::string> nodes(const std::string& option) const;  // all; several may stand in one word, with commas
+  std::vector<std::string> list(const std::string& option) const;   // all; several may stand in one word, with commas
   unsigned long number(const std::string& option, unsigned long otherwise, unsigned long least = 0) const;
 
   struct Given {

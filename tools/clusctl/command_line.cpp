@@ -129,6 +129,17 @@ Words plain_words(const CLI::App& app, const Command& command) {
   return words;
 }
 
+// Other bytes would become U+FFFD, and so another name. The words of a command that is carried are passed on as they are.
+void check_encoding(const Call& call) {
+  Words all = call.command->carries ? Words() : call.words;
+  for (const auto& each : call.given) all.insert(all.end(), each.values.begin(), each.values.end());
+  for (const auto& word : all) {
+    if (is_utf8(word.c_str())) continue;
+    throw WrongUsage{"\"" + word + "\" is not UTF-8; save the script, or set the terminal, as UTF-8",
+                     call.command->words};
+  }
+}
+
 void read_rest(Words rest, CommandLine& line) {
   const Command& command = *line.call.command;
   const std::string last = rest.empty() ? std::string() : rest.back();
@@ -156,6 +167,7 @@ void read_rest(Words rest, CommandLine& line) {
   line.call.cluster = line.call.text("--cluster");
   if (line.help || line.version) return;
   line.call.words = plain_words(app, command);
+  check_encoding(line.call);
   for (const auto& option : command.options) {
     if (counts(option)) (void)line.call.number(option.name, 0, option.least);
   }

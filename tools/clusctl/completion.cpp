@@ -20,11 +20,24 @@ struct Shell {
 constexpr Shell kShells[] = {
     {"bash", R"script(# Written by "clusctl completion bash".
 _clusctl() {
-  local word
+  local word quote words=()
+  # bash passes the words as they were typed, with their quotes and backslashes.
+  for word in "${COMP_WORDS[@]:1:COMP_CWORD}"; do
+    quote=${word:0:1}
+    if [[ $quote == [\"\'] ]]; then word=${word:1} word=${word%"$quote"}; else quote=''; fi
+    # shellcheck disable=SC2162  # read is to take the backslashes away
+    [[ $quote == "'" ]] || IFS= read word <<<"$word"
+    words+=("$word")
+  done
   COMPREPLY=()
   while IFS= read -r word; do
-    COMPREPLY+=("$(printf '%q' "$word")")
-  done < <(clusctl complete -- "${COMP_WORDS[@]:1:COMP_CWORD}" 2>/dev/null)
+    case $quote in
+      '') printf -v word %q "$word" ;;
+      \") word=${word//\\/\\\\} word=${word//\$/\\\$} word=${word//\`/\\\`} word=${word//\"/\\\"} ;;
+      *) word=${word//\'/\'\\\'\'} ;;
+    esac
+    COMPREPLY+=("$word")
+  done < <(clusctl complete -- "${words[@]}" 2>/dev/null)
 }
 complete -F _clusctl clusctl
 )script"},
@@ -32,7 +45,7 @@ complete -F _clusctl clusctl
 # Written by "clusctl completion zsh".
 _clusctl() {
   local -a found
-  found=("${(@f)$(clusctl complete -- "${(@)words[2,CURRENT]}" 2>/dev/null)}")
+  found=("${(@f)$(clusctl complete -- "${(@Q)words[2,CURRENT]}" 2>/dev/null)}")
   compadd -a found
 }
 if [ "$funcstack[1]" = _clusctl ]; then _clusctl "$@"; else compdef _clusctl clusctl; fi
@@ -42,7 +55,9 @@ Register-ArgumentCompleter -Native -CommandName clusctl -ScriptBlock {
   param($word, $line, $position)
   $words = @($line.CommandElements | Select-Object -Skip 1 | ForEach-Object { "$_".Trim('"', "'") })
   if (-not $word) { $words += '""' }
-  clusctl complete -- @words 2>$null | ForEach-Object { if ($_ -match '\s') { "'$_'" } else { $_ } }
+  clusctl complete -- @words 2>$null | ForEach-Object {
+    if ($_ -match '[^\w.-]') { "'" + $_.Replace("'", "''") + "'" } else { $_ }
+  }
 }
 )script"},
 };

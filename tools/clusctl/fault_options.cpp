@@ -148,7 +148,7 @@ Fault fault_asked_for(const Call& call) {
     fault.phase = number_or_name(call, "--phase", phase_name_at, "ClusterSetupPhase");
     if (fault.phase == 0) refuse_fault(call, "there is no phase 0");
   }
-  fault.nodes = call.nodes("--node");
+  fault.nodes = call.list("--node");
   if (call.has("--node") && fault.nodes.empty()) refuse_fault(call, "--node needs the name of a node");
   fault.times = static_cast<std::uint32_t>(call.number("--times", clus::faults::kAlways, 1));
   if (call.has("--delay")) fault.delay_ms = static_cast<clus::Millis>(call.number("--delay", 0));

@@ -55,7 +55,7 @@ Node destination(const Call& call, HCLUSTER cluster) {
 
 int create_group(const Call& call) {
   const Cluster cluster = open_cluster(call.cluster);
-  const std::vector<std::string> owners = call.nodes("--owner");
+  const std::vector<std::string> owners = call.list("--owner");
   for (const auto& owner : owners) open_node(cluster.get(), owner);  // before anything is made
   const Group group(CreateClusterGroup(cluster.get(), wide(call.word(0)).c_str()));
   if (!group) throw failure(GetLastError());
@@ -111,12 +111,12 @@ int group_owners(const Call& call) {
     std::erase_if(owners, [&](const auto& each) { return same_name(each, name); });
   };
   const bool changes = call.has("--set") || call.has("--add") || call.has("--remove") || call.has("--clear");
-  if (call.has("--set") || call.has("--clear")) owners = call.nodes("--set");
-  for (const auto& name : call.nodes("--add")) {
+  if (call.has("--set") || call.has("--clear")) owners = call.list("--set");
+  for (const auto& name : call.list("--add")) {
     drop(name);
     owners.push_back(name);
   }
-  for (const auto& name : call.nodes("--remove")) {
+  for (const auto& name : call.list("--remove")) {
     open_node(cluster.get(), name);  // says when there is none
     drop(name);
   }

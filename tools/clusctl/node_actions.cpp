@@ -1,5 +1,8 @@
+#include <utility>
+
 #include "actions.hpp"
 #include "change.hpp"
+#include "clusters.hpp"
 #include "failure.hpp"
 #include "forming.hpp"
 #include "outcomes.hpp"
@@ -15,8 +18,20 @@ int add_node(const Call& call) {
 
 int evict_node(const Call& call) {
   const Cluster cluster = open_cluster(call.cluster);
-  check(EvictClusterNode(open_node(cluster.get(), call.word(0)).get()));
-  return kDone;
+  const std::string name = call.word(0);
+  const DWORD result = EvictClusterNode(open_node(cluster.get(), name).get());
+  if (result != ERROR_CLUSTER_EVICT_WITHOUT_CLEANUP) {
+    check(result);
+    return kDone;
+  }
+  Failure failed = failure(result);
+  failed.hint = name + " is no longer a node. ";
+  failed.hint += uses_site()
+                     ? "Its machine cleans up when it comes back. If it is lost for good, run on another machine: "
+                       "clusnode leave " +
+                           name
+                     : "A create or an add that names it tries the clean-up again.";
+  throw Failure(std::move(failed));
 }
 
 int pause_node(const Call& call) {

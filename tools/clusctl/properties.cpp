@@ -342,7 +342,10 @@ WORD format_for(const Assignment& wanted, Which which, const std::vector<Propert
                   "A private property is set with --private."};
   }
   std::vector<BYTE> ignored;
-  return append_number<DWORD>(wanted.value, ignored) ? CLUSPROP_FORMAT_DWORD : CLUSPROP_FORMAT_SZ;
+  const std::string& text = wanted.value;
+  const bool has_leading_zero =
+      text.size() > 1 && text[0] == '0' && text[1] != 'x' && text[1] != 'X';  // a number loses it
+  return !has_leading_zero && append_number<DWORD>(text, ignored) ? CLUSPROP_FORMAT_DWORD : CLUSPROP_FORMAT_SZ;
 }
 
 void append_part(std::vector<BYTE>& list, DWORD syntax, const std::vector<BYTE>& data) {

@@ -1,6 +1,7 @@
 #include <cstdio>
 
 #include "actions.hpp"
+#include "change.hpp"
 #include "failure.hpp"
 #include "print.hpp"
 #include "records.hpp"
@@ -25,7 +26,7 @@ int set_witness(const Call& call) {
   const DWORD kind = call.has("--only") ? CLUS_LEGACY_QUORUM : CLUS_HYBRID_QUORUM;
   const DWORD result = SetClusterQuorumResource(witness.get(), path.empty() ? nullptr : path.c_str(), kind);
   if (result == ERROR_RESOURCE_NOT_ONLINE) {
-    throw failure(result, "clusctl resource online \"" + call.word(0) + "\" --wait brings it online.");
+    throw failure(result, waiting_command(call, "resource online") + " brings it online.");
   }
   check(result);
   return kDone;

@@ -29,9 +29,15 @@ int change(const Call& call, DWORD (*begin)(HRESOURCE), DWORD goal) {
                        [&] { return goal == CLUSAPI_GOAL_SETTLED || has_reached(resource.get(), goal); });
 }
 
-std::vector<Resource> open_all(HCLUSTER cluster, const std::vector<std::string>& names) {
+// A name may have commas itself. So a word is a list only if no resource is called so.
+std::vector<Resource> open_all(HCLUSTER cluster, const std::vector<std::string>& words) {
   std::vector<Resource> resources;
-  for (const auto& name : names) resources.push_back(open_resource(cluster, name));
+  for (const auto& word : words) {
+    std::vector<std::string> names = split_at_commas(word);
+    if (names.empty() || (names.front() != word && Resource(OpenClusterResource(cluster, wide(word).c_str()))))
+      names = {word};
+    for (const auto& name : names) resources.push_back(open_resource(cluster, name));
+  }
   return resources;
 }
 
@@ -66,7 +72,7 @@ int delete_resource(const Call& call) {
   const Cluster cluster = open_cluster(call.cluster);
   const DWORD result = DeleteClusterResource(open_resource(cluster.get(), call.word(0)).get());
   if (result == ERROR_INVALID_STATE) {
-    throw failure(result, "clusctl resource offline \"" + call.word(0) + "\" --wait takes it offline.");
+    throw failure(result, waiting_command(call, "resource offline") + " takes it offline.");
   }
   check(result);
   return kDone;
@@ -102,13 +108,13 @@ int move_resource(const Call& call) {
 int resource_owners(const Call& call) {
   const Cluster cluster = open_cluster(call.cluster);
   const Resource resource = open_resource(cluster.get(), call.word(0));
-  const std::vector<std::string> wanted = call.nodes("--set");
-  std::vector<std::string> unwanted = call.nodes("--remove");
+  const std::vector<std::string> wanted = call.list("--set");
+  std::vector<std::string> unwanted = call.list("--remove");
   for (const char* option : {"--set", "--add", "--remove"}) {
-    for (const auto& node : call.nodes(option)) open_node(cluster.get(), node);  // before anything is changed
+    for (const auto& node : call.list(option)) open_node(cluster.get(), node);  // before anything is changed
   }
   for (const auto& node : wanted) let_run_on(cluster.get(), resource.get(), node);
-  for (const auto& node : call.nodes("--add")) let_run_on(cluster.get(), resource.get(), node);
+  for (const auto& node : call.list("--add")) let_run_on(cluster.get(), resource.get(), node);
   if (!wanted.empty()) {
     for (const auto& node : possible_owners(resource.get())) {
       const bool stays =

@@ -1,5 +1,6 @@
 #include "text.hpp"
 
+#include <algorithm>
 #include <cstdlib>
 
 #include "base/text.hpp"
@@ -31,6 +32,28 @@ std::string joined(const std::vector<std::string>& words, const std::string& sep
   std::string text;
   for (const auto& word : words) text += (text.empty() ? "" : separator) + word;
   return text;
+}
+
+std::vector<std::string> split_at_commas(const std::string& text) {
+  std::vector<std::string> parts;
+  for (std::size_t at = 0; at <= text.size();) {
+    const std::size_t comma = std::min(text.find(',', at), text.size());
+    if (comma > at) parts.push_back(text.substr(at, comma - at));
+    at = comma + 1;
+  }
+  return parts;
+}
+
+std::string for_shell(const std::string& word) {
+#if defined(_WIN32)  // PowerShell; cmd.exe takes double quotes only, and expands none of these
+  constexpr const char *kExpanded = "$`\"", *kQuote = "''";
+#else
+  constexpr const char *kExpanded = "$`\"\\!", *kQuote = "'\\''";
+#endif
+  if (word.find_first_of(kExpanded) == std::string::npos) return '"' + word + '"';
+  std::string text = "'";
+  for (const char letter : word) text += letter == '\'' ? std::string(kQuote) : std::string(1, letter);
+  return text + "'";
 }
 
 bool same_name(const std::string& a, const std::string& b) { return clus::same_folded(a, b); }

@@ -17,6 +17,12 @@ std::string one_line(std::string text);
 
 std::string joined(const std::vector<std::string>& words, const std::string& separator);
 
+// Empty parts are left out.
+std::vector<std::string> split_at_commas(const std::string& text);
+
+// Returns the word in the quotes that make a shell pass it as it is.
+std::string for_shell(const std::string& word);
+
 // Whether two names are the same in any case.
 bool same_name(const std::string& a, const std::string& b);
 

@@ -95,14 +95,15 @@ WCHAR *to_utf16(const char *text) {
   return result;
 }
 
-char *format_text(const char *format, ...) {
-  va_list arguments, again;
+#if defined(__GNUC__)
+__attribute__((format(printf, 1, 0), nonnull(1)))
+#endif
+static char *format_list(const char *format, va_list arguments) {
+  va_list again;
   char *result;
   int length;
-  va_start(arguments, format);
   va_copy(again, arguments);
   length = vsnprintf(NULL, 0, format, arguments);
-  va_end(arguments);
   if (length < 0) length = 0;
   result = allocate((size_t)length + 1);
   *result = 0;
@@ -111,12 +112,65 @@ char *format_text(const char *format, ...) {
   return result;
 }
 
+char *format_text(const char *format, ...) {
+  va_list arguments;
+  char *result;
+  va_start(arguments, format);
+  result = format_list(format, arguments);
+  va_end(arguments);
+  return result;
+}
+
+void print_safe_line(FILE *file, const char *format, ...) {
+  va_list arguments;
+  char *line;
+  va_start(arguments, format);
+  line = format_list(format, arguments);
+  va_end(arguments);
+  make_one_line(line, strlen(line));
+  fprintf(file, "%s\n", line);
+  free(line);
+}
+
+/* Whether the code point that was read at `begin` only stands for bytes that are not UTF-8. */
+static bool is_malformed(unsigned long code, const char *begin) {
+  return code == REPLACEMENT && strncmp(begin, "\xEF\xBF\xBD", 3) != 0;
+}
+
+bool is_utf8(const char *text) {
+  while (*text) {
+    const char *const begin = text;
+    if (is_malformed(read_utf8(&text), begin)) return false;
+  }
+  return true;
+}
+
+bool check_arguments(const char *program, char **argv) {
+  if (*argv) ++argv;
+  while (*argv && is_utf8(*argv)) ++argv;
+  if (!*argv) return true;
+  print_safe_line(stderr, "%s: \"%s\" is not UTF-8; save the script, or set the terminal, as UTF-8", program, *argv);
+  fprintf(stderr, "Try %s --help\n", program);
+  return false;
+}
+
+static size_t columns_of(unsigned long code) {
+  static const struct {
+    unsigned long first, last;
+    size_t columns;
+  } ranges[] = {
+#include "widths.inc"
+  };
+  size_t i;
+  for (i = 0; i < sizeof ranges / sizeof *ranges && ranges[i].first <= code; ++i) {
+    if (code <= ranges[i].last) return ranges[i].columns;
+  }
+  return 1;
+}
+
 size_t text_width(const char *text) {
   size_t width = 0;
-  while (*text) {
-    read_utf8(&text);
-    ++width;
-  }
+  while (*text) width += columns_of(read_utf8(&text));
   return width;
 }
 
@@ -128,13 +182,16 @@ bool is_control(unsigned long code) {
 void make_one_line(char *text, size_t width) {
   const char *at = text;
   char *out = text;
-  for (; *at && width > 0; --width) {
+  while (*at) {
     const char *const begin = at;
     const unsigned long code = read_utf8(&at);
     const size_t length = (size_t)(at - begin);
+    const size_t columns = is_control(code) ? 1 : columns_of(code);
+    if (columns > width) break;
+    width -= columns;
     if (is_control(code)) {
       *out++ = ' ';
-    } else if (code == REPLACEMENT && strncmp(begin, "\xEF\xBF\xBD", 3) != 0) {
+    } else if (is_malformed(code, begin)) {
       *out++ = '?';
     } else {
       memmove(out, begin, length);

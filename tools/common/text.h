@@ -32,7 +32,19 @@ __attribute__((format(printf, 1, 2), nonnull(1)))
 #endif
 char *format_text(const char *format, ...);
 
-/* Code points: the columns that text takes, near enough for names. */
+/* Prints one line and its end. Arguments of the user may be in it: it is made safe as by make_one_line. */
+#if defined(__GNUC__)
+__attribute__((format(printf, 2, 3), nonnull(2)))
+#endif
+void print_safe_line(FILE *file, const char *format, ...);
+
+/* Whether all bytes are UTF-8. */
+bool is_utf8(const char *text);
+
+/* Whether all arguments are. If one is not, says so on stderr: it would become another name. */
+bool check_arguments(const char *program, char **argv);
+
+/* The columns that text takes on a terminal: two for a Chinese letter, none for an accent that combines. */
 size_t text_width(const char *text);
 
 /* Whether a code point could command a terminal or turn the direction of the text around it: the control characters of
@@ -40,7 +52,7 @@ size_t text_width(const char *text);
 bool is_control(unsigned long code);
 
 /* Makes text safe to print, in place: each such character becomes a blank, a byte that is no UTF-8 a question mark, and what
- * lies beyond the width is cut off. */
+ * lies beyond so many columns is cut off. */
 void make_one_line(char *text, size_t width);
 
 /* A JSON string with its quotes and those characters as escapes; null becomes null. */

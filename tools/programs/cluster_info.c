@@ -28,7 +28,7 @@ static int run(const char *name) {
   if (result != ERROR_SUCCESS) {
     char *error = describe_error(result);
     fflush(stdout);
-    fprintf(stderr, "cluster_info: %s%s%s\n", name ? name : "", name ? ": " : "", error);
+    print_safe_line(stderr, "cluster_info: %s%s%s", name ? name : "", name ? ": " : "", error);
     free(error);
     return ExitFailed;
   }
@@ -37,6 +37,7 @@ static int run(const char *name) {
 
 int main(int argc, char **argv) {
   text_begin(&argc, &argv);
+  if (!check_arguments("cluster_info", argv)) return ExitWrongUsage;
   if (argc == 2 && strcmp(argv[1], "--help") == 0) {
     fputs(usage, stdout);
     return text_end("cluster_info", ExitDone);

@@ -218,7 +218,7 @@ static void print_result_json(const Outcome *outcome, const Progress *progress, 
 static void print_failure(const Outcome *outcome, const char *name) {
   const char *hint = hint_for(outcome->error);
   char *error = describe_cause(outcome->error, outcome->cause);
-  fprintf(stderr, "Cluster %s is not formed: %s\n", name, error);
+  print_safe_line(stderr, "Cluster %s is not formed: %s", name, error);
   if (hint) fprintf(stderr, "Hint: %s\n", hint);
   free(error);
 }
@@ -265,6 +265,7 @@ int main(int argc, char **argv) {
   CreateOptions options;
   int code = ExitFormed;
   text_begin(&argc, &argv);
+  if (!check_arguments("create_cluster", argv)) return ExitWrongUsage;
   if (!read_create_options(argc, argv, &options)) {
     code = ExitWrongUsage;
   } else if (options.help) {

@@ -21,7 +21,8 @@ static const char usage[] =
 void print_create_usage(FILE *file) { fputs(usage, file); }
 
 static bool wrong(const char *what, const char *option) {
-  fprintf(stderr, "create_cluster: %s: %s\nTry create_cluster --help\n", option, what);
+  print_safe_line(stderr, "create_cluster: %s: %s", option, what);
+  fputs("Try create_cluster --help\n", stderr);
   return false;
 }
 

@@ -227,6 +227,7 @@ int main(int argc, char **argv) {
   bool keep = false;
   int i;
   text_begin(&argc, &argv);
+  if (!check_arguments("registry_example", argv)) return ExitWrongUsage;
   for (i = 1; i < argc; ++i) {
     if (strcmp(argv[i], "--help") == 0) {
       fputs(usage, stdout);
@@ -235,8 +236,9 @@ int main(int argc, char **argv) {
     if (strcmp(argv[i], "--keep") == 0) {
       keep = true;
     } else if (argv[i][0] == '-' || name) {
-      fprintf(stderr, "registry_example: %s: %s\nTry registry_example --help\n", argv[i],
-              argv[i][0] == '-' ? "that is not an option" : "one cluster at most");
+      print_safe_line(stderr, "registry_example: %s: %s", argv[i],
+                      argv[i][0] == '-' ? "that is not an option" : "one cluster at most");
+      fputs("Try registry_example --help\n", stderr);
       return ExitWrongUsage;
     } else {
       name = argv[i];

@@ -256,6 +256,7 @@ int main(int argc, char **argv) {
   DWORD timeout_ms = INFINITE;
   bool help = false;
   text_begin(&argc, &argv);
+  if (!check_arguments("spread_groups", argv)) return ExitWrongUsage;
   wrong = read_options(argv, &cluster, &timeout_ms, &help);
   if (wrong) {
     fprintf(stderr, "spread_groups: %s\nTry spread_groups --help\n", wrong);

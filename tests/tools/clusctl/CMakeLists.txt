@@ -62,6 +62,18 @@ clusctl_tests(commands_test.sh
     pages_are_those_of_the_program
     bash_completes_words)
 
+clusctl_tests(words_test.sh
+  CASES
+    eviction_without_clean_up_says_what_is_left
+    code_that_is_not_of_the_library_is_told_so
+    lists_are_split_at_commas_unless_a_resource_is_called_so
+    new_property_keeps_its_leading_zeros
+  NATIVE_CASES
+    word_that_is_not_utf8_is_refused
+    columns_allow_for_wide_and_combining_letters
+    command_of_a_hint_works_in_a_shell
+    bash_completes_words_with_quotes_and_backslashes)
+
 clusctl_tests(wait_test.sh
   CASES
     wait_names_the_resource_that_has_failed

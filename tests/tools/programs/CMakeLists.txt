@@ -29,6 +29,7 @@ if(CMAKE_CROSSCOMPILING)
   list(APPEND cases administrator_uses_the_state_folder_of_a_user_unless_others_may)
 else()
   list(APPEND cases
+    arguments_cannot_command_a_terminal_and_are_utf8
     bar_is_redrawn_on_a_terminal
     watch_ends_by_an_interrupt
     output_that_cannot_be_written_is_an_error

@@ -513,5 +513,19 @@ administrator_uses_the_state_folder_of_a_user_unless_others_may() {
   expect_err 'belongs to somebody else, and others may use it, too. Set CLUSAPI_STATE_DIR'
 }
 
+arguments_cannot_command_a_terminal_and_are_utf8() {
+  local program word
+  for program in "$create_cluster" "$cluster_info" "$watch_cluster" "$registry_example" "$spread_groups"; do
+    for word in $'x\e[31m' $'-\e[31m'; do
+      run "$program" "$word"
+      if grep -q $'\e' "$out" "$err"; then fail "${program##*/} repeats a control character"; fi
+    done
+    refused "$program" $'Gesch\xe4ft'
+    expect_err '"Gesch?ft" is not UTF-8'
+  done
+  create --name $'x\e[31m' --node N1
+  expect_err 'Cluster x [31m is not formed'
+}
+
 "$name"
 exit "$failures"
