@@ -442,7 +442,8 @@ typedef LONG(WINAPI *PCLUSTER_REG_CREATE_READ_BATCH)(HKEY hKey, HREGREADBATCH *p
 /* Adds a value to read.
  *   wzSubkeyName  path of its key below that of the batch; empty or null: the key itself. Copied.
  *   wzValueName   empty or null: the default value. Copied.
- * Returns ERROR_SUCCESS, ERROR_INVALID_HANDLE, ERROR_INVALID_NAME, ERROR_NO_SYSTEM_RESOURCES (more than 8,000).
+ * Returns ERROR_SUCCESS, ERROR_INVALID_HANDLE, ERROR_INVALID_NAME, ERROR_NO_SYSTEM_RESOURCES (more than 8,000
+ * commands, or 8 MiB of names).
  * Source: Microsoft Learn, "ClusterRegReadBatchAddCommand function". Silent there: limits, the codes. */
 LONG WINAPI ClusterRegReadBatchAddCommand(HREGREADBATCH hRegReadBatch, LPCWSTR wzSubkeyName, LPCWSTR wzValueName);
 typedef LONG(WINAPI *PCLUSTER_REG_READ_BATCH_ADD_COMMAND)(HREGREADBATCH hRegReadBatch, LPCWSTR wzSubkeyName,
@@ -451,7 +452,7 @@ typedef LONG(WINAPI *PCLUSTER_REG_READ_BATCH_ADD_COMMAND)(HREGREADBATCH hRegRead
 /* Reads, and ends the batch: its handle is gone, except after ERROR_INVALID_PARAMETER.
  *   phRegReadBatchReply  receives the reply, to be closed with ClusterRegCloseReadBatchReply. Not null.
  * Returns ERROR_SUCCESS, also when single values cannot be read; ERROR_INVALID_PARAMETER, ERROR_NO_SYSTEM_RESOURCES
- * (more than 8 MiB of names) or an error of the list above.
+ * (more than 8 MiB of names, or 64 MiB of data in the reply) or an error of the list above.
  * Source: Microsoft Learn, "ClusterRegCloseReadBatch function". Silent there: the codes. */
 LONG WINAPI ClusterRegCloseReadBatch(HREGREADBATCH hRegReadBatch, HREGREADBATCHREPLY *phRegReadBatchReply);
 typedef LONG(WINAPI *PCLUSTER_REG_CLOSE_READ_BATCH)(HREGREADBATCH hRegReadBatch,
