@@ -34,6 +34,9 @@ if(TARGET clusnode)
     COMMAND python3 -B ${PROJECT_SOURCE_DIR}/tests/node/loopback_site.py $<TARGET_FILE:old_version_tests> --gtest_filter=*SharedOrders*/e3a016d)
   set_tests_properties(old_version.site PROPERTIES
     FIXTURES_REQUIRED old_library SKIP_RETURN_CODE 77 ENVIRONMENT CLUSAPI_BIN=$<TARGET_FILE_DIR:clusnode>)
+  add_test(NAME old_version.site_update COMMAND python3 -B ${PROJECT_SOURCE_DIR}/tests/node/update_test.py)
+  set_tests_properties(old_version.site_update PROPERTIES FIXTURES_REQUIRED old_library SKIP_RETURN_CODE 77
+    ENVIRONMENT "CLUSAPI_BIN=$<TARGET_FILE_DIR:clusnode>;CLUS_RELEASE=${old_libraries}/e3a016d/bin")
 endif()
 
 add_test(NAME old_version.campaign

@@ -15,10 +15,12 @@ if [ ! -e "$folder/source" ]; then
   git -C "$repository" archive "$commit" | tar -x -C "$folder/unpacked"
   mv "$folder/unpacked" "$folder/source"
 fi
+targets=clusapi programs=OFF
+if [ -e "$folder/source/src/net/module" ]; then  # with which it reaches a site, and the daemon of such a site
+  targets="clusapi clusapi_net clusnode" programs=ON
+fi
 # Few large sources, hardly optimised: headers take most of the time.
 cmake -S "$folder/source" -B "$folder" -G Ninja -DCMAKE_BUILD_TYPE=None -DCMAKE_CXX_FLAGS="-O0 -w" \
-  -DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=27 -DCLUSAPI_TESTS=OFF -DCLUSAPI_SAMPLES=OFF "$@"
-cmake --build "$folder" --target clusapi
-if [ -e "$folder/source/src/net/module" ]; then  # with which it reaches a site
-  cmake --build "$folder" --target clusapi_net
-fi
+  -DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=27 -DCLUSAPI_TESTS=OFF -DCLUSAPI_SAMPLES=$programs "$@"
+# shellcheck disable=SC2086  # several words
+cmake --build "$folder" --target $targets
