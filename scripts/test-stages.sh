@@ -10,7 +10,8 @@ third_ring=(processes simulators long-site newer-etcd old-library more-asan tsan
 # Prints the group of scripts/install-dependencies that a stage needs.
 needs_of() {
   case $1 in
-    site | long-site | newer-etcd) echo machines ;;
+    site | old-library) echo machines ;;
+    long-site | newer-etcd) echo systemd ;;
     wine | more-wine) echo native windows ;;
     mixed) echo machines windows ;;
     x86) echo native x86 ;;
@@ -26,12 +27,12 @@ affected_by() {
     *.md) ;;
     CMake* | cmake/* | scripts/versions | tests/CMakeLists.txt) echo "${third_ring[@]}" ;;
     scripts/*-dependencies | scripts/sqlite-source | scripts/private-apt.sh | scripts/package) echo packages consumers ;;
-    scripts/newer-etcd | scripts/machines) echo long-site newer-etcd mixed ;;
+    scripts/newer-etcd | scripts/machines*) echo long-site newer-etcd mixed ;;
     scripts/wine) echo more-wine mixed x86 ;;
     src/store/* | tests/store/*)
       echo processes long-site newer-etcd old-library more-asan tsan more-wine mixed system-sqlite ;;
     src/net/* | src/node/* | src/keeper/* | tests/net/* | tests/node/*)
-      echo long-site newer-etcd more-asan tsan mixed ;;
+      echo long-site newer-etcd old-library more-asan tsan mixed ;;
     src/model/* | src/setup/* | src/membership/* | src/failover/*)
       echo processes simulators long-site old-library more-asan tsan more-wine ;;
     src/api/* | include/* | exports.def | tests/api/* | tests/abi/*)

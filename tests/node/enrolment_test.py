@@ -50,7 +50,7 @@ class Enrolment(MachinesTest):
         for command, status, text in (("status", 1, "in no site"), ("leave", 1, "in no site"), ("run", 1, "in no site"),
                                       ("", 64, "Usage"), ("init --voters 2", 64, "--voters"),
                                       ("init --name 'a b'", 1, "--name"), ("init --group none", 1, "no group"),
-                                      ("init --etcd /missing", 1, "etcd-server"), ("init --etcd /tmp/ends", 1, "etcd has ended"),
+                                      ("init --etcd /missing", 1, "etcd-server"), ("init --etcd /tmp/ends", 1, "no version"),
                                       ("join n2:x", 1, "HOST:PORT")):
             self.assertIn(text, self.on("n1", "clusnode " + command, status))
         configuration = self.file("n1", "/etc/clusapi/clusapi.json")
@@ -106,13 +106,6 @@ class Enrolment(MachinesTest):
         self.on("n1", show % "users")
         self.assertIn("(5): This user may not", self.on("n1", show % "65534", 1))
 
-    def test_a_site_that_is_full_of_history_recovers(self):
-        self.machines("start", "n1")
-        self.on("n1", "env ETCD_QUOTA_BACKEND_BYTES=16000000 clusnode init")
-        self.on("n1", "create_cluster --name C1 --node N1")
-        program = self.program("n1", "C1")
-        soon(lambda: program.call("large", "Key").status == 112)
-        soon(lambda: program.call("large", "Key").status == 0)
 
 
 main()

@@ -70,7 +70,7 @@ class Update(MachinesTest):
         for key in sum(written.values(), []):
             self.assertEqual(self.expect(reader.call("version", key), 0).number, 1, key)
         self.await_nodes("n1", n1="Up", n2="Up", n3="Up")
-        self.assertEqual(self.users_of("n1", "etcd"), {"clusapi"})
+        self.assertEqual(self.users_of("n1"), {"clusnode": "clusapi", "etcd": "clusapi"})
         while watcher.call("event", "-").status == 0:
             pass
         self.on("n1", "clusctl group create Afterwards")
