@@ -77,6 +77,7 @@ void refuse_unfit(const EtcdProgram& program, const EtcdSurroundings& around) {
 }  // namespace
 
 EtcdProgram find_etcd(const std::string& name) {
+  require_reach(name);
   const auto path = locate_program(name);
   if (!path) throw Refusal("The program " + name + " cannot be run." + kGetEtcd);
   if (path->string().find('=') != std::string::npos)  // env would take it for a variable

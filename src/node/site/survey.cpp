@@ -9,10 +9,9 @@
 #include "node/site/diagnosis.hpp"
 #include "node/site/etcd_admin.hpp"
 #include "node/site/etcd_diet.hpp"
-#include "node/site/supervisor.hpp"
+#include "node/site/trouble.hpp"
 
 namespace clus::node {
-inline std::string member_trouble(const Files&) { return {}; }  // TEMPORARY
 namespace {
 
 const char* role_of(const Machine& machine, const std::optional<MemberStatus>& member) {
