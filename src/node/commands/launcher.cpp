@@ -5,6 +5,7 @@
 
 #include <csignal>
 
+#include "node/host/last_words.hpp"
 #include "node/host/process.hpp"
 #include "node/host/settings.hpp"
 #include "node/host/system_user.hpp"
@@ -29,24 +30,6 @@ bool systemd_does(const std::string& verb, int output) {
 
 void tell_systemd(const std::string& verb) {
   if (!systemd_does(verb, STDERR_FILENO)) throw Refusal("systemd cannot " + verb + " " + kDaemonUnit + ".");
-}
-
-std::string log_text(const Files& files) {
-  try {
-    return read_file(files.log()).value_or("");
-  } catch (const Refusal&) {  // a daemon starts without its log, too
-    return {};
-  }
-}
-
-// Returns the last error that the log has gained since it was `before`.
-std::string new_error(const Files& files, const std::string& before) {
-  constexpr std::string_view kLevel = "] ERROR ";
-  const std::string text = log_text(files);
-  const std::size_t found = text.rfind(kLevel);
-  if (found == std::string::npos || (found < before.size() && text.starts_with(before))) return {};
-  const std::size_t begin = found + kLevel.size();
-  return text.substr(begin, text.find('\n', begin) - begin);
 }
 
 std::optional<Report> own_report(const Files& files) {

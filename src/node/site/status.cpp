@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <ctime>
-#include <fstream>
 
 #include "base/text.hpp"
 #include "net/http_connection.hpp"
+#include "node/host/last_words.hpp"
 #include "node/refusal.hpp"
 #include "node/site/etcd_admin.hpp"
 
@@ -38,23 +38,9 @@ std::string table_text(const std::vector<std::vector<std::string>>& rows) {
   return text;
 }
 
-// Returns what the log says last, if that is an error.
-std::string last_error(const Path& log) {
-  constexpr std::streamoff kTail = 16 << 10;
-  constexpr std::string_view kMark = " ERROR ";
-  std::ifstream stream(log, std::ios::ate);
-  stream.seekg(std::max<std::streamoff>(stream.tellg() - kTail, 0));
-  std::string last;
-  for (std::string line; std::getline(stream, line);) {
-    if (line.find(" etcd: ") == std::string::npos) last = line;  // it ends after the daemon
-  }
-  const std::size_t at = last.find(kMark);
-  return at == std::string::npos ? std::string() : last.substr(at + kMark.size());
-}
-
 std::string why_no_daemon(const Files& files) {
   if (!exists(files.configuration())) return kInNoSite;
-  const std::string error = last_error(files.log());
+  const std::string error = last_words(files);
   return "The daemon of this machine does not run. " +
          (error.empty() ? "\"clusnode start\" starts it." : "It ended with: " + error) +
          " Its log: " + files.log().string();
