@@ -107,5 +107,4 @@ class Enrolment(MachinesTest):
         self.assertIn("(5): This user may not", self.on("n1", show % "65534", 1))
 
 
-
 main()

@@ -128,13 +128,6 @@ void require_reach(const std::string& program) {
   if (is_out_of_reach(program)) refuse_out_of_reach(program, ::geteuid());
 }
 
-void become(const Command& command) {
-  if (const auto user = user_for_programs(); user && !enter(*user)) refuse_entry(errno);
-  require_reach(program_of(command));
-  ::execvp(command.front().c_str(), words_of(command).data());
-  throw Refusal(command.front() + " cannot be started: " + std::strerror(errno) + ".");
-}
-
 bool soon(std::chrono::milliseconds limit, const std::function<bool()>& condition) {
   using namespace std::chrono;
   for (const auto last = steady_clock::now() + limit; !condition(); std::this_thread::sleep_for(50ms)) {

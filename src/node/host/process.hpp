@@ -28,9 +28,6 @@ bool succeeds_as_caller(const Command& command, int output);
 // Refuses a program whose path is closed to the user of this process. Every start does so, too.
 void require_reach(const std::string& program);
 
-// Puts the program in the place of this one.
-[[noreturn]] void become(const Command& command);
-
 // Returns whether the condition has become true in time.
 bool soon(std::chrono::milliseconds limit, const std::function<bool()>& condition);
 
