@@ -137,7 +137,8 @@ Result<std::shared_ptr<const model::ClusterView>> Engine::settle_and_view(model:
                                          [this](const std::string& node) { return setup::rejoin(config_.scenario, node); });
     if (settled.error() == Error::Unavailable) return Error::Unavailable;
     if (settled) view = views.get(model());
-    else log::warning("what is due could not be done: status " + std::to_string(to_win32(settled.error())));
+    else if (settled.error() != Error::AccessDenied)     // who may only read leaves it to others
+      log::warning("what is due could not be done: status " + std::to_string(to_win32(settled.error())));
     if (!settled) cause::forget();
   }
   if (view.error() == Error::DatabaseCorrupt) return database_is_damaged(config_);

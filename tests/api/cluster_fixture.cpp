@@ -243,7 +243,8 @@ void empty_site() {
   config::Problem problem;
   const auto site = engine::open_site(config::load(config::system_environment(), problem)->clusnode);
   const std::string zero(1, '\0');
-  const store::Txn erase{.then = {store::Delete{zero, "site"}, store::Delete{store::prefix_end("site"), zero}}};
+  const store::Txn erase{.then = {store::Delete{zero, "owners/"}, store::Delete{store::prefix_end("owners/"), "site"},
+                                  store::Delete{store::prefix_end("site"), zero}}};
   EXPECT_TRUE(wait_until([&] { return static_cast<bool>(site.store->txn(erase)); }, 60'000));
 }
 
