@@ -11,6 +11,7 @@
 
 #include "base/error.hpp"
 #include "net/address.hpp"
+#include "net/certificate_facts.hpp"
 
 namespace clus::net {
 
@@ -38,8 +39,8 @@ class Transport {
   // Names the error that a call ends with after `failure`, and keeps its cause. `where` is the other side.
   virtual Error explain(error_code failure, const std::string& where) const;
 
-  // The name in the certificate of the other side; empty: it has none.
-  virtual std::string peer_name() const { return {}; }
+  // The certificate that the other side has shown in the handshake.
+  virtual CertificateFacts peer_certificate() const { return {}; }
 
   // Tells the other side that nothing more comes. It may still send.
   void finish_writing() noexcept;

@@ -8,6 +8,10 @@
 
 namespace clus::net {
 
+void Connection::disconnect() {
+  tell([](Session& session) { session.close(); });
+}
+
 bool Connection::gone() const {
   const std::lock_guard lock(mutex_);
   return gone_;

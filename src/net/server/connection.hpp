@@ -18,16 +18,15 @@ class Session;
 class Connection final : public Caller {
  public:
   Connection(std::weak_ptr<Session> session, boost::asio::any_io_executor thread, boost::asio::thread_pool& handlers,
-             std::size_t most_unread, std::string name, std::optional<std::uint32_t> user)
+             std::size_t most_unread, Peer peer)
       : session_(std::move(session)),
         thread_(std::move(thread)),
         handlers_(handlers),
         most_unread_(most_unread),
-        name_(std::move(name)),
-        user_(user) {}
+        peer_(std::move(peer)) {}
 
-  const std::string& name() const noexcept override { return name_; }
-  std::optional<std::uint32_t> user() const noexcept override { return user_; }
+  const Peer& peer() const noexcept override { return peer_; }
+  void disconnect() override;
   bool gone() const override;
   void when_gone(std::function<void()> action) override;
 
@@ -53,8 +52,7 @@ class Connection final : public Caller {
   const std::size_t most_unread_;
   std::string lines_;  // as chunks of HTTP
   std::vector<std::function<void()>> farewells_;
-  const std::string name_;
-  const std::optional<std::uint32_t> user_;
+  const Peer peer_;
 };
 
 }  // namespace clus::net

@@ -12,7 +12,9 @@
 #include <boost/asio/ip/v6_only.hpp>
 #include <boost/asio/local/stream_protocol.hpp>
 #include <boost/asio/post.hpp>
+#include <fstream>
 #include <list>
+#include <mutex>
 #include <set>
 #include <thread>
 
@@ -43,11 +45,14 @@ void watch_over(tcp::socket& socket) {
   set(IPPROTO_TCP, TCP_USER_TIMEOUT, 10'000);
 }
 
-std::optional<std::uint32_t> user_of(Local::socket& socket) {
-  ucred peer{};
-  socklen_t size = sizeof peer;
-  if (::getsockopt(socket.native_handle(), SOL_SOCKET, SO_PEERCRED, &peer, &size) != 0) return std::nullopt;
-  return peer.uid;
+// The name is read now, because the process may have ended by the time somebody asks.
+std::optional<Peer> peer_of(Local::socket& socket) {
+  ucred other{};
+  socklen_t size = sizeof other;
+  if (::getsockopt(socket.native_handle(), SOL_SOCKET, SO_PEERCRED, &other, &size) != 0) return std::nullopt;
+  Peer peer{.origin = "user " + std::to_string(other.uid), .user = other.uid, .process = other.pid};
+  std::getline(std::ifstream("/proc/" + std::to_string(other.pid) + "/comm"), peer.program);
+  return peer;
 }
 
 Error refuse(const Address& where, const std::string& why) {
@@ -108,7 +113,8 @@ class HttpServer::Core {
         const auto from = socket.remote_endpoint(gone);
         if (gone) return;
         watch_over(socket);
-        receive(tls->to_client(Socket(std::move(socket))), text_of({from.address().to_string(), from.port()}), {});
+        receive(tls->to_client(Socket(std::move(socket))),
+                {.origin = text_of({from.address().to_string(), from.port()})});
       });
     }
     return port;
@@ -124,12 +130,19 @@ class HttpServer::Core {
     }
     if (error) return refuse(where, error.message());
     open_door(acceptor, [this](Local::socket socket) {
-      const auto user = user_of(socket);
-      if (!user) return;
-      receive(std::make_unique<Transport>(Socket(std::move(socket))), "user " + std::to_string(*user), user);
+      if (auto peer = peer_of(socket))
+        receive(std::make_unique<Transport>(Socket(std::move(socket))), *std::move(peer));
     });
     asio::post(io_, [this, path = where.socket] { paths_.push_back(path); });
     return {};
+  }
+
+  std::vector<std::shared_ptr<Caller>> callers() const {
+    const std::lock_guard lock(mutex_);
+    std::vector<std::shared_ptr<Caller>> found;
+    found.reserve(callers_.size());
+    for (const auto& session : callers_) found.push_back(session->caller());
+    return found;
   }
 
   void stop() {
@@ -188,15 +201,15 @@ class HttpServer::Core {
 
   // Who comes is a stranger at first. Too many of them push out the one that has been silent for longest, so they
   // cannot keep others from showing their certificates.
-  void receive(std::unique_ptr<Transport> transport, std::string origin, std::optional<std::uint32_t> user) {
+  void receive(std::unique_ptr<Transport> transport, Peer peer) {
     if (strangers_.size() >= around_.limits.connections) std::shared_ptr(strangers_.front())->close();
-    strangers_.push_back(
-        std::make_shared<Session>(around_, std::move(transport), io_.get_executor(), std::move(origin), user));
+    strangers_.push_back(std::make_shared<Session>(around_, std::move(transport), io_.get_executor(), std::move(peer)));
     strangers_.back()->start();
   }
 
   bool admit(Session& session) {
     if (callers_.size() >= around_.limits.connections) return false;
+    const std::lock_guard lock(mutex_);
     callers_.insert(session.shared_from_this());
     strangers_.remove(session.shared_from_this());
     return true;
@@ -204,6 +217,7 @@ class HttpServer::Core {
 
   void forget(Session& session) {
     const auto kept = session.shared_from_this();
+    const std::lock_guard lock(mutex_);
     callers_.erase(kept);
     strangers_.remove(kept);
   }
@@ -217,6 +231,8 @@ class HttpServer::Core {
   std::vector<std::function<void()>> doors_;  // each closes one
   std::vector<std::string> paths_;
   std::list<std::shared_ptr<Session>> strangers_;  // the oldest first
+
+  mutable std::mutex mutex_;  // for the thread when it changes what follows, and for others who read that
   std::set<std::shared_ptr<Session>> callers_;
 
   std::thread thread_;
@@ -232,6 +248,8 @@ Result<std::uint16_t> HttpServer::listen(const Address& where) {
   if (!listening) return listening.error();
   return std::uint16_t{0};
 }
+
+std::vector<std::shared_ptr<Caller>> HttpServer::callers() const { return core_->callers(); }
 
 void HttpServer::stop() { core_->stop(); }
 

@@ -11,9 +11,11 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "base/result.hpp"
 #include "net/address.hpp"
+#include "net/certificate_facts.hpp"
 
 namespace clus::net {
 
@@ -47,13 +49,30 @@ struct Limits {
   unsigned handlers = 8;
 };
 
+// Who is at the other end of a connection.
+struct Peer {
+  std::string origin{};  // "127.0.0.1:40312", or "user 1000" of a Unix socket
+  std::chrono::steady_clock::time_point since = std::chrono::steady_clock::now();
+
+  CertificateFacts certificate{};  // over TCP
+
+  // Over a Unix socket.
+  std::optional<std::uint32_t> user{};
+  std::int32_t process = 0;  // which has connected; 0: it is outside the server's namespace
+  std::string program{};     // what that calls itself; empty: not known
+};
+
 // The connection of a client. All functions may be called from any thread, also after the server has gone.
 class Caller {
  public:
   virtual ~Caller() = default;
 
-  virtual const std::string& name() const noexcept = 0;            // in its certificate; empty: a Unix socket
-  virtual std::optional<std::uint32_t> user() const noexcept = 0;  // of a Unix socket
+  virtual const Peer& peer() const noexcept = 0;
+  const std::string& name() const noexcept { return peer().certificate.name; }
+  std::optional<std::uint32_t> user() const noexcept { return peer().user; }
+
+  // Ends the connection soon, without an answer to a request that is under way.
+  virtual void disconnect() = 0;
 
   // A client has gone when it has closed the connection or died, or when its machine has been out of reach for 10
   // seconds. It may be silent for as long as it likes.
@@ -68,7 +87,6 @@ struct Request {
   std::string target;
   std::string body;
   std::shared_ptr<Caller> caller;
-  std::string origin;  // "127.0.0.1:40312", or "user 1000" of a Unix socket
 };
 
 inline constexpr char kJson[] = "application/json";
@@ -112,6 +130,9 @@ class HttpServer {
   // replaces one that is left of a server that died. Errors, each with a cause: InvalidParameter (TCP without
   // certificates), BadConfiguration.
   Result<std::uint16_t> listen(const Address& where);
+
+  // Returns those who are connected now, and have passed their handshake.
+  std::vector<std::shared_ptr<Caller>> callers() const;
 
   // Ends all connections, and waits for the handlers that run.
   void stop();

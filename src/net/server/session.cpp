@@ -20,13 +20,11 @@ constexpr milliseconds kGoodbye{5'000};         // for a refused client to read 
 
 }  // namespace
 
-Session::Session(Surroundings& around, std::unique_ptr<Transport> transport, asio::any_io_executor thread,
-                 std::string origin, std::optional<std::uint32_t> user)
+Session::Session(Surroundings& around, std::unique_ptr<Transport> transport, asio::any_io_executor thread, Peer peer)
     : around_(around),
       transport_(std::move(transport)),
       thread_(std::move(thread)),
-      origin_(std::move(origin)),
-      user_(user),
+      peer_(std::move(peer)),
       input_(kReadSize),
       timer_(thread_) {}
 
@@ -37,7 +35,7 @@ void Session::start() {
   transport_->shake_hands([self = shared_from_this()](error_code error, std::size_t) {
     if (self->state_ == State::Closed) return;
     if (!error) return self->welcome();
-    log::info("A connection from " + self->origin_ + " is refused: " + error.message());
+    log::info("A connection from " + self->peer_.origin + " is refused: " + error.message());
     self->transport_->finish_writing();
     self->drain();
   });
@@ -52,8 +50,9 @@ void Session::drain() {
 }
 
 void Session::welcome() {
-  connection_ = std::make_shared<Connection>(weak_from_this(), thread_, around_.handlers, around_.limits.unread_bytes,
-                                             transport_->peer_name(), user_);
+  peer_.certificate = transport_->peer_certificate();
+  connection_ =
+      std::make_shared<Connection>(weak_from_this(), thread_, around_.handlers, around_.limits.unread_bytes, peer_);
   state_ = State::Arriving;
   within({}, nullptr);
   if (!around_.admit(*this)) return refuse(503, "There are too many connections.");
@@ -121,7 +120,7 @@ void Session::hand_over() {
   in_lines_ = complete_ = false;
   plan_beat();
   Request request{std::string(message.method_string()), std::string(message.target()), std::move(message.body()),
-                  connection_, origin_};
+                  connection_};
   asio::post(around_.handlers,
              [&handler = around_.handler, request = std::move(request), reply = Reply(connection_)]() mutable {
                if (request.caller->gone()) return;
@@ -138,7 +137,7 @@ void Session::too_late() { refuse(408, "The request takes too long to arrive.");
 
 // What still comes is thrown away, so that the client gets to read the answer.
 void Session::refuse(unsigned status, std::string_view why) {
-  log::info("A request from " + origin_ + " is refused: " + std::string(why));
+  log::info("A request from " + peer_.origin + " is refused: " + std::string(why));
   state_ = State::Answering;
   last_ = true;
   in_lines_ = complete_ = false;
@@ -171,7 +170,7 @@ void Session::go_on() {
 }
 
 void Session::cut_off() {
-  log::warning("The client " + origin_ + " does not read what it has asked for: its connection ends.");
+  log::warning("The client " + peer_.origin + " does not read what it has asked for: its connection ends.");
   close();
 }
 

@@ -33,11 +33,11 @@ struct Surroundings {
 
 class Session : public std::enable_shared_from_this<Session> {
  public:
-  Session(Surroundings& around, std::unique_ptr<Transport> transport, boost::asio::any_io_executor thread,
-          std::string origin, std::optional<std::uint32_t> user);
+  Session(Surroundings& around, std::unique_ptr<Transport> transport, boost::asio::any_io_executor thread, Peer peer);
 
   void start();
   void close();
+  std::shared_ptr<Caller> caller() const { return connection_; }  // from any thread, once it is admitted
 
   // The answer to the request that has come last.
   void answer(unsigned status, std::string_view body, const char* type = kJson);
@@ -66,8 +66,7 @@ class Session : public std::enable_shared_from_this<Session> {
   Surroundings& around_;
   const std::unique_ptr<Transport> transport_;
   const boost::asio::any_io_executor thread_;
-  const std::string origin_;
-  const std::optional<std::uint32_t> user_;
+  Peer peer_;
   std::shared_ptr<Connection> connection_;
   State state_ = State::Handshake;
 

@@ -1,5 +1,5 @@
 # Whoever names certificates links OpenSSL.
-set(sources identity.cpp)
+set(sources certificate_reader.cpp identity.cpp)
 if(NOT WIN32)  # where no machine of a site runs
   list(APPEND sources site_certificates.cpp site_key.cpp)
 endif()

@@ -14,6 +14,7 @@
 
 #include "base/cause.hpp"
 #include "base/ip_address.hpp"
+#include "net/tls/certificate_reader.hpp"
 
 namespace clus::net {
 namespace {
@@ -106,14 +107,8 @@ class TlsTransport final : public Transport {
                                                 failure.message() + "). Use one that its site has signed.");
   }
 
-  std::string peer_name() const override {
-    const std::unique_ptr<X509, decltype(&X509_free)> certificate(
-        SSL_get1_peer_certificate(const_cast<ssl::stream<Socket&>&>(stream_).native_handle()), X509_free);
-    if (!certificate) return {};
-    char name[256] = {};
-    const int size =
-        X509_NAME_get_text_by_NID(X509_get_subject_name(certificate.get()), NID_commonName, name, sizeof name);
-    return size > 0 ? std::string(name, static_cast<std::size_t>(size)) : std::string();
+  CertificateFacts peer_certificate() const override {
+    return facts_of_certificate(SSL_get0_peer_certificate(const_cast<ssl::stream<Socket&>&>(stream_).native_handle()));
   }
 
  private:

@@ -21,7 +21,7 @@ Front::Front(const Files& files, const Settings& settings, const net::SiteKeys& 
 }
 
 void Front::serve(const net::Request& request, net::Reply reply) {
-  if (request.caller->name() == kLocalPrograms && !request.origin.starts_with("127."))
+  if (request.caller->name() == kLocalPrograms && !request.caller->peer().origin.starts_with("127."))
     return reply.answer(403, R"({"error":"This certificate is for programs on a machine of the site only."})");
   if (const auto route = routes_.find(request.target); route != routes_.end())
     return reply.answer(200, route->second().dump());

@@ -1,0 +1,56 @@
+#include "net/tls/certificate_reader.hpp"
+
+#include <openssl/err.h>
+#include <openssl/pem.h>
+#include <openssl/x509.h>
+
+#include <memory>
+#include <new>
+
+namespace clus::net {
+namespace {
+
+std::string common_name_in(const X509_name_st* names) {
+  char name[256] = {};
+  const int size = X509_NAME_get_text_by_NID(names, NID_commonName, name, sizeof name);
+  return size > 0 ? std::string(name, static_cast<std::size_t>(size)) : std::string();
+}
+
+std::string digits_of(const ASN1_INTEGER* number) {
+  const unsigned char* const bytes = ASN1_STRING_get0_data(number);
+  std::string digits;
+  for (int i = 0; i < ASN1_STRING_length(number); ++i) {
+    for (const int half : {bytes[i] >> 4, bytes[i] & 15}) digits += "0123456789ABCDEF"[half];
+  }
+  return digits;
+}
+
+// A time that cannot be read has passed.
+Millis millis_of(const ASN1_TIME* time) {
+  const std::unique_ptr<ASN1_TIME, decltype(&ASN1_TIME_free)> epoch(ASN1_TIME_set(nullptr, 0), ASN1_TIME_free);
+  if (!epoch) throw std::bad_alloc();
+  int days = 0, seconds = 0;
+  if (ASN1_TIME_diff(&days, &seconds, epoch.get(), time) != 1) return 0;
+  return (Millis{days} * 86'400 + seconds) * 1'000;
+}
+
+}  // namespace
+
+CertificateFacts facts_of_certificate(const X509* certificate) {
+  if (certificate == nullptr) return {};
+  return {.name = common_name_in(X509_get_subject_name(certificate)),
+          .issuer = common_name_in(X509_get_issuer_name(certificate)),
+          .serial = digits_of(X509_get0_serialNumber(certificate)),
+          .expires_ms = millis_of(X509_get0_notAfter(certificate))};
+}
+
+CertificateFacts facts_in_pem(const std::string& text) {
+  const std::unique_ptr<BIO, decltype(&BIO_free_all)> input(BIO_new_mem_buf(text.c_str(), -1), BIO_free_all);
+  if (!input) throw std::bad_alloc();
+  const std::unique_ptr<X509, decltype(&X509_free)> certificate(
+      PEM_read_bio_X509(input.get(), nullptr, nullptr, nullptr), X509_free);
+  ERR_clear_error();  // else the next connection of this thread would be blamed
+  return facts_of_certificate(certificate.get());
+}
+
+}  // namespace clus::net
