@@ -21,10 +21,13 @@
 namespace clus::net {
 namespace {
 
-// The same for ever: all machines of a site have to derive the same bytes.
-constexpr const char* kBegin = "20200101000000Z";
+// A machine without a battery starts in 1970.
+constexpr const char* kBegin = "19700101000000Z";
 constexpr const char* kNever = "99991231235959Z";
-constexpr std::string_view kMachines = "machines", kPrograms = "programs";
+
+// The same for ever: they give the names and keys of the authorities, by which all certificates are verified.
+constexpr std::string_view kMachines = "machines", kPrograms = "programs", kReaders = "readers";
+constexpr std::string_view kLocal = "local programs";
 
 template <auto free>
 struct Free {
@@ -59,6 +62,12 @@ std::vector<unsigned char> derive(const SiteKey& secret, std::string_view purpos
   std::vector<unsigned char> derived(size);
   require(EVP_KDF_derive(context.get(), derived.data(), derived.size(), settings) == 1);
   return derived;
+}
+
+SiteKeys keys_of_machine(const SiteKeys& keys, const std::string& machine_id) {
+  SiteKeys own = keys;
+  for (SiteKey& key : own) std::ranges::copy(derive(key, "machine " + machine_id, key.size()), key.begin());
+  return own;
 }
 
 std::string pem(EVP_PKEY* key) {
@@ -144,9 +153,8 @@ std::optional<std::string> alternative_names(const std::vector<std::string>& hos
   return text;
 }
 
-Identity sign(const SiteKeys& keys, std::string_view purpose, const std::string& name, const std::string& hosts,
+Identity sign(const SiteKeys& keys, const Authority& issuer, const std::string& name, const std::string& hosts,
               const char* uses, std::optional<std::chrono::days> valid) {
-  const Authority issuer = authority(keys.front(), purpose);
   const Key key(require(EVP_PKEY_Q_keygen(nullptr, nullptr, "ED25519")));
   const Certificate holder = blank(key.get(), name);
   X509* const certificate = holder.get();
@@ -170,10 +178,29 @@ Status check_name(const std::string& name) {
                      "The name \"" + name + "\" in a certificate has to have 1 to 64 bytes of UTF-8.");
 }
 
+Result<Identity> sign_client(const SiteKeys& keys, const Authority& issuer, const std::string& name,
+                             std::optional<std::chrono::days> valid) {
+  if (const Status named = check_name(name); !named) return named.error();
+  return sign(keys, issuer, name, {}, "clientAuth", valid);
+}
+
 }  // namespace
+
+Holder holder_of(const CertificateFacts& certificate) {
+  const auto is_of = [&](std::string_view purpose) {
+    return certificate.issuer.ends_with(", " + std::string(purpose));
+  };
+  if (is_of(kMachines)) return Holder::Machine;
+  if (is_of(kPrograms)) return Holder::Program;
+  return is_of(kLocal) ? Holder::LocalProgram : Holder::Reader;
+}
 
 std::string machine_authorities(const SiteKeys& keys) { return authorities(keys, kMachines); }
 std::string program_authorities(const SiteKeys& keys) { return authorities(keys, kPrograms); }
+std::string reader_authorities(const SiteKeys& keys) { return authorities(keys, kReaders); }
+std::string local_authorities(const SiteKeys& keys, const std::string& machine_id) {
+  return authorities(keys_of_machine(keys, machine_id), kLocal);
+}
 
 Result<Identity> machine_identity(const SiteKeys& keys, const std::string& name,
                                   const std::vector<std::string>& hosts) {
@@ -183,12 +210,19 @@ Result<Identity> machine_identity(const SiteKeys& keys, const std::string& name,
     return cause::keep(Error::InvalidName, "The certificate of " + name +
                                                " is to be for something that is neither a host "
                                                "name nor a numeric address. Correct the hosts of this machine.");
-  return sign(keys, kMachines, name, *others, "serverAuth,clientAuth", std::nullopt);
+  return sign(keys, authority(keys.front(), kMachines), name, *others, "serverAuth,clientAuth", std::nullopt);
 }
 
 Result<Identity> program_identity(const SiteKeys& keys, const std::string& name, std::chrono::days valid) {
-  if (const Status named = check_name(name); !named) return named.error();
-  return sign(keys, kPrograms, name, {}, "clientAuth", valid);
+  return sign_client(keys, authority(keys.front(), kPrograms), name, valid);
+}
+
+Result<Identity> reader_identity(const SiteKeys& keys, const std::string& name, std::chrono::days valid) {
+  return sign_client(keys, authority(keys.front(), kReaders), name, valid);
+}
+
+Result<Identity> local_identity(const SiteKeys& keys, const std::string& name, const std::string& machine_id) {
+  return sign_client(keys, authority(keys_of_machine(keys, machine_id).front(), kLocal), name, std::nullopt);
 }
 
 }  // namespace clus::net

@@ -1,0 +1,35 @@
+#pragma once
+// What "clusnode certificate released --days 36500" of e3a016d has written with the key of test::site().
+#include "net/tls/identity.hpp"
+
+namespace clus::net::test {
+
+inline Identity released_program() {
+  constexpr char kFile[] = R"(
+-----BEGIN CERTIFICATE-----
+MIIBUzCCAQWgAwIBAgIQahP4fLcvzwIuqxH3spYC6DAFBgMrZXAwKjEoMCYGA1UE
+AwwfY2x1c2FwaSBzaXRlIDc3NzY0YWQyLCBwcm9ncmFtczAgFw0yMDAxMDEwMDAw
+MDBaGA8yMTI2MTIwMjA3MzAwNFowEzERMA8GA1UEAwwIcmVsZWFzZWQwKjAFBgMr
+ZXADIQANUtxV3ymfrJNja3YD/EMu3gaInKvj/2CdDau/fSadUaNWMFQwDAYDVR0T
+AQH/BAIwADAOBgNVHQ8BAf8EBAMCB4AwEwYDVR0lBAwwCgYIKwYBBQUHAwIwHwYD
+VR0jBBgwFoAUQ21t0dyhUFmct/HLmmjfq++Ou44wBQYDK2VwA0EAKVo3ENbGd+lD
+dF5mwVpZQ3ay46ebLRprZD1IutfT1ewoAKjUEeQf4nGRWLmzg/skR8XgwzkrcARk
+XA1vtNlHCA==
+-----END CERTIFICATE-----
+-----BEGIN PRIVATE KEY-----
+MC4CAQAwBQYDK2VwBCIEILGeaZoNLBGlw/nBKRaem3xTRmb05gW9PROkkVwL2D/I
+-----END PRIVATE KEY-----
+-----BEGIN CERTIFICATE-----
+MIIBSTCB/KADAgECAgEBMAUGAytlcDAqMSgwJgYDVQQDDB9jbHVzYXBpIHNpdGUg
+Nzc3NjRhZDIsIG1hY2hpbmVzMCAXDTIwMDEwMTAwMDAwMFoYDzk5OTkxMjMxMjM1
+OTU5WjAqMSgwJgYDVQQDDB9jbHVzYXBpIHNpdGUgNzc3NjRhZDIsIG1hY2hpbmVz
+MCowBQYDK2VwAyEAQIjoHzm13icKKZxpDzpgXMNS9fyHQiuxqO/2+LMMC+ijRTBD
+MBIGA1UdEwEB/wQIMAYBAf8CAQAwDgYDVR0PAQH/BAQDAgEGMB0GA1UdDgQWBBRW
+h95WQ589LABf9yG5Ky1nrPwPNDAFBgMrZXADQQCphJnLpEIglUqOcReZRYH0TZ6k
+LtuuSmBtotPbUZZIqDmjNFLcJx7WZKT8/JqpQYpc25njT4wW+IRdN0Cs44gE
+-----END CERTIFICATE-----
+)";
+  return {kFile, kFile, kFile};
+}
+
+}  // namespace clus::net::test
