@@ -1,9 +1,13 @@
 """What programs meet on a site that was made as docs/machines.md says, and elsewhere."""
+import itertools
 import json
 import re
 import shutil
+import time
 
-from machines import BIN, SIMULATED, UNAVAILABLE, MachinesTest, main, soon
+from machines import BIN, LONG_S, SIMULATED, UNAVAILABLE, MachinesTest, main, soon
+
+NUMBERS = itertools.count()
 
 
 class Programs(MachinesTest):
@@ -18,10 +22,22 @@ class Programs(MachinesTest):
     def setUp(self):
         self.await_health()
 
-    def open_elsewhere(self, machines, certificate):
+    def open_elsewhere(self, machines, certificate, on="n4"):
+        return self.program(on, variables=self.configure(on, machines, certificate)).call("open", "C1")
+
+    def certify(self, name, options=""):
+        """Returns the file of a new certificate on n4."""
+        path = f"/tmp/{name}-{next(NUMBERS)}.pem"
+        self.on("n1", f"clusnode certificate {name} --output {path} {options}")
+        shutil.copy(self.file("n1", path), self.file("n4", path))
+        return path
+
+    def configure(self, machine, machines, certificate):
+        """Returns the variable by which a program there uses the certificate."""
+        path = f"/tmp/c{next(NUMBERS)}.json"
         configuration = {"engine": "clusnode", "clusnode": {"machines": machines, "certificate": certificate}}
-        self.file("n4", "/tmp/c.json").write_text(json.dumps(configuration))
-        return self.program("n4", variables="CLUSAPI_CONFIG=/tmp/c.json").call("open", "C1")
+        self.file(machine, path).write_text(json.dumps(configuration))
+        return "CLUSAPI_CONFIG=" + path
 
     def test_machines_share_no_files(self):
         for folder in ("/etc", "/run", "/var", "/tmp"):
@@ -65,6 +81,76 @@ class Programs(MachinesTest):
                                     ("no certificate", 1610, "/tmp/x.pem")):
             self.file("n4", "/tmp/x.pem").write_text(text)
             self.expect(self.open_elsewhere(["n1", "n2"], "/tmp/x.pem"), status, cause)
+
+    def test_use_the_local_certificate_on_its_machine_only_and_outlive_it(self):
+        for machine in ("n2", "n3"):
+            self.file(machine, "/tmp/kept.pem").write_text(self.on("n2", "cat /run/clusapi/local.pem"))
+        self.expect(self.open_elsewhere(["127.0.0.1"], "/tmp/kept.pem", on="n2"), 0)
+        self.expect(self.open_elsewhere(["127.0.0.1"], "/tmp/kept.pem", on="n3"), 5, "refuses the certificate")
+        as_under_wine = self.program("n2", "C1", self.configure("n2", ["127.0.0.1"], "/run/clusapi/local.pem"))
+        self.on("n2", "clusnode stop")
+        self.on("n2", "clusnode start")
+        self.await_health()
+        self.expect(as_under_wine.call("create", "Restarted"), 0)
+        self.expect(self.open_elsewhere(["127.0.0.1"], "/tmp/kept.pem", on="n2"), 5, "until the daemon there replaces")
+
+    def test_with_a_read_only_certificate_read_and_watch_and_change_nothing(self):
+        reader = self.configure("n4", ["n2"], self.certify("monitor", "--read-only"))
+        self.expect_one_state("n1", "registry_example", "n4", f"env {reader} watch_cluster")
+        program = self.program("n4", "C1", reader)
+        self.expect(program.call("create", "ByReader"), 5, "for reading only")
+        self.expect(program.call("form", "C2,N9"), 5, "for reading only")
+        self.expect(program.call("open", "C1"), 0)
+        self.expect(program.call("count", "ByReader"), 2)
+
+    def test_that_only_read_leave_what_is_due_to_others(self):
+        reader = "env " + self.configure("n4", ["n2"], self.certify("monitor", "--read-only"))
+        self.on("n1", f"env {SIMULATED} clusctl cluster create Due --node D1,D2 --ip 10.0.0.20/24")
+        self.addCleanup(self.on, "n1", "clusctl cluster destroy Due --force")
+        self.on("n1", "clusctl --cluster Due resource fail 'Cluster Name'")
+        time.sleep(1)  # the restart is due by now, and nobody who could apply it has looked
+        self.assertIn("Cluster Name", self.on("n4", f"{reader} clusctl --cluster Due show"))
+        watch = self.begin("n4", f"{reader} watch_cluster --count 1 --timeout {1000 * LONG_S} Due")
+        self.assertIn("Watching", watch.stderr.readline())
+        self.on("n1", "registry_example Due")
+        self.finish(watch)
+
+    def test_lose_a_revoked_certificate_on_all_machines(self):
+        lost, spare = self.certify("lost"), self.certify("lost")
+        programs = [self.program("n4", "C1", self.configure("n4", [machine], lost)) for machine in ("n2", "n3")]
+        watch = self.begin("n4", f"env {self.configure('n4', ['n3'], lost)} watch_cluster C1")
+        self.assertIn("Watching", watch.stderr.readline())
+        self.assertIn("of lost is revoked", self.on("n1", "clusnode revoke --file " + lost))
+        self.assertIn("(5)", self.finish(watch, 1))
+        for program in programs:
+            soon(lambda: program.call("count", "Groups").status != 0)
+            self.expect(program.call("create", "ByRevoked"), 5, "is revoked")
+        self.expect(self.open_elsewhere(["n2"], spare), 0)
+
+        self.on("n2", "clusnode revoke LOST")
+        soon(lambda: self.open_elsewhere(["n1"], spare).status == 5)
+        self.expect(self.open_elsewhere(["n1"], self.certify("lost")), 0)
+        listed = [each for each in json.loads(self.on("n3", "clusnode certificates --json"))
+                  if each["name"] == "lost" and each["serial"]]
+        self.assertEqual([each["revoked_ms"] != 0 for each in listed], [True, True, False])
+        self.on("n3", "clusnode revoke --serial " + listed[2]["serial"].lower())
+        self.assertRegex(self.on("n1", "clusnode certificates"), listed[2]["serial"] + " +change .* revoked .* lost")
+
+    def test_cannot_be_revoked_by_what_names_no_certificate_of_theirs(self):
+        for arguments, status, cause in (("", 64, "name"), ("agent --serial 1", 64, "1 option"),
+                                         ("--serial 12", 1, "32 hexadecimal"), ("--file /tmp", 1, "no file"),
+                                         ("--file /etc/hosts", 1, "is not a file that"),
+                                         ("--file /run/clusapi/local.pem", 1, "local certificates"),
+                                         ("--file /var/lib/clusapi/member.pem", 1, "of a machine")):
+            self.assertIn(cause, self.on("n1", "clusnode revoke " + arguments, status))
+
+    def test_are_named_in_the_log_of_changes(self):
+        self.expect(self.program("n1", "C1").call("create", "Here"), 0)
+        self.expect(self.program("n4", "C1").call("create", "There"), 0)
+        log = self.file("n1", "/var/log/clusapi/changes.log")
+        soon(lambda: "THERE" in log.read_text())
+        self.assertRegex(log.read_text(), r'user 0 process \d+ "site_program": put .*HERE"')
+        self.assertRegex(log.read_text(), r'certificate "agent" \w{32} at 10\.33\.43\.4:\d+: put .*THERE"')
 
     def test_elsewhere_take_the_first_daemon_that_answers(self):
         self.expect(self.open_elsewhere(["n9", "n1:9", "10.33.43.2"], "/etc/clusapi/agent.pem"), 0)

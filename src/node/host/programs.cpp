@@ -37,7 +37,7 @@ void open_to_programs(const Files& files, const Settings& settings, const net::S
   if (!settings.group.empty() && ::chown(files.run().c_str(), ::geteuid(), group_id(settings.group)) != 0)
     throw Refusal(files.run().string() + " cannot be given to the group " + settings.group + ".");
   write_file(files.name(), settings.self.name + '\n', 0644);
-  write_file(files.local_certificate(), program_certificate(keys, kLocalPrograms, std::chrono::days(3'650)), 0644);
+  write_file(files.local_certificate(), local_certificate_file(keys, settings.self), 0644);
 }
 
 void direct_programs_to_site(const Files& files, const Settings& settings) {
@@ -64,9 +64,12 @@ void direct_programs_away(const Files& files) {
     write_file(files.configuration(), configuration.dump(2) + '\n', 0644);
 }
 
-std::string program_certificate(const net::SiteKeys& keys, const std::string& name, std::chrono::days valid) {
-  const net::Identity identity = must(net::program_identity(keys, name, valid));
+std::string certificate_file(const net::Identity& identity) {
   return identity.certificate + identity.key + identity.authorities;
+}
+
+std::string local_certificate_file(const net::SiteKeys& keys, const Machine& self) {
+  return certificate_file(must(net::local_identity(keys, kLocalPrograms, self.id)));
 }
 
 }  // namespace clus::node

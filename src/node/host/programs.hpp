@@ -1,13 +1,12 @@
 #pragma once
 // What lets programs use the site. Failures are thrown.
-#include <chrono>
 #include <string>
 
 #include "node/host/settings.hpp"
 
 namespace clus::node {
 
-// The name in the certificate that programs of this machine may read. It counts on loopback only.
+// The name in the certificate that programs of this machine may read.
 inline constexpr char kLocalPrograms[] = "(programs of this machine)";
 
 // Refuses now what the next two functions would refuse.
@@ -20,7 +19,10 @@ void open_to_programs(const Files& files, const Settings& settings, const net::S
 void direct_programs_to_site(const Files& files, const Settings& settings);
 void direct_programs_away(const Files& files);
 
-// Returns the one file that a program elsewhere needs.
-std::string program_certificate(const net::SiteKeys& keys, const std::string& name, std::chrono::days valid);
+// Returns the one file that a program needs to reach a daemon over TCP.
+std::string certificate_file(const net::Identity& identity);
+
+// Returns a new one for Files::local_certificate().
+std::string local_certificate_file(const net::SiteKeys& keys, const Machine& self);
 
 }  // namespace clus::node

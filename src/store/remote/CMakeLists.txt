@@ -3,6 +3,6 @@ add_library(clus_store_remote STATIC daemons.cpp remote_owners.cpp remote_store.
 target_link_libraries(clus_store_remote PUBLIC clus_store clus_net_loader)
 
 if(CMAKE_SYSTEM_NAME STREQUAL Linux)
-  add_library(clus_store_service STATIC EXCLUDE_FROM_ALL service.cpp)
+  add_library(clus_store_service STATIC EXCLUDE_FROM_ALL read_limit.cpp service.cpp)
   target_link_libraries(clus_store_service PUBLIC clus_store_replica clus_net_server)
 endif()

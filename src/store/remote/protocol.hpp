@@ -34,6 +34,7 @@ struct CatchUpRequest {
   using Answer = Revision;
 };
 
+// Is refused with AccessDenied: the daemons alone decide how much history a site keeps.
 struct CompactRequest {
   static constexpr char kTarget[] = "/v1/compact";
   using Answer = Nothing;

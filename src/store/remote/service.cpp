@@ -5,6 +5,7 @@
 
 #include "base/cause.hpp"
 #include "store/copy/copy_store.hpp"
+#include "store/remote/read_limit.hpp"
 #include "store/remote/wire.hpp"
 #include "store/rules.hpp"
 
@@ -35,21 +36,24 @@ net::Limits Service::limits() {
 }
 
 template <class Request>
-bool Service::serve_as(const net::Request& request, net::Reply& reply) {
+bool Service::serve_as(const net::Request& request, net::Reply& reply, Permit& permit) {
   if (request.target != Request::kTarget) return false;
   const auto asked = from_wire<Request>(request.body, kMaxOps);
-  send<typename Request::Answer>(reply, asked ? answer(*asked, request.caller) : asked.error());
+  send<typename Request::Answer>(reply, asked ? answer(*asked, {request.caller, permit}) : asked.error());
   return true;
 }
 
-void Service::serve(const net::Request& request, net::Reply reply) {
+void Service::refuse(net::Reply& reply, Error error) { send<Nothing>(reply, error); }
+
+void Service::serve(const net::Request& request, net::Reply reply, Permit& permit) {
   cause::forget();
   if (request.target == WaitRequest::kTarget) return park(request, std::move(reply));
-  const bool is_known = serve_as<TxnRequest>(request, reply) || serve_as<RangeRequest>(request, reply) ||
-                        serve_as<CatchUpRequest>(request, reply) || serve_as<CompactRequest>(request, reply) ||
-                        serve_as<ChangesRequest>(request, reply) || serve_as<HoldRequest>(request, reply) ||
-                        serve_as<ReleaseRequest>(request, reply) || serve_as<HeldRequest>(request, reply) ||
-                        serve_as<TimeRequest>(request, reply);
+  const bool is_known =
+      serve_as<TxnRequest>(request, reply, permit) || serve_as<RangeRequest>(request, reply, permit) ||
+      serve_as<CatchUpRequest>(request, reply, permit) || serve_as<CompactRequest>(request, reply, permit) ||
+      serve_as<ChangesRequest>(request, reply, permit) || serve_as<HoldRequest>(request, reply, permit) ||
+      serve_as<ReleaseRequest>(request, reply, permit) || serve_as<HeldRequest>(request, reply, permit) ||
+      serve_as<TimeRequest>(request, reply, permit);
   if (!is_known) reply.answer(404, R"({"error":"This version of clusnode does not know the request."})");
 }
 
@@ -69,9 +73,16 @@ Result<Revision> Service::current_revision() {
   return found->revision;
 }
 
-Result<TxnResult> Service::answer(const TxnRequest& request, const Client&) {
+Result<TxnResult> Service::answer(const TxnRequest& request, const Client& client) {
+  const Txn& txn = request.txn;
+  const bool changes = writes(txn);
   if (const Status reached = reach(request.seen); !reached) return reached.error();
-  return intake_ ? intake_(request.txn) : copy_->txn(request.txn);
+  if (!changes && txn.guards.empty()) return read_within_limit(*copy_, txn);
+  if (const Status allowed = changes ? client.permit.check_change(txn) : Status{}; !allowed) return allowed.error();
+  if (const Status modest = check_overlap(txn); !modest) return modest.error();
+  auto result = intake_ ? intake_(txn) : copy_->txn(txn);
+  if (changes) client.permit.note_change(txn, result);
+  return result;
 }
 
 Result<RangeResult> Service::answer(const RangeRequest& request, const Client&) {
@@ -81,9 +92,8 @@ Result<RangeResult> Service::answer(const RangeRequest& request, const Client&) 
 
 Result<Revision> Service::answer(const CatchUpRequest&, const Client&) { return copy_->catch_up(); }
 
-Result<Nothing> Service::answer(const CompactRequest& request, const Client&) {
-  if (const Status done = copy_->compact(request.revision); !done) return done.error();
-  return Nothing{};
+Result<Nothing> Service::answer(const CompactRequest&, const Client&) {
+  return cause::keep(Error::AccessDenied, "No program may compact a site. Its daemons drop old history by themselves.");
 }
 
 Result<ChangesRequest::Answer> Service::answer(const ChangesRequest& request, const Client&) {
@@ -132,16 +142,17 @@ void Service::wake_parked(const std::stop_token& stop) {
 // ---- owners ----------------------------------------------------------------------------------------------------------
 // Each looks at the copy first, so that nobody waits for a majority that is known to be lost. No hold ends under the mutex.
 
-Result<Nothing> Service::answer(const HoldRequest& request, const Client& caller) {
+Result<Nothing> Service::answer(const HoldRequest& request, const Client& client) {
   if (const auto current = current_revision(); !current) return current.error();
+  if (const Status allowed = client.permit.check_hold(request.id); !allowed) return allowed.error();
   auto hold = owners_.hold(request.id);
   if (!hold) return hold.error();
   std::unique_lock lock(mutex_);
-  const auto [entry, is_first] = holds_.try_emplace(caller);
+  const auto [entry, is_first] = holds_.try_emplace(client.caller);
   entry->second.swap(*hold);
   lock.unlock();
   if (is_first) {
-    caller->when_gone([this, entry = entry] {
+    client.caller->when_gone([this, entry = entry] {
       std::unique_lock again(mutex_);
       const auto ended = holds_.extract(entry);
       again.unlock();
@@ -150,11 +161,11 @@ Result<Nothing> Service::answer(const HoldRequest& request, const Client& caller
   return Nothing{};
 }
 
-Result<Nothing> Service::answer(const ReleaseRequest&, const Client& caller) {
+Result<Nothing> Service::answer(const ReleaseRequest&, const Client& client) {
   if (const auto current = current_revision(); !current) return current.error();
   std::unique_ptr<Owners::Hold> ended;
   const std::lock_guard lock(mutex_);
-  if (const auto entry = holds_.find(caller); entry != holds_.end()) ended = std::move(entry->second);
+  if (const auto entry = holds_.find(client.caller); entry != holds_.end()) ended = std::move(entry->second);
   return Nothing{};
 }
 

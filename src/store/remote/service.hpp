@@ -16,6 +16,16 @@
 
 namespace clus::store::remote {
 
+// Decides what the sender of a request may change, and hears what came of it. A refusal has a cause.
+class Permit {
+ public:
+  virtual ~Permit() = default;
+
+  virtual Status check_change(const Txn& txn) = 0;
+  virtual Status check_hold(const std::string& id) = 0;
+  virtual void note_change(const Txn& txn, const Result<TxnResult>& result) = 0;
+};
+
 // Outlives the server that calls it.
 class Service {
  public:
@@ -25,23 +35,27 @@ class Service {
   Service(Replica& replica, const std::string& folder, Owners& owners, const Clock& clock, Intake intake = {});
 
   static net::Limits limits();  // of that server
-  void serve(const net::Request& request, net::Reply reply);
+  void serve(const net::Request& request, net::Reply reply, Permit& permit);
+  static void refuse(net::Reply& reply, Error error);  // any request of the protocol, with the cause that was kept
 
   Store& copy() noexcept { return *copy_; }
 
  private:
-  using Client = std::shared_ptr<net::Caller>;
+  struct Client {
+    const std::shared_ptr<net::Caller>& caller;
+    Permit& permit;
+  };
 
   template <class Request>
-  bool serve_as(const net::Request& request, net::Reply& reply);
+  bool serve_as(const net::Request& request, net::Reply& reply, Permit& permit);
 
-  Result<TxnResult> answer(const TxnRequest& request, const Client&);
+  Result<TxnResult> answer(const TxnRequest& request, const Client& client);
   Result<RangeResult> answer(const RangeRequest& request, const Client&);
   Result<Revision> answer(const CatchUpRequest&, const Client&);
-  Result<Nothing> answer(const CompactRequest& request, const Client&);
+  static Result<Nothing> answer(const CompactRequest&, const Client&);
   Result<ChangesRequest::Answer> answer(const ChangesRequest& request, const Client&);
-  Result<Nothing> answer(const HoldRequest& request, const Client& caller);
-  Result<Nothing> answer(const ReleaseRequest&, const Client& caller);
+  Result<Nothing> answer(const HoldRequest& request, const Client& client);
+  Result<Nothing> answer(const ReleaseRequest&, const Client& client);
   Result<bool> answer(const HeldRequest& request, const Client&);
   Result<TimeRequest::Answer> answer(const TimeRequest&, const Client&);
 
@@ -56,7 +70,7 @@ class Service {
   const std::unique_ptr<Store> copy_;
   const Intake intake_;
   std::mutex mutex_;  // of what follows
-  std::map<Client, std::unique_ptr<Owners::Hold>> holds_;
+  std::map<std::shared_ptr<net::Caller>, std::unique_ptr<Owners::Hold>> holds_;
   std::list<net::Reply> parked_;  // they wait without a thread of their own
   Revision parked_at_ = 0;        // of the copy, when the first of them came
   std::condition_variable_any has_parked_;

@@ -7,6 +7,7 @@
 #include "../../net/site.hpp"
 #include "store/remote/remote_store.hpp"
 #include "store/remote/service.hpp"
+#include "store/remote/wire.hpp"
 
 namespace clus::store::test {
 
@@ -20,7 +21,7 @@ class Served {
       : service_(replica, copy, owners, clock_),
         server_(
             [this, filter](const net::Request& request, net::Reply reply) {
-              if (!filter || filter(request, reply)) service_.serve(request, std::move(reply));
+              if (!filter || filter(request, reply)) serve(request, std::move(reply));
             },
             limits),
         address_{"127.0.0.1", *server_.listen({"127.0.0.1", 0, net::test::tls(net::test::machine())})} {
@@ -33,6 +34,20 @@ class Served {
   void stop() { server_.stop(); }
 
  private:
+  struct Everything final : remote::Permit {
+    Status check_change(const Txn&) override { return {}; }
+    Status check_hold(const std::string&) override { return {}; }
+    void note_change(const Txn&, const Result<TxnResult>&) override {}
+  };
+
+  // Unlike a daemon it compacts when it is asked to: the suite of every store needs a past that is gone.
+  void serve(const net::Request& request, net::Reply reply) {
+    Everything permit;
+    if (request.target != remote::CompactRequest::kTarget) return service_.serve(request, std::move(reply), permit);
+    const Status done = service_.copy().compact(remote::from_wire<remote::CompactRequest>(request.body)->revision);
+    reply.answer(200, remote::to_wire(done.error()));
+  }
+
   const clus::test::Folder folder_;
   const SystemClock clock_{};
   remote::Service service_;
