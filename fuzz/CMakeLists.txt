@@ -29,3 +29,15 @@ target_sources(fuzz_registry_paths PRIVATE reference.cpp)
 fuzz_target(security_descriptor 20000 fuzz_api)
 
 add_custom_target(fuzz DEPENDS fuzz_batch_row fuzz_dependency fuzz_property_list fuzz_registry_paths fuzz_security_descriptor)
+
+# What a daemon makes of requests. Its check of rights is compiled once more, so that the rest of it need not be built.
+if(TARGET clus_store_service)
+  set(shown ${PROJECT_BINARY_DIR}/layers/fuzz_node)
+  file(MAKE_DIRECTORY ${shown})
+  file(CREATE_LINK ${PROJECT_SOURCE_DIR}/src/node ${shown}/node SYMBOLIC)
+  fuzz_target(daemon_requests 20000 clus_store_service)
+  target_sources(fuzz_daemon_requests PRIVATE ${PROJECT_SOURCE_DIR}/src/node/access/rights.cpp)
+  target_include_directories(fuzz_daemon_requests PRIVATE ${shown})
+  fuzz_target(http_session 3000 clus_net_server deps::asio)
+  add_dependencies(fuzz fuzz_daemon_requests fuzz_http_session)
+endif()
