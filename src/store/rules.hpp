@@ -60,6 +60,7 @@ class Selection {
   // One more key is in the range. True when its entry belongs into the answer: then add() must follow.
   bool take() noexcept;
   bool complete() const noexcept { return query_.uncounted && result_.more; }   // further keys would change nothing
+  bool has_more() const noexcept { return result_.more; }                       // than the limit
   bool with_value() const noexcept { return !query_.keys_only; }
   void add(Kv kv) { result_.kvs.push_back(std::move(kv)); }
 

@@ -7,6 +7,8 @@
 //     flood            writes on, with a line for each, until it is killed
 //     has WHO          the value and the number of groups of the one who writes as WHO
 //     told WHO COUNT   waits until it has been told of so many writes of WHO: of each value and each group, in their order
+//     large NAME       sets the value NAME of the root key to 1 MiB
+//     size NAME        of that value
 //     role             makes the group Web with the resource App
 //     online | offline | move | fail   calls that function for them, and answers with its code
 //     state            of App, as a number
@@ -16,6 +18,7 @@
 #include <iostream>
 #include <map>
 #include <sstream>
+#include <vector>
 
 #include "../lifecycle/linked_api.hpp"
 
@@ -53,6 +56,8 @@ class Neighbour {
     }
     if (verb == "role") return make_role();
     if (verb == "write") return words >> count, write(count);
+    if (verb == "large") return words >> who, set_large(who);
+    if (verb == "size") return words >> who, size_of(who);
     if (verb == "flood") return flood();
     if (verb == "has") return words >> who, has(who);
     if (verb == "told") return words >> who >> count, told(who, count);
@@ -98,6 +103,18 @@ class Neighbour {
     CloseClusterResource(app);
     CloseClusterGroup(group);
     return answer;
+  }
+
+  std::string set_large(const std::string& value) const {
+    const std::vector<BYTE> data(1 << 20, 'v');
+    const DWORD error =
+        ClusterRegSetValue(root_, wide(value).c_str(), REG_BINARY, data.data(), static_cast<DWORD>(data.size()));
+    return error == ERROR_SUCCESS ? kOk : failed("ClusterRegSetValue", error);
+  }
+  std::string size_of(const std::string& value) const {
+    DWORD size = 0;
+    const LONG error = ClusterRegQueryValue(root_, wide(value).c_str(), nullptr, nullptr, &size);
+    return error == ERROR_SUCCESS ? std::to_string(size) : failed("ClusterRegQueryValue", static_cast<DWORD>(error));
   }
 
   std::string write_one() {

@@ -191,8 +191,14 @@ void Database::tidy_log(std::size_t written) noexcept {
   if (frames_ - tidied_ < kFrames || (has_large_ && frames_ < kFramesOfLarge)) return;
   has_large_ = false;
   tidied_ = frames_;
+  checkpoint(SQLITE_CHECKPOINT_RESTART);
+}
+
+void Database::empty_log() noexcept { checkpoint(SQLITE_CHECKPOINT_TRUNCATE); }
+
+void Database::checkpoint(int mode) noexcept {
   const auto limit = std::exchange(busy_limit_, std::min(busy_limit_, std::chrono::milliseconds(100)));
-  sqlite3_wal_checkpoint_v2(handle_, nullptr, SQLITE_CHECKPOINT_RESTART, nullptr, nullptr);
+  sqlite3_wal_checkpoint_v2(handle_, nullptr, mode, nullptr, nullptr);
   busy_limit_ = limit;
 }
 

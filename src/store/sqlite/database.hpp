@@ -40,11 +40,13 @@ class Database {
   // next writer begins it anew. Keeps other writers away meanwhile. Nothing is lost when it fails: it is tried again later.
   // `written`: bytes of the last transaction. Large ones get a longer log, or nearly each would wait for this, too.
   void tidy_log(std::size_t written) noexcept;
+  void empty_log() noexcept;   // the same at once, and gives the log's room on the disk back
 
   [[noreturn]] void fail_with(int code, const char* doing) const;
 
  private:
   friend class Transaction;
+  void checkpoint(int mode) noexcept;
   static int wait_for_lock(void* database, int tries) noexcept;
   static int note_frames(void* database, sqlite3*, const char*, int frames) noexcept;
 

@@ -1,6 +1,7 @@
 #include <dirent.h>
 #include <fcntl.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -113,6 +114,12 @@ std::int64_t file_size(const std::string& path) {
   if (::stat(path.c_str(), &status) == 0) return status.st_size;
   if (errno == ENOENT) return -1;
   fail_errno(Error::AccessDenied, "cannot examine " + path);
+}
+
+std::optional<std::int64_t> free_space(const std::string& path) {
+  struct statvfs disk;
+  if (::statvfs(path.c_str(), &disk) != 0 || disk.f_blocks == 0) return std::nullopt;
+  return static_cast<std::int64_t>(disk.f_bavail) * static_cast<std::int64_t>(disk.f_frsize);
 }
 
 void remove_file(const std::string& path) noexcept { ::unlink(path.c_str()); }

@@ -119,6 +119,13 @@ std::int64_t file_size(const std::string& path) {
   fail_windows(Error::AccessDenied, "cannot examine " + path);
 }
 
+std::optional<std::int64_t> free_space(const std::string& path) {
+  ULARGE_INTEGER bytes;
+  const std::wstring folder = to_wide(path.substr(0, path.rfind('\\') + 1));
+  if (!GetDiskFreeSpaceExW(folder.c_str(), &bytes, nullptr, nullptr)) return std::nullopt;
+  return static_cast<std::int64_t>(bytes.QuadPart);
+}
+
 void remove_file(const std::string& path) noexcept {
   try {
     const std::wstring name = to_wide(path);

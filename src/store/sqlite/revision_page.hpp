@@ -8,6 +8,7 @@
 // Watchers on Linux sleep on a futex in the page, and those on Windows wait for an event. Neither can wake the other, where
 // Wine lets both share a state, and older copies of the library set no events. So watchers on Windows also look every few
 // milliseconds, and once one of them has used the page, watchers on Linux do the same.
+#include <algorithm>
 #include <atomic>
 #include <cstdint>
 
@@ -45,6 +46,11 @@ class RevisionPage {
   void follow() noexcept;
   void follow_now_and_then() noexcept;      // costs no system call most of the time
   void after_fork_in_child() noexcept;
+
+  // The last revision at which somebody knew that the table needed no index. Older copies of the library leave it behind.
+  // It is a hint: it may lie in the future after a failed commit, or with a database from a backup.
+  Revision examined() const noexcept { return std::max<Revision>(page_->examined.load(), 1); }
+  void set_examined(Revision revision) noexcept { page_->examined.store(revision); }
 
   Queue writers() noexcept { return Queue(*page_, page_->writers, id_); }
 

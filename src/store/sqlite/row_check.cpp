@@ -8,7 +8,7 @@
 namespace clus::store {
 namespace {
 
-constexpr std::int64_t kMostRows = 4'000;  // so that opening a large state takes no longer
+constexpr std::int64_t kMostRows = 4'000, kMostBytes = 4 << 20;  // so that opening a large state takes no longer
 constexpr std::size_t kLongestBatch = 1 << 20;
 
 struct Row {
@@ -27,7 +27,11 @@ struct Row {
 }  // namespace
 
 void Reader::compare_with_log() {
-  if (database_.number("SELECT count(*) FROM (SELECT 1 FROM kv LIMIT 4001)") > kMostRows) return;
+  {
+    Statement size(database_, "SELECT count(*), sum(bytes) FROM (SELECT length(value) AS bytes FROM kv LIMIT ?1)");
+    Query query(size, kMostRows + 1);
+    if (query.step() && (query.integer(0) > kMostRows || query.integer(1) > kMostBytes)) return;
+  }
   {
     Statement structure(database_, "PRAGMA quick_check(kv)");
     Query query(structure);
@@ -36,7 +40,7 @@ void Reader::compare_with_log() {
   }
   const Revision oldest = this->oldest();
   std::map<Revision, std::vector<Row>> written;
-  Statement rows(database_, "SELECT key, create_rev, mod_rev, version FROM kv");
+  Statement rows(database_, "SELECT key, create_rev, mod_rev, version FROM kv ORDER BY key");  // as reads find them
   for (Query row(rows); row.step();)
     if (row.integer(2) >= oldest)
       written[row.integer(2)].push_back({Bytes(row.blob(0)), row.integer(1), row.integer(3)});

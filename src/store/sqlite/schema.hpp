@@ -2,7 +2,7 @@
 // What is in cluster.db, and how it comes into being: it is made complete under another name and then renamed, so
 // there is no half-made database, and one that is empty or not ours is damaged or somebody else's and is not touched.
 //
-//   kv    the newest state
+//   kv    the newest state, in one of two layouts: see layout.hpp
 //   log   all revisions that are still known, without a gap: the greatest is the store's revision, the least the one
 //         up to which it is compacted. Revision 1, the empty store, changed nothing. `written` counts the bytes of
 //         keys and values of all revisions so far, also of those that are forgotten: the size of the log is a difference.

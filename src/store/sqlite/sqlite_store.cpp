@@ -5,6 +5,8 @@
 #include <new>
 #include <utility>
 
+#include "base/following_clock.hpp"
+#include "base/log.hpp"
 #include "base/visit.hpp"
 #include "store/sqlite/folder_lock.hpp"
 #include "store/sqlite/owner_locks.hpp"
@@ -27,6 +29,11 @@ std::optional<HostLock> lock_host(const StateFolder& folder) {
 
 bool all_hold(Reader& reader, const std::vector<Guard>& guards) {
   return std::all_of(guards.begin(), guards.end(), [&reader](const Guard& guard) { return reader.holds(guard); });
+}
+
+bool puts_large_value(const Op& op) {
+  const auto* const put = std::get_if<Put>(&op);
+  return put != nullptr && put->value.size() >= kLargeValue;
 }
 
 class SqliteStore final : public Store {
@@ -149,6 +156,12 @@ class SqliteCore::Writing {
 };
 
 TxnResult SqliteCore::write(const Txn& txn) {
+  TxnResult result = perform(txn);
+  if (needs_index_) make_indexed();
+  return result;
+}
+
+TxnResult SqliteCore::perform(const Txn& txn) {
   Writing writing(*this, txn.durable);
   Writer& writer = writing.writer();
   const LogMark last = writer.last();
@@ -181,8 +194,63 @@ TxnResult SqliteCore::write(const Txn& txn) {
   }
   const LogMark now = writer.append(last, batch_);
   trim(writer, last, now);
+  examine(writer, before, branch);
   commit(writing.transaction(), result.revision, branch);
   return result;
+}
+
+// Before the commit, because the next writer may begin right after it.
+void SqliteCore::examine(Writer& writer, Revision before, const std::vector<Op>& changes) {
+  if (needs_index_) return;
+  const Revision examined = page_.examined();
+  if (examined != before || std::any_of(changes.begin(), changes.end(), puts_large_value))
+    needs_index_ = writer.needs_index(examined);
+  if (!needs_index_) page_.set_examined(before + 1);
+}
+
+void SqliteCore::examine() noexcept {
+  const Status done = contain([&]() -> Status {
+    const std::lock_guard lock(read_mutex_);
+    Reader& reader = this->reader();
+    const Transaction snapshot = reader.snapshot();
+    const Revision newest = reader.newest(), examined = page_.examined();
+    if (examined >= newest) return {};   // the next writer finds out if that is wrong
+    needs_index_ = reader.needs_index(examined);
+    if (!needs_index_ && page_.examined() == examined) page_.set_examined(newest);
+    return {};
+  });
+  if (!done) cause::forget();   // who reads these rows is told
+  if (needs_index_) make_indexed();
+}
+
+// In a transaction of its own, so that no call fails because of it.
+void SqliteCore::make_indexed() noexcept {
+  constexpr Millis kAgain_ms = 60'000;
+  const Millis now_ms = steady_ms();
+  if (now_ms < next_try_ms_) return;
+  next_try_ms_ = now_ms + kAgain_ms;
+  const Result<bool> made = contain([&]() -> Result<bool> {
+    Writing writing(*this, true);
+    if (!writing.writer().make_indexed()) return false;
+    writing.transaction().commit();
+    return true;
+  });
+  if (made && *made) {
+    needs_index_ = false;
+    next_try_ms_ = 0;
+    return;
+  }
+  (void)contain([&]() -> Status {
+    const auto lock = lock_writer();
+    if (!made && writer_) {
+      writer_->empty_log();
+      writer_.reset();   // without memory even the rollback may have failed
+    }
+    log::warning("store: large values slow down " + path_ + " until it has an index" +
+                 (made ? ". That needs free space of three times the size of the state" : ", which is tried again"));
+    return {};
+  });
+  if (!made) cause::forget();
 }
 
 // Of the state that a writer has locked and found at this revision.
@@ -370,11 +438,13 @@ Result<Opened> open_sqlite(const std::string& folder_utf8, const SqliteOptions& 
     SqliteOptions settled = options;
     if (settled.vfs == nullptr) settled.vfs = platform_vfs();
     StateFolder folder(folder_utf8);
-    const auto lock = lock_to_open(folder, settled.busy_limit_ms);
+    auto lock = lock_to_open(folder, settled.busy_limit_ms);
     const bool was_closed = file_size(folder.database() + "-wal") <= 0;
     auto core = open_core(folder, settled);
     if (was_closed) core->check();
     OwnerLocks::sweep(folder);
+    lock.reset();
+    core->examine();
     return Opened{std::make_unique<SqliteStore>(std::move(core)),
                   std::make_unique<OwnerLocks>(folder, settled.busy_limit_ms)};
   });

@@ -45,6 +45,9 @@ class SqliteCore final : private ForkMember {
   // Of a state that nobody has had open: DatabaseCorrupt when somebody, or a disk, has changed it meanwhile.
   void check();
 
+  // Gives the table its index if older libraries have stored large values. Where that fails, the table stays as it is.
+  void examine() noexcept;
+
   // One look for a watch: a batch, none so far (an empty one), or InvalidData. Moves `position`.
   Result<Batch> look(Span span, Revision& position);
 
@@ -64,6 +67,9 @@ class SqliteCore final : private ForkMember {
 
   class Writing;
 
+  TxnResult perform(const Txn& txn);
+  void examine(Writer& writer, Revision before, const std::vector<Op>& changes);
+  void make_indexed() noexcept;
   void commit(Transaction& transaction, Revision revision, const std::vector<Op>& changes);
   void trim(Writer& writer, const LogMark& before, const LogMark& now);
 
@@ -80,6 +86,8 @@ class SqliteCore final : private ForkMember {
   Mutex write_mutex_;
   std::optional<Writer> writer_;   // both under write_mutex_
   BatchWriter batch_;
+  std::atomic<bool> needs_index_{false};
+  std::atomic<Millis> next_try_ms_{0};   // to make it, by the steady clock
   Mutex read_mutex_;
   std::optional<Reader> reader_;   // under read_mutex_
   RevisionPage page_;

@@ -46,6 +46,23 @@ void Reader::each(Span span, Visit&& visit) {
   run(Query(between_, span.key, span.end));
 }
 
+template <class Visit>
+void Reader::each_key(Span span, Visit&& visit) {
+  const auto run = [&](std::optional<Statement>& statement, const char* where, const auto&... keys) {
+    if (!statement)
+      statement.emplace(database_, (std::string("SELECT key, create_rev, mod_rev, version FROM kv WHERE ") + where).c_str());
+    for (Query row(*statement, keys...); row.step() && visit(row);) {
+    }
+  };
+  if (span.single()) return run(one_key_, "key = ?1", span.key);
+  if (span.unbounded()) return run(keys_from_, "key >= ?1 ORDER BY key", span.key);
+  run(keys_between_, "key >= ?1 AND key < ?2 ORDER BY key", span.key, span.end);
+}
+
+bool Reader::needs_index(Revision examined) {
+  return examined < newest() ? needs_index_since(database_, examined) : store::needs_index(database_);
+}
+
 LogMark Reader::last() {
   Query row(last_);
   if (!row.step() || row.integer(0) < 1) fail(Error::DatabaseCorrupt, "the database has lost its log");
@@ -60,23 +77,36 @@ Revision Reader::oldest() {
 bool Reader::holds(const Guard& guard) {
   const bool by_value = guard.target == Guard::Target::Value;
   bool holds = true, any = false;
-  each({guard.key, guard.end}, [&](const Query& row) {
+  const auto visit = [&](const Query& row) {
     any = true;
     holds = satisfies(guard, {row.integer(kCreateRev), row.integer(kModRev), row.integer(kVersion),
                               by_value ? row.blob(kValue) : std::string_view()});
     return holds;
-  });
+  };
+  if (by_value) each({guard.key, guard.end}, visit);
+  else each_key({guard.key, guard.end}, visit);
   return any ? holds : holds_without_keys(guard);
 }
 
 RangeResult Reader::select(const Range& query, Revision revision) {
   Selection selection(query);
-  each({query.key, query.end}, [&](const Query& row) {
+  const auto visit = [&](const Query& row) {
     if (!selection.take()) return !selection.complete();
     selection.add({Bytes(row.blob(kKey)), selection.with_value() ? Bytes(row.blob(kValue)) : Bytes(),
                    row.integer(kCreateRev), row.integer(kModRev), row.integer(kVersion)});
     return true;
+  };
+  if (query.keys_only || query.count_only) {
+    each_key({query.key, query.end}, visit);
+    return std::move(selection).finish(revision);
+  }
+  Bytes rest;   // from this key on they are only counted
+  each({query.key, query.end}, [&](const Query& row) {
+    if (!visit(row)) return false;
+    if (selection.has_more()) rest = Bytes(row.blob(kKey)) + '\0';
+    return !selection.has_more();
   });
+  if (!rest.empty()) each_key({rest, query.end}, visit);
   return std::move(selection).finish(revision);
 }
 

@@ -3,6 +3,7 @@
 #include <span>
 
 #include "store/sqlite/batch.hpp"
+#include "store/sqlite/layout.hpp"
 #include "store/sqlite/read_cache.hpp"
 #include "store/sqlite/schema.hpp"
 
@@ -37,6 +38,9 @@ class Reader {
   // DatabaseCorrupt when the rows are not those that the log has written, as far as it goes back. Not of a large state.
   void compare_with_log();
 
+  // See layout.hpp. `examined`: a revision at which it did not, if that is before the newest one.
+  bool needs_index(Revision examined);
+
   // The next batch with something in the span, from `position` on, which moves past what has been looked at. None:
   // nothing in what was looked at; it looks at a bounded number of revisions.
   std::optional<Batch> next_batch(Span span, Revision& position);
@@ -53,6 +57,9 @@ class Reader {
   Statement rollback_{database_, "ROLLBACK"};
 
  private:
+  // As each(), without the last column: SQLite reads all that a statement names.
+  template <class Visit>
+  void each_key(Span span, Visit&& visit);
   Changes changes_of(const Query& row);
 
   std::chrono::steady_clock::time_point looked_at_;   // both of has_moved_lately()
@@ -63,6 +70,7 @@ class Reader {
   Statement between_{database_, "SELECT key, create_rev, mod_rev, version, value FROM kv"
                                 " WHERE key >= ?1 AND key < ?2 ORDER BY key"};
   Statement from_{database_, "SELECT key, create_rev, mod_rev, version, value FROM kv WHERE key >= ?1 ORDER BY key"};
+  std::optional<Statement> one_key_, keys_between_, keys_from_;   // from their first use on
   Statement later_{database_, "SELECT rev, changes FROM log WHERE rev > ?1 ORDER BY rev DESC"};
   Statement onward_{database_, "SELECT rev, changes FROM log WHERE rev >= ?1 ORDER BY rev LIMIT 256"};
 };
@@ -77,6 +85,9 @@ class Writer : public Reader {
   Transaction begun() noexcept { return Transaction(database_, commit_, rollback_); }
 
   void tidy_log(std::size_t written) noexcept { database_.tidy_log(written); }   // between transactions
+  void empty_log() noexcept { database_.empty_log(); }                            // likewise
+
+  bool make_indexed() { return store::make_indexed(database_); }
 
   // What is known of the key is neither looked for nor tried.
   void put(std::string_view key, std::string_view value, Revision revision, const KnownRow& known, BatchWriter& batch);
