@@ -176,6 +176,7 @@ void CopyReader::after_fork_in_parent() noexcept {
 void CopyReader::after_fork_in_child() noexcept {
   new (&read_mutex_) Mutex;
   new (&cache_mutex_) Mutex;
+  sleepers_.after_fork_in_child();
 }
 
 }  // namespace clus::store

@@ -10,6 +10,7 @@
 #include "store/copy/vfs.hpp"
 #include "store/sqlite/fork.hpp"
 #include "store/sqlite/read_cache.hpp"
+#include "store/sqlite/sleepers.hpp"
 #include "store/sqlite/tables.hpp"
 
 namespace clus::store {
@@ -42,6 +43,7 @@ class CopyReader final : private ForkMember {
   Result<Batch> look(Span span, Position& position);
 
   const CopyPageReader& page() const noexcept { return page_; }
+  Sleepers& sleepers() noexcept { return sleepers_; }
 
  private:
   template <class Body>
@@ -56,6 +58,7 @@ class CopyReader final : private ForkMember {
   const CopyVfs vfs_;
   const std::string database_;
   CopyPageReader page_;
+  Sleepers sleepers_;
   const std::uint32_t first_history_;
   mutable std::atomic<std::uint64_t> unknown_{0};
   Mutex read_mutex_;

@@ -358,7 +358,6 @@ Status SqliteCore::compact(Revision revision) {
     writing.transaction().commit();
     done = step == revision;
   }
-  page_.wake();
   return {};
 }
 
@@ -408,6 +407,7 @@ void SqliteCore::after_fork_in_child() noexcept {
   new (&read_mutex_) Mutex;
   new (&cache_mutex_) Mutex;
   page_.after_fork_in_child();
+  sleepers_.after_fork_in_child();
 }
 
 namespace {

@@ -18,6 +18,7 @@
 #include "store/sqlite/fork.hpp"
 #include "store/sqlite/host_lock.hpp"
 #include "store/sqlite/read_cache.hpp"
+#include "store/sqlite/sleepers.hpp"
 #include "store/sqlite/tables.hpp"
 
 namespace clus::store {
@@ -53,6 +54,7 @@ class SqliteCore final : private ForkMember {
 
   std::uint64_t change_count() noexcept;
   RevisionPage& page() noexcept { return page_; }
+  Sleepers& sleepers() noexcept { return sleepers_; }
 
  private:
   Writer& writer();
@@ -91,6 +93,7 @@ class SqliteCore final : private ForkMember {
   Mutex read_mutex_;
   std::optional<Reader> reader_;   // under read_mutex_
   RevisionPage page_;
+  Sleepers sleepers_;
   Mutex cache_mutex_;
   ReadCache cache_;                // under cache_mutex_
 };
@@ -106,11 +109,14 @@ class SqliteWatch final : public Watch {
 
  private:
   Result<Batch> wait(std::int64_t timeout_ms);
+  void sleep(std::uint64_t count, std::int64_t limit_ms);
+  void wake();
 
   const std::shared_ptr<SqliteCore> core_;
   const Bytes key_, end_;
   Revision position_;                    // next revision to look at
   std::atomic<bool> interrupted_{false}, cancelled_{false};
+  Sleepers::Place place_;
 };
 
 }  // namespace clus::store

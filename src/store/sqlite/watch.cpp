@@ -10,7 +10,9 @@ namespace {
 using Clock = std::chrono::steady_clock;
 
 // A writer that died between its commit and its word to the page is noticed by looking into the database this often.
+// One watch of a process looks for all: what it finds moves the count.
 constexpr std::int64_t kLookAnyway_ms = 1'000;
+constexpr std::int64_t kLongestSleep_ms = 60'000;
 constexpr std::int64_t kLongest_ms = std::int64_t{365} * 24 * 3'600 * 1'000;
 
 std::int64_t left_ms(Clock::time_point deadline) {
@@ -27,7 +29,7 @@ Result<Batch> SqliteWatch::next(std::int64_t timeout_ms) {
 Result<Batch> SqliteWatch::wait(std::int64_t timeout_ms) {
   const auto deadline = Clock::now() + std::chrono::milliseconds(std::min(timeout_ms, kLongest_ms));
   for (;;) {
-    const std::uint32_t ticket = core_->page().ticket();   // before looking: what comes after wakes us
+    const std::uint64_t count = core_->page().count();   // before looking: what comes after wakes us
     if (cancelled_.load()) return Error::Aborted;
     const Revision before = position_;
     auto found = core_->look({key_, end_}, position_);
@@ -35,18 +37,38 @@ Result<Batch> SqliteWatch::wait(std::int64_t timeout_ms) {
     if (position_ != before) continue;   // there may be more
     const std::int64_t left = left_ms(deadline);
     if (left <= 0 || interrupted_.exchange(false)) return Error::WaitTimeout;
-    core_->page().wait(ticket, static_cast<int>(std::min(left, kLookAnyway_ms)));
+    sleep(count, std::min(left, kLongestSleep_ms));
   }
+}
+
+// The ticket also moves when another watch is woken. The count moves only with the state.
+void SqliteWatch::sleep(std::uint64_t count, std::int64_t limit_ms) {
+  RevisionPage& page = core_->page();
+  std::uint32_t ticket = 0;
+  bool is_time_to_look = false;
+  const auto is_over = [&] {
+    ticket = page.ticket();
+    return is_time_to_look || cancelled_.load() || interrupted_.load() || page.count() != count;
+  };
+  const auto on_page = [&](std::int64_t left) {
+    page.wait(ticket, static_cast<int>(std::min(left, kLookAnyway_ms)));
+    is_time_to_look = page.ticket() == ticket;
+  };
+  core_->sleepers().wait(place_, limit_ms, std::cref(is_over), std::cref(on_page));
+}
+
+void SqliteWatch::wake() {
+  if (core_->sleepers().nudge(place_)) core_->page().wake();
 }
 
 void SqliteWatch::interrupt() {
   interrupted_.store(true);
-  core_->page().wake();
+  wake();
 }
 
 void SqliteWatch::cancel() {
   cancelled_.store(true);
-  core_->page().wake();
+  wake();
 }
 
 }  // namespace clus::store
