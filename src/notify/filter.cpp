@@ -1,6 +1,8 @@
 #include "notify/filter.hpp"
 
+#include <functional>
 #include <string_view>
+#include <tuple>
 
 #include "notify/kinds.hpp"
 
@@ -19,9 +21,10 @@ bool has_subtree(const Registration& registration) {
 
 }  // namespace
 
-bool same(const Registration& a, const Registration& b) {
-  return a.changes == b.changes && a.type == b.type && a.flags == b.flags && a.object == b.object && a.key == b.key &&
-         a.notify_key == b.notify_key && a.handle == b.handle;
+bool ByRequest::operator()(const Registration& a, const Registration& b) const {
+  if (a.handle != b.handle) return std::less<>()(a.handle, b.handle);
+  return std::tie(a.notify_key, a.changes, a.type, a.flags, a.object, a.key) <
+         std::tie(b.notify_key, b.changes, b.type, b.flags, b.object, b.key);
 }
 
 bool wants(Version version, const Registration& registration, const Event& event) {
@@ -35,6 +38,11 @@ bool wants(Version version, const Registration& registration, const Event& event
 
 bool wants_registry(const Registration& registration) {
   return (registration.changes & change::kRegistry) != 0 || registration.type == ObjectType::Registry;
+}
+
+bool wants_objects(const Registration& registration) {
+  return (registration.changes & ~(change::kRegistry | change::kHandleClose)) != 0 ||
+         (registration.flags != 0 && registration.type != ObjectType::Registry);
 }
 
 bool wants_properties(const Registration& registration) {

@@ -22,13 +22,18 @@ struct Registration {
   store::Revision since = 0;              // it is told of later revisions only
 };
 
-// Asks for the same under the same key, and for as long: once is enough.
-bool same(const Registration& a, const Registration& b);
+// An order in which those are equal that ask for the same under the same key, and for as long: once is enough.
+struct ByRequest {
+  bool operator()(const Registration& a, const Registration& b) const;
+};
 
 bool wants(Version version, const Registration& registration, const Event& event);
 
 // Whether the registration covers keys of the registry at all.
 bool wants_registry(const Registration& registration);
+
+// Returns whether it covers anything else.
+bool wants_objects(const Registration& registration);
 
 // Returns whether it covers properties or possible owners, of which some change although nobody sets them.
 bool wants_properties(const Registration& registration);

@@ -127,6 +127,11 @@ Object* Mirror::group_of(const std::string& folded_resource_id) {
   return found == groups_.end() ? nullptr : find(ObjectType::Group, found->second);
 }
 
+const std::string* Mirror::set_of(const std::string& folded_group_id) const {
+  const auto found = sets_.find(folded_group_id);
+  return found == sets_.end() ? nullptr : &found->second;
+}
+
 void Mirror::read_root(const Record& record) { name_ = record.text("ClusterName"); }
 
 Object& Mirror::read(const ObjectKind& kind, const std::string& folded_id, const Record& record) {
@@ -146,28 +151,32 @@ Object& Mirror::read(const ObjectKind& kind, const std::string& folded_id, const
       object.volume = record.text(model::kSharedVolume);
       object.volume_guid = record.text(model::kSharedVolumeGuid);
       break;
-    case ObjectType::Group: read_contains(folded_id, object, record); break;
+    case ObjectType::Group: read_contains(groups_, folded_id, object, record); break;
     case ObjectType::GroupSet:
       object.startup_count = model::group_set(record).count;
-      object.contains = folded(record.list("Contains"));
+      read_contains(sets_, folded_id, object, record);
       break;
     default: break;
   }
   return object;
 }
 
-// A resource that moves is in both groups until both have been read: the one that gains it decides.
-void Mirror::read_contains(const std::string& folded_id, Object& group, const Record& record) {
-  for (const auto& resource : group.contains)
-    if (const auto known = groups_.find(resource); known != groups_.end() && known->second == folded_id) groups_.erase(known);
-  group.contains = folded(record.list("Contains"));
-  for (const auto& resource : group.contains) groups_.insert_or_assign(resource, folded_id);
+// A member that moves is in both holders until both have been read: the one that gains it decides.
+// Most changes concern the end of the list.
+void Mirror::read_contains(Holders& holders, const std::string& folded_id, Object& holder, const Record& record) {
+  std::vector<std::string> now = folded(record.list("Contains"));
+  auto [lost, gained] = std::mismatch(holder.contains.begin(), holder.contains.end(), now.begin(), now.end());
+  for (; lost != holder.contains.end(); ++lost)
+    if (const auto known = holders.find(*lost); known != holders.end() && known->second == folded_id) holders.erase(known);
+  for (; gained != now.end(); ++gained) holders.insert_or_assign(*gained, folded_id);
+  holder.contains = std::move(now);
 }
 
 void Mirror::remove(ObjectType type, const std::string& folded_id) {
   Object* const object = find(type, folded_id);
   if (!object) return;
-  if (type == ObjectType::Group) read_contains(folded_id, *object, Record{});
+  if (type == ObjectType::Group) read_contains(groups_, folded_id, *object, Record{});
+  if (type == ObjectType::GroupSet) read_contains(sets_, folded_id, *object, Record{});
   if (type == ObjectType::Node) evicted_.insert_or_assign(folded_id, *object);
   objects_[static_cast<std::size_t>(type)].erase(folded_id);
 }

@@ -49,6 +49,7 @@ class Mirror {
   Object* find(ObjectType type, const std::string& folded_id);
   const Object* last_node(std::uint32_t number);     // also an evicted one, whose groups leave it afterwards
   Object* group_of(const std::string& folded_resource_id);
+  const std::string* set_of(const std::string& folded_group_id) const;   // its folded id; null: it is in none
 
   bool has_quorum() const { return quorum_; }
   void set_quorum(bool quorum) { quorum_ = quorum; }
@@ -69,7 +70,8 @@ class Mirror {
   Mirror(std::string cluster_id, std::unique_ptr<Picture> picture)
       : cluster_id_(std::move(cluster_id)), picture_(std::move(picture)) {}
   void read_picture();
-  void read_contains(const std::string& folded_id, Object& group, const model::Record& record);
+  using Holders = std::map<std::string, std::string>;
+  static void read_contains(Holders& holders, const std::string& folded_id, Object& holder, const model::Record& record);
 
   std::string cluster_id_, name_;
   std::unique_ptr<Picture> picture_;
@@ -77,7 +79,7 @@ class Mirror {
   model::NetworkFaults network_faults_;
   std::array<Objects, kObjectTypes> objects_;        // by ObjectType
   Objects evicted_;
-  std::map<std::string, std::string> groups_;        // folded ids: of a resource, that of its group
+  Holders groups_, sets_;                            // folded ids: of a resource that of its group, of a group that of its set
 };
 
 ObjectType type_of(RowChange::Kind kind);

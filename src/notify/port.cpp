@@ -78,6 +78,10 @@ Status Port::add(const Source& source, std::vector<Registration> registrations) 
   if (destroyed_) return Error::RpcServerUnavailable;
   if (follower_ && (&follower_->source().store != &source.store || follower_->source().cluster_id != source.cluster_id))
     return Error::InvalidParameter;
+  std::erase_if(registrations, [this](const Registration& each) { return registrations_.has(each); });
+  // One that is there already may bring another handle whose closing is told.
+  const std::size_t count = std::max(registrations_.size() + registrations.size(), closings_.size());
+  if (const Status fits = check_registrations(count); !fits) return fits;
   const bool is_first = !follower_;
   if (is_first) {
     auto follower = Follower::begin(source);
@@ -89,10 +93,8 @@ Status Port::add(const Source& source, std::vector<Registration> registrations) 
   const auto since = is_first ? Result<store::Revision>(follower_->beginning()) : newest(source);
   if (!since) return since.error();
   for (Registration& registration : registrations) {
-    if (std::any_of(registrations_.begin(), registrations_.end(), [&](const auto& known) { return same(known, registration); }))
-      continue;
     registration.since = *since;
-    registrations_.push_back(std::move(registration));
+    registrations_.add(std::move(registration));
   }
   moved_.notify_all();
   return {};
@@ -114,9 +116,9 @@ void Port::let_go() {
     Event& event = closing.last->event;
     const bool keeps_name = event.type == ObjectType::Node;   // and its id may be that of another by now
     if (std::string name = follower_->name_of(event.type, event.id); !name.empty() && !keeps_name) event.name = std::move(name);
-    queue_.push_back(*std::move(closing.last));
+    queue_.push_back({*std::move(closing.last)});
   }
-  std::erase_if(registrations_, [&](const Registration& each) { return each.handle == closing.handle; });
+  registrations_.remove_of(closing.handle);
   closings_.pop_front();
 }
 
@@ -131,10 +133,26 @@ Status Port::next(std::int64_t timeout_ms, const Take& take) {
   const Deadline deadline(timeout_ms);
   std::unique_lock lock(mutex_);
   if (const Status there = wait(lock, deadline); !there) return there;
-  if (const Status taken = take(queue_.front()); !taken) return taken;
-  queue_.pop_front();
+  if (const Status taken = take(queue_.front().delivery); !taken) return taken;
+  pop();
   if (queue_.empty()) changed();
   return {};
+}
+
+// It is nobody's turn while an event is left, so the follower is free.
+void Port::pop() noexcept {
+  if (Queued& first = queue_.front(); !first.keys.empty()) {
+    first.delivery.notify_key = first.keys.back();
+    first.keys.pop_back();
+    return;
+  }
+  queue_.pop_front();
+  try {
+    deliver_next();
+  } catch (const std::bad_alloc&) {
+    step_ = {};
+    follower_->lose_step();
+  }
 }
 
 // Nothing has come in time only when somebody has looked since the call began, after what was due had happened: who polls may be the
@@ -196,8 +214,9 @@ Status Port::digest(Result<Follower::Step> step) {
   }
   destroyed_ = destroyed_ || step->destroyed;
   try {
-    deliver(*step);
+    deliver(*std::move(step));
   } catch (const std::bad_alloc&) {      // some of it may be in the queue: more will be told as lost
+    step_ = {};
     follower_->lose_step();
     throw;
   }
@@ -205,24 +224,29 @@ Status Port::digest(Result<Follower::Step> step) {
   return {};
 }
 
-void Port::deliver(const Follower::Step& step) {
+void Port::deliver(Follower::Step step) {
   while (!closings_.empty() && closings_.front().at < step.revision) let_go();
-  for (const Event& event : step.events) deliver(event, step);
+  step_ = std::move(step);
+  delivered_ = 0;
+  deliver_next();
+}
+
+void Port::deliver_next() {
+  while (queue_.empty() && delivered_ < step_.events.size()) deliver(std::move(step_.events[delivered_++]));
+  if (queue_.empty()) step_ = {};
 }
 
 // That events are lost concerns whoever has registered, for whatever (MS-CMRP 3.1.4.2.66): it is told once at least.
-void Port::deliver(const Event& event, const Follower::Step& step) {
-  const Registration* first = nullptr;
-  bool told = false;
-  for (const Registration& registration : registrations_) {
-    if (step.revision <= registration.since) continue;
-    if (!first) first = &registration;
-    if (!wants(version_, registration, event)) continue;
-    queue_.push_back({event, registration.notify_key});
-    told = true;
-  }
-  if (step.lost && !told && first) queue_.push_back({event, first->notify_key});
-  std::erase_if(registrations_, [&](const Registration& each) { return each.since < step.revision && ends_with(each, event); });
+void Port::deliver(Event event) {
+  std::vector<std::uintptr_t> keys = registrations_.keys_for(version_, event, step_.revision);
+  if (step_.lost && keys.empty())
+    if (const Registration* first = registrations_.first_before(step_.revision)) keys.push_back(first->notify_key);
+  registrations_.remove_ended_by(event, step_.revision);
+  if (keys.empty()) return;
+  std::reverse(keys.begin(), keys.end());
+  const std::uintptr_t key = keys.back();
+  keys.pop_back();
+  queue_.push_back({{std::move(event), key}, std::move(keys)});
 }
 
 // ---- the waitable handle ------------------------------------------------------------------------------------------
@@ -272,6 +296,7 @@ void Port::close() {
   const std::lock_guard lock(mutex_);
   waitable_.close();
   queue_.clear();
+  step_ = {};
 }
 
 }  // namespace clus::notify

@@ -11,9 +11,9 @@
 #include <vector>
 
 #include "base/sync.hpp"
-#include "notify/filter.hpp"
 #include "notify/follower.hpp"
 #include "notify/guest_thread.hpp"
+#include "notify/registrations.hpp"
 #include "notify/waitable.hpp"
 
 namespace clus::notify {
@@ -37,6 +37,7 @@ class Port : public std::enable_shared_from_this<Port> {
 
   // From now on also what these ask for. The first call binds the port to its cluster.
   // InvalidParameter: it is another's. RpcServerUnavailable: the cluster is no more. InvalidHandle: the port is closed.
+  // NoSystemResources: it would have too many, and gets none of these.
   Status add(const Source& source, std::vector<Registration> registrations);
 
   // A handle is closed with which somebody has registered. What has happened before is told first, then `last`; what ends with the
@@ -71,13 +72,20 @@ class Port : public std::enable_shared_from_this<Port> {
     std::optional<Delivery> last;
   };
 
+  struct Queued {                        // an event is there once, however many registrations are told of it
+    Delivery delivery;
+    std::vector<std::uintptr_t> keys{};  // under which it is told after that, the next one last
+  };
+
   Status wait(std::unique_lock<Mutex>& lock, const Deadline& deadline);
   Status turn(std::unique_lock<Mutex>& lock, const Deadline& deadline);
   Result<Follower::Step> step(std::unique_lock<Mutex>& lock, std::int64_t timeout_ms);
   std::int64_t settle(std::unique_lock<Mutex>& lock, std::int64_t at_most_ms);
   Status digest(Result<Follower::Step> step);
-  void deliver(const Follower::Step& step);
-  void deliver(const Event& event, const Follower::Step& step);
+  void deliver(Follower::Step step);
+  void deliver_next();
+  void deliver(Event event);
+  void pop() noexcept;
   void let_go();
   Result<store::Revision> newest(const Source& source);
   std::uint64_t changes() const { return follower_->source().store.change_count(); }
@@ -87,8 +95,10 @@ class Port : public std::enable_shared_from_this<Port> {
   const Version version_;
   Mutex mutex_;                          // of everything below
   Condition moved_;
-  std::vector<Registration> registrations_;
-  std::deque<Delivery> queue_;
+  Registrations registrations_;
+  std::deque<Queued> queue_;             // empty only when nothing of the step is left
+  Follower::Step step_;                  // the last one; its events come into the queue one by one
+  std::size_t delivered_ = 0;            // of these
   std::deque<Closing> closings_;         // in front of which there may be something to tell
   std::unique_ptr<Follower> follower_;   // none: of no cluster yet. Used by the thread whose turn it is
   bool busy_ = false;                    // it is a thread's turn to follow; the others wait for what it finds

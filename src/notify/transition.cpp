@@ -1,6 +1,7 @@
 #include "notify/transition.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "base/text.hpp"
 
@@ -20,13 +21,8 @@ Transition::Transition(const store::Batch& batch, const Changes& changes, Mirror
   const bool other_faults = changes.faults && mirror_.read_faults(*changes.faults);
 
   derive_group_states();
+  derive_set_states();
   const auto concerns = [this](ObjectType type) { return !touched(type).empty(); };
-  const auto& groups = touched(ObjectType::Group);
-  const auto has_other_state = [](const Touched& each) {
-    return !each.stays() || each.before->state != each.after->state;
-  };
-  if (concerns(ObjectType::GroupSet) || std::any_of(groups.begin(), groups.end(), has_other_state))
-    derive_states(ObjectType::GroupSet);
   if (other_faults || concerns(ObjectType::Node) || concerns(ObjectType::Interface) || concerns(ObjectType::Network)) {
     derive_states(ObjectType::Interface);
     derive_states(ObjectType::Network);
@@ -80,13 +76,26 @@ void Transition::derive_group_states() {
       group->state = mirror_.derived_state(ObjectType::Group, *group);
 }
 
-void Transition::derive_states(ObjectType type) {
-  for (auto& [id, object] : mirror_.all(type)) {
-    const std::uint32_t state = mirror_.derived_state(type, object);
-    if (state == object.state) continue;
-    touch(type, id);
-    object.state = state;
+void Transition::derive_set_states() {
+  std::set<std::string> ids;
+  for (const Touched& set : touched(ObjectType::GroupSet)) ids.insert(set.id);
+  for (const Touched& group : touched(ObjectType::Group)) {
+    if (group.stays() && group.before->state == group.after->state) continue;
+    if (const std::string* id = mirror_.set_of(group.id)) ids.insert(*id);
   }
+  for (const std::string& id : ids)
+    if (Object* set = mirror_.find(ObjectType::GroupSet, id)) derive_state(ObjectType::GroupSet, id, *set);
+}
+
+void Transition::derive_states(ObjectType type) {
+  for (auto& [id, object] : mirror_.all(type)) derive_state(type, id, object);
+}
+
+void Transition::derive_state(ObjectType type, const std::string& folded_id, Object& object) {
+  const std::uint32_t state = mirror_.derived_state(type, object);
+  if (state == object.state) return;
+  touch(type, folded_id);
+  object.state = state;
 }
 
 const Transition::Touched* Transition::find_touched(ObjectType type, const std::string& folded_id) const {

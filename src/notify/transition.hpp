@@ -55,7 +55,9 @@ class Transition {
   void take_over(const KeyChange& key);
   void take_over(const RowChange& row);
   void derive_group_states();
+  void derive_set_states();
   void derive_states(ObjectType type);
+  void derive_state(ObjectType type, const std::string& folded_id, Object& object);
   std::string parent_of(ObjectType type, const Object& object) const;
 
   const Changes& changes_;

@@ -70,6 +70,7 @@ Result<std::vector<Registration>> read_filter(const Watched& cluster, DWORD filt
 Result<std::vector<Registration>> read_filters(const Watched& cluster, const NOTIFY_FILTER_AND_TYPE* filters, DWORD count,
                                                DWORD_PTR key) {
   if (count != 0 && !filters) return Error::InvalidParameter;
+  if (const Status fits = notify::check_registrations(count); !fits) return fits.error();
   std::vector<Registration> registrations;
   for (DWORD i = 0; i < count; ++i) {
     auto registration = registration_of(cluster, filters[i]);

@@ -27,9 +27,6 @@ class NotifyPortObject::Listener final : public CloseListener {
     told_ = true;
   }
   bool told() const { return told_; }
-  bool does(const void* handle, const std::optional<notify::Delivery>& last) const {
-    return handle_ == handle && (!last || (last_ && last_->notify_key == last->notify_key));
-  }
 
  private:
   const std::weak_ptr<notify::Port> port_;
@@ -40,13 +37,18 @@ class NotifyPortObject::Listener final : public CloseListener {
 
 Status NotifyPortObject::follow(const void* handle, std::optional<notify::Delivery> last) {
   const std::lock_guard lock(mutex_);
-  std::erase_if(listeners_, [](const auto& listener) { return listener->told(); });
-  const auto known = [&](const auto& listener) { return listener->does(handle, last); };
-  if (std::any_of(listeners_.begin(), listeners_.end(), known)) return {};
-  listeners_.push_back(std::make_shared<Listener>(port, handle, std::move(last)));
-  if (process().handles.listen(handle, listeners_.back())) return {};
-  listeners_.pop_back();
-  return Error::InvalidHandle;
+  if (listeners_.size() >= sweep_at_) {
+    std::erase_if(listeners_, [](const auto& entry) { return entry.second->told(); });
+    sweep_at_ = 2 * listeners_.size();
+  }
+  const Followed followed(reinterpret_cast<std::uintptr_t>(handle), last ? std::optional(last->notify_key) : std::nullopt);
+  const auto known = listeners_.lower_bound(followed);     // without a last event any listener of the handle will do
+  if (known != listeners_.end() && (last ? known->first == followed : known->first.first == followed.first))
+    return known->second->told() ? Error::InvalidHandle : Error::None;
+  auto listener = std::make_shared<Listener>(port, handle, std::move(last));
+  if (!process().handles.listen(handle, listener)) return Error::InvalidHandle;
+  listeners_.emplace(followed, std::move(listener));
+  return {};
 }
 
 void NotifyPortObject::bind(const ClusterObject& cluster) {

@@ -1,9 +1,10 @@
 #pragma once
 // What an HCHANGE stands for, and what its registrations are about.
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
-#include <vector>
+#include <utility>
 
 #include "api/edge/objects.hpp"
 #include "base/sync.hpp"
@@ -31,9 +32,11 @@ class NotifyPortObject : public Object {
 
  private:
   class Listener;
+  using Followed = std::pair<std::uintptr_t, std::optional<std::uintptr_t>>;   // a handle, and the key of its last event
 
   Mutex mutex_;
-  std::vector<std::shared_ptr<Listener>> listeners_;      // under the mutex; the handle table only knows them
+  std::map<Followed, std::shared_ptr<Listener>> listeners_;   // under the mutex; the handle table only knows them
+  std::size_t sweep_at_ = 0;                              // with so many, those of closed handles are dropped
   std::weak_ptr<engine::Engine> engine_;                  // under the mutex; the port holds both
   std::weak_ptr<model::ViewCache> views_;
 };
