@@ -4,6 +4,9 @@ clus_layer(engine
           stored_faults.cpp
   USES clus_base clus_config clus_store clus_model clus_setup
   HIDES clus_store_remote $<TARGET_NAME_IF_EXISTS:clus_store_copy>)
+if(NOT clus_sqlite_is_hidden)
+  target_compile_definitions(clus_engine PRIVATE CLUS_SYSTEM_SQLITE)
+endif()
 
 include(exported_names.cmake)
 clus_exported_names(${CMAKE_CURRENT_BINARY_DIR}/generated)

@@ -10,6 +10,10 @@
 //
 // The daemon needs no lock between its own threads, as it has one connection. It holds shared locks as long as it has the
 // database open, which keep every other SQLite from writing and cannot be refused because of a reader.
+//
+// Readers rely on three things that SQLite does not document: SQLITE_READONLY from xShmMap means success,
+// SQLITE_BUSY_SNAPSHOT from xRead reaches the caller, and a reader takes its lock before it reads a page. The tests in
+// tests/store/copy fail with a version that differs.
 #include "store/sqlite/database.hpp"
 
 namespace clus::store {
