@@ -15,6 +15,7 @@
 #include "model/state/nodes/machines.hpp"
 #include "setup/recover.hpp"
 #include "setup/scenario.hpp"
+#include "store/sqlite/failure.hpp"
 
 namespace clus::engine {
 namespace {
@@ -79,7 +80,10 @@ Result<std::shared_ptr<Engine>> Engine::open(const config::Environment& environm
   // The state folder of a program on a site has only its log, and it can do without.
   const bool on_site = config->engine == config::Engine::Clusnode;
   if (on_site) cause::forget();
-  auto opened = on_site ? open_site(config->clusnode) : usable ? store::open_sqlite(config->state_dir) : usable.error();
+  auto opened = store::contain([&]() -> Result<store::Opened> {
+    if (on_site) return open_site(config->clusnode);
+    return usable ? store::open_sqlite(config->state_dir) : usable.error();
+  });
   if (!opened) {
     log::error(place_of(*config) + ": status " + std::to_string(to_win32(opened.error())));
     log::close();

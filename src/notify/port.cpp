@@ -5,6 +5,7 @@
 #include <new>
 #include <utility>
 
+#include "base/cause.hpp"
 #include "model/keys.hpp"
 
 namespace clus::notify {
@@ -259,7 +260,9 @@ Result<void*> Port::event_handle() {
   const Status started = thread_.start([port = shared_from_this()] { port->announce(); });
   if (!started) {
     waitable_.close();
-    return started.error();
+    return cause::keep(started.error(),
+                       "The system gives this program no further thread, and each port with an event handle needs one. "
+                       "Close some ports, or wait in GetClusterNotify instead.");
   }
   changed();
   return waitable_.handle();

@@ -1,12 +1,13 @@
 #include <windows.h>
 
+#include "base/cause.hpp"
 #include "notify/waitable.hpp"
 
 namespace clus::notify {
 
 Status Waitable::open() {
   const HANDLE event = CreateEventW(nullptr, TRUE, FALSE, nullptr);
-  if (event == nullptr) return Error::NotEnoughMemory;
+  if (event == nullptr) return cause::keep(Error::NotEnoughMemory, "Windows gives this program no further handle. Close some.");
   system_ = reinterpret_cast<std::intptr_t>(event);
   is_open_ = true;
   return {};

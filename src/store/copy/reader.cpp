@@ -1,12 +1,17 @@
 #include "store/copy/reader.hpp"
 
+#include <fcntl.h>
+#include <unistd.h>
+
 #include <algorithm>
+#include <cerrno>
 #include <chrono>
 #include <mutex>
 #include <new>
 #include <utility>
 
 #include "base/sleep.hpp"
+#include "store/descriptors.hpp"
 #include "store/sqlite/failure.hpp"
 
 namespace clus::store {
@@ -20,6 +25,14 @@ constexpr char kNoDaemon[] =
 constexpr char kBehind[] = "The clusnode service of this machine does not keep up with the other machines of the site.";
 
 constexpr int kBusy_ms = 1'000;  // for a reader whose pages are overwritten again and again
+
+// Without a descriptor the page cannot be mapped, which looks as if no daemon had made it.
+const char* why_no_file_opens() noexcept {
+  const int probe = ::open("/", O_PATH | O_CLOEXEC);
+  if (probe < 0) return lack_of_descriptors(errno);
+  ::close(probe);
+  return nullptr;
+}
 
 }  // namespace
 
@@ -56,6 +69,8 @@ Error CopyReader::why_not_current() const {
         "The clusnode daemon cannot write this machine's copy of the clusters, " + database_ +
             (fault == Error::DiskFull ? ": its file system is full. Free some space there." : ". Its log says why."));
   }
+  if (const char* const lack = page_.has_daemon() ? nullptr : why_no_file_opens())
+    return cause::keep(Error::NotEnoughMemory, lack);
   return cause::keep(Error::Unavailable, page_.is_expected() ? kBehind : page_.has_daemon() ? kNoMajority : kNoDaemon);
 }
 

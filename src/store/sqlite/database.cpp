@@ -80,6 +80,14 @@ Error error_of(int code, int system) {
   }
 }
 
+[[noreturn]] void fail_as(int code, int system, const std::string& text) {
+#if !defined(_WIN32)
+  const int kind = code & 0xFF;
+  if (kind == SQLITE_CANTOPEN || kind == SQLITE_NOMEM) fail_if_out_of_descriptors(system, text);
+#endif
+  fail(error_of(code, system), text);
+}
+
 std::string describe(sqlite3* database, int code, int system, const char* doing) {
   std::string text = std::string(doing) + ": " + sqlite3_errstr(code) + " (" + std::to_string(code);
   if (system != 0) text += ", system error " + std::to_string(system);
@@ -155,7 +163,7 @@ Database::Database(const std::string& path, Missing missing, const char* vfs, in
     const int system = system_error(handle_);
     const std::string text = describe(handle_, code, system, "cannot open the database") + ", " + path;
     sqlite3_close(handle_);
-    fail(error_of(code, system), text);
+    fail_as(code, system, text);
   }
   sqlite3_extended_result_codes(handle_, 1);
   sqlite3_busy_handler(handle_, &Database::wait_for_lock, this);
@@ -211,7 +219,7 @@ void Database::fail_with(int code, const char* doing) const {
   const int system = system_error(handle_);
   const int extended = sqlite3_extended_errcode(handle_);
   const int precise = (extended & 0xFF) == (code & 0xFF) ? extended : code;
-  fail(error_of(precise, system), describe(handle_, precise, system, doing));
+  fail_as(precise, system, describe(handle_, precise, system, doing));
 }
 
 void Database::exec(const char* sql) {

@@ -1,5 +1,7 @@
 #include "store/sqlite/failure.hpp"
 
+#include "store/descriptors.hpp"
+
 namespace clus::store {
 namespace {
 
@@ -34,6 +36,10 @@ void fail(Error error, const std::string& message) {
 #endif
   const std::string words = in_plain_words(error);
   throw Failure{cause::tell(error, words.empty() ? message : words + "(" + message + ")")};
+}
+
+void fail_if_out_of_descriptors(int code, const std::string& message) {
+  if (const char* const words = lack_of_descriptors(code)) fail(Error::NotEnoughMemory, words + (" (" + message + ")"));
 }
 
 }  // namespace clus::store

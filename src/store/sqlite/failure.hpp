@@ -17,6 +17,9 @@ struct Failure {
 // What can be done about a full disk, a damaged database and a path that is too long is said in front of the message.
 [[noreturn]] void fail(Error error, const std::string& message);
 
+// Fails with NotEnoughMemory if this errno says that no further file can be opened.
+void fail_if_out_of_descriptors(int code, const std::string& message);
+
 #if !defined(_WIN32)
 // While one exists, nobody is told why this thread fails: it expects that, and tries again.
 class QuietFailures {

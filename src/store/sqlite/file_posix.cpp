@@ -18,6 +18,7 @@ namespace {
 
 [[noreturn]] void fail_errno(Error otherwise, const std::string& what) {
   const int code = errno;
+  fail_if_out_of_descriptors(code, what);
   Error error = otherwise;
   if (code == ENOSPC || code == EDQUOT) error = Error::DiskFull;
   if (code == EACCES || code == EPERM || code == EROFS || code == ELOOP) error = Error::AccessDenied;

@@ -38,6 +38,8 @@ std::wstring absolute_path(const std::string& utf8) {
 
 void fail_windows(Error otherwise, const std::string& what) {
   const DWORD code = GetLastError();
+  if (code == ERROR_TOO_MANY_OPEN_FILES)
+    fail(Error::NotEnoughMemory, "This program has too many open files. Close some. (" + what + ")");
   Error error = otherwise;
   if (code == ERROR_DISK_FULL || code == ERROR_HANDLE_DISK_FULL) error = Error::DiskFull;
   if (code == ERROR_ACCESS_DENIED || code == ERROR_WRITE_PROTECT) error = Error::AccessDenied;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cerrno>
 #include <fstream>
 
 #include "store/sqlite/failure.hpp"
@@ -63,7 +64,9 @@ bool is_on_network(const std::string& path) {
 
 std::string this_computer() {
   std::string id;
-  std::getline(std::ifstream("/proc/sys/kernel/random/boot_id"), id);
+  std::ifstream file("/proc/sys/kernel/random/boot_id");
+  if (!file) fail_if_out_of_descriptors(errno, "cannot read the id of this boot");
+  std::getline(file, id);
   return id;
 }
 

@@ -44,6 +44,9 @@ std::string uri_of(const std::string& path) {
 [[noreturn]] void fail_to_read(sqlite3* database, const std::string& path, bool changes_beside) {
   const int code = sqlite3_errcode(database) & 0xFF;
   const std::string what = path + " cannot be read: " + sqlite3_errstr(code);
+#if !defined(_WIN32)
+  if (code == SQLITE_CANTOPEN) fail_if_out_of_descriptors(sqlite3_system_errno(database), what);
+#endif
   if (code == SQLITE_NOMEM) throw std::bad_alloc();
   if (code == SQLITE_CORRUPT || code == SQLITE_NOTADB || code == SQLITE_ERROR) fail(Error::DatabaseCorrupt, what);
   if (!changes_beside) fail(Error::ReadFault, what);
