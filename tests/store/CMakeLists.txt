@@ -1,13 +1,13 @@
 set(sources rules_test.cpp store_test.cpp history_test.cpp watch_test.cpp owners_test.cpp owner_locks_test.cpp random_test.cpp batch_test.cpp
             read_cache_test.cpp sqlite_faults_test.cpp sqlite_files_test.cpp queue_test.cpp folder_lock_test.cpp log_size_test.cpp host_lock_test.cpp
-            checkpoint_guard_test.cpp)
+            checkpoint_guard_test.cpp layout_test.cpp sleepers_test.cpp)
 
 # The other process of processes_test.cpp, which starts it natively and, when told to, under Wine.
 add_executable(store_peer peer.cpp)
 target_link_libraries(store_peer PRIVATE clus_store clus_options)
 
 if(NOT WIN32)  # starts and kills processes by POSIX; store_peer.exe takes part from there
-  list(APPEND sources ../child.cpp processes_test.cpp wal_file_test.cpp)
+  list(APPEND sources ../child.cpp descriptors_test.cpp processes_test.cpp wal_file_test.cpp)
 else()
   list(APPEND sources readers_windows_test.cpp wake_events_windows_test.cpp)
 endif()

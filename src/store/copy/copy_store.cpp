@@ -57,15 +57,16 @@ class CopyWatch final : public Watch {
 
   // Wakes up now and then to see whether the copy is still current.
   void sleep(std::uint32_t ticket, milliseconds limit) {
-    sleeps_ = true;
-    if (!cancelled_ && !interrupted_) copy_->page().wait(ticket, std::min<milliseconds>(limit, kLook).count());
-    sleeps_ = false;
+    const auto is_over = [&] { return cancelled_ || interrupted_ || copy_->page().ticket() != ticket; };
+    const auto on_page = [&](std::int64_t left_ms) { copy_->page().wait(ticket, left_ms); };
+    copy_->sleepers().wait(place_, std::min<milliseconds>(limit, kLook).count(), std::cref(is_over),
+                           std::cref(on_page));
   }
 
   // A program cannot move what sleepers compare before they fall asleep: it wakes them until one has noticed.
   void wake(const std::atomic<bool>& reason) {
     constexpr std::int64_t kAgain_us = 50;
-    while (sleeps_ && reason) {
+    while (reason && copy_->sleepers().nudge(place_)) {
       copy_->page().wake();
       sleep_us(kAgain_us);
     }
@@ -76,7 +77,8 @@ class CopyWatch final : public Watch {
   const std::shared_ptr<CopyReader> copy_;
   const Bytes key_, end_;
   CopyReader::Position position_;
-  std::atomic<bool> interrupted_{false}, cancelled_{false}, sleeps_{false};
+  std::atomic<bool> interrupted_{false}, cancelled_{false};
+  Sleepers::Place place_;
 };
 
 class CopyStore final : public Store {

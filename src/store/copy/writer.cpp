@@ -62,7 +62,11 @@ Size size_after(Size size, const BatchWriter& batch, Revision revision) {
 
 class CopyWriter::Tables final : public Writer {
  public:
-  explicit Tables(const std::string& path) : Writer(path, CopyVfs::daemon(), kForeign_ms) { leave_log_when_closed(); }
+  explicit Tables(const std::string& path) : Writer(path, CopyVfs::daemon(), kForeign_ms) {
+    leave_log_when_closed();
+    // An older daemon has left large values. Fetching them anew takes less room than moving them.
+    if (store::needs_index(database_)) throw Failure{Error::IncompatibleVersions};
+  }
 
   // Ends with the transaction that it returns.
   Transaction begin() {
@@ -74,7 +78,14 @@ class CopyWriter::Tables final : public Writer {
     database_.exec("DELETE FROM kv");
     database_.exec("DELETE FROM log");
   }
-  void insert(const Kv& kv) { Query(insert_, kv.key, kv.create_rev, kv.mod_rev, kv.version, kv.value).run(); }
+  void insert(const Kv& kv) {
+    if (kv.value.size() >= kLargeValue) make_indexed();
+    Query(insert_, kv.key, kv.create_rev, kv.mod_rev, kv.version, kv.value).run();
+  }
+  void put(std::string_view key, std::string_view value, Revision revision, const KnownRow& known, BatchWriter& batch) {
+    if (value.size() >= kLargeValue) make_indexed();
+    Writer::put(key, value, revision, known, batch);
+  }
 
   Usage usage() {
     Usage found{.written = last().written};
