@@ -60,7 +60,10 @@ bool HandleTable::listen(const void* handle, const std::shared_ptr<CloseListener
   std::unique_lock lock(mutex_);
   Slot* slot = live(handle);
   if (!slot) return false;
-  std::erase_if(slot->listeners, [](const auto& known) { return known.expired(); });
+  if (slot->listeners.size() == slot->listeners.capacity()) {
+    std::erase_if(slot->listeners, [](const auto& known) { return known.expired(); });
+    slot->listeners.reserve(2 * slot->listeners.size());
+  }
   slot->listeners.push_back(listener);
   return true;
 }
