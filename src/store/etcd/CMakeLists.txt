@@ -1,4 +1,5 @@
 # A library of its own, so that what only needs a state folder does not link it. The daemon does.
 add_library(clus_store_etcd STATIC EXCLUDE_FROM_ALL
-  base64.cpp compactor.cpp etcd_owners.cpp etcd_store.cpp lease.cpp members.cpp messages.cpp watch.cpp)
+  base64.cpp compactor.cpp connection.cpp etcd_owners.cpp etcd_store.cpp grpc/channel.cpp grpc/protobuf.cpp
+  grpc/trailers.cpp lease.cpp members.cpp messages.cpp watch.cpp)
 target_link_libraries(clus_store_etcd PUBLIC clus_store clus_net PRIVATE deps::json)

@@ -6,6 +6,7 @@
 
 #include "base/visit.hpp"
 #include "store/etcd/base64.hpp"
+#include "store/etcd/grpc/protobuf.hpp"
 
 namespace clus::store::etcd {
 namespace {
@@ -176,8 +177,8 @@ RangeResult range_result(const Range& query, const Json& object) {
   RangeResult result;
   for (const Json& kv : list(object, "kvs")) result.kvs.push_back(key_value(kv));
   result.more = flag(object, "more");
-  result.count = query.uncounted && !query.count_only ? result.kvs.size() + (result.more ? 1 : 0)
-                                                      : static_cast<std::size_t>(number(object, "count"));
+  result.count = static_cast<std::size_t>(number(object, "count"));
+  result.count = count_for(query, result);
   result.revision = revision_of(object);
   return result;
 }
@@ -202,6 +203,15 @@ Event event(const Json& object) {
   if (result.type == Event::Type::Delete) result.kv = {.key = result.kv.key, .mod_rev = result.kv.mod_rev};
   if (const Json* const before = field(object, "prev_kv")) result.before = key_value(*before);
   return result;
+}
+
+// Returns the text that follows `opening` in the header, without parsing all of the answer.
+std::string_view header_field(std::string_view body, std::string_view opening) {
+  body = body.substr(0, 300);  // the header comes first
+  const auto begin = body.find(opening);
+  if (begin == std::string_view::npos) return {};
+  body.remove_prefix(begin + opening.size());
+  return body.substr(0, body.find('"'));
 }
 
 template <class Read>
@@ -278,11 +288,16 @@ std::string claim_request(const Claim& claim, LeaseId lease) {
   return json += '}';
 }
 
+std::size_t count_for(const Range& query, const RangeResult& found) {
+  return query.uncounted && !query.count_only ? found.kvs.size() + (found.more ? 1 : 0) : found.count;
+}
+
 Result<RangeResult> range_answer(const Range& query, std::string_view body) {
   return understand(body, [&](const Json& object) { return range_result(query, object); });
 }
 
 Result<TxnResult> txn_answer(const Txn& txn, std::string_view body) {
+  if (grpc::is_answer(body)) return grpc::txn_answer(txn, body);
   return understand(body, [&](const Json& object) {
     TxnResult result;
     result.succeeded = flag(object, "succeeded");
@@ -314,6 +329,7 @@ Result<bool> claim_answer(std::string_view body, LeaseId lease) {
 }
 
 Result<Notice> watch_notice(std::string_view line) {
+  if (grpc::is_answer(line)) return grpc::watch_notice(line);
   return understand(line, [](const Json& object) {
     const Json& result = part(object, "result");
     Notice notice;
@@ -332,13 +348,22 @@ Refusal refusal(std::string_view body) {
   return result ? *std::move(result) : Refusal{};
 }
 
-std::string_view term_of(std::string_view body) {
-  constexpr std::string_view kField = "\"raft_term\":\"";
-  body = body.substr(0, 300);  // the header comes first
-  const auto begin = body.find(kField);
-  if (begin == std::string_view::npos) return {};
-  body.remove_prefix(begin + kField.size());
-  return body.substr(0, body.find('"'));
+std::string refusal_body(const Refusal& refusal) {
+  return Json{{"code", refusal.code}, {"message", refusal.text}}.dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+
+std::string term_of(std::string_view body) {
+  if (!grpc::is_answer(body)) return std::string(header_field(body, R"("raft_term":")"));
+  const std::int64_t term = grpc::term_number(body);
+  return term == 0 ? std::string() : std::to_string(term);
+}
+
+Revision header_revision(std::string_view body) {
+  if (grpc::is_answer(body)) return grpc::header_revision(body);
+  const std::string_view text = header_field(body, R"("revision":")");
+  Revision revision = 0;
+  std::from_chars(text.data(), text.data() + text.size(), revision);
+  return revision;
 }
 
 }  // namespace clus::store::etcd

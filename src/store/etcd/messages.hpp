@@ -1,6 +1,6 @@
 #pragma once
 // The JSON of etcd's gateway: its requests, and what its answers mean. Keys and values are base64, 64-bit numbers are
-// strings, and a field that is 0, empty or false is missing.
+// strings, and a field that is 0, empty or false is missing. Answers that came by gRPC are passed on to grpc/protobuf.hpp.
 #include <chrono>
 #include <string>
 #include <string_view>
@@ -28,6 +28,9 @@ struct Claim {
 };
 std::string claim_request(const Claim& claim, LeaseId lease);
 
+// Returns the count that the query asks for. `found` has that of etcd, which always counts all.
+std::size_t count_for(const Range& query, const RangeResult& found);
+
 // BadStubData: the text is not what etcd answers.
 Result<RangeResult> range_answer(const Range& query, std::string_view body);
 Result<TxnResult> txn_answer(const Txn& txn, std::string_view body);
@@ -53,8 +56,12 @@ struct Refusal {
   std::string text;
 };
 Refusal refusal(std::string_view body);
+std::string refusal_body(const Refusal& refusal);  // as the gateway writes it
 
 // The term of the leader that an answer names; empty when it names none.
-std::string_view term_of(std::string_view body);
+std::string term_of(std::string_view body);
+
+// The revision of the store that an answer names; 0 when it names none.
+Revision header_revision(std::string_view body);
 
 }  // namespace clus::store::etcd

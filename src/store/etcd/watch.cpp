@@ -108,14 +108,12 @@ Status EtcdWatch::receive(net::Deadline deadline) {
 Status EtcdWatch::connect() {
   {
     const std::lock_guard lock(mutex_);
-    stream_ = std::make_unique<net::HttpConnection>(members_->current());
+    stream_ = std::make_unique<Connection>(members_->current());
   }
   arriving_ = {};
   const auto deadline = Clock::now() + kHeartbeat;
   Status done = stream_->connect(deadline);
-  if (done)
-    done = stream_->post("/v3/watch", with_leader(), watch_request(std::max<Revision>(position_ - 1, 1), with_before_),
-                         deadline);
+  if (done) done = stream_->post(WatchRequest{std::max<Revision>(position_ - 1, 1), with_before_}, deadline);
   return done.error() == Error::WaitTimeout ? Error::ReadFault : done;
 }
 

@@ -1,5 +1,5 @@
 #pragma once
-// A watch over etcd's gateway.
+// A watch of etcd.
 #include <algorithm>
 #include <atomic>
 #include <chrono>
@@ -7,6 +7,7 @@
 #include <memory>
 #include <mutex>
 
+#include "store/etcd/connection.hpp"
 #include "store/etcd/members.hpp"
 
 namespace clus::store::etcd {
@@ -44,7 +45,7 @@ class EtcdWatch final : public Watch {
   Batch arriving_;     // of which more may come
   std::deque<Batch> found_;
   std::mutex mutex_;  // for who changes stream_, and who wakes it from another thread
-  std::unique_ptr<net::HttpConnection> stream_;
+  std::unique_ptr<Connection> stream_;
   std::atomic<bool> interrupted_{false}, cancelled_{false};
 };
 
