@@ -7,27 +7,44 @@
 
 namespace clus::store::etcd {
 
-// All requests may be repeated: a lease that is granted twice ends by itself, and a key that is on the lease is ours.
 Result<std::unique_ptr<Lease>> Lease::take(std::shared_ptr<Members> members, const Claim& claim,
                                            std::chrono::seconds time) {
+  auto lease = grant(std::move(members), time);
+  if (!lease) return lease;
+  const Error error = (*lease)->claim(claim).error();
+  if (error == Error::None) return lease;
+  return error == Error::NotFound ? Error::Unavailable : error;
+}
+
+// All requests may be repeated: a lease that is granted twice ends by itself, and a key that is on the lease is ours.
+Result<std::unique_ptr<Lease>> Lease::grant(std::shared_ptr<Members> members, std::chrono::seconds time) {
   return contain(Error::NoSystemResources, [&]() -> Result<std::unique_ptr<Lease>> {
+    const auto asked = net::Clock::now();
     const auto granted = members->ask("/v3/lease/grant", grant_request(time), true);
     if (!granted) return granted.error();
     const auto lease = lease_answer(*granted);
     if (!lease) return Error::ReadFault;
-    const auto claimed = members->ask("/v3/kv/txn", claim_request(claim, lease->id), true);
-    if (!claimed) return claimed.error() == Error::NotFound ? Error::Unavailable : claimed.error();
-    const auto ours = claim_answer(*claimed, lease->id);
-    if (!ours) return Error::ReadFault;
-    if (!*ours) return Error::ObjectAlreadyExists;
-    return std::unique_ptr<Lease>(new Lease(std::move(members), lease->id, time));
+    return std::unique_ptr<Lease>(new Lease(std::move(members), lease->id, time, asked));
   });
 }
 
-Lease::Lease(std::shared_ptr<Members> members, LeaseId id, std::chrono::seconds time)
+Status Lease::claim(const Claim& claim) {
+  return contain(Error::NoSystemResources, [&]() -> Status {
+    const auto claimed = members_->ask("/v3/kv/txn", claim_request(claim, id_), true);
+    if (!claimed) return claimed.error();
+    const auto ours = claim_answer(*claimed, id_);
+    if (!ours) return Error::ReadFault;
+    if (!*ours) return Error::ObjectAlreadyExists;
+    runs_out_ = false;
+    return {};
+  });
+}
+
+Lease::Lease(std::shared_ptr<Members> members, LeaseId id, std::chrono::seconds time, net::Deadline asked)
     : members_(std::move(members)),
       id_(id),
       interval_(std::chrono::milliseconds(time) / 3),
+      renewed_(asked),
       keeper_([this](const std::stop_token& stop) { keep(stop); }) {}
 
 Lease::~Lease() {
@@ -52,12 +69,13 @@ void Lease::keep(const std::stop_token& stop) {
 }
 
 bool Lease::renew() {
+  const auto asked = net::Clock::now();
   const auto lease = contain(Error::NoSystemResources, [&]() -> Result<LeaseState> {
-    const auto last = net::Clock::now() + interval_;
-    const auto body = members_->ask("/v3/lease/keepalive", lease_request(id_), true, last);
+    const auto body = members_->ask("/v3/lease/keepalive", lease_request(id_), true, asked + interval_);
     if (!body) return body.error();
     return lease_answer(*body);
   });
+  if (lease && lease->seconds > 0) renewed_ = asked;
   return !lease || lease->seconds > 0;
 }
 

@@ -20,6 +20,14 @@ class Lease {
   static Result<std::unique_ptr<Lease>> take(std::shared_ptr<Members> members, const Claim& claim,
                                              std::chrono::seconds time);
 
+  // The same in two steps, so that the first can be made ahead. NotFound: the lease has ended. After another error than
+  // that or ObjectAlreadyExists the key may be on the lease.
+  static Result<std::unique_ptr<Lease>> grant(std::shared_ptr<Members> members, std::chrono::seconds time);
+  Status claim(const Claim& claim);
+
+  // Returns whether it is known to have a third of its time left.
+  bool is_fresh() const noexcept { return !lost_ && net::Clock::now() < renewed_.load() + 2 * interval_; }
+
   // Removes the key. Without a majority it stays until the lease ends.
   ~Lease();
   Lease(const Lease&) = delete;
@@ -32,15 +40,16 @@ class Lease {
   void let_run_out() noexcept { runs_out_ = true; }
 
  private:
-  Lease(std::shared_ptr<Members> members, LeaseId id, std::chrono::seconds time);
+  Lease(std::shared_ptr<Members> members, LeaseId id, std::chrono::seconds time, net::Deadline asked);
   void keep(const std::stop_token& stop);
   bool renew();  // false: it has ended
 
   const std::shared_ptr<Members> members_;
   const LeaseId id_;
   const std::chrono::milliseconds interval_;
+  std::atomic<net::Deadline> renewed_;  // when the last renewal that has succeeded was asked for
   std::atomic<bool> lost_{false};
-  bool runs_out_ = false;
+  bool runs_out_ = true;  // as it does until it has a key
   std::jthread keeper_;
 };
 
