@@ -1,7 +1,6 @@
 #include "store/etcd/members.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 #include <thread>
 
@@ -28,16 +27,6 @@ const Range& smallest_read() {
 }
 
 constexpr char kAtQuota[] = "The state of the site has reached the quota of etcd.";
-
-// Returns the revision in the header of an answer; 0: it names none.
-Revision revision_in_header(std::string_view body) {
-  constexpr std::string_view kField = "\"revision\":\"";
-  body = body.substr(0, body.find('}'));
-  Revision revision = 0;
-  if (const auto field = body.find(kField); field != std::string_view::npos)
-    std::from_chars(body.data() + field + kField.size(), body.data() + body.size(), revision);
-  return revision;
-}
 
 // What a refused request ends with; nothing when it was not carried out and may be sent again.
 std::optional<Error> end_of(const Refusal& refusal, bool repeatable) {
@@ -72,14 +61,14 @@ const net::Headers& with_leader() {
   return kHeaders;
 }
 
-Result<std::string> Members::ask(std::string_view path, const std::string& body, bool repeatable, net::Deadline last) {
+Result<std::string> Members::ask(const Request& request, bool repeatable, net::Deadline last) {
   if (const auto given_up = heard_.load() + kPatience; timing_.is_polled && Clock::now() < given_up)
     last = std::min(last, given_up);
   for (const auto longest = Clock::now() + timing_.longest;; std::this_thread::sleep_for(kPause)) {
     auto line = take();
     const bool reused = line->http.connected();
     const Revision before = seen_;
-    Status done = send(*line, path, body, repeatable, last);
+    Status done = send(*line, request, repeatable, last);
     if (done) {
       auto answer = await_answer(*line, last);
       if (answer && answer->status == 200) {
@@ -165,13 +154,13 @@ void Members::give_back(std::unique_ptr<Line> line) {
 }
 
 // After an error the member has not got the request.
-Status Members::send(Line& line, std::string_view path, const std::string& body, bool repeatable, net::Deadline& last) {
+Status Members::send(Line& line, const Request& request, bool repeatable, net::Deadline& last) {
   if (const Status connected = line.http.connect(std::min(last, Clock::now() + timing_.proof)); !connected)
     return connected;
   if (!repeatable && Clock::now() - line.heard > kFresh) {
     if (const Status following = follow_leader(line, last); !following) return following;
   }
-  return line.http.post(path, with_leader(), body, Clock::now() + kPatience);
+  return line.http.post(request, Clock::now() + kPatience);
 }
 
 // Asks for a read that a majority has to confirm, or for something that a member refuses without a leader.
@@ -220,7 +209,7 @@ void Members::hear(Line& line, const net::Answer& answer, milliseconds age) {
        known < line.heard - age && !heard_.compare_exchange_weak(known, line.heard - age);) {
   }
   line.term = term_of(answer.body);
-  if (const Revision revision = revision_in_header(answer.body); revision != 0) seen_ = revision;
+  if (const Revision revision = header_revision(answer.body); revision != 0) seen_ = revision;
 }
 
 }  // namespace clus::store::etcd

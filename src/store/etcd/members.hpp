@@ -15,7 +15,7 @@
 #include <string_view>
 #include <vector>
 
-#include "net/http_connection.hpp"
+#include "store/etcd/connection.hpp"
 #include "store/store.hpp"
 
 namespace clus::store::etcd {
@@ -41,7 +41,10 @@ class Members {
   // The body of the answer. A request that may be repeated changes nothing, or the same thing twice. `last`: of the time
   // without a leader.
   Result<std::string> ask(std::string_view path, const std::string& body, bool repeatable,
-                          net::Deadline last = net::Clock::now() + kPatience);
+                          net::Deadline last = net::Clock::now() + kPatience) {
+    return ask(GatewayRequest{path, body}, repeatable, last);
+  }
+  Result<std::string> ask(const Request& request, bool repeatable, net::Deadline last = net::Clock::now() + kPatience);
 
   // What a majority knows now; `at` 0: the newest revision.
   Result<RangeResult> range(const Range& query, Revision at = 0, net::Deadline last = net::Clock::now() + kPatience);
@@ -61,7 +64,7 @@ class Members {
   struct Line {
     explicit Line(const net::Address& address) : http(address) {}
 
-    net::HttpConnection http;
+    Connection http;
     net::Clock::time_point heard{};  // when the member last had a leader
     std::string term;                // of that leader
   };
@@ -72,7 +75,7 @@ class Members {
   void give_back(std::unique_ptr<Line> line);
 
   // These put `last` off whenever the member shows that it has a leader.
-  Status send(Line& line, std::string_view path, const std::string& body, bool repeatable, net::Deadline& last);
+  Status send(Line& line, const Request& request, bool repeatable, net::Deadline& last);
   Result<net::Answer> await_answer(Line& line, net::Deadline& last);
   Status follow_leader(Line& line, net::Deadline& last);
 

@@ -33,6 +33,7 @@ std::vector<net::Address> free_ports(std::size_t count) {
 
 std::string url(const net::Address& address) { return "http://" + address.host + ":" + std::to_string(address.port); }
 std::string name(std::size_t member) { return "n" + std::to_string(member + 1); }
+std::string socket_of(std::size_t member) { return name(member) + ":0"; }  // etcd 3.4 takes no path
 
 std::string ask(const net::Address& address, std::string_view path) {
   net::HttpConnection connection(address);
@@ -119,7 +120,7 @@ void EtcdMembers::start(std::size_t member) {
       {"--data-dir", folder},
       {"--listen-peer-urls", url(peers_[member])},
       {"--initial-advertise-peer-urls", url(advertised(member))},
-      {"--listen-client-urls", url(clients_[member])},
+      {"--listen-client-urls", url(clients_[member]) + ",unix://" + socket_of(member)},
       {"--advertise-client-urls", url(clients_[member])},
       {"--initial-cluster", all},
       {"--max-txn-ops", "20000"},
@@ -128,7 +129,10 @@ void EtcdMembers::start(std::size_t member) {
       {"--log-outputs", folder + ".log"},
   };
   // setpriv, so that no member stays when the test is killed. No test needs what only a power failure could take.
-  std::vector<std::string> command = {"setpriv", "--pdeathsig", "KILL", etcd_program(), "--unsafe-no-fsync"};
+  std::vector<std::string> command = {
+      "setpriv",      "--pdeathsig",      "KILL", "env", "--chdir=" + clus::test::utf8(folder_.path()),
+      etcd_program(), "--unsafe-no-fsync"};
+  std::filesystem::remove(folder_ / socket_of(member));
   for (const auto& [option, value] : options) command.insert(command.end(), {option, value});
   processes_[member] = std::make_unique<clus::test::Child>(command);
 }
@@ -156,6 +160,7 @@ void EtcdMembers::kill_all() {
 
 Opened EtcdMembers::open(std::size_t first) const {
   auto addresses = clients_;
+  addresses[0] = {.socket = clus::test::utf8(folder_ / socket_of(0))};
   std::rotate(addresses.begin(), addresses.begin() + static_cast<std::ptrdiff_t>(first), addresses.end());
   return open_etcd(addresses);
 }

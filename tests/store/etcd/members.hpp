@@ -28,7 +28,7 @@ class EtcdMembers {
   static std::unique_ptr<EtcdMembers> take_new(bool separable);
   ~EtcdMembers();
 
-  // The first one that is asked is `first`.
+  // The first one that is asked is `first`. As in a daemon, member 0 is reached over its Unix socket.
   Opened open(std::size_t first = 0) const;
   Opened open_only(std::size_t member) const;
   const net::Address& address(std::size_t member) const { return clients_[member]; }

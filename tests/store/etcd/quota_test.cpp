@@ -6,7 +6,7 @@
 #include "../../files.hpp"
 #include "base/cause.hpp"
 #include "net/server/http_server.hpp"
-#include "store/etcd/etcd_store.hpp"
+#include "store/etcd/members.hpp"
 
 namespace clus::store {
 namespace {
@@ -15,7 +15,7 @@ class FullEtcd : public testing::Test {
  protected:
   FullEtcd() {
     EXPECT_TRUE(server_.listen(address_));
-    EXPECT_TRUE(store_->range({.key = "a"}));
+    EXPECT_TRUE(members_.range({.key = "a"}));
   }
 
   void answer(const net::Request& request, net::Reply reply) {
@@ -26,14 +26,14 @@ class FullEtcd : public testing::Test {
     reply.answer(429, R"({"code":8,"message":"etcdserver: mvcc: database space exceeded"})");
   }
 
-  Error put() { return store_->txn({.then = {Put{"a", "1"}}}).error(); }
+  Error put() { return members_.ask("/v3/kv/txn", "{}", false).error(); }
 
   std::atomic<int> revision_{7}, changes_{0};
   std::atomic<bool> applies_{false};  // the next change, before it refuses it
   const clus::test::Folder folder_;
   const net::Address address_{.socket = clus::test::utf8(folder_ / "etcd")};
   net::HttpServer server_{[this](const net::Request& request, net::Reply reply) { answer(request, std::move(reply)); }};
-  const std::unique_ptr<Store> store_ = open_etcd(std::vector{address_}).store;
+  etcd::Members members_{{address_}};
 };
 
 TEST_F(FullEtcd, that_has_changed_nothing_is_full) {
