@@ -146,12 +146,16 @@ Error stop(Group& group, std::size_t resource, const World& world, const Wish& w
   want(running, group, resource, false, wish.lasts);
   std::vector<std::size_t> ended;
   std::vector<bool> wanted(group.resources.size(), false);
+  std::vector<bool> needs_it(group.resources.size(), false);  // on and on; itself, too
+  needs_it[resource] = true;
   for (const std::size_t i : in_order_of_needs(group)) {
     Resource& each = group.resources[i];
+    for (const auto& part : each.needs)
+      for (const std::size_t provider : part) needs_it[i] = needs_it[i] || needs_it[provider];
     const bool served = has_what_it_needs(each, wanted);
-    if (each.wanted && !served && with_needs(group, i).contains(resource)) want(running, group, i, false, wish.lasts);
+    if (each.wanted && !served && needs_it[i]) want(running, group, i, false, wish.lasts);
     wanted[i] = each.wanted && served;
-    if (wish.terminates && (i == resource || (!served && with_needs(group, i).contains(resource)))) ended.push_back(i);
+    if (wish.terminates && (i == resource || (!served && needs_it[i]))) ended.push_back(i);
   }
   for (auto i = ended.rbegin(); i != ended.rend(); ++i)
     if (!group.resources[*i].is_stuck) running.terminate(*i);

@@ -109,10 +109,10 @@ void note_move(Group& group, NodeNumber from, MoveReason reason, const World& wo
 void leave_for_a_start(Group& group, const World& world) {
   const NodeNumber owner = group.place.owner();
   if (group.place.memory().held || (world.takes_groups(owner) && !is_offline(group))) return;
-  if (suits(group, world, owner)) return;
+  if (!waits_to_start(group, world) || suits(group, world, owner))
+    return;  // rules read other groups, so they come last
   const bool stays = group.place.state() == Place::State::Staying;
   if (stays && can_host(group, owner) && is_allowed(group, world, owner)) return;
-  if (!waits_to_start(group, world)) return;
   const auto nodes = candidates(group, world, owner);
   if (!nodes.empty()) group.place.move(nodes.front(), MoveReason::Start);
 }
