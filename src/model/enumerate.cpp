@@ -8,6 +8,7 @@
 #include "model/names.hpp"
 #include "model/properties/present_values.hpp"
 #include "model/state/groups/affinities.hpp"
+#include "model/state/nodes/interfaces.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/resources/virtual_disks.hpp"
@@ -101,12 +102,18 @@ Result<std::vector<Listed>> list_node(Context context, const std::string& cluste
   std::vector<Listed> listed;
   const Status done = inspect(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     listed.clear();
-    if (!tx.read(keys::reg(cluster_id, node_path(number)))) return Error::NodeNotFound;
+    const auto node = tx.read(keys::reg(cluster_id, node_path(number)));
+    if (!node) return Error::NodeNotFound;
     if (types & list::kNodeInterfaces) {
       Holder holder = holder_of(list::kInterfaces);
       holder.type = list::kNodeInterfaces;
-      add(tx, cluster_id, holder,
-          [&](const Record& record) { return record.text("Node") == std::to_string(number); }, listed);
+      if (const auto named = interfaces_named_after(tx, cluster_id, node->text("NodeName"))) {
+        for (const Record& record : *named) listed.push_back(listed_as(holder, record));
+        sort_by_name(listed, 0);
+      } else {
+        add(tx, cluster_id, holder,
+            [&](const Record& record) { return record.text("Node") == std::to_string(number); }, listed);
+      }
     }
     if (types & list::kNodeGroups) {
       Holder holder = holder_of(list::kGroups);

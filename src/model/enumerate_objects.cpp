@@ -7,6 +7,7 @@
 #include "model/keys.hpp"
 #include "model/names.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
+#include "model/state/nodes/interfaces.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
 
@@ -41,9 +42,19 @@ class Reader {
     });
   }
 
-  void add_interfaces(std::uint32_t type, const std::string& node, const std::string& network, Listing& out) {
+  std::optional<std::vector<Record>> interfaces_named_after(const std::string& node) {
+    return model::interfaces_named_after(tx_, cluster_id_, node);
+  }
+
+  // Of `among`, or else of all.
+  void add_interfaces(std::uint32_t type, const std::string& node, const std::string& network, Listing& out,
+                      std::optional<std::vector<Record>> among = {}) {
     const std::size_t first = out.size();
-    for (const auto& [key, record] : all(ObjectKind::Interface)) {
+    if (!among) {
+      among.emplace();
+      for (auto& [key, record] : all(ObjectKind::Interface)) among->push_back(std::move(record));
+    }
+    for (const Record& record : *among) {
       if (!node.empty() && record.text("Node") != node) continue;
       if (!network.empty() && record.text("Network") != network) continue;
       out.push_back({type, record.name, record.text("Name")});
@@ -140,7 +151,8 @@ Result<Listing> list_interfaces(Context context, const std::string& cluster_id, 
       return std::string();
     };
     std::string number, network_id;
-    if (!node.empty()) {
+    const auto named = node.empty() ? std::nullopt : reader.interfaces_named_after(node);
+    if (!node.empty() && !named) {
       number = id_called(ObjectKind::Node, "NodeName", node,
                          [](const std::string& a, const std::string& b) { return name_key(a) == name_key(b); });
       if (number.empty()) return Error::NodeNotFound;
@@ -149,7 +161,7 @@ Result<Listing> list_interfaces(Context context, const std::string& cluster_id, 
       network_id = id_called(ObjectKind::Network, "Name", network, same_name);
       if (network_id.empty()) return Error::NetworkNotFound;
     }
-    reader.add_interfaces(0, number, network_id, out);
+    reader.add_interfaces(0, number, network_id, out, named);
     return {};
   });
 }

@@ -95,6 +95,8 @@ std::string called(std::string_view cluster_id, ObjectKind kind, std::string_vie
 }
 
 std::string batch(std::string_view cluster_id) { return within(cluster_id, "seq/batch"); }
+std::string roll(std::string_view cluster_id) { return within(cluster_id, "members"); }
+std::string needed(std::string_view cluster_id) { return within(cluster_id, "needed"); }
 
 std::string run_nodes(std::string_view cluster_id) { return within(cluster_id, kRunNodes); }
 std::string run_groups(std::string_view cluster_id) { return within(cluster_id, kRunGroups); }

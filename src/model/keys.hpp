@@ -21,6 +21,9 @@
 //                                       are written together
 //   c/<cluster>/seq/batch/replaced      the implied values that the last such batch has replaced, see registry/registry.hpp
 //   c/<cluster>/addresses               the blocks in which it has addresses
+//   c/<cluster>/members                 of a cluster of many nodes: their votes, see state/nodes/roll.hpp
+//   c/<cluster>/needed                  moves with the key GroupDependencies while needed/ is complete
+//   c/<cluster>/needed/<provider>       0x00, id of a group or set that depends on it
 //   c/<cluster>/reg/...                 the cluster registry: keys with their values
 //   c/<cluster>/val/...                 values of keys that have too many for their record; behind 0x00, marks of implied
 //                                       values that were deleted, see registry/implied.hpp
@@ -89,6 +92,8 @@ std::string reg_values(std::string_view cluster_id, std::string_view path);     
 std::string reg_security(std::string_view cluster_id, std::string_view path);
 std::string called(std::string_view cluster_id, ObjectKind kind, std::string_view name);   // prefix of ids
 std::string batch(std::string_view cluster_id);
+std::string roll(std::string_view cluster_id);
+std::string needed(std::string_view cluster_id);
 
 std::string run_nodes(std::string_view cluster_id);        // prefixes of run-time states
 std::string run_groups(std::string_view cluster_id);

@@ -1,8 +1,10 @@
 #include "model/cluster/members.hpp"
 
+#include <algorithm>
 #include <map>
 #include <set>
 
+#include "failover/node_events.hpp"
 #include "model/cluster/node_numbers.hpp"
 #include "model/groups/owners.hpp"
 #include "model/hosting/hosting.hpp"
@@ -12,8 +14,13 @@
 #include "model/names.hpp"
 #include "model/state/addresses/addresses.hpp"
 #include "model/state/faults/stored_faults.hpp"
+#include "model/state/groups/group_rows.hpp"
+#include "model/state/groups/waiting.hpp"
+#include "model/state/nodes/changed_nodes.hpp"
 #include "model/state/nodes/machines.hpp"
 #include "model/state/nodes/node_rows.hpp"
+#include "model/state/nodes/roll.hpp"
+#include "model/state/objects/object_pages.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/standing.hpp"
 
@@ -31,12 +38,15 @@ void settle_before_change(Context context, const std::string& cluster_id) { (voi
 // Returns their addresses.
 std::vector<std::string> add_interfaces(Transaction& tx, const Context& context, const std::string& cluster_id, const NodeRow& node) {
   std::map<std::string, Record> others;            // an interface of each network, by the id of the network
-  for (const auto& [key, record] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Interface)))
+  const auto networks = tx.list(keys::reg_objects(cluster_id, ObjectKind::Network));
+  read_objects_until(tx, cluster_id, ObjectKind::Interface, [&](const Record& record) {
     others.emplace(record.text("Network"), record);
+    return others.size() == networks.size();
+  });
   std::size_t next = others.size();
   std::vector<std::string> addresses;
   AddressBook book(tx);
-  for (const auto& [key, network] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Network))) {
+  for (const auto& [key, network] : networks) {
     Interface interface{make_guid(context.clock, context.random), network.name, {}, {}, false};
     const auto other = others.find(network.name);
     interface.adapter = other != others.end() ? other->second.text("Adapter") : adapter_name(next++);
@@ -101,6 +111,30 @@ void undo_add(Transaction& tx, Context context, const std::string& cluster_id, c
   else tx.erase_all(keys::all_of_cluster(cluster_id));     // destroyed meanwhile: nothing may be left of it
 }
 
+bool concerns_a_group(Transaction& tx, const std::string& cluster_id, const std::vector<Voter>& nodes, std::uint32_t joined) {
+  for (const auto& [key, row] : tx.list(keys::run_groups(cluster_id))) {
+    failover::Place place = read_place(row);
+    const auto owner = std::lower_bound(nodes.begin(), nodes.end(), place.owner(),
+                                        [](const Voter& node, std::uint32_t number) { return node.number < number; });
+    const bool is_up = owner != nodes.end() && owner->number == place.owner() && owner->up;
+    if (failover::nodes_came(place, {joined}, is_up, may_wait(tx, cluster_id, key.substr(key.rfind('/') + 1)))) return true;
+  }
+  return false;
+}
+
+// One more node cannot cost a cluster its quorum. So unless a group has a use for it, only the votes change.
+void node_has_joined(Transaction& tx, Context context, const std::string& cluster_id, std::uint32_t number) {
+  if (tx.read(keys::cluster(cluster_id)).value_or(Record{}).number(value::kNextNode) > kManyNodes) {
+    std::vector<Voter> nodes = voters_by_roll(tx, context.store, cluster_id, number);
+    write_roll(tx, cluster_id, nodes);
+    if (has_quorum(tx, cluster_id) && !concerns_a_group(tx, cluster_id, nodes, number)) {
+      (void)count_votes(tx, cluster_id, std::move(nodes));
+      return;
+    }
+  }
+  nodes_are_up(tx, context, cluster_id, {number});
+}
+
 // As it is, or as it will be once a new name takes effect.
 bool is_name_of(Transaction& tx, const std::string& cluster_id, const std::string& node) {
   const auto name = tx.read(keys::name(node));
@@ -125,7 +159,7 @@ Result<std::uint32_t> add_member(Context context, const std::string& cluster_id,
     if (!cluster) return cluster.error();
     if (tx.read(keys::host(node))) return Error::NodeAlreadyMember;
     if (is_name_of(tx, cluster_id, node)) return Error::InvalidName;
-    const NewNumber taken = take_node_number(tx, cluster_id, std::move(*cluster));
+    const NewNumber taken = take_node_number(tx, context.store, cluster_id, std::move(*cluster));
     number = taken.number;
 
     Record host{node, {}};
@@ -155,7 +189,7 @@ Status member_up(Context context, const std::string& cluster_id, const std::stri
     if (!try_to_rise(tx, cluster_id, number, *row)) return Error::NodeUnreachable;
     tx.write(keys::run_node(cluster_id, number), *row);
     tx.erase(keys::attempt(attempt_id));
-    nodes_are_up(tx, context, cluster_id, {number});            // also to groups of a cluster that had no node yet
+    node_has_joined(tx, context, cluster_id, number);           // also to groups of a cluster that had no node yet
     return {};
   });
   return and_settle(up, context, cluster_id);

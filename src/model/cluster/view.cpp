@@ -31,31 +31,35 @@ void consider_due(ClusterView& view, std::int64_t due_ms, std::int64_t written_m
   if (view.next_due_ms == 0 || due_ms < view.next_due_ms) view.next_due_ms = due_ms;
 }
 
-bool read_nodes(ClusterView& view, const std::vector<store::Kv>& records, const std::vector<store::Kv>& rows, std::int64_t now_ms) {
+bool is_before(const NodeView& a, const NodeView& b) { return a.number < b.number; }
+
+// Nothing: a row is damaged.
+std::optional<std::vector<NodeView>> decode_nodes(const std::vector<store::Kv>& records, const std::vector<store::Kv>& rows) {
+  std::vector<NodeView> nodes;
   for (const auto& kv : records) {
     const auto record = decode(kv.value);
-    if (!record) return false;
+    if (!record) return std::nullopt;
     const auto number = static_cast<std::uint32_t>(std::strtoul(record->name.c_str(), nullptr, 10));
     const std::string name = record->text("NodeName");
-    view.nodes.push_back({number, name, name_key(name), NodeState::Down, 0});
+    nodes.push_back({number, name, name_key(name), NodeState::Down, 0});
   }
-  std::sort(view.nodes.begin(), view.nodes.end(), [](const auto& a, const auto& b) { return a.number < b.number; });
+  std::sort(nodes.begin(), nodes.end(), is_before);
   for (std::size_t i = 0, at = 0; i < rows.size(); ++i) {           // rows stand in the order of the numbers, too
     const auto row = decode(rows[i].value);
-    if (!row) return false;
+    if (!row) return std::nullopt;
     const auto number = static_cast<std::uint32_t>(
         std::strtoul(rows[i].key.c_str() + rows[i].key.rfind('/') + 1, nullptr, 10));
-    while (at < view.nodes.size() && view.nodes[at].number < number) ++at;
-    if (at == view.nodes.size() || view.nodes[at].number != number) continue;
+    while (at < nodes.size() && nodes[at].number < number) ++at;
+    if (at == nodes.size() || nodes[at].number != number) continue;
     NodeState state = static_cast<NodeState>(row->number(value::kState, static_cast<std::uint32_t>(NodeState::Down)));
     if (state == NodeState::Up && row->number(value::kPaused) != 0) state = NodeState::Paused;
-    view.nodes[at].state = state;
-    view.nodes[at].vote = vote_in(*row);
-    view.nodes[at].serial = serial_in(*row, number);
-    const auto due = static_cast<std::int64_t>(row->big(value::kDue));
-    if (due != 0) consider_due(view, due, row->written_ms, now_ms);
+    nodes[at].state = state;
+    nodes[at].vote = vote_in(*row);
+    nodes[at].serial = serial_in(*row, number);
+    nodes[at].due_ms = static_cast<std::int64_t>(row->big(value::kDue));
+    nodes[at].written_ms = row->written_ms;
   }
-  return true;
+  return nodes;
 }
 
 }  // namespace
@@ -88,22 +92,67 @@ const NodeView* ClusterView::first_running() const {
 
 namespace {
 
-store::Txn reads_of(const std::string& cluster_id) {
+// Where each stands in a request. The nodes come last, so that they can be left out.
+enum ViewPart : std::size_t { kCommitPart, kClusterPart, kRootPart, kAgendaPart, kQuorumPart, kNodeKeysPart, kNodeRowsPart };
+
+store::Txn reads_without_nodes(const std::string& cluster_id) {
   store::Txn reads;
-  reads.then = {store::Range{keys::cluster(cluster_id), "", 1}, store::Range{keys::reg(cluster_id, ""), "", 1},
-                store::below(keys::reg_objects(cluster_id, ObjectKind::Node)), store::below(keys::run_nodes(cluster_id)),
-                first_on_agenda(cluster_id), store::Range{keys::run_quorum(cluster_id), "", 1}};
+  reads.then = {store::Range{keys::seq(cluster_id), "", 1}, store::Range{keys::cluster(cluster_id), "", 1},
+                store::Range{keys::reg(cluster_id, ""), "", 1}, first_on_agenda(cluster_id),
+                store::Range{keys::run_quorum(cluster_id), "", 1}};
   return reads;
 }
 
-Result<ClusterView> decode_view(const std::string& cluster_id, const store::TxnResult& answer, std::int64_t now_ms) {
+store::Txn reads_of(const std::string& cluster_id) {
+  store::Txn reads = reads_without_nodes(cluster_id);
+  reads.then.push_back(store::below(keys::reg_objects(cluster_id, ObjectKind::Node)));
+  reads.then.push_back(store::below(keys::run_nodes(cluster_id)));
+  return reads;
+}
+
+const std::vector<store::Kv>& rows_at(const store::TxnResult& answer, std::size_t part) {
+  return std::get<store::RangeResult>(answer.responses[part]).kvs;
+}
+
+SignedRevision commit_in(const store::TxnResult& answer) {
+  const auto& seq = rows_at(answer, kCommitPart);
+  return seq.empty() ? SignedRevision{} : SignedRevision{seq[0].mod_rev, seq[0].value};
+}
+
+// Returns the nodes with those of `changed` read again. Nothing: that has failed, or the cluster is not at `commit` any more.
+std::optional<std::vector<NodeView>> read_again(store::Store& store, const ClusterView& view, const std::set<std::uint32_t>& changed,
+                                                const SignedRevision& commit) {
+  if (changed.empty()) return view.nodes;
+  store::Txn reads{.then = {store::Range{keys::seq(view.id), "", 1}}};
+  for (const std::uint32_t number : changed) {
+    reads.then.push_back(store::Range{keys::reg(view.id, node_path(number)), "", 1});
+    reads.then.push_back(store::Range{keys::run_node(view.id, number), "", 1});
+  }
+  const auto answer = store.txn(reads);
+  if (!answer || commit_in(*answer) != commit) return std::nullopt;
+  std::vector<NodeView> nodes;
+  nodes.reserve(view.nodes.size() + changed.size());
+  auto kept = view.nodes.begin();
+  std::size_t part = 1;
+  for (const std::uint32_t number : changed) {
+    for (; kept != view.nodes.end() && kept->number <= number; ++kept)
+      if (kept->number != number) nodes.push_back(*kept);
+    const auto fresh = decode_nodes(rows_at(*answer, part), rows_at(*answer, part + 1));   // one, or none
+    if (!fresh) return std::nullopt;
+    nodes.insert(nodes.end(), fresh->begin(), fresh->end());
+    part += 2;
+  }
+  nodes.insert(nodes.end(), kept, view.nodes.end());
+  return nodes;
+}
+
+Result<ClusterView> decode_view(const std::string& cluster_id, const store::TxnResult& answer,
+                                std::optional<std::vector<NodeView>> nodes, std::int64_t now_ms) {
   ClusterView view;
   view.id = cluster_id;
-  const auto found = [&](std::size_t i) -> const std::vector<store::Kv>& {
-    return std::get<store::RangeResult>(answer.responses[i]).kvs;
-  };
-  if (found(0).empty()) return view;
-  const auto cluster = decode(found(0)[0].value);
+  const auto found = [&](ViewPart part) -> const std::vector<store::Kv>& { return rows_at(answer, part); };
+  if (found(kClusterPart).empty()) return view;
+  const auto cluster = decode(found(kClusterPart)[0].value);
   if (!cluster) return Error::DatabaseCorrupt;
   const Stage stage = stage_of(*cluster);
   view.complete = stage == Stage::Complete;
@@ -111,24 +160,31 @@ Result<ClusterView> decode_view(const std::string& cluster_id, const store::TxnR
   view.created_ms = static_cast<std::int64_t>(cluster->big(value::kCreated));
   view.faulty_functions = faulty_functions(*cluster);
   view.exists = view.complete || stage == Stage::Formed;
-  if (!found(1).empty()) {
-    const auto root = decode(found(1)[0].value);
+  if (!found(kRootPart).empty()) {
+    const auto root = decode(found(kRootPart)[0].value);
     if (!root) return Error::DatabaseCorrupt;
     view.name = root->text("ClusterName");
   }
-  if (!read_nodes(view, found(2), found(3), now_ms)) return Error::DatabaseCorrupt;
-  if (!found(5).empty()) {
-    const auto row = decode(found(5)[0].value);
+  if (!nodes) return Error::DatabaseCorrupt;
+  view.nodes = std::move(*nodes);
+  for (const NodeView& node : view.nodes)
+    if (node.due_ms != 0) consider_due(view, node.due_ms, node.written_ms, now_ms);
+  if (!found(kQuorumPart).empty()) {
+    const auto row = decode(found(kQuorumPart)[0].value);
     if (!row) return Error::DatabaseCorrupt;
     view.quorum = row->number(value::kNoQuorum) == 0;
     if (const auto due = static_cast<std::int64_t>(row->big(value::kDue)); due != 0) consider_due(view, due, row->written_ms, now_ms);
   }
-  if (!found(4).empty()) {
-    const auto entry = decode(found(4)[0].value);
+  if (!found(kAgendaPart).empty()) {
+    const auto entry = decode(found(kAgendaPart)[0].value);
     if (!entry) return Error::DatabaseCorrupt;
-    consider_due(view, keys::agenda_time(found(4)[0].key), entry->written_ms, now_ms);
+    consider_due(view, keys::agenda_time(found(kAgendaPart)[0].key), entry->written_ms, now_ms);
   }
   return view;
+}
+
+Result<ClusterView> decode_view(const std::string& cluster_id, const store::TxnResult& answer, std::int64_t now_ms) {
+  return decode_view(cluster_id, answer, decode_nodes(rows_at(answer, kNodeKeysPart), rows_at(answer, kNodeRowsPart)), now_ms);
 }
 
 }  // namespace
@@ -143,8 +199,8 @@ ViewCache::ViewCache(std::string cluster_id) : cluster_id_(std::move(cluster_id)
 
 std::vector<ViewCache::Mark> ViewCache::marks_of(const store::TxnResult& answer) {
   std::vector<Mark> marks;
-  for (const store::Response& response : answer.responses) {
-    const auto& kvs = std::get<store::RangeResult>(response).kvs;
+  for (std::size_t part = kClusterPart; part < answer.responses.size(); ++part) {
+    const auto& kvs = rows_at(answer, part);
     Mark& mark = marks.emplace_back();
     mark.rows = kvs.size();
     if (!kvs.empty()) mark.first = kvs.front().key;
@@ -155,35 +211,51 @@ std::vector<ViewCache::Mark> ViewCache::marks_of(const store::TxnResult& answer)
 
 std::shared_ptr<const ClusterView> ViewCache::last() {
   std::shared_lock lock(mutex_);
-  return view_;
+  return known_.view;
+}
+
+Result<ViewCache::Known> ViewCache::read_all(const Context& context, const Known& before) const {
+  const auto answer = context.store.txn(reads_);
+  if (!answer) return answer.error();
+  Known now{before.view, marks_of(*answer), commit_in(*answer)};
+  if (before.view && now.marks == before.marks) return now;
+  auto fresh = decode_view(cluster_id_, *answer, context.clock.now());
+  if (!fresh) return fresh.error();
+  now.view = std::make_shared<const ClusterView>(std::move(*fresh));
+  return now;
+}
+
+std::optional<ViewCache::Known> ViewCache::read_changes(const Context& context, const Known& before) const {
+  if (!before.view || before.view->nodes.size() < kManyNodes) return std::nullopt;
+  const auto answer = context.store.txn(reads_without_nodes(cluster_id_));
+  if (!answer) return std::nullopt;
+  Known now{before.view, marks_of(*answer), commit_in(*answer)};
+  const auto changed = changed_nodes(context.store, cluster_id_, before.commit, now.commit, before.view->nodes.size());
+  if (!changed) return std::nullopt;
+  if (changed->empty() && now.marks == before.marks) return now;
+  auto nodes = read_again(context.store, *before.view, *changed, now.commit);
+  auto fresh = decode_view(cluster_id_, *answer, std::move(nodes), context.clock.now());
+  if (!fresh) return std::nullopt;
+  now.view = std::make_shared<const ClusterView>(std::move(*fresh));
+  return now;
 }
 
 Result<std::shared_ptr<const ClusterView>> ViewCache::get(const Context& context) {
   const std::uint64_t count = context.store.change_count();    // before the read: a change during it makes the view old at once
-  {
-    std::shared_lock lock(mutex_);
-    if (view_ && change_count_ == count) return view_;
-  }
-  const auto answer = context.store.txn(reads_);
-  if (!answer) return answer.error();
-  auto marks = marks_of(*answer);
-  {
-    std::unique_lock lock(mutex_);
-    if (view_ && marks == marks_) {
-      change_count_ = std::max(change_count_, count);
-      return view_;
-    }
-  }
-  auto fresh = decode_view(cluster_id_, *answer, context.clock.now());
-  if (!fresh) return fresh.error();
-  auto shared = std::make_shared<const ClusterView>(std::move(*fresh));
+  std::shared_lock reading(mutex_);
+  if (known_.view && change_count_ == count) return known_.view;
+  const Known before = known_;
+  reading.unlock();
+  auto followed = read_changes(context, before);
+  auto now = followed ? Result<Known>(std::move(*followed)) : read_all(context, before);
+  if (!now) return now.error();
+  auto view = now->view;
   std::unique_lock lock(mutex_);
-  if (!view_ || change_count_ <= count) {
-    view_ = shared;
-    marks_ = std::move(marks);
+  if (!known_.view || change_count_ <= count) {
+    known_ = std::move(*now);
     change_count_ = count;
   }
-  return shared;
+  return view;
 }
 
 }  // namespace clus::model

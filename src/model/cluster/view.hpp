@@ -3,12 +3,14 @@
 // states of its nodes.
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "base/cluster_types.hpp"
 #include "base/sync.hpp"
+#include "model/state/nodes/changed_nodes.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {
@@ -19,6 +21,7 @@ struct NodeView {
   NodeState state = NodeState::Down;
   std::uint32_t vote = 1;         // what it counts now
   std::uint32_t serial = 0;       // tells it from earlier and later nodes of its number
+  std::int64_t due_ms = 0, written_ms = 0;   // of its row
 
   bool runs() const { return state == NodeState::Up || state == NodeState::Paused; }
 };
@@ -49,7 +52,7 @@ class ViewCache {
   explicit ViewCache(std::string cluster_id);
 
   // The present view. While the store has not moved this reads memory only, and while the cluster's rows are the same nothing is
-  // decoded again.
+  // decoded again. Of many nodes only those are read that have changed.
   Result<std::shared_ptr<const ClusterView>> get(const Context& context);
 
   // The view that get() has returned last, which may be old. Null: there is none yet.
@@ -67,11 +70,18 @@ class ViewCache {
   };
   static std::vector<Mark> marks_of(const store::TxnResult& answer);
 
+  struct Known {
+    std::shared_ptr<const ClusterView> view{};
+    std::vector<Mark> marks{};                 // of the rows that it was made of
+    SignedRevision commit{};                   // of the cluster, when they were read last
+  };
+  Result<Known> read_all(const Context& context, const Known& before) const;
+  std::optional<Known> read_changes(const Context& context, const Known& before) const;   // nothing: all has to be read
+
   const std::string cluster_id_;
   const store::Txn reads_;
   SharedMutex mutex_;                          // of the following
-  std::shared_ptr<const ClusterView> view_;
-  std::vector<Mark> marks_;                    // of the rows that it was made of
+  Known known_;
   std::uint64_t change_count_ = 0;             // of the store, before they were read last
 };
 

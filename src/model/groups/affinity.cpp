@@ -3,12 +3,14 @@
 #include <algorithm>
 
 #include "base/contains.hpp"
+#include "model/groups/wake.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/settle.hpp"
 #include "model/keys.hpp"
 #include "model/state/groups/affinities.hpp"
 #include "model/state/objects/object_names.hpp"
 #include "model/state/objects/objects.hpp"
+#include "model/state/objects/status.hpp"
 #include "model/state/refusals.hpp"
 
 namespace clus::model {
@@ -20,26 +22,21 @@ std::string rule_key(const std::string& cluster_id, const std::string& id) {
   return keys::reg_object(cluster_id, ObjectKind::AffinityRule, id);
 }
 
-// A change of what the rules say: groups that they kept waiting may start.
-template <class Body>
-Status change(Context context, const std::string& cluster_id, Body&& body) {
-  return change_conditions(context, cluster_id, [&](Transaction& tx, Hosting& hosting) -> Status {
-    const Status changed = body(tx);
-    if (changed) hosting.put_waiting_on_agenda();
-    return changed;
-  });
-}
-
-// Changes the groups of one rule; `how` returns what speaks against it.
+// Adds a group to one rule, or removes it; `how` returns what speaks against it. Groups that the rule kept waiting may
+// start. One that is offline keeps no other from any node.
 template <class How>
-Status change_groups(Context context, const std::string& cluster_id, const std::string& name, How&& how) {
-  return change(context, cluster_id, [&](Transaction& tx) -> Status {
+Status change_groups(Context context, const std::string& cluster_id, const std::string& name,
+                     const std::string& group_id, How&& how) {
+  return change_conditions(context, cluster_id, [&](Transaction& tx, Hosting& hosting) -> Status {
     auto key = find_object(tx, cluster_id, ObjectKind::AffinityRule, name);
     if (!key) return Error::NotFound;
     auto groups = key->list("Groups");
     if (const Status changed = how(tx, groups); !changed) return changed;
     key->set_list("Groups", groups);
     tx.write(rule_key(cluster_id, key->name), *key);
+    wake_waiting(tx, hosting, cluster_id, {group_id});
+    const auto group = tx.read(keys::reg_group(cluster_id, group_id));
+    if (group && !has_only_offline(tx, cluster_id, *group)) wake_waiting(tx, hosting, cluster_id, groups);
     return {};
   });
 }
@@ -48,7 +45,7 @@ Status change_groups(Context context, const std::string& cluster_id, const std::
 
 Status create_affinity_rule(Context context, const std::string& cluster_id, const std::string& name, RuleType type) {
   const std::string id = make_guid(context.clock, context.random);
-  return change(context, cluster_id, [&](Transaction& tx) -> Status {
+  return change_conditions(context, cluster_id, [&](Transaction& tx, Hosting&) -> Status {
     if (const Status free = may_be_called(tx, cluster_id, ObjectKind::AffinityRule, name); !free) return free;
     Record key{id, {}};
     key.set_text("Name", name);
@@ -62,9 +59,10 @@ Status create_affinity_rule(Context context, const std::string& cluster_id, cons
 }
 
 Status remove_affinity_rule(Context context, const std::string& cluster_id, const std::string& name) {
-  return change(context, cluster_id, [&](Transaction& tx) -> Status {
+  return change_conditions(context, cluster_id, [&](Transaction& tx, Hosting& hosting) -> Status {
     const auto rule = find_object(tx, cluster_id, ObjectKind::AffinityRule, name);
     if (!rule) return Error::NotFound;
+    wake_waiting(tx, hosting, cluster_id, rule->list("Groups"));
     erase_object(tx, cluster_id, ObjectKind::AffinityRule, rule->name);
     touch_holder(tx, cluster_id, ObjectKind::AffinityRule);
     return {};
@@ -80,7 +78,7 @@ Result<std::string> find_affinity_rule(Context context, const std::string& clust
 
 Status add_group_to_rule(Context context, const std::string& cluster_id, const std::string& name,
                          const std::string& group_id) {
-  return change_groups(context, cluster_id, name, [&](Transaction& tx, std::vector<std::string>& groups) -> Status {
+  return change_groups(context, cluster_id, name, group_id, [&](Transaction& tx, std::vector<std::string>& groups) -> Status {
     if (!tx.read(keys::reg_group(cluster_id, group_id))) return refusal::kGroupGone;
     if (contains(groups, group_id)) return Error::ObjectAlreadyExists;
     groups.push_back(group_id);
@@ -90,7 +88,7 @@ Status add_group_to_rule(Context context, const std::string& cluster_id, const s
 
 Status remove_group_from_rule(Context context, const std::string& cluster_id, const std::string& name,
                               const std::string& group_id) {
-  return change_groups(context, cluster_id, name, [&](Transaction&, std::vector<std::string>& groups) -> Status {
+  return change_groups(context, cluster_id, name, group_id, [&](Transaction&, std::vector<std::string>& groups) -> Status {
     return std::erase(groups, group_id) > 0 ? Error::None : Error::NotFound;
   });
 }

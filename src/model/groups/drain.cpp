@@ -1,6 +1,7 @@
 #include "model/groups/drain.hpp"
 
 #include <algorithm>
+#include <optional>
 
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/settle.hpp"
@@ -50,10 +51,13 @@ Status pause_node(Context context, const std::string& cluster_id, std::uint32_t 
     auto row = tx.read(key);
     if (!row) return Error::NodeNotFound;
     if (state_of(*row) != NodeState::Up) return Error::NodeDown;
-    Hosting hosting(tx, context, cluster_id);
-    if (const Status may = may_take_drained(hosting.world(), number, drain.target); !may) return may;
-    if (drain.wanted && is_draining(tx, cluster_id, number)) return Error::DrainInProgress;
-    if (drain.wanted && !has_other_taker(hosting.world(), number)) return Error::NodeDown;
+    std::optional<Hosting> hosting;  // it reads all nodes
+    if (drain.wanted || drain.target != 0) {
+      const failover::World& world = hosting.emplace(tx, context, cluster_id).world();
+      if (const Status may = may_take_drained(world, number, drain.target); !may) return may;
+      if (drain.wanted && is_draining(tx, cluster_id, number)) return Error::DrainInProgress;
+      if (drain.wanted && !has_other_taker(world, number)) return Error::NodeDown;
+    }
     const Record before = *row;
     row->set_number(value::kPaused, 1);
     if (drain.wanted) {
@@ -62,7 +66,7 @@ Status pause_node(Context context, const std::string& cluster_id, std::uint32_t 
     }
     if (drain.target != 0) row->set_number(value::kDrainTarget, drain.target);
     if (!(*row == before)) tx.write(key, *row);
-    if (drain.wanted) hosting.drain(number, drain.target == 0 ? failover::kAnyNode : drain.target, drain.forced);
+    if (drain.wanted) hosting->drain(number, drain.target == 0 ? failover::kAnyNode : drain.target, drain.forced);
     return {};
   });
   return paused && drain.wanted ? left_in_doubt(settled(context, cluster_id, number).error()) : paused;

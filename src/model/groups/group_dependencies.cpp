@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "model/groups/wake.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/settle.hpp"
 #include "model/keys.hpp"
@@ -30,13 +31,19 @@ bool is_moving(Transaction& tx, const std::string& cluster_id, const GroupOrSet&
   return row && read_place(*row).is_moving();
 }
 
+// Only the dependent may start sooner, and only if it loses a provider.
+enum class Providers { AreAdded, MayGo };
+
 template <class Body>
-Status change(Context context, const std::string& cluster_id, const GroupOrSet& dependent, Body&& body) {
+Status change(Context context, const std::string& cluster_id, const GroupOrSet& dependent, Providers providers,
+              Body&& body) {
   return change_conditions(context, cluster_id, [&](Transaction& tx, Hosting& hosting) -> Status {
-    if (!tx.read(key_of(cluster_id, dependent))) return missing(dependent);
+    const auto key = tx.read(key_of(cluster_id, dependent));
+    if (!key) return missing(dependent);
     GroupGraph graph(tx, cluster_id);
     const Status changed = body(tx, graph);
-    if (changed) hosting.put_waiting_on_agenda();
+    if (changed && providers == Providers::MayGo)
+      wake_waiting(tx, hosting, cluster_id, dependent.is_set ? group_set(*key).groups : std::vector{dependent.id});
     return changed;
   });
 }
@@ -51,13 +58,8 @@ Error objection(GroupGraph& graph, const GroupOrSet& dependent) {
   };
   const auto providers = graph.dependencies().providers(dependent.id);
   const bool idle = is_empty(dependent.id) || std::any_of(providers.begin(), providers.end(), is_empty);
-  const GroupSet* const own = graph.set(dependent.id);
-  if (!own) return Error::GroupSetNotAvailable;
-  auto waiting = own->groups;
-  waiting.push_back(dependent.id);
-  const bool circle =
-      std::any_of(waiting.begin(), waiting.end(), [&](const std::string& id) { return graph.is_in_circle(id); });
-  return (idle && !providers.empty()) || circle ? Error::InvalidParameter : Error::None;
+  if (!graph.set(dependent.id)) return Error::GroupSetNotAvailable;
+  return (idle && !providers.empty()) || graph.is_in_circle(dependent.id) ? Error::InvalidParameter : Error::None;
 }
 
 bool depends_on_a_set(GroupGraph& graph, const GroupOrSet& dependent) {
@@ -87,7 +89,7 @@ std::string with_round_brackets(std::string text) {
 
 Status add_group_dependency(Context context, const std::string& cluster_id, const GroupOrSet& dependent,
                             const GroupOrSet& provider) {
-  return change(context, cluster_id, dependent, [&](Transaction& tx, GroupGraph& graph) -> Status {
+  return change(context, cluster_id, dependent, Providers::AreAdded, [&](Transaction& tx, GroupGraph& graph) -> Status {
     if (!tx.read(key_of(cluster_id, provider))) return missing(provider);
     if (provider.is_set && is_moving(tx, cluster_id, dependent)) return Error::GroupMoving;
     if (provider.is_set && depends_on_a_set(graph, dependent)) return Error::DependencyAlreadyExists;
@@ -98,7 +100,7 @@ Status add_group_dependency(Context context, const std::string& cluster_id, cons
 
 Status remove_group_dependency(Context context, const std::string& cluster_id, const GroupOrSet& dependent,
                                const GroupOrSet& provider) {
-  return change(context, cluster_id, dependent, [&](Transaction& tx, GroupGraph& graph) -> Status {
+  return change(context, cluster_id, dependent, Providers::MayGo, [&](Transaction& tx, GroupGraph& graph) -> Status {
     if (!tx.read(key_of(cluster_id, provider))) return missing(provider);
     return graph.dependencies().remove(dependent.id, provider.id);
   });
@@ -108,7 +110,7 @@ Status set_group_dependency_expression(Context context, const std::string& clust
                                        const std::string& text) {
   const auto parsed = parse_conjunction(dependent.is_set ? text : with_round_brackets(text));
   if (!parsed) return Error::InvalidParameter;
-  return change(context, cluster_id, dependent, [&](Transaction& tx, GroupGraph& graph) -> Status {
+  return change(context, cluster_id, dependent, Providers::MayGo, [&](Transaction& tx, GroupGraph& graph) -> Status {
     const auto dependency =
         over_ids(*parsed, [&](const std::string& name) { return id_of(tx, cluster_id, dependent, name); });
     if (!dependency) return dependent.is_set ? Error::GroupSetNotFound : Error::GroupNotFound;
@@ -184,7 +186,7 @@ Status remove_cross_cluster_dependency(Context context, const std::string& clust
     const auto name = own_name(context, *other_id);
     if (name) other_name = *name;
   }
-  return change(context, cluster_id, {true, set_id}, [&](Transaction& tx, GroupGraph&) -> Status {
+  return change(context, cluster_id, {true, set_id}, Providers::MayGo, [&](Transaction& tx, GroupGraph&) -> Status {
     const std::string key = key_of(cluster_id, {true, set_id});
     auto record = *tx.read(key);
     auto entries = record.list(kProviders);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "model/groups/affinity.hpp"
+#include "model/groups/wake.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/settle.hpp"
 #include "model/keys.hpp"
@@ -20,20 +21,18 @@ std::string set_key(const std::string& cluster_id, const std::string& id) {
   return keys::reg_object(cluster_id, ObjectKind::GroupSet, id);
 }
 
-template <class Body>
-Status change_set(Context context, const std::string& cluster_id, Body&& body) {
-  return change_conditions(context, cluster_id, [&](Transaction& tx, Hosting& hosting) -> Status {
-    const Status changed = body(tx);
-    if (changed) hosting.put_waiting_on_agenda();
-    return changed;
-  });
+// A group that joins or leaves a set waits for other things, and its set is ready at another time. `graph` has it in the set.
+void wake_for_member(Transaction& tx, Hosting& hosting, const std::string& cluster_id, GroupGraph& graph,
+                     const std::string& group_id) {
+  wake_waiting(tx, hosting, cluster_id, {group_id});
+  wake_waiting(tx, hosting, cluster_id, graph.dependents(group_id));
 }
 
 template <class Describe>
 Result<std::string> create(Context context, const std::string& cluster_id, const std::string& name,
                            Describe&& describe) {
   std::string id = make_guid(context.clock, context.random);  // not const: a copy could fail after the commit
-  const Status created = change_set(context, cluster_id, [&](Transaction& tx) -> Status {
+  const Status created = change_conditions(context, cluster_id, [&](Transaction& tx, Hosting&) -> Status {
     if (const Status free = may_be_called(tx, cluster_id, ObjectKind::GroupSet, name); !free) return free;
     Record key{id, {}};
     key.set_text("Name", name);
@@ -89,7 +88,7 @@ Result<std::string> create_availability_set(Context context, const std::string& 
 }
 
 Status delete_group_set(Context context, const std::string& cluster_id, const std::string& id) {
-  return change_set(context, cluster_id, [&](Transaction& tx) -> Status {
+  return change_conditions(context, cluster_id, [&](Transaction& tx, Hosting&) -> Status {
     const auto key = tx.read(set_key(cluster_id, id));
     if (!key) return Error::GroupSetNotAvailable;
     if (!key->list("Contains").empty()) return Error::DirNotEmpty;
@@ -104,7 +103,7 @@ Status delete_group_set(Context context, const std::string& cluster_id, const st
 
 Status add_group_to_set(Context context, const std::string& cluster_id, const std::string& id,
                         const std::string& group_id, const std::optional<AvailabilityDomains>& domains) {
-  return change_set(context, cluster_id, [&](Transaction& tx) -> Status {
+  return change_conditions(context, cluster_id, [&](Transaction& tx, Hosting& hosting) -> Status {
     auto key = tx.read(set_key(cluster_id, id));
     if (!key) return Error::GroupSetNotAvailable;
     auto group = tx.read(keys::reg_group(cluster_id, group_id));
@@ -112,7 +111,9 @@ Status add_group_to_set(Context context, const std::string& cluster_id, const st
     GroupGraph graph(tx, cluster_id);
     if (const GroupSet* has_it = graph.set_of(group_id))
       return has_it->id == key->name ? Error::AlreadyExists : Error::ObjectAlreadyExists;
-    GroupSet set = group_set(*key);
+    const GroupSet* const found = graph.set(key->name);
+    if (!found) return Error::GroupSetNotAvailable;
+    const GroupSet& set = *found;
     const auto& all = set.availability;
     if (domains && (!all || domains->fault >= all->fault || domains->update >= all->update))
       return Error::InvalidParameter;
@@ -122,10 +123,12 @@ Status add_group_to_set(Context context, const std::string& cluster_id, const st
       group->set_number("UpdateDomain", place.update);
       tx.write(keys::reg_group(cluster_id, group_id), *group);
     }
-    set.groups.push_back(group_id);
+    graph.add_member(set.id, group_id);
     key->set_list("Contains", set.groups);
     tx.write(set_key(cluster_id, id), *key);
-    return GroupGraph(tx, cluster_id).is_in_circle(group_id) ? Error::CircularDependency : Error::None;
+    if (graph.is_in_circle(group_id)) return Error::CircularDependency;
+    wake_for_member(tx, hosting, cluster_id, graph, group_id);
+    return {};
   });
 }
 
@@ -143,12 +146,13 @@ void take_out(Transaction& tx, const std::string& cluster_id, const GroupSet& se
 }  // namespace
 
 Status remove_group_from_set(Context context, const std::string& cluster_id, const std::string& group_id) {
-  return change_set(context, cluster_id, [&](Transaction& tx) -> Status {
+  return change_conditions(context, cluster_id, [&](Transaction& tx, Hosting& hosting) -> Status {
     auto group = tx.read(keys::reg_group(cluster_id, group_id));
     if (!group) return refusal::kGroupGone;
     GroupGraph graph(tx, cluster_id);
     const GroupSet* set = graph.set_of(group_id);
     if (!set) return {};
+    wake_for_member(tx, hosting, cluster_id, graph, group_id);
     take_out(tx, cluster_id, *set, group_id);
     if (!set->availability) return {};
     group->remove("FaultDomain");

@@ -1,7 +1,6 @@
 #include "model/groups/groups.hpp"
 
 #include "base/cause.hpp"
-#include "model/groups/affinity.hpp"
 #include "model/groups/group_sets.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/obstacles.hpp"
@@ -71,7 +70,6 @@ void write_new_group(Transaction& tx, const std::string& cluster_id, const std::
 void erase_group(Transaction& tx, Hosting& hosting, const std::string& cluster_id, const std::string& id) {
   hosting.forget(id);
   forget_group(tx, cluster_id, id);
-  forget_in_rules(tx, cluster_id, id);
   erase_object(tx, cluster_id, ObjectKind::Group, id);
   tx.erase(keys::run_group(cluster_id, id));
   touch_holder(tx, cluster_id, ObjectKind::Group);

@@ -9,6 +9,7 @@
 #include "model/hosting/settle.hpp"
 #include "model/keys.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
+#include "model/state/groups/group_rows.hpp"
 #include "model/state/objects/object_names.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
@@ -19,11 +20,6 @@ namespace clus::model {
 namespace {
 
 constexpr std::size_t kMostLevels = 100;      // MS-CMRP 3.1.1.1.2
-
-bool names(const Dependency& dependency, const std::string& id) {
-  const auto all = names_in(dependency);
-  return std::find(all.begin(), all.end(), id) != all.end();
-}
 
 bool names_twice(const Dependency& dependency) {
   std::size_t count = 0;
@@ -85,10 +81,9 @@ class Graph : public DependencyGraph {
 
   // Returns whether `on` is a running alternative of a resource that runs (MS-CMRP 3.1.4.2.21).
   bool is_alternative_in_use(const std::string& id, const std::string& on) {
+    if (!failover::is_active(state_of(id)) || state_of(on) != ResourceState::Online) return false;
     const Dependency parts = of(id);
-    const auto is_among_several = [&](const auto& part) { return part.size() > 1 && contains(part, on); };
-    return std::any_of(parts.begin(), parts.end(), is_among_several) && failover::is_active(state_of(id)) &&
-           state_of(on) == ResourceState::Online;
+    return std::any_of(parts.begin(), parts.end(), [&](const auto& part) { return part.size() > 1 && contains(part, on); });
   }
 
   // Returns whether a chain that leads through `id` to one of `on` would be too long.
@@ -103,6 +98,25 @@ class Graph : public DependencyGraph {
     const std::size_t down = count_levels(id, [&](const std::string& at) -> const auto& { return below[at]; });
     const std::size_t up = count_levels(id, [&](const std::string& at) -> const auto& { return above[at]; });
     return down + up - 1 > kMostLevels;
+  }
+
+  // Returns whether `on` needs nothing and has the type of one of `others`, which a resource needs, too. With or without
+  // it, no chain is longer and no type has more of what it requires.
+  bool is_like_one_of(const Dependency& others, const std::string& on) {
+    if (others.empty() || !of(on).empty()) return false;
+    const std::string& other = others.back().back();
+    const auto one = resource(on), another = resource(other);
+    return one && another && same_name(one->text("Type"), another->text("Type")) && group_of(on) == group_of(other);
+  }
+
+  // Returns whether both resources are offline and meant to be, and their group is offline, too.
+  bool are_at_rest(const std::string& id, const std::string& on) {
+    const auto rests = [&](const std::string& each) {
+      const Record row = tx_.read(keys::run_resource(cluster_id_, each)).value_or(Record{});
+      return resource_state(row) == ResourceState::Offline && row.number(value::kWanted) == 0;
+    };
+    const auto group = tx_.read(keys::run_group(cluster_id_, group_of(id)));
+    return rests(id) && rests(on) && group && noted_state(*group) == GroupState::Offline;
   }
 
   // The id of what an expression calls by its id or its name.
@@ -134,13 +148,15 @@ Status look(Context context, const std::string& cluster_id, const std::string& i
   });
 }
 
+// A look at the group reads all its resources. `body` clears its flag where nothing can follow from the change.
 template <class Body>
 Status change_graph(Context context, const std::string& cluster_id, const std::string& id, Body&& body) {
   return change_conditions(context, cluster_id, [&](Transaction& tx, Hosting& hosting) -> Status {
     Graph graph(tx, cluster_id);
     if (!graph.resource(id)) return refusal::kResourceGone;
-    const Status changed = body(graph);
-    if (changed) hosting.put_group_of_on_agenda(id);
+    bool needs_look = true;
+    const Status changed = body(graph, needs_look);
+    if (changed && needs_look) hosting.put_group_of_on_agenda(id);
     return changed;
   });
 }
@@ -161,11 +177,11 @@ Status set_dependency_expression(Context context, const std::string& cluster_id,
                                  const std::string& text) {
   const auto parsed = parse_dependency(text);
   if (!parsed) return Error::InvalidParameter;
-  return change_graph(context, cluster_id, id, [&](Graph& graph) -> Status {
+  return change_graph(context, cluster_id, id, [&](Graph& graph, bool&) -> Status {
     const auto dependency = over_ids(*parsed, [&](const std::string& name) { return graph.id_of(name); });
     if (!dependency) return Error::ResourceNotFound;
     if (names_twice(*dependency)) return Error::DependencyAlreadyExists;
-    if (names(*dependency, id)) return Error::InvalidParameter;
+    if (has_name(*dependency, id)) return Error::InvalidParameter;
     for (const auto& on : names_in(*dependency))
       if (const Error objection = graph.objection(id, on); objection != Error::None) return objection;
     if (graph.would_be_too_deep(id, names_in(*dependency))) return refusal::kTreeTooDeep;
@@ -175,20 +191,28 @@ Status set_dependency_expression(Context context, const std::string& cluster_id,
 }
 
 Status add_dependency(Context context, const std::string& cluster_id, const std::string& id, const std::string& on) {
-  return change_graph(context, cluster_id, id, [&](Graph& graph) -> Status {
+  return change_graph(context, cluster_id, id, [&](Graph& graph, bool& needs_look) -> Status {
     if (!graph.resource(on)) return refusal::kResourceGone;
-    if (const Status added = graph.add(id, on); !added) return added;
+    Dependency dependency = graph.of(id);
+    const bool is_alike = graph.is_like_one_of(dependency, on);
+    if (!add_name(dependency, on)) return Error::DependencyAlreadyExists;
+    graph.set(id, dependency);
     if (const Error objection = graph.objection(id, on); objection != Error::None) return objection;
-    if (graph.would_be_too_deep(id, {on})) return refusal::kTreeTooDeep;
+    if (!is_alike && graph.would_be_too_deep(id, {on})) return refusal::kTreeTooDeep;
+    needs_look = !is_alike || !graph.are_at_rest(id, on);
     return graph.would_stop(id) ? Error::ResourceOnline : Error::None;
   });
 }
 
 Status remove_dependency(Context context, const std::string& cluster_id, const std::string& id, const std::string& on) {
-  return change_graph(context, cluster_id, id, [&](Graph& graph) -> Status {
+  return change_graph(context, cluster_id, id, [&](Graph& graph, bool& needs_look) -> Status {
     if (!graph.resource(on)) return refusal::kResourceGone;
     if (graph.is_alternative_in_use(id, on)) return Error::ResourceOnline;
-    return graph.remove(id, on);
+    Dependency dependency = graph.of(id);
+    if (!remove_name(dependency, on)) return Error::DependencyNotFound;
+    graph.set(id, dependency);
+    needs_look = !graph.is_like_one_of(dependency, on) || !graph.are_at_rest(id, on);
+    return {};
   });
 }
 
@@ -196,10 +220,11 @@ Status may_depend(Context context, const std::string& cluster_id, const std::str
   return look(context, cluster_id, id, [&](Graph& graph) -> Status {
     if (!graph.resource(on)) return refusal::kResourceGone;
     if (id == on) return Error::InvalidParameter;
-    if (names(graph.of(id), on)) return Error::DependencyAlreadyExists;
+    const Dependency dependency = graph.of(id);
+    if (has_name(dependency, on)) return Error::DependencyAlreadyExists;
     if (const Error objection = graph.objection(id, on); objection != Error::None) return objection;
     if (graph.would_stop_for(id, on)) return Error::ResourceOnline;
-    return graph.would_be_too_deep(id, {on}) ? refusal::kTreeTooDeep : Error::None;
+    return !graph.is_like_one_of(dependency, on) && graph.would_be_too_deep(id, {on}) ? refusal::kTreeTooDeep : Error::None;
   });
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/contains.hpp"
 #include "failover/candidates.hpp"
 #include "failover/needs.hpp"
 #include "model/hosting/hosting.hpp"
@@ -125,8 +126,9 @@ Status delete_resource(Context context, const std::string& cluster_id, const std
     if (is_witness(tx, cluster_id, id)) return Error::QuorumResource;
     if (is_shared_volume(tx, cluster_id, id)) return Error::UseSharedVolumesApi;
     if (failover::is_active(member.resource())) return Error::InvalidState;
-    for (std::size_t i = 0; i < member.group.resources.size(); ++i)
-      if (i != member.at && failover::with_needs(member.group, i).contains(member.at)) return Error::DependentExists;
+    for (const Resource& other : member.group.resources)
+      for (const auto& part : other.needs)
+        if (other.id != id && contains(part, member.at)) return Error::DependentExists;
     erase_resource(tx, cluster_id, id);
     take_out_of_group(tx, cluster_id, {id}, member.group.id);
     touch_holder(tx, cluster_id, ObjectKind::Resource);

@@ -1,6 +1,7 @@
 #include "model/state/groups/group_graph.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "model/keys.hpp"
 #include "model/names.hpp"
@@ -13,8 +14,10 @@ namespace clus::model {
 namespace {
 
 void add_all(std::vector<std::string>& to, const std::vector<std::string>& ids) {
+  if (ids.empty()) return;
+  std::set<std::string> there(to.begin(), to.end());
   for (const std::string& id : ids)
-    if (std::find(to.begin(), to.end(), id) == to.end()) to.push_back(id);
+    if (there.insert(id).second) to.push_back(id);
 }
 
 // Groups and sets of all clusters: "<cluster>\<id>".
@@ -24,16 +27,16 @@ class Everywhere {
     graphs_[cluster_id] = &here;
   }
 
-  // What is waited for in one step; a set waits for its groups, and also while it has none for what they would wait
-  // for.
-  std::vector<std::string> next(const std::string& at) {
+  // What is waited for in one step. A set waits for its groups, unless they are left out, and also while it has none for
+  // what they would wait for.
+  std::vector<std::string> next(const std::string& at, bool with_groups = true) {
     const auto cut = at.find('\\');
     const std::string cluster_id = at.substr(0, cut), id = at.substr(cut + 1);
     GroupGraph& graph = graph_of(cluster_id);
     std::vector<std::string> found;
     const GroupSet* set = graph.set(id);
     const GroupSet* waiting = set ? set : graph.set_of(id);
-    if (set) add(found, cluster_id, set->groups);
+    if (set && with_groups) add(found, cluster_id, set->groups);
     add(found, cluster_id, graph.providers(id));
     if (!waiting) return found;
     for (const SetElsewhere& each : waiting->elsewhere)
@@ -69,19 +72,42 @@ const std::vector<GroupSet>& GroupGraph::sets() {
     sets_.emplace();
     for (const auto& [key, record] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::GroupSet)))
       sets_->push_back(group_set(record));
+    std::sort(sets_->begin(), sets_->end(), [](const GroupSet& a, const GroupSet& b) { return a.id < b.id; });
+    for (const GroupSet& each : *sets_)
+      if (each.is_global) global_sets_.push_back(each.id);
   }
   return *sets_;
 }
 
 const GroupSet* GroupGraph::set(const std::string& id) {
-  const auto found = std::find_if(sets().begin(), sets().end(), [&](const GroupSet& set) { return set.id == id; });
-  return found == sets().end() ? nullptr : &*found;
+  const auto found = std::lower_bound(sets().begin(), sets().end(), id,
+                                      [](const GroupSet& set, const std::string& wanted) { return set.id < wanted; });
+  return found == sets().end() || found->id != id ? nullptr : &*found;
 }
 
 const GroupSet* GroupGraph::set_of(const std::string& group_id) {
-  const auto found =
-      std::find_if(sets().begin(), sets().end(), [&](const GroupSet& set) { return set.contains(group_id); });
-  return found == sets().end() ? nullptr : &*found;
+  constexpr int kSearches = 8;  // most transactions ask for one group, and sorting all would cost them more
+  if (!set_of_ && ++searches_ <= kSearches) {
+    const auto found =
+        std::find_if(sets().begin(), sets().end(), [&](const GroupSet& set) { return set.contains(group_id); });
+    return found == sets().end() ? nullptr : &*found;
+  }
+  if (!set_of_) {
+    set_of_.emplace();
+    for (const GroupSet& each : sets())
+      for (const std::string& group : each.groups) set_of_->emplace_back(group, &each);
+    std::sort(set_of_->begin(), set_of_->end());
+  }
+  const auto found = std::lower_bound(set_of_->begin(), set_of_->end(), group_id,
+                                      [](const auto& entry, const std::string& wanted) { return entry.first < wanted; });
+  return found == set_of_->end() || found->first != group_id ? nullptr : found->second;
+}
+
+void GroupGraph::add_member(const std::string& set_id, const std::string& group_id) {
+  const GroupSet* const found = set(set_id);
+  if (!found) return;
+  (*sets_)[static_cast<std::size_t>(found - sets().data())].groups.push_back(group_id);
+  set_of_.reset();
 }
 
 bool GroupGraph::is_global(const std::string& group_id) {
@@ -95,35 +121,40 @@ std::vector<std::string> GroupGraph::providers(const std::string& id) {
   if (!waiting) waiting = set_of(id);
   if (waiting && waiting->id != id) add_all(found, dependencies().providers(waiting->id));
   if (waiting && waiting->is_global) return found;
-  for (const GroupSet& each : sets())
-    if (each.is_global) add_all(found, {each.id});
+  add_all(found, global_sets_);
   return found;
 }
 
 std::vector<std::string> GroupGraph::dependents(const std::string& group_id) {
-  std::vector<std::string> found;
-  if (empty()) return found;
+  if (empty()) return {};
   const GroupSet* own = set_of(group_id);
   std::vector<std::string> direct = dependencies().dependents(group_id);
   if (own) add_all(direct, dependencies().dependents(own->id));
+  std::set<std::string> found;
   for (const std::string& id : direct) {
-    const GroupSet* waiting = set(id);
-    add_all(found, waiting ? waiting->groups : std::vector<std::string>{id});
+    if (const GroupSet* waiting = set(id))
+      found.insert(waiting->groups.begin(), waiting->groups.end());
+    else
+      found.insert(id);
   }
-  if (!own || !own->is_global) return found;
-  for (const auto& [key, group] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::Group)))
-    if (!is_global(group.name)) add_all(found, {group.name});
-  return found;
+  if (own && own->is_global)
+    for (const auto& [key, group] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::Group)))
+      if (!is_global(group.name)) found.insert(group.name);
+  return {found.begin(), found.end()};
 }
 
 bool GroupGraph::is_in_circle(const std::string& id) {
+  const GroupSet* const own = set(id);
+  if (!own && !set_of(id) && dependencies().dependents(id).empty()) return false;  // however long the chain below it is
+  const std::string here = cluster_id_ + '\\';
+  std::set<std::string> waiting{here + id};
+  if (own)
+    for (const std::string& group : own->groups) waiting.insert(here + group);
   Everywhere everywhere(tx_, cluster_id_, *this);
-  const std::string start = cluster_id_ + '\\' + id;
-  const auto next = [&](const std::string& at) { return everywhere.next(at); };
-  const auto first = next(start);
-  return std::any_of(first.begin(), first.end(), [&](const std::string& from) {
-    return find_nearest(from, next, [&](const std::string& at) { return at == start; }).has_value();
-  });
+  const auto next = [&](const std::string& at) {  // the search begins at "", which is nobody's name
+    return at.empty() ? everywhere.next(here + id, false) : everywhere.next(at);
+  };
+  return find_nearest("", next, [&](const std::string& at) { return waiting.contains(at); }).has_value();
 }
 
 std::optional<FoundElsewhere> find_elsewhere(Transaction& tx, const SetElsewhere& wanted) {

@@ -5,6 +5,8 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
 #include "model/state/dependencies/dependency_graph.hpp"
@@ -15,6 +17,8 @@ namespace clus::model {
 class GroupGraph {
  public:
   GroupGraph(Transaction& tx, std::string cluster_id) : tx_(tx), cluster_id_(std::move(cluster_id)) {}
+  GroupGraph(const GroupGraph&) = delete;
+  GroupGraph& operator=(const GroupGraph&) = delete;
 
   DependencyGraph& dependencies();
   const std::vector<GroupSet>& sets();
@@ -24,6 +28,9 @@ class GroupGraph {
   const GroupSet* set_of(const std::string& group_id);  // null: the group is in none
   bool is_global(const std::string& group_id);          // it is in a global set
 
+  // Follows the caller, who writes the set with one more group at its end.
+  void add_member(const std::string& set_id, const std::string& group_id);
+
   // What a group, or each group of a set, waits for in this cluster: groups and sets by their ids. What it depends on,
   // what its set depends on, and the global sets unless it is in one.
   std::vector<std::string> providers(const std::string& id);
@@ -31,16 +38,17 @@ class GroupGraph {
   // The groups that wait for this one.
   std::vector<std::string> dependents(const std::string& group_id);
 
-  // Whether a group or set would wait for itself, through sets of other clusters, too.
+  // Whether a group would wait for itself, or a set for itself or one of its groups: through sets of other clusters, too.
   bool is_in_circle(const std::string& id);
-
-  void forget_sets() { sets_.reset(); }  // they have been changed
 
  private:
   Transaction& tx_;
   const std::string cluster_id_;
   std::optional<DependencyGraph> dependencies_;
-  std::optional<std::vector<GroupSet>> sets_;
+  std::optional<std::vector<GroupSet>> sets_;  // by id
+  std::vector<std::string> global_sets_;
+  int searches_ = 0;                                                                 // by set_of()
+  std::optional<std::vector<std::pair<std::string_view, const GroupSet*>>> set_of_;  // by the id of the group
 };
 
 // A set of another cluster, as it is now; nothing: there is no such cluster, or no such set.

@@ -52,10 +52,6 @@ State state_in(const Record& row) {
   return row.number(value::kReturnTo) != 0 ? State::Arriving : State::Settled;
 }
 
-GroupState noted_state(const Record& row) {
-  return static_cast<GroupState>(row.number(value::kState, static_cast<std::uint32_t>(GroupState::Offline)));
-}
-
 }  // namespace
 
 std::int64_t time_in(const Record& row, const char* value) { return static_cast<std::int64_t>(row.big(value)); }
@@ -177,6 +173,10 @@ void write_running(Record& row, const failover::Group& group) {
   put_time(row, kMovedAt, group.last_move.at_ms);
   put_text(row, kMovedBy, group.last_move.culprit);
   put_number(row, kMovedWith, to_win32(group.last_move.status));
+}
+
+GroupState noted_state(const Record& row) {
+  return static_cast<GroupState>(row.number(value::kState, static_cast<std::uint32_t>(GroupState::Offline)));
 }
 
 bool note_state(Record& row, GroupState was, GroupState is, std::int64_t now_ms) {

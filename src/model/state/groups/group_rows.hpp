@@ -24,6 +24,7 @@ void write_place(Record& row, const failover::Place& place);
 // Notes that it has gone from `was` to `is`, and returns whether that is news. It is news, too, if both are the same and
 // the row has another one: dependencies or resources have been added or removed.
 bool note_state(Record& row, GroupState was, GroupState is, std::int64_t now_ms);
+GroupState noted_state(const Record& row);
 // Returns since when the group has had this state, its present one. 0: the row does not know.
 std::int64_t in_state_since(const Record& row, GroupState state);
 

@@ -1,6 +1,7 @@
 #include "model/state/nodes/quorum.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "membership/quorum.hpp"
 #include "model/keys.hpp"
@@ -11,24 +12,14 @@
 namespace clus::model {
 namespace {
 
-constexpr char kYields[] = "LowerQuorumPriorityNodeID", kWeight[] = "NodeWeight";
-
-struct Voter {
-  std::uint32_t number = 0;
-  std::string key;              // of its row
-  Record row;
-  std::uint32_t weight = 1;     // as configured
-  bool up = false;
-};
+constexpr char kYields[] = "LowerQuorumPriorityNodeID";
 
 // The nodes of a cluster, its witness and its rules, as they stand in one transaction.
 class Votes {
  public:
-  Votes(Transaction& tx, const std::string& cluster_id) : tx_(tx), cluster_id_(cluster_id) {
-    for (auto& [key, row] : tx.list(keys::run_nodes(cluster_id))) {
-      const auto node = tx.read(keys::reg(cluster_id, node_path(number_at(key))));
-      voters_.push_back({number_at(key), key, row, node ? std::min(node->number(kWeight, 1), 1U) : 0, state_of(row) == NodeState::Up});
-    }
+  Votes(Transaction& tx, const std::string& cluster_id) : Votes(tx, cluster_id, read_voters(tx, cluster_id)) {}
+  Votes(Transaction& tx, const std::string& cluster_id, std::vector<Voter> voters)
+      : tx_(tx), cluster_id_(cluster_id), voters_(std::move(voters)) {
     row_ = tx.read(keys::run_quorum(cluster_id)).value_or(Record{});
     read_witness();
     read_rules();
@@ -69,7 +60,7 @@ class Votes {
 
   membership::Electorate standing() const {
     membership::Electorate votes;
-    for (const Voter& voter : voters_) votes.nodes.push_back(vote_in(voter.row));
+    for (const Voter& voter : voters_) votes.nodes.push_back(voter.vote);
     votes.witness = witness_.configured && row_.number(value::kWitnessVote) != 0;
     return votes;
   }
@@ -117,9 +108,11 @@ class Votes {
   }
 
   void give(Voter& voter, std::uint32_t vote) {
-    if (vote_in(voter.row) == vote) return;
-    set_vote(voter.row, vote);
-    tx_.write(voter.key, voter.row);
+    if (std::exchange(voter.vote, vote) == vote) return;
+    const std::string key = keys::run_node(cluster_id_, voter.number);
+    Record row = tx_.read(key).value_or(Record{});
+    set_vote(row, vote);
+    tx_.write(key, row);
   }
 
   static void set(Record& row, const char* value, bool on) {
@@ -151,6 +144,10 @@ bool witness_votes(Transaction& tx, const std::string& cluster_id) {
 
 QuorumChange count_votes(Transaction& tx, const std::string& cluster_id) { return Votes(tx, cluster_id).count(); }
 
+QuorumChange count_votes(Transaction& tx, const std::string& cluster_id, std::vector<Voter> voters) {
+  return Votes(tx, cluster_id, std::move(voters)).count();
+}
+
 QuorumChange recount_votes(Transaction& tx, const std::string& cluster_id) { return Votes(tx, cluster_id).recount(); }
 
 QuorumChange force_votes(Transaction& tx, const std::string& cluster_id) { return Votes(tx, cluster_id).force(); }
@@ -160,7 +157,7 @@ bool decides_votes(std::string_view path, std::string_view value) {
   if (same_name(path, quorum_key::kPath)) return same_name(value, quorum_key::kResource) || same_name(value, quorum_key::kType);
   const auto cut = path.find('\\');
   return same_name(path.substr(0, cut), holder_name(ObjectKind::Node)) && cut != std::string_view::npos &&
-         path.find('\\', cut + 1) == std::string_view::npos && same_name(value, kWeight);
+         path.find('\\', cut + 1) == std::string_view::npos && same_name(value, kNodeWeight);
 }
 
 Result<bool> keeps_quorum_without(Context context, const std::string& cluster_id, const std::string& voter, VoterLoss loss) {

@@ -9,11 +9,13 @@
 #include <string_view>
 #include <vector>
 
+#include "model/state/nodes/roll.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {
 
 inline constexpr char kDynamicQuorum[] = "DynamicQuorum";   // value of the root key: 0 gives every node its vote for good
+inline constexpr char kNodeWeight[] = "NodeWeight";         // value of the key of a node
 
 bool has_quorum(Transaction& tx, const std::string& cluster_id);
 
@@ -22,6 +24,7 @@ enum class QuorumChange { None, Lost, Regained };
 // To be called when other nodes are up than before, or the witness has failed or works again, in the transaction that has written
 // so: they are judged by the votes there were. What follows for groups is Hosting::follow()'s.
 QuorumChange count_votes(Transaction& tx, const std::string& cluster_id);
+QuorumChange count_votes(Transaction& tx, const std::string& cluster_id, std::vector<Voter> voters);   // as they are now
 
 // To be called when there are other members, weights or rules, or another witness. Without quorum the same.
 QuorumChange recount_votes(Transaction& tx, const std::string& cluster_id);

@@ -19,6 +19,7 @@ class KeyValues {
   std::optional<Value> find(const std::string& name) const;
   std::vector<Value> all() const;   // those of the record first
   bool empty() const { return record_.values.empty() && !record_.apart; }
+  bool has_values_apart() const { return record_.apart; }
 
   // A key that is `whole` keeps them in its record, however many there are.
   void set(const Value& value, bool whole);

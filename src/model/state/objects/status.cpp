@@ -7,6 +7,7 @@
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/nodes/network_states.hpp"
+#include "model/state/objects/object_pages.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
 #include "model/state/resources/resource_rows.hpp"
@@ -102,11 +103,11 @@ Result<NetworkState> interface_status(Context context, const std::string& cluste
 Result<NetworkState> network_status(Context context, const std::string& cluster_id, const std::string& network_id) {
   const auto read = [&](Transaction& tx, const Record& network, const NetworkFaults& down) {
     std::vector<NetworkState> states;
-    for (const auto& [key, interface] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Interface))) {
-      if (interface.text("Network") != network.name) continue;
+    read_objects_until(tx, cluster_id, ObjectKind::Interface, [&](const Record& interface) {
+      if (interface.text("Network") != network.name) return false;
       states.push_back(state_of_interface(tx, cluster_id, interface, down));
-      if (down.empty() && states.back() == NetworkState::Up) break;      // the others cannot change the answer
-    }
+      return down.empty() && states.back() == NetworkState::Up;      // the others cannot change the answer
+    });
     return network_state(states);
   };
   return look_with_faults(context, cluster_id, keys::reg_object(cluster_id, ObjectKind::Network, network_id), refusal::kNetworkGone, read);

@@ -1,6 +1,7 @@
 #include "model/state/resources/resource_rows.hpp"
 
-#include "base/contains.hpp"
+#include <set>
+
 #include "model/keys.hpp"
 #include "model/state/addresses/address_index.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
@@ -51,8 +52,9 @@ void put_into_group(Transaction& tx, const std::string& cluster_id, const std::v
 
 void take_out_of_group(Transaction& tx, const std::string& cluster_id, const std::vector<std::string>& ids,
                        const std::string& group_id) {
+  const std::set<std::string> taken(ids.begin(), ids.end());
   write_contains(tx, cluster_id, group_id,
-                 [&](auto& all) { std::erase_if(all, [&](const std::string& each) { return contains(ids, each); }); });
+                 [&](auto& all) { std::erase_if(all, [&](const std::string& each) { return taken.contains(each); }); });
 }
 
 void move_to_group(Transaction& tx, const std::string& cluster_id, const std::vector<std::string>& ids,

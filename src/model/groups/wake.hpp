@@ -1,0 +1,17 @@
+#pragma once
+#include <string>
+#include <vector>
+
+#include "model/hosting/hosting.hpp"
+#include "model/state/groups/waiting.hpp"
+
+namespace clus::model {
+
+// Puts those of the groups on the agenda that may wait.
+inline void wake_waiting(Transaction& tx, Hosting& hosting, const std::string& cluster_id,
+                         const std::vector<std::string>& group_ids) {
+  for (const std::string& id : group_ids)
+    if (may_wait(tx, cluster_id, id)) hosting.put_on_agenda(id);
+}
+
+}  // namespace clus::model

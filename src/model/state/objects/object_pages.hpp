@@ -1,0 +1,27 @@
+#pragma once
+// Reads the objects of one kind a few at a time, for a caller that seldom needs them all.
+#include <cstddef>
+#include <string>
+
+#include "model/keys.hpp"
+#include "model/transaction.hpp"
+
+namespace clus::model {
+
+// Gives `is_enough` their records in the order of the store, until it returns true. It meets no object that this
+// transaction has made.
+template <class IsEnough>
+void read_objects_until(Transaction& tx, const std::string& cluster_id, ObjectKind kind, IsEnough&& is_enough) {
+  std::string from = keys::reg_objects(cluster_id, kind);
+  const std::string end = store::prefix_end(from);
+  for (std::size_t limit = 4;; limit *= 4) {
+    const auto page = tx.first_keys(from, end, limit);
+    tx.foresee(page);
+    for (const std::string& key : page)
+      if (const auto record = tx.read(key); record && is_enough(*record)) return;
+    if (page.size() < limit) return;
+    from = page.back() + '\0';
+  }
+}
+
+}  // namespace clus::model
