@@ -28,6 +28,14 @@ if(TARGET clusnode)
   set(site bench_site)
 endif()
 
+if(NOT WIN32)
+  figure(sweep clusapi)
+  foreach(subject cluster control group notify registry resource scene)
+    target_sources(bench_sweep PRIVATE sweep/${subject}.cpp)
+  endforeach()
+  set(sweep bench_sweep)
+endif()
+
 # Starts itself as the other process.
 figure(notify clusapi)
 target_sources(bench_notify PRIVATE ${PROJECT_SOURCE_DIR}/tests/child.cpp)
@@ -42,4 +50,4 @@ add_dependencies(bench_load clusapi bench_empty)
 target_compile_definitions(bench_load PRIVATE
   CLUS_LIBRARY="$<TARGET_FILE_NAME:clusapi>" EMPTY_LIBRARY="$<TARGET_FILE_NAME:bench_empty>")
 
-add_custom_target(bench DEPENDS bench_create bench_scale bench_read bench_groups bench_registry bench_load bench_notify ${copy} ${site})
+add_custom_target(bench DEPENDS bench_create bench_scale bench_read bench_groups bench_registry bench_load bench_notify ${copy} ${site} ${sweep})
