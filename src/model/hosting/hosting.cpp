@@ -13,6 +13,7 @@
 #include "model/state/groups/clock_steps.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/groups/group_simulation.hpp"
+#include "model/state/groups/waiting.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
 #include "model/state/resources/resource_rows.hpp"
@@ -300,11 +301,8 @@ void Hosting::wait_on(const std::string& group_id, NodeNumber node) {
   tx_.write(key, row);
 }
 
-// Something of it is not online.
 bool Hosting::waits(const std::string& row_key, const Record& row) {
-  if (row.big(value::kOnlineSince) != 0) return false;
-  const auto group = tx_.read(keys::reg_group(cluster_id_, row_key.substr(row_key.rfind('/') + 1)));
-  return group && !group->list("Contains").empty();
+  return row.big(value::kOnlineSince) == 0 && may_wait(tx_, cluster_id_, row_key.substr(row_key.rfind('/') + 1));
 }
 
 void Hosting::forget(const std::string& group_id) {
