@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/limit.hpp"
 #include "base/text.hpp"
 
 namespace clus::model {
@@ -48,7 +49,9 @@ Result<std::string> check_name(std::string_view name, std::string& reason) {
 
 Status check_object_name(std::string_view name) {
   const bool is_blank = name.find_first_not_of(' ') == std::string_view::npos;
-  if (is_blank || has_unseen(name) || to_utf16(name).size() > kMaxObjectName) return Error::InvalidName;
+  if (is_blank || has_unseen(name)) return Error::InvalidName;
+  if (to_utf16(name).size() > kMaxObjectName)
+    return limit::exceeded(Error::InvalidName, "The name has", limit::count(kMaxObjectName, "characters"), "Shorten it.");
   return {};
 }
 

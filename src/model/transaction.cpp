@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "base/cause.hpp"
+#include "base/limit.hpp"
 #include "base/log.hpp"
 #include "base/log_batch.hpp"
 #include "model/keys.hpp"
@@ -374,11 +375,18 @@ Result<Transaction::Outcome> Transaction::commit() {
   std::size_t bytes = 16 * 1024;                      // keys and signatures of the scopes
   for (const auto& op : ops) bytes += size_of(op);
   const std::size_t count = ops.size() + spare;
-  if (count >= store::kMaxOps || bytes > store::kMaxTxnBytes) return Error::NoSystemResources;
+  const auto refuse = [](bool by_rows) {
+    return limit::exceeded(Error::NoSystemResources, "The change writes",
+                           by_rows ? limit::count(store::kMaxOps, "rows") : limit::mebibytes(store::kMaxTxnBytes),
+                           by_rows ? "Make it in smaller steps."
+                                   : "Make it in smaller steps. A change of a value may write all values of its key: keep "
+                                     "large data in keys of its own.");
+  };
+  if (count >= store::kMaxOps || bytes > store::kMaxTxnBytes) return refuse(count >= store::kMaxOps);
   std::vector<store::Op> piece;
   for (auto& op : ahead_) {
     if (count + piece.size() >= store::kMaxOps || bytes + size_of(op) > store::kMaxTxnBytes) {
-      if (piece.empty()) return Error::NoSystemResources;
+      if (piece.empty()) return refuse(false);
       std::vector<store::Op> sent;
       sent.swap(piece);
       auto outcome = submit(std::move(sent), false);   // what comes last makes it durable

@@ -41,6 +41,9 @@ void EvictCall::explain() const {
     (void)cause::keep(status(), result + " " + describe(environment_.model(), *stop, environment_.of_machines));
   else if (why == Error::Timeout && !hint_at_delays().empty())
     (void)cause::keep(status(), result + hint_at_delays());
+  else if (is_out)
+    (void)cause::keep(status(), result + " It did not confirm its clean-up: status " + std::to_string(to_win32(why)) +
+                                    ". The eviction need not be repeated.");
 }
 
 void EvictCall::leave_uncleaned() {

@@ -95,6 +95,52 @@ class Sizes : public ControlTest {
     configure("{}" + std::string(n - 2, ' '));
     return open("C1") ? kSuccess : GetLastError();
   }
+  DWORD rows(std::size_t n) {
+    return batch(
+        n / 2, [](const Batch& all, std::size_t i) { return add(all, CLUSREG_CREATE_KEY, std::to_string(i) + "\\k"); });
+  }
+  DWORD key_of_an_object(std::size_t n) {
+    const Key own(GetClusterGroupKey(new_group("G" + std::to_string(n)).get(), KEY_ALL_ACCESS));
+    DWORD error = kSuccess;
+    for (std::size_t i = 0; i < 2 && error == kSuccess; ++i)
+      error = test::set(own.get(), std::to_string(i), std::string(n * kMebibyte / 2, 'x'));
+    return error;
+  }
+  DWORD object_name(std::size_t n) {
+    const Group made(CreateClusterGroup(cluster_.get(), wide(std::string(n, 'g')).c_str()));
+    return made ? kSuccess : GetLastError();
+  }
+  DWORD type_name(std::size_t n) {
+    const Text name = wide(std::string(n, 't'));
+    return CreateClusterResourceType(cluster_.get(), name.c_str(), name.c_str(), wide("t.dll").c_str(), 1, 1);
+  }
+  DWORD chain(std::size_t n) {
+    const Group all = new_group("G" + std::to_string(n));
+    Resource last;
+    for (const std::string& name : numbered("R" + std::to_string(n) + "-", n)) {
+      Resource next = new_resource(all, name);
+      if (const DWORD error = last ? AddClusterResourceDependency(next.get(), last.get()) : kSuccess) return error;
+      last = std::move(next);
+    }
+    return kSuccess;
+  }
+  DWORD property_name(std::size_t n) { return set_private({number(std::string(n, 'p').c_str(), 1)}); }
+  DWORD property_data(std::size_t n) {
+    return set_private({{"p", {{CLUSPROP_SYNTAX_LIST_VALUE_BINARY, std::string(n, 'x')}}}});
+  }
+  DWORD properties(std::size_t n) {
+    std::vector<model::ListedProperty> all;
+    for (const std::string& name : numbered("p", n)) all.push_back({name, {{CLUSPROP_SYNTAX_LIST_VALUE_BINARY, ""}}});
+    return set_private(all);
+  }
+  DWORD input(std::size_t n) { return of_cluster(CLUSCTL_CLUSTER_SET_PRIVATE_PROPERTIES, std::string(n, '\0')).error; }
+  DWORD listed_properties(std::size_t n) {
+    Text names;
+    for (std::size_t i = 0; i < n; ++i) names += wide("Priority") + WCHAR{0};
+    const auto cb = static_cast<DWORD>((names.size() + 1) * sizeof(WCHAR));
+    HGROUPENUMEX all = ClusterGroupOpenEnumEx(cluster_.get(), names.c_str(), cb, nullptr, 0, 0);
+    return all ? ClusterGroupCloseEnumEx(all) : GetLastError();
+  }
 
  protected:
   void SetUp() override {
@@ -130,6 +176,10 @@ class Sizes : public ControlTest {
     const LONG closed = ClusterRegCloseReadBatch(all, &answers);
     if (closed == kOk) ClusterRegCloseReadBatchReply(answers);
     return code(added == kOk ? closed : added);
+  }
+
+  DWORD set_private(const std::vector<model::ListedProperty>& all) const {
+    return of_cluster(CLUSCTL_CLUSTER_SET_PRIVATE_PROPERTIES, list(all)).error;
   }
 
   Key key_;
@@ -176,6 +226,16 @@ const SizeRow kSizeRows[] = {
     {"nodes_of_a_create", &Sizes::nodes, 16'000, ERROR_CLUSTER_TOO_MANY_NODES, "more than 16000 nodes", Tried::Past},
     {"addresses_of_a_create", &Sizes::addresses, 1'024, kWrong, "cIpEntries: more than 1024", Tried::Past},
     {"configuration_file", &Sizes::configuration, kMebibyte, ERROR_BAD_CONFIGURATION, "than 1 MiB", Tried::Embedded},
+    {"rows_of_a_change", &Sizes::rows, 16'383, kTooMuch, "writes more than 16,384 rows", Tried::Past},
+    {"mebibytes_of_a_change", &Sizes::key_of_an_object, 7, kTooMuch, "writes more than 8 MiB"},
+    {"name_of_an_object", &Sizes::object_name, 260, kNoName, "more than 260 characters"},
+    {"name_of_a_type", &Sizes::type_name, 255, kNoName, "more than 255 characters"},
+    {"chain_of_dependencies", &Sizes::chain, 100, ERROR_DEPENDENCY_TREE_TOO_COMPLEX, "more than 100 resources"},
+    {"name_of_a_property", &Sizes::property_name, 16'383, kWrong, "more than 16,383 characters"},
+    {"data_of_a_property", &Sizes::property_data, 4 * kMebibyte, kWrong, "more than 4 MiB"},
+    {"properties_of_a_list", &Sizes::properties, 16'000, kTooMuch, "more than 16,000 properties"},
+    {"input_of_a_control_code", &Sizes::input, 16 * kMebibyte, kTooMuch, "more than 16 MiB"},
+    {"properties_of_an_enumeration", &Sizes::listed_properties, 256, kWrong, "more than 256 names"},
 };
 // clang-format on
 

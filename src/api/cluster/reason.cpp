@@ -30,6 +30,7 @@ namespace clus::api {
 
 void log_reason(const char* function, HANDLE handle, CLUSTER_OBJECT_TYPE type, LPCWSTR reason) noexcept {
   const KeptLastError kept;
+  const cause::Interlude interlude;   // a reason that cannot be read is not the cause of what the call ends with
   (void)caught([&]() -> Status {
     const auto given = reason ? read_text(reason, kNameLimit) : Result<std::string>(ask_handler(handle, type));
     const std::string text = given ? *given : "(not readable)";

@@ -5,6 +5,7 @@
 
 #include "api/edge/guard.hpp"
 #include "api/edge/text_io.hpp"
+#include "base/limit.hpp"
 #include "model/groups/affinity.hpp"
 #include "model/state/groups/group_set.hpp"
 #include "model/state/objects/status.hpp"
@@ -61,6 +62,10 @@ Status send(const ControlTarget& target, HNODE host, DWORD code, bool writable, 
   if (!buffers.input && needs_input(code)) return Error::BadStubData;
   if ((buffers.input_size != 0 && !buffers.input) || (buffers.output_size != 0 && !buffers.output))
     return Error::InvalidParameter;
+  constexpr std::size_t kMostInput = 2 * store::kMaxTxnBytes;  // a list has its names in UTF-16, and pads its values
+  if (buffers.input_size > kMostInput)
+    return limit::exceeded(Error::NoSystemResources, "The input of the control code has", limit::mebibytes(kMostInput),
+                           "Pass the size of the data, and set large properties one by one.");
   if (modifies(code) && !writable) return refuse_to_change();
   if (const auto view = target.cluster.look(); !view) return view.error();
   if (const Status hosted = check_host(host, target, code); !hosted) return hosted;

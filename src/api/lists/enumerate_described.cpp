@@ -3,6 +3,7 @@
 
 #include "api/edge/guard.hpp"
 #include "api/lists/list.hpp"
+#include "base/limit.hpp"
 #include "base/text.hpp"
 #include "model/describe.hpp"
 
@@ -28,6 +29,9 @@ Result<std::vector<std::string>> read_names(LPCWSTR names, DWORD bytes) {
   const std::u16string_view all(reinterpret_cast<const char16_t*>(names), bytes / sizeof(WCHAR));
   if (all.back() != u'\0') return Error::InvalidParameter;
   for (std::size_t at = 0; at < all.size() && all[at] != u'\0';) {
+    constexpr std::size_t kMost = 256;      // the list has each for every object, and no object has as many
+    if (found.size() == kMost)
+      return limit::exceeded(Error::InvalidParameter, "The list of properties has", limit::count(kMost, "names"), "Name each once.");
     const std::size_t end = all.find(u'\0', at);
     auto name = to_utf8(all.substr(at, end - at));
     if (!name) return Error::InvalidName;

@@ -126,7 +126,7 @@ Result<std::vector<Value>> checked(const std::vector<ListedProperty>& properties
     if (each.values.size() != 1) return Error::InvalidData;
     auto value = registry_value(each.name, each.values.front());
     if (!value) return value.error();
-    if (registry::is_longer(each.name, registry::kMaxValueName) || value->data.size() > registry::kMaxData) return Error::InvalidParameter;
+    if (!registry::check_value_size(each.name, value->data.size())) return cause::restate(Error::InvalidParameter);
     const Property* property = find_property(table, each.name);
     if (!property && common) return Error::InvalidParameter;
     if (property) {

@@ -4,6 +4,7 @@
 #include <optional>
 #include <set>
 
+#include "base/limit.hpp"
 #include "base/text.hpp"
 
 namespace clus::model {
@@ -151,6 +152,10 @@ Result<std::vector<ListedProperty>> read_property_list(std::string_view bytes) {
   ListReader in(bytes);
   const auto count = in.number();
   if (!count || *count > in.left() / kLeast) return Error::InsufficientBuffer;
+  constexpr std::size_t kMost = 16'000;   // a record finds each by going through all
+  if (*count > kMost)
+    return limit::exceeded(Error::NoSystemResources, "The property list has", limit::count(kMost, "properties"),
+                           "Divide it into several lists.");
   std::vector<ListedProperty> properties;
   std::set<std::string> names;
   for (std::uint32_t i = 0; i < *count; ++i) {

@@ -7,6 +7,7 @@
 #include "base/contains.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/settle.hpp"
+#include "base/limit.hpp"
 #include "model/keys.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/groups/group_rows.hpp"
@@ -20,6 +21,11 @@ namespace clus::model {
 namespace {
 
 constexpr std::size_t kMostLevels = 100;      // MS-CMRP 3.1.1.1.2
+
+Error refuse_depth() {
+  return limit::exceeded(refusal::kTreeTooDeep, "A chain of dependencies would have", limit::count(kMostLevels, "resources"),
+                         "Let the resource depend on one further down the chain.");
+}
 
 bool names_twice(const Dependency& dependency) {
   std::size_t count = 0;
@@ -184,7 +190,7 @@ Status set_dependency_expression(Context context, const std::string& cluster_id,
     if (has_name(*dependency, id)) return Error::InvalidParameter;
     for (const auto& on : names_in(*dependency))
       if (const Error objection = graph.objection(id, on); objection != Error::None) return objection;
-    if (graph.would_be_too_deep(id, names_in(*dependency))) return refusal::kTreeTooDeep;
+    if (graph.would_be_too_deep(id, names_in(*dependency))) return refuse_depth();
     graph.set(id, *dependency);
     return graph.would_stop(id) ? Error::ResourceOnline : Error::None;
   });
@@ -198,7 +204,7 @@ Status add_dependency(Context context, const std::string& cluster_id, const std:
     if (!add_name(dependency, on)) return Error::DependencyAlreadyExists;
     graph.set(id, dependency);
     if (const Error objection = graph.objection(id, on); objection != Error::None) return objection;
-    if (!is_alike && graph.would_be_too_deep(id, {on})) return refusal::kTreeTooDeep;
+    if (!is_alike && graph.would_be_too_deep(id, {on})) return refuse_depth();
     needs_look = !is_alike || !graph.are_at_rest(id, on);
     return graph.would_stop(id) ? Error::ResourceOnline : Error::None;
   });
@@ -224,7 +230,7 @@ Status may_depend(Context context, const std::string& cluster_id, const std::str
     if (has_name(dependency, on)) return Error::DependencyAlreadyExists;
     if (const Error objection = graph.objection(id, on); objection != Error::None) return objection;
     if (graph.would_stop_for(id, on)) return Error::ResourceOnline;
-    return !graph.is_like_one_of(dependency, on) && graph.would_be_too_deep(id, {on}) ? refusal::kTreeTooDeep : Error::None;
+    return !graph.is_like_one_of(dependency, on) && graph.would_be_too_deep(id, {on}) ? refuse_depth() : Error::None;
   });
 }
 

@@ -21,6 +21,9 @@ bool may_be_key(const std::string& name) {
 }  // namespace
 
 Status create_type(Context context, const std::string& cluster_id, const ResourceType& type) {
+  if (registry::is_longer(type.name, registry::kMaxKeyName))
+    return limit::exceeded(Error::InvalidName, "The name of the resource type has",
+                           limit::count(registry::kMaxKeyName, "characters"), "Shorten it.");
   if (!may_be_key(type.name)) return Error::InvalidName;
   if (type.dll.empty() || type.looks_alive_ms == 0 || type.is_alive_ms == 0) return Error::InvalidParameter;
   return run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {

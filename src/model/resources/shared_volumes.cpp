@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/limit.hpp"
 #include "base/text.hpp"
 #include "failover/candidates.hpp"
 #include "failover/needs.hpp"
@@ -78,10 +79,11 @@ std::string free_name(const std::vector<VirtualDisk>& disks) {
     if (const std::string name = "Volume" + std::to_string(number); !is_taken(disks, name)) return name;
 }
 
+constexpr std::size_t kLongestFolder = 200;      // characters; with what stands before it within MAX_PATH
+
 // The name of a folder: what may stand between two backslashes of a path.
 bool is_folder(const std::string& name) {
-  constexpr std::size_t kLongest = 200;      // characters; with what stands before it within MAX_PATH
-  if (name.empty() || to_utf16(name).size() > kLongest || name.back() == '.' || name.back() == ' ') return false;
+  if (name.empty() || name.back() == '.' || name.back() == ' ') return false;
   return std::none_of(name.begin(), name.end(), [](char c) {
     return static_cast<unsigned char>(c) < 0x20 || std::string_view("\\/:*?\"<>|").find(c) != std::string_view::npos;
   });
@@ -168,6 +170,8 @@ Status remove_shared_volume(Context context, const std::string& cluster_id, cons
 }
 
 Status rename_shared_volume(Context context, const std::string& cluster_id, const std::string& resource_id, const std::string& name) {
+  if (to_utf16(name).size() > kLongestFolder)
+    return limit::exceeded(Error::InvalidName, "The name of the volume has", limit::count(kLongestFolder, "characters"), "Shorten it.");
   if (!is_folder(name)) return Error::InvalidName;
   return change(context, cluster_id, resource_id, [&](Transaction& tx, Record& resource, Record&) -> Status {
     if (!is_shared_volume(resource)) return Error::NotSharedVolume;
