@@ -1,0 +1,98 @@
+#include "node/site/backup.hpp"
+
+#include <map>
+
+#include "keeper/keeper.hpp"
+#include "model/keys.hpp"
+#include "node/refusal.hpp"
+#include "store/etcd/etcd_owners.hpp"
+#include "store/rules.hpp"
+
+namespace clus::node {
+namespace {
+
+// The mark of the address index has its meaning in its revision. Without it, the next create makes the index anew.
+bool is_backed_up(std::string_view key) {
+  static const std::string kAlive = model::keys::alive(""), kArrived = model::keys::arrived("");
+  return key != kRosterKey && key != keeper::kKeeperKey && key != model::keys::kAddressesSeq &&
+         !key.starts_with(kAlive) && !key.starts_with(kArrived) && !key.starts_with(store::etcd::kOwners) &&
+         !key.starts_with(model::keys::kTurns);
+}
+
+// Each page is read at the newest revision, after the changes since the last one to the keys that are saved already. So
+// the store may forget its history while a long backup runs.
+Result<store::Revision> save_pages(store::Store& store, BackupWriter& backup, std::size_t page) {
+  constexpr std::int64_t kLongestWait_ms = 30'000;
+  if (const auto newest = store.catch_up(); !newest) return newest;
+  store::Range query{
+      .key = store::Bytes(store::kNoEnd), .end = store::Bytes(store::kNoEnd), .limit = page, .uncounted = true};
+  std::unique_ptr<store::Watch> changes;
+  for (store::Revision saved = 0;;) {
+    const auto rows = store.range(query);
+    if (!rows) return rows.error();
+    if (!changes) {
+      saved = rows->revision;
+      changes = must(store.follow(saved + 1));
+    }
+    while (saved < rows->revision) {
+      const auto batch = changes->next(kLongestWait_ms);
+      if (!batch) return batch.error();
+      for (const store::Event& event : batch->events) {
+        if (event.kv.key >= query.key || !is_backed_up(event.kv.key)) continue;
+        if (event.type == store::Event::Type::Put)
+          backup.put(event.kv.key, event.kv.value);
+        else
+          backup.erase(event.kv.key);
+      }
+      saved = batch->revision;
+    }
+    for (const store::Kv& kv : rows->kvs)
+      if (is_backed_up(kv.key)) backup.put(kv.key, kv.value);
+    if (!rows->more) return saved;
+    query.key = rows->kvs.back().key + '\0';
+  }
+}
+
+// Nobody else writes, so a transaction whose answer was lost can be sent again.
+void load_piece(store::Store& store, std::map<std::string, std::optional<std::string>> piece) {
+  constexpr int kTries = 3;
+  store::Txn txn;
+  for (auto& [key, value] : piece)
+    txn.then.push_back(value ? store::Op(store::Put{key, *std::move(value)}) : store::Op(store::Delete{key}));
+  auto written = store.txn(txn);
+  for (int tries = 1; tries < kTries && written.error() == Error::OutcomeUnknown; ++tries) written = store.txn(txn);
+  must(std::move(written));
+}
+
+}  // namespace
+
+store::Revision save_state(store::Store& store, const BackupSource& source, const Path& file, std::size_t page) {
+  constexpr int kTries = 5;
+  for (int tries = 0; tries < kTries; ++tries) {
+    BackupWriter backup(file, source);
+    const auto revision = save_pages(store, backup, page);
+    if (revision.error() == Error::InvalidData || revision.error() == Error::WaitTimeout) continue;
+    backup.finish(must(revision));
+    return *revision;
+  }
+  throw Refusal("The site changes faster than " + file.string() +
+                " can be written. Choose a faster disk, or a quieter time.");
+}
+
+void load_state(BackupReader& backup, store::Store& store) {
+  constexpr std::size_t kMostKeys = 1'000, kMostBytes = 1 << 20;
+  std::map<std::string, std::optional<std::string>> piece;
+  std::size_t bytes = 0;
+  backup.replay([&](std::string key, std::optional<std::string> value) {
+    const std::size_t size = key.size() + (value ? value->size() : 0);
+    if (!piece.empty() && (piece.size() == kMostKeys || bytes + size > kMostBytes)) {
+      load_piece(store, std::exchange(piece, {}));
+      bytes = 0;
+    }
+    bytes += size;
+    piece[std::move(key)] = std::move(value);
+  });
+  if (!piece.empty()) load_piece(store, std::move(piece));
+}
+
+}  // namespace clus::node

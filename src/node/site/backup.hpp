@@ -1,0 +1,18 @@
+#pragma once
+// Moves the state of a site between a store and a backup. What belongs to its machines and to running programs stays out:
+// the roster, alive keys, the keeper, owners and tickets. Failures are thrown.
+#include "node/site/backup_file.hpp"
+
+namespace clus::node {
+
+// A page may be of nothing but large values. etcd takes a while for each, and a copy does not.
+inline constexpr std::size_t kPageOfCopy = 16, kPageOfEtcd = 128;
+
+// Writes the state at one revision, and returns that. It has all that was acknowledged before the call. Others may write
+// meanwhile. `page`: so many keys are read at once.
+store::Revision save_state(store::Store& store, const BackupSource& source, const Path& file, std::size_t page);
+
+// Fills an empty store, in small transactions.
+void load_state(BackupReader& backup, store::Store& store);
+
+}  // namespace clus::node
