@@ -1,12 +1,18 @@
 #include "node/daemon/daemon.hpp"
 
+#include <future>
+
+#include "base/log.hpp"
 #include "node/daemon/alive_key.hpp"
 #include "node/daemon/election.hpp"
 #include "node/daemon/front.hpp"
 #include "node/daemon/intake.hpp"
+#include "node/daemon/lookout.hpp"
 #include "node/daemon/timekeeping.hpp"
 #include "node/daemon/upkeep.hpp"
 #include "node/refusal.hpp"
+#include "node/site/lineage.hpp"
+#include "node/site/rebased_store.hpp"
 #include "store/etcd/etcd_store.hpp"
 #include "store/remote/service.hpp"
 
@@ -25,11 +31,13 @@ class Parts final : public Daemon {
         tls_(must(net::make_tls(identity_))),
         members_(std::make_shared<store::etcd::Members>(members_for_daemon(files, settings, tls_), kTiming)),
         origin_(store::open_etcd(members_)),
+        rebased_(rebase(store::open_etcd(members_).store, base_of(settings.roster.id))),
         time_(files, tls_),
-        replica_(must(store::start_replica(*origin_.store, files.copy(),
+        lookout_(files, settings, tls_),
+        replica_(must(store::start_replica(*rebased_, files.copy(),
                                            {.origin = settings.roster.id,
                                             .last_contact = [this] { return members_->last_contact(); },
-                                            .before_current = [this, settings] { time_.begin(settings); }}))),
+                                            .before_current = [this, settings] { begin(settings); }}))),
         room_(files, settings.self.name),
         intake_(*replica_, files.copy(), room_),
         service_(*replica_, files.copy(), *origin_.owners, time_.clock(),
@@ -40,11 +48,20 @@ class Parts final : public Daemon {
         front_(files, settings, keys, identity_, service_, routes()) {
     alive_key_.emplace(settings.self, members_, *origin_.store);
     election_.emplace(files, settings.self.name, members_, service_.copy(), time_.clock());
+    lookout_rounds_.emplace(
+        1s, [this] { lookout_.round(survey_.settings(), replica_->wait(0, 0) ? &service_.copy() : nullptr); });
   }
 
-  bool is_dismissed() const noexcept override { return upkeep_.is_dismissed(); }
+  bool is_dismissed() const noexcept override { return lookout_.is_dismissed(); }
 
  private:
+  // Both may wait for a machine that is lost.
+  void begin(const Settings& settings) {
+    auto admitted = std::async(std::launch::async, [this] { lookout_.admit_programs(); });
+    time_.begin(settings);
+    admitted.get();
+  }
+
   Front::Routes routes() {
     return {{kStatusTarget, [this] { return survey_.status(); }},
             {kReportTarget, [this] { return survey_.report(); }},
@@ -54,8 +71,10 @@ class Parts final : public Daemon {
   const net::Identity identity_;
   const Tls tls_;  // trusts machines alone
   const std::shared_ptr<store::etcd::Members> members_;
-  const store::Opened origin_;
+  const store::Opened origin_;                   // with the revisions of etcd, for leases
+  const std::unique_ptr<store::Store> rebased_;  // with those that programs see
   Timekeeping time_;
+  Lookout lookout_;
   const std::unique_ptr<store::Replica> replica_;
   Room room_;
   Intake intake_;
@@ -66,12 +85,21 @@ class Parts final : public Daemon {
   Front front_;
   std::optional<AliveKey> alive_key_;  // last: a daemon that fails to start must not keep its node up
   std::optional<Election> election_;
+  std::optional<Rounds> lookout_rounds_;  // ends first, which may take a second: the alive key is still renewed then
+};
+
+class DismissedDaemon final : public Daemon {
+ public:
+  bool is_dismissed() const noexcept override { return true; }
 };
 
 }  // namespace
 
 std::unique_ptr<Daemon> open_daemon(const Files& files, const Settings& settings, const net::SiteKeys& keys) {
-  return std::make_unique<Parts>(files, settings, keys);
+  const auto found = find_dismissal(files, settings);
+  if (!found) return std::make_unique<Parts>(files, settings, keys);
+  log::error(found->reason);
+  return std::make_unique<DismissedDaemon>();
 }
 
 }  // namespace clus::node

@@ -16,10 +16,10 @@ class Daemon {
  public:
   virtual ~Daemon() = default;  // stops
 
-  virtual bool is_dismissed() const noexcept = 0;  // the site no longer has this machine
+  virtual bool is_dismissed() const noexcept = 0;  // the site no longer has this machine: dismissal() says why
 };
 
-// Returns when it listens. It serves in threads of its own. Throws a Refusal.
+// Returns when it listens, or is dismissed already. It serves in threads of its own. Throws a Refusal.
 std::unique_ptr<Daemon> open_daemon(const Files& files, const Settings& settings, const net::SiteKeys& keys);
 
 }  // namespace clus::node

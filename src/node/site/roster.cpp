@@ -4,6 +4,7 @@
 
 #include "base/text.hpp"
 #include "model/keys.hpp"
+#include "net/address.hpp"
 #include "node/refusal.hpp"
 
 namespace clus::node {
@@ -19,6 +20,11 @@ Result<Roster> decode_roster(const std::string& text) {
 }
 
 }  // namespace
+
+std::string join_command(const Machine& machine) {
+  return "clusnode join " +
+         (machine.port == config::kDaemonPort ? machine.host : net::text_of({machine.host, machine.port}));
+}
 
 const Machine* Roster::find(const std::string& name) const {
   const auto found =
@@ -59,9 +65,21 @@ void Roster::dismiss(const Machine& machine) {
         " is the last machine of the site. \"clusnode leave --force\" deletes the site with all its clusters.");
   if (find(machine.name)->votes && voters().size() == 1)
     throw Refusal(machine.name +
-                  " is the last voter, and the other machines depend on it. Let one of them leave and join again "
-                  "first: it votes then.");
+                  " is the last voter, and the other machines depend on it. Run \"clusnode vote\" on one of "
+                  "them first.");
   std::erase_if(machines, [&](const Machine& each) { return each.id == machine.id; });
+}
+
+void Roster::give_vote(const Machine& machine) {
+  if (!has(machine)) throw Refusal(machine.name + " was taken out of the site. \"clusnode leave\" clears it.");
+  if (!find(machine.name)->votes && voters().size() >= wanted_voters)
+    throw Refusal("No vote is free: the site has its " + std::to_string(wanted_voters) +
+                  " voters. \"clusnode leave NAME\" takes one out, also one that is lost.");
+  for (Machine& each : machines) each.votes = each.votes || each.id == machine.id;
+}
+
+void Roster::take_vote(const Machine& machine) {
+  for (Machine& each : machines) each.votes = each.votes && each.id != machine.id;
 }
 
 Result<Roster> read_roster(store::Store& store) {

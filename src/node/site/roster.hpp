@@ -1,5 +1,5 @@
 #pragma once
-// The machines of a site, and the rules by which they join and leave. Only `clusnode join` and `clusnode leave` change who votes.
+// The machines of a site, and the rules by which they join and leave. Only commands of clusnode change who votes.
 #include <cstdint>
 #include <functional>
 #include <nlohmann/json.hpp>
@@ -26,6 +26,9 @@ struct Machine {
 };
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Machine, name, id, host, port, votes, joined_ms)
 
+// Returns the command by which another machine joins the site of this one.
+std::string join_command(const Machine& machine);
+
 // The functions that change it throw a Refusal where the rules forbid that.
 struct Roster {
   std::string id{};  // of the site
@@ -39,6 +42,9 @@ struct Roster {
   // Adds a machine, as a voter while there are fewer than wanted. One that is there already stays as it is.
   void admit(Machine machine);
   void dismiss(const Machine& machine);
+
+  void give_vote(const Machine& machine);  // a free one, unless it has a vote
+  void take_vote(const Machine& machine);
 
   bool operator==(const Roster&) const = default;
 };

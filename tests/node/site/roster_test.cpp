@@ -32,6 +32,19 @@ TEST(Rosters, give_a_free_vote_to_the_next_that_joins_and_to_nobody_else) {
   EXPECT_TRUE(roster.find("N5")->votes);
 }
 
+TEST(Rosters, give_a_vote_to_a_machine_that_asks_only_when_one_is_free) {
+  Roster roster = site_of(5);
+  EXPECT_THROW(roster.give_vote(machine(4)), Refusal);
+  roster.dismiss(machine(2));
+  const Roster before = roster;
+  EXPECT_THROW(roster.give_vote(machine(2)), Refusal);
+  for (int i = 0; i < 2; ++i) roster.give_vote(machine(4));
+  EXPECT_TRUE(roster.find("n4")->votes);
+  EXPECT_THROW(roster.give_vote(machine(5)), Refusal);
+  roster.take_vote(machine(4));
+  EXPECT_EQ(roster, before);
+}
+
 TEST(Rosters, refuse_a_second_machine_of_a_name_or_address) {
   Roster roster = site_of(2);
   EXPECT_THROW(roster.admit({.name = "N1", .id = "other", .host = "x"}), Refusal);

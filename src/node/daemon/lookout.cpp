@@ -1,0 +1,47 @@
+#include "node/daemon/lookout.hpp"
+
+#include "base/log.hpp"
+#include "model/keys.hpp"
+#include "node/refusal.hpp"
+
+namespace clus::node {
+
+void Lookout::admit_programs() {
+  std::unique_lock lock(mutex_);
+  const Settings settings = settings_;
+  lock.unlock();
+  ask(settings, other_machines(settings));
+  if (is_found_) throw Refusal("This machine serves no programs any more.");
+}
+
+void Lookout::round(const Settings& settings, store::Store* copy) {
+  {
+    const std::lock_guard lock(mutex_);
+    settings_ = settings;
+  }
+  if (!settings.roster.has(settings.self)) return dismiss(taken_out(settings, settings.roster));
+  std::vector<Machine> missing = other_machines(settings);
+  std::erase_if(missing, [copy](const Machine& each) {
+    const auto alive = copy != nullptr ? copy->range({.key = model::keys::alive(each.name)}) : Error::Unavailable;
+    return alive && !alive->kvs.empty();
+  });
+  ask(settings, missing);
+}
+
+void Lookout::ask(const Settings& settings, const std::vector<Machine>& machines) {
+  if (is_found_) return;
+  if (const auto found = judge_standing(settings, ask_around(machines, tls_), tls_)) dismiss(*found);
+}
+
+void Lookout::dismiss(const Dismissal& found) {
+  if (is_found_.exchange(true)) return;
+  log::error(found.reason);
+  try {
+    remember_dismissal(files_, found);
+  } catch (const Refusal& refusal) {  // the next daemon has to find out again
+    log::warning(refusal.what());
+  }
+  is_dismissed_ = true;
+}
+
+}  // namespace clus::node
