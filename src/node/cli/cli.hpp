@@ -10,8 +10,10 @@
 
 namespace clus::node {
 
-inline constexpr int kFailed = 1, kNoMajority = 2, kChangesFail = 4,
-                     kWrongUsage = 64;  // exit statuses, beside kDismissed
+struct Settings;
+
+// Exit statuses, beside kDismissed.
+inline constexpr int kFailed = 1, kNoMajority = 2, kChangesFail = 4, kWrongUsage = 64;
 
 class CommandLine {
  public:
@@ -33,9 +35,14 @@ class CommandLine {
 };
 
 void declare_enrolment(CommandLine& line);
+void declare_recovery(CommandLine& line);
 void declare_status(CommandLine& line);
 void declare_access(CommandLine& line);
 void declare_daemon(CommandLine& line);
+
+// The options of the commands that bring a machine into a site, and of those that make one.
+void declare_machine(CLI::App& command, Settings& settings, bool& in_foreground);
+void declare_voters(CLI::App& command, Settings& settings, const std::string& by_default);
 
 // Ends a command that has brought the machine into a site: starts the daemon, or goes on as it.
 int serve(const Files& files, bool in_foreground);

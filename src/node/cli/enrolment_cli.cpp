@@ -12,19 +12,6 @@ struct EnrolmentOptions {
   bool foreground = false, force = false;
 };
 
-void declare_machine(CLI::App& command, EnrolmentOptions& options) {
-  Settings& settings = options.settings;
-  command.add_option("--name", settings.self.name, "Name of this machine in the site (its host name)");
-  command.add_option("--address", settings.self.host,
-                     "Host name or address at which the others reach it (its host name)");
-  command.add_option("--port", settings.self.port, "Port of the daemon; etcd takes the next two (3343)")
-      ->check(CLI::Range(1, 65'533));
-  command.add_option("--listen", settings.listen, "The one numeric address to listen on (all)");
-  command.add_option("--group", settings.group, "Only users of this group may use the site (all users)");
-  command.add_option("--etcd", settings.etcd, "The etcd program (the one in the PATH)");
-  command.add_flag("--foreground", options.foreground, "Go on as the daemon, as a container does");
-}
-
 int init(const Files& files, const EnrolmentOptions& options) {
   found_site(files, options.settings);
   return serve(files, options.foreground);
@@ -49,6 +36,23 @@ int leave(const Files& files, const EnrolmentOptions& options) {
 
 }  // namespace
 
+void declare_machine(CLI::App& command, Settings& settings, bool& in_foreground) {
+  command.add_option("--name", settings.self.name, "Name of this machine in the site (its host name)");
+  command.add_option("--address", settings.self.host,
+                     "Host name or address at which the others reach it (its host name)");
+  command.add_option("--port", settings.self.port, "Port of the daemon; etcd takes the next two (3343)")
+      ->check(CLI::Range(1, 65'533));
+  command.add_option("--listen", settings.listen, "The one numeric address to listen on (all)");
+  command.add_option("--group", settings.group, "Only users of this group may use the site (all users)");
+  command.add_option("--etcd", settings.etcd, "The etcd program (the one in the PATH)");
+  command.add_flag("--foreground", in_foreground, "Go on as the daemon, as a container does");
+}
+
+void declare_voters(CLI::App& command, Settings& settings, const std::string& by_default) {
+  command.add_option("--voters", settings.roster.wanted_voters, "So many machines get a vote (" + by_default + ")")
+      ->check(CLI::IsMember({3, 5, 7}));
+}
+
 void declare_enrolment(CommandLine& line) {
   const auto options = std::make_shared<EnrolmentOptions>();
   const auto add = [&](const char* name, const char* description, auto action) -> CLI::App& {
@@ -56,13 +60,17 @@ void declare_enrolment(CommandLine& line) {
   };
 
   CLI::App& founding = add("init", "Make a new site of this machine, and start its daemon", init);
-  declare_machine(founding, *options);
-  founding.add_option("--voters", options->settings.roster.wanted_voters, "So many machines get a vote (3)")
-      ->check(CLI::IsMember({3, 5, 7}));
+  declare_machine(founding, options->settings, options->foreground);
+  declare_voters(founding, options->settings, "3");
 
   CLI::App& joining = add("join", "Join the site whose key is in /etc/clusapi/site.key, and start the daemon", join);
   joining.add_option("machine", options->machine, "Any machine of the site: HOST or HOST:PORT")->required();
-  declare_machine(joining, *options);
+  declare_machine(joining, options->settings, options->foreground);
+
+  line.add("vote", "Give this machine a vote that is free", [](const Files& files) {
+    take_free_vote(files);
+    return 0;
+  });
 
   CLI::App& leaving = add("leave", "Take this machine, or a lost one, out of the site", leave);
   CLI::Option* const named = leaving.add_option_function<std::string>(

@@ -1,16 +1,15 @@
 #include "node/commands/enrolment.hpp"
 
-#include <iostream>
+#include <algorithm>
 
-#include "base/guid.hpp"
-#include "base/ip_address.hpp"
-#include "model/names.hpp"
-#include "net/server/http_server.hpp"
+#include "base/text.hpp"
+#include "net/http_connection.hpp"
 #include "node/commands/launcher.hpp"
+#include "node/commands/steps.hpp"
 #include "node/host/programs.hpp"
-#include "node/refusal.hpp"
 #include "node/site/etcd_admin.hpp"
-#include "node/site/member.hpp"
+#include "node/site/lineage.hpp"
+#include "node/site/standing.hpp"
 #include "node/site/survey.hpp"
 #include "store/etcd/etcd_store.hpp"
 
@@ -19,119 +18,33 @@ namespace {
 
 using namespace std::chrono_literals;
 
-void say(const std::string& line) { std::cout << line << std::endl; }
-
-// Repeats a step until it is not refused, and says what it waits for if that takes a moment. `member` has to run meanwhile.
-void insist(const std::string& awaited, std::chrono::seconds limit, const std::function<void()>& step,
-            Member* member = nullptr) {
-  const auto worth_telling = net::Clock::now() + 2s;
-  bool is_told = false;
-  std::string why_not;
-  const bool done = soon(limit, [&] {
-    if (member != nullptr) member->require_running();
-    try {
-      step();
-      return true;
-    } catch (const Refusal& refusal) {
-      why_not = refusal.what();
-    }
-    if (net::Clock::now() >= worth_telling && !std::exchange(is_told, true)) say("Waiting until " + awaited + ".");
-    return false;
-  });
-  if (!done) throw Refusal("Gave up waiting until " + awaited + ". The last answer: " + why_not);
-}
-
-ProcessLock lock_commands(const Files& files) {
-  make_folder(files.data(), 0700);
-  return {files.command_lock(), "Another init, join or leave runs on this machine."};
-}
-
-std::string new_id() {
-  SystemRandom random;
-  return make_guid(SystemClock(), random);
-}
-
-// Fills in what the operator has left open, and refuses what cannot work.
-void complete(const Files& files, Settings& settings) {
-  Machine& self = settings.self;
-  if (self.name.empty()) self.name = host_name();
-  if (self.host.empty()) self.host = host_name();
-  std::string reason;
-  const auto name = model::check_name(self.name, reason);
-  if (!name)
-    throw Refusal("\"" + self.name + "\" cannot be the name of a machine: " + reason + ". Choose another --name.");
-  if (!parse_ip(self.host) && !is_host_name(self.host))
-    throw Refusal("--address " + self.host + " is neither a host name nor a numeric address.");
-  if (settings.listen == "0.0.0.0" || settings.listen == "::") settings.listen.clear();
-  if (!settings.listen.empty() && !parse_ip(settings.listen))
-    throw Refusal("--listen " + settings.listen + " is no numeric address.");
-  if (Path(settings.etcd).has_parent_path()) settings.etcd = absolute(Path(settings.etcd));
-  self.name = *name;
-  self.id = new_id();
-  self.joined_ms = SystemClock().now();
-  check_programs_can_be_served(files, settings);
-}
-
-net::SiteKeys keys_of(const Files& files) { return must(net::read_site_keys(files.site_key())); }
-
-Tls tls_of(const Files& files, const Settings& settings) {
-  return must(net::make_tls(identity_of(keys_of(files), settings)));
-}
-
-// A voter whose daemon then fails to start would cost the site a vote.
-void check_can_run(const Settings& settings, const Tls& tls) {
-  net::HttpServer probe([](const net::Request&, const net::Reply&) {}, {.handlers = 1});
-  for (const net::Address& address : settings.listeners(tls)) must(probe.listen(address));
-  if (settings.self.votes && !succeeds({settings.etcd, "--version"}, -1))
-    throw Refusal("The program " + settings.etcd +
-                  " cannot be run. Install the package etcd-server, or name the program with --etcd.");
-}
-
 // The members that stay when this machine goes, or that were there before it came.
 std::vector<net::Address> members_beside(Settings settings, const Machine& machine, const Tls& tls) {
   std::erase_if(settings.roster.machines, [&](const Machine& each) { return each.id == machine.id; });
   return settings.members(tls);
 }
 
-void await_member(Member& member, const Settings& settings, const Tls& tls) {
-  const net::Address own = settings.members(tls).front();
-  insist(
-      "etcd runs on this machine", 60s, [&] { confirm_majority(own); }, &member);
+void remove_member(const Settings& settings, const Machine& machine, const Tls& tls) {
+  MemberList list(members_beside(settings, machine, tls));
+  insist("a majority of the other voters has been connected for 5 seconds", 20s,
+         [&] { list.remove(peer_url(machine)); });
 }
 
 // The member goes first: a machine that is in the roster without one can be removed again.
 void take_out(const Settings& settings, const Machine& machine, const Tls& tls) {
   Roster(settings.roster).dismiss(machine);
-  const std::vector<net::Address> others = members_beside(settings, machine, tls);
-  MemberList list(others);
-  if (machine.votes)
-    insist("a majority of the other voters has been connected for 5 seconds", 20s,
-           [&] { list.remove(peer_url(machine)); });
-  const store::Opened site = store::open_etcd(others);
-  change_roster(*site.store, [&](Roster& roster) { roster.dismiss(machine); });
+  if (machine.votes) remove_member(settings, machine, tls);
+  const store::Opened site = store::open_etcd(members_beside(settings, machine, tls));
+  const Roster rest = change_roster(*site.store, [&](Roster& roster) { roster.dismiss(machine); });
+  const auto heir =
+      std::find_if(rest.machines.begin(), rest.machines.end(), [](const Machine& each) { return !each.votes; });
+  if (machine.votes && heir != rest.machines.end())
+    say("A vote is free. \"clusnode vote\" on a machine without one, such as " + heir->name + ", takes it.");
   if (const std::string cluster = cluster_of(*site.store, machine.name); !cluster.empty())
     say("The node " + machine.name + " stays in the cluster " + cluster +
         ", and is Down until a machine of that name joins. To remove it, run on a machine of the site: clusctl "
         "--cluster " +
         cluster + " node evict " + machine.name);
-}
-
-void delete_data(const Files& files) {
-  for (const Path& path : {files.settings(), files.member_data(), files.member_identity(), files.member_authorities(),
-                           files.member_socket(), files.copy(), files.local_certificate(), files.name(), files.clock()})
-    remove_all(path);
-}
-
-void refuse_stray_data(const Files& files) {
-  if (has_member_data(files))
-    throw Refusal(files.member_data().string() +
-                  " has the data of an earlier site. Move it away, or delete it with \"clusnode leave --force\".");
-}
-
-void finish(const Files& files, Settings& settings) {
-  settings.has_joined = true;
-  save_settings(files, settings);
-  direct_programs_to_site(files, settings);
 }
 
 void stay(const Files& files, const Settings& settings) {
@@ -143,9 +56,10 @@ void stay(const Files& files, const Settings& settings) {
 void become_voter(const Files& files, const Settings& settings, const Tls& tls, std::optional<Member>& member) {
   const Machine& self = settings.self;
   MemberList list(members_beside(settings, self, tls));
+  const auto limit = 20s * std::max<int>(3, static_cast<int>(settings.roster.wanted_voters));  // they join one by one
   FirstStart first;
   if (!has_member_data(files)) {
-    insist("all voters have been connected for 5 seconds, and no other machine joins", 60s,
+    insist("all voters have been connected for 5 seconds, and no other machine joins", limit,
            [&] { first.members = list.add_learner(self.name, peer_url(self)); });
   }
   member.emplace(
@@ -156,93 +70,98 @@ void become_voter(const Files& files, const Settings& settings, const Tls& tls, 
   await_member(*member, settings, tls);
 }
 
-Roster roster_at(const config::Endpoint& other, const Tls& tls) {
+// A machine that starts at the same moment opens and closes its port before it serves. Only the wrong key is final.
+Roster roster_at(const config::Endpoint& other, const Files& files, const Tls& tls) {
   const net::Address daemon{other.host, other.port, tls};
-  insist("the daemon at " + net::text_of(daemon) + " answers", 20s, [&] {
+  Roster roster;
+  insist("the daemon at " + net::text_of(daemon) + " answers", 60s, [&] {
     const Status connected = net::HttpConnection(daemon).connect(net::Clock::now() + 3s);
     if (connected.error() == Error::WaitTimeout) throw Refusal("none.");
-    if (connected.error() == Error::HostNodeNotAvailable) must(connected);
+    try {
+      roster = ask_json(daemon, kRosterTarget);
+    } catch (const Refusal& refusal) {
+      const bool is_distrusted =
+          !cause::kept_for(Error::MutualAuthFailed).empty() || !cause::kept_for(Error::AccessDenied).empty();
+      if (!is_distrusted) throw;
+      throw FinalRefusal(refusal.what() + (" All machines of a site need the same " + files.site_key().string() + "."));
+    }
   });
-  try {
-    return ask_json(daemon, kRosterTarget);
-  } catch (const Refusal& refusal) {
-    throw Refusal(refusal.what() + (" All machines of a site need the same " + Files().site_key().string() + "."));
-  }
+  return roster;
+}
+
+// A voter that has just joined takes the majority away for a moment, until its daemon runs.
+Roster change_site(const Settings& settings, const Tls& tls, const std::function<void(Roster&)>& change) {
+  const auto change_or_end = [&](Roster& roster) {
+    try {
+      change(roster);
+    } catch (const Refusal& refusal) {
+      throw FinalRefusal(refusal.what());
+    }
+  };
+  Roster changed;
+  insist("a majority of the site's voters answers", 30s, [&] {
+    changed = change_roster(*store::open_etcd(members_beside(settings, settings.self, tls)).store, change_or_end);
+  });
+  return changed;
 }
 
 Roster newest_roster(const Settings& settings, const Tls& tls) {
   const auto roster = read_roster(*store::open_etcd(settings.members(tls)).store);
   if (roster.error() == Error::Unavailable)
     throw Refusal(
-        "No majority of the site's voters answers, so no machine can leave. Bring the voters back first. A site that "
-        "has lost its majority for good has lost its clusters: \"clusnode leave --force\" deletes it.");
+        "No majority of the site's voters answers, so no machine can leave. Bring the voters back first. If they are "
+        "lost for good, \"clusnode recover\" on a voter that is left saves the clusters, and \"clusnode leave "
+        "--force\" "
+        "deletes what this machine has of them.");
   return must(roster);
 }
 
-void clear_machine(const Files& files) {
-  retire_daemon(files);
-  delete_data(files);
-  direct_programs_away(files);
+// Returns what this machine remembers, or else what these others say.
+std::optional<Dismissal> learn_dismissal(const Files& files, const Settings& settings,
+                                         const std::vector<Machine>& machines) {
+  if (auto remembered = find_dismissal(files, settings)) return remembered;
+  const Tls tls = tls_of(files, settings);
+  return judge_standing(settings, ask_around(machines, tls), tls);
 }
 
-}  // namespace
+void refuse_dismissed(const Files& files, const Settings& settings) {
+  if (const auto found = learn_dismissal(files, settings, other_machines(settings))) throw Refusal(found->reason);
+}
 
-void found_site(const Files& files, Settings settings) {
-  const ProcessLock lock = lock_commands(files);
-  const auto before = find_settings(files);
-  if (before && before->has_joined) return stay(files, *before);
-  if (before && before->roster.machines.front().id != before->self.id)
-    throw Refusal("A join of this machine has not come to its end. Repeat it, or run \"clusnode leave\".");
-  if (before) delete_data(files);
-  refuse_stray_data(files);
-  complete(files, settings);
-  if (!exists(files.site_key())) {
-    make_folder(files.site_key().parent_path(), 0755);
-    must(net::create_site_key(files.site_key()));
-  }
-  const Tls tls = tls_of(files, settings);
-  settings.roster.id = new_id();
-  settings.roster.admit(settings.self);
-  settings.self = settings.roster.machines.front();
-  check_can_run(settings, tls);
-  save_settings(files, settings);
+// For a join that ignores its options, because the machine has them from before.
+void check_admission(Roster roster, const Machine& self) {
   try {
-    Member member(prepare_member(files, settings, keys_of(files),
-                                 FirstStart{settings.self.name + '=' + peer_url(settings.self), true}));
-    await_member(member, settings, tls);
-    change_roster(*store::open_etcd(settings.members(tls)).store, [&](Roster& roster) { roster = settings.roster; });
-  } catch (const Refusal&) {
-    delete_data(files);
-    throw;
+    roster.admit(self);
+  } catch (const Refusal& refusal) {
+    throw Refusal(refusal.what() + std::string(" Other options count after \"clusnode leave\" on this one."));
   }
-  finish(files, settings);
-  const Machine& self = settings.self;
-  say(self.name + " is the first machine of the site " + settings.roster.id + ".");
-  say("To add a machine, copy " + files.site_key().string() + " to it and run there: clusnode join " +
-      (self.port == config::kDaemonPort ? self.host : net::text_of({self.host, self.port})));
 }
 
-void join_site(const Files& files, Settings settings, const config::Endpoint& other) {
-  const ProcessLock lock = lock_commands(files);
-  const auto before = find_settings(files);
-  if (before && before->has_joined) return stay(files, *before);
-  if (before) {
-    settings = *before;
-    say("The earlier join of " + settings.self.name + " goes on, with the options that it had.");
-  } else {
-    refuse_stray_data(files);
-    complete(files, settings);
+// Makes a machine of a replaced site one that is about to join. Its old data may have changes that the new site lacks.
+void leave_replaced_site(const Files& files, Settings& settings, const Roster& successor) {
+  settings.self.id = new_id();
+  check_admission(successor, settings.self);
+  say("The site " + successor.id + " has replaced that of " + settings.self.name +
+      ", which joins it with the options that it had.");
+  stop_daemon(files);
+  if (has_member_data(files)) {
+    remove_all(replaced_member_data(files));
+    rename(files.member_data(), replaced_member_data(files));
+    say("The data of the replaced site stays in " + replaced_member_data(files).string() + " until you delete it.");
   }
-  const Tls tls = tls_of(files, settings);
-  if (!before || !before->roster.has(before->self)) settings.roster = roster_at(other, tls);
-  if (members_beside(settings, settings.self, tls).empty())
-    throw Refusal("An init of this machine has not come to its end. Repeat it, or run \"clusnode leave --force\".");
+  delete_state(files);
+  settings.has_joined = false;
+  settings.self.joined_ms = SystemClock().now();
+  settings.roster = successor;
+  save_settings(files, settings);
+}
+
+// Goes on from where an earlier join stood.
+void enter_site(const Files& files, Settings& settings, const Tls& tls) {
   Roster(settings.roster).admit(settings.self);
   save_settings(files, settings);
-  if (!has_member_data(files)) {  // with it, the majority may depend on this member
-    settings.roster = change_roster(*store::open_etcd(settings.members(tls)).store,
-                                    [&](Roster& roster) { roster.admit(settings.self); });
-  }
+  if (!has_member_data(files))  // with it, the majority may depend on this member
+    settings.roster = change_site(settings, tls, [&](Roster& roster) { roster.admit(settings.self); });
   settings.self = *settings.roster.find(settings.self.name);
   save_settings(files, settings);
   std::optional<Member> member;
@@ -257,25 +176,137 @@ void join_site(const Files& files, Settings settings, const config::Endpoint& ot
     throw Refusal("The join is undone. The site is as it was.");
   }
   finish(files, settings);
+}
+
+void warn_of_two_voters(const Roster& roster) {
+  if (roster.voters().size() == 2) say("A site of two voters needs both. Add a third, so that one may fail.");
+}
+
+// Returns when the member votes, and has ended again.
+void win_vote(const Files& files, Settings& settings, const Tls& tls) {
+  if (!has_member_data(files))  // with it, the majority may depend on this member
+    settings.roster = change_site(settings, tls, [&](Roster& roster) { roster.give_vote(settings.self); });
+  settings.roster.give_vote(settings.self);
+  settings.self.votes = true;
+  std::optional<Member> member;
+  try {
+    check_etcd_runs(settings, "correct \"etcd\" in " + files.settings().string() + " and restart the daemon");
+    become_voter(files, settings, tls, member);
+  } catch (const Refusal& refusal) {
+    say(refusal.what());
+    remove_member(settings, settings.self, tls);
+    change_site(settings, tls, [&](Roster& roster) { roster.take_vote(settings.self); });
+    member.reset();
+    remove_all(files.member_data());
+    throw Refusal("The vote is free again. The site is as it was.");
+  }
+}
+
+void clear_machine(const Files& files) {
+  retire_daemon(files);
+  delete_data(files);
+  for (const Path& path : {replaced_member_data(files), salvage_folder(files), salvaged_state(files)}) remove_all(path);
+  direct_programs_away(files);
+}
+
+}  // namespace
+
+void found_site(const Files& files, Settings settings) {
+  const ProcessLock lock = lock_commands(files);
+  const auto before = find_settings(files);
+  if (before && before->has_joined) {
+    refuse_dismissed(files, *before);
+    return stay(files, *before);
+  }
+  if (before && (!is_founding(*before) || base_of(before->roster.id) != 0)) refuse_unfinished(files, *before);
+  if (before) delete_data(files);
+  refuse_stray_data(files);
+  complete(files, settings);
+  make_missing_key(files);
+  be_first_machine(settings, new_id());
+  check_can_run(settings, tls_of(files, settings));
+  try {
+    make_site(files, settings);
+  } catch (const Refusal&) {
+    delete_data(files);
+    throw;
+  }
+  say(settings.self.name + " is the first machine of the site " + settings.roster.id + ".");
+  say("To add a machine, copy " + files.site_key().string() + " to it and run there: " + join_command(settings.self));
+}
+
+void join_site(const Files& files, Settings settings, const config::Endpoint& other) {
+  const ProcessLock lock = lock_commands(files);
+  if (const auto before = find_settings(files)) {
+    settings = *before;
+    if (is_founding(settings)) refuse_unfinished(files, settings);
+    std::vector<Machine> asked = other_machines(settings);
+    asked.insert(asked.begin(), {.host = other.host, .port = other.port});
+    const auto dismissed = learn_dismissal(files, settings, asked);
+    if (dismissed && dismissed->is_replaced) {
+      const Roster successor = roster_at(other, files, tls_of(files, settings));
+      if (!replaces(successor.id, settings.roster.id)) throw Refusal(dismissed->reason);
+      leave_replaced_site(files, settings, successor);
+    } else if (settings.has_joined) {
+      if (dismissed) throw Refusal(dismissed->reason);  // a container that was taken out is not to come back by itself
+      return stay(files, settings);
+    } else {
+      say("The earlier join of " + settings.self.name + " goes on, with the options that it had.");
+      if (!settings.roster.has(settings.self)) settings.roster = roster_at(other, files, tls_of(files, settings));
+      check_admission(settings.roster, settings.self);
+    }
+  } else {
+    refuse_stray_data(files);
+    complete(files, settings);
+    settings.roster = roster_at(other, files, tls_of(files, settings));
+  }
+  enter_site(files, settings, tls_of(files, settings));
   say(settings.self.name + " has joined the site " + settings.roster.id +
       (settings.self.votes ? " as a voter." : ", without a vote."));
-  if (settings.roster.voters().size() == 2) say("A site of two voters needs both. Add a third, so that one may fail.");
+  warn_of_two_voters(settings.roster);
+}
+
+void take_free_vote(const Files& files) {
+  const ProcessLock lock = lock_commands(files);
+  Settings settings = load_joined(files);
+  refuse_dismissed(files, settings);
+  if (settings.self.votes) return say(settings.self.name + " is a voter already, and stays as it is.");
+  const Tls tls = tls_of(files, settings);
+  win_vote(files, settings, tls);
+  save_settings(files, settings);
+  start_daemon(files);
+  try {
+    insist("etcd runs on this machine", 30s, [&] {
+      if (!load_settings(files).self.votes) save_settings(files, settings);  // the daemon notes the roster there, too
+      confirm_majority(settings.members(tls).front());
+    });
+  } catch (const Refusal& refusal) {
+    say(refusal.what());
+    throw Refusal(settings.self.name +
+                  " is a voter, but its daemon has not started etcd. Run \"clusnode stop\" and \"clusnode start\".");
+  }
+  say(settings.self.name + " is a voter now.");
+  warn_of_two_voters(settings.roster);
 }
 
 void leave_site(const Files& files) {
   const ProcessLock lock = lock_commands(files);
   auto settings = find_settings(files);
   if (!settings) throw Refusal(kInNoSite);
-  const Tls tls = tls_of(files, *settings);
-  settings->roster = newest_roster(*settings, tls);
-  if (settings->roster.has(settings->self)) take_out(*settings, *settings->roster.find(settings->self.name), tls);
+  if (is_founding(*settings)) refuse_unfinished(files, *settings);
+  if (!learn_dismissal(files, *settings, other_machines(*settings))) {
+    const Tls tls = tls_of(files, *settings);
+    settings->roster = newest_roster(*settings, tls);
+    if (settings->roster.has(settings->self)) take_out(*settings, *settings->roster.find(settings->self.name), tls);
+  }
   clear_machine(files);
   say(settings->self.name + " has left the site. Delete " + files.site_key().string() + " unless it is to join again.");
 }
 
 void remove_machine(const Files& files, const std::string& name) {
-  Settings settings = load_settings(files);
+  Settings settings = load_joined(files);
   if (same_folded(name, settings.self.name)) return leave_site(files);
+  refuse_dismissed(files, settings);
   const Tls tls = tls_of(files, settings);
   settings.roster = newest_roster(settings, tls);
   const Machine* const machine = settings.roster.find(name);

@@ -6,6 +6,7 @@
 //
 // A learner does not count for the majority, so a join that fails does no harm: it is undone. One that was killed goes on where it
 // stood when it is called again. init and join do nothing on a machine that has joined, so a container can call them at each start.
+// But join brings a machine whose site was replaced into the new one.
 #include <string>
 
 #include "node/host/settings.hpp"
@@ -15,6 +16,9 @@ namespace clus::node {
 // `wanted` has what the operator has chosen. These leave it to the caller to start the daemon.
 void found_site(const Files& files, Settings wanted);
 void join_site(const Files& files, Settings wanted, const config::Endpoint& other);
+
+// Makes a machine of the site a voter, in the steps of a join, while its daemon runs on.
+void take_free_vote(const Files& files);
 
 void leave_site(const Files& files);
 void remove_machine(const Files& files, const std::string& name);  // one that cannot leave by itself

@@ -1,0 +1,50 @@
+#include "node/cli/cli.hpp"
+#include "node/commands/recovery.hpp"
+
+namespace clus::node {
+namespace {
+
+struct RecoveryOptions {
+  Settings settings{.roster = {.wanted_voters = 0}};
+  std::string file;
+  bool foreground = false, accepts_loss = false;
+};
+
+int serve_new_site(const Files& files, bool in_foreground) {
+  const int status = serve(files, in_foreground);
+  if (status == 0 && !in_foreground) await_keeper(files);
+  return status;
+}
+
+}  // namespace
+
+void declare_recovery(CommandLine& line) {
+  const auto options = std::make_shared<RecoveryOptions>();
+  const CLI::Validator names_a_file(
+      [](const std::string& file) { return Path(file).has_filename() && file != "-" ? "" : "Name a file."; }, "");
+
+  const auto back_up = [options](const Files& files) {
+    back_up_site(files, options->file);
+    return 0;
+  };
+  CLI::App& saving = line.add("backup", "Write the state of the site into a file, while programs go on", back_up);
+  saving.add_option("file", options->file, "A new file, or an earlier backup")->required()->check(names_a_file);
+
+  const auto restore = [options](const Files& files) {
+    restore_site(files, options->settings, options->file);
+    return serve_new_site(files, options->foreground);
+  };
+  CLI::App& restoring = line.add("restore", "Make a new site of this machine from a backup", restore);
+  restoring.add_option("file", options->file, "The backup")->required()->check(names_a_file);
+  declare_machine(restoring, options->settings, options->foreground);
+  declare_voters(restoring, options->settings, "as in the backup");
+
+  const auto recover = [options](const Files& files) {
+    recover_site(files, options->accepts_loss);
+    return serve_new_site(files, false);
+  };
+  line.add("recover", "Make a new site of this voter, when the majority is lost for good", recover)
+      .add_flag("--accept-loss", options->accepts_loss, "Do it. Without this it only says what may be lost");
+}
+
+}  // namespace clus::node

@@ -1,0 +1,249 @@
+#include "node/commands/recovery.hpp"
+
+#include <algorithm>
+#include <ctime>
+#include <future>
+
+#include "model/cluster/machine_nodes.hpp"
+#include "model/state/cluster.hpp"
+#include "node/commands/launcher.hpp"
+#include "node/commands/salvage.hpp"
+#include "node/commands/steps.hpp"
+#include "node/site/backup.hpp"
+#include "node/site/etcd_admin.hpp"
+#include "node/site/lineage.hpp"
+#include "node/site/rebased_store.hpp"
+#include "node/site/standing.hpp"
+#include "node/site/status.hpp"
+#include "store/copy/copy_store.hpp"
+#include "store/etcd/etcd_store.hpp"
+
+namespace clus::node {
+namespace {
+
+std::string moment_text(Millis time_ms) {
+  const std::time_t seconds = time_ms / 1'000;
+  std::tm parts{};
+  char text[32];
+  if (::gmtime_r(&seconds, &parts) == nullptr) return "an unknown time";
+  return {text, std::strftime(text, sizeof text, "%F %T UTC", &parts)};
+}
+
+std::string names_of(const std::vector<Machine>& machines) {
+  std::string names;
+  for (const Machine& each : machines) names += (names.empty() ? "" : ", ") + each.name;
+  return names;
+}
+
+// The site may be electing, or too busy to read. A member forgets a leader without a majority well within that time.
+bool has_majority(const Settings& settings, const Tls& tls) {
+  const auto finds_one = [](const net::Address& member) {
+    const bool confirms = soon(std::chrono::seconds(5), [&] {
+      try {
+        confirm_majority(member);
+        return true;
+      } catch (const Refusal&) {
+        return false;
+      }
+    });
+    return confirms || member_status(member).value_or(MemberStatus{}).has_leader;
+  };
+  std::vector<std::future<bool>> answers;
+  for (const net::Address& member : settings.members(tls))
+    answers.push_back(std::async(std::launch::async, finds_one, member));
+  return std::any_of(answers.begin(), answers.end(), [](std::future<bool>& each) { return each.get(); });
+}
+
+// Returns the first machine that is of this site or a successor, and has a majority. Rosters that were `tried` have none.
+const Sighting* find_working(const std::vector<Sighting>& sightings, const std::string& site_id,
+                             std::vector<Roster> tried, const Tls& tls) {
+  for (const Sighting& each : sightings) {
+    if (!are_related(each.site.id, site_id) || replaces(site_id, each.site.id)) continue;
+    if (std::find(tried.begin(), tried.end(), each.site) != tried.end()) continue;
+    if (has_majority({.roster = each.site}, tls)) return &each;
+    tried.push_back(each.site);
+  }
+  return nullptr;
+}
+
+// Returns how far the copy of a machine is; 0: it does not say.
+store::Revision revision_at(const Settings& settings, const Machine& machine, const Tls& tls) {
+  try {
+    return ask_json(settings.address_of(machine, machine.port, tls), kReportTarget).get<Report>().revision;
+  } catch (const std::exception&) {
+    return 0;
+  }
+}
+
+// Its own vote may be the one that is missing.
+void start_own_vote(const Files& files, const Settings& settings) {
+  if (ProcessLock::holder(files.daemon_lock()) || find_dismissal(files, settings)) return;
+  say("The daemon is started, to see whether the site has a majority with it.");
+  try {
+    start_daemon(files);
+  } catch (const Refusal& refusal) {
+    say(refusal.what());
+  }
+}
+
+void require_lost_majority(const Files& files, const Settings& settings, const Tls& tls) {
+  start_own_vote(files, settings);
+  const bool works = has_majority(settings, tls);
+  const std::vector<Sighting> sightings = ask_around(other_machines(settings), tls);
+  if (const auto dismissed = judge_standing(settings, sightings, tls)) throw Refusal(dismissed->reason);
+  if (works || find_working(sightings, settings.roster.id, {settings.roster}, tls) != nullptr)
+    throw Refusal(
+        "A majority of the site's voters answers, so there is nothing to recover. \"clusnode leave NAME\" takes out a "
+        "machine that is lost.");
+  if (!settings.self.votes || !has_member_data(files))
+    throw Refusal(
+        "This machine has no data of etcd. Run \"clusnode recover\" on a voter that has: the voters are " +
+        names_of(settings.roster.voters()) +
+        ". If none is left, run \"clusnode leave --force\" here, and \"clusnode restore FILE\" with a backup.");
+  const store::Revision own = revision_at(settings, settings.self, tls);
+  for (const Sighting& each : sightings) {
+    if (own != 0 && each.machine.votes && revision_at(settings, each.machine, tls) > own)
+      throw Refusal("The voter " + each.machine.name +
+                    " has newer changes than this one. Run \"clusnode recover\" there. If that fails, run \"clusnode "
+                    "stop\" there, and repeat this command here.");
+  }
+}
+
+void tell_risks(const Settings& settings) {
+  const std::string& name = settings.self.name;
+  say("No majority of the voters " + names_of(settings.roster.voters()) + " answers. A recovery makes " + name +
+      " the only machine of a new site, with the state that " + name + " has.");
+  say("- Changes that have not reached " + name + " are lost, even if they were acknowledged: those of the last " +
+      "moment, and all since " + name + " was last in touch with a majority.");
+  say("- If the other voters are only cut off, they go on as a second site until they reach " + name +
+      ". What they change is lost, too. Switch them off if you can.");
+}
+
+void tell_next_steps(const Files& files, const Settings& settings, const Roster& before) {
+  say(settings.self.name + " is the first machine of the site " + settings.roster.id + ".");
+  say("The machines were " + names_of(before.machines) + ". A node is Down until a machine of its name joins.");
+  say("On each other machine, old or new, with " + files.site_key().string() + ": " + join_command(settings.self));
+  say("For a cluster that has too few nodes left: clusctl --cluster NAME quorum restore --force");
+}
+
+bool nodes_match_machines(store::Store& store) {
+  SystemRandom random;
+  const SystemClock clock{};
+  const model::Context context{store, random, clock};
+  const auto clusters = model::list_clusters(context, model::Clusters::OfMachines);
+  return clusters && std::all_of(clusters->begin(), clusters->end(), [&](const std::string& id) {
+           const auto view = model::read_view(context, id);
+           if (!view || !view->complete) return true;
+           const auto changes = model::compare_with_machines(context, *view, [](const auto&...) { return true; });
+           return changes && changes->empty();
+         });
+}
+
+std::shared_ptr<store::Store> open_site(const Files& files, const Settings& settings) {
+  return rebase(store::open_etcd(settings.members(tls_of(files, settings))).store, base_of(settings.roster.id));
+}
+
+}  // namespace
+
+void back_up_site(const Files& files, const Path& file) {
+  const Settings settings = load_joined(files);
+  if (const auto dismissed = find_dismissal(files, settings)) throw Refusal(dismissed->reason);
+  const auto site = open_site(files, settings);
+  const auto roster = read_roster(*site);
+  if (roster.error() == Error::Unavailable)
+    throw Refusal(
+        "No majority of the site's voters answers, so a backup could miss changes. Bring the voters back. If they are "
+        "lost for good, run \"clusnode recover\" first.");
+  const BackupSource source{must(roster), SystemClock().now()};
+  const auto copy = store::make_copy_store(files.copy(), site);
+  const store::Revision revision =
+      copy->catch_up() ? save_state(*copy, source, file, kPageOfCopy) : save_state(*site, source, file, kPageOfEtcd);
+  say(file.string() + " has the state of the site at revision " + std::to_string(revision) + ", in " +
+      std::to_string(file_size(file)) + " bytes. Keep it elsewhere, with a copy of " + files.site_key().string() + ".");
+}
+
+void restore_site(const Files& files, Settings settings, const Path& file) {
+  BackupReader backup(file);
+  const Roster before = backup.source().site;
+  const ProcessLock lock = lock_commands(files);
+  const auto earlier = find_settings(files);
+  if (earlier && earlier->has_joined)
+    throw Refusal("This machine is " + earlier->self.name + " of the site " + earlier->roster.id +
+                  ", and a restore needs one that is in no site. If that is the restored site, \"clusnode start\" is "
+                  "all that is left to do. Else \"clusnode leave --force\" deletes what the machine has of it.");
+  if (earlier && (!is_founding(*earlier) || is_recovering(files, *earlier))) refuse_unfinished(files, *earlier);
+  if (!earlier) refuse_stray_data(files);
+  complete(files, settings);
+  if (make_missing_key(files))
+    say("There was no " + files.site_key().string() + ", so the site gets a new key. Programs elsewhere need new " +
+        "certificates, and machines with the old key do not learn of the restore.");
+
+  const Tls tls = tls_of(files, settings);
+  const std::vector<Sighting> sightings = ask_around(before.machines, tls);
+  if (const Sighting* const working = find_working(sightings, before.id, {}, tls))
+    throw Refusal("The site of this backup still works, as " + working->machine.name +
+                  " says. To replace it, first run \"clusnode leave --force\" on its machines. To try the backup "
+                  "beside it, move " +
+                  files.site_key().string() + " away on this machine.");
+  store::Revision known = backup.revision();
+  for (const Sighting& each : sightings)
+    if (are_related(each.site.id, before.id)) known = std::max(known, base_of(each.site.id));
+
+  if (settings.roster.wanted_voters == 0) settings.roster.wanted_voters = before.wanted_voters;
+  be_first_machine(settings, successor_of(before.id, known, SystemClock().now()));
+  check_can_run(settings, tls);
+  try {
+    make_site(files, settings, [&](store::Store& store) { load_state(backup, store); });
+  } catch (const Refusal&) {
+    delete_data(files);
+    throw;
+  }
+  say("The state of " + moment_text(backup.source().time_ms) + " is restored.");
+  tell_next_steps(files, settings, before);
+}
+
+void recover_site(const Files& files, bool accepts_loss) {
+  const ProcessLock lock = lock_commands(files);
+  const auto earlier = find_settings(files);
+  const bool goes_on = earlier && is_recovering(files, *earlier);
+  Settings settings = goes_on ? *earlier : load_joined(files);
+  if (goes_on) {
+    say("The earlier recovery goes on.");
+  } else {
+    require_lost_majority(files, settings, tls_of(files, settings));
+    tell_risks(settings);
+    if (!accepts_loss) throw Refusal("The site is as it was. To go on: clusnode recover --accept-loss");
+    check_etcd_runs(settings, "correct \"etcd\" in " + files.settings().string());
+    stop_daemon(files);
+    try {
+      salvage(files, settings, salvaged_state(files));
+    } catch (const Refusal& refusal) {
+      say(refusal.what());
+      throw Refusal(
+          "The data of this machine is as it was, and its daemon is stopped. Mend the cause and repeat the command, or "
+          "run it on another voter. Else \"clusnode leave --force\" and \"clusnode restore FILE\" go back to a "
+          "backup.");
+    }
+  }
+  BackupReader backup(salvaged_state(files));
+  settings.self.id = new_id();
+  settings.self.joined_ms = SystemClock().now();
+  be_first_machine(settings, successor_of(settings.roster.id, backup.revision(), SystemClock().now()));
+  try {
+    make_site(files, settings, [&](store::Store& store) { load_state(backup, store); });
+  } catch (const Refusal& refusal) {
+    say(refusal.what());
+    throw Refusal("The state is safe in " + salvaged_state(files).string() +
+                  ", which is a backup. Mend the cause, and repeat the command.");
+  }
+  remove(salvaged_state(files));
+  say("The state at revision " + std::to_string(backup.revision()) + " is recovered.");
+  tell_next_steps(files, settings, backup.source().site);
+}
+
+void await_keeper(const Files& files) {
+  const auto copy = store::make_copy_store(files.copy(), open_site(files, load_settings(files)));
+  soon(std::chrono::seconds(30), [&] { return nodes_match_machines(*copy); });
+}
+
+}  // namespace clus::node
