@@ -12,7 +12,7 @@ TEST(KeyUse, tells_the_registry_from_what_runs_a_cluster) {
                                  called("id", ObjectKind::Group, "G"), faults("id"), name("C"), std::string("unknown")})
     EXPECT_EQ(use_of(key), Use::Data) << key;
   for (const std::string& key : {run_node("id", 1), run_group("id", "g"), run_resource("id", "r"), run_quorum("id"),
-                                 agenda_entry("id", 1, 2, "g"), attempt("a"), cluster("id"), host("N")})
+                                 roll("id"), agenda_entry("id", 1, 2, "g"), attempt("a"), cluster("id"), host("N")})
     EXPECT_EQ(use_of(key), Use::Running) << key;
   for (const std::string& key : {seq("id"), batch("id"), std::string(kSeq), std::string(kAddressesSeq)})
     EXPECT_EQ(use_of(key), Use::Signature) << key;

@@ -3,6 +3,7 @@
 #include "base/log.hpp"
 #include "node/cli/cli.hpp"
 #include "node/commands/launcher.hpp"
+#include "node/commands/steps.hpp"
 #include "node/daemon/life.hpp"
 #include "node/host/system_user.hpp"
 #include "node/refusal.hpp"
@@ -24,6 +25,7 @@ void log_failure(const Files& files, const std::string& failure) {
 int run(const Files& files, bool runs_member) {
   (void)log::open({.file = {}, .console = log::Level::Info});
   try {
+    refuse_if_unfinished(files);
     return run_daemon(files, runs_member);
   } catch (const std::exception& e) {
     log_failure(files, e.what());
@@ -51,6 +53,7 @@ int serve(const Files& files, bool in_foreground) {
 
 void declare_daemon(CommandLine& line) {
   line.add("start", "Start the daemon: by systemd, or else in the background", [](const Files& files) {
+    refuse_if_unfinished(files);
     start_daemon(files);
     return 0;
   });

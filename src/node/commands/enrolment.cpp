@@ -8,6 +8,7 @@
 #include "node/commands/steps.hpp"
 #include "node/host/programs.hpp"
 #include "node/site/etcd_admin.hpp"
+#include "node/site/etcd_program.hpp"
 #include "node/site/lineage.hpp"
 #include "node/site/standing.hpp"
 #include "node/site/survey.hpp"
@@ -190,7 +191,7 @@ void win_vote(const Files& files, Settings& settings, const Tls& tls) {
   settings.self.votes = true;
   std::optional<Member> member;
   try {
-    check_etcd_runs(settings, "correct \"etcd\" in " + files.settings().string() + " and restart the daemon");
+    settle_etcd(settings, tls);
     become_voter(files, settings, tls, member);
   } catch (const Refusal& refusal) {
     say(refusal.what());

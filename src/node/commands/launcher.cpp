@@ -44,7 +44,11 @@ std::optional<Report> own_report(const Files& files) {
 
 void start_daemon(const Files& files) {
   load_settings(files);
-  if (ProcessLock::holder(files.daemon_lock())) return;
+  if (ProcessLock::holder(files.daemon_lock())) {  // a machine that has got a vote needs its member, too
+    if (has_units(files) && succeeds_as_caller({"systemctl", "--quiet", "is-active", kDaemonUnit}, -1))
+      tell_systemd("start");
+    return;
+  }
   prepare_machine(files);
   const std::string logged = log_text(files);
   const bool by_systemd = has_units(files);

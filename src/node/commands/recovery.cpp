@@ -1,7 +1,6 @@
 #include "node/commands/recovery.hpp"
 
 #include <algorithm>
-#include <ctime>
 #include <future>
 
 #include "model/cluster/machine_nodes.hpp"
@@ -11,6 +10,7 @@
 #include "node/commands/steps.hpp"
 #include "node/site/backup.hpp"
 #include "node/site/etcd_admin.hpp"
+#include "node/site/etcd_program.hpp"
 #include "node/site/lineage.hpp"
 #include "node/site/rebased_store.hpp"
 #include "node/site/standing.hpp"
@@ -20,14 +20,6 @@
 
 namespace clus::node {
 namespace {
-
-std::string moment_text(Millis time_ms) {
-  const std::time_t seconds = time_ms / 1'000;
-  std::tm parts{};
-  char text[32];
-  if (::gmtime_r(&seconds, &parts) == nullptr) return "an unknown time";
-  return {text, std::strftime(text, sizeof text, "%F %T UTC", &parts)};
-}
 
 std::string names_of(const std::vector<Machine>& machines) {
   std::string names;
@@ -198,7 +190,7 @@ void restore_site(const Files& files, Settings settings, const Path& file) {
     delete_data(files);
     throw;
   }
-  say("The state of " + moment_text(backup.source().time_ms) + " is restored.");
+  say("The state of " + time_text(backup.source().time_ms) + " is restored.");
   tell_next_steps(files, settings, before);
 }
 
@@ -213,7 +205,7 @@ void recover_site(const Files& files, bool accepts_loss) {
     require_lost_majority(files, settings, tls_of(files, settings));
     tell_risks(settings);
     if (!accepts_loss) throw Refusal("The site is as it was. To go on: clusnode recover --accept-loss");
-    check_etcd_runs(settings, "correct \"etcd\" in " + files.settings().string());
+    find_etcd(settings.etcd);
     stop_daemon(files);
     try {
       salvage(files, settings, salvaged_state(files));

@@ -8,8 +8,10 @@
 #include "net/server/http_server.hpp"
 #include "node/host/programs.hpp"
 #include "node/site/etcd_admin.hpp"
+#include "node/site/etcd_program.hpp"
 #include "node/site/lineage.hpp"
 #include "node/site/standing.hpp"
+#include "node/site/trouble.hpp"
 #include "store/etcd/etcd_store.hpp"
 
 namespace clus::node {
@@ -74,14 +76,8 @@ Tls tls_of(const Files& files, const Settings& settings) {
   return must(net::make_tls(identity_of(keys_of(files), settings)));
 }
 
-void check_etcd_runs(const Settings& settings, const std::string& other_remedy) {
-  if (!succeeds({settings.etcd, "--version"}, -1))
-    throw Refusal("The program " + settings.etcd + " cannot be run. Install the package etcd-server, or " +
-                  other_remedy + ".");
-}
-
-void check_can_run(const Settings& settings, const Tls& tls) {
-  if (settings.self.votes) check_etcd_runs(settings, "name the program with --etcd");
+void check_can_run(Settings& settings, const Tls& tls) {
+  settle_etcd(settings, tls);
   net::HttpServer probe([](const net::Request&, const net::Reply&) {}, {.handlers = 1});
   for (const net::Address& address : settings.listeners(tls)) must(probe.listen(address));
 }
@@ -98,10 +94,11 @@ void delete_data(const Files& files) {
 }
 
 void delete_state(const Files& files) {
-  for (const Path& path :
-       {dismissal_file(files), files.member_data(), files.member_identity(), files.member_authorities(),
-        files.member_socket(), files.copy(), files.local_certificate(), files.name(), files.clock()})
+  for (const Path& path : {dismissal_file(files), started_version_file(files), files.member_data(),
+                           files.member_identity(), files.member_authorities(), files.member_socket(), files.copy(),
+                           files.local_certificate(), files.name(), files.clock()})
     remove_all(path);
+  publish_trouble(files, {});
 }
 
 void refuse_stray_data(const Files& files) {
@@ -133,9 +130,13 @@ void refuse_unfinished(const Files& files, const Settings& settings) {
                 " of this machine has not come to its end. Repeat it, or run \"clusnode leave --force\".");
 }
 
-Settings load_joined(const Files& files) {
+void refuse_if_unfinished(const Files& files) {
   if (const auto settings = find_settings(files); settings && !settings->has_joined)
     refuse_unfinished(files, *settings);
+}
+
+Settings load_joined(const Files& files) {
+  refuse_if_unfinished(files);
   return load_settings(files);
 }
 

@@ -30,9 +30,8 @@ bool make_missing_key(const Files& files);  // returns whether it was missing
 net::SiteKeys keys_of(const Files& files);
 Tls tls_of(const Files& files, const Settings& settings);
 
-// A voter whose daemon then fails to start would cost the site a vote.
-void check_can_run(const Settings& settings, const Tls& tls);
-void check_etcd_runs(const Settings& settings, const std::string& other_remedy);
+// A voter whose daemon then fails to start would cost the site a vote. Puts the full path of etcd into the settings.
+void check_can_run(Settings& settings, const Tls& tls);
 
 void await_member(Member& member, const Settings& settings, const Tls& tls);
 void finish(const Files& files, Settings& settings);  // the machine has joined
@@ -45,6 +44,7 @@ void make_site(const Files& files, Settings& settings, const std::function<void(
 bool is_founding(const Settings& settings);  // init, restore or recover
 bool is_recovering(const Files& files, const Settings& settings);
 [[noreturn]] void refuse_unfinished(const Files& files, const Settings& settings);
+void refuse_if_unfinished(const Files& files);
 Settings load_joined(const Files& files);
 void refuse_stray_data(const Files& files);
 

@@ -11,6 +11,7 @@
 #include "node/host/system_user.hpp"
 #include "node/refusal.hpp"
 #include "node/site/etcd_admin.hpp"
+#include "node/site/standing.hpp"
 #include "node/site/status.hpp"
 #include "node/site/supervisor.hpp"
 
@@ -88,13 +89,12 @@ int run_daemon(const Files& files, bool runs_member) {
   log::info("The daemon of " + settings.self.name + " listens on port " + std::to_string(settings.self.port) + ".");
   const timespec second{1, 0}, moment{0, 50'000'000};
   for (Vitals vitals(files, manager); !daemon->is_dismissed();) {
-    if (runs_member && settings.self.votes) supervisor.look();
+    if (runs_member && has_vote(files, settings)) supervisor.look();
     vitals.look();
     if (::sigtimedwait(&ends, nullptr, vitals.is_starting() ? &moment : &second) < 0) continue;
     log::info("The daemon ends.");
     return 0;
   }
-  log::error("This machine was taken out of its site. \"clusnode leave\" clears it, so that it can join again.");
   return kDismissed;
 }
 

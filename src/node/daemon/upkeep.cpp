@@ -2,14 +2,15 @@
 
 #include "base/log.hpp"
 #include "node/refusal.hpp"
+#include "node/site/standing.hpp"
 
 namespace clus::node {
 
 void Upkeep::round(unsigned number) {
   constexpr unsigned kRarely = 10, kForQuota = 300;
-  const Settings settings = survey_.settings();
-  is_dismissed_ = !settings.roster.has(settings.self);
-  if (is_dismissed_) return;
+  Settings settings = survey_.settings();
+  if (!settings.roster.has(settings.self)) return;  // the daemon is about to end
+  settings.self.votes = has_vote(files_, settings);
   const std::vector<net::Address> members = members_for_daemon(files_, settings, tls_);
   const auto own = settings.self.votes ? member_status(members.front()) : std::nullopt;
   members_.use(members, own && own->has_leader);

@@ -1,8 +1,6 @@
 #pragma once
 // What a daemon does once a second, in a thread of its own: it follows the roster, goes back to its own member when that is well,
 // and keeps etcd from filling up.
-#include <atomic>
-
 #include "node/daemon/rounds.hpp"
 #include "node/site/etcd_admin.hpp"
 #include "node/site/survey.hpp"
@@ -15,8 +13,6 @@ class Upkeep {
  public:
   Upkeep(Files files, Tls tls, Survey& survey, store::etcd::Members& members, store::Store& copy, Room& room)
       : files_(std::move(files)), tls_(std::move(tls)), survey_(survey), members_(members), copy_(copy), room_(room) {}
-
-  bool is_dismissed() const noexcept { return is_dismissed_; }  // the site no longer has this machine
 
  private:
   void round(unsigned number);
@@ -33,7 +29,6 @@ class Upkeep {
   net::Deadline next_defragmentation_{};
   store::Compactor compactor_{copy_, {}};  // counts in the copy, and compacts etcd with it
   Roster remembered_;
-  std::atomic<bool> is_dismissed_{false};
   Rounds rounds_{std::chrono::seconds(1), [this, number = 0U]() mutable { round(++number); }};
 };
 

@@ -8,20 +8,13 @@
 #include "node/host/last_words.hpp"
 #include "node/refusal.hpp"
 #include "node/site/etcd_admin.hpp"
+#include "node/site/standing.hpp"
 
 namespace clus::node {
 namespace {
 
 constexpr char kWithoutMajority[] =
     "Bring the missing voters back. If they are lost for good, run \"clusnode recover\" on a voter that is left.\n";
-
-std::string time_text(Millis time_ms) {
-  const std::time_t seconds = time_ms / 1'000;
-  std::tm parts{};
-  char text[32];
-  if (::gmtime_r(&seconds, &parts) == nullptr) return "-";
-  return {text, std::strftime(text, sizeof text, "%F %T UTC", &parts)};
-}
 
 std::string or_dash(const std::string& text) { return text.empty() ? "-" : text; }
 
@@ -39,6 +32,7 @@ std::string table_text(const std::vector<std::vector<std::string>>& rows) {
 }
 
 std::string why_no_daemon(const Files& files) {
+  if (std::string reason = dismissal(files); !reason.empty()) return reason;
   if (!exists(files.configuration())) return kInNoSite;
   const std::string error = last_words(files);
   return "The daemon of this machine does not run. " +
@@ -57,6 +51,14 @@ std::string troubles_text(const SiteStatus& status) {
 }
 
 }  // namespace
+
+std::string time_text(Millis time_ms) {
+  const std::time_t seconds = time_ms / 1'000;
+  std::tm parts{};
+  char text[32];
+  if (::gmtime_r(&seconds, &parts) == nullptr) return "-";
+  return {text, std::strftime(text, sizeof text, "%F %T UTC", &parts)};
+}
 
 SiteStatus ask_status(const Files& files) {
   constexpr std::chrono::seconds kLimit{15};

@@ -62,5 +62,6 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(SiteStatus, site, seen_from, maj
 SiteStatus ask_status(const Files& files);
 
 std::string status_text(const SiteStatus& status);
+std::string time_text(Millis time_ms);  // in UTC
 
 }  // namespace clus::node

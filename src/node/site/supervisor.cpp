@@ -5,6 +5,7 @@
 
 #include "base/log.hpp"
 #include "node/site/etcd_admin.hpp"
+#include "node/site/standing.hpp"
 
 namespace clus::node {
 namespace {
@@ -94,9 +95,10 @@ int run_member(const Files& files, const Settings& settings, const net::SiteKeys
 
   Supervisor supervisor(files, settings, keys);
   const timespec second{1, 0};
-  do {
+  while (dismissal(files).empty()) {  // else it would be a vote for the old machines of a replaced site
     supervisor.look();
-  } while (::sigtimedwait(&ends, nullptr, &second) < 0);
+    if (::sigtimedwait(&ends, nullptr, &second) >= 0) break;
+  }
   return 0;
 }
 

@@ -1,5 +1,6 @@
 #include "node/site/survey.hpp"
 
+#include <algorithm>
 #include <future>
 
 #include "keeper/keeper.hpp"
@@ -18,6 +19,14 @@ const char* role_of(const Machine& machine, const std::optional<MemberStatus>& m
   if (!machine.votes) return "none";
   if (!member) return "down";
   return member->leads ? "leader" : member->has_leader ? "follower" : "no leader";
+}
+
+void offer_free_vote(SiteStatus& status, const Roster& roster) {
+  if (roster.voters().size() >= roster.wanted_voters) return;
+  const auto taker =
+      std::ranges::find_if(status.machines, [](const auto& each) { return !each.votes && each.daemon == "up"; });
+  if (taker != status.machines.end())
+    taker->troubles.emplace_back(R"(A vote is free. "clusnode vote" there takes it.)");
 }
 
 // Returns the alarms of etcd, which make it refuse changes.
@@ -82,10 +91,12 @@ std::string Survey::copy_fault() {
                                    : ". The log says why: " + files_.log().string());
 }
 
-std::vector<std::string> Survey::troubles(const Machine& self) {
-  std::vector<std::string> found = {copy_fault(), self.votes ? member_trouble(files_) : std::string()};
+std::vector<std::string> Survey::troubles(const Settings& known) {
+  const Machine* const self = known.roster.find(known.self.name);
+  const bool votes = self != nullptr && self->votes;
+  std::vector<std::string> found = {copy_fault(), votes ? member_trouble(files_) : std::string()};
   std::erase(found, std::string());
-  return found.empty() ? room_.shortages(self.votes) : found;
+  return found.empty() ? room_.shortages(votes) : found;
 }
 
 Report Survey::report() {
@@ -101,7 +112,7 @@ Report Survey::report() {
           .utc_offset_ms = clock_.utc_offset(),
           .is_alive = is_alive,
           .demand = room_.demand().value_or(Report().demand),
-          .troubles = troubles(settings_.self)};
+          .troubles = troubles(settings_)};
 }
 
 std::optional<Report> Survey::report_of(const Machine& machine, const Settings& known) {
@@ -126,6 +137,7 @@ SiteStatus Survey::status() {
   if (!status.majority) return status;
 
   const Settings known = settings();
+  offer_free_vote(status, known.roster);
   for (const MachineStatus& each : status.machines) {
     const Machine* const machine = known.roster.find(each.name);
     if (machine == nullptr || (each.member != "leader" && each.member != "follower")) continue;

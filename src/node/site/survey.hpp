@@ -43,7 +43,7 @@ class Survey {
   bool is_current() { return static_cast<bool>(replica_.wait(0, 0)); }
   std::string version_of(const Machine& machine);  // as in MachineStatus
 
-  std::vector<std::string> troubles(const Machine& self);
+  std::vector<std::string> troubles(const Settings& known);
   std::string copy_fault();  // empty: none
 
   const Files files_;
