@@ -34,6 +34,10 @@ else()
       list(APPEND CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA ${CMAKE_CURRENT_LIST_DIR}/debian/${script})
     endforeach()
     set(CPACK_DEBIAN_PACKAGE_DEPENDS "passwd, init-system-helpers")  # useradd, deb-systemd-invoke
+    foreach(library nghttp2 protozero)  # they are part of it
+      install(FILES /usr/share/doc/lib${library}-dev/copyright RENAME LICENSE-${library}.txt DESTINATION ${documents_folder}
+        COMPONENT common OPTIONAL)
+    endforeach()
   endif()
   set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
   set(CPACK_PRE_BUILD_SCRIPTS ${CMAKE_CURRENT_LIST_DIR}/package_debian.cmake)

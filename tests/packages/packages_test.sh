@@ -54,6 +54,10 @@ main_job() {
   if ((${#emulator[@]} == 0)); then
     run "$programs/clusnode" --version
     [[ -e $prefix/lib/systemd/system/clusnode.service ]] || fail "the units are missing"
+    [[ $(ldd "$programs/clusnode") != *nghttp2* ]] || fail "clusnode needs the nghttp2 of the system"
+    for name in nghttp2 protozero; do
+      [[ -s $prefix/share/doc/clusapi/LICENSE-$name.txt ]] || fail "the license of $name is missing"
+    done
   fi
   if ((runs)); then   # only the network module reads certificates
     echo '{"engine": "clusnode", "clusnode": {"machines": ["127.0.0.1"], "certificate": "site.json"}}' >site.json

@@ -71,7 +71,7 @@ TEST_F(OverASocket, messages_may_be_larger_than_the_windows_of_flow_control) {
 }
 
 TEST_F(OverASocket, a_refusal_has_its_code_and_text_and_the_next_request_is_answered) {
-  for (int round = 0; round < 2; ++round) {  // the second would refer to the first, if HPACK had a table
+  for (int round = 0; round < 2; ++round) {  // a refusal closes the connection
     const Refusal twice = refusal(send({.then = {Put{"a", "1"}, Put{"a", "2"}}}).body);
     EXPECT_EQ(twice.code, 3);
     EXPECT_EQ(twice.text, "etcdserver: duplicate key given in txn request");

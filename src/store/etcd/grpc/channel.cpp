@@ -1,6 +1,8 @@
 #include "store/etcd/grpc/channel.hpp"
 
+#include <arpa/inet.h>
 #include <fcntl.h>
+#include <nghttp2/nghttp2.h>
 #include <poll.h>
 #include <sys/eventfd.h>
 #include <sys/socket.h>
@@ -9,65 +11,43 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <charconv>
+#include <cstring>
+#include <new>
 #include <system_error>
 #include <utility>
 
-#include "store/etcd/grpc/trailers.hpp"
-
 namespace clus::store::etcd::grpc {
-
-enum class FrameType : std::uint8_t {
-  Data = 0,
-  Headers = 1,
-  Reset = 3,
-  Settings = 4,
-  Ping = 6,
-  GoAway = 7,
-  WindowUpdate = 8,
-  Continuation = 9
-};
-
 namespace {
 
-constexpr unsigned kEndStream = 1, kAck = 1, kEndHeaders = 4, kPadded = 8, kPriority = 32;
-constexpr std::uint32_t kTableSizeSetting = 1, kWindowSetting = 4;
+constexpr std::size_t kAtOnce = 65'536;    // bytes that are read, or gathered for one write
+constexpr std::int32_t kWindow = 1 << 20;  // so much the member may send ahead
+constexpr std::size_t kMessageHead = 5;    // whether it is compressed, and its size
 
-constexpr std::size_t kFrameHead = 9, kLargestFrame = 16'384, kMessageHead = 5;
-constexpr std::uint32_t kWindow = 1 << 20;  // so much the member may send ahead
-constexpr std::uint32_t kLastStream = 0x7FFF'FFFF;
-
-std::string big_endian(std::size_t number, int size) {
-  std::string bytes;
-  while (size-- > 0) bytes += static_cast<char>(number >> 8 * size & 0xFF);
-  return bytes;
+std::string with_head(std::string_view message) {
+  const std::uint32_t size = htonl(static_cast<std::uint32_t>(message.size()));
+  std::string body(kMessageHead, '\0');
+  std::memcpy(&body[1], &size, sizeof size);
+  body += message;
+  return body;
 }
 
-std::uint32_t from_big_endian(std::string_view bytes) {
-  std::uint32_t number = 0;
-  for (const char byte : bytes) number = number << 8 | static_cast<unsigned char>(byte);
-  return number;
+std::size_t size_in_head(std::string_view body) {
+  std::uint32_t size = 0;
+  std::memcpy(&size, &body[1], sizeof size);
+  return ntohl(size);
 }
 
-void add_frame(std::string& output, FrameType type, unsigned flags, std::uint32_t stream, std::string_view payload) {
-  output.append(big_endian(payload.size(), 3)).append({static_cast<char>(type), static_cast<char>(flags)});
-  output.append(big_endian(stream, 4)).append(payload);
+std::string_view as_text(const std::uint8_t* bytes, std::size_t size) {
+  return {reinterpret_cast<const char*>(bytes), size};
 }
 
-// Literal fields of HPACK, all shorter than 127 bytes.
-std::string headers_of(std::string_view method) {
-  const std::pair<std::string_view, std::string_view> fields[] = {{":method", "POST"},
-                                                                  {":scheme", "http"},
-                                                                  {":path", method},
-                                                                  {":authority", "localhost"},
-                                                                  {"content-type", "application/grpc"},
-                                                                  {"te", "trailers"},
-                                                                  {"hasleader", "true"}};
-  std::string block;
-  for (const auto& [name, value] : fields) {
-    block.append(1, '\0').append(big_endian(name.size(), 1)).append(name);
-    block.append(big_endian(value.size(), 1)).append(value);
-  }
-  return block;
+// nghttp2 only copies the two.
+nghttp2_nv header_field(std::string_view name, std::string_view value) {
+  const auto bytes = [](std::string_view text) {
+    return reinterpret_cast<std::uint8_t*>(const_cast<char*>(text.data()));
+  };
+  return {bytes(name), bytes(value), name.size(), value.size(), NGHTTP2_NV_FLAG_NONE};
 }
 
 // WaitTimeout also when `wake` is set; -1: there is none.
@@ -87,11 +67,70 @@ Status await_socket(int socket, short events, int wake, net::Deadline deadline) 
 
 }  // namespace
 
-struct Channel::Frame {
-  FrameType type;
-  unsigned flags;
-  std::uint32_t stream;
-  std::string_view payload;
+// What a session tells of the call. What still comes for earlier calls is dropped. No exception may pass through nghttp2.
+struct Channel::Callbacks {
+  static nghttp2_session* new_session(Call& call) {
+    nghttp2_session_callbacks* callbacks = nullptr;
+    if (nghttp2_session_callbacks_new(&callbacks) != 0) return nullptr;
+    nghttp2_session_callbacks_set_on_data_chunk_recv_callback(callbacks, on_data);
+    nghttp2_session_callbacks_set_on_header_callback(callbacks, on_header);
+    nghttp2_session_callbacks_set_on_frame_recv_callback(callbacks, on_frame);
+    nghttp2_session_callbacks_set_on_stream_close_callback(callbacks, on_close);
+    nghttp2_session* session = nullptr;
+    const bool is_made = nghttp2_session_client_new(&session, callbacks, &call) == 0;
+    nghttp2_session_callbacks_del(callbacks);
+    return is_made ? session : nullptr;
+  }
+
+  static Call* call_of(std::int32_t stream, void* user) {
+    auto* const call = static_cast<Call*>(user);
+    return stream == call->stream ? call : nullptr;
+  }
+
+  static bool is_trailers(const nghttp2_frame& frame) {
+    return frame.hd.type == NGHTTP2_HEADERS && (frame.hd.flags & NGHTTP2_FLAG_END_STREAM) != 0;
+  }
+
+  static ssize_t read_request(nghttp2_session*, std::int32_t, std::uint8_t* bytes, std::size_t most,
+                              std::uint32_t* flags, nghttp2_data_source*, void* user) {
+    std::string_view& unsent = static_cast<Call*>(user)->unsent;
+    const std::size_t size = unsent.copy(reinterpret_cast<char*>(bytes), most);
+    unsent.remove_prefix(size);
+    if (unsent.empty()) *flags |= NGHTTP2_DATA_FLAG_EOF;
+    return static_cast<ssize_t>(size);
+  }
+
+  static int on_data(nghttp2_session*, std::uint8_t, std::int32_t stream, const std::uint8_t* bytes, std::size_t size,
+                     void* user) try {
+    if (Call* const call = call_of(stream, user)) call->messages += as_text(bytes, size);
+    return 0;
+  } catch (const std::bad_alloc&) {
+    return NGHTTP2_ERR_CALLBACK_FAILURE;
+  }
+
+  static int on_header(nghttp2_session*, const nghttp2_frame* frame, const std::uint8_t* name_bytes,
+                       std::size_t name_size, const std::uint8_t* value_bytes, std::size_t value_size, std::uint8_t,
+                       void* user) try {
+    Call* const call = call_of(frame->hd.stream_id, user);
+    if (!call || !is_trailers(*frame)) return 0;
+    const std::string_view name = as_text(name_bytes, name_size), value = as_text(value_bytes, value_size);
+    if (name == "grpc-status") std::from_chars(value.data(), value.data() + value.size(), call->end.code);
+    if (name == "grpc-message") call->end.text = value;
+    return 0;
+  } catch (const std::bad_alloc&) {
+    return NGHTTP2_ERR_CALLBACK_FAILURE;
+  }
+
+  static int on_frame(nghttp2_session*, const nghttp2_frame* frame, void* user) {
+    Call* const call = call_of(frame->hd.stream_id, user);
+    if (call && (is_trailers(*frame) || frame->hd.type == NGHTTP2_RST_STREAM)) call->has_ended = true;
+    return 0;
+  }
+
+  static int on_close(nghttp2_session*, std::int32_t stream, std::uint32_t, void* user) {
+    if (Call* const call = call_of(stream, user)) call->is_closed = true;
+    return 0;
+  }
 };
 
 Channel::Channel(net::Address member) : member_(std::move(member)), wake_(::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)) {
@@ -107,17 +146,17 @@ void Channel::wake() const noexcept { ::eventfd_write(wake_, 1); }
 
 void Channel::close() noexcept {
   if (connected()) ::close(std::exchange(socket_, -1));
+  nghttp2_session_del(std::exchange(session_, nullptr));
+  output_.clear();
 }
 
 // ---- sending -----------------------------------------------------------------------------------------------------------
 
 Status Channel::call(std::string_view method, std::string_view message, net::Deadline deadline) {
-  call_ = {};
-  if (const Status there = takes_calls() ? Status{} : connect(deadline); !there) return there;
-  call_.stream = std::exchange(link_.next_stream, link_.next_stream + 2);
-  call_.flow.may_send = link_.window_of_calls;
-  add_frame(link_.output, FrameType::Headers, kEndHeaders, call_.stream, headers_of(method));
-  const Status sent = send(('\0' + big_endian(message.size(), 4)).append(message), deadline);
+  if (std::exchange(call_, {}).is_cut_short) close();  // the session would ask for the rest
+  Status sent = takes_calls() ? Status{} : connect(deadline);
+  if (sent) sent = send(method, with_head(message), deadline);
+  call_.is_cut_short = !std::exchange(call_.unsent, {}).empty();
   if (!sent) close();
   return sent;
 }
@@ -125,8 +164,8 @@ Status Channel::call(std::string_view method, std::string_view message, net::Dea
 // Nobody reads between two calls. The member may have said goodbye meanwhile.
 bool Channel::takes_calls() {
   Status read;
-  while (connected() && read) read = receive(net::Clock::now(), false);
-  return read.error() == Error::WaitTimeout && !link_.is_ending && link_.next_stream < kLastStream;
+  while (connected() && read) read = flush_and_receive(net::Clock::now(), false);
+  return read.error() == Error::WaitTimeout && nghttp2_session_check_request_allowed(session_) != 0;
 }
 
 Status Channel::connect(net::Deadline deadline) {
@@ -134,45 +173,54 @@ Status Channel::connect(net::Deadline deadline) {
   net::HttpConnection opener(member_);  // which can say why there is no connection
   if (const Status opened = opener.connect(deadline); !opened) return opened;
   socket_ = ::fcntl(opener.descriptor(), F_DUPFD_CLOEXEC, 0);
-  if (!connected()) return Error::NoSystemResources;
-  link_ = {};
-  link_.output = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
-  add_frame(
-      link_.output, FrameType::Settings, 0, 0,
-      big_endian(kTableSizeSetting, 2) + big_endian(0, 4) + big_endian(kWindowSetting, 2) + big_endian(kWindow, 4));
-  add_frame(link_.output, FrameType::WindowUpdate, 0, 0, big_endian(kWindow - kFirstWindow, 4));
+  session_ = Callbacks::new_session(call_);
+  const std::array<nghttp2_settings_entry, 2> settings{
+      {{NGHTTP2_SETTINGS_ENABLE_PUSH, 0}, {NGHTTP2_SETTINGS_INITIAL_WINDOW_SIZE, kWindow}}};
+  if (!connected() || !session_ ||
+      nghttp2_submit_settings(session_, NGHTTP2_FLAG_NONE, settings.data(), settings.size()) != 0 ||
+      nghttp2_session_set_local_window_size(session_, NGHTTP2_FLAG_NONE, 0, kWindow) != 0)
+    return Error::NoSystemResources;
   return {};
 }
 
-// A member that does not want all of the body ends the call before.
-Status Channel::send(std::string_view body, net::Deadline deadline) {
-  while (!body.empty() && !call_.has_ended) {
-    const auto size = std::min(
-        {static_cast<std::int64_t>(std::min(body.size(), kLargestFrame)), link_.flow.may_send, call_.flow.may_send});
-    if (size <= 0) {
-      if (const Status read = receive(deadline, false); !read) return read;
-      continue;
-    }
-    const std::string_view piece = body.substr(0, static_cast<std::size_t>(size));
-    body.remove_prefix(piece.size());
-    link_.flow.may_send -= size;
-    call_.flow.may_send -= size;
-    add_frame(link_.output, FrameType::Data, body.empty() ? kEndStream : 0, call_.stream, piece);
-    if (const Status written = flush(deadline); !written) return written;
+// A member that does not want all of the body ends the call before. Nothing can fail once the last byte is written.
+Status Channel::send(std::string_view method, std::string_view body, net::Deadline deadline) {
+  const std::array fields{header_field(":method", "POST"),
+                          header_field(":scheme", "http"),
+                          header_field(":path", method),
+                          header_field(":authority", "localhost"),
+                          header_field("content-type", "application/grpc"),
+                          header_field("te", "trailers"),
+                          header_field("hasleader", "true")};
+  const nghttp2_data_provider request{{}, Callbacks::read_request};
+  call_.unsent = body;
+  call_.stream = nghttp2_submit_request(session_, nullptr, fields.data(), fields.size(), &request, nullptr);
+  if (call_.stream < 0) return Error::NoSystemResources;
+  while (!call_.has_ended) {
+    if (const Status written = flush(deadline); !written || call_.unsent.empty()) return written;
+    if (const Status read = receive(deadline, false); !read) return read;
   }
   return {};
 }
 
+// Writes all that flow control permits. The frames of a small request go in one write.
 Status Channel::flush(net::Deadline deadline) {
-  while (!link_.output.empty()) {
-    const auto sent = ::send(socket_, link_.output.data(), link_.output.size(), MSG_DONTWAIT | MSG_NOSIGNAL);
+  for (;;) {
+    while (output_.size() < kAtOnce) {
+      const std::uint8_t* bytes = nullptr;
+      const auto size = nghttp2_session_mem_send(session_, &bytes);
+      if (size < 0) return Error::ReadFault;
+      if (size == 0) break;
+      output_ += as_text(bytes, static_cast<std::size_t>(size));
+    }
+    if (output_.empty()) return {};
+    const auto sent = ::send(socket_, output_.data(), output_.size(), MSG_DONTWAIT | MSG_NOSIGNAL);
     if (sent < 0 && errno != EAGAIN) return Error::ReadFault;
     if (sent >= 0)
-      link_.output.erase(0, static_cast<std::size_t>(sent));
+      output_.erase(0, static_cast<std::size_t>(sent));
     else if (const Status ready = await_socket(socket_, POLLOUT, -1, deadline); !ready)
       return ready;
   }
-  return {};
 }
 
 // ---- receiving ---------------------------------------------------------------------------------------------------------
@@ -181,98 +229,35 @@ Result<std::string> Channel::message(net::Deadline deadline) {
   while (connected()) {
     std::string& all = call_.messages;
     if (all.size() >= kMessageHead) {
-      if (const std::size_t size = from_big_endian(std::string_view(all).substr(1, 4));
-          all.size() - kMessageHead >= size) {
+      if (const std::size_t size = size_in_head(all); all.size() - kMessageHead >= size) {
         std::string first = std::exchange(all, all.substr(kMessageHead + size));
         first.resize(kMessageHead + size);
         first.erase(0, kMessageHead);
         return first;
       }
     }
-    const Error error = call_.has_ended ? Error::NoMoreItems : receive(deadline, true).error();
+    const Error error = call_.has_ended ? Error::NoMoreItems : flush_and_receive(deadline, true).error();
     if (error != Error::None && error != Error::WaitTimeout) close();
     if (error != Error::None) return error;
   }
   return Error::ReadFault;
 }
 
-// Takes what comes next.
-Status Channel::receive(net::Deadline deadline, bool may_be_woken) {
+Status Channel::flush_and_receive(net::Deadline deadline, bool may_be_woken) {
   (void)flush(deadline);  // a member that takes no more may still have answered
+  return receive(deadline, may_be_woken);
+}
+
+// Takes what comes next. Answers to the member go with the next flush(), and only then does a session give up on one that
+// has broken the rules.
+Status Channel::receive(net::Deadline deadline, bool may_be_woken) {
+  if (call_.is_closed || nghttp2_session_want_read(session_) == 0) return Error::ReadFault;
   if (const Status ready = await_socket(socket_, POLLIN, may_be_woken ? wake_ : -1, deadline); !ready) return ready;
-  std::array<char, 4 * kLargestFrame> bytes;  // NOLINT(cppcoreguidelines-pro-type-member-init): filled at once
+  std::array<std::uint8_t, kAtOnce> bytes;  // NOLINT(cppcoreguidelines-pro-type-member-init): filled at once
   const auto got = ::recv(socket_, bytes.data(), bytes.size(), MSG_DONTWAIT);
-  if (got <= 0) return Error::ReadFault;
-  std::string_view rest = link_.input.append(bytes.data(), static_cast<std::size_t>(got));
-  while (rest.size() >= kFrameHead) {
-    const std::size_t size = from_big_endian(rest.substr(0, 3));
-    if (size > kLargestFrame) return Error::ReadFault;
-    if (rest.size() < kFrameHead + size) break;
-    if (!take({static_cast<FrameType>(rest[3]), static_cast<unsigned char>(rest[4]),
-               from_big_endian(rest.substr(5, 4)) & kLastStream, rest.substr(kFrameHead, size)}))
-      return Error::ReadFault;
-    rest.remove_prefix(kFrameHead + size);
-  }
-  link_.input.erase(0, link_.input.size() - rest.size());
+  if (got <= 0 || nghttp2_session_mem_recv(session_, bytes.data(), static_cast<std::size_t>(got)) < 0)
+    return Error::ReadFault;
   return {};
-}
-
-// What still comes for earlier calls is dropped. Answers to the member go with the next flush().
-bool Channel::take(const Frame& frame) {
-  const bool is_of_call = frame.stream != 0 && frame.stream == call_.stream;
-  switch (frame.type) {
-    case FrameType::Data:
-      count(link_.flow, 0, frame.payload.size());
-      if (is_of_call) count(call_.flow, frame.stream, frame.payload.size());
-      if (is_of_call) call_.messages += frame.payload;
-      return (frame.flags & kPadded) == 0;
-    case FrameType::Headers:
-    case FrameType::Continuation:
-      if (is_of_call) take_headers(frame);
-      return (frame.flags & (kPadded | kPriority)) == 0;
-    case FrameType::Reset:
-      if (is_of_call) call_.has_ended = true;
-      break;
-    case FrameType::Settings:
-      if ((frame.flags & kAck) == 0) take_settings(frame.payload);
-      break;
-    case FrameType::Ping:
-      if ((frame.flags & kAck) == 0) add_frame(link_.output, FrameType::Ping, kAck, 0, frame.payload);
-      break;
-    case FrameType::GoAway:
-      link_.is_ending = true;
-      break;
-    case FrameType::WindowUpdate:
-      if (frame.stream == 0 || is_of_call)
-        (is_of_call ? call_.flow : link_.flow).may_send += from_big_endian(frame.payload) & kLastStream;
-      break;
-  }
-  return true;
-}
-
-void Channel::take_settings(std::string_view settings) {
-  constexpr std::size_t kEach = 6;
-  for (; settings.size() >= kEach; settings.remove_prefix(kEach)) {
-    if (from_big_endian(settings.substr(0, 2)) != kWindowSetting) continue;
-    const std::int64_t window = from_big_endian(settings.substr(2, 4));
-    call_.flow.may_send += window - std::exchange(link_.window_of_calls, window);
-  }
-  add_frame(link_.output, FrameType::Settings, kAck, 0, {});
-}
-
-void Channel::take_headers(const Frame& frame) {
-  if (frame.type == FrameType::Headers) call_.has_trailers = (frame.flags & kEndStream) != 0;
-  if (!call_.has_trailers) return;
-  call_.trailers += frame.payload;
-  if ((frame.flags & kEndHeaders) == 0) return;
-  call_.end = read_trailers(call_.trailers);
-  call_.has_ended = true;
-}
-
-void Channel::count(Flow& flow, std::uint32_t stream, std::size_t bytes) {
-  flow.received += static_cast<std::uint32_t>(bytes);
-  if (flow.received < kWindow / 2) return;
-  add_frame(link_.output, FrameType::WindowUpdate, 0, stream, big_endian(std::exchange(flow.received, 0), 4));
 }
 
 }  // namespace clus::store::etcd::grpc

@@ -1,11 +1,13 @@
 #pragma once
-// Calls of gRPC over a Unix socket, one after the other. That takes a small part of HTTP/2 (RFC 9113).
+// Calls of gRPC over a Unix socket, one after the other. HTTP/2 is left to nghttp2.
 #include <cstdint>
 #include <string>
 #include <string_view>
 
 #include "net/http_connection.hpp"
 #include "store/etcd/messages.hpp"
+
+struct nghttp2_session;
 
 namespace clus::store::etcd::grpc {
 
@@ -34,43 +36,29 @@ class Channel {
   void close() noexcept;
 
  private:
-  static constexpr std::int64_t kFirstWindow = 65'535;
-
-  // Flow control, of the connection or of a call.
-  struct Flow {
-    std::int64_t may_send = kFirstWindow;
-    std::uint32_t received = 0;  // since the member was last told
-  };
-  struct Link {
-    Flow flow;
-    std::int64_t window_of_calls = kFirstWindow;
-    std::uint32_t next_stream = 1;
-    bool is_ending = false;  // the member takes no more calls
-    std::string input, output;
-  };
   struct Call {
-    Flow flow;
-    std::uint32_t stream = 0;
-    std::string messages, trailers;
-    bool has_trailers = false, has_ended = false;
+    std::int32_t stream = 0;
+    std::string_view unsent;  // of the request, while call() runs
+    std::string messages;
+    bool has_ended = false;     // by the member
+    bool is_cut_short = false;  // it ended before all of the request was sent
+    bool is_closed = false;     // nothing more comes: it has ended, was left out by a GOAWAY, or its answer is no HTTP
     Refusal end;
   };
-  struct Frame;
+  struct Callbacks;
 
   bool takes_calls();
   Status connect(net::Deadline deadline);
-  Status send(std::string_view body, net::Deadline deadline);
+  Status send(std::string_view method, std::string_view body, net::Deadline deadline);
   Status flush(net::Deadline deadline);
+  Status flush_and_receive(net::Deadline deadline, bool may_be_woken);
   Status receive(net::Deadline deadline, bool may_be_woken);
-  bool take(const Frame& frame);  // false: it is not what etcd sends
-  void take_settings(std::string_view settings);
-  void take_headers(const Frame& frame);
-  void count(Flow& flow, std::uint32_t stream, std::size_t bytes);
 
   const net::Address member_;
   const int wake_;
   int socket_ = -1;
-  Link link_;
+  nghttp2_session* session_ = nullptr;  // while connected
+  std::string output_;                  // of the session, and not yet written
   Call call_;
 };
 

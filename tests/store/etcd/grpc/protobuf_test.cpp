@@ -35,5 +35,11 @@ TEST(Protobuf, that_etcd_does_not_send_is_refused) {
   EXPECT_EQ(etcd::watch_notice(kHeader + "\x5A\x02\x12\x05").error(), Error::BadStubData);
 }
 
+TEST(Protobuf, with_a_field_of_another_type_is_refused) {
+  EXPECT_EQ(etcd::txn_answer(kOnePut, kHeader + kSucceeded + "\x18\0"s).error(), Error::BadStubData);
+  EXPECT_EQ(etcd::watch_notice(kHeader + "\x22\0"s).error(), Error::BadStubData);
+  EXPECT_EQ(etcd::header_revision("\x0A\x03\x1A\x01x"), 0);
+}
+
 }  // namespace
 }  // namespace clus::store::etcd::grpc
