@@ -41,3 +41,8 @@ if(TARGET clus_store_service)
   fuzz_target(http_session 3000 clus_net_server deps::asio)
   add_dependencies(fuzz fuzz_daemon_requests fuzz_http_session)
 endif()
+
+if(TARGET clus_store_etcd)
+  fuzz_target(etcd_answers 20000 clus_store_etcd)
+  add_dependencies(fuzz fuzz_etcd_answers)
+endif()
