@@ -36,7 +36,7 @@ class Parts final : public Daemon {
         lookout_(files, settings, tls_),
         replica_(must(store::start_replica(*rebased_, files.copy(),
                                            {.origin = settings.roster.id,
-                                            .last_contact = [this] { return members_->last_contact(); },
+                                            .last_contact = [this] { return last_contact(); },
                                             .before_current = [this, settings] { begin(settings); }}))),
         room_(files, settings.self.name),
         intake_(*replica_, files.copy(), room_),
@@ -55,6 +55,11 @@ class Parts final : public Daemon {
   bool is_dismissed() const noexcept override { return lookout_.is_dismissed(); }
 
  private:
+  // Nobody is to wait for a copy that will not be current again.
+  net::Clock::time_point last_contact() {
+    return lookout_.is_dismissed() ? net::Clock::time_point{} : members_->last_contact();
+  }
+
   // Both may wait for a machine that is lost.
   void begin(const Settings& settings) {
     auto admitted = std::async(std::launch::async, [this] { lookout_.admit_programs(); });
@@ -78,6 +83,7 @@ class Parts final : public Daemon {
   const std::unique_ptr<store::Replica> replica_;
   Room room_;
   Intake intake_;
+  const Lookout::Release release_{lookout_};  // before the replica ends
   store::remote::Service service_;
   Survey survey_;
   Upkeep upkeep_;

@@ -11,7 +11,9 @@ void Lookout::admit_programs() {
   const Settings settings = settings_;
   lock.unlock();
   ask(settings, other_machines(settings));
-  if (is_found_) throw Refusal("This machine serves no programs any more.");
+  if (!is_found_) return;
+  released_.wait();
+  throw Refusal("This machine serves no programs any more.");
 }
 
 void Lookout::round(const Settings& settings, store::Store* copy) {

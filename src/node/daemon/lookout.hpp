@@ -1,6 +1,7 @@
 #pragma once
 // Finds out for a daemon that its machine belongs to its site no longer, and remembers that. Threads: any.
 #include <atomic>
+#include <latch>
 #include <mutex>
 
 #include "node/site/standing.hpp"
@@ -15,8 +16,20 @@ class Lookout {
   bool is_dismissed() const noexcept { return is_dismissed_; }
 
   // To be called when a majority has been reached, and before the daemon serves: the majority may be of a replaced site.
-  // Throws a Refusal when it must not serve.
+  // When it must not serve, this holds its caller until a Release ends, and then throws a Refusal. A replica that tried again
+  // would make readers wait for it.
   void admit_programs();
+
+  class Release {
+   public:
+    explicit Release(Lookout& lookout) : lookout_(lookout) {}
+    ~Release() { lookout_.released_.count_down(); }
+    Release(const Release&) = delete;
+    Release& operator=(const Release&) = delete;
+
+   private:
+    Lookout& lookout_;
+  };
 
   // To be called once a second. `copy` is null while that is not current. A machine with its alive key is not asked,
   // so a site that is well has no traffic from this.
@@ -28,6 +41,7 @@ class Lookout {
 
   const Files files_;
   const Tls tls_;
+  std::latch released_{1};
   std::mutex mutex_;  // of settings_
   Settings settings_;
   std::atomic<bool> is_found_{false}, is_dismissed_{false};  // the second, once it is remembered
