@@ -12,6 +12,7 @@
 #include "node/daemon/upkeep.hpp"
 #include "node/refusal.hpp"
 #include "node/site/lineage.hpp"
+#include "node/site/member.hpp"
 #include "node/site/rebased_store.hpp"
 #include "store/etcd/etcd_store.hpp"
 #include "store/remote/service.hpp"

@@ -2,6 +2,7 @@
 
 #include "base/log.hpp"
 #include "node/refusal.hpp"
+#include "node/site/member.hpp"
 #include "node/site/standing.hpp"
 
 namespace clus::node {

@@ -6,7 +6,6 @@
 
 #include "base/ip_address.hpp"
 #include "node/refusal.hpp"
-#include "node/site/etcd_program.hpp"
 
 namespace clus::node {
 
@@ -28,13 +27,6 @@ std::vector<net::Address> Settings::members(const Tls& tls) const {
   for (const Machine& voter : roster.voters())
     found.insert(voter.id == self.id ? found.begin() : found.end(), address_of(voter, voter.client_port(), tls));
   return found;
-}
-
-std::vector<net::Address> members_for_daemon(const Files& files, const Settings& settings, const Tls& tls) {
-  std::vector<net::Address> members = settings.members(tls);
-  const auto version = started_version(files);
-  if (settings.self.votes && (!version || serves_socket(*version))) members.front() = {.socket = files.member_socket()};
-  return members;
 }
 
 std::optional<Settings> find_settings(const Files& files) {

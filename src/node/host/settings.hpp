@@ -29,10 +29,6 @@ struct Settings {
   std::string site_name() const { return roster.id + ".site.invalid"; }  // in certificates
 };
 
-// Returns the members as the daemon asks them. It reaches its own through a Unix socket, if that etcd serves one: TLS
-// would cost etcd twice, because its gateway speaks that to etcd itself, too.
-std::vector<net::Address> members_for_daemon(const Files& files, const Settings& settings, const Tls& tls);
-
 std::optional<Settings> find_settings(const Files& files);
 Settings load_settings(const Files& files);  // of a machine that has joined
 void save_settings(const Files& files, const Settings& settings);

@@ -40,6 +40,13 @@ EtcdProgram admit_program(const Files& files, const Settings& settings, const ne
 
 std::string peer_url(const Machine& machine) { return url_of(machine.host, machine.peer_port()); }
 
+std::vector<net::Address> members_for_daemon(const Files& files, const Settings& settings, const Tls& tls) {
+  std::vector<net::Address> members = settings.members(tls);
+  const auto version = started_version(files);
+  if (settings.self.votes && (!version || serves_socket(*version))) members.front() = {.socket = files.member_socket()};
+  return members;
+}
+
 bool has_member_data(const Files& files) { return exists(files.member_data() / "member" / "wal"); }
 
 Command prepare_member(const Files& files, const Settings& settings, const net::SiteKeys& keys,

@@ -12,6 +12,10 @@ namespace clus::node {
 std::string peer_url(const Machine& machine);
 bool has_member_data(const Files& files);
 
+// Returns the members as the daemon asks them. It reaches its own through a Unix socket, if that etcd serves one: TLS
+// would cost etcd twice, because its gateway speaks that to etcd itself, too.
+std::vector<net::Address> members_for_daemon(const Files& files, const Settings& settings, const Tls& tls);
+
 // Only init and join know this. So a member that has lost its data never founds a second site.
 struct FirstStart {
   std::string members{};  // "name=url,...", with the new one
