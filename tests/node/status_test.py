@@ -30,6 +30,14 @@ class Troubles(MachinesTest):
         self.addCleanup(self.machines, "start", self.follower)
         self.await_status(self.leader, f'lost for good, run "clusnode leave {self.follower}"')
 
+    def test_a_broken_founder_is_sent_to_the_others(self):
+        """Its daemon has started when it was alone."""
+        self.on("n1", "sh -c 'pkill -STOP -x etcd; mv /var/lib/clusapi/etcd /var/lib/clusapi/away; pkill -KILL -x etcd'")
+        self.addCleanup(self.on, "n1", "mv /var/lib/clusapi/away /var/lib/clusapi/etcd")
+        remark = self.await_status("n2", "is missing").split("n1: ")[-1]
+        self.assertIn("clusnode join", remark)
+        self.assertNotIn("--force", remark)
+
     def test_a_daemon_that_cannot_start_is_shown_with_its_last_words(self):
         key = self.file(self.follower, "/etc/clusapi/site.key")
         self.on(self.follower, "clusnode stop")

@@ -4,6 +4,7 @@
 #include <csignal>
 
 #include "base/log.hpp"
+#include "node/refusal.hpp"
 #include "node/site/etcd_admin.hpp"
 #include "node/site/standing.hpp"
 
@@ -31,7 +32,19 @@ void Supervisor::look(Clock::time_point now) {
   if (now >= next_start_) start(now);
 }
 
+// The remedy depends on who else has the state.
+void Supervisor::follow_roster() {
+  try {
+    const Settings stored = load_settings(files_);
+    if (stored.self.id != settings_.self.id) return;
+    settings_.roster = stored.roster;
+    settings_.self = stored.self;
+  } catch (const Refusal&) {  // the last one has to do
+  }
+}
+
 void Supervisor::start(Clock::time_point now) {
+  follow_roster();
   try {
     member_.emplace(prepare_member(files_, settings_, keys_));
     started_ = now;
@@ -46,6 +59,7 @@ void Supervisor::see_end(Clock::time_point now) {
   const Ending ending = member_->ending();
   member_.reset();
   ++ends_;
+  follow_roster();
   if (const auto known = diagnose(ending.last_words, files_, settings_))
     tell(*known);
   else if (ends_ >= kEndsOfLoop)

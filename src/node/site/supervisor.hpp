@@ -8,7 +8,7 @@
 
 namespace clus::node {
 
-// What it is given outlives it.
+// The files and the keys outlive it.
 class Supervisor {
  public:
   using Clock = std::chrono::steady_clock;
@@ -19,6 +19,7 @@ class Supervisor {
   void look(Clock::time_point now = Clock::now());
 
  private:
+  void follow_roster();
   void start(Clock::time_point now);
   void see_end(Clock::time_point now);
   void see_running(Clock::time_point now);
@@ -27,7 +28,7 @@ class Supervisor {
   bool hears_leader() const;
 
   const Files& files_;
-  const Settings& settings_;
+  Settings settings_;  // with the roster that the daemon has last stored
   const net::SiteKeys& keys_;
   std::optional<Member> member_;
   Clock::time_point started_{}, next_start_{};

@@ -2,6 +2,7 @@
 
 #include <cstdlib>
 
+#include "node/site/member.hpp"
 #include "played_etcd.hpp"
 
 namespace clus::node {
