@@ -180,6 +180,7 @@ class Follower final : public Replica {
       if (error == Error::DatabaseCorrupt) copy_.discard();
       is_open_ = is_open_ && (error == Error::InvalidData || error == Error::Aborted || error == Error::Unavailable);
       note_fault(is_open_ ? Error::None : error);
+      if (fault_ == Error::DiskFull && copy_.is_oversized()) copy_.discard();  // the state may have become small
 
       std::unique_lock lock(mutex_);
       if (stops_) return;

@@ -169,6 +169,10 @@ Usage CopyWriter::usage() const {
 void CopyWriter::discard() noexcept {
   tables_.reset();
   if (!place_) return;
+  page()->overwrites.fetch_add(1);
+  std::error_code missing;
+  for (const char* const suffix : {"", "-wal"})  // else idle readers would keep the room
+    std::filesystem::resize_file(place_->folder.database() + suffix, 0, missing);
   for (const char* const suffix : {"", "-wal", "-shm", "-journal"}) remove_file(place_->folder.database() + suffix);
 }
 

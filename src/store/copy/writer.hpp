@@ -42,7 +42,8 @@ class CopyWriter {
   // Opens the database that is there, or makes an empty one. One that is damaged or of another format is thrown away. Once
   // more: begins again after a failure, also when somebody has deleted the folder.
   void open();
-  void discard() noexcept;  // before it is opened again
+  void discard() noexcept;                                                // before it is opened again
+  bool is_oversized() const { return usage().state.bytes > 2 * share_; }  // deleting all of it may not fit beside it
 
   // Whether the state is one that this batch has led to.
   bool has(const Batch& batch);
