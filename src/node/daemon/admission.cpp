@@ -1,6 +1,7 @@
 #include "node/daemon/admission.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/cause.hpp"
 #include "model/key_use.hpp"
@@ -10,20 +11,28 @@ namespace {
 
 using model::keys::Use;
 
+constexpr std::int64_t kLittle = 8 << 10;  // bytes
+
 // What one branch of a transaction would do.
 struct Growth {
-  store::Size all, data;
+  store::Size all, data, signatures;
   bool runs = false;  // it changes what is Running
 
   void count(const std::string& key, std::size_t value_bytes, void (store::Size::*how)(std::size_t, std::size_t)) {
     const Use use = model::keys::use_of(key);
     (all.*how)(key.size(), value_bytes);
     if (use == Use::Data) (data.*how)(key.size(), value_bytes);
+    if (use == Use::Signature) (signatures.*how)(key.size(), value_bytes);
     runs = runs || use == Use::Running;
   }
 
-  // A start or a move also notes a little in the records of its objects.
-  bool adds_data() const { return data.bytes > 0 && (data.keys > 0 || !runs); }
+  // A start or a move also notes a little in the records of its objects. A batch leaves its commands with the signatures.
+  bool adds_data() const {
+    return (data.bytes > 0 && (data.keys > 0 || !runs)) || (data.bytes >= 0 && signatures.bytes > kLittle);
+  }
+
+  // Records are written as a whole, so deleting or starting something may carry much.
+  bool is_upkeep() const { return !adds_data() && (runs || data.bytes < 0); }
 };
 
 // A range that is deleted may be large, so only its first rows are counted: that errs on the side of growth.
@@ -68,32 +77,44 @@ std::vector<store::Range> ranges_of(const store::Txn& txn) {
 }  // namespace
 
 std::int64_t bytes_carried(const store::Txn& txn) {
-  std::size_t bytes = 0;
-  for (const store::Guard& guard : txn.guards) bytes += guard.key.size() + guard.end.size() + guard.value.size();
+  std::int64_t bytes = 0;
+  const auto add = [&bytes](const auto& keys) {
+    bytes += static_cast<std::int64_t>(keys.key.size() + keys.end.size());
+  };
+  for (const store::Guard& guard : txn.guards) {
+    add(guard);
+    bytes += static_cast<std::int64_t>(guard.value.size());
+  }
   for (const auto* branch : {&txn.then, &txn.otherwise}) {
     for (const store::Op& op : *branch) {
-      if (const auto* const put = std::get_if<store::Put>(&op)) bytes += put->key.size() + put->value.size();
-      if (const auto* const erase = std::get_if<store::Delete>(&op)) bytes += erase->key.size() + erase->end.size();
-      if (const auto* const range = std::get_if<store::Range>(&op)) bytes += range->key.size() + range->end.size();
+      if (const auto* const put = std::get_if<store::Put>(&op))
+        bytes += store::weight_of(put->key.size(), put->value.size());
+      if (const auto* const erase = std::get_if<store::Delete>(&op)) add(*erase);
+      if (const auto* const range = std::get_if<store::Range>(&op)) add(*range);
     }
   }
-  return static_cast<std::int64_t>(bytes);
+  return bytes;
 }
 
 Status Admission::judge(const store::Txn& txn, const store::Size& state, const Capacity& capacity) {
-  if (const std::int64_t bytes = bytes_carried(txn); bytes > capacity.largest_change()) {
-    return cause::keep(Error::NoSystemResources, "The change has " + bytes_text(bytes) + ", and this site takes " +
-                                                     bytes_text(capacity.largest_change()) +
-                                                     " at once. Make smaller changes, or increase " + capacity.set_by +
-                                                     ", which sets the limit.");
-  }
   if (const Status reach = judge_reach(txn, state); !reach) return reach;
-  const bool may_run = has_reserve(state, capacity);
-  if (!capacity.is_reached_by(state)) return {};
+  const std::int64_t bytes = bytes_carried(txn), reserve = reserve_left(state, capacity);
+  const bool is_large = bytes > capacity.largest_change(), is_full = capacity.is_reached_by(state);
+  if (!is_large && !is_full) return {};
   for (const auto* branch : {&txn.then, &txn.otherwise}) {
+    if (branch->empty()) continue;
     const auto growth = growth_of(*branch, copy_);
     if (!growth) return growth.error();
-    if (growth->all.bytes > 0 && (growth->adds_data() || !may_run))
+    if (is_large && (!growth->is_upkeep() || growth->all.bytes > capacity.largest_change())) {
+      return cause::keep(
+          Error::NoSystemResources,
+          "The change counts for " + bytes_text(bytes) + ", and this site takes " +
+              bytes_text(capacity.largest_change()) + " at once. Make smaller changes" +
+              (capacity.set_by.empty() ? "." : ", or increase " + capacity.set_by + ", which sets the limit."));
+    }
+    // The last of the reserve is for small changes, such as the first step of a destroy.
+    const bool has_room = reserve > (growth->all.bytes <= kLittle ? 0 : capacity.bytes / 8);
+    if (is_full && growth->all.bytes > 0 && (growth->adds_data() || !has_room))
       return cause::keep(Error::DiskFull, why_full(capacity, state));
   }
   return {};
@@ -116,15 +137,12 @@ Status Admission::judge_reach(const store::Txn& txn, const store::Size& state) {
   return {};
 }
 
-// A quarter of the capacity. A site that was larger than that from the beginning has its reserve on top.
-bool Admission::has_reserve(const store::Size& state, const Capacity& capacity) {
+// It begins with three eighths of the capacity. A site that was larger than that from the beginning has it on top.
+std::int64_t Admission::reserve_left(const store::Size& state, const Capacity& capacity) {
   const std::lock_guard lock(mutex_);
-  if (!capacity.is_reached_by(state)) {
-    smallest_full_ = {};
-    return true;
-  }
-  if (smallest_full_ == store::Size{} || state.bytes < smallest_full_.bytes) smallest_full_ = state;
-  return state.bytes < smallest_full_.bytes + capacity.bytes / 4;
+  smallest_ = std::min(smallest_, state.bytes);
+  if (std::exchange(capacity_, capacity.bytes) != capacity.bytes) smallest_ = state.bytes;
+  return std::max(smallest_, capacity.bytes) + capacity.bytes * 3 / 8 - state.bytes;
 }
 
 }  // namespace clus::node

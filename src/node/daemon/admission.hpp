@@ -8,7 +8,7 @@
 
 namespace clus::node {
 
-// Returns the keys and values that a transaction carries to etcd, whichever branch it takes.
+// Returns what a transaction carries to etcd, whichever branch it takes. Rows count with their weight.
 std::int64_t bytes_carried(const store::Txn& txn);
 
 // May be used from several threads.
@@ -22,11 +22,11 @@ class Admission {
 
  private:
   Status judge_reach(const store::Txn& txn, const store::Size& state);
-  bool has_reserve(const store::Size& state, const Capacity& capacity);
+  std::int64_t reserve_left(const store::Size& state, const Capacity& capacity);
 
   store::Store& copy_;
   std::mutex mutex_;
-  store::Size smallest_full_;  // since the site became full; zeros: it is not
+  std::int64_t capacity_ = 0, smallest_ = 0;  // the last capacity, and the least size of the state since it holds
 };
 
 }  // namespace clus::node

@@ -1,5 +1,7 @@
 #include "node/daemon/intake.hpp"
 
+#include <algorithm>
+
 #include "store/copy/copy_store.hpp"
 #include "store/rules.hpp"
 
@@ -11,7 +13,7 @@ Intake::Intake(store::Replica& replica, const std::string& folder, const Room& r
       copy_(store::make_copy_store(folder, {std::shared_ptr<void>(), &replica.origin()})) {}
 
 Result<store::TxnResult> Intake::txn(const store::Txn& txn) {
-  constexpr std::int64_t kSmallParts = 1'024;  // of the capacity
+  constexpr std::int64_t kSmall = 64 << 10, kSmallParts = 1'024;  // bytes, or parts of the capacity
   if (!store::writes(txn)) return copy_->txn(txn);
   if (!replica_.wait(0, 0)) {  // a read waits for the copy, or says why it does not come
     if (const auto read = copy_->range({.key = store::Bytes(store::kNoEnd)}); !read) return read.error();
@@ -19,7 +21,7 @@ Result<store::TxnResult> Intake::txn(const store::Txn& txn) {
   const Capacity capacity = room_.of_site();
   const std::int64_t bytes = bytes_carried(txn);
   std::unique_lock alone(large_, std::defer_lock);
-  if (bytes > capacity.bytes / kSmallParts) alone.lock();
+  if (bytes > std::max(kSmall, capacity.bytes / kSmallParts)) alone.lock();
   const store::Usage usage = replica_.usage();
   if (const Status taken = admission_.judge(txn, usage.state, capacity); !taken) return taken.error();
   (void)diet_.shorten_history(usage.written, replica_.revision(), capacity.history_bytes);  // else the next one does

@@ -28,6 +28,7 @@ Capacity smaller_of(const Capacity& a, const Capacity& b) {
 
 std::string why_full(const Capacity& capacity, const store::Size& state) {
   const std::string remedy = "Delete registry keys, objects or clusters";
+  if (state.bytes < capacity.bytes && state.keys < Capacity::kMostKeys) return capacity.lack;
   if (state.bytes < capacity.bytes) {
     return "The site is full: it has " + std::to_string(state.keys) + " rows, and a site takes " +
            std::to_string(Capacity::kMostKeys) + ". " + remedy + ".";

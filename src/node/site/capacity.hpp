@@ -23,9 +23,12 @@ struct Capacity {
   std::int64_t bytes = kMostBytes;                   // as store::weight_of() counts them
   std::string set_by{};                              // "the size of /run on n2"; empty: no site takes more
   std::int64_t history_bytes = store::Kept().bytes;  // of changes that etcd may keep
+  std::string lack{};  // other files take the room that the limit counts on, as this says; empty: they do not
 
   std::int64_t largest_change() const { return bytes / 4; }
-  bool is_reached_by(const store::Size& state) const { return state.bytes >= bytes || state.keys >= kMostKeys; }
+  bool is_reached_by(const store::Size& state) const {
+    return !lack.empty() || state.bytes >= bytes || state.keys >= kMostKeys;
+  }
 };
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Capacity, bytes, set_by, history_bytes)
 

@@ -9,7 +9,7 @@
 namespace clus::node {
 namespace {
 
-bool is_short(const Space& run) { return run.free < std::min(run.size / 8, 4 * Capacity::kMostBytes); }
+bool is_short(const Space& run) { return run.free < std::min(run.size / 4, 4 * Capacity::kMostBytes); }
 
 }  // namespace
 
@@ -63,6 +63,9 @@ Capacity Room::of_site() const {
   const std::lock_guard lock(mutex_);
   Capacity smallest = own_;
   for (const auto& [id, demand] : others_) smallest = smaller_of(smallest, demand);
+  if (is_run_short_)
+    smallest.lack = "The file system of " + files_.run().string() + " on " + machine_ +
+                    " is nearly full, so the site takes no more data from there. Free some space.";
   return smallest;
 }
 

@@ -23,7 +23,7 @@ class FullSite : public testing::Test {
   static constexpr char kValue[] = "c/1/val/KEY", kGroup[] = "c/1/reg/GROUP";
   const std::vector<store::Op> failover_ = {Put{"c/1/run/group/g", "moved"}, Put{"c/1/due/1/g", ""},
                                             Put{kGroup, "g, with a new value"}};
-  const Capacity capacity_{.bytes = 40'000, .set_by = "the size of /run on n2"};
+  Capacity capacity_{.bytes = 40'000, .set_by = "the size of /run on n2"};
   store::Size state_{capacity_.bytes, 2};
   const std::unique_ptr<store::Store> store_ = store::open_memory().store;
   Admission admission_{*store_};
@@ -46,11 +46,40 @@ TEST_F(FullSite, takes_deletions_failovers_and_values_that_do_not_grow) {
   EXPECT_EQ(judged(failover_), Error::None);
 }
 
-TEST_F(FullSite, takes_only_what_frees_room_once_its_reserve_is_used_up) {
-  EXPECT_EQ(judged(failover_), Error::None);
+TEST_F(FullSite, keeps_the_last_of_its_reserve_for_small_changes_and_then_takes_only_what_frees_room) {
+  const std::vector<store::Op> large_failover = {Put{"c/1/run/group/g", std::string(5'000, 'g')}};
+  EXPECT_EQ(judged(large_failover), Error::None);
   state_.bytes += capacity_.bytes / 4;
-  EXPECT_EQ(judged(failover_), Error::DiskFull);
+  EXPECT_EQ(judged(large_failover), Error::DiskFull);
+  EXPECT_EQ(judged({Put{"attempts/1", "destroy"}}), Error::None);
+  state_.bytes += capacity_.bytes / 8;
+  EXPECT_EQ(judged({Put{"attempts/1", "destroy"}}), Error::DiskFull);
   EXPECT_EQ(judged({Delete{kValue, ""}}), Error::None);
+}
+
+TEST_F(FullSite, has_a_reserve_again_when_it_was_enlarged_and_filled_through_others) {
+  EXPECT_EQ(judged(failover_), Error::None);
+  state_.bytes = capacity_.bytes *= 8;
+  EXPECT_EQ(judged(failover_), Error::None);
+}
+
+TEST_F(FullSite, takes_no_batch_that_leaves_nothing_but_its_commands) {
+  EXPECT_EQ(judged({Put{"c/1/seq/batch", std::string(5'000, 'b')}}), Error::DiskFull);
+}
+
+TEST_F(FullSite, lets_a_record_that_is_larger_than_a_change_shrink_or_run) {
+  ASSERT_TRUE(store_->txn({.then = {Put{kGroup, std::string(20'000, 'g')}}}));
+  EXPECT_EQ(judged({Put{kGroup, std::string(19'990, 'g')}}), Error::None);
+  EXPECT_EQ(judged({Put{kGroup, std::string(20'010, 'g')}, Put{"c/1/run/group/g", "online"}}), Error::None);
+  EXPECT_EQ(judged({Put{kGroup, std::string(20'000, 'h')}}), Error::NoSystemResources);
+}
+
+TEST_F(FullSite, is_one_whose_machine_lacks_the_room_whatever_its_size) {
+  state_ = {};
+  capacity_.lack = "No room.";
+  EXPECT_EQ(judged({Put{"c/1/val/NEW", "v"}}), Error::DiskFull);
+  EXPECT_EQ(cause::kept_for(Error::DiskFull), "No room.");
+  EXPECT_EQ(judged(failover_), Error::None);
 }
 
 TEST_F(FullSite, goes_on_running_if_it_was_far_beyond_the_limit_from_the_beginning) {
@@ -60,8 +89,8 @@ TEST_F(FullSite, goes_on_running_if_it_was_far_beyond_the_limit_from_the_beginni
 
 TEST_F(FullSite, refuses_a_change_of_more_than_a_quarter_even_when_it_is_empty) {
   state_ = {};
-  EXPECT_EQ(judged({Put{kValue, std::string(9'900, 'v')}}), Error::None);
-  EXPECT_EQ(judged({Put{kValue, std::string(10'000, 'v')}}), Error::NoSystemResources);
+  EXPECT_EQ(judged({Put{kValue, std::string(5'000, 'v')}}), Error::None);
+  EXPECT_EQ(judged({Put{kValue, std::string(6'000, 'v')}}), Error::NoSystemResources);
   EXPECT_NE(cause::kept_for(Error::NoSystemResources).find("takes 9 KiB at once"), std::string_view::npos);
 }
 
