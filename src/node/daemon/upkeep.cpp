@@ -43,14 +43,16 @@ void Upkeep::remember(const Roster& roster) {
 // that is done rarely. The alarm stays, for all to see, while the own member is too large.
 void Upkeep::make_room(const net::Address& member, const MemberStatus& status) {
   constexpr std::chrono::seconds kRest{60};
-  if (net::Clock::now() >= next_defragmentation_) {
+  const bool is_due = net::Clock::now() >= next_defragmentation_;
+  const bool has_lasted = is_due && net::Clock::now() < next_defragmentation_ + kRest;  // its member may be gone
+  if (is_due) {
     next_defragmentation_ = net::Clock::now() + kRest;
     log::warning("etcd has reached its quota with " + std::to_string(status.bytes) + " bytes: its history is dropped.");
     must(copy_.compact(must(copy_.catch_up())));
     defragment(member);
   }
   const auto now = member_status(member);
-  if (now && now->bytes < quota_of(member)) clear_full_alarms(member);
+  if (now && now->bytes < quota_of(member)) clear_full_alarms(member, has_lasted);
 }
 
 }  // namespace clus::node

@@ -15,6 +15,10 @@ std::vector<std::string> diagnose(const MachineStatus& machine, bool site_has_ma
     return {"It does not answer. Check its power and its network, and run \"clusnode status\" there." +
             (site_has_majority ? " If it is lost for good, run \"clusnode leave " + machine.name + "\" here." : "")};
   }
+  if (machine.daemon == "waiting" && site_has_majority && !is_member_down)
+    return {
+        "Its daemon has no current copy of the state. If that lasts, check that it reaches the voters' ports of etcd, "
+        "and read the log there."};
   if (is_member_down)
     return {
         "Its daemon answers, but its etcd does not. It may be starting. If not, look for a firewall, and read the log "

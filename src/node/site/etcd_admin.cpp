@@ -57,9 +57,11 @@ void defragment(const net::Address& member) {
   ask_json(member, "/v3/maintenance/defragment", json::object(), std::chrono::minutes(1));
 }
 
-void clear_full_alarms(const net::Address& member) {
+void clear_full_alarms(const net::Address& member, bool of_others_too) {
   constexpr char kAlarm[] = "/v3/maintenance/alarm";
+  const json status = ask_json(member, "/v3/maintenance/status");
   for (json alarm : ask_json(member, kAlarm).value("alarms", json::array())) {
+    if (!of_others_too && alarm.value("memberID", "") != status.at("header").value("member_id", "")) continue;
     alarm["action"] = "DEACTIVATE";
     if (alarm.value("alarm", "") == "NOSPACE") ask_json(member, kAlarm, alarm);
   }

@@ -26,7 +26,7 @@ std::optional<MemberStatus> member_status(const net::Address& member);  // nothi
 // These throw a Refusal.
 void confirm_majority(const net::Address& member);
 void defragment(const net::Address& member);
-void clear_full_alarms(const net::Address& member);
+void clear_full_alarms(const net::Address& member, bool of_others_too);
 
 // Changes who is a member. Each step does nothing when it is done already, and throws a Refusal when it cannot be done now.
 // Members go by the URL at which their peers reach them.

@@ -29,6 +29,10 @@ TEST(Diagnosis, tells_a_broken_link_and_a_stopped_daemon_from_a_lost_machine) {
   EXPECT_NE(said_of("follower", "down", "").find("its daemon does not"), std::string::npos);
 }
 
+TEST(Diagnosis, tells_a_daemon_that_alone_reaches_no_majority) {
+  EXPECT_NE(said_of("none", "waiting", "").find("ports of etcd"), std::string::npos);
+}
+
 TEST(Diagnosis, prefers_what_the_machine_says_of_itself) {
   const MachineStatus machine{.votes = true, .member = "down", .daemon = "up", .troubles = {"The disk is full."}};
   EXPECT_EQ(diagnose(machine, true), machine.troubles);
