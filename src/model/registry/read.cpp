@@ -148,7 +148,11 @@ Result<Answers> read_with_implied(Context context, const Key& key, const std::ve
 }  // namespace
 
 Result<std::vector<Result<Value>>> read_all(Context context, const Key& key, const std::vector<ReadCommand>& commands) {
+  constexpr int kTries = 10;
   auto stored = read_stored_values(context, key, commands);
+  for (int tries = 1; stored.error() == Error::Busy && tries < kTries; ++tries) stored = read_stored_values(context, key, commands);
+  if (stored.error() == Error::Busy)
+    return cause::keep_default(Error::Busy, "Others kept rewriting the values of the read batch. Ask for fewer at once.");
   for (std::size_t i = 0; stored && i < commands.size(); ++i) {
     if (!may_be_implied(key, commands[i], (*stored)[i])) continue;
     stored->clear();
