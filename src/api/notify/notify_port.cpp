@@ -41,10 +41,13 @@ Status NotifyPortObject::follow(const void* handle, std::optional<notify::Delive
     std::erase_if(listeners_, [](const auto& entry) { return entry.second->told(); });
     sweep_at_ = 2 * listeners_.size();
   }
-  const Followed followed(reinterpret_cast<std::uintptr_t>(handle), last ? std::optional(last->notify_key) : std::nullopt);
-  const auto known = listeners_.lower_bound(followed);     // without a last event any listener of the handle will do
-  if (known != listeners_.end() && (last ? known->first == followed : known->first.first == followed.first))
-    return known->second->told() ? Error::InvalidHandle : Error::None;
+  const Followed followed(reinterpret_cast<std::uintptr_t>(handle),
+                          last ? std::optional(last->notify_key) : std::nullopt);
+  auto known = listeners_.lower_bound(followed);  // without a last event any listener of the handle will do
+  while (known != listeners_.end() && (last ? known->first == followed : known->first.first == followed.first)) {
+    if (!known->second->told()) return {};
+    known = listeners_.erase(known);  // of an earlier handle with this value
+  }
   auto listener = std::make_shared<Listener>(port, handle, std::move(last));
   if (!process().handles.listen(handle, listener)) return Error::InvalidHandle;
   listeners_.emplace(followed, std::move(listener));
@@ -115,18 +118,24 @@ std::optional<Watched> watched_object(const std::shared_ptr<Object>& object) {
       const auto& node = static_cast<const NodeObject&>(*object);
       return watched(node.cluster, ObjectType::Node, std::to_string(node.number), node.name);
     }
-    case Kind::Group: return named<GroupObject>(*object, ObjectType::Group);
-    case Kind::GroupSet: return named<GroupSetObject>(*object, ObjectType::GroupSet);
-    case Kind::Resource: return named<ResourceObject>(*object, ObjectType::Resource);
-    case Kind::Network: return named<NetworkObject>(*object, ObjectType::Network);
-    case Kind::NetInterface: return named<NetInterfaceObject>(*object, ObjectType::Interface);
+    case Kind::Group:
+      return named<GroupObject>(*object, ObjectType::Group);
+    case Kind::GroupSet:
+      return named<GroupSetObject>(*object, ObjectType::GroupSet);
+    case Kind::Resource:
+      return named<ResourceObject>(*object, ObjectType::Resource);
+    case Kind::Network:
+      return named<NetworkObject>(*object, ObjectType::Network);
+    case Kind::NetInterface:
+      return named<NetInterfaceObject>(*object, ObjectType::Interface);
     case Kind::Key: {
       const auto& key = static_cast<const KeyObject&>(*object);
       Watched found = watched(key.cluster, ObjectType::Registry, {}, {});
       found.key = fold_case(key.key().path);
       return found;
     }
-    default: return std::nullopt;
+    default:
+      return std::nullopt;
   }
 }
 
@@ -170,17 +179,15 @@ constexpr std::uint32_t kind_bits(ObjectType type) {
 
 constexpr TypeBits kTypeBits[] = {
     {ObjectType::Cluster, ~std::uint32_t{0}, notify::cluster_flag::kAll, notify::cluster_flag::kHandleClose},
-    {ObjectType::Group, kind_bits(ObjectType::Group), notify::group_flag::kAll,
-     notify::group_flag::kHandleClose},
-    {ObjectType::Resource, kind_bits(ObjectType::Resource),
-     notify::resource_flag::kAll, notify::resource_flag::kHandleClose},
+    {ObjectType::Group, kind_bits(ObjectType::Group), notify::group_flag::kAll, notify::group_flag::kHandleClose},
+    {ObjectType::Resource, kind_bits(ObjectType::Resource), notify::resource_flag::kAll,
+     notify::resource_flag::kHandleClose},
     {ObjectType::ResourceType, 0, notify::type_flag::kAll, 0},
-    {ObjectType::Interface, kind_bits(ObjectType::Interface),
-     notify::interface_flag::kAll, notify::interface_flag::kHandleClose},
-    {ObjectType::Network, kind_bits(ObjectType::Network),
-     notify::network_flag::kAll, notify::network_flag::kHandleClose},
-    {ObjectType::Node, kind_bits(ObjectType::Node), notify::node_flag::kAll,
-     notify::node_flag::kHandleClose},
+    {ObjectType::Interface, kind_bits(ObjectType::Interface), notify::interface_flag::kAll,
+     notify::interface_flag::kHandleClose},
+    {ObjectType::Network, kind_bits(ObjectType::Network), notify::network_flag::kAll,
+     notify::network_flag::kHandleClose},
+    {ObjectType::Node, kind_bits(ObjectType::Node), notify::node_flag::kAll, notify::node_flag::kHandleClose},
     {ObjectType::Registry, change::kRegistry, notify::registry_flag::kAll, notify::registry_flag::kHandleClose},
     {ObjectType::Quorum, 0, CLUSTER_CHANGE_QUORUM_ALL_V2, 0},
     {ObjectType::SharedVolume, 0, notify::shared_volume_flag::kAll, 0},
@@ -197,8 +204,10 @@ const TypeBits* bits_of(ObjectType type) {
 
 // A cluster stands for all its objects, and for the root of its registry.
 void aim(notify::Registration& registration, const Watched& watched) {
-  if (watched.type == ObjectType::Registry) registration.key = watched.key;
-  else if (watched.type != ObjectType::Cluster) registration.object = watched.id;
+  if (watched.type == ObjectType::Registry)
+    registration.key = watched.key;
+  else if (watched.type != ObjectType::Cluster)
+    registration.object = watched.id;
 }
 
 }  // namespace
