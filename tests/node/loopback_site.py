@@ -5,6 +5,7 @@
 
 The command gets CLUS_SITE, a folder with the roots n1, n2 and n3, and CLUS_SITE_DAEMON, a value for the key "clusnode" of a
 configuration, with simulated nodes. simulated.json in the folder has it, too. With --elsewhere it leads to the daemons over HTTPS.
+CLUS_SITE_MEMBER has the host and port of n1's etcd.
 --bare-etcd starts three more members that no daemon uses, with the same certificates; CLUS_BARE_ETCD has their hosts and ports.
 """
 import contextlib
@@ -79,7 +80,8 @@ def main(command):
                            stdout=subprocess.DEVNULL)
         daemon["nodes"] = "simulated"
         (folder / "simulated.json").write_text(json.dumps({"engine": "clusnode", "clusnode": daemon}))
-        environment = dict(os.environ, CLUS_SITE=str(folder), CLUS_SITE_DAEMON=json.dumps(daemon))
+        environment = dict(os.environ, CLUS_SITE=str(folder), CLUS_SITE_DAEMON=json.dumps(daemon),
+                           CLUS_SITE_MEMBER="%s %d" % (HOSTS["n1"], PORT + 1))
         if "--bare-etcd" in options:
             environment["CLUS_BARE_ETCD"] = " ".join(start_bare_member(stack, folder, name) for name in HOSTS)
         status = subprocess.run(command, env=environment, check=False).returncode
