@@ -179,11 +179,24 @@ TEST_F(ReadCacheTest, keeps_no_large_answers_and_no_large_changes) {
   EXPECT_EQ(told("rest", kCount + 2), "?");
 }
 
+TEST_F(ReadCacheTest, holds_some_thousand_rows_over_a_change_of_many_of_them) {
+  const auto key = [](int i) { return "key/" + std::to_string(i); };
+  for (int i = 0; i < 3'000; ++i) keep_key(stored(key(i), Bytes(300, 'x')));
+  keep({.key = "key/", .end = "key/1"}, {stored(key(0), Bytes(300, 'x'))});
+  std::vector<Op> many;
+  many.reserve(500);
+  for (int i = 0; i < 500; ++i) many.emplace_back(Put{key(i), "new"});
+  change(many);
+  EXPECT_EQ(told(key(0), kCount + 1), "key/0=new 2/11/2");
+  EXPECT_NE(told(key(2'999), kCount + 1), "?");
+  EXPECT_FALSE(ask({.key = "key/", .end = "key/1"}, kCount + 1));
+}
+
 TEST_F(ReadCacheTest, keeps_a_bounded_number_of_answers) {
   std::size_t known = 0;
   for (int i = 0; i < 5'000; ++i) keep_key(stored("key/" + std::to_string(i), Bytes(1'000, 'x')));
   for (int i = 0; i < 5'000; ++i) known += ask({.key = "key/" + std::to_string(i)}).has_value();
-  EXPECT_LT(known, 400u);
+  EXPECT_LT(known, 2'200u);
   EXPECT_NE(told("key/4999"), "?");
   for (int i = 0; i < 100; ++i) keep({.key = "r" + std::to_string(i), .end = "s"}, {});
   known = 0;

@@ -113,7 +113,8 @@ void ReadCache::keep(const Range& query, const RangeResult& result) {
 void ReadCache::follow(const std::vector<Op>& changes, Revision revision, std::uint64_t count,
                        RevisionPage::Move moved) noexcept {
   const bool alone = revision_ + 1 == revision && count_ == count && moved.from == count;
-  if (!alone || changes.size() > kMaxChanges) return forget();
+  if (!alone || changes.size() > std::max(kMaxChanges, keys_.size())) return forget();   // less is lost than followed
+  if (changes.size() > kMaxChanges) ranges_.clear();
   try {
     apply(changes, revision);
     count_ = moved.to;

@@ -36,7 +36,8 @@ class ReadCache {
   void follow(const std::vector<Op>& changes, Revision revision, std::uint64_t count, RevisionPage::Move moved) noexcept;
 
  private:
-  static constexpr std::size_t kMaxAnswer = 16 << 10, kMaxBytes = 256 << 10;
+  static constexpr std::size_t kMaxAnswer = 16 << 10;
+  static constexpr std::size_t kMaxBytes = 2 << 20;                 // the rows of some hundred groups and their resources
   static constexpr std::size_t kMaxRanges = 16, kMaxChanges = 64;   // to be looked through for each other
 
   struct Found {
