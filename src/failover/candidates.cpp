@@ -1,7 +1,6 @@
 #include "failover/candidates.hpp"
 
 #include <algorithm>
-#include <compare>
 #include <map>
 
 #include "base/contains.hpp"
@@ -46,14 +45,13 @@ std::vector<NodeNumber> candidates_without_rules(const Group& group, const World
   for (const Node& node : world.nodes)
     if (node.number != but && world.takes_groups(node.number) && can_host(group, node.number))
       able.push_back(node.number);
-  struct Rank {
-    std::ptrdiff_t place;  // in the group's own list; behind it: all the same
-    std::size_t load;
-    auto operator<=>(const Rank&) const = default;
-  };
-  std::map<NodeNumber, Rank> ranks;
-  for (const NodeNumber node : able) ranks[node] = {place_in_list(group, node), world.load ? world.load(node) : 0};
-  std::stable_sort(able.begin(), able.end(), [&](NodeNumber a, NodeNumber b) { return ranks[a] < ranks[b]; });
+  std::map<NodeNumber, std::ptrdiff_t> places;
+  for (const NodeNumber node : able) places[node] = place_in_list(group, node);
+  // The load is asked for only where the list does not decide: it takes a look at all groups.
+  std::stable_sort(able.begin(), able.end(), [&](NodeNumber a, NodeNumber b) {
+    if (places[a] != places[b]) return places[a] < places[b];
+    return world.load && world.load(a) < world.load(b);
+  });
   return able;
 }
 

@@ -27,6 +27,14 @@ TEST_F(Candidates, go_on_with_those_that_have_fewer_groups) {
   group_.preferred = {1};
   EXPECT_EQ(candidates(group_, world_), (Nodes{1, 2, 3}));
 }
+TEST_F(Candidates, are_not_weighed_where_the_list_decides) {
+  world_.load = [](NodeNumber node) {
+    ADD_FAILURE() << node;
+    return std::size_t{0};
+  };
+  group_.preferred = {3, 2};
+  EXPECT_EQ(candidates(group_, world_), (Nodes{3, 2, 1}));
+}
 TEST_F(Candidates, are_as_rules_about_other_groups_let_them) {
   world_.rank = [](const Group&, Nodes nodes) {
     std::erase(nodes, 1u);
