@@ -145,6 +145,18 @@ Result<std::vector<std::string>> evicted_among(Context context, const std::vecto
 
 namespace {
 
+// The rows of names/ that may be the cluster's. A released version keeps a new name in the name resource alone.
+std::vector<std::string> keys_of_names(Transaction& tx, const std::string& cluster_id, const Record& cluster,
+                                       const std::string& resource_id) {
+  const std::string name = cluster.text(value::kName), new_name = cluster.text(value::kNewName);
+  const auto parameters = resource_id.empty() ? std::nullopt : tx.read(keys::reg_parameters(cluster_id, resource_id));
+  const std::string shown = parameters ? parameters->text("Name") : netbios_name(name);
+  if (shown == netbios_name(new_name.empty() ? name : new_name)) return {keys::name(name), keys::name(new_name)};
+  std::vector<std::string> all;
+  for (auto& [key, row] : tx.list(std::string(keys::kNames))) all.push_back(std::move(key));
+  return all;
+}
+
 Status store_name(Transaction& tx, const std::string& cluster_id, const std::string& name) {
   auto cluster = complete_cluster(tx, cluster_id);
   if (!cluster) return cluster.error();
@@ -158,8 +170,10 @@ Status store_name(Transaction& tx, const std::string& cluster_id, const std::str
   const std::string resource = root->text("ClusterNameResource");
   const bool stored = !resource.empty();
   const std::string old = cluster->text(value::kName);
-  for (const auto& [key, row] : tx.list(std::string(keys::kNames)))     // an earlier new name is given up
-    if (row.text(value::kCluster) == cluster_id && (!stored || row.number(value::kPending) != 0)) tx.erase(key);
+  for (const std::string& key : keys_of_names(tx, cluster_id, *cluster, resource)) {     // an earlier new name is given up
+    const auto row = tx.read(key);
+    if (row && row->text(value::kCluster) == cluster_id && (!stored || row->number(value::kPending) != 0)) tx.erase(key);
+  }
   if (!stored || name_key(name) != name_key(old)) {
     Record row{name, {}};
     row.set_text(value::kCluster, cluster_id);

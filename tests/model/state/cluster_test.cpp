@@ -112,6 +112,19 @@ TEST_F(Renaming, an_earlier_new_name_is_given_up) {
   EXPECT_TRUE(reserve(context_, plan_of("FIRST", {"N2"})));
 }
 
+TEST_F(Renaming, an_earlier_new_name_that_only_the_name_resource_knows_is_given_up) {
+  const Plan plan = make(plan_of("OLD", {"N1"}, {v4("10.0.0.9", "10.0.0.0")}));
+  const Record before = *read(keys::cluster(plan.cluster_id));
+  ASSERT_EQ(rename_cluster(context_, plan.cluster_id, "FIRST").error(), Error::ResourcePropertiesStored);
+  const Status as_released = run(context_, {std::string(keys::kSeq)}, [&](Transaction& tx) -> Status {
+    tx.write(keys::cluster(plan.cluster_id), before);
+    return {};
+  });
+  ASSERT_EQ(as_released.error(), Error::None);
+  ASSERT_EQ(rename_cluster(context_, plan.cluster_id, "SECOND").error(), Error::ResourcePropertiesStored);
+  EXPECT_TRUE(reserve(context_, plan_of("FIRST", {"N2"})));
+}
+
 TEST_F(Renaming, back_to_the_old_name_gives_the_new_one_up) {
   const Plan plan = make(plan_of("OLD", {"N1"}, {v4("10.0.0.9", "10.0.0.0")}));
   ASSERT_EQ(rename_cluster(context_, plan.cluster_id, "NEW").error(), Error::ResourcePropertiesStored);
