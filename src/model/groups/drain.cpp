@@ -1,7 +1,6 @@
 #include "model/groups/drain.hpp"
 
 #include <algorithm>
-#include <optional>
 
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/settle.hpp"
@@ -51,9 +50,9 @@ Status pause_node(Context context, const std::string& cluster_id, std::uint32_t 
     auto row = tx.read(key);
     if (!row) return Error::NodeNotFound;
     if (state_of(*row) != NodeState::Up) return Error::NodeDown;
-    std::optional<Hosting> hosting;  // it reads all nodes
+    Hosting hosting(tx, context, cluster_id);
     if (drain.wanted || drain.target != 0) {
-      const failover::World& world = hosting.emplace(tx, context, cluster_id).world();
+      const failover::World& world = hosting.world();
       if (const Status may = may_take_drained(world, number, drain.target); !may) return may;
       if (drain.wanted && is_draining(tx, cluster_id, number)) return Error::DrainInProgress;
       if (drain.wanted && !has_other_taker(world, number)) return Error::NodeDown;
@@ -66,7 +65,7 @@ Status pause_node(Context context, const std::string& cluster_id, std::uint32_t 
     }
     if (drain.target != 0) row->set_number(value::kDrainTarget, drain.target);
     if (!(*row == before)) tx.write(key, *row);
-    if (drain.wanted) hosting->drain(number, drain.target == 0 ? failover::kAnyNode : drain.target, drain.forced);
+    if (drain.wanted) hosting.drain(number, drain.target == 0 ? failover::kAnyNode : drain.target, drain.forced);
     return {};
   });
   return paused && drain.wanted ? left_in_doubt(settled(context, cluster_id, number).error()) : paused;

@@ -9,6 +9,7 @@
 #include "model/keys.hpp"
 #include "model/state/addresses/address_index.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
+#include "model/state/groups/group_set.hpp"
 #include "model/state/nodes/quorum.hpp"
 #include "model/state/resources/virtual_disks.hpp"
 
@@ -21,6 +22,10 @@ constexpr std::string_view kPlacing[] = {"AntiAffinityClassNames", "ClusterEnfor
 
 // Of groups and resources: nothing goes by them.
 constexpr std::string_view kWords[] = {"Name", "Description"};
+
+// Of a set, they matter to those alone that wait for it. Of a rule, to its groups.
+constexpr std::string_view kReadiness[] = {"StartupSetting", "StartupCount", "StartupDelay"};
+constexpr std::string_view kDemands[] = {"RuleType", "Enabled", "SoftAntiAffinity"};
 
 template <class Names>
 bool is_one_of(const Names& names, std::string_view value) {
@@ -35,6 +40,26 @@ std::string_view take_first(std::string_view& path) {
   return first;
 }
 
+std::optional<GroupSet> read_set(Transaction& tx, const std::string& cluster_id, const std::string& id) {
+  const auto key = tx.read(keys::reg_object(cluster_id, ObjectKind::GroupSet, id));
+  return key ? std::optional(group_set(*key)) : std::nullopt;
+}
+
+void wake_dependents_of_set(Transaction& tx, Hosting& hosting, const std::string& cluster_id, const std::string& id) {
+  const auto set = read_set(tx, cluster_id, id);
+  if (!set || set->is_global) return hosting.put_waiting_on_agenda();
+  for (const std::string& dependent : DependencyGraph(tx, cluster_id, kGroupDependencies).dependents(set->id)) {
+    const auto waiting = read_set(tx, cluster_id, dependent);
+    for (const std::string& group : waiting ? waiting->groups : std::vector{dependent}) hosting.look_if_waiting(group);
+  }
+}
+
+void wake_groups_of_rule(Transaction& tx, Hosting& hosting, const std::string& cluster_id, const std::string& id) {
+  const auto rule = tx.read(keys::reg_object(cluster_id, ObjectKind::AffinityRule, id));
+  if (!rule) return hosting.put_waiting_on_agenda();
+  for (const std::string& group : rule->list("Groups")) hosting.look_if_waiting(group);
+}
+
 }  // namespace
 
 void Effects::note(std::string_view path, std::string_view value) {
@@ -42,8 +67,13 @@ void Effects::note(std::string_view path, std::string_view value) {
   std::string_view rest = path;
   const std::string_view holder = take_first(rest), id = take_first(rest);
   if (same_name(holder, kResourceDependencies)) resources_.emplace(value);
-  if (same_name(holder, kGroupDependencies) || same_name(holder, holder_name(ObjectKind::GroupSet)) ||
-      same_name(holder, holder_name(ObjectKind::AffinityRule)))
+  const bool is_of_set = same_name(holder, holder_name(ObjectKind::GroupSet));
+  const bool is_of_rule = same_name(holder, holder_name(ObjectKind::AffinityRule));
+  if (is_of_set && !id.empty() && is_one_of(kReadiness, value))
+    sets_.emplace(id);
+  else if (is_of_rule && !id.empty() && is_one_of(kDemands, value))
+    rules_.emplace(id);
+  else if (is_of_set || is_of_rule || same_name(holder, kGroupDependencies))
     others_ = true;
   if (rest.empty() && is_one_of(kPlacing, value)) others_ = true;
   if (same_name(holder, holder_name(ObjectKind::Network)) && rest.empty() && same_name(value, "Role")) roles_ = true;
@@ -58,7 +88,7 @@ void Effects::note(std::string_view path, std::string_view value) {
 void Effects::take(Transaction& tx, Context context, const std::string& cluster_id) const {
   if (votes_) votes_are_changed(tx, context, cluster_id);
   if (roles_) networks_are_changed(tx, context, cluster_id);
-  if (!others_ && groups_.empty() && resources_.empty()) return;
+  if (!concerns_groups()) return;
   Hosting hosting(tx, context, cluster_id);
   for (const std::string& group : groups_)
     if (const auto key = tx.read(keys::reg_group(cluster_id, group))) hosting.put_on_agenda(key->name);
@@ -69,7 +99,9 @@ void Effects::take(Transaction& tx, Context context, const std::string& cluster_
     if (maintained_.contains(resource)) begin_maintenance(tx, cluster_id, key->name);
     hosting.put_group_of_on_agenda(key->name);
   }
-  if (others_) hosting.put_waiting_on_agenda();
+  if (others_) return hosting.put_waiting_on_agenda();
+  for (const std::string& set : sets_) wake_dependents_of_set(tx, hosting, cluster_id, set);
+  for (const std::string& rule : rules_) wake_groups_of_rule(tx, hosting, cluster_id, rule);
 }
 
 }  // namespace clus::model

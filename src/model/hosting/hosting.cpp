@@ -25,6 +25,36 @@ using failover::Group;
 using failover::NodeNumber;
 using failover::Resource;
 
+// Without quorum nothing runs anywhere.
+failover::Node read_node(Transaction& tx, const std::string& cluster_id, NodeNumber number, bool quorum) {
+  failover::Node node;
+  node.number = number;
+  if (const auto row = tx.read(keys::run_node(cluster_id, number))) {
+    node.up = quorum && row->number(value::kState) == static_cast<std::uint32_t>(NodeState::Up);
+    node.paused = row->number(value::kPaused) != 0;
+  }
+  return node;
+}
+
+// The states of those nodes that an event asks for, however many the cluster has.
+class AskedNodes {
+ public:
+  AskedNodes(Transaction& tx, const std::string& cluster_id)
+      : tx_(tx), cluster_id_(cluster_id), quorum_(has_quorum(tx, cluster_id)) {}
+
+  const failover::Node& at(NodeNumber number) {
+    const auto [known, is_new] = known_.try_emplace(number);
+    if (is_new) known->second = read_node(tx_, cluster_id_, number, quorum_);
+    return known->second;
+  }
+
+ private:
+  Transaction& tx_;
+  const std::string& cluster_id_;
+  const bool quorum_;
+  std::map<NodeNumber, failover::Node> known_;
+};
+
 }  // namespace
 
 Hosting::Hosting(Transaction& tx, Context context, const std::string& cluster_id)
@@ -39,7 +69,6 @@ Hosting::Hosting(Transaction& tx, Context context, const std::string& cluster_id
   world_.now_ms = context.clock.now();
   // Asked for only when it is needed: the C library locks for it, also over a fork.
   world_.utc_offset_ms = [clock = &context.clock] { return clock->utc_offset(); };
-  world_.nodes = read_nodes();
   world_.load = [this](NodeNumber node) { return load_of(node); };
   world_.rank = [this](const Group& group, std::vector<NodeNumber> nodes) {
     return failover::ranked(affinities_.of(group.id), std::move(nodes));
@@ -48,21 +77,21 @@ Hosting::Hosting(Transaction& tx, Context context, const std::string& cluster_id
   world_.mailbox = &dispatch_;
 }
 
-std::vector<failover::Node> Hosting::read_nodes() {
-  const bool quorum = has_quorum(tx_, cluster_id_);  // without it nothing runs anywhere
+void Hosting::read_nodes() {
+  const bool quorum = has_quorum(tx_, cluster_id_);
   std::vector<failover::Node> nodes;
   for (const auto& [key, record] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::Node))) {
-    failover::Node node;
-    node.number = static_cast<NodeNumber>(std::strtoul(record.name.c_str(), nullptr, 10));
-    node.name = record.text("NodeName");
-    if (const auto row = tx_.read(keys::run_node(cluster_id_, node.number))) {
-      node.up = quorum && row->number(value::kState) == static_cast<std::uint32_t>(NodeState::Up);
-      node.paused = row->number(value::kPaused) != 0;
-    }
-    nodes.push_back(std::move(node));
+    const auto number = static_cast<NodeNumber>(std::strtoul(record.name.c_str(), nullptr, 10));
+    nodes.emplace_back(read_node(tx_, cluster_id_, number, quorum)).name = record.text("NodeName");
   }
   std::sort(nodes.begin(), nodes.end(), [](const auto& a, const auto& b) { return a.number < b.number; });
-  return nodes;
+  world_.nodes = std::move(nodes);
+  has_nodes_ = true;
+}
+
+const failover::World& Hosting::world() {
+  if (!has_nodes_) read_nodes();
+  return world_;
 }
 
 std::size_t Hosting::load_of(NodeNumber node) {
@@ -74,6 +103,11 @@ std::size_t Hosting::load_of(NodeNumber node) {
 }
 
 // ---- reading ----------------------------------------------------------------------------------------------------------
+
+std::optional<Group> Hosting::load(const std::string& group_id) {
+  if (!has_nodes_) read_nodes();
+  return groups_.load(group_id);
+}
 
 Result<HostedResource> Hosting::load_resource_with_group(const std::string& resource_id) {
   const auto row = tx_.read(keys::run_resource(cluster_id_, resource_id));
@@ -241,7 +275,7 @@ void Hosting::look_if_waiting(const std::string& group_id) {
 void Hosting::follow(QuorumChange change) {
   if (change == QuorumChange::None) return;
   has_followed_ = true;
-  world_.nodes = read_nodes();
+  read_nodes();
   std::set<NodeNumber> all;
   for (const failover::Node& node : world_.nodes) all.insert(node.number);
   if (change == QuorumChange::Lost)
@@ -266,13 +300,14 @@ void Hosting::nodes_are_gone(const std::set<NodeNumber>& nodes) {
 }
 
 void Hosting::nodes_have_come(const std::set<NodeNumber>& nodes) {
-  world_.nodes = read_nodes();
+  if (has_nodes_) read_nodes();
+  AskedNodes asked(tx_, cluster_id_);
   std::set<NodeNumber> up;
   for (const NodeNumber node : nodes)
-    if (world_.is_up(node)) up.insert(node);
+    if (asked.at(node).up) up.insert(node);
   if (up.empty()) return;
   for_each_place([&](failover::Place& place, const std::string& key, const Record& row) {
-    return failover::nodes_came(place, up, world_.is_up(place.owner()), waits(key, row));
+    return failover::nodes_came(place, up, asked.at(place.owner()).up, waits(key, row));
   });
 }
 
@@ -282,11 +317,11 @@ void Hosting::drain(NodeNumber node, NodeNumber target, bool forced) {
 }
 
 void Hosting::end_drain(NodeNumber node, failover::DrainedGroups then) {
+  AskedNodes asked(tx_, cluster_id_);
   for_each_place([&](failover::Place& place, const std::string& key, const Record& row) {
-    const failover::Node* owner = world_.find(place.owner());
+    const bool owner_is_paused = asked.at(place.owner()).paused;
     const bool resumed = failover::node_resumed(place, node, then, waits(key, row));
-    return (then == failover::DrainedGroups::AsTheyMay &&
-            failover::node_recalls(place, node, owner && owner->paused)) ||
+    return (then == failover::DrainedGroups::AsTheyMay && failover::node_recalls(place, node, owner_is_paused)) ||
            resumed;
   });
 }

@@ -33,10 +33,11 @@ class Hosting {
   Hosting& operator=(const Hosting&) = delete;
 
   // Nothing: there is no such group.
-  std::optional<failover::Group> load(const std::string& group_id) { return groups_.load(group_id); }
+  std::optional<failover::Group> load(const std::string& group_id);
   Result<HostedResource> load_resource_with_group(const std::string& resource_id);  // refusal::kResourceGone
 
-  const failover::World& world() const { return world_; }
+  // The nodes are read when this or a group is first asked for.
+  const failover::World& world();
   Dispatch& dispatch() { return dispatch_; }
 
   // Returns whether the owner of the group runs one of its anti-affinity class, and the cluster forbids that.
@@ -62,6 +63,7 @@ class Hosting {
   // The group of a resource; all groups that are not online, as what they wait for may be there now.
   void put_group_of_on_agenda(const std::string& resource_id);
   void put_waiting_on_agenda();
+  void look_if_waiting(const std::string& group_id);  // the same for one group
 
   // What follows for all groups when the quorum has been lost, or is there again.
   void follow(QuorumChange change);
@@ -84,12 +86,11 @@ class Hosting {
   void advance_entries(const std::vector<std::string>& entries);
   void set_back(const std::string& group_id);
   void look_soon(const std::string& row_key, Record& row);
-  void look_if_waiting(const std::string& group_id);
   bool waits(const std::string& row_key, const Record& row);
   template <class Event>
   void for_each_place(Event&& event);
   void leave_simulation(Record& row, const std::string& group_id) const;
-  std::vector<failover::Node> read_nodes();
+  void read_nodes();
   std::size_t load_of(failover::NodeNumber node);
 
   void react(const Outline& before, const failover::Group& group);
@@ -99,6 +100,7 @@ class Hosting {
   const Context context_;
   const std::string cluster_id_;
   failover::World world_;
+  bool has_nodes_ = false;  // in world_
   Dispatch dispatch_;
   GroupStore groups_;
   bool has_followed_ = false;  // so all groups stand on the agenda for this moment

@@ -5,9 +5,11 @@
 
 #include "../fixture.hpp"
 #include "model/groups/affinity.hpp"
+#include "model/groups/drain.hpp"
 #include "model/groups/group_dependencies.hpp"
 #include "model/groups/group_sets.hpp"
 #include "model/groups/groups.hpp"
+#include "model/properties/properties.hpp"
 #include "model/resources/dependencies.hpp"
 #include "model/resources/resources.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
@@ -41,6 +43,13 @@ class AmongMany : public ModelTest {
   }
   Error start(const std::string& group) { return online_group(context_, id_, group, {}).error(); }
   bool is_online(const std::string& group) { return group_status(context_, id_, group)->state == GroupState::Online; }
+
+  void set_number(ObjectKind kind, const std::string& id, const std::string& name, std::uint32_t number) {
+    Record record;
+    record.set_number(name, number);
+    const ListedProperty listed{name, {listed_value(record.values.front(), format_of(ValueType::Number))}};
+    EXPECT_EQ(set_properties(context_, id_, {kind, id}, true, {listed}, false).error(), Error::None) << name;
+  }
 
   Ids dependents(const std::string& provider) {
     Ids found;
@@ -92,6 +101,66 @@ TEST_F(AmongMany, a_resource_gets_one_more_provider_without_reading_its_group) {
   const std::string in = group();
   const std::string service = resource(in);
   expect_steady([&] { EXPECT_EQ(add_dependency(context_, id_, service, resource(in)).error(), Error::None); });
+}
+
+TEST_F(AmongMany, a_property_of_a_set_or_rule_is_set_without_reading_all_groups) {
+  const std::string set = *create_group_set(context_, id_, "Set");
+  ASSERT_EQ(create_affinity_rule(context_, id_, "Rule", failover::RuleType::SameNode).error(), Error::None);
+  const std::string rule = *find_affinity_rule(context_, id_, "Rule");
+  expect_steady([&] {
+    group();
+    set_number(ObjectKind::GroupSet, set, "StartupCount", count_);
+    set_number(ObjectKind::AffinityRule, rule, "Enabled", count_ / 2 % 2);
+  });
+}
+
+TEST_F(AmongMany, all_that_wait_for_a_set_start_when_it_asks_for_fewer_groups) {
+  for (const bool is_global : {false, true}) {
+    const std::string set = *create_group_set(context_, id_, "Set" + std::to_string(++count_));
+    const std::string above = *create_group_set(context_, id_, "Set" + std::to_string(++count_));
+    const Ids members{group(), group()};
+    const Ids waiting{group(), group()};
+    set_number(ObjectKind::GroupSet, set, "StartupSetting",
+               static_cast<std::uint32_t>(failover::StartupSetting::Online));
+    set_number(ObjectKind::GroupSet, set, "StartupCount", 2);
+    for (const std::string& each : members) ASSERT_EQ(add_group_to_set(context_, id_, set, each).error(), Error::None);
+    ASSERT_EQ(add_group_to_set(context_, id_, above, waiting[1]).error(), Error::None);
+    if (is_global) {
+      set_number(ObjectKind::GroupSet, set, "IsGlobal", 1);
+    } else {
+      ASSERT_EQ(add_group_dependency(context_, id_, {false, waiting[0]}, {true, set}).error(), Error::None);
+      ASSERT_EQ(add_group_dependency(context_, id_, {true, above}, {true, set}).error(), Error::None);
+    }
+    ASSERT_EQ(start(members[0]), Error::None);
+    for (const std::string& each : waiting) ASSERT_EQ(start(each), Error::IoPending);
+    set_number(ObjectKind::GroupSet, set, "StartupCount", 1);
+    for (const std::string& each : waiting) EXPECT_TRUE(is_online(each)) << is_global;
+  }
+}
+
+TEST_F(AmongMany, a_group_starts_when_the_rule_that_holds_it_up_is_disabled) {
+  ASSERT_EQ(create_affinity_rule(context_, id_, "Rule", failover::RuleType::DifferentNode).error(), Error::None);
+  const Ids all{group(), group()};
+  for (const std::string& each : all) ASSERT_EQ(add_group_to_rule(context_, id_, "Rule", each).error(), Error::None);
+  ASSERT_EQ(start(all[0]), Error::None);
+  (void)start(all[1]);
+  ASSERT_FALSE(is_online(all[1]));
+  set_number(ObjectKind::AffinityRule, *find_affinity_rule(context_, id_, "Rule"), "Enabled", 0);
+  EXPECT_TRUE(is_online(all[1]));
+}
+
+TEST_F(AmongMany, a_node_is_resumed_without_reading_the_others) {
+  const auto rows_among = [&](int count) {
+    const std::string name = "Of" + std::to_string(count);
+    Ids nodes(count);
+    for (int i = 0; i < count; ++i) nodes[i] = name + "N" + std::to_string(i);
+    const std::string id = make(plan_of(name, nodes)).cluster_id;
+    EXPECT_EQ(pause_node(context_, id, 2).error(), Error::None);
+    const std::size_t before = store_.rows_read + store_.rows_in_transactions;
+    EXPECT_EQ(resume_node(context_, id, 2).error(), Error::None);
+    return store_.rows_read + store_.rows_in_transactions - before;
+  };
+  EXPECT_EQ(rows_among(20), rows_among(3));
 }
 
 TEST_F(AmongMany, a_long_chain_cannot_be_closed) {
