@@ -31,8 +31,8 @@ clus_model_room(state
           nodes/machines.cpp nodes/network_states.cpp nodes/quorum.cpp nodes/roll.cpp nodes/witness.cpp
           objects/common_properties.cpp objects/key_values.cpp objects/object_names.cpp objects/objects.cpp
           objects/private_properties.cpp objects/private_values.cpp objects/status.cpp
-          resources/backup_mode.cpp resources/order_rows.cpp resources/requirements.cpp resources/resource_rows.cpp
-          resources/standard_types.cpp resources/virtual_disks.cpp standing.cpp
+          resources/backup_mode.cpp resources/disk_cache.cpp resources/order_rows.cpp resources/requirements.cpp
+          resources/resource_rows.cpp resources/standard_types.cpp resources/virtual_disks.cpp standing.cpp
   USES clus_model_ground clus_failover clus_faults clus_membership)
 # The kinds of runner: each is hosting/runners/NAME.cpp, with a function make_NAME_runner.
 set(runners simulated)

@@ -17,18 +17,14 @@ namespace {
 using model::DiskId;
 using model::VirtualDisk;
 
-Result<std::vector<VirtualDisk>> all_disks(const Request& request) {
-  return model::list_disks(request.context(), request.cluster_id());
-}
-
 // The disk of a resource. InvalidFunction: it is none; FileNotFound: its properties do not say which.
 Result<VirtualDisk> disk_of(const Request& request) {
   const auto key = request.key();
   if (!key) return key.error();
-  const auto disks = all_disks(request);
+  const auto disks = request.disks();
   if (!disks) return disks.error();
-  const auto found = std::find_if(disks->begin(), disks->end(), [&](const VirtualDisk& disk) { return disk.resource_id == key->name; });
-  if (found == disks->end()) return Error::InvalidFunction;
+  const VirtualDisk* const found = (*disks)->of_resource(key->name);
+  if (!found) return Error::InvalidFunction;
   if (!found->id) return Error::FileNotFound;
   return *found;
 }
@@ -45,9 +41,9 @@ Result<std::optional<VirtualDisk>> disk_at_path(const Request& request) {
   if (const Status right = check_type(request); !right) return right.error();
   const auto path = request.text();
   if (!path) return path.error();
-  const auto disks = all_disks(request);
+  const auto disks = request.disks();
   if (!disks) return disks.error();
-  const VirtualDisk* disk = model::disk_of_path(*disks, *path);
+  const VirtualDisk* disk = (*disks)->of_path(*path);
   return disk ? std::optional(*disk) : std::nullopt;
 }
 
@@ -143,14 +139,14 @@ std::vector<DiskId> configured_disks(const Request& request) {
 // Configured ones that are no resource. They are numbered behind those that are.
 Bytes disks_without_resource(const Request& request, Partition partition) {
   if (const Status right = check_type(request); !right) return right.error();
-  const auto disks = all_disks(request);
+  const auto disks = request.disks();
   if (!disks) return disks.error();
   std::vector<model::ListedValue> values;
-  auto number = static_cast<std::uint32_t>(disks->size());
+  auto number = static_cast<std::uint32_t>((*disks)->size());
   for (const DiskId& id : configured_disks(request)) {
     VirtualDisk disk;
     disk.id = id;
-    if (std::any_of(disks->begin(), disks->end(), [&](const VirtualDisk& other) { return other.id == disk.id; })) continue;
+    if (std::any_of((*disks)->begin(), (*disks)->end(), [&](const VirtualDisk& other) { return other.id == disk.id; })) continue;
     disk.number = ++number;
     describe(disk, partition, values);
   }
@@ -172,10 +168,10 @@ Bytes check_disk_id(const Request& request, Error unknown) {
   if (!kind) return kind.error();
   const std::size_t cb = sizeof *kind + (*kind == kGpt ? sizeof(GUID) : sizeof(DWORD));
   if (request.input.size() < cb) return Error::InvalidParameter;
-  const auto disks = all_disks(request);
+  const auto disks = request.disks();
   if (!disks) return disks.error();
   std::vector<DiskId> ids = configured_disks(request);
-  for (const VirtualDisk& disk : *disks)
+  for (const VirtualDisk& disk : **disks)
     if (disk.id) ids.push_back(*disk.id);
   const auto is_meant = [&](const DiskId& id) { return id_bytes(id).starts_with(request.input.substr(0, cb)); };
   return std::any_of(ids.begin(), ids.end(), is_meant) ? Bytes(std::string()) : unknown;
@@ -237,9 +233,9 @@ Bytes is_path_valid(const Request& request) {
   const auto path = request.text();
   if (!path) return path.error();
   if (const Status valid = check_path_text(*path); !valid) return valid.error();
-  const auto disks = all_disks(request);
+  const auto disks = request.disks();
   if (!disks) return disks.error();
-  const VirtualDisk* found = model::disk_of_path(*disks, *path);
+  const VirtualDisk* found = (*disks)->of_path(*path);
   if (found && found->resource_id == disk->resource_id) return std::string();
   return found && !found->online ? Error::FileNotFound : Error::PathNotFound;
 }
@@ -265,10 +261,10 @@ Bytes set_drive_letter(const Request& request) {
 
 Bytes free_drive_letters(const Request& request) {
   if (const Status right = check_type(request); !right) return right.error();
-  const auto disks = all_disks(request);
+  const auto disks = request.disks();
   if (!disks) return disks.error();
   DWORD taken = kTaken;
-  for (const VirtualDisk& disk : *disks)
+  for (const VirtualDisk& disk : **disks)
     if (disk.letter >= 'A' && disk.letter <= 'Z') taken |= DWORD{1} << (disk.letter - 'A');
   return model::number_bytes(kLetters & ~taken);
 }

@@ -30,14 +30,12 @@ std::string text_in(const WCHAR* field, std::size_t capacity) {
 Result<VirtualDisk> volume_of(const Request& request, bool online) {
   const auto key = request.key();
   if (!key) return key.error();
-  const auto disks = model::list_disks(request.context(), request.cluster_id());
+  const auto disks = request.disks();
   if (!disks) return disks.error();
-  for (const VirtualDisk& disk : *disks) {
-    if (disk.resource_id != key->name || disk.volume.empty() || !disk.id) continue;
-    if (online && !disk.online) return Error::ResourceNotOnline;
-    return disk;
-  }
-  return Error::InvalidFunction;
+  const VirtualDisk* const disk = (*disks)->of_resource(key->name);
+  if (!disk || disk->volume.empty() || !disk->id) return Error::InvalidFunction;
+  if (online && !disk->online) return Error::ResourceNotOnline;
+  return *disk;
 }
 
 bool is_named(const VirtualDisk& disk, std::string name) {
@@ -144,9 +142,9 @@ Bytes rename_volume(const Request& request) {
 Bytes shared_volume_id(const Request& request) {
   const auto path = request.text();
   if (!path) return path.error();
-  const auto disks = model::list_disks(request.context(), request.cluster_id());
+  const auto disks = request.disks();
   if (!disks) return disks.error();
-  const VirtualDisk* disk = model::disk_of_path(*disks, *path);
+  const VirtualDisk* disk = (*disks)->of_path(*path);
   if (!disk || disk->volume.empty()) return Error::NotSharedVolume;
   return model::text_bytes(disk->resource_id + ':' + std::to_string(model::kPartitionOffset));
 }

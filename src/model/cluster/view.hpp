@@ -11,6 +11,7 @@
 #include "base/cluster_types.hpp"
 #include "base/sync.hpp"
 #include "model/state/nodes/changed_nodes.hpp"
+#include "model/state/resources/disk_cache.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {
@@ -58,6 +59,8 @@ class ViewCache {
   // The view that get() has returned last, which may be old. Null: there is none yet.
   std::shared_ptr<const ClusterView> last();
 
+  Result<std::shared_ptr<const Disks>> disks(const Context& context) { return disks_.get(context, cluster_id_); }
+
   const std::string& cluster_id() const { return cluster_id_; }
 
  private:
@@ -80,6 +83,7 @@ class ViewCache {
 
   const std::string cluster_id_;
   const store::Txn reads_;
+  DiskCache disks_;
   SharedMutex mutex_;                          // of the following
   Known known_;
   std::uint64_t change_count_ = 0;             // of the store, before they were read last

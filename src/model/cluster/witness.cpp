@@ -89,7 +89,7 @@ Result<std::string> device_path(Transaction& tx, const std::string& cluster_id, 
   if (path.folder.empty()) path.folder = former_folder(tx, cluster_id, choice);
   if (path.device.empty()) return path.folder.starts_with('\\') ? path.folder : '\\' + path.folder;
   const auto disks = read_disks(tx, cluster_id);
-  const VirtualDisk* const found = disk_of_path(disks, path.device + path.folder);
+  const VirtualDisk* const found = disks.of_path(path.device + path.folder);
   if (!found || found->resource_id != resource.id) return Error::PathNotFound;
   return path.device + path.folder;
 }

@@ -1,6 +1,7 @@
 #include "model/resources/shared_volumes.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "base/limit.hpp"
 #include "base/text.hpp"
@@ -69,14 +70,16 @@ Error objection(Transaction& tx, Hosting& hosting, const std::string& cluster_id
   return Error::None;
 }
 
-bool is_taken(const std::vector<VirtualDisk>& disks, const std::string& name, const std::string& but = {}) {
+bool is_taken(const Disks& disks, const std::string& name, const std::string& but) {
   return std::any_of(disks.begin(), disks.end(),
                      [&](const VirtualDisk& disk) { return disk.resource_id != but && same_name(disk.volume, name); });
 }
 
-std::string free_name(const std::vector<VirtualDisk>& disks) {
+std::string free_name(const Disks& disks) {
+  std::set<std::string> taken;
+  for (const VirtualDisk& disk : disks) taken.insert(fold_case(disk.volume));
   for (std::size_t number = 1;; ++number)
-    if (const std::string name = "Volume" + std::to_string(number); !is_taken(disks, name)) return name;
+    if (const std::string name = "Volume" + std::to_string(number); !taken.contains(fold_case(name))) return name;
 }
 
 constexpr std::size_t kLongestFolder = 200;      // characters; with what stands before it within MAX_PATH

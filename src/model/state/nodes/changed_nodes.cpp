@@ -6,6 +6,11 @@
 
 namespace clus::model {
 
+SignedRevision last_commit(Transaction& tx, const std::string& cluster_id) {
+  const std::string seq = keys::seq(cluster_id);
+  return {tx.rely_on(seq), tx.read_bytes(seq).value_or("")};
+}
+
 std::optional<std::set<std::uint32_t>> changed_nodes(store::Store& store, const std::string& cluster_id,
                                                      const SignedRevision& from, const SignedRevision& to,
                                                      std::size_t nodes) {

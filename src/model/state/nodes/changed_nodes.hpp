@@ -7,6 +7,7 @@
 #include <set>
 #include <string>
 
+#include "model/transaction.hpp"
 #include "store/store.hpp"
 
 namespace clus::model {
@@ -19,6 +20,8 @@ struct SignedRevision {
   std::string signature{};
   bool operator==(const SignedRevision&) const = default;
 };
+
+SignedRevision last_commit(Transaction& tx, const std::string& cluster_id);
 
 // Returns the numbers of the nodes whose key or run-time row was written or erased. Nothing: the log does not tell it,
 // or reading all of the cluster's `nodes` is faster.

@@ -36,11 +36,6 @@ std::vector<Voter> voters_in(const std::string& roll) {
   return voters;
 }
 
-SignedRevision last_commit(Transaction& tx, const std::string& cluster_id) {
-  const std::string seq = keys::seq(cluster_id);
-  return {tx.rely_on(seq), tx.read_bytes(seq).value_or("")};
-}
-
 }  // namespace
 
 std::vector<Voter> read_voters(Transaction& tx, const std::string& cluster_id) {

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <utility>
 
 #include "base/text.hpp"
 #include "model/keys.hpp"
-#include "model/look.hpp"
 #include "model/state/objects/objects.hpp"
 
 namespace clus::model {
@@ -47,12 +47,6 @@ std::string plain_path(std::string_view path) {
   return plain;
 }
 
-// Whether `path` is `place`, which ends with a backslash, or lies below it.
-bool lies_in(std::string_view path, const std::string& place) {
-  const std::string folded = fold_case(std::string(path)), in = fold_case(place);
-  return folded.substr(0, in.size()) == in || folded + '\\' == in;
-}
-
 }  // namespace
 
 std::optional<DiskId> disk_id(const Record& parameters) {
@@ -73,28 +67,38 @@ std::string volume_guid(const DiskId& id) {
   return text;
 }
 
-std::vector<VirtualDisk> read_disks(Transaction& tx, const std::string& cluster_id) {
+Disks read_disks(Transaction& tx, const std::string& cluster_id) {
   std::vector<VirtualDisk> disks;
   for (const auto& [key, record] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Resource)))
     if (same_name(record.text("Type"), kDiskType)) disks.push_back(read_disk(tx, cluster_id, record));
   std::sort(disks.begin(), disks.end(),
             [](const VirtualDisk& a, const VirtualDisk& b) { return fold_case(a.name) < fold_case(b.name); });
   for (std::size_t i = 0; i < disks.size(); ++i) disks[i].number = static_cast<std::uint32_t>(i + 1);
-  return disks;
+  return Disks(std::move(disks));
 }
 
-Result<std::vector<VirtualDisk>> list_disks(Context context, const std::string& cluster_id) {
-  using Disks = std::vector<VirtualDisk>;
-  return look<Disks>(context, cluster_id, [&](Transaction& tx) -> Result<Disks> { return read_disks(tx, cluster_id); });
-}
-
-const VirtualDisk* disk_of_path(const std::vector<VirtualDisk>& disks, std::string_view any_path) {
-  const std::string path = plain_path(any_path);
-  for (const VirtualDisk& disk : disks) {
-    if (disk.id && lies_in(path, volume_path(*disk.id))) return &disk;
-    if (const std::string place = mount_point(disk); !place.empty() && lies_in(path, place)) return &disk;
+Disks::Disks(std::vector<VirtualDisk> disks) : disks_(std::move(disks)) {
+  for (std::size_t i = 0; i < disks_.size(); ++i) {
+    const VirtualDisk& disk = disks_[i];
+    by_resource_.emplace(disk.resource_id, i);
+    if (disk.id) by_place_.emplace(fold_case(volume_path(*disk.id)), i);
+    if (const std::string place = mount_point(disk); !place.empty()) by_place_.emplace(fold_case(place), i);
   }
-  return nullptr;
+}
+
+const VirtualDisk* Disks::of_resource(const std::string& resource_id) const {
+  const auto found = by_resource_.find(resource_id);
+  return found == by_resource_.end() ? nullptr : &disks_[found->second];
+}
+
+// Every place ends with a backslash. Of several that have the path, the disk with the lowest number counts.
+const VirtualDisk* Disks::of_path(std::string_view any_path) const {
+  const std::string path = fold_case(plain_path(any_path)) + '\\';
+  std::size_t first = disks_.size();
+  for (auto cut = path.find('\\'); cut != std::string::npos; cut = path.find('\\', cut + 1))
+    if (const auto found = by_place_.find(std::string_view(path).substr(0, cut + 1)); found != by_place_.end())
+      first = std::min(first, found->second);
+  return first == disks_.size() ? nullptr : &disks_[first];
 }
 
 std::string mount_point(const VirtualDisk& disk) {

@@ -2,6 +2,7 @@
 // Virtual disks: what stands behind resources of type Physical Disk. A disk is known by its signature or its GUID, has one
 // partition, and no content. What is set of one stands in the key of its resource, what a mode of it is in its run-time row.
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -42,13 +43,27 @@ struct VirtualDisk {
   bool redirected = false, backup = false, volume_maintenance = false;  // modes of that
 };
 
-// All of them, by number.
-std::vector<VirtualDisk> read_disks(Transaction& tx, const std::string& cluster_id);
-Result<std::vector<VirtualDisk>> list_disks(Context context, const std::string& cluster_id);
+// All disks of a cluster, by number.
+class Disks {
+ public:
+  explicit Disks(std::vector<VirtualDisk> disks);
 
-// The disk on which a path lies, by its drive letter, its volume or the folder of its shared volume; null: on none of them. With slashes
-// or behind \\?\ it is the same path.
-const VirtualDisk* disk_of_path(const std::vector<VirtualDisk>& disks, std::string_view any_path);
+  auto begin() const { return disks_.begin(); }
+  auto end() const { return disks_.end(); }
+  std::size_t size() const { return disks_.size(); }
+
+  const VirtualDisk* of_resource(const std::string& resource_id) const;  // null: it is no disk
+
+  // The disk on which a path lies, by its drive letter, its volume or the folder of its shared volume; null: on none of
+  // them. With slashes or behind \\?\ it is the same path.
+  const VirtualDisk* of_path(std::string_view any_path) const;
+
+ private:
+  std::vector<VirtualDisk> disks_;
+  std::map<std::string, std::size_t, std::less<>> by_resource_, by_place_;  // places are folded
+};
+
+Disks read_disks(Transaction& tx, const std::string& cluster_id);
 
 // Where its volume is to be found: "E:\", the folder of a shared volume, or nothing. Ends with a backslash.
 std::string mount_point(const VirtualDisk& disk);
