@@ -34,25 +34,19 @@ void many_clusters(Scene& s) {
     return DetermineCNOResTypeFromNodelist(1, &node, &type) | DetermineClusterCloudTypeFromCluster(all[i], &cloud) |
            DetermineClusterCloudTypeFromNodelist(1, &node, &cloud) | GetNodeCloudTypeDW(node, s.room());
   });
-  s.each(
-      "CreateClusterNameAccount",
-      [&](int i) {
-        CREATE_CLUSTER_NAME_ACCOUNT account = {};
-        account.dwVersion = CLUSAPI_VERSION;
-        account.lpszClusterName = s.name("C", i);
-        account.managementPointResType = CLUSTER_MGMT_POINT_RESTYPE_DNN;
-        return CreateClusterNameAccount(all[i], &account, nullptr, nullptr);
-      },
-      grows::kNames);
+  s.each("CreateClusterNameAccount", [&](int i) {
+    CREATE_CLUSTER_NAME_ACCOUNT account = {};
+    account.dwVersion = CLUSAPI_VERSION;
+    account.lpszClusterName = s.name("C", i);
+    account.managementPointResType = CLUSTER_MGMT_POINT_RESTYPE_DNN;
+    return CreateClusterNameAccount(all[i], &account, nullptr, nullptr);
+  });
   s.each("RemoveClusterNameAccount", [&](int i) { return RemoveClusterNameAccount(all[i], FALSE); });
-  s.each(
-      "SetClusterName",
-      [&](int i) {
-        const DWORD status =
-            i % 2 ? SetClusterName(all[i], s.name("D", i)) : SetClusterNameEx(all[i], s.name("D", i), kReason);
-        return status == ERROR_RESOURCE_PROPERTIES_STORED ? ERROR_SUCCESS : status;
-      },
-      grows::kNames);
+  s.each("SetClusterName", [&](int i) {
+    const DWORD status =
+        i % 2 ? SetClusterName(all[i], s.name("D", i)) : SetClusterNameEx(all[i], s.name("D", i), kReason);
+    return status == ERROR_RESOURCE_PROPERTIES_STORED ? ERROR_SUCCESS : status;
+  });
   s.each(
       "DestroyCluster", [&](int i) { return DestroyCluster(all[i], nullptr, nullptr, FALSE); }, grows::kNames);
   for (HCLUSTER cluster : all) CloseCluster(cluster);
@@ -132,7 +126,7 @@ void many_nodes(Scene& s) {
         return ClusterControl(s.cluster, nullptr, CLUSCTL_CLUSTER_CHECK_VOTER_DOWN, id, sizeof id, s.text.data(), kRoom,
                               s.room());
       },
-      grows::kNodes);
+      grows::kVotes);
   s.each("ClusterUpgradeFunctionalLevel",
          [&](int) { return ClusterUpgradeFunctionalLevel(s.cluster, TRUE, nullptr, nullptr); });
   ask_interfaces(s, all);
@@ -156,12 +150,9 @@ void many_nodes(Scene& s) {
   s.each("PauseClusterNode", [&](int i) {
     return i % 2 ? PauseClusterNode(all[i]) : PauseClusterNodeEx2(all[i], FALSE, 0, nullptr, kReason);
   });
-  s.each(
-      "ResumeClusterNode",
-      [&](int i) {
-        return i % 2 ? ResumeClusterNode(all[i]) : ResumeClusterNodeEx2(all[i], DoNotFailbackGroups, 0, kReason);
-      },
-      grows::kNodes);
+  s.each("ResumeClusterNode", [&](int i) {
+    return i % 2 ? ResumeClusterNode(all[i]) : ResumeClusterNodeEx2(all[i], DoNotFailbackGroups, 0, kReason);
+  });
   s.each(
       "EvictClusterNode",
       [&](int i) {
@@ -178,9 +169,9 @@ void many_accounts(Scene& s) {
     return ClusterSetAccountAccess(s.cluster, s.name("S-1-5-21-1-2-3-", i), CLUSAPI_READ_ACCESS, kind);
   };
   s.each(
-      "ClusterSetAccountAccess", [&](int i) { return set(i, CLUSTER_SET_ACCESS_TYPE_ALLOWED); }, grows::kList);
+      "ClusterSetAccountAccess", [&](int i) { return set(i, CLUSTER_SET_ACCESS_TYPE_ALLOWED); }, grows::kDescriptor);
   s.each(
-      "the same to delete", [&](int i) { return set(i, CLUSTER_DELETE_ACCESS_CONTROL_ENTRY); }, grows::kList);
+      "the same to delete", [&](int i) { return set(i, CLUSTER_DELETE_ACCESS_CONTROL_ENTRY); }, grows::kDescriptor);
 }
 
 }  // namespace

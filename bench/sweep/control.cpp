@@ -12,25 +12,22 @@ struct Codes {
   DWORD id = 0, get = 0, get_read_only = 0, set = 0, get_private = 0, set_private = 0;
 };
 
-void send_families(Scene& s, const std::string& kind, const Codes& codes, const Send& send, const Text& property = {},
-                   const char* set_grows = nullptr) {
+void send_families(Scene& s, const std::string& kind, const Codes& codes, const Send& send, const Text& property = {}) {
   const auto ask = [&](const char* family, DWORD code) {
     if (code != 0) s.each((kind + family).c_str(), [&](int i) { return send(i, code, nullptr, 0); });
   };
-  const auto set = [&](const char* family, DWORD code, const Text& name, const char* grows) {
+  const auto set = [&](const char* family, DWORD code, const Text& name) {
     if (code == 0) return;
-    s.each((kind + family).c_str(),
-           [&](int i) {
-             auto list = number_property(name, 1 + i % 2);
-             return send(i, code, list.data(), static_cast<DWORD>(list.size() * sizeof(DWORD)));
-           },
-           grows);
+    s.each((kind + family).c_str(), [&](int i) {
+      auto list = number_property(name, 1 + i % 2);
+      return send(i, code, list.data(), static_cast<DWORD>(list.size() * sizeof(DWORD)));
+    });
   };
   ask(", its id", codes.id);
   ask(", get common properties", codes.get);
   ask(", get read-only properties", codes.get_read_only);
-  set(", set common properties", codes.set, property, set_grows);
-  set(", set private properties", codes.set_private, u"Mine", nullptr);
+  set(", set common properties", codes.set, property);
+  set(", set private properties", codes.set_private, u"Mine");
   ask(", get private properties", codes.get_private);
 }
 
@@ -87,7 +84,7 @@ void of_sets_and_rules(Scene& s) {
                  CLUSCTL_GROUPSET_GET_RO_COMMON_PROPERTIES, CLUSCTL_GROUPSET_SET_COMMON_PROPERTIES},
                 sender(
                     s, [&](int i) { return sets[i]; }, ClusterGroupSetControl, ClusterGroupSetControlEx),
-                u"StartupCount", grows::kWaiters);
+                u"StartupCount");
   s.prepare([&](int i) { return ClusterCreateAffinityRule(s.cluster, s.name("R", i), CLUS_AFFINITY_RULE_SAME_NODE); });
   const Send send = [&](int i, DWORD code, void* in, DWORD cb) {
     return ClusterAffinityRuleControl(s.cluster, s.name("R", i), nullptr, code, in, cb, s.text.data(), kRoom, s.room());
@@ -95,7 +92,7 @@ void of_sets_and_rules(Scene& s) {
   send_families(s, "rule",
                 {CLUSCTL_AFFINITYRULE_GET_ID, CLUSCTL_AFFINITYRULE_GET_COMMON_PROPERTIES,
                  CLUSCTL_AFFINITYRULE_GET_RO_COMMON_PROPERTIES, CLUSCTL_AFFINITYRULE_SET_COMMON_PROPERTIES},
-                send, u"RuleType", grows::kWaiters);
+                send, u"RuleType");
 }
 
 void of_the_rest(Scene& s) {

@@ -40,7 +40,7 @@ void move_groups(Scene& s, const std::vector<HGROUP>& all) {
   s.once("drain a node", [&] { return PauseClusterNodeEx(s.nodes[1], TRUE, 0, nullptr); });
   s.once("resume it with failback", [&] { return ResumeClusterNodeEx(s.nodes[1], FailbackGroupsImmediately, 0); });
   s.each(
-      "MoveClusterGroup to the best node", [&](int i) { return MoveClusterGroup(all[i], nullptr); }, grows::kChoice);
+      "MoveClusterGroup to the best node", [&](int i) { return MoveClusterGroup(all[i], nullptr); }, grows::kLoad);
   s.each("SetClusterGroupNodeList", [&](int i) { return SetClusterGroupNodeListEx(all[i], 3, s.nodes, kReason); });
   s.once("evict a node with its groups", [&] { return EvictClusterNode(s.nodes[2]); });
 }
@@ -194,7 +194,7 @@ void chain_of_sets(Scene& s) {
         return i % 2 ? AddClusterGroupSetDependency(sets[i], below(i))
                      : AddClusterGroupSetDependencyEx(sets[i], below(i), kReason);
       },
-      grows::kChain);
+      grows::kSets);
   s.each(
       "OnlineClusterGroup, which waits", [&](int i) { return online(all[i]); }, grows::kSets);
   s.prepare([&](int i) { return OfflineClusterGroup(all[i]); });
@@ -227,7 +227,7 @@ void rules(Scene& s) {
       "all groups for one rule", [&](int i) { return ClusterAddGroupToAffinityRule(s.cluster, u"All", all[i]); },
       grows::kList);
   s.each(
-      "OnlineClusterGroup in that rule", [&](int i) { return online(all[i]); }, grows::kChoice);
+      "OnlineClusterGroup in that rule", [&](int i) { return online(all[i]); }, grows::kRule);
   s.each(
       "ClusterRemoveGroupFromAffinityRule",
       [&](int i) { return ClusterRemoveGroupFromAffinityRule(s.cluster, u"All", all[i]); }, grows::kWaiters);

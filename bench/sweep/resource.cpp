@@ -94,7 +94,7 @@ void fan_of_resources(Scene& s) {
   s.once("OnlineClusterGroup", [&] { return OnlineClusterGroup(group, nullptr); });
   s.each(
       "GetClusterGroupState",
-      [&](int) { return holds(GetClusterGroupState(group, nullptr, nullptr) == ClusterGroupOnline); }, grows::kAnswer);
+      [&](int) { return holds(GetClusterGroupState(group, nullptr, nullptr) == ClusterGroupOnline); }, grows::kState);
   s.once("MoveClusterGroup", [&] { return MoveClusterGroup(group, s.nodes[1]); });
   s.once("OfflineClusterGroup", [&] { return OfflineClusterGroup(group); });
   s.each(
@@ -120,7 +120,7 @@ void chain_of_resources(Scene& s) {
   const auto all = s.resources(group, "R");
   s.each(
       "AddClusterResourceDependency",
-      [&](int i) { return AddClusterResourceDependency(all[i], i == 0 ? first : all[i - 1]); }, grows::kChain);
+      [&](int i) { return AddClusterResourceDependency(all[i], i == 0 ? first : all[i - 1]); }, grows::kGroup);
   s.once("start the last, and all before it", [&] { return OnlineClusterResource(all.back()); });
   s.once("GetClusterResourceNetworkName", [&] {
     return holds(!GetClusterResourceNetworkName(all.back(), s.text.data(), s.room()) &&
@@ -156,24 +156,18 @@ void many_disks(Scene& s) {
                                   list.size() * sizeof(DWORD), nullptr, 0, s.room());
   });
   s.once("OnlineClusterGroup", [&] { return OnlineClusterGroup(storage, nullptr); });
-  s.each(
-      "GET_DISK_INFO",
-      [&](int i) {
-        return ClusterResourceControl(all[i], nullptr, CLUSCTL_RESOURCE_STORAGE_GET_DISK_INFO, nullptr, 0,
-                                      s.text.data(), kRoom, s.room());
-      },
-      grows::kDisks);
+  s.each("GET_DISK_INFO", [&](int i) {
+    return ClusterResourceControl(all[i], nullptr, CLUSCTL_RESOURCE_STORAGE_GET_DISK_INFO, nullptr, 0, s.text.data(),
+                                  kRoom, s.room());
+  });
   s.each(
       "AddResourceToClusterSharedVolumes", [&](int i) { return AddResourceToClusterSharedVolumes(all[i]); },
       grows::kDisks);
   const auto path = [&](int i) { return s.name("C:\\ClusterStorage\\Volume", i + 1); };
-  s.each(
-      "IsFileOnClusterSharedVolume", [&](int i) { return IsFileOnClusterSharedVolume(path(i), s.as<BOOL>()); },
-      grows::kDisks);
-  s.each(
-      "ClusterSharedVolumeSetSnapshotState",
-      [&](int i) { return ClusterSharedVolumeSetSnapshotState({}, path(i), ClusterSharedVolumeHWSnapshotCompleted); },
-      grows::kDisks);
+  s.each("IsFileOnClusterSharedVolume", [&](int i) { return IsFileOnClusterSharedVolume(path(i), s.as<BOOL>()); });
+  s.each("ClusterSharedVolumeSetSnapshotState", [&](int i) {
+    return ClusterSharedVolumeSetSnapshotState({}, path(i), ClusterSharedVolumeHWSnapshotCompleted);
+  });
   s.each(
       "RemoveResourceFromClusterSharedVolumes", [&](int i) { return RemoveResourceFromClusterSharedVolumes(all[i]); },
       grows::kGroup);

@@ -11,20 +11,24 @@
 
 namespace clus::bench {
 
-// Why the work of one call grows with N. A row that has such a reason has no aim.
+// Why the work of one call grows with N: the job is larger, or it is this library's way of doing it. A row that has such
+// a reason has no aim.
 namespace grows {
-inline constexpr char kList[] = "each call reads or rewrites one registry value that lists all N";
-inline constexpr char kAnswer[] = "each answer is about all N";
-inline constexpr char kGroup[] = "each call plans the whole group of N resources";
-inline constexpr char kChain[] = "each call follows the chain";
-inline constexpr char kSets[] = "only a set names its groups, so each call reads all N sets";
-inline constexpr char kRules[] = "only a rule names its groups, so each call reads all N rules";
-inline constexpr char kWaiters[] = "each call concerns all N that wait";
-inline constexpr char kChoice[] = "each call chooses by the places of all N";
-inline constexpr char kNodes[] = "each call weighs all N nodes as voters or owners";
-inline constexpr char kBlock[] = "each call reads who has the addresses of one block, which fills up to 256";
-inline constexpr char kDisks[] = "each call compares with all N disks";
-inline constexpr char kNames[] = "only a name or a host names its cluster, so each call reads those of all N clusters";
+inline constexpr char kDescriptor[] = "larger job: each call rewrites one security descriptor with N entries";
+inline constexpr char kRule[] = "larger job: the place of a group depends on those of all N groups of its rule";
+inline constexpr char kVotes[] = "larger job: the answer depends on the votes of all N nodes";
+
+inline constexpr char kList[] = "our design: each call reads or rewrites one registry value that lists all N";
+inline constexpr char kState[] = "our design: the state of a group is made of those of its N resources in each call";
+inline constexpr char kGroup[] = "our design: each call plans the whole group of N resources";
+inline constexpr char kSets[] = "our design: only a set names its groups, so each call reads all N sets";
+inline constexpr char kRules[] = "our design: only a rule names its groups, so each call reads all N rules";
+inline constexpr char kWaiters[] = "our design: each call asks all N groups of the rule whether they wait";
+inline constexpr char kLoad[] = "our design: each call reads all N groups to count those of each node";
+inline constexpr char kNodes[] = "our design: each call reads all N nodes";
+inline constexpr char kDisks[] = "our design: each call reads all N disks, and plans their group";
+inline constexpr char kBlock[] = "our design: each call reads who has the addresses of one block, of up to 256";
+inline constexpr char kNames[] = "our design: each call looks for the cluster's names and hosts among those of all N";
 }  // namespace grows
 
 inline constexpr PCWSTR kApplication = u"Generic Application";
