@@ -50,7 +50,8 @@ class Enrolment(MachinesTest):
         for command, status, text in (("status", 1, "in no site"), ("leave", 1, "in no site"), ("run", 1, "in no site"),
                                       ("", 64, "Usage"), ("init --voters 2", 64, "--voters"),
                                       ("init --name 'a b'", 1, "--name"), ("init --group none", 1, "no group"),
-                                      ("init --etcd /missing", 1, "etcd-server"), ("init --etcd /tmp/ends", 1, "no version"),
+                                      ("init --etcd /missing", 1, "etcd-server"), ("init --etcd true", 1, "no version"),
+                                      ("init --etcd /tmp/ends", 1, "etcd has ended"),
                                       ("join n2:x", 1, "HOST:PORT")):
             self.assertIn(text, self.on("n1", "clusnode " + command, status))
         configuration = self.file("n1", "/etc/clusapi/clusapi.json")
