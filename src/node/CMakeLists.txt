@@ -9,10 +9,13 @@ clus_layer(node
           host/whole_file.cpp site/backup.cpp site/backup_file.cpp site/capacity.cpp site/diagnosis.cpp
           site/etcd_admin.cpp site/etcd_diet.cpp site/etcd_output.cpp site/etcd_program.cpp site/etcd_version.cpp
           site/lineage.cpp site/member.cpp site/rebased_store.cpp site/room.cpp site/roster.cpp site/site_clock.cpp
-          site/standing.cpp site/status.cpp site/supervisor.cpp site/survey.cpp site/trouble.cpp
+          site/standing.cpp site/status.cpp site/supervisor.cpp site/survey.cpp site/trouble.cpp site/voters.cpp
   USES clus_config clus_store_etcd clus_net_tls deps::json
   HIDES clus_store_service clus_keeper)
 target_compile_definitions(clus_node PUBLIC CLUSAPI_VERSION_TEXT="${PROJECT_VERSION}")
+if(NOT clus_sqlite_is_hidden)
+  target_compile_definitions(clus_node PRIVATE CLUS_SYSTEM_SQLITE)
+endif()
 
 add_executable(clusnode main.cpp cli/access_cli.cpp cli/daemon_cli.cpp cli/enrolment_cli.cpp cli/recovery_cli.cpp
   cli/status_cli.cpp)

@@ -6,7 +6,7 @@ clus_test(node_tests
           site/capacity_test.cpp site/diagnosis_test.cpp site/etcd_diet_test.cpp site/etcd_program_test.cpp
           site/etcd_version_test.cpp site/lineage_test.cpp site/rebased_store_test.cpp site/roster_test.cpp
           site/site_clock_test.cpp site/standing_test.cpp site/status_test.cpp site/supervisor_test.cpp
-          site/trouble_test.cpp
+          site/trouble_test.cpp site/voters_test.cpp
   USES clus_node clus_keeper clus_store_service)
 
 add_executable(site_program program.cpp)
@@ -45,6 +45,7 @@ site_test(system_user system_user_test.py)
 site_test(operation operation_test.py)
 site_test(containers containers_test.py)
 site_test(units service_test.py Units)
+site_test(units_recovery service_test.py Recovery)
 site_test(package service_test.py Package)
 set_tests_properties(site.api_tests site.real_cluster_tests PROPERTIES COST 300 TIMEOUT 1500)
 set_tests_properties(site.api_tests site.faults PROPERTIES PROCESSORS 2)

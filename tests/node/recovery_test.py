@@ -1,13 +1,16 @@
 """The way back: backups, a lost majority, free votes, and machines that come back."""
 import concurrent.futures
 import itertools
+import json
 import os
+import re
 import shutil
 import threading
 
 from machines import UNAVAILABLE, MachinesTest, main, soon
 
 KEY = "/etc/clusapi/site.key"
+SETTINGS = "/var/lib/clusapi/machine.json"
 LOG = "/var/log/clusapi/clusnode.log"
 NOT_FOUND, NO_EVENT, KEY_DELETED = 2, 258, 1018
 DISMISSED = 3
@@ -98,6 +101,10 @@ class Recovery(MachinesTest):
         self.assertIn("cut off", self.on("n1", "clusnode restore /tmp/backup", 1))
         self.assertFalse(self.file("n1", "/var/lib/clusapi").exists())
         self.file("n1", "/tmp/backup").write_bytes(backup)
+        self.on("n1", "mount -o remount,size=64k /run")
+        self.assertIn("the size of /run", self.on("n1", "clusnode restore /tmp/backup", 1))
+        self.assertFalse(self.file("n1", SETTINGS).exists())
+        self.on("n1", "mount -o remount,size=50% /run")
         self.kill_when_it_makes_the_site("n1", "clusnode restore /tmp/backup")
         self.assertIn("A restore of this machine", self.on("n1", "clusnode init", 1))
         self.on("n1", "clusnode restore /tmp/backup")
@@ -120,19 +127,28 @@ class Recovery(MachinesTest):
         self.await_nodes("n2", n1="Up", n2="Up", n3="Down")
         self.expect_to_notice(here, self.program("n2", "C1"), "Again")
 
+    def wrap_etcd(self, machine, line):
+        """Makes /tmp/slow/etcd, which runs that line first."""
+        etcd = self.file(machine, "/tmp/slow/etcd")
+        etcd.parent.mkdir(exist_ok=True)
+        etcd.write_text('#!/bin/sh\n%s\nexec %s "$@"\n' % (line, self.on(machine, "which etcd").strip()))
+        etcd.chmod(0o755)
+
+    def name_etcd(self, machine, program):
+        settings = self.file(machine, SETTINGS)
+        settings.write_text(json.dumps(json.loads(settings.read_text()) | {"etcd": program}))
+
     def kill_when_it_makes_the_site(self, machine, command):
         """The machine loses its power when its new member of etcd is about to start."""
-        etcd = self.file(machine, "/tmp/slow/etcd")
-        etcd.parent.mkdir()
-        etcd.write_text('#!/bin/sh\ncase "$*" in *cluster-state=new*) : >/tmp/reached; exec sleep 1000;; esac\n'
-                        'PATH=${PATH#*:} exec etcd "$@"\n')
-        etcd.chmod(0o755)
+        self.file(machine, "/tmp/reached").unlink(missing_ok=True)
+        self.wrap_etcd(machine, 'case "$*" in *cluster-state=new*) : >/tmp/reached; exec sleep 1000;; esac')
         process = self.begin(machine, "sh -c 'PATH=/tmp/slow:$PATH %s'" % command)
         soon(lambda: self.file(machine, "/tmp/reached").exists() or process.poll() is not None)
         self.assertIsNone(process.poll(), process.poll() is None or self.finish(process, None))
         self.machines("kill", machine)
         self.finish(process, None)
         self.power_on(machine)
+        self.wrap_etcd(machine, "")
 
     def test_a_voter_recovers_and_the_old_machines_do_not_come_back_as_a_site(self):
         self.machines("up", "4")
@@ -175,15 +191,52 @@ class Recovery(MachinesTest):
         self.await_nodes("n4", n1="Up", n2="Up", n3="Up")
         self.expect(self.program("n3", "C1").call("count", "Elsewhere"), 0)
 
-    def test_a_recovery_that_loses_its_power_goes_on(self):
+    def test_a_recovery_waits_for_a_slow_member_and_outlasts_a_loss_of_power(self):
         self.machines("up", "2")
         self.on("n2", "create_cluster --name C1 --node n2")
+        self.on("n2", "clusnode stop")
+        self.wrap_etcd("n2", '[ "$1" = --version ] || sleep 15')
+        self.name_etcd("n2", "/tmp/slow/etcd")
+        self.assertIn("nothing to recover", self.on("n2", "clusnode recover --accept-loss", 1))
+
         self.machines("kill", "n1")
+        self.name_etcd("n2", "etcd")  # as e3a016d has it
         self.kill_when_it_makes_the_site("n2", "clusnode recover --accept-loss")
-        for command in ("init", "join n1", "leave"):
+        for command in ("init", "join n1", "leave", "member"):
             self.assertIn('"clusnode recover" goes on', self.on("n2", "clusnode " + command, 1))
+        self.on("n2", "cp /var/lib/clusapi/salvaged.backup /tmp")
         self.on("n2", "clusnode recover")
         self.await_nodes("n2", n2="Up")
+        self.assertEqual(json.loads(self.file("n2", SETTINGS).read_text())["etcd"], "/tmp/slow/etcd")
+
+        self.on("n2", "cp /tmp/salvaged.backup /var/lib/clusapi")
+        self.on("n2", re.search("clusnode restore .*", self.on("n2", "clusnode leave --force")).group())
+        self.await_nodes("n2", n2="Up")
+
+    def test_the_newest_voter_is_named_and_of_two_recoveries_the_later_stays(self):
+        self.start_new("ab" * 32, "n1", "n2", "n3", "n4")
+        self.on("n1", "clusnode init --voters 5")
+        for machine in ("n2", "n3", "n4"):
+            self.on(machine, "clusnode join n1")
+        self.on("n2", "create_cluster --name C1 --node n2")
+        self.machines("cut", "n1")
+        writer = self.program("n2", "C1")
+        soon(lambda: writer.call("create", "Newer").status == 0)
+        for machine in ("n3", "n4"):
+            self.machines("kill", machine)
+        soon(lambda: not self.site("n2")["majority"])
+        self.machines("heal", "n1")
+        self.assertIn("n2 has newer changes", self.on("n1", "clusnode recover --accept-loss", 1))
+
+        self.machines("cut", "n1")
+        for machine in ("n1", "n2"):
+            self.on(machine, "clusnode recover --accept-loss")
+        self.machines("heal", "n1")
+        self.assertIn("clusnode join n2", self.await_dismissal("n1"))
+        self.on("n1", "clusnode join n2")
+        self.expect(self.program("n1", "C1").call("count", "Newer"), 0)
+        self.assertIn("do not ask", self.on("n1", "clusnode leave n3"))
+        self.assertIn("no machine named", self.on("n1", "clusnode leave n3", 1))
 
     def test_machines_that_start_together_become_a_site_and_a_free_vote_is_taken(self):
         self.start_new("ab" * 32, "n1", "n2", "n3", "n4")

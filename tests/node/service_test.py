@@ -1,4 +1,5 @@
 """The units under systemd, and the life of the Debian package. The package is made of the present build."""
+import json
 import subprocess
 
 from machines import BIN, SystemdTest, main, soon
@@ -109,6 +110,60 @@ class Units(Service):
         self.on("n4", "clusnode leave")
         self.assertEqual(self.unit("n4", DAEMON, "UnitFileState"), "disabled")
         self.on("n4", "clusnode join n1")
+
+
+class Recovery(Service):
+    SETTINGS = "/var/lib/clusapi/machine.json"
+
+    def hold_etcd(self, machine, flag):
+        """With that flag, etcd makes /var/tmp/held and waits until it is gone. Under a unit it does not wait."""
+        self.file(machine, "/etc/held-etcd").write_text(f"""#!/bin/sh
+            case "$*" in *{flag}*) grep -q clusapi-etcd /proc/self/cgroup || : >/var/tmp/held;; esac
+            while [ -e /var/tmp/held ]; do sleep 0.1; done
+            exec {self.on(machine, "which etcd").strip()} "$@"
+            """)
+        self.file(machine, "/etc/held-etcd").chmod(0o755)
+        self.on(machine, "install -d -m 1777 /var/tmp")
+        settings = self.file(machine, self.SETTINGS)
+        settings.write_text(json.dumps(json.loads(settings.read_text()) | {"etcd": "/etc/held-etcd"}))
+        return self.file(machine, "/var/tmp/held")
+
+    def test_a_machine_takes_a_vote_and_then_saves_the_site(self):
+        self.machines("up", "4")
+        self.on("n4", "create_cluster --name C1 --node n4")
+        self.machines("kill", "n3")
+        self.on("n1", "clusnode leave n3")
+        held = self.hold_etcd("n4", "cluster-state=existing")
+        vote = self.begin("n4", "sh -c 'echo $$ >/tmp/vote; exec clusnode vote'")
+        soon(held.exists)
+        self.on("n4", "kill -KILL " + self.file("n4", "/tmp/vote").read_text())
+        self.finish(vote, None)
+        held.unlink()
+        soon(lambda: '"clusnode vote" on it goes on' in self.on("n1", "clusnode status", None))
+        held = self.hold_etcd("n4", "force-new-cluster")
+        self.on("n4", "clusnode vote")
+        self.await_health()
+        self.assertNotIn("goes on", self.on("n1", "clusnode status"))
+        self.assertEqual(self.states("n4"), {"active", "enabled"})
+        self.on("n4", "clusnode backup /tmp/backup")
+
+        for machine in ("n1", "n2"):
+            self.machines("kill", machine)
+        recovery = self.begin("n4", "clusnode recover --accept-loss")
+        soon(held.exists)
+        self.on("n4", "systemctl --no-block start " + DAEMON)  # as a unit that wants it does
+        for unit in (DAEMON, MEMBER):
+            soon(lambda: "is under way" in self.on("n4", "journalctl -u " + unit))
+        held.unlink()
+        self.finish(recovery)
+        self.await_nodes("n4", n4="Up")
+        self.assertEqual(self.states("n4"), {"active", "enabled"})
+        self.assertEqual(self.users_of("n4"), UNPRIVILEGED)
+
+        self.on("n4", "clusnode leave --force")
+        self.on("n4", "clusnode restore /tmp/backup")
+        self.await_nodes("n4", n4="Up")
+        self.assertEqual(self.states("n4"), {"active", "enabled"})
 
 
 class Package(Service):

@@ -63,6 +63,11 @@ class SystemUser(MachinesTest):
         self.assertEqual(self.on("n1", "cat /etc/kept/file"), "kept\n")
 
         self.on("n1", "clusnode stop")
+        self.on("n1", f"sh -ec 'mv {DATA}/etcd /var/disk; ln -s /var/disk {DATA}/etcd'")
+        self.assertIn(f"mount --bind /var/disk {DATA}/etcd", self.on("n1", "clusnode prepare", 1))
+        self.on("n1", f"sh -ec 'rm {DATA}/etcd; mkdir {DATA}/etcd; mount --bind /var/disk {DATA}/etcd; clusnode start'")
+        self.await_health()
+        self.on("n1", "sh -ec 'clusnode stop; umount %s/etcd'" % DATA)
         self.on("n1", f"ln {DATA}/daemon.lock /var/lib/other-name")
         self.on("n1", "chown root /var/lib/other-name")
         self.assertIn("has another name", self.on("n1", "clusnode start", 1))

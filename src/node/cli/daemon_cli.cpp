@@ -34,7 +34,7 @@ int run(const Files& files, bool runs_member) {
 }
 
 int member(const Files& files) {
-  const Settings settings = load_settings(files);
+  const Settings settings = load_joined(files);
   if (!settings.self.votes) return 0;
   const net::SiteKeys keys = must(net::read_site_keys(files.site_key()));
   leave_root(files);

@@ -203,10 +203,20 @@ void win_vote(const Files& files, Settings& settings, const Tls& tls) {
   }
 }
 
+// It may be the only copy of the state. Under its own name it would make the next init or restore look like a recovery.
+void keep_salvaged_state(const Files& files) {
+  if (!exists(salvaged_state(files))) return;
+  const Path kept = files.data() / ("salvaged-" + std::to_string(SystemClock().now()) + ".backup");
+  rename(salvaged_state(files), kept);
+  say("The state of the unfinished recovery stays until you delete it. To get it back: clusnode restore " +
+      kept.string());
+}
+
 void clear_machine(const Files& files) {
   retire_daemon(files);
   delete_data(files);
-  for (const Path& path : {replaced_member_data(files), salvage_folder(files), salvaged_state(files)}) remove_all(path);
+  for (const Path& path : {replaced_member_data(files), salvage_folder(files)}) remove_all(path);
+  keep_salvaged_state(files);
   direct_programs_away(files);
 }
 
@@ -271,7 +281,10 @@ void take_free_vote(const Files& files) {
   const ProcessLock lock = lock_commands(files);
   Settings settings = load_joined(files);
   refuse_dismissed(files, settings);
-  if (settings.self.votes) return say(settings.self.name + " is a voter already, and stays as it is.");
+  if (settings.self.votes) {
+    if (ProcessLock::holder(files.daemon_lock())) start_daemon(files);  // a vote may have been killed just before that
+    return say(settings.self.name + " is a voter already, and stays as it is.");
+  }
   const Tls tls = tls_of(files, settings);
   win_vote(files, settings, tls);
   save_settings(files, settings);
@@ -311,6 +324,12 @@ void remove_machine(const Files& files, const std::string& name) {
   const Tls tls = tls_of(files, settings);
   settings.roster = newest_roster(settings, tls);
   const Machine* const machine = settings.roster.find(name);
+  const auto is_named = [&](const Machine& each) { return same_folded(each.name, name); };
+  if (machine == nullptr && std::ranges::any_of(settings.roster.former, is_named)) {
+    change_roster(*store::open_etcd(settings.members(tls)).store,
+                  [&](Roster& roster) { std::erase_if(roster.former, is_named); });
+    return say(name + " was a machine of the replaced site. The daemons do not ask at its address any more.");
+  }
   if (machine == nullptr) throw Refusal("The site has no machine named " + name + ". \"clusnode status\" lists them.");
   take_out(settings, *machine, tls);
   say(machine->name + " is no machine of the site any more.");

@@ -15,6 +15,8 @@
 #include "node/site/rebased_store.hpp"
 #include "node/site/standing.hpp"
 #include "node/site/status.hpp"
+#include "node/site/trouble.hpp"
+#include "node/site/voters.hpp"
 #include "store/copy/copy_store.hpp"
 #include "store/etcd/etcd_store.hpp"
 
@@ -58,15 +60,6 @@ const Sighting* find_working(const std::vector<Sighting>& sightings, const std::
   return nullptr;
 }
 
-// Returns how far the copy of a machine is; 0: it does not say.
-store::Revision revision_at(const Settings& settings, const Machine& machine, const Tls& tls) {
-  try {
-    return ask_json(settings.address_of(machine, machine.port, tls), kReportTarget).get<Report>().revision;
-  } catch (const std::exception&) {
-    return 0;
-  }
-}
-
 // Its own vote may be the one that is missing.
 void start_own_vote(const Files& files, const Settings& settings) {
   if (ProcessLock::holder(files.daemon_lock()) || find_dismissal(files, settings)) return;
@@ -78,27 +71,43 @@ void start_own_vote(const Files& files, const Settings& settings) {
   }
 }
 
+// A member with much data, or on a busy machine, takes a while to start.
+bool comes_to_majority(const Files& files, const Settings& settings, const Tls& tls) {
+  if (has_majority(settings, tls)) return true;
+  const auto is_hopeless = [&] { return !member_trouble(files).empty() || !ProcessLock::holder(files.daemon_lock()); };
+  if (!settings.self.votes || is_hopeless() || !could_be_majority(settings, tls)) return false;
+  say("With this machine, enough voters run for a majority. Waiting up to a minute for it.");
+  bool works = false;
+  soon(std::chrono::minutes(1), [&] {
+    works = has_majority(settings, tls);
+    return works || is_hopeless();
+  });
+  return works;
+}
+
 void require_lost_majority(const Files& files, const Settings& settings, const Tls& tls) {
   start_own_vote(files, settings);
-  const bool works = has_majority(settings, tls);
+  const bool works = comes_to_majority(files, settings, tls);
   const std::vector<Sighting> sightings = ask_around(other_machines(settings), tls);
   if (const auto dismissed = judge_standing(settings, sightings, tls)) throw Refusal(dismissed->reason);
   if (works || find_working(sightings, settings.roster.id, {settings.roster}, tls) != nullptr)
     throw Refusal(
         "A majority of the site's voters answers, so there is nothing to recover. \"clusnode leave NAME\" takes out a "
         "machine that is lost.");
+  if (!settings.self.votes && has_member_data(files)) throw Refusal(kUnfinishedVote);
   if (!settings.self.votes || !has_member_data(files))
     throw Refusal(
         "This machine has no data of etcd. Run \"clusnode recover\" on a voter that has: the voters are " +
         names_of(settings.roster.voters()) +
         ". If none is left, run \"clusnode leave --force\" here, and \"clusnode restore FILE\" with a backup.");
-  const store::Revision own = revision_at(settings, settings.self, tls);
-  for (const Sighting& each : sightings) {
-    if (own != 0 && each.machine.votes && revision_at(settings, each.machine, tls) > own)
-      throw Refusal("The voter " + each.machine.name +
-                    " has newer changes than this one. Run \"clusnode recover\" there. If that fails, run \"clusnode "
-                    "stop\" there, and repeat this command here.");
+  std::vector<Progress> others;
+  for (const Machine& voter : settings.roster.voters()) {
+    if (voter.id == settings.self.id) continue;
+    const auto revision = revision_at(settings, voter, tls);
+    if (revision || std::ranges::count(sightings, voter, &Sighting::machine) != 0)
+      others.push_back({voter.name, revision});
   }
+  for (const std::string& doubt : require_newest(revision_at(settings, settings.self, tls), others)) say(doubt);
 }
 
 void tell_risks(const Settings& settings) {
@@ -135,6 +144,22 @@ std::shared_ptr<store::Store> open_site(const Files& files, const Settings& sett
   return rebase(store::open_etcd(settings.members(tls_of(files, settings))).store, base_of(settings.roster.id));
 }
 
+// Returns nothing where only the daemon may read the copy: others rely on how SQLite works inside.
+std::unique_ptr<store::Store> open_copy([[maybe_unused]] const Files& files,
+                                        [[maybe_unused]] const std::shared_ptr<store::Store>& site) {
+#if defined(CLUS_SYSTEM_SQLITE)
+  return nullptr;
+#else
+  return store::make_copy_store(files.copy(), site);
+#endif
+}
+
+Space space_for_copy(const Files& files) {
+  Path folder = files.run();
+  while (!exists(folder)) folder = folder.parent_path();
+  return space_at(folder);
+}
+
 }  // namespace
 
 void back_up_site(const Files& files, const Path& file) {
@@ -147,9 +172,9 @@ void back_up_site(const Files& files, const Path& file) {
         "No majority of the site's voters answers, so a backup could miss changes. Bring the voters back. If they are "
         "lost for good, run \"clusnode recover\" first.");
   const BackupSource source{must(roster), SystemClock().now()};
-  const auto copy = store::make_copy_store(files.copy(), site);
-  const store::Revision revision =
-      copy->catch_up() ? save_state(*copy, source, file, kPageOfCopy) : save_state(*site, source, file, kPageOfEtcd);
+  const auto copy = open_copy(files, site);
+  const store::Revision revision = copy && copy->catch_up() ? save_state(*copy, source, file, kPageOfCopy)
+                                                            : save_state(*site, source, file, kPageOfEtcd);
   say(file.string() + " has the state of the site at revision " + std::to_string(revision) + ", in " +
       std::to_string(file_size(file)) + " bytes. Keep it elsewhere, with a copy of " + files.site_key().string() + ".");
 }
@@ -165,6 +190,7 @@ void restore_site(const Files& files, Settings settings, const Path& file) {
                   "all that is left to do. Else \"clusnode leave --force\" deletes what the machine has of it.");
   if (earlier && (!is_founding(*earlier) || is_recovering(files, *earlier))) refuse_unfinished(files, *earlier);
   if (!earlier) refuse_stray_data(files);
+  require_room(backup, space_for_copy(files), memory_size());
   complete(files, settings);
   if (make_missing_key(files))
     say("There was no " + files.site_key().string() + ", so the site gets a new key. Programs elsewhere need new " +
@@ -183,6 +209,7 @@ void restore_site(const Files& files, Settings settings, const Path& file) {
 
   if (settings.roster.wanted_voters == 0) settings.roster.wanted_voters = before.wanted_voters;
   be_first_machine(settings, successor_of(before.id, known, SystemClock().now()));
+  settings.roster.succeed(before);
   check_can_run(settings, tls);
   try {
     make_site(files, settings, [&](store::Store& store) { load_state(backup, store); });
@@ -206,7 +233,10 @@ void recover_site(const Files& files, bool accepts_loss) {
     tell_risks(settings);
     if (!accepts_loss) throw Refusal("The site is as it was. To go on: clusnode recover --accept-loss");
     find_etcd(settings.etcd);
-    stop_daemon(files);
+  }
+  const ProcessLock under_way(files.recovery_lock(), "A recovery of this machine is under way.");
+  stop_daemon(files);
+  if (!goes_on) {
     try {
       salvage(files, settings, salvaged_state(files));
     } catch (const Refusal& refusal) {
@@ -221,7 +251,9 @@ void recover_site(const Files& files, bool accepts_loss) {
   settings.self.id = new_id();
   settings.self.joined_ms = SystemClock().now();
   be_first_machine(settings, successor_of(settings.roster.id, backup.revision(), SystemClock().now()));
+  settings.roster.succeed(backup.source().site);
   try {
+    settle_etcd(settings, tls_of(files, settings));
     make_site(files, settings, [&](store::Store& store) { load_state(backup, store); });
   } catch (const Refusal& refusal) {
     say(refusal.what());
@@ -234,8 +266,9 @@ void recover_site(const Files& files, bool accepts_loss) {
 }
 
 void await_keeper(const Files& files) {
-  const auto copy = store::make_copy_store(files.copy(), open_site(files, load_settings(files)));
-  soon(std::chrono::seconds(30), [&] { return nodes_match_machines(*copy); });
+  const auto site = open_site(files, load_settings(files));
+  const auto copy = open_copy(files, site);
+  soon(std::chrono::seconds(30), [&] { return nodes_match_machines(copy ? *copy : *site); });
 }
 
 }  // namespace clus::node

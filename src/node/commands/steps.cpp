@@ -131,6 +131,8 @@ void refuse_unfinished(const Files& files, const Settings& settings) {
 }
 
 void refuse_if_unfinished(const Files& files) {
+  if (ProcessLock::holder(files.recovery_lock()))
+    throw Refusal("A recovery of this machine is under way. Wait for its end: it starts the daemon.");
   if (const auto settings = find_settings(files); settings && !settings->has_joined)
     refuse_unfinished(files, *settings);
 }

@@ -51,7 +51,7 @@ void refuse_stray_data(const Files& files);
 void delete_state(const Files& files);  // all that the daemon and etcd have written
 void delete_data(const Files& files);   // and the settings
 
-// Of a site that was replaced, or is being replaced. Only a machine that leaves deletes these with the rest.
+// Of a site that was replaced, or is being replaced. A machine that leaves deletes the first two with the rest.
 inline Path replaced_member_data(const Files& files) { return files.data() / "etcd.replaced"; }
 inline Path salvage_folder(const Files& files) { return files.data() / "etcd.salvage"; }
 inline Path salvaged_state(const Files& files) { return files.data() / "salvaged.backup"; }

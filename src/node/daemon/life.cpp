@@ -14,6 +14,7 @@
 #include "node/site/standing.hpp"
 #include "node/site/status.hpp"
 #include "node/site/supervisor.hpp"
+#include "node/site/trouble.hpp"
 
 namespace clus::node {
 namespace {
@@ -23,6 +24,15 @@ void allow_many_connections() {
   if (::getrlimit(RLIMIT_NOFILE, &files) != 0) return;
   files.rlim_cur = files.rlim_max;
   ::setrlimit(RLIMIT_NOFILE, &files);
+}
+
+// Returns whether that trouble stands.
+bool tell_unfinished_vote(const Files& files, bool is_told) {
+  const bool is_unfinished = is_vote_unfinished(files);
+  if (is_unfinished == is_told) return is_told;
+  publish_trouble(files, is_unfinished ? kUnfinishedVote : "");
+  if (is_unfinished) log::error(kUnfinishedVote);
+  return is_unfinished;
 }
 
 // Tells systemd how the daemon is. It asks at the socket as a program would, so a daemon that hangs falls silent.
@@ -88,7 +98,9 @@ int run_daemon(const Files& files, bool runs_member) {
   const std::unique_ptr<Daemon> daemon = open_daemon(files, settings, keys);
   log::info("The daemon of " + settings.self.name + " listens on port " + std::to_string(settings.self.port) + ".");
   const timespec second{1, 0}, moment{0, 50'000'000};
+  bool is_vote_told = false;
   for (Vitals vitals(files, manager); !daemon->is_dismissed();) {
+    if (!settings.self.votes) is_vote_told = tell_unfinished_vote(files, is_vote_told);
     if (runs_member && has_vote(files, settings)) supervisor.look();
     vitals.look();
     if (::sigtimedwait(&ends, nullptr, vitals.is_starting() ? &moment : &second) < 0) continue;

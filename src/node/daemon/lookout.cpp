@@ -27,6 +27,9 @@ void Lookout::round(const Settings& settings, store::Store* copy) {
     const auto alive = copy != nullptr ? copy->range({.key = model::keys::alive(each.name)}) : Error::Unavailable;
     return alive && !alive->kvs.empty();
   });
+  constexpr unsigned kRarely = 10;  // they may be gone for good
+  if (rounds_++ % kRarely == 0)
+    missing.insert(missing.end(), settings.roster.former.begin(), settings.roster.former.end());
   ask(settings, missing);
 }
 

@@ -32,7 +32,7 @@ class Lookout {
   };
 
   // To be called once a second. `copy` is null while that is not current. A machine with its alive key is not asked,
-  // so a site that is well has no traffic from this.
+  // so a site that is well has no traffic from this, but to its former machines.
   void round(const Settings& settings, store::Store* copy);
 
  private:
@@ -42,6 +42,7 @@ class Lookout {
   const Files files_;
   const Tls tls_;
   std::latch released_{1};
+  std::atomic<unsigned> rounds_{0};
   std::mutex mutex_;  // of settings_
   Settings settings_;
   std::atomic<bool> is_found_{false}, is_dismissed_{false};  // the second, once it is remembered

@@ -29,6 +29,7 @@ struct Files {
   Path member_authorities() const { return data() / "authorities.pem"; }
   Path daemon_lock() const { return data() / "daemon.lock"; }
   Path command_lock() const { return data() / "command.lock"; }
+  Path recovery_lock() const { return data() / "recovery.lock"; }  // keeps the daemon and etcd from starting
 
   Path run() const { return root / config::kDaemonFolder; }  // who may enter it may use the site
   Path socket() const { return run() / config::kDaemonSocket; }

@@ -43,8 +43,21 @@ void add_system_user() {
                 " cannot make it. Add a system user of that name, to the image if this is a container.");
 }
 
+// What a link leads to does not change hands, and the units may not write there.
+void refuse_linked_data(const Files& files) {
+  const Path member = files.member_data() / "member";
+  for (const Path& folder : {files.member_data(), member, member / "snap", member / "wal"}) {
+    if (std::error_code missing; is_symlink(folder, missing))
+      throw Refusal(folder.string() + " is a link, behind which etcd cannot work as the user " + kSystemUser +
+                    ". Run \"clusnode stop\", replace the link by a folder, and mount the data there: \"mount --bind " +
+                    weakly_canonical(folder, missing).string() + " " + folder.string() +
+                    "\", and the same in /etc/fstab. Then run \"clusnode start\".");
+  }
+}
+
 // A full disk may have no room for the folder of the log. The daemon does without.
 void make_own_folders(const Files& files, const SystemUser& user) {
+  refuse_linked_data(files);
   make_folder(files.data(), 0700);
   hand_over(files.data(), user.id, user.group);
   std::error_code without_log;

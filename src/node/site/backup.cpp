@@ -5,6 +5,7 @@
 #include "keeper/keeper.hpp"
 #include "model/keys.hpp"
 #include "node/refusal.hpp"
+#include "node/site/capacity.hpp"
 #include "store/etcd/etcd_owners.hpp"
 #include "store/rules.hpp"
 
@@ -77,6 +78,26 @@ store::Revision save_state(store::Store& store, const BackupSource& source, cons
   }
   throw Refusal("The site changes faster than " + file.string() +
                 " can be written. Choose a faster disk, or a quieter time.");
+}
+
+void require_room(BackupReader& backup, const Space& run, std::int64_t memory) {
+  std::map<std::string, std::int64_t> weights;
+  backup.replay([&](const std::string& key, const std::optional<std::string>& value) {
+    weights[key] = value ? store::weight_of(key.size(), value->size()) : 0;
+  });
+  std::int64_t bytes = 0;
+  for (const auto& [key, weight] : weights) bytes += weight;
+  const auto require = [bytes](std::int64_t needed, std::int64_t present, const std::string& what) {
+    if (present >= needed) return;
+    throw Refusal("The state in the backup has " + bytes_text(bytes) + ", for which " + what + " has to be " +
+                  bytes_text(needed) + " at least. It is " + bytes_text(present) +
+                  ". Increase it, or restore on another machine.");
+  };
+  if (run.size != 0) {
+    require(4 * bytes, run.size, "the size of /run");
+    require(bytes, run.free, "the free space in /run");
+  }
+  if (memory != 0) require(8 * bytes, memory, "the memory");
 }
 
 void load_state(BackupReader& backup, store::Store& store) {

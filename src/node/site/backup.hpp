@@ -1,6 +1,7 @@
 #pragma once
 // Moves the state of a site between a store and a backup. What belongs to its machines and to running programs stays out:
 // the roster, alive keys, the keeper, owners and tickets. Failures are thrown.
+#include "node/host/supplies.hpp"
 #include "node/site/backup_file.hpp"
 
 namespace clus::node {
@@ -11,6 +12,9 @@ inline constexpr std::size_t kPageOfCopy = 16, kPageOfEtcd = 128;
 // Writes the state at one revision, and returns that. It has all that was acknowledged before the call. Others may write
 // meanwhile. `page`: so many keys are read at once.
 store::Revision save_state(store::Store& store, const BackupSource& source, const Path& file, std::size_t page);
+
+// Refuses a state that a machine with this /run and this memory cannot serve. It may have twice the limit of capacity_of().
+void require_room(BackupReader& backup, const Space& run, std::int64_t memory);
 
 // Fills an empty store, in small transactions.
 void load_state(BackupReader& backup, store::Store& store);

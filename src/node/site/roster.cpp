@@ -19,7 +19,21 @@ Result<Roster> decode_roster(const std::string& text) {
   return cause::keep(Error::DatabaseCorrupt, "The list of the site's machines is damaged.");
 }
 
+bool share_address(const Machine& a, const Machine& b) { return same_folded(a.host, b.host) && a.port == b.port; }
+
 }  // namespace
+
+void to_json(nlohmann::json& json, const Roster& roster) {
+  json = {{"id", roster.id}, {"wanted_voters", roster.wanted_voters}, {"machines", roster.machines}};
+  if (!roster.former.empty()) json["former"] = roster.former;
+}
+
+void from_json(const nlohmann::json& json, Roster& roster) {
+  json.at("id").get_to(roster.id);
+  json.at("wanted_voters").get_to(roster.wanted_voters);
+  json.at("machines").get_to(roster.machines);
+  roster.former = json.value("former", std::vector<Machine>());
+}
 
 std::string join_command(const Machine& machine) {
   return "clusnode join " +
@@ -49,12 +63,22 @@ void Roster::admit(Machine machine) {
     const std::string or_remove = ", or remove that machine with \"clusnode leave " + other.name + "\" on another one.";
     if (same_folded(other.name, machine.name))
       throw Refusal("The site has a machine named " + other.name + " already. Choose another --name" + or_remove);
-    if (same_folded(other.host, machine.host) && other.port == machine.port)
+    if (share_address(other, machine))
       throw Refusal("The machine " + other.name + " of the site has the address " + other.host +
                     " already. Choose another --address" + or_remove);
   }
   machine.votes = voters().size() < wanted_voters;
+  std::erase_if(former, [&](const Machine& each) { return share_address(each, machine); });
   machines.push_back(std::move(machine));
+}
+
+void Roster::succeed(const Roster& replaced) {
+  for (const auto* list : {&replaced.machines, &replaced.former}) {
+    for (const Machine& each : *list) {
+      const auto is_there = [&](const Machine& other) { return share_address(each, other); };
+      if (std::ranges::none_of(machines, is_there) && std::ranges::none_of(former, is_there)) former.push_back(each);
+    }
+  }
 }
 
 void Roster::dismiss(const Machine& machine) {

@@ -35,6 +35,9 @@ struct Roster {
   std::size_t wanted_voters = 3;
   std::vector<Machine> machines{};  // in the order in which they joined
 
+  // Those of the sites that this one has replaced, until a machine joins at their address. They may have recovered, too.
+  std::vector<Machine> former{};
+
   const Machine* find(const std::string& name) const;  // in any case
   bool has(const Machine& machine) const;
   std::vector<Machine> voters() const;
@@ -43,12 +46,15 @@ struct Roster {
   void admit(Machine machine);
   void dismiss(const Machine& machine);
 
+  void succeed(const Roster& replaced);  // takes note of its machines
+
   void give_vote(const Machine& machine);  // a free one, unless it has a vote
   void take_vote(const Machine& machine);
 
   bool operator==(const Roster&) const = default;
 };
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Roster, id, wanted_voters, machines)
+void to_json(nlohmann::json& json, const Roster& roster);
+void from_json(const nlohmann::json& json, Roster& roster);
 
 // The store has it as JSON.
 inline constexpr char kRosterKey[] = "site";

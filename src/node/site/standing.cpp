@@ -5,6 +5,7 @@
 #include "node/refusal.hpp"
 #include "node/site/etcd_admin.hpp"
 #include "node/site/lineage.hpp"
+#include "node/site/member.hpp"
 #include "node/site/status.hpp"
 #include "store/etcd/etcd_store.hpp"
 
@@ -88,6 +89,17 @@ std::string dismissal(const Files& files) {
     return find_dismissal(files, load_settings(files)).value_or(Dismissal{}).reason;
   } catch (const Refusal&) {
     return {};
+  }
+}
+
+bool is_vote_unfinished(const Files& files) {
+  try {
+    const Settings settings = load_settings(files);
+    const Machine* const listed = settings.roster.find(settings.self.name);
+    return !settings.self.votes && ((listed != nullptr && listed->votes) || has_member_data(files)) &&
+           !ProcessLock::holder(files.command_lock());
+  } catch (const std::exception&) {
+    return false;
   }
 }
 

@@ -42,4 +42,11 @@ std::string dismissal(const Files& files);
 // Returns whether this machine is to run a member of etcd now. `clusnode vote` changes that while the daemon runs.
 bool has_vote(const Files& files, const Settings& settings);
 
+// Returns whether a `clusnode vote` was killed: the site may count on a member that nobody starts.
+// Not for a process that holds the lock of commands.
+bool is_vote_unfinished(const Files& files);
+inline constexpr char kUnfinishedVote[] =
+    "A vote of this machine has not come to its end, so its etcd does not run. \"clusnode vote\" on it goes on with "
+    "that.";
+
 }  // namespace clus::node

@@ -4,6 +4,7 @@
 
 #include <map>
 
+#include "node/refusal.hpp"
 #include "scratch_folder.hpp"
 #include "store/memory/memory_store.hpp"
 
@@ -87,6 +88,21 @@ TEST_F(Backups, begin_anew_when_they_have_missed_a_change) {
   };
   save_and_load(1);
   EXPECT_EQ(restored_.state(), site_.state());
+}
+
+TEST_F(Backups, need_room_for_their_last_state_and_may_have_twice_the_limit) {
+  constexpr std::int64_t kState = 1 << 20;
+  const ScratchFolder folder;
+  BackupWriter writer(folder.path() / "backup", {});
+  for (const char* key : {"a", "a", "b"}) writer.put(key, std::string(kState - 5'000, 'x'));
+  writer.erase("b");
+  writer.finish(1);
+  BackupReader backup(folder.path() / "backup");
+  EXPECT_NO_THROW(require_room(backup, {4 * kState, kState}, 8 * kState));
+  EXPECT_NO_THROW(require_room(backup, {}, 0));
+  EXPECT_THROW(require_room(backup, {3 * kState, kState}, 0), Refusal);
+  EXPECT_THROW(require_room(backup, {4 * kState, kState / 2}, 0), Refusal);
+  EXPECT_THROW(require_room(backup, {}, 7 * kState), Refusal);
 }
 
 TEST_F(Backups, are_loaded_in_small_transactions) {

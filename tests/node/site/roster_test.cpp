@@ -19,6 +19,18 @@ Roster site_of(int machines, std::size_t voters = 3) {
   return roster;
 }
 
+TEST(Rosters, remember_the_machines_of_replaced_sites_until_they_join) {
+  Roster second = site_of(1), third = site_of(1);
+  second.succeed(site_of(3));
+  second.admit(machine(2));
+  ASSERT_EQ(second.former.size(), 1u);
+  EXPECT_EQ(second.former[0].name, "n3");
+  EXPECT_EQ(nlohmann::json(second).get<Roster>(), second);
+  third.succeed(second);
+  EXPECT_EQ(third.former.size(), 2u);
+  EXPECT_FALSE(nlohmann::json(site_of(3)).contains("former"));
+}
+
 TEST(Rosters, give_votes_to_the_first_machines) {
   EXPECT_EQ(site_of(4).voters(), site_of(3).machines);
   EXPECT_EQ(site_of(6, 5).voters().size(), 5u);

@@ -27,6 +27,24 @@ TEST(Standings, end_with_the_newest_successor_of_the_site_and_with_no_other_site
   EXPECT_NE(found->reason.find("clusnode join n3"), std::string::npos);
 }
 
+TEST(Standings, show_a_vote_that_was_killed) {
+  const ScratchFolder folder;
+  const Files files{folder.path()};
+  make_folder(files.data(), 0700);
+  Settings settings = settings_of_n2();
+  const auto is_unfinished = [&] {
+    save_settings(files, settings);
+    return is_vote_unfinished(files);
+  };
+  EXPECT_FALSE(is_unfinished());
+  settings.self.votes = false;
+  EXPECT_TRUE(is_unfinished());
+  settings.roster.take_vote(settings.self);
+  EXPECT_FALSE(is_unfinished());
+  create_directories(files.member_data() / "member/wal");
+  EXPECT_TRUE(is_unfinished());
+}
+
 TEST(Standings, are_remembered_until_the_machine_joins_anew) {
   const ScratchFolder folder;
   const Files files{folder.path()};

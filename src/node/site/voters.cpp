@@ -1,0 +1,54 @@
+#include "node/site/voters.hpp"
+
+#include <algorithm>
+
+#include "net/http_connection.hpp"
+#include "node/refusal.hpp"
+#include "node/site/etcd_admin.hpp"
+
+namespace clus::node {
+namespace {
+
+// A member that has had no majority since its start answers only at the port for its peers.
+bool member_answers_peers(const Settings& settings, const Machine& voter, const Tls& tls) {
+  const auto deadline = net::Clock::now() + std::chrono::seconds(3);
+  net::HttpConnection connection(settings.address_of(voter, voter.peer_port(), tls));
+  return connection.connect(deadline) && connection.get("/version", deadline) && connection.answer(deadline);
+}
+
+}  // namespace
+
+bool could_be_majority(const Settings& settings, const Tls& tls) {
+  const std::vector<Machine> voters = settings.roster.voters();
+  const auto running = std::ranges::count_if(voters, [&](const Machine& each) {
+    return each.id == settings.self.id || member_answers_peers(settings, each, tls);
+  });
+  return 2 * running > std::ssize(voters);
+}
+
+std::optional<store::Revision> revision_at(const Settings& settings, const Machine& voter, const Tls& tls) {
+  try {
+    const auto status = ask_json(settings.address_of(voter, voter.client_port(), tls), "/v3/maintenance/status");
+    return std::stoll(status.at("header").at("revision").get<std::string>());
+  } catch (const std::exception&) {
+    return std::nullopt;
+  }
+}
+
+std::vector<std::string> require_newest(std::optional<store::Revision> own, const std::vector<Progress>& others) {
+  const auto newest = std::ranges::max_element(others, {}, &Progress::revision);
+  if (own && newest != others.end() && newest->revision > own)
+    throw Refusal("The voter " + newest->voter +
+                  " has newer changes than this one. Run \"clusnode recover\" there. If that fails, run \"clusnode "
+                  "stop\" there, and repeat this command here.");
+  std::vector<std::string> doubts;
+  for (const Progress& each : others) {
+    if (own && each.revision) continue;
+    doubts.push_back("This command cannot compare the data of this machine with that of " + each.voter +
+                     ", because etcd does not answer " + (own ? "there" : "here") +
+                     ". Recover on the voter that was in touch with a majority last.");
+  }
+  return doubts;
+}
+
+}  // namespace clus::node
