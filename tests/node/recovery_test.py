@@ -250,6 +250,7 @@ class Recovery(MachinesTest):
         self.on("n4", "create_cluster --name C1 --node n4")
         self.assertIn("No vote is free", self.on("n4", "clusnode vote", 1))
 
+        soon(lambda: '"n2"' in self.file("n3", SETTINGS).read_text())  # whom it will ask
         self.machines("kill", "n3")
         self.assertIn("clusnode vote", self.on("n1", "clusnode leave n3"))
         self.on("n4", "clusnode vote")
