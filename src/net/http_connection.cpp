@@ -327,8 +327,8 @@ Status HttpConnection::post(std::string_view target, const Headers& headers, con
                             Deadline deadline) {
   return stream_->send(http::verb::post, target, headers, body, deadline);
 }
-Status HttpConnection::get(std::string_view target, Deadline deadline) {
-  return stream_->send(http::verb::get, target, {}, {}, deadline);
+Status HttpConnection::get(std::string_view target, Deadline deadline, const std::string& body) {
+  return stream_->send(http::verb::get, target, {}, body, deadline);
 }
 Result<Answer> HttpConnection::answer(Deadline deadline) { return stream_->answer(deadline); }
 Result<std::string> HttpConnection::line(Deadline deadline) { return stream_->line(deadline); }

@@ -52,7 +52,7 @@ class HttpConnection {
   // an error the other side has not got the whole request. It may answer before it has: then this succeeds.
   Status post(std::string_view target, const Headers& headers, const std::string& body, Deadline deadline);
 
-  Status get(std::string_view target, Deadline deadline);  // the same without a body
+  Status get(std::string_view target, Deadline deadline, const std::string& body = {});  // the same with GET
 
   Result<Answer> answer(Deadline deadline);
 

@@ -224,7 +224,8 @@ class Recovery(MachinesTest):
         soon(lambda: writer.call("create", "Newer").status == 0)
         for machine in ("n3", "n4"):
             self.machines("kill", machine)
-        soon(lambda: not self.site("n2")["majority"])
+        self.machines("kill", "n2")  # its /run is empty then, and its etcd serves no client
+        self.power_on("n2")
         self.machines("heal", "n1")
         self.assertIn("n2 has newer changes", self.on("n1", "clusnode recover --accept-loss", 1))
 

@@ -16,6 +16,23 @@ bool member_answers_peers(const Settings& settings, const Machine& voter, const 
   return connection.connect(deadline) && connection.get("/version", deadline) && connection.answer(deadline);
 }
 
+// Peers ask this of each other to detect damage. It reads the whole database.
+std::optional<store::Revision> revision_for_peers(const Settings& settings, const Machine& voter, const Tls& tls) {
+  const auto deadline = net::Clock::now() + std::chrono::seconds(30);
+  net::HttpConnection connection(settings.address_of(voter, voter.peer_port(), tls));
+  if (!connection.connect(net::Clock::now() + std::chrono::seconds(3)) ||
+      !connection.get("/members/hashkv", deadline, "{}"))
+    return std::nullopt;
+  try {
+    return nlohmann::json::parse(must(connection.answer(deadline)).body)
+        .at("header")
+        .at("revision")
+        .get<store::Revision>();
+  } catch (const std::exception&) {
+    return std::nullopt;
+  }
+}
+
 }  // namespace
 
 bool could_be_majority(const Settings& settings, const Tls& tls) {
@@ -31,7 +48,7 @@ std::optional<store::Revision> revision_at(const Settings& settings, const Machi
     const auto status = ask_json(settings.address_of(voter, voter.client_port(), tls), "/v3/maintenance/status");
     return std::stoll(status.at("header").at("revision").get<std::string>());
   } catch (const std::exception&) {
-    return std::nullopt;
+    return revision_for_peers(settings, voter, tls);
   }
 }
 
