@@ -10,7 +10,7 @@ third_ring=(processes simulators long-site newer-etcd old-library more-asan tsan
 # Prints the group of scripts/install-dependencies that a stage needs.
 needs_of() {
   case $1 in
-    site | old-library) echo machines ;;
+    site | old-library | more-asan) echo machines ;;
     long-site | newer-etcd) echo systemd ;;
     wine | more-wine) echo native windows ;;
     mixed) echo machines windows ;;

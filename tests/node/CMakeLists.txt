@@ -52,4 +52,6 @@ set_tests_properties(site.api_tests site.faults PROPERTIES PROCESSORS 2)
 set_tests_properties(site.wine PROPERTIES LABELS mixed)
 set_tests_properties(site.faults site.lost_machines PROPERTIES LABELS no-sanitizer)  # not long: on every submission
 set_tests_properties(site.real_cluster_tests PROPERTIES LABELS "")  # the same, and with the daemons under sanitizers
+set_tests_properties(site.enrolment site.member_trouble site.recovery site.status PROPERTIES LABELS long)  # under sanitizers, too
+set_tests_properties(site.recovery PROPERTIES TIMEOUT 1500)
 set_tests_properties(site.history site.failovers PROPERTIES LABELS no-sanitizer COST 0)
