@@ -4,7 +4,7 @@
 namespace clus::test {
 namespace {
 
-std::string id_of(HRESOURCE resource) {
+std::string id_of_resource(HRESOURCE resource) {
   WCHAR id[64] = {};
   EXPECT_EQ(ClusterResourceControl(resource, nullptr, CLUSCTL_RESOURCE_GET_ID, nullptr, 0, id, sizeof id, nullptr),
             kSuccess);
@@ -77,7 +77,7 @@ std::vector<Condition> conditions_of_resources() {
          return create(w, w.group("Other"), "APP");
        }},
       {"CreateClusterResource", "name is the id of another resource",
-       [](World& w) { return create(w, w.group("Other"), id_of(w.resource())); }},
+       [](World& w) { return create(w, w.group("Other"), id_of_resource(w.resource())); }},
       {"CreateClusterResource", "group is gone", [](World& w) { return create(w, w.gone_group(), "App"); }},
       {"CreateClusterResource", "cluster may have one of this type, and has it",
        [](World& w) {
@@ -117,7 +117,7 @@ std::vector<Condition> conditions_of_resources() {
        [](World& w) {
          const Pair pair(w);
          return World::same({SetClusterResourceName(pair.app, wide("base").c_str()),
-                             SetClusterResourceName(pair.app, wide(id_of(pair.base)).c_str())});
+                             SetClusterResourceName(pair.app, wide(id_of_resource(pair.base)).c_str())});
        }},
       {"FailClusterResource", "resource is neither online nor on its way",
        [](World& w) { return FailClusterResource(w.resource()); }},

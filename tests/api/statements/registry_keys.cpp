@@ -4,7 +4,7 @@
 namespace clus::test {
 namespace {
 
-Key own_key(World& w) { return created(w.key(), "Own"); }
+Key key_of_its_own(World& w) { return created(w.key(), "Own"); }
 
 // Creates the key Own, and returns the disposition.
 DWORD create_own(World& w, DWORD options = 0) {
@@ -56,7 +56,7 @@ constexpr Statement kKeys[] = {
      }},
     {"3.1.4.2.30", "a key that exists is opened unchanged, and the disposition says so",
      [](World& w) {
-       const Key key = own_key(w);
+       const Key key = key_of_its_own(w);
        ASSERT_EQ(set(key.get(), "A", "1"), kSuccess);
        EXPECT_EQ(create_own(w), DWORD{REG_OPENED_EXISTING_KEY});
        EXPECT_EQ(get(key.get(), "A"), "1");
@@ -66,7 +66,9 @@ constexpr Statement kKeys[] = {
     {"3.1.4.2.30", "the options are ignored",
      [](World& w) { EXPECT_EQ(create_own(w, REG_OPTION_VOLATILE), DWORD{REG_CREATED_NEW_KEY}); }},
     {"3.1.4.2.30", "a new key has a default security descriptor",
-     [](World& w) { EXPECT_GT(descriptor(own_key(w).get(), kDacl).size(), sizeof(SECURITY_DESCRIPTOR_RELATIVE)); }},
+     [](World& w) {
+       EXPECT_GT(descriptor(key_of_its_own(w).get(), kDacl).size(), sizeof(SECURITY_DESCRIPTOR_RELATIVE));
+     }},
     {"3.1.4.2.31", "a subkey is opened by its name",
      [](World& w) {
        EXPECT_EQ(subkeys_of(opened(w.key(), "Nodes").get()), (Names{"1", "2", "3"}));
@@ -77,11 +79,11 @@ constexpr Statement kKeys[] = {
      [](World& w) {
        created(w.key(), "Own\\One\\Below");
        created(w.key(), "Own\\Two");
-       EXPECT_EQ(subkeys_of(own_key(w).get()), (Names{"One", "Two"}));
+       EXPECT_EQ(subkeys_of(key_of_its_own(w).get()), (Names{"One", "Two"}));
      }},
     {"3.1.4.2.32", "a subkey is enumerated with the time of its last change",
      [](World& w) {
-       const Key key = own_key(w), below = created(key.get(), "Below");
+       const Key key = key_of_its_own(w), below = created(key.get(), "Below");
        ASSERT_EQ(set(below.get(), "A", "1"), kSuccess);
        WCHAR name[8];
        DWORD cch = 8;
@@ -98,27 +100,27 @@ constexpr Statement kKeys[] = {
      }},
     {"3.1.4.2.33", "a value is created, or else replaced",
      [](World& w) {
-       const Key key = own_key(w);
+       const Key key = key_of_its_own(w);
        ASSERT_EQ(set(key.get(), "A", "first"), kSuccess);
        ASSERT_EQ(set(key.get(), "A", "2"), kSuccess);
        EXPECT_EQ(get(key.get(), "A"), "2");
      }},
     {"3.1.4.2.33", "a null name sets the default value, which an empty name reads",
      [](World& w) {
-       const Key key = own_key(w);
+       const Key key = key_of_its_own(w);
        const BYTE data = '1';
        ASSERT_EQ(ClusterRegSetValue(key.get(), nullptr, REG_BINARY, &data, 1), kSuccess);
        EXPECT_EQ(get(key.get(), ""), "1");
      }},
     {"3.1.4.2.33", "a value may have no data",
      [](World& w) {
-       const Key key = own_key(w);
+       const Key key = key_of_its_own(w);
        ASSERT_EQ(ClusterRegSetValue(key.get(), wide("A").c_str(), REG_NONE, nullptr, 0), kSuccess);
        EXPECT_EQ(get(key.get(), "A"), "");
      }},
     {"3.1.4.2.35", "a value of each type is returned with that type",
      [](World& w) {
-       const Key key = own_key(w);
+       const Key key = key_of_its_own(w);
        for (const DWORD type : std::initializer_list<DWORD>{REG_NONE, REG_SZ, REG_EXPAND_SZ, REG_BINARY, REG_DWORD,
                                                             REG_MULTI_SZ, REG_QWORD}) {
          const std::string data(type == REG_QWORD ? 8 : 4, '\0');
@@ -144,7 +146,7 @@ constexpr Statement kKeys[] = {
      }},
     {"3.1.4.2.34", "a value is deleted, and a null name deletes the default value",
      [](World& w) {
-       const Key key = own_key(w);
+       const Key key = key_of_its_own(w);
        for (const char* name : {"", "A", "B"}) ASSERT_EQ(set(key.get(), name, "1"), kSuccess);
        EXPECT_EQ(unset(key.get(), "A"), kSuccess);
        EXPECT_EQ(ClusterRegDeleteValue(key.get(), nullptr), kSuccess);
@@ -152,9 +154,9 @@ constexpr Statement kKeys[] = {
      }},
     {"3.1.4.2.36", "a key is deleted with its values",
      [](World& w) {
-       ASSERT_EQ(set(own_key(w).get(), "A", "1"), kSuccess);
+       ASSERT_EQ(set(key_of_its_own(w).get(), "A", "1"), kSuccess);
        ASSERT_EQ(delete_key(w.key(), "Own"), kOk);
-       EXPECT_TRUE(values_of(own_key(w).get()).empty());
+       EXPECT_TRUE(values_of(key_of_its_own(w).get()).empty());
      }},
     {"3.1.4.2.36", "a key with subkeys stays",
      [](World& w) {
@@ -164,7 +166,7 @@ constexpr Statement kKeys[] = {
      }},
     {"3.1.4.2.37", "a value is enumerated with name, type and data, and their sizes",
      [](World& w) {
-       const Key key = own_key(w);
+       const Key key = key_of_its_own(w);
        ASSERT_EQ(set(key.get(), "Name", "abc"), kSuccess);
        WCHAR name[8];
        BYTE data[8];
@@ -175,7 +177,7 @@ constexpr Statement kKeys[] = {
      }},
     {"3.1.4.2.37", "the size of data that does not fit is told",
      [](World& w) {
-       const Key key = own_key(w);
+       const Key key = key_of_its_own(w);
        ASSERT_EQ(set(key.get(), "A", "abc"), kSuccess);
        WCHAR name[8];
        BYTE data = 0;
@@ -185,7 +187,7 @@ constexpr Statement kKeys[] = {
      }},
     {"3.1.4.2.38", "a handle that is closed is none any more",
      [](World& w) {
-       const HKEY key = own_key(w).release();
+       const HKEY key = key_of_its_own(w).release();
        ASSERT_EQ(ClusterRegCloseKey(key), kOk);
        EXPECT_EQ(set(key, "A", "1"), kInvalidHandle);
      }},
@@ -193,12 +195,12 @@ constexpr Statement kKeys[] = {
      [](World& w) {
        created(w.key(), "Own\\One\\Far Below");
        created(w.key(), "Own\\Three");
-       const KeyInfo info(own_key(w).get());
+       const KeyInfo info(key_of_its_own(w).get());
        EXPECT_EQ(std::pair(info.subkeys, info.longest_subkey), std::pair(DWORD{2}, DWORD{5}));
      }},
     {"3.1.4.2.39", "the values are counted, with the longest name in characters and the largest data in bytes",
      [](World& w) {
-       const Key key = own_key(w);
+       const Key key = key_of_its_own(w);
        ASSERT_EQ(set(key.get(), "Long", "1"), kSuccess);
        ASSERT_EQ(set(key.get(), "A", "1234567"), kSuccess);
        const KeyInfo info(key.get());
@@ -208,7 +210,7 @@ constexpr Statement kKeys[] = {
      [](World& w) { EXPECT_EQ(KeyInfo(w.key()).descriptor_bytes, descriptor(w.key(), kAllParts).size()); }},
     {"3.1.4.2.39", "the time of a key moves when a value changes",
      [](World& w) {
-       const Key key = own_key(w);
+       const Key key = key_of_its_own(w);
        const std::uint64_t before = ticks(KeyInfo(key.get()).written);
        DWORD count = 0;
        EXPECT_TRUE(wait_until([&] {
@@ -218,7 +220,7 @@ constexpr Statement kKeys[] = {
      }},
     {"3.1.4.2.40", "the parts of a descriptor that are named are changed, and no others",
      [](World& w) {
-       const Key key = own_key(w);
+       const Key key = key_of_its_own(w);
        const std::string dacl = descriptor(key.get(), kDacl), owner = give_away(key.get());
        EXPECT_EQ(descriptor(key.get(), kOwner), owner);
        EXPECT_EQ(descriptor(key.get(), kDacl), dacl);
