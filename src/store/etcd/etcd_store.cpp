@@ -24,7 +24,7 @@ class EtcdStore final : public Store {
     return contain(changes ? Error::OutcomeUnknown : Error::NoSystemResources, [&]() -> Result<TxnResult> {
       if (const Status valid = check(txn); !valid) return valid.error();
       if (txn.then.empty() && txn.otherwise.empty()) return compare(txn);
-      const auto body = members_->ask(TxnRequest{txn}, !changes);
+      const auto body = members_->ask_for(TxnRequest{txn}, !changes);
       if (!body) return body.error();
       auto answer = txn_answer(txn, *body);
       if (!answer) return changes ? Error::OutcomeUnknown : Error::ReadFault;

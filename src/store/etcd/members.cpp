@@ -61,7 +61,7 @@ const net::Headers& with_leader() {
   return kHeaders;
 }
 
-Result<std::string> Members::ask(const Request& request, bool repeatable, net::Deadline last) {
+Result<std::string> Members::ask_for(const Request& request, bool repeatable, net::Deadline last) {
   if (const auto given_up = heard_.load() + kPatience; timing_.is_polled && Clock::now() < given_up)
     last = std::min(last, given_up);
   for (const auto longest = Clock::now() + timing_.longest;; std::this_thread::sleep_for(kPause)) {

@@ -42,9 +42,10 @@ class Members {
   // without a leader.
   Result<std::string> ask(std::string_view path, const std::string& body, bool repeatable,
                           net::Deadline last = net::Clock::now() + kPatience) {
-    return ask(GatewayRequest{path, body}, repeatable, last);
+    return ask_for(GatewayRequest{path, body}, repeatable, last);
   }
-  Result<std::string> ask(const Request& request, bool repeatable, net::Deadline last = net::Clock::now() + kPatience);
+  Result<std::string> ask_for(const Request& request, bool repeatable,
+                              net::Deadline last = net::Clock::now() + kPatience);
 
   // What a majority knows now; `at` 0: the newest revision.
   Result<RangeResult> range(const Range& query, Revision at = 0, net::Deadline last = net::Clock::now() + kPatience);
