@@ -103,6 +103,17 @@ void print_row(const Figure& figure, const Times& times) {
 
 }  // namespace
 
+benchmark::internal::Benchmark* add_benchmark(const char* name, const std::function<void(benchmark::State&)>& body) {
+  return benchmark::RegisterBenchmark(name, body);
+}
+
+benchmark::internal::Benchmark* measure(const char* name, const std::function<double()>& once) {
+  const auto repeat = [once](benchmark::State& state) {
+    while (state.KeepRunning()) state.SetIterationTime(once());
+  };
+  return add_benchmark(name, repeat)->UseManualTime()->Unit(benchmark::kMillisecond);
+}
+
 int run_figures(int argc, char** argv, const std::vector<Figure>& figures) {
   std::vector<char*> arguments{argv[0]};
   for (const char* option : kOptions) arguments.push_back(const_cast<char*>(option));   // read only

@@ -4,6 +4,7 @@
 // is busy.
 #include <benchmark/benchmark.h>
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -26,6 +27,11 @@ struct Figure {
   Aim aim = Aim::AtMost;       // AtMost: of measured / peer. AtLeast: of peer / measured, how much faster ours is
   double aimed = 1;
 };
+
+benchmark::internal::Benchmark* add_benchmark(const char* name, const std::function<void(benchmark::State&)>& body);
+
+// Registers one whose time is the seconds that `once` returns.
+benchmark::internal::Benchmark* measure(const char* name, const std::function<double()>& once);
 
 // Runs what is registered, in random turns and repeatedly, and prints the rows of the figures whose benchmarks have run
 // (--benchmark_filter may leave some out): "figure", text, measured with its quartiles, peer, ratio, aim, split by tabs.

@@ -159,14 +159,6 @@ class BareEtcd {
   store::Revision last_ = 0;
 };
 
-void measure(const char* name, const std::function<double()>& once) {
-  const auto repeat = [once](benchmark::State& state) {
-    while (state.KeepRunning()) state.SetIterationTime(once());
-  };
-  // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks): the library owns it
-  benchmark::RegisterBenchmark(name, repeat)->UseManualTime()->Unit(benchmark::kMillisecond);
-}
-
 double ask(test::Child& program, const char* verb) { return std::stod(program.ask(verb)); }
 
 int serve_parent(const char* variable) {

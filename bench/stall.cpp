@@ -67,12 +67,8 @@ class Data {
   int count_ = 0;
 };
 
-void measure(const char* name, const std::function<double()>& once) {
-  const auto repeat = [once](benchmark::State& state) {
-    while (state.KeepRunning()) state.SetIterationTime(once());
-  };
-  // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks): the library owns it
-  benchmark::RegisterBenchmark(name, repeat)->UseManualTime()->Iterations(1)->Repetitions(3);
+void measure_thrice(const char* name, const std::function<double()>& once) {
+  measure(name, once)->Iterations(1)->Repetitions(3);
 }
 
 }  // namespace
@@ -96,14 +92,14 @@ int main(int argc, char** argv) {
     key.erase();
     return seconds;
   };
-  measure("rows", [&] { return batch_of(kCommands, 300); });
-  measure("bytes", [&] { return batch_of(2, 3'000'000); });
-  measure("delete", [&] {
+  measure_thrice("rows", [&] { return batch_of(kCommands, 300); });
+  measure_thrice("bytes", [&] { return batch_of(2, 3'000'000); });
+  measure_thrice("delete", [&] {
     Data key(cluster);
     for (int i = 0; i < kBatches; ++i) key.add(kCommands, 4);
     return longest_wait(*etcd, [&] { key.erase(); });
   });
-  measure("create", [&] {
+  measure_thrice("create", [&] {
     HCLUSTER large = nullptr;
     const double seconds = longest_wait(*etcd, [&] { large = Request(2'000).create(); });
     check(large != nullptr ? 0 : static_cast<LONG>(GetLastError()));

@@ -94,8 +94,7 @@ int main(int argc, char** argv) {
     for (Script script : scripts()) {
       if (n) script.n = std::stoi(n);
       const auto play = [&rows, script](benchmark::State& state) { rows.play(script, state); };
-      // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks): the library owns it
-      benchmark::RegisterBenchmark(script.name, play)->Iterations(1);
+      add_benchmark(script.name, play)->Iterations(1);
     }
   }
   std::string repetitions = daemon ? "--benchmark_repetitions=1" : "--benchmark_repetitions=3";
