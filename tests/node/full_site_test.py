@@ -26,7 +26,8 @@ def cause():
 class Site(MachinesTest):
     @classmethod
     def python(cls, machine, lines):
-        process = cls.begin(machine, f"env PYTHONPATH={PROJECT}/python CLUSAPI_LIBRARY={BIN}/libclusapi.so python3 -B -")
+        variables = f"PYTHONPATH={PROJECT}/python CLUSAPI_LIBRARY={BIN}/libclusapi.so"
+        process = cls.begin(machine, f"env {variables} python3 -B -")
         process.stdin.write(PROLOGUE + textwrap.dedent(lines))
         return cls.finish(process)
 
@@ -59,7 +60,8 @@ class SmallSite(Site):
         self.assertRegex(printed, f"^{DISK_FULL} .*The site is full.* 2 MiB.*/run on n3")
 
     def test_a_change_that_is_too_large_for_it_is_refused_by_name(self):
-        self.assertRegex(self.python("n1", 'print(put("large", 1 << 20), cause())'), f"^{NO_RESOURCES} .*512 KiB at once")
+        printed = self.python("n1", 'print(put("large", 1 << 20), cause())')
+        self.assertRegex(printed, f"^{NO_RESOURCES} .*512 KiB at once")
 
     def test_a_value_can_be_rewritten_without_end(self):
         self.python("n2", """

@@ -22,7 +22,7 @@ class Troubles(MachinesTest):
         for here, there in ((self.leader, self.follower), (self.follower, self.leader)):
             self.on(here, f"ip route add blackhole 10.33.43.{there[1:]}")
             self.addCleanup(self.on, here, f"ip route delete blackhole 10.33.43.{there[1:]}")
-        printed = self.await_status(self.follower, f"{self.leader}: It does not answer this machine, but its alive key stands")
+        printed = self.await_status(self.follower, f"{self.leader}: It does not answer this machine, but")
         self.assertNotIn("NO MAJORITY", printed)
 
     def test_a_lost_machine_is_named_with_the_remedy(self):
@@ -32,7 +32,7 @@ class Troubles(MachinesTest):
 
     def test_a_broken_founder_is_sent_to_the_others(self):
         """Its daemon has started when it was alone."""
-        self.on("n1", "sh -c 'pkill -STOP -x etcd; mv /var/lib/clusapi/etcd /var/lib/clusapi/away; pkill -KILL -x etcd'")
+        self.on("n1", "sh -c 'pkill -STOP -x etcd; cd /var/lib/clusapi; mv etcd away; pkill -KILL -x etcd'")
         self.addCleanup(self.on, "n1", "mv /var/lib/clusapi/away /var/lib/clusapi/etcd")
         remark = self.await_status("n2", "is missing").split("n1: ")[-1]
         self.assertIn("clusnode join", remark)

@@ -55,7 +55,7 @@ Result<store::Revision> save_pages(store::Store& store, BackupWriter& backup, st
 }
 
 // Nobody else writes, so a transaction whose answer was lost can be sent again.
-void load_piece(store::Store& store, std::map<std::string, std::optional<std::string>> piece) {
+void load_piece(store::Store& store, std::map<std::string, std::optional<std::string>>&& piece) {
   constexpr int kTries = 3;
   store::Txn txn;
   for (auto& [key, value] : piece)
