@@ -6,6 +6,18 @@
 namespace clus::test {
 namespace {
 
+// No program may compact a site. There, large changes push the history out.
+void forget_history(store::Store& store) {
+  const store::Revision newest = *store.catch_up();
+  if (!on_site()) {
+    EXPECT_TRUE(store.compact(newest));
+    return;
+  }
+  const store::Txn large{.then = {store::Put{"ballast", std::string(4 << 20, 'b')}}};
+  while (store.range({.key = "ballast", .count_only = true}, newest)) ASSERT_TRUE(store.txn(large));
+  EXPECT_TRUE(store.txn({.then = {store::Delete{"ballast"}}}));
+}
+
 using model::number_bytes;
 using model::text_bytes;
 
@@ -87,9 +99,7 @@ std::vector<Play> plays_of_cluster() {
          scene.keeps_cluster = true;
          scene.listen();
          for (const char* name : {"A", "B", "C"}) scene.world.group(name);
-         const OtherWriter other;
-         store::Store& store = other.engine->model().store;
-         EXPECT_TRUE(store.compact(*store.catch_up()));
+         forget_history(OtherWriter().engine->model().store);
          return {};
        }},
       {"CLUSTER_CHANGE_CLUSTER_NETWORK_ADDED_V2", "CLUSTER_CHANGE_NETWORK_ADDED",
