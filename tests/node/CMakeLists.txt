@@ -21,6 +21,9 @@ function(site_test name script)
   add_test(NAME site.${name} COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${ARGN})
   set_tests_properties(site.${name} PROPERTIES
     ENVIRONMENT CLUSAPI_BIN=$<TARGET_FILE_DIR:clusnode> LABELS "long;no-sanitizer" SKIP_RETURN_CODE 77 COST 150)
+  if(CMAKE_CXX_FLAGS MATCHES "-fsanitize")  # whose dlopen does not search beside the program
+    set_property(TEST site.${name} APPEND PROPERTY ENVIRONMENT LD_LIBRARY_PATH=$<TARGET_FILE_DIR:clusnode>)
+  endif()
 endfunction()
 
 site_test(api_tests loopback_site.py $<TARGET_FILE:api_tests>)
