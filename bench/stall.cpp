@@ -15,7 +15,7 @@ using namespace clus::bench;
 
 namespace {
 
-constexpr int kCommands = 16'000, kBatches = 12;  // together nearly all rows that a site takes
+constexpr int kCommands = 16'000, kBatches = 6;  // together nearly all rows that a site takes
 
 void check(LONG status) {
   if (status != ERROR_SUCCESS) throw std::runtime_error("error " + std::to_string(status));
@@ -111,5 +111,5 @@ int main(int argc, char** argv) {
   };
   return run_figures(argc, argv,
                      {figure("a batch of 16,000 values", "rows"), figure("a batch of 6 MB", "bytes"),
-                      figure("the deletion of 192,000 values", "delete"), figure("a create of 2,000 nodes", "create")});
+                      figure("the deletion of 96,000 values", "delete"), figure("a create of 2,000 nodes", "create")});
 }
