@@ -96,7 +96,7 @@ void Front::serve(const net::Request& request, net::Reply reply) {
   if (request.target == kAccessTarget)
     return reply.answer(200, json_text({{"caller", caller_text(peer)}, {"may_change", *role != Role::Reader}}));
   if (const auto route = routes_.find(request.target); route != routes_.end())
-    return reply.answer(200, route->second().dump());
+    return reply.answer(200, json_text(route->second()));
   PermitByRole permit(*role, peer, service_.copy(), changes_);
   service_.serve(request, std::move(reply), permit);
 }
