@@ -19,6 +19,7 @@ if(CMAKE_SYSTEM_NAME STREQUAL Linux)  # where the daemon runs
   add_subdirectory(store/etcd)
   if(CLUSAPI_TLS AND CLUSAPI_SAMPLES)
     add_subdirectory(keeper)
+    add_subdirectory(runner)
     add_subdirectory(node)
   endif()
 endif()

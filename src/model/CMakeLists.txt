@@ -28,7 +28,8 @@ clus_model_room(state
           groups/affinities.cpp groups/agenda.cpp groups/group_graph.cpp groups/group_rows.cpp groups/group_set.cpp
           groups/group_simulation.cpp groups/start_order.cpp groups/waiting.cpp
           nodes/changed_nodes.cpp nodes/interfaces.cpp nodes/isolation.cpp nodes/links.cpp
-          nodes/machines.cpp nodes/network_states.cpp nodes/quorum.cpp nodes/roll.cpp nodes/witness.cpp
+          nodes/machines.cpp nodes/network_states.cpp nodes/quorum.cpp nodes/roll.cpp nodes/shifts.cpp
+          nodes/witness.cpp
           objects/common_properties.cpp objects/key_values.cpp objects/object_names.cpp objects/objects.cpp
           objects/private_properties.cpp objects/private_values.cpp objects/status.cpp
           resources/backup_mode.cpp resources/disk_cache.cpp resources/order_rows.cpp resources/requirements.cpp

@@ -28,6 +28,9 @@ std::string name(std::string_view cluster_name) { return join(kNames, name_key(c
 std::string host(std::string_view node_name) { return join(kHosts, name_key(node_name)); }
 std::string alive(std::string_view machine_name) { return join("site/alive/", name_key(machine_name)); }
 std::string arrived(std::string_view machine_name) { return join("site/arrived/", name_key(machine_name)); }
+std::string shift(std::string_view machine_name) { return join(kShifts, name_key(machine_name)); }
+std::string pulse(std::string_view machine_name) { return join(kPulses, name_key(machine_name)); }
+std::string interfaces(std::string_view machine_name) { return join(kInterfaces, name_key(machine_name)); }
 std::string cluster(std::string_view cluster_id) { return join(kClusters, cluster_id); }
 std::string attempt(std::string_view attempt_id) { return join(kAttempts, attempt_id); }
 

@@ -15,6 +15,10 @@
 //   turns/<number>                      on several machines: a transaction that others let go first, see Turn
 //   site/alive/<NODE>                   on several machines: stands while the daemon of that machine renews its lease
 //   site/arrived/<NODE>                 the same record, written with it, which stays
+//   site/shift/<NODE>                   the last shift of that machine's runner, see state/nodes/shifts.hpp
+//   site/pulse/<NODE>                   the last renewal of that shift; only in etcd, not in the copies
+//   site/lock/<name>                    the shift that may run an address, a name or a program, see src/runner/locks.hpp
+//   site/interfaces/<NODE>              the interfaces that the machine has
 //   owners/, site, site/keeper          on several machines: not the model's, but the store's and the daemon's
 //   c/<cluster>/seq                     moves with every change of the cluster
 //   c/<cluster>/seq/batch               the commands of the last batch, for those who follow batches; beside seq, as both
@@ -60,11 +64,18 @@ inline constexpr std::string_view kAttempts = "attempts/";
 inline constexpr std::string_view kAskedNodes = "asked/";
 inline constexpr std::string_view kLastFault = "faults/last";
 inline constexpr std::string_view kTurns = "turns/";
+inline constexpr std::string_view kShifts = "site/shift/";
+inline constexpr std::string_view kPulses = "site/pulse/";
+inline constexpr std::string_view kLocks = "site/lock/";
+inline constexpr std::string_view kInterfaces = "site/interfaces/";
 
 std::string name(std::string_view cluster_name);
 std::string host(std::string_view node_name);
 std::string alive(std::string_view machine_name);
 std::string arrived(std::string_view machine_name);
+std::string shift(std::string_view machine_name);
+std::string pulse(std::string_view machine_name);
+std::string interfaces(std::string_view machine_name);
 std::string cluster(std::string_view cluster_id);
 std::string attempt(std::string_view attempt_id);
 

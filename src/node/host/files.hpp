@@ -20,6 +20,7 @@ struct Files {
 
   Path configuration() const { return root / config::kMachineConfiguration; }  // of programs
   Path site_key() const { return configuration().parent_path() / "site.key"; }
+  Path permissions() const { return configuration().parent_path() / "resources.json"; }  // what may run here
 
   Path data() const { return root / "var/lib/clusapi"; }  // for the daemon's user alone
   Path settings() const { return data() / "machine.json"; }
@@ -39,6 +40,11 @@ struct Files {
   Path clock() const { return run() / config::kClockFile; }
 
   Path log() const { return root / "var/log/clusapi/clusnode.log"; }
+
+  // The runner is root, so its folders are root's.
+  Path runner_run() const { return root / "run/clusapi-runner"; }
+  Path runner_lock() const { return runner_run() / "runner.lock"; }
+  Path runner_logs() const { return root / "var/log/clusapi-runner"; }
 };
 
 void make_folder(const Path& folder, mode_t mode);  // one that is there gets the mode, too

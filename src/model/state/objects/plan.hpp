@@ -39,6 +39,7 @@ struct Plan {
   std::string cluster_id, attempt_id, name;
   std::vector<std::string> nodes;           // first labels, in the order of the request
   bool of_machines = false;                 // they are machines of the site, not simulated
+  bool is_real = false;                     // their runners run its resources, see state/nodes/shifts.hpp
   std::uint32_t cloud = 0;                  // CLUSTER_CLOUD_TYPE of the nodes
   std::vector<Address> addresses;           // of the networks; after complete_plan(), those that get a resource
   std::vector<PlannedDisk> disks;

@@ -1,0 +1,84 @@
+#pragma once
+// The real clusters as the runner of one machine sees them: what they ask of it, and how it answers.
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "failover/order.hpp"
+#include "model/state/nodes/shifts.hpp"
+#include "model/transaction.hpp"
+
+namespace clus::model {
+
+// Private properties by name. Numbers are decimal, and the texts of a list are lines.
+using PropertyTexts = std::map<std::string, std::string>;
+
+// A Network Name, as machines and DNS are to resolve it.
+struct HostName {
+  std::string label{};
+  std::vector<std::string> addresses{};  // of the address resources on which it depends
+  bool operator==(const HostName&) const = default;
+};
+
+// What a resource is to run. Whoever may change the cluster chooses all of it.
+struct Wish {
+  std::string type{};            // spelled as in state/resources/standard_types.hpp
+  PropertyTexts properties{};    // with their defaults, spelled as the type spells them; without read-only ones
+  HostName name{};               // its own, or for other types that of the Network Name on which it depends
+  std::string network{};         // of an address: "10.0.0.0/24"; empty: it names none
+  std::string leased{};          // the address that it has got by EnableDhcp before
+  bool follows_another = false;  // an address that this resource has had until a move or a failover
+  bool operator==(const Wish&) const = default;
+};
+
+// A real resource that is online on the machine's node, or has an open order there.
+struct Duty {
+  std::string cluster_id{}, resource_id{};
+  std::string name{};                          // of the resource, for the log only
+  std::uint32_t order = 0;                     // the number of its last order
+  failover::Task task = failover::Task::None;  // None: it is online
+  Wish wish{};
+  Millis looks_alive_ms = 0, is_alive_ms = 0;  // 0: there is no such check
+  Millis deadlock_ms = 0;
+  std::string waits_for{};  // as note_wait() has stored it for this order
+  bool operator==(const Duty&) const = default;
+};
+
+struct Duties {
+  std::vector<Duty> duties{};
+  std::vector<HostName> names{};     // of all real clusters of the site: online, or on their way to another node
+  Millis hold_ms = kDefaultHold_ms;  // of the cluster that has the machine
+};
+
+// Returns what is asked of a shift. That is nothing unless the node is up with this very shift in a cluster with quorum.
+// It reads one state of each cluster, writes nothing and asks no other machine.
+Result<Duties> read_duties(Context context, const Shift& shift);
+
+// Returns what a real resource is to run on any node. InvalidRequest: the resource is simulated.
+Result<Wish> read_wish(Context context, const std::string& cluster_id, const std::string& resource_id);
+
+// Returns whether a resource exists and is online.
+Result<bool> is_online(Context context, const std::string& cluster_id, const std::string& resource_id);
+
+struct Answer {
+  failover::Report report{};
+  PropertyTexts results{};  // stored with a report that is not late: the leased "Address"
+
+  // Runs in the same transaction, also if the report is late, or the resource or the cluster is gone.
+  std::function<void(Transaction&)> beside{};
+};
+
+// Takes the report of a shift and does what follows, in one transaction. A report that is late, or comes from a shift
+// with which the node is not up, changes nothing and is no error.
+Status answer(Context context, const Shift& shift, const Duty& duty, const Answer& answer);
+
+// Says in whole sentences why the start of a duty waits. It has no timeout meanwhile. An empty text ends the wait, and
+// PendingTimeout begins anew. Nothing changes if the order was replaced.
+Status note_wait(Context context, const Duty& duty, const std::string& why);
+
+// Stores read-only properties, such as "StatusDNS", of a resource that is still online by the order of the duty.
+Status note_results(Context context, const Duty& duty, const PropertyTexts& results);
+
+}  // namespace clus::model

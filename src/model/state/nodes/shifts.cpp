@@ -1,0 +1,38 @@
+#include "model/state/nodes/shifts.hpp"
+
+#include "model/keys.hpp"
+
+namespace clus::model {
+namespace {
+
+constexpr char kShiftId[] = "Shift", kShiftIsOpen[] = "Open";
+
+Shift shift_in(const Record& record) { return {record.name, record.text(kShiftId), record.number(kShiftIsOpen) != 0}; }
+
+}  // namespace
+
+std::string encode_shift(const Shift& shift) {
+  Record record{shift.machine, {}};
+  record.set_text(kShiftId, shift.id);
+  record.set_number(kShiftIsOpen, shift.is_open ? 1 : 0);
+  return encode(record);
+}
+
+std::optional<Shift> decode_shift(std::string_view bytes) {
+  const auto record = decode(bytes);
+  return record ? std::optional(shift_in(*record)) : std::nullopt;
+}
+
+std::optional<Shift> shift_of(Transaction& tx, const std::string& machine) {
+  const std::string key = keys::shift(machine);
+  tx.rely_on(key);
+  const auto record = tx.read(key);
+  return record ? std::optional(shift_in(*record)) : std::nullopt;
+}
+
+bool is_real(Transaction& tx, const std::string& cluster_id) {
+  const auto cluster = tx.read(keys::cluster(cluster_id));
+  return cluster && is_real(*cluster);
+}
+
+}  // namespace clus::model

@@ -1,0 +1,59 @@
+#pragma once
+// What root's file lets a resource do. permissions/ makes a grant of a wish, and drivers see nothing but grants.
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "runner/ip.hpp"
+
+namespace clus::runner {
+
+struct AddressGrant {
+  Ip address{};
+  Subnet subnet{};     // of the resource's network
+  bool probes = true;  // whether another machine has the address
+};
+
+struct DnsServer {
+  Ip address{};
+  std::uint16_t port = 53;
+  std::string zone{};
+  std::string key_file{};  // for nsupdate; empty: updates are not signed
+};
+
+struct NameGrant {
+  std::string label{};  // letters, digits and hyphens, in lower case
+  std::vector<Ip> addresses{};
+  std::uint32_t ttl_s = 0;
+  std::optional<DnsServer> dns{};
+  std::string owner{};  // for the TXT record that tells this name from a foreign one: letters, digits and hyphens
+};
+
+struct ApplicationGrant {
+  std::vector<std::string> arguments{};  // the first is an absolute path
+  std::string directory{};               // absolute
+  std::string user{};
+  std::string host_name{};  // a label; empty: that of the machine
+};
+
+struct ServiceGrant {
+  std::string unit{};  // with its suffix
+  std::string parameters{};
+};
+
+struct ScriptGrant {
+  std::string path{};  // absolute
+  std::map<std::string, std::string> parameters{};
+};
+
+struct Grant {
+  // The same on all machines for the same thing: a kind, a slash, and letters, digits and ".:@_-". It may stand in a path.
+  std::string lock{};
+  bool lingers = false;  // something of it may outlive its processes, such as a mount
+  std::variant<AddressGrant, NameGrant, ApplicationGrant, ServiceGrant, ScriptGrant> what{};
+};
+
+}  // namespace clus::runner

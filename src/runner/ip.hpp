@@ -1,0 +1,35 @@
+#pragma once
+// Addresses of both versions of IP, and ranges of them.
+#include <array>
+#include <compare>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace clus::runner {
+
+struct Ip {
+  bool v6 = false;
+  std::array<std::uint8_t, 16> bytes{};  // in network order; IPv4 has the first four
+
+  static std::optional<Ip> parse(std::string_view text);  // numeric, without a zone
+  std::string text() const;                               // the one canonical form
+  std::size_t size() const { return v6 ? 16 : 4; }
+  Ip next() const;  // wraps around
+  auto operator<=>(const Ip&) const = default;
+};
+
+struct Subnet {
+  Ip first{};  // its host bits are zero
+  std::uint32_t prefix = 0;
+
+  static Subnet of(const Ip& address, std::uint32_t prefix);
+  static std::optional<Subnet> parse(std::string_view text);  // "10.0.0.0/24"
+  std::string text() const { return first.text() + '/' + std::to_string(prefix); }
+  Ip last() const;
+  bool contains(const Ip& address) const { return address.v6 == first.v6 && of(address, prefix) == *this; }
+  auto operator<=>(const Subnet&) const = default;
+};
+
+}  // namespace clus::runner

@@ -1,0 +1,32 @@
+#pragma once
+// The drivers of addresses and names, with what they share on a machine. May be used from several threads.
+#include <filesystem>
+#include <memory>
+#include <vector>
+
+#include "base/clock.hpp"
+#include "base/result.hpp"
+#include "runner/driver.hpp"
+#include "runner/grant.hpp"
+
+namespace clus::runner {
+
+class Network {
+ public:
+  virtual ~Network() = default;  // after its drivers
+
+  virtual std::unique_ptr<Driver> drive(const AddressGrant& grant, Voice voice) = 0;
+  virtual std::unique_ptr<Driver> drive(const NameGrant& grant, Voice voice) = 0;
+
+  // Says until when the shift may act, by CLOCK_BOOTTIME. No address outlives that, also none that is added later. One
+  // that has lapsed is put back. It takes no longer than the kernel does, whatever the drivers are doing.
+  virtual void prolong(Millis until_ms) = 0;
+
+  // Makes these the names of the marked block in the hosts file. Nothing is written if they are there already.
+  virtual Status resolve(const std::vector<NameGrant>& names) = 0;
+};
+
+// Throws if the kernel refuses its sockets.
+std::unique_ptr<Network> open_network(const std::filesystem::path& hosts_file);
+
+}  // namespace clus::runner

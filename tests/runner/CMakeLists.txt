@@ -1,0 +1,5 @@
+set_directory_properties(PROPERTIES LABELS site)
+
+add_subdirectory(network)
+add_subdirectory(permissions)
+add_subdirectory(processes)
