@@ -24,27 +24,26 @@ endfunction()
 clus_model_room(state
   SOURCES addresses/address_index.cpp addresses/address_resources.cpp addresses/addresses.cpp cluster.cpp
           dependencies/dependency.cpp dependencies/dependency_graph.cpp dependencies/dependents_index.cpp
-          faults/stored_faults.cpp
-          groups/affinities.cpp groups/agenda.cpp groups/group_graph.cpp groups/group_rows.cpp groups/group_set.cpp
-          groups/group_simulation.cpp groups/start_order.cpp groups/waiting.cpp
-          nodes/changed_nodes.cpp nodes/interfaces.cpp nodes/isolation.cpp nodes/links.cpp
+          faults/stored_faults.cpp groups/affinities.cpp groups/agenda.cpp groups/group_graph.cpp
+          groups/group_rows.cpp groups/group_set.cpp groups/group_simulation.cpp groups/start_order.cpp
+          groups/waiting.cpp nodes/changed_nodes.cpp nodes/interfaces.cpp nodes/isolation.cpp nodes/links.cpp
           nodes/machines.cpp nodes/network_states.cpp nodes/quorum.cpp nodes/roll.cpp nodes/shifts.cpp
-          nodes/witness.cpp
-          objects/common_properties.cpp objects/key_values.cpp objects/object_names.cpp objects/objects.cpp
-          objects/private_properties.cpp objects/private_values.cpp objects/status.cpp
-          resources/backup_mode.cpp resources/disk_cache.cpp resources/order_rows.cpp resources/requirements.cpp
-          resources/resource_rows.cpp resources/standard_types.cpp resources/virtual_disks.cpp standing.cpp
+          nodes/witness.cpp objects/common_properties.cpp objects/key_values.cpp objects/object_names.cpp
+          objects/objects.cpp objects/private_properties.cpp objects/private_values.cpp objects/status.cpp
+          resources/backup_mode.cpp resources/disk_cache.cpp resources/order_rows.cpp resources/poll_intervals.cpp
+          resources/real_rows.cpp resources/requirements.cpp resources/resource_rows.cpp
+          resources/standard_types.cpp resources/virtual_disks.cpp standing.cpp
   USES clus_model_ground clus_failover clus_faults clus_membership)
 # The kinds of runner: each is hosting/runners/NAME.cpp, with a function make_NAME_runner.
-set(runners simulated)
+set(runners machine simulated)
 list(TRANSFORM runners REPLACE "(.+)" "runners/\\1.cpp" OUTPUT_VARIABLE runner_sources)
 list(TRANSFORM runners REPLACE "(.+)" "CLUS_RUNNER(\\1)\n" OUTPUT_VARIABLE runner_lines)
 list(JOIN runner_lines "" runner_lines)
 file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/layers/model_hosting/runner_kinds.inc CONTENT "${runner_lines}")
 clus_model_room(hosting
-  SOURCES dispatch.cpp effects.cpp first_start.cpp group_store.cpp hosting.cpp journal.cpp network_changes.cpp
-          obstacles.cpp prospects.cpp reports.cpp settle.cpp voters.cpp
-          runners/runner.cpp ${runner_sources}
+  SOURCES answers.cpp dispatch.cpp duties.cpp effects.cpp first_start.cpp group_store.cpp hosting.cpp journal.cpp
+          network_changes.cpp obstacles.cpp prospects.cpp reports.cpp settle.cpp voters.cpp runners/runner.cpp
+          wishes.cpp ${runner_sources}
   USES clus_model_state)
 clus_model_room(faults
   SOURCES faults.cpp follow.cpp function_faults.cpp

@@ -259,7 +259,7 @@ class ReportsRun {
 
   void act_on_resource(const std::string& id) {
     const std::uint64_t roll = random_.below(100);
-    const model::Wish wish{
+    const failover::Wish wish{
         .lasts = random_.chance(60), .best_node = random_.chance(20), .terminates = random_.chance(40)};
     if (roll < 25) return said("online", id, model::online_resource(context(), id_, id, wish));
     if (roll < 47) return said("offline", id, model::offline_resource(context(), id_, id, wish));

@@ -1,6 +1,7 @@
 #include "model/cluster/machine_nodes.hpp"
 
 #include "model/hosting/hosting.hpp"
+#include "model/hosting/runners/machine.hpp"
 #include "model/hosting/settle.hpp"
 #include "model/hosting/voters.hpp"
 #include "model/keys.hpp"
@@ -14,33 +15,64 @@ namespace {
 
 using Why = NodeChange::Why;
 
+// Of a node that is not up, while its machine is there.
+std::optional<Why> judge_return(const Record& row, const Presence& presence) {
+  const bool waits = state_of(row) == NodeState::Down && row.big(value::kDue) == 0;
+  return waits && row.text(value::kBoot) != presence.boot_mark ? std::optional(Why::Came) : std::nullopt;
+}
+
+// A runner may open its shift before the daemon has told of the new boot.
+std::optional<Why> judge_by_shift(const Record& row, const Shift& shift, bool is_same_boot) {
+  const std::string known = shift_id_in(row);
+  if (!shift.is_open) return Why::ShiftEnded;
+  if (known == shift.id) return is_same_boot ? std::nullopt : std::optional(Why::Noted);
+  if (!known.empty()) return Why::ShiftEnded;
+  return is_same_boot ? Why::Noted : Why::Rebooted;
+}
+
 std::optional<Why> judge_node(const std::string& name, const Record& row, const Presence& presence,
                               const IsLost& is_lost) {
-  const bool is_up = state_of(row) == NodeState::Up;
-  if (!presence.alive) return is_up && is_lost(name, presence.arrived) ? std::optional(Why::Lost) : std::nullopt;
-  if (row.text(value::kBoot) == presence.alive->boot_mark()) return std::nullopt;
-  if (is_up) return Why::Rebooted;
-  return state_of(row) == NodeState::Down && row.big(value::kDue) == 0 ? std::optional(Why::Came) : std::nullopt;
+  if (state_of(row) != NodeState::Up) return presence.is_there() ? judge_return(row, presence) : std::nullopt;
+  const bool is_same_boot = row.text(value::kBoot) == presence.boot_mark;
+  if (presence.shift) return judge_by_shift(row, *presence.shift, is_same_boot);
+  if (!presence.alive) return is_lost(name, presence.arrived) ? std::optional(Why::Lost) : std::nullopt;
+  if (!is_same_boot) return Why::Rebooted;
+  return shift_id_in(row).empty() ? std::nullopt : std::optional(Why::RunnerLeft);
 }
+
+bool stays_up(Why why) { return why == Why::Noted || why == Why::RunnerLeft; }
 
 std::vector<NodeChange> next_changes(Transaction& tx, const ClusterView& view, const IsLost& is_lost) {
   if (!standing_cluster(tx, view.id)) return {};
-  std::vector<NodeChange> come, gone;
+  std::vector<NodeChange> come, gone, staying;
   for (const NodeView& node : view.nodes) {
     const auto row = tx.read(keys::run_node(view.id, node.number));
     if (!row || serial_in(*row, node.number) != node.serial) continue;  // evicted since the view was read
-    const auto why = judge_node(node.name, *row, presence_of(tx, node.name), is_lost);
-    if (why) (*why == Why::Came ? come : gone).push_back({&node, *why});
+    const auto why = judge_node(node.name, *row, presence_of_node(tx, node.name, view.is_real), is_lost);
+    if (why) (*why == Why::Came ? come : stays_up(*why) ? staying : gone).push_back({&node, *why});
   }
-  return come.empty() ? gone : come;
+  if (!come.empty()) return come;
+  return gone.empty() ? staying : gone;
 }
 
 Foreseen compared_keys(const ClusterView& view) {
   Foreseen all{{keys::cluster(view.id)}, {}};
-  for (const NodeView& node : view.nodes)
+  for (const NodeView& node : view.nodes) {
     all.keys.insert(all.keys.end(),
                     {keys::run_node(view.id, node.number), keys::alive(node.name), keys::arrived(node.name)});
+    if (view.is_real) all.keys.push_back(keys::shift(node.name));
+  }
   return all;
+}
+
+void note_shifts(Transaction& tx, Context context, const ClusterView& view, const std::vector<NodeChange>& changes) {
+  for (const NodeChange& change : changes) {
+    const std::string key = keys::run_node(view.id, change.node->number);
+    Record row = tx.read(key).value_or(Record{});
+    put_presence(row, presence_of_node(tx, change.node->name, view.is_real));
+    tx.write(key, row);
+    if (change.why == Why::RunnerLeft) runner_has_left(tx, context, view.id, change.node->number);
+  }
 }
 
 // Returns the changes that have taken place. A node without a network does not come; its row notes the boot, so that it is not
@@ -56,7 +88,7 @@ std::vector<NodeChange> apply_changes(Transaction& tx, Context context, const st
     Record row = tx.read(key).value_or(Record{});
     if (!come) {
       set_state(row, NodeState::Down, 0);
-      row.remove(value::kBoot);
+      put_presence(row, {});
     }
     if (!come || try_to_rise(tx, cluster_id, change.node->number, row, isolation)) {
       made.push_back(change);
@@ -84,7 +116,11 @@ Result<std::vector<NodeChange>> follow_machines(Context context, const ClusterVi
   std::vector<NodeChange> changes;
   const auto body = [&](Transaction& tx) {
     changes = next_changes(tx, view, is_lost);
-    if (!changes.empty()) changes = apply_changes(tx, context, view.id, changes);
+    if (changes.empty()) return Status();
+    if (stays_up(changes.front().why))
+      note_shifts(tx, context, view, changes);
+    else
+      changes = apply_changes(tx, context, view.id, changes);
     return Status();
   };
   const Status done = and_settle(run(context, {keys::seq(view.id)}, body, compared_keys(view)), context, view.id);

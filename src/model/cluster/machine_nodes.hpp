@@ -8,6 +8,15 @@
 //   Down by take_nodes_down()  of the same boot           stays
 //   Down, with no network      stands                     stays, and comes up when it has one: see state/nodes/isolation.hpp
 //   Joining, or with a time    any                        stays: its setup call, or settle(), decides
+//
+// In a real cluster, a node whose machine has a shift follows that instead.
+//
+//   row                        shift                      the node
+//   Up                         closed                     goes down
+//   Up                         another one                goes down, and comes up in the next step
+//   Up without a shift         open                       stays, and notes it
+//   Up with a shift            gone: there is no runner   stays; its real resources fail
+//   Down                       open                       comes up, with the same exceptions as above
 #include <functional>
 #include <string>
 #include <vector>
@@ -20,13 +29,13 @@ namespace clus::model {
 using IsLost = std::function<bool(const std::string& machine, store::Revision arrived)>;
 
 struct NodeChange {
-  enum class Why { Came, Lost, Rebooted };
+  enum class Why { Came, Lost, Rebooted, ShiftEnded, Noted, RunnerLeft };  // it stays up by the last two
   const NodeView* node;
   Why why;
 };
 
-// Returns the next step for the nodes of a view: those that come up, or else those that go down. So votes that are there count
-// before any are lost. It reads once, and asks no other machine.
+// Returns the next step for the nodes of a view: those that come up, or else those that go down, or else those that stay.
+// So votes that are there count before any are lost. It reads once, and asks no other machine.
 Result<std::vector<NodeChange>> compare_with_machines(Context context, const ClusterView& view, const IsLost& is_lost);
 
 // Takes that step, with what follows for votes and groups, and returns it.

@@ -21,7 +21,7 @@ Status settle(Context context, const std::string& cluster_id, std::int64_t again
 Status take_nodes_down(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers);
 
 // They are up, and take groups again unless they are paused. NodeNotFound; NodeAlreadyUp; NodeUnreachable: a machine has no
-// alive key.
+// alive key, or its shift is closed.
 Status bring_nodes_up(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers);
 
 // As few of the nodes as it takes are down, and the cluster with them; every node that is down is up again, and the cluster with

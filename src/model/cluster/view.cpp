@@ -9,6 +9,7 @@
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/groups/clock_steps.hpp"
 #include "model/state/nodes/node_rows.hpp"
+#include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/standing.hpp"
 
@@ -157,6 +158,7 @@ Result<ClusterView> decode_view(const std::string& cluster_id, const store::TxnR
   const Stage stage = stage_of(*cluster);
   view.complete = stage == Stage::Complete;
   view.of_machines = cluster->number(value::kOfMachines) != 0;
+  view.is_real = is_real(*cluster);
   view.created_ms = static_cast<std::int64_t>(cluster->big(value::kCreated));
   view.faulty_functions = faulty_functions(*cluster);
   view.exists = view.complete || stage == Stage::Formed;

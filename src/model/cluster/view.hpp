@@ -32,6 +32,7 @@ struct ClusterView {
   bool exists = false;            // formed, and not condemned
   bool complete = false;
   bool of_machines = false;       // its nodes are machines of the site, not simulated
+  bool is_real = false;           // they run its resources, see state/nodes/shifts.hpp
   bool quorum = true;             // without it the cluster answers nobody
   std::vector<NodeView> nodes;    // by number
   std::int64_t created_ms = 0;

@@ -13,7 +13,9 @@
 #include "model/keys.hpp"
 #include "model/names.hpp"
 #include "model/state/faults/stored_faults.hpp"
+#include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/object_names.hpp"
+#include "model/state/resources/real_rows.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {
@@ -83,6 +85,23 @@ Status resolve_names(Transaction& tx, const FaultTarget& target, Fault& fault) {
   return {};
 }
 
+// What really runs meets no fault, so it gets none that would do nothing.
+Status check_simulated(Transaction& tx, const FaultTarget& target, const Fault& fault) {
+  if (target.cluster_id.empty() || !is_real(tx, target.cluster_id)) return {};
+  const auto refuse = [](const std::string& what, const std::string& remedy) {
+    return cause::keep(Error::InvalidRequest, what + ", and only what is simulated takes a fault. " + remedy);
+  };
+  const std::string by_hand = "\"clusctl resource fail\" lets a real resource fail.";
+  if (faults::takes_down(fault.kind))
+    return refuse("The networks of cluster " + target.name + " are real", "Take the link down on the machine.");
+  if (fault.kind == Kind::Type && is_real_type(fault.name))
+    return refuse("Resources of type \"" + fault.name + "\" are real in cluster " + target.name, by_hand);
+  const auto row =
+      fault.kind == Kind::Resource ? tx.read(keys::run_resource(target.cluster_id, fault.id)) : std::nullopt;
+  if (row && is_real_resource(*row)) return refuse("Resource \"" + fault.name + "\" is real", by_hand);
+  return {};
+}
+
 std::uint32_t take_number(Transaction& tx) {
   Record row = tx.read(std::string(keys::kLastFault)).value_or(Record{});
   row.set_number(kLastNumber, row.number(kLastNumber) + 1);
@@ -117,6 +136,7 @@ Result<std::uint32_t> add_fault(Context context, const FaultTarget& target, cons
   const Status added = change_faults(context, target, [&](Transaction& tx) -> Status {
     fault = asked;  // the body may run again, after the object has been renamed
     if (const Status resolved = resolve_names(tx, target, fault); !resolved) return resolved;
+    if (const Status simulated = check_simulated(tx, target, fault); !simulated) return simulated;
     StoredFaults stored = is_of_create ? StoredFaults::of_create(tx, target.name) : StoredFaults(tx, target.cluster_id);
     std::vector<Fault> all = stored.all();
     if (all.size() >= kMostFaults)

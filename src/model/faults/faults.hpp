@@ -21,6 +21,7 @@ struct FaultTarget {
 // Stores a fault that faults::objection_to() accepts, and returns its number. Its `name` may be an id, too. An error has its
 // cause: the cluster, the object or a node is not found; NoSystemResources: there are kMostFaults already.
 // InvalidName: a node that is to join cannot be called so. InvalidState: the create of the cluster has not ended.
+// InvalidRequest: the resource, the type, the interface or the network is real.
 Result<std::uint32_t> add_fault(Context context, const FaultTarget& target, const faults::Fault& asked);
 
 // Returns them by their numbers, with the names that their objects have now.

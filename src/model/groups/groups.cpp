@@ -5,6 +5,7 @@
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/obstacles.hpp"
 #include "model/hosting/prospects.hpp"
+#include "model/hosting/runners/machine.hpp"
 #include "model/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/node_rows.hpp"
@@ -112,11 +113,12 @@ Status remove_group(Context context, const std::string& cluster_id, const std::s
     if (!group.resources.empty() && !with_resources) return Error::DirNotEmpty;
     for (const auto& resource : group.resources)
       if (resource.is_witness) return Error::QuorumResource;
+    const bool was_stuck = failover::is_stuck(group);
     if (failover::is_active(group)) {
       failover::terminate(group, hosting.world());
       hosting.advance(group);
     }
-    still_runs = failover::is_active(group);
+    still_runs = was_stuck ? failover::is_active(group) : has_to_stay(hosting.dispatch(), group);
     if (still_runs) return {};
     for (const auto& resource : group.resources) erase_resource(tx, cluster_id, resource.id);
     if (!group.resources.empty()) touch_holder(tx, cluster_id, ObjectKind::Resource);

@@ -33,7 +33,8 @@ struct Wish {
   bool operator==(const Wish&) const = default;
 };
 
-// A real resource that is online on the machine's node, or has an open order there.
+// A real resource that is online on the machine's node, or has an open order there. Its wish follows the properties, but
+// counts only for a start: what runs goes on as it was started.
 struct Duty {
   std::string cluster_id{}, resource_id{};
   std::string name{};                          // of the resource, for the log only

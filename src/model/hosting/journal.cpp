@@ -80,6 +80,11 @@ std::string describe_failure(const failover::Resource& resource, const Failure& 
          why_of(resource, failure) + (stays ? " It may still run, so its group stays there." : "");
 }
 
+std::string describe_wait(const failover::Resource& resource, const std::string& why, const failover::World& world) {
+  return "Resource " + in_quotes(resource.name) + " waits to come online on " +
+         name_of_node(world, resource.order.node) + ". " + why;
+}
+
 std::string describe_move(const failover::Group& group, const failover::Move& move, const failover::World& world) {
   const std::string reason = reason_of(move, world);
   return "Group " + in_quotes(group.name) + " moved from " + name_of_node(world, move.from) + " to " +

@@ -19,6 +19,9 @@ std::string describe_need(const failover::Resource& resource, const failover::Re
 std::string describe_failure(const failover::Resource& resource, const failover::Failure& failure,
                              const failover::World& world);
 
+// Returns whole sentences: the start of the resource waits, and why.
+std::string describe_wait(const failover::Resource& resource, const std::string& why, const failover::World& world);
+
 // Returns a sentence: from where to where the group has moved, and why.
 std::string describe_move(const failover::Group& group, const failover::Move& move, const failover::World& world);
 

@@ -9,6 +9,7 @@
 #include "model/hosting/journal.hpp"
 #include "model/keys.hpp"
 #include "model/state/nodes/node_rows.hpp"
+#include "model/state/resources/real_rows.hpp"
 
 namespace clus::model {
 namespace {
@@ -87,11 +88,17 @@ bool Prospects::is_due(const std::string& group_id) {
   return !entry.empty() && keys::agenda_time(entry) <= world_.now_ms;
 }
 
-// Whatever happens in a group may end with a failover, and so help any of its resources.
+// Whatever happens in a group may end with a failover, and so help any of its resources. A start that waits has no
+// deadline, and is told first.
 std::optional<Prospect> Prospects::activity(const failover::Group& group) {
   const std::string owner = name_of_node(world_, group.place.owner());
   const std::string moving =
       group.place.is_moving() ? "Group " + in_quotes(group.name) + " is leaving " + owner + "." : std::string();
+  for (const failover::Resource& each : group.resources) {
+    if (!each.order.is_open() || each.order.deadline_ms != 0) continue;
+    const std::string why = wait_in(tx_.read(keys::run_resource(cluster_id_, each.id)).value_or(Record{}));
+    return goes_on((moving.empty() ? moving : moving + " ") + describe_wait(each, why, world_));
+  }
   for (const failover::Resource& each : group.resources) {
     std::string doing;
     if (each.state == ResourceState::Failed && (each.order.is_open() || restarts_soon(each, world_.now_ms)))

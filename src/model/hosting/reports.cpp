@@ -19,7 +19,36 @@ bool is_of_lost_group(Transaction& tx, const std::string& cluster_id, const Reco
   return group && read_place(*group).state() == failover::Place::State::Lost;
 }
 
+// Settling asks a majority even when nothing is due, and a start elsewhere may be waiting for this report.
+bool has_work(Context context, const std::string& cluster_id) {
+  const auto found = look<bool>(context, cluster_id, [&](Transaction& tx) -> Result<bool> {
+    return Agenda(tx, cluster_id).next(context.clock.now()).work != Agenda::Work::None;
+  });
+  return !found || *found;
+}
+
 }  // namespace
+
+Status change_on_time(Context context, const std::string& cluster_id,
+                      const std::function<Status(Transaction&, Context)>& body) {
+  context.only_looks = true;
+  if (has_work(context, cluster_id))
+    if (const Status settled = settle_groups(context, cluster_id); !settled) return settled;
+  const Status changed = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) { return body(tx, context); });
+  return changed && has_work(context, cluster_id) ? and_settle(changed, context, cluster_id) : changed;
+}
+
+Status take_report(Transaction& tx, Context context, const std::string& cluster_id, const std::string& resource_id,
+                   const failover::Report& report) {
+  Hosting hosting(tx, context, cluster_id);
+  auto hosted = hosting.load_resource_with_group(resource_id);
+  if (!hosted) return hosted.error();
+  if (hosting.dispatch().errand_of(resource_id).runner.empty()) return Error::InvalidRequest;
+  if (failover::is_late(report, hosted->resource())) return {};
+  hosting.dispatch().deliver(resource_id, report);
+  hosting.advance(hosted->group);
+  return {};
+}
 
 Status assign_runner(Context context, const std::string& cluster_id, const std::string& resource_id,
                      const std::string& runner) {
@@ -29,10 +58,7 @@ Status assign_runner(Context context, const std::string& cluster_id, const std::
     const std::string key = keys::run_resource(cluster_id, resource_id);
     auto row = tx.read(key);
     if (!row) return refusal::kResourceGone;
-    failover::Resource resource;
-    read_running(resource, *row);
-    (void)read_order(resource, *row);
-    if (failover::is_active(resource)) return Error::InvalidState;
+    if (failover::is_active(running_in(*row))) return Error::InvalidState;
     put_text(*row, kRunnerValue, runner);
     tx.write(key, *row);
     if (!runner.empty() && close_to_released_libraries(*cluster)) tx.write(keys::cluster(cluster_id), *cluster);
@@ -54,23 +80,12 @@ Result<std::vector<OpenOrder>> open_orders(Context context, const std::string& c
   });
 }
 
-// Timeouts come first, so that it makes no difference whether anybody has looked since they were due.
 Status report(Context context, const std::string& cluster_id, const std::string& resource_id,
               const failover::Report& report) {
-  context.only_looks = true;
-  if (const Status settled = settle_groups(context, cluster_id); !settled) return settled;
-  const Status heard = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+  return change_on_time(context, cluster_id, [&](Transaction& tx, Context looking) -> Status {
     if (const auto cluster = standing_cluster(tx, cluster_id); !cluster) return cluster.error();
-    Hosting hosting(tx, context, cluster_id);
-    auto hosted = hosting.load_resource_with_group(resource_id);
-    if (!hosted) return hosted.error();
-    if (hosting.dispatch().errand_of(resource_id).runner.empty()) return Error::InvalidRequest;
-    if (failover::is_late(report, hosted->resource())) return {};
-    hosting.dispatch().deliver(resource_id, report);
-    hosting.advance(hosted->group);
-    return {};
+    return take_report(tx, looking, cluster_id, resource_id, report);
   });
-  return and_settle(heard, context, cluster_id);
 }
 
 }  // namespace clus::model

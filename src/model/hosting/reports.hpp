@@ -1,5 +1,6 @@
 #pragma once
-// What a runner with a process of its own does: it takes resources over, reads their orders, and reports.
+// How the report of a runner with a process of its own comes in.
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -7,6 +8,17 @@
 #include "model/transaction.hpp"
 
 namespace clus::model {
+
+// Runs a change of a runner in a transaction over the cluster, with the context that it is to use. What is due happens
+// before and after it, so it makes no difference whether anybody has looked since a timeout.
+Status change_on_time(Context context, const std::string& cluster_id,
+                      const std::function<Status(Transaction&, Context)>& body);
+
+// Does what follows from a report. A late one changes nothing. InvalidRequest: the resource is simulated.
+Status take_report(Transaction& tx, Context context, const std::string& cluster_id, const std::string& resource_id,
+                   const failover::Report& report);
+
+// ---- for a runner without shifts, as the simulator plays it; those of machines use duties.hpp ----
 
 // Gives a resource to the runner of this name; an empty one: to the simulation. From the first named runner on, released
 // libraries can only read the cluster. InvalidState: something of the resource may run.

@@ -7,6 +7,7 @@
 #include "failover/needs.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/obstacles.hpp"
+#include "model/hosting/runners/machine.hpp"
 #include "model/keys.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/groups/group_rows.hpp"
@@ -106,11 +107,7 @@ Result<std::string> create_resource(Context context, const std::string& cluster_
     if (separate_monitor) key.set_number("SeparateMonitor", 1);
     write_object(tx, cluster_id, ObjectKind::Resource, key);
     tx.write(keys::reg_parameters(cluster_id, id), Record{"Parameters", {}});
-    Record row;
-    row.set_number(value::kState, static_cast<std::uint32_t>(ResourceState::Offline));
-    row.set_number(value::kStatus, 0);
-    row.set_text(value::kGroup, group_id);
-    tx.write(keys::run_resource(cluster_id, id), row);
+    tx.write(keys::run_resource(cluster_id, id), new_resource_row(tx, cluster_id, known->name, group_id));
     put_into_group(tx, cluster_id, {id}, group_id);
     note_offline_member(tx, cluster_id, group_id, context.clock.now());
     touch_holder(tx, cluster_id, ObjectKind::Resource);
@@ -125,7 +122,7 @@ Status delete_resource(Context context, const std::string& cluster_id, const std
     if (is_core(tx, cluster_id, id)) return Error::CoreResource;
     if (is_witness(tx, cluster_id, id)) return Error::QuorumResource;
     if (is_shared_volume(tx, cluster_id, id)) return Error::UseSharedVolumesApi;
-    if (failover::is_active(member.resource())) return Error::InvalidState;
+    if (has_to_stay(hosting.dispatch(), member.resource())) return Error::InvalidState;
     for (const Resource& other : member.group.resources)
       for (const auto& part : other.needs)
         if (other.id != id && contains(part, member.at)) return Error::DependentExists;
@@ -139,7 +136,8 @@ Status delete_resource(Context context, const std::string& cluster_id, const std
 
 // ---- online, offline, failure ---------------------------------------------------------------------------------------------
 
-Status online_resource(Context context, const std::string& cluster_id, const std::string& id, const Wish& wish) {
+Status online_resource(Context context, const std::string& cluster_id, const std::string& id,
+                       const failover::Wish& wish) {
   return command_resource(context, cluster_id, id, [&](Hosting& hosting, HostedResource& member) {
     const Error refused = failover::start(member.group, member.at, hosting.world(), wish);
     if (refused != Error::None) return refused;
@@ -148,7 +146,8 @@ Status online_resource(Context context, const std::string& cluster_id, const std
   });
 }
 
-Status offline_resource(Context context, const std::string& cluster_id, const std::string& id, const Wish& wish) {
+Status offline_resource(Context context, const std::string& cluster_id, const std::string& id,
+                        const failover::Wish& wish) {
   return command_resource(context, cluster_id, id, [&](Hosting& hosting, HostedResource& member) {
     const Error refused = failover::stop(member.group, member.at, hosting.world(), wish);
     if (refused != Error::None) return refused;

@@ -17,11 +17,11 @@ Result<std::string> create_resource(Context context, const std::string& cluster_
 // it.
 Status delete_resource(Context context, const std::string& cluster_id, const std::string& id);
 
-using failover::Wish;
-
 // What is asked of a resource, and what is refused: see failover/commands.hpp. IoPending: it goes on after the call.
-Status online_resource(Context context, const std::string& cluster_id, const std::string& id, const Wish& wish);
-Status offline_resource(Context context, const std::string& cluster_id, const std::string& id, const Wish& wish);
+Status online_resource(Context context, const std::string& cluster_id, const std::string& id,
+                       const failover::Wish& wish);
+Status offline_resource(Context context, const std::string& cluster_id, const std::string& id,
+                        const failover::Wish& wish);
 Status fail_resource(Context context, const std::string& cluster_id, const std::string& id, Error status);
 Status restart_resource(Context context, const std::string& cluster_id, const std::string& id);
 

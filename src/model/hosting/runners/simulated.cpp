@@ -9,7 +9,7 @@
 #include "model/state/addresses/address_index.hpp"
 #include "model/state/addresses/address_resources.hpp"
 #include "model/state/faults/stored_faults.hpp"
-#include "model/state/objects/common_properties.hpp"
+#include "model/state/resources/poll_intervals.hpp"
 
 namespace clus::model {
 namespace {
@@ -135,17 +135,13 @@ class SimulatedRunner final : public Runner {
     return effect.has_outcome() || is_deadlock(effect, job) || std::any_of(all.begin(), all.end(), is_counted);
   }
 
-  // Returns the shorter of the two poll intervals. A resource that sets none has those of its type.
+  // Returns the shorter of the two poll intervals.
   Millis check_interval(const failover::Resource& resource) {
-    const Record own = tx_.read(keys::reg_resource(cluster_id_, resource.id)).value_or(Record{});
-    const Record type =
-        tx_.read(keys::reg_object(cluster_id_, ObjectKind::ResourceType, resource.type)).value_or(Record{});
+    const PollIntervals intervals =
+        poll_intervals(tx_, cluster_id_, tx_.read(keys::reg_resource(cluster_id_, resource.id)).value_or(Record{}));
     std::uint32_t shortest_ms = failover::kUnlimited;
-    for (const char* property : {"LooksAlivePollInterval", "IsAlivePollInterval"}) {
-      std::uint32_t interval_ms = number_of(own, ObjectKind::Resource, property);
-      if (interval_ms == failover::kUnlimited) interval_ms = number_of(type, ObjectKind::ResourceType, property);
+    for (const std::uint32_t interval_ms : {intervals.looks_alive_ms, intervals.is_alive_ms})
       if (interval_ms != 0) shortest_ms = std::min(shortest_ms, interval_ms);
-    }
     return shortest_ms;
   }
 

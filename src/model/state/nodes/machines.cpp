@@ -2,6 +2,7 @@
 
 #include "base/cause.hpp"
 #include "model/keys.hpp"
+#include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/isolation.hpp"
 #include "model/state/nodes/node_rows.hpp"
 
@@ -9,6 +10,12 @@ namespace clus::model {
 namespace {
 
 constexpr char kAliveMachine[] = "Machine", kAliveVersion[] = "Version", kAliveFormat[] = "Format";
+constexpr char kNodeShift[] = "Shift";
+
+Alive alive_in(const Record& record) {
+  return {record.text(kAliveMachine), record.text(value::kBoot), record.text(kAliveVersion),
+          record.number(kAliveFormat)};
+}
 
 }  // namespace
 
@@ -26,9 +33,17 @@ Presence presence_of(Transaction& tx, const std::string& machine) {
   tx.foresee({alive, arrived});
   tx.rely_on(alive);
   Presence presence{.arrived = tx.rely_on(arrived)};
-  if (const auto record = tx.read(alive))
-    presence.alive = Alive{record->text(kAliveMachine), record->text(value::kBoot), record->text(kAliveVersion),
-                           record->number(kAliveFormat)};
+  if (const auto record = tx.read(alive)) presence.alive = alive_in(*record);
+  return presence;
+}
+
+Presence presence_of_node(Transaction& tx, const std::string& machine, bool cluster_is_real) {
+  Presence presence = presence_of(tx, machine);
+  if (cluster_is_real) presence.shift = shift_of(tx, machine);
+  if (presence.alive)
+    presence.boot_mark = presence.alive->boot_mark();
+  else if (presence.shift)
+    presence.boot_mark = alive_in(tx.read(keys::arrived(machine)).value_or(Record{})).boot_mark();
   return presence;
 }
 
@@ -45,12 +60,29 @@ Result<Presence> find_presence(Context context, const std::string& machine) {
 
 std::string why_absent(const std::string& machine, const Presence& presence) {
   if (presence.arrived == 0) return machine + " is no machine of the site. \"clusnode status\" lists them.";
+  if (presence.alive)
+    return "The runner of " + machine + " does not run. Run \"clusnode start\" there as root, and see its log.";
   return "The machine " + machine + " does not answer. Start it and its clusnode daemon, and check its network.";
 }
 
 bool is_of_machines(Transaction& tx, const std::string& cluster_id) {
   const auto cluster = tx.read(keys::cluster(cluster_id));
   return cluster && cluster->number(value::kOfMachines) != 0;
+}
+
+void put_presence(Record& row, const Presence& presence) {
+  put_text(row, value::kBoot, presence.boot_mark);
+  put_text(row, kNodeShift, presence.shift ? presence.shift->id : std::string());
+}
+
+std::string shift_id_in(const Record& row) { return row.text(kNodeShift); }
+
+std::uint32_t node_with_shift(Transaction& tx, const std::string& cluster_id, const Shift& shift) {
+  const auto last = shift_of(tx, shift.machine);
+  if (!last || !last->is_open || last->id != shift.id) return 0;
+  for (const auto& [key, row] : tx.list(keys::run_nodes(cluster_id)))
+    if (state_of(row) == NodeState::Up && shift_id_in(row) == shift.id) return number_at(key);
+  return 0;
 }
 
 bool try_to_rise(Transaction& tx, const std::string& cluster_id, std::uint32_t number, Record& row) {
@@ -62,14 +94,14 @@ bool try_to_rise(Transaction& tx, const std::string& cluster_id, std::uint32_t n
                  Isolation& isolation) {
   if (is_of_machines(tx, cluster_id)) {
     const std::string machine = tx.read(keys::reg(cluster_id, node_path(number))).value_or(Record{}).text("NodeName");
-    const Presence presence = presence_of(tx, machine);
-    if (!presence.alive) {
+    const Presence presence = presence_of_node(tx, machine, is_real(tx, cluster_id));
+    if (!presence.is_there()) {
       cause::keep(Error::NodeUnreachable, why_absent(machine, presence));
       if (awaits_network(row)) row.remove(value::kBoot);  // it is lost now, and joins when its machine is back
       set_awaits_network(row, false);
       return false;
     }
-    row.set_text(value::kBoot, presence.alive->boot_mark());
+    put_presence(row, presence);
   }
   const std::string why_not = isolation.why_cannot_join(number);
   set_awaits_network(row, !why_not.empty());

@@ -1,9 +1,10 @@
 #pragma once
-// What the machines of a site say of themselves in their alive keys.
+// What the machines of a site say of themselves in their alive keys and shifts, and what the rows of their nodes keep of it.
 #include <cstdint>
 #include <optional>
 #include <string>
 
+#include "model/state/nodes/shifts.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {
@@ -29,18 +30,32 @@ struct Presence {
 
   // When it last took its key, so that two absences can be told apart. 0: the site does not know it.
   store::Revision arrived = 0;
+
+  // These two only for the machine of a node. With a shift, which counts in a real cluster alone, the key decides nothing.
+  std::optional<Shift> shift{};
+  std::string boot_mark{};  // with a shift, also that of a key that has gone
+
+  bool is_there() const { return shift ? shift->is_open : alive.has_value(); }
 };
 
 // The transaction is committed only while this holds.
 Presence presence_of(Transaction& tx, const std::string& machine);
+Presence presence_of_node(Transaction& tx, const std::string& machine, bool cluster_is_real);
 Result<Presence> find_presence(Context context, const std::string& machine);
 
-// Returns in words why a machine has no alive key, with the remedy.
+// Returns in words why a machine is not there, with the remedy.
 std::string why_absent(const std::string& machine, const Presence& presence);
 
 bool is_of_machines(Transaction& tx, const std::string& cluster_id);
 
-// Sets the row of a node Up. Returns false when the node is a machine without its alive key, or no network connects it to the
+// The row of a node keeps the boot and the shift with which it is up. An empty id: it has no shift.
+void put_presence(Record& row, const Presence& presence);
+std::string shift_id_in(const Record& row);
+
+// Returns the node that is up with this shift, which is still open; 0: none is.
+std::uint32_t node_with_shift(Transaction& tx, const std::string& cluster_id, const Shift& shift);
+
+// Sets the row of a node Up. Returns false when the node is a machine that is not there, or no network connects it to the
 // cluster. The cause of NodeUnreachable says so then. A caller that writes the row all the same has the node join when its
 // network is back.
 bool try_to_rise(Transaction& tx, const std::string& cluster_id, std::uint32_t number, Record& row);

@@ -12,7 +12,7 @@
 
 namespace clus::model {
 
-inline constexpr Millis kDefaultHold_ms = 5'000, kShortestHold_ms = 2'500;
+inline constexpr Millis kDefaultHold_ms = 5'000, kShortestHold_ms = 2'500, kLongestHold_ms = 240'000;
 
 struct Shift {
   std::string machine{};  // its name

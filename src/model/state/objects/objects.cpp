@@ -8,6 +8,7 @@
 #include "model/names.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/objects/object_names.hpp"
+#include "model/state/resources/resource_rows.hpp"
 
 namespace clus::model {
 namespace {
@@ -41,11 +42,8 @@ void write_resource(Transaction& tx, const Plan& plan, const std::string& id, co
   key.set_number("PersistentState", 1);
   write_object(tx, plan.cluster_id, ObjectKind::Resource, key);
   tx.write(keys::reg_parameters(plan.cluster_id, id), parameters);
-  Record row;
-  row.set_number(value::kState, static_cast<std::uint32_t>(ResourceState::Offline));
-  row.set_number(value::kStatus, 0);
+  Record row = new_resource_row(tx, plan.cluster_id, type, is_core ? plan.core_group_id : plan.storage_group_id);
   row.set_number(value::kWanted, 1);
-  row.set_text(value::kGroup, is_core ? plan.core_group_id : plan.storage_group_id);
   if (is_core) row.set_number(value::kCore, 1);
   tx.write(keys::run_resource(plan.cluster_id, id), row);
 }

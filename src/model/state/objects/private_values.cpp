@@ -4,6 +4,7 @@
 #include "model/state/objects/common_properties.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/objects/private_properties.hpp"
+#include "model/state/resources/real_rows.hpp"
 #include "model/state/resources/virtual_disks.hpp"
 
 namespace clus::model {
@@ -15,6 +16,12 @@ std::uint32_t registration_status(Transaction& tx, const std::string& cluster_id
   return static_cast<ResourceState>(row.number(value::kState)) == ResourceState::Online ? 0 : 0xFFFF'FFFF;
 }
 
+// The runner of a real name tells what the DNS server has answered.
+std::uint32_t dns_status(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
+  const std::uint32_t status = registration_status(tx, cluster_id, resource_id);
+  return status != 0 ? status : dns_status_in(tx.read(keys::run_resource(cluster_id, resource_id)).value_or(Record{}));
+}
+
 struct StateProperty {
   const char* name;
   std::uint32_t (*tell)(Transaction& tx, const std::string& cluster_id, const std::string& resource_id);
@@ -22,7 +29,7 @@ struct StateProperty {
 
 constexpr StateProperty kStateProperties[] = {
     {kMaintenanceMode, maintenance_mode},
-    {"StatusDNS", registration_status},
+    {kStatusDns, dns_status},
     {"StatusKerberos", registration_status},
     {"StatusNetBIOS", registration_status},
 };

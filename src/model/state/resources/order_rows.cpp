@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "model/state/groups/group_rows.hpp"
+#include "model/state/resources/real_rows.hpp"
 #include "model/state/resources/resource_rows.hpp"
 
 namespace clus::model {
@@ -68,6 +69,13 @@ Errand read_order(failover::Resource& resource, const Record& row) {
   return errand;
 }
 
+failover::Resource running_in(const Record& row) {
+  failover::Resource resource;
+  read_running(resource, row);
+  (void)read_order(resource, row);
+  return resource;
+}
+
 void write_order(Record& row, const failover::Resource& resource, const Errand& errand) {
   const failover::Order& order = resource.order;
   put_number(row, kOrderNumber, order.number);
@@ -77,6 +85,7 @@ void write_order(Record& row, const failover::Resource& resource, const Errand& 
   put_number(row, kStuck, resource.is_stuck ? 1 : 0);
   put_pledge(row, errand.pledge);
   if (order.is_open() && errand.runner.empty()) put_time(row, value::kDue, end_of(order, errand.pledge));
+  if (errand.runner == kMachineRunner) forget_what_has_ended(row, resource);
 }
 
 bool is_pledged_online(const Record& row) {

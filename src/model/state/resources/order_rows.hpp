@@ -32,8 +32,16 @@ inline constexpr char kRunnerValue[] = "Runner";
 
 // Completes a resource that read_running() has read.
 Errand read_order(failover::Resource& resource, const Record& row);
+// Returns a resource as both functions read it, without its settings.
+failover::Resource running_in(const Record& row);
 // Completes a row that write_running() has written.
 void write_order(Record& row, const failover::Resource& resource, const Errand& errand);
+
+// Returns whether the states and orders of a group's resources hold on this node. A lost group keeps them until it is
+// advanced, though its node may be back by then.
+inline bool runs_on(const failover::Place& place, failover::NodeNumber node) {
+  return place.owner() == node && place.state() != failover::Place::State::Lost;
+}
 
 // Returns whether a report may still name the last order. If none can, its number need not be stored: so a simulated move
 // that takes no time writes no row of a resource.

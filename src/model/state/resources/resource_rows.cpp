@@ -6,6 +6,9 @@
 #include "model/state/addresses/address_index.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/faults/stored_faults.hpp"
+#include "model/state/nodes/shifts.hpp"
+#include "model/state/resources/order_rows.hpp"
+#include "model/state/resources/real_rows.hpp"
 
 namespace clus::model {
 namespace {
@@ -23,6 +26,16 @@ void write_contains(Transaction& tx, const std::string& cluster_id, const std::s
 }
 
 }  // namespace
+
+Record new_resource_row(Transaction& tx, const std::string& cluster_id, std::string_view type,
+                        const std::string& group_id) {
+  Record row;
+  row.set_number(value::kState, static_cast<std::uint32_t>(ResourceState::Offline));
+  row.set_number(value::kStatus, 0);
+  row.set_text(value::kGroup, group_id);
+  if (is_real_type(type) && is_real(tx, cluster_id)) row.set_text(kRunnerValue, kMachineRunner);
+  return row;
+}
 
 void set_persistent_state(Transaction& tx, const std::string& object_key, bool wanted) {
   auto record = tx.read(object_key);

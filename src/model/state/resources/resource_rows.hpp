@@ -13,6 +13,10 @@ inline ResourceState resource_state(const Record& row) {
   return static_cast<ResourceState>(row.number(value::kState, static_cast<std::uint32_t>(ResourceState::Offline)));
 }
 
+// Returns the run-time row of a resource that is being made. This decides for good whether it is real.
+Record new_resource_row(Transaction& tx, const std::string& cluster_id, std::string_view type,
+                        const std::string& group_id);
+
 // Whether an object is to be online, as its key says: the property PersistentState.
 void set_persistent_state(Transaction& tx, const std::string& object_key, bool wanted);
 

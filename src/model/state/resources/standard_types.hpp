@@ -27,8 +27,7 @@ struct Need {
 
 struct StandardType {
   const char* name;
-  const char*
-      dll;  // file that implements it on Windows, empty where no public page names it; here every type is simulated
+  const char* dll;                // file that implements it on Windows, empty where no public page names it
   const char* display = nullptr;  // what people are shown; null: the name
   ResourceClass resource_class = ResourceClass::Unknown;
   std::uint32_t subclass = 0;  // CLUS_RESSUBCLASS_*

@@ -1,0 +1,155 @@
+// The half of duties.hpp that writes.
+#include <charconv>
+#include <optional>
+
+#include "failover/running.hpp"
+#include "model/hosting/duties.hpp"
+#include "model/hosting/hosting.hpp"
+#include "model/hosting/journal.hpp"
+#include "model/hosting/reports.hpp"
+#include "model/hosting/wishes.hpp"
+#include "model/keys.hpp"
+#include "model/state/groups/group_rows.hpp"
+#include "model/state/nodes/machines.hpp"
+#include "model/state/objects/common_properties.hpp"
+#include "model/state/objects/objects.hpp"
+#include "model/state/objects/private_properties.hpp"
+#include "model/state/resources/order_rows.hpp"
+#include "model/state/resources/real_rows.hpp"
+#include "model/state/standing.hpp"
+
+namespace clus::model {
+namespace {
+
+// The real resource of a duty, as it stands now.
+struct DutyRow {
+  std::string key;
+  Record row;
+  failover::Resource resource;
+  failover::NodeNumber node;
+};
+
+// Returns nothing if the resource is gone, or nothing of its group runs.
+std::optional<DutyRow> find_duty_row(Transaction& tx, const Duty& duty) {
+  const std::string key = keys::run_resource(duty.cluster_id, duty.resource_id);
+  const auto row = complete_cluster(tx, duty.cluster_id) ? tx.read(key) : std::nullopt;
+  if (!row || !is_real_resource(*row)) return std::nullopt;
+  const auto group = tx.read(keys::run_group(duty.cluster_id, row->text(value::kGroup)));
+  const failover::Place place = read_place(group.value_or(Record{}));
+  if (!group || !runs_on(place, place.owner())) return std::nullopt;
+  return DutyRow{key, *row, running_in(*row), place.owner()};
+}
+
+std::optional<std::uint64_t> decimal_in(const std::string& text) {
+  std::uint64_t number = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+  return error == std::errc() && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
+}
+
+void put_result(Record& parameters, const Property& property, const std::string& text) {
+  const auto number = decimal_in(text);
+  if (property.format == Format::Text)
+    parameters.set_text(property.name, text);
+  else if (number && property.format == Format::Number)
+    parameters.set_number(property.name, static_cast<std::uint32_t>(*number));
+  else if (number && type_of(property.format) == ValueType::BigNumber)
+    parameters.set_big(property.name, *number);
+}
+
+// Passes over what is no read-only property of the type. The caller writes the row.
+void store_results(Transaction& tx, const Duty& duty, Record& row, const PropertyTexts& results) {
+  const std::string key = keys::reg_parameters(duty.cluster_id, duty.resource_id);
+  const Record before = tx.read(key).value_or(Record{kParameters, {}});
+  Record parameters = before;
+  for (const auto& [name, text] : results) {
+    const Property* const property = find_property(private_properties(duty.wish.type), name);
+    if (!property || property->writable) continue;
+    if (same_name(name, kStatusDns))
+      put_dns_status(row, static_cast<std::uint32_t>(decimal_in(text).value_or(0)));
+    else
+      put_result(parameters, *property, text);
+  }
+  if (parameters != before) tx.write(key, parameters);
+}
+
+// A fixed address that somebody has set since the start stays. The index follows when the resource is online.
+void store_lease(Transaction& tx, const Duty& duty, const IpAddress& address) {
+  const std::string at = keys::reg_parameters(duty.cluster_id, duty.resource_id);
+  const auto key = tx.read(keys::reg_resource(duty.cluster_id, duty.resource_id));
+  auto parameters = tx.read(at);
+  Wishes wishes(tx, duty.cluster_id);
+  if (!key || !parameters || !wants_lease(wishes.of(*key, 0))) return;
+  const Record before = *parameters;
+  parameters->set_text("Address", ip_text(address));
+  if (!address.v6) parameters->set_text("DhcpAddress", ip_text(address));
+  if (const auto subnet = wishes.subnet(before); subnet && !address.v6)
+    parameters->set_text("DhcpSubnetMask", netmask(subnet->prefix));
+  if (*parameters != before) tx.write(at, *parameters);
+}
+
+// For a start that has succeeded.
+void note_taken(Transaction& tx, const Duty& duty, DutyRow& found, const PropertyTexts& results) {
+  if (same_name(duty.wish.type, "Network Name")) put_taken(found.row, {{}, duty.wish.name.label, found.node});
+  if (!is_address_type(duty.wish.type)) return;
+  const auto leased = wants_lease(duty.wish) ? parse_ip(text_among(results, "Address")) : std::nullopt;
+  if (leased) store_lease(tx, duty, *leased);
+  put_taken(found.row, {leased ? ip_text(*leased) : text_among(duty.wish.properties, "Address"), {}, found.node});
+}
+
+}  // namespace
+
+Status answer(Context context, const Shift& shift, const Duty& duty, const Answer& answer) {
+  const failover::Report& report = answer.report;
+  return change_on_time(context, duty.cluster_id, [&](Transaction& tx, Context looking) -> Status {
+    if (answer.beside) {
+      answer.beside(tx);
+      // The commit would leave the key of its scope behind.
+      if (!tx.exists(keys::cluster(duty.cluster_id))) tx.erase_all(keys::all_of_cluster(duty.cluster_id));
+    }
+    auto found = find_duty_row(tx, duty);
+    if (!found || failover::is_late(report, found->resource)) return {};
+    if (node_with_shift(tx, duty.cluster_id, shift) != found->node) return {};
+    if (found->resource.order.task == failover::Task::Start && report.status == Error::None)
+      note_taken(tx, duty, *found, answer.results);
+    store_results(tx, duty, found->row, answer.results);
+    tx.write(found->key, found->row);
+    return take_report(tx, looking, duty.cluster_id, duty.resource_id, report);
+  });
+}
+
+Status note_wait(Context context, const Duty& duty, const std::string& why) {
+  return change_on_time(context, duty.cluster_id, [&](Transaction& tx, Context looking) -> Status {
+    auto found = find_duty_row(tx, duty);
+    if (!found || wait_in(found->row) == why) return {};
+    failover::Resource& resource = found->resource;
+    if (resource.order.number != duty.order || resource.order.task != failover::Task::Start) return {};
+    read_settings(resource, tx.read(keys::reg_resource(duty.cluster_id, duty.resource_id)).value_or(Record{}));
+    resource.order.deadline_ms = why.empty() ? looking.clock.now() + Millis{resource.pending_limit_ms} : 0;
+    put_wait(found->row, why);
+    write_order(found->row, resource, {kMachineRunner});
+    tx.write(found->key, found->row);
+
+    Hosting hosting(tx, looking, duty.cluster_id);
+    auto hosted = hosting.load_resource_with_group(duty.resource_id);
+    if (!hosted) return hosted.error();
+    if (!why.empty())
+      tx.log_when_done(tx.read(keys::cluster(duty.cluster_id)).value_or(Record{}).text(value::kName) + ": " +
+                       describe_wait(resource, why, hosting.world()));
+    hosting.advance(hosted->group);  // for its place on the agenda
+    return {};
+  });
+}
+
+Status note_results(Context context, const Duty& duty, const PropertyTexts& results) {
+  return run(context, {keys::seq(duty.cluster_id)}, [&](Transaction& tx) -> Status {
+    const auto found = find_duty_row(tx, duty);
+    if (!found || found->resource.state != ResourceState::Online || found->resource.order.number != duty.order)
+      return {};
+    Record row = found->row;
+    store_results(tx, duty, row, results);
+    if (row != found->row) tx.write(found->key, row);
+    return {};
+  });
+}
+
+}  // namespace clus::model

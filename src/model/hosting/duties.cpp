@@ -1,0 +1,140 @@
+// The half of duties.hpp that reads. answers.cpp has the other one.
+#include "model/hosting/duties.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <set>
+#include <utility>
+
+#include "base/cause.hpp"
+#include "model/hosting/journal.hpp"
+#include "model/hosting/wishes.hpp"
+#include "model/keys.hpp"
+#include "model/look.hpp"
+#include "model/state/groups/group_rows.hpp"
+#include "model/state/nodes/machines.hpp"
+#include "model/state/objects/common_properties.hpp"
+#include "model/state/refusals.hpp"
+#include "model/state/resources/order_rows.hpp"
+#include "model/state/resources/poll_intervals.hpp"
+#include "model/state/resources/real_rows.hpp"
+#include "model/state/resources/resource_rows.hpp"
+#include "model/state/standing.hpp"
+
+namespace clus::model {
+namespace {
+
+std::string id_at(const std::string& key) { return key.substr(key.rfind('/') + 1); }
+
+Millis hold_time_in(const Record& root) {
+  const std::uint64_t product = std::uint64_t{number_of(root, ObjectKind::Cluster, "SameSubnetDelay")} *
+                                number_of(root, ObjectKind::Cluster, "SameSubnetThreshold");
+  return static_cast<Millis>(std::clamp<std::uint64_t>(product, kShortestHold_ms, kLongestHold_ms));
+}
+
+std::set<std::string> groups_running_on(Transaction& tx, const std::string& cluster_id, failover::NodeNumber node) {
+  std::set<std::string> ids;
+  if (node == 0) return ids;
+  for (const auto& [key, row] : tx.list(keys::run_groups(cluster_id)))
+    if (runs_on(read_place(row), node)) ids.insert(id_at(key));
+  return ids;
+}
+
+void complete_duty(Transaction& tx, Wishes& wishes, failover::NodeNumber node, Duty& duty) {
+  const Record key = tx.read(keys::reg_resource(duty.cluster_id, duty.resource_id)).value_or(Record{});
+  const PollIntervals intervals = poll_intervals(tx, duty.cluster_id, key);
+  duty.name = key.text("Name");
+  duty.wish = wishes.of(key, node);
+  duty.looks_alive_ms = intervals.looks_alive_ms;
+  duty.is_alive_ms = intervals.is_alive_ms;
+  duty.deadlock_ms = number_of(key, ObjectKind::Resource, "DeadlockTimeout");
+}
+
+// Of the resources that neither run here nor are names, only the row is read.
+Duties duties_in(Transaction& tx, const std::string& cluster_id, const Shift& shift) {
+  Duties found;
+  if (!complete_cluster(tx, cluster_id)) return found;
+  const failover::NodeNumber node = node_with_shift(tx, cluster_id, shift);
+  const std::set<std::string> groups = groups_running_on(tx, cluster_id, node);
+  std::vector<std::pair<std::string, std::string>> labels;  // with the ids of their resources
+  std::vector<std::string> needed;
+  for (const auto& [key, row] : tx.list(keys::run_resources(cluster_id))) {
+    if (!is_real_resource(row)) continue;
+    const std::string id = id_at(key), label = taken_in(row).label;
+    const failover::Resource resource = running_in(row);
+    const bool is_online = resource.state == ResourceState::Online;
+    if (!label.empty() && (is_online || resource.wanted)) labels.emplace_back(id, label);
+    if (!(is_online || resource.order.is_open()) || !groups.contains(row.text(value::kGroup))) continue;
+    found.duties.push_back({.cluster_id = cluster_id,
+                            .resource_id = id,
+                            .order = resource.order.number,
+                            .task = resource.order.task,
+                            .waits_for = wait_in(row)});
+    needed.insert(needed.end(), {key, keys::reg_resource(cluster_id, id), keys::reg_parameters(cluster_id, id),
+                                 keys::reg_value(cluster_id, kResourceDependencies, id)});
+  }
+  tx.foresee(needed);
+  Wishes wishes(tx, cluster_id);
+  for (Duty& duty : found.duties) complete_duty(tx, wishes, node, duty);
+  for (const auto& [id, label] : labels) found.names.push_back({label, wishes.host_name(id).addresses});
+  return found;
+}
+
+// A row that is damaged is left out.
+Result<std::vector<std::string>> real_clusters(store::Store& store) {
+  const auto rows = store.range(store::below(std::string(keys::kClusters)));
+  if (!rows) return rows.error();
+  std::vector<std::string> ids;
+  for (const store::Kv& kv : rows->kvs)
+    if (const auto cluster = decode(kv.value); cluster && is_real(*cluster)) ids.push_back(id_at(kv.key));
+  return ids;
+}
+
+bool has_machine(Transaction& tx, const std::string& cluster_id, const std::string& machine) {
+  const auto host = tx.read(keys::host(machine));
+  return host && host->text(value::kCluster) == cluster_id && host->number(value::kEvicted) == 0;
+}
+
+}  // namespace
+
+Result<Duties> read_duties(Context context, const Shift& shift) {
+  const auto clusters = real_clusters(context.store);
+  if (!clusters) return clusters.error();
+  Duties all;
+  for (const std::string& id : *clusters) {
+    bool is_own = false;
+    auto found = look<Duties>(context, id, [&](Transaction& tx) -> Result<Duties> {
+      is_own = has_machine(tx, id, shift.machine);
+      Duties duties = duties_in(tx, id, shift);
+      if (is_own) duties.hold_ms = hold_time_in(tx.read(keys::reg(id, "")).value_or(Record{}));
+      return duties;
+    });
+    if (found.error() == Error::DatabaseCorrupt && !is_own) continue;  // it does not hold up the others
+    if (!found) return found.error();
+    if (is_own) all.hold_ms = found->hold_ms;
+    std::move(found->duties.begin(), found->duties.end(), std::back_inserter(all.duties));
+    std::move(found->names.begin(), found->names.end(), std::back_inserter(all.names));
+  }
+  return all;
+}
+
+Result<Wish> read_wish(Context context, const std::string& cluster_id, const std::string& resource_id) {
+  return look<Wish>(context, cluster_id, [&](Transaction& tx) -> Result<Wish> {
+    const auto key = tx.read(keys::reg_resource(cluster_id, resource_id));
+    const auto row = tx.read(keys::run_resource(cluster_id, resource_id));
+    if (!key || !row) return refusal::kResourceGone;
+    if (!is_real_resource(*row))
+      return cause::keep(Error::InvalidRequest,
+                         "Resource " + in_quotes(key->text("Name")) + " is simulated, so it runs nothing.");
+    return Wishes(tx, cluster_id).of(*key, 0);
+  });
+}
+
+Result<bool> is_online(Context context, const std::string& cluster_id, const std::string& resource_id) {
+  return look<bool>(context, cluster_id, [&](Transaction& tx) -> Result<bool> {
+    const auto row = tx.read(keys::run_resource(cluster_id, resource_id));
+    return row && resource_state(*row) == ResourceState::Online;
+  });
+}
+
+}  // namespace clus::model

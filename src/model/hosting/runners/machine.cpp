@@ -1,0 +1,95 @@
+// The runner of real resources, as a transaction sees it. Orders wait in their rows for the process on the node's
+// machine, see duties.hpp. Faults and scenarios have no say here.
+#include "model/hosting/runners/machine.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "model/keys.hpp"
+#include "model/state/addresses/address_resources.hpp"
+#include "model/state/groups/group_rows.hpp"
+#include "model/state/nodes/shifts.hpp"
+#include "model/state/resources/real_rows.hpp"
+
+namespace clus::model {
+namespace {
+
+// Root copies it into a shell, so the id stands for a name that could mean something there.
+std::string word_for(const failover::Resource& resource) {
+  std::string bare = resource.name;
+  const bool has_spaces = std::erase(bare, ' ') != 0;
+  if (bare.empty() || bare.front() == '-' || !is_host_name(bare)) return resource.id;
+  return has_spaces ? '\'' + resource.name + '\'' : resource.name;
+}
+
+// Nothing can start on such a machine, and nothing runs there that could fail to stop.
+failover::Report report_without_runner(const failover::Resource& resource, const std::string& machine) {
+  const failover::Order& order = resource.order;
+  if (order.is_open() && order.task != failover::Task::Start) return {order.number};
+  return {order.number, Error::AccessDenied,
+          "Root has allowed no resources on " + machine + ". To allow this one, run as root on " + machine +
+              ": clusnode allow " + word_for(resource)};
+}
+
+class MachineRunner final : public Runner {
+ public:
+  MachineRunner(Transaction& tx, const std::string& cluster_id)
+      : tx_(tx), cluster_id_(cluster_id), addresses_(tx, cluster_id) {}
+
+  Pledge take(const Job& job) override {
+    if (!shift_of(tx_, job.node.name)) return {job.now_ms, report_without_runner(job.resource, job.node.name)};
+    if (job.resource.order.task != failover::Task::Start) return {};
+    Objection objection = objection_to_address(job.resource);
+    if (objection.status == Error::None) return {};
+    return {job.now_ms, failover::Report{job.resource.order.number, objection.status, std::move(objection.why)}};
+  }
+
+  Pledge watch(const Job&, const Pledge& pledge) override { return pledge; }
+
+ private:
+  // An address that another resource has online fails, and does not wait for its lock. One that names no network is left
+  // to the machine, which knows its subnets.
+  Objection objection_to_address(const failover::Resource& resource) {
+    if (!is_address_type(resource.type)) return {};
+    const auto parameters = tx_.read(keys::reg_parameters(cluster_id_, resource.id));
+    return parameters && !parameters->text("Network").empty() ? addresses_.objection(resource.id) : Objection{};
+  }
+
+  Transaction& tx_;
+  const std::string cluster_id_;
+  AddressResources addresses_;
+};
+
+}  // namespace
+
+std::unique_ptr<Runner> make_machine_runner(Transaction& tx, const std::string& cluster_id) {
+  return std::make_unique<MachineRunner>(tx, cluster_id);
+}
+
+void runner_has_left(Transaction& tx, Context context, const std::string& cluster_id, failover::NodeNumber node) {
+  context.only_looks = true;
+  Hosting hosting(tx, context, cluster_id);
+  const failover::Node* const found = hosting.world().find(node);
+  const std::string machine = found ? found->name : std::string();
+  for (const auto& [key, row] : tx.list(keys::run_groups(cluster_id))) {
+    auto group = read_place(row).owner() == node ? hosting.load(key.substr(key.rfind('/') + 1)) : std::nullopt;
+    if (!group) continue;
+    for (const failover::Resource& each : group->resources)
+      if (hosting.dispatch().errand_of(each.id).runner == kMachineRunner && failover::is_active(each))
+        hosting.dispatch().deliver(each.id, report_without_runner(each, machine));
+    hosting.advance(*group);
+  }
+}
+
+bool has_to_stay(const Dispatch& dispatch, const failover::Resource& resource) {
+  const bool ends_unasked =
+      resource.order.task == failover::Task::Terminate && dispatch.errand_of(resource.id).runner == kMachineRunner;
+  return failover::is_active(resource) && !ends_unasked;
+}
+
+bool has_to_stay(const Dispatch& dispatch, const failover::Group& group) {
+  return std::any_of(group.resources.begin(), group.resources.end(),
+                     [&](const failover::Resource& each) { return has_to_stay(dispatch, each); });
+}
+
+}  // namespace clus::model

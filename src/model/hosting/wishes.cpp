@@ -1,0 +1,184 @@
+#include "model/hosting/wishes.hpp"
+
+#include "model/keys.hpp"
+#include "model/names.hpp"
+#include "model/state/objects/common_properties.hpp"
+#include "model/state/objects/private_values.hpp"
+#include "model/state/resources/order_rows.hpp"
+#include "model/state/resources/real_rows.hpp"
+#include "model/state/resources/resource_rows.hpp"
+
+namespace clus::model {
+namespace {
+
+constexpr char kNameType[] = "Network Name", kScriptType[] = "Generic Script";
+constexpr int kDeepestName = 100;  // levels of dependencies
+
+std::string lines_of(const std::vector<std::string>& texts) {
+  std::string lines;
+  for (std::size_t i = 0; i < texts.size(); ++i) lines += (i == 0 ? "" : "\n") + texts[i];
+  return lines;
+}
+
+std::string hexadecimal_of(const std::string& bytes) {
+  constexpr std::string_view kDigits = "0123456789abcdef";
+  std::string text;
+  for (const char each : bytes) {
+    const auto byte = static_cast<unsigned char>(each);
+    text += {kDigits[byte / 16], kDigits[byte % 16]};
+  }
+  return text;
+}
+
+std::string property_text(const Value& value) {
+  const Record record{{}, {value}};
+  switch (value.type) {
+    case ValueType::Text:
+    case ValueType::ExpandText:
+      return record.text(value.name);
+    case ValueType::Number:
+      return std::to_string(record.number(value.name));
+    case ValueType::BigNumber:
+      return std::to_string(record.big(value.name));
+    case ValueType::TextList:
+      return lines_of(record.list(value.name));
+    default:
+      return hexadecimal_of(value.data);
+  }
+}
+
+// As control codes tell them: a value of another type, which the registry lets in, counts as not set.
+PropertyTexts property_texts(const PrivateValues& values, const Record& parameters, bool takes_others) {
+  PropertyTexts texts;
+  for (const Property& property : values.properties()) {
+    if (!property.writable) continue;
+    const Value* const stored = parameters.find(property.name);
+    const bool fits = stored && stored->type == type_of(property.format);
+    texts[property.name] = property_text(values.value(property, fits ? stored : nullptr));
+  }
+  for (const Value& value : parameters.values)
+    if (takes_others && !value.name.empty() && !find_property(values.properties(), value.name))
+      texts[value.name] = property_text(value);
+  return texts;
+}
+
+// One that has not come up may be another machine's.
+bool is_expected_online(const Record& row) {
+  const failover::Resource resource = running_in(row);
+  return resource.wanted && resource.last_failure.in != failover::Failure::In::Start;
+}
+
+}  // namespace
+
+Wishes::Wishes(Transaction& tx, const std::string& cluster_id)
+    : tx_(tx), cluster_id_(cluster_id), graph_(tx, cluster_id, kResourceDependencies) {}
+
+Record Wishes::row_of(const std::string& id) {
+  return tx_.read(keys::run_resource(cluster_id_, id)).value_or(Record{});
+}
+
+Record Wishes::parameters_of(const std::string& id) {
+  return tx_.read(keys::reg_parameters(cluster_id_, id)).value_or(Record{});
+}
+
+std::string Wishes::type_name(const std::string& id) {
+  return tx_.read(keys::reg_resource(cluster_id_, id)).value_or(Record{}).text("Type");
+}
+
+Wish Wishes::of(const Record& key, failover::NodeNumber node) {
+  const std::string& id = key.name;
+  const StandardType* const type = find_standard_type(key.text("Type"));
+  const Record parameters = parameters_of(id);
+  Wish wish{.type = type ? type->name : key.text("Type")};
+  wish.properties =
+      property_texts(PrivateValues(tx_, cluster_id_, ObjectKind::Resource, key), parameters, wish.type == kScriptType);
+  if (is_address_type(wish.type))
+    add_address(wish, parameters, row_of(id), node);
+  else if (const std::string name = wish.type == kNameType ? id : name_below(id, 0); !name.empty())
+    wish.name = host_name(name);
+  return wish;
+}
+
+// ---- addresses ------------------------------------------------------------------------------------------------------
+
+std::optional<Subnet> Wishes::subnet(const Record& parameters) {
+  if (!networks_) {
+    networks_.emplace();
+    for (auto& stored : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::Network)))
+      networks_->push_back(std::move(stored.second));
+  }
+  const std::string name = parameters.text("Network");
+  for (const Record& network : *networks_)
+    if (same_name(network.text("Name"), name) || same_name(network.name, name)) return subnet_of(network);
+  return std::nullopt;
+}
+
+void Wishes::add_address(Wish& wish, const Record& parameters, const Record& row, failover::NodeNumber node) {
+  const std::string address = parameters.text("Address");
+  if (const auto network = subnet(parameters))
+    wish.network = ip_text(network->network) + '/' + std::to_string(network->prefix);
+  if (wish.type == "IP Address" && wants_lease(wish)) wish.leased = address;
+  const Taken taken = taken_in(row);
+  wish.follows_another = node != 0 && taken.node != 0 && taken.node != node && taken.address == address;
+}
+
+std::string text_among(const PropertyTexts& texts, const std::string& name) {
+  const auto found = texts.find(name);
+  return found == texts.end() ? std::string() : found->second;
+}
+
+// An IPv6 Address has no EnableDhcp. It asks by no address, or by the prefix of its network.
+bool wants_lease(const Wish& wish) {
+  if (wish.type == "IP Address") return text_among(wish.properties, "EnableDhcp") != "0";
+  const std::string address = text_among(wish.properties, "Address");
+  return address.empty() || parse_ip(address) == parse_ip(wish.network.substr(0, wish.network.find('/')));
+}
+
+// ---- names ----------------------------------------------------------------------------------------------------------
+
+// A new name of the cluster reaches DnsName only when its resource is online.
+std::string Wishes::label_to_take(const std::string& id) {
+  const Record parameters = parameters_of(id);
+  const std::string name = parameters.text("Name"), dns = parameters.text("DnsName");
+  if (dns.empty()) return name;
+  const Record cluster = tx_.read(keys::cluster(cluster_id_)).value_or(Record{});
+  const std::string coming = cluster.text(value::kNewName);
+  const bool is_renamed = !coming.empty() && netbios_name(coming) == name && same_name(dns, cluster.text(value::kName));
+  return is_renamed ? coming : dns;
+}
+
+// Alternatives that do not run are left out, unless none runs.
+std::vector<std::string> Wishes::addresses_below(const std::string& id) {
+  std::vector<std::string> running, others;
+  for (const std::string& provider : graph_.providers(id)) {
+    if (!is_address_type(type_name(provider))) continue;
+    const Record row = row_of(provider);
+    const std::string taken = taken_in(row).address;
+    const std::string address = taken.empty() ? parameters_of(provider).text("Address") : taken;
+    if (!address.empty()) (!taken.empty() || is_expected_online(row) ? running : others).push_back(address);
+  }
+  return running.empty() ? others : running;
+}
+
+const HostName& Wishes::host_name(const std::string& id) {
+  const auto [known, is_new] = names_.try_emplace(id);
+  if (!is_new) return known->second;
+  const Record row = row_of(id);
+  const bool is_online = resource_state(row) == ResourceState::Online;
+  const std::string taken = is_online ? taken_in(row).label : std::string();
+  return known->second = {taken.empty() ? label_to_take(id) : taken, addresses_below(id)};
+}
+
+// Prefers one on which the resource depends directly. A circle, which the registry can be made to hold, ends.
+std::string Wishes::name_below(const std::string& id, int depth) {
+  const auto [known, is_new] = providers_.try_emplace(id);
+  if (!is_new || depth == kDeepestName) return known->second;
+  const std::vector<std::string> providers = graph_.providers(id);
+  for (const std::string& provider : providers)
+    if (same_name(type_name(provider), kNameType)) return known->second = provider;
+  for (const std::string& provider : providers)
+    if (const std::string name = name_below(provider, depth + 1); !name.empty()) return known->second = name;
+  return {};
+}
+
+}  // namespace clus::model

@@ -1,0 +1,118 @@
+#include "model/groups/explanations.hpp"
+#include "model/state/addresses/addresses.hpp"
+#include "real_cluster.hpp"
+
+namespace clus::model::test {
+namespace {
+
+class Answers : public RealCluster {
+ protected:
+  static void free_lock(Transaction& tx) { tx.write_bytes("site/lock/x", "free"); }
+
+  Prospect prospect() { return *prospect_of(context_, cluster_, {false, group_}, Goal::Online); }
+  std::string dns_status() {
+    const auto all = read_properties(context_, cluster_, {ObjectKind::Resource, plan_.name_resource_id}, {false, true});
+    for (const ListedProperty& each : *all)
+      if (each.name == "StatusDNS") return each.values.front().data;
+    return {};
+  }
+};
+
+TEST_F(Answers, a_report_and_what_goes_beside_it_are_one_commit) {
+  const Duty start = start_app();
+  const unsigned before = store_.commits;
+  ASSERT_TRUE(answer(context_, n1_, start, {{start.order}, {}, free_lock}));
+  EXPECT_EQ(store_.commits, before + 1);
+  EXPECT_EQ(stored(app_).state, S::Online);
+  EXPECT_EQ(everything()["site/lock/x"], "free");
+}
+
+TEST_F(Answers, one_of_another_order_node_or_shift_changes_nothing) {
+  Duty start = start_app();
+  const Everything before = everything();
+  EXPECT_EQ(say(n2_, start), Error::None);
+  EXPECT_EQ(say({"N1", "earlier", true}, start), Error::None);
+  ++start.order;
+  EXPECT_EQ(say(n1_, start), Error::None);
+  EXPECT_EQ(everything(), before);
+}
+
+TEST_F(Answers, one_whose_shift_is_closed_just_before_the_commit_changes_nothing) {
+  const Duty start = start_app();
+  store_.before_commit = [&] { put(keys::shift("N1"), encode_shift({"N1", n1_.id, false})); };
+  EXPECT_EQ(say(n1_, start), Error::None);
+  EXPECT_EQ(stored(app_).state, S::OnlinePending);
+}
+
+TEST_F(Answers, a_lock_is_freed_after_its_cluster_and_leaves_no_trace_of_that) {
+  const Duty gone{"gone", "gone"};
+  Everything expected = everything();
+  expected["site/lock/x"] = "free";
+  ASSERT_TRUE(answer(context_, n1_, gone, {{1}, {}, free_lock}));
+  EXPECT_EQ(everything(), expected);
+}
+
+TEST_F(Answers, a_crash_is_terminated_told_and_restarted) {
+  ASSERT_EQ(say(n1_, start_app()), Error::None);
+  ASSERT_EQ(say(n1_, duty(n1_, app_), Error::GenFailure, "It has ended by signal 11."), Error::None);
+  EXPECT_EQ(duty(n1_, app_).task, Task::Terminate);
+  EXPECT_EQ(prospect().outcome, Error::IoPending);
+  EXPECT_NE(prospect().why.find("signal 11"), std::string::npos);
+  EXPECT_EQ(obey(n1_), 1);
+  pass(500);
+  EXPECT_EQ(duty(n1_, app_).task, Task::Start);
+}
+
+TEST_F(Answers, a_start_that_waits_says_why_and_has_no_timeout_until_the_wait_ends) {
+  const Duty start = start_app();
+  ASSERT_TRUE(note_wait(context_, start, "N2 has its lock."));
+  pass(3'600'000);
+  EXPECT_EQ(duty(n1_, app_).waits_for, "N2 has its lock.");
+  EXPECT_EQ(prospect().outcome, Error::IoPending);
+  EXPECT_EQ(prospect().why, "Resource \"App\" waits to come online on N1. N2 has its lock.");
+  ASSERT_TRUE(note_wait(context_, start, ""));
+  pass(179'999);
+  EXPECT_EQ(duty(n1_, app_), start);
+  pass(1);
+  EXPECT_EQ(stored(app_).status, Error::Timeout);
+}
+
+TEST_F(Answers, a_wait_ends_with_its_order) {
+  const Duty start = start_app();
+  ASSERT_TRUE(note_wait(context_, start, "N2 has its lock."));
+  ASSERT_EQ(offline_group(context_, cluster_, group_).error(), Error::IoPending);
+  ASSERT_TRUE(note_wait(context_, start, "N3 has its lock."));
+  EXPECT_EQ(duty(n1_, app_).waits_for, "");
+  EXPECT_NE(stored(app_).order.deadline_ms, 0);
+}
+
+TEST_F(Answers, a_lease_is_stored_indexed_and_asked_for_again) {
+  const std::string id = add("Address", "IP Address");
+  ASSERT_EQ(set(id, "Network", "Cluster Network 1"), Error::None);
+  edit(keys::reg_parameters(cluster_, id), [](Record& values) { values.set_number("EnableDhcp", 1); });
+  ASSERT_EQ(online_resource(context_, cluster_, id, {}).error(), Error::IoPending);
+  ASSERT_TRUE(answer(context_, n1_, duty(n1_, id), {{1}, {{"Address", "10.0.0.77"}}}));
+  EXPECT_EQ(parameters(id).text("DhcpAddress"), "10.0.0.77");
+  EXPECT_EQ(parameters(id).text("DhcpSubnetMask"), "255.255.255.0");
+  EXPECT_EQ(find_holder(context_, *parse_ip("10.0.0.77"))->value_or(AddressHolder{}).resource_id, id);
+  ASSERT_EQ(move_group(context_, cluster_, group_, {.node = 2}).error(), Error::IoPending);
+  obey(n1_);
+  EXPECT_EQ(duty(n2_, id).wish.leased, "10.0.0.77");
+  EXPECT_TRUE(duty(n2_, id).wish.follows_another);
+}
+
+TEST_F(Answers, results_are_read_only_properties_of_one_run) {
+  const std::string& id = plan_.name_resource_id;
+  const Duty online = duty(n1_, id);
+  ASSERT_TRUE(note_results(context_, online, {{"StatusDNS", "9005"}, {"DnsSuffix", "example.org"}, {"Name", "X"}}));
+  EXPECT_EQ(dns_status(), number_bytes(9'005));
+  EXPECT_EQ(parameters(id).text("DnsSuffix"), "example.org");
+  EXPECT_EQ(parameters(id).text("Name"), "C1");
+  ASSERT_EQ(restart_resource(context_, cluster_, id).error(), Error::IoPending);
+  obey(n1_);
+  ASSERT_TRUE(note_results(context_, online, {{"StatusDNS", "9002"}}));
+  EXPECT_EQ(dns_status(), number_bytes(0));
+}
+
+}  // namespace
+}  // namespace clus::model::test
