@@ -16,9 +16,20 @@ constexpr Millis kLongestRest_ms = 500;
 void tell(const model::ClusterView& view, const model::NodeChange& change) {
   using Why = model::NodeChange::Why;
   const std::string node = "Node " + change.node->name + " of " + view.name;
-  if (change.why == Why::Came) return log::info(node + " is up.");
-  log::warning(
-      node + (change.why == Why::Lost ? " is down: its machine is lost." : " is down: its machine has started anew."));
+  switch (change.why) {
+    case Why::Came:
+      return log::info(node + " is up.");
+    case Why::Lost:
+      return log::warning(node + " is down: its machine is lost.");
+    case Why::Rebooted:
+      return log::warning(node + " is down: its machine has started anew.");
+    case Why::ShiftEnded:
+      return log::warning(node + " is down: the shift of its runner has ended.");
+    case Why::RunnerLeft:
+      return log::warning(node + " runs no real resources any more: its machine has no runner.");
+    case Why::Noted:
+      return;
+  }
 }
 
 bool concerns_the_site(Error error) {
@@ -26,7 +37,8 @@ bool concerns_the_site(Error error) {
 }
 
 bool is_overdue(const model::ClusterView& view, Millis now_ms) {
-  return view.next_due_ms != 0 && (view.is_ahead || view.next_due_ms <= now_ms - kLeftToPrograms_ms);
+  const Millis left_ms = view.is_real ? 0 : kLeftToPrograms_ms;
+  return view.next_due_ms != 0 && (view.is_ahead || view.next_due_ms <= now_ms - left_ms);
 }
 
 }  // namespace
@@ -37,10 +49,22 @@ Result<std::string> read_term(store::Store& store) {
   return found->kvs.empty() ? std::string() : found->kvs.front().value;
 }
 
-Status Keeper::round() {
+// The renewals of shifts move the count, and have no events.
+bool Keeper::has_news() {
   const std::uint64_t count = store_.change_count();
-  if (count == compared_count_ && absences_.empty() && inputs_.steady_ms() < compare_again_ms_) return {};
-  compared_count_ = count;
+  if (std::exchange(compared_count_, count) == count) return false;
+  if (news_ && news_->next(0).error() == Error::WaitTimeout) return false;
+  auto watch = inputs_.store.follow(0);
+  news_ = watch ? *std::move(watch) : nullptr;
+  return true;
+}
+
+void Keeper::compare_within(Millis time_ms) {
+  compare_again_ms_ = std::min(compare_again_ms_, inputs_.steady_ms() + time_ms);
+}
+
+Status Keeper::round() {
+  if (!has_news() && absences_.empty() && inputs_.steady_ms() < compare_again_ms_) return {};
   compare_again_ms_ = inputs_.steady_ms() + kLongestRest_ms;
   const Status kept = keep_all();
   if (!kept) absences_.clear();  // no machine could take its key either
@@ -74,15 +98,21 @@ Status Keeper::keep(const std::string& cluster_id) {
   const model::IsLost is_lost = std::bind_front(&Absences::is_lost, &absences_);
   const auto expected = model::compare_with_machines(context, *view, is_lost);
   if (!expected) return expected.error();
-  if (expected->empty() && !is_overdue(*view, inputs_.clock.now())) return {};
+  const Millis now_ms = inputs_.clock.now();
+  const bool is_due = is_overdue(*view, now_ms);
+  if (view->is_real && view->next_due_ms > now_ms) compare_within(view->next_due_ms - now_ms);
+  if (expected->empty() && !is_due) return {};
 
   const config::Config config = inputs_.configuration();
   const faults::Simulation simulation = setup::simulation_of(config);
   context.simulation = &simulation;
-  const Status settled = model::settle(context, cluster_id, config.timeouts.rejoin_ms,
-                                       [&](const std::string& node) { return setup::rejoin(config.scenario, node); });
+  const model::Rejoin rejoin = [&](const std::string& node) { return setup::rejoin(config.scenario, node); };
+  const Status settled =
+      is_due || !view->is_real ? model::settle(context, cluster_id, config.timeouts.rejoin_ms, rejoin) : Status();
   if (expected->empty() || concerns_the_site(settled.error())) return settled;
   const auto changes = model::follow_machines(context, *view, is_lost);
+  const bool more_may_follow = changes ? !changes->empty() : concerns_the_site(changes.error());
+  if (view->is_real && more_may_follow) compare_within(0);
   if (!changes) return changes.error();
   for (const model::NodeChange& change : *changes) tell(*view, change);
   return settled;

@@ -1,8 +1,10 @@
 #pragma once
-// One term of a keeper. It compares the alive keys with the nodes of every cluster of machines, and applies what has become due
-// there. It goes by the state alone, never by events, so a new keeper needs nothing of the last one.
+// One term of a keeper. It compares alive keys and shifts with the nodes of every cluster of machines, and applies what has
+// become due there. It goes by the state alone, never by events, so a new keeper needs nothing of the last one.
+#include <algorithm>
 #include <functional>
 #include <map>
+#include <memory>
 #include <string>
 
 #include "config/config.hpp"
@@ -18,7 +20,7 @@ Result<std::string> read_term(store::Store& store);  // empty: there is no keepe
 inline std::string machine_of(const std::string& term) { return term.substr(0, term.find(' ')); }
 
 // So long the keeper leaves what is due to a program that waits for it, with its own scenario. Nobody sees that delay: whoever looks
-// applies what is due, as of its time.
+// applies what is due, as of its time. In a real cluster clients would see it, so there is none.
 inline constexpr Millis kLeftToPrograms_ms = 1'000;
 
 class Keeper {
@@ -38,7 +40,12 @@ class Keeper {
   // To be called several times a second. A cluster that fails is logged, and does not hold up the others. Aborted: the term is over.
   Status round();
 
+  // Returns when a round is needed at the latest, also without a change.
+  Millis rest_ms() const { return std::max<Millis>(compare_again_ms_ - inputs_.steady_ms(), 0); }
+
  private:
+  bool has_news();
+  void compare_within(Millis time_ms);
   Status keep_all();
   Status keep(const std::string& cluster_id);
 
@@ -46,6 +53,7 @@ class Keeper {
   FencedStore store_;
   Absences absences_;
   std::uint64_t compared_count_ = 0;      // of the store's changes
+  std::unique_ptr<store::Watch> news_;    // from the last comparison on
   Millis compare_again_ms_ = 0;           // also without a change
   std::map<std::string, Error> failing_;  // clusters, as the log has told
 };

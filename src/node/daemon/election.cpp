@@ -1,14 +1,39 @@
 #include "node/daemon/election.hpp"
 
+#include <algorithm>
+
 #include "base/following_clock.hpp"
 #include "base/log.hpp"
+#include "model/keys.hpp"
 #include "node/daemon/alive_key.hpp"
 #include "node/refusal.hpp"
 
 namespace clus::node {
 
-// A keeper that cannot read its copy makes way for another.
+// A watch wakes at every change of the copy, so other sites have none.
 void Election::round() {
+  const store::Range keys = store::below("site/");
+  const auto site = has_runners() ? copy_.watch(keys.key, keys.end, 0) : Error::NotFound;
+  act();
+  while (site && await(**site) && !ends_ && has_runners()) act();
+}
+
+bool Election::has_runners() {
+  store::Range shifts = store::below(std::string(model::keys::kShifts));
+  shifts.count_only = true;
+  const auto found = copy_.range(shifts);
+  return found && found->count != 0;
+}
+
+// Returns whether the watch goes on. One look serves for all changes that have come.
+bool Election::await(store::Watch& site) {
+  auto batch = site.next(keeper_ ? std::min<Millis>(keeper_->rest_ms(), kPause.count()) : kPause.count());
+  while (batch && !ends_) batch = site.next(0);
+  return batch.error() == Error::WaitTimeout;
+}
+
+// A keeper that cannot read its copy makes way for another.
+void Election::act() {
   const auto term = keeper::read_term(copy_);
   if (keeper_ && (!term || *term != term_)) resign();
   if (term && term->empty()) stand();

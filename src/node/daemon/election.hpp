@@ -1,6 +1,7 @@
 #pragma once
 // Makes this daemon the keeper when the site has none, and runs the keeper while it is. The first to put the keeper's key on a
-// lease is elected.
+// lease is elected. A site with runners does not wait for the next round when a shift or that key changes.
+#include <atomic>
 #include <optional>
 
 #include "keeper/keeper.hpp"
@@ -19,9 +20,15 @@ class Election {
         members_(std::move(members)),
         copy_(copy),
         clock_(clock) {}
+  ~Election() { ends_ = true; }
 
  private:
+  static constexpr std::chrono::milliseconds kPause{100};
+
   void round();
+  bool has_runners();
+  bool await(store::Watch& site);
+  void act();
   void stand();
   void resign();
   config::Config configuration();
@@ -37,7 +44,8 @@ class Election {
   std::string term_;
   std::unique_ptr<store::etcd::Lease> lease_;
   std::optional<keeper::Keeper> keeper_;
-  Rounds rounds_{std::chrono::milliseconds(100), [this] { round(); }};
+  std::atomic<bool> ends_{false};
+  Rounds rounds_{kPause, [this] { round(); }};
 };
 
 }  // namespace clus::node
