@@ -89,6 +89,21 @@ if(CMAKE_SYSTEM_NAME STREQUAL Linux AND CLUSAPI_TLS AND (CLUSAPI_SAMPLES OR CLUS
   add_library(deps::protozero ALIAS deps_protozero)
 endif()
 
+# For netlink, by which clusnode reads interfaces and sets addresses. It is under the LGPL, so it stays a shared library.
+if(CMAKE_SYSTEM_NAME STREQUAL Linux AND CLUSAPI_TLS AND CLUSAPI_SAMPLES)
+  find_library(CLUSAPI_MNL_LIBRARY mnl)
+  find_path(CLUSAPI_MNL_HEADERS libmnl/libmnl.h HINTS ${CLUSAPI_HEADERS})
+  mark_as_advanced(CLUSAPI_MNL_LIBRARY CLUSAPI_MNL_HEADERS)
+  if(NOT CLUSAPI_MNL_LIBRARY OR NOT CLUSAPI_MNL_HEADERS)
+    message(FATAL_ERROR "clusnode needs libmnl, which is missing: run scripts/install-dependencies, say in "
+      "CMAKE_PREFIX_PATH where it is, or build for one machine only: -DCLUSAPI_TLS=OFF")
+  endif()
+  add_library(deps_mnl INTERFACE)
+  target_include_directories(deps_mnl SYSTEM INTERFACE ${CLUSAPI_MNL_HEADERS})
+  target_link_libraries(deps_mnl INTERFACE ${CLUSAPI_MNL_LIBRARY})
+  add_library(deps::mnl ALIAS deps_mnl)
+endif()
+
 include(${CMAKE_CURRENT_LIST_DIR}/sqlite.cmake)
 if(CMAKE_CROSSCOMPILING)
   include(${CMAKE_CURRENT_LIST_DIR}/cross_dependencies.cmake)

@@ -18,7 +18,10 @@ struct Interface {
   bool operator==(const Interface&) const = default;
 };
 
-Result<std::vector<Interface>> read_interfaces();  // in a stable order
+// In a stable order: by index, IPv4 before IPv6, and the first address of a subnet before further ones.
+Result<std::vector<Interface>> read_interfaces();
+
+// Of all routes in all tables, sorted.
 Result<std::vector<Ip>> read_gateways();
 
 }  // namespace clus::runner
