@@ -71,17 +71,20 @@ const AddressResources::Network* AddressResources::network_of(const Record& para
   return nullptr;
 }
 
+bool AddressResources::is_named_by_any(const std::string& network_id) {
+  for (const auto& [key, resource] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::Resource))) {
+    if (!is_address_type(resource.text("Type"))) continue;
+    const auto parameters = tx_.read(keys::reg_parameters(cluster_id_, resource.name));
+    const Network* const used = parameters ? network_of(*parameters) : nullptr;
+    if (used && used->id == network_id) return true;
+  }
+  return false;
+}
+
 Error AddressResources::objection_to_role(const Record& network, std::uint32_t role) {
   const std::uint32_t before = number_of(network, ObjectKind::Network, "Role");
   if (role == before) return Error::None;
-  if ((role & kRoleForClients) == 0) {
-    for (const auto& [key, resource] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::Resource))) {
-      if (!is_address_type(resource.text("Type"))) continue;
-      const auto parameters = tx_.read(keys::reg_parameters(cluster_id_, resource.name));
-      const Network* const used = parameters ? network_of(*parameters) : nullptr;
-      if (used && used->id == network.name) return Error::NetworkHasDependents;
-    }
-  }
+  if ((role & kRoleForClients) == 0 && is_named_by_any(network.name)) return Error::NetworkHasDependents;
   if ((before & kRoleForNodes) == 0 || (role & kRoleForNodes) != 0) return Error::None;
   const bool any_other = std::any_of(networks().begin(), networks().end(), [&](const Network& other) {
     return other.id != network.name && (other.role & kRoleForNodes) != 0;

@@ -40,6 +40,8 @@ class AddressResources {
   // Gives an address to a resource that leases one, when it is to come online.
   void lease(const std::string& resource_id, const IsOnline& is_online);
 
+  bool is_named_by_any(const std::string& network_id);
+
   // Why a network cannot have a role. NetworkHasDependents: resources need its clients; LastInternalNetwork: the nodes have no other.
   Error objection_to_role(const Record& network, std::uint32_t role);
 

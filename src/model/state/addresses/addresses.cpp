@@ -148,7 +148,7 @@ PlannedAddresses plan_addresses(Transaction& tx, const Plan& plan) {
   };
   PlannedAddresses planned;
   for (const Address& address : plan.addresses)
-    planned.leases.push_back(address.dhcp ? take(address.network, address.prefix) : std::string());
+    planned.leases.push_back(address.dhcp && !plan.is_real ? take(address.network, address.prefix) : std::string());
   for (std::size_t node = 0; node < plan.nodes.size(); ++node)
     for (const Plan::Network& network : plan.networks)
       planned.interfaces.push_back(take(network.address, network.prefix));

@@ -25,6 +25,7 @@ struct Subnet {
   IpAddress network;
   std::uint32_t prefix = 0;
   bool contains(const IpAddress& address) const;
+  auto operator<=>(const Subnet&) const = default;
 };
 std::optional<Subnet> subnet_of(const Record& network);  // by its key in the registry
 
@@ -61,6 +62,7 @@ class AddressBook {
 Foreseen foreseen_addresses(const Plan& plan);
 
 // The addresses that a plan gets: of its interfaces, in their order, and of those of its addresses that are leased.
+// A real cluster gets none: its machines have theirs, and its runners lease.
 PlannedAddresses plan_addresses(Transaction& tx, const Plan& plan);
 
 // The node, or else the cluster, that an address leads to. A resource that is online goes before one that is not. Nothing: nobody

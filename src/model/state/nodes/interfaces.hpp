@@ -1,6 +1,6 @@
 #pragma once
 // Finds the interfaces of one node without reading those of the others. They are called "<node> - <adapter>", and a
-// node has one on each network.
+// node has one on each network, unless its cluster is real.
 #include <optional>
 #include <string>
 #include <vector>

@@ -7,6 +7,7 @@
 #include "model/keys.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/nodes/network_states.hpp"
+#include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/common_properties.hpp"
 
 namespace clus::model {
@@ -23,7 +24,7 @@ std::string outage_in_words(const faults::Fault& fault, const Record& interface,
 
 Links::Links(Transaction& tx, const std::string& cluster_id) {
   const NetworkFaults down(StoredFaults(tx, cluster_id).all());
-  if (down.empty()) return;
+  if (down.empty() || is_real(tx, cluster_id)) return;
   std::map<std::string, std::vector<Record>> interfaces;  // by the ids of their networks
   for (auto& stored : tx.list(keys::reg_objects(cluster_id, ObjectKind::Interface)))
     interfaces[stored.second.text("Network")].push_back(std::move(stored.second));

@@ -11,7 +11,8 @@ namespace clus::model {
 
 inline constexpr std::uint32_t kRoleForNodes = 1, kRoleForClients = 2;  // bits of CLUSTER_NETWORK_ROLE
 
-// As they are when it is made. Of a cluster without faults it reads only the row in clusters/.
+// As they are when it is made. Of a cluster without faults it reads only the row in clusters/. In a real cluster all
+// work: shifts say which nodes are lost, and runners which addresses fail.
 class Links {
  public:
   Links(Transaction& tx, const std::string& cluster_id);

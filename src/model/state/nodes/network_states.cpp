@@ -7,6 +7,13 @@
 
 namespace clus::model {
 
+void set_carrier(Record& interface, bool has_it) {
+  if (has_it)
+    interface.remove(kNoCarrierValue);
+  else
+    interface.set_number(kNoCarrierValue, 1);
+}
+
 bool is_of_networks(const faults::Fault& fault) { return faults::takes_down(fault.kind); }
 
 NetworkFaults::NetworkFaults(const std::vector<faults::Fault>& all) {
@@ -27,6 +34,7 @@ const faults::Fault* NetworkFaults::of(const Attachment& attachment) const {
 
 NetworkState NetworkFaults::interface_state(const Attachment& attachment, bool node_is_up) const {
   if (!node_is_up) return NetworkState::Unavailable;
+  if (!attachment.has_carrier) return kInterfaceFailed;
   const faults::Fault* const fault = of(attachment);
   if (!fault) return NetworkState::Up;
   return fault->kind == faults::Kind::Interface ? kInterfaceFailed : kInterfaceUnreachable;

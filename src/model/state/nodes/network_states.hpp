@@ -1,11 +1,12 @@
 #pragma once
-// The states of interfaces and networks, which follow from nodes and faults (MS-CMRP 3.1.4.2.83 and 3.1.4.2.94). Pure.
-// Calls and ports both go by these rules.
+// The states of interfaces and networks, which follow from nodes, carriers and faults (MS-CMRP 3.1.4.2.83 and
+// 3.1.4.2.94). Pure. Calls and ports both go by these rules.
 #include <string_view>
 #include <vector>
 
 #include "base/cluster_types.hpp"
 #include "faults/fault.hpp"
+#include "model/record.hpp"
 
 namespace clus::model {
 
@@ -15,7 +16,13 @@ inline constexpr NetworkState kInterfaceFailed{1}, kInterfaceUnreachable{2};
 // An interface, as faults name it.
 struct Attachment {
   std::string_view interface_id, network_id, node_name;
+  bool has_carrier = true;
 };
+
+// The key of an interface of a real cluster has this value while its adapter has no carrier.
+inline constexpr char kNoCarrierValue[] = "NoCarrier";
+inline bool has_carrier(const Record& interface) { return interface.number(kNoCarrierValue) == 0; }
+void set_carrier(Record& interface, bool has_it);
 
 bool is_of_networks(const faults::Fault& fault);
 

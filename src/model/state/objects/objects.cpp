@@ -7,6 +7,7 @@
 #include "model/keys.hpp"
 #include "model/names.hpp"
 #include "model/state/groups/group_rows.hpp"
+#include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/object_names.hpp"
 #include "model/state/resources/resource_rows.hpp"
 
@@ -15,10 +16,6 @@ namespace {
 
 std::string numbered(const std::string& name, std::size_t index) {
   return index == 0 ? name : name + " " + std::to_string(index + 1);
-}
-
-std::string network_name(const Plan::Network& network, std::size_t index) {
-  return network.name.empty() ? "Cluster Network " + std::to_string(index + 1) : network.name;
 }
 
 void write_group(Transaction& tx, const Plan& plan, const std::string& id, const char* name, std::uint32_t type,
@@ -116,6 +113,7 @@ void complete_plan(Plan& plan, const Clock& clock, Random& source) {
   }
   if (plan.name_resource == NameResource::DistributedNetworkName) plan.addresses.clear();     // it has the addresses of the nodes
   if (plan.networks.empty()) plan.networks.push_back({{}, kDefaultNetwork, kDefaultPrefix, false});
+  if (plan.is_real) plan.networks.clear();     // it has those of its machines
   plan.address_ids.resize(plan.addresses.size());
   plan.interface_ids.resize(plan.nodes.size() * plan.networks.size());
 
@@ -156,20 +154,34 @@ bool has_address(const Record& interface) {
 bool was_given_addresses(const Record& interface) { return interface.find("IPv4Addresses") || interface.find("IPv6Addresses"); }
 
 void set_address(Record& interface, const std::string& address) {
-  const bool v6 = address.find(':') != std::string::npos;
-  if (!v6) interface.set_text("Address", address);
-  interface.set_list(v6 ? "IPv6Addresses" : "IPv4Addresses", address.empty() ? std::vector<std::string>() : std::vector{address});
+  set_addresses_of_interface(interface, address.empty() ? std::vector<std::string>() : std::vector{address});
 }
 
-void write_interface(Transaction& tx, const std::string& cluster_id, const NodeRow& node, const Interface& interface) {
+void set_addresses_of_interface(Record& interface, const std::vector<std::string>& addresses) {
+  const std::string first = addresses.empty() ? std::string() : addresses.front();
+  const bool v6 = first.find(':') != std::string::npos;
+  if (!v6) interface.set_text("Address", first);
+  interface.set_list(v6 ? "IPv6Addresses" : "IPv4Addresses", addresses);
+}
+
+Record interface_key(const NodeRow& node, const Interface& interface) {
   Record key{interface.id, {}};
   key.set_text("Name", node.name + " - " + interface.adapter);
   key.set_text("Node", std::to_string(node.number));
   key.set_text("Network", interface.network_id);
   key.set_text("Adapter", interface.adapter);
+  return key;
+}
+
+void write_interface(Transaction& tx, const std::string& cluster_id, const NodeRow& node, const Interface& interface) {
+  Record key = interface_key(node, interface);
   set_address(key, interface.address);
   if (interface.dhcp) key.set_number("DhcpEnabled", 1);
   write_object_ahead(tx, cluster_id, ObjectKind::Interface, key);
+}
+
+std::string network_name(const Plan::Network& network, std::size_t index) {
+  return network.name.empty() ? "Cluster Network " + std::to_string(index + 1) : network.name;
 }
 
 void write_network(Transaction& tx, const std::string& cluster_id, const Plan::Network& network, std::size_t index) {
@@ -218,6 +230,11 @@ void write_root(Transaction& tx, const Plan& plan) {
   if (plan.management_point != ManagementPoint::Cno)
     root.set_number("AdminAccessPoint", static_cast<std::uint32_t>(plan.management_point));
   if (plan.cloud != 0) root.set_number("DetectedCloudPlatform", plan.cloud);
+  if (plan.is_real) {
+    constexpr std::uint32_t kDelay_ms = 500;
+    root.set_number("SameSubnetDelay", kDelay_ms);
+    root.set_number("SameSubnetThreshold", static_cast<std::uint32_t>(kDefaultHold_ms) / kDelay_ms);
+  }
   tx.write(keys::reg(plan.cluster_id, ""), root);
   for (const char* holder : kHolderKeys) tx.write(keys::reg(plan.cluster_id, holder), Record{holder, {}});
 }

@@ -67,12 +67,15 @@ struct Interface {
   std::string address;              // empty: its network has none left
   bool dhcp = false;
 };
+Record interface_key(const NodeRow& node, const Interface& interface);   // without its addresses
 void write_interface(Transaction& tx, const std::string& cluster_id, const NodeRow& node, const Interface& interface);   // ahead
 bool has_address(const Record& interface);           // by its key in the registry
 bool was_given_addresses(const Record& interface);   // perhaps none; those that 6cacc0e made were not
 void set_address(Record& interface, const std::string& address);
+void set_addresses_of_interface(Record& interface, const std::vector<std::string>& addresses);   // of one version of IP
 
 std::string adapter_name(std::size_t network);    // "Ethernet", "Ethernet 2": of every node on the first network, the second
+std::string network_name(const Plan::Network& network, std::size_t index);   // its own, or "Cluster Network 1"
 void write_network(Transaction& tx, const std::string& cluster_id, const Plan::Network& network, std::size_t index);
 
 struct ResourceType {

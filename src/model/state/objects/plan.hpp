@@ -50,7 +50,7 @@ struct Plan {
   struct Network { std::string id, address; std::uint32_t prefix = 0; bool v6 = false; bool dhcp = false; std::string name{}; };
   std::string core_group_id, storage_group_id, name_resource_id;
   std::vector<std::string> address_ids;     // resource of each address
-  std::vector<Network> networks;            // distinct ones of the addresses; at least one. Without a name: by position
+  std::vector<Network> networks;            // distinct ones of the addresses; at least one, or none if it is real. Without a name: by position
   std::vector<std::string> interface_ids;   // of node i and network j: at i * networks.size() + j
   PlannedAddresses given;
 };

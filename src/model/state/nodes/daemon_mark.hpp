@@ -1,0 +1,11 @@
+#pragma once
+// The mark by which a daemon says in its alive key that it guards real clusters, and publishes interfaces.
+#include "model/record.hpp"
+
+namespace clus::model {
+
+inline constexpr char kKnowsRealValue[] = "KnowsReal";
+
+inline bool knows_real_clusters(const Record& alive) { return alive.number(kKnowsRealValue) != 0; }
+
+}  // namespace clus::model
