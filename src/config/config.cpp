@@ -236,6 +236,8 @@ void read_site(const JsonCursor& at, Site& site) {
       {"folder", [&](const JsonCursor& value) { site.folder = value.text(); }},
       {"port", [&](const JsonCursor& value) { site.port = static_cast<std::uint16_t>(value.number(1, 0xFFFF)); }},
       {"nodes", [&](const JsonCursor& value) { site.simulates_nodes = value.choice<bool>({{"machines", false}, {"simulated", true}}); }},
+      {"resources",
+       [&](const JsonCursor& value) { site.simulates_resources = value.choice<bool>({{"auto", false}, {"simulated", true}}); }},
   });
   if (site.machines.empty() != site.certificate.empty()) at.refuse("has one of machines and certificate; expected both, or neither");
 }

@@ -37,7 +37,8 @@ struct Site {
   std::uint16_t port = kDaemonPort;
   std::string machine_name{};  // as that folder says; empty: it does not
 
-  bool simulates_nodes = false;  // in the clusters that this program creates
+  bool simulates_nodes = false;      // in the clusters that this program creates
+  bool simulates_resources = false;  // there, also on machines that have a runner
 };
 
 }  // namespace clus::config

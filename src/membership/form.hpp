@@ -64,6 +64,8 @@ class Form {
   State state() const { return state_; }
   bool over() const { return state_ == State::Done || state_ == State::Failed; }
   Phase step_of(NodeIndex node) const { return nodes_[node].walk.step; }   // where a node that is left behind stands
+  // While it is Closing: the position of the address whose phase has begun.
+  NodeIndex address_in_hand() const { return closing_.front().object; }
 
  private:
   static constexpr std::uint32_t kCondemnTries = 4;

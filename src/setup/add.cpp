@@ -82,7 +82,9 @@ Result<std::uint32_t> add_node(const Environment& environment, WaitingLink& link
   if (const Status freed = free_if_cleaned(environment, {*name}); !freed) return freed.error();
   auto stored = PhaseFaults::read(environment.model(), faults::kAdd, cluster_id);
   if (!stored) return stored.error();
-  AddCall call(environment, link, cluster_id, *name, progress, std::move(*stored));
+  const auto of_cluster = for_cluster(environment, cluster_id);
+  if (!of_cluster) return of_cluster.error();
+  AddCall call(*of_cluster, link, cluster_id, *name, progress, std::move(*stored));
   try {
     run(call, link);
     if (call.status() == Error::None) {

@@ -3,14 +3,26 @@
 #include <algorithm>
 
 #include "base/cause.hpp"
+#include "base/contains.hpp"
 #include "base/log.hpp"
+#include "membership/walk.hpp"
+#include "model/cluster/real_machines.hpp"
 
 namespace clus::setup {
 namespace {
 
 constexpr Millis kLongestRetry = 5'000;
+constexpr Millis kLongestLook_ms = 200;
 
 }  // namespace
+
+Result<Environment> for_cluster(Environment environment, const std::string& cluster_id) {
+  if (!environment.of_machines) return environment;
+  const auto is_real = model::is_real_cluster(environment.model(), cluster_id);
+  if (!is_real) return is_real.error();
+  environment.is_real = *is_real;
+  return environment;
+}
 
 Call::Call(Environment environment, NodeLink& link, Progress progress, PhaseFaults stored)
     : environment_(environment),
@@ -33,8 +45,31 @@ void Call::begin() {
 }
 
 void Call::hear(const membership::Event& event) {
-  queue_.push_back(event);
+  is_late_ = is_late_ || std::holds_alternative<membership::DeadlinePassed>(event);
+  const auto* const answer = environment_.is_real ? std::get_if<membership::NodeAnswered>(&event) : nullptr;
+  if (!answer) {
+    queue_.push_back(event);
+  } else if (const auto status = real_answer(*answer)) {
+    queue_.push_back(membership::NodeAnswered{answer->node, answer->ask, *status});
+  } else {
+    look_again_ms_ = std::min(look_again_ms_ + 1, kLongestLook_ms);
+    link_.arm(event, look_again_ms_);
+  }
   drain();
+}
+
+// Where faults and the link have let a step pass, the runners have the last word. Nothing: that has to be waited for.
+std::optional<Error> Call::real_answer(const membership::NodeAnswered& answer) {
+  const auto asked = asked_.find(answer.node);
+  if (answer.status != Error::None || asked == asked_.end() || asked->second.ask != answer.ask) return answer.status;
+  const Phase step = asked->second.step;
+  if (answer.node == membership::kNoNode) return real_outcome(step);
+  if (contains(membership::kCreateSteps, step))
+    return model::objection_to_joining(environment_.model(), node_name(answer.node)).status;
+  if (step != Phase::CleanupNode) return Error::None;
+  const auto locks = model::locks_of_machine(environment_.model(), node_name(answer.node));
+  if (!locks) return Error::RpcServerUnavailable;
+  return locks->empty() ? std::optional(Error::None) : std::nullopt;
 }
 
 void Call::drain() {
@@ -54,6 +89,7 @@ void Call::effect(const membership::AskNode& ask) {
     queue_.push_back(membership::NodeAnswered{ask.node, ask.ask, *known});
     return;
   }
+  if (environment_.is_real) asked_.insert_or_assign(ask.node, ask);
   const std::string node = ask.node == membership::kNoNode ? std::string() : node_name(ask.node);
   const faults::Effect met = faults_.meet(environment_.model(), ask.step, node);
   const Millis delay_ms = met.delay_ms.value_or(0);
@@ -80,7 +116,8 @@ void Call::report(const membership::Report& line) {
   const std::string object = object_of(line);
   if (line.severity != Severity::Informational) note_stop(line, object);
   if (!progress_) return;
-  if (const std::string why = line.severity == Severity::Fatal ? why_fatal(line) : std::string(); !why.empty())
+  const bool warns = environment_.is_real && line.mark == Mark::End && line.severity == Severity::Warning;
+  if (const std::string why = line.severity == Severity::Fatal ? why_fatal(line) : warns ? why_warning(line) : ""; !why.empty())
     tell({line.phase, Mark::Report, Severity::Warning, line.percent, why, line.status});
   tell({line.phase, line.mark, line.severity, line.percent, object, line.status});
 }
@@ -116,7 +153,25 @@ const Stopped* Call::stopped(Error status) const {
 
 std::string Call::describe_stopped(Error status) const {
   const Stopped* const node = stopped(status);
-  return node ? describe(environment_.model(), *node, environment_.of_machines) : std::string();
+  if (!node) return {};
+  if (environment_.is_real && !node->is_asked_for()) {
+    if (std::string told = describe_real_machine(environment_.model(), *node); !told.empty()) return told;
+  }
+  return describe(environment_.model(), *node, environment_.of_machines);
+}
+
+std::string Call::why_warning(const membership::Report& report) const {
+  const bool joins = report.node != membership::kNoNode && contains(membership::kCreateSteps, report.phase);
+  return joins && report.status == Error::NodeUnreachable ? describe_stopped(report.status) : std::string();
+}
+
+std::string Call::hint_at_running(const std::string& machine) const {
+  if (!environment_.is_real) return {};
+  const auto locks = model::locks_of_machine(environment_.model(), machine);
+  if (!locks || locks->empty()) return {};
+  std::string names;
+  for (const std::string& lock : *locks) names += (names.empty() ? "" : ", ") + lock;
+  return " Its runner has not yet stopped " + names + ". The log of that runner says why.";
 }
 
 std::optional<Stopped> Call::stopped_by_fault(membership::NodeIndex node, Phase phase, Error status) const {

@@ -31,13 +31,19 @@ struct Environment {
   const faults::Simulation* simulation = nullptr;   // of resources; null: as in model::Context
   model::Transaction* whole = nullptr;              // the same
   bool of_machines = false;                         // the nodes of the call are machines of the site
+  bool is_real = false;                             // so is its cluster; the calls find that out by themselves
 
   model::Context model() const { return {store, random, clock, simulation, whole}; }
-  Environment with(const config::Config& other) const { return {store, owners, random, clock, other, simulation, whole, of_machines}; }
+  Environment with(const config::Config& other) const {
+    return {store, owners, random, clock, other, simulation, whole, of_machines, is_real};
+  }
 };
 
+// Returns the environment for a call that changes this cluster.
+Result<Environment> for_cluster(Environment environment, const std::string& cluster_id);
+
 // One call of the progress callback; `object` is UTF-8 and lives for the time of the call. With Mark::Report it is no name,
-// but says why the phase is going to fail.
+// but says why the phase is going to fail, or to end as a warning.
 struct ProgressLine {
   Phase phase;
   Mark mark;
@@ -69,6 +75,10 @@ class Call {
   virtual std::string object_of(const membership::Report& report) const = 0;
   // Says why a phase ends as Fatal. Empty: the callback is told nothing of that.
   virtual std::string why_fatal(const membership::Report&) const { return {}; }
+  // In a real cluster: what has come of a phase of the cluster as a whole. Nothing: it is not known yet.
+  virtual std::optional<Error> real_outcome(Phase) { return Error::None; }
+  // In a real cluster: says why a phase ends as a warning; may be empty.
+  virtual std::string why_warning(const membership::Report& report) const;
   virtual std::string node_name(membership::NodeIndex node) const = 0;
   virtual std::string cluster_id() const = 0;
 
@@ -83,6 +93,11 @@ class Call {
   // Returns what to add to the cause of a timeout, after a space; empty: no stored fault has taken time.
   std::string hint_at_delays() const;
 
+  bool is_late() const { return is_late_; }    // the deadline of the call has passed
+
+  // Returns what to add to the cause of a clean-up that has not ended, after a space; empty: the machine runs nothing.
+  std::string hint_at_running(const std::string& machine) const;
+
   // Returns how long a stored fault still holds back the answer of a node.
   Millis held_back_ms(membership::NodeIndex node) const;
 
@@ -93,6 +108,7 @@ class Call {
   std::unique_ptr<store::Owners::Hold> hold_;
 
  private:
+  std::optional<Error> real_answer(const membership::NodeAnswered& answer);
   void perform(const membership::Effects& effects);
   void drain();
   void report(const membership::Report& report);
@@ -108,11 +124,13 @@ class Call {
 
   Progress progress_;
   std::deque<membership::Event> queue_;
-  bool caller_failed_ = false, over_ = false;
+  bool caller_failed_ = false, over_ = false, is_late_ = false;
   Error status_ = Error::None;
   std::map<Error, Stopped> stopped_;    // the last node of each status
   std::map<std::pair<membership::NodeIndex, Phase>, faults::Effect> met_;   // outcomes of stored faults, of the last questions
   std::map<membership::NodeIndex, Millis> held_until_ms_;
+  std::map<membership::NodeIndex, membership::AskNode> asked_;   // in a real cluster: the last questions
+  Millis look_again_ms_ = 0;                                     // grows with each look
 };
 
 // Begins the call and waits on the link until it is over.

@@ -7,6 +7,7 @@
 #include "base/log.hpp"
 #include "base/text.hpp"
 #include "model/cluster/members.hpp"
+#include "model/cluster/real_machines.hpp"
 #include "model/keys.hpp"
 #include "setup/embedded_link.hpp"
 #include "setup/recover.hpp"
@@ -36,6 +37,7 @@ membership::FormRequest form_request(const model::Plan& plan, const config::Conf
   request.network_name = plan.name_resource != model::NameResource::None;
   request.retries = config.timeouts.retries;
   request.checked = stored.phases();
+  if (plan.is_real) request.checked.insert({Phase::CreateIPAddressResources, Phase::CreateNetworkName});
   return request;
 }
 
@@ -92,6 +94,7 @@ std::optional<Error> CreateCall::known_answer(const membership::AskNode& ask) co
 // it comes online last.
 Result<std::vector<faults::Fault>> CreateCall::meet_faults_of_resources() {
   std::vector<faults::Fault> of_starts;
+  if (plan_.is_real) return of_starts;   // no fault makes a runner fail: it only ends the phase
   for (const Phase earlier : {Phase::CreateResourceTypes, Phase::CreateGroups})
     if (faults_.foresee(earlier).has_outcome()) return of_starts;   // the call will not get so far
   std::vector<std::pair<Phase, std::string>> resources;
@@ -118,7 +121,44 @@ Committed CreateCall::complete(const membership::Commit& commit) {
   context.simulation = &simulation;
   auto statuses = model::complete(context, plan_, planned(commit), *first_faults);
   if (!statuses) return {commit.change, statuses.error()};
+  if (plan_.is_real) statuses->clear();   // real_outcome() tells them
   return {commit.change, Error::None, std::move(*statuses)};
+}
+
+// All resources are judged together, once restarts and failovers are over: so what is told of them is how they stay.
+bool CreateCall::have_starts_ended() {
+  if (!starts_.empty()) return true;
+  auto starts = model::look_at_starts(environment_.model(), plan_.cluster_id, plan_.core_group_id);
+  if (starts && starts->go_on && !is_late()) return false;
+  if (starts) starts_ = std::move(starts->resources);
+  const Error unknown = starts ? Error::ResourceNotFound : starts.error();
+  const std::size_t addresses = plan_.addresses.size();
+  starts_.resize(addresses + 1, {unknown, "What has come of its start is not known. " + std::string(cause::kept_for(unknown))});
+  for (model::Prospect& each : starts_) {
+    if (each.outcome != Error::IoPending) continue;
+    each = {Error::Timeout, each.why + (each.why.empty() ? "" : " ") + "The start goes on. timeouts.create_ms allows the call " +
+                                std::to_string(environment_.config.timeouts.create_ms) + " ms."};
+  }
+  if (model::Prospect& name = starts_.back(); addresses > 0 && name.outcome == Error::ProviderFailed)
+    name = {starts_.front().outcome, std::string(model::kNameResource) + " stays offline until one of its addresses is online."};
+  return true;
+}
+
+std::optional<Error> CreateCall::real_outcome(Phase phase) {
+  const bool is_of_resource = phase == Phase::CreateIPAddressResources || phase == Phase::CreateNetworkName;
+  if (!is_of_resource || machine_.state() != membership::Form::State::Closing) return Error::None;
+  if (!have_starts_ended()) return std::nullopt;
+  const model::Prospect& start = phase == Phase::CreateNetworkName ? starts_.back() : starts_[machine_.address_in_hand()];
+  if (start.outcome != Error::None) log::warning(plan_.name + ": " + start.why);
+  return start.outcome;
+}
+
+std::string CreateCall::why_warning(const membership::Report& report) const {
+  const bool is_name = report.phase == Phase::CreateNetworkName;
+  if (!is_name && report.phase != Phase::CreateIPAddressResources) return Call::why_warning(report);
+  if (starts_.empty()) return {};
+  const model::Prospect& start = is_name ? starts_.back() : starts_[report.node];
+  return start.outcome == report.status ? start.why : std::string();
 }
 
 Millis CreateCall::time_to_join(membership::NodeIndex node) {
@@ -214,8 +254,18 @@ Result<bool> create_at_once(const Environment& environment, const model::Plan& p
   return tried;
 }
 
-Status create_in_steps(const Environment& environment, WaitingLink& link, model::Plan plan, const Progress& progress,
+// Returns whether the cluster is to be real. IncompatibleVersions: it would be, and the site is not ready for that.
+Result<bool> decide_real(const Environment& environment, const model::Plan& plan) {
+  if (!environment.of_machines || environment.config.clusnode.simulates_resources) return false;
+  const auto is_real = model::any_has_runner(environment.model(), plan.nodes);
+  if (!is_real || !*is_real) return is_real;
+  if (const Status ready = model::check_daemons(environment.model()); !ready) return ready.error();
+  return true;
+}
+
+Status create_in_steps(Environment environment, WaitingLink& link, model::Plan plan, const Progress& progress,
                        model::Attempt& attempt) {
+  environment.is_real = plan.is_real;
   auto stored = PhaseFaults::read(environment.model(), faults::kCreate, plan.name);
   if (!stored) return stored.error();
   CreateCall call(environment, link, std::move(plan), progress, std::move(*stored));
@@ -228,13 +278,17 @@ Result<std::string> create_cluster(const Environment& environment, WaitingLink& 
                                    const Progress& progress) {
   auto plan = validate(request, environment.config.strict, environment.config.cloud);
   if (!plan) return plan.error();
+  const auto is_real = decide_real(environment, *plan);
+  if (!is_real) return is_real.error();
+  plan->is_real = *is_real;
   if (const Status recovered = recover(environment); !recovered) return recovered.error();
   if (const Status freed = free_if_cleaned(environment, plan->nodes); !freed) return freed.error();
   const std::string created = "cluster " + plan->name + " was created with " + std::to_string(plan->nodes.size()) + " nodes asked for";
   const bool is_small = plan->nodes.size() * std::max<std::size_t>(plan->addresses.size(), 1) <= kMostInterfacesAtOnce;
   model::Attempt attempt;
   try {
-    const auto at_once = !progress && is_small && link.answers_at_once(plan->nodes) ? create_at_once(environment, *plan, attempt) : false;
+    const bool may_wait = progress || plan->is_real || !is_small || !link.answers_at_once(plan->nodes);
+    const auto at_once = may_wait ? false : create_at_once(environment, *plan, attempt);
     const Status made = !at_once || *at_once ? at_once.error() : create_in_steps(environment, link, std::move(*plan), progress, attempt);
     if (!made) {
       note_nodes_asked_for(environment.config.scenario, environment.store, request.nodes);

@@ -2,6 +2,7 @@
 // CreateCluster: a plan, the form machine, and its commits.
 #include "membership/form.hpp"
 #include "model/cluster/attempt.hpp"
+#include "model/hosting/first_start.hpp"
 #include "setup/call.hpp"
 #include "setup/validate.hpp"
 
@@ -24,6 +25,8 @@ class CreateCall final : public Call {
   std::optional<Error> known_answer(const membership::AskNode& ask) const override;
   std::string object_of(const membership::Report& report) const override;
   std::string why_fatal(const membership::Report& report) const override;
+  std::optional<Error> real_outcome(Phase phase) override;
+  std::string why_warning(const membership::Report& report) const override;
   std::string node_name(membership::NodeIndex node) const override { return plan_.nodes[node]; }
   std::string cluster_id() const override { return plan_.cluster_id; }
 
@@ -31,16 +34,18 @@ class CreateCall final : public Call {
   std::string why(Error status) const;     // the call fails; empty: a lower layer knows
   membership::Committed complete(const membership::Commit& commit);
   Result<std::vector<faults::Fault>> meet_faults_of_resources();
+  bool have_starts_ended();
   Millis time_to_join(membership::NodeIndex node);
   std::vector<model::PlannedMember> planned(const membership::Commit& commit);
 
   model::Plan plan_;
   std::set<std::size_t> taken_;       // nodes that could not be reserved
+  std::vector<model::Prospect> starts_;   // of a real cluster, once they have ended: each address, then the name
   membership::Form machine_;
 };
 
 // The whole call on the caller's thread; returns the id of the cluster. A small one that neither reports, waits nor has a stored
-// fault is one commit.
+// fault is one commit. That of a real cluster returns when its addresses and its name are online or have failed.
 Result<std::string> create_cluster(const Environment& environment, WaitingLink& link, const CreateRequest& request,
                                    const Progress& progress);
 

@@ -42,7 +42,7 @@ void DestroyCall::explain() const {
                                     describe_stopped(status()));
   else if (const Stopped* const node = destroyed() ? stopped(status()) : nullptr)
     (void)cause::keep(status(), "Cluster " + name_ + " is destroyed, but node " + node->node + " did not confirm its clean-up. It is free all the same." +
-                                    (status() == Error::Timeout ? hint_at_delays() : ""));
+                                    (status() == Error::Timeout ? hint_at_delays() + hint_at_running(node->node) : ""));
 }
 
 Status destroy_cluster(const Environment& environment, WaitingLink& link, const std::string& cluster_id,
@@ -55,7 +55,11 @@ Status destroy_cluster(const Environment& environment, WaitingLink& link, const 
   for (const auto& node : view->nodes) nodes.push_back(node.name);
   auto stored = PhaseFaults::read(environment.model(), faults::kDestroy, cluster_id);
   if (!stored) return stored.error();
-  DestroyCall call(environment, link, cluster_id, view->name, std::move(nodes), progress, std::move(*stored));
+  const auto of_cluster = for_cluster(environment, cluster_id);
+  if (!of_cluster) return of_cluster.error();
+  config::Config config = environment.config;
+  if (of_cluster->is_real) config.timeouts.grace_ms = config.timeouts.create_ms;     // a real stop takes its time
+  DestroyCall call(of_cluster->with(config), link, cluster_id, view->name, std::move(nodes), progress, std::move(*stored));
   run(call, link);
   const std::string status = ": status " + std::to_string(to_win32(call.status()));
   if (!call.destroyed()) log::warning("cluster " + view->name + " was not destroyed" + status);

@@ -29,7 +29,8 @@ class DestroyCall final : public Call {
   membership::Destroy machine_;
 };
 
-// None only when everything is gone; else the code of the last operation that failed.
+// None only when everything is gone; else the code of the last operation that failed. In a real cluster the clean-up
+// of a node waits until its machine has stopped its resources.
 Status destroy_cluster(const Environment& environment, WaitingLink& link, const std::string& cluster_id,
                        const Progress& progress);
 

@@ -43,7 +43,7 @@ void EvictCall::explain() const {
     (void)cause::keep(status(), result + hint_at_delays());
   else if (is_out)
     (void)cause::keep(status(), result + " It did not confirm its clean-up: status " + std::to_string(to_win32(why)) +
-                                    ". The eviction need not be repeated.");
+                                    ". The eviction need not be repeated." + hint_at_running(node_));
 }
 
 void EvictCall::leave_uncleaned() {
@@ -58,7 +58,9 @@ Evicted evict_node(const Environment& environment, WaitingLink& link, const std:
   config.timeouts.create_ms = std::min(config.timeouts.create_ms, timeout_ms);
   auto stored = PhaseFaults::read(environment.model(), faults::kEvict, cluster_id);
   if (!stored) return {stored.error()};
-  EvictCall call(environment.with(config), link, cluster_id, number, node, std::move(*stored));
+  const auto of_cluster = for_cluster(environment, cluster_id);
+  if (!of_cluster) return {of_cluster.error()};
+  EvictCall call(of_cluster->with(config), link, cluster_id, number, node, std::move(*stored));
   run(call, link);
   const Evicted evicted{call.status(), call.cleanup_status()};
   if (call.is_left_uncleaned()) call.leave_uncleaned();

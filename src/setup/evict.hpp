@@ -34,7 +34,8 @@ struct Evicted {
   Error cleanup = Error::None;
 };
 
-// `timeout_ms` bounds the clean-up. Errors: CantEvictActiveNode, NodeNotFound, EvictWithoutCleanup.
+// `timeout_ms` bounds the clean-up, which in a real cluster waits until the machine has stopped its resources.
+// Errors: CantEvictActiveNode, NodeNotFound, EvictWithoutCleanup.
 Evicted evict_node(const Environment& environment, WaitingLink& link, const std::string& cluster_id,
                    std::uint32_t number, const std::string& node, Millis timeout_ms);
 

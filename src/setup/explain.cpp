@@ -1,6 +1,7 @@
 #include "setup/explain.hpp"
 
 #include "base/cause.hpp"
+#include "model/cluster/real_machines.hpp"
 #include "model/cluster/view.hpp"
 #include "model/state/cluster.hpp"
 #include "model/state/nodes/machines.hpp"
@@ -49,6 +50,13 @@ std::string describe(model::Context context, const Stopped& stopped, bool is_mac
            " already. Evict it there first, or name another node.";
   }
   return describe_failed_phase(stopped);
+}
+
+std::string describe_real_machine(model::Context context, const Stopped& stopped) {
+  const auto presence = model::find_presence(context, stopped.node);
+  if (!presence || !presence->alive) return {};
+  const model::Objection objection = model::objection_to_joining(context, stopped.node);
+  return objection.status == stopped.status ? objection.why : std::string();
 }
 
 std::string describe_phase(Phase phase, Error status) {

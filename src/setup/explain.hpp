@@ -21,6 +21,9 @@ struct Stopped {
 // A sentence on it, with the remedy where there is one.
 std::string describe(model::Context context, const Stopped& stopped, bool is_machine);
 
+// The same for a machine that is alive and cannot join a real cluster. Empty: that is not why it has stopped.
+std::string describe_real_machine(model::Context context, const Stopped& stopped);
+
 // Returns what a lower layer has told of the status, or else names the phase that has failed with it.
 std::string describe_phase(Phase phase, Error status);
 

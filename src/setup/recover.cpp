@@ -2,6 +2,7 @@
 
 #include "base/log.hpp"
 #include "model/cluster/members.hpp"
+#include "model/cluster/real_machines.hpp"
 #include "model/state/cluster.hpp"
 #include "setup/machine_link.hpp"
 #include "setup/scenario.hpp"
@@ -9,12 +10,18 @@
 namespace clus::setup {
 namespace {
 
+bool is_of_real_cluster(const Environment& environment, const model::Attempt& attempt) {
+  const auto is_real = model::is_real_cluster(environment.model(), attempt.cluster_id);
+  return is_real && *is_real;
+}
+
 // Only what is done is told as done.
 Status end_abandoned(const Environment& environment, const model::Attempt& attempt) {
   const auto held = environment.owners.held(attempt.id);
   if (held && *held) return {};
   const auto ended = held ? model::end_abandoned(environment.model(), attempt) : held.error();
   const std::string what = "attempt " + attempt.id + " on cluster " + attempt.cluster_id;
+  if (ended.error() == Error::AccessDenied && is_of_real_cluster(environment, attempt)) return {};   // it waits for one who may
   if (!ended) log::warning(what + " could not be ended: status " + std::to_string(to_win32(ended.error())));
   else if (*ended) log::warning(what + " was abandoned and has been ended");
   return ended.error();

@@ -35,6 +35,14 @@ TEST_F(MachineOfSite, leads_programs_to_its_daemon_also_without_a_home_folder) {
   EXPECT_EQ(loaded()->clusnode.folder, test::utf8(root_ / "run" / "clusapi"));
 }
 
+TEST_F(MachineOfSite, lets_a_program_ask_for_simulated_resources) {
+  EXPECT_FALSE(loaded()->clusnode.simulates_resources);
+  environment_.config_file = root_.write("own.json", R"({"clusnode": {"resources": "simulated"}})");
+  EXPECT_TRUE(loaded()->clusnode.simulates_resources);
+  root_.write("own.json", R"({"clusnode": {"resources": "real"}})");
+  EXPECT_EQ(loaded().error(), Error::BadConfiguration);
+}
+
 TEST_F(MachineOfSite, leaves_programs_alone_that_name_a_state_folder_or_a_file) {
   environment_.state_dir = environment_.default_state_dir;
   EXPECT_EQ(loaded()->engine, Engine::Embedded);

@@ -5,21 +5,25 @@
 #include "base/cause.hpp"
 #include "membership/quorum.hpp"
 #include "model/cluster/comebacks.hpp"
+#include "model/cluster/real_addresses.hpp"
 #include "model/hosting/first_start.hpp"
 #include "model/keys.hpp"
 #include "model/state/addresses/addresses.hpp"
 #include "model/state/nodes/machines.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/quorum.hpp"
+#include "model/state/nodes/real_networks.hpp"
+#include "model/state/nodes/shifts.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {
 namespace {
 
-void set_stage(Transaction& tx, const std::string& cluster_id, Stage stage) {
+void set_complete(Transaction& tx, const std::string& cluster_id) {
   auto row = tx.read(keys::cluster(cluster_id));
   if (!row) return;
-  row->set_number(value::kStage, static_cast<std::uint32_t>(stage));
+  row->set_number(value::kStage, static_cast<std::uint32_t>(Stage::Complete));
+  if (is_real(*row)) (void)close_to_released_libraries(*row);
   tx.write(keys::cluster(cluster_id), *row);
 }
 
@@ -106,6 +110,7 @@ Result<Reservation> reserve(Context context, const Plan& plan) {
     cluster.set_text(value::kAttempt, plan.attempt_id);
     cluster.set_number(value::kStage, static_cast<std::uint32_t>(Stage::Reserved));
     if (plan.of_machines) cluster.set_number(value::kOfMachines, 1);
+    if (plan.is_real) cluster.set_number(kRealValue, 1);
     tx.write(keys::cluster(plan.cluster_id), cluster);
 
     Record attempt{plan.name, {}};
@@ -152,23 +157,26 @@ Status form(Context context, const Plan& plan, const std::vector<PlannedMember>&
     root.set_text("ClusterName", plan.name);
     tx.write(keys::reg(plan.cluster_id, ""), root);
     for (std::size_t n = 0; n < plan.networks.size(); ++n) write_network(tx, plan.cluster_id, plan.networks[n], n);
+    std::vector<NodeRow> real_nodes;
     for (const auto& member : members) {
       const NodeRow row{numbers.at(member.node), plan.nodes[member.node], member.state, member.due_ms};
       write_node(tx, plan.cluster_id, row);
       for (std::size_t n = 0; n < plan.networks.size(); ++n)
         write_interface(tx, plan.cluster_id, row, planned_interface(plan, member.node, n));
+      if (plan.is_real) real_nodes.push_back(row);
     }
+    if (plan.is_real) add_real_interfaces(tx, context, plan.cluster_id, real_nodes);
     return {};
   }, {{keys::cluster(plan.cluster_id), keys::attempt(plan.attempt_id)}, {}});
 }
 
 namespace {
 
-// A machine may have gone since it answered. Its node waits for no time, but for its alive key.
-void go_by_machine(Transaction& tx, const std::string& machine, Record& row) {
-  const auto alive = presence_of(tx, machine).alive;
-  if (!alive) set_state(row, NodeState::Down, 0);
-  else if (state_of(row) == NodeState::Up) row.set_text(value::kBoot, alive->boot_mark());
+// A machine may have gone since it answered. Its node waits for no time, but for its alive key or its shift.
+void go_by_machine(Transaction& tx, const std::string& machine, bool is_real, Record& row) {
+  const Presence presence = presence_of_node(tx, machine, is_real);
+  if (!presence.is_there()) set_state(row, NodeState::Down, 0);
+  else if (state_of(row) == NodeState::Up) put_presence(row, presence);
 }
 
 // As count_votes() does it later: all weights are still 1, and there is no witness.
@@ -205,7 +213,7 @@ Result<std::vector<Error>> complete(Context context, const Plan& plan, const std
     if (!tx.read(keys::attempt(plan.attempt_id))) return Error::Aborted;
     std::map<std::string, Record> rows;
     for (auto& [key, row] : tx.list(keys::run_nodes(plan.cluster_id))) rows.emplace(key, std::move(row));
-    std::uint32_t owner = 0, up = 0;
+    std::uint32_t owner = 0, with_runner = 0, up = 0;
     std::vector<failover::Node> nodes;
     for (const auto& member : members) {
       const std::uint32_t number = numbers.at(member.node);
@@ -213,13 +221,15 @@ Result<std::vector<Error>> complete(Context context, const Plan& plan, const std
       if (row == rows.end()) return Error::Aborted;
       const bool has_changed = state_of(row->second) != member.state;
       if (has_changed) set_state(row->second, member.state, member.due_ms);
-      if (plan.of_machines) go_by_machine(tx, plan.nodes[member.node], row->second);
+      if (plan.of_machines) go_by_machine(tx, plan.nodes[member.node], plan.is_real, row->second);
       const bool tries_again = member.state != NodeState::Up && member.again_ms != 0;
       if (tries_again) put_rejoin_interval(row->second, member.again_ms);
       if (has_changed || tries_again || plan.of_machines) tx.write(row->first, row->second);
       nodes.push_back({number, plan.nodes[member.node], state_of(row->second) == NodeState::Up});
       if (nodes.back().up && up++ == 0) owner = number;
+      if (plan.is_real && with_runner == 0 && !shift_id_in(row->second).empty()) with_runner = number;
     }
+    if (with_runner != 0) owner = with_runner;
     if (plan.of_machines && !members.empty() && up < membership::majority_of(static_cast<std::uint32_t>(plan.nodes.size())))
       return cause::keep(Error::NodeUnreachable, "Machines were lost while the cluster was formed. The others are no majority.");
     give_votes(tx, rows);
@@ -227,16 +237,17 @@ Result<std::vector<Error>> complete(Context context, const Plan& plan, const std
     write_types(tx, plan);
     write_groups(tx, plan, owner);
     write_disks(tx, plan);
-    write_resources(tx, plan);
+    if (plan.is_real) write_real_resources(tx, plan);
+    else write_resources(tx, plan);
     write_name_dependency(tx, plan);
-    if (numbers.size() < plan.nodes.size()) {
-      release_others(tx, plan, numbers);
+    if (numbers.size() < plan.nodes.size()) release_others(tx, plan, numbers);
+    if (numbers.size() < plan.nodes.size() && !plan.is_real) {     // else only members have got addresses
       forget_addresses(tx, plan.cluster_id);
       write_holders(tx, planned_holders(plan, plan.given, [&](std::size_t node) { return !numbers.contains(node); }));
     }
     if (!plan.disks.empty()) start_new_group(tx, context, plan.cluster_id, plan.storage_group_id, nodes);
     statuses = statuses_in(start_new_group(tx, context, plan.cluster_id, plan.core_group_id, std::move(nodes), first_faults));
-    set_stage(tx, plan.cluster_id, Stage::Complete);
+    set_complete(tx, plan.cluster_id);
     tx.erase(keys::attempt(plan.attempt_id));
     return {};
   }, {{keys::cluster(plan.cluster_id), keys::attempt(plan.attempt_id)}, {keys::run_nodes(plan.cluster_id)}});

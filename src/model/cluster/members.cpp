@@ -19,7 +19,9 @@
 #include "model/state/nodes/changed_nodes.hpp"
 #include "model/state/nodes/machines.hpp"
 #include "model/state/nodes/node_rows.hpp"
+#include "model/state/nodes/real_networks.hpp"
 #include "model/state/nodes/roll.hpp"
+#include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/object_pages.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/standing.hpp"
@@ -168,10 +170,15 @@ Result<std::uint32_t> add_member(Context context, const std::string& cluster_id,
 
     const NodeRow row{number, node, NodeState::Joining, 0, taken.serial};
     write_node(tx, cluster_id, row);
-    const auto addresses = add_interfaces(tx, context, cluster_id, row);
-    host.set_list(value::kAddresses, addresses);
-    set_addresses(tx, {cluster_id, node, {}}, addresses);
-    tx.write(keys::host(node), host);
+    if (is_real(tx, cluster_id)) {
+      tx.write(keys::host(node), host);
+      add_real_interfaces(tx, context, cluster_id, {row});
+    } else {
+      const auto addresses = add_interfaces(tx, context, cluster_id, row);
+      host.set_list(value::kAddresses, addresses);
+      set_addresses(tx, {cluster_id, node, {}}, addresses);
+      tx.write(keys::host(node), host);
+    }
     touch_holders(tx, cluster_id);
 
     write_attempt(tx, cluster_id, attempt_id, node, number);

@@ -4,7 +4,10 @@
 
 #include "failover/planner.hpp"
 #include "model/hosting/group_store.hpp"
+#include "model/hosting/settle.hpp"
+#include "model/look.hpp"
 #include "model/state/groups/group_simulation.hpp"
+#include "model/state/refusals.hpp"
 
 namespace clus::model {
 
@@ -28,6 +31,28 @@ failover::Group start_new_group(Transaction& tx, Context context, const std::str
   failover::advance(*group, world);
   groups.save(*group);
   return *std::move(group);
+}
+
+Result<Starts> look_at_starts(Context context, const std::string& cluster_id, const std::string& group_id) {
+  bool is_due = false;
+  auto found = look<Starts>(context, cluster_id, [&](Transaction& tx) -> Result<Starts> {
+    is_due = Agenda(tx, cluster_id).next(context.clock.now()).work != Agenda::Work::None;
+    Hosting hosting(tx, context, cluster_id);
+    const auto group = hosting.load(group_id);
+    if (!group) return refusal::kGroupGone;
+    Prospects prospects(tx, cluster_id, hosting);
+    Starts starts{prospects.of(*group, std::nullopt, Goal::Settled).outcome == Error::IoPending};
+    for (std::size_t i = 0; i < group->resources.size(); ++i) {
+      Prospect& each = starts.resources.emplace_back(prospects.of(*group, i, Goal::Online));
+      starts.go_on = starts.go_on || each.outcome == Error::IoPending;
+      const failover::Resource& resource = group->resources[i];
+      if (resource.state == ResourceState::Online) each = {};
+      if (resource.state == ResourceState::Failed) each = {resource.status, why_failed(resource, hosting.world())};
+    }
+    return starts;
+  });
+  if (found && is_due) (void)settle_groups(context, cluster_id);  // or else the keeper does it
+  return found;
 }
 
 }  // namespace clus::model

@@ -5,6 +5,7 @@
 
 #include "failover/world.hpp"
 #include "faults/fault.hpp"
+#include "model/hosting/prospects.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {
@@ -15,5 +16,16 @@ namespace clus::model {
 failover::Group start_new_group(Transaction& tx, Context context, const std::string& cluster_id,
                                 const std::string& group_id, std::vector<failover::Node> nodes,
                                 const std::vector<faults::Fault>& first_faults = {});
+
+// How far the start of a group with real resources has come.
+struct Starts {
+  bool go_on = false;  // a start, a restart or a failover is under way
+
+  // In the order of the group. One that has failed has its own status, one that is on its way has IoPending.
+  std::vector<Prospect> resources{};
+};
+
+// Also does what is due, such as a restart, for the next look.
+Result<Starts> look_at_starts(Context context, const std::string& cluster_id, const std::string& group_id);
 
 }  // namespace clus::model

@@ -1,0 +1,62 @@
+#include "model/cluster/real_addresses.hpp"
+
+#include <map>
+#include <set>
+
+#include "failover/group.hpp"
+#include "model/keys.hpp"
+#include "model/state/addresses/addresses.hpp"
+#include "model/state/objects/objects.hpp"
+
+namespace clus::model {
+namespace {
+
+// Subnets may lie within each other. The one that the caller has named comes first, and then the smallest.
+const Plan::Network* network_around(const std::vector<Plan::Network>& networks, const Address& address) {
+  const auto ip = parse_ip(address.text);
+  const Plan::Network* best = nullptr;
+  for (const Plan::Network& each : networks) {
+    if (each.address == address.network && each.prefix == address.prefix) return &each;
+    const auto first = parse_ip(each.address);
+    if (!ip || !first || !Subnet{*first, each.prefix}.contains(*ip)) continue;
+    const bool is_host = *ip != *first && why_no_host(*ip, each.prefix) == nullptr;
+    if ((is_host || address.dhcp) && (!best || each.prefix > best->prefix)) best = &each;
+  }
+  return best;
+}
+
+void never_move_group(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
+  const std::string at = keys::reg_resource(cluster_id, resource_id);
+  Record key = tx.read(at).value_or(Record{});
+  key.set_number("RestartAction", static_cast<std::uint32_t>(failover::RestartAction::Restart));
+  tx.write(at, key);
+}
+
+}  // namespace
+
+void write_real_resources(Transaction& tx, Plan plan) {
+  for (const auto& [key, network] : tx.list(keys::reg_objects(plan.cluster_id, ObjectKind::Network)))
+    if (const auto subnet = subnet_of(network))
+      plan.networks.push_back(
+          {network.name, ip_text(subnet->network), subnet->prefix, subnet->network.v6, false, network.text("Name")});
+  std::map<std::string, std::set<std::string>> nodes_on;  // by the ids of networks
+  std::set<std::string> nodes;
+  for (const auto& [key, interface] : tx.list(keys::reg_objects(plan.cluster_id, ObjectKind::Interface))) {
+    nodes_on[interface.text("Network")].insert(interface.text("Node"));
+    nodes.insert(interface.text("Node"));
+  }
+  std::vector<std::string> not_everywhere;
+  for (std::size_t i = 0; i < plan.addresses.size(); ++i) {
+    Address& address = plan.addresses[i];
+    const Plan::Network* const network = network_around(plan.networks, address);
+    if (!network || nodes_on[network->id] != nodes) not_everywhere.push_back(plan.address_ids[i]);
+    if (!network) continue;
+    address.network = network->address;
+    address.prefix = network->prefix;
+  }
+  write_resources(tx, plan);
+  if (plan.addresses.size() > 1)
+    for (const std::string& id : not_everywhere) never_move_group(tx, plan.cluster_id, id);
+}
+
+}  // namespace clus::model
