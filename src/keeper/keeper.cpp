@@ -6,6 +6,7 @@
 #include "model/cluster/machine_nodes.hpp"
 #include "model/cluster/outage.hpp"
 #include "model/state/cluster.hpp"
+#include "model/state/nodes/real_networks.hpp"
 #include "setup/scenario.hpp"
 
 namespace clus::keeper {
@@ -95,13 +96,15 @@ Status Keeper::keep(const std::string& cluster_id) {
   model::Context context{store_, inputs_.random, inputs_.clock};
   const auto view = model::read_view(context, cluster_id);
   if (!view || !view->complete) return view.error();
+  const Status followed = view->is_real ? model::follow_interfaces(context, cluster_id) : Status();
+  if (concerns_the_site(followed.error())) return followed;
   const model::IsLost is_lost = std::bind_front(&Absences::is_lost, &absences_);
   const auto expected = model::compare_with_machines(context, *view, is_lost);
   if (!expected) return expected.error();
   const Millis now_ms = inputs_.clock.now();
   const bool is_due = is_overdue(*view, now_ms);
   if (view->is_real && view->next_due_ms > now_ms) compare_within(view->next_due_ms - now_ms);
-  if (expected->empty() && !is_due) return {};
+  if (expected->empty() && !is_due) return followed;
 
   const config::Config config = inputs_.configuration();
   const faults::Simulation simulation = setup::simulation_of(config);

@@ -12,7 +12,7 @@ clus_layer(node
           site/room.cpp site/roster.cpp site/site_clock.cpp site/standing.cpp site/status.cpp site/supervisor.cpp
           site/survey.cpp site/trouble.cpp site/voters.cpp
   USES clus_config clus_store_etcd clus_net_tls deps::json
-  HIDES clus_store_service clus_keeper)
+  HIDES clus_keeper clus_runner_interfaces clus_store_service)
 target_compile_definitions(clus_node PUBLIC CLUSAPI_VERSION_TEXT="${PROJECT_VERSION}")
 if(NOT clus_sqlite_is_hidden)
   target_compile_definitions(clus_node PRIVATE CLUS_SYSTEM_SQLITE)

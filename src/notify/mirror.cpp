@@ -61,7 +61,7 @@ std::uint32_t state_of_set(Mirror& mirror, const Object& set) {
 NetworkState state_of_interface(Mirror& mirror, const Object& interface) {
   const Object* node = mirror.find(ObjectType::Node, interface.node);
   if (!node) return NetworkState::Unavailable;
-  return mirror.network_faults().interface_state({interface.id, interface.network, node->name}, is_up(*node));
+  return mirror.network_faults().interface_state({interface.id, interface.network, node->name, interface.has_carrier}, is_up(*node));
 }
 
 NetworkState state_of_network(const Mirror& mirror, const Object& network) {
@@ -145,6 +145,7 @@ Object& Mirror::read(const ObjectKind& kind, const std::string& folded_id, const
     case ObjectType::Interface:
       object.node = record.text("Node");
       object.network = record.text("Network");
+      object.has_carrier = model::has_carrier(record);
       break;
     case ObjectType::Resource:
       object.type_name = record.text("Type");

@@ -7,6 +7,7 @@
 #include "node/daemon/election.hpp"
 #include "node/daemon/front.hpp"
 #include "node/daemon/intake.hpp"
+#include "node/daemon/interface_row.hpp"
 #include "node/daemon/lookout.hpp"
 #include "node/daemon/timekeeping.hpp"
 #include "node/daemon/upkeep.hpp"
@@ -48,6 +49,9 @@ class Parts final : public Daemon {
         time_rounds_(1s, [this] { time_.round(survey_.settings(), survey_.keeper()); }),
         front_(files, settings, keys, identity_, service_, routes()) {
     alive_key_.emplace(settings.self, members_, *origin_.store);
+    interface_rounds_.emplace(1s, [this, machine = settings.self.name] {
+      if (replica_->wait(0, 0)) publish_interfaces(machine, service_.copy(), *origin_.store);
+    });
     election_.emplace(files, settings.self.name, members_, service_.copy(), time_.clock());
     lookout_rounds_.emplace(
         1s, [this] { lookout_.round(survey_.settings(), replica_->wait(0, 0) ? &service_.copy() : nullptr); });
@@ -91,6 +95,7 @@ class Parts final : public Daemon {
   Rounds time_rounds_;
   Front front_;
   std::optional<AliveKey> alive_key_;  // last: a daemon that fails to start must not keep its node up
+  std::optional<Rounds> interface_rounds_;
   std::optional<Election> election_;
   std::optional<Rounds> lookout_rounds_;  // ends first, which may take a second: the alive key is still renewed then
 };

@@ -3,6 +3,7 @@
 #include "base/cause.hpp"
 #include "model/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
+#include "model/state/nodes/daemon_mark.hpp"
 #include "model/state/nodes/isolation.hpp"
 #include "model/state/nodes/node_rows.hpp"
 
@@ -25,6 +26,7 @@ std::string encode_alive(const std::string& machine, const Alive& alive) {
   record.set_text(value::kBoot, alive.boot);
   record.set_text(kAliveVersion, alive.version);
   record.set_number(kAliveFormat, alive.format);
+  record.set_number(kKnowsRealValue, 1);
   return encode(record);
 }
 

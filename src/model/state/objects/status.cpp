@@ -28,7 +28,7 @@ NetworkState state_of_interface(Transaction& tx, const std::string& cluster_id, 
   const auto row = tx.read(keys::run_node(cluster_id, number));
   const bool is_up = row && row->number(value::kState, 1) == static_cast<std::uint32_t>(NodeState::Up);
   const auto node = down.empty() ? std::nullopt : tx.read(keys::reg_object(cluster_id, ObjectKind::Node, interface.text("Node")));
-  return down.interface_state({interface.name, interface.text("Network"), node ? node->text("NodeName") : ""}, is_up);
+  return down.interface_state({interface.name, interface.text("Network"), node ? node->text("NodeName") : "", has_carrier(interface)}, is_up);
 }
 
 // Gives `read` the key of a network or an interface. The row that tells of faults comes with the same request.
