@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <memory>
 
+#include "base/clock.hpp"
 #include "runner/driver.hpp"
 #include "runner/grant.hpp"
 
@@ -20,7 +21,11 @@ struct ProcessFolders {
   std::filesystem::path run, logs;  // both exist, and are root's
 };
 
-// To be called by the main thread, before the process has other threads or any socket. Throws.
-std::unique_ptr<Processes> open_processes(const ProcessFolders& folders);
+// How long Terminate waits for the `stop` of an agent before it kills the agent's processes.
+constexpr Millis kAgentGrace_ms = 20'000;
+
+// Ends the units that a killed runner has left, so no other runner may use the folders. From now on the process must
+// not call waitpid(-1): the drivers wait for their own children. Throws.
+std::unique_ptr<Processes> open_processes(const ProcessFolders& folders, Millis agent_grace_ms = kAgentGrace_ms);
 
 }  // namespace clus::runner

@@ -1,0 +1,86 @@
+#pragma once
+// One connection to systemd for all threads. It needs no daemon of D-Bus, and is made anew when it has broken.
+#include <cstdint>
+#include <functional>
+#include <list>
+#include <string>
+#include <vector>
+
+#include "runner/processes/failures.hpp"
+#include "runner/processes/posix.hpp"
+
+namespace clus::runner::processes {
+
+bool has_systemd();
+
+// An error that systemd has answered. Other failures mean that it has not answered.
+struct BusRefusal : Failure {
+  using Failure::Failure;
+};
+
+class Bus {
+ public:
+  using Values = std::vector<std::string>;  // of a message, as texts, without their containers
+
+  // Is told the path of an object that has changed, or an empty one if any may have. It must not use the bus.
+  explicit Bus(std::function<void(const std::string& path)> listener) : listener_(std::move(listener)) {}
+  ~Bus();
+
+  // Calls a method of the manager. The arguments are those of sd_bus_message_append().
+  template <class... Arguments>
+  Values call(const std::stop_token& token, const char* method, const char* types, Arguments... arguments) {
+    return ask({kManagerPath, kManager, method, false, writer(types, arguments...)}, token);
+  }
+
+  // Calls a method that makes a job, and returns the result of that job, such as "done".
+  template <class... Arguments>
+  std::string run_job(const std::stop_token& token, const char* method, const char* types, Arguments... arguments) {
+    return ask({kManagerPath, kManager, method, true, writer(types, arguments...)}, token).at(0);
+  }
+
+  Values property(const std::stop_token& token, const std::string& path, const char* interface, const char* name) {
+    return ask({path.c_str(), kProperties, "Get", false, writer("ss", interface, name)}, token);
+  }
+
+  struct Connection;
+  struct Message;
+
+ private:
+  static constexpr const char* kManagerPath = "/org/freedesktop/systemd1";
+  static constexpr const char* kManager = "org.freedesktop.systemd1.Manager";
+  static constexpr const char* kProperties = "org.freedesktop.DBus.Properties";
+
+  using Append = int (*)(Message*, const char*, ...);
+  using Writer = std::function<int(Append, Message*)>;
+
+  struct Question {
+    const char *path = nullptr, *interface = nullptr, *method = nullptr;
+    bool makes_job = false;
+    Writer write{};
+    std::uint64_t cookie = 0;
+    std::string job{};
+    bool is_over = false, is_refused = false, is_lost = false;
+    Values answer{};
+  };
+
+  template <class... Arguments>
+  static Writer writer(const char* types, Arguments... arguments) {
+    return [=](Append append, Message* message) { return append(message, types, arguments...); };
+  }
+
+  Values ask(Question question, const std::stop_token& token);
+  void connect();
+  void disconnect();
+  void pump(const std::stop_token& token);
+  void take(Message* message);
+
+  const std::function<void(const std::string&)> listener_;
+  std::mutex mutex_;
+  std::condition_variable_any changed_;
+  Connection* connection_ = nullptr;
+  std::list<Question*> questions_;
+  Descriptor bell_;
+  std::jthread pump_;
+};
+
+}  // namespace clus::runner::processes

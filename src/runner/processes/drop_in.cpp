@@ -1,0 +1,68 @@
+#include "runner/processes/drop_in.hpp"
+
+#include <sys/stat.h>
+
+#include <cerrno>
+
+#include "base/text.hpp"
+#include "runner/processes/failures.hpp"
+#include "runner/processes/posix.hpp"
+
+namespace clus::runner::processes {
+namespace {
+
+// systemd resolves escapes first, and specifiers then.
+std::string as_setting(const std::string& text) {
+  constexpr std::string_view kDigits = "0123456789abcdef";
+  std::string escaped;
+  for (const char c : text) {
+    const auto byte = static_cast<unsigned char>(c);
+    if (c == '%')
+      escaped += "%%";
+    else if (byte < ' ' || byte > '~' || c == '"' || c == '\\')
+      escaped += {'\\', 'x', kDigits[byte / 16], kDigits[byte % 16]};
+    else
+      escaped += c;
+  }
+  return escaped;
+}
+
+}  // namespace
+
+// Drop-ins apply in the order of their names.
+std::filesystem::path drop_in_of(const std::string& unit) {
+  return "/run/systemd/system/" + unit + ".d/zz-clusapi.conf";
+}
+
+std::string drop_in_text(const std::string& guard, const std::string& parameters) {
+  if (parameters.find('\0') != std::string::npos || valid_utf8(parameters) != parameters.size())
+    throw Failure(Error::InvalidParameter, "StartupParameters has a null character, or is not UTF-8. Set it anew.");
+  std::string text = "# The cluster runs this unit. Its runner deletes this file afterwards.\n[Unit]\n";
+  text += "BindsTo=" + guard + ".scope\n";
+  text += "After=" + guard + ".scope\n";
+  text += "Before=" + guard + ".service\n";
+  text += "[Service]\nRestart=no\nRestartForceExitStatus=\n";
+  return text + "Environment=\"StartupParameters=" + as_setting(parameters) + "\"\n";
+}
+
+void remove_drop_in(const std::string& unit) {
+  const std::filesystem::path file = drop_in_of(unit);
+  std::filesystem::remove(file);
+  ::rmdir(file.parent_path().c_str());  // unless it has others
+}
+
+void put_file(const std::filesystem::path& file, const std::string& text) {
+  if (::mkdir(file.parent_path().c_str(), 0) == 0) ::chmod(file.parent_path().c_str(), 0755);
+  const std::string draft = file.string() + ".new";
+  const Descriptor written(::open(draft.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644));
+  errno = written ? ENOSPC : errno;  // a short write sets none
+  if (written && ::fchmod(*written, 0644) == 0 &&
+      ::write(*written, text.data(), text.size()) == static_cast<ssize_t>(text.size()) &&
+      ::rename(draft.c_str(), file.c_str()) == 0)
+    return;
+  const int code = errno;
+  ::unlink(draft.c_str());
+  throw Failure(Error::WriteFault, file.string() + " cannot be written: " + errno_text(code) + '.');
+}
+
+}  // namespace clus::runner::processes

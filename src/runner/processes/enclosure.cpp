@@ -1,0 +1,222 @@
+#include "runner/processes/enclosure.hpp"
+
+#include <poll.h>
+#include <sys/eventfd.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+
+#include <cerrno>
+
+#include "base/text.hpp"
+#include "runner/processes/namespaces.hpp"
+
+namespace clus::runner::processes {
+
+struct Enclosure::Child {
+  Command command{};
+  Listener listener{};
+  pid_t id = 0;  // 0: it is yet to be made
+  Descriptor handle{}, report{};
+  bool has_begun = false;
+  Outcome refusal{};  // why it never begins
+  std::optional<Ending> ending{};
+};
+
+namespace {
+
+constexpr Ending kKilled{true, SIGKILL};
+constexpr const char* kWereKilled = "The processes of the resource were killed.";
+
+Command first_process(std::function<bool()> mount_proc) {
+  return {.arguments = {"/bin/cat"}, .prepare = [mount = std::move(mount_proc)] {
+            ::setpriority(PRIO_PROCESS, 0, -20);  // the others die only when it gets a processor
+            ::signal(SIGCHLD, SIG_IGN);
+            return ::prctl(PR_SET_PDEATHSIG, SIGKILL) == 0 && (!mount || mount());
+          }};
+}
+
+void require(bool has_worked) {
+  if (!has_worked) throw std::system_error(errno, std::generic_category());
+}
+
+}  // namespace
+
+Enclosure::~Enclosure() {
+  kill();
+  if (thread_.joinable()) thread_.join();
+}
+
+pid_t Enclosure::open(const std::stop_token& token) {
+  require(lifeline_.open() && printed_.open_for_polling());
+  require(static_cast<bool>(nothing_ = Descriptor(::open("/dev/null", O_RDONLY | O_CLOEXEC))));
+  require(static_cast<bool>(bell_ = Descriptor(::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK))));
+  {
+    const std::lock_guard lock(mutex_);
+    first_ = std::make_shared<Child>(Child{.command = first_process(output_ ? proc_mounter() : nullptr)});
+    children_ = {first_};
+    thread_ = deaf_thread([this] { serve(); });
+    is_served_ = true;
+  }
+  await_program(*first_, token);
+  return first_->id;
+}
+
+bool Enclosure::is_open() const {
+  const std::lock_guard lock(mutex_);
+  return is_served_ && !is_killed_ && first_->has_begun && !first_->ending;
+}
+
+std::shared_ptr<Enclosure::Child> Enclosure::start(Command command, const std::stop_token& token, Listener listener) {
+  auto child = std::make_shared<Child>(Child{std::move(command), std::move(listener)});
+  {
+    const std::lock_guard lock(mutex_);
+    if (!is_served_ || !first_->has_begun) throw Failure(kProcessAborted, kWereKilled);
+    children_.push_back(child);
+  }
+  ::eventfd_write(*bell_, 1);
+  await_program(*child, token);
+  return child;
+}
+
+void Enclosure::await_program(const Child& child, const std::stop_token& token) {
+  std::unique_lock lock(mutex_);
+  if (!changed_.wait(lock, token, [&] { return child.has_begun || child.ending; })) {
+    changed_.wait(lock, [&] { return child.id != 0 || child.ending; });
+    send(child, SIGKILL, false);
+    send(child, SIGKILL, true);
+    throw Failure(Error::Timeout, printable(child.command.arguments.at(0)) + " has not begun in time.");
+  }
+  if (!child.has_begun) throw Failure(child.refusal.status, child.refusal.why);
+}
+
+std::optional<Ending> Enclosure::await(const Child& child, const std::stop_token& token) {
+  std::unique_lock lock(mutex_);
+  changed_.wait(lock, token, [&] { return child.ending.has_value(); });
+  return child.ending;
+}
+
+// Under the lock: the id of a child that is not reaped names no other process.
+void Enclosure::send(const Child& child, int signal, bool to_group) {
+  if (child.id != 0 && !child.ending) ::kill(to_group ? -child.id : child.id, signal);
+}
+
+void Enclosure::ask_to_end(const Child& child) {
+  const std::lock_guard lock(mutex_);
+  send(child, SIGTERM, false);
+  send(child, SIGCONT, false);
+}
+
+void Enclosure::kill_group(const Child& child) {
+  const std::lock_guard lock(mutex_);
+  send(child, SIGKILL, true);
+}
+
+void Enclosure::kill() {
+  const std::lock_guard lock(mutex_);
+  is_killed_ = true;
+  if (first_) send(*first_, SIGKILL, false);
+}
+
+void Enclosure::kill_and_await(const std::stop_token& token) {
+  kill();
+  std::unique_lock lock(mutex_);
+  if (!changed_.wait(lock, token, [this] { return !is_served_; }))
+    throw Failure(Error::Timeout,
+                  "A process of the resource was killed, but has not ended yet. It may wait for a disk or a file "
+                  "server: ps shows it in the state D.");
+}
+
+void Enclosure::serve() {
+  const Outcome outcome = outcome_of([this] {
+    if (output_) enter_namespaces(host_name_);
+  });
+  if (outcome.status == Error::None) {
+    while (serve_once()) {
+    }
+    take_output();
+  }
+  const std::lock_guard lock(mutex_);
+  for (const auto& child : std::exchange(children_, {})) {
+    child->refusal = child == first_ ? outcome : Outcome{kProcessAborted, kWereKilled};
+    child->ending = kKilled;
+  }
+  is_served_ = false;
+  changed_.notify_all();
+}
+
+// Returns whether a process is left. The kernel lets process 1 end only after all others.
+bool Enclosure::serve_once() {
+  std::vector<pollfd> awaited{{*bell_, POLLIN, 0}, {*printed_.reader, POLLIN, 0}};
+  std::vector<std::shared_ptr<Child>> ended;
+  bool is_over = false;
+  {
+    const std::lock_guard lock(mutex_);
+    for (const auto& child : children_) {
+      if (child->id == 0) bear(*child);
+      if (!child->ending) look_at(*child);
+      if (child->ending) ended.push_back(child);
+      awaited.push_back({*child->handle, POLLIN, 0});
+      awaited.push_back({*child->report, POLLIN, 0});
+    }
+    for (const auto& child : ended) std::erase(children_, child);
+    is_over = first_->ending.has_value();
+    changed_.notify_all();
+  }
+  for (const auto& child : ended)
+    if (child->has_begun && child->listener) child->listener(*child->ending);
+  if (!ended.empty()) return !is_over;
+
+  ::poll(awaited.data(), awaited.size(), -1);
+  eventfd_t rings = 0;
+  ::eventfd_read(*bell_, &rings);
+  take_output();
+  return true;
+}
+
+void Enclosure::bear(Child& child) {
+  child.refusal = outcome_of([&] {
+    if (is_killed_ || first_->ending) throw Failure(kProcessAborted, kWereKilled);
+    Pipe report;
+    require(report.open_for_polling());
+    const int input = &child == first_.get() ? *lifeline_.reader : *nothing_;
+    child.id = launch(child.command, {input, *printed_.writer, *report.writer});
+    child.report = std::move(report.reader);
+    child.handle = Descriptor(::syscall(SYS_pidfd_open, child.id, 0));
+    require(static_cast<bool>(child.handle));
+  });
+  if (child.refusal.status == Error::None) return;
+  send(child, SIGKILL, false);
+  if (child.id != 0) ::waitpid(child.id, nullptr, 0);
+  child.ending = kKilled;
+}
+
+void Enclosure::look_at(Child& child) {
+  int status = SIGKILL;
+  const bool has_ended = ::waitpid(child.id, &status, WNOHANG) != 0;
+  if (child.report) {
+    Mishap mishap;
+    const ssize_t size = ::read(*child.report, &mishap, sizeof mishap);
+    if (size > 0) {
+      const Failure failure = explain(child.command, mishap);
+      child.refusal = {failure.status, failure.what()};
+    }
+    if (size >= 0 || has_ended) {
+      child.has_begun = size <= 0;
+      child.report = {};
+    }
+  }
+  if (!has_ended) return;
+  take_output();
+  child.ending = WIFSIGNALED(status) ? Ending{true, WTERMSIG(status)} : Ending{false, WEXITSTATUS(status)};
+}
+
+void Enclosure::take_output() {
+  std::array<char, 1U << 16U>
+      buffer;  // NOLINT(cppcoreguidelines-pro-type-member-init): read() fills it, with a whole pipe
+  const ssize_t size = ::read(*printed_.reader, buffer.data(), buffer.size());
+  if (size > 0 && output_) output_->take({buffer.data(), static_cast<std::size_t>(size)});
+}
+
+}  // namespace clus::runner::processes

@@ -1,0 +1,72 @@
+#pragma once
+// Processes that the kernel kills when the runner ends, whatever they and the runner do.
+//
+//   runner --- thread of the enclosure --+-- cat       process 1 of a PID namespace, with PR_SET_PDEATHSIG
+//                                        '-- commands  in that namespace, with all that they start
+//
+// The signal goes by the parent thread, so the enclosure has a thread of its own. Process 1 never changes its user,
+// which would clear the signal, and no command starts before it has asked for the signal. It has no work but to exist,
+// so it may be stopped: the kernel reaps the orphans of a process that ignores SIGCHLD. As `cat`, it holds none of the
+// runner's memory, and ends by itself if the runner has ended before it could ask.
+#include <functional>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "runner/processes/command.hpp"
+#include "runner/processes/output.hpp"
+#include "runner/processes/posix.hpp"
+
+namespace clus::runner::processes {
+
+struct Ending {
+  bool by_signal = false;
+  int number = 0;
+  std::string text() const { return ending_text(by_signal, number); }
+};
+
+// Methods throw a Failure, also when their token is stopped.
+class Enclosure {
+ public:
+  struct Child;
+  using Listener = std::function<void(const Ending&)>;  // is called by the thread of the enclosure
+
+  Enclosure(Output& output, std::string host_name) : output_(&output), host_name_(std::move(host_name)) {}
+  Enclosure() = default;  // for the first process alone, without namespaces
+  ~Enclosure();
+
+  pid_t open(const std::stop_token& token);  // once; returns the first process
+  bool is_open() const;
+
+  // Returns when the program has begun. All that it has printed is in the output when it counts as ended.
+  std::shared_ptr<Child> start(Command command, const std::stop_token& token, Listener listener = {});
+  std::optional<Ending> await(const Child& child, const std::stop_token& token);  // nothing: the token is stopped
+  void ask_to_end(const Child& child);
+  void kill_group(const Child& child);
+
+  void kill();
+  void kill_and_await(const std::stop_token& token);
+
+ private:
+  void await_program(const Child& child, const std::stop_token& token);
+  void send(const Child& child, int signal, bool to_group);
+  void serve();
+  bool serve_once();
+  void bear(Child& child);
+  void look_at(Child& child);
+  void take_output();
+
+  Output* const output_ = nullptr;
+  const std::string host_name_;
+  Pipe lifeline_, printed_;
+  Descriptor nothing_, bell_;
+
+  mutable std::mutex mutex_;
+  std::condition_variable_any changed_;
+  std::shared_ptr<Child> first_;
+  std::vector<std::shared_ptr<Child>> children_;  // that have not ended
+  bool is_served_ = false, is_killed_ = false;
+  std::jthread thread_;
+};
+
+}  // namespace clus::runner::processes

@@ -1,0 +1,34 @@
+#pragma once
+// How an agent of the Open Cluster Framework is called, and what its exit status means.
+#include <string>
+#include <string_view>
+
+#include "base/clock.hpp"
+#include "runner/grant.hpp"
+#include "runner/processes/command.hpp"
+
+namespace clus::runner::processes::ocf {
+
+constexpr int kSuccess = 0;
+constexpr int kNotRunning = 7;
+constexpr int kDegraded = 190;
+constexpr std::string_view kReasonPrefix = "ocf-exit-reason:";
+
+struct Action {
+  const char* name = "";
+  Millis timeout_ms = 180'000;  // only what the agent is told: the default of PendingTimeout
+  Millis interval_ms = 0;       // a monitor without one is the probe before a start
+};
+
+// Also makes the folder in which agents keep their state. Throws a Failure.
+Command prepare(const ScriptGrant& grant, const std::string& lock, const Action& action);
+
+struct Meaning {
+  Error error = Error::GenFailure;
+  const char* words = "no code of OCF";
+  bool is_unfit = false;  // the agent cannot work on this machine with these parameters
+};
+
+Meaning meaning_of(int status);  // of one that is not kSuccess
+
+}  // namespace clus::runner::processes::ocf

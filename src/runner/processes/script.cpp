@@ -1,0 +1,129 @@
+#include "runner/processes/script.hpp"
+
+#include "base/text.hpp"
+#include "runner/processes/enclosure.hpp"
+#include "runner/processes/ocf.hpp"
+
+namespace clus::runner::processes {
+namespace {
+
+class ScriptDriver final : public Driver {
+ public:
+  ScriptDriver(const Grant& grant, Logs& logs, Millis grace_ms)
+      : grant_(std::get<ScriptGrant>(grant.what)),
+        lock_(grant.lock),
+        lingers_(grant.lingers),
+        grace_ms_(grace_ms),
+        output_(logs, lock_) {}
+
+  Outcome start(std::stop_token token) override {
+    needs_stop_ = false;
+    return outcome_of([&] {
+      enclose(token);
+      const ocf::Action probe{"monitor"};
+      const Ending found = run(probe, token);
+      if (!found.by_signal && ocf::meaning_of(found.number).is_unfit) throw failure(probe, found);
+      needs_stop_ = true;
+      if (found.by_signal || found.number != ocf::kNotRunning) perform({"stop"}, token);
+      perform({"start"}, token);
+    });
+  }
+
+  Outcome check(Check check, std::stop_token token) override {
+    return outcome_of([&] {
+      const ocf::Action monitor{.name = "monitor", .interval_ms = check == Check::IsAlive ? 60'000 : 5'000};
+      const Ending ending = run(monitor, token);
+      if (ending.by_signal || (ending.number != ocf::kSuccess && ending.number != ocf::kDegraded))
+        throw failure(monitor, ending);
+    });
+  }
+
+  Outcome stop(std::stop_token token) override {
+    return outcome_of([&] {
+      enclose(token);
+      perform({"stop"}, token);
+      needs_stop_ = false;
+      clear(token);
+    });
+  }
+
+  Outcome terminate(std::stop_token token) override {
+    return outcome_of([&] {
+      const bool has_processes = enclosure_ && enclosure_->is_open();
+      if (has_processes || !lingers_) try_stop(Patience(grace_ms_, token).token());
+      clear(token);
+      if (!lingers_) return;
+
+      // The processes may have been in its way. Now it keeps none alive, and so it may take its time.
+      const Outcome outcome = try_stop(token);
+      clear(token);
+      if (outcome.status != Error::None) throw Failure(outcome.status, outcome.why);
+    });
+  }
+
+ private:
+  Outcome try_stop(const std::stop_token& token) {
+    if (!needs_stop_) return {};
+    return outcome_of([&] {
+      enclose(token);
+      perform({"stop", grace_ms_}, token);
+      needs_stop_ = false;
+    });
+  }
+
+  void enclose(const std::stop_token& token) {
+    if (enclosure_ && enclosure_->is_open()) return;
+    clear(token);
+    enclosure_.emplace(output_, "").open(token);
+  }
+
+  void clear(const std::stop_token& token) {
+    if (enclosure_) enclosure_->kill_and_await(token);
+  }
+
+  Ending run(const ocf::Action& action, const std::stop_token& token) {
+    if (!enclosure_) throw Failure(kServiceNotActive, "The agent was not started.");
+    output_.forget();
+    const auto child = enclosure_->start(ocf::prepare(grant_, lock_, action), token);
+    if (const auto ending = enclosure_->await(*child, token)) return *ending;
+    enclosure_->kill_group(*child);
+    const std::string event = title(action) + " has not ended in time";
+    output_.note(event);
+    throw Failure(Error::Timeout, event + ". " + output_.whereabouts());
+  }
+
+  void perform(const ocf::Action& action, const std::stop_token& token) {
+    output_.note(action.name);
+    const Ending ending = run(action, token);
+    if (ending.by_signal || ending.number != ocf::kSuccess) throw failure(action, ending);
+  }
+
+  std::string title(const ocf::Action& action) const { return '"' + printable(grant_.path) + ' ' + action.name + '"'; }
+
+  Failure failure(const ocf::Action& action, const Ending& ending) {
+    const ocf::Meaning meaning = ocf::meaning_of(ending.number);
+    std::string why = title(action) + ' ' + ending.text();
+    if (!ending.by_signal) why += std::string(" (") + meaning.words + ')';
+    output_.note(why);
+    std::string words = output_.last_line(ocf::kReasonPrefix);
+    if (words.empty()) words = output_.last_line();
+    why += words.empty() ? ". " : ". It says \"" + words + "\". ";
+    return {ending.by_signal ? kProcessAborted : meaning.error, why + output_.whereabouts()};
+  }
+
+  const ScriptGrant grant_;
+  const std::string lock_;
+  const bool lingers_;
+  const Millis grace_ms_;
+  bool needs_stop_ = true;  // without a start, an earlier runner may have left something
+  Output output_;
+  std::optional<Enclosure> enclosure_;
+};
+
+}  // namespace
+
+std::unique_ptr<Driver> drive_script(const Grant& grant, Logs& logs, Millis grace_ms) {
+  return std::make_unique<ScriptDriver>(grant, logs, grace_ms);
+}
+
+}  // namespace clus::runner::processes

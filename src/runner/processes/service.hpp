@@ -1,0 +1,14 @@
+#pragma once
+// Generic Service: a unit of systemd.
+#include <memory>
+
+#include "runner/driver.hpp"
+#include "runner/grant.hpp"
+#include "runner/processes/unit_guard.hpp"
+#include "runner/processes/unit_watch.hpp"
+
+namespace clus::runner::processes {
+
+std::unique_ptr<Driver> drive_service(const Grant& grant, Voice voice, UnitWatch& watch, UnitGuard& guard);
+
+}  // namespace clus::runner::processes

@@ -1,0 +1,124 @@
+#include "runner/processes/unit_guard.hpp"
+
+#include <algorithm>
+#include <fstream>
+#include <random>
+
+#include "runner/processes/drop_in.hpp"
+
+namespace clus::runner::processes {
+namespace {
+
+// The file of a unit names its guard, because an earlier guard may come late. Its control group follows later.
+constexpr const char* kKillScript = R"sh(cd "${0%/*}" || exit
+guard=$1
+set --
+for unit in *.service; do
+  read -r owner group 2>/dev/null <"$unit" && [ "$owner" = "$guard" ] || continue
+  [ -n "$group" ] && echo 1 2>/dev/null >"/sys/fs/cgroup$group/cgroup.kill" || set -- "$@" "$unit"
+done
+[ $# = 0 ] || exec systemctl kill --signal=KILL -- "$@"
+)sh";
+
+}  // namespace
+
+UnitGuard::UnitGuard(Bus& bus, std::filesystem::path folder) : bus_(bus), folder_(std::move(folder)) {}
+
+std::unique_lock<std::timed_mutex> UnitGuard::await_turn(const std::stop_token& token) {
+  std::unique_lock lock(mutex_, std::defer_lock);
+  while (!lock.try_lock_until(std::chrono::system_clock::now() + std::chrono::milliseconds(100)))
+    if (token.stop_requested()) throw Failure(Error::Timeout, "systemd is still busy with another unit.");
+  return lock;
+}
+
+void UnitGuard::post(const std::stop_token& token) {
+  if (sentinel_ && sentinel_->is_open() && !Unit(bus_, name_ + ".service", token).run().empty()) return;
+  sentinel_.reset();
+  auto sentinel = std::make_unique<Enclosure>();
+  const auto process = static_cast<unsigned>(sentinel->open(token));
+  name_ = "clusapi-guard-" + std::to_string(std::random_device()());
+  const std::string scope = name_ + ".scope", service = name_ + ".service", script = folder_ / "kill.sh";
+  put_file(script, kKillScript);
+
+  const auto expect_done = [](const std::string& unit, const std::string& result) {
+    if (result != "done")
+      throw Failure(Error::GenFailure, "systemd cannot watch the runner. \"journalctl -u " + unit + "\" says why.");
+  };
+  // clang-format off
+  expect_done(scope, bus_.run_job(token, "StartTransientUnit", "ssa(sv)a(sa(sv))", scope.c_str(), "fail", 4,
+      "Description", "s", "Life of the clusapi runner",
+      "DefaultDependencies", "b", 0,
+      "CollectMode", "s", "inactive-or-failed",
+      "PIDs", "au", 1, process,
+      0));
+  expect_done(service, bus_.run_job(token, "StartTransientUnit", "ssa(sv)a(sa(sv))", service.c_str(), "fail", 10,
+      "Description", "s", "Guard that kills the units of the clusapi runner when that ends",
+      "DefaultDependencies", "b", 0,
+      "CollectMode", "s", "inactive-or-failed",
+      "IgnoreOnIsolate", "b", 1,
+      "BindsTo", "as", 1, scope.c_str(),
+      "After", "as", 1, scope.c_str(),
+      "Type", "s", "oneshot",
+      "RemainAfterExit", "b", 1,
+      "Nice", "i", -20,
+      "ExecStop", "a(sasb)", 1, "/bin/sh", 3, "/bin/sh", script.c_str(), name_.c_str(), 1,
+      0));
+  // clang-format on
+  sentinel_ = std::move(sentinel);
+}
+
+void UnitGuard::take(const Unit& unit, const std::string& parameters, const std::stop_token& token) {
+  std::string scope;
+  {
+    const auto turn = await_turn(token);
+    post(token);
+    const std::string text = drop_in_text(name_, parameters);
+    put_file(folder_ / unit.name(), name_ + '\n');
+    put_file(drop_in_of(unit.name()), text);
+    scope = name_ + ".scope";
+  }
+  const auto turn = await_turn(token);
+  unit.reload_if_changed();
+  const auto is_taken = [&] {
+    const Bus::Values bonds = unit.list("BindsTo");
+    return std::count(bonds.begin(), bonds.end(), scope) > 0 && unit.get_of_service("Restart") == "no";
+  };
+  if (!is_taken()) bus_.call(token, "Reload", "");
+  if (!is_taken())
+    throw Failure(Error::BadConfiguration, "Another drop-in overrides " + drop_in_of(unit.name()).string() +
+                                               ". Find it with \"systemctl cat " + unit.name() +
+                                               "\", and give it a name that sorts before.");
+}
+
+void UnitGuard::locate(const Unit& unit) {
+  const std::filesystem::path file = folder_ / unit.name();
+  std::string guard;
+  std::ifstream(file) >> guard;
+  put_file(file, guard + ' ' + unit.get_of_service("ControlGroup") + '\n');
+}
+
+void UnitGuard::release(const Unit& unit, const std::stop_token& token) {
+  if (!std::filesystem::exists(folder_ / unit.name())) return;
+  remove_drop_in(unit.name());
+  unit.forget_failures();
+  const auto turn = await_turn(token);
+  unit.reload_if_changed();
+  std::filesystem::remove(folder_ / unit.name());
+}
+
+void UnitGuard::release_leftovers(const std::stop_token& token) {
+  std::vector<std::string> names, ended;
+  std::error_code no_folder;
+  for (const auto& entry : std::filesystem::directory_iterator(folder_, no_folder))
+    if (is_service_name(entry.path().filename())) names.push_back(entry.path().filename());
+  for (const std::string& name : names) {
+    outcome_of([&] {
+      Unit(bus_, name, token).kill();
+      remove_drop_in(name);  // all before the one reload
+      ended.push_back(name);
+    });
+  }
+  for (const std::string& name : ended) outcome_of([&] { release(Unit(bus_, name, token), token); });
+}
+
+}  // namespace clus::runner::processes

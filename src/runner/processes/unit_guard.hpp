@@ -1,0 +1,47 @@
+#pragma once
+// Has systemd kill the cluster's units when the runner ends. No process of the runner has to run for that.
+//
+//   the runner ends --> the kernel kills the one process of GUARD.scope --> systemd stops what is bound to the scope:
+//                       first GUARD.service, whose ExecStop kills the units that are listed in a folder, then the units
+//
+// So the units keep their own way to stop, and a runner that ends during such a stop still takes them along.
+#include <filesystem>
+#include <memory>
+#include <mutex>
+#include <string>
+
+#include "runner/processes/enclosure.hpp"
+#include "runner/processes/unit.hpp"
+
+namespace clus::runner::processes {
+
+// May be used from several threads. Methods throw a Failure.
+class UnitGuard {
+ public:
+  UnitGuard(Bus& bus, std::filesystem::path folder);
+
+  // Lists a unit that is at rest, and gives it its drop-in.
+  void take(const Unit& unit, const std::string& parameters, const std::stop_token& token);
+
+  // Notes the control group of a unit that has started, by which it is killed sooner.
+  void locate(const Unit& unit);
+
+  // Makes a unit that is at rest what it was before.
+  void release(const Unit& unit, const std::stop_token& token);
+
+  // Kills and releases the units of earlier runners. One that does not end in time stays listed, and cannot start
+  // unless it is taken again.
+  void release_leftovers(const std::stop_token& token);
+
+ private:
+  std::unique_lock<std::timed_mutex> await_turn(const std::stop_token& token);
+  void post(const std::stop_token& token);
+
+  Bus& bus_;
+  const std::filesystem::path folder_;  // has the script, and a file for each unit
+  std::timed_mutex mutex_;              // one reload serves all who wait for it
+  std::string name_;
+  std::unique_ptr<Enclosure> sentinel_;
+};
+
+}  // namespace clus::runner::processes

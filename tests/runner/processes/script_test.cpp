@@ -1,0 +1,206 @@
+#include <sys/mount.h>
+
+#include <cstdlib>
+
+#include "ground.hpp"
+
+namespace clus::runner {
+namespace {
+
+using Parameters = std::map<std::string, std::string>;
+
+class Script : public DriverTest {
+ protected:
+  // Returns an agent that notes its actions. `cases` of the shell come before those of one that works.
+  std::unique_ptr<Driver> agent(const std::string& cases, bool lingers = true, const Parameters& parameters = {}) {
+    const std::string file =
+        script("agent", "printf '%s ' $1 >>actions\ncase $1 in\n" + cases +
+                            "\nstart) : >on;; stop) rm -f on;; monitor) [ -e on ] || exit 7;; esac");
+    return drive({"agent/a:1", lingers, ScriptGrant{file, parameters}});
+  }
+
+  std::string stubborn_start() const { return "start) " + stubborn_child() + ";;\n"; }
+  std::string actions() const { return text_of(path("actions")); }
+};
+
+TEST_F(Script, IsProbedStartedCheckedAndStopped) {
+  const auto driver = agent("");
+  EXPECT_EQ(driver->start({}), Outcome{});
+  EXPECT_EQ(driver->check(Check::LooksAlive, {}), Outcome{});
+  EXPECT_EQ(driver->stop({}), Outcome{});
+  EXPECT_EQ(actions(), "monitor start monitor stop ");
+}
+
+TEST_F(Script, GetsItsParametersAndTheNameOfItsLock) {
+  const auto driver =
+      agent(R"(monitor) echo "$OCF_RESOURCE_INSTANCE $OCF_RESKEY_a $OCF_RESKEY_CRM_meta_interval" >>seen;;)", true,
+            {{"a", "$(x) 'y'"}});
+  EXPECT_EQ(driver->start({}), Outcome{});
+  EXPECT_EQ(driver->check(Check::IsAlive, {}), Outcome{});
+  EXPECT_EQ(text_of(path("seen")), "agent-a_1 $(x) 'y' 0\nagent-a_1 $(x) 'y' 60000\n");
+  EXPECT_TRUE(fails_with(agent("", true, {{"a=b", "c"}})->start({}), 87, "a=b"));
+}
+
+TEST_F(Script, ThatRunsAlreadyIsStoppedFirst) {
+  folder_.write("on", "");
+  EXPECT_EQ(agent("")->start({}), Outcome{});
+  EXPECT_EQ(actions(), "monitor stop start ");
+}
+
+TEST_F(Script, ThatIsNotInstalledFailsAndNeedsNoStop) {
+  const auto driver = agent("*) echo 'ocf-exit-reason:no modprobe' >&2; echo bye; exit 5;;");
+  EXPECT_TRUE(fails_with(driver->start({}), 2, "status 5 (not installed). It says \"no modprobe\". Its output is in"));
+  EXPECT_EQ(driver->terminate({}), Outcome{});
+  EXPECT_EQ(actions(), "monitor ");
+}
+
+TEST_F(Script, ThatIsMissingFailsAndNeedsNoStop) {
+  const auto driver = drive({"agent/a", true, ScriptGrant{path("missing"), {}}});
+  EXPECT_TRUE(fails_with(driver->start({}), 2, "cannot be run"));
+  EXPECT_EQ(driver->terminate({}), Outcome{});
+}
+
+TEST_F(Script, FailsWithTheCodeThatFitsItsStatus) {
+  const std::map<int, std::uint32_t> rows{{1, 31},   {2, 87},   {3, 120},  {4, 5},
+                                          {6, 1610}, {7, 1062}, {8, 5023}, {99, 31}};
+  const auto driver = agent("monitor) exit $(cat status);;");
+  folder_.write("status", "7");
+  ASSERT_EQ(driver->start({}), Outcome{});
+  for (const auto& [status, code] : rows) {
+    folder_.write("status", std::to_string(status));
+    EXPECT_TRUE(fails_with(driver->check(Check::IsAlive, {}), code, "monitor\" ended with status"));
+  }
+  folder_.write("status", "190");
+  EXPECT_EQ(driver->check(Check::IsAlive, {}), Outcome{});
+}
+
+TEST_F(Script, WhoseStartHangsIsStoppedByTerminate) {
+  const auto driver = agent("start) " + stubborn_child() + "sleep 600;;");
+  std::stop_source source;
+  auto start = std::async(std::launch::async, [&] { return driver->start(source.get_token()); });
+  EXPECT_TRUE(appears("stubborn"));
+  source.request_stop();
+  EXPECT_TRUE(fails_with(start.get(), 1460, "in time"));
+  EXPECT_EQ(driver->terminate({}), Outcome{});
+  EXPECT_EQ(actions(), "monitor start stop ");
+  EXPECT_FALSE(has_stubborn_child());
+}
+
+TEST_F(Script, LeavesNoProcessThatItsStopForgets) {
+  const auto driver = agent(stubborn_start());
+  ASSERT_EQ(driver->start({}), Outcome{});
+  EXPECT_TRUE(has_stubborn_child());
+  EXPECT_EQ(driver->stop({}), Outcome{});
+  EXPECT_FALSE(has_stubborn_child());
+}
+
+TEST_F(Script, ThatLingersIsNotTerminatedUntilItsStopSucceeds) {
+  const auto driver = agent(stubborn_start() + "stop) [ -e mended ];;");
+  ASSERT_EQ(driver->start({}), Outcome{});
+  EXPECT_TRUE(fails_with(driver->stop({}), 31, "stop\""));
+  EXPECT_TRUE(fails_with(driver->terminate({}), 31, "stop\""));
+  EXPECT_FALSE(has_stubborn_child());
+  folder_.write("mended", "");
+  EXPECT_EQ(driver->terminate({}), Outcome{});
+}
+
+TEST_F(Script, ThatEndsWithItsProcessesIsTerminatedThoughItsStopHangs) {
+  grace_ms_ = 50;
+  const auto driver = agent(stubborn_start() + "stop) sleep 600;;", false);
+  ASSERT_EQ(driver->start({}), Outcome{});
+  EXPECT_EQ(driver->terminate({}), Outcome{});
+  EXPECT_FALSE(has_stubborn_child());
+}
+
+TEST_F(Script, ThatLingersLosesItsProcessesWhileItsStopHangs) {
+  grace_ms_ = 50;
+  const auto driver = agent(stubborn_start() + "stop) sleep 600;;");
+  ASSERT_EQ(driver->start({}), Outcome{});
+  std::stop_source source;
+  auto terminate = std::async(std::launch::async, [&] { return driver->terminate(source.get_token()); });
+  EXPECT_TRUE(soon([&] { return !has_stubborn_child(); }));
+  source.request_stop();
+  EXPECT_EQ(terminate.get().status, Error::Timeout);
+}
+
+TEST_F(Script, MountsForTheMachineAndANewRunnerUnmountsForAll) {
+  std::filesystem::create_directory(path("disk"));
+  const std::string cases =
+      "start) mount -t tmpfs disk disk; : >disk/data\n" + stubborn_child() + ";; stop) umount disk;;";
+  std::unique_ptr<Driver> driver;
+  in_killed_runner([&] { return (driver = agent(cases))->start({}) == Outcome{}; });
+  EXPECT_TRUE(std::filesystem::exists(path("disk/data")));
+
+  const std::string reader = script("reader", "while [ -e disk/data ]; do : >seen; sleep 0.01; done; : >unmounted");
+  const auto other = drive({.lock = "application/reader", .what = ApplicationGrant{{reader}, "/", "root"}});
+  ASSERT_EQ(other->start({}), Outcome{});
+  EXPECT_TRUE(appears("seen"));
+  EXPECT_EQ(agent(cases)->terminate({}), Outcome{});
+  EXPECT_FALSE(std::filesystem::exists(path("disk/data")));
+  EXPECT_TRUE(appears("unmounted"));
+}
+
+class DebiansAgent : public DriverTest {
+ protected:
+  static constexpr const char* kFolder = "/usr/lib/ocf/resource.d/heartbeat/";
+
+  void SetUp() override {
+    if (!std::filesystem::exists(kFolder)) GTEST_SKIP() << "resource-agents is not installed";
+    DriverTest::SetUp();
+  }
+
+  std::unique_ptr<Driver> named(const std::string& name, const Parameters& parameters) {
+    return drive({"agent/" + name, true, ScriptGrant{kFolder + name, parameters}});
+  }
+
+  // `proof` is a command that succeeds while the resource runs.
+  void expect_life(const std::string& name, const Parameters& parameters, const std::string& proof) {
+    const auto driver = named(name, parameters);
+    ASSERT_EQ(driver->start({}), Outcome{});
+    EXPECT_EQ(std::system(proof.c_str()), 0);
+    EXPECT_EQ(driver->check(Check::IsAlive, {}), Outcome{});
+    EXPECT_EQ(driver->stop({}), Outcome{});
+    EXPECT_NE(std::system(proof.c_str()), 0);
+  }
+};
+
+TEST_F(DebiansAgent, Dummy) { expect_life("Dummy", {}, "test -e /run/resource-agents/Dummy-agent-Dummy.state"); }
+
+TEST_F(DebiansAgent, Symlink) {
+  expect_life("symlink", {{"link", path("link")}, {"target", "/usr"}}, "test -L " + path("link"));
+}
+
+TEST_F(DebiansAgent, Route) {
+  expect_life("Route", {{"destination", "192.0.2.0/24"}, {"device", "lo"}}, "grep -q 000200C0 /proc/net/route");
+}
+
+TEST_F(DebiansAgent, Anything) {
+  expect_life("anything", {{"binfile", "/bin/sleep"}, {"cmdline_options", "600"}, {"pidfile", path("pid")}},
+              "test -s " + path("pid"));
+}
+
+TEST_F(DebiansAgent, Nginx) {
+  if (!std::filesystem::exists("/usr/sbin/nginx")) GTEST_SKIP() << "nginx is not installed";
+  std::string settings =
+      "pid " + path("pid") + ";\nerror_log " + path("errors") + ";\nevents {}\nhttp {\naccess_log off;\n";
+  for (const std::string kind : {"client_body", "proxy", "fastcgi", "uwsgi", "scgi"})
+    settings += kind + "_temp_path " + path(kind) + ";\n";
+  settings += "server {\nlisten 127.0.0.1:8080;\nreturn 200;\n}\n}\n";
+  expect_life("nginx", {{"configfile", folder_.write("nginx.conf", settings)}, {"options", "-e " + path("errors")}},
+              "bash -c ': </dev/tcp/127.0.0.1/8080' 2>/dev/null");
+}
+
+TEST_F(DebiansAgent, HitsNoForeignProcessByAStalePidFile) {
+  const auto bystander =
+      drive({.lock = "application/b",
+             .what = ApplicationGrant{{script("b", "echo $$ >new; mv new pid; exec sleep 600")}, "/", "root"}});
+  ASSERT_EQ(bystander->start({}), Outcome{});
+  ASSERT_TRUE(appears("pid"));
+  folder_.write("own", std::to_string(::getpid()));
+  for (const char* file : {"pid", "own"})
+    EXPECT_EQ(named("anything", {{"binfile", "/bin/sleep"}, {"pidfile", path(file)}})->terminate({}), Outcome{});
+  EXPECT_EQ(bystander->check(Check::IsAlive, {}), Outcome{});
+}
+
+}  // namespace
+}  // namespace clus::runner

@@ -1,0 +1,196 @@
+"""The driver of Generic Service on a machine with systemd. CLUS_UNITS sets how many units die with a runner."""
+import os
+import pathlib
+import select
+import sys
+import time
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "node"))
+import machines  # noqa: E402
+from machines import LONG_S, soon  # noqa: E402
+
+UNITS = int(os.environ.get("CLUS_UNITS", 2))
+SLEEP = "ExecStart=/bin/sleep 600"
+
+
+class GenericService(machines.SystemdTest):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.machines("start", "n1")
+
+    def setUp(self):
+        self.name = self.id().rsplit(".test_", 1)[1] + ".service"
+        self.start_runner()
+
+    def start_runner(self):
+        self.runner = self.begin("n1", "sh -c 'unit_driver; :'")
+        self.addCleanup(self.finish, self.runner, None)
+
+    def ask(self, verb, status=0, words="", unit=None, parameters=b""):
+        print(verb, unit or self.name, parameters.hex(), file=self.runner.stdin, flush=True)
+        self.assertTrue(select.select([self.runner.stdout], [], [], LONG_S)[0], verb + " hangs")
+        code, why = self.runner.stdout.readline().rstrip("\n").split(" ", 1)
+        self.assertEqual(int(code), status, why)
+        self.assertIn(words, why)
+        return why
+
+    def install(self, *lines, unit=None):
+        file = self.file("n1", "/etc/systemd/system/" + (unit or self.name))
+        file.write_text("\n".join(("[Service]",) + lines) + "\n")
+
+    def install_stubborn(self, *lines, unit=None):
+        """Returns a pipe that its processes hold open."""
+        unit = unit or self.name
+        os.mkfifo(self.file("n1", "/tmp/" + unit))
+        held = os.open(self.file("n1", "/tmp/" + unit), os.O_RDONLY | os.O_NONBLOCK)
+        self.addCleanup(os.close, held)
+        self.install("""ExecStart=/bin/sh -c 'trap "" TERM; exec 7>/tmp/%n; setsid sleep 600 & echo >&7; wait'""",
+                     "Restart=always", "TimeoutStopSec=600", *lines, unit=unit)
+        return held
+
+    def await_pipe(self, held, expected):
+        self.assertTrue(select.select([held], [], [], LONG_S)[0])
+        self.assertEqual(os.read(held, 1), expected)
+
+    def show(self, key):
+        return self.unit("n1", self.name, key)
+
+    def expect_as_before(self):
+        self.assertEqual(self.show("ActiveState"), "inactive")
+        self.assertEqual(self.show("DropInPaths"), "")
+        self.assertEqual(self.show("Restart"), "always")
+
+    def kill_runner(self, *pipes):
+        self.on("n1", "systemctl kill --signal STOP clusapi-guard-*.scope")
+        killed_ms = int(self.ask("die"))
+        for held in pipes:
+            self.await_pipe(held, b"")
+        print("%d gone after %d ms" % (len(pipes), time.monotonic() * 1000 - killed_ms), end=" ", flush=True)
+
+    def test_stop_is_graceful_and_leaves_the_unit_as_it_was(self):
+        self.install(SLEEP, "Restart=always",
+                     "ExecStop=/bin/sh -c 'sleep 1.5; kill -0 $MAINPID && touch /tmp/graceful'")
+        self.ask("start")
+        self.assertEqual((self.show("ActiveState"), self.show("Restart")), ("active", "no"))
+        self.ask("check")
+        self.ask("stop")
+        self.assertTrue(self.file("n1", "/tmp/graceful").exists())
+        self.expect_as_before()
+
+    def test_unit_that_stays_loaded_gets_and_loses_the_drop_in(self):
+        self.install(SLEEP, "Restart=always")
+        self.install(SLEEP, "[Unit]", "Wants=" + self.name, unit="holder.service")
+        self.on("n1", "systemctl start holder " + self.name)
+        before = self.show("MainPID")
+        self.ask("start")
+        self.assertNotIn(self.show("MainPID"), (before, "0"))
+        self.assertEqual(self.show("Restart"), "no")
+        self.ask("stop")
+        self.expect_as_before()
+
+    def test_parameters_stay_text(self):
+        self.install("Type=exec", SLEEP)
+        for text in ("", "a  \"b\" 'c' %n %% $HOME \\n \u00e4\u20ac\nUser=nobody\t\\"):
+            self.ask("start", parameters=text.encode())
+            found = self.on("n1", "cat /proc/%s/environ" % self.show("MainPID"))
+            self.assertIn("StartupParameters=" + text, found.split("\0"))
+            self.ask("stop")
+        self.ask("start", 87, "UTF-8", parameters=b"\xff")
+        self.ask("terminate")
+
+    def test_crash_is_voiced_and_not_restarted(self):
+        self.install(SLEEP, "Restart=always")
+        for _ in range(7):  # more than systemd's limit of starts
+            self.ask("start")
+            self.on("n1", "systemctl kill --signal KILL " + self.name)
+            self.ask("failure", 1067, '(SIGKILL). Its output is in "journalctl -u ' + self.name)
+            self.ask("check", 1067)
+            self.ask("terminate")
+        self.expect_as_before()
+
+    def test_restart_by_hand_is_a_failure_but_a_new_systemd_is_none(self):
+        self.install(SLEEP)
+        self.ask("start")
+        self.on("n1", "systemctl daemon-reload")
+        self.on("n1", "systemctl daemon-reexec")
+        self.ask("check")
+        self.on("n1", "systemctl restart " + self.name)
+        self.ask("failure", 1062, "outside the cluster")
+        self.ask("terminate")
+
+    def test_start_that_fails_says_why(self):
+        self.install("Type=notify", "ExecStart=/bin/sh -c 'exit 3'", unit="broken.service")
+        self.install(SLEEP, "[Unit]", "Requires=broken.service", "After=broken.service", unit="needy.service")
+        self.install("Type=oneshot", "ExecStart=/bin/true", unit="brief.service")
+        self.install("Type=simple", unit="empty.service")
+        self.on("n1", "ln -s /dev/null /etc/systemd/system/masked.service")
+        self.on("n1", "ln -s brief.service /etc/systemd/system/alias.service")
+        rows = (("missing", 1060, "has no unit"), ("masked", 1058, "unmask"), ("empty", 1610, "cannot load"),
+                ("alias", 123, "brief.service"), ("broken", 1067, "status 3"), ("needy", 1068, "needs"),
+                ("brief", 1062, "RemainAfterExit"))
+        for name, status, words in rows:
+            with self.subTest(name):
+                self.ask("terminate", unit=name + ".service")
+                self.ask("start", status, words, unit=name + ".service")
+                self.ask("terminate", unit=name + ".service")
+
+    def test_terminate_kills_all(self):
+        held = self.install_stubborn("ExecStop=/bin/sleep 600", "ExecStopPost=/bin/sleep 600")
+        self.ask("start")
+        self.await_pipe(held, b"\n")
+        self.ask("terminate")
+        self.assertEqual(os.read(held, 1), b"")
+        self.expect_as_before()
+
+    def test_stop_kills_what_the_unit_spares(self):
+        held = self.install_stubborn("KillMode=none")
+        self.ask("start")
+        self.await_pipe(held, b"\n")
+        self.ask("stop")
+        self.await_pipe(held, b"")
+
+    def test_units_die_with_the_runner_and_the_next_one_cleans_up(self):
+        names = [self.name] + ["many@%d.service" % number for number in range(1, UNITS)]
+        pipes = [self.install_stubborn("ExecStop=/bin/sleep 600", unit=name) for name in names]
+        for name, held in zip(names, pipes):
+            self.ask("start", unit=name)
+            self.await_pipe(held, b"\n")
+        self.kill_runner(*pipes)
+        soon(lambda: self.show("ActiveState") == "failed")
+        self.on("n1", "systemctl start " + self.name, 1)
+        self.assertEqual(self.show("MainPID"), "0")
+        self.start_runner()
+        self.ask("terminate", unit="missing.service")
+        self.expect_as_before()
+
+    def test_unit_dies_with_a_runner_whose_own_unit_goes_on(self):
+        held = self.install_stubborn("ExecStop=/bin/sleep 600")
+        self.file("n1", "/tmp/parent.sh").write_text(
+            f"(echo start {self.name}; until [ -e /tmp/die ]; do sleep 0.1; done; echo die) |\n"
+            f"{machines.BIN}/unit_driver >/tmp/answers\nsleep 600\n")
+        self.ask("terminate")  # the other runner has cleaned up by now
+        self.install("ExecStart=/bin/sh /tmp/parent.sh", unit="parent.service")
+        self.on("n1", "systemctl start parent")
+        self.await_pipe(held, b"\n")
+        self.file("n1", "/tmp/die").touch()
+        self.await_pipe(held, b"")
+        self.assertEqual(self.unit("n1", "parent", "ActiveState"), "active")
+
+    def test_unit_dies_with_the_runner_during_its_stop(self):
+        held = self.install_stubborn("ExecStop=/bin/sleep 600")
+        self.ask("start")
+        self.await_pipe(held, b"\n")
+        self.ask("stop-later")
+        soon(lambda: self.show("SubState") == "stop")
+        self.kill_runner(held)
+
+    def test_unit_dies_with_the_runner_during_its_start(self):
+        held = self.install_stubborn("Type=notify")
+        self.ask("start-later")
+        self.await_pipe(held, b"\n")
+        self.kill_runner(held)
+
+
+if __name__ == "__main__":
+    machines.main()

@@ -1,0 +1,66 @@
+// Plays a runner for service_test.py. It answers each line "VERB UNIT [PARAMETERS IN HEX]" with "STATUS WHY".
+//   start, check, stop, terminate   call the driver
+//   start-later, stop-later         begin such a call, and do not wait for it
+//   failure                         waits for the voice
+//   die                             stops this process, and has a timer kill it. It answers when, in monotonic ms
+#include <signal.h>
+#include <time.h>
+
+#include <future>
+#include <iostream>
+#include <sstream>
+#include <thread>
+
+#include "runner/processes/processes.hpp"
+
+namespace {
+
+using namespace clus::runner;
+
+struct Run {
+  std::promise<Outcome> failure;
+  std::unique_ptr<Driver> driver;
+};
+
+void die() {
+  sigevent event{};
+  event.sigev_notify = SIGEV_SIGNAL;
+  event.sigev_signo = SIGKILL;
+  timer_t timer{};
+  itimerspec when{};
+  ::clock_gettime(CLOCK_MONOTONIC, &when.it_value);
+  ++when.it_value.tv_sec;
+  ::timer_create(CLOCK_MONOTONIC, &event, &timer);
+  ::timer_settime(timer, TIMER_ABSTIME, &when, nullptr);
+  std::cout << "0 " << when.it_value.tv_sec * 1'000 + when.it_value.tv_nsec / 1'000'000 << std::endl;
+  ::raise(SIGSTOP);
+}
+
+}  // namespace
+
+int main() {
+  std::filesystem::create_directories("/run/unit-driver");
+  const auto processes = open_processes({"/run/unit-driver", "/run/unit-driver"});
+  std::map<std::string, Run> runs;
+  for (std::string line; std::getline(std::cin, line);) {
+    std::string verb, unit, hex, parameters;
+    std::istringstream(line) >> verb >> unit >> hex;
+    for (std::size_t at = 0; at < hex.size(); at += 2)
+      parameters += static_cast<char>(std::stoi(hex.substr(at, 2), nullptr, 16));
+    if (verb == "die") die();
+    if (verb == "start") runs.erase(unit);
+    Run& run = runs[unit];
+    if (!run.driver)
+      run.driver = processes->drive({.lock = "unit/" + unit, .what = ServiceGrant{unit, parameters}},
+                                    {[&run](const Outcome& outcome) { run.failure.set_value(outcome); }, {}});
+    Outcome outcome;
+    if (verb == "start") outcome = run.driver->start({});
+    if (verb == "check") outcome = run.driver->check(Check::IsAlive, {});
+    if (verb == "stop") outcome = run.driver->stop({});
+    if (verb == "start-later") std::thread([&run] { run.driver->start({}); }).detach();
+    if (verb == "stop-later") std::thread([&run] { run.driver->stop({}); }).detach();
+    if (verb == "terminate") outcome = run.driver->terminate({});
+    if (verb == "failure") outcome = run.failure.get_future().get();
+    std::cout << clus::to_win32(outcome.status) << ' ' << outcome.why << std::endl;
+  }
+}
