@@ -39,7 +39,7 @@ class Permissions {
   virtual Verdict judge(const model::Duty& duty, const Reserved& reserved,
                         const std::function<bool(const Grant&)>& is_taken) = 0;
 
-  // Returns a name with those of its addresses that the file permits; nothing if it permits neither the name nor any.
+  // Returns a name with those of its addresses that the file permits; nothing unless it permits the name and one.
   virtual std::optional<NameGrant> judge(const model::HostName& name, const Reserved& reserved) = 0;
 
   // Returns the agent of the file whose lock this is.

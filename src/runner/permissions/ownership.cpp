@@ -1,0 +1,68 @@
+#include "runner/permissions/ownership.hpp"
+
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <deque>
+#include <system_error>
+
+#include "runner/permissions/command_line.hpp"
+
+namespace clus::runner {
+namespace {
+
+// With an access control list, the bit of the group says whether any entry may write.
+bool others_can_write(const struct stat& file) { return (file.st_mode & (S_IWGRP | S_IWOTH)) != 0; }
+
+PathFlaw writable(const std::filesystem::path& path) {
+  return {.why = "Other users can write to " + shown(path.native()) +
+                 ". Take that right from its group and from others, or choose another place."};
+}
+
+PathFlaw unreadable(const std::filesystem::path& path, int code) {
+  return {.why = shown(path.native()) + " cannot be looked at: " + std::generic_category().message(code) + "."};
+}
+
+}  // namespace
+
+// Others may write to a sticky folder on the way, such as /tmp: they cannot replace what is root's in there. But they
+// could make what is missing, or a second name of any file.
+std::optional<PathFlaw> flaw_of_path(const std::filesystem::path& path, uid_t owner) {
+  constexpr int kMostLinks = 40;
+  std::error_code error;
+  const std::filesystem::path whole = absolute(path, error);
+  if (error) return unreadable(path, error.value());
+  std::deque<std::filesystem::path> rest(whole.begin(), whole.end());
+  std::filesystem::path reached;  // has no links
+  bool is_shared = false;         // others can write to it
+  for (int links = 0; !rest.empty();) {
+    const std::filesystem::path part = rest.front();
+    rest.pop_front();
+    if (part.empty() || part == ".") continue;
+    const bool is_inside = part != ".." && part != "/";
+    const std::filesystem::path next = part == ".." ? reached.parent_path() : reached / part;
+    struct stat found = {};
+    if (::lstat(next.c_str(), &found) != 0) {
+      if (errno != ENOENT && errno != ENOTDIR) return unreadable(next, errno);
+      return is_shared ? writable(reached) : PathFlaw{true, shown(path.native()) + " does not exist."};
+    }
+    if (found.st_uid != 0 && found.st_uid != owner && found.st_uid != ::geteuid())
+      return PathFlaw{.why = shown(next.native()) + " belongs to the user " + std::to_string(found.st_uid) +
+                             ". Give it to root, or choose another place."};
+    if (is_inside && is_shared && !S_ISDIR(found.st_mode) && found.st_nlink > 1) return writable(reached);
+    if (S_ISLNK(found.st_mode)) {
+      const std::filesystem::path target = read_symlink(next, error);
+      if (error || ++links > kMostLinks) return unreadable(next, error ? error.value() : ELOOP);
+      rest.insert(rest.begin(), target.begin(), target.end());
+      continue;
+    }
+    reached = next;
+    is_shared = others_can_write(found);
+    if (is_shared && (!S_ISDIR(found.st_mode) || (found.st_mode & S_ISVTX) == 0)) return writable(reached);
+  }
+  if (is_shared) return writable(reached);
+  return std::nullopt;
+}
+
+}  // namespace clus::runner

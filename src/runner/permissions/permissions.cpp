@@ -1,0 +1,173 @@
+#include "runner/permissions/permissions.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/cause.hpp"
+#include "runner/permissions/command_line.hpp"
+#include "runner/permissions/ownership.hpp"
+#include "runner/permissions/request.hpp"
+#include "runner/permissions/rules_file.hpp"
+
+namespace clus::runner {
+namespace {
+
+using IsTaken = std::function<bool(const Grant&)>;
+
+std::vector<Ip> permitted_addresses(const Rules& rules, const model::HostName& name, const Reserved& reserved) {
+  std::vector<Ip> permitted;
+  for (const std::string& text : name.addresses) {
+    const auto address = Ip::parse(text);
+    if (address && rules.permits(*address) && why_reserved(*address, reserved) == nullptr)
+      permitted.push_back(*address);
+  }
+  return permitted;
+}
+
+// Whoever opens a file that is missing says so better.
+std::optional<PathFlaw> flaw_unless_missing(const std::filesystem::path& path) {
+  const auto flaw = flaw_of_path(path);
+  return flaw && !flaw->is_missing ? flaw : std::nullopt;
+}
+
+// Judges the requests of one duty.
+struct Hearing {
+  const Rules& rules;
+  const std::string& machine;
+  const model::Duty& duty;
+  const Reserved& reserved;
+  const IsTaken& is_taken;
+
+  // Nothing follows the command, so that it can be copied to the end of the line.
+  Outcome not_allowed(const std::string& what, const std::string& arguments) const {
+    return {Error::AccessDenied, "Root has not allowed " + what + " on " + machine + ". To allow it, run as root on " +
+                                     machine + ": clusnode allow " + arguments};
+  }
+  Outcome not_allowed(const std::string& what) const {
+    return not_allowed(what, shell_word(duty.name).value_or(shell_word(duty.resource_id).value_or("RESOURCE")));
+  }
+
+  static Grant grant(const Ip& address, const Subnet& network, bool probes) {
+    return {.lock = "address/" + address.text(), .what = AddressGrant{address, network, probes}};
+  }
+
+  Verdict lease(const Subnet& network) const {
+    constexpr int kMostTries = 16'384;  // a range may have 2^64 addresses
+    const auto had = Ip::parse(duty.wish.leased);
+    bool has_any = false;
+    const auto offer = [&](const Ip& address) -> std::optional<Grant> {
+      if (why_reserved(address, network, reserved) != nullptr) return std::nullopt;
+      has_any = true;
+      Grant offered = grant(address, network, address != had || !duty.wish.follows_another);
+      if (is_taken(offered)) return std::nullopt;
+      return offered;
+    };
+    if (had && network.contains(*had) && rules.permits(*had))
+      if (const auto again = offer(*had)) return *again;
+    for (const AddressRange& range : rules.addresses) {
+      const Ip last = std::min(range.last, network.last());
+      Ip address = std::max(range.first, network.first);
+      for (int tries = 0; address <= last && tries < kMostTries; ++tries, address = address.next()) {
+        if (const auto fresh = address == had ? std::nullopt : offer(address)) return *fresh;
+        if (address == last) break;
+      }
+    }
+    if (!has_any) return not_allowed("a range to lease from in " + network.text(), "--addresses FIRST-LAST");
+    return Outcome{Error::AddressInUse, "The addresses that " + machine + " may lease in " + network.text() +
+                                            " are all taken. To add some, run as root on " + machine +
+                                            ": clusnode allow --addresses FIRST-LAST"};
+  }
+
+  Verdict operator()(const AddressRequest& request) const {
+    if (!request.fixed) return lease(request.network);
+    if (!rules.permits(*request.fixed)) return not_allowed("the address " + request.fixed->text());
+    return grant(*request.fixed, request.network, !duty.wish.follows_another);
+  }
+
+  Verdict operator()(const NameRequest& request) const {
+    if (!rules.permits(request.label)) return not_allowed("the name " + request.label);
+    if (rules.dns && !rules.dns->key_file.empty())
+      if (const auto flaw = flaw_unless_missing(rules.dns->key_file)) return Outcome{Error::AccessDenied, flaw->why};
+    return Grant{.lock = "name/" + request.label,
+                 .what = NameGrant{.label = request.label,
+                                   .addresses = permitted_addresses(rules, duty.wish.name, reserved),
+                                   .ttl_s = request.ttl_s,
+                                   .dns = rules.dns,
+                                   .owner = "clusapi-" + digest_of(duty.cluster_id)}};
+  }
+
+  Verdict operator()(const ProgramRequest& request) const {
+    const Entry* const entry = rules.match(request.entry);
+    if (entry == nullptr) return not_allowed("a " + duty.wish.type + " with these properties");
+    if (!request.host_name.empty() && !rules.permits(request.host_name))
+      return not_allowed("the host name " + request.host_name);
+    Verdict verdict = grant_of(*entry);
+    if (auto* const granted = std::get_if<Grant>(&verdict); granted != nullptr && !request.host_name.empty())
+      std::get<ApplicationGrant>(granted->what).host_name = request.host_name;
+    return verdict;
+  }
+
+  Verdict operator()(const Outcome& refusal) const { return refusal; }
+};
+
+class RootsFile final : public Permissions {
+ public:
+  RootsFile(std::filesystem::path file, std::string machine) : file_(std::move(file)), machine_(std::move(machine)) {}
+
+  Verdict judge(const model::Duty& duty, const Reserved& reserved, const IsTaken& is_taken) override {
+    look();
+    if (!mistake_.empty())
+      return Outcome{Error::AccessDenied, "Nothing may run on " + machine_ + " until root has corrected " +
+                                              file_.string() + " there. " + mistake_};
+    return std::visit(Hearing{rules_, machine_, duty, reserved, is_taken}, request_of(duty.wish, reserved));
+  }
+
+  std::optional<NameGrant> judge(const model::HostName& name, const Reserved& reserved) override {
+    look();
+    const auto label = label_of(name.label);
+    if (!label || !rules_.permits(*label) || why_reserved(*label, reserved) != nullptr) return std::nullopt;
+    NameGrant grant{.label = *label, .addresses = permitted_addresses(rules_, name, reserved)};
+    if (grant.addresses.empty()) return std::nullopt;
+    return grant;
+  }
+
+  std::optional<Grant> find(const std::string& lock) override {
+    look();
+    for (const Entry& entry : rules_.entries) {
+      if (!std::holds_alternative<AgentEntry>(entry) || lock_of(entry) != lock) continue;
+      if (const Verdict verdict = grant_of(entry); std::holds_alternative<Grant>(verdict))
+        return std::get<Grant>(verdict);
+    }
+    return std::nullopt;
+  }
+
+  std::optional<Watchdog> watchdog() override {
+    look();
+    return rules_.watchdog && !flaw_unless_missing(rules_.watchdog->device) ? rules_.watchdog : std::nullopt;
+  }
+
+ private:
+  // A missing file counts as an empty one: the same command mends both.
+  void look() {
+    const auto text = read_rules_text(file_);
+    if (text && *text == parsed_) return;
+    const auto rules = text ? parse_rules(*text, file_) : Result<Rules>(text.error());
+    rules_ = rules ? *rules : Rules{};
+    parsed_ = rules ? std::optional(*text) : std::nullopt;
+    mistake_ = rules || rules.error() == Error::FileNotFound ? "" : cause::kept_for(rules.error());
+  }
+
+  const std::filesystem::path file_;
+  const std::string machine_;
+  std::optional<std::string> parsed_;  // the text of rules_
+  Rules rules_;
+  std::string mistake_;
+};
+
+}  // namespace
+
+std::unique_ptr<Permissions> open_permissions(const std::filesystem::path& file, const std::string& machine) {
+  return std::make_unique<RootsFile>(file, machine);
+}
+
+}  // namespace clus::runner

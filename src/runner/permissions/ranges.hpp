@@ -1,0 +1,35 @@
+#pragma once
+// Ranges of addresses and patterns of names, as root writes them.
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "runner/ip.hpp"
+
+namespace clus::runner {
+
+struct AddressRange {
+  Ip first{}, last{};
+
+  static constexpr char kExpected[] = "an address, FIRST-LAST, or a subnet such as 10.0.0.16/28 without host bits";
+  static std::optional<AddressRange> parse(std::string_view text);
+  std::string text() const;
+  bool contains(const Ip& address) const { return first <= address && address <= last; }
+  bool operator==(const AddressRange&) const = default;
+};
+
+// A label in which * stands for any characters, and ? for one.
+struct NamePattern {
+  std::string lowered{};
+
+  static constexpr char kExpected[] = "up to 63 letters, digits and hyphens, with * for any of them and ? for one";
+  static std::optional<NamePattern> parse(std::string_view text);
+  const std::string& text() const { return lowered; }
+  bool contains(const std::string& label) const;
+  bool operator==(const NamePattern&) const = default;
+};
+
+// Returns a name in lower case. Nothing: it is not one label of a host name.
+std::optional<std::string> label_of(std::string_view name);
+
+}  // namespace clus::runner

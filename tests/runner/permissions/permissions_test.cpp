@@ -1,0 +1,342 @@
+#include "runner/permissions/permissions.hpp"
+
+#include <gtest/gtest.h>
+
+#include <random>
+#include <set>
+
+#include "own_folder.hpp"
+#include "runner/permissions/rules_file.hpp"
+
+namespace clus::runner {
+namespace {
+
+using model::Wish;
+
+Ip ip(const char* text) { return Ip::parse(text).value(); }
+
+Wish address_wish(const std::string& address, const std::string& network = "10.0.0.0/24") {
+  const bool v6 = network.find(':') != std::string::npos;
+  return {.type = v6 ? "IPv6 Address" : "IP Address", .properties = {{"Address", address}}, .network = network};
+}
+
+Wish lease_wish(const std::string& leased = {}, const std::string& network = "10.0.0.0/24") {
+  Wish wish = address_wish(leased, network);
+  wish.properties["EnableDhcp"] = "1";
+  wish.leased = leased;
+  return wish;
+}
+
+Wish name_wish(const std::string& label, const std::vector<std::string>& addresses = {"10.0.0.20"}) {
+  return {.type = "Network Name", .properties = {{"HostRecordTTL", "300"}}, .name = {label, addresses}};
+}
+
+Wish wish_for(const Entry& entry) {
+  if (const auto* application = std::get_if<ApplicationEntry>(&entry))
+    return {.type = "Generic Application",
+            .properties = {{"CommandLine", application->command_line},
+                           {"CurrentDirectory", application->directory},
+                           {"UseNetworkName", application->uses_network_name ? "1" : "0"}},
+            .name = {"web"}};
+  if (const auto* unit = std::get_if<UnitEntry>(&entry))
+    return {.type = "Generic Service",
+            .properties = {{"ServiceName", unit->unit}, {"StartupParameters", unit->parameters}}};
+  Wish wish{.type = "Generic Script", .properties = std::get<AgentEntry>(entry).parameters};
+  wish.properties["ScriptFilepath"] = std::get<AgentEntry>(entry).path;
+  return wish;
+}
+
+Wish with(Wish wish, const std::string& name, const std::string& value) {
+  wish.properties[name] = value;
+  return wish;
+}
+
+class RootsFileTest : public testing::Test {
+ protected:
+  RootsFileTest() { allow("10.0.0.20-10.0.0.22", "web*"); }
+
+  void save() const { top.file("resources.json", text_of(rules), 0644); }
+  void allow(const char* range, const char* pattern = "web*") {
+    rules.add(AddressRange::parse(range).value());
+    rules.add(NamePattern::parse(pattern).value());
+    save();
+  }
+  Wish allow(const Entry& entry) {
+    rules.add(entry);
+    save();
+    return wish_for(entry);
+  }
+
+  Verdict judge(const Wish& wish) {
+    duty.wish = wish;
+    return permissions->judge(duty, reserved,
+                              [this](const Grant& grant) { return all_taken || taken.contains(grant.lock); });
+  }
+  Outcome refusal(const Wish& wish) {
+    const Verdict verdict = judge(wish);
+    return std::holds_alternative<Outcome>(verdict) ? std::get<Outcome>(verdict) : Outcome{};
+  }
+  std::uint32_t status(const Wish& wish) { return to_win32(refusal(wish).status); }
+  std::string lock(const Wish& wish) {
+    return status(wish) == 0 ? std::get<Grant>(judge(wish)).lock : refusal(wish).why;
+  }
+  template <class T>
+  T granted(const Wish& wish) {
+    return std::get<T>(std::get<Grant>(judge(wish)).what);
+  }
+
+  OwnFolder top;
+  const std::string program = top.file("program");
+  Rules rules;
+  const Reserved reserved{.names = {"N1", "web9.example.org"}, .addresses = {ip("10.0.0.1"), ip("fd00::1")}};
+  model::Duty duty{.cluster_id = "c", .resource_id = "1234-abcd", .name = "Web"};
+  std::set<std::string> taken;
+  bool all_taken = false;
+  const std::unique_ptr<Permissions> permissions = open_permissions(top / "resources.json", "n1");
+};
+
+TEST_F(RootsFileTest, AnAddressLiesInARangeAndInItsNetwork) {
+  EXPECT_EQ(lock(address_wish("10.0.0.20")), "address/10.0.0.20");
+  EXPECT_EQ(status(address_wish("10.0.0.22")), 0U);
+  for (const char* text : {"10.0.0.19", "10.0.0.23", "", "10.0.0.20 ", "web", "::ffff:10.0.0.20"})
+    EXPECT_EQ(status(address_wish(text)), 5U) << text;
+  EXPECT_EQ(status(with(address_wish("10.0.0.20", "10.0.1.0/24"), "OverrideAddressMatch", "1")), 5045U);
+  EXPECT_EQ(status(address_wish("10.0.0.20", "")), 5045U);
+  EXPECT_EQ(granted<AddressGrant>(with(address_wish("10.0.0.20"), "SubnetMask", "128.0.0.0")).subnet.prefix, 24U);
+}
+
+TEST_F(RootsFileTest, SomeAddressesAreNobodysWhateverTheRanges) {
+  allow("0.0.0.0/0");
+  allow("::/0");
+  const Wish wishes[] = {address_wish("10.0.0.1"),
+                         address_wish("10.0.0.0"),
+                         address_wish("10.0.0.255"),
+                         address_wish("127.0.0.2", "127.0.0.0/8"),
+                         address_wish("224.0.0.5", "224.0.0.0/24"),
+                         address_wish("fd00:0::1", "fd00::/64"),
+                         address_wish("fd00::", "fd00::/64"),
+                         address_wish("::1", "::/64"),
+                         address_wish("ff02::5", "ff02::/64"),
+                         address_wish("::ffff:10.0.0.1", "::/64")};
+  for (const Wish& wish : wishes) {
+    EXPECT_EQ(status(wish), 5U) << wish.properties.at("Address");
+    EXPECT_EQ(refusal(wish).why.find("clusnode allow"), std::string::npos);
+  }
+  EXPECT_EQ(status(address_wish("10.0.0.2", "10.0.0.2/31")), 0U);
+  EXPECT_EQ(lock(address_wish("FD00:0:0::0A", "fd00::/64")), "address/fd00::a");
+}
+
+TEST_F(RootsFileTest, OnlyAnAddressThatHasMovedIsNotProbed) {
+  for (Wish wish : {address_wish("10.0.0.21"), lease_wish("10.0.0.21")}) {
+    EXPECT_TRUE(granted<AddressGrant>(wish).probes);
+    wish.follows_another = true;
+    EXPECT_FALSE(granted<AddressGrant>(wish).probes);
+  }
+  Wish moved = lease_wish("10.0.0.99");
+  moved.follows_another = true;
+  EXPECT_TRUE(granted<AddressGrant>(moved).probes);
+}
+
+TEST_F(RootsFileTest, ALeaseIsTheOldAddressOrTheFirstFreeOne) {
+  EXPECT_EQ(lock(lease_wish()), "address/10.0.0.20");
+  EXPECT_EQ(lock(lease_wish("10.0.0.22")), "address/10.0.0.22");
+  EXPECT_EQ(lock(lease_wish("10.0.0.99")), "address/10.0.0.20");
+  taken = {"address/10.0.0.20", "address/10.0.0.22"};
+  EXPECT_EQ(lock(lease_wish("10.0.0.22")), "address/10.0.0.21");
+  all_taken = true;
+  EXPECT_EQ(status(lease_wish()), 5057U);
+  EXPECT_TRUE(refusal(lease_wish("10.0.0.20", "10.0.1.0/24")).why.ends_with("clusnode allow --addresses FIRST-LAST"));
+}
+
+TEST_F(RootsFileTest, ALeaseOfAHugeRangeSkipsWhatIsReservedAndComesToAnEnd) {
+  allow("fd00::/8");
+  EXPECT_EQ(lock(lease_wish("fd00::1", "fd00::/64")), "address/fd00::2");
+  all_taken = true;
+  EXPECT_EQ(status(lease_wish("", "fd00::/64")), 5057U);
+}
+
+TEST_F(RootsFileTest, ANameIsOneLabelOfAPatternAndNoMachines) {
+  EXPECT_EQ(lock(name_wish("WEB-1")), "name/web-1");
+  EXPECT_EQ(status(name_wish("aweb")), 5U);
+  allow("10.0.0.1", "*");
+  for (const std::string label :
+       {"n1", "Web9", "LocalHost", "web.example.org", "web x", "web\n", "web*", "web-", "12", ""}) {
+    EXPECT_EQ(status(name_wish(label)), 5U) << label;
+    EXPECT_FALSE(permissions->judge(name_wish(label).name, reserved)) << label;
+  }
+  EXPECT_EQ(status(name_wish(std::string(64, 'w'))), 5U);
+}
+
+TEST_F(RootsFileTest, ANameHasOnlyPermittedAddresses) {
+  allow("10.0.0.1");
+  const Wish wish = name_wish("web", {"10.0.0.1", "10.0.0.99", "10.0.0.21", "10.0.0.20 other"});
+  EXPECT_EQ(granted<NameGrant>(wish).addresses, std::vector{ip("10.0.0.21")});
+  EXPECT_EQ(permissions->judge(wish.name, reserved).value().addresses, std::vector{ip("10.0.0.21")});
+  EXPECT_FALSE(permissions->judge(model::HostName{"web", {"10.0.0.99"}}, reserved));
+  EXPECT_FALSE(permissions->judge(model::HostName{"other", {"10.0.0.21"}}, reserved));
+}
+
+TEST_F(RootsFileTest, ANameGoesToRootsServerUnlessOthersCanChangeTheKey) {
+  rules.dns = DnsServer{.address = ip("10.0.0.2"), .zone = "z", .key_file = top.file("key", "", 0600)};
+  save();
+  const auto grant = granted<NameGrant>(name_wish("web"));
+  EXPECT_EQ(grant.dns.value().zone, "z");
+  EXPECT_EQ(grant.ttl_s, 300U);
+  duty.cluster_id = "another\" one";
+  EXPECT_NE(granted<NameGrant>(name_wish("web")).owner, grant.owner);
+  EXPECT_TRUE(label_of(granted<NameGrant>(name_wish("web")).owner));
+  top.file("key", "", 0660);
+  EXPECT_EQ(status(name_wish("web")), 5U);
+}
+
+TEST_F(RootsFileTest, AnApplicationRunsAsItsEntrySays) {
+  const auto grant = granted<ApplicationGrant>(allow(ApplicationEntry{"./program 'a b' $c", top / "", false, "root"}));
+  EXPECT_EQ(grant.arguments, (std::vector<std::string>{top / "./program", "a b", "$c"}));
+  EXPECT_EQ(grant.directory, top / "");
+  EXPECT_EQ(grant.user, "root");
+  EXPECT_EQ(grant.host_name, "");
+  const auto bare = granted<ApplicationGrant>(allow(ApplicationEntry{"sleep 1"}));
+  EXPECT_TRUE(bare.arguments.front().ends_with("/bin/sleep"));
+  EXPECT_EQ(bare.user, "nobody");
+}
+
+TEST_F(RootsFileTest, WhatAnEntryNamesMustBeThereAndRootsAtEachStart) {
+  EXPECT_EQ(status(allow(ApplicationEntry{"no-such-program"})), 2U);
+  EXPECT_EQ(status(allow(AgentEntry{top / "none"})), 2U);
+  EXPECT_EQ(status(allow(ApplicationEntry{.command_line = "sleep", .user = "no-such-user"})), 1332U);
+  EXPECT_EQ(status(allow(ApplicationEntry{program, top.folder("shared", 01777)})), 5U);
+  for (const Wish& wish : {allow(ApplicationEntry{program}), allow(AgentEntry{program})}) {
+    top.file("program", "", 0755);
+    EXPECT_EQ(status(wish), 0U);
+    top.file("program", "", 0775);
+    EXPECT_EQ(status(wish), 5U);
+  }
+}
+
+TEST_F(RootsFileTest, TheHostNameOfAnApplicationIsAPermittedName) {
+  Wish wish = allow(ApplicationEntry{program, "/", true});
+  EXPECT_EQ(granted<ApplicationGrant>(wish).host_name, "web");
+  for (const char* label : {"other", "web9", "web.x", ""}) {
+    wish.name.label = label;
+    EXPECT_EQ(status(wish), 5U) << label;
+  }
+}
+
+TEST_F(RootsFileTest, AUnitHasOneLockWithAndWithoutItsSuffix) {
+  const Wish wish = allow(UnitEntry{"nginx.service", "-q"});
+  EXPECT_EQ(lock(wish), "unit/nginx.service");
+  EXPECT_EQ(lock(with(wish, "ServiceName", "nginx")), "unit/nginx.service");
+  EXPECT_EQ(granted<ServiceGrant>(wish).parameters, "-q");
+}
+
+TEST_F(RootsFileTest, AnAgentGetsItsParametersAsRootSpellsThem) {
+  allow(AgentEntry{program, {{"state", "x"}}});
+  const Wish wish = wish_for(AgentEntry{program, {{"STATE", "x"}}});
+  EXPECT_EQ(granted<ScriptGrant>(wish).parameters, (model::PropertyTexts{{"state", "x"}}));
+  for (const char* name : {"state", "scriptfilepath", "more"})
+    for (const std::string& value : {std::string(), std::string("x"), program})
+      EXPECT_EQ(status(with(wish, name, value)), 5U) << name << '=' << value;
+  EXPECT_EQ(status(wish_for(AgentEntry{program})), 5U);
+}
+
+TEST_F(RootsFileTest, AnAgentLingersByDefaultAndIsFoundByItsLock) {
+  const std::string its_lock = lock(allow(AgentEntry{program}));
+  EXPECT_TRUE(permissions->find(its_lock).value().lingers);
+  allow(AgentEntry{program, {}, true});
+  EXPECT_FALSE(permissions->find(its_lock).value().lingers);
+  EXPECT_FALSE(permissions->find(lock(allow(ApplicationEntry{program}))));
+  top.file("program", "", 0777);
+  EXPECT_FALSE(permissions->find(its_lock));
+}
+
+// Machines of different versions have to agree. The digests are those of printf 'a\0b c\0/\0' and '/x/A\0P\0v\0'.
+TEST(Lock, IsTheSameOnAllMachinesForTheSameThing) {
+  EXPECT_EQ(lock_of(ApplicationEntry{"a 'b c'"}), "application/a-59d6ca6f031217419d1981b908d95e7d");
+  EXPECT_EQ(lock_of(ApplicationEntry{"a  \"b c\"", "/.", false, "u"}), lock_of(ApplicationEntry{"a 'b c'"}));
+  EXPECT_NE(lock_of(ApplicationEntry{"a b c"}), lock_of(ApplicationEntry{"a 'b c'"}));
+  EXPECT_EQ(lock_of(AgentEntry{"/x//A", {{"p", "v"}}, true}), "agent/A-a48f8f39a5c963d05522cf51f9964341");
+  EXPECT_TRUE(lock_of(AgentEntry{"/a b$"}).starts_with("agent/a_b_-"));
+}
+
+TEST_F(RootsFileTest, ARefusalEndsWithACommandThatIsSafeToPaste) {
+  const std::pair<std::string, std::string> rows[] = {{"Web", "Web"},
+                                                      {"a; $(b)", "'a; $(b)'"},
+                                                      {"a'; b '", "1234-abcd"},
+                                                      {"--yes", "1234-abcd"},
+                                                      {"a\nb", "1234-abcd"}};
+  for (const auto& [name, word] : rows) {
+    duty.name = name;
+    EXPECT_EQ(refusal(wish_for(ApplicationEntry{"b; c"})).why,
+              "Root has not allowed a Generic Application with these properties on n1. To allow it, run as root on n1: "
+              "clusnode allow " +
+                  word);
+  }
+  duty.resource_id = "'";
+  EXPECT_TRUE(refusal(address_wish("10.0.0.99")).why.ends_with("clusnode allow RESOURCE"));
+}
+
+TEST_F(RootsFileTest, AFileThatIsWrongOpenOrGonePermitsNothingUntilItIsMended) {
+  rules.watchdog = Watchdog{top.file("stand-in", "", 0600), 5'000};
+  const Wish wish = address_wish("10.0.0.20");
+  const std::pair<std::function<void()>, const char*> damages[] = {
+      {[&] { top.file("resources.json", "{\"format\": 1,\n\"x\": 1}", 0644); }, "line 2: x is not a known key"},
+      {[&] { top.file("resources.json", text_of(rules), 0664); }, "Other users can write"},
+      {[&] { std::filesystem::remove(top / "resources.json"); }, "clusnode allow Web"}};
+  for (const auto& [damage, why] : damages) {
+    save();
+    EXPECT_EQ(status(wish), 0U);
+    EXPECT_EQ(permissions->watchdog().value().timeout_ms, 5'000);
+    damage();
+    EXPECT_EQ(status(wish), 5U);
+    EXPECT_NE(refusal(wish).why.find(why), std::string::npos) << refusal(wish).why;
+    EXPECT_FALSE(permissions->judge(name_wish("web").name, reserved));
+    EXPECT_FALSE(permissions->watchdog());
+  }
+}
+
+std::string random_text(std::mt19937& random) {
+  const std::string_view pieces[] = {"a", "B", "0", " ", "/", ".", ";", "\n", "''", "\\\\", "$", "=", "\xC3\xA4"};
+  std::string text;
+  for (auto count = 1 + random() % 4; count > 0; --count) text += pieces[random() % std::size(pieces)];
+  return text;
+}
+
+Wish changed_at_random(Wish wish, std::mt19937& random) {
+  const auto property = std::next(wish.properties.begin(), static_cast<int>(random() % wish.properties.size()));
+  std::string& value = property->second;
+  const std::size_t at = random() % value.size();
+  if (property->first == "UseNetworkName") {
+    value = value == "0" ? "1" : "0";
+  } else if (const auto how = random() % 5; how == 0) {
+    value.insert(random() % (value.size() + 1), random_text(random));
+  } else if (how == 1) {
+    value.erase(at, 1);
+  } else if (how == 2) {
+    value[at] = static_cast<char>(value[at] ^ (1 << random() % 8));
+  } else if (how == 3) {
+    value += std::string(1, '\0') + random_text(random);
+  } else {
+    wish.properties.erase(property);
+  }
+  return wish;
+}
+
+TEST_F(RootsFileTest, NoWishThatDiffersFromAnEntryIsGranted) {
+  for (unsigned seed = 1; seed <= 60; ++seed) {
+    SCOPED_TRACE("seed " + std::to_string(seed));
+    std::mt19937 random(seed);
+    const Entry entries[] = {ApplicationEntry{program + ' ' + random_text(random), top / "", random() % 2 == 0},
+                             UnitEntry{"u" + std::to_string(seed) + ".service", random_text(random)},
+                             AgentEntry{program, {{"p", random_text(random)}, {"q", random_text(random)}}}};
+    rules.entries.clear();
+    const Wish wish = allow(entries[seed % std::size(entries)]);
+    ASSERT_EQ(status(wish), 0U) << refusal(wish).why;
+    for (int round = 0; round < 40; ++round) {
+      const Wish changed = changed_at_random(wish, random);
+      ASSERT_EQ(status(changed), 5U) << testing::PrintToString(changed.properties);
+    }
+  }
+}
+
+}  // namespace
+}  // namespace clus::runner
