@@ -7,18 +7,16 @@
 #include "model/state/cluster.hpp"
 #include "node/commands/launcher.hpp"
 #include "node/commands/salvage.hpp"
+#include "node/commands/site_state.hpp"
 #include "node/commands/steps.hpp"
 #include "node/site/backup.hpp"
 #include "node/site/etcd_admin.hpp"
 #include "node/site/etcd_program.hpp"
 #include "node/site/lineage.hpp"
-#include "node/site/rebased_store.hpp"
 #include "node/site/standing.hpp"
 #include "node/site/status.hpp"
 #include "node/site/trouble.hpp"
 #include "node/site/voters.hpp"
-#include "store/copy/copy_store.hpp"
-#include "store/etcd/etcd_store.hpp"
 
 namespace clus::node {
 namespace {
@@ -138,20 +136,6 @@ bool nodes_match_machines(store::Store& store) {
            const auto changes = model::compare_with_machines(context, *view, [](const auto&...) { return true; });
            return changes && changes->empty();
          });
-}
-
-std::shared_ptr<store::Store> open_site(const Files& files, const Settings& settings) {
-  return rebase(store::open_etcd(settings.members(tls_of(files, settings))).store, base_of(settings.roster.id));
-}
-
-// Returns nothing where only the daemon may read the copy: others rely on how SQLite works inside.
-std::unique_ptr<store::Store> open_copy([[maybe_unused]] const Files& files,
-                                        [[maybe_unused]] const std::shared_ptr<store::Store>& site) {
-#if defined(CLUS_SYSTEM_SQLITE)
-  return nullptr;
-#else
-  return store::make_copy_store(files.copy(), site);
-#endif
 }
 
 Space space_for_copy(const Files& files) {
