@@ -1,12 +1,13 @@
 # clusnode: the daemon of a machine, and the commands that make machines a site.
 clus_layer(node
   SOURCES access/certificate_list.cpp access/change_log.cpp access/local_certificate.cpp access/rights.cpp
-          commands/certificates.cpp commands/enrolment.cpp commands/launcher.cpp commands/recovery.cpp
-          commands/salvage.cpp commands/site_state.cpp commands/steps.cpp daemon/admission.cpp daemon/alive_key.cpp
-          daemon/daemon.cpp daemon/election.cpp daemon/front.cpp daemon/intake.cpp daemon/interface_row.cpp
-          daemon/life.cpp daemon/lookout.cpp daemon/rounds.cpp daemon/timekeeping.cpp daemon/upkeep.cpp
-          host/files.cpp host/last_words.cpp host/process.cpp host/programs.cpp host/service_manager.cpp
-          host/settings.cpp host/supplies.cpp host/system_user.cpp host/whole_file.cpp site/backup.cpp
+          commands/allowance.cpp commands/certificates.cpp commands/enrolment.cpp commands/foreground.cpp
+          commands/launcher.cpp commands/recovery.cpp commands/runner_launcher.cpp commands/salvage.cpp
+          commands/site_state.cpp commands/steps.cpp daemon/admission.cpp daemon/alive_key.cpp daemon/daemon.cpp
+          daemon/election.cpp daemon/front.cpp daemon/intake.cpp daemon/interface_row.cpp daemon/life.cpp
+          daemon/lookout.cpp daemon/rounds.cpp daemon/timekeeping.cpp daemon/upkeep.cpp host/files.cpp
+          host/last_words.cpp host/process.cpp host/programs.cpp host/service_manager.cpp host/settings.cpp
+          host/supplies.cpp host/system_user.cpp host/units.cpp host/whole_file.cpp site/backup.cpp
           site/backup_file.cpp site/capacity.cpp site/diagnosis.cpp site/etcd_admin.cpp site/etcd_diet.cpp
           site/etcd_output.cpp site/etcd_program.cpp site/etcd_version.cpp site/lineage.cpp site/member.cpp
           site/rebased_store.cpp site/room.cpp site/roster.cpp site/site_clock.cpp site/standing.cpp site/status.cpp
@@ -18,8 +19,8 @@ if(NOT clus_sqlite_is_hidden)
   target_compile_definitions(clus_node PRIVATE CLUS_SYSTEM_SQLITE)
 endif()
 
-add_executable(clusnode main.cpp cli/access_cli.cpp cli/daemon_cli.cpp cli/enrolment_cli.cpp cli/recovery_cli.cpp
-  cli/status_cli.cpp)
+add_executable(clusnode main.cpp cli/access_cli.cpp cli/daemon_cli.cpp cli/enrolment_cli.cpp cli/permission_cli.cpp
+  cli/recovery_cli.cpp cli/status_cli.cpp)
 target_link_libraries(clusnode PRIVATE clus_node deps::cli)
 
 # Both need full optimization: the linker takes the first copy of a template, and the store parses JSON with it.

@@ -10,6 +10,7 @@
 
 namespace clus::node {
 
+struct Ranges;
 struct Settings;
 
 // Exit statuses, beside kDismissed.
@@ -38,13 +39,18 @@ void declare_enrolment(CommandLine& line);
 void declare_recovery(CommandLine& line);
 void declare_status(CommandLine& line);
 void declare_access(CommandLine& line);
+void declare_permissions(CommandLine& line);
 void declare_daemon(CommandLine& line);
 
 // The options of the commands that bring a machine into a site, and of those that make one.
 void declare_machine(CLI::App& command, Settings& settings, bool& in_foreground);
 void declare_voters(CLI::App& command, Settings& settings, const std::string& by_default);
+void declare_ranges(CLI::App& command, Ranges& ranges);
 
-// Ends a command that has brought the machine into a site: starts the daemon, or goes on as it.
+// Ends a command that has brought the machine into a site: starts the daemon and the runner, or goes on as them.
 int serve(const Files& files, bool in_foreground);
+
+// Starts the runner beside a daemon that runs, if root's file is there. It waits only a moment for a majority.
+void add_runner(const Files& files);
 
 }  // namespace clus::node

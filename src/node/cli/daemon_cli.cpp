@@ -2,7 +2,10 @@
 
 #include "base/log.hpp"
 #include "node/cli/cli.hpp"
+#include "node/commands/allowance.hpp"
+#include "node/commands/foreground.hpp"
 #include "node/commands/launcher.hpp"
+#include "node/commands/runner_launcher.hpp"
 #include "node/commands/steps.hpp"
 #include "node/daemon/life.hpp"
 #include "node/host/system_user.hpp"
@@ -22,11 +25,24 @@ void log_failure(const Files& files, const std::string& failure) {
   log::error(failure);
 }
 
-int run(const Files& files, bool runs_member) {
+void warn_of_mistake(const Files& files) {
+  if (const std::string mistake = mistake_in_permissions(files); !mistake.empty())
+    std::cerr << "clusnode: No resource can start on this machine. " << mistake << '\n';
+}
+
+struct RunOptions {
+  bool without_member = false, without_runner = false;
+};
+
+// Without the member it is the daemon's unit, whose confinement a runner must not inherit.
+int run(const Files& files, const RunOptions& options) {
   (void)log::open({.file = {}, .console = log::Level::Info});
   try {
     refuse_if_unfinished(files);
-    return run_daemon(files, runs_member);
+    if (options.without_member || options.without_runner || !exists(files.permissions()))
+      return run_daemon(files, !options.without_member);
+    warn_of_mistake(files);
+    return run_daemon_and_runner(files);
   } catch (const std::exception& e) {
     log_failure(files, e.what());
     return kFailed;
@@ -44,27 +60,45 @@ int member(const Files& files) {
 }  // namespace
 
 int serve(const Files& files, bool in_foreground) {
-  if (in_foreground) return run(files, true);
+  if (in_foreground) return run(files, {});
   start_daemon(files);
-  if (await_service(files)) return 0;
+  const bool serves = await_service(files, std::chrono::seconds(30));
+  warn_of_mistake(files);
+  start_runner(files, serves);
+  if (serves) return 0;
   std::cerr << "clusnode: The daemon runs, but reaches no majority yet. See \"clusnode status\".\n";
   return kNoMajority;
 }
 
+void add_runner(const Files& files) {
+  if (!exists(files.permissions())) return;
+  const bool serves = await_service(files, std::chrono::seconds(10));
+  warn_of_mistake(files);
+  start_runner(files, serves);
+  if (!serves) say("The runner starts resources when the site has a majority.");
+}
+
 void declare_daemon(CommandLine& line) {
-  line.add("start", "Start the daemon: by systemd, or else in the background", [](const Files& files) {
+  line.add("start", "Start the daemon and the runner: by systemd, or else in the background", [](const Files& files) {
     refuse_if_unfinished(files);
     start_daemon(files);
+    add_runner(files);
     return 0;
   });
-  line.add("stop", "Stop the daemon", [](const Files& files) {
+  line.add("stop", "Stop the runner with its resources, and then the daemon", [](const Files& files) {
     stop_daemon(files);
     return 0;
   });
-  const auto without_member = std::make_shared<bool>();
-  line.add("run", "Run the daemon in the foreground",
-           [without_member](const Files& files) { return run(files, !*without_member); })
-      .add_flag("--without-member", *without_member, "Leave etcd to \"clusnode member\"");
+  line.add("restart", "Restart the daemon alone, while resources go on", [](const Files& files) {
+    refuse_if_unfinished(files);
+    restart_daemon(files);
+    return 0;
+  });
+  const auto options = std::make_shared<RunOptions>();
+  CLI::App& running = line.add("run", "Run the daemon and the runner in the foreground",
+                               [options](const Files& files) { return run(files, *options); });
+  running.add_flag("--without-member", options->without_member, "Leave etcd and the runner to their own units");
+  running.add_flag("--without-runner", options->without_runner, "Leave the runner to \"clusnode runner\"");
   line.add("member", "Run the etcd member alone, as its systemd unit does", member);
   line.add("prepare", "Make the system user and its folders, as the package and the units do", [](const Files& files) {
     prepare_machine(files);

@@ -1,4 +1,5 @@
 #include "node/cli/cli.hpp"
+#include "node/commands/allowance.hpp"
 #include "node/commands/enrolment.hpp"
 #include "node/refusal.hpp"
 
@@ -7,20 +8,25 @@ namespace {
 
 struct EnrolmentOptions {
   Settings settings;
+  Ranges ranges;
   std::string machine;
   std::optional<std::string> leaver;
   bool foreground = false, force = false;
 };
 
 int init(const Files& files, const EnrolmentOptions& options) {
+  check_ranges(files, options.ranges);
   found_site(files, options.settings);
+  allow_ranges(files, options.ranges);
   return serve(files, options.foreground);
 }
 
 int join(const Files& files, const EnrolmentOptions& options) {
   const auto other = config::parse_endpoint(options.machine);
   if (!other) throw Refusal("\"" + options.machine + "\" is no machine. Expected HOST, HOST:PORT or [IPv6]:PORT.");
+  check_ranges(files, options.ranges);
   join_site(files, options.settings, *other);
+  allow_ranges(files, options.ranges);
   return serve(files, options.foreground);
 }
 
@@ -62,10 +68,12 @@ void declare_enrolment(CommandLine& line) {
   CLI::App& founding = add("init", "Make a new site of this machine, and start its daemon", init);
   declare_machine(founding, options->settings, options->foreground);
   declare_voters(founding, options->settings, "3");
+  declare_ranges(founding, options->ranges);
 
   CLI::App& joining = add("join", "Join the site whose key is in /etc/clusapi/site.key, and start the daemon", join);
   joining.add_option("machine", options->machine, "Any machine of the site: HOST or HOST:PORT")->required();
   declare_machine(joining, options->settings, options->foreground);
+  declare_ranges(joining, options->ranges);
 
   line.add("vote", "Give this machine a vote that is free", [](const Files& files) {
     take_free_vote(files);

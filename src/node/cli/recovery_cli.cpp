@@ -1,4 +1,5 @@
 #include "node/cli/cli.hpp"
+#include "node/commands/allowance.hpp"
 #include "node/commands/recovery.hpp"
 
 namespace clus::node {
@@ -6,6 +7,7 @@ namespace {
 
 struct RecoveryOptions {
   Settings settings{.roster = {.wanted_voters = 0}};
+  Ranges ranges;
   std::string file;
   bool foreground = false, accepts_loss = false;
 };
@@ -31,13 +33,16 @@ void declare_recovery(CommandLine& line) {
   saving.add_option("file", options->file, "A new file, or an earlier backup")->required()->check(names_a_file);
 
   const auto restore = [options](const Files& files) {
+    check_ranges(files, options->ranges);
     restore_site(files, options->settings, options->file);
+    allow_ranges(files, options->ranges);
     return serve_new_site(files, options->foreground);
   };
   CLI::App& restoring = line.add("restore", "Make a new site of this machine from a backup", restore);
   restoring.add_option("file", options->file, "The backup")->required()->check(names_a_file);
   declare_machine(restoring, options->settings, options->foreground);
   declare_voters(restoring, options->settings, "as in the backup");
+  declare_ranges(restoring, options->ranges);
 
   const auto recover = [options](const Files& files) {
     recover_site(files, options->accepts_loss);

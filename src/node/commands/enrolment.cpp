@@ -5,6 +5,7 @@
 #include "base/text.hpp"
 #include "net/http_connection.hpp"
 #include "node/commands/launcher.hpp"
+#include "node/commands/runner_launcher.hpp"
 #include "node/commands/steps.hpp"
 #include "node/host/programs.hpp"
 #include "node/site/etcd_admin.hpp"
@@ -46,6 +47,20 @@ void take_out(const Settings& settings, const Machine& machine, const Tls& tls) 
         ", and is Down until a machine of that name joins. To remove it, run on a machine of the site: clusctl "
         "--cluster " +
         cluster + " node evict " + machine.name);
+}
+
+// The runner needs the site to hand its groups over. A machine that has to stay gets its runner back.
+void take_out_self(const Files& files, const Settings& settings, const Tls& tls) {
+  const Machine& self = *settings.roster.find(settings.self.name);
+  Roster(settings.roster).dismiss(self);
+  const bool had_runner = ProcessLock::holder(files.runner_lock()).has_value();
+  stop_runner(files);
+  try {
+    take_out(settings, self, tls);
+  } catch (const Refusal&) {
+    if (had_runner) start_runner(files, false);
+    throw;
+  }
 }
 
 void stay(const Files& files, const Settings& settings) {
@@ -311,7 +326,7 @@ void leave_site(const Files& files) {
   if (!learn_dismissal(files, *settings, other_machines(*settings))) {
     const Tls tls = tls_of(files, *settings);
     settings->roster = newest_roster(*settings, tls);
-    if (settings->roster.has(settings->self)) take_out(*settings, *settings->roster.find(settings->self.name), tls);
+    if (settings->roster.has(settings->self)) take_out_self(files, *settings, tls);
   }
   clear_machine(files);
   say(settings->self.name + " has left the site. Delete " + files.site_key().string() + " unless it is to join again.");

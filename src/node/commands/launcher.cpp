@@ -5,10 +5,12 @@
 
 #include <csignal>
 
+#include "node/commands/runner_launcher.hpp"
 #include "node/host/last_words.hpp"
 #include "node/host/process.hpp"
 #include "node/host/settings.hpp"
 #include "node/host/system_user.hpp"
+#include "node/host/units.hpp"
 #include "node/refusal.hpp"
 #include "node/site/etcd_admin.hpp"
 #include "node/site/status.hpp"
@@ -16,21 +18,11 @@
 namespace clus::node {
 namespace {
 
-constexpr char kDaemonUnit[] = "clusnode.service", kMemberUnit[] = "clusapi-etcd.service";
 constexpr std::chrono::seconds kStart{30}, kStop{10};
 
-bool has_units(const Files& files) {
-  return files.root == Files().root && exists(Path("/run/systemd/system")) &&
-         succeeds_as_caller({"systemctl", "cat", kDaemonUnit}, -1);
-}
+bool has_units(const Files& files) { return has_unit(files, kDaemonUnit); }
 
-bool systemd_does(const std::string& verb, int output) {
-  return succeeds_as_caller({"systemctl", "--quiet", verb, kDaemonUnit, kMemberUnit}, output);
-}
-
-void tell_systemd(const std::string& verb) {
-  if (!systemd_does(verb, STDERR_FILENO)) throw Refusal("systemd cannot " + verb + " " + kDaemonUnit + ".");
-}
+void tell_both_units(const std::string& verb) { tell_systemd(verb, {kDaemonUnit, kMemberUnit}); }
 
 std::optional<Report> own_report(const Files& files) {
   try {
@@ -40,39 +32,7 @@ std::optional<Report> own_report(const Files& files) {
   }
 }
 
-}  // namespace
-
-void start_daemon(const Files& files) {
-  load_settings(files);
-  if (ProcessLock::holder(files.daemon_lock())) {  // a machine that has got a vote needs its member, too
-    if (has_units(files) && succeeds_as_caller({"systemctl", "--quiet", "is-active", kDaemonUnit}, -1))
-      tell_systemd("start");
-    return;
-  }
-  prepare_machine(files);
-  const std::string logged = log_text(files);
-  const bool by_systemd = has_units(files);
-  if (by_systemd) {
-    tell_systemd("enable");
-    if (systemd_does("start", -1) && soon(kStart, [&] { return own_report(files).has_value(); })) return;
-  } else {
-    const pid_t child =
-        spawn({read_symlink(Path("/proc/self/exe")), "run", "--root", files.root}, -1, Lifetime::Detached);
-    soon(kStart, [&] { return own_report(files) || ::waitpid(child, nullptr, WNOHANG) != 0; });
-  }
-  if (own_report(files)) return;
-  const std::string error = new_error(files, logged);
-  if (!error.empty()) throw Refusal("The daemon does not start. " + error);
-  throw Refusal(std::string("The daemon does not start. This says why: ") +
-                (by_systemd ? "journalctl -u clusnode -u clusapi-etcd" : "clusnode run"));
-}
-
-bool await_service(const Files& files) {
-  return soon(kStart, [&] { return own_report(files).value_or(Report{}).is_alive; });
-}
-
-void stop_daemon(const Files& files) {
-  if (has_units(files)) tell_systemd("stop");
+void signal_daemon_to_end(const Files& files) {
   for (const int signal : {SIGTERM, SIGKILL}) {
     const auto daemon = ProcessLock::holder(files.daemon_lock());
     if (!daemon) return;
@@ -82,8 +42,64 @@ void stop_daemon(const Files& files) {
   }
 }
 
+// Its parent would end the runner, too, if the daemon ended without being asked.
+void restart_in_foreground(const Files& files, pid_t parent) {
+  if (parent <= 0) throw Refusal("The daemon runs in another container. Restart it there.");
+  const auto before = ProcessLock::holder(files.daemon_lock());
+  ::kill(parent, SIGHUP);
+  if (!soon(2 * kStop + kStart,
+            [&] { return ProcessLock::holder(files.daemon_lock()) != before && own_report(files); }))
+    throw Refusal("The daemon does not start. " + last_words(files));
+}
+
+}  // namespace
+
+void start_daemon(const Files& files) {
+  load_settings(files);
+  if (ProcessLock::holder(files.daemon_lock())) {  // a machine that has got a vote needs its member, too
+    if (has_units(files) && systemd_does({"is-active", kDaemonUnit}, -1)) tell_both_units("start");
+    return;
+  }
+  prepare_machine(files);
+  const std::string logged = log_text(files.log());
+  const bool by_systemd = has_units(files);
+  if (by_systemd) {
+    tell_both_units("enable");
+    if (systemd_does({"start", kDaemonUnit, kMemberUnit}, -1) &&
+        soon(kStart, [&] { return own_report(files).has_value(); }))
+      return;
+  } else {
+    const pid_t child = spawn(own_command(files, {"run", "--without-runner"}), -1, Lifetime::Detached);
+    soon(kStart, [&] { return own_report(files) || ::waitpid(child, nullptr, WNOHANG) != 0; });
+  }
+  if (own_report(files)) return;
+  const std::string error = new_error(files.log(), logged);
+  if (!error.empty()) throw Refusal("The daemon does not start. " + error);
+  throw Refusal(std::string("The daemon does not start. This says why: ") +
+                (by_systemd ? "journalctl -u clusnode -u clusapi-etcd" : "clusnode run"));
+}
+
+bool await_service(const Files& files, std::chrono::seconds limit) {
+  return soon(limit, [&] { return own_report(files).value_or(Report{}).is_alive; });
+}
+
+void restart_daemon(const Files& files) {
+  load_settings(files);
+  if (const auto parent = ProcessLock::holder(files.foreground_lock())) return restart_in_foreground(files, *parent);
+  if (has_units(files)) tell_systemd("stop", {kDaemonUnit});
+  signal_daemon_to_end(files);
+  start_daemon(files);
+}
+
+void stop_daemon(const Files& files) {
+  stop_runner(files);
+  if (has_units(files)) tell_both_units("stop");
+  signal_daemon_to_end(files);
+}
+
 void retire_daemon(const Files& files) {
-  if (has_units(files)) tell_systemd("disable");
+  retire_runner(files);
+  if (has_units(files)) tell_both_units("disable");
   stop_daemon(files);
 }
 

@@ -4,17 +4,17 @@
 
 namespace clus::node {
 
-std::string log_text(const Files& files) {
+std::string log_text(const Path& log) {
   try {
-    return read_file(files.log()).value_or("");
+    return read_file(log).value_or("");
   } catch (const Refusal&) {  // a daemon starts without its log, too
     return {};
   }
 }
 
-std::string new_error(const Files& files, const std::string& before) {
+std::string new_error(const Path& log, const std::string& before) {
   constexpr std::string_view kLevel = "] ERROR ";
-  const std::string text = log_text(files);
+  const std::string text = log_text(log);
   const std::size_t found = text.rfind(kLevel);
   if (found == std::string::npos || (found < before.size() && text.starts_with(before))) return {};
   const std::size_t begin = found + kLevel.size();
@@ -22,9 +22,9 @@ std::string new_error(const Files& files, const std::string& before) {
 }
 
 std::string last_words(const Files& files) {
-  const std::string text = log_text(files);
+  const std::string text = log_text(files.log());
   const std::size_t well = text.rfind("] INFO The daemon ");
-  return new_error(files, well == std::string::npos ? std::string() : text.substr(0, well));
+  return new_error(files.log(), well == std::string::npos ? std::string() : text.substr(0, well));
 }
 
 }  // namespace clus::node

@@ -120,8 +120,16 @@ bool succeeds(const Command& command, int output) {
   return ends_well(spawn(command, output, Lifetime::EndsWithThisThread));
 }
 
-bool succeeds_as_caller(const Command& command, int output) {
-  return ends_well(spawn_as(std::nullopt, command, output, Lifetime::EndsWithThisThread));
+bool succeeds_as_caller(const Command& command, int output) { return ends_well(spawn_as_caller(command, output)); }
+
+Command own_command(const Files& files, Command arguments) {
+  arguments.insert(arguments.begin(), read_symlink(Path("/proc/self/exe")));
+  arguments.insert(arguments.end(), {"--root", files.root});
+  return arguments;
+}
+
+pid_t spawn_as_caller(const Command& command, int output) {
+  return spawn_as(std::nullopt, command, output, Lifetime::EndsWithThisThread);
 }
 
 void require_reach(const std::string& program) {

@@ -1,0 +1,312 @@
+#include "node/commands/allowance.hpp"
+
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <iostream>
+
+#include "base/text.hpp"
+#include "model/state/cluster.hpp"
+#include "model/state/objects/object_names.hpp"
+#include "node/commands/site_state.hpp"
+#include "node/commands/steps.hpp"
+#include "runner/permissions/command_line.hpp"
+#include "runner/permissions/ownership.hpp"
+#include "runner/permissions/request.hpp"
+#include "runner/permissions/rules_file.hpp"
+
+namespace clus::node {
+namespace {
+
+using runner::Rules;
+using runner::shown;
+
+// ---- the file ------------------------------------------------------------------------------------------------------
+
+struct LoadedRules {
+  std::string text{};  // empty: there is no file
+  Rules rules{};
+};
+
+LoadedRules load_rules(const Files& files) {
+  const auto text = runner::read_rules_text(files.permissions());
+  if (text.error() == Error::FileNotFound) return {};
+  return {must(text), must(runner::parse_rules(*text, files.permissions()))};
+}
+
+// `change` returns whether it has changed anything. Two commands take turns, so that neither undoes the other.
+void change_rules(const Files& files, const std::function<bool(Rules&)>& change) {
+  if (Rules trial = load_rules(files).rules; !change(trial)) return;
+  if (!exists(files.runner_run())) make_folder(files.runner_run(), 0755);
+  if (::access(files.runner_run().c_str(), W_OK) != 0 && errno == EACCES) throw Refusal("Run this command as root.");
+  std::optional<ProcessLock> lock;
+  insist("no other command changes " + files.permissions().string(), std::chrono::seconds(30),
+         [&] { lock.emplace(files.permissions_lock(), "Another one does."); });
+  auto [text, rules] = load_rules(files);
+  if (!change(rules)) return;
+  const Path file = weakly_canonical(files.permissions());
+  if (!exists(file.parent_path())) make_folder(file.parent_path(), 0755);
+  struct stat before = {};
+  const mode_t mode = ::stat(file.c_str(), &before) == 0 ? before.st_mode & 0644 : 0644;
+  if (runner::has_comments(text)) {
+    write_file(file.string() + ".old", text, mode);
+    say("The comments of the file are not written again. They stay in " + file.string() + ".old.");
+  }
+  write_file(file, runner::text_of(rules), mode);
+}
+
+template <class T>
+std::vector<T> parsed_option(const char* option, const std::vector<std::string>& texts) {
+  std::vector<T> all;
+  for (const std::string& text : texts) {
+    const auto parsed = T::parse(text);
+    if (!parsed) throw Refusal(std::string(option) + ' ' + shown(text) + " is wrong. Expected " + T::kExpected + '.');
+    all.push_back(*parsed);
+  }
+  return all;
+}
+
+Rules rules_of(const Ranges& ranges) {
+  return {.addresses = parsed_option<runner::AddressRange>("--addresses", ranges.addresses),
+          .names = parsed_option<runner::NamePattern>("--names", ranges.names)};
+}
+
+bool add_all(Rules& rules, const Rules& more) {
+  bool has_changed = false;
+  for (const auto& range : more.addresses) has_changed |= rules.add(range);
+  for (const auto& pattern : more.names) has_changed |= rules.add(pattern);
+  for (const auto& entry : more.entries) has_changed |= rules.add(entry);
+  return has_changed;
+}
+
+// ---- what people see -----------------------------------------------------------------------------------------------
+
+void say_field(std::string title, const std::string& value) {
+  constexpr std::size_t kWidth = 12;
+  title.resize(kWidth, ' ');
+  say("  " + title + value);
+}
+
+void show_entry(const runner::ApplicationEntry& entry, const runner::Grant* grant) {
+  std::vector<std::string> words = *runner::split_command_line(entry.command_line);
+  if (grant != nullptr) words = std::get<runner::ApplicationGrant>(grant->what).arguments;
+  for (std::size_t at = 0; at < words.size(); ++at) say_field(at == 0 ? "program" : "argument", shown(words[at]));
+  say_field("directory", shown(entry.directory));
+  if (entry.uses_network_name) say_field("host name", "that of its Network Name, if that is allowed");
+  say_field("user", entry.user);
+}
+
+void show_entry(const runner::UnitEntry& entry, const runner::Grant*) {
+  say_field("unit", entry.unit);
+  say_field("parameters", shown(entry.parameters));
+  say_field("user", "as the unit says");
+}
+
+void show_entry(const runner::AgentEntry& entry, const runner::Grant*) {
+  say_field("agent", shown(entry.path));
+  for (const auto& [name, value] : entry.parameters) say_field("parameter", name + " = " + shown(value));
+  say_field("leaves", entry.ends_with_processes ? "nothing when its processes end"
+                                                : "perhaps something, so a failover waits until a lost machine is off");
+  say_field("user", "root");
+}
+
+void show_rules(const Rules& rules) {
+  for (const auto& range : rules.addresses) say("addresses " + range.text());
+  for (const auto& pattern : rules.names) say("names " + pattern.text());
+  for (const runner::Entry& entry : rules.entries) {
+    const runner::Verdict verdict = runner::grant_of(entry);
+    say(runner::lock_of(entry));
+    std::visit([&](const auto& each) { show_entry(each, std::get_if<runner::Grant>(&verdict)); }, entry);
+    if (const auto* refusal = std::get_if<runner::Outcome>(&verdict)) say_field("cannot run", refusal->why);
+  }
+}
+
+// Only root knows whether such a file is a script or a log.
+void warn_of_open_arguments(const runner::ApplicationGrant& grant) {
+  for (const std::string& argument : grant.arguments) {
+    const Path file = Path(grant.directory) / argument;
+    if (std::error_code none; is_regular_file(file, none) && runner::flaw_of_path(file))
+      say("Take care: others than root can change " + shown(file.native()) + ". If the program takes code or " +
+          "settings from there, they can act as " + grant.user + '.');
+  }
+}
+
+void require_consent(const std::string& machine) {
+  std::cout << "Allow this on " << machine << "? [y/N] " << std::flush;
+  std::string answer;
+  if (!std::getline(std::cin, answer)) say("");
+  if (!same_folded(answer, "y") && !same_folded(answer, "yes"))
+    throw Refusal("Nothing is allowed, because the answer was not yes. With --yes the command does not ask.");
+}
+
+// ---- a resource ----------------------------------------------------------------------------------------------------
+
+std::string cluster_id_for(model::Context context, const Settings& settings, const std::string& name) {
+  if (!name.empty()) {
+    const auto found = model::find_cluster(context, name);
+    if (found.error() == Error::RpcServerUnavailable)
+      throw Refusal("The site has no cluster " + shown(name) + ". \"clusctl cluster list\" lists them.");
+    return must(found);
+  }
+  const auto host = must(model::find_host(context, settings.self.name));
+  if (!host || host->evicted) throw Refusal(settings.self.name + " is a node of no cluster. Name one with --cluster.");
+  return host->cluster_id;
+}
+
+model::Wish wish_for(const Files& files, const Settings& settings, const AllowOptions& options) {
+  const auto site = open_site(files, settings);
+  SystemRandom random;
+  const SystemClock clock{};
+  const model::Context context{*site, random, clock};
+  const std::string cluster_id = cluster_id_for(context, settings, options.cluster);
+  const auto resource = must(model::find_object(context, cluster_id, model::ObjectKind::Resource, options.resource));
+  if (!resource)
+    throw Refusal("The cluster has no resource " + shown(options.resource) + ". \"clusctl resource list\" lists them.");
+  return must(model::read_wish(context, cluster_id, resource->name));
+}
+
+// The runner knows more of them, and has the last word.
+runner::Reserved reserved_in(const Roster& roster) {
+  runner::Reserved reserved;
+  for (const Machine& machine : roster.machines) {
+    reserved.names.push_back(machine.name);
+    if (const auto address = runner::Ip::parse(machine.host)) reserved.addresses.push_back(*address);
+  }
+  return reserved;
+}
+
+// An entry that is there keeps what root has chosen before, unless an option says otherwise.
+runner::Entry entry_to_allow(const runner::ProgramRequest& request, const Rules& rules, const AllowOptions& options) {
+  const runner::Entry* const known = rules.match(request.entry);
+  runner::Entry entry = known != nullptr ? *known : request.entry;
+  if (options.user) std::get<runner::ApplicationEntry>(entry).user = *options.user;
+  if (options.ends_with_processes) std::get<runner::AgentEntry>(entry).ends_with_processes = true;
+  if (const auto flaw = runner::flaw_of(entry)) throw Refusal("It cannot run: " + *flaw + '.');
+  return entry;
+}
+
+void require_fitting_options(const runner::Request& request, const AllowOptions& options) {
+  const auto* const program = std::get_if<runner::ProgramRequest>(&request);
+  if (options.user && (program == nullptr || !std::holds_alternative<runner::ApplicationEntry>(program->entry)))
+    throw Refusal("--user is for a Generic Application only.");
+  if (options.ends_with_processes &&
+      (program == nullptr || !std::holds_alternative<runner::AgentEntry>(program->entry)))
+    throw Refusal("--ends-with-processes is for a Generic Script only.");
+}
+
+// Returns what a resource needs of the file, but for addresses and names that a range or a pattern has.
+Rules needs_of(const runner::Request& request, const Rules& rules, const AllowOptions& options) {
+  if (const auto* refusal = std::get_if<runner::Outcome>(&request)) throw Refusal(refusal->why);
+  require_fitting_options(request, options);
+  Rules needs;
+  const auto need_name = [&](const std::string& label) {
+    if (!label.empty() && !rules.permits(label)) needs.add(runner::NamePattern{label});
+  };
+  if (const auto* address = std::get_if<runner::AddressRequest>(&request)) {
+    if (!address->fixed)
+      throw Refusal("It leases any allowed address of " + address->network.text() +
+                    ". To allow some: clusnode allow --addresses FIRST-LAST");
+    if (!rules.permits(*address->fixed)) needs.add(runner::AddressRange{*address->fixed, *address->fixed});
+  } else if (const auto* name = std::get_if<runner::NameRequest>(&request)) {
+    need_name(name->label);
+  } else {
+    const auto& program = std::get<runner::ProgramRequest>(request);
+    need_name(program.host_name);
+    needs.add(entry_to_allow(program, rules, options));
+  }
+  return needs;
+}
+
+void check_entry(const runner::Entry& entry) {
+  const runner::Verdict verdict = runner::grant_of(entry);
+  if (const auto* refusal = std::get_if<runner::Outcome>(&verdict)) throw Refusal("It is not allowed. " + refusal->why);
+  if (const auto* application = std::get_if<runner::ApplicationGrant>(&std::get<runner::Grant>(verdict).what))
+    warn_of_open_arguments(*application);
+}
+
+template <class T>
+void take_back(std::vector<T>& all, const std::vector<T>& unwanted) {
+  for (const T& each : unwanted)
+    if (std::find(all.begin(), all.end(), each) == all.end())
+      throw Refusal("The file does not list " + each.text() + ". Give it as \"clusnode allowed\" shows it.");
+  for (const T& each : unwanted) std::erase(all, each);
+}
+
+}  // namespace
+
+void check_ranges(const Files& files, const Ranges& ranges) {
+  if (ranges.empty()) return;
+  rules_of(ranges);
+  load_rules(files);
+}
+
+void allow_ranges(const Files& files, const Ranges& ranges, bool is_dry_run) {
+  if (ranges.empty()) return;
+  check_ranges(files, ranges);
+  const Rules more = rules_of(ranges);
+  if (!is_dry_run) change_rules(files, [&](Rules& rules) { return add_all(rules, more); });
+  say(is_dry_run ? "This would be allowed:" : "Resources on this machine may have:");
+  show_rules(more);
+}
+
+void allow_resource(const Files& files, const AllowOptions& options) {
+  const Settings settings = load_joined(files);
+  const std::string& machine = settings.self.name;
+  Rules rules = load_rules(files).rules;
+  const model::Wish wish = wish_for(files, settings, options);
+  const Rules needs = needs_of(runner::request_of(wish, reserved_in(settings.roster)), rules, options);
+  const bool is_new = add_all(rules, needs);
+  say("The " + wish.type + ' ' + shown(options.resource) +
+      (is_new ? " needs:" : " is allowed on " + machine + " already."));
+  show_rules(needs);
+  for (const runner::Entry& entry : needs.entries) check_entry(entry);
+  if (!is_new || options.is_dry_run) return;
+  if (!options.is_confirmed) require_consent(machine);
+  change_rules(files, [&](Rules& present) { return add_all(present, needs); });
+  say("It is allowed on " + machine + ". Do the same on each machine that is to run it, and then bring it online.");
+}
+
+void disallow(const Files& files, const std::vector<std::string>& ids, const Ranges& ranges) {
+  const Rules unwanted = rules_of(ranges);
+  change_rules(files, [&](Rules& rules) {
+    take_back(rules.addresses, unwanted.addresses);
+    take_back(rules.names, unwanted.names);
+    for (const std::string& id : ids)
+      if (std::erase_if(rules.entries, [&](const runner::Entry& entry) { return runner::lock_of(entry) == id; }) == 0)
+        throw Refusal("The file has no entry " + shown(id) + ". Give its first line in \"clusnode allowed\".");
+    return true;
+  });
+  say("It will not start on this machine again. What is online goes on until you take it offline.");
+}
+
+void show_allowed(const Files& files) {
+  const auto [text, rules] = load_rules(files);
+  if (text.empty()) return say("There is no " + files.permissions().string() + ", so this machine runs no resources.");
+  show_rules(rules);
+  const auto tell_flaw = [](const Path& file) {
+    if (const auto flaw = runner::flaw_of_path(file)) say_field("unusable", flaw->why);
+  };
+  if (const auto& dns = rules.dns) {
+    say("dns " + dns->zone + " at " + dns->address.text() + ", port " + std::to_string(dns->port));
+    say_field("key file", dns->key_file.empty() ? "none" : shown(dns->key_file));
+    if (!dns->key_file.empty()) tell_flaw(dns->key_file);
+  }
+  if (const auto& watchdog = rules.watchdog) {
+    say("watchdog " + shown(watchdog->device.native()) + ", " + std::to_string(watchdog->timeout_ms / 1'000) +
+        " seconds");
+    tell_flaw(watchdog->device);
+  }
+}
+
+std::string mistake_in_permissions(const Files& files) {
+  if (!exists(files.permissions())) return {};
+  try {
+    load_rules(files);
+    return {};
+  } catch (const Refusal& refusal) {
+    return refusal.what();
+  }
+}
+
+}  // namespace clus::node

@@ -1,0 +1,36 @@
+#pragma once
+// The commands that change and show root's file. Each prints what it does, and throws a Refusal.
+// docs/real-permissions.md
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "node/host/files.hpp"
+
+namespace clus::node {
+
+// As the operator has typed them.
+struct Ranges {
+  std::vector<std::string> addresses{}, names{};
+  bool empty() const { return addresses.empty() && names.empty(); }
+};
+
+struct AllowOptions {
+  std::string resource{}, cluster{};  // no cluster: that of this machine
+  std::optional<std::string> user{};
+  bool ends_with_processes = false, is_confirmed = false, is_dry_run = false;
+};
+
+void check_ranges(const Files& files, const Ranges& ranges);  // refuses now what the next would refuse
+void allow_ranges(const Files& files, const Ranges& ranges, bool is_dry_run = false);
+
+// Reads the resource once. What is added is what was shown, whatever becomes of the resource meanwhile.
+void allow_resource(const Files& files, const AllowOptions& options);
+
+void disallow(const Files& files, const std::vector<std::string>& ids, const Ranges& ranges);
+void show_allowed(const Files& files);
+
+// Returns why the file permits nothing; empty: it is right, or missing.
+std::string mistake_in_permissions(const Files& files);
+
+}  // namespace clus::node

@@ -1,0 +1,24 @@
+#include "node/host/units.hpp"
+
+#include <unistd.h>
+
+#include "node/refusal.hpp"
+
+namespace clus::node {
+
+bool has_unit(const Files& files, const char* unit) {
+  return files.root == Files().root && exists(Path("/run/systemd/system")) && systemd_does({"cat", unit}, -1);
+}
+
+bool systemd_does(Command arguments, int output) {
+  arguments.insert(arguments.begin(), {"systemctl", "--quiet"});
+  return succeeds_as_caller(arguments, output);
+}
+
+void tell_systemd(const std::string& verb, const Command& units) {
+  Command arguments = units;
+  arguments.insert(arguments.begin(), verb);
+  if (!systemd_does(arguments, STDERR_FILENO)) throw Refusal("systemd cannot " + verb + " " + units.front() + ".");
+}
+
+}  // namespace clus::node
