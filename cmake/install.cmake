@@ -79,6 +79,8 @@ endif()
 if(TARGET clusnode)
   install(TARGETS clusnode RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
   install(DIRECTORY ${PROJECT_SOURCE_DIR}/src/node/systemd/ DESTINATION lib/systemd/system)
+  install(FILES ${PROJECT_SOURCE_DIR}/src/node/cli/clusnode.bash RENAME clusnode
+    DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions)
 endif()
 
 # ---- other languages -----------------------------------------------------------------------------------------------------

@@ -6,7 +6,7 @@ set(CPACK_PACKAGE_DESCRIPTION "Programs that manage Windows failover clusters ru
 on one machine. Clusters are stored and shared between processes; their
 nodes are simulated. The package has the library, its headers, the tool
 clusctl, samples, and the daemon clusnode, with which several machines
-share their clusters.")
+share their clusters and run their addresses and services.")
 set(CPACK_RESOURCE_FILE_LICENSE ${PROJECT_SOURCE_DIR}/LICENSE)
 set(CPACK_PACKAGE_DIRECTORY ${PROJECT_BINARY_DIR}/packages)
 set(CPACK_VERBATIM_VARIABLES ON)
@@ -41,6 +41,6 @@ else()
   endif()
   set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
   set(CPACK_PRE_BUILD_SCRIPTS ${CMAKE_CURRENT_LIST_DIR}/package_debian.cmake)
-  set(CPACK_DEBIAN_PACKAGE_SUGGESTS "etcd-server, gcc, cmake, pkg-config")
+  set(CPACK_DEBIAN_PACKAGE_SUGGESTS "etcd-server, resource-agents, bind9-dnsutils, gcc, cmake, pkg-config")
 endif()
 include(CPack)

@@ -4,7 +4,7 @@ import subprocess
 
 from machines import BIN, SystemdTest, main, soon
 
-DAEMON, MEMBER = "clusnode.service", "clusapi-etcd.service"
+DAEMON, MEMBER, RUNNER = "clusnode.service", "clusapi-etcd.service", "clusapi-runner.service"
 UNPRIVILEGED = {"clusnode": "clusapi", "etcd": "clusapi"}
 
 
@@ -21,6 +21,9 @@ class Service(SystemdTest):
 
     def states(self, machine):
         return {self.unit(machine, name, key) for name in (DAEMON, MEMBER) for key in ("ActiveState", "UnitFileState")}
+
+    def state_of_runner(self, machine):
+        return [self.unit(machine, RUNNER, key) for key in ("ActiveState", "UnitFileState")]
 
 
 class Units(Service):
@@ -40,7 +43,7 @@ class Units(Service):
         self.assertEqual(self.on("n1", "find /dev -type b -o -name 'watchdog*' -o -name console -o -name kmsg"), "")
         services = self.on("n1", "systemctl list-unit-files --type service --no-legend").split()[::3]
         self.assertEqual({name for name in services if not name.startswith("test-")},
-                         {DAEMON, MEMBER, "systemd-journald.service"})
+                         {DAEMON, MEMBER, RUNNER, "systemd-journald.service"})
         self.on("n1", "touch /usr/of-n1")
         self.on("n2", "test ! -e /usr/of-n1")
 
@@ -49,7 +52,32 @@ class Units(Service):
         self.assertEqual(self.users_of("n1"), UNPRIVILEGED)
         self.assertEqual(self.users_of("n4"), {"clusnode": "clusapi"})
         self.assertEqual([self.unit("n4", MEMBER, key) for key in ("ActiveState", "NRestarts")], ["inactive", "0"])
-        self.assertEqual(self.on("n1", f"systemd-analyze verify {DAEMON} {MEMBER}"), "")
+        self.assertEqual(self.on("n1", f"systemd-analyze verify {DAEMON} {MEMBER} {RUNNER}"), "")
+
+    def test_the_runner_comes_with_roots_file_outlives_restarts_and_stops_first(self):
+        self.assertEqual(self.state_of_runner("n3"), ["inactive", "disabled"])
+        self.addCleanup(self.on, "n3", "sh -ec 'clusnode stop; rm /etc/clusapi/resources.json; clusnode start'")
+        self.on("n3", "clusnode allow --names web")
+        soon(lambda: self.state_of_runner("n3") == ["active", "enabled"])
+        runner, (daemon, member) = self.unit("n3", RUNNER, "MainPID"), self.processes("n3")
+        self.on("n3", "clusnode restart")
+        self.assertNotIn(self.processes("n3")[0], ("0", daemon))
+        self.assertEqual(self.processes("n3")[1], member)
+        self.on("n3", f"systemctl restart {DAEMON} {MEMBER}")
+        self.assertEqual(self.unit("n3", RUNNER, "MainPID"), runner)
+
+        self.on("n3", f"kill -KILL {runner}")
+        soon(lambda: self.unit("n3", RUNNER, "MainPID") not in ("0", runner))
+        soon(lambda: self.unit("n3", RUNNER, "ActiveState") == "active")
+        units = f"{MEMBER} {DAEMON} {RUNNER}"
+        self.write_unit("n3", "test-shutdown.target", "[Unit]", "Conflicts=" + units, "After=" + units)
+        self.on("n3", "systemctl start test-shutdown.target")
+        self.assertLessEqual(int(self.unit("n3", RUNNER, "InactiveEnterTimestampMonotonic")),
+                             int(self.unit("n3", DAEMON, "ActiveExitTimestampMonotonic")))
+        self.on("n3", "clusnode start")
+        soon(lambda: self.state_of_runner("n3") == ["active", "enabled"])
+        self.on("n3", "clusnode stop")
+        self.assertEqual(self.state_of_runner("n3"), ["inactive", "enabled"])
 
     def test_each_comes_back_when_it_is_killed_and_the_other_goes_on(self):
         for index in (0, 1):
@@ -216,6 +244,17 @@ class Package(Service):
         self.on("n1", "/usr/bin/clusnode start")
         self.assertEqual(self.states("n1"), {"active", "enabled"})
         self.use()
+
+        self.on("n1", "/usr/bin/clusnode allow --names web")
+        soon(lambda: self.state_of_runner("n1") == ["active", "enabled"])
+        daemon, runner = self.processes("n1")[0], self.unit("n1", RUNNER, "MainPID")
+        self.install()
+        self.assertNotIn(self.processes("n1")[0], ("0", daemon))
+        self.assertEqual(self.unit("n1", RUNNER, "MainPID"), runner)
+        self.on("n1", "dpkg --purge clusapi")
+        self.assertEqual(self.users_of("n1"), {})
+        self.assertEqual(self.on("n1", "find /etc/systemd /var/log -name 'clus*'"), "")
+        self.assertTrue(self.file("n1", "/etc/clusapi/resources.json").exists())
 
     def run_as_root(self):
         """Runs the machine as a release without the system user did. Below another root, nothing changes hands."""

@@ -53,7 +53,10 @@ main_job() {
   done
   if ((${#emulator[@]} == 0)); then
     run "$programs/clusnode" --version
-    [[ -e $prefix/lib/systemd/system/clusnode.service ]] || fail "the units are missing"
+    for name in clusnode clusapi-etcd clusapi-runner; do
+      [[ -e $prefix/lib/systemd/system/$name.service ]] || fail "the unit $name is missing"
+    done
+    [[ -s $prefix/share/bash-completion/completions/clusnode ]] || fail "the completion of clusnode is missing"
     [[ $(ldd "$programs/clusnode") != *nghttp2* ]] || fail "clusnode needs the nghttp2 of the system"
     for name in nghttp2 protozero; do
       [[ -s $prefix/share/doc/clusapi/LICENSE-$name.txt ]] || fail "the license of $name is missing"
