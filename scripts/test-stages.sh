@@ -10,10 +10,11 @@ third_ring=(processes simulators long-site newer-etcd old-library more-asan tsan
 # Prints the group of scripts/install-dependencies that a stage needs.
 needs_of() {
   case $1 in
-    site | old-library | more-asan) echo machines ;;
-    long-site | newer-etcd) echo systemd ;;
+    old-library) echo machines ;;
+    site | more-asan) echo resources ;;
+    long-site | newer-etcd) echo systemd resources ;;
     wine | more-wine) echo native windows ;;
-    mixed) echo machines windows ;;
+    mixed) echo web windows ;;
     x86) echo native x86 ;;
     packages) echo package x86 ;;
     lint | system-sqlite) echo lint ;;
@@ -27,11 +28,11 @@ affected_by() {
     *.md) ;;
     CMake* | cmake/* | scripts/versions | tests/CMakeLists.txt) echo "${third_ring[@]}" ;;
     scripts/*-dependencies | scripts/sqlite-source | scripts/private-apt.sh | scripts/package) echo packages consumers ;;
-    scripts/newer-etcd | scripts/machines*) echo long-site newer-etcd mixed ;;
+    scripts/newer-etcd | scripts/machines* | scripts/demo-failover) echo long-site newer-etcd mixed ;;
     scripts/wine) echo more-wine mixed x86 ;;
     src/store/* | tests/store/*)
       echo processes long-site newer-etcd old-library more-asan tsan more-wine mixed system-sqlite ;;
-    src/net/* | src/node/* | src/keeper/* | tests/net/* | tests/node/*)
+    src/net/* | src/node/* | src/keeper/* | src/runner/* | tests/net/* | tests/node/* | tests/runner/*)
       echo long-site newer-etcd old-library more-asan tsan mixed ;;
     src/model/* | src/setup/* | src/membership/* | src/failover/*)
       echo processes simulators long-site old-library more-asan tsan more-wine ;;
