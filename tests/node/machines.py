@@ -17,7 +17,7 @@ import unittest
 PROJECT = pathlib.Path(__file__).resolve().parents[2]
 BIN = pathlib.Path(os.environ.get("CLUSAPI_BIN", PROJECT / "build/linux/bin")).resolve()
 ETCD = os.environ.get("CLUS_ETCD", "etcd")
-LONG_S = 120  # for a busy machine; nothing waits so long when all is well
+LONG_S = int(os.environ.get("CLUS_SITE_PATIENCE", 120))  # for a busy machine; nothing waits so long when all is well
 UNAVAILABLE = 1722
 RUNS = int(os.environ.get("CLUS_SITE_RUNS", 1))
 SEED = int(os.environ.get("CLUS_SITE_SEED", 1))
