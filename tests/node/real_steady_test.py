@@ -1,0 +1,151 @@
+"""What must not disturb a service, and what must end it. CLUS_SITE_SECONDS says how long the cores are busy (10)."""
+import contextlib
+import os
+import subprocess
+import time
+
+from agent import Agent
+from machines import BIN, PROJECT, RUNS, SIMULATED, main, soon
+from real_cluster import ADDRESS, RealCluster
+
+SECONDS = int(os.environ.get("CLUS_SITE_SECONDS", 10))
+
+
+class Steady(RealCluster):
+    @contextlib.contextmanager
+    def undisturbed(self, owner):
+        """Expects that this machine answers every ping and every request meanwhile, with the same nginx."""
+        self.serve_on(owner)
+        began, starts = time.monotonic(), self.web.starts()
+        yield
+        self.mend()
+        self.await_rest()
+        seen = self.client.settled_since(began)
+        print(f"\nno ping for {seen.gap('ping'):.2f} s in {seen.end - began:.0f} s", flush=True)
+        self.assertEqual(len(seen.lost), 0, "requests are lost")
+        self.assertEqual((seen.owners("page"), self.web.starts()), ([owner], starts))
+
+    def lose(self, machine):
+        self.harm(machine, "kill")
+        soon(lambda: self.states("node").get(machine) == "Down")
+
+    def test_a_restart_of_each_daemon_loses_no_request(self):
+        for _ in range(RUNS):
+            with self.undisturbed(self.await_health()):
+                for machine in self.NODES:
+                    self.on(machine, "clusnode restart")
+                    self.await_health()
+
+    def test_a_crash_of_the_owners_daemon_loses_no_request(self):
+        for _ in range(RUNS):
+            with self.undisturbed("n2"):
+                self.harm("n2", "KILL", "daemon")
+
+    def test_the_death_of_a_bystander_loses_no_request(self):
+        for _ in range(RUNS):
+            leader = self.await_health()
+            with self.undisturbed(leader):
+                self.lose(self.beside(leader))
+
+    def test_the_death_of_etcds_leader_loses_no_request(self):
+        for _ in range(RUNS):
+            leader = self.await_health()
+            with self.undisturbed(self.beside(leader)):
+                self.lose(leader)
+
+    def test_the_owners_own_etcd_may_freeze_while_it_leads(self):
+        for _ in range(RUNS):
+            leader = self.await_health()
+            with self.undisturbed(leader):
+                self.harm(leader, "STOP", "etcd")
+                time.sleep(7)  # longer than the hold time
+
+    def test_the_largest_changes_lose_no_request(self):
+        self.simulate_on("n1")
+        for _ in range(RUNS):
+            with self.undisturbed("n1"):
+                self.on("n1", f"env PYTHONPATH='{PROJECT}/python' CLUSAPI_LIBRARY='{BIN}/libclusapi.so' "
+                              "python3 -B tests/node/large_changes.py")
+                nodes = ",".join(f"S{number}" for number in range(2000))
+                self.on("n1", f"env {SIMULATED} clusctl cluster create Large --node {nodes}")
+                self.on("n1", f"env {SIMULATED} clusctl cluster destroy Large")
+
+    def test_busy_cores_stop_no_service(self):
+        with self.undisturbed("n1"), contextlib.ExitStack() as stack:
+            for _ in range(2 * len(os.sched_getaffinity(0))):
+                busy = stack.enter_context(subprocess.Popen(["sh", "-c", "while :; do :; done"]))
+                stack.callback(busy.kill)
+            time.sleep(SECONDS)
+
+    def test_a_stop_that_fails_never_starts_the_group_elsewhere(self):
+        agent = Agent(self, "Stuck", "n2")
+        self.ctl("group online Stuck n2 --wait")
+        failure = agent.flag("n2", "stop-fails")
+        failure.touch()
+        self.addCleanup(failure.unlink, missing_ok=True)
+        self.ctl("group move Stuck n3 --wait", None)
+        soon(lambda: len(agent.calls("n2", "stop")) > 1)
+        self.await_state("Stuck", "Failed n2")
+        self.ctl("group move Stuck n1 --wait", None)
+        self.assertEqual((agent.started_on(), self.shown("group", "Stuck")["owner"]), (["n2"], "n2"))
+
+        self.ctl("node down n2")  # the planner takes that for the end of all that ran there
+        self.addCleanup(self.ctl, "node up n2 --wait")
+        self.ctl("group online Stuck", None)
+        soon(lambda: "waits for the lock" in str(self.shown("resource", "Stuck")["waiting"]))
+        time.sleep(7)  # longer than the hold time
+        self.assertEqual((agent.started_on(), agent.is_on("n2")), (["n2"], True))
+        failure.unlink()
+        self.await_state("Stuck", "Online n[13]")
+        self.assertFalse(agent.is_on("n2"))
+
+
+class Endings(RealCluster):
+    def expect_nothing_on(self, machine):
+        self.assertNotIn(ADDRESS, self.addresses_of(machine))
+        self.assertEqual(self.running(machine, "nginx"), [])
+
+    def expect_a_move(self, command, undoing):
+        self.serve_on("n2")
+        self.ctl(command)
+        self.addCleanup(self.ctl, undoing)
+        self.client.await_owner(lambda owner: owner != "n2")
+        self.expect_nothing_on("n2")
+
+    def test_a_node_that_is_taken_down_gives_the_address_up(self):
+        self.expect_a_move("node down n2", "node up n2 --wait")
+
+    def test_a_node_that_is_drained_gives_the_address_up(self):
+        self.expect_a_move("node pause n2 --drain", "node resume n2")
+
+    def test_a_node_that_is_evicted_gives_the_address_up(self):
+        self.expect_a_move("node evict n2", "node add n2")
+
+    def test_a_machine_that_is_stopped_gives_the_address_up_before_it_returns(self):
+        self.serve_on("n2")
+        self.hurt.add("n2")
+        self.on("n2", "clusnode stop")
+        self.expect_nothing_on("n2")
+        self.client.await_owner(lambda owner: owner != "n2")
+
+    def test_a_site_without_a_majority_serves_nothing_until_it_has_one_again(self):
+        self.serve_on("n1")
+        for machine in ("n2", "n3"):
+            self.harm(machine, "cut")
+        self.client.await_silence()
+        soon(lambda: not self.running("n1", "nginx"))
+        self.mend()
+        self.await_rest()
+
+    def test_a_cluster_that_is_destroyed_leaves_nothing(self):
+        for option in ("", "--force"):
+            owner = self.await_rest()
+            self.ctl("cluster destroy C1 " + option)
+            self.client.await_silence()
+            soon(lambda: not self.running(owner, "nginx"))
+            self.expect_nothing_on(owner)
+            soon(lambda: not self.resolved(owner, "c1"))
+            self.prepare()
+
+
+main()
