@@ -1,2 +1,6 @@
 # What the machine has, which the daemon reads, too.
 clus_layer(runner_interfaces SOURCES interfaces.cpp netlink.cpp USES clus_runner_ground HIDES deps::mnl)
+
+clus_layer(runner_network
+  SOURCES dns_update.cpp hosts_file.cpp name_driver.cpp
+  USES clus_runner_interfaces Threads::Threads)
