@@ -2,5 +2,6 @@
 clus_layer(runner_interfaces SOURCES interfaces.cpp netlink.cpp USES clus_runner_ground HIDES deps::mnl)
 
 clus_layer(runner_network
-  SOURCES dns_update.cpp hosts_file.cpp name_driver.cpp
+  SOURCES address_driver.cpp dns_update.cpp floating_addresses.cpp hosts_file.cpp name_driver.cpp neighbours.cpp
+          network.cpp
   USES clus_runner_interfaces Threads::Threads)

@@ -23,9 +23,11 @@ class Network {
   virtual void prolong(Millis until_ms) = 0;
 
   // Makes these the names of the marked block in the hosts file. Nothing is written if they are there already.
+  // It may wait for the disk. cause::kept_for() has the cause of a failure.
   virtual Status resolve(const std::vector<NameGrant>& names) = 0;
 };
 
+// Removes the addresses that an earlier runner has left, so no other may be running. It starts a thread.
 // Throws if the kernel refuses its sockets.
 std::unique_ptr<Network> open_network(const std::filesystem::path& hosts_file);
 
