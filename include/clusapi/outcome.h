@@ -13,6 +13,7 @@
 #define CLUSAPI_EXPLAIN_WAIT 0         /* why it is not yet, or will not be, as the last command wanted it */
 #define CLUSAPI_EXPLAIN_LAST_FAILURE 1 /* of a group: the latest failure of its resources */
 #define CLUSAPI_EXPLAIN_LAST_MOVE 2    /* of a resource: the last move of its group */
+#define CLUSAPI_EXPLAIN_REAL 3         /* of a cluster or a resource: machines really run it; it is not simulated */
 
 #if defined(__cplusplus)
 extern "C" {
@@ -41,14 +42,15 @@ typedef DWORD(WINAPI* PCLUSAPI_GET_OUTCOME)(HANDLE hObject, DWORD dwGoal);
 
 /* Tells what a group or a resource waits for, or its last failure or move with the reason: one line of whole sentences. It is
  * for people, and its wording may change.
- *   hObject    an HGROUP or an HRESOURCE; the right to read is enough.
+ *   hObject    an HGROUP or an HRESOURCE; for _REAL an HCLUSTER or an HRESOURCE. The right to read is enough.
  *   dwTopic    CLUSAPI_EXPLAIN_*.
- *   lpftTime   receives when it happened, in UTC; for _WAIT the present time. May be null.
+ *   lpftTime   receives when it happened, in UTC; for _WAIT and _REAL the present time. May be null.
  *   lpszText   receives UTF-16 text with its terminator; null: only the length is stored.
  *   lpcchText  characters. In: capacity with the terminator. Out: length without it.
  * Returns ERROR_SUCCESS; ERROR_MORE_DATA: length stored, buffer and time unchanged; ERROR_NOT_FOUND: it waits for nothing, or has
- * never failed or moved; ERROR_INVALID_PARAMETER (unknown topic, null count), ERROR_INVALID_HANDLE, ERROR_GROUP_NOT_AVAILABLE or
- * ERROR_RESOURCE_NOT_AVAILABLE (it was deleted), RPC_S_SERVER_UNAVAILABLE. */
+ * never failed or moved, or is simulated; ERROR_INVALID_PARAMETER (unknown topic, _REAL of a group, null count),
+ * ERROR_INVALID_HANDLE, ERROR_GROUP_NOT_AVAILABLE or ERROR_RESOURCE_NOT_AVAILABLE (it was deleted),
+ * RPC_S_SERVER_UNAVAILABLE. */
 DWORD WINAPI ClusapiGetExplanation(HANDLE hObject, DWORD dwTopic, PFILETIME lpftTime, LPWSTR lpszText,
                                    LPDWORD lpcchText);
 typedef DWORD(WINAPI* PCLUSAPI_GET_EXPLANATION)(HANDLE hObject, DWORD dwTopic, PFILETIME lpftTime, LPWSTR lpszText,

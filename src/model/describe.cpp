@@ -3,10 +3,13 @@
 #include <map>
 
 #include "model/keys.hpp"
+#include "model/look.hpp"
 #include "model/names.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/objects/status.hpp"
+#include "model/state/refusals.hpp"
+#include "model/state/resources/real_rows.hpp"
 
 namespace clus::model {
 namespace {
@@ -76,10 +79,19 @@ Result<std::vector<Described>> describe_resources(Context context, const std::st
     return [&, groups = names_of(tx, cluster_id, ObjectKind::Group, "Name")](Described& one, const Record&) {
       const auto row = tx.read(keys::run_resource(cluster_id, one.id));
       if (!row) return;
+      one.is_real = is_real_resource(*row);
       one.group_id = row->text(value::kGroup);
       const auto group = groups.find(one.group_id);
       if (group != groups.end()) one.group = group->second;
     };
+  });
+}
+
+Result<bool> is_real_resource(Context context, const std::string& cluster_id, const std::string& resource_id) {
+  return look<bool>(context, cluster_id, [&](Transaction& tx) -> Result<bool> {
+    const auto row = tx.read(keys::run_resource(cluster_id, resource_id));
+    if (!row) return refusal::kResourceGone;
+    return is_real_resource(*row);
   });
 }
 

@@ -20,11 +20,15 @@ struct Described {
   std::string owner;                             // of a group: name of its node
   bool core = false;                             // of a group
   std::string group, group_id;                   // of a resource: the group that it is in
+  bool is_real = false;                          // of a resource
   std::vector<ListedProperty> properties, read_only;
 };
 
 // By name.
 Result<std::vector<Described>> describe_groups(Context context, const std::string& cluster_id, const Wanted& wanted);
 Result<std::vector<Described>> describe_resources(Context context, const std::string& cluster_id, const Wanted& wanted);
+
+// refusal::kResourceGone.
+Result<bool> is_real_resource(Context context, const std::string& cluster_id, const std::string& resource_id);
 
 }  // namespace clus::model

@@ -48,11 +48,8 @@ Json describe(const clus::model::Described& group) {
 }
 
 Json describe(const clus::model::Described& resource, const clus::model::ResourceStatus& status) {
-  return {{"name", resource.name},
-          {"id", resource.id},
-          {"state", name_of<CLUSTER_RESOURCE_STATE>(status.state)},
-          {"group", resource.group},
-          {"owner", status.owner}};
+  return {{"name", resource.name},   {"id", resource.id},     {"state", name_of<CLUSTER_RESOURCE_STATE>(status.state)},
+          {"group", resource.group}, {"owner", status.owner}, {"real", resource.is_real}};
 }
 
 // What cannot be read is left out: this is shown where nothing else can be.
@@ -145,7 +142,7 @@ Json read_all_without_quorum(const std::string& cluster) {
   Json nodes = Json::array();
   for (const auto& each : view->nodes) nodes.push_back(describe(each));
   const Stored stored(engine->model(), *id);
-  return {{"cluster", Json::object({{"name", view->name}})},
+  return {{"cluster", Json::object({{"name", view->name}, {"real", view->is_real}})},
           {"quorum", Json::object({{"held", false}})},
           {"nodes", nodes},
           {"groups", stored.groups()},

@@ -13,6 +13,7 @@ namespace {
 std::string cell(const Json& object, const char* member) {
   const auto found = object.find(member);
   if (found == object.end() || found->is_null()) return {};
+  if (std::string(member) == "real") return found->get<bool>() ? "Yes" : "No";
   if (!found->is_string()) return found->dump();
   const auto text = found->get<std::string>();
   return std::string(member) == "state" ? state_words(text) : text;
@@ -66,8 +67,9 @@ std::vector<Column> columns_of(Kind kind, bool own_list) {
       return {{"Name", "name"}, {"State", "state"}, {"Owner", "owner"}, {"Id", "id"}};
     case Kind::Resource:
       if (own_list)
-        return {{"Name", "name"}, {"State", "state"}, {"Group", "group"}, {"Owner", "owner"}, {"Type", "type"}};
-      return {{"Name", "name"}, {"State", "state"}, {"Group", "group"}, {"Id", "id"}};
+        return {{"Name", "name"},   {"State", "state"}, {"Group", "group"},
+                {"Owner", "owner"}, {"Type", "type"},   {"Real", "real"}};
+      return {{"Name", "name"}, {"State", "state"}, {"Group", "group"}, {"Id", "id"}, {"Real", "real"}};
     case Kind::Type:
       return {{"Name", "name"}};
     case Kind::Network:
@@ -128,6 +130,7 @@ void print_all(const Json& all) {
                 text(cluster, "functionalLevel").c_str(), cluster.at("mixedMode").get<bool>() ? ", mixed mode" : "");
   }
   std::printf("Quorum   %s\n", quorum_words(all.at("quorum")).c_str());
+  if (const std::string real = text(cluster, "real"); !real.empty()) std::printf("Real     %s\n", real.c_str());
   print_list("Nodes", Kind::Node, all.at("nodes"));
   print_list("Groups", Kind::Group, all.at("groups"));
   print_list("Resources", Kind::Resource, all.at("resources"));

@@ -95,6 +95,11 @@ Json read_group(const Named& named, HGROUP group) {
   return {{"name", named.name}, {"id", named.id}, {"state", state_name(state)}, {"owner", owner}};
 }
 
+// Null: the library does not tell.
+Json read_reality(HANDLE object) {
+  return library_explains() ? Json(explanation_of(object, CLUSAPI_EXPLAIN_REAL).has_value()) : Json();
+}
+
 Json read_resource(const Named& named, const std::string& group, const std::string& type, HRESOURCE resource) {
   CLUSTER_RESOURCE_STATE state = ClusterResourceStateUnknown;
   std::string owner;
@@ -102,8 +107,8 @@ Json read_resource(const Named& named, const std::string& group, const std::stri
     state = GetClusterResourceState(resource, buffer, cch, nullptr, nullptr);
     return state == ClusterResourceStateUnknown ? GetLastError() : DWORD{ERROR_SUCCESS};
   }));
-  return {{"name", named.name}, {"id", named.id}, {"state", state_name(state)},
-          {"group", group},     {"owner", owner}, {"type", type}};
+  return {{"name", named.name}, {"id", named.id}, {"state", state_name(state)},    {"group", group},
+          {"owner", owner},     {"type", type},   {"real", read_reality(resource)}};
 }
 
 Json read_happening(HANDLE object, DWORD topic) {
@@ -235,7 +240,8 @@ Json read_cluster(HCLUSTER cluster) {
           {"servicePack", narrow(version.szCSDVersion)},
           {"vendor", narrow(version.szVendorId)},
           {"functionalLevel", dotted(CLUSTER_GET_MAJOR_VERSION(level), CLUSTER_GET_UPGRADE_VERSION(level))},
-          {"mixedMode", (version.dwFlags & CLUSTER_VERSION_FLAG_MIXED_MODE) != 0}};
+          {"mixedMode", (version.dwFlags & CLUSTER_VERSION_FLAG_MIXED_MODE) != 0},
+          {"real", read_reality(cluster)}};
 }
 
 Json read_quorum(HCLUSTER cluster) {

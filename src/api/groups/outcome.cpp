@@ -4,6 +4,7 @@
 #include "api/edge/guard.hpp"
 #include "api/edge/text_io.hpp"
 #include "api/registry/key_object.hpp"
+#include "model/describe.hpp"
 #include "model/groups/explanations.hpp"
 
 using namespace clus;
@@ -36,6 +37,34 @@ Result<AskedAbout> asked_about(HANDLE hObject) {
   return asked;
 }
 
+Result<model::Explanation> explain_reality(HANDLE hObject) {
+  if (const auto cluster = cluster_of(static_cast<HCLUSTER>(hObject))) {
+    const auto view = (*cluster)->look();
+    if (!view) return view.error();
+    return model::Explanation{(*view)->is_real ? "Its machines run its addresses, names and programs." : "",
+                              (*cluster)->engine->model().clock.now()};
+  }
+  const auto asked = asked_about(hObject);
+  if (!asked) return asked.error();
+  if (!asked->object.is_resource)
+    return cause::keep(Error::InvalidParameter, "CLUSAPI_EXPLAIN_REAL is for a cluster or a resource.");
+  const model::Context context = asked->cluster->engine->model();
+  const auto is_real = model::is_real_resource(context, asked->cluster->id(), asked->object.id);
+  if (!is_real) return is_real.error();
+  return model::Explanation{*is_real ? "The machine of its node runs it." : "", context.clock.now()};
+}
+
+Result<model::Explanation> explain_topic(HANDLE hObject, DWORD dwTopic) {
+  if (dwTopic == CLUSAPI_EXPLAIN_REAL) return explain_reality(hObject);
+  const auto asked = asked_about(hObject);
+  if (!asked) return asked.error();
+  if (dwTopic > CLUSAPI_EXPLAIN_LAST_MOVE)
+    return cause::keep(Error::InvalidParameter, "dwTopic is no CLUSAPI_EXPLAIN_*.");
+  const ClusterObject& cluster = *asked->cluster;
+  return model::explanation_of(cluster.engine->model(), cluster.id(), asked->object,
+                               static_cast<model::Topic>(dwTopic));
+}
+
 }  // namespace
 
 DWORD WINAPI ClusapiGetOutcome(HANDLE hObject, DWORD dwGoal) {
@@ -54,15 +83,9 @@ DWORD WINAPI ClusapiGetOutcome(HANDLE hObject, DWORD dwGoal) {
 DWORD WINAPI ClusapiGetExplanation(HANDLE hObject, DWORD dwTopic, PFILETIME lpftTime, LPWSTR lpszText,
                                    LPDWORD lpcchText) {
   return guard([&]() -> Status {
-    const auto asked = asked_about(hObject);
-    if (!asked) return asked.error();
-    if (!lpcchText) return cause::keep(Error::InvalidParameter, "lpcchText is null.");
-    if (dwTopic > CLUSAPI_EXPLAIN_LAST_MOVE)
-      return cause::keep(Error::InvalidParameter, "dwTopic is no CLUSAPI_EXPLAIN_*.");
-    const ClusterObject& cluster = *asked->cluster;
-    const auto told =
-        model::explanation_of(cluster.engine->model(), cluster.id(), asked->object, static_cast<model::Topic>(dwTopic));
+    const auto told = explain_topic(hObject, dwTopic);
     if (!told) return told.error();
+    if (!lpcchText) return cause::keep(Error::InvalidParameter, "lpcchText is null.");
     if (told->text.empty()) return Error::NotFound;
     const Status copied = copy_out(told->text, lpszText, lpcchText);
     if (copied && lpftTime) *lpftTime = to_filetime(told->at_ms);

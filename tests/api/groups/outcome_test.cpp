@@ -94,10 +94,17 @@ TEST_F(Outcomes, an_explanation_follows_the_rules_of_buffers) {
   EXPECT_GT(time.dwHighDateTime, 0x01D00000U) << "after 2014";
 }
 
+TEST_F(Outcomes, a_simulated_cluster_and_its_resources_are_not_real) {
+  make_web();
+  EXPECT_EQ(explanation(cluster_.get(), CLUSAPI_EXPLAIN_REAL), "error 1168");
+  EXPECT_EQ(explanation(app_.get(), CLUSAPI_EXPLAIN_REAL), "error 1168");
+}
+
 TEST_F(Outcomes, wrong_arguments_are_refused) {
   make_web();
   EXPECT_EQ(ClusapiGetOutcome(web_.get(), 3), kInvalidParameter);
-  EXPECT_EQ(explanation(web_.get(), 3), "error 87");
+  EXPECT_EQ(explanation(app_.get(), 4), "error 87");
+  EXPECT_EQ(explanation(web_.get(), CLUSAPI_EXPLAIN_REAL), "error 87");
   EXPECT_EQ(ClusapiGetExplanation(web_.get(), CLUSAPI_EXPLAIN_WAIT, nullptr, nullptr, nullptr), kInvalidParameter);
   for (HANDLE other : {HANDLE{}, static_cast<HANDLE>(cluster_.get())}) {
     EXPECT_EQ(ClusapiGetOutcome(other, CLUSAPI_GOAL_ONLINE), kInvalidHandle);

@@ -34,6 +34,11 @@ wait_names_the_resource_that_has_failed() {
   expect_line '^  Last move +20.* moved from N. to N., because '
   succeeds resource show App --json
   expect_out '"lastFailure": null'
+  expect_out '"real": false'
+  succeeds resource list
+  expect_line '^  App .* Generic Service +No$'
+  succeeds show
+  expect_line '^Real     No$'
   succeeds node down N1 --wait
   succeeds group offline Web --wait
 }
