@@ -121,8 +121,9 @@ class CopyStore final : public Store {
     return contain([&]() -> Result<Revision> {
       copy_->require_current();
       auto newest = writes_->catch_up();
-      if (newest && !copy_->await(*newest)) return copy_->why_not_current();
-      return newest;
+      if (!newest) return newest;
+      if (!copy_->await(*newest)) return copy_->why_not_current();
+      return std::min(*newest, copy_->read({.then = {Range{.key = Bytes(kNoEnd)}}}).revision);
     });
   }
 

@@ -6,6 +6,8 @@
 //   - A transaction that may change something goes to `writes`. It returns once the copy has its revision, also when its guards
 //     have failed, so that the next read finds what has made them fail. When the copy does not get there in time, a change is
 //     OutcomeUnknown, and one that was refused Unavailable.
+//   - Keys that the copy leaves out are missing in reads and watches, and in guards of a transaction that only reads. Reads and
+//     catch_up() tell the revision of the last change to the others.
 //   - While the copy is not current, every function but change_count() waits. It ends with Unavailable once the daemon has not
 //     heard its origin for kPatience_ms, so several reads of one call wait no longer than one. The daemon has died then, or
 //     reaches no majority. Nothing has to be opened again when it is back: stores and watches go on where they were.

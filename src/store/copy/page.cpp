@@ -62,6 +62,13 @@ void wake_all(const std::atomic<std::uint32_t>& word) noexcept {
   ::syscall(SYS_futex, &word, FUTEX_WAKE, INT_MAX, nullptr, nullptr, 0);
 }
 
+void sleep_on(const std::atomic<std::uint32_t>& word, std::uint32_t seen, std::int64_t limit_ms) noexcept {
+  constexpr std::int64_t kPoll_us = 10'000;
+  const timespec limit{static_cast<std::time_t>(limit_ms / 1'000), static_cast<long>(limit_ms % 1'000 * 1'000'000)};
+  const long slept = ::syscall(SYS_futex, &word, FUTEX_WAIT, seen, &limit, nullptr, 0);
+  if (slept != 0 && errno == EFAULT) sleep_us(std::min(limit_ms * 1'000, kPoll_us));  // there is no file yet
+}
+
 }  // namespace
 
 CopyClock::CopyClock() : boot_(std::uint64_t{crc_32(this_computer()) | 1} << 32) {}
@@ -105,6 +112,13 @@ bool CopyPageWriter::is_in_place() const noexcept {
 void CopyPageWriter::wake() noexcept {
   page_->wakes.fetch_add(1);
   wake_all(page_->wakes);
+}
+
+void CopyPageWriter::move_to(Revision logged, Revision revision) noexcept {
+  page_->logged.store(logged);  // first: a later revision must never seem to follow an earlier entry
+  page_->revision.store(revision);
+  page_->moves.fetch_add(1);
+  wake_all(page_->moves);
 }
 
 std::string CopyPageWriter::origin() const { return {page_->origin, ::strnlen(page_->origin, CopyPage::kOriginSize)}; }
@@ -153,21 +167,22 @@ bool CopyPageReader::await(Revision revision, std::int64_t limit_ms, const std::
   constexpr std::int64_t kLook_ms = 100;
   const auto deadline = steady_clock::now() + milliseconds(limit_ms);
   for (;;) {
-    const std::uint32_t ticket = this->ticket();
-    if (is_current() && page_->revision.load() >= revision) return true;
+    const std::uint32_t ticket = this->ticket(), moves = page_->moves.load();
+    const bool was_current = is_current();
+    if (was_current && page_->revision.load() >= revision) return true;
     const std::int64_t left_ms = ceil<milliseconds>(deadline - steady_clock::now()).count();
     if (left_ms <= 0 || (given_up != nullptr && given_up->load())) return false;
     follow();
     if (!is_expected()) return false;
-    wait(ticket, std::min(left_ms, kLook_ms));
+    if (was_current && moves != 0)  // a daemon of e3a016d does not count them
+      sleep_on(page_->moves, moves, std::min(left_ms, kLook_ms));
+    else
+      wait(ticket, std::min(left_ms, kLook_ms));
   }
 }
 
 void CopyPageReader::wait(std::uint32_t ticket, std::int64_t limit_ms) const noexcept {
-  constexpr std::int64_t kPoll_us = 10'000;
-  const timespec limit{static_cast<std::time_t>(limit_ms / 1'000), static_cast<long>(limit_ms % 1'000 * 1'000'000)};
-  const long slept = ::syscall(SYS_futex, &page_->wakes, FUTEX_WAIT, ticket, &limit, nullptr, 0);
-  if (slept != 0 && errno == EFAULT) sleep_us(std::min(limit_ms * 1'000, kPoll_us));  // there is no file yet
+  sleep_on(page_->wakes, ticket, limit_ms);
 }
 
 void CopyPageReader::wake() const noexcept { wake_all(page_->wakes); }

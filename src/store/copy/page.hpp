@@ -19,7 +19,7 @@ struct CopyPage {
   char origin[kOriginSize];                              // what the database is a copy of; zeros: not known
   alignas(64) std::atomic<std::uint64_t> current_until;  // see CopyClock
   std::atomic<std::uint64_t> count;                      // moves with every change
-  std::atomic<Revision> revision;                        // of the database; 0: there is none
+  std::atomic<Revision> revision;                        // up to which the database has all; 0: there is none
   std::atomic<std::uint32_t> history;     // moves when the database goes on from another state than it had
   std::atomic<std::uint32_t> opened;      // moves when the files are to be opened anew
   std::atomic<std::uint32_t> overwrites;  // moves before something is overwritten that readers may need, see CopyVfs
@@ -27,6 +27,8 @@ struct CopyPage {
   std::atomic<std::uint64_t> expected_until;  // so long readers wait for it to become current
   std::atomic<std::uint64_t> running_until;   // the daemon's own sign of life, with or without its origin
   std::atomic<Error> fault;                   // why the daemon cannot write the copy; it counts as long as that sign
+  std::atomic<std::uint32_t> moves;           // with `revision`; those who wait for one sleep on it
+  std::atomic<Revision> logged;  // the newest in the database's log: those after it have changed nothing of the copy
 };
 static_assert(sizeof(CopyPage) <= CopyPage::kSize);
 static_assert(std::atomic<std::uint64_t>::is_always_lock_free && std::atomic<std::uint32_t>::is_always_lock_free);
@@ -59,6 +61,7 @@ class CopyPageWriter {
   CopyPage* operator->() const noexcept { return page_; }
   bool is_in_place() const noexcept;  // false: somebody has deleted or replaced the file
   void wake() noexcept;
+  void move_to(Revision logged, Revision revision) noexcept;  // wakes only those who wait for a revision
 
   std::string origin() const;
   void set_origin(const std::string& origin) noexcept;

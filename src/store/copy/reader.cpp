@@ -142,8 +142,9 @@ bool CopyReader::known(const Txn& txn, TxnResult& result) {
 Result<RangeResult> CopyReader::range(const Range& query, Revision at) {
   if (at == 0) return std::get<RangeResult>(std::move(read({.then = {query}}).responses.front()));
   return in_snapshot([&](Reader& reader) -> Result<RangeResult> {
+    const Revision reached = page_->revision.load();  // before the snapshot begins, which then has all up to it
     const Revision newest = reader.newest();
-    if (at == newest) return reader.select(query, newest);
+    if (at >= newest && at <= std::max(newest, reached)) return reader.select(query, at);
     if (at > newest || at < reader.oldest()) return Error::InvalidData;
     return reader.select_past(query, at);
   });

@@ -47,7 +47,7 @@ class Follower final : public Replica {
         name_(options.origin),
         last_contact_(options.last_contact),
         before_current_(options.before_current),
-        copy_(folder, options.kept),
+        copy_(folder, options.kept, options.left_out),
         page_(folder + "/copy"),
         changes_(*this),
         thread_([this] { run(); }),
@@ -67,6 +67,17 @@ class Follower final : public Replica {
 
   Revision revision() const noexcept override { return copy_.revision(); }
   Usage usage() const override { return copy_.usage(); }
+  Revision last_change() const noexcept override { return copy_.last_change(); }
+  void await_change(Revision last, std::int64_t timeout_ms) override {
+    const auto deadline = Clock::now() + milliseconds(timeout_ms);
+    for (;;) {
+      const std::uint32_t ticket = page_.ticket();
+      const auto left = std::chrono::ceil<milliseconds>(deadline - Clock::now());
+      if (last_change() != last || left <= 0ms) return;
+      page_.follow();
+      page_.wait(ticket, left.count());
+    }
+  }
   Error fault() const noexcept override { return fault_; }
   Status wait(Revision revision, std::int64_t timeout_ms) override {
     const auto deadline = Clock::now() + milliseconds(timeout_ms);

@@ -24,6 +24,10 @@ struct ReplicaOptions {
   std::string origin{};
   Kept kept{};  // of the copy, whatever the origin keeps; but no more than a sixteenth of its file system
 
+  // Keys that begin so stay out of the copy and of its history; empty: none. A revision that changes nothing else is passed: the
+  // copy has it, but no reader is disturbed, and it does not count for `kept`.
+  Bytes left_out{};
+
   // Returns when the origin was last known to be there. With it, programs also wait for an origin that is too busy to answer.
   std::function<std::chrono::steady_clock::time_point()> last_contact{};
 
@@ -39,6 +43,10 @@ class Replica {
   virtual Revision revision() const noexcept = 0;
 
   virtual Usage usage() const = 0;  // at that revision
+
+  // The revision that reads tell: those after it have changed only keys that are left out.
+  virtual Revision last_change() const noexcept = 0;
+  virtual void await_change(Revision last, std::int64_t timeout_ms) = 0;  // until that is another one
 
   // Why the files of the copy cannot be written, such as DiskFull; None: they can.
   virtual Error fault() const noexcept = 0;

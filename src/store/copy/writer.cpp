@@ -17,8 +17,8 @@ namespace {
 
 constexpr int kForeign_ms = 5'000;  // another SQLite may just look at the files
 
-// What is forgotten goes in steps, once in so many revisions or bytes.
-constexpr Revision kTrimEvery = 256;
+// What is forgotten goes in steps, once in so many entries or bytes.
+constexpr std::int64_t kTrimEvery = 256;
 constexpr std::int64_t kTrimEveryBytes = 1 << 20;
 
 // Readers that are at work when the log of changes begins anew have to read again, so that is done rarely.
@@ -87,6 +87,30 @@ class CopyWriter::Tables final : public Writer {
     Writer::put(key, value, revision, known, batch);
   }
 
+  void drop(const Bytes& prefix) {
+    const Bytes end = prefix_end(prefix);
+    Statement rows(database_, "DELETE FROM kv WHERE key >= ?1 AND key < ?2");
+    Query(rows, prefix, end).run();
+  }
+
+  std::int64_t entries() {
+    Statement count(database_, "SELECT count(*) FROM log");
+    Query row(count);
+    return row.step() ? row.integer(0) : 0;
+  }
+
+  // Returns the revision of the entry that has so many before it.
+  Revision entry_behind(std::int64_t count) {
+    Query row(behind_, count);
+    return row.step() ? row.integer(0) : 0;
+  }
+
+  // Returns how many entries it has deleted. The one before a gap stays: readers take the oldest for the end of the past.
+  std::int64_t keep_from(Revision revision) {
+    Query(keep_from_, revision).run();
+    return database_.changes();
+  }
+
   Usage usage() {
     Usage found{.written = last().written};
     Statement lengths(database_, "SELECT length(key), length(value) FROM kv");
@@ -104,6 +128,8 @@ class CopyWriter::Tables final : public Writer {
 
  private:
   Statement insert_{database_, "INSERT INTO kv VALUES(?1, ?2, ?3, ?4, ?5)"};
+  Statement behind_{database_, "SELECT rev FROM log ORDER BY rev LIMIT 1 OFFSET ?1"};
+  Statement keep_from_{database_, "DELETE FROM log WHERE rev < (SELECT max(rev) FROM log WHERE rev <= ?1)"};
 };
 
 CopyWriter::Place::Place(const std::string& name)
@@ -113,7 +139,8 @@ CopyWriter::Place::Place(const std::string& name)
   page.beat(Error::None);
 }
 
-CopyWriter::CopyWriter(std::string folder, const Kept& kept) : name_(std::move(folder)), kept_(kept) {
+CopyWriter::CopyWriter(std::string folder, const Kept& kept, Bytes left_out)
+    : name_(std::move(folder)), kept_(kept), left_out_(std::move(left_out)) {
   place_.emplace(name_);
 }
 
@@ -145,14 +172,18 @@ void CopyWriter::open_files() {
   tables_ = std::make_unique<Tables>(path);
   tables_->compare_with_log();
   let_all_read(path + "-shm");
+  if (!left_out_.empty()) tables_->drop(left_out_);  // an older daemon has copied them
+  entries_ = tables_->entries();
   look_at_space();
   const Usage found = tables_->usage();
   {
     const std::lock_guard lock(usage_mutex_);
     usage_ = found;
   }
-  revision_ = tables_->newest();
-  page()->revision.store(revision_);
+  // The origin may have forgotten the last change, and still know the revisions that were passed since.
+  const Revision logged = tables_->newest();
+  logged_ = logged;
+  pass(page()->logged.load() == logged ? std::max(logged, page()->revision.load()) : logged);
 }
 
 void CopyWriter::look_at_space() {
@@ -178,6 +209,7 @@ void CopyWriter::discard() noexcept {
 
 bool CopyWriter::has(const Batch& batch) {
   return batch.revision == revision() && std::all_of(batch.events.begin(), batch.events.end(), [&](const Event& event) {
+           if (!keeps(event.kv.key)) return true;
            const auto found = tables_->select({.key = event.kv.key}, batch.revision).kvs;
            return event.type == Event::Type::Delete ? found.empty() : !found.empty() && found.front() == event.kv;
          });
@@ -188,39 +220,48 @@ void CopyWriter::replace(const Batch& newest, const std::function<std::vector<Kv
     Transaction transaction = tables_->begin();
     tables_->clear();
     for (std::vector<Kv> rows = next_rows(); !rows.empty(); rows = next_rows()) {
-      for (const Kv& kv : rows) tables_->insert(kv);
+      for (const Kv& kv : rows)
+        if (keeps(kv.key)) tables_->insert(kv);
     }
     batch_.clear();
-    for (const Event& event : newest.events) note(event, batch_);
+    for (const Event& event : newest.events)
+      if (keeps(event.kv.key)) note(event, batch_);
     tables_->append({newest.revision - 1, 0}, batch_);
     page()->history.fetch_add(1);  // first, so that nobody takes the new state for the next one of the old
     transaction.commit();
   }
+  entries_ = 1;
   publish(newest.revision, tables_->usage());
   shorten_log();
 }
 
 template <class Body>
 void CopyWriter::write(Revision revision, Body&& body) {
+  if (revision_ + 1 != revision) throw Failure{Error::InvalidData};
   Usage next = usage();
   {
     Transaction transaction = tables_->begin();
     const LogMark last = tables_->last();
-    if (last.revision + 1 != revision) throw Failure{Error::InvalidData};
+    if (last.revision != logged_) throw Failure{Error::InvalidData};
     batch_.clear();
     body();
-    const LogMark now = tables_->append(last, batch_);
-    trim(last, now);
+    if (batch_.empty()) return pass(revision);
+    const LogMark now = tables_->append({revision - 1, last.written}, batch_);
+    const std::int64_t trimmed = trim(last, now);
     next = {size_after(next.state, batch_, revision), now.written};
     transaction.commit();
+    entries_ += 1 - trimmed;
   }
   publish(revision, next);
   shorten_log();
 }
 
 void CopyWriter::apply(const Batch& batch) {
+  const auto is_kept = [this](const Event& event) { return keeps(event.kv.key); };
+  if (batch.revision == revision_ + 1 && std::ranges::none_of(batch.events, is_kept)) return pass(batch.revision);
   write(batch.revision, [&] {
     for (const Event& event : batch.events) {
+      if (!is_kept(event)) continue;
       if (event.type == Event::Type::Put)
         tables_->put(event.kv.key, event.kv.value, batch.revision, {}, batch_);
       else if (tables_->erase({event.kv.key, {}}, batch_) != 1)
@@ -233,7 +274,9 @@ void CopyWriter::apply(Revision revision, const std::vector<Op>& changes) {
   write(revision, [&] {
     for (const Op& op : changes) {
       std::visit(overloaded{
-                     [&](const Put& put) { tables_->put(put.key, put.value, revision, {}, batch_); },
+                     [&](const Put& put) {
+                       if (keeps(put.key)) tables_->put(put.key, put.value, revision, {}, batch_);
+                     },
                      [&](const Delete& erase) {
                        tables_->erase({erase.key, erase.end}, batch_);
                      },
@@ -244,19 +287,28 @@ void CopyWriter::apply(Revision revision, const std::vector<Op>& changes) {
   });
 }
 
-void CopyWriter::trim(const LogMark& before, const LogMark& now) {
+// The database and the count stay as they are, so no cache is emptied and no watch wakes.
+void CopyWriter::pass(Revision revision) noexcept {
+  revision_ = revision;
+  page().move_to(logged_, revision);
+}
+
+// Returns how many entries it has deleted. Revisions without an entry do not count as history.
+std::int64_t CopyWriter::trim(const LogMark& before, const LogMark& now) {
   const std::int64_t step = std::min(kTrimEveryBytes, share_ / 4 + 1);
-  if (now.revision % kTrimEvery != 0 && now.written / step == before.written / step) return;
+  if (++appended_ % kTrimEvery != 0 && now.written / step == before.written / step) return 0;
   look_at_space();
   const Revision fitting = tables_->first_from(now.written - std::min(kept_.bytes, share_), now.revision);
-  tables_->forget_before(std::max(now.revision - kept_.revisions, fitting));
+  const Revision counted = tables_->entry_behind(std::max<std::int64_t>(entries_ - kept_.revisions, 0));
+  return tables_->keep_from(std::max(counted, fitting));
 }
 
 void CopyWriter::forget_before(Revision revision) {
   {
     Transaction transaction = tables_->begin();
-    tables_->forget_before(std::min(revision, this->revision()));
+    const std::int64_t trimmed = tables_->keep_from(revision);
     transaction.commit();
+    entries_ -= trimmed;
   }
   page().wake();
 }
@@ -268,8 +320,8 @@ void CopyWriter::publish(Revision revision, const Usage& usage) noexcept {
     usage_ = usage;
   }
   page()->count.fetch_add(1);
-  page()->revision.store(revision);
-  revision_ = revision;
+  logged_ = revision;
+  pass(revision);
   page().wake();
 }
 

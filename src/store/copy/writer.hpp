@@ -24,15 +24,16 @@ namespace clus::store {
 class CopyWriter {
  public:
   // Busy when another daemon has the folder. Who may enter the folder may read the copy; one that is made here is open to
-  // everybody.
-  CopyWriter(std::string folder, const Kept& kept);
+  // everybody. `left_out` is as in ReplicaOptions.
+  CopyWriter(std::string folder, const Kept& kept, Bytes left_out = {});
   CopyWriter(const CopyWriter&) = delete;
   CopyWriter& operator=(const CopyWriter&) = delete;
   ~CopyWriter();
 
   const std::string& folder() const noexcept { return name_; }
-  Revision revision() const noexcept { return revision_; }  // for any thread; 0: there is no copy yet
-  Usage usage() const;                                      // for any thread
+  Revision revision() const noexcept { return revision_; }   // for any thread; 0: there is no copy yet
+  Revision last_change() const noexcept { return logged_; }  // likewise
+  Usage usage() const;                                       // for any thread
   CopyPageWriter& page() noexcept { return place_->page; }
   void beat(Error fault) noexcept {
     if (place_) place_->page.beat(fault);
@@ -56,7 +57,7 @@ class CopyWriter {
   void apply(const Batch& batch);
   void apply(Revision revision, const std::vector<Op>& changes);
 
-  void forget_before(Revision revision);
+  void forget_before(Revision revision);  // a watch from that revision stays possible
 
  private:
   class Tables;
@@ -74,7 +75,9 @@ class CopyWriter {
   void open_files();
   template <class Body>
   void write(Revision revision, Body&& body);
-  void trim(const LogMark& before, const LogMark& now);
+  bool keeps(std::string_view key) const noexcept { return left_out_.empty() || !key.starts_with(left_out_); }
+  void pass(Revision revision) noexcept;
+  std::int64_t trim(const LogMark& before, const LogMark& now);
   void publish(Revision revision, const Usage& usage) noexcept;
   void look_at_space();
   void shorten_log();
@@ -82,10 +85,12 @@ class CopyWriter {
   const CopyVfs vfs_;
   const std::string name_;
   const Kept kept_;
+  const Bytes left_out_;
   std::optional<Place> place_;  // none only after open() has failed
   std::unique_ptr<Tables> tables_;
   BatchWriter batch_;
-  std::atomic<Revision> revision_{0};
+  std::atomic<Revision> revision_{0}, logged_{0};
+  std::int64_t entries_ = 0, appended_ = 0;  // of the log: how many it has, and how many were added here
   std::int64_t share_ = 0;  // of the file system: so many bytes the history may take, and as many the log of SQLite
   mutable std::mutex usage_mutex_;
   Usage usage_;

@@ -53,7 +53,7 @@ struct ChangesRequest {
   Revision from = 0;
 };
 
-// Is answered when there is this revision, or after a second.
+// Is answered when there is a change of this revision or a later one, or after a second.
 struct WaitRequest {
   static constexpr char kTarget[] = "/v1/wait";
   using Answer = Nothing;

@@ -22,6 +22,15 @@ void send(net::Reply& reply, const Result<T>& result) {
                "application/octet-stream");
 }
 
+// The copy tells the revision of its last change. A program that has seen a later one would take that for a step back.
+void tell_at_least(Revision revision, RangeResult& read) { read.revision = std::max(read.revision, revision); }
+
+void tell_at_least(Revision revision, TxnResult& result) {
+  result.revision = std::max(result.revision, revision);
+  for (Response& response : result.responses)
+    if (auto* const read = std::get_if<RangeResult>(&response)) tell_at_least(revision, *read);
+}
+
 }  // namespace
 
 Service::Service(Replica& replica, const std::string& folder, Owners& owners, const Clock& clock, Intake intake)
@@ -64,8 +73,11 @@ Result<TimeRequest::Answer> Service::answer(const TimeRequest&, const Client&) {
 
 // ---- the store -------------------------------------------------------------------------------------------------------
 
-// A program that comes from another daemon may know more than this copy.
-Status Service::reach(Revision seen) { return seen > replica_.revision() ? copy_->catch_up().error() : Error::None; }
+// A program that comes from another daemon may know more than this copy. Returns `seen`, or 0 if the site has not come so far.
+Result<Revision> Service::reach(Revision seen) {
+  if (const auto newest = seen > replica_.revision() ? copy_->catch_up() : seen; !newest) return newest;
+  return seen <= replica_.revision() ? seen : 0;
+}
 
 Result<Revision> Service::current_revision() {
   const auto found = copy_->range({.key = Bytes(kNoEnd)});
@@ -74,9 +86,15 @@ Result<Revision> Service::current_revision() {
 }
 
 Result<TxnResult> Service::answer(const TxnRequest& request, const Client& client) {
-  const Txn& txn = request.txn;
+  const auto reached = reach(request.seen);
+  if (!reached) return reached.error();
+  auto result = perform(request.txn, client);
+  if (result && !writes(request.txn)) tell_at_least(*reached, *result);
+  return result;
+}
+
+Result<TxnResult> Service::perform(const Txn& txn, const Client& client) {
   const bool changes = writes(txn);
-  if (const Status reached = reach(request.seen); !reached) return reached.error();
   if (!changes && txn.guards.empty()) return read_within_limit(*copy_, txn);
   if (const Status allowed = changes ? client.permit.check_change(txn) : Status{}; !allowed) return allowed.error();
   if (const Status modest = check_overlap(txn); !modest) return modest.error();
@@ -86,8 +104,11 @@ Result<TxnResult> Service::answer(const TxnRequest& request, const Client& clien
 }
 
 Result<RangeResult> Service::answer(const RangeRequest& request, const Client&) {
-  if (const Status reached = reach(request.seen); !reached) return reached.error();
-  return copy_->range(request.query, request.at);
+  const auto reached = reach(request.seen);
+  if (!reached) return reached.error();
+  auto result = copy_->range(request.query, request.at);
+  if (result && request.at == 0) tell_at_least(*reached, *result);
+  return result;
 }
 
 Result<Revision> Service::answer(const CatchUpRequest&, const Client&) { return copy_->catch_up(); }
@@ -97,7 +118,7 @@ Result<Nothing> Service::answer(const CompactRequest&, const Client&) {
 }
 
 Result<ChangesRequest::Answer> Service::answer(const ChangesRequest& request, const Client&) {
-  if (const Status reached = reach(request.seen); !reached) return reached.error();
+  if (const auto reached = reach(request.seen); !reached) return reached.error();
   const auto newest = current_revision();
   if (!newest) return newest.error();
   const auto watch = copy_->watch(request.key, request.end, request.from);
@@ -121,7 +142,7 @@ void Service::park(const net::Request& request, net::Reply reply) {
   const auto asked = from_wire<WaitRequest>(request.body);
   if (!asked) return send<Nothing>(reply, asked.error());
   const std::lock_guard lock(mutex_);
-  const Revision now = replica_.revision();
+  const Revision now = replica_.last_change();
   if (now >= asked->revision) return send<Nothing>(reply, Nothing{});
   if (parked_.empty()) parked_at_ = now;
   parked_.push_back(std::move(reply));
@@ -131,9 +152,9 @@ void Service::park(const net::Request& request, net::Reply reply) {
 void Service::wake_parked(const std::stop_token& stop) {
   std::unique_lock lock(mutex_);
   while (has_parked_.wait(lock, stop, [this] { return !parked_.empty(); })) {
-    const Revision next = parked_at_ + 1;
+    const Revision last = parked_at_;
     lock.unlock();
-    (void)replica_.wait(next, kLongestWait_ms);
+    replica_.await_change(last, kLongestWait_ms);
     lock.lock();
     for (net::Reply& reply : std::exchange(parked_, {})) send<Nothing>(reply, Nothing{});
   }

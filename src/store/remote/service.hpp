@@ -59,7 +59,8 @@ class Service {
   Result<bool> answer(const HeldRequest& request, const Client&);
   Result<TimeRequest::Answer> answer(const TimeRequest&, const Client&);
 
-  Status reach(Revision seen);
+  Result<Revision> reach(Revision seen);
+  Result<TxnResult> perform(const Txn& txn, const Client& client);
   Result<Revision> current_revision();
   void park(const net::Request& request, net::Reply reply);
   void wake_parked(const std::stop_token& stop);
@@ -72,7 +73,7 @@ class Service {
   std::mutex mutex_;  // of what follows
   std::map<std::shared_ptr<net::Caller>, std::unique_ptr<Owners::Hold>> holds_;
   std::list<net::Reply> parked_;  // they wait without a thread of their own
-  Revision parked_at_ = 0;        // of the copy, when the first of them came
+  Revision parked_at_ = 0;        // the copy's last change, when the first of them came
   std::condition_variable_any has_parked_;
   std::jthread waker_{[this](const std::stop_token& stop) { wake_parked(stop); }};
 };
