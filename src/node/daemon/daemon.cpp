@@ -3,6 +3,7 @@
 #include <future>
 
 #include "base/log.hpp"
+#include "model/keys.hpp"
 #include "node/daemon/alive_key.hpp"
 #include "node/daemon/election.hpp"
 #include "node/daemon/front.hpp"
@@ -38,6 +39,7 @@ class Parts final : public Daemon {
         lookout_(files, settings, tls_),
         replica_(must(store::start_replica(*rebased_, files.copy(),
                                            {.origin = settings.roster.id,
+                                            .left_out = store::Bytes(model::keys::kPulses),
                                             .last_contact = [this] { return last_contact(); },
                                             .before_current = [this, settings] { begin(settings); }}))),
         room_(files, settings.self.name),
@@ -45,7 +47,7 @@ class Parts final : public Daemon {
         service_(*replica_, files.copy(), *origin_.owners, time_.clock(),
                  [this](const store::Txn& txn) { return intake_.txn(txn); }),
         survey_(files, settings, tls_, *replica_, service_.copy(), time_.clock(), room_),
-        upkeep_(files, tls_, survey_, *members_, service_.copy(), room_),
+        upkeep_(files, tls_, survey_, *members_, *rebased_, *replica_, room_),
         time_rounds_(1s, [this] { time_.round(survey_.settings(), survey_.keeper()); }),
         front_(files, settings, keys, identity_, service_, routes()) {
     alive_key_.emplace(settings.self, members_, *origin_.store);

@@ -4,8 +4,20 @@
 #include "node/refusal.hpp"
 #include "node/site/member.hpp"
 #include "node/site/standing.hpp"
+#include "store/copy/copy_store.hpp"
 
 namespace clus::node {
+
+Upkeep::Upkeep(Files files, Tls tls, Survey& survey, store::etcd::Members& members, store::Store& origin,
+               store::Replica& replica, Room& room)
+    : files_(std::move(files)),
+      tls_(std::move(tls)),
+      survey_(survey),
+      members_(members),
+      origin_(origin),
+      replica_(replica),
+      copy_(store::make_copy_store(files_.copy(), {std::shared_ptr<void>(), &origin})),
+      room_(room) {}
 
 void Upkeep::round(unsigned number) {
   constexpr unsigned kRarely = 10, kForQuota = 300;
@@ -28,6 +40,10 @@ void Upkeep::round(unsigned number) {
   if (number <= kRarely || number % kRarely == 0) survey_.look_around();  // at first the others may be starting, too
   if (own && own->is_full) make_room(members.front(), *own);
   if (own && own->leads && number % kRarely == 0) (void)compactor_.run();
+  // Not left to the leader's daemon: renewals go on while that is down.
+  const store::Revision reached = replica_.revision();
+  if (any && any->has_leader && reached > replica_.last_change())
+    (void)diet_.drop_renewals(reached, room_.of_site().history_bytes);
   remember(settings.roster);
 }
 
@@ -48,7 +64,7 @@ void Upkeep::make_room(const net::Address& member, const MemberStatus& status) {
   if (is_due) {
     next_defragmentation_ = net::Clock::now() + kRest;
     log::warning("etcd has reached its quota with " + std::to_string(status.bytes) + " bytes: its history is dropped.");
-    must(copy_.compact(must(copy_.catch_up())));
+    must(origin_.compact(must(origin_.catch_up())));
     defragment(member);
   }
   const auto now = member_status(member);

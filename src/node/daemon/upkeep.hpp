@@ -1,8 +1,9 @@
 #pragma once
 // What a daemon does once a second, in a thread of its own: it follows the roster, goes back to its own member when that is well,
-// and keeps etcd from filling up.
+// keeps etcd from filling up, and sweeps away the shifts of runners that are gone for good.
 #include "node/daemon/rounds.hpp"
 #include "node/site/etcd_admin.hpp"
+#include "node/site/etcd_diet.hpp"
 #include "node/site/survey.hpp"
 #include "store/etcd/compactor.hpp"
 #include "store/etcd/members.hpp"
@@ -11,8 +12,9 @@ namespace clus::node {
 
 class Upkeep {
  public:
-  Upkeep(Files files, Tls tls, Survey& survey, store::etcd::Members& members, store::Store& copy, Room& room)
-      : files_(std::move(files)), tls_(std::move(tls)), survey_(survey), members_(members), copy_(copy), room_(room) {}
+  // `origin` is etcd, as the replica follows it.
+  Upkeep(Files files, Tls tls, Survey& survey, store::etcd::Members& members, store::Store& origin,
+         store::Replica& replica, Room& room);
 
  private:
   void round(unsigned number);
@@ -23,11 +25,14 @@ class Upkeep {
   const Tls tls_;
   Survey& survey_;
   store::etcd::Members& members_;
-  store::Store& copy_;
+  store::Store& origin_;
+  store::Replica& replica_;
+  const std::unique_ptr<store::Store> copy_;  // its compact() leaves the copy its history, which has no renewals
   Room& room_;
   bool knows_quota_ = false;  // since the member last started
   net::Deadline next_defragmentation_{};
-  store::Compactor compactor_{copy_, {}};  // counts in the copy, and compacts etcd with it
+  store::Compactor compactor_{*copy_, {}};  // counts in the copy, and compacts etcd
+  EtcdDiet diet_{origin_};
   Roster remembered_;
   Rounds rounds_{std::chrono::seconds(1), [this, number = 0U]() mutable { round(++number); }};
 };

@@ -41,4 +41,13 @@ Status EtcdDiet::shorten_history(std::int64_t written, store::Revision revision,
   return origin_.compact(last.revision);
 }
 
+Status EtcdDiet::drop_renewals(store::Revision revision, std::int64_t kept_bytes) {
+  constexpr std::int64_t kRenewalBytes = 256, kSteps = 10;  // in etcd's database; within what is kept
+  const store::Revision kept = std::min(store::Kept().revisions, kept_bytes / kRenewalBytes), first = revision - kept;
+  if (first - dropped_ <= kept / kSteps) return {};
+  const Status done = origin_.compact(first);
+  if (done) dropped_ = first;
+  return done;
+}
+
 }  // namespace clus::node

@@ -5,6 +5,7 @@
 //     out with empty ones, which push them out.
 //   - Its database has all changes since the last compaction, and the leader's daemon compacts only now and then. So
 //     whoever writes much compacts, too.
+//   - Renewals are in no copy, where changes are counted. So they are compacted by their number.
 #include <cstdint>
 #include <mutex>
 
@@ -28,6 +29,10 @@ class EtcdDiet {
   // `written` and `revision` are those of the copy now. Leaves between one and two times `kept_bytes` of history.
   Status shorten_history(std::int64_t written, store::Revision revision, std::int64_t kept_bytes);
 
+  // Leaves the last Kept::revisions before `revision`, or as many renewals as `kept_bytes` has room for. It does so in large
+  // steps, because each compaction goes through all keys. One thread at a time.
+  Status drop_renewals(store::Revision revision, std::int64_t kept_bytes);
+
  private:
   struct Mark {
     std::int64_t written = 0;
@@ -35,9 +40,10 @@ class EtcdDiet {
   };
 
   store::Store& origin_;
-  std::mutex mutex_;         // of what follows
-  std::int64_t excess_ = 0;  // bytes beyond the average
-  Mark mark_;                // the next compaction goes up to here
+  std::mutex mutex_;             // of what follows
+  std::int64_t excess_ = 0;      // bytes beyond the average
+  Mark mark_;                    // the next compaction goes up to here
+  store::Revision dropped_ = 0;  // renewals before it are gone
 };
 
 }  // namespace clus::node

@@ -58,11 +58,9 @@ Status Compactor::follow() {
 // forget as much in its origin. It is assumed from half the limit on, because trimming drops whole revisions, also large ones.
 Status Compactor::forget() {
   const Counted newest = history_.back();
+  while (newest.revision - history_.front().revision > kept_.revisions) history_.pop_front();
   const bool is_large = newest.bytes - history_.front().bytes > kept_.bytes / 2;
-  while (newest.revision - history_.front().revision > kept_.revisions ||
-         newest.bytes - history_.front().bytes > kept_.bytes) {
-    history_.pop_front();
-  }
+  while (newest.bytes - history_.front().bytes > kept_.bytes) history_.pop_front();
   const Revision first = is_large ? history_.front().revision : newest.revision - kept_.revisions;
   if (first <= 1 || first == compacted_) return {};
   const Status done = store_.compact(first);

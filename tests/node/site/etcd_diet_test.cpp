@@ -40,6 +40,15 @@ TEST(EtcdDiet, adds_nothing_to_small_changes_or_to_a_few_large_ones) {
   EXPECT_EQ(etcd.count, 0U);
 }
 
+TEST(EtcdDiet, drops_renewals_in_large_steps_and_sooner_under_a_small_quota) {
+  Proposals etcd;
+  EtcdDiet diet(etcd);
+  for (store::Revision revision = 10; revision <= 125'000; revision += 10)
+    ASSERT_TRUE(diet.drop_renewals(revision, store::Kept().bytes));
+  ASSERT_TRUE(diet.drop_renewals(125'000, 1 << 20));
+  EXPECT_EQ(etcd.compacted, (std::vector<store::Revision>{10'010, 20'020, 125'000 - 4'096}));
+}
+
 TEST(EtcdDiet, keeps_any_six_thousand_changes_in_a_row_small) {
   constexpr std::size_t kHeld = 6'000;
   Proposals etcd;
