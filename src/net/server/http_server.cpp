@@ -20,6 +20,7 @@
 
 #include "base/cause.hpp"
 #include "base/log.hpp"
+#include "net/server/local_peer.hpp"
 #include "net/server/session.hpp"
 
 namespace clus::net {
@@ -52,6 +53,8 @@ std::optional<Peer> peer_of(Local::socket& socket) {
   if (::getsockopt(socket.native_handle(), SOL_SOCKET, SO_PEERCRED, &other, &size) != 0) return std::nullopt;
   Peer peer{.origin = "user " + std::to_string(other.uid), .user = other.uid, .process = other.pid};
   std::getline(std::ifstream("/proc/" + std::to_string(other.pid) + "/comm"), peer.program);
+  peer.groups = groups_of_client(socket.native_handle());
+  peer.groups.push_back(other.gid);
   return peer;
 }
 
@@ -113,8 +116,10 @@ class HttpServer::Core {
         const auto from = socket.remote_endpoint(gone);
         if (gone) return;
         watch_over(socket);
+        // Now: the handshake that follows shows that the client's port has not changed hands before.
+        const auto owner = owner_of_client(socket.native_handle());
         receive(tls->to_client(Socket(std::move(socket))),
-                {.origin = text_of({from.address().to_string(), from.port()})});
+                {.origin = text_of({from.address().to_string(), from.port()}), .socket_owner = owner});
       });
     }
     return port;

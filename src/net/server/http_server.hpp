@@ -54,12 +54,17 @@ struct Peer {
   std::string origin{};  // "127.0.0.1:40312", or "user 1000" of a Unix socket
   std::chrono::steady_clock::time_point since = std::chrono::steady_clock::now();
 
-  CertificateFacts certificate{};  // over TCP
+  // Over TCP.
+  CertificateFacts certificate{};
 
   // Over a Unix socket.
   std::optional<std::uint32_t> user{};
-  std::int32_t process = 0;  // which has connected; 0: it is outside the server's namespace
-  std::string program{};     // what that calls itself; empty: not known
+  std::int32_t process = 0;             // which has connected; 0: it is outside the server's namespace
+  std::string program{};                // what that calls itself; empty: not known
+  std::vector<std::uint32_t> groups{};  // of that process, with its own
+
+  // Over TCP from IPv4's loopback: the user who has made the client's socket.
+  std::optional<std::uint32_t> socket_owner{};
 };
 
 // The connection of a client. All functions may be called from any thread, also after the server has gone.
