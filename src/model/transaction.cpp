@@ -11,12 +11,14 @@
 #include "base/log_batch.hpp"
 #include "model/keys.hpp"
 #include "model/turn.hpp"
+#include "store/library_mark.hpp"
 
 namespace clus::model {
 namespace {
 
 constexpr int kMaxRuns = 1'000;              // of a body whose scope keeps moving
 constexpr int kMaxQuestions = 8;             // about the outcome of one commit
+constexpr std::size_t kGuardsOfDaemon = 4;   // so many it may add to a change
 constexpr std::chrono::seconds kLongestDoubt{30};   // on a replicated store they end by time instead
 
 std::size_t size_of(const store::Op& op) {
@@ -296,6 +298,7 @@ Result<Transaction::Outcome> Transaction::submit(std::vector<store::Op> ops, boo
   for (const auto& seq : seqs_)
     txn.guards.push_back({seq.key, "", store::Guard::Target::ModRev, store::Guard::Cmp::Eq, seq.mod_rev, ""});
   for (const auto& [key, mod_rev] : relied_on_) txn.guards.push_back({.key = key, .number = mod_rev});
+  store::add_library_mark(txn);
   txn.then = std::move(ops);
   for (const auto& seq : seqs_)
     if (!erased(seq.key)) txn.then.push_back(store::Put{seq.key, signature});
@@ -371,7 +374,7 @@ Result<Transaction::Outcome> Transaction::commit() {
     else ops.push_back(store::Delete{std::move(write.key()), ""});
   }
   const bool keeps_index = has_scope(keys::kSeq) && (makes_address_index_ || has_address_index());
-  const std::size_t spare = 2 * seqs_.size() + relied_on_.size() + 3;
+  const std::size_t spare = 2 * seqs_.size() + relied_on_.size() + 3 + (context_.store.is_replicated() ? kGuardsOfDaemon : 0);
   std::size_t bytes = 16 * 1024;                      // keys and signatures of the scopes
   for (const auto& op : ops) bytes += size_of(op);
   const std::size_t count = ops.size() + spare;

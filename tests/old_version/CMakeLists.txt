@@ -23,7 +23,7 @@ add_executable(old_version_neighbour neighbour.cpp)
 target_link_libraries(old_version_neighbour PRIVATE clusapi clus_options ${CMAKE_DL_LIBS})
 target_compile_options(old_version_neighbour PRIVATE ${test_options})
 
-clus_test(old_version_tests SOURCES ../child.cpp large_values_test.cpp neighbours_test.cpp orders_test.cpp USES clus_engine clus_public deps::sqlite)
+clus_test(old_version_tests SOURCES ../child.cpp large_values_test.cpp neighbours_test.cpp orders_test.cpp real_clusters_test.cpp USES clus_engine clus_public deps::sqlite)
 add_dependencies(old_version_tests old_version_neighbour)
 target_compile_definitions(old_version_tests PRIVATE
   CLUS_NEIGHBOUR="$<TARGET_FILE:old_version_neighbour>" CLUS_OLD_LIBRARIES="${old_libraries}")
@@ -31,7 +31,8 @@ set_tests_properties(old_version_tests PROPERTIES FIXTURES_REQUIRED old_library)
 
 if(TARGET clusnode)
   add_test(NAME old_version.site
-    COMMAND python3 -B ${PROJECT_SOURCE_DIR}/tests/node/loopback_site.py $<TARGET_FILE:old_version_tests> --gtest_filter=*SharedOrders*/e3a016d:*LargeValues.*_go_on*/e3a016d)
+    COMMAND python3 -B ${PROJECT_SOURCE_DIR}/tests/node/loopback_site.py python3 -B ${PROJECT_SOURCE_DIR}/tests/node/renewing.py
+            $<TARGET_FILE:old_version_tests> --gtest_filter=*SharedOrders*/e3a016d:*LargeValues.*_go_on*/e3a016d:RealClusters.*)
   set_tests_properties(old_version.site PROPERTIES
     FIXTURES_REQUIRED old_library SKIP_RETURN_CODE 77 ENVIRONMENT CLUSAPI_BIN=$<TARGET_FILE_DIR:clusnode>)
   add_test(NAME old_version.site_update COMMAND python3 -B ${PROJECT_SOURCE_DIR}/tests/node/update_test.py)

@@ -102,7 +102,8 @@ std::string caller_text(const net::Peer& peer) {
     case net::Holder::Machine:
       return "machine " + in_quotes(certificate.name) + " at " + peer.origin;
     case net::Holder::LocalProgram:
-      return "local certificate at " + peer.origin;
+      return "local certificate " + (peer.socket_owner ? "of user " + std::to_string(*peer.socket_owner) + ' ' : "") +
+             "at " + peer.origin;
     default:
       return "certificate " + in_quotes(certificate.name) + ' ' + certificate.serial + " at " + peer.origin;
   }

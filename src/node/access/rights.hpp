@@ -8,7 +8,7 @@ namespace clus::node {
 enum class Role {
   Reader,         // a read-only certificate
   LocalUser,      // a user of this machine, over the socket or with the local certificate
-  Administrator,  // root, a machine of the site, or a certificate with the right to change
+  Administrator,  // one of the Managers, a machine of the site, or a certificate with the right to change
 };
 
 // Both return AccessDenied with a cause. Nobody may put or delete a key of the daemons, in either branch.

@@ -5,6 +5,7 @@
 #include "base/log.hpp"
 #include "model/keys.hpp"
 #include "node/access/certificate_list.hpp"
+#include "node/access/real_clusters.hpp"
 #include "node/host/programs.hpp"
 #include "node/refusal.hpp"
 
@@ -13,14 +14,17 @@ namespace {
 
 class PermitByRole final : public store::remote::Permit {
  public:
-  PermitByRole(Role role, const net::Peer& peer, store::Store& copy, ChangeLog& changes)
-      : role_(role), peer_(peer), copy_(copy), changes_(changes) {}
+  PermitByRole(Role role, const net::Peer& peer, const Managers& managers, store::Store& copy, ChangeLog& changes)
+      : role_(role), peer_(peer), managers_(managers), copy_(copy), changes_(changes) {}
 
-  // The library of a reader tries whatever is due, at each call. That would fill the log.
-  Status check_change(const store::Txn& txn) override {
+  // The library of a reader tries whatever is due, at each call. That would fill the log, and so would those who
+  // may only read a real cluster.
+  Result<std::vector<store::Guard>> check_change(const store::Txn& txn) override {
     const Status allowed = check_may_change(role_, txn);
     if (!allowed && role_ != Role::Reader) changes_.note_refusal(peer_, txn);
-    return allowed;
+    if (!allowed) return allowed.error();
+    const bool is_manager = role_ == Role::LocalUser && managers_.include(peer_);
+    return check_real_clusters(is_manager ? Role::Administrator : role_, txn, copy_);
   }
 
   // A setup call holds its id before it writes its attempt. Whoever took the id of a caller that has died would keep the
@@ -39,6 +43,7 @@ class PermitByRole final : public store::remote::Permit {
  private:
   const Role role_;
   const net::Peer& peer_;
+  const Managers& managers_;
   store::Store& copy_;
   ChangeLog& changes_;
 };
@@ -46,17 +51,18 @@ class PermitByRole final : public store::remote::Permit {
 // Goes by the name, because older daemons signed theirs like those of programs elsewhere.
 bool has_local_certificate(const net::Peer& peer) { return peer.certificate.name == kLocalPrograms; }
 
-std::string json_text(const nlohmann::json& json) {
-  return json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+std::string json_text(const nlohmann::json& answer) {
+  return answer.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 
 }  // namespace
 
 Front::Front(const Files& files, const Settings& settings, const net::SiteKeys& keys, const net::Identity& identity,
-             store::remote::Service& service, Routes routes, std::shared_ptr<const Clock> clock)
+             store::remote::Service& service, Routes routes, std::shared_ptr<const Clock> clock, Managers managers)
     : service_(service),
       routes_(std::move(routes)),
       clock_(std::move(clock)),
+      managers_(managers),
       local_(files, keys, settings.self, std::chrono::steady_clock::now()),
       changes_(change_log_of(files), *clock_),
       server_([this](const net::Request& request, net::Reply reply) { serve(request, std::move(reply)); },
@@ -69,8 +75,9 @@ Front::Front(const Files& files, const Settings& settings, const net::SiteKeys& 
   ::chmod(files.socket().c_str(), 0666);  // its folder decides
 }
 
+// Whether a local user is more is asked only for a change.
 Result<Role> Front::role_of(const net::Peer& peer) {
-  if (peer.user) return *peer.user == 0 ? Role::Administrator : Role::LocalUser;
+  if (peer.user) return Role::LocalUser;
   const net::Holder holder = net::holder_of(peer.certificate);
   if (holder == net::Holder::Machine) return Role::Administrator;
   if (has_local_certificate(peer)) {
@@ -97,7 +104,7 @@ void Front::serve(const net::Request& request, net::Reply reply) {
     return reply.answer(200, json_text({{"caller", caller_text(peer)}, {"may_change", *role != Role::Reader}}));
   if (const auto route = routes_.find(request.target); route != routes_.end())
     return reply.answer(200, json_text(route->second()));
-  PermitByRole permit(*role, peer, service_.copy(), changes_);
+  PermitByRole permit(*role, peer, managers_, service_.copy(), changes_);
   service_.serve(request, std::move(reply), permit);
 }
 

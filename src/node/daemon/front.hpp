@@ -9,6 +9,7 @@
 #include "net/server/http_server.hpp"
 #include "node/access/change_log.hpp"
 #include "node/access/local_certificate.hpp"
+#include "node/access/managers.hpp"
 #include "node/access/rights.hpp"
 #include "node/daemon/rounds.hpp"
 #include "node/host/settings.hpp"
@@ -26,7 +27,7 @@ class Front {
   // Every caller may ask the routes. All other requests go to `service`. Throws a Refusal when it cannot listen.
   Front(const Files& files, const Settings& settings, const net::SiteKeys& keys, const net::Identity& identity,
         store::remote::Service& service, Routes routes,
-        std::shared_ptr<const Clock> clock = std::make_shared<SystemClock>());
+        std::shared_ptr<const Clock> clock = std::make_shared<SystemClock>(), Managers managers = {});
 
  private:
   Result<Role> role_of(const net::Peer& peer);  // AccessDenied, or an error of the copy
@@ -37,6 +38,7 @@ class Front {
   store::remote::Service& service_;
   const Routes routes_;
   const std::shared_ptr<const Clock> clock_;  // not the site's: the handshake goes by this machine's, too
+  const Managers managers_;
   LocalCertificate local_;
   ChangeLog changes_;
   net::HttpServer server_;

@@ -96,9 +96,16 @@ Result<TxnResult> Service::answer(const TxnRequest& request, const Client& clien
 Result<TxnResult> Service::perform(const Txn& txn, const Client& client) {
   const bool changes = writes(txn);
   if (!changes && txn.guards.empty()) return read_within_limit(*copy_, txn);
-  if (const Status allowed = changes ? client.permit.check_change(txn) : Status{}; !allowed) return allowed.error();
+  const auto conditions = changes ? client.permit.check_change(txn) : std::vector<Guard>();
+  if (!conditions) return conditions.error();
   if (const Status modest = check_overlap(txn); !modest) return modest.error();
-  auto result = intake_ ? intake_(txn) : copy_->txn(txn);
+  Txn guarded;
+  if (!conditions->empty()) {
+    guarded = txn;
+    guarded.guards.insert(guarded.guards.end(), conditions->begin(), conditions->end());
+  }
+  const Txn& sent = conditions->empty() ? txn : guarded;
+  auto result = intake_ ? intake_(sent) : copy_->txn(sent);
   if (changes) client.permit.note_change(txn, result);
   return result;
 }

@@ -21,7 +21,8 @@ class Permit {
  public:
   virtual ~Permit() = default;
 
-  virtual Status check_change(const Txn& txn) = 0;
+  // Returns further guards: the change is permitted only while they hold.
+  virtual Result<std::vector<Guard>> check_change(const Txn& txn) = 0;
   virtual Status check_hold(const std::string& id) = 0;
   virtual void note_change(const Txn& txn, const Result<TxnResult>& result) = 0;
 };

@@ -1,6 +1,8 @@
 #include "node/daemon/front.hpp"
 
 #include <gtest/gtest.h>
+#include <pwd.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 #include <atomic>
@@ -12,10 +14,12 @@
 #include "../../net/released_certificate.hpp"
 #include "../../net/site.hpp"
 #include "model/keys.hpp"
+#include "model/state/nodes/shifts.hpp"
 #include "net/tls/certificate_reader.hpp"
 #include "node/access/certificate_list.hpp"
 #include "node/host/programs.hpp"
 #include "node/refusal.hpp"
+#include "store/library_mark.hpp"
 #include "store/open.hpp"
 #include "store/remote/wire.hpp"
 
@@ -40,8 +44,24 @@ class FrontTest : public testing::Test {
     replica_ = must(store::start_replica(*origin_.store, files_.copy()));
     must(replica_->wait(1, 60'000));
     service_.emplace(*replica_, files_.copy(), *origin_.owners, *clock_);
+    open_front({});
+  }
+
+  void open_front(Managers managers) {
     front_.emplace(files_, settings_, keys_, *net::machine_identity(keys_, "n1", {"127.0.0.1"}), *service_,
-                   Front::Routes{}, clock_);
+                   Front::Routes{}, clock_, managers);
+  }
+
+  // Connects in a thread that has become another user. The functions of libc would change all threads.
+  static Line connect_as(uid_t user, gid_t group, const std::vector<gid_t>& further, const net::Address& address) {
+    auto line = std::make_unique<net::HttpConnection>(address);
+    std::jthread([&] {
+      ASSERT_EQ(::syscall(SYS_setgroups, further.size(), further.data()), 0);
+      ASSERT_EQ(::syscall(SYS_setresgid, group, group, group), 0);
+      ASSERT_EQ(::syscall(SYS_setresuid, user, user, user), 0);
+      EXPECT_TRUE(line->connect(net::test::soon()));
+    }).join();
+    return line;
   }
 
   static Line connect(const net::Address& address) {
@@ -96,6 +116,40 @@ TEST_F(FrontTest, lets_nobody_write_the_keys_of_the_daemons_or_compact) {
   }
   EXPECT_EQ(origin_.store->range({"site"})->count, 0u);
   EXPECT_TRUE(origin_.store->range({"a"}, 1));
+}
+
+TEST_F(FrontTest, leaves_a_real_cluster_to_root_the_group_and_certificates) {
+  if (::geteuid() != 0 || ::getpwnam("nobody") == nullptr) GTEST_SKIP() << "it takes root, who becomes nobody";
+  constexpr uid_t kOther = 54'321;  // as a user and as a group
+  const uid_t member = ::getpwnam("nobody")->pw_uid;
+  const gid_t group = ::getpwnam("nobody")->pw_gid;
+  permissions(folder_.path(), std::filesystem::perms::others_exec, std::filesystem::perm_options::add);
+  open_front(Managers(group));
+  model::Record cluster;
+  cluster.set_number(model::kRealValue, 1);
+  must(service_->copy().txn({.then = {store::Put{model::keys::cluster("real"), model::encode(cluster)}}}));
+  const auto change = [](const Line& line, const std::string& id) {
+    store::Txn txn{.guards = {{.key = "missing"}}, .then = {store::Put{model::keys::seq(id), ""}}};
+    store::add_library_mark(txn);
+    return ask(line, remote::TxnRequest{0, txn});
+  };
+  const std::string pem = *read_file(files_.local_certificate());
+  const net::Address socket{.socket = files_.socket()};
+  const net::Address wine{"127.0.0.1", settings_.self.port, net::test::tls({pem, pem, pem})};
+  const net::Address elsewhere{"127.0.0.1", settings_.self.port, net::test::tls(net::test::program())};
+
+  for (int number = 0;
+       const Line& line :
+       {as_user(), connect(wine), connect_as(kOther, group, {}, socket), connect_as(kOther, kOther, {1, group}, socket),
+        connect_as(member, group, {}, wine), connect_as(kOther, kOther, {}, elsewhere)})
+    EXPECT_EQ(change(line, "real"), Error::None) << number++;
+  for (const net::Address& address : {socket, wine}) {
+    const Line line = connect_as(kOther, kOther, {1}, address);
+    EXPECT_EQ(change(line, "real"), Error::AccessDenied);
+    EXPECT_EQ(change(line, "simulated"), Error::None);
+    EXPECT_EQ(read(line), Error::None);
+  }
+  EXPECT_EQ(put(as_user(), model::keys::seq("real")), Error::IncompatibleVersions);
 }
 
 TEST_F(FrontTest, lets_nobody_hold_the_owner_of_an_abandoned_attempt) {

@@ -35,7 +35,7 @@ class Served {
 
  private:
   struct Everything final : remote::Permit {
-    Status check_change(const Txn&) override { return {}; }
+    Result<std::vector<Guard>> check_change(const Txn&) override { return std::vector<Guard>(); }
     Status check_hold(const std::string&) override { return {}; }
     void note_change(const Txn&, const Result<TxnResult>&) override {}
   };
