@@ -11,8 +11,8 @@ clus_layer(node
           host/units.cpp host/whole_file.cpp site/backup.cpp site/backup_file.cpp site/capacity.cpp
           site/diagnosis.cpp site/etcd_admin.cpp site/etcd_diet.cpp site/etcd_output.cpp site/etcd_program.cpp
           site/etcd_version.cpp site/lineage.cpp site/member.cpp site/rebased_store.cpp site/room.cpp
-          site/roster.cpp site/site_clock.cpp site/standing.cpp site/status.cpp site/supervisor.cpp site/survey.cpp
-          site/trouble.cpp site/voters.cpp
+          site/roster.cpp site/shift_rows.cpp site/site_clock.cpp site/standing.cpp site/status.cpp
+          site/supervisor.cpp site/survey.cpp site/trouble.cpp site/voters.cpp
   USES clus_config clus_store_etcd clus_net_tls deps::json
   HIDES clus_keeper clus_runner_interfaces clus_store_service)
 target_compile_definitions(clus_node PUBLIC CLUSAPI_VERSION_TEXT="${PROJECT_VERSION}")

@@ -3,6 +3,7 @@
 #include "base/log.hpp"
 #include "node/refusal.hpp"
 #include "node/site/member.hpp"
+#include "node/site/shift_rows.hpp"
 #include "node/site/standing.hpp"
 #include "store/copy/copy_store.hpp"
 
@@ -45,6 +46,7 @@ void Upkeep::round(unsigned number) {
   if (any && any->has_leader && reached > replica_.last_change())
     (void)diet_.drop_renewals(reached, room_.of_site().history_bytes);
   remember(settings.roster);
+  if (replica_.wait(0, 0)) (void)sweep_shifts(*copy_, wants_runner(files_) ? std::string() : settings.self.name);
 }
 
 // Other settings in the file are the operator's, who may have changed them for the next start.

@@ -6,6 +6,7 @@
 #include "model/keys.hpp"
 #include "node/refusal.hpp"
 #include "node/site/capacity.hpp"
+#include "node/site/shift_rows.hpp"
 #include "store/etcd/etcd_owners.hpp"
 #include "store/rules.hpp"
 
@@ -17,7 +18,7 @@ bool is_backed_up(std::string_view key) {
   static const std::string kAlive = model::keys::alive(""), kArrived = model::keys::arrived("");
   return key != kRosterKey && key != keeper::kKeeperKey && key != model::keys::kAddressesSeq &&
          !key.starts_with(kAlive) && !key.starts_with(kArrived) && !key.starts_with(store::etcd::kOwners) &&
-         !key.starts_with(model::keys::kTurns);
+         !key.starts_with(model::keys::kTurns) && !key.starts_with(model::keys::kInterfaces);
 }
 
 // Each page is read at the newest revision, after the changes since the last one to the keys that are saved already. So
@@ -100,11 +101,21 @@ void require_room(BackupReader& backup, const Space& run, std::int64_t memory) {
   if (memory != 0) require(8 * bytes, memory, "the memory");
 }
 
-void load_state(BackupReader& backup, store::Store& store) {
+std::set<std::string> load_state(BackupReader& backup, store::Store& store, Runners runners) {
   constexpr std::size_t kMostKeys = 1'000, kMostBytes = 1 << 20;
   std::map<std::string, std::optional<std::string>> piece;
   std::size_t bytes = 0;
+  std::set<std::string> locks;
   backup.replay([&](std::string key, std::optional<std::string> value) {
+    if (runners == Runners::Forgotten && is_of_runners(key)) {
+      if (!key.starts_with(model::keys::kLocks)) return;
+      key.erase(0, model::keys::kLocks.size());
+      if (value)
+        locks.insert(key);
+      else
+        locks.erase(key);
+      return;
+    }
     const std::size_t size = key.size() + (value ? value->size() : 0);
     if (!piece.empty() && (piece.size() == kMostKeys || bytes + size > kMostBytes)) {
       load_piece(store, std::exchange(piece, {}));
@@ -114,6 +125,7 @@ void load_state(BackupReader& backup, store::Store& store) {
     piece[std::move(key)] = std::move(value);
   });
   if (!piece.empty()) load_piece(store, std::move(piece));
+  return locks;
 }
 
 }  // namespace clus::node

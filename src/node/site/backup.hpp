@@ -1,6 +1,9 @@
 #pragma once
 // Moves the state of a site between a store and a backup. What belongs to its machines and to running programs stays out:
-// the roster, alive keys, the keeper, owners and tickets. Failures are thrown.
+// the roster, alive keys, interfaces, the keeper, owners and tickets. Failures are thrown.
+#include <set>
+#include <string>
+
 #include "node/host/supplies.hpp"
 #include "node/site/backup_file.hpp"
 
@@ -16,7 +19,10 @@ store::Revision save_state(store::Store& store, const BackupSource& source, cons
 // Refuses a state that a machine with this /run and this memory cannot serve. It may have twice the limit of capacity_of().
 void require_room(BackupReader& backup, const Space& run, std::int64_t memory);
 
-// Fills an empty store, in small transactions.
-void load_state(BackupReader& backup, store::Store& store);
+// What becomes of shifts, renewals and locks. They tell what runs now only in a state that was just taken from the site.
+enum class Runners { Forgotten, Kept };
+
+// Fills an empty store, in small transactions. Returns the names of the locks that it has forgotten.
+std::set<std::string> load_state(BackupReader& backup, store::Store& store, Runners runners = Runners::Forgotten);
 
 }  // namespace clus::node

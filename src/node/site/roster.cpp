@@ -125,7 +125,8 @@ Roster change_roster(store::Store& store, const std::function<void(Roster&)>& ch
     for (const Machine& each : before.machines) {
       if (!roster.has(each))
         txn.then.insert(txn.then.end(),
-                        {store::Delete{model::keys::alive(each.name)}, store::Delete{model::keys::arrived(each.name)}});
+                        {store::Delete{model::keys::alive(each.name)}, store::Delete{model::keys::arrived(each.name)},
+                         store::Delete{model::keys::interfaces(each.name)}});
     }
     auto written = store.txn(txn);
     if (written.error() != Error::OutcomeUnknown && must(std::move(written)).succeeded) return roster;

@@ -62,7 +62,7 @@ inline constexpr char kRosterKey[] = "site";
 Result<Roster> read_roster(store::Store& store);  // NotFound, DatabaseCorrupt
 
 // Applies `change`, which has to do nothing the second time, and returns what stands then. A machine that goes loses its
-// alive key. Throws.
+// alive key and its interfaces. Its shift and its locks stay: its runner may still be at work. Throws.
 Roster change_roster(store::Store& store, const std::function<void(Roster&)>& change);
 
 }  // namespace clus::node

@@ -66,6 +66,19 @@ TEST_F(Backups, leave_out_what_belongs_to_machines_and_running_programs) {
   EXPECT_EQ(restored_.state(), (State{{"site/revoked/1", "x"}, {"addresses/1", "x"}, {"c/1/seq", "x"}}));
 }
 
+TEST_F(Backups, give_shifts_and_locks_to_a_recovery_and_tell_a_restore_which_locks_it_forgets) {
+  const State of_runners{{"site/shift/N1", "x"}, {"site/pulse/N1", "x"}, {"site/lock/agent/a", "x"}};
+  for (const auto& [key, value] : of_runners) site_.put(key, value);
+  site_.put("site/interfaces/N1", "x");
+  const ScratchFolder folder;
+  save_state(site_, {}, folder.path() / "backup", 2);
+  BackupReader backup(folder.path() / "backup");
+  EXPECT_EQ(load_state(backup, restored_), std::set<std::string>{"agent/a"});
+  EXPECT_EQ(restored_.state(), State{});
+  EXPECT_TRUE(load_state(backup, restored_, Runners::Kept).empty());
+  EXPECT_EQ(restored_.state(), of_runners);
+}
+
 TEST_F(Backups, have_one_revision_while_others_write_and_history_is_forgotten) {
   for (int i = 10; i < 50; ++i) site_.put("k" + std::to_string(i), "first");
   site_.before_read = [&, round = 10]() mutable {
