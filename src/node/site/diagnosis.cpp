@@ -28,4 +28,23 @@ std::vector<std::string> diagnose(const MachineStatus& machine, bool site_has_ma
   return {};
 }
 
+std::string runner_state(const RunnerFacts& facts) {
+  if (facts.shift && facts.shift->is_open) return "open";
+  return facts.shift || (facts.report && facts.report->runner == "wanted") ? "closed" : "none";
+}
+
+std::string runner_trouble(const RunnerFacts& facts) {
+  if (!facts.report || !facts.report->serves) return {};
+  if (facts.report->runner.empty() && facts.site_has_real_cluster)
+    return "Its daemon is of an older release, and lets every user change real clusters. Update clusapi there.";
+  if (runner_state(facts) == "open" || facts.is_starting) return {};
+  if (facts.report->runner == "wanted")
+    return "Its runner has no open shift, so no real resource runs there. If that lasts, run \"clusnode start\" there, "
+           "and read " +
+           (Files().runner_logs() / "runner.log").string() + ".";
+  if (!facts.is_real_node) return {};
+  return "It is a node of a real cluster, but has no runner: " + Files().permissions().string() +
+         " is missing there. \"clusnode allow --addresses RANGE\" there makes it.";
+}
+
 }  // namespace clus::node

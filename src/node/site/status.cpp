@@ -72,12 +72,16 @@ std::string status_text(const SiteStatus& status) {
   std::size_t voters = 0, up = 0;
   std::vector<std::vector<std::string>> rows = {
       {"Machine", "Address", "Vote", "etcd", "Daemon", "Since", "Revision", "Version", "Cluster"}};
+  const bool has_runners = std::ranges::any_of(
+      status.machines, [](const MachineStatus& each) { return !each.runner.empty() && each.runner != "none"; });
+  if (has_runners) rows.back().emplace_back("Runner");
   for (const MachineStatus& each : status.machines) {
     voters += each.votes;
     up += each.votes && each.member != "down";
     rows.push_back({each.name, each.address, each.votes ? "yes" : "no", each.member, each.daemon,
                     time_text(each.since_ms), each.revision == 0 ? "-" : std::to_string(each.revision),
                     or_dash(each.version), or_dash(each.cluster)});
+    if (has_runners) rows.back().push_back(or_dash(each.runner));
   }
   const std::size_t needed = voters / 2 + 1;
   const std::string outlook = !status.majority ? "there is NO MAJORITY, and calls fail with 1722"

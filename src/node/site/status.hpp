@@ -26,9 +26,10 @@ struct Report {
   bool is_alive = false;                  // its copy has its alive key
   Capacity demand{.bytes = 0};            // see Room; no bytes: none
   std::vector<std::string> troubles{};    // of its machine, each with its remedy
+  std::string runner{};  // "wanted" if root's file is there, or else "none"; empty: the daemon knows no runners
 };
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Report, id, started_ms, serves, revision, term, term_since_ms, time_ms,
-                                                utc_offset_ms, is_alive, demand, troubles)
+                                                utc_offset_ms, is_alive, demand, troubles, runner)
 
 struct MachineStatus {
   std::string name{}, address{};
@@ -41,9 +42,10 @@ struct MachineStatus {
   std::string cluster{};                // of which it is a node; empty: none, or not known
   std::string version{};                // in its alive key; empty: it has none, or that is not known
   std::vector<std::string> troubles{};  // why it is down or in danger, each with its remedy
+  std::string runner{};                 // its shift is "open" or "closed"; "none" without a runner; empty: not known
 };
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(MachineStatus, name, address, votes, member, daemon, since_ms,
-                                                joined_ms, revision, cluster, version, troubles)
+                                                joined_ms, revision, cluster, version, troubles, runner)
 
 struct SiteStatus {
   std::string site{}, seen_from{};

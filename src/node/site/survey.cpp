@@ -4,12 +4,15 @@
 #include <future>
 
 #include "keeper/keeper.hpp"
+#include "model/keys.hpp"
 #include "model/state/cluster.hpp"
 #include "model/state/nodes/machines.hpp"
+#include "model/state/objects/objects.hpp"
 #include "node/refusal.hpp"
 #include "node/site/diagnosis.hpp"
 #include "node/site/etcd_admin.hpp"
 #include "node/site/etcd_diet.hpp"
+#include "node/site/shift_rows.hpp"
 #include "node/site/trouble.hpp"
 
 namespace clus::node {
@@ -112,7 +115,8 @@ Report Survey::report() {
           .utc_offset_ms = clock_.utc_offset(),
           .is_alive = is_alive,
           .demand = room_.demand().value_or(Report().demand),
-          .troubles = troubles(settings_)};
+          .troubles = troubles(settings_),
+          .runner = wants_runner(files_) ? "wanted" : "none"};
 }
 
 std::optional<Report> Survey::report_of(const Machine& machine, const Settings& known) {
@@ -126,16 +130,42 @@ std::optional<Report> Survey::report_of(const Machine& machine, const Settings& 
   return std::nullopt;
 }
 
+Result<RunnerFacts> Survey::runner_facts(const std::string& machine, const std::optional<Report>& report) {
+  constexpr Millis kStart_ms = 10'000;
+  if (!is_current()) return Error::Unavailable;
+  RunnerFacts facts{.report = report, .is_starting = report && std::abs(clock_.now() - report->started_ms) < kStart_ms};
+  const auto read = [&](model::Transaction& tx) {
+    facts.shift = model::shift_of(tx, machine);
+    const auto host = tx.read(model::keys::host(machine));
+    facts.is_real_node =
+        host && host->number(model::value::kEvicted) == 0 && model::is_real(tx, host->text(model::value::kCluster));
+    facts.site_has_real_cluster = std::ranges::any_of(tx.list(std::string(model::keys::kClusters)),
+                                                      [](const auto& row) { return model::is_real(row.second); });
+    return Status();
+  };
+  SystemRandom random;
+  if (const Status done = model::inspect({copy_, random, clock_}, {}, read); !done) return done.error();
+  return facts;
+}
+
 SiteStatus Survey::status() {
   Status tried = propose_nothing(replica_.origin());
   for (int again = 0; again < 2 && tried.error() == Error::OutcomeUnknown; ++again)  // as the library would
     tried = propose_nothing(replica_.origin());
   const std::string why_not = tried ? std::string() : in_words(tried.error());
-  SiteStatus status = look_around();
+  std::vector<std::optional<Report>> reports;
+  SiteStatus status = look_around(&reports);
   status.majority = tried.error() != Error::Unavailable || !status.leader.empty();  // the leader may be out of reach
   for (MachineStatus& each : status.machines) each.troubles = diagnose(each, status.majority);
   if (!status.majority) return status;
 
+  for (std::size_t i = 0; i < reports.size(); ++i) {
+    MachineStatus& each = status.machines[i];
+    const auto facts = runner_facts(each.name, reports[i]);
+    if (!facts) break;
+    each.runner = runner_state(*facts);
+    if (std::string trouble = runner_trouble(*facts); !trouble.empty()) each.troubles.push_back(std::move(trouble));
+  }
   const Settings known = settings();
   offer_free_vote(status, known.roster);
   for (const MachineStatus& each : status.machines) {
@@ -160,7 +190,7 @@ SiteStatus Survey::status() {
   return status;
 }
 
-SiteStatus Survey::look_around() {
+SiteStatus Survey::look_around(std::vector<std::optional<Report>>* told_by_each) {
   const Settings known = settings();
   const std::vector<Machine>& machines = known.roster.machines;
   std::vector<std::future<std::optional<Report>>> reports;
@@ -178,6 +208,7 @@ SiteStatus Survey::look_around() {
   for (std::size_t i = 0; i < machines.size(); ++i) {
     const Machine& machine = machines[i];
     const auto told = reports[i].get();
+    if (told_by_each != nullptr) told_by_each->push_back(told);
     const auto member = members[i].get();
     if (member && member->leads) {
       status.leader = machine.name;

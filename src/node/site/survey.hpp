@@ -4,6 +4,7 @@
 #include <mutex>
 
 #include "node/host/settings.hpp"
+#include "node/site/diagnosis.hpp"
 #include "node/site/room.hpp"
 #include "node/site/site_clock.hpp"
 #include "node/site/status.hpp"
@@ -33,7 +34,7 @@ class Survey {
 
   // Asks all daemons and members at once, and notes who is missing and what room they have. It takes a second when one of
   // them does not answer.
-  SiteStatus look_around();
+  SiteStatus look_around(std::vector<std::optional<Report>>* told_by_each = nullptr);
 
   // The same, after it has tried a change. Without a majority that may take as long as a call of a program.
   SiteStatus status();
@@ -43,6 +44,7 @@ class Survey {
   bool is_current() { return static_cast<bool>(replica_.wait(0, 0)); }
   std::string version_of(const Machine& machine);  // as in MachineStatus
 
+  Result<RunnerFacts> runner_facts(const std::string& machine, const std::optional<Report>& report);
   std::vector<std::string> troubles(const Settings& known);
   std::string copy_fault();  // empty: none
 

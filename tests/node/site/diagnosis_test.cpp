@@ -12,6 +12,29 @@ std::string said_of(const char* member, const char* daemon, const char* version,
   return found.empty() ? "" : found.front();
 }
 
+TEST(Diagnosis, tells_of_a_runner_only_where_one_is_missed) {
+  const model::Shift open{"n3", "1", true}, closed{"n3", "1", false};
+  const Report wanted{.serves = true, .runner = "wanted"}, none{.serves = true, .runner = "none"}, old{.serves = true};
+  const struct {
+    RunnerFacts facts;
+    std::string state, remedy;
+  } rows[] = {{{.shift = open, .report = wanted, .is_real_node = true}, "open", ""},
+              {{.shift = closed, .report = wanted}, "closed", "clusnode start"},
+              {{.report = wanted}, "closed", "clusnode start"},
+              {{.report = wanted, .is_starting = true}, "closed", ""},
+              {{.shift = closed, .is_real_node = true}, "closed", ""},
+              {{.shift = closed, .report = Report{.runner = "wanted"}}, "closed", ""},
+              {{.report = none, .site_has_real_cluster = true}, "none", ""},
+              {{.report = none, .is_real_node = true}, "none", "clusnode allow"},
+              {{.report = old}, "none", ""},
+              {{.report = old, .site_has_real_cluster = true}, "none", "Update"}};
+  for (const auto& row : rows) {
+    const std::string trouble = runner_trouble(row.facts);
+    EXPECT_EQ(runner_state(row.facts), row.state) << &row - rows;
+    EXPECT_TRUE(row.remedy.empty() ? trouble.empty() : trouble.find(row.remedy) != std::string::npos) << &row - rows;
+  }
+}
+
 TEST(Diagnosis, finds_nothing_on_a_machine_that_is_well_or_only_waits_for_the_others) {
   EXPECT_EQ(said_of("follower", "up", "1"), "");
   EXPECT_EQ(said_of("none", "up", "1"), "");

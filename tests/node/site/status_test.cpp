@@ -31,5 +31,14 @@ n4       n4:3343  no    none      up      1970-01-01 00:00:00 UTC  6         -  
   EXPECT_NE(status_text(status).find("3 of 3 up, 2 needed: 1 may fail"), std::string::npos);
 }
 
+TEST(StatusText, has_a_column_for_runners_only_where_the_site_has_one) {
+  SiteStatus status{.majority = true, .machines = {{.name = "n1", .runner = "none"}, {.name = "n2", .runner = "none"}}};
+  EXPECT_EQ(status_text(status).find("Runner"), std::string::npos);
+  status.machines[1].runner = "open";
+  const std::string text = status_text(status);
+  for (const char* end : {"Cluster  Runner\n", "-        none\n", "-        open\n"})
+    EXPECT_NE(text.find(end), std::string::npos) << text;
+}
+
 }  // namespace
 }  // namespace clus::node
