@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <future>
 
+#include "base/text.hpp"
 #include "model/cluster/machine_nodes.hpp"
 #include "model/state/cluster.hpp"
 #include "node/commands/launcher.hpp"
@@ -125,6 +126,13 @@ void tell_next_steps(const Files& files, const Settings& settings, const Roster&
   say("For a cluster that has too few nodes left: clusctl --cluster NAME quorum restore --force");
 }
 
+void tell_forgotten_locks(const std::set<std::string>& locks) {
+  if (locks.empty()) return;
+  say("The site does not know which machine still has what these real resources have left, such as a mount:");
+  for (const std::string& lock : locks) say("  " + printable(lock));
+  say("Reboot or switch off each old machine that has run since the backup, unless you have done so.");
+}
+
 bool nodes_match_machines(store::Store& store) {
   SystemRandom random;
   const SystemClock clock{};
@@ -195,13 +203,15 @@ void restore_site(const Files& files, Settings settings, const Path& file) {
   be_first_machine(settings, successor_of(before.id, known, SystemClock().now()));
   settings.roster.succeed(before);
   check_can_run(settings, tls);
+  std::set<std::string> locks;
   try {
-    make_site(files, settings, [&](store::Store& store) { load_state(backup, store); });
+    make_site(files, settings, [&](store::Store& store) { locks = load_state(backup, store); });
   } catch (const Refusal&) {
     delete_data(files);
     throw;
   }
   say("The state of " + time_text(backup.source().time_ms) + " is restored.");
+  tell_forgotten_locks(locks);
   tell_next_steps(files, settings, before);
 }
 
@@ -238,7 +248,7 @@ void recover_site(const Files& files, bool accepts_loss) {
   settings.roster.succeed(backup.source().site);
   try {
     settle_etcd(settings, tls_of(files, settings));
-    make_site(files, settings, [&](store::Store& store) { load_state(backup, store); });
+    make_site(files, settings, [&](store::Store& store) { load_state(backup, store, Runners::Kept); });
   } catch (const Refusal& refusal) {
     say(refusal.what());
     throw Refusal("The state is safe in " + salvaged_state(files).string() +
