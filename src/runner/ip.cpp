@@ -1,34 +1,12 @@
 #include "runner/ip.hpp"
 
-#include <arpa/inet.h>
-
 #include <charconv>
 
 namespace clus::runner {
-namespace {
-
-Ip with_host_bits(Ip address, std::uint32_t prefix, bool are_set) {
-  for (std::size_t bit = prefix; bit < 8 * address.size(); ++bit) {
-    const unsigned mask = 0x80U >> (bit % 8);
-    std::uint8_t& byte = address.bytes.at(bit / 8);
-    byte = static_cast<std::uint8_t>(are_set ? byte | mask : byte & ~mask);
-  }
-  return address;
-}
-
-}  // namespace
 
 std::optional<Ip> Ip::parse(std::string_view text) {
-  Ip address{.v6 = text.find(':') != std::string_view::npos};
-  if (text.find('\0') != std::string_view::npos ||
-      ::inet_pton(address.v6 ? AF_INET6 : AF_INET, std::string(text).c_str(), address.bytes.data()) != 1)
-    return std::nullopt;
-  return address;
-}
-
-std::string Ip::text() const {
-  std::array<char, INET6_ADDRSTRLEN> buffer{};
-  return ::inet_ntop(v6 ? AF_INET6 : AF_INET, bytes.data(), buffer.data(), buffer.size());
+  const auto address = text.find('\0') == std::string_view::npos ? parse_ip(std::string(text)) : std::nullopt;
+  return address ? std::optional(Ip{*address}) : std::nullopt;
 }
 
 Ip Ip::next() const {
@@ -37,7 +15,7 @@ Ip Ip::next() const {
   return result;
 }
 
-Subnet Subnet::of(const Ip& address, std::uint32_t prefix) { return {with_host_bits(address, prefix, false), prefix}; }
+Subnet Subnet::of(const Ip& address, std::uint32_t prefix) { return {Ip{network_of(address, prefix)}, prefix}; }
 
 std::optional<Subnet> Subnet::parse(std::string_view text) {
   const std::size_t slash = text.find('/');
@@ -50,6 +28,11 @@ std::optional<Subnet> Subnet::parse(std::string_view text) {
   return of(*address, prefix);
 }
 
-Ip Subnet::last() const { return with_host_bits(first, prefix, true); }
+Ip Subnet::last() const {
+  Ip address = first;
+  for (std::uint32_t bit = prefix; bit < address.bits(); ++bit)
+    address.bytes.at(bit / 8) |= static_cast<std::uint8_t>(0x80U >> (bit % 8));
+  return address;
+}
 
 }  // namespace clus::runner

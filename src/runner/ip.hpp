@@ -1,20 +1,18 @@
 #pragma once
 // Addresses of both versions of IP, and ranges of them.
-#include <array>
 #include <compare>
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
 
+#include "base/ip_address.hpp"
+
 namespace clus::runner {
 
-struct Ip {
-  bool v6 = false;
-  std::array<std::uint8_t, 16> bytes{};  // in network order; IPv4 has the first four
-
+struct Ip : IpAddress {
   static std::optional<Ip> parse(std::string_view text);  // numeric, without a zone
-  std::string text() const;                               // the one canonical form
+  std::string text() const { return ip_text(*this); }     // the one canonical form
   std::size_t size() const { return v6 ? 16 : 4; }
   Ip next() const;  // wraps around
   auto operator<=>(const Ip&) const = default;

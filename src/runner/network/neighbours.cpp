@@ -64,10 +64,10 @@ Frame icmp_to_group(const Ip& source, const Ip& group, const std::vector<std::ui
 Frame question_for(const Mac& mac, const Ip& address) {
   if (!address.v6) return arp_request(mac, Ip{}, address);
   const auto& bytes = address.bytes;
-  const Ip solicited{true, {0xFF, 2, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0xFF, bytes[13], bytes[14], bytes[15]}};
+  const Ip solicited{{true, {0xFF, 2, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0xFF, bytes[13], bytes[14], bytes[15]}}};
   Frame message{.bytes = {kSolicitation, 0, 0, 0, 0, 0, 0, 0}};
   message.put(address);
-  return icmp_to_group(Ip{.v6 = true}, solicited, message.bytes);
+  return icmp_to_group(Ip{{.v6 = true}}, solicited, message.bytes);
 }
 
 Frame announcement_of(const Mac& mac, const Ip& address) {

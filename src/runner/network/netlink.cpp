@@ -61,7 +61,7 @@ Bytes attribute(Bytes attributes, int type) {
 }
 
 std::optional<Ip> ip_of(Bytes bytes) {
-  Ip address{.v6 = bytes.size() == 16};
+  Ip address{{.v6 = bytes.size() == 16}};
   if (bytes.size() != address.size()) return std::nullopt;
   std::ranges::copy(bytes, address.bytes.begin());
   return address;
