@@ -1,7 +1,14 @@
-# What runs real resources on a machine. The ground is what all folders here share.
-clus_layer(runner_ground SOURCES ip.cpp USES clus_base)
-file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/layers/runner_ground/runner SYMBOLIC)
+# What runs real resources on a machine. The ground is what all folders here share. The library links none of it.
+set(shown ${PROJECT_BINARY_DIR}/layers/runner)
+file(MAKE_DIRECTORY ${shown})
+file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR} ${shown}/runner SYMBOLIC)
+add_library(clus_runner_ground STATIC EXCLUDE_FROM_ALL ip.cpp)
+target_include_directories(clus_runner_ground PUBLIC ${shown})
+target_link_libraries(clus_runner_ground PUBLIC clus_options clus_base)
 
-add_subdirectory(network)
-add_subdirectory(permissions)
-add_subdirectory(processes)
+add_subdirectory(core)
+if(CLUSAPI_TLS AND CLUSAPI_SAMPLES)  # with clusnode
+  add_subdirectory(network)
+  add_subdirectory(permissions)
+  add_subdirectory(processes)
+endif()

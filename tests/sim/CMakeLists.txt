@@ -21,6 +21,19 @@ set_tests_properties(sim.twenty_thousand_seeds_keep_the_rules sim.twenty_thousan
   sim.twenty_thousand_seeds_of_reports_keep_the_rules PROPERTIES
   LABELS "long;no-sanitizer;native-only" TIMEOUT 900 PROCESSORS 2)
 
+if(TARGET clus_runner_core)
+  target_sources(cluster_sim PRIVATE shifts.cpp)
+  set_source_files_properties(shifts.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+  target_link_libraries(cluster_sim PRIVATE clus_runner_core)
+  add_test(NAME sim.every_seed_of_shifts_keeps_the_rules COMMAND cluster_sim --world shifts --seeds ${seeds})
+  add_test(NAME sim.twenty_thousand_seeds_of_shifts_keep_the_rules
+    COMMAND cluster_sim --world shifts --seeds 20000 --first 1001)
+  add_test(NAME sim.every_named_fault_of_shifts_is_caught
+    COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/faults.sh ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_BINARY_DIR}/faults_of_shifts shifts 20000)
+  set_tests_properties(sim.twenty_thousand_seeds_of_shifts_keep_the_rules sim.every_named_fault_of_shifts_is_caught
+    PROPERTIES LABELS "long;no-sanitizer;native-only" TIMEOUT 900 PROCESSORS 2)
+endif()
+
 if(NOT CMAKE_CROSSCOMPILING)
   add_test(NAME sim.every_named_fault_is_caught
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/faults.sh ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_BINARY_DIR}/faults)

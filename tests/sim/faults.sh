@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Puts ten faults, one at a time, into a copy of the code, and expects the simulator alone to catch each. Those of the world
-# `setup` are in src/membership and src/setup, and those of the world `reports` in src/failover.
+# `setup` are in src/membership and src/setup, those of `reports` in src/failover, and those of `shifts` in src/runner/core.
 #   faults.sh SOURCE_DIR WORK_DIR [WORLD [SEEDS]]
 set -euo pipefail
 source=$(cd "$1" && pwd)
@@ -40,10 +40,23 @@ faults_of_reports=(
   'handed over before the stop is confirmed|src/failover/planner.cpp|    if (!is_offline(group_)) return false;|'
   'move of a stuck group not given up|src/failover/planner.cpp|    if (place.is_moving() && !may_leave) give_up(group_);|'
 )
+faults_of_shifts=(
+  'start without its lock|src/runner/core/foreman.cpp|claim->kind == Hands::Claim::Kind::Granted|claim->kind != Hands::Claim::Kind::Refused'
+  'lock freed before the stop is confirmed|src/runner/core/foreman.cpp|outcome, run.state == State::Absent)|outcome, run.state != State::Running)'
+  'lock of an open shift taken|src/runner/core/locks.cpp|is_open \|\| !has_outlasted|!has_outlasted'
+  'lock that lingers taken|src/runner/core/locks.cpp|if (lock.watchdog_ms == 0) return false;|'
+  'late freeing not guarded|src/runner/core/locks.cpp|.guards = {{.key = key, .number = lock.revision}}, .then|.then'
+  'hold time counted from the answer|src/runner/core/tenure.cpp|std::max(until_ms_, renewal.until_ms)|now_ms + pulse_.hold_ms'
+  'refused renewal taken for one|src/runner/core/tenure.cpp|if (!result.succeeded) {|if (false) {'
+  'shorter hold time told at once|src/runner/core/tenure.cpp|pulse_.hold_ms = asked_until_ms_ - now_ms;|pulse_.hold_ms = hold_ms;'
+  'closed without a margin|src/runner/core/closer.cpp|pulse->hold_ms + kMargin_ms|pulse->hold_ms'
+  'closing not guarded|src/runner/core/closer.cpp|    closing.txn.guards.push_back({.key = key, .number = seen.revision});|'
+)
 case $world in
   setup) faults=("${faults_of_setup[@]}") ;;
   reports) faults=("${faults_of_reports[@]}") ;;
-  *) echo "The world is setup or reports, not $world." >&2; exit 2 ;;
+  shifts) faults=("${faults_of_shifts[@]}") ;;
+  *) echo "The world is setup, reports or shifts, not $world." >&2; exit 2 ;;
 esac
 
 # Replaces the only place where TEXT stands in FILE.

@@ -47,6 +47,7 @@ void complete_duty(Transaction& tx, Wishes& wishes, failover::NodeNumber node, D
   duty.wish = wishes.of(key, node);
   duty.looks_alive_ms = intervals.looks_alive_ms;
   duty.is_alive_ms = intervals.is_alive_ms;
+  duty.pending_ms = number_of(key, ObjectKind::Resource, "PendingTimeout");
   duty.deadlock_ms = number_of(key, ObjectKind::Resource, "DeadlockTimeout");
 }
 
@@ -67,6 +68,7 @@ Duties duties_in(Transaction& tx, const std::string& cluster_id, const Shift& sh
     if (!(is_online || resource.order.is_open()) || !groups.contains(row.text(value::kGroup))) continue;
     found.duties.push_back({.cluster_id = cluster_id,
                             .resource_id = id,
+                            .group_id = row.text(value::kGroup),
                             .order = resource.order.number,
                             .task = resource.order.task,
                             .waits_for = wait_in(row)});

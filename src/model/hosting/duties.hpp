@@ -36,13 +36,13 @@ struct Wish {
 // A real resource that is online on the machine's node, or has an open order there. Its wish follows the properties, but
 // counts only for a start: what runs goes on as it was started.
 struct Duty {
-  std::string cluster_id{}, resource_id{};
+  std::string cluster_id{}, resource_id{}, group_id{};
   std::string name{};                          // of the resource, for the log only
   std::uint32_t order = 0;                     // the number of its last order
   failover::Task task = failover::Task::None;  // None: it is online
   Wish wish{};
   Millis looks_alive_ms = 0, is_alive_ms = 0;  // 0: there is no such check
-  Millis deadlock_ms = 0;
+  Millis pending_ms = 0, deadlock_ms = 0;
   std::string waits_for{};  // as note_wait() has stored it for this order
   bool operator==(const Duty&) const = default;
 };

@@ -1,0 +1,247 @@
+#include "runner/core/foreman.hpp"
+
+#include <algorithm>
+#include <limits>
+#include <set>
+#include <utility>
+
+namespace clus::runner {
+namespace {
+
+using failover::Task;
+
+constexpr Millis kAfterStoreFailure_ms = 50, kBetweenReports_ms = 1'000, kBetweenClaims_ms = 1'000,
+                 kBetweenTerminations_ms = 10'000;
+
+Outcome not_running() { return {Error::ResourceNotOnline, "The runner of its machine does not run it."}; }
+
+Outcome outcome_of_cancelled(Call call) {
+  if (call == Call::Start) return {Error::Aborted, "The start was given up."};
+  if (call == Call::Stop) return {Error::Timeout, "The stop has not ended within PendingTimeout."};
+  if (call == Call::Terminate) return {Error::Timeout, "The termination has not ended within DeadlockTimeout."};
+  return {Error::Timeout, "A health check has not returned within DeadlockTimeout."};
+}
+
+}  // namespace
+
+void Foreman::assign(const std::vector<model::Duty>& duties) {
+  if (winds_up_) return;
+  std::set<std::string> asked;
+  for (const model::Duty& duty : duties) {
+    asked.insert(duty.resource_id);
+    Run& run = runs_.try_emplace(duty.resource_id, Run{duty}).first->second;
+    const bool waits = run.state == State::Absent && duty.task == Task::Start && run.started != duty.order;
+    if (waits || !run.is_asked || run.duty.order != duty.order || run.duty.task != duty.task) run.rests_until_ms = 0;
+    run.duty = duty;
+    run.is_asked = true;
+  }
+  for (auto& [id, run] : runs_) {
+    if (asked.contains(id) || !std::exchange(run.is_asked, false)) continue;
+    if (run.state != State::Broken || run.duty.task != Task::Terminate) run.rests_until_ms = 0;
+  }
+}
+
+void Foreman::adopt(const model::Duty& duty) {
+  runs_.try_emplace(duty.resource_id, Run{.duty = duty, .is_asked = false, .state = State::Broken});
+}
+
+void Foreman::wind_up() {
+  if (std::exchange(winds_up_, true)) return;
+  for (auto& [id, run] : runs_) {
+    run.is_asked = false;
+    run.rests_until_ms = 0;
+  }
+}
+
+// What could not be terminated rests.
+bool Foreman::has_wound_up() const {
+  return winds_up_ && std::ranges::all_of(runs_, [](const auto& each) {
+           const Run& run = each.second;
+           return !run.call && (run.state == State::Absent || (run.state == State::Broken && run.rests_until_ms != 0));
+         });
+}
+
+bool Foreman::is_on_machine(const std::string& resource_id) const {
+  const auto run = runs_.find(resource_id);
+  return run != runs_.end() && run->second.state != State::Absent;
+}
+
+bool Foreman::is_online(const std::string& resource_id) const {
+  const auto run = runs_.find(resource_id);
+  return run != runs_.end() && run->second.is_asked && run->second.duty.task == Task::None;
+}
+
+bool Foreman::is_machine_clear() const {
+  return std::ranges::all_of(runs_, [](const auto& each) { return each.second.state == State::Absent; });
+}
+
+void Foreman::end_call(const std::string& resource_id, const Outcome& outcome, Millis now_ms) {
+  Run& run = runs_.at(resource_id);
+  const Call call = *std::exchange(run.call, {});
+  run.rests_until_ms = 0;
+  if (run.is_cancelled || outcome.status != Error::None) {
+    run.state = State::Broken;
+    run.failure = std::exchange(run.is_cancelled, false) ? outcome_of_cancelled(call) : outcome;
+    if (call == Call::Start && hands_.has_alternative(run.duty, run.failure)) run.started = 0;
+    if (call == Call::Terminate && !run.is_asked) run.rests_until_ms = now_ms + kBetweenTerminations_ms;
+  } else if (call == Call::Stop || call == Call::Terminate) {
+    run.state = State::Absent;
+    run.failure = not_running();
+  } else if (call == Call::Start) {
+    if (run.failure.status == Error::None) run.state = State::Running;
+    run.came_at = ++count_;
+    run.checked_ms = {now_ms, now_ms};
+  }
+}
+
+void Foreman::fail(const std::string& resource_id, const Outcome& outcome) {
+  const auto found = runs_.find(resource_id);
+  if (found == runs_.end()) return;
+  Run& run = found->second;
+  if (run.state != State::Running && run.call != Call::Start) return;
+  run.state = State::Broken;
+  run.failure = outcome;
+  run.rests_until_ms = 0;
+}
+
+Millis Foreman::work(Millis now_ms) {
+  now_ms_ = now_ms;
+  next_ms_ = std::numeric_limits<Millis>::max();
+  has_store_ = true;
+  for (auto each = runs_.begin(); each != runs_.end();) each = tend(each->second) ? runs_.erase(each) : std::next(each);
+  return next_ms_;
+}
+
+bool Foreman::tend(Run& run) {
+  if (!run.call && has_come(run.rests_until_ms)) {
+    if (!run.is_asked) {
+      if (leave(run)) return true;
+    } else if (run.duty.task == Task::Start) {
+      start(run);
+    } else if (run.duty.task == Task::Stop) {
+      stop(run);
+    } else if (run.duty.task == Task::Terminate) {
+      terminate(run);
+    } else {
+      keep_online(run);
+    }
+  }
+  if (run.call) watch_call(run);
+  return false;
+}
+
+// The planner times the starts and stops that it has ordered. A check may delay a stop, but not a termination.
+void Foreman::watch_call(Run& run) {
+  const Call call = *run.call;
+  bool is_over = call != Call::Terminate && run.is_asked && run.duty.task == Task::Terminate;
+  if (call == Call::Start)
+    is_over = !run.is_asked || run.duty.order != run.started;
+  else if (call == Call::Stop)
+    is_over = is_over || has_come(run.call_began_ms + run.duty.pending_ms);
+  else
+    is_over = is_over || has_come(run.call_began_ms + run.duty.deadlock_ms);
+  if (is_over && !std::exchange(run.is_cancelled, true)) hands_.cancel(run.duty);
+}
+
+void Foreman::start(Run& run) {
+  const model::Duty& duty = run.duty;
+  if (run.started == duty.order) return report(run, run.failure);
+  if (run.state == State::Running) return begin(run, Call::Stop);  // its node was down meanwhile
+  if (run.state == State::Broken)
+    return run.terminated == duty.order ? report(run, run.failure) : begin(run, Call::Terminate);
+  if (!has_store_) return;
+  const auto claim = hands_.claim(duty);
+  if (!has_worked(claim.error())) return;
+  if (claim->kind == Hands::Claim::Kind::Refused) {
+    run.started = duty.order;
+    run.failure = claim->outcome;
+    return report(run, run.failure);
+  }
+  if (claim->outcome.why != duty.waits_for && !has_worked(hands_.note_wait(duty, claim->outcome.why).error())) return;
+  if (claim->kind == Hands::Claim::Kind::Granted) return begin(run, Call::Start);
+  run.rests_until_ms = now_ms_ + kBetweenClaims_ms;
+  has_come(run.rests_until_ms);
+}
+
+void Foreman::keep_online(Run& run) {
+  if (run.state == State::Broken) return report(run, run.failure);
+  if (run.state == State::Absent) return report(run, not_running());
+  auto& [looked_ms, proved_ms] = run.checked_ms;
+  if (run.duty.is_alive_ms != 0 && has_come(proved_ms + run.duty.is_alive_ms)) {
+    looked_ms = proved_ms = now_ms_;
+    begin(run, Call::IsAlive);
+  } else if (run.duty.looks_alive_ms != 0 && has_come(looked_ms + run.duty.looks_alive_ms)) {
+    looked_ms = now_ms_;
+    begin(run, Call::LooksAlive);
+  }
+}
+
+// What was broken before the order came, such as a start that the order has cut short, is terminated instead.
+void Foreman::stop(Run& run) {
+  if (run.state == State::Running) return begin(run, Call::Stop);
+  if (run.state == State::Broken && run.stopped == run.duty.order) return report(run, run.failure);
+  terminate(run);
+}
+
+void Foreman::terminate(Run& run) {
+  if (run.state == State::Absent) return report(run, {});
+  if (run.terminated != run.duty.order) return begin(run, Call::Terminate);
+  report(run, run.failure);
+}
+
+bool Foreman::leave(Run& run) {
+  if (run.state == State::Absent) return !winds_up_ && has_store_ && has_worked(hands_.release(run.duty).error());
+  if (run.state == State::Broken)
+    begin(run, Call::Terminate);
+  else if (!is_needed(run))
+    begin(run, Call::Stop);
+  return false;
+}
+
+// What needs a resource was started in its group after it had come online.
+bool Foreman::is_needed(const Run& run) const {
+  return std::ranges::any_of(runs_, [&](const auto& each) {
+    const Run& other = each.second;
+    const bool is_ending = other.call || other.state == State::Running ||
+                           (other.state == State::Broken && other.rests_until_ms <= now_ms_);
+    return !other.is_asked && is_ending && other.began_at > run.came_at && other.duty.group_id == run.duty.group_id;
+  });
+}
+
+// Until a start has succeeded, the machine may have any part of the resource.
+void Foreman::begin(Run& run, Call call) {
+  if (call == Call::Start) {
+    run.state = State::Broken;
+    run.failure = {};
+    run.started = run.duty.order;
+    run.stopped = run.terminated = 0;
+    run.began_at = ++count_;
+  }
+  if (call == Call::Stop) run.stopped = run.duty.order;
+  if (call == Call::Terminate) run.terminated = run.duty.order;
+  run.call = call;
+  run.call_began_ms = now_ms_;
+  hands_.begin(run.duty, call);
+}
+
+void Foreman::report(Run& run, const Outcome& outcome) {
+  if (!has_store_ || !has_worked(hands_.report(run.duty, outcome, run.state == State::Absent).error())) return;
+  run.rests_until_ms = now_ms_ + kBetweenReports_ms;
+  has_come(run.rests_until_ms);
+}
+
+// Aborted means that another has been quicker, which holds up nothing else.
+bool Foreman::has_worked(Error error) {
+  if (error == Error::None) return true;
+  if (error == Error::Unavailable || error == Error::OutcomeUnknown) has_store_ = false;
+  has_come(now_ms_ + kAfterStoreFailure_ms);
+  return false;
+}
+
+// Makes work() come back at that time, if it lies ahead.
+bool Foreman::has_come(Millis time_ms) {
+  if (time_ms > now_ms_) next_ms_ = std::min(next_ms_, time_ms);
+  return time_ms <= now_ms_;
+}
+
+}  // namespace clus::runner

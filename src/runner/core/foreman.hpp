@@ -1,0 +1,116 @@
+#pragma once
+// What a runner does next. It compares each duty with what the machine has of its resource, and stops what no duty asks
+// for. It goes by states and not by events, so a report that was lost is simply made again.
+//
+//            lock, start              stop
+//   Absent --------------> Running --------> Absent, and the lock is freed
+//      |                      |                 ^
+//      | the start fails      | a check or the  | terminate
+//      |                      v stop fails      |
+//      '-------------------> Broken ------------'
+#include <array>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/hosting/duties.hpp"
+#include "runner/driver.hpp"
+
+namespace clus::runner {
+
+enum class Call { Start, LooksAlive, IsAlive, Stop, Terminate };
+
+// What a foreman works with. Resources are named by their ids. A function that has failed is called again.
+class Hands {
+ public:
+  struct Claim {
+    enum class Kind { Granted, Waits, Refused };
+    Kind kind = Kind::Granted;
+    Outcome outcome{};  // why not
+  };
+
+  virtual ~Hands() = default;
+
+  // Asks whether the resource may run, and takes its lock.
+  virtual Result<Claim> claim(const model::Duty& duty) = 0;
+
+  // Nothing of the resource is on the machine. Frees its lock, if it has one.
+  virtual Status release(const model::Duty& duty) = 0;
+
+  // `releases`: does so in the same transaction.
+  virtual Status report(const model::Duty& duty, const Outcome& outcome, bool releases) = 0;
+  virtual Status note_wait(const model::Duty& duty, const std::string& why) = 0;
+
+  // The outcome comes later, by Foreman::end_call(). It comes sooner after cancel().
+  virtual void begin(const model::Duty& duty, Call call) = 0;
+  virtual void cancel(const model::Duty& duty) = 0;
+
+  // Returns whether the next claim may bring what this start could not have, such as another address.
+  virtual bool has_alternative(const model::Duty& duty, const Outcome& failure) = 0;
+};
+
+class Foreman {
+ public:
+  explicit Foreman(Hands& hands) : hands_(hands) {}
+
+  void assign(const std::vector<model::Duty>& duties);  // all that there are now
+  void adopt(const model::Duty& duty);                  // what an earlier shift has left, to be terminated
+
+  void end_call(const std::string& resource_id, const Outcome& outcome, Millis now_ms);
+  void fail(const std::string& resource_id, const Outcome& outcome);  // as Voice::fails
+
+  // Does what is to be done. Returns when there is more, unless something happens before.
+  Millis work(Millis now_ms);
+
+  // Stops everything, and uses the store no more. What is Absent then keeps its lock.
+  void wind_up();
+  bool has_wound_up() const;
+
+  bool is_on_machine(const std::string& resource_id) const;
+  bool is_online(const std::string& resource_id) const;  // and the cluster knows
+  bool is_machine_clear() const;
+
+ private:
+  enum class State { Absent, Running, Broken };
+
+  struct Run {
+    model::Duty duty;
+    bool is_asked = true;
+    State state = State::Absent;
+    Outcome failure{};
+
+    std::optional<Call> call{};
+    Millis call_began_ms = 0;
+    bool is_cancelled = false;
+
+    std::uint32_t started = 0, stopped = 0, terminated = 0;  // the orders for which that was last tried
+    std::uint64_t began_at = 0, came_at = 0;                 // the start's begin and end, as the foreman counts them
+    std::array<Millis, 2> checked_ms{};                      // by Check
+    Millis rests_until_ms = 0;                               // after an answer or an attempt, while nothing changes
+  };
+
+  bool tend(Run& run);  // returns whether the run is over
+  void watch_call(Run& run);
+  void start(Run& run);
+  void keep_online(Run& run);
+  void stop(Run& run);
+  void terminate(Run& run);
+  bool leave(Run& run);
+
+  void begin(Run& run, Call call);
+  void report(Run& run, const Outcome& outcome);
+  bool has_worked(Error error);
+  bool is_needed(const Run& run) const;
+  bool has_come(Millis time_ms);
+
+  Hands& hands_;
+  std::map<std::string, Run> runs_;
+  std::uint64_t count_ = 0;
+  bool winds_up_ = false;
+  Millis now_ms_ = 0, next_ms_ = 0;  // of work()
+  bool has_store_ = true;            // likewise: one failure may have taken seconds
+};
+
+}  // namespace clus::runner

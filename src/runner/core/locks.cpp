@@ -1,0 +1,128 @@
+#include "runner/core/locks.hpp"
+
+#include <utility>
+
+#include "base/text.hpp"
+#include "model/keys.hpp"
+
+namespace clus::runner {
+namespace {
+
+constexpr char kLockMachine[] = "Machine", kLockShift[] = "Shift", kLockBoot[] = "Boot", kLockCluster[] = "Cluster",
+               kLockResource[] = "Resource", kLockLingers[] = "Lingers", kLockWatchdog[] = "Watchdog";
+
+std::string lock_key(const std::string& name) { return std::string(model::keys::kLocks) + name; }
+
+std::string encode_lock(const Lock& lock) {
+  model::Record record{lock.name, {}};
+  record.set_text(kLockMachine, lock.machine);
+  record.set_text(kLockShift, lock.shift_id);
+  record.set_text(kLockBoot, lock.boot);
+  record.set_text(kLockCluster, lock.cluster_id);
+  record.set_text(kLockResource, lock.resource_id);
+  record.set_number(kLockLingers, lock.lingers ? 1 : 0);
+  record.set_big(kLockWatchdog, static_cast<std::uint64_t>(lock.watchdog_ms));
+  return model::encode(record);
+}
+
+Lock lock_in(const model::Record& record, store::Revision revision) {
+  return {record.name,
+          record.text(kLockMachine),
+          record.text(kLockShift),
+          record.text(kLockBoot),
+          record.text(kLockCluster),
+          record.text(kLockResource),
+          record.number(kLockLingers) != 0,
+          static_cast<Millis>(record.big(kLockWatchdog)),
+          revision};
+}
+
+Result<std::vector<Lock>> locks_in(store::Store& store, const store::Range& range) {
+  const auto rows = store.range(range);
+  if (!rows) return rows.error();
+  std::vector<Lock> locks;
+  for (const store::Kv& row : rows->kvs) {
+    const auto record = model::decode(row.value);
+    if (!record) return Error::DatabaseCorrupt;
+    locks.push_back(lock_in(*record, row.mod_rev));
+  }
+  return locks;
+}
+
+}  // namespace
+
+Result<std::vector<Lock>> read_locks(store::Store& store) { return locks_in(store, store::below(lock_key(""))); }
+
+Result<std::optional<Lock>> read_lock(store::Store& store, const std::string& name) {
+  const auto locks = locks_in(store, {.key = lock_key(name)});
+  if (!locks) return locks.error();
+  return locks->empty() ? std::nullopt : std::optional(locks->front());
+}
+
+Status free_lock(store::Store& store, const Lock& lock) {
+  const std::string key = lock_key(lock.name);
+  return store.txn({.guards = {{.key = key, .number = lock.revision}}, .then = {store::Delete{key}}}).error();
+}
+
+void free_lock(model::Transaction& tx, const model::Shift& shift, const std::string& name,
+               const std::string& resource_id) {
+  const std::string key = lock_key(name);
+  const store::Revision revision = tx.rely_on(key);
+  const auto record = tx.read(key);
+  if (!record) return;
+  if (const Lock lock = lock_in(*record, revision); lock.is_of(shift) && lock.resource_id == resource_id) tx.erase(key);
+}
+
+Locks::Locks(store::Store& store, model::Shift shift, std::string boot)
+    : store_(store), shift_(std::move(shift)), boot_(std::move(boot)) {}
+
+Result<std::optional<Locks::Obstacle>> Locks::take(Lock wanted, Millis now_ms) {
+  const auto found = read_lock(store_, wanted.name);
+  if (!found) return found.error();
+  const std::optional<Lock>& held = *found;
+  const std::string key = lock_key(wanted.name);
+  store::Txn txn{.guards = {is_open_guard(shift_), {.key = key, .number = held ? held->revision : 0}}};
+  if (held && !(held->is_of(shift_) && held->resource_id == wanted.resource_id)) {
+    const auto rows = store_.range({.key = model::keys::shift(held->machine)});
+    if (!rows) return rows.error();
+    if (rows->revision < held->revision) return Error::Aborted;  // older than the lock, so perhaps than its shift
+    const auto shift = rows->kvs.empty() ? model::Shift{} : model::decode_shift(rows->kvs.front().value);
+    if (!shift) return Error::DatabaseCorrupt;
+    const bool is_open = shift->is_open && held->is_of(*shift);
+    if (is_open || !has_outlasted(*held, now_ms)) return std::optional(Obstacle{*held, is_open});
+  }
+  wanted.machine = shift_.machine;
+  wanted.shift_id = shift_.id;
+  wanted.boot = boot_;
+  txn.then = {store::Put{key, encode_lock(wanted)}};
+  const auto result = store_.txn(txn);
+  if (!result) return result.error();
+  if (!result->succeeded) return Error::Aborted;
+  return std::optional<Obstacle>();
+}
+
+// For a lock whose shift is closed. A watchdog counts whole seconds by a clock of its own.
+bool Locks::has_outlasted(const Lock& lock, Millis now_ms) {
+  if (!lock.lingers) return true;
+  if (same_folded(lock.machine, shift_.machine)) return lock.boot != boot_;
+  if (lock.watchdog_ms == 0) return false;
+  const Millis since_ms = closed_since_ms_.try_emplace(lock.shift_id, now_ms).first->second;
+  return now_ms >= since_ms + lock.watchdog_ms + lock.watchdog_ms / 10 + 1'000;
+}
+
+Result<std::vector<Lock>> Locks::sweep(const std::function<bool(const Lock&)>& is_in_use) {
+  const auto locks = read_locks(store_);
+  if (!locks) return locks.error();
+  std::vector<Lock> left;
+  for (const Lock& lock : *locks) {
+    if (!same_folded(lock.machine, shift_.machine)) continue;
+    if (lock.is_of(shift_) ? !is_in_use(lock) : has_outlasted(lock, 0)) {
+      if (const Status freed = free_lock(store_, lock); !freed) return freed.error();
+    } else if (!lock.is_of(shift_)) {
+      left.push_back(lock);
+    }
+  }
+  return left;
+}
+
+}  // namespace clus::runner

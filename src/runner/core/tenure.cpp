@@ -1,0 +1,51 @@
+#include "runner/core/tenure.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "model/keys.hpp"
+
+namespace clus::runner {
+
+Tenure::Tenure(std::string machine, std::string id) : pulse_{{std::move(machine), std::move(id), true}} {}
+
+Tenure::Renewal Tenure::opening(store::Revision last, Millis now_ms, Millis hold_ms) {
+  Renewal first = renewal(now_ms, hold_ms);
+  const std::string key = model::keys::shift(shift().machine);
+  first.txn.guards = {{.key = key, .number = last}};
+  first.txn.then.emplace_back(store::Put{key, model::encode_shift(shift())});
+  return first;
+}
+
+// Others go by the last pulse alone. So it covers all that earlier ones have granted, also when the hold time was
+// shortened, and an earlier one that comes late must not replace it.
+Tenure::Renewal Tenure::renewal(Millis now_ms, Millis hold_ms) {
+  asked_until_ms_ = std::max(asked_until_ms_, now_ms + hold_ms);
+  pulse_.hold_ms = asked_until_ms_ - now_ms;
+  ++pulse_.count;
+  const std::string key = model::keys::pulse(shift().machine), value = encode_pulse(pulse_);
+  const store::Guard is_newest{
+      .key = key, .target = store::Guard::Target::Value, .cmp = store::Guard::Cmp::Lt, .value = value};
+  return {{.guards = {is_open_guard(shift()), is_newest},
+           .then = {store::Put{key, value}},
+           .otherwise = {store::Range{.key = key}}},
+          asked_until_ms_};
+}
+
+void Tenure::hear(const Renewal& renewal, const store::TxnResult& result, Millis now_ms) {
+  if (has_begun_ && !may_act(now_ms)) return;
+  if (!result.succeeded) {  // it was sent before, or was overtaken, or the shift is closed
+    const std::vector<store::Kv>& found = std::get<store::RangeResult>(result.responses.front()).kvs;
+    const auto pulse = found.empty() ? std::nullopt : decode_pulse(found.front().value);
+    if (!pulse || pulse->shift != shift()) {
+      until_ms_ = 0;
+      return;
+    }
+  }
+  has_begun_ = true;
+  until_ms_ = std::max(until_ms_, renewal.until_ms);
+}
+
+store::Txn Tenure::ending() const { return {.guards = {is_open_guard(shift())}, .then = closing_of(shift())}; }
+
+}  // namespace clus::runner

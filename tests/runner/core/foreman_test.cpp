@@ -1,0 +1,162 @@
+#include "runner/core/foreman.hpp"
+
+#include <gtest/gtest.h>
+
+namespace clus::runner {
+namespace {
+
+using failover::Task;
+
+const Outcome kBroken{Error::GenFailure, "It is broken."};
+
+// Writes down what it is asked to do.
+class ForemanTest : public testing::Test, public Hands {
+ protected:
+  Result<Claim> claim(const model::Duty&) override { return claim_; }
+  Status release(const model::Duty& duty) override { return note("release " + duty.resource_id); }
+  Status report(const model::Duty& duty, const Outcome& outcome, bool releases) override {
+    return note("report " + std::to_string(duty.order) + ": " + std::to_string(to_win32(outcome.status)) +
+                (releases ? " and release" : ""));
+  }
+  Status note_wait(const model::Duty&, const std::string& why) override { return note("wait '" + why + "'"); }
+  void begin(const model::Duty& duty, Call call) override {
+    constexpr std::array kCalls{"start ", "looks ", "is ", "stop ", "terminate "};
+    (void)note(kCalls.at(static_cast<std::size_t>(call)) + duty.resource_id);
+  }
+  void cancel(const model::Duty& duty) override { (void)note("cancel " + duty.resource_id); }
+  bool has_alternative(const model::Duty&, const Outcome&) override { return has_alternative_; }
+
+  Status note(const std::string& what) {
+    done_ += (done_.empty() ? "" : ", ") + what;
+    return store_error_;
+  }
+
+  static model::Duty duty(Task task, std::uint32_t order, const std::string& id = "r") {
+    return {.resource_id = id,
+            .order = order,
+            .task = task,
+            .looks_alive_ms = 5'000,
+            .is_alive_ms = 60'000,
+            .pending_ms = 180'000,
+            .deadlock_ms = 300'000};
+  }
+
+  // Each returns what the foreman does then.
+  std::string after(Millis time_ms) {
+    foreman_.work(now_ms_ += time_ms);
+    return std::exchange(done_, {});
+  }
+  std::string given(const std::vector<model::Duty>& duties) {
+    foreman_.assign(duties);
+    return after(0);
+  }
+  std::string ended(const Outcome& outcome = {}, const std::string& id = "r") {
+    foreman_.end_call(id, outcome, now_ms_);
+    return after(0);
+  }
+
+  void bring_online() {
+    ASSERT_EQ(given({duty(Task::Start, 1)}), "start r");
+    ASSERT_EQ(ended(), "report 1: 0");
+    ASSERT_EQ(given({duty(Task::None, 1)}), "");
+  }
+
+  Foreman foreman_{*this};
+  Millis now_ms_ = 1;
+  Claim claim_;
+  Error store_error_ = Error::None;
+  bool has_alternative_ = false;
+  std::string done_;
+};
+
+TEST_F(ForemanTest, a_stop_frees_the_lock_with_its_report) {
+  bring_online();
+  EXPECT_EQ(given({duty(Task::Stop, 2)}), "stop r");
+  EXPECT_EQ(ended(), "report 2: 0 and release");
+}
+
+TEST_F(ForemanTest, a_start_waits_for_its_lock_and_says_why) {
+  claim_ = {Claim::Kind::Waits, {.why = "Held."}};
+  model::Duty waiting = duty(Task::Start, 1);
+  EXPECT_EQ(given({waiting}), "wait 'Held.'");
+  waiting.waits_for = "Held.";
+  EXPECT_EQ(given({waiting}), "");
+  EXPECT_EQ(after(1'000'000), "");
+  claim_ = {};
+  EXPECT_EQ(given({waiting}), "wait '', start r");
+}
+
+TEST_F(ForemanTest, a_refusal_starts_nothing_and_needs_no_termination) {
+  claim_ = {Claim::Kind::Refused, {Error::AccessDenied, "No."}};
+  EXPECT_EQ(given({duty(Task::Start, 1)}), "report 1: 5 and release");
+  EXPECT_EQ(given({duty(Task::Terminate, 2)}), "report 2: 0 and release");
+}
+
+TEST_F(ForemanTest, what_cannot_be_terminated_keeps_its_lock_and_is_tried_again) {
+  bring_online();
+  EXPECT_EQ(given({duty(Task::Stop, 2)}), "stop r");
+  EXPECT_EQ(ended(kBroken), "report 2: 31");
+  EXPECT_EQ(given({duty(Task::Terminate, 3)}), "terminate r");
+  EXPECT_EQ(ended(kBroken), "report 3: 31");
+  EXPECT_EQ(given({}), "");
+  EXPECT_EQ(after(1'000), "terminate r");
+  EXPECT_EQ(ended(kBroken), "");
+  EXPECT_EQ(after(10'000), "terminate r");
+  EXPECT_EQ(ended(), "release r");
+}
+
+TEST_F(ForemanTest, checks_that_pass_write_nothing_and_one_that_hangs_fails_the_resource) {
+  bring_online();
+  EXPECT_EQ(after(5'000), "looks r");
+  EXPECT_EQ(ended(), "");
+  EXPECT_EQ(after(55'000), "is r");
+  EXPECT_EQ(after(299'999), "");
+  EXPECT_EQ(after(1), "cancel r");
+  EXPECT_EQ(ended(), "report 1: 1460");
+}
+
+TEST_F(ForemanTest, a_crash_is_reported_until_a_new_order_comes) {
+  bring_online();
+  foreman_.fail("r", kBroken);
+  store_error_ = Error::Unavailable;
+  EXPECT_EQ(after(0), "report 1: 31");
+  store_error_ = Error::None;
+  EXPECT_EQ(after(50), "report 1: 31");
+  EXPECT_EQ(after(1'000), "report 1: 31");
+  EXPECT_EQ(given({duty(Task::Terminate, 2)}), "terminate r");
+}
+
+TEST_F(ForemanTest, a_crash_that_is_heard_before_the_end_of_its_start_fails_the_start) {
+  EXPECT_EQ(given({duty(Task::Start, 1)}), "start r");
+  foreman_.fail("r", kBroken);
+  EXPECT_EQ(ended(), "report 1: 31");
+}
+
+TEST_F(ForemanTest, a_stop_cuts_a_start_short_and_succeeds) {
+  EXPECT_EQ(given({duty(Task::Start, 1)}), "start r");
+  EXPECT_EQ(given({duty(Task::Stop, 2)}), "cancel r");
+  EXPECT_EQ(ended(), "terminate r");
+  EXPECT_EQ(ended(), "report 2: 0 and release");
+}
+
+TEST_F(ForemanTest, an_alternative_is_tried_without_a_report) {
+  has_alternative_ = true;
+  EXPECT_EQ(given({duty(Task::Start, 1)}), "start r");
+  EXPECT_EQ(ended(kBroken), "terminate r");
+  EXPECT_EQ(ended(), "start r");
+}
+
+TEST_F(ForemanTest, winding_up_stops_a_service_before_its_address) {
+  bring_online();
+  EXPECT_EQ(given({duty(Task::None, 1), duty(Task::Start, 1, "service")}), "start service");
+  EXPECT_EQ(ended({}, "service"), "report 1: 0");
+  foreman_.wind_up();
+  EXPECT_EQ(after(0), "stop service");
+  EXPECT_EQ(ended({}, "service"), "stop r");
+  EXPECT_FALSE(foreman_.has_wound_up());
+  EXPECT_EQ(ended(), "");
+  EXPECT_TRUE(foreman_.has_wound_up() && foreman_.is_machine_clear());
+}
+
+}  // namespace
+}  // namespace clus::runner

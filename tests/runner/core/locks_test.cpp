@@ -1,0 +1,89 @@
+#include "runner/core/locks.hpp"
+
+#include "site_fixture.hpp"
+
+namespace clus::runner::test {
+namespace {
+
+const Lock kAddress{.name = "address/10.0.0.9", .resource_id = "r1"};
+const Lock kMount{.name = "agent/Filesystem-1", .resource_id = "r2", .lingers = true};
+
+class LocksTest : public ShiftsTest {
+ protected:
+  static bool takes(Locks& locks, const Lock& lock, Millis now_ms = 0) {
+    const auto obstacle = locks.take(lock, now_ms);
+    return obstacle && !*obstacle;
+  }
+  bool stands(const Lock& lock) { return read_lock(*store_, lock.name)->has_value(); }
+  void lose_a() { apply(a_.ending()); }
+
+  Tenure a_ = open("A"), b_ = open("B");
+  Locks of_a_{*store_, a_.shift(), "boot"}, of_b_{*store_, b_.shift(), "boot"};
+};
+
+TEST_F(LocksTest, the_lock_of_an_open_shift_is_not_taken) {
+  ASSERT_TRUE(takes(of_a_, kAddress));
+  const auto obstacle = *of_b_.take(kAddress, 1'000'000);
+  ASSERT_TRUE(obstacle);
+  EXPECT_EQ(obstacle->lock.machine, "A");
+  EXPECT_TRUE(obstacle->is_shift_open);
+  EXPECT_FALSE(takes(of_a_, {.name = kAddress.name, .resource_id = "another"}));
+}
+
+TEST_F(LocksTest, the_lock_of_a_closed_shift_is_taken_and_that_shift_takes_no_more) {
+  ASSERT_TRUE(takes(of_a_, kAddress));
+  lose_a();
+  EXPECT_TRUE(takes(of_b_, kAddress));
+  EXPECT_FALSE(takes(of_a_, kMount));
+}
+
+TEST_F(LocksTest, a_lock_that_lingers_outlasts_its_shift_until_the_machine_reboots) {
+  ASSERT_TRUE(takes(of_a_, kMount));
+  ASSERT_TRUE(takes(of_a_, kAddress));
+  lose_a();
+  EXPECT_FALSE(takes(of_b_, kMount, 1'000'000));
+  const Tenure next = open("A");
+  const auto unused = [](const Lock&) { return false; };
+  EXPECT_EQ(Locks(*store_, next.shift(), "boot").sweep(unused)->at(0).name, kMount.name);
+  EXPECT_FALSE(stands(kAddress));
+  EXPECT_TRUE(Locks(*store_, next.shift(), "next boot").sweep(unused)->empty());
+  EXPECT_TRUE(takes(of_b_, kMount));
+}
+
+TEST_F(LocksTest, a_watchdog_has_its_time_from_when_the_shift_is_seen_closed) {
+  Lock watched = kMount;
+  watched.watchdog_ms = 10'000;
+  ASSERT_TRUE(takes(of_a_, watched));
+  EXPECT_FALSE(takes(of_b_, kMount, 0));
+  lose_a();
+  EXPECT_FALSE(takes(of_b_, kMount, 50'000));
+  EXPECT_FALSE(takes(of_b_, kMount, 61'999));
+  EXPECT_TRUE(takes(of_b_, kMount, 62'000));
+}
+
+TEST_F(LocksTest, a_freeing_that_arrives_late_leaves_a_lock_that_was_taken_again) {
+  ASSERT_TRUE(takes(of_a_, kAddress));
+  const Lock first = **read_lock(*store_, kAddress.name);
+  ASSERT_TRUE(takes(of_a_, kAddress));
+  EXPECT_TRUE(free_lock(*store_, first));
+  EXPECT_TRUE(stands(kAddress));
+}
+
+TEST_F(LocksTest, a_report_frees_only_the_lock_of_its_own_shift_and_resource) {
+  ASSERT_TRUE(takes(of_a_, kAddress));
+  SystemRandom random;
+  const SystemClock clock;
+  const auto stands_after = [&](const Tenure& tenure, const std::string& resource_id) {
+    EXPECT_TRUE(model::run({*store_, random, clock}, {model::keys::seq("c")}, [&](model::Transaction& tx) {
+      free_lock(tx, tenure.shift(), kAddress.name, resource_id);
+      return Status();
+    }));
+    return stands(kAddress);
+  };
+  EXPECT_TRUE(stands_after(b_, "r1"));
+  EXPECT_TRUE(stands_after(a_, "another"));
+  EXPECT_FALSE(stands_after(a_, "r1"));
+}
+
+}  // namespace
+}  // namespace clus::runner::test
