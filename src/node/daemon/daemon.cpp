@@ -5,6 +5,7 @@
 #include "base/log.hpp"
 #include "model/keys.hpp"
 #include "node/daemon/alive_key.hpp"
+#include "node/daemon/closing.hpp"
 #include "node/daemon/election.hpp"
 #include "node/daemon/front.hpp"
 #include "node/daemon/intake.hpp"
@@ -40,6 +41,7 @@ class Parts final : public Daemon {
         replica_(must(store::start_replica(*rebased_, files.copy(),
                                            {.origin = settings.roster.id,
                                             .left_out = store::Bytes(model::keys::kPulses),
+                                            .overhear = [this](const auto& batch) { pulses_.overhear(batch); },
                                             .last_contact = [this] { return last_contact(); },
                                             .before_current = [this, settings] { begin(settings); }}))),
         room_(files, settings.self.name),
@@ -55,6 +57,7 @@ class Parts final : public Daemon {
       if (replica_->wait(0, 0)) publish_interfaces(machine, service_.copy(), *origin_.store);
     });
     election_.emplace(files, settings.self.name, members_, service_.copy(), time_.clock());
+    closing_.emplace(pulses_, service_.copy(), *rebased_);
     lookout_rounds_.emplace(
         1s, [this] { lookout_.round(survey_.settings(), replica_->wait(0, 0) ? &service_.copy() : nullptr); });
   }
@@ -87,6 +90,7 @@ class Parts final : public Daemon {
   const std::unique_ptr<store::Store> rebased_;  // with those that programs see
   Timekeeping time_;
   Lookout lookout_;
+  Pulses pulses_;
   const std::unique_ptr<store::Replica> replica_;
   Room room_;
   Intake intake_;
@@ -99,6 +103,7 @@ class Parts final : public Daemon {
   std::optional<AliveKey> alive_key_;  // last: a daemon that fails to start must not keep its node up
   std::optional<Rounds> interface_rounds_;
   std::optional<Election> election_;
+  std::optional<Closing> closing_;
   std::optional<Rounds> lookout_rounds_;  // ends first, which may take a second: the alive key is still renewed then
 };
 

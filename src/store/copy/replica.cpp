@@ -45,6 +45,7 @@ class Follower final : public Replica {
   Follower(Store& origin, const std::string& folder, const ReplicaOptions& options)
       : origin_(origin),
         name_(options.origin),
+        overhear_(options.overhear),
         last_contact_(options.last_contact),
         before_current_(options.before_current),
         copy_(folder, options.kept, options.left_out),
@@ -297,6 +298,7 @@ class Follower final : public Replica {
       if (!batch && batch.error() != Error::WaitTimeout) return batch.error();
       if (!batch && copy_.revision() < owed && Clock::now() - moved > kSilence) return Error::Unavailable;
       if (!batch) continue;
+      if (overhear_) overhear_(*batch);
       take(*batch);
       moved = Clock::now();
     }
@@ -304,6 +306,7 @@ class Follower final : public Replica {
 
   Store& origin_;
   const std::string name_;
+  const std::function<void(const Batch&)> overhear_;
   const std::function<Clock::time_point()> last_contact_;
   const std::function<void()> before_current_;
   CopyWriter copy_;  // used by the thread, and under mutex_ by others while there is a watch

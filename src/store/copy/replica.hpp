@@ -28,6 +28,9 @@ struct ReplicaOptions {
   // copy has it, but no reader is disturbed, and it does not count for `kept`.
   Bytes left_out{};
 
+  // Is told of each batch that the watch brings, with the keys that are left out. It must not wait.
+  std::function<void(const Batch&)> overhear{};
+
   // Returns when the origin was last known to be there. With it, programs also wait for an origin that is too busy to answer.
   std::function<std::chrono::steady_clock::time_point()> last_contact{};
 

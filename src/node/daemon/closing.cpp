@@ -1,0 +1,76 @@
+#include "node/daemon/closing.hpp"
+
+#include <algorithm>
+
+#include "base/following_clock.hpp"
+#include "base/log.hpp"
+#include "base/text.hpp"
+#include "keeper/keeper.hpp"
+#include "model/keys.hpp"
+#include "node/refusal.hpp"
+
+namespace clus::node {
+
+void Pulses::overhear(const store::Batch& batch) {
+  const Millis now_ms = steady_ms();
+  const std::lock_guard lock(mutex_);
+  for (const store::Event& event : batch.events) closer_.see(event, now_ms);
+}
+
+Closing::Closing(Pulses& pulses, store::Store& copy, store::Store& origin)
+    : pulses_(pulses), copy_(copy), origin_(origin), thread_([this](const std::stop_token& stop) { run(stop); }) {}
+
+// No pulse that is seen during a pause can be due before its end.
+void Closing::run(const std::stop_token& stop) {
+  constexpr Millis kLongestPause_ms = 1'000, kAfterFailure_ms = 50;
+  static_assert(kLongestPause_ms < model::kShortestHold_ms);
+  std::mutex mutex;
+  std::condition_variable_any stopped;
+  std::unique_lock lock(mutex);
+  for (Millis compare_ms = 0; !stop.stop_requested();) {
+    Millis pause_ms = kAfterFailure_ms;
+    try {
+      if (auto due = pulses_.use([](const auto& closer) { return closer.due(steady_ms()); })) close(*std::move(due));
+      if (steady_ms() >= compare_ms) {
+        compare_ms = steady_ms() + kLongestPause_ms;
+        compare_with_copy();
+      }
+      const auto next_ms = pulses_.use([](const auto& closer) { return closer.next_ms(); });
+      pause_ms = std::min(compare_ms, next_ms.value_or(compare_ms)) - steady_ms();
+    } catch (const std::exception& e) {  // others tell that the site does not answer
+      log::debug(e.what());
+    }
+    stopped.wait_for(lock, stop, std::chrono::milliseconds(pause_ms), [] { return false; });
+  }
+}
+
+// A shift may have stood still since before this daemon began to listen.
+void Closing::compare_with_copy() {
+  const store::RangeResult shifts = must(copy_.range(store::below(std::string(model::keys::kShifts))));
+  const bool knows_all = std::ranges::all_of(shifts.kvs, [&](const store::Kv& row) {
+    const model::Shift shift = model::decode_shift(row.value).value_or(model::Shift{});
+    return !shift.is_open || pulses_.use([&](const auto& closer) { return closer.knows(shift); });
+  });
+  if (knows_all) return;
+  const store::RangeResult all = must(origin_.range(store::below(std::string(model::keys::kPulses))));
+  pulses_.use([&](auto& closer) { closer.see_all(all, steady_ms()); });
+}
+
+// A keeper that was lost with its machine makes way now, and not when its lease has run out.
+void Closing::close(runner::Closer::Closing closing) {
+  const std::string term = must(keeper::read_term(origin_));
+  const auto is_keeper = [&](const model::Shift& shift) {
+    return same_folded(shift.machine, keeper::machine_of(term));
+  };
+  if (std::ranges::any_of(closing.shifts, is_keeper)) {
+    closing.txn.guards.push_back({.key = keeper::kKeeperKey, .target = store::Guard::Target::Value, .value = term});
+    closing.txn.then.emplace_back(store::Delete{keeper::kKeeperKey});
+  }
+  const store::TxnResult result = must(origin_.txn(closing.txn));
+  pulses_.use([&](auto& closer) { closer.hear(closing, result, steady_ms()); });
+  if (!result.succeeded) return;
+  for (const model::Shift& shift : closing.shifts)
+    log::warning("The shift of " + shift.machine + " is closed: its runner has not renewed it.");
+}
+
+}  // namespace clus::node

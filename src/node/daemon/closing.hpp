@@ -1,0 +1,43 @@
+#pragma once
+// This daemon's watch over the shifts of all runners: it closes those that are not renewed. A site without runners gets
+// no request from it.
+#include <condition_variable>
+#include <mutex>
+#include <optional>
+#include <thread>
+
+#include "runner/core/closer.hpp"
+
+namespace clus::node {
+
+// What the daemon hears of the pulses while it follows etcd. May be used from several threads.
+class Pulses {
+ public:
+  void overhear(const store::Batch& batch);
+
+  template <class Body>
+  auto use(Body&& body) {
+    const std::lock_guard lock(mutex_);
+    return body(closer_);
+  }
+
+ private:
+  std::mutex mutex_;
+  runner::Closer closer_;
+};
+
+class Closing {
+ public:
+  Closing(Pulses& pulses, store::Store& copy, store::Store& origin);
+
+ private:
+  void run(const std::stop_token& stop);
+  void compare_with_copy();
+  void close(runner::Closer::Closing closing);
+
+  Pulses& pulses_;
+  store::Store &copy_, &origin_;
+  std::jthread thread_;
+};
+
+}  // namespace clus::node
