@@ -4,7 +4,7 @@ clus_layer(node
           access/real_clusters.cpp access/rights.cpp commands/allowance.cpp commands/certificates.cpp
           commands/enrolment.cpp commands/foreground.cpp commands/launcher.cpp commands/recovery.cpp
           commands/runner_launcher.cpp commands/salvage.cpp commands/site_state.cpp commands/steps.cpp
-          daemon/admission.cpp daemon/alive_key.cpp daemon/daemon.cpp daemon/election.cpp daemon/front.cpp
+          daemon/admission.cpp daemon/alive_key.cpp daemon/closing.cpp daemon/daemon.cpp daemon/election.cpp daemon/front.cpp
           daemon/intake.cpp daemon/interface_row.cpp daemon/life.cpp daemon/lookout.cpp daemon/rounds.cpp
           daemon/timekeeping.cpp daemon/upkeep.cpp host/files.cpp host/last_words.cpp host/process.cpp
           host/programs.cpp host/service_manager.cpp host/settings.cpp host/supplies.cpp host/system_user.cpp
@@ -14,14 +14,20 @@ clus_layer(node
           site/roster.cpp site/shift_rows.cpp site/site_clock.cpp site/standing.cpp site/status.cpp
           site/supervisor.cpp site/survey.cpp site/trouble.cpp site/voters.cpp
   USES clus_config clus_store_etcd clus_net_tls deps::json
-  HIDES clus_keeper clus_runner_interfaces clus_store_service)
+  HIDES clus_keeper clus_runner_core clus_runner_interfaces clus_runner_permissions clus_store_service)
 target_compile_definitions(clus_node PUBLIC CLUSAPI_VERSION_TEXT="${PROJECT_VERSION}")
 if(NOT clus_sqlite_is_hidden)
   target_compile_definitions(clus_node PRIVATE CLUS_SYSTEM_SQLITE)
 endif()
 
+# The runner as a process.
+add_library(clus_node_runner STATIC runner/calls.cpp runner/kill_timer.cpp runner/life.cpp runner/machine_hands.cpp
+  runner/renewer.cpp runner/shift.cpp runner/site_line.cpp runner/watchdog.cpp)
+target_link_libraries(clus_node_runner
+  PUBLIC clus_node clus_runner_core clus_runner_network clus_runner_permissions clus_runner_processes)
+
 add_executable(clusnode main.cpp cli/access_cli.cpp cli/daemon_cli.cpp cli/enrolment_cli.cpp cli/permission_cli.cpp
-  cli/recovery_cli.cpp cli/status_cli.cpp)
-target_link_libraries(clusnode PRIVATE clus_node deps::cli)
+  cli/recovery_cli.cpp cli/runner_cli.cpp cli/status_cli.cpp)
+target_link_libraries(clusnode PRIVATE clus_node_runner deps::cli)
 
 # Both need full optimization: the linker takes the first copy of a template, and the store parses JSON with it.

@@ -20,8 +20,8 @@ int main(int argc, char** argv) {
         "Exit status: 0 done, 1 failed, 2 no majority, 3 the machine was taken out of its site, 4 changes fail, "
         "64 wrong usage.");
     CommandLine line(app);
-    for (const auto declare :
-         {declare_enrolment, declare_recovery, declare_status, declare_access, declare_permissions, declare_daemon})
+    for (const auto declare : {declare_enrolment, declare_recovery, declare_status, declare_access, declare_permissions,
+                               declare_daemon, declare_runner})
       declare(line);
 
     app.parse(argc, argv);

@@ -41,6 +41,7 @@ void declare_status(CommandLine& line);
 void declare_access(CommandLine& line);
 void declare_permissions(CommandLine& line);
 void declare_daemon(CommandLine& line);
+void declare_runner(CommandLine& line);
 
 // The options of the commands that bring a machine into a site, and of those that make one.
 void declare_machine(CLI::App& command, Settings& settings, bool& in_foreground);

@@ -1,0 +1,48 @@
+#include "base/text.hpp"
+#include "model/keys.hpp"
+#include "node/cli/cli.hpp"
+#include "node/commands/steps.hpp"
+#include "node/runner/life.hpp"
+#include "node/runner/site_line.hpp"
+#include "runner/core/locks.hpp"
+
+namespace clus::node {
+namespace {
+
+// The locks are read first. So none of them can be of a shift that has begun after the look at the shift.
+void confirm_off(const Files& files, const std::string& machine) {
+  SiteLine site(files);
+  std::vector<runner::Lock> locks = must(runner::read_locks(site.origin()));
+  std::erase_if(locks, [&](const runner::Lock& lock) { return !same_folded(lock.machine, machine); });
+  const auto rows = must(site.origin().range({.key = model::keys::shift(machine)})).kvs;
+  if (!rows.empty() && model::decode_shift(rows.front().value).value_or(model::Shift{}).is_open)
+    throw Refusal("The runner of " + machine + " has an open shift. If the machine has just gone off, try again " +
+                  "when its node is down. Otherwise that runner frees the locks itself: see its runner.log.");
+  if (locks.empty() && rows.empty() && must(read_roster(site.origin())).find(machine) == nullptr)
+    throw Refusal(machine + " is no machine of the site. \"clusnode status\" lists them.");
+  if (locks.empty()) say(machine + " has no locks.");
+  for (const runner::Lock& lock : locks) {
+    must(runner::free_lock(site.origin(), lock));
+    say("The lock " + lock.name + " is free.");
+  }
+}
+
+}  // namespace
+
+void declare_runner(CommandLine& line) {
+  line.add("runner", "Run the runner of real resources in the foreground, as its systemd unit does",
+           [](const Files& files) {
+             run_runner(files);
+             return 0;
+           });
+  const auto machine = std::make_shared<std::string>();
+  line.add("confirm-off", "Say that a lost machine is off, so that others may start the agents that it ran",
+           [machine](const Files& files) {
+             confirm_off(files, *machine);
+             return 0;
+           })
+      .add_option("machine", *machine, "Its name")
+      ->required();
+}
+
+}  // namespace clus::node

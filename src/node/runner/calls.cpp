@@ -1,0 +1,97 @@
+#include "node/runner/calls.hpp"
+
+#include "base/log.hpp"
+#include "node/runner/kill_timer.hpp"
+
+namespace clus::node {
+namespace {
+
+using runner::Call;
+using runner::Outcome;
+
+Outcome perform(runner::Driver& driver, Call call, const std::stop_token& token) {
+  try {
+    if (call == Call::Start) return driver.start(token);
+    if (call == Call::Stop) return driver.stop(token);
+    if (call == Call::Terminate) return driver.terminate(token);
+    return driver.check(call == Call::IsAlive ? runner::Check::IsAlive : runner::Check::LooksAlive, token);
+  } catch (const std::exception& e) {
+    return {Error::InternalError, e.what()};
+  }
+}
+
+void tell_failure(const model::Duty& duty, const std::string& what, const Outcome& outcome) {
+  log::warning("Resource \"" + duty.name + "\" " + what + " with error " + std::to_string(to_win32(outcome.status)) +
+               ". " + outcome.why);
+}
+
+void tell_outcome(const model::Duty& duty, Call call, const Outcome& outcome) {
+  const bool has_failed = outcome.status != Error::None;
+  if (call == Call::LooksAlive || call == Call::IsAlive) {
+    if (has_failed) tell_failure(duty, "fails its check", outcome);
+    return;
+  }
+  const std::string done = call == Call::Start ? "started" : call == Call::Stop ? "stopped" : "terminated";
+  if (has_failed) return tell_failure(duty, "is not " + done + ": it fails", outcome);
+  log::info("Resource \"" + duty.name + "\" is " + done + ".");
+}
+
+}  // namespace
+
+std::unique_ptr<runner::Driver> Calls::drive(const runner::Grant& grant, runner::Voice voice) {
+  if (const auto* address = std::get_if<runner::AddressGrant>(&grant.what))
+    return network_.drive(*address, std::move(voice));
+  if (const auto* name = std::get_if<runner::NameGrant>(&grant.what)) return network_.drive(*name, std::move(voice));
+  return processes_.drive(grant, std::move(voice));
+}
+
+runner::Voice Calls::voice_of(const model::Duty& duty, std::uint64_t number) {
+  const auto is_current = [this, id = duty.resource_id, number] {
+    const auto found = driven_.find(id);
+    return found != driven_.end() && found->second.number == number;
+  };
+  const auto fails = [this, duty, is_current](const Outcome& outcome) {
+    inbox_.post([duty, is_current, outcome](runner::Foreman& foreman) {
+      if (!is_current()) return;
+      tell_failure(duty, "has failed", outcome);
+      foreman.fail(duty.resource_id, outcome);
+    });
+  };
+  const auto finds = [this, duty, is_current](const model::PropertyTexts& values) {
+    inbox_.post([this, duty, is_current, values](runner::Foreman&) {
+      if (is_current()) findings_.insert_or_assign(duty.resource_id, Finding{duty, values});
+    });
+  };
+  return {fails, finds};
+}
+
+void Calls::begin(const model::Duty& duty, const runner::Grant& grant, Call call) {
+  const auto post = [this, duty, call](const Outcome& outcome) {
+    inbox_.post([this, duty, call, outcome](runner::Foreman& foreman) { end(duty, call, outcome, foreman); });
+  };
+  Driven& driven = driven_[duty.resource_id];
+  try {
+    if (!driven.driver) {
+      driven.number = ++count_;
+      driven.driver = drive(grant, voice_of(duty, driven.number));
+    }
+    driven.call = std::jthread(
+        [post, call, &driver = *driven.driver](const std::stop_token& token) { post(perform(driver, call, token)); });
+  } catch (const std::exception& e) {
+    post({Error::NoSystemResources, std::string("The runner cannot call its driver: ") + e.what() + "."});
+  }
+}
+
+void Calls::cancel(const std::string& resource_id) { driven_.at(resource_id).call.request_stop(); }
+
+// A call that was cancelled counts as failed, so terminate() follows on the same driver.
+void Calls::end(const model::Duty& duty, Call call, const Outcome& outcome, runner::Foreman& foreman) {
+  if (std::jthread& thread = driven_.at(duty.resource_id).call; thread.joinable()) thread.join();
+  tell_outcome(duty, call, outcome);
+  foreman.end_call(duty.resource_id, outcome, boot_ms());
+  if (foreman.is_on_machine(duty.resource_id)) return;
+  driven_.erase(duty.resource_id);
+  findings_.erase(duty.resource_id);
+}
+
+}  // namespace clus::node

@@ -1,0 +1,47 @@
+#pragma once
+// Runs the calls of drivers, each in a thread of its own, and brings what they say to the foreman. For the main thread.
+#include <map>
+#include <memory>
+#include <thread>
+
+#include "node/runner/inbox.hpp"
+#include "runner/network/network.hpp"
+#include "runner/processes/processes.hpp"
+
+namespace clus::node {
+
+class Calls {
+ public:
+  Calls(runner::Network& network, runner::Processes& processes, Inbox& inbox)
+      : network_(network), processes_(processes), inbox_(inbox) {}
+
+  void begin(const model::Duty& duty, const runner::Grant& grant, runner::Call call);
+  void cancel(const std::string& resource_id);
+
+  // What drivers have found, with the duties of their starts. The caller erases what it has stored.
+  struct Finding {
+    model::Duty duty;
+    model::PropertyTexts values;
+  };
+  std::map<std::string, Finding>& findings() { return findings_; }
+
+ private:
+  struct Driven {
+    std::uint64_t number = 0;  // tells it from earlier drivers of the resource
+    std::unique_ptr<runner::Driver> driver{};
+    std::jthread call{};
+  };
+
+  runner::Voice voice_of(const model::Duty& duty, std::uint64_t number);
+  std::unique_ptr<runner::Driver> drive(const runner::Grant& grant, runner::Voice voice);
+  void end(const model::Duty& duty, runner::Call call, const runner::Outcome& outcome, runner::Foreman& foreman);
+
+  runner::Network& network_;
+  runner::Processes& processes_;
+  Inbox& inbox_;
+  std::map<std::string, Driven> driven_;  // by resource, while the machine may have anything of it
+  std::map<std::string, Finding> findings_;
+  std::uint64_t count_ = 0;
+};
+
+}  // namespace clus::node

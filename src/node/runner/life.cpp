@@ -1,0 +1,88 @@
+#include "node/runner/life.hpp"
+
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <csignal>
+#include <cstring>
+
+#include "base/log.hpp"
+#include "node/host/service_manager.hpp"
+#include "node/host/settings.hpp"
+#include "node/refusal.hpp"
+#include "node/runner/shift.hpp"
+
+namespace clus::node {
+namespace {
+
+sigset_t signals_of_runner() {
+  sigset_t signals;
+  ::sigemptyset(&signals);
+  for (const int signal : {SIGTERM, SIGINT, SIGCHLD}) ::sigaddset(&signals, signal);
+  return signals;
+}
+
+[[noreturn]] void be_shift(const Files& files, pid_t parent) {
+  ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+  try {
+    if (::getppid() == parent) work_shift(files);
+  } catch (const std::exception& e) {
+    log::error(e.what());
+  }
+  ::_exit(1);
+}
+
+// Returns whether the runner was told to end meanwhile.
+bool await_shift(pid_t child) {
+  const sigset_t signals = signals_of_runner();
+  bool is_told = false;
+  int status = 0;
+  while (::waitpid(child, &status, WNOHANG) == 0) {
+    const int signal = ::sigwaitinfo(&signals, nullptr);
+    if (signal != SIGTERM && signal != SIGINT) continue;
+    is_told = true;
+    ::kill(child, SIGTERM);
+  }
+  if (WIFSIGNALED(status))
+    log::warning(WTERMSIG(status) == SIGKILL
+                     ? "The shift was killed, and all that it ran. That happens when it cannot be renewed in time."
+                     : "The shift has ended by signal " + std::to_string(WTERMSIG(status)) + ", and all that it ran.");
+  return is_told;
+}
+
+bool is_told_within_a_second() {
+  sigset_t ends = signals_of_runner();
+  ::sigdelset(&ends, SIGCHLD);
+  const timespec second{1, 0};
+  return ::sigtimedwait(&ends, nullptr, &second) > 0;
+}
+
+}  // namespace
+
+void run_runner(const Files& files) {
+  if (::geteuid() != 0) throw Refusal("The runner needs root. Run this command as root.");
+  (void)load_settings(files);
+  if (!exists(files.permissions()))
+    throw Refusal(files.permissions().string() + " is missing, so nothing may run here. \"clusnode allow\" writes it.");
+  make_folder(files.runner_run(), 0755);
+  make_folder(files.runner_logs(), 0750);
+  const ProcessLock lock(files.runner_lock(), "The runner of this machine runs already.");
+  (void)log::open({.file = files.runner_log(), .console = log::Level::Info});
+  const sigset_t signals = signals_of_runner();
+  ::sigprocmask(SIG_BLOCK, &signals, nullptr);
+  std::signal(SIGCHLD, SIG_DFL);
+  std::signal(SIGPIPE, SIG_IGN);
+  ServiceManager().tell("READY=1");
+
+  const pid_t self = ::getpid();
+  for (bool ends = false; !ends;) {
+    const pid_t child = ::fork();
+    if (child == 0) be_shift(files, self);
+    if (child < 0) log::error(std::string("No shift can begin: ") + std::strerror(errno) + ".");
+    ends = (child > 0 && await_shift(child)) || !exists(files.permissions()) || is_told_within_a_second();
+  }
+  log::info("The runner ends.");
+}
+
+}  // namespace clus::node

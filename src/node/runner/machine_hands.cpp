@@ -1,0 +1,226 @@
+#include "node/runner/machine_hands.hpp"
+
+#include <algorithm>
+
+#include "base/log.hpp"
+#include "model/hosting/wishes.hpp"
+#include "model/state/nodes/machine_interfaces.hpp"
+#include "node/daemon/alive_key.hpp"
+#include "node/refusal.hpp"
+#include "node/runner/kill_timer.hpp"
+#include "runner/network/interfaces.hpp"
+
+namespace clus::node {
+namespace {
+
+using Kind = runner::Hands::Claim::Kind;
+
+constexpr Millis kTakenFor_ms = 600'000;       // so long an address that has answered a probe is not leased
+constexpr Millis kLeftoverLimit_ms = 300'000;  // the default of DeadlockTimeout
+
+}  // namespace
+
+MachineHands::MachineHands(const Files& files, SiteLine& site, const model::Shift& shift, Tools tools, Inbox& inbox)
+    : site_(site),
+      shift_(shift),
+      tools_(tools),
+      permissions_(runner::open_permissions(files.permissions(), shift.machine)),
+      locks_(site.store(), shift, boot_of("/proc")),
+      calls_(tools.network, tools.processes, inbox) {}
+
+Result<runner::Reserved> MachineHands::reserved() {
+  const auto roster = read_roster(site_.store());
+  if (!roster) return roster.error();
+  auto gateways = runner::read_gateways();
+  if (!gateways) return gateways.error();
+  const auto own = runner::read_interfaces();
+  if (!own) return own.error();
+  runner::Reserved all{.addresses = *std::move(gateways)};
+  for (const runner::Interface& each : *own) all.addresses.push_back(each.address);
+  for (const Machine& machine : roster->machines) {
+    all.names.push_back(machine.name);
+    if (const auto address = runner::Ip::parse(machine.host)) all.addresses.push_back(*address);
+  }
+  const Status read = model::inspect(site_.context(), {}, [&](model::Transaction& tx) {
+    for (const std::string& machine : all.names)
+      for (const auto& each : model::interfaces_of_machine(tx, machine).value_or(std::vector<model::MachineAddress>()))
+        all.addresses.push_back({each.address});
+    return Status();
+  });
+  if (!read) return read.error();
+  return all;
+}
+
+bool MachineHands::is_taken(const runner::Grant& grant, const model::Duty& duty) {
+  const auto answered = answered_ms_.find(grant.lock);
+  if (answered != answered_ms_.end() && boot_ms() - answered->second < kTakenFor_ms) return true;
+  const auto lock = runner::read_lock(site_.store(), grant.lock);
+  return lock && *lock && (*lock)->resource_id != duty.resource_id;
+}
+
+Result<runner::Hands::Claim> MachineHands::claim(const model::Duty& duty) {
+  if (!has_swept_) return Error::Aborted;  // what earlier shifts have left is not known yet
+  const auto all = reserved();
+  if (!all) return all.error();
+  const runner::Verdict verdict =
+      permissions_->judge(duty, *all, [&](const runner::Grant& grant) { return is_taken(grant, duty); });
+  if (const auto* grant = std::get_if<runner::Grant>(&verdict)) return claim_lock(duty, *grant);
+  const auto& refusal = std::get<runner::Outcome>(verdict);
+  log::warning("Resource \"" + duty.name + "\" is refused. " + refusal.why);
+  return Claim{Kind::Refused, refusal};
+}
+
+// Others count on the watchdog of an earlier shift. So it is not fed again until what that has left is gone.
+Result<runner::Hands::Claim> MachineHands::claim_lock(const model::Duty& duty, const runner::Grant& grant) {
+  runner::Lock wanted{
+      .name = grant.lock, .cluster_id = duty.cluster_id, .resource_id = duty.resource_id, .lingers = grant.lingers};
+  if (const auto watchdog = grant.lingers ? permissions_->watchdog() : std::nullopt) {
+    if (was_left_armed_)
+      return Claim{Kind::Waits, {.why = shift_.machine + " first stops what its runner has left there before."}};
+    try {
+      wanted.watchdog_ms = tools_.watchdog.arm(*watchdog);
+    } catch (const Refusal& refusal) {
+      return Claim{Kind::Refused, {Error::BadConfiguration, refusal.what()}};
+    }
+  }
+  holdings_.insert_or_assign(duty.resource_id, Holding{grant, duty.wish});
+  const auto obstacle = locks_.take(wanted, boot_ms());
+  if (!obstacle) return obstacle.error();
+  if (!*obstacle) return Claim{};
+  holdings_.erase(duty.resource_id);
+  return face(**obstacle, duty, grant);
+}
+
+Result<runner::Hands::Claim> MachineHands::face(const runner::Locks::Obstacle& obstacle, const model::Duty& duty,
+                                                const runner::Grant& grant) {
+  const runner::Lock& lock = obstacle.lock;
+  const auto waits = [&](const std::string& why) {
+    return Claim{Kind::Waits, {.why = "It waits for the lock " + lock.name + ". " + why}};
+  };
+  if (!obstacle.is_shift_open) {
+    const std::string watchdog = lock.watchdog_ms == 0 ? "" : ", or its watchdog has had its time";
+    return waits("The runner of " + lock.machine + " was lost, and its agent may have left something there. The " +
+                 "lock is free once a runner there has stopped the agent" + watchdog + ". If that machine is off, " +
+                 "root says so by: clusnode confirm-off " + lock.machine);
+  }
+  if (lock.resource_id != duty.resource_id) {
+    const auto is_online = model::is_online(site_.context(), lock.cluster_id, lock.resource_id);
+    if (!is_online) return is_online.error();
+    const bool is_address = std::holds_alternative<runner::AddressGrant>(grant.what);
+    if (*is_online)
+      return Claim{Kind::Refused,
+                   {is_address ? Error::AddressInUse : Error::AlreadyExists,
+                    "Another resource is online with " + lock.name + " on " + lock.machine + ". Stop that one, or " +
+                        "change this one."}};
+  }
+  return waits(lock.machine + " has not stopped what it runs with it. Its runner.log tells more.");
+}
+
+Status MachineHands::free_holding(store::Store& store, const std::string& resource_id) {
+  const auto holding = holdings_.find(resource_id);
+  if (holding == holdings_.end()) return {};
+  std::optional<runner::Lock> lock = holding->second.left;
+  if (!lock) {
+    const auto found = runner::read_lock(store, holding->second.grant.lock);
+    if (!found) return found.error();
+    if (*found && (*found)->is_of(shift_) && (*found)->resource_id == resource_id) lock = *found;
+  }
+  if (const Status freed = lock ? runner::free_lock(store, *lock) : Status{}; !freed) return freed;
+  holdings_.erase(holding);
+  return {};
+}
+
+Status MachineHands::release(const model::Duty& duty) { return free_holding(site_.store(), duty.resource_id); }
+
+Status MachineHands::report(const model::Duty& duty, const runner::Outcome& outcome, bool releases) {
+  model::Answer answer{{duty.order, outcome.status, outcome.why}};
+  model::Duty as_started = duty;
+  if (const auto holding = holdings_.find(duty.resource_id); holding != holdings_.end()) {
+    as_started.wish = holding->second.wish;
+    const runner::Grant& grant = holding->second.grant;
+    const auto* const address = std::get_if<runner::AddressGrant>(&grant.what);
+    if (releases)
+      answer.beside = [&](model::Transaction& tx) { runner::free_lock(tx, shift_, grant.lock, duty.resource_id); };
+    else if (address != nullptr && outcome.status == Error::None && model::wants_lease(as_started.wish))
+      answer.results = {{"Address", address->address.text()}};
+  }
+  const Status answered = model::answer(site_.context(), shift_, as_started, answer);
+  if (answered && releases) holdings_.erase(duty.resource_id);
+  if (!answered && answered.error() != Error::Unavailable) tell_once("A report fails. " + in_words(answered.error()));
+  return answered;
+}
+
+Status MachineHands::note_wait(const model::Duty& duty, const std::string& why) {
+  if (!why.empty()) log::info("Resource \"" + duty.name + "\" cannot start yet. " + why);
+  return model::note_wait(site_.context(), duty, why);
+}
+
+void MachineHands::begin(const model::Duty& duty, runner::Call call) {
+  calls_.begin(duty, holdings_.at(duty.resource_id).grant, call);
+}
+
+bool MachineHands::has_alternative(const model::Duty& duty, const runner::Outcome& failure) {
+  if (failure.status != Error::AddressInUse || !model::wants_lease(duty.wish)) return false;
+  answered_ms_[holdings_.at(duty.resource_id).grant.lock] = boot_ms();
+  return true;
+}
+
+void MachineHands::resolve(const std::vector<model::HostName>& names) {
+  std::vector<runner::NameGrant> permitted;
+  const auto all = names.empty() ? runner::Reserved{} : reserved();
+  if (!all) return;
+  for (const model::HostName& name : names)
+    if (auto grant = permissions_->judge(name, *all)) permitted.push_back(*std::move(grant));
+  if (const Status written = tools_.network.resolve(permitted); !written) tell_once(in_words(written.error()));
+}
+
+void MachineHands::sweep(runner::Foreman& foreman) {
+  const auto left = locks_.sweep([&](const runner::Lock& lock) {
+    const auto holding = holdings_.find(lock.resource_id);
+    return holding != holdings_.end() && holding->second.grant.lock == lock.name;
+  });
+  if (!left) return;
+  has_swept_ = true;
+  for (const runner::Lock& lock : *left) {
+    was_left_armed_ = was_left_armed_ || lock.watchdog_ms != 0;
+    if (holdings_.contains(lock.name)) continue;
+    auto grant = permissions_->find(lock.name);
+    if (!grant) {
+      tell_once("An agent may have left something on this machine, but root's file does not list it any more. The " +
+                ("lock " + lock.name) + " stays until it is listed again, or the machine reboots.");
+      continue;
+    }
+    holdings_.emplace(lock.name, Holding{*std::move(grant), {}, lock});
+    foreman.adopt({.resource_id = lock.name, .name = lock.name, .deadlock_ms = kLeftoverLimit_ms});
+  }
+  if (!left->empty() || !std::exchange(was_left_armed_, false)) return;
+  try {
+    if (const auto watchdog = permissions_->watchdog()) tools_.watchdog.arm(*watchdog);  // tidy() disarms it
+  } catch (const Refusal& refusal) {
+    tell_once(refusal.what());
+  }
+}
+
+void MachineHands::tidy(const runner::Foreman& foreman) {
+  std::erase_if(calls_.findings(), [&](const auto& each) {
+    return foreman.is_online(each.first) && model::note_results(site_.context(), each.second.duty, each.second.values);
+  });
+  if (std::ranges::none_of(holdings_, [](const auto& each) { return each.second.grant.lingers; }))
+    tools_.watchdog.disarm();
+}
+
+Status MachineHands::free_all_unused(const runner::Foreman& foreman) {
+  std::vector<std::string> unused;
+  for (const auto& [id, holding] : holdings_)
+    if (!foreman.is_on_machine(id)) unused.push_back(id);
+  if (foreman.is_machine_clear()) tools_.watchdog.disarm();
+  for (const std::string& id : unused)
+    if (const Status freed = free_holding(site_.origin(), id); !freed) return freed;
+  return {};
+}
+
+void MachineHands::tell_once(const std::string& warning) {
+  if (told_.insert(warning).second) log::warning(warning);
+}
+
+}  // namespace clus::node

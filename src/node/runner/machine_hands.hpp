@@ -1,0 +1,72 @@
+#pragma once
+// The hands of the foreman on a real machine: root's file, the locks and reports in the site, and the drivers.
+#include <map>
+#include <memory>
+#include <set>
+
+#include "node/runner/calls.hpp"
+#include "node/runner/site_line.hpp"
+#include "node/runner/watchdog.hpp"
+#include "runner/core/locks.hpp"
+
+namespace clus::node {
+
+class MachineHands final : public runner::Hands {
+ public:
+  struct Tools {
+    runner::Network& network;
+    runner::Processes& processes;
+    Watchdog& watchdog;
+  };
+
+  MachineHands(const Files& files, SiteLine& site, const model::Shift& shift, Tools tools, Inbox& inbox);
+
+  Result<Claim> claim(const model::Duty& duty) override;
+  Status release(const model::Duty& duty) override;
+  Status report(const model::Duty& duty, const runner::Outcome& outcome, bool releases) override;
+  Status note_wait(const model::Duty& duty, const std::string& why) override;
+  void begin(const model::Duty& duty, runner::Call call) override;
+  void cancel(const model::Duty& duty) override { calls_.cancel(duty.resource_id); }
+  bool has_alternative(const model::Duty& duty, const runner::Outcome& failure) override;
+
+  // Has the machine resolve those of the names that root's file permits.
+  void resolve(const std::vector<model::HostName>& names);
+
+  // Frees locks that protect nothing, and has the foreman terminate what earlier shifts have left.
+  void sweep(runner::Foreman& foreman);
+  bool awaits_leftovers() const { return !has_swept_ || was_left_armed_; }
+
+  // To be called after the foreman has worked: stores what drivers have found, and disarms a watchdog that is idle.
+  void tidy(const runner::Foreman& foreman);
+
+  // At the end of the shift. It needs no daemon.
+  Status free_all_unused(const runner::Foreman& foreman);
+
+ private:
+  struct Holding {
+    runner::Grant grant;
+    model::Wish wish{};                  // of which the grant was made
+    std::optional<runner::Lock> left{};  // by an earlier shift
+  };
+
+  Result<runner::Reserved> reserved();
+  bool is_taken(const runner::Grant& grant, const model::Duty& duty);
+  Result<Claim> claim_lock(const model::Duty& duty, const runner::Grant& grant);
+  Result<Claim> face(const runner::Locks::Obstacle& obstacle, const model::Duty& duty, const runner::Grant& grant);
+  Status free_holding(store::Store& store, const std::string& resource_id);
+  void tell_once(const std::string& warning);
+
+  SiteLine& site_;
+  const model::Shift shift_;
+  const Tools tools_;
+  const std::unique_ptr<runner::Permissions> permissions_;
+  runner::Locks locks_;
+  Calls calls_;
+  std::map<std::string, Holding> holdings_;    // by resource, from before its lock is taken until that is freed
+  std::map<std::string, Millis> answered_ms_;  // when a probe has met another machine, by the lock of the address
+  std::set<std::string> told_;
+  bool has_swept_ = false;
+  bool was_left_armed_ = false;  // the watchdog, by an earlier shift
+};
+
+}  // namespace clus::node

@@ -1,0 +1,170 @@
+#include "node/runner/shift.hpp"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <csignal>
+#include <thread>
+
+#include "base/log.hpp"
+#include "model/keys.hpp"
+#include "node/refusal.hpp"
+#include "node/runner/machine_hands.hpp"
+#include "node/runner/renewer.hpp"
+
+namespace clus::node {
+namespace {
+
+constexpr Millis kLongestWait_ms = 250;      // of the main thread, which looks for signals in between
+constexpr Millis kChores_ms = 2'000;         // duties, locks and root's file are looked at so often without a reason
+constexpr Millis kLongestBlind_ms = 20'000;  // a restart of the daemon takes far less
+
+bool is_told_to_end(Millis wait_ms = 0) {
+  sigset_t ends;
+  ::sigemptyset(&ends);
+  for (const int signal : {SIGTERM, SIGINT}) ::sigaddset(&ends, signal);
+  const timespec wait{wait_ms / 1'000, wait_ms % 1'000 * 1'000'000};
+  return ::sigtimedwait(&ends, nullptr, &wait) > 0;
+}
+
+// Only a runner that has no copy to read hears of those.
+bool is_renewal(const store::Event& event) { return event.kv.key.starts_with(model::keys::kPulses); }
+
+// Returns the revision of the machine's last shift, once that is closed and the daemon serves. Until then an address of
+// that shift may still answer.
+std::optional<store::Revision> await_turn(const Files& files, SiteLine& site) {
+  for (std::string told; exists(files.permissions()) && !is_told_to_end(told.empty() ? 0 : kLongestWait_ms);) {
+    try {
+      site.keep_members();
+      must(site.store().catch_up());
+      if (!must(read_roster(site.store())).has(site.self())) throw Refusal("This machine was taken out of its site.");
+      const auto rows = must(site.store().range({.key = model::keys::shift(site.self().name)})).kvs;
+      if (rows.empty()) return 0;
+      if (!model::decode_shift(rows.front().value).value_or(model::Shift{}).is_open) return rows.front().mod_rev;
+      throw Refusal("The last one is not closed yet.");
+    } catch (const Refusal& refusal) {
+      if (std::exchange(told, refusal.what()) != refusal.what()) log::info("A new shift has to wait. " + told);
+    }
+  }
+  return std::nullopt;
+}
+
+class Shift {
+ public:
+  Shift(const Files& files, SiteLine& site, runner::Processes& processes, store::Revision last)
+      : files_(files),
+        site_(site),
+        network_(runner::open_network(files.root / "etc/hosts")),
+        renewer_(site, last,
+                 [this](Millis until_ms) {
+                   network_->prolong(until_ms);
+                   watchdog_.feed();
+                 }),
+        hands_(files, site, renewer_.shift(), {*network_, processes, watchdog_}, inbox_) {}
+
+  [[noreturn]] void work() noexcept {
+    log::info("The shift " + renewer_.shift().id + " begins.");
+    const std::jthread follower([this] { follow_changes(); });
+    while (!foreman_.has_wound_up()) round();
+    end();
+    ::_exit(0);
+  }
+
+ private:
+  void round() {
+    renewer_.vouch();
+    if (!winds_up_) look_around();
+    const Millis next_ms = foreman_.work(boot_ms());
+    hands_.tidy(foreman_);
+    if (foreman_.has_wound_up()) return;
+    const Millis read_ms = is_stale_ && !winds_up_ ? may_read_ms_ : next_ms;
+    inbox_.run(std::min(std::min(next_ms, read_ms) - boot_ms(), kLongestWait_ms), foreman_);
+  }
+
+  void look_around() {
+    const Millis now_ms = boot_ms();
+    if (is_told_to_end()) return wind_up("The runner is told to end.");
+    if (now_ms - seen_ms_ > kLongestBlind_ms)
+      return wind_up("The daemon of this machine does not serve, so no order can be read. See \"clusnode status\".");
+    if (now_ms >= chores_ms_) {
+      if (!exists(files_.permissions())) return wind_up(files_.permissions().string() + " has gone.");
+      if (const auto roster = read_roster(site_.store()); roster && !roster->has(site_.self()))
+        return wind_up("This machine was taken out of its site.");
+      is_stale_ = true;
+      hands_.sweep(foreman_);
+      chores_ms_ = boot_ms() + (hands_.awaits_leftovers() ? kLongestWait_ms : kChores_ms);
+    }
+    if (now_ms >= may_read_ms_ && is_stale_.exchange(false)) read_duties();
+  }
+
+  // Programs that change the site without a pause get a quarter of this thread.
+  void read_duties() {
+    const Millis began_ms = boot_ms();
+    const auto duties = model::read_duties(site_.context(), renewer_.shift());
+    if (!duties) {
+      is_stale_ = true;
+      may_read_ms_ = boot_ms() + kLongestWait_ms / 5;
+      return;
+    }
+    seen_ms_ = boot_ms();
+    may_read_ms_ = seen_ms_ + std::min(3 * (seen_ms_ - began_ms), kLongestWait_ms);
+    renewer_.set_hold(duties->hold_ms);
+    foreman_.assign(duties->duties);
+    hands_.resolve(duties->names);
+  }
+
+  void follow_changes() {
+    for (;; std::this_thread::sleep_for(std::chrono::milliseconds(kLongestWait_ms / 5))) {
+      const auto watch = site_.store().follow(0);
+      if (!watch) continue;
+      note_change();
+      for (Error error = Error::None; error == Error::None || error == Error::WaitTimeout;) {
+        const auto batch = (*watch)->next(kChores_ms);
+        if (batch && !std::ranges::all_of(batch->events, is_renewal)) note_change();
+        error = batch.error();
+      }
+    }
+  }
+
+  void note_change() {
+    if (!is_stale_.exchange(true)) inbox_.wake();
+  }
+
+  void wind_up(const std::string& why) {
+    log::info(why + " All resources are stopped.");
+    winds_up_ = true;
+    foreman_.wind_up();
+  }
+
+  // What could not be terminated dies with the process, or keeps its lock. Others must then wait for the hold time.
+  void end() {
+    if (!exists(files_.permissions())) hands_.resolve({});
+    const Status freed = hands_.free_all_unused(foreman_);
+    if (foreman_.is_machine_clear() && freed && renewer_.close()) return log::info("The shift has ended in order.");
+    log::warning("The shift cannot end in order. The daemons will close it.");
+  }
+
+  const Files& files_;
+  SiteLine& site_;
+  const std::unique_ptr<runner::Network> network_;
+  Watchdog watchdog_;
+  Renewer renewer_;
+  Inbox inbox_;
+  MachineHands hands_;
+  runner::Foreman foreman_{hands_};
+  std::atomic<bool> is_stale_{true};  // the duties may have changed
+  Millis seen_ms_ = boot_ms(), may_read_ms_ = 0, chores_ms_ = 0;
+  bool winds_up_ = false;
+};
+
+}  // namespace
+
+void work_shift(const Files& files) {
+  const auto processes = runner::open_processes({files.runner_run(), files.runner_logs()});
+  SiteLine site(files);
+  const auto last = await_turn(files, site);
+  if (!last) ::_exit(0);
+  Shift(files, site, *processes, *last).work();
+}
+
+}  // namespace clus::node

@@ -1,0 +1,55 @@
+#include "node/runner/site_line.hpp"
+
+#include "node/commands/site_state.hpp"
+#include "node/refusal.hpp"
+#include "node/site/etcd_admin.hpp"
+#include "node/site/lineage.hpp"
+#include "node/site/member.hpp"
+#include "node/site/rebased_store.hpp"
+#include "node/site/standing.hpp"
+#include "store/etcd/etcd_store.hpp"
+#include "store/etcd/messages.hpp"
+
+namespace clus::node {
+namespace {
+
+// A renewal that went to a leader who has died is sent again soon after the election.
+constexpr store::etcd::Timing kTimingOfRunner{
+    .silence = std::chrono::milliseconds(150), .proof = std::chrono::milliseconds(700), .is_polled = true};
+
+std::optional<ClockSetting> clock_setting_of(const Files& files) {
+  try {
+    return parse_clock_setting(read_file(files.clock()).value_or(""));
+  } catch (const Refusal&) {
+    return std::nullopt;
+  }
+}
+
+}  // namespace
+
+SiteLine::SiteLine(const Files& files)
+    : files_(files),
+      settings_(load_settings(files)),
+      tls_(must(net::make_tls(identity_of(must(net::read_site_keys(files.site_key())), settings_)))),
+      members_(std::make_shared<store::etcd::Members>(members_for_daemon(files, settings_, tls_), kTimingOfRunner)),
+      origin_(rebase(store::open_etcd(members_).store, base_of(settings_.roster.id))),
+      copy_(open_copy(files, origin_)),
+      clock_([this] { return clock_setting_of(files_); }) {}
+
+Result<store::TxnResult> SiteLine::repeat(const store::Txn& txn) {
+  const auto body = members_->ask_for(store::etcd::TxnRequest{txn}, true);
+  if (!body) return body.error();
+  return store::etcd::txn_answer(txn, *body);
+}
+
+void SiteLine::keep_members() {
+  Settings settings = load_settings(files_);
+  if (settings.roster.id != settings_.roster.id) throw std::runtime_error("This machine is in another site now.");
+  settings.self.votes = has_vote(files_, settings);
+  const std::vector<net::Address> members = members_for_daemon(files_, settings, tls_);
+  const bool is_away = settings.self.votes && members_->current() != members.front();
+  const auto own = is_away ? member_status(members.front()) : std::nullopt;
+  members_->use(members, own && own->has_leader);
+}
+
+}  // namespace clus::node

@@ -1,0 +1,40 @@
+#pragma once
+// How root reaches the site from a machine. It reads the machine's copy, and sends its changes straight to etcd. So the
+// daemon needs no door for the keys that programs must not write, and a shift is renewed while the daemon restarts.
+#include <memory>
+
+#include "base/following_clock.hpp"
+#include "model/transaction.hpp"
+#include "node/host/settings.hpp"
+#include "store/etcd/members.hpp"
+
+namespace clus::node {
+
+// May be used from several threads.
+class SiteLine {
+ public:
+  explicit SiteLine(const Files& files);  // throws
+
+  const Machine& self() const { return settings_.self; }
+  store::Store& store() { return copy_ ? *copy_ : *origin_; }
+  store::Store& origin() { return *origin_; }  // reads etcd itself
+  model::Context context() { return {store(), random_, clock_}; }
+
+  // For a change that does no harm when it is made twice, and that names no revision. It is sent until a member answers.
+  Result<store::TxnResult> repeat(const store::Txn& txn);
+
+  // Follows the roster as the daemon has noted it, and returns to the machine's own member. It may take a second. Throws.
+  void keep_members();
+
+ private:
+  const Files files_;
+  const Settings settings_;
+  const Tls tls_;
+  const std::shared_ptr<store::etcd::Members> members_;
+  const std::shared_ptr<store::Store> origin_;
+  const std::unique_ptr<store::Store> copy_;
+  SystemRandom random_;
+  FollowingClock clock_;
+};
+
+}  // namespace clus::node
