@@ -24,17 +24,27 @@ class OwnShift {
  public:
   OwnShift(const Files& files, const Settings& settings)
       : key_(model::keys::shift(settings.self.name)),
+        interfaces_key_(model::keys::interfaces(settings.self.name)),
         site_(open_site(files, settings)),
         copy_(open_copy(files, site_)) {}
 
   std::string open_id() const {  // empty: none is open
-    const auto found = (copy_ ? *copy_ : *site_).range({.key = key_});
+    const auto found = read(key_);
     const auto shift = found && !found->kvs.empty() ? model::decode_shift(found->kvs.front().value) : std::nullopt;
     return shift && shift->is_open ? shift->id : "";
   }
 
+  bool has_interfaces() const {  // without which the machine cannot join a real cluster
+    const auto found = read(interfaces_key_);
+    return found && !found->kvs.empty();
+  }
+
  private:
-  const std::string key_;
+  Result<store::RangeResult> read(const std::string& key) const {
+    return (copy_ ? *copy_ : *site_).range({.key = key});
+  }
+
+  const std::string key_, interfaces_key_;
   const std::shared_ptr<store::Store> site_;
   const std::unique_ptr<store::Store> copy_;
 };
@@ -70,7 +80,7 @@ void start_runner(const Files& files, bool has_majority) {
   const auto is_ready = [&] {
     if (!shift) return true;
     const std::string id = shift->open_id();
-    return !id.empty() && id != left_open;
+    return !id.empty() && id != left_open && shift->has_interfaces();
   };
   const bool has_come_to_an_end = soon(kShiftsOpening, [&] { return !runner_runs(files) || is_ready(); });
   if (has_come_to_an_end && runner_runs(files)) return;
