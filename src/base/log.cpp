@@ -1,5 +1,6 @@
 // spdlog names no level in capitals by itself; this is the only file that sees its headers.
 #define SPDLOG_LEVEL_NAMES {"TRACE", "DEBUG", "INFO", "WARNING", "ERROR", "CRITICAL", "OFF"}
+#define SPDLOG_NO_THREAD_ID   // no line has it, and asking is a system call
 
 #include "base/log.hpp"
 

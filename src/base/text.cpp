@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <cstring>
 #include <iterator>
 #include <type_traits>
 
@@ -115,6 +116,22 @@ std::size_t plain_start(const Text& text) {
 
 char upper_ascii(char c) { return c >= 'a' && c <= 'z' ? static_cast<char>(c - ('a' - 'A')) : c; }
 
+// Folds the text eight bytes at a time, as far as those are ASCII. Returns where it has stopped.
+std::size_t fold_plain_words(std::string& text) {
+  constexpr std::uint64_t kEach = 0x0101010101010101, kHigh = 0x80 * kEach;
+  char* const bytes = text.data();
+  std::size_t at = 0;
+  for (const std::size_t size = text.size(); at + 8 <= size; at += 8) {
+    std::uint64_t word = 0;
+    std::memcpy(&word, bytes + at, 8);
+    if ((word & kHigh) != 0) break;
+    const std::uint64_t lower = (word + (0x80 - 'a') * kEach) & ~(word + (0x7F - 'z') * kEach) & kHigh;
+    word ^= lower >> 2;
+    std::memcpy(bytes + at, &word, 8);
+  }
+  return at;
+}
+
 void append_hex(std::string& out, char kind, char32_t value, int digits) {
   constexpr char kHex[] = "0123456789ABCDEF";
   out += '\\';
@@ -193,6 +210,7 @@ bool has_controls(std::string_view text) { return has_any(text, is_control); }
 bool has_unseen(std::string_view text) { return has_any(text, is_unseen); }
 
 std::string printable(std::string_view text) {
+  if (std::all_of(text.begin(), text.end(), [](char c) { return c >= 0x20 && c < 0x7F; })) return std::string(text);
   std::string out;
   out.reserve(text.size());
   for (std::size_t at = 0; at < text.size();) {
@@ -211,8 +229,9 @@ std::string printable(std::string_view text) {
 
 std::string fold_case(std::string_view utf8) {
   std::string out(utf8);
-  std::size_t at = 0;
+  std::size_t at = fold_plain_words(out);
   for (; at < utf8.size() && is_ascii(utf8[at]); ++at) out[at] = upper_ascii(utf8[at]);   // nearly every name ends here
+  if (at == utf8.size()) return out;
   out.resize(at);
   while (at < utf8.size()) {
     const Step step = decode(utf8, at);
@@ -228,6 +247,7 @@ bool same_folded(std::string_view a, std::string_view b) {
   if (a.empty() || b.empty()) return a.empty() && b.empty();
   const char last_a = a.back(), last_b = b.back();
   if (is_ascii(last_a) && is_ascii(last_b) && upper_ascii(last_a) != upper_ascii(last_b)) return false;
+  if (a == b) return true;
   std::size_t at = 0;
   const std::size_t both = std::min(a.size(), b.size());
   while (at < both && is_ascii(a[at]) && upper_ascii(a[at]) == upper_ascii(b[at])) ++at;

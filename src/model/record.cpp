@@ -100,14 +100,46 @@ class RecordReader {
   bool ok_ = true;
 };
 
-void append_text(std::string& data, std::string_view utf8) {
-  if (std::all_of(utf8.begin(), utf8.end(), [](unsigned char c) { return c < 0x80; })) {   // nearly every text
-    const std::size_t before = data.size();
-    data.resize(before + (utf8.size() + 1) * sizeof(char16_t));
-    char* const units = data.data() + before;
-    for (std::size_t i = 0; i < utf8.size(); ++i) units[i * sizeof(char16_t)] = utf8[i];
-    return;
+// Nearly every text is ASCII. Four of its characters are converted at once.
+constexpr std::uint64_t kEachUnit = 0x0001000100010001;
+
+// Returns false if the text is not ASCII.
+bool widen(std::string_view text, char* units) {
+  std::uint32_t bits = 0;
+  std::size_t i = 0;
+  for (; i + 4 <= text.size(); i += 4) {
+    const auto four = get_int<std::uint32_t>({text.data() + i, 4});
+    bits |= four;
+    std::uint64_t wide = (four | std::uint64_t{four} << 16) & 0x0000FFFF0000FFFF;
+    wide = (wide | wide << 8) & 0xFF * kEachUnit;
+    std::memcpy(units + i * sizeof(char16_t), &wide, sizeof wide);
   }
+  for (; i < text.size(); ++i) {
+    bits |= static_cast<unsigned char>(text[i]);
+    units[i * sizeof(char16_t)] = text[i];
+  }
+  return (bits & 0x80808080) == 0;
+}
+
+std::string narrow(const char* units, std::size_t count) {
+  std::string ascii(count, '\0');
+  char* const out = ascii.data();
+  std::size_t i = 0;
+  for (; i + 4 <= count; i += 4) {
+    auto wide = get_int<std::uint64_t>({units + i * sizeof(char16_t), 8});
+    wide = (wide | wide >> 8) & 0x0000FFFF0000FFFF;
+    const auto four = static_cast<std::uint32_t>(wide | wide >> 16);
+    std::memcpy(out + i, &four, sizeof four);
+  }
+  for (; i < count; ++i) out[i] = units[i * sizeof(char16_t)];
+  return ascii;
+}
+
+void append_text(std::string& data, std::string_view utf8) {
+  const std::size_t before = data.size();
+  data.append((utf8.size() + 1) * sizeof(char16_t), '\0');
+  if (widen(utf8, data.data() + before)) return;
+  data.resize(before);
   const std::u16string text = to_utf16(utf8);
   data.append(reinterpret_cast<const char*>(text.c_str()), (text.size() + 1) * sizeof(char16_t));
 }
@@ -115,7 +147,13 @@ void append_text(std::string& data, std::string_view utf8) {
 // The next text of a buffer of UTF-16LE, up to its terminator or the end, which is taken away.
 std::string take_text(std::string_view& data) {
   std::size_t cb = 0;
-  unsigned bits = 0;
+  std::uint64_t bits = 0;
+  for (; cb + 8 <= data.size(); cb += 8) {
+    const auto four = get_int<std::uint64_t>({data.data() + cb, 8});
+    const bool has_terminator = ((four - kEachUnit) & ~four & 0x8000 * kEachUnit) != 0;
+    if (has_terminator) break;
+    bits |= four;
+  }
   for (; cb + sizeof(char16_t) <= data.size(); cb += sizeof(char16_t)) {
     const auto unit = get_int<char16_t>(data.substr(cb));
     if (unit == 0) break;
@@ -123,29 +161,33 @@ std::string take_text(std::string_view& data) {
   }
   const char* const units = data.data();
   data.remove_prefix(std::min(cb + sizeof(char16_t), data.size()));
-  if (bits < 0x80) {
-    std::string ascii(cb / sizeof(char16_t), '\0');
-    for (std::size_t i = 0; i < ascii.size(); ++i) ascii[i] = units[i * sizeof(char16_t)];
-    return ascii;
-  }
+  if ((bits & 0xFF80 * kEachUnit) == 0) return narrow(units, cb / sizeof(char16_t));
   std::u16string text(cb / sizeof(char16_t), u'\0');
   std::memcpy(text.data(), units, cb);
   return to_utf8(text).value_or("");
 }
 
+// Most names differ at an end, which is seen without a call. The cases of an ASCII letter differ in one bit.
+inline bool is_called(std::string_view a, std::string_view b) {
+  if (a.empty() || b.empty()) return a.empty() && b.empty();
+  const bool are_ascii = ((a.front() | b.front() | a.back() | b.back()) & 0x80) == 0;
+  if (are_ascii && (((a.front() ^ b.front()) | (a.back() ^ b.back())) & ~0x20) != 0) return false;
+  return a == b || same_folded(a, b);
+}
+
 }  // namespace
 
-bool same_name(std::string_view a, std::string_view b) { return same_folded(a, b); }
+bool same_name(std::string_view a, std::string_view b) { return is_called(a, b); }
 
 const Value* Record::find(std::string_view value) const {
   for (const Value& candidate : values)
-    if (same_name(candidate.name, value)) return &candidate;
+    if (is_called(candidate.name, value)) return &candidate;
   return nullptr;
 }
 
 void Record::set(std::string_view value, ValueType type, std::string data) {
   for (Value& candidate : values) {
-    if (!same_name(candidate.name, value)) continue;
+    if (!is_called(candidate.name, value)) continue;
     candidate.type = type;
     candidate.data = std::move(data);
     return;
@@ -155,7 +197,7 @@ void Record::set(std::string_view value, ValueType type, std::string data) {
 }
 
 void Record::remove(std::string_view value) {
-  std::erase_if(values, [&](const Value& candidate) { return same_name(candidate.name, value); });
+  std::erase_if(values, [&](const Value& candidate) { return is_called(candidate.name, value); });
 }
 
 void Record::set_text(std::string_view value, std::string_view utf8) {
@@ -177,7 +219,10 @@ void Record::set_big(std::string_view value, std::uint64_t number) {
 }
 
 void Record::set_list(std::string_view value, const std::vector<std::string>& texts) {
+  std::size_t units = 1;
+  for (const auto& text : texts) units += text.size() + 1;
   std::string data;
+  data.reserve(units * sizeof(char16_t));
   for (const auto& text : texts) append_text(data, text);
   put_int(data, u'\0');
   set(value, ValueType::TextList, std::move(data));
@@ -237,7 +282,7 @@ std::optional<Record> decode(std::string_view bytes) {
   const auto sum = reader.number<std::uint32_t>();
   if (!reader.ok() || sum != crc_32(bytes.substr(kHead))) return std::nullopt;
   Record record;
-  record.name = reader.bytes();
+  record.name.append(reader.bytes());     // which does less than an assignment
   const auto flags = reader.number<std::uint8_t>();
   if ((flags & ~kApart) != 0) return std::nullopt;
   record.apart = flags == kApart;
@@ -246,9 +291,9 @@ std::optional<Record> decode(std::string_view bytes) {
   record.values.reserve(std::min<std::size_t>(count, bytes.size() / encoded_size(Value{})));
   for (std::uint32_t i = 0; i < count && reader.ok(); ++i) {
     Value& value = record.values.emplace_back();
-    value.name = reader.bytes();
+    value.name.append(reader.bytes());
     value.type = reader.number<ValueType>();
-    value.data = reader.bytes();
+    value.data.append(reader.bytes());
   }
   if (!reader.ok() || !reader.at_end()) return std::nullopt;
   return record;

@@ -186,6 +186,15 @@ TEST(Text, first_label_ends_at_the_first_dot) {
   EXPECT_EQ(first_label(""), "");
 }
 
+TEST(Text, folding_treats_a_character_alike_at_every_place_of_a_long_name) {
+  std::vector<std::string> characters{"\xC3\xA4", "\xFF"};
+  for (int code = 0; code < 0x80; ++code) characters.emplace_back(1, static_cast<char>(code));
+  for (const std::string& each : characters)
+    for (std::size_t at = 0; at < 18; ++at)
+      ASSERT_EQ(fold_case(std::string(at, 'z') + each + std::string(18 - at, 'a')),
+                std::string(at, 'Z') + fold_case(each) + std::string(18 - at, 'A'));
+}
+
 }  // namespace
 
 }  // namespace clus

@@ -7,6 +7,7 @@
 #include <random>
 
 #include "base/crc32.hpp"
+#include "base/text.hpp"
 
 namespace clus::model {
 namespace {
@@ -264,6 +265,30 @@ TEST(RecordValues, expandable_text_reads_as_text) {
   Record record;
   record.set("v", ValueType::ExpandText, "a\0\0\0"s);
   EXPECT_EQ(record.text("v"), "a");
+}
+
+TEST(RecordValues, keep_a_character_at_every_place_of_a_text) {
+  for (const char* each : {"", "\x01", "\x7F", "\xC2\x80", "\xC4\x80", "\xE8\x80\x80", "\xF0\x9F\x98\x80"})
+    for (std::size_t before = 1; before < 10; ++before)
+      for (std::size_t behind = 0; behind < 6; ++behind) {
+        const std::string text = std::string("abcdefghi", before) + each + std::string("uvwxy", behind);
+        const std::u16string units = to_utf16(text);
+        Record record;
+        record.set_text("One", text);
+        record.set_list("Two", {text, text});
+        ASSERT_EQ(record.find("One")->data, std::string(reinterpret_cast<const char*>(units.c_str()), 2 * units.size() + 2));
+        ASSERT_EQ(record.text("One"), text);
+        ASSERT_EQ(record.list("Two"), (std::vector{text, text}));
+      }
+}
+
+TEST(RecordValues, are_found_in_any_case_whatever_the_ends_of_their_names_are) {
+  Record record;
+  record.set_number("\xC3\xA4x\xC3\xBF", 1);
+  record.set_number("[a]", 2);
+  EXPECT_EQ(record.number("\xC3\x84X\xC5\xB8"), 1U);
+  EXPECT_EQ(record.number("[A]"), 2U);
+  EXPECT_EQ(record.find("{a}"), nullptr);
 }
 
 }  // namespace

@@ -22,9 +22,10 @@ using failover::Resource;
 
 // What each resource depends on, directly or through others, against what its type asks for.
 void find_lacks(Group& group) {
+  const StandardType* type = nullptr;
   for (std::size_t i = 0; i < group.resources.size(); ++i) {
     Resource& resource = group.resources[i];
-    const StandardType* type = find_standard_type(resource.type);
+    if (i == 0 || resource.type != group.resources[i - 1].type) type = find_standard_type(resource.type);
     if (!type || type->needs.empty()) continue;
     std::vector<std::string> providers;
     for (const std::size_t each : failover::with_needs(group, i))
@@ -67,19 +68,17 @@ std::optional<Group> GroupStore::load(const std::string& group_id) {
 void GroupStore::load_resources(Group& group, std::vector<std::string> ids) {
   std::vector<std::string> rows;
   rows.reserve(3 * ids.size());
-  for (const std::string& id : ids) {
-    rows.push_back(keys::reg_resource(cluster_id_, id));
-    rows.push_back(keys::run_resource(cluster_id_, id));
-    rows.push_back(keys::reg_value(cluster_id_, kResourceDependencies, id));
-  }
+  for (const std::string& id : ids) rows.push_back(keys::reg_resource(cluster_id_, id));
+  for (const std::string& id : ids) rows.push_back(keys::run_resource(cluster_id_, id));
+  for (const std::string& id : ids) rows.push_back(keys::reg_value(cluster_id_, kResourceDependencies, id));
   tx_.foresee(rows);
   const std::string witness = witness_of(tx_, cluster_id_);
   group.resources.resize(ids.size());
   for (std::size_t i = 0; i < ids.size(); ++i) {
     Resource& resource = group.resources[i];
     resource.id = std::move(ids[i]);
-    if (const auto key = tx_.read(rows[3 * i])) read_settings(resource, *key);
-    const Record running = tx_.read(rows[3 * i + 1]).value_or(Record{});
+    if (const auto key = tx_.read(rows[i])) read_settings(resource, *key);
+    const Record running = tx_.read(rows[ids.size() + i]).value_or(Record{});
     read_running(resource, running);
     Errand errand = read_order(resource, running);
     if (errand.is_adopted) resource.order.node = group.place.owner();
