@@ -1,6 +1,8 @@
 // What is kept of reads: that it is true for as long as it is used, and that nothing is read again that is known.
 #include "store/sqlite/read_cache.hpp"
 
+#include <memory>
+
 #include "faulty_vfs.hpp"
 #include "store/sqlite/sqlite_store.hpp"
 #include "stores.hpp"
@@ -64,6 +66,26 @@ TEST_F(ReadCacheTest, answers_what_was_read_while_the_count_stands_still) {
   EXPECT_FALSE(ask({.key = "c", .end = "f", .limit = 2}, kCount + 1));
 }
 
+TEST_F(ReadCacheTest, follows_puts_in_any_order_among_keys_that_it_does_not_know) {
+  for (const char* key : {"b", "d", "e", "g", "h"}) keep_key(stored(key, "old"));
+  std::vector<Op> puts;
+  for (const char* key : {"a", "aa", "b", "c", "h", "i", "j", "d", "e", "f"}) puts.emplace_back(Put{key, "new"});
+  change(puts);
+  for (const Bytes key : {"b", "d", "e", "h"}) EXPECT_EQ(told(key, kCount + 1), key + "=new 2/11/2");
+  EXPECT_EQ(told("g", kCount + 1), "g=old 2/2/1");
+  EXPECT_EQ(told("c", kCount + 1), "?");
+}
+
+TEST_F(ReadCacheTest, answers_neighbours_and_others_together) {
+  for (const char* key : {"a", "b", "c", "e"}) keep_key(stored(key, key));
+  TxnResult result;
+  ASSERT_TRUE(cache_.answer({Range{"b"}, Range{"c"}, Range{"a"}, Range{"e"}, Range{"e"}}, kCount, result));
+  Bytes values;
+  for (const Response& each : result.responses) values += std::get<RangeResult>(each).kvs.at(0).value;
+  EXPECT_EQ(values, "bcaee");
+  EXPECT_FALSE(cache_.answer({Range{"c"}, Range{"d"}}, kCount, result));
+}
+
 TEST_F(ReadCacheTest, tells_a_writer_what_it_replaces_at_the_revision_that_it_has_found) {
   keep_key(stored("a", "1"));
   keep({.key = "b"}, {});
@@ -95,6 +117,8 @@ TEST_F(ReadCacheTest, answers_by_the_rules_of_a_range) {
   keep({.key = "c", .count_only = true}, {});
   EXPECT_EQ(told("b"), "?") << "its value was not read";
   EXPECT_EQ(told("c"), "?");
+  keep({.key = "d", .keys_only = true}, {});
+  EXPECT_EQ(told("d"), "none");
 }
 
 TEST_F(ReadCacheTest, follows_what_this_process_changes) {
@@ -143,7 +167,8 @@ TEST_F(ReadCacheTest, follows_only_when_nobody_else_came_in_between) {
     ASSERT_EQ(told("a"), "a=1 2/2/1");
     cache_.follow({Put{"a", "2"}}, revision, count, moved);
     for (std::uint64_t any = kCount; any < kCount + 4; ++any) EXPECT_EQ(told("a", any), "?") << any;
-    cache_ = {};
+    std::destroy_at(&cache_);
+    std::construct_at(&cache_);
   }
 }
 

@@ -17,7 +17,9 @@ bool same(const Range& a, const Range& b) {
          a.count_only == b.count_only && a.uncounted == b.uncounted;
 }
 
-std::size_t size_of(const Bytes& key, const std::optional<Kv>& kv) { return key.size() + (kv ? kv->value.size() : 0); }
+std::size_t size_of(const std::optional<Kv>& kv) { return kv ? kv->value.size() : 0; }
+
+Kv with_key(const Bytes& key, const Kv& kv) { return {key, kv.value, kv.create_rev, kv.mod_rev, kv.version}; }
 
 std::size_t size_of(const RangeResult& result) {
   std::size_t bytes = 0;
@@ -37,7 +39,7 @@ RangeResult select(const Range& query, const std::optional<Kv>& kv, Revision rev
 void ReadCache::forget_keys() noexcept {
   bytes_ = 0;
   keys_.clear();
-  hashes_.reset();
+  room_.release();
 }
 
 void ReadCache::forget() noexcept {
@@ -54,7 +56,7 @@ const ReadCache::Found* ReadCache::find(const Range& query) const {
 std::optional<RangeResult> ReadCache::answer(const Range& query, std::uint64_t count) const {
   if (revision_ == 0 || count != count_) return std::nullopt;
   if (span_of(query).single()) {
-    const auto known = may_know(query.key) ? keys_.find(query.key) : keys_.end();
+    const auto known = keys_.find(query.key);
     return known == keys_.end() ? std::nullopt : std::optional(select(query, known->second, revision_));
   }
   const Found* const found = find(query);
@@ -68,10 +70,19 @@ bool ReadCache::answer(const std::vector<Op>& reads, std::uint64_t count, TxnRes
   if (revision_ == 0 || count != count_) return false;
   std::vector<Response> responses;
   responses.reserve(reads.size());
+  auto next = keys_.end();        // behind the last one: keys that are asked for together are often neighbours
   for (const Op& op : reads) {
-    auto known = answer(std::get<Range>(op), count);
-    if (!known) return false;
-    responses.emplace_back(*std::move(known));
+    const Range& query = std::get<Range>(op);
+    if (!span_of(query).single()) {
+      auto known = answer(query, count);
+      if (!known) return false;
+      responses.emplace_back(*std::move(known));
+      continue;
+    }
+    if (next == keys_.end() || next->first != query.key) next = keys_.find(query.key);
+    if (next == keys_.end()) return false;
+    responses.emplace_back(select(query, next->second, revision_));
+    ++next;
   }
   result.succeeded = true;
   result.revision = revision_;
@@ -80,9 +91,10 @@ bool ReadCache::answer(const std::vector<Op>& reads, std::uint64_t count, TxnRes
 }
 
 KnownRow ReadCache::find(const Bytes& key, Revision revision, std::uint64_t count) const {
-  if (revision != revision_ || count != count_ || !may_know(key)) return {};
+  if (revision != revision_ || count != count_) return {};
   const auto known = keys_.find(key);
-  return known == keys_.end() ? KnownRow{} : KnownRow{true, known->second};
+  if (known == keys_.end()) return {};
+  return {true, known->second ? std::optional(with_key(key, *known->second)) : std::nullopt};
 }
 
 void ReadCache::keep(const std::vector<Op>& reads, const TxnResult& result, std::uint64_t count) {
@@ -102,12 +114,14 @@ void ReadCache::keep(const Range& query, const RangeResult& result) {
     ranges_.push_back({query, result});
     return;
   }
-  if (query.count_only || query.keys_only) return;               // not all of it
+  if (query.count_only || (query.keys_only && !result.kvs.empty())) return;               // not all of it
   if (bytes_ > kMaxBytes) forget_keys();
-  hashes_[bit_of(query.key)] = true;
-  auto kv = result.kvs.empty() ? std::nullopt : std::optional(result.kvs.front());
-  const std::size_t bytes = size_of(query.key, kv);
-  if (keys_.try_emplace(query.key, std::move(kv)).second) bytes_ += bytes;
+  const auto next = keys_.lower_bound(query.key);
+  if (next != keys_.end() && next->first == query.key) return;
+  auto kv = result.kvs.empty() ? std::nullopt : std::optional(with_key({}, result.kvs.front()));
+  bytes_ += query.key.size() + size_of(kv);
+  char* const key = static_cast<char*>(room_.allocate(query.key.size(), 1));
+  keys_.emplace_hint(next, std::string_view(key, query.key.copy(key, query.key.size())), std::move(kv));
 }
 
 void ReadCache::follow(const std::vector<Op>& changes, Revision revision, std::uint64_t count,
@@ -125,31 +139,36 @@ void ReadCache::follow(const std::vector<Op>& changes, Revision revision, std::u
 }
 
 void ReadCache::apply(const std::vector<Op>& changes, Revision revision) {
+  // Most puts come in the order of their keys. No key that is known lies between these two.
+  const Bytes* passed = nullptr;
+  auto next = keys_.end();
   for (const Op& op : changes) {
     std::visit(overloaded{
-        [&](const Put& put) { change(put, revision); },
+        [&](const Put& put) {
+          std::erase_if(ranges_, [&](const Found& found) { return span_of(found.query).contains(put.key); });
+          const bool is_near = passed && *passed < put.key && (next == keys_.end() || put.key <= next->first);
+          if (!is_near) next = keys_.lower_bound(put.key);
+          passed = &put.key;
+          if (next != keys_.end() && next->first == put.key) change(next++, put, revision);
+        },
         [&](const Delete& erase) { change(erase); },
         [](const Range&) {},
     }, op);
   }
 }
 
-void ReadCache::change(const Put& put, Revision revision) {
-  std::erase_if(ranges_, [&](const Found& found) { return span_of(found.query).contains(put.key); });
-  if (!may_know(put.key)) return;
-  const auto known = keys_.find(put.key);
-  if (known == keys_.end()) return;
+void ReadCache::change(Keys::iterator known, const Put& put, Revision revision) {
   std::optional<Kv>& kv = known->second;
-  bytes_ -= size_of(put.key, kv);
+  bytes_ -= size_of(kv);
   if (put.key.size() + put.value.size() > kMaxAnswer) {
     keys_.erase(known);
     return;
   }
-  if (!kv) kv = Kv{put.key, {}, revision, 0, 0};
+  if (!kv) kv = Kv{{}, {}, revision, 0, 0};
   kv->value = put.value;
   kv->mod_rev = revision;
   ++kv->version;
-  bytes_ += size_of(put.key, kv);
+  bytes_ += size_of(kv);
 }
 
 void ReadCache::change(const Delete& erase) {
@@ -160,9 +179,8 @@ void ReadCache::change(const Delete& erase) {
     std::erase_if(ranges_, [&](const Found& found) { return span_of(found.query).contains(erase.key); });
   }
   for (auto known = keys_.lower_bound(span.key); known != keys_.end() && span.contains(known->first); ++known) {
-    bytes_ -= size_of(known->first, known->second);
+    bytes_ -= size_of(known->second);
     known->second.reset();
-    bytes_ += size_of(known->first, known->second);
   }
 }
 

@@ -5,9 +5,10 @@
 // It holds for one revision, and while the count of the RevisionPage has not moved: then nothing acknowledged has changed
 // the store. A transaction of this process takes it along to its own revision, unless somebody else came in between.
 // It locks nothing.
-#include <bitset>
 #include <map>
+#include <memory_resource>
 #include <optional>
+#include <string_view>
 
 #include "store/sqlite/revision_page.hpp"
 
@@ -40,27 +41,27 @@ class ReadCache {
   static constexpr std::size_t kMaxBytes = 2 << 20;                 // the rows of some hundred groups and their resources
   static constexpr std::size_t kMaxRanges = 16, kMaxChanges = 64;   // to be looked through for each other
 
+  using Keys = std::pmr::map<std::string_view, std::optional<Kv>>;   // the key of each Kv is left empty
+
   struct Found {
     Range query;
     RangeResult result;
   };
 
-  std::size_t bit_of(const Bytes& key) const noexcept { return std::hash<Bytes>()(key) % hashes_.size(); }
-  bool may_know(const Bytes& key) const noexcept { return !keys_.empty() && hashes_[bit_of(key)]; }
   void forget_keys() noexcept;
   void forget() noexcept;
   void apply(const std::vector<Op>& changes, Revision revision);
   const Found* find(const Range& query) const;
   void keep(const Range& query, const RangeResult& result);
-  void change(const Put& put, Revision revision);
+  void change(Keys::iterator known, const Put& put, Revision revision);
   void change(const Delete& erase);
 
   std::uint64_t count_ = 0;
   Revision revision_ = 0;                                        // 0: nothing is known
-  std::map<Bytes, std::optional<Kv>, std::less<>> keys_;         // none: there is no such key
-  std::bitset<1 << 15> hashes_;                                  // of keys_: it spares most searches that find nothing
+  std::pmr::monotonic_buffer_resource room_;                     // of the keys and their nodes: a search finds them close together
+  Keys keys_{&room_};                                            // none: there is no such key
   std::vector<Found> ranges_;                                    // the oldest first
-  std::size_t bytes_ = 0;                                        // of keys_
+  std::size_t bytes_ = 0;                                        // of the keys in room_, and of the values
 };
 
 }  // namespace clus::store
