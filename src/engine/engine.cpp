@@ -115,7 +115,10 @@ std::string Engine::node_name(const std::string& name) {
 
 std::shared_ptr<model::ViewCache> Engine::views(const std::string& cluster_id) {
   std::lock_guard lock(mutex_);
-  std::erase_if(views_, [](const auto& entry) { return entry.second.expired(); });
+  if (views_.size() >= 2 * views_in_use_) {
+    std::erase_if(views_, [](const auto& entry) { return entry.second.expired(); });
+    views_in_use_ = views_.size();
+  }
   auto& kept = views_[cluster_id];
   auto views = kept.lock();
   if (!views) kept = views = std::make_shared<model::ViewCache>(cluster_id);

@@ -25,14 +25,15 @@ clus_model_room(state
   SOURCES addresses/address_index.cpp addresses/address_resources.cpp addresses/addresses.cpp cluster.cpp
           dependencies/dependency.cpp dependencies/dependency_graph.cpp dependencies/dependents_index.cpp
           faults/stored_faults.cpp groups/affinities.cpp groups/agenda.cpp groups/group_graph.cpp
-          groups/group_rows.cpp groups/group_set.cpp groups/group_simulation.cpp groups/start_order.cpp
-          groups/waiting.cpp nodes/changed_nodes.cpp nodes/interfaces.cpp nodes/isolation.cpp nodes/links.cpp
-          nodes/machine_interfaces.cpp nodes/machines.cpp nodes/network_states.cpp nodes/quorum.cpp
+          groups/group_rows.cpp groups/group_set.cpp groups/group_simulation.cpp groups/running_groups.cpp
+          groups/start_order.cpp groups/waiting.cpp nodes/changed_nodes.cpp nodes/interfaces.cpp nodes/isolation.cpp
+          nodes/links.cpp nodes/machine_interfaces.cpp nodes/machines.cpp nodes/network_states.cpp nodes/quorum.cpp
           nodes/real_networks.cpp nodes/roll.cpp nodes/shifts.cpp nodes/witness.cpp objects/common_properties.cpp
           objects/key_values.cpp objects/object_names.cpp objects/objects.cpp objects/private_properties.cpp
           objects/private_values.cpp objects/status.cpp resources/backup_mode.cpp resources/disk_cache.cpp
           resources/order_rows.cpp resources/poll_intervals.cpp resources/real_rows.cpp resources/requirements.cpp
-          resources/resource_rows.cpp resources/standard_types.cpp resources/virtual_disks.cpp standing.cpp
+          resources/resource_rows.cpp resources/standard_types.cpp resources/virtual_disks.cpp row_index.cpp
+          standing.cpp
   USES clus_model_ground clus_failover clus_faults clus_membership)
 # The kinds of runner: each is hosting/runners/NAME.cpp, with a function make_NAME_runner.
 set(runners machine simulated)

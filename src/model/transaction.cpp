@@ -194,6 +194,20 @@ store::Revision Transaction::rely_on(const std::string& key) {
   return relied_on_[key] = kv ? kv->mod_rev : 0;
 }
 
+store::Revision Transaction::revision_of(const std::string& scope) const {
+  const auto found = std::find_if(seqs_.begin(), seqs_.end(), [&](const Seq& seq) { return seq.key == scope; });
+  return found == seqs_.end() ? 0 : found->mod_rev;
+}
+
+std::optional<std::vector<std::string>> Transaction::changed_below(const std::string& prefix) const {
+  const auto below = erased_prefixes_.lower_bound(prefix);
+  if (erased(prefix) || (below != erased_prefixes_.end() && below->starts_with(prefix))) return std::nullopt;
+  std::vector<std::string> keys;
+  for (auto own = writes_.lower_bound(prefix); own != writes_.end() && own->first.starts_with(prefix); ++own)
+    keys.push_back(own->first);
+  return keys;
+}
+
 // What is stored and what this transaction has written, both in order.
 std::vector<std::pair<std::string, Record>> Transaction::list(const std::string& prefix) {
   std::vector<std::pair<std::string, Record>> records;

@@ -31,6 +31,7 @@ struct Simulation;
 namespace clus::model {
 
 class Transaction;
+struct Memo;
 
 struct Context {
   store::Store& store;
@@ -44,6 +45,8 @@ struct Context {
 
   // The program only does what is due. Groups go by the configuration that they keep, not by `simulation`.
   bool only_looks = false;
+
+  Memo* memo = nullptr;   // state/memo.hpp; null: nothing is remembered
 };
 
 // What a body is going to read, as far as that is known before: it is read at once, together with the scopes.
@@ -63,6 +66,12 @@ class Transaction {
   // For a key that changes outside every scope: this transaction is committed only while that key is as it was read. Returns the
   // revision of its last change; 0: it is missing.
   store::Revision rely_on(const std::string& key);
+
+  // For what is remembered between transactions: the revision of the last commit of a scope, 0 if it is none of this one; and the
+  // keys below a prefix that this one has written or erased, nothing if it has erased by a prefix there.
+  const Context& context() const { return context_; }
+  store::Revision revision_of(const std::string& scope) const;
+  std::optional<std::vector<std::string>> changed_below(const std::string& prefix) const;
 
   // What is going to be read one by one is read at once.
   void foresee(const std::vector<std::string>& keys);

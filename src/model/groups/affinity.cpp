@@ -94,9 +94,9 @@ Status remove_group_from_rule(Context context, const std::string& cluster_id, co
 }
 
 void forget_in_rules(Transaction& tx, const std::string& cluster_id, const std::string& group_id) {
-  for (auto& [key, rule] : tx.list(keys::reg_objects(cluster_id, ObjectKind::AffinityRule))) {
+  for (auto& [key, rule] : rules_naming(tx, cluster_id, group_id)) {
     auto groups = rule.list("Groups");
-    if (std::erase(groups, group_id) == 0) continue;
+    std::erase(groups, group_id);
     rule.set_list("Groups", groups);
     tx.write(key, rule);
   }

@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "model/hosting/hosting.hpp"
+#include "model/state/groups/running_groups.hpp"
 #include "model/state/groups/waiting.hpp"
 
 namespace clus::model {
@@ -10,7 +11,7 @@ namespace clus::model {
 // Puts those of the groups on the agenda that may wait.
 inline void wake_waiting(Transaction& tx, Hosting& hosting, const std::string& cluster_id,
                          const std::vector<std::string>& group_ids) {
-  for (const std::string& id : group_ids)
+  for (const std::string& id : without_most_online(tx, cluster_id, group_ids))
     if (may_wait(tx, cluster_id, id)) hosting.put_on_agenda(id);
 }
 

@@ -13,6 +13,7 @@
 #include "model/state/groups/clock_steps.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/groups/group_simulation.hpp"
+#include "model/state/groups/running_groups.hpp"
 #include "model/state/groups/waiting.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
@@ -95,10 +96,7 @@ const failover::World& Hosting::world() {
 }
 
 std::size_t Hosting::load_of(NodeNumber node) {
-  if (!loads_) {
-    loads_.emplace();
-    for (const auto& [key, row] : tx_.list(keys::run_groups(cluster_id_))) ++(*loads_)[row.number(value::kOwner)];
-  }
+  if (!loads_) loads_ = count_groups_of_nodes(tx_, cluster_id_);
   return (*loads_)[node];
 }
 

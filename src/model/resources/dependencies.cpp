@@ -15,6 +15,7 @@
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
 #include "model/state/resources/resource_rows.hpp"
+#include "model/state/row_index.hpp"
 #include "model/state/nodes/witness.hpp"
 
 namespace clus::model {
@@ -94,7 +95,7 @@ class Graph : public DependencyGraph {
 
   // Returns whether a chain that leads through `id` to one of `on` would be too long.
   bool would_be_too_deep(const std::string& id, const std::vector<std::string>& on) {
-    const auto members = tx_.read(keys::reg_group(cluster_id_, group_of(id))).value_or(Record{}).list("Contains");
+    const auto members = members_with(id);
     if (on.empty() || members.size() <= kMostLevels) return false;
     std::map<std::string, std::vector<std::string>> below, above;
     for (const std::string& each : members) {
@@ -115,6 +116,12 @@ class Graph : public DependencyGraph {
     return one && another && same_name(one->text("Type"), another->text("Type")) && group_of(on) == group_of(other);
   }
 
+  // Returns whether `id` is in a large group and nothing needs it. What it needs then matters to itself alone.
+  bool is_on_top_of_many(const std::string& id) {
+    const std::size_t members = members_with(id).size();
+    return members >= kManyRows && is_surely_unneeded(tx_, cluster_id_, id, 4 * members);
+  }
+
   // Returns whether both resources are offline and meant to be, and their group is offline, too.
   bool are_at_rest(const std::string& id, const std::string& on) {
     const auto rests = [&](const std::string& each) {
@@ -132,6 +139,10 @@ class Graph : public DependencyGraph {
   }
 
  private:
+  std::vector<std::string> members_with(const std::string& id) {
+    return tx_.read(keys::reg_group(cluster_id_, group_of(id))).value_or(Record{}).list("Contains");
+  }
+
   ResourceState state_of(const std::string& id) {
     return resource_state(tx_.read(keys::run_resource(cluster_id_, id)).value_or(Record{}));
   }
@@ -202,10 +213,12 @@ Status add_dependency(Context context, const std::string& cluster_id, const std:
     Dependency dependency = graph.of(id);
     const bool is_alike = graph.is_like_one_of(dependency, on);
     if (!add_name(dependency, on)) return Error::DependencyAlreadyExists;
+    const bool is_on_top = !is_alike && graph.is_on_top_of_many(id);
     graph.set(id, dependency);
     if (const Error objection = graph.objection(id, on); objection != Error::None) return objection;
-    if (!is_alike && graph.would_be_too_deep(id, {on})) return refuse_depth();
-    needs_look = !is_alike || !graph.are_at_rest(id, on);
+    const bool is_shallow = is_alike || (is_on_top && graph.of(on).empty());
+    if (!is_shallow && graph.would_be_too_deep(id, {on})) return refuse_depth();
+    needs_look = !(is_alike || is_on_top) || !graph.are_at_rest(id, on);
     return graph.would_stop(id) ? Error::ResourceOnline : Error::None;
   });
 }
@@ -216,8 +229,8 @@ Status remove_dependency(Context context, const std::string& cluster_id, const s
     if (graph.is_alternative_in_use(id, on)) return Error::ResourceOnline;
     Dependency dependency = graph.of(id);
     if (!remove_name(dependency, on)) return Error::DependencyNotFound;
+    needs_look = !graph.are_at_rest(id, on) || !(graph.is_like_one_of(dependency, on) || graph.is_on_top_of_many(id));
     graph.set(id, dependency);
-    needs_look = !graph.is_like_one_of(dependency, on) || !graph.are_at_rest(id, on);
     return {};
   });
 }

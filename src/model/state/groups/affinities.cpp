@@ -22,17 +22,47 @@ bool have_one_in_common(const std::vector<std::string>& a, const std::vector<std
   return std::any_of(a.begin(), a.end(), [&](const std::string& each) { return contains(b, each); });
 }
 
+RowIndex rule_index(Transaction& tx, const std::string& cluster_id) {
+  return {tx, cluster_id, keys::reg_objects(cluster_id, ObjectKind::AffinityRule),
+          [](const Record& rule) { return rule.list("Groups"); }};
+}
+
+RowIndex::Rows rules_at(Transaction& tx, const std::vector<std::string>& keys) {
+  RowIndex::Rows rules;
+  for (const std::string& key : keys)
+    if (auto rule = tx.read(key)) rules.emplace_back(key, *std::move(rule));
+  return rules;
+}
+
 }  // namespace
 
-const std::vector<Affinities::Rule>& Affinities::rules() {
+RowIndex::Rows rules_naming(Transaction& tx, const std::string& cluster_id, const std::string& group_id) {
+  RowIndex index = rule_index(tx, cluster_id);
+  if (const auto keys = index.keys_with(group_id)) return rules_at(tx, *keys);
+  RowIndex::Rows rules = index.list();
+  std::erase_if(rules, [&](const auto& rule) { return !contains(rule.second.list("Groups"), group_id); });
+  return rules;
+}
+
+std::vector<Affinities::Rule> Affinities::enabled_among(const RowIndex::Rows& rows) {
+  std::vector<Rule> rules;
+  for (const auto& [key, rule] : rows)
+    if (number_of(rule, ObjectKind::AffinityRule, "Enabled") != 0)
+      rules.push_back({static_cast<RuleType>(number_of(rule, ObjectKind::AffinityRule, "RuleType")),
+                       number_of(rule, ObjectKind::AffinityRule, "SoftAntiAffinity") != 0, rule.list("Groups")});
+  return rules;
+}
+
+std::vector<Affinities::Rule> Affinities::rules_of(const std::string& group_id) {
   if (!rules_) {
-    rules_.emplace();
-    for (const auto& [key, rule] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::AffinityRule)))
-      if (number_of(rule, ObjectKind::AffinityRule, "Enabled") != 0)
-        rules_->push_back({static_cast<RuleType>(number_of(rule, ObjectKind::AffinityRule, "RuleType")),
-                           number_of(rule, ObjectKind::AffinityRule, "SoftAntiAffinity") != 0, rule.list("Groups")});
+    RowIndex index = rule_index(tx_, cluster_id_);
+    if (const auto keys = index.keys_with(group_id)) return enabled_among(rules_at(tx_, *keys));
+    rules_ = enabled_among(index.list());
   }
-  return *rules_;
+  std::vector<Rule> found;
+  for (const Rule& rule : *rules_)
+    if (contains(rule.groups, group_id)) found.push_back(rule);
+  return found;
 }
 
 const std::map<std::string, std::vector<std::string>>& Affinities::classes() {
@@ -86,17 +116,15 @@ std::vector<std::string> Affinities::rivals_of(const std::string& group_id) {
 
 std::vector<std::string> Affinities::related_to(const std::string& group_id) {
   std::vector<std::string> related = rivals_of(group_id);
-  for (const Rule& rule : rules())
-    if (contains(rule.groups, group_id)) related.insert(related.end(), rule.groups.begin(), rule.groups.end());
+  for (const Rule& rule : rules_of(group_id)) related.insert(related.end(), rule.groups.begin(), rule.groups.end());
   std::erase(related, group_id);
   return related;
 }
 
 failover::Affinity Affinities::of(const std::string& group_id) {
   failover::Affinity affinity;
-  for (const Rule& rule : rules())
-    if (contains(rule.groups, group_id))
-      affinity.rules.push_back({rule.type, rule.soft, hosts_of(rule.groups, group_id)});
+  for (const Rule& rule : rules_of(group_id))
+    affinity.rules.push_back({rule.type, rule.soft, hosts_of(rule.groups, group_id)});
   if (!affinity.rules.empty()) affinity.domains = domains();
   const auto rivals = rivals_of(group_id);
   if (rivals.empty()) return affinity;

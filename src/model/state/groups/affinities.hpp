@@ -7,12 +7,17 @@
 #include <vector>
 
 #include "failover/affinity.hpp"
+#include "model/state/row_index.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {
 
-// What rules and classes say of the groups of a cluster within one transaction. Rules are read when first needed, and
-// once; where groups run whenever it is asked. Without rules a group that has no anti-affinity class costs two reads.
+// Returns the rules that name a group, with their keys; those that are not enabled, too.
+RowIndex::Rows rules_naming(Transaction& tx, const std::string& cluster_id, const std::string& group_id);
+
+// What rules and classes say of the groups of a cluster within one transaction. Rules are read when first needed: once,
+// unless an index finds them. Where groups run is read whenever it is asked.
+// Without rules a group that has no anti-affinity class costs two reads.
 class Affinities {
  public:
   Affinities(Transaction& tx, std::string cluster_id) : tx_(tx), cluster_id_(std::move(cluster_id)) {}
@@ -29,7 +34,8 @@ class Affinities {
     bool soft = false;
     std::vector<std::string> groups;
   };
-  const std::vector<Rule>& rules();
+  static std::vector<Rule> enabled_among(const RowIndex::Rows& rows);
+  std::vector<Rule> rules_of(const std::string& group_id);
   std::vector<std::string> rivals_of(const std::string& group_id);   // that share a class with it
   const std::map<std::string, std::vector<std::string>>& classes();  // of groups that have some, by id
   std::optional<failover::NodeNumber> host_of(const std::string& group_id);
@@ -38,7 +44,7 @@ class Affinities {
 
   Transaction& tx_;
   const std::string cluster_id_;
-  std::optional<std::vector<Rule>> rules_;
+  std::optional<std::vector<Rule>> rules_;  // all, where there is no index
   std::optional<std::map<std::string, std::vector<std::string>>> classes_;
 };
 

@@ -20,6 +20,16 @@ void add_all(std::vector<std::string>& to, const std::vector<std::string>& ids) 
     if (there.insert(id).second) to.push_back(id);
 }
 
+constexpr char kGlobalTerm[] = "global";  // every other term is the id of a group
+
+RowIndex set_index(Transaction& tx, const std::string& cluster_id) {
+  return {tx, cluster_id, keys::reg_objects(cluster_id, ObjectKind::GroupSet), [](const Record& key) {
+            GroupSet set = group_set(key);
+            if (set.is_global) set.groups.emplace_back(kGlobalTerm);
+            return std::move(set.groups);
+          }};
+}
+
 // Groups and sets of all clusters: "<cluster>\<id>".
 class Everywhere {
  public:
@@ -67,46 +77,81 @@ DependencyGraph& GroupGraph::dependencies() {
   return *dependencies_;
 }
 
-const std::vector<GroupSet>& GroupGraph::sets() {
-  if (!sets_) {
-    sets_.emplace();
-    for (const auto& [key, record] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::GroupSet)))
-      sets_->push_back(group_set(record));
-    std::sort(sets_->begin(), sets_->end(), [](const GroupSet& a, const GroupSet& b) { return a.id < b.id; });
-    for (const GroupSet& each : *sets_)
-      if (each.is_global) global_sets_.push_back(each.id);
-  }
-  return *sets_;
+bool GroupGraph::empty() {
+  if (!dependencies().empty()) return false;
+  read_sets();
+  return has_ == Sets::All && sets_.empty();
+}
+
+// The global ones, at least.
+void GroupGraph::read_sets() {
+  if (has_ != Sets::Unread) return;
+  RowIndex index = set_index(tx_, cluster_id_);
+  const auto global = index.keys_with(kGlobalTerm);
+  if (!global) return read_all_sets(index);
+  has_ = Sets::Indexed;
+  for (const std::string& key : *global)
+    if (const GroupSet* found = set_at(key); found && found->is_global) global_sets_.push_back(found->id);
+  std::sort(global_sets_.begin(), global_sets_.end());
+}
+
+void GroupGraph::read_all_sets(RowIndex& index) {
+  has_ = Sets::All;
+  for (const auto& [key, record] : index.list()) sets_.try_emplace(sets_.end(), record.name, group_set(record));
+  global_sets_.clear();
+  for (const auto& [id, each] : sets_)
+    if (each.is_global) global_sets_.push_back(id);
+}
+
+const GroupSet* GroupGraph::set_at(const std::string& key) {
+  const auto record = tx_.read(key);
+  return record ? &sets_.try_emplace(record->name, group_set(*record)).first->second : nullptr;
 }
 
 const GroupSet* GroupGraph::set(const std::string& id) {
-  const auto found = std::lower_bound(sets().begin(), sets().end(), id,
-                                      [](const GroupSet& set, const std::string& wanted) { return set.id < wanted; });
-  return found == sets().end() || found->id != id ? nullptr : &*found;
+  read_sets();
+  if (const auto known = sets_.find(id); known != sets_.end()) return &known->second;
+  if (has_ == Sets::All || id.find('\\') != std::string::npos) return nullptr;
+  const GroupSet* const found = set_at(keys::reg_object(cluster_id_, ObjectKind::GroupSet, id));
+  return found && found->id == id ? found : nullptr;
 }
 
+// Whoever writes the registry can put a group into several sets. The one with the lowest id counts.
 const GroupSet* GroupGraph::set_of(const std::string& group_id) {
+  read_sets();
+  if (has_ == Sets::All) return set_among_all(group_id);
+  RowIndex index = set_index(tx_, cluster_id_);
+  const auto keys = index.keys_with(group_id);
+  if (!keys) return read_all_sets(index), set_among_all(group_id);
+  const GroupSet* first = nullptr;
+  for (const std::string& key : *keys)
+    if (const GroupSet* each = set_at(key); each && each->contains(group_id) && (!first || each->id < first->id))
+      first = each;
+  return first;
+}
+
+const GroupSet* GroupGraph::set_among_all(const std::string& group_id) {
   constexpr int kSearches = 8;  // most transactions ask for one group, and sorting all would cost them more
   if (!set_of_ && ++searches_ <= kSearches) {
     const auto found =
-        std::find_if(sets().begin(), sets().end(), [&](const GroupSet& set) { return set.contains(group_id); });
-    return found == sets().end() ? nullptr : &*found;
+        std::find_if(sets_.begin(), sets_.end(), [&](const auto& set) { return set.second.contains(group_id); });
+    return found == sets_.end() ? nullptr : &found->second;
   }
   if (!set_of_) {
     set_of_.emplace();
-    for (const GroupSet& each : sets())
+    for (const auto& [id, each] : sets_)
       for (const std::string& group : each.groups) set_of_->emplace_back(group, &each);
-    std::sort(set_of_->begin(), set_of_->end());
+    std::stable_sort(set_of_->begin(), set_of_->end(), [](const auto& a, const auto& b) { return a.first < b.first; });
   }
-  const auto found = std::lower_bound(set_of_->begin(), set_of_->end(), group_id,
-                                      [](const auto& entry, const std::string& wanted) { return entry.first < wanted; });
+  const auto found =
+      std::lower_bound(set_of_->begin(), set_of_->end(), group_id,
+                       [](const auto& entry, const std::string& wanted) { return entry.first < wanted; });
   return found == set_of_->end() || found->first != group_id ? nullptr : found->second;
 }
 
 void GroupGraph::add_member(const std::string& set_id, const std::string& group_id) {
-  const GroupSet* const found = set(set_id);
-  if (!found) return;
-  (*sets_)[static_cast<std::size_t>(found - sets().data())].groups.push_back(group_id);
+  if (!set(set_id)) return;
+  sets_.at(set_id).groups.push_back(group_id);
   set_of_.reset();
 }
 
@@ -161,7 +206,8 @@ std::optional<FoundElsewhere> find_elsewhere(Transaction& tx, const SetElsewhere
   const auto row = tx.read(keys::name(wanted.cluster));
   if (!row || row->number(value::kPending) != 0) return std::nullopt;
   const std::string cluster_id = row->text(value::kCluster);
-  const auto key = complete_cluster(tx, cluster_id) ? find_object(tx, cluster_id, ObjectKind::GroupSet, wanted.set) : std::nullopt;
+  const auto key =
+      complete_cluster(tx, cluster_id) ? find_object(tx, cluster_id, ObjectKind::GroupSet, wanted.set) : std::nullopt;
   if (!key) return std::nullopt;
   return FoundElsewhere{cluster_id, group_set(*key)};
 }

@@ -1,6 +1,7 @@
 #pragma once
 // Groups and group sets of one cluster within a transaction: who is in which set, and who waits for whom. Both are read
-// when first needed, and once; a cluster without sets and dependencies costs two reads.
+// when first needed, and once; a cluster without sets and dependencies costs two reads. Of many sets only those are
+// read that matter, where an index finds them.
 #include <map>
 #include <memory>
 #include <optional>
@@ -11,6 +12,7 @@
 
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/groups/group_set.hpp"
+#include "model/state/row_index.hpp"
 
 namespace clus::model {
 
@@ -21,8 +23,7 @@ class GroupGraph {
   GroupGraph& operator=(const GroupGraph&) = delete;
 
   DependencyGraph& dependencies();
-  const std::vector<GroupSet>& sets();
-  bool empty() { return dependencies().empty() && sets().empty(); }  // nobody waits for anybody
+  bool empty();  // true only if nobody waits for anybody
 
   const GroupSet* set(const std::string& id);           // null: it is no set
   const GroupSet* set_of(const std::string& group_id);  // null: the group is in none
@@ -42,10 +43,16 @@ class GroupGraph {
   bool is_in_circle(const std::string& id);
 
  private:
+  void read_sets();
+  void read_all_sets(RowIndex& index);
+  const GroupSet* set_at(const std::string& key);
+  const GroupSet* set_among_all(const std::string& group_id);
+
   Transaction& tx_;
   const std::string cluster_id_;
   std::optional<DependencyGraph> dependencies_;
-  std::optional<std::vector<GroupSet>> sets_;  // by id
+  enum class Sets { Unread, Indexed, All } has_ = Sets::Unread;
+  std::map<std::string, GroupSet> sets_;  // by id: those that have been read
   std::vector<std::string> global_sets_;
   int searches_ = 0;                                                                 // by set_of()
   std::optional<std::vector<std::pair<std::string_view, const GroupSet*>>> set_of_;  // by the id of the group
