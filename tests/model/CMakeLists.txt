@@ -15,7 +15,7 @@ clus_test(model_tests
           state/groups/start_order_test.cpp state/nodes/quorum_test.cpp state/nodes/roll_test.cpp
           state/objects/common_properties_test.cpp state/objects/key_values_test.cpp
           state/objects/object_names_test.cpp state/objects/status_test.cpp state/resources/disk_cache_test.cpp
-          state/resources/requirements_test.cpp state/resources/standard_types_test.cpp transaction_test.cpp
-          turn_test.cpp
+          state/resources/requirements_test.cpp state/resources/standard_types_test.cpp state/row_index_test.cpp
+          transaction_test.cpp turn_test.cpp
   USES clus_model clus_public)
 set_tests_properties(model_tests PROPERTIES COST 200)   # the longest of all under sanitizers: it begins first
