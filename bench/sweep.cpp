@@ -1,6 +1,6 @@
 // Time grows with the work: every function that adds, removes, starts or asks, N and 10 N times. The scenes are in sweep/.
 // --benchmark_filter chooses among them, and CLUS_SWEEP_N sets another N.
-// Under tests/node/loopback_site.py it uses that site.
+// Under tests/node/loopback_site.py it uses that site, with a smaller N.
 #include <cstdio>
 #include <ctime>
 #include <fstream>
@@ -15,6 +15,7 @@ using namespace clus::bench;
 namespace {
 
 constexpr int kTimes = 10;
+constexpr int kFewerOnSite = 3;  // where each change takes ten times as long
 constexpr double kAim = 15;
 
 double processor_seconds() { return static_cast<double>(std::clock()) / CLOCKS_PER_SEC; }
@@ -92,6 +93,7 @@ int main(int argc, char** argv) {
   for (const auto scripts :
        {cluster_scripts, group_scripts, resource_scripts, control_scripts, registry_scripts, notify_scripts}) {
     for (Script script : scripts()) {
+      if (daemon) script.n /= kFewerOnSite;
       if (n) script.n = std::stoi(n);
       const auto play = [&rows, script](benchmark::State& state) { rows.play(script, state); };
       add_benchmark(script.name, play)->Iterations(1);

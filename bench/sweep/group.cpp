@@ -39,8 +39,7 @@ void move_groups(Scene& s, const std::vector<HGROUP>& all) {
   });
   s.once("drain a node", [&] { return PauseClusterNodeEx(s.nodes[1], TRUE, 0, nullptr); });
   s.once("resume it with failback", [&] { return ResumeClusterNodeEx(s.nodes[1], FailbackGroupsImmediately, 0); });
-  s.each(
-      "MoveClusterGroup to the best node", [&](int i) { return MoveClusterGroup(all[i], nullptr); }, grows::kLoad);
+  s.each("MoveClusterGroup to the best node", [&](int i) { return MoveClusterGroup(all[i], nullptr); });
   s.each("SetClusterGroupNodeList", [&](int i) { return SetClusterGroupNodeListEx(all[i], 3, s.nodes, kReason); });
   s.once("evict a node with its groups", [&] { return EvictClusterNode(s.nodes[2]); });
 }
@@ -130,8 +129,7 @@ void one_set(Scene& s) {
     return ClusterGroupSetControl(set, nullptr, CLUSCTL_GROUPSET_GET_GROUPS, nullptr, 0, s.text.data(), kRoom,
                                   s.room());
   });
-  s.each(
-      "OnlineClusterGroup", [&](int i) { return online(all[i]); }, grows::kList);
+  s.each("OnlineClusterGroup", [&](int i) { return online(all[i]); });
   s.each(
       "ClusterRemoveGroupFromGroupSet",
       [&](int i) {
@@ -163,9 +161,8 @@ void depend_on_other_cluster(Scene& s, const std::vector<HGROUPSET>& sets) {
   ClusterAddGroupToGroupSet(CreateClusterGroupSet(other.cluster, u"Far"), CreateClusterGroup(other.cluster, u"Far"));
   GetClusterInformation(other.cluster, s.text.data(), s.room(), nullptr);
   const Text name = s.text.data();
-  s.each(
-      "AddCrossClusterGroupSetDependency",
-      [&](int i) { return AddCrossClusterGroupSetDependency(sets[i], name.c_str(), u"Far"); }, grows::kSets);
+  s.each("AddCrossClusterGroupSetDependency",
+         [&](int i) { return AddCrossClusterGroupSetDependency(sets[i], name.c_str(), u"Far"); });
   s.each("RemoveCrossClusterGroupSetDependency",
          [&](int i) { return RemoveCrossClusterGroupSetDependency(sets[i], name.c_str(), u"Far"); });
 }
@@ -182,8 +179,7 @@ void chain_of_sets(Scene& s) {
     const auto item = [&](auto list, DWORD i) { return ClusterGroupSetEnum(list, i, s.text.data(), s.room()); };
     return read_list(ClusterGroupSetOpenEnum(s.cluster), ClusterGroupSetGetEnumCount, item, ClusterGroupSetCloseEnum);
   });
-  s.each(
-      "ClusterAddGroupToGroupSet", [&](int i) { return ClusterAddGroupToGroupSet(sets[i], all[i]); }, grows::kSets);
+  s.each("ClusterAddGroupToGroupSet", [&](int i) { return ClusterAddGroupToGroupSet(sets[i], all[i]); });
   depend_on_other_cluster(s, sets);
   HGROUPSET first = CreateClusterGroupSet(s.cluster, u"First");
   ClusterAddGroupToGroupSet(first, s.group("First"));
@@ -194,9 +190,8 @@ void chain_of_sets(Scene& s) {
         return i % 2 ? AddClusterGroupSetDependency(sets[i], below(i))
                      : AddClusterGroupSetDependencyEx(sets[i], below(i), kReason);
       },
-      grows::kSets);
-  s.each(
-      "OnlineClusterGroup, which waits", [&](int i) { return online(all[i]); }, grows::kSets);
+      grows::kChain);
+  s.each("OnlineClusterGroup, which waits", [&](int i) { return online(all[i]); });
   s.prepare([&](int i) { return OfflineClusterGroup(all[i]); });
   s.each("RemoveClusterGroupSetDependency", [&](int i) {
     return i % 2 ? RemoveClusterGroupSetDependency(sets[i], below(i))
@@ -206,8 +201,7 @@ void chain_of_sets(Scene& s) {
     return SetClusterGroupSetDependencyExpression(first, s.all_of("S")) |
            SetClusterGroupSetDependencyExpressionEx(first, u"", kReason);
   });
-  s.each(
-      "DestroyClusterGroup", [&](int i) { return DestroyClusterGroup(all[i]); }, grows::kSets);
+  s.each("DestroyClusterGroup", [&](int i) { return DestroyClusterGroup(all[i]); });
   s.each("DeleteClusterGroupSet",
          [&](int i) { return i % 2 ? DeleteClusterGroupSet(sets[i]) : DeleteClusterGroupSetEx(sets[i], kReason); });
 }
@@ -218,8 +212,7 @@ void rules(Scene& s) {
          [&](int i) { return ClusterCreateAffinityRule(s.cluster, s.name("R", i), CLUS_AFFINITY_RULE_SAME_NODE); });
   s.each("a group for each rule",
          [&](int i) { return ClusterAddGroupToAffinityRule(s.cluster, s.name("R", i), all[i]); });
-  s.each(
-      "OnlineClusterGroup among many rules", [&](int i) { return online(all[i]); }, grows::kRules);
+  s.each("OnlineClusterGroup among many rules", [&](int i) { return online(all[i]); });
   s.each("ClusterRemoveAffinityRule", [&](int i) { return ClusterRemoveAffinityRule(s.cluster, s.name("R", i)); });
   s.prepare([&](int i) { return OfflineClusterGroup(all[i]); });
   ClusterCreateAffinityRule(s.cluster, u"All", CLUS_AFFINITY_RULE_SAME_NODE);
@@ -230,7 +223,7 @@ void rules(Scene& s) {
       "OnlineClusterGroup in that rule", [&](int i) { return online(all[i]); }, grows::kRule);
   s.each(
       "ClusterRemoveGroupFromAffinityRule",
-      [&](int i) { return ClusterRemoveGroupFromAffinityRule(s.cluster, u"All", all[i]); }, grows::kWaiters);
+      [&](int i) { return ClusterRemoveGroupFromAffinityRule(s.cluster, u"All", all[i]); }, grows::kList);
 }
 
 }  // namespace

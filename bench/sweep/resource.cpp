@@ -92,17 +92,15 @@ void fan_of_resources(Scene& s) {
       "one depends on all", [&](int i) { return AddClusterResourceDependency(one, all[i]); }, grows::kList);
   s.once("list what it needs", [&] { return list_ties(s, one); });
   s.once("OnlineClusterGroup", [&] { return OnlineClusterGroup(group, nullptr); });
-  s.each(
-      "GetClusterGroupState",
-      [&](int) { return holds(GetClusterGroupState(group, nullptr, nullptr) == ClusterGroupOnline); }, grows::kState);
+  s.each("GetClusterGroupState",
+         [&](int) { return holds(GetClusterGroupState(group, nullptr, nullptr) == ClusterGroupOnline); });
   s.once("MoveClusterGroup", [&] { return MoveClusterGroup(group, s.nodes[1]); });
   s.once("OfflineClusterGroup", [&] { return OfflineClusterGroup(group); });
   s.each(
       "it depends on none any more", [&](int i) { return RemoveClusterResourceDependency(one, all[i]); }, grows::kList);
   s.once("an expression of all", [&] { return SetClusterResourceDependencyExpression(one, s.all_of("R")); });
   SetClusterResourceDependencyExpression(one, u"");
-  s.each(
-      "all depend on one", [&](int i) { return AddClusterResourceDependency(all[i], one); }, grows::kGroup);
+  s.each("all depend on one", [&](int i) { return AddClusterResourceDependency(all[i], one); });
   s.once("list what needs it", [&] { return list_ties(s, one); });
   s.each(
       "OnlineClusterResource", [&](int i) { return OnlineClusterResource(all[i]); }, grows::kGroup);
@@ -118,9 +116,8 @@ void chain_of_resources(Scene& s) {
   HGROUP group = s.group("First");
   HRESOURCE first = OpenClusterResource(s.cluster, u"First");
   const auto all = s.resources(group, "R");
-  s.each(
-      "AddClusterResourceDependency",
-      [&](int i) { return AddClusterResourceDependency(all[i], i == 0 ? first : all[i - 1]); }, grows::kGroup);
+  s.each("AddClusterResourceDependency",
+         [&](int i) { return AddClusterResourceDependency(all[i], i == 0 ? first : all[i - 1]); });
   s.once("start the last, and all before it", [&] { return OnlineClusterResource(all.back()); });
   s.once("GetClusterResourceNetworkName", [&] {
     return holds(!GetClusterResourceNetworkName(all.back(), s.text.data(), s.room()) &&

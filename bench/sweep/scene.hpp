@@ -19,12 +19,8 @@ inline constexpr char kRule[] = "larger job: the place of a group depends on tho
 inline constexpr char kVotes[] = "larger job: the answer depends on the votes of all N nodes";
 
 inline constexpr char kList[] = "our design: each call reads or rewrites one registry value that lists all N";
-inline constexpr char kState[] = "our design: the state of a group is made of those of its N resources in each call";
 inline constexpr char kGroup[] = "our design: each call plans the whole group of N resources";
-inline constexpr char kSets[] = "our design: only a set names its groups, so each call reads all N sets";
-inline constexpr char kRules[] = "our design: only a rule names its groups, so each call reads all N rules";
-inline constexpr char kWaiters[] = "our design: each call asks all N groups of the rule whether they wait";
-inline constexpr char kLoad[] = "our design: each call reads all N groups to count those of each node";
+inline constexpr char kChain[] = "our design: each call searches the chain of N sets for a circle";
 inline constexpr char kNodes[] = "our design: each call reads all N nodes";
 inline constexpr char kDisks[] = "our design: each call reads all N disks, and plans their group";
 inline constexpr char kBlock[] = "our design: each call reads who has the addresses of one block, of up to 256";
