@@ -19,8 +19,10 @@ REFUSALS = read("src", "refusals.hpp")
 ERRORS_PAGE = Page.read(ROOT / "docs/errors.md")
 PHASES = {name: int(number) for name, number in re.findall(r"\bClusterSetupPhase(\w+) *= *(\d+)", HEADER)}
 
+# The tools name the codes that only real resources give.
 NUMBERS = {name: int(number, 0)
-           for name, number in re.findall(rf"#define ({NAME}) +(?:\(\(HRESULT\))?({NUMBER})", HEADER)}
+           for name, number in re.findall(rf"#define ({NAME}) +(?:\(\(HRESULT\))?({NUMBER})",
+                                          HEADER + read("tools", "error_text.h"))}
 # The header does not name every code of a refusal. The comment beside the refusal does.
 for number, name in re.findall(rf"from_win32\((\d+)\); +// ({NAME})", REFUSALS):
     NUMBERS.setdefault(name, int(number))
@@ -37,6 +39,12 @@ def errors_in_use():
         if SOURCES.count(name) > 1:
             errors[name] = int(number)
     return errors
+
+
+def codes_of_runners():
+    """Returns the codes that the drivers give, and no function of the library."""
+    given = re.findall(r"from_win32\((\d+)\)", read("src/runner", "*.cpp", "*.hpp"))
+    return set(map(int, given)) - set(errors_in_use().values())
 
 
 def listed_errors(page):
@@ -89,6 +97,11 @@ class Codes(unittest.TestCase):
 
     def test_the_table_of_errors_has_those_of_the_sources_and_no_others(self):
         self.assert_no(faults_of_table(ERRORS_PAGE))
+
+    def test_the_table_of_real_resources_has_the_codes_of_the_runners_by_their_names(self):
+        rows = ERRORS_PAGE.table("code", "name", "when")
+        self.assertEqual([(int(code), NUMBERS.get(name)) for code, name, _ in rows],
+                         [(code, code) for code in sorted(codes_of_runners())])
 
     def test_the_table_of_errors_is_in_order(self):
         numbers = [number for number, _, _ in listed_errors(ERRORS_PAGE)]

@@ -1,12 +1,12 @@
-"""Every code that the library returns has words in clusctl and the programs, in Python and in PowerShell."""
+"""Every code of the library and the runners has words in clusctl and the programs, in Python and in PowerShell."""
 import re
 import runpy
 import unittest
 
-from codes_test import NUMBER, NUMBERS, errors_in_use, read
+from codes_test import NUMBER, NUMBERS, codes_of_runners, errors_in_use, read
 from manual import ROOT
 
-CODES = set(errors_in_use().values())
+CODES = set(errors_in_use().values()) | codes_of_runners()
 OF_TOOLS = {NUMBERS[name]: words
             for name, words in re.findall(r'(?:KNOWN|OF_CALL)\((\w+),\s*"([^"]+)"', read("tools", "error_text.c"))
             if name in NUMBERS}
@@ -18,7 +18,7 @@ def python_names(module):
 
 class Words(unittest.TestCase):
     def test_the_codes_are_found(self):
-        self.assertLessEqual({87, 1460, 5896, 5929}, CODES)
+        self.assertLessEqual({87, 1067, 1460, 5896, 5929, 9005}, CODES)
 
     def test_the_tools_have_words_for_every_code(self):
         self.assertEqual(CODES - OF_TOOLS.keys(), set())
