@@ -71,6 +71,19 @@ Describe 'roles' {
         (Add-ClusterVirtualMachineRole -VMName web1).GroupType | Should -Be 'VirtualMachine'
     }
 
+    It 'start the program <Program> in <Directory>' -ForEach @(
+        @{ Program = '/usr/sbin/nginx'; Directory = '/' }
+        @{ Program = '"/opt/my app/run"'; Directory = '/' }
+        @{ Program = 'D:\tools\agent.exe'; Directory = 'C:\' }
+        @{ Program = '//files/tools/agent.exe'; Directory = 'C:\' }
+        @{ Program = 'notepad.exe'; Directory = 'C:\' }
+    ) {
+        $role = Add-ClusterGenericApplicationRole -CommandLine $Program -Parameters /quiet
+        $application = $role | Get-ClusterResource | Where-Object Name -Like '* Application'
+        ($application | Get-ClusterParameter CurrentDirectory).Value | Should -BeExactly $Directory
+        $role | Remove-ClusterGroup -RemoveResources -Force
+    }
+
     It 'leave nothing behind when one of their parts is missing' {
         Add-ClusterFileServerRole -Storage 'Cluster Disk 9' -Name MORE -ErrorAction SilentlyContinue -ErrorVariable refused
         $refused | Should -Not -BeNullOrEmpty

@@ -4,6 +4,7 @@ using System.Collections.Specialized;
 using System.Linq;
 using System.Management.Automation;
 using System.Net;
+using System.Text.RegularExpressions;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
@@ -198,7 +199,10 @@ public sealed class AddClusterGenericApplicationRoleCommand : AddRoleCommand
     private protected override string Suffix => "GenApp";
 
     private protected override (string, string, (string, string)[])? Worker => (
-        "Generic Application", $"{CommandLine} Application", new[] { ("CommandLine", $"{CommandLine} {Parameters}".TrimEnd()), ("CurrentDirectory", @"C:\") });
+        "Generic Application", $"{CommandLine} Application", new[] { ("CommandLine", $"{CommandLine} {Parameters}".TrimEnd()), ("CurrentDirectory", RootOfProgram) });
+
+    /// <summary>A runner on Linux cannot enter C:\. Two slashes begin a share of Windows.</summary>
+    private string RootOfProgram => Regex.IsMatch(CommandLine!, @"^[\s""']*/(?!/)") ? "/" : @"C:\";
 }
 
 [Cmdlet(VerbsCommon.Add, "ClusterGenericScriptRole")]
