@@ -134,7 +134,7 @@ public sealed class UpdateClusterNetworkNameResourceCommand : ClusterObjectComma
             {
                 using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, resource.Key));
                 var status = handle.Tell(Control.RegisterDnsRecords);
-                if (status == NoDnsServers) WriteVerbose($"'{resource.Name}': virtual clusters have no DNS server, so nothing is registered.");
+                if (status == NoDnsServers) WriteVerbose($"'{resource.Name}': nothing is registered. A simulated name has no DNS server, and a real one registers itself.");
                 else Win32.Check(status);
                 WriteObject(resource);
             });
