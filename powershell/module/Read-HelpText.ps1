@@ -23,7 +23,7 @@ function Read-HelpText([string] $Path) {
             '^- `([A-Z]\w+-\w+)`: (.+)' {
                 $cmdlet, $does = $Matches[1], $Matches[2]
                 $texts.Cmdlets[$cmdlet] = @{
-                    Synopsis    = "Not supported for virtual clusters. On a real cluster it $does"
+                    Synopsis    = "Not supported for virtual clusters. On Windows Server it $does"
                     Description = , "It has its parameters and fails with the error id NotSupported, so that scripts that silence errors go on."
                     Parameters  = @{}
                     Examples    = , @{ Code = "Get-Command $cmdlet -Syntax"; Remarks = 'Shows its parameters.' }
