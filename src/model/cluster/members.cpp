@@ -231,7 +231,8 @@ Status remove(Context context, const std::string& cluster_id, std::uint32_t numb
       host.set_number(value::kNumber, number);
       write_attempt(tx, cluster_id, attempt_id, node, number);
     }
-    tx.write(keys::host(node), host);
+    if (const auto stored = tx.read(keys::host(node)); !stored || stored->text(value::kCluster) == cluster_id)
+      tx.write(keys::host(node), host);   // NodeName is a value of the registry, and may name the node of another cluster
     const bool stands = leave(tx, context, cluster_id, number);
     give_addresses(tx, cluster_id);      // those of the node are free
     return stands || in_any_case ? Error::None : Error::CantEvictActiveNode;

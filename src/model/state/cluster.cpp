@@ -36,7 +36,8 @@ Result<std::vector<std::pair<std::string, Record>>> list_rows(Context context, c
 
 // The cluster that a row of names/ or hosts/ names, if it is to be seen.
 Result<std::optional<std::string>> seen(Context context, const std::optional<Record>& row) {
-  if (!row || row->number(value::kPending) != 0 || row->number(value::kEvicted) != 0) return std::optional<std::string>();
+  if (!row || row->number(value::kPending) != 0 || row->number(value::kEvicted) != 0)
+    return std::optional<std::string>();
   const std::string id = row->text(value::kCluster);
   auto cluster = read_row(context, keys::cluster(id));
   if (!cluster) return cluster.error();
@@ -86,7 +87,8 @@ Result<std::vector<std::string>> list_clusters(Context context, Clusters which) 
   std::vector<std::string> ids;
   for (const auto& [key, cluster] : *rows) {
     const Clusters kind = cluster.number(value::kOfMachines) != 0 ? Clusters::OfMachines : Clusters::Simulated;
-    if (is_seen(cluster) && (which == Clusters::All || which == kind)) ids.push_back(key.substr(keys::kClusters.size()));
+    if (is_seen(cluster) && (which == Clusters::All || which == kind))
+      ids.push_back(key.substr(keys::kClusters.size()));
   }
   return ids;
 }
@@ -165,14 +167,15 @@ Status store_name(Transaction& tx, const std::string& cluster_id, const std::str
   const auto taken = tx.read(keys::name(name));
   if (taken && taken->text(value::kCluster) != cluster_id) return Error::ClusterNameExists;
   const auto node = tx.read(keys::host(name));
-  if (node && node->text(value::kCluster) == cluster_id) return Error::InvalidName;   // a node of it is called so
+  if (node && node->text(value::kCluster) == cluster_id) return Error::InvalidName;  // a node of it is called so
 
   const std::string resource = root->text("ClusterNameResource");
   const bool stored = !resource.empty();
   const std::string old = cluster->text(value::kName);
-  for (const std::string& key : keys_of_names(tx, cluster_id, *cluster, resource)) {     // an earlier new name is given up
+  for (const std::string& key : keys_of_names(tx, cluster_id, *cluster, resource)) {  // an earlier new name is given up
     const auto row = tx.read(key);
-    if (row && row->text(value::kCluster) == cluster_id && (!stored || row->number(value::kPending) != 0)) tx.erase(key);
+    if (row && row->text(value::kCluster) == cluster_id && (!stored || row->number(value::kPending) != 0))
+      tx.erase(key);
   }
   if (!stored || name_key(name) != name_key(old)) {
     Record row{name, {}};
@@ -209,7 +212,8 @@ std::string name_to_take(const Record& cluster, const std::string& stored) {
 Status set_name_property(Transaction& tx, const std::string& cluster_id, const std::string& name) {
   const std::string resource = tx.read(keys::reg(cluster_id, "")).value_or(Record{}).text("ClusterNameResource");
   const auto parameters = resource.empty() ? std::nullopt : tx.read(keys::reg_parameters(cluster_id, resource));
-  return parameters && parameters->text("Name") == name ? Error::ResourcePropertiesStored : store_name(tx, cluster_id, name);
+  return parameters && parameters->text("Name") == name ? Error::ResourcePropertiesStored
+                                                        : store_name(tx, cluster_id, name);
 }
 
 Status rename_cluster(Transaction& tx, const std::string& cluster_id, const std::string& name) {
@@ -233,8 +237,10 @@ void take_new_name(Transaction& tx, const std::string& cluster_id, const std::st
   if (!cluster || !root || !parameters || root->text("ClusterNameResource") != resource_id) return;
   const std::string name = name_to_take(*cluster, parameters->text("Name")), old = cluster->text(value::kName);
   auto taken = tx.read(keys::name(name));
-  if (name == old || !taken || taken->text(value::kCluster) != cluster_id) return;   // not by rename_cluster(): it has no effect
-  if (name_key(name) != name_key(old)) tx.erase(keys::name(old));
+  if (name == old || !taken || taken->text(value::kCluster) != cluster_id)
+    return;  // not by rename_cluster(): it has no effect
+  const auto former = name_key(name) != name_key(old) ? tx.read(keys::name(old)) : std::nullopt;
+  if (former && former->text(value::kCluster) == cluster_id) tx.erase(keys::name(old));
   taken->name = name;
   taken->remove(value::kPending);
   tx.write(keys::name(name), *taken);
@@ -243,7 +249,7 @@ void take_new_name(Transaction& tx, const std::string& cluster_id, const std::st
   tx.write(keys::cluster(cluster_id), *cluster);
   root->set_text("ClusterName", name);
   tx.write(keys::reg(cluster_id, ""), *root);
-  if (!same_name(parameters->text("DnsName"), old)) return;              // somebody has chosen another one
+  if (!same_name(parameters->text("DnsName"), old)) return;  // somebody has chosen another one
   parameters->set_text("DnsName", name);
   tx.write(parameters_key, *parameters);
 }
