@@ -300,7 +300,9 @@ std::int64_t CopyWriter::trim(const LogMark& before, const LogMark& now) {
   look_at_space();
   const Revision fitting = tables_->first_from(now.written - std::min(kept_.bytes, share_), now.revision);
   const Revision counted = tables_->entry_behind(std::max<std::int64_t>(entries_ - kept_.revisions, 0));
-  return tables_->keep_from(std::max(counted, fitting));
+  const Revision first = std::max(counted, fitting);
+  const bool follows_gap = first == now.revision && before.revision + 1 < first;  // in which all watches stand
+  return tables_->keep_from(follows_gap ? first - 1 : first);
 }
 
 void CopyWriter::forget_before(Revision revision) {

@@ -57,6 +57,17 @@ TEST_F(LeftOut, keys_move_the_copy_on_and_disturb_no_reader) {
   EXPECT_EQ(copy_->range({"b"}, renewed - 1)->count, 0U);
 }
 
+TEST_F(LeftOut, a_change_that_takes_all_the_history_reaches_watches_across_renewals) {
+  start({.kept = {.bytes = 1'000}, .left_out = "pulse/"});
+  put("a");
+  const auto watch = watch_all();
+  renew(3);
+  const Revision large = copy_->txn({.then = {Put{"b", Bytes(std::size_t{5} << 20, 'v')}}})->revision;
+  const auto batch = watch->next(0);
+  ASSERT_TRUE(batch);
+  EXPECT_EQ(batch->revision, large);
+}
+
 TEST_F(LeftOut, keys_are_taken_out_of_a_change_of_others_by_the_watch_and_through_the_daemon) {
   start();
   const auto watch = watch_all();
