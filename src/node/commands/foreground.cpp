@@ -45,6 +45,12 @@ class Children {
     }
   }
 
+  // One that has only just started has no lock yet by which it could be found.
+  void end_runner() {
+    if (runner_ != 0) ::kill(runner_, SIGTERM);
+    signal_runner_to_end(files_);
+  }
+
   void end_daemon() {
     for (const int signal : {SIGTERM, SIGKILL}) {
       if (has_daemon()) ::kill(daemon_, signal);
@@ -87,7 +93,7 @@ int run_daemon_and_runner(const Files& files) {
     children.end_daemon();
     children.start_daemon();
   }
-  signal_runner_to_end(files);
+  children.end_runner();
   children.end_daemon();
   return children.daemons_status();
 }
