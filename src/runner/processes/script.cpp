@@ -50,23 +50,23 @@ class ScriptDriver final : public Driver {
   Outcome terminate(std::stop_token token) override {
     return outcome_of([&] {
       const bool has_processes = enclosure_ && enclosure_->is_open();
-      if (has_processes || !lingers_) try_stop(Patience(grace_ms_, token).token());
+      if (has_processes || !lingers_) try_stop({"stop", grace_ms_}, Patience(grace_ms_, token).token());
       clear(token);
       if (!lingers_) return;
 
       // The processes may have been in its way. Now it keeps none alive, and so it may take its time.
-      const Outcome outcome = try_stop(token);
+      const Outcome outcome = try_stop({"stop"}, token);
       clear(token);
       if (outcome.status != Error::None) throw Failure(outcome.status, outcome.why);
     });
   }
 
  private:
-  Outcome try_stop(const std::stop_token& token) {
+  Outcome try_stop(const ocf::Action& action, const std::stop_token& token) {
     if (!needs_stop_) return {};
     return outcome_of([&] {
       enclose(token);
-      perform({"stop", grace_ms_}, token);
+      perform(action, token);
       needs_stop_ = false;
     });
   }
