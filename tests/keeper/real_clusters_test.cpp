@@ -157,5 +157,13 @@ TEST_F(RealKeeper, renewals_make_it_read_nothing) {
   EXPECT_EQ(renewed_.requests, before);
 }
 
+TEST_F(RealKeeper, a_node_is_down_as_soon_as_its_shift_is_ending) {
+  put(model::keys::shift("A"), model::encode_shift({"A", "A1", true, true}));
+  EXPECT_EQ(step(), kOthers);
+  EXPECT_EQ(wait_long(), kOthers);
+  open("A", "2");
+  EXPECT_EQ(step(), kEverybody);
+}
+
 }  // namespace
 }  // namespace clus::keeper

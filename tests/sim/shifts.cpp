@@ -171,7 +171,10 @@ class Process final : public runner::Hands, public std::enable_shared_from_this<
     });
   }
 
-  void wind_up() { foreman_.wind_up(); }
+  void wind_up() {
+    (void)machine_.line.txn(runner::notice_of_end(tenure_.shift()));
+    foreman_.wind_up();
+  }
 
   void crash(const Thing& thing) {
     if (!machine_.runs(thing)) return;
@@ -340,7 +343,7 @@ class Process final : public runner::Hands, public std::enable_shared_from_this<
     if (!machine_.line.is_cut()) foreman_.assign(duties);
     const Millis next_ms = foreman_.work(machine_.clock());
     if (!foreman_.has_wound_up()) return poke(machine_.time_until(std::min(next_ms, machine_.clock() + 1'000)));
-    if (foreman_.is_machine_clear()) (void)machine_.line.txn(tenure_.ending());
+    if (foreman_.is_machine_clear()) (void)machine_.line.txn(tenure_.closing());
     machine_.kill_runner();
   }
 

@@ -24,7 +24,7 @@ std::optional<Why> judge_return(const Record& row, const Presence& presence) {
 // A runner may open its shift before the daemon has told of the new boot.
 std::optional<Why> judge_by_shift(const Record& row, const Shift& shift, bool is_same_boot) {
   const std::string known = shift_id_in(row);
-  if (!shift.is_open) return Why::ShiftEnded;
+  if (!shift.takes_orders()) return Why::ShiftEnded;
   if (known == shift.id) return is_same_boot ? std::nullopt : std::optional(Why::Noted);
   if (!known.empty()) return Why::ShiftEnded;
   return is_same_boot ? Why::Noted : Why::Rebooted;

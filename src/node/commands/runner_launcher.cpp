@@ -31,7 +31,7 @@ class OwnShift {
   std::string open_id() const {  // empty: none is open
     const auto found = read(key_);
     const auto shift = found && !found->kvs.empty() ? model::decode_shift(found->kvs.front().value) : std::nullopt;
-    return shift && shift->is_open ? shift->id : "";
+    return shift && shift->takes_orders() ? shift->id : "";
   }
 
   bool has_interfaces() const {  // without which the machine cannot join a real cluster

@@ -116,7 +116,9 @@ Result<runner::Hands::Claim> MachineHands::face(const runner::Locks::Obstacle& o
   return waits(lock.machine + " has not stopped what it runs with it. Its runner.log tells more.");
 }
 
-Status MachineHands::free_holding(store::Store& store, const std::string& resource_id) {
+// It needs no daemon.
+Status MachineHands::free_holding(const std::string& resource_id) {
+  store::Store& store = site_.origin();
   const auto holding = holdings_.find(resource_id);
   if (holding == holdings_.end()) return {};
   std::optional<runner::Lock> lock = holding->second.left;
@@ -130,7 +132,7 @@ Status MachineHands::free_holding(store::Store& store, const std::string& resour
   return {};
 }
 
-Status MachineHands::release(const model::Duty& duty) { return free_holding(site_.store(), duty.resource_id); }
+Status MachineHands::release(const model::Duty& duty) { return free_holding(duty.resource_id); }
 
 Status MachineHands::report(const model::Duty& duty, const runner::Outcome& outcome, bool releases) {
   model::Answer answer{{duty.order, outcome.status, outcome.why}};
@@ -215,7 +217,7 @@ Status MachineHands::free_all_unused(const runner::Foreman& foreman) {
     if (!foreman.is_on_machine(id)) unused.push_back(id);
   if (foreman.is_machine_clear()) tools_.watchdog.disarm();
   for (const std::string& id : unused)
-    if (const Status freed = free_holding(site_.origin(), id); !freed) return freed;
+    if (const Status freed = free_holding(id); !freed) return freed;
   return {};
 }
 

@@ -53,7 +53,7 @@ class MachineHands final : public runner::Hands {
   bool is_taken(const runner::Grant& grant, const model::Duty& duty);
   Result<Claim> claim_lock(const model::Duty& duty, const runner::Grant& grant);
   Result<Claim> face(const runner::Locks::Obstacle& obstacle, const model::Duty& duty, const runner::Grant& grant);
-  Status free_holding(store::Store& store, const std::string& resource_id);
+  Status free_holding(const std::string& resource_id);
   void tell_once(const std::string& warning);
 
   SiteLine& site_;

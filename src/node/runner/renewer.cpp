@@ -53,7 +53,7 @@ void Renewer::keep_renewing(const std::stop_token& stop) {
 
 Status Renewer::close() {
   thread_ = {};
-  return site_.repeat(tenure_.ending()).error();
+  return site_.repeat(tenure_.closing()).error();
 }
 
 }  // namespace clus::node

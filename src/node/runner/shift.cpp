@@ -134,6 +134,7 @@ class Shift {
     log::info(why + " All resources are stopped.");
     winds_up_ = true;
     foreman_.wind_up();
+    (void)site_.repeat(runner::notice_of_end(renewer_.shift()));
   }
 
   // What could not be terminated dies with the process, or keeps its lock. Others must then wait for the hold time.

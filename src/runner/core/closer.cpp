@@ -30,7 +30,7 @@ void Closer::see_all(const store::RangeResult& pulses, Millis now_ms) {
 
 bool Closer::knows(const model::Shift& shift) const {
   const auto seen = seen_.find(model::keys::pulse(shift.machine));
-  return seen != seen_.end() && seen->second.pulse.shift == shift;
+  return seen != seen_.end() && seen->second.pulse.shift.id == shift.id;
 }
 
 std::optional<Millis> Closer::next_ms() const {

@@ -12,6 +12,7 @@ using failover::Task;
 
 constexpr Millis kAfterStoreFailure_ms = 50, kBetweenReports_ms = 1'000, kBetweenClaims_ms = 1'000,
                  kBetweenTerminations_ms = 10'000;
+constexpr Millis kLastCheck_ms = 20'000;  // so long a check may hold up the stop of what nobody asks for
 
 Outcome not_running() { return {Error::ResourceNotOnline, "The runner of its machine does not run it."}; }
 
@@ -138,6 +139,8 @@ void Foreman::watch_call(Run& run) {
     is_over = !run.is_asked || run.duty.order != run.started;
   else if (call == Call::Stop)
     is_over = is_over || has_come(run.call_began_ms + run.duty.pending_ms);
+  else if (call != Call::Terminate && !run.is_asked)
+    is_over = has_come(run.call_began_ms + std::min(run.duty.deadlock_ms, kLastCheck_ms));
   else
     is_over = is_over || has_come(run.call_began_ms + run.duty.deadlock_ms);
   if (is_over && !std::exchange(run.is_cancelled, true)) hands_.cancel(run.duty);
@@ -190,7 +193,7 @@ void Foreman::terminate(Run& run) {
 }
 
 bool Foreman::leave(Run& run) {
-  if (run.state == State::Absent) return !winds_up_ && has_store_ && has_worked(hands_.release(run.duty).error());
+  if (run.state == State::Absent) return has_store_ && has_worked(hands_.release(run.duty).error());
   if (run.state == State::Broken)
     begin(run, Call::Terminate);
   else if (!is_needed(run))

@@ -64,7 +64,7 @@ class Foreman {
   // Does what is to be done. Returns when there is more, unless something happens before.
   Millis work(Millis now_ms);
 
-  // Stops everything, and uses the store no more. What is Absent then keeps its lock.
+  // Stops everything, and takes no more duties. The end does not wait for the store.
   void wind_up();
   bool has_wound_up() const;
 

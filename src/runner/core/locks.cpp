@@ -81,7 +81,7 @@ Result<std::optional<Locks::Obstacle>> Locks::take(Lock wanted, Millis now_ms) {
   if (!found) return found.error();
   const std::optional<Lock>& held = *found;
   const std::string key = lock_key(wanted.name);
-  store::Txn txn{.guards = {is_open_guard(shift_), {.key = key, .number = held ? held->revision : 0}}};
+  store::Txn txn{.guards = {takes_orders_guard(shift_), {.key = key, .number = held ? held->revision : 0}}};
   if (held && !(held->is_of(shift_) && held->resource_id == wanted.resource_id)) {
     const auto rows = store_.range({.key = model::keys::shift(held->machine)});
     if (!rows) return rows.error();

@@ -37,7 +37,14 @@ std::optional<Pulse> decode_pulse(std::string_view text) {
   return pulse;
 }
 
-store::Guard is_open_guard(const model::Shift& shift) {
+std::vector<store::Guard> guards_before(const Pulse& pulse) {
+  using Guard = store::Guard;
+  const std::string key = model::keys::pulse(pulse.shift.machine);
+  return {{.key = key, .target = Guard::Target::Value, .cmp = Guard::Cmp::Gt, .value = pulse.shift.id + ' '},
+          {.key = key, .target = Guard::Target::Value, .cmp = Guard::Cmp::Lt, .value = encode_pulse(pulse)}};
+}
+
+store::Guard takes_orders_guard(const model::Shift& shift) {
   return {.key = model::keys::shift(shift.machine),
           .target = store::Guard::Target::Value,
           .value = model::encode_shift({shift.machine, shift.id, true})};

@@ -24,7 +24,10 @@ struct Pulse {
 std::string encode_pulse(const Pulse& pulse);
 std::optional<Pulse> decode_pulse(std::string_view text);
 
-store::Guard is_open_guard(const model::Shift& shift);
+// Returns guards that hold while the shift is open, and its pulse is an earlier one than this.
+std::vector<store::Guard> guards_before(const Pulse& pulse);
+
+store::Guard takes_orders_guard(const model::Shift& shift);
 
 // Returns the changes that close a shift.
 std::vector<store::Op> closing_of(model::Shift shift);

@@ -24,11 +24,7 @@ Tenure::Renewal Tenure::renewal(Millis now_ms, Millis hold_ms) {
   pulse_.hold_ms = asked_until_ms_ - now_ms;
   ++pulse_.count;
   const std::string key = model::keys::pulse(shift().machine), value = encode_pulse(pulse_);
-  const store::Guard is_newest{
-      .key = key, .target = store::Guard::Target::Value, .cmp = store::Guard::Cmp::Lt, .value = value};
-  return {{.guards = {is_open_guard(shift()), is_newest},
-           .then = {store::Put{key, value}},
-           .otherwise = {store::Range{.key = key}}},
+  return {{.guards = guards_before(pulse_), .then = {store::Put{key, value}}, .otherwise = {store::Range{.key = key}}},
           asked_until_ms_};
 }
 
@@ -46,6 +42,14 @@ void Tenure::hear(const Renewal& renewal, const store::TxnResult& result, Millis
   until_ms_ = std::max(until_ms_, renewal.until_ms);
 }
 
-store::Txn Tenure::ending() const { return {.guards = {is_open_guard(shift())}, .then = closing_of(shift())}; }
+store::Txn Tenure::closing() const {
+  return {.guards = guards_before({shift(), pulse_.count + 1}), .then = closing_of(shift())};
+}
+
+store::Txn notice_of_end(model::Shift shift) {
+  shift.is_ending = true;
+  return {.guards = {takes_orders_guard(shift)},
+          .then = {store::Put{model::keys::shift(shift.machine), model::encode_shift(shift)}}};
+}
 
 }  // namespace clus::runner

@@ -26,7 +26,7 @@ class Tenure {
   bool may_act(Millis now_ms) const { return now_ms < until_ms_; }
 
   // For a runner that has stopped everything.
-  store::Txn ending() const;
+  store::Txn closing() const;
 
  private:
   Pulse pulse_;
@@ -34,5 +34,8 @@ class Tenure {
   Millis until_ms_ = 0;
   bool has_begun_ = false;
 };
+
+// Takes the node down while the shift still stops what it runs. So no group waits for the slowest one.
+store::Txn notice_of_end(model::Shift shift);
 
 }  // namespace clus::runner

@@ -52,7 +52,7 @@ TEST_F(CloserTest, machines_that_die_together_are_closed_together) {
 
 TEST_F(CloserTest, an_old_view_does_not_close_the_next_shift_of_the_machine) {
   look(0);
-  apply(a_.ending());
+  apply(a_.closing());
   const Tenure next = open("A", 5'000);
   close(5'250);
   EXPECT_TRUE(is_open("A"));

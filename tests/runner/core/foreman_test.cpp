@@ -152,9 +152,9 @@ TEST_F(ForemanTest, winding_up_stops_a_service_before_its_address) {
   EXPECT_EQ(ended({}, "service"), "report 1: 0");
   foreman_.wind_up();
   EXPECT_EQ(after(0), "stop service");
-  EXPECT_EQ(ended({}, "service"), "stop r");
+  EXPECT_EQ(ended({}, "service"), "stop r, release service");
   EXPECT_FALSE(foreman_.has_wound_up());
-  EXPECT_EQ(ended(), "");
+  EXPECT_EQ(ended(), "release r");
   EXPECT_TRUE(foreman_.has_wound_up() && foreman_.is_machine_clear());
 }
 

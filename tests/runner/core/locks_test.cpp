@@ -15,7 +15,7 @@ class LocksTest : public ShiftsTest {
     return obstacle && !*obstacle;
   }
   bool stands(const Lock& lock) { return read_lock(*store_, lock.name)->has_value(); }
-  void lose_a() { apply(a_.ending()); }
+  void lose_a() { apply(a_.closing()); }
 
   Tenure a_ = open("A"), b_ = open("B");
   Locks of_a_{*store_, a_.shift(), "boot"}, of_b_{*store_, b_.shift(), "boot"};

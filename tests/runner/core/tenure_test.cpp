@@ -23,7 +23,7 @@ TEST_F(TenureTest, a_shift_that_has_run_out_is_not_resumed) {
 }
 
 TEST_F(TenureTest, a_renewal_of_a_closed_shift_ends_the_tenure_and_writes_nothing) {
-  apply(tenure_.ending());
+  apply(tenure_.closing());
   renew(tenure_, 1'000);
   EXPECT_FALSE(tenure_.may_act(1'000));
   EXPECT_TRUE(row(model::keys::pulse("A")).kvs.empty());
@@ -48,6 +48,15 @@ TEST_F(TenureTest, a_late_renewal_does_not_replace_a_newer_one) {
   renew(tenure_, 2'000, 20'000);
   apply(late.txn);
   EXPECT_EQ(hold_in_pulse(), 20'000);
+}
+
+TEST_F(TenureTest, a_shift_that_is_ending_is_renewed_and_closed_like_any_other) {
+  EXPECT_TRUE(apply(notice_of_end(tenure_.shift())).succeeded);
+  renew(tenure_, 1'000);
+  EXPECT_EQ(tenure_.until_ms(), 6'000);
+  apply(tenure_.closing());
+  apply(notice_of_end(tenure_.shift()));
+  EXPECT_FALSE(is_open("A"));
 }
 
 TEST_F(TenureTest, of_two_runners_of_one_machine_only_one_begins) {

@@ -81,7 +81,7 @@ std::string shift_id_in(const Record& row) { return row.text(kNodeShift); }
 
 std::uint32_t node_with_shift(Transaction& tx, const std::string& cluster_id, const Shift& shift) {
   const auto last = shift_of(tx, shift.machine);
-  if (!last || !last->is_open || last->id != shift.id) return 0;
+  if (!last || !last->takes_orders() || last->id != shift.id) return 0;
   for (const auto& [key, row] : tx.list(keys::run_nodes(cluster_id)))
     if (state_of(row) == NodeState::Up && shift_id_in(row) == shift.id) return number_at(key);
   return 0;

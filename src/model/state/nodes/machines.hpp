@@ -35,7 +35,7 @@ struct Presence {
   std::optional<Shift> shift{};
   std::string boot_mark{};  // with a shift, also that of a key that has gone
 
-  bool is_there() const { return shift ? shift->is_open : alive.has_value(); }
+  bool is_there() const { return shift ? shift->takes_orders() : alive.has_value(); }
 };
 
 // The transaction is committed only while this holds.

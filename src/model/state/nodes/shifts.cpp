@@ -5,9 +5,11 @@
 namespace clus::model {
 namespace {
 
-constexpr char kShiftId[] = "Shift", kShiftIsOpen[] = "Open";
+constexpr char kShiftId[] = "Shift", kShiftIsOpen[] = "Open", kShiftIsEnding[] = "Ending";
 
-Shift shift_in(const Record& record) { return {record.name, record.text(kShiftId), record.number(kShiftIsOpen) != 0}; }
+Shift shift_in(const Record& record) {
+  return {record.name, record.text(kShiftId), record.number(kShiftIsOpen) != 0, record.number(kShiftIsEnding) != 0};
+}
 
 }  // namespace
 
@@ -15,6 +17,7 @@ std::string encode_shift(const Shift& shift) {
   Record record{shift.machine, {}};
   record.set_text(kShiftId, shift.id);
   record.set_number(kShiftIsOpen, shift.is_open ? 1 : 0);
+  if (shift.is_ending) record.set_number(kShiftIsEnding, 1);
   return encode(record);
 }
 

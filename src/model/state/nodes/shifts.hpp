@@ -18,6 +18,9 @@ struct Shift {
   std::string machine{};  // its name
   std::string id{};
   bool is_open = false;
+  bool is_ending = false;  // its runner stops everything, and frees each lock when it has
+
+  bool takes_orders() const { return is_open && !is_ending; }
   bool operator==(const Shift&) const = default;
 };
 
