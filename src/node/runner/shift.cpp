@@ -84,8 +84,6 @@ class Shift {
   void look_around() {
     const Millis now_ms = boot_ms();
     if (is_told_to_end()) return wind_up("The runner is told to end.");
-    if (now_ms - seen_ms_ > kLongestBlind_ms)
-      return wind_up("The daemon of this machine does not serve, so no order can be read. See \"clusnode status\".");
     if (now_ms >= chores_ms_) {
       if (!exists(files_.permissions())) return wind_up(files_.permissions().string() + " has gone.");
       if (const auto roster = read_roster(site_.store()); roster && !roster->has(site_.self()))
@@ -104,11 +102,14 @@ class Shift {
     if (!duties) {
       is_stale_ = true;
       may_read_ms_ = boot_ms() + kLongestWait_ms / 5;
+      if (boot_ms() - seen_ms_ > std::max(kLongestBlind_ms, hold_ms_))
+        wind_up("No order can be read. " + in_words(duties.error()) + " See \"clusnode status\".");
       return;
     }
     seen_ms_ = boot_ms();
     may_read_ms_ = seen_ms_ + std::min(3 * (seen_ms_ - began_ms), kLongestWait_ms);
-    renewer_.set_hold(duties->hold_ms);
+    hold_ms_ = duties->hold_ms;
+    renewer_.set_hold(hold_ms_);
     foreman_.assign(duties->duties);
     hands_.resolve(duties->names);
   }
@@ -154,7 +155,7 @@ class Shift {
   MachineHands hands_;
   runner::Foreman foreman_{hands_};
   std::atomic<bool> is_stale_{true};  // the duties may have changed
-  Millis seen_ms_ = boot_ms(), may_read_ms_ = 0, chores_ms_ = 0;
+  Millis seen_ms_ = boot_ms(), hold_ms_ = 0, may_read_ms_ = 0, chores_ms_ = 0;
   bool winds_up_ = false;
 };
 
