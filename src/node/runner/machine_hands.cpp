@@ -55,7 +55,9 @@ bool MachineHands::is_taken(const runner::Grant& grant, const model::Duty& duty)
   const auto answered = answered_ms_.find(grant.lock);
   if (answered != answered_ms_.end() && boot_ms() - answered->second < kTakenFor_ms) return true;
   const auto lock = runner::read_lock(site_.store(), grant.lock);
-  return lock && *lock && (*lock)->resource_id != duty.resource_id;
+  if (!lock || !*lock || (*lock)->resource_id == duty.resource_id) return false;
+  const auto obstacle = locks_.obstacle_in(**lock, boot_ms());
+  return !obstacle || *obstacle;
 }
 
 Result<runner::Hands::Claim> MachineHands::claim(const model::Duty& duty) {
@@ -97,7 +99,7 @@ Result<runner::Hands::Claim> MachineHands::face(const runner::Locks::Obstacle& o
   const auto waits = [&](const std::string& why) {
     return Claim{Kind::Waits, {.why = "It waits for the lock " + lock.name + ". " + why}};
   };
-  if (!obstacle.is_shift_open) {
+  if (!obstacle.has_runner) {
     const std::string watchdog = lock.watchdog_ms == 0 ? "" : ", or its watchdog has had its time";
     return waits("The runner of " + lock.machine + " was lost, and its agent may have left something there. The " +
                  "lock is free once a runner there has stopped the agent" + watchdog + ". If that machine is off, " +

@@ -76,21 +76,30 @@ void free_lock(model::Transaction& tx, const model::Shift& shift, const std::str
 Locks::Locks(store::Store& store, model::Shift shift, std::string boot)
     : store_(store), shift_(std::move(shift)), boot_(std::move(boot)) {}
 
+Result<std::optional<Locks::Obstacle>> Locks::obstacle_in(const Lock& lock, Millis now_ms) {
+  const auto rows = store_.range({.key = model::keys::shift(lock.machine)});
+  if (!rows) return rows.error();
+  if (rows->revision < lock.revision) return Error::Aborted;  // older than the lock, so perhaps than its shift
+  const auto shift = rows->kvs.empty() ? model::Shift{} : model::decode_shift(rows->kvs.front().value);
+  if (!shift) return Error::DatabaseCorrupt;
+  const bool is_open = shift->is_open && lock.is_of(*shift);
+  if (is_open || !has_outlasted(lock, now_ms)) return std::optional(Obstacle{lock, shift->is_open});
+  return std::optional<Obstacle>();
+}
+
+// A resource whose properties have changed wants another lock. It also waits for the one with which it ran before.
 Result<std::optional<Locks::Obstacle>> Locks::take(Lock wanted, Millis now_ms) {
-  const auto found = read_lock(store_, wanted.name);
-  if (!found) return found.error();
-  const std::optional<Lock>& held = *found;
-  const std::string key = lock_key(wanted.name);
-  store::Txn txn{.guards = {takes_orders_guard(shift_), {.key = key, .number = held ? held->revision : 0}}};
-  if (held && !(held->is_of(shift_) && held->resource_id == wanted.resource_id)) {
-    const auto rows = store_.range({.key = model::keys::shift(held->machine)});
-    if (!rows) return rows.error();
-    if (rows->revision < held->revision) return Error::Aborted;  // older than the lock, so perhaps than its shift
-    const auto shift = rows->kvs.empty() ? model::Shift{} : model::decode_shift(rows->kvs.front().value);
-    if (!shift) return Error::DatabaseCorrupt;
-    const bool is_open = shift->is_open && held->is_of(*shift);
-    if (is_open || !has_outlasted(*held, now_ms)) return std::optional(Obstacle{*held, is_open});
+  const auto all = read_locks(store_);
+  if (!all) return all.error();
+  store::Revision revision = 0;
+  for (const Lock& held : *all) {
+    const bool is_wanted = held.name == wanted.name, is_of_resource = held.resource_id == wanted.resource_id;
+    if (is_wanted) revision = held.revision;
+    if (is_of_resource ? held.is_of(shift_) : !is_wanted) continue;
+    if (auto obstacle = obstacle_in(held, now_ms); !obstacle || *obstacle) return obstacle;
   }
+  const std::string key = lock_key(wanted.name);
+  store::Txn txn{.guards = {takes_orders_guard(shift_), {.key = key, .number = revision}}};
   wanted.machine = shift_.machine;
   wanted.shift_id = shift_.id;
   wanted.boot = boot_;

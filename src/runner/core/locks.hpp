@@ -41,7 +41,7 @@ class Locks {
  public:
   struct Obstacle {
     Lock lock;
-    bool is_shift_open = false;
+    bool has_runner = false;  // the machine of the lock has an open shift, if perhaps a later one
   };
 
   Locks(store::Store& store, model::Shift shift, std::string boot);
@@ -49,6 +49,9 @@ class Locks {
   // Returns nothing when the shift has the lock now. `wanted` needs no machine, shift and boot. After an error the shift
   // may have it, but must not use it.
   Result<std::optional<Obstacle>> take(Lock wanted, Millis now_ms);
+
+  // Returns nothing if the lock of another keeps nobody out any more.
+  Result<std::optional<Obstacle>> obstacle_in(const Lock& lock, Millis now_ms);
 
   // Frees the locks of this machine that protect nothing: those of this shift that are not in use, and those of earlier
   // shifts that have left nothing behind. Returns the others of earlier shifts.

@@ -1,5 +1,6 @@
 #include "runner/core/locks.hpp"
 
+#include "model/cluster/real_machines.hpp"
 #include "site_fixture.hpp"
 
 namespace clus::runner::test {
@@ -26,7 +27,7 @@ TEST_F(LocksTest, the_lock_of_an_open_shift_is_not_taken) {
   const auto obstacle = *of_b_.take(kAddress, 1'000'000);
   ASSERT_TRUE(obstacle);
   EXPECT_EQ(obstacle->lock.machine, "A");
-  EXPECT_TRUE(obstacle->is_shift_open);
+  EXPECT_TRUE(obstacle->has_runner);
   EXPECT_FALSE(takes(of_a_, {.name = kAddress.name, .resource_id = "another"}));
 }
 
@@ -48,6 +49,24 @@ TEST_F(LocksTest, a_lock_that_lingers_outlasts_its_shift_until_the_machine_reboo
   EXPECT_FALSE(stands(kAddress));
   EXPECT_TRUE(Locks(*store_, next.shift(), "next boot").sweep(unused)->empty());
   EXPECT_TRUE(takes(of_b_, kMount));
+}
+
+TEST_F(LocksTest, a_resource_with_new_properties_waits_for_the_lock_with_which_it_ran) {
+  const Lock changed{.name = "agent/Filesystem-2", .resource_id = kMount.resource_id};
+  ASSERT_TRUE(takes(of_a_, kMount));
+  EXPECT_FALSE(takes(of_b_, changed));
+  lose_a();
+  EXPECT_FALSE(takes(of_b_, changed));
+  ASSERT_TRUE(free_lock(*store_, **read_lock(*store_, kMount.name)));
+  EXPECT_TRUE(takes(of_b_, changed));
+}
+
+TEST_F(LocksTest, the_model_finds_the_locks_of_a_machine) {
+  ASSERT_TRUE(takes(of_a_, kAddress));
+  SystemRandom random;
+  const SystemClock clock;
+  EXPECT_EQ(*model::locks_of_machine({*store_, random, clock}, "A"), std::vector{kAddress.name});
+  EXPECT_TRUE(model::locks_of_machine({*store_, random, clock}, "B")->empty());
 }
 
 TEST_F(LocksTest, a_watchdog_has_its_time_from_when_the_shift_is_seen_closed) {
