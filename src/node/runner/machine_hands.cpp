@@ -77,7 +77,7 @@ Result<runner::Hands::Claim> MachineHands::claim_lock(const model::Duty& duty, c
   runner::Lock wanted{
       .name = grant.lock, .cluster_id = duty.cluster_id, .resource_id = duty.resource_id, .lingers = grant.lingers};
   if (const auto watchdog = grant.lingers ? permissions_->watchdog() : std::nullopt) {
-    if (was_left_armed_)
+    if (is_watched_for_leftovers_)
       return Claim{Kind::Waits, {.why = shift_.machine + " first stops what its runner has left there before."}};
     try {
       wanted.watchdog_ms = tools_.watchdog.arm(*watchdog);
@@ -185,8 +185,9 @@ void MachineHands::sweep(runner::Foreman& foreman) {
   });
   if (!left) return;
   has_swept_ = true;
+  is_watched_for_leftovers_ = std::ranges::any_of(*left, [](const auto& lock) { return lock.watchdog_ms != 0; });
+  if (!is_watched_for_leftovers_) disarm_left_watchdog();
   for (const runner::Lock& lock : *left) {
-    was_left_armed_ = was_left_armed_ || lock.watchdog_ms != 0;
     if (holdings_.contains(lock.name)) continue;
     auto grant = permissions_->find(lock.name);
     if (!grant) {
@@ -197,9 +198,15 @@ void MachineHands::sweep(runner::Foreman& foreman) {
     holdings_.emplace(lock.name, Holding{*std::move(grant), {}, lock});
     foreman.adopt({.resource_id = lock.name, .name = lock.name, .deadlock_ms = kLeftoverLimit_ms});
   }
-  if (!left->empty() || !std::exchange(was_left_armed_, false)) return;
+}
+
+// Only a process that has the device open can disarm it.
+void MachineHands::disarm_left_watchdog() {
+  const auto watchdog = tools_.watchdog.is_left_armed() ? permissions_->watchdog() : std::nullopt;
+  if (!watchdog) return;
   try {
-    if (const auto watchdog = permissions_->watchdog()) tools_.watchdog.arm(*watchdog);  // tidy() disarms it
+    tools_.watchdog.arm(*watchdog);
+    tools_.watchdog.disarm();
   } catch (const Refusal& refusal) {
     tell_once(refusal.what());
   }
@@ -220,6 +227,12 @@ Status MachineHands::free_all_unused(const runner::Foreman& foreman) {
   if (foreman.is_machine_clear()) tools_.watchdog.disarm();
   for (const std::string& id : unused)
     if (const Status freed = free_holding(id); !freed) return freed;
+  if (!tools_.watchdog.is_left_armed()) return {};
+  const auto locks = runner::read_locks(site_.origin());
+  const auto is_watched = [&](const runner::Lock& lock) {
+    return lock.machine == shift_.machine && lock.watchdog_ms != 0;
+  };
+  if (locks && std::ranges::none_of(*locks, is_watched)) disarm_left_watchdog();
   return {};
 }
 

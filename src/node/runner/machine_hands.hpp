@@ -34,7 +34,7 @@ class MachineHands final : public runner::Hands {
 
   // Frees locks that protect nothing, and has the foreman terminate what earlier shifts have left.
   void sweep(runner::Foreman& foreman);
-  bool awaits_leftovers() const { return !has_swept_ || was_left_armed_; }
+  bool awaits_leftovers() const { return !has_swept_ || is_watched_for_leftovers_; }
 
   // To be called after the foreman has worked: stores what drivers have found, and disarms a watchdog that is idle.
   void tidy(const runner::Foreman& foreman);
@@ -54,6 +54,7 @@ class MachineHands final : public runner::Hands {
   Result<Claim> claim_lock(const model::Duty& duty, const runner::Grant& grant);
   Result<Claim> face(const runner::Locks::Obstacle& obstacle, const model::Duty& duty, const runner::Grant& grant);
   Status free_holding(const std::string& resource_id);
+  void disarm_left_watchdog();
   void tell_once(const std::string& warning);
 
   SiteLine& site_;
@@ -66,7 +67,7 @@ class MachineHands final : public runner::Hands {
   std::map<std::string, Millis> answered_ms_;  // when a probe has met another machine, by the lock of the address
   std::set<std::string> told_;
   bool has_swept_ = false;
-  bool was_left_armed_ = false;  // the watchdog, by an earlier shift
+  bool is_watched_for_leftovers_ = false;  // others count on the watchdog of an earlier shift
 };
 
 }  // namespace clus::node

@@ -55,11 +55,8 @@ class Shift {
       : files_(files),
         site_(site),
         network_(runner::open_network(files.root / "etc/hosts")),
-        renewer_(site, last,
-                 [this](Millis until_ms) {
-                   network_->prolong(until_ms);
-                   watchdog_.feed();
-                 }),
+        watchdog_(files.runner_run() / "watchdog-armed"),
+        renewer_(site, last, [this](Millis until_ms) { network_->prolong(until_ms); }),
         hands_(files, site, renewer_.shift(), {*network_, processes, watchdog_}, inbox_) {}
 
   [[noreturn]] void work() noexcept {

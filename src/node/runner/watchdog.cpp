@@ -14,12 +14,14 @@ namespace clus::node {
 namespace {
 
 constexpr char kFood = '.', kMagicClose = 'V';
+constexpr std::chrono::milliseconds kFeedEvery{250};  // the shortest timeout is a second
 
 bool send_byte(int device, char byte) { return ::write(device, &byte, 1) == 1; }
 
 }  // namespace
 
 Watchdog::~Watchdog() {
+  feeding_.reset();
   if (device_ >= 0) ::close(device_);
 }
 
@@ -30,6 +32,7 @@ Millis Watchdog::arm(const runner::Watchdog& wanted) {
   const auto refusal = [&](const std::string& why) {
     return Refusal("The watchdog " + wanted.device.string() + " cannot be used: " + why + ".");
   };
+  write_file(mark_, "", 0600);
   HeldFile device(::open(wanted.device.c_str(), O_WRONLY | O_NONBLOCK | O_CLOEXEC | O_NOCTTY));
   struct stat found = {};
   if (!device || ::fstat(*device, &found) != 0) throw refusal(std::strerror(errno));
@@ -45,6 +48,8 @@ Millis Watchdog::arm(const runner::Watchdog& wanted) {
   }
   if (!send_byte(*device, kFood)) throw refusal(std::strerror(errno));
   device_ = device.release();
+  is_left_armed_ = false;
+  if (!feeding_) feeding_.emplace(kFeedEvery, [this] { feed(); });
   return timeout_ms_ = Millis{timeout_s} * 1'000;
 }
 
@@ -58,6 +63,7 @@ void Watchdog::disarm() {
   if (device_ < 0) return;
   send_byte(device_, kMagicClose);
   ::close(std::exchange(device_, -1));
+  ::unlink(mark_.c_str());
 }
 
 }  // namespace clus::node
