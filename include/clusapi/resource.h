@@ -391,7 +391,7 @@ typedef DWORD(WINAPI *PCLUSAPI_CLUSTER_RESOURCE_TYPE_ENUM)(HRESTYPEENUM hResType
 DWORD WINAPI ClusterResourceTypeCloseEnum(HRESTYPEENUM hResTypeEnum);
 typedef DWORD(WINAPI *PCLUSAPI_CLUSTER_RESOURCE_TYPE_CLOSE_ENUM)(HRESTYPEENUM hResTypeEnum);
 
-/* Makes a resource type. Nothing is loaded: what its resources do is simulated, as that of every other type here.
+/* Makes a resource type. Nothing is loaded: what its resources do is simulated, also in a real cluster.
  *   lpszResourceTypeName      UTF-16, not null: 1 to 255 characters, no backslash, none that is not seen. It is the
  *                             name of the type's key and unique in the cluster in any case.
  *   lpszDisplayName           what people are shown; not null, may be empty. At most 1,024 characters.

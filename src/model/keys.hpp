@@ -17,7 +17,7 @@
 //   site/arrived/<NODE>                 the same record, written with it, which stays
 //   site/shift/<NODE>                   the last shift of that machine's runner, see state/nodes/shifts.hpp
 //   site/pulse/<NODE>                   the last renewal of that shift; only in etcd, not in the copies
-//   site/lock/<name>                    the shift that may run an address, a name or a program, see src/runner/locks.hpp
+//   site/lock/<name>                    the shift that may run an address, a name or a program, see src/runner/core/locks.hpp
 //   site/interfaces/<NODE>              the interfaces that the machine has
 //   owners/, site, site/keeper          on several machines: not the model's, but the store's and the daemon's
 //   c/<cluster>/seq                     moves with every change of the cluster
