@@ -274,6 +274,7 @@ def main() -> None:
                 gaps[name, event] = time_gaps(name, holder, event, options.runs)
             if name == "clusapi" and options.runs:
                 site.hold_for(SHORTEST_HOLD_MS)
+                time.sleep(SHORTEST_HOLD_MS / 1000)  # until what the longer one has granted is over
                 gaps["shortest", "kill"] = time_gaps("clusapi with 2.5 s", holder, "kill", options.runs)
                 site.hold_for(2 * SHORTEST_HOLD_MS)
             if name == "clusapi" and options.idle_seconds:
