@@ -405,7 +405,7 @@ void Machine::order(const Thing& thing, Task task) {
 }
 
 store::TxnResult Stage::apply(const store::Txn& txn) {
-  const store::TxnResult result = *etcd->txn(txn);
+  store::TxnResult result = *etcd->txn(txn);
   if (std::exchange(revision, result.revision) == result.revision) return result;
   for (const store::Op& op : txn.then) {
     const auto* const put = std::get_if<store::Put>(&op);

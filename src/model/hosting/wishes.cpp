@@ -140,7 +140,7 @@ bool wants_lease(const Wish& wish) {
 std::string Wishes::label_to_take(const std::string& id) {
   const Record parameters = parameters_of(id);
   const std::string name = parameters.text("Name"), dns = parameters.text("DnsName");
-  if (dns.empty()) return name;
+  if (dns.empty()) return parameters.text("Name");
   const Record cluster = tx_.read(keys::cluster(cluster_id_)).value_or(Record{});
   const std::string coming = cluster.text(value::kNewName);
   const bool is_renamed = !coming.empty() && netbios_name(coming) == name && same_name(dns, cluster.text(value::kName));

@@ -110,7 +110,7 @@ std::variant<Place, Outcome> FloatingAddresses::locate(const AddressGrant& grant
 }
 
 Outcome FloatingAddresses::hold(const Place& place, const Voice& holder, const std::stop_token& token) {
-  const Outcome given_up{Error::Aborted, "The start of " + place.floating.address.text() + " was given up."};
+  Outcome given_up{Error::Aborted, "The start of " + place.floating.address.text() + " was given up."};
   if (token.stop_requested()) return given_up;
   std::unique_lock lock(mutex_);
   const auto [entry, is_new] = held_.try_emplace(place.floating.address, Held{.place = place, .holder = &holder});

@@ -26,6 +26,7 @@ class Bus {
   explicit Bus(std::function<void(const std::string& path)> listener) : listener_(std::move(listener)) {}
   ~Bus();
 
+  // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): it misses the end of a function in a temporary aggregate
   // Calls a method of the manager. The arguments are those of sd_bus_message_append().
   template <class... Arguments>
   Values call(const std::stop_token& token, const char* method, const char* types, Arguments... arguments) {
@@ -41,6 +42,7 @@ class Bus {
   Values property(const std::stop_token& token, const std::string& path, const char* interface, const char* name) {
     return ask({path.c_str(), kProperties, "Get", false, writer("ss", interface, name)}, token);
   }
+  // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
   struct Connection;
   struct Message;

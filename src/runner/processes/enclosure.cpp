@@ -213,8 +213,8 @@ void Enclosure::look_at(Child& child) {
 }
 
 void Enclosure::take_output() {
-  std::array<char, 1U << 16U>
-      buffer;  // NOLINT(cppcoreguidelines-pro-type-member-init): read() fills it, with a whole pipe
+  // NOLINTNEXTLINE(cppcoreguidelines-pro-type-member-init): read() fills it, with a whole pipe
+  std::array<char, 1U << 16U> buffer;
   const ssize_t size = ::read(*printed_.reader, buffer.data(), buffer.size());
   if (size > 0 && output_) output_->take({buffer.data(), static_cast<std::size_t>(size)});
 }

@@ -110,7 +110,9 @@ TEST_F(RealClusterRights, a_refused_create_names_the_configuration_for_a_simulat
 }
 
 TEST_F(RealClusterRights, nobody_changes_the_kind_of_a_cluster) {
-  const auto by_root = [&](std::vector<store::Op> ops) { return judge(Role::Administrator, marked({.then = ops})); };
+  const auto by_root = [&](const std::vector<store::Op>& ops) {
+    return judge(Role::Administrator, marked({.then = ops}));
+  };
   EXPECT_EQ(by_root({Put{"clusters/sim", cluster_row(true)}}), Error::AccessDenied);
   EXPECT_EQ(by_root({Put{"clusters/real", cluster_row(false)}}), Error::AccessDenied);
   EXPECT_EQ(by_root({Put{"clusters/real", "no record"}}), Error::AccessDenied);

@@ -65,7 +65,7 @@ std::unique_ptr<Driver> DriverTest::drive(const Grant& grant) {
 Outcome DriverTest::failure() { return heard_.wait_for(kLong) == std::future_status::ready ? heard_.get() : Outcome{}; }
 
 std::string DriverTest::script(const std::string& name, const std::string& lines) const {
-  const std::string file = folder_.write(name, "#!/bin/sh\ncd " + folder_.path().string() + '\n' + lines + '\n');
+  std::string file = folder_.write(name, "#!/bin/sh\ncd " + folder_.path().string() + '\n' + lines + '\n');
   ::chmod(file.c_str(), 0755);
   return file;
 }

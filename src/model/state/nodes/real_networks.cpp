@@ -38,7 +38,7 @@ std::vector<RealInterface> by_adapter_and_subnet(const NodeRow& node, const std:
     if (same == all.end()) same = all.insert(same, {&node, each.adapter, subnet, {}, each.has_carrier});
     same->addresses.push_back(ip_text(each.address));
   }
-  std::ranges::stable_partition(all, [](const RealInterface& each) { return !each.subnet.network.v6; });
+  std::stable_partition(all.begin(), all.end(), [](const RealInterface& each) { return !each.subnet.network.v6; });
   return all;
 }
 
