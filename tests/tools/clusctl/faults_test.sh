@@ -69,7 +69,7 @@ faults_of_every_kind_are_added_listed_and_cleared() {
   expect_err 'needs the name of the cluster'
   ctl fault list
   lists 1 'resource "App" fails with ERROR_GEN_FAILURE \(31\) at its start'
-  lists 2 'resource "App" fails with ERROR_PROCESS_ABORTED (1067) after 20 ms at its stop, on N1 and N2, 2 more times'
+  lists 2 'resource "App" fails with ERROR_PROCESS_ABORTED \(1067\) after 20 ms at its stop, on N1 and N2, 2 more times'
   lists 3 'every resource of type "Generic Service" hangs when it is terminated'
   lists 4 'phase NodeUp of add fails with ERROR_TIMEOUT \(1460\), on N4'
   lists 5 'phase FormingCluster of create is delayed by 500 ms'
