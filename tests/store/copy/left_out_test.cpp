@@ -37,6 +37,7 @@ class LeftOut : public testing::Test {
 TEST_F(LeftOut, keys_move_the_copy_on_and_disturb_no_reader) {
   start();
   const Revision changed = put("a");
+  renew(1);  // put() may return before its change has woken the readers; the next write cannot
   const CopyPageReader page(state_ + "/copy");
   const std::uint64_t count = copy_->change_count();
   const std::uint32_t ticket = page.ticket();
