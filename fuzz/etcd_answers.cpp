@@ -1,4 +1,4 @@
-// What etcd answers by gRPC to a transaction and to a watch, damaged in every way.
+// What etcd answers by gRPC to a read, a transaction and a watch, damaged in every way.
 #include "input.hpp"
 #include "store/etcd/grpc/protobuf.hpp"
 
@@ -18,6 +18,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     require(result->responses.size() == (result->succeeded ? txn.then : txn.otherwise).size(),
             "each operation has a response");
   }
+  if (const auto read = etcd::grpc::range_answer({.key = "a"}, body))
+    require(read->revision == revision && revision > 0, "a read has the revision of its header");
   if (const auto notice = etcd::grpc::watch_notice(body))
     for (const Event& event : notice->events)
       require(body.find(event.kv.value) != std::string_view::npos, "a value is a part of the answer");

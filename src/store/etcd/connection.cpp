@@ -16,6 +16,10 @@ Status Connection::post(const Request& request, net::Deadline deadline) {
   return std::visit(
       overloaded{
           [&](const GatewayRequest& any) { return post(any.path, with_leader(), any.json, deadline); },
+          [&](const RangeRequest& read) {
+            return grpc_ ? call("/etcdserverpb.KV/Range", grpc::range_request(read.query, read.at), deadline)
+                         : post("/v3/kv/range", with_leader(), range_request(read.query, read.at), deadline);
+          },
           [&](const TxnRequest& change) {
             return grpc_ ? call("/etcdserverpb.KV/Txn", grpc::txn_request(change.txn), deadline)
                          : post("/v3/kv/txn", with_leader(), txn_request(change.txn), deadline);

@@ -1,6 +1,7 @@
 #pragma once
-// A connection to a member of etcd. Over a Unix socket, which is how a daemon reaches its own member, transactions and watches
-// go by gRPC: turning JSON into gRPC and back is more work for a member than the change itself. All else goes to the gateway.
+// A connection to a member of etcd. Over a Unix socket, which is how a daemon reaches its own member, reads, transactions
+// and watches go by gRPC: turning JSON into gRPC and back is more work for a member than the request itself. All else goes to
+// the gateway.
 #include <optional>
 #include <string>
 #include <string_view>
@@ -16,6 +17,10 @@ struct GatewayRequest {
   std::string_view path;
   const std::string& json;
 };
+struct RangeRequest {
+  const Range& query;
+  Revision at;  // 0: the newest
+};
 struct TxnRequest {
   const Txn& txn;
 };
@@ -23,7 +28,7 @@ struct WatchRequest {  // of every key
   Revision from;
   bool with_before;
 };
-using Request = std::variant<GatewayRequest, TxnRequest, WatchRequest>;
+using Request = std::variant<GatewayRequest, RangeRequest, TxnRequest, WatchRequest>;
 
 // Works like a net::HttpConnection to the gateway. messages.hpp reads the answers, whichever way they came.
 class Connection {

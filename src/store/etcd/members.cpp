@@ -19,7 +19,7 @@ constexpr milliseconds kFresh{100};  // so long after an answer the member needs
 constexpr milliseconds kBelief{
     2'000};  // so long a member may believe in a leader that has no majority: four election timeouts
 
-constexpr std::string_view kRange = "/v3/kv/range", kMemberList = "/v3/cluster/member/list";
+constexpr std::string_view kMemberList = "/v3/cluster/member/list";
 
 const Range& smallest_read() {
   static const Range kQuery{.key = Bytes(1, '\0'), .count_only = true};
@@ -90,7 +90,7 @@ Result<std::string> Members::ask_for(const Request& request, bool repeatable, ne
 }
 
 Result<RangeResult> Members::range(const Range& query, Revision at, net::Deadline last) {
-  const auto body = ask(kRange, range_request(query, at), true, last);
+  const auto body = ask_for(RangeRequest{query, at}, true, last);
   if (!body) return body.error();
   auto answer = range_answer(query, *body);
   if (!answer) return Error::ReadFault;
@@ -167,9 +167,8 @@ Status Members::send(Line& line, const Request& request, bool repeatable, net::D
 Status Members::follow_leader(Line& line, net::Deadline& last) {
   const auto deadline = std::min(last, Clock::now() + timing_.proof);
   if (const Status connected = line.http.connect(deadline); !connected) return connected;
-  const Status sent = timing_.is_polled
-                          ? line.http.post(kMemberList, with_leader(), "{}", deadline)
-                          : line.http.post(kRange, with_leader(), range_request(smallest_read(), 0), deadline);
+  const Status sent = timing_.is_polled ? line.http.post(kMemberList, with_leader(), "{}", deadline)
+                                        : line.http.post(RangeRequest{smallest_read(), 0}, deadline);
   if (!sent) return sent;
   const auto answer = line.http.answer(deadline);
   if (!answer) {

@@ -293,6 +293,7 @@ std::size_t count_for(const Range& query, const RangeResult& found) {
 }
 
 Result<RangeResult> range_answer(const Range& query, std::string_view body) {
+  if (grpc::is_answer(body)) return grpc::range_answer(query, body);
   return understand(body, [&](const Json& object) { return range_result(query, object); });
 }
 

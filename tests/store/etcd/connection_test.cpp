@@ -49,14 +49,24 @@ class OverASocket : public testing::Test {
   std::optional<clus::test::Child> process_;
 };
 
-TEST_F(OverASocket, transactions_and_watches_pass_the_gateway_by) {
+TEST_F(OverASocket, reads_transactions_and_watches_pass_the_gateway_by) {
   const std::string answer = send(put_of("a", "1")).body;
   EXPECT_TRUE(grpc::is_answer(answer));
   const std::string query = range_request({.key = "a"}, 0);
   ASSERT_TRUE(connection_.post(GatewayRequest{"/v3/kv/range", query}, in_time()));
   EXPECT_EQ(term_of(connection_.answer(in_time())->body), term_of(answer));
+  ASSERT_TRUE(connection_.post(RangeRequest{{.key = "a"}, 0}, in_time()));
+  EXPECT_TRUE(grpc::is_answer(connection_.answer(in_time())->body));
   ASSERT_TRUE(connection_.post(WatchRequest{2, false}, in_time()));
   EXPECT_TRUE(grpc::is_answer(*connection_.line(in_time())));
+}
+
+TEST_F(OverASocket, a_read_finds_an_earlier_revision_and_refuses_a_later_one) {
+  const Revision first = store_->txn(put_of("a", "1"))->revision;
+  ASSERT_TRUE(store_->txn(put_of("a", "2")));
+  EXPECT_EQ(store_->range({.key = "a"})->kvs.at(0).value, "2");
+  EXPECT_EQ(store_->range({.key = "a"}, first)->kvs.at(0).value, "1");
+  EXPECT_EQ(store_->range({.key = "a"}, first + 2).error(), Error::InvalidData);
 }
 
 TEST_F(OverASocket, messages_may_be_larger_than_the_windows_of_flow_control) {

@@ -36,16 +36,20 @@ void add_guard(pbf_writer& request, unsigned field, const Guard& guard) {
   }
 }
 
+void add_range(pbf_writer& request, const Range& query) {
+  request.add_bytes(1, query.key);
+  if (!query.end.empty()) request.add_bytes(2, query.end);
+  request.add_int64(3, static_cast<std::int64_t>(query.limit));
+  if (query.keys_only) request.add_bool(8, true);
+  if (query.count_only) request.add_bool(9, true);
+}
+
 void add_op(pbf_writer& request, unsigned field, const Op& op) {
   pbf_writer any(request, field);
   std::visit(overloaded{
                  [&](const Range& query) {
                    pbf_writer inner(any, 1);
-                   inner.add_bytes(1, query.key);
-                   if (!query.end.empty()) inner.add_bytes(2, query.end);
-                   inner.add_int64(3, static_cast<std::int64_t>(query.limit));
-                   if (query.keys_only) inner.add_bool(8, true);
-                   if (query.count_only) inner.add_bool(9, true);
+                   add_range(inner, query);
                  },
                  [&](const Put& put) {
                    pbf_writer inner(any, 2);
@@ -190,6 +194,14 @@ Event event_in(std::string_view message) {
 
 }  // namespace
 
+std::string range_request(const Range& query, Revision at) {
+  std::string bytes;
+  pbf_writer request(bytes);
+  add_range(request, query);
+  request.add_int64(4, at);
+  return bytes;
+}
+
 std::string txn_request(const Txn& txn) {
   std::string bytes;
   pbf_writer request(bytes);
@@ -204,6 +216,12 @@ std::string watch_request(Revision from, bool with_before) {
   pbf_writer request(bytes);
   add_watch(request, from, with_before);
   return bytes;
+}
+
+Result<RangeResult> range_answer(const Range& query, std::string_view body) try {
+  return range_in(query, body);
+} catch (const protozero::exception&) {
+  return Error::BadStubData;
 }
 
 Result<TxnResult> txn_answer(const Txn& txn, std::string_view body) try {

@@ -7,12 +7,14 @@
 
 namespace clus::store::etcd::grpc {
 
+std::string range_request(const Range& query, Revision at);
 std::string txn_request(const Txn& txn);
 std::string watch_request(Revision from, bool with_before);
 
 // Each answer begins with its header, whose tag no JSON of the gateway begins with.
 inline bool is_answer(std::string_view body) { return body.starts_with('\x0A'); }
 
+Result<RangeResult> range_answer(const Range& query, std::string_view body);
 Result<TxnResult> txn_answer(const Txn& txn, std::string_view body);
 Result<Notice> watch_notice(std::string_view body);
 
