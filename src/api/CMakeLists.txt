@@ -1,5 +1,6 @@
 # The library itself: one function per export, and the layers below it behind the names of exports.def.
 include(exports.cmake)
+include(trace/entries.cmake)
 
 add_library(clus_public INTERFACE)  # the public header without the library
 target_include_directories(clus_public INTERFACE ${PROJECT_SOURCE_DIR}/include)
@@ -71,12 +72,19 @@ add_library(clus_api OBJECT
   resources/shared_volume.cpp
   security/access_list.cpp
   security/account.cpp
-  security/security_descriptor.cpp)
+  security/security_descriptor.cpp
+  trace/described_call.cpp
+  trace/names.cpp
+  trace/prototype.cpp
+  trace/record.cpp
+  trace/seen_handles.cpp
+  trace/watch.cpp)
+clus_add_entries(clus_api registry/key_force_sync.cpp)
 # Within one batch clang inlines SetLastError, and the copies of the library in a program would each have their own last error.
 set_source_files_properties(edge/last_error.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 target_include_directories(clus_api PUBLIC ${shown})
 target_link_libraries(clus_api PUBLIC clus_options clus_public clus_base clus_engine clus_setup clus_model
-  clus_notify)
+  clus_notify PRIVATE deps::json)
 
 clus_exports(exports)
 add_library(clusapi SHARED)

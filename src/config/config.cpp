@@ -14,6 +14,7 @@
 #include "base/text.hpp"
 #include "config/json_cursor.hpp"
 #include "config/json_reader.hpp"
+#include "config/trace.hpp"
 #if defined(_WIN32)
 #include "base/windows_path.hpp"
 #endif
@@ -442,6 +443,18 @@ Result<Config> load(const Environment& environment, Problem& problem) noexcept {
     return told(e, problem, Error::PathNotFound);
   } catch (const std::exception& e) {  // the file system's: a path that cannot be one
     return told(e, problem, Error::BadConfiguration);
+  }
+}
+
+TraceSetting trace_setting() {
+  const auto value = trace_variable();
+  if (!value) return {};
+  if (*value == "stderr" || *value == "stderr:json") return {true, {}, *value != "stderr"};
+  const bool as_json = value->ends_with(".jsonl") || value->ends_with(".json");
+  try {
+    return {true, absolute_from({}, *value), as_json};
+  } catch (const std::runtime_error&) {   // the attempt to write it says so
+    return {true, *value, as_json};
   }
 }
 

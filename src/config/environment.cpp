@@ -1,4 +1,5 @@
 #include "config/config.hpp"
+#include "config/trace.hpp"
 
 #if defined(_WIN32)
 #include <windows.h>
@@ -79,6 +80,13 @@ std::optional<std::string> machine_root() { return "/"; }
 #endif
 
 }  // namespace
+
+std::optional<std::string> trace_variable() {
+#if !defined(_WIN32)
+  if (!secure_getenv("CLUSAPI_TRACE")) return std::nullopt;
+#endif
+  return variable(CLUS_VARIABLE("CLUSAPI_TRACE"));
+}
 
 Environment system_environment() {
   return {variable(CLUS_VARIABLE("CLUSAPI_CONFIG")), variable(CLUS_VARIABLE("CLUSAPI_STATE_DIR")), default_state_dir(),

@@ -6,6 +6,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 
 EXCUSED = {
+    "ClusapiObserveCalls": "it sets one pointer of the process",
     "ClusapiSetReasonHandler": "it sets one pointer of the process",
     "RepairClusterNameAccount": "it needs a directory, and always refuses",
     **{f"ClusterReg{name}ForceSync": "it has no public prototype, and calls the function without ForceSync"

@@ -3,6 +3,8 @@
 #include <atomic>
 #include <mutex>
 
+#include "api/trace/watch.hpp"
+
 #if defined(_WIN32)
 #include <windows.h>
 #else
@@ -72,9 +74,10 @@ Result<std::shared_ptr<engine::Engine>> Process::engine() {
 
 }  // namespace clus::api
 
-// Nothing is done while the process ends: its other threads are gone, wherever they stood, or still at work.
+// Nothing is let go while the process ends: its other threads are gone, wherever they stood, or still at work.
 #if !defined(_WIN32)
 __attribute__((destructor)) static void unload() {
+  clus::api::trace::end_trace(!clus::api::process_ends);
   if (!clus::api::process_ends) clus::api::drop_process();
 }
 #elif !defined(__MINGW32__)   // whose runtime has more to let go of: runtime_windows.cpp

@@ -12,6 +12,7 @@
 
 #include "api/edge/call.hpp"
 #include "api/edge/process.hpp"
+#include "api/trace/watch.hpp"
 #include "base/cause_storage.hpp"
 
 namespace __gnu_cxx {
@@ -191,8 +192,9 @@ void unload() {
 
 }  // namespace clus::api
 
-// Nothing is done while the process ends: its other threads are gone, wherever they stood.
+// Nothing is let go while the process ends: its other threads are gone, wherever they stood.
 BOOL WINAPI DllMain(HINSTANCE, DWORD reason, LPVOID process_ends) {
+  if (reason == DLL_PROCESS_DETACH) clus::api::trace::end_trace(!process_ends);
   if (reason == DLL_PROCESS_DETACH && !process_ends) clus::api::unload();
   if (reason == DLL_THREAD_DETACH) clus::cause::end_thread();
   return TRUE;

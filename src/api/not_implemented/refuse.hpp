@@ -6,6 +6,7 @@
 
 #include "api/edge/exported.hpp"
 #include "api/edge/last_error.hpp"
+#include "api/trace/watch.hpp"
 #include "clusapi.h"
 
 namespace clus::api {
@@ -39,7 +40,8 @@ void fail_not_implemented(const char* name) noexcept;
 // Names no header declares. A whole register is returned, whatever the real function's result is.
 #define UNKNOWN(Name, Value)      \
   CLUS_EXPORTED DWORD_PTR Name(); \
-  CLUS_DEFINE(DWORD_PTR, Name, (), CLUS_FAIL(DWORD_PTR, Value))
+  CLUS_DEFINE(DWORD_PTR, Name, (), clus::api::fail_not_implemented(#Name); \
+              clus::api::trace::without_prototype(#Name, ERROR_CALL_NOT_IMPLEMENTED); return Value)
 #define UNKNOWN_FREES(Name)       \
   CLUS_EXPORTED DWORD_PTR Name(); \
-  CLUS_DEFINE(DWORD_PTR, Name, (), return 0)
+  CLUS_DEFINE(DWORD_PTR, Name, (), clus::api::trace::without_prototype(#Name, ERROR_SUCCESS); return 0)

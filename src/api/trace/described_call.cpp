@@ -1,0 +1,225 @@
+#include "api/trace/described_call.hpp"
+
+#include <algorithm>
+#include <cstring>
+
+#include "api/trace/names.hpp"
+#include "base/text.hpp"
+#include "clusapi.h"
+#include "model/properties/property_list.hpp"
+
+namespace clus::api::trace {
+namespace {
+
+constexpr std::size_t kShownCharacters = 512, kShownItems = 64;
+constexpr Word kReadBytes = 1 << 20;  // of a property list
+
+template <class T>
+const T* pointer_in(Word word) {
+  return reinterpret_cast<const T*>(static_cast<std::uintptr_t>(word));
+}
+
+template <class T>
+T value_at(Word address) {
+  T value;
+  std::memcpy(&value, pointer_in<void>(address), sizeof value);
+  return value;
+}
+
+bool has_part(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
+
+bool is_secret(std::string_view name) {
+  const std::string folded = fold_case(name);
+  for (const char* part : {"PASS", "PWD", "SECRET", "TOKEN", "KEY", "CREDENTIAL"})
+    if (has_part(folded, part)) return true;
+  return false;
+}
+
+bool is_handle_type(std::string_view type) { return type.starts_with('H') && type != "HRESULT"; }
+bool is_handle(const Parameter& parameter) { return is_handle_type(parameter.type) && !parameter.is_pointer; }
+bool is_text_type(std::string_view type) { return type == "LPCWSTR" || type == "PCWSTR"; }
+bool is_address(const Parameter& parameter) {
+  return parameter.is_pointer || parameter.type.starts_with('P') || parameter.type.starts_with("LP");
+}
+
+Json not_shown(Word address) { return address != 0 ? Json::object() : Json(); }
+
+// Half of a surrogate pair becomes U+FFFD.
+std::string as_utf8(std::u16string_view text) {
+  std::string utf8;
+  while (!text.empty()) {
+    const std::size_t units = text.size() > 1 && !to_utf8(text.substr(0, 1)) && to_utf8(text.substr(0, 2)) ? 2 : 1;
+    utf8 += to_utf8(text.substr(0, units)).value_or("\xEF\xBF\xBD");
+    text.remove_prefix(units);
+  }
+  return utf8;
+}
+
+// Reads up to the terminator, and no more than `length` characters.
+std::u16string units_at(const void* address, std::size_t length) {
+  std::u16string text;
+  for (const auto* at = static_cast<const char*>(address); text.size() < length; at += sizeof(char16_t)) {
+    char16_t unit = 0;
+    std::memcpy(&unit, at, sizeof unit);
+    if (unit == 0) break;
+    text += unit;
+  }
+  return text;
+}
+
+Json shown_text(const void* address, std::size_t length = kShownCharacters) {
+  if (!address) return nullptr;
+  const std::u16string text = units_at(address, std::min(length, kShownCharacters));
+  return as_utf8(text) + (text.size() == kShownCharacters ? "..." : "");
+}
+
+Json with_constant(std::int64_t value, std::string_view constant) {
+  return constant.empty() ? Json{{"value", value}} : Json{{"value", value}, {"constant", constant}};
+}
+
+// A count that no cluster takes may be larger than its array.
+template <class Item>
+Json shown_items(const void* items, Word count, const Item& item) {
+  if (!items || count > kShownItems) return not_shown(reinterpret_cast<std::uintptr_t>(items));
+  Json all = Json::array();
+  for (std::size_t i = 0; i < count; ++i) all.push_back(item(i));
+  return all;
+}
+
+// All forms of the structure begin with these members.
+Json shown_config(const CREATE_CLUSTER_CONFIG& config) {
+  const auto node = [&](std::size_t i) { return shown_text(config.ppszNodeNames[i]); };
+  const auto address = [&](std::size_t i) { return shown_text(config.pIpEntries[i].lpszIpAddress); };
+  return {{"dwVersion", config.dwVersion},
+          {"lpszClusterName", shown_text(config.lpszClusterName)},
+          {"ppszNodeNames", shown_items(config.ppszNodeNames, config.cNodes, node)},
+          {"pIpEntries", shown_items(config.pIpEntries, config.cIpEntries, address)}};
+}
+
+}  // namespace
+
+DescribedCall::DescribedCall(std::string_view prototype, std::span<const Word> arguments, SeenHandles& handles)
+    : prototype_(read_prototype(prototype)), words_(arguments), handles_(handles), capacities_(arguments.size()) {
+  Json shown = Json::object();
+  for (std::size_t i = 0; i < words_.size(); ++i) shown[std::string(prototype_.parameters[i].name)] = argument(i);
+  record_["function"] = prototype_.name;
+  record_["arguments"] = std::move(shown);
+}
+
+Json DescribedCall::argument(std::size_t index) {
+  const Parameter& parameter = prototype_.parameters[index];
+  const Word word = words_[index];
+  if (is_handle(parameter)) return handles_.describe(word, prototype_.name);
+  if (parameter.name.ends_with("List") && is_handle_type(parameter.type)) return list(index);
+  if (parameter.name == "ppszNodeNames") return list(index);
+  if (parameter.name == "dwControlCode")
+    return with_constant(static_cast<DWORD>(word), name_of_control_code(static_cast<DWORD>(word)));
+  if (parameter.type == "BOOL") return word != 0;
+  if (parameter.type == "GUID") return not_shown(word);
+  if (parameter.type == "NOTIFY_FILTER_AND_TYPE" && !parameter.is_pointer) {
+    const auto filter = value_at<NOTIFY_FILTER_AND_TYPE>(word);
+    return {{"dwObjectType", filter.dwObjectType}, {"FilterFlags", filter.FilterFlags}};
+  }
+  if (!is_address(parameter)) return word;
+  if (word == 0) return nullptr;
+  if (is_text_type(parameter.type) && !has_part(parameter.name, "Password")) return shown_text(pointer_in<void>(word));
+  if (parameter.type == "PCREATE_CLUSTER_CONFIG") return shown_config(*pointer_in<CREATE_CLUSTER_CONFIG>(word));
+  if (parameter.name == "lpInBuffer") return input_buffer(index);
+  if (parameter.type == "LPWSTR" && words_[index + 1] != 0) capacities_[index] = value_at<DWORD>(words_[index + 1]);
+  if (index > 0 && prototype_.parameters[index - 1].type == "LPWSTR" && words_[index - 1] != 0)
+    return capacities_[index - 1];
+  return not_shown(word);
+}
+
+// Its count stands before it.
+Json DescribedCall::list(std::size_t index) {
+  const auto* items = pointer_in<const void*>(words_[index]);
+  const bool has_texts = is_text_type(prototype_.parameters[index].type);
+  return shown_items(items, words_[index - 1], [&](std::size_t i) {
+    return has_texts ? shown_text(items[i])
+                     : handles_.describe(reinterpret_cast<std::uintptr_t>(items[i]), prototype_.name);
+  });
+}
+
+// Its size stands behind it.
+Json DescribedCall::input_buffer(std::size_t index) {
+  const Word bytes = words_[index + 1];
+  if (bytes == 0 || bytes > kReadBytes) return Json::object();
+  const auto properties = model::read_property_list({pointer_in<char>(words_[index]), static_cast<std::size_t>(bytes)});
+  if (!properties || properties->empty()) return Json::object();
+  Json names = Json::array();
+  for (const auto& property : *properties) {
+    if (names.size() <= kShownItems) names.push_back(names.size() < kShownItems ? Json(property.name) : Json::object());
+    if (!is_secret(property.name)) continue;
+    for (const auto& value : property.values)
+      secrets_.push_back(printable(as_utf8(units_at(value.data.data(), value.data.size() / sizeof(char16_t)))));
+  }
+  return {{"properties", names}};
+}
+
+// Null: there is nothing to show. What a call that has failed may have left unwritten is not read.
+Json DescribedCall::output(std::size_t index, bool has_succeeded) {
+  const Parameter& parameter = prototype_.parameters[index];
+  const Word word = words_[index];
+  if (word == 0) return nullptr;
+  const std::string_view name = parameter.name;
+  if (parameter.type == "LPDWORD" || (parameter.type == "DWORD" && parameter.is_pointer)) {
+    const bool is_size =
+        name.starts_with("lpc") || has_part(name, "Size") || has_part(name, "Bytes") || name == "cbItem";
+    return has_succeeded || is_size ? Json(value_at<DWORD>(word)) : Json();
+  }
+  if (!has_succeeded) return nullptr;
+  if (name.starts_with("ph") || name.starts_with("pH")) {
+    if (parameter.type != "HRESULT") return handles_.describe(value_at<std::uintptr_t>(word), prototype_.name);
+  } else if (parameter.type == "LPWSTR" && name != "lpmszInterfaceNameList" && words_[index + 1] != 0) {
+    const auto length = value_at<DWORD>(words_[index + 1]);
+    if (length < capacities_[index]) return shown_text(pointer_in<void>(word), length);
+  }
+  return nullptr;
+}
+
+std::uint32_t DescribedCall::error_of(Word result, std::uint32_t last_error) const {
+  const std::string_view type = prototype_.result;
+  if (type == "DWORD" || type == "LONG") return has_part(prototype_.name, "EnumCount") ? 0 : static_cast<DWORD>(result);
+  if (type.ends_with("_STATE")) return static_cast<std::int32_t>(result) == -1 ? last_error : 0;
+  if (is_handle_type(type)) return result == 0 || result == UINTPTR_MAX ? last_error : 0;
+  return type == "BOOL" && result == 0 ? last_error : 0;
+}
+
+Json DescribedCall::shown_result(Word result) {
+  const std::string_view type = prototype_.result;
+  if (is_handle_type(type)) return handles_.describe(result, prototype_.name);
+  if (type.ends_with("_STATE"))
+    return with_constant(static_cast<std::int32_t>(result), name_of_state(type, static_cast<DWORD>(result)));
+  if (type == "BOOL") return result != 0;
+  return type.starts_with('P') ? not_shown(result) : Json(result);
+}
+
+std::string DescribedCall::without_secrets(std::string text) const {
+  constexpr std::size_t kTelling = 4;  // characters; a cause may also quote the beginning of a value
+  for (const std::string& secret : secrets_)
+    if (secret.size() >= kTelling && has_part(text, std::string_view(secret).substr(0, kTelling)))
+      return "The cause is left out, because it may quote a secret.";
+  return text;
+}
+
+Json DescribedCall::finish(Word result, std::uint32_t last_error, std::string_view cause) {
+  const std::uint32_t error = error_of(result, last_error);
+  record_["result"] = shown_result(result);
+  if (error != 0) record_["error"] = with_constant(error, name_of_error(error));
+  Json outputs = Json::object();
+  for (std::size_t i = 0; i < words_.size(); ++i) {
+    if (is_handle(prototype_.parameters[i])) handles_.look_again(words_[i]);
+    if (error != 0 && error != ERROR_MORE_DATA) continue;
+    Json shown = output(i, error == 0);
+    if (!shown.is_null()) outputs[std::string(prototype_.parameters[i].name)] = std::move(shown);
+  }
+  // This function fails without a cause of its own, and what it tells has been shown.
+  const bool tells_cause = prototype_.name == "ClusapiGetErrorCause";
+  if (tells_cause) outputs.erase("lpszCause");
+  if (!outputs.empty()) record_["outputs"] = std::move(outputs);
+  if (error != 0 && !cause.empty() && !tells_cause) record_["cause"] = without_secrets(std::string(cause));
+  return std::move(record_);
+}
+
+}  // namespace clus::api::trace

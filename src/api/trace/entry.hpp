@@ -1,0 +1,40 @@
+#pragma once
+// What stands in front of each exported function: entries.cmake. While nobody watches, it costs one comparison.
+#include <array>
+#include <cstring>
+#include <type_traits>
+
+#include "api/trace/watch.hpp"
+
+namespace clus::api::trace {
+
+// A structure that is passed whole is shown through its address.
+template <class T>
+Word word_of(const T& value) noexcept {
+  Word word = 0;
+  if constexpr (std::is_class_v<T>) {
+    word = reinterpret_cast<std::uintptr_t>(&value);
+  } else {
+    std::memcpy(&word, &value, sizeof value);  // NOLINT(bugprone-sizeof-expression): of a pointer, too
+  }
+  return word;
+}
+
+template <auto Body, class... Arguments>
+[[gnu::cold, gnu::noinline]] auto watched(const char* prototype, Arguments... arguments) {
+  const std::array<Word, sizeof...(Arguments)> words{word_of(arguments)...};
+  Watch watch(prototype, words);
+  const auto result = Body(arguments...);
+  watch.end(word_of(result));
+  return result;
+}
+
+}  // namespace clus::api::trace
+
+#define CLUS_ENTRY(Result, Name, Parameters, ...)                                                 \
+  extern "C" decltype(Name) body_of_##Name __asm__("clus_body_" #Name);                           \
+  Result WINAPI Name Parameters {                                                                 \
+    if (!clus::api::trace::may_be_watched()) [[likely]]                                           \
+      return body_of_##Name(__VA_ARGS__);                                                         \
+    return clus::api::trace::watched<body_of_##Name>(#Result " " #Name #Parameters, __VA_ARGS__); \
+  }

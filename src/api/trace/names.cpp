@@ -1,0 +1,51 @@
+#include "api/trace/names.hpp"
+
+#include <span>
+
+#include "clusapi.h"
+
+namespace clus::api::trace {
+namespace {
+
+// The names stand in one text, each with a blank behind it: a table of pointers would be work for the loader.
+std::string_view name_among(std::span<const std::uint32_t> values, std::string_view names, std::uint32_t wanted) {
+  for (const std::uint32_t value : values) {
+    const std::size_t blank = names.find(' ');
+    if (value == wanted) return names.substr(0, blank);
+    names.remove_prefix(blank + 1);
+  }
+  return {};
+}
+
+#define NAME(name) static_cast<std::uint32_t>(name),
+constexpr std::uint32_t kErrorValues[] = {
+#include "error_codes.inc"
+};
+constexpr std::uint32_t kControlValues[] = {
+#include "control_codes.inc"
+};
+#undef NAME
+
+#define NAME(name) #name " "
+constexpr char kErrorNames[] =
+#include "error_codes.inc"
+    ;
+constexpr char kControlNames[] =
+#include "control_codes.inc"
+    ;
+#undef NAME
+
+}  // namespace
+
+std::string_view name_of_error(std::uint32_t code) { return name_among(kErrorValues, kErrorNames, code); }
+std::string_view name_of_control_code(std::uint32_t code) { return name_among(kControlValues, kControlNames, code); }
+
+std::string_view name_of_state(std::string_view type, std::uint32_t state) {
+#define STATE(enumeration, name) \
+  if (type == #enumeration && state == static_cast<std::uint32_t>(name)) return #name;
+#include "states.inc"
+#undef STATE
+  return {};
+}
+
+}  // namespace clus::api::trace

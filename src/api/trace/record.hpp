@@ -1,0 +1,17 @@
+#pragma once
+// One line of the trace, as docs/trace.md describes its JSON. The form for people is made of the same record.
+#include <nlohmann/json.hpp>
+#include <string>
+
+namespace clus::api::trace {
+
+using Json = nlohmann::ordered_json;
+
+// Returns a record that has the time, the process and the thread.
+Json new_record();
+
+// Each with its line feed.
+std::string as_json_line(const Json& record);
+std::string as_text_line(const Json& record);
+
+}  // namespace clus::api::trace

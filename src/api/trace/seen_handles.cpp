@@ -1,0 +1,106 @@
+#include "api/trace/seen_handles.hpp"
+
+#include "api/edge/objects.hpp"
+#include "api/registry/key_object.hpp"
+#include "base/cause.hpp"
+
+namespace clus::api::trace {
+namespace {
+
+constexpr std::size_t kRememberedClosed = 1'000;
+
+std::shared_ptr<Object> object_behind(Word handle) {
+  return process().handles.find_any(reinterpret_cast<const void*>(static_cast<std::uintptr_t>(handle)));
+}
+
+template <class T>
+Json with_name(const char* kind, const Object& object) {
+  return {{"kind", kind}, {"name", static_cast<const T&>(object).name}};
+}
+
+// Only reads: it neither applies what is due nor meets a fault.
+std::shared_ptr<const model::ClusterView> view_for_name(const ClusterObject& cluster) {
+  if (auto view = cluster.views->last()) return view;
+  const cause::Interlude interlude;
+  const auto view = cluster.views->get(cluster.engine->model());
+  return view ? *view : nullptr;
+}
+
+Json kind_and_name(const Object& object) {
+  switch (object.kind) {
+    case Kind::Cluster: {
+      const auto view = view_for_name(static_cast<const ClusterObject&>(object));
+      return view ? Json{{"kind", "cluster"}, {"name", view->name}} : Json{{"kind", "cluster"}};
+    }
+    case Kind::Node:
+      return with_name<NodeObject>("node", object);
+    case Kind::Group:
+      return with_name<GroupObject>("group", object);
+    case Kind::GroupSet:
+      return with_name<GroupSetObject>("set", object);
+    case Kind::Resource:
+      return with_name<ResourceObject>("resource", object);
+    case Kind::Network:
+      return with_name<NetworkObject>("network", object);
+    case Kind::NetInterface:
+      return with_name<NetInterfaceObject>("interface", object);
+    case Kind::Key:
+      return {{"kind", "key"}, {"name", static_cast<const KeyObject&>(object).key().path}};
+    case Kind::Batch:
+    case Kind::ReadBatch:
+      return {{"kind", "batch"}};
+    case Kind::ReadBatchReply:
+    case Kind::BatchNotification:
+      return {{"kind", "reply"}};
+    case Kind::BatchPort:
+    case Kind::NotifyPort:
+      return {{"kind", "port"}};
+    default:
+      return {{"kind", "enumeration"}};
+  }
+}
+
+}  // namespace
+
+Json SeenHandles::describe(Word handle, std::string_view function) {
+  if (handle == 0) return nullptr;
+  const std::lock_guard lock(mutex_);
+  const auto object = object_behind(handle);
+  const auto seen = seen_.find(handle);
+  // The number of a closed handle is given out again at last.
+  if (seen != seen_.end() && !(object && seen->second.described.contains("closed"))) return seen->second.described;
+  if (!object) return {{"kind", "invalid"}};
+  Json described = kind_and_name(*object);
+  described["handle"] = ++count_;
+  seen_.insert_or_assign(handle, Seen{described, std::string(function)});
+  return described;
+}
+
+void SeenHandles::look_again(Word handle) {
+  const std::lock_guard lock(mutex_);
+  const auto seen = seen_.find(handle);
+  if (seen == seen_.end() || seen->second.described.contains("closed") || object_behind(handle)) return;
+  seen->second.described["closed"] = true;
+  closed_.push_back(handle);
+  if (closed_.size() <= kRememberedClosed) return;
+  const auto oldest = seen_.find(closed_.front());
+  closed_.pop_front();
+  if (oldest != seen_.end() && oldest->second.described.contains("closed")) seen_.erase(oldest);
+}
+
+std::vector<Json> SeenHandles::never_closed() {
+  const std::unique_lock lock(mutex_, std::try_to_lock);
+  if (!lock) return {};
+  std::map<std::uint64_t, const Seen*> open;
+  for (const auto& [handle, seen] : seen_)
+    if (!seen.described.contains("closed")) open.emplace(seen.described.at("handle"), &seen);
+  std::vector<Json> records;
+  for (const auto& [number, seen] : open) {
+    Json& record = records.emplace_back(new_record());
+    record["never_closed"] = seen->described;
+    record["opened_by"] = seen->opened_by;
+  }
+  return records;
+}
+
+}  // namespace clus::api::trace

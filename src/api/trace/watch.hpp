@@ -1,0 +1,37 @@
+#pragma once
+// A call of the program, as the trace and the observer see it. Nothing here changes the last error or the cause.
+#include <atomic>
+#include <cstdint>
+#include <memory>
+#include <span>
+
+namespace clus::api::trace {
+
+using Word = std::uint64_t;  // the bits of an argument or a result
+
+// True until the first call has read CLUSAPI_TRACE, so that loading the library does no work.
+extern constinit std::atomic<bool> watching;
+inline bool may_be_watched() noexcept { return watching.load(std::memory_order_relaxed); }
+
+class Watch {
+ public:
+  // `prototype` is that of the header, without WINAPI. It and the arguments live until end().
+  Watch(const char* prototype, std::span<const Word> arguments) noexcept;
+  ~Watch();
+  Watch(const Watch&) = delete;
+  Watch& operator=(const Watch&) = delete;
+
+  void end(Word result) noexcept;
+
+ private:
+  struct Begun;
+  std::unique_ptr<Begun> begun_;  // null: there is no trace
+};
+
+// For a function without a public prototype, which has done nothing.
+void without_prototype(const char* function, std::uint32_t status) noexcept;
+
+// Lists the handles that were never closed: the process ends, or the library is unloaded.
+void end_trace(bool is_unloaded) noexcept;
+
+}  // namespace clus::api::trace

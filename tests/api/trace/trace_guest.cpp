@@ -1,0 +1,97 @@
+// Makes the calls whose trace trace_test.py reads, and prints the last error after some of them.
+#include <cstdio>
+
+#include "clusapi.h"
+#include "clusapi/observer.h"
+
+namespace {
+
+const WCHAR kSecret[] = CLUSAPI_TEXT("hunter2-hunter2");
+
+void print_last_error() { std::printf("%lu\n", static_cast<unsigned long>(GetLastError())); }
+
+void WINAPI print_name(const char* function) { std::printf("%s\n", function); }
+
+int observe() {
+  CloseCluster(nullptr);  // the library has found out whether there is a trace
+  ClusapiObserveCalls(print_name);
+  OpenCluster(CLUSAPI_TEXT("C1"));  // which calls another export
+  ClusapiObserveCalls(nullptr);
+  CloseCluster(nullptr);
+  return 0;
+}
+
+BOOL WINAPI ask_once(PVOID asked, CLUSTER_SETUP_PHASE, CLUSTER_SETUP_PHASE_TYPE, CLUSTER_SETUP_PHASE_SEVERITY, DWORD,
+                     PCWSTR, DWORD) {
+  DWORD state = 0;
+  if ((*static_cast<int*>(asked))++ == 0) GetNodeClusterState(CLUSAPI_TEXT("N1"), &state);
+  return TRUE;
+}
+
+HCLUSTER create() {
+  PCWSTR nodes[] = {CLUSAPI_TEXT("N1"), CLUSAPI_TEXT("N2")};
+  CREATE_CLUSTER_CONFIG config{};
+  config.dwVersion = CLUSAPI_VERSION_SERVER2008;
+  config.lpszClusterName = CLUSAPI_TEXT("C1");
+  config.cNodes = 2;
+  config.ppszNodeNames = nodes;
+  int asked = 0;
+  return CreateCluster(&config, ask_once, &asked);
+}
+
+void set_password(HRESOURCE resource) {
+  struct {
+    DWORD count = 1, name_syntax = CLUSPROP_SYNTAX_NAME, name_bytes = 18;
+    WCHAR name[10] = CLUSAPI_TEXT("Password");
+    DWORD syntax = CLUSPROP_SYNTAX_LIST_VALUE_SZ, bytes = sizeof kSecret;
+    WCHAR value[16] = CLUSAPI_TEXT("hunter2-hunter2");
+    DWORD end = 0;
+  } list;
+  ClusterResourceControl(resource, nullptr, CLUSCTL_RESOURCE_SET_PRIVATE_PROPERTIES, &list, sizeof list, nullptr, 0,
+                         nullptr);
+}
+
+void use_registry(HCLUSTER cluster) {
+  HKEY root = GetClusterKey(cluster, KEY_ALL_ACCESS), mine = nullptr;
+  ClusterRegCreateKey(root, CLUSAPI_TEXT("Mine"), 0, KEY_ALL_ACCESS, nullptr, &mine, nullptr);
+  ClusterRegSetValue(mine, CLUSAPI_TEXT("V"), REG_SZ, reinterpret_cast<const BYTE*>(kSecret), sizeof kSecret);
+  BYTE data[64];
+  DWORD bytes = sizeof data;
+  ClusterRegQueryValue(mine, CLUSAPI_TEXT("V"), nullptr, data, &bytes);
+  ClusterRegCloseKey(root);
+}
+
+}  // namespace
+
+int main(int argc, char**) {
+  if (argc > 1) return observe();
+  HCLUSTER cluster = create();
+  if (!cluster) return 1;
+  HGROUP group = CreateClusterGroup(cluster, CLUSAPI_TEXT("Web"));
+  WCHAR name[64];
+  DWORD length = 64;
+  GetClusterGroupState(group, name, &length);
+  length = 1;
+  GetClusterInformation(cluster, name, &length, nullptr);
+  HRESOURCE resource = CreateClusterResource(group, CLUSAPI_TEXT("App"), CLUSAPI_TEXT("Generic Application"), 0);
+  set_password(resource);
+  use_registry(cluster);
+  SetClusterServiceAccountPassword(CLUSAPI_TEXT("C1"), kSecret, 0, nullptr, &length);
+
+  OpenClusterGroup(cluster, CLUSAPI_TEXT("no \"such\" group\\"));
+  print_last_error();
+  const WCHAR hostile[] = {'a', '\n', 0x1B, 0xD800, 0};
+  OpenClusterResource(cluster, hostile);
+  HCLUSENUM nodes = ClusterOpenEnum(cluster, CLUSTER_ENUM_NODE);
+  ClusterGetEnumCount(nodes);
+  ClusterCloseEnum(nodes);
+  BackupClusterDatabase(cluster, CLUSAPI_TEXT("x"));
+  SetLastError(78);
+  CloseClusterGroup(group);
+  print_last_error();
+  CloseClusterGroup(group);
+  print_last_error();
+  CloseClusterNode(reinterpret_cast<HNODE>(name));
+  CloseCluster(cluster);
+  return 0;
+}
