@@ -51,4 +51,9 @@ add_dependencies(bench_load clusapi bench_empty)
 target_compile_definitions(bench_load PRIVATE
   CLUS_LIBRARY="$<TARGET_FILE_NAME:clusapi>" EMPTY_LIBRARY="$<TARGET_FILE_NAME:bench_empty>")
 
+if(NOT WIN32)  # scripts/bench before: it loads two builds of the library
+  figure(before clus_public ${CMAKE_DL_LIBS})
+  add_dependencies(bench_before clusapi)
+endif()
+
 add_custom_target(bench DEPENDS bench_create bench_scale bench_read bench_groups bench_registry bench_load bench_notify ${copy} ${site} ${sweep})

@@ -1,0 +1,151 @@
+// The library against that of an earlier commit, both in one process and by turns.
+//   bench_before LIBRARY EARLIER_LIBRARY [BENCHMARK OPTION...]
+#include <dlfcn.h>
+
+#include <array>
+#include <cstdio>
+#include <fstream>
+
+#include "cluster.hpp"
+#include "figure.hpp"
+
+using namespace clus::bench;
+
+namespace {
+
+#define FUNCTION(name) reinterpret_cast<decltype(&::name)>(dlsym(library_, #name))
+
+template <class T>
+T needed(T result) {
+  if (!result) throw std::runtime_error("a call has failed");
+  return result;
+}
+
+void* load(const std::filesystem::path& file) {
+  void* const library = dlopen(file.c_str(), RTLD_NOW | RTLD_LOCAL);
+  if (!library) throw std::runtime_error(dlerror());
+  return library;
+}
+
+// One build with a state folder of its own, and a cluster of a hundred groups. It stays loaded.
+class Build {
+ public:
+  explicit Build(const std::filesystem::path& file) : library_(prepare_and_load(file)) {
+    for (int i = 0; i < 100; ++i) groups_.push_back(add_group("Group " + std::to_string(i)));
+  }
+
+  void node_state(benchmark::State& state) {
+    const auto function = FUNCTION(GetClusterNodeState);
+    while (state.KeepRunning()) needed(function(nodes_[0]) == ClusterNodeUp);
+  }
+
+  void information(benchmark::State& state) {
+    const auto function = FUNCTION(GetClusterInformation);
+    WCHAR name[64];
+    while (state.KeepRunning()) {
+      DWORD cch = 64;
+      needed(function(cluster_, name, &cch, nullptr) == ERROR_SUCCESS);
+    }
+  }
+
+  void value(benchmark::State& state) {
+    const auto function = FUNCTION(ClusterRegQueryValue);
+    BYTE data[128];
+    while (state.KeepRunning()) {
+      DWORD cb = sizeof data;
+      needed(function(root_, u"ClusterName", nullptr, data, &cb) == ERROR_SUCCESS);
+    }
+  }
+
+  void load_a_copy(benchmark::State& state) {
+    while (state.KeepRunning()) dlclose(load(copies_.path() / "libclusapi.so"));
+  }
+
+  void move(benchmark::State& state) {
+    const auto function = FUNCTION(MoveClusterGroup);
+    for (; state.KeepRunning(); ++moves_)
+      needed(function(groups_[moves_ % groups_.size()], nodes_[(moves_ / groups_.size() + 1) % 2]) == ERROR_SUCCESS);
+  }
+
+  void create_and_destroy(benchmark::State& state) {
+    while (state.KeepRunning()) {
+      HCLUSTER made = create("Other");
+      needed(FUNCTION(DestroyCluster)(made, nullptr, nullptr, FALSE) == ERROR_SUCCESS);
+      FUNCTION(CloseCluster)(made);
+    }
+  }
+
+ private:
+  void* prepare_and_load(const std::filesystem::path& file) const {
+    std::filesystem::create_directory(copies_.path());
+    std::filesystem::copy_file(file, copies_.path() / "libclusapi.so");
+    const auto configuration = copies_.path() / "clusapi.json";
+    std::ofstream(configuration) << R"({"timeouts": {"online_ms": 0, "offline_ms": 0}})";
+    setenv("CLUSAPI_CONFIG", configuration.c_str(), 1);
+    return load(file);
+  }
+
+  HCLUSTER create(const std::string& name) {
+    const std::array<Text, 4> texts{wide(name), wide(name + "N1"), wide(name + "N2"), wide(name + "N3")};
+    PCWSTR nodes[] = {texts[1].c_str(), texts[2].c_str(), texts[3].c_str()};
+    CREATE_CLUSTER_CONFIG config{};
+    config.dwVersion = CLUSAPI_VERSION;
+    config.lpszClusterName = texts[0].c_str();
+    config.cNodes = 3;
+    config.ppszNodeNames = nodes;
+    config.managementPointType = CLUSTER_MGMT_POINT_TYPE_CNO;
+    return needed(FUNCTION(CreateCluster)(&config, nullptr, nullptr));
+  }
+
+  HGROUP add_group(const std::string& name) {
+    HGROUP group = needed(FUNCTION(CreateClusterGroup)(cluster_, wide(name).c_str()));
+    for (int i = 0; i < 10; ++i) {
+      const Text resource = wide(name + " resource " + std::to_string(i));
+      needed(FUNCTION(CreateClusterResource)(group, resource.c_str(), u"Generic Application", 0));
+    }
+    needed(FUNCTION(OnlineClusterGroup)(group, nodes_[0]) == ERROR_SUCCESS);
+    return group;
+  }
+
+  const Folder copies_;
+  const StateFolder state_;
+  void* const library_;
+  HCLUSTER cluster_ = create("C");
+  HKEY root_ = needed(FUNCTION(GetClusterKey)(cluster_, KEY_READ));
+  const std::array<HNODE, 2> nodes_{needed(FUNCTION(OpenClusterNode)(cluster_, u"CN1")),
+                                    needed(FUNCTION(OpenClusterNode)(cluster_, u"CN2"))};
+  std::vector<HGROUP> groups_;
+  std::size_t moves_ = 0;
+};
+
+int compare(int argc, char** argv) {
+  Build now(argv[1]), before(argv[2]);
+  std::vector<Figure> figures;
+  const auto both = [&](const std::string& name, void (Build::*body)(benchmark::State&)) {
+    add_benchmark(name.c_str(), [&now, body](benchmark::State& state) { (now.*body)(state); })->UseRealTime();
+    add_benchmark((name + " before").c_str(), [&before, body](benchmark::State& state) {
+      (before.*body)(state);
+    })->UseRealTime();
+    figures.push_back({.text = name + " / before", .measured = {name}, .peer = {name + " before"}});
+  };
+  both("GetClusterNodeState", &Build::node_state);
+  both("GetClusterInformation", &Build::information);
+  both("ClusterRegQueryValue", &Build::value);
+  both("load and unload", &Build::load_a_copy);
+  both("MoveClusterGroup", &Build::move);
+  both("create and destroy", &Build::create_and_destroy);
+  argv[2] = argv[0];
+  return run_figures(argc - 2, argv + 2, figures);
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+  try {
+    if (argc >= 3) return compare(argc, argv);
+    std::fputs("usage: bench_before LIBRARY EARLIER_LIBRARY [BENCHMARK OPTION...]\n", stderr);
+  } catch (const std::exception& failure) {
+    std::fprintf(stderr, "bench_before: %s\n", failure.what());
+  }
+  return 1;
+}
