@@ -1,6 +1,6 @@
-/* What the SDK declares for authors of resource DLLs (resapi.h): for tools that read the states and texts such a
- * DLL leaves in a cluster. <clusapi.h> does not include it; it takes the place of resapi.h and cannot be combined with
- * one. On Linux mind <syslog.h>, which has a LOG_WARNING of its own. */
+/* The constants and plain structures of resapi.h: for tools that read the states and texts that a resource DLL leaves in
+ * a cluster. <clusapi.h> does not include it, and our <resapi.h> does. It cannot be combined with the toolchain's
+ * resapi.h. On Linux mind <syslog.h>, which has a LOG_WARNING of its own. */
 #ifndef CLUSAPI_RESOURCE_DLL_H
 #define CLUSAPI_RESOURCE_DLL_H
 
