@@ -65,7 +65,7 @@ clus_model_room(cluster
   USES clus_model_groups)
 clus_model_room(properties
   SOURCES present_values.cpp properties.cpp property_list.cpp
-  USES clus_model_registry)
+  USES clus_model_registry clus_property_list)
 
 clus_layer(model
   SOURCES access.cpp describe.cpp enumerate.cpp enumerate_objects.cpp history.cpp rename.cpp
