@@ -14,6 +14,7 @@
 #include "base/text.hpp"
 #include "config/json_cursor.hpp"
 #include "config/json_reader.hpp"
+#include "config/saved_text.hpp"
 #include "config/trace.hpp"
 #if defined(_WIN32)
 #include "base/windows_path.hpp"
@@ -50,7 +51,8 @@ std::uint32_t read_phase(const JsonCursor& at) {
   std::string known;
   std::vector<std::string_view> names;
   for (const NodePhase& phase : kNodePhases) {
-    if (at.is_text(phase.name) || at.is_number(phase.number)) return phase.number;
+    const bool is_named = at.is_text(phase.name) || at.is_text("ClusterSetupPhase" + std::string(phase.name));
+    if (is_named || at.is_number(phase.number)) return phase.number;
     names.push_back(phase.name);
     known += (known.empty() ? "" : ", ") + std::to_string(phase.number) + " " + std::string(phase.name);
   }
@@ -59,7 +61,7 @@ std::uint32_t read_phase(const JsonCursor& at) {
   return 0;
 }
 
-Error read_status(const JsonCursor& at) { return from_win32(static_cast<std::uint32_t>(at.number(1, 0xFFFFFFFF))); }
+Error read_status(const JsonCursor& at) { return from_win32(at.code(1)); }
 
 // Appends what the entry makes happen to its node.
 void read_fault(const JsonCursor& at, std::vector<Fault>& faults) {
@@ -169,7 +171,7 @@ void read_disk(const JsonCursor& at, std::vector<Disk>& disks) {
   constexpr std::size_t kMost = 256;
   Disk disk;
   at.members({
-      {"signature", [&](const JsonCursor& value) { disk.signature = static_cast<std::uint32_t>(value.number(1, 0xFFFF'FFFF)); }},
+      {"signature", [&](const JsonCursor& value) { disk.signature = value.code(1); }},
       {"guid",
        [&](const JsonCursor& value) {
          disk.guid = value.text();
@@ -267,6 +269,7 @@ std::optional<JsonFault> read_config(const JsonValue& root, Config& config) {
          });
        }},
       {"clusnode", [&](const JsonCursor& value) { read_site(value, config.clusnode); }},
+      {"instant", [&](const JsonCursor& value) { config.is_instant = value.flag(); }},
   });
   return fault;
 }
@@ -310,6 +313,21 @@ std::string absolute_from(const fs::path& base, const std::string& utf8) {
   return to_text(path);
 }
 
+std::optional<std::string> meant_from(const fs::path& base, const std::string& written, const Environment& environment) {
+  const std::string path(without_line_end(written));
+  const bool is_of_home = path == "~" || path.starts_with("~/") ||
+                          (fs::path::preferred_separator == '\\' && path.starts_with("~\\"));
+  std::error_code unknown;
+  if (path.empty() || (!is_of_home && path == written) || fs::exists(base / to_path(written), unknown)) return written;
+  if (!is_of_home) return path;
+  return environment.home ? std::optional(*environment.home + path.substr(1)) : std::nullopt;
+}
+
+std::string meant_or_refused(const fs::path& base, const std::string& written, const Environment& environment) {
+  if (auto path = meant_from(base, written, environment)) return *std::move(path);
+  throw std::runtime_error(written + ": begins with ~, and this user has no home folder; write the whole path");
+}
+
 struct CloseFile {
   void operator()(std::FILE* file) const { std::fclose(file); }
 };
@@ -347,7 +365,7 @@ Problem problem_of(const std::string& file, const JsonFault& fault) {
   return {file + ":" + std::to_string(fault.line) + path + ": " + fault.what};
 }
 
-std::optional<Problem> read_into(const std::string& file, Config& config) {
+std::optional<Problem> read_into(const std::string& file, const Environment& environment, Config& config) {
   const fs::path folder = absolute_path(to_path(file)).parent_path();
   const auto text = read_file(file);
   if (const auto* problem = std::get_if<Problem>(&text)) return *problem;
@@ -357,13 +375,14 @@ std::optional<Problem> read_into(const std::string& file, Config& config) {
 
   for (Mention& each : config.scenario.mentions) each.place.insert(0, file + ":");
   for (std::string* path : {&config.state_dir, &config.log.file, &config.clusnode.certificate, &config.clusnode.folder})
-    if (!path->empty()) *path = absolute_from(folder, *path);
+    if (!path->empty()) *path = absolute_from(folder, meant_or_refused(folder, *path, environment));
   return std::nullopt;
 }
 
 // Who names a state folder wants the clusters that are there, also on a machine of a site.
 std::optional<std::string> file_to_read(const Environment& environment) {
-  if (environment.config_file || environment.state_dir || !environment.machine_root) return environment.config_file;
+  if (environment.config_file) return meant_or_refused({}, *environment.config_file, environment);
+  if (environment.state_dir || !environment.machine_root) return std::nullopt;
   const std::string file = absolute_from(to_path(*environment.machine_root), kMachineConfiguration);
   std::error_code unknown;             // it may be there, then: reading it tells what is wrong
   return fs::exists(to_path(file), unknown) || unknown == std::errc::permission_denied ? std::optional(file) : std::nullopt;
@@ -386,18 +405,34 @@ constexpr char kNoFolder[] =
     "No state folder is known, as HOME is not set and this user has no home folder. Set CLUSAPI_STATE_DIR to a folder of your own.";
 #endif
 
+// The limits of a call stay, and so does its grace: it would return with nodes that are still joining.
+std::optional<Problem> apply_instant(const Environment& environment, Config& config) {
+  constexpr Millis kRejoin_ms = 20;    // every attempt is a write
+  if (environment.instant) {
+    const std::string_view value = without_line_end(*environment.instant);
+    if (value != "1" && value != "0") return Problem{"CLUSAPI_INSTANT is \"" + *environment.instant + "\"; expected 1 or 0"};
+    config.is_instant = value == "1";
+  }
+  if (!config.is_instant) return std::nullopt;
+  config.timeouts.online_ms = config.timeouts.offline_ms = 0;
+  config.timeouts.retry_ms = 1;
+  config.timeouts.rejoin_ms = kRejoin_ms;
+  return std::nullopt;
+}
+
 std::optional<Problem> fill(const Environment& environment, Config& config) {
   const auto console = console_level(environment);
   if (!console) return Problem{"CLUSAPI_LOG is \"" + *environment.log + "\"; expected stderr, or stderr:LEVEL with debug, info, warning or error"};
   config.log.console = *console;
   if (const auto file = file_to_read(environment)) {
-    if (auto problem = read_into(*file, config)) return problem;
+    if (auto problem = read_into(*file, environment, config)) return problem;
     if (config.engine == Engine::Clusnode) {
       if (auto problem = find_daemon(environment, *file, config.clusnode)) return problem;
     }
   }
+  if (auto problem = apply_instant(environment, config)) return problem;
   const fs::path here;
-  if (environment.state_dir) config.state_dir = absolute_from(here, *environment.state_dir);
+  if (environment.state_dir) config.state_dir = absolute_from(here, meant_or_refused(here, *environment.state_dir, environment));
   if (config.state_dir.empty()) {
     if (environment.default_state_dir.empty() && config.engine == Engine::Clusnode) return std::nullopt;   // only the log is there
     if (environment.default_state_dir.empty()) return Problem{kNoFolder};
@@ -418,13 +453,17 @@ Error told(const std::exception& e, Problem& problem, Error error) noexcept {
 
 }  // namespace
 
+std::optional<std::string> path_as_meant(const std::string& path, const Environment& environment) {
+  return meant_from({}, path, environment);
+}
+
 std::optional<log::Level> console_level(const Environment& environment) {
   using log::Level;
   if (!environment.log) return Level::Off;
   for (const auto& [value, level] : {std::pair("stderr", Level::Info), std::pair("stderr:debug", Level::Debug),
                                      std::pair("stderr:info", Level::Info), std::pair("stderr:warning", Level::Warning),
                                      std::pair("stderr:error", Level::Error)}) {
-    if (*environment.log == value) return level;
+    if (without_line_end(*environment.log) == value) return level;
   }
   return std::nullopt;
 }

@@ -1,5 +1,5 @@
 #pragma once
-// What the user sets: the JSON file named by CLUSAPI_CONFIG, CLUSAPI_STATE_DIR and CLUSAPI_LOG. docs/configuration.md
+// What the user sets: the JSON file named by CLUSAPI_CONFIG, and the other variables. docs/configuration.md
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -79,6 +79,7 @@ struct Config {
   std::vector<Disk> disks;
   Scenario scenario;
   Site clusnode;
+  bool is_instant = false;             // nothing takes time unless a fault says so; `timeouts` are set accordingly
 };
 
 // Where the values come from, so that tests need not touch the environment. Values are UTF-8; a variable that is set
@@ -90,8 +91,15 @@ struct Environment {
                                                // ~/.local/state/clusapi; empty when the system names no such folder
   std::optional<std::string> log{};            // CLUSAPI_LOG: "stderr", or "stderr:<level>"
   std::optional<std::string> machine_root{};   // the folder that has etc and run: "/", or Z:\ under Wine; none on Windows
+  std::optional<std::string> instant{};        // CLUSAPI_INSTANT: "1" or "0", stronger than the file's "instant"
+  std::optional<std::string> home{};           // what ~ stands for
 };
 Environment system_environment();
+
+// Returns a path as a shell would have passed it: with the home folder for a first name ~, and without the line end that a
+// script from another system leaves. A path that exists as it is written stays, because released versions have made such
+// folders. Nothing: it needs a home folder, and there is none.
+std::optional<std::string> path_as_meant(const std::string& path, const Environment& environment);
 
 // What CLUSAPI_LOG says about standard error: Off when it is not set. Nothing when it is neither of its forms.
 std::optional<log::Level> console_level(const Environment& environment);

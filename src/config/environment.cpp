@@ -37,6 +37,8 @@ std::optional<std::string> variable(const wchar_t* name) {
   }
 }
 
+std::optional<std::string> home() { return variable(L"USERPROFILE"); }
+
 std::string default_state_dir() {
   const auto folder = variable(L"ProgramData");
   return folder ? *folder + "\\clusapi" : std::string();
@@ -90,7 +92,7 @@ std::optional<std::string> trace_variable() {
 
 Environment system_environment() {
   return {variable(CLUS_VARIABLE("CLUSAPI_CONFIG")), variable(CLUS_VARIABLE("CLUSAPI_STATE_DIR")), default_state_dir(),
-          variable(CLUS_VARIABLE("CLUSAPI_LOG")), machine_root()};
+          variable(CLUS_VARIABLE("CLUSAPI_LOG")), machine_root(), variable(CLUS_VARIABLE("CLUSAPI_INSTANT")), home()};
 }
 
 }  // namespace clus::config

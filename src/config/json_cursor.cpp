@@ -1,6 +1,7 @@
 #include "config/json_cursor.hpp"
 
 #include <algorithm>
+#include <charconv>
 
 #include "base/text.hpp"
 #include "base/visit.hpp"
@@ -84,6 +85,17 @@ std::int64_t JsonCursor::number(std::int64_t least, std::int64_t most) const {
   refuse("is " + described() + "; expected a whole number from " + std::to_string(least) + " to " +
          std::to_string(most));
   return least;
+}
+
+std::uint32_t JsonCursor::code(std::uint32_t least) const {
+  const auto* text = std::get_if<std::string>(&value_.data);
+  if (text && (text->starts_with("0x") || text->starts_with("0X"))) {
+    const char* const end = text->data() + text->size();
+    std::uint32_t code = 0;
+    const auto read = std::from_chars(text->data() + 2, end, code, 16);
+    if (read.ec == std::errc() && read.ptr == end && code >= least) return code;
+  }
+  return static_cast<std::uint32_t>(number(least, 0xFFFF'FFFF));
 }
 
 std::string JsonCursor::text() const {

@@ -53,8 +53,12 @@ std::string utf8_as_saved(std::string_view bytes) {
     text = decoded && bytes.size() % 2 == 0 ? std::move(*decoded) : std::string("\xFF");  // no text in any encoding
   }
   if (text.starts_with(kMark)) text.erase(0, kMark.size());
+  for (std::size_t at = text.find('\r'); at != std::string::npos; at = text.find('\r', at + 1))
+    if (text[at + 1] != '\n') text[at] = '\n';
   return text;
 }
+
+std::string_view without_line_end(std::string_view text) { return text.substr(0, text.find_last_not_of("\r\n") + 1); }
 
 void drop_last_commas(std::string& json) {
   std::size_t comma = std::string::npos;  // what comes behind it is not known yet

@@ -58,7 +58,8 @@ Status open_log(const std::string& folder, log::Settings settings) {
 
 // What is wrong with a configuration has to be told where its own log settings cannot be known.
 void report_broken(const config::Environment& environment, Error error, const config::Problem& problem) {
-  const std::string folder = environment.state_dir.value_or(environment.default_state_dir);
+  const std::string written = environment.state_dir.value_or(environment.default_state_dir);
+  const std::string folder = config::path_as_meant(written, environment).value_or(environment.default_state_dir);
   log::Settings settings;
   settings.console = config::console_level(environment).value_or(log::Level::Off);
   settings.file = folder + "/cluster.log";

@@ -114,6 +114,7 @@ struct Group {
   std::uint32_t back_from_h = kUnlimited, back_to_h = kUnlimited;   // the window, hours of the day
   std::uint32_t priority = kDefaultPriority;                   // those with more start first; 0: not by itself after its node is lost
   bool locked = false;                              // LockedFromMoving
+  bool is_instant = false;                          // it waits for no RestartDelay and no StartupDelay
   std::uint32_t persistent_state = kStopped;
 
   // as it is

@@ -10,6 +10,7 @@ namespace clus::failover {
 namespace {
 
 constexpr int kMovesAtOnce = 4;  // in one moment
+constexpr int kInstantRounds = 256;  // a policy may allow restarts without end
 
 class Planner {
  public:
@@ -23,6 +24,19 @@ class Planner {
     }
     note_online();
     group_.due_ms = running_.next_due();
+  }
+
+  // Makes the restarts due that only wait for their delay. Returns whether another advance() has something to do.
+  bool skip_delays() {
+    bool goes_on = moves_ >= kMovesAtOnce;
+    for (Resource& each : group_.resources) {
+      const bool restarts = each.state == ResourceState::Failed && !each.is_stuck && each.failures.count != 0 &&
+                            each.failures.count <= each.restarts;
+      if (!restarts || each.due_ms <= world_.now_ms) continue;
+      each.due_ms = world_.now_ms;
+      goes_on = true;
+    }
+    return goes_on;
   }
 
  private:
@@ -78,7 +92,11 @@ class Planner {
 void advance(Group& group, const World& world) {
   const bool lost = group.place.state() == Place::State::Lost;
   if (lost || !world.is_up(group.place.owner())) leave_lost_node(group, world);
-  Planner(group, world).advance();
+  for (int round = 1;; ++round) {
+    Planner planner(group, world);
+    planner.advance();
+    if (!group.is_instant || round == kInstantRounds || !planner.skip_delays()) return;
+  }
 }
 
 }  // namespace clus::failover

@@ -80,7 +80,8 @@ std::string origin_of(const Effect& effect);
 struct Simulation {
   Millis start_ms = 0, stop_ms = 0;
   std::vector<Fault> scenario{};
-  bool is_default = true;  // the program has configured none of it
+  bool is_default = true;   // the program has configured none of it
+  bool is_instant = false;  // RestartDelay and StartupDelay are not waited for
 };
 
 }  // namespace clus::faults

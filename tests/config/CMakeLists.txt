@@ -1,3 +1,3 @@
 clus_test(config_tests
-  SOURCES config_test.cpp environment_test.cpp nearest_test.cpp site_test.cpp
+  SOURCES as_typed_test.cpp config_test.cpp environment_test.cpp nearest_test.cpp site_test.cpp
   USES clus_config)

@@ -60,6 +60,7 @@ std::optional<Group> GroupStore::load(const std::string& group_id) {
   auto simulation = context_.only_looks ? simulation_in(*row) : std::nullopt;
   if (!simulation && context_.simulation) simulation = simulation_for(tx_, cluster_id_, group_id, *context_.simulation);
   if (simulation && !context_.only_looks) commanded_[group_id] = *simulation;
+  group.is_instant = simulation && simulation->is_instant;
   dispatch_.simulate(group_id, std::move(simulation).value_or(faults::Simulation{}));
   stored_[group_id] = group;
   return group;

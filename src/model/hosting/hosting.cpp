@@ -74,7 +74,11 @@ Hosting::Hosting(Transaction& tx, Context context, const std::string& cluster_id
   world_.rank = [this](const Group& group, std::vector<NodeNumber> nodes) {
     return failover::ranked(affinities_.of(group.id), std::move(nodes));
   };
-  world_.start_order = [this](const Group& group) { return orders_.of(group.id, world_.now_ms); };
+  world_.start_order = [this](const Group& group) {
+    const failover::StartOrder order = orders_.of(group.id, world_.now_ms);
+    const bool only_delayed = group.is_instant && order.at_ms != 0 && orders_.of(group.id, order.at_ms).may;
+    return only_delayed ? failover::StartOrder{} : order;
+  };
   world_.mailbox = &dispatch_;
 }
 

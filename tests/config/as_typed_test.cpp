@@ -1,0 +1,108 @@
+// Paths, numbers and line ends as people type and save them, and the option that takes all times away.
+#include <gtest/gtest.h>
+
+#include "../files.hpp"
+#include "config/config.hpp"
+
+namespace clus::config {
+namespace {
+
+class AsTyped : public testing::Test {
+ protected:
+  AsTyped() {
+    environment_.default_state_dir = place("default");
+    environment_.home = place("home");
+  }
+
+  std::string place(const char* name) const { return test::utf8((folder_ / name).lexically_normal()); }
+
+  Config loaded(std::string_view text = {}) {
+    if (!text.empty()) environment_.config_file = folder_.write("c.json", text);
+    Problem problem;
+    const auto config = load(environment_, problem);
+    problem_ = problem.text;
+    return config ? *config : Config{};
+  }
+
+  const test::Folder folder_;
+  Environment environment_;
+  std::string problem_;
+};
+
+TEST_F(AsTyped, tilde_is_the_home_folder_in_every_path_of_the_file) {
+  const Config config = loaded(R"({"state_dir": "~/clusters", "log": {"file": "~/c.log"},
+                                   "clusnode": {"folder": "~", "machines": ["m"], "certificate": "~/c.pem"}})");
+  EXPECT_EQ(config.state_dir, place("home/clusters"));
+  EXPECT_EQ(config.log.file, place("home/c.log"));
+  EXPECT_EQ(config.clusnode.folder, place("home"));
+  EXPECT_EQ(config.clusnode.certificate, place("home/c.pem"));
+}
+
+TEST_F(AsTyped, tilde_and_a_line_end_are_read_in_the_variables) {
+  folder_.write("c.json", R"({"strict": true})");
+  environment_.home = test::utf8(folder_.path());
+  environment_.config_file = "~/c.json\r";
+  environment_.state_dir = place("clusters") + "\r\n";
+  environment_.log = "stderr:error\r";
+  const Config config = loaded();
+  EXPECT_TRUE(config.strict) << problem_;
+  EXPECT_EQ(config.state_dir, place("clusters"));
+  EXPECT_EQ(config.log.console, log::Level::Error);
+}
+
+TEST_F(AsTyped, tilde_within_a_name_is_a_letter) {
+  EXPECT_EQ(loaded(R"({"state_dir": "~old/~"})").state_dir, place("~old/~"));
+}
+
+TEST_F(AsTyped, folder_that_a_released_version_has_called_tilde_keeps_its_clusters) {
+  std::filesystem::create_directories(folder_ / "~/clusters");
+  EXPECT_EQ(loaded(R"({"state_dir": "~/clusters"})").state_dir, place("~/clusters"));
+}
+
+TEST_F(AsTyped, tilde_without_a_home_is_refused) {
+  environment_.home.reset();
+  loaded(R"({"state_dir": "~/clusters"})");
+  EXPECT_EQ(problem_, "~/clusters: begins with ~, and this user has no home folder; write the whole path");
+}
+
+TEST_F(AsTyped, every_line_end_ends_a_comment_and_counts_as_one_line) {
+  for (const std::string end : {"\n", "\r\n", "\r"}) {
+    EXPECT_TRUE(loaded("{ // why" + end + "\"strict\": true, // so" + end + "}").strict) << problem_;
+    loaded("{" + end + end + "\"stict\": true}");
+    EXPECT_NE(problem_.find("c.json:3: stict"), std::string::npos) << problem_;
+  }
+}
+
+TEST_F(AsTyped, codes_signatures_and_phases_may_be_written_as_the_sdk_writes_them) {
+  const Config config = loaded(R"({"disks": {"signature": "0xDEADbeef"},
+      "scenario": {"nodes": {"N1": {"phase": "ClusterSetupPhaseNodeUp", "status": "0x5B4"}}}})");
+  ASSERT_EQ(problem_, "");
+  EXPECT_EQ(config.disks.at(0).signature, 0xDEADBEEF);
+  EXPECT_EQ(config.scenario.nodes.at("N1").at(0).phase, 302U);
+  EXPECT_EQ(config.scenario.nodes.at("N1").at(0).status, Error::Timeout);
+  for (const std::string wrong : {"0x", "0x0", "0x100000000", "0x1G", "12"}) {
+    loaded(R"({"disks": {"signature": ")" + wrong + "\"}}");
+    EXPECT_NE(problem_.find("expected a whole number"), std::string::npos) << wrong;
+  }
+}
+
+TEST_F(AsTyped, instant_overrides_the_times_of_resources_and_keeps_the_limits) {
+  const Config config = loaded(R"({"instant": true, "timeouts": {"online_ms": 700, "create_ms": 9000}})");
+  EXPECT_TRUE(config.is_instant);
+  EXPECT_EQ(config.timeouts.online_ms + config.timeouts.offline_ms, 0);
+  EXPECT_EQ(config.timeouts.create_ms, 9000);
+  EXPECT_EQ(config.timeouts.grace_ms, Timeouts{}.grace_ms);
+}
+
+TEST_F(AsTyped, variable_for_instant_is_stronger_than_the_file) {
+  environment_.instant = "1";
+  EXPECT_TRUE(loaded().is_instant);
+  environment_.instant = "0";
+  EXPECT_EQ(loaded(R"({"instant": true})").timeouts.online_ms, Timeouts{}.online_ms);
+  environment_.instant = "yes";
+  loaded();
+  EXPECT_EQ(problem_, "CLUSAPI_INSTANT is \"yes\"; expected 1 or 0");
+}
+
+}  // namespace
+}  // namespace clus::config
