@@ -4,8 +4,16 @@
 
 #include "clusapi.h"
 
+#if defined(__cplusplus)
+extern "C" {
+#endif
+
 /* ERROR_SUCCESS; ERROR_NOT_FOUND: there is no such number; or what the library says. */
 DWORD read_node_number(HNODE node, const char *property, DWORD *number);       /* a read-only property */
 DWORD read_cluster_number(HCLUSTER cluster, const char *property, DWORD *number);   /* one that can be set */
+
+#if defined(__cplusplus)
+}
+#endif
 
 #endif /* SAMPLES_PROPERTY_NUMBERS_H */
