@@ -145,7 +145,32 @@ bool is_utf8(const char *text) {
   return true;
 }
 
-bool check_arguments(const char *program, char **argv) {
+void drop_line_end(const char *program, int *argc, char **argv) {
+  char *const last = *argc > 1 ? argv[*argc - 1] : NULL;
+  const size_t length = last ? strlen(last) : 0;
+  if (length == 0 || last[length - 1] != '\r') return;
+  last[length - 1] = 0;
+  if (length == 1) argv[--*argc] = NULL;
+  fprintf(stderr, "%s: warning: the carriage return at the end of the command is taken for a line end\n", program);
+}
+
+bool read_decimal(const char *text, unsigned long least, unsigned long *number) {
+  char *end = NULL;
+  if (!text || *text < '0' || *text > '9') return false;
+  *number = strtoul(text, &end, 10);
+  return *end == 0 && *number >= least && *number < 0x7FFFFFFFul;
+}
+
+char *next_item(const char **list) {
+  const char *const item = *list + strspn(*list, ", ");
+  size_t length = strcspn(item, ",");
+  *list = item + length;
+  while (length > 0 && item[length - 1] == ' ') --length;
+  return length > 0 ? format_text("%.*s", (int)length, item) : NULL;
+}
+
+bool check_arguments(const char *program, int *argc, char **argv) {
+  drop_line_end(program, argc, argv);
   if (*argv) ++argv;
   while (*argv && is_utf8(*argv)) ++argv;
   if (!*argv) return true;
@@ -249,12 +274,27 @@ static UINT earlier_code_page;
 
 static void restore_code_page(void) { SetConsoleOutputCP(earlier_code_page); }
 
+/* Half a pair of surrogates becomes a byte that is no UTF-8, so that the argument is refused and not changed. */
+static char *argument_in_utf8(const WCHAR *text) {
+  char *const result = allocate(3 * wcslen(text) + 1), *out = result;
+  while (*text) {
+    const bool is_replacement = *text == REPLACEMENT;
+    const unsigned long code = read_utf16(&text);
+    if (code == REPLACEMENT && !is_replacement)
+      *out++ = '\xFF';
+    else
+      write_utf8(&out, code);
+  }
+  *out = 0;
+  return result;
+}
+
 void text_begin(int *argc, char ***argv) {
   int count = 0, i;
   LPWSTR *wide = CommandLineToArgvW(GetCommandLineW(), &count);
   if (wide) {
     char **texts = allocate(((size_t)count + 1) * sizeof *texts);
-    for (i = 0; i < count; ++i) texts[i] = to_utf8(wide[i]);
+    for (i = 0; i < count; ++i) texts[i] = argument_in_utf8(wide[i]);
     texts[count] = NULL;
     LocalFree(wide);
     *argc = count;

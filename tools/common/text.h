@@ -41,8 +41,18 @@ void print_safe_line(FILE *file, const char *format, ...);
 /* Whether all bytes are UTF-8. */
 bool is_utf8(const char *text);
 
-/* Whether all arguments are. If one is not, says so on stderr: it would become another name. */
-bool check_arguments(const char *program, char **argv);
+/* Takes away the carriage return that a script with the line ends of Windows leaves at the last argument, and says so. */
+void drop_line_end(const char *program, int *argc, char **argv);
+
+/* Does that, and returns whether all arguments are UTF-8. If one is not, says so on stderr: it would become another name. */
+bool check_arguments(const char *program, int *argc, char **argv);
+
+/* Reads a decimal number from `least` to 2147483646. Returns false for anything else, also for null. */
+bool read_decimal(const char *text, unsigned long least, unsigned long *number);
+
+/* Finds the next item of a list with commas, without the blanks around it, and moves `*list` behind it. Empty items are left
+ * out. Returns the item, to be freed; null after the last. */
+char *next_item(const char **list);
 
 /* The columns that text takes on a terminal: two for a Chinese letter, none for an accent that combines. */
 size_t text_width(const char *text);

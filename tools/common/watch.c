@@ -262,22 +262,15 @@ WatchEnd watch_cluster(HCLUSTER cluster, const WatchOptions *options, DWORD *err
 
 /* ---- the command line -------------------------------------------------------------------------------------------- */
 
-static bool read_number(const char *text, unsigned long least, unsigned long *number) {
-  char *end = NULL;
-  if (!text || *text < '0' || *text > '9') return false;
-  *number = strtoul(text, &end, 10);
-  return *end == 0 && *number >= least && *number < 0x7FFFFFFFul;
-}
-
 bool read_watch_option(char ***argument, WatchOptions *options, const char **wrong) {
   const char *option = **argument;
   if (strcmp(option, "--json") == 0) {
     options->json = true;
   } else if (strcmp(option, "--count") == 0) {
-    if (!read_number(*++*argument, 1, &options->count)) *wrong = "--count needs a number from 1";
+    if (!read_decimal(*++*argument, 1, &options->count)) *wrong = "--count needs a number from 1";
   } else if (strcmp(option, "--timeout") == 0) {
     options->limited = true;
-    if (!read_number(*++*argument, 0, &options->timeout_ms)) *wrong = "--timeout needs milliseconds";
+    if (!read_decimal(*++*argument, 0, &options->timeout_ms)) *wrong = "--timeout needs milliseconds";
   } else {
     return false;
   }

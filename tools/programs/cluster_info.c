@@ -37,7 +37,7 @@ static int run(const char *name) {
 
 int main(int argc, char **argv) {
   text_begin(&argc, &argv);
-  if (!check_arguments("cluster_info", argv)) return ExitWrongUsage;
+  if (!check_arguments("cluster_info", &argc, argv)) return ExitWrongUsage;
   if (argc == 2 && strcmp(argv[1], "--help") == 0) {
     fputs(usage, stdout);
     return text_end("cluster_info", ExitDone);

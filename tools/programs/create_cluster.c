@@ -265,7 +265,7 @@ int main(int argc, char **argv) {
   CreateOptions options;
   int code = ExitFormed;
   text_begin(&argc, &argv);
-  if (!check_arguments("create_cluster", argv)) return ExitWrongUsage;
+  if (!check_arguments("create_cluster", &argc, argv)) return ExitWrongUsage;
   if (!read_create_options(argc, argv, &options)) {
     code = ExitWrongUsage;
   } else if (options.help) {

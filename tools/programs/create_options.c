@@ -9,8 +9,9 @@ static const char usage[] =
     "  create_cluster [--name NAME --node NODE... [--ip ADDRESS/PREFIX]...] [--distributed] [--json]\n"
     "\n"
     "  --name NAME           of the cluster\n"
-    "  --node NODE           a node, by host or DNS name; once for each\n"
-    "  --ip ADDRESS/PREFIX   an address of the cluster, 10.0.0.10/24 or fd00::10/64; once for each, or none\n"
+    "  --node NODE           a node, by host or DNS name; once for each, or with commas\n"
+    "  --ip ADDRESS/PREFIX   an address of the cluster, 10.0.0.10/24 or fd00::10/64; once for each, with commas, or "
+    "none\n"
     "  --distributed         a distributed name, which has the addresses of the nodes; --ip only names their networks\n"
     "  --json                one JSON object for each report and one for the result\n"
     "  --help                this text\n"
@@ -48,16 +49,25 @@ static bool add_address(CreateOptions *options, const char *text) {
   return true;
 }
 
+static bool add_all(CreateOptions *options, const char *option, const char *list) {
+  char *item = next_item(&list);
+  bool right = item || wrong("needs a value", option);
+  while (item) {
+    if (strcmp(option, "--node") == 0)
+      add_node(options, item);
+    else if (right && !add_address(options, item))
+      right = wrong("is not ADDRESS/PREFIX", item);
+    free(item);
+    item = next_item(&list);
+  }
+  return right;
+}
+
 static bool read_value(CreateOptions *options, const char *option, const char *value) {
   if (!value) return wrong("needs a value", option);
-  if (strcmp(option, "--node") == 0) {
-    add_node(options, value);
-  } else if (strcmp(option, "--ip") == 0) {
-    if (!add_address(options, value)) return wrong("is not ADDRESS/PREFIX", value);
-  } else {
-    if (options->name) return wrong("is given twice", option);
-    options->name = to_utf16(value);
-  }
+  if (strcmp(option, "--name") != 0) return add_all(options, option, value);
+  if (options->name) return wrong("is given twice", option);
+  options->name = to_utf16(value);
   return true;
 }
 

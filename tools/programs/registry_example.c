@@ -227,7 +227,7 @@ int main(int argc, char **argv) {
   bool keep = false;
   int i;
   text_begin(&argc, &argv);
-  if (!check_arguments("registry_example", argv)) return ExitWrongUsage;
+  if (!check_arguments("registry_example", &argc, argv)) return ExitWrongUsage;
   for (i = 1; i < argc; ++i) {
     if (strcmp(argv[i], "--help") == 0) {
       fputs(usage, stdout);

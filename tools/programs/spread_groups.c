@@ -232,14 +232,14 @@ static int run(const char *cluster_name, DWORD timeout_ms) {
 }
 
 static const char *read_options(char **argv, const char **cluster, DWORD *timeout_ms, bool *help) {
-  char **at, *end;
+  char **at;
+  unsigned long number = 0;
   for (at = argv + 1; *at; ++at) {
     if (strcmp(*at, "--help") == 0) {
       *help = true;
     } else if (strcmp(*at, "--timeout") == 0) {
-      if (!*++at) return "--timeout needs a number";
-      *timeout_ms = (DWORD)strtoul(*at, &end, 10);
-      if (end == *at || *end) return "--timeout needs a number";
+      if (!read_decimal(*++at, 0, &number)) return "--timeout needs a number";
+      *timeout_ms = (DWORD)number;
     } else if (**at == '-') {
       return "that is not an option";
     } else if (*cluster) {
@@ -256,7 +256,7 @@ int main(int argc, char **argv) {
   DWORD timeout_ms = INFINITE;
   bool help = false;
   text_begin(&argc, &argv);
-  if (!check_arguments("spread_groups", argv)) return ExitWrongUsage;
+  if (!check_arguments("spread_groups", &argc, argv)) return ExitWrongUsage;
   wrong = read_options(argv, &cluster, &timeout_ms, &help);
   if (wrong) {
     fprintf(stderr, "spread_groups: %s\nTry spread_groups --help\n", wrong);

@@ -67,7 +67,7 @@ int main(int argc, char **argv) {
   Options options;
   const char *wrong;
   text_begin(&argc, &argv);
-  if (!check_arguments("watch_cluster", argv)) return ExitWrongUsage;
+  if (!check_arguments("watch_cluster", &argc, argv)) return ExitWrongUsage;
   wrong = read_options(argv, &options);
   if (wrong) {
     fprintf(stderr, "watch_cluster: %s\nTry watch_cluster --help\n", wrong);

@@ -12,6 +12,7 @@ set(cases
   node_out_of_reach_is_a_member_that_is_down
   json_is_one_object_a_line
   json_escapes_text
+  lists_may_have_commas
   help_is_no_error
   wrong_usage_is_refused_and_does_nothing
   info_aligns_nodes_and_objects
@@ -30,6 +31,7 @@ if(CMAKE_CROSSCOMPILING)
 else()
   list(APPEND cases
     arguments_cannot_command_a_terminal_and_are_utf8
+    line_end_of_windows_is_no_part_of_a_name
     bar_is_redrawn_on_a_terminal
     watch_ends_by_an_interrupt
     output_that_cannot_be_written_is_an_error

@@ -154,6 +154,21 @@ json_is_one_object_a_line() {
   expect_line '^\{"result":"formed with warnings","exit":2,"error":0,'
 }
 
+lists_may_have_commas() {
+  create --name C1 --node 'N1, N2' --node N3 --ip 10.0.0.10/24,10.1.0.10/24
+  expect_code 0
+  expect_line '^Cluster C1 is formed of 3 nodes'
+  refused "$create_cluster" --name C2 --node ,
+  refused "$create_cluster" --name C2 --node M1 --ip 10.2.0.10/24,10.3.0.10
+  for wrong in -5 4294967296; do refused "$spread_groups" --timeout "$wrong"; done
+}
+
+line_end_of_windows_is_no_part_of_a_name() {
+  create --node N1 --name $'C1\r'
+  expect_line '^Cluster C1 is formed'
+  expect_err 'taken for a line end'
+}
+
 json_escapes_text() {
   create --json --name 'B"ü\𝄞' --node N1
   expect_code 1
