@@ -45,19 +45,19 @@ static Function require(const char* name) {
   return function;
 }
 
-// Text of the API is UTF-16, also on Linux. To stay short, these two functions convert ASCII only.
+// Text of the API is UTF-16, also on Linux. To stay short, these two functions convert printable ASCII only.
 static PCWSTR widen(const char* text) {
   WCHAR* wide = calloc(strlen(text) + 1, sizeof *wide);
   if (!wide) fail("no memory for", "a name");
   for (size_t i = 0; text[i]; ++i) {
     wide[i] = (unsigned char)text[i];
-    if (wide[i] > 127) fail("a name is not", "ASCII");
+    if (wide[i] < ' ' || wide[i] > '~') fail("a name is not", "printable ASCII");
   }
   return wide;
 }
 
 static void put_line(FILE* stream, PCWSTR text) {
-  for (; text && *text; ++text) fputc(*text < 128 ? *text : '?', stream);
+  for (; text && *text; ++text) fputc(*text >= ' ' && *text <= '~' ? *text : '?', stream);
   fputc('\n', stream);
 }
 

@@ -18,9 +18,9 @@ static void fail_in(const char* call, DWORD error) {
   exit(EXIT_FAILURE);
 }
 
-// Text of the API is UTF-16, also on Linux. To stay short, this function converts ASCII only.
+// Text of the API is UTF-16, also on Linux. To stay short, this function converts printable ASCII only.
 static void put_line(PCWSTR text) {
-  for (; *text; ++text) putchar(*text < 128 ? *text : '?');
+  for (; *text; ++text) putchar(*text >= ' ' && *text <= '~' ? *text : '?');
   putchar('\n');
 }
 

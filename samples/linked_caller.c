@@ -29,19 +29,19 @@ static void fail_in(const char* call) {
   exit(EXIT_FAILURE);
 }
 
-// Text of the API is UTF-16, also on Linux. To stay short, these two functions convert ASCII only.
+// Text of the API is UTF-16, also on Linux. To stay short, these two functions convert printable ASCII only.
 static PCWSTR widen(const char* text) {
   WCHAR* wide = calloc(strlen(text) + 1, sizeof *wide);
   if (!wide) fail("no memory for", "a name");
   for (size_t i = 0; text[i]; ++i) {
     wide[i] = (unsigned char)text[i];
-    if (wide[i] > 127) fail("a name is not", "ASCII");
+    if (wide[i] < ' ' || wide[i] > '~') fail("a name is not", "printable ASCII");
   }
   return wide;
 }
 
 static void put_line(PCWSTR text) {
-  for (; text && *text; ++text) putchar(*text < 128 ? *text : '?');
+  for (; text && *text; ++text) putchar(*text >= ' ' && *text <= '~' ? *text : '?');
   putchar('\n');
 }
 

@@ -20,9 +20,9 @@ static void check(const char* call, DWORD error) {
   exit(EXIT_FAILURE);
 }
 
-// Text of the API is UTF-16, also on Linux. To stay short, this function converts ASCII only.
+// Text of the API is UTF-16, also on Linux. To stay short, this function converts printable ASCII only.
 static void put_text(const WCHAR* text, size_t cch) {
-  for (size_t i = 0; i < cch && text[i]; ++i) putchar(text[i] < 128 ? text[i] : '?');
+  for (size_t i = 0; i < cch && text[i]; ++i) putchar(text[i] >= ' ' && text[i] <= '~' ? text[i] : '?');
 }
 
 static void write_greeting(HKEY key) {

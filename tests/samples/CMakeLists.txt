@@ -8,7 +8,8 @@ set(cases
   console_caller_says_when_the_library_is_not_usable
   linked_caller_forms_clusters_and_explains_failures
   events_follow_a_failover_until_the_cluster_is_gone
-  registry_counts_every_run)
+  registry_counts_every_run
+  stored_text_cannot_command_a_terminal)
 
 foreach(case IN LISTS cases)
   add_test(NAME samples.${case} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/compile_and_run_test.sh ${case}

@@ -150,6 +150,15 @@ events_follow_a_failover_until_the_cluster_is_gone() {
   expect_line '^The cluster is gone\.$'
 }
 
+stored_text_cannot_command_a_terminal() {
+  mkdir "$temp/samples"
+  sed 's/"Hello, cluster"/"a\\033b"/' "$project/samples/registry.c" >"$temp/samples/registry.c"
+  project=$temp compile registry
+  needs_a_cluster
+  run "$program"
+  expect_line '^Greeting = a\?b$'
+}
+
 registry_counts_every_run() {
   local each runs=()
   compile registry
