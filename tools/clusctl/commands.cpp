@@ -2,6 +2,7 @@
 
 #include "actions.hpp"
 #include "fault_options.hpp"
+#include "run_report.hpp"
 
 namespace clusctl {
 namespace {
@@ -83,13 +84,16 @@ std::vector<Command> general_commands() {
        {},
        {{"COMMAND", Count::Several}},
        {{"--node", "NODE", "make a cluster of these nodes first; once for each, or with commas", true},
-        {"--ip", "ADDRESS/PREFIX", "an address of that cluster, 10.0.0.10/24", true}},
+        {"--ip", "ADDRESS/PREFIX", "an address of that cluster, 10.0.0.10/24", true},
+        {"--instant", {}, "nothing takes time, so nothing is pending (CLUSAPI_INSTANT=1)"},
+        {"--keep", "WHEN", "keep the folder: failed (default), always or never", false, {}, 0, keep_words}},
        "Run a command with clusters of its own",
        "The command, and what it starts, sees an empty state folder that nobody else uses (CLUSAPI_STATE_DIR), or one "
        "with a new "
        "cluster of the named nodes. --cluster names that cluster (default C1). The folder is deleted when the command "
        "has "
-       "ended, also when clusctl is interrupted or killed.\n"
+       "ended, also when clusctl is interrupted or killed. When the command fails, the end of the log is shown and the "
+       "folder is kept.\n"
        "The exit status is that of the command, 128 and the number of the signal that ended it, 127 when it is not "
        "found, and "
        "126 when it cannot be started. Signals are passed on to it.",

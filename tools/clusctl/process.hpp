@@ -13,6 +13,9 @@ void hold_signals();
 // The exit status with which a program ends by a signal that has come since; nothing when none has.
 std::optional<int> held_signal();
 
+// Sets an environment variable for this process and all that it starts. Both texts are ASCII.
+void set_variable(const char* name, const char* value);
+
 // A new state folder for this process and all that it starts, and for nobody else. It is deleted with this object, and what was
 // started and still runs is ended first. When this process is killed that is done as well: on Windows the folder goes with the
 // next one that is made.
@@ -26,6 +29,15 @@ class OwnStateFolder {
   // Runs a command to its end, and passes signals on to it. Returns its exit status, 128 and the number of the signal that has
   // ended it, 127 when it is not found or 126 when it cannot be started, of which the standard error tells.
   int run(std::vector<std::string> command) const;
+
+  // How the last command has ended. Interrupted: by Ctrl+C, or after a signal that was passed on.
+  enum class Ending { NotStarted, ByItself, Interrupted };
+  Ending ending() const;
+
+  std::string path() const;
+
+  // Leaves the folder where it is. What still runs is ended nevertheless.
+  void keep();
 
  private:
   struct Keeper;

@@ -68,6 +68,7 @@ bool end_users(const std::string& entry) {
 }
 
 // Waits for the end of the process that holds the other end of the pipe. It keeps nothing open on which others may wait.
+// A byte in the pipe says that the folder stays.
 [[noreturn]] void clean_up_after(int pipe_end, const std::string& folder) {
   setsid();
   for (char** entry = environ; *entry; ++entry) {  // or that of a run around this one would take it for left over
@@ -80,7 +81,11 @@ bool end_users(const std::string& entry) {
     if (file != pipe_end) close(file);
   }
   char ignored = 0;
-  while (read(pipe_end, &ignored, 1) < 0 && errno == EINTR) continue;
+  bool stays = false;
+  while (const ssize_t got = read(pipe_end, &ignored, 1)) {
+    if (got < 0 && errno != EINTR) break;
+    stays = stays || got > 0;
+  }
   const std::string entry = std::string(kVariable) + "=" + folder;
   // A process shows no environment while it begins another program: it is found by a later look.
   constexpr int kTries = 100, kLooksWithout = 3;
@@ -89,7 +94,7 @@ bool end_users(const std::string& entry) {
     std::this_thread::sleep_for(std::chrono::milliseconds(10));
   }
   std::error_code ignored_error;
-  std::filesystem::remove_all(folder, ignored_error);
+  if (!stays) std::filesystem::remove_all(folder, ignored_error);
   _exit(0);
 }
 
@@ -98,6 +103,8 @@ bool end_users(const std::string& entry) {
 struct OwnStateFolder::Keeper {
   pid_t process = 0;
   int pipe_end = -1;
+  std::string folder;
+  Ending ending = Ending::NotStarted;
 };
 
 OwnStateFolder::OwnStateFolder() : keeper_(std::make_unique<Keeper>()) {
@@ -117,13 +124,24 @@ OwnStateFolder::OwnStateFolder() : keeper_(std::make_unique<Keeper>()) {
   }
   close(ends[0]);
   keeper_->pipe_end = ends[1];
-  setenv(kVariable, folder.c_str(), 1);
+  keeper_->folder = folder;
+  set_variable(kVariable, folder.c_str());
 }
 
 OwnStateFolder::~OwnStateFolder() {
   close(keeper_->pipe_end);
   while (waitpid(keeper_->process, nullptr, 0) < 0 && errno == EINTR) continue;
 }
+
+OwnStateFolder::Ending OwnStateFolder::ending() const { return keeper_->ending; }
+
+std::string OwnStateFolder::path() const { return keeper_->folder; }
+
+void OwnStateFolder::keep() {
+  if (write(keeper_->pipe_end, "k", 1) != 1) fail("The state folder cannot be kept");
+}
+
+void set_variable(const char* name, const char* value) { setenv(name, value, 1); }
 
 // ---- signals and the command ----------------------------------------------------------------------------------------
 
@@ -145,6 +163,8 @@ int OwnStateFolder::run(std::vector<std::string> command) const {
   std::vector<char*> words;
   for (auto& word : command) words.push_back(word.data());
   words.push_back(nullptr);
+  int news[2];  // the child writes a byte if it cannot become the command
+  if (pipe2(news, O_CLOEXEC) != 0) fail("There is no pipe");
   const pid_t child = fork();
   if (child < 0) fail("No process can be started");
   if (child == 0) {
@@ -152,16 +172,23 @@ int OwnStateFolder::run(std::vector<std::string> command) const {
     execvp(words[0], words.data());
     const int error = errno;
     std::fprintf(stderr, "clusctl: %s: %s\n", one_line(words[0]).c_str(), std::strerror(error));
+    (void)!write(news[1], "n", 1);
     _exit(error == ENOENT ? 127 : 126);
   }
+  close(news[1]);
+  char ignored = 0;
+  keeper_->ending = read(news[0], &ignored, 1) == 1 ? Ending::NotStarted : Ending::ByItself;
+  close(news[0]);
   sigset_t set = passed_on();
   sigaddset(&set, SIGCHLD);
   for (int status = 0;;) {
     if (waitpid(child, &status, WNOHANG) == child) {
+      if (held_signal()) keeper_->ending = Ending::Interrupted;
       return WIFSIGNALED(status) ? kSignalBase + WTERMSIG(status) : WEXITSTATUS(status);
     }
     siginfo_t signal{};
     if (sigwaitinfo(&set, &signal) <= 0 || signal.si_signo == SIGCHLD) continue;
+    if (signal.si_signo != SIGUSR1 && signal.si_signo != SIGUSR2) keeper_->ending = Ending::Interrupted;
     const bool from_terminal = signal.si_code == SI_KERNEL;  // which has told the command, too
     if (!from_terminal) kill(child, signal.si_signo);
   }

@@ -1,7 +1,9 @@
 #include <windows.h>
 
+#include <atomic>
 #include <chrono>
 #include <cstdio>
+#include <cstdlib>
 #include <filesystem>
 #include <thread>
 
@@ -13,6 +15,9 @@ namespace clusctl {
 namespace {
 
 constexpr wchar_t kVariable[] = L"CLUSAPI_STATE_DIR";
+constexpr wchar_t kKeptMark[] = L"kept";  // a subfolder: no later run deletes a folder that has it
+
+std::atomic<bool> is_interrupted{false};
 
 [[noreturn]] void fail(const char* what) {
   const DWORD code = GetLastError();
@@ -56,11 +61,15 @@ void delete_left_over(const std::filesystem::path& temporary) {
     const HANDLE open = OpenProcess(SYNCHRONIZE, FALSE, process);
     const bool gone = open ? WaitForSingleObject(open, 0) == WAIT_OBJECT_0 : GetLastError() == ERROR_INVALID_PARAMETER;
     if (open) CloseHandle(open);
-    if (gone) std::filesystem::remove_all(entry.path(), error);
+    if (gone && !std::filesystem::exists(entry.path() / kKeptMark, error))
+      std::filesystem::remove_all(entry.path(), error);
   }
 }
 
-BOOL WINAPI leave_to_command(DWORD event) { return event == CTRL_C_EVENT || event == CTRL_BREAK_EVENT; }
+BOOL WINAPI leave_to_command(DWORD event) {
+  is_interrupted = true;
+  return event == CTRL_C_EVENT || event == CTRL_BREAK_EVENT;
+}
 
 }  // namespace
 
@@ -68,6 +77,7 @@ BOOL WINAPI leave_to_command(DWORD event) { return event == CTRL_C_EVENT || even
 struct OwnStateFolder::Keeper {
   std::filesystem::path folder;
   HANDLE job = nullptr;
+  bool has_started = false, stays = false;
 };
 
 OwnStateFolder::OwnStateFolder() : keeper_(std::make_unique<Keeper>()) {
@@ -86,8 +96,22 @@ OwnStateFolder::OwnStateFolder() : keeper_(std::make_unique<Keeper>()) {
 
 OwnStateFolder::~OwnStateFolder() {
   CloseHandle(keeper_->job);
-  delete_folder(keeper_->folder);
+  if (!keeper_->stays) delete_folder(keeper_->folder);
 }
+
+OwnStateFolder::Ending OwnStateFolder::ending() const {
+  if (!keeper_->has_started) return Ending::NotStarted;
+  return is_interrupted ? Ending::Interrupted : Ending::ByItself;
+}
+
+std::string OwnStateFolder::path() const { return narrow(keeper_->folder.c_str()); }
+
+void OwnStateFolder::keep() {
+  if (!CreateDirectoryW((keeper_->folder / kKeptMark).c_str(), nullptr)) fail("The state folder cannot be kept");
+  keeper_->stays = true;
+}
+
+void set_variable(const char* name, const char* value) { _putenv_s(name, value); }
 
 int OwnStateFolder::run(std::vector<std::string> command) const {
   std::wstring line;
@@ -105,6 +129,7 @@ int OwnStateFolder::run(std::vector<std::string> command) const {
     std::fprintf(stderr, "clusctl: %s: %s\n", one_line(command.front()).c_str(), failure(error).text.c_str());
     return error == ERROR_FILE_NOT_FOUND || error == ERROR_PATH_NOT_FOUND ? 127 : 126;
   }
+  keeper_->has_started = true;
   AssignProcessToJobObject(keeper_->job, started.hProcess);
   ResumeThread(started.hThread);
   CloseHandle(started.hThread);

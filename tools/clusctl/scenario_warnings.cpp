@@ -7,6 +7,7 @@
 
 #include "base/cause.hpp"
 #include "engine/engine.hpp"
+#include "process.hpp"
 #include "text.hpp"
 
 namespace clusctl {
@@ -25,21 +26,13 @@ std::string mark_of_scenario() {
   return std::to_string(std::hash<std::string>()(names));
 }
 
-void tell_commands(const std::string& mark) {
-#if defined(_WIN32)
-  _putenv_s(kJudgedScenario, mark.c_str());
-#else
-  setenv(kJudgedScenario, mark.c_str(), 1);
-#endif
-}
-
 }  // namespace
 
 ScenarioWarnings::ScenarioWarnings(Of of) {
   const std::string mark = mark_of_scenario();
   if (mark.empty()) return;
   if (of == Of::Run) {
-    tell_commands(mark);
+    set_variable(kJudgedScenario, mark.c_str());
     since_ = clus::setup::kEmptyStore;
     return;
   }

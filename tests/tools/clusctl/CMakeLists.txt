@@ -115,3 +115,11 @@ clusctl_tests(run_test.sh
     signal_ends_the_command_and_is_told
     killed_run_leaves_nothing_behind
     what_still_runs_is_ended)
+
+clusctl_tests(run_test.sh
+  CASES
+    failed_command_shows_the_log_and_keeps_the_folder
+    instant_run_passes_that_on
+  NATIVE_CASES
+    folder_is_kept_as_asked
+    only_the_end_of_this_run_is_shown_of_a_log)

@@ -28,7 +28,7 @@ command_sees_a_cluster_of_its_own() {
 }
 
 exit_status_is_that_of_the_command() {
-  ctl run -- "$own" show
+  ctl run --keep never -- "$own" show
   expect_code 1
   ctl run -- "$own" shwo
   expect_code 64
@@ -39,6 +39,28 @@ exit_status_is_that_of_the_command() {
   refused "$clusctl" run
   refused "$clusctl" run --node N1
   refused "$clusctl" run --nodes N1 -- "$own" show
+}
+
+failed_command_shows_the_log_and_keeps_the_folder() {
+  ctl run --node A,B -- "$own" node show C
+  expect_code 1
+  expect_err 'The command has failed with the exit status 1.'
+  expect_err 'cluster C1 was created'
+  local kept
+  kept=$(sed -n 's/.*CLUSAPI_STATE_DIR *= *"\(.*\)";* clusctl show$/\1/p' "$err")
+  ctl run -- "$own" --version # which deletes what others have left over
+  CLUSAPI_STATE_DIR=$kept ctl node list
+  expect_line '^  B +2 +Up '
+  ((${#emulator[@]})) || rm -r "$kept"
+}
+
+instant_run_passes_that_on() {
+  ctl run --node A --ip 10.0.0.10/24 --instant -- "$own" group offline 'Cluster Group'
+  expect_code 0
+  expect_empty "$out"
+  ctl run --node A --ip 10.0.0.10/24 -- "$own" group offline 'Cluster Group'
+  expect_out pending
+  expect_empty "$err"
 }
 
 # ---- Linux ----------------------------------------------------------------------------------------------------------
@@ -76,6 +98,34 @@ begin_to_run() {
   setsid "$clusctl" run --node N1 -- sh -c "$1" >"$out" 2>"$err" &
   runner=$!
   until [[ -e $temp/ready ]]; do sleep 0.05; done
+}
+
+keeps() {
+  ctl run "${@:2}"
+  [[ $(find "$TMPDIR" -mindepth 1 -maxdepth 1 | wc -l) == "$1" ]] || fail "$last: not $1 folders"
+  rm -rf "${TMPDIR:?}"/*
+}
+
+folder_is_kept_as_asked() {
+  begin
+  keeps 0 --node A -- true
+  keeps 1 --node A --keep always -- true
+  keeps 1 --node A -- sh -c 'kill -SEGV $$'
+  keeps 1 --node A -- sh -c 'exit 127'
+  keeps 0 --node A -- "$temp/nothing"
+  keeps 0 -- false # there is nothing to look at
+  keeps 0 --node A --keep never -- false
+  expect_err 'cluster C1 was created'
+  refused "$clusctl" run --keep sometimes -- true
+}
+
+only_the_end_of_this_run_is_shown_of_a_log() {
+  begin
+  echo earlier >"$temp/shared.log"
+  configure '{"log": {"file": "shared.log"}}'
+  ctl run --node A -- sh -c "(seq 99; printf 'x\\033y') >>'$temp/shared.log'; false"
+  expect_err 'The last 40 of 101 lines'
+  expect_err '  x y'
 }
 
 signal_ends_the_command_and_is_told() {

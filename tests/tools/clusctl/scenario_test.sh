@@ -40,7 +40,7 @@ node_that_a_scenario_refuses_has_matched() {
   ctl node add N2
   expect_code 1
   expect_warnings 0
-  ctl run --node N1 -- "$own" node add N2
+  ctl run --node N1 --keep never -- "$own" node add N2
   expect_code 1
   expect_warnings 0
 }

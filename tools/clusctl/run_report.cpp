@@ -1,0 +1,89 @@
+#include "run_report.hpp"
+
+#include <cstdio>
+#include <deque>
+#include <filesystem>
+#include <fstream>
+
+#include "base/contains.hpp"
+#include "config/config.hpp"
+#include "failure.hpp"
+#include "text.hpp"
+
+namespace clusctl {
+namespace {
+
+std::filesystem::path system_path(const std::string& utf8) {
+#if defined(_WIN32)
+  return wide(utf8);
+#else
+  return utf8;
+#endif
+}
+
+std::int64_t size_of_log(const std::string& file) {
+  std::error_code error;
+  const auto size = std::filesystem::file_size(system_path(file), error);
+  return error ? 0 : static_cast<std::int64_t>(size);
+}
+
+void show_end_of_log(const std::string& file, std::int64_t begin) {
+  constexpr std::size_t kShown = 40;
+  std::ifstream log(system_path(file), std::ios::binary);
+  if (begin <= size_of_log(file)) log.seekg(begin);  // or else it was full, and is a new one
+  std::deque<std::string> lines;
+  std::size_t count = 0;
+  for (std::string line; std::getline(log, line);) {
+    if (line.find("\" has matched no ") != std::string::npos) continue;  // the run judges the scenario as a whole
+    ++count;
+    if (line.ends_with('\r')) line.pop_back();
+    lines.push_back(std::move(line));
+    if (lines.size() > kShown) lines.pop_front();
+  }
+  if (count > kShown)
+    print_safe_line(stderr, "clusctl: The last %s of %s lines in %s:", std::to_string(kShown).c_str(),
+                    std::to_string(count).c_str(), for_shell(file).c_str());
+  else if (count > 0)
+    std::fputs("clusctl: The log of the cluster:\n", stderr);
+  for (const auto& line : lines) print_safe_line(stderr, "  %s", line.c_str());
+}
+
+void tell_of_kept(const std::string& folder) {
+#if defined(_WIN32)
+  const std::string setting = "$env:CLUSAPI_STATE_DIR = " + for_shell(folder) + ";";
+#else
+  const std::string setting = "CLUSAPI_STATE_DIR=" + for_shell(folder);
+#endif
+  print_safe_line(stderr, "clusctl: The state folder is kept until you delete it. Look at it with:");
+  print_safe_line(stderr, "  %s clusctl show", setting.c_str());
+}
+
+}  // namespace
+
+std::vector<std::string> keep_words() { return {"failed", "always", "never"}; }
+
+RunReport::RunReport(const Call& call, OwnStateFolder& folder)
+    : folder_(folder), keep_(call.has("--keep") ? call.text("--keep") : "failed") {
+  if (!clus::contains(keep_words(), keep_))
+    throw WrongUsage{'"' + keep_ + "\" is no value of --keep; there are: " + joined(keep_words(), ", "), "run"};
+  clus::config::Problem problem;
+  if (const auto config = clus::config::load(clus::config::system_environment(), problem)) log_ = config->log.file;
+  log_begin_ = size_of_log(log_);
+}
+
+int RunReport::finish(int status) const {
+  const bool has_failed = status != 0 && folder_.ending() == OwnStateFolder::Ending::ByItself;
+  std::error_code error;
+  const bool is_used = !std::filesystem::is_empty(system_path(folder_.path()), error) && !error;
+  if (has_failed && is_used) {
+    std::fprintf(stderr, "clusctl: The command has failed with the exit status %d.\n", status);
+    show_end_of_log(log_, log_begin_);
+  }
+  if (is_used && (keep_ == "always" || (keep_ == "failed" && has_failed))) {
+    folder_.keep();
+    tell_of_kept(folder_.path());
+  }
+  return status;
+}
+
+}  // namespace clusctl
