@@ -10,8 +10,7 @@ namespace clusctl {
 
 int finish_change(const Call& call, HCLUSTER cluster, DWORD result, const std::vector<std::string>& groups,
                   const std::function<bool()>& reached) {
-  constexpr unsigned long kUsualLimit = 60'000;
-  const Limit limit{call.number("--timeout", kUsualLimit)};
+  const Limit limit{call.number("--timeout", kUsualLimit_ms)};
   const bool waits = call.has("--wait");
   const bool may_recover = result == ERROR_RESOURCE_FAILED || result == ERROR_CLUSTER_RESOURCE_PROVIDER_FAILED;
   const bool goes_on = result == ERROR_IO_PENDING || (waits && may_recover);

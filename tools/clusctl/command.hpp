@@ -16,7 +16,8 @@ enum class Count { One, Optional, Several, Any };  // Several: at least one
 struct Argument {
   std::string name;
   Count count = Count::One;
-  std::optional<Kind> names = {};  // what it is the name of, if a shell can complete it
+  std::optional<Kind> names = {};                   // what it is the name of, if a shell can complete it
+  std::vector<std::string> (*choices)() = nullptr;  // or the words that it can be
 };
 
 struct Option {

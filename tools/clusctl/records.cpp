@@ -40,13 +40,6 @@ Wide multi_text(const WCHAR* only) { return Wide(only) + Wide(2, 0); }
 
 DWORD size_of(const Wide& text) { return static_cast<DWORD>(text.size() * sizeof(WCHAR)); }
 
-bool has_gone(DWORD code) {
-  return code == ERROR_CLUSTER_NODE_NOT_FOUND || code == ERROR_GROUP_NOT_FOUND || code == ERROR_RESOURCE_NOT_FOUND ||
-         code == ERROR_CLUSTER_NETWORK_NOT_FOUND || code == ERROR_CLUSTER_NETINTERFACE_NOT_FOUND ||
-         code == ERROR_CLUSTER_RESOURCE_TYPE_NOT_FOUND || code == ERROR_GROUP_NOT_AVAILABLE ||
-         code == ERROR_RESOURCE_NOT_AVAILABLE || code == ERROR_NETWORK_NOT_AVAILABLE;
-}
-
 // ---- one object -----------------------------------------------------------------------------------------------------
 
 Json property(const std::vector<Property>& properties, const char* name) {
@@ -220,6 +213,13 @@ Json read_resources(HCLUSTER cluster) {
 }
 
 }  // namespace
+
+bool has_gone(DWORD code) {
+  return code == ERROR_CLUSTER_NODE_NOT_FOUND || code == ERROR_GROUP_NOT_FOUND || code == ERROR_RESOURCE_NOT_FOUND ||
+         code == ERROR_CLUSTER_NETWORK_NOT_FOUND || code == ERROR_CLUSTER_NETINTERFACE_NOT_FOUND ||
+         code == ERROR_CLUSTER_RESOURCE_TYPE_NOT_FOUND || code == ERROR_GROUP_NOT_AVAILABLE ||
+         code == ERROR_RESOURCE_NOT_AVAILABLE || code == ERROR_NETWORK_NOT_AVAILABLE;
+}
 
 // ---- the cluster ----------------------------------------------------------------------------------------------------
 

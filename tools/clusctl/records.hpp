@@ -5,6 +5,9 @@
 
 namespace clusctl {
 
+// Returns whether a call has failed because its object is not there, or no longer.
+bool has_gone(DWORD code);
+
 Json read_cluster(HCLUSTER cluster);  // name and versions
 Json read_quorum(HCLUSTER cluster);   // who votes beside the nodes
 

@@ -6,6 +6,7 @@
 
 #include "failure.hpp"
 #include "outcomes.hpp"
+#include "records.hpp"
 #include "text.hpp"
 
 namespace clusctl {
@@ -17,8 +18,12 @@ using std::chrono::milliseconds;
 // Returns the first of the groups that is on its way; null: none is. Whatever is due happens when somebody looks.
 Group first_on_its_way(HCLUSTER cluster, const std::vector<std::string>& groups) {
   for (const auto& name : groups.empty() ? names_of(cluster, Kind::Group) : groups) {
-    Group group = open_group(cluster, name);
-    if (is_on_its_way(group.get())) return group;
+    try {
+      Group group = open_group(cluster, name);
+      if (is_on_its_way(group.get())) return group;
+    } catch (const Failure& failed) {
+      if (!groups.empty() || !has_gone(failed.code)) throw;
+    }
   }
   return {};
 }
@@ -29,6 +34,13 @@ std::optional<Explanation> what_is_waited_for(HCLUSTER cluster, const std::vecto
 }
 
 }  // namespace
+
+std::string what_is_on_its_way(HCLUSTER cluster, const std::vector<std::string>& groups) {
+  const Group group = first_on_its_way(cluster, groups);
+  if (!group) return {};
+  const auto wait = explanation_of(group.get(), CLUSAPI_EXPLAIN_WAIT);
+  return wait ? wait->text : "A group is on its way.";
+}
 
 void wait_until(Limit limit, const std::function<bool()>& reached) {
   constexpr milliseconds kStep{20};

@@ -39,3 +39,9 @@ const char* name_of_state(CLUSTER_OBJECT_TYPE type, int state) {
     if (states[i].type == type && states[i].state == state) return states[i].name;
   return "Unknown";
 }
+
+const char* state_name_at(CLUSTER_OBJECT_TYPE type, size_t index) {
+  for (size_t i = 0; i < sizeof states / sizeof *states; ++i)
+    if (states[i].type == type && index-- == 0) return states[i].name;
+  return NULL;
+}

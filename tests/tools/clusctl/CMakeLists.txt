@@ -123,3 +123,12 @@ clusctl_tests(run_test.sh
   NATIVE_CASES
     folder_is_kept_as_asked
     only_the_end_of_this_run_is_shown_of_a_log)
+
+clusctl_tests(states_test.sh
+  CASES
+    wait_says_what_is_not_yet_so
+    wait_ends_when_another_process_has_acted
+    wait_outlasts_a_lost_quorum
+    wait_for_rest_names_what_is_on_its_way
+    instant_cluster_has_nothing_pending
+    instant_group_tries_all_nodes_in_one_call)

@@ -1,0 +1,179 @@
+#include "wait_actions.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <utility>
+
+#include "clusters.hpp"
+#include "failure.hpp"
+#include "properties.hpp"
+#include "records.hpp"
+#include "state_names.h"
+#include "states.hpp"
+#include "suggest.hpp"
+#include "text.hpp"
+#include "wait.hpp"
+
+namespace clusctl {
+namespace {
+
+constexpr char kGone[] = "Gone";
+
+// The first one is the default.
+template <CLUSTER_OBJECT_TYPE kType>
+std::vector<std::string> states_to_wait_for() {
+  std::vector<std::string> names;
+  while (const char* name = state_name_at(kType, names.size())) names.emplace_back(name);
+  std::stable_partition(names.begin(), names.end(), [](const auto& each) { return each == "Up" || each == "Online"; });
+  names.emplace_back(kGone);
+  return names;
+}
+
+std::vector<std::string> states_of_quorum() { return {"Held", "Lost"}; }
+
+// Takes a state as JSON names it, or as tables do.
+std::string state_asked_for(const Call& call) {
+  const std::vector<std::string> known = call.command->arguments.back().choices();
+  if (call.words.size() < call.command->arguments.size()) return known.front();
+  const std::string& word = call.words.back();
+  for (const auto& each : known)
+    if (same_name(each, word) || same_name(state_words(each), word)) return each;
+  const std::string meant = did_you_mean(word, known);
+  throw WrongUsage{'"' + word + "\" is no such state" + (meant.empty() ? "; there are: " + joined(known, ", ") : meant),
+                   call.command->words};
+}
+
+// `obstacle` returns what is not yet as it should be, in sentences; empty: the wait is over.
+int wait_while(const Call& call, const std::function<std::string()>& obstacle) {
+  const Limit limit{call.number("--timeout", kUsualLimit_ms)};
+  std::string last;
+  try {
+    wait_until(limit, [&] { return (last = obstacle()).empty(); });
+  } catch (Failure& failed) {
+    if (failed.status == kTimeUp)
+      failed.text = "The time is up after " + std::to_string(limit.milliseconds) + " ms. " + last;
+    throw;
+  }
+  return kDone;
+}
+
+// Keeps the cluster open, and outlasts a loss of its quorum.
+int wait_in_cluster(const Call& call, const std::function<std::string(HCLUSTER)>& obstacle) {
+  Cluster cluster;
+  bool may_retry = true;  // the quorum may have come back between a failure and the look at its reason
+  return wait_while(call, [&]() -> std::string {
+    for (;;) {
+      try {
+        if (!cluster) cluster = open_cluster(call.cluster);
+        std::string found = obstacle(cluster.get());
+        may_retry = true;
+        return found;
+      } catch (const Failure& failed) {
+        if (!cluster_without_quorum(call.cluster).empty()) return "The cluster has no quorum.";
+        const bool is_missing = failed.code == RPC_S_SERVER_UNAVAILABLE || failed.code == EPT_S_NOT_REGISTERED;
+        if (!is_missing) throw;
+        cluster.reset();
+        if (call.has("--appear")) return "There is no such cluster.";
+        if (!std::exchange(may_retry, false)) throw;
+      }
+    }
+  });
+}
+
+bool has_fitting_owner(const Call& call, HCLUSTER cluster, const std::string& owner) {
+  const auto names_owner = [&](const char* option) {
+    bool found = false;
+    for (const auto& node : call.list(option))
+      found = Target(cluster, Kind::Node, node).text(CLCTL_GET_NAME) == owner || found;
+    return found;
+  };
+  const bool is_wanted = !call.has("--on") || names_owner("--on");
+  return !names_owner("--not-on") && is_wanted;
+}
+
+int wait_for_state(const Call& call) {
+  const KindInfo& kind = info(call.command->kind);
+  const std::string wanted = state_asked_for(call), what = std::string("The ") + kind.noun + " \"" + call.word(0) + '"';
+  return wait_in_cluster(call, [&](HCLUSTER cluster) -> std::string {
+    Json object;
+    try {
+      object = read_object(cluster, call.command->kind, call.word(0));
+    } catch (const Failure& failed) {
+      if (!has_gone(failed.code) || (wanted != kGone && !call.has("--appear"))) throw;
+      return wanted == kGone ? "" : what + " does not exist.";
+    }
+    const std::string state = object.at("state"), owner = object.value("owner", "");
+    if (has_fitting_owner(call, cluster, owner) && state == wanted) return {};
+    const auto waiting = object.find("waiting");
+    return what + " is " + state + (owner.empty() ? "" : " on " + owner) + "." +
+           (waiting != object.end() && waiting->is_string() ? " " + waiting->get<std::string>() : "");
+  });
+}
+
+int wait_for_quorum(const Call& call) {
+  if (state_asked_for(call) == "Held")
+    return wait_in_cluster(call, [](HCLUSTER cluster) {
+      read_cluster(cluster);
+      return std::string();
+    });
+  return wait_while(call, [&]() -> std::string {
+    try {
+      open_cluster(call.cluster);
+      return "The cluster has its quorum.";
+    } catch (const Failure&) {
+      if (!cluster_without_quorum(call.cluster).empty()) return {};
+      if (call.has("--appear")) return "There is no such cluster.";
+      throw;
+    }
+  });
+}
+
+int wait_for_rest(const Call& call) {
+  return wait_in_cluster(call, [&](HCLUSTER cluster) { return what_is_on_its_way(cluster, call.words); });
+}
+
+}  // namespace
+
+std::vector<Command> wait_commands() {
+  const Option timeout{"--timeout", "MS", "give up after so many milliseconds (default 60000); 0: look once"};
+  const Option appear{"--appear", {}, "it, or its cluster, need not exist yet"};
+  const std::vector<Option> plain{appear, timeout};
+  const std::vector<Option> owned{{"--on", "NODE", "its owner is one of these", true, Kind::Node},
+                                  {"--not-on", "NODE", "its owner is none of these", true, Kind::Node},
+                                  appear,
+                                  timeout};
+  const std::string exits = "The exit status is 2 when the time is up.";
+  const auto of_kind = [&](const char* word, const char* name, Kind kind, std::vector<std::string> (*states)()) {
+    return Command{std::string("wait ") + word,
+                   {},
+                   {{name, Count::One, kind}, {"STATE", Count::Optional, {}, states}},
+                   kind == Kind::Group || kind == Kind::Resource ? owned : plain,
+                   std::string("Wait until a ") + info(kind).noun + " has a state",
+                   "STATE is one of " + joined(states(), ", ") + ". The default is the first. " + exits,
+                   wait_for_state,
+                   kind};
+  };
+  return {
+      of_kind("node", "NODE", Kind::Node, states_to_wait_for<CLUSTER_OBJECT_TYPE_NODE>),
+      of_kind("group", "GROUP", Kind::Group, states_to_wait_for<CLUSTER_OBJECT_TYPE_GROUP>),
+      of_kind("resource", "RESOURCE", Kind::Resource, states_to_wait_for<CLUSTER_OBJECT_TYPE_RESOURCE>),
+      of_kind("network", "NETWORK", Kind::Network, states_to_wait_for<CLUSTER_OBJECT_TYPE_NETWORK>),
+      of_kind("interface", "INTERFACE", Kind::Interface, states_to_wait_for<CLUSTER_OBJECT_TYPE_NETWORK_INTERFACE>),
+      {"wait quorum",
+       {},
+       {{"STATE", Count::Optional, {}, states_of_quorum}},
+       plain,
+       "Wait until the cluster has its quorum, or has lost it",
+       "STATE is Held or Lost. The default is Held. " + exits,
+       wait_for_quorum},
+      {"wait settled",
+       {},
+       {{"GROUP", Count::Any, Kind::Group}},
+       {timeout},
+       "Wait until these groups, or all, have come to rest",
+       "Nothing of them is then pending, moving or about to be restarted. " + exits,
+       wait_for_rest},
+  };
+}
+
+}  // namespace clusctl
