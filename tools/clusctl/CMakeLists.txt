@@ -9,10 +9,11 @@ add_executable(clusctl
   print.cpp properties.cpp quorum_actions.cpp records.cpp relations.cpp resource_actions.cpp run.cpp
   scenario_warnings.cpp show_actions.cpp states.cpp
   suggest.cpp text.cpp wait.cpp $<IF:$<BOOL:${WIN32}>,process_windows.cpp,process_posix.cpp>
-  run_report.cpp wait_actions.cpp)
+  run_report.cpp value_text.cpp wait_actions.cpp)
 target_link_libraries(clusctl PRIVATE tools_views clus_config clus_engine clus_options deps::cli deps::json $<$<BOOL:${WIN32}>:ole32>)
 target_compile_definitions(clusctl PRIVATE CLUSAPI_VERSION_TEXT="${PROJECT_VERSION}")
 target_compile_options(clusctl PRIVATE ${clus_warnings})
+target_link_libraries(clusctl PRIVATE clus_property_list)
 add_executable(clusapi::clusctl ALIAS clusctl)
 set_target_properties(clusctl PROPERTIES C_EXTENSIONS OFF)
 if(NOT WIN32)  # it finds the library beside it

@@ -51,6 +51,7 @@ int run(const std::vector<std::string>& arguments) {
 
 int main(int argc, char** argv) {
   text_begin(&argc, &argv);
+  if (!clusctl::carries_command({argv + 1, argv + argc})) drop_line_end("clusctl", &argc, argv);
   const int status = clusctl::run({argv + 1, argv + argc});
   return status == clusctl::kWrongUsage ? status : text_end("clusctl", status);
 }

@@ -25,7 +25,7 @@ bool begins_a_command(const std::string& word) {
   const Words known = next_words(object);
   const std::string all = joined(known, ", ");
   if (words.size() == 1 && !object.empty())
-    throw WrongUsage{"what about the " + object + "? There are: " + all, object};
+    throw WrongUsage{(object == "wait" ? "wait for what" : "what about the " + object) + "? There are: " + all, object};
   const std::string& wrong = words.back();
   const std::string meant = did_you_mean(wrong, known);
   const std::string what = "\"" + wrong + "\" is no command" + (object.empty() ? "" : " for a " + object);
@@ -174,6 +174,11 @@ void read_rest(Words rest, CommandLine& line) {
 }
 
 }  // namespace
+
+bool carries_command(const Words& arguments) {
+  const Command* const command = find_command(split(arguments).command);
+  return command && command->carries;
+}
 
 CommandLine read_command_line(const Words& arguments) {
   CommandLine line;

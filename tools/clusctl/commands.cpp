@@ -3,6 +3,7 @@
 #include "actions.hpp"
 #include "fault_options.hpp"
 #include "run_report.hpp"
+#include "value_text.hpp"
 #include "wait_actions.hpp"
 
 namespace clusctl {
@@ -12,6 +13,10 @@ const Option kJson{"--json", {}, "print JSON"};
 const Option kWait{"--wait", {}, "return when the change is complete"};
 const Option kTimeout{"--timeout", "MS", "with --wait: give up after so many milliseconds (default 60000)"};
 const Option kPrivate{"--private", {}, "the private properties, not the common ones"};
+const Option kTypes{"--types", {}, "with the type of each value"};
+const Option kAs{"--as",    "TYPE", "text, expandable, texts, dword, long, word, qword, longlong, filetime or bytes",
+                 false,     {},     0,
+                 type_words};
 const std::vector<Option> kWaits{kWait, kTimeout};
 
 const char* const kExits = "With --wait the exit status is 2 when the time is up; the change then goes on by itself.";
@@ -35,7 +40,7 @@ void add_common(std::vector<Command>& all, const std::string& noun, Kind kind, c
   all.push_back({noun + " get",
                  {},
                  {object, {"PROPERTY", Count::Any}},
-                 {kPrivate, kJson},
+                 {kPrivate, kTypes, kJson},
                  "Show properties",
                  "With names of properties, only their values are printed, each on a line.",
                  get_properties,
@@ -43,11 +48,12 @@ void add_common(std::vector<Command>& all, const std::string& noun, Kind kind, c
   all.push_back({noun + " set",
                  {},
                  {object, {"PROPERTY=VALUE", Count::Several}},
-                 {kPrivate},
+                 {kPrivate, kAs},
                  "Set properties",
                  "All of them are set, or none. A property that holds several texts takes them as a JSON array, "
                  "'[\"a\",\"b\"]'. A "
-                 "private property that is new becomes a number if its value reads as one, and a text otherwise.",
+                 "private property that is new becomes a number if its value reads as one, and a text otherwise. --as "
+                 "states the type of all values.",
                  set_properties,
                  kind});
 }
@@ -136,14 +142,14 @@ std::vector<Command> cluster_commands() {
       {"cluster get",
        {},
        {{"PROPERTY", Count::Any}},
-       {kPrivate, kJson},
+       {kPrivate, kTypes, kJson},
        "Show properties",
        "With names of properties, only their values are printed, each on a line.",
        get_properties},
       {"cluster set",
        {},
        {{"PROPERTY=VALUE", Count::Several}},
-       {kPrivate},
+       {kPrivate, kAs},
        "Set properties",
        "All of them are set, or none.",
        set_properties},

@@ -2,6 +2,7 @@
 #include <cstdio>
 
 #include "actions.hpp"
+#include "base/text.hpp"
 #include "clusters.hpp"
 #include "failure.hpp"
 #include "suggest.hpp"
@@ -20,19 +21,25 @@ struct Shell {
 constexpr Shell kShells[] = {
     {"bash", R"script(# Written by "clusctl completion bash".
 _clusctl() {
-  local word quote words=()
-  # bash passes the words as they were typed, with their quotes and backslashes.
+  local word quote words=() given=0 glued=''
+  # bash passes the words as they were typed, with their quotes and backslashes, and cuts them at : and =.
   for word in "${COMP_WORDS[@]:1:COMP_CWORD}"; do
     quote=${word:0:1}
+    if [[ $word =~ ^[:=]+$ ]] && ((${#words[@]})); then
+      words[-1]+=$word
+      given=${#words[-1]} glued=1 quote=''
+      continue
+    fi
     if [[ $quote == [\"\'] ]]; then word=${word:1} word=${word%"$quote"}; else quote=''; fi
     # shellcheck disable=SC2162  # read is to take the backslashes away
     [[ $quote == "'" ]] || IFS= read word <<<"$word"
-    words+=("$word")
+    if [[ $glued ]]; then words[-1]+=$word glued=''; else words+=("$word") given=0; fi
   done
   COMPREPLY=()
   while IFS= read -r word; do
+    word=${word:given}
     case $quote in
-      '') printf -v word %q "$word" ;;
+      '') printf -v word %q "$word"; word=${word//\\,/,} ;;
       \") word=${word//\\/\\\\} word=${word//\$/\\\$} word=${word//\`/\\\`} word=${word//\"/\\\"} ;;
       *) word=${word//\'/\'\\\'\'} ;;
     esac
@@ -53,8 +60,11 @@ if [ "$funcstack[1]" = _clusctl ]; then _clusctl "$@"; else compdef _clusctl clu
     {"powershell", R"script(# Written by "clusctl completion powershell".
 Register-ArgumentCompleter -Native -CommandName clusctl -ScriptBlock {
   param($word, $line, $position)
-  $words = @($line.CommandElements | Select-Object -Skip 1 | ForEach-Object { "$_".Trim('"', "'") })
-  if (-not $word) { $words += '""' }
+  $typed = $line.CommandElements | Select-Object -Skip 1 | Where-Object { $_.Extent.StartOffset -lt $position }
+  $words = @($typed | ForEach-Object { if ($_.Value -is [string]) { $_.Value } else { "$_" } })
+  # Before 7.3, PowerShell drops an empty word unless it has quotes of its own.
+  $keepsEmpty = $PSNativeCommandArgumentPassing -and $PSNativeCommandArgumentPassing -ne 'Legacy'
+  if (-not $word) { $words += if ($keepsEmpty) { '' } else { '""' } }
   clusctl complete -- @words 2>$null | ForEach-Object {
     if ($_ -match '[^\w.-]') { "'" + $_.Replace("'", "''") + "'" } else { $_ }
   }
@@ -85,6 +95,8 @@ Before read_before(const Words& words) {
     if (before.open) {
       if (before.open->name == "--cluster") before.cluster = word;
       before.open = nullptr;
+    } else if (word.starts_with("--cluster=")) {
+      before.cluster = word.substr(word.find('=') + 1);
     } else if (word.starts_with('-')) {
       const Option* option = option_of(before.command, word);
       if (option && !option->value.empty()) before.open = option;
@@ -124,7 +136,19 @@ Words candidates(const Before& before, const std::string& last) {
   if (arguments.empty()) return {};
   const std::size_t index = std::min(before.words.size(), arguments.size() - 1);
   const bool many = arguments[index].count == Count::Several || arguments[index].count == Count::Any;
-  return before.words.size() < arguments.size() || many ? objects(before, arguments[index].names) : Words();
+  if (before.words.size() >= arguments.size() && !many) return {};
+  return arguments[index].choices ? arguments[index].choices() : objects(before, arguments[index].names);
+}
+
+// Prints the candidates that go on from `typed`, each behind what stands before it in the same word.
+bool offer(const Before& before, const std::string& front, const std::string& typed) {
+  bool any = false;
+  for (const auto& each : candidates(before, typed)) {
+    if (!clus::fold_case(each).starts_with(clus::fold_case(typed))) continue;
+    std::puts(one_line(front + each).c_str());
+    any = true;
+  }
+  return any;
 }
 
 }  // namespace
@@ -143,12 +167,19 @@ int completion(const Call& call) {
 }
 
 int complete(const Call& call) {
-  const std::string last = call.words.back();
+  if (call.words.empty()) return kDone;
+  const std::string& last = call.words.back();
   try {
-    for (const auto& each : candidates(read_before({call.words.begin(), call.words.end() - 1}), last)) {
-      const bool fits = each.size() >= last.size() && same_name(each.substr(0, last.size()), last);
-      if (fits) std::puts(one_line(each).c_str());
+    Before before = read_before({call.words.begin(), call.words.end() - 1});
+    std::size_t value = 0;
+    if (const std::size_t equals = last.find('='); !before.open && equals != std::string::npos) {
+      before.open = option_of(before.command, last.substr(0, equals));
+      if (before.open) value = equals + 1;
     }
+    const std::size_t item = last.rfind(',') + 1;  // 0 without a comma
+    if (!offer(before, last.substr(0, value), last.substr(value)) && before.open && before.open->repeated &&
+        item > value)
+      offer(before, last.substr(0, item), last.substr(item));
   } catch (const Failure&) {  // nobody wants to read of it in the middle of a line
   }
   return kDone;

@@ -7,6 +7,7 @@
 #include "properties.hpp"
 #include "records.hpp"
 #include "suggest.hpp"
+#include "value_text.hpp"
 
 namespace clusctl {
 namespace {
@@ -29,10 +30,43 @@ const Property& find(const std::vector<Property>& all, const std::string& name) 
   throw Failure{kFailed, "There is no property \"" + name + "\"" + did_you_mean(name, names), {}};
 }
 
-Json as_json(const std::vector<Property>& properties) {
+Json as_json(const std::vector<Property>& properties, bool with_types) {
   Json all = Json::object();
-  for (const auto& each : properties) all[each.name] = value_of(each);
+  for (const auto& each : properties)
+    all[each.name] =
+        with_types ? Json{{"type", word_of_format(each.format)}, {"value", value_of(each)}} : value_of(each);
   return all;
+}
+
+// A table has no room for many bytes.
+void print_properties(const std::vector<Property>& properties, bool with_types) {
+  constexpr std::size_t kShownBytes = 32;
+  Json rows = Json::array();
+  for (const auto& each : properties) {
+    const std::string type = word_of_format(each.format);
+    std::string text = text_of(each);
+    if (type == "bytes" && each.data.size() > kShownBytes)
+      text = text.substr(0, 3 * kShownBytes) + "... (" + std::to_string(each.data.size()) + " bytes)";
+    rows.push_back({{"name", each.name}, {"type", type}, {"value", text}});
+  }
+  std::vector<Column> columns{{"Property", "name"}, {"Value", "value"}};
+  if (with_types) columns.insert(columns.begin() + 1, {"Type", "type"});
+  print_table(columns, rows);
+}
+
+void print_value(const Property& property) {
+  print_names({text_of(property)});
+  const Json value = value_of(property);
+  if (value.is_string() && one_line(value.get<std::string>()) != value.get<std::string>())
+    print_safe_line(stderr, "clusctl: warning: %s has control characters, which only --json shows",
+                    property.name.c_str());
+}
+
+std::optional<WORD> stated_format(const Call& call) {
+  if (!call.has("--as")) return std::nullopt;
+  if (const auto format = format_of_word(call.text("--as"))) return format;
+  throw WrongUsage{'"' + call.text("--as") + "\" is no value of --as; there are: " + joined(type_words(), ", "),
+                   call.command->words};
 }
 
 }  // namespace
@@ -65,21 +99,20 @@ int get_properties(const Call& call) {
   std::vector<Property> wanted;
   for (const auto& name : names) wanted.push_back(find(all, name));
   if (call.has("--json")) {
-    print_json(as_json(names.empty() ? all : wanted));
-  } else if (names.empty()) {
-    Json rows = Json::array();
-    for (const auto& each : all) rows.push_back({{"name", each.name}, {"value", text_of(each)}});
-    print_table({{"Property", "name"}, {"Value", "value"}}, rows);
+    print_json(as_json(names.empty() ? all : wanted, call.has("--types")));
+  } else if (names.empty() || call.has("--types")) {
+    print_properties(names.empty() ? all : wanted, call.has("--types"));
   } else {
-    for (const auto& each : wanted) print_names({text_of(each)});
+    for (const auto& each : wanted) print_value(each);
   }
   return kDone;
 }
 
 int set_properties(const Call& call) {
+  const std::optional<WORD> format = stated_format(call);
   const Cluster cluster = open_cluster(call.cluster);
   const Target target(cluster.get(), call.command->kind, object_name(call));
-  if (!set_properties(target, which(call), behind_name(call))) tell_stored();
+  if (!set_properties(target, which(call), behind_name(call), format)) tell_stored();
   return kDone;
 }
 

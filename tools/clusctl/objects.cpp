@@ -14,10 +14,10 @@ namespace {
 // A list that a reader takes in.
 std::string some_of(std::vector<std::string> names) {
   constexpr std::size_t kShown = 12;
-  if (names.size() <= kShown) return joined(names, ", ");
+  if (names.size() <= kShown) return listed_for_shell(names);
   const std::string more = " and " + std::to_string(names.size() - kShown) + " more";
   names.resize(kShown);
-  return joined(names, ", ") + more;
+  return listed_for_shell(names) + more;
 }
 
 std::string hint_for(Kind kind, const std::string& wrong, const std::vector<std::string>& known) {
@@ -29,10 +29,19 @@ std::string hint_for(Kind kind, const std::string& wrong, const std::vector<std:
   return none + "; there are: " + some_of(known) + ".";
 }
 
+// As Windows writes a GUID.
+bool is_id_in_braces(const std::string& word) {
+  return word.size() == 38 && word.starts_with('{') && word.ends_with('}') &&
+         word.find_first_not_of("0123456789abcdefABCDEF-", 1) == word.size() - 1;
+}
+
 template <class Handle, class Open>
 Handle open_object(HCLUSTER cluster, Kind kind, const std::string& name, Open open) {
   Handle handle(open(cluster, wide(name).c_str()));
-  if (!handle) fail_to_open(failure(GetLastError()), cluster, kind, name);
+  if (handle) return handle;
+  Failure failed = failure(GetLastError());
+  if (is_id_in_braces(name)) handle.reset(open(cluster, wide(name.substr(1, name.size() - 2)).c_str()));
+  if (!handle) fail_to_open(std::move(failed), cluster, kind, name);
   return handle;
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 // The properties of objects, common and private.
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -48,11 +49,13 @@ std::vector<Property> decode_properties(const void* list, std::size_t cb, bool r
 // Numbers as such, lists as arrays, bytes as hexadecimal text, all else as text.
 Json value_of(const Property& property);
 
-// In one line.
+// In one line, as set_properties() takes it. Only a single text loses something: its control characters.
 std::string text_of(const Property& property);
 
-// Sets properties from words NAME=VALUE. A value is read as the present one of that name is; a private property that is new is a
-// number when it reads as one, else a text. Returns false when the values are stored and take effect later.
-bool set_properties(const Target& target, Which which, const std::vector<std::string>& words);
+// Sets properties from words NAME=VALUE. A value has the stated format, or else that of the present one of its name; a private
+// property that is new is a number when it reads as one, else a text. Returns false when the values are stored and take effect
+// later.
+bool set_properties(const Target& target, Which which, const std::vector<std::string>& words,
+                    std::optional<WORD> stated = {});
 
 }  // namespace clusctl

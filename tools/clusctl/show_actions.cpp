@@ -21,14 +21,14 @@ void print(const Call& call, const Json& cluster) {
 
 // Where this computer belongs to one of several clusters, or to none and there is only one, a user may miss the others.
 void tell_of_others(const std::string& shown) {
-  std::string others;
+  std::vector<std::string> others;
   for (const auto& each : known_clusters()) {
-    if (each.name != shown) others += (others.empty() ? "" : ", ") + each.name;
+    if (each.name != shown) others.push_back(each.name);
   }
   if (others.empty()) return;
   std::fflush(stdout);
   std::fprintf(stderr, "This is the cluster of this computer. There are others, for clusctl --cluster NAME: %s\n",
-               others.c_str());
+               listed_for_shell(others).c_str());
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include <cstddef>
 
 #include "config/nearest.hpp"
+#include "text.hpp"
 
 namespace clusctl {
 namespace {
@@ -37,7 +38,7 @@ std::string nearest(const std::string& wrong, const std::vector<std::string>& kn
 
 std::string did_you_mean(const std::string& wrong, const std::vector<std::string>& known) {
   const std::string meant = nearest(wrong, known);
-  return meant.empty() ? meant : "; did you mean \"" + meant + "\"?";
+  return meant.empty() ? meant : "; did you mean " + for_shell(meant) + "?";
 }
 
 }  // namespace clusctl

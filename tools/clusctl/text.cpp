@@ -1,9 +1,13 @@
 #include "text.hpp"
 
 #include <algorithm>
+#include <cctype>
 #include <cstdlib>
+#include <cstring>
 
 #include "base/text.hpp"
+#include "config/config.hpp"
+#include "failure.hpp"
 
 namespace clusctl {
 
@@ -36,10 +40,10 @@ std::string joined(const std::vector<std::string>& words, const std::string& sep
 
 std::vector<std::string> split_at_commas(const std::string& text) {
   std::vector<std::string> parts;
-  for (std::size_t at = 0; at <= text.size();) {
-    const std::size_t comma = std::min(text.find(',', at), text.size());
-    if (comma > at) parts.push_back(text.substr(at, comma - at));
-    at = comma + 1;
+  const char* rest = text.c_str();
+  while (char* const item = next_item(&rest)) {
+    parts.emplace_back(item);
+    std::free(item);
   }
   return parts;
 }
@@ -54,6 +58,23 @@ std::string for_shell(const std::string& word) {
   std::string text = "'";
   for (const char letter : word) text += letter == '\'' ? std::string(kQuote) : std::string(1, letter);
   return text + "'";
+}
+
+std::string listed_for_shell(const std::vector<std::string>& names) {
+  const auto is_plain = [](unsigned char letter) {
+    return letter > 127 || std::isalnum(letter) || std::strchr("._-", letter);
+  };
+  std::vector<std::string> words;
+  for (const auto& name : names)
+    words.push_back(std::all_of(name.begin(), name.end(), is_plain) ? name : for_shell(name));
+  return joined(words, ", ");
+}
+
+std::string path_of(const std::string& word) {
+  const auto path = clus::config::path_as_meant(word, clus::config::system_environment());
+  if (!path)
+    throw Failure{kFailed, word + " begins with ~, and this user has no home folder.", "Write the whole path."};
+  return *path;
 }
 
 bool same_name(const std::string& a, const std::string& b) { return clus::same_folded(a, b); }

@@ -132,3 +132,15 @@ clusctl_tests(states_test.sh
     wait_for_rest_names_what_is_on_its_way
     instant_cluster_has_nothing_pending
     instant_group_tries_all_nodes_in_one_call)
+
+clusctl_tests(typing_test.sh
+  CASES
+    type_of_a_value_can_be_stated
+    text_is_not_changed_in_silence
+    what_get_prints_is_set_as_the_same_value
+    id_may_have_its_braces
+  NATIVE_CASES
+    script_with_the_line_ends_of_windows_works
+    names_in_a_hint_can_be_pasted
+    tilde_makes_no_folder_of_that_name
+    bash_completes_behind_colons_commas_and_equal_signs)

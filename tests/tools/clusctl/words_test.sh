@@ -46,7 +46,7 @@ lists_are_split_at_commas_unless_a_resource_is_called_so() {
 
 new_property_keeps_its_leading_zeros() {
   begin
-  does group set Role --private Code=0042 Count=42 None=0 Mask=0x10
+  ctl group set Role --private Code=0042 Count=42 None=0 Mask=0x10
   ctl group get Role --private --json
   for member in '"Code": "0042"' '"Count": 42' '"None": 0' '"Mask": 16'; do expect_out "$member"; done
 }

@@ -1,0 +1,130 @@
+#!/usr/bin/env bash
+# One case about values and names as people type and paste them.
+#   typing_test.sh CASE CLUSCTL [EMULATOR...]
+# shellcheck disable=SC2317,SC2034,SC2154,SC1091  # cases are called by name; variables are shared with programs.sh
+# shellcheck disable=SC2016,SC2088  # names have dollar signs, and a tilde is for the program
+set -euo pipefail
+here=$(cd "$(dirname "$0")" && pwd)
+
+name=$1 clusctl=$2
+emulator=("${@:3}")
+. "$here/../../programs.sh"
+. "$here/ctl.sh"
+
+begin() {
+  does cluster create C1 --node 'N1, N2 ,N3'
+  does group create Role
+}
+
+private() { does group set Role --private "$@"; }
+
+type_of_a_value_can_be_stated() {
+  begin
+  private --as text Port=1433
+  private --as long Offset=-5
+  private --as qword Size=5000000000
+  private --as bytes Key=0042
+  private --as expandable Path=%TEMP%
+  private --as texts Names=7
+  ctl group get Role --private --types
+  for row in 'Port +text +1433' 'Size +qword +5000000000' 'Key +bytes +00 42' 'Path +expandable +%TEMP%' \
+    'Names +texts +"7"'; do expect_line "^  $row\$"; done
+  private --as dword Port=1433
+  ctl group get Role --private Port --types --json
+  expect_out '"type": "dword"'
+  fails 'It is from 0 to 4294967295.' group set Role --private Port=http
+  expect_err '--as TYPE'
+  fails 'Priority is of the type dword.' group set Role --as text Priority=1
+  fails 'port is given twice.' group set Role --private Port=1 port=2
+  refused "$clusctl" group set Role --private --as string A=1
+}
+
+text_is_not_changed_in_silence() {
+  begin
+  private Count=42
+  ctl group set Role --private Count=0042 Mask=0x10
+  expect_code 0
+  expect_err 'Count=0042 is stored as the number 42; --as text'
+  expect_err 'Mask=0x10 is stored as the number 16'
+  private Mask=0x20
+  for wrong in '["a","","b"]' '["a\u0000b"]'; do fails 'None of them is empty' group set Role --private --as texts "List=$wrong"; done
+  private $'Lines=a\tb'
+  prints 'a b' group get Role --private Lines
+  expect_err 'only --json shows'
+}
+
+what_get_prints_is_set_as_the_same_value() {
+  begin
+  private --as texts 'Plain=["C:\\a", "b, c"]' 'Quoted=["say \"x\"", "a\tb"]'
+  private --as bytes "Long=$(printf '%080d' 7)"
+  ctl group get Role --private --json
+  cp "$out" "$temp/before"
+  for each in Plain Quoted Long; do
+    ctl group get Role --private "$each"
+    private "$each=$(cat "$out")"
+  done
+  prints "$(cat "$temp/before")" group get Role --private --json
+}
+
+id_may_have_its_braces() {
+  begin
+  ctl group show Role
+  ctl group show "{$(sed -n 's/^  Id  *//p' "$out")}"
+  expect_line '^  Name +Role$'
+}
+
+# ---- Linux ----------------------------------------------------------------------------------------------------------
+
+script_with_the_line_ends_of_windows_works() {
+  begin
+  printf '%s\r\n' '"$1" group set Role Description=mine' '"$1" group offline Role --wait ' >"$temp/script"
+  run bash -e "$temp/script" "$clusctl"
+  expect_code 0
+  expect_err 'taken for a line end'
+  ctl group get Role Description --json
+  expect_out '"mine"'
+  prints 2 run -- sh -c 'echo ${#0}' $'a\r'
+}
+
+names_in_a_hint_can_be_pasted() {
+  begin
+  does group create 'MSSQL$PROD'
+  fails "did you mean 'MSSQL\$PROD'?" group show 'MSSQL$PRD'
+  fails "\"Cluster Group\", 'MSSQL\$PROD', Role." group show Other
+}
+
+tilde_makes_no_folder_of_that_name() {
+  mkdir "$temp/here" "$temp/home"
+  cd "$temp/here"
+  export HOME=$temp/home CLUSAPI_STATE_DIR='~/clusters'
+  begin
+  [[ -e $HOME/clusters/cluster.db ]] || fail 'the clusters are not at home'
+  configure '{"wrong": 1}'
+  fails ERROR_BAD_CONFIGURATION show
+  [[ -z $(ls -A) ]] || fail "it has made $(ls -A)"
+}
+
+# The words are cut as bash cuts them.
+completes() {
+  local got
+  got=$(PATH=$(dirname "$clusctl"):$PATH bash -c '
+    eval "$(clusctl completion bash)"
+    COMP_WORDS=(clusctl "$@") COMP_CWORD=$#
+    _clusctl
+    printf %s "${COMPREPLY[@]}"' bash "${@:2}")
+  [[ $got == "$1" ]] || fail "bash completes ${*:2} to $got, not $1"
+}
+
+bash_completes_behind_colons_commas_and_equal_signs() {
+  begin
+  does group create 'Net fd00::10 A'
+  completes '10\ A' group show 'Net\ fd00' :: 1
+  completes '10\ A' group show 'Net\ fd00' ::
+  completes 'Cluster\ Group' resource create R --group = Cl
+  completes 'N1,N2' group owners Role --set N1,n2
+  completes Offline wait group Role of
+  completes expandable group set Role --as e
+}
+
+"$name"
+exit "$failures"

@@ -1,0 +1,134 @@
+#include "value_text.hpp"
+
+#include <charconv>
+#include <cstdint>
+
+#include "json.hpp"
+#include "property_list/property_list.hpp"
+#include "text.hpp"
+
+namespace clusctl {
+namespace {
+
+struct ValueType {
+  WORD format;
+  const char *word, *takes, *range = "";
+};
+constexpr ValueType kValueTypes[] = {
+    {CLUSPROP_FORMAT_SZ, "text", "a text"},
+    {CLUSPROP_FORMAT_EXPAND_SZ, "expandable", "a text"},
+    {CLUSPROP_FORMAT_MULTI_SZ, "texts", "a text, or several as a JSON array",
+     "None of them is empty or has a zero character."},
+    {CLUSPROP_FORMAT_DWORD, "dword", "a number", "It is from 0 to 4294967295."},
+    {CLUSPROP_FORMAT_LONG, "long", "a number", "It is from -2147483648 to 2147483647."},
+    {CLUSPROP_FORMAT_WORD, "word", "a number", "It is from 0 to 65535."},
+    {CLUSPROP_FORMAT_ULARGE_INTEGER, "qword", "a number", "It has 64 bits without a sign."},
+    {CLUSPROP_FORMAT_LARGE_INTEGER, "longlong", "a number", "It has 64 bits with a sign."},
+    {CLUSPROP_FORMAT_FILETIME, "filetime", "a number", "It has 64 bits without a sign."},
+    {CLUSPROP_FORMAT_BINARY, "bytes", "bytes as hexadecimal digits"},
+};
+
+const ValueType& type_of_format(WORD format) {
+  for (const ValueType& each : kValueTypes)
+    if (each.format == format) return each;
+  return type_of_format(format == CLUSPROP_FORMAT_EXPANDED_SZ ? CLUSPROP_FORMAT_SZ : CLUSPROP_FORMAT_BINARY);
+}
+
+template <class Number>
+std::optional<std::string> number_from_text(const std::string& text) {
+  Number number{};
+  const bool is_hex = (text.starts_with("0x") || text.starts_with("0X")) && text[2] != '-';
+  const char* const end = text.data() + text.size();
+  const auto read = std::from_chars(text.data() + (is_hex ? 2 : 0), end, number, is_hex ? 16 : 10);
+  if (read.ec != std::errc() || read.ptr != end) return std::nullopt;
+  return clus::property_list::number_bytes(static_cast<std::uint64_t>(number), sizeof number);
+}
+
+// Returns the texts of `"a", "b"`, which has no escapes; none if that is not the form.
+std::vector<std::string> quoted_texts(const std::string& text) {
+  std::vector<std::string> texts;
+  for (std::size_t at = 0; text[at] == '"';) {
+    const std::size_t end = text.find('"', at + 1);
+    if (end == std::string::npos) break;
+    texts.push_back(text.substr(at + 1, end - at - 1));
+    if (end + 1 == text.size()) return texts;
+    if (text.compare(end + 1, 2, ", ") != 0) break;
+    at = end + 3;
+  }
+  return {};
+}
+
+// An empty text, or a zero within one, would end the list there.
+std::optional<std::string> texts_from_text(const std::string& text) {
+  std::vector<std::string> texts = quoted_texts(text);
+  if (text.starts_with('[')) {
+    const Json array = Json::parse(text, nullptr, false);
+    if (!array.is_array()) return std::nullopt;
+    for (const auto& each : array) {
+      if (!each.is_string()) return std::nullopt;
+      texts.push_back(each.get<std::string>());
+    }
+  } else if (texts.empty() && !text.empty()) {
+    texts.push_back(text);
+  }
+  for (const auto& each : texts)
+    if (each.empty() || each.find('\0') != std::string::npos) return std::nullopt;
+  return clus::property_list::texts_bytes(texts);
+}
+
+std::optional<std::string> bytes_from_text(std::string text) {
+  std::erase(text, ' ');
+  if (text.size() % 2 != 0) return std::nullopt;
+  std::string bytes;
+  for (const char* at = text.data(); at != text.data() + text.size(); at += 2) {
+    BYTE byte = 0;
+    const auto read = std::from_chars(at, at + 2, byte, 16);
+    if (read.ec != std::errc() || read.ptr != at + 2) return std::nullopt;
+    bytes += static_cast<char>(byte);
+  }
+  return bytes;
+}
+
+}  // namespace
+
+std::vector<std::string> type_words() {
+  std::vector<std::string> words;
+  for (const ValueType& each : kValueTypes) words.emplace_back(each.word);
+  return words;
+}
+
+std::optional<WORD> format_of_word(const std::string& word) {
+  for (const ValueType& each : kValueTypes)
+    if (same_name(each.word, word)) return each.format;
+  return std::nullopt;
+}
+
+std::string word_of_format(WORD format) { return type_of_format(format).word; }
+
+std::string what_it_takes(WORD format) { return type_of_format(format).takes; }
+
+std::string range_of_format(WORD format) { return type_of_format(format).range; }
+
+std::optional<std::string> value_from_text(const std::string& text, WORD format) {
+  switch (type_of_format(format).format) {
+    case CLUSPROP_FORMAT_WORD:
+      return number_from_text<WORD>(text);
+    case CLUSPROP_FORMAT_DWORD:
+      return number_from_text<DWORD>(text);
+    case CLUSPROP_FORMAT_LONG:
+      return number_from_text<LONG>(text);
+    case CLUSPROP_FORMAT_ULARGE_INTEGER:
+    case CLUSPROP_FORMAT_FILETIME:
+      return number_from_text<ULONGLONG>(text);
+    case CLUSPROP_FORMAT_LARGE_INTEGER:
+      return number_from_text<LONGLONG>(text);
+    case CLUSPROP_FORMAT_MULTI_SZ:
+      return texts_from_text(text);
+    case CLUSPROP_FORMAT_BINARY:
+      return bytes_from_text(text);
+    default:
+      return clus::property_list::text_bytes(text);
+  }
+}
+
+}  // namespace clusctl
