@@ -172,6 +172,7 @@ class ClusterError(OSError):
     """A failed call. `winerror` is its Win32 code on every system, and `cause` says what was wrong where the library knows."""
 
     def __init__(self, code: int, cause: str = "") -> None:
+        code &= 0xFFFFFFFF  # a function that returns a LONG gives some with a sign
         text = cause or _text_of(code)
         super().__init__("%s (%d)%s" % (errors.name_of(code) or "Win32 error", code, text and ": " + text))
         self.winerror = code

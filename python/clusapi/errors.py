@@ -1,8 +1,12 @@
-"""Win32 error codes of the cluster API, as in include/clusapi/errors.h, and those of real resources."""
+"""Win32 codes of the cluster API and of real resources.
+
+Written by tools/write-constants from the headers; not to be edited.
+"""
 
 
 def name_of(code: int) -> str:
     """The name of a code; empty if it has none here."""
+    code &= 0xFFFFFFFF  # a function that returns a LONG gives some with a sign
     return next((name for name, value in globals().items() if value == code and name.isupper()), "")
 
 
@@ -29,6 +33,8 @@ ERROR_INVALID_TARGET_HANDLE = 114
 ERROR_CALL_NOT_IMPLEMENTED = 120
 ERROR_INSUFFICIENT_BUFFER = 122
 ERROR_INVALID_NAME = 123
+ERROR_MOD_NOT_FOUND = 126
+ERROR_PROC_NOT_FOUND = 127
 ERROR_DIR_NOT_EMPTY = 145
 ERROR_BAD_PATHNAME = 161
 ERROR_BUSY = 170
@@ -47,6 +53,7 @@ ERROR_SERVICE_DISABLED = 1058
 ERROR_CIRCULAR_DEPENDENCY = 1059
 ERROR_SERVICE_DOES_NOT_EXIST = 1060
 ERROR_SERVICE_NOT_ACTIVE = 1062
+ERROR_SERVICE_SPECIFIC_ERROR = 1066
 ERROR_PROCESS_ABORTED = 1067
 ERROR_SERVICE_DEPENDENCY_FAIL = 1068
 ERROR_NOT_FOUND = 1168

@@ -151,6 +151,7 @@ static const ErrorText known[] = {
     KNOWN(ERROR_SERVICE_DISABLED, "The service may not be started: its unit is masked."),
     KNOWN(ERROR_SERVICE_DOES_NOT_EXIST, "The machine has no such service."),
     KNOWN(ERROR_SERVICE_NOT_ACTIVE, "The service does not run."),
+    KNOWN(ERROR_SERVICE_SPECIFIC_ERROR, "The service has failed with a code of its own."),
     KNOWN(ERROR_PROCESS_ABORTED, "The process has ended unexpectedly."),
     KNOWN(ERROR_SERVICE_DEPENDENCY_FAIL, "A service that it needs has failed."),
     KNOWN(DNS_ERROR_RCODE_FORMAT_ERROR, "The DNS server does not understand the update."),
