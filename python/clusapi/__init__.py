@@ -21,7 +21,7 @@ import re
 import sys
 from typing import Any, Dict, Mapping, Optional, Sequence, Union
 
-from . import _meanings, errors
+from . import _installation, _meanings, _open_handles, errors
 
 __all__ = ["load", "Library", "ClusterError", "TextBuffer", "errors", "CREATE_CLUSTER_CONFIG", "CLUSTER_IP_ENTRY",
            "NOTIFY_FILTER_AND_TYPE", "GUID", "PCLUSTER_SETUP_PROGRESS_CALLBACK", "PCLUSTER_UPGRADE_PROGRESS_CALLBACK",
@@ -228,6 +228,7 @@ class Library(_Loader):
             result, parameters = re.match(r"(.*?)\w+\((.*)\)", prototype).groups()  # type: ignore[union-attr]
             function.restype = _type_of(result)
             function.argtypes = [_type_of(parameter) for parameter in parameters.split(", ") if parameter]
+            _open_handles.watch(function, result.strip(), parameters.split(", "))
         return function
 
     def last_error(self) -> int:
@@ -250,11 +251,11 @@ class Library(_Loader):
 
 def load(path: Union[str, os.PathLike[str], None] = None) -> Library:
     """Loads the library: from `path`, or else from the environment variable CLUSAPI_LIBRARY, from the folder of the program or
-    of this module, or from where the system finds it."""
+    of this module, from the installation of this module, or from where the system finds it."""
     given = path or os.environ.get("CLUSAPI_LIBRARY")
     if given:
         return Library(os.path.abspath(given))
-    for folder in (pathlib.Path(sys.argv[0]).resolve().parent, pathlib.Path(__file__).resolve().parent):
+    for folder in (pathlib.Path(sys.argv[0]).resolve().parent, pathlib.Path(__file__).resolve().parent, *_installation.folders()):
         for name in _FILES:
             if (folder / name).is_file():
                 return Library(str(folder / name))

@@ -15,3 +15,8 @@ endfunction()
 
 python_test(python_test clusapi_test.py)
 python_test(python_test.constants constants_test.py)
+if(TARGET clusctl)
+  foreach(module properties pytest_plugin testing)
+    python_test(python_test.${module} ${module}_test.py)
+  endforeach()
+endif()

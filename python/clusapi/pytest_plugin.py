@@ -1,0 +1,44 @@
+"""The fixture `cluster` of pytest. A conftest.py, or a file of tests, gets it by
+
+    pytest_plugins = ["clusapi.pytest_plugin"]
+"""
+from __future__ import annotations
+
+import os
+import shlex
+from typing import Any, Generator, Iterator
+
+import pytest
+
+from .testing import Cluster
+
+_SHOWN_LINES = 40
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    config.addinivalue_line("markers", "cluster(nodes, addresses, file, name, instant, config): the fixture's cluster")
+
+
+@pytest.fixture
+def cluster(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
+    """A cluster of N1, N2 and N3 for this test alone. The marker `cluster` takes the arguments of Cluster."""
+    options: dict[str, Any] = {"folder": tmp_path_factory.mktemp("cluster")}
+    for marker in reversed(list(request.node.iter_markers("cluster"))):  # that of the test overrides that of its module
+        options.update(dict(zip(["nodes"], marker.args)), **marker.kwargs)
+    if options.get("file"):
+        options["file"] = request.path.parent / os.path.expanduser(options["file"])
+    with Cluster(**options) as made:
+        yield made
+
+
+@pytest.hookimpl(hookwrapper=True)  # type: ignore[misc]  # pluggy has no types before 1.3
+def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, Any, None]:
+    """Adds the end of the log to the report of a test that has failed."""
+    report = (yield).get_result()
+    made = getattr(item, "funcargs", {}).get("cluster")
+    if report.failed and isinstance(made, Cluster):
+        folder = str(made.folder)
+        setting = ("$env:CLUSAPI_STATE_DIR = '%s';" % folder.replace("'", "''") if os.name == "nt" else
+                   "CLUSAPI_STATE_DIR=" + shlex.quote(folder))
+        lines = [*made.log().splitlines()[-_SHOWN_LINES:], f"Look at the cluster with: {setting} clusctl show"]
+        report.sections.append(("Log of the cluster", "\n".join(lines)))

@@ -1,0 +1,231 @@
+"""A cluster for one test, with its faults. It needs no test framework; pytest_plugin makes a fixture of it.
+
+    with clusapi.testing.Cluster() as cluster:
+        cluster.add_group("Web", owner="N1")
+        cluster.node_down("N1")
+        assert cluster.owner("Web") != "N1"
+
+The API has no functions for faults, so these go through the program clusctl.
+"""
+from __future__ import annotations
+
+import json
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import tempfile
+from typing import Any, Dict, List, Mapping, Optional, Sequence, Union
+
+from . import HCLUSTER, ClusterError, Library, _installation, _open_handles, _prototypes, load
+
+Path = Union[str, "os.PathLike[str]"]
+Names = Union[str, Sequence[str]]
+
+
+def _find_clusctl(api: Library) -> str:
+    library = pathlib.Path(api._name).parent
+    folders = [library, library.parent / "bin"] if library.is_absolute() else []
+    path = os.pathsep.join(map(str, [*folders, *_installation.folders(), *os.get_exec_path()]))
+    found = shutil.which("clusctl", path=path)
+    if not found:
+        raise FileNotFoundError("clusctl is neither beside the library nor in PATH; add its folder to PATH")
+    return found
+
+
+def _options(**values: Any) -> List[str]:
+    """Returns the options of clusctl: True is a flag, a list repeats its option, and None or False leaves it out."""
+    words = []
+    for name, value in values.items():
+        for each in value if isinstance(value, (list, tuple)) else [value]:
+            option = "--" + name.replace("_", "-")
+            if each is not None and each is not False:
+                words += [option] if each is True else [option, str(int(each) if isinstance(each, int) else each)]
+    return words
+
+
+def _error_of(status: int, said: str) -> Exception:
+    text = re.sub(r"(?m)^clusctl: |\nTry clusctl .*", "", said.strip())
+    if status == 2:
+        return TimeoutError(text)
+    if status == 64:
+        return ValueError(text)
+    code = re.search(r"(?ms)^(?:\w+ \((\d+)\)|error (\d+)): (.*)", text)
+    return ClusterError(int(code[1] or code[2]), code[3]) if code else RuntimeError(text)
+
+
+class Fault:
+    """A stored fault. At the end of a `with`, it is cleared."""
+
+    def __init__(self, cluster: Cluster, number: int) -> None:
+        self.cluster, self.number = cluster, number
+
+    def is_stored(self) -> bool:
+        """Returns False once it is cleared or used up."""
+        return any(fault["number"] == self.number for fault in self.cluster.faults())
+
+    def clear(self) -> None:
+        if self.is_stored():
+            self.cluster.ctl("fault", "clear", str(self.number))
+
+    def __enter__(self) -> Fault:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.clear()
+
+
+class Cluster:
+    """A new cluster in a state folder of its own, which this process and its children use until close().
+
+    nodes, addresses  those of the cluster; without nodes there is no cluster yet, and `handle` is null
+    file              a cluster file, in place of nodes and addresses
+    name              of the cluster; the default is that of the file, or C1
+    instant           nothing takes time, so nothing is pending
+    config            the keys of a configuration file, in place of CLUSAPI_CONFIG
+    folder            an empty folder, which stays; without it a temporary one is made and deleted
+    """
+
+    def __init__(self, nodes: Names = ("N1", "N2", "N3"), *, addresses: Names = (), file: Optional[Path] = None,
+                 name: Optional[str] = None, instant: bool = False, config: Optional[Mapping[str, Any]] = None,
+                 folder: Optional[Path] = None) -> None:
+        if _open_handles.noted is not None:
+            raise RuntimeError("a process has one state folder at a time; close the other Cluster first")
+        self.api = load()
+        self.handle = HCLUSTER()
+        self.name = name or ("" if file else "C1")
+        self._clusctl = _find_clusctl(self.api)
+        self._is_temporary = folder is None
+        self.folder = pathlib.Path(folder or tempfile.mkdtemp(prefix="clusapi-")).resolve()
+        self._environment: Dict[str, Optional[str]] = {}
+        self._is_open = True
+        _open_handles.noted = []
+        try:
+            self._configure(instant, config)
+            if file:
+                self.ctl("apply", "--", os.fspath(file))
+            elif nodes:
+                self.ctl("cluster", "create", *_options(node=nodes, ip=addresses), "--", self.name)
+            if file or nodes:
+                self._open()
+        except BaseException:
+            self.close()
+            raise
+
+    def _configure(self, instant: bool, config: Optional[Mapping[str, Any]]) -> None:
+        variables = {"CLUSAPI_STATE_DIR": str(self.folder)}
+        if instant:
+            variables["CLUSAPI_INSTANT"] = "1"
+        if config is not None:
+            (self.folder / "config.json").write_text(json.dumps(config, indent=2), encoding="ascii")
+            variables["CLUSAPI_CONFIG"] = str(self.folder / "config.json")
+        self._environment = {name: os.environ.get(name) for name in variables}
+        os.environ.update(variables)
+        self.ctl("run", "--", self._clusctl, "--version")  # refuses a site, whose clusters belong to others
+
+    def _open(self) -> None:
+        shown = self.json("show")
+        self.name = shown["cluster"]["name"]
+        self.handle = self.api.OpenCluster(self.name)
+        group = self.handle and self.api.OpenClusterGroup(self.handle, shown["groups"][0]["id"])
+        if not group:
+            raise RuntimeError("the library uses another state folder while a handle from before is open; "
+                               "close it first") from self.api.error()
+        self.api.CloseClusterGroup(group)
+
+    def close(self) -> None:
+        """Closes all handles that were opened through this package meanwhile, and restores the environment."""
+        if not self._is_open:
+            return
+        self._is_open = False
+        _open_handles.close_noted(self.api, _prototypes().values())
+        for name, value in self._environment.items():
+            if value is None:
+                os.environ.pop(name, None)
+            else:
+                os.environ[name] = value
+        if self._is_temporary:
+            shutil.rmtree(self.folder, ignore_errors=True)
+
+    def __enter__(self) -> Cluster:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.close()
+
+    # ---- any command -------------------------------------------------------------------------------------------------
+
+    def ctl(self, *words: str) -> str:
+        """Runs a command of clusctl on this cluster, and returns what it prints.
+
+        Raises ClusterError for a Win32 code, TimeoutError for a wait, ValueError for wrong usage, or RuntimeError.
+        """
+        if not self._is_open:
+            raise RuntimeError("the Cluster is closed")
+        done = subprocess.run([self._clusctl, *_options(cluster=self.name or None), *words], stdin=subprocess.DEVNULL,
+                              capture_output=True, encoding="utf-8", errors="replace", check=False,
+                              env={**os.environ, "CLUSAPI_STATE_DIR": str(self.folder), "CLUSAPI_LOG": ""})
+        if done.returncode != 0:
+            raise _error_of(done.returncode, done.stderr)
+        return done.stdout
+
+    def json(self, *words: str) -> Any:
+        """Returns the data that a command prints with --json."""
+        return json.loads(self.ctl("--json", *words))
+
+    def log(self) -> str:
+        """Returns the log in the state folder."""
+        file = self.folder / "cluster.log"
+        return file.read_text(encoding="utf-8", errors="replace") if file.exists() else ""
+
+    # ---- groups and states -------------------------------------------------------------------------------------------
+
+    def add_group(self, name: str, resources: Optional[Mapping[str, str]] = None, owner: Optional[str] = None) -> None:
+        """Makes a group and brings it online. `resources` maps names to types; the default is a service of its name."""
+        self.ctl("group", "create", "--", name)
+        for resource, kind in ({name: "Generic Service"} if resources is None else resources).items():
+            self.ctl("resource", "create", *_options(group=name, type=kind), "--", resource)
+        self.ctl("group", "online", "--wait", "--", name, *([owner] if owner else []))
+
+    def owner(self, group: str) -> str:
+        return str(self.json("group", "show", "--", group)["owner"])
+
+    def state(self, kind: str, name: str) -> str:
+        """Returns the state of a node, group, resource, network or interface, such as "Online"."""
+        return str(self.json(kind, "show", "--", name)["state"])
+
+    def wait(self, kind: str, name: str, state: Optional[str] = None, *, on: Names = (), not_on: Names = (),
+             appear: bool = False, timeout_ms: Optional[int] = None) -> None:
+        """Waits until such an object has a state, as `clusctl wait` does. The default is Online or Up."""
+        options = _options(on=on, not_on=not_on, appear=appear, timeout=timeout_ms)
+        self.ctl("wait", kind, *options, "--", name, *([state] if state else []))
+
+    def settle(self, timeout_ms: Optional[int] = None) -> None:
+        """Waits until no group is pending, moving or about to be restarted."""
+        self.ctl("wait", "settled", *_options(timeout=timeout_ms))
+
+    # ---- faults: each returns at once, and what follows from it takes its time ---------------------------------------
+
+    def node_down(self, node: str) -> None:
+        self.ctl("node", "down", "--", node)
+
+    def node_up(self, node: str) -> None:
+        self.ctl("node", "up", "--", node)
+
+    def fail_resource(self, resource: str) -> None:
+        self.ctl("resource", "fail", "--", resource)
+
+    def cut_quorum(self) -> None:
+        self.ctl("quorum", "cut")
+
+    def restore_quorum(self) -> None:
+        self.ctl("quorum", "restore")
+
+    def fault(self, **options: Any) -> Fault:
+        """Stores a fault. The keywords are the options of `clusctl fault add`: resource="App", error=1067, times=2."""
+        return Fault(self, int(self.ctl("fault", "add", *_options(**options))))
+
+    def faults(self) -> List[Dict[str, Any]]:
+        """Returns the faults that are not used up."""
+        return list(self.json("fault", "list"))

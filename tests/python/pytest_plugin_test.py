@@ -1,0 +1,40 @@
+"""The fixture, in a run of pytest."""
+import pathlib
+import re
+import shutil
+import subprocess
+import tempfile
+import unittest
+
+TESTS = """
+import pytest
+
+pytest_plugins = ["clusapi.pytest_plugin"]
+pytestmark = pytest.mark.cluster(name="DB", nodes=["X"])
+
+
+@pytest.mark.cluster(["A", "B"], addresses="10.0.0.10/24")
+def test_fails(cluster):
+    assert not cluster.api.CreateClusterGroup(cluster.handle, "Web")
+
+
+def test_has_its_own(cluster):
+    assert (cluster.name, [node["name"] for node in cluster.json("node", "list")]) == ("DB", ["X"])
+    assert cluster.api.CreateClusterGroup(cluster.handle, "Web")
+"""
+
+
+@unittest.skipUnless(shutil.which("pytest-3"), "there is no pytest-3")
+class Fixture(unittest.TestCase):
+    def test_failed_test_shows_its_log_and_keeps_its_folder(self):
+        with tempfile.TemporaryDirectory() as folder:
+            pathlib.Path(folder, "test_it.py").write_text(TESTS, encoding="ascii")
+            said = subprocess.run(["pytest-3", "--strict-markers", "-p", "clusapi.pytest_plugin", "--basetemp=kept"],
+                                  cwd=folder, stdout=subprocess.PIPE, text=True, check=False).stdout
+            self.assertIn("1 failed, 1 passed", said)
+            self.assertIn("cluster DB was created with 2 nodes", said)
+            self.assertTrue(pathlib.Path(re.search(r"CLUSAPI_STATE_DIR=(\S+)", said)[1], "cluster.db").exists())
+
+
+if __name__ == "__main__":
+    unittest.main()
