@@ -48,7 +48,10 @@ if(CLUSAPI_SAMPLES)
       list(APPEND programs ${target})
     endif()
   endforeach()
-  install(TARGETS clusctl ${programs} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
+  install(TARGETS clusctl EXPORT clusapi RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})  # tests of others run clusapi::clusctl
+  install(TARGETS ${programs} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
+  install(DIRECTORY ${PROJECT_SOURCE_DIR}/examples DESTINATION ${common_folder} COMPONENT common
+    PATTERN __pycache__ EXCLUDE PATTERN .pytest_cache EXCLUDE)
   if(NOT WIN32)  # they find the library beside them, and where both are installed
     file(RELATIVE_PATH library_folder /${CMAKE_INSTALL_BINDIR} /${CMAKE_INSTALL_LIBDIR})
     set_target_properties(clusctl ${programs} PROPERTIES INSTALL_RPATH $ORIGIN:$ORIGIN/${library_folder})

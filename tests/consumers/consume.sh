@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Builds form_cluster.c in one of the ways in which a program of somebody else comes to the library, and runs it.
 #   consume.sh pkg_config|find_package|fetch_content|plain_cmake SOURCE BUILD [COMPILER LAUNCHER]
+# The ways ctest_example and pytest_example run the examples of an installation instead.
 # SOURCE is this project, BUILD its build folder; both are only read. Exit status: 0 passed, 77 skipped, else failed.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
@@ -35,6 +36,27 @@ find_package() {
   cmake -S "$here/find_package" -B "$temp/build" -DCMAKE_PREFIX_PATH="$prefix"
   cmake --build "$temp/build"
   expect_nodes "$temp/build/form_cluster"
+}
+
+# The examples of the installation, which are to stay short.
+copy_example() {
+  install_library
+  cp -r "$prefix/share/clusapi/examples/$1" "$temp/example"
+  (($(cat "$temp/example"/* | wc -l) < 20)) || { echo "FAILED: the example has 20 lines or more"; exit 1; }
+}
+
+ctest_example() {
+  copy_example ctest
+  cmake -S "$temp/example" -B "$temp/build" -DCMAKE_PREFIX_PATH="$prefix"
+  cmake --build "$temp/build"
+  ctest --test-dir "$temp/build" --output-on-failure --no-tests=error
+}
+
+pytest_example() {
+  command -v pytest-3 >/dev/null || { echo "skipped: there is no pytest-3"; exit 77; }
+  copy_example pytest
+  cd "$temp/example"
+  env -u CLUSAPI_LIBRARY PYTHONPATH="$prefix/share/clusapi/python" pytest-3 --basetemp="$temp/pytest"
 }
 
 # Runs a command without a network. Where no namespace can be made, CMake is only kept from downloading.

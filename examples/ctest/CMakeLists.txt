@@ -1,0 +1,7 @@
+cmake_minimum_required(VERSION 3.16)
+project(failover C)
+find_package(clusapi REQUIRED)
+add_executable(failover_test failover_test.c)
+target_link_libraries(failover_test PRIVATE clusapi::clusapi)
+enable_testing()
+add_test(NAME failover COMMAND clusapi::clusctl run --node N1,N2,N3 --instant -- $<TARGET_FILE:failover_test>)

@@ -1,0 +1,16 @@
+"""Tests a failover. Run: PYTHONPATH=<prefix>/share/clusapi/python python3 -m pytest"""
+from clusapi import DWORD, TextBuffer, constants
+from clusapi.testing import Cluster
+
+pytest_plugins = ["clusapi.pytest_plugin"]
+
+
+def test_group_leaves_a_node_that_is_lost(cluster: Cluster) -> None:
+    cluster.add_group("Web", owner="N1")
+
+    cluster.node_down("N1")
+    cluster.wait("group", "Web", "Online")
+
+    group, owner = cluster.api.OpenClusterGroup(cluster.handle, "Web"), TextBuffer(256)
+    assert cluster.api.GetClusterGroupState(group, owner, DWORD(256)) == constants.ClusterGroupOnline
+    assert owner.value in ("N2", "N3")
