@@ -14,7 +14,7 @@ const Option kWait{"--wait", {}, "return when the change is complete"};
 const Option kTimeout{"--timeout", "MS", "with --wait: give up after so many milliseconds (default 60000)"};
 const Option kPrivate{"--private", {}, "the private properties, not the common ones"};
 const Option kTypes{"--types", {}, "with the type of each value"};
-const Option kAs{"--as",    "TYPE", "text, expandable, texts, dword, long, word, qword, longlong, filetime or bytes",
+const Option kAs{"--as",    "TYPE", "text, expand, texts, dword, long, word, qword, longlong, filetime or binary",
                  false,     {},     0,
                  type_words};
 const std::vector<Option> kWaits{kWait, kTimeout};

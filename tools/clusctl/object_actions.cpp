@@ -45,7 +45,7 @@ void print_properties(const std::vector<Property>& properties, bool with_types) 
   for (const auto& each : properties) {
     const std::string type = word_of_format(each.format);
     std::string text = text_of(each);
-    if (type == "bytes" && each.data.size() > kShownBytes)
+    if (type == "binary" && each.data.size() > kShownBytes)
       text = text.substr(0, 3 * kShownBytes) + "... (" + std::to_string(each.data.size()) + " bytes)";
     rows.push_back({{"name", each.name}, {"type", type}, {"value", text}});
   }

@@ -16,7 +16,7 @@ struct ValueType {
 };
 constexpr ValueType kValueTypes[] = {
     {CLUSPROP_FORMAT_SZ, "text", "a text"},
-    {CLUSPROP_FORMAT_EXPAND_SZ, "expandable", "a text"},
+    {CLUSPROP_FORMAT_EXPAND_SZ, "expand", "a text"},
     {CLUSPROP_FORMAT_MULTI_SZ, "texts", "a text, or several as a JSON array",
      "None of them is empty or has a zero character."},
     {CLUSPROP_FORMAT_DWORD, "dword", "a number", "It is from 0 to 4294967295."},
@@ -25,7 +25,7 @@ constexpr ValueType kValueTypes[] = {
     {CLUSPROP_FORMAT_ULARGE_INTEGER, "qword", "a number", "It has 64 bits without a sign."},
     {CLUSPROP_FORMAT_LARGE_INTEGER, "longlong", "a number", "It has 64 bits with a sign."},
     {CLUSPROP_FORMAT_FILETIME, "filetime", "a number", "It has 64 bits without a sign."},
-    {CLUSPROP_FORMAT_BINARY, "bytes", "bytes as hexadecimal digits"},
+    {CLUSPROP_FORMAT_BINARY, "binary", "bytes as hexadecimal digits"},
 };
 
 const ValueType& type_of_format(WORD format) {

@@ -23,11 +23,11 @@ type_of_a_value_can_be_stated() {
   private --as text Port=1433
   private --as long Offset=-5
   private --as qword Size=5000000000
-  private --as bytes Key=0042
-  private --as expandable Path=%TEMP%
+  private --as binary Key=0042
+  private --as expand Path=%TEMP%
   private --as texts Names=7
   ctl group get Role --private --types
-  for row in 'Port +text +1433' 'Size +qword +5000000000' 'Key +bytes +00 42' 'Path +expandable +%TEMP%' \
+  for row in 'Port +text +1433' 'Size +qword +5000000000' 'Key +binary +00 42' 'Path +expand +%TEMP%' \
     'Names +texts +"7"'; do expect_line "^  $row\$"; done
   private --as dword Port=1433
   ctl group get Role --private Port --types --json
@@ -56,7 +56,7 @@ text_is_not_changed_in_silence() {
 what_get_prints_is_set_as_the_same_value() {
   begin
   private --as texts 'Plain=["C:\\a", "b, c"]' 'Quoted=["say \"x\"", "a\tb"]'
-  private --as bytes "Long=$(printf '%080d' 7)"
+  private --as binary "Long=$(printf '%080d' 7)"
   ctl group get Role --private --json
   cp "$out" "$temp/before"
   for each in Plain Quoted Long; do
@@ -123,7 +123,7 @@ bash_completes_behind_colons_commas_and_equal_signs() {
   completes 'Cluster\ Group' resource create R --group = Cl
   completes 'N1,N2' group owners Role --set N1,n2
   completes Offline wait group Role of
-  completes expandable group set Role --as e
+  completes expand group set Role --as e
 }
 
 "$name"
