@@ -23,6 +23,16 @@ def test_has_its_own(cluster):
     assert cluster.api.CreateClusterGroup(cluster.handle, "Web")
 """
 
+FROM_FILE = """
+import pytest
+
+
+@pytest.mark.cluster(file="sql.json")
+def test_has_the_cluster_of_the_file(cluster):
+    assert (cluster.name, cluster.state("node", "B")) == ("SQL", "Up")
+    assert cluster.api.OpenClusterGroup(cluster.handle, "Instance")
+"""
+
 
 @unittest.skipUnless(shutil.which("pytest-3"), "there is no pytest-3")
 class Fixture(unittest.TestCase):
@@ -34,6 +44,16 @@ class Fixture(unittest.TestCase):
             self.assertIn("1 failed, 1 passed", said)
             self.assertIn("cluster DB was created with 2 nodes", said)
             self.assertTrue(pathlib.Path(re.search(r"CLUSAPI_STATE_DIR=(\S+)", said)[1], "cluster.db").exists())
+
+    def test_cluster_comes_from_a_file_beside_the_test(self):
+        with tempfile.TemporaryDirectory() as folder:
+            tests = pathlib.Path(folder, "tests")
+            tests.mkdir()
+            (tests / "test_it.py").write_text(FROM_FILE, encoding="ascii")
+            (tests / "sql.json").write_text('{"name": "SQL", "nodes": {"A": {}, "B": {}}, "groups": {"Instance": {}}}')
+            said = subprocess.run(["pytest-3", "-p", "clusapi.pytest_plugin", "--basetemp=kept", "tests"],
+                                  cwd=folder, stdout=subprocess.PIPE, text=True, check=False).stdout
+            self.assertRegex(said, "= 1 passed")
 
 
 if __name__ == "__main__":
