@@ -1,9 +1,11 @@
 #include "net/server/http_server.hpp"
 
+#if !defined(_WIN32)
 #include <netinet/tcp.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <unistd.h>
+#endif
 
 #include <algorithm>
 #include <boost/asio/executor_work_guard.hpp>
@@ -12,6 +14,7 @@
 #include <boost/asio/ip/v6_only.hpp>
 #include <boost/asio/local/stream_protocol.hpp>
 #include <boost/asio/post.hpp>
+#include <cstdio>
 #include <fstream>
 #include <list>
 #include <mutex>
@@ -22,16 +25,37 @@
 #include "base/log.hpp"
 #include "net/server/local_peer.hpp"
 #include "net/server/session.hpp"
+#include "net/server/sockets_windows.hpp"
 
 namespace clus::net {
 
 namespace asio = boost::asio;
 using asio::ip::tcp;
-using Local = asio::local::stream_protocol;
 
 namespace {
 
 constexpr std::chrono::milliseconds kPause{100};  // when the system has no more sockets
+
+Error refuse(const Address& where, const std::string& why) {
+  return cause::keep(Error::BadConfiguration, "No client can be served at " + text_of(where) + ": " + why +
+                                                  ". Stop the program that uses it, or choose another place.");
+}
+
+// A port can be taken again at once after a server has ended, and never while one listens. What says so on Linux would
+// let a second server take the port on Windows.
+void listen_at(tcp::acceptor& acceptor, const tcp::endpoint& end, error_code& error) {
+#if defined(_WIN32)
+  acceptor.set_option(asio::detail::socket_option::boolean<SOL_SOCKET, SO_EXCLUSIVEADDRUSE>(true));
+#else
+  acceptor.set_option(asio::socket_base::reuse_address(true));
+#endif
+  acceptor.bind(end, error);
+  if (!error) acceptor.listen(asio::socket_base::max_listen_connections, error);
+}
+
+#if !defined(_WIN32)
+
+using Local = asio::local::stream_protocol;
 
 // The system finds out within 10 seconds that the machine of a client is out of reach.
 void watch_over(tcp::socket& socket) {
@@ -58,11 +82,6 @@ std::optional<Peer> peer_of(Local::socket& socket) {
   return peer;
 }
 
-Error refuse(const Address& where, const std::string& why) {
-  return cause::keep(Error::BadConfiguration, "No client can be served at " + text_of(where) + ": " + why +
-                                                  ". Stop the program that uses it, or choose another place.");
-}
-
 // A server that died leaves its socket behind. Nobody else can connect before the permissions are set, because the file
 // takes them from the socket.
 void open_socket(Local::acceptor& acceptor, const std::string& path, error_code& error) {
@@ -80,6 +99,8 @@ void open_socket(Local::acceptor& acceptor, const std::string& path, error_code&
   if (!error) acceptor.listen(asio::socket_base::max_listen_connections, error);
 }
 
+#endif
+
 }  // namespace
 
 class HttpServer::Core {
@@ -91,6 +112,25 @@ class HttpServer::Core {
 
   ~Core() { stop(); }
 
+  Result<std::uint16_t> listen_on_loopback(std::uint16_t port) {
+    const auto acceptor = std::make_shared<tcp::acceptor>(io_);
+    error_code error;
+    acceptor->open(tcp::v4(), error);
+    if (!error) listen_at(*acceptor, {asio::ip::address_v4::loopback(), port}, error);
+    if (error) return refuse({"127.0.0.1", port}, error.message());
+    const std::uint16_t taken = acceptor->local_endpoint().port();
+    open_door(acceptor, [this](tcp::socket socket) {
+      error_code gone;
+      const auto from = socket.remote_endpoint(gone);
+      if (gone) return;
+      socket.set_option(tcp::no_delay(true), gone);
+      receive(std::make_unique<Transport>(Socket(std::move(socket))),
+              {.origin = text_of({from.address().to_string(), from.port()})});
+    });
+    return taken;
+  }
+
+#if !defined(_WIN32)
   Result<std::uint16_t> listen_on_port(const Address& where) {
     if (!where.tls)
       return cause::keep(Error::InvalidParameter, "Nobody is served at " + text_of(where) +
@@ -105,10 +145,8 @@ class HttpServer::Core {
       acceptor->open(end.protocol(), error);
       if (error == asio::error::address_family_not_supported && found.size() > 1) continue;  // a system without IPv6
       if (error) return refuse(where, error.message());
-      acceptor->set_option(asio::socket_base::reuse_address(true));
       if (end.protocol() == tcp::v6()) acceptor->set_option(asio::ip::v6_only(true));  // the other half has its own
-      acceptor->bind(end, error);
-      if (!error) acceptor->listen(asio::socket_base::max_listen_connections, error);
+      listen_at(*acceptor, end, error);
       if (error) return refuse(where, error.message());
       port = acceptor->local_endpoint().port();
       open_door(acceptor, [this, tls = where.tls](tcp::socket socket) {
@@ -141,6 +179,7 @@ class HttpServer::Core {
     asio::post(io_, [this, path = where.socket] { paths_.push_back(path); });
     return {};
   }
+#endif
 
   std::vector<std::shared_ptr<Caller>> callers() const {
     const std::lock_guard lock(mutex_);
@@ -155,7 +194,7 @@ class HttpServer::Core {
     asio::post(io_, [this] {
       stopping_ = true;
       for (const auto& close : doors_) close();
-      for (const std::string& path : paths_) ::unlink(path.c_str());
+      for (const std::string& path : paths_) std::remove(path.c_str());
       for (const auto& session : std::list(strangers_)) session->close();
       for (const auto& session : std::set(callers_)) session->close();
       work_.reset();
@@ -227,6 +266,9 @@ class HttpServer::Core {
     strangers_.remove(kept);
   }
 
+#if defined(_WIN32)
+  StartedSockets sockets_;
+#endif
   Surroundings around_;
   asio::io_context io_{1};
   asio::executor_work_guard<asio::io_context::executor_type> work_{io_.get_executor()};
@@ -247,12 +289,16 @@ HttpServer::HttpServer(Handler handler, const Limits& limits)
     : core_(std::make_unique<Core>(std::move(handler), limits)) {}
 HttpServer::~HttpServer() = default;
 
+#if !defined(_WIN32)
 Result<std::uint16_t> HttpServer::listen(const Address& where) {
   if (where.socket.empty()) return core_->listen_on_port(where);
   const Status listening = core_->listen_on_socket(where);
   if (!listening) return listening.error();
   return std::uint16_t{0};
 }
+#endif
+
+Result<std::uint16_t> HttpServer::listen_on_loopback(std::uint16_t port) { return core_->listen_on_loopback(port); }
 
 std::vector<std::shared_ptr<Caller>> HttpServer::callers() const { return core_->callers(); }
 

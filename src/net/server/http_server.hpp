@@ -1,5 +1,6 @@
 #pragma once
-// A server for HTTP/1.1. Over TCP it serves nobody without a certificate; over a Unix socket it knows the user.
+// A server for HTTP/1.1. Over TCP it serves nobody without a certificate; over a Unix socket it knows the user. On
+// loopback it can serve anybody, and the handler then decides. Windows has only that.
 //
 // One thread moves the bytes of all connections, so a client that is slow or silent keeps nobody waiting. Handlers
 // run on other threads and may block. Each connection has one request at a time.
@@ -47,6 +48,9 @@ struct Limits {
 
   // No limit: so many handlers run at once, and other requests wait for them.
   unsigned handlers = 8;
+
+  // No limit: further lines for the head of every answer, each with its "\r\n".
+  std::string headers{};
 };
 
 // Who is at the other end of a connection.
@@ -92,6 +96,7 @@ struct Request {
   std::string target;
   std::string body;
   std::shared_ptr<Caller> caller;
+  std::string host{}, origin{}, authorization{};  // these headers; empty without
 };
 
 inline constexpr char kJson[] = "application/json";
@@ -135,6 +140,9 @@ class HttpServer {
   // replaces one that is left of a server that died. Errors, each with a cause: InvalidParameter (TCP without
   // certificates), BadConfiguration.
   Result<std::uint16_t> listen(const Address& where);
+
+  // The same for a port of 127.0.0.1, without TLS. Every user of the machine can connect.
+  Result<std::uint16_t> listen_on_loopback(std::uint16_t port);
 
   // Returns those who are connected now, and have passed their handshake.
   std::vector<std::shared_ptr<Caller>> callers() const;

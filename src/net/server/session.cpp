@@ -119,8 +119,13 @@ void Session::hand_over() {
   state_ = State::Answering;
   in_lines_ = complete_ = false;
   plan_beat();
-  Request request{std::string(message.method_string()), std::string(message.target()), std::move(message.body()),
-                  connection_};
+  Request request{.method = std::string(message.method_string()),
+                  .target = std::string(message.target()),
+                  .body = std::move(message.body()),
+                  .caller = connection_,
+                  .host = std::string(message[http::field::host]),
+                  .origin = std::string(message[http::field::origin]),
+                  .authorization = std::string(message[http::field::authorization])};
   asio::post(around_.handlers,
              [&handler = around_.handler, request = std::move(request), reply = Reply(connection_)]() mutable {
                if (request.caller->gone()) return;
@@ -150,7 +155,7 @@ void Session::refuse(unsigned status, std::string_view why) {
 void Session::head(unsigned status, std::string_view framing, const char* type) {
   waiting_.append("HTTP/1.1 ").append(std::to_string(status)).append(" ");
   waiting_.append(std::string(http::obsolete_reason(http::int_to_status(status))));
-  waiting_.append("\r\nContent-Type: ").append(type).append("\r\n").append(framing);
+  waiting_.append("\r\nContent-Type: ").append(type).append("\r\n").append(around_.limits.headers).append(framing);
   waiting_.append(last_ ? "\r\nConnection: close\r\n\r\n" : "\r\n\r\n");
 }
 
