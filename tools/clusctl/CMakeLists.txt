@@ -19,3 +19,4 @@ set_target_properties(clusctl PROPERTIES C_EXTENSIONS OFF)
 if(NOT WIN32)  # it finds the library beside it
   set_target_properties(clusctl PROPERTIES BUILD_RPATH_USE_ORIGIN ON BUILD_RPATH $ORIGIN)
 endif()
+add_subdirectory(ui)

@@ -133,7 +133,7 @@ std::string cluster_without_quorum(const std::string& name) {
   return view && view->exists && !view->quorum ? view->name : std::string();
 }
 
-Json read_all_without_quorum(const std::string& cluster) {
+Json read_all_without_quorum(const std::string& cluster, bool with_resources) {
   namespace list = clus::model::list;
   const auto engine = open_engine();
   const auto id = engine ? engine->find(cluster) : clus::Error::AccessDenied;
@@ -146,7 +146,7 @@ Json read_all_without_quorum(const std::string& cluster) {
           {"quorum", Json::object({{"held", false}})},
           {"nodes", nodes},
           {"groups", stored.groups()},
-          {"resources", stored.resources()},
+          {"resources", with_resources ? stored.resources() : Json::array()},
           {"resourceTypes", stored.named(list::kTypes)},
           {"networks", stored.named(list::kNetworks)},
           {"networkInterfaces", stored.named(list::kInterfaces)}};

@@ -3,6 +3,7 @@
 #include "actions.hpp"
 #include "fault_options.hpp"
 #include "run_report.hpp"
+#include "ui/commands.hpp"
 #include "value_text.hpp"
 #include "wait_actions.hpp"
 
@@ -451,8 +452,9 @@ const std::vector<Option>& common_options() {
 const std::vector<Command>& commands() {
   static const std::vector<Command> all = [] {
     std::vector<Command> joined;
-    for (auto* part : {general_commands, cluster_commands, node_commands, group_commands, resource_commands,
-                       quorum_commands, network_commands, fault_commands, wait_commands, help_commands}) {
+    for (auto* part :
+         {general_commands, ui_commands, cluster_commands, node_commands, group_commands, resource_commands,
+          quorum_commands, network_commands, fault_commands, wait_commands, help_commands}) {
       auto some = part();
       joined.insert(joined.end(), std::make_move_iterator(some.begin()), std::make_move_iterator(some.end()));
     }

@@ -76,7 +76,8 @@ Address read_address(const std::string& text) {
 }  // namespace
 
 Cluster form_cluster(const std::string& name, const std::vector<std::string>& nodes,
-                     const std::vector<std::string>& addresses, bool distributed) {
+                     const std::vector<std::string>& addresses, bool distributed,
+                     PCLUSTER_SETUP_PROGRESS_CALLBACK report, void* report_argument) {
   const Wide wide_name = wide(name);
   std::vector<Wide> names;
   std::vector<PCWSTR> name_list;
@@ -97,7 +98,7 @@ Cluster form_cluster(const std::string& name, const std::vector<std::string>& no
   config.managementPointResType = distributed ? CLUSTER_MGMT_POINT_RESTYPE_DNN : CLUSTER_MGMT_POINT_RESTYPE_AUTO;
   const Com com;
   Warnings warnings;
-  Cluster cluster(CreateCluster(&config, keep_warning, &warnings));
+  Cluster cluster(CreateCluster(&config, report ? report : keep_warning, report ? report_argument : &warnings));
   if (!cluster) throw failure(GetLastError());
   tell(warnings);
   return cluster;

@@ -22,6 +22,6 @@ Json read_object(HCLUSTER cluster, Kind kind, const std::string& name);
 Json read_all(HCLUSTER cluster);
 
 // The same of a cluster without quorum, which answers nobody: as its state folder has it.
-Json read_all_without_quorum(const std::string& cluster);
+Json read_all_without_quorum(const std::string& cluster, bool with_resources = true);
 
 }  // namespace clusctl

@@ -1,0 +1,68 @@
+#include "commands.hpp"
+
+#include <cstdio>
+#include <cstdlib>
+#include <limits>
+
+#include "base/cause.hpp"
+#include "clusters.hpp"
+#include "desktop.hpp"
+#include "failure.hpp"
+#include "gate.hpp"
+#include "routes.hpp"
+
+namespace clusctl {
+namespace ui {
+namespace {
+
+std::uint16_t port_asked_for(const Call& call) {
+  const unsigned long port = call.number("--port", 0);
+  if (port > std::numeric_limits<std::uint16_t>::max())
+    throw WrongUsage{"--port needs a number up to 65535, not \"" + call.text("--port") + '"', call.command->words};
+  return static_cast<std::uint16_t>(port);
+}
+
+int serve(const Call& call) {
+  const std::uint16_t wanted_port = port_asked_for(call);
+  read_clusters();  // a configuration that cannot be used is told here
+  const std::string secret = new_secret();
+  Routes routes(secret, call.cluster);
+  clus::net::HttpServer server(
+      [&](const clus::net::Request& request, clus::net::Reply reply) { routes.answer(request, std::move(reply)); },
+      {.request_bytes = 1U << 20U, .headers = kGuardingHeaders});
+  const auto port = server.listen_on_loopback(wanted_port);
+  if (!port)
+    throw Failure{kFailed, std::string(clus::cause::kept_for(port.error())),
+                  wanted_port != 0 ? "Leave out --port to get a free one." : ""};
+
+  // What follows the # is not sent to the server, and the page takes it out of the address.
+  const std::string address = "http://127.0.0.1:" + std::to_string(*port) + "/#secret=" + secret;
+  catch_interrupt();
+  if (std::puts(address.c_str()) < 0 || std::fflush(stdout) != 0) return kFailed;
+  std::fputs("Whoever has this address can see and change your clusters. Ctrl+C ends it.\n", stderr);
+  std::fflush(stderr);
+  discard_output();  // the commands that the page runs print "pending" and the like
+  const std::string signpost = call.has("--no-browser") ? std::string() : open_browser(address);
+  wait_for_interrupt();
+  remove_signpost(signpost);
+  std::_Exit(
+      kDone);  // at once: a fault may keep a call waiting for an hour, and a cluster survives any end of a program
+}
+
+}  // namespace
+}  // namespace ui
+
+std::vector<Command> ui_commands() {
+  return {
+      {"ui",
+       {},
+       {},
+       {{"--port", "N", "listen on this port of 127.0.0.1 (default: a free one)"},
+        {"--no-browser", {}, "only print the address"}},
+       "Show and change the clusters in a browser",
+       "Prints the address of a page, opens it in the browser, and serves it until Ctrl+C. The address has a secret, "
+       "without which nobody can read or change anything.",
+       ui::serve}};
+}
+
+}  // namespace clusctl

@@ -1,0 +1,71 @@
+#include "details.hpp"
+
+#include "failure.hpp"
+#include "fault_options.hpp"
+#include "observer.hpp"
+#include "properties.hpp"
+#include "records.hpp"
+
+namespace clusctl::ui {
+namespace {
+
+constexpr std::size_t kResourcesInGraph = 200;
+
+Kind kind_called(const std::string& noun) {
+  for (const Kind kind : {Kind::Cluster, Kind::Node, Kind::Group, Kind::Resource, Kind::Network, Kind::Interface})
+    if (noun == info(kind).noun) return kind;
+  throw WrongUsage{'"' + noun + "\" is no kind of object.", {}};
+}
+
+Json property_rows(const Target& target, Which which) {
+  Json rows = Json::array();
+  for (const Property& each : read_properties(target, which))
+    rows.push_back({{"name", each.name}, {"value", value_of(each).is_array() ? value_of(each) : Json(text_of(each))}});
+  return rows;
+}
+
+// With ids, because names may have brackets themselves.
+std::string needs_of(HRESOURCE resource) {
+  std::string needs;
+  check(read_text(
+      needs, [&](WCHAR* buffer, DWORD* cch) { return GetClusterResourceDependencyExpression(resource, buffer, cch); }));
+  return needs;
+}
+
+Json read_graph(HCLUSTER cluster, const Json& names) {
+  Json graph = Json::array();
+  for (const Json& name : names) {
+    if (graph.size() == kResourcesInGraph) break;
+    Json resource = read_object(cluster, Kind::Resource, name);
+    resource["needs"] = needs_of(open_resource(cluster, name).get());
+    graph.push_back(std::move(resource));
+  }
+  return graph;
+}
+
+}  // namespace
+
+Json read_details(const std::string& cluster_name, const std::string& kind_name, const std::string& name) {
+  const Kind kind = kind_called(kind_name);
+  const Cluster cluster = open_cluster(cluster_name);
+  const Target target(cluster.get(), kind, name);
+  Json details = read_object(cluster.get(), kind, name);
+  details["common"] = property_rows(target, Which::Common);
+  details["private"] = property_rows(target, Which::Private);
+  if (kind == Kind::Group) {
+    Json graph = read_graph(cluster.get(), details["resources"]);
+    details["graph"] = std::move(graph);
+  }
+  return details;
+}
+
+Json read_choices(const std::string& cluster) {
+  Json choices = Json::object();
+  for (const Option& option : fault_options()) {
+    if (option.choices) choices[option.name] = option.choices();
+    if (option.names) choices[option.name] = stored_names(cluster, *option.names);
+  }
+  return choices;
+}
+
+}  // namespace clusctl::ui

@@ -1,0 +1,15 @@
+# cmake -DFILES=<paths> -DOUTPUT=<path> -P embed.cmake
+# Writes the files as arrays of C++, with a table kPageFiles of their names. Not as string literals, whose length is limited.
+set(arrays "")
+set(rows "")
+foreach(path IN LISTS FILES)
+  cmake_path(GET path FILENAME name)
+  string(MAKE_C_IDENTIFIER "k_${name}" array)
+  file(READ "${path}" bytes HEX)
+  string(REGEX REPLACE "(................................)" "\\1\n" bytes "${bytes}")
+  string(REGEX REPLACE "([0-9a-f][0-9a-f])" "0x\\1," bytes "${bytes}")
+  string(APPEND arrays "constexpr unsigned char ${array}[] = {\n${bytes}};\n")
+  string(APPEND rows "  {\"/${name}\", ${array}, sizeof ${array}},\n")
+endforeach()
+file(WRITE "${OUTPUT}.new" "${arrays}constexpr EmbeddedFile kPageFiles[] = {\n${rows}};\n")
+file(COPY_FILE "${OUTPUT}.new" "${OUTPUT}" ONLY_IF_DIFFERENT)

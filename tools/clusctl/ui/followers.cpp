@@ -1,0 +1,48 @@
+#include "followers.hpp"
+
+#include <chrono>
+#include <thread>
+
+#include "message.hpp"
+#include "observer.hpp"
+
+namespace clusctl::ui {
+namespace {
+
+constexpr std::chrono::minutes kLingering{1};  // so a page that is loaded again finds its timeline
+
+void send_to_all(std::list<Listener>& listeners, const Json& message) {
+  const std::string line = line_of(message);
+  for (Listener& each : listeners) each.reply.line(line);
+}
+
+}  // namespace
+
+void Followers::add(const std::string& cluster, Listener listener) {
+  listener.reply.line("");
+  const std::lock_guard lock(mutex_);
+  if (!newcomers_.contains(cluster)) std::thread([this, cluster] { follow(cluster); }).detach();
+  newcomers_[cluster].push_back(std::move(listener));
+}
+
+void Followers::follow(const std::string& cluster) {
+  Observer observer(cluster);
+  std::list<Listener> listeners;
+  auto last_heard = std::chrono::steady_clock::now();
+  for (;;) {
+    if (const Json change = observer.next_change(); !change.is_null()) send_to_all(listeners, change);
+    listeners.remove_if([](const Listener& each) { return each.caller->gone(); });
+    std::list<Listener> arrived;
+    {
+      const std::lock_guard lock(mutex_);
+      arrived.swap(newcomers_[cluster]);
+      const auto now = std::chrono::steady_clock::now();
+      if (!listeners.empty() || !arrived.empty()) last_heard = now;
+      if (now - last_heard > kLingering) return (void)newcomers_.erase(cluster);
+    }
+    if (!arrived.empty()) send_to_all(arrived, observer.whole());
+    listeners.splice(listeners.end(), arrived);
+  }
+}
+
+}  // namespace clusctl::ui

@@ -1,0 +1,28 @@
+#pragma once
+// What the server sends to the page.
+#include <string>
+
+#include "failure.hpp"
+#include "json.hpp"
+
+namespace clusctl::ui {
+
+inline std::string line_of(const Json& message) { return message.dump(-1, ' ', false, Json::error_handler_t::replace); }
+
+inline Json error_message(const std::string& text, const std::string& hint = {}) {
+  return {{"error", text}, {"hint", hint}};
+}
+
+// Returns what `work` returns, or the message of the failure that ends it.
+template <class Work>
+Json or_error(Work work) {
+  try {
+    return work();
+  } catch (const Failure& failed) {
+    return error_message(failed.text, failed.hint);
+  } catch (const WrongUsage& wrong) {
+    return error_message(wrong.text);
+  }
+}
+
+}  // namespace clusctl::ui

@@ -1,0 +1,255 @@
+#include "observer.hpp"
+
+#include <algorithm>
+#include <thread>
+#include <utility>
+
+#include "base/cause.hpp"
+#include "clusters.hpp"
+#include "engine/stored_faults.hpp"
+#include "failure.hpp"
+#include "faults/words.hpp"
+#include "model/enumerate.hpp"
+#include "phase_names.h"
+#include "records.hpp"
+extern "C" {
+#include "error_text.h"
+}
+
+namespace clusctl::ui {
+namespace {
+
+constexpr std::chrono::milliseconds kGlance{50};  // faults and new clusters have no events
+constexpr std::chrono::seconds kRetry{1};
+
+template <class Value>
+Value value_or_throw(clus::Result<Value> result) {
+  if (result) return *std::move(result);
+  const std::string cause(clus::cause::kept_for(result.error()));
+  throw failure_for(clus::to_win32(result.error()), cause.empty() ? nullptr : cause.c_str());
+}
+
+Json cluster_names() {
+  Json names = Json::array();
+  for (const KnownCluster& each : read_clusters()) names.push_back(each.name);
+  return names;
+}
+
+Json fault_rows(const std::string& cluster) {
+  const clus::faults::NumberNames names{[](std::uint32_t code) { return error_name(code); },
+                                        [](std::uint32_t phase) { return name_of_phase(phase); }};
+  Json rows = Json::array();
+  const auto faults = clus::engine::list_faults(clus::config::system_environment(), cluster);
+  if (!faults) return rows;
+  for (const auto& fault : *faults)
+    rows.push_back({{"number", fault.number}, {"description", clus::faults::describe(fault, names)}});
+  return rows;
+}
+
+bool is_reading_function(const std::string& name) {
+  const auto has = [&](const char* part) { return name.find(part) != std::string::npos; };
+  if (name.starts_with("ClusterReg")) return false;
+  return name.starts_with("Open") || name.starts_with("Get") || has("OpenEnum") || has("Control") || has("Notify");
+}
+
+bool has_fault(const Json& picture, const Json& fault) {
+  const Json& all = picture.at("faults");
+  return std::any_of(all.begin(), all.end(), [&](const Json& each) { return each.at("number") == fault.at("number"); });
+}
+
+Json empty_picture() {
+  const Json none = Json::array();
+  return {{"clusters", none}, {"name", ""},        {"cluster", nullptr},        {"quorum", nullptr},
+          {"nodes", none},    {"networks", none},  {"networkInterfaces", none}, {"faults", none},
+          {"spared", none},   {"problem", nullptr}};
+}
+
+}  // namespace
+
+Json Observer::next_change() {
+  std::this_thread::sleep_until(rested_at_);
+  Fetched fetched;
+  const bool is_due = retry_at_ && Clock::now() >= *retry_at_;
+  if (port_ && !port_->fetch(kGlance, fetched)) {
+    close();
+    retry_at_ = Clock::now();
+  } else if (!port_ && !is_due) {
+    std::this_thread::sleep_for(kGlance);
+  }
+  if (!has_store_changed() && !fetched.any && !is_due) return nullptr;
+
+  const auto begin = Clock::now();
+  const std::string id_before = id_;
+  Json picture = empty_picture();
+  std::optional<Json> groups;
+  retry_at_.reset();
+  if (fetched.has_gap) is_in_step_ = false;
+  try {
+    read(picture, groups);
+  } catch (const Failure& failed) {  // what was seen last stays on the page
+    if (!picture_.is_null()) picture = picture_;
+    picture["problem"] = failed.text;
+    is_in_step_ = false;
+    retry_at_ = Clock::now() + kRetry;
+  }
+  if (id_ == id_before) {
+    note_differences(picture);
+    timeline_.add(fetched, picture["nodes"], is_in_step_ ? cluster_.get() : nullptr);
+  } else {
+    timeline_ = {};
+  }
+  const bool is_same = picture == picture_;
+  picture_ = std::move(picture);
+  Json message = {{"whole", false},
+                  {"picture", picture_},
+                  {"groups", Json::array()},
+                  {"removed", Json::array()},
+                  {"events", timeline_.take_new()}};
+  if (groups)
+    replace_groups(*std::move(groups), message);
+  else
+    update_groups(fetched, message);
+  const auto end = Clock::now();
+  rested_at_ = end + std::min<Clock::duration>((end - begin) / 2, kRetry);  // a busy cluster does not take a whole core
+  if (id_ != id_before) return whole();
+  return is_same && !fetched.any && message["groups"].empty() && message["removed"].empty() ? Json() : message;
+}
+
+Json Observer::whole() const {
+  Json groups = Json::array();
+  for (const auto& each : groups_) groups.push_back(each.second);
+  return {{"whole", true},
+          {"picture", picture_},
+          {"groups", std::move(groups)},
+          {"removed", Json::array()},
+          {"events", timeline_.all()}};
+}
+
+bool Observer::has_store_changed() {
+  if (!engine_) return false;
+  auto& store = engine_->model().store;
+  if (const auto count = store.change_count(); std::exchange(change_count_, count) == count) return false;
+  const auto revision = store.catch_up();
+  return !revision || std::exchange(revision_, *revision) != *revision;
+}
+
+// It stays with its cluster when that is renamed.
+std::optional<clus::model::ClusterView> Observer::find_cluster(const Json& clusters) {
+  if (!id_.empty()) {
+    auto view = clus::model::read_view(engine_->model(), id_);
+    if (view.error() == clus::Error::Unavailable || (view && view->exists)) return value_or_throw(std::move(view));
+    close();
+    id_.clear();
+  }
+  auto id = engine_->find(name_);
+  if (!id && name_.empty() && !clusters.empty()) id = engine_->find(clusters.front());
+  if (!id) return std::nullopt;
+  auto view = value_or_throw(clus::model::read_view(engine_->model(), *id));
+  if (!view.exists) return std::nullopt;
+  id_ = *id;
+  return view;
+}
+
+void Observer::read(Json& picture, std::optional<Json>& groups) {
+  if (!engine_) engine_ = value_or_throw(clus::engine::Engine::open(clus::config::system_environment()));
+  picture["clusters"] = cluster_names();
+  const auto view = find_cluster(picture["clusters"]);
+  const std::string name = view ? view->name : name_;
+  picture["name"] = name;
+  if (!name.empty()) picture["faults"] = fault_rows(name);
+  if (!view) {
+    groups = Json::array();
+    return;
+  }
+  for (const std::string& function : view->faulty_functions) {
+    if (!is_reading_function(function)) continue;
+    picture["spared"].push_back(function);
+    if (function.starts_with("GetClusterNotify")) port_.reset();
+  }
+  if (view->quorum && picture["spared"].empty()) {
+    try {
+      return read_through_api(name, picture, groups);
+    } catch (const Failure& failed) {
+      picture["problem"] = failed.text;
+      retry_at_ = Clock::now() + kRetry;
+    }
+  }
+  is_in_step_ = false;
+  Json stored = read_all_without_quorum(name, /*with_resources=*/false);
+  if (stored.is_null()) throw Failure{kFailed, "The cluster " + name + " cannot be read.", {}};
+  for (const char* part : {"cluster", "nodes", "networks", "networkInterfaces"})
+    picture[part] = std::move(stored[part]);
+  picture["quorum"] = Json::object({{"held", view->quorum}});
+  groups = std::move(stored["groups"]);
+}
+
+// The port is open before anything is read, so no change is missed.
+void Observer::read_through_api(const std::string& name, Json& picture, std::optional<Json>& groups) {
+  const bool knows_groups = is_in_step_ && port_;
+  if (!cluster_) cluster_ = open_cluster(name);
+  if (!port_) port_.emplace(cluster_.get());
+  picture["cluster"] = read_cluster(cluster_.get());
+  picture["quorum"] = read_quorum(cluster_.get());
+  picture["nodes"] = read_objects(cluster_.get(), Kind::Node);
+  picture["networks"] = read_objects(cluster_.get(), Kind::Network);
+  picture["networkInterfaces"] = read_objects(cluster_.get(), Kind::Interface);
+  if (!knows_groups) groups = read_objects(cluster_.get(), Kind::Group);
+  is_in_step_ = true;
+}
+
+void Observer::note_differences(const Json& picture) {
+  if (picture_.is_null()) return;
+  for (const Json& fault : picture.at("faults"))
+    if (!has_fault(picture_, fault)) timeline_.add({"Fault", "Added", fault.at("description")});
+  for (const Json& fault : picture_["faults"])
+    if (!has_fault(picture, fault)) timeline_.add({"Fault", "Deleted", fault.at("description")});
+  const Json &before = picture_["quorum"], &now = picture.at("quorum");
+  if (!before.is_null() && !now.is_null() && before.at("held") != now.at("held"))
+    timeline_.add({"Quorum", "State", "", now.at("held") == true ? "Held" : "Lost"});
+}
+
+void Observer::replace_groups(Json groups, Json& message) {
+  std::unordered_map<std::string, Json> present;
+  present.reserve(groups.size());
+  for (Json& group : groups) {
+    std::string id = group.at("id");
+    const auto before = groups_.extract(id);
+    if (!before || before.mapped() != group) message["groups"].push_back(group);
+    present.emplace(std::move(id), std::move(group));
+  }
+  for (const auto& gone : groups_) message["removed"].push_back(gone.first);
+  groups_ = std::move(present);
+}
+
+void Observer::update_groups(const Fetched& fetched, Json& message) {
+  for (const auto& [id, news] : fetched.groups) {
+    if (news.is_deleted) {
+      if (groups_.erase(id) > 0) message["removed"].push_back(id);
+      continue;
+    }
+    if (news.state.empty() && !groups_.contains(id)) continue;  // it was deleted before the groups were read
+    Json& group = groups_[id];
+    const std::string state = news.state.empty() ? group.at("state").get<std::string>() : news.state;
+    group = {
+        {"name", news.name}, {"id", id}, {"state", state}, {"owner", name_of_node(picture_["nodes"], news.node_id)}};
+    message["groups"].push_back(group);
+  }
+}
+
+void Observer::close() {
+  port_.reset();
+  cluster_.reset();
+}
+
+std::vector<std::string> stored_names(const std::string& cluster, Kind kind) {
+  std::vector<std::string> names;
+  const auto engine = clus::engine::Engine::open(clus::config::system_environment());
+  if (!engine) return names;
+  const auto id = (*engine)->find(cluster);
+  if (!id) return names;
+  if (const auto listed = clus::model::list_cluster((*engine)->model(), *id, info(kind).listed))
+    for (const auto& each : *listed) names.push_back(each.name);
+  return names;
+}
+
+}  // namespace clusctl::ui

@@ -1,0 +1,70 @@
+#pragma once
+// Keeps the picture of one cluster up to date.
+//
+// The groups are read once, and then kept from events. The rest is small, and is read after each change.
+//
+// It reads through the API, as `clusctl show` does. It reads the store instead while the cluster has no quorum, and while a
+// function that reads has a fault: that is meant for another program, and must not be used up by looking.
+#include <chrono>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <unordered_map>
+#include <vector>
+
+#include "timeline.hpp"
+
+namespace clus::engine {
+class Engine;
+}
+namespace clus::model {
+struct ClusterView;
+}
+
+namespace clusctl::ui {
+
+// A message has "picture", with everything but the groups; "groups" that are new or changed; the ids of those "removed"; and
+// new "events". With "whole" it replaces all before it. page/state.js has the members.
+class Observer {
+ public:
+  // An empty name: the cluster of this computer, or else the first.
+  explicit Observer(std::string name) : name_(std::move(name)) {}
+
+  // Waits a moment for a change. Returns null if there is none.
+  Json next_change();
+
+  Json whole() const;
+
+ private:
+  using Clock = std::chrono::steady_clock;
+
+  bool has_store_changed();
+  std::optional<clus::model::ClusterView> find_cluster(const Json& clusters);
+  void read(Json& picture, std::optional<Json>& groups);
+  void read_through_api(const std::string& name, Json& picture, std::optional<Json>& groups);
+  void note_differences(const Json& picture);
+  void replace_groups(Json groups, Json& message);
+  void update_groups(const Fetched& fetched, Json& message);
+  void close();
+
+  std::string name_, id_;
+  std::shared_ptr<clus::engine::Engine> engine_;
+  std::uint64_t change_count_ = 0;
+  std::int64_t revision_ = 0;
+  std::optional<Clock::time_point> retry_at_ = Clock::time_point();
+  Clock::time_point rested_at_;
+
+  Cluster cluster_;
+  std::optional<EventPort> port_;
+  bool is_in_step_ = false;  // the groups were read through the API, and the port has told every change since
+
+  Json picture_;
+  std::unordered_map<std::string, Json> groups_;  // by id
+  Timeline timeline_;
+};
+
+// Returns the names of nodes, resources, types, networks or interfaces, read from the store. Empty: they cannot be read.
+std::vector<std::string> stored_names(const std::string& cluster, Kind kind);
+
+}  // namespace clusctl::ui

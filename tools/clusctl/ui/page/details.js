@@ -1,0 +1,177 @@
+// The object that is selected: what can be done to it, what it has, and its properties.
+import {runner} from './commands.js';
+import {h} from './dom.js';
+import {addFault, createResource, moveGroup} from './forms.js';
+import {graphView} from './graph.js';
+import {listGroupsOf, nodeButtons} from './nodes.js';
+import {asChoices, badge, button, counted, link, select, timeView, withValue} from './parts.js';
+import {addressOf, canRead, state} from './state.js';
+
+/** @typedef {import('./dom.js').Child} Child */
+/** @typedef {import('./state.js').Kind} Kind */
+/** @typedef {import('./state.js').Picture} Picture */
+/** @typedef {{actions?: Child[], facts?: [string, Child | Child[]][], more?: Child[]}} Parts */
+
+const MOST_LINKS = 16;
+
+/** @param {string} text */
+const plain = text => text && h('bdi', {}, text);
+
+/** @param {Kind} kind @param {string[]} [names] */
+function links(kind, names = []) {
+  const shown = names.slice(0, MOST_LINKS).flatMap((name, index) => [index > 0 && ', ', link(kind, name)]);
+  return names.length > MOST_LINKS ? [...shown, ` and ${names.length - MOST_LINKS} more`] : shown;
+}
+
+/** @param {any} object a group or a resource @returns {[string, Child | Child[]][]} */
+function story({waiting, lastFailure, lastMove}) {
+  const told = (/** @type {{time: string, text: string}=} */ what) =>
+    what && [plain(what.text), ' ', timeView(what.time)];
+  return [['Waiting', plain(waiting)], ['Last failure', told(lastFailure)], ['Last move', told(lastMove)]];
+}
+
+/** @param {'group' | 'resource'} kind @param {string} name */
+function startAndStop(kind, name) {
+  return [button('Start', runner(`${kind} online`, [name])), button('Stop', runner(`${kind} offline`, [name]))];
+}
+
+/** @param {any} group */
+function resourcesOf({graph, resources}) {
+  if (!graph) return [];
+  if (graph.length === 0) return [h('p.empty', {}, 'This group has no resources.')];
+  const open = withValue(name => location.assign(addressOf({kind: 'resource', name})));
+  return [
+    h('h3', {}, 'Resources'),
+    resources.length > graph.length && h('p', {}, `The picture has the first ${graph.length} of ${resources.length}. `,
+        select({'aria-label': 'Other resources', 'onchange': open},
+            [['', 'Open another'], ...asChoices(resources.slice(graph.length))])),
+    graphView(graph),
+  ];
+}
+
+/** @param {import('./state.js').Link[]} interfaces */
+function interfacesView(interfaces) {
+  return interfaces.length === 0 ? [] : [
+    h('h3', {}, 'Interfaces'),
+    h('ul.rows.boxed', {}, interfaces.map(each =>
+      h('li', {key: each.id}, link('network interface', each.name), badge(each.state)))),
+  ];
+}
+
+/** @param {string} subject an option of "fault add" @param {string} name */
+function takeDown(subject, name) {
+  return button('Take down', runner('fault add', [], {[subject]: [name]}), {class: 'fault'});
+}
+
+/** @type {Record<Kind, (object: any, picture: Picture) => Parts>} */
+const PARTS = {
+  'cluster': (cluster, {nodes}) => ({
+    facts: [
+      ['Has', `${counted(nodes.length, 'node')} and ${counted(state.groups.length, 'group')}`],
+      ['Resources', cluster.real ? 'Real' : 'Simulated'],
+      ['Version', cluster.version],
+      ['Functional level', cluster.functionalLevel],
+    ],
+  }),
+  'node': (node, {networkInterfaces}) => ({
+    actions: [
+      ...nodeButtons(node),
+      node.state === 'Paused' ?
+        button('Resume and fail back', runner('node resume', [node.name], {'--failback': []})) :
+        button('Pause and drain', node.state === 'Up' && runner('node pause', [node.name], {'--drain': []})),
+      button('List its groups', () => listGroupsOf(node.name)),
+    ],
+    facts: [['Vote', String(node.vote)], ['Groups', links('group', node.groups)]],
+    more: interfacesView(networkInterfaces.filter(each => each.node === node.name)),
+  }),
+  'group': group => ({
+    actions: [
+      ...startAndStop('group', group.name),
+      button('Move', runner('group move', [group.name]), {title: 'To the best node'}),
+      button('Move to…', () => moveGroup(group)),
+      button('New resource', () => createResource({resources: [], ...group})),
+    ],
+    facts: [
+      ['Owner', group.owner && link('node', group.owner)],
+      ['Preferred owners', links('node', group.preferredOwners)],
+      ...story(group),
+    ],
+    more: resourcesOf(group),
+  }),
+  'resource': resource => ({
+    actions: [
+      ...startAndStop('resource', resource.name),
+      button('Restart', runner('resource restart', [resource.name])),
+      button('Fail now', runner('resource fail', [resource.name]), {class: 'fault'}),
+      button('Add fault', () => addFault({'subject': '--resource', '--resource': resource.name}), {class: 'fault'}),
+    ],
+    facts: [
+      ['Type', resource.type && [plain(resource.type), resource.real ? ', real' : ', simulated']],
+      ['Group', resource.group && link('group', resource.group)],
+      ['Owner', resource.owner && link('node', resource.owner)],
+      ['Possible owners', links('node', resource.possibleOwners)],
+      ['Needs', plain(resource.dependencies)],
+      ['Needed by', links('resource', resource.dependents)],
+      ...story(resource),
+    ],
+  }),
+  'network': (network, {networkInterfaces}) => ({
+    actions: [takeDown('--network', network.name)],
+    more: interfacesView(networkInterfaces.filter(each => each.network === network.name)),
+  }),
+  'network interface': adapter => ({
+    actions: [takeDown('--interface', adapter.name)],
+    facts: [
+      ['Node', adapter.node && link('node', adapter.node)],
+      ['Network', adapter.network && link('network', adapter.network)],
+    ],
+  }),
+};
+
+/**
+ * @param {string} title
+ * @param {{name: string, value: string | string[]}[]} [properties]
+ */
+function propertiesView(title, properties = []) {
+  return properties.length > 0 && h('div', {}, h('h3', {}, title),
+      h('table.properties', {}, h('tbody', {}, properties.map(({name, value}) => h('tr', {key: name},
+          h('th', {scope: 'row'}, plain(name)), h('td', {}, [value].flat().map(text => h('div', {}, plain(text)))))))));
+}
+
+/**
+ * Returns what the picture has of the selected object. That is newer than its details, and there without them.
+ * @param {Picture} picture
+ */
+function glimpse(picture) {
+  const {kind, name} = state.selected;
+  if (kind === 'cluster') return {...picture.cluster, name: picture.name};
+  /** @type {Record<string, {name: string}[]>} */
+  const lists = {
+    'node': picture.nodes,
+    'group': state.groups,
+    'network': picture.networks,
+    'network interface': picture.networkInterfaces,
+  };
+  return (lists[kind] || []).find(each => each.name === name);
+}
+
+/** @param {Picture} picture */
+export function detailsPanel(picture) {
+  const {kind, name} = state.selected;
+  const seen = glimpse(picture);
+  const object = {name, ...state.details, ...seen};
+  /** @type {Parts} */
+  const {actions = [], facts = [], more = []} = state.detailsProblem && !seen ? {} : PARTS[kind](object, picture);
+  const known = facts.filter(([, value]) => [value].flat().some(Boolean));
+  return h('section.panel', {'id': 'details', 'tabindex': -1, 'aria-labelledby': 'details-title'},
+      h('header', {}, h('h2', {id: 'details-title'}, h('span.kind', {}, kind), ' ', plain(object.name)),
+          badge(object.state)),
+      actions.length > 0 && h('div.actions', {}, actions),
+      h('div.body.scroll', {key: `${kind} ${name}`, tabindex: 0},
+          state.detailsProblem && h('p.empty', {}, state.detailsProblem),
+          h('dl', {}, known.flatMap(([term, value]) => [h('dt', {key: term}, term), h('dd', {key: term}, value)])),
+          h('div', {}, more),
+          !canRead() && h('p.empty', {}, 'Resources and properties cannot be read now.'),
+          propertiesView('Private properties', object.private),
+          propertiesView('Properties', object.common)));
+}

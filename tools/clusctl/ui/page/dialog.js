@@ -1,0 +1,112 @@
+// A form in a modal dialog.
+import {explain} from './api.js';
+import {byId, h, patch} from './dom.js';
+import {button, problemView, select} from './parts.js';
+
+/** @typedef {import('./dom.js').Child} Child */
+/** @typedef {Record<string, string>} Values by the name of a field; a box that is not checked has "" */
+/**
+ * @typedef {object} Form
+ * @property {string} title
+ * @property {string} verb on the button that submits it
+ * @property {Values} values at the start
+ * @property {(fields: Fields, values: Values) => Child[]} view
+ * @property {(values: Values, redraw: () => void) => Promise<unknown>} submit throws a failure
+ * @property {boolean} [staysOpen] after success, to show a result
+ */
+
+/** Makes the fields of a form. */
+export class Fields {
+  /** @param {Values} values */
+  constructor(values) {
+    this.values = values;
+  }
+
+  /**
+   * @param {string} name
+   * @param {string} label
+   * @param {Record<string, any>} [props]
+   * @param {string[]} [suggestions]
+   */
+  text(name, label, props = {}, suggestions = []) {
+    const list = suggestions.length > 0 && `suggestions-${name}`;
+    return h('label', {key: name}, label,
+        h('input', {name, value: this.values[name] || '', list, autocomplete: 'off', spellcheck: 'false', ...props}),
+        list && h('datalist', {id: list}, suggestions.map(value => h('option', {key: value, value}))));
+  }
+
+  /**
+   * @param {string} name
+   * @param {string} label
+   * @param {[string, string][]} choices
+   */
+  choice(name, label, choices) {
+    const values = choices.map(([value]) => value);
+    if (!values.includes(this.values[name])) this.values[name] = values[0] || '';
+    return h('label', {key: name}, label, select({name, value: this.values[name]}, choices));
+  }
+
+  /**
+   * @param {string} name
+   * @param {string} label
+   */
+  box(name, label) {
+    return h('label.box', {key: name}, h('input', {name, type: 'checkbox'}), label);
+  }
+}
+
+/** @type {Form | null} */
+let current = null;
+
+/** @param {Form} form */
+export function openForm(form) {
+  const dialog = /** @type {HTMLDialogElement} */ (byId('dialog'));
+  const values = {...form.values};
+  /** @type {'open' | 'working' | 'done'} */
+  let stage = 'open';
+  /** @type {[string, string] | null} */
+  let problem = null;
+
+  /** @param {Event} event */
+  function take(event) {
+    const field = /** @type {HTMLInputElement} */ (event.target);
+    values[field.name] = field.type !== 'checkbox' || field.checked ? field.value : '';
+    redraw();
+  }
+
+  /** @param {Event} event */
+  async function submit(event) {
+    event.preventDefault();
+    if (stage === 'done') dialog.close();
+    if (stage !== 'open') return;
+    stage = 'working';
+    problem = null;
+    redraw();
+    try {
+      await form.submit(values, redraw);
+      stage = 'done';
+      if (!form.staysOpen && current === form) dialog.close();
+    } catch (error) {
+      stage = 'open';
+      problem = explain(error);
+    }
+    redraw();
+  }
+
+  function redraw() {
+    if (current !== form) return;
+    patch(dialog, [h('form', {oninput: take, onchange: take, onsubmit: submit},
+        h('h2', {id: 'dialog-title'}, form.title),
+        h('div.fields', {}, form.view(new Fields(values), values)),
+        h('div', {role: 'alert'}, problem && problemView(problem)),
+        h('footer', {},
+            stage !== 'done' && button(stage === 'open' ? 'Cancel' : 'Close', () => dialog.close()),
+            h('button.primary', {'type': 'submit', 'aria-disabled': stage === 'working' && 'true'},
+                stage === 'done' && form.staysOpen ? 'Done' : form.verb)))]);
+  }
+
+  current = form;
+  patch(dialog, []);
+  redraw();
+  if (!dialog.open) dialog.showModal();
+}

@@ -1,0 +1,213 @@
+// The forms: a move, a fault, and new clusters, groups and resources.
+import {call, stream} from './api.js';
+import {run} from './commands.js';
+import {openForm} from './dialog.js';
+import {h} from './dom.js';
+import {asChoices, dot} from './parts.js';
+import {addressOf, clusterName, showCluster, state} from './state.js';
+
+/** @typedef {import('./dialog.js').Values} Values */
+
+/** @param {string | undefined} text */
+const listOf = text => (text || '').split(/[\s,]+/).filter(Boolean);
+
+/** @returns {Promise<Record<string, string[]>>} by the options of "fault add"; the form will tell of a failure */
+const readChoices = () => call('choices', {cluster: clusterName()}).catch(() => ({}));
+
+/** @param {{name: string, owner: string}} group */
+export function moveGroup(group) {
+  const nodes = state.picture ? state.picture.nodes : [];
+  const others = nodes.filter(node => node.state === 'Up' && node.name !== group.owner).map(node => node.name);
+  openForm({
+    title: `Move ${group.name}`,
+    verb: 'Move',
+    values: {},
+    view: fields => [fields.choice('node', 'To', [['', 'The best node'], ...asChoices(others)])],
+    submit: values => run('group move', values.node ? [group.name, values.node] : [group.name]),
+  });
+}
+
+export function createGroup() {
+  openForm({
+    title: 'New group',
+    verb: 'Create',
+    values: {},
+    view: fields => [
+      fields.text('name', 'Name', {required: true}),
+      fields.text('owners', 'Preferred owners', {placeholder: 'Optional; the best first, with commas'}),
+    ],
+    async submit({name, owners}) {
+      await run('group create', [name], {'--owner': listOf(owners)});
+      location.hash = addressOf({kind: 'group', name});
+    },
+  });
+}
+
+/** @param {{name: string, resources: string[]}} group */
+export async function createResource(group) {
+  const choices = await readChoices();
+  openForm({
+    title: `New resource in ${group.name}`,
+    verb: 'Create',
+    values: {type: 'Generic Application'},
+    view: fields => [
+      fields.text('name', 'Name', {required: true}),
+      fields.choice('type', 'Type', asChoices(choices['--type'] || [])),
+      fields.choice('needs', 'Needs', [['', 'Nothing'], ...asChoices(group.resources)]),
+    ],
+    submit: ({name, type, needs}) =>
+      run('resource create', [name], {'--group': [group.name], '--type': [type], '--needs': needs ? [needs] : []}),
+  });
+}
+
+// ---- a fault: each field has the name of its option -----------------------------------------------------------------
+
+/** @type {[string, string][]} */
+const SUBJECTS = [
+  ['--resource', 'A resource'],
+  ['--type', 'Every resource of a type'],
+  ['--network', 'A network'],
+  ['--interface', 'A network interface'],
+  ['--call', 'A phase of a setup call'],
+  ['--function', 'A function of the API'],
+];
+
+/**
+ * Returns the options that apply to what the form says so far, in the order of their fields.
+ * @param {Values} values
+ */
+function optionsOfFault({subject, effect}) {
+  if (subject === '--interface') return [subject];
+  if (subject === '--network') return [subject, '--node'];
+  const step = subject === '--call' ? ['--phase'] : subject === '--function' ? [] : ['--at'];
+  const how = effect === 'fail' ? ['--error', '--delay'] : effect === 'slow' ? ['--delay'] : [];
+  return [subject, ...step, 'effect', ...how, '--times', ...(subject === '--function' ? [] : ['--node'])];
+}
+
+/** @param {Values} [preset] such as {subject: '--resource', '--resource': 'App'} */
+export async function addFault(preset = {}) {
+  const choices = await readChoices();
+  const of = (/** @type {string} */ option) => choices[option] || [];
+  const isOfCreate = (/** @type {Values} */ values) => values.subject === '--call' && values['--call'] === 'create';
+  openForm({
+    title: 'Add a fault',
+    verb: 'Add fault',
+    values: {subject: '--resource', effect: 'fail', cluster: clusterName(), ...preset},
+    view(fields, values) {
+      const canHang = values.subject === '--resource' || values.subject === '--type';
+      /** @type {[string, string][]} */
+      const effects = [['fail', 'It fails'], ['slow', 'It is slow'], ['hang', 'It hangs']];
+      const effect = fields.choice('effect', 'Effect', effects.slice(0, canHang ? 3 : 2));
+      const pick = (/** @type {string} */ option, /** @type {string} */ label) =>
+        fields.choice(option, label, asChoices(of(option)));
+      const isSlow = values.effect === 'slow';
+      /** @type {Record<string, () => import('./dom.js').Child>} */
+      const views = {
+        '--resource': () => fields.text('--resource', 'Resource', {required: true}, of('--resource')),
+        '--type': () => pick('--type', 'Type'),
+        '--network': () => pick('--network', 'Network'),
+        '--interface': () => pick('--interface', 'Interface'),
+        '--call': () => pick('--call', 'Call'),
+        '--function': () => fields.text('--function', 'Function', {required: true, placeholder: 'MoveClusterGroup'}),
+        '--at': () => pick('--at', 'At'),
+        '--phase': () => pick('--phase', 'Phase'),
+        'effect': () => effect,
+        '--error': () =>
+          fields.text('--error', 'Error', {placeholder: 'Optional; 1460 or ERROR_TIMEOUT'}, of('--error')),
+        '--delay': () => fields.text('--delay', 'Delay in ms',
+            {type: 'number', min: 0, required: isSlow, placeholder: isSlow ? '' : 'None'}),
+        '--times': () => fields.text('--times', 'Times', {type: 'number', min: 1, placeholder: 'Until it is cleared'}),
+        '--node': () => fields.text('--node', 'Only on nodes', {placeholder: 'Everywhere'}, of('--node')),
+      };
+      return [
+        fields.choice('subject', 'What has it', SUBJECTS),
+        ...optionsOfFault(values).map(option => views[option]()),
+        isOfCreate(values) && fields.text('cluster', 'Cluster to be created', {required: true}),
+      ];
+    },
+    async submit(values) {
+      const given = optionsOfFault(values).filter(option => option !== 'effect' && values[option]);
+      /** @type {import('./commands.js').Options} */
+      const options = Object.fromEntries(given.map(option => [option, [values[option]]]));
+      if (options['--node']) options['--node'] = listOf(values['--node']);
+      if (values.effect === 'hang' && options['--at']) options['--hang'] = [];
+      const cluster = isOfCreate(values) ? values.cluster : clusterName();
+      await run('fault add', [], options, cluster);
+      if (cluster !== clusterName()) showCluster(cluster);
+    },
+  });
+}
+
+// ---- a cluster ------------------------------------------------------------------------------------------------------
+
+/**
+ * @typedef {object} Report of the progress callback
+ * @property {string} phase
+ * @property {number} type a CLUSTER_SETUP_PHASE_TYPE
+ * @property {number} severity a CLUSTER_SETUP_PHASE_SEVERITY
+ * @property {number} percent
+ * @property {string} object
+ * @property {string | null} status
+ */
+
+const PHASE_END = 3;
+const PHASE_REPORT = 4;
+const TONES_OF_SEVERITIES = ['good', 'good', 'warn', 'bad'];
+
+/** @param {Report} report @param {number} index */
+function phaseRow(report, index) {
+  const isOver = report.type >= PHASE_END;
+  const outcome = report.status || (report.type === PHASE_REPORT ? '' : isOver ? 'Done' : 'Running');
+  return h('li', {key: index}, dot(isOver ? TONES_OF_SEVERITIES[report.severity] || 'bad' : 'busy'),
+      h('span', {}, report.phase, ' ', h('bdi.faint', {}, report.object)),
+      h('span.faint', {class: report.status && 'wide'}, outcome));
+}
+
+/** @param {string} [name] */
+export function createCluster(name = '') {
+  /** @type {Report[]} the last of each phase that has begun */
+  let phases = [];
+  let percent = 0;
+
+  /** @param {Report} report */
+  function note(report) {
+    const isIt = (/** @type {Report} */ each) =>
+      each.type < PHASE_END && each.phase === report.phase && each.object === report.object;
+    const at = report.type === PHASE_REPORT ? -1 : phases.findIndex(isIt);
+    phases[at < 0 ? phases.length : at] = report;
+    percent = report.percent;
+  }
+
+  openForm({
+    title: 'New cluster',
+    verb: 'Create',
+    staysOpen: true,
+    values: {name},
+    view: fields => [
+      fields.text('name', 'Name', {required: true, placeholder: 'C1'}),
+      fields.text('nodes', 'Nodes', {required: true, placeholder: 'N1, N2, N3'}),
+      fields.text('addresses', 'Addresses', {placeholder: 'Optional; 10.0.0.10/24'}),
+      fields.box('distributed', 'A distributed name, which has the addresses of the nodes'),
+      phases.length > 0 && h('progress', {'max': 100, 'value': percent, 'aria-label': 'Progress'}),
+      phases.length > 0 && h('div.phases', {'tabindex': 0, 'role': 'log', 'aria-label': 'Phases'},
+          h('ol', {}, phases.map(phaseRow))),
+    ],
+    async submit(values, redraw) {
+      phases = [];
+      const wanted = {
+        cluster: values.name,
+        nodes: listOf(values.nodes),
+        addresses: listOf(values.addresses),
+        distributed: Boolean(values.distributed),
+      };
+      let created = '';
+      await stream('create', wanted, message => {
+        if (message.created) created = message.created;
+        else note(message);
+        redraw();
+      });
+      if (!created) throw new Error('The answer has ended early.');
+      showCluster(created);
+    },
+  });
+}

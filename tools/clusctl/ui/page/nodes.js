@@ -1,0 +1,88 @@
+// The nodes with their votes and groups, and the quorum that they make.
+import {runner} from './commands.js';
+import {h} from './dom.js';
+import {badge, button, counted, dot, isSelected, link, panel, toneOf, wordsOf} from './parts.js';
+import {changed, state} from './state.js';
+
+/** @typedef {import('./state.js').ClusterNode} ClusterNode */
+/** @typedef {import('./state.js').Group} Group */
+/** @typedef {import('./state.js').Picture} Picture */
+
+const MOST_FULL_CARDS = 8;
+const GROUPS_ON_CARD = 5;
+
+/** @param {{name: string, state: string}} node */
+export function nodeButtons({name, state: nodeState}) {
+  const make = (/** @type {string} */ text, /** @type {string} */ command, isUsable = true, kind = '') =>
+    button(text, isUsable && runner(command, [name]), {'aria-label': `${text} ${name}`, 'class': kind});
+  return [
+    nodeState === 'Paused' ? make('Resume', 'node resume') : make('Pause', 'node pause', nodeState === 'Up'),
+    nodeState === 'Down' ? make('Bring up', 'node up') : make('Take down', 'node down', true, 'fault'),
+  ];
+}
+
+/** @param {string} owner */
+export function listGroupsOf(owner) {
+  state.filter = {text: '', state: '', owner, page: 0};
+  changed();
+}
+
+/** @param {Group} group */
+function chip(group) {
+  return h('li.chip', {key: group.id, title: wordsOf(group.state)}, dot(toneOf(group.state)), link('group', group.name),
+      h('span.unseen', {}, wordsOf(group.state)));
+}
+
+/**
+ * @param {ClusterNode} node
+ * @param {Group[]} groups
+ * @param {boolean} hasRoom for some groups and the buttons
+ */
+function card(node, groups, hasRoom) {
+  const more = groups.length - GROUPS_ON_CARD;
+  return h('li.node', {key: node.id, class: `${toneOf(node.state)} ${isSelected('node', node.name) ? 'selected' : ''}`},
+      h('header', {}, h('h3', {}, link('node', node.name)), badge(node.state)),
+      h('p.faint', {}, `${node.vote ? counted(node.vote, 'vote') : 'No vote'} · ${counted(groups.length, 'group')}`),
+      hasRoom && h('ul.chips', {}, groups.slice(0, GROUPS_ON_CARD).map(chip),
+          more > 0 && h('li', {key: 'more'}, button(`${more} more`, () => listGroupsOf(node.name), {class: 'quiet'}))),
+      hasRoom && h('footer', {}, nodeButtons(node)));
+}
+
+/** @param {Picture} picture */
+export function nodesPanel({nodes}) {
+  /** @type {Map<string, Group[]>} */
+  const owned = new Map(nodes.map(node => [node.name, []]));
+  for (const group of state.groups) (owned.get(group.owner) || []).push(group);
+  const areMany = nodes.length > MOST_FULL_CARDS;
+  const up = nodes.filter(node => node.state === 'Up').length;
+  return panel('nodes', 'Nodes', [h('span.count', {}, `${up} of ${nodes.length} up`)],
+      h('ul.nodes', {class: areMany && 'many'},
+          nodes.map(node => card(node, owned.get(node.name) || [], !areMany))));
+}
+
+/** @type {Record<string, string>} */
+const QUORUM_TYPES = {
+  NodeMajority: 'Node majority',
+  NodeAndWitnessMajority: 'Majority of nodes and witness',
+  WitnessOnly: 'The witness alone decides',
+};
+
+/** @param {Picture} picture */
+export function quorumPanel({nodes, quorum}) {
+  if (!quorum) return null;
+  const runs = (/** @type {ClusterNode} */ node) => node.state === 'Up' || node.state === 'Paused';
+  const votes = nodes.filter(node => node.vote).map(node => ({name: node.name, isPresent: runs(node)}));
+  const present = votes.filter(vote => vote.isPresent).length;
+  const witness = quorum.witness;
+  return panel('quorum', 'Quorum', [badge(quorum.held ? 'Held' : 'Lost')],
+      h('div.body', {},
+          h('p', {}, h('strong.figure', {}, `${present} of ${votes.length}`), ' votes of nodes are present'),
+          h('div.votes', {'aria-hidden': 'true'},
+              votes.map(vote => h('span', {key: vote.name, title: vote.name, class: vote.isPresent ? 'good' : 'bad'}))),
+          h('p.faint', {}, quorum.held ? QUORUM_TYPES[quorum.type || ''] : 'The cluster has stopped.'),
+          witness &&
+            h('p.faint', {}, 'The witness ', link('resource', witness), ` has ${quorum.witnessVote ? 'a' : 'no'} vote`),
+          h('footer', {},
+              button('Cut quorum', quorum.held && runner('quorum cut'), {class: 'fault'}),
+              button('Bring all up', nodes.some(node => node.state === 'Down') && runner('quorum restore')))));
+}

@@ -1,0 +1,192 @@
+// What the page knows, and how it learns of changes.
+import {Refusal, call, explain, keepSecret, stream} from './api.js';
+
+/** @typedef {'cluster' | 'node' | 'group' | 'resource' | 'network' | 'network interface'} Kind */
+/** @typedef {{name: string, id: string, state: string, vote: number}} ClusterNode */
+/** @typedef {{name: string, id: string, state: string, owner: string}} Group */
+/** @typedef {{name: string, id: string, state?: string, node?: string, network?: string}} Link */
+/** @typedef {{held: boolean, type?: string, witness?: string | null, witnessVote?: number | null}} Quorum */
+/**
+ * @typedef {object} Picture
+ * @property {string[]} clusters all that there are
+ * @property {string} name of the one that is followed, also if it does not exist
+ * @property {{real: boolean} | null} cluster
+ * @property {Quorum | null} quorum
+ * @property {ClusterNode[]} nodes
+ * @property {Link[]} networks
+ * @property {Link[]} networkInterfaces
+ * @property {{number: number, description: string}[]} faults
+ * @property {string[]} spared functions that the page does not call, because they have faults
+ * @property {string | null} problem
+ */
+/**
+ * @typedef {object} Entry of the timeline
+ * @property {number} number
+ * @property {number} time
+ * @property {string} object
+ * @property {string} change
+ * @property {string} name
+ * @property {string} value
+ * @property {string} reason
+ */
+/** @typedef {{whole: boolean, picture: Picture, groups: Group[], removed: string[], events: Entry[]}} Message */
+/** @typedef {{kind: Kind, name: string}} Selection */
+
+const ENTRIES_KEPT = 500;
+const RETRY_MS = 1000;
+
+/** @type {Kind[]} */
+const KINDS = ['node', 'group', 'resource', 'network', 'network interface'];
+
+export const state = {
+  /** @type {Picture | null} */ picture: null,
+  /** @type {Group[]} by name */ groups: [],
+  /** @type {Entry[]} the newest first */ events: [],
+  /** @type {Selection} */ selected: {kind: 'cluster', name: ''},
+  /** @type {any} of what is selected, as details.hpp says */ details: null,
+  /** @type {string | null} why there are none */ detailsProblem: null,
+  /** @type {[string, string] | null} why nothing more is heard */ outage: null,
+  filter: {text: '', owner: '', state: '', page: 0},
+  eventFilter: '',
+};
+
+/** @type {Map<string, Group>} */
+const groupsById = new Map();
+export const byName = new Intl.Collator(undefined, {numeric: true}).compare;
+
+let draw = () => {};
+let isDrawDue = false;
+
+/** Has the page drawn again, once for any number of changes. */
+export function changed() {
+  if (isDrawDue) return;
+  isDrawDue = true;
+  requestAnimationFrame(() => {
+    isDrawDue = false;
+    draw();
+  });
+}
+
+export const clusterName = () => (state.picture ? state.picture.name : '');
+
+/** Returns whether the functions of the API may be called to read more than the picture has. */
+export function canRead() {
+  const {picture} = state;
+  return Boolean(picture && picture.quorum && picture.quorum.held && picture.spared.length === 0);
+}
+
+// ---- details --------------------------------------------------------------------------------------------------------
+
+let isReading = false;
+let areDetailsStale = false;
+
+/** One request is under way at a time, however fast the cluster changes. */
+async function readDetails() {
+  areDetailsStale = true;
+  if (isReading) return;
+  isReading = true;
+  while (areDetailsStale) {
+    areDetailsStale = false;
+    const {selected} = state;
+    let details = null;
+    let problem = null;
+    try {
+      if (canRead()) details = await call('object', {cluster: clusterName(), ...selected});
+    } catch (error) {
+      problem = explain(error)[0];
+    }
+    if (selected === state.selected) Object.assign(state, {details, detailsProblem: problem});
+    changed();
+  }
+  isReading = false;
+}
+
+// ---- the cluster that is followed -----------------------------------------------------------------------------------
+
+/** @param {Message} message */
+function receive(message) {
+  if (message.whole) {
+    groupsById.clear();
+    state.events = [];
+  }
+  let isOrderStale = message.whole || message.removed.length > 0;
+  for (const id of message.removed) groupsById.delete(id);
+  for (const group of message.groups) {
+    const known = groupsById.get(group.id);
+    if (!known || known.name !== group.name) isOrderStale = true;
+    groupsById.set(group.id, Object.assign(known || {}, group));
+  }
+  if (isOrderStale) state.groups = [...groupsById.values()].sort((a, b) => byName(a.name, b.name));
+  state.events = [...message.events.reverse(), ...state.events].slice(0, ENTRIES_KEPT);
+  state.picture = message.picture;
+  state.outage = null;
+  if (followed && followed !== clusterName()) {  // renamed, or spelled otherwise
+    followed = clusterName();
+    history.replaceState(null, '', addressOf(state.selected));
+  }
+  readDetails();
+  changed();
+}
+
+/** @type {string | null} */
+let followed = null;
+let following = new AbortController();
+
+/** @param {string} cluster */
+async function follow(cluster) {
+  following.abort();
+  following = new AbortController();
+  const {signal} = following;
+  followed = cluster;
+  Object.assign(state, {picture: null, filter: {text: '', owner: '', state: '', page: 0}});
+  while (!signal.aborted) {
+    const error = await stream('follow', {cluster: followed}, receive, signal).catch(thrown => thrown);
+    if (signal.aborted) return;
+    state.outage = explain(error);
+    changed();
+    if (error instanceof Refusal && error.status === 403) return;
+    await new Promise(resolve => setTimeout(resolve, RETRY_MS));
+  }
+}
+
+// ---- the address ----------------------------------------------------------------------------------------------------
+
+/**
+ * Returns the link to an object.
+ * @param {Selection} selection
+ * @param {string} [cluster]
+ */
+export function addressOf({kind, name}, cluster = followed || '') {
+  const members = new URLSearchParams(cluster ? {cluster} : {});
+  if (kind !== 'cluster') members.set(kind, name);
+  return `#${members}`;
+}
+
+/** @param {string} cluster */
+export function showCluster(cluster) {
+  location.hash = addressOf({kind: 'cluster', name: ''}, cluster);
+}
+
+function readAddress() {
+  const members = new URLSearchParams(location.hash.slice(1));
+  const secret = members.get('secret');
+  if (secret) {
+    keepSecret(secret);
+    members.delete('secret');
+    history.replaceState(null, '', `#${members}`);
+  }
+  const kind = KINDS.find(each => members.has(each)) || 'cluster';
+  const name = kind === 'cluster' ? '' : members.get(kind);
+  Object.assign(state, {selected: {kind, name}, details: null, detailsProblem: null});
+  const cluster = members.get('cluster') || '';
+  if (secret || cluster !== followed) follow(cluster);
+  else readDetails();
+  changed();
+}
+
+/** @param {() => void} drawPage */
+export function start(drawPage) {
+  draw = drawPage;
+  window.addEventListener('hashchange', readAddress);
+  readAddress();
+}
