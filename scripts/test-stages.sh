@@ -3,9 +3,9 @@
 # To be sourced by scripts/test, which provides build, run_tests, run_counting, check and skip.
 
 first_ring=(quick)
-second_ring=(site install wine asan powershell lint)
+second_ring=(site install wine asan powershell browser lint)
 third_ring=(processes simulators long-site newer-etcd old-library more-asan tsan more-wine mixed x86 packages consumers
-  system-sqlite)
+  system-sqlite more-browser)
 
 # Prints the group of scripts/install-dependencies that a stage needs.
 needs_of() {
@@ -18,6 +18,7 @@ needs_of() {
     x86) echo native x86 ;;
     packages) echo package x86 ;;
     lint | system-sqlite) echo lint ;;
+    browser | more-browser) echo browser ;;
     *) echo native ;;
   esac
 }
@@ -39,6 +40,7 @@ affected_by() {
     src/api/* | include/* | exports.def | tests/api/* | tests/abi/*)
       echo processes long-site more-asan tsan more-wine mixed x86 packages ;;
     src/*) echo processes more-asan tsan more-wine mixed x86 ;;
+    tools/clusctl/ui/* | tests/tools/ui/*) echo long-site more-asan more-wine more-browser ;;
     tools/* | samples/* | tests/tools/* | tests/samples/*) echo more-asan more-wine x86 packages ;;
     python/* | powershell/* | tests/packages/*) echo packages ;;
     tests/sim/*) echo simulators ;;
@@ -77,15 +79,17 @@ stage_powershell() {
   build linux clusapi clusctl && run_counting powershell/test
 }
 
+stage_browser() { build linux clusctl && run_tests long -R '^browser\.basics$'; }
 stage_lint() { check scripts/lint; }
 
 # ---- the third ring: scripts/test all --------------------------------------------------------------------------------
 
-stage_processes() { build linux && run_tests long -E "$simulators|$long_site|$old_library|$consumers"; }
+stage_processes() { build linux && run_tests long -E "$simulators|$long_site|$old_library|$consumers|^browser\."; }
 stage_simulators() { build linux cluster_sim && run_tests long -R "$simulators"; }
 stage_long-site() { build linux && run_tests long -R "$long_site" -E "$etcd_update"; }
 stage_old-library() { build linux && run_tests long -R "$old_library"; }
 stage_consumers() { build linux clusapi && run_tests long -R "$consumers"; }
+stage_more-browser() { build linux clusctl && run_tests long -R '^browser\.more$'; }
 stage_more-asan() { build asan && run_tests asan -E "$asan_first"; }
 stage_tsan() { build tsan && run_tests tsan; }
 stage_more-wine() { build mingw64 && run_tests mingw64 -E "$wine_first"; }

@@ -5,3 +5,4 @@ target_compile_options(make_group PRIVATE -Wall -Wextra -Wpedantic -Wshadow)
 
 add_subdirectory(clusctl)
 add_subdirectory(programs)
+add_subdirectory(ui)

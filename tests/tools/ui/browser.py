@@ -1,0 +1,97 @@
+"""Debian's Chromium on the page of `clusctl ui`. Without Chromium or Selenium the program ends with 77: skipped."""
+import os
+import shutil
+import sys
+
+from served import PATIENCE_S, eventually
+
+try:
+    from selenium import webdriver
+    from selenium.common.exceptions import StaleElementReferenceException
+    from selenium.webdriver.chrome.service import Service
+    from selenium.webdriver.support.select import Select
+except ImportError:
+    webdriver = None
+if not (webdriver and shutil.which("chromium") and shutil.which("chromedriver")):
+    print("Left out: it takes Chromium and Selenium; run scripts/install-dependencies browser.")
+    sys.exit(77)
+
+OPTIONS = ("--headless --disable-gpu --disable-quic --no-first-run --disable-background-networking --disable-sync "
+           "--disable-component-update --disable-dev-shm-usage --no-proxy-server --lang=en-US").split()
+NO_OTHER_HOSTS = "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"
+
+TEXTS = "return [...document.querySelectorAll(arguments[0])].map(each => each.innerText.replace(/\\s+/g, ' ').trim())"
+FIND = """return [...document.querySelectorAll(`${arguments[0]} :is(a, button):not([aria-disabled])`)].find(each =>
+    [each.textContent, each.ariaLabel, (each.querySelector('bdi') || {}).textContent].includes(arguments[1]))"""
+
+
+class Browser:
+    def __init__(self, width=1440, height=900, scale=1):
+        options = webdriver.ChromeOptions()
+        options.binary_location = shutil.which("chromium")
+        for option in [*OPTIONS, NO_OTHER_HOSTS] + (["--no-sandbox"] if os.geteuid() == 0 else []):
+            options.add_argument(option)
+        options.set_capability("goog:loggingPrefs", {"browser": "SEVERE"})
+        self.driver = webdriver.Chrome(service=Service(shutil.which("chromedriver")), options=options)
+        self.driver.set_script_timeout(PATIENCE_S)
+        self.resize(width, height, scale)
+
+    def close(self):
+        self.driver.quit()
+
+    def resize(self, width, height, scale=1):
+        self.driver.execute_cdp_cmd("Emulation.setDeviceMetricsOverride",
+                                    {"width": width, "height": height, "deviceScaleFactor": scale, "mobile": False})
+
+    def use_scheme(self, name):
+        self.driver.execute_cdp_cmd("Emulation.setEmulatedMedia",
+                                    {"features": [{"name": "prefers-color-scheme", "value": name}]})
+
+    def open(self, address):
+        self.driver.get(address)
+        self.shows(".live", "Live")
+
+    def script(self, text, *arguments):
+        return self.driver.execute_script(text, *arguments)
+
+    def texts(self, selector):
+        return self.script(TEXTS, selector)
+
+    def shows(self, selector, text):
+        """Waits until one of the elements has the text."""
+        def probe():
+            found = self.texts(selector)
+            return text if any(text in each for each in found) else found
+        eventually(probe, text)
+
+    def click(self, within, text):
+        """Clicks the link or button with this text or label, once there is one that can be used."""
+        def has_clicked():
+            element = self.script(FIND, within, text)
+            try:
+                return element is not None and not element.click()
+            except StaleElementReferenceException:
+                return False
+        eventually(has_clicked)
+
+    def fill(self, values):
+        """Fills in fields of the dialog, by their names."""
+        for name, value in values.items():
+            field, = eventually(lambda: self.driver.find_elements("css selector", f'dialog[open] [name="{name}"]'))
+            if field.tag_name == "select":
+                Select(field).select_by_value(value)
+            else:
+                field.clear()
+                field.send_keys(value)
+
+    def submit(self, values, verb):
+        self.fill(values)
+        self.click("dialog", verb)
+        eventually(lambda: self.texts("dialog[open]"), [])
+
+    def press(self, *keys):
+        webdriver.ActionChains(self.driver).send_keys(*keys).perform()
+
+    def errors(self):
+        """Returns what scripts have thrown, and what the page was forbidden, since the last call."""
+        return [entry["message"] for entry in self.driver.get_log("browser") if entry["source"] != "network"]

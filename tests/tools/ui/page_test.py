@@ -1,0 +1,335 @@
+"""The page of `clusctl ui` in Chromium. `Basics` is in the second ring of tests, and the rest in the third."""
+import http.server
+import threading
+import unittest
+
+from browser import Browser
+from served import Served, eventually
+
+TAB, ENTER, ESCAPE = "\ue004", "\ue007", "\ue00c"
+
+
+def setUpModule():
+    global page
+    page = Browser()
+    unittest.addModuleCleanup(page.close)
+
+
+class OtherPage(http.server.BaseHTTPRequestHandler):
+    def do_GET(self):
+        self.wfile.write(b"HTTP/1.0 200 OK\r\nContent-Type: text/html\r\n\r\n<title>Another page</title>")
+
+
+class Case(unittest.TestCase):
+    def setUp(self):
+        self.served = Served()
+        self.addCleanup(self.served.close)
+        self.addCleanup(page.driver.get, "about:blank")
+
+    def tearDown(self):
+        self.assertEqual(page.errors(), [])
+
+    def open(self):
+        self.served.start()
+        page.open(self.served.address)
+
+    def open_web_cluster(self):
+        self.served.make_web_cluster()
+        self.open()
+
+    def becomes(self, line, **members):
+        """Waits until another process sees these members of an object."""
+        def probe():
+            found = self.served.read(line)
+            return {name: found[name] for name in members}
+        eventually(probe, members)
+
+    def select(self, group, resource=None):
+        page.click("#groups", group)
+        if resource:
+            page.click(".graph", resource)
+        page.shows("#details h2", resource or group)
+        page.shows("#details h3", "Properties")
+
+
+class Basics(Case):
+    def test_a_node_that_goes_down_in_another_process_is_shown_with_the_move_and_its_reason(self):
+        self.open_web_cluster()
+        page.shows(".node", "N1 Up 1 vote")
+        page.shows("#groups tr", "Web Online N1")
+        self.served.ctl("node down N1")
+        page.shows(".node", "N1 Down No vote · 0 groups")
+        page.shows("#groups tr", "Web Online N2")
+        page.shows(".node:nth-child(2) .chip", "Web")
+        page.shows("#timeline li", "Group Web moved to N2")
+        page.shows("#timeline .reason", self.served.read("group show Web")["lastMove"]["text"])
+
+    def test_a_group_is_drawn_moved_stopped_and_started(self):
+        self.open_web_cluster()
+        self.select("Web")
+        ids = {each["name"]: each["id"] for each in self.served.read("resource list")}
+        arrows = "return [...document.querySelectorAll('.graph .line')].map(at => [at.dataset.from, at.dataset.to])"
+        self.assertEqual(page.script(arrows), [[ids["App"], ids["Disk"]]])
+        page.click("#details", "Move to…")
+        page.submit({"node": "N3"}, "Move")
+        self.becomes("group show Web", state="Online", owner="N3")
+        page.click("#details", "Move")
+        self.becomes("group show Web", state="Online", owner="N1")
+        page.click("#details", "Stop")
+        page.shows(".resource", "Disk Generic Application Offline")
+        page.click("#details", "Start")
+        page.shows(".resource", "App Generic Service Online")
+
+    def test_hostile_names_and_values_stay_text(self):
+        group = "<img src=x onerror=window.hit=1>&amp;#secret=0&node=N2"
+        resources = ["</script><script>window.hit=1</script>", "-\"'] or [`${window.hit=1}` \\ 数据", "__proto__"]
+        value = "<a href=javascript:window.hit=1>x</a>"
+        self.served.ctl("cluster create C1 --node N1,N2")
+        self.open()
+        self.served.ctl("group create", group)
+        for name in resources:
+            self.served.ctl("resource create --type 'Generic Application' --group", group, "--", name)
+        self.served.ctl("resource dependencies", resources[0], "--add=" + resources[1])
+        self.served.ctl("group set", group, "Description=" + value)
+        self.served.ctl("fault add --at stop --delay 1 --resource", resources[0])
+        self.select(group)
+        eventually(lambda: sorted(page.texts(".resource strong")), sorted(resources))
+        eventually(lambda: page.script("return document.querySelectorAll('.graph .line').length"), 1)
+        for selector, text in ((".properties td", value), (".chip", group), ("#timeline li", group),
+                               ("#faults li", resources[0])):
+            page.shows(selector, text)
+        self.select(group, resources[1])
+        page.click("#details", "Start")
+        page.shows("#details > header", "Online")
+        self.served.ctl("group delete --force", group)
+        page.shows("#timeline li", group + " was deleted")
+        self.assertEqual(page.script("return [window.hit, document.querySelectorAll('main :is(img, script)').length]"),
+                         [None, 0])
+
+    def test_the_secret_leaves_the_address_and_nothing_is_shown_without_it(self):
+        self.open_web_cluster()
+        self.assertNotIn(self.served.secret, page.driver.current_url)
+        page.driver.refresh()
+        page.shows("#groups", "Web")
+        own = f"http://127.0.0.1:{self.served.port}/"
+        loaded = page.script("return performance.getEntriesByType('resource').map(each => each.name)")
+        self.assertEqual([name for name in loaded if not name.startswith(own)], [])
+        page.script("sessionStorage.clear()")
+        page.driver.refresh()
+        page.shows(".banner", "The secret is missing or wrong.")
+        self.assertEqual(page.texts("main"), [])
+
+    def test_another_page_changes_nothing_even_with_the_secret(self):
+        self.served.ctl("cluster create C1 --node N1,N2,N3")
+        self.served.start()
+        other = self.served.enter_context(http.server.ThreadingHTTPServer(("127.0.0.1", 0), OtherPage))
+        threading.Thread(target=other.serve_forever, daemon=True).start()
+        self.served.callback(other.shutdown)
+        page.driver.get(f"http://127.0.0.1:{other.server_port}/")
+        outcomes = page.script("""
+            const body = JSON.stringify({cluster: 'C1', command: 'node down', words: ['N1'], options: {}});
+            const headers = {Authorization: `Bearer ${arguments[1]}`};
+            return Promise.all(['cors', 'no-cors'].map(mode =>
+              fetch(arguments[0], {method: 'POST', mode, headers, body}).then(answer => answer.ok, () => false)));
+            """, f"http://127.0.0.1:{self.served.port}/api/run", self.served.secret)
+        self.assertEqual((outcomes, self.served.read("node show N1")["state"]), ([False, False], "Up"))
+        page.errors()  # the browser tells of the refusals
+
+
+class Actions(Case):
+    def test_nodes_are_paused_drained_resumed_taken_down_and_brought_up(self):
+        self.open_web_cluster()
+        self.served.ctl("group set Web AutoFailbackType=1")
+        for text, state in (("Pause", "Paused"), ("Resume", "Up"), ("Take down", "Down"), ("Bring up", "Up")):
+            page.click("#nodes", text + " N3")
+            self.becomes("node show N3", state=state)
+        page.click("#nodes", "N1")
+        page.click("#details", "Pause and drain")
+        self.becomes("node show N1", state="Paused", groups=[])
+        page.click("#details", "Resume and fail back")
+        self.becomes("group show Web", owner="N1")
+
+    def test_quorum_is_cut_and_restored_and_its_witness_is_shown(self):
+        self.open_web_cluster()
+        page.shows("#quorum", "Held 3 of 3")
+        page.click("#quorum", "Cut quorum")
+        page.shows("#quorum", "Lost 1 of 3")
+        page.shows("#groups tr", "Web Offline")
+        page.click("#quorum", "Bring all up")
+        page.shows("#groups tr", "Web Online")
+        self.served.ctl("resource create Share --group 'Cluster Group' --type 'File Share Witness'")
+        self.served.ctl("resource online Share --wait")
+        self.served.ctl("quorum witness Share")
+        page.shows("#quorum", "The witness Share has no vote")
+
+    def test_a_resource_is_stopped_started_restarted_and_failed(self):
+        self.open_web_cluster()
+        self.select("Web", "App")
+        for text, state in (("Stop", "Offline"), ("Start", "Online")):
+            page.click("#details", text)
+            self.becomes("resource show App", state=state)
+        page.click("#details", "Restart")
+        eventually(lambda: sum("App is online" in each for each in page.texts("#timeline li")), 2)
+        page.click("#details", "Fail now")
+        page.shows("#timeline li", "App has failed")
+        page.shows("#timeline .reason", '"App"')
+        page.shows("#details dt", "Last failure")
+
+    def test_every_kind_of_fault_is_added_and_cleared(self):
+        self.served.ctl("cluster create C1 --node N1,N2,N3 --ip 10.0.0.10/24,10.0.1.10/24")
+        self.open()
+        network, adapter = (self.served.read(noun + " list")[-1]["name"] for noun in ("network", "interface"))
+        cases = (
+            ({"--resource": "Cluster Name", "--at": "stop", "--error": "ERROR_TIMEOUT", "--times": "2",
+              "--node": "N1, N2"},
+             {"kind": "resource", "at": "stop", "error": 1460, "times": 2, "nodes": ["N1", "N2"]}),
+            ({"subject": "--type", "--type": "Generic Service", "effect": "hang"}, {"kind": "type", "hang": True}),
+            ({"subject": "--call", "--call": "add", "--phase": "StartingClusSvc", "effect": "slow", "--delay": "7"},
+             {"name": "add", "phase": 105, "delayMs": 7, "error": None}),
+            ({"subject": "--function", "--function": "MoveClusterGroup"}, {"kind": "function", "error": 1722}),
+            ({"subject": "--interface", "--interface": adapter}, {"kind": "interface", "name": adapter}),
+            ({"subject": "--network", "--network": network, "--node": "N2"}, {"name": network, "nodes": ["N2"]}))
+        for values, expected in cases:
+            page.click("#faults", "Add fault")
+            page.submit(values, "Add fault")
+            added = self.served.read("fault list")[-1]
+            self.assertEqual({name: added[name] for name in expected}, expected)
+        page.click("#faults", f"Clear fault {added['number']}")
+        eventually(lambda: len(self.served.read("fault list")), len(cases) - 1)
+        page.click("#faults", "Clear all")
+        page.shows("#faults", "Nothing is set to fail.")
+        page.click("#networks", network)
+        page.click("#details", adapter)
+        page.shows("#details h2", adapter)
+        page.click("#details", "Take down")
+        page.shows("#details > header", "Failed")
+        page.click("#networks", network)
+        page.shows("#details h2", network)
+        page.click("#details", "Take down")
+        page.shows("#networks li", network + " Down")
+
+    def test_a_refusal_is_shown_with_its_cause(self):
+        self.open_web_cluster()
+        self.served.ctl("fault add --function OfflineClusterGroup --error 5023")
+        self.select("Web")
+        page.click("#details", "Stop")
+        page.shows(".notice", "5023")
+        page.click("#faults", "Add fault")
+        page.fill({"--resource": "Ap"})
+        page.click("dialog", "Add fault")
+        page.shows("dialog .problem", 'did you mean "App"?')
+
+    def test_a_cluster_is_created_and_each_phase_is_shown_while_it_runs(self):
+        self.open()
+        page.click("#faults", "Add fault")
+        page.submit({"--phase": "FormingCluster", "--times": "1", "cluster": "C7"}, "Add fault")
+        page.shows("main", "There is no cluster C7")
+        page.click("main", "Create a cluster")
+        page.fill({"nodes": "N1, N2 N3", "addresses": "10.0.0.10/24"})
+        page.click("dialog", "Create")
+        page.shows(".phases li:has(.bad)", "FormingCluster")
+        page.shows("dialog .problem", "(31)")
+        page.click("dialog", "Create")
+        page.shows("dialog footer", "Done")
+        self.assertEqual(page.texts(".phases li:has(.bad, .busy)"), [])
+        page.click("dialog", "Done")
+        page.shows("#groups tr", "Cluster Group Online")
+
+        page.click("#groups", "New group")
+        page.submit({"name": "Web", "owners": "N2"}, "Create")
+        for values in ({"name": "Disk"}, {"name": "App", "type": "Generic Service", "needs": "Disk"}):
+            page.click("#details", "New resource")
+            page.submit(values, "Create")
+            page.shows(".resource", values["name"])
+        self.becomes("resource show App", group="Web", type="Generic Service", dependencies="[Disk]")
+
+        self.served.ctl("--cluster C8 fault add --call create --phase FormingCluster --delay 100000")
+        page.click(".top", "New cluster")
+        page.fill({"name": "C8", "nodes": "M1"})
+        page.click("dialog", "Create")
+        page.shows(".phases li:has(.busy)", "FormingCluster")
+
+
+class Use(Case):
+    def test_the_keyboard_is_enough_and_keeps_its_place_while_the_cluster_changes(self):
+        def tab_to(text):
+            def is_there():
+                page.press(TAB)
+                return page.script("const at = document.activeElement; return at.ariaLabel || at.textContent") == text
+            eventually(is_there)
+        self.open_web_cluster()
+        page.press("n")
+        tab_to("Take down N3")
+        page.press(ENTER)
+        page.shows(".node", "N3 Down")
+        page.press(ENTER)
+        page.shows(".node", "N3 Up")
+        page.press("/", "we")
+        eventually(lambda: page.texts("#groups tbody tr"), ["Web Online N1"])
+        tab_to("Web")
+        page.press(ENTER)
+        page.shows("#details h2", "Web")
+        page.press("d")
+        tab_to("Move to…")
+        page.press(ENTER)
+        page.shows("dialog[open]", "Move Web")
+        page.press(ESCAPE, ENTER)
+        page.shows("dialog[open]", "Move Web")
+        page.press("N3")
+        tab_to("Move")
+        page.press(ENTER)
+        self.becomes("group show Web", owner="N3")
+
+    def test_text_can_be_read_in_light_and_dark(self):
+        contrasts = """
+            const pen = document.createElement('canvas').getContext('2d', {willReadFrequently: true});
+            const lightOf = colours => {
+              for (const colour of colours) pen.fillStyle = colour, pen.fillRect(0, 0, 1, 1);
+              const [r, g, b] = [...pen.getImageData(0, 0, 1, 1).data].map(v => ((v / 255 + .055) / 1.055) ** 2.4);
+              return .2126 * r + .7152 * g + .0722 * b + .05;
+            };
+            const behind = each => each ? [...behind(each.parentElement), getComputedStyle(each).backgroundColor] : [];
+            const texts = [...document.querySelectorAll('#app :not([aria-disabled], option)')]
+                .filter(each => [...each.childNodes].some(child => child.nodeType === Node.TEXT_NODE));
+            return [lightOf(behind(document.body)), texts.filter(each => {
+              const ratio = lightOf(behind(each)) / lightOf([getComputedStyle(each).color]);
+              return Math.max(ratio, 1 / ratio) < 4.5;
+            }).map(each => each.textContent)];"""
+        self.open_web_cluster()
+        self.select("Web")
+        self.served.ctl("node down N3")
+        self.served.ctl("node pause N2")
+        page.shows(".node", "N2 Paused")
+        self.addCleanup(page.use_scheme, "")
+        for scheme in ("light", "dark"):
+            page.use_scheme(scheme)
+            ground, too_faint = page.script(contrasts)
+            self.assertEqual((scheme, ground > 0.5, too_faint), (scheme, scheme == "light", []))
+
+    def test_the_end_of_the_program_is_told(self):
+        self.open_web_cluster()
+        self.served.process.kill()
+        page.shows(".banner", "clusctl ui does not answer.")
+
+    def test_64_nodes_and_8000_groups_are_listed_found_and_moved(self):
+        self.served.make_large_cluster(64, 8000)
+        self.open()
+        page.shows(".pager", "1–50 of 8,002")
+        self.assertEqual(len(page.texts(".node")), 64)
+        page.click(".pager", "Next")
+        page.shows("#groups tr", "VM 97 Online")
+        page.press("/", "vm 7999")
+        eventually(lambda: page.texts("#groups tbody tr"), ["VM 7999 Online N64"])
+        page.click("#nodes", "N64")
+        page.click("#details", "Take down N64")
+        page.shows(".node", "N64 Down No vote · 0 groups")
+        page.shows("#groups tr", "VM 7999 Online " + self.served.read("group show 'VM 7999'")["owner"])
+        page.click("#quorum", "Cut quorum")
+        page.shows("#groups tr", "VM 7999 Offline")
+        page.click("#quorum", "Bring all up")
+        page.shows("#groups tr", "VM 7999 Online")
+        self.assertLess(page.script("return document.querySelectorAll('*').length"), 8000)
+
+
+if __name__ == "__main__":
+    unittest.main()
