@@ -36,6 +36,7 @@
 #include "clusapi/registry.h"
 #include "clusapi/cause.h"
 #include "clusapi/outcome.h"
+#include "clusapi/observer.h"
 
 #include "clusapi/names.h"
 #include "clusapi/properties.h"

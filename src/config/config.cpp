@@ -488,12 +488,13 @@ Result<Config> load(const Environment& environment, Problem& problem) noexcept {
 TraceSetting trace_setting() {
   const auto value = trace_variable();
   if (!value) return {};
-  if (*value == "stderr" || *value == "stderr:json") return {true, {}, *value != "stderr"};
-  const bool as_json = value->ends_with(".jsonl") || value->ends_with(".json");
+  const std::string file = path_as_meant(*value, system_environment()).value_or(*value);
+  if (file == "stderr" || file == "stderr:json") return {true, {}, file != "stderr"};
+  const bool as_json = file.ends_with(".jsonl") || file.ends_with(".json");
   try {
-    return {true, absolute_from({}, *value), as_json};
+    return {true, absolute_from({}, file), as_json};
   } catch (const std::runtime_error&) {   // the attempt to write it says so
-    return {true, *value, as_json};
+    return {true, file, as_json};
   }
 }
 

@@ -6,7 +6,7 @@
 #include "api/trace/names.hpp"
 #include "base/text.hpp"
 #include "clusapi.h"
-#include "model/properties/property_list.hpp"
+#include "property_list/property_list.hpp"
 
 namespace clus::api::trace {
 namespace {
@@ -145,14 +145,15 @@ Json DescribedCall::list(std::size_t index) {
 Json DescribedCall::input_buffer(std::size_t index) {
   const Word bytes = words_[index + 1];
   if (bytes == 0 || bytes > kReadBytes) return Json::object();
-  const auto properties = model::read_property_list({pointer_in<char>(words_[index]), static_cast<std::size_t>(bytes)});
+  const auto properties =
+      property_list::read_any_property_list({pointer_in<char>(words_[index]), static_cast<std::size_t>(bytes)});
   if (!properties || properties->empty()) return Json::object();
   Json names = Json::array();
   for (const auto& property : *properties) {
     if (names.size() <= kShownItems) names.push_back(names.size() < kShownItems ? Json(property.name) : Json::object());
     if (!is_secret(property.name)) continue;
     for (const auto& value : property.values)
-      secrets_.push_back(printable(as_utf8(units_at(value.data.data(), value.data.size() / sizeof(char16_t)))));
+      secrets_.push_back(printable(as_utf8(property_list::text_in(value.data))));
   }
   return {{"properties", names}};
 }

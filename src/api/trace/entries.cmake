@@ -14,9 +14,8 @@ function(clus_add_entries target)
   endforeach()
   string(REPLACE ";" "" text "${text}")  # it would part the elements of a list
 
-  set(includes "#include \"clusapi.h\"\n#include \"clusapi/observer.h\"\n")
-  set(renamed "#if !defined(CLUS_CALLS_ENTRIES)\n${includes}")
-  set(entries "#include \"api/trace/entry.hpp\"\n${includes}")
+  set(renamed "#if !defined(CLUS_CALLS_ENTRIES)\n#include \"clusapi.h\"\n")
+  set(entries "#include \"api/trace/entry.hpp\"\n#include \"clusapi.h\"\n")
   string(REGEX MATCHALL "\n[A-Z_]+ WINAPI [A-Za-z0-9]+\\([^)]*\\)" prototypes "${text}")
   foreach(prototype IN LISTS prototypes)
     string(REGEX REPLACE "[ \n]+" " " prototype "${prototype}")

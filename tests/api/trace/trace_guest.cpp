@@ -2,7 +2,6 @@
 #include <cstdio>
 
 #include "clusapi.h"
-#include "clusapi/observer.h"
 
 namespace {
 
