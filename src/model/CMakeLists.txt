@@ -60,8 +60,8 @@ clus_model_room(resources
   SOURCES dependencies.cpp disks.cpp resource_types.cpp resources.cpp shared_volumes.cpp
   USES clus_model_groups clus_model_registry)
 clus_model_room(cluster
-  SOURCES access_point.cpp attempt.cpp comebacks.cpp join_faults.cpp machine_nodes.cpp members.cpp name_resource.cpp
-          node_numbers.cpp outage.cpp real_addresses.cpp real_machines.cpp view.cpp witness.cpp
+  SOURCES access_point.cpp attempt.cpp comebacks.cpp join_faults.cpp layout.cpp machine_nodes.cpp members.cpp
+          name_resource.cpp node_numbers.cpp outage.cpp real_addresses.cpp real_machines.cpp view.cpp witness.cpp
   USES clus_model_groups)
 clus_model_room(properties
   SOURCES present_values.cpp properties.cpp property_list.cpp

@@ -1,0 +1,189 @@
+#include "model/cluster/layout.hpp"
+
+#include <cstdlib>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "base/cause.hpp"
+#include "base/text.hpp"
+#include "model/hosting/network_changes.hpp"
+#include "model/hosting/settle.hpp"
+#include "model/keys.hpp"
+#include "model/state/faults/stored_faults.hpp"
+#include "model/state/nodes/shifts.hpp"
+#include "model/state/objects/object_names.hpp"
+#include "model/state/objects/objects.hpp"
+#include "model/state/refusals.hpp"
+#include "model/state/standing.hpp"
+
+namespace clus::model {
+namespace {
+
+class Layout {
+ public:
+  Layout(Transaction& tx, const std::string& cluster_id, std::vector<LaidNetwork> networks)
+      : tx_(tx), cluster_id_(cluster_id), networks_(std::move(networks)), book_(tx) {
+    for (const auto& [key, node] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Node))) {
+      const auto number = static_cast<std::uint32_t>(std::strtoul(node.name.c_str(), nullptr, 10));
+      nodes_[fold_case(node.text("NodeName"))].row = {number, node.text("NodeName")};
+    }
+    for (auto& [key, each] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Interface)))
+      stored_[{each.text("Node"), each.text("Network")}] = each;
+  }
+
+  Status lay(const std::vector<std::string>& reserved) {
+    write_hosts();  // without addresses, so that two nodes can exchange theirs
+    write_networks();
+    if (const Status taken = take_given_addresses(); !taken) return taken;
+    for (const std::string& address : reserved) book_.add(address, {cluster_id_, {}, {}});
+    for (const LaidNetwork& network : networks_)
+      for (const LaidInterface& each : network.interfaces) write_laid(network, each);
+    for (const auto& [place, left] : stored_) erase(ObjectKind::Interface, left.name);
+    write_hosts();
+    for (const ObjectKind kind : {ObjectKind::Network, ObjectKind::Interface}) touch_holder(tx_, cluster_id_, kind);
+    networks_are_changed(tx_, tx_.context(), cluster_id_);
+    return {};
+  }
+
+ private:
+  struct Member {
+    NodeRow row;
+    std::vector<std::string> addresses;
+  };
+
+  std::string new_id() const { return make_guid(tx_.context().clock, tx_.context().random); }
+
+  void erase(ObjectKind kind, const std::string& id) {
+    erase_object(tx_, cluster_id_, kind, id);
+    StoredFaults(tx_, cluster_id_).remove([&](const faults::Fault& fault) { return fault.id == id; });
+  }
+
+  void write_hosts() {
+    for (const auto& [folded, node] : nodes_) {
+      auto host = tx_.read(keys::host(node.row.name));
+      if (!host || host->text(value::kCluster) != cluster_id_) continue;
+      host->set_list(value::kAddresses, node.addresses);
+      tx_.write(keys::host(node.row.name), *host);
+      set_addresses(tx_, {cluster_id_, node.row.name, {}}, node.addresses);
+    }
+  }
+
+  void write_networks() {
+    std::set<std::string> kept;
+    for (const LaidNetwork& network : networks_) kept.insert(network.id);
+    for (const auto& [key, network] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::Network)))
+      if (!kept.contains(network.name)) erase(ObjectKind::Network, network.name);
+    for (LaidNetwork& network : networks_) {
+      if (!network.id.empty()) continue;
+      network.id = new_id();
+      const Subnet& subnet = network.subnet;
+      write_network(tx_, cluster_id_,
+                    {network.id, ip_text(subnet.network), subnet.prefix, subnet.network.v6, false, network.name}, 0);
+    }
+  }
+
+  std::string stored_address(const Member& node, const LaidNetwork& network) const {
+    const auto found = stored_.find({std::to_string(node.row.number), network.id});
+    if (found == stored_.end()) return {};
+    const auto addresses = found->second.list(network.subnet.network.v6 ? "IPv6Addresses" : "IPv4Addresses");
+    return addresses.empty() ? std::string() : addresses.front();
+  }
+
+  bool take(const std::string& address, const std::string& node) {
+    const auto ip = parse_ip(address);
+    if (!ip) return false;
+    for (const AddressHolder& holder : book_.holders(*ip))
+      if (has_online(tx_, holder)) return false;
+    book_.add(address, {cluster_id_, node, {}});
+    return true;
+  }
+
+  // Those that are asked for go before those that interfaces have.
+  Status take_given_addresses() {
+    for (const LaidNetwork& network : networks_)
+      for (const LaidInterface& each : network.interfaces) {
+        if (!nodes_.contains(fold_case(each.node)))
+          return cause::keep(Error::NodeNotFound, each.node + " is no node of the cluster.");
+        if (!each.address.empty() && !take(each.address, each.node))
+          return cause::keep(Error::AddressInUse, "The address " + each.address + " of node " + each.node +
+                                                      " is in use by another node or resource. Choose another one.");
+      }
+    for (LaidNetwork& network : networks_)
+      for (LaidInterface& each : network.interfaces) {
+        if (!each.address.empty()) continue;
+        const std::string address = stored_address(nodes_[fold_case(each.node)], network);
+        if (take(address, each.node)) each.address = address;
+      }
+    return {};
+  }
+
+  void write_laid(const LaidNetwork& network, const LaidInterface& laid) {
+    Member& node = nodes_[fold_case(laid.node)];
+    const std::string address = laid.address.empty() ? book_.take_free(network.subnet) : laid.address;
+    if (!address.empty()) node.addresses.push_back(address);
+    const auto old = stored_.extract({std::to_string(node.row.number), network.id});
+    const Record fresh = interface_key(node.row, {old ? old.mapped().name : new_id(), network.id, laid.adapter, {}});
+    std::string name = fresh.text("Name");
+    for (int number = 2; !names_.insert(fold_case(name)).second; ++number)
+      name = fresh.text("Name") + " (" + std::to_string(number) + ")";
+    Record key = old ? old.mapped() : fresh;
+    key.set_text("Name", name);
+    key.set_text("Adapter", laid.adapter);
+    set_address(key, address);
+    if (!old) return write_object(tx_, cluster_id_, ObjectKind::Interface, key);
+    if (key == old.mapped()) return;
+    move_name(tx_, cluster_id_, ObjectKind::Interface, key.name, old.mapped().text("Name"), name);
+    tx_.write(keys::reg_object(cluster_id_, ObjectKind::Interface, key.name), key);
+  }
+
+  Transaction& tx_;
+  const std::string& cluster_id_;
+  std::vector<LaidNetwork> networks_;
+  AddressBook book_;
+  std::map<std::string, Member> nodes_;                           // by their folded names
+  std::map<std::pair<std::string, std::string>, Record> stored_;  // interfaces, by the ids of node and network
+  std::set<std::string> names_;                                   // of the interfaces that are laid, folded
+};
+
+}  // namespace
+
+Status lay_networks(Context context, const std::string& cluster_id, const std::vector<LaidNetwork>& networks,
+                    const std::vector<std::string>& reserved) {
+  const Status laid = run(context, {std::string(keys::kSeq), keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+    const auto cluster = complete_cluster(tx, cluster_id);
+    if (!cluster) return cluster.error();
+    if (is_real(*cluster))
+      return cause::keep(Error::InvalidRequest, "A real cluster has the networks of its machines. Change them there.");
+    return Layout(tx, cluster_id, networks).lay(reserved);
+  });
+  return and_settle(laid, context, cluster_id);
+}
+
+bool is_name_type(std::string_view type) {
+  return same_name(type, "Network Name") || same_name(type, "Distributed Network Name");
+}
+
+Status set_core(Context context, const std::string& cluster_id, const std::string& resource_id, bool is_core) {
+  return run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+    if (const auto cluster = complete_cluster(tx, cluster_id); !cluster) return cluster.error();
+    const auto resource = tx.read(keys::reg_resource(cluster_id, resource_id));
+    auto row = tx.read(keys::run_resource(cluster_id, resource_id));
+    if (!resource || !row) return refusal::kResourceGone;
+    if (is_core)
+      row->set_number(value::kCore, 1);
+    else
+      row->remove(value::kCore);
+    tx.write(keys::run_resource(cluster_id, resource_id), *row);
+    if (!is_name_type(resource->text("Type"))) return {};
+    Record root = tx.read(keys::reg(cluster_id, "")).value_or(Record{});
+    if (is_core)
+      root.set_text("ClusterNameResource", resource_id);
+    else if (root.text("ClusterNameResource") == resource_id)
+      root.remove("ClusterNameResource");
+    tx.write(keys::reg(cluster_id, ""), root);
+    return {};
+  });
+}
+
+}  // namespace clus::model
