@@ -11,6 +11,8 @@ add_executable(clusctl
   suggest.cpp text.cpp wait.cpp $<IF:$<BOOL:${WIN32}>,process_windows.cpp,process_posix.cpp>
   run_report.cpp value_text.cpp wait_actions.cpp)
 target_link_libraries(clusctl PRIVATE tools_views clus_config clus_engine clus_options deps::cli deps::json $<$<BOOL:${WIN32}>:ole32>)
+add_subdirectory(file)
+target_link_libraries(clusctl PRIVATE clusctl_file)
 target_compile_definitions(clusctl PRIVATE CLUSAPI_VERSION_TEXT="${PROJECT_VERSION}")
 target_compile_options(clusctl PRIVATE ${clus_warnings})
 target_link_libraries(clusctl PRIVATE clus_property_list)

@@ -2,6 +2,7 @@
 
 #include "actions.hpp"
 #include "fault_options.hpp"
+#include "file/commands.hpp"
 #include "run_report.hpp"
 #include "ui/commands.hpp"
 #include "value_text.hpp"
@@ -91,7 +92,8 @@ std::vector<Command> general_commands() {
       {"run",
        {},
        {{"COMMAND", Count::Several}},
-       {{"--node", "NODE", "make a cluster of these nodes first; once for each, or with commas", true},
+       {{"--from", "FILE", "make the cluster of this file first, as apply does"},
+        {"--node", "NODE", "make a cluster of these nodes first; once for each, or with commas", true},
         {"--ip", "ADDRESS/PREFIX", "an address of that cluster, 10.0.0.10/24", true},
         {"--instant", {}, "nothing takes time, so nothing is pending (CLUSAPI_INSTANT=1)"},
         {"--keep", "WHEN", "keep the folder: failed (default), always or never", false, {}, 0, keep_words}},
@@ -213,7 +215,7 @@ std::vector<Command> group_commands() {
       {"group create",
        {},
        {{"NAME"}},
-       {{"--owner", "NODE", "a node that it prefers, the best first", true, Kind::Node}},
+       {{"--owner", "NODE", "a node that it prefers, the best first", true, Kind::Node}, file::group_type_option()},
        "Make an empty group",
        {},
        create_group},
@@ -458,6 +460,7 @@ const std::vector<Command>& commands() {
       auto some = part();
       joined.insert(joined.end(), std::make_move_iterator(some.begin()), std::make_move_iterator(some.end()));
     }
+    file::add_commands(joined);
     return joined;
   }();
   return all;

@@ -1,8 +1,10 @@
 #include <algorithm>
+#include <cstring>
 
 #include "actions.hpp"
 #include "change.hpp"
 #include "failure.hpp"
+#include "file/commands.hpp"
 #include "outcomes.hpp"
 #include "print.hpp"
 #include "relations.hpp"
@@ -54,10 +56,13 @@ Node destination(const Call& call, HCLUSTER cluster) {
 }  // namespace
 
 int create_group(const Call& call) {
+  CLUSTER_CREATE_GROUP_INFO info{CLUSTER_CREATE_GROUP_INFO_VERSION, ClusGroupTypeUnknown};
+  const std::uint32_t type = file::group_type_asked_for(call);  // also one that the enumeration lacks
+  std::memcpy(&info.groupType, &type, sizeof type);
   const Cluster cluster = open_cluster(call.cluster);
   const std::vector<std::string> owners = call.list("--owner");
   for (const auto& owner : owners) open_node(cluster.get(), owner);  // before anything is made
-  const Group group(CreateClusterGroup(cluster.get(), wide(call.word(0)).c_str()));
+  const Group group(CreateClusterGroupEx(cluster.get(), wide(call.word(0)).c_str(), &info));
   if (!group) throw failure(GetLastError());
   if (!owners.empty()) prefer(cluster.get(), group.get(), owners);
   return kDone;

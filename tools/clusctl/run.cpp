@@ -1,6 +1,7 @@
 #include "actions.hpp"
 #include "clusters.hpp"
 #include "failure.hpp"
+#include "file/commands.hpp"
 #include "forming.hpp"
 #include "process.hpp"
 #include "run_report.hpp"
@@ -9,6 +10,8 @@
 namespace clusctl {
 
 int run_command(const Call& call) {
+  if (call.has("--from") && (call.has("--node") || call.has("--ip")))
+    throw WrongUsage{"the file of --from has the nodes and addresses; leave out --node and --ip", call.command->words};
   hold_signals();
   if (call.has("--instant")) set_variable("CLUSAPI_INSTANT", "1");
   OwnStateFolder folder;
@@ -17,6 +20,7 @@ int run_command(const Call& call) {
     throw Failure{kFailed, "CLUSAPI_CONFIG names a site, where a command has no clusters of its own",
                   "Unset it, or name a file with the embedded engine."};
   const ScenarioWarnings warnings(ScenarioWarnings::Of::Run);
+  if (call.has("--from")) file::apply_in_new_folder(call.text("--from"), call.cluster);
   const std::vector<std::string> nodes = call.list("--node");
   if (!nodes.empty()) form_cluster(call.cluster.empty() ? "C1" : call.cluster, nodes, call.list("--ip"));
   if (const auto interrupted = held_signal()) return *interrupted;

@@ -1,0 +1,30 @@
+#pragma once
+// What the commands of commands.cpp do; each returns the exit status of the program. Failures are thrown.
+#include "../command.hpp"
+
+namespace clusctl::file {
+
+int export_cluster(const Call& call);  // export.cpp
+int apply_file(const Call& call);      // apply.cpp
+int print_schema(const Call& call);    // schema.cpp
+
+// edits.cpp
+int create_type(const Call& call);
+int delete_type(const Call& call);
+int create_network(const Call& call);
+int delete_network(const Call& call);
+int set_address(const Call& call);
+int set_version(const Call& call);
+int set_drive_letter(const Call& call);
+int set_core(const Call& call);
+int add_volume(const Call& call);
+int remove_volume(const Call& call);
+int set_group_needs(const Call& call);
+int define_set(const Call& call);
+int delete_set(const Call& call);
+int define_rule(const Call& call);
+int delete_rule(const Call& call);
+int set_values(const Call& call);
+int delete_key_or_values(const Call& call);
+
+}  // namespace clusctl::file

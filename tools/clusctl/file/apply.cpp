@@ -1,0 +1,142 @@
+// clusctl apply
+#include <cstdio>
+
+#include "../clusters.hpp"
+#include "../faults.h"
+#include "../forming.hpp"
+#include "../outcomes.hpp"
+#include "../print.hpp"
+#include "actions.hpp"
+#include "checks.hpp"
+#include "commands.hpp"
+#include "difference.hpp"
+#include "files.hpp"
+#include "merge.hpp"
+#include "perform.hpp"
+#include "reader.hpp"
+#include "rehearsal.hpp"
+#include "survey.hpp"
+
+namespace clusctl::file {
+namespace {
+
+constexpr char kUnchanged[] = "Nothing was changed.";
+
+// Runs a step, and tells its mistake as the configuration does.
+template <class Step>
+void with_file(const std::string& path, const char* hint, Step step) {
+  try {
+    step();
+  } catch (const Mistake& mistake) {
+    std::string text = path == "-" ? "standard input" : path;
+    if (mistake.line != 0) text += ':' + std::to_string(mistake.line);
+    throw Failure{kFailed, text + ": " + (mistake.path.empty() ? "" : mistake.path + ": ") + mistake.what, hint};
+  }
+}
+
+Object load(const std::string& path, const std::string& name) {
+  Object file = read_description(read_file(path));
+  if (!name.empty()) {
+    file.name = name;
+    file.places["name"] = {0, "--cluster"};
+  }
+  check_file(file);
+  return file;
+}
+
+// Returns null if there is none. The name of a node does not count.
+Cluster find_cluster(const std::string& name) {
+  Cluster cluster(OpenCluster(wide(name).c_str()));
+  if (cluster) return same_name(name_of(cluster.get()), name) ? std::move(cluster) : Cluster();
+  const Failure failed = failure(GetLastError());
+  if (failed.code != RPC_S_SERVER_UNAVAILABLE || !library_explains()) throw Failure(failed);
+  for (const KnownCluster& each : read_clusters())
+    if (same_name(each.name, name)) throw Failure(failed);
+  return {};
+}
+
+Cluster form(const Object& file) {
+  Names nodes;
+  for (const Object& node : file.nodes) nodes.push_back(node.name);
+  try {
+    return form_cluster(file.name, nodes, {});
+  } catch (const Failure& failed) {
+    refuse(file.place_of("nodes"), failed.text);
+  }
+}
+
+// A cluster that cannot be completed is taken back, unless it only takes its time.
+void create(Object file, Manner manner) {
+  const Cluster cluster = form(file);
+  try {
+    const Object present = survey(cluster.get());
+    merge(file, present, Rest::IsOfCreate);
+    Performance(cluster.get(), file, manner).run();
+  } catch (const Mistake&) {
+    if (!manner.is_rehearsal && fault_discard_cluster(file.name.c_str()) != ERROR_SUCCESS)
+      DestroyCluster(cluster.get(), nullptr, nullptr, TRUE);
+    throw;
+  }
+}
+
+void rehearse(const Object& file) {
+  if (!library_explains()) return;
+  const Rehearsal rehearsal;
+  create(file, {.is_rehearsal = true});
+}
+
+void print_changes(const Call& call, const std::vector<Change>& changes) {
+  constexpr const char *kWords[] = {"add", "change", "remove"}, *kSigns[] = {"+", "~", "-"};
+  Json all = Json::array();
+  for (const Change& each : changes) {
+    const auto action = static_cast<std::size_t>(each.action);
+    if (call.has("--json")) {
+      all.push_back({{"action", kWords[action]}, {"kind", each.kind}, {"name", each.name}, {"detail", each.detail}});
+      continue;
+    }
+    const std::string line = each.kind + ' ' + each.name + (each.detail.empty() ? "" : ": " + each.detail);
+    std::printf("%s %s\n", kSigns[action], one_line(line).c_str());
+  }
+  if (call.has("--json"))
+    print_json(all);
+  else if (changes.empty())
+    std::puts("Nothing to change.");
+}
+
+}  // namespace
+
+int apply_file(const Call& call) {
+  const std::string path = call.word(0);
+  const bool is_dry = call.has("--dry-run");
+  const Manner manner{{call.number("--timeout", Manner().limit.milliseconds)}};
+  if (!is_dry && !library_explains()) {
+    throw Failure{kFailed,
+                  "apply changes only the clusters of this project's library, and this clusapi is another one.",
+                  "--dry-run shows the difference."};
+  }
+  Object wanted, present;
+  std::vector<Change> changes;
+  with_file(path, kUnchanged, [&] {
+    const Object file = load(path, call.cluster);
+    wanted = file;
+    if (const Cluster found = find_cluster(file.name)) {
+      present = survey(found.get());
+      merge(wanted, present, call.has("--prune") ? Rest::Goes : Rest::Stays);
+    }
+    changes = changes_to(wanted);
+    if (!changes.empty()) rehearse(file);
+    if (!wanted.present && !is_dry) create(file, manner);
+  });
+  if (wanted.present && !is_dry && !changes.empty()) {
+    with_file(path, "The changes before this one were made. --dry-run shows those that are left.",
+              [&] { Performance(open_cluster(wanted.name).get(), wanted, manner).run(); });
+  }
+  print_changes(call, changes);
+  return kDone;
+}
+
+void apply_in_new_folder(const std::string& path, const std::string& name) {
+  with_file(path, "", [&] { create(load(path, name), {}); });
+}
+
+}  // namespace clusctl::file

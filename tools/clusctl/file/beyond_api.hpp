@@ -1,0 +1,34 @@
+#pragma once
+// What no function of the API reads or changes. These call the engine, and so are only for clusters of this library.
+// Failures are thrown.
+#include <memory>
+
+#include "description.hpp"
+
+namespace clus::engine {
+class Engine;
+}
+
+namespace clusctl::file {
+
+class BeyondApi {
+ public:
+  explicit BeyondApi(const std::string& cluster);
+
+  bool is_real() const;
+  FaultEntries faults() const;
+
+  void clear_faults() const;
+  void add_fault(const clus::faults::Fault& fault) const;
+  void set_down(const std::string& node, bool is_down) const;
+  void set_core(const std::string& resource_id, bool is_core) const;
+
+  // Gives the cluster the networks and the interfaces of the description.
+  void lay_networks(const Object& cluster) const;
+
+ private:
+  std::shared_ptr<clus::engine::Engine> engine_;
+  std::string name_, id_;
+};
+
+}  // namespace clusctl::file

@@ -1,0 +1,228 @@
+#include "defaults.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "../text.hpp"
+#include "base/text.hpp"
+#include "format.hpp"
+#include "model/cluster/layout.hpp"
+#include "model/names.hpp"
+#include "model/state/objects/objects.hpp"
+#include "property_list/property_list.hpp"
+#include "settings.hpp"
+#include "values.hpp"
+#include "writer.hpp"
+
+namespace clusctl::file {
+namespace {
+
+namespace model = clus::model;
+
+// Calls `visit` with each text of the object that has a default, and with that default.
+template <class Visit>
+void each_plain_default(Object& object, Visit visit) {
+  if (object.sort == Sort::Node) {
+    visit(object.version, std::to_string(model::kOsMajor) + '.' + std::to_string(model::kOsMinor) + '.' +
+                              std::to_string(model::kOsBuild));
+  } else if (object.sort == Sort::Type) {
+    const model::StandardType* standard = model::find_standard_type(object.name);
+    visit(object.dll, standard ? standard->dll : object.name + ".dll");
+    visit(object.display_name, standard && standard->display ? standard->display : object.name);
+  } else if (object.sort == Sort::Group) {
+    const bool is_core = same_name(object.name, model::kCoreGroup);
+    visit(object.type, is_core ? kCoreType : same_name(object.name, model::kStorageGroup) ? kStorageType : "Unknown");
+  } else if (object.sort == Sort::Cluster && !object.witness.empty()) {
+    visit(object.folder, "\\MSCS\\");
+  }
+}
+
+void add_keys_on_the_way(Keys& keys) {
+  for (const auto& [folded, key] : Keys(keys))
+    for (std::size_t cut = key.path.find('\\'); cut != std::string::npos; cut = key.path.find('\\', cut + 1)) {
+      const std::string above = key.path.substr(0, cut);
+      if (!same_name(above, "Parameters")) keys.emplace(clus::fold_case(above), Key{above, {}, key.line});
+    }
+}
+
+void drop_keys_on_the_way(Keys& keys) {
+  for (auto key = keys.begin(); key != keys.end();) {
+    const auto below = keys.lower_bound(key->first + '\\');
+    const bool has_subkeys = below != keys.end() && below->first.starts_with(key->first + '\\');
+    key = has_subkeys && key->second.values.empty() ? keys.erase(key) : std::next(key);
+  }
+}
+
+std::vector<Setting> implied_by_address(const Object& cluster, const Object& resource) {
+  const auto address = clus::parse_ip(text_of(resource.own, "Address"));
+  for (const Object& network : cluster.networks) {
+    const auto subnet = parse_subnet(network.subnet);
+    if (!address || !subnet || !subnet->contains(*address)) continue;
+    return {text_setting("Network", network.name), address->v6
+                                                       ? number_setting("PrefixLength", subnet->prefix)
+                                                       : text_setting("SubnetMask", clus::netmask(subnet->prefix))};
+  }
+  return {};
+}
+
+std::vector<Setting> implied_properties(const Object& cluster, const Object& object) {
+  if (object.sort != Sort::Resource && object.sort != Sort::Volume) return {};
+  if (model::is_address_type(object.type)) return implied_by_address(cluster, object);
+  if (object.core && model::is_name_type(object.type))
+    return {text_setting("Name", model::netbios_name(cluster.name)), text_setting("DnsName", cluster.name)};
+  if (object.type == kDiskType && !text_of(object.own, "DiskIdGuid").empty()) return {number_setting("DiskIdType", 1)};
+  if (object.type == kDiskType && number_of(object.own, "DiskSignature") != 0) return {number_setting("DiskIdType", 0)};
+  const Object* type = object.type == "Virtual Machine" ? named(cluster.types, object.type) : nullptr;
+  const Setting* inherited = type ? setting_in(type->own, "DefaultMoveType") : nullptr;
+  return inherited ? std::vector{*inherited} : std::vector<Setting>();
+}
+
+void drop_implied_properties(const Object& cluster, Object& object) {
+  for (const Setting& implied : implied_properties(cluster, object)) {
+    const Setting* given = setting_in(object.own, implied.name);
+    if (!given)
+      put(object.own, default_setting(object, Scope::Private, implied.name));
+    else if (*given == implied)
+      object.own.erase(clus::fold_case(implied.name));
+  }
+}
+
+// Puts them in the order of the nodes. A list of all nodes is no list.
+void normalize_nodes(const Object& cluster, Names& names) {
+  if (names.empty()) return;
+  Names ordered;
+  for (const Object& node : cluster.nodes)
+    if (has_name(names, node.name)) ordered.push_back(node.name);
+  names = ordered.size() == cluster.nodes.size() ? Names() : ordered;
+}
+
+// What needs a resource that is offline is offline, too. The library refuses chains of more than a hundred.
+void spread_offline(Object& group) {
+  constexpr int kLongestChain = 100;
+  std::set<std::string> offline;
+  const auto is_offline = [&](const std::string& name) { return offline.contains(name); };
+  const auto is_lost = [&](const Names& part) { return std::all_of(part.begin(), part.end(), is_offline); };
+  for (int round = 0; round <= kLongestChain; ++round) {
+    const std::size_t before = offline.size();
+    for (Object& each : group.resources) {
+      each.offline = each.offline || std::any_of(each.needs.begin(), each.needs.end(), is_lost);
+      if (each.offline) offline.insert(each.name);
+    }
+    if (offline.size() == before) break;
+  }
+  if (!group.resources.empty()) group.offline = offline.size() == group.resources.size();
+}
+
+// The addresses of a network are left out if they are those that its interfaces would get in an empty state folder.
+void condense_interfaces(Object& cluster, std::size_t index) {
+  const Object& network = cluster.networks[index];
+  const model::Subnet subnet = *parse_subnet(network.subnet);
+  std::uint32_t number = std::min<std::uint32_t>(clus::host_numbers(subnet.network, subnet.prefix).last, 0xFFFE);
+  std::vector<Object*> on_it;
+  bool are_usual = true;
+  for (Object& node : cluster.nodes)
+    for (Object& each : node.interfaces) {
+      if (each.name != network.name) continue;
+      on_it.push_back(&each);
+      are_usual = are_usual && each.address == clus::ip_text(clus::host_at(subnet.network, number--));
+    }
+  for (Object* each : on_it) {
+    if (are_usual) each->address.clear();
+    if (each->adapter == default_adapter(index)) each->adapter.clear();
+  }
+}
+
+void condense_networks(Object& cluster) {
+  for (std::size_t i = 0; i < cluster.networks.size(); ++i) condense_interfaces(cluster, i);
+  bool is_named = false;
+  for (Object& node : cluster.nodes) {
+    std::erase_if(node.interfaces, is_blank);
+    is_named = is_named || !node.interfaces.empty();
+  }
+  if (is_named || cluster.networks.size() != 1) return;
+  Object only = cluster.networks.front();
+  const bool is_usual = only.name == default_network().name && only.subnet == default_network().subnet;
+  only.subnet.clear();
+  if (is_usual && is_blank(only)) cluster.networks.clear();
+}
+
+}  // namespace
+
+void fill_plain_defaults(Object& cluster) {
+  walk(cluster, [](Object& object, Object& container) {
+    each_plain_default(object, [](std::string& text, const std::string& usual) {
+      if (text.empty()) text = usual;
+    });
+    if (object.sort == Sort::Volume) object.type = kDiskType;
+    if (object.sort == Sort::Resource && container.offline) object.offline = true;
+    add_keys_on_the_way(object.registry);
+  });
+}
+
+void fill_implied_properties(Object& cluster) {
+  walk(cluster, [&](Object& object, Object&) {
+    if (object.place.line == 0) return;
+    for (const Setting& implied : implied_properties(cluster, object))
+      if (!setting_in(object.own, implied.name)) put(object.own, implied);
+    drop_defaults(object);
+  });
+}
+
+void normalize(Object& cluster) {
+  walk(cluster, [&](Object& object, Object&) {
+    if (object.sort == Sort::Group)
+      spread_offline(object);
+    else
+      normalize_nodes(cluster, object.owners);
+    normalize_nodes(cluster, object.on_nodes);
+    for (Names* names : {&object.members, &object.needed_groups, &object.needed_sets})
+      std::sort(names->begin(), names->end());
+  });
+}
+
+void condense(Object& cluster) {
+  for (Objects* owned : {&cluster.groups, &cluster.volumes})
+    for (Object& each : *owned)
+      if (each.node == default_node(cluster, each) || !can_run_on(each, each.node)) each.node.clear();
+  walk(cluster, [&](Object& object, Object& container) {
+    drop_implied_properties(cluster, object);
+    drop_keys_on_the_way(object.registry);
+    if (object.sort == Sort::Resource && container.offline) object.offline = false;
+    each_plain_default(object, [](std::string& text, const std::string& usual) {
+      if (text == usual) text.clear();
+    });
+  });
+  condense_networks(cluster);
+  std::erase_if(cluster.types,
+                [](const Object& type) { return model::find_standard_type(type.name) && is_blank(type); });
+  std::erase_if(cluster.groups, [](const Object& group) {
+    return (group.name == model::kCoreGroup || group.name == model::kStorageGroup) && is_blank(group);
+  });
+}
+
+Object default_network() {
+  Object network{Sort::Network, model::network_name({}, 0)};
+  network.subnet = model::kDefaultNetwork + ('/' + std::to_string(model::kDefaultPrefix));
+  return network;
+}
+
+std::string default_adapter(std::size_t network) { return model::adapter_name(network); }
+
+bool can_run_on(const Object& group, const std::string& node) {
+  const auto may = [&](const Object& resource) { return resource.owners.empty() || has_name(resource.owners, node); };
+  return group.sort == Sort::Volume ? may(group) : std::all_of(group.resources.begin(), group.resources.end(), may);
+}
+
+std::string default_node(const Object& cluster, const Object& group) {
+  std::vector<const Object*> candidates;
+  if (group.sort == Sort::Group)
+    for (const std::string& preferred : group.owners)
+      if (const Object* node = named(cluster.nodes, preferred)) candidates.push_back(node);
+  for (const Object& node : cluster.nodes) candidates.push_back(&node);
+  for (const bool has_to_be_up : {true, false})
+    for (const Object* node : candidates)
+      if ((node->state.empty() || !has_to_be_up) && can_run_on(group, node->name)) return node->name;
+  return candidates.empty() ? std::string() : candidates.front()->name;
+}
+
+}  // namespace clusctl::file

@@ -1,0 +1,88 @@
+#include "fault_entries.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "../fault_options.hpp"
+#include "faults/words.hpp"
+#include "phase_names.h"
+extern "C" {
+#include "error_text.h"
+}
+
+namespace clusctl::file {
+namespace {
+
+std::string key_of(const Option& option) { return option.name.substr(2); }
+
+Names words_of(const JsonValue& value, const Place& place, bool may_be_several) {
+  if (const auto* number = std::get_if<JsonNumber>(&value.data)) return {number->text};
+  const auto* array = std::get_if<JsonArray>(&value.data);
+  if (!array || !may_be_several) return {as_text(value, place)};
+  Names words;
+  for (std::size_t i = 0; i < array->size(); ++i) words.push_back(as_text((*array)[i], place_in(*array, i, place)));
+  return words;
+}
+
+JsonValue name_or_number(const char* name, std::uint32_t number) {
+  return name ? json_text(name) : json_number(number);
+}
+
+}  // namespace
+
+FaultEntry read_fault(const JsonValue& value, const Place& place) {
+  const std::vector<Option> options = fault_options();
+  Names keys;
+  for (const Option& option : options) keys.push_back(key_of(option));
+  Call call;
+  call.command = find_command({"fault", "add"});
+  for (const JsonMember& each : as_object(value, place)) {
+    const Place at = place.member(each.key, each.value.line);
+    const auto key = std::find(keys.begin(), keys.end(), each.key);
+    if (key == keys.end()) refuse_key(each.key, at, keys);
+    const Option& option = options[static_cast<std::size_t>(key - keys.begin())];
+    if (!option.value.empty())
+      call.given.push_back({option.name, words_of(each.value, at, option.repeated)});
+    else if (as_flag(each.value, at))
+      call.given.push_back({option.name, {}});
+  }
+  try {
+    FaultEntry entry{fault_asked_for(call), place};
+    if (std::string why = clus::faults::objection_to(entry.fault); !why.empty()) refuse(place, std::move(why));
+    return entry;
+  } catch (const WrongUsage& wrong) {
+    std::string what = wrong.text;  // it names options, and here they are keys
+    for (const Option& option : options)
+      if (const std::size_t at = what.find(option.name); at != std::string::npos) what.erase(at, 2);
+    refuse(place, std::move(what));
+  }
+}
+
+JsonValue json_of(const FaultEntry& entry) {
+  const clus::faults::Fault& fault = entry.fault;
+  const std::uint32_t code = clus::to_win32(fault.status);
+  JsonObject object{{kind_word(fault), json_text(fault.name)}};
+  if (fault.step > clus::faults::Step::Start) object.push_back({"at", json_text(step_word(fault))});
+  if (fault.phase != 0) object.push_back({"phase", name_or_number(name_of_phase(fault.phase), fault.phase)});
+  if (code != ERROR_SUCCESS) object.push_back({"error", name_or_number(error_name(code), code)});
+  if (fault.hangs) object.push_back({"hang", {true}});
+  if (fault.delay_ms) object.push_back({"delay", json_number(static_cast<std::uint64_t>(*fault.delay_ms))});
+  if (fault.times != clus::faults::kAlways) object.push_back({"times", json_number(fault.times)});
+  if (!fault.nodes.empty()) object.push_back({"node", json_texts(fault.nodes)});
+  return {std::move(object)};
+}
+
+JsonValue schema_of_fault() {
+  JsonObject members;
+  for (const Option& option : fault_options()) {
+    const Names types = option.value.empty() ? Names{"boolean"}
+                        : option.repeated    ? Names{"string", "array"}
+                                             : Names{"string", "integer"};
+    members.push_back(
+        {key_of(option), {JsonObject{{"description", json_text(option.text)}, {"type", json_texts(types)}}}});
+  }
+  return {JsonObject{
+      {"type", json_text("object")}, {"additionalProperties", {false}}, {"properties", {std::move(members)}}}};
+}
+
+}  // namespace clusctl::file

@@ -1,0 +1,312 @@
+#include "format.hpp"
+
+#include <algorithm>
+#include <charconv>
+
+#include "../suggest.hpp"
+#include "../text.hpp"
+#include "base/text.hpp"
+#include "clusapi.h"
+
+namespace clusctl::file {
+namespace {
+
+using Canonical = std::optional<std::string>;
+
+struct Word {
+  const char* word;
+  std::uint32_t number;
+};
+
+#define GROUP_TYPE(name) \
+  { #name, ClusGroupType##name }
+constexpr Word kGroupTypes[] = {GROUP_TYPE(Unknown),
+                                GROUP_TYPE(CoreCluster),
+                                GROUP_TYPE(AvailableStorage),
+                                GROUP_TYPE(Temporary),
+                                GROUP_TYPE(StoragePool),
+                                GROUP_TYPE(FileServer),
+                                GROUP_TYPE(PrintServer),
+                                GROUP_TYPE(DhcpServer),
+                                GROUP_TYPE(Dtc),
+                                GROUP_TYPE(Msmq),
+                                GROUP_TYPE(Wins),
+                                GROUP_TYPE(StandAloneDfs),
+                                GROUP_TYPE(GenericApplication),
+                                GROUP_TYPE(GenericService),
+                                GROUP_TYPE(GenericScript),
+                                GROUP_TYPE(IScsiNameService),
+                                GROUP_TYPE(VirtualMachine),
+                                GROUP_TYPE(TsSessionBroker),
+                                GROUP_TYPE(IScsiTarget),
+                                GROUP_TYPE(ScaleoutFileServer),
+                                GROUP_TYPE(VMReplicaBroker),
+                                GROUP_TYPE(TaskScheduler),
+                                GROUP_TYPE(ClusterUpdateAgent),
+                                GROUP_TYPE(ScaleoutCluster),
+                                GROUP_TYPE(StorageReplica),
+                                GROUP_TYPE(VMReplicaCoordinator),
+                                GROUP_TYPE(CrossClusterOrchestrator),
+                                GROUP_TYPE(InfrastructureFileServer),
+                                GROUP_TYPE(CoreSddc),
+                                GROUP_TYPE(UserManager),
+                                GROUP_TYPE(KeyValueStoreManager),
+                                GROUP_TYPE(HcsVirtualMachine),
+                                GROUP_TYPE(MetaVirtualMachine)};
+#undef GROUP_TYPE
+
+constexpr Word kRuleTypes[] = {{"None", CLUS_AFFINITY_RULE_NONE},
+                               {"SameFaultDomain", CLUS_AFFINITY_RULE_SAME_FAULT_DOMAIN},
+                               {"SameNode", CLUS_AFFINITY_RULE_SAME_NODE},
+                               {"DifferentFaultDomain", CLUS_AFFINITY_RULE_DIFFERENT_FAULT_DOMAIN},
+                               {"DifferentNode", CLUS_AFFINITY_RULE_DIFFERENT_NODE}};
+
+std::optional<std::uint32_t> decimal(std::string_view text) {
+  std::uint32_t number = 0;
+  const auto read = std::from_chars(text.data(), text.data() + text.size(), number);
+  if (read.ec != std::errc() || read.ptr != text.data() + text.size()) return std::nullopt;
+  return number;
+}
+
+std::string word_of(std::span<const Word> words, std::uint32_t number) {
+  for (const Word& each : words)
+    if (each.number == number) return each.word;
+  return std::to_string(number);
+}
+
+std::optional<std::uint32_t> number_of(std::span<const Word> words, const std::string& word) {
+  for (const Word& each : words)
+    if (same_name(each.word, word)) return each.number;
+  return decimal(word);
+}
+
+Names all_of(std::span<const Word> words) {
+  Names all;
+  for (const Word& each : words) all.emplace_back(each.word);
+  return all;
+}
+
+Canonical one_of(const Names& choices, const std::string& text) {
+  for (const std::string& each : choices)
+    if (same_name(each, text)) return each;
+  return std::nullopt;
+}
+
+Names node_states() { return {"Up", kPaused, kDown}; }
+
+constexpr Syntax kGroupTypeSyntax{"a type of groups, such as FileServer", "^[0-9]+$",
+                                  [](const std::string& text) -> Canonical {
+                                    const auto number = number_of(kGroupTypes, text);
+                                    if (!number || *number == ClusGroupTypeSharedVolume) return std::nullopt;
+                                    return group_type_word(*number);
+                                  },
+                                  group_type_words};
+constexpr Syntax kRuleTypeSyntax{"SameNode, DifferentNode, SameFaultDomain, DifferentFaultDomain or None", nullptr,
+                                 [](const std::string& text) { return one_of(rule_type_words(), text); },
+                                 rule_type_words};
+constexpr Syntax kStateSyntax{"Up, Paused or Down", nullptr,
+                              [](const std::string& text) {
+                                const Canonical state = one_of(node_states(), text);
+                                return state == "Up" ? Canonical("") : state;
+                              },
+                              node_states};
+constexpr Syntax kVersionSyntax{"a version such as 10.0.17763", "^[0-9]+\\.[0-9]+\\.[0-9]+$",
+                                [](const std::string& text) -> Canonical {
+                                  Names parts;
+                                  for (const auto part : parse_version(text)) parts.push_back(std::to_string(part));
+                                  return parts.empty() ? Canonical() : joined(parts, ".");
+                                }};
+constexpr Syntax kAddressSyntax{"an IP address such as 10.0.0.11", "^[0-9A-Fa-f.:]+$",
+                                [](const std::string& text) -> Canonical {
+                                  const auto address = clus::parse_ip(text);
+                                  return address ? clus::ip_text(*address) : Canonical();
+                                }};
+constexpr Syntax kSubnetSyntax{"a subnet such as 10.0.0.0/24 or fd00::/64", "^[0-9A-Fa-f.:]+/[0-9]+$",
+                               [](const std::string& text) -> Canonical {
+                                 const auto subnet = parse_subnet(text);
+                                 if (!subnet) return std::nullopt;
+                                 return clus::ip_text(subnet->network) + '/' + std::to_string(subnet->prefix);
+                               }};
+constexpr Syntax kDriveSyntax{"a letter from D to Z", "^[D-Zd-z]:?$", [](const std::string& text) -> Canonical {
+                                const std::string letter = clus::fold_case(text.substr(0, 1));
+                                const bool is_alone = text.size() == 1 || (text.size() == 2 && text[1] == ':');
+                                return is_alone && letter >= "D" && letter <= "Z" ? letter : Canonical();
+                              }};
+
+constexpr bool kRequired = true;
+constexpr Field kCommon{"properties", &Object::common, "Common properties that differ from their defaults."};
+constexpr Field kOwn{"private", &Object::own, "Private properties that differ from their defaults."};
+constexpr Field kRegistry{"registry", &Object::registry,
+                          "Keys below its key in the cluster registry, by their paths, each with its values."};
+constexpr Field kOwner{"node", &Object::node, "The node that owns it. Default: where it is, or its best node.",
+                       Sort::Node};
+constexpr Field kPossibleOwners{"possibleOwners", &Object::owners, "The nodes that it may run on. Default: all.",
+                                Sort::Node};
+constexpr Field kOffline{"offline", &Object::offline, "It is not to be online."};
+constexpr Field kNeededSets{"needsSets", &Object::needed_sets, "The group sets that have to be ready first.",
+                            Sort::Set};
+
+constexpr Field kClusterFields[] = {
+    {"name", &Object::name, "The name of the cluster.", {}, nullptr, kRequired},
+    kCommon,
+    kOwn,
+    {"networks", &Object::networks, "The networks by name. Default: Cluster Network 1, 192.0.2.0/24.", Sort::Network},
+    {"nodes", &Object::nodes, "The nodes by name, in the order of their ids.", Sort::Node, nullptr, kRequired},
+    {"types", &Object::types, "Resource types by name: your own, and standard ones that differ.", Sort::Type},
+    {"groups", &Object::groups, "The groups by name, with their resources.", Sort::Group},
+    {"sharedVolumes", &Object::volumes, "The disks that are cluster shared volumes, by name.", Sort::Volume},
+    {"groupSets", &Object::sets, "Group sets by name.", Sort::Set},
+    {"affinityRules", &Object::rules, "Affinity rules by name.", Sort::Rule},
+    {"quorum", Section{}, "Who votes beside the nodes.", Sort::Quorum},
+    kRegistry,
+    {"faults", &Object::faults, "Faults, each with the options of \"clusctl fault add\". They are added last."},
+};
+
+constexpr Field kQuorumFields[] = {
+    {"witness", &Object::witness, "The witness, a resource of the core group.", Sort::Resource},
+    {"witnessOnly", &Object::witness_only, "The witness alone decides, not the nodes."},
+    {"folder", &Object::folder, "The folder on a disk that is the witness. Default: \\MSCS\\."},
+    {"lowerPriorityNode", &Object::lower_priority_node, "The node that gives up its vote in a tie.", Sort::Node},
+};
+
+constexpr Field kNetworkFields[] = {
+    {"subnet", &Object::subnet, "Its addresses, such as 10.0.0.0/24.", {}, &kSubnetSyntax, kRequired},
+    {"nodes", &Object::on_nodes, "The nodes that have an interface on it. Default: all.", Sort::Node},
+    kCommon,
+    kOwn,
+    kRegistry,
+};
+
+constexpr Field kNodeFields[] = {
+    {"version", &Object::version, "Its version of Windows. Default: 10.0.20348.", {}, &kVersionSyntax},
+    {"state", &Object::state, "Default: Up.", {}, &kStateSyntax},
+    {"interfaces", &Object::interfaces, "Its interfaces, by the names of their networks.", Sort::Interface},
+    kCommon,
+    kOwn,
+    kRegistry,
+};
+
+constexpr Field kInterfaceFields[] = {
+    {"address", &Object::address, "Default: the one that it has, or the highest free one.", {}, &kAddressSyntax},
+    {"adapter", &Object::adapter, "Default: the one that it has, or Ethernet, Ethernet 2 and so on."},
+    kCommon,
+    kOwn,
+    kRegistry,
+};
+
+constexpr Field kTypeFields[] = {
+    {"dll", &Object::dll, "Its resource DLL. Default: that of the standard type, or the name with .dll."},
+    {"displayName", &Object::display_name, "Default: its name."},
+    kCommon,
+    kOwn,
+    kRegistry,
+};
+
+constexpr Field kGroupFields[] = {
+    {"type", &Object::type, "Default: Unknown, but for Cluster Group and Available Storage.", {}, &kGroupTypeSyntax},
+    kOwner,
+    {"preferredOwners", &Object::owners, "The nodes that it prefers, the best first.", Sort::Node},
+    kOffline,
+    {"needs", &Object::needed_groups, "The groups that have to be online first.", Sort::Group},
+    kNeededSets,
+    kCommon,
+    kOwn,
+    kRegistry,
+    {"resources", &Object::resources, "Its resources by name.", Sort::Resource},
+};
+
+constexpr Field kResourceFields[] = {
+    {"type", &Object::type, "A standard type, or one of \"types\".", Sort::Type, nullptr, kRequired},
+    {"core", &Object::core, "It is the name of the cluster, or one of its addresses."},
+    {"drive", &Object::drive, "The drive letter of a Physical Disk.", {}, &kDriveSyntax},
+    {"needs", &Object::needs, "Resources of its group that it needs. Of an inner array it needs any one.",
+     Sort::Resource},
+    kPossibleOwners,
+    kOffline,
+    kCommon,
+    kOwn,
+    kRegistry,
+};
+
+constexpr Field kVolumeFields[] = {
+    {"folder", &Object::folder,
+     "Its folder in C:\\ClusterStorage. Default: the one that it has, or Volume1 and so on."},
+    kOwner,
+    kPossibleOwners,
+    kOffline,
+    kCommon,
+    kOwn,
+    kRegistry,
+};
+
+constexpr Field kSetFields[] = {
+    {"groups", &Object::members, "The groups in the set.", Sort::Group},
+    kNeededSets,
+    kCommon,
+};
+
+constexpr Field kRuleFields[] = {
+    {"type", &Object::type, "Where its groups run.", {}, &kRuleTypeSyntax, kRequired},
+    {"groups", &Object::members, "The groups that it holds for.", Sort::Group},
+    kCommon,
+};
+
+}  // namespace
+
+std::span<const Field> fields_of(Sort sort) {
+  constexpr std::span<const Field> kAll[] = {kClusterFields, kNodeFields,  kInterfaceFields, kNetworkFields,
+                                             kTypeFields,    kGroupFields, kResourceFields,  kVolumeFields,
+                                             kSetFields,     kRuleFields,  kQuorumFields};
+  return kAll[static_cast<std::size_t>(sort)];
+}
+
+void each_own_field(Sort sort, const std::function<void(const Field&)>& visit) {
+  for (const Field& field : fields_of(sort)) {
+    if (std::holds_alternative<Section>(field.slot))
+      each_own_field(*field.of, visit);
+    else if (!std::holds_alternative<Objects Object::*>(field.slot))
+      visit(field);
+  }
+}
+
+std::string canonical_text(const Syntax& syntax, const std::string& text, const Place& place) {
+  if (const Canonical canonical = syntax.canonical(text)) return *canonical;
+  const std::string meant = syntax.choices ? did_you_mean(text, syntax.choices()) : std::string();
+  refuse(place, '"' + clus::config::shortened(text) + "\" is not " + syntax.expected + meant);
+}
+
+std::string canonical_text(Sort sort, std::string_view key, const std::string& text) {
+  const auto fields = fields_of(sort);
+  const auto field = std::find_if(fields.begin(), fields.end(), [&](const Field& each) { return each.key == key; });
+  return canonical_text(*field->syntax, text, {});
+}
+
+std::string group_type_word(std::uint32_t number) { return word_of(kGroupTypes, number); }
+std::uint32_t group_type_number(const std::string& word) { return number_of(kGroupTypes, word).value_or(0); }
+Names group_type_words() { return all_of(kGroupTypes); }
+std::string rule_type_word(std::uint32_t number) { return word_of(kRuleTypes, number); }
+std::uint32_t rule_type_number(const std::string& word) { return number_of(kRuleTypes, word).value_or(0); }
+Names rule_type_words() { return all_of(kRuleTypes); }
+
+std::optional<clus::model::Subnet> parse_subnet(const std::string& text) {
+  const std::size_t slash = text.find('/');
+  if (slash == std::string::npos) return std::nullopt;
+  const auto address = clus::parse_ip(text.substr(0, slash));
+  const auto prefix = decimal(text.substr(slash + 1));
+  if (!address || !prefix || *prefix == 0 || *prefix > address->bits()) return std::nullopt;
+  return clus::model::Subnet{clus::network_of(*address, *prefix), *prefix};
+}
+
+std::vector<std::uint32_t> parse_version(const std::string& text) {
+  std::vector<std::uint32_t> parts;
+  for (std::size_t at = 0; at <= text.size();) {
+    const std::size_t dot = std::min(text.find('.', at), text.size());
+    const auto part = decimal(std::string_view(text).substr(at, dot - at));
+    if (!part) return {};
+    parts.push_back(*part);
+    at = dot + 1;
+  }
+  return parts.size() == std::size(kVersionParts) ? parts : std::vector<std::uint32_t>();
+}
+
+}  // namespace clusctl::file

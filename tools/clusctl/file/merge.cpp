@@ -1,0 +1,201 @@
+#include "merge.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "base/text.hpp"
+#include "defaults.hpp"
+#include "model/state/resources/standard_types.hpp"
+#include "values.hpp"
+
+namespace clusctl::file {
+namespace {
+
+bool is_core_group(const Object& group) {
+  return group.sort == Sort::Group && (group.type == kCoreType || group.type == kStorageType);
+}
+
+class Merge {
+ public:
+  Merge(Object& wanted, const Object& present, Rest rest)
+      : wanted_(wanted), present_(present), index_(present), rest_(rest) {}
+
+  void run() {
+    link_all();
+    keep_rest();
+    walk(wanted_, [&](Object& object, Object&) {
+      if (object.present) keep_settings(object, *object.present);
+    });
+    keep_state_of_cluster();
+    for (Object& node : wanted_.nodes) fill_interfaces(node);
+    fill_implied_properties(wanted_);
+    normalize(wanted_);
+    for (Objects* owned : {&wanted_.groups, &wanted_.volumes})
+      for (Object& each : *owned) fill_place(each);
+  }
+
+ private:
+  bool link(Object& object, const Object* found) {
+    if (!found || !taken_.insert(found).second) return false;
+    object.present = found;
+    return true;
+  }
+
+  // An object of another kind has the name, and has to be replaced.
+  void replace(const Object& object, const Object& found, const char* key, const std::string& old) {
+    if (rest_ == Rest::Stays) {
+      refuse(object.place_of(key), "is \"" + old + "\" in the cluster, and cannot change; with --prune the " +
+                                       noun_of(found.sort) + " is deleted and made anew");
+    }
+  }
+
+  // A network is known by its subnet, so it can get another name.
+  void link_network(Object& network) {
+    if (rest_ == Rest::IsOfCreate && !present_.is_real) return;
+    const Object* namesake = named(present_.networks, network.name);
+    if (namesake && namesake->subnet == network.subnet && link(network, namesake)) return;
+    for (const Object& each : present_.networks)
+      if (!namesake && each.subnet == network.subnet && !named(wanted_.networks, each.name) && link(network, &each))
+        return;
+    if (present_.is_real) {
+      refuse(network.place,
+             "a real cluster has the networks of its machines, and none of them is this one; "
+             "\"clusctl export\" shows them, and without \"networks\" they are used as they are");
+    }
+    if (namesake) replace(network, *namesake, "subnet", namesake->subnet);
+  }
+
+  void link_all() {
+    wanted_.present = &present_;
+    wanted_.name = present_.name;
+    for (Object& group : wanted_.groups)
+      if (is_core_group(group)) link(group, group_of_type(present_, group.type));
+    walk(wanted_, [&](Object& object, Object&) {
+      if (object.sort == Sort::Network) return link_network(object);
+      const Object* found = object.sort == Sort::Interface ? nullptr : index_.find(object.sort, object.name);
+      if (object.present || !found || is_core_group(*found) != is_core_group(object)) return;
+      const bool is_resource = object.sort == Sort::Resource || object.sort == Sort::Volume;
+      if (is_resource && !clus::same_folded(found->type, object.type))
+        return replace(object, *found, "type", found->type);
+      link(object, found);
+    });
+  }
+
+  // Returns a copy that is linked, without what it contains.
+  static Object kept(const Object& object) {
+    Object copy = object;
+    copy.present = &object;
+    copy.interfaces.clear();
+    copy.resources.clear();
+    return copy;
+  }
+
+  void keep_if(bool stays, const Object& object, Objects& others) {
+    if (stays && taken_.insert(&object).second) others.push_back(kept(object));
+  }
+
+  void keep_rest() {
+    const bool stays = rest_ == Rest::Stays;
+    const bool keeps_networks = stays || present_.is_real || (wanted_.networks.empty() && rest_ == Rest::Goes);
+    for (const Object& each : present_.networks) keep_if(keeps_networks, each, wanted_.networks);
+    if (wanted_.networks.empty() && !present_.is_real) wanted_.networks.push_back(default_network());
+    for (const Object& each : present_.types)
+      keep_if(stays || clus::model::find_standard_type(each.name), each, wanted_.types);
+    for (const auto contents : {&Object::nodes, &Object::groups, &Object::volumes, &Object::sets, &Object::rules})
+      for (const Object& each : present_.*contents) keep_if(stays, each, wanted_.*contents);
+    for (const Object& group : present_.groups) {
+      if (!is_core_group(group) || taken_.contains(&group)) continue;
+      wanted_.groups.push_back({Sort::Group, group.name});
+      wanted_.groups.back().type = group.type;
+      link(wanted_.groups.back(), &group);
+    }
+    for (Object& group : wanted_.groups)
+      if (group.present)
+        for (const Object& each : group.present->resources) keep_if(stays, each, group.resources);
+  }
+
+  void keep_values(Settings& wanted, const Settings& present, bool all, std::string_view path = {}) const {
+    for (const auto& [folded, setting] : present)
+      if (all || is_secret(setting, path)) wanted.emplace(folded, setting);
+  }
+
+  // An export leaves secrets out, so their absence says nothing.
+  void keep_settings(Object& object, const Object& present) const {
+    keep_values(object.common, present.common, false);
+    keep_values(object.own, present.own, false);
+    for (const auto& [folded, key] : present.registry) {
+      if (rest_ == Rest::Stays) object.registry.emplace(folded, key);
+      if (const auto same = object.registry.find(folded); same != object.registry.end())
+        keep_values(same->second.values, key.values, rest_ == Rest::Stays, key.path);
+    }
+  }
+
+  void keep_state_of_cluster() {
+    if (present_.is_real)  // it has other defaults
+      for (const char* name : {"SameSubnetDelay", "SameSubnetThreshold"})
+        if (const Setting* usual = setting_in(present_.common, name))
+          wanted_.common.emplace(clus::fold_case(name), *usual);
+    if (rest_ == Rest::Stays && !wanted_.places.contains("quorum")) {
+      wanted_.witness = present_.witness;
+      wanted_.witness_only = present_.witness_only;
+      wanted_.folder = present_.folder;
+      wanted_.lower_priority_node = present_.lower_priority_node;
+    }
+    const auto isolates = [](const FaultEntry& each) { return clus::faults::takes_down(each.fault.kind); };
+    if (wanted_.faults != present_.faults || std::none_of(wanted_.faults.begin(), wanted_.faults.end(), isolates))
+      return;
+    for (Object& node : wanted_.nodes)
+      if (node.present && node.present->state == kDown) node.state = kDown;  // those faults may keep it down
+  }
+
+  void fill_interfaces(Object& node) const {
+    const Objects listed = std::exchange(node.interfaces, {});
+    for (std::size_t i = 0; i < wanted_.networks.size(); ++i) {
+      const Object& network = wanted_.networks[i];
+      const Object* old =
+          node.present && network.present ? named(node.present->interfaces, network.present->name) : nullptr;
+      if (present_.is_real ? !old : !network.on_nodes.empty() && !has_name(network.on_nodes, node.name)) continue;
+      const bool stays = old && (node.place.line == 0 || network.place.line == 0);
+      const Object* given = named(listed, network.name);
+      Object link = given ? *given : stays ? *old : Object{Sort::Interface};
+      link.name = network.name;
+      link.present = old;
+      if (old && (link.address.empty() || present_.is_real)) link.address = old->address;
+      if (link.adapter.empty() || present_.is_real) link.adapter = old ? old->adapter : default_adapter(i);
+      node.interfaces.push_back(std::move(link));
+    }
+  }
+
+  void fill_place(Object& group) const {
+    const Object* old = rest_ == Rest::IsOfCreate ? nullptr : group.present;
+    if (old && group.sort == Sort::Volume && group.folder.empty()) group.folder = old->folder;
+    if (!group.node.empty()) return;
+    group.node = default_node(wanted_, group);
+    if (!old || !named(wanted_.nodes, old->node)) return;
+    const bool has_to_leave = can_run_on(*old, old->node) && !can_run_on(group, old->node);
+    if (!has_to_leave || !can_run_on(group, group.node)) group.node = old->node;
+  }
+
+  Object& wanted_;
+  const Object& present_;
+  const Index index_;
+  const Rest rest_;
+  std::set<const Object*> taken_;  // of those that are present
+};
+
+}  // namespace
+
+void merge(Object& wanted, const Object& present, Rest rest) { Merge(wanted, present, rest).run(); }
+
+std::vector<const Object*> left_over(const Object& wanted, const Object& present) {
+  std::set<const Object*> taken;
+  walk(wanted, [&](const Object& object, const Object&) { taken.insert(object.present); });
+  std::vector<const Object*> left;
+  walk(present, [&](const Object& object, const Object&) {
+    if (!taken.contains(&object)) left.push_back(&object);
+  });
+  return left;
+}
+
+}  // namespace clusctl::file

@@ -1,0 +1,276 @@
+#include "perform.hpp"
+
+#include <algorithm>
+#include <cstdio>
+#include <cstdlib>
+
+#include "../forming.hpp"
+#include "base/text.hpp"
+#include "difference.hpp"
+#include "format.hpp"
+#include "merge.hpp"
+#include "model/state/resources/standard_types.hpp"
+#include "property_list/registry_values.hpp"
+#include "values.hpp"
+
+namespace clusctl::file {
+namespace {
+
+std::string property_list_of(const std::vector<Setting>& settings) {
+  std::vector<clus::property_list::ListedProperty> listed;
+  for (const Setting& each : settings)
+    listed.push_back({each.name, {clus::property_list::listed_as_stored(each.type, each.data)}});
+  return clus::property_list::write_property_list(listed);
+}
+
+// A setting without bytes brings the default back.
+std::vector<Setting> settings_to_send(const Settings& wanted, const Settings& present) {
+  std::vector<Setting> settings;
+  for (const auto& [folded, setting] : wanted)
+    if (const Setting* old = setting_in(present, folded); !old || *old != setting) settings.push_back(setting);
+  for (const auto& [folded, old] : present)
+    if (!wanted.contains(folded)) settings.push_back({old.name, REG_BINARY});
+  return settings;
+}
+
+// Nodes need one network for themselves at any time.
+bool is_for_nodes(const Object& network) {
+  return !setting_in(network.common, "Role") ||
+         (number_of(network.common, "Role") & ClusterNetworkRoleInternalUse) != 0;
+}
+
+}  // namespace
+
+Performance::Performance(HCLUSTER cluster, const Object& wanted, Manner manner)
+    : cluster_(cluster),
+      wanted_(wanted),
+      present_(*wanted.present),
+      manner_(manner),
+      beyond_(wanted.name),
+      before_(present_),
+      left_over_(left_over(wanted, present_)) {}
+
+void Performance::run() {
+  try {
+    all_steps();
+  } catch (const Failure& failed) {
+    if (failed.status != kFailed) throw;
+    refuse(place_, failed.hint.empty() ? failed.text : failed.text + " " + failed.hint);
+  }
+}
+
+// Whatever could hold up a step is taken away first, and comes last: faults, the order of groups, nodes that are not up.
+void Performance::all_steps() {
+  const bool has_other_faults = differs(wanted_, "faults");
+  if (has_other_faults) beyond_.clear_faults();
+  ready_nodes();
+  release_witness();
+  release_order();
+  remove_resources();
+  lay_networks();
+  set_all(wanted_, {});
+  make_types();
+  for (const bool is_new : {false, true})  // a new group may take the name that another gives up
+    for (const Object& group : wanted_.groups)
+      if (is_new == !group.present) make_group(group);
+  for (const Object& group : wanted_.groups) {
+    for (const Object& resource : group.resources) make_resource(resource, group.name);
+    for (const Object& resource : group.resources) set_needs(resource);
+  }
+  make_volumes();
+  set_drives();
+  for (const Sort sort : {Sort::Group, Sort::Type})
+    for (const Object* gone : left_over_) {
+      if (gone->sort != sort) continue;
+      at(*gone);
+      check(sort == Sort::Group ? DeleteClusterGroup(open_group(cluster_, gone->name).get())
+                                : DeleteClusterResourceType(cluster_, wide(gone->name).c_str()));
+    }
+  set_states();
+  choose_witness();
+  set_order();
+  retire_nodes();
+  if (!has_other_faults) return;
+  for (const FaultEntry& each : wanted_.faults) {
+    place_ = each.place;
+    beyond_.add_fault(each.fault);
+  }
+}
+
+void Performance::at(const Object& object, std::string_view key) {
+  place_ = object.place_of(key);
+  if (place_.line == 0) place_.path = std::string(noun_of(object.sort)) + " \"" + object.name + '"';
+}
+
+void Performance::set_properties(const Opened& opened, const Object& object, Scope scope) {
+  const bool is_common = scope == Scope::Common;
+  const auto member = is_common ? &Object::common : &Object::own;
+  const char* const key = is_common ? "properties" : "private";
+  std::vector<Setting> listed;
+  at(object, key);
+  for (const Setting& each : settings_to_send(object.*member, object.present ? object.present->*member : Settings())) {
+    if (is_common && goes_by_registry(each.name))
+      write_value(opened.key(KEY_ALL_ACCESS).get(),
+                  each.data.empty() ? default_setting(object, scope, each.name) : each);
+    else
+      listed.push_back(each);
+    if (is_common && each.name == "Metric") listed.push_back(number_setting("AutoMetric", each.data.empty() ? 1 : 0));
+  }
+  if (listed.empty()) return;
+  const DWORD code = is_common ? CLCTL_SET_COMMON_PROPERTIES : CLCTL_SET_PRIVATE_PROPERTIES;
+  const DWORD result = opened.send(code, property_list_of(listed));
+  if (result == ERROR_RESOURCE_PROPERTIES_STORED && !manner_.is_rehearsal) {
+    std::fprintf(stderr, "Warning: The new properties of \"%s\" take effect when it comes online again.\n",
+                 one_line(object.name).c_str());
+  }
+  if (result == ERROR_SUCCESS || result == ERROR_RESOURCE_PROPERTIES_STORED) return;
+  const Failure failed = failure(result);
+  const DWORD validate = is_common ? CLCTL_VALIDATE_COMMON_PROPERTIES : CLCTL_VALIDATE_PRIVATE_PROPERTIES;
+  const auto culprit = std::find_if(listed.begin(), listed.end(), [&](const Setting& each) {
+    return each.line != 0 && opened.send(validate, property_list_of({each})) == result;
+  });
+  if (culprit != listed.end()) place_ = place_.member(culprit->name, culprit->line);
+  throw Failure(failed);
+}
+
+void Performance::set_keys(const Opened& opened, const Object& object) {
+  if (!differs(object, "registry")) return;
+  const Keys none;
+  const Keys& present = object.present ? object.present->registry : none;
+  const OpenKey root = opened.key(KEY_ALL_ACCESS);
+  at(object, "registry");
+  for (auto old = present.rbegin(); old != present.rend(); ++old)
+    if (!object.registry.contains(old->first)) delete_key(root.get(), old->second.path);
+  for (const auto& [folded, key] : object.registry) {
+    const auto old = present.find(folded);
+    if (old != present.end() && old->second == key) continue;
+    if (key.line != 0) place_ = object.place_of("registry").member(key.path, key.line);
+    write_key(root.get(), key, old == present.end() ? nullptr : &old->second);
+  }
+}
+
+void Performance::set_all(const Object& object, const std::string& name) {
+  if (!differs(object, "properties") && !differs(object, "private") && !differs(object, "registry")) return;
+  at(object);
+  const Opened opened(cluster_, object.sort, name);
+  set_properties(opened, object, Scope::Common);
+  set_properties(opened, object, Scope::Private);
+  set_keys(opened, object);
+}
+
+void Performance::ready_nodes() {
+  for (const Object& node : wanted_.nodes) {
+    at(node);
+    has_new_nodes_ = has_new_nodes_ || !node.present;
+    if (!node.present) join_node(cluster_, node.name);
+    const Opened opened(cluster_, Sort::Node, node.name);
+    if (node.present && differs(node, "state")) {
+      if (node.present->state == kDown) beyond_.set_down(node.name, false);
+      if (GetClusterNodeState(opened.node()) == ClusterNodePaused) check(ResumeClusterNode(opened.node()));
+    }
+    if (differs(node, "version")) {
+      const auto parts = parse_version(node.version);
+      for (std::size_t i = 0; i < parts.size(); ++i)
+        write_value(opened.key(KEY_ALL_ACCESS).get(), number_setting(kVersionParts[i], parts[i]));
+    }
+  }
+  for (const bool votes : {true, false})  // some node has to vote at any time
+    for (const Object& node : wanted_.nodes)
+      if (votes == !setting_in(node.common, "NodeWeight")) set_all(node, node.name);
+}
+
+void Performance::lay_networks() {
+  const auto is_link = [](const Object* each) { return each->sort == Sort::Network || each->sort == Sort::Interface; };
+  bool is_other = std::any_of(left_over_.begin(), left_over_.end(), is_link);
+  walk(wanted_, [&](const Object& object, const Object&) {
+    if (is_link(&object))
+      is_other = is_other || !object.present || differs(object, "address") || differs(object, "adapter");
+  });
+  for (const Object& network : wanted_.networks) {
+    if (!network.present || network.present->name == network.name) continue;
+    at(network);
+    check(SetClusterNetworkName(open_network(cluster_, network.present->name).get(), wide(network.name).c_str()));
+  }
+  at(wanted_, "nodes");
+  if (is_other && !(present_.is_real && wanted_.place.line != 0)) beyond_.lay_networks(wanted_);
+  for (const bool for_nodes : {true, false})
+    for (const Object& network : wanted_.networks)
+      if (is_for_nodes(network) == for_nodes) set_all(network, network.name);
+  for (const Object& node : wanted_.nodes)
+    for (const Object& link : node.interfaces) {
+      if (!differs(link)) continue;
+      at(link);
+      std::string name;
+      check(read_text(name, [&](WCHAR* buffer, DWORD* cch) {
+        return GetClusterNetInterface(cluster_, wide(node.name).c_str(), wide(link.name).c_str(), buffer, cch);
+      }));
+      set_all(link, name);
+    }
+}
+
+void Performance::make_types() {
+  for (const Object& type : wanted_.types) {
+    at(type);
+    if (!type.present) {
+      check(CreateClusterResourceType(cluster_, wide(type.name).c_str(), wide(type.display_name).c_str(),
+                                      wide(type.dll).c_str(), clus::model::kLooksAliveInterval_ms,
+                                      clus::model::kIsAliveInterval_ms));
+    } else if (differs(type, "dll") || differs(type, "displayName")) {
+      const OpenKey key = Opened(cluster_, Sort::Type, type.name).key(KEY_ALL_ACCESS);
+      write_value(key.get(), text_setting("DllName", type.dll));
+      write_value(key.get(), text_setting("Name", type.display_name));
+    }
+    set_all(type, type.name);
+  }
+}
+
+void Performance::release_witness() {
+  const auto is_witness = [&](const Object* each) { return each == before_.find(Sort::Resource, present_.witness); };
+  if (present_.witness.empty()) return;
+  if (!differs(wanted_, "witness") && std::none_of(left_over_.begin(), left_over_.end(), is_witness)) return;
+  at(wanted_, "witness");
+  check(SetClusterQuorumResource(open_resource(cluster_, present_.witness).get(), nullptr, CLUS_NODE_MAJORITY_QUORUM));
+  has_released_witness_ = true;
+}
+
+void Performance::choose_witness() {
+  if (differs(wanted_, "lowerPriorityNode")) {
+    at(wanted_, "lowerPriorityNode");
+    const std::string& node = wanted_.lower_priority_node;
+    const std::string id = node.empty() ? "0" : Opened(cluster_, Sort::Node, node).text(CLCTL_GET_ID);
+    const auto number = static_cast<std::uint32_t>(std::strtoul(id.c_str(), nullptr, 10));
+    check(Opened(cluster_, Sort::Cluster, {})
+              .send(CLCTL_SET_COMMON_PROPERTIES,
+                    property_list_of({number_setting("LowerQuorumPriorityNodeId", number)})));
+  }
+  const bool is_other = differs(wanted_, "witness") || differs(wanted_, "witnessOnly") || differs(wanted_, "folder");
+  if (wanted_.witness.empty() || (!is_other && !has_released_witness_)) return;
+  at(wanted_, "witness");
+  const Resource witness = open_resource(cluster_, wanted_.witness);
+  if (const DWORD result = OnlineClusterResource(witness.get()); result != ERROR_IO_PENDING) check(result);
+  wait_for(group_of(witness.get()));
+  check(SetClusterQuorumResource(witness.get(), wide(wanted_.folder).c_str(),
+                                 wanted_.witness_only ? CLUS_LEGACY_QUORUM : CLUS_HYBRID_QUORUM));
+}
+
+void Performance::retire_nodes() {
+  bool has_lost_any = false;
+  for (const Object* gone : left_over_) {
+    if (gone->sort != Sort::Node) continue;
+    at(*gone);
+    check(EvictClusterNode(open_node(cluster_, gone->name).get()));
+  }
+  for (const Object& node : wanted_.nodes) {
+    at(node, "state");
+    const Node opened = open_node(cluster_, node.name);
+    if (node.state == kPaused && GetClusterNodeState(opened.get()) == ClusterNodeUp)
+      check(PauseClusterNode(opened.get()));
+    if (node.state != kDown || !differs(node, "state")) continue;
+    beyond_.set_down(node.name, true);
+    has_lost_any = true;
+  }
+  if (has_lost_any)
+    for (const Object& group : wanted_.groups) wait_for(group.name);
+}
+
+}  // namespace clusctl::file

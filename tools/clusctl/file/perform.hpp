@@ -1,0 +1,74 @@
+#pragma once
+// Changes a cluster until it is as a merged description says. Only what differs is touched.
+#include <set>
+
+#include "../wait.hpp"
+#include "beyond_api.hpp"
+#include "description.hpp"
+#include "opened.hpp"
+#include "settings.hpp"
+
+namespace clusctl::file {
+
+struct Manner {
+  Limit limit{60'000};        // of each wait
+  bool is_rehearsal = false;  // only what a later step needs is started, and nothing is printed
+};
+
+class Performance {
+ public:
+  Performance(HCLUSTER cluster, const Object& wanted, Manner manner);
+
+  // A call that fails is thrown as a Mistake, at the place of the file that has asked for it.
+  void run();
+
+ private:
+  // perform.cpp: the order of all steps, and the cluster with its nodes, networks and types
+  void all_steps();
+  void at(const Object& object, std::string_view key = {});
+  void set_properties(const Opened& opened, const Object& object, Scope scope);
+  void set_keys(const Opened& opened, const Object& object);
+  void set_all(const Object& object, const std::string& name);
+  void ready_nodes();
+  void lay_networks();
+  void make_types();
+  void release_witness();
+  void choose_witness();
+  void retire_nodes();
+
+  // perform_resources.cpp
+  void wait_for(const std::string& group);
+  void stop(const Opened& resource);
+  void move_group(const std::string& group, const std::string& node);
+  void move_resource(const Opened& resource, const std::string& group);
+  void loosen(const Object& old, const Object* wanted);
+  void remove_resources();
+  void make_group(const Object& group);
+  void make_resource(const Object& resource, const std::string& group);
+  void set_needs(const Object& resource);
+  void set_drives();
+  void make_volumes();
+  void set_owners(const Object& resource, bool adds);
+  bool is_touched(const Object& group) const;
+  void start(const Object& group);
+  void finish_states(const Object& group);
+  void set_states();
+
+  // perform_order.cpp: what makes groups wait for each other, or keeps them together or apart
+  void release_order();
+  void set_order();
+
+  HCLUSTER cluster_;
+  const Object& wanted_;
+  const Object& present_;
+  const Manner manner_;
+  const BeyondApi beyond_;
+  const Index before_;
+  const std::vector<const Object*> left_over_;
+  bool has_new_nodes_ = false, has_released_witness_ = false;
+  std::set<std::string> disturbed_;  // groups that a step has stopped, moved or taken from; folded
+  std::set<const Object*> untied_;   // present resources whose dependencies a step has cleared
+  Place place_;                      // of the step that is being done
+};
+
+}  // namespace clusctl::file

@@ -1,0 +1,107 @@
+// The steps of a performance that concern group sets, affinity rules and the dependencies of groups.
+#include <algorithm>
+
+#include "difference.hpp"
+#include "format.hpp"
+#include "model/state/dependencies/dependency.hpp"
+#include "perform.hpp"
+#include "property_list/property_list.hpp"
+
+namespace clusctl::file {
+namespace {
+
+bool has_other_providers(const Object& object) { return differs(object, "needs") || differs(object, "needsSets"); }
+
+// `providers` has the names.
+void set_providers(HCLUSTER cluster, const Object& dependent, const Object& providers) {
+  Needs ids;
+  for (const std::string& name : providers.needed_groups)
+    ids.push_back({Opened(cluster, Sort::Group, name).text(CLCTL_GET_ID)});
+  for (const std::string& name : providers.needed_sets)
+    ids.push_back({Opened(cluster, Sort::Set, name).text(CLCTL_GET_ID)});
+  const Wide expression = wide(clus::model::format_dependency(ids));
+  const Opened opened(cluster, dependent.sort, dependent.name);
+  const DWORD result = dependent.sort == Sort::Set
+                           ? NEWER_FUNCTION(SetClusterGroupSetDependencyExpression)(opened.set(), expression.c_str())
+                           : NEWER_FUNCTION(SetGroupDependencyExpression)(opened.group(), expression.c_str());
+  if (result == ERROR_INVALID_PARAMETER)
+    throw failure(result, "Groups and sets cannot wait in a circle, and a global set waits only for global ones.");
+  check(result);
+}
+
+// Returns those of some names that others lack. Both are sorted.
+Names missing_in(const Names& others, const Names& some) {
+  Names missing;
+  std::set_difference(some.begin(), some.end(), others.begin(), others.end(), std::back_inserter(missing));
+  return missing;
+}
+
+}  // namespace
+
+void Performance::release_order() {
+  const Object none;
+  std::vector<std::pair<const Object*, const Object*>> changed;  // what is present, and what becomes of it
+  for (const Object* gone : left_over_) changed.emplace_back(gone, &none);
+  for (const Objects* all : {&wanted_.groups, &wanted_.sets, &wanted_.rules})
+    for (const Object& each : *all)
+      if (each.present) changed.emplace_back(each.present, &each);
+  for (const auto& [old, wanted] : changed) {
+    at(*old);
+    const bool has_providers = !old->needed_groups.empty() || !old->needed_sets.empty();
+    if (has_providers && (wanted == &none || has_other_providers(*wanted))) set_providers(cluster_, *old, none);
+    for (const std::string& name : missing_in(wanted->members, old->members)) {
+      const Group group = open_group(cluster_, name);
+      check(old->sort == Sort::Set
+                ? NEWER_FUNCTION(ClusterRemoveGroupFromGroupSet)(group.get())
+                : NEWER_FUNCTION(ClusterRemoveGroupFromAffinityRule)(cluster_, wide(old->name).c_str(), group.get()));
+    }
+  }
+  for (const Object* gone : left_over_) {
+    at(*gone);
+    if (gone->sort == Sort::Set)
+      check(NEWER_FUNCTION(DeleteClusterGroupSet)(Opened(cluster_, Sort::Set, gone->name).set()));
+    if (gone->sort == Sort::Rule) check(NEWER_FUNCTION(ClusterRemoveAffinityRule)(cluster_, wide(gone->name).c_str()));
+  }
+}
+
+void Performance::set_order() {
+  const auto new_members = [](const Object& each) {
+    return missing_in(each.present ? each.present->members : Names(), each.members);
+  };
+  for (const Object& set : wanted_.sets) {
+    at(set);
+    if (!set.present && !GroupSet(NEWER_FUNCTION(CreateClusterGroupSet)(cluster_, wide(set.name).c_str())))
+      throw failure(GetLastError());
+    set_all(set, set.name);
+    at(set, "groups");
+    const Opened opened(cluster_, Sort::Set, set.name);
+    for (const std::string& name : new_members(set))
+      check(NEWER_FUNCTION(ClusterAddGroupToGroupSet)(opened.set(), open_group(cluster_, name).get()));
+  }
+  for (const Object& rule : wanted_.rules) {
+    at(rule);
+    const Wide name = wide(rule.name);
+    const std::uint32_t type = rule_type_number(rule.type);
+    if (!rule.present) {
+      check(NEWER_FUNCTION(ClusterCreateAffinityRule)(cluster_, name.c_str(),
+                                                      static_cast<CLUS_AFFINITY_RULE_TYPE>(type)));
+    } else if (differs(rule, "type")) {
+      namespace list = clus::property_list;
+      const list::ListedValue value{CLUSPROP_SYNTAX_LIST_VALUE_DWORD, list::number_bytes(type)};
+      check(Opened(cluster_, Sort::Rule, rule.name)
+                .send(CLCTL_SET_COMMON_PROPERTIES, list::write_property_list({{"RuleType", {value}}})));
+    }
+    set_all(rule, rule.name);
+    at(rule, "groups");
+    for (const std::string& group : new_members(rule))
+      check(NEWER_FUNCTION(ClusterAddGroupToAffinityRule)(cluster_, name.c_str(), open_group(cluster_, group).get()));
+  }
+  for (const Objects* all : {&wanted_.sets, &wanted_.groups})
+    for (const Object& each : *all) {
+      if (!has_other_providers(each)) continue;
+      at(each, each.needed_groups.empty() ? "needsSets" : "needs");
+      set_providers(cluster_, each, each);
+    }
+}
+
+}  // namespace clusctl::file

@@ -1,0 +1,121 @@
+#include "reader.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/text.hpp"
+#include "base/visit.hpp"
+#include "fault_entries.hpp"
+#include "format.hpp"
+#include "values.hpp"
+
+namespace clusctl::file {
+namespace {
+
+[[noreturn]] void refuse_twice(const Place& place, std::size_t first_line) {
+  refuse(place, "is there twice; the first is on line " + std::to_string(first_line));
+}
+
+Names read_names(const JsonValue& value, const Place& place) {
+  Names names;
+  const JsonArray& array = as_array(value, place);
+  for (std::size_t i = 0; i < array.size(); ++i) names.push_back(as_text(array[i], place_in(array, i, place)));
+  return names;
+}
+
+Needs read_needs(const JsonValue& value, const Place& place) {
+  Needs needs;
+  const JsonArray& array = as_array(value, place);
+  for (std::size_t i = 0; i < array.size(); ++i) {
+    const Place at = place_in(array, i, place);
+    const bool has_several = std::holds_alternative<JsonArray>(array[i].data);
+    needs.push_back(has_several ? read_names(array[i], at) : Names{as_text(array[i], at)});
+    if (needs.back().empty()) refuse(at, "is empty; expected the resources of which it needs one");
+  }
+  return needs;
+}
+
+Settings read_settings(const JsonValue& value, const Place& place) {
+  Settings settings;
+  for (const JsonMember& each : as_object(value, place)) {
+    const Place at = place.member(each.key, each.value.line);
+    if (each.key.find('\0') != std::string::npos) refuse(at, "has a null character in its name");
+    if (const Setting* first = setting_in(settings, each.key)) refuse_twice(at, first->line);
+    put(settings, read_setting(each.key, each.value, at));
+  }
+  return settings;
+}
+
+Keys read_keys(const JsonValue& value, const Place& place) {
+  Keys keys;
+  for (const JsonMember& each : as_object(value, place)) {
+    const Place at = place.member(each.key, each.value.line);
+    const auto [first, is_new] =
+        keys.emplace(clus::fold_case(each.key), Key{each.key, read_settings(each.value, at), at.line});
+    if (!is_new) refuse_twice(at, first->second.line);
+  }
+  return keys;
+}
+
+void read_fields(Sort sort, const JsonValue& value, const Place& place, Object& object);
+
+void read_field(const Field& field, const JsonValue& value, const Place& place, Object& object) {
+  std::visit(clus::overloaded{
+                 [&](std::string Object::*slot) {
+                   const std::string& text = as_text(value, place);
+                   object.*slot = field.syntax ? canonical_text(*field.syntax, text, place) : text;
+                 },
+                 [&](bool Object::*slot) { object.*slot = as_flag(value, place); },
+                 [&](Names Object::*slot) { object.*slot = read_names(value, place); },
+                 [&](Needs Object::*slot) { object.*slot = read_needs(value, place); },
+                 [&](Settings Object::*slot) { object.*slot = read_settings(value, place); },
+                 [&](Keys Object::*slot) { object.*slot = read_keys(value, place); },
+                 [&](FaultEntries Object::*slot) {
+                   const JsonArray& array = as_array(value, place);
+                   for (std::size_t i = 0; i < array.size(); ++i)
+                     (object.*slot).push_back(read_fault(array[i], place_in(array, i, place)));
+                 },
+                 [&](Objects Object::*slot) {
+                   for (const JsonMember& each : as_object(value, place)) {
+                     Object part{*field.of, each.key, place.member(each.key, each.value.line)};
+                     read_fields(part.sort, each.value, part.place, part);
+                     (object.*slot).push_back(std::move(part));
+                   }
+                   if (field.is_required && (object.*slot).empty()) refuse(place, "is empty; expected at least one");
+                 },
+                 [&](Section) { read_fields(*field.of, value, place, object); },
+             },
+             field.slot);
+}
+
+void read_fields(Sort sort, const JsonValue& value, const Place& place, Object& object) {
+  const auto fields = fields_of(sort);
+  for (const JsonMember& each : as_object(value, place)) {
+    if (sort == Sort::Cluster && each.key == "$schema") continue;
+    const Place at = place.member(each.key, each.value.line);
+    const auto field =
+        std::find_if(fields.begin(), fields.end(), [&](const Field& one) { return one.key == each.key; });
+    if (field == fields.end()) {
+      Names keys;
+      for (const Field& known : fields) keys.emplace_back(known.key);
+      refuse_key(each.key, at, keys);
+    }
+    read_field(*field, each.value, at, object);
+    object.places.emplace(field->key, at);
+  }
+  for (const Field& field : fields)
+    if (field.is_required && !object.places.contains(field.key))
+      refuse(place, "lacks the key \"" + std::string(field.key) + "\": " + field.explanation);
+}
+
+}  // namespace
+
+Object read_description(std::string_view bytes) {
+  const JsonValue root = parse_json(bytes);
+  Object cluster;
+  cluster.place.line = root.line;
+  read_fields(Sort::Cluster, root, cluster.place, cluster);
+  return cluster;
+}
+
+}  // namespace clusctl::file

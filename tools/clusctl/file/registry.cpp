@@ -1,0 +1,101 @@
+#include "registry.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "../text.hpp"
+#include "base/text.hpp"
+#include "key_values.h"
+#include "model/state/objects/objects.hpp"
+#include "model/state/objects/private_properties.hpp"
+
+namespace clusctl::file {
+namespace {
+
+void check_registry(LONG result) { check(static_cast<DWORD>(result)); }
+
+Names subkeys_of(HKEY key) {
+  Names names;
+  for (DWORD index = 0;; ++index) {
+    std::string name;
+    const DWORD result = read_text(name, [&](WCHAR* buffer, DWORD* cch) {
+      return static_cast<DWORD>(ClusterRegEnumKey(key, index, buffer, cch, nullptr));
+    });
+    if (result == ERROR_NO_MORE_ITEMS) return names;
+    check(result);
+    names.push_back(std::move(name));
+  }
+}
+
+void read_tree(HKEY above, const std::string& name, const std::string& path, Keys& keys) {
+  const OpenKey key = open_key(above, name, KEY_READ);
+  if (!is_parameters(path)) keys.emplace(clus::fold_case(path), Key{path, read_values(key.get())});
+  for (const std::string& below : subkeys_of(key.get())) read_tree(key.get(), below, path + '\\' + below, keys);
+}
+
+}  // namespace
+
+bool is_parameters(std::string_view path) { return clus::same_folded(path, clus::model::kParameters); }
+
+bool is_holder(std::string_view name) {
+  return has_name({std::begin(clus::model::kHolderKeys), std::end(clus::model::kHolderKeys)}, name);
+}
+
+Settings read_values(HKEY key) {
+  KeyValue value{};
+  key_value_begin(&value);
+  const std::unique_ptr<KeyValue, void (*)(KeyValue*)> ended_later(&value, key_value_end);
+  Settings values;
+  for (DWORD index = 0;; ++index) {
+    const DWORD result = read_key_value(key, index, &value);
+    if (result == ERROR_NO_MORE_ITEMS) return values;
+    check(result);
+    put(values, {narrow(value.name), value.type, std::string(value.data, value.data + value.size)});
+  }
+}
+
+Keys read_keys_below(HKEY key, Sort sort) {
+  Keys keys;
+  for (const std::string& name : subkeys_of(key))
+    if (sort != Sort::Cluster || !is_holder(name)) read_tree(key, name, name, keys);
+  return keys;
+}
+
+OpenKey open_key(HKEY key, const std::string& path, REGSAM access) {
+  HKEY opened = nullptr;
+  check_registry(ClusterRegOpenKey(key, wide(path).c_str(), access, &opened));
+  return OpenKey(opened);
+}
+
+OpenKey create_key(HKEY key, const std::string& path) {
+  HKEY opened = nullptr;
+  check_registry(ClusterRegCreateKey(key, wide(path).c_str(), 0, KEY_ALL_ACCESS, nullptr, &opened, nullptr));
+  return OpenKey(opened);
+}
+
+void write_value(HKEY key, const Setting& value) {
+  check(ClusterRegSetValue(key, wide(value.name).c_str(), value.type, reinterpret_cast<const BYTE*>(value.data.data()),
+                           static_cast<DWORD>(value.data.size())));
+}
+
+void write_key(HKEY key, const Key& wanted, const Key* present) {
+  const OpenKey opened = create_key(key, wanted.path);
+  for (const auto& [folded, value] : wanted.values) {
+    const Setting* old = present ? setting_in(present->values, folded) : nullptr;
+    if (!old || *old != value) write_value(opened.get(), value);
+  }
+  if (!present) return;
+  for (const auto& [folded, value] : present->values)
+    if (!wanted.values.contains(folded)) check(ClusterRegDeleteValue(opened.get(), wide(value.name).c_str()));
+}
+
+// A batch deletes all or nothing.
+void delete_key(HKEY key, const std::string& path) {
+  HREGBATCH batch = nullptr;
+  check_registry(ClusterRegCreateBatch(key, &batch));
+  const LONG added = ClusterRegBatchAddCommand(batch, CLUSREG_DELETE_KEY, wide(path).c_str(), 0, nullptr, 0);
+  const LONG done = ClusterRegCloseBatch(batch, added == ERROR_SUCCESS, nullptr);
+  check_registry(added == ERROR_SUCCESS ? done : added);
+}
+
+}  // namespace clusctl::file

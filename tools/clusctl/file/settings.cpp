@@ -1,0 +1,145 @@
+#include "settings.hpp"
+
+#include <algorithm>
+#include <span>
+
+#include "../suggest.hpp"
+#include "base/text.hpp"
+#include "clusapi.h"
+#include "model/state/objects/common_properties.hpp"
+#include "model/state/objects/private_properties.hpp"
+#include "property_list/property_list.hpp"
+#include "values.hpp"
+
+namespace clusctl::file {
+namespace {
+
+using Table = std::span<const clus::model::Property>;
+
+struct Elsewhere {
+  const char* property;
+  const char* key;  // null: it tells a state
+};
+constexpr Elsewhere kElsewhere[] = {
+    {"AutoMetric", "Metric"},
+    {"BackupInProgress", nullptr},
+    {"BuildNumber", "version"},
+    {"DefaultOwner", "node"},
+    {"DllName", "dll"},
+    {"GroupType", "type"},
+    {"MajorVersion", "version"},
+    {"LowerQuorumPriorityNodeId", "lowerPriorityNode"},
+    {"MinorVersion", "version"},
+    {"PersistentState", "offline"},
+    {"RecentEventsResetTime", nullptr},
+    {"ResourceSpecificStatus", nullptr},
+    {"RuleType", "type"},
+    {"Type", "type"},
+};
+
+// They are read-only, and tell what a cluster is made of.
+constexpr const char* kFacts[] = {"AdminAccessPoint",   "ClusterFunctionalLevel", "ClusterUpgradeVersion",
+                                  "CSDVersion",         "Manufacturer",           "Model",
+                                  "NodeHighestVersion", "NodeLowestVersion"};
+
+bool is_fact(std::string_view name) {
+  return std::find(std::begin(kFacts), std::end(kFacts), name) != std::end(kFacts);
+}
+
+Table table_of(const Object& object, Scope scope) {
+  using clus::model::ObjectKind;
+  constexpr ObjectKind kKinds[] = {
+      ObjectKind::Cluster, ObjectKind::Node,     ObjectKind::Interface, ObjectKind::Network,  ObjectKind::ResourceType,
+      ObjectKind::Group,   ObjectKind::Resource, ObjectKind::Resource,  ObjectKind::GroupSet, ObjectKind::AffinityRule};
+  const ObjectKind kind = kKinds[static_cast<std::size_t>(object.sort)];
+  if (scope == Scope::Common) return clus::model::common_properties(kind);
+  if (kind == ObjectKind::ResourceType) return clus::model::private_properties_of_type(object.name);
+  return kind == ObjectKind::Resource ? clus::model::private_properties(object.type) : Table();
+}
+
+Objection objection_to_unknown(const Object& object, Scope scope, const Setting& setting) {
+  if (scope == Scope::Private) {
+    if (setting.name.empty() || setting.data.empty()) return {"has no name or no bytes, and a property needs both"};
+    const bool is_raw = setting.type != REG_BINARY && in_one_line(json_of(setting)).starts_with("{\"binary\"");
+    return {is_raw ? "is not what its type says" : "", true};
+  }
+  Names known;
+  for (const auto& each : table_of(object, scope))
+    if (each.writable || is_fact(each.name)) known.emplace_back(each.name);
+  const std::string meant = did_you_mean(setting.name, known);
+  return {"is no common property of this library" + (meant.empty() ? "; is it a private one?" : meant), true};
+}
+
+Objection objection_to_name(const Object& object, Scope scope, const clus::model::Property& property) {
+  const std::string_view name = property.name;
+  if (scope == Scope::Private && name == "MaintenanceMode") return {"tells a state, which a file does not have"};
+  if (scope == Scope::Private) return {property.writable ? "" : "is read-only"};
+  for (const Elsewhere& each : kElsewhere) {
+    if (name != each.property) continue;
+    return {each.key ? "is given by the key \"" + std::string(each.key) + '"'
+                     : "tells a state, which a file does not have"};
+  }
+  if (name.ends_with("Descriptor")) return {"is a security descriptor, which a file does not have"};
+  if (object.sort == Sort::Type && name == "Name") return {"is given by the key \"displayName\""};
+  if (name == "Priority" && object.type == kCoreType) return {"is fixed for the core group"};
+  return {property.writable || is_fact(name) ? "" : "is read-only"};
+}
+
+Objection objection_to_value(const clus::model::Property& property, Setting& setting) {
+  const auto type = static_cast<std::uint32_t>(clus::model::type_of(property.format));
+  if (type == REG_QWORD && setting.type == REG_DWORD) {
+    setting.data.resize(sizeof(std::uint64_t));
+    setting.type = type;
+  }
+  const auto is_text = [](std::uint32_t each) { return each == REG_SZ || each == REG_EXPAND_SZ; };
+  if (is_text(type) && is_text(setting.type)) setting.type = type;
+  if (type != REG_DWORD && type != REG_QWORD) {
+    if (setting.type == type) return {};
+    return {is_text(type)          ? "takes a text"
+            : type == REG_MULTI_SZ ? "takes an array of texts"
+                                   : R"(takes {"binary": "01ff"})",
+            true};
+  }
+  const std::uint64_t number = clus::property_list::number_in(setting.data);
+  const bool is_none = property.or_none && number == 0xFFFF'FFFF;
+  const bool fits = (number >= property.least && number <= property.most) || is_none || number == property.fallback;
+  if (setting.type == type && fits) return {};
+  return {"takes a number from " + std::to_string(property.least) + " to " + std::to_string(property.most), true};
+}
+
+}  // namespace
+
+Objection judge(const Object& object, Scope scope, Setting& setting) {
+  if (object.sort == Sort::Cluster && scope == Scope::Common && clus::same_folded(setting.name, "DynamicQuorum"))
+    setting.name = "DynamicQuorumEnabled";  // two names of one property
+  const auto* property = clus::model::find_property(table_of(object, scope), setting.name);
+  if (!property) return objection_to_unknown(object, scope, setting);
+  setting.name = property->name;
+  Objection objection = objection_to_name(object, scope, *property);
+  return objection.what.empty() ? objection_to_value(*property, setting) : objection;
+}
+
+Setting default_setting(const Object& object, Scope scope, const std::string& name) {
+  const auto* property = clus::model::find_property(table_of(object, scope), name);
+  if (!property) return {name, REG_BINARY};
+  const clus::model::Value value = clus::model::default_value(*property);
+  const auto type = static_cast<std::uint32_t>(value.type);
+  return {property->name, type,
+          type == REG_MULTI_SZ ? clus::property_list::texts_bytes(texts_in(value.data)) : value.data};
+}
+
+// A metric that is set differs from one that the cluster chooses, whatever it is. An address is leased anew.
+void drop_defaults(Object& object) {
+  std::erase_if(object.common, [&](const auto& each) {
+    return each.second.name != "Metric" && each.second == default_setting(object, Scope::Common, each.second.name);
+  });
+  std::erase_if(object.own, [&](const auto& each) {
+    return each.second == default_setting(object, Scope::Private, each.second.name);
+  });
+  if (object.type == "IP Address" && number_of(object.own, "EnableDhcp") != 0) object.own.erase("ADDRESS");
+}
+
+// Clusters on Windows may retry sooner than their RestartPeriod.
+bool goes_by_registry(std::string_view name) { return is_fact(name) || name == "RetryPeriodOnFailure"; }
+
+}  // namespace clusctl::file

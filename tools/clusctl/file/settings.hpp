@@ -1,0 +1,26 @@
+#pragma once
+// Which properties a file can have, and what they are while it does not have them. The tables are those of the library.
+#include "description.hpp"
+
+namespace clusctl::file {
+
+enum class Scope { Common, Private };
+
+// Why a file cannot have a property.
+struct Objection {
+  std::string what;        // empty: it can
+  bool is_a_loss = false;  // else the file says it in another way, or it only tells a state
+};
+
+// Also gives the setting the name and the type that its table has.
+Objection judge(const Object& object, Scope scope, Setting& setting);
+
+// Returns a setting without bytes if no table has the property.
+Setting default_setting(const Object& object, Scope scope, const std::string& name);
+
+void drop_defaults(Object& object);
+
+// Returns whether a common property has to be written to the registry, because a control code would refuse it.
+bool goes_by_registry(std::string_view name);
+
+}  // namespace clusctl::file

@@ -1,0 +1,388 @@
+#include "survey.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdlib>
+#include <set>
+#include <utility>
+
+#include "../outcomes.hpp"
+#include "../relations.hpp"
+#include "base/text.hpp"
+#include "beyond_api.hpp"
+#include "defaults.hpp"
+#include "format.hpp"
+#include "model/cluster/layout.hpp"
+#include "model/names.hpp"
+#include "model/state/dependencies/dependency.hpp"
+#include "opened.hpp"
+#include "property_list/property_list.hpp"
+#include "settings.hpp"
+#include "values.hpp"
+
+namespace clusctl::file {
+namespace {
+
+// Returns the text at an offset in the first value of a syntax that a control code answers with. Empty: there is none,
+// as for a disk that is offline.
+std::string text_in_answer(const Opened& disk, DWORD code, std::optional<DWORD> syntax, std::size_t offset) {
+  std::string answer;
+  if (disk.ask(code, answer) != ERROR_SUCCESS) return {};
+  const auto values = clus::property_list::read_value_list(answer);
+  if (!values) return {};
+  for (const auto& value : *values)
+    if (value.syntax == syntax.value_or(value.syntax) && value.data.size() > offset)
+      return clus::to_utf8(clus::property_list::text_in(value.data.substr(offset))).value_or("");
+  return {};
+}
+
+std::string drive_of(const Opened& disk) {
+  const std::string device = text_in_answer(disk, CLCTL_STORAGE_GET_DISK_INFO, CLUSPROP_SYNTAX_PARTITION_INFO,
+                                            offsetof(CLUS_PARTITION_INFO, szDeviceName));
+  if (device.size() == 2 && device[1] == ':') return clus::fold_case(device.substr(0, 1));
+  return text_of(read_values(disk.key(KEY_READ).get()), "DriveLetter");
+}
+
+std::string folder_of(const Opened& volume) {
+  const std::string path = text_in_answer(volume, CLCTL_STORAGE_GET_SHARED_VOLUME_INFO, std::nullopt,
+                                          offsetof(CLUS_CSV_VOLUME_INFO, szVolumeFriendlyName));
+  if (!path.empty()) return path.substr(path.rfind('\\') + 1);
+  return text_of(read_values(volume.key(KEY_READ).get()), "SharedVolume");
+}
+
+// Older versions of Windows do not know the code.
+Names names_if_known(const Opened& opened, DWORD code) {
+  std::string answer;
+  const DWORD result = opened.ask(code, answer);
+  if (result != ERROR_INVALID_FUNCTION) check(result);
+  return texts_in(answer);
+}
+
+std::string first_of(const Names& names) { return names.empty() ? std::string() : names.front(); }
+
+class Survey {
+ public:
+  Survey(HCLUSTER cluster, Names* losses) : handle_(cluster), losses_(losses) {}
+
+  Object run() {
+    cluster_.name = name_of(handle_);
+    const Settings told = read_object(Opened(handle_, Sort::Cluster, {}), cluster_);
+    read_quorum();
+    for (const std::string& name : names_of(handle_, Kind::Node)) read_node(name);
+    std::stable_sort(cluster_.nodes.begin(), cluster_.nodes.end(), [](const Object& a, const Object& b) {
+      return std::strtoul(a.id.c_str(), nullptr, 10) < std::strtoul(b.id.c_str(), nullptr, 10);
+    });
+    for (const Object& node : cluster_.nodes)
+      if (node.id == std::to_string(number_of(told, "LowerQuorumPriorityNodeId")))
+        cluster_.lower_priority_node = node.name;
+    for (const std::string& name : names_of(handle_, Kind::Network)) read_network(name);
+    for (const std::string& name : names_of(handle_, Kind::Interface)) read_interface(name);
+    for (const std::string& name : names_of(handle_, Kind::Type)) read_type(name);
+    read_groups();
+    read_sets();
+    read_rules();
+    if (!has_name_resource_) cluster_.common.erase("ADMINACCESSPOINT");
+    if (library_explains()) {
+      const BeyondApi beyond(cluster_.name);
+      cluster_.is_real = beyond.is_real();
+      cluster_.faults = beyond.faults();
+    }
+    put_in_order();
+    return std::move(cluster_);
+  }
+
+ private:
+  void lose(const Object& object, const std::string& what) {
+    if (losses_) losses_->push_back(std::string(noun_of(object.sort)) + " \"" + object.name + "\": " + what);
+  }
+
+  // A cluster on Windows may refuse a part, for example when it cannot load the DLL of a resource.
+  template <class Read>
+  void read_part(const Object& object, const char* part, Read read) {
+    try {
+      read();
+    } catch (const Failure& failed) {
+      if (library_explains() || failed.code == RPC_S_SERVER_UNAVAILABLE) throw;
+      if (failed.code != ERROR_INVALID_FUNCTION) lose(object, part + (" cannot be read: " + failed.text));
+    }
+  }
+
+  void keep(Object& object, Scope scope, const Settings& told, bool tells_losses) {
+    for (const auto& [folded, original] : told) {
+      Setting setting = original;
+      const Objection objection = judge(object, scope, setting);
+      if (objection.what.empty())
+        put(scope == Scope::Common ? object.common : object.own, std::move(setting));
+      else if (objection.is_a_loss && tells_losses && lost_properties_.insert(folded).second)
+        lose(object, "the property " + setting.name + " " + objection.what.substr(0, objection.what.find(';')) +
+                         ". The same may hold for other objects.");
+    }
+  }
+
+  // Reads what all objects have. Returns all common properties.
+  Settings read_object(const Opened& opened, Object& object) {
+    Settings told = opened.properties(CLCTL_GET_COMMON_PROPERTIES);
+    keep(object, Scope::Common, told, true);
+    if (object.sort != Sort::Resource && object.sort != Sort::Volume) {
+      Settings read_only = opened.properties(CLCTL_GET_RO_COMMON_PROPERTIES);
+      keep(object, Scope::Common, read_only, false);
+      told.merge(read_only);
+    }
+    if (object.sort != Sort::Set && object.sort != Sort::Rule) {
+      read_part(object, "its private properties",
+                [&] { keep(object, Scope::Private, opened.properties(CLCTL_GET_PRIVATE_PROPERTIES), true); });
+      read_part(object, "its keys",
+                [&] { object.registry = read_keys_below(opened.key(KEY_READ).get(), object.sort); });
+    }
+    drop_defaults(object);
+    return told;
+  }
+
+  void read_quorum() {
+    constexpr DWORD kLongest = 32'768;  // characters of any name or path
+    Wide name(kLongest, 0), device(kLongest, 0);
+    DWORD cch_name = kLongest, cch_device = kLongest, type = 0;
+    check(GetClusterQuorumResource(handle_, name.data(), &cch_name, device.data(), &cch_device, &type));
+    const std::string path = narrow(device.c_str());
+    cluster_.witness = narrow(name.c_str());
+    if (type == CLUS_NODE_MAJORITY_QUORUM) cluster_.witness.clear();
+    if (cluster_.witness.empty()) return;
+    cluster_.witness_only = type == CLUS_LEGACY_QUORUM;
+    const std::size_t behind_device = path.find('\\', path.starts_with("\\\\?\\") ? 4 : 0);
+    cluster_.folder = behind_device == std::string::npos ? std::string() : path.substr(behind_device);
+  }
+
+  void read_node(const std::string& name) {
+    const Opened opened(handle_, Sort::Node, name);
+    Object node{Sort::Node, name};
+    const Settings told = read_object(opened, node);
+    Names parts;
+    for (const char* part : kVersionParts) parts.push_back(std::to_string(number_of(told, part)));
+    node.version = joined(parts, ".");
+    check(read_text(node.id, [&](WCHAR* buffer, DWORD* cch) { return GetClusterNodeId(opened.node(), buffer, cch); }));
+    const CLUSTER_NODE_STATE state = GetClusterNodeState(opened.node());
+    if (state == ClusterNodeStateUnknown) check(GetLastError());
+    node.state = state == ClusterNodeUp ? "" : state == ClusterNodePaused ? kPaused : kDown;
+    cluster_.nodes.push_back(std::move(node));
+  }
+
+  void read_network(const std::string& name) {
+    const Opened opened(handle_, Sort::Network, name);
+    Object network{Sort::Network, name};
+    const Settings told = read_object(opened, network);
+    network.id = opened.text(CLCTL_GET_ID);
+    if (number_of(told, "AutoMetric") != 0) network.common.erase("METRIC");
+    for (const std::string version : {"IPv4", "IPv6"}) {
+      const Names addresses = texts_of(told, version + "Addresses"),
+                  prefixes = texts_of(told, version + "PrefixLengths");
+      for (std::size_t i = 0; i < std::min(addresses.size(), prefixes.size()); ++i) {
+        const std::string subnet = addresses[i].substr(0, addresses[i].find('%')) + '/' + prefixes[i];
+        if (network.subnet.empty() && parse_subnet(subnet))
+          network.subnet = canonical_text(Sort::Network, "subnet", subnet);
+        else
+          lose(network, "its subnet " + subnet + ", because a network has one.");
+      }
+    }
+    if (network.subnet.empty()) return lose(network, "it has no subnet.");
+    cluster_.networks.push_back(std::move(network));
+  }
+
+  void read_interface(const std::string& name) {
+    Object link{Sort::Interface, name};
+    const Settings told = read_object(Opened(handle_, Sort::Interface, name), link);
+    const auto is_called = [&](const char* property) {
+      return [wanted = text_of(told, property)](const Object& each) { return same_name(each.name, wanted); };
+    };
+    const auto node = std::find_if(cluster_.nodes.begin(), cluster_.nodes.end(), is_called("Node"));
+    const auto network = std::find_if(cluster_.networks.begin(), cluster_.networks.end(), is_called("Network"));
+    if (node == cluster_.nodes.end() || network == cluster_.networks.end()) return;
+    if (named(node->interfaces, network->name)) return lose(link, "its node has another interface on that network.");
+    const clus::model::Subnet subnet = *parse_subnet(network->subnet);
+    const std::string text = first_of(texts_of(told, subnet.network.v6 ? "IPv6Addresses" : "IPv4Addresses"));
+    const auto address = clus::parse_ip(text.substr(0, text.find('%')));
+    if (address && subnet.contains(*address)) link.address = clus::ip_text(*address);
+    const std::string plain = node->name + " - ";  // Windows tells the make of the adapter, and here its name is meant
+    link.adapter =
+        name.starts_with(plain) && !library_explains() ? name.substr(plain.size()) : text_of(told, "Adapter");
+    link.name = network->name;
+    node->interfaces.push_back(std::move(link));
+    network->on_nodes.push_back(node->name);
+  }
+
+  void read_type(const std::string& name) {
+    Object type{Sort::Type, name};
+    const Settings told = read_object(Opened(handle_, Sort::Type, name), type);
+    type.dll = text_of(told, "DllName");
+    type.display_name = text_of(told, "Name");
+    cluster_.types.push_back(std::move(type));
+  }
+
+  Object read_resource(const Opened& opened, Sort sort, const std::string& name, bool may_start) {
+    Object resource{sort, name};
+    resource.id = opened.text(CLCTL_GET_ID);
+    resource.type = opened.text(CLCTL_GET_RESOURCE_TYPE);
+    const bool is_wanted = number_of(read_object(opened, resource), "PersistentState") != 0;
+    const auto state = GetClusterResourceState(opened.resource(), nullptr, nullptr, nullptr, nullptr);
+    const bool rests = state == ClusterResourceOffline || state == ClusterResourceOfflinePending;
+    resource.offline = (!is_wanted || (!may_start && rests)) && !same_name(name, cluster_.witness);
+    resource.owners = possible_owners(opened.resource());
+    return resource;
+  }
+
+  void read_needs(const Opened& opened, Object& resource) {
+    std::string expression;
+    check(read_text(expression, [&](WCHAR* buffer, DWORD* cch) {
+      return GetClusterResourceDependencyExpression(opened.resource(), buffer, cch);
+    }));
+    if (auto needs = clus::model::parse_dependency(expression))
+      resource.needs = *std::move(needs);
+    else
+      lose(resource, "its dependencies, " + expression);
+  }
+
+  void read_core(const Opened& opened, Object& resource) {
+    const std::uint64_t flags = clus::property_list::number_in(opened.answer(CLCTL_GET_FLAGS));
+    resource.core = (flags & CLUS_FLAG_CORE) != 0 && !same_name(resource.name, cluster_.witness);
+    if (!resource.core || !clus::model::is_name_type(resource.type)) return;
+    has_name_resource_ = true;
+    put(resource.own, text_setting("Name", clus::model::netbios_name(cluster_.name)));  // a new name may be waiting
+  }
+
+  void read_resources(HGROUP handle, bool may_start, Object& group) {
+    std::map<std::string, std::string> names;  // by folded ids
+    for (const std::string& name : resources_of(handle)) {
+      const Opened opened(handle_, Sort::Resource, name);
+      Object resource = read_resource(opened, Sort::Resource, name, may_start);
+      read_needs(opened, resource);
+      if (group.type == kCoreType) read_core(opened, resource);
+      if (resource.type == kDiskType) resource.drive = drive_of(opened);
+      if (resource.type != kDiskType && same_name(name, cluster_.witness)) cluster_.folder.clear();
+      names.emplace(clus::fold_case(resource.id), name);
+      group.resources.push_back(std::move(resource));
+    }
+    for (Object& resource : group.resources)
+      for (Names& part : resource.needs)
+        for (std::string& id : part)
+          if (const auto name = names.find(clus::fold_case(id)); name != names.end()) id = name->second;
+  }
+
+  void read_groups() {
+    const Names volumes =
+        take_names<ClusterEnum, ClusterCloseEnum>(ClusterOpenEnum(handle_, CLUSTER_ENUM_SHARED_VOLUME_RESOURCE));
+    for (const std::string& name : volumes) {
+      const Opened opened(handle_, Sort::Volume, name);
+      Object volume = read_resource(opened, Sort::Volume, name, true);
+      const Group group = open_group(handle_, group_of(opened.resource()));
+      volume.folder = folder_of(opened);
+      volume.node = owner_of(group.get());
+      if (resources_of(group.get()).size() > 1) lose(volume, "the other resources of its group.");
+      cluster_.volumes.push_back(std::move(volume));
+    }
+    for (const std::string& name : names_of(handle_, Kind::Group)) read_group(name);
+  }
+
+  void read_group(const std::string& name) {
+    const Opened opened(handle_, Sort::Group, name);
+    const std::uint32_t type = number_of(opened.properties(CLCTL_GET_RO_COMMON_PROPERTIES), "GroupType");
+    if (type == ClusGroupTypeSharedVolume) return;
+    Object group{Sort::Group, name};
+    group.type = group_type_word(type);
+    group.offline = number_of(read_object(opened, group), "PersistentState") == 0;
+    group.node = owner_of(opened.group());
+    group.owners = preferred_owners(opened.group());
+    if (NEWER_FUNCTION(OpenClusterGroupSet)) {
+      read_part(group, "its dependencies", [&] {
+        group.needed_groups = names_if_known(opened, CLUSCTL_GROUP_GET_PROVIDER_GROUPS);
+        group.needed_sets = names_if_known(opened, CLUSCTL_GROUP_GET_PROVIDER_GROUPSETS);
+      });
+    }
+    read_resources(opened.group(), !group.offline, group);
+    cluster_.groups.push_back(std::move(group));
+  }
+
+  Names names_of_sets() {
+    const auto open = NEWER_FUNCTION(ClusterGroupSetOpenEnum);
+    if (!open) return {};
+    const std::unique_ptr<std::remove_pointer_t<HGROUPSETENUM>, decltype(&ClusterGroupSetCloseEnum)> list(
+        open(handle_), NEWER_FUNCTION(ClusterGroupSetCloseEnum));
+    if (!list) throw failure(GetLastError());
+    Names names(NEWER_FUNCTION(ClusterGroupSetGetEnumCount)(list.get()));
+    for (DWORD i = 0; i < names.size(); ++i) {
+      check(read_text(names[i], [&](WCHAR* buffer, DWORD* cch) {
+        return NEWER_FUNCTION(ClusterGroupSetEnum)(list.get(), i, buffer, cch);
+      }));
+    }
+    return names;
+  }
+
+  void read_sets() {
+    read_part(cluster_, "its group sets", [&] {
+      for (const std::string& name : names_of_sets()) {
+        const Opened opened(handle_, Sort::Set, name);
+        Object set{Sort::Set, name};
+        if (number_of(read_object(opened, set), "IsAvailabilitySet") != 0) lose(set, "its fault and update domains.");
+        set.members = names_if_known(opened, CLCTL_GROUPSET_GET_GROUPS);
+        set.needed_sets = names_if_known(opened, CLCTL_GROUPSET_GET_PROVIDER_GROUPSETS);
+        cluster_.sets.push_back(std::move(set));
+      }
+    });
+  }
+
+  void read_rules() {
+    if (!NEWER_FUNCTION(ClusterAffinityRuleControl)) return;
+    read_part(cluster_, "its affinity rules", [&] {
+      for (const std::string& name :
+           names_if_known(Opened(handle_, Sort::Cluster, {}), CLCTL_ENUM_AFFINITY_RULE_NAMES)) {
+        const Opened opened(handle_, Sort::Rule, name);
+        Object rule{Sort::Rule, name};
+        rule.type = rule_type_word(number_of(read_object(opened, rule), "RuleType"));
+        rule.members = names_if_known(opened, CLCTL_GROUPSET_GET_GROUPS);
+        cluster_.rules.push_back(std::move(rule));
+      }
+    });
+  }
+
+  void put_in_order() {
+    const Index index(cluster_);
+    walk(cluster_, [&](Object& object, Object&) {
+      const auto drop_unknown = [&](Sort sort, Names& names) {
+        std::erase_if(names, [&](const std::string& name) {
+          if (!index.find(sort, name)) lose(object, "its tie to \"" + name + "\".");
+          return !index.find(sort, name);
+        });
+      };
+      drop_unknown(Sort::Group, object.members);
+      drop_unknown(Sort::Group, object.needed_groups);
+      drop_unknown(Sort::Set, object.needed_sets);
+    });
+    walk(cluster_, [](Object& object, Object&) {
+      for (Objects* each : {&object.networks, &object.interfaces, &object.types, &object.groups, &object.resources,
+                            &object.volumes, &object.sets, &object.rules})
+        sort_by_name(*each);
+    });
+    for (const char* type : {kStorageType, kCoreType})
+      std::stable_partition(cluster_.groups.begin(), cluster_.groups.end(),
+                            [&](const Object& each) { return each.type == type; });
+    normalize(cluster_);
+    fill_plain_defaults(cluster_);
+  }
+
+  HCLUSTER handle_;
+  Names* losses_;
+  Object cluster_;
+  bool has_name_resource_ = false;
+  std::set<std::string> lost_properties_;
+};
+
+}  // namespace
+
+Object survey(HCLUSTER cluster, Names* losses) { return Survey(cluster, losses).run(); }
+
+std::string name_of(HCLUSTER cluster) {
+  std::string name;
+  check(
+      read_text(name, [&](WCHAR* buffer, DWORD* cch) { return GetClusterInformation(cluster, buffer, cch, nullptr); }));
+  return name;
+}
+
+}  // namespace clusctl::file
