@@ -1,0 +1,70 @@
+"""clusctl export, also with a library that has only the functions of Microsoft's."""
+import json
+import os
+import pathlib
+import shutil
+import unittest
+
+from cluster_files import CLUSCTL, EMULATOR, EXAMPLES, UNCHANGED, Case, without_comments
+
+SECRETS = {"name": "C1", "nodes": {"N1": {}}, "registry": {"Agent": {"DbPassword": "hunter2", "Port": 1}},
+           "groups": {"G": {"resources": {"W": {"type": "Cloud Witness", "private": {
+               "AccountName": "a", "PrimaryKey": "hunter2", "Connect": "Server=s;Pwd=hunter2"}}}}}}
+
+
+class Export(Case):
+    def test_new_cluster_has_nothing_but_names(self):
+        self.ctl("cluster", "create", "C1", "--node", "N2,N1")
+        self.assertEqual(self.ctl("export"), '{\n  "name": "C1",\n  "nodes": {"N2": {}, "N1": {}}\n}\n')
+
+    def test_examples_come_back_as_they_are_written_also_with_microsofts_names_alone(self):
+        library = pathlib.Path(os.environ["MICROSOFT_NAMES"])
+        alone = self.ctl.folder / "alone"
+        shutil.copytree(library.parent, alone, symlinks=True)
+        program = shutil.copy(CLUSCTL, alone)
+        self.ctl.environment["LD_BIND_NOW"] = "1"  # as Windows does
+        self.assertEqual(len(EXAMPLES), 4)
+        for example in EXAMPLES:
+            with self.subTest(example.name):
+                file = without_comments(example)
+                del file["$schema"]
+                self.ctl.apply(example.read_text())
+                self.assertEqual(self.ctl.exported("--cluster", file["name"]), file)
+                self.assertEqual(json.loads(self.ctl("export", "--cluster", file["name"], program=program)), file)
+        self.assertEqual(self.ctl("apply", "c.json", "--dry-run", program=program), UNCHANGED)
+        refused = self.ctl.run("apply", "c.json", program=program)
+        self.assertEqual(refused.returncode, 1)
+        self.assertIn("this clusapi is another one", refused.stderr)
+
+    def test_secrets_are_left_out_unless_asked_for_and_outlast_an_apply(self):
+        self.ctl.apply(SECRETS)
+        done = self.ctl.run("export")
+        self.assertNotIn("hunter2", done.stdout + done.stderr)
+        self.assertIn('Left out of resource "W": Connect, PrimaryKey.', done.stderr)
+        self.assertEqual(self.ctl.apply(done.stdout, "--prune"), UNCHANGED)
+        self.assertEqual(self.ctl.exported("--secrets"), SECRETS)
+        changes = self.ctl.apply(json.dumps(SECRETS).replace("hunter2", "hunter3"))
+        self.assertIn("~ resource W: private.PrimaryKey: a secret -> a secret", changes)
+        self.assertNotIn("hunter", changes)
+
+    def test_file_stays_when_the_export_fails(self):
+        output = self.ctl.folder / "out.json"
+        output.write_text("old")
+        self.assertEqual(self.ctl.run("export", "--output", "out.json").returncode, 1)
+        self.assertEqual(output.read_text(), "old")
+        self.ctl.apply(SECRETS)
+        self.ctl("export", "--output", "out.json", "--secrets")
+        self.assertEqual(json.loads(output.read_text()), SECRETS)
+        if not EMULATOR:
+            self.assertEqual(output.stat().st_mode & 0o777, 0o600)
+
+    def test_value_that_the_library_would_refuse_is_told_and_left_out(self):
+        self.ctl("cluster", "create", "C1", "--node", "N1")
+        self.ctl("registry", "set", "--json", "Nodes\\1", "NodeWeight=7")
+        done = self.ctl.run("export")
+        self.assertIn('Left out of node "N1": the property NodeWeight takes a number from 0 to 1', done.stderr)
+        self.assertEqual(json.loads(done.stdout)["nodes"], {"N1": {}})
+
+
+if __name__ == "__main__":
+    unittest.main()
