@@ -40,7 +40,7 @@ File open_file(const fs::path& path, const char* mode) { return File(std::fopen(
 }  // namespace
 
 std::string read_file(const std::string& path) {
-  const File opened = path == "-" ? File() : open_file(native(path), "rb");
+  const File opened = path == "-" ? File() : open_file(native(path_of(path)), "rb");
   if (path != "-" && !opened) fail_with(path, "read", std::strerror(errno));
 #if defined(_WIN32)
   if (!opened) _setmode(_fileno(stdin), _O_BINARY);
@@ -58,10 +58,10 @@ std::string read_file(const std::string& path) {
 
 void write_file(const std::string& path, const std::string& text, bool is_private) {
   std::error_code error, ignored;
-  const fs::path target = native(path);
+  const fs::path target = native(path_of(path));
   const fs::file_status old = fs::symlink_status(target, ignored);
   const bool is_direct = fs::exists(old) && !fs::is_regular_file(old);  // a link, a pipe or a device stays what it is
-  const fs::path written = is_direct ? target : native(path + ".new");
+  const fs::path written = is_direct ? target : native(path_of(path) + ".new");
   File file = open_file(written, "wb");
   if (!file) fail_with(path, "written", std::strerror(errno));
   if (!is_direct && (is_private || fs::exists(old)))
