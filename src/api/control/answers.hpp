@@ -117,6 +117,7 @@ Bytes remap_drive_letter(const Request& request);
 Bytes disk_id_of_path(const Request& request);
 Bytes resource_of_path(const Request& request);
 Bytes is_on_shared_volume(const Request& request);
+Bytes set_storage_spaces_direct(const Request& request);  // of the cluster
 
 // ---- shared_volumes.cpp: of disks that are none InvalidFunction ----------------------------------------------
 Bytes is_shared_volume(const Request& request);

@@ -7,6 +7,7 @@
 #include "api/edge/text_io.hpp"
 #include "base/crc32.hpp"
 #include "model/properties/property_list.hpp"
+#include "model/registry/registry.hpp"
 #include "model/resources/disks.hpp"
 #include "model/state/resources/virtual_disks.hpp"
 #include "model/state/refusals.hpp"
@@ -17,6 +18,22 @@ namespace {
 using model::DiskId;
 using model::VirtualDisk;
 
+std::vector<DiskId> configured_disks(const Request& request) {
+  std::vector<DiskId> ids;
+  for (const auto& each : request.target.cluster.engine->config().disks)
+    ids.push_back({each.guid.empty() ? each.signature : 0, each.guid});
+  return ids;
+}
+
+// A disk has the number of its place in the configuration, whether or not it is a resource. Others follow behind.
+std::uint32_t told_number(const Request& request, const VirtualDisk& disk) {
+  const auto& configured = request.target.cluster.engine->config().disks;
+  const auto place = std::find_if(configured.begin(), configured.end(), [&](const auto& each) {
+    return each.guid == disk.id->guid && (!each.guid.empty() || each.signature == disk.id->signature);
+  });
+  return static_cast<std::uint32_t>(place - configured.begin()) + (place == configured.end() ? disk.number : 1);
+}
+
 // The disk of a resource. InvalidFunction: it is none; FileNotFound: its properties do not say which.
 Result<VirtualDisk> disk_of(const Request& request) {
   const auto key = request.key();
@@ -26,7 +43,9 @@ Result<VirtualDisk> disk_of(const Request& request) {
   const VirtualDisk* const found = (*disks)->of_resource(key->name);
   if (!found) return Error::InvalidFunction;
   if (!found->id) return Error::FileNotFound;
-  return *found;
+  VirtualDisk disk = *found;
+  disk.number = told_number(request, disk);
+  return disk;
 }
 
 // InvalidFunction: the type is not that of disks.
@@ -129,25 +148,17 @@ Bytes info_of_disk(const Request& request, Partition partition) {
   return model::write_value_list(values);
 }
 
-std::vector<DiskId> configured_disks(const Request& request) {
-  std::vector<DiskId> ids;
-  for (const auto& each : request.target.cluster.engine->config().disks)
-    ids.push_back({each.guid.empty() ? each.signature : 0, each.guid});
-  return ids;
-}
-
-// Configured ones that are no resource. They are numbered behind those that are.
+// Configured ones that are no resource.
 Bytes disks_without_resource(const Request& request, Partition partition) {
   if (const Status right = check_type(request); !right) return right.error();
   const auto disks = request.disks();
   if (!disks) return disks.error();
   std::vector<model::ListedValue> values;
-  auto number = static_cast<std::uint32_t>((*disks)->size());
   for (const DiskId& id : configured_disks(request)) {
     VirtualDisk disk;
     disk.id = id;
     if (std::any_of((*disks)->begin(), (*disks)->end(), [&](const VirtualDisk& other) { return other.id == disk.id; })) continue;
-    disk.number = ++number;
+    disk.number = told_number(request, disk);
     describe(disk, partition, values);
   }
   return model::write_value_list(values);
@@ -294,6 +305,15 @@ Bytes is_on_shared_volume(const Request& request) {
   const auto disk = disk_at_path(request);
   if (!disk) return disk.error();
   return *disk && !(*disk)->volume.empty() ? Bytes(std::string()) : Error::NotSharedVolume;
+}
+
+// The cluster only notes it: simulated nodes have no drives of their own to pool.
+Bytes set_storage_spaces_direct(const Request& request) {
+  const auto enabled = request.as<DWORD>();
+  if (!enabled || *enabled > 1) return Error::InvalidParameter;
+  const auto root = model::registry::open_root(request.context(), request.cluster_id());
+  if (!root) return root.error();
+  return done(model::registry::set_value(request.context(), *root, "S2DEnabled", REG_DWORD, model::number_bytes(*enabled)));
 }
 
 // ---- maintenance ----------------------------------------------------------------------------------------------------

@@ -1,6 +1,6 @@
 #pragma once
 // The disks of one cluster, kept until the cluster changes. A question about one disk needs them all: its number goes
-// by the names of the others, and a path may lie on any of them.
+// by the others, and a path may lie on any of them.
 #include <memory>
 #include <string>
 

@@ -71,8 +71,6 @@ Disks read_disks(Transaction& tx, const std::string& cluster_id) {
   std::vector<VirtualDisk> disks;
   for (const auto& [key, record] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Resource)))
     if (same_name(record.text("Type"), kDiskType)) disks.push_back(read_disk(tx, cluster_id, record));
-  std::sort(disks.begin(), disks.end(),
-            [](const VirtualDisk& a, const VirtualDisk& b) { return fold_case(a.name) < fold_case(b.name); });
   for (std::size_t i = 0; i < disks.size(); ++i) disks[i].number = static_cast<std::uint32_t>(i + 1);
   return Disks(std::move(disks));
 }

@@ -35,7 +35,7 @@ std::string volume_guid(const DiskId& id);
 struct VirtualDisk {
   std::string resource_id, name;  // of its resource
   std::optional<DiskId> id;
-  std::uint32_t number = 0;  // from 1 on, as the disks of a cluster are ordered by the names of their resources
+  std::uint32_t number = 0;  // from 1 on, in the order in which the resources of the disks were made
   bool online = false;
   char letter = 0;                // of its drive, A to Z; 0: it has none
   std::uint32_t maintenance = 0;  // maintenance_mode()
