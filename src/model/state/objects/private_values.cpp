@@ -10,10 +10,20 @@
 namespace clus::model {
 namespace {
 
+bool is_resource_online(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
+  const Record row = tx.read(keys::run_resource(cluster_id, resource_id)).value_or(Record{});
+  return static_cast<ResourceState>(row.number(value::kState)) == ResourceState::Online;
+}
+
 // A network name is registered while it is online, and then its status is 0.
 std::uint32_t registration_status(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
-  const Record row = tx.read(keys::run_resource(cluster_id, resource_id)).value_or(Record{});
-  return static_cast<ResourceState>(row.number(value::kState)) == ResourceState::Online ? 0 : 0xFFFF'FFFF;
+  return is_resource_online(tx, cluster_id, resource_id) ? 0 : 0xFFFF'FFFF;
+}
+
+// As Hyper-V numbers the states of a virtual machine.
+std::uint32_t virtual_machine_state(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
+  constexpr std::uint32_t kRunning = 2, kOff = 3;
+  return is_resource_online(tx, cluster_id, resource_id) ? kRunning : kOff;
 }
 
 // The runner of a real name tells what the DNS server has answered.
@@ -32,6 +42,7 @@ constexpr StateProperty kStateProperties[] = {
     {kStatusDns, dns_status},
     {"StatusKerberos", registration_status},
     {"StatusNetBIOS", registration_status},
+    {"VmState", virtual_machine_state},
 };
 
 const StateProperty* find_state_property(std::string_view name) {

@@ -16,7 +16,7 @@ constexpr Need of_type(const char* a, const char* b = nullptr, const char* c = n
 
 constexpr Need kDhcpNeeds[] = {kStorage};
 constexpr Need kDtcNeeds[] = {of_type("Network Name"), of_type("Physical Disk")};
-constexpr Need kMsmqNeeds[] = {of_type("Distributed Transaction Coordinator"), of_type("Network Name"), kStorage};
+constexpr Need kMsmqNeeds[] = {of_type("Network Name"), kStorage};  // a coordinator is optional
 constexpr Need kNameNeeds[] = {of_type("IP Address", "IPv6 Address", "IPv6 Tunnel Address")};
 constexpr Need kSpoolerNeeds[] = {of_type("Network Name"), kStorage};
 constexpr Need kTunnelNeeds[] = {of_type("IP Address")};

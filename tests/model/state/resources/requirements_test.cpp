@@ -31,8 +31,9 @@ const RequirementsRow kRequirementsRows[] = {
     {"network_is_no_storage", "DHCP Service", {"IP Address"}, 1},
     {"type_of_others_may_be_of_any_class", "DHCP Service", {"Their Disk"}, 0},
     {"type_of_others_is_no_other_type", "Network Name", {"Their Address"}, 1},
-    {"queue_lacks_three", "MSMQ", {}, 3},
-    {"queue_lacks_what_is_missing", "MSMQ", {"Network Name", "Physical Disk"}, 1},
+    {"queue_lacks_two", "MSMQ", {}, 2},
+    {"queue_lacks_what_is_missing", "MSMQ", {"Network Name"}, 1},
+    {"queue_needs_no_coordinator", "MSMQ", {"Network Name", "Physical Disk"}, 0},
     {"spooler_lacks_a_disk", "Print Spooler", {"Network Name"}, 1},
 };
 
