@@ -19,8 +19,9 @@ function Save-Xml([string] $Path, [scriptblock] $Write) {
     try { & $Write $xml } finally { $xml.Dispose() }
 }
 
-function Write-Manifest([string[]] $Cmdlets) {
-    $list = ($Cmdlets | ForEach-Object { "        '$_'" }) -join "`n"
+function Format-Names([string[]] $Names) { ($Names | Sort-Object | ForEach-Object { "        '$_'" }) -join "`n" }
+
+function Write-Manifest([string[]] $Cmdlets, [string[]] $Aliases) {
     Set-Content -Path "$Folder/$name.psd1" -Encoding utf8NoBOM -Value @"
 @{
     RootModule             = '$name.dll'
@@ -36,9 +37,11 @@ function Write-Manifest([string[]] $Cmdlets) {
     FormatsToProcess       = '$name.format.ps1xml'
     FunctionsToExport      = @()
     VariablesToExport      = @()
-    AliasesToExport        = @()
+    AliasesToExport        = @(
+$(Format-Names $Aliases)
+    )
     CmdletsToExport        = @(
-$list
+$(Format-Names $Cmdlets)
     )
 }
 "@
@@ -112,8 +115,8 @@ function Write-Format($Views) {
 }
 
 Import-Module "$Folder/$name.dll"
-$cmdlets = Get-Command -Module $name | Sort-Object -Property Name
-Write-Manifest $cmdlets.Name
+$cmdlets = Get-Command -Module $name -CommandType Cmdlet | Sort-Object -Property Name
+Write-Manifest $cmdlets.Name (Get-Module $name).ExportedAliases.Keys
 $views = Import-PowerShellDataFile -Path $PSScriptRoot/Views.psd1
 Write-Types $views
 Write-Format $views

@@ -16,6 +16,11 @@
         ClusterSharedVolumeStateInfo = 'Name', 'Node', 'StateInfo', 'VolumeFriendlyName'
         ClusterAccessRule            = 'IdentityReference', 'AccessControlType', 'ClusterRights'
         ClusterFaultDomain           = 'Name', 'Type', 'ParentName', 'ChildrenNames', 'Location'
+        ClusterAffinityRule          = 'Name', 'RuleType', 'Groups', 'Enabled'
+        ClusterRegistryCheckpoint    = 'Resource', 'Name'
+        ClusterCryptoCheckpoint      = 'Resource', 'Name', 'Type=CryptoType', 'Key'
+        VirtualClusterFault          = '>Number', 'Description'
+        VirtualClusterChange         = 'Action', 'Kind', 'Name', 'Detail'
         ClusterTestInfo              = 'Category', 'DisplayName', 'Description'
         Cluster                      = @('Name')
     }

@@ -14,9 +14,6 @@ Set-StrictMode -Version Latest
 $types = @{
     switch = 'SwitchParameter'; uint32 = 'uint'; uint64 = 'ulong'; guid = 'Guid'; pscredential = 'PSCredential'; ciminstance = 'PSObject'
 }
-# The module does not define these enumerations, and takes texts instead.
-'CacheStateType', 'CacheModeType', 'S2DBusType', 'S2DDiskUsage', 'ScmUse', 'SedProtectionStateType', 'RuleType', 'StartupSettingType' |
-    ForEach-Object { $types[$_] = 'string' }
 
 function ConvertTo-Literals([string[]] $Texts) { ($Texts | ForEach-Object { "`"$_`"" }) -join ', ' }
 
@@ -37,6 +34,7 @@ function Format-Properties($Row) {
     $declarations = @{}
     $set = ''
     foreach ($token in [regex]::Matches($Row.parameters, '\{[^}]*\}|[^\s{]+').Value) {
+        if ($token -eq '-') { continue }
         if ($token -match '^\{(.+?)( default)?\}$') { $set = $Matches[1]; continue }
         if ($token -notmatch '^(\w+):(\w+)((?:\[\])?)(.*)$') { throw "parameters.tsv: '$token' of $($Row.cmdlet) is no parameter." }
         $name, $type, $array, $marks = $Matches[1..4]
@@ -62,6 +60,7 @@ function Format-Cmdlet($Row) {
     )
     ''
     "[Cmdlet($($arguments -join ', '))]"
+    if ($Row.alias -ne '-') { "[Alias($(ConvertTo-Literals $Row.alias))]" }
     "public sealed class $verb${noun}Command : $($isCim ? 'UnsupportedCimCommand' : 'UnsupportedCommand')"
     '{'
     Format-Properties $Row | ForEach-Object { "    $_" }
@@ -75,6 +74,7 @@ $lines = @(
     'using System;'
     'using System.Collections.Specialized;'
     'using System.Management.Automation;'
+    'using System.Security;'
     ''
     'namespace Microsoft.FailoverClusters.PowerShell;'
     foreach ($row in $rows) {

@@ -13,3 +13,19 @@ function New-Lab([string] $Folder) {
 function Get-Screen {
     (($input | Out-String -Width 120) -split "`r?`n").TrimEnd() | Where-Object { $_ }
 }
+
+# A cluster LAB of so many nodes, without roles. Config is the text of its configuration file.
+function New-Nodes([string] $Folder, [int] $Count, [string] $Config = '{"timeouts": {"online_ms": 5, "offline_ms": 5}}', [switch] $WithDisks) {
+    $env:CLUSAPI_STATE_DIR = Join-Path $Folder ([guid]::NewGuid())
+    $env:CLUSAPI_CONFIG = "$env:CLUSAPI_STATE_DIR.json"
+    $env:COMPUTERNAME = 'NODE1'
+    Set-Content $env:CLUSAPI_CONFIG $Config
+    $null = New-Cluster -Name LAB -Node (1..$Count).ForEach({ "NODE$_" }) -StaticAddress 10.0.0.50 -NoStorage:(-not $WithDisks)
+}
+
+function Add-Service([string] $Role, [string[]] $Name = "${Role}Svc") {
+    $group = Add-ClusterGroup $Role
+    foreach ($each in $Name) { $null = $group | Add-ClusterResource -Name $each -ResourceType 'Generic Service' }
+}
+
+$threeDisks = '{"disks": [{"signature": 11}, {"guid": "0f8fad5b-d9cb-469f-a165-70867728950e"}, {"signature": 33}]}'

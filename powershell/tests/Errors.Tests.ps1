@@ -99,8 +99,8 @@ Describe 'with a cluster' {
     }
 
     It 'what is not supported says so, and can be silenced' {
-        Get-ClusterCheckpoint -ErrorAction SilentlyContinue -ErrorVariable failure
-        $failure[0].FullyQualifiedErrorId | Should -BeExactly "NotSupported,$space.GetClusterCheckpointCommand"
+        Get-ClusterPerf -ErrorAction SilentlyContinue -ErrorVariable failure
+        $failure[0].FullyQualifiedErrorId | Should -BeExactly "NotSupported,$space.GetClusterPerformanceHistoryCommand"
     }
 
     It 'New-Cluster names the node that is not there' {

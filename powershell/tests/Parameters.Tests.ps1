@@ -33,7 +33,7 @@ BeforeAll {
                 "$set -$name $type $position$($rest.Contains('!') ? '!' : '')$($rest -match '<[vp]' ? $Matches[0] : '')$aliases$values"
             }
         }
-        if ($Row.cim -eq 'cim') { '-CimSession Object[]', '-ThrottleLimit Int32', '-AsJob SwitchParameter' | ForEach-Object { "__AllParameterSets $_ " } }
+        if ($Row.cim -eq 'cim') { '-CimSession Object[] =Session', '-ThrottleLimit Int32 ', '-AsJob SwitchParameter ' | ForEach-Object { "__AllParameterSets $_" } }
         if ($Row.ShouldProcess -eq 'yes') { 'asks for confirmation' }
     }
 
@@ -52,19 +52,12 @@ BeforeAll {
             }
         }
     }
-
-    # Cmdlets that are not supported take texts where the table has an enumeration.
-    function Get-Plain([string] $Line, [string[]] $Enumerations) {
-        foreach ($name in $Enumerations) { $Line = $Line -replace " $name(\[\])? ", ' String$1 ' }
-        $Line
-    }
 }
 
 Describe 'the cmdlets' {
     It 'have the parameters of the table, with their types, positions, sets and aliases' {
-        $enumerations = 'CacheStateType', 'CacheModeType', 'S2DBusType', 'S2DDiskUsage', 'ScmUse', 'SedProtectionStateType', 'RuleType', 'StartupSettingType'
         $differences = foreach ($row in $rows) {
-            $expected = Get-Expected $row | ForEach-Object { Get-Plain $_ $enumerations }
+            $expected = Get-Expected $row
             $actual = Get-Actual $module.ExportedCmdlets[$row.cmdlet]
             Compare-Object @($expected) @($actual) | ForEach-Object { "$($row.cmdlet): $($_.SideIndicator) $($_.InputObject)" }
         }
@@ -75,6 +68,21 @@ Describe 'the cmdlets' {
         $exported = $module.ExportedCmdlets.Keys
         $rows.cmdlet | Where-Object { $_ -notin $exported } | Should -BeNullOrEmpty
         $exported | Where-Object { $_ -notin $rows.cmdlet -and $_ -notlike '*-VirtualCluster*' } | Should -BeNullOrEmpty
+    }
+
+    It 'and their aliases have all 179 names of Windows Server' {
+        $names = Get-Content -Path "$PSScriptRoot/command-names.txt" | Where-Object { $_ -notlike '#*' }
+        $names.Count | Should -Be 179
+        $own = $module.ExportedCommands.Keys | Where-Object { $_ -notlike '*-VirtualCluster*' }
+        Compare-Object $names $own -CaseSensitive | ForEach-Object InputObject | Should -BeNullOrEmpty
+    }
+
+    It 'have the aliases of the table, which are found before the module is imported' {
+        $listed = (Import-PowerShellDataFile (Join-Path $module.ModuleBase FailoverClusters.psd1)).AliasesToExport
+        foreach ($row in $rows | Where-Object alias -NE '-') {
+            $module.ExportedAliases[$row.alias].Definition | Should -Be $row.cmdlet
+            $listed | Should -Contain $row.alias
+        }
     }
 
     It 'have help with an example: <_>' -ForEach 'Get-ClusterNode', 'Set-ClusterParameter', 'Add-ClusterCheckpoint', 'Stop-VirtualClusterNode' {

@@ -46,6 +46,10 @@ Status Faults::lose(const std::string& node) { return change(node, model::take_n
 
 Status Faults::bring_back(const std::string& node) { return change(node, model::bring_nodes_up, " is back"); }
 
+Status Faults::stop(const std::string& node) { return change(node, model::stop_nodes, " is stopped"); }
+
+Status Faults::force_up(const std::string& node) { return change(node, model::force_nodes_up, " is forced up"); }
+
 Status Faults::cut_quorum() { return change_quorum(model::cut_quorum, " is cut"); }
 
 Status Faults::restore_quorum(bool forces) {

@@ -22,6 +22,10 @@ class Faults {
   // It is up and takes groups again. NodeNotFound; NodeAlreadyUp.
   Status bring_back(const std::string& node);
 
+  // The same as an administrator does it: see model::stop_nodes() and model::force_nodes_up().
+  Status stop(const std::string& node);
+  Status force_up(const std::string& node);
+
   // As many nodes are lost in one moment as it takes for the cluster to have no quorum; NodeAlreadyDown: it has none. All nodes
   // that are down are back; NodeAlreadyUp: none is. Of machines: see model::bring_machines_up().
   Status cut_quorum();

@@ -23,10 +23,14 @@ const char* cluster_of(const Call& call) { return call.cluster.empty() ? nullptr
 
 }  // namespace
 
-int lose_node(const Call& call) { return finish(call, fault_lose_node(cluster_of(call), call.word(0).c_str())); }
+int lose_node(const Call& call) {
+  const auto take_down = call.has("--graceful") ? fault_stop_node : fault_lose_node;
+  return finish(call, take_down(cluster_of(call), call.word(0).c_str()));
+}
 
 int bring_node_back(const Call& call) {
-  return finish(call, fault_bring_node_back(cluster_of(call), call.word(0).c_str()));
+  const auto bring_up = call.has("--force") ? fault_force_node_up : fault_bring_node_back;
+  return finish(call, bring_up(cluster_of(call), call.word(0).c_str()));
 }
 
 int cut_quorum(const Call& call) { return finish(call, fault_cut_quorum(cluster_of(call))); }

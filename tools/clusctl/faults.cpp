@@ -35,6 +35,14 @@ DWORD fault_bring_node_back(const char* cluster, const char* node) {
   return on_faults(cluster, [&](engine::Faults& faults) { return faults.bring_back(node); });
 }
 
+DWORD fault_stop_node(const char* cluster, const char* node) {
+  return on_faults(cluster, [&](engine::Faults& faults) { return faults.stop(node); });
+}
+
+DWORD fault_force_node_up(const char* cluster, const char* node) {
+  return on_faults(cluster, [&](engine::Faults& faults) { return faults.force_up(node); });
+}
+
 DWORD fault_cut_quorum(const char* cluster) {
   return on_faults(cluster, [](engine::Faults& faults) { return faults.cut_quorum(); });
 }

@@ -15,6 +15,12 @@ DWORD fault_lose_node(const char *cluster, const char *node);
 /* ERROR_CLUSTER_NODE_ALREADY_UP (5061) */
 DWORD fault_bring_node_back(const char *cluster, const char *node);
 
+/* The node hands its vote over. ERROR_INVALID_STATE: the cluster would lose its quorum all the same. */
+DWORD fault_stop_node(const char *cluster, const char *node);
+
+/* The node is up, and the cluster runs even without a majority. */
+DWORD fault_force_node_up(const char *cluster, const char *node);
+
 /* As many nodes are lost in one moment as it takes. ERROR_CLUSTER_NODE_ALREADY_DOWN: there is no quorum already. */
 DWORD fault_cut_quorum(const char *cluster);
 

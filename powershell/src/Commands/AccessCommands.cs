@@ -56,8 +56,8 @@ public sealed class GetClusterAccessCommand : ClusterObjectCommand
 [Cmdlet(VerbsSecurity.Grant, "ClusterAccess")]
 public sealed class GrantClusterAccessCommand : ClusterObjectCommand
 {
+    internal const uint AllAccess = 3;
     private const uint ReadAccess = 1;
-    private const uint AllAccess = 3;
     private const uint Allowed = 0;
 
     [Parameter(Position = 0, Mandatory = true)]
@@ -76,6 +76,44 @@ public sealed class GrantClusterAccessCommand : ClusterObjectCommand
         {
             Attempt($"granting access to '{user}'", () => Win32.Check(
                 ClusApi.ClusterSetAccountAccess(connection.Handle, user, Full ? AllAccess : ReadAccess, Allowed)));
+        }
+    }
+}
+
+[Cmdlet(VerbsSecurity.Block, "ClusterAccess", SupportsShouldProcess = true)]
+public sealed class BlockClusterAccessCommand : ClusterObjectCommand
+{
+    private const uint Denied = 1;
+
+    [Parameter(Position = 0, Mandatory = true)]
+    public StringCollection? User { get; set; }
+
+    private protected override void Process(Connection connection, ClusterObject? input)
+    {
+        foreach (var user in User!.Cast<string>().Where(user => ShouldProcess(user)))
+        {
+            Attempt($"denying access to '{user}'", () => Win32.Check(
+                ClusApi.ClusterSetAccountAccess(connection.Handle, user, GrantClusterAccessCommand.AllAccess, Denied)));
+        }
+    }
+}
+
+[Cmdlet(VerbsCommon.Remove, "ClusterAccess")]
+public sealed class RemoveClusterAccessCommand : ClusterObjectCommand
+{
+    private const uint DeleteEntries = 2;
+
+    [Parameter(Position = 0)]
+    public StringCollection? User { get; set; }
+
+    private protected override void Process(Connection connection, ClusterObject? input)
+    {
+        var users = Unwrap(InputObject) is ClusterAccessRule rule
+            ? new[] { rule.IdentityReference }
+            : User?.Cast<string>() ?? throw Errors.Argument("Name the accounts: -User.");
+        foreach (var user in users)
+        {
+            Attempt($"removing the access of '{user}'", () => Win32.Check(ClusApi.ClusterSetAccountAccess(connection.Handle, user, 0, DeleteEntries)));
         }
     }
 }

@@ -22,7 +22,7 @@ public sealed class AddClusterNodeCommand : ClusterObjectCommand
     private protected override void Process(Connection connection, ClusterObject? input)
     {
         if (Type != NodeType.Node) throw Errors.NotSupported("Add-ClusterNode -Type StorageNode");
-        foreach (var name in Name?.Cast<string>().ToArray() ?? new[] { Computer.Name })
+        foreach (var name in Name?.Cast<string>().ToArray() ?? new[] { Computer.Node })
         {
             using var bar = new SetupBar(this, $"Adding the node {name}");
             var node = ClusApi.AddClusterNode(connection.Handle, name, bar.Callback, IntPtr.Zero);

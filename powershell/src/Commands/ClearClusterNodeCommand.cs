@@ -8,8 +8,6 @@ namespace Microsoft.FailoverClusters.PowerShell;
 [Cmdlet(VerbsCommon.Clear, "ClusterNode", SupportsShouldProcess = true)]
 public sealed class ClearClusterNodeCommand : ClusterCommand
 {
-    private const uint NotConfigured = 1; // NODE_CLUSTER_STATE: up to here it is in no cluster
-
     [Parameter(Position = 0)]
     public StringCollection? Name { get; set; }
 
@@ -31,7 +29,7 @@ public sealed class ClearClusterNodeCommand : ClusterCommand
     private protected override void Process()
     {
         var piped = InputObject is PSObject wrapped ? wrapped.BaseObject : InputObject;
-        var names = piped is ClusterNode node ? new[] { node.Name } : Name?.Cast<string>().ToArray() ?? new[] { Computer.Name };
+        var names = piped is ClusterNode node ? new[] { node.Name } : Name?.Cast<string>().ToArray() ?? new[] { Computer.Node };
         foreach (var name in names)
         {
             if (!Confirmed(name, $"Are you sure you want to clear the cluster configuration of node {name}?", Force)) continue;
@@ -41,9 +39,7 @@ public sealed class ClearClusterNodeCommand : ClusterCommand
 
     private void ClearNode(string name)
     {
-        Library.Prepare();
-        Win32.Check(ClusApi.GetNodeClusterState(name, out var state));
-        if (state <= NotConfigured) return;
+        if (!Computer.IsNode(name)) return;
         var connection = Connect(name);
         var node = Kinds.Node.Find(connection, name) ?? throw Errors.NotFound(Kinds.Node.Noun, name, connection.Cluster.Name);
         RemoveClusterNodeCommand.Evict(connection, node, Wait, null);

@@ -1,6 +1,5 @@
 using System;
 using System.Collections.Generic;
-using System.Diagnostics;
 using System.Management.Automation;
 using System.Management.Automation.Host;
 using System.Threading;
@@ -11,7 +10,7 @@ namespace Microsoft.FailoverClusters.PowerShell;
 /// What all cmdlets have in common: connections that last as long as the cmdlet, and failures that are written, not thrown, so
 /// that the next object goes on.
 /// </summary>
-public abstract class ClusterCommand : PSCmdlet, IDisposable
+public abstract partial class ClusterCommand : PSCmdlet, IDisposable
 {
     /// <summary>Stands for -Wait left out: until it is done.</summary>
     private protected const int NoLimit = -1;
@@ -46,10 +45,40 @@ public abstract class ClusterCommand : PSCmdlet, IDisposable
         if (!connections.TryGetValue(name ?? string.Empty, out var connection))
         {
             connections[name ?? string.Empty] = connection = Connection.Open(name);
+            connection.Report = Fail;
         }
 
         return connection;
     }
+
+    /// <summary>The same; null if the cluster does not run.</summary>
+    private protected Connection? TryConnect(string? name)
+    {
+        try
+        {
+            var connection = Connect(name);
+            _ = connection.Handle.AskText(Control.GetName); // one that was opened earlier may have stopped since
+            return connection;
+        }
+        catch (Win32Failure failure) when (Win32.IsUnreachable(failure.Code))
+        {
+            return null;
+        }
+    }
+
+    private protected bool IsGiven(string parameter) => MyInvocation.BoundParameters.ContainsKey(parameter);
+
+    /// <summary>The value of a parameter; null if it was left out.</summary>
+    private protected T? IfGiven<T>(string parameter, T value) where T : struct => IsGiven(parameter) ? value : null;
+
+    /// <summary>The one object of this name; a failure when there is none.</summary>
+    private protected static T One<T>(Connection connection, Kind<T> kind, string? name) where T : ClusterObject
+    {
+        if (string.IsNullOrEmpty(name)) throw Errors.NoObject();
+        return kind.Find(connection, name!) ?? throw Errors.NotFound(kind.Noun, name!, connection.Cluster.Label);
+    }
+
+    private protected static object? Unwrap(object? value) => value is PSObject wrapped ? wrapped.BaseObject : value;
 
     /// <summary>Does something and writes its failure. <paramref name="activity"/> ends "An error occurred while ...".</summary>
     private protected bool Attempt(string activity, Action action)
@@ -61,9 +90,7 @@ public abstract class ClusterCommand : PSCmdlet, IDisposable
         }
         catch (Win32Failure failure)
         {
-            var error = Errors.Of(failure.Code, activity);
-            error.Explanation = failure.Explanation;
-            Fail(error);
+            Fail(Errors.Of(failure, activity));
         }
         catch (ClusterCmdletException failure)
         {
@@ -74,42 +101,6 @@ public abstract class ClusterCommand : PSCmdlet, IDisposable
     }
 
     private protected void Fail(ClusterCmdletException error) => WriteError(Errors.Record(error, CommandName));
-
-    /// <summary>
-    /// Waits until something is done, at most so many seconds; 0 looks once. Returns whether it is done. The clusters here move
-    /// on when somebody looks, so waiting is looking.
-    /// </summary>
-    private protected bool WaitUntil(int seconds, Func<bool> done)
-    {
-        var clock = Stopwatch.StartNew();
-        for (var pause = 5; ; pause = Math.Min(pause * 2, 100))
-        {
-            if (done()) return true;
-            if (seconds != NoLimit && clock.Elapsed >= TimeSpan.FromSeconds(seconds)) return false;
-            if (stopped.Wait(pause)) throw new PipelineStoppedException();
-        }
-    }
-
-    /// <summary>Waits while a role is pending, or has failed and is tried again. Warns if it will not reach its goal.</summary>
-    private protected void WaitFor(GroupHandle group, Goal goal, int seconds) => WaitUntil(seconds, () =>
-    {
-        _ = ClusterGroup.ReadState(group, out var state);
-        return IsOver(group, goal, state == ClusterGroupState.Pending, state == ClusterGroupState.Failed);
-    });
-
-    /// <summary>Does the same for a resource.</summary>
-    private protected void WaitFor(ResourceHandle resource, Goal goal, int seconds) => WaitUntil(seconds, () =>
-    {
-        var state = ClusterResource.ReadState(resource, out _, out _);
-        return IsOver(resource, goal, state >= ClusterResourceState.Pending, state == ClusterResourceState.Failed);
-    });
-
-    private bool IsOver(ObjectHandle handle, Goal goal, bool isPending, bool hasFailed)
-    {
-        var outcome = Outcome.Of(handle, goal);
-        if (outcome.IsHopeless) WriteWarning(outcome.Cause ?? Win32.Describe(outcome.Code));
-        return outcome.IsHopeless || !(isPending || (hasFailed && outcome.GoesOn));
-    }
 
     /// <summary>
     /// Asks before something that cannot be undone; -Force answers yes. Without anybody to ask it is an error, never a wait.

@@ -8,7 +8,7 @@ namespace Microsoft.FailoverClusters.PowerShell;
 [OutputType(typeof(Cluster))]
 public sealed class GetClusterCommand : ClusterCommand
 {
-    /// <summary>Taken and without effect: virtual clusters have no domain.</summary>
+    /// <summary>Any domain stands for all clusters of the state folder or the site.</summary>
     [Parameter]
     public string? Domain { get; set; }
 
@@ -21,7 +21,16 @@ public sealed class GetClusterCommand : ClusterCommand
     private protected override void Process()
     {
         if (ClusterSet != null) throw Errors.NotSupported("Get-Cluster -ClusterSet");
-        WriteObject(Connect(Name).Cluster);
+        var pattern = Kinds.Pattern(Name ?? string.Empty);
+        if (pattern is null && (Name != null || !IsGiven(nameof(Domain))))
+        {
+            WriteObject(Connect(Name).Cluster);
+            return;
+        }
+
+        // As a directory does, this lists the stopped ones, too.
+        var names = Clusctl.Json(Clusctl.Call(null, new[] { "cluster", "list", "--json" })).Elements().Select(item => item.Member("name")!);
+        foreach (var name in names.Where(name => pattern?.IsMatch(name) != false)) WriteObject(new Cluster(name));
     }
 }
 
@@ -64,10 +73,23 @@ public sealed class StartClusterCommand : ClusterCommand
 
     private protected override void Process()
     {
-        // A cluster that is stopped cannot be opened, so the program is given the name as it is.
-        Clusctl.Run(Name is null or "." ? null : Name, "quorum", "restore");
+        var busy = Unsettled(TryConnect(Name));
+        try
+        {
+            Clusctl.Run(Name, "quorum", "restore");
+        }
+        catch (ClusterCmdletException failure) when ((uint)failure.ErrorCode is Win32.NodeAlreadyUp or Win32.NodeUnreachable && TryConnect(Name) != null)
+        {
+            // It runs, with all nodes that can.
+        }
+
         var connection = Connect(Name);
-        WaitUntil(Wait, () => Kinds.Node.All(connection).All(node => node.State is ClusterNodeState.Up or ClusterNodeState.Paused));
+        WaitForGroups(connection, Kinds.Group.All(connection).Where(group => !busy.Contains(group.Key)), Wait);
+        foreach (var node in Kinds.Node.All(connection).Where(node => node.State == ClusterNodeState.Down))
+        {
+            WriteWarning($"The node '{node.Name}' cannot be reached, and stays down.");
+        }
+
         WriteObject(connection.Cluster);
     }
 }

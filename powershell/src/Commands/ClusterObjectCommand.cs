@@ -21,9 +21,12 @@ public abstract class ClusterObjectCommand : ClusterCommand
         if (InputObject is null && MyInvocation.BoundParameters.ContainsKey(nameof(InputObject))) throw Errors.NoObject();
         foreach (var input in Inputs())
         {
-            Attempt($"running {CommandName}", () => Process(Connect(input is null ? Cluster : input.Home.Label), input));
+            Attempt($"running {CommandName}", () => Process(input));
         }
     }
+
+    /// <summary>Opens the cluster. A cmdlet that works without a running one does that itself.</summary>
+    private protected virtual void Process(ClusterObject? input) => Process(Connect(input is null ? Cluster : input.Home.Label), input);
 
     /// <summary>Does what the cmdlet is for. <paramref name="input"/> is what came through the pipe, or null.</summary>
     private protected abstract void Process(Connection connection, ClusterObject? input);
@@ -32,7 +35,9 @@ public abstract class ClusterObjectCommand : ClusterCommand
     private protected IEnumerable<T> Targets<T>(Connection connection, ClusterObject? input, Kind<T> kind, params string?[] names)
         where T : ClusterObject
     {
-        if (input is T) return new[] { kind.Find(connection, input.Key) ?? throw Errors.NotFound(kind.Noun, input.Label, connection.Cluster.Label) };
+        // A shared volume and its disk are one resource.
+        var isDisk = input is ClusterResource or ClusterSharedVolume && (typeof(T) == typeof(ClusterResource) || typeof(T) == typeof(ClusterSharedVolume));
+        if (input != null && (input is T || isDisk)) return new[] { kind.Find(connection, input.Key) ?? throw Errors.NotFound(kind.Noun, input.Label, connection.Cluster.Label) };
         var given = names.OfType<string>().ToArray();
         if (given.Length == 0) throw Errors.NoObject();
         return kind.Select(connection, given, Fail);
@@ -41,21 +46,16 @@ public abstract class ClusterObjectCommand : ClusterCommand
     private protected IEnumerable<T> Targets<T>(Connection connection, ClusterObject? input, Kind<T> kind, StringCollection? names)
         where T : ClusterObject => Targets(connection, input, kind, names?.Cast<string?>().ToArray() ?? Array.Empty<string?>());
 
-    /// <summary>The one object of this name; a failure when there is none.</summary>
-    private protected static T One<T>(Connection connection, Kind<T> kind, string? name) where T : ClusterObject
-    {
-        if (string.IsNullOrEmpty(name)) throw Errors.NoObject();
-        return kind.Find(connection, name!) ?? throw Errors.NotFound(kind.Noun, name!, connection.Cluster.Label);
-    }
-
     private IEnumerable<ClusterObject?> Inputs()
     {
         var input = Unwrap(InputObject);
-        if (input is null) return new ClusterObject?[] { null };
+        if (input is null || IsVirtualMachine(input)) return new ClusterObject?[] { null };
         return input is IEnumerable several && input is not string ? several.Cast<object?>().Select(Convert).ToList() : new[] { Convert(input) };
     }
 
-    private protected static object? Unwrap(object? value) => value is PSObject wrapped ? wrapped.BaseObject : value;
+    // What Hyper-V's Get-VM returns has given its properties to -VMId or -VMName already.
+    private bool IsVirtualMachine(object input) => input is not ClusterObject &&
+        new[] { "VMId", "VMName" }.Any(name => IsGiven(name) && PSObject.AsPSObject(InputObject).Properties[name] != null);
 
     private protected virtual ClusterObject Convert(object? input) => Unwrap(input) switch
     {
@@ -64,6 +64,10 @@ public abstract class ClusterObjectCommand : ClusterCommand
         ClusterOwnerNodeList owners => owners.ClusterObject,
         ClusterResourceDependency dependency => dependency.Resource,
         ClusterDiskInfo disk => disk.Cluster,
+        ClusterAccessRule rule => rule.Cluster,
+        ClusterSharedVolumeStateInfo state => state.Volume,
+        ClusterCheckpoint checkpoint => checkpoint.Resource,
+        ClusterParameter { ClusterObject: ClusterObject owner } => owner,
         null => throw Errors.NoObject(),
         var other => throw Errors.Argument($"The input object '{other}' is not an object of a cluster."),
     };

@@ -1,4 +1,6 @@
 using System.Collections.Specialized;
+using System.IO;
+using System.Linq;
 using System.Management.Automation;
 using System.Text.RegularExpressions;
 
@@ -86,14 +88,20 @@ public sealed class GetClusterResourceDependencyCommand : ClusterObjectCommand
 
     private protected override void Process(Connection connection, ClusterObject? input)
     {
-        var all = input is not ClusterResource && Resource is null;
-        foreach (var resource in all ? Kinds.Resource.All(connection) : Targets(connection, input, Kinds.Resource, Resource))
+        var resources = Resource != null || input is ClusterResource or ClusterSharedVolume ? Targets(connection, input, Kinds.Resource, Resource)
+            : input is ClusterGroup group ? group.Resources(connection) : Kinds.Resource.All(connection);
+        foreach (var resource in resources)
         {
-            using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, resource.Key));
-            var expression = Items.Text((char[] text, ref uint length) =>
-                ClusApi.GetClusterResourceDependencyExpression(handle, text, ref length));
-            WriteObject(new ClusterResourceDependency(resource, Guid ? expression : WithNames(connection, expression)));
+            var expression = connection.ReadOne(resource.Name, () => Expression(connection, resource, withIds: Guid));
+            if (expression != null) WriteObject(new ClusterResourceDependency(resource, expression));
         }
+    }
+
+    internal static string Expression(Connection connection, ClusterResource resource, bool withIds)
+    {
+        using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, resource.Key));
+        var expression = Items.Text((char[] text, ref uint length) => ClusApi.GetClusterResourceDependencyExpression(handle, text, ref length));
+        return withIds ? expression : WithNames(connection, expression);
     }
 
     // The library speaks of ids. They are replaced in one pass, as a name may look like anything.
@@ -101,5 +109,33 @@ public sealed class GetClusterResourceDependencyCommand : ClusterObjectCommand
     {
         return Regex.Replace(
             expression, @"\[([^\]]*)\]", match => connection.ResourceNames.TryGetValue(match.Groups[1].Value, out var name) ? $"[{name}]" : match.Value);
+    }
+}
+
+[Cmdlet(VerbsCommon.Get, "ClusterResourceDependencyReport")]
+[OutputType(typeof(FileInfo))]
+public sealed class GetClusterResourceDependencyReportCommand : ClusterObjectCommand
+{
+    [Parameter]
+    public string? Resource { get; set; }
+
+    [Parameter]
+    public string? Group { get; set; }
+
+    private protected override void Process(Connection connection, ClusterObject? input)
+    {
+        var subject = input is ClusterGroup or ClusterResource or ClusterSharedVolume ? input
+            : Group != null ? One(connection, Kinds.Group, Group) : (ClusterObject)One(connection, Kinds.Resource, Resource);
+        var resources = subject is ClusterGroup group
+            ? group.Resources(connection)
+            : ClusterResource.AllProviders(connection, subject.Key).Prepend(subject.Key).Select(name => One(connection, Kinds.Resource, name));
+        var rows = resources.Select(resource => new[]
+        {
+            resource.Name, resource.ResourceType.Name, resource.State.ToString(),
+            GetClusterResourceDependencyCommand.Expression(connection, resource, withIds: false),
+        });
+        WriteObject(new Report($"Dependencies of {subject.Label}")
+            .Table(new[] { "Resource", "Type", "State", "Depends on" }, rows)
+            .Save(Path.Combine(Path.GetTempPath(), $"{System.Guid.NewGuid()}.htm")));
     }
 }

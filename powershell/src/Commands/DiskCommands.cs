@@ -55,15 +55,24 @@ public sealed class AddClusterDiskCommand : ClusterCommand
     {
         foreach (var input in InputObject!)
         {
-            if (input?.BaseObject is ClusterDiskInfo disk) Attempt($"adding the disk '{disk.Name}'", () => Add(Connect(disk.Cluster.Name), disk));
-            else Fail(Errors.Argument($"'{input}' is not a disk that is available to the cluster. Use Get-ClusterAvailableDisk."));
+            Attempt($"adding the disk '{input}'", () =>
+            {
+                var listed = input?.BaseObject as ClusterDiskInfo;
+                var connection = Connect(listed?.Cluster.Name ?? Cluster);
+                // What the Storage module's Get-Disk returns is known by its number.
+                var number = input?.Properties["Number"]?.Value;
+                var disk = GetClusterAvailableDiskCommand.Available(connection)
+                    .FirstOrDefault(item => listed is null ? LanguagePrimitives.Equals(item.Number, number) : item.Id == listed.Id);
+                if (disk is null) throw Errors.Argument($"'{input}' is not a disk that is available to the cluster. Use Get-ClusterAvailableDisk.");
+                Add(connection, disk, listed != null && Kinds.Resource.Find(connection, listed.Name) is null ? listed.Name : disk.Name);
+            });
         }
     }
 
-    private void Add(Connection connection, ClusterDiskInfo disk)
+    private void Add(Connection connection, ClusterDiskInfo disk, string name)
     {
         var storage = Kinds.Group.All(connection).First(group => group.GroupType == GroupType.AvailableStorage);
-        var resource = AddClusterResourceCommand.Create(connection, storage.Key, disk.Name, ResourceType);
+        var resource = AddClusterResourceCommand.Create(connection, storage.Key, name, ResourceType);
         using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, resource.Key));
         PrivateProperties.Write(handle, new (string, ClusterParameterType, object?)[]
         {
@@ -72,11 +81,7 @@ public sealed class AddClusterDiskCommand : ClusterCommand
                 ? ("DiskIdGuid", ClusterParameterType.String, disk.Id)
                 : ("DiskSignature", ClusterParameterType.UInt32, System.Convert.ToUInt32(disk.Id, 16)),
         });
-        if (Win32.CheckStarted(ClusApi.OnlineClusterResourceEx2(handle, 0, IntPtr.Zero, 0, null)))
-        {
-            WaitUntil(NoLimit, () => ClusterResource.ReadState(handle, out _, out _) < ClusterResourceState.Pending);
-        }
-
+        BringOnline(connection, handle);
         WriteObject(Kinds.Resource.Find(connection, resource.Key));
     }
 }

@@ -29,6 +29,9 @@ public sealed class GetNodeCommand : GetObjectsCommand
     {
         ClusterNode node => new[] { One(connection, Kinds.Node, node.Name) },
         ClusterGroup group => new[] { One(connection, Kinds.Node, group.OwnerNode.Name) },
+        ClusterResource resource => new[] { One(connection, Kinds.Node, resource.OwnerNode.Name) },
+        ClusterSharedVolume volume => new[] { One(connection, Kinds.Node, volume.OwnerNode.Name) },
+        ClusterNetworkInterface networkInterface => new[] { One(connection, Kinds.Node, networkInterface.Node) },
         _ => null,
     });
 }
@@ -42,12 +45,12 @@ public sealed class GetClusterGroupCommand : GetObjectsCommand
 
     private protected override void Process(Connection connection, ClusterObject? input)
     {
-        VirtualMachine.MustNotBeNamed(VMId);
-        Write(connection, Kinds.Group, input switch
+        Write(connection, Kinds.Group, (VirtualMachine.Find(connection, VMId) ?? input) switch
         {
             ClusterNode node => Kinds.Group.All(connection).Where(group => group.OwnerNode.Equals(node)),
             ClusterGroup group => new[] { One(connection, Kinds.Group, group.Key) },
             ClusterResource resource => new[] { One(connection, Kinds.Group, resource.OwnerGroup.Key) },
+            ClusterSharedVolume volume => new[] { One(connection, Kinds.Group, One(connection, Kinds.Resource, volume.Key).OwnerGroup.Key) },
             _ => null,
         });
     }
@@ -62,8 +65,7 @@ public sealed class GetResourceCommand : GetObjectsCommand
 
     private protected override void Process(Connection connection, ClusterObject? input)
     {
-        VirtualMachine.MustNotBeNamed(VMId);
-        Write(connection, Kinds.Resource, input switch
+        Write(connection, Kinds.Resource, (VirtualMachine.Find(connection, VMId) ?? input) switch
         {
             ClusterNode node => Kinds.Resource.All(connection).Where(resource => resource.OwnerNode.Equals(node)),
             ClusterGroup group => group.Resources(connection),
@@ -115,9 +117,9 @@ public sealed class GetClusterNetworkInterfaceCommand : GetObjectsCommand
         var networks = Matching(connection, Kinds.Network, Network);
         if (input is ClusterNode node) nodes = new HashSet<string>(StringComparer.OrdinalIgnoreCase) { node.Name };
         if (input is ClusterNetwork network) networks = new HashSet<string>(StringComparer.OrdinalIgnoreCase) { network.Name };
-        var all = Kinds.NetworkInterface.All(connection)
+        var all = (input is ClusterNetworkInterface ? Targets(connection, input, Kinds.NetworkInterface) : Kinds.NetworkInterface.All(connection))
             .Where(item => nodes?.Contains(item.Node) != false && networks?.Contains(item.Network.Name) != false);
-        Write(connection, Kinds.NetworkInterface, nodes is null && networks is null ? null : all);
+        Write(connection, Kinds.NetworkInterface, nodes is null && networks is null && input is not ClusterNetworkInterface ? null : all);
     }
 
     private HashSet<string>? Matching<T>(Connection connection, Kind<T> kind, StringCollection? names) where T : ClusterObject =>

@@ -133,11 +133,11 @@ public sealed class MoveClusterVirtualMachineRoleCommand : MoveGroupCommand
     [Parameter(ValueFromPipelineByPropertyName = true)]
     public Guid VMId { get; set; }
 
-    private protected override uint Act(Connection connection, GroupHandle group)
-    {
-        VirtualMachine.MustNotBeNamed(VMId);
-        return Cancel ? ClusApi.CancelClusterGroupOperation(group, 0) : base.Act(connection, group);
-    }
+    private protected override void Process(Connection connection, ClusterObject? input) =>
+        base.Process(connection, VirtualMachine.Find(connection, VMId) ?? input);
+
+    private protected override uint Act(Connection connection, GroupHandle group) =>
+        Cancel ? ClusApi.CancelClusterGroupOperation(group, 0) : base.Act(connection, group);
 }
 
 [Cmdlet(VerbsCommon.Add, "ClusterGroup")]
@@ -167,6 +167,7 @@ public sealed class AddClusterGroupCommand : ClusterObjectCommand
 }
 
 [Cmdlet(VerbsCommon.Remove, "ClusterGroup", SupportsShouldProcess = true)]
+[Alias("Remove-VMFromCluster")]
 public sealed class RemoveClusterGroupCommand : ClusterObjectCommand
 {
     [Parameter(ValueFromPipelineByPropertyName = true)]
@@ -186,8 +187,7 @@ public sealed class RemoveClusterGroupCommand : ClusterObjectCommand
 
     private protected override void Process(Connection connection, ClusterObject? input)
     {
-        VirtualMachine.MustNotBeNamed(VMId);
-        foreach (var group in Targets(connection, input, Kinds.Group, Name))
+        foreach (var group in Targets(connection, VirtualMachine.Find(connection, VMId)?.OwnerGroup ?? input, Kinds.Group, Name))
         {
             Attempt($"removing the clustered role '{group.Name}'", () => Remove(connection, group));
         }

@@ -57,9 +57,8 @@ internal sealed class Kind<T> where T : ClusterObject
             {
                 yield return found;
             }
-            else if (WildcardPattern.ContainsWildcardCharacters(name))
+            else if (Kinds.Pattern(name) is { } pattern)
             {
-                var pattern = new WildcardPattern(name, WildcardOptions.IgnoreCase);
                 everything ??= All(connection).ToList();
                 foreach (var match in everything.Where(item => pattern.IsMatch(item.Label))) yield return match;
             }
@@ -138,7 +137,42 @@ internal static class Kinds
         },
         connection => Listing(connection, Listed.SharedVolumes, SharedVolume!));
 
-    // What goes away between the list and its turn is left out.
+    internal static readonly Kind<ClusterGroupSet> GroupSet = new Kind<ClusterGroupSet>(
+        "group set",
+        (connection, name) =>
+        {
+            using var set = Win32.Check(ClusApi.OpenClusterGroupSet(connection.Handle, name));
+            return new ClusterGroupSet(connection.Cluster, set);
+        },
+        connection => ClusterGroupSet.Names(connection).Select(name => connection.ReadOne(name, () => GroupSet!.Find(connection, name))).OfType<ClusterGroupSet>());
+
+    internal static readonly Kind<ClusterAffinityRule> AffinityRule = Among(
+        "affinity rule",
+        connection => connection.Handle.AskTexts(Control.GetAffinityRuleNames)
+            .Select(name => connection.ReadOne(name, () => new ClusterAffinityRule(connection, name))).OfType<ClusterAffinityRule>());
+
+    internal static readonly Kind<ClusterFaultDomain> FaultDomain = Among("fault domain", connection => new FaultDomains(connection).Objects());
+
+    /// <summary>The pattern that a name is; null if it has no wildcards, or a bracket that is not closed.</summary>
+    internal static WildcardPattern? Pattern(string name)
+    {
+        if (!WildcardPattern.ContainsWildcardCharacters(name)) return null;
+        try
+        {
+            var pattern = new WildcardPattern(name, WildcardOptions.IgnoreCase);
+            _ = pattern.IsMatch(string.Empty);
+            return pattern;
+        }
+        catch (WildcardPatternException)
+        {
+            return null;
+        }
+    }
+
+    // For objects that the library does not open by name.
+    private static Kind<T> Among<T>(string noun, Func<Connection, IEnumerable<T>> all) where T : ClusterObject => new Kind<T>(
+        noun, (connection, name) => all(connection).FirstOrDefault(item => item.Equals(name)) ?? throw new Win32Failure(Win32.ResourceNotFound), all);
+
     private static IEnumerable<T> Listing<T>(Connection connection, Listed listed, Kind<T> kind, bool byName = false) where T : ClusterObject =>
-        connection.List(listed).Select(item => kind.Find(connection, byName ? item.Name : item.Id)).OfType<T>();
+        connection.List(listed).Select(item => connection.ReadOne(item.Name, () => kind.Find(connection, byName ? item.Name : item.Id))).OfType<T>();
 }

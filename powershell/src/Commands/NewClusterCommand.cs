@@ -55,26 +55,30 @@ public sealed class NewClusterCommand : ClusterCommand
 
     private protected override void Process()
     {
-        if (S2D) throw Errors.NotSupported("New-Cluster -S2D");
         using var bar = new SetupBar(this, $"Creating the cluster {Name}");
         try
         {
             Library.Prepare();
             using var connection = new Connection(Create(bar.Callback));
-            if (NoStorage) RemoveDisks(connection);
+            var disks = Kinds.Resource.All(connection).Where(resource => resource.ResourceType.Equals(AddClusterDiskCommand.ResourceType)).ToList();
+            if (NoStorage) RemoveDisks(connection, disks);
+            else ChooseWitness(connection, disks);
+            if (S2D) WaitForGroups(connection, StorageSpacesDirect.Enable(connection, pool: StorageSpacesDirect.PoolName(connection), history: true), NoLimit);
             if (bar.Problems.Count > 0) Warn(bar);
             WriteObject(connection.Cluster);
         }
         catch (Win32Failure failure)
         {
-            Fail(Explain(failure.Code, bar));
+            var error = Explain(failure.Code, bar);
+            error.Explanation = failure.Explanation;
+            Fail(error);
         }
     }
 
     private ClusterHandle Create(SetupProgress progress)
     {
         using var memory = new NativeMemory();
-        var nodes = Node?.Cast<string>().ToArray() ?? new[] { Computer.Name };
+        var nodes = Node?.Cast<string>().ToArray() ?? new[] { Computer.Node };
         var addresses = Addresses().ToArray();
         var config = new CreateClusterConfig
         {
@@ -108,15 +112,30 @@ public sealed class NewClusterCommand : ClusterCommand
     }
 
     /// <summary>The library makes a resource of every disk that the nodes see.</summary>
-    private static void RemoveDisks(Connection connection)
+    private void RemoveDisks(Connection connection, List<ClusterResource> disks)
     {
-        foreach (var disk in Kinds.Resource.All(connection).Where(resource => resource.ResourceType.Equals("Physical Disk")))
+        foreach (var disk in disks)
         {
             using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, disk.Key));
-            Win32.CheckStarted(ClusApi.OfflineClusterResourceEx2(handle, 0, IntPtr.Zero, 0, null));
-            while (ClusterResource.ReadState(handle, out _, out _) >= ClusterResourceState.Pending) System.Threading.Thread.Sleep(10);
-            Win32.Check(ClusApi.DeleteClusterResourceEx(handle, null));
+            DeleteResource(connection, handle);
         }
+    }
+
+    /// <summary>An even number of nodes needs one more vote. The cluster stands without it, so a failure is a warning.</summary>
+    private void ChooseWitness(Connection connection, List<ClusterResource> disks)
+    {
+        if (disks.Count == 0) return;
+        WaitForGroups(connection, new[] { disks[0].OwnerGroup }, NoLimit);
+        if (connection.List(Listed.Nodes).Count % 2 != 0) return;
+        foreach (var disk in disks)
+        {
+            using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, disk.Key));
+            if (ClusApi.SetClusterQuorumResource(handle, null, SetClusterQuorumCommand.WithWitness) != Win32.Success) continue;
+            WaitFor(connection, handle, Goal.Online, NoLimit);
+            return;
+        }
+
+        WriteWarning("No disk could become the witness. Choose one with Set-ClusterQuorum.");
     }
 
     private void Warn(SetupBar bar)

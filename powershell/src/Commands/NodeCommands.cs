@@ -1,4 +1,5 @@
 using System;
+using System.Collections.Generic;
 using System.Collections.Specialized;
 using System.Linq;
 using System.Management.Automation;
@@ -14,7 +15,7 @@ public abstract class NodeCommand : ClusterObjectCommand
     private protected sealed override void Process(Connection connection, ClusterObject? input)
     {
         var nodes = input is not ClusterNode && Name is null
-            ? new[] { One(connection, Kinds.Node, Computer.Name) }
+            ? new[] { One(connection, Kinds.Node, Computer.Node) }
             : Targets(connection, input, Kinds.Node, Name);
         foreach (var node in nodes) Attempt($"{Doing} the node '{node.Name}'", () => Act(connection, node));
     }
@@ -22,6 +23,9 @@ public abstract class NodeCommand : ClusterObjectCommand
     private protected abstract string Doing { get; }
 
     private protected abstract void Act(Connection connection, ClusterNode node);
+
+    private protected static List<ClusterGroup> GroupsOf(Connection connection, ClusterNode node) =>
+        Kinds.Group.All(connection).Where(group => group.OwnerNode.Equals(node)).ToList();
 
     private protected void WriteAgain(Connection connection, ClusterNode node) => WriteObject(One(connection, Kinds.Node, node.Name));
 }
@@ -65,8 +69,10 @@ public sealed class SuspendClusterNodeCommand : NodeCommand
         using var target = TargetNode is null ? null : Win32.Check(ClusApi.OpenClusterNode(connection.Handle, TargetNode));
         var drain = Drain || ForceDrain || TargetNode != null;
         var flags = (ForceDrain ? 0 : StayOnError) | (AvoidPlacement ? NoPlacement : 0) | (RetryDrainOnFailure ? RetryOnFailure : 0);
+        var groups = drain && Wait ? GroupsOf(connection, node) : new List<ClusterGroup>();
         Win32.CheckStarted(ClusApi.PauseClusterNodeEx2(handle, drain ? 1 : 0, drain ? flags : 0, target ?? NodeHandle.None, Reason));
         if (drain && Wait) WaitUntil(NoLimit, () => One(connection, Kinds.Node, node.Name).DrainStatus != ClusterNodeDrainStatus.InProgress);
+        WaitForGroups(connection, groups, NoLimit);
         WriteAgain(connection, node);
     }
 }
@@ -128,7 +134,10 @@ public sealed class RemoveClusterNodeCommand : NodeCommand
 
     private protected override void Act(Connection connection, ClusterNode node)
     {
-        if (Confirmed(node.Name, $"Are you sure you want to evict node {node.Name}?", Force)) Evict(connection, node, Wait, Reason);
+        if (!Confirmed(node.Name, $"Are you sure you want to evict node {node.Name}?", Force)) return;
+        var groups = GroupsOf(connection, node);
+        Evict(connection, node, Wait, Reason);
+        WaitForGroups(connection, groups, Wait);
     }
 
     internal static void Evict(Connection connection, ClusterNode node, int seconds, string? reason)
@@ -136,39 +145,6 @@ public sealed class RemoveClusterNodeCommand : NodeCommand
         using var handle = Win32.Check(ClusApi.OpenClusterNode(connection.Handle, node.Name));
         var limit = seconds == NoLimit ? uint.MaxValue : (uint)Math.Min(seconds * 1000L, uint.MaxValue - 1);
         Win32.Check(ClusApi.EvictClusterNodeEx2(handle, limit, out _, reason));
-    }
-}
-
-[Cmdlet(VerbsLifecycle.Start, "ClusterNode")]
-[OutputType(typeof(ClusterNode))]
-public sealed class StartClusterNodeCommand : NodeCommand
-{
-    [Parameter]
-    [Alias("fq", "FixQuorum")]
-    public SwitchParameter ForceQuorum { get; set; }
-
-    [Parameter]
-    [Alias("cq")]
-    public SwitchParameter ClearQuarantine { get; set; }
-
-    [Parameter]
-    [Alias("ips")]
-    public SwitchParameter IgnorePersistentState { get; set; }
-
-    [Parameter]
-    [Alias("pq")]
-    public SwitchParameter PreventQuorum { get; set; }
-
-    [Parameter]
-    public int Wait { get; set; } = NoLimit;
-
-    private protected override string Doing => "starting the cluster service on";
-
-    private protected override void Act(Connection connection, ClusterNode node)
-    {
-        if (node.State == ClusterNodeState.Down) Clusctl.Run(connection.Cluster.Name, "node", "up", node.Name);
-        WaitUntil(Wait, () => One(connection, Kinds.Node, node.Name).State is not (ClusterNodeState.Down or ClusterNodeState.Joining));
-        WriteAgain(connection, node);
     }
 }
 
@@ -184,7 +160,17 @@ public sealed class StopClusterNodeCommand : NodeCommand
     private protected override void Act(Connection connection, ClusterNode node)
     {
         if (!ShouldProcess(node.Name)) return;
-        if (node.State != ClusterNodeState.Down) Clusctl.Run(connection.Cluster.Name, "node", "down", node.Name);
+        var groups = GroupsOf(connection, node);
+        try
+        {
+            if (node.State != ClusterNodeState.Down) Clusctl.Call(connection.Cluster.Name, new[] { "node", "down", "--graceful" }, new[] { node.Name });
+        }
+        catch (ClusterCmdletException failure) when (failure.ErrorCode == Win32.InvalidState)
+        {
+            throw Errors.Refused($"Without the node '{node.Name}' the cluster would lose its quorum. Start another node first, or use Stop-Cluster.");
+        }
+
+        WaitForGroups(connection, groups, Wait);
         WriteAgain(connection, node);
     }
 }

@@ -27,6 +27,7 @@ public sealed class GetClusterOwnerNodeCommand : ClusterObjectCommand
         var subject = input switch
         {
             ClusterGroup or ClusterResource or ClusterResourceType => input,
+            ClusterSharedVolume => One(connection, Kinds.Resource, input.Key),
             _ when Group != null => One(connection, Kinds.Group, Group),
             _ when ResourceType != null => One(connection, Kinds.ResourceType, ResourceType),
             _ => One(connection, Kinds.Resource, Resource),
@@ -61,7 +62,7 @@ public sealed class SetClusterOwnerNodeCommand : ClusterObjectCommand
         var names = Owners!.Cast<string>().Where(name => name.Length > 0).Select(name => One(connection, Kinds.Node, name).Name).ToList();
         var group = input as ClusterGroup ?? (Group is null ? null : One(connection, Kinds.Group, Group));
         if (group != null) SetPreferred(connection, group, names);
-        else SetPossible(connection, input as ClusterResource ?? One(connection, Kinds.Resource, Resource), names);
+        else SetPossible(connection, One(connection, Kinds.Resource, input is ClusterResource or ClusterSharedVolume ? input.Key : Resource), names);
     }
 
     private void SetPreferred(Connection connection, ClusterGroup group, List<string> names) => Attempt(

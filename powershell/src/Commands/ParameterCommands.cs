@@ -34,12 +34,8 @@ public sealed class GetParameterCommand : ClusterObjectCommand
         WriteObject(new ClusterParameter(input, spelled, property.Value, property.IsReadOnly, property.Format));
     }
 
-    private static List<string>? Matching(IEnumerable<string> names, string pattern)
-    {
-        if (!WildcardPattern.ContainsWildcardCharacters(pattern)) return null;
-        var wildcard = new WildcardPattern(pattern, WildcardOptions.IgnoreCase);
-        return names.Where(wildcard.IsMatch).ToList();
-    }
+    private static List<string>? Matching(IEnumerable<string> names, string pattern) =>
+        Kinds.Pattern(pattern) is { } wildcard ? names.Where(wildcard.IsMatch).ToList() : null;
 }
 
 /// <summary>Sets private properties: one, several in a table, or ClusterParameter objects; those of one object in one call.</summary>

@@ -1,5 +1,4 @@
 using System;
-using System.Collections.Generic;
 using System.Linq;
 using System.Management.Automation;
 
@@ -19,8 +18,8 @@ public sealed class GetClusterQuorumCommand : ClusterObjectCommand
 [OutputType(typeof(ClusterQuorumSettings))]
 public sealed class SetClusterQuorumCommand : ClusterObjectCommand
 {
+    internal const uint WithWitness = 0x400;
     private const uint NodesOnly = 0;
-    private const uint WithWitness = 0x400;
     private const uint WitnessOnly = 0x400000;
 
     private const string FileShareType = "File Share Witness";
@@ -100,6 +99,7 @@ public sealed class SetClusterQuorumCommand : ClusterObjectCommand
         {
             using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, witness.Key));
             Win32.Check(ClusApi.SetClusterQuorumResource(handle, null, kind));
+            WaitFor(connection, handle, Goal.Online, NoLimit);
         }
         else if (before != null)
         {
@@ -114,57 +114,27 @@ public sealed class SetClusterQuorumCommand : ClusterObjectCommand
     /// <summary>A share or a cloud is nothing without its vote; a disk is available again.</summary>
     private void Retire(Connection connection, ClusterResource witness)
     {
-        using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, witness.Key));
         if (IsMadeForQuorum(witness))
         {
-            Delete(handle);
+            using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, witness.Key));
+            DeleteResource(connection, handle);
             return;
         }
 
         var storage = Kinds.Group.All(connection).FirstOrDefault(group => group.GroupType == GroupType.AvailableStorage);
-        if (storage is null) return;
-        using var group = Win32.Check(ClusApi.OpenClusterGroup(connection.Handle, storage.Key));
-        if (!storage.OwnerNode.Equals(witness.OwnerNode)) MoveTo(connection, group, witness.OwnerNode.Name);
-        Win32.Check(ClusApi.ChangeClusterResourceGroup(handle, group));
-    }
-
-    // A disk changes its group on one node only.
-    private void MoveTo(Connection connection, GroupHandle group, string node)
-    {
-        Win32.CheckStarted(MoveGroupCommand.Move(connection, group, node, 0, null));
-        WaitUntil(NoLimit, () =>
-        {
-            var outcome = Outcome.Of(group, Goal.Settled);
-            if (string.Equals(ClusterGroup.ReadState(group, out _), node, StringComparison.OrdinalIgnoreCase)) return true;
-            if (outcome.GoesOn) return false;
-            throw new Win32Failure(outcome.IsHopeless ? outcome.Code : Win32.HostNodeNotAvailable, outcome.Cause);
-        });
-    }
-
-    private void Delete(ResourceHandle handle)
-    {
-        if (Win32.CheckStarted(ClusApi.OfflineClusterResourceEx2(handle, 0, IntPtr.Zero, 0, null)))
-        {
-            WaitUntil(NoLimit, () => ClusterResource.ReadState(handle, out _, out _) < ClusterResourceState.Pending);
-        }
-
-        Win32.Check(ClusApi.DeleteClusterResourceEx(handle, null));
+        if (storage != null) ChangeGroup(connection, witness.Key, storage.Key);
     }
 
     /// <summary>A witness that is online in the core group; nothing is left of it when that fails.</summary>
     private ClusterResource CreateWitness(Connection connection, string type, params (string Name, string Value)[] parameters)
     {
         var core = Kinds.Group.All(connection).First(group => group.GroupType == GroupType.Cluster);
-        var witness = AddClusterResourceCommand.Create(connection, core.Key, FreeName(connection, type), type);
+        var witness = AddClusterResourceCommand.Create(connection, core.Key, Parts.FreeName(connection, type), type);
         using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, witness.Key));
         try
         {
             PrivateProperties.Write(handle, parameters.Select(parameter => (parameter.Name, ClusterParameterType.String, (object?)parameter.Value)).ToList());
-            if (Win32.CheckStarted(ClusApi.OnlineClusterResourceEx2(handle, 0, IntPtr.Zero, 0, null)))
-            {
-                WaitUntil(NoLimit, () => ClusterResource.ReadState(handle, out _, out _) < ClusterResourceState.Pending);
-            }
-
+            BringOnline(connection, handle);
             if (ClusterResource.ReadState(handle, out _, out _) != ClusterResourceState.Online)
             {
                 throw new Win32Failure(Win32.ResourceFailed, Outcome.Of(handle, Goal.Online).Cause);
@@ -172,7 +142,7 @@ public sealed class SetClusterQuorumCommand : ClusterObjectCommand
         }
         catch (Exception failure) when (failure is Win32Failure || failure is ClusterCmdletException)
         {
-            Delete(handle);
+            DeleteResource(connection, handle);
             throw;
         }
 
@@ -185,15 +155,8 @@ public sealed class SetClusterQuorumCommand : ClusterObjectCommand
     // The witness before may still have the name; the new one takes it afterwards.
     private static void Rename(Connection connection, ClusterResource witness)
     {
-        var name = FreeName(connection, witness.ResourceType.Name, witness.Name);
+        var name = Parts.FreeName(connection, witness.ResourceType.Name, witness.Name);
         using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, witness.Key));
         if (name != witness.Name) Win32.Check(ClusApi.SetClusterResourceName(handle, name));
-    }
-
-    private static string FreeName(Connection connection, string wanted, string? own = null)
-    {
-        var taken = new HashSet<string>(connection.List(Listed.Resources).Select(resource => resource.Name), StringComparer.OrdinalIgnoreCase);
-        if (own != null) taken.Remove(own);
-        return Enumerable.Range(1, int.MaxValue).Select(number => number == 1 ? wanted : $"{wanted} ({number})").First(name => !taken.Contains(name));
     }
 }

@@ -14,7 +14,7 @@ public abstract class ResourceCommand : ClusterObjectCommand
 
     private protected override void Process(Connection connection, ClusterObject? input)
     {
-        foreach (var resource in Targets(connection, input is ClusterSharedVolume volume ? volume.Resource(connection) : input, Kinds.Resource, Name))
+        foreach (var resource in Targets(connection, input, Kinds.Resource, Name))
         {
             Attempt($"{Doing} the cluster resource '{resource.Name}'", () =>
             {
@@ -57,7 +57,7 @@ public sealed class StartClusterResourceCommand : ResourceCommand
     private protected override bool Act(Connection connection, ResourceHandle handle, ClusterResource resource)
     {
         var flags = (IgnoreLocked ? IgnoreStatus : 0) | (ChooseBestNode ? BestNode : 0) | (IgnoreAffinityRule ? IgnoreRule : 0);
-        if (Win32.CheckStarted(ClusApi.OnlineClusterResourceEx2(handle, flags, IntPtr.Zero, 0, Reason))) WaitFor(handle, Goal.Online, Wait);
+        if (Win32.CheckStarted(ClusApi.OnlineClusterResourceEx2(handle, flags, IntPtr.Zero, 0, Reason))) WaitFor(connection, handle, Goal.Online, Wait);
         return true;
     }
 }
@@ -82,7 +82,7 @@ public sealed class StopClusterResourceCommand : ResourceCommand
     private protected override bool Act(Connection connection, ResourceHandle handle, ClusterResource resource)
     {
         var flags = IgnoreLocked ? IgnoreStatus : 0;
-        if (Win32.CheckStarted(ClusApi.OfflineClusterResourceEx2(handle, flags, IntPtr.Zero, 0, Reason))) WaitFor(handle, Goal.Offline, Wait);
+        if (Win32.CheckStarted(ClusApi.OfflineClusterResourceEx2(handle, flags, IntPtr.Zero, 0, Reason))) WaitFor(connection, handle, Goal.Offline, Wait);
         return true;
     }
 }
@@ -111,8 +111,7 @@ public sealed class MoveClusterResourceCommand : ResourceCommand
 
     private protected override bool Act(Connection connection, ResourceHandle handle, ClusterResource resource)
     {
-        using var group = Win32.Check(ClusApi.OpenClusterGroup(connection.Handle, One(connection, Kinds.Group, Group).Key));
-        Win32.Check(ClusApi.ChangeClusterResourceGroup(handle, group));
+        ChangeGroup(connection, resource.Key, One(connection, Kinds.Group, Group).Key);
         return true;
     }
 }
@@ -139,6 +138,26 @@ public sealed class UpdateClusterNetworkNameResourceCommand : ClusterObjectComma
                 WriteObject(resource);
             });
         }
+    }
+}
+
+[Cmdlet(VerbsData.Update, "ClusterIPResource")]
+[OutputType(typeof(ClusterResource))]
+public sealed class UpdateClusterIPResourceCommand : ResourceCommand
+{
+    [Parameter]
+    public SwitchParameter Renew { get; set; }
+
+    [Parameter]
+    public SwitchParameter Release { get; set; }
+
+    private protected override string Doing => "changing the lease of";
+
+    private protected override bool Act(Connection connection, ResourceHandle handle, ClusterResource resource)
+    {
+        if (Renew && Release) throw Errors.Argument("Say either -Renew or -Release.");
+        Win32.Check(handle.Tell(Release ? Control.ReleaseLease : Control.RenewLease));
+        return true;
     }
 }
 
@@ -192,19 +211,8 @@ public sealed class RemoveClusterResourceCommand : ClusterObjectCommand
             Attempt($"removing the cluster resource '{resource.Name}'", () =>
             {
                 using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, resource.Key));
-                Delete(handle, Reason);
+                DeleteResource(connection, handle, Reason);
             });
         }
-    }
-
-    /// <summary>The library deletes only what is offline.</summary>
-    private void Delete(ResourceHandle handle, string? reason)
-    {
-        if (Win32.CheckStarted(ClusApi.OfflineClusterResourceEx2(handle, 0, IntPtr.Zero, 0, reason)))
-        {
-            WaitUntil(NoLimit, () => ClusterResource.ReadState(handle, out _, out _) < ClusterResourceState.Pending);
-        }
-
-        Win32.Check(ClusApi.DeleteClusterResourceEx(handle, reason));
     }
 }

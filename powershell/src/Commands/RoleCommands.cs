@@ -8,22 +8,9 @@ using System.Text.RegularExpressions;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>
-/// Cmdlets that make a whole role: a group with addresses, a name that needs one of them, disks, and a resource that needs all
-/// of these; then it comes online. What fails on the way leaves nothing behind.
-/// </summary>
-public abstract class AddRoleCommand : ClusterObjectCommand
+/// <summary>Cmdlets that make a whole role and bring it online. What fails on the way leaves nothing behind.</summary>
+public abstract class RoleCommand : ClusterObjectCommand
 {
-    [Parameter]
-    public virtual StringCollection? Storage { get; set; }
-
-    [Parameter]
-    public StringCollection? StaticAddress { get; set; }
-
-    /// <summary>Taken and without effect without -StaticAddress: the one address by DHCP is on the first network for clients.</summary>
-    [Parameter]
-    public StringCollection? IgnoreNetwork { get; set; }
-
     [Parameter(Position = 0)]
     public string? Name { get; set; }
 
@@ -35,29 +22,13 @@ public abstract class AddRoleCommand : ClusterObjectCommand
     /// <summary>What is added to the cluster's name when the role has none.</summary>
     private protected abstract string Suffix { get; }
 
-    /// <summary>Type, name and parameters of the resource that does the work; null: there is none.</summary>
-    private protected abstract (string Type, string Name, (string Name, string Value)[] Parameters)? Worker { get; }
-
-    /// <summary>The name that clients use.</summary>
-    private protected virtual string NetworkName(string role) => role;
-
     private protected override void Process(Connection connection, ClusterObject? input)
     {
         var name = Name ?? connection.Cluster.Name + Suffix;
         Attempt($"creating the clustered role '{name}'", () =>
         {
-            var group = AddClusterGroupCommand.Create(connection, name, Type);
+            var group = Parts.CreateRole(connection, name, Type, made => Fill(connection, made));
             using var handle = Win32.Check(ClusApi.OpenClusterGroup(connection.Handle, group.Key));
-            try
-            {
-                Fill(connection, group);
-            }
-            catch (Exception failure) when (failure is Win32Failure || failure is ClusterCmdletException)
-            {
-                _ = ClusApi.DestroyClusterGroupEx(handle, null);
-                throw;
-            }
-
             if (Win32.CheckStarted(ClusApi.OnlineClusterGroupEx2(handle, NodeHandle.None, 0, IntPtr.Zero, 0, null)))
             {
                 WaitFor(handle, Goal.Online, Wait);
@@ -67,22 +38,61 @@ public abstract class AddRoleCommand : ClusterObjectCommand
         });
     }
 
-    private void Fill(Connection connection, ClusterGroup group)
+    private protected abstract void Fill(Connection connection, ClusterGroup group);
+}
+
+/// <summary>Makes a role with addresses, a name that needs one of them, disks, and a resource that needs all of these.</summary>
+public abstract class AddRoleCommand : RoleCommand
+{
+    [Parameter]
+    public virtual StringCollection? Storage { get; set; }
+
+    [Parameter]
+    public StringCollection? StaticAddress { get; set; }
+
+    /// <summary>Taken and without effect without -StaticAddress: the one address by DHCP is on the first network for clients.</summary>
+    [Parameter]
+    public StringCollection? IgnoreNetwork { get; set; }
+
+    /// <summary>Type, name and parameters of the resource that does the work; null: there is none.</summary>
+    private protected abstract (string Type, string Name, (string Name, string Value)[] Parameters)? Worker { get; }
+
+    /// <summary>The registry keys of that resource.</summary>
+    private protected virtual StringCollection? Checkpoints => null;
+
+    /// <summary>The name that clients use.</summary>
+    private protected virtual string NetworkName(string role) => role;
+
+    private protected override void Fill(Connection connection, ClusterGroup group)
     {
-        var addresses = Addresses(connection, group).ToList();
-        var needed = new List<string> { Create(connection, group, "Network Name", group.Name, ("Name", NetworkName(group.Name)), ("DnsName", NetworkName(group.Name))) };
-        Depend(connection, needed[0], string.Join(" or ", addresses.Select(id => $"[{id}]")));
-        foreach (var disk in Storage?.Cast<string>() ?? Enumerable.Empty<string>())
+        var disks = Storage?.Cast<string>().Select(disk => One(connection, Kinds.Resource, disk)).ToList() ?? new List<ClusterResource>();
+        var addresses = Addresses(connection, group).ToArray();
+        var name = Parts.Create(connection, group, "Network Name", group.Name, ("Name", NetworkName(group.Name)), ("DnsName", NetworkName(group.Name)));
+        Parts.Depend(connection, name, "or", addresses);
+        var worker = Worker is { } wanted ? Parts.Create(connection, group, wanted.Type, wanted.Name, wanted.Parameters) : null;
+        foreach (var key in Checkpoints?.Cast<string>() ?? Enumerable.Empty<string>())
         {
-            var resource = One(connection, Kinds.Resource, disk);
-            using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, resource.Key));
-            using var owner = Win32.Check(ClusApi.OpenClusterGroup(connection.Handle, group.Key));
-            Win32.Check(ClusApi.ChangeClusterResourceGroup(handle, owner));
-            needed.Add(resource.Key);
+            using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, worker!));
+            Win32.Check(handle.Tell(Control.AddRegistryCheckpoint, Control.Bytes(key)));
         }
 
-        if (Worker is not { } worker) return;
-        Depend(connection, Create(connection, group, worker.Type, worker.Name, worker.Parameters), string.Join(" and ", needed.Select(id => $"[{id}]")));
+        TakeDisks(connection, group, disks);
+        if (worker != null) Parts.Depend(connection, worker, "and", disks.Select(disk => disk.Key).Prepend(name).ToArray());
+    }
+
+    // All or none: a role that fails is destroyed with what is in it.
+    private void TakeDisks(Connection connection, ClusterGroup group, List<ClusterResource> disks)
+    {
+        var taken = 0;
+        try
+        {
+            for (; taken < disks.Count; ++taken) ChangeGroup(connection, disks[taken].Key, group.Key);
+        }
+        catch (Win32Failure)
+        {
+            foreach (var disk in disks.Take(taken).Distinct()) ChangeGroup(connection, disk.Key, disk.OwnerGroup.Key);
+            throw;
+        }
     }
 
     private IEnumerable<string> Addresses(Connection connection, ClusterGroup group)
@@ -91,7 +101,7 @@ public abstract class AddRoleCommand : ClusterObjectCommand
         var first = networks.FirstOrDefault();
         if (StaticAddress is null)
         {
-            yield return Create(connection, group, "IP Address", $"IP Address {first?.Address}", ("EnableDhcp", "1"), ("Network", first?.Name ?? string.Empty));
+            yield return Parts.Create(connection, group, "IP Address", $"IP Address {first?.Address}", ("EnableDhcp", "1"), ("Network", first?.Name ?? string.Empty));
             yield break;
         }
 
@@ -99,7 +109,7 @@ public abstract class AddRoleCommand : ClusterObjectCommand
         {
             var network = networks.FirstOrDefault(item => Contains(item, address)) ?? first;
             var mask = network?.AddressMask ?? "255.255.255.0";
-            yield return Create(connection, group, "IP Address", $"IP Address {address}", ("Address", address), ("SubnetMask", mask), ("Network", network?.Name ?? string.Empty));
+            yield return Parts.Create(connection, group, "IP Address", $"IP Address {address}", ("Address", address), ("SubnetMask", mask), ("Network", network?.Name ?? string.Empty));
         }
     }
 
@@ -108,26 +118,6 @@ public abstract class AddRoleCommand : ClusterObjectCommand
         if (!IPAddress.TryParse(address, out var host) || !IPAddress.TryParse(network.Address, out var start) || !IPAddress.TryParse(network.AddressMask, out var mask)) return false;
         var bits = mask.GetAddressBytes();
         return host.AddressFamily == start.AddressFamily && host.GetAddressBytes().Zip(bits, (part, bit) => part & bit).SequenceEqual(start.GetAddressBytes().Select(part => (int)part));
-    }
-
-    /// <summary>Makes a resource with its parameters; returns its id.</summary>
-    private static string Create(Connection connection, ClusterGroup group, string type, string name, params (string Name, string Value)[] parameters)
-    {
-        var taken = new HashSet<string>(connection.List(Listed.Resources).Select(item => item.Name), StringComparer.OrdinalIgnoreCase);
-        var free = Enumerable.Range(1, int.MaxValue).Select(number => number == 1 ? name : $"{name} ({number})").First(wanted => !taken.Contains(wanted));
-        var resource = AddClusterResourceCommand.Create(connection, group.Key, free, type);
-        using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, resource.Key));
-        var known = PrivateProperties.Read(handle);
-        PrivateProperties.Write(handle, parameters
-            .Select(item => (item.Name, known.TryGetValue(item.Name, out var property) ? property.Format : ClusterParameterType.String, (object?)item.Value))
-            .ToList());
-        return resource.Key;
-    }
-
-    private static void Depend(Connection connection, string id, string expression)
-    {
-        using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, id));
-        Win32.Check(ClusApi.SetClusterResourceDependencyExpression(handle, expression));
     }
 }
 
@@ -174,6 +164,8 @@ public sealed class AddClusterGenericServiceRoleCommand : AddRoleCommand
     [Parameter]
     public StringCollection? CheckpointKey { get; set; }
 
+    private protected override StringCollection? Checkpoints => CheckpointKey;
+
     private protected override GroupType Type => GroupType.GenericService;
 
     private protected override string Suffix => "GenSvc";
@@ -193,6 +185,8 @@ public sealed class AddClusterGenericApplicationRoleCommand : AddRoleCommand
 
     [Parameter]
     public StringCollection? CheckpointKey { get; set; }
+
+    private protected override StringCollection? Checkpoints => CheckpointKey;
 
     private protected override GroupType Type => GroupType.GenericApplication;
 
@@ -220,38 +214,46 @@ public sealed class AddClusterGenericScriptRoleCommand : AddRoleCommand
         ("Generic Script", $"{ScriptFilePath} Script", new[] { ("ScriptFilepath", ScriptFilePath!) });
 }
 
-/// <summary>
-/// Makes a group with the two resources of a virtual machine. Nothing runs in it, which is enough for scripts that list, move
-/// and drain.
-/// </summary>
-[Cmdlet(VerbsCommon.Add, "ClusterVirtualMachineRole")]
+[Cmdlet(VerbsCommon.Add, "ClusteriSCSITargetServerRole")]
 [OutputType(typeof(ClusterGroup))]
-public sealed class AddClusterVirtualMachineRoleCommand : ClusterObjectCommand
+public sealed class AddClusteriSCSITargetServerRoleCommand : AddRoleCommand
+{
+    private const string TargetType = "iSCSI Target Server";
+
+    [Parameter(Mandatory = true)]
+    public override StringCollection? Storage { get; set; }
+
+    private protected override GroupType Type => GroupType.IScsiTarget;
+
+    private protected override string Suffix => "iSCSI";
+
+    private protected override (string, string, (string, string)[])? Worker => (TargetType, TargetType, Array.Empty<(string, string)>());
+
+    // On Windows the type comes with the server's feature.
+    private protected override void Fill(Connection connection, ClusterGroup group)
+    {
+        Parts.EnsureType(connection, TargetType, "wtclusres.dll");
+        base.Fill(connection, group);
+    }
+}
+
+/// <summary>Its name has the addresses of the nodes, and its shares lie on shared volumes: it takes neither addresses nor disks.</summary>
+[Cmdlet(VerbsCommon.Add, "ClusterScaleOutFileServerRole")]
+[OutputType(typeof(ClusterGroup))]
+public sealed class AddClusterScaleOutFileServerRoleCommand : RoleCommand
 {
     [Parameter]
-    public string? Name { get; set; }
+    [Alias("Infra")]
+    public SwitchParameter Infrastructure { get; set; }
 
-    [Parameter(Position = 0, ValueFromPipelineByPropertyName = true)]
-    public string? VMName { get; set; }
+    private protected override GroupType Type => Infrastructure ? GroupType.InfrastructureFileServer : GroupType.ScaleoutFileServer;
 
-    [Parameter]
-    [Alias("VM")]
-    public string? VirtualMachine { get; set; }
+    private protected override string Suffix => "SOFS";
 
-    [Parameter(ValueFromPipelineByPropertyName = true)]
-    public Guid VMId { get; set; }
-
-    private protected override void Process(Connection connection, ClusterObject? input)
+    private protected override void Fill(Connection connection, ClusterGroup group)
     {
-        var machine = VMName ?? VirtualMachine ?? Name ?? throw Errors.Argument("Name the virtual machine: -VMName.");
-        Attempt($"creating the clustered role '{Name ?? machine}'", () =>
-        {
-            var group = AddClusterGroupCommand.Create(connection, Name ?? machine, GroupType.VirtualMachine);
-            var configuration = AddClusterResourceCommand.Create(connection, group.Key, $"Virtual Machine Configuration {machine}", "Virtual Machine Configuration");
-            var resource = AddClusterResourceCommand.Create(connection, group.Key, $"Virtual Machine {machine}", "Virtual Machine");
-            using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, resource.Key));
-            Win32.Check(ClusApi.SetClusterResourceDependencyExpression(handle, $"[{configuration.Key}]"));
-            WriteObject(One(connection, Kinds.Group, group.Key));
-        });
+        var name = Parts.Create(connection, group, "Distributed Network Name", group.Name, ("Name", group.Name), ("DnsName", group.Name));
+        var server = Parts.Create(connection, group, "Scale Out File Server", $@"Scale-Out File Server (\\{group.Name})");
+        Parts.Depend(connection, server, "and", name);
     }
 }

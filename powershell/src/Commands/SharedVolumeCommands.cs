@@ -31,7 +31,7 @@ public sealed class GetClusterSharedVolumeStateCommand : ClusterObjectCommand
     {
         var nodes = input is ClusterNode given ? new[] { One(connection, Kinds.Node, given.Name) }
             : Node is null ? Kinds.Node.All(connection) : Targets(connection, null, Kinds.Node, Node);
-        var volumes = input is not ClusterSharedVolume && Name is null
+        var volumes = input is not (ClusterSharedVolume or ClusterResource) && Name is null
             ? Kinds.SharedVolume.All(connection)
             : Targets(connection, input, Kinds.SharedVolume, Name);
         var all = nodes.ToList();
@@ -60,6 +60,7 @@ public sealed class AddClusterSharedVolumeCommand : ClusterObjectCommand
             {
                 using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, disk.Key));
                 Win32.Check(ClusApi.AddResourceToClusterSharedVolumes(handle));
+                WaitFor(connection, handle, Goal.Settled, NoLimit);
                 WriteObject(One(connection, Kinds.SharedVolume, disk.Key));
             });
         }
@@ -82,6 +83,7 @@ public sealed class RemoveClusterSharedVolumeCommand : ClusterObjectCommand
             {
                 using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, volume.Key));
                 Win32.Check(ClusApi.RemoveResourceFromClusterSharedVolumes(handle));
+                WaitFor(connection, handle, Goal.Settled, NoLimit);
                 WriteObject(One(connection, Kinds.Resource, volume.Key));
             });
         }
@@ -112,15 +114,51 @@ public sealed class MoveClusterSharedVolumeCommand : ClusterObjectCommand
             {
                 var group = One(connection, Kinds.Resource, volume.Key).OwnerGroup;
                 using var handle = Win32.Check(ClusApi.OpenClusterGroup(connection.Handle, group.Key));
-                if (Win32.CheckStarted(MoveGroupCommand.Move(connection, handle, Node, 0, Reason)))
-                {
-                    WaitUntil(Wait, () => One(connection, Kinds.Group, group.Key).State != ClusterGroupState.Pending);
-                }
-
+                if (Win32.CheckStarted(MoveGroupCommand.Move(connection, handle, Node, 0, Reason))) WaitFor(handle, Goal.Settled, Wait);
                 WriteObject(One(connection, Kinds.SharedVolume, volume.Key));
             });
         }
     }
+}
+
+/// <summary>Gives the folder of a volume below C:\ClusterStorage another name.</summary>
+[Cmdlet(VerbsCommon.Rename, "ClusterSharedVolume")]
+public sealed class RenameClusterSharedVolumeCommand : ClusterCommand
+{
+    // CLUSTER_SHARED_VOLUME_RENAME_INPUT: how the volume is named, a union that names it, and the new name.
+    private const int ByOffset = 1;
+    private const int OffsetAt = 8;
+    private const int NameSize = 2 * 260;
+    private const int NewNameAt = OffsetAt + NameSize;
+
+    [Parameter(Position = 0, Mandatory = true)]
+    public string? Name { get; set; }
+
+    [Parameter(Position = 1)]
+    public string? VolumeName { get; set; }
+
+    [Parameter(Mandatory = true, ParameterSetName = "NewVolumeName")]
+    public string? NewVolumeName { get; set; }
+
+    [Parameter(ParameterSetName = "NewVolumeName")]
+    public string? NewVolumeGuid { get; set; }
+
+    private protected override void Process() => Attempt($"renaming the cluster shared volume '{Name}'", () =>
+    {
+        if (NewVolumeGuid != null) throw Errors.NotSupported("Rename-ClusterSharedVolume -NewVolumeGuid");
+        var name = Control.Bytes(NewVolumeName!);
+        if (name.Length > NameSize) throw Errors.Argument("-NewVolumeName has more than 259 characters.");
+        var connection = Connect(null);
+        var disk = One(connection, Kinds.SharedVolume, Name);
+        var volume = disk.SharedVolumeInfo.FirstOrDefault(item => VolumeName is null || MaintenanceCommand.IsNamed(item, VolumeName))
+            ?? throw Errors.NotFound("volume", VolumeName ?? disk.Name, connection.Cluster.Name);
+        var input = new byte[NewNameAt + NameSize];
+        BitConverter.GetBytes(ByOffset).CopyTo(input, 0);
+        BitConverter.GetBytes(volume.VolumeOffset).CopyTo(input, OffsetAt);
+        name.CopyTo(input, NewNameAt);
+        using var handle = disk.Open(connection);
+        Win32.Check(handle.Tell(Control.RenameSharedVolume, input));
+    });
 }
 
 /// <summary>Maintenance of a disk, or of the volume on a shared one.</summary>
@@ -131,14 +169,19 @@ public abstract class MaintenanceCommand : ResourceCommand
     [Parameter]
     public string? VolumeName { get; set; }
 
-    private protected static bool IsShared(ResourceHandle handle) => ClusterSharedVolume.Is(handle);
+    internal static void SetMaintenance(ResourceHandle handle, string? volumeName, bool on)
+    {
+        var flag = BitConverter.GetBytes(on ? 1 : 0);
+        if (ClusterSharedVolume.Is(handle)) Tell(handle, volumeName, Control.SetVolumeMaintenance, flag);
+        else Win32.Check(handle.Tell(Control.SetMaintenanceMode, flag));
+    }
 
     /// <summary>Sends a code with the name of the volume; all volumes of the disk without -VolumeName.</summary>
-    private protected void Tell(ResourceHandle handle, uint code, params byte[] before)
+    private protected static void Tell(ResourceHandle handle, string? volumeName, uint code, params byte[] before)
     {
         foreach (var volume in ClusterSharedVolumeInfo.Read(handle))
         {
-            if (VolumeName != null && !IsNamed(volume, VolumeName)) continue;
+            if (volumeName != null && !IsNamed(volume, volumeName)) continue;
             var name = new byte[before.Length + (2 * PathLength)];
             before.CopyTo(name, 0);
             Control.Bytes(volume.VolumeName).CopyTo(name, before.Length);
@@ -146,9 +189,7 @@ public abstract class MaintenanceCommand : ResourceCommand
         }
     }
 
-    private protected static byte[] Flag(bool on) => BitConverter.GetBytes(on ? 1 : 0);
-
-    private static bool IsNamed(ClusterSharedVolumeInfo volume, string name) =>
+    internal static bool IsNamed(ClusterSharedVolumeInfo volume, string name) =>
         new[] { volume.VolumeName, volume.FriendlyVolumeName, volume.FriendlyVolumeName.Split('\\').Last() }.Contains(name, StringComparer.OrdinalIgnoreCase);
 }
 
@@ -168,9 +209,8 @@ public sealed class SuspendClusterResourceCommand : MaintenanceCommand
     private protected override bool Act(Connection connection, ResourceHandle handle, ClusterResource resource)
     {
         if (!Confirmed(resource.Name, $"Are you sure you want to turn on maintenance for '{resource.Name}'?", Force)) return false;
-        if (!IsShared(handle)) Win32.Check(handle.Tell(Control.SetMaintenanceMode, Flag(true)));
-        else if (RedirectedAccess) Tell(handle, Control.DisableDirectIo);
-        else Tell(handle, Control.SetVolumeMaintenance, Flag(true));
+        if (RedirectedAccess && ClusterSharedVolume.Is(handle)) Tell(handle, VolumeName, Control.DisableDirectIo);
+        else SetMaintenance(handle, VolumeName, on: true);
         return true;
     }
 }
@@ -183,14 +223,8 @@ public sealed class ResumeClusterResourceCommand : MaintenanceCommand
 
     private protected override bool Act(Connection connection, ResourceHandle handle, ClusterResource resource)
     {
-        if (!IsShared(handle))
-        {
-            Win32.Check(handle.Tell(Control.SetMaintenanceMode, Flag(false)));
-            return true;
-        }
-
-        Tell(handle, Control.SetVolumeMaintenance, Flag(false));
-        Tell(handle, Control.EnableDirectIo);
+        SetMaintenance(handle, VolumeName, on: false);
+        if (ClusterSharedVolume.Is(handle)) Tell(handle, VolumeName, Control.EnableDirectIo);
         return true;
     }
 }

@@ -134,7 +134,7 @@ public sealed class TestClusterCommand : ClusterCommand
         }
 
         var names = Node.Cast<string>().ToList();
-        var member = names.Find(name => State(name) > NotConfigured);
+        var member = names.Find(Computer.IsNode);
         return new ValidatedNodes(names, member is null ? null : Connect(member));
     }
 
@@ -158,14 +158,6 @@ public sealed class TestClusterCommand : ClusterCommand
 
     // ---- the tests
 
-    private const uint NotConfigured = 1; // NODE_CLUSTER_STATE: up to here a node is in no cluster
-
-    private static uint State(string node)
-    {
-        Library.Prepare();
-        return ClusApi.GetNodeClusterState(node, out var state) == Win32.Success ? state : 0;
-    }
-
     private static IEnumerable<string> DownNodes(ValidatedNodes nodes) => nodes.Connection is null
         ? Enumerable.Empty<string>()
         : Kinds.Node.All(nodes.Connection).Where(node => node.State == ClusterNodeState.Down).Select(node => $"The node {node.Name} is down.");
@@ -179,7 +171,7 @@ public sealed class TestClusterCommand : ClusterCommand
     {
         var members = nodes.Connection?.List(Listed.Nodes).Select(node => node.Name).ToList() ?? new List<string>();
         return nodes.Names
-            .Where(name => !members.Contains(name, StringComparer.OrdinalIgnoreCase) && State(name) > NotConfigured)
+            .Where(name => !members.Contains(name, StringComparer.OrdinalIgnoreCase) && Computer.IsNode(name))
             .Select(name => $"The node {name} belongs to another cluster.");
     }
 

@@ -15,4 +15,6 @@ public abstract class UnsupportedCommand : ClusterCommand
 public abstract class UnsupportedCimCommand : CimClusterCommand
 {
     private protected override void Process() => throw Errors.NotSupported(CommandName);
+
+    private protected override void Process(Connection connection) => Process();
 }

@@ -1,4 +1,3 @@
-using System.Linq;
 using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
@@ -36,23 +35,11 @@ public abstract class VirtualNodeCommand : ClusterCommand
         {
             Attempt($"changing the virtual node '{name}'", () =>
             {
+                var cluster = Cluster ?? (Computer.IsNode(name) ? name : null);
+                Clusctl.Run(cluster, "node", State, name);
                 // The last node takes the quorum away, and with it everything that could be shown.
-                Clusctl.Run(Cluster, "node", State, name);
-                var node = FindNode(name);
-                if (node != null) WriteObject(node);
+                if (TryConnect(cluster) is { } connection && Kinds.Node.Find(connection, name) is { } node) WriteObject(node);
             });
-        }
-    }
-
-    private ClusterNode? FindNode(string name)
-    {
-        try
-        {
-            return Kinds.Node.Find(Connect(Cluster), name);
-        }
-        catch (Win32Failure failure) when (failure.Code is Win32.ServerUnavailable or Win32.EndpointNotRegistered)
-        {
-            return null;
         }
     }
 }

@@ -30,6 +30,15 @@ internal static class Errors
         }
     }
 
+    internal static ClusterCmdletException Of(Win32Failure failure, string activity)
+    {
+        var error = Of(failure.Code, activity);
+        error.Explanation = failure.Explanation;
+        return error;
+    }
+
+    internal static ClusterCmdletException Refused(string message) => new ClusterCmdletException(null, ErrorCategory.InvalidOperation, message);
+
     internal static ClusterCmdletException NotFound(string noun, string name, string cluster) => new ClusterCmdletException(
         "ClusterObjectNotFound", ErrorCategory.ObjectNotFound, $"The {noun} '{name}' was not found in the cluster '{cluster}'.");
 

@@ -22,28 +22,45 @@ internal static partial class Win32
 {
     internal const uint Success = 0;
     internal const uint InvalidFunction = 1;
+    internal const uint FileNotFound = 2;
     internal const uint InvalidHandle = 6;
     internal const uint InvalidParameter = 87;
     internal const uint InvalidName = 123;
+    internal const uint NotEmpty = 145;
     internal const uint MoreData = 234;
     internal const uint NoMoreItems = 259;
     internal const uint IoPending = 997;
+    internal const uint NotFound = 1168;
     internal const uint ServerUnavailable = 1722;
     internal const uint EndpointNotRegistered = 1753;
+    internal const uint ResourceNotOnline = 5004;
     internal const uint HostNodeNotAvailable = 5005;
+    internal const uint ResourceGone = 5006;
     internal const uint ResourceNotFound = 5007;
     internal const uint AlreadyExists = 5010;
+    internal const uint GroupGone = 5012;
     internal const uint GroupNotFound = 5013;
+    internal const uint InvalidState = 5023;
     internal const uint PropertiesStored = 5024;
     internal const uint ResourceFailed = 5038;
     internal const uint NodeNotFound = 5042;
     internal const uint NetworkNotFound = 5045;
     internal const uint NetworkInterfaceNotFound = 5047;
     internal const uint NodeUnreachable = 5051;
+    internal const uint NodeAlreadyUp = 5061;
     internal const uint ResourceTypeNotFound = 5078;
+    internal const uint GroupSetGone = 5991;
+    internal const uint GroupSetNotFound = 5992;
 
     internal static bool IsNotFound(uint code) =>
-        code is ResourceNotFound or GroupNotFound or NodeNotFound or NetworkNotFound or NetworkInterfaceNotFound or ResourceTypeNotFound;
+        code is ResourceNotFound or GroupNotFound or NodeNotFound or NetworkNotFound or NetworkInterfaceNotFound or ResourceTypeNotFound
+            or GroupSetNotFound;
+
+    /// <summary>The object was there a moment ago.</summary>
+    internal static bool IsGone(uint code) => IsNotFound(code) || code is ResourceGone or GroupGone or GroupSetGone or NotFound;
+
+    /// <summary>There is no such cluster, or it has no quorum.</summary>
+    internal static bool IsUnreachable(uint code) => code is ServerUnavailable or EndpointNotRegistered;
 
     internal static void Check(uint code)
     {

@@ -72,6 +72,15 @@ internal static class ClusApi
     [DllImport(Name, CharSet = CharSet.Unicode)]
     internal static extern uint ClusterSetAccountAccess(ClusterHandle cluster, string account, uint access, uint controlType);
 
+    [DllImport(Name)]
+    internal static extern uint CreateClusterNameAccount(
+        ClusterHandle cluster, ref NameAccountConfig config, SetupProgress? progress, IntPtr argument);
+
+    [DllImport(Name)]
+    internal static extern uint RemoveClusterNameAccount(ClusterHandle cluster, int deleteAccounts);
+
+    // ---- the registry
+
     [DllImport(Name, SetLastError = true)]
     internal static extern IntPtr GetClusterKey(ClusterHandle cluster, uint access);
 
@@ -80,6 +89,21 @@ internal static class ClusApi
 
     [DllImport(Name)]
     internal static extern int ClusterRegCloseKey(IntPtr key);
+
+    [DllImport(Name, CharSet = CharSet.Unicode)]
+    internal static extern int ClusterRegOpenKey(IntPtr key, string path, uint access, out IntPtr opened);
+
+    [DllImport(Name, CharSet = CharSet.Unicode)]
+    internal static extern int ClusterRegEnumKey(IntPtr key, uint index, [Out] char[] name, ref uint length, IntPtr time);
+
+    [DllImport(Name)]
+    internal static extern int ClusterRegCreateBatch(IntPtr key, out IntPtr batch);
+
+    [DllImport(Name, CharSet = CharSet.Unicode)]
+    internal static extern int ClusterRegBatchAddCommand(IntPtr batch, int command, string name, uint type, byte[]? data, uint size);
+
+    [DllImport(Name)]
+    internal static extern int ClusterRegCloseBatch(IntPtr batch, int commit, out int failedCommand);
 
     // ---- nodes
 
@@ -171,6 +195,65 @@ internal static class ClusApi
     internal static extern uint ClusterGroupControl(
         GroupHandle group, IntPtr host, uint code, byte[]? input, uint inputSize, [Out] byte[]? output, uint outputSize, out uint returned);
 
+    // ---- group sets and affinity rules
+
+    [DllImport(Name, CharSet = CharSet.Unicode, SetLastError = true)]
+    internal static extern GroupSetHandle CreateClusterGroupSet(ClusterHandle cluster, string name);
+
+    [DllImport(Name, CharSet = CharSet.Unicode, SetLastError = true)]
+    internal static extern GroupSetHandle CreateClusterAvailabilitySet(
+        ClusterHandle cluster, string name, ref AvailabilitySetConfig config);
+
+    [DllImport(Name, CharSet = CharSet.Unicode, SetLastError = true)]
+    internal static extern GroupSetHandle OpenClusterGroupSet(ClusterHandle cluster, string name);
+
+    [DllImport(Name)]
+    internal static extern int CloseClusterGroupSet(IntPtr set);
+
+    [DllImport(Name)]
+    internal static extern uint DeleteClusterGroupSet(GroupSetHandle set);
+
+    [DllImport(Name)]
+    internal static extern uint ClusterAddGroupToGroupSet(GroupSetHandle set, GroupHandle group);
+
+    [DllImport(Name)]
+    internal static extern uint ClusterRemoveGroupFromGroupSet(GroupHandle group);
+
+    [DllImport(Name, CharSet = CharSet.Unicode)]
+    internal static extern uint SetClusterGroupSetDependencyExpression(GroupSetHandle set, string expression);
+
+    [DllImport(Name)]
+    internal static extern uint RemoveClusterGroupSetDependency(GroupSetHandle set, GroupSetHandle provider);
+
+    [DllImport(Name, SetLastError = true)]
+    internal static extern IntPtr ClusterGroupSetOpenEnum(ClusterHandle cluster);
+
+    [DllImport(Name, CharSet = CharSet.Unicode)]
+    internal static extern uint ClusterGroupSetEnum(IntPtr list, uint index, [Out] char[] name, ref uint length);
+
+    [DllImport(Name)]
+    internal static extern uint ClusterGroupSetCloseEnum(IntPtr list);
+
+    [DllImport(Name)]
+    internal static extern uint ClusterGroupSetControl(
+        GroupSetHandle set, IntPtr host, uint code, byte[]? input, uint inputSize, [Out] byte[]? output, uint outputSize, out uint returned);
+
+    [DllImport(Name, CharSet = CharSet.Unicode)]
+    internal static extern uint ClusterCreateAffinityRule(ClusterHandle cluster, string name, int type);
+
+    [DllImport(Name, CharSet = CharSet.Unicode)]
+    internal static extern uint ClusterRemoveAffinityRule(ClusterHandle cluster, string name);
+
+    [DllImport(Name, CharSet = CharSet.Unicode)]
+    internal static extern uint ClusterAddGroupToAffinityRule(ClusterHandle cluster, string rule, GroupHandle group);
+
+    [DllImport(Name, CharSet = CharSet.Unicode)]
+    internal static extern uint ClusterRemoveGroupFromAffinityRule(ClusterHandle cluster, string rule, GroupHandle group);
+
+    [DllImport(Name, CharSet = CharSet.Unicode)]
+    internal static extern uint ClusterAffinityRuleControl(
+        ClusterHandle cluster, string rule, IntPtr host, uint code, byte[]? input, uint inputSize, [Out] byte[]? output, uint outputSize, out uint returned);
+
     // ---- resources
 
     [DllImport(Name, CharSet = CharSet.Unicode, SetLastError = true)]
@@ -254,6 +337,13 @@ internal static class ClusApi
         ResourceHandle resource, IntPtr host, uint code, byte[]? input, uint inputSize, [Out] byte[]? output, uint outputSize, out uint returned);
 
     // ---- resource types
+
+    [DllImport(Name, CharSet = CharSet.Unicode)]
+    internal static extern uint CreateClusterResourceType(
+        ClusterHandle cluster, string type, string displayName, string dll, uint looksAliveMilliseconds, uint isAliveMilliseconds);
+
+    [DllImport(Name, CharSet = CharSet.Unicode)]
+    internal static extern uint DeleteClusterResourceTypeEx(ClusterHandle cluster, string type, string? reason);
 
     [DllImport(Name, CharSet = CharSet.Unicode, SetLastError = true)]
     internal static extern IntPtr ClusterResourceTypeOpenEnum(ClusterHandle cluster, string type, uint kind);

@@ -5,8 +5,31 @@ namespace Microsoft.FailoverClusters.PowerShell;
 /// <summary>This computer, which is what cmdlets mean when no node is named.</summary>
 internal static class Computer
 {
+    private const uint NotConfigured = 1; // NODE_CLUSTER_STATE: up to here a computer is in no cluster
+    private const uint Running = 0x13;
+
     /// <summary>Its name, which scripts know as $env:COMPUTERNAME. Only Windows sets that by itself.</summary>
-    internal static string Name => Environment.GetEnvironmentVariable("COMPUTERNAME") is { Length: > 0 } name
-        ? name
-        : Environment.MachineName.Split('.')[0];
+    internal static string Name => ChosenName ?? Environment.MachineName.Split('.')[0];
+
+    /// <summary>What the library is told. It knows the name of a site's machine, which need not be the host name.</summary>
+    internal static string Node => ChosenName ?? "localhost";
+
+    internal static string? ChosenName => Environment.GetEnvironmentVariable("COMPUTERNAME") is { Length: > 0 } name ? name : null;
+
+    internal static bool IsMeantBy(string? name) =>
+        string.IsNullOrEmpty(name) || name == "." || string.Equals(name, "localhost", StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>Tells whether a computer belongs to a cluster, with or without quorum.</summary>
+    internal static bool IsNode(string name) => StateOf(name) > NotConfigured;
+
+    internal static bool RunsInCluster(string name) => StateOf(name) == Running;
+
+    private static uint StateOf(string name)
+    {
+        Library.Prepare();
+        var status = ClusApi.GetNodeClusterState(name, out var state);
+        if (status == Win32.InvalidName) return 0;
+        Win32.Check(status);
+        return state;
+    }
 }

@@ -1,4 +1,5 @@
 using System;
+using System.Linq;
 using System.Text;
 
 namespace Microsoft.FailoverClusters.PowerShell;
@@ -13,6 +14,8 @@ internal enum ControlObject
     Network = 5,
     NetworkInterface = 6,
     Cluster = 7,
+    GroupSet = 8,
+    AffinityRule = 9,
 }
 
 /// <summary>What control codes can be sent to.</summary>
@@ -52,13 +55,30 @@ internal static class Control
     internal const uint DisableDirectIo = 0x0040028E;
     internal const uint SetVolumeMaintenance = 0x00400296;
     internal const uint IsSharedVolume = 0x000002A5;
+    internal const uint GetSharedVolumeNames = 0x0000029D;
+    internal const uint RenameSharedVolume = 0x00002DD6;
+    internal const uint AddRegistryCheckpoint = 0x004000A2;
+    internal const uint DeleteRegistryCheckpoint = 0x004000A6;
+    internal const uint GetRegistryCheckpoints = 0x000000A9;
+    internal const uint AddCryptoCheckpoint = 0x004000AE;
+    internal const uint DeleteCryptoCheckpoint = 0x004000B2;
+    internal const uint GetCryptoCheckpoints = 0x000000B5;
+    internal const uint RenewLease = 0x004001BE;
+    internal const uint ReleaseLease = 0x004001C2;
+    internal const uint SetStorageSpacesDirect = 0x00402D62;
+    internal const uint GetGroups = 0x00002D71;
+    internal const uint GetProviderSets = 0x00002D79;
+    internal const uint GetAffinityRuleNames = 0x00002DDD;
+
+    /// <summary>A whole code: it is sent to a group, but has the object of a set.</summary>
+    internal const uint GetProviderSetsOfGroup = 0x08002D81;
 
     private const int ObjectShift = 24;
 
     /// <summary>Sends a code and returns its answer.</summary>
     internal static byte[] Ask(this IControlled target, uint function, byte[]? input = null)
     {
-        var code = ((uint)target.Object << ObjectShift) | function;
+        var code = function >> ObjectShift != 0 ? function : ((uint)target.Object << ObjectShift) | function;
         var output = new byte[2048];
         for (; ; )
         {
@@ -80,6 +100,12 @@ internal static class Control
         target.Send(((uint)target.Object << ObjectShift) | function, input, null, out _);
 
     internal static string AskText(this IControlled target, uint function) => Text(target.Ask(function));
+
+    internal static string[] AskTexts(this IControlled target, uint function)
+    {
+        var answer = target.Ask(function);
+        return PropertyList.ReadTexts(answer, 0, answer.Length).Cast<string>().ToArray();
+    }
 
     internal static uint AskNumber(this IControlled target, uint function)
     {

@@ -82,6 +82,29 @@ internal sealed class NetworkInterfaceHandle : ObjectHandle
     protected override bool ReleaseHandle() => ClusApi.CloseClusterNetInterface(handle) != 0;
 }
 
+internal sealed class GroupSetHandle : ObjectHandle
+{
+    public override ControlObject Object => ControlObject.GroupSet;
+
+    public override uint Send(uint code, byte[]? input, byte[]? output, out uint returned) =>
+        ClusApi.ClusterGroupSetControl(this, IntPtr.Zero, code, input, Size(input), output, Size(output), out returned);
+
+    protected override bool ReleaseHandle() => ClusApi.CloseClusterGroupSet(handle) != 0;
+}
+
+/// <summary>An affinity rule, which has no handle either.</summary>
+internal sealed class AffinityRuleReference(ClusterHandle cluster, string name) : IControlled
+{
+    public ControlObject Object => ControlObject.AffinityRule;
+
+    public uint Send(uint code, byte[]? input, byte[]? output, out uint returned) => ClusApi.ClusterAffinityRuleControl(
+        cluster, name, IntPtr.Zero, code, input, (uint)(input?.Length ?? 0), output, (uint)(output?.Length ?? 0), out returned);
+
+    public void Dispose()
+    {
+    }
+}
+
 /// <summary>A resource type, which the library knows by its name only. The cluster stays open as long as it is used.</summary>
 internal sealed class ResourceTypeReference : IControlled
 {

@@ -20,6 +20,31 @@ internal struct CreateClusterConfig
     public int ManagementPointResourceType;
 }
 
+/// <summary>CREATE_CLUSTER_NAME_ACCOUNT, in the form of <see cref="CreateClusterConfig.Rs3"/>.</summary>
+[StructLayout(LayoutKind.Sequential)]
+internal struct NameAccountConfig
+{
+    public uint Version;
+    public IntPtr ClusterName;
+    public uint Flags;
+    public IntPtr UserName;
+    public IntPtr Password;
+    public IntPtr Domain;
+    public int ManagementPointType;
+    public int ManagementPointResourceType;
+    public byte UpgradeAccounts;
+}
+
+/// <summary>CLUSTER_AVAILABILITY_SET_CONFIG.</summary>
+[StructLayout(LayoutKind.Sequential)]
+internal struct AvailabilitySetConfig
+{
+    public uint Version;
+    public uint UpdateDomains;
+    public uint FaultDomains;
+    public int ReserveSpareNode;
+}
+
 /// <summary>CLUSTER_IP_ENTRY.</summary>
 [StructLayout(LayoutKind.Sequential)]
 internal struct IpEntry

@@ -1,5 +1,5 @@
 using System;
-using System.Management.Automation;
+using System.Collections.Specialized;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
@@ -23,13 +23,20 @@ public sealed class Cluster : ClusterObject
         return dot < 0 ? string.Empty : name.Substring(dot + 1);
     });
 
-    public string Id => Use((connection, _) => ReadId(connection.Handle));
+    /// <summary>No property tells it, but the cluster registry does.</summary>
+    public string Id => Use((connection, _) =>
+    {
+        using var root = RegistryKey.Root(connection.Handle, forWriting: false);
+        return root.Text("ClusterInstanceID");
+    });
 
     public string Description { get => Text(); set => Set(value); }
 
     public uint AddEvictDelay { get => Number(); set => Set(value); }
 
     public AdminAccessPoint AdministrativeAccessPoint => (AdminAccessPoint)Number("AdminAccessPoint");
+
+    public uint AutoAssignNodeSite { get => Number(); set => Set(value); }
 
     public uint AutoBalancerLevel { get => Number(); set => Set(value); }
 
@@ -40,6 +47,10 @@ public sealed class Cluster : ClusterObject
     public uint BlockCacheSize { get => Number(); set => Set(value); }
 
     public uint ClusSvcHangTimeout { get => Number(); set => Set(value); }
+
+    public uint ClusSvcRegroupStageTimeout { get => Number(); set => Set(value); }
+
+    public uint ClusSvcRegroupTickInMilliseconds { get => Number(); set => Set(value); }
 
     public uint ClusterEnforcedAntiAffinity { get => Number(); set => Set(value); }
 
@@ -69,9 +80,17 @@ public sealed class Cluster : ClusterObject
 
     public ClusterCloudPlatform DetectedCloudPlatform => (ClusterCloudPlatform)unchecked((int)Number());
 
+    public uint DetectManagedEvents { get => Number(); set => Set(value); }
+
+    public uint DetectManagedEventsThreshold { get => Number(); set => Set(value); }
+
     public uint DrainOnShutdown { get => Number(); set => Set(value); }
 
+    public ulong DumpPolicy { get => LargeNumber(); set => Set(value); }
+
     public uint DynamicQuorum { get => Number(); set => Set(value); }
+
+    public StringCollection EnabledEventLogs { get => Texts(); set => Set(value); }
 
     public ClusterEnableSharedVolumes EnableSharedVolumes => ClusterEnableSharedVolumes.Enabled;
 
@@ -81,17 +100,29 @@ public sealed class Cluster : ClusterObject
 
     public uint HangRecoveryAction { get => Number(); set => Set(value); }
 
+    public uint IgnorePersistentStateOnStartup { get => Number(); set => Set(value); }
+
+    public uint LogResourceControls { get => Number(); set => Set(value); }
+
     public uint LowerQuorumPriorityNodeId { get => Number(); set => Set(value); }
+
+    public uint MaximumParallelMigrations { get => Number(); set => Set(value); }
+
+    public uint MessageBufferLength { get => Number(); set => Set(value); }
 
     public uint MinimumNeverPreemptPriority { get => Number(); set => Set(value); }
 
     public uint MinimumPreemptorPriority { get => Number(); set => Set(value); }
+
+    public uint NetftIPSecEnabled { get => Number(); set => Set(value); }
 
     public uint PlacementOptions { get => Number(); set => Set(value); }
 
     public uint PlumbAllCrossSubnetRoutes { get => Number(); set => Set(value); }
 
     public string PreferredSite { get => Text(); set => Set(value); }
+
+    public uint PreventQuorum => Number();
 
     public uint QuarantineDuration { get => Number(); set => Set(value); }
 
@@ -113,41 +144,59 @@ public sealed class Cluster : ClusterObject
 
     public uint RouteHistoryLength { get => Number(); set => Set(value); }
 
+    public uint S2DBusTypes { get => Number(); set => Set(value); }
+
+    public S2DCacheBehavior S2DCacheBehavior { get => (S2DCacheBehavior)LargeNumber(); set => Set((ulong)value); }
+
+    public CacheStateType S2DCacheDesiredState { get => (CacheStateType)Number(); set => Set((uint)value); }
+
+    public ulong S2DCacheMetadataReserveBytes { get => LargeNumber(); set => Set(value); }
+
+    public uint S2DCachePageSizeKBytes { get => Number(); set => Set(value); }
+
     public uint S2DEnabled => Number();
+
+    public uint S2DIOLatencyThreshold { get => Number(); set => Set(value); }
+
+    public uint S2DOptimizations { get => Number(); set => Set(value); }
 
     public uint SameSubnetDelay { get => Number(); set => Set(value); }
 
     public uint SameSubnetThreshold { get => Number(); set => Set(value); }
 
+    public uint SecurityLevel { get => Number(); set => Set(value); }
+
+    public uint SecurityLevelForStorage { get => Number(); set => Set(value); }
+
+    public uint SetSMBBandwidthLimit { get => Number(); set => Set(value); }
+
+    public StringCollection SharedVolumeCompatibleFilters { get => Texts(); set => Set(value); }
+
+    public StringCollection SharedVolumeIncompatibleFilters { get => Texts(); set => Set(value); }
+
     public byte[] SharedVolumeSecurityDescriptor { get => Data(); set => Set(value); }
 
     public string SharedVolumesRoot => Text();
 
+    public uint SharedVolumeVssWriterOperationTimeout { get => Number(); set => Set(value); }
+
     public uint ShutdownTimeoutInMinutes { get => Number(); set => Set(value); }
 
+    public uint SMBBandwidthLimitFactor { get => Number(); set => Set(value); }
+
     public uint UseClientAccessNetworksForSharedVolumes { get => Number(); set => Set(value); }
+
+    public uint UseRdmaForStorage { get => Number(); set => Set(value); }
+
+    public uint WitnessDatabaseWriteTimeout { get => Number(); set => Set(value); }
 
     public uint WitnessDynamicWeight => Number();
 
     public uint WitnessRestartInterval { get => Number(); set => Set(value); }
 
-    // No property tells it, but the cluster registry does.
-    private static string ReadId(ClusterHandle cluster)
-    {
-        const uint read = 0x20019; // KEY_READ
-        var key = Win32.Check(ClusApi.GetClusterKey(cluster, read));
-        try
-        {
-            var id = new byte[256];
-            var size = (uint)id.Length;
-            Win32.Check((uint)ClusApi.ClusterRegQueryValue(key, "ClusterInstanceID", out _, id, ref size));
-            return Control.Text(id, 0, (int)size);
-        }
-        finally
-        {
-            _ = ClusApi.ClusterRegCloseKey(key);
-        }
-    }
+    public uint WprSessionCoolOffTime { get => Number(); set => Set(value); }
+
+    public uint WprSessionCount { get => Number(); set => Set(value); }
 
     internal override IControlled Open(Connection connection) => new Borrowed(connection.Handle);
 

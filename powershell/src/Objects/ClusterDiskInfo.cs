@@ -91,6 +91,25 @@ public sealed class ClusterDiskPartition
 
     public string Label { get; }
 
+    public bool HasDriveLetter => Name.Length == 2 && Name[1] == ':';
+
+    public string DriveLetter => HasDriveLetter ? Name : string.Empty;
+
+    public uint DriveLetterMask => HasDriveLetter ? 1u << (Name[0] - 'A') : 0;
+
+    public bool IsFormatted => FileSystem.Length > 0;
+
+    public bool IsNtfs => FileSystem == "NTFS";
+
+    /// <summary>A simulated volume has no content that could be compressed or damaged.</summary>
+    public bool IsCompressed => false;
+
+    public bool IsDirty => false;
+
+    public bool IsPartitionNumberValid => PartitionNumber != 0;
+
+    public bool IsPartitionSizeValid => Size != 0;
+
     public string FileSystem { get; }
 
     public uint PartitionNumber { get; }

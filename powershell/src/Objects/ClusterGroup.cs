@@ -95,6 +95,8 @@ public sealed class ClusterGroup : ClusterObject
 
     public uint PersistentState { get => Number(); set => Set(value); }
 
+    public uint PlacementOptions { get => Number(); set => Set(value); }
+
     public string PreferredSite { get => string.Join(",", Texts().Cast<string>()); set => Set(value); }
 
     public uint ResiliencyPeriod { get => Number(); set => Set(value); }
@@ -112,10 +114,11 @@ public sealed class ClusterGroup : ClusterObject
     /// <summary>All groups with all that there is to know, in one list of the library.</summary>
     internal static IEnumerable<ClusterGroup> All(Connection connection)
     {
-        var first = connection.List(PowerShell.Listed.Groups).Select(group => group.Id).FirstOrDefault();
-        if (first is null) return Enumerable.Empty<ClusterGroup>();
-        using var sample = Win32.Check(ClusApi.OpenClusterGroup(connection.Handle, first));
-        var (names, fixedNames) = PropertyNames(sample);
+        if (PropertyNames(connection, PowerShell.Listed.Groups, id => ClusApi.OpenClusterGroup(connection.Handle, id)) is not var (names, fixedNames))
+        {
+            return Enumerable.Empty<ClusterGroup>();
+        }
+
         var list = Win32.Check(ClusApi.ClusterGroupOpenEnumEx(
             connection.Handle, names, (uint)names.Length, fixedNames, (uint)fixedNames.Length, 0));
         try
@@ -132,7 +135,7 @@ public sealed class ClusterGroup : ClusterObject
 
     /// <summary>What it has in it, by name.</summary>
     internal IEnumerable<ClusterResource> Resources(Connection connection) =>
-        Listed(connection, Contained).Select(name => Kinds.Resource.Find(connection, name)).OfType<ClusterResource>();
+        Listed(connection, Contained).Select(name => connection.ReadOne(name, () => Kinds.Resource.Find(connection, name))).OfType<ClusterResource>();
 
     /// <summary>The nodes that it prefers, the best first.</summary>
     internal IEnumerable<ClusterNode> PreferredOwners(Connection connection) => Listed(connection, Preferred).Select(connection.Node);

@@ -1,4 +1,4 @@
-using System.Linq;
+using System.Collections.Specialized;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
@@ -12,6 +12,13 @@ public sealed class ClusterNode : ClusterObject
     }
 
     internal ClusterNode(Cluster cluster, NodeHandle node) : base(cluster, node.AskText(Control.GetName)) => Read(node);
+
+    /// <summary>A node that waits for the quorum, so that its cluster cannot be asked.</summary>
+    internal ClusterNode(Cluster cluster, string name, string id) : base(cluster, name)
+    {
+        this.id = id;
+        state = ClusterNodeState.Joining;
+    }
 
     public string Name => Label;
 
@@ -67,9 +74,11 @@ public sealed class ClusterNode : ClusterObject
 
     public uint NodeLowestVersion => Number();
 
-    public string NodeInstanceID => $"00000000-0000-0000-0000-{Id.PadLeft(12, '0')}";
+    public string NodeInstanceID => Text();
 
-    public string FaultDomain => string.Join(",", Texts().Cast<string>());
+    public StringCollection FaultDomain => Texts();
+
+    public ClusterCloudPlatform DetectedCloudPlatform => (ClusterCloudPlatform)unchecked((int)Number());
 
     public string Model => Text();
 
@@ -77,7 +86,7 @@ public sealed class ClusterNode : ClusterObject
 
     public string SerialNumber => Text();
 
-    public string UniqueID => Text();
+    public string UniqueID => NodeInstanceID;
 
     public uint NeedsPreventQuorum => Number();
 

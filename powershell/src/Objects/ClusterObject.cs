@@ -63,10 +63,27 @@ public abstract class ClusterObject
         properties = read;
     }
 
-    /// <summary>The names of its common properties, those that can be set and the others, as the library's lists want them.</summary>
-    private protected static (byte[] Names, byte[] FixedNames) PropertyNames(IControlled sample)
+    /// <summary>
+    /// The names of the common properties of a kind, those that can be set and the others, as the library's lists want them. Any
+    /// object that can be read tells them; null: there is none.
+    /// </summary>
+    private protected static (byte[] Names, byte[] FixedNames)? PropertyNames(Connection connection, Listed kind, Func<string, ObjectHandle> open)
     {
-        return (Names(sample.Ask(Control.GetCommonProperties)), Names(sample.Ask(Control.GetFixedCommonProperties)));
+        var all = connection.List(kind);
+        for (var index = 0; index < all.Count; ++index)
+        {
+            try
+            {
+                using var sample = Win32.Check(open(all[index].Id));
+                return (Names(sample.Ask(Control.GetCommonProperties)), Names(sample.Ask(Control.GetFixedCommonProperties)));
+            }
+            catch (Win32Failure failure) when (index < all.Count - 1 || Win32.IsGone(failure.Code))
+            {
+                // The next one will do.
+            }
+        }
+
+        return null;
 
         static byte[] Names(byte[] list)
         {
@@ -110,6 +127,16 @@ public abstract class ClusterObject
             return target.Tell(Control.SetCommonProperties, PropertyList.Write(new[] { (name, format, value) }));
         });
         Update();
+    }
+
+    /// <summary>Sets several common properties, all or none. Those without a value stay as they are.</summary>
+    internal void Store(Connection connection, params (string Name, object? Value)[] values)
+    {
+        var given = values.Where(item => item.Value != null).Select(item => (item.Name, PropertyList.FormatOf(item.Value), item.Value)).ToList();
+        if (given.Count == 0) return;
+        using var target = Open(connection);
+        Win32.Check(target.Tell(Control.SetCommonProperties, PropertyList.Write(given)));
+        properties = null;
     }
 
     /// <summary>Gives it another name by one of the library's functions.</summary>

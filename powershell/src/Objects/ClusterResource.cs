@@ -9,6 +9,8 @@ public sealed class ClusterResource : ClusterObject
     private const uint CoreFlag = 1;
     private const uint StorageClass = 1;
     private const uint NetworkClass = 2;
+    private const uint Providers = 1; // CLUSTER_RESOURCE_ENUM
+    private const uint Nodes = 4;
 
     private readonly string id;
     private ClusterResourceState state;
@@ -54,7 +56,9 @@ public sealed class ClusterResource : ClusterObject
 
     public bool IsStorageClassResource => Class == StorageClass;
 
-    public bool MaintenanceMode => IsStorageClassResource && Use((_, resource) => resource.AskNumber(Control.QueryMaintenanceMode)) != 0;
+    /// <summary>The private property has it also for a disk that is offline, which the control code does not answer for.</summary>
+    public bool MaintenanceMode => IsStorageClassResource &&
+        Use((_, resource) => PrivateProperties.Read(resource).TryGetValue(nameof(MaintenanceMode), out var mode) && mode.Value is uint and not 0u);
 
     public ClusterCharacteristics Characteristics =>
         (ClusterCharacteristics)Use((_, resource) => resource.AskNumber(Control.GetCharacteristics));
@@ -106,10 +110,11 @@ public sealed class ClusterResource : ClusterObject
     /// <summary>All resources with all their common properties, in one list of the library.</summary>
     internal static IEnumerable<ClusterResource> All(Connection connection)
     {
-        var first = connection.List(Listed.Resources).Select(resource => resource.Id).FirstOrDefault();
-        if (first is null) return Enumerable.Empty<ClusterResource>();
-        using var sample = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, first));
-        var (names, fixedNames) = PropertyNames(sample);
+        if (PropertyNames(connection, Listed.Resources, id => ClusApi.OpenClusterResource(connection.Handle, id)) is not var (names, fixedNames))
+        {
+            return Enumerable.Empty<ClusterResource>();
+        }
+
         var groups = ClusterGroup.All(connection).ToDictionary(group => group.Id, StringComparer.OrdinalIgnoreCase);
         var list = Win32.Check(ClusApi.ClusterResourceOpenEnumEx(
             connection.Handle, names, (uint)names.Length, fixedNames, (uint)fixedNames.Length, 0));
@@ -118,7 +123,7 @@ public sealed class ClusterResource : ClusterObject
             return Items
                 .Read<ResourceEnumItem, ClusterResource?>(
                     (uint index, IntPtr item, ref uint size) => ClusApi.ClusterResourceEnumEx(list, index, item, ref size),
-                    item => FromList(connection, item, groups))
+                    item => connection.ReadOne(Items.Text(item.Name), () => FromList(connection, item, groups)))
                 .OfType<ClusterResource>();
         }
         finally
@@ -128,21 +133,15 @@ public sealed class ClusterResource : ClusterObject
     }
 
     /// <summary>The nodes on which it may run.</summary>
-    internal IEnumerable<ClusterNode> PossibleOwners(Connection connection)
+    internal IEnumerable<ClusterNode> PossibleOwners(Connection connection) => Related(connection, Key, Nodes).Select(connection.Node);
+
+    /// <summary>The names of all that a resource needs, directly or through others.</summary>
+    internal static List<string> AllProviders(Connection connection, string resource)
     {
-        const uint nodes = 4; // CLUSTER_RESOURCE_ENUM
-        using var resource = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, Key));
-        var list = Win32.Check(ClusApi.ClusterResourceOpenEnum(resource, nodes));
-        try
-        {
-            return Items
-                .Names((uint index, out uint type, char[] name, ref uint length) => ClusApi.ClusterResourceEnum(list, index, out type, name, ref length))
-                .Select(connection.Node);
-        }
-        finally
-        {
-            _ = ClusApi.ClusterResourceCloseEnum(list);
-        }
+        var seen = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
+        var found = Related(connection, resource, Providers).Where(seen.Add).ToList();
+        for (var next = 0; next < found.Count; ++next) found.AddRange(Related(connection, found[next], Providers).Where(seen.Add));
+        return found;
     }
 
     internal override string Key => id;
@@ -166,13 +165,26 @@ public sealed class ClusterResource : ClusterObject
         }
     }
 
+    private static List<string> Related(Connection connection, string key, uint what)
+    {
+        using var resource = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, key));
+        var list = Win32.Check(ClusApi.ClusterResourceOpenEnum(resource, what));
+        try
+        {
+            return Items.Names((uint index, out uint type, char[] name, ref uint length) =>
+                ClusApi.ClusterResourceEnum(list, index, out type, name, ref length));
+        }
+        finally
+        {
+            _ = ClusApi.ClusterResourceCloseEnum(list);
+        }
+    }
+
     // The list has no states. Each resource is asked, because the state of a group tells only of its top-level resources.
-    // A resource that is deleted meanwhile is left out.
-    private static ClusterResource? FromList(Connection connection, ResourceEnumItem item, Dictionary<string, ClusterGroup> groups)
+    private static ClusterResource FromList(Connection connection, ResourceEnumItem item, Dictionary<string, ClusterGroup> groups)
     {
         groups.TryGetValue(Items.Text(item.OwnerGroupId), out var group);
-        using var handle = ClusApi.OpenClusterResource(connection.Handle, Items.Text(item.Id));
-        if (handle.IsInvalid) return null;
+        using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, Items.Text(item.Id)));
         var state = ReadState(handle, out var node, out var name);
         return new ClusterResource(connection, item, state, group ?? connection.Group(name, null, connection.Node(node)));
     }

@@ -1,4 +1,5 @@
 using System.Collections.Generic;
+using System.Collections.Specialized;
 using System.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell;
@@ -11,7 +12,7 @@ public sealed class ClusterResourceType : ClusterObject
 
     public string Name => Label;
 
-    public string DisplayName => Text("Name");
+    public string DisplayName { get => Text("Name"); set => Set(value, "Name"); }
 
     public string Id => Label;
 
@@ -26,6 +27,12 @@ public sealed class ClusterResourceType : ClusterObject
     public string Description { get => Text(); set => Set(value); }
 
     public string DllName => Text();
+
+    public StringCollection DumpLogQuery { get => Texts(); set => Set(value); }
+
+    public StringCollection DumpServices { get => Texts(); set => Set(value); }
+
+    public StringCollection EnabledEventLogs { get => Texts(); set => Set(value); }
 
     public ulong DumpPolicy { get => LargeNumber(); set => Set(value); }
 

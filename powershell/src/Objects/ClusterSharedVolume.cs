@@ -10,29 +10,26 @@ public sealed class ClusterSharedVolume : ClusterObject
     internal ClusterSharedVolume(Connection connection, ResourceHandle resource) : base(connection.Cluster, resource.AskText(Control.GetName))
     {
         Id = resource.AskText(Control.GetId);
-        State = ClusterResource.ReadState(resource, out var node, out _);
-        OwnerNode = connection.Node(node);
-        SharedVolumeInfo = ClusterSharedVolumeInfo.Read(resource);
+        Read(connection, resource);
     }
 
     public string Name { get => Label; set => Rename(value, resource => ClusApi.SetClusterResourceName((ResourceHandle)resource, value)); }
 
-    public ClusterResourceState State { get; }
+    public ClusterResourceState State { get; private set; }
 
-    public ClusterNode OwnerNode { get; }
+    public ClusterNode OwnerNode { get; private set; } = null!;
 
-    public Collection<ClusterSharedVolumeInfo> SharedVolumeInfo { get; }
+    public Collection<ClusterSharedVolumeInfo> SharedVolumeInfo { get; private set; } = null!;
 
     public Cluster Cluster => Home;
 
     public string Id { get; }
 
+    public override void Update() => Use((connection, resource) => Read(connection, (ResourceHandle)resource));
+
     internal override string Key => Id;
 
     internal override IControlled Open(Connection connection) => Win32.Check(ClusApi.OpenClusterResource(connection.Handle, Key));
-
-    /// <summary>The disk that it is on.</summary>
-    internal ClusterResource? Resource(Connection connection) => Kinds.Resource.Find(connection, Key);
 
     /// <summary>Tells whether a resource is one; what is no disk does not know the question.</summary>
     internal static bool Is(ResourceHandle resource)
@@ -46,6 +43,14 @@ public sealed class ClusterSharedVolume : ClusterObject
             return false;
         }
     }
+
+    private bool Read(Connection connection, ResourceHandle resource)
+    {
+        State = ClusterResource.ReadState(resource, out var node, out _);
+        OwnerNode = connection.Node(node);
+        SharedVolumeInfo = ClusterSharedVolumeInfo.Read(resource);
+        return true;
+    }
 }
 
 /// <summary>One volume of such a disk.</summary>
@@ -54,9 +59,13 @@ public sealed class ClusterSharedVolumeInfo
     // CLUS_CSV_VOLUME_INFO: offset, partition, fault state, backup state, then two texts of fixed length.
     private const int PartitionNumberAt = 8;
     private const int FaultStateAt = 12;
+    private const int BackupStateAt = 16;
     private const int FriendlyNameAt = 20;
     private const int FriendlyNameSize = 2 * 260;
     private const int NameSize = 2 * 50;
+
+    // CLUS_CSV_VOLUME_NAME: offset, then the same two texts in the other order, both of the longer length.
+    private const int BareNameAt = 8;
 
     private ClusterSharedVolumeInfo(byte[] list, int start, ClusterDiskPartition[] partitions)
     {
@@ -65,10 +74,26 @@ public sealed class ClusterSharedVolumeInfo
         FriendlyVolumeName = Control.Text(list, start + FriendlyNameAt, FriendlyNameSize);
         VolumeName = Control.Text(list, start + FriendlyNameAt + FriendlyNameSize, NameSize);
         PartitionNumber = number;
+        VolumeOffset = BitConverter.ToUInt64(list, start);
+        BackupInProgress = BitConverter.ToUInt32(list, start + BackupStateAt) != 0;
         Partition = partitions.FirstOrDefault(partition => partition.PartitionNumber == number) ?? partitions.FirstOrDefault();
     }
 
+    /// <summary>A volume that is not online, of which only the names are known.</summary>
+    private ClusterSharedVolumeInfo(byte[] list, int start, ClusterDiskPartition? partition)
+    {
+        FaultState = ClusterSharedVolumeFaultState.NoAccess;
+        VolumeOffset = BitConverter.ToUInt64(list, start);
+        VolumeName = Control.Text(list, start + BareNameAt, FriendlyNameSize);
+        FriendlyVolumeName = Control.Text(list, start + BareNameAt + FriendlyNameSize, FriendlyNameSize);
+        Partition = partition;
+    }
+
     public string FriendlyVolumeName { get; }
+
+    public ulong VolumeOffset { get; }
+
+    public bool BackupInProgress { get; }
 
     public string VolumeName { get; }
 
@@ -87,9 +112,17 @@ public sealed class ClusterSharedVolumeInfo
     internal static Collection<ClusterSharedVolumeInfo> Read(ResourceHandle resource)
     {
         var partitions = ClusterDiskPartition.Read(resource.Ask(Control.GetDiskInfo)).ToArray();
-        var list = resource.Ask(Control.GetSharedVolumeInfo);
-        return new Collection<ClusterSharedVolumeInfo>(
-            PropertyList.Values(list).Select(value => new ClusterSharedVolumeInfo(list, value.Start, partitions)).ToList());
+        try
+        {
+            return Each(resource.Ask(Control.GetSharedVolumeInfo), (list, start) => new ClusterSharedVolumeInfo(list, start, partitions));
+        }
+        catch (Win32Failure failure) when (failure.Code == Win32.ResourceNotOnline)
+        {
+            return Each(resource.Ask(Control.GetSharedVolumeNames), (list, start) => new ClusterSharedVolumeInfo(list, start, partitions.FirstOrDefault()));
+        }
+
+        static Collection<ClusterSharedVolumeInfo> Each(byte[] list, Func<byte[], int, ClusterSharedVolumeInfo> read) =>
+            new Collection<ClusterSharedVolumeInfo>(PropertyList.Values(list).Select(value => read(list, value.Start)).ToList());
     }
 }
 
@@ -98,6 +131,7 @@ public sealed class ClusterSharedVolumeStateInfo
 {
     internal ClusterSharedVolumeStateInfo(ClusterSharedVolume volume, ClusterSharedVolumeInfo info, ClusterNode node)
     {
+        Volume = volume;
         Name = volume.Name;
         Node = node.Name;
         VolumeFriendlyName = info.FriendlyVolumeName.Split('\\').Last();
@@ -122,6 +156,8 @@ public sealed class ClusterSharedVolumeStateInfo
     public string VolumeFriendlyName { get; }
 
     public string VolumeName { get; }
+
+    internal ClusterSharedVolume Volume { get; }
 
     public override string ToString() => Name;
 }

@@ -38,6 +38,9 @@ internal sealed class Connection : IDisposable
 
     internal Cluster Cluster { get; }
 
+    /// <summary>Is told of an object that a list has to leave out. Null: the list fails instead.</summary>
+    internal Action<ClusterCmdletException>? Report { get; set; }
+
     /// <summary>Names of all resources by their ids, as of the first look.</summary>
     internal Dictionary<string, string> ResourceNames => resourceNames ??=
         List(Listed.Resources).ToDictionary(resource => resource.Id, resource => resource.Name, StringComparer.OrdinalIgnoreCase);
@@ -46,7 +49,7 @@ internal sealed class Connection : IDisposable
     internal static Connection Open(string? name)
     {
         Library.Prepare();
-        if (string.IsNullOrEmpty(name) || name == ".") return new Connection(Win32.Check(ClusApi.OpenCluster(null)));
+        if (Computer.IsMeantBy(name)) return new Connection(OpenLocal());
         var handle = ClusApi.OpenCluster(name);
         if (!handle.IsInvalid) return new Connection(handle);
         var code = Library.LastError();
@@ -56,6 +59,25 @@ internal sealed class Connection : IDisposable
     }
 
     public void Dispose() => Handle.Dispose();
+
+    /// <summary>Reads one object of a list. Returns null if it is gone or unreadable, so that the others are still listed.</summary>
+    internal T? ReadOne<T>(string name, Func<T?> read) where T : class
+    {
+        try
+        {
+            return read();
+        }
+        catch (Win32Failure failure) when (Win32.IsGone(failure.Code))
+        {
+            return null;
+        }
+        catch (Win32Failure failure) when (Report != null)
+        {
+            _ = ReadName(Handle); // fails if it is the cluster that has gone
+            Report(Errors.Of(failure, $"reading '{name}'"));
+            return null;
+        }
+    }
 
     /// <summary>The node of this name, one object for all that refer to it. It is read when somebody looks at more than its name.</summary>
     internal ClusterNode Node(string name)
@@ -88,6 +110,25 @@ internal sealed class Connection : IDisposable
         {
             _ = ClusApi.ClusterCloseEnumEx(list);
         }
+    }
+
+    // The library goes by the host name, and does not read COMPUTERNAME.
+    private static ClusterHandle OpenLocal()
+    {
+        if (Computer.ChosenName is { } own)
+        {
+            try
+            {
+                return Win32.Check(ClusApi.OpenCluster(own));
+            }
+            catch (Win32Failure failure) when (failure.Code is Win32.ServerUnavailable or Win32.InvalidName)
+            {
+                if (Computer.RunsInCluster(own)) throw;
+                if (Computer.IsNode(own)) throw new Win32Failure(Win32.EndpointNotRegistered, failure.Explanation);
+            }
+        }
+
+        return Win32.Check(ClusApi.OpenCluster(null));
     }
 
     private static string ReadName(ClusterHandle handle) =>

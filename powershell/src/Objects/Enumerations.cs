@@ -174,7 +174,40 @@ public enum ResumeClusterNodeFailbackType { NoFailback = 0, Immediate = 1, Polic
 
 public enum VmMigrationType { Default = 0, TurnOff = 1, Quick = 2, Shutdown = 3, ShutdownForce = 4, Live = 5 }
 
-public enum FaultDomainType { Unknown = 0, Site = 1000, Rack = 2000, Chassis = 3000, Node = 4000 }
+public enum FaultDomainType { Unknown = 0, Site = 1000, Rack = 2000, Chassis = 3000, Node = 4000, StorageNode = 5000 }
+
+public enum RuleType { None = 0, SameFaultDomain = 1, SameNode = 2, DifferentFaultDomain = 3, DifferentNode = 4 }
+
+public enum StartupSettingType { Delay = 1, Online = 2, OSHeartbeat = 3, ApplicationReady = 4 }
+
+public enum StorageSpacesDirectState { Disabled = 0, Enabled = 1 }
+
+public enum CacheStateType { Disabled = 0, Enabled = 2 }
+
+public enum CacheModeType { None = 0, ReadOnly = 4, WriteOnly = 8, ReadWrite = 12 }
+
+public enum ScmUse { Cache = 0, Capacity = 1 }
+
+public enum S2DBusType { Sas = 10, Sata = 11, Nvme = 17, SCM = 18 }
+
+public enum S2DDiskUsage { NonHybrid = 0, Capacity = 1, Cache = 2, Auto = 3 }
+
+public enum SedProtectionStateType { Disabled = 0, Provisioned = 1, Protected = 2 }
+
+[Flags]
+public enum S2DCacheBehavior : ulong
+{
+    None = 0,
+    Dormant = 1,
+    SkipSpindlePartitionsRemovalOnDisable = 2,
+    SkipFlashPartitionsRemovalOnDisable = 4,
+    CacheModeHddRead = 8,
+    CacheModeHddWrite = 16,
+    CacheModeSsdRead = 32,
+    CacheModeSsdWrite = 64,
+    Default = CacheModeHddRead | CacheModeHddWrite | CacheModeSsdWrite,
+    UseScmForCapacity = 128,
+}
 
 public enum ClusterSharedVolumeState { Unavailable = 0, Paused = 1, Direct = 2, FileSystemRedirected = 3, BlockRedirected = 4 }
 

@@ -1,13 +1,27 @@
 using System;
+using System.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Virtual nodes run no virtual machines, so that no id is one of them.</summary>
+/// <summary>A virtual machine is a resource with the machine's id as a parameter. Nothing runs in it.</summary>
 internal static class VirtualMachine
 {
-    /// <summary>Fails for every id but that of all zeros, which stands for none.</summary>
-    internal static void MustNotBeNamed(Guid id)
+    internal const string ResourceType = "Virtual Machine";
+    internal const string ConfigurationType = "Virtual Machine Configuration";
+    internal const string IdParameter = "VmId";
+
+    /// <summary>The resource of the machine with this id. All zeros stand for none, and give null.</summary>
+    internal static ClusterResource? Find(Connection connection, Guid id) => id == Guid.Empty
+        ? null
+        : TryFind(connection, id) ?? throw Errors.Argument($"No virtual machine with the id '{id}' was found.");
+
+    internal static ClusterResource? TryFind(Connection connection, Guid id) => Kinds.Resource.All(connection)
+        .Where(resource => resource.ResourceType.Equals(ResourceType))
+        .FirstOrDefault(resource => Guid.TryParse(connection.ReadOne(resource.Name, () => IdOf(connection, resource)), out var own) && own == id);
+
+    private static string? IdOf(Connection connection, ClusterResource resource)
     {
-        if (id != Guid.Empty) throw Errors.Argument($"No virtual machine with the id '{id}' was found.");
+        using var handle = resource.Open(connection);
+        return PrivateProperties.Read(handle).TryGetValue(IdParameter, out var id) ? id.Value as string : null;
     }
 }

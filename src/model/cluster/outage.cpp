@@ -1,6 +1,10 @@
 #include "model/cluster/outage.hpp"
 
+#include <algorithm>
+
+#include "base/cause.hpp"
 #include "model/cluster/comebacks.hpp"
+#include "model/hosting/hosting.hpp"
 #include "model/hosting/settle.hpp"
 #include "model/hosting/voters.hpp"
 #include "model/keys.hpp"
@@ -61,6 +65,41 @@ Status take_nodes_down(Context context, const std::string& cluster_id, const std
 
 Status bring_nodes_up(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers) {
   return change(context, cluster_id, true, [&](Transaction&) { return numbers; });
+}
+
+Status stop_nodes(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers) {
+  const Status stopped = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+    const auto anybody_votes = [&] {
+      const auto voters = read_voters(tx, cluster_id);
+      return witness_votes(tx, cluster_id) || std::any_of(voters.begin(), voters.end(), [](const Voter& each) { return each.vote != 0; });
+    };
+    const bool had_votes = anybody_votes();
+    if (const Status set = set_states(tx, cluster_id, numbers, false); !set) return set;
+    if (recount_votes(tx, cluster_id) == QuorumChange::Lost || (had_votes && !anybody_votes()))
+      return cause::keep(Error::InvalidState, "Without this node the cluster would lose its quorum. Start another node first.");
+    nodes_are_down(tx, context, cluster_id, numbers);
+    return {};
+  });
+  return and_settle(stopped, context, cluster_id);
+}
+
+Status force_nodes_up(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers) {
+  const Status forced = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+    std::vector<std::uint32_t> come;
+    for (const std::uint32_t number : numbers) {
+      const Status set = set_states(tx, cluster_id, {number}, true);
+      if (set) come.push_back(number);
+      else if (set.error() != Error::NodeAlreadyUp) return set;
+    }
+    nodes_are_up(tx, context, cluster_id, come);
+    if (has_quorum(tx, cluster_id)) return {};
+    const QuorumChange quorum = force_votes(tx, cluster_id);
+    if (quorum != QuorumChange::Regained)
+      return cause::keep(Error::InvalidState, "The disk that alone decides the quorum has failed. Clear its fault.");
+    Hosting(tx, context, cluster_id).follow(quorum);
+    return {};
+  });
+  return and_settle(forced, context, cluster_id);
 }
 
 Status cut_quorum(Context context, const std::string& cluster_id) {

@@ -24,6 +24,13 @@ Status take_nodes_down(Context context, const std::string& cluster_id, const std
 // alive key, or its shift is closed.
 Status bring_nodes_up(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers);
 
+// The same for a node that says goodbye: the others take over its vote. InvalidState: they would have no quorum all the same.
+Status stop_nodes(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers);
+
+// The nodes are up, and the cluster runs with those that are, also as a minority. NodeNotFound; NodeUnreachable; InvalidState: a
+// disk that decides alone has failed.
+Status force_nodes_up(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers);
+
 // As few of the nodes as it takes are down, and the cluster with them; every node that is down is up again, and the cluster with
 // them, also when only a witness that had failed was missing. NodeAlreadyDown, NodeAlreadyUp: there is none to be taken, or to
 // be brought.

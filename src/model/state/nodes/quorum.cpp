@@ -12,7 +12,7 @@
 namespace clus::model {
 namespace {
 
-constexpr char kYields[] = "LowerQuorumPriorityNodeID";
+constexpr char kYields[] = "LowerQuorumPriorityNodeID", kForced[] = "FixQuorum";
 
 // The nodes of a cluster, its witness and its rules, as they stand in one transaction.
 class Votes {
@@ -35,7 +35,9 @@ class Votes {
   QuorumChange recount() { return lost() ? count() : take(membership::recount(standing(), nodes(), witness_, rules_)); }
   QuorumChange force() {
     rules_.dynamic = true;
-    return take(membership::recount(standing(), nodes(), witness_, rules_));
+    const QuorumChange change = take(membership::recount(standing(), nodes(), witness_, rules_));
+    if (change == QuorumChange::Regained) note_forced(!has_natural_majority());
+    return change;
   }
 
   // False: there is no such voter.
@@ -52,6 +54,15 @@ class Votes {
   }
 
  private:
+  // By the weights of all members, whoever has a vote now.
+  bool has_natural_majority() const { return membership::tally(nodes(), witness_).majority(); }
+
+  void note_forced(bool is_forced) {
+    Record root = tx_.read(keys::reg(cluster_id_, "")).value_or(Record{});
+    set(root, kForced, is_forced);
+    if (std::exchange(is_forced_, is_forced) != is_forced) tx_.write(keys::reg(cluster_id_, ""), root);
+  }
+
   std::vector<membership::Vote> nodes() const {
     std::vector<membership::Vote> nodes;
     for (const Voter& voter : voters_) nodes.push_back({voter.weight, voter.up});
@@ -73,6 +84,7 @@ class Votes {
     set(row, value::kNoQuorum, !counted.quorum);
     if (had != counted.quorum) note_witness(row, !counted.quorum);
     if (!(row == row_)) tx_.write(keys::run_quorum(cluster_id_), row);
+    if (is_forced_ && (!counted.quorum || has_natural_majority())) note_forced(false);
     if (had == counted.quorum) return QuorumChange::None;
     return counted.quorum ? QuorumChange::Regained : QuorumChange::Lost;
   }
@@ -102,6 +114,7 @@ class Votes {
     const auto choice = tx_.read(keys::reg(cluster_id_, quorum_key::kPath));
     if (choice && choice->number(quorum_key::kType) == quorum_type::kLegacy) rules_.kind = membership::QuorumKind::DiskOnly;
     rules_.dynamic = !root || root->number(kDynamicQuorum, 1) != 0;
+    is_forced_ = root && root->number(kForced) != 0;
     const std::uint32_t yields = root ? root->number(kYields) : 0;
     for (std::size_t i = 0; i < voters_.size(); ++i)
       if (voters_[i].number == yields) rules_.yields = i;
@@ -128,6 +141,7 @@ class Votes {
   membership::Witness witness_;
   std::uint64_t witness_due_ = 0;      // when its resource, which has failed, is tried again
   membership::VoteRules rules_;
+  bool is_forced_ = false;
 };
 
 }  // namespace

@@ -1,0 +1,85 @@
+using System;
+using System.Collections.Specialized;
+using System.Linq;
+using System.Management.Automation;
+
+namespace Microsoft.FailoverClusters.PowerShell;
+
+/// <summary>Works while the cluster is stopped, too: the node is then what leads to it.</summary>
+[Cmdlet(VerbsLifecycle.Start, "ClusterNode")]
+[OutputType(typeof(ClusterNode))]
+public sealed class StartClusterNodeCommand : ClusterObjectCommand
+{
+    [Parameter(Position = 0)]
+    public StringCollection? Name { get; set; }
+
+    [Parameter]
+    [Alias("fq", "FixQuorum")]
+    public SwitchParameter ForceQuorum { get; set; }
+
+    [Parameter]
+    [Alias("cq")]
+    public SwitchParameter ClearQuarantine { get; set; }
+
+    [Parameter]
+    [Alias("ips")]
+    public SwitchParameter IgnorePersistentState { get; set; }
+
+    [Parameter]
+    [Alias("pq")]
+    public SwitchParameter PreventQuorum { get; set; }
+
+    [Parameter]
+    public int Wait { get; set; } = NoLimit;
+
+    private protected override void Process(ClusterObject? input)
+    {
+        if (ForceQuorum && PreventQuorum) throw Errors.Argument("Say either -ForceQuorum or -PreventQuorum.");
+        var names = input is ClusterNode ? new[] { input.Label } : Name?.Cast<string>() ?? new[] { Computer.Node };
+        foreach (var name in names)
+        {
+            Attempt($"starting the cluster service on the node '{name}'", () =>
+            {
+                var cluster = input?.Home.Label ?? Cluster ?? (Computer.IsNode(name) ? name : null);
+                if (TryConnect(cluster) is not { } connection) StartWithoutQuorum(cluster, name);
+                else foreach (var node in Targets(connection, null, Kinds.Node, name)) Process(connection, node);
+            });
+        }
+    }
+
+    /// <summary>Lets a node join a cluster that runs.</summary>
+    private protected override void Process(Connection connection, ClusterObject? input)
+    {
+        var node = (ClusterNode)input!;
+        var busy = Unsettled(connection);
+        if (node.State == ClusterNodeState.Down) Clusctl.Run(connection.Cluster.Name, "node", "up", node.Name);
+        WaitUntil(Wait, () => One(connection, Kinds.Node, node.Name).State != ClusterNodeState.Joining);
+        WaitForGroups(connection, Kinds.Group.All(connection).Where(group => !busy.Contains(group.Key)), Wait);
+        WriteObject(One(connection, Kinds.Node, node.Name));
+    }
+
+    private void StartWithoutQuorum(string? cluster, string name)
+    {
+        try
+        {
+            var command = ForceQuorum ? new[] { "node", "up", "--force" } : new[] { "node", "up" };
+            Clusctl.Call(Clusctl.Resolve(cluster), command, new[] { name }, harmless: Win32.NodeAlreadyUp);
+        }
+        catch (ClusterCmdletException failure) when (failure.ErrorCode != 0)
+        {
+            throw new Win32Failure((uint)failure.ErrorCode, failure.Message);
+        }
+
+        if (TryConnect(cluster) is { } connection)
+        {
+            WaitForGroups(connection, Kinds.Group.All(connection), Wait);
+            WriteObject(One(connection, Kinds.Node, name));
+            return;
+        }
+
+        var stored = Clusctl.Json(Clusctl.Call(Clusctl.Resolve(cluster), new[] { "show", "--json" }, harmless: Win32.ServerUnavailable));
+        var node = stored.Element("nodes")!.Elements().FirstOrDefault(item => name.Equals(item.Member("name"), StringComparison.OrdinalIgnoreCase));
+        WriteWarning($"The node '{name}' waits for the quorum. Start more nodes, or use -ForceQuorum.");
+        WriteObject(new ClusterNode(new Cluster(stored.Element("cluster")!.Member("name")!), node?.Member("name") ?? name, node?.Member("id") ?? string.Empty));
+    }
+}

@@ -1,0 +1,200 @@
+using System;
+using System.IO;
+using System.Linq;
+using System.Management.Automation;
+
+namespace Microsoft.FailoverClusters.PowerShell;
+
+public abstract class StorageSpacesDirectCommand : CimClusterCommand
+{
+    private protected const string Noun = "ClusterStorageSpacesDirect";
+    private protected const string Usual = "DefaultParameterSet";
+
+    /// <summary>The node that answers: the one that is named, or this computer, or any that is up.</summary>
+    private protected static string Answering(Connection connection, string? node) => node != null
+        ? One(connection, Kinds.Node, node).Name
+        : (Kinds.Node.Find(connection, Computer.Node) ?? Kinds.Node.All(connection).First(item => item.State != ClusterNodeState.Down)).Name;
+
+    private protected static void MustBeEnabled(Connection connection)
+    {
+        connection.Cluster.Update();
+        if (connection.Cluster.S2DEnabled != 0) return;
+        throw Errors.Refused($"Storage Spaces Direct is not enabled in the cluster '{connection.Cluster}'. Use Enable-ClusterStorageSpacesDirect.");
+    }
+}
+
+[Cmdlet(VerbsCommon.Get, Noun)]
+[OutputType(typeof(ClusterStorageSpacesDirect))]
+[Alias("Get-ClusterS2D")]
+public sealed class GetClusterStorageSpacesDirectCommand : StorageSpacesDirectCommand
+{
+    [Parameter(ParameterSetName = Usual)]
+    public string? Node { get; set; }
+
+    private protected override void Process(Connection connection) =>
+        WriteObject(new ClusterStorageSpacesDirect(connection.Cluster, Answering(connection, Node)));
+}
+
+[Cmdlet(VerbsLifecycle.Enable, Noun, DefaultParameterSetName = "Auto", SupportsShouldProcess = true, ConfirmImpact = ConfirmImpact.High)]
+[OutputType(typeof(ClusterStorageSpacesDirectEnable))]
+[Alias("Enable-ClusterS2D")]
+public sealed class EnableClusterStorageSpacesDirectCommand : StorageSpacesDirectCommand
+{
+    [Parameter]
+    public string? PoolFriendlyName { get; set; }
+
+    [Parameter]
+    public bool Autoconfig { get; set; } = true;
+
+    [Parameter]
+    public CacheStateType CacheState { get; set; }
+
+    [Parameter]
+    public ulong CacheMetadataReserveBytes { get; set; }
+
+    [Parameter]
+    [ValidateSet("8", "16", "32", "64")]
+    public uint CachePageSizeKBytes { get; set; }
+
+    [Parameter]
+    public SwitchParameter SkipEligibilityChecks { get; set; }
+
+    [Parameter]
+    public bool CollectPerformanceHistory { get; set; } = true;
+
+    [Parameter]
+    public S2DBusType[]? BusTypesToUse { get; set; }
+
+    [Parameter]
+    public SedProtectionStateType SedProtectionState { get; set; }
+
+    [Parameter]
+    public bool UseSedExclusively { get; set; }
+
+    [Parameter(Mandatory = true, ParameterSetName = "WithXML")]
+    public string? XML { get; set; }
+
+    [Parameter(Mandatory = true, ParameterSetName = "WithCacheDeviceModel")]
+    public string[]? CacheDeviceModel { get; set; }
+
+    private protected override void Process(Connection connection) => Attempt("enabling Storage Spaces Direct", () =>
+    {
+        if (!ShouldProcess(connection.Cluster.Name)) return;
+        if (XML != null) FaultDomains.Change(connection, tree => FaultDomainXml.Read(XML, tree));
+        connection.Cluster.Store(
+            connection,
+            ("S2DCacheDesiredState", IfGiven(nameof(CacheState), CacheState)),
+            ("S2DCacheMetadataReserveBytes", IfGiven(nameof(CacheMetadataReserveBytes), CacheMetadataReserveBytes)),
+            ("S2DCachePageSizeKBytes", IfGiven(nameof(CachePageSizeKBytes), CachePageSizeKBytes)),
+            ("S2DBusTypes", BusTypesToUse?.Aggregate(0u, (mask, bus) => mask | (1u << (int)bus))));
+        var pool = Autoconfig ? PoolFriendlyName ?? StorageSpacesDirect.PoolName(connection) : null;
+        var groups = StorageSpacesDirect.Enable(connection, pool, CollectPerformanceHistory);
+        foreach (var group in groups)
+        {
+            using var handle = Win32.Check(ClusApi.OpenClusterGroup(connection.Handle, group.Key));
+            WaitFor(handle, Goal.Online, NoLimit);
+        }
+
+        var rows = groups.SelectMany(group => group.Resources(connection)).Select(item => new[] { item.Name, item.OwnerGroup.Name, item.State.ToString() });
+        var report = new Report($"Storage Spaces Direct on {connection.Cluster.Name}")
+            .Table(new[] { "Resource", "Role", "State" }, rows)
+            .Save(Path.Combine(Path.GetTempPath(), $"EnableClusterS2D {Guid.NewGuid()}.htm"));
+        WriteObject(new ClusterStorageSpacesDirectEnable(Answering(connection, null), report.FullName));
+    });
+}
+
+/// <summary>The resources stay, as scripts remove them by hand. The pool has no drives then, and goes offline.</summary>
+[Cmdlet(VerbsLifecycle.Disable, Noun, SupportsShouldProcess = true, ConfirmImpact = ConfirmImpact.High)]
+[Alias("Disable-ClusterS2D")]
+public sealed class DisableClusterStorageSpacesDirectCommand : StorageSpacesDirectCommand
+{
+    [Parameter(ParameterSetName = Usual)]
+    public bool CleanupCache { get; set; }
+
+    private protected override void Process(Connection connection) => Attempt("disabling Storage Spaces Direct", () =>
+    {
+        if (!ShouldProcess(connection.Cluster.Name)) return;
+        foreach (var pool in StorageSpacesDirect.Pools(connection))
+        {
+            using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, pool.Key));
+            TakeOffline(connection, handle);
+        }
+
+        StorageSpacesDirect.SetEnabled(connection, enabled: false);
+    });
+}
+
+[Cmdlet(VerbsCommon.Set, Noun)]
+[Alias("Set-ClusterS2D")]
+public sealed class SetClusterStorageSpacesDirectCommand : StorageSpacesDirectCommand
+{
+    private const string Only = "SetStorageSpacesDirect0";
+
+    [Parameter(ParameterSetName = Only)]
+    public CacheStateType CacheState { get; set; }
+
+    [Parameter(ParameterSetName = Only)]
+    public CacheModeType CacheModeHDD { get; set; }
+
+    [Parameter(ParameterSetName = Only)]
+    public CacheModeType CacheModeSSD { get; set; }
+
+    [Parameter(ParameterSetName = Only)]
+    public string[]? Nodes { get; set; }
+
+    [Parameter(ParameterSetName = Only)]
+    public ScmUse ScmUse { get; set; }
+
+    [Parameter(ParameterSetName = Only)]
+    public SwitchParameter SkipEligibilityChecks { get; set; }
+
+    [Parameter(ParameterSetName = Only)]
+    public SedProtectionStateType SedProtectionState { get; set; }
+
+    [Parameter(ParameterSetName = Only)]
+    public bool UseSedExclusively { get; set; }
+
+    private protected override void Process(Connection connection) => Attempt("changing Storage Spaces Direct", () =>
+    {
+        MustBeEnabled(connection);
+        var behavior = ClusterStorageSpacesDirect.Change(
+            connection.Cluster.S2DCacheBehavior,
+            IfGiven(nameof(CacheModeHDD), CacheModeHDD),
+            IfGiven(nameof(CacheModeSSD), CacheModeSSD),
+            IfGiven(nameof(ScmUse), ScmUse));
+        connection.Cluster.Store(connection, ("S2DCacheDesiredState", IfGiven(nameof(CacheState), CacheState)), ("S2DCacheBehavior", behavior));
+    });
+}
+
+/// <summary>There are no drives to mend. What can be wrong is a pool that is not online.</summary>
+[Cmdlet(VerbsDiagnostic.Repair, Noun, DefaultParameterSetName = Usual, SupportsShouldProcess = true, ConfirmImpact = ConfirmImpact.High)]
+[Alias("Repair-ClusterS2D")]
+public sealed class RepairClusterStorageSpacesDirectCommand : StorageSpacesDirectCommand
+{
+    private const string Skipping = "SkipDiskRecoverySet";
+
+    [Parameter(ParameterSetName = Usual)]
+    [Parameter(ParameterSetName = Skipping)]
+    public SwitchParameter DisableStorageMaintenanceMode { get; set; }
+
+    [Parameter(ParameterSetName = Usual)]
+    [Parameter(ParameterSetName = Skipping)]
+    public string? Node { get; set; }
+
+    [Parameter(ParameterSetName = Usual)]
+    public SwitchParameter RecoverUnboundDrives { get; set; }
+
+    [Parameter(ParameterSetName = Skipping)]
+    public SwitchParameter SkipDiskRecovery { get; set; }
+
+    private protected override void Process(Connection connection) => Attempt("repairing Storage Spaces Direct", () =>
+    {
+        MustBeEnabled(connection);
+        if (!ShouldProcess(Answering(connection, Node))) return;
+        foreach (var pool in StorageSpacesDirect.Pools(connection))
+        {
+            using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, pool.Key));
+            BringOnline(connection, handle);
+        }
+    });
+}

@@ -1,0 +1,75 @@
+using System;
+using System.Linq;
+using System.Management.Automation;
+
+namespace Microsoft.FailoverClusters.PowerShell;
+
+/// <summary>
+/// Makes a group with the two resources of a virtual machine. Nothing runs in it, which is enough for scripts that list, move
+/// and drain.
+/// </summary>
+[Cmdlet(VerbsCommon.Add, "ClusterVirtualMachineRole")]
+[OutputType(typeof(ClusterGroup))]
+[Alias("Add-VMToCluster")]
+public sealed class AddClusterVirtualMachineRoleCommand : ClusterObjectCommand
+{
+    [Parameter]
+    public string? Name { get; set; }
+
+    [Parameter(Position = 0, ValueFromPipelineByPropertyName = true)]
+    public string? VMName { get; set; }
+
+    [Parameter]
+    [Alias("VM")]
+    public string? VirtualMachine { get; set; }
+
+    [Parameter(ValueFromPipelineByPropertyName = true)]
+    public Guid VMId { get; set; }
+
+    private protected override void Process(Connection connection, ClusterObject? input)
+    {
+        var id = VMId == Guid.Empty ? Guid.NewGuid() : VMId;
+        var machine = VMName ?? VirtualMachine ?? Name ?? (id == VMId ? id.ToString() : throw Errors.Argument("Name the virtual machine: -VMName."));
+        Attempt($"creating the clustered role '{Name ?? machine}'", () =>
+        {
+            if (id == VMId && PowerShell.VirtualMachine.TryFind(connection, id) is { } other)
+            {
+                throw Errors.Refused($"The virtual machine with the id '{id}' is in the clustered role '{other.OwnerGroup}' already.");
+            }
+
+            var role = Parts.CreateRole(connection, Name ?? machine, GroupType.VirtualMachine, group =>
+            {
+                var configuration = Create(group, PowerShell.VirtualMachine.ConfigurationType);
+                Parts.Depend(connection, Create(group, PowerShell.VirtualMachine.ResourceType), "and", configuration);
+            });
+            WriteObject(One(connection, Kinds.Group, role.Key));
+        });
+
+        string Create(ClusterGroup group, string type) =>
+            Parts.Create(connection, group, type, $"{type} {machine}", (PowerShell.VirtualMachine.IdParameter, id.ToString()));
+    }
+}
+
+/// <summary>A simulated machine has no files that could have changed, so its configuration is returned as it is.</summary>
+[Cmdlet(VerbsData.Update, "ClusterVirtualMachineConfiguration")]
+[OutputType(typeof(ClusterResource))]
+public sealed class UpdateClusterVirtualMachineConfigurationCommand : ClusterObjectCommand
+{
+    [Parameter(Position = 0)]
+    public string? Name { get; set; }
+
+    [Parameter(ValueFromPipelineByPropertyName = true)]
+    public Guid VMId { get; set; }
+
+    private protected override void Process(Connection connection, ClusterObject? input)
+    {
+        var subject = VirtualMachine.Find(connection, VMId) ?? input;
+        var groups = subject is ClusterGroup role ? new[] { role } : Targets(connection, subject, Kinds.Resource, Name).Select(item => item.OwnerGroup);
+        foreach (var group in groups)
+        {
+            var configuration = group.Resources(connection).FirstOrDefault(item => item.ResourceType.Equals(VirtualMachine.ConfigurationType));
+            if (configuration is null) Fail(Errors.Argument($"The clustered role '{group.Name}' has no virtual machine."));
+            else WriteObject(configuration);
+        }
+    }
+}

@@ -1,0 +1,100 @@
+using System;
+using System.Collections.Generic;
+using System.Diagnostics;
+using System.Linq;
+using System.Management.Automation;
+
+namespace Microsoft.FailoverClusters.PowerShell;
+
+// Waiting, and the steps of cmdlets that have to wait before they can go on.
+public abstract partial class ClusterCommand
+{
+    /// <summary>
+    /// Waits until something is done, at most so many seconds; 0 looks once. Returns whether it is done. The clusters here move
+    /// on when somebody looks, so waiting is looking.
+    /// </summary>
+    private protected bool WaitUntil(int seconds, Func<bool> done)
+    {
+        var clock = Stopwatch.StartNew();
+        for (var pause = 5; ; pause = Math.Min(pause * 2, 100))
+        {
+            if (done()) return true;
+            if (seconds != NoLimit && clock.Elapsed >= TimeSpan.FromSeconds(seconds)) return false;
+            if (stopped.Wait(pause)) throw new PipelineStoppedException();
+        }
+    }
+
+    /// <summary>Waits until a role has reached its goal or never will, and all its resources rest. Warns if it never will.</summary>
+    private protected void WaitFor(GroupHandle group, Goal goal, int seconds) =>
+        WaitFor(group, goal, seconds, () => !Outcome.Of(group, Goal.Settled).GoesOn);
+
+    /// <summary>Does the same for a resource. It can be online while one of several addresses, of which it needs any, still starts.</summary>
+    private protected void WaitFor(Connection connection, ResourceHandle resource, Goal goal, int seconds)
+    {
+        var providers = goal == Goal.Online ? ClusterResource.AllProviders(connection, resource.AskText(Control.GetId)) : new List<string>();
+        WaitFor(resource, goal, seconds, () =>
+            ClusterResource.ReadState(resource, out _, out _) < ClusterResourceState.Pending &&
+            providers.TrueForAll(name => Kinds.Resource.Find(connection, name) is not { State: >= ClusterResourceState.Pending }));
+    }
+
+    /// <summary>Waits until these roles rest, or are gone, or the cluster has stopped.</summary>
+    private protected void WaitForGroups(Connection connection, IEnumerable<ClusterGroup> groups, int seconds)
+    {
+        var left = groups.Select(group => group.Key).ToList();
+        WaitUntil(seconds, () =>
+        {
+            left.RemoveAll(group => Rests(connection, group));
+            return left.Count == 0;
+        });
+    }
+
+    /// <summary>The ids of the roles that are busy before a cmdlet acts, and that it therefore does not wait for.</summary>
+    private protected static HashSet<string> Unsettled(Connection? connection) => new HashSet<string>(
+        connection?.List(Listed.Groups).Select(group => group.Id).Where(id => !Rests(connection, id)) ?? Enumerable.Empty<string>());
+
+    private protected void BringOnline(Connection connection, ResourceHandle resource)
+    {
+        if (Win32.CheckStarted(ClusApi.OnlineClusterResourceEx2(resource, 0, IntPtr.Zero, 0, null))) WaitFor(connection, resource, Goal.Online, NoLimit);
+    }
+
+    private protected void TakeOffline(Connection connection, ResourceHandle resource, string? reason = null)
+    {
+        if (Win32.CheckStarted(ClusApi.OfflineClusterResourceEx2(resource, 0, IntPtr.Zero, 0, reason))) WaitFor(connection, resource, Goal.Offline, NoLimit);
+    }
+
+    /// <summary>The library deletes only what is offline.</summary>
+    private protected void DeleteResource(Connection connection, ResourceHandle resource, string? reason = null)
+    {
+        TakeOffline(connection, resource, reason);
+        Win32.Check(ClusApi.DeleteClusterResourceEx(resource, reason));
+    }
+
+    /// <summary>A resource changes its group on one node only. So Available Storage goes to the node of the other group first.</summary>
+    private protected void ChangeGroup(Connection connection, string resource, string group)
+    {
+        ClusterGroup from = One(connection, Kinds.Group, One(connection, Kinds.Resource, resource).OwnerGroup.Key), to = One(connection, Kinds.Group, group);
+        var (storage, other) = from.GroupType == GroupType.AvailableStorage ? (from, to) : (to, from);
+        if (storage.GroupType == GroupType.AvailableStorage && !storage.OwnerNode.Equals(other.OwnerNode))
+        {
+            using var moved = Win32.Check(ClusApi.OpenClusterGroup(connection.Handle, storage.Key));
+            if (Win32.CheckStarted(MoveGroupCommand.Move(connection, moved, other.OwnerNode.Name, 0, null))) WaitFor(moved, Goal.Settled, NoLimit);
+        }
+
+        using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, resource));
+        using var target = Win32.Check(ClusApi.OpenClusterGroup(connection.Handle, to.Key));
+        Win32.Check(ClusApi.ChangeClusterResourceGroup(handle, target));
+    }
+
+    private static bool Rests(Connection connection, string group)
+    {
+        using var handle = ClusApi.OpenClusterGroup(connection.Handle, group);
+        return handle.IsInvalid || !Outcome.Of(handle, Goal.Settled).GoesOn;
+    }
+
+    private void WaitFor(ObjectHandle handle, Goal goal, int seconds, Func<bool> rests)
+    {
+        var outcome = default(Outcome);
+        WaitUntil(seconds, () => !(outcome = Outcome.Of(handle, goal)).GoesOn && rests());
+        if (outcome.IsHopeless) WriteWarning(outcome.Cause ?? Win32.Describe(outcome.Code));
+    }
+}

@@ -1,0 +1,69 @@
+namespace Microsoft.FailoverClusters.PowerShell;
+
+/// <summary>The settings of Storage Spaces Direct, which are common properties of the cluster.</summary>
+public sealed class ClusterStorageSpacesDirect
+{
+    // S2DCacheBehavior has the two bits of a CacheModeType for each kind of drive, and one for storage class memory.
+    private const int HddShift = 1;
+    private const int SsdShift = 3;
+    private const ulong ModeBits = (ulong)CacheModeType.ReadWrite;
+
+    internal ClusterStorageSpacesDirect(Cluster cluster, string node)
+    {
+        var behavior = cluster.S2DCacheBehavior;
+        Name = cluster.Name;
+        Node = node;
+        State = cluster.S2DEnabled == 0 ? StorageSpacesDirectState.Disabled : StorageSpacesDirectState.Enabled;
+        CacheState = cluster.S2DCacheDesiredState;
+        CacheMetadataReserveBytes = cluster.S2DCacheMetadataReserveBytes;
+        CachePageSizeKBytes = cluster.S2DCachePageSizeKBytes;
+        CacheModeHDD = (CacheModeType)(((ulong)behavior >> HddShift) & ModeBits);
+        CacheModeSSD = (CacheModeType)(((ulong)behavior >> SsdShift) & ModeBits);
+        ScmUse = (behavior & S2DCacheBehavior.UseScmForCapacity) != 0 ? ScmUse.Capacity : ScmUse.Cache;
+    }
+
+    public ulong CacheMetadataReserveBytes { get; }
+
+    public CacheModeType CacheModeHDD { get; }
+
+    public CacheModeType CacheModeSSD { get; }
+
+    public uint CachePageSizeKBytes { get; }
+
+    public CacheStateType CacheState { get; }
+
+    public string Name { get; }
+
+    public string Node { get; }
+
+    public ScmUse ScmUse { get; }
+
+    public StorageSpacesDirectState State { get; }
+
+    public override string ToString() => Name;
+
+    /// <summary>Returns S2DCacheBehavior with those of the settings that are not null.</summary>
+    internal static ulong Change(S2DCacheBehavior behavior, CacheModeType? hdd, CacheModeType? ssd, ScmUse? scm)
+    {
+        const ulong capacity = (ulong)S2DCacheBehavior.UseScmForCapacity;
+        var bits = (ulong)behavior;
+        if (hdd != null) bits = (bits & ~(ModeBits << HddShift)) | ((ulong)hdd << HddShift);
+        if (ssd != null) bits = (bits & ~(ModeBits << SsdShift)) | ((ulong)ssd << SsdShift);
+        if (scm != null) bits = scm == ScmUse.Capacity ? bits | capacity : bits & ~capacity;
+        return bits;
+    }
+}
+
+/// <summary>What enabling it returns.</summary>
+public sealed class ClusterStorageSpacesDirectEnable
+{
+    internal ClusterStorageSpacesDirectEnable(string node, string report)
+    {
+        Node = node;
+        EnableReportName = report;
+    }
+
+    public string Node { get; }
+
+    public string EnableReportName { get; }
+}

@@ -1,0 +1,60 @@
+using System.Collections.Generic;
+using System.Globalization;
+using System.Linq;
+using System.Xml.Linq;
+
+namespace Microsoft.FailoverClusters.PowerShell;
+
+/// <summary>A fault that a cluster keeps, as "clusctl fault list --json" tells it. What does not apply is null.</summary>
+public sealed class VirtualClusterFault
+{
+    private VirtualClusterFault(string? cluster, XElement json)
+    {
+        Cluster = cluster;
+        Number = NumberIn(json, "number") ?? 0;
+        Description = json.Member("description")!;
+        Kind = json.Member("kind")!;
+        Name = json.Member("name")!;
+        At = json.Member("at");
+        Phase = NumberIn(json, "phase");
+        ErrorCode = NumberIn(json, "error");
+        Hang = json.Member("hang") == "true";
+        DelayMilliseconds = NumberIn(json, "delayMs");
+        Times = NumberIn(json, "times");
+        Node = json.Element("nodes")!.Elements().Select(node => node.Value).ToArray();
+    }
+
+    public uint Number { get; }
+
+    public string Description { get; }
+
+    /// <summary>What has it: resource, type, interface, network, call or function.</summary>
+    public string Kind { get; }
+
+    public string Name { get; }
+
+    public string? At { get; }
+
+    public uint? Phase { get; }
+
+    public uint? ErrorCode { get; }
+
+    public bool Hang { get; }
+
+    public uint? DelayMilliseconds { get; }
+
+    /// <summary>The times that are left; null: always.</summary>
+    public uint? Times { get; }
+
+    public string[] Node { get; }
+
+    /// <summary>The name by which the cluster was asked, so that the next cmdlet in the pipe asks the same one.</summary>
+    public string? Cluster { get; }
+
+    public override string ToString() => Description;
+
+    internal static IEnumerable<VirtualClusterFault> All(string? cluster) =>
+        Clusctl.Json(Clusctl.Call(cluster, new[] { "fault", "list", "--json" })).Elements().Select(json => new VirtualClusterFault(cluster, json));
+
+    private static uint? NumberIn(XElement json, string name) => json.Member(name) is { } text ? uint.Parse(text, CultureInfo.InvariantCulture) : null;
+}

@@ -1,0 +1,48 @@
+# A cmdlet that waits returns when all that it has set going rests. Delays only give a wrong one the time to return early.
+
+BeforeAll {
+    Import-Module FailoverClusters
+    . $PSScriptRoot/Cluster.ps1
+}
+
+AfterAll { $env:CLUSAPI_CONFIG = $null }
+
+Describe 'waiting' {
+    BeforeEach {
+        New-Nodes $TestDrive 3 '{"timeouts": {"online_ms": 150, "offline_ms": 150}}'
+        Add-Service App a, b, c
+    }
+
+    It 'outlasts a chain of dependents, also for a removal' {
+        Set-ClusterResourceDependency b '[a]'
+        Set-ClusterResourceDependency c '[b]'
+        $null = Start-ClusterGroup App
+        (Stop-ClusterResource a).State | Should -Be 'Offline'
+        (Start-ClusterResource c).State | Should -Be 'Online'
+        Remove-ClusterResource a -Force -ErrorAction SilentlyContinue -ErrorVariable refused
+        (Get-ClusterResource b, c).State | Should -Be 'Offline', 'Offline'
+    }
+
+    It 'of <_> includes the slower of two providers' -ForEach 'Start-ClusterGroup App', 'Start-ClusterResource c' {
+        Set-ClusterResourceDependency c '[a] or [b]'
+        $null = Add-VirtualClusterFault b -DelayMilliseconds 700
+        $null = & ([scriptblock]::Create($_))
+        (Get-ClusterResource a, b, c).State | Should -Be 'Online', 'Online', 'Online'
+    }
+
+    It 'of <_> includes the start of the roles elsewhere' -ForEach @(
+        'Stop-ClusterNode NODE1', 'Suspend-ClusterNode NODE1 -Drain -Wait', 'Remove-ClusterNode NODE1 -Force', 'Stop-Cluster -Force; Start-Cluster'
+    ) {
+        $null = Start-ClusterGroup App
+        $null = & ([scriptblock]::Create($_))
+        (Get-ClusterResource -Cluster LAB).State | Select-Object -Unique | Should -Be 'Online'
+    }
+
+    It 'ends at once with -Wait 0, and passes over what others have set going' {
+        $null = Add-VirtualClusterFault a -Hang
+        (Start-ClusterResource a -Wait 0).State | Should -Be 'OnlinePending'
+        (Start-ClusterResource b).State | Should -Be 'Online'
+        (Stop-ClusterNode NODE3 | Start-ClusterNode).State | Should -Be 'Up'
+        (Get-ClusterResource a).State | Should -Be 'OnlinePending'
+    }
+}
