@@ -96,6 +96,9 @@ else()
 endif()
 install(DIRECTORY ${PROJECT_BINARY_DIR}/powershell/FailoverClusters DESTINATION ${modules_folder} COMPONENT common OPTIONAL
   USE_SOURCE_PERMISSIONS)  # scripts/package has it built, which takes the .NET SDK
+if(NOT WIN32)  # lets PowerShell find the CIM cmdlets without an import; Windows has cmdlets of these names
+  install(DIRECTORY ${PROJECT_BINARY_DIR}/powershell/FailoverClusters.Cim DESTINATION ${modules_folder} COMPONENT common OPTIONAL)
+endif()
 
 add_custom_target(installed DEPENDS clusapi)   # everything that an installation takes
 if(CLUSAPI_SAMPLES)

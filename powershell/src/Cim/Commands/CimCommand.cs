@@ -1,0 +1,118 @@
+using System;
+using System.Collections;
+using System.Collections.Generic;
+using System.Linq;
+using System.Management.Automation;
+using System.Threading;
+
+namespace Microsoft.FailoverClusters.PowerShell.Cim;
+
+/// <summary>
+/// A cmdlet that has the name of one of Windows. It answers what concerns root\MSCluster, and hands all else to the cmdlet of the
+/// system, with the parameters and the object from the pipe.
+/// </summary>
+public abstract class CimCommand : PSCmdlet, IDisposable
+{
+    private const string Piped = "InputObject";
+
+    // This cmdlet fills these variables itself, also with what the system's one writes.
+    private static readonly string[] NotHandedOn =
+        { "ErrorVariable", "WarningVariable", "InformationVariable", "OutVariable", "PipelineVariable", "OutBuffer" };
+
+    private readonly Dictionary<(string?, string?), Scope> scopes = new Dictionary<(string?, string?), Scope>();
+    private readonly CancellationTokenSource stop = new CancellationTokenSource();
+    private CommandInfo? system;
+    private bool hasLooked;
+
+    private protected CancellationToken Stop => stop.Token;
+
+    private protected virtual bool AsWmi => false;
+
+    /// <summary>Its name without the prefix that it has on Windows.</summary>
+    private protected string CommandName => Cmdlets.NameOf(GetType());
+
+    /// <summary>Tells whether the system has a cmdlet of this name.</summary>
+    private protected bool HasSystem
+    {
+        get
+        {
+            if (hasLooked) return system != null;
+            hasLooked = true;
+            var name = $@"{(AsWmi ? "Microsoft.PowerShell.Management" : "CimCmdlets")}\{CommandName}";
+            system = InvokeCommand.InvokeScript("Get-Command -Name $args[0] -ErrorAction Ignore", name).FirstOrDefault()?.BaseObject as CommandInfo;
+            return system != null;
+        }
+    }
+
+    public void Dispose()
+    {
+        Dispose(disposing: true);
+        GC.SuppressFinalize(this);
+    }
+
+    protected virtual void Dispose(bool disposing)
+    {
+        foreach (var scope in scopes.Values) scope.Dispose();
+        scopes.Clear();
+        stop.Dispose();
+    }
+
+    protected sealed override void ProcessRecord() => Attempt(null, Process);
+
+    protected override void StopProcessing() => stop.Cancel();
+
+    private protected abstract void Process();
+
+    private protected static object? Unwrap(object? value) => value is PSObject wrapped ? wrapped.BaseObject : value;
+
+    private protected bool IsGiven(string parameter) => MyInvocation.BoundParameters.ContainsKey(parameter);
+
+    private protected Scope ScopeOf(string? computer, string? cluster = null) => scopes.TryGetValue((computer, cluster), out var scope)
+        ? scope
+        : scopes[(computer, cluster)] = new Scope(computer, cluster, failure => WriteError(failure.Record(AsWmi, computer)));
+
+    /// <summary>Does something and writes its failure, so that the next computer or object goes on.</summary>
+    private protected void Attempt(object? target, Action action)
+    {
+        try
+        {
+            action();
+        }
+        catch (Win32Failure failure)
+        {
+            WriteError(CimException.Of(failure).Record(AsWmi, target));
+        }
+        catch (CimException failure)
+        {
+            WriteError(failure.Record(AsWmi, target));
+        }
+    }
+
+    /// <summary>Runs the cmdlet of the system. <paramref name="changes"/> replace parameters; null takes one away.</summary>
+    private protected void HandOn(params (string Name, object? Value)[] changes)
+    {
+        var parameters = new Hashtable(MyInvocation.BoundParameters, StringComparer.OrdinalIgnoreCase);
+        foreach (var name in NotHandedOn) parameters.Remove(name);
+        foreach (var (name, value) in changes)
+        {
+            if (value is null) parameters.Remove(name);
+            else parameters[name] = value;
+        }
+
+        // The system knows a session of this module only by its computer.
+        if (parameters["CimSession"] is object[] sessions)
+        {
+            parameters["CimSession"] = Array.ConvertAll(sessions, session => (Unwrap(session) as CimSession)?.ComputerName ?? session);
+        }
+
+        // The system binds an object from the pipe by its type, which need not lead to InputObject.
+        var input = MyInvocation.ExpectingInput ? parameters[Piped] : null;
+        if (input != null) parameters.Remove(Piped);
+        if (Unwrap(input) is CimSession own) (parameters["CimSession"], input) = (own.ComputerName, null);
+        using var pipeline = ScriptBlock.Create("param($command, $parameters) & $command @parameters")
+            .GetSteppablePipeline(CommandOrigin.Internal, new object?[] { system, parameters });
+        pipeline.Begin(expectInput: input != null, (EngineIntrinsics)GetVariableValue("ExecutionContext"));
+        _ = input is null ? pipeline.Process() : pipeline.Process(input);
+        pipeline.End();
+    }
+}

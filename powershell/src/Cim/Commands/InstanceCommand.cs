@@ -1,0 +1,140 @@
+using System;
+using System.Collections.Generic;
+using System.Linq;
+using System.Management.Automation;
+
+namespace Microsoft.FailoverClusters.PowerShell.Cim;
+
+/// <summary>A cmdlet that asks computers about instances.</summary>
+public abstract class InstanceCommand : CimCommand
+{
+    [Parameter]
+    [Alias("NS")]
+    public string? Namespace { get; set; }
+
+    [Parameter]
+    [Alias("CN", "ServerName")]
+    public string[]? ComputerName { get; set; }
+
+    private protected virtual IEnumerable<object>? Sessions => null;
+
+    /// <summary>The computers that are named, or else the one that an instance comes from, or else this one.</summary>
+    private protected IEnumerable<Scope> Scopes(Source? source = null, string? host = null)
+    {
+        var names = (ComputerName ?? []).Concat((Sessions ?? []).Select(CimSession.ComputerOf)).ToList();
+        if (host is not (null or ".")) return new[] { ScopeOf(names.FirstOrDefault(), host) };
+        return names.Count > 0 ? names.Select(name => ScopeOf(name)) : new[] { ScopeOf(source?.ComputerName, source?.Cluster) };
+    }
+
+    private protected void Write(Query query, Source? source = null)
+    {
+        foreach (var scope in Scopes(source, query.Host))
+        {
+            Attempt(scope.ComputerName, () =>
+            {
+                foreach (var row in query.Run(scope)) WriteObject(row.Show(AsWmi));
+            });
+        }
+    }
+
+    /// <summary>Answers the parameters for a class or a query, or hands them on if they are about another namespace.</summary>
+    private protected void Select(string? className, string? query, string? filter, string[]? columns, params string[] unsupported)
+    {
+        var asksNamespaces = Schema.IsNamespace(Namespace, Schema.Root) && (Schema.Same(className, Schema.Namespaces)
+            || query?.ToUpperInvariant().Contains(Schema.Namespaces) == true);
+        if (asksNamespaces && HasSystem)
+        {
+            AmongNamespaces(() => Build(className, query, filter, columns), isFiltered: filter != null || query != null);
+        }
+        else if (asksNamespaces || IsAnswered(Schema.IsNamespace(Namespace, Schema.Namespace), unsupported))
+        {
+            Write(Build(className, query, filter, columns));
+        }
+    }
+
+    /// <summary>Returns true for what is answered here. All else is handed on, or refused where the system has no such cmdlet.</summary>
+    private protected bool IsAnswered(bool isOurs, params string[] unsupported)
+    {
+        if (isOurs)
+        {
+            if (Array.Find(unsupported, IsGiven) is not string parameter) return true;
+            throw new CimException(CimStatus.NotSupported, $"-{parameter} is not supported for {Schema.Namespace}. Leave it out.");
+        }
+
+        if (!HasSystem)
+        {
+            throw new CimException(CimStatus.InvalidNamespace,
+                $"Invalid namespace \"{Namespace ?? @"root\cimv2"}\". This {CommandName} is that of the module " +
+                $"FailoverClusters.Cim, and answers only -Namespace {Schema.Namespace}.");
+        }
+
+        HandOn();
+        return false;
+    }
+
+    /// <summary>Returns the row of an instance of this module. For other objects it does as <see cref="IsAnswered"/> and returns null.</summary>
+    private protected Row? RowOf(object? input)
+    {
+        var row = (Unwrap(input) as Instance)?.Row;
+        if (row is null && !HasSystem)
+        {
+            throw CimException.InvalidParameter($"'{input}' is not an instance of {Schema.Namespace}. Give an object of Get-CimInstance.");
+        }
+
+        return IsAnswered(row != null, "ResourceUri") ? row : null;
+    }
+
+    private protected Query Build(string? className, string? text, string? filter, string[]? columns)
+    {
+        if (className is null == text is null || (text != null && (filter != null || columns != null)))
+        {
+            throw CimException.InvalidParameter("Give either a class, or -Query without a filter and a list of properties.");
+        }
+
+        if (MyInvocation.BoundParameters.TryGetValue("QueryDialect", out var dialect) && !Schema.Same(dialect?.ToString(), "WQL"))
+        {
+            throw new CimException(CimStatus.NotSupported, $"The dialect '{dialect}' is not supported. Write the query in WQL.");
+        }
+
+        var query = text != null
+            ? Query.Parse(text)
+            : new Selection(Schema.Class(className!), columns, string.IsNullOrWhiteSpace(filter) ? null : new Scanner(filter!));
+        return Schema.IsNamespace(Namespace, query.Namespace)
+            ? query
+            : throw new CimException(CimStatus.InvalidClass, $"Invalid class. It is in the namespace {query.Namespace}, not in {Namespace}.");
+    }
+
+    // The system lists its own namespaces. It is not asked if a filter has found this one, or about a computer that is simulated.
+    private void AmongNamespaces(Func<Query> build, bool isFiltered)
+    {
+        List<Row> rows;
+        try
+        {
+            var query = build();
+            rows = Scopes().SelectMany(query.Run).ToList();
+        }
+        catch (CimException)
+        {
+            rows = new List<Row>();
+        }
+
+        if (rows.Count == 0 || (!isFiltered && ComputerName is null && Sessions is null)) HandOn();
+        foreach (var row in rows) WriteObject(row.Show(AsWmi));
+    }
+}
+
+/// <summary>Adds the parameters that the cmdlets of CIM share.</summary>
+public abstract class CimInstanceCommand : InstanceCommand
+{
+    [Parameter]
+    public object[]? CimSession { get; set; }
+
+    [Parameter]
+    [Alias("OT")]
+    public uint OperationTimeoutSec { get; set; }
+
+    [Parameter]
+    public Uri? ResourceUri { get; set; }
+
+    private protected override IEnumerable<object>? Sessions => CimSession;
+}

@@ -1,0 +1,150 @@
+using System;
+using System.Collections.Generic;
+using System.Linq;
+using System.Management.Automation;
+using System.Threading;
+
+namespace Microsoft.FailoverClusters.PowerShell.Cim;
+
+/// <summary>Stands for the name of a cluster or of a node. It holds no connection.</summary>
+public sealed class CimSession
+{
+    private static int last;
+
+    internal CimSession(string computer, string? name)
+    {
+        ComputerName = computer;
+        Name = name ?? $"CimSession{Id}";
+    }
+
+    public int Id { get; } = Interlocked.Increment(ref last);
+
+    public string Name { get; }
+
+    public Guid InstanceId { get; } = Guid.NewGuid();
+
+    public string ComputerName { get; }
+
+    public string Protocol => "WSMAN";
+
+    /// <summary>The sessions that are not removed. Lock it to use it.</summary>
+    internal static List<CimSession> Open { get; } = new List<CimSession>();
+
+    public override string ToString() => ComputerName;
+
+    /// <summary>The computer of a session of this module or of the system, or of a name. A local session of the system has none.</summary>
+    internal static string ComputerOf(object? session) =>
+        session is null ? "." : PSObject.AsPSObject(session).Properties[nameof(ComputerName)] is PSPropertyInfo name
+            ? name.Value?.ToString() ?? "."
+            : session.ToString();
+}
+
+[Cmdlet(VerbsCommon.New, "CimSession")]
+[OutputType(typeof(CimSession))]
+public sealed class NewCimSessionCommand : CimCommand
+{
+    [Parameter(Position = 0, ValueFromPipelineByPropertyName = true)]
+    [Alias("CN", "ServerName")]
+    public string[]? ComputerName { get; set; }
+
+    [Parameter(Position = 1)]
+    public object? Credential { get; set; }
+
+    [Parameter]
+    public object? Authentication { get; set; }
+
+    [Parameter]
+    public string? CertificateThumbprint { get; set; }
+
+    [Parameter]
+    public string? Name { get; set; }
+
+    [Parameter]
+    [Alias("OT")]
+    public uint OperationTimeoutSec { get; set; }
+
+    [Parameter]
+    public SwitchParameter SkipTestConnection { get; set; }
+
+    [Parameter]
+    public uint Port { get; set; }
+
+    [Parameter]
+    public object? SessionOption { get; set; }
+
+    // A session of the system serves this namespace, too. So only computers that the system cannot reach get one of this module.
+    private protected override void Process()
+    {
+        if (ComputerName is null && HasSystem)
+        {
+            HandOn();
+            return;
+        }
+
+        foreach (var computer in ComputerName ?? ["localhost"])
+        {
+            var scope = ScopeOf(computer);
+            Attempt(computer, () =>
+            {
+                if (HasSystem && (scope.IsLocal || !scope.HasCluster)) HandOn((nameof(ComputerName), computer));
+                else Create(scope);
+            });
+        }
+    }
+
+    private void Create(Scope scope)
+    {
+        if (!SkipTestConnection && !scope.IsLocal && !scope.HasCluster) _ = scope.Connection;
+        var session = new CimSession(scope.ComputerName ?? "localhost", Name);
+        lock (CimSession.Open) CimSession.Open.Add(session);
+        WriteObject(session);
+    }
+}
+
+[Cmdlet(VerbsCommon.Remove, "CimSession", DefaultParameterSetName = nameof(CimSession), SupportsShouldProcess = true)]
+public sealed class RemoveCimSessionCommand : CimCommand
+{
+    /// <summary>The first position also takes the number of a session, or the name of its computer.</summary>
+    [Parameter(Position = 0, Mandatory = true, ValueFromPipeline = true, ParameterSetName = nameof(CimSession))]
+    public object[]? CimSession { get; set; }
+
+    [Parameter(Mandatory = true, ParameterSetName = nameof(ComputerName))]
+    [Alias("CN", "ServerName")]
+    public string[]? ComputerName { get; set; }
+
+    [Parameter(Mandatory = true, ParameterSetName = nameof(Id))]
+    public uint[]? Id { get; set; }
+
+    [Parameter(Mandatory = true, ParameterSetName = nameof(InstanceId))]
+    public Guid[]? InstanceId { get; set; }
+
+    [Parameter(Mandatory = true, ParameterSetName = nameof(Name))]
+    public string[]? Name { get; set; }
+
+    private protected override void Process()
+    {
+        foreach (var given in ((Array)MyInvocation.BoundParameters[ParameterSetName]).Cast<object>().Select(Unwrap))
+        {
+            var parameter = ParameterSetName != nameof(CimSession) ? ParameterSetName
+                : given is string ? nameof(ComputerName) : given is int or uint ? nameof(Id) : nameof(CimSession);
+            List<CimSession> found;
+            lock (Cim.CimSession.Open) found = Cim.CimSession.Open.FindAll(session => Matches(session, parameter, given));
+            foreach (var session in found.Where(session => ShouldProcess(session.Name)))
+            {
+                lock (Cim.CimSession.Open) Cim.CimSession.Open.Remove(session);
+            }
+
+            if (found.Count > 0 || given is CimSession) continue;
+            if (HasSystem) HandOn((ParameterSetName, null), (parameter, given));
+            else WriteError(new CimException(CimStatus.NotFound, $"There is no session with the {parameter} '{given}'.").Record(AsWmi, given));
+        }
+    }
+
+    private static bool Matches(CimSession session, string parameter, object? given) => parameter switch
+    {
+        nameof(CimSession) => session == given,
+        nameof(Id) => LanguagePrimitives.Equals(session.Id, given),
+        nameof(InstanceId) => session.InstanceId.Equals(given),
+        _ => new WildcardPattern($"{given}", WildcardOptions.IgnoreCase).IsMatch(parameter == nameof(Name) ? session.Name : session.ComputerName),
+    };
+}

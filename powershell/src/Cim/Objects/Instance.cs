@@ -1,0 +1,180 @@
+using System;
+using System.Collections;
+using System.Collections.Generic;
+using System.Collections.ObjectModel;
+using System.Diagnostics.CodeAnalysis;
+using System.Linq;
+using System.Management.Automation;
+using System.Threading;
+
+namespace Microsoft.FailoverClusters.PowerShell.Cim;
+
+/// <summary>What scripts get. The build derives a type for each class, whose properties call <see cref="Value"/>.</summary>
+public abstract class Instance
+{
+    // References and embedded objects are made once, so that they keep what a script adds to them.
+    private Dictionary<int, object?>? made;
+    private Row row;
+
+    private protected Instance(Row row) => this.row = row;
+
+    internal Row Row
+    {
+        get => row;
+        private protected set => (row, made) = (value, null);
+    }
+
+    private protected PropertyValues All => new PropertyValues(row.Class.Members.Select(member => new PropertyValue(member.Name, Value(member.Index))));
+
+    private protected object? Value(int index)
+    {
+        var value = row.Values[index];
+        if (value is not (Cim.Row or PrivateValues)) return Values.Show(value, this is WmiObject);
+        made ??= new Dictionary<int, object?>();
+        return made.TryGetValue(index, out var shown) ? shown : made[index] = Values.Show(value, this is WmiObject);
+    }
+}
+
+/// <summary>An instance of Get-CimInstance.</summary>
+public abstract class CimObject : Instance
+{
+    private protected CimObject(Row row) : base(row)
+    {
+    }
+
+    public string? PSComputerName => Row.Source.ComputerName;
+
+    [Hidden]
+    public CimClass CimClass => Row.Class;
+
+    [Hidden]
+    public PropertyValues CimInstanceProperties => All;
+
+    [Hidden]
+    public CimSystemProperties CimSystemProperties => new CimSystemProperties(Row);
+
+    public override string ToString() =>
+        $"{Row.Class.CimClassName} ({string.Join(", ", Row.Class.Keys.Select(key => $"{key.Name} = \"{Value(key.Index)}\""))})";
+}
+
+/// <summary>An instance of Get-WmiObject. It prints as its path, and its methods open the cluster for themselves.</summary>
+[SuppressMessage("Naming", "CA1707", Justification = "The names are those of WMI.")]
+public abstract class WmiObject : Instance
+{
+    private protected WmiObject(Row row) : base(row)
+    {
+    }
+
+    public string __CLASS => Row.Class.CimClassName;
+
+    public string __NAMESPACE => Row.Class.Namespace;
+
+    public string __SERVER => Row.Source.Node;
+
+    public string __RELPATH => Row.Path.ToString();
+
+    public string __PATH => $@"\\{__SERVER}\{__NAMESPACE}:{__RELPATH}";
+
+    public string PSComputerName => __SERVER;
+
+    [Hidden]
+    public PropertyValues Properties => All;
+
+    public override string ToString() => __PATH;
+
+    public object? GetPropertyValue(string name) => Value(Row.Class.Member(name).Index);
+
+    /// <summary>Reads the instance again.</summary>
+    public void Get() => Row = Use(Row.ReadAgain);
+
+    public PSObject[] GetRelated(string? relatedClass = null, string? relationshipClass = null) => Use(scope =>
+        new Associators(Row.Path, Row.Hint, relationshipClass, relatedClass).Run(scope).Select(related => related.Show(asWmi: true)).ToArray());
+
+    internal static bool IsSystemMember(string name) => name.StartsWith("__", StringComparison.Ordinal)
+        && Array.Exists(typeof(WmiObject).GetProperties(), property => Schema.Same(property.Name, name));
+
+    private protected PSObject Call(string method, object?[] values)
+    {
+        var arguments = new Hashtable();
+        foreach (var parameter in Row.Class.Method(method).Parameters.Where(parameter => parameter.IsIn))
+        {
+            arguments.Add(parameter.Name, values[arguments.Count]);
+        }
+
+        return Use(scope => new MethodCall(Row.Class, method, arguments, CancellationToken.None).Run(scope, Row));
+    }
+
+    private T Use<T>(Func<Scope, T> use)
+    {
+        using var scope = new Scope(Row.Source.ComputerName, Row.Source.Cluster);
+        try
+        {
+            return use(scope);
+        }
+        catch (Win32Failure failure)
+        {
+            throw CimException.Of(failure);
+        }
+    }
+}
+
+/// <summary>The value of PrivateProperties. Each private property is added to it as a member.</summary>
+[SuppressMessage("Naming", "CA1707", Justification = "The names are those of WMI.")]
+public sealed class EmbeddedObject
+{
+    internal EmbeddedObject(string name, PropertyValues properties)
+    {
+        __CLASS = name;
+        Properties = properties;
+    }
+
+    [Hidden]
+    public string __CLASS { get; }
+
+    [Hidden]
+    public PropertyValues Properties { get; }
+
+    [Hidden]
+    public PropertyValues CimInstanceProperties => Properties;
+
+    public override string ToString() => __CLASS;
+}
+
+public sealed class CimSystemProperties
+{
+    private readonly Row row;
+
+    internal CimSystemProperties(Row row) => this.row = row;
+
+    public string ClassName => row.Class.CimClassName;
+
+    public string Namespace => row.Class.Namespace.Replace('\\', '/');
+
+    public string ServerName => row.Source.Node;
+}
+
+public sealed class PropertyValue
+{
+    internal PropertyValue(string name, object? value)
+    {
+        Name = name;
+        Value = value;
+    }
+
+    public string Name { get; }
+
+    public object? Value { get; }
+
+    public override string ToString() => $"{Name} = {Value}";
+}
+
+/// <summary>The members of an instance, in their order and by name.</summary>
+public sealed class PropertyValues : KeyedCollection<string, PropertyValue>
+{
+    internal PropertyValues(IEnumerable<PropertyValue> values) : base(StringComparer.OrdinalIgnoreCase)
+    {
+        foreach (var value in values) Add(value);
+    }
+
+    protected override string GetKeyForItem(PropertyValue item) => item.Name;
+}

@@ -1,0 +1,151 @@
+using System;
+using System.Collections.Generic;
+using System.Linq;
+
+namespace Microsoft.FailoverClusters.PowerShell.Cim;
+
+/// <summary>Where the value of a member comes from: the kinds of powershell/cim/classes.tsv.</summary>
+internal enum Origin { Key, Read, Common, Null }
+
+/// <summary>The classes of powershell/cim/classes.tsv. Names of classes, members and methods ignore case.</summary>
+internal static partial class Schema
+{
+    internal const string Namespace = @"root\MSCluster";
+    internal const string Root = "root";
+
+    /// <summary>The one class of <see cref="Root"/>, in which scripts look whether the namespace is there.</summary>
+    internal const string Namespaces = "__NAMESPACE";
+
+    internal static readonly CimClass[] Classes = Describe();
+
+    private static readonly Dictionary<string, CimClass> ByName =
+        Classes.ToDictionary(type => type.CimClassName, StringComparer.OrdinalIgnoreCase);
+
+    internal static CimClass Class(string name) => ByName.TryGetValue(name, out var found)
+        ? found
+        : throw new CimException(CimStatus.InvalidClass, $"Invalid class \"{name}\". The classes of {Namespace} are: " +
+            string.Join(", ", ByName.Keys.Where(known => known != Namespaces)) + ".");
+
+    internal static bool Same(string? left, string? right) => string.Equals(left, right, StringComparison.OrdinalIgnoreCase);
+
+    internal static bool IsNamespace(string? given, string name) => Same(given?.Replace('/', '\\').Trim('\\'), name);
+}
+
+public sealed class CimClass
+{
+    internal const string InstanceType = "Microsoft.Management.Infrastructure.CimInstance";
+
+    internal CimClass(string name, Func<Row, Instance> asCim, Func<Row, Instance> asWmi, CimMember[] members, CimMethod[] methods)
+    {
+        CimClassName = name;
+        AsCim = asCim;
+        AsWmi = asWmi;
+        Members = members;
+        Keys = members.Where(member => member.IsKey).ToArray();
+        CimClassMethods = methods;
+        CimTypeName = $"{InstanceType}#{Namespace.Replace('\\', '/')}/{name}";
+        WmiTypeName = $@"System.Management.ManagementObject#{Namespace}\{name}";
+        for (var index = 0; index < members.Length; ++index) members[index].Index = index;
+    }
+
+    public string CimClassName { get; }
+
+    public IReadOnlyList<CimMember> CimClassProperties => Members;
+
+    public IReadOnlyList<CimMethod> CimClassMethods { get; }
+
+    internal string Namespace => CimClassName == Schema.Namespaces ? Schema.Root : Schema.Namespace;
+
+    /// <summary>The keys come first.</summary>
+    internal CimMember[] Members { get; }
+
+    internal CimMember[] Keys { get; }
+
+    internal bool IsAssociation => Keys[0].IsReference;
+
+    internal string CimTypeName { get; }
+
+    internal string WmiTypeName { get; }
+
+    internal Func<Row, Instance> AsCim { get; }
+
+    internal Func<Row, Instance> AsWmi { get; }
+
+    public override string ToString() => $"{Namespace.Replace('\\', '/')}:{CimClassName}";
+
+    internal CimMember Member(string name) => Array.Find(Members, member => Schema.Same(member.Name, name))
+        ?? throw CimException.InvalidQuery($"The class {CimClassName} has no member '{name}'. Get-Member lists those of an instance.");
+
+    internal CimMethod Method(string name) => CimClassMethods.FirstOrDefault(method => Schema.Same(method.Name, name))
+        ?? throw new CimException(CimStatus.MethodNotFound, $"The method '{name}' of {CimClassName} is not supported. " +
+            (CimClassMethods.Count == 0 ? "The class has none here." : $"Its methods are: {string.Join(", ", CimClassMethods)}."));
+}
+
+public sealed class CimMember
+{
+    internal CimMember(string name, string type, Origin origin)
+    {
+        Name = name;
+        CimType = type;
+        Origin = origin;
+        IsReference = type.StartsWith("MSCluster_", StringComparison.Ordinal);
+        Type = Values.TypeOf(type);
+    }
+
+    public string Name { get; }
+
+    /// <summary>For a reference, the class that it refers to.</summary>
+    public string CimType { get; }
+
+    public bool IsKey => Origin == Origin.Key;
+
+    internal Origin Origin { get; }
+
+    internal bool IsReference { get; }
+
+    internal Type Type { get; }
+
+    /// <summary>Its place among the members of its class.</summary>
+    internal int Index { get; set; }
+
+    public override string ToString() => Name;
+}
+
+public sealed class CimMethod
+{
+    internal CimMethod(string name, bool isStatic, CimParameter[] parameters)
+    {
+        Name = name;
+        IsStatic = isStatic;
+        Parameters = parameters;
+    }
+
+    public string Name { get; }
+
+    public bool IsStatic { get; }
+
+    public IReadOnlyList<CimParameter> Parameters { get; }
+
+    public override string ToString() => Name;
+}
+
+public sealed class CimParameter
+{
+    internal CimParameter(string name, string type, bool isIn, bool isOut)
+    {
+        Name = name;
+        CimType = type;
+        IsIn = isIn;
+        IsOut = isOut;
+    }
+
+    public string Name { get; }
+
+    public string CimType { get; }
+
+    public bool IsIn { get; }
+
+    public bool IsOut { get; }
+
+    public override string ToString() => Name;
+}
