@@ -21,18 +21,26 @@ function Measure-Best([scriptblock] $Body) {
     (1..$Rounds | ForEach-Object { (Measure-Command $Body).TotalMilliseconds } | Measure-Object -Minimum).Minimum
 }
 
+function Measure-Import([string] $Path) {
+    (1..$Rounds | ForEach-Object {
+        [double] (& $Shell -NoProfile -NonInteractive -Command "(Measure-Command { Import-Module '$Path' }).TotalMilliseconds")
+    } | Measure-Object -Minimum).Minimum
+}
+
 function Write-Ratio([string] $What, [double] $Time, [string] $Peer, [double] $PeerTime) {
     '{0,-40} {1,8:n0} ms = {2:n1} times {3} ({4:n0} ms)' -f $What, $Time, ($Time / $PeerTime), $Peer, $PeerTime
 }
 
+function Write-Aim([string] $Aim, [bool] $IsMet) { '{0}: {1}' -f $(if ($IsMet) { 'met' } else { 'MISSED' }), $Aim }
+
 try {
     $start = Measure-Best { & $Shell -NoProfile -NonInteractive -Command '1' }
-    $import = (1..$Rounds | ForEach-Object {
-        [double] (& $Shell -NoProfile -NonInteractive -Command "(Measure-Command { Import-Module '$Module' }).TotalMilliseconds")
-    } | Measure-Object -Minimum).Minimum
+    $cim = Join-Path $Module FailoverClusters.Cim.psd1
+    $import, $importCim = (Measure-Import $Module), (Measure-Import $cim)
     Write-Ratio 'Import-Module' $import 'the start of pwsh' $start
+    Write-Ratio 'Import-Module of the CIM cmdlets' $importCim 'the start of pwsh' $start
 
-    Import-Module $Module
+    Import-Module $Module, $cim
     $null = New-Cluster -Name BENCH -Node N1, N2, N3
     $each = 100
     for ($group = 1; $group -le $Resources / $each; ++$group) {
@@ -42,8 +50,28 @@ try {
 
     $program = Join-Path $Module $(if ($IsWindows) { 'clusctl.exe' } else { 'clusctl' })
     $show = Measure-Best { & $program show }
-    Write-Ratio "Get-ClusterResource, $Resources resources" (Measure-Best { Get-ClusterResource }) 'clusctl show' $show
+    $list = Measure-Best { Get-ClusterResource }
+    Write-Ratio "Get-ClusterResource, $Resources resources" $list 'clusctl show' $show
     Write-Ratio 'with every common property read' (Measure-Best { foreach ($resource in Get-ClusterResource) { $null = $resource.RestartAction } }) 'clusctl show' $show
+
+    $class = @{ Namespace = 'root/MSCluster'; ClassName = 'MSCluster_Resource' }
+    $queries = [ordered]@{
+        'Get-CimInstance, all members' = { Get-CimInstance @class }
+        'Get-WmiObject, all members'   = { Get-WmiObject @class }
+        'with a filter that all meet'  = { Get-CimInstance @class -Filter "Type = 'Generic Service' AND State <> 2 AND Name LIKE '%-%'" }
+        'the resources of each role'   = {
+            Get-CimInstance MSCluster_ResourceGroup -Namespace root/MSCluster | Get-CimAssociatedInstance -ResultClassName MSCluster_Resource
+        }
+    }
+    $slowest = 0
+    foreach ($query in $queries.GetEnumerator()) {
+        $time = Measure-Best $query.Value
+        $slowest = [math]::Max($slowest, $time)
+        Write-Ratio $query.Key $time 'Get-ClusterResource' $list
+    }
+
+    Write-Aim 'each import takes less than a second' ([math]::Max($import, $importCim) -lt 1000)
+    Write-Aim 'each CIM query takes at most twice Get-ClusterResource' ($slowest -le 2 * $list)
 }
 finally {
     Remove-Item -Recurse -Force -Path $folder
