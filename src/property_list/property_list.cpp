@@ -118,13 +118,16 @@ Result<std::vector<ListedProperty>> read_any_property_list(std::string_view byte
   return read_list(bytes, false, SIZE_MAX);
 }
 
-Result<std::vector<ListedValue>> read_value_list(std::string_view bytes) {
+Result<std::vector<ListedValue>> read_value_list(std::string_view bytes) { return take_value_list(bytes); }
+
+Result<std::vector<ListedValue>> take_value_list(std::string_view& bytes) {
   std::vector<ListedValue> values;
   while (!bytes.empty() && next_number(bytes) != syntax::kEndMark) {
     auto value = take_value(bytes);
     if (!value) return value.error();
     values.push_back(*std::move(value));
   }
+  if (!bytes.empty()) bytes.remove_prefix(4);
   return values;
 }
 

@@ -65,8 +65,9 @@ Result<std::vector<ListedProperty>> read_any_property_list(std::string_view byte
 // Reads values of any bytes, up to an end mark or the end.
 Result<std::vector<ListedValue>> read_value_list(std::string_view bytes);
 
-// Reads one value, and removes it from `bytes` together with what fills it up.
+// These remove from `bytes` what they read: a value with what fills it up, or values with their end mark.
 Result<ListedValue> take_value(std::string_view& bytes);
+Result<std::vector<ListedValue>> take_value_list(std::string_view& bytes);
 
 // ---- the bytes of a value -------------------------------------------------------------------------------------------
 
