@@ -15,8 +15,10 @@ namespace clus::api {
 
 struct ClusterObject : Object {
   static constexpr Kind kKind = Kind::Cluster;
-  ClusterObject(std::shared_ptr<engine::Engine> opened, const std::string& cluster_id, bool may_change, std::string node = {})
-      : Object(kKind), engine(std::move(opened)), views(engine->views(cluster_id)), writable(may_change), by_node(std::move(node)) {}
+  ClusterObject(std::shared_ptr<engine::Engine> opened, const std::string& cluster_id, bool may_change, std::string node = {},
+                bool from_object = false)
+      : Object(kKind), engine(std::move(opened)), views(engine->views(cluster_id)), writable(may_change), by_node(std::move(node)),
+        is_from_object(from_object) {}
 
   // The first look of a call meets the faults of its function.
   Result<std::shared_ptr<const model::ClusterView>> look(const char* function = Call::take_name()) const {
@@ -25,13 +27,14 @@ struct ClusterObject : Object {
   const std::string& id() const { return views->cluster_id(); }
 
   // A real cluster keeps an object usable when its cluster handle has been closed first, though the documentation forbids
-  // it. Strict mode takes the documentation at its word.
-  bool lets_use_objects() const { return !closed || !engine->config().strict; }
+  // it. Strict mode takes the documentation at its word, but for a handle by which resutils opens what it returns.
+  bool lets_use_objects() const { return !closed || is_from_object || !engine->config().strict; }
 
   const std::shared_ptr<engine::Engine> engine;
   const std::shared_ptr<model::ViewCache> views;
   const bool writable;                    // opened with more than GENERIC_READ
   const std::string by_node;              // the node by whose name or address it was opened, if any
+  const bool is_from_object;              // made by GetClusterFromResource or its like
   std::atomic<bool> closed{false};
 };
 

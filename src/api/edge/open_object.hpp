@@ -64,7 +64,7 @@ HCLUSTER cluster_from(const void* handle, const Call& = __builtin_FUNCTION()) {
     const auto object = standing(object_of<T>(handle));
     if (!object) return object.error();
     const auto& cluster = *(*object)->cluster;
-    return open_handle<ClusterObject>(cluster.engine, cluster.id(), cluster.writable, cluster.by_node);
+    return open_handle<ClusterObject>(cluster.engine, cluster.id(), cluster.writable, cluster.by_node, true);
   });
 }
 

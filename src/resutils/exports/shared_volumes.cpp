@@ -1,0 +1,147 @@
+// Paths on cluster shared volumes. Backup programs ask about every file, also where there is no cluster. So the cluster
+// is asked only about a path whose text could lead to a shared volume.
+#include "resutils/objects.hpp"
+#include "resutils/os/host.hpp"
+#include "resutils/path.hpp"
+
+using namespace clus;
+using namespace clus::resutils;
+
+namespace {
+
+// Where a shared volume may be mounted.
+struct Mount {
+  Text as_written;  // the beginning of the caller's path, with a backslash at its end
+  Text as_known;    // as the cluster names it
+};
+
+Text with_backslash(TextView path) { return path.ends_with('\\') ? Text(path) : Text(path).append(1, '\\'); }
+
+// A volume that a path names by its id or its device counts as that of the system, if it has the folder.
+std::vector<Mount> possible_mounts(TextView path) {
+  constexpr TextView kFolder = CLUSAPI_TEXT("ClusterStorage\\"), kVolume = CLUSAPI_TEXT("Volume{");
+  constexpr TextView kDevice = CLUSAPI_TEXT("GLOBALROOT\\");
+  const std::size_t root = root_size(path);
+  if (root == 0) return {};
+  const TextView volume = path.substr(0, root).substr(is_verbatim(path) ? 4 : 0);
+  const bool is_by_id = same_name(volume.substr(0, kVolume.size()), kVolume);
+  if (!is_by_id && !has_drive(volume) && !same_name(volume.substr(0, kDevice.size()), kDevice)) return {};
+  std::vector<Mount> mounts;
+  if (is_by_id)
+    mounts.push_back({with_backslash(path.substr(0, root)), CLUSAPI_TEXT("\\\\?\\") + with_backslash(volume)});
+  if (path.size() > root + kFolder.size() && same_name(path.substr(root, kFolder.size()), kFolder)) {
+    const Text folder = with_backslash(path.substr(0, behind_name(path, root + kFolder.size())));
+    mounts.push_back({folder, Text(has_drive(volume) ? volume : CLUSAPI_TEXT("C:\\")) + folder.substr(root)});
+  }
+  return mounts;
+}
+
+// NonCsvPath: the path is on no shared volume.
+Result<Mount> find_mount(const Text& full_path) {
+  for (Mount& mount : possible_mounts(full_path)) {
+    BOOL is_shared = FALSE;
+    const Error error = error_of(IsFileOnClusterSharedVolume(mount.as_known.c_str(), &is_shared));
+    if (error != Error::None && error != Error::InvalidName && error != Error::InvalidParameter) return error;
+    if (is_shared) return std::move(mount);
+  }
+  return Error::NonCsvPath;
+}
+
+struct Volume {
+  Mount mount;
+  Closing<HCLUSTER> cluster;
+  Closing<HRESOURCE> disk;
+};
+
+// InvalidParameter: the path is on no shared volume.
+Result<Volume> open_volume(const Text& full_path) {
+  if (possible_mounts(full_path).empty()) return Error::InvalidParameter;
+  auto cluster = open_local_cluster();  // first, so that the library opens its store once
+  auto mount = find_mount(full_path);
+  if (!mount) return mount.error() == Error::NonCsvPath ? Error::InvalidParameter : mount.error();
+  const auto id =
+      cluster ? ask(cluster->get(), CLUSCTL_CLUSTER_GET_SHARED_VOLUME_ID, bytes_of(mount->as_known)) : cluster.error();
+  if (!id) return id.error();
+  const Text disk_and_offset = text_of(*id);
+  auto disk = open_resource(cluster->get(), disk_and_offset.substr(0, disk_and_offset.find(':')));
+  if (!disk) return disk.error();
+  return Volume{*std::move(mount), *std::move(cluster), *std::move(disk)};
+}
+
+// Returns \\?\Volume{...}\ .
+Result<Text> guid_path_of(const Volume& volume) {
+  const auto info = ask_structure<CLUS_CSV_VOLUME_INFO>(
+      volume.disk.get(), CLUSCTL_RESOURCE_STORAGE_GET_SHARED_VOLUME_INFO, CLUSPROP_SYNTAX_LIST_VALUE_BINARY);
+  if (!info) return info.error() == Error::ResourceNotOnline ? error_of(ERROR_CSV_VOLUME_NOT_LOCAL) : info.error();
+  return text_of(bytes_at(info->szVolumeName, sizeof info->szVolumeName));
+}
+
+// Stores a path as the functions of Windows do whose place these take.
+Result<BOOL> put_path(const Result<Text>& path, LPWSTR buffer, DWORD cch) {
+  if (!path) return path.error();
+  if (!put_text(*path, buffer, &cch)) return Error::PathTooLong;
+  return TRUE;
+}
+
+}  // namespace
+
+BOOL WINAPI ClusterIsPathOnSharedVolume(LPCWSTR lpszPathName) {
+  const DWORD code =
+      guard([&] { return lpszPathName ? find_mount(os::full_path(lpszPathName)).error() : Error::InvalidParameter; });
+  if (code != ERROR_SUCCESS) SetLastError(code == ERROR_NON_CSV_PATH ? ERROR_SUCCESS : code);
+  return code == ERROR_SUCCESS;
+}
+
+BOOL WINAPI ClusterGetVolumePathName(LPCWSTR lpszFileName, LPWSTR lpszVolumePathName, DWORD cchBufferLength) {
+  if (lpszFileName && !*lpszFileName) {
+    SetLastError(ERROR_SUCCESS);
+    return FALSE;
+  }
+  return guard_value<BOOL>(FALSE, [&]() -> Result<BOOL> {
+    if (!lpszFileName || !lpszVolumePathName) return Error::InvalidParameter;
+    const Text path = os::full_path(lpszFileName);
+    const auto mount = find_mount(path);
+    if (!mount && mount.error() != Error::NonCsvPath) return mount.error();
+    return put_path(mount ? mount->as_written : os::mount_point_of(path), lpszVolumePathName, cchBufferLength);
+  });
+}
+
+BOOL WINAPI ClusterGetVolumeNameForVolumeMountPoint(LPCWSTR lpszVolumeMountPoint, LPWSTR lpszVolumeName,
+                                                    DWORD cchBufferLength) {
+  return guard_value<BOOL>(FALSE, [&]() -> Result<BOOL> {
+    if (!lpszVolumeMountPoint || !lpszVolumeName) return Error::InvalidParameter;
+    const Text path = os::full_path(lpszVolumeMountPoint);
+    const auto volume = open_volume(path);
+    if (!volume) return volume.error();
+    const Text& mount = volume->mount.as_written;
+    if (path != mount)
+      return path.size() > mount.size() && os::exists(path) ? Error::InvalidParameter : Error::InvalidName;
+    return put_path(guid_path_of(*volume), lpszVolumeName, cchBufferLength);
+  });
+}
+
+DWORD WINAPI ClusterPrepareSharedVolumeForBackup(LPCWSTR lpszFileName, LPWSTR lpszVolumePathName,
+                                                 LPDWORD lpcchVolumePathName, LPWSTR lpszVolumeName,
+                                                 LPDWORD lpcchVolumeName) {
+  return guard([&]() -> Status {
+    if (!lpszFileName || !lpcchVolumePathName || !lpcchVolumeName) return Error::InvalidParameter;
+    const auto volume = open_volume(os::full_path(lpszFileName));
+    const auto name = volume ? guid_path_of(*volume) : volume.error();
+    if (!name) return name.error();
+    return both(put_text(volume->mount.as_written, lpszVolumePathName, lpcchVolumePathName),
+                put_text(*name, lpszVolumeName, lpcchVolumeName));
+  });
+}
+
+DWORD WINAPI ClusterClearBackupStateForSharedVolume(LPCWSTR lpszVolumePathName) {
+  return guard([&]() -> Status {
+    const auto volume = lpszVolumePathName ? open_volume(os::full_path(lpszVolumePathName)) : Error::InvalidParameter;
+    if (!volume) return volume.error();
+    CLUS_SHARED_VOLUME_BACKUP_MODE mode = {VolumeBackupNone, 0, {}};
+    volume->mount.as_known.copy(mode.VolumeName, MAX_PATH - 1);
+    const Error error =
+        error_of(ClusterResourceControl(volume->disk.get(), nullptr, CLUSCTL_RESOURCE_SET_SHARED_VOLUME_BACKUP_MODE,
+                                        &mode, sizeof mode, nullptr, 0, nullptr));
+    return error == Error::ResourceNotOnline ? Error::None : error;  // the mode has ended when the disk went offline
+  });
+}

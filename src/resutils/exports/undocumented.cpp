@@ -1,0 +1,50 @@
+// Functions of which nobody has published what they do.
+#include "resapi.h"
+
+DWORD WINAPI ResUtilVerifyShutdownSafe(DWORD, DWORD, PDWORD) { return ERROR_CALL_NOT_IMPLEMENTED; }
+
+// These have no public prototype either. Where the caller takes its arguments off the stack itself (x64), a function
+// without any can stand for them. On x86 none could, and they are not exported there.
+#if !defined(__i386__) && !defined(_M_IX86)
+
+#if defined(_WIN32)
+#define CLUS_VISIBLE
+#else
+#define CLUS_VISIBLE __attribute__((visibility("default")))
+#endif
+
+#define CLUS_UNKNOWN(Name, result)            \
+  extern "C" CLUS_VISIBLE DWORD_PTR Name() {  \
+    SetLastError(ERROR_CALL_NOT_IMPLEMENTED); \
+    return result;                            \
+  }
+
+// By their names, those with 0 return a BOOL or nothing.
+CLUS_UNKNOWN(ClusterEnumTasks, ERROR_CALL_NOT_IMPLEMENTED)
+CLUS_UNKNOWN(ClusterFileShareCreate, ERROR_CALL_NOT_IMPLEMENTED)
+CLUS_UNKNOWN(ClusterFileShareDelete, ERROR_CALL_NOT_IMPLEMENTED)
+CLUS_UNKNOWN(ClusterFileShareUpdate, ERROR_CALL_NOT_IMPLEMENTED)
+CLUS_UNKNOWN(ClusterFreeTaskInfo, 0)
+CLUS_UNKNOWN(ClusterFreeTaskList, 0)
+CLUS_UNKNOWN(ClusterGetTaskNode, ERROR_CALL_NOT_IMPLEMENTED)
+CLUS_UNKNOWN(ClusterIsClusterDisk, 0)
+CLUS_UNKNOWN(ClusterSharedVolumeCheckSnapshotPresence, ERROR_CALL_NOT_IMPLEMENTED)
+CLUS_UNKNOWN(ClusterSharedVolumeCreateSnapshot, ERROR_CALL_NOT_IMPLEMENTED)
+CLUS_UNKNOWN(ClusterSharedVolumeReleaseSnapshot, ERROR_CALL_NOT_IMPLEMENTED)
+CLUS_UNKNOWN(ClusterTaskChange_TS_V1, ERROR_CALL_NOT_IMPLEMENTED)
+CLUS_UNKNOWN(ClusterTaskChangeFromXML, ERROR_CALL_NOT_IMPLEMENTED)
+CLUS_UNKNOWN(ClusterTaskChangeFromXMLFile, ERROR_CALL_NOT_IMPLEMENTED)
+CLUS_UNKNOWN(ClusterTaskCreate_TS_V1, ERROR_CALL_NOT_IMPLEMENTED)
+CLUS_UNKNOWN(ClusterTaskCreateFromXML, ERROR_CALL_NOT_IMPLEMENTED)
+CLUS_UNKNOWN(ClusterTaskCreateFromXMLFile, ERROR_CALL_NOT_IMPLEMENTED)
+CLUS_UNKNOWN(ClusterTaskDelete, ERROR_CALL_NOT_IMPLEMENTED)
+CLUS_UNKNOWN(ClusterTaskDelete_TS_V1, ERROR_CALL_NOT_IMPLEMENTED)
+CLUS_UNKNOWN(ClusterTaskExists_TS_V1, 0)
+CLUS_UNKNOWN(ClusterTaskQuery, ERROR_CALL_NOT_IMPLEMENTED)
+CLUS_UNKNOWN(ClusWorkerStart, ERROR_CALL_NOT_IMPLEMENTED)
+CLUS_UNKNOWN(CreateClusterStorageSpacesClustering, ERROR_CALL_NOT_IMPLEMENTED)
+CLUS_UNKNOWN(CreateClusterStorageSpacesResourceLocator, ERROR_CALL_NOT_IMPLEMENTED)
+CLUS_UNKNOWN(CreateClusterStorageSpacesSubProvider, ERROR_CALL_NOT_IMPLEMENTED)
+CLUS_UNKNOWN(ResUtilGetResourceDependencyByNameAndClass, ERROR_CALL_NOT_IMPLEMENTED)
+
+#endif

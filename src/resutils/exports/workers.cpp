@@ -1,0 +1,79 @@
+// Threads that a resource DLL can ask to end. Its Terminate may run beside its other entry points, so several threads
+// may terminate one worker at once.
+#include <algorithm>
+#include <atomic>
+#include <chrono>
+#include <span>
+
+#include "base/sync.hpp"
+#include "resutils/os/thread.hpp"
+
+using namespace clus;
+using namespace clus::resutils;
+
+namespace {
+
+Mutex handles_mutex;  // guards hThread of every worker; nobody waits for a thread while holding it
+
+std::atomic_ref<BOOL> flag_of(PCLUS_WORKER worker) { return std::atomic_ref<BOOL>(worker->Terminate); }
+
+// Null: there is no thread to wait for.
+Result<HANDLE> share_thread_of(PCLUS_WORKER worker) {
+  const std::lock_guard lock(handles_mutex);
+  if (!worker->hThread || os::is_this_thread(worker->hThread)) return HANDLE{};
+  return os::share_thread(worker->hThread);
+}
+
+Status wait_for_worker(PCLUS_WORKER worker, DWORD limit_ms) {
+  const auto thread = share_thread_of(worker);
+  if (!thread || !*thread) return thread.error();
+  const bool has_ended = os::wait_for_thread(*thread, limit_ms);
+  os::close_thread(*thread);
+  if (!has_ended) return Error::WaitTimeout;
+  const std::lock_guard lock(handles_mutex);  // another caller may have closed it, or started the worker again
+  if (worker->hThread && os::wait_for_thread(worker->hThread, 0))
+    os::close_thread(std::exchange(worker->hThread, nullptr));
+  return {};
+}
+
+DWORD left_of(DWORD limit_ms, std::chrono::steady_clock::time_point start) {
+  if (limit_ms == INFINITE) return INFINITE;
+  const auto passed = std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now() - start);
+  return limit_ms - static_cast<DWORD>(std::min<std::int64_t>(passed.count(), limit_ms));
+}
+
+}  // namespace
+
+DWORD WINAPI ClusWorkerCreate(PCLUS_WORKER lpWorker, PWORKER_START_ROUTINE lpStartAddress, PVOID lpParameter) {
+  return guard([&]() -> Status {
+    if (!lpWorker || !lpStartAddress) return Error::InvalidParameter;
+    const std::lock_guard lock(handles_mutex);
+    flag_of(lpWorker) = FALSE;
+    const auto thread = os::start_thread(lpStartAddress, lpWorker, lpParameter);
+    lpWorker->hThread = thread ? *thread : nullptr;
+    return thread.error();
+  });
+}
+
+BOOL WINAPI ClusWorkerCheckTerminate(PCLUS_WORKER lpWorker) { return !lpWorker || flag_of(lpWorker) != FALSE; }
+
+VOID WINAPI ClusWorkerTerminate(PCLUS_WORKER lpWorker) { ClusWorkerTerminateEx(lpWorker, INFINITE, FALSE); }
+
+DWORD WINAPI ClusWorkerTerminateEx(PCLUS_WORKER ClusWorker, DWORD TimeoutInMilliseconds, BOOL WaitOnly) {
+  return ClusWorkersTerminate(&ClusWorker, 1, TimeoutInMilliseconds, WaitOnly);
+}
+
+DWORD ClusWorkersTerminate(PCLUS_WORKER* ClusWorkers, size_t ClusWorkersCount, DWORD TimeoutInMilliseconds,
+                           BOOL WaitOnly) {
+  return guard([&]() -> Status {
+    if (!ClusWorkers && ClusWorkersCount != 0) return Error::InvalidParameter;
+    const std::span workers(ClusWorkers, ClusWorkersCount);
+    if (std::find(workers.begin(), workers.end(), nullptr) != workers.end()) return Error::InvalidParameter;
+    for (PCLUS_WORKER worker : workers)
+      if (!WaitOnly) flag_of(worker) = TRUE;
+    const auto start = std::chrono::steady_clock::now();
+    Status all;
+    for (PCLUS_WORKER worker : workers) all = both(all, wait_for_worker(worker, left_of(TimeoutInMilliseconds, start)));
+    return all;
+  });
+}
