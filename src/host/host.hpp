@@ -24,7 +24,7 @@
 //
 // The end
 //   When this object or its process goes, the host terminates and closes its resources, and ends. After kGraceMs it
-//   ends whatever the DLL does.
+//   ends whatever the DLL does. Processes that the DLL has started end with the host.
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -32,6 +32,7 @@
 #include <vector>
 
 #include "base/result.hpp"
+#include "host/process.hpp"
 #include "host/terms.hpp"
 
 namespace clus::host {
@@ -48,8 +49,11 @@ struct Launch {
   std::string node;     // empty: this computer
   std::vector<std::string> environment{};  // further variables, as NAME=value
   std::int64_t deadlock_ms = 300'000;      // for loading, and for calls that concern no resource
+  std::int64_t silence_ms = 300'000;       // after which a host that says nothing is killed; it speaks every second
+  Starter starter = start_process;
 };
 
+// Each member may be empty.
 struct Listener {
   // A resource that was online has failed: by a health check, its event, SignalFailure or a report.
   std::function<void(const std::string& id, const Answer&)> failed;
@@ -57,6 +61,8 @@ struct Listener {
   std::function<void(const Line&)> logged;
   // The process is gone, and all its resources with it. The last call; there is none after kill() or in the destructor.
   std::function<void(const std::string& why)> ended;
+  // A pending resource has reported a new checkpoint, so that its PendingTimeout begins anew.
+  std::function<void(const std::string& id)> progressed{};
 };
 
 class Host {
@@ -77,16 +83,16 @@ class Host {
 
   // Both are answered when the final state is reached, however long the resource is pending. Error::Timeout:
   // PendingTimeout has passed. kCancelled: terminate() or close() came first. A resource in that state already succeeds.
-  void online(const std::string& id, Done done);
-  void offline(const std::string& id, Done done);
-  // Calls Terminate, unless the resource is offline or has failed. It cancels online() and offline() that came before.
+  void online(const std::string& id, Done done, const Hints& hints = {});
+  void offline(const std::string& id, Done done, const Hints& hints = {});
+  // Calls Terminate, unless that or Offline has ended the resource. It cancels earlier online() and offline().
   void terminate(const std::string& id, Done done);
 
   // Checks now, for a user who has timers of its own. A false LooksAlive leads to IsAlive. A failure is told here only.
   void check(const std::string& id, Check check, Done done);
 
   // The status is the DLL's own: 1 asks for the default, which is yours to give, and 234 comes with Answer::needed.
-  // The exception is GET_CHARACTERISTICS, whose default depends on the table: see Answer::can_arbitrate.
+  // The default of GET_CHARACTERISTICS depends on Answer::can_arbitrate.
   void control(const std::string& id, const Control& control, Done done);
   void type_control(const std::string& type, const Control& control, Done done);  // calls Startup if need be
 
@@ -95,6 +101,7 @@ class Host {
   void release(const std::string& id, Done done);
 
   // Ends the process at once, as when its node dies, and waits until it is gone. Open calls get kHostEnded.
+  // Any thread may call it, also the listener.
   void kill();
   std::int64_t process_id() const;
 

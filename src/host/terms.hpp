@@ -27,6 +27,14 @@ struct Resource {
 
 enum class Check { LooksAlive, IsAlive };
 
+// What Online and Offline are told from version 2 on.
+struct Hints {
+  std::uint32_t flags = 0;    // CLUS_RESDLL_ONLINE_... or CLUS_RESDLL_OFFLINE_...
+  std::string destination{};  // the node to which the group moves; empty: it does not move
+  std::string input{};        // a property list
+  bool operator==(const Hints&) const = default;
+};
+
 struct Control {
   std::uint32_t code = 0;
   std::string input{};
