@@ -11,6 +11,7 @@ add_subdirectory(setup)
 add_subdirectory(engine)
 add_subdirectory(notify)
 add_subdirectory(api)
+add_subdirectory(host)
 
 # The engine for several machines.
 add_subdirectory(net)

@@ -37,7 +37,7 @@
 
 namespace clus::host {
 
-// Returns the host program for this file, as an absolute path. That is `clushost` beside the running program. For a DLL
+// Returns the path of the host program for this file. That is `clushost` beside the running program. For a DLL
 // of the other bitness it is the one in ..\..\x86\bin or ..\..\x64\bin, as in the .zip. The variable CLUSAPI_HOST names
 // another one. Fails, with a cause, if the file is missing, is no library for this system, or has no host.
 Result<std::string> find_program(const std::string& file);

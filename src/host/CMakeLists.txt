@@ -1,0 +1,24 @@
+# Resource DLLs run in a process of their own. This layer knows neither store nor model:
+#   .         the class by which another program starts such a process and speaks with it
+#   contract  what that process decides, without threads and with injected time
+#   program   the process, clushost, which uses the library as any program does
+if(WIN32)
+  set(system windows)
+else()
+  set(system posix)
+endif()
+find_package(Threads REQUIRED)
+clus_layer(host
+  SOURCES channel_${system}.cpp find_program.cpp host.cpp process_${system}.cpp wire.cpp
+          contract/life.cpp contract/log_format.cpp contract/monitor.cpp contract/rules.cpp
+  USES clus_base Threads::Threads)
+
+if(CLUSAPI_SAMPLES)
+  add_executable(clushost
+    program/callbacks.cpp program/dll.cpp program/main.cpp program/server.cpp program/system_${system}.cpp)
+  target_link_libraries(clushost PRIVATE clus_host clusapi ${CMAKE_DL_LIBS})
+  target_compile_definitions(clushost PRIVATE CLUSAPI_VERSION_TEXT="${PROJECT_VERSION}")
+  if(NOT WIN32)  # it finds the libraries beside it
+    set_target_properties(clushost PROPERTIES BUILD_RPATH_USE_ORIGIN ON BUILD_RPATH $ORIGIN)
+  endif()
+endif()

@@ -1,0 +1,278 @@
+#include "host/host.hpp"
+
+#include <algorithm>
+#include <atomic>
+#include <deque>
+#include <map>
+#include <thread>
+
+#include "base/sync.hpp"
+#include "base/text.hpp"
+#include "host/channel.hpp"
+#include "host/steady.hpp"
+#include "host/wire.hpp"
+
+namespace clus::host {
+namespace {
+
+constexpr int kLookMs = 200;           // at a process whose channel stays open: another one may have inherited it
+constexpr Millis kDyingMs = 2'000;     // from the end of its channel to that of the process
+constexpr std::size_t kMostNamed = 3;  // of the calls in which a host has ended
+
+}  // namespace
+
+// One thread writes requests, so that no call blocks. Another reads notices and watches the process.
+struct Host::Parts {
+  void ask(Request request, Done done);
+  void write();
+  void read();
+  std::string listen();
+  std::string await_ending();
+  std::optional<std::string> ending();
+  void take(const Notice& notice);
+  std::string calls_in_words() const;
+  void kill();
+
+  Listener listener;
+  std::string name;  // the subject of a sentence
+  Millis silence_ms = 0;
+  SteadyClock clock;
+  std::unique_ptr<Channel> channel;
+
+  Mutex process_mutex;
+  std::unique_ptr<Process> process;
+  std::atomic<bool> is_end_wanted = false;
+
+  Mutex mutex;
+  Condition changed;
+  std::deque<std::string> unsent;
+  std::map<std::uint64_t, Done> unanswered;
+  std::uint64_t last_number = 0;
+  std::optional<std::string> end;  // why it has come
+
+  std::map<std::uint64_t, std::string> calls;  // that are in the DLL. This and the next are the reader's own
+  std::string given_up;
+
+  std::thread writer, reader;
+};
+
+void Host::Parts::ask(Request request, Done done) {
+  std::unique_lock lock(mutex);
+  if (end) {
+    const Answer answer{kHostEnded, *end};
+    lock.unlock();
+    if (done) done(answer);
+    return;
+  }
+  // A byte too many is enough for the host to refuse it, in the order of all answers.
+  for (std::string* input : {&request.control.input, &request.hints.input})
+    input->resize(std::min(input->size(), kMostControlBytes + 1));
+  if (done) unanswered.emplace(request.number = ++last_number, std::move(done));
+  unsent.push_back(encode(request));
+  changed.notify_all();
+}
+
+void Host::Parts::write() {
+  std::unique_lock lock(mutex);
+  while (!end) {
+    if (unsent.empty()) {
+      changed.wait(lock);
+      continue;
+    }
+    const std::string frame = std::move(unsent.front());
+    unsent.pop_front();
+    lock.unlock();
+    if (!channel->send(frame)) return;
+    lock.lock();
+  }
+}
+
+void Host::Parts::read() {
+  const std::string what = listen();
+  kill();
+  channel->stop_sending();
+  const std::string why = name + (is_end_wanted ? " was ended." : what);
+  std::map<std::uint64_t, Done> left;
+  {
+    const std::lock_guard lock(mutex);
+    end = why;
+    left.swap(unanswered);
+    changed.notify_all();
+  }
+  for (const auto& each : left) each.second({kHostEnded, why});
+  if (!is_end_wanted && listener.ended) listener.ended(why);
+}
+
+// Returns what has become of the host, as the rest of a sentence.
+std::string Host::Parts::listen() {
+  Frames frames;
+  Millis heard = clock.now();
+  for (bool has_ended = false;;) {
+    const Millis asked = clock.now();
+    const auto bytes = channel->receive(has_ended ? 0 : kLookMs);
+    if (!bytes || (bytes->empty() && has_ended)) return await_ending();
+    if (bytes->empty()) {
+      has_ended = ending().has_value();  // one more round takes its last words
+      if (!has_ended && asked - heard > silence_ms)
+        return " has said nothing for " + in_ms(silence_ms) + calls_in_words() + ", and was killed.";
+      continue;
+    }
+    frames.add(*bytes);
+    while (const auto notice = frames.take<Notice>()) take(*notice);
+    if (frames.is_broken())
+      return " has sent what is no message" + calls_in_words() +
+             ", and was killed. Its DLL writes to a handle that is not its own, or clushost is of another version.";
+    if (!given_up.empty()) return " has ended. " + given_up;
+    heard = clock.now();
+  }
+}
+
+std::string Host::Parts::await_ending() {
+  for (const Millis due = clock.now() + kDyingMs; clock.now() < due;) {
+    if (const auto how = ending()) return " has ended " + *how + calls_in_words() + ".";
+    std::this_thread::sleep_for(std::chrono::milliseconds(2));
+  }
+  return " has closed its channel" + calls_in_words() + ", and was killed.";
+}
+
+std::optional<std::string> Host::Parts::ending() {
+  const std::lock_guard lock(process_mutex);
+  return process->ending();
+}
+
+void Host::Parts::kill() {
+  const std::lock_guard lock(process_mutex);
+  process->kill();
+}
+
+void Host::Parts::take(const Notice& notice) {
+  switch (notice.news) {
+    case News::Answered: {
+      std::unique_lock lock(mutex);
+      const auto asked = unanswered.extract(notice.number);
+      lock.unlock();
+      if (asked) asked.mapped()(notice.answer);
+      break;
+    }
+    case News::Failed:
+      if (listener.failed) listener.failed(notice.text, notice.answer);
+      break;
+    case News::Progressed:
+      if (listener.progressed) listener.progressed(notice.text);
+      break;
+    case News::Logged:
+      if (listener.logged) listener.logged(notice.line);
+      break;
+    case News::Entered:
+      calls[notice.number] = notice.text;
+      break;
+    case News::Left:
+      calls.erase(notice.number);
+      break;
+    case News::GivesUp:
+      given_up = notice.text;
+      break;
+    case News::Beat:
+      break;
+  }
+}
+
+std::string Host::Parts::calls_in_words() const {
+  if (calls.empty()) return " outside the entry points";
+  std::string words;
+  std::size_t named = 0;
+  for (const auto& call : calls) {
+    if (named == kMostNamed) return words + " and " + std::to_string(calls.size() - named) + " more";
+    words += (named++ == 0 ? " during " : " and ") + call.second;
+  }
+  return words;
+}
+
+Result<std::unique_ptr<Host>> Host::start(const Launch& launch, Listener listener) {
+  auto ends = Channel::make_pair();
+  if (!ends) return ends.error();
+  auto process = launch.starter(launch.program, ends->second->handle());
+  if (!process) return process.error();
+  ends->second.reset();
+
+  auto parts = std::make_unique<Parts>();
+  parts->listener = std::move(listener);
+  parts->name = printable("The host of " + launch.file + (launch.node.empty() ? "" : " on " + launch.node));
+  parts->silence_ms = launch.silence_ms;
+  parts->channel = std::move(ends->first);
+  parts->process = std::move(*process);
+  Greeting greeting{kWireVersion, launch.file, launch.cluster, launch.environment, launch.deadlock_ms};
+  if (!launch.node.empty()) greeting.environment.push_back("CLUSAPI_COMPUTER_NAME=" + launch.node);
+  parts->unsent.push_back(encode(greeting));
+  return std::unique_ptr<Host>(new Host(std::move(parts)));
+}
+
+Host::Host(std::unique_ptr<Parts> parts) : parts_(std::move(parts)) {
+  parts_->writer = std::thread(&Parts::write, parts_.get());
+  parts_->reader = std::thread(&Parts::read, parts_.get());
+}
+
+Host::~Host() {
+  parts_->is_end_wanted = true;
+  parts_->ask({Verb::Quit}, {});
+  {
+    std::unique_lock lock(parts_->mutex);
+    const Millis due = parts_->clock.now() + kGraceMs;
+    for (Millis left = kGraceMs; !parts_->end && left > 0; left = due - parts_->clock.now())
+      parts_->changed.wait_for(lock, left);
+  }
+  parts_->kill();
+  parts_->reader.join();
+  parts_->writer.join();
+}
+
+void Host::open(const std::string& id, const Resource& resource, Done done) {
+  parts_->ask({.verb = Verb::Open, .id = id, .resource = resource}, std::move(done));
+}
+
+void Host::update(const std::string& id, const Resource& resource) {
+  parts_->ask({.verb = Verb::Update, .id = id, .resource = resource}, {});
+}
+
+void Host::close(const std::string& id, Done done) { parts_->ask({.verb = Verb::Close, .id = id}, std::move(done)); }
+
+void Host::online(const std::string& id, Done done, const Hints& hints) {
+  parts_->ask({.verb = Verb::Online, .id = id, .hints = hints}, std::move(done));
+}
+
+void Host::offline(const std::string& id, Done done, const Hints& hints) {
+  parts_->ask({.verb = Verb::Offline, .id = id, .hints = hints}, std::move(done));
+}
+
+void Host::terminate(const std::string& id, Done done) {
+  parts_->ask({.verb = Verb::Terminate, .id = id}, std::move(done));
+}
+
+void Host::check(const std::string& id, Check check, Done done) {
+  parts_->ask({.verb = check == Check::LooksAlive ? Verb::LooksAlive : Verb::IsAlive, .id = id}, std::move(done));
+}
+
+void Host::control(const std::string& id, const Control& control, Done done) {
+  parts_->ask({.verb = Verb::Control, .id = id, .control = control}, std::move(done));
+}
+
+void Host::type_control(const std::string& type, const Control& control, Done done) {
+  parts_->ask({.verb = Verb::TypeControl, .id = type, .control = control}, std::move(done));
+}
+
+void Host::arbitrate(const std::string& id, Done done) {
+  parts_->ask({.verb = Verb::Arbitrate, .id = id}, std::move(done));
+}
+
+void Host::release(const std::string& id, Done done) {
+  parts_->ask({.verb = Verb::Release, .id = id}, std::move(done));
+}
+
+void Host::kill() {
+  parts_->is_end_wanted = true;
+  parts_->kill();
+}
+
+std::int64_t Host::process_id() const { return parts_->process->id(); }
+
+}  // namespace clus::host

@@ -1,0 +1,73 @@
+#include <windows.h>
+
+#include <cstdio>
+
+#include "base/cause.hpp"
+#include "base/text.hpp"
+#include "base/windows_path.hpp"
+#include "host/process.hpp"
+
+namespace clus::host {
+namespace {
+
+// What it starts is in a job of its own making, and so ends with it.
+class ChildProcess final : public Process {
+ public:
+  explicit ChildProcess(const PROCESS_INFORMATION& started) : process_(started.hProcess), id_(started.dwProcessId) {}
+  ~ChildProcess() override { CloseHandle(process_); }
+  std::int64_t id() const override { return id_; }
+
+  std::optional<std::string> ending() override {
+    if (WaitForSingleObject(process_, 0) == WAIT_TIMEOUT) return std::nullopt;
+    DWORD status = 0;
+    GetExitCodeProcess(process_, &status);
+    if (status < 0x80000000) return "with status " + std::to_string(status);
+    char words[40];
+    std::snprintf(words, sizeof words, "by the exception 0x%08lX", status);
+    return std::string(words) + (status == EXCEPTION_ACCESS_VIOLATION ? " (access violation)" : "");
+  }
+
+  void kill() override {
+    TerminateProcess(process_, 1);
+    WaitForSingleObject(process_, INFINITE);
+  }
+
+ private:
+  const HANDLE process_;
+  const DWORD id_;
+};
+
+// A copy of a handle that a child inherits; null if there is no such handle.
+struct Heirloom {
+  explicit Heirloom(HANDLE original) {
+    if (original != INVALID_HANDLE_VALUE)
+      DuplicateHandle(GetCurrentProcess(), original, GetCurrentProcess(), &handle, 0, TRUE, DUPLICATE_SAME_ACCESS);
+  }
+  ~Heirloom() {
+    if (handle) CloseHandle(handle);
+  }
+  HANDLE handle = nullptr;
+};
+
+}  // namespace
+
+Result<std::unique_ptr<Process>> start_process(const std::string& program, std::intptr_t channel) {
+  const Heirloom pipe(reinterpret_cast<HANDLE>(channel)), output(GetStdHandle(STD_ERROR_HANDLE));
+  const std::wstring path = to_wide(program);
+  std::wstring line = L"\"" + path + L"\" --channel " + std::to_wstring(reinterpret_cast<std::intptr_t>(pipe.handle));
+  STARTUPINFOW how{};
+  how.cb = sizeof how;
+  how.dwFlags = STARTF_USESTDHANDLES;
+  how.hStdOutput = how.hStdError = output.handle;
+  PROCESS_INFORMATION started{};
+  if (!CreateProcessW(path.c_str(), line.data(), nullptr, nullptr, TRUE, CREATE_NEW_PROCESS_GROUP, nullptr, nullptr,
+                      &how, &started)) {
+    const DWORD error = GetLastError();
+    return cause::keep(from_win32(error),
+                       "The host " + printable(program) + " cannot be started: error " + std::to_string(error) + ".");
+  }
+  CloseHandle(started.hThread);
+  return std::unique_ptr<Process>(std::make_unique<ChildProcess>(started));
+}
+
+}  // namespace clus::host

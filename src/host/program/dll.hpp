@@ -1,0 +1,38 @@
+#pragma once
+// The resource DLL: turns a Call into the call of an entry point, in the form of the DLL's version. Any number of
+// threads may be in it.
+#include <resapi.h>
+
+#include <map>
+
+#include "base/sync.hpp"
+#include "host/contract/call.hpp"
+
+namespace clus::host {
+
+class Dll {
+ public:
+  Dll(std::string file, std::string cluster) : file_(std::move(file)), cluster_(std::move(cluster)) {}
+  Outcome call(const Call& call);
+
+ private:
+  struct Opened {
+    RESID id = nullptr;
+    HKEY key = nullptr;
+  };
+
+  void load(const Call& call);
+  Answer startup(const Call& call);
+  Answer open(const Call& call, const CLRES_FUNCTION_TABLE& table);
+
+  const std::string file_, cluster_;
+  PSTARTUP_ROUTINE startup_ = nullptr;  // these three are written before the first Startup
+  PSTARTUP_EX_ROUTINE startup_ex_ = nullptr;
+  Answer loaded_;
+
+  Mutex mutex_;
+  std::map<std::string, CLRES_FUNCTION_TABLE> tables_;  // by folded type; zeros behind the DLL's version
+  std::map<Handle, Opened> opened_;
+};
+
+}  // namespace clus::host
