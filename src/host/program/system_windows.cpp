@@ -58,6 +58,7 @@ Result<void*> load(const std::string& file) {
                                  ? " It or a DLL that it imports is missing; put those beside it."
                              : error == ERROR_PROC_NOT_FOUND  ? " It imports a function that its DLL does not have."
                              : error == ERROR_BAD_EXE_FORMAT  ? " It or a DLL that it imports is for another processor."
+                             : error == ERROR_NOACCESS        ? " Its DllMain has crashed."
                              : error == ERROR_DLL_INIT_FAILED ? " Its DllMain has failed."
                                                               : "";
   return cause::keep(from_win32(error), "The resource DLL " + printable(file) + " cannot be loaded: error " +
