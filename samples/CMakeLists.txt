@@ -14,3 +14,10 @@ add_dependencies(console_caller clusapi)  # It loads the library when it runs.
 clus_sample(linked_caller linked_caller.c clusapi $<$<BOOL:${WIN32}>:ole32>)
 clus_sample(sample_events events.c clusapi)
 clus_sample(sample_registry registry.c clusapi)
+
+add_subdirectory(resource_dll)
+target_compile_options(sample_resource PRIVATE ${clus_warnings})
+set_target_properties(sample_resource PROPERTIES C_EXTENSIONS OFF UNITY_BUILD OFF)
+if(NOT WIN32)
+  set_target_properties(sample_resource PROPERTIES BUILD_RPATH_USE_ORIGIN ON BUILD_RPATH $ORIGIN)
+endif()
