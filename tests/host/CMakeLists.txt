@@ -13,3 +13,24 @@ clus_test(host_tests SOURCES host_test.cpp USES clus_host clusapi $<$<BOOL:${WIN
 target_compile_definitions(host_tests PRIVATE
   UNRULY_RESOURCE="$<TARGET_FILE:unruly_resource>" OTHER_LIBRARY="$<TARGET_FILE:clusapi>")
 add_dependencies(host_tests clushost unruly_resource)
+
+foreach(case
+    crash_is_named_and_the_resource_restarts
+    start_without_a_report_times_out_and_is_repeated
+    broken_rule_is_told)
+  add_test(NAME host.${case} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/cluster_test.sh ${case} $<TARGET_FILE:clusctl>
+    $<TARGET_FILE:unruly_resource> ${CMAKE_CROSSCOMPILING_EMULATOR})
+endforeach()
+
+# The sample, by the commands of the manual. Those know nothing of sanitizers, and need the folders of a preset.
+if(CMAKE_C_FLAGS MATCHES "-fsanitize" OR NOT PROJECT_IS_TOP_LEVEL)
+  set(sections "")
+elseif(NOT WIN32)
+  set(sections linux)
+elseif(CMAKE_CROSSCOMPILING)
+  set(sections wine windows)
+endif()
+foreach(section IN LISTS sections)
+  add_test(NAME host.page_${section} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/page_test.sh ${section}
+    $<IF:$<EQUAL:${CMAKE_SIZEOF_VOID_P},4>,x86,x64> ${PROJECT_BINARY_DIR})
+endforeach()

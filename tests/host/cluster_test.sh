@@ -1,0 +1,49 @@
+#!/usr/bin/env bash
+# One case about a DLL that misbehaves in a cluster, as its author sees it.
+#   cluster_test.sh CASE CLUSCTL UNRULY_DLL [EMULATOR...]
+# shellcheck disable=SC2317,SC2034,SC2154,SC1091  # cases are called by name; variables are shared with programs.sh
+set -euo pipefail
+here=$(cd "$(dirname "$0")" && pwd)
+
+name=$1 clusctl=$2 dll=$3
+emulator=("${@:4}")
+. "$here/../programs.sh"
+
+# Runs commands of clusctl in one `clusctl run`, with the resource R. The deed is done once.
+play() {
+  local script=$temp/script.cmd own command line lines=('group create G --owner N1' 'resource create R --group G --type Unruly'
+    'resource set R RestartDelay=0' "${@:2}")
+  own=$(program_path "$clusctl")
+  if ((${#emulator[@]})); then
+    command=(cmd /c "$(program_path "$script")")
+    for line in "${lines[@]}"; do printf '@"%s" %s\r\n@if errorlevel 1 exit 1\r\n' "$own" "$line"; done >"$script"
+  else
+    command=(sh -e "$script")
+    for line in "${lines[@]}"; do printf '"%s" %s\n' "$own" "$line"; done >"$script"
+  fi
+  touch "$temp/once"
+  UNRULY=$1 UNRULY_ONCE=$(program_path "$temp/once") \
+    run "$clusctl" run --resource-dll "Unruly=$(program_path "$dll")" --node N1,N2 -- "${command[@]}"
+  expect_code 0
+}
+
+crash_is_named_and_the_resource_restarts() {
+  play Online=crash 'group online G --wait' 'resource list'
+  expect_line '^  R +Online '
+  expect_err 'during Online of "R".'
+}
+
+start_without_a_report_times_out_and_is_repeated() {
+  play Online=pend 'resource set R PendingTimeout=2000' 'group online G --wait' 'resource list'
+  expect_err 'PendingTimeout of 2000 ms'
+  expect_line '^  R +Online '
+}
+
+broken_rule_is_told() {
+  play Online=slow 'group online G --wait'
+  expect_err 'Unruly "R": Online has taken '
+  expect_err 'Rule slow-call: '
+}
+
+"$name"
+exit "$failures"
