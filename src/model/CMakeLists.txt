@@ -42,7 +42,8 @@ list(TRANSFORM runners REPLACE "(.+)" "CLUS_RUNNER(\\1)\n" OUTPUT_VARIABLE runne
 list(JOIN runner_lines "" runner_lines)
 file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/layers/model_hosting/runner_kinds.inc CONTENT "${runner_lines}")
 clus_model_room(hosting
-  SOURCES answers.cpp dispatch.cpp duties.cpp effects.cpp first_start.cpp group_store.cpp hosting.cpp journal.cpp
+  SOURCES answers.cpp charges.cpp dispatch.cpp dll_calls.cpp dll_types.cpp runners/dll.cpp
+          duties.cpp effects.cpp first_start.cpp group_store.cpp hosting.cpp journal.cpp
           network_changes.cpp obstacles.cpp prospects.cpp reports.cpp settle.cpp voters.cpp runners/runner.cpp
           wishes.cpp ${runner_sources}
   USES clus_model_state)
@@ -57,7 +58,7 @@ clus_model_room(registry
           tree.cpp
   USES clus_model_hosting)
 clus_model_room(resources
-  SOURCES dependencies.cpp disks.cpp resource_types.cpp resources.cpp shared_volumes.cpp
+  SOURCES deletions.cpp dependencies.cpp disks.cpp resource_types.cpp resources.cpp shared_volumes.cpp
   USES clus_model_groups clus_model_registry)
 clus_model_room(cluster
   SOURCES access_point.cpp attempt.cpp comebacks.cpp join_faults.cpp layout.cpp machine_nodes.cpp members.cpp

@@ -11,6 +11,7 @@
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/objects.hpp"
+#include "model/state/resources/dll_rows.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {
@@ -161,6 +162,8 @@ Result<ClusterView> decode_view(const std::string& cluster_id, const store::TxnR
   view.is_real = is_real(*cluster);
   view.created_ms = static_cast<std::int64_t>(cluster->big(value::kCreated));
   view.faulty_functions = faulty_functions(*cluster);
+  view.dll_types = cluster->list(kDllTypes);
+  view.supervisor = cluster->text(kSupervisor);
   view.exists = view.complete || stage == Stage::Formed;
   if (!found(kRootPart).empty()) {
     const auto root = decode(found(kRootPart)[0].value);

@@ -39,6 +39,8 @@ struct ClusterView {
   std::int64_t next_due_ms = 0;   // 0: nothing is due
   bool is_ahead = false;          // something is due now because the clock was set back
   std::vector<std::string> faulty_functions;   // the exported functions that have a fault
+  std::vector<std::string> dll_types;          // the resource types that resource DLLs run
+  std::string supervisor;                      // of those DLLs in a state folder; empty: there is none
 
   const NodeView* find(std::uint32_t number) const;
   const NodeView* find(std::string_view node_name) const;

@@ -15,6 +15,7 @@
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/object_names.hpp"
+#include "model/state/resources/dll_rows.hpp"
 #include "model/state/resources/real_rows.hpp"
 #include "model/state/standing.hpp"
 
@@ -94,7 +95,8 @@ Status check_simulated(Transaction& tx, const FaultTarget& target, const Fault& 
   const std::string by_hand = "\"clusctl resource fail\" lets a real resource fail.";
   if (faults::takes_down(fault.kind))
     return refuse("The networks of cluster " + target.name + " are real", "Take the link down on the machine.");
-  if (fault.kind == Kind::Type && is_real_type(fault.name))
+  const auto with_dlls = tx.read(keys::cluster(target.cluster_id)).value_or(Record{}).list(kDllTypes);
+  if (fault.kind == Kind::Type && (is_real_type(fault.name) || is_among(with_dlls, fault.name)))
     return refuse("Resources of type \"" + fault.name + "\" are real in cluster " + target.name, by_hand);
   const auto row =
       fault.kind == Kind::Resource ? tx.read(keys::run_resource(target.cluster_id, fault.id)) : std::nullopt;

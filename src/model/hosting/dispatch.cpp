@@ -2,10 +2,14 @@
 
 #include <utility>
 
+#include "model/hosting/runners/dll.hpp"
+#include "model/state/resources/dll_rows.hpp"
+
 namespace clus::model {
 
 Runner& Dispatch::runner_of(const Errand& errand) {
   auto& runner = runners_[errand.runner];
+  if (!runner && errand.runner == kDllRunner) runner = make_dll_runner(tx_, cluster_id_, runner_of({}));
   if (!runner) runner = make_runner(errand.runner, tx_, cluster_id_);
   return *runner;
 }
@@ -69,6 +73,8 @@ std::optional<failover::Report> Dispatch::receive(const failover::Group& group, 
   } else if (errand.is_adopted) {  // it ends when the released library has said
     pledge = runner_of(errand).take(job_of(group, resource, *node));
     if (pledge.report) pledge.at_ms = resource.order.deadline_ms;
+  } else if (!pledge.report && pledge.at_ms <= world_.now_ms) {  // the order is held back no longer
+    pledge = {};
   }
   std::optional<failover::Report> arrived;
   if (pledge.report && pledge.at_ms <= world_.now_ms) arrived = std::exchange(pledge, {}).report;

@@ -11,6 +11,7 @@
 #include "model/state/groups/group_simulation.hpp"
 #include "model/state/nodes/witness.hpp"
 #include "model/state/resources/backup_mode.hpp"
+#include "model/state/resources/dll_rows.hpp"
 #include "model/state/resources/requirements.hpp"
 #include "model/state/resources/resource_rows.hpp"
 
@@ -111,8 +112,10 @@ bool GroupStore::save(Group& group) {
   Group& before = stored_.at(group.id);
   for (std::size_t i = 0; i < group.resources.size(); ++i) {
     Resource& resource = group.resources[i];
-    if (!needs_order_number(resource, dispatch_.errand_of(resource.id)))
-      resource.order.number = before.resources[i].order.number;
+    const Errand errand = dispatch_.errand_of(resource.id);
+    if (!needs_order_number(resource, errand)) resource.order.number = before.resources[i].order.number;
+    const bool is_new_order = resource.order.is_open() && resource.order.number != before.resources[i].order.number;
+    if (is_new_order && errand.runner == kDllRunner) resource.order.deadline_ms += kHostLead_ms;
     if (dispatch_.take_change(resource.id) || before.resources[i] != resource)
       save_row(resource, before.resources[i].state);
   }

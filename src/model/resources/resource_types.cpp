@@ -1,8 +1,10 @@
 #include "model/resources/resource_types.hpp"
 
+#include "model/hosting/dll_types.hpp"
 #include "model/keys.hpp"
 #include "model/names.hpp"
 #include "model/registry/tree.hpp"
+#include "model/state/resources/dll_rows.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {
@@ -28,11 +30,12 @@ Status create_type(Context context, const std::string& cluster_id, const Resourc
   if (type.dll.empty() || type.looks_alive_ms == 0 || type.is_alive_ms == 0) return Error::InvalidParameter;
   return run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     if (const auto cluster = complete_cluster(tx, cluster_id); !cluster) return cluster.error();
-    if (tx.read(key_of(cluster_id, type.name))) return Error::ObjectAlreadyExists;
+    if (tx.read(key_of(cluster_id, type.name)) && !claim_type(tx, cluster_id, type.name)) return Error::ObjectAlreadyExists;
     write_type(tx, cluster_id, type);
+    type_is_made(tx, cluster_id, type.name);
     touch_holder(tx, cluster_id, ObjectKind::ResourceType);
     return {};
-  });
+  }, {{kOfferedDlls}, {}});
 }
 
 Status delete_type(Context context, const std::string& cluster_id, const std::string& name) {
@@ -44,6 +47,7 @@ Status delete_type(Context context, const std::string& cluster_id, const std::st
     for (const auto& [key, resource] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Resource)))
       if (same_name(resource.text("Type"), type->name)) return Error::DirNotEmpty;
     erase_object(tx, cluster_id, ObjectKind::ResourceType, type->name);
+    type_is_deleted(tx, cluster_id, type->name);
     touch_holder(tx, cluster_id, ObjectKind::ResourceType);
     return {};
   });

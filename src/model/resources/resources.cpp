@@ -5,6 +5,7 @@
 #include "base/contains.hpp"
 #include "failover/candidates.hpp"
 #include "failover/needs.hpp"
+#include "model/hosting/dll_types.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/obstacles.hpp"
 #include "model/hosting/runners/machine.hpp"
@@ -92,7 +93,8 @@ Result<std::string> create_resource(Context context, const std::string& cluster_
                                     const std::string& name, const std::string& type, bool separate_monitor) {
   std::string id = make_guid(context.clock, context.random);   // not const: a copy could fail after the commit
   const Status created = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
-    if (const auto cluster = complete_cluster(tx, cluster_id); !cluster) return cluster.error();
+    const auto cluster = complete_cluster(tx, cluster_id);
+    if (!cluster) return cluster.error();
     if (!tx.read(keys::reg_group(cluster_id, group_id))) return Error::GroupNotFound;
     if (is_of_shared_volume(tx, cluster_id, group_id)) return Error::UseSharedVolumesApi;
     if (const Status free = may_be_called(tx, cluster_id, ObjectKind::Resource, name); !free) return free;
@@ -107,7 +109,9 @@ Result<std::string> create_resource(Context context, const std::string& cluster_
     if (separate_monitor) key.set_number("SeparateMonitor", 1);
     write_object(tx, cluster_id, ObjectKind::Resource, key);
     tx.write(keys::reg_parameters(cluster_id, id), Record{"Parameters", {}});
-    tx.write(keys::run_resource(cluster_id, id), new_resource_row(tx, cluster_id, known->name, group_id));
+    Record row = new_resource_row(tx, cluster_id, known->name, group_id);
+    if (const std::string runner = runner_of_dll(*cluster, known->name); !runner.empty()) row.set_text(kRunnerValue, runner);
+    tx.write(keys::run_resource(cluster_id, id), row);
     put_into_group(tx, cluster_id, {id}, group_id);
     note_offline_member(tx, cluster_id, group_id, context.clock.now());
     touch_holder(tx, cluster_id, ObjectKind::Resource);

@@ -25,6 +25,11 @@ bool close_to_released_libraries(Record& cluster) {
   return true;
 }
 
+void open_to_released_libraries(Record& cluster) {
+  cluster.set_number(value::kStage, static_cast<std::uint32_t>(stage_of(cluster)));
+  cluster.remove(kHasRunners);
+}
+
 Result<Record> standing_cluster(Transaction& tx, const std::string& cluster_id) {
   auto cluster = tx.read(keys::cluster(cluster_id));
   const auto stage = cluster ? stage_of(*cluster) : Stage::Condemned;

@@ -17,6 +17,7 @@ Stage stage_of(const Record& cluster);
 // this changes the row of a complete cluster to that stage, with a mark that only later libraries know. Returns whether
 // the row has changed.
 bool close_to_released_libraries(Record& cluster);
+void open_to_released_libraries(Record& cluster);  // once all of it is simulated again
 
 // What a row of attempts/ is about; the value of `Kind`.
 enum class AttemptKind : std::uint32_t { Create = 1, Add = 2, Destroy = 3 };

@@ -9,6 +9,7 @@
 #include "model/state/addresses/address_resources.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/shifts.hpp"
+#include "model/state/resources/dll_rows.hpp"
 #include "model/state/resources/real_rows.hpp"
 
 namespace clus::model {
@@ -82,8 +83,9 @@ void runner_has_left(Transaction& tx, Context context, const std::string& cluste
 }
 
 bool has_to_stay(const Dispatch& dispatch, const failover::Resource& resource) {
+  const std::string runner = dispatch.errand_of(resource.id).runner;
   const bool ends_unasked =
-      resource.order.task == failover::Task::Terminate && dispatch.errand_of(resource.id).runner == kMachineRunner;
+      resource.order.task == failover::Task::Terminate && (runner == kMachineRunner || runner == kDllRunner);
   return failover::is_active(resource) && !ends_unasked;
 }
 

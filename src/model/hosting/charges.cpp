@@ -1,0 +1,162 @@
+#include "model/hosting/charges.hpp"
+
+#include <set>
+
+#include "model/look.hpp"
+#include "model/state/dependencies/dependency_graph.hpp"
+#include "model/state/groups/group_rows.hpp"
+#include "model/state/nodes/node_rows.hpp"
+#include "model/state/nodes/quorum.hpp"
+#include "model/state/resources/dll_rows.hpp"
+#include "model/state/resources/order_rows.hpp"
+#include "model/state/standing.hpp"
+
+namespace clus::model {
+namespace {
+
+constexpr char kInitialized[] = "Initialized";
+
+// Reads the charges of one cluster within a transaction over its scope.
+class ChargeReader {
+ public:
+  ChargeReader(Transaction& tx, const std::string& cluster_id) : tx_(tx), cluster_id_(cluster_id) {
+    if (const auto cluster = standing_cluster(tx, cluster_id)) types_ = cluster->list(kDllTypes);
+  }
+
+  Charges all() {
+    Charges found{Setting{}};
+    if (types_.empty()) return found;
+    found.setting = Setting{record(keys::reg(cluster_id_, "")).text("ClusterName"), types_, nodes()};
+    for (const auto& [at, key] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::Resource)))
+      if (auto charge = charge_of(key)) found.charges.emplace(key.name, std::move(charge));
+    return found;
+  }
+
+  Charges after(const std::vector<store::Event>& changes) {
+    std::set<std::string> ids;
+    for (const store::Event& change : changes) {
+      if (concerns_all(change.kv.key)) return all();
+      add_concerned(change.kv, ids);
+      if (change.before) add_concerned(*change.before, ids);
+    }
+    Charges found;
+    for (const std::string& id : ids) found.charges.emplace(id, charge_of(record(keys::reg_resource(cluster_id_, id))));
+    return found;
+  }
+
+ private:
+  Record record(const std::string& key) { return tx_.read(key).value_or(Record{}); }
+
+  bool concerns_all(const std::string& key) const {
+    return key == keys::cluster(cluster_id_) || key == keys::run_quorum(cluster_id_) ||
+           key.starts_with(keys::run_nodes(cluster_id_)) ||
+           key.starts_with(keys::reg_objects(cluster_id_, ObjectKind::ResourceType));
+  }
+
+  // Keys of the registry are folded, so the ids come from the rows.
+  void add_concerned(const store::Kv& kv, std::set<std::string>& ids) {
+    const std::string last = kv.key.substr(kv.key.rfind('/') + 1);
+    if (kv.key.starts_with(keys::run_resources(cluster_id_))) {
+      ids.insert(last);
+    } else if (kv.key.starts_with(keys::run_groups(cluster_id_))) {
+      for (const std::string& id : record(keys::reg_group(cluster_id_, last)).list("Contains")) ids.insert(id);
+    } else if (kv.key.starts_with(keys::reg_objects(cluster_id_, ObjectKind::Resource))) {
+      if (const auto key = decode(kv.value)) ids.insert(key->name);
+    } else if (kv.key == keys::reg(cluster_id_, kResourceDependencies)) {
+      const Record expressions = decode(kv.value).value_or(Record{});
+      for (const Value& each : expressions.values) ids.insert(each.name);
+    } else if (kv.key.starts_with(keys::reg_values(cluster_id_, kResourceDependencies))) {
+      if (const auto each = decode_value(kv.value)) ids.insert(each->name);
+    }
+  }
+
+  std::map<failover::NodeNumber, Setting::Node> nodes() {
+    std::map<failover::NodeNumber, Setting::Node> found;
+    const bool quorum = has_quorum(tx_, cluster_id_);
+    for (const auto& [key, row] : tx_.list(keys::run_nodes(cluster_id_))) {
+      const failover::NodeNumber number = number_at(key);
+      found[number] = {record(keys::reg(cluster_id_, node_path(number))).text("NodeName"),
+                       quorum && state_of(row) == NodeState::Up};
+    }
+    return found;
+  }
+
+  std::optional<Charge> charge_of(const Record& key) {
+    if (!is_among(types_, key.text("Type"))) return std::nullopt;
+    const Record row = record(keys::run_resource(cluster_id_, key.name));
+    failover::Resource resource;
+    read_settings(resource, key);
+    read_running(resource, row);
+    const Errand errand = read_order(resource, row);
+
+    Charge charge{.name = resource.name, .type = resource.type, .group_id = row.text(value::kGroup)};
+    charge.group_name = record(keys::reg_group(cluster_id_, charge.group_id)).text("Name");
+    for (const std::string& id : DependencyGraph(tx_, cluster_id_, kResourceDependencies).providers(key.name))
+      charge.providers[id] = record(keys::reg_resource(cluster_id_, id)).text("Name");
+    charge.possible = resource.possible;
+    charge.is_separate = key.number("SeparateMonitor") != 0;
+    charge.is_initialized = row.number(kInitialized) != 0;
+    charge.intervals = poll_intervals(tx_, cluster_id_, key);
+    charge.pending_ms = resource.pending_limit_ms;
+    charge.deadlock_ms = resource.deadlock_limit_ms;
+    charge.order = {resource.order.number};
+
+    const failover::Place place = read_place(record(keys::run_group(cluster_id_, charge.group_id)));
+    if (!runs_on(place, place.owner())) return charge;
+    charge.node = place.owner();
+    charge.destination = place.target();
+    if (place.is_moving()) charge.leaves_for = place.memory().reason;
+    charge.order = resource.order;
+    charge.is_held_back = errand.pledge.at_ms != 0;
+    charge.is_online = resource.state == ResourceState::Online;
+    charge.may_run = failover::is_active(resource);
+    return charge;
+  }
+
+  Transaction& tx_;
+  const std::string& cluster_id_;
+  std::vector<std::string> types_;
+};
+
+}  // namespace
+
+Result<Charges> read_charges(Context context, const std::string& cluster_id) {
+  return look<Charges>(context, cluster_id,
+                       [&](Transaction& tx) -> Result<Charges> { return ChargeReader(tx, cluster_id).all(); });
+}
+
+Result<Charges> read_charges(Context context, const std::string& cluster_id, const std::vector<store::Event>& changes) {
+  return look<Charges>(context, cluster_id,
+                       [&](Transaction& tx) -> Result<Charges> { return ChargeReader(tx, cluster_id).after(changes); });
+}
+
+// The group stays on the agenda for the old deadline, and finds nothing due then.
+Status prolong_order(Context context, const std::string& cluster_id, const std::string& resource_id,
+                     std::uint32_t order) {
+  return run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+    const std::string key = keys::run_resource(cluster_id, resource_id);
+    auto row = tx.read(key);
+    if (!row) return {};
+    failover::Resource resource;
+    read_running(resource, *row);
+    const Errand errand = read_order(resource, *row);
+    if (!resource.order.is_open() || resource.order.number != order || resource.order.deadline_ms == 0) return {};
+    resource.order.deadline_ms = context.clock.now() + 2 * kHostLead_ms;
+    write_order(*row, resource, errand);
+    tx.write(key, *row);
+    return {};
+  });
+}
+
+Status note_initialized(Context context, const std::string& cluster_id, const std::string& resource_id) {
+  return run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+    const std::string key = keys::run_resource(cluster_id, resource_id);
+    auto row = tx.read(key);
+    if (!row) return {};
+    row->set_number(kInitialized, 1);
+    tx.write(key, *row);
+    return {};
+  });
+}
+
+}  // namespace clus::model

@@ -1,0 +1,62 @@
+#pragma once
+// A cluster as the supervisor of resource DLLs sees it. A charge is a resource that a DLL runs.
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "failover/order.hpp"
+#include "model/state/resources/poll_intervals.hpp"
+#include "model/transaction.hpp"
+
+namespace clus::model {
+
+struct Charge {
+  std::string name{}, type{};
+  std::string group_id{}, group_name{};
+  std::map<std::string, std::string> providers{};  // their names, by their ids
+  std::vector<failover::NodeNumber> possible{};    // empty: every node
+  bool is_separate = false;                        // SeparateMonitor
+  bool is_initialized = false;
+  PollIntervals intervals{};
+  Millis pending_ms = 0, deadlock_ms = 0;
+
+  failover::NodeNumber node = 0;         // the owner; 0: the group is lost
+  failover::NodeNumber destination = 0;  // of a move
+  failover::MoveReason leaves_for = failover::MoveReason::Unknown;
+  failover::Order order{};
+  bool is_held_back = false;  // by a fault: the order is not for the DLL, or not yet
+  bool is_online = false;
+  bool may_run = false;  // it is online, pending or stuck
+};
+
+// What all charges of a cluster share.
+struct Setting {
+  struct Node {
+    std::string name;
+    bool is_up = false;  // and the cluster has quorum
+  };
+  std::string cluster_name{};
+  std::vector<std::string> types{};  // empty: no DLL runs anything, or the cluster is gone
+  std::map<failover::NodeNumber, Node> nodes{};
+};
+
+struct Charges {
+  std::optional<Setting> setting{};                        // with it, `charges` has all that there are
+  std::map<std::string, std::optional<Charge>> charges{};  // by their ids; nothing: it is gone, or is no charge
+};
+
+Result<Charges> read_charges(Context context, const std::string& cluster_id);
+
+// Reads only what these changes may have changed.
+Result<Charges> read_charges(Context context, const std::string& cluster_id, const std::vector<store::Event>& changes);
+
+// Moves the deadline of an order on which a host still works. Nothing changes if the order has ended.
+Status prolong_order(Context context, const std::string& cluster_id, const std::string& resource_id,
+                     std::uint32_t order);
+
+// Notes that the DLL has got CLUSCTL_RESOURCE_INITIALIZE for the resource.
+Status note_initialized(Context context, const std::string& cluster_id, const std::string& resource_id);
+
+}  // namespace clus::model

@@ -1,0 +1,225 @@
+#include "model/hosting/dll_types.hpp"
+
+#include <map>
+#include <set>
+
+#include "base/cause.hpp"
+#include "base/text.hpp"
+#include "failover/running.hpp"
+#include "model/hosting/hosting.hpp"
+#include "model/hosting/journal.hpp"
+#include "model/hosting/reports.hpp"
+#include "model/hosting/runners/dll.hpp"
+#include "model/names.hpp"
+#include "model/state/groups/group_rows.hpp"
+#include "model/state/nodes/shifts.hpp"
+#include "model/state/objects/objects.hpp"
+#include "model/state/resources/dll_rows.hpp"
+#include "model/state/resources/real_rows.hpp"
+#include "model/state/standing.hpp"
+
+namespace clus::model {
+namespace {
+
+// Returns whether it was there.
+bool take_off_list(Record& cluster, const char* list, const std::string& type) {
+  std::vector<std::string> types = cluster.list(list);
+  if (std::erase_if(types, [&](const std::string& each) { return same_name(each, type); }) == 0) return false;
+  if (types.empty())
+    cluster.remove(list);
+  else
+    cluster.set_list(list, types);
+  return true;
+}
+
+// Returns whether it is new there.
+bool put_on_list(Record& cluster, const char* list, const std::string& type) {
+  std::vector<std::string> types = cluster.list(list);
+  if (is_among(types, type)) return false;
+  types.push_back(type);
+  cluster.set_list(list, types);
+  return true;
+}
+
+void unmark_type(Transaction& tx, const std::string& cluster_id, Record cluster, const std::string& type) {
+  if (!take_off_list(cluster, kDllTypes, type)) return;
+  take_off_list(cluster, kUnclaimedTypes, type);
+  if (cluster.find(kDllTypes) == nullptr) {
+    cluster.remove(kSupervisor);
+    if (!is_real(cluster)) open_to_released_libraries(cluster);
+  }
+  tx.write(keys::cluster(cluster_id), cluster);
+}
+
+// The ids of resources, by those of their groups.
+using ResourcesInGroups = std::map<std::string, std::set<std::string>>;
+
+ResourcesInGroups resources_of_types(Transaction& tx, const std::string& cluster_id,
+                                     const std::vector<std::string>& types) {
+  ResourcesInGroups found;
+  if (types.empty()) return found;
+  for (const auto& [at, key] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Resource))) {
+    if (!is_among(types, key.text("Type"))) continue;
+    if (const auto row = tx.read(keys::run_resource(cluster_id, key.name)))
+      found[row->text(value::kGroup)].insert(key.name);
+  }
+  return found;
+}
+
+// Changes each of the resources, and advances their groups.
+template <class Change>
+void change_each(Hosting& hosting, const ResourcesInGroups& resources, Change&& change) {
+  for (const auto& [group_id, ids] : resources) {
+    auto group = hosting.load(group_id);
+    if (!group) continue;
+    for (failover::Resource& resource : group->resources)
+      if (ids.contains(resource.id)) change(resource);
+    hosting.advance(*group);
+  }
+}
+
+// Nothing of them runs in the hands of the new runner. So they are offline, and start if they are wanted.
+void change_runner(Transaction& tx, Context context, const std::string& cluster_id, const ResourcesInGroups& resources,
+                   const std::string& runner) {
+  for (const auto& [group_id, ids] : resources) {
+    for (const std::string& id : ids) {
+      const std::string key = keys::run_resource(cluster_id, id);
+      Record row = tx.read(key).value_or(Record{});
+      put_text(row, kRunnerValue, runner);
+      tx.write(key, row);
+    }
+  }
+  Hosting hosting(tx, context, cluster_id);
+  change_each(hosting, resources, failover::rest);
+}
+
+bool is_any_active(Transaction& tx, const std::string& cluster_id, const ResourcesInGroups& resources) {
+  for (const auto& [group_id, ids] : resources)
+    for (const std::string& id : ids)
+      if (failover::is_active(running_in(tx.read(keys::run_resource(cluster_id, id)).value_or(Record{})))) return true;
+  return false;
+}
+
+void drop_calls(Transaction& tx, const std::string& cluster_id) {
+  if (const std::string calls = prefix_of_dll_calls(cluster_id); tx.any(calls)) tx.erase_all(calls);
+}
+
+}  // namespace
+
+Status check_dll_type(const std::string& type) {
+  constexpr std::size_t kLongest = 255;  // of a key of the registry
+  if (!check_object_name(type) || type.find('\\') != std::string::npos || to_utf16(type).size() > kLongest)
+    return cause::keep(Error::InvalidName, "No resource type can be called " + in_quotes(printable(type)) +
+                                               ". A name has 1 to 255 visible characters, and no backslash.");
+  if (find_standard_type(type) != nullptr)
+    return cause::keep(
+        Error::InvalidRequest,
+        "The resource type " + in_quotes(type) + " is built into the cluster. Give the type of your DLL another name.");
+  return {};
+}
+
+Status offer_dlls(Context context, const DllOffer& offer) {
+  return run(context, {}, [&](Transaction& tx) -> Status {
+    Record row;
+    row.set_text(kSupervisor, offer.supervisor);
+    for (const DllType& type : offer.types) put_on_list(row, kDllTypes, type.name);
+    if (offer.types.empty())
+      tx.erase(kOfferedDlls);
+    else
+      tx.write(kOfferedDlls, row);
+    return {};
+  });
+}
+
+Status hand_to_dlls(Context context, const std::string& cluster_id, const DllOffer& offer, MissingTypes missing) {
+  return change_on_time(context, cluster_id, [&](Transaction& tx, Context looking) -> Status {
+    const auto before = standing_cluster(tx, cluster_id);
+    if (!before) return before.error();
+    Record cluster = *before;
+    std::vector<std::string> handed;
+    for (const DllType& type : offer.types) {
+      if (!tx.exists(keys::reg_object(cluster_id, ObjectKind::ResourceType, type.name))) {
+        if (missing == MissingTypes::Stay) continue;
+        write_type(tx, cluster_id, {type.name, type.name, type.dll_name});
+        touch_holder(tx, cluster_id, ObjectKind::ResourceType);
+        put_on_list(cluster, kUnclaimedTypes, type.name);
+      }
+      if (put_on_list(cluster, kDllTypes, type.name)) handed.push_back(type.name);
+    }
+    if (cluster.find(kDllTypes) == nullptr) return {};
+    if (cluster.text(kSupervisor) != offer.supervisor) {
+      cluster.set_text(kSupervisor, offer.supervisor);
+      drop_calls(tx, cluster_id);
+      handed = cluster.list(kDllTypes);
+    }
+    if (cluster == *before) return {};
+    close_to_released_libraries(cluster);
+    tx.write(keys::cluster(cluster_id), cluster);
+    change_runner(tx, looking, cluster_id, resources_of_types(tx, cluster_id, handed),
+                  is_real(cluster) ? kMachineRunner : kDllRunner);
+    return {};
+  });
+}
+
+Status supervisor_has_left(Context context, const std::string& cluster_id, const std::string& supervisor) {
+  return change_on_time(context, cluster_id, [&](Transaction& tx, Context looking) -> Status {
+    auto cluster = standing_cluster(tx, cluster_id);
+    if (!cluster || cluster->text(kSupervisor) != supervisor) return {};
+    cluster->remove(kSupervisor);
+    tx.write(keys::cluster(cluster_id), *cluster);
+    drop_calls(tx, cluster_id);
+    Hosting hosting(tx, looking, cluster_id);
+    change_each(hosting, resources_of_types(tx, cluster_id, cluster->list(kDllTypes)),
+                [&](const failover::Resource& each) {
+                  if (failover::is_active(each)) hosting.dispatch().deliver(each.id, report_without_dll(each));
+                });
+    return {};
+  });
+}
+
+Status forget_dll(Context context, const std::string& cluster_id, const std::string& type) {
+  return change_on_time(context, cluster_id, [&](Transaction& tx, Context looking) -> Status {
+    const auto cluster = complete_cluster(tx, cluster_id);
+    if (!cluster) return cluster.error();
+    if (!is_among(cluster->list(kDllTypes), type))
+      return cause::keep(Error::ResourceTypeNotFound,
+                         "No resource DLL runs a type " + in_quotes(printable(type)) + " in this cluster.");
+    if (!cluster->text(kSupervisor).empty())
+      return cause::keep(Error::InvalidState, "The resource DLLs of this cluster are being hosted. End that first.");
+    const ResourcesInGroups resources = resources_of_types(tx, cluster_id, {type});
+    if (is_real(*cluster) && is_any_active(tx, cluster_id, resources))
+      return cause::keep(Error::InvalidState, "A machine runs a resource of this type. Take them all offline first.");
+    unmark_type(tx, cluster_id, *cluster, type);
+    change_runner(tx, looking, cluster_id, resources, {});
+    return {};
+  });
+}
+
+bool claim_type(Transaction& tx, const std::string& cluster_id, const std::string& type) {
+  Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
+  if (!take_off_list(cluster, kUnclaimedTypes, type)) return false;
+  tx.write(keys::cluster(cluster_id), cluster);
+  return true;
+}
+
+// If the supervisor of the offer was killed, the next look finds that out.
+void type_is_made(Transaction& tx, const std::string& cluster_id, const std::string& type) {
+  const auto offer = tx.rely_on(kOfferedDlls) != 0 ? tx.read(kOfferedDlls) : std::nullopt;
+  if (!offer || !is_among(offer->list(kDllTypes), type)) return;
+  Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
+  if (cluster.find(kDllTypes) == nullptr) cluster.set_text(kSupervisor, offer->text(kSupervisor));
+  put_on_list(cluster, kDllTypes, type);
+  close_to_released_libraries(cluster);
+  tx.write(keys::cluster(cluster_id), cluster);
+}
+
+void type_is_deleted(Transaction& tx, const std::string& cluster_id, const std::string& type) {
+  unmark_type(tx, cluster_id, tx.read(keys::cluster(cluster_id)).value_or(Record{}), type);
+}
+
+std::string runner_of_dll(const Record& cluster, const std::string& type) {
+  if (!is_among(cluster.list(kDllTypes), type)) return {};
+  return is_real(cluster) ? kMachineRunner : kDllRunner;
+}
+
+}  // namespace clus::model
