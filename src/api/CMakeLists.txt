@@ -27,6 +27,7 @@ add_library(clus_api OBJECT
   control/codes.cpp
   control/control.cpp
   control/disks.cpp
+  control/dlls.cpp
   control/groups.cpp
   control/history.cpp
   control/names.cpp

@@ -1,5 +1,5 @@
 clus_layer(engine
-  SOURCES computer_name.cpp computer_state.cpp engine.cpp explain.cpp faults.cpp faulty_functions.cpp
+  SOURCES computer_name.cpp computer_state.cpp dlls.cpp engine.cpp explain.cpp faults.cpp faulty_functions.cpp
           meet_faults.cpp site.cpp
           stored_faults.cpp
   USES clus_base clus_config clus_store clus_model clus_setup

@@ -1,5 +1,7 @@
 #include "engine/computer_name.hpp"
 
+#include <cstdlib>
+
 #include "base/ip_address.hpp"
 #include "base/text.hpp"
 #include "model/names.hpp"
@@ -26,8 +28,19 @@ std::string system_name(COMPUTER_NAME_FORMAT format) {
 
 // Programs get it from GetComputerName(). It has at most 15 characters.
 bool is_netbios_name(const std::string& name) { return fold_case(name) == fold_case(system_name(ComputerNameNetBIOS)); }
+
+std::string played_name() {
+  wchar_t name[256] = {};
+  const DWORD length = GetEnvironmentVariableW(L"CLUSAPI_COMPUTER_NAME", name, 256);
+  return length < 256 ? to_utf8({reinterpret_cast<const char16_t*>(name), length}).value_or("") : "";
+}
 #else
 bool is_netbios_name(const std::string&) { return false; }
+
+std::string played_name() {
+  const char* const name = std::getenv("CLUSAPI_COMPUTER_NAME");
+  return name ? name : "";
+}
 #endif
 
 // By an address or name that every computer has for itself.
@@ -36,9 +49,7 @@ bool is_local_alias(const std::string& name) {
   return address ? is_loopback(*address) : model::name_key(name) == model::name_key(kLocalhost);
 }
 
-}  // namespace
-
-std::string computer_name() {
+std::string system_label() {
 #if defined(_WIN32)
   const std::string full = system_name(ComputerNamePhysicalDnsHostname);
 #else
@@ -49,9 +60,18 @@ std::string computer_name() {
   return std::string(first_label(full));
 }
 
+}  // namespace
+
+std::string computer_name() {
+  const std::string played = played_name();
+  return played.empty() ? system_label() : std::string(first_label(played));
+}
+
 bool is_this_computer(const std::string& name) {
   if (is_local_alias(name)) return true;
-  return !parse_ip(name) && (model::name_key(name) == model::name_key(computer_name()) || is_netbios_name(name));
+  if (parse_ip(name)) return false;
+  const std::string key = model::name_key(name);
+  return key == model::name_key(computer_name()) || key == model::name_key(system_label()) || is_netbios_name(name);
 }
 
 std::string node_name(const std::string& name) {

@@ -3,7 +3,7 @@
 
 namespace clus::engine {
 
-// First label of the name of this computer, UTF-8.
+// First label of the name of this computer, UTF-8. In the host of a resource DLL, CLUSAPI_COMPUTER_NAME names its node.
 std::string computer_name();
 
 // Whether a name means this computer wherever it is used: its own name, with or without a domain, localhost, or a loopback address.

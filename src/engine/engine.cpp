@@ -7,6 +7,7 @@
 #include "base/ip_address.hpp"
 #include "base/log.hpp"
 #include "engine/computer_name.hpp"
+#include "engine/dlls.hpp"
 #include "engine/explain.hpp"
 #include "engine/site.hpp"
 #include "model/cluster/outage.hpp"
@@ -128,6 +129,7 @@ std::shared_ptr<model::ViewCache> Engine::views(const std::string& cluster_id) {
 
 Result<std::shared_ptr<const model::ClusterView>> Engine::look(model::ViewCache& views, const char* function) {
   auto view = views.get(model());
+  if (view && !(*view)->supervisor.empty() && bury_dead_supervisor(*this, **view)) view = views.get(model());
   const bool is_at_rest = view && (*view)->complete && (*view)->quorum && (*view)->next_due_ms == 0;
   if (!is_at_rest || !(*view)->faulty_functions.empty())
     view = settle_and_meet_faults(views, std::move(view), function);

@@ -1,8 +1,10 @@
 // The control functions of all kinds of objects: handles, hosts and buffers. What the codes do is in codes.cpp.
 #include "api/control/control.hpp"
 
+#include <algorithm>
 #include <cstring>
 
+#include "api/control/dlls.hpp"
 #include "api/edge/guard.hpp"
 #include "api/edge/text_io.hpp"
 #include "base/limit.hpp"
@@ -43,6 +45,17 @@ Status copy_answer(const std::string& answer, const Buffers& buffers, DWORD code
   return {};
 }
 
+// The same for what a resource DLL has answered. It has had the size of the buffer, and may fill it with any status.
+Status copy_reply(const model::DllReply& reply, const Buffers& buffers) {
+  const bool tells_size = reply.status == Error::MoreData || (reply.status == Error::None && buffers.output_size == 0);
+  const std::size_t size = std::min<std::size_t>(reply.output.size(), buffers.output_size);
+  if (size != 0) std::memcpy(buffers.output, reply.output.data(), size);
+  if (buffers.returned) *buffers.returned = tells_size ? reply.needed : static_cast<DWORD>(size);
+  if (tells_size && !buffers.output) return {};
+  if (tells_size && reply.needed != 0) return Error::MoreData;
+  return reply.why.empty() ? reply.status : cause::keep(reply.status, reply.why);
+}
+
 // Who is to execute a code, if it matters to the caller. InvalidParameter: a node of another cluster; HostNodeNotResourceOwner.
 // AccessDenied: the code changes something, and the node was opened for reading.
 Status check_host(HNODE host, const ControlTarget& target, DWORD code) {
@@ -67,9 +80,15 @@ Status send(const ControlTarget& target, HNODE host, DWORD code, bool writable, 
     return limit::exceeded(Error::NoSystemResources, "The input of the control code has", limit::mebibytes(kMostInput),
                            "Pass the size of the data, and set large properties one by one.");
   if (modifies(code) && !writable) return refuse_to_change();
-  if (const auto view = target.cluster.look(); !view) return view.error();
+  const auto view = target.cluster.look();
+  if (!view) return view.error();
   if (const Status hosted = check_host(host, target, code); !hosted) return hosted;
   const std::string_view input(static_cast<const char*>(buffers.input), buffers.input_size);
+  if (!(*view)->dll_types.empty()) {
+    const auto node = host ? node_of(host) : Error::InvalidHandle;
+    const auto reply = ask_dll(target, **view, node ? (*node)->number : 0, code, input, buffers.output_size);
+    if (reply) return copy_reply(*reply, buffers);
+  }
   const auto answer = control(target, code, input, buffers.output_size);
   return answer ? copy_answer(*answer, buffers, code) : answer.error();
 }

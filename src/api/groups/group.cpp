@@ -1,4 +1,5 @@
 // Groups: made and deleted, opened, brought online and offline, moved.
+#include "api/control/dlls.hpp"
 #include "api/edge/created.hpp"
 #include "api/edge/enumeration.hpp"
 #include "api/groups/move_options.hpp"
@@ -79,8 +80,9 @@ Status change(HGROUP hGroup, Operation&& operation) {
 DWORD erase(HGROUP hGroup, Status (*erase_group)(model::Context, const std::string&, const std::string&),
             const Call& = __builtin_FUNCTION()) {
   return guard([&] {
-    return change(hGroup, [&](const GroupObject& group, model::Context context) {
-      return erase_group(context, group.cluster->id(), group.id);
+    return change(hGroup, [&](const GroupObject& group, model::Context) {
+      return delete_with_dlls(*group.cluster, group.id,
+                              [&](model::Context context) { return erase_group(context, group.cluster->id(), group.id); });
     });
   });
 }

@@ -1,4 +1,5 @@
 // Resources: made and deleted, opened, brought online and offline, failed, restarted, handed to another group.
+#include "api/control/dlls.hpp"
 #include "api/edge/created.hpp"
 #include "api/groups/move_options.hpp"
 #include "api/edge/open_object.hpp"
@@ -65,7 +66,14 @@ DWORD change(HRESOURCE hResource, Operation&& operation) {
 }
 
 DWORD erase(HRESOURCE hResource, const Call& = __builtin_FUNCTION()) {
-  return change(hResource, model::delete_resource);
+  return guard([&]() -> Status {
+    const auto resource = standing(changeable_object<ResourceObject>(hResource));
+    if (!resource) return resource.error();
+    const auto& cluster = *(*resource)->cluster;
+    return delete_with_dlls(cluster, {}, [&](model::Context context) {
+      return model::delete_resource(context, cluster.id(), (*resource)->id);
+    });
+  });
 }
 
 DWORD bring_online(HRESOURCE hResource, DWORD flags, const void* buffer, DWORD size,
