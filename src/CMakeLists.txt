@@ -12,6 +12,7 @@ add_subdirectory(engine)
 add_subdirectory(notify)
 add_subdirectory(api)
 add_subdirectory(host)
+add_subdirectory(supervisor)
 
 # The engine for several machines.
 add_subdirectory(net)

@@ -1,0 +1,70 @@
+#pragma once
+// What all parts of a supervisor share: the way into its thread, and the way from there into the store.
+#include <deque>
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <string>
+#include <utility>
+
+#include "base/cause.hpp"
+#include "base/log.hpp"
+#include "base/sync.hpp"
+#include "supervisor/settings.hpp"
+
+namespace clus::supervisor {
+
+class Desk {
+ public:
+  using Work = std::function<void()>;
+
+  Desk(model::Context its_context, Settings its_settings) : context(its_context), settings(std::move(its_settings)) {}
+
+  // From any thread.
+  void post(Work work) {
+    const std::lock_guard lock(mutex_);
+    posted_.push_back(std::move(work));
+    if (watch_) watch_->interrupt();
+  }
+
+  std::deque<Work> take_posted() {
+    const std::lock_guard lock(mutex_);
+    return std::exchange(posted_, {});
+  }
+
+  // The watch in which the thread waits. It may be null.
+  store::Watch* watch() const { return watch_.get(); }
+  void set_watch(std::unique_ptr<store::Watch> watch) {
+    const std::lock_guard lock(mutex_);
+    watch_ = std::move(watch);
+  }
+
+  // Changes are made in their order. One is tried again while the store is in trouble.
+  void write(std::function<Status()> change) { unwritten_.push_back(std::move(change)); }
+  bool has_unwritten() const { return !unwritten_.empty(); }
+  void flush() {
+    while (!unwritten_.empty() && !may_pass(unwritten_.front()().error())) unwritten_.pop_front();
+    cause::forget();
+  }
+
+  void warn(const std::string& text) const {
+    log::warning(text);
+    if (settings.tell) settings.tell(text);
+  }
+
+  const model::Context context;
+  const Settings settings;
+
+ private:
+  static bool may_pass(Error error) {
+    return error == Error::Busy || error == Error::Unavailable || error == Error::OutcomeUnknown ||
+           error == Error::DiskFull || error == Error::WriteFault || error == Error::ReadFault;
+  }
+
+  Mutex mutex_;  // of the next two
+  std::deque<Work> posted_;
+  std::unique_ptr<store::Watch> watch_;
+  std::deque<std::function<Status()>> unwritten_;
+};
+
+}  // namespace clus::supervisor

@@ -1,0 +1,74 @@
+#include "supervisor/hosts.hpp"
+
+namespace clus::supervisor {
+
+Result<std::shared_ptr<Process>> Hosts::find(failover::NodeNumber node, const std::string& node_name,
+                                             const std::string& type, bool is_separate) {
+  auto launch = desk_.settings.launch(type);
+  if (!launch) return launch.error();
+  const auto known = shared_.find({node, launch->file});
+  if (!is_separate && known != shared_.end() && !known->second->end) return known->second;
+  launch->node = node_name;
+  auto process = std::make_shared<Process>(Process{node, launch->file, is_separate});
+  auto started = host::Host::start(*launch, listener_of(process, node_name));
+  if (!started) return started.error();
+  process->host = *std::move(started);
+  if (!is_separate) shared_[{node, launch->file}] = process;
+  std::erase_if(started_, [](const auto& each) { return each.expired(); });
+  started_.push_back(process);
+  return process;
+}
+
+// The thread of a host must never be the last to hold its process. No process outlives this object.
+host::Listener Hosts::listener_of(const std::weak_ptr<Process>& weak, const std::string& node_name) {
+  const auto failed = [this, weak](const std::string& id, const host::Answer& answer) {
+    desk_.post([this, weak, id, answer] {
+      if (const auto process = weak.lock()) listener_.failed(*process, id, answer);
+    });
+  };
+  const auto logged = [&desk = desk_, node_name](const host::Line& line) {
+    const std::string text = node_name + ": " + line.text;
+    if (!line.rule.empty()) return desk.post([&desk, text] { desk.warn(text); });
+    if (line.level == log::Level::Debug) return log::debug(text);
+    if (line.level == log::Level::Info) return log::info(text);
+    (line.level == log::Level::Warning ? log::warning : log::error)(text);
+  };
+  const auto ended = [this, weak, node_name](const std::string& why) {
+    desk_.post([this, weak, node_name, why] {
+      const auto process = weak.lock();
+      if (!process) return;
+      desk_.warn(node_name + ": " + why);
+      process->end = why;
+      listener_.ended();
+    });
+  };
+  return {failed, logged, ended};
+}
+
+bool Hosts::is_wanted(const Process& process, const std::string& type) {
+  const auto launch = desk_.settings.launch(type);
+  if (launch && launch->file == process.file) return true;
+  shared_.erase({process.node, process.file});
+  return false;
+}
+
+void Hosts::kill(failover::NodeNumber node) {
+  for (const auto& process : all()) {
+    if (process->node != node || process->end) continue;
+    process->host->kill();
+    process->end = "Its node went down.";
+  }
+}
+
+void Hosts::let_go(failover::NodeNumber node) {
+  std::erase_if(shared_, [&](const auto& each) { return each.first.first == node; });
+}
+
+std::vector<std::shared_ptr<Process>> Hosts::all() {
+  std::vector<std::shared_ptr<Process>> found;
+  for (const auto& each : started_)
+    if (auto process = each.lock()) found.push_back(std::move(process));
+  return found;
+}
+
+}  // namespace clus::supervisor

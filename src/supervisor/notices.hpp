@@ -1,0 +1,29 @@
+#pragma once
+// The control codes that a cluster sends to a resource DLL by itself, with their input.
+#include <string>
+#include <vector>
+
+#include "host/terms.hpp"
+#include "model/hosting/charges.hpp"
+#include "model/hosting/dll_calls.hpp"
+
+namespace clus::supervisor {
+
+using Notices = std::vector<host::Control>;
+
+enum class Addressee { Resource, Type };
+
+Notices notices_of_change(const model::Charge& before, const model::Charge& now, const model::Setting& setting);
+Notices notices_of_nodes(const model::Setting& before, const model::Setting& now, Addressee addressee);
+Notices notices_of_starting();  // for a type
+host::Control notice_of_creation();
+host::Control notice_of_reason(const model::Charge& charge);  // why it goes offline
+host::Hints hints_of_stop(const model::Charge& charge, const std::string& destination);
+
+host::Control question_of_characteristics(Addressee addressee);
+bool asks_for_reasons(const host::Answer& characteristics);
+
+// Returns what the caller of a control code gets.
+model::DllReply reply_of(const host::Control& control, const host::Answer& answer);
+
+}  // namespace clus::supervisor

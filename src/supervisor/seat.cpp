@@ -1,0 +1,195 @@
+#include "supervisor/seat.hpp"
+
+#include <utility>
+
+namespace clus::supervisor {
+
+using failover::Task;
+
+Seat::Seat(Desk& desk, Hosts& hosts, std::string id, model::Charge charge, std::function<void()> initialized)
+    : desk_(desk),
+      hosts_(hosts),
+      id_(std::move(id)),
+      charge_(std::move(charge)),
+      initialized_(std::move(initialized)) {}
+
+void Seat::follow(model::Charge charge, Place place) {
+  const host::Resource before = described();
+  if (place.node != place_.node) is_due_to_open_ = place.node != 0;
+  charge_ = std::move(charge);
+  place_ = std::move(place);
+  is_gone_ = false;
+  if (process_ && described() != before) process_->host->update(id_, described());
+}
+
+void Seat::leave() {
+  charge_.order = {};
+  charge_.is_online = charge_.may_run = false;
+  place_ = {};
+  is_gone_ = true;
+}
+
+void Seat::order(Task task, Told done, Told fails) { order_ = Order{task, std::move(done), std::move(fails)}; }
+
+void Seat::control(host::Control control, Replied replied) {
+  controls_.push_back({std::move(control), std::move(replied)});
+}
+
+// Returns what takes an answer of the host back to the supervisor's thread.
+host::Host::Done Seat::then(Told told) {
+  ++calls_in_host_;
+  return [&desk = desk_, weak = weak_from_this(), told = std::move(told)](const host::Answer& answer) {
+    desk.post([weak, told, answer] {
+      const auto seat = weak.lock();
+      if (!seat) return;
+      --seat->calls_in_host_;
+      if (told) told(answer);
+      seat->tend();
+    });
+  };
+}
+
+host::Resource Seat::described() const {
+  return {charge_.name,       charge_.type,       charge_.intervals.looks_alive_ms, charge_.intervals.is_alive_ms,
+          charge_.pending_ms, charge_.deadlock_ms};
+}
+
+bool Seat::is_misplaced() {
+  if (runs_ || orders_in_host_ > 0) return false;
+  if (process_->node != place_.node || process_->is_separate != charge_.is_separate) return true;
+  return (order_ || !controls_.empty()) && !hosts_.is_wanted(*process_, charge_.type);
+}
+
+void Seat::tend() {
+  if (is_busy_) return;
+  if (process_ && process_->end) {
+    if (calls_in_host_ > 0) return;  // their answers are on the way
+    lose({host::kHostEnded, *std::exchange(process_, {})->end});
+  }
+  if (!process_) return tend_closed();
+  const bool ends_by_force =
+      order_ && (order_->task == Task::Terminate || (order_->task == Task::Stop && orders_in_host_ > 0));
+  if (ends_by_force) return terminate();
+  if (is_misplaced()) return close();
+  pass_controls();
+  if (order_) pass_order();
+}
+
+// ---- opening and closing --------------------------------------------------------------------------------------------
+
+void Seat::tend_closed() {
+  if (order_ && order_->task != Task::Start) std::exchange(order_, {})->done({});
+  if (!is_due_to_open_ && !order_ && controls_.empty()) return;
+  if (place_.node == 0)
+    refuse_all({Error::HostNodeNotAvailable, "The resource has left its node, or that is down. Try again."});
+  else if (!place_.is_starting)
+    open();
+}
+
+void Seat::open() {
+  is_due_to_open_ = false;
+  auto found = hosts_.find(place_.node, place_.node_name, charge_.type, charge_.is_separate);
+  if (!found) return refuse_all({found.error(), std::string(cause::kept_for(found.error()))});
+  process_ = *std::move(found);
+  is_busy_ = true;
+  process_->host->open(id_, described(), then([this, name = charge_.name](const host::Answer& answer) {
+                         if (answer.status == Error::None) return introduce();
+                         is_busy_ = false;
+                         const failover::NodeNumber node = std::exchange(process_, {})->node;
+                         is_due_to_open_ = name != charge_.name || node != place_.node;  // that may be why
+                         if (is_due_to_open_) return;
+                         if (!order_) desk_.warn(place_.node_name + ": " + answer.why);
+                         refuse_all(answer);
+                       }));
+}
+
+void Seat::introduce() {
+  host::Host& host = *process_->host;
+  if (!charge_.is_initialized && initialized_)
+    host.control(id_, notice_of_creation(), then([this](const host::Answer&) { std::exchange(initialized_, {})(); }));
+  const auto learn = [this](const host::Answer& answer) {
+    asks_for_reasons_ = asks_for_reasons(answer);
+    is_busy_ = false;
+    if (answer.status == host::kHostEnded) refuse_all(answer);
+  };
+  host.control(id_, question_of_characteristics(Addressee::Resource), then([this, learn](const host::Answer& answer) {
+                 if (answer.status != Error::InvalidFunction) return learn(answer);
+                 process_->host->type_control(charge_.type, question_of_characteristics(Addressee::Type), then(learn));
+               }));
+}
+
+void Seat::refuse_all(const host::Answer& refusal) {
+  is_due_to_open_ = false;
+  for (const Question& each : std::exchange(controls_, {}))
+    if (each.replied) each.replied({false, refusal.status, refusal.why});
+  if (order_ && order_->task == Task::Start) std::exchange(order_, {})->done(refusal);
+}
+
+void Seat::close() {
+  if (is_gone_) pass_controls();
+  is_busy_ = true;
+  process_->host->close(id_, then([this](const host::Answer&) {
+                          process_ = {};
+                          is_busy_ = false;
+                          is_due_to_open_ = place_.node != 0;
+                        }));
+}
+
+// ---- while it is open -----------------------------------------------------------------------------------------------
+
+void Seat::pass_controls() {
+  for (const Question& each : std::exchange(controls_, {})) {
+    const host::Control asked{each.control.code, {}, each.control.room};
+    process_->host->control(id_, each.control, then([asked, replied = each.replied](const host::Answer& answer) {
+                              if (replied) replied(reply_of(asked, answer));
+                            }));
+  }
+}
+
+void Seat::pass_order() {
+  const Order order = *std::exchange(order_, {});
+  const bool starts = order.task == Task::Start;
+  if (!starts && runs_ && asks_for_reasons_) process_->host->control(id_, notice_of_reason(charge_), then({}));
+  fails_ = {};
+  ++orders_in_host_;
+  auto done = then([this, order, starts](const host::Answer& answer) {
+    --orders_in_host_;
+    runs_ = starts && answer.status == Error::None;
+    fails_ = order.fails;
+    order.done(answer);
+  });
+  if (starts)
+    process_->host->online(id_, std::move(done));
+  else
+    process_->host->offline(id_, std::move(done), hints_of_stop(charge_, place_.destination));
+}
+
+// It cannot fail: a host ends if Terminate does not return.
+void Seat::terminate() {
+  is_busy_ = true;
+  fails_ = {};
+  ++orders_in_host_;
+  const auto send = [this, done = std::exchange(order_, {})->done](const host::Answer&) {
+    process_->host->terminate(id_, then([this, done](const host::Answer&) {
+                                --orders_in_host_;
+                                is_busy_ = runs_ = false;
+                                done({});
+                              }));
+  };
+  if (runs_ && asks_for_reasons_ && calls_in_host_ == 0)
+    process_->host->control(id_, notice_of_reason(charge_), then(send));
+  else
+    send({});
+}
+
+void Seat::fail(const Process& process, const host::Answer& answer) {
+  if (&process != process_.get()) return;
+  lose(answer);
+  tend();
+}
+
+void Seat::lose(const host::Answer& failure) {
+  if (std::exchange(runs_, false) && fails_) fails_(failure);
+}
+
+}  // namespace clus::supervisor

@@ -1,0 +1,98 @@
+#pragma once
+// One resource in the hands of its DLL. It is open in one host at most, and is closed there before another one opens it.
+//
+//            it is new, has a new owner,           Online
+//            or something is asked of it         ---------->
+//   Closed ------------------------------> Open               Running
+//      ^                                    |    <----------     |
+//      |   Close: it is deleted, or has     |    Offline, Terminate, a failure
+//      +--- another owner or monitor -------+                    |
+//      '--------------------- its host ends ---------------------'
+#include <deque>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "supervisor/hosts.hpp"
+#include "supervisor/notices.hpp"
+
+namespace clus::supervisor {
+
+class Seat : public std::enable_shared_from_this<Seat> {
+ public:
+  using Told = std::function<void(const host::Answer&)>;
+  using Replied = std::function<void(const model::DllReply&)>;
+
+  // Where the resource is to be open. Node 0: nowhere, as far as this supervisor is concerned.
+  struct Place {
+    failover::NodeNumber node = 0;
+    std::string node_name{};
+    std::string destination{};  // the node to which its group moves
+    bool is_starting = false;   // the DLLs there have not heard of the node's start yet
+  };
+
+  // `initialized` is called once the DLL has got CLUSCTL_RESOURCE_INITIALIZE.
+  Seat(Desk& desk, Hosts& hosts, std::string id, model::Charge charge, std::function<void()> initialized);
+
+  // These four take effect at the next tend().
+  void follow(model::Charge charge, Place place);
+  void leave();  // the resource is gone
+  void order(failover::Task task, Told done, Told fails);
+  void control(host::Control control, Replied replied = {});
+
+  void tend();
+  void fail(const Process& process, const host::Answer& answer);  // as its host says
+
+  const model::Charge& charge() const { return charge_; }
+  bool runs() const { return runs_; }
+  bool is_gone() const { return is_gone_; }
+  bool has_order() const { return order_ || orders_in_host_ > 0; }
+  bool is_idle() const { return calls_in_host_ == orders_in_host_ && controls_.empty() && !is_busy_; }
+  bool is_over() const { return is_gone_ && !process_ && calls_in_host_ == 0; }
+
+ private:
+  struct Order {
+    failover::Task task = failover::Task::None;
+    Told done{}, fails{};
+  };
+  struct Question {
+    host::Control control;
+    Replied replied;
+  };
+
+  host::Host::Done then(Told told);
+  host::Resource described() const;
+  bool is_misplaced();
+
+  void tend_closed();
+  void open();
+  void introduce();
+  void refuse_all(const host::Answer& refusal);
+  void close();
+  void pass_controls();
+  void pass_order();
+  void terminate();
+  void lose(const host::Answer& failure);
+
+  Desk& desk_;
+  Hosts& hosts_;
+  const std::string id_;
+  model::Charge charge_;
+  Place place_;
+  std::function<void()> initialized_;  // null once it is called
+
+  std::optional<Order> order_;     // that the host has not got yet
+  std::deque<Question> controls_;  // likewise
+  Told fails_;
+
+  std::shared_ptr<Process> process_;
+  int calls_in_host_ = 0, orders_in_host_ = 0;
+  bool is_busy_ = false;  // it is being opened, terminated or closed, and all else waits
+  bool runs_ = false;
+  bool is_due_to_open_ = false;  // once: a DLL that crashes in Open gets no second try unasked
+  bool asks_for_reasons_ = false;
+  bool is_gone_ = false;
+};
+
+}  // namespace clus::supervisor

@@ -1,0 +1,200 @@
+#include "supervisor/supervisor.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <map>
+#include <thread>
+#include <vector>
+
+#include "model/state/resources/dll_rows.hpp"
+#include "supervisor/past_store.hpp"
+#include "supervisor/ward.hpp"
+
+namespace clus::supervisor {
+namespace {
+
+using Steady = std::chrono::steady_clock;
+
+constexpr Millis kRound_ms = 250;  // at most
+constexpr std::chrono::seconds kLastWords{2};
+constexpr int kMostBehind = 10'000;  // changes that are followed one by one, without a pause
+
+// Returns the id of the cluster that a key belongs to; empty: none.
+std::string cluster_at(const std::string& key) {
+  if (key.starts_with(model::keys::kClusters)) return key.substr(model::keys::kClusters.size());
+  const std::size_t first = key.find('/') + 1;
+  std::string id = key.substr(first, key.find('/', first) - first);
+  return key.starts_with(model::keys::all_of_cluster(id)) ? id : std::string();
+}
+
+}  // namespace
+
+class Supervisor::Loop {
+ public:
+  Loop(model::Context context, Settings settings) : desk_(context, std::move(settings)), thread_([this] { run(); }) {}
+
+  ~Loop() {
+    desk_.post([this] { end_ = Steady::now() + kLastWords; });
+    thread_.join();
+  }
+
+  void order(const std::string& cluster_id, const std::string& resource_id, failover::Task task, Told done,
+             Told fails) {
+    desk_.post([this, cluster_id, resource_id, task, done = std::move(done), fails = std::move(fails)] {
+      ward_of(cluster_id).order(resource_id, task, done, fails);
+    });
+  }
+
+ private:
+  // What was posted may rest on a change, so all changes up to then are followed first.
+  void run() {
+    while (!has_ended()) {
+      const std::deque<Desk::Work> posted = desk_.take_posted();
+      if (!follow_changes(0)) read_all();
+      for (const Desk::Work& work : posted) work();
+      tidy();
+      desk_.flush();
+      const Millis wait_ms = settle();
+      if (desk_.watch() == nullptr)
+        std::this_thread::sleep_for(std::chrono::milliseconds(kRound_ms));
+      else if (posted.empty() && !follow_changes(wait_ms))
+        desk_.set_watch(nullptr);
+    }
+    leave();
+  }
+
+  bool has_ended() const {
+    const auto is_idle = [](const auto& each) { return each.second->is_idle(); };
+    return end_ && (Steady::now() >= *end_ || std::all_of(wards_.begin(), wards_.end(), is_idle));
+  }
+
+  Ward& ward_of(const std::string& cluster_id) {
+    auto& ward = wards_[cluster_id];
+    if (!ward) ward = std::make_shared<Ward>(desk_, cluster_id);
+    return *ward;
+  }
+
+  // ---- reading ----
+
+  // Returns whether it has come to the end of the changes.
+  bool follow_changes(Millis wait_ms) {
+    for (int count = 0; desk_.watch() != nullptr && count < kMostBehind; ++count) {
+      const auto batch = desk_.watch()->next(std::exchange(wait_ms, 0));
+      if (!batch) return batch.error() == Error::WaitTimeout;
+      std::map<std::string, std::vector<store::Event>> changes;
+      for (const store::Event& event : batch->events)
+        if (std::string id = cluster_at(event.kv.key); !id.empty()) changes[std::move(id)].push_back(event);
+      for (const auto& [id, events] : changes)
+        if (!follow_cluster(id, events, batch->revision)) return false;
+    }
+    return false;
+  }
+
+  bool follow_cluster(const std::string& id, const std::vector<store::Event>& events, store::Revision revision) {
+    const std::string row = model::keys::cluster(id),
+                      types = model::keys::reg_objects(id, model::ObjectKind::ResourceType);
+    const bool may_have_new_types = std::any_of(events.begin(), events.end(), [&](const store::Event& event) {
+      return event.kv.key == row || event.kv.key.starts_with(types);
+    });
+    if (may_have_new_types) adopt(id);
+    if (!may_have_new_types && !wards_.contains(id)) return true;
+    PastStore past(desk_.context.store, revision);
+    if (!take(id, model::read_charges({past, desk_.context.random, desk_.context.clock}, id, events))) return false;
+    const std::string calls = model::prefix_of_dll_calls(id);
+    for (const store::Event& event : events)
+      if (event.kv.key.starts_with(calls)) take_call(id, event.kv);
+    return true;
+  }
+
+  // At the start, and when the changes cannot be followed.
+  void read_all() {
+    desk_.set_watch(nullptr);
+    store::Store& store = desk_.context.store;
+    const auto rows = store.range(store::below(std::string(model::keys::kClusters)));
+    if (!rows) return;
+    PastStore past(store, rows->revision);
+    std::set<std::string> ids;
+    for (const store::Kv& row : rows->kvs) ids.insert(cluster_at(row.key));
+    for (const auto& [id, ward] : wards_) ids.insert(id);
+    for (const std::string& id : ids) {
+      adopt(id);
+      const auto calls = past.range(store::below(model::prefix_of_dll_calls(id)));
+      if (!calls || !take(id, model::read_charges({past, desk_.context.random, desk_.context.clock}, id))) return;
+      for (const store::Kv& call : calls->kvs) take_call(id, call);
+    }
+    const store::Bytes all(1, '\0');
+    if (auto watch = store.watch(all, all, rows->revision + 1)) desk_.set_watch(*std::move(watch));
+  }
+
+  // A cluster that is damaged does not hold up the others.
+  bool take(const std::string& cluster_id, const Result<model::Charges>& charges) {
+    if (!charges) return charges.error() == Error::DatabaseCorrupt;
+    if (wards_.contains(cluster_id) || (charges->setting && !charges->setting->types.empty()))
+      ward_of(cluster_id).follow(*charges);
+    return true;
+  }
+
+  void take_call(const std::string& cluster_id, const store::Kv& kv) {
+    const auto call = model::call_in(model::decode(kv.value).value_or(model::Record{}));
+    if (call && wards_.contains(cluster_id)) ward_of(cluster_id).take_call(kv.key, *call);
+  }
+
+  // ---- writing ----
+
+  // A released library registers a type without a look at what is offered.
+  void adopt(const std::string& cluster_id) {
+    if (!desk_.settings.plays_all_nodes()) return;
+    desk_.write([this, cluster_id] {
+      return hand_to_dlls(desk_.context, cluster_id, desk_.settings.offer, model::MissingTypes::Stay);
+    });
+  }
+
+  void tidy() {
+    if (Steady::now() < next_tidy_) return;
+    next_tidy_ = Steady::now() + std::chrono::milliseconds(kRound_ms);
+    for (const auto& [id, ward] : wards_) ward->tidy();
+    std::erase_if(wards_, [](const auto& each) { return each.second->is_over(); });
+  }
+
+  // A restart must not wait until a program looks. Returns how long there is nothing to do.
+  Millis settle() {
+    Millis wait_ms = kRound_ms;
+    if (!desk_.settings.settle) return wait_ms;
+    for (const auto& [id, ward] : wards_)
+      if (const Millis due_ms = desk_.settings.settle(id); due_ms != 0)
+        wait_ms = std::clamp<Millis>(due_ms - desk_.context.clock.now(), 1, wait_ms);
+    return wait_ms;
+  }
+
+  // Each host may take its time to end, so all end at once.
+  void leave() {
+    std::vector<std::shared_ptr<Process>> processes;
+    for (const auto& [id, ward] : wards_) {
+      if (desk_.settings.plays_all_nodes())
+        (void)supervisor_has_left(desk_.context, id, desk_.settings.offer.supervisor);
+      for (auto& process : ward->processes()) processes.push_back(std::move(process));
+    }
+    std::vector<std::thread> endings;
+    endings.reserve(processes.size());
+    for (const auto& process : processes) endings.emplace_back([process] { process->host.reset(); });
+    for (std::thread& each : endings) each.join();
+  }
+
+  Desk desk_;
+  std::map<std::string, std::shared_ptr<Ward>> wards_;  // of the clusters that have resource DLLs
+  Steady::time_point next_tidy_{};
+  std::optional<Steady::time_point> end_{};
+  std::thread thread_;
+};
+
+Supervisor::Supervisor(model::Context context, Settings settings)
+    : loop_(std::make_unique<Loop>(context, std::move(settings))) {}
+
+Supervisor::~Supervisor() = default;
+
+void Supervisor::order(const std::string& cluster_id, const std::string& resource_id, failover::Task task, Told done,
+                       Told fails) {
+  loop_->order(cluster_id, resource_id, task, std::move(done), std::move(fails));
+}
+
+}  // namespace clus::supervisor
