@@ -2,7 +2,7 @@
 # is done by the layers themselves, which are part of the program for that.
 add_executable(clusctl
   change.cpp cluster_actions.cpp clusctl.cpp clusters.cpp command.cpp command_line.cpp commands.cpp completion.cpp dump.c
-  failure.cpp fault_actions.cpp
+  dll_hosting.cpp failure.cpp fault_actions.cpp
   fault_options.cpp
   fault_store_actions.cpp faults.cpp forming.cpp group_actions.cpp help.cpp node_actions.cpp object_actions.cpp objects.cpp
   outcomes.cpp
@@ -10,7 +10,9 @@ add_executable(clusctl
   scenario_warnings.cpp show_actions.cpp states.cpp
   suggest.cpp text.cpp wait.cpp $<IF:$<BOOL:${WIN32}>,process_windows.cpp,process_posix.cpp>
   run_report.cpp value_text.cpp wait_actions.cpp)
-target_link_libraries(clusctl PRIVATE tools_views clus_config clus_engine clus_options deps::cli deps::json $<$<BOOL:${WIN32}>:ole32>)
+target_link_libraries(clusctl PRIVATE tools_views clus_config clus_engine clus_options clus_supervisor deps::cli deps::json
+  $<$<BOOL:${WIN32}>:ole32>)
+add_dependencies(clusctl clushost)
 add_subdirectory(file)
 target_link_libraries(clusctl PRIVATE clusctl_file)
 target_compile_definitions(clusctl PRIVATE CLUSAPI_VERSION_TEXT="${PROJECT_VERSION}")

@@ -1,6 +1,7 @@
 #include <iterator>
 
 #include "actions.hpp"
+#include "dll_hosting.hpp"
 #include "fault_options.hpp"
 #include "file/commands.hpp"
 #include "run_report.hpp"
@@ -95,6 +96,7 @@ std::vector<Command> general_commands() {
        {{"--from", "FILE", "make the cluster of this file first, as apply does"},
         {"--node", "NODE", "make a cluster of these nodes first; once for each, or with commas", true},
         {"--ip", "ADDRESS/PREFIX", "an address of that cluster, 10.0.0.10/24", true},
+        {"--resource-dll", "TYPE=FILE", "let this resource DLL run the resources of the type; once for each", true},
         {"--instant", {}, "nothing takes time, so nothing is pending (CLUSAPI_INSTANT=1)"},
         {"--keep", "WHEN", "keep the folder: failed (default), always or never", false, {}, 0, keep_words}},
        "Run a command with clusters of its own",
@@ -456,7 +458,7 @@ const std::vector<Command>& commands() {
     std::vector<Command> joined;
     for (auto* part :
          {general_commands, ui_commands, cluster_commands, node_commands, group_commands, resource_commands,
-          quorum_commands, network_commands, fault_commands, wait_commands, help_commands}) {
+          quorum_commands, network_commands, fault_commands, dll_commands, wait_commands, help_commands}) {
       auto some = part();
       joined.insert(joined.end(), std::make_move_iterator(some.begin()), std::make_move_iterator(some.end()));
     }

@@ -1,5 +1,6 @@
 #include "actions.hpp"
 #include "clusters.hpp"
+#include "dll_hosting.hpp"
 #include "failure.hpp"
 #include "file/commands.hpp"
 #include "forming.hpp"
@@ -20,9 +21,11 @@ int run_command(const Call& call) {
     throw Failure{kFailed, "CLUSAPI_CONFIG names a site, where a command has no clusters of its own",
                   "Unset it, or name a file with the embedded engine."};
   const ScenarioWarnings warnings(ScenarioWarnings::Of::Run);
+  const HostedDlls dlls(call, call.texts("--resource-dll"));
   if (call.has("--from")) file::apply_in_new_folder(call.text("--from"), call.cluster);
   const std::vector<std::string> nodes = call.list("--node");
   if (!nodes.empty()) form_cluster(call.cluster.empty() ? "C1" : call.cluster, nodes, call.list("--ip"));
+  dlls.register_types();
   if (const auto interrupted = held_signal()) return *interrupted;
   return report.finish(folder.run(call.words));
 }
