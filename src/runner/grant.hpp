@@ -49,11 +49,17 @@ struct ScriptGrant {
   std::map<std::string, std::string> parameters{};
 };
 
+struct DllGrant {
+  std::string type{};
+  std::string path{};                       // absolute
+  std::string cluster_id{}, resource_id{};  // empty: the grant is for the type
+};
+
 struct Grant {
   // The same on all machines for the same thing: a kind, a slash, and letters, digits and ".:@_-". It may stand in a path.
   std::string lock{};
   bool lingers = false;  // something of it may outlive its processes, such as a mount
-  std::variant<AddressGrant, NameGrant, ApplicationGrant, ServiceGrant, ScriptGrant> what{};
+  std::variant<AddressGrant, NameGrant, ApplicationGrant, ServiceGrant, ScriptGrant, DllGrant> what{};
 };
 
 }  // namespace clus::runner

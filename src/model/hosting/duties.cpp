@@ -15,6 +15,7 @@
 #include "model/state/nodes/machines.hpp"
 #include "model/state/objects/common_properties.hpp"
 #include "model/state/refusals.hpp"
+#include "model/state/resources/dll_rows.hpp"
 #include "model/state/resources/order_rows.hpp"
 #include "model/state/resources/poll_intervals.hpp"
 #include "model/state/resources/real_rows.hpp"
@@ -109,11 +110,16 @@ Result<Duties> read_duties(Context context, const Shift& shift) {
       is_own = has_machine(tx, id, shift.machine);
       Duties duties = duties_in(tx, id, shift);
       if (is_own) duties.hold_ms = hold_time_in(tx.read(keys::reg(id, "")).value_or(Record{}));
+      if (is_own) duties.dll_types = tx.read(keys::cluster(id)).value_or(Record{}).list(kDllTypes);
       return duties;
     });
     if (found.error() == Error::DatabaseCorrupt && !is_own) continue;  // it does not hold up the others
     if (!found) return found.error();
-    if (is_own) all.hold_ms = found->hold_ms;
+    if (is_own) {
+      all.hold_ms = found->hold_ms;
+      all.cluster_id = id;
+      all.dll_types = found->dll_types;
+    }
     std::move(found->duties.begin(), found->duties.end(), std::back_inserter(all.duties));
     std::move(found->names.begin(), found->names.end(), std::back_inserter(all.names));
   }

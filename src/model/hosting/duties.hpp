@@ -49,8 +49,10 @@ struct Duty {
 
 struct Duties {
   std::vector<Duty> duties{};
-  std::vector<HostName> names{};     // of all real clusters of the site: online, or on their way to another node
-  Millis hold_ms = kDefaultHold_ms;  // of the cluster that has the machine
+  std::vector<HostName> names{};         // of all real clusters of the site: online, or on their way to another node
+  Millis hold_ms = kDefaultHold_ms;      // of the cluster that has the machine
+  std::string cluster_id{};              // likewise; empty: no real one has it
+  std::vector<std::string> dll_types{};  // likewise
 };
 
 // Returns what is asked of a shift. That is nothing unless the node is up with this very shift in a cluster with quorum.

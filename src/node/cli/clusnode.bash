@@ -9,7 +9,7 @@ _clusnode() {
   elif [[ -z $command && $3 != --root ]]; then
     choices=$(clusnode --help 2>/dev/null | sed -nE '/^Subcommands:/,/^$/s/^  ([a-z-]+).*/\1/p')
   elif [[ $command == disallow && $3 != -* ]]; then
-    choices=$(clusnode allowed 2>/dev/null | grep -E '^(application|unit|agent)/')
+    choices=$(clusnode allowed 2>/dev/null | grep -E '^(application|unit|agent|dll)/')
   fi
   mapfile -t COMPREPLY < <(compgen -W "${choices-}" -- "$2")
 }

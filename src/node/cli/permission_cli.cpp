@@ -7,9 +7,12 @@ namespace {
 void declare_allow(CommandLine& line) {
   const auto options = std::make_shared<AllowOptions>();
   const auto ranges = std::make_shared<Ranges>();
-  CLI::App& command = line.add(
-      "allow", "Let this machine run a resource, or have addresses and names", [options, ranges](const Files& files) {
-        if (ranges->empty())
+  const auto dll = std::make_shared<std::optional<std::string>>();
+  CLI::App& command =
+      line.add("allow", "Let this machine run a resource, or have addresses and names", [=](const Files& files) {
+        if (*dll)
+          allow_dll(files, **dll, *options);
+        else if (ranges->empty())
           allow_resource(files, *options);
         else
           allow_ranges(files, *ranges, options->is_dry_run);
@@ -32,8 +35,16 @@ void declare_allow(CommandLine& line) {
   command.add_flag("--dry-run", options->is_dry_run, "Only show what would be allowed");
   declare_ranges(command, *ranges);
   resource->excludes("--addresses", "--names");
-  command.callback([resource, ranges] {
-    if (resource->empty() && ranges->empty()) throw CLI::RequiredError("A resource, --addresses or --names");
+  command
+      .add_option_function<std::string>(
+          "--resource-dll", [dll](const std::string& mapping) { *dll = mapping; },
+          "This shared library runs the resources of the type, as root")
+      ->type_name("TYPE=FILE")
+      ->excludes(resource)
+      ->excludes("--addresses", "--names");
+  command.callback([resource, ranges, dll] {
+    if (resource->empty() && ranges->empty() && !*dll)
+      throw CLI::RequiredError("A resource, --resource-dll, --addresses or --names");
   });
 }
 

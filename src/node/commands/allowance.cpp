@@ -7,6 +7,8 @@
 #include <iostream>
 
 #include "base/text.hpp"
+#include "model/cluster/real_machines.hpp"
+#include "model/hosting/dll_types.hpp"
 #include "model/state/cluster.hpp"
 #include "model/state/objects/object_names.hpp"
 #include "node/commands/site_state.hpp"
@@ -111,6 +113,13 @@ void show_entry(const runner::AgentEntry& entry, const runner::Grant*) {
   say_field("user", "root");
 }
 
+void show_entry(const runner::DllEntry& entry, const runner::Grant*) {
+  say_field("type", shown(entry.type));
+  say_field("library", shown(entry.path));
+  say_field("resources", "all of this type, with any properties");
+  say_field("user", "root");
+}
+
 void show_rules(const Rules& rules) {
   for (const auto& range : rules.addresses) say("addresses " + range.text());
   for (const auto& pattern : rules.names) say("names " + pattern.text());
@@ -179,6 +188,8 @@ runner::Reserved reserved_in(const Roster& roster) {
 // An entry that is there keeps what root has chosen before, unless an option says otherwise.
 runner::Entry entry_to_allow(const runner::ProgramRequest& request, const Rules& rules, const AllowOptions& options) {
   const runner::Entry* const known = rules.match(request.entry);
+  if (known == nullptr && std::holds_alternative<runner::DllEntry>(request.entry))
+    throw Refusal("A resource DLL runs it. Name its file: clusnode allow --resource-dll TYPE=FILE");
   runner::Entry entry = known != nullptr ? *known : request.entry;
   if (options.user) std::get<runner::ApplicationEntry>(entry).user = *options.user;
   if (options.ends_with_processes) std::get<runner::AgentEntry>(entry).ends_with_processes = true;
@@ -225,6 +236,19 @@ void check_entry(const runner::Entry& entry) {
     warn_of_open_arguments(*application);
 }
 
+// The runner would do it, too, but a moment later.
+void make_type_real(const Files& files, const Settings& settings, const runner::DllEntry& entry) {
+  const auto site = open_site(files, settings);
+  SystemRandom random;
+  const SystemClock clock{};
+  const model::Context context{*site, random, clock};
+  const auto host = must(model::find_host(context, settings.self.name));
+  if (!host || host->evicted || !must(model::is_real_cluster(context, host->cluster_id)))
+    throw Refusal("This machine is a node of no real cluster.");
+  const model::DllOffer offer{.types = {{entry.type, Path(entry.path).filename()}}};
+  must(model::hand_to_dlls(context, host->cluster_id, offer, model::MissingTypes::AreRegistered));
+}
+
 template <class T>
 void take_back(std::vector<T>& all, const std::vector<T>& unwanted) {
   for (const T& each : unwanted)
@@ -265,6 +289,27 @@ void allow_resource(const Files& files, const AllowOptions& options) {
   if (!options.is_confirmed) require_consent(machine);
   change_rules(files, [&](Rules& present) { return add_all(present, needs); });
   say("It is allowed on " + machine + ". Do the same on each machine that is to run it, and then bring it online.");
+}
+
+void allow_dll(const Files& files, const std::string& mapping, const AllowOptions& options) {
+  const Settings settings = load_joined(files);
+  const std::size_t cut = mapping.find('=');
+  if (cut == std::string::npos || cut + 1 == mapping.size())
+    throw Refusal("--resource-dll " + shown(mapping) + " is wrong. Expected TYPE=FILE.");
+  const runner::DllEntry entry{mapping.substr(0, cut), absolute(Path(mapping.substr(cut + 1)))};
+  must(model::check_dll_type(entry.type));
+  if (const auto flaw = runner::flaw_of(entry)) throw Refusal("It cannot run: " + *flaw + '.');
+  show_rules({.entries = {entry}});
+  check_entry(entry);
+  if (options.is_dry_run) return;
+  if (!options.is_confirmed) require_consent(settings.self.name);
+  change_rules(files, [&](Rules& rules) { return rules.add(entry); });
+  say("It is allowed on " + settings.self.name + ". Do the same on each machine that is to run it.");
+  try {
+    make_type_real(files, settings, entry);
+  } catch (const Refusal& refusal) {
+    say(std::string("The runner registers the type as soon as it can. ") + refusal.what());
+  }
 }
 
 void disallow(const Files& files, const std::vector<std::string>& ids, const Ranges& ranges) {

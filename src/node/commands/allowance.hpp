@@ -27,6 +27,9 @@ void allow_ranges(const Files& files, const Ranges& ranges, bool is_dry_run = fa
 // Reads the resource once. What is added is what was shown, whatever becomes of the resource meanwhile.
 void allow_resource(const Files& files, const AllowOptions& options);
 
+// `mapping` has the form TYPE=FILE. If the machine is a node of a real cluster, the type is real there on return.
+void allow_dll(const Files& files, const std::string& mapping, const AllowOptions& options);
+
 void disallow(const Files& files, const std::vector<std::string>& ids, const Ranges& ranges);
 void show_allowed(const Files& files);
 

@@ -42,6 +42,7 @@ std::unique_ptr<runner::Driver> Calls::drive(const runner::Grant& grant, runner:
   if (const auto* address = std::get_if<runner::AddressGrant>(&grant.what))
     return network_.drive(*address, std::move(voice));
   if (const auto* name = std::get_if<runner::NameGrant>(&grant.what)) return network_.drive(*name, std::move(voice));
+  if (const auto* dll = std::get_if<runner::DllGrant>(&grant.what)) return dlls_.drive(*dll, std::move(voice));
   return processes_.drive(grant, std::move(voice));
 }
 

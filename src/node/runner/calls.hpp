@@ -5,6 +5,7 @@
 #include <thread>
 
 #include "node/runner/inbox.hpp"
+#include "runner/dlls/dlls.hpp"
 #include "runner/network/network.hpp"
 #include "runner/processes/processes.hpp"
 
@@ -12,8 +13,8 @@ namespace clus::node {
 
 class Calls {
  public:
-  Calls(runner::Network& network, runner::Processes& processes, Inbox& inbox)
-      : network_(network), processes_(processes), inbox_(inbox) {}
+  Calls(runner::Network& network, runner::Processes& processes, runner::Dlls& dlls, Inbox& inbox)
+      : network_(network), processes_(processes), dlls_(dlls), inbox_(inbox) {}
 
   void begin(const model::Duty& duty, const runner::Grant& grant, runner::Call call);
   void cancel(const std::string& resource_id);
@@ -38,6 +39,7 @@ class Calls {
 
   runner::Network& network_;
   runner::Processes& processes_;
+  runner::Dlls& dlls_;
   Inbox& inbox_;
   std::map<std::string, Driven> driven_;  // by resource, while the machine may have anything of it
   std::map<std::string, Finding> findings_;

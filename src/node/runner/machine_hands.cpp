@@ -26,7 +26,8 @@ MachineHands::MachineHands(const Files& files, SiteLine& site, const model::Shif
       tools_(tools),
       permissions_(runner::open_permissions(files.permissions(), shift.machine)),
       locks_(site.store(), shift, boot_of("/proc")),
-      calls_(tools.network, tools.processes, inbox) {}
+      dlls_(site.context(), shift.machine, {files.permissions(), files.runner_logs(), files.configuration()}),
+      calls_(tools.network, tools.processes, dlls_, inbox) {}
 
 Result<runner::Reserved> MachineHands::reserved() {
   const auto roster = read_roster(site_.store());
@@ -176,6 +177,10 @@ void MachineHands::resolve(const std::vector<model::HostName>& names) {
   for (const model::HostName& name : names)
     if (auto grant = permissions_->judge(name, *all)) permitted.push_back(*std::move(grant));
   if (const Status written = tools_.network.resolve(permitted); !written) tell_once(in_words(written.error()));
+}
+
+void MachineHands::follow_dlls(const model::Duties& duties, bool reads_file) {
+  dlls_.follow(duties, reads_file ? permissions_->listed_dlls() : std::vector<runner::DllGrant>());
 }
 
 void MachineHands::sweep(runner::Foreman& foreman) {

@@ -32,6 +32,9 @@ class MachineHands final : public runner::Hands {
   // Has the machine resolve those of the names that root's file permits.
   void resolve(const std::vector<model::HostName>& names);
 
+  // Has the cluster know the resource DLLs of root's file, and hosts them. The file is read only if `reads_file`.
+  void follow_dlls(const model::Duties& duties, bool reads_file);
+
   // Frees locks that protect nothing, and has the foreman terminate what earlier shifts have left.
   void sweep(runner::Foreman& foreman);
   bool awaits_leftovers() const { return !has_swept_ || is_watched_for_leftovers_; }
@@ -62,6 +65,7 @@ class MachineHands final : public runner::Hands {
   const Tools tools_;
   const std::unique_ptr<runner::Permissions> permissions_;
   runner::Locks locks_;
+  runner::Dlls dlls_;
   Calls calls_;
   std::map<std::string, Holding> holdings_;    // by resource, from before its lock is taken until that is freed
   std::map<std::string, Millis> answered_ms_;  // when a probe has met another machine, by the lock of the address

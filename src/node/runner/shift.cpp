@@ -85,7 +85,7 @@ class Shift {
       if (!exists(files_.permissions())) return wind_up(files_.permissions().string() + " has gone.");
       if (const auto roster = read_roster(site_.store()); roster && !roster->has(site_.self()))
         return wind_up("This machine was taken out of its site.");
-      is_stale_ = true;
+      is_stale_ = has_chores_ = true;
       hands_.sweep(foreman_);
       chores_ms_ = boot_ms() + (hands_.awaits_leftovers() ? kLongestWait_ms : kChores_ms);
     }
@@ -109,6 +109,7 @@ class Shift {
     renewer_.set_hold(hold_ms_);
     foreman_.assign(duties->duties);
     hands_.resolve(duties->names);
+    hands_.follow_dlls(*duties, std::exchange(has_chores_, false));
   }
 
   void follow_changes() {
@@ -153,6 +154,7 @@ class Shift {
   runner::Foreman foreman_{hands_};
   std::atomic<bool> is_stale_{true};  // the duties may have changed
   Millis seen_ms_ = boot_ms(), hold_ms_ = 0, may_read_ms_ = 0, chores_ms_ = 0;
+  bool has_chores_ = false;  // for the next reading of the duties
   bool winds_up_ = false;
 };
 

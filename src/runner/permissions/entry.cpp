@@ -10,6 +10,7 @@
 
 #include "base/text.hpp"
 #include "base/visit.hpp"
+#include "model/hosting/dll_types.hpp"
 #include "runner/permissions/command_line.hpp"
 #include "runner/permissions/ownership.hpp"
 
@@ -73,6 +74,14 @@ Flaw flaw_in(const AgentEntry& entry) {
   return std::nullopt;
 }
 
+Flaw flaw_in(const DllEntry& entry) {
+  if (!is_text(entry.type) || !is_text(entry.path)) return kNoText;
+  if (const Status named = model::check_dll_type(entry.type); !named)
+    return named.error() == Error::InvalidName ? "no resource type can have this name" : "the type is built in";
+  if (!entry.path.starts_with('/')) return "the path of the library does not begin with /";
+  return std::nullopt;
+}
+
 std::string fit_for_lock(std::string text) {
   std::replace_if(
       text.begin(), text.end(), [](char c) { return !is_alphanumeric_or(c, ".:@_-"); }, '_');
@@ -99,6 +108,10 @@ std::string lock_for(const AgentEntry& entry) {
   std::vector<std::string> parts{fs::path(entry.path).lexically_normal()};
   for (const auto& [name, value] : folded(entry.parameters)) parts.insert(parts.end(), {name, value});
   return hashed_lock("agent/", parts.front(), parts);
+}
+
+std::string lock_for(const DllEntry& entry) {
+  return hashed_lock("dll/", fit_for_lock(entry.type), {fold_case(entry.type)});
 }
 
 Outcome refusal_for(const PathFlaw& flaw) {
@@ -150,6 +163,11 @@ Verdict grant_for(const AgentEntry& entry) {
                .what = ScriptGrant{.path = entry.path, .parameters = entry.parameters}};
 }
 
+Verdict grant_for(const DllEntry& entry) {
+  if (const auto flaw = flaw_of_path(entry.path)) return refusal_for(*flaw);
+  return Grant{.lock = lock_for(entry), .what = DllGrant{.type = entry.type, .path = entry.path}};
+}
+
 }  // namespace
 
 std::string full_unit_name(const std::string& name) {
@@ -172,6 +190,7 @@ bool have_same_properties(const Entry& a, const Entry& b) {
                                [](const AgentEntry& x, const AgentEntry& y) {
                                  return x.path == y.path && folded(x.parameters) == folded(y.parameters);
                                },
+                               [](const DllEntry& x, const DllEntry& y) { return same_folded(x.type, y.type); },
                                [](const auto&, const auto&) { return false; }},
                     a, b);
 }

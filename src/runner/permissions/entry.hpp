@@ -30,7 +30,14 @@ struct AgentEntry {
   bool operator==(const AgentEntry&) const = default;
 };
 
-using Entry = std::variant<ApplicationEntry, UnitEntry, AgentEntry>;
+// It stands for all resources of its type, whatever their properties: the DLL alone knows what those mean.
+struct DllEntry {
+  std::string type{};
+  std::string path{};  // root's choice
+  bool operator==(const DllEntry&) const = default;
+};
+
+using Entry = std::variant<ApplicationEntry, UnitEntry, AgentEntry, DllEntry>;
 
 std::string full_unit_name(const std::string& name);  // "nginx" is "nginx.service"
 

@@ -30,6 +30,18 @@ std::optional<PathFlaw> flaw_unless_missing(const std::filesystem::path& path) {
   return flaw && !flaw->is_missing ? flaw : std::nullopt;
 }
 
+// Nothing follows the command, so that it can be copied to the end of the line.
+Outcome not_allowed_on(const std::string& machine, const std::string& what, const std::string& arguments) {
+  return {Error::AccessDenied, "Root has not allowed " + what + " on " + machine + ". To allow it, run as root on " +
+                                   machine + ": clusnode allow " + arguments};
+}
+
+Verdict verdict_on_dll(const Rules& rules, const std::string& machine, const std::string& type) {
+  if (const Entry* const entry = rules.match(DllEntry{type})) return grant_of(*entry);
+  return not_allowed_on(machine, "a resource DLL for the type " + shown(type),
+                        "--resource-dll " + shell_word(type + "=FILE").value_or("TYPE=FILE"));
+}
+
 // Judges the requests of one duty.
 struct Hearing {
   const Rules& rules;
@@ -38,10 +50,8 @@ struct Hearing {
   const Reserved& reserved;
   const IsTaken& is_taken;
 
-  // Nothing follows the command, so that it can be copied to the end of the line.
   Outcome not_allowed(const std::string& what, const std::string& arguments) const {
-    return {Error::AccessDenied, "Root has not allowed " + what + " on " + machine + ". To allow it, run as root on " +
-                                     machine + ": clusnode allow " + arguments};
+    return not_allowed_on(machine, what, arguments);
   }
   Outcome not_allowed(const std::string& what) const {
     return not_allowed(what, shell_word(duty.name).value_or(shell_word(duty.resource_id).value_or("RESOURCE")));
@@ -96,7 +106,19 @@ struct Hearing {
                                    .owner = "clusapi-" + digest_of(duty.cluster_id)}};
   }
 
+  Verdict run_dll() const {
+    Verdict verdict = verdict_on_dll(rules, machine, duty.wish.type);
+    if (auto* const granted = std::get_if<Grant>(&verdict)) {
+      granted->lock = "dll/" + digest_of(duty.resource_id);
+      auto& dll = std::get<DllGrant>(granted->what);
+      dll.cluster_id = duty.cluster_id;
+      dll.resource_id = duty.resource_id;
+    }
+    return verdict;
+  }
+
   Verdict operator()(const ProgramRequest& request) const {
+    if (std::holds_alternative<DllEntry>(request.entry)) return run_dll();
     const Entry* const entry = rules.match(request.entry);
     if (entry == nullptr) return not_allowed("a " + duty.wish.type + " with these properties");
     if (!request.host_name.empty() && !rules.permits(request.host_name))
@@ -116,9 +138,7 @@ class RootsFile final : public Permissions {
 
   Verdict judge(const model::Duty& duty, const Reserved& reserved, const IsTaken& is_taken) override {
     look();
-    if (!mistake_.empty())
-      return Outcome{Error::AccessDenied, "Nothing may run on " + machine_ + " until root has corrected " +
-                                              file_.string() + " there. " + mistake_};
+    if (!mistake_.empty()) return refusal_for_mistake();
     return std::visit(Hearing{rules_, machine_, duty, reserved, is_taken}, request_of(duty.wish, reserved));
   }
 
@@ -129,6 +149,19 @@ class RootsFile final : public Permissions {
     NameGrant grant{.label = *label, .addresses = permitted_addresses(rules_, name, reserved)};
     if (grant.addresses.empty()) return std::nullopt;
     return grant;
+  }
+
+  Verdict judge_dll(const std::string& type) override {
+    look();
+    return mistake_.empty() ? verdict_on_dll(rules_, machine_, type) : refusal_for_mistake();
+  }
+
+  std::vector<DllGrant> listed_dlls() override {
+    look();
+    std::vector<DllGrant> listed;
+    for (const Entry& entry : rules_.entries)
+      if (const auto* dll = std::get_if<DllEntry>(&entry)) listed.push_back({dll->type, dll->path});
+    return listed;
   }
 
   std::optional<Grant> find(const std::string& lock) override {
@@ -147,6 +180,11 @@ class RootsFile final : public Permissions {
   }
 
  private:
+  Outcome refusal_for_mistake() const {
+    return {Error::AccessDenied,
+            "Nothing may run on " + machine_ + " until root has corrected " + file_.string() + " there. " + mistake_};
+  }
+
   // A missing file counts as an empty one: the same command mends both.
   void look() {
     const auto text = read_rules_text(file_);

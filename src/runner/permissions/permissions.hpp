@@ -42,6 +42,10 @@ class Permissions {
   // Returns a name with those of its addresses that the file permits; nothing unless it permits the name and one.
   virtual std::optional<NameGrant> judge(const model::HostName& name, const Reserved& reserved) = 0;
 
+  // For all resources of a type. The lock of this grant is only a name: each resource has its own.
+  virtual Verdict judge_dll(const std::string& type) = 0;
+  virtual std::vector<DllGrant> listed_dlls() = 0;  // also those that cannot run
+
   // Returns the agent of the file whose lock this is.
   virtual std::optional<Grant> find(const std::string& lock) = 0;
 

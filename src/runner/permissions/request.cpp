@@ -6,6 +6,7 @@
 
 #include "base/ip_address.hpp"
 #include "base/text.hpp"
+#include "model/state/resources/standard_types.hpp"
 #include "runner/permissions/ranges.hpp"
 
 namespace clus::runner {
@@ -109,6 +110,7 @@ Request request_of(const model::Wish& wish, const Reserved& reserved) {
     return program_request(
         UnitEntry{full_unit_name(property(wish, "ServiceName")), property(wish, "StartupParameters")});
   if (wish.type == "Generic Script") return script_request(wish);
+  if (model::find_standard_type(wish.type) == nullptr) return ProgramRequest{DllEntry{wish.type}};
   return never("No machine runs resources of its type.");
 }
 

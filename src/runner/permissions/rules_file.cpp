@@ -146,6 +146,14 @@ Entry agent_at(const Place& place) {
   return entry;
 }
 
+Entry dll_at(const Place& place) {
+  place.has_keys({"type", "path"}, 2);
+  DllEntry entry;
+  place.read("type", entry.type);
+  place.read("path", entry.path);
+  return entry;
+}
+
 void read_entries(const std::vector<Place>& places, Entry (*entry_at)(const Place&), Rules& rules) {
   for (const Place& place : places) {
     const Entry entry = entry_at(place);
@@ -161,7 +169,8 @@ void read_entries(const std::vector<Place>& places, Entry (*entry_at)(const Plac
 Rules rules_at(const Place& top) {
   if (const auto format = top.member("format"); format && !format->cursor().is_number(kFormat))
     format->expect(std::to_string(kFormat) + ", the only format that this version of clusnode knows");
-  top.has_keys({"format", "addresses", "names", "dns", "watchdog", "applications", "units", "agents"}, 1);
+  top.has_keys({"format", "addresses", "names", "dns", "watchdog", "applications", "units", "agents", "resource_dlls"},
+               1);
   Rules rules;
   read_each<AddressRange>(top.list("addresses"), rules);
   read_each<NamePattern>(top.list("names"), rules);
@@ -170,6 +179,7 @@ Rules rules_at(const Place& top) {
   read_entries(top.list("applications"), application_at, rules);
   read_entries(top.list("units"), unit_at, rules);
   read_entries(top.list("agents"), agent_at, rules);
+  read_entries(top.list("resource_dlls"), dll_at, rules);
   return rules;
 }
 
@@ -230,6 +240,10 @@ std::string json_of(const AgentEntry& entry) {
                       json_member("ends_with_processes", json_flag(entry.ends_with_processes))});
 }
 
+std::string json_of(const DllEntry& entry) {
+  return json_object({json_member("type", json_text(entry.type)), json_member("path", json_text(entry.path))});
+}
+
 template <class Kind>
 std::string json_of_entries(const Rules& rules) {
   Items items;
@@ -280,6 +294,8 @@ std::string text_of(const Rules& rules) {
   members.push_back(json_member("applications", json_of_entries<ApplicationEntry>(rules)));
   members.push_back(json_member("units", json_of_entries<UnitEntry>(rules)));
   members.push_back(json_member("agents", json_of_entries<AgentEntry>(rules)));
+  if (const std::string dlls = json_of_entries<DllEntry>(rules); dlls != json_list({}))
+    members.push_back(json_member("resource_dlls", dlls));
   return "{\n  " + joined(members, ",\n  ") + "\n}\n";
 }
 

@@ -17,6 +17,7 @@ struct Command {
   std::vector<std::string> environment{};
   std::string directory = "/";
   std::optional<Account> account{};
+  int input = -1;  // a descriptor that stays the caller's; -1: there is no input
 
   // Runs in the child, where it may only make system calls. A failure leaves its cause in errno.
   std::function<bool()> prepare{};

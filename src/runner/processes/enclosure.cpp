@@ -180,7 +180,8 @@ void Enclosure::bear(Child& child) {
     if (is_killed_ || first_->ending) throw Failure(kProcessAborted, kWereKilled);
     Pipe report;
     require(report.open_for_polling());
-    const int input = &child == first_.get() ? *lifeline_.reader : *nothing_;
+    const int usual_input = &child == first_.get() ? *lifeline_.reader : *nothing_;
+    const int input = child.command.input >= 0 ? child.command.input : usual_input;
     child.id = launch(child.command, {input, *printed_.writer, *report.writer});
     child.report = std::move(report.reader);
     child.handle = Descriptor(::syscall(SYS_pidfd_open, child.id, 0));

@@ -14,7 +14,8 @@ constexpr char kWholeFile[] = R"({"format": 1,
   "applications": [{"command_line": "a \"b\"\n\u001b\u00e4"},
                    {"command_line": "c", "directory": "/d", "use_network_name": true, "user": "u"}],
   "units": [{"unit": "php8.2-fpm", "parameters": "-x"}],
-  "agents": [{"path": "/a", "parameters": {"Empty": "", "b": "\\"}, "ends_with_processes": true}, {"path": "/a"}]})";
+  "agents": [{"path": "/a", "parameters": {"Empty": "", "b": "\\"}, "ends_with_processes": true}, {"path": "/a"}],
+  "resource_dlls": [{"type": "My Type", "path": "/my.so"}]})";
 
 void expect_whole_file(const Result<Rules>& rules) {
   ASSERT_TRUE(rules) << cause::kept_for(rules.error());
@@ -28,8 +29,11 @@ void expect_whole_file(const Result<Rules>& rules) {
   EXPECT_EQ(rules->watchdog.value().device, "/etc/stand-in");
   EXPECT_EQ(rules->watchdog.value().timeout_ms, 7'000);
   const std::vector<Entry> entries{ApplicationEntry{"a \"b\"\n\x1B\xC3\xA4", "/", false, "nobody"},
-                                   ApplicationEntry{"c", "/d", true, "u"}, UnitEntry{"php8.2-fpm.service", "-x"},
-                                   AgentEntry{"/a", {{"Empty", ""}, {"b", "\\"}}, true}, AgentEntry{"/a", {}, false}};
+                                   ApplicationEntry{"c", "/d", true, "u"},
+                                   UnitEntry{"php8.2-fpm.service", "-x"},
+                                   AgentEntry{"/a", {{"Empty", ""}, {"b", "\\"}}, true},
+                                   AgentEntry{"/a", {}, false},
+                                   DllEntry{"My Type", "/my.so"}};
   EXPECT_TRUE(rules->entries == entries);
 }
 
@@ -82,6 +86,8 @@ TEST(RulesFile, AMistakeNamesItsPlace) {
       {R"("units": [{"unit": "../a"}])", "units[0] cannot run"},
       {R"("units": [{"unit": "reboot.target"}])", "units[0] cannot run"},
       {R"("units": [{"unit": "clusnode"}])", "units[0] cannot run: the site itself"},
+      {R"("resource_dlls": [{"type": "T", "path": "my.so"}])", "resource_dlls[0] cannot run: the path"},
+      {R"("resource_dlls": [{"type": "ip address", "path": "/a"}])", "resource_dlls[0] cannot run: the type is built"},
       {R"("agents": [{"path": "Dummy"}])", "agents[0] cannot run: the path"},
       {R"("agents": [{"path": "/a", "parameters": {"p": 1}}])", "agents[0].parameters.p is 1; expected a text"},
       {R"("agents": [{"path": "/a", "parameters": {"p=q": ""}}])", "agents[0] cannot run: the name of a parameter"},
