@@ -75,6 +75,7 @@ if(CLUSAPI_SAMPLES AND NOT CMAKE_CROSSCOMPILING)
   add_subdirectory(stored_state)
 endif()
 add_subdirectory(stress)
+add_subdirectory(supervisor)
 
 # What the thread sanitizer runs: the preset `tsan` has the same list.
 add_custom_target(thread_tests
