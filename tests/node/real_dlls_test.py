@@ -1,4 +1,4 @@
-"""A resource DLL in a real cluster: tests/supervisor/diary_resource.c, which writes its calls into /run/diary."""
+"""A resource DLL in a real cluster: tests/supervisor/diary_resource.c, which writes its calls into /var/diary."""
 import os
 import shutil
 
@@ -15,7 +15,7 @@ class Dlls(RealCluster):
     def setUp(self):
         super().setUp()
         for machine in self.NODES:
-            self.file(machine, "/run/diary").write_text("")
+            self.file(machine, "/var/diary").write_text("")
             if not self.file(machine, LIBRARY).exists():
                 shutil.copy(os.path.join(os.environ["CLUSAPI_BIN"], "diary_resource.so"), self.file(machine, LIBRARY))
 
@@ -27,7 +27,7 @@ class Dlls(RealCluster):
         self.ctl("resource online R --wait")
 
     def calls(self, machine):
-        lines = (line.split() for line in self.file(machine, "/run/diary").read_text().splitlines())
+        lines = (line.split() for line in self.file(machine, "/var/diary").read_text().splitlines())
         return [what for _, who, what, *_ in lines if who == "R" and what[0].isupper()]
 
     def test_it_moves_and_is_loaded_only_where_root_has_listed_it(self):
@@ -39,7 +39,7 @@ class Dlls(RealCluster):
         self.ctl("resource offline R --wait")
         self.move("G", "n3")
         self.assertIn("clusnode allow --resource-dll", self.failure_of("R"))
-        self.assertEqual(self.file("n3", "/run/diary").read_text(), "")
+        self.assertEqual(self.file("n3", "/var/diary").read_text(), "")
 
     def test_a_library_that_others_can_change_is_refused(self):
         self.on("n1", f"install -m 666 {LIBRARY} /etc/clusapi/open.so")

@@ -1,6 +1,6 @@
 /* A resource DLL for Linux that writes what the cluster asks of it into a diary: "NODE RESOURCE WHAT".
  *
- * The diary is the file that DIARY names, or else /run/diary. The private property Deed says what Online does. */
+ * The diary is the file that DIARY names, or else /var/diary. The private property Deed says what Online does. */
 #define _DEFAULT_SOURCE
 #include <pthread.h>
 #include <resapi.h>
@@ -26,7 +26,7 @@ static void narrow(char* to, const WCHAR* from, size_t most) {
 }
 
 static void note(const char* who, const char* what, const char* more) {
-  FILE* const diary = fopen(getenv("DIARY") ? getenv("DIARY") : "/run/diary", "ae");
+  FILE* const diary = fopen(getenv("DIARY") ? getenv("DIARY") : "/var/diary", "ae");
   if (!diary) abort();
   fprintf(diary, "%s %s %s%s%s\n", getenv("CLUSAPI_COMPUTER_NAME"), who, what, *more ? " " : "", more);
   fclose(diary);
