@@ -12,6 +12,7 @@
 //   asked/<NODE>                        a node of a scenario in a create or add that failed; erased at once, for the history
 //   faults/last                         the number of the last fault that was added
 //   faults/create/<NAME>                faults that a create of this name meets
+//   dlls                                the resource types that a supervisor hosts, see state/resources/dll_rows.hpp
 //   turns/<number>                      on several machines: a transaction that others let go first, see Turn
 //   site/alive/<NODE>                   on several machines: stands while the daemon of that machine renews its lease
 //   site/arrived/<NODE>                 the same record, written with it, which stays
@@ -39,6 +40,7 @@
 //   c/<cluster>/run/resource/<id>
 //   c/<cluster>/run/quorum              whether the nodes that are up are the cluster; the witness and its vote
 //   c/<cluster>/faults                  the faults that were asked for
+//   c/<cluster>/call/<id>               a control code on its way to a resource DLL, or its reply
 //   c/<cluster>/due/<time>/<rank>/<group>   the agenda: groups to be looked at from that time on, in the order of
 //                                       state/groups/agenda.hpp
 //
