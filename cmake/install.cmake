@@ -71,7 +71,9 @@ if(CLUSAPI_SAMPLES)
   install(FILES ${CMAKE_CURRENT_BINARY_DIR}/samples_project.cmake RENAME CMakeLists.txt DESTINATION ${common_folder}/samples
     COMPONENT common)
   install(DIRECTORY ${PROJECT_SOURCE_DIR}/samples/ DESTINATION ${common_folder}/samples COMPONENT common
-    FILES_MATCHING PATTERN "*.c")
+    FILES_MATCHING PATTERN "*.c" PATTERN clusters EXCLUDE)
+  install(FILES ${tools}/file/cluster.schema.json DESTINATION ${common_folder} COMPONENT common)
+  install(DIRECTORY ${PROJECT_SOURCE_DIR}/samples/clusters DESTINATION ${common_folder} COMPONENT common)
 endif()
 
 # ---- several machines ----------------------------------------------------------------------------------------------------
@@ -109,6 +111,8 @@ foreach(target clusapi_net clusnode)
     add_dependencies(installed ${target})
   endif()
 endforeach()
+
+include(${CMAKE_CURRENT_LIST_DIR}/install_resource_dlls.cmake)
 
 if(PROJECT_IS_TOP_LEVEL)
   include(${CMAKE_CURRENT_LIST_DIR}/package.cmake)

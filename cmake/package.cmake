@@ -4,9 +4,10 @@ set(CPACK_PACKAGE_VERSION ${PROJECT_VERSION})
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "${PROJECT_DESCRIPTION}")
 set(CPACK_PACKAGE_DESCRIPTION "Programs that manage Windows failover clusters run with this library
 on one machine. Clusters are stored and shared between processes; their
-nodes are simulated. The package has the library, its headers, the tool
-clusctl, samples, and the daemon clusnode, with which several machines
-share their clusters and run their addresses and services.")
+nodes are simulated. The package has the library, resutils, their headers,
+the tool clusctl, a host for resource DLLs, samples, and the daemon
+clusnode, with which several machines share their clusters and run their
+addresses and services.")
 set(CPACK_RESOURCE_FILE_LICENSE ${PROJECT_SOURCE_DIR}/LICENSE)
 set(CPACK_PACKAGE_DIRECTORY ${PROJECT_BINARY_DIR}/packages)
 set(CPACK_VERBATIM_VARIABLES ON)

@@ -32,6 +32,35 @@ run() {
 }
 expect() { grep -qE "$1" output || fail "it does not print '$1'"; }
 
+# The sample that comes with the package, and the one that was built from its source.
+resource_dlls() {
+  local prefix=$1 clusctl=$1/bin/clusctl$suffix dlls dll
+  if ((${#emulator[@]})); then
+    dlls=("$prefix/bin/sample_resource.dll" samples-build/resource_dll/sample_resource.dll)
+  else
+    dlls=("$prefix"/lib*/clusapi/sample_resource.so samples-build/resource_dll/sample_resource.so)
+    [[ $(PKG_CONFIG_PATH=$prefix/lib/pkgconfig pkg-config --libs resutils) == *-lresutils*-lclusapi* ]] ||
+      fail "pkg-config does not know resutils"
+  fi
+  for dll in "${dlls[@]}"; do
+    [[ -s $dll ]] || fail "$dll is missing"
+    ((runs)) || continue
+    run "$clusctl" run --resource-dll "Sample File=$dll" --node N1,N2 -- "$clusctl" type show "Sample File"
+    if grep -q '^clusctl: ' output; then fail "$dll is not loaded"; fi
+  done
+}
+
+cluster_files() {
+  local clusctl=$1/bin/clusctl$suffix files=("$samples"/../clusters/*.json) file
+  [[ ${#files[@]} == 4 && -s $samples/../cluster.schema.json ]] || fail "cluster files or their schema are missing"
+  [[ -d $samples/../examples ]] || fail "the examples of tests are missing"
+  ((runs)) || return 0
+  for file in "${files[@]}"; do run "$clusctl" run --from "$file" -- "$clusctl" group list; done
+}
+
+# The commands of docs/resource-dlls.md, as they are written there.
+commands_of_page() { "$source/tests/host/page_test.sh" "$@" || fail "the commands of the page for $1 do not work"; }
+
 # In a folder that has bin, include and lib.
 main_job() {
   local prefix=$1 programs=$1/bin name
@@ -48,7 +77,7 @@ main_job() {
     tail -n 30 log
     fail "the samples cannot be built"
   fi
-  for name in clusctl create_cluster cluster_info watch_cluster registry_example spread_groups; do
+  for name in clusctl create_cluster cluster_info watch_cluster registry_example spread_groups clushost; do
     [[ -e $programs/$name$suffix ]] || fail "$name is missing"
   done
   if ((${#emulator[@]} == 0)); then
@@ -77,6 +106,8 @@ main_job() {
     run "$programs/cluster_info$suffix" C1
     expect '^ *N2 .*Up'
   fi
+  resource_dlls "$prefix"
+  cluster_files "$prefix"
 }
 
 runs=1
@@ -98,6 +129,7 @@ tar_archive() {
   local prefix=("$unpacked"/*)
   samples=${prefix[0]}/$samples
   main_job "${prefix[0]}"
+  commands_of_page linux x64 "${prefix[0]}"
 }
 
 zip_archive() {
@@ -110,6 +142,8 @@ zip_archive() {
   if [[ $processor == x86 ]] && ! "$source/scripts/wine" --runs-x86; then runs=0; fi
   main_job "${folder[0]}/$processor"
   if ((!runs)); then echo "Built, but not run: this system does not run x86 programs."; exit 77; fi
+  commands_of_page wine "$processor" "${folder[0]}"
+  commands_of_page windows "$processor" "${folder[0]}"
 }
 
 case $case in
