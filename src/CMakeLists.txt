@@ -11,6 +11,7 @@ add_subdirectory(setup)
 add_subdirectory(engine)
 add_subdirectory(notify)
 add_subdirectory(api)
+add_subdirectory(resutils)
 add_subdirectory(host)
 add_subdirectory(supervisor)
 
