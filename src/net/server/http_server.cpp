@@ -124,6 +124,7 @@ class HttpServer::Core {
       const auto from = socket.remote_endpoint(gone);
       if (gone) return;
       socket.set_option(tcp::no_delay(true), gone);
+      is_open_to_all_ = true;
       receive(std::make_unique<Transport>(Socket(std::move(socket))),
               {.origin = text_of({from.address().to_string(), from.port()})});
     });
@@ -251,7 +252,18 @@ class HttpServer::Core {
     strangers_.back()->start();
   }
 
+  // Where anybody is let in, anybody could hold all places and keep the others out.
+  void push_out_oldest_caller() {
+    std::shared_ptr<Session> oldest;
+    for (const auto& session : callers_) {
+      if (session->sends_lines()) continue;
+      if (!oldest || session->caller()->peer().since < oldest->caller()->peer().since) oldest = session;
+    }
+    if (oldest) oldest->close();
+  }
+
   bool admit(Session& session) {
+    if (is_open_to_all_ && callers_.size() >= around_.limits.connections) push_out_oldest_caller();
     if (callers_.size() >= around_.limits.connections) return false;
     const std::lock_guard lock(mutex_);
     callers_.insert(session.shared_from_this());
@@ -274,7 +286,7 @@ class HttpServer::Core {
   asio::executor_work_guard<asio::io_context::executor_type> work_{io_.get_executor()};
 
   // Of the thread alone.
-  bool stopping_ = false;
+  bool stopping_ = false, is_open_to_all_ = false;
   std::vector<std::function<void()>> doors_;  // each closes one
   std::vector<std::string> paths_;
   std::list<std::shared_ptr<Session>> strangers_;  // the oldest first

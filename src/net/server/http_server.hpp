@@ -141,7 +141,8 @@ class HttpServer {
   // certificates), BadConfiguration.
   Result<std::uint16_t> listen(const Address& where);
 
-  // The same for a port of 127.0.0.1, without TLS. Every user of the machine can connect.
+  // The same for a port of 127.0.0.1, without TLS. Every user of the machine can connect. So one connection too many
+  // ends the oldest that gets no answer in lines.
   Result<std::uint16_t> listen_on_loopback(std::uint16_t port);
 
   // Returns those who are connected now, and have passed their handshake.

@@ -38,6 +38,7 @@ class Session : public std::enable_shared_from_this<Session> {
   void start();
   void close();
   std::shared_ptr<Caller> caller() const { return connection_; }  // from any thread, once it is admitted
+  bool sends_lines() const { return state_ == State::Answering && in_lines_; }
 
   // The answer to the request that has come last.
   void answer(unsigned status, std::string_view body, const char* type = kJson);

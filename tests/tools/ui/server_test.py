@@ -4,6 +4,7 @@ import os
 import pathlib
 import re
 import signal
+import socket
 import stat
 import time
 import unittest
@@ -126,6 +127,14 @@ class Gate(Case):
             self.assertEqual(answer.status, status, body)
             self.assertIn(text, json.load(answer)["error"])
         self.assert_nothing_changed()
+
+    @linux_only
+    def test_silent_connections_do_not_keep_the_page_out(self):
+        follower = Follower(self.served)
+        for _ in range(510):
+            self.served.enter_context(socket.create_connection(("127.0.0.1", self.served.port)))
+        self.does(command("node down", "N3"))
+        follower.until(lambda: follower.told("State", "N3"))
 
     def test_a_port_that_is_taken_is_told(self):
         done = self.served.run("ui", "--no-browser", "--port", str(self.served.port))
