@@ -229,6 +229,18 @@ class Following(Case):
             stored = {group["id"]: group for group in json.loads(self.served.run("show", "--json").stdout)["groups"]}
             follower.until(lambda: follower.groups == stored)
 
+    def test_the_old_name_of_a_renamed_cluster_is_free_for_another(self):
+        self.served.ctl("cluster create C1 --node N1")
+        self.served.start()
+        old = Follower(self.served)
+        self.served.ctl("cluster rename C9")
+        old.until(lambda: old.picture["name"] == "C9")
+        self.served.ctl("cluster create C1 --node M1")
+        new = Follower(self.served)
+        new.until(lambda: [node["name"] for node in new.picture["nodes"]] == ["M1"])
+        self.served.ctl("cluster destroy C9")
+        old.until(lambda: (old.picture["name"], old.picture["cluster"]) == ("C9", None))
+
     def test_looking_does_not_use_up_the_fault_of_a_function(self):
         self.served.make_web_cluster()
         self.served.start()

@@ -16,13 +16,22 @@ void send_to_all(std::list<Listener>& listeners, const Json& message) {
   for (Listener& each : listeners) each.reply.line(line);
 }
 
+void tell_next_change(Observer& observer, std::list<Listener>& listeners) {
+  if (const Json change = observer.next_change(); !change.is_null()) send_to_all(listeners, change);
+  listeners.remove_if([](const Listener& each) { return each.caller->gone(); });
+}
+
 }  // namespace
 
 void Followers::add(const std::string& cluster, Listener listener) {
   listener.reply.line("");
   const std::lock_guard lock(mutex_);
-  if (!newcomers_.contains(cluster)) std::thread([this, cluster] { follow(cluster); }).detach();
+  if (!newcomers_.contains(cluster)) start(cluster);
   newcomers_[cluster].push_back(std::move(listener));
+}
+
+void Followers::start(const std::string& cluster) {
+  std::thread([this, cluster] { follow(cluster); }).detach();
 }
 
 void Followers::follow(const std::string& cluster) {
@@ -30,8 +39,8 @@ void Followers::follow(const std::string& cluster) {
   std::list<Listener> listeners;
   auto last_heard = std::chrono::steady_clock::now();
   for (;;) {
-    if (const Json change = observer.next_change(); !change.is_null()) send_to_all(listeners, change);
-    listeners.remove_if([](const Listener& each) { return each.caller->gone(); });
+    tell_next_change(observer, listeners);
+    if (observer.was_renamed()) break;
     std::list<Listener> arrived;
     {
       const std::lock_guard lock(mutex_);
@@ -43,6 +52,8 @@ void Followers::follow(const std::string& cluster) {
     if (!arrived.empty()) send_to_all(arrived, observer.whole());
     listeners.splice(listeners.end(), arrived);
   }
+  start(cluster);  // who asks for the old name from now on means another cluster
+  while (!listeners.empty()) tell_next_change(observer, listeners);
 }
 
 }  // namespace clusctl::ui

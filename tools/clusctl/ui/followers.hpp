@@ -22,10 +22,11 @@ class Followers {
   void add(const std::string& cluster, Listener listener);
 
  private:
+  void start(const std::string& cluster);
   void follow(const std::string& cluster);
 
   std::mutex mutex_;
-  std::map<std::string, std::list<Listener>> newcomers_;  // has an entry for each thread
+  std::map<std::string, std::list<Listener>> newcomers_;  // has an entry for each thread that takes some
 };
 
 }  // namespace clusctl::ui

@@ -57,9 +57,9 @@ bool has_fault(const Json& picture, const Json& fault) {
   return std::any_of(all.begin(), all.end(), [&](const Json& each) { return each.at("number") == fault.at("number"); });
 }
 
-Json empty_picture() {
+Json empty_picture(const std::string& name) {
   const Json none = Json::array();
-  return {{"clusters", none}, {"name", ""},        {"cluster", nullptr},        {"quorum", nullptr},
+  return {{"clusters", none}, {"name", name},      {"cluster", nullptr},        {"quorum", nullptr},
           {"nodes", none},    {"networks", none},  {"networkInterfaces", none}, {"faults", none},
           {"spared", none},   {"problem", nullptr}};
 }
@@ -80,7 +80,7 @@ Json Observer::next_change() {
 
   const auto begin = Clock::now();
   const std::string id_before = id_;
-  Json picture = empty_picture();
+  Json picture = empty_picture(name_);
   std::optional<Json> groups;
   retry_at_.reset();
   if (fetched.has_gap) is_in_step_ = false;
@@ -93,6 +93,10 @@ Json Observer::next_change() {
     retry_at_ = Clock::now() + kRetry;
   }
   if (id_ == id_before) {
+    if (!id_.empty() && !name_.empty() && picture["name"] != picture_["name"]) {
+      name_ = picture["name"];
+      was_renamed_ = true;
+    }
     note_differences(picture);
     timeline_.add(fetched, picture["nodes"], is_in_step_ ? cluster_.get() : nullptr);
   } else {

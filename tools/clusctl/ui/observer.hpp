@@ -36,6 +36,9 @@ class Observer {
 
   Json whole() const;
 
+  // Returns whether the name that it was given has ceased to be that of its cluster.
+  bool was_renamed() const { return was_renamed_; }
+
  private:
   using Clock = std::chrono::steady_clock;
 
@@ -49,6 +52,7 @@ class Observer {
   void close();
 
   std::string name_, id_;
+  bool was_renamed_ = false;
   std::shared_ptr<clus::engine::Engine> engine_;
   std::uint64_t change_count_ = 0;
   std::int64_t revision_ = 0;
