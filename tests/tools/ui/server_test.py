@@ -251,6 +251,7 @@ class Following(Case):
         before = self.served.read("fault list")
         self.served.ctl("node down N1")
         follower.until(lambda: follower.places()["Web"] == ("Online", "N2"))
+        self.assertIsNone(json.load(self.served.ask("/api/object", CALLS["/api/object"])))
         self.assertEqual(self.served.read("fault list"), before)
         self.does(command("fault clear", all=[]))
         follower.until(lambda: not follower.picture["spared"] and "type" in follower.picture["quorum"])

@@ -245,6 +245,15 @@ void Observer::close() {
   cluster_.reset();
 }
 
+bool has_fault_of_reading(const std::string& cluster) {
+  const auto engine = clus::engine::Engine::open(clus::config::system_environment());
+  if (!engine) return false;
+  const auto id = (*engine)->find(cluster);
+  if (!id) return false;
+  const auto view = clus::model::read_view((*engine)->model(), *id);
+  return view && std::any_of(view->faulty_functions.begin(), view->faulty_functions.end(), is_reading_function);
+}
+
 std::vector<std::string> stored_names(const std::string& cluster, Kind kind) {
   std::vector<std::string> names;
   const auto engine = clus::engine::Engine::open(clus::config::system_environment());
