@@ -1,4 +1,5 @@
 """Debian's Chromium on the page of `clusctl ui`. Without Chromium or Selenium the program ends with 77: skipped."""
+import contextlib
 import os
 import shutil
 import sys
@@ -7,7 +8,8 @@ from served import PATIENCE_S, eventually
 
 try:
     from selenium import webdriver
-    from selenium.common.exceptions import StaleElementReferenceException
+    from selenium.common.exceptions import (ElementClickInterceptedException, ElementNotInteractableException,
+                                            StaleElementReferenceException)
     from selenium.webdriver.chrome.service import Service
     from selenium.webdriver.support.select import Select
 except ImportError:
@@ -21,8 +23,22 @@ OPTIONS = ("--headless --disable-gpu --disable-quic --no-first-run --disable-bac
 NO_OTHER_HOSTS = "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"
 
 TEXTS = "return [...document.querySelectorAll(arguments[0])].map(each => each.innerText.replace(/\\s+/g, ' ').trim())"
-FIND = """return [...document.querySelectorAll(`${arguments[0]} :is(a, button):not([aria-disabled])`)].find(each =>
-    [each.textContent, each.ariaLabel, (each.querySelector('bdi') || {}).textContent].includes(arguments[1]))"""
+
+# The page is live, so what was found may move or change before the click. A click that lands elsewhere is swallowed.
+AIM = """
+    const [within, text] = arguments;
+    const find = () => [...document.querySelectorAll(`${within} :is(a, button):not([aria-disabled])`)].find(each =>
+      [each.textContent, each.ariaLabel, (each.querySelector('bdi') || {}).textContent].includes(text));
+    window.hasLanded = false;
+    window.guard = event => {
+      window.hasLanded = event.target.closest('a, button') === find();
+      if (window.hasLanded) return;
+      event.preventDefault();
+      event.stopPropagation();
+    };
+    addEventListener('click', window.guard, true);
+    return find();"""
+HAS_LANDED = "removeEventListener('click', window.guard, true); return window.hasLanded"
 
 
 class Browser:
@@ -66,13 +82,14 @@ class Browser:
 
     def click(self, within, text):
         """Clicks the link or button with this text or label, once there is one that can be used."""
-        def has_clicked():
-            element = self.script(FIND, within, text)
-            try:
-                return element is not None and not element.click()
-            except StaleElementReferenceException:
-                return False
-        eventually(has_clicked)
+        def try_click():
+            element = self.script(AIM, within, text)
+            with contextlib.suppress(ElementClickInterceptedException, ElementNotInteractableException,
+                                     StaleElementReferenceException):
+                if element:
+                    element.click()
+            return text if self.script(HAS_LANDED) else self.texts(within)
+        eventually(try_click, text)
 
     def fill(self, values):
         """Fills in fields of the dialog, by their names."""

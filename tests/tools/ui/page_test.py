@@ -6,7 +6,7 @@ import unittest
 from browser import Browser
 from served import Served, eventually
 
-TAB, ENTER, ESCAPE = "\ue004", "\ue007", "\ue00c"
+TAB, ENTER, ESCAPE, END = "\ue004", "\ue007", "\ue00c", "\ue010"
 
 
 def setUpModule():
@@ -76,8 +76,10 @@ class Basics(Case):
         page.click("#details", "Move")
         self.becomes("group show Web", state="Online", owner="N1")
         page.click("#details", "Stop")
+        self.becomes("group show Web", state="Offline")  # the page may still show the stop of the move
         page.shows(".resource", "Disk Generic Application Offline")
         page.click("#details", "Start")
+        self.becomes("group show Web", state="Online")
         page.shows(".resource", "App Generic Service Online")
 
     def test_hostile_names_and_values_stay_text(self):
@@ -146,6 +148,7 @@ class Actions(Case):
         page.click("#nodes", "N1")
         page.click("#details", "Pause and drain")
         self.becomes("node show N1", state="Paused", groups=[])
+        self.served.ctl("wait settled")
         page.click("#details", "Resume and fail back")
         self.becomes("group show Web", owner="N1")
 
@@ -195,7 +198,7 @@ class Actions(Case):
             added = self.served.read("fault list")[-1]
             self.assertEqual({name: added[name] for name in expected}, expected)
         page.click("#faults", f"Clear fault {added['number']}")
-        eventually(lambda: len(self.served.read("fault list")), len(cases) - 1)
+        eventually(lambda: self.served.read("fault list")[-1]["name"], adapter)
         page.click("#faults", "Clear all")
         page.shows("#faults", "Nothing is set to fail.")
         page.click("#networks", network)
@@ -240,7 +243,7 @@ class Actions(Case):
         for values in ({"name": "Disk"}, {"name": "App", "type": "Generic Service", "needs": "Disk"}):
             page.click("#details", "New resource")
             page.submit(values, "Create")
-            page.shows(".resource", values["name"])
+            eventually(lambda: values["name"] in page.texts(".resource strong"))
         self.becomes("resource show App", group="Web", type="Generic Service", dependencies="[Disk]")
 
         self.served.ctl("--cluster C8 fault add --call create --phase FormingCluster --delay 100000")
@@ -275,7 +278,7 @@ class Use(Case):
         page.shows("dialog[open]", "Move Web")
         page.press(ESCAPE, ENTER)
         page.shows("dialog[open]", "Move Web")
-        page.press("N3")
+        page.press(END)
         tab_to("Move")
         page.press(ENTER)
         self.becomes("group show Web", owner="N3")

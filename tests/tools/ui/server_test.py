@@ -103,7 +103,9 @@ class Gate(Case):
             self.assertEqual(self.served.ask("/", Host=host, Origin=None).status, 403)
         self.assert_nothing_changed()
         for path, body in CALLS.items():  # the same calls through a tunnel
-            self.assertEqual(self.served.ask(path, body, Host="localhost:81", Origin="http://localhost:81").status, 200)
+            answer = self.served.ask(path, body, Host="localhost:81", Origin="http://localhost:81")
+            self.assertEqual(answer.status, 200)
+        self.assertIn(b'{"created":"C2"}', answer.read())
 
     def test_the_files_need_no_secret_and_may_load_nothing_else(self):
         answer = self.served.ask("/", Authorization=None, Origin=None)
@@ -144,11 +146,13 @@ class Gate(Case):
 
     @linux_only
     def test_it_listens_on_loopback_alone(self):
-        tables = pathlib.Path("/proc/net").glob("tcp*")
-        rows = [line.split() for table in tables for line in table.read_text().splitlines()]
-        own = {os.readlink(link) for link in pathlib.Path(f"/proc/{self.served.process.pid}/fd").iterdir()}
-        listening = [row[1] for row in rows if row[3] == "0A" and f"socket:[{row[9]}]" in own]
-        self.assertEqual(listening, [f"0100007F:{self.served.port:04X}"])
+        def listening():  # a table may lack a row or repeat it while other programs open sockets
+            tables = pathlib.Path("/proc/net").glob("tcp*")
+            rows = [line.split() for table in tables for line in table.read_text().splitlines()]
+            return {row[1] for row in rows if row[3] == "0A" and f"socket:[{row[9]}]" in own}
+        links = pathlib.Path(f"/proc/{self.served.process.pid}/fd").iterdir()
+        own = {os.path.basename(os.path.realpath(link)) for link in links}
+        self.assertEqual(eventually(listening), {f"0100007F:{self.served.port:04X}"})
 
 
 class Start(Case):
@@ -217,7 +221,7 @@ class Following(Case):
         follower.until(lambda: follower.picture["name"] == "C2" and follower.groups)
 
     def test_the_groups_that_are_kept_from_events_are_those_of_the_cluster(self):
-        self.served.configure(timeouts={"online_ms": 0, "offline_ms": 0})
+        self.served.configure(instant=True)
         self.served.make_web_cluster()
         self.served.start()
         follower = Follower(self.served)
