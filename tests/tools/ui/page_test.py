@@ -211,6 +211,20 @@ class Actions(Case):
         page.click("#details", "Take down")
         page.shows("#networks li", network + " Down")
 
+    def test_a_form_changes_the_cluster_for_which_it_was_opened(self):
+        self.served.ctl("cluster create C1 --node N1")
+        self.served.ctl("cluster create C2 --node M1")
+        self.served.start()
+        page.open(self.served.address + "&cluster=C1")
+        page.script("location.hash = '#cluster=C2'")
+        page.shows(".node", "M1")
+        page.click("#groups", "New group")
+        page.driver.back()
+        page.shows(".node", "N1")
+        page.submit({"name": "Web"}, "Create")
+        self.assertEqual([self.served.run("--cluster", name, "group", "show", "Web").returncode
+                          for name in ("C1", "C2")], [1, 0])
+
     def test_a_refusal_is_shown_with_its_cause(self):
         self.open_web_cluster()
         self.served.ctl("fault add --function OfflineClusterGroup --error 5023")

@@ -119,6 +119,7 @@ class Gate(Case):
                 (command("run", "true"), 422, "cannot run"),
                 (command("cluster destroy", "C1"), 422, "cannot run"),
                 (command("node down", "N1", wait=[]), 422, "cannot give"),
+                (dict(command("node down", "N1"), cluster=""), 422, "names no cluster"),
                 (command("node down", "N9"), 422, "no such node"),
                 (command("node down", "N1\0x"), 400, "null character"),
                 (command("node down", 1), 400, "string"),

@@ -62,6 +62,7 @@ void run_for_page(const std::string& cluster, const std::string& command, std::v
   const bool takes_turns = is_among(kCommandsInTurn, command);
   if (!takes_turns && !is_among(kCommandsOfPage, command))
     throw WrongUsage{"The page cannot run \"" + command + "\". Run it with clusctl.", {}};
+  if (cluster.empty()) throw WrongUsage{"The page names no cluster. Try again.", {}};
   Call call;
   call.command = find_command({command});
   call.cluster = cluster;

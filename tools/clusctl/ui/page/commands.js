@@ -10,12 +10,12 @@ const FAULTS = new Set(['node down', 'quorum cut', 'resource fail']);
 
 /**
  * Throws the failure.
+ * @param {string} cluster the one that was shown with the button or the form; the page may show another by now
  * @param {string} command such as "group move"
- * @param {string[]} [words]
+ * @param {string[]} words
  * @param {Options} [options]
- * @param {string} [cluster]
  */
-export function run(command, words = [], options = {}, cluster = clusterName()) {
+export function run(cluster, command, words, options = {}) {
   return call('run', {cluster, command, words, options});
 }
 
@@ -30,13 +30,14 @@ export function dismissNotice() {
  * @param {Options} [options]
  */
 export function runner(command, words = [], options = {}) {
+  const cluster = clusterName();
   return async () => {
     const isReal = state.picture && state.picture.cluster && state.picture.cluster.real;
     const question = `This cluster is real, so real services will stop. Run "${[command, ...words].join(' ')}"?`;
     if (isReal && FAULTS.has(command) && !confirm(question)) return;
     dismissNotice();
     try {
-      await run(command, words, options);
+      await run(cluster, command, words, options);
     } catch (error) {
       patch(byId('notices'), [h('div.notice', {}, problemView(explain(error)), button('Close', dismissNotice))]);
     }

@@ -16,6 +16,7 @@ const readChoices = () => call('choices', {cluster: clusterName()}).catch(() => 
 
 /** @param {{name: string, owner: string}} group */
 export function moveGroup(group) {
+  const cluster = clusterName();
   const nodes = state.picture ? state.picture.nodes : [];
   const others = nodes.filter(node => node.state === 'Up' && node.name !== group.owner).map(node => node.name);
   openForm({
@@ -23,11 +24,12 @@ export function moveGroup(group) {
     verb: 'Move',
     values: {},
     view: fields => [fields.choice('node', 'To', [['', 'The best node'], ...asChoices(others)])],
-    submit: values => run('group move', values.node ? [group.name, values.node] : [group.name]),
+    submit: values => run(cluster, 'group move', values.node ? [group.name, values.node] : [group.name]),
   });
 }
 
 export function createGroup() {
+  const cluster = clusterName();
   openForm({
     title: 'New group',
     verb: 'Create',
@@ -37,14 +39,15 @@ export function createGroup() {
       fields.text('owners', 'Preferred owners', {placeholder: 'Optional; the best first, with commas'}),
     ],
     async submit({name, owners}) {
-      await run('group create', [name], {'--owner': listOf(owners)});
-      location.hash = addressOf({kind: 'group', name});
+      await run(cluster, 'group create', [name], {'--owner': listOf(owners)});
+      if (cluster === clusterName()) location.hash = addressOf({kind: 'group', name});
     },
   });
 }
 
 /** @param {{name: string, resources: string[]}} group */
 export async function createResource(group) {
+  const cluster = clusterName();
   const choices = await readChoices();
   openForm({
     title: `New resource in ${group.name}`,
@@ -55,8 +58,8 @@ export async function createResource(group) {
       fields.choice('type', 'Type', asChoices(choices['--type'] || [])),
       fields.choice('needs', 'Needs', [['', 'Nothing'], ...asChoices(group.resources)]),
     ],
-    submit: ({name, type, needs}) =>
-      run('resource create', [name], {'--group': [group.name], '--type': [type], '--needs': needs ? [needs] : []}),
+    submit: ({name, type, needs}) => run(cluster, 'resource create', [name],
+        {'--group': [group.name], '--type': [type], '--needs': needs ? [needs] : []}),
   });
 }
 
@@ -86,13 +89,14 @@ function optionsOfFault({subject, effect}) {
 
 /** @param {Values} [preset] such as {subject: '--resource', '--resource': 'App'} */
 export async function addFault(preset = {}) {
+  const shown = clusterName();
   const choices = await readChoices();
   const of = (/** @type {string} */ option) => choices[option] || [];
   const isOfCreate = (/** @type {Values} */ values) => values.subject === '--call' && values['--call'] === 'create';
   openForm({
     title: 'Add a fault',
     verb: 'Add fault',
-    values: {subject: '--resource', effect: 'fail', cluster: clusterName(), ...preset},
+    values: {subject: '--resource', effect: 'fail', cluster: shown, ...preset},
     view(fields, values) {
       const canHang = values.subject === '--resource' || values.subject === '--type';
       /** @type {[string, string][]} */
@@ -131,8 +135,8 @@ export async function addFault(preset = {}) {
       const options = Object.fromEntries(given.map(option => [option, [values[option]]]));
       if (options['--node']) options['--node'] = listOf(values['--node']);
       if (values.effect === 'hang' && options['--at']) options['--hang'] = [];
-      const cluster = isOfCreate(values) ? values.cluster : clusterName();
-      await run('fault add', [], options, cluster);
+      const cluster = isOfCreate(values) ? values.cluster : shown;
+      await run(cluster, 'fault add', [], options);
       if (cluster !== clusterName()) showCluster(cluster);
     },
   });
