@@ -225,6 +225,16 @@ class Actions(Case):
         self.assertEqual([self.served.run("--cluster", name, "group", "show", "Web").returncode
                           for name in ("C1", "C2")], [1, 0])
 
+    def test_clicks_on_a_button_that_a_fault_delays_do_not_block_the_page(self):
+        self.open_web_cluster()
+        self.served.ctl("fault add --function MoveClusterGroup --delay 3600000")
+        self.select("Web")
+        for _ in range(7):
+            page.click("#details", "Move")
+        page.shows(".notice", '"group move Web" is still running.')
+        page.click("#faults", "Clear")
+        page.shows("#faults", "Nothing is set to fail.")
+
     def test_a_refusal_is_shown_with_its_cause(self):
         self.open_web_cluster()
         self.served.ctl("fault add --function OfflineClusterGroup --error 5023")

@@ -1,5 +1,5 @@
 // Runs commands of clusctl, and tells when one fails.
-import {call, explain} from './api.js';
+import {Refusal, call, explain} from './api.js';
 import {byId, h, patch} from './dom.js';
 import {button, problemView} from './parts.js';
 import {clusterName, state} from './state.js';
@@ -8,6 +8,9 @@ import {clusterName, state} from './state.js';
 
 const FAULTS = new Set(['node down', 'quorum cut', 'resource fail']);
 
+/** A browser has few connections. Clicks on a button that a fault delays would take them all. */
+const running = new Set();
+
 /**
  * Throws the failure.
  * @param {string} cluster the one that was shown with the button or the form; the page may show another by now
@@ -15,8 +18,15 @@ const FAULTS = new Set(['node down', 'quorum cut', 'resource fail']);
  * @param {string[]} words
  * @param {Options} [options]
  */
-export function run(cluster, command, words, options = {}) {
-  return call('run', {cluster, command, words, options});
+export async function run(cluster, command, words, options = {}) {
+  const request = {cluster, command, words, options};
+  const key = JSON.stringify(request);
+  if (running.has(key)) {
+    const error = `"${[command, ...words].join(' ')}" is still running.`;
+    throw new Refusal({error, hint: 'A fault may delay it.'}, 0);
+  }
+  running.add(key);
+  await call('run', request).finally(() => running.delete(key));
 }
 
 export function dismissNotice() {
