@@ -6,7 +6,7 @@ import unittest
 from browser import Browser
 from served import Served, eventually
 
-TAB, ENTER, ESCAPE, END = "\ue004", "\ue007", "\ue00c", "\ue010"
+TAB, ENTER, ESCAPE, END, DOWN = "\ue004", "\ue007", "\ue00c", "\ue010", "\ue015"
 
 
 def setUpModule():
@@ -306,6 +306,16 @@ class Use(Case):
         tab_to("Move")
         page.press(ENTER)
         self.becomes("group show Web", owner="N3")
+
+    def test_the_arrow_keys_lead_through_all_clusters(self):
+        for number in "123":
+            self.served.ctl(f"cluster create C{number} --node N{number}")
+        self.served.start()
+        page.open(self.served.address + "&cluster=C1")
+        page.script("document.querySelector('.top select').focus()")
+        for node in ("N2", "N3"):
+            page.press(DOWN)
+            page.shows(".node", node)
 
     def test_text_can_be_read_in_light_and_dark(self):
         contrasts = """

@@ -6,7 +6,7 @@ import {createCluster} from './forms.js';
 import {faultsPanel, groupsPanel, networksPanel} from './lists.js';
 import {nodesPanel, quorumPanel} from './nodes.js';
 import {asChoices, button, dot, problemView, select, withValue} from './parts.js';
-import {addressOf, showCluster, start, state} from './state.js';
+import {addressOf, chosenName, showCluster, start, state} from './state.js';
 import {timelinePanel} from './timeline.js';
 
 /** @typedef {import('./state.js').Picture} Picture */
@@ -39,12 +39,12 @@ function skipLinks() {
 
 /** @param {Picture | null} picture */
 function topBar(picture) {
-  const names = picture ? [...new Set([...picture.clusters, picture.name])].filter(Boolean) : [];
+  const names = [...new Set([...state.clusters, chosenName()])].filter(Boolean);
   const cluster = picture && picture.cluster;
   return h('header.top', {},
       h('h1', {}, h('img', {src: '/icon.svg', alt: '', width: 26, height: 26}), 'clusctl'),
-      picture && names.length > 0 &&
-        select({'aria-label': 'Cluster', 'value': picture.name, 'onchange': withValue(showCluster)}, asChoices(names)),
+      names.length > 0 &&
+        select({'aria-label': 'Cluster', 'value': chosenName(), 'onchange': withValue(showCluster)}, asChoices(names)),
       cluster && h('a', {href: addressOf({kind: 'cluster', name: ''})}, 'Properties'),
       cluster && h('span.badge', {class: cluster.real ? 'warn' : 'idle'}, cluster.real ? 'Real' : 'Simulated'),
       h('span.live', {role: 'status'}, dot(state.outage ? 'bad' : picture ? 'good' : 'busy'),

@@ -40,6 +40,7 @@ const KINDS = ['node', 'group', 'resource', 'network', 'network interface'];
 
 export const state = {
   /** @type {Picture | null} */ picture: null,
+  /** @type {string[]} of the last picture, also while another is awaited */ clusters: [],
   /** @type {Group[]} by name */ groups: [],
   /** @type {Entry[]} the newest first */ events: [],
   /** @type {Selection} */ selected: {kind: 'cluster', name: ''},
@@ -119,6 +120,7 @@ function receive(message) {
   if (isOrderStale) state.groups = [...groupsById.values()].sort((a, b) => byName(a.name, b.name));
   state.events = [...message.events.reverse(), ...state.events].slice(0, ENTRIES_KEPT);
   state.picture = message.picture;
+  state.clusters = message.picture.clusters;
   state.outage = null;
   if (followed && followed !== clusterName()) {  // renamed, or spelled otherwise
     followed = clusterName();
@@ -131,6 +133,9 @@ function receive(message) {
 /** @type {string | null} */
 let followed = null;
 let following = new AbortController();
+
+/** Returns the name of the cluster that is shown or awaited. */
+export const chosenName = () => clusterName() || followed || '';
 
 /** @param {string} cluster */
 async function follow(cluster) {
