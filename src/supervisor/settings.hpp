@@ -4,6 +4,7 @@
 #include <string>
 
 #include "host/host.hpp"
+#include "model/hosting/charges.hpp"
 #include "model/hosting/dll_types.hpp"
 
 namespace clus::supervisor {
@@ -23,6 +24,7 @@ struct Settings {
   std::function<void(const std::string&)> tell{};
 
   bool plays_all_nodes() const { return machine.empty(); }
+  model::Reach reach() const { return plays_all_nodes() ? model::Reach::AllClusters : model::Reach::RealClusters; }
 };
 
 }  // namespace clus::supervisor

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <map>
+#include <set>
 #include <thread>
 #include <vector>
 
@@ -76,6 +77,8 @@ class Supervisor::Loop {
 
   // ---- reading ----
 
+  model::Context context_of(PastStore& past) const { return {past, desk_.context.random, desk_.context.clock}; }
+
   // Returns whether it has come to the end of the changes.
   bool follow_changes(Millis wait_ms) {
     for (int count = 0; desk_.watch() != nullptr && count < kMostBehind; ++count) {
@@ -99,7 +102,7 @@ class Supervisor::Loop {
     if (may_have_new_types) adopt(id);
     if (!may_have_new_types && !wards_.contains(id)) return true;
     PastStore past(desk_.context.store, revision);
-    if (!take(id, model::read_charges({past, desk_.context.random, desk_.context.clock}, id, events))) return false;
+    if (!take(id, model::read_charges(context_of(past), id, desk_.settings.reach(), events))) return false;
     const std::string calls = model::prefix_of_dll_calls(id);
     for (const store::Event& event : events)
       if (event.kv.key.starts_with(calls)) take_call(id, event.kv);
@@ -119,7 +122,7 @@ class Supervisor::Loop {
     for (const std::string& id : ids) {
       adopt(id);
       const auto calls = past.range(store::below(model::prefix_of_dll_calls(id)));
-      if (!calls || !take(id, model::read_charges({past, desk_.context.random, desk_.context.clock}, id))) return;
+      if (!calls || !take(id, model::read_charges(context_of(past), id, desk_.settings.reach()))) return;
       for (const store::Kv& call : calls->kvs) take_call(id, call);
     }
     const store::Bytes all(1, '\0');

@@ -7,6 +7,7 @@
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/quorum.hpp"
+#include "model/state/nodes/shifts.hpp"
 #include "model/state/resources/dll_rows.hpp"
 #include "model/state/resources/order_rows.hpp"
 #include "model/state/standing.hpp"
@@ -19,8 +20,9 @@ constexpr char kInitialized[] = "Initialized";
 // Reads the charges of one cluster within a transaction over its scope.
 class ChargeReader {
  public:
-  ChargeReader(Transaction& tx, const std::string& cluster_id) : tx_(tx), cluster_id_(cluster_id) {
-    if (const auto cluster = standing_cluster(tx, cluster_id)) types_ = cluster->list(kDllTypes);
+  ChargeReader(Transaction& tx, const std::string& cluster_id, Reach reach) : tx_(tx), cluster_id_(cluster_id) {
+    const auto cluster = standing_cluster(tx, cluster_id);
+    if (cluster && (reach == Reach::AllClusters || is_real(*cluster))) types_ = cluster->list(kDllTypes);
   }
 
   Charges all() {
@@ -33,6 +35,7 @@ class ChargeReader {
   }
 
   Charges after(const std::vector<store::Event>& changes) {
+    if (types_.empty()) return all();
     std::set<std::string> ids;
     for (const store::Event& change : changes) {
       if (concerns_all(change.kv.key)) return all();
@@ -120,14 +123,16 @@ class ChargeReader {
 
 }  // namespace
 
-Result<Charges> read_charges(Context context, const std::string& cluster_id) {
+Result<Charges> read_charges(Context context, const std::string& cluster_id, Reach reach) {
   return look<Charges>(context, cluster_id,
-                       [&](Transaction& tx) -> Result<Charges> { return ChargeReader(tx, cluster_id).all(); });
+                       [&](Transaction& tx) -> Result<Charges> { return ChargeReader(tx, cluster_id, reach).all(); });
 }
 
-Result<Charges> read_charges(Context context, const std::string& cluster_id, const std::vector<store::Event>& changes) {
-  return look<Charges>(context, cluster_id,
-                       [&](Transaction& tx) -> Result<Charges> { return ChargeReader(tx, cluster_id).after(changes); });
+Result<Charges> read_charges(Context context, const std::string& cluster_id, Reach reach,
+                             const std::vector<store::Event>& changes) {
+  return look<Charges>(context, cluster_id, [&](Transaction& tx) -> Result<Charges> {
+    return ChargeReader(tx, cluster_id, reach).after(changes);
+  });
 }
 
 // The group stays on the agenda for the old deadline, and finds nothing due then.

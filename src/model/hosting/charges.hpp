@@ -47,10 +47,15 @@ struct Charges {
   std::map<std::string, std::optional<Charge>> charges{};  // by their ids; nothing: it is gone, or is no charge
 };
 
-Result<Charges> read_charges(Context context, const std::string& cluster_id);
+// Every user of a machine may write anything into the simulated clusters of its site. So root's supervisor takes them
+// for clusters without DLLs.
+enum class Reach { AllClusters, RealClusters };
+
+Result<Charges> read_charges(Context context, const std::string& cluster_id, Reach reach);
 
 // Reads only what these changes may have changed.
-Result<Charges> read_charges(Context context, const std::string& cluster_id, const std::vector<store::Event>& changes);
+Result<Charges> read_charges(Context context, const std::string& cluster_id, Reach reach,
+                             const std::vector<store::Event>& changes);
 
 // Moves the deadline of an order on which a host still works. Nothing changes if the order has ended.
 Status prolong_order(Context context, const std::string& cluster_id, const std::string& resource_id,
