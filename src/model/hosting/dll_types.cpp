@@ -202,19 +202,25 @@ bool claim_type(Transaction& tx, const std::string& cluster_id, const std::strin
   return true;
 }
 
-// If the supervisor of the offer was killed, the next look finds that out.
+// If the supervisor of the offer was killed, the next look finds that out. On a site anybody may write an offer.
 void type_is_made(Transaction& tx, const std::string& cluster_id, const std::string& type) {
+  Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
+  if (is_real(cluster)) return;
   const auto offer = tx.rely_on(kOfferedDlls) != 0 ? tx.read(kOfferedDlls) : std::nullopt;
   if (!offer || !is_among(offer->list(kDllTypes), type)) return;
-  Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
   if (cluster.find(kDllTypes) == nullptr) cluster.set_text(kSupervisor, offer->text(kSupervisor));
   put_on_list(cluster, kDllTypes, type);
   close_to_released_libraries(cluster);
   tx.write(keys::cluster(cluster_id), cluster);
 }
 
+// A real cluster has no offer. It keeps the binding, or the type would come back as a simulated one.
 void type_is_deleted(Transaction& tx, const std::string& cluster_id, const std::string& type) {
-  unmark_type(tx, cluster_id, tx.read(keys::cluster(cluster_id)).value_or(Record{}), type);
+  const Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
+  if (is_real(cluster))
+    claim_type(tx, cluster_id, type);
+  else
+    unmark_type(tx, cluster_id, cluster, type);
 }
 
 std::string runner_of_dll(const Record& cluster, const std::string& type) {

@@ -6,7 +6,7 @@
 //       ^                                  ^----------- another one names it -----------------'   |
 //       '------------------------------ forget_dll(), or the type is deleted ---------------------'
 //
-// While a cluster has such a type, released libraries can only read it.
+// While a cluster has such a type, released libraries can only read it. In a real cluster only forget_dll() ends it.
 #include <string>
 #include <vector>
 
