@@ -82,6 +82,14 @@ host::Hints hints_of_stop(const model::Charge& charge, const std::string& destin
   return {returns ? std::uint32_t{CLUS_RESDLL_OFFLINE_RETURNING_TO_SOURCE_NODE_BECAUSE_OF_ERROR} : 0, destination};
 }
 
+bool tells_of_deletion(const host::Control& control) { return control.code == CLUSCTL_RESOURCE_DELETE; }
+
+bool may_be_posted(const host::Control& control, const model::Charge* charge) {
+  if ((control.code & CLCTL_INTERNAL_MASK) == 0) return true;
+  return charge != nullptr && tells_of_deletion(control) && control.input.empty() &&
+         (!charge->may_run || charge->order.task == failover::Task::Terminate);
+}
+
 host::Control question_of_characteristics(Addressee addressee) {
   if (addressee == Addressee::Type) return {CLUSCTL_RESOURCE_TYPE_GET_CHARACTERISTICS, {}, sizeof(DWORD)};
   return {CLUSCTL_RESOURCE_GET_CHARACTERISTICS, {}, sizeof(DWORD)};

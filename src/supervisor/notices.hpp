@@ -20,6 +20,12 @@ host::Control notice_of_creation();
 host::Control notice_of_reason(const model::Charge& charge);  // why it goes offline
 host::Hints hints_of_stop(const model::Charge& charge, const std::string& destination);
 
+bool tells_of_deletion(const host::Control& control);
+
+// A DLL trusts internal codes and their input, and whoever writes the store can post any call. So the only one that
+// passes is DELETE, for a resource that is ended or being ended. `charge` is null in a call for a type.
+bool may_be_posted(const host::Control& control, const model::Charge* charge);
+
 host::Control question_of_characteristics(Addressee addressee);
 bool asks_for_reasons(const host::Answer& characteristics);
 

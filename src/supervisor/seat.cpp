@@ -137,8 +137,14 @@ void Seat::close() {
 
 // ---- while it is open -----------------------------------------------------------------------------------------------
 
+// On a machine the order to terminate takes the way through the runner, so a DELETE may be here before it.
 void Seat::pass_controls() {
-  for (const Question& each : std::exchange(controls_, {})) {
+  const bool is_ending = (runs_ || has_order()) && charge_.order.task == Task::Terminate && !charge_.is_held_back;
+  for (Question& each : std::exchange(controls_, {})) {
+    if (is_ending && tells_of_deletion(each.control)) {
+      controls_.push_back(std::move(each));
+      continue;
+    }
     const host::Control asked{each.control.code, {}, each.control.room};
     process_->host->control(id_, each.control, then([asked, replied = each.replied](const host::Answer& answer) {
                               if (replied) replied(reply_of(asked, answer));

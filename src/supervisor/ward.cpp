@@ -174,8 +174,10 @@ void Ward::take_call(const std::string& key, const model::DllCall& call) {
     });
   };
   const host::Control control{call.code, call.input, call.room};
-  if (call.resource_id.empty()) return ask_type(call.node, call.type, control, replied);
   const auto found = seats_.find(call.resource_id);
+  if (!may_be_posted(control, found != seats_.end() ? &found->second.seat->charge() : nullptr))
+    return replied({false, Error::InvalidFunction, "Only the cluster sends internal control codes."});
+  if (call.resource_id.empty()) return ask_type(call.node, call.type, control, replied);
   if (found == seats_.end()) return replied({false, Error::ResourceNotFound});
   found->second.seat->control(control, replied);
   found->second.seat->tend();
