@@ -59,9 +59,16 @@ void Ward::follow_setting(model::Setting setting) {
     for (const auto& [node, type] : started_) ask_type(node, type, notice, {});
   for (const host::Control& notice : notices_of_nodes(before, setting_, Addressee::Resource))
     for (const auto& [id, entry] : seats_) entry.seat->control(notice);
+  start_types();
+}
+
+// Root may list a DLL long after the cluster has got its type, and the store does not tell of that.
+bool Ward::start_types() {
+  const std::size_t before = started_.size();
   for (const auto& [number, node] : setting_.nodes)
     for (const std::string& type : setting_.types)
       if (hosts_node(number) && !started_.contains({number, type})) start_type(number, type);
+  return started_.size() != before;
 }
 
 void Ward::start_type(NodeNumber node, const std::string& type) {
@@ -148,6 +155,7 @@ Seat::Told Ward::reporter(const std::string& id, std::uint32_t order) {
 }
 
 void Ward::order(const std::string& resource_id, failover::Task task, const Seat::Told& done, const Seat::Told& fails) {
+  if (task == failover::Task::Start && start_types()) tend_all();
   const auto found = seats_.find(resource_id);
   if (found == seats_.end()) {
     if (task != failover::Task::Start) return done({});
@@ -177,6 +185,7 @@ void Ward::take_call(const std::string& key, const model::DllCall& call) {
   const auto found = seats_.find(call.resource_id);
   if (!may_be_posted(control, found != seats_.end() ? &found->second.seat->charge() : nullptr))
     return replied({false, Error::InvalidFunction, "Only the cluster sends internal control codes."});
+  if (!desk_.settings.plays_all_nodes() && start_types()) tend_all();
   if (call.resource_id.empty()) return ask_type(call.node, call.type, control, replied);
   if (found == seats_.end()) return replied({false, Error::ResourceNotFound});
   found->second.seat->control(control, replied);

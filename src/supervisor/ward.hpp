@@ -38,6 +38,7 @@ class Ward : public std::enable_shared_from_this<Ward> {
   Seat::Place place_of(const model::Charge& charge) const;
 
   void follow_setting(model::Setting setting);
+  bool start_types();  // returns whether there was any
   void start_type(failover::NodeNumber node, const std::string& type);
   void ask_type(failover::NodeNumber node, const std::string& type, const host::Control& control,
                 const Seat::Replied& replied);
