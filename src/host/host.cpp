@@ -91,7 +91,8 @@ void Host::Parts::read() {
   const std::string what = listen();
   kill();
   channel->stop_sending();
-  const std::string why = name + (is_end_wanted ? " was ended." : what);
+  const bool was_wanted = is_end_wanted;  // whoever gets an answer below may destroy the host at once
+  const std::string why = name + (was_wanted ? " was ended." : what);
   std::map<std::uint64_t, Done> left;
   {
     const std::lock_guard lock(mutex);
@@ -100,7 +101,7 @@ void Host::Parts::read() {
     changed.notify_all();
   }
   for (const auto& each : left) each.second({kHostEnded, why});
-  if (!is_end_wanted && listener.ended) listener.ended(why);
+  if (!was_wanted && listener.ended) listener.ended(why);
 }
 
 // Returns what has become of the host, as the rest of a sentence.
@@ -271,6 +272,11 @@ void Host::release(const std::string& id, Done done) {
 void Host::kill() {
   parts_->is_end_wanted = true;
   parts_->kill();
+}
+
+std::optional<std::string> Host::end() const {
+  const std::lock_guard lock(parts_->mutex);
+  return parts_->end;
 }
 
 std::int64_t Host::process_id() const { return parts_->process->id(); }

@@ -28,6 +28,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -59,7 +60,7 @@ struct Listener {
   std::function<void(const std::string& id, const Answer&)> failed;
   // A line of LogEvent, or a warning about a broken rule. It has the names of type and resource, and is printable.
   std::function<void(const Line&)> logged;
-  // The process is gone, and all its resources with it. The last call; there is none after kill() or in the destructor.
+  // The process is gone, and all its resources with it. The last call; none if kill() or the destructor ended it.
   std::function<void(const std::string& why)> ended;
   // A pending resource has reported a new checkpoint, so that its PendingTimeout begins anew.
   std::function<void(const std::string& id)> progressed{};
@@ -103,6 +104,8 @@ class Host {
   // Ends the process at once, as when its node dies, and waits until it is gone. Open calls get kHostEnded.
   // Any thread may call it, also the listener.
   void kill();
+  // Returns why the process is gone. It says so before the first `Done` gets kHostEnded. Nothing while it runs.
+  std::optional<std::string> end() const;
   std::int64_t process_id() const;
 
  private:

@@ -7,7 +7,7 @@ Result<std::shared_ptr<Process>> Hosts::find(failover::NodeNumber node, const st
   auto launch = desk_.settings.launch(type);
   if (!launch) return launch.error();
   const auto known = shared_.find({node, launch->file});
-  if (!is_separate && known != shared_.end() && !known->second->end) return known->second;
+  if (!is_separate && known != shared_.end() && !known->second->end()) return known->second;
   launch->node = node_name;
   auto process = std::make_shared<Process>(Process{node, launch->file, is_separate});
   auto started = host::Host::start(*launch, listener_of(process, node_name));
@@ -34,12 +34,9 @@ host::Listener Hosts::listener_of(const std::weak_ptr<Process>& weak, const std:
     (line.level == log::Level::Warning ? log::warning : log::error)(text);
   };
   const auto ended = [this, weak, node_name](const std::string& why) {
-    desk_.post([this, weak, node_name, why] {
-      const auto process = weak.lock();
-      if (!process) return;
-      desk_.warn(node_name + ": " + why);
-      process->end = why;
-      listener_.ended();
+    desk_.post([this, &desk = desk_, weak, node_name, why] {
+      desk.warn(node_name + ": " + why);
+      if (!weak.expired()) listener_.ended();
     });
   };
   return {failed, logged, ended};
@@ -54,9 +51,9 @@ bool Hosts::is_wanted(const Process& process, const std::string& type) {
 
 void Hosts::kill(failover::NodeNumber node) {
   for (const auto& process : all()) {
-    if (process->node != node || process->end) continue;
+    if (process->node != node || process->end()) continue;
     process->host->kill();
-    process->end = "Its node went down.";
+    process->is_killed = true;
   }
 }
 

@@ -18,8 +18,11 @@ struct Process {
   failover::NodeNumber node = 0;
   std::string file{};
   bool is_separate = false;
-  std::optional<std::string> end{};  // why it is gone
+  bool is_killed = false;
   std::unique_ptr<host::Host> host{};
+
+  // Returns why it is gone. The host is asked, because its answers come before its listener hears of the end.
+  std::optional<std::string> end() const { return is_killed ? "Its node went down." : host->end(); }
 };
 
 class Hosts {

@@ -62,9 +62,9 @@ bool Seat::is_misplaced() {
 
 void Seat::tend() {
   if (is_busy_) return;
-  if (process_ && process_->end) {
+  if (process_ && process_->end()) {
     if (calls_in_host_ > 0) return;  // their answers are on the way
-    lose({host::kHostEnded, *std::exchange(process_, {})->end});
+    lose({host::kHostEnded, *std::exchange(process_, {})->end()});
   }
   if (!process_) return tend_closed();
   const bool ends_by_force =

@@ -161,6 +161,7 @@ class Hosted(Folder):
         self.ctl("group online G --wait")
         apart = self.process_of("Apart")
         self.assertEqual(self.control("A", CRASH)[0], 1067)
+        self.assertEqual(self.control("A", ECHO)[0], 0)
         soon(lambda: [self.diary(name).count("N1 Online") for name in ("A", "B", "Apart")] == [2, 2, 1])
         self.assertEqual(self.process_of("Apart"), apart)
 
