@@ -9,6 +9,7 @@ import subprocess
 import tempfile
 import time
 import unittest
+import unittest.mock
 from concurrent.futures import ThreadPoolExecutor
 
 BIN = pathlib.Path(os.environ["CLUSAPI_BIN"])
@@ -241,6 +242,20 @@ class Unhosted(Folder):
         self.ctl(shlex.join(["run", "--resource-dll", MAPPING, "--node", "A,B", "--", "sh", "-c",
                              steps.replace("C ", shlex.quote(str(BIN / "clusctl")) + " ")]))
         self.assertEqual(self.diary("R"), ["A Open", "A INITIALIZE", "A Online", "A Terminate", "A Close"])
+
+    def test_the_cluster_of_a_file_is_online_by_its_dll_alone(self):
+        (self.folder / "my.so").symlink_to(MAPPING[6:])
+        self.enterContext(unittest.mock.patch.dict(os.environ, HOME=str(self.folder)))
+        resources = {name: {"type": "Diary", "private": {"Deed": name}, "properties": {"RestartAction": 0}}
+                     for name in ("rest", "fail")}
+        (self.folder / "cluster.json").write_text(json.dumps(
+            {"name": "F", "nodes": {"A": {}}, "types": {"Diary": {}}, "groups": {"G": {"resources": resources}}}))
+        for options in ([], ["--instant"]):
+            (self.folder / "diary").write_text("")
+            self.assertRegex(self.ctl(shlex.join(["run", *options, "--from", str(self.folder / "cluster.json"),
+                                                  "--resource-dll", "Diary=~/my.so", "--", str(BIN / "clusctl"),
+                                                  "resource", "list"])), r"fail +Failed.*\n *rest +Online")
+            self.assertEqual(self.diary("rest")[:3], ["A Open", "A INITIALIZE", "A Online"])
 
     def test_a_wrong_mapping_is_refused_before_the_command_runs(self):
         for mappings, status, words in ((["Diary"], 64, "TYPE=FILE"), (["Diary=nowhere.so"], 1, "nowhere.so"),

@@ -15,9 +15,15 @@
 #include "text.hpp"
 
 namespace clusctl {
-namespace {
 
 namespace model = clus::model;
+
+struct Mapping {
+  model::DllType type;
+  clus::host::Launch launch;
+};
+
+namespace {
 
 constexpr char kOnlySupervisor[] = "resource-dlls";  // the id that every supervisor of a state folder holds
 
@@ -34,17 +40,12 @@ T value_or_failure(clus::Result<T> result) {
   return *std::move(result);
 }
 
-struct Mapping {
-  model::DllType type;
-  clus::host::Launch launch;
-};
-
 // A file may have "=" in its name, so the first one counts.
 Mapping read_mapping(const Call& call, const std::string& word) {
   const std::size_t cut = word.find('=');
   if (cut == 0 || cut == std::string::npos || cut + 1 == word.size())
     throw WrongUsage{"\"" + word + "\" is not of the form TYPE=FILE", call.command->words};
-  const std::string type = word.substr(0, cut), file = word.substr(cut + 1);
+  const std::string type = word.substr(0, cut), file = path_of(word.substr(cut + 1));
   require_success(model::check_dll_type(type));
   return {{type, file.substr(file.find_last_of("/\\") + 1)},
           {.program = value_or_failure(clus::host::find_program(file)), .file = file, .cluster = {}, .node = {}}};
