@@ -63,7 +63,8 @@ std::string system_label() {
 }  // namespace
 
 std::string computer_name() {
-  const std::string played = played_name();
+  std::string played = played_name();
+  played.erase(played.find_last_not_of("\r\n") + 1);
   return played.empty() ? system_label() : std::string(first_label(played));
 }
 

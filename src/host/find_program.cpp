@@ -101,6 +101,7 @@ Result<std::string> find_program(const std::string& file) {
   const auto folder = folder_for(printable(file), *head);
   if (!folder) return folder.error();
   std::string program = named_program();
+  program.erase(program.find_last_not_of("\r\n") + 1);
   if (program.empty()) {
     const std::string own = own_path();
     program = own.substr(0, own.find_last_of("/\\") + 1) + *folder + kProgramFile;
