@@ -7,6 +7,7 @@ from real_cluster import RealCluster
 
 LIBRARY = "/etc/clusapi/diary.so"
 CHILD = "sleep 4242"
+PHASE1, PHASE2, DELETE = "500036", "50003A", "500006"
 
 
 class Dlls(RealCluster):
@@ -19,11 +20,11 @@ class Dlls(RealCluster):
             if not self.file(machine, LIBRARY).exists():
                 shutil.copy(os.path.join(os.environ["CLUSAPI_BIN"], "diary_resource.so"), self.file(machine, LIBRARY))
 
-    def start_on_n1(self, *allowing):
+    def start_on_n1(self, *allowing, kind="Diary"):
         for machine in allowing:
-            self.on(machine, f"clusnode allow --resource-dll Diary={LIBRARY} --yes")
+            self.on(machine, f"clusnode allow --resource-dll {kind}={LIBRARY} --yes")
         self.add_group("G", "n1")
-        self.add("R", "Diary", "G", Deed="spawn")
+        self.add("R", kind, "G", Deed="spawn")
         self.ctl("resource online R --wait")
 
     def calls(self, machine):
@@ -40,6 +41,17 @@ class Dlls(RealCluster):
         self.move("G", "n3")
         self.assertIn("clusnode allow --resource-dll", self.failure_of("R"))
         self.assertEqual(self.file("n3", "/var/diary").read_text(), "")
+
+    def test_a_later_machine_hears_of_its_start_and_terminates_before_a_deletion(self):
+        self.start_on_n1("n1", kind="Late")
+        self.on("n2", f"clusnode allow --resource-dll Late={LIBRARY} --yes")
+        self.move("G", "n2")
+        self.ctl("group delete G --force")
+        self.groups.remove("G")
+        diary = self.file("n2", "/var/diary")
+        soon(lambda: "Close" in diary.read_text())
+        self.assertEqual([line.split()[2] for line in diary.read_text().splitlines() if "still reads" not in line][-7:],
+                         [PHASE1, PHASE2, "Open", "Online", "Terminate", DELETE, "Close"])
 
     def test_a_library_that_others_can_change_is_refused(self):
         self.on("n1", f"install -m 666 {LIBRARY} /etc/clusapi/open.so")

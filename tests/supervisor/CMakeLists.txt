@@ -2,6 +2,8 @@
 if(WIN32 OR NOT TARGET clusctl)
   return()
 endif()
+clus_test(supervisor_tests SOURCES ward_test.cpp USES clus_supervisor clus_model clus_public)
+
 find_package(Threads REQUIRED)
 add_library(diary_resource MODULE diary_resource.c)
 target_link_libraries(diary_resource PRIVATE clusapi clus_options Threads::Threads)
