@@ -107,6 +107,8 @@ void Ward::ask_type(NodeNumber node, const std::string& type, const host::Contro
 void Ward::follow_charge(const std::string& id, const std::optional<model::Charge>& charge) {
   if (!charge && !seats_.contains(id)) return;
   Entry& entry = seats_[id];
+  const bool arrives = charge && hosts_node(charge->node) && (!entry.seat || entry.seat->charge().node != charge->node);
+  if (arrives) start_types();
   if (!entry.seat) {
     entry.seat = std::make_shared<Seat>(desk_, hosts_, id, *charge, [this, id] {
       desk_.write(
