@@ -1,0 +1,21 @@
+# Every function of resutils, against the shared libraries that a program gets.
+if(WIN32)
+  set(services services_windows_test.cpp)
+else()
+  set(services services_posix_test.cpp)
+endif()
+clus_test(resutils_tests
+  SOURCES ../api/cluster_fixture.cpp encryption_test.cpp lists_test.cpp objects_test.cpp shared_volumes_test.cpp
+          tables_test.cpp texts_test.cpp undocumented_test.cpp values_test.cpp workers_test.cpp ${services}
+  USES resutils clus_engine clus_property_list ${CMAKE_DL_LIBS} $<$<BOOL:${WIN32}>:ole32>)
+
+file(STRINGS ${PROJECT_SOURCE_DIR}/tests/data/resutils-exports.tsv unknown REGEX "\tunknown$")
+list(TRANSFORM unknown REPLACE "^([^\t]+).*" "\"\\1\"")
+list(JOIN unknown ",\n" unknown)
+file(CONFIGURE OUTPUT without_prototype.inc CONTENT "${unknown}\n")
+target_include_directories(resutils_tests PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
+
+if(WIN32)
+  add_executable(idle_service idle_service.c)
+  add_dependencies(resutils_tests idle_service)
+endif()

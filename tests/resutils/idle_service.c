@@ -1,0 +1,24 @@
+/* A service that does nothing until it is stopped. With an argument it stops without having run. */
+#include <windows.h>
+
+static HANDLE stop;
+static BOOL fails;
+
+static void WINAPI control(DWORD code) {
+  if (code == SERVICE_CONTROL_STOP) SetEvent(stop);
+}
+
+static void WINAPI serve(DWORD count, LPSTR* words) {
+  SERVICE_STATUS status = {SERVICE_WIN32_OWN_PROCESS, SERVICE_RUNNING, SERVICE_ACCEPT_STOP, 0, 0, 0, 0};
+  const SERVICE_STATUS_HANDLE handle = RegisterServiceCtrlHandlerA(count > 0 ? words[0] : "", control);
+  if (!fails && SetServiceStatus(handle, &status)) WaitForSingleObject(stop, 120000);
+  status.dwCurrentState = SERVICE_STOPPED;
+  SetServiceStatus(handle, &status);
+}
+
+int main(int count, char** words) {
+  const SERVICE_TABLE_ENTRYA table[] = {{words[0], serve}, {NULL, NULL}};
+  fails = count > 1;
+  stop = CreateEventA(NULL, TRUE, FALSE, NULL);
+  return !StartServiceCtrlDispatcherA(table);
+}

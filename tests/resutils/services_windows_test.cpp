@@ -1,0 +1,113 @@
+// Services, with one that each test installs for itself.
+#include "fixture.hpp"
+
+namespace clus::test {
+namespace {
+
+void count_errors(RESOURCE_HANDLE count, LOG_LEVEL level, LPCWSTR, ...) {
+  *static_cast<int*>(count) += level == LOG_ERROR;
+}
+
+class ResutilsServices : public ResutilsTest {
+ protected:
+  void SetUp() override {
+    ResutilsTest::SetUp();
+    manager_ = OpenSCManagerW(nullptr, nullptr, SC_MANAGER_ALL_ACCESS);
+    if (!manager_) GTEST_SKIP() << "only an administrator may install a service";
+    WCHAR self[MAX_PATH];
+    GetModuleFileNameW(nullptr, self, MAX_PATH);
+    command_ = L'"' + std::filesystem::path(self).replace_filename("idle_service.exe").wstring() + L'"';
+    service_ =
+        CreateServiceW(manager_, name(), nullptr, SERVICE_ALL_ACCESS, SERVICE_WIN32_OWN_PROCESS, SERVICE_AUTO_START,
+                       SERVICE_ERROR_IGNORE, command_.c_str(), nullptr, nullptr, nullptr, nullptr, nullptr);
+    ASSERT_NE(service_, nullptr) << GetLastError();
+  }
+  void TearDown() override {
+    ResUtilStopResourceService(name());
+    DeleteService(service_);
+    CloseServiceHandle(service_);
+    CloseServiceHandle(manager_);
+  }
+  LPCWSTR name() const { return service_name_.c_str(); }
+  void change(DWORD start, const Text& command) {
+    ASSERT_TRUE(ChangeServiceConfigW(service_, SERVICE_NO_CHANGE, start, SERVICE_NO_CHANGE, command.c_str(), nullptr,
+                                     nullptr, nullptr, nullptr, nullptr, nullptr));
+  }
+  std::string environment() const {
+    char data[512];
+    DWORD cb = sizeof data;
+    const Text path = L"SYSTEM\\CurrentControlSet\\Services\\" + service_name_;
+    return RegGetValueW(HKEY_LOCAL_MACHINE, path.c_str(), L"Environment", RRF_RT_REG_MULTI_SZ, nullptr, data, &cb) == 0
+               ? std::string(data, cb)
+               : "(none)";
+  }
+
+  const Text service_name_ = folder_.path().filename().wstring();
+  Text command_;
+  SC_HANDLE manager_ = nullptr, service_ = nullptr;
+  int errors_ = 0;
+};
+
+TEST_F(ResutilsServices, are_started_verified_and_stopped) {
+  EXPECT_CODE(ResUtilVerifyResourceService(name()), 1062);
+  EXPECT_CODE(ResUtilStopResourceService(name()), 0);
+  SC_HANDLE started = nullptr;
+  ASSERT_OK(ResUtilStartResourceService(name(), &started));
+  EXPECT_CODE(ResUtilStartResourceService(name(), nullptr), 0);
+  EXPECT_CODE(ResUtilVerifyService(started), 0);
+  EXPECT_CODE(ResUtilVerifyResourceService(name()), 0);
+  EXPECT_CODE(ResUtilStopService(started), 0);
+  EXPECT_CODE(ResUtilVerifyService(service_), 1062);
+  EXPECT_CODE(ResUtilStartResourceService(L"clus-test-absent", &started), 1060);
+}
+
+TEST_F(ResutilsServices, one_that_stops_at_once_has_never_started) {
+  change(SERVICE_NO_CHANGE, command_ + L" fail");
+  EXPECT_CODE(ResUtilStartResourceService(name(), nullptr), 1077);
+}
+
+TEST_F(ResutilsServices, their_process_is_ended) {
+  ASSERT_OK(ResUtilStartResourceService(name(), nullptr));
+  SERVICE_STATUS_PROCESS status = {};
+  DWORD cb = 0, state = 0;
+  ASSERT_TRUE(
+      QueryServiceStatusEx(service_, SC_STATUS_PROCESS_INFO, reinterpret_cast<BYTE*>(&status), sizeof status, &cb));
+  const std::unique_ptr<void, decltype(&CloseHandle)> process(OpenProcess(SYNCHRONIZE, FALSE, status.dwProcessId),
+                                                              CloseHandle);
+  ASSERT_OK(ResUtilTerminateServiceProcessFromResDll(status.dwProcessId, FALSE, &state, count_errors, &errors_));
+  EXPECT_CODE(WaitForSingleObject(process.get(), 0), WAIT_OBJECT_0);
+  EXPECT_CODE(state, ClusterResourceFailed);
+  ASSERT_OK(ResUtilTerminateServiceProcessFromResDll(status.dwProcessId, TRUE, &state, count_errors, &errors_));
+  EXPECT_CODE(state, ClusterResourceOffline);
+}
+
+TEST_F(ResutilsServices, become_manual_unless_they_are_disabled) {
+  SC_HANDLE opened = nullptr;
+  ASSERT_OK(ResUtilSetResourceServiceStartParameters(name(), nullptr, &opened, count_errors, &errors_));
+  QUERY_SERVICE_CONFIGW config[64];
+  DWORD cb = 0;
+  ASSERT_TRUE(QueryServiceConfigW(opened, config, sizeof config, &cb));
+  EXPECT_CODE(config->dwStartType, SERVICE_DEMAND_START);
+  CloseServiceHandle(opened);
+  change(SERVICE_DISABLED, command_);
+  EXPECT_CODE(
+      ResUtilSetResourceServiceStartParametersEx(name(), manager_, &opened, GENERIC_ALL, count_errors, &errors_), 1058);
+  EXPECT_EQ(opened, nullptr);
+  EXPECT_EQ(errors_, 1);
+}
+
+TEST_F(ResutilsServices, get_and_lose_the_network_name) {
+  EXPECT_CODE(ResUtilSetResourceServiceEnvironment(name(), app(), count_errors, &errors_), 5002);
+  depend_on_name();
+  for (int round = 0; round < 2; ++round)
+    ASSERT_OK(ResUtilSetResourceServiceEnvironment(name(), app(), count_errors, &errors_));
+  EXPECT_EQ(environment(),
+            property_list::texts_bytes({"_CLUSTER_NETWORK_HOSTNAME_=Web", "_CLUSTER_NETWORK_NAME_=Web"}));
+  for (int round = 0; round < 2; ++round)
+    ASSERT_OK(ResUtilRemoveResourceServiceEnvironment(name(), count_errors, &errors_));
+  EXPECT_EQ(environment(), "(none)");
+  EXPECT_EQ(errors_, 1);
+}
+
+}  // namespace
+}  // namespace clus::test
