@@ -87,17 +87,42 @@ if(NOT WIN32)
   set(system linux)
 else()
   set(system win${bits})
-  set(import_library -D IMPORT_LIBRARY=$<TARGET_LINKER_FILE:clusapi>)
 endif()
-add_test(NAME exports_test COMMAND ${CMAKE_COMMAND}
-  -D LIBRARY=$<TARGET_FILE:clusapi> -D SYSTEM=${system} -D TABLE=${data}/exports.tsv
-  -D NM=${CMAKE_NM} -D OBJDUMP=${CMAKE_OBJDUMP} ${import_library} -D "OBJECTS=$<TARGET_OBJECTS:clus_api>"
-  -P ${CMAKE_CURRENT_SOURCE_DIR}/exports_test.cmake)
+function(exports_test test library table least on_linux objects)
+  if(WIN32)
+    set(import_library -D IMPORT_LIBRARY=$<TARGET_LINKER_FILE:${library}>)
+  endif()
+  add_test(NAME ${test} COMMAND ${CMAKE_COMMAND}
+    -D LIBRARY=$<TARGET_FILE:${library}> -D SYSTEM=${system} -D TABLE=${data}/${table}
+    -D NAME=${library} -D LEAST=${least} -D "ON_LINUX=${on_linux}"
+    -D NM=${CMAKE_NM} -D OBJDUMP=${CMAKE_OBJDUMP} ${import_library} -D "OBJECTS=$<TARGET_OBJECTS:${objects}>"
+    -P ${CMAKE_CURRENT_SOURCE_DIR}/exports_test.cmake)
+  set_tests_properties(${test} PROPERTIES LABELS abi)  # reads the built files, runs none of them
+endfunction()
+exports_test(exports_test clusapi exports.tsv 280 "GetLastError;SetLastError" clus_api)
+exports_test(resutils_exports_test resutils resutils-exports.tsv 119 "LocalAlloc;LocalFree" clus_resutils)
+
+# ---- resapi.h: layouts, prototypes and the macros for tables --------------------------------------------------------
+set(checks ${CMAKE_CURRENT_BINARY_DIR}/resapi_layouts.inc ${CMAKE_CURRENT_BINARY_DIR}/resapi_functions.inc)
+add_custom_command(OUTPUT ${checks}
+  COMMAND ${AWK} -v bits=${bits} -f ${CMAKE_CURRENT_SOURCE_DIR}/layout_checks.awk
+          ${data}/resutils-layout.tsv ${data}/resutils-layout.tsv > resapi_layouts.inc
+  COMMAND ${AWK} -f ${CMAKE_CURRENT_SOURCE_DIR}/function_checks.awk ${data}/resutils-exports.tsv > resapi_functions.inc
+  DEPENDS layout_checks.awk function_checks.awk ${data}/resutils-layout.tsv ${data}/resutils-exports.tsv VERBATIM)
+add_custom_target(resapi_checks DEPENDS ${checks})
+foreach(language c cpp)
+  set(name function_test_resapi_${language})
+  add_executable(${name} resapi_test.${language})
+  add_dependencies(${name} resapi_checks)
+  target_include_directories(${name} PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
+  target_link_libraries(${name} PRIVATE resutils)
+  target_compile_options(${name} PRIVATE ${strict})
+  add_test(NAME ${name} COMMAND ${name})
+endforeach()
 
 add_executable(not_implemented_test not_implemented_test.c)
 target_link_libraries(not_implemented_test PRIVATE clusapi)
 target_compile_options(not_implemented_test PRIVATE ${strict})
-set_tests_properties(exports_test PROPERTIES LABELS abi)  # reads the built files, runs none of them
 add_test(NAME not_implemented_test COMMAND not_implemented_test)
 
 find_package(Python3 COMPONENTS Interpreter)

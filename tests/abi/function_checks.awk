@@ -6,7 +6,8 @@ BEGIN {
 }
 FILENAME ~ /exports/ && FNR > 1 && $3 != "unknown" {
   prototype = $4
-  if (!sub(/ WINAPI [A-Za-z0-9_]+\(/, "(WINAPI *function)(", prototype)) exit 1
+  if (!sub(/ WINAPI [A-Za-z0-9_]+\(/, "(WINAPI *function)(", prototype) &&
+      !($5 == "cdecl" && sub(/ [A-Za-z0-9_]+\(/, "(*function)(", prototype))) exit 1
   sub(/\(\)$/, "(void)", prototype)
   print "  { " prototype " = &" $1 "; (void)function; }"
 }

@@ -1,0 +1,1 @@
+#include "resapi_test.c"
