@@ -26,9 +26,11 @@ fuzz_target(dependency 20000 clus_model)
 fuzz_target(property_list 20000 clus_model)
 fuzz_target(registry_paths 2000 clus_model clus_store)
 target_sources(fuzz_registry_paths PRIVATE reference.cpp)
+fuzz_target(resutils_lists 5000 resutils)
 fuzz_target(security_descriptor 20000 fuzz_api)
 
-add_custom_target(fuzz DEPENDS fuzz_batch_row fuzz_dependency fuzz_property_list fuzz_registry_paths fuzz_security_descriptor)
+add_custom_target(fuzz DEPENDS fuzz_batch_row fuzz_dependency fuzz_property_list fuzz_registry_paths fuzz_resutils_lists
+  fuzz_security_descriptor)
 
 # What a daemon makes of requests. Its check of rights is compiled once more, so that the rest of it need not be built.
 if(TARGET clus_store_service)
