@@ -124,8 +124,15 @@ typedef struct _WitnessTagUpdateHelper {
 #pragma GCC visibility push(default)
 #endif
 
+/* All functions may be called from any thread. Errors, texts and names are as in clusapi.h, but counts of characters
+ * include the terminator, also on return. The caller frees returned texts and bytes with LocalFree. The page
+ * docs/resutils.md has the details. Source: Microsoft Learn, "resapi.h header". */
+
 /* ---- shared volumes -------------------------------------------------------------------------------------------- */
 
+/* These ask the local cluster, and take any path. Without a cluster no path is on a shared volume. Those that return
+ * BOOL fail with ERROR_FILENAME_EXCED_RANGE for a small buffer. All but ClusterIsPathOnSharedVolume and
+ * ClusterGetVolumePathName fail with ERROR_INVALID_PARAMETER for a path on no shared volume. */
 DWORD WINAPI ClusterClearBackupStateForSharedVolume(LPCWSTR lpszVolumePathName);
 typedef DWORD(WINAPI* PCLUSTER_CLEAR_BACKUP_STATE_FOR_SHARED_VOLUME)(LPCWSTR lpszVolumePathName);
 BOOL WINAPI ClusterGetVolumeNameForVolumeMountPoint(LPCWSTR lpszVolumeMountPoint, LPWSTR lpszVolumeName,
@@ -146,6 +153,9 @@ typedef DWORD(WINAPI* PCLUSTER_PREPARE_SHARED_VOLUME_FOR_BACKUP)(LPCWSTR lpszFil
 
 /* ---- property lists -------------------------------------------------------------------------------------------- */
 
+/* Find: ERROR_FILE_NOT_FOUND for an absent name, ERROR_INVALID_DATA for a malformed list or a value of another format.
+ * Get: pValueStruct lies in the list, which then begins behind its property; bad data is ERROR_INVALID_PARAMETER, and
+ * the old value is ignored. Texts and bytes are copies, whose pointers may be null. */
 DWORD WINAPI ResUtilFindBinaryProperty(PVOID pPropertyList, DWORD cbPropertyListSize, LPCWSTR pszPropertyName,
                                        LPBYTE* pbPropertyValue, LPDWORD pcbPropertyValueSize);
 typedef DWORD(WINAPI* PRESUTIL_FIND_BINARY_PROPERTY)(PVOID pPropertyList, DWORD cbPropertyListSize,
@@ -222,6 +232,9 @@ typedef DWORD(WINAPI* PRESUTIL_GET_SZ_PROPERTY)(LPWSTR* ppszOutValue, PCLUSPROP_
 
 /* ---- values of a key ------------------------------------------------------------------------------------------- */
 
+/* A value of another type is ERROR_INVALID_PARAMETER. An absent number gives its default, and anything else that is
+ * absent ERROR_FILE_NOT_FOUND. Set: the optional output points to null or to an earlier copy, which is freed and
+ * replaced. */
 DWORD WINAPI ResUtilGetBinaryValue(HKEY hkeyClusterKey, LPCWSTR pszValueName, LPBYTE* ppbOutValue,
                                    LPDWORD pcbOutValueSize);
 typedef DWORD(WINAPI* PRESUTIL_GET_BINARY_VALUE)(HKEY hkeyClusterKey, LPCWSTR pszValueName, LPBYTE* ppbOutValue,
@@ -265,6 +278,11 @@ DWORD WINAPI ResUtilSetValueEx(HKEY hkeyClusterKey, LPCWSTR valueName, DWORD val
 
 /* ---- property tables ------------------------------------------------------------------------------------------- */
 
+/* A buffer that is null or too small gives ERROR_MORE_DATA and *pcbRequired; another null pointer ERROR_BAD_ARGUMENTS.
+ * A list is refused with ERROR_INSUFFICIENT_BUFFER if it ends early, ERROR_INVALID_DATA if it is malformed or out of
+ * range, and ERROR_INVALID_PARAMETER for a property that is unknown, read-only or of another format. A block that
+ * receives values begins as zeros, or was filled before: what is replaced is freed. A failure changes neither the key
+ * nor the block. */
 DWORD WINAPI ResUtilAddUnknownProperties(HKEY hkeyClusterKey, PRESUTIL_PROPERTY_ITEM pPropertyTable,
                                          PVOID pOutPropertyList, DWORD pcbOutPropertyListSize, LPDWORD pcbBytesReturned,
                                          LPDWORD pcbRequired);
@@ -374,6 +392,9 @@ typedef DWORD(WINAPI* PRESUTIL_VERIFY_PROPERTY_TABLE)(PRESUTIL_PROPERTY_ITEM pPr
 
 /* ---- objects --------------------------------------------------------------------------------------------------- */
 
+/* Handles that are returned are new, and the caller closes them. A search without a result fails with
+ * ERROR_NO_MORE_ITEMS. A callback does not close its handle; ERROR_NO_MORE_ITEMS ends the walk with success, and any
+ * other error ends it and is returned. */
 DWORD WINAPI ResUtilDupGroup(HGROUP group, HGROUP* copy);
 DWORD WINAPI ResUtilDupResource(HRESOURCE resource, HRESOURCE* copy);
 DWORD WINAPI ResUtilEnumGroups(HCLUSTER hCluster, HGROUP hSelf, LPGROUP_CALLBACK_EX pResCallBack, PVOID pParameter);
@@ -465,6 +486,8 @@ typedef DWORD(WINAPI* PRES_UTIL_VERIFY_SHUTDOWN_SAFE)(DWORD flags, DWORD reason,
 
 /* ---- workers --------------------------------------------------------------------------------------------------- */
 
+/* Terminating sets the flag, unless WaitOnly, and waits for the routine: WAIT_TIMEOUT after the timeout. Several
+ * threads may do so at once. A worker that was never created, or is the calling thread, is not waited for. */
 BOOL WINAPI ClusWorkerCheckTerminate(PCLUS_WORKER lpWorker);
 typedef BOOL(WINAPI* PCLUSAPIClusWorkerCheckTerminate)(PCLUS_WORKER lpWorker);
 DWORD WINAPI ClusWorkerCreate(PCLUS_WORKER lpWorker, PWORKER_START_ROUTINE lpStartAddress, PVOID lpParameter);
@@ -478,6 +501,8 @@ DWORD WINAPI ClusWorkerTerminateEx(PCLUS_WORKER ClusWorker, DWORD TimeoutInMilli
 
 /* ---- texts, paths and environments ----------------------------------------------------------------------------- */
 
+/* An environment is a multi-string of UTF-16 on every system, and ResUtilFreeEnvironment frees it. Variables are
+ * written %NAME%. */
 DWORD WINAPI ResUtilCreateDirectoryTree(LPCWSTR pszPath);
 typedef DWORD(WINAPI* PRESUTIL_CREATE_DIRECTORY_TREE)(LPCWSTR pszPath);
 PWSTR WINAPI ResUtilDupString(LPCWSTR pszInString);
@@ -493,6 +518,7 @@ typedef BOOL(WINAPI* PRESUTIL_IS_PATH_VALID)(LPCWSTR pszPath);
 
 /* ---- services -------------------------------------------------------------------------------------------------- */
 
+/* On Linux these return ERROR_CALL_NOT_IMPLEMENTED. ResUtilStopService closes its handle in any case. */
 DWORD WINAPI ResUtilRemoveResourceServiceEnvironment(LPCWSTR pszServiceName, PLOG_EVENT_ROUTINE pfnLogEvent,
                                                      RESOURCE_HANDLE hResourceHandle);
 typedef DWORD(WINAPI* PRESUTIL_REMOVE_RESOURCE_SERVICE_ENVIRONMENT)(LPCWSTR pszServiceName,
@@ -537,6 +563,9 @@ typedef DWORD(WINAPI* PRESUTIL_VERIFY_SERVICE)(SC_HANDLE hServiceHandle);
 
 /* ---- encryption ------------------------------------------------------------------------------------------------ */
 
+/* The key belongs to a resource of the local cluster. lpszProvider and dwType are ignored. Opening fails with
+ * NTE_BAD_KEYSET if the key is missing and is not to be created, and decrypting with NTE_BAD_DATA. FreeClusterCrypt
+ * frees the output. */
 DWORD WINAPI CloseClusterCryptProvider(HCLUSCRYPTPROVIDER hClusCryptProvider);
 typedef DWORD(WINAPI* PCLOSE_CLUSTER_CRYPT_PROVIDER)(HCLUSCRYPTPROVIDER hClusCryptProvider);
 DWORD WINAPI ClusterDecrypt(HCLUSCRYPTPROVIDER hClusCryptProvider, PBYTE pCryptInput, DWORD cbCryptInput,
@@ -560,6 +589,8 @@ typedef HCLUSCRYPTPROVIDER(WINAPI* POPEN_CLUSTER_CRYPT_PROVIDEREX)(LPCWSTR lpszR
 
 /* ---- health faults --------------------------------------------------------------------------------------------- */
 
+/* A fault is known by its Id, and adding it again replaces it. Removing an absent one gives ERROR_NOT_FOUND. The flags
+ * are ignored. */
 DWORD WINAPI ClusAddClusterHealthFault(HCLUSTER hCluster, CLUSTER_HEALTH_FAULT* failure, DWORD flags);
 DWORD WINAPI ClusGetClusterHealthFaults(HCLUSTER hCluster, CLUSTER_HEALTH_FAULT_ARRAY* objects, DWORD flags);
 DWORD WINAPI ClusRemoveClusterHealthFault(HCLUSTER hCluster, LPCWSTR id, DWORD flags);
@@ -570,6 +601,7 @@ DWORD InitializeClusterHealthFaultArray(CLUSTER_HEALTH_FAULT_ARRAY* clusterHealt
 
 /* ---- Paxos tags ------------------------------------------------------------------------------------------------ */
 
+/* The first tells whether the left tag is older, and the second whether both are equal. */
 BOOL ResUtilLeftPaxosIsLessThanRight(const PaxosTagCStruct* left, const PaxosTagCStruct* right);
 BOOL ResUtilPaxosComparer(const PaxosTagCStruct* left, const PaxosTagCStruct* right);
 
