@@ -82,9 +82,20 @@ void declare(CLI::App& app, const Option& option) {
     app.add_option(name)->expected(1)->allow_extra_args(false)->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
 }
 
+// Of an option without a value, which scripts also write as --force=false. By itself it has the value "true".
+bool is_switched_on(const Option& option, const std::string& value, const Call& call) {
+  for (const auto& [on, off] : {std::pair("true", "false"), {"yes", "no"}, {"on", "off"}, {"1", "0"}})
+    if (same_name(value, on) || same_name(value, off)) return same_name(value, on);
+  throw WrongUsage{option.name + " takes no value but true or false, not \"" + value + '"', call.command->words};
+}
+
 void take(CLI::App& app, const Option& option, Call& call) {
   const CLI::Option* read = app.get_option(option.name);
-  if (read->count() > 0) call.given.push_back({option.name, option.value.empty() ? Words() : read->results()});
+  if (read->count() == 0) return;
+  if (!option.value.empty())
+    call.given.push_back({option.name, read->results()});
+  else if (is_switched_on(option, read->results().back(), call))
+    call.given.push_back({option.name, {}});
 }
 
 [[noreturn]] void refuse_option(const Command& command, const std::string& wrong) {

@@ -138,6 +138,7 @@ clusctl_tests(typing_test.sh
     type_of_a_value_can_be_stated
     text_is_not_changed_in_silence
     what_get_prints_is_set_as_the_same_value
+    option_that_is_set_to_false_is_off
     id_may_have_its_braces
   NATIVE_CASES
     script_with_the_line_ends_of_windows_works
