@@ -18,14 +18,14 @@ constexpr ValueType kValueTypes[] = {
     {CLUSPROP_FORMAT_SZ, "text", "a text"},
     {CLUSPROP_FORMAT_EXPAND_SZ, "expand", "a text"},
     {CLUSPROP_FORMAT_MULTI_SZ, "texts", "a text, or several as a JSON array",
-     "None of them is empty or has a zero character."},
+     "None of them is empty or has a zero character. One that begins with [ has to be in an array."},
     {CLUSPROP_FORMAT_DWORD, "dword", "a number", "It is from 0 to 4294967295."},
     {CLUSPROP_FORMAT_LONG, "long", "a number", "It is from -2147483648 to 2147483647."},
     {CLUSPROP_FORMAT_WORD, "word", "a number", "It is from 0 to 65535."},
     {CLUSPROP_FORMAT_ULARGE_INTEGER, "qword", "a number", "It has 64 bits without a sign."},
     {CLUSPROP_FORMAT_LARGE_INTEGER, "longlong", "a number", "It has 64 bits with a sign."},
     {CLUSPROP_FORMAT_FILETIME, "filetime", "a number", "It has 64 bits without a sign."},
-    {CLUSPROP_FORMAT_BINARY, "binary", "bytes as hexadecimal digits"},
+    {CLUSPROP_FORMAT_BINARY, "binary", "bytes as hexadecimal digits", "Each byte has two, as in 01ff or 01 ff."},
 };
 
 const ValueType& type_of_format(WORD format) {
@@ -76,14 +76,14 @@ std::optional<std::string> texts_from_text(const std::string& text) {
   return clus::property_list::texts_bytes(texts);
 }
 
-std::optional<std::string> bytes_from_text(std::string text) {
-  std::erase(text, ' ');
-  if (text.size() % 2 != 0) return std::nullopt;
+// Blanks stand between bytes only: "1 2" is not 0x12.
+std::optional<std::string> bytes_from_text(const std::string& text) {
   std::string bytes;
-  for (const char* at = text.data(); at != text.data() + text.size(); at += 2) {
+  for (auto at = text.find_first_not_of(' '); at != std::string::npos; at = text.find_first_not_of(' ', at + 2)) {
     BYTE byte = 0;
-    const auto read = std::from_chars(at, at + 2, byte, 16);
-    if (read.ec != std::errc() || read.ptr != at + 2) return std::nullopt;
+    const char* const digits = text.c_str() + at;
+    const auto read = std::from_chars(digits, digits + 2, byte, 16);
+    if (read.ec != std::errc() || read.ptr != digits + 2) return std::nullopt;
     bytes += static_cast<char>(byte);
   }
   return bytes;

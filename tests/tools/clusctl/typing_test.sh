@@ -48,6 +48,7 @@ text_is_not_changed_in_silence() {
   expect_err 'Mask=0x10 is stored as the number 16'
   private Mask=0x20
   for wrong in '["a","","b"]' '["a\u0000b"]'; do fails 'None of them is empty' group set Role --private --as texts "List=$wrong"; done
+  for wrong in '1 2' 012 '01 f'; do fails 'Each byte has two' group set Role --private --as binary "Bytes=$wrong"; done
   private $'Lines=a\tb'
   prints 'a b' group get Role --private Lines
   expect_err 'only --json shows'
