@@ -92,6 +92,9 @@ bool has_fitting_owner(const Call& call, HCLUSTER cluster, const std::string& ow
 }
 
 int wait_for_state(const Call& call) {
+  for (const char* option : {"--on", "--not-on"})  // as by a variable that a script has not set
+    if (call.has(option) && call.list(option).empty())
+      throw WrongUsage{std::string(option) + " names no node", call.command->words};
   const KindInfo& kind = info(call.command->kind);
   const std::string wanted = state_asked_for(call), what = std::string("The ") + kind.noun + " \"" + call.word(0) + '"';
   return wait_in_cluster(call, [&](HCLUSTER cluster) -> std::string {

@@ -47,6 +47,8 @@ wait_says_what_is_not_yet_so() {
   fails 'RPC_S_SERVER_UNAVAILABLE' wait node N1 --cluster C2
   refused "$clusctl" wait group Web Onlin
   expect_err 'did you mean "Online"?'
+  refused "$clusctl" wait group Web --not-on ''
+  expect_err 'names no node'
 }
 
 wait_ends_when_another_process_has_acted() {
