@@ -16,6 +16,10 @@ std::optional<int> held_signal();
 // Sets an environment variable for this process and all that it starts. Both texts are ASCII.
 void set_variable(const char* name, const char* value);
 
+// Keeps the calls of this process out of the trace. CLUSAPI_TRACE stays set for all that it starts. Before the first
+// call of the API, at which the library reads it.
+void leave_trace_to_command();
+
 // A new state folder for this process and all that it starts, and for nobody else. It is deleted with this object, and what was
 // started and still runs is ended first. When this process is killed that is done as well: on Windows the folder goes with the
 // next one that is made.

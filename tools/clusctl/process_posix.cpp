@@ -143,6 +143,16 @@ void OwnStateFolder::keep() {
 
 void set_variable(const char* name, const char* value) { setenv(name, value, 1); }
 
+void leave_trace_to_command() {
+  constexpr char kTrace[] = "CLUSAPI_TRACE";
+  const char* const set = std::getenv(kTrace);
+  if (!set) return;
+  const std::string value = set;
+  unsetenv(kTrace);
+  CloseCluster(nullptr);
+  set_variable(kTrace, value.c_str());
+}
+
 // ---- signals and the command ----------------------------------------------------------------------------------------
 
 void hold_signals() {

@@ -113,6 +113,16 @@ void OwnStateFolder::keep() {
 
 void set_variable(const char* name, const char* value) { _putenv_s(name, value); }
 
+void leave_trace_to_command() {
+  constexpr wchar_t kTrace[] = L"CLUSAPI_TRACE";
+  std::wstring value(GetEnvironmentVariableW(kTrace, nullptr, 0), L'\0');
+  if (value.empty()) return;
+  GetEnvironmentVariableW(kTrace, value.data(), static_cast<DWORD>(value.size()));
+  SetEnvironmentVariableW(kTrace, nullptr);
+  CloseCluster(nullptr);
+  SetEnvironmentVariableW(kTrace, value.c_str());
+}
+
 int OwnStateFolder::run(std::vector<std::string> command) const {
   std::wstring line;
   for (const auto& word : command) line += (line.empty() ? L"" : L" ") + quoted(wide(word));

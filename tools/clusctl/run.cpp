@@ -14,6 +14,7 @@ int run_command(const Call& call) {
   if (call.has("--from") && (call.has("--node") || call.has("--ip")))
     throw WrongUsage{"the file of --from has the nodes and addresses; leave out --node and --ip", call.command->words};
   hold_signals();
+  leave_trace_to_command();
   if (call.has("--instant")) set_variable("CLUSAPI_INSTANT", "1");
   OwnStateFolder folder;
   const RunReport report(call, folder);

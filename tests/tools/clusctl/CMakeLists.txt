@@ -120,6 +120,7 @@ clusctl_tests(run_test.sh
   CASES
     failed_command_shows_the_log_and_keeps_the_folder
     instant_run_passes_that_on
+    trace_of_a_run_has_only_the_calls_of_its_command
   NATIVE_CASES
     folder_is_kept_as_asked
     only_the_end_of_this_run_is_shown_of_a_log)

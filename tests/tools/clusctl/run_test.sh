@@ -54,6 +54,13 @@ failed_command_shows_the_log_and_keeps_the_folder() {
   ((${#emulator[@]})) || rm -r "$kept"
 }
 
+trace_of_a_run_has_only_the_calls_of_its_command() {
+  CLUSAPI_TRACE=stderr ctl run --node A -- "$own" node list
+  expect_code 0
+  expect_err 'GetClusterNodeState('
+  ! grep -F 'CreateCluster(' "$err" || fail 'the calls of run are in the trace'
+}
+
 instant_run_passes_that_on() {
   ctl run --node A --ip 10.0.0.10/24 --instant -- "$own" group offline 'Cluster Group'
   expect_code 0
