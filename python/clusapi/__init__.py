@@ -254,7 +254,7 @@ def load(path: Union[str, os.PathLike[str], None] = None) -> Library:
     of this module, from the installation of this module, or from where the system finds it."""
     given = path or os.environ.get("CLUSAPI_LIBRARY")
     if given:
-        return Library(os.path.abspath(given))
+        return Library(os.path.abspath(os.path.expanduser(given)))
     for folder in (pathlib.Path(sys.argv[0]).resolve().parent, pathlib.Path(__file__).resolve().parent, *_installation.folders()):
         for name in _FILES:
             if (folder / name).is_file():

@@ -23,6 +23,9 @@ from . import HCLUSTER, ClusterError, Library, _installation, _open_handles, _pr
 Path = Union[str, "os.PathLike[str]"]
 Names = Union[str, Sequence[str]]
 
+# What clusctl says becomes an exception, and a trace is to show the code under test.
+_QUIET = {"CLUSAPI_LOG": "", "CLUSAPI_TRACE": ""}
+
 
 def _find_clusctl(api: Library) -> str:
     library = pathlib.Path(api._name).parent
@@ -97,11 +100,12 @@ class Cluster:
         self.name = name or ("" if file else "C1")
         self._clusctl = _find_clusctl(self.api)
         self._is_temporary = folder is None
-        self.folder = pathlib.Path(folder or tempfile.mkdtemp(prefix="clusapi-")).resolve()
+        self.folder = pathlib.Path(folder or tempfile.mkdtemp(prefix="clusapi-")).expanduser().resolve()
         self._environment: Dict[str, Optional[str]] = {}
         self._is_open = True
         _open_handles.noted = []
         try:
+            self.folder.mkdir(mode=0o700, parents=True, exist_ok=True)
             self._configure(instant, config)
             if file:
                 self.ctl("apply", "--", os.fspath(file))
@@ -165,7 +169,7 @@ class Cluster:
             raise RuntimeError("the Cluster is closed")
         done = subprocess.run([self._clusctl, *_options(cluster=self.name or None), *words], stdin=subprocess.DEVNULL,
                               capture_output=True, encoding="utf-8", errors="replace", check=False,
-                              env={**os.environ, "CLUSAPI_STATE_DIR": str(self.folder), "CLUSAPI_LOG": ""})
+                              env={**os.environ, "CLUSAPI_STATE_DIR": str(self.folder), **_QUIET})
         if done.returncode != 0:
             raise _error_of(done.returncode, done.stderr)
         return done.stdout

@@ -45,6 +45,16 @@ class Isolation(unittest.TestCase):
             self.assertFalse(empty.handle)
             Cluster()
 
+    def test_folder_may_be_at_home(self):
+        with tempfile.TemporaryDirectory() as home, unittest.mock.patch.dict(os.environ, HOME=home, USERPROFILE=home):
+            with Cluster(folder="~/clusters", config={"strict": True}):
+                self.assertTrue(os.path.exists(os.path.join(home, "clusters", "cluster.db")))
+
+    def test_calls_of_clusctl_stay_out_of_a_trace(self):
+        with Cluster() as cluster, unittest.mock.patch.dict(os.environ, CLUSAPI_TRACE=str(cluster.folder / "trace")):
+            cluster.settle()
+            self.assertFalse((cluster.folder / "trace").exists())
+
     def test_site_is_refused(self):
         with self.assertRaisesRegex(RuntimeError, "names a site"):
             Cluster(config={"engine": "clusnode", "clusnode": {"folder": "no-daemon"}})
