@@ -489,7 +489,9 @@ TraceSetting trace_setting() {
   const auto value = trace_variable();
   if (!value) return {};
   const std::string file = path_as_meant(*value, system_environment()).value_or(*value);
-  if (file == "stderr" || file == "stderr:json") return {true, {}, file != "stderr"};
+  if (file.empty() || file == "0") return {};
+  if (file == "1" || file == "stderr" || file == "stderr:json") return {true, {}, file == "stderr:json"};
+  if (file == "stdout" || file.starts_with("stderr:")) return {.is_on = true, .file = file, .is_mistaken = true};
   const bool as_json = file.ends_with(".jsonl") || file.ends_with(".json");
   try {
     return {true, absolute_from({}, file), as_json};

@@ -29,10 +29,12 @@ struct Trace {
   void write(const Json& record) {
     const std::string line = setting.as_json ? as_json_line(record) : as_text_line(record);
     if (setting.file.empty()) return log::system::write_to_stderr(line);
-    if (auto file = log::system::File::open_log(setting.file)) return file->append(line, false);
+    if (!setting.is_mistaken) {
+      if (auto file = log::system::File::open_log(setting.file)) return file->append(line, false);
+    }
     if (has_complained.exchange(true)) return;
     log::system::write_to_stderr("clusapi: CLUSAPI_TRACE: cannot write to " + printable(setting.file) +
-                                 ". Name a regular file in a folder that you may write to, or stderr.\n");
+                                 ". Name a regular file in a folder that you may write to, stderr or stderr:json.\n");
   }
 };
 

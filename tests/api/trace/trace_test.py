@@ -118,6 +118,11 @@ class Places(InFolder):
         told = run(self.folder, "no/such/folder")[1]
         self.assertRegex(told, r"^clusapi: CLUSAPI_TRACE: cannot write to .*folder\. .*\n$")
 
+    def test_a_word_by_which_nobody_means_a_file_makes_none(self):
+        for value, said in (("0", "^$"), ("1", r"OpenCluster\("), ("stderr:debug", "cannot write to stderr:debug")):
+            self.assertRegex(run(self.folder, value, "observe")[1], said)
+        self.assertLessEqual(set(os.listdir(self.folder)), {"state"})
+
     def test_an_observer_hears_each_call_of_the_program_until_it_is_taken_away(self):
         for trace in ("", "trace"):
             self.assertEqual(run(self.folder, trace, "observe")[0], "OpenCluster\nClusapiObserveCalls\n")
