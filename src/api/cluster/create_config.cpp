@@ -65,6 +65,8 @@ Error expect_nothing(const CREATE_CLUSTER_CONFIG& config) {
 
 }  // namespace
 
+bool is_known_config_version(DWORD version) { return form_of(version) != 0; }
+
 Result<setup::CreateRequest> read_config(const CREATE_CLUSTER_CONFIG* config, bool strict) {
   if (!config) return refuse(Error::InvalidParameter, "(itself)", "the pointer is null");
   const DWORD version = form_of(config->dwVersion);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstring>
 
+#include "api/cluster/create_config.hpp"
 #include "api/trace/names.hpp"
 #include "base/text.hpp"
 #include "clusapi.h"
@@ -67,10 +68,31 @@ std::u16string units_at(const void* address, std::size_t length) {
   return text;
 }
 
-Json shown_text(const void* address, std::size_t length = kShownCharacters) {
-  if (!address) return nullptr;
-  const std::u16string text = units_at(address, std::min(length, kShownCharacters));
-  return as_utf8(text) + (text.size() == kShownCharacters ? "..." : "");
+std::string shortened(std::u16string_view text) {
+  return as_utf8(text.substr(0, kShownCharacters)) + (text.size() > kShownCharacters ? "..." : "");
+}
+
+Json shown_text(const void* address, std::size_t length = SIZE_MAX) {
+  return address ? Json(shortened(units_at(address, std::min(length, kShownCharacters + 1)))) : Json();
+}
+
+// Texts that follow each other within so many bytes, which need have no terminator.
+Json shown_texts(const void* address, Word bytes) {
+  if (bytes > kReadBytes) return Json::object();
+  const auto texts = property_list::texts_in({static_cast<const char*>(address), static_cast<std::size_t>(bytes)});
+  if (texts.size() > kShownItems) return Json::object();
+  Json all = Json::array();
+  for (const auto& text : texts) all.push_back(shortened(text));
+  return all;
+}
+
+Json shown_filter(const NOTIFY_FILTER_AND_TYPE& filter) {
+  return {{"dwObjectType", filter.dwObjectType}, {"FilterFlags", filter.FilterFlags}};
+}
+
+template <class Item>
+Json name_of_item(Word address) {
+  return {{"lpszName", shown_text(value_at<Item>(address).lpszName)}};
 }
 
 Json with_constant(std::int64_t value, std::string_view constant) {
@@ -86,14 +108,20 @@ Json shown_items(const void* items, Word count, const Item& item) {
   return all;
 }
 
-// All forms of the structure begin with these members.
+// All forms of the structure begin with these members. Pointers that the function would not follow may lead nowhere.
 Json shown_config(const CREATE_CLUSTER_CONFIG& config) {
+  Json shown{{"dwVersion", config.dwVersion}};
+  if (!is_known_config_version(config.dwVersion)) return shown;
+  shown["lpszClusterName"] = shown_text(config.lpszClusterName);
+  if (config.fEmptyCluster != 0) {
+    shown["fEmptyCluster"] = true;
+    return shown;
+  }
   const auto node = [&](std::size_t i) { return shown_text(config.ppszNodeNames[i]); };
   const auto address = [&](std::size_t i) { return shown_text(config.pIpEntries[i].lpszIpAddress); };
-  return {{"dwVersion", config.dwVersion},
-          {"lpszClusterName", shown_text(config.lpszClusterName)},
-          {"ppszNodeNames", shown_items(config.ppszNodeNames, config.cNodes, node)},
-          {"pIpEntries", shown_items(config.pIpEntries, config.cIpEntries, address)}};
+  shown["ppszNodeNames"] = shown_items(config.ppszNodeNames, config.cNodes, node);
+  shown["pIpEntries"] = shown_items(config.pIpEntries, config.cIpEntries, address);
+  return shown;
 }
 
 }  // namespace
@@ -116,12 +144,14 @@ Json DescribedCall::argument(std::size_t index) {
     return with_constant(static_cast<DWORD>(word), name_of_control_code(static_cast<DWORD>(word)));
   if (parameter.type == "BOOL") return word != 0;
   if (parameter.type == "GUID") return not_shown(word);
-  if (parameter.type == "NOTIFY_FILTER_AND_TYPE" && !parameter.is_pointer) {
-    const auto filter = value_at<NOTIFY_FILTER_AND_TYPE>(word);
-    return {{"dwObjectType", filter.dwObjectType}, {"FilterFlags", filter.FilterFlags}};
+  if (parameter.type == "NOTIFY_FILTER_AND_TYPE") {
+    const auto* filters = pointer_in<NOTIFY_FILTER_AND_TYPE>(word);
+    const auto filter = [&](std::size_t i) { return shown_filter(filters[i]); };
+    return parameter.is_pointer ? shown_items(filters, words_[index + 1], filter) : filter(0);
   }
   if (!is_address(parameter)) return word;
   if (word == 0) return nullptr;
+  if (parameter.name.ends_with("Properties")) return shown_texts(pointer_in<void>(word), words_[index + 1]);
   if (is_text_type(parameter.type) && !has_part(parameter.name, "Password")) return shown_text(pointer_in<void>(word));
   if (parameter.type == "PCREATE_CLUSTER_CONFIG") return shown_config(*pointer_in<CREATE_CLUSTER_CONFIG>(word));
   if (parameter.name == "lpInBuffer") return input_buffer(index);
@@ -170,6 +200,11 @@ Json DescribedCall::output(std::size_t index, bool has_succeeded) {
     return has_succeeded || is_size ? Json(value_at<DWORD>(word)) : Json();
   }
   if (!has_succeeded) return nullptr;
+  if (parameter.type == "DWORD_PTR" && parameter.is_pointer) return value_at<DWORD_PTR>(word);
+  if (parameter.type == "PNOTIFY_FILTER_AND_TYPE") return shown_filter(value_at<NOTIFY_FILTER_AND_TYPE>(word));
+  if (parameter.type == "PCLUSTER_ENUM_ITEM") return name_of_item<CLUSTER_ENUM_ITEM>(word);
+  if (parameter.type == "PCLUSTER_GROUP_ENUM_ITEM") return name_of_item<CLUSTER_GROUP_ENUM_ITEM>(word);
+  if (parameter.type == "PCLUSTER_RESOURCE_ENUM_ITEM") return name_of_item<CLUSTER_RESOURCE_ENUM_ITEM>(word);
   if (name.starts_with("ph") || name.starts_with("pH")) {
     if (parameter.type != "HRESULT") return handles_.describe(value_at<std::uintptr_t>(word), prototype_.name);
   } else if (parameter.type == "LPWSTR" && name != "lpmszInterfaceNameList" && words_[index + 1] != 0) {

@@ -40,9 +40,9 @@ std::string time_of_day() {
 std::string string_at(const Json& object, const char* key) { return object.at(key).get<std::string>(); }
 
 std::string in_quotes(const std::string& text) {
-  std::string quoted = "\"";
-  for (const char each : printable(text)) quoted += each == '"' ? std::string("\\\"") : std::string(1, each);
-  return quoted + '"';
+  std::string escaped;
+  for (const char each : text) escaped.append(each == '"' || each == '\\' ? 1 : 0, '\\') += each;
+  return '"' + printable(escaped) + '"';
 }
 
 std::string in_hex(std::uint64_t number) {
@@ -53,7 +53,7 @@ std::string in_hex(std::uint64_t number) {
 
 bool has_bits(std::string_view name) {
   for (const char* part : {"lags", "Access", "Desired", "Filter", "Options", "Information", "Code", "Key", "Version"})
-    if (name.find(part) != std::string_view::npos) return !name.ends_with("Count");
+    if (name.find(part) != std::string_view::npos) return !name.ends_with("Count") && !name.starts_with("lpc");
   return false;
 }
 

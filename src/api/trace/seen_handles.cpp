@@ -3,6 +3,7 @@
 #include "api/edge/objects.hpp"
 #include "api/registry/key_object.hpp"
 #include "base/cause.hpp"
+#include "base/sleep.hpp"
 
 namespace clus::api::trace {
 namespace {
@@ -64,13 +65,16 @@ Json kind_and_name(const Object& object) {
 
 Json SeenHandles::describe(Word handle, std::string_view function) {
   if (handle == 0) return nullptr;
-  const std::lock_guard lock(mutex_);
+  if (handle == UINTPTR_MAX) return {{"value", -1}, {"constant", "INVALID_HANDLE_VALUE"}};
+  std::unique_lock lock(mutex_);
   const auto object = object_behind(handle);
   const auto seen = seen_.find(handle);
   // The number of a closed handle is given out again at last.
   if (seen != seen_.end() && !(object && seen->second.described.contains("closed"))) return seen->second.described;
   if (!object) return {{"kind", "invalid"}};
+  lock.unlock();  // the name of a cluster may have to come from its store
   Json described = kind_and_name(*object);
+  lock.lock();
   described["handle"] = ++count_;
   seen_.insert_or_assign(handle, Seen{described, std::string(function)});
   return described;
@@ -89,8 +93,10 @@ void SeenHandles::look_again(Word handle) {
 }
 
 std::vector<Json> SeenHandles::never_closed() {
-  const std::unique_lock lock(mutex_, std::try_to_lock);
-  if (!lock) return {};
+  constexpr int kTries = 2'000, kPause_us = 500;
+  std::unique_lock lock(mutex_, std::defer_lock);
+  for (int tries = 0; !lock.try_lock(); sleep_us(kPause_us))
+    if (++tries == kTries) return {};
   std::map<std::uint64_t, const Seen*> open;
   for (const auto& [handle, seen] : seen_)
     if (!seen.described.contains("closed")) open.emplace(seen.described.at("handle"), &seen);

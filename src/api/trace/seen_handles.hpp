@@ -19,8 +19,8 @@ class SeenHandles {
   // After a call that may have closed it.
   void look_again(Word handle);
 
-  // Returns a record for each, the oldest first. It does not wait: a thread that the end of the process has stopped may
-  // hold the lock.
+  // Returns a record for each, the oldest first. It waits only a second for other threads: one that the end of the
+  // process has stopped may hold the lock.
   std::vector<Json> never_closed();
 
  private:

@@ -60,6 +60,43 @@ void use_registry(HCLUSTER cluster) {
   ClusterRegCloseKey(root);
 }
 
+// The functions refuse these without following the pointers.
+void create_with_wild_pointers() {
+  CREATE_CLUSTER_CONFIG config{};
+  config.lpszClusterName = reinterpret_cast<PCWSTR>(8);
+  CreateClusterCNOless(&config, nullptr, nullptr);
+  config = {};
+  config.dwVersion = CLUSAPI_VERSION_SERVER2008;
+  config.lpszClusterName = CLUSAPI_TEXT("C2");
+  config.fEmptyCluster = TRUE;
+  config.cNodes = 1;
+  config.ppszNodeNames = reinterpret_cast<PCWSTR*>(8);
+  CreateClusterCNOless(&config, nullptr, nullptr);
+}
+
+void list_groups(HCLUSTER cluster) {
+  const WCHAR names[] = CLUSAPI_TEXT("Priority\0Description\0");
+  HGROUPENUMEX groups = ClusterGroupOpenEnumEx(cluster, names, sizeof names, names, 0, 0);
+  CLUSTER_GROUP_ENUM_ITEM room[64];
+  DWORD bytes = sizeof room;
+  ClusterGroupEnumEx(groups, 0, room, &bytes);
+  ClusterGroupCloseEnumEx(groups);
+}
+
+void hear_of_a_deleted_group(HCLUSTER cluster) {
+  NOTIFY_FILTER_AND_TYPE filter{CLUSTER_OBJECT_TYPE_GROUP, CLUSTER_CHANGE_GROUP_DELETED_V2}, heard{};
+  HCHANGE port = CreateClusterNotifyPortV2(static_cast<HCHANGE>(INVALID_HANDLE_VALUE), cluster, &filter, 1, 7);
+  HGROUP group = CreateClusterGroup(cluster, CLUSAPI_TEXT("New"));
+  DeleteClusterGroup(group);
+  DWORD_PTR key = 0;
+  WCHAR name[64];
+  DWORD length = 64;
+  GetClusterNotifyV2(port, &key, &heard, nullptr, nullptr, nullptr, nullptr, nullptr, nullptr, name, &length, nullptr,
+                     nullptr, 60'000);
+  CloseClusterNotifyPort(port);
+  CloseClusterGroup(group);
+}
+
 }  // namespace
 
 int main(int argc, char**) {
@@ -91,6 +128,9 @@ int main(int argc, char**) {
   CloseClusterGroup(group);
   print_last_error();
   CloseClusterNode(reinterpret_cast<HNODE>(name));
+  create_with_wild_pointers();
+  list_groups(cluster);
+  hear_of_a_deleted_group(cluster);
   CloseCluster(cluster);
   return 0;
 }

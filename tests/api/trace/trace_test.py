@@ -75,6 +75,25 @@ class Records(unittest.TestCase):
         self.assertEqual(arguments["lpInBuffer"], {"properties": ["Password"]})
         self.assertEqual(arguments["hResource"]["name"], "App")
 
+    def test_pointers_that_the_function_does_not_follow_are_not_followed(self):
+        unknown, empty = (call["arguments"]["pConfig"] for call in self.calls("CreateClusterCNOless"))
+        self.assertEqual((unknown, empty["fEmptyCluster"]), ({"dwVersion": 0}, True))
+
+    def test_a_list_of_names_is_read_as_far_as_its_size_says(self):
+        arguments = self.calls("ClusterGroupOpenEnumEx")[0]["arguments"]
+        self.assertEqual(arguments["lpszProperties"], ["Priority", "Description"])
+        self.assertEqual(arguments["lpszRoProperties"], [])
+
+    def test_an_item_of_a_list_has_its_name(self):
+        name = self.calls("ClusterGroupEnumEx")[0]["outputs"]["pItem"]["lpszName"]
+        self.assertIn(name, ("Available Storage", "Cluster Group", "Web"))
+
+    def test_a_port_shows_what_it_is_asked_for_and_what_it_tells(self):
+        asked = self.calls("CreateClusterNotifyPortV2")[0]["arguments"]
+        told = self.calls("GetClusterNotifyV2")[0]["outputs"]
+        self.assertEqual(asked["hChange"]["constant"], "INVALID_HANDLE_VALUE")
+        self.assertEqual((asked["Filters"], told["lpdwNotifyKey"]), ([told["pFilterAndType"]], 7))
+
     def test_secrets_stay_out(self):
         for function in ("ClusterRegSetValue", "ClusterRegQueryValue", "SetClusterServiceAccountPassword"):
             self.assertTrue(self.calls(function))
@@ -85,7 +104,7 @@ class Records(unittest.TestCase):
         self.assertEqual(self.calls("OpenClusterResource")[0]["arguments"]["lpszResourceName"], "a\n\x1b\ufffd")
 
     def test_a_handle_that_is_used_after_its_close_is_named(self):
-        first, second = (call["arguments"]["hGroup"] for call in self.calls("CloseClusterGroup"))
+        first, second = (call["arguments"]["hGroup"] for call in self.calls("CloseClusterGroup")[:2])
         self.assertEqual(second, dict(first, closed=True))
         self.assertEqual(self.calls("CloseClusterNode")[0]["arguments"]["hNode"], {"kind": "invalid"})
 
@@ -101,7 +120,7 @@ class Places(InFolder):
         for line in lines:
             self.assertRegex(line, r"^\d{4}-\d\d-\d\dT[\d:.]{15}Z \[\d+/\d+\] (\w+\(.*\) = .* <\d+ us>|never closed: )")
         text = "\n".join(lines)
-        self.assertIn(r'OpenClusterGroup(hCluster=cluster#1 "C1", lpszGroupName="no \"such\" group\") = NULL, '
+        self.assertIn(r'OpenClusterGroup(hCluster=cluster#1 "C1", lpszGroupName="no \"such\" group\\") = NULL, '
                       "error 5013 ERROR_GROUP_NOT_FOUND <", text)
         self.assertIn('CloseClusterGroup(hGroup=closed group#2 "Web") = FALSE, error 6 ERROR_INVALID_HANDLE', text)
         self.assertIn('never closed: resource#3 "App", from CreateClusterResource', text)
