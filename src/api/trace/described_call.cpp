@@ -5,6 +5,7 @@
 
 #include "api/cluster/create_config.hpp"
 #include "api/trace/names.hpp"
+#include "base/secrets.hpp"
 #include "base/text.hpp"
 #include "clusapi.h"
 #include "property_list/property_list.hpp"
@@ -28,13 +29,6 @@ T value_at(Word address) {
 }
 
 bool has_part(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
-
-bool is_secret(std::string_view name) {
-  const std::string folded = fold_case(name);
-  for (const char* part : {"PASS", "PWD", "SECRET", "TOKEN", "KEY", "CREDENTIAL"})
-    if (has_part(folded, part)) return true;
-  return false;
-}
 
 bool is_handle_type(std::string_view type) { return type.starts_with('H') && type != "HRESULT"; }
 bool is_handle(const Parameter& parameter) { return is_handle_type(parameter.type) && !parameter.is_pointer; }
@@ -181,7 +175,7 @@ Json DescribedCall::input_buffer(std::size_t index) {
   Json names = Json::array();
   for (const auto& property : *properties) {
     if (names.size() <= kShownItems) names.push_back(names.size() < kShownItems ? Json(property.name) : Json::object());
-    if (!is_secret(property.name)) continue;
+    if (!names_a_secret(property.name)) continue;
     for (const auto& value : property.values)
       secrets_.push_back(printable(as_utf8(property_list::text_in(value.data))));
   }

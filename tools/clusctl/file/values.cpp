@@ -4,6 +4,7 @@
 #include <charconv>
 #include <utility>
 
+#include "base/secrets.hpp"
 #include "base/text.hpp"
 #include "clusapi.h"
 #include "property_list/property_list.hpp"
@@ -91,15 +92,33 @@ void read_typed(const JsonValue& value, const Place& place, Setting& setting) {
 
 std::string one_text_in(std::string_view data) { return clus::to_utf8(codec::text_in(data)).value_or(""); }
 
-bool has_any(const std::string& text, std::initializer_list<const char*> parts) {
-  return std::any_of(parts.begin(), parts.end(),
-                     [&](const char* part) { return text.find(part) != std::string::npos; });
+// Looks for a word that names a secret, and is an option or is given a value: "-token x", "Pwd=x", "\"key\": x".
+bool assigns_a_secret(const std::string& folded) {
+  constexpr char kOfWords[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-";
+  for (std::size_t at = folded.find_first_of(kOfWords); at != std::string::npos;) {
+    const std::size_t end = std::min(folded.find_first_not_of(kOfWords, at), folded.size());
+    const std::string word = folded.substr(at, end - at);
+    const std::size_t next = folded.find_first_not_of(" \t\"'", end);
+    const bool has_value = next != std::string::npos && (folded[next] == '=' || folded[next] == ':');
+    const bool is_option = word.starts_with('-') || (at > 1 && folded.compare(at - 2, 2, " /") == 0);
+    if ((has_value || is_option) && (clus::names_a_secret(word) || word == "SIG")) return true;
+    at = folded.find_first_of(kOfWords, end);
+  }
+  return false;
 }
 
-bool names_a_secret(std::string_view name) {
-  const std::string folded = clus::fold_case(name);
-  return has_any(folded, {"PASSW", "PASSPHRASE", "PWD", "SECRET", "TOKEN", "CREDENTIAL"}) || folded.ends_with("KEY") ||
-         folded.ends_with("PASS");
+// As in https://user:password@host
+bool has_login(const std::string& text) {
+  for (std::size_t at = text.find("://"); at != std::string::npos; at = text.find("://", at + 1)) {
+    const std::size_t end = text.find_first_of("@/ ", at + 3);
+    if (end != std::string::npos && text[end] == '@' && text.rfind(':', end) > at) return true;
+  }
+  return false;
+}
+
+bool tells_a_secret(const std::string& text) {
+  const std::string folded = clus::fold_case(text);
+  return assigns_a_secret(folded) || has_login(text) || folded.find("PRIVATE KEY-----") != std::string::npos;
 }
 
 }  // namespace
@@ -179,11 +198,10 @@ JsonValue schema_of_settings() {
 }
 
 bool is_secret(const Setting& setting, std::string_view path) {
-  if (names_a_secret(setting.name) || has_any(clus::fold_case(path), {"PASSW", "SECRET", "CREDENTIAL"})) return true;
+  if (clus::names_a_secret(setting.name) || clus::names_a_secret(path)) return true;
   const Names texts = texts_in(setting.data);
-  return std::any_of(texts.begin(), texts.end(), [](const std::string& text) {
-    return has_any(clus::fold_case(text), {"PASSWORD=", "PASSWORD:", "-PASSWORD ", "PWD=", "ACCOUNTKEY="});
-  });
+  return std::any_of(texts.begin(), texts.end(), tells_a_secret) ||
+         (setting.type == REG_BINARY && tells_a_secret(setting.data));
 }
 
 }  // namespace clusctl::file

@@ -65,6 +65,17 @@ class Export(Case):
         self.assertIn('Left out of node "N1": the property NodeWeight takes a number from 0 to 1', done.stderr)
         self.assertEqual(json.loads(done.stdout)["nodes"], {"N1": {}})
 
+    def test_secret_is_known_by_its_name_its_key_or_its_text(self):
+        texts = ["app.exe --api-token hunter2", "app.exe /pass hunter2", '{"Password" : "hunter2"}',
+                 "a=1; Secret = hunter2", "https://me:hunter2@db/x", "https://store/c?sv=1&sig=hunter2",
+                 "-----BEGIN PRIVATE KEY-----\nhunter2", ["app.exe", "-pwd", "hunter2"],
+                 {"binary": b"pwd=hunter2".hex()}]
+        plain = {"A": "pwsh -ExecutionPolicy Bypass -File C:\\keys\\x.ps1", "B": "https://me@db:443/x", "C": "a=1"}
+        secret = {"AccessKey2": "hunter2", "Passcode": 1234, **{f"V{i}": text for i, text in enumerate(texts)}}
+        self.ctl.apply({"name": "C1", "nodes": {"N1": {}},
+                        "registry": {"Agent": {**plain, **secret}, "Tokens": {"Web": "hunter2"}}})
+        self.assertEqual(self.ctl.exported()["registry"], {"Agent": plain, "Tokens": {}})
+
 
 if __name__ == "__main__":
     unittest.main()
