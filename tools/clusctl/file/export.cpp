@@ -49,7 +49,7 @@ int export_cluster(const Call& call) {
   if (!call.has("--secrets")) drop_secrets(cluster, losses);
   condense(cluster);
   const std::string text = write_description(cluster);
-  if (call.has("--output"))
+  if (call.has("--output") && call.text("--output") != "-")
     write_file(call.text("--output"), text, call.has("--secrets"));
   else
     std::fputs(text.c_str(), stdout);

@@ -1,5 +1,8 @@
 #include "files.hpp"
 
+#include <fcntl.h>
+#include <sys/stat.h>
+
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
@@ -9,7 +12,6 @@
 #include "../failure.hpp"
 #include "../text.hpp"
 #if defined(_WIN32)
-#include <fcntl.h>
 #include <io.h>
 #endif
 
@@ -25,12 +27,21 @@ struct CloseFile {
 };
 using File = std::unique_ptr<std::FILE, CloseFile>;
 
+// create_file() fails if the name is taken. Nobody else can open a private file, not even while it is still empty.
 #if defined(_WIN32)
 fs::path native(const std::string& path) { return wide(path); }
 File open_file(const fs::path& path, const char* mode) { return File(_wfopen(path.c_str(), wide(mode).c_str())); }
+File create_file(const fs::path& path, bool /*is_private*/) {
+  const int file = _wopen(path.c_str(), _O_WRONLY | _O_CREAT | _O_EXCL | _O_BINARY, _S_IREAD | _S_IWRITE);
+  return File(file < 0 ? nullptr : _fdopen(file, "wb"));
+}
 #else
 fs::path native(const std::string& path) { return path; }
 File open_file(const fs::path& path, const char* mode) { return File(std::fopen(path.c_str(), mode)); }
+File create_file(const fs::path& path, bool is_private) {
+  const int file = open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, is_private ? 0600 : 0666);
+  return File(file < 0 ? nullptr : fdopen(file, "wb"));
+}
 #endif
 
 [[noreturn]] void fail_with(const std::string& path, const char* what, const std::string& why) {
@@ -61,11 +72,16 @@ void write_file(const std::string& path, const std::string& text, bool is_privat
   const fs::path target = native(path_of(path));
   const fs::file_status old = fs::symlink_status(target, ignored);
   const bool is_direct = fs::exists(old) && !fs::is_regular_file(old);  // a link, a pipe or a device stays what it is
-  const fs::path written = is_direct ? target : native(path_of(path) + ".new");
-  File file = open_file(written, "wb");
+  fs::path written = target;
+  File file = is_direct ? open_file(target, "wb") : File();
+  for (int number = 1; !is_direct && !file && (number == 1 || errno == EEXIST); ++number) {
+    written = native(path_of(path) + ".new" + std::to_string(number));
+    file = create_file(written, is_private);
+  }
   if (!file) fail_with(path, "written", std::strerror(errno));
-  if (!is_direct && (is_private || fs::exists(old)))
-    fs::permissions(written, is_private ? fs::perms::owner_read | fs::perms::owner_write : old.permissions(), error);
+  if (is_private && is_direct && fs::is_regular_file(target, ignored))
+    fs::permissions(target, fs::perms::owner_read | fs::perms::owner_write, error);
+  if (!is_private && !is_direct && fs::exists(old)) fs::permissions(written, old.permissions(), error);
   if (!error && (std::fwrite(text.data(), 1, text.size(), file.get()) != text.size() || std::fflush(file.get()) != 0))
     error.assign(errno, std::generic_category());
   file.reset();

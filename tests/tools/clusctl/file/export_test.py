@@ -76,6 +76,20 @@ class Export(Case):
                         "registry": {"Agent": {**plain, **secret}, "Tokens": {"Web": "hunter2"}}})
         self.assertEqual(self.ctl.exported()["registry"], {"Agent": plain, "Tokens": {}})
 
+    @unittest.skipIf(EMULATOR, "it is about links and modes")
+    def test_output_touches_no_other_file_and_is_private_also_behind_a_link(self):
+        self.ctl.apply(SECRETS)
+        others = [self.ctl.folder / name for name in ("out.json.new", "out.json.new1")]
+        for other in others:
+            other.write_text("mine")
+        self.ctl("export", "--output", "out.json")
+        self.assertEqual([other.read_text() for other in others], ["mine", "mine"])
+        (self.ctl.folder / "out.json").chmod(0o644)
+        (self.ctl.folder / "link").symlink_to("out.json")
+        self.ctl("export", "--output", "link", "--secrets")
+        self.assertEqual((self.ctl.folder / "out.json").stat().st_mode & 0o777, 0o600)
+        self.assertEqual(self.ctl("export", "--output", "-"), self.ctl("export"))
+
 
 if __name__ == "__main__":
     unittest.main()
