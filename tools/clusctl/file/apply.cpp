@@ -9,6 +9,7 @@
 #include "actions.hpp"
 #include "checks.hpp"
 #include "commands.hpp"
+#include "defaults.hpp"
 #include "difference.hpp"
 #include "files.hpp"
 #include "merge.hpp"
@@ -16,6 +17,7 @@
 #include "reader.hpp"
 #include "rehearsal.hpp"
 #include "survey.hpp"
+#include "writer.hpp"
 
 namespace clusctl::file {
 namespace {
@@ -66,21 +68,54 @@ Cluster form(const Object& file) {
 }
 
 // A cluster that cannot be completed is taken back, unless it only takes its time.
-void create(Object file, Manner manner) {
-  const Cluster cluster = form(file);
+Cluster create(Object file, Manner manner) {
+  Cluster cluster = form(file);
+  const auto take_back = [&] {
+    if (!manner.is_rehearsal && fault_discard_cluster(file.name.c_str()) != ERROR_SUCCESS)
+      DestroyCluster(cluster.get(), nullptr, nullptr, TRUE);
+  };
   try {
     const Object present = survey(cluster.get());
     merge(file, present, Rest::IsOfCreate);
     Performance(cluster.get(), file, manner).run();
   } catch (const Mistake&) {
-    if (!manner.is_rehearsal && fault_discard_cluster(file.name.c_str()) != ERROR_SUCCESS)
-      DestroyCluster(cluster.get(), nullptr, nullptr, TRUE);
+    take_back();
     throw;
+  } catch (const Failure& failed) {
+    if (failed.status == kFailed) take_back();
+    throw;
+  }
+  return cluster;
+}
+
+// Returns null if no file can describe the cluster.
+Cluster copy_of(Object present) {
+  std::erase_if(present.faults, [](const FaultEntry& each) { return each.fault.kind == clus::faults::Kind::Function; });
+  condense(present);
+  try {
+    Object file = read_description(write_description(present));
+    check_file(file);
+    return create(std::move(file), {.is_rehearsal = true});
+  } catch (const Mistake&) {
+    return {};
   }
 }
 
-void rehearse(const Object& file) {
-  if (!library_explains()) return;
+// Makes the changes to a copy of the cluster. Returns false if there can be none.
+bool rehearse_changes(Object file, const Object& present, Rest rest) {
+  const Rehearsal rehearsal;
+  const Cluster copy = copy_of(present);
+  if (!copy) return false;
+  Object copied = survey(copy.get());
+  copied.is_real = present.is_real;
+  merge(file, copied, rest);
+  Performance(copy.get(), file, {.is_rehearsal = true}).run();
+  return true;
+}
+
+// Null: the cluster is not there.
+void rehearse(const Object& file, const Object* present, Rest rest) {
+  if (!library_explains() || (present && rehearse_changes(file, *present, rest))) return;
   const Rehearsal rehearsal;
   create(file, {.is_rehearsal = true});
 }
@@ -108,6 +143,7 @@ void print_changes(const Call& call, const std::vector<Change>& changes) {
 int apply_file(const Call& call) {
   const std::string path = call.word(0);
   const bool is_dry = call.has("--dry-run");
+  const Rest rest = call.has("--prune") ? Rest::Goes : Rest::Stays;
   const Manner manner{{call.number("--timeout", Manner().limit.milliseconds)}};
   if (!is_dry && !library_explains()) {
     throw Failure{kFailed,
@@ -121,14 +157,14 @@ int apply_file(const Call& call) {
     wanted = file;
     if (const Cluster found = find_cluster(file.name)) {
       present = survey(found.get());
-      merge(wanted, present, call.has("--prune") ? Rest::Goes : Rest::Stays);
+      merge(wanted, present, rest);
     }
     changes = changes_to(wanted);
-    if (!changes.empty()) rehearse(file);
+    if (!changes.empty()) rehearse(file, wanted.present, rest);
     if (!wanted.present && !is_dry) create(file, manner);
   });
   if (wanted.present && !is_dry && !changes.empty()) {
-    with_file(path, "The changes before this one were made. --dry-run shows those that are left.",
+    with_file(path, "Some changes may have been made. --dry-run shows those that are left.",
               [&] { Performance(open_cluster(wanted.name).get(), wanted, manner).run(); });
   }
   print_changes(call, changes);

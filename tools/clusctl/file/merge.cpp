@@ -4,8 +4,10 @@
 #include <set>
 #include <utility>
 
+#include "../text.hpp"
 #include "base/text.hpp"
 #include "defaults.hpp"
+#include "model/state/addresses/addresses.hpp"
 #include "model/state/resources/standard_types.hpp"
 #include "values.hpp"
 
@@ -33,6 +35,7 @@ class Merge {
     normalize(wanted_);
     for (Objects* owned : {&wanted_.groups, &wanted_.volumes})
       for (Object& each : *owned) fill_place(each);
+    check_ties();
   }
 
  private:
@@ -175,6 +178,25 @@ class Merge {
     if (!old || !named(wanted_.nodes, old->node)) return;
     const bool has_to_leave = can_run_on(*old, old->node) && !can_run_on(group, old->node);
     if (!has_to_leave || !can_run_on(group, group.node)) group.node = old->node;
+  }
+
+  // What holds for the file alone need not hold together with what stays, or without what goes.
+  void check_ties() const {
+    const Index index(wanted_);
+    walk(wanted_, [&](const Object& object, const Object& group) {
+      for (const Names& part : object.needs)
+        for (const std::string& name : part) {
+          const Object* needed = index.find(Sort::Resource, name);
+          if (!needed || &index.container_of(*needed) == &group) continue;
+          refuse(needed->place, "cannot leave its group, because \"" + object.name +
+                                    "\" needs it; add that resource to the file, or delete it with --prune");
+        }
+      if (object.place.line == 0 || !clus::model::is_address_type(object.type)) return;
+      const std::string network = text_of(object.own, "Network");
+      if (network.empty() || index.find(Sort::Network, network)) return;
+      refuse(object.place_of("private").member("Network", setting_in(object.own, "Network")->line),
+             '"' + network + "\" is no network; expected one of " + joined(index.names(Sort::Network), ", "));
+    });
   }
 
   Object& wanted_;

@@ -36,7 +36,9 @@ bool is_to_be_online(const Opened& object) {
 
 void set_drive(const Opened& disk, const std::string& letter) {
   const CLUS_STORAGE_SET_DRIVELETTER input{clus::model::kPartition, letter.empty() ? 0 : 1U << (letter[0] - 'A')};
-  check(disk.send(CLCTL_STORAGE_SET_DRIVELETTER, bytes_of(input)));
+  const DWORD result = disk.send(CLCTL_STORAGE_SET_DRIVELETTER, bytes_of(input));
+  if (result == ERROR_ALREADY_EXISTS) throw failure_for(result, "Another disk has this letter. Choose another one.");
+  check(result);
 }
 
 void set_folder(const Opened& volume, const std::string& folder) {

@@ -102,6 +102,28 @@ class Apply(Case):
         self.assertNotIn("AGCLUSTER", told)
         self.assertEqual(self.ctl.shown("cluster", "list"), [])
 
+    def test_file_that_collides_with_what_stays_changes_nothing(self):
+        self.web["resources"]["Dhcp"] = {"type": "DHCP Service", "offline": True}
+        self.ctl.apply(self.file)
+        before = self.ctl.exported()
+        disk = self.web["resources"]["Disk"]
+        for resources, message in (({"Disk": disk}, '"App" needs it'),
+                                   ({"Log": {**disk, "private": {"DiskSignature": 2}}}, "Another disk has this letter"),
+                                   ({"Second": {"type": "DHCP Service"}}, "SINGLETON")):
+            for options in [], ["--dry-run"]:
+                with self.subTest(message, options=options):
+                    file = self.ctl.save({**WEB, "groups": {"Data": {"resources": resources}}})
+                    told = self.ctl.run("apply", file, *options).stderr
+                    self.assertRegex(told, r"c\.json:\d+: groups.Data.resources.*" + message)
+                    self.assertEqual(self.ctl.exported(), before)
+
+    def test_network_that_an_address_names_is_not_pruned(self):
+        self.file["networks"] = {"A": {"subnet": "10.0.0.0/24"}, "B": {"subnet": "10.1.0.0/24"}}
+        self.web["resources"]["IP"] = {"type": "IP Address", "private": {"Address": "10.1.0.5", "Network": "B"}}
+        self.ctl.apply(self.file)
+        del self.file["networks"]["B"]
+        self.assertIn('"B" is no network', self.ctl.run("apply", self.ctl.save(self.file), "--prune").stderr)
+
 
 if __name__ == "__main__":
     unittest.main()
