@@ -9,6 +9,7 @@
 #include "defaults.hpp"
 #include "model/state/addresses/addresses.hpp"
 #include "model/state/resources/standard_types.hpp"
+#include "settings.hpp"
 #include "values.hpp"
 
 namespace clusctl::file {
@@ -127,6 +128,9 @@ class Merge {
   void keep_settings(Object& object, const Object& present) const {
     keep_values(object.common, present.common, false);
     keep_values(object.own, present.own, false);
+    for (const auto& [folded, setting] : present.own)  // what a program or a resource DLL keeps there
+      if (rest_ == Rest::Stays && default_setting(object, Scope::Private, setting.name).data.empty())
+        object.own.emplace(folded, setting);
     for (const auto& [folded, key] : present.registry) {
       if (rest_ == Rest::Stays) object.registry.emplace(folded, key);
       if (const auto same = object.registry.find(folded); same != object.registry.end())

@@ -124,6 +124,12 @@ class Apply(Case):
         del self.file["networks"]["B"]
         self.assertIn('"B" is no network', self.ctl.run("apply", self.ctl.save(self.file), "--prune").stderr)
 
+    def test_private_property_of_a_program_goes_only_with_prune(self):
+        self.ctl.apply(WEB)
+        self.ctl("resource", "set", "App", "--private", "LastRun=7")
+        self.assertEqual(self.ctl.apply(WEB), UNCHANGED)
+        self.assertEqual(self.ctl.apply(WEB, "--prune"), "~ resource App: private.LastRun: 7 -> default\n")
+
 
 if __name__ == "__main__":
     unittest.main()
