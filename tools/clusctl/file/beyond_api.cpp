@@ -36,8 +36,10 @@ FaultEntries BeyondApi::faults() const {
   return entries;
 }
 
-void BeyondApi::clear_faults() const {
-  (void)or_throw(clus::engine::clear_faults(clus::config::system_environment(), name_, {}));
+void BeyondApi::clear_faults(const FaultEntries& some) const {
+  std::vector<std::uint32_t> numbers;
+  for (const FaultEntry& each : some) numbers.push_back(each.fault.number);
+  if (!numbers.empty()) (void)or_throw(clus::engine::clear_faults(clus::config::system_environment(), name_, numbers));
 }
 
 void BeyondApi::add_fault(const clus::faults::Fault& fault) const {

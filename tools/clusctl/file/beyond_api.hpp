@@ -18,7 +18,7 @@ class BeyondApi {
   bool is_real() const;
   FaultEntries faults() const;
 
-  void clear_faults() const;
+  void clear_faults(const FaultEntries& some) const;  // of those that faults() has returned
   void add_fault(const clus::faults::Fault& fault) const;
   void set_down(const std::string& node, bool is_down) const;
   void set_core(const std::string& resource_id, bool is_core) const;

@@ -177,7 +177,9 @@ class Merge {
   void fill_place(Object& group) const {
     const Object* old = rest_ == Rest::IsOfCreate ? nullptr : group.present;
     if (old && group.sort == Sort::Volume && group.folder.empty()) group.folder = old->folder;
-    if (!group.node.empty()) return;
+    const Object* asked = named(wanted_.nodes, group.node);
+    const bool stays_down = asked && asked->state == kDown && asked->present && asked->present->state == kDown;
+    if (asked && !stays_down) return;
     group.node = default_node(wanted_, group);
     if (!old || !named(wanted_.nodes, old->node)) return;
     const bool has_to_leave = can_run_on(*old, old->node) && !can_run_on(group, old->node);

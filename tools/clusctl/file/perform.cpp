@@ -61,8 +61,8 @@ void Performance::run() {
 
 // Whatever could hold up a step is taken away first, and comes last: faults, the order of groups, nodes that are not up.
 void Performance::all_steps() {
-  const bool has_other_faults = differs(wanted_, "faults");
-  if (has_other_faults) beyond_.clear_faults();
+  const bool is_of_file = wanted_.place.line != 0;  // other commands meet faults as any program does
+  if (is_of_file) lift_faults();
   ready_nodes();
   release_witness();
   release_order();
@@ -90,10 +90,29 @@ void Performance::all_steps() {
   choose_witness();
   set_order();
   retire_nodes();
-  if (!has_other_faults) return;
-  for (const FaultEntry& each : wanted_.faults) {
-    place_ = each.place;
-    beyond_.add_fault(each.fault);
+  if (is_of_file) set_faults();
+}
+
+// A fault that is to stay is left alone, unless it is in the way of the steps.
+void Performance::lift_faults() {
+  using clus::faults::Kind;
+  FaultEntries lifted = beyond_.faults();
+  if (!differs(wanted_, "faults")) {
+    std::erase_if(lifted, [](const FaultEntry& each) {
+      return !each.fault.hangs && each.fault.kind != Kind::Function && each.fault.kind != Kind::Phase;
+    });
+  }
+  beyond_.clear_faults(lifted);
+}
+
+// The steps may have used faults up, or deleted them with their objects.
+void Performance::set_faults() {
+  const FaultEntries left = beyond_.faults();
+  const auto [surplus, missing] = std::mismatch(left.begin(), left.end(), wanted_.faults.begin(), wanted_.faults.end());
+  beyond_.clear_faults({surplus, left.end()});
+  for (auto each = missing; each != wanted_.faults.end(); ++each) {
+    place_ = each->place;
+    beyond_.add_fault(each->fault);
   }
 }
 

@@ -25,6 +25,8 @@ class Performance {
  private:
   // perform.cpp: the order of all steps, and the cluster with its nodes, networks and types
   void all_steps();
+  void lift_faults();
+  void set_faults();
   void at(const Object& object, std::string_view key = {});
   void set_properties(const Opened& opened, const Object& object, Scope scope);
   void set_keys(const Opened& opened, const Object& object);

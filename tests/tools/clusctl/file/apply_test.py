@@ -130,6 +130,20 @@ class Apply(Case):
         self.assertEqual(self.ctl.apply(WEB), UNCHANGED)
         self.assertEqual(self.ctl.apply(WEB, "--prune"), "~ resource App: private.LastRun: 7 -> default\n")
 
+    def test_faults_of_the_file_neither_stop_a_second_apply_nor_get_lost(self):
+        self.file["faults"] = [{"function": "CreateClusterResource"}, {"resource": "App", "at": "terminate", "delay": 1}]
+        self.ctl.apply(self.file)
+        faults = self.ctl.exported()["faults"]
+        self.web["resources"]["App"]["type"] = "Generic Service"
+        self.ctl.apply(self.file, "--prune")
+        self.assertEqual(self.ctl.exported(), {**self.file, "faults": faults})
+
+    def test_group_whose_node_is_down_stays_where_it_has_gone(self):
+        self.file["nodes"] = {"N1": {}, "N2": {}, "N3": {"state": "Down"}}
+        self.web["node"] = "N3"
+        self.ctl.apply(self.file)
+        self.assertEqual(self.ctl.apply(self.file), UNCHANGED)
+
 
 if __name__ == "__main__":
     unittest.main()
