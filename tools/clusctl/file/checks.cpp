@@ -99,10 +99,6 @@ void check_interface(const Index& index, Object& object, const Object& node) {
     refuse(object.place_of("adapter"), "is too long, or has characters that cannot be seen");
 }
 
-bool has_disk_id(const Object& disk) {
-  return !text_of(disk.own, "DiskIdGuid").empty() || number_of(disk.own, "DiskSignature") != 0;
-}
-
 void check_resource(const Index& index, const Object& resource, const Object& group) {
   for (const Names& part : resource.needs)
     for (const std::string& name : part)
@@ -149,6 +145,10 @@ void check_owner(const Object& group) {
 }
 
 }  // namespace
+
+bool has_disk_id(const Object& disk) {
+  return !text_of(disk.own, "DiskIdGuid").empty() || number_of(disk.own, "DiskSignature") != 0;
+}
 
 void check_references(Object& cluster) {
   const Index index(cluster);

@@ -5,6 +5,8 @@
 
 namespace clusctl::file {
 
+bool has_disk_id(const Object& disk);
+
 // Gives each name that refers to an object the spelling of that object. Throws the first Mistake.
 void check_references(Object& cluster);
 

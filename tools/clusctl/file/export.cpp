@@ -1,11 +1,16 @@
 // clusctl export
 #include <cstdio>
+#include <set>
+#include <utility>
 
 #include "../outcomes.hpp"
 #include "../text.hpp"
 #include "actions.hpp"
+#include "checks.hpp"
 #include "defaults.hpp"
 #include "files.hpp"
+#include "model/state/addresses/addresses.hpp"
+#include "reader.hpp"
 #include "survey.hpp"
 #include "values.hpp"
 #include "writer.hpp"
@@ -27,9 +32,37 @@ void drop_secrets(Object& cluster, Names& losses) {
     drop_from(object.own, {});
     for (auto& [folded, key] : object.registry) drop_from(key.values, key.path);
     if (dropped.empty()) return;
-    losses.push_back(std::string(noun_of(object.sort)) + " \"" + object.name + "\": " + joined(dropped, ", ") +
-                     ". --secrets writes secrets, too.");
+    losses.push_back(loss_of(object, joined(dropped, ", ") + ". --secrets writes secrets, too."));
   });
+}
+
+// Clusters on Windows have these things, and the library would refuse them.
+void drop_what_cannot_be_rebuilt(Object& cluster, Names& losses) {
+  std::set<std::string> letters;
+  walk(cluster, [&](Object& object, Object&) {
+    if (!object.drive.empty() && (object.drive < "D" || !letters.insert(object.drive).second))
+      losses.push_back(loss_of(object, "its drive letter " + std::exchange(object.drive, {}) + ", which is taken."));
+    if ((object.sort == Sort::Volume || !object.drive.empty()) && !has_disk_id(object)) {
+      put(object.own, text_setting("DiskIdGuid", '{' + object.id + '}'));
+      put(object.own, number_setting("DiskIdType", 1));
+      losses.push_back(loss_of(object, "the id of its disk, which it does not tell. The file gives it one."));
+    }
+    const std::string network = clus::model::is_address_type(object.type) ? text_of(object.own, "Network") : "";
+    if (network.empty() || named(cluster.networks, network)) return;
+    object.own.erase("NETWORK");
+    losses.push_back(loss_of(object, "its Network \"" + network + "\", which the cluster does not have."));
+  });
+}
+
+// Whoever exports should learn this now, and not who gets the file.
+void warn_if_refused(const std::string& text) {
+  try {
+    Object file = read_description(text);
+    check_file(file);
+  } catch (const Mistake& mistake) {
+    std::fprintf(stderr, "Warning: apply refuses this file until line %s is changed: %s\n",
+                 std::to_string(mistake.line).c_str(), one_line(mistake.path + ": " + mistake.what).c_str());
+  }
 }
 
 // The hints of open_cluster() would make a state folder on a server of somebody else.
@@ -47,6 +80,7 @@ int export_cluster(const Call& call) {
   Names losses;
   Object cluster = survey(open_any_cluster(call.cluster).get(), &losses);
   if (!call.has("--secrets")) drop_secrets(cluster, losses);
+  drop_what_cannot_be_rebuilt(cluster, losses);
   condense(cluster);
   const std::string text = write_description(cluster);
   if (call.has("--output") && call.text("--output") != "-")
@@ -55,6 +89,7 @@ int export_cluster(const Call& call) {
     std::fputs(text.c_str(), stdout);
   std::fflush(stdout);
   for (const std::string& loss : losses) std::fprintf(stderr, "Left out of %s\n", one_line(loss).c_str());
+  warn_if_refused(text);
   return kDone;
 }
 

@@ -27,12 +27,6 @@ Names subkeys_of(HKEY key) {
   }
 }
 
-void read_tree(HKEY above, const std::string& name, const std::string& path, Keys& keys) {
-  const OpenKey key = open_key(above, name, KEY_READ);
-  if (!is_parameters(path)) keys.emplace(clus::fold_case(path), Key{path, read_values(key.get())});
-  for (const std::string& below : subkeys_of(key.get())) read_tree(key.get(), below, path + '\\' + below, keys);
-}
-
 }  // namespace
 
 bool is_parameters(std::string_view path) { return clus::same_folded(path, clus::model::kParameters); }
@@ -54,11 +48,16 @@ Settings read_values(HKEY key) {
   }
 }
 
-Keys read_keys_below(HKEY key, Sort sort) {
-  Keys keys;
-  for (const std::string& name : subkeys_of(key))
-    if (sort != Sort::Cluster || !is_holder(name)) read_tree(key, name, name, keys);
-  return keys;
+Names keys_of_programs(HKEY key, Sort sort) {
+  Names names = subkeys_of(key);
+  if (sort == Sort::Cluster) std::erase_if(names, is_holder);
+  return names;
+}
+
+void read_tree(HKEY above, const std::string& name, const std::string& path, Keys& keys) {
+  const OpenKey key = open_key(above, name, KEY_READ);
+  if (!is_parameters(path)) keys.emplace(clus::fold_case(path), Key{path, read_values(key.get())});
+  for (const std::string& below : subkeys_of(key.get())) read_tree(key.get(), below, path + '\\' + below, keys);
 }
 
 OpenKey open_key(HKEY key, const std::string& path, REGSAM access) {

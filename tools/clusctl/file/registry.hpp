@@ -13,8 +13,11 @@ bool is_holder(std::string_view name);
 
 Settings read_values(HKEY key);
 
-// Reads all keys below that of an object, but for those two kinds. The subkeys of Parameters count.
-Keys read_keys_below(HKEY key, Sort sort);
+// Returns the names of the keys below that of an object, but for those of the cluster itself.
+Names keys_of_programs(HKEY key, Sort sort);
+
+// Adds a key and all below it, under `path`. Of Parameters only the subkeys count.
+void read_tree(HKEY above, const std::string& name, const std::string& path, Keys& keys);
 
 OpenKey open_key(HKEY key, const std::string& path, REGSAM access);
 OpenKey create_key(HKEY key, const std::string& path);

@@ -76,7 +76,8 @@ class Survey {
       if (node.id == std::to_string(number_of(told, "LowerQuorumPriorityNodeId")))
         cluster_.lower_priority_node = node.name;
     for (const std::string& name : names_of(handle_, Kind::Network)) read_network(name);
-    for (const std::string& name : names_of(handle_, Kind::Interface)) read_interface(name);
+    for (const std::string& name : names_of(handle_, Kind::Interface))
+      read_part({Sort::Interface, name}, "it", [&] { read_interface(name); });
     for (const std::string& name : names_of(handle_, Kind::Type)) read_type(name);
     read_groups();
     read_sets();
@@ -93,17 +94,17 @@ class Survey {
 
  private:
   void lose(const Object& object, const std::string& what) {
-    if (losses_) losses_->push_back(std::string(noun_of(object.sort)) + " \"" + object.name + "\": " + what);
+    if (losses_) losses_->push_back(loss_of(object, what));
   }
 
   // A cluster on Windows may refuse a part, for example when it cannot load the DLL of a resource.
   template <class Read>
-  void read_part(const Object& object, const char* part, Read read) {
+  void read_part(const Object& object, const std::string& part, Read read) {
     try {
       read();
     } catch (const Failure& failed) {
       if (library_explains() || failed.code == RPC_S_SERVER_UNAVAILABLE) throw;
-      if (failed.code != ERROR_INVALID_FUNCTION) lose(object, part + (" cannot be read: " + failed.text));
+      if (failed.code != ERROR_INVALID_FUNCTION) lose(object, part + " cannot be read: " + failed.text);
     }
   }
 
@@ -131,8 +132,11 @@ class Survey {
     if (object.sort != Sort::Set && object.sort != Sort::Rule) {
       read_part(object, "its private properties",
                 [&] { keep(object, Scope::Private, opened.properties(CLCTL_GET_PRIVATE_PROPERTIES), true); });
-      read_part(object, "its keys",
-                [&] { object.registry = read_keys_below(opened.key(KEY_READ).get(), object.sort); });
+      read_part(object, "its keys", [&] {
+        const OpenKey key = opened.key(KEY_READ);
+        for (const std::string& name : keys_of_programs(key.get(), object.sort))
+          read_part(object, "its key " + name, [&] { read_tree(key.get(), name, name, object.registry); });
+      });
     }
     drop_defaults(object);
     return told;
@@ -211,9 +215,11 @@ class Survey {
 
   void read_type(const std::string& name) {
     Object type{Sort::Type, name};
-    const Settings told = read_object(Opened(handle_, Sort::Type, name), type);
-    type.dll = text_of(told, "DllName");
-    type.display_name = text_of(told, "Name");
+    read_part(type, "its properties", [&] {
+      const Settings told = read_object(Opened(handle_, Sort::Type, name), type);
+      type.dll = text_of(told, "DllName");
+      type.display_name = text_of(told, "Name");
+    });
     cluster_.types.push_back(std::move(type));
   }
 
@@ -377,6 +383,10 @@ class Survey {
 }  // namespace
 
 Object survey(HCLUSTER cluster, Names* losses) { return Survey(cluster, losses).run(); }
+
+std::string loss_of(const Object& object, const std::string& what) {
+  return std::string(noun_of(object.sort)) + " \"" + object.name + "\": " + what;
+}
 
 std::string name_of(HCLUSTER cluster) {
   std::string name;

@@ -8,6 +8,8 @@ namespace clusctl::file {
 // `losses` gets a sentence for each thing that a description cannot have.
 Object survey(HCLUSTER cluster, Names* losses = nullptr);
 
+std::string loss_of(const Object& object, const std::string& what);
+
 std::string name_of(HCLUSTER cluster);
 
 }  // namespace clusctl::file

@@ -13,16 +13,21 @@ SECRETS = {"name": "C1", "nodes": {"N1": {}}, "registry": {"Agent": {"DbPassword
 
 
 class Export(Case):
+    def with_microsofts_names(self):
+        alone = self.ctl.folder / "alone"
+        shutil.copytree(pathlib.Path(os.environ["MICROSOFT_NAMES"]).parent, alone, symlinks=True)
+        self.ctl.environment["LD_BIND_NOW"] = "1"  # as Windows does
+        return shutil.copy(CLUSCTL, alone)
+
+    def key_of(self, kind, name):
+        return kind.title() + "s\\" + self.ctl.shown(kind, "show", name)["id"]
+
     def test_new_cluster_has_nothing_but_names(self):
         self.ctl("cluster", "create", "C1", "--node", "N2,N1")
         self.assertEqual(self.ctl("export"), '{\n  "name": "C1",\n  "nodes": {"N2": {}, "N1": {}}\n}\n')
 
     def test_examples_come_back_as_they_are_written_also_with_microsofts_names_alone(self):
-        library = pathlib.Path(os.environ["MICROSOFT_NAMES"])
-        alone = self.ctl.folder / "alone"
-        shutil.copytree(library.parent, alone, symlinks=True)
-        program = shutil.copy(CLUSCTL, alone)
-        self.ctl.environment["LD_BIND_NOW"] = "1"  # as Windows does
+        program = self.with_microsofts_names()
         self.assertEqual(len(EXAMPLES), 4)
         for example in EXAMPLES:
             with self.subTest(example.name):
@@ -89,6 +94,39 @@ class Export(Case):
         self.ctl("export", "--output", "link", "--secrets")
         self.assertEqual((self.ctl.folder / "out.json").stat().st_mode & 0o777, 0o600)
         self.assertEqual(self.ctl("export", "--output", "-"), self.ctl("export"))
+
+    def test_part_that_windows_refuses_to_tell_costs_only_that_part(self):
+        program = self.with_microsofts_names()
+        self.ctl.apply({"name": "C1", "nodes": {"N1": {}}, "types": {"Own": {}}, "registry": {"A": {}, "B": {"V": 1}},
+                        "groups": {"G": {"resources": {"R": {"type": "Own"}}}},
+                        "faults": [{"function": "ClusterResourceTypeControl", "error": 5079},
+                                   {"function": "ClusterNetInterfaceControl", "error": 5},
+                                   {"function": "ClusterRegOpenKey", "error": 5, "times": 1}]})
+        done = self.ctl.run("export", program=program)
+        for loss in 'type "Own": its properties', 'cluster "C1": its key A', 'interface "N1 - Ethernet": it':
+            self.assertIn(f"Left out of {loss} cannot be read", done.stderr)
+        file = json.loads(done.stdout)
+        self.assertEqual((file["types"], file["registry"]), ({"Own": {}}, {"B": {"V": 1}}))
+
+    @unittest.skipIf(EMULATOR, "it takes many commands")
+    def test_what_only_windows_allows_is_told_and_the_rest_is_rebuilt(self):
+        self.ctl.apply({"name": "C1", "nodes": {"N1": {}}, "groups": {"G": {"offline": True, "resources": {
+            "IP": {"type": "IP Address"}, **{name: {"type": "Physical Disk"} for name in ("D1", "D2", "D3")}}}}})
+        for name, letter in ("D1", "E"), ("D2", "E"), ("D3", "B"):
+            self.ctl("registry", "set", self.key_of("resource", name), "DriveLetter=" + letter)
+        self.ctl("registry", "set", self.key_of("resource", "IP") + "\\Parameters", "Network=Gone")
+        done = self.ctl.run("export")
+        for loss in '"D1": the id', '"D2": its drive letter E', '"D3": its drive letter B', '"IP": its Network "Gone"':
+            self.assertIn(loss, done.stderr)
+        copy = self.new_state()
+        copy.apply(done.stdout)
+        self.assertEqual(copy("export"), done.stdout)
+
+    def test_file_that_apply_would_refuse_is_told_at_once(self):
+        self.ctl.apply({"name": "C1", "nodes": {"N1": {}}, "quorum": {"witness": "W"},
+                        "groups": {"Cluster Group": {"resources": {"W": {"type": "File Share Witness"}}}}})
+        self.ctl("registry", "set", "--json", self.key_of("group", "Cluster Group"), "GroupType=100")
+        self.assertRegex(self.ctl.run("export").stderr, r"apply refuses this file until line \d+ .*quorum.witness")
 
 
 if __name__ == "__main__":
