@@ -37,9 +37,25 @@ Describe 'objects' {
         @{ Name = 'SharedVolumeCompatibleFilters'; Value = 'one', 'two' }
         @{ Name = 'S2DCacheDesiredState'; Value = 'Disabled' }
         @{ Name = 'MaximumParallelMigrations'; Value = 4 }
+        @{ Name = 'CsvTimeToWait'; Value = 90 }
+        @{ Name = 'GlobalWprSessionConfig'; Value = 'one', 'two' }
     ) {
         (Get-Cluster).$Name = $Value
         (Get-Cluster).$Name | Should -Be $Value
+    }
+
+    It 'of types keep the properties of Windows Server 2025' {
+        $type = Get-ClusterResourceType 'Generic Service'
+        $type.WprStartAfter, $type.WprProfiles = 5000000000, 'CPU'
+        Get-ClusterResourceType 'Generic Service' | ForEach-Object { "$($_.WprStartAfter) $($_.WprProfiles)" } | Should -Be '5000000000 CPU'
+    }
+
+    It 'of nodes tell why a drain has failed' {
+        $role = Add-ClusterGroup Stuck | Move-ClusterGroup -Node NODE3
+        $role.LockedFromMoving = 1
+        $node = Suspend-ClusterNode NODE3 -Drain -Wait
+        "$($node.DrainStatus) $($node.DrainErrorCode)" | Should -Be 'Failed 5005'
+        ($node | Resume-ClusterNode).DrainErrorCode | Should -Be 0
     }
 
     It 'lead the next cmdlet to their own part of the cluster' {

@@ -32,6 +32,10 @@ public sealed class Cluster : ClusterObject
 
     public string Description { get => Text(); set => Set(value); }
 
+    public uint AcceleratedNetworkingEnabled { get => Number(); set => Set(value); }
+
+    public uint AcceleratedNetworkingNodeReserve { get => Number(); set => Set(value); }
+
     public uint AddEvictDelay { get => Number(); set => Set(value); }
 
     public AdminAccessPoint AdministrativeAccessPoint => (AdminAccessPoint)Number("AdminAccessPoint");
@@ -74,6 +78,8 @@ public sealed class Cluster : ClusterObject
 
     public uint CsvBalancer { get => Number(); set => Set(value); }
 
+    public uint CsvTimeToWait { get => Number(); set => Set(value); }
+
     public uint DatabaseReadWriteMode { get => Number(); set => Set(value); }
 
     public uint DefaultNetworkRole { get => Number(); set => Set(value); }
@@ -83,6 +89,10 @@ public sealed class Cluster : ClusterObject
     public uint DetectManagedEvents { get => Number(); set => Set(value); }
 
     public uint DetectManagedEventsThreshold { get => Number(); set => Set(value); }
+
+    public uint DpcWatchdogProfileCumulativeDpcThreshold { get => Number(); set => Set(value); }
+
+    public uint DpcWatchdogProfileSingleDpcThreshold { get => Number(); set => Set(value); }
 
     public uint DrainOnShutdown { get => Number(); set => Set(value); }
 
@@ -95,6 +105,8 @@ public sealed class Cluster : ClusterObject
     public ClusterEnableSharedVolumes EnableSharedVolumes => ClusterEnableSharedVolumes.Enabled;
 
     public uint FixQuorum => Number();
+
+    public StringCollection GlobalWprSessionConfig { get => Texts(); set => Set(value); }
 
     public uint GroupDependencyTimeout { get => Number(); set => Set(value); }
 
@@ -130,6 +142,8 @@ public sealed class Cluster : ClusterObject
 
     public uint QuorumArbitrationTimeMax { get => Number(); set => Set(value); }
 
+    public uint RdmaConnectionsPerInterfaceForStorage { get => Number(); set => Set(value); }
+
     public DateTime RecentEventsResetTime { get => Get<DateTime>(nameof(RecentEventsResetTime)); set => Set(value); }
 
     public uint RequestReplyTimeout { get => Number(); set => Set(value); }
@@ -141,6 +155,8 @@ public sealed class Cluster : ClusterObject
         get => Number() is uint level && level != 0 ? (ClusterResiliencyLevel)level : null;
         set => Set(value is null ? null : (uint)value);
     }
+
+    public uint RolloutAudience { get => Number(); set => Set(value); }
 
     public uint RouteHistoryLength { get => Number(); set => Set(value); }
 

@@ -80,6 +80,8 @@ public sealed class ClusterNode : ClusterObject
 
     public ClusterCloudPlatform DetectedCloudPlatform => (ClusterCloudPlatform)unchecked((int)Number());
 
+    public uint HyperthreadingEnabled => Number();
+
     public string Model => Text();
 
     public string Manufacturer => Text();

@@ -44,6 +44,10 @@ public sealed class ClusterResourceType : ClusterObject
 
     public uint PendingTimeout { get => Number(); set => Set(value); }
 
+    public StringCollection WprProfiles { get => Texts(); set => Set(value); }
+
+    public ulong WprStartAfter { get => LargeNumber(); set => Set(value); }
+
     /// <summary>The nodes on which its resources may run.</summary>
     internal IEnumerable<ClusterNode> PossibleOwners(Connection connection)
     {

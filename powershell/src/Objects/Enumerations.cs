@@ -57,6 +57,8 @@ public enum GroupType
     CoreSddc = 123,
     UserManager = 124,
     KeyValueStoreManager = 125,
+    HcsVirtualMachine = 126,
+    MetaVirtualMachine = 127,
     Unknown = 9999,
 }
 

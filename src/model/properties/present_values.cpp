@@ -33,12 +33,12 @@ std::uint64_t vote_of(const Subject& node) {
   return row ? vote_in(*row) : 0;
 }
 
-constexpr std::uint64_t kDrainInProgress = 1;
+constexpr std::uint64_t kDrainInProgress = 1, kDrainFailed = 3;
 
 // CLUSTER_NODE_DRAIN_STATUS, as the groups tell that a drain was to take away: on their way, elsewhere, or still there because no
 // other node takes them.
 std::uint64_t drain_status(const Subject& node) {
-  constexpr std::uint64_t kNotInitiated = 0, kCompleted = 2, kFailed = 3;
+  constexpr std::uint64_t kNotInitiated = 0, kCompleted = 2;
   const std::uint32_t number = node_number(node);
   const Record row = row_at(node, keys::run_node(node.cluster_id, number));
   if (row.number(value::kPaused) == 0) return kNotInitiated;
@@ -48,7 +48,7 @@ std::uint64_t drain_status(const Subject& node) {
     if (place.memory().drained_from != number) continue;
     const bool is_here = place.owner() == number;
     if (is_here && place.is_moving()) return kDrainInProgress;
-    status = std::max(status, is_here ? kFailed : kCompleted);
+    status = std::max(status, is_here ? kDrainFailed : kCompleted);
   }
   return status;
 }
@@ -63,6 +63,11 @@ std::uint64_t status_of_node(const Subject& node) {
 std::uint64_t drain_target(const Subject& node) {
   if (drain_status(node) != kDrainInProgress) return 0xFFFF'FFFF;
   return row_at(node, keys::run_node(node.cluster_id, node_number(node))).number(value::kDrainTarget, 0xFFFF'FFFF);
+}
+
+// A drain fails for one reason: no other node takes a group.
+std::uint64_t drain_error(const Subject& node) {
+  return drain_status(node) == kDrainFailed ? static_cast<std::uint64_t>(Error::HostNodeNotAvailable) : 0;
 }
 
 // A cluster without a name has none.
@@ -124,6 +129,7 @@ constexpr PresentNumber kNumbers[] = {
     {ObjectKind::Cluster, "AdminAccessPoint", access_point},
     {ObjectKind::Cluster, "RecentEventsResetTime", events_reset},
     {ObjectKind::Cluster, "WitnessDynamicWeight", vote_of_witness},
+    {ObjectKind::Node, "DrainErrorCode", drain_error},
     {ObjectKind::Node, "DynamicWeight", vote_of},
     {ObjectKind::Node, "NodeDrainStatus", drain_status},
     {ObjectKind::Node, "NodeDrainTarget", drain_target},

@@ -96,6 +96,15 @@ constexpr Property kCluster[] = {
     decides_others(flag(kDynamicQuorum, 1)),
     big("S2DCacheMetadataReserveBytes", 34'359'738'368, 4'398'046'511'104),
     flag("UseNetftForSharedVolumes", 1),
+    // Of Windows Server 2025. No listing tells their defaults or ranges.
+    number("AcceleratedNetworkingEnabled"),
+    number("AcceleratedNetworkingNodeReserve"),
+    number("CsvTimeToWait"),
+    number("DpcWatchdogProfileCumulativeDpcThreshold"),
+    number("DpcWatchdogProfileSingleDpcThreshold"),
+    text_list("GlobalWprSessionConfig"),
+    number("RdmaConnectionsPerInterfaceForStorage"),
+    number("RolloutAudience"),
 
     read_only(number("AdminAccessPoint", 1, 0, 3)),
     read_only(number("ClusterFunctionalLevel", kHighestVersion >> 16)),
@@ -115,9 +124,11 @@ constexpr Property kNode[] = {
     read_only(text("CSDVersion")),
     text("Description"),
     read_only(number("DetectedCloudPlatform")),
+    read_only(number("DrainErrorCode")),
     read_only(flag("DynamicWeight")),
     read_only(text_list("FaultDomain")),
     text("FaultDomainId"),
+    read_only(flag("HyperthreadingEnabled")),
     read_only(number("MajorVersion", kOsMajor)),
     read_only(text("Manufacturer")),
     read_only(number("MinorVersion", kOsMinor)),
@@ -200,6 +211,8 @@ constexpr Property kResourceType[] = {
     number("MaximumMonitors"),
     text("Name"),
     number("PendingTimeout", 180'000, 10),
+    text_list("WprProfiles"),
+    big("WprStartAfter"),
 };
 
 constexpr Property kNetwork[] = {
