@@ -125,6 +125,7 @@ public sealed class RemoveClusterGroupFromAffinityRuleCommand : RuleGroupsComman
 {
     [Parameter(Position = 0, ValueFromPipelineByPropertyName = true, ParameterSetName = ByName)]
     [Alias("Set")]
+    [ValidateNotNull]
     public override string[]? Name { get; set; }
 
     private protected override ClusterAffinityRule Act(Connection connection, ClusterAffinityRule item) =>
@@ -145,6 +146,7 @@ public sealed class RemoveClusterSharedVolumeFromAffinityRuleCommand : RuleVolum
 {
     [Parameter(Position = 0, ValueFromPipelineByPropertyName = true, ParameterSetName = ByName)]
     [Alias("Set")]
+    [ValidateNotNull]
     public override string[]? Name { get; set; }
 
     private protected override ClusterAffinityRule Act(Connection connection, ClusterAffinityRule item) =>

@@ -13,6 +13,7 @@ public abstract class CimClusterCommand : ClusterCommand
     /// <summary>Clusters or nodes, by name or as sessions. The cmdlet runs for each.</summary>
     [Parameter]
     [Alias("Session")]
+    [ValidateNotNullOrEmpty]
     public object[]? CimSession { get; set; }
 
     [Parameter]
@@ -44,6 +45,7 @@ public abstract class CimClusterCommand : ClusterCommand
 public abstract class CimObjectCommand<T> : CimClusterCommand where T : ClusterObject
 {
     [Parameter(Position = 0, ValueFromPipelineByPropertyName = true, ParameterSetName = ByName)]
+    [ValidateNotNull]
     public virtual string[]? Name { get; set; }
 
     [Parameter(Mandatory = true, ValueFromPipeline = true, ParameterSetName = ByObject)]

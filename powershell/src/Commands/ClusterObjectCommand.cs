@@ -46,6 +46,15 @@ public abstract class ClusterObjectCommand : ClusterCommand
     private protected IEnumerable<T> Targets<T>(Connection connection, ClusterObject? input, Kind<T> kind, StringCollection? names)
         where T : ClusterObject => Targets(connection, input, kind, names?.Cast<string?>().ToArray() ?? Array.Empty<string?>());
 
+    /// <summary>The nodes that are meant. This computer is meant only if nothing but a cluster is given.</summary>
+    private protected static string[] NodeNames(ClusterObject? input, StringCollection? names) => input switch
+    {
+        ClusterNode or ClusterFaultDomain { Type: FaultDomainType.Node } => new[] { input.Label },
+        _ when names != null => names.Cast<string>().ToArray(),
+        null or PowerShell.Cluster => new[] { Computer.Node },
+        _ => throw Errors.Argument($"The input object '{input}' is no node. Give nodes, or name them: -Name."),
+    };
+
     private IEnumerable<ClusterObject?> Inputs()
     {
         var input = Unwrap(InputObject);

@@ -68,6 +68,7 @@ public sealed class NewClusterFaultDomainCommand : CimClusterCommand
 public abstract class FaultDomainCommand : CimObjectCommand<ClusterFaultDomain>
 {
     [Parameter(ParameterSetName = ByName)]
+    [ValidateNotNull]
     public string[]? Id { get; set; }
 
     [Parameter(ParameterSetName = ByName)]

@@ -226,6 +226,7 @@ public sealed class RemoveClusterGroupFromSetCommand : GroupSetCommand
 {
     [Parameter(Position = 0, ValueFromPipelineByPropertyName = true, ParameterSetName = ByName)]
     [Alias("Set")]
+    [ValidateNotNull]
     public override string[]? Name { get; set; }
 
     [Parameter(Position = 1, Mandatory = true, ParameterSetName = ByName)]

@@ -14,9 +14,7 @@ public abstract class NodeCommand : ClusterObjectCommand
 
     private protected sealed override void Process(Connection connection, ClusterObject? input)
     {
-        var nodes = input is not ClusterNode && Name is null
-            ? new[] { One(connection, Kinds.Node, Computer.Node) }
-            : Targets(connection, input, Kinds.Node, Name);
+        var nodes = Targets(connection, null, Kinds.Node, NodeNames(input, Name));
         foreach (var node in nodes) Attempt($"{Doing} the node '{node.Name}'", () => Act(connection, node));
     }
 

@@ -35,8 +35,7 @@ public sealed class StartClusterNodeCommand : ClusterObjectCommand
     private protected override void Process(ClusterObject? input)
     {
         if (ForceQuorum && PreventQuorum) throw Errors.Argument("Say either -ForceQuorum or -PreventQuorum.");
-        var names = input is ClusterNode ? new[] { input.Label } : Name?.Cast<string>() ?? new[] { Computer.Node };
-        foreach (var name in names)
+        foreach (var name in NodeNames(input, Name))
         {
             Attempt($"starting the cluster service on the node '{name}'", () =>
             {
