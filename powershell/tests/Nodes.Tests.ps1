@@ -53,6 +53,14 @@ Describe 'starting a cluster that is stopped' {
         (Get-Cluster).FixQuorum | Should -Be 0
     }
 
+    It 'leaves the roles offline with -IgnorePersistentState: <_>' -ForEach 'Start-Cluster -ips', 'Start-ClusterNode NODE3 -fq -ips' {
+        $null = & ([scriptblock]::Create("$_ -ErrorAction Stop"))
+        (Get-ClusterGroup Web, 'Cluster Group').State | Should -Be 'Offline', 'Online'
+        $null = Start-ClusterGroup Web
+        $null = Start-Cluster -IgnorePersistentState
+        (Get-ClusterGroup Web).State | Should -Be 'Online'
+    }
+
     It 'can be repeated' {
         (Start-Cluster -ErrorAction Stop).Name | Should -Be 'LAB'
         (Start-Cluster -ErrorAction Stop).Name | Should -Be 'LAB'

@@ -73,7 +73,8 @@ public sealed class StartClusterCommand : ClusterCommand
 
     private protected override void Process()
     {
-        var busy = Unsettled(TryConnect(Name));
+        var running = TryConnect(Name);
+        var busy = Unsettled(running);
         try
         {
             Clusctl.Run(Name, "quorum", "restore");
@@ -84,6 +85,7 @@ public sealed class StartClusterCommand : ClusterCommand
         }
 
         var connection = Connect(Name);
+        if (IgnorePersistentState && running is null) StopRoles(connection);
         WaitForGroups(connection, Kinds.Group.All(connection).Where(group => !busy.Contains(group.Key)), Wait);
         foreach (var node in Kinds.Node.All(connection).Where(node => node.State == ClusterNodeState.Down))
         {

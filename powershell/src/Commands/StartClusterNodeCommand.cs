@@ -71,6 +71,7 @@ public sealed class StartClusterNodeCommand : ClusterObjectCommand
 
         if (TryConnect(cluster) is { } connection)
         {
+            if (IgnorePersistentState) StopRoles(connection);
             WaitForGroups(connection, Kinds.Group.All(connection), Wait);
             WriteObject(One(connection, Kinds.Node, name));
             return;

@@ -52,6 +52,20 @@ public abstract partial class ClusterCommand
     private protected static HashSet<string> Unsettled(Connection? connection) => new HashSet<string>(
         connection?.List(Listed.Groups).Select(group => group.Id).Where(id => !Rests(connection, id)) ?? Enumerable.Empty<string>());
 
+    /// <summary>Begins to stop the roles of a cluster that has just started. Its own groups and its storage go on.</summary>
+    private protected void StopRoles(Connection connection)
+    {
+        const uint ignoreLock = 1;
+        foreach (var role in Kinds.Group.All(connection).Where(group => group.GroupType >= GroupType.FileServer))
+        {
+            Attempt($"stopping the clustered role '{role.Name}'", () =>
+            {
+                using var handle = Win32.Check(ClusApi.OpenClusterGroup(connection.Handle, role.Key));
+                Win32.CheckStarted(ClusApi.OfflineClusterGroupEx2(handle, ignoreLock, IntPtr.Zero, 0, null));
+            });
+        }
+    }
+
     private protected void BringOnline(Connection connection, ResourceHandle resource)
     {
         if (Win32.CheckStarted(ClusApi.OnlineClusterResourceEx2(resource, 0, IntPtr.Zero, 0, null))) WaitFor(connection, resource, Goal.Online, NoLimit);
