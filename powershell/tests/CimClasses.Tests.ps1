@@ -133,6 +133,11 @@ Describe 'an instance' {
         (Get-CimInstance MSCluster_ResourceGroupToResource -Filter $filter @ns).GroupComponent.Name | Should -Be 'Web'
     }
 
+    It 'comes from this computer by the name <_>' -ForEach '.', 'localhost', '127.0.0.1', '::1' {
+        $cluster = Get-WmiObject MSCluster_Cluster -ComputerName $_ @ns
+        "$($cluster.Name) $($cluster.__SERVER)" | Should -Be 'LAB NODE1'
+    }
+
     It 'that is deleted is not found' {
         $null = Add-ClusterGroup Gone
         $gone = Get-One ResourceGroup Gone

@@ -111,4 +111,13 @@ Describe 'without COMPUTERNAME' {
         Stop-Cluster -Force
         (Start-ClusterNode).State | Should -Be 'Paused'
     }
+
+    It 'this computer waits for the quorum under its own name' {
+        $env:CLUSAPI_STATE_DIR = "$TestDrive/three"
+        $env:COMPUTERNAME = $env:CLUSAPI_CONFIG = $null
+        $own = [Environment]::MachineName.Split('.')[0]
+        New-Cluster -Name TRIO -Node OTHER1, OTHER2, $own | Stop-Cluster -Force
+        $node = Start-ClusterNode -WarningAction SilentlyContinue
+        "$node $($node.Id) $($node.State)" | Should -Be "$own 3 Joining"
+    }
 }

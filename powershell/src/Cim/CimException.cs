@@ -56,7 +56,7 @@ public sealed class CimException : Exception
     internal static CimException Of(Win32Failure failure, string? what = null)
     {
         const uint accessDenied = 5;
-        var status = failure.Code == accessDenied ? CimStatus.AccessDenied : Scope.IsGone(failure) ? CimStatus.NotFound : CimStatus.Failed;
+        var status = failure.Code == accessDenied ? CimStatus.AccessDenied : Win32.IsGone(failure.Code) ? CimStatus.NotFound : CimStatus.Failed;
         return new CimException(status, $"{what} {Win32.Describe(failure.Code)} {failure.Explanation}".Trim(), failure.Code);
     }
 
@@ -70,7 +70,7 @@ public sealed class CimException : Exception
             CimStatus.InvalidParameter or CimStatus.InvalidQuery => ErrorCategory.InvalidArgument,
             CimStatus.NotFound or CimStatus.MethodNotFound => ErrorCategory.ObjectNotFound,
             CimStatus.NotSupported => ErrorCategory.NotImplemented,
-            _ => Scope.IsLost(ErrorCode) ? ErrorCategory.ConnectionError : ErrorCategory.NotSpecified,
+            _ => Win32.IsUnreachable(ErrorCode) ? ErrorCategory.ConnectionError : ErrorCategory.NotSpecified,
         };
         return new ErrorRecord(this, asWmi ? "GetWMIManagementException" : MessageId, category, target);
     }

@@ -7,8 +7,6 @@ namespace Microsoft.FailoverClusters.PowerShell.Cim;
 /// <summary>A computer that is asked, with the connection to its cluster. That is opened when it is first needed.</summary>
 internal sealed class Scope : IDisposable
 {
-    private const uint ResourceDeleted = 5006;
-    private const uint GroupDeleted = 5012;
     private const uint IsMember = 2; // of NODE_CLUSTER_STATE
 
     private readonly Action<CimException>? report;
@@ -20,15 +18,14 @@ internal sealed class Scope : IDisposable
     internal Scope(string? computer, string? cluster = null, Action<CimException>? report = null)
     {
         ComputerName = computer;
-        target = cluster ?? (computer == "." ? null : computer);
+        target = cluster ?? (Computer.IsMeantBy(computer) ? null : computer);
         this.report = report;
     }
 
     /// <summary>As the script has named it; null for this computer.</summary>
     internal string? ComputerName { get; }
 
-    internal bool IsLocal => ComputerName is null or "." or "127.0.0.1" or "::1" || Schema.Same(ComputerName, "localhost")
-        || Schema.Same(ComputerName.Split('.')[0], Computer.Name);
+    internal bool IsLocal => Computer.IsMeantBy(ComputerName) || Schema.Same(ComputerName!.Split('.')[0], Computer.Name);
 
     internal Connection Connection => connection ??= Open();
 
@@ -49,20 +46,16 @@ internal sealed class Scope : IDisposable
                 _ = Connection;
                 return true;
             }
-            catch (CimException failure) when (IsLost(failure.ErrorCode))
+            catch (CimException failure) when (Win32.IsUnreachable(failure.ErrorCode))
             {
                 return IsNode;
             }
         }
     }
 
-    private bool IsNode => ClusApi.GetNodeClusterState(target ?? Computer.Name, out var state) == Win32.Success && (state & IsMember) != 0;
+    private bool IsNode => ClusApi.GetNodeClusterState(target ?? Computer.Node, out var state) == Win32.Success && (state & IsMember) != 0;
 
     public void Dispose() => connection?.Dispose();
-
-    internal static bool IsGone(Win32Failure failure) => Win32.IsNotFound(failure.Code) || failure.Code is ResourceDeleted or GroupDeleted;
-
-    internal static bool IsLost(uint code) => code is Win32.ServerUnavailable or Win32.EndpointNotRegistered;
 
     /// <summary>Reads from each subject and closes it. One that is deleted meanwhile is left out, and one that fails is reported.</summary>
     internal IEnumerable<T> Each<T>(IEnumerable<Subject> subjects, Func<Subject, IEnumerable<T>> read) => subjects.SelectMany(subject =>
@@ -71,11 +64,11 @@ internal sealed class Scope : IDisposable
         {
             using (subject) return read(subject).ToArray();
         }
-        catch (Win32Failure failure) when (IsGone(failure))
+        catch (Win32Failure failure) when (Win32.IsGone(failure.Code))
         {
             return Array.Empty<T>();
         }
-        catch (Win32Failure failure) when (report != null && !IsLost(failure.Code))
+        catch (Win32Failure failure) when (report != null && !Win32.IsUnreachable(failure.Code))
         {
             report(CimException.Of(failure, $"{subject.Class.CimClassName} '{subject.Name}' cannot be read."));
             return Array.Empty<T>();
@@ -105,10 +98,9 @@ internal sealed class Scope : IDisposable
     // The node that was named; for the name of the cluster, the node that has the core group.
     private string AnsweringNode()
     {
-        var nodes = Connection.List(Listed.Nodes).ConvertAll(node => node.Name);
-        var asked = IsLocal ? Computer.Name : ComputerName!.Split('.')[0];
-        if (nodes.Find(node => Schema.Same(node, asked)) is string named) return named;
+        using var named = ClusApi.OpenClusterNode(Handle, IsLocal ? Computer.Node : ComputerName!.Split('.')[0]);
+        if (!named.IsInvalid) return named.AskText(Control.GetName);
         using var core = ClusApi.OpenClusterGroup(Handle, "Cluster Group");
-        return core.IsInvalid ? nodes[0] : ClusterGroup.ReadState(core, out _);
+        return core.IsInvalid ? Connection.List(Listed.Nodes)[0].Name : ClusterGroup.ReadState(core, out _);
     }
 }

@@ -78,6 +78,7 @@ public sealed class StartClusterNodeCommand : ClusterObjectCommand
         }
 
         var stored = Clusctl.Json(Clusctl.Call(Clusctl.Resolve(cluster), new[] { "show", "--json" }, harmless: Win32.ServerUnavailable));
+        if (Computer.IsMeantBy(name)) name = Computer.Name;
         var node = stored.Element("nodes")!.Elements().FirstOrDefault(item => name.Equals(item.Member("name"), StringComparison.OrdinalIgnoreCase));
         WriteWarning($"The node '{name}' waits for the quorum. Start more nodes, or use -ForceQuorum.");
         WriteObject(new ClusterNode(new Cluster(stored.Element("cluster")!.Member("name")!), node?.Member("name") ?? name, node?.Member("id") ?? string.Empty));

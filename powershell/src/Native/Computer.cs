@@ -17,7 +17,7 @@ internal static class Computer
     internal static string? ChosenName => Environment.GetEnvironmentVariable("COMPUTERNAME") is { Length: > 0 } name ? name : null;
 
     internal static bool IsMeantBy(string? name) =>
-        string.IsNullOrEmpty(name) || name == "." || string.Equals(name, "localhost", StringComparison.OrdinalIgnoreCase);
+        name is null or "" or "." or "127.0.0.1" or "::1" || string.Equals(name, "localhost", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Tells whether a computer belongs to a cluster, with or without quorum.</summary>
     internal static bool IsNode(string name) => StateOf(name) > NotConfigured;

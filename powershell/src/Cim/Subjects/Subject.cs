@@ -101,7 +101,7 @@ internal abstract class ControlledSubject<T> : Subject where T : class, IControl
         {
             return target.Ask(function, input);
         }
-        catch (Win32Failure failure) when (!Scope.IsGone(failure) && !Scope.IsLost(failure.Code))
+        catch (Win32Failure failure) when (!Win32.IsGone(failure.Code) && !Win32.IsUnreachable(failure.Code))
         {
             return null;
         }

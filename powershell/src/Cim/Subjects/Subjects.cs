@@ -80,7 +80,7 @@ internal static class Subjects
             using var handle = Win32.Check(open());
             return new[] { make(handle.AskText(Control.GetName)) };
         }
-        catch (Win32Failure failure) when (Scope.IsGone(failure) || failure.Code == Win32.InvalidName)
+        catch (Win32Failure failure) when (Win32.IsGone(failure.Code) || failure.Code == Win32.InvalidName)
         {
             return Array.Empty<Subject>();
         }
