@@ -81,6 +81,14 @@ Describe 'values' {
         (Get-CimInstance MSCluster_ClusterSharedVolumeToResource @ns).PartComponent.Name | Should -Be 'Cluster Disk 2'
     }
 
+    It 'show a shared volume that is offline, with its fault and its resource' {
+        $null = Stop-ClusterResource 'Cluster Disk 2'
+        $volume = Get-CimInstance MSCluster_ClusterSharedVolume @ns
+        $resource = $volume | Get-CimAssociatedInstance -ResultClassName MSCluster_Resource
+        $null = Start-ClusterResource 'Cluster Disk 2'
+        "$($volume.Name) $($volume.FaultState) $($resource.State)" | Should -Be 'C:\ClusterStorage\Volume1 2 3'
+    }
+
     It 'have every private property, also one that the type does not know' {
         Get-ClusterResource WebSvc | Set-ClusterParameter -Create -Multiple @{ Shade = 'blue'; PSObject = 7 }
         $properties = (Get-One Resource WebSvc).PrivateProperties

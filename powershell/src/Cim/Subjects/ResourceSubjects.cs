@@ -41,8 +41,6 @@ internal sealed class ResourceSubject : ControlledSubject<ResourceHandle>
 {
     internal static readonly CimClass Type = Schema.Class("MSCluster_Resource");
 
-    private const uint GetRegistryCheckpoints = 0x000000A9;
-    private const uint GetCryptoCheckpoints = 0x000000B5;
     private const uint Depends = 1; // CLUSTER_RESOURCE_ENUM
     private const uint Provides = 2;
     private const uint Nodes = 4;
@@ -82,7 +80,7 @@ internal sealed class ResourceSubject : ControlledSubject<ResourceHandle>
     {
         if (type.CimClassName == "MSCluster_ClusterSharedVolume")
         {
-            return IsSharedVolume && TryAsk(Control.GetSharedVolumeInfo) is byte[] volumes ? VolumeSubject.Read(this, type, volumes) : [];
+            return IsSharedVolume ? ClusterSharedVolumeInfo.Read(Handle).Select(info => new VolumeSubject(this, type, info)) : [];
         }
 
         if (!IsDisk || TryAsk(Control.GetDiskInfo) is not byte[] list) return [];
@@ -100,8 +98,8 @@ internal sealed class ResourceSubject : ControlledSubject<ResourceHandle>
         "OwnerGroup" => OwnerGroup,
         "CoreResource" => IsCore,
         "IsClusterSharedVolume" => IsSharedVolume,
-        "RegistryCheckpoints" => TryAskTexts(GetRegistryCheckpoints),
-        "CryptoCheckpoints" => TryAskTexts(GetCryptoCheckpoints),
+        "RegistryCheckpoints" => TryAskTexts(Control.GetRegistryCheckpoints),
+        "CryptoCheckpoints" => TryAskTexts(Control.GetCryptoCheckpoints),
         _ => TypeFacts.Has(member) ? Facts.Read(member) : base.Own(member),
     };
 

@@ -97,38 +97,22 @@ internal sealed class PartitionSubject : Subject
 
 internal sealed class VolumeSubject : Subject
 {
-    private readonly Info info;
+    private readonly ClusterSharedVolumeInfo info;
 
-    private VolumeSubject(Subject resource, CimClass type, Info info) : base(resource.Scope, type, resource.Name) => this.info = info;
+    internal VolumeSubject(Subject resource, CimClass type, ClusterSharedVolumeInfo info) : base(resource.Scope, type, resource.Name) =>
+        this.info = info;
 
     internal uint PartitionNumber => info.PartitionNumber;
 
-    internal static IEnumerable<Subject> Read(ResourceSubject resource, CimClass type, byte[] list) =>
-        PropertyList.Values(list).Select(value => new VolumeSubject(resource, type, Structure.Read<Info>(list, value.Start, value.Size)));
-
     protected override object? Own(string member) => member switch
     {
-        "Name" => info.FriendlyName,
+        "Name" => info.FriendlyVolumeName,
         "VolumeName" => info.VolumeName,
-        "VolumeOffset" => info.Offset,
-        "FaultState" => info.FaultState,
-        "BackupState" => info.BackupState,
+        "VolumeOffset" => info.VolumeOffset,
+        "FaultState" => (uint)info.FaultState,
+        "BackupState" => info.BackupInProgress ? 1u : 0u,
         _ => base.Own(member),
     };
-
-    /// <summary>CLUS_CSV_VOLUME_INFO.</summary>
-    [StructLayout(LayoutKind.Sequential, CharSet = CharSet.Unicode)]
-    private struct Info
-    {
-        public ulong Offset;
-        public uint PartitionNumber;
-        public uint FaultState;
-        public uint BackupState;
-        [MarshalAs(UnmanagedType.ByValTStr, SizeConst = 260)]
-        public string FriendlyName;
-        [MarshalAs(UnmanagedType.ByValTStr, SizeConst = 50)]
-        public string VolumeName;
-    }
 }
 
 internal static class Structure
