@@ -87,13 +87,18 @@ Describe 'a virtual machine' {
     BeforeAll {
         New-Nodes $TestDrive 3
         $null = Add-ClusterVirtualMachineRole other
-        $machine = [pscustomobject]@{ VMName = 'db1'; VMId = [guid] '7c9e6679-7425-40de-944b-e07fc1f90ae7' }
+        $machine = [pscustomobject]@{ VMName = 'db1'; VMId = [guid] '7c9e6679-7425-40de-944b-e07fc1f90ae7'; Path = 'C:\ClusterStorage\Volume1\db1' }
         $role = $machine | Add-VMToCluster
     }
 
     It 'has its id in both resources, and only once in the cluster' {
         ($role | Get-ClusterResource | Get-ClusterParameter VmID).Value | Should -Be "$($machine.VMId)", "$($machine.VMId)"
         { Add-ClusterVirtualMachineRole twin -VMId $machine.VMId -ErrorAction Stop } | Should -Throw "*'db1' already*"
+    }
+
+    It 'tells its folder, or the one that Hyper-V has by default' {
+        (Get-ClusterResource 'Virtual Machine Configuration *' | Get-ClusterParameter VmStoreRootPath).Value |
+            Should -Be $machine.Path, 'C:\ProgramData\Microsoft\Windows\Hyper-V'
     }
 
     It 'tells whether it runs' {

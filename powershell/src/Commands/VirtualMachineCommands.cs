@@ -13,6 +13,8 @@ namespace Microsoft.FailoverClusters.PowerShell;
 [Alias("Add-VMToCluster")]
 public sealed class AddClusterVirtualMachineRoleCommand : ClusterObjectCommand
 {
+    private const string DefaultFolder = @"C:\ProgramData\Microsoft\Windows\Hyper-V";
+
     [Parameter]
     public string? Name { get; set; }
 
@@ -39,14 +41,15 @@ public sealed class AddClusterVirtualMachineRoleCommand : ClusterObjectCommand
 
             var role = Parts.CreateRole(connection, Name ?? machine, GroupType.VirtualMachine, group =>
             {
-                var configuration = Create(group, PowerShell.VirtualMachine.ConfigurationType);
+                var folder = InputObject is null ? null : PSObject.AsPSObject(InputObject).Properties["Path"]?.Value?.ToString();
+                var configuration = Create(group, PowerShell.VirtualMachine.ConfigurationType, ("VmStoreRootPath", folder ?? DefaultFolder));
                 Parts.Depend(connection, Create(group, PowerShell.VirtualMachine.ResourceType), "and", configuration);
             });
             WriteObject(One(connection, Kinds.Group, role.Key));
         });
 
-        string Create(ClusterGroup group, string type) =>
-            Parts.Create(connection, group, type, $"{type} {machine}", (PowerShell.VirtualMachine.IdParameter, id.ToString()));
+        string Create(ClusterGroup group, string type, params (string, string)[] more) =>
+            Parts.Create(connection, group, type, $"{type} {machine}", more.Append((PowerShell.VirtualMachine.IdParameter, id.ToString())).ToArray());
     }
 }
 
