@@ -1,4 +1,4 @@
-# A cmdlet that changes something never falls back on "all" or "this computer" for what it cannot use.
+# A cmdlet does not fall back on "all" or "this computer" when it is given something else.
 
 BeforeAll {
     Import-Module FailoverClusters
@@ -37,5 +37,14 @@ Describe 'a cmdlet for nodes' {
     It 'takes the fault domain of a node for that node, and a cluster for this computer' {
         Get-ClusterFaultDomain NODE2 | Suspend-ClusterNode | Resume-ClusterNode | Should -Be 'NODE2'
         Get-Cluster | Suspend-ClusterNode | Resume-ClusterNode | Should -Be 'NODE1'
+    }
+}
+
+Describe 'a list' {
+    It 'has only the members of a set, a rule or a fault domain from the pipe' {
+        Set-ClusterFaultDomain NODE3 -Parent East
+        Get-ClusterGroupSet Front | Get-ClusterGroup | Should -Be 'Web'
+        Get-ClusterAffinityRule Apart | Get-ClusterGroup | Should -Be 'Web'
+        Get-ClusterFaultDomain East, NODE2 | Get-ClusterNode | Should -Be 'NODE3', 'NODE2'
     }
 }

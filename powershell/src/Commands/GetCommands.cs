@@ -32,6 +32,8 @@ public sealed class GetNodeCommand : GetObjectsCommand
         ClusterResource resource => new[] { One(connection, Kinds.Node, resource.OwnerNode.Name) },
         ClusterSharedVolume volume => new[] { One(connection, Kinds.Node, volume.OwnerNode.Name) },
         ClusterNetworkInterface networkInterface => new[] { One(connection, Kinds.Node, networkInterface.Node) },
+        ClusterFaultDomain domain => Kinds.Node.All(connection)
+            .Where(node => node.Equals(domain.Name) || node.FaultDomain.Contains($"{domain.Type}:{domain.Name}")),
         _ => null,
     });
 }
@@ -51,6 +53,8 @@ public sealed class GetClusterGroupCommand : GetObjectsCommand
             ClusterGroup group => new[] { One(connection, Kinds.Group, group.Key) },
             ClusterResource resource => new[] { One(connection, Kinds.Group, resource.OwnerGroup.Key) },
             ClusterSharedVolume volume => new[] { One(connection, Kinds.Group, One(connection, Kinds.Resource, volume.Key).OwnerGroup.Key) },
+            ClusterGroupSet set => One(connection, Kinds.GroupSet, set.Key).GroupNames.Select(name => One(connection, Kinds.Group, name)),
+            ClusterAffinityRule rule => One(connection, Kinds.AffinityRule, rule.Key).Groups.Select(name => One(connection, Kinds.Group, name)),
             _ => null,
         });
     }
