@@ -55,6 +55,9 @@ internal sealed class Scope : IDisposable
 
     private bool IsNode => ClusApi.GetNodeClusterState(target ?? Computer.Node, out var state) == Win32.Success && (state & IsMember) != 0;
 
+    // The host name would mislead: the machine of a site may have another one.
+    private string Called => (target ?? Computer.ChosenName) is string name ? $" '{name}'" : string.Empty;
+
     public void Dispose() => connection?.Dispose();
 
     /// <summary>Reads from each subject and closes it. One that is deleted meanwhile is left out, and one that fails is reported.</summary>
@@ -85,13 +88,13 @@ internal sealed class Scope : IDisposable
         {
             throw new CimException(
                 CimStatus.InvalidNamespace,
-                $"Invalid namespace. '{target ?? Computer.Name}' is in no cluster, so it has no {Schema.Namespace}. " +
+                $"Invalid namespace. The computer{Called} is in no cluster, so it has no {Schema.Namespace}. " +
                 "Create a cluster, or name one with -ComputerName.",
                 failure.Code);
         }
         catch (Win32Failure failure)
         {
-            throw CimException.Of(failure, $"The cluster of '{target ?? Computer.Name}' cannot be reached.");
+            throw CimException.Of(failure, $"The cluster of the computer{Called} cannot be reached.");
         }
     }
 
