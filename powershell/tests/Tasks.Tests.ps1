@@ -71,6 +71,7 @@ Describe 'everyday tasks' {
     It 'moves a role' {
         Move-ClusterGroup -Name Web -Node NODE2 | Get-Screen | Select-Object -Last 1 | Should -Be 'Web  NODE2     Online'
         (Move-ClusterGroup -Name Web).OwnerNode | Should -Be 'NODE1'
+        $null = Add-VirtualClusterFault WebSvc -At Stop -Hang
         (Move-ClusterGroup -Name Web -Wait 0).State | Should -Be 'Pending'
     }
 
