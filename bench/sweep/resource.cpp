@@ -127,7 +127,7 @@ void chain_of_resources(Scene& s) {
   s.once("stop the first, and all follow", [&] { return OfflineClusterResource(first); });
   run_resources(s, all, grows::kGroup);
   s.each(
-      "DeleteClusterResource", [&](int i) { return DeleteClusterResource(all[s.n - 1 - i]); }, grows::kGroup);
+      "DeleteClusterResource", [&](int i) { return DeleteClusterResource(all[s.n - 1 - i]); }, grows::kList);
 }
 
 void many_types(Scene& s) {

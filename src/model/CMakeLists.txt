@@ -24,6 +24,7 @@ endfunction()
 clus_model_room(state
   SOURCES addresses/address_index.cpp addresses/address_resources.cpp addresses/addresses.cpp cluster.cpp
           dependencies/dependency.cpp dependencies/dependency_graph.cpp dependencies/dependents_index.cpp
+          dependencies/resource_dependents.cpp
           faults/stored_faults.cpp groups/affinities.cpp groups/agenda.cpp groups/group_graph.cpp
           groups/group_rows.cpp groups/group_set.cpp groups/group_simulation.cpp groups/running_groups.cpp
           groups/start_order.cpp groups/waiting.cpp nodes/changed_nodes.cpp nodes/interfaces.cpp nodes/isolation.cpp
@@ -44,7 +45,7 @@ file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/layers/model_hosting/runner_kinds.in
 clus_model_room(hosting
   SOURCES answers.cpp charges.cpp dispatch.cpp dll_calls.cpp dll_types.cpp runners/dll.cpp
           duties.cpp effects.cpp first_start.cpp group_store.cpp hosting.cpp journal.cpp
-          network_changes.cpp obstacles.cpp prospects.cpp reports.cpp settle.cpp voters.cpp runners/runner.cpp
+          network_changes.cpp obstacles.cpp prospects.cpp reports.cpp rest.cpp settle.cpp voters.cpp runners/runner.cpp
           wishes.cpp ${runner_sources}
   USES clus_model_state)
 clus_model_room(faults

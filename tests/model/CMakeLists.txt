@@ -3,7 +3,7 @@ clus_test(model_tests
           groups/affinity_test.cpp groups/group_dependencies_test.cpp groups/group_sets_test.cpp
           groups/owners_test.cpp groups/wake_test.cpp hosting/answers_test.cpp hosting/clock_steps_test.cpp
           hosting/duties_test.cpp hosting/effects_test.cpp hosting/journal_test.cpp hosting/network_changes_test.cpp
-          hosting/overtaken_orders_test.cpp hosting/prospects_test.cpp hosting/reports_test.cpp
+          hosting/overtaken_orders_test.cpp hosting/prospects_test.cpp hosting/reports_test.cpp hosting/rest_test.cpp
           hosting/runners/machine_test.cpp hosting/same_commands_test.cpp hosting/runners/simulated_test.cpp
           key_use_test.cpp keys_test.cpp names_test.cpp properties/present_values_test.cpp
           properties/property_list_test.cpp record_test.cpp registry/batch_test.cpp registry/follow_test.cpp

@@ -1,11 +1,13 @@
 #include "model/resources/dependencies.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <set>
 
 #include "base/contains.hpp"
 #include "model/hosting/hosting.hpp"
+#include "model/hosting/rest.hpp"
 #include "model/hosting/settle.hpp"
 #include "base/limit.hpp"
 #include "model/keys.hpp"
@@ -15,7 +17,6 @@
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
 #include "model/state/resources/resource_rows.hpp"
-#include "model/state/row_index.hpp"
 #include "model/state/nodes/witness.hpp"
 
 namespace clus::model {
@@ -32,6 +33,15 @@ bool names_twice(const Dependency& dependency) {
   std::size_t count = 0;
   for (const auto& part : dependency) count += part.size();
   return count != names_in(dependency).size();
+}
+
+// What one of the two names and the other does not.
+std::vector<std::string> names_in_one(const Dependency& one, const Dependency& other) {
+  std::vector<std::string> first = names_in(one), second = names_in(other), found;
+  std::sort(first.begin(), first.end());
+  std::sort(second.begin(), second.end());
+  std::set_symmetric_difference(first.begin(), first.end(), second.begin(), second.end(), std::back_inserter(found));
+  return found;
 }
 
 // Returns how many levels the steps of `next` lead to, that of `id` included. Counting ends beyond kMostLevels, because
@@ -94,17 +104,21 @@ class Graph : public DependencyGraph {
   }
 
   // Returns whether a chain that leads through `id` to one of `on` would be too long.
-  bool would_be_too_deep(const std::string& id, const std::vector<std::string>& on) {
-    const auto members = members_with(id);
-    if (on.empty() || members.size() <= kMostLevels) return false;
-    std::map<std::string, std::vector<std::string>> below, above;
-    for (const std::string& each : members) {
-      below[each] = each == id ? on : providers(each);
-      for (const std::string& provider : below[each]) above[provider].push_back(each);
-    }
-    const std::size_t down = count_levels(id, [&](const std::string& at) -> const auto& { return below[at]; });
-    const std::size_t up = count_levels(id, [&](const std::string& at) -> const auto& { return above[at]; });
-    return down + up - 1 > kMostLevels;
+  bool would_be_too_deep(const std::string& id, const std::vector<std::string>& on, ResourceDependents& dependents) {
+    if (on.empty()) return false;
+    const std::string group = group_of(id);
+    std::map<std::string, std::vector<std::string>> below{{id, on}};
+    const std::size_t down = count_levels(id, [&](const std::string& at) -> const auto& {
+      const auto [known, is_new] = below.try_emplace(at);
+      if (is_new && group_of(at) == group) known->second = providers(at);
+      return known->second;
+    });
+    const std::size_t up = count_levels(id, [&](const std::string& at) {
+      std::vector<std::string> above = dependents.of(at);
+      std::erase(above, id);  // by the expression that it has had so far
+      return above;
+    });
+    return down + up - 1 > kMostLevels && members_with(id).size() > kMostLevels;
   }
 
   // Returns whether `on` needs nothing and has the type of one of `others`, which a resource needs, too. With or without
@@ -116,27 +130,13 @@ class Graph : public DependencyGraph {
     return one && another && same_name(one->text("Type"), another->text("Type")) && group_of(on) == group_of(other);
   }
 
-  // Returns whether `id` is in a large group and nothing needs it. What it needs then matters to itself alone.
-  bool is_on_top_of_many(const std::string& id) {
-    const std::size_t members = members_with(id).size();
-    return members >= kManyRows && is_surely_unneeded(tx_, cluster_id_, id, 4 * members);
-  }
-
-  // Returns whether both resources are offline and meant to be, and their group is offline, too.
-  bool are_at_rest(const std::string& id, const std::string& on) {
-    const auto rests = [&](const std::string& each) {
-      const Record row = tx_.read(keys::run_resource(cluster_id_, each)).value_or(Record{});
-      return resource_state(row) == ResourceState::Offline && row.number(value::kWanted) == 0;
-    };
-    const auto group = tx_.read(keys::run_group(cluster_id_, group_of(id)));
-    return rests(id) && rests(on) && group && noted_state(*group) == GroupState::Offline;
-  }
-
   // The id of what an expression calls by its id or its name.
   std::optional<std::string> id_of(const std::string& name) {
     const auto resource = find_object(tx_, cluster_id_, ObjectKind::Resource, name);
     return resource ? std::optional(resource->name) : std::nullopt;
   }
+
+  ResourceDependents dependents_beside(const std::string& id) { return {tx_, cluster_id_, group_of(id)}; }
 
  private:
   std::vector<std::string> members_with(const std::string& id) {
@@ -165,14 +165,20 @@ Status look(Context context, const std::string& cluster_id, const std::string& i
   });
 }
 
+// Returns whether nothing follows when a resource gains or loses the provider `on`, which may be like one that it keeps.
+bool goes_unnoticed(Rest& rest, const std::string& on, bool is_alike) {
+  return rest.holds_with({on}) && ((is_alike && rest.holds_in_offline_group()) || rest.holds_above());
+}
+
 // A look at the group reads all its resources. `body` clears its flag where nothing can follow from the change.
 template <class Body>
 Status change_graph(Context context, const std::string& cluster_id, const std::string& id, Body&& body) {
   return change_conditions(context, cluster_id, [&](Transaction& tx, Hosting& hosting) -> Status {
     Graph graph(tx, cluster_id);
     if (!graph.resource(id)) return refusal::kResourceGone;
+    Rest rest(tx, context, cluster_id, id);
     bool needs_look = true;
-    const Status changed = body(graph, needs_look);
+    const Status changed = body(graph, rest, needs_look);
     if (changed && needs_look) hosting.put_group_of_on_agenda(id);
     return changed;
   });
@@ -194,42 +200,41 @@ Status set_dependency_expression(Context context, const std::string& cluster_id,
                                  const std::string& text) {
   const auto parsed = parse_dependency(text);
   if (!parsed) return Error::InvalidParameter;
-  return change_graph(context, cluster_id, id, [&](Graph& graph, bool&) -> Status {
+  return change_graph(context, cluster_id, id, [&](Graph& graph, Rest& rest, bool& needs_look) -> Status {
     const auto dependency = over_ids(*parsed, [&](const std::string& name) { return graph.id_of(name); });
     if (!dependency) return Error::ResourceNotFound;
     if (names_twice(*dependency)) return Error::DependencyAlreadyExists;
     if (has_name(*dependency, id)) return Error::InvalidParameter;
     for (const auto& on : names_in(*dependency))
       if (const Error objection = graph.objection(id, on); objection != Error::None) return objection;
-    if (graph.would_be_too_deep(id, names_in(*dependency))) return refuse_depth();
+    if (graph.would_be_too_deep(id, names_in(*dependency), rest.dependents())) return refuse_depth();
+    needs_look = !rest.holds_with(names_in_one(graph.of(id), *dependency)) || !rest.holds_above();
     graph.set(id, *dependency);
     return graph.would_stop(id) ? Error::ResourceOnline : Error::None;
   });
 }
 
 Status add_dependency(Context context, const std::string& cluster_id, const std::string& id, const std::string& on) {
-  return change_graph(context, cluster_id, id, [&](Graph& graph, bool& needs_look) -> Status {
+  return change_graph(context, cluster_id, id, [&](Graph& graph, Rest& rest, bool& needs_look) -> Status {
     if (!graph.resource(on)) return refusal::kResourceGone;
     Dependency dependency = graph.of(id);
     const bool is_alike = graph.is_like_one_of(dependency, on);
     if (!add_name(dependency, on)) return Error::DependencyAlreadyExists;
-    const bool is_on_top = !is_alike && graph.is_on_top_of_many(id);
-    graph.set(id, dependency);
     if (const Error objection = graph.objection(id, on); objection != Error::None) return objection;
-    const bool is_shallow = is_alike || (is_on_top && graph.of(on).empty());
-    if (!is_shallow && graph.would_be_too_deep(id, {on})) return refuse_depth();
-    needs_look = !(is_alike || is_on_top) || !graph.are_at_rest(id, on);
+    if (!is_alike && graph.would_be_too_deep(id, {on}, rest.dependents())) return refuse_depth();
+    needs_look = !goes_unnoticed(rest, on, is_alike);
+    graph.set(id, dependency);
     return graph.would_stop(id) ? Error::ResourceOnline : Error::None;
   });
 }
 
 Status remove_dependency(Context context, const std::string& cluster_id, const std::string& id, const std::string& on) {
-  return change_graph(context, cluster_id, id, [&](Graph& graph, bool& needs_look) -> Status {
+  return change_graph(context, cluster_id, id, [&](Graph& graph, Rest& rest, bool& needs_look) -> Status {
     if (!graph.resource(on)) return refusal::kResourceGone;
     if (graph.is_alternative_in_use(id, on)) return Error::ResourceOnline;
     Dependency dependency = graph.of(id);
     if (!remove_name(dependency, on)) return Error::DependencyNotFound;
-    needs_look = !graph.are_at_rest(id, on) || !(graph.is_like_one_of(dependency, on) || graph.is_on_top_of_many(id));
+    needs_look = !goes_unnoticed(rest, on, graph.is_like_one_of(dependency, on));
     graph.set(id, dependency);
     return {};
   });
@@ -243,7 +248,9 @@ Status may_depend(Context context, const std::string& cluster_id, const std::str
     if (has_name(dependency, on)) return Error::DependencyAlreadyExists;
     if (const Error objection = graph.objection(id, on); objection != Error::None) return objection;
     if (graph.would_stop_for(id, on)) return Error::ResourceOnline;
-    return !graph.is_like_one_of(dependency, on) && graph.would_be_too_deep(id, {on}) ? refuse_depth() : Error::None;
+    if (graph.is_like_one_of(dependency, on)) return {};
+    ResourceDependents dependents = graph.dependents_beside(id);
+    return graph.would_be_too_deep(id, {on}, dependents) ? refuse_depth() : Error::None;
   });
 }
 

@@ -15,6 +15,7 @@
 #include "model/resources/dependencies.hpp"
 #include "model/resources/resources.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
+#include "model/state/dependencies/resource_dependents.hpp"
 #include "model/state/groups/running_groups.hpp"
 #include "model/state/memo.hpp"
 
@@ -327,8 +328,9 @@ TEST_F(InLargeGroup, a_dependency_of_a_resource_on_top_needs_no_plan) {
       Record expression;
       expression.set_text(dependent, "[" + provider + "]");
       set_by_registry("Dependencies", expression);
-      within(remembering_,
-             [&](Transaction& tx) { EXPECT_EQ(is_surely_unneeded(tx, id_, all_[1], 0), provider != all_[1]); });
+      within(remembering_, [&](Transaction& tx) {
+        EXPECT_EQ(ResourceDependents(tx, id_, group_).of(all_[1]), provider == all_[1] ? Texts{dependent} : Texts{});
+      });
     }
   }
 }

@@ -57,10 +57,18 @@ void erase_resource(Transaction& tx, const std::string& cluster_id, const std::s
   StoredFaults(tx, cluster_id).remove([&](const faults::Fault& fault) { return fault.id == id; });
 }
 
+// The ids that are there are not decoded: a group may have thousands.
 void put_into_group(Transaction& tx, const std::string& cluster_id, const std::vector<std::string>& ids,
                     const std::string& group_id) {
-  write_contains(tx, cluster_id, group_id,
-                 [&](auto& contains) { contains.insert(contains.end(), ids.begin(), ids.end()); });
+  const std::string key = keys::reg_group(cluster_id, group_id);
+  auto record = tx.read(key);
+  if (!record) return;
+  const Value* const there = record->find("Contains");
+  const bool has_any = there && there->type == ValueType::TextList && there->data.size() > sizeof(char16_t);
+  std::string data = has_any ? there->data.substr(0, there->data.size() - sizeof(char16_t)) : std::string();
+  record->set_list("Contains", ids);
+  record->set("Contains", ValueType::TextList, std::move(data.append(record->find("Contains")->data)));
+  tx.write(key, *record);
 }
 
 void take_out_of_group(Transaction& tx, const std::string& cluster_id, const std::vector<std::string>& ids,
