@@ -184,13 +184,10 @@ void chain_of_sets(Scene& s) {
   HGROUPSET first = CreateClusterGroupSet(s.cluster, u"First");
   ClusterAddGroupToGroupSet(first, s.group("First"));
   const auto below = [&](int i) { return i == 0 ? first : sets[i - 1]; };
-  s.each(
-      "AddClusterGroupSetDependency",
-      [&](int i) {
-        return i % 2 ? AddClusterGroupSetDependency(sets[i], below(i))
-                     : AddClusterGroupSetDependencyEx(sets[i], below(i), kReason);
-      },
-      grows::kChain);
+  s.each("AddClusterGroupSetDependency", [&](int i) {
+    return i % 2 ? AddClusterGroupSetDependency(sets[i], below(i))
+                 : AddClusterGroupSetDependencyEx(sets[i], below(i), kReason);
+  });
   s.each("OnlineClusterGroup, which waits", [&](int i) { return online(all[i]); });
   s.prepare([&](int i) { return OfflineClusterGroup(all[i]); });
   s.each("RemoveClusterGroupSetDependency", [&](int i) {

@@ -20,7 +20,6 @@ inline constexpr char kVotes[] = "larger job: the answer depends on the votes of
 
 inline constexpr char kList[] = "our design: each call reads or rewrites one registry value that lists all N";
 inline constexpr char kGroup[] = "our design: each call plans the whole group of N resources";
-inline constexpr char kChain[] = "our design: each call searches the chain of N sets for a circle";
 inline constexpr char kNodes[] = "our design: each call reads all N nodes";
 inline constexpr char kDisks[] = "our design: each call reads all N disks, and plans their group";
 inline constexpr char kBlock[] = "our design: each call reads who has the addresses of one block, of up to 256";

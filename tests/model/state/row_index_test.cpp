@@ -262,6 +262,20 @@ TEST_F(AmongManySets, a_group_joins_starts_moves_and_goes_without_reading_all) {
   EXPECT_LT(live(1), kMany);
 }
 
+TEST_F(AmongManySets, a_chain_of_sets_grows_without_being_read_and_takes_no_circle) {
+  const auto depend = [&](const GroupOrSet& dependent, std::size_t on) {
+    return add_group_dependency(remembering_, id_, dependent, {true, sets_[on]}).error();
+  };
+  for (std::size_t i = 0; i < sets_.size(); ++i)
+    ASSERT_TRUE(add_group_to_set(remembering_, id_, sets_[i], groups_[i], std::nullopt));
+  const std::size_t last = sets_.size() - 1;
+  for (std::size_t i = 1; i < last - 1; ++i) ASSERT_EQ(depend({true, sets_[i]}, i - 1), Error::None);
+  EXPECT_LT(rows_read_by([&] { EXPECT_EQ(depend({true, sets_[last - 1]}, last - 2), Error::None); }), kMany);
+  EXPECT_EQ(depend({true, sets_[0]}, last - 1), Error::InvalidParameter);
+  ASSERT_TRUE(add_group_dependency(remembering_, id_, {false, groups_[0]}, {false, groups_[last]}));
+  EXPECT_EQ(depend({true, sets_[last]}, last - 1), Error::InvalidParameter) << "through a group of the set";
+}
+
 // ---- one large group ------------------------------------------------------------------------------------------------
 
 class InLargeGroup : public WithMemo {

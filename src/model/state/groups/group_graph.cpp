@@ -20,14 +20,32 @@ void add_all(std::vector<std::string>& to, const std::vector<std::string>& ids) 
     if (there.insert(id).second) to.push_back(id);
 }
 
-constexpr char kGlobalTerm[] = "global";  // every other term is the id of a group
+// Of sets that are global, and of those that wait for another cluster. Every other term is the id of a group.
+constexpr char kGlobalTerm[] = "global", kElsewhereTerm[] = "elsewhere";
 
 RowIndex set_index(Transaction& tx, const std::string& cluster_id) {
   return {tx, cluster_id, keys::reg_objects(cluster_id, ObjectKind::GroupSet), [](const Record& key) {
             GroupSet set = group_set(key);
             if (set.is_global) set.groups.emplace_back(kGlobalTerm);
+            if (!set.elsewhere.empty()) set.groups.emplace_back(kElsewhereTerm);
             return std::move(set.groups);
           }};
+}
+
+// Returns true only if no search that begins in this cluster reaches the set or one of its groups. It tells that only of
+// a small set, and only from indexes: anything else would cost more than the search.
+bool is_surely_unawaited(Transaction& tx, const std::string& cluster_id, const GroupSet& set) {
+  if (set.is_global || set.groups.size() >= kManyRows) return false;
+  RowIndex sets = set_index(tx, cluster_id);
+  const auto has_sets = [&](const std::string& term, std::size_t count) {
+    const auto keys = sets.keys_with(term);
+    return keys && keys->size() == count;
+  };
+  const DependentsIndex index(tx, cluster_id, keys::reg(cluster_id, kGroupDependencies));
+  if (!has_sets(kElsewhereTerm, 0) || !has_sets(set.id, 0) || !index.is_current()) return false;
+  return index.dependents(set.id).empty() && std::all_of(set.groups.begin(), set.groups.end(), [&](const auto& group) {
+           return has_sets(group, 1) && index.dependents(group).empty();
+         });
 }
 
 // Groups and sets of all clusters: "<cluster>\<id>".
@@ -191,6 +209,7 @@ std::vector<std::string> GroupGraph::dependents(const std::string& group_id) {
 bool GroupGraph::is_in_circle(const std::string& id) {
   const GroupSet* const own = set(id);
   if (!own && !set_of(id) && dependencies().dependents(id).empty()) return false;  // however long the chain below it is
+  if (own && is_surely_unawaited(tx_, cluster_id_, *own)) return false;
   const std::string here = cluster_id_ + '\\';
   std::set<std::string> waiting{here + id};
   if (own)
