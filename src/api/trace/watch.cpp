@@ -15,8 +15,6 @@ namespace clus::api::trace {
 
 constinit std::atomic<bool> watching{true};
 
-namespace {
-
 // The trace of one process. The child of a fork has its own, as it has its own handles.
 struct Trace {
   config::TraceSetting setting = config::trace_setting();
@@ -37,6 +35,8 @@ struct Trace {
                                  ". Name a regular file in a folder that you may write to, stderr or stderr:json.\n");
   }
 };
+
+namespace {
 
 constinit std::atomic<Trace*> the_trace{nullptr};
 constinit std::atomic<bool> has_no_trace{false};
