@@ -1,4 +1,4 @@
-/* A service that does nothing until it is stopped. With an argument it stops without having run. */
+/* A service that does nothing until it is stopped. With an argument it gives up while it starts. */
 #include <windows.h>
 
 static HANDLE stop;
@@ -11,7 +11,8 @@ static void WINAPI control(DWORD code) {
 static void WINAPI serve(DWORD count, LPSTR* words) {
   SERVICE_STATUS status = {SERVICE_WIN32_OWN_PROCESS, SERVICE_RUNNING, SERVICE_ACCEPT_STOP, 0, 0, 0, 0};
   const SERVICE_STATUS_HANDLE handle = RegisterServiceCtrlHandlerA(count > 0 ? words[0] : "", control);
-  if (!fails && SetServiceStatus(handle, &status)) WaitForSingleObject(stop, 120000);
+  if (fails) status.dwCurrentState = SERVICE_START_PENDING;
+  if (SetServiceStatus(handle, &status)) WaitForSingleObject(stop, fails ? 500 : 120000);
   status.dwCurrentState = SERVICE_STOPPED;
   SetServiceStatus(handle, &status);
 }
