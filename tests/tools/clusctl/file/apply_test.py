@@ -131,7 +131,8 @@ class Apply(Case):
         self.assertEqual(self.ctl.apply(WEB, "--prune"), "~ resource App: private.LastRun: 7 -> default\n")
 
     def test_faults_of_the_file_neither_stop_a_second_apply_nor_get_lost(self):
-        self.file["faults"] = [{"function": "CreateClusterResource"}, {"resource": "App", "at": "terminate", "delay": 1}]
+        self.file["faults"] = [{"function": "CreateClusterResource"},
+                               {"resource": "App", "at": "terminate", "delay": 1}]
         self.ctl.apply(self.file)
         faults = self.ctl.exported()["faults"]
         self.web["resources"]["App"]["type"] = "Generic Service"
