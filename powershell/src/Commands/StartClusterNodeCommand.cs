@@ -77,7 +77,9 @@ public sealed class StartClusterNodeCommand : ClusterObjectCommand
             return;
         }
 
-        var stored = Clusctl.Json(Clusctl.Call(Clusctl.Resolve(cluster), new[] { "show", "--json" }, harmless: Win32.ServerUnavailable));
+        var named = Clusctl.Resolve(cluster);
+        var stopped = named is null ? Win32.EndpointNotRegistered : Win32.ServerUnavailable;
+        var stored = Clusctl.Json(Clusctl.Call(named, new[] { "show", "--json" }, harmless: stopped));
         if (Computer.IsMeantBy(name)) name = Computer.Name;
         var node = stored.Element("nodes")!.Elements().FirstOrDefault(item => name.Equals(item.Member("name"), StringComparison.OrdinalIgnoreCase));
         WriteWarning($"The node '{name}' waits for the quorum. Start more nodes, or use -ForceQuorum.");
