@@ -29,6 +29,14 @@ Describe 'a cluster file' {
         Import-VirtualCluster 'my lab.json' | Should -BeNullOrEmpty
     }
 
+    It 'keeps Storage Spaces Direct' {
+        $null = Enable-ClusterS2D -Confirm:$false
+        $file = Export-VirtualCluster s2d.json
+        $env:CLUSAPI_STATE_DIR = "$TestDrive/$(New-Guid)"
+        $null = $file | Import-VirtualCluster
+        "$((Get-ClusterS2D).State) $((Get-ClusterResource 'Cluster Pool 1').State)" | Should -Be 'Enabled Online'
+    }
+
     It 'tells with -WhatIf what it would change' {
         Remove-ClusterGroup DRUCK -RemoveResources -Force
         (Import-VirtualCluster $file -WhatIf).Name | Should -Contain 'DRUCK'

@@ -40,7 +40,7 @@ constexpr Elsewhere kElsewhere[] = {
 // They are read-only, and tell what a cluster is made of.
 constexpr const char* kFacts[] = {"AdminAccessPoint",   "ClusterFunctionalLevel", "ClusterUpgradeVersion",
                                   "CSDVersion",         "Manufacturer",           "Model",
-                                  "NodeHighestVersion", "NodeLowestVersion"};
+                                  "NodeHighestVersion", "NodeLowestVersion",      "S2DEnabled"};
 
 bool is_fact(std::string_view name) {
   return std::find(std::begin(kFacts), std::end(kFacts), name) != std::end(kFacts);
