@@ -57,5 +57,21 @@ TEST(ResutilsWorkers, that_do_not_end_in_time_can_be_waited_for_again) {
   EXPECT_EQ(ended, 1);
 }
 
+TEST(ResutilsWorkers, that_are_created_during_a_terminate_are_told_to_end) {
+  struct Pair {
+    CLUS_WORKER first = {}, second = {};
+    Count ended = 0;
+    static DWORD WINAPI start_second(PCLUS_WORKER worker, void* given) {
+      auto& pair = *static_cast<Pair*>(given);
+      work_until_told(worker, &pair.ended);
+      return ClusWorkerCreate(&pair.second, work_until_told, &pair.ended);
+    }
+  } pair;
+  PCLUS_WORKER workers[] = {&pair.first, &pair.second};
+  ASSERT_OK(ClusWorkerCreate(&pair.first, Pair::start_second, &pair));
+  EXPECT_CODE(ClusWorkersTerminate(workers, 2, INFINITE, FALSE), 0);
+  EXPECT_EQ(pair.ended, 2);
+}
+
 }  // namespace
 }  // namespace clus::test

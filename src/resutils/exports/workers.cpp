@@ -17,15 +17,16 @@ Mutex handles_mutex;  // guards hThread of every worker; nobody waits for a thre
 
 std::atomic_ref<BOOL> flag_of(PCLUS_WORKER worker) { return std::atomic_ref<BOOL>(worker->Terminate); }
 
-// Null: there is no thread to wait for.
-Result<HANDLE> share_thread_of(PCLUS_WORKER worker) {
+// Null: there is no thread to wait for. The flag is set under the lock, because a create beside this call clears it.
+Result<HANDLE> share_thread_of(PCLUS_WORKER worker, bool terminate) {
   const std::lock_guard lock(handles_mutex);
+  if (terminate) flag_of(worker) = TRUE;
   if (!worker->hThread || os::is_this_thread(worker->hThread)) return HANDLE{};
   return os::share_thread(worker->hThread);
 }
 
-Status wait_for_worker(PCLUS_WORKER worker, DWORD limit_ms) {
-  const auto thread = share_thread_of(worker);
+Status wait_for_worker(PCLUS_WORKER worker, bool terminate, DWORD limit_ms) {
+  const auto thread = share_thread_of(worker, terminate);
   if (!thread || !*thread) return thread.error();
   const bool has_ended = os::wait_for_thread(*thread, limit_ms);
   os::close_thread(*thread);
@@ -70,10 +71,11 @@ DWORD ClusWorkersTerminate(PCLUS_WORKER* ClusWorkers, size_t ClusWorkersCount, D
     const std::span workers(ClusWorkers, ClusWorkersCount);
     if (std::find(workers.begin(), workers.end(), nullptr) != workers.end()) return Error::InvalidParameter;
     for (PCLUS_WORKER worker : workers)
-      if (!WaitOnly) flag_of(worker) = TRUE;
+      if (!WaitOnly) flag_of(worker) = TRUE;  // so that they end side by side
     const auto start = std::chrono::steady_clock::now();
     Status all;
-    for (PCLUS_WORKER worker : workers) all = both(all, wait_for_worker(worker, left_of(TimeoutInMilliseconds, start)));
+    for (PCLUS_WORKER worker : workers)
+      all = both(all, wait_for_worker(worker, !WaitOnly, left_of(TimeoutInMilliseconds, start)));
     return all;
   });
 }
