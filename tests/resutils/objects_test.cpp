@@ -117,6 +117,10 @@ TEST_F(ResutilsObjects, an_address_and_a_drive_are_counted_with_their_terminator
   EXPECT_CODE(ResUtilFindDependentDiskResourceDriveLetter(cluster(), app(), first, cch), 234);
   ASSERT_OK(ResUtilFindDependentDiskResourceDriveLetter(cluster(), app(), first, cch));
   EXPECT_EQ(narrow(first) + std::to_string(cch[0]), "E:3");
+  letter.DriveLetterMask = 0;
+  ASSERT_OK(ClusterResourceControl(disk.get(), nullptr, CLUSCTL_RESOURCE_STORAGE_SET_DRIVELETTER, &letter,
+                                   sizeof letter, nullptr, 0, nullptr));
+  EXPECT_CODE(ResUtilFindDependentDiskResourceDriveLetter(cluster(), app(), third, cch + 2), 4316);
 }
 
 TEST_F(ResutilsObjects, are_compared_by_name_type_and_class) {

@@ -4,6 +4,7 @@
 
 #include "resutils/find.hpp"
 #include "resutils/objects.hpp"
+#include "resutils/path.hpp"
 
 using namespace clus;
 using namespace clus::resutils;
@@ -135,7 +136,7 @@ DWORD WINAPI ResUtilFindDependentDiskResourceDriveLetter(HCLUSTER hCluster, HRES
     const auto partition = ask_structure<CLUS_PARTITION_INFO>(disk->get(), CLUSCTL_RESOURCE_STORAGE_GET_DISK_INFO,
                                                               CLUSPROP_SYNTAX_PARTITION_INFO);
     if (!partition) return partition.error() == Error::NotFound ? kNotPresent : partition.error();
-    return put_text(text_of(bytes_at(partition->szDeviceName, sizeof partition->szDeviceName)), pszDriveLetter,
-                    pcchDriveLetter);
+    const Text device = text_of(bytes_at(partition->szDeviceName, sizeof partition->szDeviceName));
+    return has_drive(device) ? put_text(device, pszDriveLetter, pcchDriveLetter) : kNotPresent;
   });
 }
