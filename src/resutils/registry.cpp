@@ -11,7 +11,6 @@ bool is_stored(HKEY key, const Write& write) {
 }
 
 Status write_alone(HKEY key, const Write& write) {
-  if (!write.subkey.empty()) return Error::AccessDenied;
   if (write.value) return write_value(key, write.name.c_str(), write.value->type, write.value->data);
   const Error error = error_of(ClusterRegDeleteValue(key, write.name.c_str()));
   return error == Error::FileNotFound ? Error::None : error;
@@ -94,6 +93,8 @@ Status write_values(HKEY key, std::vector<Write> writes, bool force) {
   if (writes.empty()) return {};
   Batch batch(key);
   if (batch.is_refused()) {  // it takes KEY_CREATE_SUB_KEY, which a key for setting values need not have
+    for (const Write& write : writes)
+      if (!write.subkey.empty()) return Error::AccessDenied;
     for (const Write& write : writes)
       if (const Status written = write_alone(key, write); !written) return written;
     return {};

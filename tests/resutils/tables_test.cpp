@@ -227,5 +227,13 @@ TEST_F(ResutilsTables, a_property_in_memory_is_only_in_the_block) {
   EXPECT_EQ(stored("Path") + narrow(params_.path), "(none)p");
 }
 
+TEST_F(ResutilsTables, a_key_without_the_right_to_subkeys_gets_nothing_of_a_list_that_needs_one) {
+  List list({text("Path", "p"), number("Port", 8)});
+  EXPECT_CODE(ResUtilSetPropertyTable(open_key("", KEY_SET_VALUE).get(), table_, nullptr, FALSE, list.data(),
+                                      list.size(), block()),
+              5);
+  EXPECT_EQ(stored("Path"), "(none)");
+}
+
 }  // namespace
 }  // namespace clus::test
