@@ -235,5 +235,15 @@ TEST_F(ResutilsTables, a_key_without_the_right_to_subkeys_gets_nothing_of_a_list
   EXPECT_EQ(stored("Path"), "(none)");
 }
 
+TEST_F(ResutilsTables, a_private_name_with_an_empty_part_is_refused) {
+  for (const char* name : {R"(\N)", R"(A\)", R"(A\\N)", R"(\A\N)"}) {
+    SCOPED_TRACE(name);
+    List list({number("N", 1), number(name, 2)});
+    EXPECT_CODE(ResUtilVerifyPrivatePropertyList(list.data(), list.size()), 161);
+    EXPECT_CODE(ResUtilSetPrivatePropertyList(key(), list.data(), list.size()), 161);
+    EXPECT_EQ(stored("N"), "(none)");
+  }
+}
+
 }  // namespace
 }  // namespace clus::test

@@ -25,6 +25,8 @@ Result<std::vector<Write>> private_writes(const Result<Properties>& properties) 
   for (Write& write : writes) {
     const std::size_t cut = write.name.rfind('\\');
     if (cut == Text::npos) continue;
+    if (write.name.front() == '\\' || write.name.back() == '\\' || write.name.find(CLUSAPI_TEXT("\\\\")) != Text::npos)
+      return Error::BadPathname;
     write.subkey = write.name.substr(0, cut);
     write.name.erase(0, cut + 1);
   }
