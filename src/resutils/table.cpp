@@ -87,6 +87,8 @@ Result<std::string> read_data(HKEY key, const Item& item) {
   if (stored->type != property_list::registry_type_of(item.Format)) return Error::InvalidParameter;
   if (item.Format == CLUSPROP_FORMAT_WORD && stored->data.size() == sizeof(DWORD)) stored->data.resize(sizeof(WORD));
   ListedValue value = value_of(item, std::move(stored->data));
+  for (int added = 0; item.Format == CLUSPROP_FORMAT_MULTI_SZ && added < 2; ++added)
+    if (!property_list::is_well_formed(value)) value.data += bytes_of(Text());  // programs often count too few
   if (!property_list::is_well_formed(value)) return Error::InvalidParameter;
   return std::move(value.data);
 }

@@ -245,5 +245,14 @@ TEST_F(ResutilsTables, a_private_name_with_an_empty_part_is_refused) {
   }
 }
 
+TEST_F(ResutilsTables, a_multi_string_that_was_stored_without_its_terminators_is_read_with_them) {
+  table_[4].Format = CLUSPROP_FORMAT_MULTI_SZ;
+  for (const DWORD cb : {6U, 8U, 10U}) {
+    ASSERT_OK(ResUtilSetMultiSzValue(key(), W("Secret"), W("a\0b\0"), cb, nullptr, nullptr));
+    ASSERT_OK(ResUtilGetPropertiesToParameterBlock(key(), table_, block(), FALSE, nullptr));
+    EXPECT_EQ(std::string(params_.secret, params_.secret + params_.cb_secret), property_list::texts_bytes({"a", "b"}));
+  }
+}
+
 }  // namespace
 }  // namespace clus::test
