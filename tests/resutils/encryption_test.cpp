@@ -58,5 +58,15 @@ TEST_F(ResutilsEncryption, the_format_is_aes_256_gcm) {
   EXPECT_EQ(crypt_with(ClusterDecrypt, sealed, W("known")), std::string(16, '\0'));
 }
 
+TEST_F(ResutilsEncryption, those_who_make_a_key_at_once_get_the_same) {
+  for (const LPCWSTR name : {LPCWSTR{}, LPCWSTR{W("a\\b")}}) {
+    std::string sealed[4];
+    std::vector<std::thread> threads;
+    for (std::string& each : sealed) threads.emplace_back([&] { each = crypt_with(ClusterEncrypt, "password", name); });
+    for (std::thread& thread : threads) thread.join();
+    for (const std::string& each : sealed) EXPECT_EQ(crypt_with(ClusterDecrypt, each, name, 0), "password");
+  }
+}
+
 }  // namespace
 }  // namespace clus::test
