@@ -103,17 +103,18 @@ exports_test(exports_test clusapi exports.tsv 280 "GetLastError;SetLastError" cl
 exports_test(resutils_exports_test resutils resutils-exports.tsv 119 "LocalAlloc;LocalFree" clus_resutils)
 
 # ---- resapi.h: layouts, prototypes and the macros for tables --------------------------------------------------------
-set(checks ${CMAKE_CURRENT_BINARY_DIR}/resapi_layouts.inc ${CMAKE_CURRENT_BINARY_DIR}/resapi_functions.inc)
-add_custom_command(OUTPUT ${checks}
-  COMMAND ${AWK} -v bits=${bits} -f ${CMAKE_CURRENT_SOURCE_DIR}/layout_checks.awk
-          ${data}/resutils-layout.tsv ${data}/resutils-layout.tsv > resapi_layouts.inc
-  COMMAND ${AWK} -f ${CMAKE_CURRENT_SOURCE_DIR}/function_checks.awk ${data}/resutils-exports.tsv > resapi_functions.inc
-  DEPENDS layout_checks.awk function_checks.awk ${data}/resutils-layout.tsv ${data}/resutils-exports.tsv VERBATIM)
-add_custom_target(resapi_checks DEPENDS ${checks})
+# The checks are written while configuring, because the linter reads them in a tree that is never built.
+function(resapi_checks name script table)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${script} ${table})
+  execute_process(COMMAND ${AWK} -v bits=${bits} -f ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${table} ${ARGN}
+    OUTPUT_VARIABLE text COMMAND_ERROR_IS_FATAL ANY)
+  file(CONFIGURE OUTPUT ${name}.inc CONTENT "${text}" @ONLY)
+endfunction()
+resapi_checks(resapi_layouts layout_checks.awk ${data}/resutils-layout.tsv ${data}/resutils-layout.tsv)
+resapi_checks(resapi_functions function_checks.awk ${data}/resutils-exports.tsv)
 foreach(language c cpp)
   set(name function_test_resapi_${language})
   add_executable(${name} resapi_test.${language})
-  add_dependencies(${name} resapi_checks)
   target_include_directories(${name} PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
   target_link_libraries(${name} PRIVATE resutils)
   target_compile_options(${name} PRIVATE ${strict})

@@ -290,8 +290,8 @@ TEST(Monitor, OrdersControls) {
                  "ResourceControl=7 -> control:7"}},
                {"it may extend its time, but has to end",
                 {"control -> ResourceControl", "ResourceControl=later", "+290000", "extend 50000", "+49999",
-                 "+1 -> It has waited in vain for ResourceControl 0x00000000 of \"R\" to call EndControlCall, for the "
-                 "DeadlockTimeout of 50000 ms. end"}},
+                 ("+1 -> It has waited in vain for ResourceControl 0x00000000 of \"R\" to call EndControlCall, for the "
+                  "DeadlockTimeout of 50000 ms. end")}},
                {"too much input is refused", {"flood -> flood:87"}},
            });
 }

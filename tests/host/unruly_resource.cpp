@@ -81,7 +81,8 @@ void do_system_deed(const std::string& deed, Unruly& self) {
   if (deed == "garble" && write(3, "not a message", 13) < 0) std::abort();
   if (deed != "spawn") return;
   const pid_t child = fork();
-  while (child == 0) pause();
+  if (child == 0)
+    for (;;) pause();
   host.LogEvent(self.handle, LOG_INFORMATION, u"child %1!d!", child);
 #endif
 }

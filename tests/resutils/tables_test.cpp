@@ -169,7 +169,7 @@ TEST_F(ResutilsTables, a_bad_list_is_refused_and_changes_nothing) {
 TEST_F(ResutilsTables, a_dll_verifies_into_a_copy_and_stores_that) {
   ASSERT_OK(set({text("Path", "old"), number("Port", 8)}));
   EXPECT_EQ(stored("Port", "Net"), "4:" + number_bytes(8));
-  Params copy;
+  Params copy{};
   std::memset(&copy, 0xCC, sizeof copy);
   auto* const changed = reinterpret_cast<BYTE*>(&copy);
   ASSERT_OK(ResUtilDupParameterBlock(changed, block(), table_));

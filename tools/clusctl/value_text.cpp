@@ -11,8 +11,8 @@ namespace clusctl {
 namespace {
 
 struct ValueType {
-  WORD format;
-  const char *word, *takes, *range = "";
+  WORD format = 0;
+  const char *word = "", *takes = "", *range = "";
 };
 constexpr ValueType kValueTypes[] = {
     {CLUSPROP_FORMAT_SZ, "text", "a text"},

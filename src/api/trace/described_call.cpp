@@ -23,7 +23,7 @@ const T* pointer_in(Word word) {
 
 template <class T>
 T value_at(Word address) {
-  T value;
+  T value{};
   std::memcpy(&value, pointer_in<void>(address), sizeof value);
   return value;
 }

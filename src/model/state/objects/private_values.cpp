@@ -38,11 +38,8 @@ struct StateProperty {
 };
 
 constexpr StateProperty kStateProperties[] = {
-    {kMaintenanceMode, maintenance_mode},
-    {kStatusDns, dns_status},
-    {"StatusKerberos", registration_status},
-    {"StatusNetBIOS", registration_status},
-    {"VmState", virtual_machine_state},
+    {kMaintenanceMode, maintenance_mode},   {kStatusDns, dns_status},           {"StatusKerberos", registration_status},
+    {"StatusNetBIOS", registration_status}, {"VmState", virtual_machine_state},
 };
 
 const StateProperty* find_state_property(std::string_view name) {
