@@ -90,10 +90,11 @@ Watch::~Watch() = default;
 
 void Watch::end(Word result) noexcept {
   if (!begun_) return;
-  const auto took = std::chrono::steady_clock::now() - begun_->start;
   const KeptLastError kept;
+  const DWORD error = last_error();  // first: on Windows, finding the cause clears it
+  const auto took = std::chrono::steady_clock::now() - begun_->start;
   try {
-    Json record = begun_->call.finish(result, last_error(), cause::of_last_failure());
+    Json record = begun_->call.finish(result, error, cause::of_last_failure());
     record["microseconds"] = std::chrono::duration_cast<std::chrono::microseconds>(took).count();
     begun_->trace.write(record);
   } catch (...) {  // no memory for the line
