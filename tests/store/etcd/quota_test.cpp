@@ -1,9 +1,8 @@
-// What a change ends with when etcd says that it is full. The test plays etcd.
+// What a change ends with when etcd says that it is full. The test plays etcd's gateway.
 #include <gtest/gtest.h>
 
 #include <atomic>
 
-#include "../../files.hpp"
 #include "base/cause.hpp"
 #include "net/server/http_server.hpp"
 #include "store/etcd/members.hpp"
@@ -13,10 +12,7 @@ namespace {
 
 class FullEtcd : public testing::Test {
  protected:
-  FullEtcd() {
-    EXPECT_TRUE(server_.listen(address_));
-    EXPECT_TRUE(members_.range({.key = "a"}));
-  }
+  FullEtcd() { EXPECT_TRUE(members_.range({.key = "a"})); }
 
   void answer(const net::Request& request, net::Reply reply) {
     if (request.target != "/v3/kv/txn")
@@ -30,10 +26,8 @@ class FullEtcd : public testing::Test {
 
   std::atomic<int> revision_{7}, changes_{0};
   std::atomic<bool> applies_{false};  // the next change, before it refuses it
-  const clus::test::Folder folder_;
-  const net::Address address_{.socket = clus::test::utf8(folder_ / "etcd")};
   net::HttpServer server_{[this](const net::Request& request, net::Reply reply) { answer(request, std::move(reply)); }};
-  etcd::Members members_{{address_}};
+  etcd::Members members_{{net::Address{.host = "127.0.0.1", .port = *server_.listen_on_loopback(0)}}};
 };
 
 TEST_F(FullEtcd, that_has_changed_nothing_is_full) {
