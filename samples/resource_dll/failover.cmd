@@ -9,11 +9,11 @@ call :ctl group online Web --wait
 call :runs_on N1
 
 echo The health check fails, and the resource restarts.
-del owner.txt
+call :take_file
 call :runs_on N1
 
 echo It fails again, and its group fails over.
-del owner.txt
+call :take_file
 call :runs_on N2
 
 echo Its node dies, and the group returns.
@@ -31,17 +31,26 @@ clusctl %*
 if errorlevel 1 exit 1
 goto :eof
 
-rem Waits until the resource runs on this node, for a minute or so.
+rem Windows lets nobody take a file away while a health check has it open.
+:take_file
+for /l %%i in (1,1,600) do if not exist taken.txt call :try_to_take
+if not exist taken.txt exit 1
+del taken.txt
+goto :eof
+:try_to_take
+move owner.txt taken.txt >nul 2>nul
+if not exist taken.txt call :pause
+goto :eof
+
+rem Waits until the resource runs on this node. The file is read last, because that keeps the DLL from writing it.
 :runs_on
-set tries=0
-:again
+for /l %%i in (1,1,600) do if not exist owner.txt call :pause
+call :ctl wait group Web Online --on %1
 set owner=
-if exist owner.txt set /p owner=<owner.txt
-if "%owner%"=="%1" goto arrived
-set /a tries+=1 >nul
-if %tries%==600 exit 1
+set /p owner=<owner.txt
+if not "%owner%"=="%1" exit 1
+goto :eof
+
+:pause
 clusctl watch --count 1 --timeout 100 >nul 2>nul
-goto again
-:arrived
-call :ctl group online Web --wait
 goto :eof
