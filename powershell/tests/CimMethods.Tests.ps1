@@ -5,6 +5,7 @@ BeforeAll {
     New-StorageLab $TestDrive
 
     function Get-Wmi([string] $Class, [string] $Name) { Get-WmiObject "MSCluster_$Class" -Filter "Name='$Name'" @ns }
+    function Wait-Web { while ((Get-ClusterGroup Web).State -eq 'Pending') { Start-Sleep -Milliseconds 10 } }
 }
 
 AfterAll { $env:CLUSAPI_CONFIG = $null }
@@ -21,7 +22,7 @@ Describe 'methods' {
         (Get-Wmi ResourceGroup Web).MoveToNewNode('NODE2')
         (Get-ClusterGroup Web).OwnerNode | Should -Be 'NODE2'
         $null = Invoke-CimMethod -Query "SELECT * FROM MSCluster_ResourceGroup WHERE Name='Web'" -MethodName MoveToNewNodeEx @ns
-        while ((Get-ClusterGroup Web).State -eq 'Pending') { Start-Sleep -Milliseconds 10 }
+        Wait-Web
         (Get-ClusterGroup Web).OwnerNode | Should -Be 'NODE1'
         $other = Get-ClusterNode | Where-Object Name -NE (Get-ClusterSharedVolume).OwnerNode.Name
         (Get-WmiObject MSCluster_ClusterSharedVolume @ns).MoveToNewHost($other)
@@ -32,6 +33,7 @@ Describe 'methods' {
         $null = Invoke-CimMethod (Get-One Node NODE1) @{ DrainType = 1; TargetNode = '' } Pause
         while ((Get-One Node NODE1).NodeDrainStatus -eq 1) { Start-Sleep -Milliseconds 10 }
         "$((Get-ClusterNode NODE1).State) $((Get-ClusterGroup Web).OwnerNode)" | Should -Be 'Paused NODE2'
+        Wait-Web  # a drain is over when the role has left, which may be before it runs again
         (Get-Wmi Node NODE1).Resume()
         (Get-ClusterNode NODE1).State | Should -Be 'Up'
     }
