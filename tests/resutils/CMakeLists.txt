@@ -18,4 +18,10 @@ target_include_directories(resutils_tests PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
 if(WIN32)
   add_executable(idle_service idle_service.c)
   add_dependencies(resutils_tests idle_service)
+else()
+  file(CONFIGURE OUTPUT without_openssl/libcrypto.so.3 CONTENT "")
+  add_test(NAME resutils_tests.without_openssl
+    COMMAND resutils_tests --gtest_also_run_disabled_tests --gtest_filter=*without_openssl*)
+  set_tests_properties(resutils_tests.without_openssl PROPERTIES
+    ENVIRONMENT LD_LIBRARY_PATH=${CMAKE_CURRENT_BINARY_DIR}/without_openssl)
 endif()

@@ -47,6 +47,14 @@ TEST_F(ResutilsEncryption, every_change_of_the_data_is_noticed) {
   }
 }
 
+#if !defined(_WIN32)
+// CTest runs this alone, with an empty file as the first libcrypto.so.3 in the search path.
+TEST_F(ResutilsEncryption, DISABLED_without_openssl_the_module_is_not_found) {
+  EXPECT_EQ(crypt_with(ClusterEncrypt, "password"), "126");
+  EXPECT_EQ(crypt_with(ClusterDecrypt, '\1' + std::string(28, 'x')), "126");
+}
+#endif
+
 // Test case 14 of the specification of GCM, so that every system reads what another has written.
 TEST_F(ResutilsEncryption, the_format_is_aes_256_gcm) {
   List zero_key({property("CryptoKeys\\known", CLUSPROP_FORMAT_BINARY, std::string(32, '\0'))});

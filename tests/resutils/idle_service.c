@@ -1,11 +1,13 @@
-/* A service that does nothing until it is stopped. With an argument it gives up while it starts. */
+/* A service that does nothing until it is stopped. With the argument "fail" it gives up while it starts. With the name
+ * of an event it stops only when that is set. */
+#include <string.h>
 #include <windows.h>
 
 static HANDLE stop;
-static BOOL fails;
+static BOOL fails, stays;
 
 static void WINAPI control(DWORD code) {
-  if (code == SERVICE_CONTROL_STOP) SetEvent(stop);
+  if (code == SERVICE_CONTROL_STOP && !stays) SetEvent(stop);
 }
 
 static void WINAPI serve(DWORD count, LPSTR* words) {
@@ -19,7 +21,8 @@ static void WINAPI serve(DWORD count, LPSTR* words) {
 
 int main(int count, char** words) {
   const SERVICE_TABLE_ENTRYA table[] = {{words[0], serve}, {NULL, NULL}};
-  fails = count > 1;
-  stop = CreateEventA(NULL, TRUE, FALSE, NULL);
+  fails = count > 1 && strcmp(words[1], "fail") == 0;
+  stays = count > 1 && !fails;
+  stop = CreateEventA(NULL, TRUE, FALSE, stays ? words[1] : NULL);
   return !StartServiceCtrlDispatcherA(table);
 }

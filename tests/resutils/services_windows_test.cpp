@@ -1,11 +1,37 @@
 // Services, with one that each test installs for itself.
 #include "fixture.hpp"
+#include "replaced_import.hpp"
 
 namespace clus::test {
 namespace {
 
 void count_errors(RESOURCE_HANDLE count, LOG_LEVEL level, LPCWSTR, ...) {
   *static_cast<int*>(count) += level == LOG_ERROR;
+}
+
+ULONGLONG ticks = 0;
+ULONGLONG WINAPI next_second() { return ticks += 1000; }
+
+// What the manager does after each failure of a service. Wine's keeps none.
+std::vector<SC_ACTION> actions;
+
+BOOL WINAPI read_actions(SC_HANDLE, DWORD level, BYTE* buffer, DWORD size, DWORD* needed) {
+  EXPECT_CODE(level, SERVICE_CONFIG_FAILURE_ACTIONS);
+  *needed = static_cast<DWORD>(sizeof(SERVICE_FAILURE_ACTIONSW) + actions.size() * sizeof(SC_ACTION));
+  SetLastError(ERROR_INSUFFICIENT_BUFFER);
+  if (size < *needed) return FALSE;
+  auto* const failures = reinterpret_cast<SERVICE_FAILURE_ACTIONSW*>(buffer);
+  *failures = {60, nullptr, nullptr, static_cast<DWORD>(actions.size()), reinterpret_cast<SC_ACTION*>(failures + 1)};
+  std::copy(actions.begin(), actions.end(), failures->lpsaActions);
+  return TRUE;
+}
+
+BOOL WINAPI write_actions(SC_HANDLE, DWORD level, void* given) {
+  EXPECT_CODE(level, SERVICE_CONFIG_FAILURE_ACTIONS);
+  const auto* const failures = static_cast<SERVICE_FAILURE_ACTIONSW*>(given);
+  EXPECT_CODE(failures->dwResetPeriod, 60);
+  actions.assign(failures->lpsaActions, failures->lpsaActions + failures->cActions);
+  return TRUE;
 }
 
 class ResutilsServices : public ResutilsTest {
@@ -66,6 +92,31 @@ TEST_F(ResutilsServices, one_that_gives_up_has_never_started) {
   const DWORD code = ResUtilStartResourceService(name(), nullptr);
   if (code == ERROR_SERVICE_REQUEST_TIMEOUT) GTEST_SKIP() << "the manager of Wine has seen it stop first";
   EXPECT_CODE(code, 1077);
+}
+
+TEST_F(ResutilsServices, one_that_does_not_stop_is_given_up_after_30_seconds) {
+  const Text event = L"Global\\" + service_name_;
+  const std::unique_ptr<void, decltype(&CloseHandle)> end(CreateEventW(nullptr, TRUE, FALSE, event.c_str()),
+                                                          CloseHandle);
+  change(SERVICE_NO_CHANGE, command_ + L" " + event);
+  SC_HANDLE started = nullptr;
+  ASSERT_OK(ResUtilStartResourceService(name(), &started));
+  const ReplacedImport clock("GetTickCount64", next_second);
+  const ULONGLONG before = ticks;
+  EXPECT_CODE(ResUtilStopService(started), 1460);
+  EXPECT_NEAR(static_cast<double>(ticks - before), 33'000, 3000);
+  SetEvent(end.get());
+}
+
+TEST_F(ResutilsServices, are_no_longer_restarted_and_keep_their_other_actions) {
+  const ReplacedImport read("QueryServiceConfig2W", read_actions), write("ChangeServiceConfig2W", write_actions);
+  actions.assign(200, {SC_ACTION_RESTART, 1000});  // more than a first buffer takes
+  actions[1] = {SC_ACTION_RUN_COMMAND, 5000};
+  ASSERT_OK(ResUtilSetResourceServiceStartParameters(name(), nullptr, nullptr, count_errors, &errors_));
+  ASSERT_EQ(actions.size(), 200U);
+  for (std::size_t i = 0; i < actions.size(); ++i)
+    EXPECT_EQ(actions[i].Type, i == 1 ? SC_ACTION_RUN_COMMAND : SC_ACTION_NONE) << i;
+  EXPECT_CODE(actions[1].Delay, 5000);
 }
 
 TEST_F(ResutilsServices, their_process_is_ended) {
