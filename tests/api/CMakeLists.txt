@@ -97,5 +97,4 @@ clus_test(real_cluster_tests
     world.cpp
   USES clusapi clus_engine clus_base ${CMAKE_DL_LIBS} $<$<BOOL:${WIN32}>:ole32>)
 target_include_directories(real_cluster_tests PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
-set_target_properties(real_cluster_tests PROPERTIES UNITY_BUILD OFF)
 add_subdirectory(trace)

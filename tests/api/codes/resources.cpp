@@ -11,7 +11,7 @@ std::string id_of_resource(HRESOURCE resource) {
   return narrow(id);
 }
 
-DWORD create(World& world, HGROUP group, const std::string& name, const char* type = "Generic Application") {
+DWORD create_in(World& world, HGROUP group, const std::string& name, const char* type = "Generic Application") {
   return world.code_of(CreateClusterResource(group, wide(name).c_str(), wide(type).c_str(), 0));
 }
 
@@ -74,31 +74,31 @@ std::vector<Condition> conditions_of_resources() {
       {"CreateClusterResource", "name is the name of another resource",
        [](World& w) {
          w.resource();
-         return create(w, w.group("Other"), "APP");
+         return create_in(w, w.group("Other"), "APP");
        }},
       {"CreateClusterResource", "name is the id of another resource",
-       [](World& w) { return create(w, w.group("Other"), id_of_resource(w.resource())); }},
-      {"CreateClusterResource", "group is gone", [](World& w) { return create(w, w.gone_group(), "App"); }},
+       [](World& w) { return create_in(w, w.group("Other"), id_of_resource(w.resource())); }},
+      {"CreateClusterResource", "group is gone", [](World& w) { return create_in(w, w.gone_group(), "App"); }},
       {"CreateClusterResource", "cluster may have one of this type, and has it",
        [](World& w) {
          w.resource(w.group(), "First", "DHCP Service");
-         return create(w, w.group("Other"), "Second", "DHCP Service");
+         return create_in(w, w.group("Other"), "Second", "DHCP Service");
        }},
       {"CreateClusterResource", "group may have one of this type, and has it",
        [](World& w) {
          const HGROUP group = w.group();
          w.resource(group, "First", "Distributed Transaction Coordinator");
-         return create(w, group, "Second", "Distributed Transaction Coordinator");
+         return create_in(w, group, "Second", "Distributed Transaction Coordinator");
        }},
       {"CreateClusterResource", "group of a shared volume",
        [](World& w) {
          WCHAR name[300];
          DWORD size = 300;
          GetClusterResourceState(w.volume(), nullptr, nullptr, name, &size);
-         return create(w, w.open_group(narrow(name)), "App");
+         return create_in(w, w.open_group(narrow(name)), "App");
        }},
       {"CreateClusterResource", "no resource type of that name",
-       [](World& w) { return create(w, w.group(), "App", "No"); }},
+       [](World& w) { return create_in(w, w.group(), "App", "No"); }},
       {"DeleteClusterResource", "resource is online", [](World& w) { return DeleteClusterResource(w.online()); }},
       {"DeleteClusterResource", "resource belongs to the cluster's core",
        [](World& w) { return DeleteClusterResource(w.open_resource("Cluster Name")); }},

@@ -18,7 +18,7 @@ struct PropertyRow {
 };
 void PrintTo(const PropertyRow& row, std::ostream* out) { *out << row.object << ": " << row.name; }
 
-constexpr PropertyRow kRows[] = {
+constexpr PropertyRow kPropertyRows[] = {
 #include "properties.inc"
 };
 
@@ -117,7 +117,7 @@ std::uint64_t number_in(const std::string& bytes) {
 TEST_F(LiveProperties, are_told_with_their_formats_and_defaults) {
   std::string object;
   Lists lists;
-  for (const PropertyRow& row : kRows) {
+  for (const PropertyRow& row : kPropertyRows) {
     SCOPED_TRACE(testing::PrintToString(row));
     if (object != row.object) {
       object = row.object;
@@ -142,7 +142,7 @@ TEST_F(LiveProperties, are_told_with_their_formats_and_defaults) {
 TEST_F(LiveProperties, begin_their_lists_in_the_order_of_real_ones) {
   for (const std::string object : {"cluster", "resource"}) {
     std::vector<std::string> expected, told;
-    for (const PropertyRow& row : kRows)
+    for (const PropertyRow& row : kPropertyRows)
       if (row.object == object && std::string_view(row.access) == "read-write") expected.emplace_back(row.name);
     const Lists lists = lists_of(object);
     for (const auto& property : lists.front()) told.push_back(property.name);

@@ -40,7 +40,7 @@ Properties properties_of(Handle handle) {
 }
 
 template <class Enumeration, class Next>
-std::vector<std::string> names_in(Enumeration enumeration, Next* next, DWORD(WINAPI* close)(Enumeration)) {
+std::vector<std::string> all_names(Enumeration enumeration, Next* next, DWORD(WINAPI* close)(Enumeration)) {
   std::vector<std::string> names;
   WCHAR name[300];
   for (DWORD type = 0, cch = 300; next(enumeration, static_cast<DWORD>(names.size()), &type, name, &cch) == 0;
@@ -51,7 +51,7 @@ std::vector<std::string> names_in(Enumeration enumeration, Next* next, DWORD(WIN
 }
 
 std::vector<std::string> names_of(HCLUSTER cluster, DWORD type) {
-  return names_in(ClusterOpenEnum(cluster, type), ClusterEnum, ClusterCloseEnum);
+  return all_names(ClusterOpenEnum(cluster, type), ClusterEnum, ClusterCloseEnum);
 }
 
 Objects enumerate(HCLUSTER cluster) {
@@ -74,7 +74,7 @@ Objects enumerate(HCLUSTER cluster) {
     DWORD cch = 1'000;
     const auto state = static_cast<DWORD>(GetClusterGroupState(group.get(), text, &cch));
     const auto preferred =
-        names_in(ClusterGroupOpenEnum(group.get(), CLUSTER_GROUP_ENUM_NODES), ClusterGroupEnum, ClusterGroupCloseEnum);
+        all_names(ClusterGroupOpenEnum(group.get(), CLUSTER_GROUP_ENUM_NODES), ClusterGroupEnum, ClusterGroupCloseEnum);
     objects[group_ids[name] = id_by_control(group.get())] = {
         CLUSTER_OBJECT_TYPE_GROUP, name, node_ids[narrow(text)],    state,
         ids_of(preferred),         "",   properties_of(group.get())};
@@ -85,8 +85,8 @@ Objects enumerate(HCLUSTER cluster) {
     DWORD cch = 1'000;
     known.state = static_cast<DWORD>(GetClusterResourceState(resource.get(), nullptr, nullptr, text, &cch));
     known.parent = group_ids[narrow(text)];
-    known.owners = ids_of(names_in(ClusterResourceOpenEnum(resource.get(), CLUSTER_RESOURCE_ENUM_NODES),
-                                   ClusterResourceEnum, ClusterResourceCloseEnum));
+    known.owners = ids_of(all_names(ClusterResourceOpenEnum(resource.get(), CLUSTER_RESOURCE_ENUM_NODES),
+                                    ClusterResourceEnum, ClusterResourceCloseEnum));
     EXPECT_EQ(GetClusterResourceDependencyExpression(resource.get(), text, &(cch = 1'000)), kSuccess);
     known.needs = narrow(text);
     known.properties = properties_of(resource.get());

@@ -24,24 +24,26 @@ Typed read_typed(Handle list, Item item, Close close) {
   return items;
 }
 
-Typed items(HCLUSTER it, DWORD types) { return read_typed(ClusterOpenEnum(it, types), ClusterEnum, ClusterCloseEnum); }
-Typed items(HNODE it, DWORD types) {
+Typed typed_items(HCLUSTER it, DWORD types) {
+  return read_typed(ClusterOpenEnum(it, types), ClusterEnum, ClusterCloseEnum);
+}
+Typed typed_items(HNODE it, DWORD types) {
   return read_typed(ClusterNodeOpenEnum(it, types), ClusterNodeEnum, ClusterNodeCloseEnum);
 }
-Typed items(HGROUP it, DWORD types) {
+Typed typed_items(HGROUP it, DWORD types) {
   return read_typed(ClusterGroupOpenEnum(it, types), ClusterGroupEnum, ClusterGroupCloseEnum);
 }
-Typed items(HRESOURCE it, DWORD types) {
+Typed typed_items(HRESOURCE it, DWORD types) {
   return read_typed(ClusterResourceOpenEnum(it, types), ClusterResourceEnum, ClusterResourceCloseEnum);
 }
-Typed items(HNETWORK it, DWORD types) {
+Typed typed_items(HNETWORK it, DWORD types) {
   return read_typed(ClusterNetworkOpenEnum(it, types), ClusterNetworkEnum, ClusterNetworkCloseEnum);
 }
 struct TypeIn {
   HCLUSTER cluster;
   const char* name;
 };
-Typed items(TypeIn it, DWORD types) {
+Typed typed_items(TypeIn it, DWORD types) {
   return read_typed(ClusterResourceTypeOpenEnum(it.cluster, wide(it.name).c_str(), types), ClusterResourceTypeEnum,
                     ClusterResourceTypeCloseEnum);
 }
@@ -49,7 +51,7 @@ Typed items(TypeIn it, DWORD types) {
 template <class Owner>
 Strings names(Owner owner, DWORD types) {
   Strings all;
-  for (const auto& [type, name] : items(owner, types)) all.push_back(name);
+  for (const auto& [type, name] : typed_items(owner, types)) all.push_back(name);
   return all;
 }
 
@@ -186,7 +188,7 @@ constexpr Statement kOfCluster[] = {
      }},
     {"3.1.4.2.8", "in a list of several types, each item tells its own",
      [](World& w) {
-       EXPECT_EQ(items(w.cluster(), CLUSTER_ENUM_NODE | CLUSTER_ENUM_NETWORK),
+       EXPECT_EQ(typed_items(w.cluster(), CLUSTER_ENUM_NODE | CLUSTER_ENUM_NETWORK),
                  (Typed{{1, "N1"}, {1, "N2"}, {1, "N3"}, {0x10, "Cluster Network 1"}}));
      }},
     {"page ClusterEnum", "the length of a name is told in characters, without the terminator",
@@ -239,7 +241,7 @@ INSTANTIATE_TEST_SUITE_P(enumerations_of_cluster, Statements, testing::ValuesIn(
 constexpr Statement kOfObjects[] = {
     {"3.1.4.2.101", "a node lists its interfaces",
      [](World& w) {
-       EXPECT_EQ(items(w.node("N2"), CLUSTER_NODE_ENUM_NETINTERFACES), (Typed{{1, "N2 - Ethernet"}}));
+       EXPECT_EQ(typed_items(w.node("N2"), CLUSTER_NODE_ENUM_NETINTERFACES), (Typed{{1, "N2 - Ethernet"}}));
      }},
     {"3.1.4.2.101", "a node lists the groups that it owns now",
      [](World& w) {
@@ -266,14 +268,14 @@ constexpr Statement kOfObjects[] = {
      [](World& w) {
        const HGROUP group = w.group();
        w.resource(group);
-       EXPECT_EQ(items(group, CLUSTER_GROUP_ENUM_CONTAINS), (Typed{{1, "App"}}));
+       EXPECT_EQ(typed_items(group, CLUSTER_GROUP_ENUM_CONTAINS), (Typed{{1, "App"}}));
      }},
     {"3.1.4.2.54", "a group lists its preferred owners, the best first",
      [](World& w) {
        const HGROUP group = w.group();
        HNODE nodes[] = {w.node("N3"), w.node("N1"), w.node("N2")};
        ASSERT_EQ(SetClusterGroupNodeList(group, 3, nodes), kSuccess);
-       EXPECT_EQ(items(group, CLUSTER_GROUP_ENUM_NODES), (Typed{{2, "N3"}, {2, "N1"}, {2, "N2"}}));
+       EXPECT_EQ(typed_items(group, CLUSTER_GROUP_ENUM_NODES), (Typed{{2, "N3"}, {2, "N1"}, {2, "N2"}}));
      }},
     {"3.1.4.2.54", "a group ignores unknown bits",
      [](World& w) {
@@ -286,13 +288,13 @@ constexpr Statement kOfObjects[] = {
        w.resource(group, "Two");
        ASSERT_EQ(AddClusterResourceDependency(one, w.resource(group, "Below")), kSuccess);
        ASSERT_EQ(SetClusterResourceDependencyExpression(app, wide("[One] or [Two]").c_str()), kSuccess);
-       Typed providers = items(app, CLUSTER_RESOURCE_ENUM_DEPENDS);
+       Typed providers = typed_items(app, CLUSTER_RESOURCE_ENUM_DEPENDS);
        std::sort(providers.begin(), providers.end());
        EXPECT_EQ(providers, (Typed{{1, "One"}, {1, "Two"}}));
      }},
     {"3.1.4.2.23", "a resource lists what depends on it",
      [](World& w) {
-       EXPECT_EQ(items(w.open_resource("Cluster IP Address"), CLUSTER_RESOURCE_ENUM_PROVIDES),
+       EXPECT_EQ(typed_items(w.open_resource("Cluster IP Address"), CLUSTER_RESOURCE_ENUM_PROVIDES),
                  (Typed{{2, "Cluster Name"}}));
      }},
     {"3.1.4.2.23", "a resource lists the nodes that can host it",
@@ -300,7 +302,7 @@ constexpr Statement kOfObjects[] = {
        const HRESOURCE app = w.resource();
        EXPECT_EQ(names(app, CLUSTER_RESOURCE_ENUM_NODES), kNodeNames);
        ASSERT_EQ(RemoveClusterResourceNode(app, w.node("N3")), kSuccess);
-       EXPECT_EQ(items(app, CLUSTER_RESOURCE_ENUM_NODES), (Typed{{4, "N1"}, {4, "N2"}}));
+       EXPECT_EQ(typed_items(app, CLUSTER_RESOURCE_ENUM_NODES), (Typed{{4, "N1"}, {4, "N2"}}));
      }},
     {"3.1.4.2.103", "a type lists the nodes that can host its resources",
      [](World& w) {
@@ -308,7 +310,7 @@ constexpr Statement kOfObjects[] = {
      }},
     {"3.1.4.2.103", "a type lists its resources",
      [](World& w) {
-       EXPECT_EQ(items(TypeIn{w.cluster(), "Physical Disk"}, CLUSTER_RESOURCE_TYPE_ENUM_RESOURCES),
+       EXPECT_EQ(typed_items(TypeIn{w.cluster(), "Physical Disk"}, CLUSTER_RESOURCE_TYPE_ENUM_RESOURCES),
                  (Typed{{2, "Cluster Disk 1"}, {2, "Cluster Disk 2"}}));
      }},
     {"3.1.4.2.103", "a type ignores unknown bits",
