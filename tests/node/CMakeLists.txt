@@ -29,6 +29,7 @@ endfunction()
 
 site_test(api_tests loopback_site.py $<TARGET_FILE:api_tests>)
 site_test(real_cluster_tests loopback_site.py --elsewhere $<TARGET_FILE:real_cluster_tests>)
+site_test(some_real_cluster_tests loopback_site.py --elsewhere $<TARGET_FILE:real_cluster_tests>)
 site_test(programs programs_test.py)
 site_test(enrolment enrolment_test.py)
 site_test(faults faults_test.py)
@@ -67,7 +68,9 @@ set_tests_properties(site.api_tests site.real_cluster_tests PROPERTIES COST 300 
 set_tests_properties(site.api_tests site.faults site.real_steady PROPERTIES PROCESSORS 2)
 set_tests_properties(site.wine site.real_wine PROPERTIES LABELS mixed)
 set_tests_properties(site.faults site.lost_machines site.real_smoke PROPERTIES LABELS no-sanitizer)  # not long: on every submission
-set_tests_properties(site.real_cluster_tests PROPERTIES LABELS "")  # the same, and with the daemons under sanitizers
-set_tests_properties(site.enrolment site.member_trouble site.recovery site.status PROPERTIES LABELS long)  # under sanitizers, too
+set_tests_properties(site.some_real_cluster_tests PROPERTIES LABELS "")  # the same, and with the daemons under sanitizers
+set_property(TEST site.some_real_cluster_tests APPEND PROPERTY ENVIRONMENT GTEST_TOTAL_SHARDS=4 GTEST_SHARD_INDEX=0)
+set_tests_properties(site.enrolment site.member_trouble site.real_cluster_tests site.recovery site.status
+  PROPERTIES LABELS long)  # under sanitizers, too
 set_tests_properties(site.recovery site.real_failover site.real_steady site.real_resources PROPERTIES TIMEOUT 1500)
 set_tests_properties(site.history site.failovers PROPERTIES LABELS no-sanitizer COST 0)
