@@ -9,7 +9,7 @@ namespace clus::engine {
 namespace {
 
 struct ExportedFunction {
-  std::string_view name;
+  char name[64];  // no pointer, which every program would have to relocate when it loads the library
   bool is_implemented;
 };
 
@@ -53,7 +53,7 @@ std::string_view why_no_fault(const ExportedFunction& function) {
 std::string objection_to_unknown(const std::string& name) {
   std::vector<std::string_view> known;
   for (const ExportedFunction& function : kExportedFunctions)
-    if (why_no_fault(function).empty()) known.push_back(function.name);
+    if (why_no_fault(function).empty()) known.emplace_back(function.name);
   const std::string_view meant = config::nearest(name, known);
   return "The library has no function \"" + printable(name) + "\"." +
          (meant.empty() ? "" : " Did you mean " + std::string(meant) + "?");
@@ -63,7 +63,7 @@ std::string objection_to_unknown(const std::string& name) {
 
 std::string_view exported_name(std::string_view name) {
   const ExportedFunction* const function = find_exported(name);
-  return function ? function->name : std::string_view();
+  return function ? std::string_view(function->name) : std::string_view();
 }
 
 std::string objection_to_function(const faults::Fault& fault) {
