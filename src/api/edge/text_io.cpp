@@ -24,13 +24,27 @@ Result<std::string> read_text(LPCWSTR text, std::size_t limit) {
   return std::move(*utf8);
 }
 
-Status copy_out(std::string_view text, LPWSTR buffer, LPDWORD count) {
-  const std::u16string units = to_utf16(text);
+namespace {
+
+// Each element of `units` is one character of the result. The buffer need not be aligned.
+template <class Units>
+Status copy_units(const Units& units, LPWSTR buffer, LPDWORD count) {
   const DWORD capacity = *count;
   *count = static_cast<DWORD>(units.size());
   if (!buffer || capacity < units.size() + 1) return Error::MoreData;
-  std::memcpy(buffer, units.c_str(), (units.size() + 1) * sizeof(WCHAR));
+  const auto put = [&buffer](WCHAR unit) { std::memcpy(buffer++, &unit, sizeof unit); };
+  for (const auto unit : units) put(static_cast<WCHAR>(unit));
+  put(0);
   return {};
+}
+
+}  // namespace
+
+// Most names are ASCII, which needs no converted copy.
+Status copy_out(std::string_view text, LPWSTR buffer, LPDWORD count) {
+  for (const char byte : text)
+    if (static_cast<unsigned char>(byte) >= 0x80) return copy_units(to_utf16(text), buffer, count);
+  return copy_units(text, buffer, count);
 }
 
 Status copy_out_optional(std::string_view text, LPWSTR buffer, LPDWORD count) {

@@ -67,6 +67,7 @@ std::optional<std::vector<NodeView>> decode_nodes(const std::vector<store::Kv>& 
 }  // namespace
 
 const NodeView* ClusterView::find(std::uint32_t number) const {
+  if (number - 1 < nodes.size() && nodes[number - 1].number == number) return &nodes[number - 1];  // no gap before it
   const auto at = std::lower_bound(nodes.begin(), nodes.end(), number,
                                    [](const NodeView& node, std::uint32_t n) { return node.number < n; });
   return at != nodes.end() && at->number == number ? &*at : nullptr;
@@ -247,8 +248,13 @@ std::optional<ViewCache::Known> ViewCache::read_changes(const Context& context, 
 
 Result<std::shared_ptr<const ClusterView>> ViewCache::get(const Context& context) {
   const std::uint64_t count = context.store.change_count();    // before the read: a change during it makes the view old at once
+  if (const std::shared_lock reading(mutex_); known_.view && change_count_ == count) return known_.view;
+  return renew(context, count);
+}
+
+// Not inlined, so that get() needs no room for it.
+[[gnu::noinline]] Result<std::shared_ptr<const ClusterView>> ViewCache::renew(const Context& context, std::uint64_t count) {
   std::shared_lock reading(mutex_);
-  if (known_.view && change_count_ == count) return known_.view;
   const Known before = known_;
   reading.unlock();
   auto followed = read_changes(context, before);

@@ -82,6 +82,7 @@ class ViewCache {
     SignedRevision commit{};                   // of the cluster, when they were read last
   };
   Result<Known> read_all(const Context& context, const Known& before) const;
+  Result<std::shared_ptr<const ClusterView>> renew(const Context& context, std::uint64_t count);
   std::optional<Known> read_changes(const Context& context, const Known& before) const;   // nothing: all has to be read
 
   const std::string cluster_id_;
