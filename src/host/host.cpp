@@ -129,11 +129,11 @@ std::string Host::Parts::listen() {
 }
 
 std::string Host::Parts::await_ending() {
-  for (const Millis due = clock.now() + kDyingMs; clock.now() < due;) {
+  for (const Millis due = clock.now() + kDyingMs;; std::this_thread::sleep_for(std::chrono::milliseconds(2))) {
+    const bool is_last_look = clock.now() >= due;
     if (const auto how = ending()) return " has ended " + *how + calls_in_words() + ".";
-    std::this_thread::sleep_for(std::chrono::milliseconds(2));
+    if (is_last_look) return " has closed its channel" + calls_in_words() + ", and was killed.";
   }
-  return " has closed its channel" + calls_in_words() + ", and was killed.";
 }
 
 std::optional<std::string> Host::Parts::ending() {
