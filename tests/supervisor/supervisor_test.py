@@ -37,7 +37,8 @@ def soon(condition):
 
 class Folder(unittest.TestCase):
     def setUp(self):
-        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        # The hosts of a supervisor that was killed may still write their diary.
+        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(ignore_cleanup_errors=True)))
         os.environ.update(CLUSAPI_STATE_DIR=str(self.folder / "state"), DIARY=str(self.folder / "diary"))
         (self.folder / "diary").touch()
         self.ctl("cluster create C1 --node N1,N2,N3", "group create G")

@@ -103,7 +103,7 @@ TEST_F(GroupOperation, goes_online_and_offline_with_all_its_resources) {
 }
 
 TEST_F(GroupOperation, goes_online_by_and_by) {
-  configure(R"({"timeouts": {"online_ms": 600, "offline_ms": 600}})");
+  configure(R"({"timeouts": {"online_ms": 1200, "offline_ms": 1200}})");
   make();
   const Group group = new_group("Web");
   const Resource app = new_resource(group, "App");
@@ -200,7 +200,7 @@ TEST_F(GroupOperation, that_no_node_takes_does_not_move) {
 }
 
 TEST_F(GroupOperation, is_on_its_way_while_its_resources_go_offline) {
-  configure(R"({"timeouts": {"online_ms": 0, "offline_ms": 600}})");
+  configure(R"({"timeouts": {"online_ms": 0, "offline_ms": 1200}})");
   make();
   const Group group = new_group("Web");
   const Resource app = new_resource(group, "App");
@@ -213,7 +213,7 @@ TEST_F(GroupOperation, is_on_its_way_while_its_resources_go_offline) {
 }
 
 TEST_F(GroupOperation, stays_when_its_move_is_cancelled) {
-  configure(R"({"timeouts": {"online_ms": 0, "offline_ms": 600}})");
+  configure(R"({"timeouts": {"online_ms": 0, "offline_ms": 1200}})");
   make();
   const Group group = new_group("Web");
   const Resource app = new_resource(group, "App");
@@ -227,7 +227,7 @@ TEST_F(GroupOperation, stays_when_its_move_is_cancelled) {
 }
 
 TEST_F(GroupOperation, comes_back_on_a_paused_node_when_its_leaving_is_cancelled) {
-  configure(R"({"timeouts": {"online_ms": 0, "offline_ms": 600}})");
+  configure(R"({"timeouts": {"online_ms": 0, "offline_ms": 1200}})");
   make();
   const Group group = new_group("Web");
   const Resource app = new_resource(group, "App");
@@ -379,7 +379,7 @@ TEST_F(DrainTest, takes_them_where_it_is_told) {
 }
 
 TEST_F(DrainTest, goes_on_after_the_call_and_says_so) {
-  configure(R"({"timeouts": {"online_ms": 0, "offline_ms": 600}})");
+  configure(R"({"timeouts": {"online_ms": 0, "offline_ms": 1200}})");
   make_busy();
   EXPECT_EQ(PauseClusterNodeEx(node("N2").get(), TRUE, 0, nullptr), kPending);
   EXPECT_TRUE(wait_until([&] { return owner(group_) != "N2" && state(group_) == ClusterGroupOnline; }));

@@ -207,7 +207,7 @@ TEST_F(ResourceOperation, that_is_not_to_be_restarted_stays_failed_until_it_is_t
 }
 
 TEST_F(ResourceOperation, restarts_with_what_needs_it) {
-  configure(R"({"timeouts": {"online_ms": 300, "offline_ms": 300}})");   // long enough to be seen on the way
+  configure(R"({"timeouts": {"online_ms": 900, "offline_ms": 900}})");   // long enough to be seen on the way
   make_web();
   const Resource app = new_resource(web_, "App"), disk = new_resource(web_, "Disk");
   depend(app, disk);

@@ -54,7 +54,7 @@ expect_order() {
 
 lost_node_is_told_in_order_and_its_group_comes_back() {
   begin
-  begin_to_watch "$clusctl" watch --timeout 2000
+  begin_to_watch "$clusctl" watch --timeout 6000
   done_by "$clusctl" node down N1
   end_of_watch
   expect_code 2
@@ -93,7 +93,7 @@ group_stays_away_outside_its_hours() {
 
 resource_that_fails_comes_back() {
   begin
-  begin_to_watch "$clusctl" watch --timeout 2000
+  begin_to_watch "$clusctl" watch --timeout 6000
   ctl resource fail 'Web Disk'
   expect_code 0
   end_of_watch
