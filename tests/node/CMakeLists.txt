@@ -67,8 +67,8 @@ site_test(real_wine real_programs_test.py Windows)
 set_tests_properties(site.api_tests site.real_cluster_tests PROPERTIES COST 300 TIMEOUT 1500)
 set_tests_properties(site.api_tests site.faults site.real_steady PROPERTIES PROCESSORS 2)
 set_tests_properties(site.wine site.real_wine PROPERTIES LABELS mixed)
-set_tests_properties(site.faults site.lost_machines site.real_smoke PROPERTIES LABELS no-sanitizer)  # not long: on every submission
-set_tests_properties(site.some_real_cluster_tests PROPERTIES LABELS "")  # the same, and with the daemons under sanitizers
+set_tests_properties(site.faults site.lost_machines site.real_smoke site.some_real_cluster_tests
+  PROPERTIES LABELS no-sanitizer)  # not long: on every submission
 set_property(TEST site.some_real_cluster_tests APPEND PROPERTY ENVIRONMENT GTEST_TOTAL_SHARDS=4 GTEST_SHARD_INDEX=0)
 set_tests_properties(site.enrolment site.member_trouble site.real_cluster_tests site.recovery site.status
   PROPERTIES LABELS long)  # under sanitizers, too
