@@ -5,7 +5,7 @@
 first_ring=(quick)
 second_ring=(site install wine asan powershell browser lint)
 third_ring=(processes simulators long-site newer-etcd old-library more-asan tsan more-wine mixed x86 packages consumers
-  system-sqlite more-browser)
+  system-sqlite more-browser analyzer)
 
 # Prints the group of scripts/install-dependencies that a stage needs.
 needs_of() {
@@ -17,7 +17,7 @@ needs_of() {
     mixed) echo web windows ;;
     x86) echo native x86 ;;
     packages) echo package x86 ;;
-    lint | system-sqlite) echo lint ;;
+    lint | analyzer | system-sqlite) echo lint ;;
     browser | more-browser) echo browser ;;
     *) echo native ;;
   esac
@@ -25,6 +25,10 @@ needs_of() {
 
 # Prints the stages of the third ring that the change of a file may break.
 affected_by() {
+  case $1 in
+    tests/*) ;;
+    *.[ch] | *.[ch]pp | *.clang-tidy | scripts/lint) printf 'analyzer ' ;;
+  esac
   case $1 in
     *.md) ;;
     CMake* | cmake/* | scripts/versions | tests/CMakeLists.txt) echo "${third_ring[@]}" ;;
@@ -90,6 +94,7 @@ stage_long-site() { build linux && run_tests long -R "$long_site" -E "$etcd_upda
 stage_old-library() { build linux && run_tests long -R "$old_library"; }
 stage_consumers() { build linux clusapi && run_tests long -R "$consumers"; }
 stage_more-browser() { build linux clusctl && run_tests long -R '^browser\.more$'; }
+stage_analyzer() { check scripts/lint --analyze; }
 stage_more-asan() { build asan && run_tests asan -E "$asan_first"; }
 stage_tsan() { build tsan && run_tests tsan; }
 stage_more-wine() { build mingw64 && run_tests mingw64 -E "$wine_first"; }
