@@ -15,4 +15,3 @@ clus_layer(store
   USES clus_base
   HIDES deps::sqlite)
 set_source_files_properties(open_folder.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-set_source_files_properties(sqlite/wal_file.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # has the names of vfs_posix.cpp

@@ -1,5 +1,6 @@
 #pragma once
 // Lets resutils.dll call a function of the test in place of one of Windows, for what Wine lacks or what takes long.
+#if defined(_WIN32)
 #include <windows.h>
 
 #include <stdexcept>
@@ -48,3 +49,4 @@ class ReplacedImport {
 };
 
 }  // namespace clus::test
+#endif

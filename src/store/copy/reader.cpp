@@ -85,13 +85,12 @@ Reader& CopyReader::reader() {
 // daemon has opened the files anew.
 template <class Body>
 auto CopyReader::in_snapshot(Body&& body) {
-  using Clock = std::chrono::steady_clock;
   constexpr std::int64_t kPause_us = 200;
   constexpr int kFailures = 20;  // when the daemon opens its files a few may come, and more are none of its making
-  const auto deadline = Clock::now() + std::chrono::milliseconds(kLongestWait_ms);
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kLongestWait_ms);
   for (int failures = 0;;) {
     require_current();
-    const bool is_last = failures == kFailures || Clock::now() >= deadline;
+    const bool is_last = failures == kFailures || std::chrono::steady_clock::now() >= deadline;
     try {
       std::optional<QuietFailures> quiet;
       if (!is_last) quiet.emplace();

@@ -23,25 +23,26 @@ struct WalFile : sqlite3_file {
   int waiting = 0;                 // bytes of them
   sqlite3_int64 at = 0;            // where they belong
 };
-constexpr std::size_t kFrontSize = (sizeof(WalFile) + 15) / 16 * 16;
+constexpr std::size_t kWalFrontSize = (sizeof(WalFile) + 15) / 16 * 16;
 
 WalFile& front(sqlite3_file* file) { return *static_cast<WalFile*>(file); }
-sqlite3_file* real_of(sqlite3_file* file) {
-  return reinterpret_cast<sqlite3_file*>(reinterpret_cast<char*>(file) + kFrontSize);
+sqlite3_file* real_wal_of(sqlite3_file* file) {
+  return reinterpret_cast<sqlite3_file*>(reinterpret_cast<char*>(file) + kWalFrontSize);
 }
 
 // Before anything else is done with the file.
 int flush(sqlite3_file* file) {
   WalFile& self = front(file);
   if (self.waiting == 0) return SQLITE_OK;
-  return real_of(file)->pMethods->xWrite(real_of(file), self.frames.get(), std::exchange(self.waiting, 0), self.at);
+  return real_wal_of(file)->pMethods->xWrite(real_wal_of(file), self.frames.get(), std::exchange(self.waiting, 0),
+                                             self.at);
 }
 
 // Calls a method of SQLite's own object.
 template <auto Method, class... Arguments>
 int pass_on(sqlite3_file* file, Arguments... arguments) {
   if (const int code = flush(file); code != SQLITE_OK) return code;
-  return (real_of(file)->pMethods->*Method)(real_of(file), arguments...);
+  return (real_wal_of(file)->pMethods->*Method)(real_wal_of(file), arguments...);
 }
 
 int write(sqlite3_file* file, const void* bytes, int size, sqlite3_int64 at) {
@@ -69,16 +70,16 @@ int control(sqlite3_file* file, int code, void* argument) {
   return SQLITE_OK;
 }
 
-int close(sqlite3_file* file) {
+int close_wal(sqlite3_file* file) {
   front(file).frames.reset();
   file->pMethods = nullptr;
-  return real_of(file)->pMethods->xClose(real_of(file));
+  return real_wal_of(file)->pMethods->xClose(real_wal_of(file));
 }
 
 // Nobody locks a log or maps it.
 const sqlite3_io_methods kMethods = {
     1,
-    close,
+    close_wal,
     pass_on<&sqlite3_io_methods::xRead, void*, int, sqlite3_int64>,
     write,
     pass_on<&sqlite3_io_methods::xTruncate, sqlite3_int64>,
@@ -88,8 +89,8 @@ const sqlite3_io_methods kMethods = {
     pass_on<&sqlite3_io_methods::xUnlock, int>,
     pass_on<&sqlite3_io_methods::xCheckReservedLock, int*>,
     control,
-    [](sqlite3_file* file) { return real_of(file)->pMethods->xSectorSize(real_of(file)); },
-    [](sqlite3_file* file) { return real_of(file)->pMethods->xDeviceCharacteristics(real_of(file)); },
+    [](sqlite3_file* file) { return real_wal_of(file)->pMethods->xSectorSize(real_wal_of(file)); },
+    [](sqlite3_file* file) { return real_wal_of(file)->pMethods->xDeviceCharacteristics(real_wal_of(file)); },
     nullptr,
     nullptr,
     nullptr,
@@ -100,12 +101,12 @@ const sqlite3_io_methods kMethods = {
 
 }  // namespace
 
-int wal_file_size(const sqlite3_vfs& real) noexcept { return static_cast<int>(kFrontSize) + real.szOsFile; }
+int wal_file_size(const sqlite3_vfs& real) noexcept { return static_cast<int>(kWalFrontSize) + real.szOsFile; }
 
 int open_wal_file(sqlite3_vfs* real, const char* path, sqlite3_file* file, int flags, int* opened) noexcept {
   new (file) WalFile;
   file->pMethods = nullptr;
-  const int code = real->xOpen(real, path, real_of(file), flags, opened);
+  const int code = real->xOpen(real, path, real_wal_of(file), flags, opened);
   if (code == SQLITE_OK) file->pMethods = &kMethods;
   return code;
 }

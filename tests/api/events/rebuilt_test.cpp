@@ -12,18 +12,18 @@
 namespace clus::test {
 namespace {
 
-using Properties = std::map<std::string, std::string>;  // the bytes of each common one
+using PropertyBytes = std::map<std::string, std::string>;  // the bytes of each common one
 
 struct Known {
   DWORD type = 0;  // CLUSTER_OBJECT_TYPE
   std::string name{}, parent{};
   DWORD state = 0;
   std::string owners{}, needs{};  // as events carry them
-  Properties properties{};
+  PropertyBytes properties{};
 };
 using Objects = std::map<std::string, Known>;  // by id
 
-void note(Properties& properties, const std::string& list) {
+void note(PropertyBytes& properties, const std::string& list) {
   const auto listed = model::read_property_list(list);
   ASSERT_TRUE(listed);
   for (const auto& each : *listed) properties[each.name] = each.values.front().data;
@@ -32,8 +32,8 @@ void note(Properties& properties, const std::string& list) {
 // ---- what the enumerations say ----
 
 template <class Handle>
-Properties properties_of(Handle handle) {
-  Properties properties;
+PropertyBytes properties_of(Handle handle) {
+  PropertyBytes properties;
   note(properties, send_to(handle, CLCTL_GET_COMMON_PROPERTIES));
   note(properties, send_to(handle, CLCTL_GET_RO_COMMON_PROPERTIES));
   return properties;

@@ -49,7 +49,7 @@ class AnyObject {
  private:
   template <class Control, class Handle>
   AnyObject(Control control, Handle handle, DWORD object)
-      : control_([=](DWORD code, auto... rest) {
+      : control_([control = std::move(control), handle, object](DWORD code, auto... rest) {
           return control(handle, nullptr, code | object << CLUSCTL_OBJECT_SHIFT, rest...);
         }) {}
 
