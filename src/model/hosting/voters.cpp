@@ -70,8 +70,12 @@ QuorumChange votes_are_changed(Transaction& tx, Context context, const std::stri
   hosting.follow(quorum);
   // The witness is to be online, however it was chosen, and stays so when it is none any more.
   const std::string witness = witness_of(tx, cluster_id);
-  const auto row = witness.empty() ? std::nullopt : tx.read(keys::run_resource(cluster_id, witness));
+  auto row = witness.empty() ? std::nullopt : tx.read(keys::run_resource(cluster_id, witness));
   if (row) {
+    if (row->number(value::kWanted) == 0) {  // its stop has not begun yet
+      row->set_number(value::kWanted, 1);
+      tx.write(keys::run_resource(cluster_id, witness), *row);
+    }
     set_persistent_state(tx, keys::reg_resource(cluster_id, witness), true);
     hosting.put_on_agenda(row->text(value::kGroup));
   }

@@ -174,6 +174,23 @@ constexpr Statement kWitness[] = {
        ASSERT_EQ(choose(second, "", 0), kSuccess);
        EXPECT_FALSE(is_core(second));
      }},
+    {"3.1.4.2.7", "the former witness stays online, also when a stop was waiting as it was chosen",
+     [](World& world) {
+       world.again(R"({"timeouts": {"online_ms": 0, "offline_ms": 0},
+                       "scenario": {"resources": {"Slow": {"online_ms": 170000}}}})");
+       const HGROUP group = world.group();
+       const HRESOURCE share = world.resource(group, "Share", "File Share Witness");
+       world.resource(group, "Slow");
+       const HGROUP core = world.open_group("Cluster Group");
+       ASSERT_EQ(OnlineClusterGroup(core, world.node("N1")), kSuccess);
+       ASSERT_EQ(OnlineClusterGroup(group, world.node("N1")), kPending);
+       ASSERT_EQ(MoveClusterGroupEx(group, nullptr, CLUSAPI_GROUP_MOVE_QUEUE_ENABLED, nullptr, 0), kPending);
+       ASSERT_EQ(OfflineClusterResource(share), kPending);
+       ASSERT_EQ(choose(share, ""), kSuccess);
+       ASSERT_EQ(choose(share, "", CLUS_NODE_MAJORITY_QUORUM), kSuccess);
+       EXPECT_EQ(OnlineClusterResource(world.resource(core, "Other")), kSuccess);
+       EXPECT_EQ(state_of(share), ClusterResourceOnline);
+     }},
     {"3.1.1.1.1", "a core resource is not deleted, also when it has failed",
      [](World& world) {
        const HRESOURCE disk = world.witness();
