@@ -28,6 +28,7 @@ class HttpChannel final : public Channel {
       return Error::None;
     });
   }
+  // NOLINTNEXTLINE(clang-diagnostic-unnecessary-virtual-specifier): others warn of a destructor that is not virtual
   virtual ~HttpChannel() = default;
 
   Error send(const char* target, const char* body, std::size_t size, std::int64_t timeout_ms) noexcept override {

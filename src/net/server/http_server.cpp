@@ -228,7 +228,7 @@ class HttpServer::Core {
   }
 
   template <class Acceptor, class Welcome>
-  void accept(std::shared_ptr<Acceptor> acceptor, Welcome welcome) {
+  void accept(const std::shared_ptr<Acceptor>& acceptor, const Welcome& welcome) {
     acceptor->async_accept(
         [this, acceptor, welcome](error_code error, typename Acceptor::protocol_type::socket socket) {
           if (stopping_) return;

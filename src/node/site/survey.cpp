@@ -122,8 +122,8 @@ Report Survey::report() {
 std::optional<Report> Survey::report_of(const Machine& machine, const Settings& known) {
   if (machine.id == known.self.id) return report();
   try {
-    Report found = ask_json(known.address_of(machine, machine.port, tls_), kReportTarget,
-                                  nlohmann::json::object(), std::chrono::seconds(1));
+    Report found = ask_json(known.address_of(machine, machine.port, tls_), kReportTarget, nlohmann::json::object(),
+                            std::chrono::seconds(1));
     if (found.id == machine.id) return found;
   } catch (const std::exception&) {  // that is the finding
   }
