@@ -42,7 +42,7 @@ void free_member(BYTE* block, const Item& item) {
 void BlockChange::add(const Item& item, const std::string& data) {
   if (!block_ || (is_pointer(item) && member_of(block_, item) == data)) return;
   members_.push_back({&item, local_copy(data), static_cast<DWORD>(data.size())});
-}
+}  // NOLINT(clang-analyzer-unix.Malloc): the member owns the copy
 
 void BlockChange::apply() noexcept {
   for (Member& member : members_) {
