@@ -1,6 +1,6 @@
 # Connections and what they say. Only clus_net_tls links OpenSSL: a program that stays on its machine needs none.
 clus_layer(net
-  SOURCES http_connection.cpp resolver.cpp
+  SOURCES http_connection.cpp kept_connections.cpp resolver.cpp
   USES clus_net_transport
   HIDES deps::asio)
 set_target_properties(clus_net PROPERTIES EXCLUDE_FROM_ALL ON)   # built with what links it

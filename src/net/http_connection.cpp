@@ -336,15 +336,20 @@ int HttpConnection::descriptor() noexcept { return stream_->descriptor(); }
 void HttpConnection::wake() { stream_->wake(); }
 void HttpConnection::close() noexcept { stream_->close(); }
 
-Result<Answer> ask_once(const Address& address, std::string_view target, const std::string& body, Deadline deadline) {
-  HttpConnection connection(address);
+Result<Answer> ask_over(HttpConnection& connection, std::string_view target, const std::string& body,
+                        Deadline deadline) {
   Status sent = connection.connect(deadline);
   if (sent) sent = connection.post(target, {}, body, deadline);
   Result<Answer> answer = sent ? connection.answer(deadline) : sent.error();
   while (answer && answer->status == kProcessing) answer = connection.answer(deadline);
   if (answer.error() == Error::WaitTimeout)
-    return cause::keep(Error::WaitTimeout, text_of(address) + " does not answer in time.");
+    return cause::keep(Error::WaitTimeout, text_of(connection.address()) + " does not answer in time.");
   return answer;
+}
+
+Result<Answer> ask_once(const Address& address, std::string_view target, const std::string& body, Deadline deadline) {
+  HttpConnection connection(address);
+  return ask_over(connection, target, body, deadline);
 }
 
 }  // namespace clus::net

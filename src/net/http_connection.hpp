@@ -71,7 +71,11 @@ class HttpConnection {
   std::unique_ptr<Stream> stream_;
 };
 
-// Sends one request over a connection of its own.
+// Connects if need be, sends a request, and waits for its whole answer.
+Result<Answer> ask_over(HttpConnection& connection, std::string_view target, const std::string& body,
+                        Deadline deadline);
+
+// The same over a connection of its own.
 Result<Answer> ask_once(const Address& address, std::string_view target, const std::string& body, Deadline deadline);
 
 }  // namespace clus::net

@@ -15,7 +15,7 @@ if(WIN32)  # where no server runs
 endif()
 
 clus_test(net_tests
-  SOURCES ../child.cpp ../loopback.cpp clients_test.cpp http_connection_test.cpp
+  SOURCES ../child.cpp ../loopback.cpp clients_test.cpp http_connection_test.cpp kept_connections_test.cpp
           resolver_test.cpp server/http_server_test.cpp tls/identity_test.cpp tls/site_certificates_test.cpp
           tls/site_key_test.cpp tls/versions_test.cpp
   USES clus_net_server clus_net_tls deps::openssl ${CMAKE_DL_LIBS})

@@ -36,8 +36,8 @@ void Timekeeping::follow(const Settings& settings, const Machine& machine) {
   constexpr std::chrono::milliseconds kLimit{500};
   try {
     const Millis asked_ms = steady_ms();
-    const Report report =
-        ask_json(settings.address_of(machine, machine.port, tls_), kReportTarget, nlohmann::json::object(), kLimit);
+    const Report report = ask_json(settings.address_of(machine, machine.port, tls_), kReportTarget,
+                                   nlohmann::json::object(), kLimit, &connections_);
     const Millis believed_ms = clock_.now(), age_ms = steady_ms() - asked_ms;
     if (report.time_ms != 0 && age_ms <= kLimit.count())
       clock_.follow(time_by_answer(report.time_ms, age_ms, believed_ms), report.utc_offset_ms);

@@ -2,6 +2,7 @@
 // Keeps the SiteClock of a daemon in step, and writes it down for the programs of its machine.
 #include <mutex>
 
+#include "net/kept_connections.hpp"
 #include "node/host/settings.hpp"
 #include "node/site/site_clock.hpp"
 
@@ -26,6 +27,7 @@ class Timekeeping {
 
   const Files files_;
   const Tls tls_;
+  net::KeptConnections connections_;
   const SystemClock own_{};
   SiteClock clock_{own_};
   std::mutex mutex_;  // of setting it, and of what follows

@@ -28,7 +28,7 @@ void Upkeep::round(unsigned number) {
   const std::vector<net::Address> members = members_for_daemon(files_, settings, tls_);
   const auto own = settings.self.votes ? member_status(members.front()) : std::nullopt;
   members_.use(members, own && own->has_leader);
-  const auto any = own ? own : member_status(members_.current());
+  const auto any = own ? own : member_status(members_.current(), &connections_);
   if (any) survey_.see_term(any->has_leader ? any->term : "");
   room_.measure();
   if (!own) {
@@ -38,7 +38,8 @@ void Upkeep::round(unsigned number) {
     knows_quota_ = quota != 0;
     room_.note_quota(quota);
   }
-  if (number <= kRarely || number % kRarely == 0) survey_.look_around();  // at first the others may be starting, too
+  // At first the others may be starting, too.
+  if (number <= kRarely || number % kRarely == 0) survey_.look_around(&connections_);
   if (own && own->is_full) make_room(members.front(), *own);
   if (own && own->leads && number % kRarely == 0) (void)compactor_.run();
   // Not left to the leader's daemon: renewals go on while that is down.

@@ -29,6 +29,7 @@ class Upkeep {
   store::Replica& replica_;
   const std::unique_ptr<store::Store> copy_;  // its compact() leaves the copy its history, which has no renewals
   Room& room_;
+  net::KeptConnections connections_;
   bool knows_quota_ = false;  // since the member last started
   net::Deadline next_defragmentation_{};
   store::Compactor compactor_{*copy_, {}};  // counts in the copy, and compacts etcd

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "net/http_connection.hpp"
 #include "node/refusal.hpp"
 
 namespace clus::node {
@@ -25,9 +24,11 @@ std::optional<json> member_at(const json& members, const std::string& url) {
 }  // namespace
 
 json ask_json(const net::Address& address, const std::string& target, const json& request,
-              std::chrono::milliseconds limit) {
+              std::chrono::milliseconds limit, net::KeptConnections* kept) {
   cause::forget();
-  auto asked = net::ask_once(address, target, request.dump(), net::Clock::now() + limit);
+  const net::Deadline deadline = net::Clock::now() + limit;
+  auto asked = kept != nullptr ? kept->ask(address, target, request.dump(), deadline)
+                               : net::ask_once(address, target, request.dump(), deadline);
   if (!asked) cause::keep_default(asked.error(), "The connection to " + net::text_of(address) + " broke.");
   const net::Answer answer = must(std::move(asked));
   json body = json::parse(answer.body, nullptr, false);
@@ -37,9 +38,9 @@ json ask_json(const net::Address& address, const std::string& target, const json
   return body;
 }
 
-std::optional<MemberStatus> member_status(const net::Address& member) {
+std::optional<MemberStatus> member_status(const net::Address& member, net::KeptConnections* kept) {
   try {
-    const json status = ask_json(member, "/v3/maintenance/status", json::object(), std::chrono::seconds(1));
+    const json status = ask_json(member, "/v3/maintenance/status", json::object(), std::chrono::seconds(1), kept);
     const std::string leader = status.value("leader", "");
     return MemberStatus{.has_leader = !leader.empty(),
                         .leads = leader == status.at("header").value("member_id", "?"),

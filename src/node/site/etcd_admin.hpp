@@ -6,14 +6,16 @@
 #include <string>
 #include <vector>
 
-#include "net/address.hpp"
+#include "net/kept_connections.hpp"
 
 namespace clus::node {
 
-// Sends one request in JSON, to a member or a daemon. Throws a Refusal with the reason.
+// Sends one request in JSON, to a member or a daemon. Throws a Refusal with the reason. `kept` is for a
+// request that changes nothing and recurs.
 nlohmann::json ask_json(const net::Address& address, const std::string& target,
                         const nlohmann::json& request = nlohmann::json::object(),
-                        std::chrono::milliseconds limit = std::chrono::seconds(3));
+                        std::chrono::milliseconds limit = std::chrono::seconds(3),
+                        net::KeptConnections* kept = nullptr);
 
 struct MemberStatus {
   bool has_leader = false, leads = false;
@@ -21,7 +23,8 @@ struct MemberStatus {
   std::string term{};
   std::int64_t bytes = 0;  // of its database
 };
-std::optional<MemberStatus> member_status(const net::Address& member);  // nothing: it does not answer within a second
+// Nothing: it does not answer within a second.
+std::optional<MemberStatus> member_status(const net::Address& member, net::KeptConnections* kept = nullptr);
 
 // These throw a Refusal.
 void confirm_majority(const net::Address& member);

@@ -119,11 +119,11 @@ Report Survey::report() {
           .runner = wants_runner(files_) ? "wanted" : "none"};
 }
 
-std::optional<Report> Survey::report_of(const Machine& machine, const Settings& known) {
+std::optional<Report> Survey::report_of(const Machine& machine, const Settings& known, net::KeptConnections* kept) {
   if (machine.id == known.self.id) return report();
   try {
     Report found = ask_json(known.address_of(machine, machine.port, tls_), kReportTarget, nlohmann::json::object(),
-                            std::chrono::seconds(1));
+                            std::chrono::seconds(1), kept);
     if (found.id == machine.id) return found;
   } catch (const std::exception&) {  // that is the finding
   }
@@ -154,7 +154,7 @@ SiteStatus Survey::status() {
     tried = propose_nothing(replica_.origin());
   const std::string why_not = tried ? std::string() : in_words(tried.error());
   std::vector<std::optional<Report>> reports;
-  SiteStatus status = look_around(&reports);
+  SiteStatus status = look_around(nullptr, &reports);
   status.majority = tried.error() != Error::Unavailable || !status.leader.empty();  // the leader may be out of reach
   for (MachineStatus& each : status.machines) each.troubles = diagnose(each, status.majority);
   if (!status.majority) return status;
@@ -190,15 +190,15 @@ SiteStatus Survey::status() {
   return status;
 }
 
-SiteStatus Survey::look_around(std::vector<std::optional<Report>>* told_by_each) {
+SiteStatus Survey::look_around(net::KeptConnections* kept, std::vector<std::optional<Report>>* told_by_each) {
   const Settings known = settings();
   const std::vector<Machine>& machines = known.roster.machines;
   std::vector<std::future<std::optional<Report>>> reports;
   std::vector<std::future<std::optional<MemberStatus>>> members;
   for (const Machine& machine : machines) {
-    reports.push_back(std::async(std::launch::async, [&] { return report_of(machine, known); }));
+    reports.push_back(std::async(std::launch::async, [&] { return report_of(machine, known, kept); }));
     members.push_back(std::async(std::launch::async, [&] {
-      return machine.votes ? member_status(known.address_of(machine, machine.client_port(), tls_)) : std::nullopt;
+      return machine.votes ? member_status(known.address_of(machine, machine.client_port(), tls_), kept) : std::nullopt;
     }));
   }
 

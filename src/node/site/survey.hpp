@@ -3,6 +3,7 @@
 #include <map>
 #include <mutex>
 
+#include "net/kept_connections.hpp"
 #include "node/host/settings.hpp"
 #include "node/site/diagnosis.hpp"
 #include "node/site/room.hpp"
@@ -34,13 +35,14 @@ class Survey {
 
   // Asks all daemons and members at once, and notes who is missing and what room they have. It takes a second when one of
   // them does not answer.
-  SiteStatus look_around(std::vector<std::optional<Report>>* told_by_each = nullptr);
+  SiteStatus look_around(net::KeptConnections* kept, std::vector<std::optional<Report>>* told_by_each = nullptr);
 
-  // The same, after it has tried a change. Without a majority that may take as long as a call of a program.
+  // The same over new connections, after it has tried a change. Without a majority that may take as long as a call of
+  // a program.
   SiteStatus status();
 
  private:
-  std::optional<Report> report_of(const Machine& machine, const Settings& known);
+  std::optional<Report> report_of(const Machine& machine, const Settings& known, net::KeptConnections* kept);
   bool is_current() { return static_cast<bool>(replica_.wait(0, 0)); }
   std::string version_of(const Machine& machine);  // as in MachineStatus
 
