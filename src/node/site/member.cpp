@@ -1,6 +1,7 @@
 #include "node/site/member.hpp"
 
 #include <fcntl.h>
+#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -16,6 +17,15 @@ namespace clus::node {
 namespace {
 
 std::string url_of(const std::string& host, std::uint16_t port) { return "https://" + net::text_of({host, port}); }
+
+// While any thread of a Go program works, its runtime wakes every 20 microseconds to look after it. In a quiet member
+// that is a quarter of all work. A process inherits the slack, by which the kernel may delay the end of each sleep.
+pid_t spawn_with_lax_timers(const Command& command, int output) {
+  constexpr unsigned long kSlack_ns = 1'000'000, kDefault = 0;
+  ::prctl(PR_SET_TIMERSLACK, kSlack_ns);
+  const std::shared_ptr<void> reset(nullptr, [](void*) { ::prctl(PR_SET_TIMERSLACK, kDefault); });
+  return spawn(command, output, Lifetime::EndsWithThisThread);
+}
 
 // Without its log of changes, etcd would take itself for a new member.
 bool has_member_log(const Files& files) {
@@ -103,7 +113,7 @@ Member::Member(const Command& command) {
   if (::pipe2(ends, O_CLOEXEC) != 0) throw Refusal("etcd cannot be started: too many files are open.");
   reader_ = std::jthread([this, output = ends[0]] { pass_on(output); });
   const std::unique_ptr<int, void (*)(int*)> input(&ends[1], [](int* end) { ::close(*end); });
-  process_ = spawn(command, *input, Lifetime::EndsWithThisThread);
+  process_ = spawn_with_lax_timers(command, *input);
 }
 
 // A leader that is asked to end hands over first. A member loses nothing when it is killed.
