@@ -188,15 +188,16 @@ BOOL WINAPI CloseCluster(HCLUSTER hCluster) {
 
 DWORD WINAPI GetClusterInformation(HCLUSTER hCluster, LPWSTR lpszClusterName, LPDWORD lpcchClusterName,
                                    LPCLUSTERVERSIONINFO lpClusterInfo) {
+  const char* const function = __func__;
   return guard([&]() -> Status {
     if (!lpcchClusterName || !size_ok(lpClusterInfo)) return Error::InvalidParameter;
     const auto cluster = cluster_of(hCluster);
     if (!cluster) return cluster.error();
-    const auto view = (*cluster)->look();
+    const auto view = (*cluster)->look(function);
     if (!view) return view.error();
     if (lpClusterInfo) copy_version(lpClusterInfo);
     return copy_out((*view)->name, lpszClusterName, lpcchClusterName);
-  });
+  }, UnnamedCall{});
 }
 
 DWORD WINAPI SetClusterName(HCLUSTER hCluster, LPCWSTR lpszNewClusterName) {
