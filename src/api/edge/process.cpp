@@ -77,6 +77,7 @@ Result<std::shared_ptr<engine::Engine>> Process::engine() {
 // Nothing is let go while the process ends: its other threads are gone, wherever they stood, or still at work.
 #if !defined(_WIN32)
 __attribute__((destructor)) static void unload() {
+  if (!clus::api::the_process.load()) return;   // a trace has one, too
   clus::api::trace::end_trace(!clus::api::process_ends);
   if (!clus::api::process_ends) clus::api::drop_process();
 }

@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
-#include <fstream>
+#include <cstdio>
+#include <cstring>
 
 #include "store/sqlite/failure.hpp"
 #if defined(_WIN32)
@@ -62,12 +63,17 @@ bool is_on_network(const std::string& path) {
 
 #else
 
+// Not by a stream, for which each program would have to look up twenty more symbols when it loads the library.
 std::string this_computer() {
-  std::string id;
-  std::ifstream file("/proc/sys/kernel/random/boot_id");
-  if (!file) fail_if_out_of_descriptors(errno, "cannot read the id of this boot");
-  std::getline(file, id);
-  return id;
+  std::FILE* const file = std::fopen("/proc/sys/kernel/random/boot_id", "re");
+  if (file == nullptr) {
+    fail_if_out_of_descriptors(errno, "cannot read the id of this boot");
+    return {};
+  }
+  std::array<char, 256> id{};
+  const bool is_read = std::fgets(id.data(), id.size(), file) != nullptr;
+  std::fclose(file);
+  return is_read ? std::string(id.data(), std::strcspn(id.data(), "\n")) : std::string();
 }
 
 bool is_on_network(const std::string& path) {
