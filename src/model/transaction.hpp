@@ -100,7 +100,8 @@ class Transaction {
   bool has_address_index();
   void has_made_address_index() { makes_address_index_ = true; }
 
-  // Nobody is told of what this transaction writes before a later one has made it durable: it need not be by itself.
+  // Nobody is told of what this transaction writes before a later one has made it durable, or whoever finds it undone does
+  // it again: it need not be durable by itself.
   void leave_durability_to_later() { durable_ = has_parts_; }
 
   // Writes a line to the log once this transaction is committed, and so once only.

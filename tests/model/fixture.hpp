@@ -55,6 +55,7 @@ class WatchedStore final : public store::Store {
     for (const auto& op : txn.then) writes = writes || !std::holds_alternative<store::Range>(op);
     if (!writes) return counted(inner_.txn(txn));
     ++commits;
+    if (txn.durable) ++durable_commits;
     if (before_commit) before_commit();
     if (commits == lost_before) return Error::OutcomeUnknown;
     if (commits == refused) return Error::DiskFull;
@@ -79,7 +80,7 @@ class WatchedStore final : public store::Store {
   Status compact(store::Revision revision) override { return inner_.compact(revision); }
   std::uint64_t change_count() const noexcept override { return inner_.change_count(); }
 
-  unsigned reads_and_writes = 0, commits = 0;
+  unsigned reads_and_writes = 0, commits = 0, durable_commits = 0;
   std::size_t rows_read = 0;                                  // outside of transactions
   std::size_t rows_in_transactions = 0;                       // read by those that write nothing
   unsigned lost_before = 0, lost_after = 0, refused = 0;      // which commit, from 1: its answer is lost, not or already applied

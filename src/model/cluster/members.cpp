@@ -283,7 +283,11 @@ Status condemn(Context context, const std::string& cluster_id, const std::string
 }
 
 Status forget_condemned(Context context, const std::string& cluster_id, const std::string& attempt_id) {
-  return undo_create(context, attempt_id, cluster_id);     // what there is to forget is the same
+  return run(context, both_scopes(cluster_id), [&](Transaction& tx) -> Status {
+    tx.leave_durability_to_later();            // after a power failure, end_abandoned() does it again
+    undo_create(tx, attempt_id, cluster_id);   // what there is to forget is the same
+    return {};
+  });
 }
 
 Status discard_cluster(Context context, const std::string& cluster_id) {

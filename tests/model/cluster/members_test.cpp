@@ -301,6 +301,15 @@ TEST_F(Leaving, forgotten_cluster_leaves_nothing_of_it_and_all_of_others) {
   EXPECT_EQ(everything(), before);
 }
 
+TEST_F(Leaving, only_the_condemnation_waits_for_the_disk) {
+  const Plan plan = cluster();
+  store_.durable_commits = 0;
+  ASSERT_TRUE(condemn(context_, plan.cluster_id, "d1"));
+  EXPECT_EQ(store_.durable_commits, 1u);
+  ASSERT_TRUE(forget_condemned(context_, plan.cluster_id, "d1"));
+  EXPECT_EQ(store_.durable_commits, 1u);
+}
+
 TEST_F(Leaving, node_evicted_and_not_cleaned_is_forgotten_with_its_cluster) {
   const Plan plan = cluster();
   ASSERT_TRUE(remove_member(context_, plan.cluster_id, 3));
