@@ -106,8 +106,8 @@ DWORD control_node(HNODE hNode, HNODE host, DWORD code, const Buffers& buffers, 
   return guard([&]() -> Status {
     const auto node = node_of(hNode);
     if (!node) return node.error();
-    return send({*(*node)->cluster, {ObjectKind::Node, std::to_string((*node)->number)}, (*node)->name}, host, code,
-                (*node)->writable, buffers);
+    const model::Target object{ObjectKind::Node, std::to_string((*node)->number)};
+    return send({*(*node)->cluster, object, (*node)->name}, host, code, (*node)->writable, buffers);
   });
 }
 
