@@ -62,13 +62,11 @@ int main(int argc, char** argv) {
   const std::shared_ptr<store::Store> writes(std::shared_ptr<void>(), &replica->origin());
   const auto copied = store::make_copy_store(copy, writes);
 
-  benchmark::RegisterBenchmark("read of a state folder", [&](benchmark::State& state) { reads(state, *origin); });
-  benchmark::RegisterBenchmark("read of a copy", [&](benchmark::State& state) { reads(state, *copied); });
-  benchmark::RegisterBenchmark("change", [&](benchmark::State& state) { changes(state, *origin); })->UseRealTime();
-  benchmark::RegisterBenchmark("change that the copy has", [&](benchmark::State& state) {
-    changes(state, *copied);
-  })->UseRealTime();
-  benchmark::RegisterBenchmark("open a copy and read", [&](benchmark::State& state) {
+  add_benchmark("read of a state folder", [&](benchmark::State& state) { reads(state, *origin); });
+  add_benchmark("read of a copy", [&](benchmark::State& state) { reads(state, *copied); });
+  add_benchmark("change", [&](benchmark::State& state) { changes(state, *origin); })->UseRealTime();
+  add_benchmark("change that the copy has", [&](benchmark::State& state) { changes(state, *copied); })->UseRealTime();
+  add_benchmark("open a copy and read", [&](benchmark::State& state) {
     for (auto each : state) {
       (void)each;
       checked(store::make_copy_store(copy, writes)->range({.key = resource(1)}));

@@ -42,7 +42,7 @@ std::vector<model::ListedProperty> changed_private(const KeyChange& key) {
 }
 
 std::vector<model::ListedProperty> read_common(Mirror& mirror, const Id& id, const Names& names) {
-  const model::Target target = *target_of(mirror, id);
+  const model::Target target = target_of(mirror, id).value();
   return mirror.picture().read([&](model::Transaction& tx) {
     return model::read_common(tx, mirror.picture().context(), mirror.cluster_id(), target, names);
   });

@@ -136,7 +136,7 @@ Result<ListedValue> take_value(std::string_view& bytes) {
   if (bytes.size() < kHead) return Error::InsufficientBuffer;
   const auto size = static_cast<std::size_t>(number_in(bytes.substr(4, 4)));
   if (size > bytes.size() - kHead) return Error::InsufficientBuffer;
-  ListedValue value{*next_number(bytes), std::string(bytes.substr(kHead, size))};
+  ListedValue value{next_number(bytes).value(), std::string(bytes.substr(kHead, size))};
   bytes.remove_prefix(std::min(bytes.size(), kHead + size + padding(size)));
   return value;
 }

@@ -44,7 +44,7 @@ void Server::call(const Call& call) {
 void Server::make_calls(Call first) {
   Idler idler{{}, std::move(first)};
   for (;;) {
-    const Call call = *std::exchange(idler.call, std::nullopt);
+    const Call call = std::exchange(idler.call, std::nullopt).value();
     const Outcome outcome = callee_(call);
     with_monitor([&](Monitor& monitor) {
       idlers_.push_back(&idler);
