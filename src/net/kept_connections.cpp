@@ -8,29 +8,29 @@ namespace clus::net {
 
 Result<Answer> KeptConnections::ask(const Address& address, std::string_view target, const std::string& body,
                                     Deadline deadline) {
-  auto connection = take(address);
-  const bool was_kept = connection->connected();
-  Result<Answer> answer = ask_over(*connection, target, body, deadline);
+  Line line = take(address);
+  HttpConnection& connection = *line.connection;
+  const bool was_kept = connection.connected();
+  Result<Answer> answer = ask_over(connection, target, body, deadline);
   if (was_kept && !answer && answer.error() != Error::WaitTimeout) {
     cause::forget();
-    answer = ask_over(*connection, target, body, deadline);
+    answer = ask_over(connection, target, body, deadline);
   }
-  if (answer && connection->connected()) {  // a late answer would be taken for that to the next request
+  if (answer && connection.connected()) {  // a late answer would be taken for that to the next request
     const std::lock_guard lock(mutex_);
-    idle_.push_back({std::move(connection), Clock::now()});
+    idle_.push_back(std::move(line));
   }
   return answer;
 }
 
-std::unique_ptr<HttpConnection> KeptConnections::take(const Address& address) {
+KeptConnections::Line KeptConnections::take(const Address& address) {
   const std::lock_guard lock(mutex_);
-  std::erase_if(idle_, [last = Clock::now() - rest_](const Idle& each) { return each.since <= last; });
-  const auto found = std::find_if(idle_.rbegin(), idle_.rend(),  // the newest, so that spare ones rest
-                                  [&](const Idle& each) { return each.connection->address() == address; });
-  if (found == idle_.rend()) return std::make_unique<HttpConnection>(address);
-  auto connection = std::move(found->connection);
-  idle_.erase(std::next(found).base());
-  return connection;
+  std::erase_if(idle_, [last = Clock::now() - oldest_](const Line& each) { return each.made <= last; });
+  const auto found = std::ranges::find(idle_, address, [](const Line& each) { return each.connection->address(); });
+  if (found == idle_.end()) return {std::make_unique<HttpConnection>(address)};
+  Line line = std::move(*found);
+  idle_.erase(found);
+  return line;
 }
 
 }  // namespace clus::net

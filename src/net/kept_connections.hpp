@@ -10,23 +10,23 @@ namespace clus::net {
 
 class KeptConnections {
  public:
-  // A connection that has not been used for `rest` is closed at the next request to any address.
-  explicit KeptConnections(Clock::duration rest = std::chrono::minutes(1)) : rest_(rest) {}
+  // A connection that is older is closed at the next request to any address. Its name may lead elsewhere by then.
+  explicit KeptConnections(Clock::duration oldest = std::chrono::minutes(1)) : oldest_(oldest) {}
 
   // As ask_once(). If the other side has closed the kept connection, the request is sent again over a new one.
   Result<Answer> ask(const Address& address, std::string_view target, const std::string& body, Deadline deadline);
 
  private:
-  struct Idle {
+  struct Line {
     std::unique_ptr<HttpConnection> connection;
-    Clock::time_point since;
+    Clock::time_point made = Clock::now();
   };
 
-  std::unique_ptr<HttpConnection> take(const Address& address);
+  Line take(const Address& address);
 
-  const Clock::duration rest_;
+  const Clock::duration oldest_;
   std::mutex mutex_;  // of what follows
-  std::vector<Idle> idle_;
+  std::vector<Line> idle_;
 };
 
 }  // namespace clus::net

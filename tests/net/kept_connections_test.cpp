@@ -79,7 +79,7 @@ TEST_F(KeptConnectionsTest, a_late_answer_is_not_taken_for_the_next) {
   EXPECT_NE(ask(kept_, echo), first);
 }
 
-TEST_F(KeptConnectionsTest, a_connection_that_has_rested_is_closed) {
+TEST_F(KeptConnectionsTest, an_old_connection_is_replaced) {
   const Echo echo;
   KeptConnections brief(Clock::duration::zero());
   const std::string first = ask(brief, echo);

@@ -76,6 +76,17 @@ class LostMachines(ObservedCluster):
         soon(lambda: self.failovers().moved > moved)
         self.assertRegex(" ".join(self.new_losses()), f"^{machine} rebooted$" if seconds < 3 else machine)
 
+    def test_the_keeper_is_asked_for_the_time_without_new_connections(self):
+        def accepted():
+            names, counts = (line.split() for line in self.on(self.keeper, "grep ^Tcp: /proc/net/snmp").splitlines())
+            return int(counts[names.index("PassiveOpens")])
+
+        def has_a_quiet_while():
+            before = accepted()
+            time.sleep(2)
+            return accepted() == before
+        soon(has_a_quiet_while)
+
     def test_delays_go_by_one_clock_also_after_the_keeper_is_killed(self):
         home = self.beside(self.keeper)
         self.on("n3", f"clusctl resource create Slow --group G{home} --type 'Generic Application'")

@@ -26,7 +26,7 @@ void Upkeep::round(unsigned number) {
   if (!settings.roster.has(settings.self)) return;  // the daemon is about to end
   settings.self.votes = has_vote(files_, settings);
   const std::vector<net::Address> members = members_for_daemon(files_, settings, tls_);
-  const auto own = settings.self.votes ? member_status(members.front()) : std::nullopt;
+  const auto own = settings.self.votes ? member_status(members.front(), &connections_) : std::nullopt;
   members_.use(members, own && own->has_leader);
   const auto any = own ? own : member_status(members_.current(), &connections_);
   if (any) survey_.see_term(any->has_leader ? any->term : "");
