@@ -44,7 +44,7 @@ TEST(ReadMostlyMutex, a_reader_waits_for_a_writer) { expect_second_to_wait<std::
 TEST(ReadMostlyMutex, a_writer_waits_for_a_writer) { expect_second_to_wait<std::unique_lock, std::unique_lock>(); }
 
 TEST(ReadMostlyMutex, no_change_is_lost_or_seen_half_made) {
-  constexpr int kThreads = 6, kRounds = 20'000, kReadsPerChange = 8;
+  constexpr int kWorkers = 6, kRounds = 20'000, kReadsPerChange = 8;
   ReadMostlyMutex mutex;
   volatile int begun = 0, ended = 0;
   std::atomic<int> torn{0};
@@ -60,11 +60,11 @@ TEST(ReadMostlyMutex, no_change_is_lost_or_seen_half_made) {
       ended = ended + 1;
     }
   };
-  std::vector<std::thread> threads(kThreads);
+  std::vector<std::thread> threads(kWorkers);
   for (std::thread& thread : threads) thread = std::thread(work);
   for (std::thread& thread : threads) thread.join();
   EXPECT_EQ(torn, 0);
-  EXPECT_EQ(int{ended}, kThreads * kRounds);
+  EXPECT_EQ(int{ended}, kWorkers * kRounds);
 }
 
 }  // namespace
