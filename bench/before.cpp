@@ -134,8 +134,11 @@ int compare(int argc, char** argv) {
   both("load and unload", &Build::load_a_copy);
   both("MoveClusterGroup", &Build::move);
   both("create and destroy", &Build::create_and_destroy);
-  argv[2] = argv[0];
-  return run_figures(argc - 2, argv + 2, figures);
+  // The two differ by less than the machine does from one second to the next, so they take many short turns.
+  std::string repetitions = "--benchmark_repetitions=301", time = "--benchmark_min_time=0.005";
+  argv[1] = repetitions.data();
+  argv[2] = time.data();
+  return run_figures(argc, argv, figures);
 }
 
 }  // namespace
