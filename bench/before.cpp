@@ -121,24 +121,25 @@ class Build {
 int compare(int argc, char** argv) {
   Build now(argv[1]), before(argv[2]);
   std::vector<Figure> figures;
-  const auto both = [&](const std::string& name, void (Build::*body)(benchmark::State&)) {
-    add_benchmark(name.c_str(), [&now, body](benchmark::State& state) { (now.*body)(state); })->UseRealTime();
-    add_benchmark((name + " before").c_str(), [&before, body](benchmark::State& state) {
-      (before.*body)(state);
-    })->UseRealTime();
+  // Both get as many calls in a turn. The first ones find cold caches, so a shorter turn would seem slower.
+  const auto both = [&](const std::string& name, void (Build::*body)(benchmark::State&), int calls) {
+    for (Build* build : {&now, &before}) {
+      const auto turn = [build, body](benchmark::State& state) { (build->*body)(state); };
+      add_benchmark((build == &now ? name : name + " before").c_str(), turn)->UseRealTime()->Iterations(calls);
+    }
     figures.push_back({.text = name + " / before", .measured = {name}, .peer = {name + " before"}});
   };
-  both("GetClusterNodeState", &Build::node_state);
-  both("GetClusterInformation", &Build::information);
-  both("ClusterRegQueryValue", &Build::value);
-  both("load and unload", &Build::load_a_copy);
-  both("MoveClusterGroup", &Build::move);
-  both("create and destroy", &Build::create_and_destroy);
+  both("GetClusterNodeState", &Build::node_state, 100'000);
+  both("GetClusterInformation", &Build::information, 100'000);
+  both("ClusterRegQueryValue", &Build::value, 30'000);
+  both("load and unload", &Build::load_a_copy, 30);
+  both("MoveClusterGroup", &Build::move, 10);
+  both("create and destroy", &Build::create_and_destroy, 5);
   // The two differ by less than the machine does from one second to the next, so they take many short turns.
-  std::string repetitions = "--benchmark_repetitions=301", time = "--benchmark_min_time=0.005";
-  argv[1] = repetitions.data();
-  argv[2] = time.data();
-  return run_figures(argc, argv, figures);
+  std::string repetitions = "--benchmark_repetitions=301";
+  argv[1] = argv[0];
+  argv[2] = repetitions.data();
+  return run_figures(argc - 1, argv + 1, figures);
 }
 
 }  // namespace
