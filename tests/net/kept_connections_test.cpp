@@ -10,7 +10,7 @@
 namespace clus::net {
 namespace {
 
-// Answers with the body and the port from which it came. A request for /late is answered when the next one comes.
+// Answers with the body and the time at which its connection began. /late is answered when the next request comes.
 class Echo {
  public:
   explicit Echo(std::uint16_t port = 0) : port_(*server_.listen({"127.0.0.1", port, test::tls(test::machine())})) {}
@@ -25,7 +25,8 @@ class Echo {
     if (request.target == "/late")
       late_.emplace(std::move(reply));
     else
-      reply.answer(200, request.body + " from " + request.caller->peer().origin);
+      reply.answer(200,
+                   request.body + " from " + std::to_string(request.caller->peer().since.time_since_epoch().count()));
   }
 
   std::mutex mutex_;
