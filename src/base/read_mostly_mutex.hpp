@@ -1,6 +1,6 @@
 #pragma once
-// A SharedMutex for what every call of the API reads. A reader runs one instruction to enter and one to leave, where the
-// C library's lock takes sixty. A writer that waits goes before new readers, so a reader must not enter twice.
+// A SharedMutex for what every call of the API reads. A reader enters and leaves by one atomic operation each, without
+// a call. A writer that waits goes before new readers, so a reader must not enter twice.
 #include "base/sync.hpp"
 
 #if defined(__linux__)
