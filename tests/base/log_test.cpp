@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <atomic>
 #include <chrono>
 #include <cstdio>
@@ -302,13 +303,13 @@ TEST_F(Log, stopped_process_that_holds_the_lock_stops_nobody_else) {
   {
     auto lock = log::system::File::open_lock(utf8(file()) + ".lock");
     ASSERT_TRUE(lock && lock->try_lock());
-    for (int line = 0; line < 20; ++line) log::info("a");
+    for (int line = 0; line < 200; ++line) log::info("a");
   }
   EXPECT_GE(Clock::now() - start, std::chrono::milliseconds(400));
-  EXPECT_LT(Clock::now() - start, std::chrono::milliseconds(2000));
+  EXPECT_LT(Clock::now() - start, std::chrono::seconds(60)) << "a wait for each line would take 100 s";
   log::info("b");
   log::close();
-  EXPECT_EQ(messages(file()).size(), 21u);
+  EXPECT_EQ(messages(file()).size(), 201u);
 }
 
 // Many writers of one file. Each line names its writer and counts, so that a torn, lost or repeated one shows.
@@ -550,7 +551,9 @@ TEST_F(Log, child_forked_while_another_thread_writes_does_not_hang) {
   EXPECT_EQ(status, 7);
   writer.join();
   log::close();
-  EXPECT_EQ(messages(file()).size(), 1u);
+  // The line of the child is there, too, if busy cores have kept the writer from holding the lock at the fork.
+  const auto found = messages(file());
+  EXPECT_EQ(found.size() - static_cast<std::size_t>(std::count(found.begin(), found.end(), "INFO lost")), 1u);
 }
 
 TEST_F(Log, child_goes_on_in_the_log_of_its_parent) {

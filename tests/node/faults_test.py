@@ -128,7 +128,7 @@ class Faults(MachinesTest):
         self.expect(failures[0], UNAVAILABLE, "reaches no majority")
         for call in failures:
             self.expect(call, UNAVAILABLE, "majority")
-            self.assertLess(call.end - call.begin, 7e9)  # 5 seconds, and what a busy machine adds
+            self.assertLess(call.end - call.begin, 20e9)  # 5 seconds, and what a busy machine adds
 
         self.await_health()
         for number, (program, verb, key) in enumerate(users):

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "../files.hpp"
+#include "../time_enough.hpp"
 
 namespace clus::store {
 namespace {
@@ -87,21 +88,23 @@ TEST_F(QueueTest, gives_up_when_nobody_gets_the_lock) {
 }
 
 TEST_F(QueueTest, waits_longer_than_its_limit_while_others_are_served) {
-  ASSERT_TRUE(wait());
-  std::atomic<int> served{0};
-  std::vector<std::thread> waiters;
-  for (int i = 0; i < 6; ++i) {
-    waiters.emplace_back([&] {
-      if (!wait(2'000)) return;
-      std::this_thread::sleep_for(500ms);
-      ++served;
-      unlock();
-    });
-  }
-  wait_until_queued(6);
-  unlock();
-  for (auto& waiter : waiters) waiter.join();
-  EXPECT_EQ(served, 6) << "which has taken three seconds";
+  EXPECT_TRUE(clus::test::with_time_enough(100ms, [&](std::chrono::milliseconds turn) {
+    EXPECT_TRUE(wait());
+    std::atomic<int> served{0};
+    std::vector<std::thread> waiters;
+    for (int i = 0; i < 6; ++i) {
+      waiters.emplace_back([&] {
+        if (!wait(4 * static_cast<int>(turn.count()))) return;
+        std::this_thread::sleep_for(turn);
+        ++served;
+        unlock();
+      });
+    }
+    std::this_thread::sleep_for(turn);
+    unlock();
+    for (auto& waiter : waiters) waiter.join();
+    return served == 6;  // the last one has waited for six turns
+  }));
 }
 
 TEST_F(QueueTest, passes_over_those_who_have_died) {

@@ -2,6 +2,7 @@
 #include <chrono>
 #include <thread>
 
+#include "../../time_enough.hpp"
 #include "../registry_fixture.hpp"
 #include "conditions.hpp"
 
@@ -73,15 +74,27 @@ DWORD next_event(HCHANGE port, DWORD name_size, DWORD timeout_ms) {
   return GetClusterNotify(port, &key, &filter, name, &name_size, timeout_ms);
 }
 
-// What a call that waits answers with when another thread closes what it waits for. Whether the call has begun by then
-// makes no difference to the answer.
+// What a call that waits answers with when another thread closes what it waits for.
 template <class Wait, class Close>
-DWORD closed_meanwhile(Wait&& wait, Close&& close) {
+DWORD closed_meanwhile(Wait&& wait, Close&& close, std::chrono::milliseconds after = std::chrono::milliseconds(50)) {
   DWORD code = 0;
   std::thread waiting([&] { code = wait(); });
-  std::this_thread::sleep_for(std::chrono::milliseconds(50));
+  std::this_thread::sleep_for(after);
   close();
   waiting.join();
+  return code;
+}
+
+// Here the answer differs if the port is closed before the call has begun.
+DWORD batch_port_closed_meanwhile(World& world) {
+  DWORD code = 0;
+  with_time_enough(std::chrono::milliseconds(50), [&](auto to_begin_waiting) {
+    const HREGBATCHPORT port = batch_port(world);
+    HREGBATCHNOTIFICATION told = nullptr;
+    code = closed_meanwhile([&] { return static_cast<DWORD>(ClusterRegGetBatchNotification(port, &told)); },
+                            [&] { ClusterRegCloseBatchNotifyPort(port); }, to_begin_waiting);
+    return code != ERROR_INVALID_HANDLE;
+  });
   return code;
 }
 
@@ -331,13 +344,7 @@ std::vector<Condition> conditions_of_registry() {
          HREGBATCHPORT port = nullptr;
          return static_cast<DWORD>(ClusterRegCreateBatchNotifyPort(reinterpret_cast<HKEY>(w.group()), &port));
        }},
-      {"ClusterRegGetBatchNotification", "port is closed by another thread",
-       [](World& w) {
-         const HREGBATCHPORT port = batch_port(w);
-         HREGBATCHNOTIFICATION told = nullptr;
-         return closed_meanwhile([&] { return static_cast<DWORD>(ClusterRegGetBatchNotification(port, &told)); },
-                                 [&] { ClusterRegCloseBatchNotifyPort(port); });
-       }},
+      {"ClusterRegGetBatchNotification", "port is closed by another thread", batch_port_closed_meanwhile},
       {"ClusterRegBatchReadCommand", "after the last command",
        [](World& w) {
          const HREGBATCHPORT port = batch_port(w);

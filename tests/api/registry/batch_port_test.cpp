@@ -1,6 +1,7 @@
 // Ports that tell of the batches that have changed a key or what is below it.
 #include <atomic>
 
+#include "../../time_enough.hpp"
 #include "../registry_fixture.hpp"
 
 namespace clus::test {
@@ -153,19 +154,23 @@ TEST_F(BatchPort, of_several_threads_gives_each_batch_to_one) {
 }
 
 TEST_F(BatchPort, that_is_closed_wakes_who_waits) {
-  HREGBATCHPORT port = port_on(key()).release();
   std::atomic<LONG> answer{-1};
-  std::thread waiting([&] {
-    HREGBATCHNOTIFICATION notification = nullptr;
-    answer = ClusterRegGetBatchNotification(port, &notification);
-    EXPECT_EQ(notification, nullptr);
+  with_time_enough(std::chrono::milliseconds(50), [&](auto to_begin_waiting) {
+    HREGBATCHPORT port = port_on(key()).release();
+    answer = -1;
+    std::thread waiting([&] {
+      HREGBATCHNOTIFICATION notification = nullptr;
+      answer = ClusterRegGetBatchNotification(port, &notification);
+      EXPECT_EQ(notification, nullptr);
+    });
+    std::this_thread::sleep_for(to_begin_waiting);
+    EXPECT_EQ(answer, -1) << "it waits";
+    EXPECT_EQ(ClusterRegCloseBatchNotifyPort(port), kOk);
+    waiting.join();
+    EXPECT_EQ(ClusterRegCloseBatchNotifyPort(port), kInvalid);
+    return answer != LONG{ERROR_INVALID_HANDLE};
   });
-  std::this_thread::sleep_for(std::chrono::milliseconds(50));
-  EXPECT_EQ(answer, -1) << "it waits";
-  EXPECT_EQ(ClusterRegCloseBatchNotifyPort(port), kOk);
-  waiting.join();
   EXPECT_EQ(answer, LONG{ERROR_NO_MORE_ITEMS});
-  EXPECT_EQ(ClusterRegCloseBatchNotifyPort(port), kInvalid);
 }
 
 TEST_F(BatchPort, ends_with_its_cluster) {

@@ -10,6 +10,7 @@
 
 #include "../../files.hpp"
 #include "../../loopback.hpp"
+#include "../../time_enough.hpp"
 #include "../site.hpp"
 
 namespace clus::net {
@@ -168,17 +169,26 @@ TEST_F(HttpServerTest, answers_when_its_handler_does_not) {
 }
 
 TEST_F(HttpServerTest, says_why_it_refuses_a_request) {
-  serve(greet, {.request_bytes = 1000, .arrival = milliseconds(50)});
+  serve(greet, {.request_bytes = 1000});
   EXPECT_EQ(status("/", std::string(1000, 'x')), 200u);
   EXPECT_EQ(status("/", std::string(1001, 'x')), 413u);
   EXPECT_EQ(status("/", std::string(20u << 20, 'x')), 413u);  // more than fits between the two
   const std::string host = " HTTP/1.1\r\nHost: n1\r\n";
-  EXPECT_TRUE(say("POST /" + host + "Content-Length: 3\r\n\r\nab").starts_with("HTTP/1.1 408 "));
-  EXPECT_TRUE(say("POST /" + host).starts_with("HTTP/1.1 408 "));
   EXPECT_TRUE(say("HELO n1\r\n\r\n").starts_with("HTTP/1.1 400 "));
   EXPECT_TRUE(say("DELETE /" + host + "\r\n").starts_with("HTTP/1.1 405 "));
   EXPECT_TRUE(say("GET / HTTP/1.0\r\n\r\n").starts_with("HTTP/1.1 505 "));
   EXPECT_TRUE(say("GET /" + host + "Connection: close\r\n\r\n").starts_with("HTTP/1.1 200 "));
+}
+
+TEST_F(HttpServerTest, says_that_a_request_has_not_arrived_in_time) {
+  // The answer has to leave within the same time.
+  EXPECT_TRUE(clus::test::with_time_enough(milliseconds(50), [&](milliseconds arrival) {
+    server_.reset();
+    serve(greet, {.arrival = arrival});
+    const std::string head = "POST / HTTP/1.1\r\nHost: n1\r\n";
+    return say(head).starts_with("HTTP/1.1 408 ") &&
+           say(head + "Content-Length: 3\r\n\r\nab").starts_with("HTTP/1.1 408 ");
+  }));
 }
 
 TEST_F(HttpServerTest, refuses_more_connections_than_it_serves_until_one_ends) {
