@@ -19,6 +19,10 @@ class RunningTest : public ClusterTest {
  protected:
   RunningTest() { configure(R"({"timeouts": {"online_ms": 0, "offline_ms": 0}})"); }
 
+  // A stop stays pending for as long as the test looks at it. FailClusterResource ends it.
+  void hold_stops() { configure(R"({"timeouts": {"online_ms": 0, "offline_ms": 170000}})"); }
+  void hold_starts() { configure(R"({"timeouts": {"online_ms": 170000, "offline_ms": 0}})"); }
+
   void make() {
     cluster_ = create("C1", {"N1", "N2", "N3"});
     ASSERT_NE(cluster_, nullptr) << GetLastError();

@@ -84,7 +84,8 @@ forms_clusters_and_explains_failures() {
   expect_err 'at most 64 nodes'
 
   CLUSAPI_STATE_DIR=$(program_path "$temp/other-state")
-  configure '{"strict":true,"scenario":{"resources":{"Cluster IP Address":{"status":5057}}}}'
+  configure '{"strict":true,"timeouts":{"online_ms":0,"offline_ms":0},
+              "scenario":{"resources":{"Cluster IP Address":{"status":5057}}}}'
   run "$program"
   expect_code 0
   expect_line 'CreateIPAddressResources +error 5057: '

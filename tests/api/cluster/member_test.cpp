@@ -7,7 +7,7 @@ namespace {
 using Names = std::vector<std::string>;
 using Phases = std::vector<DWORD>;
 
-constexpr char kQuick[] = R"("timeouts": {"retry_ms": 1, "retries": 2, "grace_ms": 1000, "rejoin_ms": 600000})";
+constexpr char kQuick[] = R"("timeouts": {"retry_ms": 1, "retries": 2, "grace_ms": 60000, "rejoin_ms": 600000})";
 
 class Member : public ClusterTest {
  protected:

@@ -237,6 +237,13 @@ TEST_F(QuorumResource, is_what_its_key_says) {
 class QuorumLoss : public QuorumResource {
  protected:
   static Result<engine::Faults> faults() { return engine::Faults::open(config::system_environment(), "C1"); }
+
+  void fail_the_only_vote_for(DWORD delay_ms) {
+    set_number(GetClusterKey(cluster_.get(), KEY_ALL_ACCESS), "DynamicQuorum", 0);
+    ASSERT_EQ(choose(disk_, CLUS_LEGACY_QUORUM), kSuccess);
+    set(disk_, "RestartDelay", delay_ms);
+    ASSERT_EQ(FailClusterResource(disk_.get()), kSuccess);
+  }
 };
 
 TEST_F(QuorumLoss, makes_every_call_fail_and_no_handle_useless) {
@@ -275,12 +282,13 @@ TEST_F(QuorumLoss, refuses_changes_of_the_cluster_itself) {
   EXPECT_NE(open("C1"), nullptr);
 }
 
-TEST_F(QuorumLoss, comes_with_a_witness_that_fails_and_goes_with_it) {
-  set_number(GetClusterKey(cluster_.get(), KEY_ALL_ACCESS), "DynamicQuorum", 0);
-  ASSERT_EQ(choose(disk_, CLUS_LEGACY_QUORUM), kSuccess);
-  set(disk_, "RestartDelay", 600);
-  ASSERT_EQ(FailClusterResource(disk_.get()), kSuccess);
+TEST_F(QuorumLoss, comes_with_a_witness_that_fails) {
+  fail_the_only_vote_for(170000);
   EXPECT_EQ(quorum_of(cluster_).error, DWORD{RPC_S_SERVER_UNAVAILABLE}) << "all nodes are up, and it alone decides";
+}
+
+TEST_F(QuorumLoss, goes_when_the_witness_is_back) {
+  fail_the_only_vote_for(600);
   EXPECT_TRUE(wait_until([&] { return state(disk_) == ClusterResourceOnline; })) << "restarted as it is meant to be";
   EXPECT_EQ(state_of(cluster_, "N1"), ClusterNodeUp);
 }

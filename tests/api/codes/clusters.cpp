@@ -4,11 +4,11 @@
 namespace clus::test {
 namespace {
 
-constexpr char kFaulty[] = R"({"timeouts": {"retry_ms": 1, "retries": 2, "grace_ms": 1000, "create_ms": 1000},
-                               "scenario": {"nodes": )";
+constexpr char kFaulty[] = R"({"timeouts": {"retry_ms": 1, "retries": 2, "grace_ms": 60000}, "scenario": {"nodes": )";
+constexpr char kHasty[] = R"({"timeouts": {"grace_ms": 100, "create_ms": 100}, "scenario": {"nodes": )";
 
-DWORD create_with(World& world, const std::string& nodes) {
-  world.again(kFaulty + nodes + "}}");
+DWORD create_with(World& world, const std::string& nodes, const char* start = kFaulty) {
+  world.again(start + nodes + "}}");
   Request request("C2", {"M1"}, {{"10.0.1.10", 24}});
   return create(request) ? kSuccess : GetLastError();
 }
@@ -114,7 +114,7 @@ std::vector<Condition> conditions_of_clusters() {
       {"CreateCluster", "service of a node does not answer while the cluster is formed",
        [](World& w) { return create_with(w, R"({"M1": {"phase": 105, "status": 1066}})"); }},
       {"CreateCluster", "time runs out while nodes start",
-       [](World& w) { return create_with(w, R"({"M1": {"phase": 102, "delay_ms": 600000}})"); }},
+       [](World& w) { return create_with(w, R"({"M1": {"phase": 102, "delay_ms": 600000}})", kHasty); }},
       {"CreateCluster", "a node cannot be reached",
        [](World& w) { return create_with(w, R"({"M1": {"unreachable": true}})"); }},
       {"DestroyCluster", "groups of applications are left",

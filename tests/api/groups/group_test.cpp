@@ -102,18 +102,36 @@ TEST_F(GroupOperation, goes_online_and_offline_with_all_its_resources) {
   EXPECT_EQ(state(address), ClusterResourceOffline);
 }
 
-TEST_F(GroupOperation, goes_online_by_and_by) {
-  configure(R"({"timeouts": {"online_ms": 1200, "offline_ms": 1200}})");
+TEST_F(GroupOperation, goes_online_and_offline_by_and_by) {
+  configure(R"({"timeouts": {"online_ms": 60, "offline_ms": 60}})");
+  make();
+  const Group group = new_group("Web");
+  const Resource app = new_resource(group, "App");
+  EXPECT_EQ(OnlineClusterGroup(group.get(), nullptr), kPending);
+  EXPECT_TRUE(wait_until([&] { return state(group) == ClusterGroupOnline; }));
+  EXPECT_EQ(OfflineClusterGroup(group.get()), kPending);
+  EXPECT_TRUE(wait_until([&] { return state(group) == ClusterGroupOffline; }));
+}
+
+TEST_F(GroupOperation, is_pending_while_a_resource_starts) {
+  hold_starts();
   make();
   const Group group = new_group("Web");
   const Resource app = new_resource(group, "App");
   EXPECT_EQ(OnlineClusterGroup(group.get(), nullptr), kPending);
   EXPECT_EQ(state(group), ClusterGroupPending);
   EXPECT_EQ(state(app), ClusterResourceOnlinePending);
-  EXPECT_TRUE(wait_until([&] { return state(group) == ClusterGroupOnline; }));
+}
+
+TEST_F(GroupOperation, is_pending_while_a_resource_stops) {
+  hold_stops();
+  make();
+  const Group group = new_group("Web");
+  const Resource app = new_resource(group, "App");
+  ASSERT_EQ(OnlineClusterGroup(group.get(), nullptr), kSuccess);
   EXPECT_EQ(OfflineClusterGroup(group.get()), kPending);
+  EXPECT_EQ(state(group), ClusterGroupPending);
   EXPECT_EQ(state(app), ClusterResourceOfflinePending);
-  EXPECT_TRUE(wait_until([&] { return state(group) == ClusterGroupOffline; }));
 }
 
 TEST_F(GroupOperation, synchronous_online_returns_when_it_is_online) {
@@ -199,8 +217,18 @@ TEST_F(GroupOperation, that_no_node_takes_does_not_move) {
   EXPECT_EQ(MoveClusterGroup(group.get(), nullptr), DWORD{ERROR_HOST_NODE_NOT_AVAILABLE});
 }
 
+TEST_F(GroupOperation, arrives_when_its_resources_have_gone_offline) {
+  configure(R"({"timeouts": {"online_ms": 0, "offline_ms": 60}})");
+  make();
+  const Group group = new_group("Web");
+  const Resource app = new_resource(group, "App");
+  ASSERT_EQ(OnlineClusterGroup(group.get(), nullptr), kSuccess);
+  EXPECT_EQ(MoveClusterGroup(group.get(), node("N2").get()), kPending);
+  EXPECT_TRUE(wait_until([&] { return owner(group) == "N2" && state(group) == ClusterGroupOnline; }));
+}
+
 TEST_F(GroupOperation, is_on_its_way_while_its_resources_go_offline) {
-  configure(R"({"timeouts": {"online_ms": 0, "offline_ms": 1200}})");
+  hold_stops();
   make();
   const Group group = new_group("Web");
   const Resource app = new_resource(group, "App");
@@ -209,11 +237,12 @@ TEST_F(GroupOperation, is_on_its_way_while_its_resources_go_offline) {
   EXPECT_EQ(owner(group), "N1");
   EXPECT_EQ(MoveClusterGroup(group.get(), node("N3").get()), DWORD{ERROR_CLUSTER_GROUP_MOVING});
   EXPECT_EQ(OnlineClusterGroup(group.get(), nullptr), DWORD{ERROR_CLUSTER_GROUP_MOVING});
+  ASSERT_EQ(FailClusterResource(app.get()), kSuccess);
   EXPECT_TRUE(wait_until([&] { return owner(group) == "N2" && state(group) == ClusterGroupOnline; }));
 }
 
 TEST_F(GroupOperation, stays_when_its_move_is_cancelled) {
-  configure(R"({"timeouts": {"online_ms": 0, "offline_ms": 1200}})");
+  hold_stops();
   make();
   const Group group = new_group("Web");
   const Resource app = new_resource(group, "App");
@@ -222,18 +251,20 @@ TEST_F(GroupOperation, stays_when_its_move_is_cancelled) {
   ASSERT_EQ(MoveClusterGroup(group.get(), node("N2").get()), kPending);
   EXPECT_EQ(CancelClusterGroupOperation(group.get(), 1), DWORD{ERROR_INVALID_PARAMETER});
   EXPECT_EQ(CancelClusterGroupOperation(group.get(), 0), kPending);
+  ASSERT_EQ(FailClusterResource(app.get()), kSuccess);
   EXPECT_TRUE(wait_until([&] { return state(group) == ClusterGroupOnline; }));
   EXPECT_EQ(owner(group), "N1");
 }
 
 TEST_F(GroupOperation, comes_back_on_a_paused_node_when_its_leaving_is_cancelled) {
-  configure(R"({"timeouts": {"online_ms": 0, "offline_ms": 1200}})");
+  hold_stops();
   make();
   const Group group = new_group("Web");
   const Resource app = new_resource(group, "App");
   ASSERT_EQ(OnlineClusterGroup(group.get(), nullptr), kSuccess);
   ASSERT_EQ(PauseClusterNodeEx(node("N1").get(), TRUE, 0, nullptr), kPending);
   EXPECT_EQ(CancelClusterGroupOperation(group.get(), 0), kPending);
+  ASSERT_EQ(FailClusterResource(app.get()), kSuccess);
   EXPECT_TRUE(wait_until([&] { return state(group) == ClusterGroupOnline; }));
   EXPECT_EQ(owner(group), "N1");
 }
@@ -379,9 +410,10 @@ TEST_F(DrainTest, takes_them_where_it_is_told) {
 }
 
 TEST_F(DrainTest, goes_on_after_the_call_and_says_so) {
-  configure(R"({"timeouts": {"online_ms": 0, "offline_ms": 1200}})");
+  hold_stops();
   make_busy();
   EXPECT_EQ(PauseClusterNodeEx(node("N2").get(), TRUE, 0, nullptr), kPending);
+  ASSERT_EQ(FailClusterResource(app_.get()), kSuccess);
   EXPECT_TRUE(wait_until([&] { return owner(group_) != "N2" && state(group_) == ClusterGroupOnline; }));
 }
 

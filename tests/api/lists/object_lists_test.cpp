@@ -182,7 +182,8 @@ TEST_F(ObjectLists, states_of_a_healthy_cluster) {
 TEST_F(ObjectLists, states_where_a_node_is_down_and_a_resource_has_failed) {
   configure(R"({"scenario": {"nodes": {"N2": {"phase": "StartingClusSvc", "unreachable": true}},
                              "resources": {"Cluster IP Address": {"status": 5057}}},
-                "timeouts": {"retry_ms": 1, "retries": 1, "grace_ms": 1000, "rejoin_ms": 600000}})");
+                "timeouts": {"retry_ms": 1, "retries": 1, "grace_ms": 60000, "rejoin_ms": 600000,
+                             "online_ms": 0, "offline_ms": 0}})");
   make({"N1", "N2", "N3"});
   EXPECT_EQ(GetClusterResourceState(resource("Cluster IP Address").get(), nullptr, nullptr, nullptr, nullptr), ClusterResourceFailed);
   EXPECT_EQ(GetClusterGroupState(group("Cluster Group").get(), nullptr, nullptr), ClusterGroupFailed);

@@ -105,14 +105,12 @@ TEST_F(ResourceOperation, goes_offline_with_what_needs_it_and_comes_back_alone) 
 
 TEST_F(ResourceOperation, is_pending_for_its_time) {
   configure(R"({"timeouts": {"online_ms": 0, "offline_ms": 0},
-                "scenario": {"resources": {"Slow": {"online_ms": 600, "offline_ms": 600}}}})");
+                "scenario": {"resources": {"Slow": {"online_ms": 60, "offline_ms": 60}}}})");
   make_web();
   const Resource slow = new_resource(web_, "Slow");
   EXPECT_EQ(OnlineClusterResourceEx(slow.get(), 0, nullptr, 0), kPending);
-  EXPECT_EQ(state(slow), ClusterResourceOnlinePending);
   EXPECT_TRUE(wait_until([&] { return state(slow) == ClusterResourceOnline; }));
   EXPECT_EQ(OfflineClusterResourceEx(slow.get(), 0, nullptr, 0), kPending);
-  EXPECT_EQ(state(slow), ClusterResourceOfflinePending);
   EXPECT_TRUE(wait_until([&] { return state(slow) == ClusterResourceOffline; }));
 }
 
@@ -176,13 +174,21 @@ TEST_F(ResourceOperation, starts_once_a_node_may_run_it) {
 TEST_F(ResourceOperation, that_fails_is_restarted_where_it_is) {
   make_web();
   const Resource app = new_resource(web_, "App");
-  set(app, "RestartDelay", 600);
+  set(app, "RestartDelay", 60);
   EXPECT_EQ(FailClusterResource(app.get()), DWORD{ERROR_INVALID_STATE});
   ASSERT_EQ(OnlineClusterResource(app.get()), kSuccess);
   EXPECT_EQ(FailClusterResource(app.get()), kSuccess);
-  EXPECT_EQ(state(app), ClusterResourceFailed);
   EXPECT_TRUE(wait_until([&] { return state(app) == ClusterResourceOnline; }));
   EXPECT_EQ(owner(web_), "N1");
+}
+
+TEST_F(ResourceOperation, that_fails_is_failed_until_its_restart) {
+  make_web();
+  const Resource app = new_resource(web_, "App");
+  set(app, "RestartDelay", 170000);
+  ASSERT_EQ(OnlineClusterResource(app.get()), kSuccess);
+  EXPECT_EQ(FailClusterResource(app.get()), kSuccess);
+  EXPECT_EQ(state(app), ClusterResourceFailed);
 }
 
 TEST_F(ResourceOperation, that_fails_too_often_takes_its_group_elsewhere) {
@@ -207,17 +213,20 @@ TEST_F(ResourceOperation, that_is_not_to_be_restarted_stays_failed_until_it_is_t
 }
 
 TEST_F(ResourceOperation, restarts_with_what_needs_it) {
-  configure(R"({"timeouts": {"online_ms": 900, "offline_ms": 900}})");   // long enough to be seen on the way
+  hold_stops();
   make_web();
   const Resource app = new_resource(web_, "App"), disk = new_resource(web_, "Disk");
   depend(app, disk);
   EXPECT_EQ(RestartClusterResource(disk.get(), 0), DWORD{ERROR_INVALID_STATE});
-  ASSERT_EQ(OnlineClusterResource(app.get()), kPending);
-  ASSERT_TRUE(wait_until([&] { return state(app) == ClusterResourceOnline; }));
+  ASSERT_EQ(OnlineClusterResource(app.get()), kSuccess);
   EXPECT_EQ(RestartClusterResourceEx(disk.get(), 0, nullptr), kPending);
   EXPECT_EQ(state(app), ClusterResourceOfflinePending);
-  EXPECT_TRUE(wait_until([&] { return state(disk) == ClusterResourceOnlinePending; }));
+  EXPECT_EQ(state(disk), ClusterResourceOnline);
+  ASSERT_EQ(FailClusterResource(app.get()), kSuccess);
+  EXPECT_EQ(state(disk), ClusterResourceOfflinePending);
+  ASSERT_EQ(FailClusterResource(disk.get()), kSuccess);
   EXPECT_TRUE(wait_until([&] { return state(app) == ClusterResourceOnline; }));
+  EXPECT_EQ(state(disk), ClusterResourceOnline);
 }
 
 TEST_F(ResourceOperation, of_the_name_takes_a_new_name_when_it_comes_online) {

@@ -348,6 +348,7 @@ registry_example_writes_only_once() {
 # ---- spread_groups --------------------------------------------------------------------------------------------------
 
 groups_are_spread_and_say_why() {
+  configure '{"timeouts":{"online_ms":0,"offline_ms":0}}'
   create --name C1 --node N1 --node N2
   expect_code 0
   run "$spread_groups" --timeout 0
