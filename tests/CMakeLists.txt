@@ -96,7 +96,7 @@ if(CLUSAPI_SAMPLES)
 endif()
 
 # What no test runs under sanitizers is built there only when it is asked for.
-foreach(target site_program skewed_clock net_etcd_tests store_etcd_tests)
+foreach(target skewed_clock net_etcd_tests store_etcd_tests)
   if(TARGET ${target} AND CMAKE_CXX_FLAGS MATCHES "-fsanitize")
     set_target_properties(${target} PROPERTIES EXCLUDE_FROM_ALL ON)
   endif()
