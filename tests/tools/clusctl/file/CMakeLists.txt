@@ -39,5 +39,6 @@ foreach(name IN LISTS tests)
 endforeach()
 if(NOT CMAKE_CROSSCOMPILING)
   add_test(NAME clusctl.file.many_round_trips COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/round_trip_test.py)
-  set_tests_properties(clusctl.file.many_round_trips PROPERTIES ENVIRONMENT "${environment};CLUS_SEEDS=40" LABELS long)
+  set_tests_properties(clusctl.file.many_round_trips PROPERTIES ENVIRONMENT "${environment};CLUS_SEEDS=40"
+    LABELS "long;no-sanitizer")  # each start of clusctl is slow under sanitizers, where round_trip plays two seeds
 endif()
