@@ -23,6 +23,9 @@ add_library(resutils SHARED)
 add_library(clusapi::resutils ALIAS resutils)
 target_link_libraries(resutils PUBLIC clusapi PRIVATE clus_resutils)
 set_target_properties(resutils PROPERTIES LINKER_LANGUAGE CXX LINK_DEPENDS ${exports})
+if(NOT PROJECT_IS_TOP_LEVEL AND NOT CLUSAPI_INSTALL)  # another project builds it only when it links it
+  set_target_properties(resutils clus_resutils PROPERTIES EXCLUDE_FROM_ALL ON)
+endif()
 
 if(WIN32)
   enable_language(RC)

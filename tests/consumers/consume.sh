@@ -95,6 +95,8 @@ fetch_content() {
   offline cmake -S "$here/fetch_content" -B "$temp/build" "${from[@]}"
   cmake --build "$temp/build" --parallel "$(nproc)"
   expect_nodes "$temp/build/form_cluster"
+  [[ -z $(find "$temp/build" -name 'libresutils.so*') ]] || { echo "FAILED: resutils was built unasked"; exit 1; }
+  cmake --build "$temp/build" --parallel "$(nproc)" --target resutils
   cmake --install "$temp/build" --prefix "$prefix"
   [[ ! -e $prefix ]] || { echo "FAILED: the program's installation has files of the library:"; find "$prefix"; exit 1; }
 }

@@ -7,7 +7,7 @@ FetchContent_MakeAvailable(clusapi)
 add_executable(form_cluster ../form_cluster.c)
 target_link_libraries(form_cluster PRIVATE clusapi::clusapi)
 
-# Nothing but the library came along: no programs, tests, install rules or settings of this project.
+# Nothing but the libraries came along: no programs, tests, install rules or settings of this project.
 function(targets_below folder result)
   get_property(found DIRECTORY ${folder} PROPERTY BUILDSYSTEM_TARGETS)
   get_property(folders DIRECTORY ${folder} PROPERTY SUBDIRECTORIES)
@@ -20,7 +20,7 @@ endfunction()
 targets_below(${clusapi_SOURCE_DIR} targets)
 foreach(target IN LISTS targets)
   get_target_property(type ${target} TYPE)
-  if(type STREQUAL "EXECUTABLE" OR NOT target MATCHES "^(clusapi$|clus_|deps_)")
+  if(type STREQUAL "EXECUTABLE" OR NOT target MATCHES "^(clusapi$|resutils$|clus_|deps_)")
     message(FATAL_ERROR "${target} came along")
   endif()
 endforeach()
