@@ -12,7 +12,7 @@
 #include <stdlib.h>
 
 static void fail_in(const char* call, DWORD error) {
-  const char* hint = "The manual's errors.md says what that means.";
+  const char* hint = "The manual's reference/errors.md says what that means.";
   if (error == EPT_S_NOT_REGISTERED) hint = "There is no cluster, or there are several.";
   fprintf(stderr, "events: %s failed with error %u. %s\n", call, (unsigned)error, hint);
   exit(EXIT_FAILURE);

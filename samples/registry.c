@@ -14,7 +14,7 @@
 // others return it.
 static void check(const char* call, DWORD error) {
   if (error == ERROR_SUCCESS) return;
-  const char* hint = "The manual's errors.md says what that means.";
+  const char* hint = "The manual's reference/errors.md says what that means.";
   if (error == EPT_S_NOT_REGISTERED) hint = "There is no cluster, or there are several.";
   fprintf(stderr, "registry: %s failed with error %u. %s\n", call, (unsigned)error, hint);
   exit(EXIT_FAILURE);

@@ -545,7 +545,7 @@ typedef DWORD(WINAPI *PCLUSAPI_SET_CLUSTER_QUORUM_RESOURCE_EX)(HRESOURCE hResour
 
 /* ---- control codes -------------------------------------------------------------------------------------------- */
 
-/* Sends a control code to a cluster. What each code takes, does and answers with: docs/control-codes.md.
+/* Sends a control code to a cluster. What each code takes, does and answers with: docs/reference/control-codes.md.
  *   hHostNode         the node that is to execute it, of the same cluster, or null: any.
  *   dwControlCode     CLUSCTL_CLUSTER_*.
  *   lpInBuffer        what the code takes, nInBufferSize bytes; null with 0.

@@ -404,7 +404,7 @@ DWORD WINAPI CancelClusterGroupOperation(HGROUP hGroup, DWORD dwCancelFlags_RESE
 
 /* ---- control codes -------------------------------------------------------------------------------------------- */
 
-/* Sends a control code to a group. What each code takes, does and answers with: docs/control-codes.md.
+/* Sends a control code to a group. What each code takes, does and answers with: docs/reference/control-codes.md.
  *   hHostNode         the node that is to execute it, of the same cluster, or null: its owner.
  *   dwControlCode     CLUSCTL_GROUP_*.
  *   lpInBuffer        what the code takes, nInBufferSize bytes; null with 0.

@@ -316,7 +316,7 @@ typedef DWORD(WINAPI *PCLUSAPI_CLUSTER_REMOVE_GROUP_FROM_AFFINITY_RULE)(HCLUSTER
 
 /* ---- control codes -------------------------------------------------------------------------------------------- */
 
-/* Sends a control code to a group set. What each code takes, does and answers with: docs/control-codes.md.
+/* Sends a control code to a group set. What each code takes, does and answers with: docs/reference/control-codes.md.
  *   hHostNode         the node that is to execute it, of the same cluster, or null: any.
  *   dwControlCode     CLUSCTL_GROUPSET_*.
  *   lpInBuffer        what the code takes, nInBufferSize bytes; null with 0.
@@ -348,7 +348,7 @@ typedef DWORD(WINAPI *PCLUSAPI_CLUSTER_GROUP_GROUPSET_CONTROL_EX)(HGROUPSET hGro
                                                                   DWORD cbOutBufferSize, LPDWORD lpBytesReturned,
                                                                   LPCWSTR lpszReason);
 
-/* Sends a control code to an affinity rule. What each code takes, does and answers with: docs/control-codes.md.
+/* Sends a control code to an affinity rule. What each code takes, does and answers with: docs/reference/control-codes.md.
  *   affinityRuleName  its name in any case, or its id; UTF-16.
  *   hHostNode         the node that is to execute it, of the same cluster, or null: any.
  *   dwControlCode     CLUSCTL_AFFINITYRULE_*.

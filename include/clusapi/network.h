@@ -214,7 +214,7 @@ DWORD WINAPI GetClusterNetInterfaceEx(HCLUSTER hCluster, LPCWSTR lpszNodeName, L
 
 /* ---- control codes -------------------------------------------------------------------------------------------- */
 
-/* Sends a control code to a network. What each code takes, does and answers with: docs/control-codes.md.
+/* Sends a control code to a network. What each code takes, does and answers with: docs/reference/control-codes.md.
  *   hHostNode         the node that is to execute it, of the same cluster, or null: any.
  *   dwControlCode     CLUSCTL_NETWORK_*.
  *   lpInBuffer        what the code takes, nInBufferSize bytes; null with 0.
@@ -244,7 +244,7 @@ typedef DWORD(WINAPI *PCLUSAPI_CLUSTER_NETWORK_CONTROL_EX)(HNETWORK hNetwork, HN
                                                            LPVOID lpOutBuffer, DWORD nOutBufferSize,
                                                            LPDWORD lpBytesReturned, LPCWSTR lpszReason);
 
-/* Sends a control code to a network interface. What each code takes, does and answers with: docs/control-codes.md.
+/* Sends a control code to a network interface. What each code takes, does and answers with: docs/reference/control-codes.md.
  *   hHostNode         the node that is to execute it, of the same cluster, or null: any.
  *   dwControlCode     CLUSCTL_NETINTERFACE_*.
  *   lpInBuffer        what the code takes, nInBufferSize bytes; null with 0.

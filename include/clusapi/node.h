@@ -299,7 +299,7 @@ typedef DWORD(WINAPI *PCLUSAPI_CLUSTER_NODE_CLOSE_ENUM_EX)(HNODEENUMEX hNodeEnum
 
 /* ---- control codes -------------------------------------------------------------------------------------------- */
 
-/* Sends a control code to a node. What each code takes, does and answers with: docs/control-codes.md.
+/* Sends a control code to a node. What each code takes, does and answers with: docs/reference/control-codes.md.
  *   hHostNode         the node that is to execute it, of the same cluster, or null: any.
  *   dwControlCode     CLUSCTL_NODE_*.
  *   lpInBuffer        what the code takes, nInBufferSize bytes; null with 0.

@@ -529,7 +529,7 @@ typedef DWORD(WINAPI *PCLUSAPI_CHANGE_CLUSTER_RESOURCE_GROUP_EX2)(HRESOURCE hRes
 
 /* ---- control codes -------------------------------------------------------------------------------------------- */
 
-/* Sends a control code to a resource. What each code takes, does and answers with: docs/control-codes.md.
+/* Sends a control code to a resource. What each code takes, does and answers with: docs/reference/control-codes.md.
  *   hHostNode         the node that is to execute it, of the same cluster, or null: its owner.
  *   dwControlCode     CLUSCTL_RESOURCE_*.
  *   lpInBuffer        what the code takes, nInBufferSize bytes; null with 0.
@@ -572,7 +572,7 @@ typedef DWORD(WINAPI *PCLUSAPI_CLUSTER_RESOURCE_CONTROL_EX)(HRESOURCE hResource,
                                                             DWORD cbOutBufferSize, LPDWORD lpBytesReturned,
                                                             LPCWSTR lpszReason);
 
-/* Sends a control code to a resource type. What each code takes, does and answers with: docs/control-codes.md.
+/* Sends a control code to a resource type. What each code takes, does and answers with: docs/reference/control-codes.md.
  *   lpszResourceTypeName  its name in any case; UTF-16.
  *   hHostNode         the node that is to execute it, of the same cluster, or null: any.
  *   dwControlCode     CLUSCTL_RESOURCE_TYPE_*.

@@ -1,5 +1,5 @@
 /* A resource DLL for the type "Sample File". While a resource is online, a file holds the name of its node. If the file
- * goes, the resource fails. docs/resource-dlls.md shows how to build and test it.
+ * goes, the resource fails. docs/guides/resource-dlls.md shows how to build and test it.
  *
  * Private properties: Path, which is required, and WarmUpMs, the time that a start takes. */
 #if !defined(_WIN32)

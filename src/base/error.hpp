@@ -1,6 +1,6 @@
 #pragma once
 // What can go wrong. The value of each error is the Win32 code that the caller of an export sees, so that a status
-// given by a scenario or a peer travels through every layer unchanged; docs/errors.md says what each means.
+// given by a scenario or a peer travels through every layer unchanged; docs/reference/errors.md says what each means.
 #include <cstdint>
 
 namespace clus {

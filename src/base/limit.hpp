@@ -1,5 +1,5 @@
 #pragma once
-// Refuses what exceeds a limit, with a cause that names it. docs/limits.md lists the limits.
+// Refuses what exceeds a limit, with a cause that names it. docs/reference/limits.md lists the limits.
 #include <cstddef>
 #include <string>
 #include <string_view>

@@ -1,5 +1,5 @@
 #pragma once
-// What the user sets: the JSON file named by CLUSAPI_CONFIG, and the other variables. docs/configuration.md
+// What the user sets: the JSON file named by CLUSAPI_CONFIG, and the other variables. docs/reference/configuration.md
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -110,7 +110,7 @@ struct Problem {
   std::string text;
 };
 
-// BadConfiguration when the file cannot be read or is not what docs/configuration.md says; `problem` tells file, line and key.
+// BadConfiguration when the file cannot be read or is not what docs/reference/configuration.md says; `problem` tells file, line and key.
 // Relative paths of the file count from its folder, a relative CLUSAPI_CONFIG or CLUSAPI_STATE_DIR from the current one:
 // PathNotFound when that is no more.
 Result<Config> load(const Environment& environment, Problem& problem) noexcept;

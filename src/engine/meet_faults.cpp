@@ -1,4 +1,4 @@
-// What the faults of an exported function do to a call of it. docs/faults.md
+// What the faults of an exported function do to a call of it. docs/guides/fault-injection.md
 #include <chrono>
 #include <thread>
 #include <utility>

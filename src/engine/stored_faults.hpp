@@ -1,5 +1,5 @@
 #pragma once
-// The faults that a cluster keeps for all programs, for whoever asks for them. docs/faults.md
+// The faults that a cluster keeps for all programs, for whoever asks for them. docs/guides/fault-injection.md
 #include <memory>
 #include <string>
 #include <vector>

@@ -1,6 +1,6 @@
 #pragma once
 // A fault that somebody asks for, and what it does to whoever meets it. Pure. The cluster stores faults for all
-// programs; the scenario of a configuration file is a list of them, too. docs/faults.md
+// programs; the scenario of a configuration file is a list of them, too. docs/guides/fault-injection.md
 #include <cstdint>
 #include <functional>
 #include <optional>

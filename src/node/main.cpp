@@ -1,4 +1,4 @@
-// clusnode: its command line. docs/machines.md
+// clusnode: its command line. docs/operations/deploy.md
 #include <sys/stat.h>
 
 #include <iostream>

@@ -1,5 +1,5 @@
 #pragma once
-// The phases of the setup calls that a stored fault may name. docs/faults.md
+// The phases of the setup calls that a stored fault may name. docs/guides/fault-injection.md
 #include <string>
 #include <string_view>
 #include <vector>

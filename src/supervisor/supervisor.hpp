@@ -1,5 +1,5 @@
 #pragma once
-// Runs the hosts of resource DLLs for the clusters of a store. docs/resource-dll-hosting.md
+// Runs the hosts of resource DLLs for the clusters of a store. docs/guides/resource-dlls.md
 //
 //   store --- each change, in order ---> supervisor --> ward of a cluster --> seat of a resource --> host --> DLL
 //     ^------------ reports, and replies to control codes -----------'

@@ -1,4 +1,4 @@
-// The limits of docs/limits.md: each takes its largest size, and refuses the next with a cause that names it.
+// The limits of docs/reference/limits.md: each takes its largest size, and refuses the next with a cause that names it.
 #include "control/control_fixture.hpp"
 #include "failures.hpp"
 #include "registry_fixture.hpp"

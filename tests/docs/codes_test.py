@@ -16,7 +16,7 @@ def read(folder, *patterns):
 HEADER = read("include", "*.h")
 SOURCES = re.sub(r"//.*", "", read("src", "*.cpp", "*.hpp", "*.inc"))
 REFUSALS = read("src", "refusals.hpp")
-ERRORS_PAGE = Page.read(ROOT / "docs/errors.md")
+ERRORS_PAGE = Page.read(ROOT / "docs/reference/errors.md")
 PHASES = {name: int(number) for name, number in re.findall(r"\bClusterSetupPhase(\w+) *= *(\d+)", HEADER)}
 
 # The tools name the codes that only real resources give.
@@ -114,7 +114,7 @@ class Codes(unittest.TestCase):
         self.assert_no(fault for page in pages() for fault in wrong_phases(page))
 
     def test_the_phases_of_a_scenario_are_those_that_the_configuration_takes(self):
-        rows = Page.read(ROOT / "docs/configuration.md").table("number", "name")
+        rows = Page.read(ROOT / "docs/guides/fault-injection.md").table("number", "name")
         taken = re.findall(r'NodePhase\{\w+, "(\w+)"\}', SOURCES)
         self.assertEqual([(int(number), name) for number, name in rows], [(PHASES[name], name) for name in taken])
 

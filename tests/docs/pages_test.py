@@ -48,8 +48,9 @@ class Pages(unittest.TestCase):
     def test_planted_broken_links_are_found(self):
         text = "[a](errors.md#codes) `[b](none.md)` [c](https://example.org)\n[d](none.md)\n[`e`](errors.md#none)"
         self.assertEqual(
-            list(broken_links(Page("docs/planted.md", text))),
-            ["docs/planted.md:2: there is no none.md", "docs/planted.md:3: errors.md has no heading #none"])
+            list(broken_links(Page("docs/reference/planted.md", text))),
+            ["docs/reference/planted.md:2: there is no none.md",
+             "docs/reference/planted.md:3: errors.md has no heading #none"])
 
     def test_a_planted_long_line_is_found_outside_tables_and_code(self):
         full = "x" * WIDTH

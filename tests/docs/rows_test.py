@@ -64,13 +64,13 @@ class Rows(unittest.TestCase):
                 self.assertTrue(f" {source.name}" in listed, f"CTest does not run {source.name}")
 
     def test_of_the_operators_tables_are_played(self):
-        page = Page.read(ROOT / "docs/site-operation.md")
+        page = Page.read(ROOT / "docs/operations/maintenance.md")
         for titles, claims in ((("what happens", "the node", "programs on that machine"), FAILURES),
                                (("the machine n3", "do"), REPAIRS), (("you want to", "do"), WISHES)):
             self.assert_played([row[0] for row in page.table(*titles)], claims)
 
     def test_of_the_recipe_for_containers_are_played(self):
-        recipe = Page.read(ROOT / "docs/machines.md").prose().split("**In a container**")[1].split("\n\n")[1]
+        recipe = Page.read(ROOT / "docs/operations/deploy.md").prose().split("**In a container**")[1].split("\n\n")[1]
         self.assert_played(re.findall(r"(?m)^- (\S+ \S+)", recipe), CONTAINERS)
 
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Plays the commands of one section of docs/resource-dlls.md as they are written.
+# Plays the commands of one section of docs/guides/resource-dlls.md as they are written.
 #   page_test.sh linux|wine|windows PROCESSOR FOLDER
 # FOLDER is an unpacked package, or a build tree, of which a package's folders are made. PROCESSOR is x64 or x86.
 set -euo pipefail
@@ -27,7 +27,7 @@ fi
 block() {
   local commands
   commands=$(awk -v heading="### $1" '$0 == heading { found = 1 } found && /^```/ { if (inside++) exit; next } inside' \
-    "$source/docs/resource-dlls.md")
+    "$source/docs/guides/resource-dlls.md")
   if [[ $processor == x86 ]]; then commands=${commands//x64/x86} commands=${commands//x86_64/i686}; fi
   printf '%s\n' "$commands"
 }

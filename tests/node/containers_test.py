@@ -1,5 +1,5 @@
-"""The recipe for containers in docs/machines.md. A container is a machine of which only a volume lasts, and in which
-the command is process 1 of a namespace."""
+"""The recipe for containers in docs/operations/deploy.md. A container is a machine of which only a volume lasts,
+and in which the command is process 1 of a namespace."""
 import secrets
 import shutil
 

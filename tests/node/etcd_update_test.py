@@ -1,4 +1,4 @@
-"""A site goes from the etcd in the PATH to the one that CLUS_ETCD names, as docs/etcd.md says."""
+"""A site goes from the etcd in the PATH to the one that CLUS_ETCD names, as docs/operations/maintenance.md says."""
 import concurrent.futures
 import json
 import shutil

@@ -1,4 +1,4 @@
-"""Clusters of machines, as docs/machines.md tells an operator to use them."""
+"""Clusters of machines, as docs/operations/deploy.md tells an operator to use them."""
 import json
 import re
 import subprocess
@@ -11,7 +11,7 @@ NO_LOCAL_CLUSTER = 1753
 
 class QuickStart(MachinesTest):
     def test_does_what_the_page_says(self):
-        page = (PROJECT / "docs/machines.md").read_text()
+        page = (PROJECT / "docs/operations/deploy.md").read_text()
         commands = "".join(re.findall(r"```sh\n(.*?)```", page[:page.index("Windows programs")], re.DOTALL))
         done = subprocess.run(["bash", "-ec", commands], cwd=PROJECT, env=self.environment, text=True, timeout=3 * LONG_S,
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)

@@ -1,4 +1,4 @@
-"""Rows of the tables in docs/site-operation.md. Each test begins and ends with a site of n1, n2 and n3.
+"""Rows of the tables in docs/operations/maintenance.md. Each test begins and ends with a site of n1, n2 and n3.
 tests/docs/rows_test.py says which test plays which row."""
 import secrets
 import time

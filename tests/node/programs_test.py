@@ -1,4 +1,4 @@
-"""What programs meet on a site that was made as docs/machines.md says, and elsewhere."""
+"""What programs meet on a site that was made as docs/operations/deploy.md says, and elsewhere."""
 import itertools
 import json
 import re

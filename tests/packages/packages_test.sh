@@ -58,7 +58,7 @@ cluster_files() {
   for file in "${files[@]}"; do run "$clusctl" run --from "$file" -- "$clusctl" group list; done
 }
 
-# The commands of docs/resource-dlls.md, as they are written there.
+# The commands of docs/guides/resource-dlls.md, as they are written there.
 commands_of_page() { "$source/tests/host/page_test.sh" "$@" || fail "the commands of the page for $1 do not work"; }
 
 # In a folder that has bin, include and lib.

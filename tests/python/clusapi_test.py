@@ -143,11 +143,11 @@ class Types(unittest.TestCase):
 
 class Page(WithState):
     def test_example_runs_as_it_stands(self):
-        example = re.search(r"## Example\n.*?```python\n(.*?)```", (ROOT / "docs/python.md").read_text(encoding="utf-8"), re.DOTALL)
+        example = re.search(r"## Example\n.*?```python\n(.*?)```", (ROOT / "docs/guides/programming.md").read_text(encoding="utf-8"), re.DOTALL)
         for _ in range(2):  # the second time there is a cluster
             output = io.StringIO()
             with contextlib.redirect_stdout(output):
-                exec(compile(example.group(1), "docs/python.md", "exec"), {"__name__": "__main__"})
+                exec(compile(example.group(1), "docs/guides/programming.md", "exec"), {"__name__": "__main__"})
             self.assertTrue(output.getvalue().endswith("Nodes: N1, N2, N3\nCluster Group is online on N1.\n"), output.getvalue())
 
 

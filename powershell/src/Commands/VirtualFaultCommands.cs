@@ -6,7 +6,7 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>The stored faults of docs/faults.md. They need no quorum, and those of a create no cluster.</summary>
+/// <summary>The stored faults of docs/guides/fault-injection.md. They need no quorum, and those of a create no cluster.</summary>
 public abstract class VirtualFaultCommand : ClusterCommand
 {
     private protected const string Noun = "VirtualClusterFault";

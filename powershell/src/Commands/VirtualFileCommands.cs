@@ -5,7 +5,7 @@ using System.Xml.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Describes a cluster as a file of docs/cluster-files.md.</summary>
+/// <summary>Describes a cluster as a file of docs/guides/cluster-files.md.</summary>
 [Cmdlet(VerbsData.Export, "VirtualCluster")]
 [OutputType(typeof(string), typeof(FileInfo))]
 public sealed class ExportVirtualClusterCommand : ClusterCommand

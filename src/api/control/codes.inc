@@ -1,4 +1,4 @@
-// The control codes that do something, for codes.cpp and for the page docs/control-codes.md:
+// The control codes that do something, for codes.cpp and for the page docs/reference/control-codes.md:
 //
 //   CODE(code, objects, answer, input, output[, object])
 //

@@ -1,5 +1,5 @@
 #pragma once
-// One line of the trace, as docs/trace.md describes its JSON. The form for people is made of the same record.
+// One line of the trace, as docs/guides/testing.md describes its JSON. The form for people is made of the same record.
 #include <nlohmann/json.hpp>
 #include <string>
 

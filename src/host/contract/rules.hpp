@@ -1,5 +1,5 @@
 #pragma once
-// The rules of which the host warns. docs/resource-dlls.md lists them by their names.
+// The rules of which the host warns. docs/guides/resource-dlls.md lists them by their names.
 #include <optional>
 #include <string_view>
 

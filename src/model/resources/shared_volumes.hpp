@@ -6,7 +6,7 @@
 
 namespace clus::model {
 
-// Makes a disk a shared volume; it goes on running where it is. docs/storage.md lists the refusals.
+// Makes a disk a shared volume; it goes on running where it is. docs/reference/clusters.md lists the refusals.
 Status add_shared_volume(Context context, const std::string& cluster_id, const std::string& resource_id);
 
 // Back to Available Storage. InvalidRequest: it is no shared volume, or its group has other resources; BackupInProgress.

@@ -1,6 +1,6 @@
 #pragma once
 // The commands that change and show root's file. Each prints what it does, and throws a Refusal.
-// docs/real-permissions.md
+// docs/operations/security.md
 #include <optional>
 #include <string>
 #include <vector>

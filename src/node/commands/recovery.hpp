@@ -1,5 +1,5 @@
 #pragma once
-// The way back after a disaster. Each function prints what it does, and throws a Refusal. docs/site-recovery.md
+// The way back after a disaster. Each function prints what it does, and throws a Refusal. docs/operations/recovery.md
 //
 //   backup:    the site ----------------------------> file --.
 //   restore:                                          file --+--> a new site of this machine, which replaces the old one

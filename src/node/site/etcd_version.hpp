@@ -1,5 +1,5 @@
 #pragma once
-// What clusnode knows of the versions of etcd. docs/etcd.md
+// What clusnode knows of the versions of etcd. docs/operations/maintenance.md
 #include <compare>
 #include <optional>
 #include <string>

@@ -1,5 +1,5 @@
 #pragma once
-// Root's file as text. docs/real-permissions.md
+// Root's file as text. docs/operations/security.md
 #include <filesystem>
 #include <string>
 #include <string_view>

@@ -325,11 +325,11 @@ N3' complete -- group move 'Web Site' ''
 
 pages_are_those_of_the_program() {
   local project=$here/../../..
-  mkdir -p "$temp/project/docs" "$temp/project/tools"
-  cp "$project/docs/clusctl.md" "$temp/project/docs"
+  mkdir -p "$temp/project/docs/reference" "$temp/project/tools"
+  cp "$project/docs/reference/clusctl.md" "$temp/project/docs/reference"
   "$project/tools/write-pages" "$clusctl" "$temp/project"
   local file
-  for file in docs/clusctl.md tools/clusctl/{clusctl.1,completion/{clusctl.bash,_clusctl,clusctl.ps1}}; do
+  for file in docs/reference/clusctl.md tools/clusctl/{clusctl.1,completion/{clusctl.bash,_clusctl,clusctl.ps1}}; do
     diff "$project/$file" "$temp/project/$file" || fail "$file is older than the program: tools/write-pages $clusctl"
   done
   if command -v man >/dev/null; then

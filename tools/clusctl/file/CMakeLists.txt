@@ -1,4 +1,4 @@
-# A cluster as a file: export, apply, and the commands for what only a file could say otherwise. docs/cluster-files.md
+# A cluster as a file: export, apply, and the commands for what only a file could say otherwise. docs/guides/cluster-files.md
 #   export:  survey -> defaults (condense) -> writer
 #   apply:   reader -> checks -> merge with a survey -> difference -> rehearsal -> perform
 add_library(clusctl_file OBJECT

@@ -1,5 +1,5 @@
 #pragma once
-// Real clusters, and the shifts of the runners that run their resources. docs/real-design.md
+// Real clusters, and the shifts of the runners that run their resources. docs/design/multi-machine.md
 //
 // A shift is one life of a machine's runner. The runner opens it. It is closed by the runner once that has stopped
 // everything, or by a daemon that has seen its renewals stand still. Nothing of a closed shift runs any more, but for

@@ -1,5 +1,5 @@
 #pragma once
-// What the store says of resource types that a resource DLL runs. It names no file. docs/resource-dll-hosting.md
+// What the store says of resource types that a resource DLL runs. It names no file. docs/guides/resource-dlls.md
 #include <algorithm>
 #include <string>
 #include <string_view>

@@ -1,5 +1,5 @@
 #pragma once
-// What the run-time row of a real resource holds beside its order. docs/real-design.md
+// What the run-time row of a real resource holds beside its order. docs/design/multi-machine.md
 #include <cstdint>
 #include <optional>
 #include <string>

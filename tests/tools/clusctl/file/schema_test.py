@@ -31,7 +31,7 @@ class Schema(Case):
         self.assertEqual(self.ctl("schema"), SCHEMA, "clusctl schema >tools/clusctl/file/cluster.schema.json writes it")
 
     def test_manual_has_every_key(self):
-        manual = (PROJECT / "docs/cluster-files.md").read_text()
+        manual = (PROJECT / "docs/guides/cluster-files.md").read_text()
         self.assertEqual([key for key in keys_in(json.loads(SCHEMA)) if f"`{key}`" not in manual], [])
 
     @unittest.skipUnless(jsonschema, "it takes python3-jsonschema")
