@@ -19,6 +19,12 @@ install(TARGETS clusapi EXPORT clusapi
   LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR}
   ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR}
   INCLUDES DESTINATION ${CMAKE_INSTALL_INCLUDEDIR})
+foreach(target clusapi resutils)
+  get_target_property(msvc_import_library ${target} CLUS_MSVC_IMPORT_LIBRARY)
+  if(msvc_import_library)
+    install(FILES ${msvc_import_library} DESTINATION ${CMAKE_INSTALL_LIBDIR})
+  endif()
+endforeach()
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/include/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} FILES_MATCHING PATTERN "*.h")
 install(FILES ${PROJECT_SOURCE_DIR}/exports.def DESTINATION ${common_folder} COMPONENT common)
 install(FILES ${PROJECT_SOURCE_DIR}/LICENSE DESTINATION ${documents_folder} COMPONENT common)

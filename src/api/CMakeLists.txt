@@ -1,5 +1,6 @@
 # The library itself: one function per export, and the layers below it behind the names of exports.def.
 include(exports.cmake)
+include(import_library.cmake)
 include(trace/entries.cmake)
 
 add_library(clus_public INTERFACE)  # the public header without the library
@@ -102,6 +103,7 @@ if(WIN32)
     target_sources(clusapi PRIVATE edge/runtime_windows.cpp)
     target_sources(clus_api PRIVATE edge/call_mingw.cpp)
     target_link_options(clusapi PRIVATE -static)  # the C++ runtime comes along: only system DLLs are imported
+    clus_add_msvc_import_library(clusapi ${exports})
     if(CMAKE_SIZEOF_VOID_P EQUAL 4)
       clus_export_undecorated(clusapi ${exports})
     endif()

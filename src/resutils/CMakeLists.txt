@@ -38,6 +38,7 @@ if(WIN32)
   if(MINGW)
     target_sources(resutils PRIVATE os/runtime_mingw.cpp)
     target_link_options(resutils PRIVATE -static)  # the C++ runtime comes along
+    clus_add_msvc_import_library(resutils ${exports})
     if(CMAKE_SIZEOF_VOID_P EQUAL 4)
       clus_export_undecorated(resutils ${exports})
     endif()
