@@ -1,6 +1,6 @@
 cmake_minimum_required(VERSION 3.25)
-# The one place of the version: everything else takes it from here, or is compared with it.
-project(clusapi VERSION 0.1.0 DESCRIPTION "Drop-in replacement for the Windows Failover Cluster API" LANGUAGES C CXX)
+# The one place of the version: everything else takes it from here.
+project(clusapi VERSION 0.2.0 DESCRIPTION "Drop-in replacement for the Windows Failover Cluster API" LANGUAGES C CXX)
 
 option(CLUSAPI_TESTS "Build the tests" ${PROJECT_IS_TOP_LEVEL})
 option(CLUSAPI_BENCH "Build the benchmarks" OFF)
@@ -20,7 +20,7 @@ set(CMAKE_VISIBILITY_INLINES_HIDDEN ON)
 if(PROJECT_IS_TOP_LEVEL)  # as part of another project it is built by the rules of that one
   include(cmake/top_level.cmake)
 endif()
-include(cmake/version.cmake)
+include(cmake/windows/binary.cmake)
 include(cmake/dependencies.cmake)
 include(cmake/layer.cmake)
 

@@ -16,6 +16,7 @@ clus_sample(sample_events events.c clusapi)
 clus_sample(sample_registry registry.c clusapi)
 
 add_subdirectory(resource_dll)
+clus_windows_binary(sample_resource "Sample cluster resource DLL")
 target_compile_options(sample_resource PRIVATE ${clus_warnings})
 set_target_properties(sample_resource PROPERTIES C_EXTENSIONS OFF UNITY_BUILD OFF)
 if(NOT WIN32)

@@ -1,4 +1,5 @@
 # The layers, each a folder, from the bottom up.
+add_subdirectory(version)
 add_subdirectory(base)
 add_subdirectory(property_list)
 add_subdirectory(faults)

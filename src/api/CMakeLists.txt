@@ -95,9 +95,8 @@ target_include_directories(clusapi INTERFACE $<BUILD_INTERFACE:${PROJECT_SOURCE_
 set_target_properties(clusapi PROPERTIES LINKER_LANGUAGE CXX LINK_DEPENDS ${exports})
 
 if(WIN32)
-  enable_language(RC)
-  configure_file(version.rc.in version.rc @ONLY)
-  target_sources(clusapi PRIVATE ${exports} ${CMAKE_CURRENT_BINARY_DIR}/version.rc)
+  clus_windows_binary(clusapi "${PROJECT_DESCRIPTION} (not Microsoft's)")
+  target_sources(clusapi PRIVATE ${exports})
   set_target_properties(clusapi PROPERTIES PREFIX "")
   if(MINGW)
     target_sources(clusapi PRIVATE edge/runtime_windows.cpp)

@@ -17,7 +17,8 @@ if(CLUSAPI_SAMPLES)
   add_executable(clushost
     program/callbacks.cpp program/dll.cpp program/main.cpp program/server.cpp program/system_${system}.cpp)
   target_link_libraries(clushost PRIVATE clus_host clusapi ${CMAKE_DL_LIBS})
-  target_compile_definitions(clushost PRIVATE CLUSAPI_VERSION_TEXT="${PROJECT_VERSION}")
+  target_link_libraries(clushost PRIVATE clus_version)
+  clus_windows_binary(clushost "Host process for cluster resource DLLs")
   if(NOT WIN32)  # it finds the libraries beside it
     set_target_properties(clushost PROPERTIES BUILD_RPATH_USE_ORIGIN ON BUILD_RPATH $ORIGIN)
   endif()

@@ -15,7 +15,7 @@ clus_layer(node
           site/supervisor.cpp site/survey.cpp site/trouble.cpp site/voters.cpp
   USES clus_config clus_store_etcd clus_net_tls deps::json
   HIDES clus_keeper clus_runner_core clus_runner_interfaces clus_runner_permissions clus_store_service)
-target_compile_definitions(clus_node PUBLIC CLUSAPI_VERSION_TEXT="${PROJECT_VERSION}")
+target_compile_definitions(clus_node PRIVATE CLUSAPI_VERSION_TEXT="${PROJECT_VERSION}")
 if(NOT clus_sqlite_is_hidden)
   target_compile_definitions(clus_node PRIVATE CLUS_SYSTEM_SQLITE)
 endif()
@@ -28,7 +28,7 @@ target_link_libraries(clus_node_runner
 
 add_executable(clusnode main.cpp cli/access_cli.cpp cli/daemon_cli.cpp cli/enrolment_cli.cpp cli/permission_cli.cpp
   cli/recovery_cli.cpp cli/runner_cli.cpp cli/status_cli.cpp)
-target_link_libraries(clusnode PRIVATE clus_node_runner deps::cli)
+target_link_libraries(clusnode PRIVATE clus_node_runner clus_version deps::cli)
 add_dependencies(clusnode clushost)
 
 # Both need full optimization: the linker takes the first copy of a template, and the store parses JSON with it.

@@ -6,6 +6,7 @@
 #include "base/text.hpp"
 #include "node/cli/cli.hpp"
 #include "node/refusal.hpp"
+#include "program_version.h"
 
 int main(int argc, char** argv) {
   using namespace clus::node;
@@ -13,7 +14,7 @@ int main(int argc, char** argv) {
   CLI::App app("Makes machines a site, whose programs share their clusters.", "clusnode");
   try {
     std::string root = "/";
-    app.set_version_flag("--version", "clusnode " CLUSAPI_VERSION_TEXT);
+    app.set_version_flag("--version", std::string("clusnode ") + clus_version_text());
     app.require_subcommand(0, 1)->fallthrough();
     app.add_option("--root", root, "Keep etc, run and var below this folder");
     app.footer(

@@ -28,11 +28,8 @@ if(NOT PROJECT_IS_TOP_LEVEL AND NOT CLUSAPI_INSTALL)  # another project builds i
 endif()
 
 if(WIN32)
-  enable_language(RC)
-  file(READ ../api/version.rc.in version)
-  string(REPLACE "\"clusapi" "\"resutils" version "${version}")
-  file(CONFIGURE OUTPUT version.rc CONTENT "${version}" @ONLY)
-  target_sources(resutils PRIVATE ${exports} ${CMAKE_CURRENT_BINARY_DIR}/version.rc)
+  clus_windows_binary(resutils "Drop-in replacement for the cluster resource utility library (not Microsoft's)")
+  target_sources(resutils PRIVATE ${exports})
   target_link_libraries(resutils PRIVATE advapi32 bcrypt)
   set_target_properties(resutils PROPERTIES PREFIX "")
   if(MINGW)

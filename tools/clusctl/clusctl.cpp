@@ -7,6 +7,7 @@
 #include "command_line.hpp"
 #include "failure.hpp"
 #include "help.hpp"
+#include "program_version.h"
 #include "scenario_warnings.hpp"
 #include "text.hpp"
 
@@ -15,7 +16,7 @@ namespace {
 
 int perform(const CommandLine& line) {
   if (line.version) {
-    std::puts("clusctl " CLUSAPI_VERSION_TEXT);
+    std::printf("clusctl %s\n", clus_version_text());
     return kDone;
   }
   if (line.help) {

@@ -13,6 +13,8 @@ foreach(name cluster_info watch_cluster registry_example spread_groups)
 endforeach()
 
 foreach(target create_cluster cluster_info watch_cluster registry_example spread_groups)
+  target_link_libraries(${target} PRIVATE clus_version)
+  clus_windows_binary(${target} "Cluster API example: ${target}")
   target_compile_options(${target} PRIVATE ${clus_warnings})
   set_target_properties(${target} PROPERTIES C_EXTENSIONS OFF)
   if(NOT WIN32)  # the library lies beside the program, wherever that is

@@ -6,6 +6,7 @@
 #include "cluster_table.h"
 #include "error_text.h"
 #include "text.h"
+#include "version_option.h"
 
 enum { ExitDone = 0, ExitFailed = 1, ExitWrongUsage = 64 };
 
@@ -15,7 +16,7 @@ static const char usage[] =
     "  cluster_info [NAME]\n"
     "\n"
     "  NAME     a cluster or one of its nodes; without it, the cluster of this computer\n"
-    "  --help   this text\n"
+    "  --help   this text; --version prints the version\n"
     "\n"
     "Exit status: 0 shown, 1 no cluster or another error, also of the output, 64 wrong usage.\n";
 
@@ -38,6 +39,7 @@ static int run(const char *name) {
 int main(int argc, char **argv) {
   text_begin(&argc, &argv);
   if (!check_arguments("cluster_info", &argc, argv)) return ExitWrongUsage;
+  if (print_version_if_asked("cluster_info", argc, argv)) return text_end("cluster_info", 0);
   if (argc == 2 && strcmp(argv[1], "--help") == 0) {
     fputs(usage, stdout);
     return text_end("cluster_info", ExitDone);

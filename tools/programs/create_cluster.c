@@ -9,6 +9,7 @@
 #include "create_options.h"
 #include "error_text.h"
 #include "progress.h"
+#include "version_option.h"
 
 #if defined(_WIN32)
 #include <objbase.h>
@@ -266,6 +267,7 @@ int main(int argc, char **argv) {
   int code = ExitFormed;
   text_begin(&argc, &argv);
   if (!check_arguments("create_cluster", &argc, argv)) return ExitWrongUsage;
+  if (print_version_if_asked("create_cluster", argc, argv)) return text_end("create_cluster", 0);
   if (!read_create_options(argc, argv, &options)) {
     code = ExitWrongUsage;
   } else if (options.help) {

@@ -14,7 +14,7 @@ static const char usage[] =
     "none\n"
     "  --distributed         a distributed name, which has the addresses of the nodes; --ip only names their networks\n"
     "  --json                one JSON object for each report and one for the result\n"
-    "  --help                this text\n"
+    "  --help                this text; --version prints the version\n"
     "\n"
     "Without a name, a node and an address: the cluster DEMO of NODE1, NODE2 and NODE3 with 10.0.0.10/24.\n"
     "Exit status: 0 formed, 2 formed with warnings, 1 failed or output that cannot be written, 64 wrong usage.\n";

@@ -7,6 +7,7 @@
 #include "key_values.h"
 #include "table.h"
 #include "text.h"
+#include "version_option.h"
 
 enum { ExitDone = 0, ExitFailed = 1, ExitThere = 2, ExitWrongUsage = 64 };
 
@@ -17,7 +18,7 @@ static const char usage[] =
     "\n"
     "  CLUSTER  a cluster or one of its nodes; without it, the cluster of this computer\n"
     "  --keep   leaves the settings there; written again, they are found to be there\n"
-    "  --help   this text\n"
+    "  --help   this text; --version prints the version\n"
     "\n"
     "Exit status: 0 done, 2 the settings are there already, 1 no cluster or another error, also of the\n"
     "output, 64 wrong usage.\n";
@@ -228,6 +229,7 @@ int main(int argc, char **argv) {
   int i;
   text_begin(&argc, &argv);
   if (!check_arguments("registry_example", &argc, argv)) return ExitWrongUsage;
+  if (print_version_if_asked("registry_example", argc, argv)) return text_end("registry_example", 0);
   for (i = 1; i < argc; ++i) {
     if (strcmp(argv[i], "--help") == 0) {
       fputs(usage, stdout);

@@ -5,6 +5,7 @@
 
 #include "error_text.h"
 #include "text.h"
+#include "version_option.h"
 
 enum { ExitDone = 0, ExitFailed = 1, ExitWrongUsage = 64, NameSize = 256, MaxNodes = 64, MaxGroups = 1024 };
 
@@ -15,7 +16,7 @@ static const char usage[] =
     "\n"
     "  CLUSTER        a cluster or one of its nodes; without it, the cluster of this computer\n"
     "  --timeout MS   end when no node or group has changed its state for MS milliseconds; without it, Ctrl+C ends it\n"
-    "  --help         this text\n"
+    "  --help         this text; --version prints the version\n"
     "\n"
     "Exit status: 0 done, 1 no cluster or another error, 64 wrong usage.\n";
 
@@ -257,6 +258,7 @@ int main(int argc, char **argv) {
   bool help = false;
   text_begin(&argc, &argv);
   if (!check_arguments("spread_groups", &argc, argv)) return ExitWrongUsage;
+  if (print_version_if_asked("spread_groups", argc, argv)) return text_end("spread_groups", 0);
   wrong = read_options(argv, &cluster, &timeout_ms, &help);
   if (wrong) {
     fprintf(stderr, "spread_groups: %s\nTry spread_groups --help\n", wrong);

@@ -5,6 +5,7 @@
 
 #include "error_text.h"
 #include "text.h"
+#include "version_option.h"
 #include "watch.h"
 
 enum { ExitWrongUsage = 64 };
@@ -18,7 +19,7 @@ static const char usage[] =
     "  --count N      end after N events\n"
     "  --timeout MS   end when nothing has happened for MS milliseconds\n"
     "  --json         one JSON object for each event\n"
-    "  --help         this text\n"
+    "  --help         this text; --version prints the version\n"
     "\n"
     "Ctrl+C ends it. Exit status: 0 N events were shown, or Ctrl+C; 2 nothing came in time; 3 the cluster was destroyed;\n"
     "1 no cluster or another error; 64 wrong usage.\n";
@@ -68,6 +69,7 @@ int main(int argc, char **argv) {
   const char *wrong;
   text_begin(&argc, &argv);
   if (!check_arguments("watch_cluster", &argc, argv)) return ExitWrongUsage;
+  if (print_version_if_asked("watch_cluster", argc, argv)) return text_end("watch_cluster", 0);
   wrong = read_options(argv, &options);
   if (wrong) {
     fprintf(stderr, "watch_cluster: %s\nTry watch_cluster --help\n", wrong);

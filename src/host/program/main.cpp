@@ -6,11 +6,12 @@
 #include "host/program/dll.hpp"
 #include "host/program/server.hpp"
 #include "host/program/system.hpp"
+#include "program_version.h"
 
 int main(int count, char** words) {
   using namespace clus::host;
   const std::string_view option = count > 1 ? words[1] : "";
-  if (count == 2 && option == "--version") return std::puts("clushost " CLUSAPI_VERSION_TEXT) < 0;
+  if (count == 2 && option == "--version") return std::printf("clushost %s\n", clus_version_text()) < 0;
   if (count != 3 || option != "--channel") {
     const bool is_asked = count == 2 && option == "--help";
     std::fputs(

@@ -302,7 +302,7 @@ every_command_has_help() {
   ctl node --help
   expect_out 'node evict NODE'
   ctl --version
-  expect_line '^clusctl [0-9]+\.[0-9]+\.[0-9]+$'
+  expect_line '^clusctl [0-9]+\.[0-9]+\.[0-9]+( \([0-9a-f]{12}\))?$'
   refused "$clusctl" help grup
   expect_err 'did you mean "group"?'
 }
