@@ -25,13 +25,15 @@ use_own_sources() {
   apt-get "${apt_options[@]}" update
 }
 
-# use_suite deb|deb-src SUITE: takes another release of Debian, from the mirror of Debian 12.
+# use_suite deb|deb-src SUITE: takes another release of Debian, from the mirror of this system's release.
 use_suite() {
-  local list=$apt_folder/parts/suite.list
-  apt-get indextargets --no-release-info --format "$1 \$(REPO_URI) $2 main" 'Created-By: Packages' 'Release: bookworm' |
-    sort -u >"$list"
-  [[ -s $list ]] || { echo "No mirror of Debian 12 is configured." >&2; return 1; }
-  # Repositories of others call their suite bookworm, too, and lack this one. If Debian's is missing, the download fails.
+  local list=$apt_folder/parts/suite.list codename name
+  codename=$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)
+  for name in "$codename" stable oldstable testing unstable sid; do  # sources may name the release by its role
+    apt-get indextargets --no-release-info --format "$1 \$(REPO_URI) $2 main" 'Created-By: Packages' "Release: $name"
+  done | sort -u >"$list"
+  [[ -s $list ]] || { echo "APT has no mirror of this system's release ($codename)." >&2; return 1; }
+  # Repositories of others use the same names, and lack this suite. If Debian's is missing, the download fails.
   apt-get "${apt_options[@]}" update || true
 }
 
