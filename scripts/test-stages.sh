@@ -46,7 +46,8 @@ affected_by() {
     src/*) echo processes more-asan tsan more-wine mixed x86 ;;
     tools/clusctl/ui/* | tests/tools/ui/*) echo long-site more-asan more-wine more-browser ;;
     tools/* | samples/* | tests/tools/* | tests/samples/*) echo more-asan more-wine x86 packages ;;
-    python/* | powershell/* | tests/packages/*) echo packages ;;
+    python/* | pyproject.toml | packaging/* | dotnet/* | examples/* | scripts/windows-python) echo packages ;;
+    powershell/* | tests/packages/*) echo packages ;;
     tests/sim/*) echo simulators ;;
     tests/consumers/*) echo consumers ;;
     tests/old_version/* | tests/campaign/*) echo old-library more-asan system-sqlite ;;
