@@ -6,49 +6,49 @@ from manual import ROOT, Page
 
 # The first cell of a row, or the beginning of a point, and "FILE: TEST" for tests/node/FILE_test.py and test_TEST.
 FAILURES = {
-    "the machine dies": ["lost_machines: a_killed_machine_loses_its_groups_and_gets_them_back"],
-    "its cable is pulled, or its daemon is killed, stopped or frozen": [
+    "The machine dies": ["lost_machines: a_killed_machine_loses_its_groups_and_gets_them_back"],
+    "It is disconnected, or its daemon is killed, stopped or frozen": [
         "lost_machines: a_machine_that_is_cut_off_is_down_and_changes_nothing",
         "operation: a_daemon_that_is_killed_stopped_or_frozen_takes_its_node_down"],
-    "its daemon is back within 5 seconds": [
+    "The daemon returns within 5 seconds": [
         "lost_machines: a_restarted_machine_has_rebooted_and_a_restarted_daemon_has_not",
         "programs: are_told_of_a_dead_daemon_and_keep_their_handles"],
-    "it reboots, or its container restarts, however fast": [
+    "The machine or container restarts, however quickly": [
         "lost_machines: a_restarted_machine_has_rebooted_and_a_restarted_daemon_has_not",
         "containers: a_restart_is_a_reboot"],
-    "its etcd dies or freezes, or `/var` is full": [
+    "etcd dies or freezes, or `/var` is full": [
         "faults: a_killed_leader_fails_no_call",
         "lost_machines: a_leader_that_freezes_and_wakes_takes_no_node_down",
         "nodes: a_machine_with_a_full_disk_works_through_the_other_members"],
     "`/run` is full": ["lost_machines: a_keeper_without_room_for_its_copy_makes_way_and_its_node_stays_up"],
-    "it leaves the site": ["operation: a_machine_that_leaves_is_down_and_stays_in_its_cluster"],
-    "the site has no majority": [
+    "The machine leaves the site": ["operation: a_machine_that_leaves_is_down_and_stays_in_its_cluster"],
+    "The site has no majority": [
         "operation: without_a_majority_no_node_goes_down",
         "faults: without_a_majority_calls_fail_and_with_it_handles_work_again"],
 }
 REPAIRS = {
-    "is lost for a while": ["lost_machines: a_killed_machine_loses_its_groups_and_gets_them_back"],
-    "is lost for good": [
+    "Is temporarily down": ["lost_machines: a_killed_machine_loses_its_groups_and_gets_them_back"],
+    "Is permanently lost": [
         "operation: a_machine_is_lost_for_good", "nodes: a_machine_that_was_evicted_in_its_absence_cleans_itself_up"],
-    "has taken the quorum of its cluster with it": ["nodes: a_machine_leaves_is_renamed_and_is_replaced"],
-    "is down when its cluster is destroyed": [
+    "Caused quorum loss": ["nodes: a_machine_leaves_is_renamed_and_is_replaced"],
+    "Is down when its cluster is destroyed": [
         "operation: a_machine_that_is_down_when_its_cluster_is_destroyed_is_free"],
-    "is replaced": ["operation: a_machine_is_replaced"],
-    "gets another host name or address": ["operation: a_machine_gets_another_host_name_and_address"],
-    "is renamed to n5": ["operation: a_machine_is_renamed"],
-    "needs maintenance": ["operation: a_machine_gets_maintenance"],
-    "is taken out": ["operation: a_machine_is_taken_out"],
+    "Is replaced": ["operation: a_machine_is_replaced"],
+    "Changes its host name or address": ["operation: a_machine_gets_another_host_name_and_address"],
+    "Is renamed to n5": ["operation: a_machine_is_renamed"],
+    "Needs maintenance": ["operation: a_machine_gets_maintenance"],
+    "Is decommissioned": ["operation: a_machine_is_taken_out"],
 }
 WISHES = {
-    "delete a site with its clusters": ["operation: a_site_is_deleted"],
-    "change the key, which also ends all certificates": ["operation: the_key_is_changed_while_a_program_writes"],
+    "Delete the site and its clusters": ["operation: a_site_is_deleted"],
+    "Rotate the key, invalidating all certificates": ["operation: the_key_is_changed_while_a_program_writes"],
 }
 CONTAINERS = {
     "Keep `/var/lib/clusapi`": [
         "containers: keep_their_site_in_the_volume_when_all_are_made_anew",
         "containers: one_is_taken_out_and_one_without_its_volume_joins"],
     "Give all": ["containers: that_start_at_once_become_a_site_of_the_system_user"],
-    "To take": ["containers: one_is_taken_out_and_one_without_its_volume_joins"],
+    "To remove": ["containers: one_is_taken_out_and_one_without_its_volume_joins"],
 }
 
 
@@ -65,12 +65,12 @@ class Rows(unittest.TestCase):
 
     def test_of_the_operators_tables_are_played(self):
         page = Page.read(ROOT / "docs/operations/maintenance.md")
-        for titles, claims in ((("what happens", "the node", "programs on that machine"), FAILURES),
-                               (("the machine n3", "do"), REPAIRS), (("you want to", "do"), WISHES)):
+        for titles, claims in ((("Event", "Node", "Local calls"), FAILURES),
+                               (("Machine n3", "Procedure"), REPAIRS), (("Site task", "Procedure"), WISHES)):
             self.assert_played([row[0] for row in page.table(*titles)], claims)
 
     def test_of_the_recipe_for_containers_are_played(self):
-        recipe = Page.read(ROOT / "docs/operations/deploy.md").prose().split("**In a container**")[1].split("\n\n")[1]
+        recipe = Page.read(ROOT / "docs/operations/deploy.md").prose().split("## Containers\n\n")[1].split("\n\n")[1]
         self.assert_played(re.findall(r"(?m)^- (\S+ \S+)", recipe), CONTAINERS)
 
 
