@@ -7,10 +7,17 @@ from manual import ROOT, Page, pages
 WIDTH = 120
 
 
+def source_files():
+    folders = ("bench", "cmake", "examples", "include", "powershell", "python", "samples", "scripts", "src", "tests",
+               "tools")
+    return [path for folder in folders for path in (ROOT / folder).rglob("*")
+            if path.is_file() and not {"bin", "obj", "node_modules"} & set(path.relative_to(ROOT).parts)]
+
+
 def links(page):
     """Yields the place, the file and the anchor of each link within the project."""
     prose = re.sub(r"`[^`\n]*`", "code", page.prose())
-    for link in re.finditer(r"\]\(([^)#]*)(?:#([^)]*))?\)", prose):
+    for link in re.finditer(r'(?:\]\(|\b(?:href|src|srcset)=")([^)"#]*)(?:#([^)"]*))?[)"]', prose):
         if not re.match(r"[a-z]+:", link[1]):
             own = ROOT / page.name
             yield page.place(link), (own.parent / link[1]).resolve() if link[1] else own, link[2]
@@ -35,7 +42,15 @@ class Pages(unittest.TestCase):
             self.fail("\n" + "\n".join(found))
 
     def test_every_link_has_its_file_and_heading(self):
-        self.assert_no(fault for page in pages() for fault in broken_links(page))
+        others = [Page.read(path) for path in source_files() if path.suffix == ".md"]
+        self.assert_no(fault for page in pages() + others for fault in broken_links(page))
+
+    def test_pages_named_in_the_sources_exist(self):
+        for path in source_files():
+            if path.parent != ROOT / "tests/docs":
+                named = re.findall(rb"(?<![\w/])docs/\w+/[\w-]+\.md", path.read_bytes())
+                self.assert_no(f"{path}: there is no {name}" for name in map(bytes.decode, named)
+                               if not (ROOT / name).exists())
 
     def test_a_link_leads_to_every_page(self):
         linked = {target for page in pages() for _, target, _ in links(page) if target != ROOT / page.name}
@@ -51,6 +66,10 @@ class Pages(unittest.TestCase):
             list(broken_links(Page("docs/reference/planted.md", text))),
             ["docs/reference/planted.md:2: there is no none.md",
              "docs/reference/planted.md:3: errors.md has no heading #none"])
+
+    def test_a_planted_missing_image_is_found(self):
+        self.assertEqual(list(broken_links(Page("planted.md", '<img src="none.png">'))),
+                         ["planted.md:1: there is no none.png"])
 
     def test_a_planted_long_line_is_found_outside_tables_and_code(self):
         full = "x" * WIDTH
