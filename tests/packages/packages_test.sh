@@ -130,6 +130,7 @@ tar_archive() {
   samples=${prefix[0]}/$samples
   main_job "${prefix[0]}"
   commands_of_page linux x64 "${prefix[0]}"
+  python3 -B "$source/tests/docs/quickstart_test.py" linux "${prefix[0]}"
 }
 
 zip_archive() {
@@ -144,6 +145,7 @@ zip_archive() {
   if ((!runs)); then echo "Built, but not run: this system does not run x86 programs."; exit 77; fi
   commands_of_page wine "$processor" "${folder[0]}"
   commands_of_page windows "$processor" "${folder[0]}"
+  if [[ $processor == x64 ]]; then python3 -B "$source/tests/docs/quickstart_test.py" wine "${folder[0]}"; fi
 }
 
 case $case in
