@@ -1,5 +1,6 @@
 if(WIN32)
-  set(system log_windows.cpp sleep_windows.cpp windows_path.cpp)
+  set(system file_retry_windows.cpp folder_security_windows.cpp log_windows.cpp process_identity_windows.cpp
+             sleep_windows.cpp windows_path.cpp)
 else()
   set(system log_posix.cpp sleep_posix.cpp)
 endif()

@@ -26,17 +26,7 @@ bool acquire(system::File& lock, bool patient) {
 LogFile::LogFile(std::string path, std::size_t max_bytes)
     : path_(std::move(path)), lock_path_(path_ + ".lock"), old_path_(path_ + ".1"), max_bytes_(max_bytes) {}
 
-// On Windows another program may have the file open for a moment, and share it with nobody.
-Status LogFile::check() {
-  constexpr Error kSharingViolation = from_win32(32);
-  const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(2);
-  for (;;) {
-    const auto file = system::File::open_log(path_);
-    if (file) return {};
-    if (file.error() != kSharingViolation || std::chrono::steady_clock::now() >= deadline) return file.error();
-    sleep_us(10'000);
-  }
-}
+Status LogFile::check() { return system::File::open_log(path_).error(); }
 
 // Under the lock, so that two processes do not rotate twice.
 Result<system::File> LogFile::open_with_room(std::size_t cb) {

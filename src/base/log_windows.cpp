@@ -1,11 +1,15 @@
 #include <windows.h>
 
-#include <aclapi.h>
 #include <sddl.h>
 
+#include <algorithm>
+#include <array>
+#include <atomic>
 #include <iterator>
 #include <memory>
 
+#include "base/file_retry_windows.hpp"
+#include "base/folder_security_windows.hpp"
 #include "base/log_system.hpp"
 #include "base/windows_path.hpp"
 
@@ -41,23 +45,14 @@ std::wstring access_for_user() {
   return access_for(reinterpret_cast<const TOKEN_USER*>(user)->User.Sid);
 }
 
-// For the owner of the folder in which a file lies: where the system or an administrator writes first, in a user's state
-// folder, the user goes on.
-std::wstring access_for_folder_owner(const std::wstring& file) {
-  const std::wstring folder = file.substr(0, file.rfind(L'\\') + 1);  // C:\ and not C:
-  PSID owner = nullptr;
-  PSECURITY_DESCRIPTOR descriptor = nullptr;
-  const DWORD code = GetNamedSecurityInfoW(folder.c_str(), SE_FILE_OBJECT, OWNER_SECURITY_INFORMATION, &owner, nullptr, nullptr,
-                                           nullptr, &descriptor);
-  const std::unique_ptr<void, LocalFreeOf> freed(descriptor);
-  return code == ERROR_SUCCESS && owner ? access_for(owner) : std::wstring();
-}
-
-// Full access for SYSTEM, administrators and those two, nothing inherited from the folder.
-std::unique_ptr<void, LocalFreeOf> owner_only(const std::wstring& file) {
+// Returns the descriptor of a new file: null in a managed folder, whose ACL it inherits. Elsewhere it admits SYSTEM,
+// Administrators, this user and the folder's owner, who must be able to continue a log that an administrator has begun.
+std::unique_ptr<void, LocalFreeOf> descriptor_for(const std::wstring& file) {
+  const FolderSecurity folder(file.substr(0, file.rfind(L'\\') + 1));  // C:\ and not C:
+  if (folder.is_managed()) return nullptr;
   const std::wstring user = access_for_user();
   if (user.empty()) return nullptr;
-  const std::wstring rules = L"D:P(A;;FA;;;SY)(A;;FA;;;BA)" + user + access_for_folder_owner(file);
+  const std::wstring rules = L"D:P(A;;FA;;;SY)(A;;FA;;;BA)" + user + (folder.owner() ? access_for(folder.owner()) : L"");
   PSECURITY_DESCRIPTOR descriptor = nullptr;
   ConvertStringSecurityDescriptorToSecurityDescriptorW(rules.c_str(), SDDL_REVISION_1, &descriptor, nullptr);
   return std::unique_ptr<void, LocalFreeOf>(descriptor);
@@ -94,13 +89,32 @@ HANDLE open_itself(const std::wstring& path, DWORD access, DWORD disposition, SE
 }
 
 // The descriptor is built only where the file is missing.
-HANDLE open_owned(const std::string& path, DWORD access) {
-  const std::wstring name = long_path(path);
+HANDLE open_or_create(const std::wstring& name, DWORD access) {
   const HANDLE existing = open_itself(name, access, OPEN_EXISTING, nullptr);
   if (existing != INVALID_HANDLE_VALUE || GetLastError() != ERROR_FILE_NOT_FOUND) return existing;
-  const auto descriptor = owner_only(name);
+  const auto descriptor = descriptor_for(name);
   SECURITY_ATTRIBUTES attributes{sizeof attributes, descriptor.get(), FALSE};
   return open_itself(name, access, OPEN_ALWAYS, &attributes);
+}
+
+// Hashes of the paths whose last wait has timed out. Files are opened anew for each line, so one that stays unavailable
+// would otherwise delay every call. A process has a log, its lock and a trace.
+constinit std::array<std::atomic<std::size_t>, 4> g_unavailable{};
+constinit std::atomic<unsigned> g_timeouts{0};
+
+HANDLE open_owned(const std::string& path, DWORD access) {
+  const ProcessIdentity identity;
+  const std::wstring name = long_path(path);
+  const std::size_t hash = std::hash<std::string>{}(path);
+  FileRetry retry;
+  HANDLE file = INVALID_HANDLE_VALUE;
+  while ((file = open_or_create(name, access)) == INVALID_HANDLE_VALUE) {
+    if (std::find(g_unavailable.begin(), g_unavailable.end(), hash) != g_unavailable.end()) return file;
+    if (retry.has_timed_out()) g_unavailable[g_timeouts++ % g_unavailable.size()] = hash;
+    if (!retry.pause(name)) return file;
+  }
+  std::replace(g_unavailable.begin(), g_unavailable.end(), hash, std::size_t{0});
+  return file;
 }
 
 }  // namespace
@@ -139,7 +153,9 @@ void File::append(std::string_view line, bool) {
   WriteFile(handle_of(handle_), line.data(), static_cast<DWORD>(line.size()), &written, nullptr);
 }
 
+// Does not wait for a scanner: the next line tries again.
 bool replace_file(const std::string& from, const std::string& to) {
+  const ProcessIdentity identity;
   return MoveFileExW(long_path(from).c_str(), long_path(to).c_str(), MOVEFILE_REPLACE_EXISTING) != 0;
 }
 

@@ -11,12 +11,14 @@
 #include <stdexcept>
 #include <system_error>
 
+#include "base/process_identity.hpp"
 #include "base/text.hpp"
 #include "config/json_cursor.hpp"
 #include "config/json_reader.hpp"
 #include "config/saved_text.hpp"
 #include "config/trace.hpp"
 #if defined(_WIN32)
+#include "base/file_retry_windows.hpp"
 #include "base/windows_path.hpp"
 #endif
 
@@ -341,7 +343,12 @@ std::variant<std::string, Problem> read_file(const std::string& name) {
   if (fs::is_directory(status)) return refused("is a folder; CLUSAPI_CONFIG names a file");
   if (fs::is_other(status)) return refused("is a pipe or a device; CLUSAPI_CONFIG names a file");
 #if defined(_WIN32)
-  const std::unique_ptr<std::FILE, CloseFile> file(_wfopen(long_path(name).c_str(), L"rb"));
+  const std::wstring wide_name = long_path(name);
+  std::unique_ptr<std::FILE, CloseFile> file;
+  access_file(wide_name, [&] {
+    file.reset(_wfopen(wide_name.c_str(), L"rb"));
+    return file != nullptr;
+  });
 #else
   const std::unique_ptr<std::FILE, CloseFile> file(std::fopen(path.c_str(), "rbe"));
 #endif
@@ -454,6 +461,7 @@ Error told(const std::exception& e, Problem& problem, Error error) noexcept {
 }  // namespace
 
 std::optional<std::string> path_as_meant(const std::string& path, const Environment& environment) {
+  const ProcessIdentity identity;
   return meant_from({}, path, environment);
 }
 
@@ -469,6 +477,7 @@ std::optional<log::Level> console_level(const Environment& environment) {
 }
 
 Result<Config> load(const Environment& environment, Problem& problem) noexcept {
+  const ProcessIdentity identity;
   try {
     Config config;
     const auto found = fill(environment, config);

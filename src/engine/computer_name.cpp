@@ -8,6 +8,8 @@
 
 #if defined(_WIN32)
 #include <windows.h>
+
+#include "base/process_identity.hpp"
 #else
 #include <unistd.h>
 #endif
@@ -20,6 +22,7 @@ constexpr char kLocalhost[] = "localhost";
 
 #if defined(_WIN32)
 std::string system_name(COMPUTER_NAME_FORMAT format) {
+  const ProcessIdentity identity;  // the name is read from the registry
   wchar_t name[256] = {};
   DWORD length = 256;
   if (!GetComputerNameExW(format, name, &length)) return kLocalhost;

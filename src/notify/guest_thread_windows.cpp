@@ -3,6 +3,7 @@
 #include <memory>
 #include <utility>
 
+#include "base/process_identity.hpp"
 #include "notify/guest_thread.hpp"
 
 namespace clus::notify {
@@ -30,6 +31,7 @@ Status GuestThread::start(std::function<void()> body) {
   static const char here = 0;
   if (!GetModuleHandleExW(GET_MODULE_HANDLE_EX_FLAG_FROM_ADDRESS, reinterpret_cast<LPCWSTR>(&here), &start->library))
     return Error::NotEnoughMemory;
+  const ProcessIdentity identity;  // a thread that is created under impersonation may lack access to itself
   const HANDLE thread = CreateThread(nullptr, 0, run, start.get(), 0, nullptr);
   if (thread == nullptr) {
     FreeLibrary(start->library);

@@ -17,6 +17,11 @@ if(NOT WIN32)
   add_dependencies(store_tests store_peer)
   clus_mixed_test(store_tests)
 endif()
+if(WIN32)  # through clusapi.dll, to cover every file that the library opens
+  clus_test(windows_access_tests
+    SOURCES ../api/cluster_fixture.cpp windows/impersonation_test.cpp windows/scanner_test.cpp windows/shared_folder_test.cpp
+    USES clusapi clus_engine clus_base ole32)
+endif()
 if(TARGET clus_store_copy AND CLUSAPI_TLS)
   add_subdirectory(copy)
 endif()

@@ -3,9 +3,12 @@
 #include <atomic>
 
 #include "base/cause.hpp"
+#include "base/process_identity.hpp"
 
 #if defined(_WIN32)
 #include <windows.h>
+
+#include "base/file_retry_windows.hpp"
 #else
 #include <dlfcn.h>
 #endif
@@ -26,7 +29,11 @@ OpenChannel* load_module(std::string& why_not) {
   std::wstring path(32'768, L'\0');
   path.resize(GetModuleFileNameW(own, path.data(), static_cast<DWORD>(path.size())));
   path.erase(path.find_last_of(L"\\/") + 1).append(kModule, kModule + sizeof kModule - 1);
-  const HMODULE loaded = LoadLibraryExW(path.c_str(), nullptr, LOAD_WITH_ALTERED_SEARCH_PATH);
+  HMODULE loaded = nullptr;
+  access_file(path, [&] {
+    loaded = LoadLibraryExW(path.c_str(), nullptr, LOAD_WITH_ALTERED_SEARCH_PATH);
+    return loaded != nullptr;
+  });
   const FARPROC entry = loaded != nullptr ? GetProcAddress(loaded, kOpenChannel) : nullptr;
   if (entry == nullptr) why_not = "error " + std::to_string(GetLastError());
   return reinterpret_cast<OpenChannel*>(reinterpret_cast<void*>(entry));
@@ -55,6 +62,7 @@ OpenChannel* load_module(std::string& why_not) {
 }  // namespace
 
 Result<OwnedChannel> open_channel(const Address& address, const std::string& certificate_file) {
+  const ProcessIdentity identity;
   OpenChannel* entry = g_entry.load();
   if (entry == nullptr) {
     std::string why_not;

@@ -3,6 +3,7 @@
 #include <type_traits>
 
 #include "base/cause.hpp"
+#include "base/process_identity.hpp"
 #include "net/http_connection.hpp"
 #include "net/module/channel.hpp"
 #include "net/module/winsock.hpp"
@@ -34,6 +35,7 @@ class HttpChannel final : public Channel {
   Error send(const char* target, const char* body, std::size_t size, std::int64_t timeout_ms) noexcept override {
     if (!http_) return unusable_;
     return told([&] {
+      const ProcessIdentity identity;  // creating a socket opens a device
       const Deadline deadline = in(timeout_ms);
       if (const Status connected = http_->connect(deadline); !connected) return connected.error();
       return http_->post(target, {{"Content-Type", "application/octet-stream"}}, {body, size}, deadline).error();

@@ -15,6 +15,9 @@
 #include "base/cause.hpp"
 #include "base/ip_address.hpp"
 #include "net/tls/certificate_reader.hpp"
+#if defined(_WIN32)
+#include "base/file_retry_windows.hpp"
+#endif
 
 namespace clus::net {
 namespace {
@@ -163,7 +166,16 @@ Result<std::shared_ptr<const Tls>> make_tls(const Identity& identity, const Iden
 }
 
 Result<std::string> read(const std::string& path) {
-  std::ifstream file(std::filesystem::path(std::u8string(path.begin(), path.end())), std::ios::binary);
+  const std::filesystem::path name(std::u8string(path.begin(), path.end()));
+#if defined(_WIN32)
+  std::ifstream file;
+  access_file(name.native(), [&] {
+    file.open(name, std::ios::binary);
+    return file.is_open();
+  });
+#else
+  std::ifstream file(name, std::ios::binary);
+#endif
   std::ostringstream text;
   if (!file || !(text << file.rdbuf()))
     return cause::keep(Error::BadConfiguration, "The file " + path + " cannot be read: " + std::strerror(errno) + ".");

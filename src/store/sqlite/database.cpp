@@ -97,16 +97,6 @@ std::string describe(sqlite3* database, int code, int system, const char* doing)
   return text;
 }
 
-int open_to_write(const std::string& path, sqlite3*& database, int flags, const char* vfs) {
-  constexpr int kTries = 3;
-  for (int i = 1;; ++i) {
-    const int code = sqlite3_open_v2(path.c_str(), &database, flags, vfs);
-    const bool only_reads = code == SQLITE_OK && sqlite3_db_readonly(database, "main") == 1;
-    if (!only_reads || i == kTries || !outlast_readers(path)) return code;
-    sqlite3_close(database);
-  }
-}
-
 // Tells the write-ahead log how long a commit lasts. The log of another VFS ignores it.
 class Committing {
  public:
@@ -158,7 +148,7 @@ Database::Database(const std::string& path, Missing missing, const char* vfs, in
   const int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX | SQLITE_OPEN_PRIVATECACHE |
                     (missing == Missing::Create ? SQLITE_OPEN_CREATE : 0);
   forget_system_error();
-  const int code = open_to_write(path, handle_, flags, vfs);
+  const int code = sqlite3_open_v2(path.c_str(), &handle_, flags, vfs);
   if (code != SQLITE_OK) {
     const int system = system_error(handle_);
     const std::string text = describe(handle_, code, system, "cannot open the database") + ", " + path;

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "base/file_retry_windows.hpp"
 #include "base/log.hpp"
 #include "base/text.hpp"
 #include "store/sqlite/failure.hpp"
@@ -51,7 +52,7 @@ void fail_windows(Error otherwise, const std::string& what) {
 std::optional<File> File::open(const std::string& path, bool create) {
   const std::wstring name = to_wide(path);
   HANDLE handle = INVALID_HANDLE_VALUE;
-  const bool opened = despite_readers([&] {
+  const bool opened = access_file(name, [&] {
     handle = CreateFileW(name.c_str(), GENERIC_READ | GENERIC_WRITE, kShareAll, nullptr, create ? OPEN_ALWAYS : OPEN_EXISTING,
                          FILE_ATTRIBUTE_NORMAL, nullptr);
     return handle != INVALID_HANDLE_VALUE;
@@ -114,7 +115,8 @@ std::string File::read_at_start(std::size_t size) const {
 
 std::int64_t file_size(const std::string& path) {
   WIN32_FILE_ATTRIBUTE_DATA data;
-  if (GetFileAttributesExW(to_wide(path).c_str(), GetFileExInfoStandard, &data)) {
+  const std::wstring name = to_wide(path);
+  if (access_file(name, [&] { return GetFileAttributesExW(name.c_str(), GetFileExInfoStandard, &data) != 0; })) {
     return static_cast<std::int64_t>((static_cast<std::uint64_t>(data.nFileSizeHigh) << 32) | data.nFileSizeLow);
   }
   if (missing(GetLastError())) return -1;
@@ -122,6 +124,7 @@ std::int64_t file_size(const std::string& path) {
 }
 
 std::optional<std::int64_t> free_space(const std::string& path) {
+  const ProcessIdentity identity;
   ULARGE_INTEGER bytes;
   const std::wstring folder = to_wide(path.substr(0, path.rfind('\\') + 1));
   if (!GetDiskFreeSpaceExW(folder.c_str(), &bytes, nullptr, nullptr)) return std::nullopt;
@@ -131,7 +134,7 @@ std::optional<std::int64_t> free_space(const std::string& path) {
 void remove_file(const std::string& path) noexcept {
   try {
     const std::wstring name = to_wide(path);
-    despite_readers([&] { return DeleteFileW(name.c_str()) != 0; });
+    access_file(name, [&] { return DeleteFileW(name.c_str()) != 0; });
   } catch (const std::bad_alloc&) {
     log::warning("store: a file stays because memory is short");
   }
@@ -139,12 +142,13 @@ void remove_file(const std::string& path) noexcept {
 
 void rename_file(const std::string& from, const std::string& to) {
   const std::wstring source = to_wide(from), target = to_wide(to);
-  if (!despite_readers([&] { return MoveFileExW(source.c_str(), target.c_str(), MOVEFILE_WRITE_THROUGH) != 0; })) {
+  if (!access_file(source, [&] { return MoveFileExW(source.c_str(), target.c_str(), MOVEFILE_WRITE_THROUGH) != 0; })) {
     fail_windows(Error::WriteFault, "cannot create " + to);
   }
 }
 
 std::vector<std::string> files_in(const std::string& folder) {
+  const ProcessIdentity identity;
   std::vector<std::string> names;
   WIN32_FIND_DATAW found;
   const HANDLE listing = FindFirstFileW(to_wide(folder + "\\*").c_str(), &found);

@@ -8,6 +8,7 @@
 
 #include "store/sqlite/failure.hpp"
 #if defined(_WIN32)
+#include "base/process_identity.hpp"
 #include "store/sqlite/windows_path.hpp"
 #else
 #include <sys/vfs.h>
@@ -51,6 +52,7 @@ HostLock::HostLock(const std::string& path, const std::string& computer) : file_
 #if defined(_WIN32)
 
 std::string this_computer() {
+  const ProcessIdentity identity;
   std::array<wchar_t, MAX_COMPUTERNAME_LENGTH + 1> name{};
   auto size = static_cast<DWORD>(name.size());
   return GetComputerNameW(name.data(), &size) ? to_narrow({name.data(), size}) : std::string();
@@ -58,6 +60,7 @@ std::string this_computer() {
 
 bool is_on_network(const std::string& path) {
   if (path.starts_with("\\\\?\\UNC\\")) return true;
+  const ProcessIdentity identity;
   return path.size() > 6 && GetDriveTypeW(to_wide(path.substr(4, 3)).c_str()) == DRIVE_REMOTE;  // behind \\?\ .
 }
 

@@ -66,8 +66,13 @@ Result<bool> OwnerLocks::held(const std::string& id) {
 void OwnerLocks::sweep(const StateFolder& folder) {
   for (const std::string& id : files_in(folder.owners())) {
     const std::string path = folder.owner(id);
-    std::optional<File> file = File::open(path);
-    if (file && !file->locked_elsewhere()) remove_file(path);
+    try {
+      std::optional<File> file = File::open(path);
+      if (file && !file->locked_elsewhere()) remove_file(path);
+    } catch (const Failure& failure) {
+      if (failure.error != Error::AccessDenied) throw;
+      cause::forget();   // a scanner still has the file, which is left to the next sweep
+    }
   }
 }
 

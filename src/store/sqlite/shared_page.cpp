@@ -8,6 +8,7 @@
 #include "store/sqlite/failure.hpp"
 #if defined(_WIN32)
 #include "base/sleep.hpp"
+#include "base/process_identity.hpp"
 #include "store/sqlite/windows_path.hpp"
 #else
 #include <linux/futex.h>
@@ -24,6 +25,7 @@ namespace clus::store {
 #if defined(_WIN32)
 
 PageView::PageView(const File& file) {
+  const ProcessIdentity identity;
   const HANDLE mapping = CreateFileMappingW(file.handle(), nullptr, PAGE_READWRITE, 0, SharedPage::kSize, nullptr);
   if (mapping == nullptr) fail_windows(Error::AccessDenied, "cannot map the revision file");
   void* const view = MapViewOfFile(mapping, FILE_MAP_ALL_ACCESS, 0, 0, SharedPage::kSize);

@@ -1,12 +1,13 @@
 #include <windows.h>
 
-#include <aclapi.h>
 #include <sddl.h>
 
 #include <memory>
 #include <vector>
 
+#include "base/folder_security_windows.hpp"
 #include "base/log.hpp"
+#include "base/process_identity.hpp"
 #include "store/sqlite/failure.hpp"
 #include "store/sqlite/state_folder.hpp"
 #include "store/sqlite/windows_path.hpp"
@@ -69,9 +70,10 @@ bool is_folder(const std::wstring& path) {
   return attributes != INVALID_FILE_ATTRIBUTES && (attributes & FILE_ATTRIBUTE_DIRECTORY) != 0;
 }
 
+// Without a user, the folder inherits the ACL of its parent.
 void make(const std::wstring& folder, const Me& me, PSID user) {
   if (is_folder(folder)) return;
-  const Local<void> descriptor = private_descriptor(me, user);
+  const Local<void> descriptor = user ? private_descriptor(me, user) : nullptr;
   SECURITY_ATTRIBUTES attributes = {sizeof attributes, descriptor.get(), FALSE};
   if (CreateDirectoryW(folder.c_str(), &attributes)) return;
   const DWORD code = GetLastError();
@@ -87,10 +89,6 @@ void make(const std::wstring& folder, const Me& me, PSID user) {
   fail_windows(Error::AccessDenied, "CLUSAPI_STATE_DIR has to name a folder of your own, as " + shown(folder) + " cannot be made");
 }
 
-bool is_system_or_administrators(PSID sid) {
-  return IsWellKnownSid(sid, WinLocalSystemSid) || IsWellKnownSid(sid, WinBuiltinAdministratorsSid);
-}
-
 // The system is an administrator, too. One who has not been elevated is none.
 bool runs_as_administrator() {
   alignas(SID) BYTE administrators[SECURITY_MAX_SID_SIZE];
@@ -100,53 +98,29 @@ bool runs_as_administrator() {
          CheckTokenMembership(nullptr, administrators, &member) && member;
 }
 
-// Who owns a folder, and who may use it.
-class Security {
- public:
-  explicit Security(const std::wstring& folder) {
-    const HANDLE opened = CreateFileW(folder.c_str(), READ_CONTROL, kShareAll, nullptr, OPEN_EXISTING,
-                                      FILE_FLAG_BACKUP_SEMANTICS, nullptr);
-    if (opened == INVALID_HANDLE_VALUE) fail_windows(Error::AccessDenied, "The state folder " + shown(folder) + " cannot be opened");
-    const Handle handle(opened);
-    PSECURITY_DESCRIPTOR descriptor = nullptr;
-    const DWORD code = GetSecurityInfo(opened, SE_FILE_OBJECT, OWNER_SECURITY_INFORMATION | DACL_SECURITY_INFORMATION, &owner_,
-                                       nullptr, &access_, nullptr, &descriptor);
-    descriptor_.reset(descriptor);
-    if (code != ERROR_SUCCESS) owner_ = nullptr;
-    if (!owner_) log::warning("store: the owner of the state folder is not known; Windows error " + std::to_string(code));
+// `state` is the state folder, and `folder` is that or a folder in it.
+[[noreturn]] void refuse_account(const std::wstring& state, const std::wstring& folder, const std::string& reason, const Me& me) {
+  fail(Error::AccessDenied, "The state folder " + shown(folder) + reason + kAnother + " To share " + shown(state) +
+                                ", an administrator makes Administrators its owner, grants (OI)(CI)M to *" +
+                                to_narrow(to_text(me.sid())) + " and nothing to Users or Everyone, and resets the ACLs of its contents.");
+}
+
+void require_access(const std::wstring& state, const std::wstring& folder, const FolderSecurity& security, const Me& me) {
+  if (security.open_error() == ERROR_ACCESS_DENIED) refuse_account(state, folder, " cannot be opened by this account", me);
+  if (security.open_error() != ERROR_SUCCESS) {
+    SetLastError(security.open_error());
+    fail_windows(Error::AccessDenied, "The state folder " + shown(folder) + " cannot be opened");
   }
-
-  PSID owner() const { return owner_; }       // null on a file system without owners, such as FAT
-
-  // Whether the list of who may use it names nobody but the owner, the system and administrators.
-  bool is_owner_only() const {
-    if (!access_) return false;               // no list: everybody
-    for (DWORD i = 0; i < access_->AceCount; ++i) {
-      void* entry = nullptr;
-      if (!GetAce(access_, i, &entry)) return false;
-      const BYTE type = static_cast<const ACE_HEADER*>(entry)->AceType;
-      if (type == ACCESS_DENIED_ACE_TYPE) continue;
-      if (type != ACCESS_ALLOWED_ACE_TYPE) return false;
-      const PSID sid = &static_cast<ACCESS_ALLOWED_ACE*>(entry)->SidStart;
-      if (!EqualSid(sid, owner_) && !is_system_or_administrators(sid)) return false;
-    }
-    return true;
-  }
-
- private:
-  Local<void> descriptor_;
-  PSID owner_ = nullptr;
-  PACL access_ = nullptr;
-};
+  if (!security.owner()) log::warning("store: the owner of the state folder is not known");
+}
 
 // Somebody else could have prepared his folder for whoever uses it. Administrators and the system may all the same, where
 // nobody but its owner could: the default folder is one for the whole machine, and belongs to who came first.
-void refuse_foreign_folder(const std::wstring& folder, const Security& security, const Me& me) {
+void refuse_foreign_folder(const std::wstring& state, const std::wstring& folder, const FolderSecurity& security, const Me& me) {
   const PSID owner = security.owner();
   if (!owner || EqualSid(owner, me.sid()) || is_system_or_administrators(owner)) return;
-  if (!runs_as_administrator()) fail(Error::AccessDenied, "The state folder " + shown(folder) + " belongs to somebody else" + kAnother);
-  if (!security.is_owner_only())
-    fail(Error::AccessDenied, "The state folder " + shown(folder) + " belongs to somebody else, and others may use it, too" + kAnother);
+  if (!runs_as_administrator()) refuse_account(state, folder, " belongs to somebody else", me);
+  if (!security.is_owner_only()) refuse_account(state, folder, " belongs to somebody else, and others may use it, too", me);
 }
 
 }  // namespace
@@ -157,16 +131,23 @@ StateFolder::StateFolder(const std::string& folder_utf8) {
   if (folder_utf8.empty() || folder_utf8.find('\0') != std::string::npos) {
     fail(Error::InvalidName, "The path of the state folder is empty or has a zero byte");
   }
+  const ProcessIdentity identity;
   const Me me;
   const std::wstring folder = absolute_path(folder_utf8);
   make(folder, me, me.sid());
-  const Security security(folder);
-  refuse_foreign_folder(folder, security, me);
+  const FolderSecurity security(folder);
+  require_access(folder, folder, security, me);
+  refuse_foreign_folder(folder, folder, security, me);
   path_ = to_narrow(folder);
   const std::wstring inner = to_wide(owners());
   const bool of_a_user = security.owner() && !is_system_or_administrators(security.owner());
-  make(inner, me, of_a_user ? security.owner() : me.sid());
-  refuse_foreign_folder(inner, Security(inner), me);
+  const PSID user = of_a_user ? security.owner() : me.sid();
+  const bool is_managed = security.is_managed();
+  make(inner, me, is_managed ? nullptr : user);
+  const FolderSecurity inner_security(inner);
+  require_access(folder, inner, inner_security, me);
+  // In a managed folder, it belongs to whichever of the admitted accounts came first.
+  if (!is_managed) refuse_foreign_folder(folder, inner, inner_security, me);
 }
 
 }  // namespace clus::store

@@ -5,8 +5,6 @@
 // processes, so that every other SQLite can share the database. On every system a CheckpointGuard watches the locks.
 #include <sqlite3.h>
 
-#include <string>
-
 namespace clus::store {
 
 // While somebody uses SQLite (SqliteLibrary). Throws std::bad_alloc.
@@ -14,9 +12,5 @@ void register_vfs();
 void unregister_vfs() noexcept;
 
 const char* platform_vfs() noexcept;  // its name, which no other copy of the library uses
-
-// Waits for another program that reads a file and lets nobody write to it meanwhile. SQLite does not: it opens such a file for
-// reading only. Returns whether it is worth while to open it again.
-bool outlast_readers(const std::string& path) noexcept;
 
 }  // namespace clus::store

@@ -225,6 +225,4 @@ void unregister_vfs() noexcept { sqlite3_vfs_unregister(&g_vfs); }
 
 const char* platform_vfs() noexcept { return g_vfs.name; }
 
-bool outlast_readers(const std::string&) noexcept { return false; }  // they are in nobody's way
-
 }  // namespace clus::store

@@ -3,25 +3,94 @@
 #include <cstdio>
 #include <new>
 
+#include "base/file_retry_windows.hpp"
 #include "store/sqlite/checkpoint_guard.hpp"
 #include "store/sqlite/windows_path.hpp"
 
 // Locks belong to the open file there, anyway: this is SQLite's own VFS, with a guard behind its object for each database.
+// Every method that takes a file by its name runs under the account of the process.
 namespace clus::store {
 namespace {
 
 struct OurVfs : sqlite3_vfs {
   char name[40];
   sqlite3_vfs* real;
-  int guard_offset;  // bytes
+  int extension_offset;  // bytes
 };
 OurVfs g_vfs;
 
-int open_guarded(sqlite3_vfs*, const char* path, sqlite3_file* file, int flags, int* opened) {
-  const int code = g_vfs.real->xOpen(g_vfs.real, path, file, flags, opened);
-  if (code == SQLITE_OK && (flags & SQLITE_OPEN_MAIN_DB) != 0)
-    (new (reinterpret_cast<char*>(file) + g_vfs.guard_offset) CheckpointGuard)->stand_before(*file);
+// Lies behind SQLite's object for a database.
+struct Extension {
+  const sqlite3_io_methods* real;
+  const char* path;  // SQLite keeps it until the file is closed
+  CheckpointGuard guard;
+  sqlite3_io_methods methods;
+};
+
+Extension* extension_of(sqlite3_file* database) {
+  return reinterpret_cast<Extension*>(reinterpret_cast<char*>(database) + g_vfs.extension_offset);
+}
+
+// If a scanner denies write access, SQLite does not wait but opens the file read-only. So this waits until the file is
+// writable, and keeps it open while `open` runs, which keeps such scanners out. SQLite reports a lasting failure itself.
+template <class Open>
+int while_writable(const char* path, const char* suffix, DWORD disposition, const Open& open) {
+  HANDLE held = INVALID_HANDLE_VALUE;
+  try {
+    const std::wstring name = to_wide(std::string(path) + suffix);
+    access_file(name, [&] {
+      held = CreateFileW(name.c_str(), GENERIC_READ | GENERIC_WRITE, kShareAll, nullptr, disposition,
+                         FILE_ATTRIBUTE_NORMAL, nullptr);
+      return held != INVALID_HANDLE_VALUE;
+    });
+  } catch (const std::bad_alloc&) {
+    return SQLITE_IOERR_NOMEM;
+  }
+  const int code = open();
+  if (held != INVALID_HANDLE_VALUE) CloseHandle(held);
   return code;
+}
+
+int map_index(sqlite3_file* database, int region, int size, int extend, void volatile** memory) {
+  const ProcessIdentity identity;
+  const Extension& extension = *extension_of(database);
+  const auto map = [&] { return extension.real->xShmMap(database, region, size, extend, memory); };
+  return region == 0 ? while_writable(extension.path, "-shm", OPEN_ALWAYS, map) : map();
+}
+
+int unmap_index(sqlite3_file* database, int remove) {
+  const ProcessIdentity identity;
+  return extension_of(database)->real->xShmUnmap(database, remove);
+}
+
+void extend_database(sqlite3_file* database, const char* path) {
+  auto* const extension = new (extension_of(database)) Extension{database->pMethods, path, {}, *database->pMethods};
+  extension->methods.xShmMap = &map_index;
+  extension->methods.xShmUnmap = &unmap_index;
+  database->pMethods = &extension->methods;
+  extension->guard.stand_before(*database);
+}
+
+int open_guarded(sqlite3_vfs*, const char* path, sqlite3_file* file, int flags, int* opened) {
+  const ProcessIdentity identity;
+  file->pMethods = nullptr;
+  const auto open = [&] { return g_vfs.real->xOpen(g_vfs.real, path, file, flags, opened); };
+  const bool waits =
+      path != nullptr && (flags & (SQLITE_OPEN_READWRITE | SQLITE_OPEN_EXCLUSIVE)) == SQLITE_OPEN_READWRITE;
+  const int code =
+      waits ? while_writable(path, "", flags & SQLITE_OPEN_CREATE ? OPEN_ALWAYS : OPEN_EXISTING, open) : open();
+  if (code == SQLITE_OK && (flags & SQLITE_OPEN_MAIN_DB) != 0) extend_database(file, path);
+  return code;
+}
+
+int delete_as_process(sqlite3_vfs*, const char* path, int sync_folder) {
+  const ProcessIdentity identity;
+  return g_vfs.real->xDelete(g_vfs.real, path, sync_folder);
+}
+
+int access_as_process(sqlite3_vfs*, const char* path, int flags, int* result) {
+  const ProcessIdentity identity;
+  return g_vfs.real->xAccess(g_vfs.real, path, flags, result);
 }
 
 }  // namespace
@@ -34,26 +103,16 @@ void register_vfs() {
   std::snprintf(g_vfs.name, sizeof g_vfs.name, "clusapi-%p", static_cast<void*>(&g_vfs));
   g_vfs.zName = g_vfs.name;
   g_vfs.pNext = nullptr;
-  g_vfs.guard_offset = (real->szOsFile + 7) / 8 * 8;
-  g_vfs.szOsFile = g_vfs.guard_offset + static_cast<int>(sizeof(CheckpointGuard));
+  g_vfs.extension_offset = (real->szOsFile + 7) / 8 * 8;
+  g_vfs.szOsFile = g_vfs.extension_offset + static_cast<int>(sizeof(Extension));
   g_vfs.xOpen = &open_guarded;
+  g_vfs.xDelete = &delete_as_process;
+  g_vfs.xAccess = &access_as_process;
   sqlite3_vfs_register(&g_vfs, 0);
 }
 
 void unregister_vfs() noexcept { sqlite3_vfs_unregister(&g_vfs); }
 
 const char* platform_vfs() noexcept { return g_vfs.name; }
-
-bool outlast_readers(const std::string& path) noexcept {
-  try {
-    const std::wstring name = to_wide(path);
-    return despite_readers([&] {
-      const HANDLE file = CreateFileW(name.c_str(), GENERIC_WRITE, kShareAll, nullptr, OPEN_EXISTING, 0, nullptr);
-      return file != INVALID_HANDLE_VALUE && CloseHandle(file);
-    });
-  } catch (const std::bad_alloc&) {
-    return false;
-  }
-}
 
 }  // namespace clus::store

@@ -4,6 +4,7 @@
 
 #include <new>
 
+#include "base/process_identity.hpp"
 #include "store/sqlite/windows_path.hpp"
 
 namespace clus::store {
@@ -19,12 +20,16 @@ WakeEvents::WakeEvents(const File& page) {
   if (GetSecurityInfo(page.handle(), SE_FILE_OBJECT, DACL_SECURITY_INFORMATION, nullptr, nullptr, nullptr, nullptr,
                       &descriptor_) != ERROR_SUCCESS)
     descriptor_ = nullptr;
+  // The file has inherited its entries. They must not be replaced by those of the event's own parent.
+  if (descriptor_ != nullptr) SetSecurityDescriptorControl(descriptor_, SE_DACL_PROTECTED, SE_DACL_PROTECTED);
 }
 
 WakeEvents::Waiter::Waiter(const WakeEvents& events, std::uint32_t ticket) noexcept : event_(nullptr) {
+  const ProcessIdentity identity;
   SECURITY_ATTRIBUTES attributes = {sizeof attributes, events.descriptor_, FALSE};
   try {
-    event_ = CreateEventW(&attributes, TRUE, FALSE, events.name_of(ticket).c_str());
+    // CreateEventW asks for full access, which an account with Modify permission lacks if the event exists.
+    event_ = CreateEventExW(&attributes, events.name_of(ticket).c_str(), CREATE_EVENT_MANUAL_RESET, SYNCHRONIZE);
   } catch (const std::bad_alloc&) {
   }
 }
@@ -36,6 +41,7 @@ bool WakeEvents::Waiter::wait(DWORD limit_ms) const noexcept {
 }
 
 void WakeEvents::wake(std::uint32_t ticket) const noexcept {
+  const ProcessIdentity identity;
   try {
     const HANDLE event = OpenEventW(EVENT_MODIFY_STATE, FALSE, name_of(ticket).c_str());
     if (event == nullptr) return;  // nobody waits

@@ -9,19 +9,6 @@
 
 namespace clus::store {
 
-// Scanners, indexers and backups have a file open for a moment, and not all of them share it. Calls `attempt`, which returns
-// whether it has succeeded, again for a while when another program is in the way.
-template <class Attempt>
-bool despite_readers(Attempt&& attempt) {
-  constexpr int kTries = 200, kPause_ms = 10;
-  for (int i = 0; !attempt(); ++i) {
-    const DWORD code = GetLastError();
-    if ((code != ERROR_SHARING_VIOLATION && code != ERROR_LOCK_VIOLATION) || i == kTries) return false;
-    Sleep(kPause_ms);
-  }
-  return true;
-}
-
 inline constexpr DWORD kShareAll = FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE;
 
 std::wstring absolute_path(const std::string& utf8);

@@ -1,0 +1,39 @@
+#include "base/file_retry_windows.hpp"
+
+#include <windows.h>
+
+#include <utility>
+
+namespace clus {
+namespace {
+
+constexpr int kMaxPauses = 200;
+constexpr DWORD kPause_ms = 10;
+
+}  // namespace
+
+bool FileRetry::pause(const std::wstring& path) noexcept {
+  const DWORD error = GetLastError();
+  const bool retries = !has_timed_out() && is_transient(error, path);
+  if (retries) {
+    ++pauses_;
+    Sleep(kPause_ms);
+  }
+  SetLastError(error);
+  return retries;
+}
+
+bool FileRetry::has_timed_out() const noexcept { return pauses_ == kMaxPauses; }
+
+// Win32 does not distinguish a pending deletion from a missing permission, so only the obvious denials fail at once.
+bool FileRetry::is_transient(unsigned long error, const std::wstring& path) noexcept {
+  if (error == ERROR_SHARING_VIOLATION || error == ERROR_LOCK_VIOLATION || error == ERROR_DELETE_PENDING) return true;
+  if (error != ERROR_ACCESS_DENIED) return false;
+  const DWORD attributes = GetFileAttributesW(path.c_str());
+  if (attributes != INVALID_FILE_ATTRIBUTES)
+    return (attributes & (FILE_ATTRIBUTE_DIRECTORY | FILE_ATTRIBUTE_READONLY)) == 0;
+  // Either the deletion has just completed, or the folder does not allow new files.
+  return GetLastError() != ERROR_FILE_NOT_FOUND || !std::exchange(was_missing_, true);
+}
+
+}  // namespace clus

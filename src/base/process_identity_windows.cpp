@@ -1,0 +1,29 @@
+#include <windows.h>
+
+#include <cstdlib>
+
+#include "base/process_identity.hpp"
+
+namespace clus {
+
+// A token that cannot be opened could not be restored, so it stays in place.
+ProcessIdentity::ProcessIdentity() noexcept {
+  const DWORD error = GetLastError();
+  HANDLE token = nullptr;
+  if (OpenThreadToken(GetCurrentThread(), TOKEN_IMPERSONATE, /*OpenAsSelf=*/TRUE, &token)) {
+    client_token_ = token;
+    RevertToSelf();
+  }
+  SetLastError(error);
+}
+
+ProcessIdentity::~ProcessIdentity() {
+  if (client_token_ == nullptr) return;
+  const DWORD error = GetLastError();
+  // Returning without the token would run the client's request with the rights of the service.
+  if (!SetThreadToken(nullptr, client_token_)) std::abort();
+  CloseHandle(client_token_);
+  SetLastError(error);
+}
+
+}  // namespace clus
