@@ -5,7 +5,7 @@
 first_ring=(quick)
 second_ring=(site install wine asan powershell browser lint)
 third_ring=(processes simulators long-site newer-etcd old-library more-asan tsan more-wine mixed x86 packages consumers
-  system-sqlite more-browser analyzer)
+  system-sqlite more-browser newer-wine wine-pwsh analyzer)
 
 # Prints the group of scripts/install-dependencies that a stage needs.
 needs_of() {
@@ -14,6 +14,7 @@ needs_of() {
     site | more-asan) echo resources ;;
     long-site | newer-etcd) echo systemd resources ;;
     wine | more-wine) echo native windows ;;
+    newer-wine | wine-pwsh) echo native newer-wine ;;
     mixed) echo web windows ;;
     x86) echo native x86 ;;
     packages) echo package x86 ;;
@@ -28,6 +29,11 @@ affected_by() {
   case $1 in
     tests/*) ;;
     *.[ch] | *.[ch]pp | *.clang-tidy | scripts/lint) printf 'analyzer ' ;;
+  esac
+  case $1 in
+    scripts/*wine | src/api/* | src/*_windows.?pp) printf 'newer-wine wine-pwsh ' ;;
+    tests/api/* | tests/store/windows/*) printf 'newer-wine ' ;;
+    powershell/*) printf 'wine-pwsh ' ;;
   esac
   case $1 in
     *.md) ;;
@@ -108,6 +114,17 @@ stage_newer-etcd() {
   # The user who runs etcd on a machine may not enter the cache.
   build linux && install -D "$etcd" build/linux/newer-etcd/etcd &&
     CLUS_ETCD=$PWD/build/linux/newer-etcd/etcd run_tests newer-etcd
+}
+
+stage_newer-wine() {
+  local programs=(api_tests real_cluster_tests resutils_tests state_folder_tests windows_access_tests wine_tests)
+  prepare scripts/newer-wine && build mingw64 "${programs[@]}" &&
+    CLUSAPI_WINE_FOLDER=$(scripts/newer-wine) run_tests mingw64 -R "^($(IFS='|' && echo "${programs[*]}"))$"
+}
+
+stage_wine-pwsh() {
+  command -v dotnet >/dev/null || { skip "the module in PowerShell for Windows, which needs the .NET SDK"; return; }
+  build mingw64 clusapi clusctl && run_counting powershell/test --wine build/mingw64/bin
 }
 
 stage_x86() {
