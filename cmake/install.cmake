@@ -58,6 +58,9 @@ if(CLUSAPI_SAMPLES)
     endif()
   endforeach()
   install(TARGETS clusctl EXPORT clusapi RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})  # tests of others run clusapi::clusctl
+  if(WIN32)  # for `clusctl run`
+    install(TARGETS clusapi_preload cluspreload DESTINATION ${CMAKE_INSTALL_BINDIR})
+  endif()
   install(TARGETS ${programs} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
   install(DIRECTORY ${PROJECT_SOURCE_DIR}/examples DESTINATION ${common_folder} COMPONENT common
     PATTERN __pycache__ EXCLUDE PATTERN .pytest_cache EXCLUDE)

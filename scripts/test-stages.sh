@@ -54,6 +54,7 @@ affected_by() {
     tools/* | samples/* | tests/tools/* | tests/samples/*) echo more-asan more-wine x86 packages ;;
     python/* | pyproject.toml | packaging/* | dotnet/* | examples/* | scripts/windows-python) echo packages ;;
     powershell/* | tests/packages/*) echo packages ;;
+    tests/preload/*) echo x86 ;;
     tests/sim/*) echo simulators ;;
     tests/consumers/*) echo consumers ;;
     tests/old_version/* | tests/campaign/*) echo old-library more-asan system-sqlite ;;
@@ -63,7 +64,7 @@ affected_by() {
 
 # Two stages part the tests of one preset between them by such a pattern: one takes what matches, the other the rest.
 wine_first='^(.*exports_test|function_test_.*|not_implemented_test|(api|resutils)_tests|c_caller_.*|old_caller_test|left_open_test'
-wine_first+='|trace_test|lifecycle_tests|samples\..*|programs\..*)$'
+wine_first+='|trace_test|preload\..*|lifecycle_tests|samples\..*|programs\..*)$'
 asan_first='^(api_tests|state_folder_tests|store_tests|store_copy_tests|fuzz\..*|stress\..*)$'
 simulators='^sim\.' long_site='^(site\.|store_etcd_|net_etcd_)' old_library='^old_version' consumers='^consumers\.'
 etcd_update='^site\.etcd_update$'  # takes two versions of etcd
@@ -129,7 +130,7 @@ stage_wine-pwsh() {
 
 stage_x86() {
   if scripts/wine --runs-x86; then
-    build mingw32 && run_tests mingw32
+    build mingw64 preload_tests && build mingw32 && run_tests mingw32
   else
     skip "x86 programs, which this system does not run; their ABI is checked"
     build mingw32 abi_tests && run_tests mingw32-abi

@@ -15,6 +15,9 @@ add_subdirectory(api)
 add_subdirectory(resutils)
 add_subdirectory(host)
 add_subdirectory(supervisor)
+if(WIN32 AND CLUSAPI_SAMPLES)
+  add_subdirectory(preload)
+endif()
 
 # The engine for several machines.
 add_subdirectory(net)

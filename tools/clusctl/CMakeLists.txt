@@ -8,11 +8,19 @@ add_executable(clusctl
   outcomes.cpp
   print.cpp properties.cpp quorum_actions.cpp records.cpp relations.cpp resource_actions.cpp run.cpp
   scenario_warnings.cpp show_actions.cpp states.cpp
-  suggest.cpp text.cpp wait.cpp $<IF:$<BOOL:${WIN32}>,process_windows.cpp,process_posix.cpp>
+  suggest.cpp text.cpp wait.cpp
   run_report.cpp value_text.cpp wait_actions.cpp)
 target_link_libraries(clusctl PRIVATE tools_views clus_config clus_engine clus_options clus_supervisor deps::cli deps::json
   $<$<BOOL:${WIN32}>:ole32>)
-add_dependencies(clusctl clushost)
+add_dependencies(clusctl clushost resutils)
+if(WIN32)
+  target_sources(clusctl PRIVATE launch_windows.cpp process_windows.cpp)
+  target_link_libraries(clusctl PRIVATE clus_preload)
+  add_dependencies(clusctl clusapi_preload cluspreload)
+else()
+  target_sources(clusctl PRIVATE library_path_posix.cpp process_posix.cpp)
+  target_link_libraries(clusctl PRIVATE ${CMAKE_DL_LIBS})
+endif()
 add_subdirectory(file)
 target_link_libraries(clusctl PRIVATE clusctl_file)
 target_link_libraries(clusctl PRIVATE clus_version)

@@ -98,6 +98,7 @@ std::vector<Command> general_commands() {
         {"--ip", "ADDRESS/PREFIX", "an address of that cluster, 10.0.0.10/24", true},
         {"--resource-dll", "TYPE=FILE", "let this resource DLL run the resources of the type; once for each", true},
         {"--instant", {}, "nothing takes time, so nothing is pending (CLUSAPI_INSTANT=1)"},
+        {"--no-preload", {}, "do not make the command load the cluster libraries of clusctl"},
         {"--keep", "WHEN", "keep the folder: failed (default), always or never", false, {}, 0, keep_words}},
        "Run a command with clusters of its own",
        "The command, and what it starts, sees an empty state folder that nobody else uses (CLUSAPI_STATE_DIR), or one "

@@ -20,6 +20,9 @@ void set_variable(const char* name, const char* value);
 // call of the API, at which the library reads it.
 void leave_trace_to_command();
 
+// Whether a command, and all that it starts, gets the cluster libraries that clusctl uses.
+enum class Preload { Off, On };
+
 // A new state folder for this process and all that it starts, and for nobody else. It is deleted with this object, and what was
 // started and still runs is ended first. When this process is killed that is done as well: on Windows the folder goes with the
 // next one that is made.
@@ -32,7 +35,7 @@ class OwnStateFolder {
 
   // Runs a command to its end, and passes signals on to it. Returns its exit status, 128 and the number of the signal that has
   // ended it, 127 when it is not found or 126 when it cannot be started, of which the standard error tells.
-  int run(std::vector<std::string> command) const;
+  int run(std::vector<std::string> command, Preload preload) const;
 
   // How the last command has ended. Interrupted: by Ctrl+C, or after a signal that was passed on.
   enum class Ending { NotStarted, ByItself, Interrupted };

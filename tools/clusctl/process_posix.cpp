@@ -16,6 +16,7 @@
 #include <thread>
 
 #include "failure.hpp"
+#include "library_path_posix.hpp"
 #include "process.hpp"
 #include "text.hpp"
 
@@ -169,7 +170,9 @@ std::optional<int> held_signal() {
   return signal > 0 ? std::optional(kSignalBase + signal) : std::nullopt;
 }
 
-int OwnStateFolder::run(std::vector<std::string> command) const {
+int OwnStateFolder::run(std::vector<std::string> command, Preload preload) const {
+  std::optional<LibraryPath> libraries;
+  if (preload == Preload::On) libraries.emplace(keeper_->folder + "/.clusctl-libraries");
   std::vector<char*> words;
   for (auto& word : command) words.push_back(word.data());
   words.push_back(nullptr);

@@ -8,6 +8,10 @@
 #include <thread>
 
 #include "failure.hpp"
+#include "launch_windows.hpp"
+#include "preload/files.hpp"
+#include "preload/preload.hpp"
+#include "preload/report.hpp"
 #include "process.hpp"
 #include "text.hpp"
 
@@ -36,17 +40,17 @@ void delete_folder(const std::filesystem::path& folder) {
   }
 }
 
-// A word of a command line as programs take it apart: quotes around it, and backslashes doubled where a quote follows.
-std::wstring quoted(const std::wstring& word) {
-  if (!word.empty() && word.find_first_of(L" \t\"") == std::wstring::npos) return word;
-  std::wstring text = L"\"";
-  std::size_t backslashes = 0;
-  for (const wchar_t letter : word) {
-    if (letter == L'"') text.append(backslashes + 1, L'\\');
-    backslashes = letter == L'\\' ? backslashes + 1 : 0;
-    text += letter;
-  }
-  return text.append(backslashes, L'\\') + L"\"";
+// Explains why CreateProcessW failed, and returns the exit status for that.
+int report_failed_start(const std::string& program, DWORD error) {
+  const bool is_missing = error == ERROR_FILE_NOT_FOUND || error == ERROR_PATH_NOT_FOUND;
+  const std::string reason = is_missing ? "command not found" : std::system_category().message(static_cast<int>(error));
+  print_safe_line(stderr, "clusctl: %s: %s", program.c_str(), reason.c_str());
+  return is_missing ? 127 : 126;
+}
+
+void print_warnings(clus::preload::Report& report) {
+  for (const auto& warning : report.take_warnings()) print_safe_line(stderr, "Warning: %s", warning.c_str());
+  std::fflush(stderr);
 }
 
 // Folders are called clusctl-run-<process>-<time>: those of processes that are no more were left behind.
@@ -90,7 +94,7 @@ OwnStateFolder::OwnStateFolder() : keeper_(std::make_unique<Keeper>()) {
   SetEnvironmentVariableW(kVariable, keeper_->folder.c_str());
   keeper_->job = CreateJobObjectW(nullptr, nullptr);
   JOBOBJECT_EXTENDED_LIMIT_INFORMATION limits{};
-  limits.BasicLimitInformation.LimitFlags = JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE;
+  limits.BasicLimitInformation.LimitFlags = JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE | JOB_OBJECT_LIMIT_BREAKAWAY_OK;
   SetInformationJobObject(keeper_->job, JobObjectExtendedLimitInformation, &limits, sizeof limits);
 }
 
@@ -123,9 +127,10 @@ void leave_trace_to_command() {
   SetEnvironmentVariableW(kTrace, value.c_str());
 }
 
-int OwnStateFolder::run(std::vector<std::string> command) const {
-  std::wstring line;
-  for (const auto& word : command) line += (line.empty() ? L"" : L" ") + quoted(wide(word));
+int OwnStateFolder::run(std::vector<std::string> command, Preload preload) const {
+  Launch launch = prepare_launch(command);
+  clus::preload::stop_inherited_preloading();
+  clus::preload::Report report(keeper_->folder.wstring() + L".warnings");
   STARTUPINFOW how{};
   how.cb = sizeof how;
   how.dwFlags = STARTF_USESTDHANDLES;
@@ -133,17 +138,21 @@ int OwnStateFolder::run(std::vector<std::string> command) const {
   how.hStdOutput = GetStdHandle(STD_OUTPUT_HANDLE);
   how.hStdError = GetStdHandle(STD_ERROR_HANDLE);
   PROCESS_INFORMATION started{};
-  if (!CreateProcessW(nullptr, line.data(), nullptr, nullptr, TRUE, CREATE_SUSPENDED, nullptr, nullptr, &how,
-                      &started)) {
-    const DWORD error = GetLastError();
-    std::fprintf(stderr, "clusctl: %s: %s\n", one_line(command.front()).c_str(), failure(error).text.c_str());
-    return error == ERROR_FILE_NOT_FOUND || error == ERROR_PATH_NOT_FOUND ? 127 : 126;
-  }
+  if (!CreateProcessW(launch.program.empty() ? nullptr : launch.program.c_str(), launch.command_line.data(), nullptr,
+                      nullptr, TRUE, CREATE_SUSPENDED, nullptr, nullptr, &how, &started))
+    return report_failed_start(command.front(), GetLastError());
   keeper_->has_started = true;
   AssignProcessToJobObject(keeper_->job, started.hProcess);
+  if (preload == Preload::On) {
+    const HMODULE library = GetModuleHandleW(clus::preload::kClusapi.file);
+    clus::preload::preload(started.hProcess, started.hThread, clus::preload::folder_of(library));
+  }
+  print_warnings(report);
   ResumeThread(started.hThread);
   CloseHandle(started.hThread);
-  WaitForSingleObject(started.hProcess, INFINITE);
+  constexpr DWORD kPollMs = 200;
+  while (WaitForSingleObject(started.hProcess, kPollMs) == WAIT_TIMEOUT) print_warnings(report);
+  print_warnings(report);
   DWORD status = 0;
   GetExitCodeProcess(started.hProcess, &status);
   CloseHandle(started.hProcess);

@@ -7,12 +7,19 @@
 #include "process.hpp"
 #include "run_report.hpp"
 #include "scenario_warnings.hpp"
+#include "text.h"
+extern "C" {
+#include "error_text.h"
+}
 
 namespace clusctl {
 
 int run_command(const Call& call) {
   if (call.has("--from") && (call.has("--node") || call.has("--ip")))
     throw WrongUsage{"the file of --from has the nodes and addresses; leave out --node and --ip", call.command->words};
+  if (!find_own_function("ClusapiGetErrorCause"))
+    throw Failure{kFailed, "clusctl loaded the clusapi.dll of Windows, which manages production clusters",
+                  "Copy the DLLs of the package into the folder of clusctl.exe."};
   hold_signals();
   leave_trace_to_command();
   if (call.has("--instant")) set_variable("CLUSAPI_INSTANT", "1");
@@ -28,7 +35,8 @@ int run_command(const Call& call) {
   if (!nodes.empty()) form_cluster(call.cluster.empty() ? "C1" : call.cluster, nodes, call.list("--ip"));
   dlls.register_types();
   if (const auto interrupted = held_signal()) return *interrupted;
-  return report.finish(folder.run(call.words));
+  report.begin();
+  return report.finish(folder.run(call.words, call.has("--no-preload") ? Preload::Off : Preload::On));
 }
 
 }  // namespace clusctl

@@ -7,6 +7,7 @@
 
 #include "base/contains.hpp"
 #include "config/config.hpp"
+#include "engine/use_marker.hpp"
 #include "failure.hpp"
 #include "text.hpp"
 
@@ -48,6 +49,10 @@ void show_end_of_log(const std::string& file, std::int64_t begin) {
   for (const auto& line : lines) print_safe_line(stderr, "  %s", line.c_str());
 }
 
+std::filesystem::path unused_marker(const OwnStateFolder& folder) {
+  return system_path(folder.path()) / clus::engine::kUnusedMarker;
+}
+
 void tell_of_kept(const std::string& folder) {
 #if defined(_WIN32)
   const std::string setting = "$env:CLUSAPI_STATE_DIR = " + for_shell(folder) + ";";
@@ -71,14 +76,25 @@ RunReport::RunReport(const Call& call, OwnStateFolder& folder)
   log_begin_ = size_of_log(log_);
 }
 
+void RunReport::begin() const {
+  std::error_code ignored;  // on Windows the folder does not exist before its first use
+  std::filesystem::create_directory(unused_marker(folder_), ignored);
+}
+
 int RunReport::finish(int status) const {
   const bool has_failed = status != 0 && folder_.ending() == OwnStateFolder::Ending::ByItself;
   std::error_code error;
+  const bool was_still_marked = std::filesystem::remove(unused_marker(folder_), error);
   const bool is_used = !std::filesystem::is_empty(system_path(folder_.path()), error) && !error;
   if (has_failed && is_used) {
     std::fprintf(stderr, "clusctl: The command has failed with the exit status %d.\n", status);
     show_end_of_log(log_, log_begin_);
   }
+  if ((was_still_marked || !is_used) && folder_.ending() == OwnStateFolder::Ending::ByItself)
+    std::fputs(
+        "Warning: The command never used the clusters of this run. If it calls the cluster API, it loaded another "
+        "library or changed CLUSAPI_STATE_DIR.\n",
+        stderr);
   if (is_used && (keep_ == "always" || (keep_ == "failed" && has_failed))) {
     folder_.keep();
     tell_of_kept(folder_.path());

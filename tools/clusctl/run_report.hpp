@@ -16,7 +16,11 @@ class RunReport {
   // Made once the folder is there, and before anything is logged. Throws WrongUsage for a wrong value of --keep.
   RunReport(const Call& call, OwnStateFolder& folder);
 
-  // Shows the log if the command has failed, and keeps the folder as --keep says. Returns the status.
+  // Marks the folder as unused. Called after the set-up, just before the command starts.
+  void begin() const;
+
+  // Shows the log if the command failed, warns if it never opened the folder, and keeps the folder as --keep says.
+  // Returns the status.
   int finish(int status) const;
 
  private:

@@ -119,6 +119,7 @@ clusctl_tests(run_test.sh
 clusctl_tests(run_test.sh
   CASES
     failed_command_shows_the_log_and_keeps_the_folder
+    command_that_never_uses_its_clusters_gets_a_warning
     instant_run_passes_that_on
     trace_of_a_run_has_only_the_calls_of_its_command
   NATIVE_CASES

@@ -61,6 +61,18 @@ trace_of_a_run_has_only_the_calls_of_its_command() {
   ! grep -F 'CreateCluster(' "$err" || fail 'the calls of run are in the trace'
 }
 
+command_that_never_uses_its_clusters_gets_a_warning() {
+  ctl run --node A -- "$own" --version
+  expect_code 0
+  expect_err 'Warning: The command never used the clusters of this run.'
+  ctl run -- "$own" --version
+  expect_err 'never used'
+  ctl run --node A -- "$own" node list # reading is enough
+  expect_empty "$err"
+  ctl run -- "$own" cluster create C --node A
+  expect_empty "$err"
+}
+
 instant_run_passes_that_on() {
   ctl run --node A --ip 10.0.0.10/24 --instant -- "$own" group offline 'Cluster Group'
   expect_code 0

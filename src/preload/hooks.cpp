@@ -1,0 +1,104 @@
+// clusapi_preload.dll: preloads the libraries into the children of its process, and redirects full paths to System32.
+//
+// Every variant of CreateProcess and of LoadLibrary ends in one call from kernelbase.dll to ntdll.dll. So two import
+// slots cover all callers, and no code is patched.
+#include <windows.h>
+#include <winternl.h>
+
+#include <atomic>
+#include <new>
+
+#include "preload/files.hpp"
+#include "preload/image.hpp"
+#include "preload/preload.hpp"
+#include "preload/report.hpp"
+
+namespace clus::preload {
+namespace {
+
+HMODULE this_module = nullptr;
+std::atomic<bool> is_stopped{false};
+
+NTSTATUS(NTAPI* next_create_process)(HANDLE*, HANDLE*, ULONG, ULONG, void*, void*, ULONG, ULONG, void*, void*, void*);
+NTSTATUS(NTAPI* next_load_dll)(void*, void*, UNICODE_STRING*, HMODULE*);
+
+// Runs `work` for a caller that expects neither an exception nor a new last error. Returns false without memory.
+template <class Work>
+bool run_guarded(Work work) {
+  const DWORD error = GetLastError();
+  try {
+    work();
+  } catch (const std::bad_alloc&) {
+    return false;
+  }
+  SetLastError(error);
+  return true;
+}
+
+constexpr auto kNoMemory = static_cast<NTSTATUS>(STATUS_NO_MEMORY);
+
+// CreateProcess always creates the initial thread suspended, and resumes it later.
+NTSTATUS NTAPI create_process(HANDLE* process, HANDLE* thread, ULONG process_access, ULONG thread_access,
+                              void* process_attributes, void* thread_attributes, ULONG process_flags,
+                              ULONG thread_flags, void* parameters, void* information, void* attributes) {
+  const NTSTATUS status =
+      next_create_process(process, thread, process_access, thread_access, process_attributes, thread_attributes,
+                          process_flags, thread_flags, parameters, information, attributes);
+  if (status >= 0 && !is_stopped && !run_guarded([&] { preload(*process, *thread, folder_of(this_module)); }))
+    TerminateProcess(*process, STATUS_NO_MEMORY);
+  return status;
+}
+
+// Returns our file for the full path of a cluster library of Windows, and an empty string for all other names.
+std::wstring replacement_for(std::wstring_view name) {
+  const std::wstring file(file_name(name));
+  for (const Library& each : {kClusapi, kResutils}) {
+    if (!same_path(file, each.file) && !same_path(file + L".dll", each.file)) continue;
+    if (is_in_system_folder(std::wstring(name))) return folder_of(this_module) + each.file;
+  }
+  return {};
+}
+
+NTSTATUS NTAPI load_dll(void* search_path, void* flags, UNICODE_STRING* name, HMODULE* module) {
+  std::wstring ours;
+  if (!run_guarded([&] { ours = replacement_for({name->Buffer, name->Length / sizeof(wchar_t)}); })) return kNoMemory;
+  UNICODE_STRING replaced{};
+  RtlInitUnicodeString(&replaced, ours.c_str());
+  return next_load_dll(search_path, flags, ours.empty() ? name : &replaced, module);
+}
+
+template <class Function>
+bool hook(const char* name, Function replacement, Function& next) {
+  void** const slot = import_slot(GetModuleHandleW(L"kernelbase.dll"), name);
+  if (!slot) return false;
+  next = reinterpret_cast<Function>(*slot);
+  return overwrite(GetCurrentProcess(), slot, &replacement, sizeof replacement);
+}
+
+void attach() {
+  restore_own_headers();
+  const std::wstring program = program_of(GetCurrentProcess());
+  const std::wstring system = folder_of(GetModuleHandleW(L"kernel32.dll"));
+  for (const Library& each : {kClusapi, kResutils})
+    if (GetModuleHandleW((system + each.file).c_str()))
+      report(program + L" loaded the " + each.file + L" of Windows first. Copy " + folder_of(this_module) + each.file +
+             L" into the folder of that program.");
+  if (!hook("NtCreateUserProcess", create_process, next_create_process) || !hook("LdrLoadDll", load_dll, next_load_dll))
+    report(program +
+           L" and its child processes may use the cluster libraries of Windows: its calls of CreateProcess or "
+           L"LoadLibrary cannot be intercepted.");
+}
+
+}  // namespace
+}  // namespace clus::preload
+
+extern "C" __declspec(dllexport) void ClusapiStopPreloading() { clus::preload::is_stopped = true; }
+
+extern "C" BOOL WINAPI DllMain(HINSTANCE module, DWORD reason, LPVOID) {
+  using namespace clus::preload;
+  if (reason != DLL_PROCESS_ATTACH) return TRUE;
+  // The hooks are never removed, so the module must stay.
+  return GetModuleHandleExW(GET_MODULE_HANDLE_EX_FLAG_PIN | GET_MODULE_HANDLE_EX_FLAG_FROM_ADDRESS,
+                            reinterpret_cast<LPCWSTR>(module), &this_module) &&
+         run_guarded(attach);
+}

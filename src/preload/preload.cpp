@@ -1,0 +1,180 @@
+#include "preload/preload.hpp"
+
+#include <algorithm>
+
+#include "preload/files.hpp"
+#include "preload/handle.hpp"
+#include "preload/image.hpp"
+#include "preload/report.hpp"
+
+namespace clus::preload {
+namespace {
+
+// Why a process did not get the libraries. Empty: it did.
+using Obstacle = std::wstring;
+
+Obstacle failed(const wchar_t* what) {
+  const DWORD error = GetLastError();
+  return what + (L" (error " + std::to_wstring(error) + L")");
+}
+
+template <class Function>
+Function find_export(const wchar_t* module, const char* name) {
+  const HMODULE loaded = GetModuleHandleW(module);
+  return loaded ? reinterpret_cast<Function>(reinterpret_cast<void (*)()>(GetProcAddress(loaded, name))) : nullptr;
+}
+
+// ---- what kind of process it is ----------------------------------------------------------------------------------------
+
+bool is_wow64(HANDLE process) {
+  BOOL result = FALSE;
+  return IsWow64Process(process, &result) && result;
+}
+
+// An AnyCPU program says x86 in its header, and runs natively.
+bool runs_as_arm(HANDLE process, const Image& image) {
+  if (image.machine() != IMAGE_FILE_MACHINE_I386) return image.machine() != IMAGE_FILE_MACHINE_AMD64;
+  const auto get_machines = find_export<BOOL(WINAPI*)(HANDLE, USHORT*, USHORT*)>(L"kernel32.dll", "IsWow64Process2");
+  USHORT emulated = 0, native = 0;
+  return get_machines && get_machines(process, &emulated, &native) && emulated == IMAGE_FILE_MACHINE_UNKNOWN &&
+         native == IMAGE_FILE_MACHINE_ARM64;
+}
+
+bool loads_only_signed_dlls(HANDLE process) {
+  PROCESS_MITIGATION_BINARY_SIGNATURE_POLICY policy{};
+  return GetProcessMitigationPolicy(process, ProcessSignaturePolicy, &policy, sizeof policy) &&
+         (policy.MicrosoftSignedOnly || policy.StoreSignedOnly);
+}
+
+// Another account, or a sandbox, may have no access to our files. Returns true unless that is known to be so.
+bool may_load(HANDLE process, const std::wstring& file) {
+  HANDLE opened = nullptr;
+  const Handle primary(OpenProcessToken(process, TOKEN_DUPLICATE, &opened) ? opened : nullptr);
+  const Handle token(primary && DuplicateToken(primary.get(), SecurityIdentification, &opened) ? opened : nullptr);
+  constexpr SECURITY_INFORMATION kParts =
+      OWNER_SECURITY_INFORMATION | GROUP_SECURITY_INFORMATION | DACL_SECURITY_INFORMATION;
+  DWORD cb = 0;
+  GetFileSecurityW(file.c_str(), kParts, nullptr, 0, &cb);
+  std::vector<char> descriptor(cb);
+  // A file server decides by its own groups.
+  if (!token || file.starts_with(L"\\\\") || GetDriveTypeW(file.substr(0, 3).c_str()) == DRIVE_REMOTE ||
+      !GetFileSecurityW(file.c_str(), kParts, descriptor.data(), cb, &cb))
+    return true;
+  GENERIC_MAPPING mapping{FILE_GENERIC_READ, FILE_GENERIC_WRITE, FILE_GENERIC_EXECUTE, FILE_ALL_ACCESS};
+  PRIVILEGE_SET privileges{};
+  DWORD cb_privileges = sizeof privileges, granted = 0;
+  BOOL is_allowed = FALSE;
+  return !AccessCheck(descriptor.data(), token.get(), FILE_READ_DATA, &mapping, &privileges, &cb_privileges, &granted,
+                      &is_allowed) ||
+         is_allowed;
+}
+
+// ---- three ways to load ------------------------------------------------------------------------------------------------
+
+std::string ascii(std::wstring_view text) {
+  std::string narrow;
+  for (const wchar_t unit : text) narrow += static_cast<char>(unit);
+  return narrow;
+}
+
+// Returns the folder or its 8.3 form, whichever fits into an import directory.
+std::optional<std::string> importable(const std::wstring& folder) {
+  wchar_t short_form[MAX_PATH] = L"";
+  GetShortPathNameW(folder.c_str(), short_form, MAX_PATH);
+  for (const std::wstring& form : {folder, std::wstring(short_form)}) {
+    if (form.empty() || (form + kHooks.file).size() >= MAX_PATH) continue;
+    if (std::all_of(form.begin(), form.end(), [](wchar_t unit) { return unit < 0x80; })) return ascii(form);
+  }
+  return {};
+}
+
+// The libraries are loaded before all other imports.
+bool load_by_import(const Image& image, const std::wstring& folder, const std::vector<Library>& libraries) {
+  const auto prefix = importable(folder);
+  if (!prefix || image.is_managed()) return false;
+  std::vector<Import> imports;
+  for (const Library& each : libraries) imports.push_back({*prefix + ascii(each.file), each.function});
+  return image.prepend_imports(imports);
+}
+
+// The libraries are loaded after the imports, and before the entry point. kernel32.dll has one address in all processes
+// of an architecture.
+Obstacle load_by_apc(HANDLE process, HANDLE thread, const std::wstring& folder, const std::vector<Library>& libraries) {
+  const auto load_library = find_export<PAPCFUNC>(L"kernel32.dll", "LoadLibraryW");
+  for (const Library& each : libraries) {
+    const std::wstring path = folder + each.file;
+    const std::size_t cb = (path.size() + 1) * sizeof(wchar_t);
+    void* const copy = VirtualAllocEx(process, nullptr, cb, MEM_RESERVE | MEM_COMMIT, PAGE_READWRITE);
+    if (!copy || !WriteProcessMemory(process, copy, path.c_str(), cb, nullptr) ||
+        !QueueUserAPC(load_library, thread, reinterpret_cast<ULONG_PTR>(copy)))
+      return failed(L"its memory cannot be written");
+  }
+  return {};
+}
+
+Handle inheritable(HANDLE handle) {
+  HANDLE copy = nullptr;
+  DuplicateHandle(GetCurrentProcess(), handle, GetCurrentProcess(), &copy, 0, TRUE, DUPLICATE_SAME_ACCESS);
+  return Handle(copy);
+}
+
+// A program of the other architecture does the work, and reports its own obstacles.
+Obstacle load_by_helper(HANDLE process, HANDLE thread, const std::wstring& folder) {
+  const std::wstring other = folder_of_other_architecture(folder), architecture = kOtherArchitecture;
+  if (other.empty())
+    return L"it is an " + architecture + L" program; copy the " + architecture + L" binaries to " + folder +
+           architecture;
+  const Handle handles[] = {inheritable(process), inheritable(thread)};
+  std::wstring line = kHelper;
+  for (const Handle& each : handles) line += L' ' + std::to_wstring(HandleToULong(each.get()));
+  STARTUPINFOW how{};
+  how.cb = sizeof how;
+  PROCESS_INFORMATION started{};
+  if (!CreateProcessW((other + kHelper).c_str(), line.data(), nullptr, nullptr, TRUE, DETACHED_PROCESS, nullptr,
+                      nullptr, &how, &started))
+    return failed(L"cluspreload.exe cannot be started");
+  const Handle helper(started.hProcess), helper_thread(started.hThread);
+  WaitForSingleObject(helper.get(), INFINITE);
+  DWORD status = 1;
+  GetExitCodeProcess(helper.get(), &status);
+  return status == 0 ? Obstacle() : other + kHelper + L" failed with exit status " + std::to_wstring(status);
+}
+
+// A process does not start if one of its imports cannot be loaded, so all known causes of that are checked first.
+Obstacle load_libraries(HANDLE process, HANDLE thread, const std::wstring& folder) {
+  if (!has_own_architecture(process)) return load_by_helper(process, thread, folder);
+  const auto image = Image::of(process);
+  if (!image) return failed(L"its memory cannot be read");
+  if (runs_as_arm(process, *image)) return L"there is no build for ARM programs";
+  if (loads_only_signed_dlls(process)) return L"it loads only DLLs that Microsoft has signed";
+  std::vector<Library> libraries;
+  for (const Library& each : {kClusapi, kResutils, kHooks}) {
+    const std::wstring path = folder + each.file;
+    if (!is_file(path))
+      report(path + L" is missing, so programs may use the cluster libraries of Windows. Copy it from the package.");
+    else if (!may_load(process, path))
+      return L"its account cannot read " + path;
+    else
+      libraries.push_back(each);
+  }
+  return load_by_import(*image, folder, libraries) ? Obstacle() : load_by_apc(process, thread, folder, libraries);
+}
+
+}  // namespace
+
+bool has_own_architecture(HANDLE process) { return is_wow64(process) == is_wow64(GetCurrentProcess()); }
+
+void preload(HANDLE process, HANDLE thread, const std::wstring& folder) {
+  if (!process) return;  // Wine started a Linux program
+  const std::wstring program = program_of(process);
+  if (same_path(file_name(program), kHelper)) return;
+  if (const Obstacle obstacle = load_libraries(process, thread, folder); !obstacle.empty())
+    report(program + L" and its child processes may use the cluster libraries of Windows. Preloading failed: " +
+           obstacle);
+}
+
+void stop_inherited_preloading() {
+  if (const auto stop = find_export<void (*)()>(kHooks.file, kHooks.function)) stop();
+}
+
+}  // namespace clus::preload

@@ -1,0 +1,41 @@
+"""`clusctl run` gives Linux programs its libraries.  posix_test.py CLUSCTL PROBE"""
+import os
+import pathlib
+import subprocess
+import sys
+import tempfile
+import unittest
+
+CLUSCTL, PROBE = map(pathlib.Path, sys.argv[1:3])
+
+
+def run(*arguments, **environment):
+    return subprocess.run([CLUSCTL, "run", *arguments], env={**os.environ, **environment}, capture_output=True,
+                          text=True, check=True)
+
+
+class LibraryPath(unittest.TestCase):
+    def test_program_finds_the_libraries_by_each_name(self):
+        for name in "libclusapi.so", "libclusapi.so.1", "libresutils.so", "libresutils.so.1":
+            self.assertEqual(run(PROBE, name).stdout.strip(), str((CLUSCTL.parent / name).resolve()))
+
+    def test_nested_run_finds_them(self):
+        found = run(CLUSCTL, "run", PROBE, "libresutils.so").stdout.strip()
+        self.assertEqual(found, str((CLUSCTL.parent / "libresutils.so").resolve()))
+
+    def test_other_files_beside_them_are_not_exposed(self):
+        names = run("sh", "-c", 'ls "$LD_LIBRARY_PATH"', LD_LIBRARY_PATH="").stdout.split()
+        self.assertEqual({name.split(".")[0] for name in names} - {"libclusapi-net"}, {"libclusapi", "libresutils"})
+
+    def test_path_of_the_user_is_kept(self):
+        self.assertRegex(run("printenv", "LD_LIBRARY_PATH", LD_LIBRARY_PATH="/mine").stdout, "^/[^:]+:/mine\n")
+
+    def test_option_turns_it_off(self):
+        self.assertEqual(run("--no-preload", "printenv", "LD_LIBRARY_PATH", LD_LIBRARY_PATH="/mine").stdout, "/mine\n")
+
+    def test_folder_that_cannot_be_in_the_path_gives_a_warning(self):
+        with tempfile.TemporaryDirectory(suffix="a:b") as folder:
+            self.assertIn("set TMPDIR", run("true", TMPDIR=folder).stderr)
+
+
+unittest.main(argv=sys.argv[:1])

@@ -1,0 +1,175 @@
+"""`clusctl run` gives Windows programs its libraries. Wine's own DLLs play those of Windows.
+
+  windows_test.py WINE BUILD [OTHER_BUILD]
+
+With the build folder of the other architecture, it tests x64 and x86 programs that start each other instead.
+"""
+import os
+import pathlib
+import shutil
+import struct
+import subprocess
+import sys
+import tempfile
+import unittest
+
+WINE, BUILD, *OTHER = (pathlib.Path(each).absolute() for each in sys.argv[1:])
+PACKAGE = "clusctl.exe", "clusapi.dll", "resutils.dll", "clusapi_preload.dll", "cluspreload.exe"
+BOTH_OURS = ["ours", "ours"]
+
+
+def windows(path):
+    return "Z:" + str(path).replace("/", "\\")
+
+
+def mark_as_managed(program):
+    """Gives a program the header of an IL-only assembly, at the start of its first section."""
+    image = bytearray(program.read_bytes())
+    optional = struct.unpack_from("<I", image, 60)[0] + 24
+    sections = optional + struct.unpack_from("<H", image, optional - 4)[0]
+    rva, _, offset = struct.unpack_from("<III", image, sections + 12)
+    struct.pack_into("<IHHIII52x", image, offset, 72, 2, 5, 0, 0, 1)
+    struct.pack_into("<II", image, sections - 16, rva, 72)
+    program.write_bytes(image)
+
+
+class Case(unittest.TestCase):
+    def setUp(self):
+        self.root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.work = self.copy_programs(BUILD, "my tests")
+        self.package = self.install(BUILD, "x64/bin")
+        self.environment = {**os.environ, "LC_ALL": "C.UTF-8"}
+
+    def copy_programs(self, build, name):
+        return shutil.copytree(build / "tests/preload/programs", self.root / name)
+
+    def install(self, build, name):
+        (self.root / name).mkdir(parents=True)
+        for file in PACKAGE:
+            shutil.copy(build / "bin" / file, self.root / name)
+        return self.root / name
+
+    def run_command(self, *arguments, status=0):
+        """Returns the lines of standard output, and keeps standard error."""
+        done = subprocess.run([WINE, self.package / "clusctl.exe", "run", "--keep=never", "--node=N1", *arguments],
+                              cwd=self.work, env=self.environment, stdin=subprocess.DEVNULL, capture_output=True,
+                              encoding="utf-8", errors="replace")
+        self.errors = done.stderr
+        self.assertEqual(done.returncode, status, done.stdout + done.stderr)
+        return done.stdout.splitlines()
+
+
+class Preload(Case):
+    def test_program_that_imports_them(self):
+        before = {file: file.read_bytes() for file in self.work.iterdir()}
+        self.assertEqual(self.run_command("probe_imports"), BOTH_OURS)
+        self.assertEqual(self.errors, "")
+        self.assertEqual({file: file.read_bytes() for file in self.work.iterdir()}, before)
+
+    def test_program_whose_dll_imports_them(self):
+        self.assertEqual(self.run_command("probe_plugin_user"), BOTH_OURS)
+
+    def test_plugin_that_imports_them(self):
+        self.assertEqual(self.run_command("probe", "plugin", "probe_plugin.dll"), BOTH_OURS)
+
+    def test_load_by_any_name(self):
+        for name in "clusapi", r"C:\Windows\System32\CLUSAPI.dll", "c:/windows/system32/resutils":
+            self.assertEqual(self.run_command("probe", "load", name), ["ours"], name)
+
+    def test_load_from_system32_only(self):
+        self.assertEqual(self.run_command("probe", "system32", "clusapi.dll"), ["ours"])
+
+    def test_full_path_elsewhere_is_not_redirected(self):
+        self.assertEqual(self.run_command("probe", "load", r"C:\none\clusapi.dll", status=1), ["error 126"])
+
+    def test_descendants_however_they_are_started(self):
+        for way in "suspended", "breakaway":
+            self.assertEqual(self.run_command("probe", way, "cmd /c probe start probe_imports"), BOTH_OURS, way)
+
+    def test_descendants_without_the_environment(self):
+        self.assertEqual(self.run_command("probe", "bare", 'probe start "probe load resutils"'), ["ours"])
+
+    def test_dotnet_framework_program(self):
+        mark_as_managed(self.work / "probe.exe")
+        self.assertEqual(self.run_command("probe"), ["managed ours"])
+        self.assertEqual(self.run_command("--no-preload", "probe"), ["managed system"])
+
+    def test_package_in_a_folder_outside_the_code_page(self):
+        self.package = self.install(BUILD, "Zoë の tools")
+        self.assertEqual(self.run_command("probe", "start", "probe_imports"), BOTH_OURS)
+
+    def test_option_turns_it_off(self):
+        self.assertEqual(self.run_command("--no-preload", "probe_imports"), ["system", "system"])
+        self.assertIn("never used the clusters", self.errors)
+
+    def test_inner_run_decides_for_its_command(self):
+        self.assertEqual(self.run_command("clusctl", "run", "--node=A", "probe_imports"), BOTH_OURS)
+        self.assertEqual(self.run_command("clusctl", "run", "--no-preload", "probe_imports"), ["system", "system"])
+
+    def test_missing_file_is_named_once(self):
+        (self.package / "resutils.dll").unlink()
+        self.assertEqual(self.run_command("probe", "start", "probe load clusapi"), ["ours"])
+        self.assertEqual(self.errors.count("resutils.dll is missing"), 1, self.errors)
+
+    def test_descendant_that_got_a_system_library_is_named_though_its_output_is_hidden(self):
+        (self.package / "resutils.dll").unlink()
+        self.run_command("cmd", "/c", "probe_imports >nul 2>nul")
+        self.assertIn("probe_imports.exe loaded the resutils.dll of Windows", self.errors)
+
+    def test_clusctl_with_the_system_library_runs_nothing(self):
+        (self.package / "clusapi.dll").unlink()
+        self.assertEqual(self.run_command("probe_imports", status=1), [])
+        self.assertIn("clusapi.dll of Windows", self.errors)
+
+
+class BatchFile(Case):
+    def setUp(self):
+        super().setUp()
+        (self.work / "show.cmd").write_text("@probe print %*\n")
+
+    def test_is_found_in_path_and_passes_the_libraries_on(self):
+        tools = self.root / "more tools"
+        tools.mkdir()
+        (tools / "npm").write_text("#!/bin/sh\n")
+        (tools / "npm.cmd").write_text("@probe_imports\n@exit 7\n")
+        self.environment["WINEPATH"] = windows(tools)
+        self.assertEqual(self.run_command("npm", "test", status=7), BOTH_OURS)
+
+    def test_arguments_stay_text(self):
+        arguments = ["a b", "", "x&echo", "a>b", "k=v", "my dir\\"]
+        for command in ["show"], ["probe", "print"]:
+            self.assertEqual(self.run_command(*command, *arguments), [f"[{each}]" for each in arguments])
+
+    def test_argument_that_cmd_would_change_is_refused(self):
+        for argument in "a\necho b", "%PATH%", "5% of %cd:~1%":
+            self.assertEqual(self.run_command("show", argument, status=64), [])
+
+    def test_missing_command_is_called_so(self):
+        self.run_command("nothing", status=127)
+        self.assertIn("nothing: command not found", self.errors)
+
+
+class TwoArchitectures(Case):
+    def setUp(self):
+        super().setUp()
+        self.copy_programs(OTHER[0], "other")
+
+    def test_each_layout_of_a_package(self):
+        for name in "x86/bin", "x64/bin/x86", "win-x86/native":
+            folder = self.install(OTHER[0], name)
+            self.assertEqual(self.run_command(r"..\other\probe_imports"), BOTH_OURS, self.errors)
+            shutil.rmtree(folder)
+
+    def test_there_and_back(self):
+        for name in "x86/bin", "x64/bin/x86":
+            folder = self.install(OTHER[0], name)
+            self.assertEqual(self.run_command("probe", "start", r"..\other\probe start .\probe_imports"), BOTH_OURS)
+            self.assertEqual(self.errors, "")
+            shutil.rmtree(folder)
+
+    def test_missing_architecture_gives_a_warning(self):
+        self.assertEqual(self.run_command("probe", "start", r"..\other\probe load clusapi"), ["system"])
+        self.assertIn("it is an x86 program; copy the x86 binaries to", self.errors)
+
+
+unittest.main(argv=sys.argv[:1], defaultTest=["TwoArchitectures"] if OTHER else ["Preload", "BatchFile"])

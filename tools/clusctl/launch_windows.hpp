@@ -1,0 +1,17 @@
+#pragma once
+// Turns the arguments of a command into what CreateProcessW takes.
+#include <string>
+#include <vector>
+
+namespace clusctl {
+
+struct Launch {
+  std::wstring program;  // empty: it was not found, and CreateProcessW searches for it
+  std::wstring command_line;
+};
+
+// Finds the program in the folders that CreateProcessW searches, with the extensions of PATHEXT. A batch file is run by
+// cmd.exe. Throws WrongUsage for an argument that cannot be passed to it.
+Launch prepare_launch(const std::vector<std::string>& command);
+
+}  // namespace clusctl
