@@ -8,6 +8,30 @@
 #include "node/refusal.hpp"
 #include "program_version.h"
 
+namespace {
+
+// Returns the arguments in reverse order, as CLI11 takes them, with "--help" for "/?" wherever an option is allowed.
+std::vector<std::string> arguments_for(const CLI::App& app, int argc, char** argv) {
+  std::vector<std::string> arguments(argv + 1, argv + argc);
+  const CLI::App* command = &app;
+  for (std::size_t at = 0; at < arguments.size() && arguments[at] != "--"; ++at) {
+    std::string& argument = arguments[at];
+    if (argument == "/?") {
+      argument = "--help";
+    } else if (argument.starts_with('-')) {
+      const CLI::Option* option = command->get_option_no_throw(argument);
+      if (!option) option = app.get_option_no_throw(argument);
+      if (option && option->get_items_expected_min() > 0) ++at;
+    } else {
+      const auto named = command->get_subcommands([&](const CLI::App* each) { return each->check_name(argument); });
+      if (!named.empty()) command = named.front();
+    }
+  }
+  return {arguments.rbegin(), arguments.rend()};
+}
+
+}  // namespace
+
 int main(int argc, char** argv) {
   using namespace clus::node;
   ::umask(022);  // programs of other users have to find the daemon
@@ -25,7 +49,7 @@ int main(int argc, char** argv) {
                                declare_daemon, declare_runner})
       declare(line);
 
-    app.parse(argc, argv);
+    app.parse(arguments_for(app, argc, argv));
     if (app.get_subcommands().empty()) {
       std::cerr << app.help();
       return kWrongUsage;

@@ -39,6 +39,12 @@ class Allow(MachinesTest):
         self.assertEqual(self.rules()["names"], ["c1", "web*"])
         self.on("n1", "clusnode disallow --addresses fd00::/120")
 
+    def test_slash_question_mark_shows_help_unless_it_is_a_value(self) -> None:
+        self.assertIn("Subcommands:", self.on("n1", "clusnode '/?'"))
+        self.assertIn("--dry-run", self.on("n1", "clusnode allow --yes '/?'"))
+        self.assertIn("/?", self.on("n1", "clusnode certificate monitor --days '/?'", 64))
+        self.assertIn("no entry", self.on("n1", "clusnode disallow -- '/?'", 1))
+
     def test_wrong_usage_changes_nothing(self):
         before = self.rules()
         for command in ("allow", "disallow", "allow R --names a", "allow --names a --user root"):

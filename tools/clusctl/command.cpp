@@ -33,8 +33,22 @@ std::string synopsis(const Command& command) {
   return text;
 }
 
+std::vector<std::string> canonical_words(std::vector<std::string> words) {
+  const std::size_t noun = !words.empty() && words.front() == "wait" ? 1 : 0;
+  if (noun < words.size() && words[noun] == "role") words[noun] = "group";
+  return words;
+}
+
+std::string alias_of(const Option& option) { return option.name == "--group" ? "--role" : ""; }
+
+const Option* find_option(const std::vector<Option>& options, const std::string& name) {
+  for (const Option& each : options)
+    if (each.name == name || (!name.empty() && alias_of(each) == name)) return &each;
+  return nullptr;
+}
+
 const Command* find_command(const std::vector<std::string>& words) {
-  const std::string wanted = joined(words, " ");
+  const std::string wanted = joined(canonical_words(words), " ");
   for (const auto& command : commands()) {
     if (command.words == wanted) return &command;
     const std::size_t last = command.words.rfind(' ') + 1;  // 0 where there is one word
@@ -44,16 +58,18 @@ const Command* find_command(const std::vector<std::string>& words) {
 }
 
 std::vector<std::string> next_words(const std::string& first) {
+  const std::string object = canonical_words({first}).front();
   std::vector<std::string> words;
   for (const auto& command : commands()) {
     const std::size_t blank = command.words.find(' ');
     const std::string begin = command.words.substr(0, blank);
     if (command.hidden) continue;
     if (first.empty() && (words.empty() || words.back() != begin)) words.push_back(begin);
-    if (first != begin || blank == std::string::npos) continue;
+    if (object != begin || blank == std::string::npos) continue;
     words.push_back(command.words.substr(blank + 1));
     if (!command.alias.empty()) words.push_back(command.alias);
   }
+  if (std::find(words.begin(), words.end(), "group") != words.end()) words.emplace_back("role");
   return words;
 }
 

@@ -51,6 +51,15 @@ const std::vector<Option>& common_options();
 // "clusctl group move GROUP [NODE] [options]"
 std::string synopsis(const Command& command);
 
+// Replaces the alias "role" with "group" in the words that name a command.
+std::vector<std::string> canonical_words(std::vector<std::string> words);
+
+// The other long name of an option, or an empty string.
+std::string alias_of(const Option& option);
+
+// The option with this name or alias, or null.
+const Option* find_option(const std::vector<Option>& options, const std::string& name);
+
 // The command of these words, or null.
 const Command* find_command(const std::vector<std::string>& words);
 

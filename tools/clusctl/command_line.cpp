@@ -32,12 +32,6 @@ bool begins_a_command(const std::string& word) {
   throw WrongUsage{what + (meant.empty() ? "; there are: " + all : meant), object};
 }
 
-const Option* find_option(const std::vector<Option>& options, const std::string& name) {
-  const auto found =
-      std::find_if(options.begin(), options.end(), [&](const Option& each) { return each.name == name; });
-  return found == options.end() ? nullptr : &*found;
-}
-
 bool takes_value(const std::string& word) {
   if (const Option* common = find_option(common_options(), word)) return !common->value.empty();
   return std::any_of(commands().begin(), commands().end(), [&](const Command& each) {
@@ -57,8 +51,11 @@ Split split(const Words& arguments) {
   while (at < arguments.size() && !find_command(found.command)) {
     if (!found.command.empty() && !begins_a_command(found.command.front())) break;
     const std::string& word = arguments[at++];
-    if (only_words || !word.starts_with('-')) {
+    if (!only_words && word == "/?") {
+      found.rest.emplace_back("--help");
+    } else if (only_words || !word.starts_with('-')) {
       found.command.push_back(word);
+      found.command = canonical_words(found.command);
       if (found.command.size() > 1) break;
     } else if (word == "--") {
       only_words = true;
@@ -75,7 +72,8 @@ Split split(const Words& arguments) {
 // ---- what stands behind the command ---------------------------------------------------------------------------------
 
 void declare(CLI::App& app, const Option& option) {
-  const std::string name = option.name == "--help" ? "-h,--help" : option.name;
+  std::string name = option.name == "--help" ? "-h,--help" : option.name;
+  if (const std::string alias = alias_of(option); !alias.empty()) name += "," + alias;
   if (option.value.empty())
     app.add_flag(name);
   else
@@ -151,8 +149,20 @@ void check_encoding(const Call& call) {
   }
 }
 
+// Replaces "/?" with "--help" wherever an option is allowed.
+void translate_help_switch(const Command& command, Words& words) {
+  for (std::size_t at = 0; at < words.size() && words[at] != "--"; ++at) {
+    if (words[at] == "/?") words[at] = "--help";
+    if (command.carries && !reads_as_option(words[at])) return;
+    const Option* option = find_option(command.options, words[at]);
+    if (!option) option = find_option(common_options(), words[at]);
+    if (option && !option->value.empty()) ++at;
+  }
+}
+
 void read_rest(Words rest, CommandLine& line) {
   const Command& command = *line.call.command;
+  translate_help_switch(command, rest);
   const std::string last = rest.empty() ? std::string() : rest.back();
   CLI::App app;
   app.allow_windows_style_options(false);

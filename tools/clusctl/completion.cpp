@@ -74,9 +74,7 @@ Register-ArgumentCompleter -Native -CommandName clusctl -ScriptBlock {
 
 const Option* option_of(const Command* command, const std::string& name) {
   for (const auto* options : {command ? &command->options : &common_options(), &common_options()}) {
-    const auto found =
-        std::find_if(options->begin(), options->end(), [&](const auto& each) { return each.name == name; });
-    if (found != options->end()) return &*found;
+    if (const Option* found = find_option(*options, name)) return found;
   }
   return nullptr;
 }
@@ -126,7 +124,10 @@ Words candidates(const Before& before, const std::string& last) {
     Words names;
     for (const auto* options : {before.command ? &before.command->options : nullptr, &common_options()}) {
       if (!options) continue;
-      for (const auto& each : *options) names.push_back(each.name);
+      for (const auto& each : *options) {
+        names.push_back(each.name);
+        if (const std::string alias = alias_of(each); !alias.empty()) names.push_back(alias);
+      }
     }
     return names;
   }

@@ -64,7 +64,8 @@ std::string item(const std::string& left, const std::string& right, std::size_t 
 }
 
 std::string named(const Option& option) {
-  const std::string name = option.name == "--help" ? "-h, --help" : option.name;
+  std::string name = option.name == "--help" ? "-h, --help, /?" : option.name;
+  if (const std::string alias = alias_of(option); !alias.empty()) name += ", " + alias;
   return option.value.empty() ? name : name + " " + option.value + (option.repeated ? "..." : "");
 }
 
@@ -200,7 +201,7 @@ std::string command_table() {
 }
 
 int help(const Call& call) {
-  const std::string words = joined(call.words, " ");
+  const std::string words = joined(canonical_words(call.words), " ");
   std::string text;
   if (call.has("--man")) {
     text = manual_page();

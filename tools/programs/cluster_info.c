@@ -5,6 +5,7 @@
 
 #include "cluster_table.h"
 #include "error_text.h"
+#include "help_option.h"
 #include "text.h"
 #include "version_option.h"
 
@@ -40,7 +41,7 @@ int main(int argc, char **argv) {
   text_begin(&argc, &argv);
   if (!check_arguments("cluster_info", &argc, argv)) return ExitWrongUsage;
   if (print_version_if_asked("cluster_info", argc, argv)) return text_end("cluster_info", 0);
-  if (argc == 2 && strcmp(argv[1], "--help") == 0) {
+  if (argc == 2 && is_help_option(argv[1])) {
     fputs(usage, stdout);
     return text_end("cluster_info", ExitDone);
   }

@@ -3,6 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "help_option.h"
+
 static const char usage[] =
     "Creates a cluster and shows how it forms.\n"
     "\n"
@@ -97,7 +99,7 @@ bool read_create_options(int argc, char **argv, CreateOptions *options) {
       options->json = true;
     } else if (strcmp(argv[i], "--distributed") == 0) {
       options->distributed = true;
-    } else if (strcmp(argv[i], "--help") == 0) {
+    } else if (is_help_option(argv[i])) {
       options->help = true;
     } else if (takes_value(argv[i])) {
       const char *option = argv[i];

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "error_text.h"
+#include "help_option.h"
 #include "key_values.h"
 #include "table.h"
 #include "text.h"
@@ -231,7 +232,7 @@ int main(int argc, char **argv) {
   if (!check_arguments("registry_example", &argc, argv)) return ExitWrongUsage;
   if (print_version_if_asked("registry_example", argc, argv)) return text_end("registry_example", 0);
   for (i = 1; i < argc; ++i) {
-    if (strcmp(argv[i], "--help") == 0) {
+    if (is_help_option(argv[i])) {
       fputs(usage, stdout);
       return text_end("registry_example", ExitDone);
     }

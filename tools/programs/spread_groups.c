@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "error_text.h"
+#include "help_option.h"
 #include "text.h"
 #include "version_option.h"
 
@@ -236,7 +237,7 @@ static const char *read_options(char **argv, const char **cluster, DWORD *timeou
   char **at;
   unsigned long number = 0;
   for (at = argv + 1; *at; ++at) {
-    if (strcmp(*at, "--help") == 0) {
+    if (is_help_option(*at)) {
       *help = true;
     } else if (strcmp(*at, "--timeout") == 0) {
       if (!read_decimal(*++at, 0, &number)) return "--timeout needs a number";

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "error_text.h"
+#include "help_option.h"
 #include "text.h"
 #include "version_option.h"
 #include "watch.h"
@@ -51,7 +52,7 @@ static const char *read_options(char **argv, Options *options) {
   memset(options, 0, sizeof *options);
   for (at = argv + 1; !wrong && *at; ++at) {
     if (read_watch_option(&at, &options->watch, &wrong)) continue;
-    if (strcmp(*at, "--help") == 0) {
+    if (is_help_option(*at)) {
       options->help = true;
     } else if (**at == '-') {
       wrong = "that is not an option";

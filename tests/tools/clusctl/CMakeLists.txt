@@ -56,6 +56,9 @@ clusctl_tests(commands_test.sh
     wrong_words_are_quoted_and_the_right_ones_suggested
     options_may_stand_anywhere_and_names_may_be_any_words
     every_command_has_help
+    role_is_an_alias_of_group
+    slash_question_mark_shows_help
+    slash_question_mark_can_be_an_argument
     words_are_completed
   NATIVE_CASES
     everything_shown_is_there_as_json

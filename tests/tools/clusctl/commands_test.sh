@@ -307,6 +307,55 @@ every_command_has_help() {
   expect_err 'did you mean "group"?'
 }
 
+role_is_an_alias_of_group() {
+  begin
+  does role create role
+  ctl group show role
+  expect_code 0
+  does resource create One --role role --type 'Generic Application'
+  does --role role resource create Two --type 'Generic Application'
+  does resource create Three --role=role --type 'Generic Application'
+  ctl role show role
+  for each in One Two Three; do expect_out "$each"; done
+  does wait role role Offline
+  does role stop role --wait
+  ctl help role
+  expect_out 'group move GROUP [NODE]'
+  ctl role --help
+  expect_out 'group move GROUP [NODE]'
+  ctl help wait role
+  expect_out 'clusctl wait group [options]'
+  prints 'role' complete -- ro
+  prints 'role' complete -- wait ro
+  prints 'move' complete -- role m
+  prints '--role' complete -- resource create X --ro
+  prints 'role' complete -- resource create X --role r
+  refused "$clusctl" node list --role role
+}
+
+slash_question_mark_shows_help() {
+  ctl '/?'
+  expect_code 0
+  expect_out 'clusctl [--cluster NAME] COMMAND'
+  ctl node '/?'
+  expect_out 'node evict NODE'
+  ctl group move Web --wait '/?'
+  expect_out 'clusctl group move [options]'
+  ctl run --node N1 '/?'
+  expect_out 'clusctl run [options]'
+}
+
+slash_question_mark_can_be_an_argument() {
+  begin
+  fails '"/?"' group show -- '/?'
+  fails '"/?"' -- group show '/?'
+  refused "$clusctl" watch --count '/?'
+  expect_err '"/?"'
+  ctl run --keep never no-such-program '/?'
+  expect_code 127
+  expect_empty "$out"
+}
+
 words_are_completed() {
   prints 'show' complete -- sh
   prints 'move' complete -- group m

@@ -14,6 +14,7 @@ set(cases
   json_escapes_text
   lists_may_have_commas
   help_is_no_error
+  slash_question_mark_shows_help
   wrong_usage_is_refused_and_does_nothing
   info_aligns_nodes_and_objects
   info_without_a_cluster_fails

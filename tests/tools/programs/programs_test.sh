@@ -192,6 +192,17 @@ help_is_no_error() {
   expect_empty "$err"
 }
 
+slash_question_mark_shows_help() {
+  local program
+  for program in "$create_cluster" "$cluster_info" "$watch_cluster" "$registry_example" "$spread_groups"; do
+    run "$program" '/?'
+    expect_code 0
+    expect_out 'Exit status'
+  done
+  refused "$create_cluster" --ip '/?'
+  refused "$watch_cluster" --count '/?'
+}
+
 wrong_usage_is_refused_and_does_nothing() {
   refused "$create_cluster" --name
   refused "$create_cluster" --name C1

@@ -1,0 +1,12 @@
+/* The option --help, which all of these programs have. */
+#ifndef CLUS_HELP_OPTION_H
+#define CLUS_HELP_OPTION_H
+
+#include <stdbool.h>
+#include <string.h>
+
+static inline bool is_help_option(const char* argument) {
+  return strcmp(argument, "--help") == 0 || strcmp(argument, "/?") == 0;
+}
+
+#endif
