@@ -30,24 +30,38 @@ std::vector<std::string> arguments_for(const CLI::App& app, int argc, char** arg
   return {arguments.rbegin(), arguments.rend()};
 }
 
+void add_examples(CLI::App& app) {
+  for (const std::string example :
+       {"init --address 10.0.0.11", "join 10.0.0.11 --address 10.0.0.12", "leave node3", "backup site.backup",
+        "restore site.backup", "certificate monitor --read-only --days 90", "revoke monitor",
+        "allow App --user www-data", "disallow unit/nginx.service", "confirm-off node3"})
+    app.get_subcommand(example.substr(0, example.find(' ')))
+        ->footer("Example:\n  clusnode " + example + "\n\n" + app.get_footer());
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
   using namespace clus::node;
   ::umask(022);  // programs of other users have to find the daemon
-  CLI::App app("Makes machines a site, whose programs share their clusters.", "clusnode");
+  CLI::App app(
+      "clusnode manages a site: a set of machines that share clusters.\n"
+      "On each machine, the daemon serves the cluster state and the runner starts and monitors resources.\n",
+      "clusnode");
   try {
     std::string root = "/";
+    app.set_help_flag("-h,--help", "Show help (also /?)");
     app.set_version_flag("--version", std::string("clusnode ") + clus_version_text());
     app.require_subcommand(0, 1)->fallthrough();
-    app.add_option("--root", root, "Keep etc, run and var below this folder");
+    app.add_option("--root", root, "Root folder for etc, run and var (default: /)");
     app.footer(
-        "Exit status: 0 done, 1 failed, 2 no majority, 3 the machine was taken out of its site, 4 changes fail, "
-        "64 wrong usage.");
+        "Exit status: 0 succeeded, 1 failed, 2 no majority, 3 machine removed from its site,\n"
+        "4 site cannot accept changes, 64 usage error.");
     CommandLine line(app);
     for (const auto declare : {declare_enrolment, declare_recovery, declare_status, declare_access, declare_permissions,
                                declare_daemon, declare_runner})
       declare(line);
+    add_examples(app);
 
     app.parse(arguments_for(app, argc, argv));
     if (app.get_subcommands().empty()) {

@@ -2,7 +2,7 @@
 # is done by the layers themselves, which are part of the program for that.
 add_executable(clusctl
   change.cpp cluster_actions.cpp clusctl.cpp clusters.cpp command.cpp command_line.cpp commands.cpp completion.cpp dump.c
-  dll_hosting.cpp failure.cpp fault_actions.cpp
+  dll_hosting.cpp examples.cpp failure.cpp fault_actions.cpp
   fault_options.cpp
   fault_store_actions.cpp faults.cpp forming.cpp group_actions.cpp help.cpp node_actions.cpp object_actions.cpp objects.cpp
   outcomes.cpp

@@ -13,16 +13,17 @@ namespace clusctl {
 namespace {
 
 const Option kJson{"--json", {}, "print JSON"};
-const Option kWait{"--wait", {}, "return when the change is complete"};
-const Option kTimeout{"--timeout", "MS", "with --wait: give up after so many milliseconds (default 60000)"};
-const Option kPrivate{"--private", {}, "the private properties, not the common ones"};
-const Option kTypes{"--types", {}, "with the type of each value"};
-const Option kAs{"--as",    "TYPE", "text, expand, texts, dword, long, word, qword, longlong, filetime or binary",
-                 false,     {},     0,
-                 type_words};
+const Option kWait{"--wait", {}, "wait for the operation to complete"};
+const Option kTimeout{"--timeout", "MS", "timeout for --wait, in milliseconds (default 60000)"};
+const Option kPrivate{"--private", {}, "use private properties instead of common properties"};
+const Option kTypes{"--types", {}, "show the type of each value"};
+const Option kAs{
+    "--as",    "TYPE", "value type: text, expand, texts, dword, long, word, qword, longlong, filetime or binary",
+    false,     {},     0,
+    type_words};
 const std::vector<Option> kWaits{kWait, kTimeout};
 
-const char* const kExits = "With --wait the exit status is 2 when the time is up; the change then goes on by itself.";
+const char* const kExits = "If --wait times out, the exit status is 2 and the operation continues in the background.";
 
 // list, show, get and set, as every kind of object has them.
 void add_common(std::vector<Command>& all, const std::string& noun, Kind kind, const std::string& nouns,
@@ -31,21 +32,15 @@ void add_common(std::vector<Command>& all, const std::string& noun, Kind kind, c
   std::string upper = name;
   for (char& letter : upper) letter = letter >= 'a' && letter <= 'z' ? static_cast<char>(letter - 'a' + 'A') : letter;
   const Argument object{upper, Count::One, kind};
-  all.push_back({noun + " list", {}, {}, {kJson}, "List the " + nouns, {}, list_objects, kind});
-  all.push_back({noun + " show",
-                 {},
-                 {object},
-                 {kJson},
-                 "Show one " + std::string(info(kind).noun) + shown,
-                 {},
-                 show_object,
-                 kind});
+  all.push_back({noun + " list", {}, {}, {kJson}, "List " + nouns, {}, list_objects, kind});
+  all.push_back(
+      {noun + " show", {}, {object}, {kJson}, "Show a " + std::string(info(kind).noun) + shown, {}, show_object, kind});
   all.push_back({noun + " get",
                  {},
                  {object, {"PROPERTY", Count::Any}},
                  {kPrivate, kTypes, kJson},
                  "Show properties",
-                 "With names of properties, only their values are printed, each on a line.",
+                 "If you name properties, only their values are printed, one per line.",
                  get_properties,
                  kind});
   all.push_back({noun + " set",
@@ -53,10 +48,9 @@ void add_common(std::vector<Command>& all, const std::string& noun, Kind kind, c
                  {object, {"PROPERTY=VALUE", Count::Several}},
                  {kPrivate, kAs},
                  "Set properties",
-                 "All of them are set, or none. A property that holds several texts takes them as a JSON array, "
-                 "'[\"a\",\"b\"]'. A "
-                 "private property that is new becomes a number if its value reads as one, and a text otherwise. --as "
-                 "states the type of all values.",
+                 "The properties are set atomically. Write a multi-string value as a JSON array: '[\"a\",\"b\"]'. A "
+                 "new private property is stored as a number if its value is numeric, and otherwise as a string. Use "
+                 "--as to specify the type of all values.",
                  set_properties,
                  kind});
 }
@@ -67,49 +61,51 @@ std::vector<Command> general_commands() {
        {},
        {},
        {kJson},
-       "Show the whole cluster",
-       "Shows the quorum, and nodes with their votes, groups, resources and networks with their states. A cluster "
-       "without quorum "
-       "is shown as its state folder has it, and the exit status is 1.",
+       "Show the cluster status",
+       "Shows the quorum, nodes, votes, groups, resources and networks. If the cluster has lost quorum, shows the "
+       "state stored in the state folder and exits with status 1.",
        show_all},
       {"watch",
        {},
        {},
        {kJson,
-        {"--count", "N", "end after N events", false, {}, 1},
-        {"--timeout", "MS", "end when nothing has happened for so many milliseconds"}},
-       "Show what happens, while it happens",
-       "Prints a line for each event until Ctrl+C; with --json an object for each. Exit status: 0 after N events or "
-       "Ctrl+C, 2 when "
-       "nothing came in time, 3 when the cluster was destroyed.",
+        {"--count", "N", "exit after N events", false, {}, 1},
+        {"--timeout", "MS", "exit after MS milliseconds without an event"}},
+       "Print cluster events as they occur",
+       "Prints one line per event until you press Ctrl+C. With --json, each line is a JSON object.\n"
+       "The exit status is 0 after N events or Ctrl+C, 2 on timeout, and 3 if the cluster was destroyed.",
        watch},
       {"dump",
        {},
        {{"KEY", Count::Optional}},
        {},
-       "Show the cluster registry as text",
-       "Shows a key, or the root, with its values and all that is below it.",
+       "Print the cluster registry",
+       "Prints KEY (default: the root key) with all its values and subkeys.",
        dump},
       {"run",
        {},
        {{"COMMAND", Count::Several}},
-       {{"--from", "FILE", "make the cluster of this file first, as apply does"},
-        {"--node", "NODE", "make a cluster of these nodes first; once for each, or with commas", true},
-        {"--ip", "ADDRESS/PREFIX", "an address of that cluster, 10.0.0.10/24", true},
-        {"--resource-dll", "TYPE=FILE", "let this resource DLL run the resources of the type; once for each", true},
-        {"--instant", {}, "nothing takes time, so nothing is pending (CLUSAPI_INSTANT=1)"},
-        {"--no-preload", {}, "do not make the command load the cluster libraries of clusctl"},
-        {"--keep", "WHEN", "keep the folder: failed (default), always or never", false, {}, 0, keep_words}},
-       "Run a command with clusters of its own",
-       "The command, and what it starts, sees an empty state folder that nobody else uses (CLUSAPI_STATE_DIR), or one "
-       "with a new "
-       "cluster of the named nodes. --cluster names that cluster (default C1). The folder is deleted when the command "
-       "has "
-       "ended, also when clusctl is interrupted or killed. When the command fails, the end of the log is shown and the "
-       "folder is kept.\n"
-       "The exit status is that of the command, 128 and the number of the signal that ended it, 127 when it is not "
-       "found, and "
-       "126 when it cannot be started. Signals are passed on to it.",
+       {{"--from", "FILE", "first create a cluster from this cluster file"},
+        {"--node", "NODE", "first create a cluster with these nodes (repeatable or comma-separated)", true},
+        {"--ip", "ADDRESS/PREFIX", "IP address of the new cluster, such as 10.0.0.10/24", true},
+        {"--resource-dll", "TYPE=FILE", "run resources of TYPE with this resource DLL (repeatable)", true},
+        {"--instant", {}, "complete operations immediately (sets CLUSAPI_INSTANT=1)"},
+        {"--no-preload", {}, "do not make COMMAND load clusctl's own cluster libraries"},
+        {"--keep",
+         "WHEN",
+         "when to keep the state folder: failed (default), always or never",
+         false,
+         {},
+         0,
+         keep_words}},
+       "Run a command in an isolated test environment",
+       "Runs COMMAND with a private, temporary state folder (CLUSAPI_STATE_DIR). The folder is empty unless --node or "
+       "--from creates a cluster in it. Use --cluster to name that cluster (default with --node: C1).\n"
+       "The command and its child processes load clusctl's own cluster libraries unless --no-preload is given.\n"
+       "The folder is deleted when the command exits, even if clusctl is interrupted or killed. If the command fails, "
+       "clusctl prints the end of the log and keeps the folder.\n"
+       "Signals are forwarded to the command. clusctl returns the command's exit status, or 128+N if signal N "
+       "terminated it, 127 if it was not found, and 126 if it could not be started.",
        run_command,
        Kind::Cluster,
        false,
@@ -119,45 +115,45 @@ std::vector<Command> general_commands() {
 
 std::vector<Command> cluster_commands() {
   std::vector<Command> all{
-      {"cluster list", {}, {}, {kJson}, "List the clusters of this computer", {}, list_clusters},
+      {"cluster list", {}, {}, {kJson}, "List the clusters on this computer", {}, list_clusters},
       {"cluster create",
        {},
        {{"NAME"}},
-       {{"--node", "NODE", "a node; once for each, or with commas", true},
-        {"--ip", "ADDRESS/PREFIX", "an address of the cluster, 10.0.0.10/24 or fd00::10/64", true},
-        {"--distributed", {}, "a distributed name, which has the addresses of the nodes"}},
-       "Form a cluster of nodes",
-       "Ends when a majority of the nodes is up. What has not gone well is told on the standard error; the cluster is "
-       "there "
-       "nevertheless.",
+       {{"--node", "NODE", "node to include (repeatable or comma-separated)", true},
+        {"--ip", "ADDRESS/PREFIX", "cluster IP address, such as 10.0.0.10/24 or fd00::10/64", true},
+        {"--distributed", {}, "use a distributed network name, which resolves to the node addresses"}},
+       "Create a cluster",
+       "Returns when a majority of the nodes is up. Warnings are printed to standard error and do not prevent the "
+       "cluster from being created.",
        create_cluster},
       {"cluster destroy",
        {},
        {{"NAME", Count::One, Kind::Cluster}},
-       {{"--force", {}, "also when it has no quorum"}},
-       "Delete a cluster with all that it has",
+       {{"--force", {}, "destroy the cluster even if it has no quorum"}},
+       "Delete a cluster and all its objects",
        {},
        destroy_cluster},
       {"cluster rename",
        {},
        {{"NEW"}},
        {},
-       "Give the cluster another name",
-       "A cluster with a Network Name resource takes the name when that comes online again.",
+       "Rename the cluster",
+       "If the cluster has a Network Name resource, the new name takes effect the next time that resource comes "
+       "online.",
        rename_object},
       {"cluster get",
        {},
        {{"PROPERTY", Count::Any}},
        {kPrivate, kTypes, kJson},
        "Show properties",
-       "With names of properties, only their values are printed, each on a line.",
+       "If you name properties, only their values are printed, one per line.",
        get_properties},
       {"cluster set",
        {},
        {{"PROPERTY=VALUE", Count::Several}},
        {kPrivate, kAs},
        "Set properties",
-       "All of them are set, or none.",
+       "The properties are set atomically.",
        set_properties},
   };
   return all;
@@ -168,41 +164,42 @@ std::vector<Command> node_commands() {
   std::vector<Command> all;
   add_common(all, "node", Kind::Node, "nodes with their states and votes", " with its groups");
   const std::vector<Command> own{
-      {"node add", {}, {{"NODE"}}, {}, "Add a computer to the cluster as a node", {}, add_node},
+      {"node add", {}, {{"NODE"}}, {}, "Add a node to the cluster", {}, add_node},
       {"node evict",
        {},
        {node},
        {},
        "Remove a node from the cluster",
-       "Its groups move to other nodes first.",
+       "The node's groups are moved to other nodes first.",
        evict_node},
       {"node pause",
        {},
        {node},
-       {{"--drain", {}, "its groups leave it"}, kWait, kTimeout},
-       "Pause a node: it keeps its groups, and takes no others",
+       {{"--drain", {}, "move the node's groups to other nodes"}, kWait, kTimeout},
+       "Pause a node so that no groups move to it",
        kExits,
        pause_node},
       {"node resume",
        {},
        {node},
-       {{"--failback", {}, "groups that have left it come back, as their policies say"}, kWait, kTimeout},
+       {{"--failback", {}, "move drained groups back, according to their failback policies"}, kWait, kTimeout},
        "Resume a paused node",
        kExits,
        resume_node},
       {"node down",
        {},
        {node},
-       {{"--graceful", {}, "it hands its vote over, and stays if the quorum would be lost"}, kWait, kTimeout},
-       "Fault: take a node away, with all that runs there",
-       "It stays down until \"clusctl node up\", or until its machine reboots. Its groups start on other nodes.",
+       {{"--graceful", {}, "give up the node's vote first; refuse if quorum would be lost"}, kWait, kTimeout},
+       "Inject a node failure",
+       "The node's groups fail over to other nodes. The node stays down until you run \"clusctl node up\" or its "
+       "machine reboots.",
        lose_node},
       {"node up",
        {},
        {node},
-       {{"--force", {}, "the cluster runs with the nodes that are up, also as a minority"}, kWait, kTimeout},
-       "Bring a lost node back",
-       "Groups that prefer it and may fail back do so.",
+       {{"--force", {}, "force quorum, even if only a minority of the nodes is up"}, kWait, kTimeout},
+       "Bring a failed node back up",
+       "Groups that prefer this node fail back if their policies allow it.",
        bring_node_back},
   };
   all.insert(all.end(), own.begin(), own.end());
@@ -218,14 +215,15 @@ std::vector<Command> group_commands() {
       {"group create",
        {},
        {{"NAME"}},
-       {{"--owner", "NODE", "a node that it prefers, the best first", true, Kind::Node}, file::group_type_option()},
-       "Make an empty group",
+       {{"--owner", "NODE", "preferred owner (repeatable, in order of preference)", true, Kind::Node},
+        file::group_type_option()},
+       "Create an empty group",
        {},
        create_group},
       {"group delete",
        {},
        {group},
-       {{"--force", {}, "also with its resources, online or not"}},
+       {{"--force", {}, "also delete the group's resources, even if they are online"}},
        "Delete a group",
        {},
        delete_group},
@@ -233,23 +231,23 @@ std::vector<Command> group_commands() {
        "start",
        {group, node},
        kWaits,
-       "Bring a group online, where it is or on a node",
+       "Bring a group online, optionally on a given node",
        kExits,
        online_group},
       {"group offline", "stop", {group}, kWaits, "Take a group offline", kExits, offline_group},
-      {"group move", {}, {group, node}, kWaits, "Move a group to a node, or to the best one", kExits, move_group},
+      {"group move", {}, {group, node}, kWaits, "Move a group to NODE (default: the best node)", kExits, move_group},
       {"group owners",
        {},
        {group},
-       {{"--set", "NODE", "prefer these, the best first; once for each, or with commas", true, Kind::Node},
-        {"--add", "NODE", "prefer it, too, behind the others", true, Kind::Node},
-        {"--remove", "NODE", "prefer it no more", true, Kind::Node},
-        {"--clear", {}, "prefer none"},
+       {{"--set", "NODE", "replace the list, in order of preference (repeatable or comma-separated)", true, Kind::Node},
+        {"--add", "NODE", "append a preferred owner", true, Kind::Node},
+        {"--remove", "NODE", "remove a preferred owner", true, Kind::Node},
+        {"--clear", {}, "remove all preferred owners"},
         kJson},
-       "Show or set the nodes that a group prefers",
+       "Show or set a group's preferred owners",
        {},
        group_owners},
-      {"group rename", {}, {group, {"NEW"}}, {}, "Give a group another name", {}, rename_object, Kind::Group},
+      {"group rename", {}, {group, {"NEW"}}, {}, "Rename a group", {}, rename_object, Kind::Group},
   };
   all.insert(all.end(), own.begin(), own.end());
   return all;
@@ -264,76 +262,63 @@ std::vector<Command> resource_commands() {
       {"resource create",
        {},
        {{"NAME"}},
-       {{"--group", "GROUP", "the group that it belongs to", false, Kind::Group},
-        {"--type", "TYPE", "its type, such as \"Generic Application\"", false, Kind::Type},
-        {"--needs", "RESOURCE", "another one that has to be online first", true, Kind::Resource}},
-       "Make a resource in a group",
-       "It is offline. \"clusctl type list\" shows the types that there are.",
+       {{"--group", "GROUP", "group to create the resource in (required)", false, Kind::Group},
+        {"--type", "TYPE", "resource type, such as \"Generic Application\" (required)", false, Kind::Type},
+        {"--needs", "RESOURCE", "resource to depend on (repeatable)", true, Kind::Resource}},
+       "Create a resource in a group",
+       "The new resource is offline. Run \"clusctl type list\" to see the available types.",
        create_resource},
-      {"resource delete", {}, {resource}, {}, "Delete a resource that is offline", {}, delete_resource},
+      {"resource delete", {}, {resource}, {}, "Delete an offline resource", {}, delete_resource},
       {"resource online",
        "start",
        {resource},
        kWaits,
-       "Bring a resource online, with all that it needs",
+       "Bring a resource and its dependencies online",
        kExits,
        online_resource},
       {"resource offline",
        "stop",
        {resource},
        kWaits,
-       "Take a resource offline, with all that need it",
+       "Take a resource and its dependents offline",
        kExits,
        offline_resource},
-      {"resource restart",
-       {},
-       {resource},
-       kWaits,
-       "Take a resource offline and online again, with all that need it",
-       kExits,
-       restart_resource},
+      {"resource restart", {}, {resource}, kWaits, "Restart a resource and its dependents", kExits, restart_resource},
       {"resource fail",
        {},
        {resource},
        kWaits,
-       "Fault: let a resource fail as if by itself",
-       "It is started again, or its group fails over, as its properties say.",
+       "Inject a resource failure",
+       "The cluster restarts the resource or fails its group over, according to the resource's restart policy.",
        fail_resource},
       {"resource move",
        {},
        {resource, {"GROUP", Count::One, Kind::Group}},
        {},
        "Move a resource to another group",
-       "What it needs, and what needs it, goes along.",
+       "The resource's dependencies and dependents move with it.",
        move_resource},
       {"resource owners",
        {},
        {resource},
-       {{"--set", "NODE", "let it run on these alone; once for each, or with commas", true, Kind::Node},
-        {"--add", "NODE", "let it run there, too", true, Kind::Node},
-        {"--remove", "NODE", "let it run there no more", true, Kind::Node},
+       {{"--set", "NODE", "replace the possible owners (repeatable or comma-separated)", true, Kind::Node},
+        {"--add", "NODE", "add a possible owner", true, Kind::Node},
+        {"--remove", "NODE", "remove a possible owner", true, Kind::Node},
         kJson},
-       "Show or set the nodes that a resource may run on",
+       "Show or set a resource's possible owners",
        {},
        resource_owners},
       {"resource dependencies",
        {},
        {resource},
-       {{"--set", "EXPRESSION", "such as \"[Web Disk] and ([IP 1] or [IP 2])\"; an empty one: it needs none"},
-        {"--add", "RESOURCE", "it needs this one, too", true, Kind::Resource},
-        {"--remove", "RESOURCE", "it needs this one no more", true, Kind::Resource},
+       {{"--set", "EXPRESSION", "replace the dependency expression; an empty string clears it"},
+        {"--add", "RESOURCE", "add a dependency", true, Kind::Resource},
+        {"--remove", "RESOURCE", "remove a dependency", true, Kind::Resource},
         kJson},
-       "Show or set what a resource needs to be online",
+       "Show or set a resource's dependencies",
        {},
        resource_dependencies},
-      {"resource rename",
-       {},
-       {resource, {"NEW"}},
-       {},
-       "Give a resource another name",
-       {},
-       rename_object,
-       Kind::Resource},
+      {"resource rename", {}, {resource, {"NEW"}}, {}, "Rename a resource", {}, rename_object, Kind::Resource},
   };
   all.insert(all.end(), own.begin(), own.end());
   return all;
@@ -341,23 +326,24 @@ std::vector<Command> resource_commands() {
 
 std::vector<Command> quorum_commands() {
   return {
-      {"quorum show", {}, {}, {kJson}, "Show who votes beside the nodes", {}, show_quorum},
+      {"quorum show", {}, {}, {kJson}, "Show the quorum configuration", {}, show_quorum},
       {"quorum witness",
        {},
        {{"RESOURCE", Count::One, Kind::Resource}},
-       {{"--path", "PATH", "a path on it, for a disk"}, {"--only", {}, "it alone decides, not the nodes"}},
-       "Make a resource the witness",
-       "It is online, and a Physical Disk, a File Share Witness or a Cloud Witness. It moves to the group of the "
-       "cluster.",
+       {{"--path", "PATH", "quorum path on a disk witness"},
+        {"--only", {}, "base quorum on the witness only, not on node votes"}},
+       "Set the quorum witness",
+       "RESOURCE must be an online Physical Disk, File Share Witness or Cloud Witness. It is moved to the core cluster "
+       "group.",
        set_witness},
-      {"quorum majority", {}, {}, {}, "Let the nodes alone decide, without a witness", {}, set_majority},
-      {"quorum cut", {}, {}, {}, "Fault: take away at once as many nodes as the quorum needs", {}, cut_quorum},
+      {"quorum majority", {}, {}, {}, "Use node majority, without a witness", {}, set_majority},
+      {"quorum cut", {}, {}, {}, "Fail enough nodes to lose quorum", {}, cut_quorum},
       {"quorum restore",
        {},
        {},
-       {{"--force", {}, "machines that are alive get the votes of those that are not"}, kWait, kTimeout},
-       "Bring all nodes back that are down",
-       "A node that is a machine comes back only if that is alive.",
+       {{"--force", {}, "reassign the votes of lost machines to running machines"}, kWait, kTimeout},
+       "Bring all failed nodes back up",
+       "A node that is backed by a machine comes up only if that machine is running.",
        restore_quorum},
   };
 }
@@ -370,7 +356,7 @@ std::vector<Command> network_commands() {
                  {},
                  {{"NETWORK", Count::One, Kind::Network}, {"NEW"}},
                  {},
-                 "Give a network another name",
+                 "Rename a network",
                  {},
                  rename_object,
                  Kind::Network});
@@ -379,7 +365,7 @@ std::vector<Command> network_commands() {
 }
 
 std::vector<Command> fault_commands() {
-  const Option wait{"--wait", {}, "for an interface or a network: return when the groups have come to rest"};
+  const Option wait{"--wait", {}, "wait for groups to reach a stable state (interface and network faults)"};
   std::vector<Option> options = fault_options();
   options.insert(options.end(), {wait, kTimeout});
   return {
@@ -387,28 +373,26 @@ std::vector<Command> fault_commands() {
        {},
        {},
        options,
-       "Fault: let something fail, hang or be slow, for all programs",
-       "Prints the number of the fault. It holds until it is cleared or used up. One of --resource, --type, "
-       "--interface, --network, --call and --function says what has it. Without --error, --hang and --delay, a "
-       "resource or a phase fails with 31, and a function with 1722. For a create, --cluster names the cluster that is "
-       "to be created.\n"
-       "clusctl fault add --resource App --at stop --error 1067 --times 2 --node N1\n"
-       "clusctl fault add --cluster C2 --call create --phase FormingCluster\n"
-       "clusctl fault add --function OnlineClusterGroup --error 1722 --times 3",
+       "Inject a failure, hang or delay",
+       "Injects a fault and prints its number. The fault affects all programs until it is cleared or consumed.\n"
+       "Select the target with one of --resource, --type, --interface, --network, --call or --function. With --call "
+       "create, use --cluster to name the cluster that will be created.\n"
+       "Without --error, --hang or --delay, a resource or setup phase fails with ERROR_GEN_FAILURE, and a function "
+       "with RPC_S_SERVER_UNAVAILABLE.",
        add_fault},
       {"fault list",
        {},
        {},
        {kJson},
-       "List the faults that are not used up",
-       "The faults in the scenario of a configuration file are not among them.",
+       "List active faults",
+       "Faults defined by a configuration file's scenario are not listed.",
        list_faults},
       {"fault clear",
        "remove",
        {{"NUMBER", Count::Any}},
-       {{"--all", {}, "every fault of the cluster"}, wait, kTimeout},
+       {{"--all", {}, "remove all faults from the cluster"}, wait, kTimeout},
        "Remove faults",
-       "If one of the numbers is not there, none is removed. A start or a stop that has begun keeps its outcome.",
+       "If any NUMBER is unknown, no fault is removed. A start or stop that is already in progress is not affected.",
        clear_faults},
   };
 }
@@ -418,22 +402,22 @@ std::vector<Command> help_commands() {
       {"help",
        {},
        {{"COMMAND", Count::Any}},
-       {{"--man", {}, "print the manual page"}, {"--markdown", {}, "print the table of commands"}},
-       "Explain a command, or list all",
+       {{"--man", {}, "print the manual page"}, {"--markdown", {}, "print a Markdown table of all commands"}},
+       "Show help for a command",
        {},
        help},
       {"completion",
        {},
        {{"SHELL"}},
        {},
-       "Print what makes a shell complete the commands",
-       "SHELL is bash, zsh or powershell. For bash: eval \"$(clusctl completion bash)\"",
+       "Generate a shell completion script",
+       "SHELL is bash, zsh or powershell.",
        completion},
       {"complete",
        {},
        {{"WORD", Count::Any}},
        {},
-       "Print what may stand in place of the last word",
+       "Print completions for the last argument",
        {},
        complete,
        Kind::Cluster,
@@ -446,9 +430,9 @@ std::vector<Command> help_commands() {
 
 const std::vector<Option>& common_options() {
   static const std::vector<Option> options{
-      {"--cluster", "NAME", "a cluster or one of its nodes; without it, the cluster of this computer", false,
+      {"--cluster", "NAME", "cluster to use, or one of its nodes (default: this computer's cluster)", false,
        Kind::Cluster},
-      {"--help", {}, "explain the command"},
+      {"--help", {}, "show help"},
       {"--version", {}, "print the version"},
   };
   return options;

@@ -171,16 +171,17 @@ std::vector<Command> dll_commands() {
        {},
        {{"TYPE=FILE", Count::Several}},
        {},
-       "Let resource DLLs run their types, until Ctrl+C",
-       "It serves all clusters of the state folder, and registers the types in those that lack them. Only the named "
-       "files are loaded. From then on the resources of these types fail whenever nobody hosts them.",
+       "Host resource DLLs until Ctrl+C",
+       "Hosts the DLLs for all clusters in the state folder and registers any missing resource types. Only the "
+       "specified files are loaded. Afterwards, resources of these types fail whenever no resource host is running; "
+       "use \"clusctl dll forget\" to undo this.",
        host_dlls},
       {"dll forget",
        {},
        {{"TYPE"}},
        {},
-       "Let the cluster simulate a type that a resource DLL has run",
-       "Its resources stay, and those that are wanted online come online. End \"dll host\" first.",
+       "Switch a type from its resource DLL to simulation",
+       "Stop \"clusctl dll host\" first. The resources are kept, and those whose desired state is online come online.",
        forget_dll}};
 }
 

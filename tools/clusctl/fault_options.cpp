@@ -119,19 +119,19 @@ std::vector<Option> fault_options() {
   const auto phases = [] { return all_names(phase_name_at); };
   const auto errors = [] { return all_names(error_name_at); };
   return {
-      {"--resource", "RESOURCE", "this resource has the fault", false, Kind::Resource},
-      {"--type", "TYPE", "every resource of this type has it", false, Kind::Type},
-      {"--at", "STEP", "of a resource: start (default), stop, terminate or health", false, {}, 0, step_words},
-      {"--interface", "INTERFACE", "this network interface is down", false, Kind::Interface},
-      {"--network", "NETWORK", "this network is down", false, Kind::Network},
-      {"--call", "CALL", "a setup call has it: create, add, evict or destroy", false, {}, 0, setup_call_words},
-      {"--phase", "PHASE", "of that call, by name or number: FormingCluster or 200", false, {}, 0, phases},
-      {"--function", "FUNCTION", "this function of the API has it: OnlineClusterGroup"},
-      {"--error", "CODE", "it fails with this code, by number or name: 1460 or ERROR_TIMEOUT", false, {}, 0, errors},
-      {"--hang", {}, "the resource never answers"},
-      {"--delay", "MS", "it takes so many milliseconds, at most an hour"},
-      {"--times", "N", "only the next N times (default: until it is cleared)", false, {}, 1},
-      {"--node", "NODE", "only on this node; once for each, or with commas", true, Kind::Node},
+      {"--resource", "RESOURCE", "target this resource", false, Kind::Resource},
+      {"--type", "TYPE", "target every resource of this type", false, Kind::Type},
+      {"--at", "STEP", "resource operation: start (default), stop, terminate or health", false, {}, 0, step_words},
+      {"--interface", "INTERFACE", "take this network interface down", false, Kind::Interface},
+      {"--network", "NETWORK", "take this network down", false, Kind::Network},
+      {"--call", "CALL", "target a setup call: create, add, evict or destroy", false, {}, 0, setup_call_words},
+      {"--phase", "PHASE", "phase of the setup call, by name or number: FormingCluster or 200", false, {}, 0, phases},
+      {"--function", "FUNCTION", "target an API function, such as OnlineClusterGroup"},
+      {"--error", "CODE", "fail with this error, by name or number: ERROR_TIMEOUT or 1460", false, {}, 0, errors},
+      {"--hang", {}, "make the resource hang"},
+      {"--delay", "MS", "make the operation take MS milliseconds (at most one hour)"},
+      {"--times", "N", "trigger only N times (default: until cleared)", false, {}, 1},
+      {"--node", "NODE", "trigger only on these nodes (repeatable or comma-separated)", true, Kind::Node},
   };
 }
 

@@ -4,6 +4,7 @@
 #include <cstdio>
 
 #include "actions.hpp"
+#include "examples.hpp"
 #include "failure.hpp"
 #include "suggest.hpp"
 #include "text.hpp"
@@ -11,19 +12,16 @@
 namespace clusctl {
 namespace {
 
-constexpr char kWhat[] = "Shows failover clusters, changes them, and lets their nodes and resources fail.";
+constexpr char kWhat[] = "clusctl manages failover clusters and injects faults into them.";
 
-constexpr char kStatuses[] =
-    "0 done, also when it goes on by itself, which is told as 'pending'; 1 no cluster or another error, whose name is "
-    "told; "
-    "2 not complete in time; 64 wrong usage.";
+constexpr char kStatuses[] = "0 succeeded or pending, 1 failed, 2 timed out, 64 usage error.";
 
 struct Variable {
   const char *name, *text;
 };
 constexpr Variable kEnvironment[] = {
-    {"CLUSAPI_STATE_DIR", "the folder where the clusters are kept"},
-    {"CLUSAPI_CONFIG", "a JSON file with the configuration"},
+    {"CLUSAPI_STATE_DIR", "folder that stores the cluster state"},
+    {"CLUSAPI_CONFIG", "path of the JSON configuration file"},
 };
 
 // ---- plain text -----------------------------------------------------------------------------------------------------
@@ -45,7 +43,7 @@ std::string wrapped(const std::string& text, std::size_t margin, std::size_t col
     lines += text.substr(at, end - at);
     column += end - at;
     if (end < text.size() && text[end] == '\n') {
-      lines += "\n" + std::string(margin, ' ');
+      lines += "\n\n" + std::string(margin, ' ');
       column = margin;
     }
     at = end + 1;
@@ -86,33 +84,89 @@ std::string short_form(const Command& command) {
 
 std::string command_lines(const std::string& object) {
   constexpr std::size_t kColumn = 45;
-  std::string lines, last;
-  for (const auto& command : commands()) {
-    const std::string first = command.words.substr(0, command.words.find(' '));
-    if (command.hidden || (!object.empty() && first != object)) continue;
-    const bool alone = first == command.words;
-    if (!last.empty() && last != first && !(alone && last == "alone")) lines += "\n";
-    last = alone ? "alone" : first;
-    lines += item(short_form(command), command.summary, kColumn);
-  }
+  std::string lines;
+  for (const auto& command : commands())
+    if (!command.hidden && command.words.starts_with(object + " "))
+      lines += item(short_form(command), command.summary, kColumn);
   return lines;
 }
 
 std::string about_command(const Command& command) {
-  std::string text = command.summary + ".\n\n  " + synopsis(command) + "\n";
+  std::string text = command.summary + ".\n\nUsage:\n  " + synopsis(command) + "\n";
   if (!command.alias.empty())
-    text += "  also: clusctl " + command.words.substr(0, command.words.rfind(' ') + 1) + command.alias + "\n";
+    text += "\nAlias:\n  clusctl " + command.words.substr(0, command.words.rfind(' ') + 1) + command.alias + "\n";
   if (!command.details.empty()) text += "\n" + wrapped(command.details, 0, 0);
   text += "\n";
+  if (const auto examples = examples_of(command); !examples.empty())
+    text += "Examples:\n  " + joined(examples, "\n  ") + "\n\n";
   if (!command.options.empty()) text += "Options:\n" + option_lines(command.options) + "\n";
-  return text + "Options of every command:\n" + option_lines(common_options());
+  return text + "Global options:\n" + option_lines(common_options());
+}
+
+// A line of the overview.
+struct Topic {
+  const char* word;
+  const char* summary = "";  // only for a word that has subcommands
+};
+
+struct Section {
+  const char* title;
+  std::vector<Topic> topics;
+};
+
+std::vector<Section> overview_sections() {
+  return {
+      {"Basic commands", {{"show"}, {"watch"}, {"apply"}, {"export"}, {"ui"}}},
+      {"Testing",
+       {{"run"},
+        {"fault", "Inject, list and clear faults"},
+        {"wait", "Wait until an object reaches a state"},
+        {"dll", "Host resource DLLs"}}},
+      {"Cluster management",
+       {{"cluster", "Create, configure and destroy clusters"},
+        {"node", "Add, pause, fail and evict nodes"},
+        {"group", "Create, start, stop and move groups (alias: role)"},
+        {"resource", "Create, configure, start, stop and fail resources"},
+        {"type", "Manage resource types"},
+        {"quorum", "Configure, break and restore quorum"},
+        {"groupset", "Manage group sets"},
+        {"rule", "Manage affinity rules"}}},
+      {"Networks, storage and registry",
+       {{"network", "Manage networks"},
+        {"interface", "Manage network interfaces"},
+        {"volume", "Manage Cluster Shared Volumes (CSV)"},
+        {"registry", "Edit the cluster registry"},
+        {"dump"}}},
+  };
+}
+
+std::string overview_line(const std::string& word, const std::string& summary) {
+  constexpr std::size_t kColumn = 15;
+  const Command* command = find_command({word});
+  return item(word, command ? command->summary : summary, kColumn);
+}
+
+// Commands that are in no section are listed last.
+std::string overview() {
+  std::string text;
+  std::vector<std::string> others = next_words({});
+  for (const Section& section : overview_sections()) {
+    text += std::string(section.title) + ":\n";
+    for (const Topic& topic : section.topics) {
+      text += overview_line(topic.word, topic.summary);
+      std::erase_if(others, [&](const std::string& word) { return canonical_words({word}).front() == topic.word; });
+    }
+    text += "\n";
+  }
+  text += "Other commands:\n";
+  for (const auto& word : others) text += overview_line(word, joined(next_words(word), ", "));
+  return text;
 }
 
 std::string about_program() {
-  return std::string(kWhat) + "\n\n  clusctl [--cluster NAME] COMMAND\n\n" + command_lines({}) + "\n" +
-         option_lines(common_options()) + item("--", "no word behind it is an option", 28) +
-         "\nclusctl help COMMAND explains a command with its options.\n\n" +
-         wrapped(std::string("Exit status: ") + kStatuses, 0, 0);
+  return std::string(kWhat) + "\n\nUsage:\n  clusctl [--cluster NAME] COMMAND\n\n" + overview() +
+         "\nGlobal options:\n" + option_lines(common_options()) + item("--", "end of options", 28) +
+         "\nExit status: " + kStatuses + "\n\nRun \"clusctl COMMAND --help\" for subcommands, options and examples.\n";
 }
 
 // ---- the manual page ------------------------------------------------------------------------------------------------
@@ -160,8 +214,9 @@ std::string help_text(const std::string& words) {
   const auto found =
       std::find_if(commands().begin(), commands().end(), [&](const auto& each) { return each.words == words; });
   if (found != commands().end()) return about_command(*found);
-  return "  clusctl [--cluster NAME] " + words + " ...\n\n" + command_lines(words) + "\nclusctl help " + words +
-         " COMMAND explains one of them.\n";
+  return "Usage:\n  clusctl [--cluster NAME] " + words + " COMMAND\n\nCommands:\n" + command_lines(words) +
+         (words == "group" || words == "wait" ? "\n\"role\" is an alias of \"group\".\n" : "") + "\nRun \"clusctl " +
+         words + " COMMAND --help\" for more information about a command.\n";
 }
 
 std::string manual_page() {
@@ -170,16 +225,20 @@ std::string manual_page() {
       ".SH NAME\nclusctl \\- show, change and test failover clusters\n"
       ".SH SYNOPSIS\n.B clusctl\n[\\fB\\-\\-cluster\\fR \\fINAME\\fR] \\fICOMMAND\\fR\n.SH DESCRIPTION\n" +
       troff(kWhat) +
-      "\nThe clusters are real to every program that uses the cluster API of this computer; their nodes are "
-      "simulated.\n.SH OPTIONS\nEvery command takes these, in any place.\n" +
-      troff_options(common_options()) + ".TP\n.B \\-\\-\nNo word behind it is an option.\n.SH COMMANDS\n";
+      "\n"
+      "The clusters are visible to every program that uses the cluster API on this computer.\n"
+      "In commands and options, role is an alias of group.\n"
+      ".SH OPTIONS\n"
+      "Every command accepts these options, in any position.\n" +
+      troff_options(common_options()) + ".TP\n.B \\-\\-\nEnd of options.\n.SH COMMANDS\n";
   for (const auto& command : commands()) {
     if (command.hidden) continue;
     text += ".SS \"" + troff(synopsis(command)) + "\"\n" + troff(command.summary) + ".\n";
     if (!command.alias.empty()) {
-      text += "The last word may also be \\fB" + command.alias + "\\fR.\n";
+      text += "Alias: \\fB" + command.alias + "\\fR.\n";
     }
     if (!command.details.empty()) text += ".PP\n" + troff(command.details) + "\n";
+    for (const auto& example : examples_of(command)) text += ".PP\nExample: " + troff(example) + "\n";
     text += troff_options(command.options);
   }
   text += ".SH EXIT STATUS\n" + troff(kStatuses) + "\n.SH ENVIRONMENT\n";

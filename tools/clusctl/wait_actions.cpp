@@ -138,21 +138,21 @@ int wait_for_rest(const Call& call) {
 }  // namespace
 
 std::vector<Command> wait_commands() {
-  const Option timeout{"--timeout", "MS", "give up after so many milliseconds (default 60000); 0: look once"};
-  const Option appear{"--appear", {}, "it, or its cluster, need not exist yet"};
+  const Option timeout{"--timeout", "MS", "timeout in milliseconds (default 60000); 0 checks once"};
+  const Option appear{"--appear", {}, "keep waiting if the object or its cluster does not exist yet"};
   const std::vector<Option> plain{appear, timeout};
-  const std::vector<Option> owned{{"--on", "NODE", "its owner is one of these", true, Kind::Node},
-                                  {"--not-on", "NODE", "its owner is none of these", true, Kind::Node},
+  const std::vector<Option> owned{{"--on", "NODE", "require one of these nodes as the owner", true, Kind::Node},
+                                  {"--not-on", "NODE", "require an owner other than these nodes", true, Kind::Node},
                                   appear,
                                   timeout};
-  const std::string exits = "The exit status is 2 when the time is up.";
+  const std::string exits = "The exit status is 2 on timeout.";
   const auto of_kind = [&](const char* word, const char* name, Kind kind, std::vector<std::string> (*states)()) {
     return Command{std::string("wait ") + word,
                    {},
                    {{name, Count::One, kind}, {"STATE", Count::Optional, {}, states}},
                    kind == Kind::Group || kind == Kind::Resource ? owned : plain,
-                   std::string("Wait until a ") + info(kind).noun + " has a state",
-                   "STATE is one of " + joined(states(), ", ") + ". The default is the first. " + exits,
+                   std::string("Wait until a ") + info(kind).noun + " reaches a state",
+                   "STATE is one of " + joined(states(), ", ") + ". The default is " + states().front() + ". " + exits,
                    wait_for_state,
                    kind};
   };
@@ -166,15 +166,17 @@ std::vector<Command> wait_commands() {
        {},
        {{"STATE", Count::Optional, {}, states_of_quorum}},
        plain,
-       "Wait until the cluster has its quorum, or has lost it",
+       "Wait until quorum is held or lost",
        "STATE is Held or Lost. The default is Held. " + exits,
        wait_for_quorum},
       {"wait settled",
        {},
        {{"GROUP", Count::Any, Kind::Group}},
        {timeout},
-       "Wait until these groups, or all, have come to rest",
-       "Nothing of them is then pending, moving or about to be restarted. " + exits,
+       "Wait until groups reach a stable state",
+       "A group is stable when nothing in it is pending, moving or about to restart. Without GROUP, waits for all "
+       "groups. " +
+           exits,
        wait_for_rest},
   };
 }

@@ -12,14 +12,19 @@
 enum { ExitDone = 0, ExitFailed = 1, ExitWrongUsage = 64 };
 
 static const char usage[] =
-    "Shows a cluster, its nodes and its objects.\n"
+    "Show a cluster with its nodes and other objects.\n"
     "\n"
+    "Usage:\n"
     "  cluster_info [NAME]\n"
     "\n"
-    "  NAME     a cluster or one of its nodes; without it, the cluster of this computer\n"
-    "  --help   this text; --version prints the version\n"
+    "  NAME        cluster to use, or one of its nodes (default: this computer's cluster)\n"
+    "  --help, /?  show help\n"
+    "  --version   print the version\n"
     "\n"
-    "Exit status: 0 shown, 1 no cluster or another error, also of the output, 64 wrong usage.\n";
+    "Example:\n"
+    "  cluster_info C1\n"
+    "\n"
+    "Exit status: 0 succeeded, 1 failed, 64 usage error.\n";
 
 static int run(const char *name) {
   WCHAR *wide = to_utf16(name);

@@ -6,20 +6,24 @@
 #include "help_option.h"
 
 static const char usage[] =
-    "Creates a cluster and shows how it forms.\n"
+    "Create a cluster and show the progress.\n"
+    "Without --name, --node and --ip, creates DEMO with NODE1, NODE2, NODE3 and address 10.0.0.10/24.\n"
     "\n"
+    "Usage:\n"
     "  create_cluster [--name NAME --node NODE... [--ip ADDRESS/PREFIX]...] [--distributed] [--json]\n"
     "\n"
-    "  --name NAME           of the cluster\n"
-    "  --node NODE           a node, by host or DNS name; once for each, or with commas\n"
-    "  --ip ADDRESS/PREFIX   an address of the cluster, 10.0.0.10/24 or fd00::10/64; once for each, with commas, or "
-    "none\n"
-    "  --distributed         a distributed name, which has the addresses of the nodes; --ip only names their networks\n"
-    "  --json                one JSON object for each report and one for the result\n"
-    "  --help                this text; --version prints the version\n"
+    "  --name NAME          cluster name\n"
+    "  --node NODE          host name or DNS name of a node (repeatable or comma-separated)\n"
+    "  --ip ADDRESS/PREFIX  IPv4 or IPv6 address of the cluster (repeatable or comma-separated)\n"
+    "  --distributed        use a distributed network name; --ip then only selects the networks\n"
+    "  --json               print each progress report and the result as a JSON object\n"
+    "  --help, /?           show help\n"
+    "  --version            print the version\n"
     "\n"
-    "Without a name, a node and an address: the cluster DEMO of NODE1, NODE2 and NODE3 with 10.0.0.10/24.\n"
-    "Exit status: 0 formed, 2 formed with warnings, 1 failed or output that cannot be written, 64 wrong usage.\n";
+    "Example:\n"
+    "  create_cluster --name C1 --node N1,N2 --ip 10.0.0.10/24\n"
+    "\n"
+    "Exit status: 0 created, 1 failed, 2 created with warnings, 64 usage error.\n";
 
 void print_create_usage(FILE *file) { fputs(usage, file); }
 

@@ -13,16 +13,20 @@
 enum { ExitDone = 0, ExitFailed = 1, ExitThere = 2, ExitWrongUsage = 64 };
 
 static const char usage[] =
-    "Writes, reads, lists and deletes settings in the registry of a cluster.\n"
+    "Write, read, list and delete sample settings in the cluster registry.\n"
     "\n"
+    "Usage:\n"
     "  registry_example [--keep] [CLUSTER]\n"
     "\n"
-    "  CLUSTER  a cluster or one of its nodes; without it, the cluster of this computer\n"
-    "  --keep   leaves the settings there; written again, they are found to be there\n"
-    "  --help   this text; --version prints the version\n"
+    "  CLUSTER     cluster to use, or one of its nodes (default: this computer's cluster)\n"
+    "  --keep      do not delete the settings afterwards\n"
+    "  --help, /?  show help\n"
+    "  --version   print the version\n"
     "\n"
-    "Exit status: 0 done, 2 the settings are there already, 1 no cluster or another error, also of the\n"
-    "output, 64 wrong usage.\n";
+    "Example:\n"
+    "  registry_example --keep C1\n"
+    "\n"
+    "Exit status: 0 succeeded, 1 failed, 2 the settings already exist, 64 usage error.\n";
 
 static const char application[] = "Example Application", servers[] = "Example Application\\Servers";
 

@@ -11,15 +11,20 @@
 enum { ExitDone = 0, ExitFailed = 1, ExitWrongUsage = 64, NameSize = 256, MaxNodes = 64, MaxGroups = 1024 };
 
 static const char usage[] =
-    "Spreads the groups of a cluster over its nodes, and again whenever a node comes up or goes down.\n"
+    "Balance groups across nodes, and rebalance whenever a node comes up or goes down.\n"
     "\n"
+    "Usage:\n"
     "  spread_groups [--timeout MS] [CLUSTER]\n"
     "\n"
-    "  CLUSTER        a cluster or one of its nodes; without it, the cluster of this computer\n"
-    "  --timeout MS   end when no node or group has changed its state for MS milliseconds; without it, Ctrl+C ends it\n"
-    "  --help         this text; --version prints the version\n"
+    "  CLUSTER       cluster to use, or one of its nodes (default: this computer's cluster)\n"
+    "  --timeout MS  exit after MS milliseconds without a state change (default: run until Ctrl+C)\n"
+    "  --help, /?    show help\n"
+    "  --version     print the version\n"
     "\n"
-    "Exit status: 0 done, 1 no cluster or another error, 64 wrong usage.\n";
+    "Example:\n"
+    "  spread_groups --timeout 5000 C1\n"
+    "\n"
+    "Exit status: 0 succeeded, 1 failed, 64 usage error.\n";
 
 typedef struct Node {
   HNODE handle;

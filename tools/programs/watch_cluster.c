@@ -12,18 +12,22 @@
 enum { ExitWrongUsage = 64 };
 
 static const char usage[] =
-    "Shows what happens in a cluster while it happens.\n"
+    "Print cluster events as they occur. Press Ctrl+C to stop.\n"
     "\n"
+    "Usage:\n"
     "  watch_cluster [--json] [--count N] [--timeout MS] [CLUSTER]\n"
     "\n"
-    "  CLUSTER        a cluster or one of its nodes; without it, the cluster of this computer\n"
-    "  --count N      end after N events\n"
-    "  --timeout MS   end when nothing has happened for MS milliseconds\n"
-    "  --json         one JSON object for each event\n"
-    "  --help         this text; --version prints the version\n"
+    "  CLUSTER       cluster to use, or one of its nodes (default: this computer's cluster)\n"
+    "  --count N     exit after N events\n"
+    "  --timeout MS  exit after MS milliseconds without an event\n"
+    "  --json        print one JSON object per event\n"
+    "  --help, /?    show help\n"
+    "  --version     print the version\n"
     "\n"
-    "Ctrl+C ends it. Exit status: 0 N events were shown, or Ctrl+C; 2 nothing came in time; 3 the cluster was destroyed;\n"
-    "1 no cluster or another error; 64 wrong usage.\n";
+    "Example:\n"
+    "  watch_cluster --count 10 C1\n"
+    "\n"
+    "Exit status: 0 after N events or Ctrl+C, 1 failed, 2 timed out, 3 cluster destroyed, 64 usage error.\n";
 
 typedef struct Options {
   const char *cluster; /* null: the local one */

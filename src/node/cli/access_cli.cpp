@@ -6,15 +6,14 @@ namespace {
 
 void declare_certificate(CommandLine& line) {
   const auto options = std::make_shared<CertificateOptions>();
-  CLI::App& command =
-      line.add("certificate", "Write a certificate for a program elsewhere", [options](const Files& files) {
-        write_certificate(files, *options);
-        return 0;
-      });
-  command.add_option("name", options->name, "Whom it is for")->required();
-  command.add_option("--output", options->file, "A new file; - is standard output (NAME.pem)");
-  command.add_option("--days", options->days, "So long it is valid (3650)")->check(CLI::Range(1, 36'500));
-  command.add_flag("--read-only", options->is_read_only, "It may read and watch, but change nothing");
+  CLI::App& command = line.add("certificate", "Issue a certificate for a remote client", [options](const Files& files) {
+    write_certificate(files, *options);
+    return 0;
+  });
+  command.add_option("name", options->name, "Client name")->required();
+  command.add_option("--output", options->file, "File to create, or - for standard output (default: NAME.pem)");
+  command.add_option("--days", options->days, "Validity period in days (default: 3650)")->check(CLI::Range(1, 36'500));
+  command.add_flag("--read-only", options->is_read_only, "Grant read-only access");
 }
 
 void declare_certificates(CommandLine& line) {
@@ -23,20 +22,18 @@ void declare_certificates(CommandLine& line) {
     show_certificates(files, *as_json);
     return 0;
   };
-  line.add("certificates", "List the certificates that were written or revoked", show)
-      .add_flag("--json", *as_json, "As JSON");
+  line.add("certificates", "List issued and revoked certificates", show).add_flag("--json", *as_json, "Print JSON");
 }
 
 void declare_revoke(CommandLine& line) {
   const auto options = std::make_shared<RevokeOptions>();
-  CLI::App& command =
-      line.add("revoke", "End certificates of programs, on all machines", [options](const Files& files) {
-        revoke_certificates(files, *options);
-        return 0;
-      });
-  command.add_option("name", options->name, "All that were written for this name so far");
-  command.add_option("--serial", options->serial, "The one with this serial number");
-  command.add_option("--file", options->file, "The one in this file");
+  CLI::App& command = line.add("revoke", "Revoke client certificates on all machines", [options](const Files& files) {
+    revoke_certificates(files, *options);
+    return 0;
+  });
+  command.add_option("name", options->name, "Revoke all certificates issued to this name so far");
+  command.add_option("--serial", options->serial, "Revoke the certificate with this serial number");
+  command.add_option("--file", options->file, "Revoke the certificate in this file");
   command.require_option(1);
 }
 

@@ -79,17 +79,17 @@ void add_runner(const Files& files) {
 }
 
 void declare_daemon(CommandLine& line) {
-  line.add("start", "Start the daemon and the runner: by systemd, or else in the background", [](const Files& files) {
+  line.add("start", "Start the daemon and the runner, using systemd if available", [](const Files& files) {
     refuse_if_unfinished(files);
     start_daemon(files);
     add_runner(files);
     return 0;
   });
-  line.add("stop", "Stop the runner with its resources, and then the daemon", [](const Files& files) {
+  line.add("stop", "Stop the runner, its resources and the daemon", [](const Files& files) {
     stop_daemon(files);
     return 0;
   });
-  line.add("restart", "Restart the daemon alone, while resources go on", [](const Files& files) {
+  line.add("restart", "Restart the daemon without stopping resources", [](const Files& files) {
     refuse_if_unfinished(files);
     restart_daemon(files);
     return 0;
@@ -97,13 +97,16 @@ void declare_daemon(CommandLine& line) {
   const auto options = std::make_shared<RunOptions>();
   CLI::App& running = line.add("run", "Run the daemon and the runner in the foreground",
                                [options](const Files& files) { return run(files, *options); });
-  running.add_flag("--without-member", options->without_member, "Leave etcd and the runner to their own units");
-  running.add_flag("--without-runner", options->without_runner, "Leave the runner to \"clusnode runner\"");
-  line.add("member", "Run the etcd member alone, as its systemd unit does", member);
-  line.add("prepare", "Make the system user and its folders, as the package and the units do", [](const Files& files) {
-    prepare_machine(files);
-    return 0;
-  });
+  running.add_flag("--without-member", options->without_member,
+                   "Do not start etcd or the runner (they have their own systemd units)");
+  running.add_flag("--without-runner", options->without_runner,
+                   "Do not start the runner (start it with \"clusnode runner\")");
+  line.add("member", "Run only the etcd member (used by systemd)", member);
+  line.add("prepare", "Create the system user and its folders (used by the package and systemd)",
+           [](const Files& files) {
+             prepare_machine(files);
+             return 0;
+           });
 }
 
 }  // namespace clus::node

@@ -43,19 +43,20 @@ int leave(const Files& files, const EnrolmentOptions& options) {
 }  // namespace
 
 void declare_machine(CLI::App& command, Settings& settings, bool& in_foreground) {
-  command.add_option("--name", settings.self.name, "Name of this machine in the site (its host name)");
+  command.add_option("--name", settings.self.name, "Name of this machine in the site (default: host name)");
   command.add_option("--address", settings.self.host,
-                     "Host name or address at which the others reach it (its host name)");
-  command.add_option("--port", settings.self.port, "Port of the daemon; etcd takes the next two (3343)")
+                     "Host name or address that other machines connect to (default: host name)");
+  command.add_option("--port", settings.self.port, "Daemon port; etcd uses the next two ports (default: 3343)")
       ->check(CLI::Range(1, 65'533));
-  command.add_option("--listen", settings.listen, "The one numeric address to listen on (all)");
-  command.add_option("--group", settings.group, "Only users of this group may use the site (all users)");
-  command.add_option("--etcd", settings.etcd, "The etcd program (the one in the PATH)");
-  command.add_flag("--foreground", in_foreground, "Go on as the daemon, as a container does");
+  command.add_option("--listen", settings.listen, "IP address to listen on (default: all addresses)");
+  command.add_option("--group", settings.group, "Restrict site access to this user group (default: all users)");
+  command.add_option("--etcd", settings.etcd, "Path of the etcd executable (default: search PATH)");
+  command.add_flag("--foreground", in_foreground, "Run the daemon in the foreground, for example in a container");
 }
 
 void declare_voters(CLI::App& command, Settings& settings, const std::string& by_default) {
-  command.add_option("--voters", settings.roster.wanted_voters, "So many machines get a vote (" + by_default + ")")
+  command
+      .add_option("--voters", settings.roster.wanted_voters, "Number of voting machines (default: " + by_default + ")")
       ->check(CLI::IsMember({3, 5, 7}));
 }
 
@@ -65,25 +66,26 @@ void declare_enrolment(CommandLine& line) {
     return line.add(name, description, [options, action](const Files& files) { return action(files, *options); });
   };
 
-  CLI::App& founding = add("init", "Make a new site of this machine, and start its daemon", init);
+  CLI::App& founding = add("init", "Create a site on this machine and start the daemon", init);
   declare_machine(founding, options->settings, options->foreground);
   declare_voters(founding, options->settings, "3");
   declare_ranges(founding, options->ranges);
 
-  CLI::App& joining = add("join", "Join the site whose key is in /etc/clusapi/site.key, and start the daemon", join);
-  joining.add_option("machine", options->machine, "Any machine of the site: HOST or HOST:PORT")->required();
+  CLI::App& joining = add("join", "Join a site using /etc/clusapi/site.key and start the daemon", join);
+  joining.add_option("machine", options->machine, "Any machine in the site, as HOST or HOST:PORT")->required();
   declare_machine(joining, options->settings, options->foreground);
   declare_ranges(joining, options->ranges);
 
-  line.add("vote", "Give this machine a vote that is free", [](const Files& files) {
+  line.add("vote", "Make this machine a voter if a vote is unassigned", [](const Files& files) {
     take_free_vote(files);
     return 0;
   });
 
-  CLI::App& leaving = add("leave", "Take this machine, or a lost one, out of the site", leave);
+  CLI::App& leaving = add("leave", "Remove this machine or a lost machine from the site", leave);
   CLI::Option* const named = leaving.add_option_function<std::string>(
-      "machine", [options](const std::string& name) { options->leaver = name; }, "Its name (this machine)");
-  leaving.add_flag("--force", options->force, "Delete this machine's part of the site without asking the others")
+      "machine", [options](const std::string& name) { options->leaver = name; },
+      "Machine to remove (default: this machine)");
+  leaving.add_flag("--force", options->force, "Delete the local site data without contacting other machines")
       ->excludes(named);
 }
 

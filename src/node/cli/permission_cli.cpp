@@ -9,7 +9,7 @@ void declare_allow(CommandLine& line) {
   const auto ranges = std::make_shared<Ranges>();
   const auto dll = std::make_shared<std::optional<std::string>>();
   CLI::App& command =
-      line.add("allow", "Let this machine run a resource, or have addresses and names", [=](const Files& files) {
+      line.add("allow", "Add a resource, DLL, addresses or names to this machine's allowlist", [=](const Files& files) {
         if (*dll)
           allow_dll(files, **dll, *options);
         else if (ranges->empty())
@@ -20,25 +20,27 @@ void declare_allow(CommandLine& line) {
         if (is_served && !options->is_dry_run) add_runner(files);
         return 0;
       });
-  CLI::Option* const resource = command.add_option("resource", options->resource, "Its name or id");
-  command.add_option("--cluster", options->cluster, "Its cluster (that of this machine)")->needs(resource);
+  CLI::Option* const resource = command.add_option("resource", options->resource, "Resource name or ID");
+  command
+      .add_option("--cluster", options->cluster, "Cluster that contains the resource (default: this machine's cluster)")
+      ->needs(resource);
   command
       .add_option_function<std::string>(
           "--user", [options](const std::string& user) { options->user = user; },
-          "An application runs as this user (nobody)")
+          "User to run the application as (default: nobody)")
       ->needs(resource);
   command
       .add_flag("--ends-with-processes", options->ends_with_processes,
-                "An agent leaves nothing behind, such as a mount")
+                "Declare that nothing, such as a mount, outlives the OCF agent's processes")
       ->needs(resource);
-  command.add_flag("-y,--yes", options->is_confirmed, "Do not ask");
-  command.add_flag("--dry-run", options->is_dry_run, "Only show what would be allowed");
+  command.add_flag("-y,--yes", options->is_confirmed, "Do not prompt for confirmation");
+  command.add_flag("--dry-run", options->is_dry_run, "Show what would be allowed without changing the allowlist");
   declare_ranges(command, *ranges);
   resource->excludes("--addresses", "--names");
   command
       .add_option_function<std::string>(
           "--resource-dll", [dll](const std::string& mapping) { *dll = mapping; },
-          "This shared library runs the resources of the type, as root")
+          "Allow this shared library to run resources of TYPE as root")
       ->type_name("TYPE=FILE")
       ->excludes(resource)
       ->excludes("--addresses", "--names");
@@ -51,11 +53,12 @@ void declare_allow(CommandLine& line) {
 void declare_disallow(CommandLine& line) {
   const auto ids = std::make_shared<std::vector<std::string>>();
   const auto ranges = std::make_shared<Ranges>();
-  CLI::App& command = line.add("disallow", "Take back what was allowed", [ids, ranges](const Files& files) {
-    disallow(files, *ids, *ranges);
-    return 0;
-  });
-  command.add_option("id", *ids, "Entries, as \"clusnode allowed\" shows them: unit/nginx.service");
+  CLI::App& command =
+      line.add("disallow", "Remove entries from this machine's allowlist", [ids, ranges](const Files& files) {
+        disallow(files, *ids, *ranges);
+        return 0;
+      });
+  command.add_option("id", *ids, "Entry IDs from \"clusnode allowed\", such as unit/nginx.service");
   declare_ranges(command, *ranges);
   command.require_option();
 }
@@ -64,17 +67,18 @@ void declare_disallow(CommandLine& line) {
 
 void declare_ranges(CLI::App& command, Ranges& ranges) {
   command
-      .add_option("--addresses", ranges.addresses, "Addresses for resources: one, FIRST-LAST or a subnet. Repeatable")
+      .add_option("--addresses", ranges.addresses,
+                  "Resource IP addresses: an address, FIRST-LAST or a subnet (repeatable)")
       ->type_name("RANGE")
       ->allow_extra_args(false);
-  command.add_option("--names", ranges.names, "Network names for resources, with * and ?. Repeatable")
+  command.add_option("--names", ranges.names, "Resource network names; * and ? are wildcards (repeatable)")
       ->type_name("PATTERN")
       ->allow_extra_args(false);
 }
 
 void declare_permissions(CommandLine& line) {
   declare_allow(line);
-  line.add("allowed", "List what this machine may run", [](const Files& files) {
+  line.add("allowed", "Show this machine's allowlist", [](const Files& files) {
     show_allowed(files);
     return 0;
   });

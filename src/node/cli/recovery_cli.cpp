@@ -29,8 +29,10 @@ void declare_recovery(CommandLine& line) {
     back_up_site(files, options->file);
     return 0;
   };
-  CLI::App& saving = line.add("backup", "Write the state of the site into a file, while programs go on", back_up);
-  saving.add_option("file", options->file, "A new file, or an earlier backup")->required()->check(names_a_file);
+  CLI::App& saving = line.add("backup", "Back up the running site to a file", back_up);
+  saving.add_option("file", options->file, "File to create, or an earlier backup to overwrite")
+      ->required()
+      ->check(names_a_file);
 
   const auto restore = [options](const Files& files) {
     check_ranges(files, options->ranges);
@@ -38,8 +40,8 @@ void declare_recovery(CommandLine& line) {
     allow_ranges(files, options->ranges);
     return serve_new_site(files, options->foreground);
   };
-  CLI::App& restoring = line.add("restore", "Make a new site of this machine from a backup", restore);
-  restoring.add_option("file", options->file, "The backup")->required()->check(names_a_file);
+  CLI::App& restoring = line.add("restore", "Create a site on this machine from a backup", restore);
+  restoring.add_option("file", options->file, "Backup file")->required()->check(names_a_file);
   declare_machine(restoring, options->settings, options->foreground);
   declare_voters(restoring, options->settings, "as in the backup");
   declare_ranges(restoring, options->ranges);
@@ -48,8 +50,8 @@ void declare_recovery(CommandLine& line) {
     recover_site(files, options->accepts_loss);
     return serve_new_site(files, false);
   };
-  line.add("recover", "Make a new site of this voter, when the majority is lost for good", recover)
-      .add_flag("--accept-loss", options->accepts_loss, "Do it. Without this it only says what may be lost");
+  line.add("recover", "Rebuild the site from this voter after a permanent loss of majority", recover)
+      .add_flag("--accept-loss", options->accepts_loss, "Perform the recovery (default: only report what may be lost)");
 }
 
 }  // namespace clus::node

@@ -30,18 +30,17 @@ void confirm_off(const Files& files, const std::string& machine) {
 }  // namespace
 
 void declare_runner(CommandLine& line) {
-  line.add("runner", "Run the runner of real resources in the foreground, as its systemd unit does",
-           [](const Files& files) {
-             run_runner(files);
-             return 0;
-           });
+  line.add("runner", "Run only the runner, in the foreground (used by systemd)", [](const Files& files) {
+    run_runner(files);
+    return 0;
+  });
   const auto machine = std::make_shared<std::string>();
-  line.add("confirm-off", "Say that a lost machine is off, so that others may start the agents that it ran",
+  line.add("confirm-off", "Confirm that a lost machine is off, so its OCF resources can fail over",
            [machine](const Files& files) {
              confirm_off(files, *machine);
              return 0;
            })
-      .add_option("machine", *machine, "Its name")
+      .add_option("machine", *machine, "Name of the lost machine")
       ->required();
 }
 

@@ -17,7 +17,7 @@ void declare_status(CommandLine& line) {
     if (!status.majority) return kNoMajority;
     return status.obstacles.empty() ? 0 : kChangesFail;
   };
-  line.add("status", "Show the machines, the voters and the leader", show).add_flag("--json", *as_json, "As JSON");
+  line.add("status", "Show the site's machines, voters and leader", show).add_flag("--json", *as_json, "Print JSON");
 }
 
 }  // namespace clus::node

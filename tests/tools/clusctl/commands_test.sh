@@ -289,13 +289,15 @@ options_may_stand_anywhere_and_names_may_be_any_words() {
 every_command_has_help() {
   ctl help
   expect_code 0
-  expect_out 'group move GROUP [NODE]'
+  expect_line '^  group +Create.*alias: role'
+  expect_line '^  completion +Generate'
   cp "$out" "$temp/help"
   ctl --help
   cmp -s "$out" "$temp/help" || fail 'help and --help differ'
   ctl help group move
   expect_out 'clusctl group move [options] GROUP [NODE]'
   expect_out '--wait'
+  expect_out 'clusctl group move Web N2 --wait'
   cp "$out" "$temp/help"
   ctl group move --help
   cmp -s "$out" "$temp/help" || fail 'help of a command and its --help differ'

@@ -53,16 +53,15 @@ int serve(const Call& call) {
 }  // namespace ui
 
 std::vector<Command> ui_commands() {
-  return {
-      {"ui",
-       {},
-       {},
-       {{"--port", "N", "listen on this port of 127.0.0.1 (default: a free one)"},
-        {"--no-browser", {}, "only print the address"}},
-       "Show and change the clusters in a browser",
-       "Prints the address of a page, opens it in the browser, and serves it until Ctrl+C. The address has a secret, "
-       "without which nobody can read or change anything.",
-       ui::serve}};
+  return {{"ui",
+           {},
+           {},
+           {{"--port", "N", "port to listen on at 127.0.0.1 (default: any free port)"},
+            {"--no-browser", {}, "print the URL without opening a browser"}},
+           "Manage clusters in a web browser",
+           "Starts the web UI, prints its URL and opens it in a browser. Press Ctrl+C to stop. The URL contains a "
+           "secret token that is required for all access.",
+           ui::serve}};
 }
 
 }  // namespace clusctl
