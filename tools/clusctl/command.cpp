@@ -105,7 +105,7 @@ unsigned long Call::number(const std::string& option, unsigned long otherwise, u
   unsigned long number = 0;
   const auto read = std::from_chars(value.data(), value.data() + value.size(), number);
   if (read.ec != std::errc() || read.ptr != value.data() + value.size() || number < least || number > kMost) {
-    throw WrongUsage{option + " needs a number from " + std::to_string(least) + ", not \"" + value + "\"",
+    throw WrongUsage{option + " needs a number of at least " + std::to_string(least) + ", not \"" + value + "\"",
                      command->words};
   }
   return number;

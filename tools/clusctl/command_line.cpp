@@ -24,12 +24,11 @@ bool begins_a_command(const std::string& word) {
   const std::string object = begins_a_command(words.front()) ? words.front() : std::string();
   const Words known = next_words(object);
   const std::string all = joined(known, ", ");
-  if (words.size() == 1 && !object.empty())
-    throw WrongUsage{(object == "wait" ? "wait for what" : "what about the " + object) + "? There are: " + all, object};
+  if (words.size() == 1 && !object.empty()) throw WrongUsage{"\"" + object + "\" needs a subcommand: " + all, object};
   const std::string& wrong = words.back();
   const std::string meant = did_you_mean(wrong, known);
-  const std::string what = "\"" + wrong + "\" is no command" + (object.empty() ? "" : " for a " + object);
-  throw WrongUsage{what + (meant.empty() ? "; there are: " + all : meant), object};
+  const std::string what = "\"" + wrong + "\" is not a command" + (object.empty() ? "" : " of \"" + object + "\"");
+  throw WrongUsage{what + (meant.empty() ? "; available: " + all : meant), object};
 }
 
 bool takes_value(const std::string& word) {
@@ -84,7 +83,7 @@ void declare(CLI::App& app, const Option& option) {
 bool is_switched_on(const Option& option, const std::string& value, const Call& call) {
   for (const auto& [on, off] : {std::pair("true", "false"), {"yes", "no"}, {"on", "off"}, {"1", "0"}})
     if (same_name(value, on) || same_name(value, off)) return same_name(value, on);
-  throw WrongUsage{option.name + " takes no value but true or false, not \"" + value + '"', call.command->words};
+  throw WrongUsage{option.name + " accepts only true or false, not \"" + value + '"', call.command->words};
 }
 
 void take(CLI::App& app, const Option& option, Call& call) {
@@ -101,7 +100,7 @@ void take(CLI::App& app, const Option& option, Call& call) {
   for (const auto* options : {&command.options, &common_options()}) {
     for (const auto& each : *options) known.push_back(each.name);
   }
-  throw WrongUsage{"\"" + wrong + "\" is no option of \"" + command.words + "\"" + did_you_mean(wrong, known),
+  throw WrongUsage{"\"" + wrong + "\" is not an option of \"" + command.words + "\"" + did_you_mean(wrong, known),
                    command.words};
 }
 
@@ -117,7 +116,7 @@ void check_words(const Call& call) {
     ++at;
   }
   if (!endless && call.words.size() > at) {
-    throw WrongUsage{"\"" + call.words[at] + "\" is one word too many: " + synopsis(*call.command),
+    throw WrongUsage{"\"" + call.words[at] + "\" is an unexpected argument: " + synopsis(*call.command),
                      call.command->words};
   }
 }
@@ -220,7 +219,8 @@ CommandLine read_command_line(const Words& arguments) {
   for (const auto& each : words.rest) {
     if (each.starts_with("--") && each.size() > 2 && !find_option(common_options(), each) && !takes_value(each) &&
         words.command.empty()) {
-      throw WrongUsage{"\"" + each + "\" is no option" + did_you_mean(each, {"--cluster", "--help", "--version"}), {}};
+      throw WrongUsage{"\"" + each + "\" is not an option" + did_you_mean(each, {"--cluster", "--help", "--version"}),
+                       {}};
     }
   }
   refuse_command(words.command);

@@ -163,7 +163,7 @@ int completion(const Call& call) {
     }
     names.push_back(shell.name);
   }
-  throw WrongUsage{"\"" + call.word(0) + "\" is no shell that is known" + did_you_mean(call.word(0), names),
+  throw WrongUsage{"\"" + call.word(0) + "\" is not a supported shell" + did_you_mean(call.word(0), names),
                    call.command->words};
 }
 

@@ -115,7 +115,7 @@ HostedDlls::HostedDlls(const Call& call, const std::vector<std::string>& mapping
   auto sole = owners.hold(kOnlySupervisor);
   if (sole.error() == clus::Error::ObjectAlreadyExists)
     throw Failure{kFailed, "Another clusctl hosts the resource DLLs of " + parts.engine->config().state_dir,
-                  "End it, and name all types in one command."};
+                  "Stop it, and specify all types in one command."};
   parts.sole = value_or_failure(std::move(sole));
   parts.offer.supervisor = clus::make_guid(context.clock, context.random);
   for (const Mapping& each : parts.mappings) parts.offer.types.push_back(each.type);

@@ -71,8 +71,8 @@ std::size_t choice_of(const Call& call, const std::string& option, const std::ve
   for (std::size_t i = 0; i < words.size(); ++i)
     if (same_name(words[i], given)) return i;
   const std::string meant = did_you_mean(given, words);
-  refuse_fault(call, '"' + given + "\" is no value of " + option +
-                         (meant.empty() ? "; there are: " + joined(words, ", ") : meant));
+  refuse_fault(call, '"' + given + "\" is not a valid value for " + option +
+                         (meant.empty() ? "; available: " + joined(words, ", ") : meant));
 }
 
 // Reads a number, or its name with or without the prefix.
@@ -82,8 +82,8 @@ std::uint32_t number_or_name(const Call& call, const std::string& option, NameAt
   DWORD named = 0;
   for (std::size_t i = 0; const char* name = name_at(i, &named); ++i)
     if (same_name(name, given) || same_name(name, prefix + given) || same_name(prefix + name, given)) return named;
-  refuse_fault(call, option + " needs a number, or a name that is known, not \"" + given + '"' +
-                         did_you_mean(given, all_names(name_at)));
+  refuse_fault(
+      call, option + " needs a number or a known name, not \"" + given + '"' + did_you_mean(given, all_names(name_at)));
 }
 
 Fault subject_asked_for(const Call& call) {
@@ -97,8 +97,8 @@ Fault subject_asked_for(const Call& call) {
     fault.kind = each.kind;
     fault.name = call.text(option);
   }
-  if (given.empty()) refuse_fault(call, "what is to have the fault? Give one of " + joined(all, ", "));
-  if (given.size() > 1) refuse_fault(call, joined(given, " and ") + " need a fault each");
+  if (given.empty()) refuse_fault(call, "the fault has no target; specify one of " + joined(all, ", "));
+  if (given.size() > 1) refuse_fault(call, joined(given, " and ") + " cannot be combined; add one fault per target");
   if (fault.kind == FaultKind::Phase) fault.name = setup_call_words()[choice_of(call, "--call", setup_call_words())];
   return fault;
 }
@@ -106,7 +106,7 @@ Fault subject_asked_for(const Call& call) {
 clus::Error status_asked_for(const Call& call, FaultKind kind) {
   if (call.has("--error")) {
     const std::uint32_t code = number_or_name(call, "--error", error_name_at, "ERROR_");
-    if (code == ERROR_SUCCESS) refuse_fault(call, "--error needs a failure, and 0 means success");
+    if (code == ERROR_SUCCESS) refuse_fault(call, "--error must not be 0, which means success");
     return clus::from_win32(code);
   }
   if (clus::faults::takes_down(kind) || call.has("--hang") || call.has("--delay")) return clus::Error::None;
@@ -159,7 +159,7 @@ Fault fault_asked_for(const Call& call) {
 
 std::uint32_t fault_number_in(const Call& call, const std::string& word) {
   const std::uint32_t number = decimal_or_hex(word).value_or(0);
-  if (number == 0) refuse_fault(call, '"' + word + "\" is no number of a fault; \"clusctl fault list\" shows them");
+  if (number == 0) refuse_fault(call, '"' + word + "\" is not a fault number; \"clusctl fault list\" shows them");
   return number;
 }
 

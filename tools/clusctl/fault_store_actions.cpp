@@ -40,7 +40,7 @@ std::string first_unknown_node(HCLUSTER cluster, const Fault& fault) {
     throw WrongUsage{std::string(clus::cause::kept_for(error)), call.command->words};
   Failure failed = failure_of_engine(error);
   if (error == clus::Error::EndpointNotRegistered && clus::faults::is_of_create(fault)) {
-    failed.hint = "Name the cluster that is to be created: clusctl --cluster NAME.";
+    failed.hint = "Specify the cluster to be created: clusctl --cluster NAME.";
     throw Failure(std::move(failed));
   }
   for (const Kind kind : {Kind::Resource, Kind::Type, Kind::Interface, Kind::Network, Kind::Node}) {
@@ -114,7 +114,7 @@ int list_faults(const Call& call) {
 
 int clear_faults(const Call& call) {
   if (call.has("--all") != call.words.empty())
-    throw WrongUsage{"give either the numbers of faults or --all", call.command->words};
+    throw WrongUsage{"specify either fault numbers or --all", call.command->words};
   std::vector<std::uint32_t> numbers;
   for (const std::string& word : call.words) numbers.push_back(fault_number_in(call, word));
   std::vector<Fault> meant = stored_faults(call);

@@ -44,7 +44,7 @@ bool has_moved(HGROUP group, const std::string& name, const Whereabouts& before)
   if (whereabouts_of(group) != before) return true;
   check_not_stuck(group);
   const std::string cause = "Group \"" + name + "\" stays on " + before.owner +
-                            ". Its move was cancelled, or the other node no longer takes it. Move it again.";
+                            ". Its move was cancelled, or the target node no longer accepts it. Move it again.";
   throw failure_for(ERROR_HOST_NODE_NOT_AVAILABLE, one_line(cause).c_str());
 }
 

@@ -272,7 +272,7 @@ int help(const Call& call) {
     for (const auto& each : commands())
       known.insert(known.end(), {each.words, each.words.substr(0, each.words.find(' '))});
     if (!command && !words.empty() && std::find(known.begin(), known.end(), words) == known.end()) {
-      throw WrongUsage{"\"" + words + "\" is no command" + did_you_mean(words, known), {}};
+      throw WrongUsage{"\"" + words + "\" is not a command" + did_you_mean(words, known), {}};
     }
     text = help_text(command ? command->words : words);
   }

@@ -26,11 +26,10 @@ int evict_node(const Call& call) {
   }
   Failure failed = failure(result);
   failed.hint = name + " is no longer a node. ";
-  failed.hint += uses_site()
-                     ? "Its machine cleans up when it comes back. If it is lost for good, run on another machine: "
-                       "clusnode leave " +
-                           name
-                     : "A create or an add that names it tries the clean-up again.";
+  failed.hint += uses_site() ? "Its machine cleans up when it comes back. If it is lost permanently, run on another "
+                               "machine: clusnode leave " +
+                                   name
+                             : "The cleanup is retried when the node is next added to a cluster.";
   throw Failure(std::move(failed));
 }
 

@@ -65,8 +65,9 @@ void print_value(const Property& property) {
 std::optional<WORD> stated_format(const Call& call) {
   if (!call.has("--as")) return std::nullopt;
   if (const auto format = format_of_word(call.text("--as"))) return format;
-  throw WrongUsage{'"' + call.text("--as") + "\" is no value of --as; there are: " + joined(type_words(), ", "),
-                   call.command->words};
+  throw WrongUsage{
+      '"' + call.text("--as") + "\" is not a valid value for --as; available: " + joined(type_words(), ", "),
+      call.command->words};
 }
 
 }  // namespace

@@ -26,7 +26,7 @@ std::string hint_for(Kind kind, const std::string& wrong, const std::vector<std:
   const std::string meant = did_you_mean(wrong, known);
   if (!meant.empty()) return none + meant;
   if (known.empty()) return none + "; there are no " + what.nouns + ".";
-  return none + "; there are: " + some_of(known) + ".";
+  return none + "; available: " + some_of(known) + ".";
 }
 
 // As Windows writes a GUID.
@@ -50,7 +50,7 @@ std::string hint_for_cluster(DWORD code, const std::string& name) {
   std::vector<std::string> names;
   for (const auto& each : known_clusters()) names.push_back(each.name);
   if (code == EPT_S_NOT_REGISTERED && names.empty()) {
-    return "clusctl cluster create NAME --node NODE makes a cluster, clusctl --cluster NAME names one.";
+    return "Create a cluster with clusctl cluster create NAME --node NODE, or select one with clusctl --cluster NAME.";
   }
   if (code == EPT_S_NOT_REGISTERED) return "Name a cluster: clusctl --cluster NAME.";
   const std::string meant = did_you_mean(name, names);

@@ -114,11 +114,11 @@ OwnStateFolder::OwnStateFolder() : keeper_(std::make_unique<Keeper>()) {
   std::string folder =
       std::filesystem::absolute(wanted && *wanted ? wanted : "/tmp", error).string() + "/clusctl-XXXXXX";
   if (error) throw Failure{kFailed, "TMPDIR is relative, and there is no current folder: " + error.message(), {}};
-  if (!mkdtemp(folder.data())) fail("No folder can be made for " + folder);
+  if (!mkdtemp(folder.data())) fail("Cannot create the folder " + folder);
   int ends[2];
-  if (pipe2(ends, O_CLOEXEC) != 0) fail("There is no pipe");
+  if (pipe2(ends, O_CLOEXEC) != 0) fail("Cannot create a pipe");
   keeper_->process = fork();
-  if (keeper_->process < 0) fail("No process can be started");
+  if (keeper_->process < 0) fail("Cannot start a process");
   if (keeper_->process == 0) {
     close(ends[1]);
     clean_up_after(ends[0], folder);
@@ -177,9 +177,9 @@ int OwnStateFolder::run(std::vector<std::string> command, Preload preload) const
   for (auto& word : command) words.push_back(word.data());
   words.push_back(nullptr);
   int news[2];  // the child writes a byte if it cannot become the command
-  if (pipe2(news, O_CLOEXEC) != 0) fail("There is no pipe");
+  if (pipe2(news, O_CLOEXEC) != 0) fail("Cannot create a pipe");
   const pid_t child = fork();
-  if (child < 0) fail("No process can be started");
+  if (child < 0) fail("Cannot start a process");
   if (child == 0) {
     sigprocmask(SIG_SETMASK, &mask_before(), nullptr);
     execvp(words[0], words.data());

@@ -124,7 +124,7 @@ std::vector<Property> decode_properties(const void* list, std::size_t cb, bool r
   std::vector<Property> properties;
   if (!list || cb == 0) return properties;
   const auto listed = codec::read_any_property_list({static_cast<const char*>(list), cb});
-  if (!listed) throw failure_for(ERROR_INVALID_DATA, "The cluster has answered with a damaged list of properties.");
+  if (!listed) throw failure_for(ERROR_INVALID_DATA, "The cluster returned a malformed property list.");
   for (const auto& each : *listed) {
     const codec::ListedValue value = each.values.empty() ? codec::ListedValue{} : each.values.back();
     properties.push_back(
@@ -164,7 +164,7 @@ std::string text_of(const Property& property) {
 
 namespace {
 
-constexpr char kOtherType[] = "--as TYPE gives another type to a property that you have made.";
+constexpr char kOtherType[] = "Use --as TYPE to change the type of a user-defined property.";
 
 struct Assignment {
   std::string name, value;
@@ -204,7 +204,8 @@ WORD guessed_format(const std::string& text) {
 std::string warning_of_change(const Assignment& wanted, const Property& stored, bool is_new) {
   const bool is_changed = codec::number_size(stored.format) != 0 && text_of(stored) != wanted.value;
   if (!is_changed || (!is_new && !has_leading_zero(wanted.value))) return {};
-  return wanted.name + "=" + wanted.value + " is stored as the number " + text_of(stored) + "; --as text keeps a text";
+  return wanted.name + "=" + wanted.value + " is stored as the number " + text_of(stored) +
+         "; --as text stores a string";
 }
 
 }  // namespace

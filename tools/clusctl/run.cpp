@@ -16,7 +16,7 @@ namespace clusctl {
 
 int run_command(const Call& call) {
   if (call.has("--from") && (call.has("--node") || call.has("--ip")))
-    throw WrongUsage{"the file of --from has the nodes and addresses; leave out --node and --ip", call.command->words};
+    throw WrongUsage{"--from cannot be combined with --node or --ip", call.command->words};
   if (!find_own_function("ClusapiGetErrorCause"))
     throw Failure{kFailed, "clusctl loaded the clusapi.dll of Windows, which manages production clusters",
                   "Copy the DLLs of the package into the folder of clusctl.exe."};
@@ -26,7 +26,7 @@ int run_command(const Call& call) {
   OwnStateFolder folder;
   const RunReport report(call, folder);
   if (uses_site())
-    throw Failure{kFailed, "CLUSAPI_CONFIG names a site, where a command has no clusters of its own",
+    throw Failure{kFailed, "CLUSAPI_CONFIG names a site, which cannot provide isolated clusters",
                   "Unset it, or name a file with the embedded engine."};
   const ScenarioWarnings warnings(ScenarioWarnings::Of::Run);
   const HostedDlls dlls(call, call.texts("--resource-dll"));

@@ -70,7 +70,8 @@ std::vector<std::string> keep_words() { return {"failed", "always", "never"}; }
 RunReport::RunReport(const Call& call, OwnStateFolder& folder)
     : folder_(folder), keep_(call.has("--keep") ? call.text("--keep") : "failed") {
   if (!clus::contains(keep_words(), keep_))
-    throw WrongUsage{'"' + keep_ + "\" is no value of --keep; there are: " + joined(keep_words(), ", "), "run"};
+    throw WrongUsage{'"' + keep_ + "\" is not a valid value for --keep; available: " + joined(keep_words(), ", "),
+                     "run"};
   clus::config::Problem problem;
   if (const auto config = clus::config::load(clus::config::system_environment(), problem)) log_ = config->log.file;
   log_begin_ = size_of_log(log_);
@@ -87,7 +88,7 @@ int RunReport::finish(int status) const {
   const bool was_still_marked = std::filesystem::remove(unused_marker(folder_), error);
   const bool is_used = !std::filesystem::is_empty(system_path(folder_.path()), error) && !error;
   if (has_failed && is_used) {
-    std::fprintf(stderr, "clusctl: The command has failed with the exit status %d.\n", status);
+    std::fprintf(stderr, "clusctl: The command failed with exit status %d.\n", status);
     show_end_of_log(log_, log_begin_);
   }
   if ((was_still_marked || !is_used) && folder_.ending() == OwnStateFolder::Ending::ByItself)

@@ -27,7 +27,7 @@ void tell_of_others(const std::string& shown) {
   }
   if (others.empty()) return;
   std::fflush(stdout);
-  std::fprintf(stderr, "This is the cluster of this computer. There are others, for clusctl --cluster NAME: %s\n",
+  std::fprintf(stderr, "Showing this computer's cluster. Select another with clusctl --cluster NAME: %s\n",
                listed_for_shell(others).c_str());
 }
 

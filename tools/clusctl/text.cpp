@@ -73,7 +73,7 @@ std::string listed_for_shell(const std::vector<std::string>& names) {
 std::string path_of(const std::string& word) {
   const auto path = clus::config::path_as_meant(word, clus::config::system_environment());
   if (!path)
-    throw Failure{kFailed, word + " begins with ~, and this user has no home folder.", "Write the whole path."};
+    throw Failure{kFailed, word + " begins with ~, and this user has no home folder.", "Specify the full path."};
   return *path;
 }
 

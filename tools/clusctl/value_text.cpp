@@ -15,17 +15,17 @@ struct ValueType {
   const char *word = "", *takes = "", *range = "";
 };
 constexpr ValueType kValueTypes[] = {
-    {CLUSPROP_FORMAT_SZ, "text", "a text"},
-    {CLUSPROP_FORMAT_EXPAND_SZ, "expand", "a text"},
-    {CLUSPROP_FORMAT_MULTI_SZ, "texts", "a text, or several as a JSON array",
-     "None of them is empty or has a zero character. One that begins with [ has to be in an array."},
-    {CLUSPROP_FORMAT_DWORD, "dword", "a number", "It is from 0 to 4294967295."},
-    {CLUSPROP_FORMAT_LONG, "long", "a number", "It is from -2147483648 to 2147483647."},
-    {CLUSPROP_FORMAT_WORD, "word", "a number", "It is from 0 to 65535."},
-    {CLUSPROP_FORMAT_ULARGE_INTEGER, "qword", "a number", "It has 64 bits without a sign."},
-    {CLUSPROP_FORMAT_LARGE_INTEGER, "longlong", "a number", "It has 64 bits with a sign."},
-    {CLUSPROP_FORMAT_FILETIME, "filetime", "a number", "It has 64 bits without a sign."},
-    {CLUSPROP_FORMAT_BINARY, "binary", "bytes as hexadecimal digits", "Each byte has two, as in 01ff or 01 ff."},
+    {CLUSPROP_FORMAT_SZ, "text", "a string"},
+    {CLUSPROP_FORMAT_EXPAND_SZ, "expand", "a string"},
+    {CLUSPROP_FORMAT_MULTI_SZ, "texts", "a string or a JSON array of strings",
+     "Strings must not be empty or contain a null character. Put a string that begins with [ in an array."},
+    {CLUSPROP_FORMAT_DWORD, "dword", "a number", "The range is 0 to 4294967295."},
+    {CLUSPROP_FORMAT_LONG, "long", "a number", "The range is -2147483648 to 2147483647."},
+    {CLUSPROP_FORMAT_WORD, "word", "a number", "The range is 0 to 65535."},
+    {CLUSPROP_FORMAT_ULARGE_INTEGER, "qword", "a number", "The type is an unsigned 64-bit integer."},
+    {CLUSPROP_FORMAT_LARGE_INTEGER, "longlong", "a number", "The type is a signed 64-bit integer."},
+    {CLUSPROP_FORMAT_FILETIME, "filetime", "a number", "The type is an unsigned 64-bit integer."},
+    {CLUSPROP_FORMAT_BINARY, "binary", "bytes as hexadecimal digits", "Use two digits per byte, as in 01ff or 01 ff."},
 };
 
 const ValueType& type_of_format(WORD format) {

@@ -39,7 +39,7 @@ std::string what_is_on_its_way(HCLUSTER cluster, const std::vector<std::string>&
   const Group group = first_on_its_way(cluster, groups);
   if (!group) return {};
   const auto wait = explanation_of(group.get(), CLUSAPI_EXPLAIN_WAIT);
-  return wait ? wait->text : "A group is on its way.";
+  return wait ? wait->text : "A group is still pending.";
 }
 
 void wait_until(Limit limit, const std::function<bool()>& reached) {
@@ -47,8 +47,8 @@ void wait_until(Limit limit, const std::function<bool()>& reached) {
   const auto end = Clock::now() + milliseconds(limit.milliseconds);
   while (!reached()) {
     if (Clock::now() >= end) {
-      throw Failure{kTimeUp, "It is not complete after " + std::to_string(limit.milliseconds) + " ms, and goes on.",
-                    "--timeout MS waits longer."};
+      throw Failure{kTimeUp, "Timed out after " + std::to_string(limit.milliseconds) + " ms. The operation continues.",
+                    "Use --timeout MS to wait longer."};
     }
     std::this_thread::sleep_for(kStep);
   }

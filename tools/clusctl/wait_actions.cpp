@@ -39,8 +39,9 @@ std::string state_asked_for(const Call& call) {
   for (const auto& each : known)
     if (same_name(each, word) || same_name(state_words(each), word)) return each;
   const std::string meant = did_you_mean(word, known);
-  throw WrongUsage{'"' + word + "\" is no such state" + (meant.empty() ? "; there are: " + joined(known, ", ") : meant),
-                   call.command->words};
+  throw WrongUsage{
+      '"' + word + "\" is not a valid state" + (meant.empty() ? "; available: " + joined(known, ", ") : meant),
+      call.command->words};
 }
 
 // `obstacle` returns what is not yet as it should be, in sentences; empty: the wait is over.
@@ -51,7 +52,7 @@ int wait_while(const Call& call, const std::function<std::string()>& obstacle) {
     wait_until(limit, [&] { return (last = obstacle()).empty(); });
   } catch (Failure& failed) {
     if (failed.status == kTimeUp)
-      failed.text = "The time is up after " + std::to_string(limit.milliseconds) + " ms. " + last;
+      failed.text = "Timed out after " + std::to_string(limit.milliseconds) + " ms. " + last;
     throw;
   }
   return kDone;
@@ -122,7 +123,7 @@ int wait_for_quorum(const Call& call) {
   return wait_while(call, [&]() -> std::string {
     try {
       open_cluster(call.cluster);
-      return "The cluster has its quorum.";
+      return "The cluster has quorum.";
     } catch (const Failure&) {
       if (!cluster_without_quorum(call.cluster).empty()) return {};
       if (call.has("--appear")) return "There is no such cluster.";

@@ -51,8 +51,7 @@ int main(int argc, char **argv) {
     return text_end("cluster_info", ExitDone);
   }
   if (argc > 2 || (argc == 2 && argv[1][0] == '-')) {
-    fprintf(stderr, "cluster_info: %s\nTry cluster_info --help\n",
-            argc > 2 ? "one name at most" : "that is not an option");
+    fprintf(stderr, "cluster_info: %s\nTry cluster_info --help\n", argc > 2 ? "one name at most" : "unknown option");
     return ExitWrongUsage;
   }
   return text_end("cluster_info", run(argc == 2 ? argv[1] : NULL));

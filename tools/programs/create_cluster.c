@@ -180,13 +180,13 @@ static void load_and_create(const CreateOptions *options, Progress *progress, Ou
 static const char *hint_for(DWORD error) {
   switch (error) {
     case ERROR_CLUSTER_CANT_CREATE_DUP_CLUSTER_NAME:
-      return "--name gives the cluster another name, and CLUSAPI_STATE_DIR a folder of its own; cluster_info NAME shows "
-             "the cluster that there is.";
+      return "Use --name to choose another name, or CLUSAPI_STATE_DIR for a separate state folder; cluster_info NAME "
+             "shows the existing cluster.";
     case ERROR_CLUSTER_NODE_ALREADY_MEMBER:
-      return "--node names other nodes.";
+      return "Use --node to choose other nodes.";
     case ERROR_MOD_NOT_FOUND:
     case ERROR_PROC_NOT_FOUND:
-      return "Put the library beside this program.";
+      return "Put the library in the same folder as this program.";
     default:
       return NULL;
   }

@@ -244,7 +244,7 @@ int main(int argc, char **argv) {
       keep = true;
     } else if (argv[i][0] == '-' || name) {
       print_safe_line(stderr, "registry_example: %s: %s", argv[i],
-                      argv[i][0] == '-' ? "that is not an option" : "one cluster at most");
+                      argv[i][0] == '-' ? "unknown option" : "one cluster at most");
       fputs("Try registry_example --help\n", stderr);
       return ExitWrongUsage;
     } else {

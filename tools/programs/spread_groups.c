@@ -248,7 +248,7 @@ static const char *read_options(char **argv, const char **cluster, DWORD *timeou
       if (!read_decimal(*++at, 0, &number)) return "--timeout needs a number";
       *timeout_ms = (DWORD)number;
     } else if (**at == '-') {
-      return "that is not an option";
+      return "unknown option";
     } else if (*cluster) {
       return "one cluster at most";
     } else {

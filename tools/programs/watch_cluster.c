@@ -59,7 +59,7 @@ static const char *read_options(char **argv, Options *options) {
     if (is_help_option(*at)) {
       options->help = true;
     } else if (**at == '-') {
-      wrong = "that is not an option";
+      wrong = "unknown option";
     } else if (options->cluster) {
       wrong = "one cluster at most";
     } else {

@@ -248,13 +248,13 @@ names_and_values_cannot_command_a_terminal() {
 
 wrong_words_are_quoted_and_the_right_ones_suggested() {
   refused "$clusctl" shwo
-  expect_err '"shwo" is no command; did you mean "show"?'
+  expect_err '"shwo" is not a command; did you mean "show"?'
   refused "$clusctl" node lose N1
-  expect_err '"lose" is no command for a node; there are: list, '
+  expect_err '"lose" is not a command of "node"; available: list, '
   refused "$clusctl" group
   expect_err 'list, show, '
   refused "$clusctl" node pause N1 --drian
-  expect_err '"--drian" is no option of "node pause"; did you mean "--drain"?'
+  expect_err '"--drian" is not an option of "node pause"; did you mean "--drain"?'
   refused "$clusctl" node down N1 N2
   expect_err '"N2"'
   refused "$clusctl" group move
@@ -270,7 +270,7 @@ wrong_words_are_quoted_and_the_right_ones_suggested() {
   does group create Web
   fails 'There is no group "Wbe"; did you mean "Web"?' group offline Wbe
   fails 'did you mean "Generic Script"?' resource create App --group Web --type 'Generic Scrpt'
-  fails 'there are: N1, N2, N3.' node down N9
+  fails 'available: N1, N2, N3.' node down N9
   fails 'did you mean "C1"?' --cluster C10 show
 }
 

@@ -103,24 +103,24 @@ faults_of_every_kind_are_added_listed_and_cleared() {
 
 senseless_faults_are_refused_and_not_stored() {
   begin
-  wrong 'Give one of --resource, --type' add --hang
-  wrong '--resource and --network need a fault each' add --resource App --network W
+  wrong 'specify one of --resource, --type' add --hang
+  wrong '--resource and --network cannot be combined' add --resource App --network W
   wrong '--at is given twice' add --resource App --at start --at stop
   wrong 'did you mean "start"?' add --resource App --at strat
-  wrong 'there are: create, add, evict, destroy' add --call form --phase 200
+  wrong 'available: create, add, evict, destroy' add --call form --phase 200
   wrong 'did you mean "FormingCluster"?' add --call create --phase FormCluster
   wrong 'needs a phase' add --call create
   wrong 'no phase 0' add --resource App --phase 0
   wrong 'did you mean "ERROR_TIMEOUT"?' add --resource App --error ERROR_TIMOUT
   wrong 'not "4294967296"' add --resource App --error 4294967296
-  wrong '0 means success' add --resource App --error 0 --delay 5
-  wrong '--times needs a number from 1' add --resource App --times 0
+  wrong '0, which means success' add --resource App --error 0 --delay 5
+  wrong '--times needs a number of at least 1' add --resource App --times 0
   wrong '--node needs the name' add --resource App --node ,
   wrong 'no error code' add --resource App --hang --error 5
   wrong 'a network has none' add --network 'Cluster Network 1' --at stop
-  wrong 'either the numbers of faults or --all' clear
-  wrong 'either the numbers of faults or --all' clear 1 --all
-  wrong '"App" is no number of a fault' clear App
+  wrong 'either fault numbers or --all' clear
+  wrong 'either fault numbers or --all' clear 1 --all
+  wrong '"App" is not a fault number' clear App
   fails 'did you mean "App"?' fault add --resource Ap
   fails 'did you mean "Generic Service"?' fault add --type 'Generic Servise'
   fails 'There is no node "Nine"' fault add --resource App --node N1,Nine
@@ -128,7 +128,7 @@ senseless_faults_are_refused_and_not_stored() {
 }
 
 faults_of_a_create_stand_under_its_name() {
-  fails 'Name the cluster that is to be created' fault add --call create --phase FormingCluster
+  fails 'Specify the cluster to be created' fault add --call create --phase FormingCluster
   prints 1 fault add --cluster Shop --call create --phase FormingCluster
   ctl fault list --cluster SHOP
   lists 1 'phase FormingCluster of create fails with .*'

@@ -44,7 +44,7 @@ exit_status_is_that_of_the_command() {
 failed_command_shows_the_log_and_keeps_the_folder() {
   ctl run --node A,B -- "$own" node show C
   expect_code 1
-  expect_err 'The command has failed with the exit status 1.'
+  expect_err 'The command failed with exit status 1.'
   expect_err 'cluster C1 was created'
   local kept
   kept=$(sed -n 's/.*CLUSAPI_STATE_DIR *= *"\(.*\)";* clusctl show$/\1/p' "$err")

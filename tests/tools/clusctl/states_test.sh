@@ -41,7 +41,7 @@ wait_says_what_is_not_yet_so() {
   times_out 'The group "Web" is Online on N1.' group Web 'Partially online'
   times_out 'The resource "App" is Online on N1.' resource App --on N2
   times_out 'The group "New" does not exist.' group New --appear
-  times_out 'The cluster has its quorum.' quorum lost
+  times_out 'The cluster has quorum.' quorum lost
   fails 'did you mean "Web"?' wait group Wbe
   fails 'There is no node "N9"' wait group Web --not-on N9
   fails 'RPC_S_SERVER_UNAVAILABLE' wait node N1 --cluster C2

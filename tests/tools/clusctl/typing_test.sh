@@ -32,7 +32,7 @@ type_of_a_value_can_be_stated() {
   private --as dword Port=1433
   ctl group get Role --private Port --types --json
   expect_out '"type": "dword"'
-  fails 'It is from 0 to 4294967295.' group set Role --private Port=http
+  fails 'The range is 0 to 4294967295.' group set Role --private Port=http
   expect_err '--as TYPE'
   fails 'Priority is of the type dword.' group set Role --as text Priority=1
   fails 'port is given twice.' group set Role --private Port=1 port=2
@@ -47,8 +47,8 @@ text_is_not_changed_in_silence() {
   expect_err 'Count=0042 is stored as the number 42; --as text'
   expect_err 'Mask=0x10 is stored as the number 16'
   private Mask=0x20
-  for wrong in '["a","","b"]' '["a\u0000b"]'; do fails 'None of them is empty' group set Role --private --as texts "List=$wrong"; done
-  for wrong in '1 2' 012 '01 f'; do fails 'Each byte has two' group set Role --private --as binary "Bytes=$wrong"; done
+  for wrong in '["a","","b"]' '["a\u0000b"]'; do fails 'must not be empty' group set Role --private --as texts "List=$wrong"; done
+  for wrong in '1 2' 012 '01 f'; do fails 'two digits per byte' group set Role --private --as binary "Bytes=$wrong"; done
   private $'Lines=a\tb'
   prints 'a b' group get Role --private Lines
   expect_err 'only --json shows'

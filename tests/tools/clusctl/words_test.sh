@@ -22,7 +22,7 @@ eviction_without_clean_up_says_what_is_left() {
   begin
   configure '{"timeouts": {"retries": 0}, "scenario": {"nodes": {"N3": {"phase": "CleanupNode", "status": 5}}}}'
   fails 'ERROR_CLUSTER_EVICT_WITHOUT_CLEANUP (5896): ' node evict N3
-  expect_err 'Hint: N3 is no longer a node. A create or an add that names it tries the clean-up again.'
+  expect_err 'Hint: N3 is no longer a node. The cleanup is retried when the node is next added to a cluster.'
 }
 
 code_that_is_not_of_the_library_is_told_so() {

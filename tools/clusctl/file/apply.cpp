@@ -147,7 +147,7 @@ int apply_file(const Call& call) {
   const Manner manner{{call.number("--timeout", Manner().limit.milliseconds)}};
   if (!is_dry && !library_explains()) {
     throw Failure{kFailed,
-                  "apply changes only the clusters of this project's library, and this clusapi is another one.",
+                  "apply changes only the clusters of this project's library, but a different clusapi is loaded.",
                   "--dry-run shows the difference."};
   }
   Object wanted, present;

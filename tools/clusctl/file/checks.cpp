@@ -33,7 +33,7 @@ void resolve(const Index& index, Sort sort, const Place& place, std::string& nam
       if (!index.find(sort, each.name)) known.emplace_back(each.name);
   const std::string meant = did_you_mean(name, known);
   refuse(place,
-         in_words(name) + " is no " + noun_of(sort) + (place.line != 0 ? " of this file" : " of the cluster") +
+         in_words(name) + " is not a known " + noun_of(sort) + (place.line != 0 ? " of this file" : " of the cluster") +
              (sort != Sort::Type ? meant : meant + (meant.empty() ? "; add" : " Else add") + " it to \"types\""));
 }
 
@@ -57,11 +57,11 @@ void check_name(Object& object) {
   if (object.sort == Sort::Cluster || object.sort == Sort::Node) {
     std::string why;
     const auto label = clus::model::check_name(object.name, why);
-    if (!label) refuse(object.place_of("name"), in_words(object.name) + " is no name of a computer: " + why);
+    if (!label) refuse(object.place_of("name"), in_words(object.name) + " is not a valid computer name: " + why);
     object.name = *label;
   } else if (!clus::model::check_object_name(object.name)) {
-    refuse(object.place,
-           "is no name; expected 1 to " + std::to_string(clus::model::kMaxObjectName) + " characters that can be seen");
+    refuse(object.place, "is not a valid name; expected 1 to " + std::to_string(clus::model::kMaxObjectName) +
+                             " printable characters");
   }
 }
 
@@ -79,10 +79,10 @@ void check_keys(const Object& object) {
     const Place at = object.place_of("registry").member(key.path, key.line);
     const bool has_gap = ('\\' + key.path + '\\').find("\\\\") != std::string::npos;
     if (has_gap || clus::has_controls(key.path))
-      refuse(at, "is no path of a key; expected names with a backslash between them, written as \\\\");
-    if (is_parameters(key.path)) refuse(at, "has the private properties; give them by the key \"private\"");
+      refuse(at, "is not a key path; expected names separated by backslashes, written as \\\\");
+    if (is_parameters(key.path)) refuse(at, "holds the private properties; set them under \"private\"");
     if (object.sort == Sort::Cluster && is_holder(key.path.substr(0, key.path.find('\\'))))
-      refuse(at, "belongs to the cluster; give the keys of an object by \"registry\" of that object");
+      refuse(at, "belongs to the cluster; set an object's keys under that object's \"registry\"");
   }
 }
 
@@ -94,9 +94,9 @@ void check_interface(const Index& index, Object& object, const Object& node) {
   const auto address = clus::parse_ip(object.address);
   const clus::model::Subnet subnet = *parse_subnet(network.subnet);
   if (address && (!subnet.contains(*address) || clus::why_no_host(*address, subnet.prefix)))
-    refuse(object.place_of("address"), object.address + " is no host of the subnet " + network.subnet);
+    refuse(object.place_of("address"), object.address + " is not a host address in subnet " + network.subnet);
   if (!object.adapter.empty() && !clus::model::check_object_name(node.name + " - " + object.adapter))
-    refuse(object.place_of("adapter"), "is too long, or has characters that cannot be seen");
+    refuse(object.place_of("adapter"), "is too long, or has non-printable characters");
 }
 
 void check_resource(const Index& index, const Object& resource, const Object& group) {
@@ -104,7 +104,7 @@ void check_resource(const Index& index, const Object& resource, const Object& gr
     for (const std::string& name : part)
       if (&index.container_of(*index.find(Sort::Resource, name)) != &group)
         refuse(resource.place_of("needs"),
-               in_words(name) + " is in another group; a resource needs only those of its own");
+               in_words(name) + " is in another group; dependencies must be in the same group");
   if (resource.core && group.type != kCoreType)
     refuse(resource.place_of("core"), "only a resource of the core group, Cluster Group, can be a core resource");
   if (!resource.drive.empty() && resource.type != kDiskType)
@@ -133,7 +133,7 @@ void check_quorum(const Index& index, Object& cluster) {
   const Object& witness = *index.find(Sort::Resource, cluster.witness);
   if (index.container_of(witness).type != kCoreType || witness.offline)
     refuse(cluster.place_of("witness"), "a witness has to be online, and in the core group, Cluster Group");
-  if (witness.core) refuse(witness.place_of("core"), "a witness counts as core by itself; leave it out");
+  if (witness.core) refuse(witness.place_of("core"), "a witness is always a core resource; leave it out");
   if (!cluster.folder.starts_with('\\')) cluster.folder.insert(0, 1, '\\');
   if (witness.type != kDiskType && cluster.places.contains("folder"))
     refuse(cluster.place_of("folder"), "only a Physical Disk has a folder");

@@ -53,7 +53,7 @@ Object& object_named(Object& wanted, HCLUSTER cluster, Sort sort, const std::str
   walk(wanted, [&](Object& each, Object&) {
     if (each.sort == sort && same_name(each.name, name)) found = &each;
   });
-  if (!found) refuse({}, '"' + word + "\" is no " + noun_of(sort) + " that this command can change.");
+  if (!found) refuse({}, '"' + word + "\" is not a known " + noun_of(sort) + " that this command can change.");
   return *found;
 }
 

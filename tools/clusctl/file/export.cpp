@@ -45,7 +45,7 @@ void drop_what_cannot_be_rebuilt(Object& cluster, Names& losses) {
     if ((object.sort == Sort::Volume || !object.drive.empty()) && !has_disk_id(object)) {
       put(object.own, text_setting("DiskIdGuid", '{' + object.id + '}'));
       put(object.own, number_setting("DiskIdType", 1));
-      losses.push_back(loss_of(object, "the id of its disk, which it does not tell. The file gives it one."));
+      losses.push_back(loss_of(object, "the id of its disk, which it does not report. The file assigns one."));
     }
     const std::string network = clus::model::is_address_type(object.type) ? text_of(object.own, "Network") : "";
     if (network.empty() || named(cluster.networks, network)) return;

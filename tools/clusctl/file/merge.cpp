@@ -50,7 +50,7 @@ class Merge {
   void replace(const Object& object, const Object& found, const char* key, const std::string& old) {
     if (rest_ == Rest::Stays) {
       refuse(object.place_of(key), "is \"" + old + "\" in the cluster, and cannot change; with --prune the " +
-                                       noun_of(found.sort) + " is deleted and made anew");
+                                       noun_of(found.sort) + " is deleted and recreated");
     }
   }
 
@@ -201,7 +201,7 @@ class Merge {
       const std::string network = text_of(object.own, "Network");
       if (network.empty() || index.find(Sort::Network, network)) return;
       refuse(object.place_of("private").member("Network", setting_in(object.own, "Network")->line),
-             '"' + network + "\" is no network; expected one of " + joined(index.names(Sort::Network), ", "));
+             '"' + network + "\" is not a known network; expected one of " + joined(index.names(Sort::Network), ", "));
     });
   }
 

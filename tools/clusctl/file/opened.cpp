@@ -95,7 +95,7 @@ Settings Opened::properties(DWORD code) const {
   const std::string bytes = answer(code);
   if (bytes.empty()) return {};
   const auto listed = clus::property_list::read_any_property_list(bytes);
-  if (!listed) throw failure_for(ERROR_INVALID_DATA, "The cluster has answered with a malformed property list.");
+  if (!listed) throw failure_for(ERROR_INVALID_DATA, "The cluster returned a malformed property list.");
   Settings settings;
   for (const auto& property : *listed) {
     if (property.values.empty()) continue;

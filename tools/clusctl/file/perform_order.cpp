@@ -25,7 +25,8 @@ void set_providers(HCLUSTER cluster, const Object& dependent, const Object& prov
                            ? NEWER_FUNCTION(SetClusterGroupSetDependencyExpression)(opened.set(), expression.c_str())
                            : NEWER_FUNCTION(SetGroupDependencyExpression)(opened.group(), expression.c_str());
   if (result == ERROR_INVALID_PARAMETER)
-    throw failure(result, "Groups and sets cannot wait in a circle, and a global set waits only for global ones.");
+    throw failure(
+        result, "Groups and sets cannot have circular dependencies, and a global set can depend only on global sets.");
   check(result);
 }
 

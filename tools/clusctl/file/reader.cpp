@@ -13,7 +13,7 @@ namespace clusctl::file {
 namespace {
 
 [[noreturn]] void refuse_twice(const Place& place, std::size_t first_line) {
-  refuse(place, "is there twice; the first is on line " + std::to_string(first_line));
+  refuse(place, "is a duplicate; the first is on line " + std::to_string(first_line));
 }
 
 Names read_names(const JsonValue& value, const Place& place) {
@@ -30,7 +30,7 @@ Needs read_needs(const JsonValue& value, const Place& place) {
     const Place at = place_in(array, i, place);
     const bool has_several = std::holds_alternative<JsonArray>(array[i].data);
     needs.push_back(has_several ? read_names(array[i], at) : Names{as_text(array[i], at)});
-    if (needs.back().empty()) refuse(at, "is empty; expected the resources of which it needs one");
+    if (needs.back().empty()) refuse(at, "is empty; expected at least one alternative dependency");
   }
   return needs;
 }

@@ -61,25 +61,26 @@ Objection objection_to_unknown(const Object& object, Scope scope, const Setting&
   if (scope == Scope::Private) {
     if (setting.name.empty() || setting.data.empty()) return {"has no name or no bytes, and a property needs both"};
     const bool is_raw = setting.type != REG_BINARY && in_one_line(json_of(setting)).starts_with("{\"binary\"");
-    return {is_raw ? "is not what its type says" : "", true};
+    return {is_raw ? "does not match its type" : "", true};
   }
   Names known;
   for (const auto& each : table_of(object, scope))
     if (each.writable || is_fact(each.name)) known.emplace_back(each.name);
   const std::string meant = did_you_mean(setting.name, known);
-  return {"is no common property of this library" + (meant.empty() ? "; is it a private one?" : meant), true};
+  return {"is not a common property of this library" + (meant.empty() ? "; is it a private one?" : meant), true};
 }
 
 Objection objection_to_name(const Object& object, Scope scope, const clus::model::Property& property) {
   const std::string_view name = property.name;
-  if (scope == Scope::Private && name == "MaintenanceMode") return {"tells a state, which a file does not have"};
+  if (scope == Scope::Private && name == "MaintenanceMode")
+    return {"is runtime state, which a cluster file cannot contain"};
   if (scope == Scope::Private) return {property.writable ? "" : "is read-only"};
   for (const Elsewhere& each : kElsewhere) {
     if (name != each.property) continue;
     return {each.key ? "is given by the key \"" + std::string(each.key) + '"'
-                     : "tells a state, which a file does not have"};
+                     : "is runtime state, which a cluster file cannot contain"};
   }
-  if (name.ends_with("Descriptor")) return {"is a security descriptor, which a file does not have"};
+  if (name.ends_with("Descriptor")) return {"is a security descriptor, which a cluster file cannot contain"};
   if (object.sort == Sort::Type && name == "Name") return {"is given by the key \"displayName\""};
   if (name == "Priority" && object.type == kCoreType) return {"is fixed for the core group"};
   return {property.writable || is_fact(name) ? "" : "is read-only"};
@@ -95,8 +96,8 @@ Objection objection_to_value(const clus::model::Property& property, Setting& set
   if (is_text(type) && is_text(setting.type)) setting.type = type;
   if (type != REG_DWORD && type != REG_QWORD) {
     if (setting.type == type) return {};
-    return {is_text(type)          ? "takes a text"
-            : type == REG_MULTI_SZ ? "takes an array of texts"
+    return {is_text(type)          ? "takes a string"
+            : type == REG_MULTI_SZ ? "takes an array of strings"
                                    : R"(takes {"binary": "01ff"})",
             true};
   }

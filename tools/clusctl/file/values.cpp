@@ -17,7 +17,7 @@ namespace {
 
 constexpr std::uint64_t kLargestDword = 0xFFFF'FFFF;
 constexpr char kForms[] =
-    R"(a number, a text, an array of texts, {"qword": 1}, {"expand": "%x%"} or {"binary": "01ff"})";
+    R"(a number, a string, an array of strings, {"qword": 1}, {"expand": "%x%"} or {"binary": "01ff"})";
 
 // A negative number stands for the DWORD with the same bits, as in PowerShell.
 std::uint64_t whole_number(const JsonValue& value, const Place& place) {
@@ -33,7 +33,7 @@ std::uint64_t whole_number(const JsonValue& value, const Place& place) {
 
 const std::string& any_text(const JsonValue& value, const Place& place) {
   const auto* text = std::get_if<std::string>(&value.data);
-  if (!text || text->find('\0') != std::string::npos) refuse_value(value, place, "a text without a null character");
+  if (!text || text->find('\0') != std::string::npos) refuse_value(value, place, "a string without a null character");
   return *text;
 }
 
@@ -41,7 +41,7 @@ std::string list_bytes(const JsonArray& array, const Place& place) {
   Names texts;
   for (std::size_t i = 0; i < array.size(); ++i) {
     texts.push_back(any_text(array[i], place_in(array, i, place)));
-    if (texts.back().empty()) refuse_value(array[i], place_in(array, i, place), "a text that is not empty");
+    if (texts.back().empty()) refuse_value(array[i], place_in(array, i, place), "a non-empty string");
   }
   return codec::texts_bytes(texts);
 }

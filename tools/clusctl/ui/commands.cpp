@@ -39,7 +39,7 @@ int serve(const Call& call) {
   const std::string address = "http://127.0.0.1:" + std::to_string(*port) + "/#secret=" + secret;
   catch_interrupt();
   if (std::puts(address.c_str()) < 0 || std::fflush(stdout) != 0) return kFailed;
-  std::fputs("Whoever has this address can see and change your clusters. Ctrl+C ends it.\n", stderr);
+  std::fputs("Anyone with this URL can view and change your clusters. Press Ctrl+C to stop.\n", stderr);
   std::fflush(stderr);
   discard_output();  // the commands that the page runs print "pending" and the like
   const std::string signpost = call.has("--no-browser") ? std::string() : open_browser(address);

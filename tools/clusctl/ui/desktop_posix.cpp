@@ -25,7 +25,7 @@ std::string variable(const char* name) {
 }
 
 void tell_no_browser(const std::string& what, int error) {
-  std::fprintf(stderr, "No browser is opened: %s: %s. Open the address yourself.\n", one_line(what).c_str(),
+  std::fprintf(stderr, "Cannot open a browser: %s: %s. Open the address yourself.\n", one_line(what).c_str(),
                std::strerror(error));
 }
 

@@ -35,7 +35,7 @@ std::string open_browser(const std::string& address) {
   if (path.empty() || !write_new_file(wide(path), signpost_to(address)) ||
       reinterpret_cast<INT_PTR>(ShellExecuteW(nullptr, L"open", wide(path).c_str(), nullptr, nullptr, SW_SHOWNORMAL)) <=
           kLastError) {
-    std::fputs("No browser is opened. Open the address yourself.\n", stderr);
+    std::fputs("Cannot open a browser. Open the address yourself.\n", stderr);
     std::fflush(stderr);
   }
   return path;

@@ -14,7 +14,7 @@ constexpr std::size_t kResourcesInGraph = 200;
 Kind kind_called(const std::string& noun) {
   for (const Kind kind : {Kind::Cluster, Kind::Node, Kind::Group, Kind::Resource, Kind::Network, Kind::Interface})
     if (noun == info(kind).noun) return kind;
-  throw WrongUsage{'"' + noun + "\" is no kind of object.", {}};
+  throw WrongUsage{'"' + noun + "\" is not an object kind.", {}};
 }
 
 Json property_rows(const Target& target, Which which) {

@@ -26,7 +26,7 @@ Json read_body(const std::string& body) {
     constexpr int kDeepest = 4;
     if (depth > kDeepest) throw WrongUsage{"The request is nested too deeply.", {}};
     if (part.is_string() && part.get_ref<const std::string&>().find('\0') != std::string::npos)
-      throw WrongUsage{"A text cannot have a null character.", {}};
+      throw WrongUsage{"A string cannot contain a null character.", {}};
     return true;
   });
 }
@@ -34,7 +34,7 @@ Json read_body(const std::string& body) {
 }  // namespace
 
 void Routes::answer(const Request& request, Reply reply) {
-  constexpr char kRemedy[] = "Open the address that clusctl ui has printed.";
+  constexpr char kRemedy[] = "Open the address that clusctl ui printed.";
   if (!is_from_own_page(request)) return refuse(reply, 403, "This server answers only its own page.", kRemedy);
   if (request.method == "GET") {
     auto file = page_file(std::string_view(request.target).substr(0, request.target.find('?')));

@@ -122,7 +122,8 @@ class Apply(Case):
         self.web["resources"]["IP"] = {"type": "IP Address", "private": {"Address": "10.1.0.5", "Network": "B"}}
         self.ctl.apply(self.file)
         del self.file["networks"]["B"]
-        self.assertIn('"B" is no network', self.ctl.run("apply", self.ctl.save(self.file), "--prune").stderr)
+        self.assertIn('"B" is not a known network',
+                      self.ctl.run("apply", self.ctl.save(self.file), "--prune").stderr)
 
     def test_private_property_of_a_program_goes_only_with_prune(self):
         self.ctl.apply(WEB)

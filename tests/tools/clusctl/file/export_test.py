@@ -39,7 +39,7 @@ class Export(Case):
         self.assertEqual(self.ctl("apply", "c.json", "--dry-run", program=program), UNCHANGED)
         refused = self.ctl.run("apply", "c.json", program=program)
         self.assertEqual(refused.returncode, 1)
-        self.assertIn("this clusapi is another one", refused.stderr)
+        self.assertIn("a different clusapi is loaded", refused.stderr)
 
     def test_secrets_are_left_out_unless_asked_for_and_outlast_an_apply(self):
         self.ctl.apply(SECRETS)

@@ -14,7 +14,7 @@ APP = '"A": {"type": "Generic Application"'
 MISTAKES = [
     ('\n"grups": {}', "did you mean groups?"),
     ('"groups": {"G": \n{"node" "N1"}}', "is not valid JSON"),
-    ('"groups": {"G": {\n"node": "N3"}}', '"N3" is no node of this file'),
+    ('"groups": {"G": {\n"node": "N3"}}', '"N3" is not a known node of this file'),
     ('"groups": {"G": {},\n"g": {}}', 'another group is called "G", on line 2'),
     ('"groups": {"G": {\n"type": "FileServr"}}', 'did you mean "FileServer"'),
     ('"groups": {"G": {"properties": {\n"Priorty": 1}}}', 'did you mean "Priority"'),
