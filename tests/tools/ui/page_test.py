@@ -174,7 +174,7 @@ class Actions(Case):
         page.click("#details", "Restart")
         eventually(lambda: sum("App is online" in each for each in page.texts("#timeline li")), 2)
         page.click("#details", "Fail now")
-        page.shows("#timeline li", "App has failed")
+        page.shows("#timeline li", "App failed")
         page.shows("#timeline .reason", '"App"')
         page.shows("#details dt", "Last failure")
 
@@ -200,7 +200,7 @@ class Actions(Case):
         page.click("#faults", f"Clear fault {added['number']}")
         eventually(lambda: self.served.read("fault list")[-1]["name"], adapter)
         page.click("#faults", "Clear all")
-        page.shows("#faults", "Nothing is set to fail.")
+        page.shows("#faults", "No active faults.")
         page.click("#networks", network)
         page.click("#details", adapter)
         page.shows("#details h2", adapter)
@@ -233,7 +233,7 @@ class Actions(Case):
             page.click("#details", "Move")
         page.shows(".notice", '"group move Web" is still running.')
         page.click("#faults", "Clear")
-        page.shows("#faults", "Nothing is set to fail.")
+        page.shows("#faults", "No active faults.")
 
     def test_a_refusal_is_shown_with_its_cause(self):
         self.open_web_cluster()
@@ -346,7 +346,7 @@ class Use(Case):
     def test_the_end_of_the_program_is_told(self):
         self.open_web_cluster()
         self.served.process.kill()
-        page.shows(".banner", "clusctl ui does not answer.")
+        page.shows(".banner", "clusctl ui is not responding.")
 
     def test_64_nodes_and_8000_groups_are_listed_found_and_moved(self):
         self.served.make_large_cluster(64, 8000)

@@ -68,5 +68,5 @@ export async function stream(name, body, receive, signal) {
  */
 export function explain(error) {
   if (error instanceof Refusal) return [error.message, error.hint];
-  return ['clusctl ui does not answer.', 'If it has ended, start it again, and open the address that it prints.'];
+  return ['clusctl ui is not responding.', 'If it has stopped, restart it and open the URL that it prints.'];
 }

@@ -42,7 +42,7 @@ function resourcesOf({graph, resources}) {
   const open = withValue(name => location.assign(addressOf({kind: 'resource', name})));
   return [
     h('h3', {}, 'Resources'),
-    resources.length > graph.length && h('p', {}, `The picture has the first ${graph.length} of ${resources.length}. `,
+    resources.length > graph.length && h('p', {}, `The graph shows the first ${graph.length} of ${resources.length}. `,
         select({'aria-label': 'Other resources', 'onchange': open},
             [['', 'Open another'], ...asChoices(resources.slice(graph.length))])),
     graphView(graph),
@@ -67,7 +67,7 @@ function takeDown(subject, name) {
 const PARTS = {
   'cluster': (cluster, {nodes}) => ({
     facts: [
-      ['Has', `${counted(nodes.length, 'node')} and ${counted(state.groups.length, 'group')}`],
+      ['Contains', `${counted(nodes.length, 'node')} and ${counted(state.groups.length, 'group')}`],
       ['Resources', cluster.real ? 'Real' : 'Simulated'],
       ['Version', cluster.version],
       ['Functional level', cluster.functionalLevel],
@@ -110,8 +110,8 @@ const PARTS = {
       ['Group', resource.group && link('group', resource.group)],
       ['Owner', resource.owner && link('node', resource.owner)],
       ['Possible owners', links('node', resource.possibleOwners)],
-      ['Needs', plain(resource.dependencies)],
-      ['Needed by', links('resource', resource.dependents)],
+      ['Depends on', plain(resource.dependencies)],
+      ['Dependents', links('resource', resource.dependents)],
       ...story(resource),
     ],
   }),

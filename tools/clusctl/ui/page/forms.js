@@ -36,7 +36,7 @@ export function createGroup() {
     values: {},
     view: fields => [
       fields.text('name', 'Name', {required: true}),
-      fields.text('owners', 'Preferred owners', {placeholder: 'Optional; the best first, with commas'}),
+      fields.text('owners', 'Preferred owners', {placeholder: 'Optional; comma-separated, in order'}),
     ],
     async submit({name, owners}) {
       await run(cluster, 'group create', [name], {'--owner': listOf(owners)});
@@ -56,7 +56,7 @@ export async function createResource(group) {
     view: fields => [
       fields.text('name', 'Name', {required: true}),
       fields.choice('type', 'Type', asChoices(choices['--type'] || [])),
-      fields.choice('needs', 'Needs', [['', 'Nothing'], ...asChoices(group.resources)]),
+      fields.choice('needs', 'Depends on', [['', 'Nothing'], ...asChoices(group.resources)]),
     ],
     submit: ({name, type, needs}) => run(cluster, 'resource create', [name],
         {'--group': [group.name], '--type': [type], '--needs': needs ? [needs] : []}),
@@ -72,7 +72,7 @@ const SUBJECTS = [
   ['--network', 'A network'],
   ['--interface', 'A network interface'],
   ['--call', 'A phase of a setup call'],
-  ['--function', 'A function of the API'],
+  ['--function', 'An API function'],
 ];
 
 /**
@@ -100,7 +100,7 @@ export async function addFault(preset = {}) {
     view(fields, values) {
       const canHang = values.subject === '--resource' || values.subject === '--type';
       /** @type {[string, string][]} */
-      const effects = [['fail', 'It fails'], ['slow', 'It is slow'], ['hang', 'It hangs']];
+      const effects = [['fail', 'Fail'], ['slow', 'Delay'], ['hang', 'Hang']];
       const effect = fields.choice('effect', 'Effect', effects.slice(0, canHang ? 3 : 2));
       const pick = (/** @type {string} */ option, /** @type {string} */ label) =>
         fields.choice(option, label, asChoices(of(option)));
@@ -113,18 +113,18 @@ export async function addFault(preset = {}) {
         '--interface': () => pick('--interface', 'Interface'),
         '--call': () => pick('--call', 'Call'),
         '--function': () => fields.text('--function', 'Function', {required: true, placeholder: 'MoveClusterGroup'}),
-        '--at': () => pick('--at', 'At'),
+        '--at': () => pick('--at', 'Operation'),
         '--phase': () => pick('--phase', 'Phase'),
         'effect': () => effect,
         '--error': () =>
           fields.text('--error', 'Error', {placeholder: 'Optional; 1460 or ERROR_TIMEOUT'}, of('--error')),
         '--delay': () => fields.text('--delay', 'Delay in ms',
             {type: 'number', min: 0, required: isSlow, placeholder: isSlow ? '' : 'None'}),
-        '--times': () => fields.text('--times', 'Times', {type: 'number', min: 1, placeholder: 'Until it is cleared'}),
+        '--times': () => fields.text('--times', 'Times', {type: 'number', min: 1, placeholder: 'Until cleared'}),
         '--node': () => fields.text('--node', 'Only on nodes', {placeholder: 'Everywhere'}, of('--node')),
       };
       return [
-        fields.choice('subject', 'What has it', SUBJECTS),
+        fields.choice('subject', 'Target', SUBJECTS),
         ...optionsOfFault(values).map(option => views[option]()),
         isOfCreate(values) && fields.text('cluster', 'Cluster to be created', {required: true}),
       ];
@@ -191,7 +191,7 @@ export function createCluster(name = '') {
       fields.text('name', 'Name', {required: true, placeholder: 'C1'}),
       fields.text('nodes', 'Nodes', {required: true, placeholder: 'N1, N2, N3'}),
       fields.text('addresses', 'Addresses', {placeholder: 'Optional; 10.0.0.10/24'}),
-      fields.box('distributed', 'A distributed name, which has the addresses of the nodes'),
+      fields.box('distributed', 'Use a distributed network name (resolves to the node addresses)'),
       phases.length > 0 && h('progress', {'max': 100, 'value': percent, 'aria-label': 'Progress'}),
       phases.length > 0 && h('div.phases', {'tabindex': 0, 'role': 'log', 'aria-label': 'Phases'},
           h('ol', {}, phases.map(phaseRow))),
@@ -210,7 +210,7 @@ export function createCluster(name = '') {
         else note(message);
         redraw();
       });
-      if (!created) throw new Error('The answer has ended early.');
+      if (!created) throw new Error('The response was incomplete.');
       showCluster(created);
     },
   });

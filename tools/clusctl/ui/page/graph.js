@@ -133,8 +133,8 @@ function boxView({resource, x, row}) {
 export function graphView(resources) {
   const {boxes, lines, width, height} = layOut(resources);
   boxes.sort((a, b) => a.row - b.row || a.x - b.x);  // the order of the Tab key
-  const legend = 'An arrow leads to what a resource needs.' +
-    (lines.some(line => line.isOneOfSeveral) ? ' Of dashed arrows, one is enough.' : '');
+  const legend = 'Arrows point to dependencies.' +
+    (lines.some(line => line.isOneOfSeveral) ? ' Dashed arrows are alternatives (OR).' : '');
   return h('figure', {},
       h('div.graph', {}, h('div', {style: `width:${width}px;height:${height}px`},
           h('svg', {width, height, 'aria-hidden': 'true'}, lines.flatMap(lineView)), boxes.map(boxView))),

@@ -80,5 +80,5 @@ export function faultsPanel({faults, cluster}) {
   return panel('faults', 'Faults', tools,
       h('ul.rows.scroll', {}, faults.map(({number, description}) => h('li', {key: number}, h('bdi', {}, description),
           button('Clear', runner('fault clear', [String(number)]), {'aria-label': `Clear fault ${number}`})))),
-      faults.length === 0 && h('p.empty', {}, 'Nothing is set to fail.'));
+      faults.length === 0 && h('p.empty', {}, 'No active faults.'));
 }

@@ -55,11 +55,11 @@ function topBar(picture) {
 /** @param {Picture | null} picture @returns {[string, string] | null} */
 function warning(picture) {
   if (state.outage || !picture) return state.outage;
-  if (picture.problem) return [picture.problem, 'The page tries again. What it shows may be old or incomplete.'];
+  if (picture.problem) return [picture.problem, 'Retrying. The data shown may be out of date or incomplete.'];
   if (picture.spared.length === 0) return null;
   return [
-    `A fault waits for calls of ${picture.spared.join(', ')}.`,
-    'So as not to use it up, the page shows less until the fault is gone.',
+    `A fault is set on ${picture.spared.join(', ')}.`,
+    'To avoid consuming the fault, the page omits some data while it is active.',
   ];
 }
 

@@ -63,8 +63,8 @@ export function nodesPanel({nodes}) {
 /** @type {Record<string, string>} */
 const QUORUM_TYPES = {
   NodeMajority: 'Node majority',
-  NodeAndWitnessMajority: 'Majority of nodes and witness',
-  WitnessOnly: 'The witness alone decides',
+  NodeAndWitnessMajority: 'Node and witness majority',
+  WitnessOnly: 'Witness only',
 };
 
 /** @param {Picture} picture */
@@ -76,7 +76,7 @@ export function quorumPanel({nodes, quorum}) {
   const witness = quorum.witness;
   return panel('quorum', 'Quorum', [badge(quorum.held ? 'Held' : 'Lost')],
       h('div.body', {},
-          h('p', {}, h('strong.figure', {}, `${present} of ${votes.length}`), ' votes of nodes are present'),
+          h('p', {}, h('strong.figure', {}, `${present} of ${votes.length}`), ' node votes are present'),
           h('div.votes', {'aria-hidden': 'true'},
               votes.map(vote => h('span', {key: vote.name, title: vote.name, class: vote.isPresent ? 'good' : 'bad'}))),
           h('p.faint', {}, quorum.held ? QUORUM_TYPES[quorum.type || ''] : 'The cluster has stopped.'),

@@ -20,15 +20,15 @@ function sentence({object, change, name, value}) {
   const kind = KINDS[isAdded ? change.slice(0, -'Added'.length) : object];
   const plain = h('bdi', {}, name);
   const subject = kind && change !== 'Deleted' ? [h('span.kind', {}, kind), ' ', link(kind, name)] : [plain];
-  if (object === 'Fault') return isAdded ? ['warn', 'Fault added: ', plain] : ['idle', 'Fault gone: ', plain];
-  if (object === 'Quorum') return [toneOf(value), value === 'Held' ? 'Quorum is back' : 'Quorum is lost'];
-  if (value === 'Failed' && change === 'State') return ['bad', ...subject, ' has failed'];
+  if (object === 'Fault') return isAdded ? ['warn', 'Fault added: ', plain] : ['idle', 'Fault removed: ', plain];
+  if (object === 'Quorum') return [toneOf(value), value === 'Held' ? 'Quorum restored' : 'Quorum lost'];
+  if (value === 'Failed' && change === 'State') return ['bad', ...subject, ' failed'];
   if (change === 'State') return [toneOf(value), ...subject, ` is ${wordsOf(value).toLowerCase()}`];
   if (change === 'OwnerNode' && value) return ['move', ...subject, ' moved to ', link('node', value)];
   if (change === 'OwnerNode') return ['idle', ...subject, ' has no owner'];
   if (change === 'Deleted') return ['idle', h('span.kind', {}, kind), ' ', plain, ' was deleted'];
   if (isAdded) return ['idle', ...subject, ' was added'];
-  return ['warn', change === 'LeftOut' ? `${value} events are left out here` : 'Events were lost here'];
+  return ['warn', change === 'LeftOut' ? `${value} events omitted` : 'Events were lost here'];
 }
 
 /** @param {Entry} entry */
