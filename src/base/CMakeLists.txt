@@ -1,6 +1,6 @@
 if(WIN32)
-  set(system file_retry_windows.cpp folder_security_windows.cpp log_windows.cpp process_identity_windows.cpp
-             sleep_windows.cpp windows_path.cpp)
+  set(system callback_windows.cpp file_retry_windows.cpp folder_security_windows.cpp log_windows.cpp
+             process_identity_windows.cpp sleep_windows.cpp windows_path.cpp)
 else()
   set(system log_posix.cpp sleep_posix.cpp)
 endif()
@@ -14,4 +14,4 @@ clus_layer(base
           read_mostly_mutex.cpp ${system} text.cpp
   HIDES deps::spdlog deps::zlib $<$<PLATFORM_ID:Windows>:advapi32> $<$<PLATFORM_ID:Windows>:ws2_32>)
 set_source_files_properties(guid.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)   # says what it wants of <stdlib.h> before anybody includes it
-set_source_files_properties(text.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)   # resutils takes it without the log
+set_source_files_properties(callback_windows.cpp text.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)   # resutils takes them without the log

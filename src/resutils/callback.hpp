@@ -2,13 +2,34 @@
 // Calls a callback for which the SDK names no calling convention.
 #include <cstdint>
 
+#include "base/callback.hpp"
 #include "resapi.h"
 
 namespace clus::resutils {
 
-#if defined(__i386__) && defined(__GNUC__)
+#if defined(__i386__) || defined(_M_IX86)
 
 // A stdcall function takes its arguments off the stack, and a cdecl one does not. So the stack pointer is put back.
+#if defined(_MSC_VER)
+__declspec(noinline) inline DWORD call_with_four(std::uintptr_t function, const std::uintptr_t* arguments) {
+  DWORD result = 0;
+  // clang-format off
+  __asm {
+    mov eax, function
+    mov edx, arguments
+    mov esi, esp
+    push dword ptr [edx + 12]
+    push dword ptr [edx + 8]
+    push dword ptr [edx + 4]
+    push dword ptr [edx]
+    call eax
+    mov esp, esi
+    mov result, eax
+  }
+  return result;
+  // clang-format on
+}
+#else
 [[gnu::noipa]] inline DWORD call_with_four(std::uintptr_t function, const std::uintptr_t* arguments) {
   __asm__ volatile(
       "movl %%esp, %%esi\n\tandl $-16, %%esp\n\t"
@@ -19,12 +40,13 @@ namespace clus::resutils {
       : "ecx", "esi", "cc", "memory");
   return static_cast<DWORD>(function);
 }
+#endif
 
 inline std::uintptr_t word_of(const void* pointer) { return reinterpret_cast<std::uintptr_t>(pointer); }
 inline std::uintptr_t word_of(CLUSTER_NODE_STATE state) { return static_cast<std::uintptr_t>(state); }
 
 template <class... Parameters>
-DWORD call_back(DWORD (*function)(Parameters...), Parameters... arguments) {
+DWORD call_in_any_convention(DWORD (*function)(Parameters...), Parameters... arguments) {
   const std::uintptr_t words[4] = {word_of(arguments)...};
   return call_with_four(reinterpret_cast<std::uintptr_t>(function), words);
 }
@@ -32,10 +54,17 @@ DWORD call_back(DWORD (*function)(Parameters...), Parameters... arguments) {
 #else
 
 template <class... Parameters>
-DWORD call_back(DWORD (*function)(Parameters...), Parameters... arguments) {
+DWORD call_in_any_convention(DWORD (*function)(Parameters...), Parameters... arguments) {
   return function(arguments...);
 }
 
 #endif
+
+// Returns the callback's result, or ERROR_INTERNAL_ERROR if it throws a structured exception.
+template <class... Parameters>
+DWORD call_back(DWORD (*function)(Parameters...), Parameters... arguments) {
+  DWORD result = ERROR_SUCCESS;
+  return try_callback([&] { result = call_in_any_convention(function, arguments...); }) ? result : ERROR_INTERNAL_ERROR;
+}
 
 }  // namespace clus::resutils

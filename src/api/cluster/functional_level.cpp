@@ -3,6 +3,7 @@
 
 #include "api/edge/guard.hpp"
 #include "api/edge/objects.hpp"
+#include "base/callback.hpp"
 
 using namespace clus;
 using namespace clus::api;
@@ -30,7 +31,7 @@ DWORD WINAPI ClusterUpgradeFunctionalLevel(HCLUSTER hCluster, BOOL perform,
     const auto tell = [&](CLUSTER_UPGRADE_PHASE phase) {
       if (!perform || !pfnProgressCallback) return;
       const cause::Interlude interlude;
-      pfnProgressCallback(pvCallbackArg, phase);
+      run_callback([&] { pfnProgressCallback(pvCallbackArg, phase); });
     };
     tell(ClusterUpgradePhaseInitialize);
     tell(ClusterUpgradePhaseValidatingUpgrade);

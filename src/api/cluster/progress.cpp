@@ -1,5 +1,6 @@
 #include "api/cluster/progress.hpp"
 
+#include "base/callback.hpp"
 #include "base/cause.hpp"
 #include "base/text.hpp"
 
@@ -17,9 +18,11 @@ setup::Progress progress_to(PCLUSTER_SETUP_PROGRESS_CALLBACK callback, PVOID arg
   return [callback, argument](const setup::ProgressLine& line) {
     const std::u16string object = to_utf16(line.object);
     const cause::Interlude interlude;
-    callback(argument, static_cast<CLUSTER_SETUP_PHASE>(line.phase), static_cast<CLUSTER_SETUP_PHASE_TYPE>(line.mark),
-             static_cast<CLUSTER_SETUP_PHASE_SEVERITY>(line.severity), line.percent,
-             reinterpret_cast<PCWSTR>(object.c_str()), to_win32(line.status));
+    run_callback([&] {
+      callback(argument, static_cast<CLUSTER_SETUP_PHASE>(line.phase), static_cast<CLUSTER_SETUP_PHASE_TYPE>(line.mark),
+               static_cast<CLUSTER_SETUP_PHASE_SEVERITY>(line.severity), line.percent,
+               reinterpret_cast<PCWSTR>(object.c_str()), to_win32(line.status));
+    });
   };
 }
 

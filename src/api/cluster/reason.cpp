@@ -3,6 +3,7 @@
 
 #include "api/edge/guard.hpp"
 #include "api/edge/text_io.hpp"
+#include "base/callback.hpp"
 #include "base/log.hpp"
 
 using namespace clus;
@@ -18,7 +19,8 @@ std::string ask_handler(HANDLE handle, CLUSTER_OBJECT_TYPE type) {
   if (!handler || !handler->pfnHandler) return {};
   WCHAR reason[kNameLimit + 1] = {};   // one more than the handler is told: always terminated
   DWORD count = kNameLimit;
-  const DWORD error = handler->pfnHandler(handler->lpParameter, handle, static_cast<ULONG>(type), reason, &count);
+  DWORD error = ERROR_SUCCESS;
+  run_callback([&] { error = handler->pfnHandler(handler->lpParameter, handle, static_cast<ULONG>(type), reason, &count); });
   if (error != ERROR_SUCCESS) return {};
   const auto text = read_text(reason, kNameLimit);
   return text ? *text : "(not readable)";

@@ -6,6 +6,7 @@
 #include "api/edge/guard.hpp"
 #include "api/edge/process.hpp"
 #include "api/trace/described_call.hpp"
+#include "base/callback.hpp"
 #include "base/log_system.hpp"
 #include "base/text.hpp"
 #include "clusapi/observer.h"
@@ -79,7 +80,10 @@ struct Watch::Begun {
 Watch::Watch(const char* prototype, std::span<const Word> arguments) noexcept {
   const KeptLastError kept;
   try {
-    if (const auto observer = the_observer.load()) observer(std::string(name_in(prototype)).c_str());
+    if (const auto observer = the_observer.load()) {
+      const std::string name(name_in(prototype));
+      (void)try_callback([&] { observer(name.c_str()); });
+    }
     if (Trace* const trace = trace_of_process()) begun_ = std::make_unique<Begun>(*trace, prototype, arguments);
     stop_watching_if_nobody_does();
   } catch (...) {  // a trace is no reason for a call to fail
