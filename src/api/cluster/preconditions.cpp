@@ -25,7 +25,8 @@ Status object_to(const char* why, Error error, bool strict) {
 // Asked of the COM library that the caller has loaded, if any: this library needs none.
 bool com_is_initialised() {
   using GetApartmentType = HRESULT(WINAPI*)(int* type, int* qualifier);
-  const HMODULE ole = GetModuleHandleW(L"ole32.dll");
+  HMODULE ole = GetModuleHandleW(L"combase.dll");
+  if (!ole) ole = GetModuleHandleW(L"ole32.dll");
   if (!ole) return false;
   const auto get = reinterpret_cast<GetApartmentType>(reinterpret_cast<void*>(GetProcAddress(ole, "CoGetApartmentType")));
   int type = 0, qualifier = 0;
