@@ -19,7 +19,9 @@ if(CLUSAPI_SAMPLES)
   target_link_libraries(clushost PRIVATE clus_host clusapi ${CMAKE_DL_LIBS})
   target_link_libraries(clushost PRIVATE clus_version)
   clus_windows_binary(clushost "Host process for cluster resource DLLs")
-  if(NOT WIN32)  # it finds the libraries beside it
+  if(WIN32)
+    target_sources(clushost PRIVATE program/crash_report_windows.cpp)
+  else()  # it finds the libraries beside it
     set_target_properties(clushost PROPERTIES BUILD_RPATH_USE_ORIGIN ON BUILD_RPATH $ORIGIN)
   endif()
 endif()

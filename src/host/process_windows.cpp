@@ -10,6 +10,21 @@
 namespace clus::host {
 namespace {
 
+const char* exception_name(DWORD code) {
+  switch (code) {
+    case EXCEPTION_ACCESS_VIOLATION:
+      return " (access violation)";
+    case EXCEPTION_STACK_OVERFLOW:
+      return " (stack overflow)";
+    case 0xE06D7363:
+      return " (C++ exception)";
+    case 0xE0434352:
+      return " (.NET exception)";
+    default:
+      return "";
+  }
+}
+
 // What it starts is in a job of its own making, and so ends with it.
 class ChildProcess final : public Process {
  public:
@@ -24,7 +39,7 @@ class ChildProcess final : public Process {
     if (status < 0x80000000) return "with status " + std::to_string(status);
     char words[40];
     std::snprintf(words, sizeof words, "by the exception 0x%08lX", status);
-    return std::string(words) + (status == EXCEPTION_ACCESS_VIOLATION ? " (access violation)" : "");
+    return std::string(words) + exception_name(status);
   }
 
   void kill() override {

@@ -6,15 +6,19 @@
 #include "base/cause.hpp"
 #include "base/text.hpp"
 #include "base/windows_path.hpp"
+#include "host/program/crash_report_windows.hpp"
 #include "host/program/system.hpp"
 
 namespace clus::host::system {
 namespace {
 
-// The parent tells of the crash. No dialog and no debugger may keep the process.
-LONG WINAPI end_by_exception(EXCEPTION_POINTERS* exception) {
-  TerminateProcess(GetCurrentProcess(), exception->ExceptionRecord->ExceptionCode);
-  return EXCEPTION_EXECUTE_HANDLER;
+// Each C runtime has its own streams. It buffers them in a pipe, and this process ends without flushing.
+void unbuffer_streams_of(HMODULE ucrt) {
+  if (!ucrt) return;
+  const auto stream = reinterpret_cast<void* (*)(unsigned)>(find(ucrt, "__acrt_iob_func", 0));
+  const auto set_buffer = reinterpret_cast<int (*)(void*, char*, int, std::size_t)>(find(ucrt, "setvbuf", 0));
+  if (!stream || !set_buffer) return;
+  for (const unsigned number : {1U, 2U}) set_buffer(stream(number), nullptr, _IONBF, 0);
 }
 
 std::wstring full_path(const std::string& file) {
@@ -28,14 +32,14 @@ std::wstring full_path(const std::string& file) {
 
 std::intptr_t prepare(std::intptr_t channel) {
   SetHandleInformation(reinterpret_cast<HANDLE>(channel), HANDLE_FLAG_INHERIT, 0);
-  SetErrorMode(SEM_FAILCRITICALERRORS | SEM_NOGPFAULTERRORBOX | SEM_NOOPENFILEERRORBOX);
-  SetUnhandledExceptionFilter(end_by_exception);
+  install_crash_handler();
   const HANDLE job = CreateJobObjectW(nullptr, nullptr);  // stays open as long as the process
   JOBOBJECT_EXTENDED_LIMIT_INFORMATION limits{};
   limits.BasicLimitInformation.LimitFlags = JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE | JOB_OBJECT_LIMIT_BREAKAWAY_OK;
   SetInformationJobObject(job, JobObjectExtendedLimitInformation, &limits, sizeof limits);
   AssignProcessToJobObject(job, GetCurrentProcess());
   std::setvbuf(stdout, nullptr, _IONBF, 0);
+  std::setvbuf(stderr, nullptr, _IONBF, 0);
   return channel;
 }
 
@@ -51,8 +55,12 @@ Result<void*> load(const std::string& file) {
         "clushost: this is the resutils.dll of Wine, whose functions end the process. "
         "Set WINEDLLOVERRIDES=clusapi,resutils=n,b.\n",
         stderr);
-  if (const HMODULE library = LoadLibraryExW(full_path(file).c_str(), nullptr, LOAD_WITH_ALTERED_SEARCH_PATH))
+  // Not earlier, because a runtime copies the environment when it is loaded.
+  unbuffer_streams_of(LoadLibraryExW(L"ucrtbase.dll", nullptr, LOAD_LIBRARY_SEARCH_SYSTEM32));
+  if (const HMODULE library = LoadLibraryExW(full_path(file).c_str(), nullptr, LOAD_WITH_ALTERED_SEARCH_PATH)) {
+    unbuffer_streams_of(GetModuleHandleW(L"ucrtbased.dll"));  // of a Debug build
     return static_cast<void*>(library);
+  }
   const DWORD error = GetLastError();
   const char* const remedy = error == ERROR_MOD_NOT_FOUND
                                  ? " It or a DLL that it imports is missing; put those beside it."

@@ -1,0 +1,126 @@
+// The crashed thread may hold any lock and have little stack left. So this file uses neither the heap, nor stdio, nor the
+// loader's list of modules, and its buffers are static.
+#include "host/program/crash_report_windows.hpp"
+
+#include <windows.h>
+// after windows.h
+#include <psapi.h>
+
+#include <atomic>
+#include <cstdint>
+#include <string_view>
+
+namespace clus::host {
+namespace {
+
+constexpr int kMaxFrames = 16;
+
+// Collects a line, so that the output of other processes does not split it.
+class CrashLine {
+ public:
+  CrashLine& text(std::string_view part) {
+    size_ += part.copy(bytes_ + size_, sizeof bytes_ - size_);
+    return *this;
+  }
+
+  CrashLine& hex(std::uint64_t value) {
+    text("0x");
+    for (int shift = 60; shift >= 0; shift -= 4) {
+      if (value >> shift || shift == 0) text({&"0123456789ABCDEF"[(value >> shift) & 15], 1});
+    }
+    return *this;
+  }
+
+  // Appends "name.dll+0x1234 (0x180001234)", or only the address if it is in no module.
+  CrashLine& location(std::uintptr_t address) {
+    static wchar_t path[4096];
+    static char name[3 * MAX_PATH];
+    void* const pointer = reinterpret_cast<void*>(address);
+    MEMORY_BASIC_INFORMATION region{};
+    if (!VirtualQuery(pointer, &region, sizeof region) || region.Type != MEM_IMAGE ||
+        !K32GetMappedFileNameW(GetCurrentProcess(), pointer, path, ARRAYSIZE(path) - 1))
+      return hex(address);
+    const wchar_t* const file = path + (std::wstring_view(path).rfind(L'\\') + 1);
+    WideCharToMultiByte(CP_UTF8, 0, file, -1, name, sizeof name - 1, nullptr, nullptr);
+    const auto base = reinterpret_cast<std::uintptr_t>(region.AllocationBase);
+    return text(name).text("+").hex(address - base).text(" (").hex(address).text(")");
+  }
+
+  void print() {
+    text("\r\n");
+    DWORD written = 0;
+    WriteFile(GetStdHandle(STD_ERROR_HANDLE), bytes_, static_cast<DWORD>(size_), &written, nullptr);
+    size_ = 0;
+  }
+
+ private:
+  char bytes_[1024] = {};
+  std::size_t size_ = 0;
+};
+
+// Returns two words of this thread's stack, or null if the address is outside it.
+const std::uintptr_t* stack_words_at(std::uintptr_t address) {
+  ULONG_PTR low = 0, high = 0;
+  GetCurrentThreadStackLimits(&low, &high);
+  const bool is_inside = address >= low && address <= high - 2 * sizeof address;
+  return is_inside ? reinterpret_cast<const std::uintptr_t*>(address) : nullptr;
+}
+
+// Moves the context to the calling function. Returns the return address, or 0 at the end of the stack.
+std::uintptr_t step_to_caller(CONTEXT& context) {
+#if defined(_M_X64)
+  const std::uintptr_t* const top = stack_words_at(context.Rsp);
+  if (!top) return 0;
+  DWORD64 base = 0, frame = 0;
+  void* data = nullptr;
+  if (auto* const function = RtlLookupFunctionEntry(context.Rip, &base, nullptr)) {
+    RtlVirtualUnwind(UNW_FLAG_NHANDLER, base, context.Rip, function, &context, &data, &frame, nullptr);
+  } else {  // a leaf function
+    context.Rip = *top;
+    context.Rsp += sizeof *top;
+  }
+  return context.Rip;
+#elif defined(_M_IX86)
+  const std::uintptr_t* const frame = stack_words_at(context.Ebp);
+  if (!frame) return 0;
+  context.Ebp = frame[0];
+  return frame[1];
+#else
+  return 0;
+#endif
+}
+
+void print_crash(const EXCEPTION_POINTERS& exception) {
+  static constinit CrashLine line;
+  static CONTEXT context;
+  line.text("clushost: unhandled exception ").hex(exception.ExceptionRecord->ExceptionCode).text(" at ");
+  line.location(reinterpret_cast<std::uintptr_t>(exception.ExceptionRecord->ExceptionAddress)).print();
+  context = *exception.ContextRecord;
+  for (int frames = 0; frames < kMaxFrames; ++frames) {
+    const std::uintptr_t caller = step_to_caller(context);
+    if (!caller) break;
+    line.text("  called from ").location(caller).print();
+  }
+}
+
+// Only the first exception is reported. A second one comes from another thread, or from walking a corrupt stack.
+LONG WINAPI end_by_exception(EXCEPTION_POINTERS* exception) {
+  constexpr DWORD kReportTimeoutMs = 1000;
+  static constinit std::atomic<DWORD> first_code{0};
+  if (DWORD none = 0; first_code.compare_exchange_strong(none, exception->ExceptionRecord->ExceptionCode)) {
+    print_crash(*exception);
+  } else {
+    Sleep(kReportTimeoutMs);
+  }
+  TerminateProcess(GetCurrentProcess(), first_code);
+  return EXCEPTION_EXECUTE_HANDLER;
+}
+
+}  // namespace
+
+void install_crash_handler() {
+  SetErrorMode(SEM_FAILCRITICALERRORS | SEM_NOGPFAULTERRORBOX | SEM_NOOPENFILEERRORBOX);
+  SetUnhandledExceptionFilter(end_by_exception);
+}
+
+}  // namespace clus::host
