@@ -7,11 +7,20 @@
 // Run:
 //   console_caller                  forms DEMO of NODE1, NODE2 and NODE3, with the address 10.0.0.10/24
 //   console_caller CLUSTER NODE...  forms a cluster of these nodes, which has no address and so no resources
+#ifdef _WIN32
+#include <windows.h>
+#endif
+
 #include <clusapi.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#ifndef CLUSAPI_TEXT  // The header of the Windows SDK works, too.
+#define CLUSAPI_TEXT(text) L##text
+typedef DWORD(WINAPI* PCLUSAPI_GET_ERROR_CAUSE)(LPWSTR, LPDWORD);
+#endif
 
 typedef void (*Function)(void);  // Cast it to the function's PCLUSAPI_ type before you call it.
 static void* library;

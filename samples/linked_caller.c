@@ -7,10 +7,18 @@
 // Run:
 //   linked_caller                  forms DEMO of NODE1, NODE2 and NODE3, with the address 10.0.0.10/24
 //   linked_caller CLUSTER NODE...  forms a cluster of these nodes, which has no address and so no resources
+#ifdef _WIN32
+#include <windows.h>
+#endif
+
 #include <clusapi.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#ifndef CLUSAPI_TEXT  // The header of the Windows SDK works, too.
+#define CLUSAPI_TEXT(text) L##text
+#endif
 
 static void fail(const char* what, const char* detail) {
   fprintf(stderr, "linked_caller: %s %s\n", what, detail);

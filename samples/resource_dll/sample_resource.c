@@ -37,8 +37,9 @@ static PLOG_EVENT_ROUTINE log_event;
 /* ---- what differs between the systems ------------------------------------------------------------------------- */
 
 #if defined(_WIN32)
+#include <share.h>
 #define to_utf8(text, bytes, size) WideCharToMultiByte(CP_UTF8, 0, text, -1, bytes, size, NULL, NULL)
-#define open_file(path, mode) _wfopen(path, L##mode)
+#define open_file(path, mode) _wfsopen(path, L##mode, _SH_DENYNO)
 #define remove_file _wremove
 #define sleep_ms Sleep
 #else
