@@ -1,10 +1,14 @@
 # What the project stands on, each as one target deps::<name>; versions are those of scripts/versions.
 find_package(Threads REQUIRED)
 
+# Windows permits symbolic links only to administrators and in Developer Mode.
+include(CMakeDependentOption)
+cmake_dependent_option(CLUSAPI_SYMBOLIC_LINKS "Use symbolic links in the build tree" ON "NOT CMAKE_HOST_WIN32" OFF)
+
 # Header-only libraries come through a folder of links: in a cross build the system's include folder itself would bring
-# the wrong C library headers, and the packages' own targets drag it in. With Visual C++ there is no such folder, and the
+# the wrong C library headers, and the packages' own targets drag it in. On Windows there is no such folder, and the
 # packages say where they are.
-if(NOT MSVC)
+if(NOT MSVC AND NOT CMAKE_HOST_WIN32)
   set(system_headers /usr/include)
 endif()
 set(CLUSAPI_HEADERS "${system_headers}" CACHE PATH "Where boost, nlohmann, spdlog, fmt and CLI are; empty: where find_package finds them")
@@ -21,8 +25,13 @@ if(CLUSAPI_HEADERS)
       message(FATAL_ERROR "${CLUSAPI_HEADERS}/${library} is missing: run scripts/install-dependencies, or say in CLUSAPI_HEADERS "
         "where it is (-DCLUSAPI_HEADERS= lets find_package look for it)")
     endif()
-    file(CREATE_LINK ${CLUSAPI_HEADERS}/${library} ${links}/${library} SYMBOLIC)
+    if(CLUSAPI_SYMBOLIC_LINKS)
+      file(CREATE_LINK ${CLUSAPI_HEADERS}/${library} ${links}/${library} SYMBOLIC)
+    endif()
   endforeach()
+  if(NOT CLUSAPI_SYMBOLIC_LINKS)
+    set(links ${CLUSAPI_HEADERS})
+  endif()
   target_include_directories(deps_headers SYSTEM INTERFACE ${links})
 else()
   find_package(Boost REQUIRED)

@@ -24,7 +24,7 @@ add_compile_options($<$<COMPILE_LANG_AND_ID:CXX,GNU>:--param=ggc-min-heapsize=20
 
 find_program(CLUSAPI_CCACHE ccache)
 mark_as_advanced(CLUSAPI_CCACHE)
-if(CLUSAPI_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
+if(CLUSAPI_CCACHE AND NOT MSVC AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
   set(settings CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_SLOPPINESS=pch_defines,time_macros)
   set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env ${settings} ${CLUSAPI_CCACHE})
   # Short sources with long headers, which are thus read once instead of twice. Not for C++: the file of a batch names its

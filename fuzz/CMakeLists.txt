@@ -1,8 +1,7 @@
 # Fuzz targets, one program each. With CLUSAPI_FUZZ they are libFuzzer's (scripts/fuzz); otherwise tests, which play the seeds and
 # some thousand damaged ones with whatever compiler and sanitizers the build has.
 set(shown ${PROJECT_BINARY_DIR}/layers/fuzz_api)
-file(MAKE_DIRECTORY ${shown})
-file(CREATE_LINK ${PROJECT_SOURCE_DIR}/src/api ${shown}/api SYMBOLIC)
+clus_expose(${PROJECT_SOURCE_DIR}/src/api ${shown}/api)
 add_library(fuzz_api STATIC ${PROJECT_SOURCE_DIR}/src/api/security/security_descriptor.cpp)
 target_include_directories(fuzz_api PUBLIC ${shown})
 target_link_libraries(fuzz_api PUBLIC clus_options clus_public clus_base)
@@ -35,8 +34,7 @@ add_custom_target(fuzz DEPENDS fuzz_batch_row fuzz_dependency fuzz_property_list
 # What a daemon makes of requests. Its check of rights is compiled once more, so that the rest of it need not be built.
 if(TARGET clus_store_service)
   set(shown ${PROJECT_BINARY_DIR}/layers/fuzz_node)
-  file(MAKE_DIRECTORY ${shown})
-  file(CREATE_LINK ${PROJECT_SOURCE_DIR}/src/node ${shown}/node SYMBOLIC)
+  clus_expose(${PROJECT_SOURCE_DIR}/src/node ${shown}/node)
   fuzz_target(daemon_requests 20000 clus_store_service)
   target_sources(fuzz_daemon_requests PRIVATE ${PROJECT_SOURCE_DIR}/src/node/access/rights.cpp)
   target_include_directories(fuzz_daemon_requests PRIVATE ${shown})

@@ -1,12 +1,16 @@
 # A folder mirrors one of src/; each is one test program.
-add_subdirectory(abi)
+if(NOT MSVC)
+  add_subdirectory(abi)
+endif()
 
 # GoogleTest's header takes longer to read than most tests do: it is read once. For the same reason tests are neither
 # optimised nor watched for undefined behaviour and use after scope; what they test is.
 add_executable(tests_pch EXCLUDE_FROM_ALL pch.cpp)
 target_link_libraries(tests_pch PRIVATE clus_options deps::gtest_main)
 set(test_options -O0 -g1)
-if(WIN32)  # whose linker takes long for each of the small functions that are not inlined
+if(MSVC)
+  set(test_options "")
+elseif(WIN32)  # whose linker takes long for each of the small functions that are not inlined
   set(test_options -Og -g1)
 endif()
 if(CMAKE_CXX_FLAGS MATCHES "undefined")
@@ -39,6 +43,10 @@ function(clus_mixed_test name)
 endfunction()
 
 add_subdirectory(api)
+add_subdirectory(resutils)
+if(MSVC)  # the other tests need bash, awk or options of gcc
+  return()
+endif()
 add_subdirectory(base)
 add_subdirectory(campaign)
 add_subdirectory(config)
@@ -69,7 +77,6 @@ if(CLUSAPI_SAMPLES)
   add_subdirectory(preload)
 endif()
 add_subdirectory(python)
-add_subdirectory(resutils)
 add_subdirectory(same)
 add_subdirectory(scripts)
 add_subdirectory(setup)

@@ -7,8 +7,7 @@ add_library(clus_public INTERFACE)  # the public header without the library
 target_include_directories(clus_public INTERFACE ${PROJECT_SOURCE_DIR}/include)
 
 set(shown ${PROJECT_BINARY_DIR}/layers/api)
-file(MAKE_DIRECTORY ${shown})
-file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR} ${shown}/api SYMBOLIC)
+clus_expose(${CMAKE_CURRENT_SOURCE_DIR} ${shown}/api)
 
 add_library(clus_api OBJECT
   cluster/cluster.cpp
@@ -88,7 +87,7 @@ target_include_directories(clus_api PUBLIC ${shown})
 target_link_libraries(clus_api PUBLIC clus_options clus_public clus_base clus_engine clus_setup clus_model
   clus_notify PRIVATE deps::json)
 
-clus_exports(exports)
+clus_exports(exports ${PROJECT_SOURCE_DIR}/exports.def ENTRIES ON_LINUX GetLastError SetLastError)
 add_library(clusapi SHARED)
 target_link_libraries(clusapi PRIVATE clus_api)
 target_include_directories(clusapi INTERFACE $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/include>)
@@ -102,10 +101,10 @@ if(WIN32)
     target_sources(clusapi PRIVATE edge/runtime_windows.cpp)
     target_sources(clus_api PRIVATE edge/call_mingw.cpp)
     target_link_options(clusapi PRIVATE -static)  # the C++ runtime comes along: only system DLLs are imported
-    clus_add_msvc_import_library(clusapi ${exports})
-    if(CMAKE_SIZEOF_VOID_P EQUAL 4)
-      clus_export_undecorated(clusapi ${exports})
-    endif()
+    clus_add_msvc_import_library(clusapi ${CMAKE_CURRENT_BINARY_DIR}/imports.def)
+  endif()
+  if(CMAKE_SIZEOF_VOID_P EQUAL 4)
+    clus_export_undecorated(clusapi clus_api)
   endif()
 else()
   set_target_properties(clusapi PROPERTIES VERSION ${PROJECT_VERSION} SOVERSION 1)

@@ -1,9 +1,8 @@
 # The ground of the model: records with their keys and names, and transactions over them. It is shown no other header of this
 # folder, so that it cannot use the subjects that stand on it: the cluster, its groups, resources, properties and registry.
 set(shown ${PROJECT_BINARY_DIR}/layers/model_ground/model)
-file(MAKE_DIRECTORY ${shown})
 foreach(header key_use keys look names object_kind record transaction turn)
-  file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR}/${header}.hpp ${shown}/${header}.hpp SYMBOLIC)
+  clus_expose(${CMAKE_CURRENT_SOURCE_DIR}/${header}.hpp ${shown}/${header}.hpp)
 endforeach()
 add_library(clus_model_ground STATIC key_use.cpp keys.cpp names.cpp record.cpp transaction.cpp turn.cpp)
 target_include_directories(clus_model_ground PUBLIC ${PROJECT_BINARY_DIR}/layers/model_ground)
@@ -13,8 +12,7 @@ target_link_libraries(clus_model_ground PUBLIC clus_options clus_base clus_store
 function(clus_model_room name)
   cmake_parse_arguments(ROOM "" "" "SOURCES;USES" ${ARGN})
   set(shown ${PROJECT_BINARY_DIR}/layers/model_${name})
-  file(MAKE_DIRECTORY ${shown}/model)
-  file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR}/${name} ${shown}/model/${name} SYMBOLIC)
+  clus_expose(${CMAKE_CURRENT_SOURCE_DIR}/${name} ${shown}/model/${name})
   list(TRANSFORM ROOM_SOURCES PREPEND ${name}/)
   add_library(clus_model_${name} STATIC ${ROOM_SOURCES})
   target_include_directories(clus_model_${name} PUBLIC ${shown})

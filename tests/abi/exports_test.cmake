@@ -158,6 +158,8 @@ if(SYSTEM STREQUAL "win32")
       list(APPEND defined ${CMAKE_MATCH_1})
     endif()
   endforeach()
+  list(TRANSFORM unknown REPLACE ".+" "_\\0@0")  # compiled, but not exported
+  list(REMOVE_ITEM defined ${unknown})
   compare("stack bytes" "${defined}" "${decorated}")
 endif()
 

@@ -22,6 +22,10 @@ set_tests_properties(api_tests PROPERTIES COST 100)
 clus_test(state_folder_tests SOURCES cluster_fixture.cpp state_folder_test.cpp
   USES clusapi clus_engine clus_base $<$<BOOL:${WIN32}>:ole32>)
 
+if(MSVC)  # the other tests need awk or options of gcc
+  return()
+endif()
+
 add_executable(c_caller_test c_caller_test.c)
 target_link_libraries(c_caller_test PRIVATE clusapi $<$<BOOL:${WIN32}>:ole32>)
 target_compile_options(c_caller_test PRIVATE -Wall -Wextra -Wpedantic -Wshadow -Werror)

@@ -9,7 +9,10 @@ clus_test(resutils_tests
           tables_test.cpp texts_test.cpp undocumented_test.cpp values_test.cpp workers_test.cpp ${services}
   USES resutils clus_engine clus_property_list ${CMAKE_DL_LIBS} $<$<BOOL:${WIN32}>:ole32>)
 
-file(STRINGS ${PROJECT_SOURCE_DIR}/tests/data/resutils-exports.tsv unknown REGEX "\tunknown$")
+file(STRINGS ${PROJECT_SOURCE_DIR}/tests/data/resutils-exports.tsv unknown REGEX "\tunknown\t")
+if(CMAKE_SIZEOF_VOID_P EQUAL 4)  # tests/abi/msvc calls the others, with arguments of the right size
+  list(FILTER unknown INCLUDE REGEX "\tunknown$")
+endif()
 list(TRANSFORM unknown REPLACE "^([^\t]+).*" "\"\\1\"")
 list(JOIN unknown ",\n" unknown)
 file(CONFIGURE OUTPUT without_prototype.inc CONTENT "${unknown}\n")

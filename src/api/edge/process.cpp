@@ -83,6 +83,7 @@ __attribute__((destructor)) static void unload() {
 }
 #elif !defined(__MINGW32__)   // whose runtime has more to let go of: runtime_windows.cpp
 BOOL WINAPI DllMain(HINSTANCE, DWORD reason, LPVOID process_ends) {
+  if (reason == DLL_PROCESS_DETACH) clus::api::trace::end_trace(!process_ends);
   if (reason == DLL_PROCESS_DETACH && !process_ends) clus::api::drop_process();
   return TRUE;
 }

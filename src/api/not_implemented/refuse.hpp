@@ -7,6 +7,7 @@
 #include "api/edge/exported.hpp"
 #include "api/edge/last_error.hpp"
 #include "api/trace/watch.hpp"
+#include "base/unknown_parameters.hpp"
 #include "clusapi.h"
 
 namespace clus::api {
@@ -39,9 +40,9 @@ void fail_not_implemented(const char* name) noexcept;
 
 // Names no header declares. A whole register is returned, whatever the real function's result is.
 #define UNKNOWN(Name, Value)      \
-  CLUS_EXPORTED DWORD_PTR Name(); \
-  CLUS_DEFINE(DWORD_PTR, Name, (), clus::api::fail_not_implemented(#Name); \
+  CLUS_EXPORTED DWORD_PTR WINAPI Name CLUS_PARAMETERS(Name); \
+  CLUS_DEFINE(DWORD_PTR, Name, CLUS_PARAMETERS(Name), clus::api::fail_not_implemented(#Name); \
               clus::api::trace::without_prototype(#Name, ERROR_CALL_NOT_IMPLEMENTED); return Value)
 #define UNKNOWN_FREES(Name)       \
-  CLUS_EXPORTED DWORD_PTR Name(); \
-  CLUS_DEFINE(DWORD_PTR, Name, (), clus::api::trace::without_prototype(#Name, ERROR_SUCCESS); return 0)
+  CLUS_EXPORTED DWORD_PTR WINAPI Name CLUS_PARAMETERS(Name); \
+  CLUS_DEFINE(DWORD_PTR, Name, CLUS_PARAMETERS(Name), clus::api::trace::without_prototype(#Name, ERROR_SUCCESS); return 0)

@@ -1,8 +1,5 @@
-// Names that the real library exports without a public prototype. Where the caller takes its arguments off the stack
-// itself (x64) a function without any can stand for them; on x86 none could, and they are not exported there.
+// Names that the real library exports without a public prototype. exports.def says which of them x86 exports.
 #include "api/not_implemented/refuse.hpp"
-
-#if !defined(__i386__)
 
 #define REFUSED(Name) UNKNOWN(Name, ERROR_CALL_NOT_IMPLEMENTED)
 #define NO_HANDLE(Name) UNKNOWN(Name, 0)  // by their names they return a handle
@@ -121,5 +118,3 @@ REFUSED(InitializeClusStorageEnclosureInfo)
 REFUSED(InitializeClusStorageEnclosureInfoArray)
 REFUSED(InvokeClusterNativeUpdateControl)
 REFUSED(RemoveClusterFabricControllerManager)
-
-#endif

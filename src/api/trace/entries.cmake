@@ -1,7 +1,8 @@
 # clus_add_entries(<target> <sources that call the exported names>...)
-# Puts an entry in front of each function of exports.def that include/clusapi declares. The entry has the exported name, and
-# the function as src/api defines it gets another one for the linker. So no function has to remember the trace, and calls of
-# one function by another pass no entry. Also lists the names of the states, the error codes and the control codes.
+# Puts an entry in front of each function of exports.def that include/clusapi declares. So no function has to remember the
+# trace, and calls of one function by another pass no entry. On Windows the .def file exports the entry under the function's
+# name. Elsewhere the entry has that name, and the function gets another one for the linker.
+# Also lists the names of the states, the error codes and the control codes.
 function(clus_add_entries target)
   set(folder ${CMAKE_CURRENT_BINARY_DIR}/trace)
   file(GLOB headers CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/include/clusapi/*.h)
@@ -52,10 +53,10 @@ function(clus_add_entries target)
   endforeach()
   target_include_directories(${target} PRIVATE ${folder})
 
-  if(NOT MSVC)  # which cannot rename a function for the linker
-    target_sources(${target} PRIVATE ${folder}/entries.cpp)
+  target_sources(${target} PRIVATE ${folder}/entries.cpp)
+  set_source_files_properties(${folder}/entries.cpp ${ARGN} PROPERTIES
+    COMPILE_DEFINITIONS CLUS_CALLS_ENTRIES SKIP_UNITY_BUILD_INCLUSION ON)
+  if(NOT WIN32)
     target_compile_options(${target} PRIVATE "SHELL:-include ${folder}/renamed.hpp")
-    set_source_files_properties(${folder}/entries.cpp ${ARGN} PROPERTIES
-      COMPILE_DEFINITIONS CLUS_CALLS_ENTRIES SKIP_UNITY_BUILD_INCLUSION ON)
   endif()
 endfunction()

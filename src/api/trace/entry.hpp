@@ -31,10 +31,20 @@ template <auto Body, class... Arguments>
 
 }  // namespace clus::api::trace
 
-#define CLUS_ENTRY(Result, Name, Parameters, ...)                                                 \
-  extern "C" decltype(Name) body_of_##Name __asm__("clus_body_" #Name);                           \
-  Result WINAPI Name Parameters {                                                                 \
-    if (!clus::api::trace::may_be_watched()) [[likely]]                                           \
-      return body_of_##Name(__VA_ARGS__);                                                         \
-    return clus::api::trace::watched<body_of_##Name>(#Result " " #Name #Parameters, __VA_ARGS__); \
+#if defined(_WIN32)
+#define CLUS_ENTRY_OF(Name) clus_entry_##Name
+#define CLUS_BODY_OF(Name) Name
+#define CLUS_DECLARE_BODY(Name)
+#else
+#define CLUS_ENTRY_OF(Name) Name
+#define CLUS_BODY_OF(Name) body_of_##Name
+#define CLUS_DECLARE_BODY(Name) extern "C" decltype(Name) body_of_##Name __asm__("clus_body_" #Name);
+#endif
+
+#define CLUS_ENTRY(Result, Name, Parameters, ...)                                                     \
+  CLUS_DECLARE_BODY(Name)                                                                             \
+  extern "C" Result WINAPI CLUS_ENTRY_OF(Name) Parameters {                                           \
+    if (!clus::api::trace::may_be_watched()) [[likely]]                                               \
+      return CLUS_BODY_OF(Name)(__VA_ARGS__);                                                         \
+    return clus::api::trace::watched<CLUS_BODY_OF(Name)>(#Result " " #Name #Parameters, __VA_ARGS__); \
   }

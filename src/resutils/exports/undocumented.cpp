@@ -1,11 +1,10 @@
 // Functions of which nobody has published what they do.
+#include "base/unknown_parameters.hpp"
 #include "resapi.h"
 
 DWORD WINAPI ResUtilVerifyShutdownSafe(DWORD, DWORD, PDWORD) { return ERROR_CALL_NOT_IMPLEMENTED; }
 
-// These have no public prototype either. Where the caller takes its arguments off the stack itself (x64), a function
-// without any can stand for them. On x86 none could, and they are not exported there.
-#if !defined(__i386__) && !defined(_M_IX86)
+// These have no public prototype either. exports.def says which of them x86 exports.
 
 #if defined(_WIN32)
 #define CLUS_VISIBLE
@@ -13,10 +12,10 @@ DWORD WINAPI ResUtilVerifyShutdownSafe(DWORD, DWORD, PDWORD) { return ERROR_CALL
 #define CLUS_VISIBLE __attribute__((visibility("default")))
 #endif
 
-#define CLUS_UNKNOWN(Name, result)            \
-  extern "C" CLUS_VISIBLE DWORD_PTR Name() {  \
-    SetLastError(ERROR_CALL_NOT_IMPLEMENTED); \
-    return result;                            \
+#define CLUS_UNKNOWN(Name, result)                                      \
+  extern "C" CLUS_VISIBLE DWORD_PTR WINAPI Name CLUS_PARAMETERS(Name) { \
+    SetLastError(ERROR_CALL_NOT_IMPLEMENTED);                           \
+    return result;                                                      \
   }
 
 // By their names, those with 0 return a BOOL or nothing.
@@ -46,5 +45,3 @@ CLUS_UNKNOWN(CreateClusterStorageSpacesClustering, ERROR_CALL_NOT_IMPLEMENTED)
 CLUS_UNKNOWN(CreateClusterStorageSpacesResourceLocator, ERROR_CALL_NOT_IMPLEMENTED)
 CLUS_UNKNOWN(CreateClusterStorageSpacesSubProvider, ERROR_CALL_NOT_IMPLEMENTED)
 CLUS_UNKNOWN(ResUtilGetResourceDependencyByNameAndClass, ERROR_CALL_NOT_IMPLEMENTED)
-
-#endif

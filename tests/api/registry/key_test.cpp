@@ -507,7 +507,7 @@ TEST_F(SyncDatabase, has_nothing_left_to_do) {
   EXPECT_EQ(ClusterRegSyncDatabase(cluster_.get(), 0), LONG{RPC_S_SERVER_UNAVAILABLE});
 }
 
-#if !defined(__i386__)
+#if !defined(__i386__) && !defined(_M_IX86)
 
 extern "C" {
 LONG WINAPI ClusterRegCreateKeyForceSync(HKEY, LPCWSTR, DWORD, REGSAM, LPSECURITY_ATTRIBUTES, PHKEY, LPDWORD);
