@@ -132,3 +132,16 @@ if(Python3_FOUND)
     COMMAND Python3::Interpreter ${PROJECT_SOURCE_DIR}/scripts/make-api-pages --check)
   set_tests_properties(every_function_is_tested_and_on_its_page PROPERTIES LABELS native-only)
 endif()
+
+# ---- Microsoft's ABI ------------------------------------------------------------------------------------------------
+if(MINGW AND CMAKE_CROSSCOMPILING)
+  add_subdirectory(msvc)
+
+  # One of its programs also runs without clang-cl, in the stages wine and x86.
+  add_executable(throwing_callbacks msvc/programs/throwing_callbacks.cpp)
+  target_link_libraries(throwing_callbacks PRIVATE resutils clus_options)
+  add_test(NAME c_caller_throws.clean COMMAND ${CMAKE_COMMAND} -E rm -rf throws_state)
+  add_test(NAME c_caller_throws COMMAND throwing_callbacks)
+  set_tests_properties(c_caller_throws.clean PROPERTIES FIXTURES_SETUP throws_state)
+  set_tests_properties(c_caller_throws PROPERTIES FIXTURES_REQUIRED throws_state ENVIRONMENT CLUSAPI_STATE_DIR=throws_state)
+endif()

@@ -1,0 +1,125 @@
+# Builds with Visual C++, and tests on Windows itself: the API, and the packages of both compilers.
+name: windows
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+permissions:
+  contents: read
+
+jobs:
+  visual-cpp:
+    strategy:
+      fail-fast: false
+      matrix:
+        arch: [x64, x86]
+    runs-on: windows-2022
+    timeout-minutes: 120
+    env:
+      PRESET: msvc-${{ matrix.arch }}
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/cache@v4
+        with:
+          path: ~/AppData/Local/vcpkg/archives
+          key: vcpkg-${{ matrix.arch }}-${{ hashFiles('vcpkg.json') }}
+      - name: Build
+        run: |
+          $studio = vswhere -latest -property installationPath
+          & "$studio/Common7/Tools/Launch-VsDevShell.ps1" -Arch ${{ matrix.arch == 'x64' && 'amd64' || 'x86' }} -HostArch amd64 -SkipAutomaticLocation
+          $PSNativeCommandUseErrorActionPreference = $true
+          $env:VCPKG_ROOT = $env:VCPKG_INSTALLATION_ROOT
+          cmake --preset $env:PRESET
+          cmake --build --preset $env:PRESET -- -k 0
+          cmake --install "build/$env:PRESET" --prefix "$PWD/stage/${{ matrix.arch }}"
+          if (dumpbin /dependents stage/${{ matrix.arch }}/bin/*.dll | Select-String 'vcruntime|msvcp|zlib|libssl|libcrypto') {
+            throw 'A DLL depends on a library that is not part of Windows.'
+          }
+      - uses: actions/upload-artifact@v4
+        with:
+          name: visual-cpp-${{ matrix.arch }}
+          path: stage
+      - name: Run the API tests
+        run: ctest --preset $env:PRESET
+
+  mingw:
+    runs-on: ubuntu-latest
+    container: debian:12
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v4
+      - name: Build
+        run: |
+          scripts/install-dependencies package
+          scripts/build mingw64 installed api_tests resutils_tests
+          scripts/build mingw32 installed
+          cmake --install build/mingw64 --prefix "$PWD/stage/x64"
+          cmake --install build/mingw32 --prefix "$PWD/stage/x86"
+      - uses: actions/upload-artifact@v4
+        with:
+          name: mingw-stage
+          path: stage
+      - uses: actions/upload-artifact@v4
+        with:
+          name: tests-mingw
+          path: build/mingw64/bin
+
+  mingw-api:
+    needs: mingw
+    runs-on: windows-2025
+    timeout-minutes: 30
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          name: tests-mingw
+      - run: ./api_tests.exe --gtest_brief=1
+      - run: ./resutils_tests.exe --gtest_brief=1
+
+  packages:
+    needs: [visual-cpp, mingw]
+    if: ${{ !cancelled() }}  # a failure of one compiler does not hide the results of the other
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-2022, windows-2025]
+        compiler: [visual-cpp, mingw]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    defaults:
+      run:
+        shell: cmd
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-python@v5
+        with:
+          python-version: "3.12"
+      - uses: actions/setup-dotnet@v4
+        with:
+          dotnet-version: 10.0.x
+      - uses: microsoft/setup-msbuild@v2
+      - uses: actions/download-artifact@v4
+        with:
+          pattern: ${{ matrix.compiler }}-*
+          merge-multiple: true
+          path: stage
+      - name: Pack
+        run: python packaging/pack.py --output dist win-x64=stage/x64 win-x86=stage/x86
+      - name: CMake package, x64 and x86
+        run: |
+          cmake -S examples/ctest -B build/x64 -A x64 -DCMAKE_PREFIX_PATH=%CD%\stage\x64 || exit 1
+          cmake -S examples/ctest -B build/x86 -A Win32 -DCMAKE_PREFIX_PATH=%CD%\stage\x86 || exit 1
+          cmake --build build/x64 && ctest --test-dir build/x64 -C Debug --output-on-failure || exit 1
+          cmake --build build/x86 && ctest --test-dir build/x86 -C Debug --output-on-failure
+      - name: Resource DLL
+        run: |
+          set PATH=%CD%\stage\x64\bin;%PATH%
+          clusctl run --resource-dll "Sample File=stage\x64\bin\sample_resource.dll" --node N1,N2 -- cmd /c samples\resource_dll\failover.cmd
+      - name: NuGet package, C#
+        run: dotnet test examples/xunit -p:RestoreAdditionalProjectSources=%CD%\dist
+      - name: NuGet package, C++
+        run: |
+          msbuild examples\msbuild -restore -p:Platform=x64 -p:RestoreAdditionalProjectSources=%CD%\dist || exit 1
+          examples\msbuild\bin\clusctl run --node N1,N2,N3 --instant -- examples\msbuild\bin\failover_test.exe
+      - name: Wheel
+        run: pip install pytest && pip install --no-index --find-links dist clusapi && pytest examples/pytest
