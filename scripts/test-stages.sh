@@ -5,7 +5,7 @@
 first_ring=(quick)
 second_ring=(site install wine asan powershell browser lint)
 third_ring=(processes simulators long-site newer-etcd old-library more-asan tsan more-wine mixed x86 packages consumers
-  system-sqlite more-browser newer-wine wine-pwsh analyzer)
+  system-sqlite more-browser newer-wine wine-pwsh msvc-abi workflows analyzer)
 
 # Prints the group of scripts/install-dependencies that a stage needs.
 needs_of() {
@@ -16,9 +16,10 @@ needs_of() {
     wine | more-wine) echo native windows ;;
     newer-wine | wine-pwsh) echo native newer-wine ;;
     mixed) echo web windows ;;
+    msvc-abi) echo msvc ;;
     x86) echo native x86 ;;
     packages) echo package x86 ;;
-    lint | analyzer | system-sqlite) echo lint ;;
+    lint | workflows | analyzer | system-sqlite) echo lint ;;
     browser | more-browser) echo browser ;;
     *) echo native ;;
   esac
@@ -34,6 +35,11 @@ affected_by() {
     scripts/*wine | src/api/* | src/*_windows.?pp) printf 'newer-wine wine-pwsh ' ;;
     tests/api/* | tests/store/windows/*) printf 'newer-wine ' ;;
     powershell/*) printf 'wine-pwsh ' ;;
+  esac
+  case $1 in
+    .github/* | scripts/lint-workflows) printf 'workflows ' ;;
+    src/api/* | src/resutils/* | src/host/* | src/base/* | */CMakeLists.txt | include/* | exports.def | samples/* | \
+      tests/abi/* | scripts/windows-sdk | .gitattributes) printf 'msvc-abi ' ;;
   esac
   case $1 in
     *.md) ;;
@@ -135,6 +141,18 @@ stage_x86() {
     skip "x86 programs, which this system does not run; their ABI is checked"
     build mingw32 abi_tests && run_tests mingw32-abi
   fi
+}
+
+stage_msvc-abi() {
+  command -v dotnet >/dev/null || { skip "callers with Microsoft's ABI: restoring the Windows SDK needs the .NET SDK"; return; }
+  prepare scripts/windows-sdk && build mingw64 resutils clusctl clushost && run_tests msvc-abi || return
+  scripts/wine --runs-x86 || { skip "x86 callers with Microsoft's ABI, which this system does not run"; return; }
+  build mingw32 resutils clusctl clushost && run_tests msvc-abi-x86
+}
+
+stage_workflows() {
+  command -v actionlint micromamba >/dev/null || { skip "the GitHub workflow, which needs actionlint or micromamba"; return; }
+  check scripts/lint-workflows
 }
 
 stage_system-sqlite() {
