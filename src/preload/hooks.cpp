@@ -1,4 +1,4 @@
-// clusapi_preload.dll: preloads the libraries into the children of its process, and redirects full paths to System32.
+// clusapi_preload.dll: preloads the libraries into the children of its process, and redirects loads by full path.
 //
 // Every variant of CreateProcess and of LoadLibrary ends in one call from kernelbase.dll to ntdll.dll. So two import
 // slots cover all callers, and no code is patched.
@@ -49,12 +49,15 @@ NTSTATUS NTAPI create_process(HANDLE* process, HANDLE* thread, ULONG process_acc
   return status;
 }
 
-// Returns our file for the full path of a cluster library of Windows, and an empty string for all other names.
+// Returns our file for the path of another cluster library, and an empty string for all other names. A program's own copy
+// is replaced too: its resutils.dll would bind to our clusapi.dll, and get the handles of the other one.
 std::wstring replacement_for(std::wstring_view name) {
   const std::wstring file(file_name(name));
   for (const Library& each : {kClusapi, kResutils}) {
     if (!same_path(file, each.file) && !same_path(file + L".dll", each.file)) continue;
-    if (is_in_system_folder(std::wstring(name))) return folder_of(this_module) + each.file;
+    const std::wstring asked = std::wstring(name.substr(0, name.size() - file.size())) + each.file;
+    std::wstring ours = folder_of(this_module) + each.file;
+    if (is_in_system_folder(asked) || (is_file(asked) && is_file(ours))) return ours;
   }
   return {};
 }

@@ -46,6 +46,16 @@ bool loads_only_signed_dlls(HANDLE process) {
          (policy.MicrosoftSignedOnly || policy.StoreSignedOnly);
 }
 
+bool is_remote(const std::wstring& path) {
+  const std::wstring plain = path.starts_with(L"\\\\?\\") ? path.substr(4) : path;
+  return plain.find(L':') != 1 || GetDriveTypeW(plain.substr(0, 3).c_str()) == DRIVE_REMOTE;
+}
+
+bool loads_only_local_dlls(HANDLE process) {
+  PROCESS_MITIGATION_IMAGE_LOAD_POLICY policy{};
+  return GetProcessMitigationPolicy(process, ProcessImageLoadPolicy, &policy, sizeof policy) && policy.NoRemoteImages;
+}
+
 // Another account, or a sandbox, may have no access to our files. Returns true unless that is known to be so.
 bool may_load(HANDLE process, const std::wstring& file) {
   HANDLE opened = nullptr;
@@ -57,15 +67,13 @@ bool may_load(HANDLE process, const std::wstring& file) {
   GetFileSecurityW(file.c_str(), kParts, nullptr, 0, &cb);
   std::vector<char> descriptor(cb);
   // A file server decides by its own groups.
-  if (!token || file.starts_with(L"\\\\") || GetDriveTypeW(file.substr(0, 3).c_str()) == DRIVE_REMOTE ||
-      !GetFileSecurityW(file.c_str(), kParts, descriptor.data(), cb, &cb))
-    return true;
+  if (!token || is_remote(file) || !GetFileSecurityW(file.c_str(), kParts, descriptor.data(), cb, &cb)) return true;
   GENERIC_MAPPING mapping{FILE_GENERIC_READ, FILE_GENERIC_WRITE, FILE_GENERIC_EXECUTE, FILE_ALL_ACCESS};
   PRIVILEGE_SET privileges{};
   DWORD cb_privileges = sizeof privileges, granted = 0;
   BOOL is_allowed = FALSE;
-  return !AccessCheck(descriptor.data(), token.get(), FILE_READ_DATA, &mapping, &privileges, &cb_privileges, &granted,
-                      &is_allowed) ||
+  return !AccessCheck(descriptor.data(), token.get(), FILE_READ_DATA | FILE_EXECUTE, &mapping, &privileges,
+                      &cb_privileges, &granted, &is_allowed) ||
          is_allowed;
 }
 
@@ -124,7 +132,7 @@ Obstacle load_by_helper(HANDLE process, HANDLE thread, const std::wstring& folde
   if (other.empty())
     return L"it is an " + architecture + L" program; copy the " + architecture + L" binaries to " + folder +
            architecture;
-  const Handle handles[] = {inheritable(process), inheritable(thread)};
+  Handle handles[] = {inheritable(process), inheritable(thread)};
   std::wstring line = kHelper;
   for (const Handle& each : handles) line += L' ' + std::to_wstring(HandleToULong(each.get()));
   STARTUPINFOW how{};
@@ -133,6 +141,7 @@ Obstacle load_by_helper(HANDLE process, HANDLE thread, const std::wstring& folde
   if (!CreateProcessW((other + kHelper).c_str(), line.data(), nullptr, nullptr, TRUE, DETACHED_PROCESS, nullptr,
                       nullptr, &how, &started))
     return failed(L"cluspreload.exe cannot be started");
+  for (Handle& each : handles) each.reset();  // or the children of other threads would inherit them meanwhile
   const Handle helper(started.hProcess), helper_thread(started.hThread);
   WaitForSingleObject(helper.get(), INFINITE);
   DWORD status = 1;
@@ -147,6 +156,7 @@ Obstacle load_libraries(HANDLE process, HANDLE thread, const std::wstring& folde
   if (!image) return failed(L"its memory cannot be read");
   if (runs_as_arm(process, *image)) return L"there is no build for ARM programs";
   if (loads_only_signed_dlls(process)) return L"it loads only DLLs that Microsoft has signed";
+  if (is_remote(folder) && loads_only_local_dlls(process)) return L"it loads no DLLs from a network share";
   std::vector<Library> libraries;
   for (const Library& each : {kClusapi, kResutils, kHooks}) {
     const std::wstring path = folder + each.file;

@@ -60,6 +60,10 @@ int main(int argc, char** argv) {
   if (!strcmp(way, "load")) return print_origin(LoadLibraryA(argv[2]));
   if (!strcmp(way, "system32")) return print_origin(LoadLibraryExA(argv[2], NULL, LOAD_LIBRARY_SEARCH_SYSTEM32));
   if (!strcmp(way, "plugin")) return ((int (*)(void))(Function)GetProcAddress(LoadLibraryA(argv[2]), "probe"))();
+  if (!strcmp(way, "same")) {
+    const HMODULE by_name = LoadLibraryA("clusapi.dll");
+    return puts(LoadLibraryA(argv[2]) == by_name ? "one module" : "two modules"), 0;
+  }
   if (!strcmp(way, "start")) return start(argv[2], 0, NULL);
   if (!strcmp(way, "suspended")) return start(argv[2], CREATE_SUSPENDED, NULL);
   if (!strcmp(way, "breakaway")) return start(argv[2], CREATE_BREAKAWAY_FROM_JOB, NULL);

@@ -79,7 +79,11 @@ class Preload(Case):
     def test_load_from_system32_only(self):
         self.assertEqual(self.run_command("probe", "system32", "clusapi.dll"), ["ours"])
 
-    def test_full_path_elsewhere_is_not_redirected(self):
+    def test_own_copy_does_not_become_a_second_library(self):
+        copy = shutil.copy(self.package / "clusapi.dll", self.work)
+        self.assertEqual(self.run_command("probe", "same", windows(copy)), ["one module"])
+
+    def test_missing_file_is_not_redirected(self):
         self.assertEqual(self.run_command("probe", "load", r"C:\none\clusapi.dll", status=1), ["error 126"])
 
     def test_descendants_however_they_are_started(self):

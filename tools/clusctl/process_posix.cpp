@@ -24,6 +24,7 @@ namespace clusctl {
 namespace {
 
 constexpr char kVariable[] = "CLUSAPI_STATE_DIR";
+constexpr char kLibraries[] = "/.clusctl-libraries";  // in the state folder
 constexpr int kSignalBase = 128;
 
 sigset_t passed_on() {
@@ -47,21 +48,23 @@ bool is_process(const char* name) {
          std::all_of(name, name + std::strlen(name), [](char letter) { return letter >= '0' && letter <= '9'; });
 }
 
-// Whether a process was started with the folder: its environment says so.
-bool uses(const char* process, const std::string& entry) {
+// Whether a process was started with the folder: its environment says so. One that still searches the folder for libraries
+// counts too, because another user could create that path again.
+bool uses(const char* process, const std::string& folder) {
   std::ifstream file("/proc/" + std::string(process) + "/environ", std::ios::binary);
   const std::string environment((std::istreambuf_iterator<char>(file)), std::istreambuf_iterator<char>());
-  const std::string wanted = entry + '\0';
-  return environment.starts_with(wanted) || environment.find('\0' + wanted) != std::string::npos;
+  const std::string wanted = std::string(kVariable) + '=' + folder + '\0';
+  return environment.starts_with(wanted) || environment.find('\0' + wanted) != std::string::npos ||
+         environment.find(folder + kLibraries) != std::string::npos;
 }
 
 // Ends what is left over; returns whether there was anything.
-bool end_users(const std::string& entry) {
+bool end_users(const std::string& folder) {
   bool any = false;
   DIR* const processes = opendir("/proc");
   if (!processes) return false;
   while (const dirent* each = readdir(processes)) {
-    if (!is_process(each->d_name) || std::atoi(each->d_name) == getpid() || !uses(each->d_name, entry)) continue;
+    if (!is_process(each->d_name) || std::atoi(each->d_name) == getpid() || !uses(each->d_name, folder)) continue;
     any = kill(std::atoi(each->d_name), SIGKILL) == 0 || any;
   }
   closedir(processes);
@@ -87,11 +90,10 @@ bool end_users(const std::string& entry) {
     if (got < 0 && errno != EINTR) break;
     stays = stays || got > 0;
   }
-  const std::string entry = std::string(kVariable) + "=" + folder;
   // A process shows no environment while it begins another program: it is found by a later look.
   constexpr int kTries = 100, kLooksWithout = 3;
   for (int tries = 0, without = 0; tries < kTries && without < kLooksWithout; ++tries) {
-    without = end_users(entry) ? 0 : without + 1;
+    without = end_users(folder) ? 0 : without + 1;
     std::this_thread::sleep_for(std::chrono::milliseconds(10));
   }
   std::error_code ignored_error;
@@ -172,7 +174,7 @@ std::optional<int> held_signal() {
 
 int OwnStateFolder::run(std::vector<std::string> command, Preload preload) const {
   std::optional<LibraryPath> libraries;
-  if (preload == Preload::On) libraries.emplace(keeper_->folder + "/.clusctl-libraries");
+  if (preload == Preload::On) libraries.emplace(keeper_->folder + kLibraries);
   std::vector<char*> words;
   for (auto& word : command) words.push_back(word.data());
   words.push_back(nullptr);

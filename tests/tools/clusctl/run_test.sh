@@ -174,6 +174,8 @@ what_still_runs_is_ended() {
   ctl run -- sh -c "sleep 1000 >/dev/null 2>&1 & echo \$!"
   expect_code 0
   until_ended "$(cat "$out")" 'it still runs'
+  ctl run -- env CLUSAPI_STATE_DIR=elsewhere sh -c "sleep 1000 >/dev/null 2>&1 & echo \$!"
+  until_ended "$(cat "$out")" 'it still searches the deleted folder for libraries'
   until_clean
 }
 
