@@ -9,8 +9,9 @@ namespace {
 
 // Default ACLs, such as those of ProgramData and of a drive's root, name these groups without anybody's decision.
 bool is_group_of_all_users(PSID sid) {
-  constexpr WELL_KNOWN_SID_TYPE kGroups[] = {WinWorldSid, WinAuthenticatedUserSid, WinBuiltinUsersSid,
-                                             WinInteractiveSid};
+  constexpr WELL_KNOWN_SID_TYPE kGroups[] = {WinWorldSid,       WinAuthenticatedUserSid, WinBuiltinUsersSid,
+                                             WinInteractiveSid, WinBuiltinGuestsSid,     WinAnonymousSid,
+                                             WinNetworkSid,     WinServiceSid,           WinBatchSid};
   return std::ranges::any_of(kGroups, [&](WELL_KNOWN_SID_TYPE group) { return IsWellKnownSid(sid, group) != 0; });
 }
 
@@ -47,8 +48,10 @@ bool FolderSecurity::is_managed() const {
   const auto reaches_contents = [&](PSID sid) {
     return std::ranges::any_of(*all, [&](const Grant& each) { return each.is_inheritable && EqualSid(each.sid, sid); });
   };
-  return std::ranges::all_of(
-      *all, [&](const Grant& grant) { return !is_group_of_all_users(grant.sid) && reaches_contents(grant.sid); });
+  return std::ranges::all_of(*all, [&](const Grant& grant) {
+    if (grant.is_inherited && !is_system_or_administrators(grant.sid)) return false;
+    return !is_group_of_all_users(grant.sid) && reaches_contents(grant.sid);
+  });
 }
 
 std::optional<std::vector<FolderSecurity::Grant>> FolderSecurity::grants() const {
@@ -61,7 +64,7 @@ std::optional<std::vector<FolderSecurity::Grant>> FolderSecurity::grants() const
     const ACE_HEADER& header = *static_cast<const ACE_HEADER*>(entry);
     if (header.AceType == ACCESS_DENIED_ACE_TYPE) continue;
     if (header.AceType != ACCESS_ALLOWED_ACE_TYPE) return std::nullopt;
-    found.push_back({&static_cast<ACCESS_ALLOWED_ACE*>(entry)->SidStart,
+    found.push_back({&static_cast<ACCESS_ALLOWED_ACE*>(entry)->SidStart, (header.AceFlags & INHERITED_ACE) != 0,
                      (header.AceFlags & (kInherit | NO_PROPAGATE_INHERIT_ACE)) == kInherit});
   }
   return found;

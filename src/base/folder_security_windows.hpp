@@ -24,12 +24,14 @@ class FolderSecurity {
   bool is_owner_only() const;
 
   // Returns whether an administrator has chosen who shares the folder, so that its contents should inherit its ACL:
-  // SYSTEM or Administrators own it, it admits no group of all users, and whoever it admits may use its contents, too.
+  // SYSTEM or Administrators own it, all other accounts were granted access on this very folder, it admits no group of
+  // all users, and whoever it admits may use its contents, too.
   bool is_managed() const;
 
  private:
   struct Grant {
     PSID sid;
+    bool is_inherited;
     bool is_inheritable;
   };
 

@@ -6,11 +6,12 @@
 
 namespace clus {
 
-// A token that cannot be opened could not be restored, so it stays in place.
+// The token may admit only the process or only the client. One that admits neither could not be restored, so it stays in place.
 ProcessIdentity::ProcessIdentity() noexcept {
   const DWORD error = GetLastError();
   HANDLE token = nullptr;
-  if (OpenThreadToken(GetCurrentThread(), TOKEN_IMPERSONATE, /*OpenAsSelf=*/TRUE, &token)) {
+  if (OpenThreadToken(GetCurrentThread(), TOKEN_IMPERSONATE, /*OpenAsSelf=*/TRUE, &token) ||
+      (GetLastError() != ERROR_NO_TOKEN && OpenThreadToken(GetCurrentThread(), TOKEN_IMPERSONATE, FALSE, &token))) {
     client_token_ = token;
     RevertToSelf();
   }
