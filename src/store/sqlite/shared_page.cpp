@@ -7,8 +7,8 @@
 
 #include "store/sqlite/failure.hpp"
 #if defined(_WIN32)
-#include "base/sleep.hpp"
 #include "base/process_identity.hpp"
+#include "base/sleep.hpp"
 #include "store/sqlite/windows_path.hpp"
 #else
 #include <linux/futex.h>

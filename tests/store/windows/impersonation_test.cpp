@@ -122,9 +122,21 @@ TEST_F(Impersonation, network_module_is_loaded_under_the_account_of_the_process)
 
 TEST_F(Impersonation, callback_runs_as_the_client) {
   Recorder recorder;
-  recorder.then = [&](const Line&) { return thread_token_id() == client_; };
+  recorder.then = [&](const Line&) {
+    EXPECT_EQ(thread_token_id(), client_);
+    return TRUE;
+  };
   EXPECT_TRUE(create("ALPHA", {"N1"}, &recorder));
   EXPECT_FALSE(recorder.lines.empty());
+}
+
+TEST_F(Impersonation, token_that_admits_only_the_client_is_suspended_too) {
+  CLUS_HOOK(OpenThreadToken, [](HANDLE thread, DWORD access, BOOL as_self, HANDLE* token) {
+    if (!as_self) return OpenThreadToken(thread, access, as_self, token);
+    SetLastError(ERROR_ACCESS_DENIED);
+    return FALSE;
+  });
+  expect_working_library("ALPHA");
 }
 
 TEST_F(Impersonation, failed_call_restores_the_token_and_keeps_its_error) {

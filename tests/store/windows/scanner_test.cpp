@@ -37,16 +37,25 @@ class Scanner : public AccessTest {
   bool is_stuck_ = false;
 
  private:
+  bool denies(LPCWSTR path) const {
+    if (deleted_.empty() || file_name(path) != file_name(deleted_.c_str())) return false;
+    SetLastError(ERROR_ACCESS_DENIED);
+    return true;
+  }
+
   HANDLE scanned_ = INVALID_HANDLE_VALUE;
   std::filesystem::path deleted_;
   CLUS_HOOK(Sleep, [this](DWORD) {
     if (++pauses_ == 3 && !is_stuck_) release();
   });
   CLUS_HOOK(CreateFileW, [this](LPCWSTR path, auto... rest) {
-    if (deleted_.empty() || file_name(path) != file_name(deleted_.c_str())) return CreateFileW(path, rest...);
-    SetLastError(ERROR_ACCESS_DENIED);
-    return INVALID_HANDLE_VALUE;
+    return this->denies(path) ? INVALID_HANDLE_VALUE : CreateFileW(path, rest...);
   });
+  CLUS_HOOK(GetFileAttributesW,
+            [this](LPCWSTR path) { return denies(path) ? INVALID_FILE_ATTRIBUTES : GetFileAttributesW(path); });
+  CLUS_HOOK(GetFileAttributesExW,
+            [this](LPCWSTR path, auto... rest) { return !this->denies(path) && GetFileAttributesExW(path, rest...); });
+  CLUS_HOOK(DeleteFileW, [this](LPCWSTR path) { return !denies(path) && DeleteFileW(path); });
 };
 
 class ScannedFile : public Scanner, public testing::WithParamInterface<std::string> {};

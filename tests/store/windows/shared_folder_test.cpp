@@ -140,7 +140,9 @@ TEST_F(SharedFolder, modify_permission_is_enough_to_wait_for_an_existing_event) 
 class UnmanagedFolder : public SharedFolder, public testing::WithParamInterface<std::string> {};
 INSTANTIATE_TEST_SUITE_P(each, UnmanagedFolder,
                          testing::Values("", kTwoServices + "(A;OICI;FA;;;WD)", kTwoServices + "(A;OICI;FR;;;BU)",
-                                         kTwoServices + "(A;OICI;FA;;;AU)", kAdministrators + "(A;;FA;;;NS)"));
+                                         kTwoServices + "(A;OICI;FA;;;AU)", kAdministrators + "(A;;FA;;;NS)",
+                                         kTwoServices + "(A;OICI;FA;;;SU)",
+                                         kAdministrators + "(A;OICIID;FA;;;S-1-5-21-1-2-3-513)"));
 
 TEST_P(UnmanagedFolder, keeps_private_acls_and_refuses_what_others_have_prepared) {
   sddl_["state"] = "O:BA" + GetParam();
