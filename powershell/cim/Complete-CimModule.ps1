@@ -42,5 +42,15 @@ $aliases = @($module.ExportedAliases.Keys | Sort-Object)
 Write-Manifest $Folder "$name.psm1" ($cmdlets.Name + $cmdlets.Name.Replace('-', '-Virtual')) ($aliases + $cmdlets.Name)
 Write-Manifest "$Folder/../$name" "../FailoverClusters/$name.psm1" $cmdlets.Name $aliases
 
+# On Windows, Get-Help looks for the prefixed names.
+$texts = Read-HelpText -Path $PSScriptRoot/Help.md
+$prefixed = foreach ($cmdlet in $cmdlets) {
+    $copy = $cmdlet | Select-Object -Property Name, Verb, Noun, ParameterSets, OutputType
+    $copy.Noun = "Virtual$($cmdlet.Noun)"
+    $copy.Name = "$($copy.Verb)-$($copy.Noun)"
+    $texts.Cmdlets[$copy.Name] = $texts.Cmdlets[$cmdlet.Name]
+    $copy
+}
+
 $xml = [System.Xml.XmlWriter]::Create("$Folder/en-US/$name.dll-Help.xml", [System.Xml.XmlWriterSettings]@{ Indent = $true })
-try { Write-Help $xml $cmdlets (Read-HelpText -Path $PSScriptRoot/Help.md) } finally { $xml.Dispose() }
+try { Write-Help $xml ($cmdlets + $prefixed) $texts } finally { $xml.Dispose() }

@@ -42,8 +42,9 @@ Describe 'computers' {
         (Get-CimInstance MSCluster_Cluster -CimSession $session, LAB @ns).Name | Should -Be 'FAR', 'LAB'
         ($session | Get-CimInstance -ClassName MSCluster_Cluster @ns).Name | Should -Be 'FAR'
         $session | Remove-CimSession -ErrorAction Stop
-        { Remove-CimSession -Id $session.Id -ErrorAction Stop } | Should -Throw '*no session*'
-        { New-CimSession NOWHERE -ErrorAction Stop } | Should -Throw '*NOWHERE*'
+        { Remove-CimSession -Id $session.Id -ErrorAction Stop } | Should -Throw ($IsWindows ? '*CimSession*' : '*no session*')
+        # On Windows, an unknown computer is left to the system.
+        if (-not $IsWindows) { { New-CimSession NOWHERE -ErrorAction Stop } | Should -Throw '*NOWHERE*' }
     }
 
     It 'that cannot be reached are an error, and the next one is asked' {
@@ -53,10 +54,12 @@ Describe 'computers' {
     }
 
     It 'without a cluster have no such namespace' {
-        (Get-CimInstance __NAMESPACE -Namespace root -Filter "Name='mscluster'").Name | Should -Be 'MSCluster'
+        # On Windows, Get-CimInstance also asks the system, which fails under Wine.
+        $get = $IsWindows ? 'Get-WmiObject' : 'Get-CimInstance'
+        (& $get __NAMESPACE -Namespace root -Filter "Name='mscluster'").Name | Should -Be 'MSCluster'
         $folder, $env:CLUSAPI_STATE_DIR = $env:CLUSAPI_STATE_DIR, "$TestDrive/empty"
         try {
-            Get-CimInstance __NAMESPACE -Namespace root -Filter "Name='mscluster'" -ErrorAction Stop | Should -BeNullOrEmpty
+            & $get __NAMESPACE -Namespace root -Filter "Name='mscluster'" -ErrorAction Stop | Should -BeNullOrEmpty
             (Get-Failure { Get-CimInstance MSCluster_Node @ns }).Exception.StatusCode | Should -Be 3
         }
         finally { $env:CLUSAPI_STATE_DIR = $folder }
@@ -134,7 +137,7 @@ foreach ($name in 'Get-CimInstance', 'Get-CimAssociatedInstance', 'Invoke-CimMet
 Describe 'the module' {
     It 'has help, and needs nothing that Windows PowerShell 5.1 lacks' {
         (Get-Help Invoke-CimMethod).Synopsis | Should -BeLike 'Calls a method*'
-        (Get-Command Get-WmiObject -CommandType Cmdlet).ImplementingType.Assembly.GetReferencedAssemblies() |
+        (Get-Command Get-*WmiObject -ListImported -CommandType Cmdlet).ImplementingType.Assembly.GetReferencedAssemblies() |
             Where-Object Name -NE 'FailoverClusters' | ForEach-Object { "$($_.Name) $($_.Version)" } |
             Should -Be 'netstandard 2.0.0.0', 'System.Management.Automation 3.0.0.0'
     }

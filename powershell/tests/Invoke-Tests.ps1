@@ -24,6 +24,7 @@ if ($Report) {
     $settings.TestResult.OutputPath = $Report
 }
 $result = Invoke-Pester -Configuration $settings
+if (-not $result) { throw 'Pester has ended without a result.' }
 $failed = $result.FailedCount + $result.FailedBlocksCount + $result.FailedContainersCount
 "$($result.PassedCount) passed, $failed failed"
 exit [int]($failed -gt 0)
