@@ -1,5 +1,5 @@
-// The crashed thread may hold any lock and have little stack left. So this file uses neither the heap, nor stdio, nor the
-// loader's list of modules, and its buffers are static.
+// The crashed thread may have almost no stack left, so another thread writes the report. The crashed one may also hold any
+// lock, so the report uses neither stdio nor the loader's list of modules.
 #include "host/program/crash_report_windows.hpp"
 
 #include <windows.h>
@@ -14,6 +14,15 @@ namespace clus::host {
 namespace {
 
 constexpr int kMaxFrames = 16;
+constexpr DWORD kReportTimeoutMs = 10'000;
+constexpr ULONG_PTR kMinHandlerStackBytes = 12 * 1024;  // including the last page, which is never usable
+
+struct Crash {
+  HANDLE event = nullptr;  // set when the other members are valid
+  std::atomic<EXCEPTION_POINTERS*> exception{nullptr};
+  ULONG_PTR stack_low = 0, stack_high = 0;
+};
+constinit Crash crash;
 
 // Collects a line, so that the output of other processes does not split it.
 class CrashLine {
@@ -33,8 +42,8 @@ class CrashLine {
 
   // Appends "name.dll+0x1234 (0x180001234)", or only the address if it is in no module.
   CrashLine& location(std::uintptr_t address) {
-    static wchar_t path[4096];
-    static char name[3 * MAX_PATH];
+    wchar_t path[4096] = {};
+    char name[3 * MAX_PATH] = {};
     void* const pointer = reinterpret_cast<void*>(address);
     MEMORY_BASIC_INFORMATION region{};
     if (!VirtualQuery(pointer, &region, sizeof region) || region.Type != MEM_IMAGE ||
@@ -58,11 +67,9 @@ class CrashLine {
   std::size_t size_ = 0;
 };
 
-// Returns two words of this thread's stack, or null if the address is outside it.
+// Returns two words of the crashed thread's stack, or null if the address is outside it.
 const std::uintptr_t* stack_words_at(std::uintptr_t address) {
-  ULONG_PTR low = 0, high = 0;
-  GetCurrentThreadStackLimits(&low, &high);
-  const bool is_inside = address >= low && address <= high - 2 * sizeof address;
+  const bool is_inside = address >= crash.stack_low && address <= crash.stack_high - 2 * sizeof address;
   return is_inside ? reinterpret_cast<const std::uintptr_t*>(address) : nullptr;
 }
 
@@ -91,11 +98,10 @@ std::uintptr_t step_to_caller(CONTEXT& context) {
 }
 
 void print_crash(const EXCEPTION_POINTERS& exception) {
-  static constinit CrashLine line;
-  static CONTEXT context;
+  CrashLine line;
   line.text("clushost: unhandled exception ").hex(exception.ExceptionRecord->ExceptionCode).text(" at ");
   line.location(reinterpret_cast<std::uintptr_t>(exception.ExceptionRecord->ExceptionAddress)).print();
-  context = *exception.ContextRecord;
+  CONTEXT context = *exception.ContextRecord;
   for (int frames = 0; frames < kMaxFrames; ++frames) {
     const std::uintptr_t caller = step_to_caller(context);
     if (!caller) break;
@@ -103,22 +109,38 @@ void print_crash(const EXCEPTION_POINTERS& exception) {
   }
 }
 
+DWORD WINAPI report_crash(void*) {
+  WaitForSingleObject(crash.event, INFINITE);
+  print_crash(*crash.exception);
+  return TerminateProcess(GetCurrentProcess(), crash.exception.load()->ExceptionRecord->ExceptionCode);
+}
+
 // Only the first exception is reported. A second one comes from another thread, or from walking a corrupt stack.
 LONG WINAPI end_by_exception(EXCEPTION_POINTERS* exception) {
-  constexpr DWORD kReportTimeoutMs = 1000;
-  static constinit std::atomic<DWORD> first_code{0};
-  if (DWORD none = 0; first_code.compare_exchange_strong(none, exception->ExceptionRecord->ExceptionCode)) {
-    print_crash(*exception);
-  } else {
-    Sleep(kReportTimeoutMs);
+  if (EXCEPTION_POINTERS* none = nullptr; crash.exception.compare_exchange_strong(none, exception)) {
+    GetCurrentThreadStackLimits(&crash.stack_low, &crash.stack_high);
+    SetEvent(crash.event);
   }
-  TerminateProcess(GetCurrentProcess(), first_code);
+  Sleep(kReportTimeoutMs);
+  TerminateProcess(GetCurrentProcess(), crash.exception.load()->ExceptionRecord->ExceptionCode);
   return EXCEPTION_EXECUTE_HANDLER;
+}
+
+// Wine leaves too little stack to search for a handler. It would end only the thread, and the call would appear to hang.
+LONG WINAPI end_if_stack_is_exhausted(EXCEPTION_POINTERS* exception) {
+  if (exception->ExceptionRecord->ExceptionCode != EXCEPTION_STACK_OVERFLOW) return EXCEPTION_CONTINUE_SEARCH;
+  ULONG_PTR low = 0, high = 0;
+  GetCurrentThreadStackLimits(&low, &high);
+  const bool is_exhausted = reinterpret_cast<ULONG_PTR>(&low) - low < kMinHandlerStackBytes;
+  return is_exhausted ? end_by_exception(exception) : EXCEPTION_CONTINUE_SEARCH;
 }
 
 }  // namespace
 
 void install_crash_handler() {
+  crash.event = CreateEventW(nullptr, TRUE, FALSE, nullptr);
+  if (crash.event) CloseHandle(CreateThread(nullptr, 0, report_crash, nullptr, 0, nullptr));
+  AddVectoredExceptionHandler(TRUE, end_if_stack_is_exhausted);
   SetErrorMode(SEM_FAILCRITICALERRORS | SEM_NOGPFAULTERRORBOX | SEM_NOOPENFILEERRORBOX);
   SetUnhandledExceptionFilter(end_by_exception);
 }
