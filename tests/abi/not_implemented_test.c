@@ -18,6 +18,10 @@ static void expect(int holds, const char *sentence) {
     expect((call) && GetLastError() == ERROR_CALL_NOT_IMPLEMENTED, #call " with last error 120");   \
   } while (0)
 
+#if defined(_WIN32)
+LONG WINAPI ClusterRegCreateKeyForceSync(HKEY, LPCWSTR, void *, void *); /* as many parameters as Microsoft's */
+#endif
+
 int main(void) {
   static const WCHAR name[] = {'n', 0};
   DWORD size = 0;
@@ -25,6 +29,12 @@ int main(void) {
   EXPECT_REFUSED(ClusterNodeReplacement(NULL, name, name) == ERROR_CALL_NOT_IMPLEMENTED);
   EXPECT_REFUSED(AddClusterStorageNode(NULL, name, NULL, NULL, NULL, NULL) == ERROR_CALL_NOT_IMPLEMENTED);
   EXPECT_REFUSED(RemoveClusterStorageNode(NULL, name, 0, 0) == ERROR_CALL_NOT_IMPLEMENTED);
+
+#if defined(_WIN32)
+  static HKEY key;
+  EXPECT_REFUSED(ClusterRegCreateKeyForceSync(NULL, name, &key, &size) == ERROR_CALL_NOT_IMPLEMENTED);
+  EXPECT_REFUSED(ClusterRegCreateKeyForceSync(NULL, name, NULL, &key) == ERROR_CALL_NOT_IMPLEMENTED);
+#endif
 
   /* By contract, for ever. */
   EXPECT_REFUSED(BackupClusterDatabase(NULL, name) == ERROR_CALL_NOT_IMPLEMENTED);
