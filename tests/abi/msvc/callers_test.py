@@ -24,7 +24,8 @@ class Callers:
         self.assertEqual(self.forms_cluster("linked_caller.c", *OUR_LIBRARIES), ["Import"])
 
     def test_delay_loaded(self):
-        self.assertEqual(self.forms_cluster("linked_caller.c", *OUR_LIBRARIES, "/delayload:clusapi.dll"), ["DelayImport"])
+        imports = self.forms_cluster("linked_caller.c", *OUR_LIBRARIES, "/delayload:clusapi.dll")
+        self.assertEqual(imports, ["DelayImport"])
 
     if not IS_X86:
         def test_import_library_of_the_sdk(self):
@@ -42,7 +43,8 @@ class OurHeader(Callers, WineTest):
 class Com(WineTest):
     def test_strict_mode_accepts_com_without_ole32(self):
         (self.folder / "strict.json").write_text('{"strict": true}')
-        self.link("combase.dll", compiled(PROGRAMS / "fake_combase.c"), "/export:CoInitializeEx", "/export:CoGetApartmentType")
+        self.link("combase.dll", compiled(PROGRAMS / "fake_combase.c"),
+                  "/export:CoInitializeEx", "/export:CoGetApartmentType")
         program = self.link("combase_caller.exe", compiled(PROGRAMS / "combase_caller.c", OUR_HEADERS), *OUR_LIBRARIES)
         self.run_program(program, CLUSAPI_CONFIG="strict.json")
 

@@ -46,7 +46,8 @@ class VisualCpp(WineTest):
 class DotNet(WineTest):
     def test_create_is_rolled_back(self):
         project = shutil.copytree(PROGRAMS / "dotnet", SCRATCH / "project")
-        environment = dict(os.environ, NUGET_PACKAGES=setting("clusapi_cache") + "/nuget", DOTNET_CLI_TELEMETRY_OPTOUT="1")
+        environment = dict(os.environ, NUGET_PACKAGES=setting("clusapi_cache") + "/nuget",
+                           DOTNET_CLI_TELEMETRY_OPTOUT="1")
         tool("dotnet", "build", project, "--runtime", "win-x64", "--output", self.folder,
              "--disable-build-servers", env=environment)
         self.assertEqual(self.run_program("ThrowingCallback.exe").splitlines(),

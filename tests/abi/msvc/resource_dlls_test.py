@@ -38,7 +38,8 @@ class ResourceDlls(WineTest):
         output = self.comes_online_after("crash")
         found = re.search(r"exception 0xC0000005 at faulty\.dll\+(0x\w+)", output)
         self.assertTrue(found, output)
-        function = re.search(r"Name: crash\s+RVA: (0x\w+)", tool("llvm-readobj", "--coff-exports", self.folder / "faulty.dll"))
+        exports = tool("llvm-readobj", "--coff-exports", self.folder / "faulty.dll")
+        function = re.search(r"Name: crash\s+RVA: (0x\w+)", exports)
         self.assertIn(int(found[1], 16) - int(function[1], 16), range(16))
 
     def test_stack_overflow_names_the_module(self):

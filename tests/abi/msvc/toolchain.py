@@ -1,4 +1,4 @@
-"""Builds programs with Microsoft's ABI and SDK by clang-cl, and runs them under Wine beside the libraries of a MinGW build.
+"""Builds programs with Microsoft's ABI and SDK by clang-cl, and runs them under Wine with a MinGW build.
 
 CLUS_BUILD names the build folder, and CLUS_BITS is 64 or 32.
 """
@@ -65,7 +65,8 @@ def runtime():
     machine = ["i386", "-k"] if IS_X86 else ["i386:x86-64"]
     tool("llvm-dlltool", "-m", *machine, "-d", HERE / "runtime/vcruntime140.def", "-l", vcruntime)
     if IS_X86:
-        system = ["/safeseh:no", *(f"/usr/i686-w64-mingw32/lib/lib{name}.a" for name in ("ucrtbase", "kernel32", "ole32"))]
+        system = ["/safeseh:no",
+                  *(f"/usr/i686-w64-mingw32/lib/lib{name}.a" for name in ("ucrtbase", "kernel32", "ole32"))]
     else:
         system = [SDK / f"lib/{name}.lib" for name in ("ucrt", "kernel32", "ole32")]
     return [compiled(HERE / "runtime/support.c", "/DWIN32_LEAN_AND_MEAN"), vcruntime, *system]

@@ -45,8 +45,10 @@ class WindowsHost(unittest.TestCase):
 
     if not IS_X86:
         def test_library_finds_its_headers_without_symbolic_links(self):
-            commands = self.configure(f"--toolchain={ROOT}/cmake/toolchains/x86_64-w64-mingw32.cmake", "-DCLUSAPI_TESTS=OFF")
-            batches = [each for each in commands if re.search(r"/clus_(api|resutils|model\w*|engine)\.dir/", each["file"])]
+            commands = self.configure(f"--toolchain={ROOT}/cmake/toolchains/x86_64-w64-mingw32.cmake",
+                                      "-DCLUSAPI_TESTS=OFF")
+            batches = [each for each in commands
+                       if re.search(r"/clus_(api|resutils|model\w*|engine)\.dir/", each["file"])]
             self.assertGreater(len(batches), 10)
             for each in batches:
                 words = shlex.split(each["command"])

@@ -1,8 +1,9 @@
-#pragma once
 // Replaces a header of Visual C++, as far as the Windows SDK needs it.
-#if defined(_MSC_VER)
-#include <sal.h>
 #include <stdarg.h>
+
+#if defined(_MSC_VER) && !defined(CLUS_TEST_VCRUNTIME_H)
+#define CLUS_TEST_VCRUNTIME_H
+#include <sal.h>
 #define _CRT_PACKING 8
 #if defined(__cplusplus)
 #define _CRT_BEGIN_C_HEADER extern "C" {

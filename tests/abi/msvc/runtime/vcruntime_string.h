@@ -1,7 +1,8 @@
-#pragma once
 // Replaces a header of Visual C++, as far as the Windows SDK needs it.
-#if defined(_MSC_VER)
-#include <vcruntime.h>
+#include "vcruntime.h"
+
+#if defined(_MSC_VER) && !defined(CLUS_TEST_VCRUNTIME_STRING_H)
+#define CLUS_TEST_VCRUNTIME_STRING_H
 _CRT_BEGIN_C_HEADER
 void *memcpy(void*, const void*, size_t), *memmove(void*, const void*, size_t), *memset(void*, int, size_t);
 int memcmp(const void*, const void*, size_t);
