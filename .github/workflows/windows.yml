@@ -52,8 +52,8 @@ jobs:
       - name: Build
         run: |
           scripts/install-dependencies package
-          scripts/build mingw64 installed api_tests resutils_tests
-          scripts/build mingw32 installed
+          scripts/build mingw64 installed api_tests resutils_tests throwing_callbacks windows_access_tests preload_tests
+          scripts/build mingw32 installed throwing_callbacks preload_tests
           cmake --install build/mingw64 --prefix "$PWD/stage/x64"
           cmake --install build/mingw32 --prefix "$PWD/stage/x86"
       - uses: actions/upload-artifact@v4
@@ -63,18 +63,49 @@ jobs:
       - uses: actions/upload-artifact@v4
         with:
           name: tests-mingw
-          path: build/mingw64/bin
+          path: |
+            build/mingw*/bin
+            build/mingw*/tests/preload/programs
 
-  mingw-api:
+  mingw-tests:
     needs: mingw
     runs-on: windows-2025
-    timeout-minutes: 30
+    timeout-minutes: 45
+    env:
+      GTEST_BRIEF: "1"
     steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-python@v5
+        with:
+          python-version: "3.12"
       - uses: actions/download-artifact@v4
         with:
           name: tests-mingw
-      - run: ./api_tests.exe --gtest_brief=1
-      - run: ./resutils_tests.exe --gtest_brief=1
+          path: build
+      - name: API
+        if: ${{ !cancelled() }}
+        run: build/mingw64/bin/api_tests.exe
+      - name: resutils
+        if: ${{ !cancelled() }}
+        run: build/mingw64/bin/resutils_tests.exe
+      - name: Accounts, impersonation and scanners
+        if: ${{ !cancelled() }}
+        run: build/mingw64/bin/windows_access_tests.exe
+      - name: Exceptions in callbacks, x64
+        if: ${{ !cancelled() }}
+        run: build/mingw64/bin/throwing_callbacks.exe
+      - name: Exceptions in callbacks, x86
+        if: ${{ !cancelled() }}
+        run: build/mingw32/bin/throwing_callbacks.exe
+      - name: clusctl run, x64
+        if: ${{ !cancelled() }}
+        run: python tests/preload/windows_test.py - build/mingw64
+      - name: clusctl run, x86
+        if: ${{ !cancelled() }}
+        run: python tests/preload/windows_test.py - build/mingw32
+      - name: clusctl run, both architectures
+        if: ${{ !cancelled() }}
+        run: python tests/preload/windows_test.py - build/mingw64 build/mingw32
 
   packages:
     needs: [visual-cpp, mingw]
@@ -111,6 +142,11 @@ jobs:
           cmake -S examples/ctest -B build/x86 -A Win32 -DCMAKE_PREFIX_PATH=%CD%\stage\x86 || exit 1
           cmake --build build/x64 && ctest --test-dir build/x64 -C Debug --output-on-failure || exit 1
           cmake --build build/x86 && ctest --test-dir build/x86 -C Debug --output-on-failure
+      - name: Exceptions of Visual C++ in callbacks
+        run: |
+          for /f "delims=" %%i in ('vswhere -latest -property installationPath') do call "%%i\VC\Auxiliary\Build\vcvars64.bat"
+          cl /EHs /std:c++20 /Istage\x64\include tests\abi\msvc\programs\throwing_callbacks.cpp stage\x64\lib\clusapi.lib stage\x64\lib\resutils.lib || exit 1
+          stage\x64\bin\clusctl run -- throwing_callbacks.exe
       - name: Resource DLL
         run: |
           set PATH=%CD%\stage\x64\bin;%PATH%

@@ -3,6 +3,7 @@
   windows_test.py WINE BUILD [OTHER_BUILD]
 
 With the build folder of the other architecture, it tests x64 and x86 programs that start each other instead.
+On Windows itself, WINE is ignored.
 """
 import os
 import pathlib
@@ -14,12 +15,13 @@ import tempfile
 import unittest
 
 WINE, BUILD, *OTHER = (pathlib.Path(each).absolute() for each in sys.argv[1:])
+ON_WINDOWS = os.name == "nt"
 PACKAGE = "clusctl.exe", "clusapi.dll", "resutils.dll", "clusapi_preload.dll", "cluspreload.exe"
 BOTH_OURS = ["ours", "ours"]
 
 
 def windows(path):
-    return "Z:" + str(path).replace("/", "\\")
+    return str(path) if ON_WINDOWS else "Z:" + str(path).replace("/", "\\")
 
 
 def mark_as_managed(program):
@@ -51,7 +53,8 @@ class Case(unittest.TestCase):
 
     def run_command(self, *arguments, status=0):
         """Returns the lines of standard output, and keeps standard error."""
-        done = subprocess.run([WINE, self.package / "clusctl.exe", "run", "--keep=never", "--node=N1", *arguments],
+        wine = [] if ON_WINDOWS else [WINE]
+        done = subprocess.run([*wine, self.package / "clusctl.exe", "run", "--keep=never", "--node=N1", *arguments],
                               cwd=self.work, env=self.environment, stdin=subprocess.DEVNULL, capture_output=True,
                               encoding="utf-8", errors="replace")
         self.errors = done.stderr
@@ -93,6 +96,7 @@ class Preload(Case):
     def test_descendants_without_the_environment(self):
         self.assertEqual(self.run_command("probe", "bare", 'probe start "probe load resutils"'), ["ours"])
 
+    @unittest.skipIf(ON_WINDOWS, "Windows loads its own mscoree.dll, which rejects the simulated assembly")
     def test_dotnet_framework_program(self):
         mark_as_managed(self.work / "probe.exe")
         self.assertEqual(self.run_command("probe"), ["managed ours"])
@@ -136,7 +140,10 @@ class BatchFile(Case):
         tools.mkdir()
         (tools / "npm").write_text("#!/bin/sh\n")
         (tools / "npm.cmd").write_text("@probe_imports\n@exit 7\n")
-        self.environment["WINEPATH"] = windows(tools)
+        if ON_WINDOWS:
+            self.environment["PATH"] += f";{tools}"
+        else:
+            self.environment["WINEPATH"] = windows(tools)
         self.assertEqual(self.run_command("npm", "test", status=7), BOTH_OURS)
 
     def test_arguments_stay_text(self):
