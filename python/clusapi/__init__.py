@@ -21,7 +21,7 @@ import re
 import sys
 from typing import Any, Dict, Mapping, Optional, Sequence, Union
 
-from . import _installation, _meanings, _open_handles, errors
+from . import _installation, _meanings, _open_handles, _windows_search, errors
 
 __all__ = ["load", "Library", "ClusterError", "TextBuffer", "errors", "CREATE_CLUSTER_CONFIG", "CLUSTER_IP_ENTRY",
            "NOTIFY_FILTER_AND_TYPE", "GUID", "PCLUSTER_SETUP_PROGRESS_CALLBACK", "PCLUSTER_UPGRADE_PROGRESS_CALLBACK",
@@ -251,16 +251,17 @@ class Library(_Loader):
 
 def load(path: Union[str, os.PathLike[str], None] = None) -> Library:
     """Loads the library: from `path`, or else from the environment variable CLUSAPI_LIBRARY, from the folder of the program or
-    of this module, from the installation of this module, or from where the system finds it."""
+    of this module, from the installation of this module, or from where the system finds it. The clusapi.dll of Windows
+    is loaded only if `path` or CLUSAPI_LIBRARY names it."""
     given = path or os.environ.get("CLUSAPI_LIBRARY")
     if given:
         return Library(os.path.abspath(os.path.expanduser(given)))
     for folder in (pathlib.Path(sys.argv[0]).resolve().parent, pathlib.Path(__file__).resolve().parent, *_installation.folders()):
         for name in _FILES:
-            if (folder / name).is_file():
+            if (folder / name).is_file() and not _windows_search.is_system_folder(folder):
                 return Library(str(folder / name))
     try:
-        return Library(_FILES[0])
+        return _windows_search.search(_FILES[0], Library) if sys.platform == "win32" else Library(_FILES[0])
     except OSError as error:
         raise OSError("%s was not found: put it beside the program, or name it in CLUSAPI_LIBRARY (%s)" % (
             _FILES[0], error)) from None

@@ -1,16 +1,31 @@
 """Where the library and clusctl are in the installation that this package belongs to."""
 import pathlib
-import struct
 import sys
 import sysconfig
 from typing import List
 
 
+def _windows_processor() -> str:
+    """Returns the processor of this Python, which under emulation is not that of the computer."""
+    platform = sysconfig.get_platform()
+    if "arm64" in platform or "aarch64" in platform:
+        return "arm64"
+    return "x64" if sys.maxsize > 2 ** 32 else "x86"
+
+
+def wheel_folder() -> pathlib.Path:
+    """Returns the folder in which a wheel has its binaries."""
+    native = pathlib.Path(__file__).resolve().with_name("_native")
+    return native / _windows_processor() / "bin" if sys.platform == "win32" else native
+
+
 def folders() -> List[pathlib.Path]:
     """Returns the folders of its libraries and programs; none for a package that was copied elsewhere."""
+    if wheel_folder().is_dir():
+        return [wheel_folder()]
     above = pathlib.Path(__file__).resolve().parent.parent
     if sys.platform == "win32":
-        processor = "x64" if struct.calcsize("P") == 8 else "x86"
+        processor = _windows_processor()
         return [above.parent / processor / "bin", above.parent / "bin"] if above.name == "python" else []
     if above.parts[-3:] != ("share", "clusapi", "python"):
         return []
