@@ -63,7 +63,7 @@ if(CLUSAPI_SAMPLES)
   endif()
   install(TARGETS ${programs} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
   install(DIRECTORY ${PROJECT_SOURCE_DIR}/examples DESTINATION ${common_folder} COMPONENT common
-    PATTERN __pycache__ EXCLUDE PATTERN .pytest_cache EXCLUDE)
+    PATTERN __pycache__ EXCLUDE PATTERN .pytest_cache EXCLUDE PATTERN bin EXCLUDE PATTERN obj EXCLUDE)
   if(NOT WIN32)  # they find the library beside them, and where both are installed
     file(RELATIVE_PATH library_folder /${CMAKE_INSTALL_BINDIR} /${CMAKE_INSTALL_LIBDIR})
     set_target_properties(clusctl ${programs} PROPERTIES INSTALL_RPATH $ORIGIN:$ORIGIN/${library_folder})
@@ -125,6 +125,9 @@ foreach(target clusapi_net clusnode)
 endforeach()
 
 include(${CMAKE_CURRENT_LIST_DIR}/install_resource_dlls.cmake)
+
+get_property(pdb_files GLOBAL PROPERTY CLUS_PDB_FILES)
+install(FILES ${pdb_files} DESTINATION ${CMAKE_INSTALL_BINDIR})
 
 if(PROJECT_IS_TOP_LEVEL)
   include(${CMAKE_CURRENT_LIST_DIR}/package.cmake)

@@ -152,7 +152,10 @@ jobs:
           set PATH=%CD%\stage\x64\bin;%PATH%
           clusctl run --resource-dll "Sample File=stage\x64\bin\sample_resource.dll" --node N1,N2 -- cmd /c samples\resource_dll\failover.cmd
       - name: NuGet package, C#
-        run: dotnet test examples/xunit -p:RestoreAdditionalProjectSources=%CD%\dist
+        run: |
+          dotnet restore examples/xunit || exit 1
+          dotnet add examples/xunit package clusapi --source %CD%\dist || exit 1
+          dotnet test examples/xunit
       - name: NuGet package, C++
         run: |
           msbuild examples\msbuild -restore -p:Platform=x64 -p:RestoreAdditionalProjectSources=%CD%\dist || exit 1

@@ -1,6 +1,6 @@
 # clus_windows_binary(<target> <description>)
 # Gives a shipped DLL or program a version resource and a PDB file, and a program a manifest. It does nothing on other
-# systems. Call it after setting OUTPUT_NAME. The target property CLUS_PDB names the PDB file, if the linker writes one.
+# systems. Call it after setting OUTPUT_NAME. The global property CLUS_PDB_FILES lists the PDB files to install.
 if(WIN32)
   enable_language(RC)
 endif()
@@ -41,10 +41,10 @@ function(clus_windows_binary target description)
 
   if(MSVC)  # /DEBUG alone would turn off the two optimizations
     target_link_options(${target} PRIVATE /DEBUG "$<$<CONFIG:Release,MinSizeRel>:/OPT:REF;/OPT:ICF>")
-    set_target_properties(${target} PROPERTIES CLUS_PDB $<TARGET_PDB_FILE:${target}>)
+    set_property(GLOBAL APPEND PROPERTY CLUS_PDB_FILES $<TARGET_PDB_FILE:${target}>)
   elseif(CLUS_LINKER_WRITES_PDB)
     set(pdb $<TARGET_FILE_DIR:${target}>/${name}.pdb)
     target_link_options(${target} PRIVATE LINKER:--pdb=${pdb})
-    set_target_properties(${target} PROPERTIES CLUS_PDB ${pdb})
+    set_property(GLOBAL APPEND PROPERTY CLUS_PDB_FILES ${pdb})
   endif()
 endfunction()

@@ -1,5 +1,4 @@
 #include <clusapi.h>
-
 int main(void) {
   HCLUSTER cluster = OpenCluster(NULL);
   HGROUP web = CreateClusterGroup(cluster, CLUSAPI_TEXT("Web"));

@@ -1,8 +1,8 @@
-"""Tests a failover. Run: PYTHONPATH=<prefix>/share/clusapi/python python3 -m pytest"""
+"""Tests a failover. Run: pip install pytest <the wheel or git URL of clusapi>, then pytest"""
 from clusapi import DWORD, TextBuffer, constants
 from clusapi.testing import Cluster
 
-pytest_plugins = ["clusapi.pytest_plugin"]
+pytest_plugins = ["clusapi.pytest_plugin"]  # needed only if the package comes from PYTHONPATH instead of pip
 
 
 def test_group_leaves_a_node_that_is_lost(cluster: Cluster) -> None:

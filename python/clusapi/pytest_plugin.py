@@ -1,4 +1,4 @@
-"""The fixture `cluster` of pytest. A conftest.py, or a file of tests, gets it by
+"""The fixture `cluster` of pytest. pip registers it. Without pip, a conftest.py or a file of tests gets it by
 
     pytest_plugins = ["clusapi.pytest_plugin"]
 """

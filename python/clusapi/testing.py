@@ -126,7 +126,10 @@ class Cluster:
             variables["CLUSAPI_CONFIG"] = str(self.folder / "config.json")
         self._environment = {name: os.environ.get(name) for name in variables}
         os.environ.update(variables)
-        self.ctl("run", "--", self._clusctl, "--version")  # refuses a site, whose clusters belong to others
+        try:  # `run` refuses a site, whose clusters belong to others
+            self.ctl("run", "--no-preload", "--", self._clusctl, "--version")
+        except ValueError:  # clusctl 0.1.0 lacks the option
+            self.ctl("run", "--", self._clusctl, "--version")
 
     def _open(self) -> None:
         shown = self.json("show")

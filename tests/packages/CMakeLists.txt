@@ -3,3 +3,8 @@ foreach(case deb tar zip_x64 zip_x86)
   add_test(NAME packages.${case} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/packages_test.sh ${case} ${PROJECT_VERSION})
   set_tests_properties(packages.${case} PROPERTIES LABELS packages SKIP_RETURN_CODE 77)
 endforeach()
+
+foreach(case contents nuget python_search wheel)
+  add_test(NAME packages.${case} COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${case}_test.py)
+  set_tests_properties(packages.${case} PROPERTIES LABELS packages SKIP_RETURN_CODE 77 TIMEOUT 1800)
+endforeach()

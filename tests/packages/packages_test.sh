@@ -58,6 +58,13 @@ cluster_files() {
   for file in "${files[@]}"; do run "$clusctl" run --from "$file" -- "$clusctl" group list; done
 }
 
+ctest_example() {
+  cmake -S "$samples/../examples/ctest" -B example-build -DCMAKE_PREFIX_PATH="$1" "${system[@]}" \
+    -DCMAKE_CROSSCOMPILING_EMULATOR="${emulator[*]}"
+  cmake --build example-build
+  if ((runs)); then ctest --test-dir example-build --output-on-failure --no-tests=error; fi
+}
+
 # The commands of docs/guides/resource-dlls.md, as they are written there.
 commands_of_page() { "$source/tests/host/page_test.sh" "$@" || fail "the commands of the page for $1 do not work"; }
 
@@ -108,6 +115,7 @@ main_job() {
   fi
   resource_dlls "$prefix"
   cluster_files "$prefix"
+  ctest_example "$prefix"
 }
 
 runs=1

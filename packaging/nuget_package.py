@@ -1,0 +1,48 @@
+"""Lays out the NuGet package, which serves .NET and C++ projects, and has `dotnet pack` write it."""
+import os
+import shutil
+import subprocess
+import tempfile
+from pathlib import Path
+from typing import Sequence
+
+from installation import Installation
+from project import DESCRIPTION, ROOT, VERSION, Files, tree
+
+
+def _files(installations: Sequence[Installation]) -> Files:
+    files = {"build/native/clusapi.targets": ROOT / "dotnet/targets/native.targets",
+             "build/netstandard2.0/clusapi.targets": ROOT / "dotnet/targets/managed.targets",
+             "buildTransitive/netstandard2.0/clusapi.targets": ROOT / "dotnet/targets/managed.targets"}
+    for each in installations:
+        files.update(each.manual(""))
+        files.update(tree(each.prefix / "include", "build/native/include/"))
+        files.update({f"runtimes/{each.runtime}/native/{file.name}": file for file in each.binaries()})
+        files.update({f"build/native/lib/{each.processor}/{file.name}": file for file in each.prefix.glob("lib/*.lib")})
+    return files
+
+
+def _add_aliases(library: Path) -> None:
+    """Adds the files that .NET on Linux loads for DllImport("name") and DllImport("name.dll").
+
+    Each is an empty library that depends on the real one. A copy would be loaded twice, with two tables of handles.
+    """
+    name = library.name.partition(".")[0]
+    for alias in (name + ".so", name + ".dll.so"):
+        subprocess.run([os.environ.get("CC", "cc"), "-shared", "-s", "-Wl,--no-as-needed,-rpath,$ORIGIN", library,
+                        "-o", library.with_name(alias)], check=True)
+
+
+def write_nuget_package(output: Path, installations: Sequence[Installation]) -> Path:
+    """Returns the new file."""
+    with tempfile.TemporaryDirectory() as folder:
+        contents = Path(folder, "contents")
+        for name, file in _files(installations).items():
+            (contents / name).parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy(file, contents / name)
+        for library in sorted(contents.glob("runtimes/linux-*/native/*.so.*")):
+            _add_aliases(library)
+        subprocess.run(["dotnet", "pack", ROOT / "dotnet/src", "--nologo", "--disable-build-servers",
+                        "--artifacts-path", Path(folder, "artifacts"), "--output", output, f"-p:Version={VERSION}",
+                        f"-p:Description={DESCRIPTION}", f"-p:PackageContents={contents}"], check=True)
+    return output / f"clusapi.{VERSION}.nupkg"

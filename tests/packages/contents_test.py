@@ -1,0 +1,62 @@
+"""What every package must contain, and how its binaries identify themselves."""
+import re
+import shutil
+import zipfile
+
+from consumer import ROOT, WINE, Consumer, main, package
+
+NUGET = ["*.nupkg"] if shutil.which("dotnet") else []
+RUNTIME = ["clusapi.dll", "resutils.dll", "clusapi-net.dll", "clusctl.exe", "clushost.exe", "clusapi_preload.dll",
+           "cluspreload.exe"]
+
+
+class Contents(Consumer):
+    def setUp(self):
+        super().setUp()
+        self.version = package("*.zip").name.split("-")[1]
+
+    def test_every_package_has_the_version_and_the_manual(self):
+        pages = ["README.md", *(str(page.relative_to(ROOT)) for page in ROOT.glob("docs/*/*"))]
+        for pattern in ("*.deb", "*.tar.gz", "*.zip", "*linux*.whl", "*win_amd64.whl", "*win32.whl", *NUGET):
+            lister = ["dpkg-deb", "--contents"] if pattern == "*.deb" else ["cmake", "-E", "tar", "tf"]
+            listed = self.call(*lister, package(pattern))
+            self.assertEqual([page for page in pages if page not in listed], [], pattern)
+            self.assertIn(self.version, package(pattern).name)
+
+    def test_every_windows_package_has_what_clusctl_run_needs(self):
+        places = [(pattern, f"{processor}/native" if pattern in NUGET else f"{processor}/bin")
+                  for pattern in ("*.zip", "*win_amd64.whl", "*win32.whl", *NUGET) for processor in ("x64", "x86")]
+        for pattern, folder in places + ([("*.zip", "powershell/FailoverClusters")] if NUGET else []):
+            with zipfile.ZipFile(package(pattern)) as archive:
+                listed = "\n".join(archive.namelist())
+            self.assertEqual([name for name in RUNTIME if f"{folder}/{name}" not in listed], [], (pattern, folder))
+
+    def test_windows_binaries_have_a_version_resource_a_matching_pdb_and_a_manifest(self):
+        binaries = [file for file in self.unpack("*.zip").glob("x*/bin/*") if file.suffix != ".pdb"]
+        self.assertGreater(len(binaries), len(RUNTIME))
+        for file in binaries:
+            with self.subTest(file=file):
+                image, pdb = file.read_bytes(), file.with_suffix(".pdb")
+                text = image.replace(b"\0", b"").decode("latin-1")
+                self.assertTrue("FileVersion" + self.version in text)
+                self.assertTrue("OriginalFilename" + file.name in text)
+                self.assertEqual('level="asInvoker"' in text, file.suffix == ".exe")
+                guid = re.search(b"RSDS(.{16})...." + pdb.name.encode(), image, re.DOTALL)[1]
+                self.assertTrue(guid in pdb.read_bytes())
+
+    def check_versions(self, programs, *emulator):
+        self.assertTrue(programs)
+        commit = r" \([0-9a-f]{12}\)$" if (ROOT / ".git").exists() else ""
+        for program in programs:
+            self.assertRegex(self.call(*emulator, program, "--version"), f"^{program.stem} {self.version}{commit}")
+
+    def test_linux_programs_print_version_and_commit(self):
+        self.check_versions(list(self.unpack("*.tar.gz").glob("bin/*")))
+
+    def test_windows_programs_print_version_and_commit(self):
+        programs = self.unpack("*.zip").glob("x64/bin/*.exe")
+        self.check_versions([each for each in programs if each.stem != "cluspreload"], WINE)  # only clusctl starts it
+
+
+if __name__ == "__main__":
+    main()
