@@ -1,6 +1,9 @@
 # What a user gets: headers, library, import library, programs, the samples' source, the list of exports, and the files with
 # which CMake (find_package(clusapi), then clusapi::clusapi) and pkg-config (clusapi) find them. Everything may be moved as a
 # whole. What is the same for every processor is the component `common`, of which a package for several has one copy.
+if(POLICY CMP0177)  # destinations such as ./samples are normalized
+  cmake_policy(SET CMP0177 NEW)
+endif()
 include(GNUInstallDirs)
 include(CMakePackageConfigHelpers)
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME system)
