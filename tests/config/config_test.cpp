@@ -69,9 +69,7 @@ const std::string kPhases =
 std::string node(const std::string& entry) { return "{\"scenario\": {\"nodes\": {\n\"N2\": " + entry + "}}}"; }
 
 const Refusal kBrokenText[] = {
-    {"empty_file", "",
-     "c.json:1: is not valid JSON: syntax error while parsing value - unexpected end of input; expected '[', '{', or a "
-     "literal"},
+    {"empty_file", "", "c.json:1: is not valid JSON: the file is empty"},
     {"cut_off", "{\n\"log\": {\n\"level\": \"info\"\n",
      "c.json:3: log.level: is not valid JSON: syntax error while parsing object - unexpected end of input; expected "
      "'}'"},
