@@ -42,6 +42,7 @@ exit_status_is_that_of_the_command() {
 }
 
 failed_command_shows_the_log_and_keeps_the_folder() {
+  unset CLUSAPI_WINE_SHARE # all commands need the same drive C:
   ctl run --node A,B -- "$own" node show C
   expect_code 1
   expect_err 'The command failed with exit status 1.'
