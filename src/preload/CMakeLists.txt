@@ -1,6 +1,6 @@
 # How `clusctl run` gives Windows programs our libraries: see preload.hpp. It is loaded into other programs, so it uses
 # no other layer.
-clus_layer(preload SOURCES files.cpp image.cpp preload.cpp report.cpp HIDES advapi32 ntdll)
+clus_layer(preload SOURCES files.cpp handle.cpp image.cpp preload.cpp report.cpp HIDES advapi32 ntdll)
 
 add_library(clusapi_preload MODULE hooks.cpp)
 target_link_libraries(clusapi_preload PRIVATE clus_preload)

@@ -6,11 +6,11 @@
 namespace clus::preload {
 
 struct HandleCloser {
-  void operator()(HANDLE handle) const { CloseHandle(handle); }
+  void operator()(HANDLE handle) const;
 };
 using Handle = std::unique_ptr<void, HandleCloser>;
 
 // Takes ownership of the result of CreateFileW. The handle is null if that failed.
-inline Handle file_handle(HANDLE opened) { return Handle(opened == INVALID_HANDLE_VALUE ? nullptr : opened); }
+Handle file_handle(HANDLE opened);
 
 }  // namespace clus::preload

@@ -44,7 +44,8 @@ class Constants(unittest.TestCase):
 
 class Codes(unittest.TestCase):
     def test_every_documented_code_has_its_name(self):
-        manual = re.findall(r"(?m)^\| (\d+|0x\w+) \| `(\w+)`", (ROOT / "docs/reference/errors.md").read_text(encoding="utf-8"))
+        manual = re.findall(r"(?m)^\| (\d+|0x\w+) \| `(\w+)`",
+                            (ROOT / "docs/reference/errors.md").read_text(encoding="utf-8"))
         self.assertGreater(len(manual), 100)
         for code, name in manual:
             self.assertEqual(int(code, 0), getattr(errors, name, None), name)

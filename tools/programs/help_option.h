@@ -5,6 +5,7 @@
 #include <stdbool.h>
 #include <string.h>
 
+/* NOLINTNEXTLINE(clang-diagnostic-unused-function): the linter reads this header alone */
 static inline bool is_help_option(const char* argument) {
   return strcmp(argument, "--help") == 0 || strcmp(argument, "/?") == 0;
 }
