@@ -4,6 +4,8 @@
 #if defined(_WIN32)
 #include <windows.h>
 #else
+#include <pthread.h>
+
 #include <condition_variable>
 #include <shared_mutex>
 #endif
@@ -26,6 +28,20 @@ class SharedMutex {  // for std::unique_lock, std::shared_lock and std::lock_gua
  private:
   friend class Condition;
   SRWLOCK lock_ = SRWLOCK_INIT;
+};
+#elif defined(__GLIBC__)
+// A waiting writer goes before new readers, which starve it under std::shared_mutex. So a reader must not enter twice.
+class SharedMutex {
+ public:
+  void lock() noexcept { pthread_rwlock_wrlock(&lock_); }
+  bool try_lock() noexcept { return pthread_rwlock_trywrlock(&lock_) == 0; }
+  void unlock() noexcept { pthread_rwlock_unlock(&lock_); }
+  void lock_shared() noexcept { pthread_rwlock_rdlock(&lock_); }
+  bool try_lock_shared() noexcept { return pthread_rwlock_tryrdlock(&lock_) == 0; }
+  void unlock_shared() noexcept { pthread_rwlock_unlock(&lock_); }
+
+ private:
+  pthread_rwlock_t lock_ = PTHREAD_RWLOCK_WRITER_NONRECURSIVE_INITIALIZER_NP;
 };
 #else
 using SharedMutex = std::shared_mutex;

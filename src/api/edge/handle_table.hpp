@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/read_mostly_mutex.hpp"
+#include "base/sync.hpp"
 #include "base/result.hpp"
 
 namespace clus::api {
@@ -68,7 +68,7 @@ class HandleTable {
   Slot* live(const void* handle);    // under the lock
 
   const std::uintptr_t salt_;
-  ReadMostlyMutex mutex_;
+  SharedMutex mutex_;
   std::vector<Slot> slots_;
   std::deque<std::size_t> free_;     // the longest unused in front
 };

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "base/cluster_types.hpp"
-#include "base/read_mostly_mutex.hpp"
+#include "base/sync.hpp"
 #include "model/state/nodes/changed_nodes.hpp"
 #include "model/state/resources/disk_cache.hpp"
 #include "model/transaction.hpp"
@@ -88,7 +88,7 @@ class ViewCache {
   const std::string cluster_id_;
   const store::Txn reads_;
   DiskCache disks_;
-  ReadMostlyMutex mutex_;                      // of the following
+  SharedMutex mutex_;                          // of the following
   Known known_;
   std::uint64_t change_count_ = 0;             // of the store, before they were read last
 };

@@ -1,4 +1,4 @@
-#include "base/read_mostly_mutex.hpp"
+#include "base/sync.hpp"
 
 #include <gtest/gtest.h>
 
@@ -12,8 +12,8 @@
 namespace clus {
 namespace {
 
-TEST(ReadMostlyMutex, readers_enter_together) {
-  ReadMostlyMutex mutex;
+TEST(SharedMutex, readers_enter_together) {
+  SharedMutex mutex;
   const std::shared_lock first(mutex);
   bool has_entered = false;
   std::thread([&] {
@@ -25,11 +25,11 @@ TEST(ReadMostlyMutex, readers_enter_together) {
 
 template <template <class> class First, template <class> class Second>
 void expect_second_to_wait() {
-  ReadMostlyMutex mutex;
+  SharedMutex mutex;
   std::atomic<bool> has_entered{false};
-  First<ReadMostlyMutex> first(mutex);
+  First<SharedMutex> first(mutex);
   std::thread other([&] {
-    const Second<ReadMostlyMutex> second(mutex);
+    const Second<SharedMutex> second(mutex);
     has_entered = true;
   });
   sleep_us(20'000);
@@ -39,13 +39,27 @@ void expect_second_to_wait() {
   EXPECT_TRUE(has_entered);
 }
 
-TEST(ReadMostlyMutex, a_writer_waits_for_a_reader) { expect_second_to_wait<std::shared_lock, std::unique_lock>(); }
-TEST(ReadMostlyMutex, a_reader_waits_for_a_writer) { expect_second_to_wait<std::unique_lock, std::shared_lock>(); }
-TEST(ReadMostlyMutex, a_writer_waits_for_a_writer) { expect_second_to_wait<std::unique_lock, std::unique_lock>(); }
+TEST(SharedMutex, a_writer_waits_for_a_reader) { expect_second_to_wait<std::shared_lock, std::unique_lock>(); }
+TEST(SharedMutex, a_reader_waits_for_a_writer) { expect_second_to_wait<std::unique_lock, std::shared_lock>(); }
+TEST(SharedMutex, a_writer_waits_for_a_writer) { expect_second_to_wait<std::unique_lock, std::unique_lock>(); }
 
-TEST(ReadMostlyMutex, no_change_is_lost_or_seen_half_made) {
+#if defined(__GLIBC__)
+TEST(SharedMutex, a_waiting_writer_goes_before_new_readers) {
+  SharedMutex mutex;
+  std::shared_lock reading(mutex);
+  std::thread writer([&] { const std::lock_guard writing(mutex); });
+  std::thread([&] {
+    while (std::shared_lock(mutex, std::try_to_lock)) sleep_us(100);
+  }).join();
+  reading.unlock();
+  writer.join();
+  EXPECT_TRUE(std::shared_lock(mutex, std::try_to_lock));
+}
+#endif
+
+TEST(SharedMutex, no_change_is_lost_or_seen_half_made) {
   constexpr int kWorkers = 6, kRounds = 20'000, kReadsPerChange = 8;
-  ReadMostlyMutex mutex;
+  SharedMutex mutex;
   volatile int begun = 0, ended = 0;
   std::atomic<int> torn{0};
   const auto work = [&] {
