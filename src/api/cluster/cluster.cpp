@@ -188,16 +188,15 @@ BOOL WINAPI CloseCluster(HCLUSTER hCluster) {
 
 DWORD WINAPI GetClusterInformation(HCLUSTER hCluster, LPWSTR lpszClusterName, LPDWORD lpcchClusterName,
                                    LPCLUSTERVERSIONINFO lpClusterInfo) {
-  const char* const function = __func__;
   return guard([&]() -> Status {
     if (!lpcchClusterName || !size_ok(lpClusterInfo)) return Error::InvalidParameter;
     const auto cluster = cluster_of(hCluster);
     if (!cluster) return cluster.error();
-    const auto view = (*cluster)->look(function);
+    const auto view = (*cluster)->look();
     if (!view) return view.error();
     if (lpClusterInfo) copy_version(lpClusterInfo);
     return copy_out((*view)->name, lpszClusterName, lpcchClusterName);
-  }, UnnamedCall{});
+  });
 }
 
 DWORD WINAPI SetClusterName(HCLUSTER hCluster, LPCWSTR lpszNewClusterName) {
@@ -206,7 +205,6 @@ DWORD WINAPI SetClusterName(HCLUSTER hCluster, LPCWSTR lpszNewClusterName) {
 
 DWORD WINAPI SetClusterNameEx(HCLUSTER hCluster, LPCWSTR lpszNewClusterName, LPCWSTR lpszReason) {
   log_reason("SetClusterNameEx", hCluster, lpszReason);
-  const Call call(__func__);
   return SetClusterName(hCluster, lpszNewClusterName);
 }
 

@@ -19,8 +19,7 @@ static_assert(static_cast<int>(NetworkState::Up) == ClusterNetInterfaceUp);
 
 template <class State, class T>
 State state_of(const void* handle, State unknown,
-               Result<NetworkState> (*ask)(model::Context, const std::string&, const std::string&),
-               const Call& = __builtin_FUNCTION()) {
+               Result<NetworkState> (*ask)(model::Context, const std::string&, const std::string&)) {
   return guard_state(unknown, [&]() -> Result<State> {
     const auto object = standing(object_of<T>(handle));
     if (!object) return object.error();

@@ -49,7 +49,7 @@ HRESULT to_hresult(Error error) {
   return error == Error::None ? 0 : static_cast<HRESULT>(kWin32Facility | (to_win32(error) & 0xFFFF));
 }
 
-DWORD evict(HNODE hNode, DWORD timeout_ms, HRESULT* cleanup, const Call& = __builtin_FUNCTION()) {
+DWORD evict(HNODE hNode, DWORD timeout_ms, HRESULT* cleanup) {
   return guard([&]() -> Status {
     const auto node = changeable_node(hNode);
     if (!node) return node.error();
@@ -89,10 +89,10 @@ Result<void*> open_named(HCLUSTER hCluster, LPCWSTR lpszNodeName, const Access& 
                                                           "which go by their names without a domain.");
 }
 
-Result<CLUSTER_NODE_STATE> state_of(HNODE hNode, const char* function) {
+Result<CLUSTER_NODE_STATE> state_of(HNODE hNode) {
   const auto node = object_of<NodeObject>(hNode);
   if (!node) return node.error();
-  const auto view = (*node)->cluster->look(function);
+  const auto view = (*node)->cluster->look();
   if (!view) return view.error();
   const auto* found = (*node)->in(**view);
   if (!found) return Error::NodeNotFound;
@@ -158,7 +158,6 @@ static_assert(static_cast<int>(NodeState::Joining) == ClusterNodeJoining);
 
 HNODE WINAPI AddClusterNode(HCLUSTER hCluster, PCWSTR lpszNodeName, PCLUSTER_SETUP_PROGRESS_CALLBACK pfnProgressCallback,
                             PVOID pvCallbackArg) {
-  const Call call(__func__);
   return AddClusterNodeEx(hCluster, lpszNodeName, 0, pfnProgressCallback, pvCallbackArg);
 }
 
@@ -208,8 +207,7 @@ BOOL WINAPI CloseClusterNode(HNODE hNode) { return close_object<NodeObject>(hNod
 HCLUSTER WINAPI GetClusterFromNode(HNODE hNode) { return cluster_from<NodeObject>(hNode); }
 
 CLUSTER_NODE_STATE WINAPI GetClusterNodeState(HNODE hNode) {
-  const char* const function = __func__;
-  return guard_state(ClusterNodeStateUnknown, [&] { return state_of(hNode, function); }, UnnamedCall{});
+  return guard_state(ClusterNodeStateUnknown, [&] { return state_of(hNode); });
 }
 
 DWORD WINAPI GetClusterNodeId(HNODE hNode, LPWSTR lpszNodeId, LPDWORD lpcchName) {
@@ -232,7 +230,6 @@ DWORD WINAPI PauseClusterNodeEx(HNODE hNode, BOOL bDrainNode, DWORD dwPauseFlags
 DWORD WINAPI PauseClusterNodeEx2(HNODE hNode, BOOL bDrainNode, DWORD dwPauseFlags, HNODE hNodeDrainTarget,
                                  LPCWSTR lpszReason) {
   log_reason("PauseClusterNodeEx2", hNode, lpszReason);
-  const Call call(__func__);
   return PauseClusterNodeEx(hNode, bDrainNode, dwPauseFlags, hNodeDrainTarget);
 }
 

@@ -61,6 +61,5 @@ DWORD WINAPI SetClusterQuorumResource(HRESOURCE hResource, LPCWSTR lpszDeviceNam
 DWORD WINAPI SetClusterQuorumResourceEx(HRESOURCE hResource, LPCWSTR lpszDeviceName, DWORD dwMaxQuoLogSize,
                                         LPCWSTR lpszReason) {
   log_reason("SetClusterQuorumResourceEx", hResource, lpszReason);
-  const Call call(__func__);
   return SetClusterQuorumResource(hResource, lpszDeviceName, dwMaxQuoLogSize);
 }

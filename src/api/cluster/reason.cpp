@@ -1,6 +1,7 @@
 // Reasons that callers give for what they do, and the handler that is asked for them.
 #include <atomic>
 
+#include "api/edge/call.hpp"
 #include "api/edge/guard.hpp"
 #include "api/edge/text_io.hpp"
 #include "base/callback.hpp"
@@ -20,6 +21,7 @@ std::string ask_handler(HANDLE handle, CLUSTER_OBJECT_TYPE type) {
   WCHAR reason[kNameLimit + 1] = {};   // one more than the handler is told: always terminated
   DWORD count = kNameLimit;
   DWORD error = ERROR_SUCCESS;
+  const NameAside aside;
   run_callback([&] { error = handler->pfnHandler(handler->lpParameter, handle, static_cast<ULONG>(type), reason, &count); });
   if (error != ERROR_SUCCESS) return {};
   const auto text = read_text(reason, kNameLimit);

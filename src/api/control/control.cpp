@@ -93,8 +93,7 @@ Status send(const ControlTarget& target, HNODE host, DWORD code, bool writable, 
   return answer ? copy_answer(*answer, buffers, code) : answer.error();
 }
 
-DWORD control_cluster(HCLUSTER hCluster, HNODE host, DWORD code, const Buffers& buffers,
-                      const Call& = __builtin_FUNCTION()) {
+DWORD control_cluster(HCLUSTER hCluster, HNODE host, DWORD code, const Buffers& buffers) {
   return guard([&]() -> Status {
     const auto cluster = cluster_of(hCluster);
     if (!cluster) return cluster.error();
@@ -102,7 +101,7 @@ DWORD control_cluster(HCLUSTER hCluster, HNODE host, DWORD code, const Buffers& 
   });
 }
 
-DWORD control_node(HNODE hNode, HNODE host, DWORD code, const Buffers& buffers, const Call& = __builtin_FUNCTION()) {
+DWORD control_node(HNODE hNode, HNODE host, DWORD code, const Buffers& buffers) {
   return guard([&]() -> Status {
     const auto node = node_of(hNode);
     if (!node) return node.error();
@@ -112,8 +111,7 @@ DWORD control_node(HNODE hNode, HNODE host, DWORD code, const Buffers& buffers, 
 }
 
 template <class T>
-DWORD control_object(const void* handle, ObjectKind kind, HNODE host, DWORD code, const Buffers& buffers,
-                     const Call& = __builtin_FUNCTION()) {
+DWORD control_object(const void* handle, ObjectKind kind, HNODE host, DWORD code, const Buffers& buffers) {
   return guard([&]() -> Status {
     const auto object = object_of<T>(handle);
     if (!object) return object.error();
@@ -137,8 +135,7 @@ DWORD control_named(HCLUSTER hCluster, LPCWSTR name, ObjectKind kind, HNODE host
   });
 }
 
-DWORD control_type(HCLUSTER hCluster, LPCWSTR name, HNODE host, DWORD code, const Buffers& buffers,
-                   const Call& = __builtin_FUNCTION()) {
+DWORD control_type(HCLUSTER hCluster, LPCWSTR name, HNODE host, DWORD code, const Buffers& buffers) {
   const auto find = [](const ClusterObject&, const std::string& text) -> Result<std::string> {
     if (text.empty() || text.find('\\') != std::string::npos) return Error::ResourceTypeNotFound;
     return text;  // its key is named so, in any case
@@ -146,8 +143,7 @@ DWORD control_type(HCLUSTER hCluster, LPCWSTR name, HNODE host, DWORD code, cons
   return control_named(hCluster, name, ObjectKind::ResourceType, host, code, buffers, find);
 }
 
-DWORD control_rule(HCLUSTER hCluster, LPCWSTR name, HNODE host, DWORD code, const Buffers& buffers,
-                   const Call& = __builtin_FUNCTION()) {
+DWORD control_rule(HCLUSTER hCluster, LPCWSTR name, HNODE host, DWORD code, const Buffers& buffers) {
   const auto find = [](const ClusterObject& cluster, const std::string& text) {
     return model::find_affinity_rule(cluster.engine->model(), cluster.id(), text);
   };
@@ -166,7 +162,6 @@ DWORD WINAPI ClusterControlEx(HCLUSTER hCluster, HNODE hHostNode, DWORD dwContro
                               DWORD nInBufferSize, LPVOID lpOutBuffer, DWORD nOutBufferSize, LPDWORD lpBytesReturned,
                               LPCWSTR lpszReason) {
   log_reason("ClusterControlEx", hCluster, lpszReason);
-  const Call call(__func__);
   return ClusterControl(hCluster, hHostNode, dwControlCode, lpInBuffer, nInBufferSize, lpOutBuffer, nOutBufferSize,
                         lpBytesReturned);
 }
@@ -182,7 +177,6 @@ DWORD WINAPI ClusterNodeControlEx(HNODE hNode, HNODE hHostNode, DWORD dwControlC
                                   DWORD nInBufferSize, LPVOID lpOutBuffer, DWORD nOutBufferSize,
                                   LPDWORD lpBytesReturned, LPCWSTR lpszReason) {
   log_reason("ClusterNodeControlEx", hNode, lpszReason);
-  const Call call(__func__);
   return ClusterNodeControl(hNode, hHostNode, dwControlCode, lpInBuffer, nInBufferSize, lpOutBuffer, nOutBufferSize,
                             lpBytesReturned);
 }
@@ -198,7 +192,6 @@ DWORD WINAPI ClusterGroupControlEx(HGROUP hGroup, HNODE hHostNode, DWORD dwContr
                                    DWORD nInBufferSize, LPVOID lpOutBuffer, DWORD nOutBufferSize,
                                    LPDWORD lpBytesReturned, LPCWSTR lpszReason) {
   log_reason("ClusterGroupControlEx", hGroup, lpszReason);
-  const Call call(__func__);
   return ClusterGroupControl(hGroup, hHostNode, dwControlCode, lpInBuffer, nInBufferSize, lpOutBuffer, nOutBufferSize,
                              lpBytesReturned);
 }
@@ -214,7 +207,6 @@ DWORD WINAPI ClusterGroupSetControlEx(HGROUPSET hGroupSet, HNODE hHostNode, DWOR
                                       DWORD cbInBufferSize, LPVOID lpOutBuffer, DWORD cbOutBufferSize,
                                       LPDWORD lpBytesReturned, LPCWSTR lpszReason) {
   log_reason("ClusterGroupSetControlEx", hGroupSet, lpszReason);
-  const Call call(__func__);
   return ClusterGroupSetControl(hGroupSet, hHostNode, dwControlCode, lpInBuffer, cbInBufferSize, lpOutBuffer,
                                 cbOutBufferSize, lpBytesReturned);
 }
@@ -237,7 +229,6 @@ DWORD WINAPI ClusterResourceControlEx(HRESOURCE hResource, HNODE hHostNode, DWOR
                                       DWORD cbInBufferSize, LPVOID lpOutBuffer, DWORD cbOutBufferSize,
                                       LPDWORD lpBytesReturned, LPCWSTR lpszReason) {
   log_reason("ClusterResourceControlEx", hResource, lpszReason);
-  const Call call(__func__);
   return ClusterResourceControl(hResource, hHostNode, dwControlCode, lpInBuffer, cbInBufferSize, lpOutBuffer,
                                 cbOutBufferSize, lpBytesReturned);
 }
@@ -245,7 +236,6 @@ DWORD WINAPI ClusterResourceControlEx(HRESOURCE hResource, HNODE hHostNode, DWOR
 DWORD WINAPI ClusterResourceControlAsUser(HRESOURCE hResource, HNODE hHostNode, DWORD dwControlCode, LPVOID lpInBuffer,
                                           DWORD cbInBufferSize, LPVOID lpOutBuffer, DWORD cbOutBufferSize,
                                           LPDWORD lpBytesReturned) {
-  const Call call(__func__);
   return ClusterResourceControl(hResource, hHostNode, dwControlCode, lpInBuffer, cbInBufferSize, lpOutBuffer,
                                 cbOutBufferSize, lpBytesReturned);
 }
@@ -254,7 +244,6 @@ DWORD WINAPI ClusterResourceControlAsUserEx(HRESOURCE hResource, HNODE hHostNode
                                             LPVOID lpInBuffer, DWORD cbInBufferSize, LPVOID lpOutBuffer,
                                             DWORD cbOutBufferSize, LPDWORD lpBytesReturned, LPCWSTR lpszReason) {
   log_reason("ClusterResourceControlAsUserEx", hResource, lpszReason);
-  const Call call(__func__);
   return ClusterResourceControl(hResource, hHostNode, dwControlCode, lpInBuffer, cbInBufferSize, lpOutBuffer,
                                 cbOutBufferSize, lpBytesReturned);
 }
@@ -271,7 +260,6 @@ DWORD WINAPI ClusterResourceTypeControlEx(HCLUSTER hCluster, LPCWSTR lpszResourc
                                           LPVOID lpOutBuffer, DWORD nOutBufferSize, LPDWORD lpBytesReturned,
                                           LPCWSTR lpszReason) {
   log_reason("ClusterResourceTypeControlEx", hCluster, lpszReason);
-  const Call call(__func__);
   return ClusterResourceTypeControl(hCluster, lpszResourceTypeName, hHostNode, dwControlCode, lpInBuffer, nInBufferSize,
                                     lpOutBuffer, nOutBufferSize, lpBytesReturned);
 }
@@ -279,7 +267,6 @@ DWORD WINAPI ClusterResourceTypeControlEx(HCLUSTER hCluster, LPCWSTR lpszResourc
 DWORD WINAPI ClusterResourceTypeControlAsUser(HCLUSTER hCluster, LPCWSTR lpszResourceTypeName, HNODE hHostNode,
                                               DWORD dwControlCode, LPVOID lpInBuffer, DWORD nInBufferSize,
                                               LPVOID lpOutBuffer, DWORD nOutBufferSize, LPDWORD lpBytesReturned) {
-  const Call call(__func__);
   return ClusterResourceTypeControl(hCluster, lpszResourceTypeName, hHostNode, dwControlCode, lpInBuffer, nInBufferSize,
                                     lpOutBuffer, nOutBufferSize, lpBytesReturned);
 }
@@ -289,7 +276,6 @@ DWORD WINAPI ClusterResourceTypeControlAsUserEx(HCLUSTER hCluster, LPCWSTR lpszR
                                                 LPVOID lpOutBuffer, DWORD nOutBufferSize, LPDWORD lpBytesReturned,
                                                 LPCWSTR lpszReason) {
   log_reason("ClusterResourceTypeControlAsUserEx", hCluster, lpszReason);
-  const Call call(__func__);
   return ClusterResourceTypeControl(hCluster, lpszResourceTypeName, hHostNode, dwControlCode, lpInBuffer, nInBufferSize,
                                     lpOutBuffer, nOutBufferSize, lpBytesReturned);
 }
@@ -305,7 +291,6 @@ DWORD WINAPI ClusterNetworkControlEx(HNETWORK hNetwork, HNODE hHostNode, DWORD d
                                      DWORD nInBufferSize, LPVOID lpOutBuffer, DWORD nOutBufferSize,
                                      LPDWORD lpBytesReturned, LPCWSTR lpszReason) {
   log_reason("ClusterNetworkControlEx", hNetwork, lpszReason);
-  const Call call(__func__);
   return ClusterNetworkControl(hNetwork, hHostNode, dwControlCode, lpInBuffer, nInBufferSize, lpOutBuffer,
                                nOutBufferSize, lpBytesReturned);
 }
@@ -321,7 +306,6 @@ DWORD WINAPI ClusterNetInterfaceControlEx(HNETINTERFACE hNetInterface, HNODE hHo
                                           LPVOID lpInBuffer, DWORD nInBufferSize, LPVOID lpOutBuffer,
                                           DWORD nOutBufferSize, LPDWORD lpBytesReturned, LPCWSTR lpszReason) {
   log_reason("ClusterNetInterfaceControlEx", hNetInterface, lpszReason);
-  const Call call(__func__);
   return ClusterNetInterfaceControl(hNetInterface, hHostNode, dwControlCode, lpInBuffer, nInBufferSize, lpOutBuffer,
                                     nOutBufferSize, lpBytesReturned);
 }

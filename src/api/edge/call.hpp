@@ -3,8 +3,7 @@
 // it meets the faults of that name: call_faults.hpp. From then on the thread has no name, so a call meets faults once, and
 // the calls that a callback makes have their own names.
 //
-// A guard names the function that calls it. A helper that holds the guard for several exports takes a last parameter
-// `const Call& = __builtin_FUNCTION()`. An export that calls another one declares a Call before. The first name holds.
+// The entry of each export declares the Call: trace/entry.hpp. The first name holds.
 
 namespace clus::api {
 
@@ -37,7 +36,7 @@ class NameOfThread {
 
 class Call {
  public:
-  Call(const char* function) noexcept {  // NOLINT(google-explicit-constructor): a default argument converts
+  explicit Call(const char* function) noexcept {
     if (!name_.get()) name_.set(function);
   }
   ~Call() { name_.set(nullptr); }
@@ -56,7 +55,16 @@ class Call {
   const NameOfThread name_{};
 };
 
-// In place of a Call, for the cheapest functions: they reach no cluster, or pass their name on themselves.
-struct UnnamedCall {};
+// Keeps the name from the calls of a callback that runs before the call has reached its cluster.
+class NameAside {
+ public:
+  NameAside() = default;
+  ~NameAside() { NameOfThread().set(function_); }
+  NameAside(const NameAside&) = delete;
+  NameAside& operator=(const NameAside&) = delete;
+
+ private:
+  const char* const function_ = Call::take_name();
+};
 
 }  // namespace clus::api

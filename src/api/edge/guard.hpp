@@ -1,11 +1,10 @@
 #pragma once
 // Every export runs inside a guard, the only catch-all: no exception leaves the library, and what went wrong is returned
-// the way its kind of function returns it. Its last parameter names the export for the faults of functions: call.hpp.
+// the way its kind of function returns it.
 #include <exception>
 #include <new>
 #include <utility>
 
-#include "api/edge/call.hpp"
 #include "api/edge/last_error.hpp"
 #include "base/cause.hpp"
 #include "base/result.hpp"
@@ -38,8 +37,8 @@ class KeptLastError {
 };
 
 // Functions that return a Win32 code, and nothing else. The body returns Status or Error.
-template <class Body, class Named = Call>
-DWORD guard(Body&& body, const Named& = __builtin_FUNCTION()) noexcept {
+template <class Body>
+DWORD guard(Body&& body) noexcept {
   const KeptLastError kept;
   const Status status = caught([&]() -> Status { return body(); });
   cause::end_call(status.error());
@@ -47,8 +46,8 @@ DWORD guard(Body&& body, const Named& = __builtin_FUNCTION()) noexcept {
 }
 
 // Functions that return a value, or `failure` with the last error set. The body returns Result<T>.
-template <class T, class Body, class Named = Call>
-T guard_value(T failure, Body&& body, const Named& = __builtin_FUNCTION()) noexcept {
+template <class T, class Body>
+T guard_value(T failure, Body&& body) noexcept {
   Result<T> result = [&] {
     const KeptLastError kept;
     Result<T> made = caught([&]() -> Result<T> { return body(); });
@@ -62,8 +61,8 @@ T guard_value(T failure, Body&& body, const Named& = __builtin_FUNCTION()) noexc
 
 // The same for functions that fill name buffers, too. Some callers ask again for as long as the last error says that a buffer was too
 // small: a call that succeeds clears this one error.
-template <class T, class Body, class Named = Call>
-T guard_state(T failure, Body&& body, const Named& = __builtin_FUNCTION()) noexcept {
+template <class T, class Body>
+T guard_state(T failure, Body&& body) noexcept {
   const Result<T> state = [&] {
 #if defined(_WIN32)   // elsewhere only a callback could change it, and these functions have none
     const KeptLastError kept;
@@ -79,8 +78,8 @@ T guard_state(T failure, Body&& body, const Named& = __builtin_FUNCTION()) noexc
 
 // Functions that return a handle, or null. The body returns Result<void*>.
 template <class Handle, class Body>
-Handle guard_handle(Body&& body, const Call& = __builtin_FUNCTION()) noexcept {
-  return reinterpret_cast<Handle>(guard_value<void*>(nullptr, std::forward<Body>(body), UnnamedCall{}));
+Handle guard_handle(Body&& body) noexcept {
+  return reinterpret_cast<Handle>(guard_value<void*>(nullptr, std::forward<Body>(body)));
 }
 
 }  // namespace clus::api

@@ -21,9 +21,7 @@ struct ClusterObject : Object {
         is_from_object(from_object) {}
 
   // The first look of a call meets the faults of its function.
-  Result<std::shared_ptr<const model::ClusterView>> look(const char* function = Call::take_name()) const {
-    return engine->look(*views, function);
-  }
+  Result<std::shared_ptr<const model::ClusterView>> look() const { return engine->look(*views, Call::take_name()); }
   const std::string& id() const { return views->cluster_id(); }
 
   // A real cluster keeps an object usable when its cluster handle has been closed first, though the documentation forbids

@@ -29,14 +29,13 @@ Result<void*> open_object(HCLUSTER hCluster, LPCWSTR name, const Access& access,
 }
 
 template <class T, class Handle>
-Handle open_plain(HCLUSTER hCluster, LPCWSTR name, const Lookup& lookup, const Call& = __builtin_FUNCTION()) {
+Handle open_plain(HCLUSTER hCluster, LPCWSTR name, const Lookup& lookup) {
   return guard_handle<Handle>([&] { return open_object<T>(hCluster, name, Access{GENERIC_ALL, true}, lookup); });
 }
 
 // With an access to ask for; no more is granted than the cluster's handle has.
 template <class T, class Handle>
-Handle open_ex(HCLUSTER hCluster, LPCWSTR name, DWORD desired, DWORD* granted, const Lookup& lookup,
-               const Call& = __builtin_FUNCTION()) {
+Handle open_ex(HCLUSTER hCluster, LPCWSTR name, DWORD desired, DWORD* granted, const Lookup& lookup) {
   return guard_handle<Handle>([&]() -> Result<void*> {
     auto access = read_access(desired);
     if (!access) return access.error();
@@ -54,12 +53,12 @@ BOOL close_object(const void* handle) {
   return guard_value<BOOL>(FALSE, [&]() -> Result<BOOL> {
     if (!process().handles.remove<T>(handle)) return Error::InvalidHandle;
     return TRUE;
-  }, UnnamedCall{});
+  });
 }
 
 // Another instance of the cluster handle from which an object was opened.
 template <class T>
-HCLUSTER cluster_from(const void* handle, const Call& = __builtin_FUNCTION()) {
+HCLUSTER cluster_from(const void* handle) {
   return guard_handle<HCLUSTER>([&]() -> Result<void*> {
     const auto object = standing(object_of<T>(handle));
     if (!object) return object.error();
@@ -71,8 +70,7 @@ HCLUSTER cluster_from(const void* handle, const Call& = __builtin_FUNCTION()) {
 // Gives an object another name.
 template <class T>
 DWORD rename_object(const void* handle, LPCWSTR name,
-                    Status (*rename)(model::Context, const std::string&, const std::string&, const std::string&),
-                    const Call& = __builtin_FUNCTION()) {
+                    Status (*rename)(model::Context, const std::string&, const std::string&, const std::string&)) {
   return guard([&]() -> Status {
     const auto text = read_text(name, kNameLimit);
     if (!text) return text.error();

@@ -21,7 +21,7 @@ static_assert(static_cast<int>(RuleType::DifferentNode) == CLUS_AFFINITY_RULE_DI
 
 // A change of the cluster's rule that is called so.
 template <class How>
-DWORD change_rule(HCLUSTER hCluster, LPCWSTR name, How&& how, const Call& = __builtin_FUNCTION()) {
+DWORD change_rule(HCLUSTER hCluster, LPCWSTR name, How&& how) {
   return guard([&]() -> Status {
     const auto rule = read_text(name, kNameLimit);
     if (!rule) return rule.error();
@@ -32,8 +32,7 @@ DWORD change_rule(HCLUSTER hCluster, LPCWSTR name, How&& how, const Call& = __bu
 }
 
 DWORD change_group(HCLUSTER hCluster, LPCWSTR name, HGROUP hGroup,
-                   Status (*how)(model::Context, const std::string&, const std::string&, const std::string&),
-                   const Call& = __builtin_FUNCTION()) {
+                   Status (*how)(model::Context, const std::string&, const std::string&, const std::string&)) {
   return change_rule(hCluster, name, [&](const ClusterObject& cluster, const std::string& rule) -> Status {
     const auto group = changeable_object<GroupObject>(hGroup);
     if (!group) return group.error();

@@ -77,8 +77,7 @@ Status change(HGROUP hGroup, Operation&& operation) {
   return operation(**group, cluster.engine->model());
 }
 
-DWORD erase(HGROUP hGroup, Status (*erase_group)(model::Context, const std::string&, const std::string&),
-            const Call& = __builtin_FUNCTION()) {
+DWORD erase(HGROUP hGroup, Status (*erase_group)(model::Context, const std::string&, const std::string&)) {
   return guard([&] {
     return change(hGroup, [&](const GroupObject& group, model::Context) {
       return delete_with_dlls(*group.cluster, group.id,
@@ -87,8 +86,7 @@ DWORD erase(HGROUP hGroup, Status (*erase_group)(model::Context, const std::stri
   });
 }
 
-DWORD bring_online(HGROUP hGroup, HNODE hNode, DWORD flags, const void* buffer, DWORD size,
-                   const Call& = __builtin_FUNCTION()) {
+DWORD bring_online(HGROUP hGroup, HNODE hNode, DWORD flags, const void* buffer, DWORD size) {
   constexpr DWORD kMask = CLUSAPI_GROUP_ONLINE_IGNORE_RESOURCE_STATUS | CLUSAPI_GROUP_ONLINE_SYNCHRONOUS |
                           CLUSAPI_GROUP_ONLINE_BEST_POSSIBLE_NODE | CLUSAPI_GROUP_ONLINE_IGNORE_AFFINITY_RULE;
   return guard([&] {
@@ -106,7 +104,7 @@ DWORD bring_online(HGROUP hGroup, HNODE hNode, DWORD flags, const void* buffer, 
   });
 }
 
-DWORD take_offline(HGROUP hGroup, DWORD flags, const void* buffer, DWORD size, const Call& = __builtin_FUNCTION()) {
+DWORD take_offline(HGROUP hGroup, DWORD flags, const void* buffer, DWORD size) {
   return guard([&] {
     return change(hGroup, [&](const GroupObject& group, model::Context context) -> Status {
       if (const Status plain = check_options(flags, CLUSAPI_GROUP_OFFLINE_IGNORE_RESOURCE_STATUS, buffer, size); !plain)
@@ -119,8 +117,7 @@ DWORD take_offline(HGROUP hGroup, DWORD flags, const void* buffer, DWORD size, c
 // What the group runs on its new owner, as the pages of MoveClusterGroup and of MoveClusterGroupEx say.
 enum class Arrival { AsBefore, Persistent };
 
-DWORD move(HGROUP hGroup, HNODE hNode, DWORD flags, const void* buffer, DWORD size, Arrival arrival,
-           const Call& = __builtin_FUNCTION()) {
+DWORD move(HGROUP hGroup, HNODE hNode, DWORD flags, const void* buffer, DWORD size, Arrival arrival) {
   constexpr DWORD kMask = CLUSAPI_GROUP_MOVE_IGNORE_RESOURCE_STATUS | CLUSAPI_GROUP_MOVE_RETURN_TO_SOURCE_NODE_ON_ERROR |
                           CLUSAPI_GROUP_MOVE_QUEUE_ENABLED | CLUSAPI_GROUP_MOVE_HIGH_PRIORITY_START |
                           CLUSAPI_GROUP_MOVE_FAILBACK | CLUSAPI_GROUP_MOVE_IGNORE_AFFINITY_RULE;

@@ -22,7 +22,7 @@ Status as_told(Status changed) {
 
 // A dependency is part of both: neither may have been opened for reading.
 template <class Dependent, class Provider>
-DWORD change(const void* dependent, const void* provider, Change how, const Call& = __builtin_FUNCTION()) {
+DWORD change(const void* dependent, const void* provider, Change how) {
   return guard([&]() -> Status {
     const auto pair = pair_of<Dependent, Provider>(dependent, provider, true);
     if (!pair) return pair.error();
@@ -33,7 +33,7 @@ DWORD change(const void* dependent, const void* provider, Change how, const Call
 }
 
 template <class Dependent>
-DWORD set_expression(const void* handle, LPCWSTR text, const Call& = __builtin_FUNCTION()) {
+DWORD set_expression(const void* handle, LPCWSTR text) {
   return guard([&]() -> Status {
     const auto expression = text ? read_text(text, kExpressionLimit) : Result<std::string>(std::string());
     if (!expression) return expression.error();
@@ -54,7 +54,7 @@ std::string cluster_called(engine::Engine& engine, const std::string& name) {
 
 DWORD change_cross_cluster(HGROUPSET hGroupSet, LPCWSTR cluster_name, LPCWSTR set_name,
                            Status (*how)(model::Context, const std::string&, const std::string&, const std::string&,
-                                         const std::string&), const Call& = __builtin_FUNCTION()) {
+                                         const std::string&)) {
   return guard([&]() -> Status {
     const auto other_cluster = read_text(cluster_name, kNameLimit), other_set = read_text(set_name, kNameLimit);
     if (!other_cluster) return other_cluster.error();

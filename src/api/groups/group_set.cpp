@@ -33,7 +33,7 @@ Result<void*> create(HCLUSTER hCluster, LPCWSTR name, Make&& make) {
                       [&] { return model::delete_group_set((*cluster)->engine->model(), (*cluster)->id(), *id); });
 }
 
-DWORD delete_set(HGROUPSET hGroupSet, const Call& = __builtin_FUNCTION()) {
+DWORD delete_set(HGROUPSET hGroupSet) {
   return guard([&]() -> Status {
     const auto set = standing(changeable_object<GroupSetObject>(hGroupSet));
     if (!set) return set.error();
@@ -42,8 +42,7 @@ DWORD delete_set(HGROUPSET hGroupSet, const Call& = __builtin_FUNCTION()) {
   });
 }
 
-DWORD add_group(HGROUPSET hGroupSet, HGROUP hGroup, const std::optional<model::AvailabilityDomains>& domains,
-                const Call& = __builtin_FUNCTION()) {
+DWORD add_group(HGROUPSET hGroupSet, HGROUP hGroup, const std::optional<model::AvailabilityDomains>& domains) {
   return guard([&]() -> Status {
     const auto pair = pair_of<GroupSetObject, GroupObject>(hGroupSet, hGroup, true);
     if (!pair) return pair.error();
@@ -53,7 +52,7 @@ DWORD add_group(HGROUPSET hGroupSet, HGROUP hGroup, const std::optional<model::A
   });
 }
 
-DWORD remove_group(HGROUP hGroup, const Call& = __builtin_FUNCTION()) {
+DWORD remove_group(HGROUP hGroup) {
   return guard([&]() -> Status {
     const auto group = standing(changeable_object<GroupObject>(hGroup));
     if (!group) return group.error();

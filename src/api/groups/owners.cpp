@@ -25,7 +25,7 @@ Result<std::vector<std::uint32_t>> read_nodes(const ClusterObject& cluster, DWOR
   return numbers;
 }
 
-DWORD set_node_list(HGROUP hGroup, DWORD count, HNODE* nodes, const Call& = __builtin_FUNCTION()) {
+DWORD set_node_list(HGROUP hGroup, DWORD count, HNODE* nodes) {
   return guard([&]() -> Status {
     const auto group = changeable_object<GroupObject>(hGroup);
     if (!group) return group.error();
@@ -37,8 +37,7 @@ DWORD set_node_list(HGROUP hGroup, DWORD count, HNODE* nodes, const Call& = __bu
 }
 
 DWORD change_node(HRESOURCE hResource, HNODE hNode,
-                  Status (*change)(model::Context, const std::string&, const std::string&, std::uint32_t),
-                  const Call& = __builtin_FUNCTION()) {
+                  Status (*change)(model::Context, const std::string&, const std::string&, std::uint32_t)) {
   return guard([&]() -> Status {
     const auto resource = changeable_object<ResourceObject>(hResource);
     if (!resource) return resource.error();

@@ -73,7 +73,7 @@ DWORD item_ex(const void* handle, DWORD index, PCLUSTER_ENUM_ITEM out, LPDWORD b
     if (!list) return Error::InvalidHandle;
     if (index >= list->items.size()) return Error::NoMoreItems;
     return copy_item(list->items[index], out, bytes);
-  }, UnnamedCall{});
+  });
 }
 
 }  // namespace

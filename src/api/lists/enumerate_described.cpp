@@ -108,7 +108,7 @@ DWORD item_of(const void* handle, DWORD index, LPDWORD bytes, Copy&& copy) {
     if (!list) return Error::InvalidHandle;
     if (index >= list->items.size()) return Error::NoMoreItems;
     return copy(list->items[index]);
-  }, UnnamedCall{});
+  });
 }
 
 Status copy_group(const model::Described& group, PCLUSTER_GROUP_ENUM_ITEM out, LPDWORD bytes) {

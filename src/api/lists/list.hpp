@@ -32,13 +32,12 @@ DWORD count(const void* handle) {
     const auto list = process().handles.find<List>(handle);
     if (!list) return Error::InvalidHandle;
     return static_cast<DWORD>(list->items.size());
-  }, UnnamedCall{});
+  });
 }
 
 template <class List>
 DWORD close(const void* handle) {
-  return guard([&]() -> Status { return process().handles.remove<List>(handle) ? Error::None : Error::InvalidHandle; },
-               UnnamedCall{});
+  return guard([&]() -> Status { return process().handles.remove<List>(handle) ? Error::None : Error::InvalidHandle; });
 }
 
 template <class List>
@@ -50,7 +49,7 @@ DWORD item(const void* handle, DWORD index, LPDWORD type, LPWSTR name, LPDWORD c
     if (index >= list->items.size()) return Error::NoMoreItems;
     *type = list->items[index].type;
     return copy_out(list->items[index].name, name, count);
-  }, UnnamedCall{});
+  });
 }
 
 }  // namespace clus::api

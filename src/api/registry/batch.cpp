@@ -88,7 +88,7 @@ Status close_batch(HREGBATCH hRegBatch, bool commit, int& failed) {
 
 // Whatever goes wrong, the caller learns which command was to blame, or that it was none.
 template <class Body>
-LONG guard_batch(INT* failed_command, Body&& body, const Call& = __builtin_FUNCTION()) {
+LONG guard_batch(INT* failed_command, Body&& body) {
   int failed = -1;
   const DWORD error = guard([&] { return body(failed); });
   if (error != ERROR_SUCCESS && failed_command) *failed_command = failed;

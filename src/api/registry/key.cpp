@@ -23,8 +23,7 @@ Result<void*> open_object_key(const std::shared_ptr<ClusterObject>& cluster, con
 }
 
 template <class T>
-HKEY key_of_object(const void* handle, model::ObjectKind kind, REGSAM desired, Error missing,
-                   const Call& = __builtin_FUNCTION()) {
+HKEY key_of_object(const void* handle, model::ObjectKind kind, REGSAM desired, Error missing) {
   return guard_handle<HKEY>([&]() -> Result<void*> {
     const auto object = object_of<T>(handle);
     if (!object) return object.error();
@@ -34,8 +33,7 @@ HKEY key_of_object(const void* handle, model::ObjectKind kind, REGSAM desired, E
 }
 
 // Options are ignored (MS-CMRP 3.1.4.2.30): no key is volatile.
-LONG create_key(HKEY hKey, LPCWSTR lpszSubKey, REGSAM samDesired, PHKEY phkResult, LPDWORD lpdwDisposition,
-                const Call& = __builtin_FUNCTION()) {
+LONG create_key(HKEY hKey, LPCWSTR lpszSubKey, REGSAM samDesired, PHKEY phkResult, LPDWORD lpdwDisposition) {
   return static_cast<LONG>(guard([&]() -> Status {
     if (!lpszSubKey || !phkResult) return Error::InvalidParameter;
     const auto subkey = read_path(lpszSubKey);
@@ -61,7 +59,7 @@ LONG create_key(HKEY hKey, LPCWSTR lpszSubKey, REGSAM samDesired, PHKEY phkResul
   }));
 }
 
-LONG delete_key(HKEY hKey, LPCWSTR lpszSubKey, const Call& = __builtin_FUNCTION()) {
+LONG delete_key(HKEY hKey, LPCWSTR lpszSubKey) {
   return static_cast<LONG>(guard([&]() -> Status {
     const auto subkey = read_path(lpszSubKey);
     if (!subkey) return subkey.error();

@@ -65,7 +65,7 @@ DWORD change(HRESOURCE hResource, Operation&& operation) {
   });
 }
 
-DWORD erase(HRESOURCE hResource, const Call& = __builtin_FUNCTION()) {
+DWORD erase(HRESOURCE hResource) {
   return guard([&]() -> Status {
     const auto resource = standing(changeable_object<ResourceObject>(hResource));
     if (!resource) return resource.error();
@@ -76,8 +76,7 @@ DWORD erase(HRESOURCE hResource, const Call& = __builtin_FUNCTION()) {
   });
 }
 
-DWORD bring_online(HRESOURCE hResource, DWORD flags, const void* buffer, DWORD size,
-                   const Call& = __builtin_FUNCTION()) {
+DWORD bring_online(HRESOURCE hResource, DWORD flags, const void* buffer, DWORD size) {
   constexpr DWORD kMask = CLUSAPI_RESOURCE_ONLINE_IGNORE_RESOURCE_STATUS |
                           CLUSAPI_RESOURCE_ONLINE_DO_NOT_UPDATE_PERSISTENT_STATE |
                           CLUSAPI_RESOURCE_ONLINE_NECESSARY_FOR_QUORUM | CLUSAPI_RESOURCE_ONLINE_BEST_POSSIBLE_NODE |
@@ -92,8 +91,7 @@ DWORD bring_online(HRESOURCE hResource, DWORD flags, const void* buffer, DWORD s
   });
 }
 
-DWORD take_offline(HRESOURCE hResource, DWORD flags, const void* buffer, DWORD size,
-                   const Call& = __builtin_FUNCTION()) {
+DWORD take_offline(HRESOURCE hResource, DWORD flags, const void* buffer, DWORD size) {
   constexpr DWORD kMask = CLUSAPI_RESOURCE_OFFLINE_IGNORE_RESOURCE_STATUS |
                           CLUSAPI_RESOURCE_OFFLINE_FORCE_WITH_TERMINATION |
                           CLUSAPI_RESOURCE_OFFLINE_DO_NOT_UPDATE_PERSISTENT_STATE |
@@ -109,18 +107,18 @@ DWORD take_offline(HRESOURCE hResource, DWORD flags, const void* buffer, DWORD s
   });
 }
 
-DWORD fail(HRESOURCE hResource, const Call& = __builtin_FUNCTION()) {
+DWORD fail(HRESOURCE hResource) {
   return change(hResource, [](model::Context context, const std::string& cluster_id, const std::string& id) {
     return model::fail_resource(context, cluster_id, id, Error::ResourceFailed);
   });
 }
 
 // The flags of the exports are reserved, and a cluster ignores them (MS-CMRP 3.1.4.2.142).
-DWORD restart(HRESOURCE hResource, const Call& = __builtin_FUNCTION()) {
+DWORD restart(HRESOURCE hResource) {
   return change(hResource, model::restart_resource);
 }
 
-DWORD change_group(HRESOURCE hResource, HGROUP hGroup, ULONGLONG flags, const Call& = __builtin_FUNCTION()) {
+DWORD change_group(HRESOURCE hResource, HGROUP hGroup, ULONGLONG flags) {
   return guard([&]() -> Status {
     if ((flags & ~ULONGLONG{CLUSAPI_VALID_CHANGE_RESOURCE_GROUP_FLAGS}) != 0) return Error::InvalidParameter;
     const auto resource = changeable_object<ResourceObject>(hResource);
@@ -145,7 +143,6 @@ HRESOURCE WINAPI CreateClusterResource(HGROUP hGroup, LPCWSTR lpszResourceName, 
 HRESOURCE WINAPI CreateClusterResourceEx(HGROUP hGroup, LPCWSTR lpszResourceName, LPCWSTR lpszResourceType, DWORD dwFlags,
                                          LPCWSTR lpszReason) {
   log_reason("CreateClusterResourceEx", hGroup, lpszReason);
-  const Call call(__func__);
   return CreateClusterResource(hGroup, lpszResourceName, lpszResourceType, dwFlags);
 }
 

@@ -8,8 +8,7 @@ using namespace clus::api;
 namespace {
 
 DWORD change_dependency(HRESOURCE hResource, HRESOURCE hDependsOn,
-                        Status (*change)(model::Context, const std::string&, const std::string&, const std::string&),
-                        const Call& = __builtin_FUNCTION()) {
+                        Status (*change)(model::Context, const std::string&, const std::string&, const std::string&)) {
   return guard([&]() -> Status {
     const auto pair = pair_of<ResourceObject, ResourceObject>(hResource, hDependsOn, true);
     if (!pair) return pair.error();
@@ -18,7 +17,7 @@ DWORD change_dependency(HRESOURCE hResource, HRESOURCE hDependsOn,
   });
 }
 
-DWORD set_expression(HRESOURCE hResource, LPCWSTR text, const Call& = __builtin_FUNCTION()) {
+DWORD set_expression(HRESOURCE hResource, LPCWSTR text) {
   return guard([&]() -> Status {
     const auto expression = text ? read_text(text, kExpressionLimit) : Result<std::string>(std::string());
     if (!expression) return expression.error();

@@ -32,8 +32,7 @@ Status change(HCLUSTER hCluster, Operation&& operation) {
   return operation((*cluster)->engine->model(), (*cluster)->id());
 }
 
-DWORD create(HCLUSTER hCluster, LPCWSTR name, LPCWSTR display, LPCWSTR dll, DWORD looks_alive_ms, DWORD is_alive_ms,
-             const Call& = __builtin_FUNCTION()) {
+DWORD create(HCLUSTER hCluster, LPCWSTR name, LPCWSTR display, LPCWSTR dll, DWORD looks_alive_ms, DWORD is_alive_ms) {
   return guard([&]() -> Status {
     model::ResourceType type;
     for (const auto& [text, into] : {std::pair{name, &type.name}, {display, &type.display}, {dll, &type.dll}}) {
@@ -48,7 +47,7 @@ DWORD create(HCLUSTER hCluster, LPCWSTR name, LPCWSTR display, LPCWSTR dll, DWOR
   });
 }
 
-DWORD remove(HCLUSTER hCluster, LPCWSTR name, const Call& = __builtin_FUNCTION()) {
+DWORD remove(HCLUSTER hCluster, LPCWSTR name) {
   return guard([&]() -> Status {
     const auto text = read_text(name, kNameLimit);
     if (!text) return text.error();

@@ -11,8 +11,7 @@ using namespace clus::api;
 namespace {
 
 
-DWORD change_volume(HRESOURCE hResource, Status (*change)(model::Context, const std::string&, const std::string&),
-                    const Call& = __builtin_FUNCTION()) {
+DWORD change_volume(HRESOURCE hResource, Status (*change)(model::Context, const std::string&, const std::string&)) {
   return guard([&]() -> Status {
     const auto resource = standing(changeable_object<ResourceObject>(hResource));
     if (!resource) return resource.error();

@@ -1,9 +1,11 @@
 #pragma once
-// What stands in front of each exported function: entries.cmake. While nobody watches, it costs one comparison.
+// What stands in front of each exported function: entries.cmake. It names the call for the faults of its
+// function, and shows it to the trace.
 #include <array>
 #include <cstring>
 #include <type_traits>
 
+#include "api/edge/call.hpp"
 #include "api/trace/watch.hpp"
 
 namespace clus::api::trace {
@@ -21,10 +23,16 @@ Word word_of(const T& value) noexcept {
 }
 
 template <auto Body, class... Arguments>
-[[gnu::cold, gnu::noinline]] auto watched(const char* prototype, Arguments... arguments) {
+auto named(const char* function, Arguments... arguments) {
+  const Call call(function);
+  return Body(arguments...);
+}
+
+template <auto Body, class... Arguments>
+[[gnu::cold, gnu::noinline]] auto watched(const char* function, const char* prototype, Arguments... arguments) {
   const std::array<Word, sizeof...(Arguments)> words{word_of(arguments)...};
   Watch watch(prototype, words);
-  const auto result = Body(arguments...);
+  const auto result = named<Body>(function, arguments...);
   watch.end(word_of(result));
   return result;
 }
@@ -41,10 +49,10 @@ template <auto Body, class... Arguments>
 #define CLUS_DECLARE_BODY(Name) extern "C" decltype(Name) body_of_##Name __asm__("clus_body_" #Name);
 #endif
 
-#define CLUS_ENTRY(Result, Name, Parameters, ...)                                                     \
-  CLUS_DECLARE_BODY(Name)                                                                             \
-  extern "C" Result WINAPI CLUS_ENTRY_OF(Name) Parameters {                                           \
-    if (!clus::api::trace::may_be_watched()) [[likely]]                                               \
-      return CLUS_BODY_OF(Name)(__VA_ARGS__);                                                         \
-    return clus::api::trace::watched<CLUS_BODY_OF(Name)>(#Result " " #Name #Parameters, __VA_ARGS__); \
+#define CLUS_ENTRY(Result, Name, Parameters, ...)                                                            \
+  CLUS_DECLARE_BODY(Name)                                                                                    \
+  extern "C" Result WINAPI CLUS_ENTRY_OF(Name) Parameters {                                                  \
+    if (!clus::api::trace::may_be_watched()) [[likely]]                                                      \
+      return clus::api::trace::named<CLUS_BODY_OF(Name)>(#Name, __VA_ARGS__);                                \
+    return clus::api::trace::watched<CLUS_BODY_OF(Name)>(#Name, #Result " " #Name #Parameters, __VA_ARGS__); \
   }

@@ -161,6 +161,21 @@ TEST_F(FunctionFaults, TheCallsOfACallbackCountForThemselves) {
   EXPECT_EQ(left(), FunctionNames{"AddClusterNode"});
 }
 
+DWORD WINAPI ask_for_state(LPVOID node, HANDLE, ULONG, LPWSTR, PDWORD) {
+  EXPECT_EQ(GetClusterNodeState(static_cast<HNODE>(node)), ClusterNodeUp);
+  return ERROR_SUCCESS;
+}
+
+TEST_F(FunctionFaults, TheCallsOfAReasonHandlerDoNotMeetThoseOfTheCallThatAsksIt) {
+  make();
+  const Node first = node("N1");
+  inject(fault_of("PauseClusterNodeEx2", kNoServer));
+  CLUSAPI_REASON_HANDLER handler = {first.get(), ask_for_state};
+  ClusapiSetReasonHandler(&handler);
+  EXPECT_EQ(PauseClusterNodeEx2(first.get(), FALSE, 0, nullptr, nullptr), kNoServer);
+  ClusapiSetReasonHandler(nullptr);
+}
+
 TEST_F(FunctionFaults, ACreateMeetsThoseOfItsName) {
   inject(fault_of("createcluster", kNoServer));
   EXPECT_NE(create("C2", {"M1"}), nullptr);
