@@ -12,23 +12,10 @@
 #include <sstream>
 
 #include "base/cause.hpp"
+#include "base/descriptor.hpp"
 
 namespace clus::net {
 namespace {
-
-class Descriptor {
- public:
-  explicit Descriptor(int number) : number_(number) {}
-  ~Descriptor() {
-    if (number_ >= 0) ::close(number_);
-  }
-  Descriptor(const Descriptor&) = delete;
-  Descriptor& operator=(const Descriptor&) = delete;
-  operator int() const { return number_; }  // NOLINT(google-explicit-constructor): it is one
-
- private:
-  const int number_;
-};
 
 Error refuse(Error error, const std::string& path, const std::string& why) {
   return cause::keep(error, "The site key " + path + " " + why);
@@ -54,11 +41,11 @@ Status create_site_key(const std::string& path) {
   boost::algorithm::hex_lower(key, std::back_inserter(text));
   text += '\n';
   const Descriptor file(::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, S_IRUSR | S_IWUSR));
-  if (file < 0 && errno == EEXIST)
+  if (!file && errno == EEXIST)
     return refuse(Error::AlreadyExists, path, "is there already. Delete it first if its site is no longer needed.");
-  if (file < 0 || ::write(file, text.data(), text.size()) != static_cast<ssize_t>(text.size()) || ::fsync(file) != 0) {
+  if (!file || ::write(*file, text.data(), text.size()) != static_cast<ssize_t>(text.size()) || ::fsync(*file) != 0) {
     const std::string why = std::strerror(errno);
-    if (file >= 0) ::unlink(path.c_str());
+    if (file) ::unlink(path.c_str());
     return refuse(Error::WriteFault, path, "cannot be written: " + why + ".");
   }
   return {};
@@ -66,11 +53,11 @@ Status create_site_key(const std::string& path) {
 
 Result<SiteKeys> read_site_keys(const std::string& path) {
   const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
-  if (file < 0 && errno == ENOENT)
+  if (!file && errno == ENOENT)
     return refuse(Error::FileNotFound, path,
                   "is missing. Copy it from another machine of the site, or make a new site.");
   struct stat found {};
-  if (file < 0 || ::fstat(file, &found) != 0)
+  if (!file || ::fstat(*file, &found) != 0)
     return refuse(Error::AccessDenied, path, std::string("cannot be opened: ") + std::strerror(errno) + ".");
   if ((found.st_mode & (S_IRWXG | S_IRWXO)) != 0 || found.st_uid != ::geteuid())
     return refuse(
@@ -78,7 +65,7 @@ Result<SiteKeys> read_site_keys(const std::string& path) {
         "is open to others. Make it a file of the user that runs the daemon, with permissions 0600; if others may "
         "have read it, make a new key.");
   std::string text(1u << 16, '\0');  // more than anybody needs
-  const ssize_t size = ::read(file, text.data(), text.size());
+  const ssize_t size = ::read(*file, text.data(), text.size());
   if (size < 0)
     return refuse(Error::BadConfiguration, path, std::string("cannot be read: ") + std::strerror(errno) + ".");
   text.resize(static_cast<std::size_t>(size));

@@ -10,7 +10,7 @@
 #include <cstring>
 #include <memory>
 
-#include "node/host/held_file.hpp"
+#include "base/descriptor.hpp"
 #include "node/refusal.hpp"
 
 namespace clus::node {
@@ -39,23 +39,23 @@ struct flock whole_file() {
   return lock;
 }
 
-HeldFile open_path(const Path& path, int flags, mode_t mode = 0) {
-  if (!is_exposed(path)) return HeldFile(::open(path.c_str(), flags | O_CLOEXEC, mode));
+Descriptor open_path(const Path& path, int flags, mode_t mode = 0) {
+  if (!is_exposed(path)) return Descriptor(::open(path.c_str(), flags | O_CLOEXEC, mode));
   g_has_opened_exposed = true;
-  const HeldFile folder = open_path(path.parent_path(), O_PATH | O_DIRECTORY);
-  return HeldFile(folder ? ::openat(*folder, path.filename().c_str(), flags | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC, mode)
-                         : -1);
+  const Descriptor folder = open_path(path.parent_path(), O_PATH | O_DIRECTORY);
+  return Descriptor(
+      folder ? ::openat(*folder, path.filename().c_str(), flags | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC, mode) : -1);
 }
 
-HeldFile open_folder_of(const Path& path) { return open_path(absolute(path).parent_path(), O_PATH | O_DIRECTORY); }
+Descriptor open_folder_of(const Path& path) { return open_path(absolute(path).parent_path(), O_PATH | O_DIRECTORY); }
 
-bool take_owner_of_folder(const Path& path, const HeldFile& file, const HeldFile& folder) {
+bool take_owner_of_folder(const Path& path, const Descriptor& file, const Descriptor& folder) {
   struct stat found = {};
   return !is_exposed(path) || (::fstat(*folder, &found) == 0 && ::fchown(*file, found.st_uid, found.st_gid) == 0);
 }
 
 // `entry` is open with O_PATH, so it stays the same file whatever becomes of its name.
-void hand_over_entry(const HeldFile& entry, const Path& path, uid_t user, gid_t group) {
+void hand_over_entry(const Descriptor& entry, const Path& path, uid_t user, gid_t group) {
   struct stat found = {};
   if (!entry && errno == ENOENT) return;
   if (!entry || ::fstat(*entry, &found) != 0) cannot_be("read", path);
@@ -74,7 +74,7 @@ void hand_over_entry(const HeldFile& entry, const Path& path, uid_t user, gid_t 
     const std::string name = each->d_name;
     if (name == "." || name == "..") continue;
     const Path inner = path / name;
-    hand_over_entry(HeldFile(::openat(*entry, name.c_str(), O_PATH | O_NOFOLLOW | O_CLOEXEC)), inner, user, group);
+    hand_over_entry(Descriptor(::openat(*entry, name.c_str(), O_PATH | O_NOFOLLOW | O_CLOEXEC)), inner, user, group);
   }
 }
 
@@ -87,15 +87,15 @@ void make_folder(const Path& folder, mode_t mode) {
   else if (!exists(folder.parent_path()))
     make_folder(folder.parent_path(), mode);
   if (error) cannot_be("made", folder, error.value());
-  const HeldFile parent = open_folder_of(folder);
+  const Descriptor parent = open_folder_of(folder);
   if (!parent || (::mkdirat(*parent, folder.filename().c_str(), mode) != 0 && errno != EEXIST))
     cannot_be("written", folder);
-  const HeldFile made = open_path(folder, O_RDONLY | O_DIRECTORY);
+  const Descriptor made = open_path(folder, O_RDONLY | O_DIRECTORY);
   if (!made || ::fchmod(*made, mode) != 0 || !take_owner_of_folder(folder, made, parent)) cannot_be("written", folder);
 }
 
 std::optional<std::string> read_file(const Path& file) {
-  const HeldFile opened = open_path(file, O_RDONLY);
+  const Descriptor opened = open_path(file, O_RDONLY);
   if (!opened && errno == ENOENT) return std::nullopt;
   if (!opened) cannot_be("read", file);
   std::string text;
@@ -108,7 +108,7 @@ std::optional<std::string> read_file(const Path& file) {
 }
 
 void write_file(const Path& file, const std::string& text, mode_t mode) {
-  const HeldFile folder = open_folder_of(file);
+  const Descriptor folder = open_folder_of(file);
   if (!folder) cannot_be("written", file);
   const std::string name = file.filename();
   std::string fresh;
@@ -118,7 +118,7 @@ void write_file(const Path& file, const std::string& text, mode_t mode) {
     descriptor = ::openat(*folder, fresh.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
     if (descriptor < 0 && errno != EEXIST) cannot_be("written", file);
   }
-  const HeldFile opened(descriptor);
+  const Descriptor opened(descriptor);
   errno = ENOSPC;  // what a short write means
   if (::write(*opened, text.data(), text.size()) != static_cast<ssize_t>(text.size()) || ::fchmod(*opened, mode) != 0 ||
       !take_owner_of_folder(file, opened, folder) || ::fsync(*opened) != 0 ||
@@ -127,7 +127,7 @@ void write_file(const Path& file, const std::string& text, mode_t mode) {
     ::unlinkat(*folder, fresh.c_str(), 0);
     cannot_be("written", file, code);
   }
-  if (const HeldFile names(::openat(*folder, ".", O_RDONLY | O_CLOEXEC)); names) ::fsync(*names);
+  if (const Descriptor names(::openat(*folder, ".", O_RDONLY | O_CLOEXEC)); names) ::fsync(*names);
 }
 
 void hand_over(const Path& folder, uid_t user, gid_t group) {
@@ -148,7 +148,7 @@ ProcessLock::ProcessLock(const Path& file, const std::string& if_taken)
 ProcessLock::~ProcessLock() { ::close(file_); }
 
 std::optional<pid_t> ProcessLock::holder(const Path& file) {
-  const HeldFile opened = open_path(file, O_RDWR);
+  const Descriptor opened = open_path(file, O_RDWR);
   if (!opened && errno == ENOENT) return std::nullopt;
   if (!opened) cannot_be("read", file);
   struct flock lock = whole_file();

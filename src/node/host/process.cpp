@@ -12,7 +12,7 @@
 #include <cstring>
 #include <thread>
 
-#include "node/host/held_file.hpp"
+#include "base/descriptor.hpp"
 #include "node/host/system_user.hpp"
 #include "node/refusal.hpp"
 
@@ -80,7 +80,7 @@ pid_t spawn_as(const std::optional<SystemUser>& user, const Command& command, in
   const std::string& program = program_of(command);
   int ends[2] = {-1, -1};
   const pid_t parent = ::getpid(), child = ::pipe2(ends, O_CLOEXEC) == 0 ? ::fork() : -1;
-  const HeldFile report(ends[0]);
+  const Descriptor report(ends[0]);
   if (child != 0) {
     const int code = errno;
     if (ends[1] >= 0) ::close(ends[1]);

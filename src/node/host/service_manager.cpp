@@ -6,7 +6,7 @@
 #include <cstddef>
 #include <cstdlib>
 
-#include "node/host/held_file.hpp"
+#include "base/descriptor.hpp"
 
 namespace clus::node {
 namespace {
@@ -33,7 +33,7 @@ void ServiceManager::tell(std::string_view state) const {
   if (!listens()) return;
   sockaddr_un address{.sun_family = AF_UNIX, .sun_path = {}};
   const std::size_t size = offsetof(sockaddr_un, sun_path) + socket_.copy(address.sun_path, socket_.size());
-  const HeldFile line(::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0));
+  const Descriptor line(::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0));
   ::sendto(*line, state.data(), state.size(), MSG_NOSIGNAL, reinterpret_cast<const sockaddr*>(&address),
            static_cast<socklen_t>(size));
 }

@@ -7,7 +7,7 @@
 
 #include <cstring>
 
-#include "node/host/held_file.hpp"
+#include "base/descriptor.hpp"
 #include "node/refusal.hpp"
 
 namespace clus::node {
@@ -33,7 +33,7 @@ Millis Watchdog::arm(const runner::Watchdog& wanted) {
     return Refusal("The watchdog " + wanted.device.string() + " cannot be used: " + why + ".");
   };
   write_file(mark_, "", 0600);
-  HeldFile device(::open(wanted.device.c_str(), O_WRONLY | O_NONBLOCK | O_CLOEXEC | O_NOCTTY));
+  Descriptor device(::open(wanted.device.c_str(), O_WRONLY | O_NONBLOCK | O_CLOEXEC | O_NOCTTY));
   struct stat found = {};
   if (!device || ::fstat(*device, &found) != 0) throw refusal(std::strerror(errno));
   int timeout_s = static_cast<int>((wanted.timeout_ms + 999) / 1'000);

@@ -8,7 +8,7 @@
 #include <csignal>
 #include <vector>
 
-#include "runner/network/descriptor.hpp"
+#include "runner/network/file_calls.hpp"
 #include "runner/network/label.hpp"
 
 namespace clus::runner::network {
@@ -102,13 +102,13 @@ Outcome run_nsupdate(const DnsServer& server, const std::string& commands, const
     arguments.push_back(server.key_file.c_str());
   }
   arguments.push_back(nullptr);
-  const Descriptor input(::memfd_create("commands", MFD_CLOEXEC), "memfd_create");
-  const Descriptor output(::memfd_create("answers", MFD_CLOEXEC), "memfd_create");
-  input.write_at(0, commands);
+  const Descriptor input(checked(::memfd_create("commands", MFD_CLOEXEC), "memfd_create"));
+  const Descriptor output(checked(::memfd_create("answers", MFD_CLOEXEC), "memfd_create"));
+  write_at(input, 0, commands);
   const pid_t self = ::getpid(), child = checked(::fork(), "fork");
   if (child == 0) become_nsupdate(self, arguments.data(), *input, *output);
   const int status = await_nsupdate(child, token);
-  return diagnose(status, output.read_all());
+  return diagnose(status, read_all(output));
 } catch (const std::system_error& error) {
   return {Error::NoSystemResources,
           std::string("nsupdate cannot be run (") + error.what() + "). Check the limits of the runner's process."};

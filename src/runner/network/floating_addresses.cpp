@@ -64,7 +64,8 @@ Outcome refusal_of_kernel(const Ip& address, const std::system_error& error) {
 }
 
 FloatingAddresses::FloatingAddresses()
-    : alarm_(::timerfd_create(CLOCK_BOOTTIME, TFD_CLOEXEC), "timer"), announcer_(std::make_unique<Announcer>()) {
+    : alarm_(checked(::timerfd_create(CLOCK_BOOTTIME, TFD_CLOEXEC), "timer")),
+      announcer_(std::make_unique<Announcer>()) {
   for (const Assignment& one : netlink_.assignments())
     if (one.is_floating) netlink_.remove(one);
   set_alarm();

@@ -15,7 +15,7 @@
 #include "base/clock.hpp"
 #include "runner/driver.hpp"
 #include "runner/grant.hpp"
-#include "runner/network/descriptor.hpp"
+#include "runner/network/file_calls.hpp"
 #include "runner/network/neighbours.hpp"
 #include "runner/network/netlink.hpp"
 

@@ -11,7 +11,7 @@
 
 #include "base/cause.hpp"
 #include "base/log.hpp"
-#include "runner/network/descriptor.hpp"
+#include "runner/network/file_calls.hpp"
 #include "runner/network/label.hpp"
 
 namespace clus::runner::network {
@@ -79,7 +79,7 @@ Rewritten with_block(std::string_view old, const Addresses& names) {
 
 std::string read_hosts(const fs::path& file) {
   const int opened = ::open(file.c_str(), O_RDONLY | O_CLOEXEC);
-  return opened < 0 && errno == ENOENT ? std::string() : Descriptor(opened, "open").read_all();
+  return opened < 0 && errno == ENOENT ? std::string() : read_all(Descriptor(checked(opened, "open")));
 }
 
 // With the extended attributes, which hold access lists and the labels of SELinux.
@@ -102,8 +102,8 @@ bool replace_whole(const fs::path& file, const std::string& old, const std::stri
     ~Draft() { ::unlink(path.c_str()); }
   } const draft{file.parent_path() / ('.' + file.filename().string() + ".clusnode")};
   ::unlink(draft.path.c_str());
-  const Descriptor output(::open(draft.path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600), "create");
-  output.write_at(0, text);
+  const Descriptor output(checked(::open(draft.path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600), "create"));
+  write_at(output, 0, text);
   if (fs::exists(file))
     copy_access(file, output);
   else
@@ -116,18 +116,18 @@ bool replace_whole(const fs::path& file, const std::string& old, const std::stri
 
 // What lies before the first difference is not touched. Room is taken first, so that a full disk loses nothing.
 bool write_in_place(const fs::path& file, const std::string& old, const std::string& text) {
-  const Descriptor output(::open(file.c_str(), O_RDWR | O_CLOEXEC), "open");
-  if (output.read_all() != old) return false;
+  const Descriptor output(checked(::open(file.c_str(), O_RDWR | O_CLOEXEC), "open"));
+  if (read_all(output) != old) return false;
   std::string padded = text;
   padded.resize(std::max(text.size(), old.size()), '\n');
   try {
-    output.write_at(old.size(), std::string(padded.size() - old.size(), '\n'));
+    write_at(output, old.size(), std::string(padded.size() - old.size(), '\n'));
   } catch (const std::system_error&) {
     checked(::ftruncate(*output, std::ssize(old)), "truncate");
     throw;
   }
   const auto same = static_cast<std::size_t>(std::ranges::mismatch(old, padded).in1 - old.begin());
-  output.write_at(same, std::string_view(padded).substr(same));
+  write_at(output, same, std::string_view(padded).substr(same));
   checked(::ftruncate(*output, std::ssize(text)), "truncate");
   checked(::fsync(*output), "sync");
   return true;

@@ -91,7 +91,7 @@ sockaddr_ll station(const Link& link, const Ip& address, const Mac& mac = {}) {
 
 // It receives nothing until it is bound.
 Descriptor open_packet_socket() {
-  return {::socket(AF_PACKET, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0), "packet socket"};
+  return Descriptor(checked(::socket(AF_PACKET, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0), "packet socket"));
 }
 
 ssize_t send_frame(const Descriptor& socket, const Link& link, const Ip& address, const Frame& frame) {

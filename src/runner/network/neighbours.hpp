@@ -5,7 +5,7 @@
 #include <stop_token>
 #include <string>
 
-#include "runner/network/descriptor.hpp"
+#include "runner/network/file_calls.hpp"
 #include "runner/network/netlink.hpp"
 
 namespace clus::runner::network {

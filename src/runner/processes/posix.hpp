@@ -1,5 +1,5 @@
 #pragma once
-// Descriptors, errors and threads, as all files of this folder use them.
+// Pipes, errors and threads, as all files of this folder use them.
 #include <fcntl.h>
 #include <signal.h>
 #include <unistd.h>
@@ -15,29 +15,9 @@
 #include <utility>
 
 #include "base/clock.hpp"
+#include "base/descriptor.hpp"
 
 namespace clus::runner::processes {
-
-class Descriptor {
- public:
-  Descriptor() = default;
-  explicit Descriptor(long number) : number_(static_cast<int>(number)) {}  // -1: none
-  Descriptor(Descriptor&& other) noexcept : number_(std::exchange(other.number_, -1)) {}
-  Descriptor& operator=(Descriptor&& other) noexcept {
-    std::swap(number_, other.number_);
-    return *this;
-  }
-  ~Descriptor() {
-    if (number_ >= 0) ::close(number_);
-  }
-
-  explicit operator bool() const { return number_ >= 0; }
-  int operator*() const { return number_; }
-  int release() { return std::exchange(number_, -1); }
-
- private:
-  int number_ = -1;
-};
 
 struct Pipe {
   Descriptor reader, writer;

@@ -6,13 +6,13 @@
 
 #include <cstdlib>
 
-#include "node/host/held_file.hpp"
+#include "base/descriptor.hpp"
 
 namespace clus::node {
 namespace {
 
 TEST(ServiceManager, HearsWhatItIsToldAndChildrenDoNotLearnOfIt) {
-  const HeldFile listener(::socket(AF_UNIX, SOCK_DGRAM, 0));
+  const Descriptor listener(::socket(AF_UNIX, SOCK_DGRAM, 0));
   sockaddr_un address{.sun_family = AF_UNIX, .sun_path = {}};
   socklen_t size = sizeof address;
   ASSERT_EQ(::bind(*listener, reinterpret_cast<sockaddr*>(&address), sizeof(sa_family_t)), 0);  // an abstract name

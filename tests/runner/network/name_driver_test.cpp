@@ -9,8 +9,8 @@
 
 #include "../../files.hpp"
 #include "listener.hpp"
-#include "runner/network/descriptor.hpp"
 #include "runner/network/dns_update.hpp"
+#include "runner/network/file_calls.hpp"
 #include "two_machines.hpp"
 
 namespace clus::runner::network {
@@ -138,7 +138,7 @@ TEST_F(NameInDns, SaysWhyItIsNotRegistered) {
 }
 
 TEST_F(NameInDns, EndsItsUpdateWithAStop) {
-  const Descriptor server(open_silent_server(), "socket");
+  const Descriptor server(checked(open_silent_server(), "socket"));
   const auto driver = drive_name(web_, listener_.voice());
   ASSERT_EQ(driver->start({}), Outcome{});
   ASSERT_TRUE(becomes_readable(server));
@@ -148,7 +148,7 @@ TEST_F(NameInDns, EndsItsUpdateWithAStop) {
 }
 
 TEST_F(NameInDns, EndsItsUpdateWithTheRunner) {
-  const Descriptor server(open_silent_server(), "socket");
+  const Descriptor server(checked(open_silent_server(), "socket"));
   const pid_t runner = ::fork();
   if (runner == 0) ::_exit(status_of(web_) == 0);
   ASSERT_GT(runner, 0);

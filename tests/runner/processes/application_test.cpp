@@ -51,7 +51,7 @@ TEST_F(Application, InheritsNoSignals) {
 TEST_F(Application, InheritsNoVariableUmaskOrDescriptor) {
   ::setenv("OF_THE_RUNNER", "1", 1);
   const mode_t before = ::umask(077);
-  const processes::Descriptor open(::dup(0));
+  const Descriptor open(::dup(0));
   EXPECT_EQ(printed_by({{"/bin/sh", "-c", "echo \"[$OF_THE_RUNNER]\"; umask; ls /proc/$$/fd; :"}, "/", "root"}),
             "[]\n0022\n0\n1\n2\n");
   ::umask(before);

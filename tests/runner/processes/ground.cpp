@@ -22,7 +22,7 @@ bool isolate() {
   ifreq loopback{};
   std::string_view("lo").copy(loopback.ifr_name, IFNAMSIZ);
   loopback.ifr_flags = IFF_UP;
-  return ::ioctl(*processes::Descriptor(::socket(AF_INET, SOCK_DGRAM, 0)), SIOCSIFFLAGS, &loopback) == 0;
+  return ::ioctl(*Descriptor(::socket(AF_INET, SOCK_DGRAM, 0)), SIOCSIFFLAGS, &loopback) == 0;
 }
 
 }  // namespace
@@ -53,7 +53,7 @@ void DriverTest::SetUp() {
   if (!is_isolated) GTEST_SKIP() << "namespaces take root";
   ASSERT_EQ(::chmod(folder_.path().c_str(), 0777), 0);
   ASSERT_EQ(::mkfifo(path("held").c_str(), 0600), 0);
-  held_ = processes::Descriptor(::open(path("held").c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC));
+  held_ = Descriptor(::open(path("held").c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC));
 }
 
 std::unique_ptr<Driver> DriverTest::drive(const Grant& grant) {

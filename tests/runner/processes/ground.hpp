@@ -46,7 +46,7 @@ class DriverTest : public testing::Test {
   std::unique_ptr<Processes> processes_;
 
  private:
-  processes::Descriptor held_;
+  Descriptor held_;
 };
 
 }  // namespace clus::runner
