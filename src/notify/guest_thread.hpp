@@ -16,7 +16,6 @@ class GuestThread {
 
   // NotEnoughMemory: the system has no thread to give. `body` does not throw; it is destroyed on the thread.
   Status start(std::function<void()> body);
-  bool is_running() const { return thread_ != 0; }
 
   // Once `body` has been told to return. Waits until nothing of the thread is left; on Windows not for ever, because a call
   // from within DllMain keeps every thread from ending.

@@ -41,7 +41,6 @@ class Desk {
 
   // Changes are made in their order. One is tried again while the store is in trouble.
   void write(std::function<Status()> change) { unwritten_.push_back(std::move(change)); }
-  bool has_unwritten() const { return !unwritten_.empty(); }
   void flush() {
     while (!unwritten_.empty() && !may_pass(unwritten_.front()().error())) unwritten_.pop_front();
     cause::forget();

@@ -6,7 +6,6 @@
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/settle.hpp"
 #include "model/keys.hpp"
-#include "model/look.hpp"
 #include "model/names.hpp"
 #include "model/state/cluster.hpp"
 #include "model/state/groups/group_graph.hpp"
@@ -118,14 +117,6 @@ Status set_group_dependency_expression(Context context, const std::string& clust
     for (const std::string& id : names_in(*dependency)) each_once.push_back({id});
     graph.dependencies().set(dependent.id, each_once);
     return objection(graph, dependent);
-  });
-}
-
-Result<std::string> group_dependency_expression(Context context, const std::string& cluster_id,
-                                                const GroupOrSet& dependent) {
-  return look<std::string>(context, cluster_id, [&](Transaction& tx) -> Result<std::string> {
-    if (!tx.read(key_of(cluster_id, dependent))) return missing(dependent);
-    return format_dependency(DependencyGraph(tx, cluster_id, kGroupDependencies).of(dependent.id));
   });
 }
 

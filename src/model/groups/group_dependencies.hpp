@@ -29,8 +29,6 @@ Status remove_group_dependency(Context context, const std::string& cluster_id, c
 // GroupSetNotFound: one of the names is none; otherwise as above.
 Status set_group_dependency_expression(Context context, const std::string& cluster_id, const GroupOrSet& dependent,
                                        const std::string& text);
-Result<std::string> group_dependency_expression(Context context, const std::string& cluster_id,
-                                                const GroupOrSet& dependent);
 
 // ---- on sets of other clusters in the same store
 // ----------------------------------------------------------------------

@@ -27,11 +27,13 @@ class GroupDependencies : public GroupTest {
   }
   // With names instead of ids.
   std::string expression(const std::string& dependent) {
-    auto text = group_dependency_expression(context_, c_.id, object(c_, dependent));
-    if (!text) return "error " + std::to_string(to_win32(text.error()));
+    std::string text;
+    change(c_, [&](Transaction& tx) {
+      text = format_dependency(DependencyGraph(tx, c_.id, kGroupDependencies).of(c_.ids.at(dependent)));
+    });
     for (const auto& [name, id] : c_.ids)
-      for (auto at = text->find(id); at != std::string::npos; at = text->find(id)) text->replace(at, id.size(), name);
-    return *text;
+      for (auto at = text.find(id); at != std::string::npos; at = text.find(id)) text.replace(at, id.size(), name);
+    return text;
   }
 
   Cluster c_ = cluster("C1", "N1");
@@ -162,7 +164,6 @@ TEST_F(GroupDependencies, of_what_is_gone_say_so) {
   EXPECT_EQ(remove_group_dependency(context_, c_.id, no_set, a).error(), Error::GroupSetNotAvailable);
   EXPECT_EQ(remove_group_dependency(context_, c_.id, a, no).error(), refusal::kGroupGone);
   EXPECT_EQ(set_group_dependency_expression(context_, c_.id, no, "").error(), refusal::kGroupGone);
-  EXPECT_EQ(group_dependency_expression(context_, c_.id, no_set).error(), Error::GroupSetNotAvailable);
 }
 
 // ---- of several clusters

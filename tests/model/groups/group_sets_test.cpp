@@ -3,6 +3,7 @@
 
 #include "group_fixture.hpp"
 #include "model/enumerate.hpp"
+#include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/refusals.hpp"
 
 namespace clus::model::test {
@@ -114,8 +115,10 @@ TEST_F(GroupSets, forgotten_group_is_in_none_and_depends_on_nothing) {
             Error::None);
   change(c_, [&](Transaction& tx) { forget_group(tx, c_.id, c_.ids.at("A")); });
   EXPECT_EQ(groups_of(c_, "Web"), "B");
-  EXPECT_EQ(*group_dependency_expression(context_, c_.id, {false, c_.ids.at("A")}), "");
-  EXPECT_EQ(*group_dependency_expression(context_, c_.id, {false, c_.ids.at("D")}), "");
+  change(c_, [&](Transaction& tx) {
+    const DependencyGraph graph(tx, c_.id, kGroupDependencies);
+    for (const char* group : {"A", "D"}) EXPECT_TRUE(graph.of(c_.ids.at(group)).empty()) << group;
+  });
 }
 
 // ---- availability sets

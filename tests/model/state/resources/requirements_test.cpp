@@ -1,6 +1,7 @@
 #include "model/state/resources/requirements.hpp"
 
 #include "../../fixture.hpp"
+#include "model/hosting/hosting.hpp"
 #include "model/resources/dependencies.hpp"
 #include "model/state/refusals.hpp"
 
@@ -62,6 +63,12 @@ class Requirements : public test::ModelTest {
       Record row;
       row.set_text(value::kGroup, plan_.core_group_id);
       tx.write(keys::run_resource(plan_.cluster_id, id), row);
+      const std::string core = keys::reg_group(plan_.cluster_id, plan_.core_group_id);
+      Record group = tx.read(core).value_or(Record{});
+      auto members = group.list("Contains");
+      members.push_back(id);
+      group.set_list("Contains", members);
+      tx.write(core, group);
       return {};
     }));
     return id;
@@ -70,7 +77,8 @@ class Requirements : public test::ModelTest {
   Result<bool> has_all(const std::string& id) {
     Result<bool> has = false;
     EXPECT_TRUE(run(context_, {keys::seq(plan_.cluster_id)}, [&](Transaction& tx) -> Status {
-      has = has_required_dependencies(tx, plan_.cluster_id, id);
+      auto hosted = Hosting(tx, context_, plan_.cluster_id).load_resource_with_group(id);
+      has = hosted ? Result<bool>(!hosted->resource().lacks_required) : hosted.error();
       return {};
     }));
     return has;
