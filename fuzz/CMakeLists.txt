@@ -1,5 +1,6 @@
 # Fuzz targets, one program each. With CLUSAPI_FUZZ they are libFuzzer's (scripts/fuzz); otherwise tests, which play the seeds and
 # some thousand damaged ones with whatever compiler and sanitizers the build has.
+set_directory_properties(PROPERTIES LABELS long)
 set(shown ${PROJECT_BINARY_DIR}/layers/fuzz_api)
 clus_expose(${PROJECT_SOURCE_DIR}/src/api ${shown}/api)
 add_library(fuzz_api STATIC ${PROJECT_SOURCE_DIR}/src/api/security/security_descriptor.cpp)

@@ -3,7 +3,7 @@
 # To be sourced by scripts/test, which provides build, run_tests, run_counting, check and skip.
 
 first_ring=(quick)
-second_ring=(site install wine asan powershell browser lint)
+second_ring=(site install release wine asan powershell browser lint)
 third_ring=(processes simulators long-site newer-etcd old-library more-asan tsan more-wine mixed x86 packages consumers
   system-sqlite more-browser newer-wine wine-pwsh msvc-abi workflows analyzer)
 
@@ -83,6 +83,7 @@ stage_quick() { build linux quick_tests && run_tests quick; }
 
 stage_site() { build linux && run_tests site; }
 stage_install() { build linux installed && run_tests install; }
+stage_release() { build release api_tests unload_test && run_tests release -R '^(api_tests|unload_test)$'; }
 
 stage_wine() {
   build mingw64 interface_tests lifecycle_tests old_caller_test left_open_test && run_tests mingw64 -R "$wine_first"
@@ -113,7 +114,7 @@ stage_more-asan() { build asan && run_tests asan -E "$asan_first"; }
 stage_tsan() { build tsan && run_tests tsan; }
 stage_more-wine() { build mingw64 && run_tests mingw64 -E "$wine_first"; }
 stage_mixed() { build linux && build mingw64 && run_tests mixed; }
-stage_packages() { build linux installed && prepare scripts/package && run_tests packages; }
+stage_packages() { prepare scripts/package && run_tests packages; }
 
 stage_newer-etcd() {
   local etcd

@@ -18,7 +18,7 @@ if(CMAKE_CXX_FLAGS MATCHES "undefined")
 endif()
 target_compile_options(tests_pch PRIVATE ${test_options})
 target_precompile_headers(tests_pch PRIVATE
-  <gtest/gtest.h> <algorithm> <functional> <map> <memory> <optional> <set> <string> <variant> <vector>)
+  <gtest/gtest.h> ${clus_standard_headers} <fstream> <random>)
 
 # clus_test(<name> SOURCES <files> USES <libraries>)
 function(clus_test name)
@@ -28,6 +28,15 @@ function(clus_test name)
   target_compile_options(${name} PRIVATE ${test_options})
   target_precompile_headers(${name} REUSE_FROM tests_pch)
   add_test(NAME ${name} COMMAND ${name})
+endfunction()
+
+# Tests that create many state folders and do not test durability keep them in memory, where there is room.
+execute_process(COMMAND df --output=avail --block-size=M /dev/shm OUTPUT_VARIABLE free ERROR_QUIET)
+string(REGEX MATCH "[0-9]+" clus_free_memory_mb "${free}")
+function(clus_test_in_memory)
+  if(clus_free_memory_mb GREATER 1024 AND NOT CMAKE_CROSSCOMPILING)
+    set_property(TEST ${ARGN} APPEND PROPERTY ENVIRONMENT TMPDIR=/dev/shm)
+  endif()
 endfunction()
 
 # Those tests of a program that play together with one of the Windows build, under Wine. The test preset `mixed` says where it is.

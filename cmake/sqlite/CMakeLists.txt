@@ -1,11 +1,12 @@
 # The hidden copy of SQLite, from the folder sqlite_source.
 #
-# Compiled alike in every kind of build, so that ccache compiles it once for all of them. Sanitizers would double that time
+# Compiled in one way for debug builds and in one for all others, so that ccache can share it. Sanitizers would double that time
 # and watch code that its authors watch themselves; locks and memory are seen all the same, as the C library's calls are.
 if(NOT MSVC)
   string(REGEX REPLACE "-f(no-)?sanitize[^ ]*" "" CMAKE_C_FLAGS "${CMAKE_C_FLAGS}")
   string(STRIP "${CMAKE_C_FLAGS}" CMAKE_C_FLAGS)
-  foreach(config DEBUG RELEASE RELWITHDEBINFO MINSIZEREL)
+  set(CMAKE_C_FLAGS_DEBUG "-O1 -DNDEBUG")
+  foreach(config RELEASE RELWITHDEBINFO MINSIZEREL)
     set(CMAKE_C_FLAGS_${config} "-O2 -DNDEBUG")
   endforeach()
 endif()

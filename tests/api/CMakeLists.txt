@@ -17,6 +17,7 @@ clus_test(api_tests
     security/account_test.cpp
   USES clusapi clus_engine clus_base ${CMAKE_DL_LIBS} $<$<BOOL:${WIN32}>:ole32>)
 set_tests_properties(api_tests PROPERTIES COST 100)
+clus_test_in_memory(api_tests)
 
 # What only the embedded engine has: a database in the state folder. All other tests here run on a site, too.
 clus_test(state_folder_tests SOURCES cluster_fixture.cpp state_folder_test.cpp
@@ -101,4 +102,6 @@ clus_test(real_cluster_tests
     world.cpp
   USES clusapi clus_engine clus_base ${CMAKE_DL_LIBS} $<$<BOOL:${WIN32}>:ole32>)
 target_include_directories(real_cluster_tests PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
+set_tests_properties(real_cluster_tests PROPERTIES COST 150)
+clus_test_in_memory(real_cluster_tests)
 add_subdirectory(trace)

@@ -45,11 +45,7 @@ if(WIN32)  # neither our header nor our import library
   add_dependencies(old_caller_test clusapi)
   add_test(NAME old_caller_test COMMAND old_caller_test old_caller_state)
 endif()
-set(labels no-sanitizer)  # whose runtime has threads and memory of its own
-if(WIN32)
-  list(APPEND labels long)
-endif()
-set_tests_properties(unload_test PROPERTIES LABELS "${labels}")
+set_tests_properties(unload_test PROPERTIES LABELS "long;no-sanitizer")  # whose runtime has threads and memory of its own
 set_tests_properties(left_open_test PROPERTIES LABELS no-sanitizer)
 
 if(NOT WIN32)  # whose library has an allocator of its own

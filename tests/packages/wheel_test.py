@@ -67,8 +67,8 @@ class Source(Pip):
     def test_git_url_forms_a_cluster(self):
         python, commit = self.linux_environment(), self.commit()
         # With the flags and the folder of the preset, ccache has the objects.
-        self.call(*python, *INSTALL, "--config-settings=build-dir=build/linux", f"git+{ROOT.as_uri()}@{commit}",
-                  CMAKE_ARGS="--preset linux")
+        self.call(*python, *INSTALL, "--config-settings=build-dir=build/release", f"git+{ROOT.as_uri()}@{commit}",
+                  CMAKE_ARGS="--preset release")
         self.check_examples(python)
         self.assertIn(f"({commit[:12]})", self.call("venv/bin/clusctl", "--version"))
 

@@ -1,5 +1,6 @@
 # Every function at once, from threads and processes, with whatever arguments. A few seconds here; scripts/stress takes as
 # long as it is told.
+set_directory_properties(PROPERTIES LABELS long)
 find_program(AWK NAMES mawk gawk awk REQUIRED)
 set(list ${CMAKE_CURRENT_BINARY_DIR}/calls.inc)
 add_custom_command(OUTPUT ${list}

@@ -1,0 +1,36 @@
+# Debug builds with g++ precompile the standard headers once for all libraries. The other builds do not, so they find a
+# missing include.
+set(clus_standard_headers
+  <algorithm> <array> <atomic> <charconv> <chrono> <condition_variable> <deque> <filesystem> <functional> <map> <memory>
+  <memory_resource> <mutex> <optional> <set> <shared_mutex> <span> <sstream> <string> <thread> <unordered_map> <variant>
+  <vector>)
+if(NOT (PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Debug AND CMAKE_CXX_COMPILER_ID STREQUAL GNU) OR WIN32)
+  return()
+endif()
+
+file(CONFIGURE OUTPUT standard_headers.cpp CONTENT "")
+add_library(standard_headers OBJECT EXCLUDE_FROM_ALL ${PROJECT_BINARY_DIR}/standard_headers.cpp)
+set_target_properties(standard_headers PROPERTIES UNITY_BUILD OFF)
+target_link_libraries(standard_headers PRIVATE clus_options)
+target_precompile_headers(standard_headers PRIVATE ${clus_standard_headers})
+
+function(clus_use_standard_headers folder)
+  get_property(targets DIRECTORY ${folder} PROPERTY BUILDSYSTEM_TARGETS)
+  list(REMOVE_ITEM targets clus_api)  # it has a forced include, and a precompiled header must come first
+  foreach(target IN LISTS targets)
+    get_target_property(type ${target} TYPE)
+    get_target_property(sources ${target} SOURCES)
+    if(type MATCHES "^(STATIC|OBJECT)_LIBRARY$" AND sources MATCHES "\\.cpp" AND NOT sources MATCHES "\\.c(;|$)")
+      target_precompile_headers(${target} REUSE_FROM standard_headers)
+    endif()
+  endforeach()
+  get_property(folders DIRECTORY ${folder} PROPERTY SUBDIRECTORIES)
+  foreach(below IN LISTS folders)
+    clus_use_standard_headers(${below})
+  endforeach()
+endfunction()
+
+clus_use_standard_headers(${PROJECT_SOURCE_DIR}/src)
+if(CLUSAPI_SAMPLES)
+  clus_use_standard_headers(${PROJECT_SOURCE_DIR}/tools)
+endif()
