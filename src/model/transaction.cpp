@@ -44,13 +44,31 @@ Error left_in_doubt(Error why) {
 // Thrown by a read that finds the scopes moved: what the body goes by does not hold any more, and it is run again.
 struct Transaction::Moved {};
 
-// What has been read at this revision is true together with all that was read before.
+// What has been read at this revision is true together with all that was read before, once it is rewound.
 Status Transaction::stay(store::Revision revision) {
-  if (revision == as_of_) return {};
-  const auto same = confirm();
+  if (revision == as_of_ || session_) return {};
+  auto same = confirm();
+  if (same && *same == Outcome::Moved && purpose_ == Purpose::Read) {
+    session_.emplace(context_.store, as_of_);
+    same = confirm();   // the log of a state that has been replaced leads back to other scopes
+  }
   if (!same) return same.error();
   if (*same == Outcome::Moved) throw Moved{};
-  as_of_ = revision;
+  if (!session_) as_of_ = revision;
+  return {};
+}
+
+Status Transaction::rewind(const store::Range& query, store::RangeResult& found) {
+  const Status rewound = session_ ? session_->rewind(query, found) : Status();
+  if (rewound.error() == Error::InvalidData) throw Moved{};
+  return rewound;
+}
+
+Status Transaction::rewind(const store::Txn& reads, store::TxnResult& answer) {
+  for (std::size_t i = 0; session_ && i < reads.then.size(); ++i) {
+    const Status rewound = rewind(std::get<store::Range>(reads.then[i]), std::get<store::RangeResult>(answer.responses[i]));
+    if (!rewound) return rewound;
+  }
   return {};
 }
 
@@ -58,10 +76,11 @@ Result<store::RangeResult> Transaction::look_up(const store::Range& query) {
   auto found = context_.store.range(query);
   if (!found) return found;
   if (const Status same = stay(found->revision); !same) return same.error();
+  if (const Status rewound = rewind(query, *found); !rewound) return rewound.error();
   return found;
 }
 
-const Transaction::Row& Transaction::know(std::string_view key, const std::vector<store::Kv>& found) {
+const Transaction::Row& Transaction::know(std::string_view key, std::span<const store::Kv> found) {
   const auto kept = [this](std::string_view bytes) {
     char* const room = static_cast<char*>(known_bytes_.allocate(bytes.size() + 1, 1));
     return std::string_view(room, bytes.copy(room, bytes.size()));
@@ -70,16 +89,32 @@ const Transaction::Row& Transaction::know(std::string_view key, const std::vecto
   return known_keys_.insert_or_assign(kept(key), row).first->second;
 }
 
+const Transaction::Row* Transaction::known(const std::string& key) {
+  if (const auto row = known_keys_.find(key); row != known_keys_.end()) return &row->second;
+  const auto behind = foreseen_prefixes_.upper_bound(key);
+  if (behind == foreseen_prefixes_.begin()) return nullptr;
+  const auto& [prefix, rows] = *std::prev(behind);
+  return key.starts_with(prefix) ? &know(key, std::ranges::equal_range(rows, key, {}, &store::Kv::key)) : nullptr;
+}
+
+void Transaction::foresee_all(const std::string& prefix) {
+  if (error_ != Error::None || foreseen_prefixes_.contains(prefix)) return;
+  auto found = look_up(store::below(prefix));
+  if (!found) return fail(found.error());
+  foreseen_prefixes_[prefix] = std::move(found->kvs);
+}
+
 void Transaction::foresee(const std::vector<std::string>& keys) {
   store::Txn reads;
   for (const std::string& key : keys) {
-    if (known_keys_.contains(key) || reads.then.size() == store::kMaxOps) continue;
+    if (known(key) || reads.then.size() == store::kMaxOps) continue;
     if (reads.then.empty()) reads.then.reserve(std::min(keys.size(), store::kMaxOps));
     reads.then.push_back(store::Range{key, "", 1});
   }
   if (error_ != Error::None || reads.then.empty()) return;
   auto answer = context_.store.txn(reads);
-  const Status read = answer ? stay(answer->revision) : answer.error();
+  Status read = answer ? stay(answer->revision) : answer.error();
+  if (read) read = rewind(reads, *answer);
   if (!read) return fail(read.error());
   for (std::size_t i = 0; i < reads.then.size(); ++i)
     know(std::get<store::Range>(reads.then[i]).key, std::get<store::RangeResult>(answer->responses[i]).kvs);
@@ -88,8 +123,7 @@ void Transaction::foresee(const std::vector<std::string>& keys) {
 // What the store has and this transaction has not erased.
 const Transaction::Row* Transaction::stored(const std::string& key) {
   if (error_ != Error::None) return nullptr;
-  const auto known = known_keys_.find(key);
-  const Row* row = known == known_keys_.end() ? nullptr : &known->second;
+  const Row* row = known(key);
   if (!row) {
     const auto found = look_up({key, "", 1});
     if (!found) return fail(found.error()), nullptr;
@@ -101,8 +135,8 @@ const Transaction::Row* Transaction::stored(const std::string& key) {
 std::vector<store::Kv> Transaction::stored_below(const std::string& prefix) {
   std::vector<store::Kv> kvs;
   if (error_ != Error::None) return kvs;
-  if (const auto known = foreseen_prefixes_.find(prefix); known != foreseen_prefixes_.end()) {
-    kvs = known->second;
+  if (const auto foreseen = foreseen_prefixes_.find(prefix); foreseen != foreseen_prefixes_.end()) {
+    kvs = foreseen->second;
   } else {
     auto found = look_up(store::below(prefix));
     if (!found) return fail(found.error()), kvs;
@@ -285,7 +319,7 @@ Result<Transaction::Outcome> Transaction::confirm() {
   for (const auto& seq : seqs_) reads.then.push_back(store::Range{seq.key, "", 1, true});
   for (const auto& [key, mod_rev] : relied_on_) reads.then.push_back(store::Range{key, "", 1, true});
   auto answer = context_.store.txn(reads);
-  if (!answer) return answer.error();
+  if (const Status read = answer ? rewind(reads, *answer) : answer.error(); !read) return read.error();
   auto response = answer->responses.begin();
   const auto next = [&] {
     const auto& found = std::get<store::RangeResult>(*response++).kvs;
@@ -441,10 +475,10 @@ Status Transaction::repeat(Context context, const std::vector<std::string>& scop
   bool caught_up = !replicated || purpose == Purpose::Read;   // a later run reads a state that was the newest during this call
   Turn turn(context.store, context.random, scopes);
   for (int runs = 0; runs < kMaxRuns; ++runs) {
-    if (replicated) {
-      if (const Status come = turn.await(runs, purpose == Purpose::Change); !come) return come;
+    if (replicated && purpose == Purpose::Change) {
+      if (const Status come = turn.await(runs); !come) return come;
     }
-    Transaction transaction(context, scopes);
+    Transaction transaction(context, scopes, purpose);
     if (auto opened = transaction.open(foreseen); !opened) return opened;
     Status result;
     try {

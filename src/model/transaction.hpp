@@ -6,12 +6,15 @@
 // that it never sees two states at once; it must do nothing but read and write through the transaction. The value of seq is
 // the signature of the one who wrote it last: after an answer that was lost, the transaction looks for its own in the
 // store's history before anything is repeated.
+//
+// A body that only reads is not run again when its seq moves: it goes on at its revision, see store::ReadSession.
 #include <array>
 #include <functional>
 #include <map>
 #include <memory_resource>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -22,6 +25,7 @@
 #include "base/guid.hpp"
 #include "base/result.hpp"
 #include "model/record.hpp"
+#include "store/read_session.hpp"
 #include "store/store.hpp"
 
 namespace clus::faults {
@@ -75,6 +79,7 @@ class Transaction {
 
   // What is going to be read one by one is read at once.
   void foresee(const std::vector<std::string>& keys);
+  void foresee_all(const std::string& prefix);
 
   // One value of the registry that stands in a row of its own.
   std::optional<Value> read_value(const std::string& key);
@@ -117,8 +122,8 @@ class Transaction {
   static Status repeat(Context context, const std::vector<std::string>& scopes, const Body& body, const Foreseen& foreseen,
                        Purpose purpose);
 
-  Transaction(Context context, std::vector<std::string> scopes)
-      : context_(context), now_(context.clock.now()), scopes_(std::move(scopes)) {}
+  Transaction(Context context, std::vector<std::string> scopes, Purpose purpose)
+      : context_(context), purpose_(purpose), now_(context.clock.now()), scopes_(std::move(scopes)) {}
 
   enum class Outcome { Done, Moved };
   struct Seq { std::string key; store::Revision mod_rev = 0; };
@@ -132,8 +137,11 @@ class Transaction {
   Status open(const Foreseen& foreseen);
   Status run_part(const std::vector<std::string>& scopes, const Body& body, const Foreseen& foreseen);
   Status stay(store::Revision revision);
+  Status rewind(const store::Range& query, store::RangeResult& found);
+  Status rewind(const store::Txn& reads, store::TxnResult& answer);
   Result<store::RangeResult> look_up(const store::Range& query);       // as the scopes stand since open()
-  const Row& know(std::string_view key, const std::vector<store::Kv>& found);
+  const Row& know(std::string_view key, std::span<const store::Kv> found);
+  const Row* known(const std::string& key);                            // null: it has to be read
   const Row* stored(const std::string& key);
   std::vector<store::Kv> stored_below(const std::string& prefix);
   std::optional<std::string_view> bytes_of(const std::string& key);    // until it is written
@@ -150,11 +158,13 @@ class Transaction {
   void fail(Error error) { if (error_ == Error::None) error_ = error; }
 
   Context context_;
+  Purpose purpose_;
   std::int64_t now_;                                           // when all that it writes is written
   std::vector<std::string> scopes_;
   std::vector<Seq> seqs_;
   std::map<std::string, store::Revision> relied_on_;
   store::Revision as_of_ = 0;                                  // by which the scopes are known
+  std::optional<store::ReadSession> session_;                  // of a reader whose scopes have moved; at as_of_
   std::array<std::byte, 4096> first_bytes_;
   std::pmr::monotonic_buffer_resource known_bytes_{first_bytes_.data(), first_bytes_.size()};   // of what follows: it is only added to
   std::pmr::unordered_map<std::string_view, Row> known_keys_{&known_bytes_};
@@ -176,7 +186,8 @@ class Transaction {
 Status run(Context context, std::vector<std::string> scopes, const std::function<Status(Transaction&)>& body,
            const Foreseen& foreseen = {});
 
-// The same for a body that only reads. It asks no other machine, and may miss what one has changed a moment ago.
+// The same for a body that only reads. It asks no other machine, and may miss what one has changed a moment ago. It neither
+// waits for writers nor delays them, and is run again only if the store has lost the history of its revision.
 Status inspect(Context context, std::vector<std::string> scopes, const std::function<Status(Transaction&)>& body,
                const Foreseen& foreseen = {});
 

@@ -22,9 +22,8 @@ Status change_ticket(store::Store& store, store::Op change) {
 
 }  // namespace
 
-Status Turn::await(int lost_runs, bool changes) {
+Status Turn::await(int lost_runs) {
   const bool needs_ticket = lost_runs >= kLossesBeforeTicket;
-  if (!needs_ticket && !changes) return {};
   if (const Status taken = needs_ticket ? take_ticket() : Status{}; !taken) return taken;
   auto tickets = store_.range(store::below(std::string(keys::kTurns)));
   if (!tickets) return tickets.error();

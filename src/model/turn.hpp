@@ -25,8 +25,8 @@ class Turn {
   Turn(const Turn&) = delete;
   Turn& operator=(const Turn&) = delete;
 
-  // Returns when the next run may begin. One that only reads is in nobody's way, and waits only once it has a ticket.
-  Status await(int lost_runs, bool changes);
+  // Returns when the next run may begin.
+  Status await(int lost_runs);
 
   const std::string& ticket() const noexcept { return ticket_; }  // its key; empty: it has none
   void ticket_is_erased() noexcept { ticket_.clear(); }

@@ -6,7 +6,7 @@ else()
 endif()
 
 clus_layer(store
-  SOURCES open.cpp open_folder.cpp rules.cpp history.cpp read_only_store.cpp sqlite/snapshot.cpp
+  SOURCES open.cpp open_folder.cpp rules.cpp history.cpp read_only_store.cpp read_session.cpp sqlite/snapshot.cpp
           memory/memory_store.cpp memory/memory_owners.cpp
           sqlite/sqlite_store.cpp sqlite/watch.cpp sqlite/tables.cpp sqlite/row_check.cpp sqlite/batch.cpp sqlite/schema.cpp
           sqlite/checkpoint_guard.cpp sqlite/layout.cpp sqlite/sleepers.cpp

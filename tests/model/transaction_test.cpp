@@ -30,6 +30,8 @@ class TransactionTest : public ModelTest {
     return run({inner(), random_, clock_}, {scope}, [&](Transaction& tx) -> Status { return tx.write(key, number(value)), Status(); });
   }
 
+  Record read_back(std::uint32_t value) const { return *decode(encode(number(value), clock_.now())); }
+
   // Adds one to `a`, counting its runs.
   Status increment() {
     return run(context_, {kScope}, [&](Transaction& tx) -> Status {
@@ -66,7 +68,57 @@ TEST_F(TransactionTest, body_is_not_run_again_for_the_change_of_another_scope) {
   EXPECT_EQ(runs_, 1u);
 }
 
-TEST_F(TransactionTest, reader_is_run_again_when_its_scope_has_moved) {
+TEST_F(TransactionTest, reader_keeps_its_snapshot_when_its_scope_moves) {
+  for (const char* key : {"a", "b", "k/1", "k/2"}) ASSERT_TRUE(write(key, 1));
+  EXPECT_TRUE(inspect(context_, {kScope}, [&](Transaction& tx) -> Status {
+    ++runs_;
+    EXPECT_TRUE(write("a", 2));
+    EXPECT_EQ(tx.read("a"), std::optional(read_back(1)));
+    EXPECT_TRUE(write("b", 2));
+    EXPECT_TRUE(write("c", 2));
+    tx.foresee({"b", "c"});
+    EXPECT_EQ(tx.read("b"), std::optional(read_back(1)));
+    EXPECT_FALSE(tx.read("c"));
+    EXPECT_TRUE(write("k/0", 2));
+    EXPECT_TRUE(run({inner(), random_, clock_}, {kScope}, [](Transaction& other) { return other.erase("k/2"), Status(); }));
+    EXPECT_EQ(tx.first_keys("k/", "k0", 1), Names{"k/1"});
+    EXPECT_TRUE(tx.any("k/2"));
+    EXPECT_EQ(tx.list("k/").size(), 2u);
+    return {};
+  }));
+  EXPECT_EQ(runs_, 1u);
+}
+
+TEST_F(TransactionTest, reader_is_run_again_when_the_history_of_its_snapshot_is_gone) {
+  ASSERT_TRUE(write("a", 1));
+  EXPECT_TRUE(inspect(context_, {kScope}, [&](Transaction& tx) -> Status {
+    if (++runs_ == 1) {
+      EXPECT_TRUE(write("a", 2));
+      EXPECT_TRUE(write("a", 3));
+      EXPECT_TRUE(inner().compact(*inner().catch_up()));
+    }
+    EXPECT_EQ(tx.read("a"), std::optional(read_back(3)));
+    return {};
+  }));
+  EXPECT_EQ(runs_, 2u);
+}
+
+TEST_F(TransactionTest, keys_below_a_foreseen_prefix_cost_no_read) {
+  for (const char* key : {"k/1", "k/3", "k/4", "l"}) ASSERT_TRUE(write(key, 1));
+  EXPECT_TRUE(run(context_, {kScope}, [&](Transaction& tx) -> Status {
+    tx.erase("k/4");
+    tx.foresee_all("k/");
+    const unsigned before = store_.reads_and_writes;
+    tx.foresee({"k/1", "k/2"});
+    EXPECT_TRUE(tx.read("k/1") && tx.read("k/3"));
+    EXPECT_FALSE(tx.read("k/2") || tx.read("k/4"));
+    EXPECT_EQ(store_.reads_and_writes, before);
+    EXPECT_TRUE(tx.read("l"));
+    return {};
+  }));
+}
+
+TEST_F(TransactionTest, body_that_may_write_is_run_again_when_it_reads_on_after_its_scope_has_moved) {
   ASSERT_TRUE(write("a", 1));
   std::uint32_t a = 0, b = 0;
   EXPECT_TRUE(run(context_, {kScope}, [&](Transaction& tx) -> Status {

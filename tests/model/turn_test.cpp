@@ -73,15 +73,29 @@ TEST_F(SeveralMachines, let_a_long_transaction_through_beside_short_ones) {
   EXPECT_EQ(tickets(), 0u);
 }
 
+TEST_F(SeveralMachines, give_a_reader_no_ticket_however_often_its_scope_moves) {
+  int runs = 0;
+  EXPECT_TRUE(inspect(context_, scopes_, [&](Transaction& tx) -> Status {
+    ++runs;
+    for (int i = 0; i < 5; ++i) {
+      EXPECT_EQ(tickets(), 0u);
+      EXPECT_TRUE(write());
+      EXPECT_FALSE(tx.any("a"));
+    }
+    return {};
+  }));
+  EXPECT_EQ(runs, 1);
+}
+
 TEST_F(SeveralMachines, pass_over_a_ticket_that_is_not_used) {
   {
     Turn stalled(store_, random_, scopes_);
-    ASSERT_TRUE(stalled.await(2, true));
+    ASSERT_TRUE(stalled.await(2));
     EXPECT_TRUE(write("another scope"));
     EXPECT_EQ(tickets(), 1u);
     EXPECT_TRUE(write());
     EXPECT_EQ(tickets(), 0u);
-    ASSERT_TRUE(stalled.await(3, true));
+    ASSERT_TRUE(stalled.await(3));
     EXPECT_EQ(tickets(), 1u);
   }
   EXPECT_EQ(tickets(), 0u) << "one that ends without a commit gives it back";

@@ -6,7 +6,8 @@ target_link_libraries(copy_peer PRIVATE clus_store_replica clus_options)
 clus_test(store_copy_tests
   SOURCES ../../child.cpp ../remote/read_limit_test.cpp copy_store_test.cpp files_test.cpp left_out_test.cpp
           processes_test.cpp reader_test.cpp replica_test.cpp ../store_test.cpp ../history_test.cpp
-          ../watch_test.cpp ../owners_test.cpp ../random_test.cpp ../remote/daemons_test.cpp ../remote/wire_test.cpp
+          ../watch_test.cpp ../owners_test.cpp ../random_test.cpp ../read_session_test.cpp
+          ../remote/daemons_test.cpp ../remote/wire_test.cpp
   USES clus_store_service clus_store_remote clus_net_tls deps::sqlite)
 target_compile_definitions(store_copy_tests PRIVATE CLUS_STORE_COPY CLUS_COPY_PEER="$<TARGET_FILE:copy_peer>")
 add_dependencies(store_copy_tests copy_peer clusapi_net)
