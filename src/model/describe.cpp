@@ -5,6 +5,7 @@
 #include "model/keys.hpp"
 #include "model/look.hpp"
 #include "model/names.hpp"
+#include "model/properties/present_values.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/objects/status.hpp"
@@ -40,13 +41,15 @@ Result<std::vector<Described>> describe(Context context, const std::string& clus
   std::vector<Described> all;
   const Status done = inspect(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     all.clear();
+    tx.foresee_all(keys::run_resources(cluster_id));
+    PresentValues present(tx, context, cluster_id);
     const auto fill_one = fill(tx);
     for (const auto& [key, record] : tx.list(keys::reg_objects(cluster_id, kind))) {
       Described& one = all.emplace_back();
       one.id = record.name;
       one.name = record.text("Name");
-      one.properties = read_common(tx, context, cluster_id, {kind, one.id}, record, settable);
-      one.read_only = read_common(tx, context, cluster_id, {kind, one.id}, record, fixed);
+      one.properties = read_common(present, {kind, one.id}, record, settable);
+      one.read_only = read_common(present, {kind, one.id}, record, fixed);
       fill_one(one, record);
     }
     return {};
@@ -63,6 +66,7 @@ Result<std::vector<Described>> describe_groups(Context context, const std::strin
     for (const std::string& name : *names)
       if (!means_all(*names) && !find_property(common_properties(ObjectKind::Group), name)) return Error::InvalidParameter;
   return describe(context, cluster_id, ObjectKind::Group, wanted, [&](Transaction& tx) {
+    tx.foresee_all(keys::run_groups(cluster_id));
     return [&, nodes = names_of(tx, cluster_id, ObjectKind::Node, "NodeName")](Described& one, const Record& key) {
       const std::uint32_t type = key.number("GroupType");
       one.core = type == kGroupTypeCore || type == kGroupTypeStorage;

@@ -9,7 +9,9 @@
 #include "model/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/node_rows.hpp"
+#include "model/state/nodes/witness.hpp"
 #include "model/state/objects/objects.hpp"
+#include "model/state/resources/resource_rows.hpp"
 
 namespace clus::model {
 namespace {
@@ -20,6 +22,7 @@ struct Subject {
   const std::string& cluster_id;
   const std::string& id;
   const Record& key;
+  std::unique_ptr<Hosting>& hosting;
 };
 
 Record row_at(const Subject& of, const std::string& key) { return of.tx.read(key).value_or(Record{}); }
@@ -87,19 +90,30 @@ std::uint64_t vote_of_witness(const Subject& cluster) { return witness_votes(clu
 
 // ---- groups and resources ---------------------------------------------------------------------------------------------
 
+// Tells from the run-time rows alone that most groups wait for nothing.
+bool may_wait_to_start(const Subject& group) {
+  return std::ranges::any_of(group.key.list("Contains"), [&](const std::string& id) {
+    const Record row = row_at(group, keys::run_resource(group.cluster_id, id));
+    return resource_state(row) == ResourceState::Offline &&
+           (row.number(value::kWanted) != 0 || is_witness(group.tx, group.cluster_id, id));
+  });
+}
+
 // CLUSGRP_STATUS_*, those that a virtual group can have.
 std::uint64_t status_of_group(const Subject& subject) {
   constexpr std::uint64_t kLocked = 0x1, kQueuedForMove = 0x4, kWaitingToStart = 0x10, kWaitingForOthers = 0x1000;
-  Hosting hosting(subject.tx, subject.context, subject.cluster_id);
-  const auto group = hosting.load(subject.id);
-  if (!group) return 0;
+  const auto row = subject.tx.read(keys::run_group(subject.cluster_id, subject.id));
+  if (!row) return 0;
   std::uint64_t status = subject.key.number("LockedFromMoving") != 0 ? kLocked : 0;
-  if (group->place.is_queued()) status |= kQueuedForMove;
-  const bool starts = std::any_of(group->resources.begin(), group->resources.end(), [](const failover::Resource& each) {
+  if (read_place(*row).is_queued()) status |= kQueuedForMove;
+  if (!may_wait_to_start(subject)) return status;
+  if (!subject.hosting) subject.hosting = std::make_unique<Hosting>(subject.tx, subject.context, subject.cluster_id);
+  const auto group = subject.hosting->load(subject.id);
+  const bool starts = group && std::ranges::any_of(group->resources, [](const failover::Resource& each) {
     return each.wanted && !each.lacks_required && each.state == ResourceState::Offline;
   });
   if (starts && group->place.memory().held) status |= kWaitingToStart;
-  if (starts && !hosting.world().start_order(*group).may) status |= kWaitingToStart | kWaitingForOthers;
+  if (starts && !subject.hosting->world().start_order(*group).may) status |= kWaitingToStart | kWaitingForOthers;
   return status;
 }
 
@@ -165,9 +179,18 @@ std::uint32_t metric_of(const Record& network) {
   return network.number(kMetric, network.number("Role", 3) == kInternal ? kInternalMetric : kClientMetric);
 }
 
+PresentValues::PresentValues(Transaction& tx, Context context, const std::string& cluster_id)
+    : tx_(tx), context_(context), cluster_id_(cluster_id) {}
+
+PresentValues::~PresentValues() = default;
+
 std::optional<Value> present_value(Transaction& tx, Context context, const std::string& cluster_id, const Target& target,
                                    const Record& key, const Property& property) {
-  const Subject subject{tx, context, cluster_id, target.id, key};
+  return PresentValues(tx, context, cluster_id).find(target, key, property);
+}
+
+std::optional<Value> PresentValues::find(const Target& target, const Record& key, const Property& property) {
+  const Subject subject{tx_, context_, cluster_id_, target.id, key, hosting_};
   Record told;
   for (const PresentNumber& each : kNumbers) {
     if (each.kind != target.kind || !same_name(each.property, property.name)) continue;
@@ -185,7 +208,7 @@ std::optional<Value> present_value(Transaction& tx, Context context, const std::
   }
   for (const PresentName& each : kOfInterfaces) {
     if (target.kind != ObjectKind::Interface || !same_name(each.property, property.name)) continue;
-    told.set_text(property.name, row_at(subject, keys::reg_object(cluster_id, each.kind, key.text(each.property))).text(each.value));
+    told.set_text(property.name, row_at(subject, keys::reg_object(cluster_id_, each.kind, key.text(each.property))).text(each.value));
     return told.values.front();
   }
   return std::nullopt;

@@ -62,9 +62,8 @@ const Value* usable_value(const Record& key, const Property& property) {
   return usable ? stored : nullptr;
 }
 
-ListedProperty listed(Transaction& tx, Context context, const std::string& cluster_id, const Target& target, const Record& key,
-                      const Property& property) {
-  auto value = present_value(tx, context, cluster_id, target, key, property);
+ListedProperty listed(PresentValues& present, const Target& target, const Record& key, const Property& property) {
+  auto value = present.find(target, key, property);
   if (!value) {
     const Value* stored = usable_value(key, property);
     value = stored ? *stored : default_value(property);
@@ -112,10 +111,11 @@ Status check(const Property& property, const Value& value) {
 // Without those of which only a new value counts, and which are told so already.
 std::vector<ListedProperty> only_new(Transaction& tx, Context context, const std::string& cluster_id, const Target& target,
                                      const Record& key, std::vector<ListedProperty> properties) {
+  PresentValues present(tx, context, cluster_id);
   std::erase_if(properties, [&](const ListedProperty& each) {
     const Property* property = find_property(common_properties(target.kind), each.name);
     return property && property->setting != Property::Setting::Plain &&
-           each.values == listed(tx, context, cluster_id, target, key, *property).values;
+           each.values == listed(present, target, key, *property).values;
   });
   return properties;
 }
@@ -262,7 +262,8 @@ Result<std::vector<ListedProperty>> read_properties(Context context, const std::
   const Status done = inspect(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     const auto key = key_of(tx, cluster_id, target);
     if (!key) return missing(target.kind);
-    found = selection.common ? read_common(tx, context, cluster_id, target, *key, properties_in_list(target.kind, selection.read_only))
+    PresentValues present(tx, context, cluster_id);
+    found = selection.common ? read_common(present, target, *key, properties_in_list(target.kind, selection.read_only))
                              : listed_private(tx, cluster_id, target, *key, selection.read_only);
     return {};
   });
@@ -274,9 +275,10 @@ std::vector<ListedProperty> read_common(Transaction& tx, Context context, const 
                                         const std::vector<std::string>& names) {
   std::vector<ListedProperty> found;
   const auto key = key_of(tx, cluster_id, target);
+  PresentValues present(tx, context, cluster_id);
   for (const std::string& name : names) {
     const Property* property = find_property(common_properties(target.kind), name);
-    if (key && property) found.push_back(listed(tx, context, cluster_id, target, *key, *property));
+    if (key && property) found.push_back(listed(present, target, *key, *property));
   }
   return found;
 }
@@ -289,11 +291,11 @@ std::vector<const Property*> properties_in_list(ObjectKind kind, bool read_only)
   return found;
 }
 
-std::vector<ListedProperty> read_common(Transaction& tx, Context context, const std::string& cluster_id, const Target& target,
-                                        const Record& key, const std::vector<const Property*>& properties) {
+std::vector<ListedProperty> read_common(PresentValues& present, const Target& target, const Record& key,
+                                        const std::vector<const Property*>& properties) {
   std::vector<ListedProperty> found;
   found.reserve(properties.size());
-  for (const Property* property : properties) found.push_back(listed(tx, context, cluster_id, target, key, *property));
+  for (const Property* property : properties) found.push_back(listed(present, target, key, *property));
   return found;
 }
 

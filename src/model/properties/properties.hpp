@@ -11,6 +11,8 @@
 
 namespace clus::model {
 
+class PresentValues;
+
 struct Target {
   ObjectKind kind = ObjectKind::Cluster;
   std::string id;               // of a node its number, of a resource type its name; of the cluster none
@@ -36,8 +38,8 @@ std::vector<ListedProperty> read_common(Transaction& tx, Context context, const 
 std::vector<const Property*> properties_in_list(ObjectKind kind, bool read_only);
 
 // Returns the values of common properties of an object whose key has been read.
-std::vector<ListedProperty> read_common(Transaction& tx, Context context, const std::string& cluster_id, const Target& target,
-                                        const Record& key, const std::vector<const Property*>& properties);
+std::vector<ListedProperty> read_common(PresentValues& present, const Target& target, const Record& key,
+                                        const std::vector<const Property*>& properties);
 
 // Those that are known of the object, whatever stands in its keys.
 Result<std::span<const Property>> known_properties(Context context, const std::string& cluster_id, const Target& target, bool common);
