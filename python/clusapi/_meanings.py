@@ -1,4 +1,7 @@
-"""What the codes of the library mean, for systems that have no texts for Win32 codes. clusctl has the same words."""
+"""What the codes of the library mean, for systems that have no texts for Win32 codes.
+
+Written by tools/write-error-texts from tools/common/error_texts.inc; not to be edited.
+"""
 
 OTHER = "The library has no such code of its own. A fault, a scenario or the system has given it."
 
@@ -24,6 +27,8 @@ MEANINGS = {
     120: "The library does not implement this function.",
     122: "A buffer is too small for what it is to hold.",
     123: "A name is not valid.",
+    126: "The library was not found.",
+    127: "The library lacks a function.",
     145: "It is not empty.",
     161: "The path of a key begins with a backslash, or has an empty name in it.",
     170: "It is in use.",
@@ -42,6 +47,7 @@ MEANINGS = {
     1059: "The two would depend on each other.",
     1060: "The machine has no such service.",
     1062: "The service does not run.",
+    1066: "The cluster service of a node reports an error of its own.",
     1067: "The process has ended unexpectedly.",
     1068: "A service that it needs has failed.",
     1168: "It was not found.",
@@ -89,6 +95,7 @@ MEANINGS = {
     5048: "The request does not fit this object, or its state.",
     5050: "The node is down.",
     5051: "The node cannot be reached.",
+    5052: "The node is not a member of the cluster.",
     5057: "The IP address is in use.",
     5058: "The node is not paused.",
     5061: "The node is up already.",
@@ -98,6 +105,7 @@ MEANINGS = {
     5067: "Address resources use the network, so it must stay open to clients.",
     5068: "The witness of the cluster does not permit that.",
     5069: "The resource may not depend on the other one.",
+    5070: "The node is paused.",
     5071: "A resource may not run on this node.",
     5074: "The node was evicted, or the cluster destroyed, while it joined.",
     5075: "The node has another version of the cluster software.",

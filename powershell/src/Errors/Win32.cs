@@ -1,4 +1,5 @@
 using System;
+using System.ComponentModel;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
@@ -84,4 +85,11 @@ internal static partial class Win32
     }
 
     internal static IntPtr Check(IntPtr list) => list != IntPtr.Zero ? list : throw new Win32Failure(Library.LastError());
+
+    /// <summary>Returns the text of a code. Windows has texts of its own.</summary>
+    internal static string Describe(uint code)
+    {
+        if (Library.OnWindows) return new Win32Exception(unchecked((int)code)).Message;
+        return Texts.TryGetValue(code, out var text) ? text : $"Error {code}. {UnknownText}";
+    }
 }
