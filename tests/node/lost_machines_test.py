@@ -1,5 +1,5 @@
 """What becomes of nodes and groups when machines fail. No program looks at the cluster meanwhile, so the keeper does it all.
-CLUS_SITE_RUNS says how often machines are killed and frozen (1). Times are printed, and judged only when it is set."""
+CLUS_SITE_RUNS says how often machines are killed and frozen (1). Times are only printed: bench/machines.py has their limit."""
 import time
 
 from machines import RUNS, UNAVAILABLE, main, soon
@@ -19,8 +19,6 @@ class LostMachines(ObservedCluster):
 
     def tell(self, what, seconds):
         print(f"{what} after {seconds:.1f} s", flush=True)
-        if RUNS > 1:
-            self.assertLess(seconds, 15)
 
     def test_a_killed_machine_loses_its_groups_and_gets_them_back(self):
         for run in range(RUNS):

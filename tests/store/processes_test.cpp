@@ -6,6 +6,8 @@
 #include <thread>
 
 #include "../child.hpp"
+#include "store/sqlite/revision_page.hpp"
+#include "store/sqlite/state_folder.hpp"
 #include "stores.hpp"
 
 namespace clus::store::test {
@@ -170,22 +172,23 @@ TEST_P(Processes, watchers_are_told_each_batch_once_in_order) {
   EXPECT_EQ(theirs.ask("next 0"), "error 258");
 }
 
-TEST_P(Processes, wake_a_waiting_watcher_promptly) {
+// A watch also looks once a second, which would hide a wake-up that is lost. So this sleeps on the page itself, for longer
+// than any test may take.
+TEST_P(Processes, wake_a_waiting_watcher) {
+  constexpr int kDay_ms = 24 * 3'600'000;
   const Opened opened = open();
   PeerProcess writer(GetParam(), state());
   writer.ask("put a 0");
   const auto watch = *opened.store->watch("a", {}, 0);
-  std::vector<double> waits_ms;
+  RevisionPage page(StateFolder(state()).revision(), revision(*opened.store));
   for (int i = 0; i < 20; ++i) {
-    std::thread waiter([&] { EXPECT_TRUE(watch->next(60'000)); });
+    std::thread watcher([&] { EXPECT_TRUE(watch->next(60'000)); });
+    std::thread sleeper([&page, ticket = page.ticket()] { page.wait(ticket, kDay_ms); });
     std::this_thread::sleep_for(std::chrono::milliseconds(5));
     writer.ask("put a 1");
-    const auto told = std::chrono::steady_clock::now();
-    waiter.join();
-    waits_ms.push_back(std::chrono::duration<double, std::milli>(std::chrono::steady_clock::now() - told).count());
+    sleeper.join();
+    watcher.join();
   }
-  std::sort(waits_ms.begin(), waits_ms.end());
-  EXPECT_LT(waits_ms[10], 100.0) << "the median; it would be half a second if only the look each second woke it";
 }
 
 TEST_P(Processes, open_a_new_state_together) {
