@@ -13,6 +13,8 @@ using namespace clus::bench;
 
 namespace {
 
+constexpr double kAim = 1.1;  // two runs of one build differ by up to a tenth
+
 #define FUNCTION(name) reinterpret_cast<decltype(&::name)>(dlsym(library_, #name))
 
 template <class T>
@@ -127,7 +129,7 @@ int compare(int argc, char** argv) {
       const auto turn = [build, body](benchmark::State& state) { (build->*body)(state); };
       add_benchmark((build == &now ? name : name + " before").c_str(), turn)->UseRealTime()->Iterations(calls);
     }
-    figures.push_back({.text = name + " / before", .measured = {name}, .peer = {name + " before"}});
+    figures.push_back({.text = name + " / before", .measured = {name}, .peer = {name + " before"}, .aimed = kAim});
   };
   both("GetClusterNodeState", &Build::node_state, 100'000);
   both("GetClusterInformation", &Build::information, 100'000);
