@@ -8,7 +8,6 @@
 #include "base/sync.hpp"
 #include "model/cluster/view.hpp"
 #include "model/state/cluster.hpp"
-#include "model/state/memo.hpp"
 #include "setup/call.hpp"
 #include "setup/scenario.hpp"
 #include "setup/scenario_names.hpp"
@@ -26,7 +25,7 @@ class Engine {
   Engine& operator=(const Engine&) = delete;
 
   const config::Config& config() const { return config_; }
-  model::Context model() { return {*opened_.store, random_, clock_, &simulation_, nullptr, false, &memo_}; }
+  model::Context model() { return {*opened_.store, random_, clock_, &simulation_}; }
   const Clock& clock() const { return clock_; }
   setup::ScenarioNames& scenario_names() { return scenario_names_; }
 
@@ -86,7 +85,6 @@ class Engine {
   store::Opened opened_;
   const Clock& clock_ = opened_.clock ? *opened_.clock : system_clock_;
   setup::ScenarioNames scenario_names_{config_.scenario, *opened_.store};
-  model::Memo memo_;
   Mutex mutex_;
   std::map<std::string, std::weak_ptr<model::ViewCache>> views_;
   std::size_t views_in_use_ = 0;   // when those that have expired were last erased

@@ -1,10 +1,12 @@
 # The ground of the model: records with their keys and names, and transactions over them. It is shown no other header of this
 # folder, so that it cannot use the subjects that stand on it: the cluster, its groups, resources, properties and registry.
 set(shown ${PROJECT_BINARY_DIR}/layers/model_ground/model)
-foreach(header key_use keys look names object_kind record transaction turn)
+foreach(header dependency indexes key_use keys look names object_kind record signature transaction turn)
   clus_expose(${CMAKE_CURRENT_SOURCE_DIR}/${header}.hpp ${shown}/${header}.hpp)
 endforeach()
-add_library(clus_model_ground STATIC key_use.cpp keys.cpp names.cpp record.cpp transaction.cpp turn.cpp)
+add_library(clus_model_ground STATIC
+  dependency.cpp indexes.cpp key_use.cpp keys.cpp names.cpp record.cpp signature.cpp transaction.cpp
+  transaction_indexes.cpp turn.cpp)
 target_include_directories(clus_model_ground PUBLIC ${PROJECT_BINARY_DIR}/layers/model_ground)
 target_link_libraries(clus_model_ground PUBLIC clus_options clus_base clus_store)
 
@@ -21,17 +23,17 @@ endfunction()
 
 clus_model_room(state
   SOURCES addresses/address_index.cpp addresses/address_resources.cpp addresses/addresses.cpp cluster.cpp
-          dependencies/dependency.cpp dependencies/dependency_graph.cpp dependencies/dependents_index.cpp
+          dependencies/dependency_graph.cpp
           dependencies/resource_dependents.cpp
           faults/stored_faults.cpp groups/affinities.cpp groups/agenda.cpp groups/group_graph.cpp
           groups/group_rows.cpp groups/group_set.cpp groups/group_simulation.cpp groups/running_groups.cpp
-          groups/start_order.cpp groups/waiting.cpp nodes/changed_nodes.cpp nodes/interfaces.cpp nodes/isolation.cpp
+          groups/start_order.cpp groups/waiting.cpp nodes/interfaces.cpp nodes/isolation.cpp
           nodes/links.cpp nodes/machine_interfaces.cpp nodes/machines.cpp nodes/network_states.cpp nodes/quorum.cpp
-          nodes/real_networks.cpp nodes/roll.cpp nodes/shifts.cpp nodes/witness.cpp objects/common_properties.cpp
+          nodes/real_networks.cpp nodes/votes.cpp nodes/shifts.cpp nodes/witness.cpp objects/common_properties.cpp
           objects/key_values.cpp objects/object_names.cpp objects/objects.cpp objects/private_properties.cpp
-          objects/private_values.cpp objects/status.cpp resources/backup_mode.cpp resources/disk_cache.cpp
+          objects/private_values.cpp objects/status.cpp resources/backup_mode.cpp
           resources/order_rows.cpp resources/poll_intervals.cpp resources/real_rows.cpp resources/requirements.cpp
-          resources/resource_rows.cpp resources/standard_types.cpp resources/virtual_disks.cpp row_index.cpp
+          resources/resource_rows.cpp resources/standard_types.cpp resources/virtual_disks.cpp
           standing.cpp
   USES clus_model_ground clus_failover clus_faults clus_membership)
 # The kinds of runner: each is hosting/runners/NAME.cpp, with a function make_NAME_runner.

@@ -11,6 +11,7 @@
 #include "model/state/nodes/interfaces.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/objects/objects.hpp"
+#include "model/state/resources/resource_rows.hpp"
 #include "model/state/resources/virtual_disks.hpp"
 
 namespace clus::model {
@@ -55,10 +56,17 @@ bool is_listed_as(std::uint32_t type, const Record& record) {
 
 using Wanted = std::function<bool(const Record&)>;
 
+Rows candidates(Transaction& tx, const std::string& cluster_id, const Holder& holder) {
+  if (holder.type == list::kSharedVolumeGroups)
+    return tx.find(indexes::kGroupsByType, cluster_id, {std::to_string(kGroupTypeSharedVolume)});
+  if (holder.type == list::kSharedVolumeResources) return resources_of_types(tx, cluster_id, {kDiskType});
+  return tx.list(keys::reg_objects(cluster_id, holder.kind));
+}
+
 void add(Transaction& tx, const std::string& cluster_id, const Holder& holder, const Wanted& wanted,
          std::vector<Listed>& out) {
   const std::size_t first = out.size();
-  for (const auto& [key, record] : tx.list(keys::reg_objects(cluster_id, holder.kind)))
+  for (const auto& [key, record] : candidates(tx, cluster_id, holder))
     if (wanted(record)) out.push_back(listed_as(holder, record));
   if (holder.kind != ObjectKind::Node) return sort_by_name(out, first);     // the same bit means interfaces in a node's list
   std::sort(out.begin() + static_cast<std::ptrdiff_t>(first), out.end(),
@@ -118,10 +126,14 @@ Result<std::vector<Listed>> list_node(Context context, const std::string& cluste
     if (types & list::kNodeGroups) {
       Holder holder = holder_of(list::kGroups);
       holder.type = list::kNodeGroups;
-      add(tx, cluster_id, holder, [&](const Record& record) {
-        const auto row = tx.read(keys::run_group(cluster_id, record.name));
-        return row && row->number(value::kOwner) == number;
-      }, listed);
+      std::vector<std::string> groups;
+      for (const std::string& row : tx.find_keys(indexes::kByOwner, cluster_id, {std::to_string(number)}))
+        groups.push_back(keys::reg_group(cluster_id, row.substr(row.rfind('/') + 1)));
+      tx.foresee(groups);
+      const std::size_t first = listed.size();
+      for (const std::string& key : groups)
+        if (const auto group = tx.read(key)) listed.push_back(listed_as(holder, *group));
+      sort_by_name(listed, first);
     }
     if (types & list::kNodePreferredGroups) {
       Holder holder = holder_of(list::kGroups);

@@ -10,6 +10,7 @@
 #include "model/state/nodes/interfaces.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
+#include "model/state/resources/resource_rows.hpp"
 
 namespace clus::model {
 namespace {
@@ -25,6 +26,7 @@ class Reader {
     return tx_.read(keys::reg_object(cluster_id_, kind, id));
   }
   std::vector<std::pair<std::string, Record>> all(ObjectKind kind) { return tx_.list(keys::reg_objects(cluster_id_, kind)); }
+  Rows of_type(const std::string& type) { return resources_of_types(tx_, cluster_id_, {type}); }
 
   void add_resource(const std::string& id, std::uint32_t type, Listing& out) {
     if (const auto resource = object(ObjectKind::Resource, id)) out.push_back({type, id, resource->text("Name")});
@@ -126,9 +128,8 @@ Result<Listing> list_type(Context context, const std::string& cluster_id, const 
     if (types & list::kTypeNodes) reader.add_nodes(type->list("PossibleOwners"), true, list::kTypeNodes, out);
     if ((types & list::kTypeResources) == 0) return {};
     const std::size_t first = out.size();
-    for (const auto& [key, resource] : reader.all(ObjectKind::Resource))
-      if (same_name(resource.text("Type"), type->name))
-        out.push_back({list::kTypeResources, resource.name, resource.text("Name")});
+    for (const auto& [key, resource] : reader.of_type(type->name))
+      out.push_back({list::kTypeResources, resource.name, resource.text("Name")});
     sort_by_name(out, first);
     return {};
   });

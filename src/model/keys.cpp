@@ -35,6 +35,10 @@ std::string cluster(std::string_view cluster_id) { return join(kClusters, cluste
 std::string attempt(std::string_view attempt_id) { return join(kAttempts, attempt_id); }
 
 std::string all_of_cluster(std::string_view cluster_id) { return within(cluster_id, ""); }
+std::string_view cluster_of(std::string_view key) {
+  const std::size_t end = key.starts_with("c/") ? key.find('/', 2) : std::string_view::npos;
+  return end == std::string_view::npos ? std::string_view() : key.substr(2, end - 2);
+}
 std::string seq(std::string_view cluster_id) { return within(cluster_id, "seq"); }
 std::string addresses(std::string_view block) { return join(kAddresses, block) + '/'; }
 std::string addresses(std::string_view block, std::string_view cluster_id) { return join(addresses(block), cluster_id); }
@@ -93,13 +97,9 @@ std::string reg_security(std::string_view cluster_id, std::string_view path) {
   return within(cluster_id, "sec/", fold_case(path), "\x01");
 }
 
-std::string called(std::string_view cluster_id, ObjectKind kind, std::string_view name) {
-  return within(cluster_id, "called/", folded_holder(kind), "/", fold_case(name), std::string_view("\0", 1));
-}
-
 std::string batch(std::string_view cluster_id) { return within(cluster_id, "seq/batch"); }
 std::string roll(std::string_view cluster_id) { return within(cluster_id, "members"); }
-std::string needed(std::string_view cluster_id) { return within(cluster_id, "needed"); }
+std::string indexes(std::string_view cluster_id) { return within(cluster_id, "index/"); }
 
 std::string run_nodes(std::string_view cluster_id) { return within(cluster_id, kRunNodes); }
 std::string run_groups(std::string_view cluster_id) { return within(cluster_id, kRunGroups); }

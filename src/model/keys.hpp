@@ -1,11 +1,11 @@
 #pragma once
 // Where things stand in the store.
 //
-//   seq                                 moves with every change of what clusters or attempts there are
+//   seq                                 moves with every change of what clusters or attempts there are; see signature.hpp
 //   names/<NAME>                        cluster of that name
 //   hosts/<NODE>                        cluster that has, or whose attempt has reserved, the node; IP addresses of the node
 //   clusters/<cluster>                  its name and stage
-//   addresses                           moves with seq while addresses/ is complete: a version that does not keep it leaves it behind
+//   addresses                           released libraries only: moves with seq while they find addresses/ complete
 //   addresses/<block>                   all of 256 neighbouring IP addresses are taken
 //   addresses/<block>/<cluster>         who in the cluster has which of them
 //   attempts/<attempt>                  a setup call under way, by the id its owner holds
@@ -21,14 +21,14 @@
 //   site/lock/<name>                    the shift that may run an address, a name or a program, see src/runner/core/locks.hpp
 //   site/interfaces/<NODE>              the interfaces that the machine has
 //   owners/, site, site/keeper          on several machines: not the model's, but the store's and the daemon's
-//   c/<cluster>/seq                     moves with every change of the cluster
+//   c/<cluster>/seq                     moves with every change of the cluster; see signature.hpp
 //   c/<cluster>/seq/batch               the commands of the last batch, for those who follow batches; beside seq, as both
 //                                       are written together
 //   c/<cluster>/seq/batch/replaced      the implied values that the last such batch has replaced, see registry/registry.hpp
 //   c/<cluster>/addresses               the blocks in which it has addresses
-//   c/<cluster>/members                 of a cluster of many nodes: their votes, see state/nodes/roll.hpp
-//   c/<cluster>/needed                  moves with the key GroupDependencies while needed/ is complete
-//   c/<cluster>/needed/<provider>       0x00, id of a group or set that depends on it
+//   c/<cluster>/members, needed         released libraries only: indexes that they validate themselves
+//   c/<cluster>/index/<index>/<term>    0x00, the end of the key of a row that has the term; see indexes.hpp
+//   c/<cluster>/index/<index>#<term>    how many rows have it, in decimal digits
 //   c/<cluster>/reg/...                 the cluster registry: keys with their values
 //   c/<cluster>/val/...                 values of keys that have too many for their record; behind 0x00, marks of implied
 //                                       values that were deleted, see registry/implied.hpp
@@ -82,6 +82,7 @@ std::string cluster(std::string_view cluster_id);
 std::string attempt(std::string_view attempt_id);
 
 std::string all_of_cluster(std::string_view cluster_id);   // prefix of everything of it
+std::string_view cluster_of(std::string_view key);         // the id in such a key; empty for any other key
 std::string seq(std::string_view cluster_id);
 std::string addresses(std::string_view block);             // prefix
 std::string addresses(std::string_view block, std::string_view cluster_id);
@@ -103,10 +104,9 @@ std::vector<std::string> reg_subtree(std::string_view cluster_id, std::string_vi
 std::string reg_value(std::string_view cluster_id, std::string_view path, std::string_view value);
 std::string reg_values(std::string_view cluster_id, std::string_view path);     // prefix of the values of a key
 std::string reg_security(std::string_view cluster_id, std::string_view path);
-std::string called(std::string_view cluster_id, ObjectKind kind, std::string_view name);   // prefix of ids
 std::string batch(std::string_view cluster_id);
 std::string roll(std::string_view cluster_id);
-std::string needed(std::string_view cluster_id);
+std::string indexes(std::string_view cluster_id);          // prefix
 
 std::string run_nodes(std::string_view cluster_id);        // prefixes of run-time states
 std::string run_groups(std::string_view cluster_id);

@@ -22,7 +22,6 @@ Status rename(Context context, const std::string& cluster_id, ObjectKind kind, c
     if (!record) return missing;
     if (const Status free = may_be_called(tx, cluster_id, kind, name, id); !free)
       return free.error() == Error::ObjectAlreadyExists ? Status(Error::AlreadyExists) : free;
-    move_name(tx, cluster_id, kind, id, record->text("Name"), name);
     if (follow) follow(tx, cluster_id, record->text("Name"), name);
     record->set_text("Name", name);
     tx.write(key, *record);

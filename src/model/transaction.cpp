@@ -27,11 +27,6 @@ std::size_t size_of(const store::Op& op) {
   return 0;
 }
 
-std::string make_signature(Random& random) {
-  const std::uint64_t bits = random.next();
-  return std::string(reinterpret_cast<const char*>(&bits), sizeof bits);
-}
-
 bool is_transient(Error error) { return error == Error::Busy || error == Error::OutcomeUnknown; }
 
 }  // namespace
@@ -182,16 +177,6 @@ std::optional<Value> Transaction::read_value(const std::string& key) {
 
 bool Transaction::has_scope(std::string_view key) const { return std::find(scopes_.begin(), scopes_.end(), key) != scopes_.end(); }
 
-bool Transaction::has_address_index() {
-  const std::string seq(keys::kSeq), index(keys::kAddressesSeq);
-  foresee({seq, index});
-  const auto modified = [this](const std::string& key) {
-    const Row* const kv = stored(key);
-    return kv ? kv->mod_rev : 0;
-  };
-  return modified(seq) == modified(index);
-}
-
 // What this transaction has written there itself is not among them.
 std::vector<std::string> Transaction::first_keys(const std::string& from, const std::string& end, std::size_t limit) {
   std::vector<std::string> keys;
@@ -228,11 +213,6 @@ store::Revision Transaction::rely_on(const std::string& key) {
   return relied_on_[key] = kv ? kv->mod_rev : 0;
 }
 
-store::Revision Transaction::revision_of(const std::string& scope) const {
-  const auto found = std::find_if(seqs_.begin(), seqs_.end(), [&](const Seq& seq) { return seq.key == scope; });
-  return found == seqs_.end() ? 0 : found->mod_rev;
-}
-
 std::optional<std::vector<std::string>> Transaction::changed_below(const std::string& prefix) const {
   const auto below = erased_prefixes_.lower_bound(prefix);
   if (erased(prefix) || (below != erased_prefixes_.end() && below->starts_with(prefix))) return std::nullopt;
@@ -243,8 +223,8 @@ std::optional<std::vector<std::string>> Transaction::changed_below(const std::st
 }
 
 // What is stored and what this transaction has written, both in order.
-std::vector<std::pair<std::string, Record>> Transaction::list(const std::string& prefix) {
-  std::vector<std::pair<std::string, Record>> records;
+Rows Transaction::list(const std::string& prefix) {
+  Rows records;
   const auto add = [&](const std::string& key, std::string_view bytes) {
     auto record = decode(bytes);
     if (record) records.emplace_back(key, std::move(*record));
@@ -266,12 +246,16 @@ std::vector<std::pair<std::string, Record>> Transaction::list(const std::string&
   return records;
 }
 
-void Transaction::write(const std::string& key, const Record& record) {
-  writes_[key] = encode(record, now_);
+void Transaction::put(const std::string& key, std::optional<std::string> bytes) {
+  writes_[key] = std::move(bytes);
+  scans_of_writes_.clear();
 }
-void Transaction::erase(const std::string& key) { writes_[key] = std::nullopt; }
+
+void Transaction::write(const std::string& key, const Record& record) { put(key, encode(record, now_)); }
+void Transaction::erase(const std::string& key) { put(key, std::nullopt); }
 
 void Transaction::erase_all(const std::string& prefix) {
+  scans_of_writes_.clear();
   auto first = writes_.lower_bound(prefix), last = first;
   while (last != writes_.end() && last->first.starts_with(prefix)) ++last;
   writes_.erase(first, last);
@@ -285,6 +269,7 @@ void Transaction::erase_all(const std::string& prefix) {
 void Transaction::write_ahead(const std::string& key, const Record& record) {
   if (has_parts_) return write(key, record);
   ahead_.push_back(store::Put{key, encode(record, now_)});
+  write_names_ahead(key, record);
 }
 void Transaction::erase_ahead(const std::string& key) {
   if (has_parts_) return erase(key);
@@ -296,8 +281,6 @@ Status Transaction::open(const Foreseen& foreseen) {
   for (const auto& scope : scopes_) reads.then.push_back(store::Range{scope, "", 1});
   for (const auto& key : foreseen.keys) reads.then.push_back(store::Range{key, "", 1});
   for (const auto& prefix : foreseen.prefixes) reads.then.push_back(store::below(prefix));
-  const bool global = has_scope(keys::kSeq);
-  if (global) reads.then.push_back(store::Range{std::string(keys::kAddressesSeq), "", 1});
   auto answer = context_.store.txn(reads);
   if (!answer) return answer.error();
   auto response = answer->responses.begin();
@@ -310,7 +293,6 @@ Status Transaction::open(const Foreseen& foreseen) {
   as_of_ = answer->revision;
   for (const auto& key : foreseen.keys) know(key, next());
   for (const auto& prefix : foreseen.prefixes) foreseen_prefixes_[prefix] = std::move(next());
-  if (global) know(keys::kAddressesSeq, next());
   return {};
 }
 
@@ -339,17 +321,21 @@ Result<Transaction::Outcome> Transaction::confirm_with_origin() {
 }
 
 // One guarded transaction: it happens exactly when no scope has moved.
-Result<Transaction::Outcome> Transaction::submit(std::vector<store::Op> ops, bool durable) {
+Result<Transaction::Outcome> Transaction::submit(std::vector<store::Op> ops, bool is_last) {
   const std::string signature = make_signature(context_.random);
   store::Txn txn;
-  txn.durable = durable;
+  txn.durable = is_last && durable_;   // what comes last makes all durable
   for (const auto& seq : seqs_)
     txn.guards.push_back({seq.key, "", store::Guard::Target::ModRev, store::Guard::Cmp::Eq, seq.mod_rev, ""});
   for (const auto& [key, mod_rev] : relied_on_) txn.guards.push_back({.key = key, .number = mod_rev});
   store::add_library_mark(txn);
   txn.then = std::move(ops);
-  for (const auto& seq : seqs_)
-    if (!erased(seq.key)) txn.then.push_back(store::Put{seq.key, signature});
+  for (const auto& seq : seqs_) {
+    if (erased(seq.key)) continue;
+    const auto changed = is_last ? coverages_.find(seq.key) : coverages_.end();
+    const auto coverage = changed != coverages_.end() ? changed->second : stored_coverage(seq.key);
+    txn.then.push_back(store::Put{seq.key, with_coverage(signature, coverage)});
+  }
   const auto last = std::chrono::steady_clock::now() + kLongestDoubt;
   const auto may_ask = [&](int question) {
     return context_.store.is_replicated() ? std::chrono::steady_clock::now() < last : question < kMaxQuestions;
@@ -385,7 +371,7 @@ Result<Transaction::Outcome> Transaction::outcome_of(const std::string& signatur
     const auto history = context_.store.watch(seq.key, "", as_of_ + 1);
     if (!history) return history.error();
     const auto next = (*history)->next(0);
-    if (next && next->events.front().kv.value == signature) return done(next->revision);
+    if (next && next->events.front().kv.value.starts_with(signature)) return done(next->revision);
     if (!next && next.error() != Error::WaitTimeout) return next.error();
   }
   return Outcome::Moved;
@@ -421,10 +407,18 @@ Result<Transaction::Outcome> Transaction::commit() {
     if (write.mapped()) ops.push_back(store::Put{std::move(write.key()), std::move(*write.mapped())});
     else ops.push_back(store::Delete{std::move(write.key()), ""});
   }
-  const bool keeps_index = has_scope(keys::kSeq) && (makes_address_index_ || has_address_index());
   const std::size_t spare = 2 * seqs_.size() + relied_on_.size() + 3 + (context_.store.is_replicated() ? kGuardsOfDaemon : 0);
   std::size_t bytes = 16 * 1024;                      // keys and signatures of the scopes
   for (const auto& op : ops) bytes += size_of(op);
+  std::size_t index_bytes = 0;
+  for (const auto& op : index_ops_) index_bytes += size_of(op);
+  for (const auto& [scope, coverage] : coverages_) index_bytes += coverage ? coverage->next.size() : 0;
+  if (ops.size() + index_ops_.size() + spare < store::kMaxOps && bytes + index_bytes <= store::kMaxTxnBytes) {
+    ops.insert(ops.end(), index_ops_.begin(), index_ops_.end());
+    bytes += index_bytes;
+  } else {
+    give_up_indexes();
+  }
   const std::size_t count = ops.size() + spare;
   const auto refuse = [](bool by_rows) {
     return limit::exceeded(Error::NoSystemResources, "The change writes",
@@ -440,7 +434,7 @@ Result<Transaction::Outcome> Transaction::commit() {
       if (piece.empty()) return refuse(false);
       std::vector<store::Op> sent;
       sent.swap(piece);
-      auto outcome = submit(std::move(sent), false);   // what comes last makes it durable
+      auto outcome = submit(std::move(sent), false);
       if (!outcome || *outcome == Outcome::Moved) return outcome;
       bytes = 16 * 1024;
       for (const auto& kept : ops) bytes += size_of(kept);
@@ -451,8 +445,7 @@ Result<Transaction::Outcome> Transaction::commit() {
   ahead_.clear();
   ops.insert(ops.begin(), std::make_move_iterator(piece.begin()), std::make_move_iterator(piece.end()));
   if (ops.empty()) return Outcome::Done;
-  if (keeps_index) ops.push_back(store::Put{std::string(keys::kAddressesSeq), ""});
-  return submit(std::move(ops), durable_);
+  return submit(std::move(ops), true);
 }
 
 Status Transaction::run_part(const std::vector<std::string>& scopes, const Body& body, const Foreseen& foreseen) {
@@ -473,6 +466,7 @@ Status Transaction::repeat(Context context, const std::vector<std::string>& scop
   if (context.whole) return context.whole->run_part(scopes, body, foreseen);
   const bool replicated = context.store.is_replicated();
   bool caught_up = !replicated || purpose == Purpose::Read;   // a later run reads a state that was the newest during this call
+  bool has_room = true;   // for indexes: a change that frees space must work in a store that is full
   Turn turn(context.store, context.random, scopes);
   for (int runs = 0; runs < kMaxRuns; ++runs) {
     if (replicated && purpose == Purpose::Change) {
@@ -483,6 +477,7 @@ Status Transaction::repeat(Context context, const std::vector<std::string>& scop
     Status result;
     try {
       result = body(transaction);
+      if (result && transaction.has_changes()) transaction.keep_indexes(has_room);
     } catch (const Moved&) {
       continue;
     }
@@ -491,6 +486,11 @@ Status Transaction::repeat(Context context, const std::vector<std::string>& scop
     if (!commits && std::exchange(caught_up, true)) return result;   // all that was read was true at once, by look_up()
     if (commits && !turn.ticket().empty()) transaction.erase(turn.ticket());
     const auto outcome = commits ? transaction.commit() : transaction.confirm_with_origin();
+    if (outcome.error() == Error::DiskFull && !transaction.index_ops_.empty()) {
+      cause::forget();
+      has_room = false;
+      continue;
+    }
     if (!outcome) return outcome.error();
     if (*outcome == Outcome::Moved) continue;
     if (!commits) return result;

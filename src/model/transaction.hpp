@@ -24,7 +24,9 @@
 #include "base/clock.hpp"
 #include "base/guid.hpp"
 #include "base/result.hpp"
+#include "model/indexes.hpp"
 #include "model/record.hpp"
+#include "model/signature.hpp"
 #include "store/read_session.hpp"
 #include "store/store.hpp"
 
@@ -35,7 +37,8 @@ struct Simulation;
 namespace clus::model {
 
 class Transaction;
-struct Memo;
+
+using Rows = std::vector<std::pair<std::string, Record>>;   // with their keys
 
 struct Context {
   store::Store& store;
@@ -49,8 +52,6 @@ struct Context {
 
   // The program only does what is due. Groups go by the configuration that they keep, not by `simulation`.
   bool only_looks = false;
-
-  Memo* memo = nullptr;   // state/memo.hpp; null: nothing is remembered
 };
 
 // What a body is going to read, as far as that is known before: it is read at once, together with the scopes.
@@ -62,7 +63,7 @@ class Transaction {
  public:
   // Reading. After a failure every read finds nothing, and the failure is what the transaction returns.
   std::optional<Record> read(const std::string& key);
-  std::vector<std::pair<std::string, Record>> list(const std::string& prefix);   // ordered by key
+  Rows list(const std::string& prefix);   // ordered by key
   std::vector<std::string> first_keys(const std::string& from, const std::string& end, std::size_t limit);   // in order
   bool any(const std::string& prefix);
   store::Revision created(const std::string& key);   // the revision at which a key that is stored came to be; 0: it is not
@@ -71,10 +72,15 @@ class Transaction {
   // revision of its last change; 0: it is missing.
   store::Revision rely_on(const std::string& key);
 
-  // For what is remembered between transactions: the revision of the last commit of a scope, 0 if it is none of this one; and the
-  // keys below a prefix that this one has written or erased, nothing if it has erased by a prefix there.
+  // The rows that have one of the terms, ordered by key; and how many rows have each term of a counted index. These include
+  // what this transaction has written. While an index is incomplete, they read all its rows once.
+  Rows find(const Index& index, const std::string& cluster_id, const Terms& terms);
+  std::vector<std::string> find_keys(const Index& index, const std::string& cluster_id, const Terms& terms);
+  std::map<std::string, std::int64_t> count(const Index& index, const std::string& cluster_id);
+
   const Context& context() const { return context_; }
-  store::Revision revision_of(const std::string& scope) const;
+
+  // The keys below a prefix that this transaction has written or erased; nothing if it has erased by a prefix there.
   std::optional<std::vector<std::string>> changed_below(const std::string& prefix) const;
 
   // What is going to be read one by one is read at once.
@@ -83,12 +89,12 @@ class Transaction {
 
   // One value of the registry that stands in a row of its own.
   std::optional<Value> read_value(const std::string& key);
-  void write_value(const std::string& key, const Value& value) { writes_[key] = encode_value(value); }
+  void write_value(const std::string& key, const Value& value) { put(key, encode_value(value)); }
 
   // What is stored by itself, not as a record.
   std::optional<std::string> read_bytes(const std::string& key);
   bool exists(const std::string& key) { return bytes_of(key).has_value(); }
-  void write_bytes(const std::string& key, std::string bytes) { writes_[key] = std::move(bytes); }
+  void write_bytes(const std::string& key, std::string bytes) { put(key, std::move(bytes)); }
 
   // Writing; reads of the same transaction see it.
   void write(const std::string& key, const Record& record);
@@ -96,14 +102,14 @@ class Transaction {
   void erase_all(const std::string& prefix);   // what is written below the prefix afterwards stays
 
   // The same for what nobody can see before the last write of this transaction: it may go ahead in transactions of its
-  // own when all is too much for one.
+  // own when all is too much for one. Such a row is new, and in no index but that of names.
   void write_ahead(const std::string& key, const Record& record);
   void erase_ahead(const std::string& key);
 
-  // Whether all who wrote keys::kSeq have kept addresses/, too. One that has made it complete says so; what it writes counts
-  // from the commit on.
-  bool has_address_index();
-  void has_made_address_index() { makes_address_index_ = true; }
+  // Returns whether all indexes of a scope are complete. That of keys::kSeq is addresses/, which the caller rebuilds; what it
+  // writes counts from the commit on.
+  bool has_indexes(const std::string& scope);
+  void has_rebuilt_indexes(const std::string& scope) { coverages_[scope] = Coverage{}; }
 
   // Nobody is told of what this transaction writes before a later one has made it durable, or whoever finds it undone does
   // it again: it need not be durable by itself.
@@ -133,6 +139,8 @@ class Transaction {
   struct Row { std::string_view value; store::Revision create_rev = 0, mod_rev = 0; };   // a null value: the key is missing
 
   struct Moved;
+  struct IndexChange;
+  using KeysByTerm = std::multimap<std::string, std::string>;
 
   Status open(const Foreseen& foreseen);
   Status run_part(const std::vector<std::string>& scopes, const Body& body, const Foreseen& foreseen);
@@ -152,10 +160,25 @@ class Transaction {
   Result<Outcome> confirm_with_origin();           // the same of what other machines have changed by now
   bool has_changes() const { return !writes_.empty() || !erased_prefixes_.empty() || !ahead_.empty(); }
   Result<Outcome> commit();
-  Result<Outcome> submit(std::vector<store::Op> ops, bool durable);
+  Result<Outcome> submit(std::vector<store::Op> ops, bool is_last);
   Result<Outcome> outcome_of(const std::string& signature);
   Outcome done(store::Revision revision);
   void fail(Error error) { if (error_ == Error::None) error_ = error; }
+  void put(const std::string& key, std::optional<std::string> bytes);
+
+  // transaction_indexes.cpp
+  std::optional<Coverage> stored_coverage(const std::string& scope);
+  bool is_complete(const Index& index, const std::string& cluster_id);
+  const KeysByTerm& scanned(const Index& index, const std::string& cluster_id);
+  const KeysByTerm& written(const Index& index, const std::string& cluster_id);
+  void follow_writes(IndexChange& change, const std::function<bool(std::string_view row)>& is_covered);
+  bool rebuild(IndexChange& change, std::string& next, std::size_t& room);
+  void put_down(const IndexChange& change);
+  Coverage keep_rebuilt_indexes(const std::string& cluster_id);
+  void keep_names(const std::string& cluster_id);
+  void keep_indexes(bool may_grow);                // after the body. Without `may_grow` it gives up all but the names
+  void give_up_indexes();                          // what keep_indexes() has prepared does not fit
+  void write_names_ahead(const std::string& key, const Record& record);
 
   Context context_;
   Purpose purpose_;
@@ -172,10 +195,12 @@ class Transaction {
   std::map<std::string, std::optional<std::string>> writes_;   // nullopt: erased
   std::set<std::string> erased_prefixes_;                      // none of which begins with another
   std::vector<store::Op> ahead_;
+  std::map<std::string, KeysByTerm> scans_, scans_of_writes_;  // by the prefix of an index's entries
+  std::vector<store::Op> index_ops_;
+  std::map<std::string, std::optional<Coverage>> coverages_;   // by scope, where the commit changes it
   std::vector<Line> lines_;
   bool durable_ = true;
   bool has_parts_ = false;                                     // then nothing is left to an earlier or later commit
-  bool makes_address_index_ = false;
   Error error_ = Error::None;
 };
 

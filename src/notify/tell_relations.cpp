@@ -6,7 +6,7 @@
 #include "base/text.hpp"
 #include "model/enumerate.hpp"
 #include "model/resources/dependencies.hpp"
-#include "model/state/dependencies/dependency.hpp"
+#include "model/dependency.hpp"
 #include "notify/tell.hpp"
 
 namespace clus::notify {

@@ -241,7 +241,7 @@ Result<bool> create_at_once(const Environment& environment, const model::Plan& p
   const auto unseen = store::make_memory_owners();
   bool tried = false;
   const Status made = model::run(environment.model(), {std::string(model::keys::kSeq)}, [&](model::Transaction& tx) -> Status {
-    tried = tx.has_address_index() && PhaseFaults::has_none_for_create(tx, plan.name);
+    tried = has_address_index(tx) && PhaseFaults::has_none_for_create(tx, plan.name);
     if (!tried) return {};
     const Environment inside{environment.store, *unseen, environment.random, environment.clock, environment.config,
                              environment.simulation, &tx, environment.of_machines};

@@ -12,11 +12,11 @@ clus_test(model_tests
           registry/registry_test.cpp resources/dependencies_test.cpp resources/resource_types_test.cpp
           state/addresses/address_index_test.cpp state/addresses/address_resources_test.cpp
           state/addresses/addresses_test.cpp state/cluster_test.cpp state/dependencies/dependency_graph_test.cpp
-          state/dependencies/dependency_test.cpp state/groups/agenda_test.cpp state/groups/group_rows_test.cpp
-          state/groups/start_order_test.cpp state/nodes/quorum_test.cpp state/nodes/roll_test.cpp
+          state/groups/agenda_test.cpp state/groups/group_rows_test.cpp
+          state/groups/start_order_test.cpp state/nodes/quorum_test.cpp state/nodes/votes_test.cpp
           state/objects/common_properties_test.cpp state/objects/key_values_test.cpp
-          state/objects/object_names_test.cpp state/objects/status_test.cpp state/resources/disk_cache_test.cpp
-          state/resources/requirements_test.cpp state/resources/standard_types_test.cpp state/row_index_test.cpp
-          transaction_test.cpp turn_test.cpp
+          state/objects/object_names_test.cpp state/objects/status_test.cpp state/resources/virtual_disks_test.cpp
+          state/resources/requirements_test.cpp state/resources/standard_types_test.cpp
+          dependency_test.cpp indexes_test.cpp transaction_test.cpp turn_test.cpp
   USES clus_model clus_public)
 set_tests_properties(model_tests PROPERTIES COST 200)   # the longest of all under sanitizers: it begins first

@@ -10,7 +10,8 @@ find_package(SQLite3 QUIET)  # which it takes from the system; without one it ge
 if(NOT SQLite3_FOUND)
   set(sqlite -DSQLite3_INCLUDE_DIR=${PROJECT_BINARY_DIR}/sqlite -DSQLite3_LIBRARY=$<TARGET_FILE:deps_sqlite>)
 endif()
-foreach(commit 6cacc0e0be543a5e7ccdb02989d797fbb9aa7163 e3a016d19d961e5c6bc3c569b8d6b513e11cd00e)
+foreach(commit 6cacc0e0be543a5e7ccdb02989d797fbb9aa7163 e3a016d19d961e5c6bc3c569b8d6b513e11cd00e
+               f50252679b4ff62d57822e7aca850710972d570e)
   string(SUBSTRING ${commit} 0 7 release)
   add_test(NAME old_version.library_${release}
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/build_library.sh ${PROJECT_SOURCE_DIR} ${commit} ${old_libraries}/${release}
@@ -19,11 +20,11 @@ foreach(commit 6cacc0e0be543a5e7ccdb02989d797fbb9aa7163 e3a016d19d961e5c6bc3c569
     FIXTURES_SETUP old_library SKIP_RETURN_CODE 77 TIMEOUT 1800 PROCESSORS 2 COST 200)
 endforeach()
 
-add_executable(old_version_neighbour neighbour.cpp)
+add_executable(old_version_neighbour neighbour.cpp random_changes.cpp)
 target_link_libraries(old_version_neighbour PRIVATE clusapi clus_options ${CMAKE_DL_LIBS})
 target_compile_options(old_version_neighbour PRIVATE ${test_options})
 
-clus_test(old_version_tests SOURCES ../child.cpp large_values_test.cpp neighbours_test.cpp orders_test.cpp real_clusters_test.cpp USES clus_engine clus_public deps::sqlite)
+clus_test(old_version_tests SOURCES ../child.cpp indexes_test.cpp large_values_test.cpp neighbours_test.cpp orders_test.cpp real_clusters_test.cpp USES clus_engine clus_public deps::sqlite)
 add_dependencies(old_version_tests old_version_neighbour)
 target_compile_definitions(old_version_tests PRIVATE
   CLUS_NEIGHBOUR="$<TARGET_FILE:old_version_neighbour>" CLUS_OLD_LIBRARIES="${old_libraries}")

@@ -5,6 +5,7 @@
 //     create | open [CLUSTER]   "k" if it is not named; from then on it is told of changes
 //     write COUNT      so many more
 //     flood            writes on, with a line for each, until it is killed
+//     random SEED COUNT   makes so many random changes, with a line for each
 //     has WHO          the value and the number of groups of the one who writes as WHO
 //     told WHO COUNT   waits until it has been told of so many writes of WHO: of each value and each group, in their order
 //     large NAME       sets the value NAME of the root key to 1 MiB
@@ -21,6 +22,7 @@
 #include <vector>
 
 #include "../lifecycle/linked_api.hpp"
+#include "random_changes.hpp"
 
 namespace clus::old_version {
 namespace {
@@ -59,6 +61,7 @@ class Neighbour {
     if (verb == "large") return words >> who, set_large(who);
     if (verb == "size") return words >> who, size_of(who);
     if (verb == "flood") return flood();
+    if (verb == "random") return words >> who >> count, change(std::stoul(who), count);
     if (verb == "has") return words >> who, has(who);
     if (verb == "told") return words >> who >> count, told(who, count);
     return on_role(verb);
@@ -139,6 +142,15 @@ class Neighbour {
     std::string answer = write_one();
     for (; answer == kOk; answer = write_one()) std::cout << written_ << std::endl;
     return answer;
+  }
+
+  std::string change(std::mt19937::result_type seed, unsigned count) const {
+    std::mt19937 random(seed);
+    for (unsigned i = 1; i <= count; ++i) {
+      change_at_random(cluster_, random);
+      if (i < count) std::cout << kOk << std::endl;
+    }
+    return kOk;
   }
 
   std::string has(const std::string& who) const {

@@ -53,8 +53,7 @@ Plan plan_name_resource(Transaction& tx, Context context, const std::string& clu
   plan.name = wanted.name;
   plan.name_resource = wanted.resource;
   plan.name_resource_id = make_guid(context.clock, context.random);
-  for (const auto& [key, group] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Group)))
-    if (plan.core_group_id.empty() && group.number("GroupType") == kGroupTypeCore) plan.core_group_id = group.name;
+  plan.core_group_id = group_of_type(tx, cluster_id, kGroupTypeCore);
   if (wanted.resource == NameResource::NetworkName) plan_leased_addresses(tx, context, plan);
   return plan;
 }

@@ -94,7 +94,7 @@ Result<Reservation> reserve(Context context, const Plan& plan) {
     foreseen.keys.push_back(key);      // the last three are not there yet: as that is known from now on, form() asks no disk
   bool wants_index = false;
   const auto body = [&](Transaction& tx) -> Status {
-    if (!wants_index && !tx.has_address_index()) {
+    if (!wants_index && !has_address_index(tx)) {
       wants_index = true;
       return Error::InvalidState;
     }

@@ -131,10 +131,7 @@ class Layout {
     key.set_text("Name", name);
     key.set_text("Adapter", laid.adapter);
     set_address(key, address);
-    if (!old) return write_object(tx_, cluster_id_, ObjectKind::Interface, key);
-    if (key == old.mapped()) return;
-    move_name(tx_, cluster_id_, ObjectKind::Interface, key.name, old.mapped().text("Name"), name);
-    tx_.write(keys::reg_object(cluster_id_, ObjectKind::Interface, key.name), key);
+    if (!old || key != old.mapped()) write_object(tx_, cluster_id_, ObjectKind::Interface, key);
   }
 
   Transaction& tx_;

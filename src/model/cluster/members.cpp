@@ -16,11 +16,10 @@
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/groups/waiting.hpp"
-#include "model/state/nodes/changed_nodes.hpp"
 #include "model/state/nodes/machines.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/real_networks.hpp"
-#include "model/state/nodes/roll.hpp"
+#include "model/state/nodes/votes.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/object_pages.hpp"
 #include "model/state/objects/objects.hpp"
@@ -126,13 +125,10 @@ bool concerns_a_group(Transaction& tx, const std::string& cluster_id, const std:
 
 // One more node cannot cost a cluster its quorum. So unless a group has a use for it, only the votes change.
 void node_has_joined(Transaction& tx, Context context, const std::string& cluster_id, std::uint32_t number) {
-  if (tx.read(keys::cluster(cluster_id)).value_or(Record{}).number(value::kNextNode) > kManyNodes) {
-    std::vector<Voter> nodes = voters_by_roll(tx, context.store, cluster_id, number);
-    write_roll(tx, cluster_id, nodes);
-    if (has_quorum(tx, cluster_id) && !concerns_a_group(tx, cluster_id, nodes, number)) {
-      (void)count_votes(tx, cluster_id, std::move(nodes));
-      return;
-    }
+  std::vector<Voter> nodes = read_voters(tx, cluster_id);
+  if (has_quorum(tx, cluster_id) && !concerns_a_group(tx, cluster_id, nodes, number)) {
+    (void)count_votes(tx, cluster_id, std::move(nodes));
+    return;
   }
   nodes_are_up(tx, context, cluster_id, {number});
 }
@@ -161,7 +157,7 @@ Result<std::uint32_t> add_member(Context context, const std::string& cluster_id,
     if (!cluster) return cluster.error();
     if (tx.read(keys::host(node))) return Error::NodeAlreadyMember;
     if (is_name_of(tx, cluster_id, node)) return Error::InvalidName;
-    const NewNumber taken = take_node_number(tx, context.store, cluster_id, std::move(*cluster));
+    const NewNumber taken = take_node_number(tx, cluster_id, std::move(*cluster));
     number = taken.number;
 
     Record host{node, {}};

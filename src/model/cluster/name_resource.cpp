@@ -3,13 +3,12 @@
 #include "model/keys.hpp"
 #include "model/look.hpp"
 #include "model/names.hpp"
+#include "model/state/resources/resource_rows.hpp"
 
 namespace clus::model {
 namespace {
 
 bool is_called(Transaction& tx, const std::string& cluster_id, const Record& resource, const std::string& name) {
-  const std::string type = resource.text("Type");
-  if (!same_name(type, "Network Name") && !same_name(type, "Distributed Network Name")) return false;
   const auto parameters = tx.read(keys::reg_parameters(cluster_id, resource.name));
   return parameters && name_key(parameters->text("Name")) == name_key(name);
 }
@@ -45,7 +44,7 @@ Status check_new_name(Context context, const std::string& cluster_id, const std:
   return run(context, {std::string(keys::kSeq), keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     if (tx.read(keys::name(name))) return Error::ClusterNameExists;
     if (tx.read(keys::host(name))) return Error::ObjectAlreadyExists;
-    for (const auto& [key, resource] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Resource)))
+    for (const auto& [key, resource] : resources_of_types(tx, cluster_id, {"Network Name", "Distributed Network Name"}))
       if (is_called(tx, cluster_id, resource, name)) return Error::ObjectAlreadyExists;
     return {};
   });

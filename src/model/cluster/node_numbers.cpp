@@ -8,15 +8,15 @@
 #include "model/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/node_rows.hpp"
-#include "model/state/nodes/roll.hpp"
 
 namespace clus::model {
 namespace {
 
 // An add or an eviction that is under way keeps its number, because it is undone or ended by that number.
-std::uint32_t lowest_free_number(Transaction& tx, store::Store& store, const std::string& cluster_id) {
+std::uint32_t lowest_free_number(Transaction& tx, const std::string& cluster_id) {
   std::vector<std::uint32_t> taken;
-  for (const Voter& node : voters_by_roll(tx, store, cluster_id)) taken.push_back(node.number);
+  const std::string rows = keys::run_nodes(cluster_id);
+  for (const std::string& key : tx.first_keys(rows, store::prefix_end(rows), 0)) taken.push_back(number_at(key));
   for (const auto& [key, attempt] : tx.list(std::string(keys::kAttempts))) {
     if (attempt.text(value::kCluster) != cluster_id) continue;
     const std::uint32_t kept = attempt.number(value::kNumber);
@@ -69,8 +69,8 @@ void forget_former_node(Transaction& tx, const std::string& cluster_id, std::uin
 }  // namespace
 
 // NextNode goes on counting, because released versions take it as the next number.
-NewNumber take_node_number(Transaction& tx, store::Store& store, const std::string& cluster_id, Record cluster) {
-  const NewNumber taken{lowest_free_number(tx, store, cluster_id), cluster.number(value::kNextNode, 1)};
+NewNumber take_node_number(Transaction& tx, const std::string& cluster_id, Record cluster) {
+  const NewNumber taken{lowest_free_number(tx, cluster_id), cluster.number(value::kNextNode, 1)};
   cluster.set_number(value::kNextNode, taken.serial + 1);
   tx.write(keys::cluster(cluster_id), cluster);
   if (taken.number != taken.serial) forget_former_node(tx, cluster_id, taken.number);

@@ -95,58 +95,19 @@ const NodeView* ClusterView::first_running() const {
 
 namespace {
 
-// Where each stands in a request. The nodes come last, so that they can be left out.
-enum ViewPart : std::size_t { kCommitPart, kClusterPart, kRootPart, kAgendaPart, kQuorumPart, kNodeKeysPart, kNodeRowsPart };
-
-store::Txn reads_without_nodes(const std::string& cluster_id) {
-  store::Txn reads;
-  reads.then = {store::Range{keys::seq(cluster_id), "", 1}, store::Range{keys::cluster(cluster_id), "", 1},
-                store::Range{keys::reg(cluster_id, ""), "", 1}, first_on_agenda(cluster_id),
-                store::Range{keys::run_quorum(cluster_id), "", 1}};
-  return reads;
-}
+// Where each stands in a request.
+enum ViewPart : std::size_t { kClusterPart, kRootPart, kAgendaPart, kQuorumPart, kNodeKeysPart, kNodeRowsPart };
 
 store::Txn reads_of(const std::string& cluster_id) {
-  store::Txn reads = reads_without_nodes(cluster_id);
-  reads.then.push_back(store::below(keys::reg_objects(cluster_id, ObjectKind::Node)));
-  reads.then.push_back(store::below(keys::run_nodes(cluster_id)));
+  store::Txn reads;
+  reads.then = {store::Range{keys::cluster(cluster_id), "", 1}, store::Range{keys::reg(cluster_id, ""), "", 1},
+                first_on_agenda(cluster_id), store::Range{keys::run_quorum(cluster_id), "", 1},
+                store::below(keys::reg_objects(cluster_id, ObjectKind::Node)), store::below(keys::run_nodes(cluster_id))};
   return reads;
 }
 
 const std::vector<store::Kv>& rows_at(const store::TxnResult& answer, std::size_t part) {
   return std::get<store::RangeResult>(answer.responses[part]).kvs;
-}
-
-SignedRevision commit_in(const store::TxnResult& answer) {
-  const auto& seq = rows_at(answer, kCommitPart);
-  return seq.empty() ? SignedRevision{} : SignedRevision{seq[0].mod_rev, seq[0].value};
-}
-
-// Returns the nodes with those of `changed` read again. Nothing: that has failed, or the cluster is not at `commit` any more.
-std::optional<std::vector<NodeView>> read_again(store::Store& store, const ClusterView& view, const std::set<std::uint32_t>& changed,
-                                                const SignedRevision& commit) {
-  if (changed.empty()) return view.nodes;
-  store::Txn reads{.then = {store::Range{keys::seq(view.id), "", 1}}};
-  for (const std::uint32_t number : changed) {
-    reads.then.push_back(store::Range{keys::reg(view.id, node_path(number)), "", 1});
-    reads.then.push_back(store::Range{keys::run_node(view.id, number), "", 1});
-  }
-  const auto answer = store.txn(reads);
-  if (!answer || commit_in(*answer) != commit) return std::nullopt;
-  std::vector<NodeView> nodes;
-  nodes.reserve(view.nodes.size() + changed.size());
-  auto kept = view.nodes.begin();
-  std::size_t part = 1;
-  for (const std::uint32_t number : changed) {
-    for (; kept != view.nodes.end() && kept->number <= number; ++kept)
-      if (kept->number != number) nodes.push_back(*kept);
-    const auto fresh = decode_nodes(rows_at(*answer, part), rows_at(*answer, part + 1));   // one, or none
-    if (!fresh) return std::nullopt;
-    nodes.insert(nodes.end(), fresh->begin(), fresh->end());
-    part += 2;
-  }
-  nodes.insert(nodes.end(), kept, view.nodes.end());
-  return nodes;
 }
 
 Result<ClusterView> decode_view(const std::string& cluster_id, const store::TxnResult& answer,
@@ -223,25 +184,13 @@ std::shared_ptr<const ClusterView> ViewCache::last() {
 Result<ViewCache::Known> ViewCache::read_all(const Context& context, const Known& before) const {
   const auto answer = context.store.txn(reads_);
   if (!answer) return answer.error();
-  Known now{before.view, marks_of(*answer), commit_in(*answer)};
+  Known now{before.view, marks_of(*answer)};
   if (before.view && now.marks == before.marks) return now;
-  auto fresh = decode_view(cluster_id_, *answer, context.clock.now());
+  const bool has_same_nodes = before.view && before.view->exists &&
+                              std::equal(now.marks.begin() + kNodeKeysPart, now.marks.end(), before.marks.begin() + kNodeKeysPart);
+  auto fresh = has_same_nodes ? decode_view(cluster_id_, *answer, before.view->nodes, context.clock.now())
+                              : decode_view(cluster_id_, *answer, context.clock.now());
   if (!fresh) return fresh.error();
-  now.view = std::make_shared<const ClusterView>(std::move(*fresh));
-  return now;
-}
-
-std::optional<ViewCache::Known> ViewCache::read_changes(const Context& context, const Known& before) const {
-  if (!before.view || before.view->nodes.size() < kManyNodes) return std::nullopt;
-  const auto answer = context.store.txn(reads_without_nodes(cluster_id_));
-  if (!answer) return std::nullopt;
-  Known now{before.view, marks_of(*answer), commit_in(*answer)};
-  const auto changed = changed_nodes(context.store, cluster_id_, before.commit, now.commit, before.view->nodes.size());
-  if (!changed) return std::nullopt;
-  if (changed->empty() && now.marks == before.marks) return now;
-  auto nodes = read_again(context.store, *before.view, *changed, now.commit);
-  auto fresh = decode_view(cluster_id_, *answer, std::move(nodes), context.clock.now());
-  if (!fresh) return std::nullopt;
   now.view = std::make_shared<const ClusterView>(std::move(*fresh));
   return now;
 }
@@ -257,8 +206,7 @@ Result<std::shared_ptr<const ClusterView>> ViewCache::get(const Context& context
   std::shared_lock reading(mutex_);
   const Known before = known_;
   reading.unlock();
-  auto followed = read_changes(context, before);
-  auto now = followed ? Result<Known>(std::move(*followed)) : read_all(context, before);
+  auto now = read_all(context, before);
   if (!now) return now.error();
   auto view = now->view;
   std::unique_lock lock(mutex_);

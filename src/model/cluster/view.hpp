@@ -10,8 +10,6 @@
 
 #include "base/cluster_types.hpp"
 #include "base/sync.hpp"
-#include "model/state/nodes/changed_nodes.hpp"
-#include "model/state/resources/disk_cache.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {
@@ -56,13 +54,11 @@ class ViewCache {
   explicit ViewCache(std::string cluster_id);
 
   // The present view. While the store has not moved this reads memory only, and while the cluster's rows are the same nothing is
-  // decoded again. Of many nodes only those are read that have changed.
+  // decoded again.
   Result<std::shared_ptr<const ClusterView>> get(const Context& context);
 
   // The view that get() has returned last, which may be old. Null: there is none yet.
   std::shared_ptr<const ClusterView> last();
-
-  Result<std::shared_ptr<const Disks>> disks(const Context& context) { return disks_.get(context, cluster_id_); }
 
   const std::string& cluster_id() const { return cluster_id_; }
 
@@ -79,15 +75,12 @@ class ViewCache {
   struct Known {
     std::shared_ptr<const ClusterView> view{};
     std::vector<Mark> marks{};                 // of the rows that it was made of
-    SignedRevision commit{};                   // of the cluster, when they were read last
   };
   Result<Known> read_all(const Context& context, const Known& before) const;
   Result<std::shared_ptr<const ClusterView>> renew(const Context& context, std::uint64_t count);
-  std::optional<Known> read_changes(const Context& context, const Known& before) const;   // nothing: all has to be read
 
   const std::string cluster_id_;
   const store::Txn reads_;
-  DiskCache disks_;
   SharedMutex mutex_;                          // of the following
   Known known_;
   std::uint64_t change_count_ = 0;             // of the store, before they were read last

@@ -39,15 +39,9 @@ Error objection(const HostedResource& chosen) {
   return chosen.resource().needs.empty() ? Error::None : Error::DependencyNotAllowed;
 }
 
-std::string core_group(Transaction& tx, const std::string& cluster_id) {
-  for (const auto& [key, group] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Group)))
-    if (group.number("GroupType") == kGroupTypeCore) return group.name;
-  return {};
-}
-
 // It goes on where the core group is.
 Status move_to_core_group(Transaction& tx, Hosting& hosting, const std::string& cluster_id, const HostedResource& chosen) {
-  const auto core = hosting.load(core_group(tx, cluster_id));
+  const auto core = hosting.load(group_of_type(tx, cluster_id, kGroupTypeCore));
   if (!core || core->id == chosen.group.id) return {};
   if (core->place.owner() != chosen.group.place.owner()) {
     if (const Status ended = hosting.withdraw(chosen); !ended) return ended;

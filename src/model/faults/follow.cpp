@@ -6,6 +6,7 @@
 #include "model/hosting/network_changes.hpp"
 #include "model/keys.hpp"
 #include "model/state/nodes/network_states.hpp"
+#include "model/state/resources/resource_rows.hpp"
 
 namespace clus::model {
 namespace {
@@ -16,12 +17,12 @@ void follow_health_faults(Transaction& tx, Context context, const std::string& c
   const auto is_of_health = [](const faults::Fault& fault) { return fault.step == faults::Step::Health; };
   if (std::none_of(changed.begin(), changed.end(), is_of_health)) return;
   Hosting hosting(tx, context, cluster_id);
-  for (const auto& stored : tx.list(keys::reg_objects(cluster_id, ObjectKind::Resource))) {
-    const Record& resource = stored.second;
-    const auto is_about_it = [&](const faults::Fault& fault) {
-      return is_of_health(fault) && fault.is_about(resource.name, resource.text("Type"));
-    };
-    if (std::any_of(changed.begin(), changed.end(), is_about_it)) hosting.put_group_of_on_agenda(resource.name);
+  for (const faults::Fault& fault : changed) {
+    if (!is_of_health(fault)) continue;
+    if (fault.kind == faults::Kind::Resource) hosting.put_group_of_on_agenda(fault.id);
+    if (fault.kind != faults::Kind::Type) continue;
+    for (const auto& [key, resource] : resources_of_types(tx, cluster_id, {fault.name}))
+      hosting.put_group_of_on_agenda(resource.name);
   }
 }
 

@@ -10,6 +10,7 @@
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/resources/dll_rows.hpp"
 #include "model/state/resources/order_rows.hpp"
+#include "model/state/resources/resource_rows.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {
@@ -29,7 +30,7 @@ class ChargeReader {
     Charges found{Setting{}};
     if (types_.empty()) return found;
     found.setting = Setting{record(keys::reg(cluster_id_, "")).text("ClusterName"), types_, nodes()};
-    for (const auto& [at, key] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::Resource)))
+    for (const auto& [at, key] : resources_of_types(tx_, cluster_id_, types_))
       if (auto charge = charge_of(key)) found.charges.emplace(key.name, std::move(charge));
     return found;
   }

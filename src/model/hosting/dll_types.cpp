@@ -16,6 +16,7 @@
 #include "model/state/objects/objects.hpp"
 #include "model/state/resources/dll_rows.hpp"
 #include "model/state/resources/real_rows.hpp"
+#include "model/state/resources/resource_rows.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {
@@ -54,12 +55,11 @@ void unmark_type(Transaction& tx, const std::string& cluster_id, Record cluster,
 // The ids of resources, by those of their groups.
 using ResourcesInGroups = std::map<std::string, std::set<std::string>>;
 
-ResourcesInGroups resources_of_types(Transaction& tx, const std::string& cluster_id,
+ResourcesInGroups resources_by_group(Transaction& tx, const std::string& cluster_id,
                                      const std::vector<std::string>& types) {
   ResourcesInGroups found;
   if (types.empty()) return found;
-  for (const auto& [at, key] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Resource))) {
-    if (!is_among(types, key.text("Type"))) continue;
+  for (const auto& [at, key] : resources_of_types(tx, cluster_id, types)) {
     if (const auto row = tx.read(keys::run_resource(cluster_id, key.name)))
       found[row->text(value::kGroup)].insert(key.name);
   }
@@ -155,7 +155,7 @@ Status hand_to_dlls(Context context, const std::string& cluster_id, const DllOff
     if (cluster == *before) return {};
     close_to_released_libraries(cluster);
     tx.write(keys::cluster(cluster_id), cluster);
-    change_runner(tx, looking, cluster_id, resources_of_types(tx, cluster_id, handed),
+    change_runner(tx, looking, cluster_id, resources_by_group(tx, cluster_id, handed),
                   is_real(cluster) ? kMachineRunner : kDllRunner);
     return {};
   });
@@ -169,7 +169,7 @@ Status supervisor_has_left(Context context, const std::string& cluster_id, const
     tx.write(keys::cluster(cluster_id), *cluster);
     drop_calls(tx, cluster_id);
     Hosting hosting(tx, looking, cluster_id);
-    change_each(hosting, resources_of_types(tx, cluster_id, cluster->list(kDllTypes)),
+    change_each(hosting, resources_by_group(tx, cluster_id, cluster->list(kDllTypes)),
                 [&](const failover::Resource& each) {
                   if (failover::is_active(each)) hosting.dispatch().deliver(each.id, report_without_dll(each));
                 });
@@ -186,7 +186,7 @@ Status forget_dll(Context context, const std::string& cluster_id, const std::str
                          "No resource DLL runs a type " + in_quotes(printable(type)) + " in this cluster.");
     if (!cluster->text(kSupervisor).empty())
       return cause::keep(Error::InvalidState, "The resource DLLs of this cluster are being hosted. End that first.");
-    const ResourcesInGroups resources = resources_of_types(tx, cluster_id, {type});
+    const ResourcesInGroups resources = resources_by_group(tx, cluster_id, {type});
     if (is_real(*cluster) && is_any_active(tx, cluster_id, resources))
       return cause::keep(Error::InvalidState, "A machine runs a resource of this type. Take them all offline first.");
     unmark_type(tx, cluster_id, *cluster, type);

@@ -50,8 +50,7 @@ void look_at_cut_addresses(Transaction& tx, Context context, const std::string& 
   if (Links(tx, cluster_id).all_work()) return;
   AddressResources addresses(tx, cluster_id);
   Hosting hosting(tx, context, cluster_id);
-  for (const auto& stored : tx.list(keys::reg_objects(cluster_id, ObjectKind::Resource))) {
-    if (!is_address_type(stored.second.text("Type"))) continue;
+  for (const auto& stored : address_resources(tx, cluster_id)) {
     const auto row = tx.read(keys::run_resource(cluster_id, stored.second.name));
     const auto group = row ? tx.read(keys::run_group(cluster_id, row->text(value::kGroup))) : std::nullopt;
     if (group && addresses.outage(stored.second.name, group->number(value::kOwner)).status != Error::None)

@@ -8,6 +8,7 @@
 #include "model/hosting/hosting.hpp"
 #include "model/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
+#include "model/state/groups/running_groups.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/witness.hpp"
 #include "model/state/objects/objects.hpp"
@@ -46,9 +47,8 @@ std::uint64_t drain_status(const Subject& node) {
   const Record row = row_at(node, keys::run_node(node.cluster_id, number));
   if (row.number(value::kPaused) == 0) return kNotInitiated;
   std::uint64_t status = row.number(value::kDrained) != 0 ? kCompleted : kNotInitiated;
-  for (const auto& [key, group] : node.tx.list(keys::run_groups(node.cluster_id))) {
+  for (const auto& [key, group] : groups_drained_from(node.tx, node.cluster_id, number)) {
     const failover::Place place = read_place(group);
-    if (place.memory().drained_from != number) continue;
     const bool is_here = place.owner() == number;
     if (is_here && place.is_moving()) return kDrainInProgress;
     status = std::max(status, is_here ? kDrainFailed : kCompleted);

@@ -7,7 +7,6 @@
 #include "model/keys.hpp"
 #include "model/registry/implied.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
-#include "model/state/objects/object_names.hpp"
 #include "model/state/objects/objects.hpp"
 
 namespace clus::model::registry {
@@ -37,11 +36,6 @@ std::optional<ObjectKind> kind_at(const std::string& path) {
 }
 
 bool is_object(const std::string& path) { return kind_at(path).has_value(); }
-
-// That of a resource type is only shown: it goes by its key.
-bool is_name_of_object(const std::string& path, const std::string& value) {
-  return same_name(value, "Name") && is_object(path) && kind_at(path) != ObjectKind::ResourceType;
-}
 
 // By these the cluster finds its nodes and what belongs to what: the functions for it change them, and keep the rest in step.
 bool is_fixed(const std::string& path, const std::string& value) {
@@ -143,7 +137,6 @@ Status Tree::set(const std::string& path, const Value& value) {
     return now && now->type == value.type && now->data == value.data ? Error::None : Error::AccessDenied;
   }
   effects_.note(path, value.name);
-  if (is_name_of_object(path, value.name)) follow_name(path, &value);
   in_hand(path).set(value, is_read_whole(path));
   return {};
 }
@@ -151,18 +144,11 @@ Status Tree::set(const std::string& path, const Value& value) {
 Status Tree::unset(const std::string& path, const std::string& name) {
   if (is_fixed(path, name)) return Error::AccessDenied;
   effects_.note(path, name);
-  if (is_name_of_object(path, name)) follow_name(path, nullptr);
   const bool implies = has_implied_values(path);
   if (implies) put_down_others(path);
   const bool was_implied = implies && ImpliedValues(tx_, cluster_id_, path).hide(name);
   if (was_implied) touch(path);
   return in_hand(path).remove(name) || was_implied ? Error::None : Error::FileNotFound;
-}
-
-void Tree::follow_name(const std::string& path, const Value* name) {
-  const auto text = [](const Value* value) { return value ? Record{{}, {*value}}.text(value->name) : std::string(); };
-  const auto old = in_hand(path).find("Name");
-  move_name(tx_, cluster_id_, *kind_at(path), leaf_of(path), text(old ? &*old : nullptr), text(name));
 }
 
 void Tree::write_batch(std::string row, const Record& replaced) {

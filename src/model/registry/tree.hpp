@@ -51,7 +51,6 @@ class Tree {
   void put_down_others(const std::string& path);
   void put_down_subtree(const std::string& path);
   void touch(const std::string& path);
-  void follow_name(const std::string& path, const Value* name);      // of an object; null: it has none any more
 
   Transaction& tx_;
   const std::string cluster_id_;

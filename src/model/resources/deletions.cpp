@@ -16,7 +16,6 @@ Result<std::vector<std::string>> resources_deleted_by(Context context, const std
   const Status tried = inspect(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     Context part = context;
     part.whole = &tx;
-    part.memo = nullptr;
     if (const Status changed = change(part); !changed) return changed;
     ids.clear();
     for (const std::string& key : tx.changed_below(rows).value_or(std::vector<std::string>()))

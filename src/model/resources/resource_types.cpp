@@ -5,6 +5,7 @@
 #include "model/names.hpp"
 #include "model/registry/tree.hpp"
 #include "model/state/resources/dll_rows.hpp"
+#include "model/state/resources/resource_rows.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {
@@ -44,8 +45,7 @@ Status delete_type(Context context, const std::string& cluster_id, const std::st
     if (const auto cluster = complete_cluster(tx, cluster_id); !cluster) return cluster.error();
     const auto type = tx.read(key_of(cluster_id, name));
     if (!type) return Error::ResourceTypeNotFound;
-    for (const auto& [key, resource] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Resource)))
-      if (same_name(resource.text("Type"), type->name)) return Error::DirNotEmpty;
+    if (!resources_of_types(tx, cluster_id, {type->name}).empty()) return Error::DirNotEmpty;
     erase_object(tx, cluster_id, ObjectKind::ResourceType, type->name);
     type_is_deleted(tx, cluster_id, type->name);
     touch_holder(tx, cluster_id, ObjectKind::ResourceType);

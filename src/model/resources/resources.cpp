@@ -77,9 +77,9 @@ namespace {
 Error has_another(Transaction& tx, const std::string& cluster_id, const std::string& group_id, const std::string& type) {
   const StandardType* known = find_standard_type(type);
   const auto is_of_type = [&](const std::optional<Record>& key) { return key && same_name(key->text("Type"), type); };
-  if (known && (known->characteristics & characteristic::kSingleInCluster) != 0)
-    for (const auto& [key, resource] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Resource)))
-      if (is_of_type(resource)) return Error::SingletonResource;
+  if (known && (known->characteristics & characteristic::kSingleInCluster) != 0 &&
+      !resources_of_types(tx, cluster_id, {type}).empty())
+    return Error::SingletonResource;
   if (known && (known->characteristics & characteristic::kSingleInGroup) != 0)
     for (const std::string& id : tx.read(keys::reg_group(cluster_id, group_id))->list("Contains"))
       if (is_of_type(tx.read(keys::reg_resource(cluster_id, id)))) return Error::GroupSingletonResource;

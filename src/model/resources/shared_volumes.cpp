@@ -41,12 +41,6 @@ std::uint32_t type_of_group(Transaction& tx, const std::string& cluster_id, cons
   return group ? group->number("GroupType") : 0;
 }
 
-std::string available_storage(Transaction& tx, const std::string& cluster_id) {
-  for (const auto& [key, group] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Group)))
-    if (group.number("GroupType") == kGroupTypeStorage) return group.name;
-  return {};
-}
-
 Error objection(Transaction& tx, Hosting& hosting, const std::string& cluster_id, const Record& resource, const Record& row) {
   if (is_shared_volume(resource)) return Error::ObjectAlreadyExists;
   if (!same_name(resource.text("Type"), kDiskType)) return refusal::kTypeNotSupported;
@@ -152,7 +146,7 @@ Status remove_shared_volume(Context context, const std::string& cluster_id, cons
     if (!is_shared_volume(resource)) return Error::InvalidRequest;
     if (row.number(value::kBackup) != 0) return Error::BackupInProgress;
     Hosting hosting(tx, context, cluster_id);
-    const std::string from = row.text(value::kGroup), storage = available_storage(tx, cluster_id);
+    const std::string from = row.text(value::kGroup), storage = group_of_type(tx, cluster_id, kGroupTypeStorage);
     const auto source = hosting.load(from), target = hosting.load(storage);
     if (!source || !target) return Error::GroupNotFound;
     if (source->resources.size() != 1) return Error::InvalidRequest;  // its group would be deleted under the others

@@ -18,7 +18,7 @@ struct Supplies {
 
 struct Capacity {
   static constexpr std::int64_t kMostBytes = 256 << 20;
-  static constexpr std::int64_t kMostKeys = 100'000;  // one change may delete all of them, and must not hold etcd long
+  static constexpr std::int64_t kMostKeys = 150'000;  // one change may delete all of them, and must not hold etcd long
 
   std::int64_t bytes = kMostBytes;                   // as store::weight_of() counts them
   std::string set_by{};                              // "the size of /run on n2"; empty: no site takes more

@@ -5,7 +5,6 @@
 #include "model/groups/owners.hpp"
 #include "model/properties/properties.hpp"
 #include "model/resources/dependencies.hpp"
-#include "model/state/memo.hpp"
 #include "model/state/refusals.hpp"
 
 namespace clus::model::test {
@@ -61,8 +60,7 @@ class Resting : public Hosted {
             rows_of([&] { return delete_resource(by_, cluster_, top); })};
   }
 
-  Memo memo_;
-  const Context by_{store_, random_, clock_, &configured_, nullptr, false, &memo_};
+  const Context by_{store_, random_, clock_, &configured_};
   std::vector<std::string> all_;
   int made_ = 0;
 };

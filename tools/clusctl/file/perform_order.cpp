@@ -3,7 +3,7 @@
 
 #include "difference.hpp"
 #include "format.hpp"
-#include "model/state/dependencies/dependency.hpp"
+#include "model/dependency.hpp"
 #include "perform.hpp"
 #include "property_list/property_list.hpp"
 

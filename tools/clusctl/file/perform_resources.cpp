@@ -8,7 +8,7 @@
 #include "base/text.hpp"
 #include "difference.hpp"
 #include "format.hpp"
-#include "model/state/dependencies/dependency.hpp"
+#include "model/dependency.hpp"
 #include "model/state/resources/virtual_disks.hpp"
 #include "perform.hpp"
 #include "property_list/property_list.hpp"

@@ -14,7 +14,7 @@
 #include "format.hpp"
 #include "model/cluster/layout.hpp"
 #include "model/names.hpp"
-#include "model/state/dependencies/dependency.hpp"
+#include "model/dependency.hpp"
 #include "opened.hpp"
 #include "property_list/property_list.hpp"
 #include "settings.hpp"

@@ -8,6 +8,7 @@
 #include "base/contains.hpp"
 #include "model/keys.hpp"
 #include "model/state/objects/objects.hpp"
+#include "model/state/resources/resource_rows.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {
@@ -16,6 +17,8 @@ namespace {
 // A row of a block and a cluster has two lists of entries: "fe N1" is the node N1 with the address whose last byte is 0xfe.
 constexpr char kNodes[] = "Nodes", kResources[] = "Resources";
 constexpr std::size_t kIdAt = 3;
+
+constexpr char kIpv4Type[] = "IP Address", kIpv6Type[] = "IPv6 Address";
 
 constexpr char kBlocks[] = "Blocks";  // of a cluster, in a row of its own
 
@@ -75,8 +78,7 @@ std::map<std::string, Record> rows_for(const AddressHolders& holders) {
 
 void read_resources(Transaction& tx, const std::string& cluster_id, AddressHolders& found) {
   std::vector<std::string> ids, parameters;
-  for (const auto& [key, resource] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Resource))) {
-    if (!is_address_type(resource.text("Type"))) continue;
+  for (const auto& [key, resource] : address_resources(tx, cluster_id)) {
     ids.push_back(resource.name);
     parameters.push_back(keys::reg_parameters(cluster_id, resource.name));
   }
@@ -90,7 +92,11 @@ void read_resources(Transaction& tx, const std::string& cluster_id, AddressHolde
 
 }  // namespace
 
-bool is_address_type(std::string_view type) { return same_name(type, "IP Address") || same_name(type, "IPv6 Address"); }
+bool is_address_type(std::string_view type) { return same_name(type, kIpv4Type) || same_name(type, kIpv6Type); }
+
+Rows address_resources(Transaction& tx, const std::string& cluster_id) {
+  return resources_of_types(tx, cluster_id, {kIpv4Type, kIpv6Type});
+}
 
 // ---- reading --------------------------------------------------------------------------------------------------------
 
@@ -153,18 +159,18 @@ void make_address_index(Context context) {
   constexpr int kTries = 3;
   std::optional<std::vector<std::string>> scopes;
   const Status looked = inspect(context, {std::string(keys::kSeq)}, [&](Transaction& tx) -> Status {
-    scopes = tx.has_address_index() ? std::nullopt : all_scopes(tx);
+    scopes = has_address_index(tx) ? std::nullopt : all_scopes(tx);
     return {};
   });
   if (!looked || !scopes || scopes->size() > kMostScopes) return;
   int tries = 0;
   (void)run(context, *scopes, [&](Transaction& tx) -> Status {
-    if (++tries > kTries || tx.has_address_index() || all_scopes(tx) != scopes) return {};
+    if (++tries > kTries || has_address_index(tx) || all_scopes(tx) != scopes) return {};
     const auto rows = rows_for(read_all_holders(tx));
     for (const auto& [key, row] : tx.list(std::string(keys::kAddresses)))
       if (!rows.contains(key)) tx.erase_ahead(key);
     for (const auto& [key, row] : rows) tx.write_ahead(key, row);
-    tx.has_made_address_index();
+    tx.has_rebuilt_indexes(std::string(keys::kSeq));
     return {};
   });
 }

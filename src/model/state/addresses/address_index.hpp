@@ -1,19 +1,21 @@
 #pragma once
 // An index of IP addresses: the rows of addresses/. It finds who has an address without reading every cluster, and repeats what
 // hosts/ and the registries say. A transaction that changes an address there changes it here, too. Older versions do not.
-// Transaction::has_address_index() tells when that has happened, and then the other rows are read.
+// has_address_index() tells when that has happened, and then the other rows are read.
 #include <map>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "base/ip_address.hpp"
+#include "model/keys.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {
 
 // Types whose resources are an address: IP Address and IPv6 Address.
 bool is_address_type(std::string_view type);
+Rows address_resources(Transaction& tx, const std::string& cluster_id);  // their keys in the registry
 
 // A node or a resource; the other one is empty.
 struct AddressHolder {
@@ -21,6 +23,8 @@ struct AddressHolder {
   bool operator==(const AddressHolder&) const = default;
 };
 using AddressHolders = std::map<IpAddress, std::vector<AddressHolder>>;
+
+inline bool has_address_index(Transaction& tx) { return tx.has_indexes(std::string(keys::kSeq)); }
 
 // Reads the rows that the index repeats.
 AddressHolders read_all_holders(Transaction& tx);

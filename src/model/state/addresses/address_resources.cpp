@@ -72,8 +72,7 @@ const AddressResources::Network* AddressResources::network_of(const Record& para
 }
 
 bool AddressResources::is_named_by_any(const std::string& network_id) {
-  for (const auto& [key, resource] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::Resource))) {
-    if (!is_address_type(resource.text("Type"))) continue;
+  for (const auto& [key, resource] : address_resources(tx_, cluster_id_)) {
     const auto parameters = tx_.read(keys::reg_parameters(cluster_id_, resource.name));
     const Network* const used = parameters ? network_of(*parameters) : nullptr;
     if (used && used->id == network_id) return true;
@@ -94,8 +93,7 @@ Error AddressResources::objection_to_role(const Record& network, std::uint32_t r
 
 void follow_network_name(Transaction& tx, const std::string& cluster_id, const std::string& old_name,
                          const std::string& new_name) {
-  for (const auto& [key, resource] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Resource))) {
-    if (!is_address_type(resource.text("Type"))) continue;
+  for (const auto& [key, resource] : address_resources(tx, cluster_id)) {
     const std::string at = keys::reg_parameters(cluster_id, resource.name);
     auto parameters = tx.read(at);
     if (!parameters || !same_name(parameters->text("Network"), old_name)) continue;

@@ -52,7 +52,7 @@ constexpr std::uint32_t kHighest = 0xFFFE;  // host number: in large networks th
 
 bool AddressBook::has_index() {
   if (!has_index_) {
-    has_index_ = tx_.has_address_index();
+    has_index_ = has_address_index(tx_);
     if (!*has_index_) take_over(read_all_holders(tx_));
   }
   return *has_index_;

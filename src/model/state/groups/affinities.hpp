@@ -7,16 +7,15 @@
 #include <vector>
 
 #include "failover/affinity.hpp"
-#include "model/state/row_index.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {
 
 // Returns the rules that name a group, with their keys; those that are not enabled, too.
-RowIndex::Rows rules_naming(Transaction& tx, const std::string& cluster_id, const std::string& group_id);
+Rows rules_naming(Transaction& tx, const std::string& cluster_id, const std::string& group_id);
 
-// What rules and classes say of the groups of a cluster within one transaction. Rules are read when first needed: once,
-// unless an index finds them. Where groups run is read whenever it is asked.
+// What rules and classes say of the groups of a cluster within one transaction. Each rule is read once, when first
+// needed. Where groups run is read whenever it is asked.
 // Without rules a group that has no anti-affinity class costs two reads.
 class Affinities {
  public:
@@ -34,18 +33,16 @@ class Affinities {
     bool soft = false;
     std::vector<std::string> groups;
   };
-  static std::vector<Rule> enabled_among(const RowIndex::Rows& rows);
-  std::vector<Rule> rules_of(const std::string& group_id);
-  std::vector<std::string> rivals_of(const std::string& group_id);   // that share a class with it
-  const std::map<std::string, std::vector<std::string>>& classes();  // of groups that have some, by id
+  std::vector<const Rule*> rules_of(const std::string& group_id);   // that are enabled
+  std::vector<std::string> rivals_of(const std::string& group_id);  // that share a class with it
   std::optional<failover::NodeNumber> host_of(const std::string& group_id);
   std::vector<failover::NodeNumber> hosts_of(const std::vector<std::string>& groups, const std::string& but);
   std::map<failover::NodeNumber, std::string> domains();
 
   Transaction& tx_;
   const std::string cluster_id_;
-  std::optional<std::vector<Rule>> rules_;  // all, where there is no index
-  std::optional<std::map<std::string, std::vector<std::string>>> classes_;
+  std::optional<bool> has_rules_;
+  std::map<std::string, std::optional<Rule>> rules_;  // by key; nothing: it is not enabled
 };
 
 }  // namespace clus::model

@@ -20,32 +20,19 @@ void add_all(std::vector<std::string>& to, const std::vector<std::string>& ids) 
     if (there.insert(id).second) to.push_back(id);
 }
 
-// Of sets that are global, and of those that wait for another cluster. Every other term is the id of a group.
-constexpr char kGlobalTerm[] = "global", kElsewhereTerm[] = "elsewhere";
-
-RowIndex set_index(Transaction& tx, const std::string& cluster_id) {
-  return {tx, cluster_id, keys::reg_objects(cluster_id, ObjectKind::GroupSet), [](const Record& key) {
-            GroupSet set = group_set(key);
-            if (set.is_global) set.groups.emplace_back(kGlobalTerm);
-            if (!set.elsewhere.empty()) set.groups.emplace_back(kElsewhereTerm);
-            return std::move(set.groups);
-          }};
-}
-
 // Returns true only if no search that begins in this cluster reaches the set or one of its groups. It tells that only of
-// a small set, and only from indexes: anything else would cost more than the search.
-bool is_surely_unawaited(Transaction& tx, const std::string& cluster_id, const GroupSet& set) {
-  if (set.is_global || set.groups.size() >= kManyRows) return false;
-  RowIndex sets = set_index(tx, cluster_id);
-  const auto has_sets = [&](const std::string& term, std::size_t count) {
-    const auto keys = sets.keys_with(term);
-    return keys && keys->size() == count;
+// a small set: anything else would cost more than the search.
+bool is_surely_unawaited(Transaction& tx, const std::string& cluster_id, const DependencyGraph& dependencies,
+                         const GroupSet& set) {
+  constexpr std::size_t kManyGroups = 32;
+  if (set.is_global || set.groups.size() >= kManyGroups) return false;
+  const auto sets_with = [&](const Terms& terms) {
+    return tx.find_keys(indexes::kSetsByGroup, cluster_id, terms).size();
   };
-  const DependentsIndex index(tx, cluster_id, keys::reg(cluster_id, kGroupDependencies));
-  if (!has_sets(kElsewhereTerm, 0) || !has_sets(set.id, 0) || !index.is_current()) return false;
-  return index.dependents(set.id).empty() && std::all_of(set.groups.begin(), set.groups.end(), [&](const auto& group) {
-           return has_sets(group, 1) && index.dependents(group).empty();
-         });
+  if (sets_with({indexes::kWaitsElsewhere, set.id}) != 0 || !dependencies.dependents(set.id).empty()) return false;
+  return std::all_of(set.groups.begin(), set.groups.end(), [&](const std::string& group) {
+    return sets_with({group}) == 1 && dependencies.dependents(group).empty();
+  });
 }
 
 // Groups and sets of all clusters: "<cluster>\<id>".
@@ -95,82 +82,44 @@ DependencyGraph& GroupGraph::dependencies() {
   return *dependencies_;
 }
 
-bool GroupGraph::empty() {
-  if (!dependencies().empty()) return false;
-  read_sets();
-  return has_ == Sets::All && sets_.empty();
-}
+bool GroupGraph::empty() { return dependencies().empty() && !has_sets(); }
 
-// The global ones, at least.
-void GroupGraph::read_sets() {
-  if (has_ != Sets::Unread) return;
-  RowIndex index = set_index(tx_, cluster_id_);
-  const auto global = index.keys_with(kGlobalTerm);
-  if (!global) return read_all_sets(index);
-  has_ = Sets::Indexed;
-  for (const std::string& key : *global)
+// Reads the global ones.
+bool GroupGraph::has_sets() {
+  if (has_sets_) return *has_sets_;
+  const bool any = tx_.any(keys::reg_objects(cluster_id_, ObjectKind::GroupSet));
+  has_sets_ = any;
+  if (!any) return false;
+  for (const std::string& key : tx_.find_keys(indexes::kSetsByGroup, cluster_id_, {indexes::kGlobal}))
     if (const GroupSet* found = set_at(key); found && found->is_global) global_sets_.push_back(found->id);
   std::sort(global_sets_.begin(), global_sets_.end());
-}
-
-void GroupGraph::read_all_sets(RowIndex& index) {
-  has_ = Sets::All;
-  for (const auto& [key, record] : index.list()) sets_.try_emplace(sets_.end(), record.name, group_set(record));
-  global_sets_.clear();
-  for (const auto& [id, each] : sets_)
-    if (each.is_global) global_sets_.push_back(id);
+  return true;
 }
 
 const GroupSet* GroupGraph::set_at(const std::string& key) {
-  const auto record = tx_.read(key);
-  return record ? &sets_.try_emplace(record->name, group_set(*record)).first->second : nullptr;
+  const auto [known, is_new] = sets_.try_emplace(key);
+  std::optional<GroupSet>& set = known->second;
+  if (const auto record = is_new ? tx_.read(key) : std::nullopt) set = group_set(*record);
+  return set ? &*set : nullptr;
 }
 
 const GroupSet* GroupGraph::set(const std::string& id) {
-  read_sets();
-  if (const auto known = sets_.find(id); known != sets_.end()) return &known->second;
-  if (has_ == Sets::All || id.find('\\') != std::string::npos) return nullptr;
+  if (!has_sets() || id.find('\\') != std::string::npos) return nullptr;
   const GroupSet* const found = set_at(keys::reg_object(cluster_id_, ObjectKind::GroupSet, id));
   return found && found->id == id ? found : nullptr;
 }
 
 // Whoever writes the registry can put a group into several sets. The one with the lowest id counts.
 const GroupSet* GroupGraph::set_of(const std::string& group_id) {
-  read_sets();
-  if (has_ == Sets::All) return set_among_all(group_id);
-  RowIndex index = set_index(tx_, cluster_id_);
-  const auto keys = index.keys_with(group_id);
-  if (!keys) return read_all_sets(index), set_among_all(group_id);
-  const GroupSet* first = nullptr;
-  for (const std::string& key : *keys)
-    if (const GroupSet* each = set_at(key); each && each->contains(group_id) && (!first || each->id < first->id))
-      first = each;
-  return first;
-}
-
-const GroupSet* GroupGraph::set_among_all(const std::string& group_id) {
-  constexpr int kSearches = 8;  // most transactions ask for one group, and sorting all would cost them more
-  if (!set_of_ && ++searches_ <= kSearches) {
-    const auto found =
-        std::find_if(sets_.begin(), sets_.end(), [&](const auto& set) { return set.second.contains(group_id); });
-    return found == sets_.end() ? nullptr : &found->second;
-  }
-  if (!set_of_) {
-    set_of_.emplace();
-    for (const auto& [id, each] : sets_)
-      for (const std::string& group : each.groups) set_of_->emplace_back(group, &each);
-    std::stable_sort(set_of_->begin(), set_of_->end(), [](const auto& a, const auto& b) { return a.first < b.first; });
-  }
-  const auto found =
-      std::lower_bound(set_of_->begin(), set_of_->end(), group_id,
-                       [](const auto& entry, const std::string& wanted) { return entry.first < wanted; });
-  return found == set_of_->end() || found->first != group_id ? nullptr : found->second;
+  if (!has_sets()) return nullptr;
+  const std::vector<std::string> keys = tx_.find_keys(indexes::kSetsByGroup, cluster_id_, {group_id});
+  return keys.empty() ? nullptr : set_at(keys.front());
 }
 
 void GroupGraph::add_member(const std::string& set_id, const std::string& group_id) {
-  if (!set(set_id)) return;
-  sets_.at(set_id).groups.push_back(group_id);
-  set_of_.reset();
+  const auto known = sets_.find(keys::reg_object(cluster_id_, ObjectKind::GroupSet, set_id));
+  if (known == sets_.end()) return;
+  if (std::optional<GroupSet>& set = known->second) set->groups.push_back(group_id);
 }
 
 bool GroupGraph::is_global(const std::string& group_id) {
@@ -209,7 +158,7 @@ std::vector<std::string> GroupGraph::dependents(const std::string& group_id) {
 bool GroupGraph::is_in_circle(const std::string& id) {
   const GroupSet* const own = set(id);
   if (!own && !set_of(id) && dependencies().dependents(id).empty()) return false;  // however long the chain below it is
-  if (own && is_surely_unawaited(tx_, cluster_id_, *own)) return false;
+  if (own && is_surely_unawaited(tx_, cluster_id_, dependencies(), *own)) return false;
   const std::string here = cluster_id_ + '\\';
   std::set<std::string> waiting{here + id};
   if (own)

@@ -1,18 +1,15 @@
 #pragma once
 // Groups and group sets of one cluster within a transaction: who is in which set, and who waits for whom. Both are read
-// when first needed, and once; a cluster without sets and dependencies costs two reads. Of many sets only those are
-// read that matter, where an index finds them.
+// when first needed, and once; a cluster without sets and dependencies costs two reads.
 #include <map>
 #include <memory>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/groups/group_set.hpp"
-#include "model/state/row_index.hpp"
 
 namespace clus::model {
 
@@ -43,19 +40,15 @@ class GroupGraph {
   bool is_in_circle(const std::string& id);
 
  private:
-  void read_sets();
-  void read_all_sets(RowIndex& index);
+  bool has_sets();
   const GroupSet* set_at(const std::string& key);
-  const GroupSet* set_among_all(const std::string& group_id);
 
   Transaction& tx_;
   const std::string cluster_id_;
   std::optional<DependencyGraph> dependencies_;
-  enum class Sets { Unread, Indexed, All } has_ = Sets::Unread;
-  std::map<std::string, GroupSet> sets_;  // by id: those that have been read
-  std::vector<std::string> global_sets_;
-  int searches_ = 0;                                                                 // by set_of()
-  std::optional<std::vector<std::pair<std::string_view, const GroupSet*>>> set_of_;  // by the id of the group
+  std::optional<bool> has_sets_;
+  std::map<std::string, std::optional<GroupSet>> sets_;  // by key: those that have been read
+  std::vector<std::string> global_sets_;                 // known with has_sets_
 };
 
 // A set of another cluster, as it is now; nothing: there is no such cluster, or no such set.

@@ -1,5 +1,5 @@
 #pragma once
-// Questions about the run-time rows of all groups of a cluster, which a RowIndex answers where there are many.
+// Questions about the run-time rows of all groups of a cluster, which indexes answer.
 #include <cstddef>
 #include <map>
 #include <string>
@@ -13,7 +13,10 @@ namespace clus::model {
 // Returns how many groups each node owns.
 std::map<failover::NodeNumber, std::size_t> count_groups_of_nodes(Transaction& tx, const std::string& cluster_id);
 
-// Returns the groups in their order. Of many it leaves out those whose resources are all online, if that is cheap.
+Rows groups_of_node(Transaction& tx, const std::string& cluster_id, failover::NodeNumber node);
+Rows groups_drained_from(Transaction& tx, const std::string& cluster_id, failover::NodeNumber node);
+
+// Returns the groups in their order. Of many it leaves out those whose resources are all online.
 std::vector<std::string> without_most_online(Transaction& tx, const std::string& cluster_id,
                                              std::vector<std::string> group_ids);
 

@@ -3,6 +3,7 @@
 #include <set>
 #include <utility>
 
+#include "base/text.hpp"
 #include "model/keys.hpp"
 #include "model/names.hpp"
 
@@ -10,7 +11,7 @@ namespace clus::model {
 
 std::optional<std::vector<Record>> interfaces_named_after(Transaction& tx, const std::string& cluster_id,
                                                           const std::string& node_name) {
-  std::string prefix = keys::called(cluster_id, ObjectKind::Interface, node_name + " - ");
+  std::string prefix = indexes::by_name(ObjectKind::Interface)->entries(cluster_id, fold_case(node_name + " - "));
   prefix.pop_back();  // it marks the end of a whole name
   std::vector<Record> found;
   std::set<std::string> networks;

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/state/nodes/roll.hpp"
+#include "model/state/nodes/votes.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {

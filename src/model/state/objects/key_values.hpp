@@ -18,6 +18,7 @@ class KeyValues {
 
   std::optional<Value> find(const std::string& name) const;
   std::vector<Value> all() const;   // those of the record first
+  const std::vector<Value>& in_record() const { return record_.values; }
   bool empty() const { return record_.values.empty() && !record_.apart; }
   bool has_values_apart() const { return record_.apart; }
 

@@ -1,6 +1,6 @@
 #pragma once
-// What groups, resources, networks and the like are called. The name stands in the record of the object; a row beside the
-// registry leads from it to the object, so that neither opening one nor making one reads all the others.
+// What groups, resources, networks and the like are called. The name stands in the record of the object, and an index
+// leads from it to the object.
 #include <optional>
 #include <string>
 
@@ -9,14 +9,9 @@
 
 namespace clus::model {
 
-// A new object below a key that holds objects of one kind: its record, with the value Name, and the row. Ahead: as
-// Transaction::write_ahead() does.
+// Writes the key of an object. Ahead: as Transaction::write_ahead() does.
 void write_object(Transaction& tx, const std::string& cluster_id, ObjectKind kind, const Record& object);
 void write_object_ahead(Transaction& tx, const std::string& cluster_id, ObjectKind kind, const Record& object);
-
-// Only the row, for who writes or erases the record.
-void move_name(Transaction& tx, const std::string& cluster_id, ObjectKind kind, const std::string& id,
-               const std::string& old_name, const std::string& new_name);
 
 // The object below a holder that has this id, or else is called so, in any case.
 std::optional<Record> find_object(Transaction& tx, const std::string& cluster_id, ObjectKind kind,

@@ -201,10 +201,13 @@ void write_network(Transaction& tx, const std::string& cluster_id, const Plan::N
   write_object_ahead(tx, cluster_id, ObjectKind::Network, key);
 }
 
+std::string group_of_type(Transaction& tx, const std::string& cluster_id, std::uint32_t type) {
+  const Rows groups = tx.find(indexes::kGroupsByType, cluster_id, {std::to_string(type)});
+  return groups.empty() ? std::string() : groups.front().second.name;
+}
+
 void erase_object(Transaction& tx, const std::string& cluster_id, ObjectKind kind, const std::string& id) {
-  const std::string at = object_path(kind, id);
-  if (const auto object = tx.read(keys::reg(cluster_id, at))) move_name(tx, cluster_id, kind, id, object->text("Name"), {});
-  erase_key(tx, cluster_id, at);
+  erase_key(tx, cluster_id, object_path(kind, id));
 }
 
 // Only what there is, so that one transaction may delete as many keys as it can name.

@@ -13,9 +13,6 @@ namespace clus::model {
 inline constexpr std::uint32_t kOsMajor = 10, kOsMinor = 0, kOsBuild = 20348;
 inline constexpr std::uint32_t kHighestVersion = 0x000B0004, kLowestVersion = 0x000A0003;   // major << 16 | upgrade
 
-// CLUSGROUP_TYPE
-inline constexpr std::uint32_t kGroupTypeCore = 1, kGroupTypeStorage = 2, kGroupTypeSharedVolume = 4;
-
 // The keys right below the root that every cluster has.
 inline constexpr const char* kHolderKeys[] = {
     holder_name(ObjectKind::AffinityRule), "Checkpoints", "Dependencies", "GroupDependencies",
@@ -25,16 +22,16 @@ inline constexpr const char* kHolderKeys[] = {
 
 // Names of the values of run-time rows and of clusters/, names/, hosts/ and attempts/.
 namespace value {
-inline constexpr char kState[] = "State", kDue[] = "Due", kPaused[] = "Paused", kOwner[] = "Owner", kStatus[] = "Status";
+inline constexpr char kState[] = "State", kDue[] = "Due", kPaused[] = "Paused", kStatus[] = "Status";
 inline constexpr char kCluster[] = "Cluster", kName[] = "Name", kStage[] = "Stage", kAttempt[] = "Attempt";
 inline constexpr char kNextNode[] = "NextNode", kNumber[] = "Number", kEvicted[] = "Evicted", kPending[] = "Pending";
 inline constexpr char kSerial[] = "Serial";     // of a node: see serial_in()
 inline constexpr char kNewName[] = "NewName";   // of a cluster: all of the name whose NetBIOS form waits in its name resource
 inline constexpr char kGroup[] = "Group";       // of a resource: id of the group that contains it
-inline constexpr char kLost[] = "Lost", kMoveTo[] = "MoveTo", kAway[] = "Away", kDrainedFrom[] = "DrainedFrom";   // of a group
-inline constexpr char kReturnTo[] = "ReturnTo", kHeld[] = "Held", kOnlineSince[] = "OnlineSince", kAgenda[] = "Agenda";
+inline constexpr char kLost[] = "Lost", kMoveTo[] = "MoveTo";   // of a group
+inline constexpr char kReturnTo[] = "ReturnTo", kHeld[] = "Held", kAgenda[] = "Agenda";
 inline constexpr char kFailures[] = "Failures", kFailuresSince[] = "FailuresSince", kRestarting[] = "Restarting";
-inline constexpr char kFailedOn[] = "FailedOn", kExempt[] = "Exempt", kStays[] = "Stays";   // of a group
+inline constexpr char kExempt[] = "Exempt", kStays[] = "Stays";   // of a group
 inline constexpr char kActivatedOn[] = "ActivatedOn";   // the same; 6cacc0e does not know it, and leaves it as it is
 inline constexpr char kWanted[] = "Wanted";      // of a resource
 inline constexpr char kStateSince[] = "StateSince";   // of a resource, ms since 1970; none: since it was made
@@ -51,6 +48,9 @@ inline constexpr char kAddresses[] = "Addresses";   // of a host: those of its i
 inline constexpr char kOfMachines[] = "OfMachines";   // of a cluster whose nodes are machines of the site
 inline constexpr char kBoot[] = "Boot";         // of such a node: with which it came up, unless it was lost since
 }  // namespace value
+
+// Returns the id of the first group of a type: kGroupTypeCore or kGroupTypeStorage. Empty: there is none.
+std::string group_of_type(Transaction& tx, const std::string& cluster_id, std::uint32_t type);
 
 struct NodeRow {
   std::uint32_t number = 0;

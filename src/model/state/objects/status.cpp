@@ -1,13 +1,11 @@
 #include "model/state/objects/status.hpp"
 
 #include <algorithm>
-#include <mutex>
 
 #include "model/keys.hpp"
 #include "model/look.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/faults/stored_faults.hpp"
-#include "model/state/memo.hpp"
 #include "model/state/nodes/network_states.hpp"
 #include "model/state/objects/object_pages.hpp"
 #include "model/state/objects/objects.hpp"
@@ -48,35 +46,13 @@ Result<NetworkState> look_with_faults(Context context, const std::string& cluste
 }
 
 ResourceStates states_of(Transaction& tx, const std::string& cluster_id, const std::vector<std::string>& ids) {
+  std::vector<std::string> rows;
+  for (const auto& id : ids) rows.push_back(keys::run_resource(cluster_id, id));
+  if (rows.size() > 1) tx.foresee(rows);
   ResourceStates states;
-  for (const auto& id : ids)
-    if (const auto row = tx.read(keys::run_resource(cluster_id, id))) states.push_back(resource_state(*row));
+  for (const auto& key : rows)
+    if (const auto row = tx.read(key)) states.push_back(resource_state(*row));
   return states;
-}
-
-// The state of a large group is remembered until its cluster changes.
-bool is_large_group(const Record& group) {
-  constexpr std::size_t kBytesOfIds = 512;  // of about eight
-  const Value* const resources = group.find("Contains");
-  return resources && resources->data.size() >= kBytesOfIds;
-}
-
-std::optional<GroupStatus> remembered_status(Memo& memo, Transaction& tx, const std::string& cluster_id,
-                                             const std::string& key) {
-  const std::unique_lock lock(memo.mutex, std::try_to_lock);
-  if (!lock) return std::nullopt;
-  const auto known = memo.states.find(key);
-  if (known == memo.states.end() || known->second.commit != commit_for_memo(tx, keys::seq(cluster_id)))
-    return std::nullopt;
-  return known->second.status;
-}
-
-void remember_status(Memo& memo, Transaction& tx, const std::string& cluster_id, const std::string& key,
-                     const GroupStatus& status) {
-  constexpr std::size_t kMostStates = 4'096;
-  SignedRevision commit = commit_for_memo(tx, keys::seq(cluster_id));
-  const std::unique_lock lock(memo.mutex, std::try_to_lock);
-  if (lock && commit.revision != 0) remember(memo.states, kMostStates, key, Memo::State{std::move(commit), status});
 }
 
 }  // namespace
@@ -95,15 +71,9 @@ bool has_only_offline(Transaction& tx, const std::string& cluster_id, const Reco
 
 Result<GroupStatus> group_status(Context context, const std::string& cluster_id, const std::string& group_id) {
   return look<GroupStatus>(context, cluster_id, [&](Transaction& tx) -> Result<GroupStatus> {
-    const std::string key = keys::reg_object(cluster_id, ObjectKind::Group, group_id);
-    Memo* const memo =
-        context.whole ? nullptr : context.memo;  // the changes of a larger transaction are in no commit yet
-    if (auto known = memo ? remembered_status(*memo, tx, cluster_id, key) : std::nullopt) return *std::move(known);
-    const auto group = tx.read(key);
+    const auto group = tx.read(keys::reg_object(cluster_id, ObjectKind::Group, group_id));
     if (!group) return refusal::kGroupGone;
-    GroupStatus status{group_state(tx, cluster_id, *group), owner_of(tx, cluster_id, group_id)};
-    if (memo && is_large_group(*group)) remember_status(*memo, tx, cluster_id, key, status);
-    return status;
+    return GroupStatus{group_state(tx, cluster_id, *group), owner_of(tx, cluster_id, group_id)};
   });
 }
 

@@ -2,6 +2,7 @@
 
 #include <set>
 
+#include "base/text.hpp"
 #include "model/keys.hpp"
 #include "model/state/addresses/address_index.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
@@ -89,6 +90,11 @@ void move_to_group(Transaction& tx, const std::string& cluster_id, const std::ve
   }
   take_out_of_group(tx, cluster_id, ids, from);
   put_into_group(tx, cluster_id, ids, to);
+}
+
+Rows resources_of_types(Transaction& tx, const std::string& cluster_id, Terms types) {
+  for (std::string& type : types) type = fold_case(type);
+  return tx.find(indexes::kResourcesByType, cluster_id, types);
 }
 
 }  // namespace clus::model

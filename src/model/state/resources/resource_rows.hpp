@@ -40,4 +40,7 @@ inline bool is_begun(Error outcome) {
          outcome == Error::DependencyNotFound || outcome == Error::NodeCannotHost;
 }
 
+// Returns the keys in the registry of the resources that have one of the types, in any case.
+Rows resources_of_types(Transaction& tx, const std::string& cluster_id, Terms types);
+
 }  // namespace clus::model

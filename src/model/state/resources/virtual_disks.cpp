@@ -6,7 +6,9 @@
 
 #include "base/text.hpp"
 #include "model/keys.hpp"
+#include "model/look.hpp"
 #include "model/state/objects/objects.hpp"
+#include "model/state/resources/resource_rows.hpp"
 
 namespace clus::model {
 namespace {
@@ -69,10 +71,17 @@ std::string volume_guid(const DiskId& id) {
 
 Disks read_disks(Transaction& tx, const std::string& cluster_id) {
   std::vector<VirtualDisk> disks;
-  for (const auto& [key, record] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Resource)))
-    if (same_name(record.text("Type"), kDiskType)) disks.push_back(read_disk(tx, cluster_id, record));
+  for (const auto& [key, record] : resources_of_types(tx, cluster_id, {kDiskType}))
+    disks.push_back(read_disk(tx, cluster_id, record));
   for (std::size_t i = 0; i < disks.size(); ++i) disks[i].number = static_cast<std::uint32_t>(i + 1);
   return Disks(std::move(disks));
+}
+
+Result<std::shared_ptr<const Disks>> read_disks(Context context, const std::string& cluster_id) {
+  using Shared = std::shared_ptr<const Disks>;
+  return look<Shared>(context, cluster_id, [&](Transaction& tx) -> Result<Shared> {
+    return std::make_shared<const Disks>(read_disks(tx, cluster_id));
+  });
 }
 
 Disks::Disks(std::vector<VirtualDisk> disks) : disks_(std::move(disks)) {

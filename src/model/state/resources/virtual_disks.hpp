@@ -3,6 +3,7 @@
 // partition, and no content. What is set of one stands in the key of its resource, what a mode of it is in its run-time row.
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -64,6 +65,7 @@ class Disks {
 };
 
 Disks read_disks(Transaction& tx, const std::string& cluster_id);
+Result<std::shared_ptr<const Disks>> read_disks(Context context, const std::string& cluster_id);
 
 // Where its volume is to be found: "E:\", the folder of a shared volume, or nothing. Ends with a backslash.
 std::string mount_point(const VirtualDisk& disk);

@@ -23,7 +23,7 @@ class AddressIndex : public test::RegistryTest {
   Lines indexed() {
     Lines lines;
     EXPECT_TRUE(run(context_, {std::string(keys::kSeq)}, [&](Transaction& tx) -> Status {
-      EXPECT_TRUE(tx.has_address_index());
+      EXPECT_TRUE(has_address_index(tx));
       for (const char* block : {"10.0.0.0", "10.0.7.0", "192.0.2.0"}) add_to(lines, read_holders(tx, *parse_ip(block)));
       return {};
     }));
@@ -33,7 +33,7 @@ class AddressIndex : public test::RegistryTest {
   bool is_kept() {
     bool kept = false;
     EXPECT_TRUE(run(context_, {std::string(keys::kSeq)}, [&](Transaction& tx) -> Status {
-      kept = tx.has_address_index();
+      kept = has_address_index(tx);
       return {};
     }));
     return kept;

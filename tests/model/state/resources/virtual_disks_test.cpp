@@ -1,5 +1,5 @@
-// The disks of a cluster are read once for each of its states, and found by resource and by path.
-#include "model/state/resources/disk_cache.hpp"
+// The disks of a cluster, found by resource and by path.
+#include "model/state/resources/virtual_disks.hpp"
 
 #include "../../fixture.hpp"
 #include "model/resources/disks.hpp"
@@ -8,25 +8,27 @@
 namespace clus::model::test {
 namespace {
 
-class KeptDisks : public ModelTest {
+class DisksOfCluster : public ModelTest {
  protected:
   std::string disk(const std::string& name) {
     return *create_resource(context_, plan_.cluster_id, plan_.storage_group_id, name, kDiskType, false);
   }
-  std::shared_ptr<const Disks> disks() { return *cache_.get(context_, plan_.cluster_id); }
+  std::shared_ptr<const Disks> disks() { return *read_disks(context_, plan_.cluster_id); }
 
   const Plan plan_ = make(plan_of("C", {"N1"}));
-  DiskCache cache_;
 };
 
-TEST_F(KeptDisks, stay_while_their_cluster_does_not_change) {
+TEST_F(DisksOfCluster, are_found_without_reading_other_resources) {
   disk("A");
-  const auto first = disks();
-  make(plan_of("Other", {"N2"}));
-  EXPECT_EQ(disks(), first);
+  for (int i = 0; i < 40; ++i)
+    ASSERT_TRUE(create_resource(context_, plan_.cluster_id, plan_.core_group_id, "R" + std::to_string(i),
+                                "Generic Service", false));
+  const std::size_t before = store_.rows_read + store_.rows_in_transactions;
+  EXPECT_EQ(disks()->begin()->name, "A");
+  EXPECT_LT(store_.rows_read + store_.rows_in_transactions - before, 10U);
 }
 
-TEST_F(KeptDisks, follow_every_change) {
+TEST_F(DisksOfCluster, follow_every_change) {
   const std::string id = disk("B");
   EXPECT_EQ(disks()->of_resource(id)->number, 1U);
   const std::string other = disk("A");
@@ -37,10 +39,10 @@ TEST_F(KeptDisks, follow_every_change) {
   EXPECT_EQ(now->of_path("E:\\"), now->of_resource(other));
 }
 
-TEST_F(KeptDisks, are_not_kept_from_a_read_that_has_failed) {
+TEST_F(DisksOfCluster, are_not_told_when_one_is_damaged) {
   const std::string key = keys::run_resource(plan_.cluster_id, disk("A"));
   ASSERT_TRUE(store_.txn({.then = {store::Put{key, "damaged"}}}));
-  for (int i = 0; i < 2; ++i) EXPECT_EQ(cache_.get(context_, plan_.cluster_id).error(), Error::DatabaseCorrupt) << i;
+  for (int i = 0; i < 2; ++i) EXPECT_EQ(read_disks(context_, plan_.cluster_id).error(), Error::DatabaseCorrupt) << i;
 }
 
 TEST(DiskOfPath, is_the_one_whose_place_is_a_whole_folder_of_it) {

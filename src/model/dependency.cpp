@@ -1,4 +1,4 @@
-#include "model/state/dependencies/dependency.hpp"
+#include "model/dependency.hpp"
 
 #include <algorithm>
 #include <set>

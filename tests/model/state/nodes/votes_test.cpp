@@ -1,4 +1,4 @@
-#include "model/state/nodes/roll.hpp"
+#include "model/state/nodes/votes.hpp"
 
 #include "../../fixture.hpp"
 #include "model/enumerate.hpp"
@@ -25,7 +25,6 @@ class ManyNodes : public ModelTest {
     return *number;
   }
 
-  // As a library does that knows of no roll.
   void take_weight(const std::string& cluster_id, std::uint32_t number) {
     const Status done = run(context_, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
       Record key = tx.read(keys::reg(cluster_id, node_path(number))).value_or(Record{});
@@ -37,11 +36,10 @@ class ManyNodes : public ModelTest {
     EXPECT_EQ(done.error(), Error::None);
   }
 
-  // The roll and the view say what the rows say, and counting all votes changes none.
+  // The view says what the rows say, and counting all votes changes none.
   void expect_as_stored(const std::string& cluster_id, ViewCache& views) {
     const Everything before = everything();
     const Status done = run(context_, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
-      EXPECT_TRUE(voters_by_roll(tx, store_, cluster_id) == read_voters(tx, cluster_id));
       (void)recount_votes(tx, cluster_id);
       return {};
     });
@@ -61,24 +59,8 @@ class ManyNodes : public ModelTest {
     return text;
   }
 
-  std::size_t rows_read_by_an_add(const std::string& name, int nodes) {
-    const std::string id = cluster_of(name, nodes);
-    ViewCache views(id);
-    add(id);
-    EXPECT_EQ(views.get(context_).error(), Error::None);
-    const std::size_t before = store_.rows_read + store_.rows_in_transactions;
-    add(id);
-    EXPECT_EQ(views.get(context_).error(), Error::None);
-    return store_.rows_read + store_.rows_in_transactions - before;
-  }
-
   int added_ = 0;
 };
-
-TEST_F(ManyNodes, one_more_is_added_and_seen_without_reading_the_others) {
-  const std::size_t among_few = rows_read_by_an_add("Few", 40);
-  EXPECT_LT(rows_read_by_an_add("Many", 200), among_few + 10);
-}
 
 TEST_F(ManyNodes, the_interface_of_one_is_found_without_reading_the_others) {
   const std::string id = cluster_of("C", 40);
@@ -119,16 +101,6 @@ TEST_F(ManyNodes, the_number_of_one_that_has_left_is_given_again) {
   EXPECT_EQ(add(id), 41U);
   ASSERT_EQ(remove_member(context_, id, 17, {}).error(), Error::None);
   EXPECT_EQ(add(id), 17U);
-  EXPECT_EQ(add(id), 42U);
-}
-
-TEST_F(ManyNodes, a_roll_that_was_made_of_another_history_is_not_used) {
-  const std::string id = cluster_of("C", 40);
-  add(id);
-  Record roll = read(keys::roll(id)).value_or(Record{});
-  roll.set("Signature", ValueType::Binary, "restored");
-  roll.set("Nodes", ValueType::Binary, std::string(100, '\x0f'));
-  ASSERT_EQ(inner().txn({.then = {store::Put{keys::roll(id), encode(roll)}}}).error(), Error::None);
   EXPECT_EQ(add(id), 42U);
 }
 
