@@ -1,6 +1,7 @@
 #include "failover/node_events.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace clus::failover {
 
@@ -34,6 +35,18 @@ bool node_recalls(Place& place, NodeNumber node, bool owner_is_paused) {
   if (place.owner() == node || !(place.memory().away || owner_is_paused)) return false;
   place.recall(node);
   return true;
+}
+
+// A group that no other node could take is still lost on the evicted one.
+void forget_node(Place& place, NodeNumber node) {
+  if (place.owner() == node) place.wait_on(0);
+  if (place.source() == node) (void)place.turn_back(false);
+  if (place.target() == node) place.redirect(kAnyNode);
+  Place::Memory memory = place.memory();
+  std::erase(memory.failed_on, node);
+  for (NodeNumber* const remembered : {&memory.drained_from, &memory.exempt_on, &memory.activated_on})
+    if (*remembered == node) *remembered = 0;
+  place = {place.state(), place.owner(), place.target(), place.source(), std::move(memory)};
 }
 
 }  // namespace clus::failover

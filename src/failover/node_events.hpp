@@ -21,4 +21,7 @@ bool node_resumed(Place& place, NodeNumber node, DrainedGroups then, bool waits)
 // After that, it asks for groups by their policy: those that are away, and those of other nodes that are paused.
 bool node_recalls(Place& place, NodeNumber node, bool owner_is_paused);
 
+// Another node gets the number of one that was evicted. The group needs no look for that.
+void forget_node(Place& place, NodeNumber node);
+
 }  // namespace clus::failover

@@ -26,6 +26,7 @@ clus_model_room(state
           dependencies/dependency_graph.cpp
           dependencies/resource_dependents.cpp
           faults/stored_faults.cpp groups/affinities.cpp groups/agenda.cpp groups/group_graph.cpp
+          groups/backlog.cpp groups/group_event.cpp
           groups/group_rows.cpp groups/group_set.cpp groups/group_simulation.cpp groups/running_groups.cpp
           groups/start_order.cpp groups/waiting.cpp nodes/interfaces.cpp nodes/isolation.cpp
           nodes/links.cpp nodes/machine_interfaces.cpp nodes/machines.cpp nodes/network_states.cpp nodes/quorum.cpp
@@ -44,7 +45,7 @@ list(JOIN runner_lines "" runner_lines)
 file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/layers/model_hosting/runner_kinds.inc CONTENT "${runner_lines}")
 clus_model_room(hosting
   SOURCES answers.cpp charges.cpp dispatch.cpp dll_calls.cpp dll_types.cpp runners/dll.cpp
-          duties.cpp effects.cpp first_start.cpp group_store.cpp hosting.cpp journal.cpp
+          duties.cpp effects.cpp first_start.cpp group_events.cpp group_store.cpp hosting.cpp journal.cpp
           network_changes.cpp obstacles.cpp prospects.cpp reports.cpp rest.cpp settle.cpp voters.cpp runners/runner.cpp
           wishes.cpp ${runner_sources}
   USES clus_model_state)

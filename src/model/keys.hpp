@@ -38,7 +38,8 @@
 //   c/<cluster>/run/node/<number>       run-time state: of a node, a group, a resource
 //   c/<cluster>/run/group/<id>
 //   c/<cluster>/run/resource/<id>
-//   c/<cluster>/run/quorum              whether the nodes that are up are the cluster; the witness and its vote
+//   c/<cluster>/run/quorum              whether the nodes that are up are the cluster; the witness and its vote; the backlog,
+//                                       see state/groups/backlog.hpp
 //   c/<cluster>/faults                  the faults that were asked for
 //   c/<cluster>/call/<id>               a control code on its way to a resource DLL, or its reply
 //   c/<cluster>/due/<time>/<rank>/<group>   the agenda: groups to be looked at from that time on, in the order of

@@ -247,6 +247,7 @@ Rows Transaction::list(const std::string& prefix) {
 }
 
 void Transaction::put(const std::string& key, std::optional<std::string> bytes) {
+  bytes_written_ += key.size() + (bytes ? bytes->size() : 0);
   writes_[key] = std::move(bytes);
   scans_of_writes_.clear();
 }

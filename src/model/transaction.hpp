@@ -52,6 +52,9 @@ struct Context {
 
   // The program only does what is due. Groups go by the configuration that they keep, not by `simulation`.
   bool only_looks = false;
+
+  // After so many rows a transaction leaves further groups to the next one, see state/groups/backlog.hpp.
+  std::size_t rows_at_once = store::kMaxOps / 4;
 };
 
 // What a body is going to read, as far as that is known before: it is read at once, together with the scopes.
@@ -110,6 +113,11 @@ class Transaction {
   // writes counts from the commit on.
   bool has_indexes(const std::string& scope);
   void has_rebuilt_indexes(const std::string& scope) { coverages_[scope] = Coverage{}; }
+
+  // Returns whether it has written `portions` times Context::rows_at_once, or as many quarters of the bytes of a commit.
+  bool has_written(std::size_t portions) const {
+    return writes_.size() >= portions * context_.rows_at_once || bytes_written_ >= portions * (store::kMaxTxnBytes / 4);
+  }
 
   // Nobody is told of what this transaction writes before a later one has made it durable, or whoever finds it undone does
   // it again: it need not be durable by itself.
@@ -199,6 +207,7 @@ class Transaction {
   std::vector<store::Op> index_ops_;
   std::map<std::string, std::optional<Coverage>> coverages_;   // by scope, where the commit changes it
   std::vector<Line> lines_;
+  std::size_t bytes_written_ = 0;                              // also of rows that were replaced since
   bool durable_ = true;
   bool has_parts_ = false;                                     // then nothing is left to an earlier or later commit
   Error error_ = Error::None;

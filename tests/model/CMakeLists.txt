@@ -3,7 +3,8 @@ clus_test(model_tests
           faults/faults_test.cpp
           groups/affinity_test.cpp groups/group_dependencies_test.cpp groups/group_sets_test.cpp
           groups/owners_test.cpp groups/wake_test.cpp hosting/answers_test.cpp hosting/clock_steps_test.cpp
-          hosting/duties_test.cpp hosting/effects_test.cpp hosting/journal_test.cpp hosting/network_changes_test.cpp
+          hosting/duties_test.cpp hosting/effects_test.cpp
+          hosting/group_events_test.cpp hosting/journal_test.cpp hosting/network_changes_test.cpp
           hosting/overtaken_orders_test.cpp hosting/prospects_test.cpp hosting/reports_test.cpp hosting/rest_test.cpp
           hosting/runners/machine_test.cpp hosting/same_commands_test.cpp hosting/runners/simulated_test.cpp
           key_use_test.cpp keys_test.cpp names_test.cpp properties/present_values_test.cpp
@@ -20,3 +21,4 @@ clus_test(model_tests
           dependency_test.cpp indexes_test.cpp transaction_test.cpp turn_test.cpp
   USES clus_model clus_public)
 set_tests_properties(model_tests PROPERTIES COST 200)   # the longest of all under sanitizers: it begins first
+add_subdirectory(large)

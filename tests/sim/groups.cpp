@@ -64,7 +64,7 @@ class GroupsRun {
   }
 
  private:
-  model::Context context() { return {world_.store, world_.random, world_.clock, &pace_}; }
+  model::Context context() { return world_.context(pace_); }
 
   // ---- the cluster ------------------------------------------------------------------------------------------------------
 

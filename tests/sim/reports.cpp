@@ -50,7 +50,7 @@ class ReportsRun {
   }
 
  private:
-  model::Context context() { return {world_.store, random_, world_.clock, &pace_}; }
+  model::Context context() { return world_.context(pace_); }
 
   template <class T>
   const T& any(const std::vector<T>& all) {

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "model/keys.hpp"
+#include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/objects/objects.hpp"
@@ -66,7 +67,8 @@ void Rows::take_node(failover::NodeNumber node, const std::optional<model::Recor
 
 void Rows::take_quorum(const model::Record& row) {
   has_quorum_ = row.number(model::value::kNoQuorum) == 0;
-  witness_due_ms_ = model::time_in(row, model::value::kDue);
+  const auto backlog = model::backlog_in(row);
+  quorum_due_ms_ = backlog.empty() ? model::time_in(row, model::value::kDue) : backlog.front().at_ms;
 }
 
 const ResourceRow* Rows::find(const std::string& resource_id) const {
@@ -80,7 +82,7 @@ const ResourceRow* Rows::newly_ordered(const RowChange& change) const {
 }
 
 Millis Rows::next_due() const {
-  Millis next_ms = witness_due_ms_;
+  Millis next_ms = quorum_due_ms_;
   for (const auto& [id, group] : groups_)
     if (group.due_ms != 0 && (next_ms == 0 || group.due_ms < next_ms)) next_ms = group.due_ms;
   return next_ms;

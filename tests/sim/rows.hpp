@@ -65,7 +65,7 @@ class Rows {
   std::map<std::string, GroupRow> groups_;
   std::set<failover::NodeNumber> up_;
   bool has_quorum_ = true;
-  Millis witness_due_ms_ = 0;
+  Millis quorum_due_ms_ = 0;  // of the backlog, or else of the witness
 };
 
 }  // namespace clus::sim

@@ -52,7 +52,8 @@ Result<store::RangeResult> FaultyStore::range(const store::Range& query, store::
 World::World(std::uint64_t seed, bool tracing) : World(seed, tracing, store::open_memory()) {}
 
 World::World(std::uint64_t seed, bool tracing, store::Opened opened)
-    : random(seed), owners(std::move(opened.owners)), store(std::move(opened.store), random), tracing_(tracing) {
+    : random(seed), owners(std::move(opened.owners)), store(std::move(opened.store), random), seed_(seed),
+      tracing_(tracing) {
   config.timeouts.create_ms = 4'000;
   config.timeouts.grace_ms = 400;
   config.timeouts.retry_ms = 20;
@@ -75,6 +76,12 @@ World::World(std::uint64_t seed, bool tracing, store::Opened opened)
     if (random.chance(15)) node.slow_percent = 40;
     nodes.push_back(std::move(node));
   }
+}
+
+model::Context World::context(const faults::Simulation& pace) {
+  model::Context made{store, random, clock, &pace};
+  if (seed_ % 3 == 0) made.rows_at_once = 1 + seed_ / 3 % 8;
+  return made;
 }
 
 void World::at(Millis delay_ms, std::function<void()> action) {

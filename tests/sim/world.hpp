@@ -91,6 +91,8 @@ class World {
   World(std::uint64_t seed, bool tracing);
 
   setup::Environment environment() { return {store, *owners, random, clock, config}; }
+  // In every third world a transaction is full after a few rows, so that events go to the backlog as in a large cluster.
+  model::Context context(const faults::Simulation& pace);
   void at(Millis delay_ms, std::function<void()> action);
   bool step();                            // the next action; false: nothing is left
   bool faults_on() const { return store.fault_percent != 0; }
@@ -130,6 +132,7 @@ class World {
   };
   std::priority_queue<Action> actions_;
   std::uint64_t order_ = 0;
+  std::uint64_t seed_;
   bool tracing_;
   std::string violation_;
 };

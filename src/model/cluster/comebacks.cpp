@@ -102,8 +102,9 @@ void Comebacks::retry_witness(Transaction& tx, Millis at_ms) {
 // Tries the witness, counts the votes, and tells the groups.
 void Comebacks::follow(Transaction& tx, const std::vector<std::uint32_t>& come, Millis at_ms) const {
   const RelivedClock then(context_.clock, at_ms);
-  nodes_are_up(tx, {context_.store, context_.random, then, context_.simulation, context_.whole, /*only_looks=*/true},
-               cluster_id_, come);
+  Context looking{context_.store, context_.random, then, context_.simulation, context_.whole};
+  looking.only_looks = true;
+  nodes_are_up(tx, looking, cluster_id_, come);
 }
 
 }  // namespace clus::model

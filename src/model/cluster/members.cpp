@@ -6,7 +6,6 @@
 
 #include "failover/node_events.hpp"
 #include "model/cluster/node_numbers.hpp"
-#include "model/groups/owners.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/settle.hpp"
 #include "model/hosting/voters.hpp"
@@ -75,7 +74,6 @@ void erase_node(Transaction& tx, const std::string& cluster_id, std::uint32_t nu
   StoredFaults(tx, cluster_id).remove([&](const faults::Fault& fault) {
     return fault.kind == faults::Kind::Interface && interfaces.contains(fault.id);
   });
-  forget_owner(tx, cluster_id, number);
   touch_holders(tx, cluster_id);
 }
 
@@ -83,6 +81,7 @@ void erase_node(Transaction& tx, const std::string& cluster_id, std::uint32_t nu
 bool leave(Transaction& tx, Context context, const std::string& cluster_id, std::uint32_t number) {
   erase_node(tx, cluster_id, number);
   Hosting hosting(tx, context, cluster_id);
+  hosting.raise({.kind = GroupEvent::Kind::OwnerGone, .nodes = {number}});
   hosting.nodes_are_gone({number});
   hosting.put_waiting_on_agenda();      // a resource that only this node could run may run anywhere now
   votes_are_changed(tx, context, cluster_id);
@@ -157,7 +156,7 @@ Result<std::uint32_t> add_member(Context context, const std::string& cluster_id,
     if (!cluster) return cluster.error();
     if (tx.read(keys::host(node))) return Error::NodeAlreadyMember;
     if (is_name_of(tx, cluster_id, node)) return Error::InvalidName;
-    const NewNumber taken = take_node_number(tx, cluster_id, std::move(*cluster));
+    const NewNumber taken = take_node_number(tx, context, cluster_id, std::move(*cluster));
     number = taken.number;
 
     Record host{node, {}};

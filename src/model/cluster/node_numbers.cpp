@@ -4,9 +4,8 @@
 #include <utility>
 #include <vector>
 
-#include "model/groups/owners.hpp"
+#include "model/hosting/hosting.hpp"
 #include "model/keys.hpp"
-#include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/node_rows.hpp"
 
 namespace clus::model {
@@ -28,28 +27,6 @@ std::uint32_t lowest_free_number(Transaction& tx, const std::string& cluster_id)
   return number;
 }
 
-// A group that no other node could take is still lost on the evicted one.
-failover::Place place_without(failover::Place place, failover::NodeNumber node) {
-  if (place.owner() == node) place.wait_on(0);
-  if (place.source() == node) (void)place.turn_back(false);
-  if (place.target() == node) place.redirect(failover::kAnyNode);
-  failover::Place::Memory memory = place.memory();
-  std::erase(memory.failed_on, node);
-  for (failover::NodeNumber* const remembered : {&memory.drained_from, &memory.exempt_on, &memory.activated_on})
-    if (*remembered == node) *remembered = 0;
-  return {place.state(), place.owner(), place.target(), place.source(), std::move(memory)};
-}
-
-void forget_in_groups(Transaction& tx, const std::string& cluster_id, std::uint32_t number) {
-  for (auto& [key, row] : tx.list(keys::run_groups(cluster_id))) {
-    const failover::Place before = read_place(row);
-    const failover::Place after = place_without(before, number);
-    if (after == before) continue;
-    write_place(row, after);
-    tx.write(key, row);
-  }
-}
-
 void forget_value(Transaction& tx, const std::string& key, Record record, const char* value, std::uint32_t number) {
   if (record.number(value) != number) return;
   record.remove(value);
@@ -57,9 +34,10 @@ void forget_value(Transaction& tx, const std::string& key, Record record, const 
 }
 
 // It happens now and not in the eviction, because a released version may have made that.
-void forget_former_node(Transaction& tx, const std::string& cluster_id, std::uint32_t number) {
-  forget_owner(tx, cluster_id, number);
-  forget_in_groups(tx, cluster_id, number);
+void forget_former_node(Transaction& tx, Context context, const std::string& cluster_id, std::uint32_t number) {
+  Hosting hosting(tx, context, cluster_id);
+  hosting.raise({.kind = GroupEvent::Kind::OwnerGone, .nodes = {number}});
+  hosting.raise({.kind = GroupEvent::Kind::NumberReused, .nodes = {number}});
   for (auto& [key, row] : tx.list(keys::run_nodes(cluster_id)))
     forget_value(tx, key, std::move(row), value::kDrainTarget, number);
   const std::string root = keys::reg(cluster_id, "");
@@ -69,11 +47,11 @@ void forget_former_node(Transaction& tx, const std::string& cluster_id, std::uin
 }  // namespace
 
 // NextNode goes on counting, because released versions take it as the next number.
-NewNumber take_node_number(Transaction& tx, const std::string& cluster_id, Record cluster) {
+NewNumber take_node_number(Transaction& tx, Context context, const std::string& cluster_id, Record cluster) {
   const NewNumber taken{lowest_free_number(tx, cluster_id), cluster.number(value::kNextNode, 1)};
   cluster.set_number(value::kNextNode, taken.serial + 1);
   tx.write(keys::cluster(cluster_id), cluster);
-  if (taken.number != taken.serial) forget_former_node(tx, cluster_id, taken.number);
+  if (taken.number != taken.serial) forget_former_node(tx, context, cluster_id, taken.number);
   return taken;
 }
 

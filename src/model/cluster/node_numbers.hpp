@@ -14,6 +14,6 @@ struct NewNumber {
 
 // Takes a number for a new node, and makes the cluster forget whoever had it before. `cluster` is its row, which is
 // written. The transaction has the scope of the cluster and the global one.
-NewNumber take_node_number(Transaction& tx, const std::string& cluster_id, Record cluster);
+NewNumber take_node_number(Transaction& tx, Context context, const std::string& cluster_id, Record cluster);
 
 }  // namespace clus::model

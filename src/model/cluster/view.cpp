@@ -7,6 +7,7 @@
 #include "model/keys.hpp"
 #include "model/names.hpp"
 #include "model/state/faults/stored_faults.hpp"
+#include "model/state/groups/backlog.hpp"
 #include "model/state/groups/clock_steps.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/shifts.hpp"
@@ -141,6 +142,7 @@ Result<ClusterView> decode_view(const std::string& cluster_id, const store::TxnR
     if (!row) return Error::DatabaseCorrupt;
     view.quorum = row->number(value::kNoQuorum) == 0;
     if (const auto due = static_cast<std::int64_t>(row->big(value::kDue)); due != 0) consider_due(view, due, row->written_ms, now_ms);
+    for (const GroupEvent& event : backlog_in(*row)) consider_due(view, std::min(event.at_ms, now_ms), row->written_ms, now_ms);
   }
   if (!found(kAgendaPart).empty()) {
     const auto entry = decode(found(kAgendaPart)[0].value);

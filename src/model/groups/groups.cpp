@@ -7,6 +7,7 @@
 #include "model/hosting/prospects.hpp"
 #include "model/hosting/runners/machine.hpp"
 #include "model/keys.hpp"
+#include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/objects/object_names.hpp"
@@ -165,7 +166,7 @@ Result<Progress> group_progress(Context context, const std::string& cluster_id, 
   const Status looked = change_group(context, cluster_id, id, [&](Transaction& tx, Hosting& hosting, Group& group) -> Status {
     const auto row = tx.read(keys::run_group(cluster_id, id));
     progress = {failover::outcome(group, hosting.world()), failover::is_under_way(group),
-                row && !row->text(value::kAgenda).empty()};
+                (row && !row->text(value::kAgenda).empty()) || !Backlog(tx, cluster_id).empty()};
     with_cause(progress.outcome, group, std::nullopt, hosting.world());
     if (progress.outcome != Error::IoPending || progress.under_way) return {};
     const Prospect prospect = Prospects(tx, cluster_id, hosting).of_what_is_wanted(group, std::nullopt);

@@ -111,22 +111,4 @@ Status remove_possible_owner(Context context, const std::string& cluster_id, con
   });
 }
 
-void forget_owner(Transaction& tx, const std::string& cluster_id, std::uint32_t node) {
-  const std::string gone = std::to_string(node);
-  struct Kept {
-    ObjectKind kind;
-    const char* value;
-  };
-  for (const auto& [kind, value] :
-       {Kept{ObjectKind::Group, kPreferred}, Kept{ObjectKind::Resource, kPossible},
-        Kept{ObjectKind::ResourceType, kPossible}})
-    for (auto& [key, record] : tx.list(keys::reg_objects(cluster_id, kind))) {
-      Nodes nodes = record.list(value);
-      if (!contains(nodes, gone)) continue;
-      std::erase(nodes, gone);
-      put_list(record, value, nodes);
-      tx.write(key, record);
-    }
-}
-
 }  // namespace clus::model

@@ -22,7 +22,4 @@ Status add_possible_owner(Context context, const std::string& cluster_id, const 
 Status remove_possible_owner(Context context, const std::string& cluster_id, const std::string& resource_id,
                              std::uint32_t node);
 
-// Out of every list of the cluster: the node is no more. What could run there only may run anywhere.
-void forget_owner(Transaction& tx, const std::string& cluster_id, std::uint32_t node);
-
 }  // namespace clus::model

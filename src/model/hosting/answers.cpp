@@ -9,6 +9,7 @@
 #include "model/hosting/reports.hpp"
 #include "model/hosting/wishes.hpp"
 #include "model/keys.hpp"
+#include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/machines.hpp"
 #include "model/state/objects/common_properties.hpp"
@@ -34,8 +35,9 @@ std::optional<DutyRow> find_duty_row(Transaction& tx, const Duty& duty) {
   const std::string key = keys::run_resource(duty.cluster_id, duty.resource_id);
   const auto row = complete_cluster(tx, duty.cluster_id) ? tx.read(key) : std::nullopt;
   if (!row || !is_real_resource(*row)) return std::nullopt;
-  const auto group = tx.read(keys::run_group(duty.cluster_id, row->text(value::kGroup)));
-  const failover::Place place = read_place(group.value_or(Record{}));
+  const std::string group_id = row->text(value::kGroup);
+  const auto group = tx.read(keys::run_group(duty.cluster_id, group_id));
+  const failover::Place place = Backlog(tx, duty.cluster_id).place_of(group_id, group.value_or(Record{}));
   if (!group || !runs_on(place, place.owner())) return std::nullopt;
   return DutyRow{key, *row, running_in(*row), place.owner()};
 }

@@ -4,6 +4,7 @@
 
 #include "model/look.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
+#include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/quorum.hpp"
@@ -105,7 +106,8 @@ class ChargeReader {
     charge.deadlock_ms = resource.deadlock_limit_ms;
     charge.order = {resource.order.number};
 
-    const failover::Place place = read_place(record(keys::run_group(cluster_id_, charge.group_id)));
+    const failover::Place place =
+        Backlog(tx_, cluster_id_).place_of(charge.group_id, record(keys::run_group(cluster_id_, charge.group_id)));
     if (!runs_on(place, place.owner())) return charge;
     charge.node = place.owner();
     charge.destination = place.target();

@@ -2,6 +2,7 @@
 
 #include <map>
 #include <set>
+#include <utility>
 
 #include "base/cause.hpp"
 #include "base/text.hpp"
@@ -11,6 +12,7 @@
 #include "model/hosting/reports.hpp"
 #include "model/hosting/runners/dll.hpp"
 #include "model/names.hpp"
+#include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/objects.hpp"
@@ -66,31 +68,32 @@ ResourcesInGroups resources_by_group(Transaction& tx, const std::string& cluster
   return found;
 }
 
-// Changes each of the resources, and advances their groups.
+// Changes each of these resources, and advances their group.
 template <class Change>
-void change_each(Hosting& hosting, const ResourcesInGroups& resources, Change&& change) {
-  for (const auto& [group_id, ids] : resources) {
-    auto group = hosting.load(group_id);
-    if (!group) continue;
-    for (failover::Resource& resource : group->resources)
-      if (ids.contains(resource.id)) change(resource);
-    hosting.advance(*group);
-  }
+void change_each(Hosting& hosting, const std::string& group_id, const std::set<std::string>& ids, const Change& change) {
+  auto group = hosting.load(group_id);
+  if (!group) return;
+  for (failover::Resource& resource : group->resources)
+    if (ids.contains(resource.id)) change(resource);
+  hosting.advance(*group);
 }
 
-// Nothing of them runs in the hands of the new runner. So they are offline, and start if they are wanted.
-void change_runner(Transaction& tx, Context context, const std::string& cluster_id, const ResourcesInGroups& resources,
-                   const std::string& runner) {
-  for (const auto& [group_id, ids] : resources) {
-    for (const std::string& id : ids) {
-      const std::string key = keys::run_resource(cluster_id, id);
-      Record row = tx.read(key).value_or(Record{});
-      put_text(row, kRunnerValue, runner);
-      tx.write(key, row);
-    }
+// Calls `visit` for a portion of the groups that have resources of the event's types. Returns whether none is left.
+template <class Visit>
+bool visit_portion(Transaction& tx, const std::string& cluster_id, GroupEvent& event, const Visit& visit) {
+  Portion portion(tx, event);
+  for (const auto& [group_id, ids] : resources_by_group(tx, cluster_id, event.types)) {
+    if (event.has_passed(group_id)) continue;
+    if (!portion.take(group_id)) return false;
+    visit(group_id, ids);
   }
-  Hosting hosting(tx, context, cluster_id);
-  change_each(hosting, resources, failover::rest);
+  return true;
+}
+
+void change_runner(Transaction& tx, Context context, const std::string& cluster_id, std::vector<std::string> types,
+                   std::string runner) {
+  Hosting(tx, context, cluster_id)
+      .raise({.kind = GroupEvent::Kind::RunnerChanged, .types = std::move(types), .runner = std::move(runner)});
 }
 
 bool is_any_active(Transaction& tx, const std::string& cluster_id, const ResourcesInGroups& resources) {
@@ -155,8 +158,7 @@ Status hand_to_dlls(Context context, const std::string& cluster_id, const DllOff
     if (cluster == *before) return {};
     close_to_released_libraries(cluster);
     tx.write(keys::cluster(cluster_id), cluster);
-    change_runner(tx, looking, cluster_id, resources_by_group(tx, cluster_id, handed),
-                  is_real(cluster) ? kMachineRunner : kDllRunner);
+    change_runner(tx, looking, cluster_id, handed, is_real(cluster) ? kMachineRunner : kDllRunner);
     return {};
   });
 }
@@ -168,11 +170,7 @@ Status supervisor_has_left(Context context, const std::string& cluster_id, const
     cluster->remove(kSupervisor);
     tx.write(keys::cluster(cluster_id), *cluster);
     drop_calls(tx, cluster_id);
-    Hosting hosting(tx, looking, cluster_id);
-    change_each(hosting, resources_by_group(tx, cluster_id, cluster->list(kDllTypes)),
-                [&](const failover::Resource& each) {
-                  if (failover::is_active(each)) hosting.dispatch().deliver(each.id, report_without_dll(each));
-                });
+    Hosting(tx, looking, cluster_id).raise({.kind = GroupEvent::Kind::SupervisorLeft, .types = cluster->list(kDllTypes)});
     return {};
   });
 }
@@ -186,12 +184,32 @@ Status forget_dll(Context context, const std::string& cluster_id, const std::str
                          "No resource DLL runs a type " + in_quotes(printable(type)) + " in this cluster.");
     if (!cluster->text(kSupervisor).empty())
       return cause::keep(Error::InvalidState, "The resource DLLs of this cluster are being hosted. End that first.");
-    const ResourcesInGroups resources = resources_by_group(tx, cluster_id, {type});
-    if (is_real(*cluster) && is_any_active(tx, cluster_id, resources))
+    if (is_real(*cluster) && is_any_active(tx, cluster_id, resources_by_group(tx, cluster_id, {type})))
       return cause::keep(Error::InvalidState, "A machine runs a resource of this type. Take them all offline first.");
     unmark_type(tx, cluster_id, *cluster, type);
-    change_runner(tx, looking, cluster_id, resources, {});
+    change_runner(tx, looking, cluster_id, {type}, {});
     return {};
+  });
+}
+
+bool apply_loss_of_supervisor(Transaction& tx, Hosting& hosting, const std::string& cluster_id, GroupEvent& event) {
+  return visit_portion(tx, cluster_id, event, [&](const std::string& group_id, const std::set<std::string>& ids) {
+    change_each(hosting, group_id, ids, [&](const failover::Resource& each) {
+      if (failover::is_active(each)) hosting.dispatch().deliver(each.id, report_without_dll(each));
+    });
+  });
+}
+
+// Nothing of them runs in the hands of the new runner. So they are offline, and start if they are wanted.
+bool apply_change_of_runner(Transaction& tx, Hosting& hosting, const std::string& cluster_id, GroupEvent& event) {
+  return visit_portion(tx, cluster_id, event, [&](const std::string& group_id, const std::set<std::string>& ids) {
+    for (const std::string& id : ids) {
+      const std::string key = keys::run_resource(cluster_id, id);
+      Record row = tx.read(key).value_or(Record{});
+      put_text(row, kRunnerValue, event.runner);
+      tx.write(key, row);
+    }
+    change_each(hosting, group_id, ids, failover::rest);
   });
 }
 

@@ -14,6 +14,9 @@
 
 namespace clus::model {
 
+class Hosting;
+struct GroupEvent;
+
 struct DllType {
   std::string name;
   std::string dll_name{};  // for the property DllName, which is only shown
@@ -43,6 +46,11 @@ Status supervisor_has_left(Context context, const std::string& cluster_id, const
 // Lets the cluster simulate the type again. ResourceTypeNotFound: no DLL runs it. InvalidState: a supervisor runs, or a
 // machine runs one of its resources.
 Status forget_dll(Context context, const std::string& cluster_id, const std::string& type);
+
+// ---- for Hosting: each applies its event to a portion of the groups, and returns whether it has come to the end ----
+
+bool apply_loss_of_supervisor(Transaction& tx, Hosting& hosting, const std::string& cluster_id, GroupEvent& event);
+bool apply_change_of_runner(Transaction& tx, Hosting& hosting, const std::string& cluster_id, GroupEvent& event);
 
 // ---- for the transactions that make and delete types ----
 

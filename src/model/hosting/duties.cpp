@@ -11,6 +11,7 @@
 #include "model/hosting/wishes.hpp"
 #include "model/keys.hpp"
 #include "model/look.hpp"
+#include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/machines.hpp"
 #include "model/state/objects/common_properties.hpp"
@@ -36,8 +37,9 @@ Millis hold_time_in(const Record& root) {
 std::set<std::string> groups_running_on(Transaction& tx, const std::string& cluster_id, failover::NodeNumber node) {
   std::set<std::string> ids;
   if (node == 0) return ids;
+  const Backlog backlog(tx, cluster_id);
   for (const auto& [key, row] : tx.list(keys::run_groups(cluster_id)))
-    if (runs_on(read_place(row), node)) ids.insert(id_at(key));
+    if (runs_on(backlog.place_of(id_at(key), row), node)) ids.insert(id_at(key));
   return ids;
 }
 

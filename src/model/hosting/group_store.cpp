@@ -7,6 +7,7 @@
 #include "model/hosting/journal.hpp"
 #include "model/keys.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
+#include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/groups/group_simulation.hpp"
 #include "model/state/nodes/witness.hpp"
@@ -55,6 +56,7 @@ std::optional<Group> GroupStore::load(const std::string& group_id) {
   Group group;
   read_settings(group, *key);
   read_running(group, *row);
+  if (const Backlog backlog(tx_, cluster_id_); !backlog.empty()) group.place = backlog.place_of(group_id, *row);
   load_resources(group, key->list("Contains"));
   find_needs(group);
   find_lacks(group);
@@ -121,6 +123,7 @@ bool GroupStore::save(Group& group) {
   }
   save_wishes(before, group);
   const bool concerns_dependents = save_row(group, failover::group_state(before));
+  Backlog(tx_, cluster_id_).note_applied(group.id);
   before = group;
   return concerns_dependents;
 }

@@ -5,11 +5,11 @@
 
 #include "base/cause.hpp"
 #include "base/contains.hpp"
-#include "failover/node_events.hpp"
 #include "failover/running.hpp"
 #include "model/keys.hpp"
 #include "model/state/addresses/address_index.hpp"
 #include "model/state/cluster.hpp"
+#include "model/state/groups/backlog.hpp"
 #include "model/state/groups/clock_steps.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/groups/group_simulation.hpp"
@@ -36,25 +36,6 @@ failover::Node read_node(Transaction& tx, const std::string& cluster_id, NodeNum
   }
   return node;
 }
-
-// The states of those nodes that an event asks for, however many the cluster has.
-class AskedNodes {
- public:
-  AskedNodes(Transaction& tx, const std::string& cluster_id)
-      : tx_(tx), cluster_id_(cluster_id), quorum_(has_quorum(tx, cluster_id)) {}
-
-  const failover::Node& at(NodeNumber number) {
-    const auto [known, is_new] = known_.try_emplace(number);
-    if (is_new) known->second = read_node(tx_, cluster_id_, number, quorum_);
-    return known->second;
-  }
-
- private:
-  Transaction& tx_;
-  const std::string& cluster_id_;
-  const bool quorum_;
-  std::map<NodeNumber, failover::Node> known_;
-};
 
 }  // namespace
 
@@ -187,20 +168,30 @@ void Hosting::react(const Outline& before, const Group& group) {
   if (witness_changed) follow(count_votes(tx_, cluster_id_));
 }
 
-void Hosting::advance_entries(const std::vector<std::string>& entries) {
+void Hosting::foresee_groups(const std::vector<std::string>& entries) {
   std::vector<std::string> read;
   for (const std::string& entry : entries) {
     read.push_back(keys::reg_group(cluster_id_, keys::agenda_group(entry)));
     read.push_back(keys::run_group(cluster_id_, keys::agenda_group(entry)));
   }
   tx_.foresee(read);
+}
+
+void Hosting::advance_entry(const std::string& entry) {
+  if (auto group = load(keys::agenda_group(entry)))
+    advance(*group);
+  else
+    tx_.erase(entry);
+}
+
+// Returns whether it has come to the end.
+bool Hosting::advance_entries(const std::vector<std::string>& entries) {
+  foresee_groups(entries);
   for (const std::string& entry : entries) {
-    auto group = load(keys::agenda_group(entry));
-    if (group)
-      advance(*group);
-    else
-      tx_.erase(entry);
+    advance_entry(entry);
+    if (is_full(tx_)) return false;
   }
+  return true;
 }
 
 bool Hosting::advance_first(std::size_t limit) {
@@ -214,14 +205,18 @@ bool Hosting::advance_first(std::size_t limit) {
 
 bool Hosting::advance_all(std::size_t limit) {
   const auto entries = agenda_.due_by(world_.now_ms, limit);
-  advance_entries(entries);
-  return entries.size() == limit || has_followed_;
+  return !advance_entries(entries) || entries.size() == limit || has_raised_;
 }
 
 bool Hosting::follow_clock(std::size_t limit) {
-  const auto entries = agenda_.take_ahead_of(world_.now_ms, limit);
-  for (const std::string& entry : entries) set_back(keys::agenda_group(entry));
-  advance_entries(entries);
+  const auto entries = agenda_.ahead_of(world_.now_ms, limit);
+  foresee_groups(entries);
+  for (const std::string& entry : entries) {
+    agenda_.renew(entry);
+    set_back(keys::agenda_group(entry));
+    advance_entry(entry);
+    if (is_full(tx_)) break;
+  }
   return !entries.empty();
 }
 
@@ -239,107 +234,46 @@ void Hosting::set_back(const std::string& group_id) {
 
 // ---- the agenda -------------------------------------------------------------------------------------------------------
 
-void Hosting::leave_simulation(Record& row, const std::string& group_id) const {
-  if (!context_.only_looks && context_.simulation)
-    put_simulation(row, simulation_for(tx_, cluster_id_, group_id, *context_.simulation));
+// An event is no command. A program that has configured nothing does not take away the scenario of another one by it.
+void Hosting::look_soon(const std::string& group_id, Record& row, const faults::Simulation* simulation) {
+  if (simulation != nullptr && (!has_simulation(row) || !simulation->is_default))
+    put_simulation(row, simulation_for(tx_, cluster_id_, group_id, *simulation));
+  agenda_.put(row, group_id, world_.now_ms);
+  tx_.write(keys::run_group(cluster_id_, group_id), row);
 }
 
-// An event is no command. A program that has configured nothing does not take away the scenario of another one by it.
-void Hosting::look_soon(const std::string& row_key, Record& row) {
-  const std::string group_id = row_key.substr(row_key.rfind('/') + 1);
-  if (!has_simulation(row) || (context_.simulation && !context_.simulation->is_default))
-    leave_simulation(row, group_id);
-  agenda_.put(row, group_id, world_.now_ms);
-  tx_.write(row_key, row);
+// A look at a group with nothing to do changes nothing. So one event for all stands for any number of single groups.
+bool Hosting::leaves_looks_to_backlog() {
+  if (!looks_at_all_ && is_overfull(tx_)) {
+    Backlog(tx_, cluster_id_).append({.kind = GroupEvent::Kind::All, .at_ms = world_.now_ms});
+    looks_at_all_ = has_raised_ = true;
+  }
+  return looks_at_all_;
 }
 
 void Hosting::put_on_agenda(const std::string& group_id) {
-  const std::string key = keys::run_group(cluster_id_, group_id);
-  if (auto row = tx_.read(key)) look_soon(key, *row);
+  auto row = tx_.read(keys::run_group(cluster_id_, group_id));
+  if (row && !leaves_looks_to_backlog()) look_soon(group_id, *row, commanded());
 }
 
 void Hosting::put_group_of_on_agenda(const std::string& resource_id) {
   if (const auto row = tx_.read(keys::run_resource(cluster_id_, resource_id))) put_on_agenda(row->text(value::kGroup));
 }
 
-void Hosting::put_waiting_on_agenda() {
-  for (auto& [key, row] : tx_.list(keys::run_groups(cluster_id_)))
-    if (waits(key, row)) look_soon(key, row);
-}
-
 void Hosting::look_if_waiting(const std::string& group_id) {
-  const std::string key = keys::run_group(cluster_id_, group_id);
-  auto row = tx_.read(key);
-  if (row && waits(key, *row)) look_soon(key, *row);
-}
-
-// A cluster that has its quorum again begins to run as if all its nodes had just come.
-void Hosting::follow(QuorumChange change) {
-  if (change == QuorumChange::None) return;
-  has_followed_ = true;
-  read_nodes();
-  std::set<NodeNumber> all;
-  for (const failover::Node& node : world_.nodes) all.insert(node.number);
-  if (change == QuorumChange::Lost)
-    nodes_are_gone(all);
-  else
-    nodes_have_come(all);
-}
-
-// `event` changes the place of a group, and says whether to look at the group.
-template <class Event>
-void Hosting::for_each_place(Event&& event) {
-  for (auto& [key, row] : tx_.list(keys::run_groups(cluster_id_))) {
-    failover::Place place = read_place(row);
-    if (!event(place, key, row)) continue;
-    write_place(row, place);
-    look_soon(key, row);
-  }
-}
-
-void Hosting::nodes_are_gone(const std::set<NodeNumber>& nodes) {
-  for_each_place([&](failover::Place& place, auto&&...) { return failover::nodes_lost(place, nodes); });
-}
-
-void Hosting::nodes_have_come(const std::set<NodeNumber>& nodes) {
-  if (has_nodes_) read_nodes();
-  AskedNodes asked(tx_, cluster_id_);
-  std::set<NodeNumber> up;
-  for (const NodeNumber node : nodes)
-    if (asked.at(node).up) up.insert(node);
-  if (up.empty()) return;
-  for_each_place([&](failover::Place& place, const std::string& key, const Record& row) {
-    return failover::nodes_came(place, up, asked.at(place.owner()).up, waits(key, row));
-  });
-}
-
-void Hosting::drain(NodeNumber node, NodeNumber target, bool forced) {
-  for_each_place(
-      [&](failover::Place& place, auto&&...) { return failover::node_drained(place, node, target, forced); });
-}
-
-void Hosting::end_drain(NodeNumber node, failover::DrainedGroups then) {
-  AskedNodes asked(tx_, cluster_id_);
-  for_each_place([&](failover::Place& place, const std::string& key, const Record& row) {
-    const bool owner_is_paused = asked.at(place.owner()).paused;
-    const bool resumed = failover::node_resumed(place, node, then, waits(key, row));
-    return (then == failover::DrainedGroups::AsTheyMay && failover::node_recalls(place, node, owner_is_paused)) ||
-           resumed;
-  });
+  if (!looks_at_all_ && may_wait(tx_, cluster_id_, group_id)) put_on_agenda(group_id);
 }
 
 void Hosting::wait_on(const std::string& group_id, NodeNumber node) {
   const std::string key = keys::run_group(cluster_id_, group_id);
   Record row = tx_.read(key).value_or(Record{});
-  failover::Place place = read_place(row);
+  Backlog backlog(tx_, cluster_id_);
+  failover::Place place = backlog.place_of(group_id, row);
   place.wait_on(node);
-  leave_simulation(row, group_id);
+  if (commanded() != nullptr) put_simulation(row, simulation_for(tx_, cluster_id_, group_id, *commanded()));
   write_place(row, place);
   tx_.write(key, row);
-}
-
-bool Hosting::waits(const std::string& row_key, const Record& row) {
-  return row.big(value::kOnlineSince) == 0 && may_wait(tx_, cluster_id_, row_key.substr(row_key.rfind('/') + 1));
+  backlog.note_applied(group_id);
 }
 
 void Hosting::forget(const std::string& group_id) {

@@ -11,6 +11,7 @@
 #include "model/hosting/group_store.hpp"
 #include "model/state/groups/affinities.hpp"
 #include "model/state/groups/agenda.hpp"
+#include "model/state/groups/group_event.hpp"
 #include "model/state/groups/start_order.hpp"
 #include "model/state/nodes/quorum.hpp"
 #include "model/transaction.hpp"
@@ -50,12 +51,14 @@ class Hosting {
   // end is not confirmed at once, so the transaction has to fail.
   Status withdraw(HostedResource hosted);
 
-  // What stands first on the agenda by now, done at the moment it stands there for, up to `limit` groups. Whether there was any.
-  bool advance_first(std::size_t limit);
-  // Everything that stands there by now, at this moment, up to `limit` groups. Whether there may be more.
-  bool advance_all(std::size_t limit);
+  // The next three take up to `limit` groups, and fewer if the transaction is full.
 
-  // What was written before the clock was set back is due after as much time as was left then. Whether there was any.
+  // Advances the groups that share the earliest due time, as of that time. Returns whether any was due.
+  bool advance_first(std::size_t limit);
+  // Advances the groups that are due, as of now. Returns whether there may be more.
+  bool advance_all(std::size_t limit);
+  // Makes what was written before the clock was set back due after as much time as was left then. Returns whether there
+  // was any.
   bool follow_clock(std::size_t limit);
 
   // To be looked at as soon as anybody looks.
@@ -64,6 +67,11 @@ class Hosting {
   void put_group_of_on_agenda(const std::string& resource_id);
   void put_waiting_on_agenda();
   void look_if_waiting(const std::string& group_id);  // the same for one group
+
+  // Applies an event to the groups that it concerns. What the transaction has no room for goes to the backlog.
+  void raise(GroupEvent event);
+  // Goes on with the first event of the backlog, as of its time.
+  void work_off_backlog();
 
   // What follows for all groups when the quorum has been lost, or is there again.
   void follow(QuorumChange change);
@@ -83,13 +91,15 @@ class Hosting {
  private:
   struct Outline;
 
-  void advance_entries(const std::vector<std::string>& entries);
+  void foresee_groups(const std::vector<std::string>& entries);
+  void advance_entry(const std::string& entry);
+  bool advance_entries(const std::vector<std::string>& entries);
   void set_back(const std::string& group_id);
-  void look_soon(const std::string& row_key, Record& row);
-  bool waits(const std::string& row_key, const Record& row);
-  template <class Event>
-  void for_each_place(Event&& event);
-  void leave_simulation(Record& row, const std::string& group_id) const;
+  const faults::Simulation* commanded() const { return context_.only_looks ? nullptr : context_.simulation; }
+  void look_soon(const std::string& group_id, Record& row, const faults::Simulation* simulation);
+  bool leaves_looks_to_backlog();
+  bool apply(GroupEvent& event);
+  bool for_each_place(GroupEvent& event);
   void read_nodes();
   std::size_t load_of(failover::NodeNumber node);
 
@@ -103,7 +113,8 @@ class Hosting {
   bool has_nodes_ = false;  // in world_
   Dispatch dispatch_;
   GroupStore groups_;
-  bool has_followed_ = false;  // so all groups stand on the agenda for this moment
+  bool has_raised_ = false;    // so further groups may be due at this moment
+  bool looks_at_all_ = false;  // by an event in the backlog
   StartOrders orders_;
   Affinities affinities_;
   Agenda agenda_;

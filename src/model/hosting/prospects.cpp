@@ -8,6 +8,7 @@
 #include "failover/running.hpp"
 #include "model/hosting/journal.hpp"
 #include "model/keys.hpp"
+#include "model/state/groups/backlog.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/resources/real_rows.hpp"
 
@@ -85,7 +86,7 @@ Prospect Prospects::of_what_is_wanted(const failover::Group& group, Part part) {
 // The rows of such a group do not yet say what follows from the last event.
 bool Prospects::is_due(const std::string& group_id) {
   const std::string entry = tx_.read(keys::run_group(cluster_id_, group_id)).value_or(Record{}).text(value::kAgenda);
-  return !entry.empty() && keys::agenda_time(entry) <= world_.now_ms;
+  return (!entry.empty() && keys::agenda_time(entry) <= world_.now_ms) || !Backlog(tx_, cluster_id_).empty();
 }
 
 // Whatever happens in a group may end with a failover, and so help any of its resources. A start that waits has no

@@ -4,6 +4,7 @@
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/settle.hpp"
 #include "model/look.hpp"
+#include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
@@ -15,8 +16,9 @@ namespace {
 
 // Such a group keeps its orders until it is advanced, though its node may be back by then.
 bool is_of_lost_group(Transaction& tx, const std::string& cluster_id, const Record& resource_row) {
-  const auto group = tx.read(keys::run_group(cluster_id, resource_row.text(value::kGroup)));
-  return group && read_place(*group).state() == failover::Place::State::Lost;
+  const std::string id = resource_row.text(value::kGroup);
+  const auto group = tx.read(keys::run_group(cluster_id, id));
+  return group && Backlog(tx, cluster_id).place_of(id, *group).state() == failover::Place::State::Lost;
 }
 
 // Settling asks a majority even when nothing is due, and a start elsewhere may be waiting for this report.

@@ -25,10 +25,16 @@ Status settle_groups(Context context, const std::string& cluster_id, const Other
       const Millis now_ms = context.clock.now();
       const Agenda::Next next = Agenda(tx, cluster_id).next(now_ms);
       const bool relives = next.work == Agenda::Work::Due && moments < kMomentsRelived;
-      more = others && others(tx, relives ? next.at_ms : std::min(began_ms, now_ms));
+      const bool has_backlog = next.work == Agenda::Work::Backlog;
+      more = !has_backlog && others && others(tx, relives ? next.at_ms : std::min(began_ms, now_ms));
       if (more || next.work == Agenda::Work::None || !standing_cluster(tx, cluster_id)) return {};
       tx.leave_durability_to_later();
       Hosting hosting(tx, context, cluster_id);
+      if (has_backlog) {
+        hosting.work_off_backlog();
+        more = true;
+        return {};
+      }
       if (next.work == Agenda::Work::ClockSetBack)
         more = hosting.follow_clock(kGroupsAtOnce);
       else

@@ -10,8 +10,8 @@ namespace clus::model {
 // Applies the first of the changes that are due by `until_ms` and do not stand on the agenda. Returns whether any was due.
 using OtherChanges = std::function<bool(Transaction&, Millis until_ms)>;
 
-// Applies everything that is due on the agenda, one moment after the other, as if somebody had looked all the time. Each of
-// the `others` comes before the groups of its moment.
+// Works off the backlog. Then applies everything that is due on the agenda, one moment after the other, as if somebody had
+// looked all the time. Each of the `others` comes before the groups of its moment.
 Status settle_groups(Context context, const std::string& cluster_id, const OtherChanges& others = {});
 
 // The same after something that has been done, which stays done. What cannot be settled now stays due: the disk is full, or

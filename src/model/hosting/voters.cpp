@@ -39,12 +39,12 @@ void try_witness(Transaction& tx, Context context, const std::string& cluster_id
   row->remove(value::kDue);
   if (node != 0) {
     row->remove(value::kWitnessLost);
-    hosting.wait_on(chosen->group.id, node);
   } else if (chosen && chosen->resource().retry_ms != failover::kUnlimited) {
     row->set_big(value::kDue,
                  static_cast<std::uint64_t>(context.clock.now()) + std::max(chosen->resource().retry_ms, 1U));
   }
   tx.write(key, *row);
+  if (node != 0) hosting.wait_on(chosen->group.id, node);
 }
 
 void nodes_are_up(Transaction& tx, Context context, const std::string& cluster_id,
@@ -60,7 +60,7 @@ void nodes_are_down(Transaction& tx, Context context, const std::string& cluster
                     const std::vector<std::uint32_t>& numbers) {
   const QuorumChange quorum = count_votes(tx, cluster_id);
   Hosting hosting(tx, context, cluster_id);
-  hosting.nodes_are_gone({numbers.begin(), numbers.end()});
+  if (quorum != QuorumChange::Lost) hosting.nodes_are_gone({numbers.begin(), numbers.end()});
   hosting.follow(quorum);
 }
 

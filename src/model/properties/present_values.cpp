@@ -7,6 +7,7 @@
 #include "base/text.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/keys.hpp"
+#include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/groups/running_groups.hpp"
 #include "model/state/nodes/node_rows.hpp"
@@ -46,6 +47,7 @@ std::uint64_t drain_status(const Subject& node) {
   const std::uint32_t number = node_number(node);
   const Record row = row_at(node, keys::run_node(node.cluster_id, number));
   if (row.number(value::kPaused) == 0) return kNotInitiated;
+  if (Backlog(node.tx, node.cluster_id).has_drain_of(number)) return kDrainInProgress;
   std::uint64_t status = row.number(value::kDrained) != 0 ? kCompleted : kNotInitiated;
   for (const auto& [key, group] : groups_drained_from(node.tx, node.cluster_id, number)) {
     const failover::Place place = read_place(group);

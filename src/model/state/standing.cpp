@@ -9,26 +9,41 @@
 namespace clus::model {
 namespace {
 
-constexpr char kHasRunners[] = "HasRunners";
+constexpr char kHasRunners[] = "HasRunners", kHidden[] = "Hidden";
+
+// Gives a complete cluster the stage that released libraries are to see.
+void put_released_stage(Record& cluster) {
+  Stage stage = Stage::Complete;
+  if (cluster.number(kHasRunners) != 0) stage = Stage::Formed;
+  if (cluster.number(kHidden) != 0) stage = Stage::Reserved;
+  cluster.set_number(value::kStage, static_cast<std::uint32_t>(stage));
+}
+
+// Returns whether the row has changed.
+bool put_mark(Record& cluster, const char* mark, bool is_set) {
+  if ((cluster.number(mark) != 0) == is_set || stage_of(cluster) != Stage::Complete) return false;
+  if (is_set)
+    cluster.set_number(mark, 1);
+  else
+    cluster.remove(mark);
+  put_released_stage(cluster);
+  return true;
+}
 
 }  // namespace
 
 Stage stage_of(const Record& cluster) {
   const auto stage = static_cast<Stage>(cluster.number(value::kStage));
-  return stage == Stage::Formed && cluster.number(kHasRunners) != 0 ? Stage::Complete : stage;
+  const bool is_disguised = (stage == Stage::Formed && cluster.number(kHasRunners) != 0) ||
+                            (stage == Stage::Reserved && cluster.number(kHidden) != 0);
+  return is_disguised ? Stage::Complete : stage;
 }
 
-bool close_to_released_libraries(Record& cluster) {
-  if (cluster.number(kHasRunners) != 0) return false;
-  cluster.set_number(value::kStage, static_cast<std::uint32_t>(Stage::Formed));
-  cluster.set_number(kHasRunners, 1);
-  return true;
-}
+bool close_to_released_libraries(Record& cluster) { return put_mark(cluster, kHasRunners, true); }
 
-void open_to_released_libraries(Record& cluster) {
-  cluster.set_number(value::kStage, static_cast<std::uint32_t>(stage_of(cluster)));
-  cluster.remove(kHasRunners);
-}
+void open_to_released_libraries(Record& cluster) { (void)put_mark(cluster, kHasRunners, false); }
+
+bool hide_from_released_libraries(Record& cluster, bool hides) { return put_mark(cluster, kHidden, hides); }
 
 Result<Record> standing_cluster(Transaction& tx, const std::string& cluster_id) {
   auto cluster = tx.read(keys::cluster(cluster_id));

@@ -19,6 +19,10 @@ Stage stage_of(const Record& cluster);
 bool close_to_released_libraries(Record& cluster);
 void open_to_released_libraries(Record& cluster);  // once all of it is simulated again
 
+// Released libraries neither find nor read a cluster whose `Stage` is Reserved. This gives a complete cluster that stage
+// with another mark, or ends that. Returns whether the row has changed.
+bool hide_from_released_libraries(Record& cluster, bool hides);
+
 // What a row of attempts/ is about; the value of `Kind`.
 enum class AttemptKind : std::uint32_t { Create = 1, Add = 2, Destroy = 3 };
 

@@ -7,6 +7,7 @@
 
 #include "model/keys.hpp"
 #include "model/state/addresses/address_resources.hpp"
+#include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/resources/dll_rows.hpp"
@@ -69,17 +70,27 @@ std::unique_ptr<Runner> make_machine_runner(Transaction& tx, const std::string& 
 
 void runner_has_left(Transaction& tx, Context context, const std::string& cluster_id, failover::NodeNumber node) {
   context.only_looks = true;
-  Hosting hosting(tx, context, cluster_id);
-  const failover::Node* const found = hosting.world().find(node);
+  Hosting(tx, context, cluster_id).raise({.kind = GroupEvent::Kind::RunnerLeft, .nodes = {node}});
+}
+
+// A runner that has come since reports for itself.
+bool apply_loss_of_runner(Transaction& tx, Hosting& hosting, const std::string& cluster_id, GroupEvent& event) {
+  const failover::Node* const found = hosting.world().find(event.node());
   const std::string machine = found ? found->name : std::string();
+  if (shift_of(tx, machine)) return true;
+  Portion portion(tx, event);
   for (const auto& [key, row] : tx.list(keys::run_groups(cluster_id))) {
-    auto group = read_place(row).owner() == node ? hosting.load(key.substr(key.rfind('/') + 1)) : std::nullopt;
+    const std::string id = key.substr(key.rfind('/') + 1);
+    if (event.has_passed(id) || read_place(row).owner() != event.node()) continue;
+    if (!portion.take(id)) return false;
+    auto group = hosting.load(id);
     if (!group) continue;
     for (const failover::Resource& each : group->resources)
       if (hosting.dispatch().errand_of(each.id).runner == kMachineRunner && failover::is_active(each))
         hosting.dispatch().deliver(each.id, report_without_runner(each, machine));
     hosting.advance(*group);
   }
+  return true;
 }
 
 bool has_to_stay(const Dispatch& dispatch, const failover::Resource& resource) {

@@ -6,6 +6,7 @@
 #include "failover/group.hpp"
 #include "model/keys.hpp"
 #include "model/names.hpp"
+#include "model/state/groups/backlog.hpp"
 #include "model/state/groups/clock_steps.hpp"
 #include "model/state/objects/objects.hpp"
 #include "store/store.hpp"
@@ -43,18 +44,22 @@ bool Agenda::is_ahead_of(std::int64_t now_ms, const std::string& entry) const {
 }
 
 Agenda::Next Agenda::next(std::int64_t now_ms) const {
+  if (!Backlog(tx_, cluster_id_).empty()) return {Work::Backlog};
   const auto entries = first(1);
   if (entries.empty()) return {};
   if (const std::int64_t at_ms = keys::agenda_time(entries.front()); at_ms <= now_ms) return {Work::Due, at_ms};
   return {is_ahead_of(now_ms, entries.front()) ? Work::ClockSetBack : Work::None};
 }
 
-std::vector<std::string> Agenda::take_ahead_of(std::int64_t now_ms, std::size_t limit) {
+std::vector<std::string> Agenda::ahead_of(std::int64_t now_ms, std::size_t limit) const {
   std::vector<std::string> entries = first(limit);
   tx_.foresee(entries);
   std::erase_if(entries, [&](const std::string& entry) { return !is_ahead_of(now_ms, entry); });
-  for (const std::string& entry : entries) tx_.write(entry, Record{});
   return entries;
+}
+
+void Agenda::renew(const std::string& entry) {
+  if (tx_.exists(entry)) tx_.write(entry, Record{});
 }
 
 void Agenda::put(Record& row, const std::string& group_id, std::int64_t due_ms) {

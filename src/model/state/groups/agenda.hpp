@@ -16,15 +16,17 @@ class Agenda {
   // The first entries of those that are due by then: keys, out of which keys::agenda_time() and agenda_group() read.
   std::vector<std::string> due_by(std::int64_t time_ms, std::size_t limit) const;
 
-  enum class Work { None, Due, ClockSetBack };
+  enum class Work { None, Backlog, Due, ClockSetBack };
   struct Next {
     Work work = Work::None;
     std::int64_t at_ms = 0;  // of what is Due
   };
-  // Tells of the first entry. ClockSetBack: it is not due, but was written later than now.
+  // Tells of the first entry, unless there is a backlog.
+  // ClockSetBack: it is not due, but was written later than now.
   Next next(std::int64_t now_ms) const;
-  // The first entries, those of them that were written later than now. They count as written now.
-  std::vector<std::string> take_ahead_of(std::int64_t now_ms, std::size_t limit);
+  // The first entries, those of them that were written later than now.
+  std::vector<std::string> ahead_of(std::int64_t now_ms, std::size_t limit) const;
+  void renew(const std::string& entry);  // it counts as written now
 
   // Changes `row`, which the caller writes. 0: never.
   void put(Record& row, const std::string& group_id, std::int64_t due_ms);

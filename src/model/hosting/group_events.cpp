@@ -1,0 +1,138 @@
+// The part of hosting.hpp that applies events to many groups. See state/groups/backlog.hpp.
+#include <algorithm>
+#include <utility>
+
+#include "model/hosting/dll_types.hpp"
+#include "model/hosting/hosting.hpp"
+#include "model/hosting/runners/machine.hpp"
+#include "model/keys.hpp"
+#include "model/state/groups/backlog.hpp"
+#include "model/state/groups/group_rows.hpp"
+
+namespace clus::model {
+namespace {
+
+using EventKind = GroupEvent::Kind;
+
+// Takes a node out of one list of all objects of a kind, and returns whether it has come to the end. It takes one at least.
+bool remove_from_lists(Transaction& tx, const std::string& prefix, const char* list, const std::string& node) {
+  bool has_begun = false;
+  for (auto& [key, record] : tx.list(prefix)) {
+    std::vector<std::string> nodes = record.list(list);
+    if (std::erase(nodes, node) == 0) continue;
+    if (std::exchange(has_begun, true) && is_full(tx)) return false;
+    if (nodes.empty())
+      record.remove(list);
+    else
+      record.set_list(list, nodes);
+    tx.write(key, record);
+  }
+  return true;
+}
+
+// What could run only there may run anywhere.
+bool forget_owner(Transaction& tx, const std::string& cluster_id, failover::NodeNumber node) {
+  const auto remove = [&](ObjectKind kind, const char* list) {
+    return remove_from_lists(tx, keys::reg_objects(cluster_id, kind), list, std::to_string(node));
+  };
+  return remove(ObjectKind::ResourceType, "PossibleOwners") && remove(ObjectKind::Resource, "PossibleOwners") &&
+         remove(ObjectKind::Group, "PreferredOwners");
+}
+
+}  // namespace
+
+// ---- applying -------------------------------------------------------------------------------------------------------
+
+void Hosting::raise(GroupEvent event) {
+  has_raised_ = true;
+  event.at_ms = world_.now_ms;
+  if (commanded() != nullptr) event.simulation = *commanded();
+  if (!Backlog(tx_, cluster_id_).empty() || !apply(event)) Backlog(tx_, cluster_id_).append(std::move(event));
+}
+
+// The backlog is read anew afterwards, because a group that advances may change it.
+void Hosting::work_off_backlog() {
+  GroupEvent event = Backlog(tx_, cluster_id_).first();
+  world_.now_ms = std::min(world_.now_ms, event.at_ms);
+  if (apply(event))
+    Backlog(tx_, cluster_id_).remove_first();
+  else
+    Backlog(tx_, cluster_id_).advance_first(event.applied_until);
+}
+
+// Returns whether it has come to the end.
+bool Hosting::apply(GroupEvent& event) {
+  switch (event.kind) {
+    case EventKind::OwnerGone:
+      return forget_owner(tx_, cluster_id_, event.node());
+    case EventKind::RunnerLeft:
+      return apply_loss_of_runner(tx_, *this, cluster_id_, event);
+    case EventKind::SupervisorLeft:
+      return apply_loss_of_supervisor(tx_, *this, cluster_id_, event);
+    case EventKind::RunnerChanged:
+      return apply_change_of_runner(tx_, *this, cluster_id_, event);
+    default:
+      return for_each_place(event);
+  }
+}
+
+// A group that was advanced ahead of its turn has its place already. It may have missed what earlier events changed.
+bool Hosting::for_each_place(GroupEvent& event) {
+  const std::string prefix = keys::run_groups(cluster_id_);
+  PlaceChanges changes(tx_, cluster_id_);
+  Portion portion(tx_, event);
+  for (auto& [key, row] : tx_.list(prefix)) {
+    const std::string id = key.substr(prefix.size());
+    if (event.has_passed(id)) continue;
+    const failover::Place before = read_place(row);
+    failover::Place place = before;
+    const bool needs_look = event.applied_ahead.contains(id) || changes.apply(event, id, row, place);
+    if (!needs_look && place == before) continue;
+    if (!portion.take(id)) return false;
+    write_place(row, place);
+    if (needs_look)
+      look_soon(id, row, event.simulation ? &*event.simulation : nullptr);
+    else
+      tx_.write(key, row);
+  }
+  return true;
+}
+
+// ---- the events of nodes --------------------------------------------------------------------------------------------
+
+void Hosting::put_waiting_on_agenda() { raise({.kind = EventKind::Waiting}); }
+
+// A cluster that has its quorum again begins to run as if all its nodes had just come.
+void Hosting::follow(QuorumChange change) {
+  if (change == QuorumChange::None) return;
+  read_nodes();
+  std::set<failover::NodeNumber> all;
+  for (const failover::Node& node : world_.nodes) all.insert(node.number);
+  if (change == QuorumChange::Lost)
+    nodes_are_gone(all);
+  else
+    nodes_have_come(all);
+}
+
+void Hosting::nodes_are_gone(const std::set<failover::NodeNumber>& nodes) {
+  raise({.kind = EventKind::NodesLost, .nodes = nodes});
+}
+
+void Hosting::nodes_have_come(const std::set<failover::NodeNumber>& nodes) {
+  if (has_nodes_) read_nodes();
+  PlaceChanges changes(tx_, cluster_id_);
+  GroupEvent event{.kind = EventKind::NodesCame};
+  for (const failover::NodeNumber node : nodes)
+    if (changes.is_up(node)) event.nodes.insert(node);
+  if (!event.nodes.empty()) raise(std::move(event));
+}
+
+void Hosting::drain(failover::NodeNumber node, failover::NodeNumber target, bool forced) {
+  raise({.kind = EventKind::NodeDrained, .nodes = {node}, .target = target, .is_forced = forced});
+}
+
+void Hosting::end_drain(failover::NodeNumber node, failover::DrainedGroups then) {
+  raise({.kind = EventKind::NodeResumed, .nodes = {node}, .then = then});
+}
+
+}  // namespace clus::model

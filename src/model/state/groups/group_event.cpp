@@ -1,0 +1,100 @@
+#include "model/state/groups/group_event.hpp"
+
+#include <cstdlib>
+#include <utility>
+
+#include "failover/node_events.hpp"
+#include "model/keys.hpp"
+#include "model/state/groups/group_rows.hpp"
+#include "model/state/groups/group_simulation.hpp"
+#include "model/state/groups/waiting.hpp"
+#include "model/state/nodes/node_rows.hpp"
+#include "model/state/nodes/quorum.hpp"
+
+namespace clus::model {
+
+Record record_of(const GroupEvent& event) {
+  std::vector<std::string> nodes;
+  nodes.reserve(event.nodes.size());
+  for (const failover::NodeNumber node : event.nodes) nodes.push_back(std::to_string(node));
+  Record record;
+  record.set_number("Kind", static_cast<std::uint32_t>(event.kind));
+  record.set_list("Nodes", nodes);
+  put_number(record, "Target", event.target);
+  put_number(record, "Forced", event.is_forced ? 1 : 0);
+  put_number(record, "Then", static_cast<std::uint32_t>(event.then));
+  record.set_list("Types", event.types);
+  put_text(record, "Runner", event.runner);
+  put_time(record, "At", event.at_ms);
+  if (event.simulation) {
+    put_simulation(record, *event.simulation);
+    put_number(record, "Default", event.simulation->is_default ? 1 : 0);
+  }
+  put_text(record, "Until", event.applied_until);
+  record.set_list("Ahead", {event.applied_ahead.begin(), event.applied_ahead.end()});
+  return record;
+}
+
+GroupEvent group_event_in(const Record& record) {
+  GroupEvent event{.kind = static_cast<GroupEvent::Kind>(record.number("Kind")),
+                   .target = record.number("Target"),
+                   .is_forced = record.number("Forced") != 0,
+                   .then = static_cast<failover::DrainedGroups>(record.number("Then")),
+                   .types = record.list("Types"),
+                   .runner = record.text("Runner"),
+                   .at_ms = time_in(record, "At"),
+                   .simulation = simulation_in(record),
+                   .applied_until = record.text("Until")};
+  if (event.simulation) event.simulation->is_default = record.number("Default") != 0;
+  for (const std::string& node : record.list("Nodes"))
+    event.nodes.insert(static_cast<failover::NodeNumber>(std::strtoul(node.c_str(), nullptr, 10)));
+  for (std::string& id : record.list("Ahead")) event.applied_ahead.insert(std::move(id));
+  return event;
+}
+
+PlaceChanges::PlaceChanges(Transaction& tx, std::string cluster_id)
+    : tx_(tx), cluster_id_(std::move(cluster_id)), has_quorum_(has_quorum(tx, cluster_id_)) {}
+
+const Record& PlaceChanges::row_of(failover::NodeNumber node) {
+  const auto [known, is_new] = rows_.try_emplace(node);
+  if (is_new) known->second = tx_.read(keys::run_node(cluster_id_, node)).value_or(Record{});
+  return known->second;
+}
+
+bool PlaceChanges::is_up(failover::NodeNumber node) {
+  const Record& row = row_of(node);
+  return has_quorum_ && row.find(value::kState) != nullptr && state_of(row) == NodeState::Up;
+}
+
+bool PlaceChanges::is_paused(failover::NodeNumber node) { return row_of(node).number(value::kPaused) != 0; }
+
+bool PlaceChanges::apply(const GroupEvent& event, const std::string& group_id, const Record& row,
+                         failover::Place& place) {
+  using Kind = GroupEvent::Kind;
+  const auto waits = [&] { return row.big(value::kOnlineSince) == 0 && may_wait(tx_, cluster_id_, group_id); };
+  switch (event.kind) {
+    case Kind::All:
+      return true;
+    case Kind::Waiting:
+      return waits();
+    case Kind::NodesLost:
+      return failover::nodes_lost(place, event.nodes);
+    case Kind::NodesCame:
+      return failover::nodes_came(place, event.nodes, is_up(place.owner()), waits());
+    case Kind::NodeDrained:  // a released library may have resumed the node since, and has left no event for that
+      return is_paused(event.node()) && failover::node_drained(place, event.node(), event.target, event.is_forced);
+    case Kind::NodeResumed: {
+      const bool is_resumed = failover::node_resumed(place, event.node(), event.then, waits());
+      const bool is_recalled = event.then == failover::DrainedGroups::AsTheyMay &&
+                               failover::node_recalls(place, event.node(), is_paused(place.owner()));
+      return is_resumed || is_recalled;
+    }
+    case Kind::NumberReused:
+      failover::forget_node(place, event.node());
+      return false;
+    default:
+      return false;
+  }
+}
+
+}  // namespace clus::model

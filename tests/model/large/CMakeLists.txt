@@ -1,0 +1,2 @@
+set_directory_properties(PROPERTIES LABELS long)
+clus_test(large_cluster_tests SOURCES large_cluster_test.cpp USES clus_model clus_public)
