@@ -80,6 +80,7 @@ class Reader {
     change.kind = kind;
     change.id = row_id(kind, stored);
     if (event.type == store::Event::Type::Put) change.after = written(event);
+    if (kind == RowChange::Kind::Group && event.before) change.before = record_of(event.before->value);
   }
 
   static std::string path_of(std::string_view rest) {

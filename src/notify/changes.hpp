@@ -39,6 +39,10 @@ struct RowChange {
   Kind kind = Kind::Node;
   std::string id;                          // of the object, as the registry names it
   std::optional<model::Record> after;      // none: deleted
+  std::optional<model::Record> before{};   // only of a group that is not new
+
+  std::uint32_t number_before(const char* value) const { return before ? before->number(value) : 0; }
+  std::uint32_t number_after(const char* value) const { return after ? after->number(value) : 0; }
 };
 
 struct Changes {

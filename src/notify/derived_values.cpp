@@ -29,17 +29,21 @@ void add_concerned(const RowChange& row, Mirror& mirror, std::set<Id>& ids) {
   if (id.first == ObjectType::Resource)
     if (const Object* group = mirror.group_of(id.second)) ids.insert({ObjectType::Group, fold_case(group->id)});
   if (id.first != ObjectType::Group) return;
-  const Object none;
-  const Object* const known = mirror.find(id.first, id.second);
-  const Object& group = known ? *known : none;
-  const model::Record after = row.after.value_or(model::Record{});
-  const std::uint32_t drained_from = after.number(model::value::kDrainedFrom);
+  using model::value::kDrainedFrom, model::value::kMoveTo, model::value::kOwner;
   // The node looks at all groups, so it is asked only when this one has come further.
-  if (drained_from == group.drained_from && after.number(model::value::kOwner) == group.owner &&
-      (after.number(model::value::kMoveTo) != 0) == group.is_moving)
+  if (row.number_before(kDrainedFrom) == row.number_after(kDrainedFrom) &&
+      row.number_before(kOwner) == row.number_after(kOwner) &&
+      (row.number_before(kMoveTo) != 0) == (row.number_after(kMoveTo) != 0))
     return;
-  for (const std::uint32_t node : {group.drained_from, drained_from})
+  for (const std::uint32_t node : {row.number_before(kDrainedFrom), row.number_after(kDrainedFrom)})
     ids.insert({ObjectType::Node, std::to_string(node)});
+}
+
+// The row of the quorum has the backlog, in which a drain may end.
+void add_concerned_by_quorum(Mirror& mirror, std::set<Id>& ids) {
+  ids.insert({ObjectType::Cluster, {}});
+  for (const auto& [id, node] : mirror.all(ObjectType::Node))
+    if (node.state == static_cast<std::uint32_t>(NodeState::Paused)) ids.insert({ObjectType::Node, id});
 }
 
 // An interface tells the name of its network.
@@ -68,7 +72,7 @@ void DerivedValues::expect(const Changes& changes, Mirror& mirror) {
   std::set<Id> concerned;
   for (const RowChange& row : changes.rows) add_concerned(row, mirror, concerned);
   for (const KeyChange& key : changes.keys) add_concerned(key, mirror, concerned);
-  if (changes.quorum) concerned.insert({ObjectType::Cluster, {}});
+  if (changes.quorum) add_concerned_by_quorum(mirror, concerned);
 
   // Time alone ends the wait of a group. Asked at a later time, it would seem never to have waited.
   Picture& picture = mirror.picture();

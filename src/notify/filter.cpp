@@ -19,6 +19,16 @@ bool has_subtree(const Registration& registration) {
          (registration.type == ObjectType::Registry && (registration.flags & registry_flag::kSubtree) != 0);
 }
 
+bool wants_groups(const Registration& registration) {
+  for (const ObjectKind& kind : kObjectKinds) {
+    const std::uint32_t bits = kind.added | kind.deleted | kind.property | kind.state;
+    if (is_of_groups(kind.type) && (registration.changes & bits) != 0) return true;
+  }
+  if (registration.type == ObjectType::Cluster) return (registration.flags & cluster_flag::kGroupAdded) != 0;
+  if (registration.type == ObjectType::ResourceType) return (registration.flags & type_flag::kDllUpgraded) != 0;
+  return is_of_groups(registration.type) || registration.type == ObjectType::SharedVolume;
+}
+
 }  // namespace
 
 bool ByRequest::operator()(const Registration& a, const Registration& b) const {
@@ -50,6 +60,10 @@ bool wants_properties(const Registration& registration) {
   std::uint64_t flags = kind ? kind->common_flag | kind->possible_owners_flag : 0;
   if (registration.type == ObjectType::Cluster) flags = cluster_flag::kCommonProperty;
   return (registration.changes & change::kProperties) != 0 || (registration.flags & flags) != 0;
+}
+
+Interest interest_of(const Registration& registration) {
+  return {wants_groups(registration), wants_registry(registration), wants_properties(registration)};
 }
 
 bool ends_with(const Registration& registration, const Event& event) {

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "notify/event.hpp"
+#include "notify/interest.hpp"
 #include "store/store.hpp"
 
 namespace clus::notify {
@@ -37,6 +38,8 @@ bool wants_objects(const Registration& registration);
 
 // Returns whether it covers properties or possible owners, of which some change although nobody sets them.
 bool wants_properties(const Registration& registration);
+
+Interest interest_of(const Registration& registration);
 
 // Returns whether the event is the last for the registration: its node is evicted, and the next node gets that id.
 bool ends_with(const Registration& registration, const Event& event);

@@ -1,31 +1,104 @@
 #include "notify/follower.hpp"
 
+#include <algorithm>
 #include <mutex>
 #include <utility>
+#include <vector>
 
-#include "base/text.hpp"
 #include "model/keys.hpp"
 
 namespace clus::notify {
+namespace {
 
-Result<std::unique_ptr<Follower>> Follower::begin(Source source) {
-  auto loaded = Mirror::load(source.store, source.cluster_id);
-  if (!loaded) return loaded.error();
-  const store::Revision revision = loaded->picture().revision();
-  std::unique_ptr<Follower> follower(new Follower(std::move(source), *std::move(loaded)));
-  if (const Status watching = follower->watch_from(revision + 1); !watching) return watching.error();
+constexpr std::size_t kMostBatchesToJoin = 64;  // a translator that is further behind is left to its ports
+
+Result<std::unique_ptr<store::Watch>> watch_cluster(const Source& source, store::Revision from) {
+  const std::string all = model::keys::all_of_cluster(source.cluster_id);
+  return source.store.watch(all, store::prefix_end(all), from);
+}
+
+Result<store::RangeResult> read_root(const Source& source) {
+  return source.store.range({model::keys::reg(source.cluster_id, ""), "", 1, true});
+}
+
+// Returns nothing if there are too many, or the store cannot tell them.
+std::optional<std::vector<store::Batch>> batches_after(const Source& source, store::Revision revision) {
+  const auto watch = watch_cluster(source, revision + 1);
+  if (!watch) return std::nullopt;
+  std::vector<store::Batch> batches;
+  while (batches.size() <= kMostBatchesToJoin) {
+    auto batch = (*watch)->next(0);
+    if (batch.error() == Error::WaitTimeout) return batches;
+    if (!batch) break;
+    batches.push_back(*std::move(batch));
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+// ---- starting -------------------------------------------------------------------------------------------------------
+
+Result<std::unique_ptr<Follower>> Follower::begin(Source source, Interest interest) {
+  if (!source.translators) source.translators = std::make_shared<Translators>();
+  const auto start = start_now(source, interest);
+  if (!start) return start.error();
+  std::unique_ptr<Follower> follower(new Follower(std::move(source), *start));
+  if (const Status watching = follower->watch_from(start->since + 1); !watching) return watching.error();
   return follower;
 }
 
-Follower::Follower(Source source, Mirror mirror)
+Follower::Follower(Source source, const Start& start)
     : source_(std::move(source)),
-      beginning_(mirror.picture().revision()),
-      mirror_(std::move(mirror)),
-      paths_(source_.store, source_.cluster_id) {}
+      beginning_(start.since),
+      translator_(start.translator),
+      interest_(start.interest),
+      position_(start.position),
+      widest_(start.interest) {}
+
+Result<Follower::Start> Follower::start_now(const Source& source, Interest interest) {
+  if (auto joined = join(source, interest)) return *std::move(joined);
+  const auto loaded = source.translators->load(source.store, source.cluster_id, interest, 0);
+  if (!loaded) return loaded.error();
+  return Start{*loaded, interest, (*loaded)->beginning(), (*loaded)->beginning()};
+}
+
+// Brings the translator that has come furthest up to date. It is widened before the revision is read, so all later steps
+// have what is asked for.
+std::optional<Follower::Start> Follower::join(const Source& source, Interest interest) {
+  Start start{nullptr, interest};
+  for (const auto& each : source.translators->find(source.store, source.cluster_id, interest.detail()))
+    if (const store::Revision position = each->position().value_or(0); position > start.position)
+      start = {each, interest, position};
+  if (!start.translator) return std::nullopt;
+  start.translator->widen(interest);
+  const auto root = read_root(source);
+  const auto batches = root ? batches_after(source, start.position) : std::nullopt;
+  if (!batches) return std::nullopt;
+  for (const store::Batch& batch : *batches) {
+    const auto step = start.translator->step_of(batch, start.position, {}, true);
+    if (!step || step->destroyed) return std::nullopt;
+    start.position = batch.revision;
+  }
+  start.since = std::max(start.position, root->revision);
+  return start;
+}
+
+Status Follower::widen(Interest interest) {
+  std::unique_lock lock(mutex_);
+  if (widest_.covers(interest)) return {};
+  const Interest wider = widest_.with(interest);
+  lock.unlock();
+  auto start = start_now(source_, wider);
+  if (!start) return start.error();
+  lock.lock();
+  starts_.push_back(*std::move(start));
+  widest_ = wider;
+  return {};
+}
 
 Status Follower::watch_from(store::Revision revision) {
-  const std::string all = model::keys::all_of_cluster(source_.cluster_id);
-  auto watch = source_.store.watch(all, store::prefix_end(all), revision);
+  auto watch = watch_cluster(source_, revision);
   if (!watch) return watch.error();
   const std::lock_guard lock(mutex_);
   watch_ = *std::move(watch);
@@ -33,59 +106,84 @@ Status Follower::watch_from(store::Revision revision) {
   return {};
 }
 
-Result<Follower::Step> Follower::next(std::int64_t timeout_ms) {
+// ---- following ------------------------------------------------------------------------------------------------------
+
+Result<Step> Follower::next(std::int64_t timeout_ms) {
   if (unfinished_) return begin_again();
-  const auto batch = watch_->next(timeout_ms);      // only this thread puts another in its place
+  const auto batch = watch_->next(timeout_ms);  // only this thread puts another in its place
   if (!batch && batch.error() == Error::InvalidData) return begin_again();
   if (!batch) return batch.error();
-  return read(*batch);
-}
-
-Result<Follower::Step> Follower::read(const store::Batch& batch) {
-  unfinished_ = true;                    // until the end, which want of memory may prevent
-  const Changes changes = read_changes(source_.cluster_id, batch);
-  Step step;
-  step.revision = batch.revision;
-  step.destroyed = changes.destroyed;
-  if (changes.destroyed) step.events = {destroyed_event(mirror_)};
-  else step.events = translate(batch, changes, mirror_, {with_registry_, with_derived_ ? &derived_ : nullptr});
-  if (mirror_.picture().is_incomplete()) return begin_again();
-  paths_.enter(changes, batch.revision);
-  for (Event& event : step.events)
-    if (event.type == ObjectType::Registry) event.name = paths_.spelled(event.key);
-  paths_.leave(changes);
+  unfinished_ = true;  // until the end, which want of memory may prevent
+  take_starts_before(batch->revision);
+  const auto shared = step_of(*batch);
+  if (!shared) return begin_again();
+  Step step = *shared;
+  position_ = batch->revision;
   unfinished_ = false;
   return step;
 }
 
-Result<Follower::Step> Follower::begin_again() {
-  unfinished_ = true;
-  auto loaded = Mirror::load(source_.store, source_.cluster_id);
-  if (!loaded && loaded.error() != Error::RpcServerUnavailable) return loaded.error();
-  Step step;
-  if (!loaded) {
-    const auto now = source_.store.range({model::keys::reg(source_.cluster_id, ""), "", 1});
-    if (!now) return now.error();
-    step.revision = now->revision;
-    step.destroyed = true;
-    step.events = {destroyed_event(mirror_)};
-    return step;
+// A start that this thread has overtaken while it was made keeps only its interest.
+void Follower::take_starts_before(store::Revision revision) {
+  const std::lock_guard lock(mutex_);
+  for (; !starts_.empty() && starts_.front().since < revision; starts_.pop_front()) {
+    Start& start = starts_.front();
+    interest_ = start.interest;
+    if (position_ > start.since) continue;
+    translator_ = std::move(start.translator);
+    position_ = start.position;
   }
-  step.revision = loaded->picture().revision();
-  step.events = {lost_events(*loaded)};
-  step.lost = true;
+}
+
+// Returns null if the store cannot tell how the cluster was before the batch.
+std::shared_ptr<const Step> Follower::step_of(const store::Batch& batch) {
+  for (const auto& each : source_.translators->find(source_.store, source_.cluster_id, interest_.detail())) {
+    const bool is_shared = each.use_count() > (each == translator_ ? 2 : 1);
+    if (auto step = each->step_of(batch, position_, interest_, is_shared)) {
+      translator_ = each;
+      return step;
+    }
+  }
+  auto own = source_.translators->load(source_.store, source_.cluster_id, interest_, batch.revision - 1);
+  if (!own) return nullptr;
+  translator_ = *std::move(own);
+  return translator_->step_of(batch, position_, interest_, false);
+}
+
+Result<Step> Follower::begin_again() {
+  unfinished_ = true;
+  {
+    const std::lock_guard lock(mutex_);
+    interest_ = widest_;
+    starts_.clear();
+  }
+  const auto start = start_now(source_, interest_);
+  if (!start && start.error() != Error::RpcServerUnavailable) return start.error();
+  if (!start) {
+    const auto now = read_root(source_);
+    if (!now) return now.error();
+    return Step{.revision = now->revision, .events = {translator_->event_of_end()}, .destroyed = true};
+  }
+  Step step{.revision = start->since, .events = {start->translator->event_of_loss()}, .lost = true};
   if (const Status watching = watch_from(step.revision + 1); !watching) return watching.error();
-  mirror_ = *std::move(loaded);
-  derived_ = {};
-  paths_.forget();
+  translator_ = start->translator;
+  position_ = start->position;
   unfinished_ = false;
   return step;
 }
 
-std::string Follower::name_of(ObjectType type, const std::string& id) {
-  if (type == ObjectType::Cluster) return mirror_.name();
-  const Object* const object = mirror_.find(type, fold_case(id));
-  return object ? object->name : std::string();
+// The translator may be further, or may not hold the object. Reading the history takes longer than reading the present.
+std::string Follower::name_of(ObjectType type, const std::string& id) const {
+  const ObjectKind* const kind = kind_of(type);
+  if (type != ObjectType::Cluster && (!kind || !kind->name_value)) return {};
+  const store::Range key{kind ? model::keys::reg_object(source_.cluster_id, kind->stored_as, id)
+                              : model::keys::reg(source_.cluster_id, "")};
+  auto found = source_.store.range(key);
+  if (found && (found->kvs.empty() || found->kvs.front().mod_rev > position_))
+    found = source_.store.range(key, position_);
+  if (!found || found->kvs.empty()) return {};
+  const model::Record record = model::decode(found->kvs.front().value).value_or(model::Record{});
+  return record.text(kind ? kind->name_value : "ClusterName");
 }
 
 void Follower::interrupt() {

@@ -1,16 +1,17 @@
 #pragma once
-// Follows one cluster: reads what the store's watch tells, batch by batch, and says what has happened.
-#include <atomic>
+// Follows one cluster for one port: reads what the store's watch tells, batch by batch, and says what has happened.
+//
+// It asks the oldest translator of the process that can tell it the next step. So ports that keep pace share one. A port
+// that lags loads its own from the history of the store, and gives it up when it has caught up.
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <memory>
 #include <optional>
 #include <string>
-#include <vector>
 
 #include "base/sync.hpp"
-#include "notify/paths.hpp"
-#include "notify/translate.hpp"
+#include "notify/translator.hpp"
 
 namespace clus::notify {
 
@@ -20,53 +21,60 @@ struct Source {
   std::string cluster_id;
   // Applies what is due by now; milliseconds until something will be again, or nothing. It keeps the store alive, too.
   std::function<std::optional<std::int64_t>()> settle;
+  std::shared_ptr<Translators> translators{};  // null: it shares none
 };
 
 // Not shared between threads, except for what is said to be for any.
 class Follower {
  public:
   // RpcServerUnavailable: there is no such cluster.
-  static Result<std::unique_ptr<Follower>> begin(Source source);
+  static Result<std::unique_ptr<Follower>> begin(Source source, Interest interest);
 
-  struct Step {
-    store::Revision revision = 0;        // after which the events are of the past
-    std::vector<Event> events;           // may be none
-    bool destroyed = false;              // the last step
-    bool lost = false;                   // events are missing in front of it, which its only one says
-  };
   // One batch, as Watch::next() waits for it. When the store has forgotten what comes next, or a step could not be finished
   // for want of memory, all is read anew and the step says that events were lost.
   Result<Step> next(std::int64_t timeout_ms);
-  void lose_step() { unfinished_ = true; }          // which next() has returned
+  void lose_step() { unfinished_ = true; }  // which next() has returned
 
-  // What an object is called after the last step; empty: there is none.
-  std::string name_of(ObjectType type, const std::string& id);
+  // Returns what an object is called after the last step; empty: there is none, or the store cannot tell.
+  std::string name_of(ObjectType type, const std::string& id) const;
 
   // For any thread.
   const Source& source() const { return source_; }
   store::Revision beginning() const { return beginning_; }
   void interrupt();
   void cancel();
-  void tell_registry() { with_registry_ = true; }   // events of the registry, from the next batch on
-  void tell_derived() { with_derived_ = true; }     // likewise those of properties that nobody has set
+
+  // Batches that are committed after this call have these events, too. For any thread, one at a time.
+  Status widen(Interest interest);
 
  private:
-  Follower(Source source, Mirror mirror);
+  // A translator that knew the cluster as it was at revision `since`, because no batch lies between `position` and that.
+  struct Start {
+    std::shared_ptr<Translator> translator;
+    Interest interest;
+    store::Revision position = 0, since = 0;
+  };
+
+  Follower(Source source, const Start& start);
+  static Result<Start> start_now(const Source& source, Interest interest);
+  static std::optional<Start> join(const Source& source, Interest interest);
   Status watch_from(store::Revision revision);
-  Result<Step> read(const store::Batch& batch);
+  void take_starts_before(store::Revision revision);
+  std::shared_ptr<const Step> step_of(const store::Batch& batch);
   Result<Step> begin_again();
 
   const Source source_;
   const store::Revision beginning_;
-  Mirror mirror_;
-  DerivedValues derived_;
-  Paths paths_;
-  bool unfinished_ = false;              // the mirror is behind the watch
-  std::atomic<bool> with_registry_{false}, with_derived_{false};
+  std::shared_ptr<Translator> translator_;
+  Interest interest_;         // in the next batch
+  store::Revision position_;  // no batch lies between this and the next
+  bool unfinished_ = false;   // the position is behind the watch
 
-  Mutex mutex_;                          // of the next two
+  Mutex mutex_;  // of everything below
   std::shared_ptr<store::Watch> watch_;
   bool cancelled_ = false;
+  Interest widest_;
+  std::deque<Start> starts_;  // of wider interests, which the watch has not reached yet
 };
 
 }  // namespace clus::notify

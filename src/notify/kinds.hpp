@@ -45,6 +45,11 @@ constexpr const ObjectKind* kind_of(ObjectType type) {
   return nullptr;
 }
 
+// Returns whether a cluster may have thousands of such objects. Only Detail::Groups has them.
+constexpr bool is_of_groups(ObjectType type) {
+  return type == ObjectType::Group || type == ObjectType::Resource || type == ObjectType::GroupSet;
+}
+
 // Keys below the root, folded, whose values are about objects.
 inline constexpr std::string_view kDependenciesKey = "DEPENDENCIES", kGroupDependenciesKey = "GROUPDEPENDENCIES",
                                   kQuorumKey = "QUORUM";

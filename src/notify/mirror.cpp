@@ -73,8 +73,8 @@ NetworkState state_of_network(const Mirror& mirror, const Object& network) {
 
 }  // namespace
 
-Result<Mirror> Mirror::load(store::Store& store, const std::string& cluster_id) {
-  auto picture = Picture::load(store, cluster_id);
+Result<Mirror> Mirror::load(store::Store& store, const std::string& cluster_id, Detail detail, store::Revision at) {
+  auto picture = Picture::load(store, cluster_id, detail, at);
   if (!picture) return picture.error();
   const std::string root = model::keys::reg(cluster_id, "");
   if (!(*picture)->read([&](model::Transaction& tx) { return tx.exists(root); })) return Error::RpcServerUnavailable;
@@ -185,18 +185,15 @@ void Mirror::remove(ObjectType type, const std::string& folded_id) {
 void Mirror::read(const RowChange& row) {
   Object* const object = find(type_of(row.kind), fold_case(row.id));
   if (!object) return;
-  const auto number_in = [&](const char* value) { return row.after ? row.after->number(value) : 0; };
   if (row.kind == RowChange::Kind::Group) {
-    object->owner = number_in(model::value::kOwner);
-    object->drained_from = number_in(model::value::kDrainedFrom);
-    object->is_moving = number_in(model::value::kMoveTo) != 0;
+    object->owner = row.number_after(model::value::kOwner);
     return;
   }
   object->state = state_in(row);
   if (row.kind != RowChange::Kind::Resource) return;
   object->volume_state = volume_state_in(row);
-  object->upgrades = number_in(model::value::kDllUpgrades);
-  object->upgraded_on = number_in(model::value::kDllUpgradedOn);
+  object->upgrades = row.number_after(model::value::kDllUpgrades);
+  object->upgraded_on = row.number_after(model::value::kDllUpgradedOn);
 }
 
 std::uint32_t Mirror::derived_state(ObjectType type, const Object& object) {

@@ -29,20 +29,19 @@ struct Object {
   bool has_owner_list = false;             // of a resource or a type: else it may run on all nodes
   std::uint32_t state = 0;                 // NodeState, ResourceState, GroupState, NetworkState; of a set its StatusInformation
   std::uint32_t owner = 0;                 // of a group: the node that has it
-  std::uint32_t drained_from = 0;          // of a group: the node that a drain has sent it from
-  bool is_moving = false;                  // of a group
   std::uint32_t startup_count = 0;         // of a set
   std::vector<std::string> contains;       // folded ids: of a group those of its resources, of a set those of its groups
 };
 
 class Mirror {
  public:
-  // RpcServerUnavailable: there is no such cluster.
-  static Result<Mirror> load(store::Store& store, const std::string& cluster_id);
+  // RpcServerUnavailable: there is no such cluster. For `at` see Picture::load().
+  static Result<Mirror> load(store::Store& store, const std::string& cluster_id, Detail detail, store::Revision at);
 
   const std::string& cluster_id() const { return cluster_id_; }
   const std::string& name() const { return name_; }
   Picture& picture() const { return *picture_; }
+  bool holds(ObjectType type) const { return picture_->detail() == Detail::Groups || !is_of_groups(type); }
 
   using Objects = std::map<std::string, Object>;     // by folded id
   const Objects& all(ObjectType type) const { return objects_[static_cast<std::size_t>(type)]; }

@@ -16,8 +16,6 @@ class Paths {
   void enter(const Changes& changes, store::Revision revision);
   void leave(const Changes& changes);
 
-  void forget() { leaves_.clear(); }       // when batches have been left out
-
   // In the batch that was entered; folded where no spelling can be found any more.
   std::string spelled(const std::string& folded);
 

@@ -4,12 +4,13 @@
 
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/nodes/witness.hpp"
+#include "model/state/objects/objects.hpp"
 #include "notify/kinds.hpp"
 
 namespace clus::notify {
 namespace {
 
-std::vector<store::Range> rows_of_objects(const std::string& cluster_id) {
+std::vector<store::Range> rows_of_objects(const std::string& cluster_id, Detail detail) {
   namespace keys = model::keys;
   std::vector<store::Range> ranges = {{keys::seq(cluster_id)},
                                       {keys::cluster(cluster_id)},  // for the time of its creation; no watch renews it
@@ -17,11 +18,13 @@ std::vector<store::Range> rows_of_objects(const std::string& cluster_id) {
                                       {keys::reg(cluster_id, model::quorum_key::kPath)},
                                       {keys::run_quorum(cluster_id)},
                                       {keys::faults(cluster_id)},
-                                      store::below(keys::run_nodes(cluster_id)),
-                                      store::below(keys::run_groups(cluster_id)),
-                                      store::below(keys::run_resources(cluster_id))};
+                                      store::below(keys::run_nodes(cluster_id))};
   for (const ObjectKind& kind : kObjectKinds)
-    ranges.push_back(store::below(keys::reg_objects(cluster_id, kind.stored_as)));
+    if (detail == Detail::Groups || !is_of_groups(kind.type))
+      ranges.push_back(store::below(keys::reg_objects(cluster_id, kind.stored_as)));
+  if (detail != Detail::Nodes) ranges.push_back(store::below(keys::run_groups(cluster_id)));
+  if (detail != Detail::Groups) return ranges;
+  ranges.push_back(store::below(keys::run_resources(cluster_id)));
   for (const char* path : {model::kResourceDependencies, model::kGroupDependencies}) {
     ranges.push_back({keys::reg(cluster_id, path)});
     ranges.push_back(store::below(keys::reg_values(cluster_id, path)));
@@ -29,20 +32,52 @@ std::vector<store::Range> rows_of_objects(const std::string& cluster_id) {
   return ranges;
 }
 
+bool is_drained(const store::Bytes& group_row) {
+  return model::decode(group_row).value_or(model::Record{}).number(model::value::kDrainedFrom) != 0;
+}
+
 }  // namespace
 
-// One transaction, so that nothing moves between its parts.
-Result<std::unique_ptr<Picture>> Picture::load(store::Store& store, const std::string& cluster_id) {
-  std::unique_ptr<Picture> picture(new Picture(store, rows_of_objects(cluster_id)));
-  store::Txn reads;
-  reads.then.assign(picture->kept_.begin(), picture->kept_.end());
-  auto answer = store.txn(reads);
-  if (!answer) return answer.error();
-  picture->revision_ = answer->revision;
-  for (store::Response& response : answer->responses)
-    for (store::Kv& kv : std::get<store::RangeResult>(response).kvs)
-      picture->rows_.emplace(std::move(kv.key), std::move(kv.value));
+Picture::Picture(store::Store& store, const std::string& cluster_id, Detail detail)
+    : store_(store),
+      detail_(detail),
+      group_rows_(model::keys::run_groups(cluster_id)),
+      kept_(rows_of_objects(cluster_id, detail)) {}
+
+Result<std::unique_ptr<Picture>> Picture::load(store::Store& store, const std::string& cluster_id, Detail detail,
+                                               store::Revision at) {
+  std::unique_ptr<Picture> picture(new Picture(store, cluster_id, detail));
+  if (const Status read = at == 0 ? picture->read_newest() : picture->read_past(at); !read) return read.error();
   return picture;
+}
+
+// One transaction, so that nothing moves between its parts.
+Status Picture::read_newest() {
+  store::Txn reads;
+  reads.then.assign(kept_.begin(), kept_.end());
+  auto answer = store_.txn(reads);
+  if (!answer) return answer.error();
+  revision_ = answer->revision;
+  for (store::Response& response : answer->responses)
+    for (store::Kv& kv : std::get<store::RangeResult>(response).kvs) put(std::move(kv.key), std::move(kv.value));
+  return {};
+}
+
+Status Picture::read_past(store::Revision at) {
+  revision_ = at;
+  for (const store::Range& range : kept_) {
+    auto found = store_.range(range, at);
+    if (!found) return found.error();
+    for (store::Kv& kv : found->kvs) put(std::move(kv.key), std::move(kv.value));
+  }
+  return {};
+}
+
+void Picture::put(store::Bytes key, store::Bytes value) {
+  if (detail_ == Detail::Drains && key.starts_with(group_rows_) && !is_drained(value))
+    rows_.erase(key);
+  else
+    rows_.insert_or_assign(std::move(key), std::move(value));
 }
 
 bool Picture::keeps(const store::Bytes& key, const store::Bytes& end) const {
@@ -59,7 +94,7 @@ void Picture::apply(const store::Batch& batch, Millis written_ms) {
     if (event.type == store::Event::Type::Delete)
       rows_.erase(event.kv.key);
     else if (keeps(event.kv.key, {}))
-      rows_.insert_or_assign(event.kv.key, event.kv.value);
+      put(event.kv.key, event.kv.value);
   }
 }
 

@@ -8,16 +8,23 @@
 #include <vector>
 
 #include "model/look.hpp"
+#include "notify/interest.hpp"
 #include "store/store.hpp"
 
 namespace clus::notify {
 
 // Rows that it does not keep are read from the history of the store. It takes no writes. Not shared between threads.
+// With Detail::Drains, groups that are not drained seem to have no run-time row.
 class Picture final : public store::Store {
  public:
-  static Result<std::unique_ptr<Picture>> load(store::Store& store, const std::string& cluster_id);
+  // `at` 0: the newest revision. InvalidData: the store has forgotten that one.
+  static Result<std::unique_ptr<Picture>> load(store::Store& store, const std::string& cluster_id, Detail detail,
+                                               store::Revision at);
 
+  // Goes to the revision before the next batch, where all is as it was. The store may have forgotten earlier ones.
+  void approach(const store::Batch& batch) { revision_ = batch.revision - 1; }
   void apply(const store::Batch& batch, Millis written_ms);
+  Detail detail() const { return detail_; }
   store::Revision revision() const { return revision_; }
 
   // Calls `visit` with the rest of the key and the value of each kept row whose key begins so.
@@ -65,10 +72,15 @@ class Picture final : public store::Store {
     Millis now_ms_ = 0;
   };
 
-  Picture(store::Store& store, std::vector<store::Range> kept) : store_(store), kept_(std::move(kept)) {}
+  Picture(store::Store& store, const std::string& cluster_id, Detail detail);
+  Status read_newest();
+  Status read_past(store::Revision at);
+  void put(store::Bytes key, store::Bytes value);
   bool keeps(const store::Bytes& key, const store::Bytes& end) const;
 
   store::Store& store_;
+  const Detail detail_;
+  const std::string group_rows_;  // their prefix
   const std::vector<store::Range> kept_;
   std::map<store::Bytes, store::Bytes> rows_;
   store::Revision revision_ = 0;

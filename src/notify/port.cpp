@@ -83,14 +83,15 @@ Status Port::add(const Source& source, std::vector<Registration> registrations) 
   // One that is there already may bring another handle whose closing is told.
   const std::size_t count = std::max(registrations_.size() + registrations.size(), closings_.size());
   if (const Status fits = check_registrations(count); !fits) return fits;
+  Interest interest;
+  for (const Registration& each : registrations) interest = interest.with(interest_of(each));
   const bool is_first = !follower_;
   if (is_first) {
-    auto follower = Follower::begin(source);
+    auto follower = Follower::begin(source, interest);
     if (!follower) return follower.error();
     follower_ = *std::move(follower);
   }
-  if (std::any_of(registrations.begin(), registrations.end(), wants_registry)) follower_->tell_registry();
-  if (std::any_of(registrations.begin(), registrations.end(), wants_properties)) follower_->tell_derived();
+  if (const Status widened = follower_->widen(interest); !widened) return widened;
   const auto since = is_first ? Result<store::Revision>(follower_->beginning()) : newest(source);
   if (!since) return since.error();
   for (Registration& registration : registrations) {
@@ -115,8 +116,9 @@ void Port::let_go() {
   Closing& closing = closings_.front();
   if (closing.last) {
     Event& event = closing.last->event;
-    const bool keeps_name = event.type == ObjectType::Node;   // and its id may be that of another by now
-    if (std::string name = follower_->name_of(event.type, event.id); !name.empty() && !keeps_name) event.name = std::move(name);
+    const bool keeps_name = event.type == ObjectType::Node;  // and its id may be that of another by now
+    std::string name = keeps_name ? std::string() : follower_->name_of(event.type, event.id);
+    if (!name.empty()) event.name = std::move(name);
     queue_.push_back({*std::move(closing.last)});
   }
   registrations_.remove_of(closing.handle);
@@ -196,7 +198,7 @@ Status Port::turn(std::unique_lock<Mutex>& lock, const Deadline& deadline) {
   return digest(std::move(found));
 }
 
-Result<Follower::Step> Port::step(std::unique_lock<Mutex>& lock, std::int64_t timeout_ms) {
+Result<Step> Port::step(std::unique_lock<Mutex>& lock, std::int64_t timeout_ms) {
   const Unlocked unlocked(lock);
   return follower_->next(timeout_ms);
 }
@@ -208,7 +210,7 @@ std::int64_t Port::settle(std::unique_lock<Mutex>& lock, std::int64_t at_most_ms
   return due_ms ? std::clamp<std::int64_t>(*due_ms, 1, std::max<std::int64_t>(at_most_ms, 1)) : at_most_ms;
 }
 
-Status Port::digest(Result<Follower::Step> step) {
+Status Port::digest(Result<Step> step) {
   if (!step) {
     const bool told = step.error() == Error::WaitTimeout || step.error() == Error::Aborted;   // closed_ says the latter
     return told ? Error::None : step.error();
@@ -225,7 +227,7 @@ Status Port::digest(Result<Follower::Step> step) {
   return {};
 }
 
-void Port::deliver(Follower::Step step) {
+void Port::deliver(Step step) {
   while (!closings_.empty() && closings_.front().at < step.revision) let_go();
   step_ = std::move(step);
   delivered_ = 0;

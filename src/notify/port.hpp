@@ -79,10 +79,10 @@ class Port : public std::enable_shared_from_this<Port> {
 
   Status wait(std::unique_lock<Mutex>& lock, const Deadline& deadline);
   Status turn(std::unique_lock<Mutex>& lock, const Deadline& deadline);
-  Result<Follower::Step> step(std::unique_lock<Mutex>& lock, std::int64_t timeout_ms);
+  Result<Step> step(std::unique_lock<Mutex>& lock, std::int64_t timeout_ms);
   std::int64_t settle(std::unique_lock<Mutex>& lock, std::int64_t at_most_ms);
-  Status digest(Result<Follower::Step> step);
-  void deliver(Follower::Step step);
+  Status digest(Result<Step> step);
+  void deliver(Step step);
   void deliver_next();
   void deliver(Event event);
   void pop() noexcept;
@@ -97,7 +97,7 @@ class Port : public std::enable_shared_from_this<Port> {
   Condition moved_;
   Registrations registrations_;
   std::deque<Queued> queue_;             // empty only when nothing of the step is left
-  Follower::Step step_;                  // the last one; its events come into the queue one by one
+  Step step_;                  // the last one; its events come into the queue one by one
   std::size_t delivered_ = 0;            // of these
   std::deque<Closing> closings_;         // in front of which there may be something to tell
   std::unique_ptr<Follower> follower_;   // none: of no cluster yet. Used by the thread whose turn it is

@@ -4,6 +4,7 @@
 #include "base/text.hpp"
 #include "model/properties/property_list.hpp"
 #include "model/state/nodes/witness.hpp"
+#include "model/state/objects/objects.hpp"
 #include "model/state/resources/standard_types.hpp"
 #include "notify/membership.hpp"
 #include "notify/shared_volume.hpp"
@@ -32,15 +33,30 @@ void tell_states_of(Transition& transition, ObjectType type) {
   }
 }
 
-void tell_owner(Transition& transition, const Touched& group) {
-  Event& event = transition.tell(0, ObjectType::Group, group_flag::kOwnerNode, *group.after);
-  event.buffer = model::text_bytes(event.parent_id);
+void tell_nodes(Transition& transition, const std::string& group_id, std::uint32_t from, std::uint32_t to) {
   const auto tell_node = [&](std::uint32_t number, std::uint64_t flag) {
     if (const Object* node = transition.mirror().last_node(number))
-      transition.tell(0, ObjectType::Node, flag, *node).buffer = model::text_bytes(group.after->id);
+      transition.tell(0, ObjectType::Node, flag, *node).buffer = model::text_bytes(group_id);
   };
-  tell_node(group.before->owner, node_flag::kGroupLost);
-  tell_node(group.after->owner, node_flag::kGroupGained);
+  tell_node(from, node_flag::kGroupLost);
+  tell_node(to, node_flag::kGroupGained);
+}
+
+void tell_owners(Transition& transition) {
+  for (const Touched& group : transition.touched(ObjectType::Group)) {
+    if (!has_other_owner(group)) continue;
+    Event& event = transition.tell(0, ObjectType::Group, group_flag::kOwnerNode, *group.after);
+    event.buffer = model::text_bytes(event.parent_id);
+    tell_nodes(transition, group.after->id, group.before->owner, group.after->owner);
+  }
+}
+
+// The batch itself has all that the events of the nodes carry.
+void tell_owners_without_groups(Transition& transition) {
+  for (const RowChange& row : transition.changes().rows) {
+    const std::uint32_t from = row.number_before(model::value::kOwner), to = row.number_after(model::value::kOwner);
+    if (row.before && row.after && from != to) tell_nodes(transition, row.id, from, to);
+  }
 }
 
 // No source tells the name of the property, or what the other two events carry.
@@ -71,17 +87,23 @@ void tell_upgrade(Transition& transition, const Touched& resource) {
     transition.tell(0, ObjectType::ResourceType, type_flag::kDllUpgraded, *type).buffer = node;
 }
 
-const Object* quorum_disk(Mirror& mirror) {
-  const std::string id =
-      mirror.picture().read([&](model::Transaction& tx) { return model::witness_of(tx, mirror.cluster_id()); });
-  const Object* const witness = mirror.find(ObjectType::Resource, fold_case(id));
-  const model::StandardType* const type = witness ? model::find_standard_type(witness->type_name) : nullptr;
-  return type && type->resource_class == model::ResourceClass::Storage ? witness : nullptr;
+// It reads the rows, because the mirror may hold no resources.
+std::optional<Object> quorum_disk(model::Transaction& tx, const std::string& cluster_id) {
+  const std::string id = model::witness_of(tx, cluster_id);
+  const auto key = id.empty() ? std::nullopt : tx.read(model::keys::reg_resource(cluster_id, id));
+  const model::StandardType* const type = key ? model::find_standard_type(key->text("Type")) : nullptr;
+  if (!type || type->resource_class != model::ResourceClass::Storage) return std::nullopt;
+  Object disk;
+  disk.id = key->name;
+  disk.name = key->text("Name");
+  disk.state = state_in({RowChange::Kind::Resource, disk.id, tx.read(model::keys::run_resource(cluster_id, disk.id))});
+  return disk;
 }
 
 void tell_quorum(Transition& transition) {
   Event& event = transition.tell_of_cluster(change::kQuorumState, ObjectType::Quorum, quorum_flag::kState);
-  const Object* const disk = quorum_disk(transition.mirror());
+  const Mirror& mirror = transition.mirror();
+  const auto disk = mirror.picture().read([&](model::Transaction& tx) { return quorum_disk(tx, mirror.cluster_id()); });
   if (!disk) return;
   event.id = disk->id;
   event.name = disk->name;
@@ -94,8 +116,10 @@ void tell_quorum(Transition& transition) {
 void tell_states(Transition& transition) {
   for (const ObjectType type : {ObjectType::Node, ObjectType::Interface, ObjectType::Network})
     tell_states_of(transition, type);
-  for (const Touched& group : transition.touched(ObjectType::Group))
-    if (has_other_owner(group)) tell_owner(transition, group);
+  if (transition.mirror().holds(ObjectType::Group))
+    tell_owners(transition);
+  else
+    tell_owners_without_groups(transition);
   for (const Touched& resource : transition.touched(ObjectType::Resource)) {
     tell_volume(transition, resource);
     tell_upgrade(transition, resource);

@@ -45,7 +45,7 @@ Transition::Touched& Transition::touch(ObjectType type, const std::string& folde
 void Transition::take_over(const KeyChange& key) {
   if (key.path.empty() && key.in_batch) mirror_.read_root(key.after);
   const Place place = place_of(key.path);
-  if (!place.kind || place.is_private || !key.in_batch) return;
+  if (!place.kind || place.is_private || !key.in_batch || !mirror_.holds(place.kind->type)) return;
   const ObjectType type = place.kind->type;
   const std::string id(place.id);
   if (key.deleted && !mirror_.find(type, id)) return;

@@ -7,7 +7,7 @@
 
 namespace clus::notify {
 
-// Events that are many, or take long to find, are left out unless somebody has registered for them.
+// What is told only for those who have an Interest in it.
 struct Extras {
   bool registry = false;
   DerivedValues* derived = nullptr;      // properties and possible owners that change although nobody sets them

@@ -7,8 +7,7 @@ namespace {
 class Following : public NotifyTest {
  protected:
   void begin() {
-    follower_ = *Follower::begin(source());
-    follower_->tell_registry();
+    follower_ = *Follower::begin(source(), {.groups = true, .registry = true});
   }
 
   // Registry events as "NAME path".
@@ -131,7 +130,7 @@ TEST_F(Following, step_that_was_lost_is_told_as_lost) {
 }
 
 TEST_F(Following, no_cluster_is_refused) {
-  EXPECT_EQ(Follower::begin({inner(), "nobody", {}}).error(), Error::RpcServerUnavailable);
+  EXPECT_EQ(Follower::begin({inner(), "nobody", {}}, {}).error(), Error::RpcServerUnavailable);
 }
 
 }  // namespace

@@ -20,7 +20,7 @@ class EventsOfRealNetworks : public NotifyTest {
   Texts after_publishing(const std::vector<model::MachineAddress>& addresses) {
     const std::string row = model::encode_interfaces("N1", addresses);
     EXPECT_TRUE(inner().txn({.then = {store::Put{keys::interfaces("N1"), row}}}));
-    auto follower = *Follower::begin(source());
+    auto follower = *Follower::begin(source(), {.groups = true});
     EXPECT_TRUE(model::follow_interfaces(context_, id()));
     Texts all;
     for (auto step = follower->next(0); step; step = follower->next(0))

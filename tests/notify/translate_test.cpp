@@ -310,7 +310,7 @@ class Translate : public NotifyTest, public testing::WithParamInterface<Translat
 
 TEST_P(Translate, tells) {
   GetParam().before(*this);
-  auto follower = Follower::begin(source());
+  auto follower = Follower::begin(source(), {.groups = true});
   ASSERT_EQ(follower.error(), Error::None);
   GetParam().change(*this);
   EXPECT_EQ(texts(told(**follower)), GetParam().expected);
@@ -320,7 +320,7 @@ INSTANTIATE_TEST_SUITE_P(rows, Translate, testing::ValuesIn(kTranslateRows), [](
 // ---- what a row cannot say ------------------------------------------------------------------------------------------
 
 TEST_F(NotifyTest, membership_tells_who_is_up_and_whether_they_have_quorum) {
-  auto follower = *Follower::begin(source());
+  auto follower = *Follower::begin(source(), {.groups = true});
   const auto told_after = [&](Status (*change)(model::Context, const std::string&)) {
     EXPECT_EQ(change(context_, plan_.cluster_id).error(), Error::None);
     std::vector<std::string> infos;
@@ -341,7 +341,7 @@ TEST_F(NotifyTest, membership_has_a_byte_for_each_node_that_is_up) {
   std::vector<std::string> nodes;
   for (int i = 1; i <= 40; ++i) nodes.push_back("M" + std::to_string(i));
   const auto plan = make(plan_of("C2", nodes));
-  auto follower = *Follower::begin({inner(), plan.cluster_id, [] { return std::nullopt; }});
+  auto follower = *Follower::begin({inner(), plan.cluster_id, [] { return std::nullopt; }}, {});
   (void)model::add_member(context_, plan.cluster_id, "attempt", "M41");
   (void)model::member_up(context_, plan.cluster_id, "attempt", 41);
   const auto events = told(*follower);
@@ -353,7 +353,7 @@ TEST_F(NotifyTest, membership_has_a_byte_for_each_node_that_is_up) {
 }
 
 TEST_F(NotifyTest, subjects_are_what_registrations_for_one_object_are_compared_with) {
-  auto follower = *Follower::begin(source());
+  auto follower = *Follower::begin(source(), {.groups = true});
   write_resource(*this, "r1", "R1", storage());
   const auto events = told(*follower);
   ASSERT_EQ(events.size(), 2u);
@@ -363,8 +363,7 @@ TEST_F(NotifyTest, subjects_are_what_registrations_for_one_object_are_compared_w
 }
 
 TEST_F(NotifyTest, idle_follower_needs_no_history_to_derive_properties) {
-  auto follower = *Follower::begin(source());
-  follower->tell_derived();
+  auto follower = *Follower::begin(source(), {.groups = true, .derived = true});
   make(plan_of("C2", {"N8"}));
   EXPECT_EQ(texts(told(*follower)), Texts{});
   ASSERT_TRUE(inner().compact(*inner().catch_up()));
@@ -375,9 +374,9 @@ TEST_F(NotifyTest, idle_follower_needs_no_history_to_derive_properties) {
 TEST_F(NotifyTest, cluster_that_is_still_being_created_can_be_followed) {
   const auto plan = plan_of("C2", {"N8", "N9"}, {model::test::v4("10.0.1.10", "10.0.1.0")});
   EXPECT_EQ(model::reserve(context_, plan).error(), Error::None);
-  EXPECT_EQ(Follower::begin({inner(), plan.cluster_id, {}}).error(), Error::RpcServerUnavailable);
+  EXPECT_EQ(Follower::begin({inner(), plan.cluster_id, {}}, {.groups = true}).error(), Error::RpcServerUnavailable);
   EXPECT_EQ(model::form(context_, plan, all_up(plan)).error(), Error::None);
-  auto follower = *Follower::begin({inner(), plan.cluster_id, {}});
+  auto follower = *Follower::begin({inner(), plan.cluster_id, {}}, {.groups = true});
   EXPECT_EQ(model::complete(context_, plan, all_up(plan)).error(), Error::None);
   const auto all = texts(told(*follower));
   EXPECT_EQ(std::count(all.begin(), all.end(), "GROUP_ADDED | cluster GROUP_ADDED: Cluster Group in N1"), 1);

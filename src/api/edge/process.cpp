@@ -4,6 +4,7 @@
 #include <mutex>
 
 #include "api/trace/watch.hpp"
+#include "notify/translator.hpp"
 
 #if defined(_WIN32)
 #include <windows.h>
@@ -70,6 +71,13 @@ Result<std::shared_ptr<engine::Engine>> Process::engine() {
   auto opened = engine::Engine::open(config::system_environment());
   if (opened) engine_ = *opened;
   return opened;
+}
+
+std::shared_ptr<notify::Translators> Process::translators() {
+  std::lock_guard lock(mutex_);
+  auto shared = translators_.lock();
+  if (!shared) translators_ = shared = std::make_shared<notify::Translators>();
+  return shared;
 }
 
 }  // namespace clus::api

@@ -88,7 +88,7 @@ notify::Source source_of(const std::shared_ptr<ClusterObject>& cluster) {
     const std::int64_t due_ms = (*view)->next_due_ms - engine->clock().now();
     return due_ms > 0 ? due_ms : kRetry_ms;
   };
-  return {cluster->engine->model().store, cluster->id(), settle};
+  return {cluster->engine->model().store, cluster->id(), settle, process().translators()};
 }
 
 // ---- what handles stand for -----------------------------------------------------------------------------------------
