@@ -6,6 +6,8 @@
 
 #include "../files.hpp"
 #include "engine/stored_faults.hpp"
+#include "model/hosting/charges.hpp"
+#include "model/hosting/dll_types.hpp"
 #include "model/hosting/reports.hpp"
 #include "model/state/objects/object_names.hpp"
 #include "program.hpp"
@@ -52,10 +54,17 @@ class SharedOrders : public testing::TestWithParam<std::string> {
     EXPECT_EQ(old_->ask("state"), state);
   }
 
+  // No program can hand over a type that is built in, but the model does not mind. This process is the supervisor.
+  void host_app() {
+    supervisor_ = *engine_->setup().owners.hold(cluster_);
+    const model::DllOffer offer{cluster_, {{"Generic Service"}}};
+    ASSERT_TRUE(model::hand_to_dlls(engine_->model(), cluster_id_, offer, model::MissingTypes::Stay));
+  }
+
   void report(Error status) {
-    const auto orders = model::open_orders(engine_->model(), cluster_id_, "real");
-    ASSERT_TRUE(orders && orders->size() == 1);
-    ASSERT_TRUE(model::report(engine_->model(), cluster_id_, app_, {orders->front().order.number, status}));
+    const auto found = model::read_charges(engine_->model(), cluster_id_, model::Reach::AllClusters);
+    ASSERT_TRUE(found && found->charges.at(app_)->order.is_open());
+    ASSERT_TRUE(model::report(engine_->model(), cluster_id_, app_, {found->charges.at(app_)->order.number, status}));
   }
 
   static inline int made_ = 0;
@@ -64,6 +73,7 @@ class SharedOrders : public testing::TestWithParam<std::string> {
   config::Environment environment_;
   std::unique_ptr<Program> old_, new_;
   std::shared_ptr<engine::Engine> engine_;
+  std::unique_ptr<store::Owners::Hold> supervisor_;
   std::string cluster_id_, app_;
 };
 INSTANTIATE_TEST_SUITE_P(with, SharedOrders, testing::Values("6cacc0e", "e3a016d"),
@@ -87,7 +97,7 @@ TEST_P(SharedOrders, a_start_that_the_old_library_begins_meets_a_stored_fault) {
 }
 
 TEST_P(SharedOrders, the_old_library_cannot_turn_an_order_that_waits_for_a_report_into_online) {
-  ASSERT_TRUE(model::assign_runner(engine_->model(), cluster_id_, app_, "real"));
+  host_app();
   ASSERT_EQ(new_->ask("online"), "997");
   expect_kept(kOnlinePending);
   report(Error::None);
@@ -95,7 +105,7 @@ TEST_P(SharedOrders, the_old_library_cannot_turn_an_order_that_waits_for_a_repor
 }
 
 TEST_P(SharedOrders, the_old_library_does_not_restart_a_resource_that_has_a_runner) {
-  ASSERT_TRUE(model::assign_runner(engine_->model(), cluster_id_, app_, "real"));
+  host_app();
   ASSERT_EQ(new_->ask("online"), "997");
   report(Error::GenFailure);
   report(Error::None);

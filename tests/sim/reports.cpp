@@ -11,6 +11,9 @@
 #include "model/faults/faults.hpp"
 #include "model/groups/drain.hpp"
 #include "model/groups/groups.hpp"
+#include "model/hosting/charges.hpp"
+#include "model/hosting/dll_types.hpp"
+#include "model/hosting/reports.hpp"
 #include "model/keys.hpp"
 #include "model/resources/dependencies.hpp"
 #include "model/resources/resources.hpp"
@@ -22,14 +25,14 @@ namespace clus::sim {
 namespace {
 
 constexpr int kActsAmongRunners = 24, kStepsToRest = 2'000;
-constexpr char kServiceType[] = "Generic Service", kWitnessType[] = "File Share Witness";
+constexpr char kServiceType[] = "Generic Service", kWitnessType[] = "File Share Witness", kDllType[] = "Worker";
 
 class ReportsRun {
  public:
   ReportsRun(std::uint64_t seed, bool tracing)
       : world_(seed, tracing),
         random_(world_.random),
-        pace_{random_.between(1, 30), random_.between(1, 30)},  // never nothing: each start is to be seen
+        pace_{ticks(1, 30), ticks(1, 30)},  // never nothing: each start is to be seen
         nodes_(static_cast<std::size_t>(random_.between(2, 4))),
         id_(form()),
         rows_(world_.store, id_),
@@ -59,6 +62,7 @@ class ReportsRun {
   std::uint32_t number(std::int64_t low, std::int64_t high) {
     return static_cast<std::uint32_t>(random_.between(low, high));
   }
+  std::uint32_t ticks(std::int64_t low, std::int64_t high) { return number(low, high) * std::uint32_t{kTick_ms}; }
   failover::NodeNumber any_node() { return number(1, runners_.count()); }
   failover::NodeNumber any_owner() {
     const auto group = rows_.groups().find(any(groups_));
@@ -73,7 +77,10 @@ class ReportsRun {
 
   std::string form() {
     world_.store.fault_percent = 0;
-    return form_cluster(world_, context(), nodes_);
+    std::string id = form_cluster(world_, context(), nodes_);
+    const Status handed = model::hand_to_dlls(context(), id, {"sim", {{kDllType}}}, model::MissingTypes::AreRegistered);
+    world_.check(static_cast<bool>(handed), "no type for the runners");
+    return id;
   }
 
   template <class Edit>
@@ -99,29 +106,26 @@ class ReportsRun {
     const unsigned simulated_percent = random_.chance(50) ? 0 : 50;
     std::vector<std::string> members;
     for (std::uint32_t left = number(1, 3); left > 0; --left)
-      members.push_back(make_resource(group, kServiceType, members, random_.chance(simulated_percent)));
-    if (members.size() == 1) loners_.push_back(members.front());
-    if (witness_.empty() && random_.chance(15)) witness_ = make_resource(group, kWitnessType, {}, true);
+      members.push_back(make_resource(group, random_.chance(simulated_percent) ? kServiceType : kDllType, members));
+    if (witness_.empty() && random_.chance(15)) witness_ = make_resource(group, kWitnessType, {});
     said("online", group, model::online_group(context(), id_, group, {}));
   }
 
   // Its times are so short that deadlines pass and retries come between the acts.
-  std::string make_resource(const std::string& group, const char* type, const std::vector<std::string>& earlier,
-                            bool is_simulated) {
+  std::string make_resource(const std::string& group, const char* type, const std::vector<std::string>& earlier) {
     const std::string name = "R" + std::to_string(resources_.size());
     std::string id = *model::create_resource(context(), id_, group, name, type, false);
     resources_.push_back(id);
     const std::uint32_t action = random_.chance(70) ? 2 : number(0, 1);
     configure(model::keys::reg_resource(id_, id), [&](model::Record& key) {
-      key.set_number("PendingTimeout", number(80, 300));
-      key.set_number("DeadlockTimeout", number(80, 300));
-      key.set_number("LooksAlivePollInterval", number(100, 400));
+      key.set_number("PendingTimeout", ticks(40, 270));
+      key.set_number("DeadlockTimeout", ticks(40, 270));
+      key.set_number("LooksAlivePollInterval", ticks(100, 400));
       key.set_number("RestartAction", action);
       key.set_number("RestartThreshold", number(0, 1));
-      key.set_number("RestartDelay", number(0, 60));
-      key.set_number("RetryPeriodOnFailure", number(200, 1'200));
+      key.set_number("RestartDelay", ticks(0, 60));
+      key.set_number("RetryPeriodOnFailure", ticks(200, 1'200));
     });
-    if (!is_simulated) said("assign", id, model::assign_runner(context(), id_, id, kRunnerName));
     referee_.note_resource(id, {type, depend(id, earlier), action != 0});
     return id;
   }
@@ -138,8 +142,16 @@ class ReportsRun {
 
   // ---- between the store and the runners ----
 
+  std::vector<OpenOrder> open_orders() {
+    const model::Charges found = *model::read_charges(context(), id_, model::Reach::AllClusters);
+    std::vector<OpenOrder> orders;
+    for (const auto& [id, charge] : found.charges)
+      if (charge->order.is_open() && !charge->is_held_back) orders.push_back({id, charge->order});
+    return orders;
+  }
+
   Runners::Hooks hooks() {
-    return {[this] { return *model::open_orders(context(), id_, kRunnerName); },
+    return {[this] { return open_orders(); },
             [this](const std::string& id, const failover::Report& report) { deliver(id, report); },
             [this](const std::string& id, failover::NodeNumber node) { referee_.check_work(id, node); }};
   }
@@ -149,9 +161,10 @@ class ReportsRun {
     for (failover::NodeNumber node = 1; node <= runners_.count(); ++node) runners_.set_up(node, rows_.is_up(node));
     for (const RowChange& change : changes) {
       if (world_.tracing()) trace(change.id);
+      const ResourceRow* const row = rows_.find(change.id);
+      if (!row) runners_.drop(change.id);
       referee_.check_change(change);
-      const ResourceRow* const row = rows_.newly_ordered(change);
-      if (row && !row->is_simulated()) runners_.wake(row->resource.order.node);
+      if (row && !row->is_simulated() && row->resource.order.is_open()) runners_.wake(row->resource.order.node);
     }
   }
 
@@ -195,7 +208,7 @@ class ReportsRun {
     const Millis due_ms = rows_.next_due();
     if (due_ms == 0 || (planned_ms_ != 0 && planned_ms_ <= due_ms)) return;
     planned_ms_ = due_ms;
-    const Millis lazy_ms = !is_calm_ && random_.chance(is_due() ? 60 : 10) ? random_.between(1, 400) : 0;
+    const Millis lazy_ms = !is_calm_ && random_.chance(is_due() ? 60 : 10) ? ticks(1, 400) : 0;
     world_.at(std::max<Millis>(due_ms - world_.clock.now(), 0) + lazy_ms, [this, due_ms] {
       if (planned_ms_ != due_ms) return;
       planned_ms_ = 0;
@@ -204,17 +217,15 @@ class ReportsRun {
   }
 
   void plan_act(int left) {
-    world_.at(random_.between(0, random_.chance(15)   ? 500
-                                 : random_.chance(60) ? 80
-                                                      : 8),
-              [this, left] {
-                if (left == 0) return calm_down();
-                if (random_.chance(80)) look();
-                if (has_bad_disk_ && random_.chance(35)) world_.store.refuses_settling = random_.chance(40);
-                act();
-                if (!is_due()) referee_.check_waits();
-                plan_act(left - 1);
-              });
+    const std::int64_t most = random_.chance(15) ? 500 : random_.chance(60) ? 80 : 8;
+    world_.at(ticks(0, most), [this, left] {
+      if (left == 0) return calm_down();
+      if (random_.chance(80)) look();
+      if (has_bad_disk_ && random_.chance(35)) world_.store.refuses_settling = random_.chance(40);
+      act();
+      if (!is_due()) referee_.check_waits();
+      plan_act(left - 1);
+    });
   }
 
   void calm_down() {
@@ -265,11 +276,8 @@ class ReportsRun {
     if (roll < 47) return said("offline", id, model::offline_resource(context(), id_, id, wish));
     if (roll < 60) return said("restart", id, model::restart_resource(context(), id_, id));
     if (roll < 78) return said("fail", id, model::fail_resource(context(), id_, id, Error::GenFailure));
-    if (roll < 88) return said("regroup", id, model::change_resource_group(context(), id_, id, any(groups_)));
-    if (roll < 92) return said("delete", id, model::delete_resource(context(), id_, id));
-    if (loners_.empty()) return;
-    const std::string& loner = any(loners_);
-    said("assign", loner, model::assign_runner(context(), id_, loner, random_.chance(50) ? kRunnerName : ""));
+    if (roll < 94) return said("regroup", id, model::change_resource_group(context(), id_, id, any(groups_)));
+    said("delete", id, model::delete_resource(context(), id_, id));
   }
 
   void act_on_node(failover::NodeNumber node) {
@@ -298,7 +306,7 @@ class ReportsRun {
     if (random_.chance(30)) fault.nodes = {"N" + std::to_string(any_node())};
     const std::uint64_t roll = random_.below(100);
     if (roll < 60) fault.status = Error::GenFailure;
-    if (roll >= 45 && roll < 80) fault.delay_ms = random_.between(1, 400);
+    if (roll >= 45 && roll < 80) fault.delay_ms = ticks(1, 400);
     fault.hangs = roll >= 80;
     const auto added = model::add_fault(context(), {id_, "C"}, fault);
     if (added) referee_.note_fault(fault);
@@ -319,7 +327,6 @@ class ReportsRun {
   Runners runners_;
   Referee referee_;
   std::vector<std::string> groups_, resources_;  // also those that are deleted
-  std::vector<std::string> loners_;              // resources without providers and dependents: they change their runner
   std::string witness_;                          // the resource that may be chosen as one
   Millis planned_ms_ = 0;                        // the due time for which a look is planned
   bool has_bad_disk_ = false, is_calm_ = false;

@@ -1,5 +1,6 @@
 #include "sim/runners.hpp"
 
+#include <limits>
 #include <utility>
 
 namespace clus::sim {
@@ -8,7 +9,7 @@ namespace {
 using failover::Task;
 using Life = Process::Life;
 
-constexpr Millis kPromptDelay_ms = 12, kLateDelay_ms = 700;  // at most; a late one may miss two deadlines
+constexpr std::int64_t kPromptTicks = 12, kLateTicks = 700;  // at most; a late one may miss two deadlines
 
 // A third of the worlds is free of each trouble.
 unsigned rate_of_trouble(SeededRandom& random, unsigned most_percent) {
@@ -44,6 +45,11 @@ void Runners::set_up(failover::NodeNumber node, bool is_up) {
   it.processes.clear();
 }
 
+// No order that is still on its way has a higher number.
+void Runners::drop(const std::string& resource_id) {
+  for (Machine& each : machines_) each.processes[resource_id] = {.order = {std::numeric_limits<std::uint32_t>::max()}};
+}
+
 void Runners::wake(failover::NodeNumber node) {
   if (machine(node).is_up && !world_.random.chance(lost_percent_)) later(node, [this, node] { read(node); });
 }
@@ -70,7 +76,7 @@ void Runners::calm_down() {
 // ---- its work ----
 
 Millis Runners::delay() {
-  return world_.random.between(0, world_.random.chance(late_percent_) ? kLateDelay_ms : kPromptDelay_ms);
+  return kTick_ms * world_.random.between(0, world_.random.chance(late_percent_) ? kLateTicks : kPromptTicks);
 }
 
 void Runners::later(failover::NodeNumber node, std::function<void()> work) {
@@ -81,12 +87,12 @@ void Runners::later(failover::NodeNumber node, std::function<void()> work) {
 
 // An order may be overtaken between the time when it is read and the time when the runner gets to it.
 void Runners::read(failover::NodeNumber node) {
-  for (const model::OpenOrder& open : hooks_.read_orders())
+  for (const OpenOrder& open : hooks_.read_orders())
     if (open.order.node == node && open.order.number > process(open.resource_id, node).order.number)
       later(node, [this, open] { begin(open); });
 }
 
-void Runners::begin(const model::OpenOrder& open) {
+void Runners::begin(const OpenOrder& open) {
   const failover::Order& order = open.order;
   Process& it = machine(order.node).processes[open.resource_id];
   if (order.number <= it.order.number) return;
@@ -106,7 +112,7 @@ void Runners::begin(const model::OpenOrder& open) {
   if (!world_.random.chance(hanging_percent_)) later(order.node, [this, open] { finish(open); });
 }
 
-void Runners::finish(const model::OpenOrder& open) {
+void Runners::finish(const OpenOrder& open) {
   const failover::Order& order = open.order;
   Process& it = machine(order.node).processes[open.resource_id];
   if (it.order.number != order.number) return;
@@ -124,7 +130,7 @@ void Runners::finish(const model::OpenOrder& open) {
 void Runners::send(const std::string& resource_id, const failover::Report& report) {
   const auto deliver = [this, resource_id, report] { hooks_.deliver(resource_id, report); };
   if (!world_.random.chance(lost_percent_)) world_.at(delay(), deliver);
-  if (world_.random.chance(doubled_percent_)) world_.at(world_.random.between(0, kLateDelay_ms), deliver);
+  if (world_.random.chance(doubled_percent_)) world_.at(kTick_ms * world_.random.between(0, kLateTicks), deliver);
 }
 
 }  // namespace clus::sim

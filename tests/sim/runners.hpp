@@ -1,5 +1,5 @@
 #pragma once
-// A runner on each node, with its own truth of what runs there. It learns of the cluster only by open_orders(), and by
+// A runner on each node, with its own truth of what runs there. It learns of the cluster only by its charges, and by
 // the loss of its node. It reads late or never, and its work fails or hangs. Its reports come late, twice or never.
 #include <functional>
 #include <map>
@@ -7,12 +7,17 @@
 #include <vector>
 
 #include "failover/order.hpp"
-#include "model/hosting/reports.hpp"
 #include "sim/world.hpp"
 
 namespace clus::sim {
 
-inline constexpr char kRunnerName[] = "sim";
+// All times of this world are multiples of it. So model::kHostLead_ms is shorter than a timeout, and events still coincide.
+inline constexpr Millis kTick_ms = 200;
+
+struct OpenOrder {
+  std::string resource_id;
+  failover::Order order;
+};
 
 // What there really is of a resource on one node.
 struct Process {
@@ -30,7 +35,7 @@ class Runners {
  public:
   // Something that happens in the world of the runners.
   struct Hooks {
-    std::function<std::vector<model::OpenOrder>()> read_orders;
+    std::function<std::vector<OpenOrder>()> read_orders;
     std::function<void(const std::string& resource_id, const failover::Report&)> deliver;
     std::function<void(const std::string& resource_id, failover::NodeNumber)> has_begun;  // to carry out an order
   };
@@ -39,6 +44,9 @@ class Runners {
 
   // A node that is lost ends all that it ran, and its runner forgets what it has read. Reports on their way still arrive.
   void set_up(failover::NodeNumber node, bool is_up);
+
+  // A supervisor ends what has no charge any more.
+  void drop(const std::string& resource_id);
 
   // Tells the runner that there is something to read.
   void wake(failover::NodeNumber node);
@@ -63,8 +71,8 @@ class Runners {
   Millis delay();
   void later(failover::NodeNumber node, std::function<void()> work);
   void read(failover::NodeNumber node);
-  void begin(const model::OpenOrder& open);
-  void finish(const model::OpenOrder& open);
+  void begin(const OpenOrder& open);
+  void finish(const OpenOrder& open);
   void send(const std::string& resource_id, const failover::Report& report);
 
   World& world_;

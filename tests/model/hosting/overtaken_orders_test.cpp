@@ -1,18 +1,12 @@
 // Orders and reports that other events have overtaken. The simulator plays these at random.
-#include "hosted.hpp"
 #include "model/groups/drain.hpp"
-#include "model/hosting/reports.hpp"
+#include "supervised.hpp"
 
 namespace clus::model::test {
 namespace {
 
-class OvertakenOrders : public Hosted {
+class OvertakenOrders : public Supervised {
  protected:
-  OvertakenOrders() {
-    EXPECT_EQ(assign_runner(context_, cluster_, app_, "test").error(), Error::None);
-    EXPECT_EQ(online_group(program(), cluster_, group_, {}).error(), Error::IoPending);
-  }
-
   // N1 was gone for a moment, and nobody has advanced its groups since.
   void lose_node_unseen() {
     change([&](Transaction& tx) { Hosting(tx, context_, cluster_).nodes_are_gone({1}); });
@@ -29,10 +23,9 @@ TEST_F(OvertakenOrders, a_late_report_does_not_advance_its_group) {
 
 TEST_F(OvertakenOrders, a_node_that_is_back_does_not_get_the_orders_from_before_its_loss) {
   lose_node_unseen();
-  const auto orders = *open_orders(context_, cluster_, "test");
-  for (const OpenOrder& open : orders) EXPECT_NE(open.order.number, 1U);
+  EXPECT_FALSE(order().is_open());
   pass(1);
-  EXPECT_EQ(open_orders(context_, cluster_, "test")->at(0).order.number, 2U);
+  EXPECT_EQ(order().number, 2U);
 }
 
 TEST_F(OvertakenOrders, a_resource_does_not_stay_online_by_leaving_a_lost_group) {
@@ -41,7 +34,7 @@ TEST_F(OvertakenOrders, a_resource_does_not_stay_online_by_leaving_a_lost_group)
   const std::string other = *create_group(context_, cluster_, "Other", 9'999, 1);
   (void)change_resource_group(program(), cluster_, app_, other);
   pass(1);
-  EXPECT_EQ(open_orders(context_, cluster_, "test")->size(), 1U) << "it has to start again";
+  EXPECT_EQ(order().task, failover::Task::Start) << "it has to start again";
 }
 
 }  // namespace

@@ -1,34 +1,23 @@
 #include "model/hosting/reports.hpp"
 
-#include "hosted.hpp"
+#include "model/state/resources/dll_rows.hpp"
+#include "supervised.hpp"
 
 namespace clus::model::test {
 namespace {
 
-class Reports : public Hosted {
- protected:
-  Reports() {
-    EXPECT_EQ(assign_runner(context_, cluster_, app_, "test").error(), Error::None);
-    EXPECT_EQ(online_group(program(), cluster_, group_, {}).error(), Error::IoPending);
-  }
-  Error say(std::uint32_t order, Error status = Error::None, const std::string& why = {}) {
-    return report(context_, cluster_, app_, {order, status, why}).error();
-  }
-};
+using Reports = Supervised;
 
 TEST_F(Reports, an_order_waits_in_its_row_until_the_runner_reports) {
   pass(179'000);
-  const auto orders = *open_orders(context_, cluster_, "test");
-  ASSERT_EQ(orders.size(), 1U);
-  EXPECT_EQ(orders[0].resource_id, app_);
-  EXPECT_EQ(orders[0].order.task, failover::Task::Start);
-  EXPECT_EQ(say(orders[0].order.number), Error::None);
+  ASSERT_EQ(order().task, failover::Task::Start);
+  EXPECT_EQ(say(order().number), Error::None);
   EXPECT_EQ(app().state, S::Online);
-  EXPECT_TRUE(open_orders(context_, cluster_, "test")->empty());
+  EXPECT_FALSE(order().is_open());
 }
 
 TEST_F(Reports, one_after_the_deadline_is_late_though_nobody_has_looked) {
-  clock_.now_ms += 180'001;
+  clock_.now_ms += 180'001 + kHostLead_ms;
   EXPECT_EQ(say(1), Error::None);
   EXPECT_EQ(app().status, Error::Timeout);
 }
@@ -53,11 +42,13 @@ TEST_F(Reports, are_refused_for_a_simulated_resource) {
 
 TEST_F(Reports, a_resource_that_may_run_keeps_its_runner_and_is_not_deleted) {
   ASSERT_EQ(say(1, Error::GenFailure), Error::None);
-  EXPECT_EQ(assign_runner(context_, cluster_, app_, "").error(), Error::InvalidState);
+  ASSERT_EQ(say(2, Error::GenFailure), Error::None);
+  ASSERT_TRUE(app().is_stuck);
+  EXPECT_EQ(forget_dll(context_, cluster_, "Worker").error(), Error::InvalidState);
   EXPECT_EQ(delete_resource(context_, cluster_, app_).error(), Error::InvalidState);
-  EXPECT_EQ(destroy_group(context_, cluster_, group_).error(), Error::InvalidState);
-  ASSERT_EQ(say(2), Error::None);
-  EXPECT_EQ(destroy_group(context_, cluster_, group_).error(), Error::None);
+  ASSERT_EQ(offline_resource(context_, cluster_, app_, {}).error(), Error::IoPending);
+  ASSERT_EQ(say(3), Error::None);
+  EXPECT_EQ(delete_resource(context_, cluster_, app_).error(), Error::None);
 }
 
 }  // namespace
