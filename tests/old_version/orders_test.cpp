@@ -8,7 +8,9 @@
 #include "engine/stored_faults.hpp"
 #include "model/hosting/charges.hpp"
 #include "model/hosting/dll_types.hpp"
+#include "model/hosting/hosting.hpp"
 #include "model/hosting/reports.hpp"
+#include "model/keys.hpp"
 #include "model/state/objects/object_names.hpp"
 #include "program.hpp"
 
@@ -111,6 +113,24 @@ TEST_P(SharedOrders, the_old_library_does_not_restart_a_resource_that_has_a_runn
   report(Error::None);
   expect_kept(kFailed);
   EXPECT_TRUE(sees(*new_, kOnlinePending));
+}
+
+TEST_P(SharedOrders, the_old_library_does_not_take_a_group_for_online_whose_loss_is_in_the_backlog) {
+  ASSERT_EQ(new_->ask("online"), "997");
+  ASSERT_TRUE(sees(*old_, kOnline));
+  model::Context killed = engine_->model();
+  killed.rows_at_once = 1;
+  ASSERT_TRUE(model::run(killed, {model::keys::seq(cluster_id_)}, [&](model::Transaction& tx) {
+    model::Hosting(tx, killed, cluster_id_).follow(model::QuorumChange::Lost);
+    return Status();
+  }));
+  if (std::getenv("CLUS_SITE") == nullptr) {  // whose keeper may finish the work
+    EXPECT_NE(old_->ask("state"), kOnline);
+    EXPECT_EQ(old_->ask("offline"), "1722");
+  }
+  EXPECT_TRUE(sees(*new_, kOnline));
+  EXPECT_TRUE(sees(*old_, kOnline));
+  EXPECT_EQ(old_->ask("offline"), "997");
 }
 
 }  // namespace
