@@ -1,5 +1,6 @@
 # The layers, each a folder, from the bottom up.
 add_subdirectory(version)
+add_subdirectory(error_table)
 add_subdirectory(base)
 add_subdirectory(property_list)
 add_subdirectory(faults)

@@ -31,6 +31,18 @@ Describe 'faults' {
         (Get-ClusterNode).State | Select-Object -Unique | Should -Be 'Up'
     }
 
+    It 'nodes and faults need no clusctl' {
+        $program = Join-Path (Get-Module FailoverClusters).ModuleBase $(if ($IsLinux) { 'clusctl' } else { 'clusctl.exe' })
+        Move-Item $program "$program.away"
+        try {
+            Add-VirtualClusterFault -Function MoveClusterGroup -ErrorCode 0x42B -ErrorAction Stop |
+                Select-Object -ExpandProperty Description | Should -BeLike '*ERROR_PROCESS_ABORTED (1067)'
+            Remove-VirtualClusterFault -All -ErrorAction Stop
+            (Stop-ClusterNode NODE3 -ErrorAction Stop).State | Should -Be 'Down'
+            (Start-ClusterNode NODE3 -ErrorAction Stop).State | Should -Be 'Up'
+        } finally { Move-Item "$program.away" $program }
+    }
+
     It 'a name that no node has is an error' {
         Stop-VirtualClusterNode 'no "such" node\' -ErrorAction SilentlyContinue -ErrorVariable refused
         "$refused" | Should -BeLike '*ERROR_CLUSTER_NODE_NOT_FOUND*'

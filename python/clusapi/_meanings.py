@@ -1,6 +1,6 @@
 """What the codes of the library mean, for systems that have no texts for Win32 codes.
 
-Written by tools/write-error-texts from tools/common/error_texts.inc; not to be edited.
+Written by tools/write-error-texts from src/error_table/error_texts.inc; not to be edited.
 """
 
 OTHER = "The library has no such code of its own. A fault, a scenario or the system has given it."

@@ -14,7 +14,7 @@ noted: Optional[List[Tuple[str, int]]] = None
 
 def watch(function: Any, result: str, parameters: List[str]) -> None:
     """Lets a function note the handles that it returns, or stores through a pointer."""
-    pointers = (re.match(r"P(HKEY) |(HREG\w+) \*", each) for each in parameters)
+    pointers = (re.match(r"P(HKEY) |(HREG\w+|HCLUSTEST) \*", each) for each in parameters)
     stored = [(index, found[1] or found[2]) for index, found in enumerate(pointers) if found]
 
     def note(returned: Any, _: Any, arguments: Tuple[Any, ...]) -> Any:

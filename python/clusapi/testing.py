@@ -5,10 +5,11 @@
         cluster.node_down("N1")
         assert cluster.owner("Web") != "N1"
 
-The API has no functions for faults, so these go through the program clusctl.
+It uses the library's test interface, and the program clusctl for what takes that program's options.
 """
 from __future__ import annotations
 
+import ctypes
 import json
 import os
 import pathlib
@@ -18,10 +19,12 @@ import subprocess
 import tempfile
 from typing import Any, Dict, List, Mapping, Optional, Sequence, Union
 
-from . import HCLUSTER, ClusterError, Library, _installation, _open_handles, _prototypes, load
+from . import HANDLE, HCLUSTER, ClusterError, Library, _installation, _open_handles, _prototypes, errors, load
 
 Path = Union[str, "os.PathLike[str]"]
 Names = Union[str, Sequence[str]]
+
+_TEST_VERSION = 1  # CLUSAPI_TEST_VERSION
 
 # What clusctl says becomes an exception, and a trace is to show the code under test.
 _QUIET = {"CLUSAPI_LOG": "", "CLUSAPI_TRACE": ""}
@@ -70,7 +73,7 @@ class Fault:
 
     def clear(self) -> None:
         if self.is_stored():
-            self.cluster.ctl("fault", "clear", str(self.number))
+            self.cluster._request_or_ctl("fault clear", str(self.number), numbers=[self.number])
 
     def __enter__(self) -> Fault:
         return self
@@ -181,6 +184,34 @@ class Cluster:
         """Returns the data that a command prints with --json."""
         return json.loads(self.ctl("--json", *words))
 
+    def request(self, operation: str, arguments: Optional[Mapping[str, Any]] = None) -> Any:
+        """Performs an operation of the test interface on this cluster, and returns its reply.
+
+        Raises ValueError for a wrong argument, and ClusterError for any other Win32 code.
+        """
+        if not self._is_open:
+            raise RuntimeError("the Cluster is closed")
+        session, reply = HANDLE(), ctypes.c_char_p()
+        texts = [text.encode() for text in (self.name, operation, json.dumps(dict(arguments or {})))]
+        try:
+            code = self.api.ClusapiTestOpen(_TEST_VERSION, None, None, ctypes.byref(session))
+            code = code or self.api.ClusapiTestRequest(session, *texts, ctypes.byref(reply))
+            if code == errors.ERROR_SUCCESS:
+                return json.loads(reply.value or b"null")
+            error = self.api.error(code)
+        finally:
+            if session:
+                self.api.ClusapiTestClose(session)
+        raise ValueError(error.cause) if code == errors.ERROR_INVALID_PARAMETER else error
+
+    def _request_or_ctl(self, operation: str, *words: str, **arguments: Any) -> Any:
+        """Libraries up to 0.1.0 lack the test interface, and their clusctl has a command of the same name."""
+        if hasattr(self.api, "ClusapiTestOpen"):
+            return self.request(operation, arguments)
+        if operation.endswith("list"):
+            return self.json(*operation.split())
+        return self.ctl(*operation.split(), "--", *words)
+
     def log(self) -> str:
         """Returns the log in the state folder."""
         file = self.folder / "cluster.log"
@@ -215,19 +246,19 @@ class Cluster:
     # ---- faults: each returns at once, and what follows from it takes its time ---------------------------------------
 
     def node_down(self, node: str) -> None:
-        self.ctl("node", "down", "--", node)
+        self._request_or_ctl("node down", node, node=node)
 
     def node_up(self, node: str) -> None:
-        self.ctl("node", "up", "--", node)
+        self._request_or_ctl("node up", node, node=node)
 
     def fail_resource(self, resource: str) -> None:
         self.ctl("resource", "fail", "--", resource)
 
     def cut_quorum(self) -> None:
-        self.ctl("quorum", "cut")
+        self._request_or_ctl("quorum cut")
 
     def restore_quorum(self) -> None:
-        self.ctl("quorum", "restore")
+        self._request_or_ctl("quorum restore")
 
     def fault(self, **options: Any) -> Fault:
         """Stores a fault. The keywords are the options of `clusctl fault add`: resource="App", error=1067, times=2."""
@@ -235,4 +266,4 @@ class Cluster:
 
     def faults(self) -> List[Dict[str, Any]]:
         """Returns the faults that are not used up."""
-        return list(self.json("fault", "list"))
+        return list(self._request_or_ctl("fault list"))

@@ -74,6 +74,13 @@ add_library(clus_api OBJECT
   security/access_list.cpp
   security/account.cpp
   security/security_descriptor.cpp
+  testing/arguments.cpp
+  testing/cluster_operations.cpp
+  testing/dll_operations.cpp
+  testing/error_names.cpp
+  testing/fault_operations.cpp
+  testing/layout_operations.cpp
+  testing/testing.cpp
   trace/described_call.cpp
   trace/names.cpp
   trace/prototype.cpp
@@ -85,7 +92,7 @@ clus_add_entries(clus_api registry/key_force_sync.cpp)
 set_source_files_properties(edge/last_error.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 target_include_directories(clus_api PUBLIC ${shown})
 target_link_libraries(clus_api PUBLIC clus_options clus_public clus_base clus_engine clus_setup clus_model
-  clus_notify PRIVATE deps::json)
+  clus_notify PRIVATE clus_error_table clus_supervisor deps::json)
 
 clus_exports(exports ${PROJECT_SOURCE_DIR}/exports.def ENTRIES ON_LINUX GetLastError SetLastError)
 add_library(clusapi SHARED)

@@ -1,3 +1,6 @@
+# The functions that have no entry: a trace is to show the program under test, not its test.
+set(clus_untraced "^ClusapiTest")
+
 # clus_exports(<variable> <list> [ENTRIES] [ON_LINUX <name>...])
 # Reads exports.def or another such list, and sets the variable to the file with which the linker exports exactly these
 # names, undecorated: a .def file on Windows, and a version script elsewhere.
@@ -37,7 +40,7 @@ function(clus_exports result list)
       string(APPEND name @${bytes})
     endif()
     list(APPEND names ${name})
-    if(WITH_ENTRIES AND remark MATCHES "@")
+    if(WITH_ENTRIES AND remark MATCHES "@" AND NOT name MATCHES "${clus_untraced}")
       string(APPEND name =clus_entry_${name})
     endif()
     list(APPEND exports ${name})

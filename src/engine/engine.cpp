@@ -6,11 +6,11 @@
 #include "base/cause.hpp"
 #include "base/ip_address.hpp"
 #include "base/log.hpp"
+#include "config/use_marker.hpp"
 #include "engine/computer_name.hpp"
 #include "engine/dlls.hpp"
 #include "engine/explain.hpp"
 #include "engine/site.hpp"
-#include "engine/use_marker.hpp"
 #include "model/cluster/outage.hpp"
 #include "model/names.hpp"
 #include "model/state/addresses/addresses.hpp"
@@ -92,7 +92,7 @@ Result<std::shared_ptr<Engine>> Engine::open(const config::Environment& environm
     log::close();
     return opened.error();
   }
-  if (!on_site) remove_unused_marker(config->state_dir);
+  if (!on_site) config::remove_unused_marker(config->state_dir);
   return std::shared_ptr<Engine>(new Engine(std::move(*config), std::move(*opened)));
 }
 

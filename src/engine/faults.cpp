@@ -9,10 +9,13 @@ namespace clus::engine {
 
 Result<Faults> Faults::open(const config::Environment& environment, const std::string& cluster) {
   auto engine = Engine::open(environment);
-  if (!engine) return engine.error();
-  auto id = (*engine)->find(cluster);
+  return engine ? open(*std::move(engine), cluster) : engine.error();
+}
+
+Result<Faults> Faults::open(std::shared_ptr<Engine> engine, const std::string& cluster) {
+  auto id = engine->find(cluster);
   if (!id) return id.error();
-  return Faults(std::move(*engine), std::move(*id));
+  return Faults(std::move(engine), std::move(*id));
 }
 
 // What is due by now has happened before the fault. Nodes come and go also in a cluster that nobody can look at: so it

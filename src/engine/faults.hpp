@@ -1,5 +1,5 @@
 #pragma once
-// Faults of nodes, for whoever wants to see what a program makes of them. No function of the API causes them.
+// Faults of nodes, for whoever wants to see what a program makes of them. The test interface causes them.
 #include <functional>
 #include <memory>
 #include <string>
@@ -15,6 +15,7 @@ class Faults {
  public:
   // The cluster as OpenCluster finds it; an empty name: the local one. Errors of Engine::open and Engine::find.
   static Result<Faults> open(const config::Environment& environment, const std::string& cluster);
+  static Result<Faults> open(std::shared_ptr<Engine> engine, const std::string& cluster);
 
   // The node is down, and what ran there runs elsewhere, until it is brought back. NodeNotFound; NodeAlreadyDown.
   Status lose(const std::string& node);

@@ -24,19 +24,17 @@ Result<model::FaultTarget> find_target(Engine& engine, const std::string& cluste
 }
 
 template <class Body>
-auto on_target(const config::Environment& environment, const std::string& cluster, bool must_exist, Body&& body)
+auto on_target(Engine& engine, const std::string& cluster, bool must_exist, Body&& body)
     -> decltype(body(std::declval<model::Context>(), model::FaultTarget{})) {
-  const auto engine = Engine::open(environment);
-  if (!engine) return engine.error();
-  const auto target = find_target(**engine, cluster, must_exist);
+  const auto target = find_target(engine, cluster, must_exist);
   if (!target) return target.error();
   cause::forget();
-  return body((*engine)->model(), *target);
+  return body(engine.model(), *target);
 }
 
 }  // namespace
 
-Result<std::uint32_t> add_fault(const config::Environment& environment, const std::string& cluster,
+Result<std::uint32_t> add_fault(Engine& engine, const std::string& cluster,
                                 const faults::Fault& asked) {
   faults::Fault fault = asked;
   if (fault.kind == faults::Kind::Function) {
@@ -49,7 +47,7 @@ Result<std::uint32_t> add_fault(const config::Environment& environment, const st
   if (const std::string why = setup::objection_to_phase(fault); !why.empty())
     return cause::keep(Error::InvalidParameter, why);
   return on_target(
-      environment, cluster, !faults::is_of_create(fault),
+      engine, cluster, !faults::is_of_create(fault),
       [&](model::Context context, const auto& target) -> Result<std::uint32_t> {
         if (faults::is_of_create(fault) && model::name_key(cluster) != model::name_key(target.name))
           return cause::keep(
@@ -59,16 +57,33 @@ Result<std::uint32_t> add_fault(const config::Environment& environment, const st
       });
 }
 
-Result<std::vector<faults::Fault>> list_faults(const config::Environment& environment, const std::string& cluster) {
-  return on_target(environment, cluster, false,
+Result<std::vector<faults::Fault>> list_faults(Engine& engine, const std::string& cluster) {
+  return on_target(engine, cluster, false,
                    [](model::Context context, const auto& target) { return model::list_faults(context, target); });
+}
+
+Status clear_faults(Engine& engine, const std::string& cluster,
+                    const std::vector<std::uint32_t>& numbers) {
+  return on_target(engine, cluster, false, [&](model::Context context, const auto& target) {
+    return model::clear_faults(context, target, numbers);
+  });
+}
+
+Result<std::uint32_t> add_fault(const config::Environment& environment, const std::string& cluster,
+                                const faults::Fault& fault) {
+  const auto engine = Engine::open(environment);
+  return engine ? add_fault(**engine, cluster, fault) : engine.error();
+}
+
+Result<std::vector<faults::Fault>> list_faults(const config::Environment& environment, const std::string& cluster) {
+  const auto engine = Engine::open(environment);
+  return engine ? list_faults(**engine, cluster) : engine.error();
 }
 
 Status clear_faults(const config::Environment& environment, const std::string& cluster,
                     const std::vector<std::uint32_t>& numbers) {
-  return on_target(environment, cluster, false, [&](model::Context context, const auto& target) {
-    return model::clear_faults(context, target, numbers);
-  });
+  const auto engine = Engine::open(environment);
+  return engine ? clear_faults(**engine, cluster, numbers) : Status(engine.error());
 }
 
 }  // namespace clus::engine

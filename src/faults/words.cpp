@@ -136,7 +136,32 @@ const char* step_in_words(Step step) {
   return "";
 }
 
+template <class Value, std::size_t N>
+std::string word_among(const Word<Value> (&words)[N], Value value) {
+  for (const Word<Value>& each : words)
+    if (each.value == value) return each.word;
+  return {};
+}
+
+template <class Value, std::size_t N>
+Value value_among(const Word<Value> (&words)[N], std::string_view word) {
+  for (const Word<Value>& each : words)
+    if (same_folded(each.word, word)) return each.value;
+  return {};
+}
+
 }  // namespace
+
+std::string word_of(Kind kind) { return word_among(kKindWords, kind); }
+std::string word_of(Step step) { return word_among(kStepWords, step); }
+Kind kind_called(std::string_view word) { return value_among(kKindWords, word); }
+Step step_called(std::string_view word) { return value_among(kStepWords, word); }
+
+void fill_defaults(Fault& fault) {
+  if (is_of_resources(fault) && fault.step == Step::None) fault.step = Step::Start;
+  if (takes_down(fault.kind) || fault.has_outcome() || fault.delay_ms) return;
+  fault.status = fault.kind == Kind::Function ? Error::RpcServerUnavailable : Error::GenFailure;
+}
 
 std::string objection_to(const Fault& fault) {
   std::string why = objection_to_subject(fault);

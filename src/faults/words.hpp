@@ -15,6 +15,27 @@ inline constexpr std::size_t kMostNodesOfAFault = 64;
 // phase exist is not known here.
 std::string objection_to(const Fault& fault);
 
+// The words by which options, cluster files and the test interface name kinds and steps.
+template <class Value>
+struct Word {
+  Value value;
+  const char* word;
+};
+inline constexpr Word<Kind> kKindWords[] = {{Kind::Resource, "resource"},   {Kind::Type, "type"},
+                                            {Kind::Interface, "interface"}, {Kind::Network, "network"},
+                                            {Kind::Phase, "call"},          {Kind::Function, "function"}};
+inline constexpr Word<Step> kStepWords[] = {
+    {Step::Start, "start"}, {Step::Stop, "stop"}, {Step::Terminate, "terminate"}, {Step::Health, "health"}};
+
+// Each returns an empty word, or the value 0, for what it does not know.
+std::string word_of(Kind kind);
+std::string word_of(Step step);
+Kind kind_called(std::string_view word);
+Step step_called(std::string_view word);
+
+// Fills in what a person has left out: a resource meets its fault at the start, and a fault without an effect fails.
+void fill_defaults(Fault& fault);
+
 // The names of numbers, for a caller that knows them. Each function may be null, and returns null for an unknown number.
 struct NumberNames {
   const char* (*of_error)(std::uint32_t) = nullptr;

@@ -1,14 +1,26 @@
-# The ground of the model: records with their keys and names, and transactions over them. It is shown no other header of this
+# The catalog: the constants, tables and syntax that describe any cluster. It knows no store and has no state, so clusctl
+# can check a cluster file with it.
+set(shown ${PROJECT_BINARY_DIR}/layers/catalog/model)
+foreach(name dependency names object_kind record state/addresses/subnet
+    state/objects/common_properties state/objects/plan state/objects/private_properties state/objects/property
+    state/objects/standard_objects state/resources/standard_types)
+  clus_expose(${CMAKE_CURRENT_SOURCE_DIR}/${name}.hpp ${shown}/${name}.hpp)
+endforeach()
+add_library(clus_catalog STATIC dependency.cpp names.cpp record.cpp
+  state/objects/common_properties.cpp state/objects/private_properties.cpp state/resources/standard_types.cpp)
+target_include_directories(clus_catalog PUBLIC ${PROJECT_BINARY_DIR}/layers/catalog)
+target_link_libraries(clus_catalog PUBLIC clus_options clus_base)
+
+# The ground of the model: the keys of records, and transactions over them. It is shown no other header of this
 # folder, so that it cannot use the subjects that stand on it: the cluster, its groups, resources, properties and registry.
 set(shown ${PROJECT_BINARY_DIR}/layers/model_ground/model)
-foreach(header dependency indexes key_use keys look names object_kind record signature transaction turn)
+foreach(header indexes key_use keys look signature transaction turn)
   clus_expose(${CMAKE_CURRENT_SOURCE_DIR}/${header}.hpp ${shown}/${header}.hpp)
 endforeach()
 add_library(clus_model_ground STATIC
-  dependency.cpp indexes.cpp key_use.cpp keys.cpp names.cpp record.cpp signature.cpp transaction.cpp
-  transaction_indexes.cpp turn.cpp)
+  indexes.cpp key_use.cpp keys.cpp signature.cpp transaction.cpp transaction_indexes.cpp turn.cpp)
 target_include_directories(clus_model_ground PUBLIC ${PROJECT_BINARY_DIR}/layers/model_ground)
-target_link_libraries(clus_model_ground PUBLIC clus_options clus_base clus_store)
+target_link_libraries(clus_model_ground PUBLIC clus_catalog clus_store)
 
 # Each folder here is a library, too. It sees those that its link line names, so they use each other in one direction only.
 function(clus_model_room name)
@@ -30,11 +42,11 @@ clus_model_room(state
           groups/group_rows.cpp groups/group_set.cpp groups/group_simulation.cpp groups/running_groups.cpp
           groups/start_order.cpp groups/waiting.cpp nodes/interfaces.cpp nodes/isolation.cpp
           nodes/links.cpp nodes/machine_interfaces.cpp nodes/machines.cpp nodes/network_states.cpp nodes/quorum.cpp
-          nodes/real_networks.cpp nodes/votes.cpp nodes/shifts.cpp nodes/witness.cpp objects/common_properties.cpp
-          objects/key_values.cpp objects/object_names.cpp objects/objects.cpp objects/private_properties.cpp
+          nodes/real_networks.cpp nodes/votes.cpp nodes/shifts.cpp nodes/witness.cpp
+          objects/key_values.cpp objects/object_names.cpp objects/objects.cpp
           objects/private_values.cpp objects/status.cpp resources/backup_mode.cpp
           resources/order_rows.cpp resources/poll_intervals.cpp resources/real_rows.cpp resources/requirements.cpp
-          resources/resource_rows.cpp resources/standard_types.cpp resources/virtual_disks.cpp
+          resources/resource_rows.cpp resources/virtual_disks.cpp
           standing.cpp
   USES clus_model_ground clus_failover clus_faults clus_membership)
 # The kinds of runner: each is hosting/runners/NAME.cpp, with a function make_NAME_runner.
@@ -71,5 +83,5 @@ clus_model_room(properties
   USES clus_model_registry clus_property_list)
 
 clus_layer(model
-  SOURCES access.cpp describe.cpp enumerate.cpp enumerate_objects.cpp history.cpp rename.cpp
+  SOURCES access.cpp copy.cpp describe.cpp enumerate.cpp enumerate_objects.cpp history.cpp rename.cpp
   USES clus_model_cluster clus_model_faults clus_model_properties clus_model_resources)

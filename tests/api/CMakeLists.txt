@@ -35,6 +35,14 @@ set_tests_properties(c_caller_begins_anew PROPERTIES FIXTURES_SETUP c_caller_sta
 add_test(NAME c_caller_test COMMAND c_caller_test)
 set_tests_properties(c_caller_test PROPERTIES FIXTURES_REQUIRED c_caller_state)
 
+add_executable(test_interface_test testing/testing_test.c)
+target_link_libraries(test_interface_test PRIVATE clusapi $<$<BOOL:${WIN32}>:ole32>)
+target_compile_options(test_interface_test PRIVATE -Wall -Wextra -Wpedantic -Wshadow -Werror)
+add_test(NAME test_interface_begins_anew COMMAND ${CMAKE_COMMAND} -E rm -rf test_interface_state test_interface_copy)
+set_tests_properties(test_interface_begins_anew PROPERTIES FIXTURES_SETUP test_interface_state)
+add_test(NAME test_interface_test COMMAND test_interface_test)
+set_tests_properties(test_interface_test PROPERTIES FIXTURES_REQUIRED test_interface_state)
+
 # What real clusters answer and tell, as tests/data has it.
 find_program(AWK NAMES mawk gawk awk REQUIRED)
 function(clus_rows rows script)

@@ -8,6 +8,7 @@ ROOT = Path(__file__).resolve().parents[2]
 EXCUSED = {
     "ClusapiObserveCalls": "it sets one pointer of the process",
     "ClusapiSetReasonHandler": "it sets one pointer of the process",
+    **{f"ClusapiTest{name}": "it serves tests, and is timed through clusctl" for name in ("Open", "Request", "Close")},
     "RepairClusterNameAccount": "it needs a directory, and always refuses",
     **{f"ClusterReg{name}ForceSync": "it has no public prototype, and calls the function without ForceSync"
        for name in ("CreateKey", "DeleteKey", "DeleteValue", "SetValue")},

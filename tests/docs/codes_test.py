@@ -14,15 +14,15 @@ def read(folder, *patterns):
 
 
 HEADER = read("include", "*.h")
-SOURCES = re.sub(r"//.*", "", read("src", "*.cpp", "*.hpp", "*.inc"))
+SOURCES = re.sub(r"//.*", "", read("src", "*.cpp", "*.hpp") + read("src/api", "*.inc"))
 REFUSALS = read("src", "refusals.hpp")
 ERRORS_PAGE = Page.read(ROOT / "docs/reference/errors.md")
 PHASES = {name: int(number) for name, number in re.findall(r"\bClusterSetupPhase(\w+) *= *(\d+)", HEADER)}
 
-# The tools name the codes that only real resources give.
+# The table of texts names the codes that only real resources give.
 NUMBERS = {name: int(number, 0)
            for name, number in re.findall(rf"#define ({NAME}) +(?:\(\(HRESULT\))?({NUMBER})",
-                                          HEADER + read("tools", "error_text.h"))}
+                                          HEADER + read("src", "further_codes.h"))}
 # The header does not name every code of a refusal. The comment beside the refusal does.
 for number, name in re.findall(rf"from_win32\((\d+)\); +// ({NAME})", REFUSALS):
     NUMBERS.setdefault(name, int(number))

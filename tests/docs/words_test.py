@@ -10,7 +10,7 @@ from manual import ROOT
 
 CODES = set(errors_in_use().values()) | codes_of_runners()
 OF_TOOLS = {NUMBERS[name]: words
-            for name, words in re.findall(r'(?m)^[A-Z_]+\((\w+),\s*"([^"]+)"', read("tools", "error_texts.inc"))
+            for name, words in re.findall(r'(?m)^[A-Z_]+\((\w+),\s*"([^"]+)"', read("src", "error_texts.inc"))
             if name in NUMBERS}
 
 

@@ -1,6 +1,6 @@
 clus_test(model_tests
   SOURCES cluster/attempt_test.cpp cluster/comebacks_test.cpp cluster/members_test.cpp describe_test.cpp
-          faults/faults_test.cpp
+          copy_test.cpp faults/faults_test.cpp
           groups/affinity_test.cpp groups/group_dependencies_test.cpp groups/group_sets_test.cpp
           groups/owners_test.cpp groups/wake_test.cpp hosting/answers_test.cpp hosting/clock_steps_test.cpp
           hosting/duties_test.cpp hosting/effects_test.cpp

@@ -18,6 +18,7 @@ class Isolation(unittest.TestCase):
             api = clusapi.load()
             api.CreateClusterGroup(api.OpenCluster(None), "Web")
             api.ClusterOpenEnum(first.handle, constants.CLUSTER_ENUM_NODE)
+            self.assertEqual(0, api.ClusapiTestOpen(1, None, None, ctypes.byref(clusapi.HANDLE())))
             root, key, batch, reads = api.GetClusterKey(first.handle, constants.KEY_ALL_ACCESS), *(
                 clusapi.HKEY() for _ in range(3))
             self.assertEqual(0, api.ClusterRegOpenKey(root, "Groups", constants.KEY_READ, ctypes.byref(key)))
@@ -89,6 +90,17 @@ class Faults(unittest.TestCase):
         with self.cluster.fault(resource="App", times=1, node=["N1", "N2"]) as fault:
             self.cluster.fail_resource("App")
             self.assertFalse(fault.is_stored())
+
+    def test_nodes_and_quorum_need_no_clusctl(self):
+        with unittest.mock.patch("subprocess.run", side_effect=AssertionError):
+            self.cluster.node_down("N1")
+            self.cluster.cut_quorum()
+            self.assertFalse(self.cluster.request("cluster show")["quorum"])
+            self.cluster.restore_quorum()
+            number = self.cluster.request("fault add", {"kind": "resource", "name": "App"})["number"]
+            self.assertEqual([number], [fault["number"] for fault in self.cluster.faults()])
+        with self.assertRaisesRegex(ValueError, 'Did you mean "node"'):
+            self.cluster.request("node up", {"nodes": "N1"})
 
     def test_errors_of_clusctl_have_their_kinds(self):
         with self.assertRaisesRegex(ClusterError, "N9") as raised:

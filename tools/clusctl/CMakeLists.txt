@@ -1,16 +1,15 @@
-# clusctl: uses the library as any program does. What no function of the API does - the faults of nodes, and the list of clusters -
-# is done by the layers themselves, which are part of the program for that.
+# clusctl: uses the library as any program does. For what no function of the API does, it uses the test interface.
 add_executable(clusctl
   change.cpp cluster_actions.cpp clusctl.cpp clusters.cpp command.cpp command_line.cpp commands.cpp completion.cpp dump.c
   dll_hosting.cpp examples.cpp failure.cpp fault_actions.cpp
   fault_options.cpp
-  fault_store_actions.cpp faults.cpp forming.cpp group_actions.cpp help.cpp node_actions.cpp object_actions.cpp objects.cpp
+  fault_store_actions.cpp forming.cpp group_actions.cpp help.cpp node_actions.cpp object_actions.cpp objects.cpp
   outcomes.cpp
   print.cpp properties.cpp quorum_actions.cpp records.cpp relations.cpp resource_actions.cpp run.cpp
-  scenario_warnings.cpp show_actions.cpp states.cpp
+  scenario_warnings.cpp session.cpp show_actions.cpp states.cpp stored_faults.cpp
   suggest.cpp text.cpp wait.cpp
   run_report.cpp value_text.cpp wait_actions.cpp)
-target_link_libraries(clusctl PRIVATE tools_views clus_config clus_engine clus_options clus_supervisor deps::cli deps::json
+target_link_libraries(clusctl PRIVATE tools_views clus_config clus_faults clus_options deps::cli deps::json
   $<$<BOOL:${WIN32}>:ole32>)
 add_dependencies(clusctl clushost resutils)
 if(WIN32)

@@ -1,9 +1,9 @@
 #include "actions.hpp"
 #include "clusters.hpp"
 #include "failure.hpp"
-#include "faults.h"
 #include "forming.hpp"
 #include "print.hpp"
+#include "session.hpp"
 
 namespace clusctl {
 
@@ -30,9 +30,12 @@ int create_cluster(const Call& call) {
 
 int destroy_cluster(const Call& call) {
   if (call.has("--force")) {
-    const DWORD result = fault_discard_cluster(call.word(0).c_str());
-    if (result == ERROR_SUCCESS) return kDone;
-    if (result != ERROR_INVALID_STATE) fail_to_open_cluster(failure_for(result, fault_cause()), call.word(0));
+    try {
+      Session().request("cluster discard", call.word(0));
+      return kDone;
+    } catch (const Failure& failed) {
+      if (failed.code != ERROR_INVALID_STATE) fail_to_open_cluster(failed, call.word(0));
+    }
   }
   const Cluster cluster = open_cluster(call.word(0));
   check(DestroyCluster(cluster.get(), nullptr, nullptr, TRUE));

@@ -1,95 +1,20 @@
 #include "clusters.hpp"
 
-#include <algorithm>
+#include <utility>
 
-#include "base/cause.hpp"
-#include "engine/engine.hpp"
-#include "failure.hpp"
-#include "model/cluster/view.hpp"
-#include "model/describe.hpp"
-#include "model/enumerate.hpp"
-#include "model/state/cluster.hpp"
-#include "model/state/objects/status.hpp"
+#include "config/config.hpp"
 #include "records.hpp"
+#include "session.hpp"
 #include "states.hpp"
 
 namespace clusctl {
 namespace {
 
-std::shared_ptr<clus::engine::Engine> open_engine() {
-  auto engine = clus::engine::Engine::open(clus::config::system_environment());
-  return engine ? *engine : nullptr;
+template <class State>
+Json with_names_of_states(Json objects) {
+  for (Json& each : objects) each["state"] = state_name(static_cast<State>(each["state"].get<int>()));
+  return objects;
 }
-
-// With the cause that the layers have told.
-[[noreturn]] void fail(clus::Error error) {
-  clus::cause::end_call(error);
-  const std::string cause(clus::cause::of_last_failure());
-  throw failure_for(clus::to_win32(error), cause.empty() ? nullptr : cause.c_str());
-}
-
-template <class State, class Stored>
-std::string name_of(Stored state) {  // both have the numbers of the SDK
-  return state_name(static_cast<State>(static_cast<std::uint32_t>(state)));
-}
-
-Json describe(const clus::model::NodeView& node) {
-  return {{"name", node.name},
-          {"id", std::to_string(node.number)},
-          {"state", name_of<CLUSTER_NODE_STATE>(node.state)},
-          {"vote", node.vote}};
-}
-
-Json describe(const clus::model::Described& group) {
-  return {{"name", group.name},
-          {"id", group.id},
-          {"state", name_of<CLUSTER_GROUP_STATE>(group.state)},
-          {"owner", group.owner}};
-}
-
-Json describe(const clus::model::Described& resource, const clus::model::ResourceStatus& status) {
-  return {{"name", resource.name},   {"id", resource.id},     {"state", name_of<CLUSTER_RESOURCE_STATE>(status.state)},
-          {"group", resource.group}, {"owner", status.owner}, {"real", resource.is_real}};
-}
-
-// What cannot be read is left out: this is shown where nothing else can be.
-class Stored {
- public:
-  Stored(clus::model::Context context, std::string id) : context_(context), id_(std::move(id)) {}
-
-  Json groups() const {
-    Json all = Json::array();
-    const auto groups = clus::model::describe_groups(context_, id_, {});
-    if (groups) {
-      for (const auto& each : *groups) all.push_back(describe(each));
-    }
-    return all;
-  }
-
-  Json resources() const {
-    Json all = Json::array();
-    const auto resources = clus::model::describe_resources(context_, id_, {});
-    if (!resources) return all;
-    for (const auto& each : *resources) {
-      const auto status = clus::model::resource_status(context_, id_, each.id);
-      if (status) all.push_back(describe(each, *status));
-    }
-    return all;
-  }
-
-  Json named(std::uint32_t type) const {
-    Json all = Json::array();
-    const auto listed = clus::model::list_cluster(context_, id_, type);
-    if (listed) {
-      for (const auto& each : *listed) all.push_back({{"name", each.name}, {"id", each.id}});
-    }
-    return all;
-  }
-
- private:
-  const clus::model::Context context_;
-  const std::string id_;
-};
 
 }  // namespace
 
@@ -101,19 +26,8 @@ bool uses_site() {
 
 std::vector<KnownCluster> read_clusters() {
   std::vector<KnownCluster> known;
-  const auto engine = clus::engine::Engine::open(clus::config::system_environment());
-  if (!engine) fail(engine.error());
-  const auto ids = clus::model::list_clusters((*engine)->model());
-  if (!ids) fail(ids.error());
-  for (const auto& id : *ids) {
-    const auto view = clus::model::read_view((*engine)->model(), id);
-    if (view.error() == clus::Error::Unavailable) fail(view.error());
-    if (!view || !view->exists) continue;
-    const auto up = std::count_if(view->nodes.begin(), view->nodes.end(),
-                                  [](const auto& node) { return node.state == clus::NodeState::Up; });
-    known.push_back({view->name, view->quorum, view->nodes.size(), static_cast<std::size_t>(up)});
-  }
-  std::sort(known.begin(), known.end(), [](const auto& a, const auto& b) { return a.name < b.name; });
+  for (const Json& each : Session().request("cluster list"))
+    known.push_back({each.at("name"), each.at("id"), each.at("quorum"), each.at("nodes"), each.at("nodesUp")});
   return known;
 }
 
@@ -125,31 +39,35 @@ std::vector<KnownCluster> known_clusters() {
   }
 }
 
-std::string cluster_without_quorum(const std::string& name) {
-  const auto engine = open_engine();
-  const auto id = engine ? engine->find(name) : clus::Error::AccessDenied;
-  if (!id) return {};
-  const auto view = clus::model::read_view(engine->model(), *id);
-  return view && view->exists && !view->quorum ? view->name : std::string();
+Json stored_cluster(const std::string& name, const std::vector<std::string>& lists) {
+  try {
+    return Session().request("cluster show", name, {{"with", lists}, {"advance", false}});
+  } catch (const Failure&) {
+    return nullptr;
+  }
 }
 
+std::string cluster_without_quorum(const std::string& name) {
+  const Json stored = stored_cluster(name);
+  return stored.is_null() || stored.at("quorum") == true ? std::string() : stored.at("name").get<std::string>();
+}
+
+// A list that cannot be read is left empty: this is shown where nothing else can be.
 Json read_all_without_quorum(const std::string& cluster, bool with_resources) {
-  namespace list = clus::model::list;
-  const auto engine = open_engine();
-  const auto id = engine ? engine->find(cluster) : clus::Error::AccessDenied;
-  const auto view = id ? clus::model::read_view(engine->model(), *id) : clus::Error::RpcServerUnavailable;
-  if (!view) return nullptr;
-  Json nodes = Json::array();
-  for (const auto& each : view->nodes) nodes.push_back(describe(each));
-  const Stored stored(engine->model(), *id);
-  return {{"cluster", Json::object({{"name", view->name}, {"real", view->is_real}})},
+  Json stored = stored_cluster(cluster);
+  if (stored.is_null()) return stored;
+  const auto list = [&](const char* name) {
+    Json with_list = stored_cluster(cluster, {name});
+    return with_list.is_null() ? Json::array() : std::move(with_list[name]);
+  };
+  return {{"cluster", Json::object({{"name", stored["name"]}, {"real", stored["real"]}})},
           {"quorum", Json::object({{"held", false}})},
-          {"nodes", nodes},
-          {"groups", stored.groups()},
-          {"resources", with_resources ? stored.resources() : Json::array()},
-          {"resourceTypes", stored.named(list::kTypes)},
-          {"networks", stored.named(list::kNetworks)},
-          {"networkInterfaces", stored.named(list::kInterfaces)}};
+          {"nodes", with_names_of_states<CLUSTER_NODE_STATE>(stored["nodes"])},
+          {"groups", with_names_of_states<CLUSTER_GROUP_STATE>(list("groups"))},
+          {"resources", with_resources ? with_names_of_states<CLUSTER_RESOURCE_STATE>(list("resources")) : Json::array()},
+          {"resourceTypes", list("resourceTypes")},
+          {"networks", list("networks")},
+          {"networkInterfaces", list("networkInterfaces")}};
 }
 
 }  // namespace clusctl

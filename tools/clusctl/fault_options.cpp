@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "failure.hpp"
-#include "faults/fault.hpp"
+#include "faults/words.hpp"
 #include "phase_names.h"
 #include "suggest.hpp"
 #include "text.hpp"
@@ -16,27 +16,12 @@ namespace clusctl {
 namespace {
 
 using clus::faults::Fault;
-using clus::faults::Step;
+using clus::faults::kStepWords;
 using FaultKind = clus::faults::Kind;
-
-struct SubjectOption {
-  FaultKind kind;
-  const char* word;
-};
-constexpr SubjectOption kSubjectOptions[] = {{FaultKind::Resource, "resource"},   {FaultKind::Type, "type"},
-                                             {FaultKind::Interface, "interface"}, {FaultKind::Network, "network"},
-                                             {FaultKind::Phase, "call"},          {FaultKind::Function, "function"}};
-
-struct StepWord {
-  Step step;
-  const char* word;
-};
-constexpr StepWord kStepWords[] = {
-    {Step::Start, "start"}, {Step::Stop, "stop"}, {Step::Terminate, "terminate"}, {Step::Health, "health"}};
 
 std::vector<std::string> step_words() {
   std::vector<std::string> words;
-  for (const StepWord& each : kStepWords) words.emplace_back(each.word);
+  for (const auto& each : kStepWords) words.emplace_back(each.word);
   return words;
 }
 
@@ -89,12 +74,12 @@ std::uint32_t number_or_name(const Call& call, const std::string& option, NameAt
 Fault subject_asked_for(const Call& call) {
   Fault fault;
   std::vector<std::string> all, given;
-  for (const SubjectOption& each : kSubjectOptions) {
+  for (const auto& each : clus::faults::kKindWords) {
     const std::string option = std::string("--") + each.word;
     all.push_back(option);
     if (!call.has(option)) continue;
     given.push_back(option);
-    fault.kind = each.kind;
+    fault.kind = each.value;
     fault.name = call.text(option);
   }
   if (given.empty()) refuse_fault(call, "the fault has no target; specify one of " + joined(all, ", "));
@@ -103,14 +88,10 @@ Fault subject_asked_for(const Call& call) {
   return fault;
 }
 
-clus::Error status_asked_for(const Call& call, FaultKind kind) {
-  if (call.has("--error")) {
-    const std::uint32_t code = number_or_name(call, "--error", error_name_at, "ERROR_");
-    if (code == ERROR_SUCCESS) refuse_fault(call, "--error must not be 0, which means success");
-    return clus::from_win32(code);
-  }
-  if (clus::faults::takes_down(kind) || call.has("--hang") || call.has("--delay")) return clus::Error::None;
-  return kind == FaultKind::Function ? clus::Error::RpcServerUnavailable : clus::Error::GenFailure;
+clus::Error status_asked_for(const Call& call) {
+  const std::uint32_t code = number_or_name(call, "--error", error_name_at, "ERROR_");
+  if (code == ERROR_SUCCESS) refuse_fault(call, "--error must not be 0, which means success");
+  return clus::from_win32(code);
 }
 
 }  // namespace
@@ -140,10 +121,7 @@ Fault fault_asked_for(const Call& call) {
     if (!option.repeated && call.texts(option.name).size() > 1)
       refuse_fault(call, option.name + " is given twice; add a fault for each");
   Fault fault = subject_asked_for(call);
-  if (call.has("--at"))
-    fault.step = kStepWords[choice_of(call, "--at", step_words())].step;
-  else if (fault.kind == FaultKind::Resource || fault.kind == FaultKind::Type)
-    fault.step = Step::Start;
+  if (call.has("--at")) fault.step = kStepWords[choice_of(call, "--at", step_words())].value;
   if (call.has("--phase")) {
     fault.phase = number_or_name(call, "--phase", phase_name_at, "ClusterSetupPhase");
     if (fault.phase == 0) refuse_fault(call, "there is no phase 0");
@@ -153,7 +131,8 @@ Fault fault_asked_for(const Call& call) {
   fault.times = static_cast<std::uint32_t>(call.number("--times", clus::faults::kAlways, 1));
   if (call.has("--delay")) fault.delay_ms = static_cast<clus::Millis>(call.number("--delay", 0));
   fault.hangs = call.has("--hang");
-  fault.status = status_asked_for(call, fault.kind);
+  if (call.has("--error")) fault.status = status_asked_for(call);
+  clus::faults::fill_defaults(fault);
   return fault;
 }
 
@@ -161,18 +140,6 @@ std::uint32_t fault_number_in(const Call& call, const std::string& word) {
   const std::uint32_t number = decimal_or_hex(word).value_or(0);
   if (number == 0) refuse_fault(call, '"' + word + "\" is not a fault number; \"clusctl fault list\" shows them");
   return number;
-}
-
-std::string kind_word(const Fault& fault) {
-  for (const SubjectOption& each : kSubjectOptions)
-    if (each.kind == fault.kind) return each.word;
-  return {};
-}
-
-std::string step_word(const Fault& fault) {
-  for (const StepWord& each : kStepWords)
-    if (each.step == fault.step) return each.word;
-  return {};
 }
 
 }  // namespace clusctl

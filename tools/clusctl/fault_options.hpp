@@ -15,14 +15,10 @@ namespace clusctl {
 std::vector<Option> fault_options();
 
 // Returns the fault that the options ask for. Throws WrongUsage for words that it cannot read; whether they make sense
-// together is for the engine to say.
+// together is for the library to say.
 clus::faults::Fault fault_asked_for(const Call& call);
 
 // Returns the number of a fault. Throws WrongUsage if the word is none.
 std::uint32_t fault_number_in(const Call& call, const std::string& word);
-
-// Return the name of the option that asks for such a fault, without dashes, and the value of --at. Empty: there is none.
-std::string kind_word(const clus::faults::Fault& fault);
-std::string step_word(const clus::faults::Fault& fault);
 
 }  // namespace clusctl

@@ -7,7 +7,7 @@
 
 #include "base/contains.hpp"
 #include "config/config.hpp"
-#include "engine/use_marker.hpp"
+#include "config/use_marker.hpp"
 #include "failure.hpp"
 #include "text.hpp"
 
@@ -50,7 +50,7 @@ void show_end_of_log(const std::string& file, std::int64_t begin) {
 }
 
 std::filesystem::path unused_marker(const OwnStateFolder& folder) {
-  return system_path(folder.path()) / clus::engine::kUnusedMarker;
+  return system_path(folder.path()) / clus::config::kUnusedMarker;
 }
 
 void tell_of_kept(const std::string& folder) {

@@ -5,9 +5,9 @@
 #include <functional>
 #include <string>
 
-#include "base/cause.hpp"
-#include "engine/engine.hpp"
+#include "config/config.hpp"
 #include "process.hpp"
+#include "session.hpp"
 #include "text.hpp"
 
 namespace clusctl {
@@ -33,25 +33,22 @@ ScenarioWarnings::ScenarioWarnings(Of of) {
   if (mark.empty()) return;
   if (of == Of::Run) {
     set_variable(kJudgedScenario, mark.c_str());
-    since_ = clus::setup::kEmptyStore;
+    since_ = 1;  // the revision of an empty store
     return;
   }
   if (const char* const judged = std::getenv(kJudgedScenario); judged && judged == mark) return;
-  const auto engine = clus::engine::Engine::open(clus::config::system_environment());
-  if (engine) since_ = (*engine)->scenario_names().hand_over();
-  clus::cause::forget();  // the command meets the same error, and tells it
+  try {
+    since_ = Session().request("scenario begin").at("since");
+  } catch (const Failure&) {  // the command meets the same error, and tells it
+  }
 }
 
 ScenarioWarnings::~ScenarioWarnings() {
   if (since_ == 0) return;
   try {
-    const auto engine = clus::engine::Engine::open(clus::config::system_environment());
-    if (!engine) return;
-    (void)(*engine)->scenario_names().hand_over();
+    const Json lines = Session().request("scenario check", {}, {{"since", since_}});
     std::fflush(stdout);
-    for (const auto& line :
-         clus::setup::unmatched_names((*engine)->config().scenario, (*engine)->model().store, since_))
-      std::fprintf(stderr, "Warning: %s\n", one_line(line).c_str());
+    for (const Json& line : lines) std::fprintf(stderr, "Warning: %s\n", one_line(line).c_str());
   } catch (...) {  // a warning does not change the result of the command
   }
 }

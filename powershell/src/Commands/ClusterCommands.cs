@@ -29,7 +29,7 @@ public sealed class GetClusterCommand : ClusterCommand
         }
 
         // As a directory does, this lists the stopped ones, too.
-        var names = Clusctl.Json(Clusctl.Call(null, new[] { "cluster", "list", "--json" })).Elements().Select(item => item.Member("name")!);
+        var names = TestInterface.Request(null, "cluster list").Elements().Select(item => item.Member("name")!);
         foreach (var name in names.Where(name => pattern?.IsMatch(name) != false)) WriteObject(new Cluster(name));
     }
 }
@@ -77,7 +77,7 @@ public sealed class StartClusterCommand : ClusterCommand
         var busy = Unsettled(running);
         try
         {
-            Clusctl.Run(Name, "quorum", "restore");
+            TestInterface.Request(Name, "quorum restore");
         }
         catch (ClusterCmdletException failure) when ((uint)failure.ErrorCode is Win32.NodeAlreadyUp or Win32.NodeUnreachable && TryConnect(Name) != null)
         {

@@ -161,7 +161,7 @@ public sealed class StopClusterNodeCommand : NodeCommand
         var groups = GroupsOf(connection, node);
         try
         {
-            if (node.State != ClusterNodeState.Down) Clusctl.Call(connection.Cluster.Name, new[] { "node", "down", "--graceful" }, new[] { node.Name });
+            if (node.State != ClusterNodeState.Down) TestInterface.Request(connection.Cluster.Name, "node down", ("node", node.Name), ("graceful", true));
         }
         catch (ClusterCmdletException failure) when (failure.ErrorCode == Win32.InvalidState)
         {

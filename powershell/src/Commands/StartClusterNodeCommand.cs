@@ -51,7 +51,7 @@ public sealed class StartClusterNodeCommand : ClusterObjectCommand
     {
         var node = (ClusterNode)input!;
         var busy = Unsettled(connection);
-        if (node.State == ClusterNodeState.Down) Clusctl.Run(connection.Cluster.Name, "node", "up", node.Name);
+        if (node.State == ClusterNodeState.Down) TestInterface.Request(connection.Cluster.Name, "node up", ("node", node.Name));
         WaitUntil(Wait, () => One(connection, Kinds.Node, node.Name).State != ClusterNodeState.Joining);
         WaitForGroups(connection, Kinds.Group.All(connection).Where(group => !busy.Contains(group.Key)), Wait);
         WriteObject(One(connection, Kinds.Node, node.Name));
@@ -61,8 +61,11 @@ public sealed class StartClusterNodeCommand : ClusterObjectCommand
     {
         try
         {
-            var command = ForceQuorum ? new[] { "node", "up", "--force" } : new[] { "node", "up" };
-            Clusctl.Call(Clusctl.Resolve(cluster), command, new[] { name }, harmless: Win32.NodeAlreadyUp);
+            TestInterface.Request(cluster, "node up", ("node", name), ("force", ForceQuorum.IsPresent));
+        }
+        catch (ClusterCmdletException failure) when (failure.ErrorCode == Win32.NodeAlreadyUp)
+        {
+            // It waits for the quorum already.
         }
         catch (ClusterCmdletException failure) when (failure.ErrorCode != 0)
         {
@@ -77,12 +80,10 @@ public sealed class StartClusterNodeCommand : ClusterObjectCommand
             return;
         }
 
-        var named = Clusctl.Resolve(cluster);
-        var stopped = named is null ? Win32.EndpointNotRegistered : Win32.ServerUnavailable;
-        var stored = Clusctl.Json(Clusctl.Call(named, new[] { "show", "--json" }, harmless: stopped));
+        var stored = TestInterface.Request(cluster, "cluster show");
         if (Computer.IsMeantBy(name)) name = Computer.Name;
         var node = stored.Element("nodes")!.Elements().FirstOrDefault(item => name.Equals(item.Member("name"), StringComparison.OrdinalIgnoreCase));
         WriteWarning($"The node '{name}' waits for the quorum. Start more nodes, or use -ForceQuorum.");
-        WriteObject(new ClusterNode(new Cluster(stored.Element("cluster")!.Member("name")!), node?.Member("name") ?? name, node?.Member("id") ?? string.Empty));
+        WriteObject(new ClusterNode(new Cluster(stored.Member("name")!), node?.Member("name") ?? name, node?.Member("id") ?? string.Empty));
     }
 }

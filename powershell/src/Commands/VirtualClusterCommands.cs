@@ -36,7 +36,7 @@ public abstract class VirtualNodeCommand : ClusterCommand
             Attempt($"changing the virtual node '{name}'", () =>
             {
                 var cluster = Cluster ?? (Computer.IsNode(name) ? name : null);
-                Clusctl.Run(cluster, "node", State, name);
+                TestInterface.Request(cluster, "node " + State, ("node", name));
                 // The last node takes the quorum away, and with it everything that could be shown.
                 if (TryConnect(cluster) is { } connection && Kinds.Node.Find(connection, name) is { } node) WriteObject(node);
             });
@@ -51,7 +51,7 @@ public sealed class BlockVirtualClusterQuorumCommand : ClusterCommand
     [Parameter(Position = 0)]
     public string? Cluster { get; set; }
 
-    private protected override void Process() => Clusctl.Run(Cluster, "quorum", "cut");
+    private protected override void Process() => TestInterface.Request(Cluster, "quorum cut");
 }
 
 /// <summary>Brings all nodes back.</summary>
@@ -61,5 +61,5 @@ public sealed class UnblockVirtualClusterQuorumCommand : ClusterCommand
     [Parameter(Position = 0)]
     public string? Cluster { get; set; }
 
-    private protected override void Process() => Clusctl.Run(Cluster, "quorum", "restore");
+    private protected override void Process() => TestInterface.Request(Cluster, "quorum restore");
 }

@@ -1,5 +1,4 @@
 using System;
-using System.Collections.Generic;
 using System.Globalization;
 using System.Linq;
 using System.Management.Automation;
@@ -77,30 +76,31 @@ public sealed class AddVirtualClusterFaultCommand : VirtualFaultCommand
 
     private protected override void Process()
     {
-        var options = new (string Option, string? Value)[]
+        var (kind, name) = new (string Kind, string? Name)[]
         {
-            ("--resource", Resource ?? (InputObject is ClusterResource or ClusterSharedVolume ? InputObject.Label : null)),
-            ("--type", ResourceType ?? (InputObject as ClusterResourceType)?.Name),
-            ("--interface", NetworkInterface ?? (InputObject as ClusterNetworkInterface)?.Name),
-            ("--network", Network ?? (InputObject as ClusterNetwork)?.Name),
-            ("--call", Call?.ToLowerInvariant()),
-            ("--function", Function),
-        }.Where(item => item.Value != null).ToList();
-        if (options.Count == 0) throw Errors.Argument($"'{InputObject}' cannot have a fault. A resource, a type, an interface or a network can.");
-        options.AddRange(new[]
-        {
-            ("--phase", Phase),
-            ("--at", At?.ToLowerInvariant()),
-            ("--error", ErrorCode),
-            ("--delay", IsGiven(nameof(DelayMilliseconds)) ? Word(DelayMilliseconds) : null),
-            ("--times", IsGiven(nameof(Times)) ? Word(Times) : null),
-            ("--node", Node is null ? null : string.Join(",", Node)),
-        });
-        var command = new List<string> { "fault", "add" };
-        command.AddRange(options.Where(item => item.Value != null).SelectMany(item => new[] { item.Option, item.Value! }));
-        if (Hang) command.Add("--hang");
-        var cluster = Clusctl.Resolve(Cluster);
-        var number = Clusctl.Call(cluster, command, warn: WriteWarning).Trim();
+            ("resource", Resource ?? (InputObject is ClusterResource or ClusterSharedVolume ? InputObject.Label : null)),
+            ("type", ResourceType ?? (InputObject as ClusterResourceType)?.Name),
+            ("interface", NetworkInterface ?? (InputObject as ClusterNetworkInterface)?.Name),
+            ("network", Network ?? (InputObject as ClusterNetwork)?.Name),
+            ("call", Call?.ToLowerInvariant()),
+            ("function", Function),
+        }.FirstOrDefault(item => item.Name != null);
+        if (name is null) throw Errors.Argument($"'{InputObject}' cannot have a fault. A resource, a type, an interface or a network can.");
+        var nodes = Node?.SelectMany(each => each.Split(',')).Select(each => each.Trim()).Where(each => each.Length > 0).ToArray();
+        if (nodes?.Length == 0) throw Errors.Argument("-Node needs the name of a node.");
+        var cluster = TestInterface.Resolve(Cluster);
+        var number = TestInterface.Request(
+            cluster,
+            "fault add",
+            ("kind", kind),
+            ("name", name),
+            ("phase", Phase),
+            ("at", At),
+            ("error", ErrorCode),
+            ("hang", Hang.IsPresent),
+            ("delayMs", IsGiven(nameof(DelayMilliseconds)) ? DelayMilliseconds : null),
+            ("times", IsGiven(nameof(Times)) ? Times : null),
+            ("nodes", nodes)).Member("number");
         // Another program may have used it up by now.
         WriteObject(VirtualClusterFault.All(cluster).Where(fault => Word(fault.Number) == number), enumerateCollection: true);
         if (Wait) Settle();
@@ -115,7 +115,7 @@ public sealed class GetVirtualClusterFaultCommand : VirtualFaultCommand
     public uint[]? Number { get; set; }
 
     private protected override void Process() => WriteObject(
-        VirtualClusterFault.All(Clusctl.Resolve(Cluster)).Where(fault => Number?.Contains(fault.Number) != false), enumerateCollection: true);
+        VirtualClusterFault.All(TestInterface.Resolve(Cluster)).Where(fault => Number?.Contains(fault.Number) != false), enumerateCollection: true);
 }
 
 [Cmdlet(VerbsCommon.Remove, Noun, DefaultParameterSetName = nameof(Number), SupportsShouldProcess = true)]
@@ -132,9 +132,8 @@ public sealed class RemoveVirtualClusterFaultCommand : VirtualFaultCommand
 
     private protected override void Process()
     {
-        var numbers = Number.Select(Word).ToList();
-        if (!ShouldProcess(All ? "all faults" : $"fault {string.Join(", ", numbers)}")) return;
-        Clusctl.Call(Clusctl.Resolve(Cluster), All ? new[] { "fault", "clear", "--all" } : new[] { "fault", "clear" }, numbers);
+        if (!ShouldProcess(All ? "all faults" : $"fault {string.Join(", ", Number.Select(Word))}")) return;
+        TestInterface.Request(Cluster, "fault clear", All ? ("all", true) : ("numbers", Number));
         if (Wait) Settle();
     }
 }

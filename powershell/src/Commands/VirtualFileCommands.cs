@@ -25,7 +25,7 @@ public sealed class ExportVirtualClusterCommand : ClusterCommand
         var command = new List<string> { "export" };
         if (file != null) command.AddRange(new[] { "--output", file });
         if (IncludeSecrets) command.Add("--secrets");
-        var text = Clusctl.Call(Clusctl.Resolve(Cluster), command, warn: WriteWarning);
+        var text = Clusctl.Call(TestInterface.Resolve(Cluster), command, warn: WriteWarning);
         WriteObject(file is null ? text : new FileInfo(file));
     }
 }
@@ -52,7 +52,7 @@ public sealed class ImportVirtualClusterCommand : ClusterCommand
         }
 
         // Without -Cluster the file names the cluster, not this computer.
-        var changes = Clusctl.Json(Clusctl.Call(Cluster, command, new[] { file }, WriteWarning));
+        var changes = Json.Read(Clusctl.Call(Cluster, command, new[] { file }, WriteWarning));
         foreach (var change in changes.Elements()) WriteObject(new VirtualClusterChange(change));
     }
 }

@@ -53,6 +53,8 @@ internal static partial class Win32
     internal const uint GroupSetGone = 5991;
     internal const uint GroupSetNotFound = 5992;
 
+    internal static string NameOf(uint code) => Names.TryGetValue(code, out var name) ? name : "Win32 error";
+
     internal static bool IsNotFound(uint code) =>
         code is ResourceNotFound or GroupNotFound or NodeNotFound or NetworkNotFound or NetworkInterfaceNotFound or ResourceTypeNotFound
             or GroupSetNotFound;

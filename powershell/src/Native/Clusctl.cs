@@ -5,27 +5,16 @@ using System.Globalization;
 using System.IO;
 using System.Linq;
 using System.Management.Automation;
-using System.Runtime.Serialization.Json;
 using System.Text;
 using System.Text.RegularExpressions;
-using System.Xml;
-using System.Xml.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>The program beside the library. It does what no function of the library does: faults, files, and stopped clusters.</summary>
+/// <summary>The program beside the library. It reads and writes cluster files.</summary>
 internal static class Clusctl
 {
-    /// <summary>Runs a command of two words for a cluster; the other words are no options.</summary>
-    internal static void Run(string? cluster, params string[] command) => Call(Resolve(cluster), command.Take(2), command.Skip(2));
-
-    /// <summary>Returns what to give as --cluster. Null leaves the choice to the program, which does not read COMPUTERNAME.</summary>
-    internal static string? Resolve(string? cluster) =>
-        !Computer.IsMeantBy(cluster) ? cluster : Computer.ChosenName is { } own && Computer.IsNode(own) ? own : null;
-
-    /// <summary>Runs a command with its options, and returns its output. Fails with what the program says, unless that is harmless.</summary>
-    internal static string Call(
-        string? cluster, IEnumerable<string> command, IEnumerable<string>? words = null, Action<string>? warn = null, uint? harmless = null)
+    /// <summary>Runs a command with its options, and returns its output. Fails with what the program says.</summary>
+    internal static string Call(string? cluster, IEnumerable<string> command, IEnumerable<string>? words = null, Action<string>? warn = null)
     {
         var path = Path.Combine(Library.Folder, Library.OnWindows ? "clusctl.exe" : "clusctl");
         if (!File.Exists(path)) throw new ClusterCmdletException(null, ErrorCategory.NotInstalled, $"The module lacks its program: {path}");
@@ -44,22 +33,10 @@ internal static class Clusctl
         var error = process.StandardError.ReadToEnd().Trim();
         process.WaitForExit();
         output.Wait();
-        var code = CodeIn(error);
-        if (process.ExitCode != 0 && code != harmless) throw new ClusterCmdletException(null, ErrorCategory.InvalidOperation, error, code);
+        if (process.ExitCode != 0) throw new ClusterCmdletException(null, ErrorCategory.InvalidOperation, error, CodeIn(error));
         if (error.Length > 0) warn?.Invoke(error);
         return output.Result;
     }
-
-    /// <summary>Reads JSON as .NET Standard can: a member is an element of its name, and an array has an element for each item.</summary>
-    internal static XElement Json(string text)
-    {
-        using var reader = JsonReaderWriterFactory.CreateJsonReader(Encoding.UTF8.GetBytes(text), XmlDictionaryReaderQuotas.Max);
-        return XElement.Load(reader);
-    }
-
-    /// <summary>The text of a member of such JSON; null if it is null or missing.</summary>
-    internal static string? Member(this XElement json, string name) =>
-        json.Element(name) is { } member && member.Attribute("type")?.Value != "null" ? member.Value : null;
 
     // The message of a failed call begins: clusctl: ERROR_GROUP_NOT_FOUND (5013)
     private static uint CodeIn(string message) => Regex.Match(message, @"^clusctl: \w+ \(([0-9]{1,9})\)", RegexOptions.Multiline) is { Success: true } match

@@ -76,7 +76,7 @@ internal static class Library
         }
     }
 
-    private static byte[] Utf8(string text) => Encoding.UTF8.GetBytes(text + "\0");
+    internal static byte[] Utf8(string text) => Encoding.UTF8.GetBytes(text + "\0");
 
     private const uint SearchItsOwnFolder = 8;
 

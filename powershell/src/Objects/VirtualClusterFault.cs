@@ -5,7 +5,7 @@ using System.Xml.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>A fault that a cluster keeps, as "clusctl fault list --json" tells it. What does not apply is null.</summary>
+/// <summary>A fault that a cluster keeps, as the operation "fault list" tells it. What does not apply is null.</summary>
 public sealed class VirtualClusterFault
 {
     private VirtualClusterFault(string? cluster, XElement json)
@@ -54,7 +54,7 @@ public sealed class VirtualClusterFault
     public override string ToString() => Description;
 
     internal static IEnumerable<VirtualClusterFault> All(string? cluster) =>
-        Clusctl.Json(Clusctl.Call(cluster, new[] { "fault", "list", "--json" })).Elements().Select(json => new VirtualClusterFault(cluster, json));
+        TestInterface.Request(cluster, "fault list").Elements().Select(json => new VirtualClusterFault(cluster, json));
 
     private static uint? NumberIn(XElement json, string name) => json.Member(name) is { } text ? uint.Parse(text, CultureInfo.InvariantCulture) : null;
 }

@@ -11,13 +11,11 @@ namespace {
 
 using model::same_name;
 
-bool is_name_type(std::string_view type) { return same_name(type, "Network Name") || same_name(type, "Distributed Network Name"); }
-
 // The private properties of a resource that has a name in the network. InvalidFunction: it has none.
 Result<model::Record> name_of_resource(const Request& request) {
   const auto key = request.key();
   if (!key) return key.error();
-  return is_name_type(key->text("Type")) ? request.parameters() : Error::InvalidFunction;
+  return model::is_name_type(key->text("Type")) ? request.parameters() : Error::InvalidFunction;
 }
 
 Bytes refuse_name(const Request& request, Error error) {
@@ -108,7 +106,7 @@ Bytes change_lease(const Request& request) {
 Bytes check_network_name(const Request& request) {
   const auto key = request.key();
   if (!key) return key.error();
-  if (!is_name_type(key->name)) return Error::InvalidFunction;
+  if (!model::is_name_type(key->name)) return Error::InvalidFunction;
   const auto wanted = request.text();
   return wanted ? done(model::check_new_name(request.context(), request.cluster_id(), *wanted)) : wanted.error();
 }

@@ -13,7 +13,7 @@ namespace clus::api {
 
 enum class Kind { Cluster, Node, Group, GroupSet, Resource, Network, NetInterface, Key, Enum, EnumEx, NodeEnum, NodeEnumEx,
                   GroupEnum, GroupEnumEx, GroupSetEnum, ResourceEnum, ResourceEnumEx, ResourceTypeEnum, NetworkEnum, NetInterfaceEnum,
-                  Batch, ReadBatch, ReadBatchReply, BatchPort, BatchNotification, NotifyPort };
+                  Batch, ReadBatch, ReadBatchReply, BatchPort, BatchNotification, NotifyPort, TestSession };
 
 class Object {                       // what a handle stands for; each class has its own kKind
  public:

@@ -33,6 +33,7 @@ class Layout {
   }
 
   Status lay(const std::vector<std::string>& reserved) {
+    if (const Status known = check_kept_networks(); !known) return known;
     write_hosts();  // without addresses, so that two nodes can exchange theirs
     write_networks();
     if (const Status taken = take_given_addresses(); !taken) return taken;
@@ -57,6 +58,18 @@ class Layout {
   void erase(ObjectKind kind, const std::string& id) {
     erase_object(tx_, cluster_id_, kind, id);
     StoredFaults(tx_, cluster_id_).remove([&](const faults::Fault& fault) { return fault.id == id; });
+  }
+
+  Status check_kept_networks() {
+    for (const LaidNetwork& network : networks_) {
+      if (network.id.empty()) continue;
+      const auto key = tx_.read(keys::reg_object(cluster_id_, ObjectKind::Network, network.id));
+      if (!key || key->name != network.id || !same_name(key->text("Name"), network.name) ||
+          subnet_of(*key) != network.subnet)
+        return cause::keep(Error::NetworkNotFound, "The cluster has no network \"" + network.name +
+                                                       "\" with that id and subnet. Leave the id out for a new one.");
+    }
+    return {};
   }
 
   void write_hosts() {
@@ -155,10 +168,6 @@ Status lay_networks(Context context, const std::string& cluster_id, const std::v
     return Layout(tx, cluster_id, networks).lay(reserved);
   });
   return and_settle(laid, context, cluster_id);
-}
-
-bool is_name_type(std::string_view type) {
-  return same_name(type, "Network Name") || same_name(type, "Distributed Network Name");
 }
 
 Status set_core(Context context, const std::string& cluster_id, const std::string& resource_id, bool is_core) {

@@ -148,8 +148,8 @@ class Places(InFolder):
 
 
 class Entries(unittest.TestCase):
-    def test_every_function_with_a_prototype_has_one(self):
-        exported = re.findall(r"(?m)^  (\w+) +; @", (ROOT / "exports.def").read_text())
+    def test_every_function_with_a_prototype_has_one_except_the_test_interface(self):
+        exported = re.findall(r"(?m)^  (?!ClusapiTest)(\w+) +; @", (ROOT / "exports.def").read_text())
         entries = re.findall(r"CLUS_ENTRY\(\w+, (\w+),", pathlib.Path(os.environ["CLUS_ENTRIES"]).read_text())
         self.assertEqual(sorted(entries), sorted(exported))
 

@@ -25,6 +25,9 @@ foreach(case IN LISTS cases)
   set_tests_properties(clusctl.${case} PROPERTIES SKIP_RETURN_CODE 77)
 endforeach()
 
+add_test(NAME clusctl.links_neither_the_model_nor_sqlite COMMAND ${CMAKE_COMMAND} -DNM=${CMAKE_NM}
+  -DPROGRAM=$<TARGET_FILE:clusctl> -DLIBRARY=$<TARGET_FILE:clusapi> -P ${CMAKE_CURRENT_SOURCE_DIR}/one_model_test.cmake)
+
 # clusctl_tests(<script> CASES <cases> [NATIVE_CASES <cases>]): the second are about what only Linux has.
 function(clusctl_tests script)
   cmake_parse_arguments(TEST "" "" "CASES;NATIVE_CASES" ${ARGN})

@@ -1,15 +1,14 @@
 // clusctl apply
 #include <cstdio>
+#include <optional>
 
 #include "../clusters.hpp"
-#include "../faults.h"
 #include "../forming.hpp"
-#include "../outcomes.hpp"
 #include "../print.hpp"
+#include "../session.hpp"
 #include "actions.hpp"
 #include "checks.hpp"
 #include "commands.hpp"
-#include "defaults.hpp"
 #include "difference.hpp"
 #include "files.hpp"
 #include "merge.hpp"
@@ -17,7 +16,6 @@
 #include "reader.hpp"
 #include "rehearsal.hpp"
 #include "survey.hpp"
-#include "writer.hpp"
 
 namespace clusctl::file {
 namespace {
@@ -51,7 +49,7 @@ Cluster find_cluster(const std::string& name) {
   Cluster cluster(OpenCluster(wide(name).c_str()));
   if (cluster) return same_name(name_of(cluster.get()), name) ? std::move(cluster) : Cluster();
   const Failure failed = failure(GetLastError());
-  if (failed.code != RPC_S_SERVER_UNAVAILABLE || !library_explains()) throw Failure(failed);
+  if (failed.code != RPC_S_SERVER_UNAVAILABLE || !has_test_interface()) throw Failure(failed);
   for (const KnownCluster& each : read_clusters())
     if (same_name(each.name, name)) throw Failure(failed);
   return {};
@@ -71,8 +69,12 @@ Cluster form(const Object& file) {
 Cluster create(Object file, Manner manner) {
   Cluster cluster = form(file);
   const auto take_back = [&] {
-    if (!manner.is_rehearsal && fault_discard_cluster(file.name.c_str()) != ERROR_SUCCESS)
+    if (manner.is_rehearsal) return;
+    try {
+      Session().request("cluster discard", file.name);
+    } catch (const Failure&) {  // it has a quorum
       DestroyCluster(cluster.get(), nullptr, nullptr, TRUE);
+    }
   };
   try {
     const Object present = survey(cluster.get());
@@ -88,34 +90,16 @@ Cluster create(Object file, Manner manner) {
   return cluster;
 }
 
-// Returns null if no file can describe the cluster.
-Cluster copy_of(Object present) {
-  std::erase_if(present.faults, [](const FaultEntry& each) { return each.fault.kind == clus::faults::Kind::Function; });
-  condense(present);
-  try {
-    Object file = read_description(write_description(present));
-    check_file(file);
-    return create(std::move(file), {.is_rehearsal = true});
-  } catch (const Mistake&) {
-    return {};
-  }
-}
-
-// Makes the changes to a copy of the cluster. Returns false if there can be none.
-bool rehearse_changes(Object file, const Object& present, Rest rest) {
+// The copy has the ids of the cluster, so the merged description holds for it, too.
+void rehearse_changes(const Object& wanted) {
+  std::optional<Session> source(std::in_place);  // stays with the real state when the rehearsal begins
   const Rehearsal rehearsal;
-  const Cluster copy = copy_of(present);
-  if (!copy) return false;
-  Object copied = survey(copy.get());
-  copied.is_real = present.is_real;
-  merge(file, copied, rest);
-  Performance(copy.get(), file, {.is_rehearsal = true}).run();
-  return true;
+  source->request("cluster copy", wanted.name, {{"folder", rehearsal.folder()}});
+  source.reset();
+  Performance(open_cluster(wanted.name).get(), wanted, {.is_rehearsal = true}).run();
 }
 
-// Null: the cluster is not there.
-void rehearse(const Object& file, const Object* present, Rest rest) {
-  if (!library_explains() || (present && rehearse_changes(file, *present, rest))) return;
+void rehearse_create(const Object& file) {
   const Rehearsal rehearsal;
   create(file, {.is_rehearsal = true});
 }
@@ -145,7 +129,7 @@ int apply_file(const Call& call) {
   const bool is_dry = call.has("--dry-run");
   const Rest rest = call.has("--prune") ? Rest::Goes : Rest::Stays;
   const Manner manner{{call.number("--timeout", Manner().limit.milliseconds)}};
-  if (!is_dry && !library_explains()) {
+  if (!is_dry && !has_test_interface()) {
     throw Failure{kFailed,
                   "apply changes only the clusters of this project's library, but a different clusapi is loaded.",
                   "--dry-run shows the difference."};
@@ -160,7 +144,12 @@ int apply_file(const Call& call) {
       merge(wanted, present, rest);
     }
     changes = changes_to(wanted);
-    if (!changes.empty()) rehearse(file, wanted.present, rest);
+    if (!changes.empty() && has_test_interface()) {
+      if (wanted.present)
+        rehearse_changes(wanted);
+      else
+        rehearse_create(file);
+    }
     if (!wanted.present && !is_dry) create(file, manner);
   });
   if (wanted.present && !is_dry && !changes.empty()) {

@@ -1,19 +1,17 @@
 #pragma once
-// What no function of the API reads or changes. These call the engine, and so are only for clusters of this library.
+// What no function of the API reads or changes. These use the test interface, and so are only for clusters of this library.
 // Failures are thrown.
-#include <memory>
+#include <string>
+#include <utility>
 
+#include "../session.hpp"
 #include "description.hpp"
-
-namespace clus::engine {
-class Engine;
-}
 
 namespace clusctl::file {
 
 class BeyondApi {
  public:
-  explicit BeyondApi(const std::string& cluster);
+  explicit BeyondApi(std::string cluster) : name_(std::move(cluster)) {}
 
   bool is_real() const;
   FaultEntries faults() const;
@@ -27,8 +25,8 @@ class BeyondApi {
   void lay_networks(const Object& cluster) const;
 
  private:
-  std::shared_ptr<clus::engine::Engine> engine_;
-  std::string name_, id_;
+  Session session_;
+  std::string name_;
 };
 
 }  // namespace clusctl::file

@@ -8,7 +8,6 @@
 #include "base/text.hpp"
 #include "defaults.hpp"
 #include "format.hpp"
-#include "model/cluster/layout.hpp"
 #include "model/names.hpp"
 #include "model/state/resources/standard_types.hpp"
 #include "registry.hpp"

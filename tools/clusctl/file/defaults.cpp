@@ -6,9 +6,10 @@
 #include "../text.hpp"
 #include "base/text.hpp"
 #include "format.hpp"
-#include "model/cluster/layout.hpp"
 #include "model/names.hpp"
-#include "model/state/objects/objects.hpp"
+#include "model/state/objects/plan.hpp"
+#include "model/state/objects/standard_objects.hpp"
+#include "model/state/resources/standard_types.hpp"
 #include "property_list/property_list.hpp"
 #include "settings.hpp"
 #include "values.hpp"
@@ -201,7 +202,7 @@ void condense(Object& cluster) {
 }
 
 Object default_network() {
-  Object network{Sort::Network, model::network_name({}, 0)};
+  Object network{Sort::Network, model::default_network_name(0)};
   network.subnet = model::kDefaultNetwork + ('/' + std::to_string(model::kDefaultPrefix));
   return network;
 }

@@ -9,7 +9,6 @@
 #include "checks.hpp"
 #include "format.hpp"
 #include "merge.hpp"
-#include "model/cluster/layout.hpp"
 #include "model/names.hpp"
 #include "model/state/resources/standard_types.hpp"
 #include "perform.hpp"
@@ -32,7 +31,7 @@ int as_command(Step step) {
 // `change` takes the description and the handle of the cluster.
 template <class Change>
 int edit(const Call& call, Change change) {
-  if (!library_explains())
+  if (!has_test_interface())
     throw Failure{kFailed, "This command changes only the clusters of this project's library.", {}};
   const Cluster cluster = open_cluster(call.cluster);
   const Object present = survey(cluster.get());

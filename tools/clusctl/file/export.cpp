@@ -9,7 +9,7 @@
 #include "checks.hpp"
 #include "defaults.hpp"
 #include "files.hpp"
-#include "model/state/addresses/addresses.hpp"
+#include "model/state/resources/standard_types.hpp"
 #include "reader.hpp"
 #include "survey.hpp"
 #include "values.hpp"

@@ -61,8 +61,8 @@ FaultEntry read_fault(const JsonValue& value, const Place& place) {
 JsonValue json_of(const FaultEntry& entry) {
   const clus::faults::Fault& fault = entry.fault;
   const std::uint32_t code = clus::to_win32(fault.status);
-  JsonObject object{{kind_word(fault), json_text(fault.name)}};
-  if (fault.step > clus::faults::Step::Start) object.push_back({"at", json_text(step_word(fault))});
+  JsonObject object{{clus::faults::word_of(fault.kind), json_text(fault.name)}};
+  if (fault.step > clus::faults::Step::Start) object.push_back({"at", json_text(clus::faults::word_of(fault.step))});
   if (fault.phase != 0) object.push_back({"phase", name_or_number(name_of_phase(fault.phase), fault.phase)});
   if (code != ERROR_SUCCESS) object.push_back({"error", name_or_number(error_name(code), code)});
   if (fault.hangs) object.push_back({"hang", {true}});

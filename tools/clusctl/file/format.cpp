@@ -288,15 +288,6 @@ std::string rule_type_word(std::uint32_t number) { return word_of(kRuleTypes, nu
 std::uint32_t rule_type_number(const std::string& word) { return number_of(kRuleTypes, word).value_or(0); }
 Names rule_type_words() { return all_of(kRuleTypes); }
 
-std::optional<clus::model::Subnet> parse_subnet(const std::string& text) {
-  const std::size_t slash = text.find('/');
-  if (slash == std::string::npos) return std::nullopt;
-  const auto address = clus::parse_ip(text.substr(0, slash));
-  const auto prefix = decimal(text.substr(slash + 1));
-  if (!address || !prefix || *prefix == 0 || *prefix > address->bits()) return std::nullopt;
-  return clus::model::Subnet{clus::network_of(*address, *prefix), *prefix};
-}
-
 std::vector<std::uint32_t> parse_version(const std::string& text) {
   std::vector<std::uint32_t> parts;
   for (std::size_t at = 0; at <= text.size();) {

@@ -5,7 +5,7 @@
 #include <variant>
 
 #include "description.hpp"
-#include "model/state/addresses/addresses.hpp"
+#include "model/state/addresses/subnet.hpp"
 
 namespace clusctl::file {
 
@@ -50,7 +50,7 @@ std::string rule_type_word(std::uint32_t number);
 std::uint32_t rule_type_number(const std::string& word);
 Names rule_type_words();
 
-std::optional<clus::model::Subnet> parse_subnet(const std::string& text);
+using clus::model::parse_subnet;
 
 // The properties of a node that its version is made of.
 inline constexpr const char* kVersionParts[] = {"MajorVersion", "MinorVersion", "BuildNumber"};

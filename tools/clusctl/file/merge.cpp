@@ -7,7 +7,6 @@
 #include "../text.hpp"
 #include "base/text.hpp"
 #include "defaults.hpp"
-#include "model/state/addresses/addresses.hpp"
 #include "model/state/resources/standard_types.hpp"
 #include "settings.hpp"
 #include "values.hpp"

@@ -111,6 +111,7 @@ void Performance::set_faults() {
   const auto [surplus, missing] = std::mismatch(left.begin(), left.end(), wanted_.faults.begin(), wanted_.faults.end());
   beyond_.clear_faults({surplus, left.end()});
   for (auto each = missing; each != wanted_.faults.end(); ++each) {
+    if (manner_.is_rehearsal && each->place.line == 0) continue;  // the cluster has it, and its copy has none
     place_ = each->place;
     beyond_.add_fault(each->fault);
   }

@@ -9,7 +9,7 @@
 #include "difference.hpp"
 #include "format.hpp"
 #include "model/dependency.hpp"
-#include "model/state/resources/virtual_disks.hpp"
+#include "model/state/objects/standard_objects.hpp"
 #include "perform.hpp"
 #include "property_list/property_list.hpp"
 #include "values.hpp"

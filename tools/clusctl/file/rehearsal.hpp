@@ -10,14 +10,16 @@
 
 namespace clusctl::file {
 
-// While it lives, this process has an empty state folder and no configuration. No handle may be open when it is made or
-// ends, because the library reads its environment only then.
+// While it lives, this process has an empty state folder and no configuration. The library notices the change, and its
+// end, only when no handle is open.
 class Rehearsal {
  public:
   Rehearsal();
   ~Rehearsal();
   Rehearsal(const Rehearsal&) = delete;
   Rehearsal& operator=(const Rehearsal&) = delete;
+
+  std::string folder() const { return folder_.path(); }
 
  private:
   std::vector<std::pair<const char*, std::optional<std::string>>> variables_;  // as they were

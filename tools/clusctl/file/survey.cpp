@@ -12,9 +12,9 @@
 #include "beyond_api.hpp"
 #include "defaults.hpp"
 #include "format.hpp"
-#include "model/cluster/layout.hpp"
 #include "model/names.hpp"
 #include "model/dependency.hpp"
+#include "model/state/resources/standard_types.hpp"
 #include "opened.hpp"
 #include "property_list/property_list.hpp"
 #include "settings.hpp"
@@ -83,7 +83,7 @@ class Survey {
     read_sets();
     read_rules();
     if (!has_name_resource_) cluster_.common.erase("ADMINACCESSPOINT");
-    if (library_explains()) {
+    if (has_test_interface()) {
       const BeyondApi beyond(cluster_.name);
       cluster_.is_real = beyond.is_real();
       cluster_.faults = beyond.faults();

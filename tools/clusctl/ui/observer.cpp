@@ -4,17 +4,8 @@
 #include <thread>
 #include <utility>
 
-#include "base/cause.hpp"
-#include "clusters.hpp"
-#include "engine/stored_faults.hpp"
-#include "failure.hpp"
-#include "faults/words.hpp"
-#include "model/enumerate.hpp"
-#include "phase_names.h"
 #include "records.hpp"
-extern "C" {
-#include "error_text.h"
-}
+#include "stored_faults.hpp"
 
 namespace clusctl::ui {
 namespace {
@@ -22,27 +13,13 @@ namespace {
 constexpr std::chrono::milliseconds kGlance{50};  // faults and new clusters have no events
 constexpr std::chrono::seconds kRetry{1};
 
-template <class Value>
-Value value_or_throw(clus::Result<Value> result) {
-  if (result) return *std::move(result);
-  const std::string cause(clus::cause::kept_for(result.error()));
-  throw failure_for(clus::to_win32(result.error()), cause.empty() ? nullptr : cause.c_str());
-}
-
-Json cluster_names() {
-  Json names = Json::array();
-  for (const KnownCluster& each : read_clusters()) names.push_back(each.name);
-  return names;
-}
-
-Json fault_rows(const std::string& cluster) {
-  const clus::faults::NumberNames names{[](std::uint32_t code) { return error_name(code); },
-                                        [](std::uint32_t phase) { return name_of_phase(phase); }};
+Json fault_rows(const Session& session, const std::string& cluster) {
   Json rows = Json::array();
-  const auto faults = clus::engine::list_faults(clus::config::system_environment(), cluster);
-  if (!faults) return rows;
-  for (const auto& fault : *faults)
-    rows.push_back({{"number", fault.number}, {"description", clus::faults::describe(fault, names)}});
+  try {
+    for (const auto& fault : read_faults(session, cluster))
+      rows.push_back({{"number", fault.number}, {"description", shown_fault(fault).at("description")}});
+  } catch (const Failure&) {  // there is no such cluster yet
+  }
   return rows;
 }
 
@@ -130,47 +107,44 @@ Json Observer::whole() const {
 }
 
 bool Observer::has_store_changed() {
-  if (!engine_) return false;
-  auto& store = engine_->model().store;
-  if (const auto count = store.change_count(); std::exchange(change_count_, count) == count) return false;
-  const auto revision = store.catch_up();
-  return !revision || std::exchange(revision_, *revision) != *revision;
+  if (!session_) return false;
+  try {
+    const std::int64_t revision = session_->request("store revision").at("revision");
+    return std::exchange(revision_, revision) != revision;
+  } catch (const Failure&) {
+    return true;
+  }
 }
 
-// It stays with its cluster when that is renamed.
-std::optional<clus::model::ClusterView> Observer::find_cluster(const Json& clusters) {
-  if (!id_.empty()) {
-    auto view = clus::model::read_view(engine_->model(), id_);
-    if (view.error() == clus::Error::Unavailable || (view && view->exists)) return value_or_throw(std::move(view));
-    close();
-    id_.clear();
-  }
-  auto id = engine_->find(name_);
-  if (!id && name_.empty() && !clusters.empty()) id = engine_->find(clusters.front());
-  if (!id) return std::nullopt;
-  auto view = value_or_throw(clus::model::read_view(engine_->model(), *id));
-  if (!view.exists) return std::nullopt;
-  id_ = *id;
+// It stays with its cluster when that is renamed. Returns null if there is none.
+Json Observer::find_cluster(const std::vector<KnownCluster>& clusters) {
+  if (std::any_of(clusters.begin(), clusters.end(), [&](const KnownCluster& each) { return each.id == id_; }))
+    return session_->request("cluster show", {}, {{"id", id_}, {"advance", false}});
+  close();
+  Json view = stored_cluster(name_);
+  if (view.is_null() && name_.empty() && !clusters.empty()) view = stored_cluster(clusters.front().name);
+  id_ = view.is_null() ? std::string() : view.at("id").get<std::string>();
   return view;
 }
 
 void Observer::read(Json& picture, std::optional<Json>& groups) {
-  if (!engine_) engine_ = value_or_throw(clus::engine::Engine::open(clus::config::system_environment()));
-  picture["clusters"] = cluster_names();
-  const auto view = find_cluster(picture["clusters"]);
-  const std::string name = view ? view->name : name_;
+  if (!session_) session_.emplace();
+  const std::vector<KnownCluster> clusters = read_clusters();
+  for (const KnownCluster& each : clusters) picture["clusters"].push_back(each.name);
+  const Json view = find_cluster(clusters);
+  const std::string name = view.is_null() ? name_ : view.at("name").get<std::string>();
   picture["name"] = name;
-  if (!name.empty()) picture["faults"] = fault_rows(name);
-  if (!view) {
+  if (!name.empty()) picture["faults"] = fault_rows(*session_, name);
+  if (view.is_null()) {
     groups = Json::array();
     return;
   }
-  for (const std::string& function : view->faulty_functions) {
+  for (const auto& function : view.at("faultyFunctions").get<std::vector<std::string>>()) {
     if (!is_reading_function(function)) continue;
     picture["spared"].push_back(function);
     if (function.starts_with("GetClusterNotify")) port_.reset();
   }
-  if (view->quorum && picture["spared"].empty()) {
+  if (view.at("quorum") == true && picture["spared"].empty()) {
     try {
       return read_through_api(name, picture, groups);
     } catch (const Failure& failed) {
@@ -183,7 +157,7 @@ void Observer::read(Json& picture, std::optional<Json>& groups) {
   if (stored.is_null()) throw Failure{kFailed, "The cluster " + name + " cannot be read.", {}};
   for (const char* part : {"cluster", "nodes", "networks", "networkInterfaces"})
     picture[part] = std::move(stored[part]);
-  picture["quorum"] = Json::object({{"held", view->quorum}});
+  picture["quorum"] = Json::object({{"held", view.at("quorum")}});
   groups = std::move(stored["groups"]);
 }
 
@@ -246,22 +220,22 @@ void Observer::close() {
 }
 
 bool has_fault_of_reading(const std::string& cluster) {
-  const auto engine = clus::engine::Engine::open(clus::config::system_environment());
-  if (!engine) return false;
-  const auto id = (*engine)->find(cluster);
-  if (!id) return false;
-  const auto view = clus::model::read_view((*engine)->model(), *id);
-  return view && std::any_of(view->faulty_functions.begin(), view->faulty_functions.end(), is_reading_function);
+  const Json stored = stored_cluster(cluster);
+  if (stored.is_null()) return false;
+  const auto functions = stored.at("faultyFunctions").get<std::vector<std::string>>();
+  return std::any_of(functions.begin(), functions.end(), is_reading_function);
 }
 
 std::vector<std::string> stored_names(const std::string& cluster, Kind kind) {
+  const std::string list = kind == Kind::Node       ? "nodes"
+                           : kind == Kind::Resource ? "resources"
+                           : kind == Kind::Type     ? "resourceTypes"
+                           : kind == Kind::Network  ? "networks"
+                                                    : "networkInterfaces";
+  const Json stored = kind == Kind::Node ? stored_cluster(cluster) : stored_cluster(cluster, {list});
   std::vector<std::string> names;
-  const auto engine = clus::engine::Engine::open(clus::config::system_environment());
-  if (!engine) return names;
-  const auto id = (*engine)->find(cluster);
-  if (!id) return names;
-  if (const auto listed = clus::model::list_cluster((*engine)->model(), *id, info(kind).listed))
-    for (const auto& each : *listed) names.push_back(each.name);
+  if (!stored.is_null())
+    for (const Json& each : stored.at(list)) names.push_back(each.at("name"));
   return names;
 }
 

@@ -7,20 +7,14 @@
 // function that reads has a fault: that is meant for another program, and must not be used up by looking.
 #include <chrono>
 #include <cstdint>
-#include <memory>
 #include <optional>
 #include <string>
 #include <unordered_map>
 #include <vector>
 
+#include "clusters.hpp"
+#include "session.hpp"
 #include "timeline.hpp"
-
-namespace clus::engine {
-class Engine;
-}
-namespace clus::model {
-struct ClusterView;
-}
 
 namespace clusctl::ui {
 
@@ -43,7 +37,7 @@ class Observer {
   using Clock = std::chrono::steady_clock;
 
   bool has_store_changed();
-  std::optional<clus::model::ClusterView> find_cluster(const Json& clusters);
+  Json find_cluster(const std::vector<KnownCluster>& clusters);
   void read(Json& picture, std::optional<Json>& groups);
   void read_through_api(const std::string& name, Json& picture, std::optional<Json>& groups);
   void note_differences(const Json& picture);
@@ -53,8 +47,7 @@ class Observer {
 
   std::string name_, id_;
   bool was_renamed_ = false;
-  std::shared_ptr<clus::engine::Engine> engine_;
-  std::uint64_t change_count_ = 0;
+  std::optional<Session> session_;
   std::int64_t revision_ = 0;
   std::optional<Clock::time_point> retry_at_ = Clock::time_point();
   Clock::time_point rested_at_;

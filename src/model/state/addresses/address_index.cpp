@@ -18,8 +18,6 @@ namespace {
 constexpr char kNodes[] = "Nodes", kResources[] = "Resources";
 constexpr std::size_t kIdAt = 3;
 
-constexpr char kIpv4Type[] = "IP Address", kIpv6Type[] = "IPv6 Address";
-
 constexpr char kBlocks[] = "Blocks";  // of a cluster, in a row of its own
 
 std::string hex(std::uint8_t byte) {
@@ -91,8 +89,6 @@ void read_resources(Transaction& tx, const std::string& cluster_id, AddressHolde
 }
 
 }  // namespace
-
-bool is_address_type(std::string_view type) { return same_name(type, kIpv4Type) || same_name(type, kIpv6Type); }
 
 Rows address_resources(Transaction& tx, const std::string& cluster_id) {
   return resources_of_types(tx, cluster_id, {kIpv4Type, kIpv6Type});

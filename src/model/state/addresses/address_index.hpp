@@ -9,13 +9,13 @@
 
 #include "base/ip_address.hpp"
 #include "model/keys.hpp"
+#include "model/state/resources/standard_types.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {
 
-// Types whose resources are an address: IP Address and IPv6 Address.
-bool is_address_type(std::string_view type);
-Rows address_resources(Transaction& tx, const std::string& cluster_id);  // their keys in the registry
+// Returns the keys in the registry of the resources that are an address.
+Rows address_resources(Transaction& tx, const std::string& cluster_id);
 
 // A node or a resource; the other one is empty.
 struct AddressHolder {

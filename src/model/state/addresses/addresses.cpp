@@ -25,10 +25,6 @@ bool has_or_gets(Transaction& tx, const AddressHolder& holder) {
   return row && is_pledged_online(*row);
 }
 
-bool Subnet::contains(const IpAddress& address) const {
-  return address.v6 == network.v6 && network_of(address, prefix) == network;
-}
-
 std::optional<Subnet> subnet_of(const Record& network) {
   for (const auto& [addresses, prefixes] :
        {std::pair("IPv4Addresses", "IPv4PrefixLengths"), std::pair("IPv6Addresses", "IPv6PrefixLengths")}) {

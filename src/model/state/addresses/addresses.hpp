@@ -10,6 +10,7 @@
 
 #include "base/ip_address.hpp"
 #include "model/state/addresses/address_index.hpp"
+#include "model/state/addresses/subnet.hpp"
 #include "model/state/objects/plan.hpp"
 #include "model/transaction.hpp"
 
@@ -20,13 +21,6 @@ bool has_online(Transaction& tx, const AddressHolder& holder);
 // The same, or it is on its way online and will get there.
 bool has_or_gets(Transaction& tx, const AddressHolder& holder);
 
-// A range of addresses, as a network of a cluster has it.
-struct Subnet {
-  IpAddress network;
-  std::uint32_t prefix = 0;
-  bool contains(const IpAddress& address) const;
-  auto operator<=>(const Subnet&) const = default;
-};
 std::optional<Subnet> subnet_of(const Record& network);  // by its key in the registry
 
 // Reads the holders of a block of addresses when it is first asked for one, within a transaction.

@@ -10,11 +10,11 @@
 #include <vector>
 
 #include "model/state/nodes/votes.hpp"
+#include "model/state/objects/standard_objects.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {
 
-inline constexpr char kDynamicQuorum[] = "DynamicQuorum";   // value of the root key: 0 gives every node its vote for good
 inline constexpr char kNodeWeight[] = "NodeWeight";         // value of the key of a node
 
 bool has_quorum(Transaction& tx, const std::string& cluster_id);

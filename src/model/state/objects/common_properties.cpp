@@ -2,9 +2,7 @@
 
 #include <algorithm>
 
-#include "model/state/groups/group_set.hpp"
-#include "model/state/objects/objects.hpp"
-#include "model/state/nodes/quorum.hpp"
+#include "model/state/objects/standard_objects.hpp"
 #include "model/state/resources/standard_types.hpp"
 
 namespace clus::model {

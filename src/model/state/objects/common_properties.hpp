@@ -8,7 +8,6 @@
 
 #include "model/object_kind.hpp"
 #include "model/record.hpp"
-#include "model/state/groups/group_set.hpp"
 #include "model/state/objects/property.hpp"
 
 namespace clus::model {

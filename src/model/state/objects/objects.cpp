@@ -14,10 +14,6 @@
 namespace clus::model {
 namespace {
 
-std::string numbered(const std::string& name, std::size_t index) {
-  return index == 0 ? name : name + " " + std::to_string(index + 1);
-}
-
 void write_group(Transaction& tx, const Plan& plan, const std::string& id, const char* name, std::uint32_t type,
                  const std::vector<std::string>& contains, std::uint32_t owner) {
   Record key{id, {}};
@@ -145,8 +141,6 @@ void write_node(Transaction& tx, const std::string& cluster_id, const NodeRow& n
   tx.write_ahead(keys::run_node(cluster_id, node.number), row);
 }
 
-std::string adapter_name(std::size_t network) { return numbered("Ethernet", network); }
-
 bool has_address(const Record& interface) {
   return !interface.text("Address").empty() || !interface.list("IPv6Addresses").empty();
 }
@@ -181,7 +175,7 @@ void write_interface(Transaction& tx, const std::string& cluster_id, const NodeR
 }
 
 std::string network_name(const Plan::Network& network, std::size_t index) {
-  return network.name.empty() ? "Cluster Network " + std::to_string(index + 1) : network.name;
+  return network.name.empty() ? default_network_name(index) : network.name;
 }
 
 void write_network(Transaction& tx, const std::string& cluster_id, const Plan::Network& network, std::size_t index) {

@@ -4,21 +4,12 @@
 #include "base/cluster_types.hpp"
 #include "model/object_kind.hpp"
 #include "model/state/objects/plan.hpp"
+#include "model/state/objects/standard_objects.hpp"
 #include "model/state/resources/standard_types.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {
 
-// Version of the cluster software that is told to callers: Windows Server 2022.
-inline constexpr std::uint32_t kOsMajor = 10, kOsMinor = 0, kOsBuild = 20348;
-inline constexpr std::uint32_t kHighestVersion = 0x000B0004, kLowestVersion = 0x000A0003;   // major << 16 | upgrade
-
-// The keys right below the root that every cluster has.
-inline constexpr const char* kHolderKeys[] = {
-    holder_name(ObjectKind::AffinityRule), "Checkpoints", "Dependencies", "GroupDependencies",
-    holder_name(ObjectKind::Group), holder_name(ObjectKind::GroupSet), holder_name(ObjectKind::Interface),
-    holder_name(ObjectKind::Network), holder_name(ObjectKind::Node), "Quorum", holder_name(ObjectKind::Resource),
-    holder_name(ObjectKind::ResourceType)};
 
 // Names of the values of run-time rows and of clusters/, names/, hosts/ and attempts/.
 namespace value {
@@ -74,7 +65,6 @@ bool was_given_addresses(const Record& interface);   // perhaps none; those that
 void set_address(Record& interface, const std::string& address);
 void set_addresses_of_interface(Record& interface, const std::vector<std::string>& addresses);   // of one version of IP
 
-std::string adapter_name(std::size_t network);    // "Ethernet", "Ethernet 2": of every node on the first network, the second
 std::string network_name(const Plan::Network& network, std::size_t index);   // its own, or "Cluster Network 1"
 void write_network(Transaction& tx, const std::string& cluster_id, const Plan::Network& network, std::size_t index);
 

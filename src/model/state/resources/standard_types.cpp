@@ -118,4 +118,10 @@ const StandardType* find_standard_type(std::string_view name) {
   return found == std::end(kTypes) ? nullptr : found;
 }
 
+bool is_address_type(std::string_view type) { return same_name(type, kIpv4Type) || same_name(type, kIpv6Type); }
+
+bool is_name_type(std::string_view type) {
+  return same_name(type, "Network Name") || same_name(type, "Distributed Network Name");
+}
+
 }  // namespace clus::model

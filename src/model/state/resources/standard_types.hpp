@@ -41,6 +41,10 @@ std::span<const StandardType> standard_types();
 // By its name in any case; null: there is no such one.
 const StandardType* find_standard_type(std::string_view name);
 
+inline constexpr char kIpv4Type[] = "IP Address", kIpv6Type[] = "IPv6 Address";
+bool is_address_type(std::string_view type);
+bool is_name_type(std::string_view type);
+
 // What a type has when its creator, or its own table, says nothing.
 inline constexpr std::uint32_t kLooksAliveInterval_ms = 5'000, kIsAliveInterval_ms = 60'000;
 

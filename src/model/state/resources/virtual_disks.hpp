@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "model/state/objects/standard_objects.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {
@@ -17,9 +18,9 @@ inline constexpr char kDiskType[] = "Physical Disk", kMaintenanceMode[] = "Maint
                       kDriveLetter[] = "DriveLetter";
 
 // What every virtual disk has, in bytes.
-inline constexpr std::uint64_t kDiskSize = std::uint64_t{64} << 30, kPartitionOffset = std::uint64_t{1} << 20;
+inline constexpr std::uint64_t kDiskSize = std::uint64_t{64} << 30;
 inline constexpr std::uint64_t kPartitionSize = kDiskSize - kPartitionOffset;
-inline constexpr std::uint32_t kSectorSize = 512, kPartition = 1;
+inline constexpr std::uint32_t kSectorSize = 512;
 
 struct DiskId {
   std::uint32_t signature = 0;  // MBR

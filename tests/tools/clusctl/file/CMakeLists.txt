@@ -3,7 +3,7 @@
 # The library without the exports that Microsoft's lacks, in a folder of its own.
 get_target_property(exports clusapi LINK_DEPENDS)
 file(READ ${exports} names)
-string(REGEX REPLACE " +Clusapi(Get|Observe)[A-Za-z]+[^\n]*\n" "" names "${names}")
+string(REGEX REPLACE " +Clusapi(Get|Observe|Test)[A-Za-z]+[^\n]*\n" "" names "${names}")
 get_filename_component(list ${exports} NAME)
 set(list ${CMAKE_CURRENT_BINARY_DIR}/${list})
 file(CONFIGURE OUTPUT ${list} @ONLY CONTENT "${names}")

@@ -117,6 +117,18 @@ class Apply(Case):
                     self.assertRegex(told, r"c\.json:\d+: groups.Data.resources.*" + message)
                     self.assertEqual(self.ctl.exported(), before)
 
+    def test_rehearsal_waits_for_nothing_that_holds_up_the_cluster_and_uses_up_no_fault(self):
+        self.ctl.apply(WEB)
+        self.ctl("fault", "add", "--resource", "App", "--at", "stop", "--delay", 170_000)
+        self.ctl("resource", "offline", "App")
+        self.ctl("fault", "add", "--resource", "Disk", "--at", "stop", "--hang", "--times", 1)
+        self.ctl("fault", "add", "--function", "MoveClusterGroup", "--times", 1)
+        faults = self.ctl.shown("fault", "list")
+        self.web["node"] = "N2"
+        self.assertIn('node: "N1" -> "N2"', self.ctl.apply(self.file, "--dry-run"))
+        self.assertEqual(self.ctl.shown("resource", "show", "App")["state"], "OfflinePending")
+        self.assertEqual(self.ctl.shown("fault", "list"), faults)
+
     def test_network_that_an_address_names_is_not_pruned(self):
         self.file["networks"] = {"A": {"subnet": "10.0.0.0/24"}, "B": {"subnet": "10.1.0.0/24"}}
         self.web["resources"]["IP"] = {"type": "IP Address", "private": {"Address": "10.1.0.5", "Network": "B"}}

@@ -3,10 +3,10 @@
 // next program that opens the state folder removes. Unlike a file, it is not held open by virus scanners.
 #include <string>
 
-namespace clus::engine {
+namespace clus::config {
 
 inline constexpr char kUnusedMarker[] = ".clusctl-unused";
 
 void remove_unused_marker(const std::string& state_dir);
 
-}  // namespace clus::engine
+}  // namespace clus::config

@@ -1,4 +1,4 @@
-#include "engine/use_marker.hpp"
+#include "config/use_marker.hpp"
 
 #if defined(_WIN32)
 #include <windows.h>
@@ -9,7 +9,7 @@
 #include <unistd.h>
 #endif
 
-namespace clus::engine {
+namespace clus::config {
 
 void remove_unused_marker(const std::string& state_dir) {
   const std::string marker = state_dir + '/' + kUnusedMarker;
@@ -21,4 +21,4 @@ void remove_unused_marker(const std::string& state_dir) {
 #endif
 }
 
-}  // namespace clus::engine
+}  // namespace clus::config

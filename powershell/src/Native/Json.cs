@@ -1,0 +1,38 @@
+using System;
+using System.Collections;
+using System.Globalization;
+using System.Linq;
+using System.Runtime.Serialization.Json;
+using System.Text;
+using System.Xml;
+using System.Xml.Linq;
+
+namespace Microsoft.FailoverClusters.PowerShell;
+
+/// <summary>JSON with the means of .NET Standard.</summary>
+internal static class Json
+{
+    /// <summary>A member becomes an element of its name, and an array has an element for each item.</summary>
+    internal static XElement Read(string text)
+    {
+        using var reader = JsonReaderWriterFactory.CreateJsonReader(Encoding.UTF8.GetBytes(text), XmlDictionaryReaderQuotas.Max);
+        return XElement.Load(reader);
+    }
+
+    /// <summary>The text of a member of such JSON; null if it is null or missing.</summary>
+    internal static string? Member(this XElement json, string name) =>
+        json.Element(name) is { } member && member.Attribute("type")?.Value != "null" ? member.Value : null;
+
+    /// <summary>Writes null, a Boolean, a number, a string or a sequence of these.</summary>
+    internal static string Write(object? value) => value switch
+    {
+        null => "null",
+        bool flag => flag ? "true" : "false",
+        string text => "\"" + string.Concat(text.Select(Escape)) + "\"",
+        IEnumerable items => "[" + string.Join(",", items.Cast<object?>().Select(Write)) + "]",
+        _ => Convert.ToString(value, CultureInfo.InvariantCulture),
+    };
+
+    private static string Escape(char character) =>
+        character is < ' ' or '"' or '\\' ? "\\u" + ((int)character).ToString("x4", CultureInfo.InvariantCulture) : character.ToString();
+}

@@ -1,0 +1,62 @@
+using System;
+using System.Linq;
+using System.Management.Automation;
+using System.Runtime.InteropServices;
+using System.Text;
+using System.Xml.Linq;
+
+namespace Microsoft.FailoverClusters.PowerShell;
+
+/// <summary>include/clusapi/testing.h. It does what no function of the API does: faults, stopped nodes and stopped clusters.</summary>
+internal static class TestInterface
+{
+    private const uint Version = 1;
+
+    /// <summary>Returns the name to ask for. Null leaves the choice to the library, which does not read COMPUTERNAME.</summary>
+    internal static string? Resolve(string? cluster) =>
+        !Computer.IsMeantBy(cluster) ? cluster : Computer.ChosenName is { } own && Computer.IsNode(own) ? own : null;
+
+    /// <summary>Performs an operation, and returns its reply. An argument whose value is null counts as missing.</summary>
+    internal static XElement Request(string? cluster, string operation, params (string Name, object? Value)[] arguments)
+    {
+        var name = Resolve(cluster) ?? string.Empty;
+        if (name.Contains('\0')) throw Errors.Argument("The name of a cluster cannot contain a null character.");
+        var json = "{" + string.Join(",", arguments.Select(each => Json.Write(each.Name) + ":" + Json.Write(each.Value))) + "}";
+        Library.Prepare();
+        Check(ClusapiTestOpen(Version, IntPtr.Zero, IntPtr.Zero, out var session));
+        try
+        {
+            Check(ClusapiTestRequest(session, Library.Utf8(name), Library.Utf8(operation), Library.Utf8(json), out var reply));
+            return Json.Read(TextAt(reply));
+        }
+        finally
+        {
+            _ = ClusapiTestClose(session);
+        }
+    }
+
+    private static void Check(uint code)
+    {
+        if (code == Win32.Success) return;
+        var cause = Outcome.LastCause() ?? Win32.Describe(code);
+        throw new ClusterCmdletException(null, ErrorCategory.InvalidOperation, $"{Win32.NameOf(code)} ({code}): {cause}", code);
+    }
+
+    private static string TextAt(IntPtr utf8)
+    {
+        var length = 0;
+        while (Marshal.ReadByte(utf8, length) != 0) length++;
+        var bytes = new byte[length];
+        Marshal.Copy(utf8, bytes, 0, length);
+        return Encoding.UTF8.GetString(bytes);
+    }
+
+    [DllImport(Library.Name)]
+    private static extern uint ClusapiTestOpen(uint version, IntPtr notice, IntPtr context, out IntPtr session);
+
+    [DllImport(Library.Name)]
+    private static extern uint ClusapiTestRequest(IntPtr session, byte[] cluster, byte[] operation, byte[] arguments, out IntPtr reply);
+
+    [DllImport(Library.Name)]
+    private static extern uint ClusapiTestClose(IntPtr session);
+}

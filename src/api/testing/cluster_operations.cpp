@@ -1,0 +1,164 @@
+// Operations that read the store, whether or not a cluster has quorum.
+#include <algorithm>
+#include <utility>
+
+#include "api/testing/operation.hpp"
+#include "base/cause.hpp"
+#include "base/text.hpp"
+#include "engine/explain.hpp"
+#include "model/copy.hpp"
+#include "model/describe.hpp"
+#include "model/enumerate.hpp"
+#include "model/state/objects/status.hpp"
+#include "store/sqlite/failure.hpp"
+
+namespace clus::api::testing {
+namespace {
+
+// A damaged cluster is left out, so that the others can still be listed.
+Result<Json> list_all_clusters(const TestRequest& request) {
+  const model::Context context = request.engine().model();
+  const auto ids = model::list_clusters(context);
+  if (!ids) return ids.error();
+  std::vector<model::ClusterView> views;
+  for (const std::string& id : *ids) {
+    auto view = model::read_view(context, id);
+    if (view.error() == Error::Unavailable) return view.error();
+    if (view && view->exists) views.push_back(*std::move(view));
+  }
+  std::sort(views.begin(), views.end(), [](const auto& a, const auto& b) { return a.name < b.name; });
+  Json all = Json::array();
+  for (const model::ClusterView& view : views) {
+    const auto up = std::count_if(view.nodes.begin(), view.nodes.end(),
+                                  [](const model::NodeView& node) { return node.state == NodeState::Up; });
+    all.push_back(
+        {{"name", view.name}, {"id", view.id}, {"quorum", view.quorum}, {"nodes", view.nodes.size()}, {"nodesUp", up}});
+  }
+  return all;
+}
+
+Result<Json> stored_groups(model::Context context, const std::string& id) {
+  const auto groups = model::describe_groups(context, id, {});
+  if (!groups) return groups.error();
+  Json all = Json::array();
+  for (const model::Described& each : *groups)
+    all.push_back(
+        {{"name", each.name}, {"id", each.id}, {"state", static_cast<int>(each.state)}, {"owner", each.owner}});
+  return all;
+}
+
+Result<Json> stored_resources(model::Context context, const std::string& id) {
+  const auto resources = model::describe_resources(context, id, {});
+  if (!resources) return resources.error();
+  Json all = Json::array();
+  for (const model::Described& each : *resources) {
+    const auto status = model::resource_status(context, id, each.id);
+    if (!status) continue;  // it has just been deleted
+    all.push_back({{"name", each.name},
+                   {"id", each.id},
+                   {"state", static_cast<int>(status->state)},
+                   {"group", each.group},
+                   {"owner", status->owner},
+                   {"real", each.is_real}});
+  }
+  return all;
+}
+
+template <std::uint32_t Type>
+Result<Json> stored_names(model::Context context, const std::string& id) {
+  const auto listed = model::list_cluster(context, id, Type);
+  if (!listed) return listed.error();
+  Json all = Json::array();
+  for (const model::Listed& each : *listed) all.push_back({{"name", each.name}, {"id", each.id}});
+  return all;
+}
+
+Result<Json> stored_list(model::Context context, const std::string& id, const std::string& name) {
+  if (name == "groups") return stored_groups(context, id);
+  if (name == "resources") return stored_resources(context, id);
+  if (name == "resourceTypes") return stored_names<model::list::kTypes>(context, id);
+  if (name == "networks") return stored_names<model::list::kNetworks>(context, id);
+  if (name == "networkInterfaces") return stored_names<model::list::kInterfaces>(context, id);
+  return refuse_argument("There is no list " + quoted_name(name) +
+                         ". There are groups, resources, resourceTypes, networks and networkInterfaces.");
+}
+
+Result<Json> show_cluster(const TestRequest& request) {
+  engine::Engine& engine = request.engine();
+  const auto id =
+      request.arguments.contains("id") ? Result<std::string>(request.text("id")) : engine.find(request.cluster);
+  if (!id) return id.error();
+  if (request.arguments.value("advance", true)) {
+    (void)engine.look(*engine.views(*id));
+    cause::forget();
+  }
+  const auto view = model::read_view(engine.model(), *id);
+  if (!view) return view.error();
+  if (!view->exists) return engine::cluster_is_down(*view);
+  Json nodes = Json::array();
+  for (const model::NodeView& each : view->nodes)
+    nodes.push_back({{"name", each.name},
+                     {"id", std::to_string(each.number)},
+                     {"state", static_cast<int>(each.state)},
+                     {"vote", each.vote}});
+  Json shown = {{"name", view->name},
+                {"id", *id},
+                {"real", view->is_real},
+                {"quorum", view->quorum},
+                {"faultyFunctions", view->faulty_functions},
+                {"nodes", std::move(nodes)}};
+  for (const std::string& name : request.arguments.value("with", std::vector<std::string>())) {
+    auto list = stored_list(engine.model(), *id, name);
+    if (!list) return list.error();
+    shown[name] = *std::move(list);
+  }
+  return shown;
+}
+
+Result<Json> copy_to_folder(const TestRequest& request) {
+  const std::string folder = request.text("folder");
+  if (folder.empty()) return refuse_argument("The name of the folder is empty.");
+  const auto id = request.engine().find(request.cluster);
+  if (!id) return id.error();
+  const auto target = store::contain([&] { return store::open_sqlite(folder); });
+  if (!target) return target.error();
+  const model::Context source = request.engine().model();
+  return empty_reply(model::copy_cluster(source.store, *id, {*target->store, source.random, source.clock}));
+}
+
+// A site is asked only after its local replica has changed.
+Result<Json> tell_revision(const TestRequest& request) {
+  Session& session = request.session;
+  store::Store& store = request.engine().model().store;
+  if (const auto count = store.change_count(); std::exchange(session.change_count, count) != count) {
+    const auto newest = store.catch_up();
+    if (!newest) return newest.error();
+    session.revision = *newest;
+  }
+  return Json::object({{"revision", session.revision}});
+}
+
+Result<Json> begin_scenario(const TestRequest& request) {
+  return Json::object({{"since", request.engine().scenario_names().hand_over()}});
+}
+
+Result<Json> check_scenario(const TestRequest& request) {
+  engine::Engine& engine = request.engine();
+  (void)engine.scenario_names().hand_over();
+  const store::Revision since = request.arguments.value("since", setup::kEmptyStore);
+  return Json(setup::unmatched_names(engine.config().scenario, engine.model().store, since));
+}
+
+}  // namespace
+
+Operations cluster_operations() {
+  using Type = Parameter::Type;
+  return {{"cluster list", {}, list_all_clusters},
+          {"cluster show", {{"with", Type::Texts}, {"id", Type::Text}, {"advance", Type::Flag}}, show_cluster},
+          {"cluster copy", {{"folder", Type::Text, true}}, copy_to_folder},
+          {"store revision", {}, tell_revision},
+          {"scenario begin", {}, begin_scenario},
+          {"scenario check", {{"since", Type::Revision}}, check_scenario}};
+}
+
+}  // namespace clus::api::testing

@@ -1,0 +1,152 @@
+// Operations that host resource DLLs for the clusters of a state folder. docs/guides/resource-dlls.md
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "api/testing/operation.hpp"
+#include "base/cause.hpp"
+#include "base/text.hpp"
+#include "model/state/resources/dll_rows.hpp"
+#include "supervisor/supervisor.hpp"
+
+#if defined(_WIN32)
+#include <windows.h>
+#endif
+
+namespace clus::api::testing {
+namespace {
+
+constexpr char kOnlySupervisor[] = "resource-dlls";  // the id that every supervisor of a state folder holds
+
+// Windows unloads a library under a lock that keeps threads from ending, so one that has a supervisor stays loaded.
+void pin_library() {
+#if defined(_WIN32)
+  HMODULE library = nullptr;
+  GetModuleHandleExW(GET_MODULE_HANDLE_EX_FLAG_FROM_ADDRESS | GET_MODULE_HANDLE_EX_FLAG_PIN,
+                     reinterpret_cast<LPCWSTR>(&kOnlySupervisor), &library);
+#endif
+}
+
+}  // namespace
+
+// Hosts the DLLs from start() until it is destroyed.
+class HostedDlls {
+ public:
+  explicit HostedDlls(engine::Engine& engine) : engine_(engine) {}
+  HostedDlls(const HostedDlls&) = delete;
+  HostedDlls& operator=(const HostedDlls&) = delete;
+
+  ~HostedDlls() {
+    try {
+      if (life_) (void)model::offer_dlls(engine_.model(), {});
+    } catch (...) {  // the next program notices that the supervisor of the offer is gone
+    }
+  }
+
+  Status add(const std::string& type, const std::string& file) {
+    if (const Status named = model::check_dll_type(type); !named) return named;
+    const auto program = host::find_program(file);
+    if (!program) return program.error();
+    if (!launches_.try_emplace(fold_case(type), host::Launch{*program, file, {}, {}}).second)
+      return refuse_argument("The type " + quoted_name(type) + " is named twice");
+    offer_.types.push_back({type, file.substr(file.find_last_of("/\\") + 1)});
+    return {};
+  }
+
+  Status start(std::function<void(const std::string&)> notify) {
+    const model::Context context = engine_.model();
+    store::Owners& owners = engine_.setup().owners;
+    auto sole = owners.hold(kOnlySupervisor);
+    if (sole.error() == Error::ObjectAlreadyExists)
+      return cause::keep(sole.error(), "Another session hosts the resource DLLs of " + engine_.config().state_dir + ".");
+    if (!sole) return sole.error();
+    sole_ = *std::move(sole);
+    offer_.supervisor = make_guid(context.clock, context.random);
+    auto life = owners.hold(offer_.supervisor);
+    if (!life) return life.error();
+    life_ = *std::move(life);
+    if (const Status offered = model::offer_dlls(context, offer_); !offered) return offered;
+    pin_library();
+    supervisor_ = std::make_unique<supervisor::Supervisor>(
+        context, supervisor::Settings{.launch = [this](const std::string& type) { return launch(type); },
+                                      .offer = offer_,
+                                      .settle = [this](const std::string& id) { return settle(id); },
+                                      .tell = std::move(notify)});
+    return {};
+  }
+
+  // A cluster that is being created or destroyed is left to its caller.
+  Status register_types() const {
+    const auto ids = model::list_clusters(engine_.model());
+    if (!ids) return ids.error();
+    for (const std::string& id : *ids) {
+      const Status handed = model::hand_to_dlls(engine_.model(), id, offer_, model::MissingTypes::AreRegistered);
+      if (!handed && handed.error() != Error::InvalidState && handed.error() != Error::RpcServerUnavailable)
+        return handed;
+    }
+    return {};
+  }
+
+ private:
+  Result<host::Launch> launch(const std::string& type) const {
+    const auto found = launches_.find(fold_case(type));
+    if (found == launches_.end()) return cause::keep(model::kNoDll, model::why_without_dll(type));
+    return found->second;
+  }
+
+  Millis settle(const std::string& cluster_id) {
+    auto& cache = views_[cluster_id];
+    if (!cache) cache = engine_.views(cluster_id);
+    (void)engine_.look(*cache);
+    const auto view = cache->last();  // a cluster without quorum has an agenda, too
+    return view ? view->next_due_ms : 0;
+  }
+
+  engine::Engine& engine_;
+  std::map<std::string, host::Launch> launches_;  // by folded type
+  model::DllOffer offer_;
+  std::unique_ptr<store::Owners::Hold> sole_, life_;
+  std::map<std::string, std::shared_ptr<model::ViewCache>> views_;  // for the supervisor's thread
+  std::unique_ptr<supervisor::Supervisor> supervisor_;
+};
+
+namespace {
+
+Result<Json> host_dlls(const TestRequest& request) {
+  if (request.engine().config().engine != config::Engine::Embedded)
+    return cause::keep(Error::InvalidRequest,
+                       "A session hosts resource DLLs only for a state folder. On a site, use clusnode allow.");
+  if (request.session.dlls) return cause::keep(Error::ObjectAlreadyExists, "This session hosts resource DLLs already.");
+  if (request.arguments.at("types").empty()) return refuse_argument(R"(The argument "types" is empty.)");
+  auto dlls = std::make_shared<HostedDlls>(request.engine());
+  for (Json each : request.arguments.at("types")) {
+    Status added = check_members(each, {{"type", Parameter::Type::Text, true}, {"file", Parameter::Type::Text, true}});
+    if (added) added = dlls->add(each.value("type", ""), each.value("file", ""));
+    if (!added) return added.error();
+  }
+  const Status started = dlls->start(request.session.notify);
+  if (started) request.session.dlls = std::move(dlls);
+  return empty_reply(started);
+}
+
+Result<Json> register_dll_types(const TestRequest& request) {
+  if (!request.session.dlls) return cause::keep(Error::InvalidState, "This session hosts no resource DLLs.");
+  return empty_reply(request.session.dlls->register_types());
+}
+
+Result<Json> forget_dll_type(const TestRequest& request) {
+  const auto id = request.running_cluster();
+  if (!id) return id.error();
+  return empty_reply(model::forget_dll(request.engine().model(), *id, request.text("type")));
+}
+
+}  // namespace
+
+Operations dll_operations() {
+  using Type = Parameter::Type;
+  return {{"dll host", {{"types", Type::Objects, true}}, host_dlls},
+          {"dll register", {}, register_dll_types},
+          {"dll forget", {{"type", Type::Text, true}}, forget_dll_type}};
+}
+
+}  // namespace clus::api::testing

@@ -1,0 +1,158 @@
+// Operations that take nodes and the quorum away, and those on stored faults.
+#include <charconv>
+#include <utility>
+
+#include "api/testing/error_names.hpp"
+#include "api/testing/operation.hpp"
+#include "base/cause.hpp"
+#include "base/text.hpp"
+#include "engine/faults.hpp"
+#include "engine/stored_faults.hpp"
+#include "faults/json.hpp"
+#include "setup/phases.hpp"
+
+namespace clus::api::testing {
+namespace {
+
+template <class Change>
+Result<Json> change_nodes(const TestRequest& request, const Change& change) {
+  auto cluster = engine::Faults::open(request.session.engine, request.cluster);
+  if (!cluster) return cluster.error();
+  const Status changed = change(*cluster);
+  if (changed.error() != Error::NodeNotFound) return empty_reply(changed);
+  return cause::keep(Error::NodeNotFound, "The cluster has no node " + quoted_name(request.text("node")) + ".");
+}
+
+Result<Json> take_node_down(const TestRequest& request) {
+  return change_nodes(request, [&](engine::Faults& cluster) {
+    return request.flag("graceful") ? cluster.stop(request.text("node")) : cluster.lose(request.text("node"));
+  });
+}
+
+Result<Json> bring_node_up(const TestRequest& request) {
+  return change_nodes(request, [&](engine::Faults& cluster) {
+    return request.flag("force") ? cluster.force_up(request.text("node")) : cluster.bring_back(request.text("node"));
+  });
+}
+
+Result<Json> cut_the_quorum(const TestRequest& request) {
+  return change_nodes(request, [](engine::Faults& cluster) { return cluster.cut_quorum(); });
+}
+
+Result<Json> restore_the_quorum(const TestRequest& request) {
+  return change_nodes(request, [&](engine::Faults& cluster) { return cluster.restore_quorum(request.flag("force")); });
+}
+
+Result<Json> discard_the_cluster(const TestRequest& request) {
+  return change_nodes(request, [](engine::Faults& cluster) { return cluster.discard(); });
+}
+
+std::vector<setup::CallPhase> phases_of_all_calls() {
+  std::vector<setup::CallPhase> all;
+  for (const std::string_view call : {faults::kCreate, faults::kAdd, faults::kEvict, faults::kDestroy})
+    for (const setup::CallPhase& each : setup::phases_of(call)) all.push_back(each);
+  return all;
+}
+
+const char* name_of_call_phase(std::uint32_t phase) {
+  for (const setup::CallPhase& each : phases_of_all_calls())
+    if (static_cast<std::uint32_t>(each.phase) == phase) return each.name.data();
+  return nullptr;
+}
+
+std::optional<std::uint32_t> phase_called(std::string_view name) {
+  for (const setup::CallPhase& each : phases_of_all_calls())
+    if (same_folded(each.name, name) || same_folded("ClusterSetupPhase" + std::string(each.name), name))
+      return static_cast<std::uint32_t>(each.phase);
+  return std::nullopt;
+}
+
+// Replaces a name, or a decimal or hexadecimal number in a string, with its number.
+Status resolve_name(Json& fault, const char* member, std::optional<std::uint32_t> (*number_called)(std::string_view)) {
+  if (!fault.contains(member) || !fault[member].is_string()) return {};
+  const auto text = fault[member].get<std::string>();
+  const bool is_hex = text.starts_with("0x") || text.starts_with("0X");
+  const char* const end = text.data() + text.size();
+  std::uint32_t written = 0;
+  const auto read = std::from_chars(text.data() + (is_hex ? 2 : 0), end, written, is_hex ? 16 : 10);
+  const auto number = read.ec == std::errc() && read.ptr == end ? written : number_called(text);
+  if (!number) return refuse_argument(quoted_name(text) + " is not a known " + member + ".");
+  fault[member] = *number;
+  return {};
+}
+
+Result<faults::Fault> fault_in_arguments(Json arguments) {
+  if (const Status named = resolve_name(arguments, "error", code_called); !named) return named.error();
+  if (const Status named = resolve_name(arguments, "phase", phase_called); !named) return named.error();
+  for (const char* member : {"error", "phase", "times"})
+    if (arguments.value(member, 1U) == 0) return refuse_argument("The argument " + quoted_name(member) + " must not be 0.");
+  arguments.erase("number");
+  faults::Fault fault = faults::fault_of_json(arguments);
+  if (faults::word_of(fault.kind).empty())
+    return refuse_argument(R"(The argument "kind" must be resource, type, interface, network, call or function.)");
+  if (arguments.contains("at") && fault.step == faults::Step::None)
+    return refuse_argument(R"(The argument "at" must be start, stop, terminate or health.)");
+  faults::fill_defaults(fault);
+  return fault;
+}
+
+Result<Json> add_stored_fault(const TestRequest& request) {
+  const auto fault = fault_in_arguments(request.arguments);
+  if (!fault) return fault.error();
+  const auto number = engine::add_fault(request.engine(), request.cluster, *fault);
+  if (!number) return number.error();
+  return Json::object({{"number", *number}});
+}
+
+// A name without a cluster may have faults of its create. If it has none, it is taken for a mistake.
+Result<std::vector<faults::Fault>> faults_of_named_cluster(const TestRequest& request) {
+  auto stored = engine::list_faults(request.engine(), request.cluster);
+  if (!stored || !stored->empty()) return stored;
+  if (const auto id = request.engine().find(request.cluster); !id) return id.error();
+  return stored;
+}
+
+Result<Json> list_stored_faults(const TestRequest& request) {
+  const auto stored = faults_of_named_cluster(request);
+  if (!stored) return stored.error();
+  Json all = Json::array();
+  for (const faults::Fault& fault : *stored) all.push_back(faults::json_of_fault(fault, {name_of_code, name_of_call_phase}));
+  return all;
+}
+
+Result<Json> clear_stored_faults(const TestRequest& request) {
+  if (request.flag("all") == request.arguments.contains("numbers"))
+    return refuse_argument(R"(Give either "numbers" or "all": true.)");
+  if (const auto stored = faults_of_named_cluster(request); !stored) return stored.error();
+  const auto numbers = request.arguments.value("numbers", std::vector<std::uint32_t>());
+  if (numbers.empty() && !request.flag("all")) return empty_reply({});
+  return empty_reply(engine::clear_faults(request.engine(), request.cluster, numbers));
+}
+
+}  // namespace
+
+Operations fault_operations() {
+  using Type = Parameter::Type;
+  return {{"node down", {{"node", Type::Text, true}, {"graceful", Type::Flag}}, take_node_down},
+          {"node up", {{"node", Type::Text, true}, {"force", Type::Flag}}, bring_node_up},
+          {"quorum cut", {}, cut_the_quorum},
+          {"quorum restore", {{"force", Type::Flag}}, restore_the_quorum},
+          {"cluster discard", {}, discard_the_cluster},
+          {"fault add",
+           {{"kind", Type::Text, true},
+            {"name", Type::Text, true},
+            {"at", Type::Text},
+            {"phase", Type::Code},
+            {"error", Type::Code},
+            {"hang", Type::Flag},
+            {"delayMs", Type::Number},
+            {"times", Type::Number},
+            {"nodes", Type::Texts},
+            {"number", Type::Number},
+            {"description", Type::Text}},
+           add_stored_fault},
+          {"fault list", {}, list_stored_faults},
+          {"fault clear", {{"numbers", Type::Numbers}, {"all", Type::Flag}}, clear_stored_faults}};
+}
+
+}  // namespace clus::api::testing

@@ -1,0 +1,85 @@
+// Operations that set what a cluster of Windows discovers or decides by itself.
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "api/testing/operation.hpp"
+#include "base/text.hpp"
+#include "model/cluster/layout.hpp"
+#include "model/names.hpp"
+#include "model/state/objects/standard_objects.hpp"
+
+namespace clus::api::testing {
+namespace {
+
+Result<model::LaidInterface> interface_in(Json json, const model::Subnet& subnet, std::size_t network) {
+  using Type = Parameter::Type;
+  const Status checked =
+      check_members(json, {{"node", Type::Text, true}, {"adapter", Type::Text}, {"address", Type::Text}});
+  if (!checked) return checked.error();
+  model::LaidInterface laid{json.value("node", ""), json.value("adapter", model::adapter_name(network)),
+                            json.value("address", "")};
+  if (!model::check_object_name(laid.node + " - " + laid.adapter))
+    return refuse_argument("No adapter can be called " + quoted_name(laid.adapter) + ".");
+  if (laid.address.empty()) return laid;
+  const auto address = parse_ip(laid.address);
+  if (!address || !subnet.contains(*address) || why_no_host(*address, subnet.prefix) != nullptr)
+    return refuse_argument(quoted_name(laid.address) + " is not a host address in its subnet.");
+  laid.address = ip_text(*address);
+  return laid;
+}
+
+Result<model::LaidNetwork> network_in(Json json, std::size_t index) {
+  using Type = Parameter::Type;
+  const Status checked = check_members(
+      json,
+      {{"id", Type::Text}, {"name", Type::Text, true}, {"subnet", Type::Text, true}, {"interfaces", Type::Objects}});
+  if (!checked) return checked.error();
+  const auto subnet = model::parse_subnet(json.value("subnet", ""));
+  if (!subnet) return refuse_argument(R"(The argument "subnet" must be ADDRESS/PREFIX, such as 10.0.0.0/24.)");
+  model::LaidNetwork network{json.value("id", ""), json.value("name", ""), *subnet, {}};
+  if (!model::check_object_name(network.name))
+    return refuse_argument("No network can be called " + quoted_name(network.name) + ".");
+  std::set<std::string> nodes;
+  for (const Json& each : json.value("interfaces", Json::array())) {
+    auto laid = interface_in(each, *subnet, index);
+    if (!laid) return laid.error();
+    if (!nodes.insert(fold_case(laid->node)).second)
+      return refuse_argument(laid->node + " has two interfaces on the network " + quoted_name(network.name) + ".");
+    network.interfaces.push_back(*std::move(laid));
+  }
+  return network;
+}
+
+Result<Json> set_networks(const TestRequest& request) {
+  std::vector<model::LaidNetwork> networks;
+  for (const Json& each : request.arguments.at("networks")) {
+    auto network = network_in(each, networks.size());
+    if (!network) return network.error();
+    const auto is_namesake = [&](const model::LaidNetwork& other) { return same_folded(other.name, network->name); };
+    if (std::any_of(networks.begin(), networks.end(), is_namesake))
+      return refuse_argument("Two networks are called " + quoted_name(network->name) + ".");
+    networks.push_back(*std::move(network));
+  }
+  if (networks.empty()) return refuse_argument("A cluster needs at least one network.");
+  const auto id = request.running_cluster();
+  if (!id) return id.error();
+  const auto reserved = request.arguments.value("reserved", std::vector<std::string>());
+  return empty_reply(model::lay_networks(request.engine().model(), *id, networks, reserved));
+}
+
+Result<Json> set_core_resource(const TestRequest& request) {
+  const auto id = request.running_cluster();
+  if (!id) return id.error();
+  return empty_reply(model::set_core(request.engine().model(), *id, request.text("id"), request.flag("core")));
+}
+
+}  // namespace
+
+Operations layout_operations() {
+  using Type = Parameter::Type;
+  return {{"layout networks", {{"networks", Type::Objects, true}, {"reserved", Type::Texts}}, set_networks},
+          {"layout core", {{"id", Type::Text, true}, {"core", Type::Flag, true}}, set_core_resource}};
+}
+
+}  // namespace clus::api::testing

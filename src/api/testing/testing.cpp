@@ -1,0 +1,109 @@
+// The exported functions of the test interface.
+#include "clusapi/testing.h"
+
+#include <mutex>
+#include <utility>
+
+#include "api/edge/guard.hpp"
+#include "api/edge/process.hpp"
+#include "api/testing/operation.hpp"
+#include "base/callback.hpp"
+#include "base/text.hpp"
+
+namespace clus::api::testing {
+namespace {
+
+struct SessionObject : Object {
+  static constexpr Kind kKind = Kind::TestSession;
+  explicit SessionObject(Session opened) : Object(kKind), session(std::move(opened)) {}
+
+  Mutex mutex;  // of the following
+  Session session;
+  std::string reply;
+};
+
+Result<Operation> operation_called(std::string_view name) {
+  std::vector<std::string_view> known;
+  for (const auto subject : {cluster_operations, dll_operations, fault_operations, layout_operations})
+    for (Operation& each : subject()) {
+      if (each.name == name) return std::move(each);
+      known.push_back(each.name);
+    }
+  return cause::keep(Error::InvalidFunction, "The test interface has no operation " + quoted_name(name) + "." +
+                                                 suggestion_for(name, known));
+}
+
+Result<std::string> perform_request(Session& session, const char* cluster, const char* name, const char* arguments) {
+  if (name == nullptr) return refuse_argument("The name of the operation is missing.");
+  const auto operation = operation_called(name);
+  if (!operation) return operation.error();
+  auto read = read_arguments(arguments != nullptr ? arguments : "", operation->parameters);
+  if (!read) return read.error();
+  const auto reply = operation->perform({session, cluster != nullptr ? cluster : "", *std::move(read)});
+  if (!reply) return reply.error();
+  return reply->dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+
+}  // namespace
+
+Result<std::string> TestRequest::running_cluster() const {
+  auto id = engine().find(cluster);
+  if (!id) return id;
+  if (const auto view = engine().look(*engine().views(*id)); !view) return view.error();
+  return id;
+}
+
+}  // namespace clus::api::testing
+
+using namespace clus;
+using namespace clus::api;
+
+DWORD WINAPI ClusapiTestOpen(DWORD dwVersion, PCLUSAPI_TEST_NOTICE pfnNotice, PVOID pvContext, HCLUSTEST* phSession) {
+  return guard([&]() -> Status {
+    if (phSession == nullptr) return Error::InvalidParameter;
+    *phSession = nullptr;
+    if (dwVersion == 0 || dwVersion > CLUSAPI_TEST_VERSION)
+      return cause::keep(from_win32(ERROR_NOT_SUPPORTED),
+                         "The library has the test interface up to version " + std::to_string(CLUSAPI_TEST_VERSION) +
+                             ", and not version " + std::to_string(dwVersion) + ".");
+    auto engine = process().engine();
+    if (!engine) return engine.error();
+    const auto notify = [pfnNotice, pvContext](const std::string& text) {
+      if (pfnNotice == nullptr) return;
+      try {
+        (void)try_callback([&] { pfnNotice(pvContext, text.c_str()); });
+      } catch (...) {  // no call of the application is there to fail
+      }
+    };
+    const auto handle =
+        process().handles.add(std::make_shared<testing::SessionObject>(testing::Session{*std::move(engine), notify}));
+    if (!handle) return handle.error();
+    *phSession = static_cast<HCLUSTEST>(*handle);
+    return {};
+  });
+}
+
+DWORD WINAPI ClusapiTestRequest(HCLUSTEST hSession, const char* pszCluster, const char* pszOperation,
+                                const char* pszArguments, const char** ppszReply) {
+  return guard([&]() -> Status {
+    if (ppszReply != nullptr) *ppszReply = nullptr;
+    const auto object = process().handles.find<testing::SessionObject>(hSession);
+    if (!object) return Error::InvalidHandle;
+    const std::lock_guard lock(object->mutex);
+    auto reply = testing::perform_request(object->session, pszCluster, pszOperation, pszArguments);
+    if (!reply) return reply.error();
+    object->reply = *std::move(reply);
+    if (ppszReply != nullptr) *ppszReply = object->reply.c_str();
+    return {};
+  });
+}
+
+DWORD WINAPI ClusapiTestClose(HCLUSTEST hSession) {
+  return guard([&]() -> Status {
+    const auto object = process().handles.remove<testing::SessionObject>(hSession);
+    if (!object) return Error::InvalidHandle;
+    const std::lock_guard lock(object->mutex);
+    object->session.dlls.reset();
+    return {};
+  });
+}

@@ -1,0 +1,14 @@
+#pragma once
+// Copies a cluster into another store, row by row.
+#include <string>
+
+#include "model/transaction.hpp"
+
+namespace clus::model {
+
+// Copies the cluster as it is at one moment, with all its ids. Nothing in the copy waits for a machine, a resource DLL
+// or a timer: its nodes and resources are simulated, it has no faults, and what was pending has started again at once.
+// Each error has its cause. ObjectAlreadyExists: the target is not empty. InvalidState: the create has not ended.
+Status copy_cluster(store::Store& source, const std::string& cluster_id, Context target);
+
+}  // namespace clus::model

@@ -1,0 +1,35 @@
+#pragma once
+// A range of addresses, as a network of a cluster has it.
+#include <charconv>
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "base/ip_address.hpp"
+
+namespace clus::model {
+
+struct Subnet {
+  IpAddress network;
+  std::uint32_t prefix = 0;
+
+  bool contains(const IpAddress& address) const {
+    return address.v6 == network.v6 && network_of(address, prefix) == network;
+  }
+  auto operator<=>(const Subnet&) const = default;
+};
+
+// Reads a text such as "10.0.0.0/24". The bits behind the prefix are dropped.
+inline std::optional<Subnet> parse_subnet(const std::string& text) {
+  const std::size_t slash = text.find('/');
+  if (slash == std::string::npos) return std::nullopt;
+  const auto address = parse_ip(text.substr(0, slash));
+  const char* const end = text.data() + text.size();
+  std::uint32_t prefix = 0;
+  const auto read = std::from_chars(text.data() + slash + 1, end, prefix);
+  if (!address || read.ec != std::errc() || read.ptr != end || prefix == 0 || prefix > address->bits())
+    return std::nullopt;
+  return Subnet{network_of(*address, prefix), prefix};
+}
+
+}  // namespace clus::model

@@ -1,0 +1,33 @@
+#pragma once
+// The library's test interface, which does what no function of the API does. It is looked up at run time, so clusctl
+// also starts with the clusapi.dll of Windows. docs/reference/test-interface.md
+#include <memory>
+#include <string>
+#include <type_traits>
+
+#include "clusapi/testing.h"
+#include "failure.hpp"
+#include "json.hpp"
+
+namespace clusctl {
+
+bool has_test_interface();
+
+// The failure of a request.
+struct Refusal : Failure {
+  std::string cause;  // as the library tells it; may be empty
+};
+
+// Like any handle, it keeps the library on its state folder. Its functions throw a Refusal.
+class Session {
+ public:
+  explicit Session(PCLUSAPI_TEST_NOTICE notice = nullptr);
+
+  // An empty name means the local cluster.
+  Json request(const char* operation, const std::string& cluster = {}, const Json& arguments = Json::object()) const;
+
+ private:
+  std::unique_ptr<std::remove_pointer_t<HCLUSTEST>, PCLUSAPI_TEST_CLOSE> handle_;
+};
+
+}  // namespace clusctl

@@ -1,0 +1,26 @@
+#include "stored_faults.hpp"
+
+#include "faults/json.hpp"
+#include "phase_names.h"
+extern "C" {
+#include "error_text.h"
+}
+
+namespace clusctl {
+
+std::vector<clus::faults::Fault> read_faults(const Session& session, const std::string& cluster) {
+  std::vector<clus::faults::Fault> all;
+  for (const Json& each : session.request("fault list", cluster)) all.push_back(clus::faults::fault_of_json(each));
+  return all;
+}
+
+std::uint32_t store_fault(const Session& session, const std::string& cluster, const clus::faults::Fault& fault) {
+  return session.request("fault add", cluster, clus::faults::json_of_fault(fault)).at("number");
+}
+
+Json shown_fault(const clus::faults::Fault& fault) {
+  return clus::faults::json_of_fault(fault, {[](std::uint32_t code) { return error_name(code); },
+                                             [](std::uint32_t phase) { return name_of_phase(phase); }});
+}
+
+}  // namespace clusctl
