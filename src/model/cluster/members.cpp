@@ -4,7 +4,6 @@
 #include <map>
 #include <set>
 
-#include "failover/node_events.hpp"
 #include "model/cluster/node_numbers.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/settle.hpp"
@@ -13,12 +12,11 @@
 #include "model/names.hpp"
 #include "model/state/addresses/addresses.hpp"
 #include "model/state/faults/stored_faults.hpp"
+#include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"
-#include "model/state/groups/waiting.hpp"
 #include "model/state/nodes/machines.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/real_networks.hpp"
-#include "model/state/nodes/votes.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/object_pages.hpp"
 #include "model/state/objects/objects.hpp"
@@ -111,22 +109,20 @@ void undo_add(Transaction& tx, Context context, const std::string& cluster_id, c
   else tx.erase_all(keys::all_of_cluster(cluster_id));     // destroyed meanwhile: nothing may be left of it
 }
 
-bool concerns_a_group(Transaction& tx, const std::string& cluster_id, const std::vector<Voter>& nodes, std::uint32_t joined) {
-  for (const auto& [key, row] : tx.list(keys::run_groups(cluster_id))) {
+bool concerns_a_group(Transaction& tx, const std::string& cluster_id, std::uint32_t joined) {
+  const GroupEvent event{.kind = GroupEvent::Kind::NodesCame, .nodes = {joined}};
+  PlaceChanges changes(tx, cluster_id);
+  for (const auto& [key, row] : changes.concerned_by(event)) {
     failover::Place place = read_place(row);
-    const auto owner = std::lower_bound(nodes.begin(), nodes.end(), place.owner(),
-                                        [](const Voter& node, std::uint32_t number) { return node.number < number; });
-    const bool is_up = owner != nodes.end() && owner->number == place.owner() && owner->up;
-    if (failover::nodes_came(place, {joined}, is_up, may_wait(tx, cluster_id, key.substr(key.rfind('/') + 1)))) return true;
+    if (changes.apply(event, key.substr(key.rfind('/') + 1), row, place)) return true;
   }
   return false;
 }
 
 // One more node cannot cost a cluster its quorum. So unless a group has a use for it, only the votes change.
 void node_has_joined(Transaction& tx, Context context, const std::string& cluster_id, std::uint32_t number) {
-  std::vector<Voter> nodes = read_voters(tx, cluster_id);
-  if (has_quorum(tx, cluster_id) && !concerns_a_group(tx, cluster_id, nodes, number)) {
-    (void)count_votes(tx, cluster_id, std::move(nodes));
+  if (has_quorum(tx, cluster_id) && Backlog(tx, cluster_id).empty() && !concerns_a_group(tx, cluster_id, number)) {
+    (void)count_votes(tx, cluster_id);
     return;
   }
   nodes_are_up(tx, context, cluster_id, {number});

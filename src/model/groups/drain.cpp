@@ -7,6 +7,7 @@
 #include "model/keys.hpp"
 #include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"
+#include "model/state/groups/running_groups.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/standing.hpp"
@@ -29,10 +30,10 @@ bool has_other_taker(const failover::World& world, std::uint32_t node) {
 // Whether any group of the node is still on its way.
 bool is_draining(Transaction& tx, const std::string& cluster_id, std::uint32_t number) {
   if (Backlog(tx, cluster_id).has_drain_of(number)) return true;
-  const auto groups = tx.list(keys::run_groups(cluster_id));
+  const auto groups = groups_drained_from(tx, cluster_id, number);
   return std::any_of(groups.begin(), groups.end(), [&](const auto& group) {
     const failover::Place place = read_place(group.second);
-    return place.memory().drained_from == number && place.owner() == number && place.is_moving();
+    return place.owner() == number && place.is_moving();
   });
 }
 

@@ -13,6 +13,7 @@
 #include "model/look.hpp"
 #include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"
+#include "model/state/groups/running_groups.hpp"
 #include "model/state/nodes/machines.hpp"
 #include "model/state/objects/common_properties.hpp"
 #include "model/state/refusals.hpp"
@@ -38,7 +39,7 @@ std::set<std::string> groups_running_on(Transaction& tx, const std::string& clus
   std::set<std::string> ids;
   if (node == 0) return ids;
   const Backlog backlog(tx, cluster_id);
-  for (const auto& [key, row] : tx.list(keys::run_groups(cluster_id)))
+  for (const auto& [key, row] : groups_of_node(tx, cluster_id, node))
     if (runs_on(backlog.place_of(id_at(key), row), node)) ids.insert(id_at(key));
   return ids;
 }

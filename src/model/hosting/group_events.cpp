@@ -81,7 +81,7 @@ bool Hosting::for_each_place(GroupEvent& event) {
   const std::string prefix = keys::run_groups(cluster_id_);
   PlaceChanges changes(tx_, cluster_id_);
   Portion portion(tx_, event);
-  for (auto& [key, row] : tx_.list(prefix)) {
+  for (auto& [key, row] : changes.concerned_by(event)) {
     const std::string id = key.substr(prefix.size());
     if (event.has_passed(id)) continue;
     const failover::Place before = read_place(row);

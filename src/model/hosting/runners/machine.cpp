@@ -9,6 +9,7 @@
 #include "model/state/addresses/address_resources.hpp"
 #include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"
+#include "model/state/groups/running_groups.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/resources/dll_rows.hpp"
 #include "model/state/resources/real_rows.hpp"
@@ -79,9 +80,9 @@ bool apply_loss_of_runner(Transaction& tx, Hosting& hosting, const std::string& 
   const std::string machine = found ? found->name : std::string();
   if (shift_of(tx, machine)) return true;
   Portion portion(tx, event);
-  for (const auto& [key, row] : tx.list(keys::run_groups(cluster_id))) {
+  for (const auto& [key, row] : groups_of_node(tx, cluster_id, event.node())) {
     const std::string id = key.substr(key.rfind('/') + 1);
-    if (event.has_passed(id) || read_place(row).owner() != event.node()) continue;
+    if (event.has_passed(id)) continue;
     if (!portion.take(id)) return false;
     auto group = hosting.load(id);
     if (!group) continue;

@@ -7,6 +7,7 @@
 #include "model/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/groups/group_simulation.hpp"
+#include "model/state/groups/running_groups.hpp"
 #include "model/state/groups/waiting.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/quorum.hpp"
@@ -67,6 +68,39 @@ bool PlaceChanges::is_up(failover::NodeNumber node) {
 }
 
 bool PlaceChanges::is_paused(failover::NodeNumber node) { return row_of(node).number(value::kPaused) != 0; }
+
+Rows PlaceChanges::concerned_by(const GroupEvent& event) {
+  using Kind = GroupEvent::Kind;
+  Terms owners, conditions;
+  const auto add_owners = [&](auto&& is_concerned) {
+    for (const auto& [node, count] : count_groups_of_nodes(tx_, cluster_id_))
+      if (is_concerned(node)) owners.push_back(std::to_string(node));
+  };
+  if (event.kind == Kind::Waiting) {
+    conditions = {indexes::kNotOnline};
+  } else if (event.kind == Kind::NodesLost || event.kind == Kind::NodeDrained) {
+    for (const failover::NodeNumber node : event.nodes) owners.push_back(std::to_string(node));
+  } else if (event.kind == Kind::NodesCame) {
+    conditions = {indexes::kNotOnline, indexes::kAway};
+    for (const failover::NodeNumber node : event.nodes) conditions.push_back(indexes::failed_on(node));
+    add_owners([&](failover::NodeNumber node) { return !is_up(node); });
+  } else if (event.kind == Kind::NodeResumed) {
+    conditions = {indexes::drained_from(event.node()), indexes::kAway};
+    add_owners([&](failover::NodeNumber node) { return node == event.node() || is_paused(node); });
+  } else {
+    return tx_.list(keys::run_groups(cluster_id_));
+  }
+  std::set<std::string> found;
+  for (const std::string& id : event.applied_ahead) found.insert(keys::run_group(cluster_id_, id));
+  for (std::string& key : tx_.find_keys(indexes::kByOwner, cluster_id_, owners)) found.insert(std::move(key));
+  for (std::string& key : tx_.find_keys(indexes::kByCondition, cluster_id_, conditions)) found.insert(std::move(key));
+  const std::vector ahead(found.upper_bound(keys::run_group(cluster_id_, event.applied_until)), found.end());
+  tx_.foresee(ahead);
+  Rows rows;
+  for (const std::string& key : ahead)
+    if (auto row = tx_.read(key)) rows.emplace_back(key, *std::move(row));
+  return rows;
+}
 
 bool PlaceChanges::apply(const GroupEvent& event, const std::string& group_id, const Record& row,
                          failover::Place& place) {

@@ -56,6 +56,9 @@ class PlaceChanges {
  public:
   PlaceChanges(Transaction& tx, std::string cluster_id);
 
+  // Returns the run-time rows of all groups that the event may concern, ordered by id.
+  Rows concerned_by(const GroupEvent& event);
+
   // Changes `place`, and returns whether the group has to be looked at. `row` is its run-time row.
   bool apply(const GroupEvent& event, const std::string& group_id, const Record& row, failover::Place& place);
 

@@ -17,9 +17,8 @@ constexpr char kYields[] = "LowerQuorumPriorityNodeID", kForced[] = "FixQuorum";
 // The nodes of a cluster, its witness and its rules, as they stand in one transaction.
 class Votes {
  public:
-  Votes(Transaction& tx, const std::string& cluster_id) : Votes(tx, cluster_id, read_voters(tx, cluster_id)) {}
-  Votes(Transaction& tx, const std::string& cluster_id, std::vector<Voter> voters)
-      : tx_(tx), cluster_id_(cluster_id), voters_(std::move(voters)) {
+  Votes(Transaction& tx, const std::string& cluster_id)
+      : tx_(tx), cluster_id_(cluster_id), voters_(read_voters(tx, cluster_id)) {
     row_ = tx.read(keys::run_quorum(cluster_id)).value_or(Record{});
     read_witness();
     read_rules();
@@ -157,10 +156,6 @@ bool witness_votes(Transaction& tx, const std::string& cluster_id) {
 }
 
 QuorumChange count_votes(Transaction& tx, const std::string& cluster_id) { return Votes(tx, cluster_id).count(); }
-
-QuorumChange count_votes(Transaction& tx, const std::string& cluster_id, std::vector<Voter> voters) {
-  return Votes(tx, cluster_id, std::move(voters)).count();
-}
 
 QuorumChange recount_votes(Transaction& tx, const std::string& cluster_id) { return Votes(tx, cluster_id).recount(); }
 

@@ -24,7 +24,6 @@ enum class QuorumChange { None, Lost, Regained };
 // To be called when other nodes are up than before, or the witness has failed or works again, in the transaction that has written
 // so: they are judged by the votes there were. What follows for groups is Hosting::follow()'s.
 QuorumChange count_votes(Transaction& tx, const std::string& cluster_id);
-QuorumChange count_votes(Transaction& tx, const std::string& cluster_id, std::vector<Voter> voters);   // as they are now
 
 // To be called when there are other members, weights or rules, or another witness. Without quorum the same.
 QuorumChange recount_votes(Transaction& tx, const std::string& cluster_id);
