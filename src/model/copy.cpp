@@ -29,8 +29,8 @@ bool is_of_other_cluster(const store::Kv& row, const std::string& cluster_id) {
   return !record || record->text(value::kCluster) != cluster_id;
 }
 
-// The cluster's own row comes last, so that nobody finds half of a copy. The global seq comes without the index of
-// addresses, which is therefore rebuilt when it is needed.
+// The cluster's own row comes last, so that nobody finds half of a copy. The index of addresses is not copied, so the
+// global seq must not say that it is complete.
 Result<CopiedRows> read_rows_to_copy(store::Store& source, const std::string& cluster_id) {
   auto answer =
       source.txn({.then = {store::Range{std::string(keys::kSeq)}, store::Range{std::string(keys::kLastFault)},
@@ -42,6 +42,7 @@ Result<CopiedRows> read_rows_to_copy(store::Store& source, const std::string& cl
     for (store::Kv& row : std::get<store::RangeResult>(response).kvs)
       if (!is_of_other_cluster(row, cluster_id)) rows.push_back(std::move(row));
   if (rows.empty() || rows.back().key != keys::cluster(cluster_id)) return Error::RpcServerUnavailable;
+  if (rows.front().key == keys::kSeq) rows.front().value = "copied";
   return rows;
 }
 

@@ -4,6 +4,7 @@
 #include <type_traits>
 
 #include "../failures.hpp"
+#include "clusapi/testing.h"
 #include "engine/faulty_functions.hpp"
 #include "function_faults.hpp"
 
