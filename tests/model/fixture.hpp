@@ -2,6 +2,7 @@
 // A model over a store in memory, and short ways to clusters in it.
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -58,7 +59,10 @@ class WatchedStore final : public store::Store {
     if (txn.durable) ++durable_commits;
     if (before_commit) before_commit();
     if (commits == lost_before) return Error::OutcomeUnknown;
-    if (commits == refused) return Error::DiskFull;
+    if (commits == refused) {
+      if (!has_room_without_indexes && std::ranges::any_of(txn.then, changes_index)) ++refused;   // it is tried again without them
+      return Error::DiskFull;
+    }
     auto answer = inner_.txn(txn);
     if (commits == lost_after) {
       if (after_loss) after_loss();
@@ -84,8 +88,14 @@ class WatchedStore final : public store::Store {
   std::size_t rows_read = 0;                                  // outside of transactions
   std::size_t rows_in_transactions = 0;                       // read by those that write nothing
   unsigned lost_before = 0, lost_after = 0, refused = 0;      // which commit, from 1: its answer is lost, not or already applied
+  bool has_room_without_indexes = false;
   unsigned busy_reads = 0;                                    // so many of the next reads and watches outside of a transaction fail
   std::function<void()> before_commit, after_loss;
+
+  static bool changes_index(const store::Op& op) {
+    const std::string& key = std::visit([](const auto& each) -> const std::string& { return each.key; }, op);
+    return !std::holds_alternative<store::Range>(op) && key.starts_with(keys::indexes(keys::cluster_of(key)));
+  }
 
  private:
   Result<store::TxnResult> counted(Result<store::TxnResult> answer) {

@@ -30,10 +30,7 @@ class ReleasedWriter final : public store::Store {
 
   Result<store::TxnResult> txn(const store::Txn& txn) override {
     store::Txn plain = txn;
-    std::erase_if(plain.then, [](const store::Op& op) {
-      const std::string& key = std::visit([](const auto& each) -> const std::string& { return each.key; }, op);
-      return !std::holds_alternative<store::Range>(op) && key.starts_with(keys::indexes(keys::cluster_of(key)));
-    });
+    std::erase_if(plain.then, WatchedStore::changes_index);
     for (store::Op& op : plain.then)
       if (auto* const put = std::get_if<store::Put>(&op); put && put->key == keys::seq(keys::cluster_of(put->key)))
         put->value.resize(sizeof(std::uint64_t));
@@ -166,6 +163,7 @@ TEST_F(Indexes, give_way_to_a_change_that_fills_a_transaction) {
 
 TEST_F(Indexes, give_way_in_a_store_that_has_no_room_for_them) {
   store_.refused = store_.commits + 1;
+  store_.has_room_without_indexes = true;
   within(context_, [&](Transaction& tx) { put(tx, 1, 2); });
   EXPECT_TRUE(read(keys::run_group(id_, "g1")));
   EXPECT_FALSE(expect_as_scanned());

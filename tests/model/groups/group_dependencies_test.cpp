@@ -29,7 +29,7 @@ class GroupDependencies : public GroupTest {
   std::string expression(const std::string& dependent) {
     std::string text;
     change(c_, [&](Transaction& tx) {
-      text = format_dependency(DependencyGraph(tx, c_.id, kGroupDependencies).of(c_.ids.at(dependent)));
+      text = format_dependency(DependencyGraph(tx, c_.id, kGroupDependencies).of(object(c_, dependent).id));
     });
     for (const auto& [name, id] : c_.ids)
       for (auto at = text.find(id); at != std::string::npos; at = text.find(id)) text.replace(at, id.size(), name);
