@@ -89,7 +89,7 @@ void fan_of_resources(Scene& s) {
       "CreateClusterResource",
       [&](int i) { return all[i] = CreateClusterResource(group, s.name("R", i), kApplication, 0); }, grows::kList);
   s.each(
-      "one depends on all", [&](int i) { return AddClusterResourceDependency(one, all[i]); }, grows::kGroup);
+      "one depends on all", [&](int i) { return AddClusterResourceDependency(one, all[i]); }, grows::kList);
   s.once("list what it needs", [&] { return list_ties(s, one); });
   s.once("OnlineClusterGroup", [&] { return OnlineClusterGroup(group, nullptr); });
   s.each("GetClusterGroupState",
@@ -97,11 +97,10 @@ void fan_of_resources(Scene& s) {
   s.once("MoveClusterGroup", [&] { return MoveClusterGroup(group, s.nodes[1]); });
   s.once("OfflineClusterGroup", [&] { return OfflineClusterGroup(group); });
   s.each(
-      "it depends on none any more", [&](int i) { return RemoveClusterResourceDependency(one, all[i]); }, grows::kGroup);
+      "it depends on none any more", [&](int i) { return RemoveClusterResourceDependency(one, all[i]); }, grows::kList);
   s.once("an expression of all", [&] { return SetClusterResourceDependencyExpression(one, s.all_of("R")); });
   SetClusterResourceDependencyExpression(one, u"");
-  s.each(
-      "all depend on one", [&](int i) { return AddClusterResourceDependency(all[i], one); }, grows::kGroup);
+  s.each("all depend on one", [&](int i) { return AddClusterResourceDependency(all[i], one); });
   s.once("list what needs it", [&] { return list_ties(s, one); });
   s.each(
       "OnlineClusterResource", [&](int i) { return OnlineClusterResource(all[i]); }, grows::kGroup);
@@ -117,9 +116,8 @@ void chain_of_resources(Scene& s) {
   HGROUP group = s.group("First");
   HRESOURCE first = OpenClusterResource(s.cluster, u"First");
   const auto all = s.resources(group, "R");
-  s.each(
-      "AddClusterResourceDependency",
-      [&](int i) { return AddClusterResourceDependency(all[i], i == 0 ? first : all[i - 1]); }, grows::kGroup);
+  s.each("AddClusterResourceDependency",
+         [&](int i) { return AddClusterResourceDependency(all[i], i == 0 ? first : all[i - 1]); });
   s.once("start the last, and all before it", [&] { return OnlineClusterResource(all.back()); });
   s.once("GetClusterResourceNetworkName", [&] {
     return holds(!GetClusterResourceNetworkName(all.back(), s.text.data(), s.room()) &&
@@ -129,7 +127,7 @@ void chain_of_resources(Scene& s) {
   s.once("stop the first, and all follow", [&] { return OfflineClusterResource(first); });
   run_resources(s, all, grows::kGroup);
   s.each(
-      "DeleteClusterResource", [&](int i) { return DeleteClusterResource(all[s.n - 1 - i]); }, grows::kGroup);
+      "DeleteClusterResource", [&](int i) { return DeleteClusterResource(all[s.n - 1 - i]); }, grows::kList);
 }
 
 void many_types(Scene& s) {

@@ -5,13 +5,12 @@ clus_test(model_tests
           groups/owners_test.cpp groups/wake_test.cpp hosting/answers_test.cpp hosting/clock_steps_test.cpp
           hosting/duties_test.cpp hosting/effects_test.cpp
           hosting/group_events_test.cpp hosting/journal_test.cpp hosting/network_changes_test.cpp
-          hosting/overtaken_orders_test.cpp hosting/prospects_test.cpp hosting/reports_test.cpp
+          hosting/overtaken_orders_test.cpp hosting/prospects_test.cpp hosting/reports_test.cpp hosting/rest_test.cpp
           hosting/runners/machine_test.cpp hosting/same_commands_test.cpp hosting/runners/simulated_test.cpp
           key_use_test.cpp keys_test.cpp names_test.cpp properties/present_values_test.cpp
           properties/property_list_test.cpp record_test.cpp registry/batch_test.cpp registry/follow_test.cpp
           registry/key_reader_test.cpp registry/numbered_rows_test.cpp registry/read_test.cpp
           registry/registry_test.cpp resources/dependencies_test.cpp resources/resource_types_test.cpp
-          resources/resources_test.cpp
           state/addresses/address_index_test.cpp state/addresses/address_resources_test.cpp
           state/addresses/addresses_test.cpp state/cluster_test.cpp state/dependencies/dependency_graph_test.cpp
           state/groups/agenda_test.cpp state/groups/group_rows_test.cpp

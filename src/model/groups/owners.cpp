@@ -5,6 +5,7 @@
 
 #include "base/contains.hpp"
 #include "model/hosting/hosting.hpp"
+#include "model/hosting/rest.hpp"
 #include "model/hosting/settle.hpp"
 #include "model/keys.hpp"
 #include "model/state/objects/objects.hpp"
@@ -46,10 +47,10 @@ bool runs_on(Transaction& tx, const std::string& cluster_id, const std::string& 
   return failover::is_active(resource_state(*row));
 }
 
-// Changes the list of a resource, told to `change` as the nodes where it may run.
+// Changes the list of a resource, told to `change` as the nodes where it may run. `removed` is 0 if it gains one.
 template <class Change>
 Status change_possible(Context context, const std::string& cluster_id, const std::string& resource_id,
-                       Change&& change) {
+                       std::uint32_t removed, Change&& change) {
   return change_conditions(context, cluster_id, [&](Transaction& tx, Hosting& hosting) -> Status {
     const std::string key = keys::reg_resource(cluster_id, resource_id);
     auto resource = tx.read(key);
@@ -59,7 +60,8 @@ Status change_possible(Context context, const std::string& cluster_id, const std
     if (const Status changed = change(tx, nodes); !changed) return changed;
     put_list(*resource, kPossible, nodes);
     tx.write(key, *resource);
-    hosting.put_group_of_on_agenda(resource_id);
+    if (removed == 0 || !Rest(tx, context, cluster_id, resource_id).can_spare(removed))
+      hosting.put_group_of_on_agenda(resource_id);
     return {};
   });
 }
@@ -89,7 +91,7 @@ Status set_preferred_owners(Context context, const std::string& cluster_id, cons
 Status add_possible_owner(Context context, const std::string& cluster_id, const std::string& resource_id,
                           std::uint32_t node) {
   const std::string added = std::to_string(node);
-  return change_possible(context, cluster_id, resource_id, [&](Transaction& tx, Nodes& nodes) -> Status {
+  return change_possible(context, cluster_id, resource_id, 0, [&](Transaction& tx, Nodes& nodes) -> Status {
     if (!tx.read(node_key(cluster_id, added))) return Error::NodeNotFound;
     if (contains(nodes, added)) return Error::ObjectAlreadyExists;
     nodes.push_back(added);
@@ -100,7 +102,7 @@ Status add_possible_owner(Context context, const std::string& cluster_id, const 
 Status remove_possible_owner(Context context, const std::string& cluster_id, const std::string& resource_id,
                              std::uint32_t node) {
   const std::string removed = std::to_string(node);
-  return change_possible(context, cluster_id, resource_id, [&](Transaction& tx, Nodes& nodes) -> Status {
+  return change_possible(context, cluster_id, resource_id, node, [&](Transaction& tx, Nodes& nodes) -> Status {
     if (!contains(nodes, removed)) return Error::NodeNotFound;
     if (is_witness(tx, cluster_id, resource_id)) return Error::InvalidOperationOnQuorum;
     if (nodes.size() == 1 || runs_on(tx, cluster_id, resource_id, removed)) return Error::InvalidState;

@@ -5,6 +5,7 @@
 
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/network_changes.hpp"
+#include "model/hosting/rest.hpp"
 #include "model/hosting/voters.hpp"
 #include "model/keys.hpp"
 #include "model/state/addresses/address_index.hpp"
@@ -22,6 +23,9 @@ constexpr std::string_view kPlacing[] = {"AntiAffinityClassNames", "ClusterEnfor
 
 // Of groups and resources: nothing goes by them.
 constexpr std::string_view kWords[] = {"Name", "Description"};
+
+// Of a resource: the planner goes by them even while it rests.
+constexpr std::string_view kWeighty[] = {"Type", "PossibleOwners", "PersistentState"};
 
 // Of a set, they matter to those alone that wait for it. Of a rule, to its groups.
 constexpr std::string_view kReadiness[] = {"StartupSetting", "StartupCount", "StartupDelay"};
@@ -66,7 +70,7 @@ void Effects::note(std::string_view path, std::string_view value) {
   votes_ = votes_ || decides_votes(path, value);
   std::string_view rest = path;
   const std::string_view holder = take_first(rest), id = take_first(rest);
-  if (same_name(holder, kResourceDependencies)) resources_.emplace(value);
+  if (same_name(holder, kResourceDependencies)) weighty_.insert(*resources_.emplace(value).first);
   const bool is_of_set = same_name(holder, holder_name(ObjectKind::GroupSet));
   const bool is_of_rule = same_name(holder, holder_name(ObjectKind::AffinityRule));
   if (is_of_set && !id.empty() && is_one_of(kReadiness, value))
@@ -81,6 +85,7 @@ void Effects::note(std::string_view path, std::string_view value) {
   if (same_name(holder, holder_name(ObjectKind::Group)) && rest.empty()) groups_.emplace(id);
   if (!same_name(holder, holder_name(ObjectKind::Resource)) || !(rest.empty() || same_name(rest, "Parameters"))) return;
   resources_.emplace(id);
+  if (rest.empty() && is_one_of(kWeighty, value)) weighty_.emplace(id);
   if (!rest.empty() && same_name(value, kMaintenanceMode)) maintained_.emplace(id);
   if (same_name(value, rest.empty() ? "Type" : "Address")) addressed_.emplace(id);
 }
@@ -97,7 +102,8 @@ void Effects::take(Transaction& tx, Context context, const std::string& cluster_
     if (!key) continue;
     if (addressed_.contains(resource)) follow_address(tx, cluster_id, key->name);
     if (maintained_.contains(resource)) begin_maintenance(tx, cluster_id, key->name);
-    hosting.put_group_of_on_agenda(key->name);
+    if (weighty_.contains(resource) || !Rest(tx, context, cluster_id, key->name).holds())
+      hosting.put_group_of_on_agenda(key->name);
   }
   if (others_) return hosting.put_waiting_on_agenda();
   for (const std::string& set : sets_) wake_dependents_of_set(tx, hosting, cluster_id, set);

@@ -30,6 +30,7 @@ class Effects {
   std::set<std::string, std::less<>> sets_;        // that are ready at another time
   std::set<std::string, std::less<>> rules_;       // that ask something else of the same groups
   std::set<std::string, std::less<>> resources_;   // of which the groups are looked at
+  std::set<std::string, std::less<>> weighty_;     // those of them that matter to their groups even while they rest
   std::set<std::string, std::less<>> addressed_;   // those of them whose address may be another one
   std::set<std::string, std::less<>> maintained_;  // those of them that are disks with another maintenance mode
 };

@@ -1,16 +1,17 @@
 #include "model/resources/dependencies.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <set>
 
 #include "base/contains.hpp"
 #include "model/hosting/hosting.hpp"
+#include "model/hosting/rest.hpp"
 #include "model/hosting/settle.hpp"
 #include "base/limit.hpp"
 #include "model/keys.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
-#include "model/state/dependencies/resource_dependents.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/objects/object_names.hpp"
 #include "model/state/objects/objects.hpp"
@@ -32,6 +33,15 @@ bool names_twice(const Dependency& dependency) {
   std::size_t count = 0;
   for (const auto& part : dependency) count += part.size();
   return count != names_in(dependency).size();
+}
+
+// What one of the two names and the other does not.
+std::vector<std::string> names_in_one(const Dependency& one, const Dependency& other) {
+  std::vector<std::string> first = names_in(one), second = names_in(other), found;
+  std::sort(first.begin(), first.end());
+  std::sort(second.begin(), second.end());
+  std::set_symmetric_difference(first.begin(), first.end(), second.begin(), second.end(), std::back_inserter(found));
+  return found;
 }
 
 // Returns how many levels the steps of `next` lead to, that of `id` included. Counting ends beyond kMostLevels, because
@@ -94,10 +104,9 @@ class Graph : public DependencyGraph {
   }
 
   // Returns whether a chain that leads through `id` to one of `on` would be too long.
-  bool would_be_too_deep(const std::string& id, const std::vector<std::string>& on) {
+  bool would_be_too_deep(const std::string& id, const std::vector<std::string>& on, ResourceDependents& dependents) {
     if (on.empty()) return false;
     const std::string group = group_of(id);
-    ResourceDependents dependents(tx_, cluster_id_, group);
     std::map<std::string, std::vector<std::string>> below{{id, on}};
     const std::size_t down = count_levels(id, [&](const std::string& at) -> const auto& {
       const auto [known, is_new] = below.try_emplace(at);
@@ -112,11 +121,22 @@ class Graph : public DependencyGraph {
     return down + up - 1 > kMostLevels && members_with(id).size() > kMostLevels;
   }
 
+  // Returns whether `on` needs nothing and has the type of one of `others`, which a resource needs, too. With or without
+  // it, no chain is longer and no type has more of what it requires.
+  bool is_like_one_of(const Dependency& others, const std::string& on) {
+    if (others.empty() || !of(on).empty()) return false;
+    const std::string& other = others.back().back();
+    const auto one = resource(on), another = resource(other);
+    return one && another && same_name(one->text("Type"), another->text("Type")) && group_of(on) == group_of(other);
+  }
+
   // The id of what an expression calls by its id or its name.
   std::optional<std::string> id_of(const std::string& name) {
     const auto resource = find_object(tx_, cluster_id_, ObjectKind::Resource, name);
     return resource ? std::optional(resource->name) : std::nullopt;
   }
+
+  ResourceDependents dependents_beside(const std::string& id) { return {tx_, cluster_id_, group_of(id)}; }
 
  private:
   std::vector<std::string> members_with(const std::string& id) {
@@ -145,13 +165,21 @@ Status look(Context context, const std::string& cluster_id, const std::string& i
   });
 }
 
+// Returns whether nothing follows when a resource gains or loses the provider `on`, which may be like one that it keeps.
+bool goes_unnoticed(Rest& rest, const std::string& on, bool is_alike) {
+  return rest.holds_with({on}) && ((is_alike && rest.holds_in_offline_group()) || rest.holds_above());
+}
+
+// A look at the group reads all its resources. `body` clears its flag where nothing can follow from the change.
 template <class Body>
 Status change_graph(Context context, const std::string& cluster_id, const std::string& id, Body&& body) {
   return change_conditions(context, cluster_id, [&](Transaction& tx, Hosting& hosting) -> Status {
     Graph graph(tx, cluster_id);
     if (!graph.resource(id)) return refusal::kResourceGone;
-    const Status changed = body(graph);
-    if (changed) hosting.put_group_of_on_agenda(id);
+    Rest rest(tx, context, cluster_id, id);
+    bool needs_look = true;
+    const Status changed = body(graph, rest, needs_look);
+    if (changed && needs_look) hosting.put_group_of_on_agenda(id);
     return changed;
   });
 }
@@ -172,37 +200,41 @@ Status set_dependency_expression(Context context, const std::string& cluster_id,
                                  const std::string& text) {
   const auto parsed = parse_dependency(text);
   if (!parsed) return Error::InvalidParameter;
-  return change_graph(context, cluster_id, id, [&](Graph& graph) -> Status {
+  return change_graph(context, cluster_id, id, [&](Graph& graph, Rest& rest, bool& needs_look) -> Status {
     const auto dependency = over_ids(*parsed, [&](const std::string& name) { return graph.id_of(name); });
     if (!dependency) return Error::ResourceNotFound;
     if (names_twice(*dependency)) return Error::DependencyAlreadyExists;
     if (has_name(*dependency, id)) return Error::InvalidParameter;
     for (const auto& on : names_in(*dependency))
       if (const Error objection = graph.objection(id, on); objection != Error::None) return objection;
-    if (graph.would_be_too_deep(id, names_in(*dependency))) return refuse_depth();
+    if (graph.would_be_too_deep(id, names_in(*dependency), rest.dependents())) return refuse_depth();
+    needs_look = !rest.holds_with(names_in_one(graph.of(id), *dependency)) || !rest.holds_above();
     graph.set(id, *dependency);
     return graph.would_stop(id) ? Error::ResourceOnline : Error::None;
   });
 }
 
 Status add_dependency(Context context, const std::string& cluster_id, const std::string& id, const std::string& on) {
-  return change_graph(context, cluster_id, id, [&](Graph& graph) -> Status {
+  return change_graph(context, cluster_id, id, [&](Graph& graph, Rest& rest, bool& needs_look) -> Status {
     if (!graph.resource(on)) return refusal::kResourceGone;
     Dependency dependency = graph.of(id);
+    const bool is_alike = graph.is_like_one_of(dependency, on);
     if (!add_name(dependency, on)) return Error::DependencyAlreadyExists;
     if (const Error objection = graph.objection(id, on); objection != Error::None) return objection;
-    if (graph.would_be_too_deep(id, {on})) return refuse_depth();
+    if (!is_alike && graph.would_be_too_deep(id, {on}, rest.dependents())) return refuse_depth();
+    needs_look = !goes_unnoticed(rest, on, is_alike);
     graph.set(id, dependency);
     return graph.would_stop(id) ? Error::ResourceOnline : Error::None;
   });
 }
 
 Status remove_dependency(Context context, const std::string& cluster_id, const std::string& id, const std::string& on) {
-  return change_graph(context, cluster_id, id, [&](Graph& graph) -> Status {
+  return change_graph(context, cluster_id, id, [&](Graph& graph, Rest& rest, bool& needs_look) -> Status {
     if (!graph.resource(on)) return refusal::kResourceGone;
     if (graph.is_alternative_in_use(id, on)) return Error::ResourceOnline;
     Dependency dependency = graph.of(id);
     if (!remove_name(dependency, on)) return Error::DependencyNotFound;
+    needs_look = !goes_unnoticed(rest, on, graph.is_like_one_of(dependency, on));
     graph.set(id, dependency);
     return {};
   });
@@ -216,7 +248,9 @@ Status may_depend(Context context, const std::string& cluster_id, const std::str
     if (has_name(dependency, on)) return Error::DependencyAlreadyExists;
     if (const Error objection = graph.objection(id, on); objection != Error::None) return objection;
     if (graph.would_stop_for(id, on)) return Error::ResourceOnline;
-    return graph.would_be_too_deep(id, {on}) ? refuse_depth() : Error::None;
+    if (graph.is_like_one_of(dependency, on)) return {};
+    ResourceDependents dependents = graph.dependents_beside(id);
+    return graph.would_be_too_deep(id, {on}, dependents) ? refuse_depth() : Error::None;
   });
 }
 

@@ -8,6 +8,7 @@
 #include "model/hosting/dll_types.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/obstacles.hpp"
+#include "model/hosting/rest.hpp"
 #include "model/hosting/runners/machine.hpp"
 #include "model/keys.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
@@ -124,11 +125,13 @@ Result<std::string> create_resource(Context context, const std::string& cluster_
 namespace {
 
 // None: as far as its group is concerned, the resource may be deleted.
-Error objection_to_deletion(Hosting& hosting, const HostedResource& member) {
-  if (has_to_stay(hosting.dispatch(), member.resource())) return Error::InvalidState;
-  for (const Resource& other : member.group.resources)
+Error objection_to_deletion(Hosting& hosting, const std::string& id) {
+  const auto member = hosting.load_resource_with_group(id);
+  if (!member) return member.error();
+  if (has_to_stay(hosting.dispatch(), member->resource())) return Error::InvalidState;
+  for (const Resource& other : member->group.resources)
     for (const auto& part : other.needs)
-      if (other.id != member.resource().id && contains(part, member.at)) return Error::DependentExists;
+      if (other.id != id && contains(part, member->at)) return Error::DependentExists;
   return Error::None;
 }
 
@@ -141,13 +144,14 @@ Status delete_resource(Context context, const std::string& cluster_id, const std
     if (is_witness(tx, cluster_id, id)) return Error::QuorumResource;
     if (is_shared_volume(tx, cluster_id, id)) return Error::UseSharedVolumesApi;
     Hosting hosting(tx, context, cluster_id);
-    const auto member = hosting.load_resource_with_group(id);
-    if (!member) return member.error();
-    if (const Error objection = objection_to_deletion(hosting, *member); objection != Error::None) return objection;
+    Rest rest(tx, context, cluster_id, id);
+    const bool needs_look = !rest.allows_deletion();
+    if (const Error objection = needs_look ? objection_to_deletion(hosting, id) : Error::None; objection != Error::None)
+      return objection;
     erase_resource(tx, cluster_id, id);
-    take_out_of_group(tx, cluster_id, {id}, member->group.id);
+    take_out_of_group(tx, cluster_id, {id}, rest.group_id());
     touch_holder(tx, cluster_id, ObjectKind::Resource);
-    hosting.put_on_agenda(member->group.id);
+    if (needs_look) hosting.put_on_agenda(rest.group_id());
     return {};
   });
 }
