@@ -33,7 +33,7 @@ TEST(Capacity, is_reached_by_many_small_rows_too) {
   const store::Size many{kMiB, Capacity::kMostKeys};
   EXPECT_TRUE(Capacity().is_reached_by(many));
   EXPECT_FALSE(Capacity().is_reached_by({kMiB, Capacity::kMostKeys - 1}));
-  EXPECT_NE(why_full({}, many).find("100000 rows"), std::string::npos);
+  EXPECT_NE(why_full({}, many).find(std::to_string(Capacity::kMostKeys) + " rows"), std::string::npos);
 }
 
 TEST(Memory, is_the_least_limit_of_the_control_groups_above_the_process) {
