@@ -46,6 +46,7 @@ Terms group_type_terms(const Record& group) {
   return is_indexed ? Terms{std::to_string(type)} : Terms{};
 }
 
+Terms weight_terms(const Record& node) { return node.number(kNodeWeight, 1) == 0 ? Terms{"0"} : Terms{}; }
 Terms class_terms(const Record& group) { return group.list("AntiAffinityClassNames"); }
 Terms resource_type_terms(const Record& resource) { return {fold_case(resource.text("Type"))}; }
 Terms rule_terms(const Record& rule) { return rule.list("Groups"); }
@@ -79,6 +80,7 @@ namespace indexes {
 
 const Index kByOwner{"index/owner", keys::run_groups, owner_terms, true};
 const Index kByCondition{"index/condition", keys::run_groups, condition_terms};
+const Index kWeightlessNodes{"index/weight", keys_of_objects<ObjectKind::Node>, weight_terms};
 const Index kGroupsByType{"index/group type", keys_of_objects<ObjectKind::Group>, group_type_terms};
 const Index kGroupsByClass{"index/class", keys_of_objects<ObjectKind::Group>, class_terms};
 const Index kResourcesByType{"index/type", keys_of_objects<ObjectKind::Resource>, resource_type_terms};
@@ -88,7 +90,7 @@ const Index kResourcesByProvider{"index/provider", rows_of_expressions<kResource
 const Index kGroupsByProvider{"index/group provider", rows_of_expressions<kGroupDependencies>, provider_terms};
 
 std::span<const Index* const> rebuilt() {
-  static constexpr std::array kAll{&kSetsByGroup,   &kRulesByGroup,    &kGroupsByProvider,
+  static constexpr std::array kAll{&kWeightlessNodes, &kSetsByGroup,   &kRulesByGroup,    &kGroupsByProvider,
                                    &kByOwner,       &kByCondition,     &kGroupsByType,
                                    &kGroupsByClass, &kResourcesByType, &kResourcesByProvider};
   return kAll;

@@ -17,6 +17,8 @@ inline constexpr char kOwner[] = "Owner", kAway[] = "Away", kDrainedFrom[] = "Dr
 inline constexpr char kOnlineSince[] = "OnlineSince";
 }  // namespace value
 
+inline constexpr char kNodeWeight[] = "NodeWeight";  // value of the key of a node
+
 // CLUSGROUP_TYPE
 inline constexpr std::uint32_t kGroupTypeCore = 1, kGroupTypeStorage = 2, kGroupTypeSharedVolume = 4;
 
@@ -28,7 +30,7 @@ using Terms = std::vector<std::string>;
 struct Index {
   const char* name;                                  // the prefix of its entries within the cluster
   std::string (*rows)(std::string_view cluster_id);  // returns the prefix of the rows that it indexes
-  Terms (*terms)(const Record& row);
+  Terms (*terms)(const Record& row) = nullptr;
   bool is_counted = false;  // it also stores how many rows have each term
 
   std::string entries(std::string_view cluster_id) const;  // prefix
@@ -47,6 +49,7 @@ std::string drained_from(std::uint32_t node);
 std::string failed_on(std::uint32_t node);
 
 // Keys of objects.
+extern const Index kWeightlessNodes;  // "0"
 extern const Index kGroupsByType;     // CLUSGROUP_TYPE, of the three above
 extern const Index kGroupsByClass;    // anti-affinity class
 extern const Index kResourcesByType;  // folded

@@ -13,8 +13,8 @@ namespace {
 constexpr Interest kAll{true, true, true};
 
 std::string whole_text(const Event& event) {
-  return testing::PrintToString(std::tie(event.change, event.type, event.flag, event.subject, event.key, event.id,
-                                         event.parent_id, event.name, event.type_name, event.buffer, event.first_name));
+  return testing::PrintToString(std::tuple(event.change, event.type, event.flag, event.subject, event.key, event.id,
+                                           event.parent_id, event.name, event.type_name, event.buffer, event.first_name));
 }
 
 class Translating : public NotifyTest {

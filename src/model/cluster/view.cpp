@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <mutex>
+#include <set>
 #include <shared_mutex>
 
 #include "model/keys.hpp"
@@ -111,6 +112,49 @@ const std::vector<store::Kv>& rows_at(const store::TxnResult& answer, std::size_
   return std::get<store::RangeResult>(answer.responses[part]).kvs;
 }
 
+bool has_same_rows(const store::TxnResult& a, const store::TxnResult& b) {
+  for (std::size_t part = 0; part < a.responses.size(); ++part)
+    if (rows_at(a, part) != rows_at(b, part)) return false;
+  return true;
+}
+
+std::uint32_t node_of(const store::Kv& kv, ViewPart part) {
+  const char* const digits = kv.key.c_str() + kv.key.rfind(part == kNodeKeysPart ? '\x01' : '/') + 1;
+  return static_cast<std::uint32_t>(std::strtoul(digits, nullptr, 10));
+}
+
+std::set<std::uint32_t> changed_nodes(const store::TxnResult& before, const store::TxnResult& now) {
+  std::set<std::uint32_t> changed;
+  for (const ViewPart part : {kNodeKeysPart, kNodeRowsPart}) {
+    const auto &old = rows_at(before, part), &fresh = rows_at(now, part);
+    for (auto a = old.begin(), b = fresh.begin(); a != old.end() || b != fresh.end();) {
+      if (a != old.end() && b != fresh.end() && *a == *b) ++a, ++b;
+      else changed.insert(node_of(b == fresh.end() || (a != old.end() && a->key < b->key) ? *a++ : *b++, part));
+    }
+  }
+  return changed;
+}
+
+// Returns the nodes of `now`. `known` are those of `before`.
+std::optional<std::vector<NodeView>> renew_nodes(const std::vector<NodeView>& known, const store::TxnResult& before,
+                                                 const store::TxnResult& now) {
+  const std::set<std::uint32_t> changed = changed_nodes(before, now);
+  const auto changed_rows = [&](ViewPart part) {
+    std::vector<store::Kv> rows;
+    for (const store::Kv& kv : rows_at(now, part))
+      if (changed.contains(node_of(kv, part))) rows.push_back(kv);
+    return rows;
+  };
+  const auto fresh = decode_nodes(changed_rows(kNodeKeysPart), changed_rows(kNodeRowsPart));
+  if (!fresh) return std::nullopt;
+  std::vector<NodeView> nodes;
+  nodes.reserve(known.size() + fresh->size());
+  std::ranges::copy_if(known, std::back_inserter(nodes), [&](const NodeView& node) { return !changed.contains(node.number); });
+  const auto added = nodes.insert(nodes.end(), fresh->begin(), fresh->end());
+  std::inplace_merge(nodes.begin(), added, nodes.end(), is_before);
+  return nodes;
+}
+
 Result<ClusterView> decode_view(const std::string& cluster_id, const store::TxnResult& answer,
                                 std::optional<std::vector<NodeView>> nodes, std::int64_t now_ms) {
   ClusterView view;
@@ -166,35 +210,20 @@ Result<ClusterView> read_view(Context context, const std::string& cluster_id) {
 
 ViewCache::ViewCache(std::string cluster_id) : cluster_id_(std::move(cluster_id)), reads_(reads_of(cluster_id_)) {}
 
-std::vector<ViewCache::Mark> ViewCache::marks_of(const store::TxnResult& answer) {
-  std::vector<Mark> marks;
-  for (std::size_t part = kClusterPart; part < answer.responses.size(); ++part) {
-    const auto& kvs = rows_at(answer, part);
-    Mark& mark = marks.emplace_back();
-    mark.rows = kvs.size();
-    if (!kvs.empty()) mark.first = kvs.front().key;
-    for (const store::Kv& kv : kvs) mark.newest = std::max(mark.newest, kv.mod_rev);
-  }
-  return marks;
-}
-
 std::shared_ptr<const ClusterView> ViewCache::last() {
   std::shared_lock lock(mutex_);
   return known_.view;
 }
 
 Result<ViewCache::Known> ViewCache::read_all(const Context& context, const Known& before) const {
-  const auto answer = context.store.txn(reads_);
+  auto answer = context.store.txn(reads_);
   if (!answer) return answer.error();
-  Known now{before.view, marks_of(*answer)};
-  if (before.view && now.marks == before.marks) return now;
-  const bool has_same_nodes = before.view && before.view->exists &&
-                              std::equal(now.marks.begin() + kNodeKeysPart, now.marks.end(), before.marks.begin() + kNodeKeysPart);
-  auto fresh = has_same_nodes ? decode_view(cluster_id_, *answer, before.view->nodes, context.clock.now())
-                              : decode_view(cluster_id_, *answer, context.clock.now());
+  if (before.view && has_same_rows(*answer, *before.rows)) return before;
+  auto fresh = before.view && before.view->exists
+                   ? decode_view(cluster_id_, *answer, renew_nodes(before.view->nodes, *before.rows, *answer), context.clock.now())
+                   : decode_view(cluster_id_, *answer, context.clock.now());
   if (!fresh) return fresh.error();
-  now.view = std::make_shared<const ClusterView>(std::move(*fresh));
-  return now;
+  return Known{std::make_shared<const ClusterView>(std::move(*fresh)), std::make_shared<const store::TxnResult>(std::move(*answer))};
 }
 
 Result<std::shared_ptr<const ClusterView>> ViewCache::get(const Context& context) {

@@ -53,8 +53,8 @@ class ViewCache {
  public:
   explicit ViewCache(std::string cluster_id);
 
-  // The present view. While the store has not moved this reads memory only, and while the cluster's rows are the same nothing is
-  // decoded again.
+  // The present view. While the store has not moved this reads memory only, and of the nodes only those are decoded
+  // again whose rows have changed.
   Result<std::shared_ptr<const ClusterView>> get(const Context& context);
 
   // The view that get() has returned last, which may be old. Null: there is none yet.
@@ -63,18 +63,9 @@ class ViewCache {
   const std::string& cluster_id() const { return cluster_id_; }
 
  private:
-  // What the rows of one range are known by: as long as there are as many, the newest is the same and so is the first, all are.
-  struct Mark {
-    std::size_t rows = 0;
-    store::Revision newest = 0;
-    std::string first{};
-    bool operator==(const Mark&) const = default;
-  };
-  static std::vector<Mark> marks_of(const store::TxnResult& answer);
-
   struct Known {
     std::shared_ptr<const ClusterView> view{};
-    std::vector<Mark> marks{};                 // of the rows that it was made of
+    std::shared_ptr<const store::TxnResult> rows{};   // that it was made of
   };
   Result<Known> read_all(const Context& context, const Known& before) const;
   Result<std::shared_ptr<const ClusterView>> renew(const Context& context, std::uint64_t count);

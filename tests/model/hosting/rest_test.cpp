@@ -60,7 +60,7 @@ class Resting : public Hosted {
             rows_of([&] { return delete_resource(by_, cluster_, top); })};
   }
 
-  const Context by_{store_, random_, clock_, &configured_};
+  const Context by_ = program();
   std::vector<std::string> all_;
   int made_ = 0;
 };

@@ -15,8 +15,6 @@
 
 namespace clus::model {
 
-inline constexpr char kNodeWeight[] = "NodeWeight";         // value of the key of a node
-
 bool has_quorum(Transaction& tx, const std::string& cluster_id);
 
 enum class QuorumChange { None, Lost, Regained };

@@ -10,12 +10,12 @@ namespace clus::model {
 
 std::vector<Voter> read_voters(Transaction& tx, const std::string& cluster_id) {
   std::set<std::string> weightless;  // by number
-  for (const auto& [key, record] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Node)))
-    if (record.number(kNodeWeight, 1) == 0) weightless.insert(key.substr(key.rfind('\x01') + 1));
+  for (const std::string& key : tx.find_keys(indexes::kWeightlessNodes, cluster_id, {"0"}))
+    weightless.insert(key.substr(key.rfind('\x01') + 1));
   std::vector<Voter> voters;
   for (const auto& [key, row] : tx.list(keys::run_nodes(cluster_id))) {
     const std::uint32_t number = number_at(key);
-    const std::uint32_t weight = weightless.contains(std::to_string(number)) ? 0 : 1;
+    const std::uint32_t weight = !weightless.empty() && weightless.contains(std::to_string(number)) ? 0 : 1;
     voters.push_back({number, weight, vote_in(row), state_of(row) == NodeState::Up});
   }
   return voters;
