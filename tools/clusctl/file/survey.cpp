@@ -231,8 +231,16 @@ class Survey {
     const auto state = GetClusterResourceState(opened.resource(), nullptr, nullptr, nullptr, nullptr);
     const bool rests = state == ClusterResourceOffline || state == ClusterResourceOfflinePending;
     resource.offline = (!is_wanted || (!may_start && rests)) && !same_name(name, cluster_.witness);
-    resource.owners = possible_owners(opened.resource());
+    resource.owners = owners_unless_all(opened.resource());
     return resource;
+  }
+
+  Names owners_unless_all(HRESOURCE resource) const {
+    HRESENUM list = ClusterResourceOpenEnum(resource, CLUSTER_RESOURCE_ENUM_NODES);
+    if (!list || ClusterResourceGetEnumCount(list) != cluster_.nodes.size())
+      return take_names<ClusterResourceEnum, ClusterResourceCloseEnum>(list);
+    ClusterResourceCloseEnum(list);
+    return {};
   }
 
   void read_needs(const Opened& opened, Object& resource) {
