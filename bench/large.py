@@ -99,7 +99,7 @@ def scaled(value: float, unit: str) -> str:
 
 def print_figure(text: str, measured: list[float], peer: list[float], aim: str, unit: str) -> None:
     def spread(values: list[float]) -> str:
-        return "%s (%s - %s)" % tuple(scaled(pick(values), unit) for pick in (statistics.median, min, max))
+        return f"{scaled(statistics.median(values), unit)} ({scaled(min(values), unit)} - {scaled(max(values), unit)})"
     if measured:
         ratio = f"{statistics.median(measured) / statistics.median(peer):.2f}" if any(peer) else "-"
         print("figure", text, spread(measured), spread(peer) if peer else "-", ratio, aim, sep="\t", flush=True)

@@ -34,8 +34,7 @@ auto on_target(Engine& engine, const std::string& cluster, bool must_exist, Body
 
 }  // namespace
 
-Result<std::uint32_t> add_fault(Engine& engine, const std::string& cluster,
-                                const faults::Fault& asked) {
+Result<std::uint32_t> add_fault(Engine& engine, const std::string& cluster, const faults::Fault& asked) {
   faults::Fault fault = asked;
   if (fault.kind == faults::Kind::Function) {
     if (const std::string why = objection_to_function(fault); !why.empty())
@@ -62,8 +61,7 @@ Result<std::vector<faults::Fault>> list_faults(Engine& engine, const std::string
                    [](model::Context context, const auto& target) { return model::list_faults(context, target); });
 }
 
-Status clear_faults(Engine& engine, const std::string& cluster,
-                    const std::vector<std::uint32_t>& numbers) {
+Status clear_faults(Engine& engine, const std::string& cluster, const std::vector<std::uint32_t>& numbers) {
   return on_target(engine, cluster, false, [&](model::Context context, const auto& target) {
     return model::clear_faults(context, target, numbers);
   });

@@ -90,9 +90,9 @@ const Index kResourcesByProvider{"index/provider", rows_of_expressions<kResource
 const Index kGroupsByProvider{"index/group provider", rows_of_expressions<kGroupDependencies>, provider_terms};
 
 std::span<const Index* const> rebuilt() {
-  static constexpr std::array kAll{&kWeightlessNodes, &kSetsByGroup,   &kRulesByGroup,    &kGroupsByProvider,
-                                   &kByOwner,       &kByCondition,     &kGroupsByType,
-                                   &kGroupsByClass, &kResourcesByType, &kResourcesByProvider};
+  static constexpr std::array kAll{&kWeightlessNodes, &kSetsByGroup,        &kRulesByGroup, &kGroupsByProvider,
+                                   &kByOwner,         &kByCondition,        &kGroupsByType, &kGroupsByClass,
+                                   &kResourcesByType, &kResourcesByProvider};
   return kAll;
 }
 

@@ -28,8 +28,8 @@ inline constexpr char kResourceDependencies[] = "Dependencies", kGroupDependenci
 using Terms = std::vector<std::string>;
 
 struct Index {
-  const char* name;                                  // the prefix of its entries within the cluster
-  std::string (*rows)(std::string_view cluster_id);  // returns the prefix of the rows that it indexes
+  const char* name = nullptr;                                  // the prefix of its entries within the cluster
+  std::string (*rows)(std::string_view cluster_id) = nullptr;  // returns the prefix of the rows that it indexes
   Terms (*terms)(const Record& row) = nullptr;
   bool is_counted = false;  // it also stores how many rows have each term
 

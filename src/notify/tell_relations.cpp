@@ -4,9 +4,9 @@
 #include <set>
 
 #include "base/text.hpp"
+#include "model/dependency.hpp"
 #include "model/enumerate.hpp"
 #include "model/resources/dependencies.hpp"
-#include "model/dependency.hpp"
 #include "notify/tell.hpp"
 
 namespace clus::notify {

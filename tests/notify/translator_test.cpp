@@ -14,7 +14,8 @@ constexpr Interest kAll{true, true, true};
 
 std::string whole_text(const Event& event) {
   return testing::PrintToString(std::tuple(event.change, event.type, event.flag, event.subject, event.key, event.id,
-                                           event.parent_id, event.name, event.type_name, event.buffer, event.first_name));
+                                           event.parent_id, event.name, event.type_name, event.buffer,
+                                           event.first_name));
 }
 
 class Translating : public NotifyTest {
@@ -24,7 +25,9 @@ class Translating : public NotifyTest {
     EXPECT_TRUE(model::member_up(context_, id(), "attempt", 3));
   }
 
-  Source shared() { return {store_, id(), [] { return std::nullopt; }, translators_}; }
+  Source shared() {
+    return {store_, id(), [] { return std::nullopt; }, translators_};
+  }
   std::unique_ptr<Follower> follow(Interest interest) { return *Follower::begin(shared(), interest); }
   std::unique_ptr<Follower> follow_alone() { return *Follower::begin(source(), kAll); }
   std::size_t count_translators() { return translators_->find(store_, id(), Detail::Groups).size(); }

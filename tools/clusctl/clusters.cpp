@@ -60,14 +60,15 @@ Json read_all_without_quorum(const std::string& cluster, bool with_resources) {
     Json with_list = stored_cluster(cluster, {name});
     return with_list.is_null() ? Json::array() : std::move(with_list[name]);
   };
-  return {{"cluster", Json::object({{"name", stored["name"]}, {"real", stored["real"]}})},
-          {"quorum", Json::object({{"held", false}})},
-          {"nodes", with_names_of_states<CLUSTER_NODE_STATE>(stored["nodes"])},
-          {"groups", with_names_of_states<CLUSTER_GROUP_STATE>(list("groups"))},
-          {"resources", with_resources ? with_names_of_states<CLUSTER_RESOURCE_STATE>(list("resources")) : Json::array()},
-          {"resourceTypes", list("resourceTypes")},
-          {"networks", list("networks")},
-          {"networkInterfaces", list("networkInterfaces")}};
+  return {
+      {"cluster", Json::object({{"name", stored["name"]}, {"real", stored["real"]}})},
+      {"quorum", Json::object({{"held", false}})},
+      {"nodes", with_names_of_states<CLUSTER_NODE_STATE>(stored["nodes"])},
+      {"groups", with_names_of_states<CLUSTER_GROUP_STATE>(list("groups"))},
+      {"resources", with_resources ? with_names_of_states<CLUSTER_RESOURCE_STATE>(list("resources")) : Json::array()},
+      {"resourceTypes", list("resourceTypes")},
+      {"networks", list("networks")},
+      {"networkInterfaces", list("networkInterfaces")}};
 }
 
 }  // namespace clusctl

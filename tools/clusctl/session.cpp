@@ -33,8 +33,10 @@ std::string text_of_arguments(const Json& arguments) {
   try {
     return arguments.dump();
   } catch (const Json::type_error&) {
-    throw Refusal{{kFailed, "A name or a path is not UTF-8: " +
-                                arguments.dump(-1, ' ', false, Json::error_handler_t::replace), {}}, {}};
+    throw Refusal{{kFailed,
+                   "A name or a path is not UTF-8: " + arguments.dump(-1, ' ', false, Json::error_handler_t::replace),
+                   {}},
+                  {}};
   }
 }
 
@@ -44,9 +46,10 @@ bool has_test_interface() { return test_interface().open != nullptr; }
 
 Session::Session(PCLUSAPI_TEST_NOTICE notice) : handle_(nullptr, test_interface().close) {
   if (!has_test_interface())
-    throw Refusal{{kFailed, "This command needs the library that comes with clusctl, but a different clusapi is loaded.",
-                   "Keep clusctl and its libraries in one installation."},
-                  {}};
+    throw Refusal{
+        {kFailed, "This command needs the library that comes with clusctl, but a different clusapi is loaded.",
+         "Keep clusctl and its libraries in one installation."},
+        {}};
   HCLUSTEST opened = nullptr;
   check_request(test_interface().open(CLUSAPI_TEST_VERSION, notice, nullptr, &opened));
   handle_.reset(opened);

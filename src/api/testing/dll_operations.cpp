@@ -58,7 +58,8 @@ class HostedDlls {
     store::Owners& owners = engine_.setup().owners;
     auto sole = owners.hold(kOnlySupervisor);
     if (sole.error() == Error::ObjectAlreadyExists)
-      return cause::keep(sole.error(), "Another session hosts the resource DLLs of " + engine_.config().state_dir + ".");
+      return cause::keep(sole.error(),
+                         "Another session hosts the resource DLLs of " + engine_.config().state_dir + ".");
     if (!sole) return sole.error();
     sole_ = *std::move(sole);
     offer_.supervisor = make_guid(context.clock, context.random);

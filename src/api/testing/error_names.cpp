@@ -13,9 +13,12 @@ struct NamedCode {
   char name[64];  // no pointer, which every program would have to relocate when it loads the library
 };
 
-#define KNOWN(code, ...) {static_cast<std::uint32_t>(code), #code}
-#define OF_CALL(code, ...) {static_cast<std::uint32_t>(code), #code}
-#define OF_CMDLET(code, ...) {static_cast<std::uint32_t>(code), #code}
+#define KNOWN(code, ...) \
+  { static_cast<std::uint32_t>(code), #code }
+#define OF_CALL(code, ...) \
+  { static_cast<std::uint32_t>(code), #code }
+#define OF_CMDLET(code, ...) \
+  { static_cast<std::uint32_t>(code), #code }
 constexpr NamedCode kNamedCodes[] = {
 #include "error_texts.inc"
 };

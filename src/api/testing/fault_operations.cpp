@@ -85,7 +85,8 @@ Result<faults::Fault> fault_in_arguments(Json arguments) {
   if (const Status named = resolve_name(arguments, "error", code_called); !named) return named.error();
   if (const Status named = resolve_name(arguments, "phase", phase_called); !named) return named.error();
   for (const char* member : {"error", "phase", "times"})
-    if (arguments.value(member, 1U) == 0) return refuse_argument("The argument " + quoted_name(member) + " must not be 0.");
+    if (arguments.value(member, 1U) == 0)
+      return refuse_argument("The argument " + quoted_name(member) + " must not be 0.");
   arguments.erase("number");
   faults::Fault fault = faults::fault_of_json(arguments);
   if (faults::word_of(fault.kind).empty())
@@ -116,7 +117,8 @@ Result<Json> list_stored_faults(const TestRequest& request) {
   const auto stored = faults_of_named_cluster(request);
   if (!stored) return stored.error();
   Json all = Json::array();
-  for (const faults::Fault& fault : *stored) all.push_back(faults::json_of_fault(fault, {name_of_code, name_of_call_phase}));
+  for (const faults::Fault& fault : *stored)
+    all.push_back(faults::json_of_fault(fault, {name_of_code, name_of_call_phase}));
   return all;
 }
 

@@ -29,8 +29,8 @@ Result<Operation> operation_called(std::string_view name) {
       if (each.name == name) return std::move(each);
       known.push_back(each.name);
     }
-  return cause::keep(Error::InvalidFunction, "The test interface has no operation " + quoted_name(name) + "." +
-                                                 suggestion_for(name, known));
+  return cause::keep(Error::InvalidFunction,
+                     "The test interface has no operation " + quoted_name(name) + "." + suggestion_for(name, known));
 }
 
 Result<std::string> perform_request(Session& session, const char* cluster, const char* name, const char* arguments) {
@@ -63,9 +63,9 @@ DWORD WINAPI ClusapiTestOpen(DWORD dwVersion, PCLUSAPI_TEST_NOTICE pfnNotice, PV
     if (phSession == nullptr) return Error::InvalidParameter;
     *phSession = nullptr;
     if (dwVersion == 0 || dwVersion > CLUSAPI_TEST_VERSION)
-      return cause::keep(from_win32(ERROR_NOT_SUPPORTED),
-                         "The library has the test interface up to version " + std::to_string(CLUSAPI_TEST_VERSION) +
-                             ", and not version " + std::to_string(dwVersion) + ".");
+      return cause::keep(from_win32(ERROR_NOT_SUPPORTED), "The library has the test interface up to version " +
+                                                              std::to_string(CLUSAPI_TEST_VERSION) +
+                                                              ", and not version " + std::to_string(dwVersion) + ".");
     auto engine = process().engine();
     if (!engine) return engine.error();
     const auto notify = [pfnNotice, pvContext](const std::string& text) {

@@ -70,7 +70,8 @@ ResourcesInGroups resources_by_group(Transaction& tx, const std::string& cluster
 
 // Changes each of these resources, and advances their group.
 template <class Change>
-void change_each(Hosting& hosting, const std::string& group_id, const std::set<std::string>& ids, const Change& change) {
+void change_each(Hosting& hosting, const std::string& group_id, const std::set<std::string>& ids,
+                 const Change& change) {
   auto group = hosting.load(group_id);
   if (!group) return;
   for (failover::Resource& resource : group->resources)
@@ -170,7 +171,8 @@ Status supervisor_has_left(Context context, const std::string& cluster_id, const
     cluster->remove(kSupervisor);
     tx.write(keys::cluster(cluster_id), *cluster);
     drop_calls(tx, cluster_id);
-    Hosting(tx, looking, cluster_id).raise({.kind = GroupEvent::Kind::SupervisorLeft, .types = cluster->list(kDllTypes)});
+    Hosting(tx, looking, cluster_id)
+        .raise({.kind = GroupEvent::Kind::SupervisorLeft, .types = cluster->list(kDllTypes)});
     return {};
   });
 }

@@ -71,7 +71,8 @@ static void a_session_needs_a_version_that_the_library_has_and_no_cluster(void) 
 }
 
 static void a_fault_of_a_create_is_there_before_its_cluster(void) {
-  CHECK(tells("fault add", "{\"kind\":\"call\",\"name\":\"create\",\"phase\":\"FormingCluster\",\"error\":5,\"times\":1}",
+  CHECK(tells("fault add",
+              "{\"kind\":\"call\",\"name\":\"create\",\"phase\":\"FormingCluster\",\"error\":5,\"times\":1}",
               "{\"number\":1}"));
   CHECK(tells("fault list", "", "phase FormingCluster of create fails with ERROR_ACCESS_DENIED (5)"));
   CHECK(!create() && GetLastError() == ERROR_ACCESS_DENIED);
@@ -110,8 +111,9 @@ static void a_node_goes_down_and_comes_back(HCLUSTER cluster) {
 }
 
 static void reads_trigger_no_fault_and_are_not_observed(void) {
-  CHECK(ask("fault add", "{\"kind\":\"function\",\"name\":\"OpenCluster\",\"error\":\"PROCESS_ABORTED\",\"times\":1}") ==
-        ERROR_SUCCESS);
+  CHECK(
+      ask("fault add", "{\"kind\":\"function\",\"name\":\"OpenCluster\",\"error\":\"PROCESS_ABORTED\",\"times\":1}") ==
+      ERROR_SUCCESS);
   CHECK(ask("fault clear", "{\"numbers\":[]}") == ERROR_SUCCESS);
   ClusapiObserveCalls(observe);
   CHECK(tells("cluster show", "{\"with\":[\"groups\"]}", "\"faultyFunctions\":[\"OpenCluster\"]"));

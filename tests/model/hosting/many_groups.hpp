@@ -26,8 +26,14 @@ class ManyGroups : public Hosted {
         {"resume", [](G& it, Context by) { return resume_node(by, it.cluster_, 1, DrainedGroups::ComeBack); }},
         {"down", [](G& it, Context by) { return take_nodes_down(by, it.cluster_, {1}); }},
         {"up", [](G& it, Context by) { return bring_nodes_up(by, it.cluster_, {1}); }},
-        {"shut down", [](G& it, Context by) { return take_nodes_down(by, it.cluster_, {1, 2, 3}); }},
-        {"start", [](G& it, Context by) { return bring_nodes_up(by, it.cluster_, {1, 2, 3}); }},
+        {"shut down",
+         [](G& it, Context by) {
+           return take_nodes_down(by, it.cluster_, {1, 2, 3});
+         }},
+        {"start",
+         [](G& it, Context by) {
+           return bring_nodes_up(by, it.cluster_, {1, 2, 3});
+         }},
         {"fault", [](G& it, Context by) { return it.add_health_fault(by); }},
         {"host", [](G& it, Context by) { return hand_to_dlls(by, it.cluster_, kOffer, MissingTypes::Stay); }},
         {"end host", [](G& it, Context by) { return supervisor_has_left(by, it.cluster_, kOffer.supervisor); }},

@@ -16,16 +16,16 @@ namespace clus::model {
 struct GroupEvent {
   // The numbers are stored.
   enum class Kind : std::uint32_t {
-    All = 0,              // any group may have something to do
-    Waiting = 1,          // so may those that are not online
-    NodesLost = 2,        // see failover/node_events.hpp for this and the next four
+    All = 0,        // any group may have something to do
+    Waiting = 1,    // so may those that are not online
+    NodesLost = 2,  // see failover/node_events.hpp for this and the next four
     NodesCame = 3,
     NodeDrained = 4,
     NodeResumed = 5,
     NumberReused = 6,
-    OwnerGone = 7,        // the node leaves all lists of preferred and possible owners
-    RunnerLeft = 8,       // see hosting/runners/machine.hpp
-    SupervisorLeft = 9,   // see hosting/dll_types.hpp for this and the next one
+    OwnerGone = 7,       // the node leaves all lists of preferred and possible owners
+    RunnerLeft = 8,      // see hosting/runners/machine.hpp
+    SupervisorLeft = 9,  // see hosting/dll_types.hpp for this and the next one
     RunnerChanged = 10,
   };
 
