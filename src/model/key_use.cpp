@@ -13,6 +13,7 @@ Use use_of(std::string_view key) {
   if (second == std::string_view::npos) return Use::Data;
   const std::string_view id = key.substr(first + 1, second - first - 1);
   if (key.starts_with(seq(id))) return Use::Signature;
+  if (key.starts_with(indexes(id))) return Use::Index;
   for (const std::string& prefix :
        {run_nodes(id), run_groups(id), run_resources(id), run_quorum(id), roll(id), agenda(id)}) {
     if (key.starts_with(prefix)) return Use::Running;

@@ -46,6 +46,12 @@ TEST_F(FullSite, takes_deletions_failovers_and_values_that_do_not_grow) {
   EXPECT_EQ(judged(failover_), Error::None);
 }
 
+TEST_F(FullSite, takes_the_index_rows_of_a_change_that_it_takes) {
+  const Put entry{"c/1/index/condition/not online", ""};
+  EXPECT_EQ(judged({Put{"c/1/run/group/g", "stopped"}, entry}), Error::None);
+  EXPECT_EQ(judged({Put{kValue, std::string(501, 'v')}, entry}), Error::DiskFull);
+}
+
 TEST_F(FullSite, keeps_the_last_of_its_reserve_for_small_changes_and_then_takes_only_what_frees_room) {
   const std::vector<store::Op> large_failover = {Put{"c/1/run/group/g", std::string(5'000, 'g')}};
   EXPECT_EQ(judged(large_failover), Error::None);
