@@ -11,6 +11,7 @@
 namespace clus::model {
 namespace {
 
+constexpr char kDrainedFrom[] = "drained from ";
 constexpr std::size_t kLongestTerm = 3 * kMaxObjectName;  // bytes of UTF-8; the registry functions take longer texts
 
 template <ObjectKind Kind>
@@ -113,7 +114,8 @@ const Index* by_name(ObjectKind kind) {
   return nullptr;
 }
 
-std::string drained_from(std::uint32_t node) { return "drained from " + std::to_string(node); }
+std::string drained_from(std::uint32_t node) { return kDrainedFrom + std::to_string(node); }
+std::string of_drained_groups(std::string_view cluster_id) { return kByCondition.entries(cluster_id) + kDrainedFrom; }
 std::string failed_on(std::uint32_t node) { return "failed on " + std::to_string(node); }
 
 }  // namespace indexes

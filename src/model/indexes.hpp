@@ -47,6 +47,7 @@ extern const Index kByCondition;  // these terms:
 inline constexpr char kNotOnline[] = "not online", kAway[] = "away";
 std::string drained_from(std::uint32_t node);
 std::string failed_on(std::uint32_t node);
+std::string of_drained_groups(std::string_view cluster_id);  // the prefix of the entries of drained_from()
 
 // Keys of objects.
 extern const Index kWeightlessNodes;  // "0"

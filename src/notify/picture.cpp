@@ -23,7 +23,9 @@ std::vector<store::Range> rows_of_objects(const std::string& cluster_id, Detail 
     if (detail == Detail::Groups || !is_of_groups(kind.type))
       ranges.push_back(store::below(keys::reg_objects(cluster_id, kind.stored_as)));
   if (detail != Detail::Nodes) ranges.push_back(store::below(keys::run_groups(cluster_id)));
+  if (detail == Detail::Drains) ranges.push_back(store::below(model::indexes::of_drained_groups(cluster_id)));
   if (detail != Detail::Groups) return ranges;
+  ranges.push_back(store::below(keys::indexes(cluster_id)));
   ranges.push_back(store::below(keys::run_resources(cluster_id)));
   for (const char* path : {model::kResourceDependencies, model::kGroupDependencies}) {
     ranges.push_back({keys::reg(cluster_id, path)});
