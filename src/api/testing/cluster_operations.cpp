@@ -130,10 +130,11 @@ Result<Json> copy_to_folder(const TestRequest& request) {
 Result<Json> tell_revision(const TestRequest& request) {
   Session& session = request.session;
   store::Store& store = request.engine().model().store;
-  if (const auto count = store.change_count(); std::exchange(session.change_count, count) != count) {
+  if (const auto count = store.change_count(); session.change_count != count) {
     const auto newest = store.catch_up();
     if (!newest) return newest.error();
     session.revision = *newest;
+    session.change_count = count;
   }
   return Json::object({{"revision", session.revision}});
 }
