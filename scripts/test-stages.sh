@@ -71,7 +71,7 @@ affected_by() {
 # Two stages part the tests of one preset between them by such a pattern: one takes what matches, the other the rest.
 wine_first='^(.*exports_test|function_test_.*|not_implemented_test|(api|resutils)_tests|c_caller_.*|test_interface_.*|old_caller_test|left_open_test'
 wine_first+='|trace_test|preload\..*|lifecycle_tests|samples\..*|programs\..*)$'
-asan_first='^(api_tests|state_folder_tests|store_tests|store_copy_tests|fuzz\..*|stress\..*)$'
+asan_first='^(api_tests|state_folder_tests|store_tests|fuzz\..*|stress\..*)$'
 simulators='^sim\.' long_site='^(site\.|store_etcd_|net_etcd_)' old_library='^old_version' consumers='^consumers\.'
 etcd_update='^site\.etcd_update$'  # takes two versions of etcd
 
@@ -90,7 +90,7 @@ stage_wine() {
 }
 
 stage_asan() {
-  build asan api_tests state_folder_tests store_tests store_copy_tests fuzz api_stress && run_tests asan -R "$asan_first"
+  build asan api_tests state_folder_tests store_tests fuzz api_stress && run_tests asan -R "$asan_first"
 }
 
 stage_powershell() {
