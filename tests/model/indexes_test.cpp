@@ -283,6 +283,7 @@ TEST_F(AmongManySets, every_index_equals_a_scan_after_random_changes_by_any_writ
         [&] {
           values.set_list("Groups", {one, other}), write("AffinityRules\\" + rule);
         },
+        [&] { values.set_number(kNodeWeight, word == "W0" ? 1 : 0), write("Nodes\\" + std::to_string(node)); },
         [&] { values.set_number("IsGlobal", node % 2), write("GroupSets\\" + set); },
         [&] {
           values.set_list("AntiAffinityClassNames", {word, word}), write("Groups\\" + one);
