@@ -75,14 +75,15 @@ class LostMachines(ObservedCluster):
         self.assertRegex(" ".join(self.new_losses()), f"^{machine} rebooted$" if seconds < 3 else machine)
 
     def test_the_keeper_is_asked_for_the_time_without_new_connections(self):
-        def accepted():
-            names, counts = (line.split() for line in self.on(self.keeper, "grep ^Tcp: /proc/net/snmp").splitlines())
-            return int(counts[names.index("PassiveOpens")])
+        # Only the daemons' port counts: the members of etcd probe each other over new connections every four seconds.
+        def connections():  # a closed one is still listed for a minute, on one of its two machines
+            lines = (line.split() for machine in self.MACHINES for line in self.on(machine, "ss -Htan").splitlines())
+            return {frozenset(ends[3:5]) for ends in lines if any(end.endswith(":3343") for end in ends[3:5])}
 
         def has_a_quiet_while():
-            before = accepted()
+            before = connections()
             time.sleep(2)
-            return accepted() == before
+            return len(before) > len(self.MACHINES) and connections() <= before
         soon(has_a_quiet_while)
 
     def test_delays_go_by_one_clock_also_after_the_keeper_is_killed(self):
