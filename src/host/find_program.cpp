@@ -2,16 +2,17 @@
 #include <windows.h>
 
 #include "base/windows_path.hpp"
-#else
-#include <unistd.h>
 #endif
 
 #include <sys/stat.h>
 
 #include <cstdio>
 #include <cstdlib>
+#include <vector>
 
 #include "base/cause.hpp"
+#include "base/own_folders.hpp"
+#include "base/process_identity.hpp"
 #include "base/text.hpp"
 #include "host/host.hpp"
 
@@ -24,18 +25,15 @@ constexpr Error kNoLibrary = from_win32(193);  // ERROR_BAD_EXE_FORMAT
 
 constexpr char kProgramFile[] = "clushost.exe";
 
-std::string narrow(const wchar_t* text) { return to_utf8(reinterpret_cast<const char16_t*>(text)).value_or(""); }
-
-std::string own_path() {
-  std::wstring path(32'768, 0);
-  GetModuleFileNameW(nullptr, path.data(), static_cast<DWORD>(path.size()));
-  return narrow(path.c_str());
-}
-
+// The C runtime has a copy of the environment, which misses what .NET and Python set.
 std::string named_program() {
-  const wchar_t* const name = _wgetenv(L"CLUSAPI_HOST");
-  return name ? narrow(name) : "";
+  std::u16string name(32'768, 0);
+  name.resize(
+      GetEnvironmentVariableW(L"CLUSAPI_HOST", reinterpret_cast<wchar_t*>(name.data()), static_cast<DWORD>(name.size())));
+  return to_utf8(name).value_or("");
 }
+
+std::vector<std::string> folders_of_programs() { return {program_folder(), library_folder()}; }
 
 std::FILE* open_plain_file(const std::string& path) { return _wfopen(long_path(path).c_str(), L"rb"); }
 
@@ -43,9 +41,8 @@ std::FILE* open_plain_file(const std::string& path) { return _wfopen(long_path(p
 
 constexpr char kProgramFile[] = "clushost";
 
-std::string own_path() {
-  char path[4096] = {};
-  return readlink("/proc/self/exe", path, sizeof path - 1) > 0 ? path : "";
+std::vector<std::string> folders_of_programs() {
+  return {program_folder(), library_folder(), library_folder() + CLUS_BIN_FROM_LIB "/"};
 }
 
 std::string named_program() {
@@ -70,7 +67,7 @@ std::optional<std::string> head_of(const std::string& path) {
   return head;
 }
 
-// Returns the folder of the host for a library, as seen from that of this program.
+// Returns the folder of the host for a library, as seen from a folder of programs.
 Result<std::string> folder_for(const std::string& shown, const std::string& head) {
   const bool is_elf = head.starts_with("\177ELF"), is_dll = head.starts_with("MZ");
 #if defined(_WIN32)
@@ -94,6 +91,7 @@ Result<std::string> folder_for(const std::string& shown, const std::string& head
 }  // namespace
 
 Result<std::string> find_program(const std::string& file) {
+  const ProcessIdentity identity;
   const auto head = head_of(file);
   if (!head)
     return cause::keep(Error::FileNotFound,
@@ -102,11 +100,14 @@ Result<std::string> find_program(const std::string& file) {
   if (!folder) return folder.error();
   std::string program = named_program();
   program.erase(program.find_last_not_of("\r\n") + 1);
+  std::vector<std::string> candidates{program};
   if (program.empty()) {
-    const std::string own = own_path();
-    program = own.substr(0, own.find_last_of("/\\") + 1) + *folder + kProgramFile;
+    candidates = folders_of_programs();
+    for (std::string& each : candidates) each += *folder + kProgramFile;
+    program = candidates.front();
   }
-  if (head_of(program)) return program;
+  for (const std::string& each : candidates)
+    if (head_of(each)) return each;
   return cause::keep(Error::FileNotFound, "The host for " + printable(file) + " is missing: " + printable(program) +
                                               ". Install the whole package, or let CLUSAPI_HOST name " + kProgramFile +
                                               (folder->empty() ? "." : " of the DLL's bitness."));

@@ -38,9 +38,10 @@
 
 namespace clus::host {
 
-// Returns the path of the host program for this file. That is `clushost` beside the running program. For a DLL
-// of the other bitness it is the one in ..\..\x86\bin or ..\..\x64\bin, as in the .zip. The variable CLUSAPI_HOST names
-// another one. Fails, with a cause, if the file is missing, is no library for this system, or has no host.
+// Returns the path of the host program for this file. That is `clushost` beside the running program, beside the library,
+// or in the bin folder of the library's installation. For a DLL of the other bitness it is the one in ..\..\x86\bin or
+// ..\..\x64\bin, as in the .zip. The variable CLUSAPI_HOST names another one. Fails, with a cause, if the file is
+// missing, is no library for this system, or has no host.
 Result<std::string> find_program(const std::string& file);
 
 struct Launch {

@@ -258,6 +258,17 @@ class Unhosted(Folder):
                                                   "resource", "list"])), r"fail +Failed.*\n *rest +Online")
             self.assertEqual(self.diary("rest")[:3], ["A Open", "A INITIALIZE", "A Online"])
 
+    def test_a_program_in_another_folder_finds_the_host_beside_the_library(self):
+        session = ctypes.c_void_p()
+        self.assertEqual(api.ClusapiTestOpen(1, None, None, ctypes.byref(session)), 0)
+        self.addCleanup(api.ClusapiTestClose, session)
+        types = json.dumps({"types": [{"type": "Diary", "file": MAPPING[6:]}]}).encode()
+        self.assertEqual(api.ClusapiTestRequest(session, None, b"dll host", types, None), 0)
+        self.assertEqual(api.ClusapiTestRequest(session, None, b"dll register", None, None), 0)
+        self.add("R")
+        self.ctl("resource online R --wait")
+        self.assertIn("N1 Online", self.diary("R"))
+
     def test_a_wrong_mapping_is_refused_before_the_command_runs(self):
         for mappings, status, words in ((["Diary"], 64, "TYPE=FILE"), (["Diary=nowhere.so"], 1, "nowhere.so"),
                                         ([f"Diary={__file__}"], 1, "no shared library"), ([MAPPING] * 2, 64, "twice"),

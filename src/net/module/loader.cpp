@@ -3,12 +3,14 @@
 #include <atomic>
 
 #include "base/cause.hpp"
+#include "base/own_folders.hpp"
 #include "base/process_identity.hpp"
 
 #if defined(_WIN32)
 #include <windows.h>
 
 #include "base/file_retry_windows.hpp"
+#include "base/windows_path.hpp"
 #else
 #include <dlfcn.h>
 #endif
@@ -23,12 +25,7 @@ constinit std::atomic<OpenChannel*> g_entry{nullptr};
 constexpr char kModule[] = "clusapi-net.dll";
 
 OpenChannel* load_module(std::string& why_not) {
-  HMODULE own = nullptr;
-  GetModuleHandleExW(GET_MODULE_HANDLE_EX_FLAG_FROM_ADDRESS | GET_MODULE_HANDLE_EX_FLAG_UNCHANGED_REFCOUNT,
-                     reinterpret_cast<LPCWSTR>(&g_entry), &own);
-  std::wstring path(32'768, L'\0');
-  path.resize(GetModuleFileNameW(own, path.data(), static_cast<DWORD>(path.size())));
-  path.erase(path.find_last_of(L"\\/") + 1).append(kModule, kModule + sizeof kModule - 1);
+  const std::wstring path = to_wide(library_folder() + kModule);
   HMODULE loaded = nullptr;
   access_file(path, [&] {
     loaded = LoadLibraryExW(path.c_str(), nullptr, LOAD_WITH_ALTERED_SEARCH_PATH);
@@ -44,9 +41,7 @@ OpenChannel* load_module(std::string& why_not) {
 constexpr char kModule[] = "libclusapi-net.so";
 
 OpenChannel* load_module(std::string& why_not) {
-  Dl_info own{};
-  std::string path = ::dladdr(kModule, &own) != 0 ? own.dli_fname : "";
-  path.erase(path.rfind('/') + 1).append(kModule);
+  const std::string path = library_folder() + kModule;
   void* loaded = ::dlopen(path.c_str(), RTLD_NOW | RTLD_LOCAL);
   if (loaded == nullptr) {
     why_not = ::dlerror();
