@@ -1,6 +1,9 @@
 #include <windows.h>
 
 #include <cstdio>
+#include <new>
+#include <utility>
+#include <vector>
 
 #include "base/cause.hpp"
 #include "base/text.hpp"
@@ -64,19 +67,45 @@ struct Heirloom {
   HANDLE handle = nullptr;
 };
 
+// Names the handles that a child inherits. It would otherwise get all of the application's, and keep its pipes open.
+class HandleList {
+ public:
+  explicit HandleList(std::vector<HANDLE> handles) : handles_(std::move(handles)) {
+    std::erase(handles_, nullptr);
+    SIZE_T size = 0;
+    InitializeProcThreadAttributeList(nullptr, 1, 0, &size);
+    bytes_.resize(size);
+    if (!InitializeProcThreadAttributeList(get(), 1, 0, &size)) throw std::bad_alloc();
+    UpdateProcThreadAttribute(get(), 0, PROC_THREAD_ATTRIBUTE_HANDLE_LIST, handles_.data(),
+                              handles_.size() * sizeof(HANDLE), nullptr, nullptr);
+  }
+  HandleList(const HandleList&) = delete;
+  HandleList& operator=(const HandleList&) = delete;
+  ~HandleList() { DeleteProcThreadAttributeList(get()); }
+
+  LPPROC_THREAD_ATTRIBUTE_LIST get() { return reinterpret_cast<LPPROC_THREAD_ATTRIBUTE_LIST>(bytes_.data()); }
+
+ private:
+  std::vector<HANDLE> handles_;
+  std::vector<char> bytes_;
+};
+
 }  // namespace
 
 Result<std::unique_ptr<Process>> start_process(const std::string& program, std::intptr_t channel) {
   const Heirloom pipe(reinterpret_cast<HANDLE>(channel)), output(GetStdHandle(STD_ERROR_HANDLE));
   const std::wstring path = to_wide(program);
   std::wstring line = L"\"" + path + L"\" --channel " + std::to_wstring(reinterpret_cast<std::intptr_t>(pipe.handle));
-  STARTUPINFOW how{};
-  how.cb = sizeof how;
-  how.dwFlags = STARTF_USESTDHANDLES;
-  how.hStdOutput = how.hStdError = output.handle;
+  HandleList inherited({pipe.handle, output.handle});
+  STARTUPINFOEXW how{};
+  how.StartupInfo.cb = sizeof how;
+  how.StartupInfo.dwFlags = STARTF_USESTDHANDLES;
+  how.StartupInfo.hStdOutput = how.StartupInfo.hStdError = output.handle;
+  how.lpAttributeList = inherited.get();
   PROCESS_INFORMATION started{};
-  if (!CreateProcessW(path.c_str(), line.data(), nullptr, nullptr, TRUE, CREATE_NEW_PROCESS_GROUP, nullptr, nullptr,
-                      &how, &started)) {
+  if (!CreateProcessW(path.c_str(), line.data(), nullptr, nullptr, TRUE,
+                      CREATE_NEW_PROCESS_GROUP | EXTENDED_STARTUPINFO_PRESENT, nullptr, nullptr, &how.StartupInfo,
+                      &started)) {
     const DWORD error = GetLastError();
     return cause::keep(from_win32(error),
                        "The host " + printable(program) + " cannot be started: error " + std::to_string(error) + ".");

@@ -277,6 +277,19 @@ TEST(Host, SaysWhyAFileIsNoResourceDll) {
   EXPECT_EQ(Host::start(launch, {}).error(), Error::FileNotFound);
 }
 
+#if defined(_WIN32)
+TEST(Host, InheritsNoHandleOfTheApplication) {
+  SECURITY_ATTRIBUTES inheritable{sizeof inheritable, nullptr, TRUE};
+  HANDLE reader = nullptr, writer = nullptr;
+  ASSERT_TRUE(CreatePipe(&reader, &writer, &inheritable, 0));
+  Hosting hosting;
+  hosting.succeed({"Open"});
+  CloseHandle(writer);
+  EXPECT_FALSE(PeekNamedPipe(reader, nullptr, 0, nullptr, nullptr, nullptr)) << "the host keeps the pipe open";
+  CloseHandle(reader);
+}
+#endif
+
 TEST(Host, DoesWithoutEntriesThatItCanSpare) {
   Hosting unchecked("Startup=no_checks");
   unchecked.succeed({"Open", "Online", "IsAlive"});
