@@ -140,6 +140,7 @@ if(MINGW AND CMAKE_CROSSCOMPILING)
   # One of its programs also runs without clang-cl, in the stages wine and x86.
   add_executable(throwing_callbacks msvc/programs/throwing_callbacks.cpp)
   target_link_libraries(throwing_callbacks PRIVATE resutils clus_options)
+  add_dependencies(throwing_callbacks clushost)
   add_test(NAME c_caller_throws.clean COMMAND ${CMAKE_COMMAND} -E rm -rf throws_state)
   add_test(NAME c_caller_throws COMMAND throwing_callbacks)
   set_tests_properties(c_caller_throws.clean PROPERTIES FIXTURES_SETUP throws_state)

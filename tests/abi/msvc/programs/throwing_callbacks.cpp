@@ -2,6 +2,7 @@
 // Compiled by MinGW, it raises the structured exception that a throw of Visual C++ would raise.
 #include <clusapi.h>
 #include <clusapi/observer.h>
+#include <clusapi/testing.h>
 #include <resapi.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -135,6 +136,28 @@ void enumerations() {
   destroy(cluster);
 }
 
+// The library is hosted as if it were a resource DLL. So the resource fails, and a thread of the library tells of it.
+void test_notice() {
+  char file[MAX_PATH], types[2 * MAX_PATH];
+  CHECK(GetModuleFileNameA(GetModuleHandleA("clusapi.dll"), file, MAX_PATH) != 0);
+  for (char& each : file) each = each == '\\' ? '/' : each;
+  snprintf(types, sizeof types, R"({"types":[{"type":"Broken","file":"%s"}]})", file);
+  const HCLUSTER cluster = create();
+  HCLUSTEST session = nullptr;
+  CHECK(ClusapiTestOpen(CLUSAPI_TEST_VERSION, thrower, nullptr, &session) == ERROR_SUCCESS);
+  CHECK(ClusapiTestRequest(session, nullptr, "dll host", types, nullptr) == ERROR_SUCCESS);
+  CHECK(ClusapiTestRequest(session, nullptr, "dll register", nullptr, nullptr) == ERROR_SUCCESS);
+  const HGROUP group = CreateClusterGroup(cluster, L"G");
+  const HRESOURCE resource = CreateClusterResource(group, L"R", L"Broken", 0);
+  CHECK(OnlineClusterResource(resource) == ERROR_IO_PENDING);
+  while (GetClusterResourceState(resource, nullptr, nullptr, nullptr, nullptr) != ClusterResourceFailed) Sleep(10);
+  CHECK(ClusapiTestClose(session) == ERROR_SUCCESS);
+  CHECK(DestroyClusterGroup(group) == ERROR_SUCCESS);
+  CloseClusterResource(resource);
+  CloseClusterGroup(group);
+  destroy(cluster);
+}
+
 #if defined(_MSC_VER)
 template <class... Parameters>
 BOOL WINAPI rethrower(Parameters...) {
@@ -173,6 +196,7 @@ constexpr struct {
     {"reason_handler", reason_handler},
     {"observer", observer},
     {"enumerations", enumerations},
+    {"test_notice", test_notice},
 #if defined(_MSC_VER)
     {"rethrow", rethrow},
 #endif
