@@ -52,7 +52,8 @@ jobs:
       - name: Build
         run: |
           scripts/install-dependencies package
-          scripts/build mingw64 installed api_tests resutils_tests throwing_callbacks windows_access_tests preload_tests
+          scripts/build mingw64 installed api_tests resutils_tests throwing_callbacks windows_access_tests preload_tests \
+            test_interface_test
           scripts/build mingw32 installed throwing_callbacks preload_tests
           cmake --install build/mingw64 --prefix "$PWD/stage/x64"
           cmake --install build/mingw32 --prefix "$PWD/stage/x86"
@@ -85,6 +86,9 @@ jobs:
       - name: API
         if: ${{ !cancelled() }}
         run: build/mingw64/bin/api_tests.exe
+      - name: Test interface
+        if: ${{ !cancelled() }}
+        run: build/mingw64/bin/test_interface_test.exe
       - name: resutils
         if: ${{ !cancelled() }}
         run: build/mingw64/bin/resutils_tests.exe

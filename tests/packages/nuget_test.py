@@ -70,6 +70,18 @@ class NuGet(Consumer):
         self.dotnet("build", self.xunit_project(), "-p:RuntimeIdentifier=win-x64", "-p:SelfContained=true")
         self.assertIn("Total: 7, Errors: 0, Failed: 0, Skipped: 0", self.call(WINE, "out/Failover.exe", "-noColor"))
 
+    def test_dotnet_test_runs_behind_clusctl_run(self):
+        project = self.folder / "plain/plain.csproj"
+        shutil.copytree(Path(__file__).parent / "dotnet/plain", project.parent)
+        shutil.copy(ROOT / "examples/xunit/Failover.csproj", project)
+        cache = self.call("bash", "-c", '. scripts/versions && echo "$clusapi_cache/nuget"', cwd=ROOT).strip()
+        self.call("dotnet", "build", project, "--disable-build-servers", NUGET_PACKAGES=cache)
+        command = ["dotnet", "test", project, "--no-build"]
+        self.assertIn("DllNotFoundException", self.call(*command, status=1, NUGET_PACKAGES=cache))
+        clusctl = next(self.unpack("*.tar.gz").glob("**/bin/clusctl"))
+        said = self.call(clusctl, "run", "--node", "N1,N2", "--", *command, NUGET_PACKAGES=cache)
+        self.assertRegex(said, r"Failed: +0, Passed: +1,")
+
     def test_net_framework_gets_the_binaries_of_its_bitness(self):
         project = self.framework_project()
         for target, processor in (("AnyCPU", "x64"), ("x86", "x86")):

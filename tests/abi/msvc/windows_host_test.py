@@ -48,7 +48,7 @@ class WindowsHost(unittest.TestCase):
             commands = self.configure(f"--toolchain={ROOT}/cmake/toolchains/x86_64-w64-mingw32.cmake",
                                       "-DCLUSAPI_TESTS=OFF")
             batches = [each for each in commands
-                       if re.search(r"/clus_(api|resutils|model\w*|engine)\.dir/", each["file"])]
+                       if re.search(r"/clus_(api|resutils|model\w*|engine|catalog|supervisor|host)\.dir/", each["file"])]
             self.assertGreater(len(batches), 10)
             for each in batches:
                 words = shlex.split(each["command"])
