@@ -467,7 +467,7 @@ Status Transaction::repeat(Context context, const std::vector<std::string>& scop
   if (context.whole) return context.whole->run_part(scopes, body, foreseen);
   const bool replicated = context.store.is_replicated();
   bool caught_up = !replicated || purpose == Purpose::Read;   // a later run reads a state that was the newest during this call
-  bool has_room = true;   // for indexes: a change that frees space must work in a store that is full
+  bool has_room = true;   // for indexes: a full store, or a released daemon that counts them as data, may refuse them
   Turn turn(context.store, context.random, scopes);
   for (int runs = 0; runs < kMaxRuns; ++runs) {
     if (replicated && purpose == Purpose::Change) {
@@ -487,7 +487,8 @@ Status Transaction::repeat(Context context, const std::vector<std::string>& scop
     if (!commits && std::exchange(caught_up, true)) return result;   // all that was read was true at once, by look_up()
     if (commits && !turn.ticket().empty()) transaction.erase(turn.ticket());
     const auto outcome = commits ? transaction.commit() : transaction.confirm_with_origin();
-    if (outcome.error() == Error::DiskFull && !transaction.index_ops_.empty()) {
+    const bool is_too_much = outcome.error() == Error::DiskFull || outcome.error() == Error::NoSystemResources;
+    if (is_too_much && !transaction.index_ops_.empty()) {
       cause::forget();
       has_room = false;
       continue;

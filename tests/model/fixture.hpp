@@ -61,7 +61,7 @@ class WatchedStore final : public store::Store {
     if (commits == lost_before) return Error::OutcomeUnknown;
     if (commits == refused) {
       if (!has_room_without_indexes && std::ranges::any_of(txn.then, changes_index)) ++refused;   // it is tried again without them
-      return Error::DiskFull;
+      return refusal;
     }
     auto answer = inner_.txn(txn);
     if (commits == lost_after) {
@@ -88,6 +88,7 @@ class WatchedStore final : public store::Store {
   std::size_t rows_read = 0;                                  // outside of transactions
   std::size_t rows_in_transactions = 0;                       // read by those that write nothing
   unsigned lost_before = 0, lost_after = 0, refused = 0;      // which commit, from 1: its answer is lost, not or already applied
+  Error refusal = Error::DiskFull;
   bool has_room_without_indexes = false;
   unsigned busy_reads = 0;                                    // so many of the next reads and watches outside of a transaction fail
   std::function<void()> before_commit, after_loss;

@@ -171,6 +171,15 @@ TEST_F(Indexes, give_way_in_a_store_that_has_no_room_for_them) {
   EXPECT_TRUE(expect_as_scanned());
 }
 
+TEST_F(Indexes, give_way_when_a_daemon_finds_the_change_too_large_with_them) {
+  store_.refused = store_.commits + 1;
+  store_.refusal = Error::NoSystemResources;
+  store_.has_room_without_indexes = true;
+  within(context_, [&](Transaction& tx) { put(tx, 1, 2); });
+  EXPECT_TRUE(read(keys::run_group(id_, "g1")));
+  EXPECT_FALSE(expect_as_scanned());
+}
+
 TEST_F(Indexes, do_not_hide_a_damaged_row_nor_keep_it_from_being_replaced) {
   within(context_, [&](Transaction& tx) { put(tx, 1, 7); });
   ASSERT_TRUE(inner().txn({.then = {store::Put{keys::run_group(id_, "g1"), "damaged"}}}));
