@@ -73,7 +73,8 @@ std::optional<Follower::Start> Follower::join(const Source& source, Interest int
   if (!start.translator) return std::nullopt;
   start.translator->widen(interest);
   const auto root = read_root(source);
-  const auto batches = root ? batches_after(source, start.position) : std::nullopt;
+  if (!root || root->revision < start.position) return std::nullopt;  // the state has been replaced by an older one
+  const auto batches = batches_after(source, start.position);
   if (!batches) return std::nullopt;
   for (const store::Batch& batch : *batches) {
     const auto step = start.translator->step_of(batch, start.position, {}, true);
