@@ -25,6 +25,7 @@ Path = Union[str, "os.PathLike[str]"]
 Names = Union[str, Sequence[str]]
 
 _TEST_VERSION = 1  # CLUSAPI_TEST_VERSION
+_OTHER_FOLDER = "the library uses another state folder while a handle from before is open; close it first"
 
 # What clusctl says becomes an exception, and a trace is to show the code under test.
 _QUIET = {"CLUSAPI_LOG": "", "CLUSAPI_TRACE": ""}
@@ -114,6 +115,7 @@ class Cluster:
                 self.ctl("apply", "--", os.fspath(file))
             elif nodes:
                 self.ctl("cluster", "create", *_options(node=nodes, ip=addresses), "--", self.name)
+            self._require_own_folder()
             if file or nodes:
                 self._open()
         except BaseException:
@@ -134,14 +136,20 @@ class Cluster:
         except ValueError:  # clusctl 0.1.0 lacks the option
             self.ctl("run", "--", self._clusctl, "--version")
 
+    def _require_own_folder(self) -> None:
+        """Libraries up to 0.1.0 cannot tell their folder; `_open` notices a wrong one by the ID of a group."""
+        if hasattr(self.api, "ClusapiTestOpen"):
+            used = self.request("store folder")["folder"]
+            if not (os.path.exists(used) and self.folder.samefile(used)):
+                raise RuntimeError(_OTHER_FOLDER)
+
     def _open(self) -> None:
         shown = self.json("show")
         self.name = shown["cluster"]["name"]
         self.handle = self.api.OpenCluster(self.name)
         group = self.handle and self.api.OpenClusterGroup(self.handle, shown["groups"][0]["id"])
         if not group:
-            raise RuntimeError("the library uses another state folder while a handle from before is open; "
-                               "close it first") from self.api.error()
+            raise RuntimeError(_OTHER_FOLDER) from self.api.error()
         self.api.CloseClusterGroup(group)
 
     def close(self) -> None:

@@ -37,8 +37,9 @@ class Isolation(unittest.TestCase):
         api = clusapi.load()
         with tempfile.TemporaryDirectory() as folder, unittest.mock.patch.dict(os.environ, CLUSAPI_STATE_DIR=folder):
             other = api.CreateCluster(clusapi.CREATE_CLUSTER_CONFIG.of("C1", ["N1"]), None, None)
-            with self.assertRaisesRegex(RuntimeError, "a handle from before"):
-                Cluster()
+            for nodes in (["N1"], []):
+                with self.assertRaisesRegex(RuntimeError, "a handle from before"):
+                    Cluster(nodes)
             self.assertTrue(api.CloseCluster(other))
 
     def test_second_cluster_is_refused(self):

@@ -127,6 +127,11 @@ Result<Json> copy_to_folder(const TestRequest& request) {
 }
 
 // A site is asked only after its local replica has changed.
+Result<Json> tell_folder(const TestRequest& request) {
+  const config::Config& config = request.engine().config();
+  return Json::object({{"folder", config.engine == config::Engine::Embedded ? config.state_dir : ""}});
+}
+
 Result<Json> tell_revision(const TestRequest& request) {
   Session& session = request.session;
   store::Store& store = request.engine().model().store;
@@ -157,6 +162,7 @@ Operations cluster_operations() {
   return {{"cluster list", {}, list_all_clusters},
           {"cluster show", {{"with", Type::Texts}, {"id", Type::Text}, {"advance", Type::Flag}}, show_cluster},
           {"cluster copy", {{"folder", Type::Text, true}}, copy_to_folder},
+          {"store folder", {}, tell_folder},
           {"store revision", {}, tell_revision},
           {"scenario begin", {}, begin_scenario},
           {"scenario check", {{"since", Type::Revision}}, check_scenario}};

@@ -96,11 +96,13 @@ void rehearse_changes(const Object& wanted) {
   const Rehearsal rehearsal;
   source->request("cluster copy", wanted.name, {{"folder", rehearsal.folder()}});
   source.reset();
+  rehearsal.require_in_effect();
   Performance(open_cluster(wanted.name).get(), wanted, {.is_rehearsal = true}).run();
 }
 
 void rehearse_create(const Object& file) {
   const Rehearsal rehearsal;
+  rehearsal.require_in_effect();
   create(file, {.is_rehearsal = true});
 }
 

@@ -1,7 +1,9 @@
 #include "rehearsal.hpp"
 
 #include <cstdlib>
+#include <filesystem>
 
+#include "../session.hpp"
 #include "../text.hpp"
 
 namespace clusctl::file {
@@ -46,6 +48,13 @@ auto variables_as_they_are() {
 Rehearsal::Rehearsal() : variables_(variables_as_they_are()) {
   for (const char* name : {"CLUSAPI_CONFIG", "CLUSAPI_LOG"}) put_variable(name, std::nullopt);
   put_variable("CLUSAPI_INSTANT", "1");
+}
+
+void Rehearsal::require_in_effect() const {
+  const auto path_of = [](const std::string& utf8) { return std::u8string(utf8.begin(), utf8.end()); };
+  std::error_code unknown;
+  if (!std::filesystem::equivalent(path_of(Session().request("store folder").at("folder")), path_of(folder()), unknown))
+    throw Failure{kFailed, "The file cannot be tried on a copy, because the library keeps its state open.", {}};
 }
 
 Rehearsal::~Rehearsal() {

@@ -21,6 +21,9 @@ class Rehearsal {
 
   std::string folder() const { return folder_.path(); }
 
+  // Throws if the library still uses the real state.
+  void require_in_effect() const;
+
  private:
   std::vector<std::pair<const char*, std::optional<std::string>>> variables_;  // as they were
   OwnStateFolder folder_;
