@@ -36,6 +36,9 @@ class VisualCpp(WineTest):
     def test_enumerations_of_resutils_close_their_handles(self):
         self.play("enumerations")
 
+    def test_notice_of_the_test_interface_does_not_end_the_supervisor(self):
+        self.play("test_notice")
+
     def test_rethrown_object_stays_with_the_catch_block_of_the_caller(self):
         self.play("rethrow")
 

@@ -8,5 +8,5 @@ public class PlainTests
     static extern nint OpenCluster(string name);
 
     [Fact]
-    public void TheLocalClusterOpens() => Assert.NotEqual(0, OpenCluster(""));
+    public void TheLocalClusterOpens() => Assert.NotEqual(0, OpenCluster(null));
 }
