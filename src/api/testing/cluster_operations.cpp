@@ -126,12 +126,12 @@ Result<Json> copy_to_folder(const TestRequest& request) {
   return empty_reply(model::copy_cluster(source.store, *id, {*target->store, source.random, source.clock}));
 }
 
-// A site is asked only after its local replica has changed.
 Result<Json> tell_folder(const TestRequest& request) {
   const config::Config& config = request.engine().config();
   return Json::object({{"folder", config.engine == config::Engine::Embedded ? config.state_dir : ""}});
 }
 
+// A site is asked only after its local replica has changed.
 Result<Json> tell_revision(const TestRequest& request) {
   Session& session = request.session;
   store::Store& store = request.engine().model().store;
