@@ -83,5 +83,5 @@ clus_model_room(properties
   USES clus_model_registry clus_property_list)
 
 clus_layer(model
-  SOURCES access.cpp copy.cpp describe.cpp enumerate.cpp enumerate_objects.cpp history.cpp rename.cpp
+  SOURCES access.cpp copy.cpp describe.cpp enumerate.cpp enumerate_objects.cpp group_settings.cpp history.cpp rename.cpp
   USES clus_model_cluster clus_model_faults clus_model_properties clus_model_resources)

@@ -85,6 +85,12 @@ std::vector<std::string> reg_subtree(std::string_view cluster_id, std::string_vi
   return prefixes;
 }
 
+std::string reg_below_objects(std::string_view cluster_id, ObjectKind kind) {
+  std::string prefix = reg_objects(cluster_id, kind);
+  prefix.back() = '\\';
+  return prefix;
+}
+
 std::string reg_value(std::string_view cluster_id, std::string_view path, std::string_view value) {
   return within(cluster_id, "val/", fold_case(path), "\x01", fold_case(value));
 }

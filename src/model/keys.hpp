@@ -94,6 +94,7 @@ std::string address_blocks(std::string_view cluster_id);
 std::string reg(std::string_view cluster_id, std::string_view path);
 std::string reg_object(std::string_view cluster_id, ObjectKind kind, std::string_view id);
 std::string reg_objects(std::string_view cluster_id, ObjectKind kind);   // prefix of the records of all of that kind
+std::string reg_below_objects(std::string_view cluster_id, ObjectKind kind);   // prefix of all keys below those
 std::string reg_group(std::string_view cluster_id, const std::string& group_id);
 std::string reg_resource(std::string_view cluster_id, const std::string& resource_id);
 std::string reg_parameters(std::string_view cluster_id, const std::string& resource_id);   // of a resource

@@ -48,6 +48,7 @@ using Operations = std::vector<Operation>;
 Operations cluster_operations();
 Operations dll_operations();
 Operations fault_operations();
+Operations group_operations();
 Operations layout_operations();
 
 // Returns the reply of an operation that has nothing to tell.

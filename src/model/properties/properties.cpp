@@ -77,13 +77,16 @@ ListedProperty listed(PresentValues& present, const Target& target, const Record
 
 // Those that the object's type does not define follow the writable ones.
 std::vector<ListedProperty> listed_private(Transaction& tx, const std::string& cluster_id, const Target& target, const Record& key,
-                                           bool read_only) {
+                                           bool read_only, bool with_defaults = true) {
   const Record parameters = tx.read(keys::reg(cluster_id, private_path(target))).value_or(Record{});
   const PrivateValues values(tx, cluster_id, target.kind, key);
   std::vector<ListedProperty> found;
-  for (const Property& property : values.properties())
-    if (is_in_list(property, read_only))
-      found.push_back({property.name, {listed_value(values.value(property, usable_value(parameters, property)), property.format)}});
+  for (const Property& property : values.properties()) {
+    if (!is_in_list(property, read_only)) continue;
+    const Value value = values.value(property, usable_value(parameters, property));
+    if (with_defaults || value.data != default_value(property).data)
+      found.push_back({property.name, {listed_value(value, property.format)}});
+  }
   if (read_only) return found;
   for (const Value& value : parameters.values)
     if (!value.name.empty() && !find_property(values.properties(), value.name)) found.push_back({value.name, {listed_unknown(value)}});
@@ -297,6 +300,11 @@ std::vector<ListedProperty> read_common(PresentValues& present, const Target& ta
   found.reserve(properties.size());
   for (const Property* property : properties) found.push_back(listed(present, target, key, *property));
   return found;
+}
+
+std::vector<ListedProperty> read_private_without_defaults(Transaction& tx, const std::string& cluster_id, const Target& target,
+                                                          const Record& key) {
+  return listed_private(tx, cluster_id, target, key, false, false);
 }
 
 Result<std::span<const Property>> known_properties(Context context, const std::string& cluster_id, const Target& target, bool common) {

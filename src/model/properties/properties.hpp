@@ -41,6 +41,10 @@ std::vector<const Property*> properties_in_list(ObjectKind kind, bool read_only)
 std::vector<ListedProperty> read_common(PresentValues& present, const Target& target, const Record& key,
                                         const std::vector<const Property*>& properties);
 
+// Returns its writable private properties, but for those that have their default.
+std::vector<ListedProperty> read_private_without_defaults(Transaction& tx, const std::string& cluster_id, const Target& target,
+                                                          const Record& key);
+
 // Those that are known of the object, whatever stands in its keys.
 Result<std::span<const Property>> known_properties(Context context, const std::string& cluster_id, const Target& target, bool common);
 

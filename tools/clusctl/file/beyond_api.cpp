@@ -1,10 +1,25 @@
 #include "beyond_api.hpp"
 
 #include "../stored_faults.hpp"
+#include "base/hex.hpp"
 #include "model/state/resources/standard_types.hpp"
+#include "opened.hpp"
 #include "values.hpp"
 
 namespace clusctl::file {
+namespace {
+
+Settings settings_of(const Json& object, const char* member) {
+  const auto list = object.find(member);
+  return list == object.end() ? Settings() : settings_in(clus::from_hex(list->get_ref<const std::string&>()).value());
+}
+
+Reported reported_in(const Json& object) {
+  return {object.at("name"), object.at("id"), settings_of(object, "properties"),
+          settings_of(object, "privateProperties"), object.value("owners", Names())};
+}
+
+}  // namespace
 
 bool BeyondApi::is_real() const { return session_.request("cluster show", name_).at("real"); }
 
@@ -12,6 +27,19 @@ FaultEntries BeyondApi::faults() const {
   FaultEntries entries;
   for (const clus::faults::Fault& fault : read_faults(session_, name_)) entries.push_back({fault});
   return entries;
+}
+
+std::map<std::string, ReportedGroup> BeyondApi::groups() const {
+  std::map<std::string, ReportedGroup> groups;
+  for (const Json& each : session_.request("group settings", name_)) {
+    ReportedGroup group{reported_in(each), each.at("type"), each.at("owner"), {}};
+    for (const Json& resource : each.at("resources"))
+      group.resources.push_back({reported_in(resource), resource.at("type"),
+                                 static_cast<CLUSTER_RESOURCE_STATE>(resource.at("state").get<int>()),
+                                 resource.value("dependencies", "")});
+    groups.emplace(each.at("name"), std::move(group));
+  }
+  return groups;
 }
 
 void BeyondApi::clear_faults(const FaultEntries& some) const {

@@ -1,13 +1,35 @@
 #pragma once
-// What no function of the API reads or changes. These use the test interface, and so are only for clusters of this library.
-// Failures are thrown.
+// What no function of the API reads or changes, or only in many calls. These use the test interface, and so are only for
+// clusters of this library. Failures are thrown.
+#include <cstdint>
+#include <map>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "../session.hpp"
 #include "description.hpp"
 
 namespace clusctl::file {
+
+// A group or a resource, as the operation `group settings` reports it.
+struct Reported {
+  std::string name, id;
+  Settings common, own;  // what is missing has its default
+  Names owners;
+};
+
+struct ReportedResource : Reported {
+  std::string type;
+  CLUSTER_RESOURCE_STATE state = ClusterResourceStateUnknown;
+  std::string dependencies;
+};
+
+struct ReportedGroup : Reported {
+  std::uint32_t type = 0;
+  std::string owner;
+  std::vector<ReportedResource> resources;
+};
 
 class BeyondApi {
  public:
@@ -15,6 +37,7 @@ class BeyondApi {
 
   bool is_real() const;
   FaultEntries faults() const;
+  std::map<std::string, ReportedGroup> groups() const;  // by name; only those that have nothing more to report
 
   void clear_faults(const FaultEntries& some) const;  // of those that faults() has returned
   void add_fault(const clus::faults::Fault& fault) const;

@@ -91,8 +91,9 @@ std::string Opened::text(DWORD code) const {
   return texts.empty() ? std::string() : texts.front();
 }
 
-Settings Opened::properties(DWORD code) const {
-  const std::string bytes = answer(code);
+Settings Opened::properties(DWORD code) const { return settings_in(answer(code)); }
+
+Settings settings_in(std::string_view bytes) {
   if (bytes.empty()) return {};
   const auto listed = clus::property_list::read_any_property_list(bytes);
   if (!listed) throw failure_for(ERROR_INVALID_DATA, "The cluster returned a malformed property list.");

@@ -49,6 +49,7 @@ class Opened {
   GroupSet set_;
 };
 
+Settings settings_in(std::string_view bytes);  // of a property list
 std::string owner_of(HGROUP group);
 std::string group_of(HRESOURCE resource);
 

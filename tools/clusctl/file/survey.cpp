@@ -60,6 +60,20 @@ Names names_if_known(const Opened& opened, DWORD code) {
 
 std::string first_of(const Names& names) { return names.empty() ? std::string() : names.front(); }
 
+bool is_offline(bool is_wanted, CLUSTER_RESOURCE_STATE state, bool may_start) {
+  return !is_wanted || (!may_start && (state == ClusterResourceOffline || state == ClusterResourceOfflinePending));
+}
+
+// Dependencies are reported with ids.
+void name_dependencies(Object& group) {
+  std::map<std::string, std::string> names;  // by folded ids
+  for (const Object& resource : group.resources) names.emplace(clus::fold_case(resource.id), resource.name);
+  for (Object& resource : group.resources)
+    for (Names& part : resource.needs)
+      for (std::string& id : part)
+        if (const auto name = names.find(clus::fold_case(id)); name != names.end()) id = name->second;
+}
+
 class Survey {
  public:
   Survey(HCLUSTER cluster, Names* losses) : handle_(cluster), losses_(losses) {}
@@ -229,8 +243,7 @@ class Survey {
     resource.type = opened.text(CLCTL_GET_RESOURCE_TYPE);
     const bool is_wanted = number_of(read_object(opened, resource), "PersistentState") != 0;
     const auto state = GetClusterResourceState(opened.resource(), nullptr, nullptr, nullptr, nullptr);
-    const bool rests = state == ClusterResourceOffline || state == ClusterResourceOfflinePending;
-    resource.offline = (!is_wanted || (!may_start && rests)) && !same_name(name, cluster_.witness);
+    resource.offline = is_offline(is_wanted, state, may_start) && !same_name(name, cluster_.witness);
     resource.owners = owners_unless_all(opened.resource());
     return resource;
   }
@@ -248,6 +261,10 @@ class Survey {
     check(read_text(expression, [&](WCHAR* buffer, DWORD* cch) {
       return GetClusterResourceDependencyExpression(opened.resource(), buffer, cch);
     }));
+    keep_needs(expression, resource);
+  }
+
+  void keep_needs(const std::string& expression, Object& resource) {
     if (auto needs = clus::model::parse_dependency(expression))
       resource.needs = *std::move(needs);
     else
@@ -263,7 +280,6 @@ class Survey {
   }
 
   void read_resources(HGROUP handle, bool may_start, Object& group) {
-    std::map<std::string, std::string> names;  // by folded ids
     for (const std::string& name : resources_of(handle)) {
       const Opened opened(handle_, Sort::Resource, name);
       Object resource = read_resource(opened, Sort::Resource, name, may_start);
@@ -271,13 +287,9 @@ class Survey {
       if (group.type == kCoreType) read_core(opened, resource);
       if (resource.type == kDiskType) resource.drive = drive_of(opened);
       if (resource.type != kDiskType && same_name(name, cluster_.witness)) cluster_.folder.clear();
-      names.emplace(clus::fold_case(resource.id), name);
       group.resources.push_back(std::move(resource));
     }
-    for (Object& resource : group.resources)
-      for (Names& part : resource.needs)
-        for (std::string& id : part)
-          if (const auto name = names.find(clus::fold_case(id)); name != names.end()) id = name->second;
+    name_dependencies(group);
   }
 
   void read_groups() {
@@ -292,7 +304,52 @@ class Survey {
       if (resources_of(group.get()).size() > 1) lose(volume, "the other resources of its group.");
       cluster_.volumes.push_back(std::move(volume));
     }
-    for (const std::string& name : names_of(handle_, Kind::Group)) read_group(name);
+    std::map<std::string, ReportedGroup> reported;
+    if (has_test_interface()) reported = BeyondApi(cluster_.name).groups();
+    const Names names = names_of(handle_, Kind::Group);
+    cluster_.groups.reserve(names.size());
+    for (const std::string& name : names) {
+      const auto group = reported.extract(name);
+      if (group && is_ordinary(group.mapped()))
+        keep_group(group.mapped());
+      else
+        read_group(name);
+    }
+  }
+
+  // Of core resources, the witness, disks and shared volumes, only control codes tell the rest.
+  bool is_ordinary(const ReportedGroup& group) const {
+    const auto is_special = [&](const ReportedResource& each) {
+      return each.type == kDiskType || same_name(each.name, cluster_.witness);
+    };
+    return group.type != ClusGroupTypeCoreCluster && group.type != ClusGroupTypeSharedVolume &&
+           std::ranges::none_of(group.resources, is_special);
+  }
+
+  // Returns whether the object is wanted online.
+  bool keep_reported(const Reported& reported, Object& object) {
+    keep(object, Scope::Common, reported.common, true);
+    keep(object, Scope::Private, reported.own, true);
+    drop_defaults(object);
+    return number_of(reported.common, "PersistentState") != 0;
+  }
+
+  void keep_group(const ReportedGroup& reported) {
+    Object& group = cluster_.groups.emplace_back(Object{Sort::Group, reported.name});
+    group.type = group_type_word(reported.type);
+    group.offline = !keep_reported(reported, group);
+    group.node = reported.owner;
+    group.owners = reported.owners;
+    group.resources.reserve(reported.resources.size());
+    for (const ReportedResource& each : reported.resources) {
+      Object& resource = group.resources.emplace_back(Object{Sort::Resource, each.name});
+      resource.id = each.id;
+      resource.type = each.type;
+      resource.offline = is_offline(keep_reported(each, resource), each.state, !group.offline);
+      resource.owners = each.owners;
+      keep_needs(each.dependencies, resource);
+    }
+    name_dependencies(group);
   }
 
   void read_group(const std::string& name) {

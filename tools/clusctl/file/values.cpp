@@ -4,6 +4,7 @@
 #include <charconv>
 #include <utility>
 
+#include "base/hex.hpp"
 #include "base/secrets.hpp"
 #include "base/text.hpp"
 #include "clusapi.h"
@@ -47,22 +48,9 @@ std::string list_bytes(const JsonArray& array, const Place& place) {
 }
 
 std::string bytes_of_digits(const JsonValue& value, const Place& place) {
-  const std::string& digits = any_text(value, place);
-  std::string bytes;
-  for (std::size_t at = 0; at < digits.size(); at += 2) {
-    unsigned char byte = 0;
-    if (at + 1 == digits.size() || std::from_chars(&digits[at], &digits[at] + 2, byte, 16).ptr != &digits[at] + 2)
-      refuse_value(value, place, "two hexadecimal digits for each byte");
-    bytes += static_cast<char>(byte);
-  }
-  return bytes;
-}
-
-std::string digits_of(const std::string& bytes) {
-  constexpr char kDigits[] = "0123456789abcdef";
-  std::string digits;
-  for (const char each : bytes) digits += {kDigits[static_cast<unsigned char>(each) >> 4], kDigits[each & 15]};
-  return digits;
+  auto bytes = clus::from_hex(any_text(value, place));
+  if (!bytes) refuse_value(value, place, "two hexadecimal digits for each byte");
+  return *std::move(bytes);
 }
 
 void read_typed(const JsonValue& value, const Place& place, Setting& setting) {
@@ -181,7 +169,7 @@ JsonValue json_of(const Setting& setting) {
   if (setting.type == REG_SZ && is_text()) return json_text(one_text_in(data));
   if (setting.type == REG_EXPAND_SZ && is_text()) return {JsonObject{{"expand", json_text(one_text_in(data))}}};
   if (setting.type == REG_MULTI_SZ && codec::texts_bytes(texts_in(data)) == data) return json_texts(texts_in(data));
-  JsonObject raw{{"binary", json_text(digits_of(data))}};
+  JsonObject raw{{"binary", json_text(clus::to_hex(data))}};
   if (setting.type != REG_BINARY) raw.push_back({"type", json_number(setting.type)});
   return {std::move(raw)};
 }

@@ -41,6 +41,25 @@ class Export(Case):
         self.assertEqual(refused.returncode, 1)
         self.assertIn("a different clusapi is loaded", refused.stderr)
 
+    def test_groups_read_at_once_are_as_microsofts_functions_report_them(self):
+        script = {"type": "Generic Script", "private": {"ScriptFilepath": "a.vbs", "Own": 7}}
+        self.ctl.apply({"name": "C1", "nodes": {"N1": {}, "N2": {}, "N3": {}},
+                        "types": {"Virtual Machine": {"private": {"DefaultMoveType": 2}}},
+                        "groups": {"Empty": {}, "Keys": {"resources": {"K": script}}, "Deep": {"resources": {"D": script}},
+                                   "Set": {"owners": ["N3", "N2"], "properties": {"Priority": 3000},
+                                           "private": {"Own": "text"}, "resources": {"A": script, "B": script}},
+                                   "Stopped": {"resources": {"VM": {"type": "Virtual Machine"}, "S": script}}}})
+        for command in (["resource", "set", "A", "RestartDelay=7"], ["group", "offline", "Stopped", "--wait"],
+                        ["resource", "offline", "B", "--wait"], ["group", "move", "Empty", "N2", "--wait"],
+                        ["registry", "set", self.key_of("resource", "K") + "\\Own", "V=1"],
+                        ["registry", "set", self.key_of("resource", "D") + "\\Parameters\\Own", "V=1"],
+                        ["registry", "set", "--json", self.key_of("resource", "S"), "RestartAction=9"]):
+            self.ctl(*command)
+        at_once = self.ctl.run("export")
+        self.assertIn("RestartAction", at_once.stderr)
+        by_calls = self.ctl.run("export", program=self.with_microsofts_names())
+        self.assertEqual((at_once.stdout, at_once.stderr), (by_calls.stdout, by_calls.stderr))
+
     def test_secrets_are_left_out_unless_asked_for_and_outlast_an_apply(self):
         self.ctl.apply(SECRETS)
         done = self.ctl.run("export")

@@ -1,0 +1,55 @@
+// Operations that read all groups at once.
+#include <algorithm>
+#include <utility>
+
+#include "api/testing/operation.hpp"
+#include "base/hex.hpp"
+#include "model/group_settings.hpp"
+
+namespace clus::api::testing {
+namespace {
+
+Json json_of(const model::ObjectSettings& object) {
+  Json told = Json::object();
+  told["name"] = object.name;
+  told["id"] = object.id;
+  if (!object.common.empty()) told["properties"] = to_hex(model::write_property_list(object.common));
+  if (!object.own.empty()) told["privateProperties"] = to_hex(model::write_property_list(object.own));
+  if (!object.owners.empty()) told["owners"] = object.owners;
+  return told;
+}
+
+Result<Json> tell_settings(const TestRequest& request) {
+  engine::Engine& engine = request.engine();
+  const auto id = engine.find(request.cluster);
+  if (!id) return id.error();
+  const auto view = engine.look(*engine.views(*id));
+  if (!view) return view.error();
+  const auto groups = model::read_group_settings(engine.model(), *id);
+  if (!groups) return groups.error();
+  const auto has_more = [&](const model::ResourceSettings& resource) {
+    const auto is_its_type = [&](const std::string& type) { return model::same_name(type, resource.type); };
+    return resource.has_keys || std::ranges::any_of((*view)->dll_types, is_its_type);
+  };
+  Json all = Json::array();
+  for (const model::GroupSettings& group : *groups) {
+    if (group.has_keys || group.has_providers || std::ranges::any_of(group.resources, has_more)) continue;
+    Json& told = all.emplace_back(json_of(group));
+    told["type"] = group.type;
+    told["owner"] = group.owner;
+    Json& resources = told["resources"] = Json::array();
+    for (const model::ResourceSettings& resource : group.resources) {
+      Json& each = resources.emplace_back(json_of(resource));
+      each["type"] = resource.type;
+      each["state"] = static_cast<int>(resource.state);
+      if (!resource.dependencies.empty()) each["dependencies"] = resource.dependencies;
+    }
+  }
+  return all;
+}
+
+}  // namespace
+
+Operations group_operations() { return {{"group settings", {}, tell_settings}}; }
+
+}  // namespace clus::api::testing
