@@ -7,8 +7,10 @@ endif()
 # optimised nor watched for undefined behaviour and use after scope; what they test is.
 add_executable(tests_pch EXCLUDE_FROM_ALL pch.cpp)
 target_link_libraries(tests_pch PRIVATE clus_options deps::gtest_main)
-set(test_options -O0 -g1)
-if(MSVC)
+set(test_options -O0 -g0)  # line tables take a tenth of the time, and a failure names its line anyway
+if(CMAKE_CXX_FLAGS MATCHES "-fsanitize")  # for their reports
+  set(test_options -O0 -g1)
+elseif(MSVC)
   set(test_options "")
 elseif(WIN32)  # whose linker takes long for each of the small functions that are not inlined
   set(test_options -Og -g1)
