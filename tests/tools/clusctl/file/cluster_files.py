@@ -2,6 +2,7 @@
 import json
 import os
 import pathlib
+import shutil
 import subprocess
 import tempfile
 import unittest
@@ -58,3 +59,9 @@ class Case(unittest.TestCase):
 
     def setUp(self):
         self.ctl = self.new_state()
+
+    def with_microsofts_names(self):
+        alone = self.ctl.folder / "alone"
+        shutil.copytree(pathlib.Path(os.environ["MICROSOFT_NAMES"]).parent, alone, symlinks=True)
+        self.ctl.environment["LD_BIND_NOW"] = "1"  # as Windows does
+        return shutil.copy(CLUSCTL, alone)

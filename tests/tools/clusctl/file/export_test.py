@@ -1,11 +1,8 @@
 """clusctl export, also with a library that has only the functions of Microsoft's."""
 import json
-import os
-import pathlib
-import shutil
 import unittest
 
-from cluster_files import CLUSCTL, EMULATOR, EXAMPLES, UNCHANGED, Case, without_comments
+from cluster_files import EMULATOR, EXAMPLES, UNCHANGED, Case, without_comments
 
 SECRETS = {"name": "C1", "nodes": {"N1": {}}, "registry": {"Agent": {"DbPassword": "hunter2", "Port": 1}},
            "groups": {"G": {"resources": {"W": {"type": "Cloud Witness", "private": {
@@ -13,12 +10,6 @@ SECRETS = {"name": "C1", "nodes": {"N1": {}}, "registry": {"Agent": {"DbPassword
 
 
 class Export(Case):
-    def with_microsofts_names(self):
-        alone = self.ctl.folder / "alone"
-        shutil.copytree(pathlib.Path(os.environ["MICROSOFT_NAMES"]).parent, alone, symlinks=True)
-        self.ctl.environment["LD_BIND_NOW"] = "1"  # as Windows does
-        return shutil.copy(CLUSCTL, alone)
-
     def key_of(self, kind, name):
         return kind.title() + "s\\" + self.ctl.shown(kind, "show", name)["id"]
 

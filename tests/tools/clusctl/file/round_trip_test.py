@@ -1,4 +1,5 @@
 """Commands make random clusters, CLUS_SEEDS of them. Their files rebuild them, and turn each into the next."""
+import json
 import os
 import random
 import unittest
@@ -123,12 +124,14 @@ class RandomCluster:
 
 class RoundTrip(Case):
     def test_file_of_a_random_cluster_rebuilds_it(self):
+        by_calls = self.with_microsofts_names()
         first = int(os.environ.get("CLUS_FIRST_SEED", 0))
         for seed in range(first, first + int(os.environ.get("CLUS_SEEDS", 2))):
             with self.subTest(seed=seed):
                 original, copy = self.new_state(), self.new_state()
                 RandomCluster(original, seed).build()
                 file = original("export")
+                self.assertEqual(json.loads(original("export", program=by_calls))["groups"], json.loads(file)["groups"])
                 self.assertEqual(original.apply(file, "--prune"), UNCHANGED, file)
                 copy.apply(file)
                 self.assertEqual(copy("export"), file)
