@@ -1,6 +1,7 @@
 #include "property_list/property_list.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <set>
 
 #include "base/text.hpp"
@@ -11,7 +12,9 @@ namespace {
 constexpr std::size_t padding(std::size_t size) { return (4 - size % 4) % 4; }
 
 void put_number(std::string& out, std::uint64_t number, std::size_t size = 4) {
-  for (std::size_t i = 0; i < size; ++i) out += static_cast<char>(number >> 8 * i);
+  char bytes[sizeof number];
+  for (std::size_t i = 0; i < sizeof number; ++i) bytes[i] = static_cast<char>(number >> 8 * i);
+  out.append(bytes, std::min(size, sizeof number));
 }
 
 void put_value(std::string& out, std::uint32_t value_syntax, std::string_view data) {
@@ -169,10 +172,9 @@ bool is_text(std::uint32_t value_format) {
 }
 
 std::string text_bytes(std::string_view utf8) {
-  std::string out;
-  for (const char16_t unit : to_utf16(utf8)) put_number(out, unit, 2);
-  put_number(out, 0, 2);
-  return out;
+  static_assert(std::endian::native == std::endian::little);
+  const std::u16string units = to_utf16(utf8);
+  return {reinterpret_cast<const char*>(units.c_str()), (units.size() + 1) * sizeof(char16_t)};
 }
 
 std::string texts_bytes(const std::vector<std::string>& utf8) {
