@@ -29,6 +29,16 @@ bool wants_groups(const Registration& registration) {
   return is_of_groups(registration.type) || registration.type == ObjectType::SharedVolume;
 }
 
+// A node tells of its new interfaces, and the membership has all nodes.
+bool wants_cluster(const Registration& registration) {
+  constexpr std::uint32_t kOfOneNode = change::kNodeState | change::kNodeDeleted | change::kNodeAdded;
+  constexpr std::uint32_t kOfNoObject =
+      change::kRegistry | change::kHandleClose | change::kClusterState | change::kClusterReconnect;
+  if ((registration.changes & ~(kOfOneNode | kOfNoObject)) != 0) return true;
+  if (registration.type == ObjectType::Node) return (registration.flags & node_flag::kInterfaceAdded) != 0;
+  return registration.type != ObjectType::None && registration.type != ObjectType::Registry;
+}
+
 }  // namespace
 
 bool ByRequest::operator()(const Registration& a, const Registration& b) const {
@@ -63,7 +73,8 @@ bool wants_properties(const Registration& registration) {
 }
 
 Interest interest_of(const Registration& registration) {
-  return {wants_groups(registration), wants_registry(registration), wants_properties(registration)};
+  return {wants_groups(registration), wants_registry(registration), wants_properties(registration),
+          wants_cluster(registration)};
 }
 
 bool ends_with(const Registration& registration, const Event& event) {

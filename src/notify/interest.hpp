@@ -3,11 +3,12 @@
 
 namespace clus::notify {
 
-// How much of a cluster is kept in memory.
+// How much of a cluster is kept in memory. Each has all of the one before.
 enum class Detail {
-  Nodes,   // the cluster itself with its nodes, networks, interfaces and resource types
-  Drains,  // also the run-time rows of drained groups, from which properties of nodes are derived
-  Groups,  // all objects
+  ChangedNodes,  // the cluster itself, and each node from its first change on
+  Nodes,         // all nodes, networks, interfaces and resource types
+  Drains,        // the run-time rows of drained groups, from which properties of nodes are derived
+  Groups,        // all objects
 };
 
 // Events that are many, or costly to find, are left out unless somebody has registered for them.
@@ -15,15 +16,19 @@ struct Interest {
   bool groups = false;    // groups, resources and sets. Without them a node still tells which groups it gains and loses
   bool registry = false;  // keys of the registry
   bool derived = false;   // properties and possible owners that change although nobody sets them
+  bool cluster = false;   // the cluster's own events, networks, interfaces and resource types
 
   Detail detail() const {
     if (groups) return Detail::Groups;
-    return derived ? Detail::Drains : Detail::Nodes;
+    if (derived) return Detail::Drains;
+    return cluster ? Detail::Nodes : Detail::ChangedNodes;
   }
   Interest with(Interest other) const {
-    return {groups || other.groups, registry || other.registry, derived || other.derived};
+    return {groups || other.groups, registry || other.registry, derived || other.derived, cluster || other.cluster};
   }
-  bool covers(Interest other) const { return with(other) == *this; }
+  bool covers(Interest other) const {
+    return detail() >= other.detail() && (registry || !other.registry) && (derived || !other.derived);
+  }
   bool operator==(const Interest&) const = default;
 };
 

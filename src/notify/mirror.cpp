@@ -1,6 +1,7 @@
 #include "notify/mirror.hpp"
 
 #include <algorithm>
+#include <cstdlib>
 
 #include "base/text.hpp"
 #include "model/history.hpp"
@@ -102,6 +103,37 @@ void Mirror::read_picture() {
     each_record(rows.prefix, [&](std::string_view id, const Record& row) { read({rows.kind, row_id(rows.kind, id), row}); });
   each_record(model::keys::run_quorum(cluster_id_), [this](auto, const Record& row) { set_quorum(quorum_in(row)); });
   each_record(model::keys::faults(cluster_id_), [this](auto, const Record& record) { read_faults(record); });
+}
+
+bool Mirror::holds(ObjectType type) const {
+  if (picture_->detail() == Detail::ChangedNodes) return type == ObjectType::Node;
+  return picture_->detail() == Detail::Groups || !is_of_groups(type);
+}
+
+void Mirror::read_nodes_of(const Changes& changes) {
+  if (picture_->detail() != Detail::ChangedNodes) return;
+  for (const KeyChange& key : changes.keys)
+    if (const Place place = place_of(key.path); place.kind && place.kind->type == ObjectType::Node) read_node(place.id);
+  for (const RowChange& row : changes.rows) {
+    if (row.kind == RowChange::Kind::Node) read_node(row.id);
+    const std::uint32_t from = row.number_before(model::value::kOwner), to = row.number_after(model::value::kOwner);
+    if (row.kind != RowChange::Kind::Group || !row.before || !row.after || from == to) continue;
+    read_node(std::to_string(from));
+    read_node(std::to_string(to));
+  }
+}
+
+void Mirror::read_node(std::string_view id) {
+  const std::string number(id);
+  if (find(ObjectType::Node, number)) return;
+  const auto record_at = [this](const std::string& key) {
+    return picture_->read([&](model::Transaction& tx) { return tx.read(key); });
+  };
+  const auto key = record_at(model::keys::reg_object(cluster_id_, model::ObjectKind::Node, number));
+  if (!key) return;
+  read(*kind_of(ObjectType::Node), number, *key);
+  const auto as_number = static_cast<std::uint32_t>(std::strtoul(number.c_str(), nullptr, 10));
+  read({RowChange::Kind::Node, number, record_at(model::keys::run_node(cluster_id_, as_number))});
 }
 
 bool Mirror::read_faults(const Record& record) {

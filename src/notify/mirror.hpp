@@ -41,7 +41,10 @@ class Mirror {
   const std::string& cluster_id() const { return cluster_id_; }
   const std::string& name() const { return name_; }
   Picture& picture() const { return *picture_; }
-  bool holds(ObjectType type) const { return picture_->detail() == Detail::Groups || !is_of_groups(type); }
+  bool holds(ObjectType type) const;
+
+  // With Detail::ChangedNodes: reads the nodes that the changes concern, as they were before them.
+  void read_nodes_of(const Changes& changes);
 
   using Objects = std::map<std::string, Object>;     // by folded id
   const Objects& all(ObjectType type) const { return objects_[static_cast<std::size_t>(type)]; }
@@ -70,6 +73,7 @@ class Mirror {
   Mirror(std::string cluster_id, std::unique_ptr<Picture> picture)
       : cluster_id_(std::move(cluster_id)), picture_(std::move(picture)) {}
   void read_picture();
+  void read_node(std::string_view id);
   using Holders = std::map<std::string, std::string>;
   static void read_contains(Holders& holders, const std::string& folded_id, Object& holder, const model::Record& record);
 

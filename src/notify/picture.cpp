@@ -17,8 +17,9 @@ std::vector<store::Range> rows_of_objects(const std::string& cluster_id, Detail 
                                       {keys::reg(cluster_id, "")},
                                       {keys::reg(cluster_id, model::quorum_key::kPath)},
                                       {keys::run_quorum(cluster_id)},
-                                      {keys::faults(cluster_id)},
-                                      store::below(keys::run_nodes(cluster_id))};
+                                      {keys::faults(cluster_id)}};
+  if (detail == Detail::ChangedNodes) return ranges;
+  ranges.push_back(store::below(keys::run_nodes(cluster_id)));
   for (const ObjectKind& kind : kObjectKinds)
     if (detail == Detail::Groups || !is_of_groups(kind.type))
       ranges.push_back(store::below(keys::reg_objects(cluster_id, kind.stored_as)));

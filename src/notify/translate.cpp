@@ -35,6 +35,7 @@ Event reachability(const Mirror& mirror) {
 // No event of the transaction refers to an object before it is added, or after it is deleted.
 std::vector<Event> translate(const store::Batch& batch, const Changes& changes, Mirror& mirror, Extras extras) {
   mirror.picture().approach(batch);
+  mirror.read_nodes_of(changes);
   if (extras.derived) extras.derived->expect(changes, mirror);
   Transition transition(batch, changes, mirror);
   DerivedChanges derived = extras.derived ? extras.derived->find(transition) : DerivedChanges();

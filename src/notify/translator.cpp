@@ -48,7 +48,7 @@ std::shared_ptr<const Step> Translator::step_of(const store::Batch& batch, store
   }
   if (has_ended_ || position_ < after) return nullptr;
   widen(interest);
-  const Interest of_all{detail_ == Detail::Groups, with_registry_, with_derived_};
+  const Interest of_all{detail_ == Detail::Groups, with_registry_, with_derived_, detail_ >= Detail::Nodes};
   has_ended_ = true;  // until the end, which want of memory may prevent
   auto step = translate_next(batch, of_all);
   if (!step) return nullptr;

@@ -341,7 +341,7 @@ TEST_F(NotifyTest, membership_has_a_byte_for_each_node_that_is_up) {
   std::vector<std::string> nodes;
   for (int i = 1; i <= 40; ++i) nodes.push_back("M" + std::to_string(i));
   const auto plan = make(plan_of("C2", nodes));
-  auto follower = *Follower::begin({inner(), plan.cluster_id, [] { return std::nullopt; }}, {});
+  auto follower = *Follower::begin({inner(), plan.cluster_id, [] { return std::nullopt; }}, {.cluster = true});
   (void)model::add_member(context_, plan.cluster_id, "attempt", "M41");
   (void)model::member_up(context_, plan.cluster_id, "attempt", 41);
   const auto events = told(*follower);

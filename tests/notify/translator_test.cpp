@@ -100,21 +100,23 @@ TEST_F(Translating, every_registration_gets_its_events_from_what_it_has_loaded) 
   add_groups(4);
   const auto measure = follow_alone();
   std::vector<std::pair<Interest, std::unique_ptr<Follower>>> narrow;
-  for (const Interest interest : {Interest{}, Interest{.registry = true}, Interest{.derived = true},
-                                  Interest{.groups = true}, Interest{.groups = true, .derived = true}})
+  for (const Interest interest : {Interest{}, Interest{.registry = true}, Interest{.cluster = true},
+                                  Interest{.derived = true}, Interest{.groups = true},
+                                  Interest{.groups = true, .derived = true}})
     narrow.emplace_back(interest, *Follower::begin(source(), interest));
   for (int i = 0; i < 60; ++i) change_at_random();
   (void)model::restore_quorum(context_, id());
   add_groups(1);
   ASSERT_TRUE(model::destroy_group(context_, id(), groups_.front()));
   ASSERT_TRUE(model::evict_member(context_, id(), 1));
+  ASSERT_TRUE(model::add_member(context_, id(), "attempt", "N4"));
 
   const std::vector<Event> all = events_of(*measure);
   std::size_t compared = 0;
   for (const auto& [interest, follower] : narrow) {
     const std::vector<Event> found = events_of(*follower);
     for (const auto& request : single_registrations()) {
-      if (interest_of(request.second) != interest) continue;
+      if (!interest.covers(interest_of(request.second))) continue;
       const auto wanted_of = [&](const std::vector<Event>& events) {
         Texts texts;
         for (const Event& event : events)
@@ -130,9 +132,17 @@ TEST_F(Translating, every_registration_gets_its_events_from_what_it_has_loaded) 
 }
 
 TEST_F(Translating, a_follower_of_nodes_reads_no_group) {
-  const auto rows = [this] { return rows_read_by([this] { (void)follow({}); }); };
+  const auto rows = [this] { return rows_read_by([this] { (void)follow({.cluster = true}); }); };
   const std::size_t few = rows();
   add_groups(10);
+  EXPECT_EQ(rows(), few);
+}
+
+TEST_F(Translating, a_follower_of_one_node_reads_no_other) {
+  const Interest interest = interest_of({.changes = change::kNodeState, .object = "1"});
+  const auto rows = [&] { return rows_read_by([&] { (void)follow(interest); }); };
+  const std::size_t few = rows();
+  ASSERT_TRUE(model::add_member(context_, id(), "attempt", "N4"));
   EXPECT_EQ(rows(), few);
 }
 
