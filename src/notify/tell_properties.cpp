@@ -112,6 +112,7 @@ void tell_key(Transition& transition, const ObjectKind& kind, const std::string&
   const Object* const object = transition.staying(kind.type, folded_id);
   const Id id{kind.type, folded_id};
   if (!object || !has_common(id, key)) return;
+  if (transition.mirror().picture().detail() == Detail::ChangedNodes) return;  // nobody asks, and it would read history
   if (kind.type == ObjectType::GroupSet)  // No source tells what the events of a set carry.
     transition.tell_property(kind.type, kind.common_flag, *object);
   else
