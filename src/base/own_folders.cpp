@@ -10,6 +10,7 @@
 
 #include <climits>
 #include <cstdlib>
+#include <cstring>
 #endif
 
 namespace clus {
@@ -54,6 +55,7 @@ std::string program_folder() {
 std::string library_folder() {
   Dl_info own{};
   if (dladdr(&kInThisModule, &own) == 0) return "";
+  if (!std::strchr(own.dli_fname, '/')) return program_folder();  // argv[0] of a program that was found by PATH
   char path[PATH_MAX] = {};  // `clusctl run` gives its command a link to the library
   return folder_of_file(realpath(own.dli_fname, path) ? path : own.dli_fname);
 }

@@ -42,7 +42,9 @@ std::FILE* open_plain_file(const std::string& path) { return _wfopen(long_path(p
 constexpr char kProgramFile[] = "clushost";
 
 std::vector<std::string> folders_of_programs() {
-  return {program_folder(), library_folder(), library_folder() + CLUS_BIN_FROM_LIB "/"};
+  const std::string library = library_folder();
+  if (library.empty()) return {program_folder()};
+  return {program_folder(), library, library + CLUS_BIN_FROM_LIB "/"};
 }
 
 std::string named_program() {
