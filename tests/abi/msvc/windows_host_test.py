@@ -47,8 +47,8 @@ class WindowsHost(unittest.TestCase):
         def test_library_finds_its_headers_without_symbolic_links(self):
             commands = self.configure(f"--toolchain={ROOT}/cmake/toolchains/x86_64-w64-mingw32.cmake",
                                       "-DCLUSAPI_TESTS=OFF")
-            batches = [each for each in commands
-                       if re.search(r"/clus_(api|resutils|model\w*|engine|catalog|supervisor|host)\.dir/", each["file"])]
+            layers = r"/clus_(api|resutils|model\w*|engine|catalog|supervisor|host)\.dir/"
+            batches = [each for each in commands if re.search(layers, each["file"])]
             self.assertGreater(len(batches), 10)
             for each in batches:
                 words = shlex.split(each["command"])

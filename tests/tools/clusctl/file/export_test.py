@@ -36,8 +36,9 @@ class Export(Case):
         script = {"type": "Generic Script", "private": {"ScriptFilepath": "a.vbs", "Own": 7}}
         self.ctl.apply({"name": "C1", "nodes": {"N1": {}, "N2": {}, "N3": {}},
                         "types": {"Virtual Machine": {"private": {"DefaultMoveType": 2}}},
-                        "groups": {"Empty": {}, "Keys": {"resources": {"K": script}}, "Deep": {"resources": {"D": script}},
-                                   "Set": {"owners": ["N3", "N2"], "properties": {"Priority": 3000},
+                        "groups": {"Empty": {}, "Keys": {"resources": {"K": script}},
+                                   "Deep": {"resources": {"D": script}},
+                                   "Set": {"preferredOwners": ["N3", "N2"], "properties": {"Priority": 3000},
                                            "private": {"Own": "text"}, "resources": {"A": script, "B": script}},
                                    "Stopped": {"resources": {"VM": {"type": "Virtual Machine"}, "S": script}}}})
         for command in (["resource", "set", "A", "RestartDelay=7"], ["group", "offline", "Stopped", "--wait"],
