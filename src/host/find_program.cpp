@@ -28,8 +28,8 @@ constexpr char kProgramFile[] = "clushost.exe";
 // The C runtime has a copy of the environment, which misses what .NET and Python set.
 std::string named_program() {
   std::u16string name(32'768, 0);
-  name.resize(
-      GetEnvironmentVariableW(L"CLUSAPI_HOST", reinterpret_cast<wchar_t*>(name.data()), static_cast<DWORD>(name.size())));
+  name.resize(GetEnvironmentVariableW(L"CLUSAPI_HOST", reinterpret_cast<wchar_t*>(name.data()),
+                                      static_cast<DWORD>(name.size())));
   return to_utf8(name).value_or("");
 }
 

@@ -25,8 +25,8 @@ class SettingsReader {
         of_groups_(tx, cluster_id, kGroupDependencies),
         of_resources_(tx, cluster_id, kResourceDependencies) {
     for (const std::string& prefix :
-         {keys::run_groups(cluster_id), keys::run_resources(cluster_id), keys::reg_values(cluster_id, kGroupDependencies),
-          keys::reg_values(cluster_id, kResourceDependencies)})
+         {keys::run_groups(cluster_id), keys::run_resources(cluster_id),
+          keys::reg_values(cluster_id, kGroupDependencies), keys::reg_values(cluster_id, kResourceDependencies)})
       tx.foresee_all(prefix);
     for (const ObjectKind kind : {ObjectKind::Group, ObjectKind::Resource}) {
       const std::string below = keys::reg_below_objects(cluster_id, kind);

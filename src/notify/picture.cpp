@@ -12,12 +12,10 @@ namespace {
 
 std::vector<store::Range> rows_of_objects(const std::string& cluster_id, Detail detail) {
   namespace keys = model::keys;
-  std::vector<store::Range> ranges = {{keys::seq(cluster_id)},
-                                      {keys::cluster(cluster_id)},  // for the time of its creation; no watch renews it
-                                      {keys::reg(cluster_id, "")},
-                                      {keys::reg(cluster_id, model::quorum_key::kPath)},
-                                      {keys::run_quorum(cluster_id)},
-                                      {keys::faults(cluster_id)}};
+  std::vector<store::Range> ranges = {
+      {keys::seq(cluster_id)},        {keys::cluster(cluster_id)},  // for the time of its creation; no watch renews it
+      {keys::reg(cluster_id, "")},    {keys::reg(cluster_id, model::quorum_key::kPath)},
+      {keys::run_quorum(cluster_id)}, {keys::faults(cluster_id)}};
   if (detail == Detail::ChangedNodes) return ranges;
   ranges.push_back(store::below(keys::run_nodes(cluster_id)));
   for (const ObjectKind& kind : kObjectKinds)

@@ -100,9 +100,9 @@ TEST_F(Translating, every_registration_gets_its_events_from_what_it_has_loaded) 
   add_groups(4);
   const auto measure = follow_alone();
   std::vector<std::pair<Interest, std::unique_ptr<Follower>>> narrow;
-  for (const Interest interest : {Interest{}, Interest{.registry = true}, Interest{.cluster = true},
-                                  Interest{.derived = true}, Interest{.groups = true},
-                                  Interest{.groups = true, .derived = true}})
+  for (const Interest interest :
+       {Interest{}, Interest{.registry = true}, Interest{.cluster = true}, Interest{.derived = true},
+        Interest{.groups = true}, Interest{.groups = true, .derived = true}})
     narrow.emplace_back(interest, *Follower::begin(source(), interest));
   for (int i = 0; i < 60; ++i) change_at_random();
   (void)model::restore_quorum(context_, id());
