@@ -52,6 +52,13 @@ class Export(Case):
         by_calls = self.ctl.run("export", program=self.with_microsofts_names())
         self.assertEqual((at_once.stdout, at_once.stderr), (by_calls.stdout, by_calls.stderr))
 
+    def test_ordinary_group_is_read_without_opening_its_resources(self):
+        groups = {"G": {"resources": {"R": {"type": "Generic Service"}}}}
+        self.ctl.apply({"name": "C1", "nodes": {"N1": {}}, "groups": groups})
+        self.ctl("fault", "add", "--function", "OpenClusterResource", "--error", "5")
+        self.assertEqual(self.ctl.exported()["groups"], groups)
+        self.assertEqual(self.ctl.run("export", program=self.with_microsofts_names()).returncode, 1)
+
     def test_secrets_are_left_out_unless_asked_for_and_outlast_an_apply(self):
         self.ctl.apply(SECRETS)
         done = self.ctl.run("export")
