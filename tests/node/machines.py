@@ -87,6 +87,12 @@ class MachinesTest(unittest.TestCase):
         return cls.finish(cls.spawn(*arguments))
 
     @classmethod
+    def plug(cls, *machines):
+        """Gives each the adapter eth1 in 10.33.44.0/24, which `cut`, `unlink` and `heal` take after the machine."""
+        for machine in machines:
+            cls.machines("plug", machine)
+
+    @classmethod
     def begin(cls, machine, command):
         return cls.spawn("run", machine, *shlex.split(command))
 
