@@ -12,7 +12,7 @@
 #include "base/visit.hpp"
 #include "model/hosting/dll_types.hpp"
 #include "runner/permissions/command_line.hpp"
-#include "runner/permissions/ownership.hpp"
+#include "runner/permissions/programs.hpp"
 
 namespace clus::runner {
 namespace {
@@ -119,13 +119,6 @@ Outcome refusal_for(const PathFlaw& flaw) {
   return {Error::AccessDenied, flaw.why};
 }
 
-std::optional<fs::path> find_program(const std::string& name, const fs::path& directory) {
-  if (name.find('/') != std::string::npos) return directory / name;
-  for (const char* folder : {"/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin"})
-    if (std::error_code none; is_regular_file(fs::path(folder) / name, none)) return fs::path(folder) / name;
-  return std::nullopt;
-}
-
 std::optional<uid_t> id_of_user(const std::string& name) {
   passwd entry = {};
   passwd* found = nullptr;
@@ -146,7 +139,7 @@ Verdict grant_for(const ApplicationEntry& entry) {
     return Outcome{Error::FileNotFound, "No folder of the system has the program " + shown(words.front()) +
                                             ". Install it on this machine, or give its path."};
   if (const auto flaw = flaw_of_path(entry.directory, *user)) return refusal_for(*flaw);
-  if (const auto flaw = flaw_of_path(*program)) return refusal_for(*flaw);
+  if (const auto flaw = flaw_of_program(*program, entry.directory)) return refusal_for(*flaw);
   words.front() = *program;
   return Grant{.lock = lock_for(entry),
                .what = ApplicationGrant{.arguments = words, .directory = entry.directory, .user = entry.user}};
@@ -157,7 +150,7 @@ Verdict grant_for(const UnitEntry& entry) {
 }
 
 Verdict grant_for(const AgentEntry& entry) {
-  if (const auto flaw = flaw_of_path(entry.path)) return refusal_for(*flaw);
+  if (const auto flaw = flaw_of_program(entry.path, "/")) return refusal_for(*flaw);
   return Grant{.lock = lock_for(entry),
                .lingers = !entry.ends_with_processes,
                .what = ScriptGrant{.path = entry.path, .parameters = entry.parameters}};

@@ -1,9 +1,11 @@
 #include "runner/permissions/ownership.hpp"
 
+#include <elf.h>
 #include <gtest/gtest.h>
 #include <unistd.h>
 
 #include "own_folder.hpp"
+#include "runner/permissions/programs.hpp"
 
 namespace clus::runner {
 namespace {
@@ -77,6 +79,58 @@ TEST_F(Ownership, WhatAnotherUserOwnsIsSafeOnlyForThatUser) {
   link("sticky/link", top.file("f"));
   ASSERT_EQ(::lchown((top / "sticky/link").c_str(), kOther, 0), 0);
   EXPECT_TRUE(blames("sticky/link", "sticky/link"));
+}
+
+class Interpreters : public Ownership {
+ protected:
+  std::string judged_with(const std::string& text) const {
+    const auto flaw = flaw_of_program(top.file("script", text), top / "");
+    return !flaw ? "safe" : flaw->is_missing ? "missing" : flaw->why;
+  }
+  bool blames_open(const std::string& text) const {
+    return judged_with(text).find("write to \"" + open + '"') != std::string::npos;
+  }
+
+  const std::string open = top.file("open", "", 0777);
+};
+
+TEST_F(Interpreters, CountLikeTheScript) {
+  for (const char* text : {"", "no line", "#!", "#!/bin/sh\n", "#! \t/bin/sh -e \nexit", "#!/usr/bin/env sh\n"})
+    EXPECT_EQ(judged_with(text), "safe") << text;
+  EXPECT_TRUE(blames_open("#!" + open));
+  EXPECT_TRUE(blames_open("#! " + open + " -x\n"));
+  EXPECT_TRUE(blames_open("#!open\n"));
+  EXPECT_EQ(judged_with("#!" + top / "none"), "missing");
+}
+
+TEST_F(Interpreters, OfInterpretersCountAndACircleEnds) {
+  EXPECT_TRUE(blames_open("#!" + top.file("outer", "#!" + top.file("inner", "#!" + open))));
+  EXPECT_NE(judged_with("#!" + top / "script").find("name each other"), std::string::npos);
+}
+
+TEST_F(Interpreters, ThatEnvRunsCount) {
+  EXPECT_TRUE(blames_open("#!/usr/bin/env " + open));
+  EXPECT_TRUE(blames_open("#!/usr/bin/env -S A=b " + open + " -u\n"));
+  EXPECT_EQ(judged_with("#!/usr/bin/env -S A=b sh -e\n"), "safe");
+  EXPECT_EQ(judged_with("#!/usr/bin/env no-such-interpreter\n"), "missing");
+  for (const std::string rest : {"", "-S PATH=/tmp sh", "-S -C /tmp ./sh", "-S ${SHELL}"})
+    EXPECT_NE(judged_with("#!/usr/bin/env " + rest).find("cannot be told"), std::string::npos) << rest;
+}
+
+TEST_F(Interpreters, OfBinariesCount) {
+  struct Binary {
+    Elf64_Ehdr header{};
+    Elf64_Phdr segment{};
+  } binary;
+  std::copy_n(ELFMAG, SELFMAG, binary.header.e_ident);
+  binary.header.e_ident[EI_CLASS] = ELFCLASS64;
+  binary.header.e_phoff = sizeof binary.header;
+  binary.header.e_phnum = 1;
+  binary.segment.p_type = PT_INTERP;
+  binary.segment.p_offset = sizeof binary;
+  const std::string head(reinterpret_cast<const char*>(&binary), sizeof binary);
+  EXPECT_TRUE(blames_open(head + open + '\0'));
+  EXPECT_EQ(judged_with(head + top.file("closed") + '\0'), "safe");
 }
 
 }  // namespace
