@@ -7,6 +7,7 @@ target_link_libraries(clus_runner_ground PUBLIC clus_options clus_base)
 
 add_subdirectory(core)
 if(CLUSAPI_TLS AND CLUSAPI_SAMPLES)  # with clusnode
+  add_subdirectory(checks)
   add_subdirectory(dlls)
   add_subdirectory(network)
   add_subdirectory(permissions)

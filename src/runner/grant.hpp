@@ -7,6 +7,7 @@
 #include <variant>
 #include <vector>
 
+#include "base/health_check.hpp"
 #include "runner/ip.hpp"
 
 namespace clus::runner {
@@ -60,6 +61,7 @@ struct Grant {
   std::string lock{};
   bool lingers = false;  // something of it may outlive its processes, such as a mount
   std::variant<AddressGrant, NameGrant, ApplicationGrant, ServiceGrant, ScriptGrant, DllGrant> what{};
+  std::optional<HealthCheck> health_check{};
 };
 
 }  // namespace clus::runner

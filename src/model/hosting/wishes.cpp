@@ -1,6 +1,7 @@
 #include "model/hosting/wishes.hpp"
 
 #include "base/contains.hpp"
+#include "base/health_check.hpp"
 #include "model/keys.hpp"
 #include "model/names.hpp"
 #include "model/state/objects/common_properties.hpp"
@@ -93,6 +94,9 @@ Wish Wishes::of(const Record& key, failover::NodeNumber node) {
   Wish wish{.type = type ? type->name : key.text("Type")};
   wish.properties =
       property_texts(PrivateValues(tx_, cluster_id_, ObjectKind::Resource, key), parameters, wish.type == kScriptType);
+  if (const Value* const check = parameters.find(kHealthCheckProperty);
+      check && (wish.type == "Generic Service" || wish.type == "Generic Application"))
+    wish.properties[kHealthCheckProperty] = property_text(*check);
   if (is_address_type(wish.type))
     add_address(wish, parameters, row_of(id), node);
   else if (const std::string name = wish.type == kNameType ? id : name_below(id, 0); !name.empty())

@@ -2,6 +2,7 @@
 
 #include "base/log.hpp"
 #include "node/runner/kill_timer.hpp"
+#include "runner/checks/checked_driver.hpp"
 
 namespace clus::node {
 namespace {
@@ -43,7 +44,7 @@ std::unique_ptr<runner::Driver> Calls::drive(const runner::Grant& grant, runner:
     return network_.drive(*address, std::move(voice));
   if (const auto* name = std::get_if<runner::NameGrant>(&grant.what)) return network_.drive(*name, std::move(voice));
   if (const auto* dll = std::get_if<runner::DllGrant>(&grant.what)) return dlls_.drive(*dll, std::move(voice));
-  return processes_.drive(grant, std::move(voice));
+  return runner::with_health_check(processes_.drive(grant, std::move(voice)), grant.health_check);
 }
 
 runner::Voice Calls::voice_of(const model::Duty& duty, std::uint64_t number) {

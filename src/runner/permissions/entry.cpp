@@ -41,6 +41,11 @@ std::map<std::string, std::string> folded(const std::map<std::string, std::strin
   return result;
 }
 
+Flaw flaw_in_health_check(const std::string& url) {
+  if (url.empty() || HealthCheck::parse(url)) return std::nullopt;
+  return std::string("the health check is not ") + HealthCheck::kExpected;
+}
+
 Flaw flaw_in(const ApplicationEntry& entry) {
   if (!is_text(entry.command_line) || !is_text(entry.directory)) return kNoText;
   const auto words = split_command_line(entry.command_line);
@@ -48,7 +53,7 @@ Flaw flaw_in(const ApplicationEntry& entry) {
   if (words->empty() || words->front().empty()) return "the command line names no program";
   if (!entry.directory.starts_with('/')) return "the directory does not begin with /";
   if (!has_alphanumerics_and(entry.user, "._-@$") || entry.user.starts_with('-')) return "the user has no valid name";
-  return std::nullopt;
+  return flaw_in_health_check(entry.health_check);
 }
 
 // Only a service can be bound to the runner so that it dies with it.
@@ -60,7 +65,7 @@ Flaw flaw_in(const UnitEntry& entry) {
     return "the name is not that of a service of systemd, such as nginx or postgresql@15-main.service";
   if (unit == "clusnode.service" || unit == "clusapi-etcd.service" || unit == "clusapi-runner.service")
     return "the site itself stands on this service";
-  return std::nullopt;
+  return flaw_in_health_check(entry.health_check);
 }
 
 Flaw flaw_in(const AgentEntry& entry) {
@@ -142,11 +147,14 @@ Verdict grant_for(const ApplicationEntry& entry) {
   if (const auto flaw = flaw_of_program(*program, entry.directory)) return refusal_for(*flaw);
   words.front() = *program;
   return Grant{.lock = lock_for(entry),
-               .what = ApplicationGrant{.arguments = words, .directory = entry.directory, .user = entry.user}};
+               .what = ApplicationGrant{.arguments = words, .directory = entry.directory, .user = entry.user},
+               .health_check = HealthCheck::parse(entry.health_check)};
 }
 
 Verdict grant_for(const UnitEntry& entry) {
-  return Grant{.lock = lock_for(entry), .what = ServiceGrant{.unit = entry.unit, .parameters = entry.parameters}};
+  return Grant{.lock = lock_for(entry),
+               .what = ServiceGrant{.unit = entry.unit, .parameters = entry.parameters},
+               .health_check = HealthCheck::parse(entry.health_check)};
 }
 
 Verdict grant_for(const AgentEntry& entry) {
@@ -177,7 +185,7 @@ std::optional<std::string> flaw_of(const Entry& entry) {
 bool have_same_properties(const Entry& a, const Entry& b) {
   return std::visit(overloaded{[](const ApplicationEntry& x, const ApplicationEntry& y) {
                                  return x.command_line == y.command_line && x.directory == y.directory &&
-                                        x.uses_network_name == y.uses_network_name;
+                                        x.uses_network_name == y.uses_network_name && x.health_check == y.health_check;
                                },
                                [](const UnitEntry& x, const UnitEntry& y) { return x == y; },
                                [](const AgentEntry& x, const AgentEntry& y) {

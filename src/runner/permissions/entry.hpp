@@ -14,12 +14,14 @@ struct ApplicationEntry {
   std::string command_line{}, directory = "/";
   bool uses_network_name = false;
   std::string user = "nobody";  // root's choice
+  std::string health_check{};   // a URL; empty: none. It is no part of the lock
   bool operator==(const ApplicationEntry&) const = default;
 };
 
 struct UnitEntry {
   std::string unit{};  // as full_unit_name() returns it
   std::string parameters{};
+  std::string health_check{};
   bool operator==(const UnitEntry&) const = default;
 };
 

@@ -98,7 +98,8 @@ std::optional<PathFlaw> flaw_behind_env(const std::string& argument, const File&
     const auto flaw = flaw_at_depth(candidate, directory, depth);
     if (flaw && (!flaw->is_missing || exists(found))) return flaw;
     is_found = is_found || !flaw;
-    if (is_regular_file(found) && (found.permissions() & std::filesystem::perms::others_exec) != std::filesystem::perms::none)
+    if (is_regular_file(found) &&
+        (found.permissions() & std::filesystem::perms::others_exec) != std::filesystem::perms::none)
       break;
   }
   if (is_found) return std::nullopt;

@@ -81,7 +81,8 @@ Request program_request(const Entry& entry, const std::string& host_name = {}) {
 
 Request application_request(const model::Wish& wish, const Reserved& reserved) {
   ApplicationEntry entry{.command_line = property(wish, "CommandLine"),
-                         .uses_network_name = is_set(wish, "UseNetworkName")};
+                         .uses_network_name = is_set(wish, "UseNetworkName"),
+                         .health_check = property(wish, kHealthCheckProperty)};
   if (const std::string directory = property(wish, "CurrentDirectory"); !directory.empty()) entry.directory = directory;
   if (!entry.uses_network_name) return program_request(entry);
   if (wish.name.label.empty())
@@ -107,8 +108,8 @@ Request request_of(const model::Wish& wish, const Reserved& reserved) {
   if (wish.type == "Network Name") return name_request(wish, reserved);
   if (wish.type == "Generic Application") return application_request(wish, reserved);
   if (wish.type == "Generic Service")
-    return program_request(
-        UnitEntry{full_unit_name(property(wish, "ServiceName")), property(wish, "StartupParameters")});
+    return program_request(UnitEntry{full_unit_name(property(wish, "ServiceName")), property(wish, "StartupParameters"),
+                                     property(wish, kHealthCheckProperty)});
   if (wish.type == "Generic Script") return script_request(wish);
   if (model::find_standard_type(wish.type) == nullptr) return ProgramRequest{DllEntry{wish.type}};
   return never("No machine runs resources of its type.");

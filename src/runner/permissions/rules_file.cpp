@@ -117,20 +117,22 @@ Watchdog watchdog_at(const Place& place) {
 }
 
 Entry application_at(const Place& place) {
-  place.has_keys({"command_line", "directory", "use_network_name", "user"}, 1);
+  place.has_keys({"command_line", "directory", "use_network_name", "user", "health_check"}, 1);
   ApplicationEntry entry;
   place.read("command_line", entry.command_line);
   place.read("directory", entry.directory);
   place.read("use_network_name", entry.uses_network_name);
   place.read("user", entry.user);
+  place.read("health_check", entry.health_check);
   return entry;
 }
 
 Entry unit_at(const Place& place) {
-  place.has_keys({"unit", "parameters"}, 1);
+  place.has_keys({"unit", "parameters", "health_check"}, 1);
   UnitEntry entry;
   place.read("unit", entry.unit);
   place.read("parameters", entry.parameters);
+  place.read("health_check", entry.health_check);
   entry.unit = full_unit_name(entry.unit);
   return entry;
 }
@@ -221,16 +223,23 @@ std::string json_of(const Watchdog& watchdog) {
                       json_member("timeout_seconds", std::to_string(watchdog.timeout_ms / 1'000))});
 }
 
+// Older runners refuse a file that has the key.
+std::string json_with_health_check(const std::string& url, Items members) {
+  if (!url.empty()) members.push_back(json_member("health_check", json_text(url)));
+  return json_object(members);
+}
+
 std::string json_of(const ApplicationEntry& entry) {
-  return json_object({json_member("command_line", json_text(entry.command_line)),
-                      json_member("directory", json_text(entry.directory)),
-                      json_member("use_network_name", json_flag(entry.uses_network_name)),
-                      json_member("user", json_text(entry.user))});
+  return json_with_health_check(
+      entry.health_check,
+      {json_member("command_line", json_text(entry.command_line)), json_member("directory", json_text(entry.directory)),
+       json_member("use_network_name", json_flag(entry.uses_network_name)),
+       json_member("user", json_text(entry.user))});
 }
 
 std::string json_of(const UnitEntry& entry) {
-  return json_object(
-      {json_member("unit", json_text(entry.unit)), json_member("parameters", json_text(entry.parameters))});
+  return json_with_health_check(entry.health_check, {json_member("unit", json_text(entry.unit)),
+                                                     json_member("parameters", json_text(entry.parameters))});
 }
 
 std::string json_of(const AgentEntry& entry) {

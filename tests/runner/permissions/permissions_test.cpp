@@ -338,5 +338,26 @@ TEST_F(RootsFileTest, NoWishThatDiffersFromAnEntryIsGranted) {
   }
 }
 
+TEST_F(RootsFileTest, AHealthCheckIsOnlyTheOneThatRootHasAllowedAndKeepsTheLock) {
+  const std::string url = "http://localhost:8080/well";
+  for (Entry entry : {Entry(UnitEntry{"nginx.service"}), Entry(ApplicationEntry{top.file("server")})}) {
+    const Wish plain = allow(entry), checked = with(plain, "healthcheckurl", url);
+    const Grant before = std::get<Grant>(judge(plain));
+    EXPECT_FALSE(before.health_check);
+    EXPECT_EQ(text_of(Rules{.entries = {entry}}).find("health_check"), std::string::npos);
+    EXPECT_TRUE(std::holds_alternative<Outcome>(judge(checked)));
+
+    if (auto* const unit = std::get_if<UnitEntry>(&entry)) unit->health_check = url;
+    if (auto* const application = std::get_if<ApplicationEntry>(&entry)) application->health_check = url;
+    allow(entry);
+    const Grant after = std::get<Grant>(judge(checked));
+    EXPECT_EQ(after.health_check.value().url, url);
+    EXPECT_EQ(after.lock, before.lock);
+    EXPECT_TRUE(std::holds_alternative<Grant>(judge(plain)));
+    for (const char* other : {"http://localhost:8081/well", "http://localhost:8080/", "no URL"})
+      EXPECT_TRUE(std::holds_alternative<Outcome>(judge(with(plain, "HealthCheckUrl", other)))) << other;
+  }
+}
+
 }  // namespace
 }  // namespace clus::runner

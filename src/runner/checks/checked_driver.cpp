@@ -1,0 +1,66 @@
+#include "runner/checks/checked_driver.hpp"
+
+#include <thread>
+
+#include "base/log.hpp"
+#include "runner/checks/probe.hpp"
+
+namespace clus::runner {
+namespace {
+
+constexpr Error kFailsHealthCheck = from_win32(1053);  // ERROR_SERVICE_REQUEST_TIMEOUT
+
+class CheckedDriver final : public Driver {
+ public:
+  CheckedDriver(std::unique_ptr<Driver> driver, HealthCheck check, std::chrono::milliseconds patience)
+      : driver_(std::move(driver)), check_(std::move(check)), patience_(patience) {}
+
+  // PendingTimeout ends the wait, and tells no reason. So the log does.
+  Outcome start(std::stop_token token) override {
+    if (Outcome own = driver_->start(token); own.status != Error::None) return own;
+    for (std::string told;;) {
+      const Verdict verdict = examine(Check::LooksAlive, token);
+      if (!verdict.is_of_probe || token.stop_requested()) return verdict.outcome;
+      if (told != verdict.outcome.why) log::warning("A start waits. " + verdict.outcome.why);
+      told = verdict.outcome.why;
+    }
+  }
+
+  Outcome check(Check check, std::stop_token token) override { return examine(check, token).outcome; }
+  Outcome stop(std::stop_token token) override { return driver_->stop(token); }
+  Outcome terminate(std::stop_token token) override { return driver_->terminate(token); }
+
+ private:
+  struct Verdict {
+    Outcome outcome{};
+    bool is_of_probe = false;  // the service runs, but fails the health check
+  };
+
+  // If the service has ended, its own driver knows the better reason.
+  Verdict examine(Check check, const std::stop_token& token) {
+    constexpr std::chrono::milliseconds kPause{200};
+    const auto deadline = std::chrono::steady_clock::now() + patience_;
+    for (;; check = Check::IsAlive) {
+      if (Outcome own = driver_->check(check, token); own.status != Error::None) return {std::move(own)};
+      const std::string wrong = probe_service(check_, deadline, token);
+      if (wrong.empty()) return {};
+      std::this_thread::sleep_for(kPause);
+      if (token.stop_requested() || std::chrono::steady_clock::now() + kPause >= deadline)
+        return {{kFailsHealthCheck, "The health check " + check_.url + " fails: " + wrong + "."}, true};
+    }
+  }
+
+  const std::unique_ptr<Driver> driver_;
+  const HealthCheck check_;
+  const std::chrono::milliseconds patience_;
+};
+
+}  // namespace
+
+std::unique_ptr<Driver> with_health_check(std::unique_ptr<Driver> driver, const std::optional<HealthCheck>& check,
+                                          std::chrono::milliseconds patience) {
+  if (!check) return driver;
+  return std::make_unique<CheckedDriver>(std::move(driver), *check, patience);
+}
+
+}  // namespace clus::runner

@@ -1,0 +1,128 @@
+#include "runner/checks/checked_driver.hpp"
+
+#include <gtest/gtest.h>
+#include <netinet/in.h>
+#include <sys/socket.h>
+
+#include <array>
+#include <thread>
+
+#include "base/descriptor.hpp"
+#include "runner/checks/probe.hpp"
+
+namespace clus::runner {
+namespace {
+
+using namespace std::chrono_literals;
+
+std::string parsed(const std::string& url) {
+  const auto check = HealthCheck::parse(url);
+  return check ? ip_text(check->address) + ' ' + std::to_string(check->port) + ' ' + check->path : "wrong";
+}
+
+TEST(HealthCheckUrl, HasANumericAddressAndAPort) {
+  EXPECT_EQ(parsed("http://localhost"), "127.0.0.1 80 /");
+  EXPECT_EQ(parsed("http://10.0.0.5:8080/a?b=c:d"), "10.0.0.5 8080 /a?b=c:d");
+  EXPECT_EQ(parsed("http://[::1]/"), "::1 80 /");
+  EXPECT_EQ(parsed("tcp://[fd00::1]:5432"), "fd00::1 5432 ");
+  for (const char* url :
+       {"", "localhost:80", "https://localhost/", "http://web/", "http://", "tcp://localhost", "tcp://localhost:1/",
+        "http://localhost:0", "http://localhost:65536", "http://localhost:", "http://::1:80/", "http://[127.0.0.1]/",
+        "http://a@localhost/", "http://localhost/a b", "http://localhost/\r\nA:b"})
+    EXPECT_EQ(parsed(url), "wrong") << url;
+}
+
+struct Service final : Driver {
+  explicit Service(const Outcome& of_test) : state(of_test) {}
+  Outcome start(std::stop_token /*token*/) override { return {}; }
+  Outcome check(Check /*check*/, std::stop_token /*token*/) override { return state; }
+  Outcome stop(std::stop_token /*token*/) override { return {Error::Busy}; }
+  Outcome terminate(std::stop_token /*token*/) override { return {Error::Timeout}; }
+  const Outcome& state;
+};
+
+// Its port of loopback refuses connections until it listens.
+class CheckedService : public testing::Test {
+ protected:
+  CheckedService() {
+    sockaddr_in address{};
+    address.sin_family = AF_INET;
+    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+    socklen_t size = sizeof address;
+    EXPECT_EQ(::bind(*socket_, reinterpret_cast<sockaddr*>(&address), size), 0);
+    ::getsockname(*socket_, reinterpret_cast<sockaddr*>(&address), &size);
+    host = "localhost:" + std::to_string(ntohs(address.sin_port));
+  }
+
+  void listen() const { ::listen(*socket_, 100); }
+
+  void answer(const std::string& text) {
+    const Descriptor client(::accept(*socket_, nullptr, nullptr));
+    std::array<char, 1'000> bytes{};
+    request.assign(bytes.data(), static_cast<std::size_t>(::recv(*client, bytes.data(), bytes.size(), 0)));
+    ::send(*client, text.data(), text.size(), MSG_NOSIGNAL);
+  }
+
+  std::string verdict_on(const std::string& text) {
+    listen();
+    const std::jthread server([&] { answer(text); });
+    return probe_service(*HealthCheck::parse("http://" + host + "/well"), std::chrono::steady_clock::now() + 10min, {});
+  }
+
+  std::unique_ptr<Driver> driver(const std::string& scheme, std::chrono::milliseconds patience) {
+    return with_health_check(std::make_unique<Service>(state), HealthCheck::parse(scheme + "://" + host), patience);
+  }
+
+  std::string host, request;
+  Outcome state;
+
+ private:
+  const Descriptor socket_{::socket(AF_INET, SOCK_STREAM, 0)};
+};
+
+TEST_F(CheckedService, IsWellWithAStatusFrom200To399) {
+  EXPECT_EQ(verdict_on("HTTP/1.1 200 OK\r\n\r\n"), "");
+  EXPECT_TRUE(request.starts_with("GET /well HTTP/1.0\r\nHost: " + host + "\r\n")) << request;
+  EXPECT_EQ(verdict_on("HTTP/1.0 302 Found\r\nLocation: /other\r\n\r\n"), "");
+  EXPECT_EQ(verdict_on("HTTP/1.1 503 Busy\r\n\r\n"), "the answer has the status 503");
+  EXPECT_EQ(verdict_on("SSH-2.0-OpenSSH_9\r\n"), "the answer is not HTTP");
+  EXPECT_EQ(verdict_on(""), "the answer is not HTTP");
+}
+
+TEST_F(CheckedService, ThatHangsPassesOnlyTheTcpCheck) {
+  EXPECT_NE(driver("tcp", 300ms)->check(Check::LooksAlive, {}).why.find("no connection"), std::string::npos);
+  listen();
+  EXPECT_EQ(driver("tcp", 10min)->check(Check::LooksAlive, {}), Outcome{});
+  EXPECT_EQ(to_win32(driver("http", 300ms)->check(Check::LooksAlive, {}).status), 1053U);
+}
+
+TEST_F(CheckedService, OutlastsABadAnswer) {
+  listen();
+  const std::jthread server([&] {
+    answer("HTTP/1.1 503 Busy\r\n\r\n");
+    answer("HTTP/1.1 200 OK\r\n\r\n");
+  });
+  EXPECT_EQ(driver("http", 10min)->check(Check::IsAlive, {}), Outcome{});
+}
+
+TEST_F(CheckedService, StartsWhenItListensHoweverLate) {
+  const std::jthread server([&] {
+    std::this_thread::sleep_for(1s);
+    listen();
+  });
+  EXPECT_EQ(driver("tcp", 300ms)->start({}), Outcome{});
+}
+
+TEST_F(CheckedService, IsNotAwaitedWhenItHasEndedOrTheCallIsCancelled) {
+  listen();
+  std::stop_source source;
+  source.request_stop();
+  EXPECT_NE(driver("http", 10min)->start(source.get_token()).status, Error::None);
+  state = {Error::FileNotFound, "It has ended."};
+  EXPECT_EQ(driver("http", 10min)->start({}), state);
+  EXPECT_EQ(driver("http", 10min)->stop({}).status, Error::Busy);
+  EXPECT_EQ(driver("http", 10min)->terminate({}).status, Error::Timeout);
+}
+
+}  // namespace
+}  // namespace clus::runner
