@@ -88,4 +88,5 @@ clus_model_room(properties
 
 clus_layer(model
   SOURCES access.cpp copy.cpp describe.cpp enumerate.cpp enumerate_objects.cpp group_settings.cpp history.cpp rename.cpp
+          health.cpp
   USES clus_model_cluster clus_model_faults clus_model_properties clus_model_resources)

@@ -8,6 +8,7 @@
 #include "caller.hpp"
 #include "command_line.hpp"
 #include "failure.hpp"
+#include "health.hpp"
 #include "help.hpp"
 #include "program_version.h"
 #include "scenario_warnings.hpp"
@@ -47,7 +48,7 @@ int run(const std::vector<std::string>& arguments) {
   } catch (const WrongUsage& wrong) {
     std::fprintf(stderr, "clusctl: %s\nTry clusctl %s%s--help\n", one_line(wrong.text).c_str(), wrong.command.c_str(),
                  wrong.command.empty() ? "" : " ");
-    return kWrongUsage;
+    return wrong.command == kHealthWord ? kHealthUnknown : kWrongUsage;
   } catch (const Failure& failed) {
     std::fflush(stdout);
     std::fprintf(stderr, "clusctl: %s\n", one_line(failed.text).c_str());

@@ -5,6 +5,8 @@
 #include "explore/commands.hpp"
 #include "fault_options.hpp"
 #include "file/commands.hpp"
+#include "health.hpp"
+#include "role.hpp"
 #include "run_report.hpp"
 #include "ui/commands.hpp"
 #include "value_text.hpp"
@@ -231,10 +233,12 @@ std::vector<Command> group_commands() {
       {"group create",
        {},
        {{"NAME"}},
-       {{"--owner", "NODE", "preferred owner (repeatable, in order of preference)", true, Kind::Node},
-        file::group_type_option()},
-       "Create an empty group",
-       {},
+       with_role_options({{"--owner", "NODE", "preferred owner (repeatable, in order of preference)", true, Kind::Node},
+                          file::group_type_option()}),
+       "Create a group, empty or with an address, name and service",
+       "The service depends on the name, and the name on any of the addresses. All are offline. If a step fails, the "
+       "group is deleted again.\n"
+       "In a real cluster, run \"clusnode allow --role NAME\" on each node before you bring the group online.",
        create_group},
       {"group delete",
        {},
@@ -458,9 +462,9 @@ const std::vector<Option>& common_options() {
 const std::vector<Command>& commands() {
   static const std::vector<Command> all = [] {
     std::vector<Command> joined;
-    for (auto* part :
-         {general_commands, ui_commands, cluster_commands, node_commands, group_commands, resource_commands,
-          quorum_commands, network_commands, fault_commands, dll_commands, wait_commands, help_commands}) {
+    for (auto* part : {general_commands, health_commands, ui_commands, cluster_commands, node_commands, group_commands,
+                       resource_commands, quorum_commands, network_commands, fault_commands, dll_commands,
+                       wait_commands, help_commands}) {
       auto some = part();
       joined.insert(joined.end(), std::make_move_iterator(some.begin()), std::make_move_iterator(some.end()));
     }

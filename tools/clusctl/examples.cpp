@@ -8,6 +8,7 @@ namespace {
 // An example belongs to the command that follows "clusctl".
 constexpr std::string_view kExamples[] = {
     "clusctl show --cluster C1 --json",
+    "clusctl health --cluster C1",
     "clusctl watch --json --count 10",
     "clusctl run --node N1,N2,N3 -- ./my_test",
     "clusctl run --from cluster.json --instant -- pytest",
@@ -26,6 +27,7 @@ constexpr std::string_view kExamples[] = {
     "clusctl node up N1 --wait",
     "clusctl node version N1 10.0.17763",
     "clusctl group create Web --owner N1 --owner N2",
+    "clusctl group create Web --ip 10.0.0.51 --name web --service nginx --check http://localhost/",
     "clusctl group online Web --wait",
     "clusctl group offline Web --wait",
     "clusctl group move Web N2 --wait",

@@ -51,6 +51,7 @@ Operations cluster_operations();
 Operations dll_operations();
 Operations fault_operations();
 Operations group_operations();
+Operations health_operations();
 Operations layout_operations();
 
 // Returns the reply of an operation that has nothing to tell.

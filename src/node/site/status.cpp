@@ -47,6 +47,8 @@ std::string troubles_text(const SiteStatus& status) {
   for (const MachineStatus& each : status.machines) {
     for (const std::string& trouble : each.troubles) text += printable(each.name + ": " + trouble) + '\n';
   }
+  for (const ClusterFinding& each : status.findings)
+    text += printable(each.cluster + ' ' + each.status + ": " + each.text) + '\n';
   return text.empty() ? text : '\n' + text;
 }
 

@@ -48,6 +48,12 @@ struct MachineStatus {
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(MachineStatus, name, address, votes, member, daemon, since_ms,
                                                 joined_ms, revision, cluster, version, troubles, runner)
 
+// One of model/health.hpp.
+struct ClusterFinding {
+  std::string cluster{}, status{}, kind{}, object{}, text{};
+};
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(ClusterFinding, cluster, status, kind, object, text)
+
 struct SiteStatus {
   std::string site{}, seen_from{};
   bool majority = false;
@@ -57,9 +63,10 @@ struct SiteStatus {
   std::string keeper{};                           // empty: there is none, or it is not known
   std::int64_t state_bytes = 0, limit_bytes = 0;  // 0: not known
   std::vector<std::string> obstacles{};           // why changes from this machine fail although there is a majority
+  std::vector<ClusterFinding> findings{};         // of the clusters whose nodes are machines
 };
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(SiteStatus, site, seen_from, majority, leader, since_ms, machines,
-                                                keeper, state_bytes, limit_bytes, obstacles)
+                                                keeper, state_bytes, limit_bytes, obstacles, findings)
 
 // Asks the daemon of this machine. Throws a Refusal.
 SiteStatus ask_status(const Files& files);

@@ -4,6 +4,7 @@
 #include <future>
 
 #include "keeper/keeper.hpp"
+#include "model/health.hpp"
 #include "model/keys.hpp"
 #include "model/state/cluster.hpp"
 #include "model/state/nodes/machines.hpp"
@@ -50,6 +51,22 @@ std::vector<std::string> alarms_at(const net::Address& member) {
   if (alarms.find("CORRUPT") != std::string::npos)
     found.emplace_back(
         "etcd has found that the data of its members differ. Make the site anew with \"clusnode restore\".");
+  return found;
+}
+
+// The rest of the status tells why a copy cannot be read.
+std::vector<ClusterFinding> findings_in(store::Store& copy, const Clock& clock) {
+  SystemRandom random;
+  const model::Context context{copy, random, clock};
+  std::vector<ClusterFinding> found;
+  const auto ids = model::list_clusters(context, model::Clusters::OfMachines);
+  if (!ids) return found;
+  for (const std::string& id : *ids) {
+    const auto health = model::read_health(context, id);
+    if (!health) continue;
+    for (const model::HealthFinding& each : health->findings)
+      found.push_back({health->cluster, model::name_of(each.urgency), each.kind, each.object, each.text});
+  }
   return found;
 }
 
@@ -196,6 +213,7 @@ SiteStatus Survey::status() {
     status.state_bytes = state.bytes;
     status.limit_bytes = capacity.bytes;
     if (capacity.is_reached_by(state)) status.obstacles.push_back(why_full(capacity, state));
+    status.findings = findings_in(copy_, clock_);
   }
   return status;
 }

@@ -88,6 +88,19 @@ clusctl_tests(wait_test.sh
     wait_that_runs_out_says_for_what
     wait_tells_of_a_move_that_is_given_up)
 
+clusctl_tests(health_test.sh
+  CASES
+    health_is_critical_only_while_a_role_is_down
+    health_warns_of_lost_redundancy
+    health_warns_of_an_address_that_has_an_alternative
+    health_tells_lost_quorum_from_what_is_unknown
+    health_triggers_no_fault)
+
+clusctl_tests(role_test.sh
+  CASES
+    role_is_created_with_address_name_and_service
+    role_that_cannot_be_created_leaves_nothing)
+
 clusctl_tests(scenario_test.sh
   CASES
     wrong_names_of_a_scenario_are_told

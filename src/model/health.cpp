@@ -1,0 +1,200 @@
+#include "model/health.hpp"
+
+#include <algorithm>
+
+#include "base/contains.hpp"
+#include "failover/candidates.hpp"
+#include "failover/subnets.hpp"
+#include "model/cluster/view.hpp"
+#include "model/enumerate.hpp"
+#include "model/hosting/journal.hpp"
+#include "model/hosting/prospects.hpp"
+#include "model/look.hpp"
+#include "model/state/nodes/network_states.hpp"
+#include "model/state/nodes/shifts.hpp"
+#include "model/state/nodes/site_voters.hpp"
+#include "model/state/objects/status.hpp"
+
+namespace clus::model {
+namespace {
+
+void add_warning(Health& health, const char* kind, const std::string& object, const std::string& text) {
+  health.findings.push_back({Urgency::Warning, kind, object, text});
+}
+
+// Returns for each resource whether the group needs it online. That leaves out the witness, and other subnets.
+std::vector<bool> expected_online(const failover::Group& group) {
+  std::vector<bool> expected = failover::on_standby(group);
+  for (std::size_t i = 0; i < expected.size(); ++i)
+    expected[i] = !expected[i] && group.resources[i].wanted && !group.resources[i].is_witness;
+  return expected;
+}
+
+// Returns whether resources depend on it, and all of them are online by an alternative.
+bool has_working_alternative(const failover::Group& group, std::size_t resource) {
+  const auto is_online = [&](std::size_t each) { return group.resources[each].state == ResourceState::Online; };
+  bool is_needed = false;
+  for (const failover::Resource& each : group.resources) {
+    for (const auto& any_of : each.needs) {
+      if (!each.wanted || !contains(any_of, resource)) continue;
+      if (std::none_of(any_of.begin(), any_of.end(), is_online)) return false;
+      is_needed = true;
+    }
+  }
+  return is_needed;
+}
+
+class RoleExaminer {
+ public:
+  RoleExaminer(Transaction& tx, Context context, const ClusterView& view, Health& health)
+      : tx_(tx), view_(view), health_(health), hosting_(tx, context, view.id), prospects_(tx, view.id, hosting_) {}
+
+  void examine(const std::string& group_id) {
+    const auto group = hosting_.load(group_id);
+    if (!group) return;
+    const std::vector<bool> expected = expected_online(*group);
+    std::optional<std::size_t> missing;
+    for (std::size_t i = 0; i < group->resources.size(); ++i) {
+      const failover::Resource& each = group->resources[i];
+      if (each.state == ResourceState::Online) continue;
+      if (expected[i] && !has_working_alternative(*group, i)) {
+        if (!missing || each.state == ResourceState::Failed) missing = i;
+      } else if (each.is_witness) {
+        add_warning(health_, "witness", each.name, "The witness is not online. " + why_not_online(*group, i));
+      } else if (expected[i] || each.state == ResourceState::Failed) {
+        add_warning(health_, "resource", each.name, why_not_online(*group, i));
+      }
+    }
+    if (!contains(expected, true)) return;
+    ++health_.roles;
+    if (missing) {
+      health_.findings.push_back({Urgency::Critical, "role", group->name,
+                                  "Role " + in_quotes(group->name) + " is down. " + why_not_online(*group, *missing)});
+    } else {
+      ++health_.roles_online;
+      examine_standbys(*group);
+    }
+  }
+
+ private:
+  std::string why_not_online(const failover::Group& group, std::size_t resource) {
+    const failover::Resource& it = group.resources[resource];
+    if (it.state == ResourceState::Failed) return why_failed(it, hosting_.world());
+    const std::string why = prospects_.of(group, resource, Goal::Online).why;
+    return why.empty() ? "Resource " + in_quotes(it.name) + " is not online yet." : why;
+  }
+
+  // Returns why a node that the planner would choose could not run the group; empty: it could.
+  std::string hidden_obstacle(const failover::Group& group, const failover::Node& node) {
+    if (view_.is_real && !shift_of(tx_, node.name)) return " " + node.name + " has no allowlist.";
+    const std::vector<bool> standby = failover::on_standby(group, node.number);
+    for (std::size_t i = 0; i < standby.size(); ++i) {
+      const failover::Resource& each = group.resources[i];
+      if (each.wanted && !standby[i] && contains(each.off_network, node.number))
+        return " " + node.name + " is not on the network of resource " + in_quotes(each.name) + ".";
+    }
+    return {};
+  }
+
+  void examine_standbys(const failover::Group& group) {
+    const failover::World& world = hosting_.world();
+    std::string obstacles;
+    for (const failover::Node& node : world.nodes) {
+      if (node.number == group.place.owner() || !failover::suits(group, world, node.number)) continue;
+      const std::string obstacle = hidden_obstacle(group, node);
+      if (obstacle.empty()) return;
+      obstacles += obstacle;
+    }
+    add_warning(health_, "standby", group.name,
+                obstacles.empty() ? why_not_on(group, world, 0)
+                                  : "Group " + in_quotes(group.name) + " has no other node to go to." + obstacles);
+  }
+
+  Transaction& tx_;
+  const ClusterView& view_;
+  Health& health_;
+  Hosting hosting_;
+  Prospects prospects_;
+};
+
+void examine_nodes(const ClusterView& view, Health& health) {
+  health.nodes = view.nodes.size();
+  for (const NodeView& node : view.nodes) {
+    if (node.runs()) ++health.nodes_up;
+    if (node.state == NodeState::Up) continue;
+    const char* const state = node.runs() ? "paused" : node.state == NodeState::Joining ? "joining" : "down";
+    add_warning(health, "node", node.name, "Node " + node.name + " is " + state + ".");
+  }
+}
+
+void examine_site_votes(const SiteVotes& votes, Health& health) {
+  for (const std::string& voter : votes.voters().down)
+    add_warning(health, "voter", voter, "Voter " + voter + " is down.");
+  for (const std::string& text : votes.warnings()) add_warning(health, "quorum", health.cluster, text);
+}
+
+void examine_node_votes(Context context, const ClusterView& view, Health& health) {
+  std::string essential;
+  for (const NodeView& node : view.nodes) {
+    if (!node.runs()) continue;
+    const auto keeps = keeps_quorum_without(context, view.id, std::to_string(node.number), VoterLoss::Down);
+    if (keeps && !*keeps) essential += (essential.empty() ? "" : " or ") + node.name;
+  }
+  if (!essential.empty())
+    add_warning(health, "quorum", view.name, "The cluster loses quorum if " + essential + " fails.");
+}
+
+// The interfaces of a node that is down are Unavailable.
+Status examine_interfaces(Context context, const std::string& cluster_id, Health& health) {
+  const auto interfaces = list_cluster(context, cluster_id, list::kInterfaces);
+  if (!interfaces) return interfaces.error();
+  for (const Listed& each : *interfaces) {
+    const auto state = interface_status(context, cluster_id, each.id);
+    if (state.error() == Error::Unavailable) return state.error();
+    if (!state || (*state != kInterfaceFailed && *state != kInterfaceUnreachable)) continue;
+    add_warning(
+        health, "interface", each.name,
+        "Interface " + in_quotes(each.name) + (*state == kInterfaceFailed ? " has failed." : " is unreachable."));
+  }
+  return {};
+}
+
+}  // namespace
+
+const char* name_of(Urgency urgency) {
+  return urgency == Urgency::Ok ? "OK" : urgency == Urgency::Warning ? "WARNING" : "CRITICAL";
+}
+
+Result<Health> read_health(Context context, const std::string& cluster_id) {
+  context.only_looks = true;
+  const auto view = read_view(context, cluster_id);
+  if (!view) return view.error();
+  if (!view->exists) return Error::RpcServerUnavailable;
+  bool counts_own_votes = false;
+  auto found = look<Health>(context, cluster_id, [&](Transaction& tx) -> Result<Health> {
+    Health health{.cluster = view->name};
+    examine_nodes(*view, health);
+    const auto votes = SiteVotes::read(tx, cluster_id);
+    counts_own_votes = !votes;
+    if (votes) examine_site_votes(*votes, health);
+    if (!has_quorum(tx, cluster_id)) {
+      health.findings.push_back({Urgency::Critical, "quorum", view->name, "The cluster has lost quorum."});
+      return health;
+    }
+    RoleExaminer examiner(tx, context, *view, health);
+    for (const auto& group : tx.list(keys::reg_objects(cluster_id, ObjectKind::Group)))
+      examiner.examine(group.second.name);
+    return health;
+  });
+  if (!found) return found;
+  Health& health = *found;
+  if (view->quorum) {
+    if (counts_own_votes) examine_node_votes(context, *view, health);
+    if (const Status examined = examine_interfaces(context, cluster_id, health); !examined) return examined.error();
+  }
+  std::stable_partition(health.findings.begin(), health.findings.end(),
+                        [](const HealthFinding& each) { return each.urgency == Urgency::Critical; });
+  return found;
+}
+
+}  // namespace clus::model

@@ -1,0 +1,76 @@
+#include "health.hpp"
+
+#include <algorithm>
+#include <cstdio>
+
+#include "print.hpp"
+#include "session.hpp"
+#include "text.hpp"
+
+namespace clusctl {
+namespace {
+
+Json ask_for_health(const std::string& cluster) {
+  try {
+    return Session().request("cluster health", cluster);
+  } catch (const Refusal& refusal) {
+    const Json finding = {{"status", "UNKNOWN"}, {"kind", "unknown"}, {"object", ""}, {"text", refusal.text}};
+    return {
+        {"cluster", cluster}, {"status", "UNKNOWN"}, {"code", kHealthUnknown}, {"findings", Json::array({finding})}};
+  }
+}
+
+// A monitoring system takes what follows a bar for performance data.
+std::string plugin_text(const std::string& text) {
+  std::string line = one_line(text);
+  std::replace(line.begin(), line.end(), '|', '/');
+  return line;
+}
+
+void print_as_plugin(const Json& health) {
+  const Json& findings = health.at("findings");
+  const auto count = [&](const char* member) { return health.at(member).dump(); };
+  const std::string cluster = health.at("cluster");
+  std::string summary = cluster.empty() ? "" : cluster + ": ";
+  if (findings.empty()) {
+    summary += count("nodesUp") + " of " + count("nodes") + " nodes up, " + count("rolesOnline") + " of " +
+               count("roles") + " roles online";
+  } else {
+    summary += findings.front().at("text").get<std::string>();
+  }
+  if (findings.size() > 1) summary += " (and " + std::to_string(findings.size() - 1) + " more)";
+  std::string line = "CLUSTER " + health.at("status").get<std::string>() + " - " + plugin_text(summary);
+  if (health.value("nodes", 0) != 0) {
+    line += " | nodes_up=" + count("nodesUp") + ";;;0;" + count("nodes") + " roles_online=" + count("rolesOnline") +
+            ";;;0;" + count("roles");
+  }
+  std::puts(line.c_str());
+  if (findings.size() < 2) return;
+  for (const Json& each : findings)
+    std::puts((each.at("status").get<std::string>() + ": " + plugin_text(each.at("text"))).c_str());
+}
+
+int show_health(const Call& call) {
+  const Json health = ask_for_health(call.cluster);
+  if (call.has("--json"))
+    print_json(health);
+  else
+    print_as_plugin(health);
+  return health.at("code");
+}
+
+}  // namespace
+
+std::vector<Command> health_commands() {
+  return {{kHealthWord,
+           {},
+           {},
+           {{"--json", {}, "print JSON"}},
+           "Check the cluster, as a monitoring plug-in",
+           "The exit status is 0 (OK), 1 (WARNING), 2 (CRITICAL) or 3 (UNKNOWN).\n"
+           "CRITICAL means that a role that should be online is not, or that quorum or the site's majority is lost. "
+           "WARNING means that all roles are online, but redundancy is lost or a spare resource has failed.",
+           show_health}};
+}
+
+}  // namespace clusctl
