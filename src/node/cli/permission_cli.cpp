@@ -8,10 +8,13 @@ void declare_allow(CommandLine& line) {
   const auto options = std::make_shared<AllowOptions>();
   const auto ranges = std::make_shared<Ranges>();
   const auto dll = std::make_shared<std::optional<std::string>>();
-  CLI::App& command =
-      line.add("allow", "Add a resource, DLL, addresses or names to this machine's allowlist", [=](const Files& files) {
+  const auto backup = std::make_shared<std::optional<std::string>>();
+  CLI::App& command = line.add(
+      "allow", "Add a resource, role, DLL, addresses or names to this machine's allowlist", [=](const Files& files) {
         if (*dll)
           allow_dll(files, **dll, *options);
+        else if (*backup)
+          allow_saved(files, BackupReader(**backup).source().allowlist, *options);
         else if (ranges->empty())
           allow_resource(files, *options);
         else
@@ -21,6 +24,7 @@ void declare_allow(CommandLine& line) {
         return 0;
       });
   CLI::Option* const resource = command.add_option("resource", options->resource, "Resource name or ID");
+  command.add_flag("--role", options->is_role, "The name is a role: allow all its resources")->needs(resource);
   command
       .add_option("--cluster", options->cluster, "Cluster that contains the resource (default: this machine's cluster)")
       ->needs(resource);
@@ -44,9 +48,16 @@ void declare_allow(CommandLine& line) {
       ->type_name("TYPE=FILE")
       ->excludes(resource)
       ->excludes("--addresses", "--names");
-  command.callback([resource, ranges, dll] {
-    if (resource->empty() && ranges->empty() && !*dll)
-      throw CLI::RequiredError("A resource, --resource-dll, --addresses or --names");
+  command
+      .add_option_function<std::string>(
+          "--from-backup", [backup](const std::string& file) { *backup = file; },
+          "Add the allowlist that this backup has")
+      ->type_name("FILE")
+      ->excludes(resource)
+      ->excludes("--addresses", "--names", "--resource-dll");
+  command.callback([resource, ranges, dll, backup] {
+    if (resource->empty() && ranges->empty() && !*dll && !*backup)
+      throw CLI::RequiredError("A resource, --resource-dll, --from-backup, --addresses or --names");
   });
 }
 

@@ -1,6 +1,9 @@
+#include <unistd.h>
+
 #include "node/cli/cli.hpp"
 #include "node/commands/allowance.hpp"
 #include "node/commands/recovery.hpp"
+#include "node/commands/steps.hpp"
 
 namespace clus::node {
 namespace {
@@ -9,8 +12,20 @@ struct RecoveryOptions {
   Settings settings{.roster = {.wanted_voters = 0}};
   Ranges ranges;
   std::string file;
-  bool foreground = false, accepts_loss = false;
+  bool foreground = false, accepts_loss = false, takes_allowlist = false;
 };
+
+// A backup is only a file, so it permits nothing without root's word. The site is restored whatever that is.
+void offer_allowlist(const Files& files, const SavedAllowlist& saved, bool is_confirmed) {
+  if (saved.text.empty()) return;
+  try {
+    allow_saved(files, saved,
+                {.is_confirmed = is_confirmed, .is_dry_run = !is_confirmed && ::isatty(STDIN_FILENO) == 0});
+  } catch (const Refusal& refusal) {
+    say(refusal.what());
+  }
+  say("To add the allowlist of the backup on any machine: clusnode allow --from-backup FILE");
+}
 
 int serve_new_site(const Files& files, bool in_foreground) {
   const int status = serve(files, in_foreground);
@@ -36,7 +51,11 @@ void declare_recovery(CommandLine& line) {
 
   const auto restore = [options](const Files& files) {
     check_ranges(files, options->ranges);
+    const SavedAllowlist saved = BackupReader(options->file).source().allowlist;
+    if (options->takes_allowlist && saved.text.empty())
+      throw Refusal("The backup has no allowlist. Leave out --with-allowlist.");
     restore_site(files, options->settings, options->file);
+    offer_allowlist(files, saved, options->takes_allowlist);
     allow_ranges(files, options->ranges);
     return serve_new_site(files, options->foreground);
   };
@@ -45,6 +64,7 @@ void declare_recovery(CommandLine& line) {
   declare_machine(restoring, options->settings, options->foreground);
   declare_voters(restoring, options->settings, "as in the backup");
   declare_ranges(restoring, options->ranges);
+  restoring.add_flag("--with-allowlist", options->takes_allowlist, "Add the backup's allowlist without prompting");
 
   const auto recover = [options](const Files& files) {
     recover_site(files, options->accepts_loss);

@@ -8,6 +8,7 @@
 
 #include "base/text.hpp"
 #include "model/cluster/real_machines.hpp"
+#include "model/enumerate.hpp"
 #include "model/hosting/dll_types.hpp"
 #include "model/state/cluster.hpp"
 #include "model/state/objects/object_names.hpp"
@@ -79,6 +80,12 @@ bool add_all(Rules& rules, const Rules& more) {
   for (const auto& range : more.addresses) has_changed |= rules.add(range);
   for (const auto& pattern : more.names) has_changed |= rules.add(pattern);
   for (const auto& entry : more.entries) has_changed |= rules.add(entry);
+  if (more.dns || more.watchdog) {
+    const std::string before = runner::text_of(rules);
+    if (more.dns) rules.dns = more.dns;
+    if (more.watchdog) rules.watchdog = more.watchdog;
+    has_changed |= runner::text_of(rules) != before;
+  }
   return has_changed;
 }
 
@@ -96,12 +103,14 @@ void show_entry(const runner::ApplicationEntry& entry, const runner::Grant* gran
   for (std::size_t at = 0; at < words.size(); ++at) say_field(at == 0 ? "program" : "argument", shown(words[at]));
   say_field("directory", shown(entry.directory));
   if (entry.uses_network_name) say_field("host name", "that of its Network Name, if that is allowed");
+  if (!entry.health_check.empty()) say_field("checked at", entry.health_check);
   say_field("user", entry.user);
 }
 
 void show_entry(const runner::UnitEntry& entry, const runner::Grant*) {
   say_field("unit", entry.unit);
   say_field("parameters", shown(entry.parameters));
+  if (!entry.health_check.empty()) say_field("checked at", entry.health_check);
   say_field("user", "as the unit says");
 }
 
@@ -128,6 +137,19 @@ void show_rules(const Rules& rules) {
     say(runner::lock_of(entry));
     std::visit([&](const auto& each) { show_entry(each, std::get_if<runner::Grant>(&verdict)); }, entry);
     if (const auto* refusal = std::get_if<runner::Outcome>(&verdict)) say_field("cannot run", refusal->why);
+  }
+  const auto tell_flaw = [](const Path& file) {
+    if (const auto flaw = runner::flaw_of_path(file)) say_field("unusable", flaw->why);
+  };
+  if (const auto& dns = rules.dns) {
+    say("dns " + dns->zone + " at " + dns->address.text() + ", port " + std::to_string(dns->port));
+    say_field("key file", dns->key_file.empty() ? "none" : shown(dns->key_file));
+    if (!dns->key_file.empty()) tell_flaw(dns->key_file);
+  }
+  if (const auto& watchdog = rules.watchdog) {
+    say("watchdog " + shown(watchdog->device.native()) + ", " + std::to_string(watchdog->timeout_ms / 1'000) +
+        " seconds");
+    tell_flaw(watchdog->device);
   }
 }
 
@@ -163,16 +185,35 @@ std::string cluster_id_for(model::Context context, const Settings& settings, con
   return host->cluster_id;
 }
 
-model::Wish wish_for(const Files& files, const Settings& settings, const AllowOptions& options) {
+struct NamedWish {
+  std::string resource{};
+  model::Wish wish{};
+};
+
+std::vector<NamedWish> wishes_of_role(model::Context context, const std::string& cluster_id, const std::string& role) {
+  const auto group = must(model::find_object(context, cluster_id, model::ObjectKind::Group, role));
+  if (!group) throw Refusal("The cluster has no role " + shown(role) + ". \"clusctl role list\" lists them.");
+  std::vector<NamedWish> wishes;
+  for (const auto& each : must(model::list_group(context, cluster_id, group->name, model::list::kGroupResources))) {
+    const auto wish = model::read_wish(context, cluster_id, each.id);
+    if (wish.error() != Error::InvalidRequest) wishes.push_back({each.name, must(wish)});
+  }
+  if (wishes.empty()) throw Refusal("The role " + shown(role) + " has no real resource, so it runs nothing.");
+  return wishes;
+}
+
+std::vector<NamedWish> wishes_for(const Files& files, const Settings& settings, const AllowOptions& options) {
   const auto site = open_site(files, settings);
   SystemRandom random;
   const SystemClock clock{};
   const model::Context context{*site, random, clock};
   const std::string cluster_id = cluster_id_for(context, settings, options.cluster);
+  if (options.is_role) return wishes_of_role(context, cluster_id, options.resource);
   const auto resource = must(model::find_object(context, cluster_id, model::ObjectKind::Resource, options.resource));
   if (!resource)
-    throw Refusal("The cluster has no resource " + shown(options.resource) + ". \"clusctl resource list\" lists them.");
-  return must(model::read_wish(context, cluster_id, resource->name));
+    throw Refusal("The cluster has no resource " + shown(options.resource) +
+                  ". \"clusctl resource list\" lists them. For a role, add --role.");
+  return {{options.resource, must(model::read_wish(context, cluster_id, resource->name))}};
 }
 
 // The runner knows more of them, and has the last word.
@@ -185,36 +226,55 @@ runner::Reserved reserved_in(const Roster& roster) {
   return reserved;
 }
 
+// An application that only gets another health check still runs as the same user.
+void keep_user(runner::ApplicationEntry& entry, const Rules& rules) {
+  for (const runner::Entry& each : rules.entries) {
+    const auto* const known = std::get_if<runner::ApplicationEntry>(&each);
+    if (known == nullptr) continue;
+    runner::ApplicationEntry twin = entry;
+    twin.health_check = known->health_check;
+    if (runner::have_same_properties(twin, each)) entry.user = known->user;
+  }
+}
+
 // An entry that is there keeps what root has chosen before, unless an option says otherwise.
 runner::Entry entry_to_allow(const runner::ProgramRequest& request, const Rules& rules, const AllowOptions& options) {
   const runner::Entry* const known = rules.match(request.entry);
   if (known == nullptr && std::holds_alternative<runner::DllEntry>(request.entry))
     throw Refusal("A resource DLL runs it. Name its file: clusnode allow --resource-dll TYPE=FILE");
   runner::Entry entry = known != nullptr ? *known : request.entry;
-  if (options.user) std::get<runner::ApplicationEntry>(entry).user = *options.user;
-  if (options.ends_with_processes) std::get<runner::AgentEntry>(entry).ends_with_processes = true;
+  if (auto* const application = std::get_if<runner::ApplicationEntry>(&entry);
+      application != nullptr && known == nullptr)
+    keep_user(*application, rules);
+  if (auto* const application = std::get_if<runner::ApplicationEntry>(&entry); application != nullptr && options.user)
+    application->user = *options.user;
+  if (auto* const agent = std::get_if<runner::AgentEntry>(&entry))
+    agent->ends_with_processes |= options.ends_with_processes;
   if (const auto flaw = runner::flaw_of(entry)) throw Refusal("It cannot run: " + *flaw + '.');
   return entry;
 }
 
-void require_fitting_options(const runner::Request& request, const AllowOptions& options) {
-  const auto* const program = std::get_if<runner::ProgramRequest>(&request);
-  if (options.user && (program == nullptr || !std::holds_alternative<runner::ApplicationEntry>(program->entry)))
+template <class Kind>
+bool has_entry_of(const Rules& rules) {
+  return std::ranges::any_of(rules.entries, [](const auto& each) { return std::holds_alternative<Kind>(each); });
+}
+
+void require_fitting_options(const Rules& needs, const AllowOptions& options) {
+  if (options.user && !has_entry_of<runner::ApplicationEntry>(needs))
     throw Refusal("--user is for a Generic Application only.");
-  if (options.ends_with_processes &&
-      (program == nullptr || !std::holds_alternative<runner::AgentEntry>(program->entry)))
+  if (options.ends_with_processes && !has_entry_of<runner::AgentEntry>(needs))
     throw Refusal("--ends-with-processes is for a Generic Script only.");
 }
 
 // Returns what a resource needs of the file, but for addresses and names that a range or a pattern has.
 Rules needs_of(const runner::Request& request, const Rules& rules, const AllowOptions& options) {
   if (const auto* refusal = std::get_if<runner::Outcome>(&request)) throw Refusal(refusal->why);
-  require_fitting_options(request, options);
   Rules needs;
   const auto need_name = [&](const std::string& label) {
     if (!label.empty() && !rules.permits(label)) needs.add(runner::NamePattern{label});
   };
   if (const auto* address = std::get_if<runner::AddressRequest>(&request)) {
+    if (!address->fixed && options.is_role && !rules.addresses.empty()) return needs;
     if (!address->fixed)
       throw Refusal("It leases any allowed address of " + address->network.text() +
                     ". To allow some: clusnode allow --addresses FIRST-LAST");
@@ -278,10 +338,18 @@ void allow_resource(const Files& files, const AllowOptions& options) {
   const Settings settings = load_joined(files);
   const std::string& machine = settings.self.name;
   Rules rules = load_rules(files).rules;
-  const model::Wish wish = wish_for(files, settings, options);
-  const Rules needs = needs_of(runner::request_of(wish, reserved_in(settings.roster)), rules, options);
+  const std::vector<NamedWish> wishes = wishes_for(files, settings, options);
+  Rules needs;
+  for (const auto& [resource, wish] : wishes) {
+    try {
+      add_all(needs, needs_of(runner::request_of(wish, reserved_in(settings.roster)), rules, options));
+    } catch (const Refusal& refusal) {
+      throw Refusal((options.is_role ? "Resource " + shown(resource) + ": " : "") + refusal.what());
+    }
+  }
+  require_fitting_options(needs, options);
   const bool is_new = add_all(rules, needs);
-  say("The " + wish.type + ' ' + shown(options.resource) +
+  say("The " + (options.is_role ? "role" : wishes.front().wish.type) + ' ' + shown(options.resource) +
       (is_new ? " needs:" : " is allowed on " + machine + " already."));
   show_rules(needs);
   for (const runner::Entry& entry : needs.entries) check_entry(entry);
@@ -312,6 +380,24 @@ void allow_dll(const Files& files, const std::string& mapping, const AllowOption
   }
 }
 
+std::string allowlist_text(const Files& files) {
+  const auto text = runner::read_rules_text(files.permissions());
+  return text.error() == Error::FileNotFound ? "" : must(text);
+}
+
+void allow_saved(const Files& files, const SavedAllowlist& saved, const AllowOptions& options) {
+  if (saved.text.empty()) throw Refusal("The backup has no allowlist.");
+  const Rules more = must(runner::parse_rules(saved.text, "The allowlist of the backup"));
+  if (Rules trial = load_rules(files).rules; !add_all(trial, more) && exists(files.permissions()))
+    return say("This machine has all of the allowlist in the backup already.");
+  say("The backup has the allowlist of " + printable(saved.machine) + ":");
+  show_rules(more);
+  if (options.is_dry_run) return;
+  if (!options.is_confirmed) require_consent("this machine");
+  change_rules(files, [&](Rules& rules) { return add_all(rules, more) || !exists(files.permissions()); });
+  say("It is allowed on this machine.");
+}
+
 void disallow(const Files& files, const std::vector<std::string>& ids, const Ranges& ranges) {
   const Rules unwanted = rules_of(ranges);
   change_rules(files, [&](Rules& rules) {
@@ -329,19 +415,6 @@ void show_allowed(const Files& files) {
   const auto [text, rules] = load_rules(files);
   if (text.empty()) return say("There is no " + files.permissions().string() + ", so this machine runs no resources.");
   show_rules(rules);
-  const auto tell_flaw = [](const Path& file) {
-    if (const auto flaw = runner::flaw_of_path(file)) say_field("unusable", flaw->why);
-  };
-  if (const auto& dns = rules.dns) {
-    say("dns " + dns->zone + " at " + dns->address.text() + ", port " + std::to_string(dns->port));
-    say_field("key file", dns->key_file.empty() ? "none" : shown(dns->key_file));
-    if (!dns->key_file.empty()) tell_flaw(dns->key_file);
-  }
-  if (const auto& watchdog = rules.watchdog) {
-    say("watchdog " + shown(watchdog->device.native()) + ", " + std::to_string(watchdog->timeout_ms / 1'000) +
-        " seconds");
-    tell_flaw(watchdog->device);
-  }
 }
 
 std::string mistake_in_permissions(const Files& files) {

@@ -6,6 +6,7 @@
 #include "base/text.hpp"
 #include "model/cluster/machine_nodes.hpp"
 #include "model/state/cluster.hpp"
+#include "node/commands/allowance.hpp"
 #include "node/commands/launcher.hpp"
 #include "node/commands/salvage.hpp"
 #include "node/commands/site_state.hpp"
@@ -146,6 +147,15 @@ bool nodes_match_machines(store::Store& store) {
          });
 }
 
+SavedAllowlist allowlist_to_save(const Files& files, const Settings& settings) {
+  try {
+    return {settings.self.name, allowlist_text(files)};
+  } catch (const Refusal& refusal) {
+    say(std::string("The backup will have no allowlist. ") + refusal.what());
+    return {};
+  }
+}
+
 Space space_for_copy(const Files& files) {
   Path folder = files.run();
   while (!exists(folder)) folder = folder.parent_path();
@@ -163,7 +173,7 @@ void back_up_site(const Files& files, const Path& file) {
     throw Refusal(
         "No majority of the site's voters answers, so a backup could miss changes. Bring the voters back. If they are "
         "lost for good, run \"clusnode recover\" first.");
-  const BackupSource source{must(roster), SystemClock().now()};
+  const BackupSource source{must(roster), SystemClock().now(), allowlist_to_save(files, settings)};
   const auto copy = open_copy(files, site);
   const store::Revision revision = copy && copy->catch_up() ? save_state(*copy, source, file, kPageOfCopy)
                                                             : save_state(*site, source, file, kPageOfEtcd);

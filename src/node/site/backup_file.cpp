@@ -8,6 +8,7 @@
 
 namespace clus::node {
 
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(SavedAllowlist, machine, text)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(BackupSource, site, time_ms)
 
 namespace {
@@ -51,7 +52,9 @@ const Path& replaceable(const Path& file) {
 BackupWriter::BackupWriter(const Path& file, const BackupSource& source) : file_(replaceable(file)) {
   file_.append(kBackupMagic);
   file_.append(number_bytes(kBackupFormat));
-  add(kSourceRecord, {}, nlohmann::json(source).dump());
+  nlohmann::json head = source;
+  if (!source.allowlist.text.empty()) head["allowlist"] = source.allowlist;
+  add(kSourceRecord, {}, head.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
 }
 
 void BackupWriter::put(std::string_view key, std::string_view value) { add(kPutRecord, key, value); }
@@ -103,7 +106,9 @@ void BackupReader::read_head() {
   const Record record = read_record();
   if (record.kind != kSourceRecord) refuse("damaged");
   try {
-    source_ = nlohmann::json::parse(record.value).get<BackupSource>();
+    const auto head = nlohmann::json::parse(record.value);
+    source_ = head.get<BackupSource>();
+    source_.allowlist = head.value("allowlist", SavedAllowlist());
   } catch (const nlohmann::json::exception&) {
     refuse("damaged");
   }

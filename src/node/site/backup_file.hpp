@@ -5,7 +5,8 @@
 //   record  kind (one byte), size of the key, size of the value, key, value, checksum
 //
 // Numbers have 4 bytes, the lowest first. A checksum is the CRC-32 of the checksum before it and the rest of its record, so
-// no record can be missing or out of place. S has the site and the time as JSON, and E the revision as 8 bytes.
+// no record can be missing or out of place. S has the site, the time and an allowlist as JSON, and E the revision
+// as 8 bytes.
 // The records P (put) and D (delete) give the state at that revision when they are applied in their order.
 #include <fstream>
 #include <functional>
@@ -17,9 +18,15 @@
 
 namespace clus::node {
 
+struct SavedAllowlist {
+  std::string machine{};  // on which the backup was made
+  std::string text{};     // empty: it had none, or an older version has made the backup
+};
+
 struct BackupSource {
   Roster site{};
   Millis time_ms = 0;  // when the backup began
+  SavedAllowlist allowlist{};
 };
 
 class BackupWriter {

@@ -51,6 +51,14 @@ TEST_F(BackupFiles, give_back_what_was_written_and_are_for_their_owner_alone) {
   EXPECT_EQ(status(file_).permissions(), std::filesystem::perms(0600));
 }
 
+TEST_F(BackupFiles, keep_an_allowlist_if_there_is_one) {
+  write_sample();
+  EXPECT_EQ(BackupReader(file_).source().allowlist.text, "");
+  BackupWriter(file_, {{.id = "site"}, 77, {"n1", "// root's\n{\"format\": 1}"}}).finish(1);
+  const SavedAllowlist saved = BackupReader(file_).source().allowlist;
+  EXPECT_EQ(saved.machine + ": " + saved.text, "n1: // root's\n{\"format\": 1}");
+}
+
 TEST_F(BackupFiles, of_format_1_stay_readable) {
   EXPECT_EQ(
       refusal_of(
