@@ -93,6 +93,7 @@ main_job() {
       [[ -e $prefix/lib/systemd/system/$name.service ]] || fail "the unit $name is missing"
     done
     [[ -s $prefix/share/bash-completion/completions/clusnode ]] || fail "the completion of clusnode is missing"
+    [[ -s $prefix/share/clusapi/prometheus/alerts.yml ]] || fail "the alert rules are missing"
     [[ $(ldd "$programs/clusnode") != *nghttp2* ]] || fail "clusnode needs the nghttp2 of the system"
     for name in nghttp2 protozero; do
       [[ -s $prefix/share/doc/clusapi/LICENSE-$name.txt ]] || fail "the license of $name is missing"

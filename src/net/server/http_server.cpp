@@ -112,12 +112,13 @@ class HttpServer::Core {
 
   ~Core() { stop(); }
 
-  Result<std::uint16_t> listen_on_loopback(std::uint16_t port) {
+  Result<std::uint16_t> listen_without_tls(const std::string& address, std::uint16_t port) {
     const auto acceptor = std::make_shared<tcp::acceptor>(io_);
     error_code error;
-    acceptor->open(tcp::v4(), error);
-    if (!error) listen_at(*acceptor, {asio::ip::address_v4::loopback(), port}, error);
-    if (error) return refuse({"127.0.0.1", port}, error.message());
+    const tcp::endpoint end(asio::ip::make_address(address, error), port);
+    if (!error) acceptor->open(end.protocol(), error);
+    if (!error) listen_at(*acceptor, end, error);
+    if (error) return refuse({address, port}, error.message());
     const std::uint16_t taken = acceptor->local_endpoint().port();
     open_door(acceptor, [this](tcp::socket socket) {
       error_code gone;
@@ -310,7 +311,13 @@ Result<std::uint16_t> HttpServer::listen(const Address& where) {
 }
 #endif
 
-Result<std::uint16_t> HttpServer::listen_on_loopback(std::uint16_t port) { return core_->listen_on_loopback(port); }
+Result<std::uint16_t> HttpServer::listen_on_loopback(std::uint16_t port) {
+  return listen_without_tls("127.0.0.1", port);
+}
+
+Result<std::uint16_t> HttpServer::listen_without_tls(const std::string& address, std::uint16_t port) {
+  return core_->listen_without_tls(address, port);
+}
 
 std::vector<std::shared_ptr<Caller>> HttpServer::callers() const { return core_->callers(); }
 

@@ -145,6 +145,9 @@ class HttpServer {
   // ends the oldest that gets no answer in lines.
   Result<std::uint16_t> listen_on_loopback(std::uint16_t port);
 
+  // The same for any numeric address: everybody who reaches it can connect.
+  Result<std::uint16_t> listen_without_tls(const std::string& address, std::uint16_t port);
+
   // Returns those who are connected now, and have passed their handshake.
   std::vector<std::shared_ptr<Caller>> callers() const;
 

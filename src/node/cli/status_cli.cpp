@@ -4,9 +4,31 @@
 
 #include "node/cli/cli.hpp"
 #include "node/commands/steps.hpp"
+#include "node/metrics/listening.hpp"
 #include "node/site/status.hpp"
 
 namespace clus::node {
+namespace {
+
+void declare_metrics(CommandLine& line) {
+  const auto address = std::make_shared<std::optional<std::string>>();
+  CLI::App& command =
+      line.add("metrics", "Show or set where the daemon serves Prometheus metrics", [address](const Files& files) {
+        configure_metrics(files, *address);
+        return 0;
+      });
+  command
+      .add_option_function<std::string>(
+          "--listen", [address](const std::string& text) { *address = text; },
+          "Serve /metrics here, without authentication")
+      ->type_name("ADDRESS:PORT");
+  command
+      .add_flag_callback(
+          "--off", [address] { *address = ""; }, "Serve no metrics (default)")
+      ->excludes("--listen");
+}
+
+}  // namespace
 
 void declare_status(CommandLine& line) {
   const auto as_json = std::make_shared<bool>();
@@ -18,6 +40,7 @@ void declare_status(CommandLine& line) {
     return status.obstacles.empty() ? 0 : kChangesFail;
   };
   line.add("status", "Show the site's machines, voters and leader", show).add_flag("--json", *as_json, "Print JSON");
+  declare_metrics(line);
 }
 
 }  // namespace clus::node

@@ -14,6 +14,8 @@
 #include "node/daemon/timekeeping.hpp"
 #include "node/daemon/upkeep.hpp"
 #include "node/daemon/voter_watch.hpp"
+#include "node/metrics/exporter.hpp"
+#include "node/metrics/listening.hpp"
 #include "node/refusal.hpp"
 #include "node/site/lineage.hpp"
 #include "node/site/member.hpp"
@@ -52,6 +54,7 @@ class Parts final : public Daemon {
         survey_(files, settings, tls_, *replica_, service_.copy(), time_.clock(), room_),
         upkeep_(files, tls_, survey_, *members_, *rebased_, *replica_, room_),
         time_rounds_(1s, [this] { time_.round(survey_.settings(), survey_.keeper()); }),
+        exporter_(files, settings.self.name, service_.copy(), time_.clock()),
         front_(files, settings, keys, identity_, service_, routes()) {
     alive_key_.emplace(settings.self, members_, *origin_.store);
     interface_rounds_.emplace(1s, [this, machine = settings.self.name] {
@@ -82,6 +85,7 @@ class Parts final : public Daemon {
   Front::Routes routes() {
     return {{kStatusTarget, [this] { return survey_.status(); }},
             {kReportTarget, [this] { return survey_.report(); }},
+            {kMetricsStateTarget, [this] { return exporter_.state(); }},
             {kRosterTarget, [this] { return survey_.settings().roster; }}};
   }
 
@@ -101,6 +105,7 @@ class Parts final : public Daemon {
   Survey survey_;
   Upkeep upkeep_;
   Rounds time_rounds_;
+  Exporter exporter_;
   Front front_;
   std::optional<AliveKey> alive_key_;  // last: a daemon that fails to start must not keep its node up
   std::optional<Rounds> interface_rounds_;

@@ -1,0 +1,35 @@
+#pragma once
+// Serves the metrics over HTTP while root wants that. Threads: any.
+#include <memory>
+#include <mutex>
+#include <nlohmann/json.hpp>
+
+#include "base/clock.hpp"
+#include "net/server/http_server.hpp"
+#include "node/daemon/rounds.hpp"
+#include "node/host/files.hpp"
+#include "store/store.hpp"
+
+namespace clus::node {
+
+class Exporter {
+ public:
+  Exporter(Files files, std::string machine, store::Store& copy, const Clock& clock);
+
+  nlohmann::json state();  // the answer to kMetricsStateTarget
+
+ private:
+  void follow_file();
+  void serve(const net::Request& request, net::Reply& reply);
+
+  const Files files_;
+  const std::string machine_;
+  store::Store& copy_;
+  const Clock& clock_;
+  std::mutex mutex_;  // of what follows
+  std::string address_, error_;
+  std::unique_ptr<net::HttpServer> server_;
+  Rounds rounds_;
+};
+
+}  // namespace clus::node

@@ -1,0 +1,66 @@
+#include "node/metrics/listening.hpp"
+
+#include <unistd.h>
+
+#include "base/ip_address.hpp"
+#include "node/commands/steps.hpp"
+#include "node/site/etcd_admin.hpp"
+
+namespace clus::node {
+namespace {
+
+Path metrics_file(const Files& files) { return files.configuration().parent_path() / "metrics.json"; }
+
+void store_metrics_address(const Files& files, const std::string& address) {
+  const Path folder = metrics_file(files).parent_path();
+  if (!exists(folder)) make_folder(folder, 0755);
+  if (::access(folder.c_str(), W_OK) != 0) throw Refusal("Run this command as root.");
+  if (address.empty())
+    remove(metrics_file(files));
+  else
+    write_file(metrics_file(files), nlohmann::json{{"listen", address}}.dump() + '\n', 0644);
+}
+
+// Returns why the daemon cannot listen there; empty: it does.
+std::string await_metrics(const Files& files, const std::string& address) {
+  nlohmann::json state;
+  insist("the daemon has read " + metrics_file(files).string(), std::chrono::seconds(15), [&] {
+    state = ask_json({.socket = files.socket()}, kMetricsStateTarget);
+    if (state.value("listen", "") != address) throw Refusal("It has not yet.");
+  });
+  return state.value("error", "");
+}
+
+}  // namespace
+
+config::Endpoint metrics_endpoint(const std::string& text) {
+  const auto endpoint = config::parse_endpoint(text);
+  const bool has_port = endpoint && endpoint->host != text && !text.ends_with(']');
+  if (!has_port || !parse_ip(endpoint->host))
+    throw Refusal('"' + text + "\" is no numeric address with a port, such as 10.0.0.1:9182 or [::]:9182.");
+  return *endpoint;
+}
+
+std::string wanted_metrics_address(const Files& files) {
+  const auto text = read_file(metrics_file(files));
+  try {
+    return text ? nlohmann::json::parse(*text).at("listen").get<std::string>() : std::string();
+  } catch (const nlohmann::json::exception&) {
+    throw Refusal(metrics_file(files).string() +
+                  " is damaged. \"clusnode metrics --listen\" or \"--off\" replaces it.");
+  }
+}
+
+void configure_metrics(const Files& files, const std::optional<std::string>& address) {
+  if (address && !address->empty()) metrics_endpoint(*address);
+  if (address) store_metrics_address(files, *address);
+  const std::string wanted = wanted_metrics_address(files);
+  const bool is_served = exists(files.socket()) && ProcessLock::holder(files.daemon_lock());
+  if (const std::string error = is_served ? await_metrics(files, wanted) : ""; !error.empty())
+    throw Refusal(error + " The daemon keeps trying. \"clusnode metrics --off\" ends that.");
+  if (wanted.empty()) return say("Metrics are off.");
+  say("Metrics are at http://" + wanted + "/metrics" + (is_served ? "" : " once the daemon runs") +
+      ", for everybody who reaches that address.");
+}
+
+}  // namespace clus::node
