@@ -21,11 +21,6 @@ constexpr milliseconds kBelief{
 
 constexpr std::string_view kMemberList = "/v3/cluster/member/list";
 
-const Range& smallest_read() {
-  static const Range kQuery{.key = Bytes(1, '\0'), .count_only = true};
-  return kQuery;
-}
-
 constexpr char kAtQuota[] = "The state of the site has reached the quota of etcd.";
 
 // What a refused request ends with; nothing when it was not carried out and may be sent again.
@@ -55,6 +50,11 @@ std::optional<Error> end_of(const Refusal& refusal, bool repeatable) {
 }
 
 }  // namespace
+
+const Range& smallest_read() {
+  static const Range kQuery{.key = Bytes(1, '\0'), .count_only = true};
+  return kQuery;
+}
 
 const net::Headers& with_leader() {
   static const net::Headers kHeaders = {{"Grpc-Metadata-hasleader", "true"}};
@@ -124,6 +124,11 @@ Clock::time_point Members::last_contact() {
 net::Address Members::current() const {
   const std::lock_guard lock(mutex_);
   return addresses_[current_];
+}
+
+std::vector<net::Address> Members::all() const {
+  const std::lock_guard lock(mutex_);
+  return addresses_;
 }
 
 void Members::leave(const net::Address& failed) {
@@ -197,6 +202,10 @@ Result<net::Answer> Members::await_answer(Line& line, net::Deadline& last) {
     }
     if (line.term.empty()) line.term = other->term;
     if (other->term != line.term) break;
+    if (timing_.is_polled && stalls_.has_stalled(line.http.address(), all())) {
+      leave(line.http.address());
+      break;
+    }
   }
   return Error::WaitTimeout;
 }

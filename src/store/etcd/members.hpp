@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "store/etcd/connection.hpp"
+#include "store/etcd/stall_detector.hpp"
 #include "store/store.hpp"
 
 namespace clus::store::etcd {
@@ -29,7 +30,7 @@ struct Timing {
 
   // Somebody calls last_contact() all the time, as a daemon does. Then kPatience counts from that contact, so requests that follow
   // each other wait no longer than one. And a member's word that it has a leader is proof enough: while it applies a large change,
-  // it answers no read.
+  // it answers no read. It is left only when another member does.
   bool is_polled = false;
 };
 
@@ -57,6 +58,7 @@ class Members {
   // The member that is asked now; the next one when that has failed.
   net::Address current() const;
   void leave(const net::Address& failed);
+  std::vector<net::Address> all() const;
 
   // Names the members anew, at least one. The one that is asked now stays so if it is among them, unless `to_first` is set.
   void use(std::vector<net::Address> addresses, bool to_first);
@@ -81,6 +83,7 @@ class Members {
   Status follow_leader(Line& line, net::Deadline& last);
 
   const Timing timing_;
+  StallDetector stalls_{timing_.proof};
   std::atomic<net::Deadline> heard_{net::Clock::now()};  // when any member last had a leader
   std::atomic<Revision> seen_{0};                        // in some recent answer
   mutable std::mutex mutex_;                             // of what follows
@@ -88,6 +91,8 @@ class Members {
   std::size_t current_ = 0;
   std::vector<std::unique_ptr<Line>> idle_;
 };
+
+const Range& smallest_read();
 
 // Without a leader the member refuses at once, instead of waiting for one.
 const net::Headers& with_leader();
