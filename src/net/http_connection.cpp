@@ -49,6 +49,20 @@ void keep_from_children(Socket& socket) {
 #endif
 }
 
+// The kernel gives up on data or a keepalive that is not acknowledged. A process that is merely slow is not affected.
+void break_when_silent([[maybe_unused]] Socket& socket) {
+#if defined(TCP_USER_TIMEOUT)
+  constexpr int kOn = 1, kEverySecond = 1, kSilence_ms = 1'900;
+  const auto set = [&](int level, int option, int value) {
+    ::setsockopt(socket.native_handle(), level, option, &value, sizeof value);
+  };
+  set(IPPROTO_TCP, TCP_KEEPIDLE, kEverySecond);
+  set(IPPROTO_TCP, TCP_KEEPINTVL, kEverySecond);
+  set(IPPROTO_TCP, TCP_USER_TIMEOUT, kSilence_ms);
+  set(SOL_SOCKET, SO_KEEPALIVE, kOn);
+#endif
+}
+
 }  // namespace
 
 // Each operation is started asynchronously and then awaited, because only so it can have a deadline.
@@ -69,6 +83,7 @@ class HttpConnection::Stream {
     if (!reached) return reached.error();
     if (ends->size() > 1) prefer(address_.host, resolved_[*reached]);
     if (address_.socket.empty()) socket.set_option(asio::ip::tcp::no_delay(true), error_);
+    if (has_fallbacks(address_.host)) break_when_silent(socket);
     const std::string& certified = address_.certified_as.empty() ? address_.host : address_.certified_as;
     transport_ = address_.tls ? address_.tls->to_server(std::move(socket), certified)
                               : std::make_unique<Transport>(std::move(socket));

@@ -8,6 +8,8 @@
 #include <mutex>
 #include <thread>
 
+#include "net/fallbacks.hpp"
+
 namespace clus::net {
 namespace {
 
@@ -15,7 +17,7 @@ using Addresses = std::vector<boost::asio::ip::address>;
 
 struct Found {
   std::mutex mutex;
-  std::map<std::string, Addresses> by_name;
+  std::map<std::string, Addresses> by_name, fallbacks;
   std::map<std::string, boost::asio::ip::address> preferred;
 };
 
@@ -36,9 +38,7 @@ error_code look_up(const std::string& host) {
   return error;
 }
 
-}  // namespace
-
-Addresses resolve(const std::string& host, std::chrono::steady_clock::time_point deadline, error_code& error) {
+Addresses own_addresses(const std::string& host, std::chrono::steady_clock::time_point deadline, error_code& error) {
   if (const auto numeric = boost::asio::ip::make_address(host, error); !error) return {numeric};
   std::packaged_task<error_code()> task([host] { return look_up(host); });
   auto outcome = task.get_future();
@@ -52,6 +52,36 @@ Addresses resolve(const std::string& host, std::chrono::steady_clock::time_point
   if (const auto known = found_so_far().preferred.find(host); known != found_so_far().preferred.end())
     std::stable_partition(addresses.begin(), addresses.end(), [&](const auto& each) { return each == known->second; });
   return addresses;
+}
+
+}  // namespace
+
+Addresses resolve(const std::string& host, std::chrono::steady_clock::time_point deadline, error_code& error) {
+  Addresses addresses = own_addresses(host, deadline, error);
+  const std::lock_guard lock(found_so_far().mutex);
+  if (const auto more = found_so_far().fallbacks.find(host); more != found_so_far().fallbacks.end()) {
+    for (const auto& each : more->second)
+      if (std::ranges::find(addresses, each) == addresses.end()) addresses.push_back(each);
+    error.clear();
+  }
+  return addresses;
+}
+
+void set_fallbacks(const Fallbacks& fallbacks) {
+  std::map<std::string, Addresses> parsed;
+  for (const auto& [host, texts] : fallbacks) {
+    for (const std::string& text : texts) {
+      error_code error;
+      if (const auto address = boost::asio::ip::make_address(text, error); !error) parsed[host].push_back(address);
+    }
+  }
+  const std::lock_guard lock(found_so_far().mutex);
+  found_so_far().fallbacks = std::move(parsed);
+}
+
+bool has_fallbacks(const std::string& host) {
+  const std::lock_guard lock(found_so_far().mutex);
+  return found_so_far().fallbacks.contains(host);
 }
 
 void prefer(const std::string& host, const boost::asio::ip::address& address) {

@@ -9,11 +9,13 @@
 namespace clus::net {
 
 // A name is looked up in a thread, which may outlast the call. When that takes half of the time that is left, or fails, the last
-// addresses that were found for the name count.
+// addresses that were found for the name count. The host's fallbacks follow them.
 std::vector<boost::asio::ip::address> resolve(const std::string& host, std::chrono::steady_clock::time_point deadline,
                                               error_code& error);
 
 // Puts this address first in what resolve() returns for the name from now on.
 void prefer(const std::string& host, const boost::asio::ip::address& address);
+
+bool has_fallbacks(const std::string& host);
 
 }  // namespace clus::net
