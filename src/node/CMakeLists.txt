@@ -8,6 +8,7 @@ clus_layer(node
           daemon/admission.cpp daemon/alive_key.cpp daemon/closing.cpp daemon/daemon.cpp daemon/election.cpp daemon/front.cpp
           daemon/intake.cpp daemon/interface_row.cpp daemon/life.cpp daemon/lookout.cpp daemon/rounds.cpp
           daemon/timekeeping.cpp daemon/upkeep.cpp daemon/voter_watch.cpp host/files.cpp host/last_words.cpp host/process.cpp
+          host/lease_clock.cpp site/fallback_addresses.cpp site/peer_proxy.cpp site/reserved.cpp
           host/programs.cpp host/service_manager.cpp host/settings.cpp host/supplies.cpp host/system_user.cpp
           host/units.cpp host/whole_file.cpp site/backup.cpp site/backup_file.cpp site/capacity.cpp
           site/diagnosis.cpp site/etcd_admin.cpp site/etcd_diet.cpp site/etcd_output.cpp site/etcd_program.cpp
@@ -24,6 +25,7 @@ endif()
 
 # The runner as a process.
 add_library(clus_node_runner STATIC runner/calls.cpp runner/kill_timer.cpp runner/life.cpp runner/machine_hands.cpp
+  runner/armed_device.cpp
   runner/renewer.cpp runner/shift.cpp runner/site_line.cpp runner/watchdog.cpp)
 target_link_libraries(clus_node_runner
   PUBLIC clus_node clus_runner_core clus_runner_dlls clus_runner_network clus_runner_permissions clus_runner_processes

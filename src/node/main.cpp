@@ -6,6 +6,7 @@
 #include "base/text.hpp"
 #include "node/cli/cli.hpp"
 #include "node/refusal.hpp"
+#include "node/site/fallback_addresses.hpp"
 #include "program_version.h"
 
 namespace {
@@ -68,8 +69,9 @@ int main(int argc, char** argv) {
       std::cerr << app.help();
       return kWrongUsage;
     }
-    const int status =
-        line.perform(app.get_subcommands().front()->get_name(), {weakly_canonical(absolute(Path(root)))});
+    const Files files{weakly_canonical(absolute(Path(root)))};
+    use_fallback_addresses(files);
+    const int status = line.perform(app.get_subcommands().front()->get_name(), files);
     if (!std::cout.flush()) throw Refusal("The output cannot be written.");
     return status;
   } catch (const CLI::ParseError& error) {

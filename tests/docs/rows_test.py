@@ -46,7 +46,7 @@ WISHES = {
 CONTAINERS = {
     "Keep `/var/lib/clusapi`": [
         "containers: keep_their_site_in_the_volume_when_all_are_made_anew",
-        "containers: one_is_taken_out_and_one_without_its_volume_joins"],
+        "containers: one_that_has_lost_its_volume_replaces_itself"],
     "Give all": ["containers: that_start_at_once_become_a_site_of_the_system_user"],
     "To remove": ["containers: one_is_taken_out_and_one_without_its_volume_joins"],
 }

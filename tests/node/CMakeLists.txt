@@ -8,7 +8,8 @@ clus_test(node_tests
           site/lineage_test.cpp site/member_test.cpp site/rebased_store_test.cpp site/roster_test.cpp site/shift_rows_test.cpp
           site/site_clock_test.cpp site/standing_test.cpp site/status_test.cpp site/supervisor_test.cpp
           site/trouble_test.cpp site/voters_test.cpp
-  USES clus_node clus_keeper clus_store_service)
+          site/fallback_addresses_test.cpp site/peer_proxy_test.cpp site/reserved_test.cpp
+  USES clus_node clus_keeper clus_runner_permissions clus_store_service)
 
 add_executable(site_program program.cpp)
 target_link_libraries(site_program PRIVATE clusapi clus_engine clus_options)
@@ -16,6 +17,8 @@ target_compile_options(site_program PRIVATE -O0)
 
 add_library(skewed_clock SHARED skewed_clock.cpp)
 target_link_libraries(skewed_clock PRIVATE clus_options ${CMAKE_DL_LIBS})
+add_library(slewed_clock SHARED slewed_clock.cpp)
+target_link_libraries(slewed_clock PRIVATE clus_options ${CMAKE_DL_LIBS})
 
 # Sites of real daemons and etcd members. They end with 77, skipped, where etcd or namespaces are missing.
 function(site_test name script)
@@ -61,6 +64,8 @@ site_test(real_quorum real_quorum_test.py TwoNodes)
 site_test(real_random_losses real_quorum_test.py RandomLosses)
 site_test(real_steady real_steady_test.py)
 site_test(real_random_faults real_random_faults_test.py)
+site_test(real_partial_faults real_partial_faults_test.py)
+site_test(real_random_partial_faults real_random_partial_faults_test.py)
 site_test(real_resources real_resources_test.py)
 site_test(real_permissions real_permissions_test.py)
 site_test(monitoring monitoring_test.py)
@@ -76,5 +81,6 @@ set_property(TEST site.some_real_cluster_tests APPEND PROPERTY ENVIRONMENT GTEST
 set_tests_properties(site.enrolment site.member_trouble site.real_cluster_tests site.recovery site.status
   PROPERTIES LABELS long)  # under sanitizers, too
 set_tests_properties(site.recovery site.real_failover site.real_steady site.real_resources site.real_random_losses
+  site.real_partial_faults
   PROPERTIES TIMEOUT 1500)
 set_tests_properties(site.history site.failovers PROPERTIES LABELS no-sanitizer COST 0)

@@ -86,6 +86,13 @@ class Containers(MachinesTest):
         self.renew("n3")
         soon(lambda: self.listed("n1", "group", "owner").get("G") in ("n1", "n2"))
 
+    def test_one_that_has_lost_its_volume_replaces_itself(self):
+        self.remove("n3")
+        shutil.rmtree(self.file("n3", "/var/volume"))
+        self.renew("n3")
+        self.assertIn("replaces it", self.file("n3", "/tmp/output").read_text())
+        self.assertEqual([each["votes"] for each in self.site("n2")["machines"]], [True] * 3)
+
     def test_one_is_taken_out_and_one_without_its_volume_joins(self):
         self.remove("n1")
         self.inside("n2", "clusnode leave n1")

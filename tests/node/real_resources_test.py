@@ -306,6 +306,18 @@ class Lingering(RealCluster):
         self.assertFalse(agent.is_on("n2"))
         self.assertLess(agent.calls("n2", "stop")[-1], min(agent.calls("n1", "start") + agent.calls("n3", "start")))
 
+    def test_the_watchdog_of_a_lease_that_was_killed_stays_open_until_it_fires(self):
+        watchdog = Watchdog(self, "n2")
+        self.addCleanup(watchdog.close)
+        agent = self.start_agent("Kept")
+        failure = agent.flag("n2", "stop-fails")
+        failure.touch()
+        self.addCleanup(failure.unlink, missing_ok=True)
+        self.harm("n2", "KILL", "shift")
+        self.signal("n2", self.daemons("n2", "runner"), "TERM")
+        self.await_state("Kept", "Online n[13]")
+        self.assertFalse(watchdog.was_closed_while_armed)
+
     def test_or_until_the_watchdog_has_reset_the_machine(self):
         watchdog = Watchdog(self, "n2")
         self.addCleanup(watchdog.close)

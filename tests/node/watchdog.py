@@ -1,4 +1,5 @@
 """A stand-in for the watchdog of a machine: a FIFO. Any byte feeds it, and "V" disarms it."""
+import contextlib
 import os
 import select
 import threading
@@ -13,20 +14,29 @@ class Watchdog(threading.Thread):
         super().__init__(daemon=True)
         self.test, self.machine = test, machine
         self.deadline = self.fired = None  # the second is a time of day
-        self.has_ended = False
+        self.has_ended = self.was_closed_while_armed = False
         self.file = test.file(machine, DEVICE)
         os.mkfifo(self.file, 0o600)
-        self.device = os.open(self.file, os.O_RDWR)  # so that it reads no end when the runner dies
+        self.device = os.open(self.file, os.O_RDONLY | os.O_NONBLOCK)
         test.amend_permissions(machine, watchdog={"device": DEVICE, "timeout_seconds": TIMEOUT_S})
         self.start()
 
     def run(self):
         while not self.has_ended:
-            if select.select([self.device], [], [], 0.05)[0]:
-                self.deadline = None if os.read(self.device, 4096).endswith(b"V") else time.monotonic() + TIMEOUT_S
+            is_ready = select.select([self.device], [], [], 0.05)[0]
+            if food := self.read() if is_ready else b"":
+                self.deadline = None if food.endswith(b"V") else time.monotonic() + TIMEOUT_S
             elif self.is_armed() and time.monotonic() > self.deadline:
                 self.deadline, self.fired = None, time.time()
                 self.test.harm(self.machine, "kill")
+
+    def read(self):
+        with contextlib.suppress(BlockingIOError):  # it was opened again
+            if food := os.read(self.device, 4096):
+                return food
+            self.was_closed_while_armed |= self.is_armed()
+            time.sleep(0.05)
+        return b""
 
     def is_armed(self):
         return self.deadline is not None

@@ -47,7 +47,7 @@ faults_of_shifts=(
   'hold time counted from the answer|src/runner/core/tenure.cpp|std::max(until_ms_, renewal.until_ms)|now_ms + pulse_.hold_ms'
   'refused renewal taken for one|src/runner/core/tenure.cpp|if (!result.succeeded) {|if (false) {'
   'shorter hold time told at once|src/runner/core/tenure.cpp|pulse_.hold_ms = asked_until_ms_ - now_ms;|pulse_.hold_ms = hold_ms;'
-  'closed without a margin|src/runner/core/closer.cpp|pulse->hold_ms + kMargin_ms|pulse->hold_ms'
+  'closed without a margin|src/runner/core/closer.cpp|pulse->hold_ms + margin_ms(pulse->hold_ms)|pulse->hold_ms'
   'closing not guarded|src/runner/core/closer.cpp|    closing.txn.guards.push_back({.key = key, .number = seen.revision});|'
 )
 case $world in

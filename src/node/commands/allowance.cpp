@@ -14,6 +14,7 @@
 #include "model/state/objects/object_names.hpp"
 #include "node/commands/site_state.hpp"
 #include "node/commands/steps.hpp"
+#include "node/site/reserved.hpp"
 #include "runner/permissions/command_line.hpp"
 #include "runner/permissions/ownership.hpp"
 #include "runner/permissions/request.hpp"
@@ -214,16 +215,6 @@ std::vector<NamedWish> wishes_for(const Files& files, const Settings& settings, 
     throw Refusal("The cluster has no resource " + shown(options.resource) +
                   ". \"clusctl resource list\" lists them. For a role, add --role.");
   return {{options.resource, must(model::read_wish(context, cluster_id, resource->name))}};
-}
-
-// The runner knows more of them, and has the last word.
-runner::Reserved reserved_in(const Roster& roster) {
-  runner::Reserved reserved;
-  for (const Machine& machine : roster.machines) {
-    reserved.names.push_back(machine.name);
-    if (const auto address = runner::Ip::parse(machine.host)) reserved.addresses.push_back(*address);
-  }
-  return reserved;
 }
 
 // An application that only gets another health check still runs as the same user.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.hpp"
+#include "model/keys.hpp"
 #include "net/http_connection.hpp"
 #include "node/commands/launcher.hpp"
 #include "node/commands/runner_launcher.hpp"
@@ -14,6 +15,7 @@
 #include "node/site/standing.hpp"
 #include "node/site/survey.hpp"
 #include "node/site/voters.hpp"
+#include "runner/core/locks.hpp"
 #include "store/etcd/etcd_store.hpp"
 
 namespace clus::node {
@@ -34,11 +36,16 @@ void remove_member(const Settings& settings, const Machine& machine, const Tls& 
 }
 
 // The member goes first: a machine that is in the roster without one can be removed again.
-void take_out(const Settings& settings, const Machine& machine, const Tls& tls) {
+Roster drop_machine(const Settings& settings, const Machine& machine, const Tls& tls) {
   Roster(settings.roster).dismiss(machine);
   if (machine.votes) remove_member(settings, machine, tls);
+  return change_roster(*store::open_etcd(members_beside(settings, machine, tls)).store,
+                       [&](Roster& roster) { roster.dismiss(machine); });
+}
+
+void take_out(const Settings& settings, const Machine& machine, const Tls& tls) {
+  const Roster rest = drop_machine(settings, machine, tls);
   const store::Opened site = store::open_etcd(members_beside(settings, machine, tls));
-  const Roster rest = change_roster(*site.store, [&](Roster& roster) { roster.dismiss(machine); });
   const auto heir =
       std::find_if(rest.machines.begin(), rest.machines.end(), [](const Machine& each) { return !each.votes; });
   if (machine.votes && heir != rest.machines.end())
@@ -171,6 +178,26 @@ void leave_replaced_site(const Files& files, Settings& settings, const Roster& s
   settings.self.joined_ms = SystemClock().now();
   settings.roster = successor;
   save_settings(files, settings);
+}
+
+// A container that has lost its volume comes with the name and address of a machine that the site still lists. Nobody
+// is there to remove that one. What it may have left, such as a mount, takes root's word that it is gone.
+void replace_former_self(Settings& settings, const Tls& tls) {
+  const Machine* const listed = settings.roster.find(settings.self.name);
+  if (listed == nullptr || !share_address(*listed, settings.self)) return;
+  const Machine former = *listed;
+  const std::vector<net::Address> others = members_beside(settings, former, tls);
+  if (others.empty()) return;
+  const store::Opened site = store::open_etcd(others);
+  const auto is_gone = [&] {
+    const auto alive = site.store->range({.key = model::keys::alive(former.name)});
+    return alive && alive->kvs.empty();
+  };
+  if (!soon(15s, is_gone)) return;
+  for (const runner::Lock& lock : must(runner::read_locks(*site.store)))
+    if (lock.lingers && same_folded(lock.machine, former.name)) return;
+  say("The site lists an earlier " + former.name + " at this address, which is down. This machine replaces it.");
+  settings.roster = drop_machine(settings, former, tls);
 }
 
 // Goes on from where an earlier join stood.
@@ -312,6 +339,7 @@ void join_site(const Files& files, Settings settings, const config::Endpoint& ot
     refuse_stray_data(files);
     complete(files, settings);
     settings.roster = roster_at(other, files, tls_of(files, settings));
+    replace_former_self(settings, tls_of(files, settings));
   }
   enter_site(files, settings, tls_of(files, settings));
   say(settings.self.name + " has joined the site " + settings.roster.id +

@@ -9,6 +9,7 @@
 #include "node/host/programs.hpp"
 #include "node/site/etcd_admin.hpp"
 #include "node/site/etcd_program.hpp"
+#include "node/site/fallback_addresses.hpp"
 #include "node/site/lineage.hpp"
 #include "node/site/standing.hpp"
 #include "node/site/trouble.hpp"
@@ -96,7 +97,7 @@ void delete_data(const Files& files) {
 void delete_state(const Files& files) {
   for (const Path& path : {dismissal_file(files), started_version_file(files), files.member_data(),
                            files.member_identity(), files.member_authorities(), files.member_socket(), files.copy(),
-                           files.local_certificate(), files.name(), files.clock()})
+                           files.local_certificate(), files.name(), files.clock(), fallbacks_file(files)})
     remove_all(path);
   publish_trouble(files, {});
 }

@@ -2,17 +2,17 @@
 
 #include <algorithm>
 
-#include "base/following_clock.hpp"
 #include "base/log.hpp"
 #include "base/text.hpp"
 #include "keeper/keeper.hpp"
 #include "model/keys.hpp"
+#include "node/host/lease_clock.hpp"
 #include "node/refusal.hpp"
 
 namespace clus::node {
 
 void Pulses::overhear(const store::Batch& batch) {
-  const Millis now_ms = steady_ms();
+  const Millis now_ms = raw_ms();
   const std::lock_guard lock(mutex_);
   for (const store::Event& event : batch.events) closer_.see(event, now_ms);
 }
@@ -30,13 +30,13 @@ void Closing::run(const std::stop_token& stop) {
   for (Millis compare_ms = 0; !stop.stop_requested();) {
     Millis pause_ms = kAfterFailure_ms;
     try {
-      if (auto due = pulses_.use([](const auto& closer) { return closer.due(steady_ms()); })) close(*std::move(due));
-      if (steady_ms() >= compare_ms) {
-        compare_ms = steady_ms() + kLongestPause_ms;
+      if (auto due = pulses_.use([](const auto& closer) { return closer.due(raw_ms()); })) close(*std::move(due));
+      if (raw_ms() >= compare_ms) {
+        compare_ms = raw_ms() + kLongestPause_ms;
         compare_with_copy();
       }
       const auto next_ms = pulses_.use([](const auto& closer) { return closer.next_ms(); });
-      pause_ms = std::min(compare_ms, next_ms.value_or(compare_ms)) - steady_ms();
+      pause_ms = std::min(compare_ms, next_ms.value_or(compare_ms)) - raw_ms();
     } catch (const std::exception& e) {  // others tell that the site does not answer
       log::debug(e.what());
     }
@@ -53,7 +53,7 @@ void Closing::compare_with_copy() {
   });
   if (knows_all) return;
   const store::RangeResult all = must(origin_.range(store::below(std::string(model::keys::kPulses))));
-  pulses_.use([&](auto& closer) { closer.see_all(all, steady_ms()); });
+  pulses_.use([&](auto& closer) { closer.see_all(all, raw_ms()); });
 }
 
 // A keeper that was lost with its machine makes way now, and not when its lease has run out.
@@ -67,7 +67,7 @@ void Closing::close(runner::Closer::Closing closing) {
     closing.txn.then.emplace_back(store::Delete{keeper::kKeeperKey});
   }
   const store::TxnResult result = must(origin_.txn(closing.txn));
-  pulses_.use([&](auto& closer) { closer.hear(closing, result, steady_ms()); });
+  pulses_.use([&](auto& closer) { closer.hear(closing, result, raw_ms()); });
   if (!result.succeeded) return;
   for (const model::Shift& shift : closing.shifts)
     log::warning("The shift of " + shift.machine + " is closed: its runner has not renewed it.");

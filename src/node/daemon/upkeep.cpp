@@ -2,6 +2,7 @@
 
 #include "base/log.hpp"
 #include "node/refusal.hpp"
+#include "node/site/fallback_addresses.hpp"
 #include "node/site/member.hpp"
 #include "node/site/shift_rows.hpp"
 #include "node/site/standing.hpp"
@@ -27,7 +28,8 @@ void Upkeep::round(unsigned number) {
   settings.self.votes = has_vote(files_, settings);
   const std::vector<net::Address> members = members_for_daemon(files_, settings, tls_);
   const auto own = settings.self.votes ? member_status(members.front(), &connections_) : std::nullopt;
-  members_.use(members, own && own->has_leader);
+  const bool may_return = own && own->has_leader && members_.current() != members.front();
+  members_.use(members, may_return && keeps_up(members.front()));
   const auto any = own ? own : member_status(members_.current(), &connections_);
   if (any) survey_.see_term(any->has_leader ? any->term : "");
   room_.measure();
@@ -47,7 +49,9 @@ void Upkeep::round(unsigned number) {
   if (any && any->has_leader && reached > replica_.last_change())
     (void)diet_.drop_renewals(reached, room_.of_site().history_bytes);
   remember(settings.roster);
-  if (replica_.wait(0, 0)) (void)sweep_shifts(*copy_, wants_runner(files_) ? std::string() : settings.self.name);
+  if (!replica_.wait(0, 0)) return;
+  (void)sweep_shifts(*copy_, wants_runner(files_) ? std::string() : settings.self.name);
+  note_fallback_addresses(files_, settings, *copy_);
 }
 
 // Other settings in the file are the operator's, who may have changed them for the next start.

@@ -27,8 +27,10 @@ void log_changes(const model::SiteVoters& before, const model::SiteVoters& now) 
 
 void VoterWatch::round() {
   const Settings settings = survey_.settings();
-  if (!same_folded(survey_.keeper(), settings.self.name) || !wants_stored_voters(copy_, settings.roster))
+  if (!same_folded(survey_.keeper(), settings.self.name) || !wants_stored_voters(copy_, settings.roster)) {
+    applied_.clear();
     return silent_since_.clear();
+  }
   const std::string term = must(keeper::read_term(copy_));
   if (!same_folded(keeper::machine_of(term), settings.self.name)) return;
   const model::SiteVoters stored = stored_voters(copy_);
@@ -51,10 +53,16 @@ model::SiteVoters VoterWatch::probe(const Settings& settings, const model::SiteV
   for (const Machine& each : machines)
     asked.push_back(std::async(std::launch::async, [&] { return member_status(address_of(each), &connections_); }));
 
+  // A member whose disk has stalled still answers, but stays behind what another had applied a round ago.
+  auto before = std::exchange(applied_, {});
+  std::uint64_t reached = 0;
+  for (const auto& [name, applied] : before) reached = std::max(reached, applied);
   std::vector<net::Address> working;
   for (std::size_t i = 0; i < machines.size(); ++i) {
     const auto status = asked[i].get();
-    if (status && status->has_leader && !status->is_learner) {
+    if (status) applied_[machines[i].name] = status->applied;
+    const bool has_stalled = status && status->applied == before[machines[i].name] && status->applied < reached;
+    if (status && status->has_leader && !status->is_learner && !has_stalled) {
       working.push_back(address_of(machines[i]));
       silent_since_.erase(machines[i].name);
     } else {

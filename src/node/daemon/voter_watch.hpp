@@ -24,6 +24,7 @@ class VoterWatch {
   store::Store &copy_, &origin_;
   net::KeptConnections connections_;
   std::map<std::string, net::Deadline> silent_since_;  // by the name of the machine
+  std::map<std::string, std::uint64_t> applied_;       // likewise, as of the last round
   Rounds rounds_{std::chrono::seconds(1), [this] { round(); }};
 };
 

@@ -8,12 +8,6 @@
 
 namespace clus::node {
 
-Millis boot_ms() {
-  timespec now{};
-  ::clock_gettime(CLOCK_BOOTTIME, &now);
-  return now.tv_sec * 1'000 + now.tv_nsec / 1'000'000;
-}
-
 KillTimer::KillTimer() {
   sigevent event{};
   event.sigev_notify = SIGEV_SIGNAL;

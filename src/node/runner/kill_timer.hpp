@@ -2,12 +2,9 @@
 // Has the kernel kill this process at a time, also while the process is stopped.
 #include <ctime>
 
-#include "base/clock.hpp"
+#include "node/host/lease_clock.hpp"
 
 namespace clus::node {
-
-// The clock of a shift. It goes on while the machine is suspended.
-Millis boot_ms();
 
 class KillTimer {
  public:

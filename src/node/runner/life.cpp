@@ -6,12 +6,15 @@
 
 #include <csignal>
 #include <cstring>
+#include <thread>
 
 #include "base/log.hpp"
 #include "node/host/service_manager.hpp"
 #include "node/host/settings.hpp"
 #include "node/refusal.hpp"
 #include "node/runner/shift.hpp"
+#include "runner/core/locks.hpp"
+#include "runner/network/network.hpp"
 
 namespace clus::node {
 namespace {
@@ -23,10 +26,10 @@ sigset_t signals_of_runner() {
   return signals;
 }
 
-[[noreturn]] void be_shift(const Files& files, pid_t parent) {
+[[noreturn]] void be_shift(const Files& files, const ArmedDevice& armed, pid_t parent) {
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
   try {
-    if (::getppid() == parent) work_shift(files);
+    if (::getppid() == parent) work_shift(files, armed);
   } catch (const std::exception& e) {
     log::error(e.what());
   }
@@ -58,6 +61,23 @@ bool is_told_within_a_second() {
   return ::sigtimedwait(&ends, nullptr, &second) > 0;
 }
 
+// Their lifetimes stand still while the machine is suspended.
+void remove_addresses_of_last_shift() {
+  try {
+    runner::remove_floating_addresses();
+  } catch (const std::exception& e) {
+    log::warning(std::string("The addresses of the last lease cannot be removed: ") + e.what());
+  }
+}
+
+// A shutdown that went on would give the device to systemd, which sets a timeout of minutes.
+void await_reset(const ArmedDevice& armed) {
+  const auto kept = armed.find();
+  if (!kept) return;
+  log::warning("A resource may not have stopped, so the watchdog stays armed and resets this machine.");
+  std::this_thread::sleep_for(std::chrono::milliseconds(runner::watchdog_fired_after(kept->timeout_ms)));
+}
+
 }  // namespace
 
 void run_runner(const Files& files) {
@@ -76,12 +96,17 @@ void run_runner(const Files& files) {
   ServiceManager().tell("READY=1");
 
   const pid_t self = ::getpid();
+  const ArmedDevice armed;
+  remove_addresses_of_last_shift();
   for (bool ends = false; !ends;) {
     const pid_t child = ::fork();
-    if (child == 0) be_shift(files, self);
+    if (child == 0) be_shift(files, armed, self);
     if (child < 0) log::error(std::string("No shift can begin: ") + std::strerror(errno) + ".");
-    ends = (child > 0 && await_shift(child)) || !exists(files.permissions()) || is_told_within_a_second();
+    const bool is_told = child > 0 && await_shift(child);
+    remove_addresses_of_last_shift();
+    ends = is_told || !exists(files.permissions()) || is_told_within_a_second();
   }
+  await_reset(armed);
   log::info("The runner ends.");
 }
 

@@ -8,6 +8,7 @@
 #include "node/daemon/alive_key.hpp"
 #include "node/refusal.hpp"
 #include "node/runner/kill_timer.hpp"
+#include "node/site/reserved.hpp"
 #include "runner/network/interfaces.hpp"
 
 namespace clus::node {
@@ -32,20 +33,18 @@ MachineHands::MachineHands(const Files& files, SiteLine& site, const model::Shif
 Result<runner::Reserved> MachineHands::reserved() {
   const auto roster = read_roster(site_.store());
   if (!roster) return roster.error();
-  auto gateways = runner::read_gateways();
+  const auto gateways = runner::read_gateways();
   if (!gateways) return gateways.error();
   const auto own = runner::read_interfaces();
   if (!own) return own.error();
-  runner::Reserved all{.addresses = *std::move(gateways)};
+  runner::Reserved all = reserved_in(*roster);
+  all.addresses.insert(all.addresses.end(), gateways->begin(), gateways->end());
   for (const runner::Interface& each : *own) all.addresses.push_back(each.address);
-  for (const Machine& machine : roster->machines) {
-    all.names.push_back(machine.name);
-    if (const auto address = runner::Ip::parse(machine.host)) all.addresses.push_back(*address);
-  }
   const Status read = model::inspect(site_.context(), {}, [&](model::Transaction& tx) {
-    for (const std::string& machine : all.names)
-      for (const auto& each : model::interfaces_of_machine(tx, machine).value_or(std::vector<model::MachineAddress>()))
-        all.addresses.push_back({each.address});
+    for (const Machine& machine : roster->machines) {
+      if (const auto addresses = model::interfaces_of_machine(tx, machine.name))
+        for (const model::MachineAddress& each : *addresses) all.addresses.push_back({each.address});
+    }
     return Status();
   });
   if (!read) return read.error();
@@ -57,7 +56,7 @@ bool MachineHands::is_taken(const runner::Grant& grant, const model::Duty& duty)
   if (answered != answered_ms_.end() && boot_ms() - answered->second < kTakenFor_ms) return true;
   const auto lock = runner::read_lock(site_.store(), grant.lock);
   if (!lock || !*lock || (*lock)->resource_id == duty.resource_id) return false;
-  const auto obstacle = locks_.obstacle_in(**lock, boot_ms());
+  const auto obstacle = locks_.obstacle_in(**lock, raw_ms());
   return !obstacle || *obstacle;
 }
 
@@ -87,7 +86,7 @@ Result<runner::Hands::Claim> MachineHands::claim_lock(const model::Duty& duty, c
     }
   }
   holdings_.insert_or_assign(duty.resource_id, Holding{grant, duty.wish});
-  const auto obstacle = locks_.take(wanted, boot_ms());
+  const auto obstacle = locks_.take(wanted, raw_ms());
   if (!obstacle) return obstacle.error();
   if (!*obstacle) return Claim{};
   holdings_.erase(duty.resource_id);

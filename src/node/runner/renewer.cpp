@@ -4,9 +4,9 @@
 #include <unistd.h>
 
 #include <condition_variable>
-#include <mutex>
+#include <future>
+#include <map>
 
-#include "base/log.hpp"
 #include "node/refusal.hpp"
 
 namespace clus::node {
@@ -14,45 +14,98 @@ namespace {
 
 constexpr Millis kLongestHang_ms = 120'000;  // well beyond the longest call of the store
 constexpr Millis kAfterFailedRenewal_ms = 50;
+constexpr Millis kLateRenewal_ms = 300, kWhileLate_ms = 100;
 constexpr int kNiceOfRenewals = -10;
 
+// An address needs no time to be killed, so it may use most of the margin that the daemons leave for that.
+constexpr Millis kGraceOfAddresses_ms = 180;
+
 std::string new_shift_id(SiteLine& site) { return make_guid(site.context().clock, site.context().random); }
+
+// Threads that this one starts inherit that.
+void run_before_others() { ::setpriority(PRIO_PROCESS, static_cast<id_t>(::gettid()), kNiceOfRenewals); }
+
+// A slewed clock would make a long pause too long, so the caller looks at its own clock each second.
+void pause_for(Millis pause_ms, const std::stop_token& stop) {
+  std::mutex mutex;
+  std::unique_lock lock(mutex);
+  const std::chrono::milliseconds pause(std::min<Millis>(pause_ms, 1'000));
+  std::condition_variable_any().wait_for(lock, stop, pause, [] { return false; });
+}
 
 }  // namespace
 
 Renewer::Renewer(SiteLine& site, store::Revision last, std::function<void(Millis)> on_renewal)
     : site_(site), on_renewal_(std::move(on_renewal)), tenure_(site.self().name, new_shift_id(site)) {
-  const auto opening = tenure_.opening(last, boot_ms(), hold_ms_);
+  const auto opening = tenure_.opening(last, lease_ms(), hold_ms_);
   const store::TxnResult result = must(site_.origin().txn(opening.txn));
   if (!result.succeeded) throw Refusal("Another runner has begun a shift for this machine. Is there a copy of it?");
-  take(opening, result);
-  thread_ = std::jthread([this](const std::stop_token& stop) { keep_renewing(stop); });
+  tenure_.hear(opening, result, lease_ms());
+  set_deadline();
+  renewing_ = std::jthread([this](const std::stop_token& stop) { keep_renewing(stop); });
+  watching_ = std::jthread([this](const std::stop_token& stop) { watch_renewals(stop); });
 }
 
-void Renewer::take(const runner::Tenure::Renewal& renewal, const store::TxnResult& result) {
-  tenure_.hear(renewal, result, boot_ms());
-  timer_.set(tenure_.until_ms());
-  on_renewal_(tenure_.until_ms());
+void Renewer::set_deadline() {
+  const Millis until_ms = boot_ms_before(tenure_.until_ms());
+  timer_.set(until_ms);
+  on_renewal_(until_ms + kGraceOfAddresses_ms);
 }
 
-// Nothing here writes the log, which may wait for a disk.
+bool Renewer::is_vouched_for() const { return lease_ms() - vouched_ms_ < kLongestHang_ms; }
+
+// Returns whether there was an answer. Nothing here writes the log, which may wait for a disk.
+bool Renewer::renew(const Send& send) {
+  std::unique_lock lock(mutex_);
+  const Millis sent_ms = lease_ms(), hold_ms = hold_ms_;
+  const auto renewal = tenure_.renewal(sent_ms, hold_ms);
+  lock.unlock();
+  const auto result = send(renewal.txn);
+  if (!result) return false;
+  lock.lock();
+  tenure_.hear(renewal, *result, lease_ms());
+  set_deadline();
+  next_ms_ = std::max<Millis>(next_ms_, sent_ms + hold_ms / runner::kRenewalsPerHold);
+  return true;
+}
+
 void Renewer::keep_renewing(const std::stop_token& stop) {
-  ::setpriority(PRIO_PROCESS, static_cast<id_t>(::gettid()), kNiceOfRenewals);
-  std::mutex mutex;
-  std::condition_variable_any stopped;
-  std::unique_lock lock(mutex);
-  while (!stop.stop_requested() && boot_ms() - vouched_ms_ < kLongestHang_ms) {
-    const Millis sent_ms = boot_ms(), hold_ms = hold_ms_;
-    const auto renewal = tenure_.renewal(sent_ms, hold_ms);
-    const auto result = site_.repeat(renewal.txn);
-    if (result) take(renewal, *result);
-    const Millis pause_ms = result ? sent_ms + hold_ms / runner::kRenewalsPerHold - boot_ms() : kAfterFailedRenewal_ms;
-    stopped.wait_for(lock, stop, std::chrono::milliseconds(pause_ms), [] { return false; });
+  run_before_others();
+  while (!stop.stop_requested() && is_vouched_for()) {
+    if (const Millis rest_ms = next_ms_ - lease_ms(); rest_ms > 0)
+      pause_for(rest_ms, stop);
+    else if (!renew([this](const store::Txn& txn) { return site_.repeat(txn); }))
+      pause_for(kAfterFailedRenewal_ms, stop);
+  }
+}
+
+// A member whose disk has stalled takes a renewal and says nothing. So while one is late, every member gets its own.
+void Renewer::watch_renewals(const std::stop_token& stop) {
+  run_before_others();
+  std::map<std::string, std::future<bool>> attempts;  // by member
+  while (!stop.stop_requested() && is_vouched_for()) {
+    if (const Millis rest_ms = next_ms_ + kLateRenewal_ms - lease_ms(); rest_ms > 0) {
+      pause_for(rest_ms, stop);
+      continue;
+    }
+    for (const net::Address& member : site_.members()) {
+      std::future<bool>& attempt = attempts[net::text_of(member)];
+      if (attempt.valid() && attempt.wait_for(std::chrono::seconds(0)) != std::future_status::ready) continue;
+      const Send send = [member](const store::Txn& txn) { return SiteLine::repeat_at(member, txn); };
+      try {
+        attempt = std::async(std::launch::async, [this, send] { return renew(send); });
+      } catch (const std::system_error&) {  // there is no thread to be had now
+      }
+    }
+    pause_for(kWhileLate_ms, stop);
+    const std::lock_guard lock(mutex_);
+    set_deadline();
   }
 }
 
 Status Renewer::close() {
-  thread_ = {};
+  watching_ = {};
+  renewing_ = {};
   return site_.repeat(tenure_.closing()).error();
 }
 

@@ -1,7 +1,8 @@
 #pragma once
-// Opens a shift and renews it, in a thread of its own. When the shift runs out, the kernel kills the process.
+// Opens a shift and renews it, in threads of its own. When the shift runs out, the kernel kills the process.
 #include <atomic>
 #include <functional>
+#include <mutex>
 #include <thread>
 
 #include "node/daemon/rounds.hpp"
@@ -13,30 +14,37 @@ namespace clus::node {
 
 class Renewer {
  public:
-  // `last`: as for Tenure::opening(). `on_renewal` is told until when the shift may act. Throws.
+  // `last`: as for Tenure::opening(). `on_renewal` is told until when an address may answer, by boot_ms(). Throws.
   Renewer(SiteLine& site, store::Revision last, std::function<void(Millis until_ms)> on_renewal);
 
   const model::Shift& shift() const { return shift_; }
   void set_hold(Millis hold_ms) { hold_ms_ = hold_ms; }
 
   // Says that the runner still works. One that hangs is not renewed for ever.
-  void vouch() { vouched_ms_ = boot_ms(); }
+  void vouch() { vouched_ms_ = lease_ms(); }
 
   // For a runner that has stopped everything.
   Status close();
 
  private:
+  using Send = std::function<Result<store::TxnResult>(const store::Txn&)>;
+
   void keep_renewing(const std::stop_token& stop);
-  void take(const runner::Tenure::Renewal& renewal, const store::TxnResult& result);
+  void watch_renewals(const std::stop_token& stop);
+  bool renew(const Send& send);
+  void set_deadline();  // under the mutex
+  bool is_vouched_for() const;
 
   SiteLine& site_;
   const std::function<void(Millis)> on_renewal_;
-  runner::Tenure tenure_;  // the thread's
+  std::mutex mutex_;  // of the tenure and the timer
+  runner::Tenure tenure_;
   const model::Shift shift_ = tenure_.shift();
   KillTimer timer_;
-  std::atomic<Millis> hold_ms_{model::kDefaultHold_ms}, vouched_ms_{boot_ms()};
+  std::atomic<Millis> hold_ms_{model::kDefaultHold_ms}, vouched_ms_{lease_ms()};
+  std::atomic<Millis> next_ms_{lease_ms()};  // when a renewal is due, after the last one that was answered
   Rounds members_{std::chrono::seconds(2), [this] { site_.keep_members(); }};
-  std::jthread thread_;
+  std::jthread renewing_, watching_;
 };
 
 }  // namespace clus::node

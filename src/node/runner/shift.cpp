@@ -30,8 +30,7 @@ bool is_told_to_end(Millis wait_ms = 0) {
 // Only a runner that has no copy to read hears of those.
 bool is_renewal(const store::Event& event) { return event.kv.key.starts_with(model::keys::kPulses); }
 
-// Returns the revision of the machine's last shift, once that is closed and the daemon serves. Until then an address of
-// that shift may still answer.
+// Returns the revision of the machine's last shift, once that is closed and the daemon serves.
 std::optional<store::Revision> await_turn(const Files& files, SiteLine& site) {
   for (std::string told; exists(files.permissions()) && !is_told_to_end(told.empty() ? 0 : kLongestWait_ms);) {
     try {
@@ -51,11 +50,12 @@ std::optional<store::Revision> await_turn(const Files& files, SiteLine& site) {
 
 class Shift {
  public:
-  Shift(const Files& files, SiteLine& site, runner::Processes& processes, store::Revision last)
+  Shift(const Files& files, SiteLine& site, runner::Processes& processes, const ArmedDevice& armed,
+        store::Revision last)
       : files_(files),
         site_(site),
         network_(runner::open_network(files.root / "etc/hosts")),
-        watchdog_(files.runner_run() / "watchdog-armed"),
+        watchdog_(files.runner_run() / "watchdog-armed", armed),
         renewer_(site, last, [this](Millis until_ms) { network_->prolong(until_ms); }),
         hands_(files, site, renewer_.shift(), {*network_, processes, watchdog_}, inbox_) {}
 
@@ -160,12 +160,12 @@ class Shift {
 
 }  // namespace
 
-void work_shift(const Files& files) {
+void work_shift(const Files& files, const ArmedDevice& armed) {
   const auto processes = runner::open_processes({files.runner_run(), files.runner_logs()});
   SiteLine site(files);
   const auto last = await_turn(files, site);
   if (!last) ::_exit(0);
-  Shift(files, site, *processes, *last).work();
+  Shift(files, site, *processes, armed, *last).work();
 }
 
 }  // namespace clus::node

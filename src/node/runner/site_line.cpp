@@ -3,6 +3,7 @@
 #include "node/commands/site_state.hpp"
 #include "node/refusal.hpp"
 #include "node/site/etcd_admin.hpp"
+#include "node/site/fallback_addresses.hpp"
 #include "node/site/lineage.hpp"
 #include "node/site/member.hpp"
 #include "node/site/rebased_store.hpp"
@@ -25,6 +26,13 @@ std::optional<ClockSetting> clock_setting_of(const Files& files) {
   }
 }
 
+Result<store::TxnResult> repeat_by(store::etcd::Members& members, const store::Txn& txn,
+                                   std::chrono::milliseconds patience) {
+  const auto body = members.ask_for(store::etcd::TxnRequest{txn}, true, net::Clock::now() + patience);
+  if (!body) return body.error();
+  return store::etcd::txn_answer(txn, *body);
+}
+
 }  // namespace
 
 SiteLine::SiteLine(const Files& files)
@@ -37,9 +45,14 @@ SiteLine::SiteLine(const Files& files)
       clock_([this] { return clock_setting_of(files_); }) {}
 
 Result<store::TxnResult> SiteLine::repeat(const store::Txn& txn) {
-  const auto body = members_->ask_for(store::etcd::TxnRequest{txn}, true);
-  if (!body) return body.error();
-  return store::etcd::txn_answer(txn, *body);
+  return repeat_by(*members_, txn, store::etcd::kPatience);
+}
+
+Result<store::TxnResult> SiteLine::repeat_at(const net::Address& member, const store::Txn& txn) {
+  store::etcd::Timing timing = kTimingOfRunner;
+  timing.longest = std::chrono::seconds(1);
+  store::etcd::Members one({member}, timing);
+  return repeat_by(one, txn, timing.longest);
 }
 
 void SiteLine::keep_members() {
@@ -48,8 +61,8 @@ void SiteLine::keep_members() {
   settings.self.votes = has_vote(files_, settings);
   const std::vector<net::Address> members = members_for_daemon(files_, settings, tls_);
   const bool is_away = settings.self.votes && members_->current() != members.front();
-  const auto own = is_away ? member_status(members.front()) : std::nullopt;
-  members_->use(members, own && own->has_leader);
+  use_fallback_addresses(files_);
+  members_->use(members, is_away && keeps_up(members.front()));
 }
 
 }  // namespace clus::node

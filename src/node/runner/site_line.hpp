@@ -23,6 +23,10 @@ class SiteLine {
   // For a change that does no harm when it is made twice, and that names no revision. It is sent until a member answers.
   Result<store::TxnResult> repeat(const store::Txn& txn);
 
+  // The same for one of members(), over a connection of its own. It gives up after a second or two.
+  static Result<store::TxnResult> repeat_at(const net::Address& member, const store::Txn& txn);
+  std::vector<net::Address> members() const { return members_->all(); }
+
   // Follows the roster as the daemon has noted it, and returns to the machine's own member. It may take a second. Throws.
   void keep_members();
 

@@ -18,6 +18,15 @@ constexpr std::chrono::milliseconds kFeedEvery{250};  // the shortest timeout is
 
 bool send_byte(int device, char byte) { return ::write(device, &byte, 1) == 1; }
 
+// The device that an earlier shift has left armed cannot be opened a second time.
+Descriptor open_device(const Path& path, const ArmedDevice& armed) {
+  struct stat wanted = {}, left = {};
+  if (auto kept = armed.find(); kept && ::stat(path.c_str(), &wanted) == 0 && ::fstat(*kept->device, &left) == 0) {
+    if (wanted.st_dev == left.st_dev && wanted.st_ino == left.st_ino) return std::move(kept->device);
+  }
+  return Descriptor(::open(path.c_str(), O_WRONLY | O_NONBLOCK | O_CLOEXEC | O_NOCTTY));
+}
+
 }  // namespace
 
 Watchdog::~Watchdog() {
@@ -33,7 +42,7 @@ Millis Watchdog::arm(const runner::Watchdog& wanted) {
     return Refusal("The watchdog " + wanted.device.string() + " cannot be used: " + why + ".");
   };
   write_file(mark_, "", 0600);
-  Descriptor device(::open(wanted.device.c_str(), O_WRONLY | O_NONBLOCK | O_CLOEXEC | O_NOCTTY));
+  Descriptor device = open_device(wanted.device, armed_);
   struct stat found = {};
   if (!device || ::fstat(*device, &found) != 0) throw refusal(std::strerror(errno));
   int timeout_s = static_cast<int>((wanted.timeout_ms + 999) / 1'000);
@@ -47,10 +56,12 @@ Millis Watchdog::arm(const runner::Watchdog& wanted) {
     }
   }
   if (!send_byte(*device, kFood)) throw refusal(std::strerror(errno));
+  timeout_ms_ = Millis{timeout_s} * 1'000;
+  armed_.keep(*device, timeout_ms_);
   device_ = device.release();
   is_left_armed_ = false;
   if (!feeding_) feeding_.emplace(kFeedEvery, [this] { feed(); });
-  return timeout_ms_ = Millis{timeout_s} * 1'000;
+  return timeout_ms_;
 }
 
 void Watchdog::feed() {
@@ -62,6 +73,7 @@ void Watchdog::disarm() {
   const std::lock_guard lock(mutex_);
   if (device_ < 0) return;
   send_byte(device_, kMagicClose);
+  armed_.drop();
   ::close(std::exchange(device_, -1));
   ::unlink(mark_.c_str());
 }

@@ -5,6 +5,7 @@
 
 #include "node/daemon/rounds.hpp"
 #include "node/host/files.hpp"
+#include "node/runner/armed_device.hpp"
 #include "runner/permissions/permissions.hpp"
 
 namespace clus::node {
@@ -12,7 +13,7 @@ namespace clus::node {
 class Watchdog {
  public:
   // `mark` is a file that stands while the device is armed, and that a reboot removes.
-  explicit Watchdog(Path mark) : mark_(std::move(mark)) {}
+  Watchdog(Path mark, const ArmedDevice& armed) : mark_(std::move(mark)), armed_(armed) {}
   ~Watchdog();
   Watchdog(const Watchdog&) = delete;
   Watchdog& operator=(const Watchdog&) = delete;
@@ -26,6 +27,7 @@ class Watchdog {
   void feed();
 
   const Path mark_;
+  const ArmedDevice& armed_;
   bool is_left_armed_ = exists(mark_);
   std::mutex mutex_;
   int device_ = -1;

@@ -47,9 +47,19 @@ std::optional<MemberStatus> member_status(const net::Address& member, net::KeptC
                         .is_learner = status.value("isLearner", false),
                         .is_full = status.value("errors", json()).dump().find("NOSPACE") != std::string::npos,
                         .term = status.value("raftTerm", ""),
-                        .bytes = std::stoll(status.value("dbSize", "0"))};
+                        .bytes = std::stoll(status.value("dbSize", "0")),
+                        .applied = std::stoull(status.value("raftAppliedIndex", "0"))};
   } catch (const std::exception&) {
     return std::nullopt;
+  }
+}
+
+bool keeps_up(const net::Address& member) {
+  try {
+    ask_json(member, kRange, smallest_read(), std::chrono::seconds(1));
+    return true;
+  } catch (const Refusal&) {
+    return false;
   }
 }
 

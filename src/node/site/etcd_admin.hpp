@@ -22,10 +22,15 @@ struct MemberStatus {
   bool is_learner = false;
   bool is_full = false;  // the site has reached its quota, and takes no changes
   std::string term{};
-  std::int64_t bytes = 0;  // of its database
+  std::int64_t bytes = 0;     // of its database
+  std::uint64_t applied = 0;  // the last entry of the Raft log that it has applied
 };
 // Nothing: it does not answer within a second.
 std::optional<MemberStatus> member_status(const net::Address& member, net::KeptConnections* kept = nullptr);
+
+// Returns whether it answers, within a second, a read that a majority has to confirm. A member whose disk has stalled
+// does not, though its status says that it has a leader.
+bool keeps_up(const net::Address& member);
 
 // These throw a Refusal.
 void confirm_majority(const net::Address& member);

@@ -113,12 +113,13 @@ void settle_etcd(Settings& settings, const Tls& tls) {
   if (settings.self.votes) check_etcd_fits(find_etcd(settings.etcd), settings, tls);
 }
 
-Command etcd_command(const Path& program, const Path& folder) {
+Command etcd_command(const Path& program, const Path& folder, const std::vector<std::string>& variables) {
   Command command = {"env", "--ignore-environment", "--chdir=" + folder.string()};
   // The PATH is for a script that wraps etcd. Without the last one, etcd 3.4 does not start on ARM.
   for (const char* name : {"PATH", "ETCD_QUOTA_BACKEND_BYTES", "ETCD_UNSUPPORTED_ARCH"}) {
     if (const char* const value = std::getenv(name)) command.push_back(std::string(name) + '=' + value);
   }
+  command.insert(command.end(), variables.begin(), variables.end());
   command.push_back(program.string());
   return command;
 }

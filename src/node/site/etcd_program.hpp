@@ -26,7 +26,7 @@ void settle_etcd(Settings& settings, const Tls& tls);
 
 // Returns the command that runs the program in a folder, without flags. etcd would take each ETCD_* variable as a flag,
 // so it gets an environment of its own.
-Command etcd_command(const Path& program, const Path& folder);
+Command etcd_command(const Path& program, const Path& folder, const std::vector<std::string>& variables = {});
 
 // The version with which the member was last started.
 Path started_version_file(const Files& files);

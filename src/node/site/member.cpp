@@ -60,7 +60,7 @@ std::vector<net::Address> members_for_daemon(const Files& files, const Settings&
 bool has_member_data(const Files& files) { return exists(files.member_data() / "member" / "wal"); }
 
 Command prepare_member(const Files& files, const Settings& settings, const net::SiteKeys& keys,
-                       const std::optional<FirstStart>& first) {
+                       const std::optional<FirstStart>& first, std::uint16_t proxy_port) {
   if (!first && !has_member_log(files)) throw Refusal(missing_data(files, settings).text());
   if (first) publish_trouble(files, {});
   const Machine& self = settings.self;
@@ -90,7 +90,11 @@ Command prepare_member(const Files& files, const Settings& settings, const net::
       "--logger=zap",
       "--log-level=warn",
   };
-  Command command = etcd_command(program.path, files.data());
+  std::vector<std::string> variables;
+  // etcd's gateway connects to etcd itself. Version 3.4 takes the URL of the socket for a host with a port.
+  if (proxy_port != 0)
+    variables = {"HTTPS_PROXY=http://127.0.0.1:" + std::to_string(proxy_port), "NO_PROXY=[unix://etcd]:0," + listen};
+  Command command = etcd_command(program.path, files.data(), variables);
   for (const Command& more : {flags, flags_for(program.version)})
     command.insert(command.end(), more.begin(), more.end());
   for (const std::string side : {"--", "--peer-"}) {

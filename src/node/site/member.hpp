@@ -23,9 +23,9 @@ struct FirstStart {
 };
 
 // Writes the certificates of the member, and returns the command that starts it. Refuses an etcd that cannot be the
-// member.
+// member. `proxy_port`: of a PeerProxy; 0: etcd connects by itself.
 Command prepare_member(const Files& files, const Settings& settings, const net::SiteKeys& keys,
-                       const std::optional<FirstStart>& first = {});
+                       const std::optional<FirstStart>& first = {}, std::uint16_t proxy_port = 0);
 
 struct Ending {
   int status = 0;  // of waitpid()

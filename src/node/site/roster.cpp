@@ -19,9 +19,9 @@ Result<Roster> decode_roster(const std::string& text) {
   return cause::keep(Error::DatabaseCorrupt, "The list of the site's machines is damaged.");
 }
 
-bool share_address(const Machine& a, const Machine& b) { return same_folded(a.host, b.host) && a.port == b.port; }
-
 }  // namespace
+
+bool share_address(const Machine& a, const Machine& b) { return same_folded(a.host, b.host) && a.port == b.port; }
 
 void to_json(nlohmann::json& json, const Roster& roster) {
   json = {{"id", roster.id}, {"wanted_voters", roster.wanted_voters}, {"machines", roster.machines}};

@@ -26,6 +26,8 @@ struct Machine {
 };
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Machine, name, id, host, port, votes, joined_ms)
 
+bool share_address(const Machine& a, const Machine& b);
+
 // Returns the command by which another machine joins the site of this one.
 std::string join_command(const Machine& machine);
 

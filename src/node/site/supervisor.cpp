@@ -6,7 +6,9 @@
 #include "base/log.hpp"
 #include "node/refusal.hpp"
 #include "node/site/etcd_admin.hpp"
+#include "node/site/fallback_addresses.hpp"
 #include "node/site/standing.hpp"
+#include "runner/network/interfaces.hpp"
 
 namespace clus::node {
 namespace {
@@ -15,6 +17,11 @@ constexpr std::chrono::seconds kLongestRestartPause{16};
 constexpr std::chrono::seconds kWellAfter{5};     // a member that has run so long has overcome what ended it
 constexpr std::chrono::seconds kSteadyAfter{60};  // and now its next end begins a new count
 constexpr int kEndsOfLoop = 3;
+
+bool has_several_adapters() {
+  const auto own = runner::read_interfaces();
+  return own && !own->empty() && own->front().index != own->back().index;
+}
 
 }  // namespace
 
@@ -25,6 +32,7 @@ Supervisor::Supervisor(const Files& files, const Settings& settings, const net::
 }
 
 void Supervisor::look(Clock::time_point now) {
+  if (proxy_) use_fallback_addresses(files_);
   if (member_) {
     if (!member_->has_ended()) return see_running(now);
     see_end(now);
@@ -46,7 +54,8 @@ void Supervisor::follow_roster() {
 void Supervisor::start(Clock::time_point now) {
   follow_roster();
   try {
-    member_.emplace(prepare_member(files_, settings_, keys_));
+    if (!proxy_ && (use_fallback_addresses(files_) || has_several_adapters())) proxy_.emplace();
+    member_.emplace(prepare_member(files_, settings_, keys_, {}, proxy_ ? proxy_->port() : 0));
     started_ = now;
   } catch (const std::exception& e) {
     tell(diagnose(e.what(), files_, settings_).value_or(Trouble{.cause = e.what()}));

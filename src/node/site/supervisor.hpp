@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "node/site/member.hpp"
+#include "node/site/peer_proxy.hpp"
 #include "node/site/trouble.hpp"
 
 namespace clus::node {
@@ -30,6 +31,7 @@ class Supervisor {
   const Files& files_;
   Settings settings_;  // with the roster that the daemon has last stored
   const net::SiteKeys& keys_;
+  std::optional<PeerProxy> proxy_;  // on a machine with several networks
   std::optional<Member> member_;
   Clock::time_point started_{}, next_start_{};
   std::chrono::seconds pause_{0};

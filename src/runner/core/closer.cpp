@@ -10,7 +10,7 @@ void Closer::see_pulse(const store::Kv& row, Millis now_ms) {
   const auto pulse = decode_pulse(row.value);
   if (!pulse) return;
   Seen& seen = seen_[row.key];
-  if (row.mod_rev > seen.revision) seen = {*pulse, row.mod_rev, now_ms + pulse->hold_ms + kMargin_ms};
+  if (row.mod_rev > seen.revision) seen = {*pulse, row.mod_rev, now_ms + pulse->hold_ms + margin_ms(pulse->hold_ms)};
 }
 
 void Closer::see(const store::Event& event, Millis now_ms) {

@@ -8,8 +8,8 @@
 
 namespace clus::runner {
 
-// Covers the time that the kernel takes to kill, and the drift of two clocks.
-inline constexpr Millis kMargin_ms = 250;
+// Covers the time that the kernel takes to kill, and two clocks that are off by 0.1 % each.
+constexpr Millis margin_ms(Millis hold_ms) { return 250 + hold_ms / 500; }
 
 class Closer {
  public:

@@ -110,13 +110,13 @@ Result<std::optional<Locks::Obstacle>> Locks::take(Lock wanted, Millis now_ms) {
   return std::optional<Obstacle>();
 }
 
-// For a lock whose shift is closed. A watchdog counts whole seconds by a clock of its own.
+// For a lock whose shift is closed.
 bool Locks::has_outlasted(const Lock& lock, Millis now_ms) {
   if (!lock.lingers) return true;
   if (same_folded(lock.machine, shift_.machine)) return lock.boot != boot_;
   if (lock.watchdog_ms == 0) return false;
   const Millis since_ms = closed_since_ms_.try_emplace(lock.shift_id, now_ms).first->second;
-  return now_ms >= since_ms + lock.watchdog_ms + lock.watchdog_ms / 10 + 1'000;
+  return now_ms >= since_ms + watchdog_fired_after(lock.watchdog_ms);
 }
 
 Result<std::vector<Lock>> Locks::sweep(const std::function<bool(const Lock&)>& is_in_use) {

@@ -66,8 +66,7 @@ Outcome refusal_of_kernel(const Ip& address, const std::system_error& error) {
 FloatingAddresses::FloatingAddresses()
     : alarm_(checked(::timerfd_create(CLOCK_BOOTTIME, TFD_CLOEXEC), "timer")),
       announcer_(std::make_unique<Announcer>()) {
-  for (const Assignment& one : netlink_.assignments())
-    if (one.is_floating) netlink_.remove(one);
+  netlink_.remove_all_floating();
   set_alarm();
   watcher_ = std::thread([this] { watch(); });
 }

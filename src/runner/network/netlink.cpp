@@ -211,6 +211,11 @@ void Netlink::prolong(const Assignment& floating, std::uint32_t lifetime_s) {
   set(NLM_F_REPLACE, floating, lifetime_s);
 }
 
+void Netlink::remove_all_floating() {
+  for (const Assignment& one : assignments())
+    if (one.is_floating) remove(one);
+}
+
 void Netlink::remove(const Assignment& floating) {
   begin(RTM_DELADDR, 0, floating);
   const int code = exchange({});

@@ -61,6 +61,7 @@ class Netlink {
   void add(const Assignment& floating, std::uint32_t lifetime_s);
   void prolong(const Assignment& floating, std::uint32_t lifetime_s);
   void remove(const Assignment& floating);  // one that is gone is no failure
+  void remove_all_floating();
 
  private:
   using Reader = std::function<void(const nlmsghdr&)>;

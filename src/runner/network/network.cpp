@@ -32,6 +32,8 @@ class MachineNetwork final : public Network {
 
 }  // namespace
 
+void remove_floating_addresses() { network::Netlink().remove_all_floating(); }
+
 std::unique_ptr<Network> open_network(const std::filesystem::path& hosts_file) {
   return std::make_unique<MachineNetwork>(hosts_file);
 }

@@ -27,8 +27,10 @@ class Network {
   virtual Status resolve(const std::vector<NameGrant>& names) = 0;
 };
 
-// Removes the addresses that an earlier runner has left, so no other may be running. It starts a thread.
-// Throws if the kernel refuses its sockets.
+// Removes the addresses that an earlier runner has left, so no other may be running. Throws if the kernel refuses.
+void remove_floating_addresses();
+
+// Does that, too, and starts a thread.
 std::unique_ptr<Network> open_network(const std::filesystem::path& hosts_file);
 
 }  // namespace clus::runner
