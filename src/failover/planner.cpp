@@ -12,6 +12,7 @@ namespace {
 
 constexpr int kMovesAtOnce = 4;  // in one moment
 constexpr int kInstantRounds = 256;  // a policy may allow restarts without end
+constexpr Millis kAfterInstantRounds_ms = 500;  // or they would be due again before they are stored
 
 class Planner {
  public:
@@ -106,8 +107,10 @@ void advance(Group& group, const World& world) {
   for (int round = 1;; ++round) {
     Planner planner(group, world);
     planner.advance();
-    if (!group.is_instant || round == kInstantRounds || !planner.skip_delays()) return;
+    if (round == kInstantRounds) break;
+    if (!group.is_instant || !planner.skip_delays()) return;
   }
+  if (group.due_ms != 0) group.due_ms = std::max(group.due_ms, world.now_ms + kAfterInstantRounds_ms);
 }
 
 }  // namespace clus::failover

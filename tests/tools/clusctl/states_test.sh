@@ -122,6 +122,9 @@ instant_group_tries_all_nodes_in_one_call() {
   does resource set App RestartThreshold=4294967295
   prints 2 fault add --resource App
   fails ERROR_RESOURCE_FAILED group online Web # it ends, although its restarts never do
+  does resource set App RestartDelay=0
+  fails ERROR_RESOURCE_FAILED group online Web
+  does wait resource App Failed
 }
 
 "$name"
