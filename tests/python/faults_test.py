@@ -70,6 +70,14 @@ class FaultsOfFunctions(unittest.TestCase):
             properties.control(self.api, self.group, constants.CLUSCTL_GROUP_GET_ID)
         self.assertEqual(errors.RPC_S_CALL_FAILED, raised.exception.winerror)
 
+    def test_errors_of_disks_networks_and_domains_have_their_names(self):
+        for name, number in ("ERROR_NOT_READY", 21), ("netname_deleted", 64), ("ERROR_LOGON_FAILURE", 1326):
+            self.cluster.request("fault add", {"kind": "function", "name": "ClusterGroupControl", "error": name,
+                                               "times": 1})
+            with self.assertRaises(ClusterError) as raised:
+                properties.control(self.api, self.group, constants.CLUSCTL_GROUP_GET_ID)
+            self.assertEqual(number, raised.exception.winerror)
+
     def test_senseless_conditions_are_refused(self):
         for options, told in (({"resource": "Web", "nth": 2}, "only to the fault of a function"),
                               ({"function": "OpenCluster", "code": 1}, "takes no control code"),
