@@ -6,6 +6,7 @@
 
 #include "../files.hpp"
 #include "engine/stored_faults.hpp"
+#include "faults/conditions.hpp"
 #include "model/hosting/charges.hpp"
 #include "model/hosting/dll_types.hpp"
 #include "model/hosting/hosting.hpp"
@@ -96,6 +97,22 @@ TEST_P(SharedOrders, a_start_that_the_old_library_begins_meets_a_stored_fault) {
   ASSERT_EQ(old_->ask("online"), "997");
   EXPECT_TRUE(sees(*new_, kFailed));
   EXPECT_EQ(old_->ask("write 1"), "ok") << "faults do not keep it out";
+}
+
+class SharedFunctionFaults : public SharedOrders {};
+INSTANTIATE_TEST_SUITE_P(with, SharedFunctionFaults, testing::Values("f502526"),
+                         [](const auto& row) { return row.param; });
+
+TEST_P(SharedFunctionFaults, a_library_that_knows_no_conditions_neither_triggers_nor_loses_a_fault_with_some) {
+  faults::Fault fault{.kind = faults::Kind::Function, .name = "OfflineClusterGroup", .status = Error::GenFailure};
+  faults::set_conditions(fault, {.object = "Web"});
+  ASSERT_TRUE(engine::add_fault(environment_, cluster_, fault));
+  ASSERT_TRUE(engine::add_fault(
+      environment_, cluster_,
+      {.kind = faults::Kind::Function, .name = "MoveClusterGroup", .times = 1, .status = Error::GenFailure}));
+  EXPECT_EQ(old_->ask("move"), "31") << "which makes it write the faults";
+  EXPECT_EQ(old_->ask("offline"), "0");
+  EXPECT_EQ(new_->ask("offline"), "31");
 }
 
 TEST_P(SharedOrders, the_old_library_cannot_turn_an_order_that_waits_for_a_report_into_online) {
