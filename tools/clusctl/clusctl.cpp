@@ -44,6 +44,7 @@ int perform(const CommandLine& line) {
 int run(const std::vector<std::string>& arguments) {
   try {
     set_caller_aside();
+    put_variable("CLUSAPI_EXPLORE_FOLDER", {});  // in an explored script, clusctl is not the program under test
     return perform(read_command_line(arguments));
   } catch (const WrongUsage& wrong) {
     std::fprintf(stderr, "clusctl: %s\nTry clusctl %s%s--help\n", one_line(wrong.text).c_str(), wrong.command.c_str(),

@@ -52,6 +52,7 @@ class OwnStateFolder {
   // How the last command has ended. Interrupted: by Ctrl+C, or after a signal that was passed on.
   enum class Ending { NotStarted, ByItself, Interrupted };
   Ending ending() const;
+  bool has_ended_by_signal() const;  // and not by an exit with such a status
 
   std::string path() const;
 

@@ -109,6 +109,7 @@ struct OwnStateFolder::Keeper {
   int pipe_end = -1;
   std::string folder;
   Ending ending = Ending::NotStarted;
+  bool has_ended_by_signal = false;
 };
 
 OwnStateFolder::OwnStateFolder() : keeper_(std::make_unique<Keeper>()) {
@@ -138,6 +139,7 @@ OwnStateFolder::~OwnStateFolder() {
 }
 
 OwnStateFolder::Ending OwnStateFolder::ending() const { return keeper_->ending; }
+bool OwnStateFolder::has_ended_by_signal() const { return keeper_->has_ended_by_signal; }
 
 std::string OwnStateFolder::path() const { return keeper_->folder; }
 
@@ -232,6 +234,7 @@ int OwnStateFolder::run(std::vector<std::string> command, Preload preload, const
   for (int status = 0;;) {
     if (waitpid(child, &status, WNOHANG) == child) {
       if (held_signal()) keeper_->ending = Ending::Interrupted;
+      keeper_->has_ended_by_signal = WIFSIGNALED(status);
       return WIFSIGNALED(status) ? kSignalBase + WTERMSIG(status) : WEXITSTATUS(status);
     }
     siginfo_t signal{};

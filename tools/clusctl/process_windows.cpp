@@ -104,6 +104,8 @@ OwnStateFolder::~OwnStateFolder() {
   if (!keeper_->stays) delete_folder(keeper_->folder);
 }
 
+bool OwnStateFolder::has_ended_by_signal() const { return false; }
+
 OwnStateFolder::Ending OwnStateFolder::ending() const {
   if (!keeper_->has_started) return Ending::NotStarted;
   return is_interrupted ? Ending::Interrupted : Ending::ByItself;

@@ -1,6 +1,7 @@
 #include "api/trace/explored_call.hpp"
 
 #include <atomic>
+#include <csignal>
 
 #include "api/edge/last_error.hpp"
 #include "base/cause.hpp"
@@ -36,7 +37,33 @@ bool uses_closed_handle(std::string_view function, const Json& arguments) {
   return false;
 }
 
+#if defined(_WIN32)
+constinit std::atomic<const config::ExplorationSetting*> of_abort{nullptr};
+
+// With MinGW's runtime, abort() is an exit with the status 3. A handler of the program stays.
+void watch_for_abort(const config::ExplorationSetting* setting) {
+  constexpr auto kNote = +[](int) {
+    if (const auto* const watched = of_abort.load()) write_to_journal(*watched, {{"aborted", true}});
+  };
+  of_abort = setting;
+  const auto before = std::signal(SIGABRT, setting != nullptr ? kNote : SIG_DFL);
+  if (before != SIG_DFL && before != kNote) std::signal(SIGABRT, before);
+}
+#else
+void watch_for_abort(const config::ExplorationSetting*) {}
+#endif
+
 }  // namespace
+
+void begin_explored_process(const config::ExplorationSetting& setting) {
+  write_to_journal(setting, {{"processes", 1}});
+  watch_for_abort(&setting);
+}
+
+void end_explored_process(const config::ExplorationSetting& setting, bool is_unloaded) {
+  watch_for_abort(nullptr);
+  if (!is_unloaded) write_to_journal(setting, {{"processes", -1}});
+}
 
 void write_to_journal(const config::ExplorationSetting& setting, const Json& record) {
   if (auto file = log::system::File::open_log(setting.folder + config::kJournal))

@@ -33,4 +33,8 @@ class ExploredCall {
 
 void write_to_journal(const config::ExplorationSetting& setting, const Json& record);
 
+// The journal notes both, because an exit status alone does not tell a crash. The setting lives until the end.
+void begin_explored_process(const config::ExplorationSetting& setting);
+void end_explored_process(const config::ExplorationSetting& setting, bool is_unloaded);
+
 }  // namespace clus::api::trace

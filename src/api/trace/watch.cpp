@@ -59,7 +59,10 @@ Trace* trace_of_process() {
     return nullptr;
   }
   process();  // which tells the end of the process from the unloading of the library
-  return the_trace.compare_exchange_strong(known, made.get()) ? made.release() : known;
+  if (!the_trace.compare_exchange_strong(known, made.get())) return known;
+  Trace* const trace = made.release();
+  if (trace->exploration) begin_explored_process(*trace->exploration);
+  return trace;
 }
 
 // In this order no observer is missed that another thread installs meanwhile.
@@ -130,6 +133,7 @@ void end_trace(bool is_unloaded) noexcept {
   Trace* const trace = the_trace.load();
   if (!trace || trace->process != log::system::process_id()) return;
   try {
+    if (trace->exploration) end_explored_process(*trace->exploration, is_unloaded);
     for (const Json& record : trace->handles.never_closed()) {
       trace->write(record);
       if (trace->exploration) write_to_journal(*trace->exploration, record);

@@ -183,14 +183,17 @@ set(bugs
   finds_retry_that_ends_early
   finds_trust_in_a_creation)
 clusctl_tests(explore_test.sh
-  NATIVE_CASES
+  CASES
     finds_leak_on_error
     finds_trust_in_a_list
-    error_code_as_exit_status_is_no_crash
-    correct_agent_has_no_findings
-    loop_over_many_groups_needs_no_more_runs
     results_are_written_as_junit
     options_decide_what_is_a_finding
+  NATIVE_CASES
+    error_code_as_exit_status_is_no_crash
+    crash_in_a_script_is_found
+    clusctl_in_a_script_is_not_disturbed
+    correct_agent_has_no_findings
+    loop_over_many_groups_needs_no_more_runs
     what_cannot_be_explored_is_no_success
     other_state_folder_is_not_disturbed
     calls_are_counted_across_processes)

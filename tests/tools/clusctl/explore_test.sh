@@ -117,8 +117,23 @@ options_decide_what_is_a_finding() {
 }
 
 error_code_as_exit_status_is_no_crash() {
-  ctl explore "${on_cluster[@]}" --only none -- sh -c "'$agent' list; exit $((5023 % 256))"
-  expect_code 0
+  local code
+  for code in 5001 5003 5023; do # the first two are 137 and 139, like SIGKILL and SIGSEGV
+    ctl explore "${on_cluster[@]}" --only none -- sh -c "'$agent' list; exit $((code % 256))"
+    expect_code 0
+  done
+}
+
+crash_in_a_script_is_found() {
+  ctl explore "${on_cluster[@]}" --only OpenClusterGroup:1:deleted:Web -- sh -c "'$agent' list trusts-list; exit \$?"
+  expect_code 1
+  expect_line '^crash'
+}
+
+clusctl_in_a_script_is_not_disturbed() {
+  ctl explore "${on_cluster[@]}" --only OpenCluster:1:RPC_S_SERVER_UNAVAILABLE -- \
+    sh -c "'$clusctl' wait group Db Online; printf %s \$?; '$agent' list; printf %s \$?"
+  expect_line '^01'
 }
 
 what_cannot_be_explored_is_no_success() {

@@ -20,16 +20,24 @@ namespace {
 using Clock = std::chrono::steady_clock;
 constexpr std::chrono::seconds kWithoutQuorum{2};
 
+// What the journal says of the processes that have called the API.
+struct Processes {
+  int without_exit = 0;
+  bool has_aborted = false;
+};
+
 // Returns how a program has crashed; empty: the status is an exit code.
-std::string crash_of(int status) {
+std::string crash_of(int status, [[maybe_unused]] bool is_signal, const Processes& processes) {
 #if defined(_WIN32)
+  if (processes.has_aborted) return "abort()";
   const auto code = static_cast<DWORD>(status);
   const bool is_exception = code >> 16 == 0xC000 || code == 0x80000003 || code == 0xE0434352 || code == 0xE06D7363;
   char text[32];
   std::snprintf(text, sizeof text, "exception 0x%08lX", code);
   return is_exception ? text : "";
 #else
-  // A shell passes the end of its child on in the same way. Other statuses may be the low byte of a Win32 code.
+  // A shell passes the end of its child on as such a status. But so does a program that exits with a Win32 code.
+  if (!is_signal && processes.without_exit == 0) return {};
   constexpr int kSignalBase = 128;
   for (const int signal : {SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE, SIGKILL, SIGSEGV})
     if (status == kSignalBase + signal) return "signal " + std::to_string(signal);
@@ -72,12 +80,17 @@ class TrialRun {
     put_variable("CLUSAPI_EXPLORE_FOLDER", {});
     if (folder_.ending() == OwnStateFolder::Ending::NotStarted)
       throw Failure{trial_.status, "The command cannot be explored, because it does not start.", {}};
-    const std::string crash = crash_of(trial_.status);
+    Processes processes;
+    read_journal([&](const Json& record) {
+      processes.without_exit += record.value("processes", 0);
+      processes.has_aborted = processes.has_aborted || record.contains("aborted");
+    });
+    const std::string crash = crash_of(trial_.status, folder_.has_ended_by_signal(), processes);
     if (is_late_)
       find("hang", "the command does not end");
     else if (!crash.empty())
       find("crash", "the command ends by " + crash);
-    read_journal();
+    learn_from_journal(!crash.empty());
     trial_.interrupted = folder_.ending() == OwnStateFolder::Ending::Interrupted;
     if (call_.has("--check") && !is_late_ && crash.empty() && !trial_.interrupted) run_check();
   }
@@ -113,22 +126,28 @@ class TrialRun {
     if (status != 0) find("check", is_late_ ? "the check does not end" : "the check fails");
   }
 
-  void read_journal() {
-    Plan plan;
+  template <class Take>
+  void read_journal(const Take& take) const {
     std::ifstream journal(journal_);
     for (std::string line; std::getline(journal, line);) {
       const Json record = Json::parse(line, nullptr, false);
-      if (!record.is_object()) continue;  // its writer was killed
+      if (record.is_object()) take(record);  // else its writer was killed
+    }
+  }
+
+  void learn_from_journal(bool has_crashed) {
+    Plan plan;
+    read_journal([&](const Json& record) {
       trial_.disturbed = record.value("disturbed", trial_.disturbed);
       trial_.truncated = record.value("truncated", trial_.truncated);
-      if (record.contains("never_closed"))
+      if (record.contains("never_closed") && !has_crashed)
         find("leak", "a handle from " + record.value("opened_by", "") + " is never closed");
       if (record.contains("used_after_close"))
         find("use-after-close", record.value("used_after_close", "") + " gets a closed handle");
-      if (!record.contains("function")) continue;
+      if (!record.contains("function")) return;
       ++trial_.calls;
       plan.learn(record);
-    }
+    });
     trial_.disturbances = plan.disturbances();
   }
 
