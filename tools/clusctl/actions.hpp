@@ -62,6 +62,7 @@ int online_resource(const Call& call);
 int offline_resource(const Call& call);
 int fail_resource(const Call& call);
 int restart_resource(const Call& call);
+int maintain_resource(const Call& call);
 int move_resource(const Call& call);
 int resource_owners(const Call& call);
 int resource_dependencies(const Call& call);

@@ -311,6 +311,15 @@ std::vector<Command> resource_commands() {
        "Inject a resource failure",
        "The cluster restarts the resource or fails its group over, according to the resource's restart policy.",
        fail_resource},
+      {"resource maintenance",
+       {},
+       {resource},
+       {{"--off", {}, "end maintenance mode, and check the resource"}},
+       "Put an online resource into maintenance mode",
+       "The cluster ignores the resource's health, so you can restart or upgrade it on its owner. The mode also ends "
+       "when the resource goes offline or moves. It applies to disks, and to the applications, services and scripts "
+       "of a real cluster.",
+       maintain_resource},
       {"resource move",
        {},
        {resource, {"GROUP", Count::One, Kind::Group}},

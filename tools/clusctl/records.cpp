@@ -99,6 +99,15 @@ Json read_reality(HANDLE object) {
   return library_explains() ? Json(explanation_of(object, CLUSAPI_EXPLAIN_REAL).has_value()) : Json();
 }
 
+// Only an online resource of certain types answers.
+bool is_in_maintenance(HRESOURCE resource) {
+  CLUS_MAINTENANCE_MODE_INFO mode{};
+  DWORD cb = 0;
+  return ClusterResourceControl(resource, nullptr, CLUSCTL_RESOURCE_QUERY_MAINTENANCE_MODE, nullptr, 0, &mode,
+                                sizeof mode, &cb) == ERROR_SUCCESS &&
+         mode.InMaintenance != FALSE;
+}
+
 Json read_resource(const Named& named, const std::string& group, const std::string& type, HRESOURCE resource) {
   CLUSTER_RESOURCE_STATE state = ClusterResourceStateUnknown;
   std::string owner;
@@ -106,8 +115,11 @@ Json read_resource(const Named& named, const std::string& group, const std::stri
     state = GetClusterResourceState(resource, buffer, cch, nullptr, nullptr);
     return state == ClusterResourceStateUnknown ? GetLastError() : DWORD{ERROR_SUCCESS};
   }));
-  return {{"name", named.name}, {"id", named.id}, {"state", state_name(state)},    {"group", group},
-          {"owner", owner},     {"type", type},   {"real", read_reality(resource)}};
+  Json record = {{"name", named.name}, {"id", named.id}, {"state", state_name(state)},    {"group", group},
+                 {"owner", owner},     {"type", type},   {"real", read_reality(resource)}};
+  const bool may_have_mode = record.at("real") == true || type == "Physical Disk";
+  if (may_have_mode && state == ClusterResourceOnline && is_in_maintenance(resource)) record["maintenance"] = true;
+  return record;
 }
 
 Json read_happening(HANDLE object, DWORD topic) {

@@ -98,6 +98,18 @@ int restart_resource(const Call& call) {
       call, [](HRESOURCE resource) { return RestartClusterResource(resource, 0); }, CLUSAPI_GOAL_ONLINE);
 }
 
+int maintain_resource(const Call& call) {
+  const Cluster cluster = open_cluster(call.cluster);
+  const Resource resource = open_resource(cluster.get(), call.word(0));
+  CLUS_MAINTENANCE_MODE_INFO mode{call.has("--off") ? FALSE : TRUE};
+  const DWORD result = ClusterResourceControl(resource.get(), nullptr, CLUSCTL_RESOURCE_SET_MAINTENANCE_MODE, &mode,
+                                              sizeof mode, nullptr, 0, nullptr);
+  if (result == ERROR_INVALID_FUNCTION)
+    throw failure(result, "Only disks, and the applications, services and scripts of a real cluster, have this mode.");
+  check(result);
+  return kDone;
+}
+
 int move_resource(const Call& call) {
   const Cluster cluster = open_cluster(call.cluster);
   const Resource resource = open_resource(cluster.get(), call.word(0));

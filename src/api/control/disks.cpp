@@ -6,6 +6,7 @@
 #include "api/control/answers.hpp"
 #include "api/edge/text_io.hpp"
 #include "base/crc32.hpp"
+#include "model/hosting/maintenance.hpp"
 #include "model/properties/property_list.hpp"
 #include "model/registry/registry.hpp"
 #include "model/resources/disks.hpp"
@@ -325,28 +326,45 @@ Bytes set_storage_spaces_direct(const Request& request) {
 
 // ---- maintenance ----------------------------------------------------------------------------------------------------
 
-Bytes query_maintenance(const Request& request) {
+// Windows has the mode for disks alone. Real applications, units and agents have it, too.
+static Result<std::uint32_t> maintenance_mode_of(const Request& request) {
   const auto disk = disk_of(request);
+  if (disk.error() == Error::InvalidFunction) {
+    const auto is_on = model::read_real_maintenance(request.context(), request.cluster_id(), request.id());
+    if (!is_on) return is_on.error();
+    return *is_on ? std::uint32_t{MaintenanceModeTypeDisableIsAliveCheck} : std::uint32_t{0};
+  }
   if (!disk) return disk.error();
   const Status possible = model::check_maintenance(request.context(), request.cluster_id(), request.id());
   if (!possible) return possible.error();
-  const BOOL is_in = disk->maintenance != 0 ? TRUE : FALSE;
+  return disk->maintenance;
+}
+
+Bytes query_maintenance(const Request& request) {
+  const auto mode = maintenance_mode_of(request);
+  if (!mode) return mode.error();
+  const BOOL is_in = *mode != 0 ? TRUE : FALSE;
   if (request.output_cb < sizeof(CLUS_MAINTENANCE_MODE_INFOEX)) return bytes_of(CLUS_MAINTENANCE_MODE_INFO{is_in});
   // CLUS_MAINTENANCE_MODE_INFOEX, by its members: the stored mode need not be one of the enumeration.
-  return bytes_of(is_in) + model::number_bytes(disk->maintenance) + model::number_bytes(ClusterResourceOnline) +
+  return bytes_of(is_in) + model::number_bytes(*mode) + model::number_bytes(ClusterResourceOnline) +
          model::number_bytes(MAINTENANCE_MODE_V2_SIG);
 }
 
 // What is longer than the plain structure and no extended one is data for the resource's own library.
 Bytes set_maintenance(const Request& request) {
   const auto disk = disk_of(request);
-  if (!disk) return disk.error();
+  const bool is_no_disk = disk.error() == Error::InvalidFunction;
+  if (const Error error = is_no_disk ? maintenance_mode_of(request).error() : disk.error(); error != Error::None)
+    return error;
   const auto plain_info = request.as<CLUS_MAINTENANCE_MODE_INFO>();
   if (!plain_info) return plain_info.error();
   DWORD mode = plain_info->InMaintenance ? MaintenanceModeTypeDisableIsAliveCheck : 0;
   const auto extended_info = request.as<CLUS_MAINTENANCE_MODE_INFOEX>();
   if (mode != 0 && extended_info && extended_info->Signature == MAINTENANCE_MODE_V2_SIG) mode = static_cast<DWORD>(extended_info->MaintainenceModeType);
   if (mode > MaintenanceModeTypeUnclusterResource) return Error::InvalidParameter;
+  if (is_no_disk && mode > MaintenanceModeTypeDisableIsAliveCheck) return Error::InvalidParameter;
+  if (is_no_disk)
+    return done(model::set_real_maintenance(request.context(), request.cluster_id(), request.id(), mode != 0));
   return done(model::set_maintenance(request.context(), request.cluster_id(), request.id(), mode));
 }
 

@@ -6,6 +6,7 @@
 #include "model/hosting/duties.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/journal.hpp"
+#include "model/hosting/maintenance.hpp"
 #include "model/hosting/reports.hpp"
 #include "model/hosting/wishes.hpp"
 #include "model/keys.hpp"
@@ -111,6 +112,7 @@ Status answer(Context context, const Shift& shift, const Duty& duty, const Answe
     auto found = find_duty_row(tx, duty);
     if (!found || failover::is_late(report, found->resource)) return {};
     if (node_with_shift(tx, duty.cluster_id, shift) != found->node) return {};
+    if (maintenance_switches_in(found->row) != duty.maintenance_switches) return {};
     if (found->resource.order.task == failover::Task::Start && report.status == Error::None)
       note_taken(tx, duty, *found, answer.results);
     store_results(tx, duty, found->row, answer.results);

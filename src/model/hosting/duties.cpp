@@ -8,6 +8,7 @@
 
 #include "base/cause.hpp"
 #include "model/hosting/journal.hpp"
+#include "model/hosting/maintenance.hpp"
 #include "model/hosting/wishes.hpp"
 #include "model/keys.hpp"
 #include "model/look.hpp"
@@ -75,7 +76,8 @@ Duties duties_in(Transaction& tx, const std::string& cluster_id, const Shift& sh
                             .group_id = row.text(value::kGroup),
                             .order = resource.order.number,
                             .task = resource.order.task,
-                            .waits_for = wait_in(row)});
+                            .waits_for = wait_in(row),
+                            .maintenance_switches = maintenance_switches_in(row)});
     needed.insert(needed.end(), {key, keys::reg_resource(cluster_id, id), keys::reg_parameters(cluster_id, id),
                                  keys::reg_value(cluster_id, kResourceDependencies, id)});
   }

@@ -43,7 +43,9 @@ struct Duty {
   Wish wish{};
   Millis looks_alive_ms = 0, is_alive_ms = 0;  // 0: there is no such check
   Millis pending_ms = 0, deadlock_ms = 0;
-  std::string waits_for{};  // as note_wait() has stored it for this order
+  std::string waits_for{};                 // as note_wait() has stored it for this order
+  std::uint32_t maintenance_switches = 0;  // see maintenance.hpp
+  bool is_in_maintenance() const { return maintenance_switches % 2 == 1; }
   bool operator==(const Duty&) const = default;
 };
 
@@ -74,7 +76,8 @@ struct Answer {
 };
 
 // Takes the report of a shift and does what follows, in one transaction. A report that is late, or comes from a shift
-// with which the node is not up, changes nothing and is no error.
+// with which the node is not up, changes nothing and is no error. So does one whose duty is older than a switch of the
+// maintenance mode.
 Status answer(Context context, const Shift& shift, const Duty& duty, const Answer& answer);
 
 // Says in whole sentences why the start of a duty waits. It has no timeout meanwhile. An empty text ends the wait, and

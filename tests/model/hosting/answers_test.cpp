@@ -1,4 +1,5 @@
 #include "model/groups/explanations.hpp"
+#include "model/hosting/maintenance.hpp"
 #include "model/state/addresses/addresses.hpp"
 #include "real_cluster.hpp"
 
@@ -61,6 +62,31 @@ TEST_F(Answers, a_crash_is_terminated_told_and_restarted) {
   EXPECT_EQ(obey(n1_), 1);
   pass(500);
   EXPECT_EQ(duty(n1_, app_).task, Task::Start);
+}
+
+TEST_F(Answers, a_failure_that_was_seen_before_a_switch_of_maintenance_changes_nothing) {
+  ASSERT_EQ(say(n1_, start_app()), Error::None);
+  const Duty before = duty(n1_, app_);
+  for (const bool is_on : {true, true, false}) {
+    ASSERT_TRUE(set_real_maintenance(context_, cluster_, app_, is_on));
+    EXPECT_EQ(*read_real_maintenance(context_, cluster_, app_), is_on);
+    EXPECT_EQ(duty(n1_, app_).is_in_maintenance(), is_on);
+    EXPECT_EQ(say(n1_, before, Error::GenFailure), Error::None);
+    EXPECT_EQ(stored(app_).state, S::Online);
+  }
+  EXPECT_EQ(say(n1_, duty(n1_, app_), Error::GenFailure), Error::None);
+  EXPECT_EQ(stored(app_).state, S::Failed);
+}
+
+TEST_F(Answers, maintenance_is_for_online_programs_and_ends_with_their_run) {
+  EXPECT_EQ(set_real_maintenance(context_, cluster_, address_, true).error(), Error::InvalidFunction);
+  EXPECT_EQ(set_real_maintenance(context_, cluster_, app_, true).error(), Error::InvalidState);
+  ASSERT_EQ(say(n1_, start_app()), Error::None);
+  ASSERT_TRUE(set_real_maintenance(context_, cluster_, app_, true));
+  EXPECT_EQ(offline_group(context_, cluster_, group_, {}).error(), Error::IoPending);
+  EXPECT_EQ(obey(n1_), 1);
+  ASSERT_EQ(say(n1_, start_app()), Error::None);
+  EXPECT_FALSE(*read_real_maintenance(context_, cluster_, app_));
 }
 
 TEST_F(Answers, a_start_that_waits_says_why_and_has_no_timeout_until_the_wait_ends) {
