@@ -4,7 +4,7 @@ clus_layer(node
           access/real_clusters.cpp access/rights.cpp commands/allowance.cpp commands/certificates.cpp
           commands/enrolment.cpp commands/foreground.cpp commands/launcher.cpp commands/recovery.cpp
           commands/runner_launcher.cpp commands/salvage.cpp commands/site_state.cpp commands/steps.cpp
-          commands/majority.cpp
+          commands/majority.cpp commands/listed_units.cpp
           daemon/admission.cpp daemon/alive_key.cpp daemon/closing.cpp daemon/daemon.cpp daemon/election.cpp daemon/front.cpp
           daemon/intake.cpp daemon/interface_row.cpp daemon/life.cpp daemon/lookout.cpp daemon/rounds.cpp
           daemon/timekeeping.cpp daemon/upkeep.cpp daemon/voter_watch.cpp host/files.cpp host/last_words.cpp host/process.cpp
@@ -17,7 +17,8 @@ clus_layer(node
           site/stored_voters.cpp site/supervisor.cpp site/survey.cpp site/trouble.cpp site/voters.cpp
           metrics/exporter.cpp metrics/exposition.cpp metrics/listening.cpp
   USES clus_config clus_store_etcd clus_net_tls deps::json
-  HIDES clus_keeper clus_runner_core clus_runner_interfaces clus_runner_permissions clus_store_service)
+  HIDES clus_keeper clus_runner_core clus_runner_interfaces clus_runner_permissions clus_runner_processes
+        clus_store_service)
 target_compile_definitions(clus_node PRIVATE CLUSAPI_VERSION_TEXT="${PROJECT_VERSION}")
 if(NOT clus_sqlite_is_hidden)
   target_compile_definitions(clus_node PRIVATE CLUS_SYSTEM_SQLITE)

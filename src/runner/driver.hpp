@@ -4,6 +4,7 @@
 //   - One call runs at a time, in a thread that may end after the call. So a call may block.
 //   - A call whose token is stopped returns soon, with any outcome. terminate() follows.
 //   - After a failure of any kind, terminate() is called until it succeeds. It may also be the only call.
+//     After a failure during maintenance, stop() or a check may come instead.
 //   - All that a driver starts ends when the runner's process is killed. An address ends by its lifetime instead.
 #include <functional>
 #include <map>
@@ -20,7 +21,8 @@ struct Outcome {
   bool operator==(const Outcome&) const = default;
 };
 
-enum class Check { LooksAlive, IsAlive };
+// AfterMaintenance: root may have restarted the resource. The driver forgets its failures, and checks what runs now.
+enum class Check { LooksAlive, IsAlive, AfterMaintenance };
 
 // How a driver speaks between calls: from any thread, until it is destroyed. Neither blocks.
 struct Voice {

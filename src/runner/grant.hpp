@@ -43,6 +43,7 @@ struct ApplicationGrant {
 struct ServiceGrant {
   std::string unit{};  // with its suffix
   std::string parameters{};
+  std::optional<bool> ends_with_processes{};  // nothing: the unit's file tells, see Processes::lingers()
 };
 
 struct ScriptGrant {

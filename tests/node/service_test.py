@@ -5,6 +5,7 @@ import subprocess
 from machines import BIN, SystemdTest, main, soon
 
 DAEMON, MEMBER, RUNNER = "clusnode.service", "clusapi-etcd.service", "clusapi-runner.service"
+ALLOWLIST = "clusapi-allowlist.service"
 UNPRIVILEGED = {"clusnode": "clusapi", "etcd": "clusapi"}
 
 
@@ -43,7 +44,7 @@ class Units(Service):
         self.assertEqual(self.on("n1", "find /dev -type b -o -name 'watchdog*' -o -name console -o -name kmsg"), "")
         services = self.on("n1", "systemctl list-unit-files --type service --no-legend").split()[::3]
         self.assertEqual({name for name in services if not name.startswith("test-")},
-                         {DAEMON, MEMBER, RUNNER, "systemd-journald.service"})
+                         {DAEMON, MEMBER, RUNNER, ALLOWLIST, "systemd-journald.service"})
         self.on("n1", "touch /usr/of-n1")
         self.on("n2", "test ! -e /usr/of-n1")
 
@@ -52,7 +53,7 @@ class Units(Service):
         self.assertEqual(self.users_of("n1"), UNPRIVILEGED)
         self.assertEqual(self.users_of("n4"), {"clusnode": "clusapi"})
         self.assertEqual([self.unit("n4", MEMBER, key) for key in ("ActiveState", "NRestarts")], ["inactive", "0"])
-        self.assertEqual(self.on("n1", f"systemd-analyze verify {DAEMON} {MEMBER} {RUNNER}"), "")
+        self.assertEqual(self.on("n1", f"systemd-analyze verify {DAEMON} {MEMBER} {RUNNER} {ALLOWLIST}"), "")
 
     def test_the_runner_comes_with_roots_file_outlives_restarts_and_stops_first(self):
         self.assertEqual(self.state_of_runner("n3"), ["inactive", "disabled"])
@@ -251,9 +252,11 @@ class Package(Service):
         self.install()
         self.assertNotIn(self.processes("n1")[0], ("0", daemon))
         self.assertEqual(self.unit("n1", RUNNER, "MainPID"), runner)
+        self.file("n1", "/etc/clusapi/resources.json").write_text('{"format": 1, "units": [{"unit": "test-web"}]}')
+        soon(self.file("n1", "/etc/systemd/system/test-web.service.d/zz-clusapi-allowlist.conf").exists)
         self.on("n1", "dpkg --purge clusapi")
         self.assertEqual(self.users_of("n1"), {})
-        self.assertEqual(self.on("n1", "find /etc/systemd /var/log -name 'clus*'"), "")
+        self.assertEqual(self.on("n1", "find /etc/systemd /var/log -name '*clus*'"), "")
         self.assertTrue(self.file("n1", "/etc/clusapi/resources.json").exists())
 
     def run_as_root(self):

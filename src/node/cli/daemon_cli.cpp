@@ -5,6 +5,7 @@
 #include "node/commands/allowance.hpp"
 #include "node/commands/foreground.hpp"
 #include "node/commands/launcher.hpp"
+#include "node/commands/listed_units.hpp"
 #include "node/commands/majority.hpp"
 #include "node/commands/runner_launcher.hpp"
 #include "node/commands/steps.hpp"
@@ -89,6 +90,7 @@ void declare_daemon(CommandLine& line) {
   line.add("start", "Start the daemon and the runner, using systemd if available", [](const Files& files) {
     refuse_if_unfinished(files);
     start_daemon(files);
+    lock_and_sync_listed_units(files);
     add_runner(files);
     return 0;
   });

@@ -35,7 +35,7 @@ void declare_allow(CommandLine& line) {
       ->needs(resource);
   command
       .add_flag("--ends-with-processes", options->ends_with_processes,
-                "Declare that nothing, such as a mount, outlives the OCF agent's processes")
+                "Declare that nothing, such as a mount, outlives the processes of the OCF agent or unit")
       ->needs(resource);
   command.add_flag("-y,--yes", options->is_confirmed, "Do not prompt for confirmation");
   command.add_flag("--dry-run", options->is_dry_run, "Show what would be allowed without changing the allowlist");

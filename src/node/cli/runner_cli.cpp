@@ -1,6 +1,9 @@
+#include <unistd.h>
+
 #include "base/text.hpp"
 #include "model/keys.hpp"
 #include "node/cli/cli.hpp"
+#include "node/commands/listed_units.hpp"
 #include "node/commands/steps.hpp"
 #include "node/runner/life.hpp"
 #include "node/runner/site_line.hpp"
@@ -34,8 +37,19 @@ void declare_runner(CommandLine& line) {
     run_runner(files);
     return 0;
   });
+  const auto releases = std::make_shared<bool>();
+  line.add("sync-units", "Let only the cluster start the units in the allowlist (used by systemd)",
+           [releases](const Files& files) {
+             if (::geteuid() != 0) throw Refusal("Run this command as root.");
+             if (*releases)
+               release_listed_units(files);
+             else
+               lock_and_sync_listed_units(files);
+             return 0;
+           })
+      .add_flag("--release", *releases, "Let all units start without the cluster again (used by the package)");
   const auto machine = std::make_shared<std::string>();
-  line.add("confirm-off", "Confirm that a lost machine is off, so its OCF resources can fail over",
+  line.add("confirm-off", "Confirm that a lost machine is off, so resources that need fencing can fail over",
            [machine](const Files& files) {
              confirm_off(files, *machine);
              return 0;

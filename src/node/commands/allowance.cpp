@@ -12,6 +12,7 @@
 #include "model/hosting/dll_types.hpp"
 #include "model/state/cluster.hpp"
 #include "model/state/objects/object_names.hpp"
+#include "node/commands/listed_units.hpp"
 #include "node/commands/site_state.hpp"
 #include "node/commands/steps.hpp"
 #include "node/site/reserved.hpp"
@@ -58,6 +59,7 @@ void change_rules(const Files& files, const std::function<bool(Rules&)>& change)
     say("The comments of the file are not written again. They stay in " + file.string() + ".old.");
   }
   write_file(file, runner::text_of(rules), mode);
+  sync_listed_units(files);
 }
 
 template <class T>
@@ -108,18 +110,23 @@ void show_entry(const runner::ApplicationEntry& entry, const runner::Grant* gran
   say_field("user", entry.user);
 }
 
+void show_leaves(bool ends_with_processes) {
+  say_field("leaves", ends_with_processes ? "nothing when its processes end"
+                                          : "perhaps something, so a failover waits until a lost machine is off");
+}
+
 void show_entry(const runner::UnitEntry& entry, const runner::Grant*) {
   say_field("unit", entry.unit);
   say_field("parameters", shown(entry.parameters));
   if (!entry.health_check.empty()) say_field("checked at", entry.health_check);
+  if (entry.ends_with_processes) show_leaves(*entry.ends_with_processes);
   say_field("user", "as the unit says");
 }
 
 void show_entry(const runner::AgentEntry& entry, const runner::Grant*) {
   say_field("agent", shown(entry.path));
   for (const auto& [name, value] : entry.parameters) say_field("parameter", name + " = " + shown(value));
-  say_field("leaves", entry.ends_with_processes ? "nothing when its processes end"
-                                                : "perhaps something, so a failover waits until a lost machine is off");
+  show_leaves(entry.ends_with_processes);
   say_field("user", "root");
 }
 
@@ -228,6 +235,13 @@ void keep_user(runner::ApplicationEntry& entry, const Rules& rules) {
   }
 }
 
+// Other parameters or another health check do not change what a unit leaves behind.
+void keep_fencing(runner::UnitEntry& entry, const Rules& rules) {
+  for (const runner::Entry& other : rules.entries)
+    if (const auto* unit = std::get_if<runner::UnitEntry>(&other); unit != nullptr && unit->unit == entry.unit)
+      entry.ends_with_processes = unit->ends_with_processes;
+}
+
 // An entry that is there keeps what root has chosen before, unless an option says otherwise.
 runner::Entry entry_to_allow(const runner::ProgramRequest& request, const Rules& rules, const AllowOptions& options) {
   const runner::Entry* const known = rules.match(request.entry);
@@ -241,6 +255,10 @@ runner::Entry entry_to_allow(const runner::ProgramRequest& request, const Rules&
     application->user = *options.user;
   if (auto* const agent = std::get_if<runner::AgentEntry>(&entry))
     agent->ends_with_processes |= options.ends_with_processes;
+  if (auto* const unit = std::get_if<runner::UnitEntry>(&entry)) {
+    if (known == nullptr) keep_fencing(*unit, rules);
+    if (options.ends_with_processes) unit->ends_with_processes = true;
+  }
   if (const auto flaw = runner::flaw_of(entry)) throw Refusal("It cannot run: " + *flaw + '.');
   return entry;
 }
@@ -253,8 +271,9 @@ bool has_entry_of(const Rules& rules) {
 void require_fitting_options(const Rules& needs, const AllowOptions& options) {
   if (options.user && !has_entry_of<runner::ApplicationEntry>(needs))
     throw Refusal("--user is for a Generic Application only.");
-  if (options.ends_with_processes && !has_entry_of<runner::AgentEntry>(needs))
-    throw Refusal("--ends-with-processes is for a Generic Script only.");
+  if (options.ends_with_processes && !has_entry_of<runner::AgentEntry>(needs) &&
+      !has_entry_of<runner::UnitEntry>(needs))
+    throw Refusal("--ends-with-processes is for a Generic Script or a Generic Service only.");
 }
 
 // Returns what a resource needs of the file, but for addresses and names that a range or a pattern has.
@@ -344,6 +363,8 @@ void allow_resource(const Files& files, const AllowOptions& options) {
       (is_new ? " needs:" : " is allowed on " + machine + " already."));
   show_rules(needs);
   for (const runner::Entry& entry : needs.entries) check_entry(entry);
+  for (const runner::Entry& entry : needs.entries)
+    if (const auto* unit = std::get_if<runner::UnitEntry>(&entry)) check_unit(files, unit->unit);
   if (!is_new || options.is_dry_run) return;
   if (!options.is_confirmed) require_consent(machine);
   change_rules(files, [&](Rules& present) { return add_all(present, needs); });

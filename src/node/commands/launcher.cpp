@@ -5,6 +5,7 @@
 
 #include <csignal>
 
+#include "node/commands/listed_units.hpp"
 #include "node/commands/runner_launcher.hpp"
 #include "node/host/last_words.hpp"
 #include "node/host/process.hpp"
@@ -109,6 +110,7 @@ void retire_daemon(const Files& files) {
   retire_runner(files);
   if (has_units(files)) tell_both_units("disable");
   stop_daemon(files);
+  release_listed_units(files);
 }
 
 }  // namespace clus::node

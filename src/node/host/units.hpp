@@ -7,6 +7,7 @@ namespace clus::node {
 
 inline constexpr char kDaemonUnit[] = "clusnode.service", kMemberUnit[] = "clusapi-etcd.service";
 inline constexpr char kRunnerUnit[] = "clusapi-runner.service";
+inline constexpr char kAllowlistUnit[] = "clusapi-allowlist.service", kAllowlistPathUnit[] = "clusapi-allowlist.path";
 
 bool has_unit(const Files& files, const char* unit);  // and systemd runs, and there is no --root
 

@@ -15,6 +15,7 @@ Outcome perform(runner::Driver& driver, Call call, const std::stop_token& token)
     if (call == Call::Start) return driver.start(token);
     if (call == Call::Stop) return driver.stop(token);
     if (call == Call::Terminate) return driver.terminate(token);
+    if (call == Call::CheckAfterMaintenance) return driver.check(runner::Check::AfterMaintenance, token);
     return driver.check(call == Call::IsAlive ? runner::Check::IsAlive : runner::Check::LooksAlive, token);
   } catch (const std::exception& e) {
     return {Error::InternalError, e.what()};
@@ -28,7 +29,7 @@ void tell_failure(const model::Duty& duty, const std::string& what, const Outcom
 
 void tell_outcome(const model::Duty& duty, Call call, const Outcome& outcome) {
   const bool has_failed = outcome.status != Error::None;
-  if (call == Call::LooksAlive || call == Call::IsAlive) {
+  if (call == Call::LooksAlive || call == Call::IsAlive || call == Call::CheckAfterMaintenance) {
     if (has_failed) tell_failure(duty, "fails its check", outcome);
     return;
   }
@@ -39,12 +40,13 @@ void tell_outcome(const model::Duty& duty, Call call, const Outcome& outcome) {
 
 }  // namespace
 
-std::unique_ptr<runner::Driver> Calls::drive(const runner::Grant& grant, runner::Voice voice) {
+std::unique_ptr<runner::Driver> Calls::drive(const runner::Grant& grant, runner::Voice voice,
+                                             const runner::Timing& timing) {
   if (const auto* address = std::get_if<runner::AddressGrant>(&grant.what))
     return network_.drive(*address, std::move(voice));
   if (const auto* name = std::get_if<runner::NameGrant>(&grant.what)) return network_.drive(*name, std::move(voice));
   if (const auto* dll = std::get_if<runner::DllGrant>(&grant.what)) return dlls_.drive(*dll, std::move(voice));
-  return runner::with_health_check(processes_.drive(grant, std::move(voice)), grant.health_check);
+  return runner::with_health_check(processes_.drive(grant, std::move(voice), timing), grant.health_check);
 }
 
 runner::Voice Calls::voice_of(const model::Duty& duty, std::uint64_t number) {
@@ -72,10 +74,11 @@ void Calls::begin(const model::Duty& duty, const runner::Grant& grant, Call call
     inbox_.post([this, duty, call, outcome](runner::Foreman& foreman) { end(duty, call, outcome, foreman); });
   };
   Driven& driven = driven_[duty.resource_id];
+  driven.timing = {duty.pending_ms, duty.deadlock_ms, duty.looks_alive_ms, duty.is_alive_ms};
   try {
     if (!driven.driver) {
       driven.number = ++count_;
-      driven.driver = drive(grant, voice_of(duty, driven.number));
+      driven.driver = drive(grant, voice_of(duty, driven.number), driven.timing);
     }
     driven.call = std::jthread(
         [post, call, &driver = *driven.driver](const std::stop_token& token) { post(perform(driver, call, token)); });

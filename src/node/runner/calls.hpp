@@ -29,12 +29,13 @@ class Calls {
  private:
   struct Driven {
     std::uint64_t number = 0;  // tells it from earlier drivers of the resource
+    runner::Timing timing{};
     std::unique_ptr<runner::Driver> driver{};
     std::jthread call{};
   };
 
   runner::Voice voice_of(const model::Duty& duty, std::uint64_t number);
-  std::unique_ptr<runner::Driver> drive(const runner::Grant& grant, runner::Voice voice);
+  std::unique_ptr<runner::Driver> drive(const runner::Grant& grant, runner::Voice voice, const runner::Timing& timing);
   void end(const model::Duty& duty, runner::Call call, const runner::Outcome& outcome, runner::Foreman& foreman);
 
   runner::Network& network_;

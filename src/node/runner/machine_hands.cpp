@@ -64,9 +64,14 @@ Result<runner::Hands::Claim> MachineHands::claim(const model::Duty& duty) {
   if (!has_swept_) return Error::Aborted;  // what earlier shifts have left is not known yet
   const auto all = reserved();
   if (!all) return all.error();
-  const runner::Verdict verdict =
+  runner::Verdict verdict =
       permissions_->judge(duty, *all, [&](const runner::Grant& grant) { return is_taken(grant, duty); });
-  if (const auto* grant = std::get_if<runner::Grant>(&verdict)) return claim_lock(duty, *grant);
+  if (auto* const grant = std::get_if<runner::Grant>(&verdict)) {
+    const std::optional<bool> lingers = tools_.processes.lingers(*grant);
+    if (!lingers) return Error::Aborted;
+    grant->lingers = *lingers;
+    return claim_lock(duty, *grant);
+  }
   const auto& refusal = std::get<runner::Outcome>(verdict);
   log::warning("Resource \"" + duty.name + "\" is refused. " + refusal.why);
   return Claim{Kind::Refused, refusal};
@@ -101,8 +106,8 @@ Result<runner::Hands::Claim> MachineHands::face(const runner::Locks::Obstacle& o
   };
   if (!obstacle.has_runner) {
     const std::string watchdog = lock.watchdog_ms == 0 ? "" : ", or its watchdog has had its time";
-    return waits("The runner of " + lock.machine + " was lost, and its agent may have left something there. The " +
-                 "lock is free once a runner there has stopped the agent" + watchdog + ". If that machine is off, " +
+    return waits("The runner of " + lock.machine + " was lost, and the resource may have left something there. The " +
+                 "lock is free once a runner there has stopped it" + watchdog + ". If that machine is off, " +
                  "root says so by: clusnode confirm-off " + lock.machine);
   }
   if (lock.resource_id != duty.resource_id) {
@@ -195,10 +200,11 @@ void MachineHands::sweep(runner::Foreman& foreman) {
     if (holdings_.contains(lock.name)) continue;
     auto grant = permissions_->find(lock.name);
     if (!grant) {
-      tell_once("An agent may have left something on this machine, but root's file does not list it any more. The " +
+      tell_once("A resource may have left something on this machine, but root's file does not list it any more. The " +
                 ("lock " + lock.name) + " stays until it is listed again, or the machine reboots.");
       continue;
     }
+    if (std::holds_alternative<runner::ServiceGrant>(grant->what)) grant->lingers = true;  // or the lock were free
     holdings_.emplace(lock.name, Holding{*std::move(grant), {}, lock});
     foreman.adopt({.resource_id = lock.name, .name = lock.name, .deadlock_ms = kLeftoverLimit_ms});
   }

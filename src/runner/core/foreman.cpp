@@ -33,6 +33,10 @@ void Foreman::assign(const std::vector<model::Duty>& duties) {
     Run& run = runs_.try_emplace(duty.resource_id, Run{duty}).first->second;
     const bool waits = run.state == State::Absent && duty.task == Task::Start && run.started != duty.order;
     if (waits || !run.is_asked || run.duty.order != duty.order || run.duty.task != duty.task) run.rests_until_ms = 0;
+    if (duty.maintenance_switches > run.checked_switches) {
+      run.is_maintained = true;
+      run.rests_until_ms = 0;
+    }
     run.duty = duty;
     run.is_asked = true;
   }
@@ -100,6 +104,7 @@ void Foreman::fail(const std::string& resource_id, const Outcome& outcome) {
   if (found == runs_.end()) return;
   Run& run = found->second;
   if (run.state != State::Running && run.call != Call::Start) return;
+  if (run.call == Call::CheckAfterMaintenance) return;  // it may be of the time before, and the check tells
   run.state = State::Broken;
   run.failure = outcome;
   run.rests_until_ms = 0;
@@ -114,6 +119,7 @@ Millis Foreman::work(Millis now_ms) {
 }
 
 bool Foreman::tend(Run& run) {
+  if (run.is_maintained && run.state == State::Broken) run.state = State::Running;
   if (!run.call && has_come(run.rests_until_ms)) {
     if (!run.is_asked) {
       if (leave(run)) return true;
@@ -169,8 +175,13 @@ void Foreman::start(Run& run) {
 void Foreman::keep_online(Run& run) {
   if (run.state == State::Broken) return report(run, run.failure);
   if (run.state == State::Absent) return report(run, not_running());
+  if (run.duty.is_in_maintenance()) return;
   auto& [looked_ms, proved_ms] = run.checked_ms;
-  if (run.duty.is_alive_ms != 0 && has_come(proved_ms + run.duty.is_alive_ms)) {
+  if (run.is_maintained) {
+    looked_ms = proved_ms = now_ms_;
+    run.checked_switches = run.duty.maintenance_switches;
+    begin(run, Call::CheckAfterMaintenance);
+  } else if (run.duty.is_alive_ms != 0 && has_come(proved_ms + run.duty.is_alive_ms)) {
     looked_ms = proved_ms = now_ms_;
     begin(run, Call::IsAlive);
   } else if (run.duty.looks_alive_ms != 0 && has_come(looked_ms + run.duty.looks_alive_ms)) {
@@ -217,11 +228,12 @@ void Foreman::begin(Run& run, Call call) {
     run.state = State::Broken;
     run.failure = {};
     run.started = run.duty.order;
-    run.stopped = run.terminated = 0;
+    run.stopped = run.terminated = run.checked_switches = 0;
     run.began_at = ++count_;
   }
   if (call == Call::Stop) run.stopped = run.duty.order;
   if (call == Call::Terminate) run.terminated = run.duty.order;
+  run.is_maintained = false;
   run.call = call;
   run.call_began_ms = now_ms_;
   hands_.begin(run.duty, call);

@@ -8,6 +8,8 @@
 //      | the start fails      | a check or the  | terminate
 //      |                      v stop fails      |
 //      '-------------------> Broken ------------'
+//
+// During maintenance a resource stays Running, whatever becomes of it. One check follows.
 #include <array>
 #include <cstdint>
 #include <map>
@@ -20,7 +22,7 @@
 
 namespace clus::runner {
 
-enum class Call { Start, LooksAlive, IsAlive, Stop, Terminate };
+enum class Call { Start, LooksAlive, IsAlive, Stop, Terminate, CheckAfterMaintenance };
 
 // What a foreman works with. Resources are named by their ids. A function that has failed is called again.
 class Hands {
@@ -84,6 +86,9 @@ class Foreman {
     std::optional<Call> call{};
     Millis call_began_ms = 0;
     bool is_cancelled = false;
+
+    std::uint32_t checked_switches = 0;  // of the maintenance mode, at the last check after maintenance
+    bool is_maintained = false;          // from the begin of a maintenance until that check, or a stop
 
     std::uint32_t started = 0, stopped = 0, terminated = 0;  // the orders for which that was last tried
     std::uint64_t began_at = 0, came_at = 0;                 // the start's begin and end, as the foreman counts them

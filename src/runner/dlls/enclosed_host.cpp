@@ -8,7 +8,7 @@ namespace {
 
 class EnclosedHost final : public host::Process {
  public:
-  EnclosedHost(processes::Logs& logs, const std::string& log_name) : output_(logs, log_name), enclosure_(output_, {}) {}
+  EnclosedHost(processes::Logs& logs, const std::string& log_name) : output_(logs, log_name), enclosure_(output_, "") {}
 
   void start(const std::string& program, int channel) {
     constexpr Millis kPatience_ms = 60'000;

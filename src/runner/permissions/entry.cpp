@@ -153,7 +153,9 @@ Verdict grant_for(const ApplicationEntry& entry) {
 
 Verdict grant_for(const UnitEntry& entry) {
   return Grant{.lock = lock_for(entry),
-               .what = ServiceGrant{.unit = entry.unit, .parameters = entry.parameters},
+               .what = ServiceGrant{.unit = entry.unit,
+                                    .parameters = entry.parameters,
+                                    .ends_with_processes = entry.ends_with_processes},
                .health_check = HealthCheck::parse(entry.health_check)};
 }
 
@@ -187,7 +189,10 @@ bool have_same_properties(const Entry& a, const Entry& b) {
                                  return x.command_line == y.command_line && x.directory == y.directory &&
                                         x.uses_network_name == y.uses_network_name && x.health_check == y.health_check;
                                },
-                               [](const UnitEntry& x, const UnitEntry& y) { return x == y; },
+                               [](const UnitEntry& x, const UnitEntry& y) {
+                                 return x.unit == y.unit && x.parameters == y.parameters &&
+                                        x.health_check == y.health_check;
+                               },
                                [](const AgentEntry& x, const AgentEntry& y) {
                                  return x.path == y.path && folded(x.parameters) == folded(y.parameters);
                                },

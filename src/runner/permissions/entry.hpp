@@ -22,6 +22,7 @@ struct UnitEntry {
   std::string unit{};  // as full_unit_name() returns it
   std::string parameters{};
   std::string health_check{};
+  std::optional<bool> ends_with_processes{};  // root's choice; nothing: the unit's file tells
   bool operator==(const UnitEntry&) const = default;
 };
 

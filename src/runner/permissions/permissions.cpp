@@ -167,7 +167,8 @@ class RootsFile final : public Permissions {
   std::optional<Grant> find(const std::string& lock) override {
     look();
     for (const Entry& entry : rules_.entries) {
-      if (!std::holds_alternative<AgentEntry>(entry) || lock_of(entry) != lock) continue;
+      const bool may_linger = std::holds_alternative<AgentEntry>(entry) || std::holds_alternative<UnitEntry>(entry);
+      if (!may_linger || lock_of(entry) != lock) continue;
       if (const Verdict verdict = grant_of(entry); std::holds_alternative<Grant>(verdict))
         return std::get<Grant>(verdict);
     }

@@ -46,7 +46,7 @@ class Permissions {
   virtual Verdict judge_dll(const std::string& type) = 0;
   virtual std::vector<DllGrant> listed_dlls() = 0;  // also those that cannot run
 
-  // Returns the agent of the file whose lock this is.
+  // Returns the agent or unit of the file whose lock this is.
   virtual std::optional<Grant> find(const std::string& lock) = 0;
 
   virtual std::optional<Watchdog> watchdog() = 0;

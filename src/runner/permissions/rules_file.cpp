@@ -128,11 +128,12 @@ Entry application_at(const Place& place) {
 }
 
 Entry unit_at(const Place& place) {
-  place.has_keys({"unit", "parameters", "health_check"}, 1);
+  place.has_keys({"unit", "parameters", "health_check", "ends_with_processes"}, 1);
   UnitEntry entry;
   place.read("unit", entry.unit);
   place.read("parameters", entry.parameters);
   place.read("health_check", entry.health_check);
+  if (const auto ends = place.member("ends_with_processes")) entry.ends_with_processes = ends->cursor().flag();
   entry.unit = full_unit_name(entry.unit);
   return entry;
 }
@@ -238,8 +239,10 @@ std::string json_of(const ApplicationEntry& entry) {
 }
 
 std::string json_of(const UnitEntry& entry) {
-  return json_with_health_check(entry.health_check, {json_member("unit", json_text(entry.unit)),
-                                                     json_member("parameters", json_text(entry.parameters))});
+  Items members{json_member("unit", json_text(entry.unit)), json_member("parameters", json_text(entry.parameters))};
+  if (entry.ends_with_processes)  // only then, because release 3 refuses the key
+    members.push_back(json_member("ends_with_processes", json_flag(*entry.ends_with_processes)));
+  return json_with_health_check(entry.health_check, members);
 }
 
 std::string json_of(const AgentEntry& entry) {

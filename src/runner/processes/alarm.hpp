@@ -23,6 +23,12 @@ class Alarm {
     is_armed_ = false;
   }
 
+  void reset() {
+    const std::lock_guard lock(mutex_);
+    is_armed_ = false;
+    failure_ = {};
+  }
+
   void raise(const Outcome& failure) {
     const std::lock_guard lock(mutex_);
     if (failure_.status != Error::None) return;

@@ -1,8 +1,6 @@
 #include "runner/processes/command.hpp"
 
 #include <grp.h>
-#include <sched.h>
-#include <sys/resource.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 
@@ -14,6 +12,7 @@
 #include "base/text.hpp"
 #include "runner/processes/namespaces.hpp"
 #include "runner/processes/posix.hpp"
+#include "runner/processes/precedence.hpp"
 
 namespace clus::runner::processes {
 namespace {
@@ -55,15 +54,6 @@ void reset_signals() {
   ::sigprocmask(SIG_SETMASK, &none, nullptr);
 }
 
-// What protects the runner on a machine that is short of time or memory is not for the programs that it runs.
-void drop_precedence() {
-  const sched_param ordinary{};
-  ::sched_setscheduler(0, SCHED_OTHER, &ordinary);
-  if (::getpriority(PRIO_PROCESS, 0) < 0) ::setpriority(PRIO_PROCESS, 0, 0);
-  const Descriptor score(::open("/proc/self/oom_score_adj", O_WRONLY | O_CLOEXEC));
-  std::ignore = ::write(*score, "0", 1);
-}
-
 bool become(const Account& account) {
   std::ignore = ::fchown(STDOUT_FILENO, account.user, account.group);  // or it could not open /dev/stdout
   return ::setgroups(account.groups.size(), account.groups.data()) == 0 && ::setgid(account.group) == 0 &&
@@ -103,6 +93,8 @@ pid_t launch(const Command& command, const Streams& streams) {
   if (child > 0) return child;
 
   ::setsid();
+  if (command.control_group >= 0 && ::write(command.control_group, "0", 1) != 1)
+    give_up(streams.report, Mishap::Step::ControlGroup);
   if (!keep_only(streams)) give_up(streams.report, Mishap::Step::Descriptors);
   reset_signals();
   ::umask(022);
@@ -122,6 +114,9 @@ Failure explain(const Command& command, const Mishap& mishap) {
   switch (mishap.step) {
     case Mishap::Step::Descriptors:
       break;
+    case Mishap::Step::ControlGroup:
+      return {Error::NotSupported,
+              program + " cannot enter its cgroup" + cause + "Let the runner manage the cgroups below its own."};
     case Mishap::Step::Prepare:
       return refused_namespaces("mount /proc", mishap.code);
     case Mishap::Step::Account:

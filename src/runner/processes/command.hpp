@@ -17,7 +17,8 @@ struct Command {
   std::vector<std::string> environment{};
   std::string directory = "/";
   std::optional<Account> account{};
-  int input = -1;  // a descriptor that stays the caller's; -1: there is no input
+  int input = -1;          // a descriptor that stays the caller's; -1: there is no input
+  int control_group = -1;  // likewise, of a file cgroup.procs; -1: it stays in the runner's
 
   // Runs in the child, where it may only make system calls. A failure leaves its cause in errno.
   std::function<bool()> prepare{};
@@ -25,7 +26,7 @@ struct Command {
 
 // What a child writes to its report if it does not get as far as its program.
 struct Mishap {
-  enum class Step { Descriptors, Prepare, Account, Directory, Program } step = Step::Descriptors;
+  enum class Step { Descriptors, ControlGroup, Prepare, Account, Directory, Program } step = Step::Descriptors;
   int code = 0;
 };
 

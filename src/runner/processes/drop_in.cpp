@@ -34,14 +34,29 @@ std::filesystem::path drop_in_of(const std::string& unit) {
   return "/run/systemd/system/" + unit + ".d/zz-clusapi.conf";
 }
 
-std::string drop_in_text(const std::string& guard, const std::string& parameters) {
+// A condition, and no assertion: the scripts of a package fail if they cannot start its unit.
+std::string standby_drop_in_text() {
+  return "# Only the cluster starts this unit. \"clusnode disallow\" deletes this file.\n[Unit]\nConditionPathExists=" +
+         drop_in_of("%n").string() + '\n';
+}
+
+// At a shutdown, a unit that is before the runner stops after it. So the runner can stop its units in their order.
+std::string drop_in_text(const std::string& guard, const std::filesystem::path& permit, const Custody& custody) {
+  const std::string& parameters = custody.parameters;
   if (parameters.find('\0') != std::string::npos || valid_utf8(parameters) != parameters.size())
     throw Failure(Error::InvalidParameter, "StartupParameters has a null character, or is not UTF-8. Set it anew.");
   std::string text = "# The cluster runs this unit. Its runner deletes this file afterwards.\n[Unit]\n";
   text += "BindsTo=" + guard + ".scope\n";
   text += "After=" + guard + ".scope\n";
-  text += "Before=" + guard + ".service\n";
+  text += "Before=" + guard + ".service " + kRunnerUnit + '\n';
+  text += "ConditionPathExists=" + permit.string() + '\n';
+  text += "CollectMode=inactive\n";  // a failed stop has to stay in sight
+  if (custody.only_stops) text += "StartLimitIntervalSec=0\n";
   text += "[Service]\nRestart=no\nRestartForceExitStatus=\n";
+  if (custody.only_stops)
+    text +=
+        "Type=oneshot\nRemainAfterExit=yes\nExecCondition=\nExecStartPre=\nExecStartPost=\n"
+        "ExecStart=\nExecStart=-/bin/true\n";
   return text + "Environment=\"StartupParameters=" + as_setting(parameters) + "\"\n";
 }
 

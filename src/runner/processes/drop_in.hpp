@@ -1,14 +1,28 @@
 #pragma once
-// What a unit gets beside its own settings while the cluster has it.
+// What a unit gets beside its own settings from the cluster.
 #include <filesystem>
 #include <string>
 
 namespace clus::runner::processes {
 
+inline constexpr char kRunnerUnit[] = "clusapi-runner.service";
+
 std::filesystem::path drop_in_of(const std::string& unit);
 
-// `guard` is the name of the guard's units without their suffixes. Throws a Failure.
-std::string drop_in_text(const std::string& guard, const std::string& parameters);
+// How the cluster has a unit.
+struct Custody {
+  std::string parameters{};
+  bool lingers = false;     // its lock outlasts the runner, so systemd may stop it in its own way and time
+  bool only_stops = false;  // its start does nothing, and only lets systemd run the stop commands again
+};
+
+// `guard` is the name of the guard's units without their suffixes. The unit can start while `permit` exists.
+// Throws a Failure.
+std::string drop_in_text(const std::string& guard, const std::filesystem::path& permit, const Custody& custody);
+
+// The drop-in that a unit has while the allowlist lists it. The unit starts only while it has the other one, too.
+inline constexpr char kStandbyDropIn[] = "zz-clusapi-allowlist.conf";
+std::string standby_drop_in_text();
 
 void remove_drop_in(const std::string& unit);
 

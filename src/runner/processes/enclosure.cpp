@@ -33,7 +33,18 @@ Command first_process(std::function<bool()> mount_proc) {
   return {.arguments = {"/bin/cat"}, .prepare = [mount = std::move(mount_proc)] {
             ::setpriority(PRIO_PROCESS, 0, -20);  // the others die only when it gets a processor
             ::signal(SIGCHLD, SIG_IGN);
-            return ::prctl(PR_SET_PDEATHSIG, SIGKILL) == 0 && (!mount || mount());
+            return ::prctl(PR_SET_PDEATHSIG, SIGKILL) == 0 && mount();
+          }};
+}
+
+// Outside a namespace it is a process like any other. So it has a name of its own, and is deaf to the usual signals.
+Command guarding_process(const ControlGroup* group) {
+  constexpr const char* kScript = R"sh(printf %s "$0" >/proc/self/comm; read -r _; [ -z "$1" ] || echo 1 >"$1")sh";
+  return {.arguments = {"/bin/sh", "-c", kScript, "clusapi-guard", group ? group->kill_file().string() : ""},
+          .prepare = [last_signal = group ? SIGCONT : SIGKILL] {
+            ::setpriority(PRIO_PROCESS, 0, -20);
+            for (int number = 1; number < NSIG; ++number) ::signal(number, SIG_IGN);
+            return ::prctl(PR_SET_PDEATHSIG, last_signal) == 0;
           }};
 }
 
@@ -54,7 +65,8 @@ pid_t Enclosure::open(const std::stop_token& token) {
   require(static_cast<bool>(bell_ = Descriptor(::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK))));
   {
     const std::lock_guard lock(mutex_);
-    first_ = std::make_shared<Child>(Child{.command = first_process(output_ ? proc_mounter() : nullptr)});
+    first_ = std::make_shared<Child>(
+        Child{.command = has_namespaces() ? first_process(proc_mounter()) : guarding_process(group_.get())});
     children_ = {first_};
     thread_ = deaf_thread([this] { serve(); });
     is_served_ = true;
@@ -115,8 +127,14 @@ void Enclosure::kill_group(const Child& child) {
 
 void Enclosure::kill() {
   const std::lock_guard lock(mutex_);
+  kill_all();
+}
+
+// Under the lock. A child may not have entered the cgroup yet.
+void Enclosure::kill_all() {
   is_killed_ = true;
-  if (first_) send(*first_, SIGKILL, false);
+  for (const auto& child : children_) send(*child, SIGKILL, false);
+  if (group_) group_->kill();
 }
 
 void Enclosure::kill_and_await(const std::stop_token& token) {
@@ -130,10 +148,14 @@ void Enclosure::kill_and_await(const std::stop_token& token) {
 
 void Enclosure::serve() {
   const Outcome outcome = outcome_of([this] {
-    if (output_) enter_namespaces(host_name_);
+    if (has_namespaces()) enter_namespaces(host_name_);
   });
   if (outcome.status == Error::None) {
     while (serve_once()) {
+    }
+    while (group_ && group_->has_processes()) {
+      group_->kill();
+      rest(10, {});
     }
     take_output();
   }
@@ -146,7 +168,7 @@ void Enclosure::serve() {
   changed_.notify_all();
 }
 
-// Returns whether a process is left. The kernel lets process 1 end only after all others.
+// Returns whether a child is left.
 bool Enclosure::serve_once() {
   std::vector<pollfd> awaited{{*bell_, POLLIN, 0}, {*printed_.reader, POLLIN, 0}};
   std::vector<std::shared_ptr<Child>> ended;
@@ -161,7 +183,8 @@ bool Enclosure::serve_once() {
       awaited.push_back({*child->report, POLLIN, 0});
     }
     for (const auto& child : ended) std::erase(children_, child);
-    is_over = first_->ending.has_value();
+    if (first_->ending) kill_all();
+    is_over = first_->ending && children_.empty();
     changed_.notify_all();
   }
   for (const auto& child : ended)
@@ -182,6 +205,7 @@ void Enclosure::bear(Child& child) {
     require(report.open_for_polling());
     const int usual_input = &child == first_.get() ? *lifeline_.reader : *nothing_;
     const int input = child.command.input >= 0 ? child.command.input : usual_input;
+    if (group_) child.command.control_group = group_->entrance();
     child.id = launch(child.command, {input, *printed_.writer, *report.writer});
     child.report = std::move(report.reader);
     child.handle = Descriptor(::syscall(SYS_pidfd_open, child.id, 0));

@@ -8,12 +8,16 @@
 // which would clear the signal, and no command starts before it has asked for the signal. It has no work but to exist,
 // so it may be stopped: the kernel reaps the orphans of a process that ignores SIGCHLD. As `cat`, it holds none of the
 // runner's memory, and ends by itself if the runner has ended before it could ask.
+//
+// With a cgroup instead of namespaces, the first process is a shell. It kills the cgroup when the runner has ended.
+// That is no guarantee, so it only suits a resource whose lock lingers.
 #include <functional>
 #include <memory>
 #include <optional>
 #include <vector>
 
 #include "runner/processes/command.hpp"
+#include "runner/processes/control_group.hpp"
 #include "runner/processes/output.hpp"
 #include "runner/processes/posix.hpp"
 
@@ -32,6 +36,8 @@ class Enclosure {
   using Listener = std::function<void(const Ending&)>;  // is called by the thread of the enclosure
 
   Enclosure(Output& output, std::string host_name) : output_(&output), host_name_(std::move(host_name)) {}
+  // Without a group it has namespaces.
+  Enclosure(Output& output, std::unique_ptr<ControlGroup> group) : output_(&output), group_(std::move(group)) {}
   Enclosure() = default;  // for the first process alone, without namespaces
   ~Enclosure();
 
@@ -50,6 +56,8 @@ class Enclosure {
  private:
   void await_program(const Child& child, const std::stop_token& token);
   void send(const Child& child, int signal, bool to_group);
+  bool has_namespaces() const { return output_ != nullptr && !group_; }
+  void kill_all();
   void serve();
   bool serve_once();
   void bear(Child& child);
@@ -58,6 +66,7 @@ class Enclosure {
 
   Output* const output_ = nullptr;
   const std::string host_name_;
+  const std::unique_ptr<ControlGroup> group_;
   Pipe lifeline_, printed_;
   Descriptor nothing_, bell_;
 

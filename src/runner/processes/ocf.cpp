@@ -42,6 +42,11 @@ Command prepare(const ScriptGrant& grant, const std::string& lock, const Action&
        "OCF_RESOURCE_INSTANCE=" + instance_of(lock), "OCF_RESOURCE_TYPE=" + path.filename().string(),
        "OCF_RESOURCE_PROVIDER=" + path.parent_path().filename().string(),
        "OCF_EXIT_REASON_PREFIX=" + std::string(kReasonPrefix), "HA_LOGFACILITY=none"});
+  if (std::string_view(action.name) == "monitor") {
+    const auto level = parameters.find("OCF_CHECK_LEVEL");
+    const bool is_deep = action.is_thorough && level != parameters.end();
+    command.environment.push_back("OCF_CHECK_LEVEL=" + (is_deep ? level->second : "0"));
+  }
   for (const auto& [name, value] : parameters) {
     if (name.empty() || name.find('=') != std::string::npos)
       throw Failure(Error::InvalidParameter,

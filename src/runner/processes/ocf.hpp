@@ -16,8 +16,9 @@ constexpr std::string_view kReasonPrefix = "ocf-exit-reason:";
 
 struct Action {
   const char* name = "";
-  Millis timeout_ms = 180'000;  // only what the agent is told: the default of PendingTimeout
-  Millis interval_ms = 0;       // a monitor without one is the probe before a start
+  Millis timeout_ms = 0;     // only what the agent is told
+  Millis interval_ms = 0;    // a monitor without one is the probe before a start
+  bool is_thorough = false;  // of a monitor: the parameter OCF_CHECK_LEVEL applies
 };
 
 // Also makes the folder in which agents keep their state. Throws a Failure.

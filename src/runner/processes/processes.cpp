@@ -1,13 +1,16 @@
 #include "runner/processes/processes.hpp"
 
 #include "runner/processes/application.hpp"
+#include "runner/processes/precedence.hpp"
 #include "runner/processes/script.hpp"
 #include "runner/processes/service.hpp"
+#include "runner/processes/unit_kind.hpp"
 
 namespace clus::runner {
 namespace {
 
 constexpr Millis kLeftoverPatience_ms = 10'000;
+constexpr Millis kQuestionPatience_ms = 250;  // and so long nothing is asked after systemd was silent
 
 class MachineProcesses final : public Processes {
  public:
@@ -16,14 +19,31 @@ class MachineProcesses final : public Processes {
         logs_(std::filesystem::absolute(folders.logs)),
         guard_(watch_.bus(), std::filesystem::absolute(folders.run) / "units") {
     guard_.release_leftovers(processes::Patience(kLeftoverPatience_ms, {}).token());
+    processes::ControlGroup::remove_leftovers();
   }
 
-  std::unique_ptr<Driver> drive(const Grant& grant, Voice voice) override {
+  std::unique_ptr<Driver> drive(const Grant& grant, Voice voice, const Timing& timing) override {
     if (std::holds_alternative<ApplicationGrant>(grant.what))
       return processes::drive_application(grant, std::move(voice), logs_);
     if (std::holds_alternative<ServiceGrant>(grant.what))
       return processes::drive_service(grant, std::move(voice), watch_, guard_);
-    return processes::drive_script(grant, logs_, agent_grace_ms_);
+    return processes::drive_script(grant, timing, logs_, agent_grace_ms_);
+  }
+
+  std::optional<bool> lingers(const Grant& grant) override {
+    const auto* const service = std::get_if<ServiceGrant>(&grant.what);
+    if (service == nullptr) return grant.lingers;
+    if (service->ends_with_processes) return !*service->ends_with_processes;
+    if (!processes::has_systemd() || !processes::is_service_name(service->unit)) return false;
+    if (std::chrono::steady_clock::now() < may_ask_at_) return std::nullopt;
+    bool needs_stop = false;  // other failures are left to the start, which tells them
+    const Outcome asked = processes::outcome_of([&] {
+      const processes::Patience patience(kQuestionPatience_ms, {});
+      needs_stop = processes::needs_stop_command(processes::Unit(watch_.bus(), service->unit, patience.token()));
+    });
+    if (asked.status != Error::Timeout) return needs_stop;
+    may_ask_at_ = std::chrono::steady_clock::now() + std::chrono::milliseconds(kQuestionPatience_ms);
+    return std::nullopt;
   }
 
  private:
@@ -31,12 +51,14 @@ class MachineProcesses final : public Processes {
   processes::Logs logs_;
   processes::UnitWatch watch_;
   processes::UnitGuard guard_;
+  std::chrono::steady_clock::time_point may_ask_at_;
 };
 
 }  // namespace
 
 std::unique_ptr<Processes> open_processes(const ProcessFolders& folders, Millis agent_grace_ms) {
   ::signal(SIGCHLD, SIG_DFL);  // whoever has started the runner may have ignored it, and no status would be kept
+  processes::claim_precedence();
   return std::make_unique<MachineProcesses>(folders, agent_grace_ms);
 }
 

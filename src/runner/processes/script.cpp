@@ -1,5 +1,7 @@
 #include "runner/processes/script.hpp"
 
+#include <algorithm>
+
 #include "base/text.hpp"
 #include "runner/processes/enclosure.hpp"
 #include "runner/processes/ocf.hpp"
@@ -7,31 +9,48 @@
 namespace clus::runner::processes {
 namespace {
 
+// What is left of the timeout of a call.
+class TimeLeft {
+ public:
+  explicit TimeLeft(Millis timeout_ms) : end_(Steady::now() + std::chrono::milliseconds(timeout_ms)) {}
+  Millis ms() const {
+    return std::max<Millis>(std::chrono::ceil<std::chrono::milliseconds>(end_ - Steady::now()).count(), 1);
+  }
+
+ private:
+  using Steady = std::chrono::steady_clock;
+  Steady::time_point end_;
+};
+
 class ScriptDriver final : public Driver {
  public:
-  ScriptDriver(const Grant& grant, Logs& logs, Millis grace_ms)
+  ScriptDriver(const Grant& grant, const Timing& timing, Logs& logs, Millis grace_ms)
       : grant_(std::get<ScriptGrant>(grant.what)),
         lock_(grant.lock),
         lingers_(grant.lingers),
+        timing_(timing),
         grace_ms_(grace_ms),
         output_(logs, lock_) {}
 
   Outcome start(std::stop_token token) override {
     needs_stop_ = false;
     return outcome_of([&] {
+      const TimeLeft left(timing_.pending_ms);
       enclose(token);
-      const ocf::Action probe{"monitor"};
+      const ocf::Action probe{"monitor", left.ms()};
       const Ending found = run(probe, token);
       if (!found.by_signal && ocf::meaning_of(found.number).is_unfit) throw failure(probe, found);
       needs_stop_ = true;
-      if (found.by_signal || found.number != ocf::kNotRunning) perform({"stop"}, token);
-      perform({"start"}, token);
+      if (found.by_signal || found.number != ocf::kNotRunning) perform({"stop", left.ms()}, token);
+      perform({"start", left.ms()}, token);
     });
   }
 
   Outcome check(Check check, std::stop_token token) override {
     return outcome_of([&] {
-      const ocf::Action monitor{.name = "monitor", .interval_ms = check == Check::IsAlive ? 60'000 : 5'000};
+      const bool is_thorough = check != Check::LooksAlive;
+      const Millis interval_ms = is_thorough ? timing_.is_alive_ms : timing_.looks_alive_ms;
+      const ocf::Action monitor{"monitor", timing_.deadlock_ms, std::max<Millis>(interval_ms, 1), is_thorough};
       const Ending ending = run(monitor, token);
       if (ending.by_signal || (ending.number != ocf::kSuccess && ending.number != ocf::kDegraded))
         throw failure(monitor, ending);
@@ -41,7 +60,7 @@ class ScriptDriver final : public Driver {
   Outcome stop(std::stop_token token) override {
     return outcome_of([&] {
       enclose(token);
-      perform({"stop"}, token);
+      perform({"stop", timing_.pending_ms}, token);
       needs_stop_ = false;
       clear(token);
     });
@@ -49,13 +68,15 @@ class ScriptDriver final : public Driver {
 
   Outcome terminate(std::stop_token token) override {
     return outcome_of([&] {
+      const TimeLeft left(timing_.deadlock_ms);
       const bool has_processes = enclosure_ && enclosure_->is_open();
-      if (has_processes || !lingers_) try_stop({"stop", grace_ms_}, Patience(grace_ms_, token).token());
+      if (has_processes || !lingers_)
+        try_stop({"stop", std::min(grace_ms_, left.ms())}, Patience(grace_ms_, token).token());
       clear(token);
       if (!lingers_) return;
 
       // The processes may have been in its way. Now it keeps none alive, and so it may take its time.
-      const Outcome outcome = try_stop({"stop"}, token);
+      const Outcome outcome = try_stop({"stop", left.ms()}, token);
       clear(token);
       if (outcome.status != Error::None) throw Failure(outcome.status, outcome.why);
     });
@@ -71,10 +92,11 @@ class ScriptDriver final : public Driver {
     });
   }
 
+  // Agents expect to see the processes of the machine. Only a lock that lingers can do without a PID namespace.
   void enclose(const std::stop_token& token) {
     if (enclosure_ && enclosure_->is_open()) return;
     clear(token);
-    enclosure_.emplace(output_, "").open(token);
+    enclosure_.emplace(output_, lingers_ ? ControlGroup::make() : nullptr).open(token);
   }
 
   void clear(const std::stop_token& token) {
@@ -114,6 +136,7 @@ class ScriptDriver final : public Driver {
   const ScriptGrant grant_;
   const std::string lock_;
   const bool lingers_;
+  const Timing& timing_;
   const Millis grace_ms_;
   bool needs_stop_ = true;  // without a start, an earlier runner may have left something
   Output output_;
@@ -122,8 +145,8 @@ class ScriptDriver final : public Driver {
 
 }  // namespace
 
-std::unique_ptr<Driver> drive_script(const Grant& grant, Logs& logs, Millis grace_ms) {
-  return std::make_unique<ScriptDriver>(grant, logs, grace_ms);
+std::unique_ptr<Driver> drive_script(const Grant& grant, const Timing& timing, Logs& logs, Millis grace_ms) {
+  return std::make_unique<ScriptDriver>(grant, timing, logs, grace_ms);
 }
 
 }  // namespace clus::runner::processes

@@ -2,6 +2,7 @@
 
 #include "base/text.hpp"
 #include "runner/processes/alarm.hpp"
+#include "runner/processes/unit_kind.hpp"
 
 namespace clus::runner::processes {
 namespace {
@@ -17,10 +18,7 @@ void admit(const Unit& unit) {
   if (state != "loaded")
     throw Failure(Error::BadConfiguration,
                   "systemd cannot load " + name + ". \"systemctl status " + name + "\" says why.");
-
-  // Under two names a unit would have two locks.
-  if (const std::string id = unit.get("Id"); id != name)
-    throw Failure(Error::InvalidName, name + " is an alias. Set ServiceName to " + id + '.');
+  if (const auto flaw = flaw_of_name(unit)) throw Failure(*flaw);
 }
 
 Failure failed_start(const Unit& unit, const std::string& result) {
@@ -37,7 +35,11 @@ Failure failed_start(const Unit& unit, const std::string& result) {
 class ServiceDriver final : public Driver {
  public:
   ServiceDriver(const Grant& grant, Voice voice, UnitWatch& watch, UnitGuard& guard)
-      : grant_(std::get<ServiceGrant>(grant.what)), alarm_(std::move(voice)), watch_(watch), guard_(guard) {}
+      : grant_(std::get<ServiceGrant>(grant.what)),
+        lingers_(grant.lingers),
+        alarm_(std::move(voice)),
+        watch_(watch),
+        guard_(guard) {}
 
   ~ServiceDriver() override { watch_.remove(this); }
 
@@ -52,49 +54,104 @@ class ServiceDriver final : public Driver {
                                                ". Use a Generic Application or a Generic Script.");
       const Unit unit(watch_.bus(), grant_.unit, token);
       admit(unit);
-      may_run_ = true;
+      may_run_ = is_start_open_ = true;
       unit.stop();
-      guard_.take(unit, grant_.parameters, token);
+      guard_.take(unit, {grant_.parameters, lingers_}, token);
+      if (!lingers_ && !grant_.ends_with_processes && needs_stop_command(unit))
+        throw Failure(Error::BadConfiguration, "The file of " + unit.name() + " has just changed. Start it again.");
       unit.forget_failures();  // the cluster counts restarts itself
       const std::string result = unit.start();
+      is_start_open_ = result != "done";
       run_ = unit.run();
       if (result != "done" || run_.empty()) throw failed_start(unit, result);
-      guard_.locate(unit);
-      watch_.add(grant_.unit, run_, this, [this](const Outcome& failure) { alarm_.raise(failure); });
+      follow(unit);
       alarm_.arm();
     });
   }
 
   Outcome check(Check check, std::stop_token token) override {
+    if (check == Check::AfterMaintenance) {
+      watch_.remove(this);
+      alarm_.reset();
+    }
     Outcome found = alarm_.failure();
     if (check == Check::LooksAlive || found.status != Error::None) return found;
     for (;;) {  // silence of systemd says nothing about the unit, and so the check hangs
-      Outcome asked = outcome_of([&] { found = verify_run(Unit(watch_.bus(), grant_.unit, token), run_); });
+      Outcome asked = outcome_of([&] {
+        const Unit unit(watch_.bus(), grant_.unit, token);
+        found = check == Check::AfterMaintenance ? adopt_run(unit) : verify_run(unit, run_);
+      });
       if (asked.status == Error::None) return found;
       if (!rest(200, token)) return asked;
     }
   }
 
-  Outcome stop(std::stop_token token) override { return end(&Unit::stop, token); }
-  Outcome terminate(std::stop_token token) override { return end(&Unit::kill, token); }
+  Outcome stop(std::stop_token token) override {
+    return end(token, [&](const Unit& unit) {
+      const bool had_ended = unit.is_at_rest();
+      unit.stop();
+      if (lingers_ && had_ended) confirm_stop(unit, token);
+      if (const auto failure = had_ended ? std::nullopt : unit.failure_of_stop(lingers_)) throw Failure(*failure);
+    });
+  }
+
+  Outcome terminate(std::stop_token token) override {
+    return end(token, [&](const Unit& unit) {
+      if (!lingers_) return unit.kill();
+      unit.stop();
+      confirm_stop(unit, token);
+    });
+  }
 
  private:
-  Outcome end(void (Unit::*means)() const, const std::stop_token& token) {
+  void follow(const Unit& unit) {
+    guard_.locate(unit);
+    watch_.add(grant_.unit, run_, this, [this](const Outcome& failure) { alarm_.raise(failure); });
+  }
+
+  Outcome adopt_run(const Unit& unit) {
+    unit.await_change();
+    run_ = unit.run();
+    if (run_.empty()) return outcome_of([&] { throw unit.ending(); });
+    follow(unit);
+    return outcome_of([this] { alarm_.arm(); });
+  }
+
+  // Only a unit that is inactive has run its stop commands to their end. systemd runs them again after another start.
+  // It owes none to a start that has failed, so then their failure keeps no lock.
+  void confirm_stop(const Unit& unit, const std::stop_token& token) {
+    if (!unit.has_failed()) return;
+    guard_.take(unit, {.parameters = grant_.parameters, .lingers = true, .only_stops = true}, token);
+    const Outcome started = outcome_of([&] { unit.start_alone(); });
+    guard_.forbid_start(unit);
+    if (started.status != Error::None) throw Failure(started.status, started.why);
+    unit.stop();
+    const auto failure = unit.failure_of_stop(true);
+    if (!failure || is_start_open_) return;
+    throw Failure(failure->status,
+                  failure->what() + std::string(" Its lock stays until a stop succeeds. If you have ") +
+                      "stopped the service yourself, confirm that by: systemctl reset-failed " + unit.name());
+  }
+
+  Outcome end(const std::stop_token& token, const std::function<void(const Unit&)>& means) {
     watch_.remove(this);
     if (!may_run_ || !is_service_name(grant_.unit) || !has_systemd()) return {};
     return outcome_of([&] {
       const Unit unit(watch_.bus(), grant_.unit, token);
-      if (unit.get("Id") == grant_.unit) (unit.*means)();  // no runner has started an alias
+      guard_.forbid_start(unit);
+      if (unit.get("Id") == grant_.unit) means(unit);  // no runner has started an alias
       guard_.release(unit, token);
       may_run_ = false;
     });
   }
 
   const ServiceGrant grant_;
+  const bool lingers_;
   Alarm alarm_;
   UnitWatch& watch_;
   UnitGuard& guard_;
-  bool may_run_ = true;  // without a start, an earlier runner may have left it
+  bool may_run_ = true;         // without a start, an earlier runner may have left it
+  bool is_start_open_ = false;  // systemd has not completed it
   std::string run_;
 };
 

@@ -3,12 +3,14 @@
 #include <algorithm>
 
 #include "runner/processes/command.hpp"
+#include "runner/processes/drop_in.hpp"
 
 namespace clus::runner::processes {
 namespace {
 
 constexpr Millis kUnitLook_ms = 20;
 constexpr int kLooksPerKill = 50;  // the commands that clean up after a killed unit get that long
+constexpr Millis kStopRepeat_ms = 1'000;
 
 bool is_ascii_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
 bool is_ascii_digit(char c) { return c >= '0' && c <= '9'; }
@@ -50,8 +52,8 @@ Bus::Values Unit::list(const char* property) const {
   return bus_.property(token_, path_, "org.freedesktop.systemd1.Unit", property);
 }
 
-std::string Unit::get_of_service(const char* property) const {
-  return bus_.property(token_, path_, "org.freedesktop.systemd1.Service", property).at(0);
+Bus::Values Unit::list_of_service(const char* property) const {
+  return bus_.property(token_, path_, "org.freedesktop.systemd1.Service", property);
 }
 
 std::string Unit::run() const {
@@ -60,6 +62,16 @@ std::string Unit::run() const {
 }
 
 std::string Unit::start() const { return bus_.run_job(token_, "StartUnit", "ss", name_.c_str(), "replace"); }
+
+std::string Unit::start_alone() const {
+  return bus_.run_job(token_, "StartUnit", "ss", name_.c_str(), "ignore-dependencies");
+}
+
+void Unit::await_change() const {
+  while (get("Job") != "0" || (run().empty() && !is_at_rest()))
+    if (!rest(10 * kUnitLook_ms, token_))
+      throw Failure(Error::Timeout, "The unit " + name_ + " is still starting or stopping. " + whereabouts());
+}
 
 bool Unit::is_at_rest() const {
   if (get("Job") != "0") return false;
@@ -71,8 +83,25 @@ bool Unit::has_processes() const {
   return !unless_refused([&] { return bus_.call(token_, "GetUnitProcesses", "s", name_.c_str()); }).empty();
 }
 
+// Returns the mode of a job that stops the unit. While the runner is being stopped, an ordinary job waits for its end:
+// see drop_in_text(). That one is made all the same, because it stops the units that require this one.
+const char* Unit::prepare_stop() const {
+  if (other(kRunnerUnit).get("Job") == "0") return "replace";
+  unless_refused([&] { return bus_.call(token_, "StopUnit", "ss", name_.c_str(), "replace"); });
+  return "ignore-dependencies";
+}
+
+// It asks again and again, because a shutdown may begin while the job waits. systemd merges the jobs.
 void Unit::stop() const {
-  if (!is_at_rest()) bus_.run_job(token_, "StopUnit", "ss", name_.c_str(), "replace");
+  for (bool is_done = is_at_rest(); !is_done;) {
+    const char* const mode = prepare_stop();
+    try {
+      const Patience patience(kStopRepeat_ms, token_);
+      is_done = bus_.run_job(patience.token(), "StopUnit", "ss", name_.c_str(), mode) != "canceled";
+    } catch (const Failure& failure) {
+      if (failure.status != Error::Timeout || token_.stop_requested()) throw;
+    }
+  }
   kill();  // what KillMode has spared
 }
 
@@ -81,7 +110,7 @@ void Unit::kill() const {
     if (look % kLooksPerKill == 0) {
       unless_refused([&] { return bus_.call(token_, "KillUnit", "ssi", name_.c_str(), "all", SIGKILL); });
     } else if (look % kLooksPerKill == 1) {  // not at once: systemd spares a unit ExecStop if it knows that it has died
-      unless_refused([&] { return bus_.call(token_, "StopUnit", "ss", name_.c_str(), "replace"); });
+      unless_refused([&] { return bus_.call(token_, "StopUnit", "ss", name_.c_str(), prepare_stop()); });
     }
     if (!rest(kUnitLook_ms, token_))
       throw Failure(Error::Timeout, "The unit " + name_ + " was killed, but has not ended yet. " + whereabouts());
@@ -95,6 +124,18 @@ void Unit::forget_failures() const {
 // A reload holds systemd up. It reads the files of a unit that nothing refers to anew without one.
 void Unit::reload_if_changed() const {
   if (get("NeedDaemonReload") != "0") bus_.call(token_, "Reload", "");
+}
+
+// Result names the first failure only, and not its process. Many servers answer SIGTERM with a status other than 0.
+std::optional<Failure> Unit::failure_of_stop(bool blames_main) const {
+  if (!has_failed()) return std::nullopt;
+  const std::string result = get_of_service("Result");
+  const bool has_exited = std::stoi(get_of_service("ExecMainCode")) == CLD_EXITED;
+  const bool is_of_main = get_of_service("ExecMainStatus") != "0" &&
+                          (has_exited ? result == "exit-code" : result == "signal" || result == "core-dump");
+  if (is_of_main && !blames_main) return std::nullopt;
+  return Failure(result == "timeout" ? kServiceTimeout : kProcessAborted,
+                 "The stop of " + name_ + " has failed with the result \"" + result + "\". " + whereabouts());
 }
 
 Failure Unit::ending() const {

@@ -1,5 +1,6 @@
 #pragma once
 // A unit of systemd, for the time of one call. Methods throw a Failure, also when the token is stopped.
+#include <optional>
 #include <string>
 
 #include "runner/processes/bus.hpp"
@@ -19,12 +20,21 @@ class Unit {
   const std::string& name() const { return name_; }
   Bus::Values list(const char* property) const;
   std::string get(const char* property) const { return list(property).at(0); }
-  std::string get_of_service(const char* property) const;
+  Bus::Values list_of_service(const char* property) const;
+  std::string get_of_service(const char* property) const { return list_of_service(property).at(0); }
+  Unit other(std::string name) const { return {bus_, std::move(name), token_}; }
 
   // Returns what tells this run from the next one; nothing unless the unit is active.
   std::string run() const;
 
-  std::string start() const;  // returns the result of the job
+  bool is_at_rest() const;
+  bool has_failed() const { return get("ActiveState") == "failed"; }
+
+  // Both return the result of the job. The second starts no other unit, and waits for none.
+  std::string start() const;
+  std::string start_alone() const;
+
+  void await_change() const;  // returns when it is neither starting nor stopping
 
   // Both return when no process is left.
   void stop() const;
@@ -35,10 +45,13 @@ class Unit {
 
   // Says why a unit does not run.
   Failure ending() const;
+
+  // After a stop: says why that has failed. `blames_main`: an unclean exit of the main process counts, too.
+  std::optional<Failure> failure_of_stop(bool blames_main) const;
   std::string whereabouts() const { return "Its output is in \"journalctl -u " + name_ + "\"."; }
 
  private:
-  bool is_at_rest() const;
+  const char* prepare_stop() const;
   bool has_processes() const;
 
   Bus& bus_;

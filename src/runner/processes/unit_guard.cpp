@@ -4,8 +4,6 @@
 #include <fstream>
 #include <random>
 
-#include "runner/processes/drop_in.hpp"
-
 namespace clus::runner::processes {
 namespace {
 
@@ -19,6 +17,8 @@ for unit in *.service; do
 done
 [ $# = 0 ] || exec systemctl kill --signal=KILL -- "$@"
 )sh";
+
+constexpr const char* kNoGuard = "lingers";  // in the place of its name
 
 }  // namespace
 
@@ -45,10 +45,11 @@ void UnitGuard::post(const std::stop_token& token) {
       throw Failure(Error::GenFailure, "systemd cannot watch the runner. \"journalctl -u " + unit + "\" says why.");
   };
   // clang-format off
-  expect_done(scope, bus_.run_job(token, "StartTransientUnit", "ssa(sv)a(sa(sv))", scope.c_str(), "fail", 4,
+  expect_done(scope, bus_.run_job(token, "StartTransientUnit", "ssa(sv)a(sa(sv))", scope.c_str(), "fail", 5,
       "Description", "s", "Life of the clusapi runner",
       "DefaultDependencies", "b", 0,
       "CollectMode", "s", "inactive-or-failed",
+      "KillSignal", "i", SIGKILL,
       "PIDs", "au", 1, process,
       0));
   expect_done(service, bus_.run_job(token, "StartTransientUnit", "ssa(sv)a(sa(sv))", service.c_str(), "fail", 10,
@@ -67,13 +68,13 @@ void UnitGuard::post(const std::stop_token& token) {
   sentinel_ = std::move(sentinel);
 }
 
-void UnitGuard::take(const Unit& unit, const std::string& parameters, const std::stop_token& token) {
+void UnitGuard::take(const Unit& unit, const Custody& custody, const std::stop_token& token) {
   std::string scope;
   {
     const auto turn = await_turn(token);
     post(token);
-    const std::string text = drop_in_text(name_, parameters);
-    put_file(folder_ / unit.name(), name_ + '\n');
+    const std::string text = drop_in_text(name_, permit_of(unit), custody);
+    put_file(folder_ / unit.name(), (custody.lingers ? kNoGuard : name_) + '\n');
     put_file(drop_in_of(unit.name()), text);
     scope = name_ + ".scope";
   }
@@ -83,18 +84,24 @@ void UnitGuard::take(const Unit& unit, const std::string& parameters, const std:
     const Bus::Values bonds = unit.list("BindsTo");
     return std::count(bonds.begin(), bonds.end(), scope) > 0 && unit.get_of_service("Restart") == "no";
   };
-  if (!is_taken()) bus_.call(token, "Reload", "");
+  if (custody.only_stops || !is_taken()) bus_.call(token, "Reload", "");
   if (!is_taken())
     throw Failure(Error::BadConfiguration, "Another drop-in overrides " + drop_in_of(unit.name()).string() +
                                                ". Find it with \"systemctl cat " + unit.name() +
                                                "\", and give it a name that sorts before.");
+  put_file(permit_of(unit), "");
+}
+
+void UnitGuard::forbid_start(const Unit& unit) { std::filesystem::remove(permit_of(unit)); }
+
+std::string UnitGuard::guard_of(const std::string& unit) const {
+  std::string guard;
+  std::ifstream(folder_ / unit) >> guard;
+  return guard;
 }
 
 void UnitGuard::locate(const Unit& unit) {
-  const std::filesystem::path file = folder_ / unit.name();
-  std::string guard;
-  std::ifstream(file) >> guard;
-  put_file(file, guard + ' ' + unit.get_of_service("ControlGroup") + '\n');
+  put_file(folder_ / unit.name(), guard_of(unit.name()) + ' ' + unit.get_of_service("ControlGroup") + '\n');
 }
 
 void UnitGuard::release(const Unit& unit, const std::stop_token& token) {
@@ -113,7 +120,10 @@ void UnitGuard::release_leftovers(const std::stop_token& token) {
     if (is_service_name(entry.path().filename())) names.push_back(entry.path().filename());
   for (const std::string& name : names) {
     outcome_of([&] {
-      Unit(bus_, name, token).kill();
+      const Unit unit(bus_, name, token);
+      forbid_start(unit);
+      if (guard_of(name) == kNoGuard && (!unit.is_at_rest() || unit.has_failed())) return;
+      unit.kill();
       remove_drop_in(name);  // all before the one reload
       ended.push_back(name);
     });

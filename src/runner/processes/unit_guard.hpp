@@ -4,12 +4,14 @@
 //   the runner ends --> the kernel kills the one process of GUARD.scope --> systemd stops what is bound to the scope:
 //                       first GUARD.service, whose ExecStop kills the units that are listed in a folder, then the units
 //
-// So the units keep their own way to stop, and a runner that ends during such a stop still takes them along.
+// So the units keep their own way to stop, and a runner that ends during such a stop still takes them along. A unit
+// whose lock lingers is only stopped, and not killed.
 #include <filesystem>
 #include <memory>
 #include <mutex>
 #include <string>
 
+#include "runner/processes/drop_in.hpp"
 #include "runner/processes/enclosure.hpp"
 #include "runner/processes/unit.hpp"
 
@@ -21,7 +23,10 @@ class UnitGuard {
   UnitGuard(Bus& bus, std::filesystem::path folder);
 
   // Lists a unit that is at rest, and gives it its drop-in.
-  void take(const Unit& unit, const std::string& parameters, const std::stop_token& token);
+  void take(const Unit& unit, const Custody& custody, const std::stop_token& token);
+
+  // Keeps sockets, timers and everything else from starting the unit, until it is taken again or released.
+  void forbid_start(const Unit& unit);
 
   // Notes the control group of a unit that has started, by which it is killed sooner.
   void locate(const Unit& unit);
@@ -30,15 +35,17 @@ class UnitGuard {
   void release(const Unit& unit, const std::stop_token& token);
 
   // Kills and releases the units of earlier runners. One that does not end in time stays listed, and cannot start
-  // unless it is taken again.
+  // unless it is taken again. So does one whose lock lingers, unless it has stopped cleanly.
   void release_leftovers(const std::stop_token& token);
 
  private:
   std::unique_lock<std::timed_mutex> await_turn(const std::stop_token& token);
+  std::filesystem::path permit_of(const Unit& unit) const { return folder_ / (unit.name() + ".permit"); }
+  std::string guard_of(const std::string& unit) const;
   void post(const std::stop_token& token);
 
   Bus& bus_;
-  const std::filesystem::path folder_;  // has the script, and a file for each unit
+  const std::filesystem::path folder_;  // has the script, and the files of each unit
   std::timed_mutex mutex_;              // one reload serves all who wait for it
   std::string name_;
   std::unique_ptr<Enclosure> sentinel_;

@@ -20,7 +20,7 @@ class ForemanTest : public testing::Test, public Hands {
   }
   Status note_wait(const model::Duty&, const std::string& why) override { return note("wait '" + why + "'"); }
   void begin(const model::Duty& duty, Call call) override {
-    constexpr std::array kCalls{"start ", "looks ", "is ", "stop ", "terminate "};
+    constexpr std::array kCalls{"start ", "looks ", "is ", "stop ", "terminate ", "after maintenance "};
     (void)note(kCalls.at(static_cast<std::size_t>(call)) + duty.resource_id);
   }
   void cancel(const model::Duty& duty) override { (void)note("cancel " + duty.resource_id); }
@@ -73,6 +73,39 @@ TEST_F(ForemanTest, a_stop_frees_the_lock_with_its_report) {
   bring_online();
   EXPECT_EQ(given({duty(Task::Stop, 2)}), "stop r");
   EXPECT_EQ(ended(), "report 2: 0 and release");
+}
+
+model::Duty switched(model::Duty duty, std::uint32_t switches) {
+  duty.maintenance_switches = switches;
+  return duty;
+}
+
+TEST_F(ForemanTest, during_maintenance_nothing_is_checked_or_reported_and_one_check_follows) {
+  bring_online();
+  EXPECT_EQ(given({switched(duty(Task::None, 1), 1)}), "");
+  foreman_.fail("r", kBroken);
+  EXPECT_EQ(after(1'000'000), "");
+  EXPECT_EQ(given({switched(duty(Task::None, 1), 2)}), "after maintenance r");
+  EXPECT_EQ(ended(), "");
+  EXPECT_EQ(given({switched(duty(Task::None, 1), 2)}), "");
+  EXPECT_EQ(after(5'000), "looks r");
+  EXPECT_EQ(ended(kBroken), "report 1: 31");
+}
+
+TEST_F(ForemanTest, a_maintenance_that_is_seen_only_after_its_end_excuses_a_failure_but_not_the_check) {
+  bring_online();
+  foreman_.fail("r", kBroken);
+  EXPECT_EQ(after(0), "report 1: 31");
+  EXPECT_EQ(given({switched(duty(Task::None, 1), 2)}), "after maintenance r");
+  EXPECT_EQ(ended(kBroken), "report 1: 31");
+}
+
+TEST_F(ForemanTest, what_was_restarted_during_maintenance_gets_a_clean_stop) {
+  bring_online();
+  EXPECT_EQ(given({switched(duty(Task::None, 1), 1)}), "");
+  foreman_.fail("r", kBroken);
+  EXPECT_EQ(given({duty(Task::Stop, 2)}), "stop r");
+  EXPECT_EQ(ended(kBroken), "report 2: 31");
 }
 
 TEST_F(ForemanTest, a_start_waits_for_its_lock_and_says_why) {

@@ -13,7 +13,7 @@ constexpr char kWholeFile[] = R"({"format": 1,
   "watchdog": {"device": "/etc/stand-in", "timeout_seconds": 7},
   "applications": [{"command_line": "a \"b\"\n\u001b\u00e4"},
                    {"command_line": "c", "directory": "/d", "use_network_name": true, "user": "u"}],
-  "units": [{"unit": "php8.2-fpm", "parameters": "-x"}],
+  "units": [{"unit": "php8.2-fpm", "parameters": "-x"}, {"unit": "stack", "ends_with_processes": false}],
   "agents": [{"path": "/a", "parameters": {"Empty": "", "b": "\\"}, "ends_with_processes": true}, {"path": "/a"}],
   "resource_dlls": [{"type": "My Type", "path": "/my.so"}]})";
 
@@ -31,6 +31,7 @@ void expect_whole_file(const Result<Rules>& rules) {
   const std::vector<Entry> entries{ApplicationEntry{"a \"b\"\n\x1B\xC3\xA4", "/", false, "nobody"},
                                    ApplicationEntry{"c", "/d", true, "u"},
                                    UnitEntry{"php8.2-fpm.service", "-x"},
+                                   UnitEntry{"stack.service", "", "", false},
                                    AgentEntry{"/a", {{"Empty", ""}, {"b", "\\"}}, true},
                                    AgentEntry{"/a", {}, false},
                                    DllEntry{"My Type", "/my.so"}};

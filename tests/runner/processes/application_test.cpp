@@ -1,4 +1,5 @@
 #include <linux/capability.h>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 
@@ -55,6 +56,26 @@ TEST_F(Application, InheritsNoVariableUmaskOrDescriptor) {
   EXPECT_EQ(printed_by({{"/bin/sh", "-c", "echo \"[$OF_THE_RUNNER]\"; umask; ls /proc/$$/fd; :"}, "/", "root"}),
             "[]\n0022\n0\n1\n2\n");
   ::umask(before);
+}
+
+// In a new process, because the first runner of a process notes the usual limit.
+TEST_F(Application, RunsInGreaterNumberThanTheUsualLimitOfFilesPermitsAndGetsThatLimit) {
+  GTEST_FLAG_SET(death_test_style, "threadsafe");
+  const auto run_many = [this] {
+    rlimit limit{};
+    ::getrlimit(RLIMIT_NOFILE, &limit);
+    limit.rlim_cur = 64;
+    ::setrlimit(RLIMIT_NOFILE, &limit);
+    std::vector<std::unique_ptr<Driver>> drivers;
+    const ApplicationGrant grant{{script("app", "ulimit -n >new.$$; mv new.$$ limit; exec sleep 600")}, "/", "root"};
+    for (int count = 0; count < 20; ++count)
+      if (drivers.emplace_back(of(grant))->start({}) != Outcome{}) return 1;
+    const bool has_usual_limit = appears("limit") && text_of(path("limit")) == "64\n";
+    drivers.clear();
+    std::filesystem::remove_all(folder_.path());
+    return has_usual_limit ? 0 : 2;
+  };
+  EXPECT_EXIT(::_exit(run_many()), testing::ExitedWithCode(0), "");
 }
 
 TEST_F(Application, OutlivesTheThreadThatStartsIt) {

@@ -58,8 +58,8 @@ void DriverTest::SetUp() {
 
 std::unique_ptr<Driver> DriverTest::drive(const Grant& grant) {
   if (!processes_) processes_ = open_processes({folder_.path(), folder_.path()}, grace_ms_);
-  return processes_->drive(grant,
-                           {.fails = [this](const Outcome& outcome) { voiced_.set_value(outcome); }, .finds = {}});
+  return processes_->drive(
+      grant, {.fails = [this](const Outcome& outcome) { voiced_.set_value(outcome); }, .finds = {}}, timing_);
 }
 
 Outcome DriverTest::failure() { return heard_.wait_for(kLong) == std::future_status::ready ? heard_.get() : Outcome{}; }

@@ -41,6 +41,7 @@ class DriverTest : public testing::Test {
 
   test::Folder folder_;
   Millis grace_ms_ = kAgentGrace_ms;
+  Timing timing_;
   std::promise<Outcome> voiced_;
   std::future<Outcome> heard_ = voiced_.get_future();
   std::unique_ptr<Processes> processes_;

@@ -3,6 +3,7 @@
 #include <cstdlib>
 
 #include "ground.hpp"
+#include "runner/processes/control_group.hpp"
 
 namespace clus::runner {
 namespace {
@@ -39,6 +40,37 @@ TEST_F(Script, GetsItsParametersAndTheNameOfItsLock) {
   EXPECT_EQ(driver->check(Check::IsAlive, {}), Outcome{});
   EXPECT_EQ(text_of(path("seen")), "agent-a_1 $(x) 'y' 0\nagent-a_1 $(x) 'y' 60000\n");
   EXPECT_TRUE(fails_with(agent("", true, {{"a=b", "c"}})->start({}), 87, "a=b"));
+}
+
+TEST_F(Script, IsToldTheTimeoutsAndIntervalsThatItHasNow) {
+  const auto driver = agent("*) echo $OCF_RESKEY_CRM_meta_timeout $OCF_RESKEY_CRM_meta_interval >told-$1;;");
+  timing_ = {.pending_ms = 900'000, .deadlock_ms = 40'000, .looks_alive_ms = 700, .is_alive_ms = 8'000};
+  ASSERT_EQ(driver->start({}), Outcome{});
+  EXPECT_GT(std::stoi(text_of(path("told-start"))), 600'000);
+  EXPECT_LT(std::stoi(text_of(path("told-start"))), 900'001);
+  EXPECT_EQ(driver->check(Check::LooksAlive, {}), Outcome{});
+  EXPECT_EQ(text_of(path("told-monitor")), "40000 700\n");
+  EXPECT_EQ(driver->check(Check::IsAlive, {}), Outcome{});
+  EXPECT_EQ(text_of(path("told-monitor")), "40000 8000\n");
+  timing_.pending_ms = 1'200'000;
+  EXPECT_EQ(driver->stop({}), Outcome{});
+  EXPECT_EQ(text_of(path("told-stop")), "1200000 0\n");
+}
+
+TEST_F(Script, GetsItsCheckLevelOnlyInTheThoroughCheck) {
+  const auto driver = agent("monitor) echo $OCF_CHECK_LEVEL >>levels;;", true, {{"OCF_CHECK_LEVEL", "20"}});
+  ASSERT_EQ(driver->start({}), Outcome{});
+  for (const Check check : {Check::LooksAlive, Check::IsAlive}) EXPECT_EQ(driver->check(check, {}), Outcome{});
+  EXPECT_EQ(text_of(path("levels")), "0\n0\n20\n");
+}
+
+TEST_F(Script, SeesTheProcessesOfTheMachineOnlyIfItsLockLingers) {
+  if (!processes::ControlGroup::make()) GTEST_SKIP() << "it takes cgroups of version 2";
+  const std::string own = std::filesystem::read_symlink("/proc/self/ns/pid").string() + '\n';
+  for (const bool lingers : {true, false}) {
+    EXPECT_EQ(agent("start) readlink /proc/self/ns/pid >seen;;", lingers)->start({}), Outcome{});
+    EXPECT_EQ(text_of(path("seen")) == own, lingers);
+  }
 }
 
 TEST_F(Script, ThatRunsAlreadyIsStoppedFirst) {
@@ -149,8 +181,8 @@ class DebiansAgent : public DriverTest {
     DriverTest::SetUp();
   }
 
-  std::unique_ptr<Driver> named(const std::string& name, const Parameters& parameters) {
-    return drive({"agent/" + name, true, ScriptGrant{kFolder + name, parameters}});
+  std::unique_ptr<Driver> named(const std::string& name, const Parameters& parameters, bool lingers = true) {
+    return drive({"agent/" + name, lingers, ScriptGrant{kFolder + name, parameters}});
   }
 
   // `proof` is a command that succeeds while the resource runs.
@@ -190,7 +222,7 @@ TEST_F(DebiansAgent, Nginx) {
               "bash -c ': </dev/tcp/127.0.0.1/8080' 2>/dev/null");
 }
 
-TEST_F(DebiansAgent, HitsNoForeignProcessByAStalePidFile) {
+TEST_F(DebiansAgent, ThatEndsWithItsProcessesHitsNoForeignProcessByAStalePidFile) {
   const auto bystander =
       drive({.lock = "application/b",
              .what = ApplicationGrant{{script("b", "echo $$ >new; mv new pid; exec sleep 600")}, "/", "root"}});
@@ -198,7 +230,7 @@ TEST_F(DebiansAgent, HitsNoForeignProcessByAStalePidFile) {
   ASSERT_TRUE(appears("pid"));
   folder_.write("own", std::to_string(::getpid()));
   for (const char* file : {"pid", "own"})
-    EXPECT_EQ(named("anything", {{"binfile", "/bin/sleep"}, {"pidfile", path(file)}})->terminate({}), Outcome{});
+    EXPECT_EQ(named("anything", {{"binfile", "/bin/sleep"}, {"pidfile", path(file)}}, false)->terminate({}), Outcome{});
   EXPECT_EQ(bystander->check(Check::IsAlive, {}), Outcome{});
 }
 

@@ -135,6 +135,94 @@ class GenericService(machines.SystemdTest):
                 self.ask("start", status, words, unit=name + ".service")
                 self.ask("terminate", unit=name + ".service")
 
+    def test_wrapper_is_refused_with_the_unit_that_does_the_work(self):
+        for name in ("db", "idle"):
+            self.install("Type=oneshot", "ExecStart=/bin/true", "RemainAfterExit=on", unit=name + ".service")
+        self.install(SLEEP, "[Unit]", "PartOf=db.service", unit="db@.service")
+        self.ask("start", 123, "ServiceName to db@INSTANCE.service.", unit="db.service")
+        self.on("n1", "systemctl start db@main")
+        self.ask("start", 123, "ServiceName to db@main.service.", unit="db.service")
+        self.ask("start", unit="idle.service")
+        self.ask("stop", unit="idle.service")
+
+    def test_stop_fails_with_its_command_but_not_with_the_status_of_the_main_process(self):
+        self.install(SLEEP, "ExecStop=/bin/false")
+        self.ask("start")
+        self.ask("stop", 1067, "The stop of")
+        self.ask("terminate")
+        self.install("Type=notify", "NotifyAccess=all",
+                     """ExecStart=/bin/sh -c 'trap "exit 143" TERM; systemd-notify --ready; sleep 600 & wait'""")
+        self.ask("start")
+        self.ask("stop")
+
+    def install_oneshot(self, start="true"):
+        """Returns the file of its calls. Its stop waits for /tmp/UNIT.go, and succeeds with /tmp/UNIT.mended."""
+        self.install("Type=oneshot", "RemainAfterExit=yes", "TimeoutStopSec=600",
+                     f"ExecStart=/bin/sh -c 'echo start >>/tmp/%n; {start}'",
+                     "ExecStop=/bin/sh -c 'echo stop >>/tmp/%n; until [ -e /tmp/%n.go ]; do sleep 0.1; done; "
+                     "[ -e /tmp/%n.mended ]'")
+        return self.file("n1", "/tmp/" + self.name)
+
+    def touch(self, *suffixes):
+        for suffix in suffixes:
+            self.file("n1", f"/tmp/{self.name}.{suffix}").touch()
+
+    def test_oneshot_is_not_terminated_until_its_stop_command_succeeds(self):
+        calls = self.install_oneshot()
+        self.touch("go")
+        self.ask("start")
+        self.ask("stop", 1067, "The stop of")
+        self.ask("terminate", 1067, "systemctl reset-failed " + self.name)
+        self.on("n1", "systemctl start " + self.name)
+        self.assertEqual(self.show("ActiveState"), "failed")
+        self.touch("mended")
+        self.ask("terminate")
+        self.assertEqual(calls.read_text().split(), ["start", "stop", "stop", "stop"])
+        self.assertEqual((self.show("ActiveState"), self.show("DropInPaths")), ("inactive", ""))
+
+    def test_oneshot_counts_as_stopped_when_root_says_so(self):
+        self.install_oneshot()
+        self.touch("go")
+        self.ask("start")
+        self.ask("terminate", 1067)
+        self.on("n1", "systemctl reset-failed " + self.name)
+        self.ask("terminate")
+
+    def test_oneshot_whose_start_fails_gets_one_stop_that_may_fail(self):
+        calls = self.install_oneshot(start="false")
+        self.touch("go")
+        self.ask("start", 1067)
+        self.ask("terminate")
+        self.assertEqual(calls.read_text().split(), ["start", "stop"])
+
+    def test_stop_command_of_a_oneshot_outlasts_two_runners(self):
+        calls = self.install_oneshot()
+        self.ask("start")
+        self.ask("die")
+        soon(lambda: "stop" in calls.read_text())
+        stopping = self.show("ControlPID")
+        self.start_runner()
+        self.ask("terminate", unit="missing.service")
+        self.assertEqual(self.show("ControlPID"), stopping)
+        self.touch("mended", "go")
+        self.ask("terminate")
+        self.assertEqual(calls.read_text().split(), ["start", "stop"])
+
+    def test_unit_that_starts_itself_again_stays_stopped(self):
+        self.install(SLEEP, "ExecStopPost=systemctl start --no-block %n")
+        self.ask("start")
+        self.ask("stop")
+        self.assertEqual(self.show("ActiveState"), "inactive")
+
+    def test_guard_has_a_name_and_ignores_signals(self):
+        self.install(SLEEP)
+        self.ask("start")
+        guard = soon(lambda: self.on("n1", "pgrep -x clusapi-guard", None).strip())
+        self.on("n1", f"sh -ec 'for name in TERM HUP INT QUIT USR1; do kill -$name {guard}; done; sleep 1'")
+        self.assertEqual(self.on("n1", "pgrep -x clusapi-guard").strip(), guard)
+        self.ask("check")
+        self.ask("stop")
+
     def test_terminate_kills_all(self):
         held = self.install_stubborn("ExecStop=/bin/sleep 600", "ExecStopPost=/bin/sleep 600")
         self.ask("start")
@@ -157,7 +245,10 @@ class GenericService(machines.SystemdTest):
             self.ask("start", unit=name)
             self.await_pipe(held, b"\n")
         self.kill_runner(*pipes)
-        soon(lambda: self.show("ActiveState") == "failed")
+        for name in names:  # systemd runs ExecStop if it has not seen the death by then
+            soon(lambda: self.unit("n1", name, "SubState") in ("failed", "stop"))
+            self.on("n1", "systemctl kill --signal KILL " + name, None)
+            soon(lambda: self.unit("n1", name, "ActiveState") == "failed")
         self.on("n1", "systemctl start " + self.name, 1)
         self.assertEqual(self.show("MainPID"), "0")
         self.start_runner()

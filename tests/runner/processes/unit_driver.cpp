@@ -50,9 +50,14 @@ int main() {
     if (verb == "die") die();
     if (verb == "start") runs.erase(unit);
     Run& run = runs[unit];
-    if (!run.driver)
-      run.driver = processes->drive({.lock = "unit/" + unit, .what = ServiceGrant{unit, parameters}},
-                                    {[&run](const Outcome& outcome) { run.failure.set_value(outcome); }, {}});
+    if (!run.driver) {
+      Grant grant{.lock = "unit/" + unit, .what = ServiceGrant{unit, parameters}};
+      std::optional<bool> lingers;
+      while (!(lingers = processes->lingers(grant))) std::this_thread::sleep_for(std::chrono::milliseconds(50));
+      grant.lingers = *lingers;
+      run.driver = processes->drive(grant, {[&run](const Outcome& outcome) { run.failure.set_value(outcome); }, {}},
+                                    kDefaultTiming);
+    }
     Outcome outcome;
     if (verb == "start") outcome = run.driver->start({});
     if (verb == "check") outcome = run.driver->check(Check::IsAlive, {});

@@ -1,0 +1,14 @@
+#pragma once
+// The timeouts and intervals of a resource. They change only between two calls of its driver.
+#include "base/clock.hpp"
+
+namespace clus::runner {
+
+struct Timing {
+  Millis pending_ms = 180'000, deadlock_ms = 300'000;
+  Millis looks_alive_ms = 5'000, is_alive_ms = 60'000;
+};
+
+inline constexpr Timing kDefaultTiming{};
+
+}  // namespace clus::runner

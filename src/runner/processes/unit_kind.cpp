@@ -1,0 +1,52 @@
+#include "runner/processes/unit_kind.hpp"
+
+#include <set>
+
+namespace clus::runner::processes {
+namespace {
+
+// A command has its path, its arguments and eight numbers.
+bool does_nothing(const Unit& unit, const char* commands) {
+  constexpr std::size_t kOneBareCommand = 10;
+  const Bus::Values values = unit.list_of_service(commands);
+  return values.empty() || (values.size() == kOneBareCommand && (values[0] == "true" || values[0].ends_with("/true")));
+}
+
+bool remains_after_exit(const Unit& unit) { return unit.get_of_service("RemainAfterExit") != "0"; }
+
+bool has_stop_command(const Unit& unit) {
+  return !does_nothing(unit, "ExecStop") || !does_nothing(unit, "ExecStopPost");
+}
+
+// Returns the services that do the work of a wrapper, such as those below Debian's postgresql.service.
+std::set<std::string> wrapped_by(const Unit& unit) {
+  std::set<std::string> services;
+  if (!remains_after_exit(unit) || has_stop_command(unit) || !does_nothing(unit, "ExecStart")) return services;
+  for (const char* relation : {"ConsistsOf", "BoundBy", "Wants", "Requires", "BindsTo"})
+    for (const std::string& other : unit.list(relation))
+      if (is_service_name(other) && !other.starts_with("systemd-")) services.insert(other);
+
+  // systemd knows only the instances that something has loaded.
+  const std::string stem = unit.name().substr(0, unit.name().rfind('.'));
+  const std::string instance = stem + "@INSTANCE.service";
+  if (services.empty() && stem.find('@') == std::string::npos && unit.other(instance).get("LoadState") == "loaded")
+    services.insert(instance);
+  return services;
+}
+
+}  // namespace
+
+bool needs_stop_command(const Unit& unit) { return remains_after_exit(unit) && has_stop_command(unit); }
+
+std::optional<Failure> flaw_of_name(const Unit& unit) {
+  // Under two names a unit would have two locks.
+  if (const std::string id = unit.get("Id"); id != unit.name())
+    return Failure(Error::InvalidName, unit.name() + " is an alias. Set ServiceName to " + id + '.');
+  std::string choices;
+  for (const std::string& service : wrapped_by(unit)) choices += (choices.empty() ? "" : " or ") + service;
+  if (choices.empty()) return std::nullopt;
+  return Failure(Error::InvalidName, unit.name() + " only wraps other units, which the cluster could neither monitor " +
+                                         "nor kill. Set ServiceName to " + choices + '.');
+}
+
+}  // namespace clus::runner::processes

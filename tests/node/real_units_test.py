@@ -1,0 +1,238 @@
+"""Units and agents of a real cluster on machines with systemd: one owner, shutdowns and maintenance."""
+import json
+import re
+import time
+
+from machines import SystemdTest, main, soon
+from real_cluster import PERMISSIONS, SCRIPT, SERVICE, RealCluster
+
+RUNNER = "clusapi-runner.service"
+SLEEP = "ExecStart=/bin/sleep 1000"
+ENABLED = ("[Install]", "WantedBy=multi-user.target")
+ONESHOT = ("Type=oneshot", "RemainAfterExit=yes")
+
+
+class Units(RealCluster, SystemdTest):
+    PORT = ""
+
+    def setUp(self):
+        super().setUp()
+        self.add_group("Own", "n2")
+
+    def add_service(self, name, *lines, needs=None, options=""):
+        self.add_unit(name, *lines)
+        self.add(name, SERVICE, "Own", needs, ServiceName=name)
+        self.allow(name, options)
+
+    def start(self):
+        self.ctl("group online Own n2 --wait")
+
+    def active_on(self, name):
+        return [machine for machine in self.NODES if self.unit(machine, name, "ActiveState") == "active"]
+
+    def can_start(self, machine, name):
+        self.on(machine, "systemctl start " + name)
+        is_active = machine in self.active_on(name)
+        self.on(machine, "systemctl stop " + name)
+        return is_active
+
+    def reboot(self, machine, meanwhile=lambda: None):
+        self.harm(machine, "kill")
+        meanwhile()
+        self.mend()
+
+    # ---- only the owner starts a unit --------------------------------------------------------------------------------
+
+    def test_a_standby_starts_the_unit_neither_by_hand_nor_for_another_unit_nor_at_a_boot(self):
+        self.add_service("web", SLEEP, *ENABLED)
+        self.add_unit("needy", SLEEP, "[Unit]", "Wants=web.service", "After=web.service")
+        self.start()
+        self.on("n3", "sh -ec 'systemctl enable web; systemctl start web; systemctl start needy'")
+        self.assertEqual(self.active_on("web"), ["n2"])
+        self.on("n3", "systemctl disable --now " + RUNNER)
+        self.harm("n3", "kill")
+        self.machines("start", "n3")
+        self.assertEqual(self.unit("n3", "web", "ExecMainStartTimestampMonotonic"), "0")
+        self.mend()
+        self.await_rest()
+        self.move("Own", "n3")
+        self.assertEqual(self.active_on("web"), ["n3"])
+        self.assertFalse(self.can_start("n2", "web"))
+
+    def test_allow_stops_a_running_copy_and_disallow_and_leave_give_the_unit_back(self):
+        self.add_unit("early", SLEEP)
+        self.add("Early", SERVICE, "Own", ServiceName="early")
+        self.await_copy("n3", "Early")
+        self.on("n3", "systemctl start early")
+        self.assertIn("Allowing it stops it", self.on("n3", "clusnode allow Early --dry-run"))
+        self.assertEqual(self.active_on("early"), ["n3"])
+        self.assertIn("Stopping early.service", self.on("n3", "clusnode allow Early --yes"))
+        self.assertEqual(self.active_on("early"), [])
+        self.on("n3", "clusnode disallow unit/early.service")
+        self.assertTrue(self.can_start("n3", "early"))
+
+        self.on("n3", "clusnode allow Early --yes")
+        self.on("n3", "clusnode leave")
+        self.assertTrue(self.can_start("n3", "early"))
+        self.on("n3", "clusnode join n1")
+        soon(lambda: not self.can_start("n3", "early"))
+
+    def test_an_allowlist_that_is_edited_counts_without_a_runner_and_a_mistake_frees_nothing(self):
+        for name in ("edited", "imaged"):
+            self.add_unit(name, SLEEP, *ENABLED)
+        self.hurt.add("n3")
+        self.on("n3", f"sh -ec 'systemctl stop {RUNNER}; systemctl enable imaged; systemctl start edited'")
+        self.amend_permissions("n3", units=[{"unit": "edited"}])
+        soon(lambda: self.active_on("edited") == [])
+        text = self.file("n3", PERMISSIONS).read_text()
+        self.file("n3", PERMISSIONS).write_text("{")
+        self.on("n3", "clusnode sync-units")
+        self.assertFalse(self.can_start("n3", "edited"))
+
+        self.reboot("n3", lambda: self.file("n3", PERMISSIONS).write_text(text.replace("edited", "imaged")))
+        self.assertEqual(self.unit("n3", "imaged", "ExecMainStartTimestampMonotonic"), "0")
+        self.assertTrue(self.can_start("n3", "edited"))
+
+    def test_allow_refuses_a_wrapper(self):
+        self.add_unit("db", *ONESHOT, "ExecStart=/bin/true", "[Unit]", "Wants=db@main.service")
+        self.add_unit("db@", SLEEP, "[Unit]", "PartOf=db.service")
+        self.add("Db", SERVICE, "Own", ServiceName="db")
+        self.await_copy("n2", "Db")
+        self.assertIn("Set ServiceName to db@main.service.", self.on("n2", "clusnode allow Db --yes", 1))
+        self.assertNotIn("db.service", self.on("n2", "clusnode allowed"))
+
+    # ---- only a stop command ends a unit -----------------------------------------------------------------------------
+
+    def add_stack(self, name, options=""):
+        """Its payload is a file in /run. Its stop fails while /run/NAME.busy exists."""
+        self.add_service(name, *ONESHOT, "ExecStart=touch /run/%N",
+                         "ExecStop=sh -c 'sleep 3; [ ! -e /run/%N.busy ] && rm /run/%N'", options=options)
+        self.start()
+
+    def payloads(self, name):
+        return [machine for machine in self.NODES if name in self.on(machine, "ls /run").split()]
+
+    def test_a_stop_command_that_fails_holds_the_group_until_it_succeeds(self):
+        self.add_stack("busy")
+        self.on("n2", "touch /run/busy.busy")
+        self.ctl("group move Own n3 --wait", 1)
+        self.assertEqual(self.payloads("busy"), ["n2"])
+        self.on("n2", "rm /run/busy.busy")
+        self.ctl("group offline Own --wait")
+        self.assertEqual(self.payloads("busy"), [])
+        self.ctl("group online Own n3 --wait")
+        self.assertEqual(self.payloads("busy"), ["n3"])
+
+    def test_the_lock_of_a_oneshot_lingers_until_its_machine_has_run_the_stop_command(self):
+        self.add_stack("slow")
+        self.on("n2", "touch /run/slow.busy")
+        self.harm("n2", "cut")
+        soon(lambda: "confirm-off n2" in self.ctl("resource show slow", None))
+        soon(lambda: self.unit("n2", "slow", "ActiveState") == "failed")
+        self.assertEqual(self.payloads("slow"), ["n2"])
+        self.on("n2", "rm /run/slow.busy")
+        self.mend()
+        self.await_state("slow", "Online n[13]")
+        self.assertNotIn("n2", self.payloads("slow"))
+
+    def test_root_may_say_that_a_oneshot_ends_with_its_processes(self):
+        self.add_stack("light", "--ends-with-processes")
+        self.harm("n2", "kill")
+        self.await_state("light", "Online n[13]")
+
+    def test_root_may_say_that_an_ordinary_unit_does_not(self):
+        self.add_service("client", SLEEP)
+        self.amend_permissions("n2", units=[{"unit": "client", "ends_with_processes": False}])
+        self.ctl(self.setting("client", StartupParameters="-v"))
+        self.allow("client")
+        self.start()
+        self.harm("n2", "kill")
+        soon(lambda: "confirm-off n2" in self.ctl("resource show client", None))
+        self.assertEqual([self.unit(machine, "client", "ActiveState") for machine in ("n1", "n3")], ["inactive"] * 2)
+        self.on("n1", "clusnode confirm-off n2")
+        self.await_state("client", "Online n[13]")
+
+    # ---- a healthy service is left running ---------------------------------------------------------------------------
+
+    def test_a_shutdown_and_a_stop_of_the_runner_end_units_cleanly_and_in_order(self):
+        self.add_service("base", SLEEP, "ExecStop=sh -c 'echo base >>/var/tmp/ended'")
+        self.add_service("front", SLEEP, "ExecStop=sh -c 'sleep 3; echo front >>/var/tmp/ended'", needs="base")
+        ended = self.file("n2", "/var/tmp/ended")
+        for command in ("stop " + RUNNER, "start --job-mode=replace-irreversibly shutdown.target"):
+            self.start()
+            ended.write_text("")
+            self.hurt.add("n2")
+            self.on("n2", "systemctl --no-block " + command)
+            soon(lambda: self.unit("n2", RUNNER, "ActiveState") == "inactive")
+            self.assertEqual(ended.read_text().split(), ["front", "base"])
+            self.await_state("front", "Online n[13]")
+            self.reboot("n2")
+            self.await_rest()
+            self.ctl("group offline Own --wait")
+
+    def test_the_runner_is_protected_when_memory_is_short(self):
+        self.assertRegex(self.on("n2", "systemctl cat " + RUNNER), "(?m)^OOMScoreAdjust=-1000$")
+        shift, = self.daemons("n2", "shift")
+        status = self.on("n2", f"cat /proc/{shift.id}/status")
+        self.assertGreater(int(re.search(r"VmLck:\s+(\d+)", status)[1]), 1000)
+
+    def test_an_agent_can_use_systemctl(self):
+        self.add_unit("inner", SLEEP)
+        for machine in self.NODES:
+            agent = self.file(machine, "/etc/agent")
+            agent.write_text('#!/bin/sh\n[ $1 = monitor ] || exec systemctl $1 inner\n'
+                             'systemctl is-active inner || exit 7\n')
+            agent.chmod(0o755)
+        self.add("Agent", SCRIPT, "Own", ScriptFilepath="/etc/agent")
+        self.allow("Agent")
+        self.start()
+        self.move("Own", "n3")
+        self.assertEqual(self.active_on("inner"), ["n3"])
+
+    # ---- maintenance -------------------------------------------------------------------------------------------------
+
+    def health_of(self, name):
+        shown = self.shown("resource", name)
+        return shown["state"], shown["owner"], shown.get("maintenance", False), shown["lastFailure"]
+
+    def test_root_restarts_a_unit_in_maintenance_and_afterwards_it_is_watched_again(self):
+        self.add_service("kept", SLEEP)
+        self.assertIn("not online", self.ctl("resource maintenance kept", 1))
+        self.ctl("resource set kept LooksAlivePollInterval=200 IsAlivePollInterval=200")
+        self.start()
+        self.ctl("resource maintenance kept")
+        self.on("n2", "sh -ec 'systemctl stop kept; systemctl daemon-reload; sleep 2; systemctl start kept'")
+        self.assertFalse(self.can_start("n3", "kept"))
+        self.assertEqual(self.health_of("kept"), ("Online", "n2", True, None))
+        self.assertIn(True, [each.get("maintenance") for each in json.loads(self.ctl("resource list --json"))])
+        process = self.unit("n2", "kept", "MainPID")
+        self.ctl("resource maintenance kept --off")
+        time.sleep(2)
+        self.assertEqual(self.health_of("kept"), ("Online", "n2", False, None))
+        self.assertEqual(self.unit("n2", "kept", "MainPID"), process)
+        self.on("n2", "kill -KILL " + process)
+        soon(lambda: "SIGKILL" in str(self.health_of("kept")))
+
+    def test_a_unit_that_is_stopped_when_maintenance_ends_has_failed(self):
+        self.add_service("left", SLEEP)
+        self.start()
+        self.ctl("resource maintenance left")
+        self.on("n2", "systemctl stop left")
+        self.ctl("resource maintenance left --off")
+        soon(lambda: "1062" in str(self.health_of("left")))
+        soon(lambda: self.active_on("left"))
+
+    def test_a_unit_in_maintenance_dies_with_the_lease(self):
+        self.add_service("mortal", SLEEP)
+        self.start()
+        self.ctl("resource maintenance mortal")
+        self.on("n2", "systemctl restart mortal")
+        self.harm("n2", "cut")
+        self.await_state("mortal", "Online n[13]")
+        self.assertEqual(self.unit("n2", "mortal", "MainPID"), "0")
+        self.assertFalse(self.health_of("mortal")[2])
+        self.on("n2", "systemctl start mortal", None)
+        self.assertNotIn("n2", self.active_on("mortal"))
+
+
+main()
