@@ -49,7 +49,7 @@ void keep_from_children(Socket& socket) {
 #endif
 }
 
-// The kernel gives up on data or a keepalive that is not acknowledged. A process that is merely slow is not affected.
+// The kernel gives up on data or one keepalive that the other machine does not take. A lease leaves no time for a second.
 void break_when_silent([[maybe_unused]] Socket& socket) {
 #if defined(TCP_USER_TIMEOUT)
   constexpr int kOn = 1, kEverySecond = 1, kSilence_ms = 1'900;

@@ -1,6 +1,7 @@
 #include "net/resolver.hpp"
 
 #include <algorithm>
+#include <atomic>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <future>
@@ -20,6 +21,9 @@ struct Found {
   std::map<std::string, Addresses> by_name, fallbacks;
   std::map<std::string, boost::asio::ip::address> preferred;
 };
+
+// Programs have none. So they take no lock for a numeric host, which a fork() could leave locked.
+constinit std::atomic<bool> has_any_fallbacks{false};
 
 // Never destroyed: a thread may still look something up when the process ends.
 Found& found_so_far() {
@@ -58,6 +62,7 @@ Addresses own_addresses(const std::string& host, std::chrono::steady_clock::time
 
 Addresses resolve(const std::string& host, std::chrono::steady_clock::time_point deadline, error_code& error) {
   Addresses addresses = own_addresses(host, deadline, error);
+  if (!has_any_fallbacks) return addresses;
   const std::lock_guard lock(found_so_far().mutex);
   if (const auto more = found_so_far().fallbacks.find(host); more != found_so_far().fallbacks.end()) {
     for (const auto& each : more->second)
@@ -76,10 +81,12 @@ void set_fallbacks(const Fallbacks& fallbacks) {
     }
   }
   const std::lock_guard lock(found_so_far().mutex);
+  has_any_fallbacks = !parsed.empty();
   found_so_far().fallbacks = std::move(parsed);
 }
 
 bool has_fallbacks(const std::string& host) {
+  if (!has_any_fallbacks) return false;
   const std::lock_guard lock(found_so_far().mutex);
   return found_so_far().fallbacks.contains(host);
 }

@@ -89,6 +89,9 @@ class Containers(MachinesTest):
     def test_one_that_has_lost_its_volume_replaces_itself(self):
         self.remove("n3")
         shutil.rmtree(self.file("n3", "/var/volume"))
+        self.machines("start", "n4")
+        self.give_key("n4")
+        self.assertIn("named n3 already", self.on("n4", "clusnode join n1 --name n3 --address n3", 1))
         self.renew("n3")
         self.assertIn("replaces it", self.file("n3", "/tmp/output").read_text())
         self.assertEqual([each["votes"] for each in self.site("n2")["machines"]], [True] * 3)

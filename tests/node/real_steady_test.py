@@ -1,12 +1,13 @@
 """What must not disturb a service, and what must end it. CLUS_SITE_SECONDS says how long the cores are busy (10)."""
 import contextlib
 import os
+import re
 import subprocess
 import time
 
 from agent import Agent
 from machines import BIN, PROJECT, RUNS, SIMULATED, main, soon
-from real_cluster import ADDRESS, RealCluster
+from real_cluster import ADDRESS, HOLD_MS, RealCluster
 
 SECONDS = int(os.environ.get("CLUS_SITE_SECONDS", 10))
 
@@ -127,6 +128,16 @@ class Endings(RealCluster):
         self.on("n2", "clusnode stop")
         self.expect_nothing_on("n2")
         self.client.await_owner(lambda owner: owner != "n2")
+
+    def test_the_address_of_a_lease_that_is_killed_does_not_live_out_its_lifetime(self):
+        self.serve_on("n2")
+        self.ctl("cluster set SameSubnetDelay=1000 SameSubnetThreshold=40")
+        self.addCleanup(self.hold_for, HOLD_MS or 5000)
+        soon(lambda: re.search(r"valid_lft 3\dsec", self.on("n2", "ip address")))
+        self.harm("n2", "KILL", "shift")
+        killed = time.monotonic()
+        soon(lambda: ADDRESS not in self.addresses_of("n2"))
+        self.assertLess(time.monotonic() - killed, 20)
 
     def test_a_site_without_a_majority_serves_nothing_until_it_has_one_again(self):
         self.serve_on("n1")

@@ -184,7 +184,7 @@ void leave_replaced_site(const Files& files, Settings& settings, const Roster& s
 // is there to remove that one. What it may have left, such as a mount, takes root's word that it is gone.
 void replace_former_self(Settings& settings, const Tls& tls) {
   const Machine* const listed = settings.roster.find(settings.self.name);
-  if (listed == nullptr || !share_address(*listed, settings.self)) return;
+  if (listed == nullptr || !share_address(*listed, settings.self) || !is_own_host(listed->host)) return;
   const Machine former = *listed;
   const std::vector<net::Address> others = members_beside(settings, former, tls);
   if (others.empty()) return;
@@ -196,6 +196,8 @@ void replace_former_self(Settings& settings, const Tls& tls) {
   if (!soon(15s, is_gone)) return;
   for (const runner::Lock& lock : must(runner::read_locks(*site.store)))
     if (lock.lingers && same_folded(lock.machine, former.name)) return;
+  settings.self.votes = former.votes;
+  check_can_run(settings, tls);
   say("The site lists an earlier " + former.name + " at this address, which is down. This machine replaces it.");
   settings.roster = drop_machine(settings, former, tls);
 }

@@ -54,15 +54,19 @@ model::SiteVoters VoterWatch::probe(const Settings& settings, const model::SiteV
     asked.push_back(std::async(std::launch::async, [&] { return member_status(address_of(each), &connections_); }));
 
   // A member whose disk has stalled still answers, but stays behind what another had applied a round ago.
-  auto before = std::exchange(applied_, {});
+  const auto before = std::exchange(applied_, {});
   std::uint64_t reached = 0;
   for (const auto& [name, applied] : before) reached = std::max(reached, applied);
+  const auto has_stalled = [&](const std::string& name, std::uint64_t applied) {
+    const auto known = before.find(name);
+    if (known == before.end()) return stored.has(name) && !stored.is_up(name);
+    return applied == known->second && applied < reached;
+  };
   std::vector<net::Address> working;
   for (std::size_t i = 0; i < machines.size(); ++i) {
     const auto status = asked[i].get();
     if (status) applied_[machines[i].name] = status->applied;
-    const bool has_stalled = status && status->applied == before[machines[i].name] && status->applied < reached;
-    if (status && status->has_leader && !status->is_learner && !has_stalled) {
+    if (status && status->has_leader && !status->is_learner && !has_stalled(machines[i].name, status->applied)) {
       working.push_back(address_of(machines[i]));
       silent_since_.erase(machines[i].name);
     } else {

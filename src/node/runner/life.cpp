@@ -36,6 +36,15 @@ sigset_t signals_of_runner() {
   ::_exit(1);
 }
 
+// Their lifetimes stand still while the machine is suspended.
+void remove_addresses_of_last_shift() {
+  try {
+    runner::remove_floating_addresses();
+  } catch (const std::exception& e) {
+    log::warning(std::string("The addresses of the last lease cannot be removed: ") + e.what());
+  }
+}
+
 // Returns whether the runner was told to end meanwhile.
 bool await_shift(pid_t child) {
   const sigset_t signals = signals_of_runner();
@@ -47,6 +56,7 @@ bool await_shift(pid_t child) {
     is_told = true;
     ::kill(child, SIGTERM);
   }
+  remove_addresses_of_last_shift();
   if (WIFSIGNALED(status))
     log::warning(WTERMSIG(status) == SIGKILL
                      ? "The shift was killed, and all that it ran. That happens when it cannot be renewed in time."
@@ -59,15 +69,6 @@ bool is_told_within_a_second() {
   ::sigdelset(&ends, SIGCHLD);
   const timespec second{1, 0};
   return ::sigtimedwait(&ends, nullptr, &second) > 0;
-}
-
-// Their lifetimes stand still while the machine is suspended.
-void remove_addresses_of_last_shift() {
-  try {
-    runner::remove_floating_addresses();
-  } catch (const std::exception& e) {
-    log::warning(std::string("The addresses of the last lease cannot be removed: ") + e.what());
-  }
 }
 
 // A shutdown that went on would give the device to systemd, which sets a timeout of minutes.
@@ -102,9 +103,7 @@ void run_runner(const Files& files) {
     const pid_t child = ::fork();
     if (child == 0) be_shift(files, armed, self);
     if (child < 0) log::error(std::string("No shift can begin: ") + std::strerror(errno) + ".");
-    const bool is_told = child > 0 && await_shift(child);
-    remove_addresses_of_last_shift();
-    ends = is_told || !exists(files.permissions()) || is_told_within_a_second();
+    ends = (child > 0 && await_shift(child)) || !exists(files.permissions()) || is_told_within_a_second();
   }
   await_reset(armed);
   log::info("The runner ends.");

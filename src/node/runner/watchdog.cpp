@@ -52,6 +52,7 @@ Millis Watchdog::arm(const runner::Watchdog& wanted) {
     if ((info.options & WDIOF_MAGICCLOSE) == 0) throw refusal("it stops when the runner is killed");
     if (::ioctl(*device, WDIOC_SETTIMEOUT, &timeout_s) != 0) {
       send_byte(*device, kMagicClose);
+      armed_.drop();
       throw refusal("it does not take a timeout of " + std::to_string(timeout_s) + " s");
     }
   }

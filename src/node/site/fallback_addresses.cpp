@@ -19,7 +19,8 @@ net::Fallbacks stored_fallbacks(const Files& files) {
 
 }  // namespace
 
-net::Fallbacks fallbacks_among(const Settings& settings, const AddressesOfMachines& addresses) {
+net::Fallbacks fallbacks_among(const Settings& settings, const AddressesOfMachines& addresses,
+                               const net::Fallbacks& before) {
   const auto own = addresses.find(settings.self.name);
   if (own == addresses.end()) return {};
   std::map<runner::Ip, std::set<std::string>> holders;
@@ -39,11 +40,12 @@ net::Fallbacks fallbacks_among(const Settings& settings, const AddressesOfMachin
     std::vector<std::string> near;
     for (const model::MachineAddress& each : found->second) {
       const runner::Ip address{each.address};
-      if (holders[address].size() > 1) continue;
+      if (holders[address].size() > 1 || !is_near(address)) continue;
       adapters.insert(each.adapter);
-      if (is_near(address)) near.push_back(address.text());
+      near.push_back(address.text());
     }
-    if (adapters.size() > 1 && !near.empty()) fallbacks[machine.host] = std::move(near);
+    if (adapters.size() > 1 || (!near.empty() && before.contains(machine.host)))
+      fallbacks[machine.host] = std::move(near);
   }
   return fallbacks;
 }
@@ -58,10 +60,9 @@ void note_fallback_addresses(const Files& files, const Settings& settings, store
     return Status();
   });
   if (!read) return;  // others tell why
-  const net::Fallbacks fallbacks = fallbacks_among(settings, addresses);
+  const net::Fallbacks before = stored_fallbacks(files), fallbacks = fallbacks_among(settings, addresses, before);
   net::set_fallbacks(fallbacks);
-  if (fallbacks != stored_fallbacks(files))
-    write_file(fallbacks_file(files), nlohmann::json(fallbacks).dump(2) + '\n', 0600);
+  if (fallbacks != before) write_file(fallbacks_file(files), nlohmann::json(fallbacks).dump(2) + '\n', 0600);
 }
 
 bool use_fallback_addresses(const Files& files) {

@@ -16,8 +16,10 @@ inline Path fallbacks_file(const Files& files) { return files.data() / "addresse
 using AddressesOfMachines = std::map<std::string, std::vector<model::MachineAddress>>;  // by name
 
 // Returns the addresses of other machines that lie in a subnet of this one. One that several machines have, as on a
-// container bridge, does not count. Nor does a machine that has a single adapter then.
-net::Fallbacks fallbacks_among(const Settings& settings, const AddressesOfMachines& addresses);
+// container bridge, does not count. Nor does a machine that has a single adapter then, unless it had more `before`: a
+// network manager takes the address from an adapter that has lost its link.
+net::Fallbacks fallbacks_among(const Settings& settings, const AddressesOfMachines& addresses,
+                               const net::Fallbacks& before);
 
 void note_fallback_addresses(const Files& files, const Settings& settings, store::Store& site);  // throws
 

@@ -19,6 +19,7 @@ namespace clus::node {
 namespace {
 
 constexpr std::chrono::milliseconds kToReachPeer{1'500};
+constexpr int kPatience_ms = 5'000;  // with a client
 
 // Returns whether `socket` is readable in time, and nobody has asked to stop.
 bool await_input(int socket, int stop, int timeout_ms) {
@@ -31,7 +32,6 @@ bool await_input(int socket, int stop, int timeout_ms) {
 // Reads "CONNECT n2:3345 HTTP/1.1" and its headers. The client says no more until it has the answer.
 std::optional<config::Endpoint> read_target(int client, int stop) {
   constexpr std::string_view kMethod = "CONNECT ";
-  constexpr int kPatience_ms = 5'000;
   std::array<char, 2'048> bytes{};
   std::string_view head;
   while (!head.ends_with("\r\n\r\n")) {
@@ -95,6 +95,10 @@ PeerProxy::PeerProxy()
       ::getsockname(*listener_, name, &size) != 0)
     throw Refusal(std::string("The proxy for etcd cannot listen on loopback: ") + std::strerror(errno) + ".");
   port_ = ntohs(address.sin_port);
+  const Descriptor self(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+  const bool is_connected = ::connect(*self, name, size) == 0 && await_input(*listener_, *stop_, kPatience_ms);
+  if (!is_connected || !net::owner_of_client(*Descriptor(::accept4(*listener_, nullptr, nullptr, SOCK_CLOEXEC))))
+    throw Refusal("The kernel does not tell who connects to the proxy for etcd. Load its module tcp_diag.");
   thread_ = std::jthread([this] { accept_clients(); });
 }
 
@@ -106,7 +110,7 @@ void PeerProxy::accept_clients() {
     tunnels_.remove_if([](const Tunnel& each) { return each.has_ended.load(); });
     Descriptor client(::accept4(*listener_, nullptr, nullptr, SOCK_CLOEXEC));
     if (!client) std::this_thread::sleep_for(kWithoutResources);
-    if (!client || net::owner_of_client(*client).value_or(::geteuid()) != ::geteuid()) continue;
+    if (!client || net::owner_of_client(*client) != ::geteuid()) continue;
     Tunnel& tunnel = tunnels_.emplace_back();
     try {
       tunnel.thread = std::jthread([this, &tunnel, client = std::move(client)] {

@@ -51,10 +51,18 @@ void Supervisor::follow_roster() {
   }
 }
 
-void Supervisor::start(Clock::time_point now) {
-  follow_roster();
+void Supervisor::open_proxy() {
   try {
     if (!proxy_ && (use_fallback_addresses(files_) || has_several_adapters())) proxy_.emplace();
+  } catch (const std::exception& e) {
+    log::warning(std::string("etcd uses only one network. ") + e.what());
+  }
+}
+
+void Supervisor::start(Clock::time_point now) {
+  follow_roster();
+  open_proxy();
+  try {
     member_.emplace(prepare_member(files_, settings_, keys_, {}, proxy_ ? proxy_->port() : 0));
     started_ = now;
   } catch (const std::exception& e) {

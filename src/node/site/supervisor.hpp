@@ -21,6 +21,7 @@ class Supervisor {
 
  private:
   void follow_roster();
+  void open_proxy();
   void start(Clock::time_point now);
   void see_end(Clock::time_point now);
   void see_running(Clock::time_point now);
