@@ -4,6 +4,7 @@
 #include <map>
 
 #include "base/contains.hpp"
+#include "failover/links.hpp"
 
 namespace clus::failover {
 namespace {
@@ -15,6 +16,14 @@ std::ptrdiff_t place_in_list(const Group& group, NodeNumber node) {
 
 std::vector<NodeNumber> by_rules(const Group& group, const World& world, std::vector<NodeNumber> nodes) {
   return world.rank ? world.rank(group, std::move(nodes)) : nodes;
+}
+
+void keep_best_linked(const Group& group, const World& world, std::vector<NodeNumber>& nodes) {
+  std::size_t fewest = group.resources.size();
+  for (const NodeNumber node : nodes) fewest = std::min(fewest, links_lacking(group, node));
+  std::erase_if(nodes, [&](NodeNumber node) {
+    return links_lacking(group, node) > fewest || is_worse_linked(group, world, node);
+  });
 }
 
 }  // namespace
@@ -37,7 +46,8 @@ bool is_allowed(const Group& group, const World& world, NodeNumber node) {
 }
 
 bool suits(const Group& group, const World& world, NodeNumber node) {
-  return world.takes_groups(node) && can_host(group, node) && is_allowed(group, world, node);
+  return world.takes_groups(node) && can_host(group, node) && !is_worse_linked(group, world, node) &&
+         is_allowed(group, world, node);
 }
 
 std::vector<NodeNumber> candidates_without_rules(const Group& group, const World& world, NodeNumber but) {
@@ -45,6 +55,7 @@ std::vector<NodeNumber> candidates_without_rules(const Group& group, const World
   for (const Node& node : world.nodes)
     if (node.number != but && world.takes_groups(node.number) && can_host(group, node.number))
       able.push_back(node.number);
+  keep_best_linked(group, world, able);
   std::map<NodeNumber, std::ptrdiff_t> places;
   for (const NodeNumber node : able) places[node] = place_in_list(group, node);
   // The load is asked for only where the list does not decide: it takes a look at all groups.

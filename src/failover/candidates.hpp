@@ -18,6 +18,7 @@ bool suits(const Group& group, const World& world, NodeNumber node);
 
 // The nodes that take the group, the best first: those it prefers in their order, then the others, those with fewer groups
 // first; all of it as far as rules about other groups let it. `but` is left out; 0: none is.
+// So are the nodes that lack more links than another: see links.hpp.
 std::vector<NodeNumber> candidates(const Group& group, const World& world, NodeNumber but = 0);
 // The same as if there were no such rules.
 std::vector<NodeNumber> candidates_without_rules(const Group& group, const World& world, NodeNumber but = 0);

@@ -4,6 +4,7 @@
 
 #include "base/result.hpp"
 #include "failover/candidates.hpp"
+#include "failover/links.hpp"
 #include "failover/needs.hpp"
 #include "failover/running.hpp"
 #include "failover/subnets.hpp"
@@ -17,6 +18,7 @@ Error objection(const Group& group, const World& world, NodeNumber node, bool ig
   if (!world.is_up(node)) return Error::HostNodeNotAvailable;
   if (!world.takes_groups(node)) return Error::SharingPaused;
   if (!can_host(group, node)) return Error::HostNodeNotGroupOwner;
+  if (is_worse_linked(group, world, node)) return Error::NodeCannotHost;
   const bool barred = !ignores_rules && world.rank && world.rank(group, {node}).empty();
   return barred ? Error::NodeCannotHost : Error::None;
 }

@@ -4,6 +4,7 @@
 
 #include "base/contains.hpp"
 #include "failover/candidates.hpp"
+#include "failover/links.hpp"
 #include "failover/running.hpp"
 #include "failover/thresholds.hpp"
 
@@ -135,6 +136,19 @@ bool fail_over(Group& group, const World& world) {
   const auto untried = std::find_if(others.begin(), others.end(),
                                     [&](NodeNumber node) { return begins_period || !place.has_failed_on(node); });
   place.fail_over(untried == others.end() ? others.front() : *untried, begins_period);
+  return true;
+}
+
+bool leave_for_a_link(Group& group, const World& world) {
+  Place& place = group.place;
+  if (is_stuck(group) || place.is_moving()) return false;
+  const NodeNumber owner = place.owner();
+  const auto others = successors(group, world);
+  if (others.empty() || links_lacking(group, others.front()) >= links_lacking(group, owner)) return false;
+  if (contains(others, place.source()) && turn_back(group, world)) return true;
+  const bool had_failed_here = place.has_failed_on(owner);
+  place.fail_over(others.front(), false);
+  if (!had_failed_here) place.nodes_came({owner});
   return true;
 }
 

@@ -23,6 +23,10 @@ bool turn_back(Group& group, const World& world);
 // FailoverThreshold allows another node. It goes to the next one, and prefers one where it has not failed.
 bool fail_over(Group& group, const World& world);
 
+// An address has no link on the owner. Returns whether the group leaves for a node that lacks fewer. That counts as no
+// failover, and does not keep the group from failing back.
+bool leave_for_a_link(Group& group, const World& world);
+
 // The group cannot make its move, and stays.
 void give_up(Group& group);
 

@@ -5,6 +5,7 @@
 
 #include "base/contains.hpp"
 #include "failover/candidates.hpp"
+#include "failover/links.hpp"
 #include "failover/moves.hpp"
 #include "failover/needs.hpp"
 #include "failover/subnets.hpp"
@@ -12,6 +13,9 @@
 
 namespace clus::failover {
 namespace {
+
+// So long an address waits whose runner has seen a loss of the link that the cluster does not know of.
+constexpr std::int64_t kLinkDelay_ms = 500;
 
 // A resource that is still wanted keeps the count of its failures while it is offline for a while.
 void go_offline(Resource& resource) {
@@ -123,6 +127,9 @@ void Running::end_what_is_due() {
     if (resource.order.is_open()) {
       if (has_come(resource.order.deadline_ms)) end_order(i, Error::Timeout, {});
     } else if (resource.state == ResourceState::Failed) {
+      if (has_lost_link(resource, group_.place.owner()) && !resource.is_stuck) resource.failures = {};
+      if (awaits_link(resource) && has_come(resource.due_ms)) resource.due_ms = 0;
+      if (awaits_link(resource)) continue;  // step() starts it
       const bool retries = resource.is_stuck || (resource.action != RestartAction::None && !stays_failed(resource));
       if (retries && resource.due_ms == 0) retry_later(resource);  // its policy has changed since
       if (has_come(resource.due_ms)) try_again(i);
@@ -156,6 +163,8 @@ bool Running::step() {
     const bool served = has_what_it_needs(resource, serves), held = has_what_it_needs(resource, holds);
     if (!meant[i])
       changed = (!stays_failed(resource) && bring_offline(i)) || changed;
+    else if (awaits_link(resource))
+      changed = follow_link(i) || changed;
     else if (served)
       changed = bring_online(i) || changed;
     else if (!held || !has_pending(group_))
@@ -263,6 +272,11 @@ void Running::recover(Resource& resource) {
   if (stays_failed(resource)) return;
   if (resource.last_failure.in == Failure::In::Stop) return go_offline(resource);
   if (resource.action == RestartAction::None) return static_cast<void>(turn_back(group_, world_));
+  if (has_lost_link(resource, group_.place.owner())) {
+    resource.failures = {};
+    resource.due_ms = world_.now_ms + kLinkDelay_ms;
+    return;
+  }
   resource.failures = counted(resource.failures, world_.now_ms, resource.restart_period_ms);
   const bool may_move = resource.action == RestartAction::Failover;
   const bool restarts_here = world_.takes_groups(group_.place.owner());  // a paused node restarts nothing
@@ -273,6 +287,18 @@ void Running::recover(Resource& resource) {
   }
   retry_later(resource);
   if (!turn_back(group_, world_) && may_move) fail_over(group_, world_);
+}
+
+// Returns whether the address starts again, or its group leaves.
+bool Running::follow_link(std::size_t i) {
+  Resource& resource = group_.resources[i];
+  if (lacks_link(resource, group_.place.owner())) {
+    resource.due_ms = 0;
+    return resource.action == RestartAction::Failover && leave_for_a_link(group_, world_);
+  }
+  if (resource.due_ms > world_.now_ms && resource.due_ms <= world_.now_ms + kLinkDelay_ms) return false;
+  try_again(i);
+  return true;
 }
 
 void Running::try_again(std::size_t i) {

@@ -13,7 +13,8 @@
 //
 // What has failed starts again after its delay, as often as its threshold says within its period. Then, if it may, the
 // whole group goes to another node. At last it starts again after RetryPeriodOnFailure. A stop that has failed counts
-// for none of this: the group goes on its way, and a resource that is not wanted stays failed.
+// for none of this: the group goes on its way, and a resource that is not wanted stays failed. Nor does an address
+// without a link count: see links.hpp.
 #include <optional>
 #include <string>
 #include <vector>
@@ -86,6 +87,7 @@ class Running {
   void note_failure(std::size_t i, Failure::In in, Error status, std::string why);
   void fail(std::size_t i, Failure::In in, Error status, std::string why);
   void recover(Resource& resource);
+  bool follow_link(std::size_t i);
   void try_again(std::size_t i);
   void retry_later(Resource& resource) const;
 

@@ -7,6 +7,7 @@ clus_layer(node
           commands/majority.cpp commands/listed_units.cpp
           daemon/admission.cpp daemon/alive_key.cpp daemon/closing.cpp daemon/daemon.cpp daemon/election.cpp daemon/front.cpp
           daemon/intake.cpp daemon/interface_row.cpp daemon/life.cpp daemon/lookout.cpp daemon/rounds.cpp
+          daemon/network_watch.cpp daemon/probe_history.cpp daemon/probe_socket.cpp daemon/subnet_watch.cpp
           daemon/timekeeping.cpp daemon/upkeep.cpp daemon/voter_watch.cpp host/files.cpp host/last_words.cpp host/process.cpp
           host/lease_clock.cpp site/fallback_addresses.cpp site/peer_proxy.cpp site/reserved.cpp
           host/programs.cpp host/service_manager.cpp host/settings.cpp host/supplies.cpp host/system_user.cpp

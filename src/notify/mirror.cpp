@@ -63,14 +63,19 @@ NetworkState state_of_interface(Mirror& mirror, const Object& interface) {
   const Object* node = mirror.find(ObjectType::Node, interface.node);
   if (!node) return NetworkState::Unavailable;
   return mirror.network_faults().interface_state({interface.id, interface.network, node->name, interface.has_carrier,
-                                                  mirror.has_route(interface)}, is_up(*node));
+                                                  mirror.has_route(interface), interface.connectivity}, is_up(*node));
 }
 
 NetworkState state_of_network(const Mirror& mirror, const Object& network) {
   std::vector<NetworkState> states;
-  for (const auto& [id, interface] : mirror.all(ObjectType::Interface))
-    if (interface.network == network.id) states.push_back(static_cast<NetworkState>(interface.state));
-  return model::network_state(states);
+  bool is_in_parts = false;
+  for (const auto& [id, interface] : mirror.all(ObjectType::Interface)) {
+    if (interface.network != network.id) continue;
+    states.push_back(static_cast<NetworkState>(interface.state));
+    if (states.back() == model::kInterfaceUnreachable && interface.connectivity == model::Connectivity::Partial)
+      is_in_parts = true;
+  }
+  return model::network_state(states, is_in_parts);
 }
 
 }  // namespace
@@ -190,6 +195,7 @@ Object& Mirror::read(const ObjectKind& kind, const std::string& folded_id, const
       object.node = record.text("Node");
       object.network = record.text("Network");
       object.has_carrier = model::has_carrier(record);
+      object.connectivity = model::connectivity_in(record);
       break;
     case ObjectType::Resource:
       object.type_name = record.text("Type");

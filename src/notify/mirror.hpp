@@ -23,6 +23,7 @@ struct Object {
   std::string id, name;
   std::string node, network;               // of an interface: ids of its node and its network
   bool has_carrier = true;                 // of an interface
+  model::Connectivity connectivity{};      // the same
   std::string type_name;                   // of a resource
   std::string volume, volume_guid;         // of a resource that is a shared volume: its name, and the id of the volume
   std::uint32_t volume_state = 0;          // and CLUSTER_SHARED_VOLUME_STATE

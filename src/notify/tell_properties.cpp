@@ -51,6 +51,7 @@ std::vector<model::ListedProperty> read_common(Mirror& mirror, const Id& id, con
 bool has_own_flag(const Id& id, const ValueChange& change) {
   if (id.first == ObjectType::Cluster) return change.name == "CLUSTERNAME";
   if (id.first == ObjectType::Interface && model::same_name(change.name, model::kNoCarrierValue)) return true;
+  if (id.first == ObjectType::Interface && model::same_name(change.name, model::kConnectivityValue)) return true;
   return change.name == "CONTAINS" || change.name == "PREFERREDOWNERS" || change.name == "POSSIBLEOWNERS" ||
          change.name == "CROSSCLUSTERPROVIDERS";
 }

@@ -73,7 +73,7 @@ class Link:
         self.frames.setsockopt(SOL_PACKET, PACKET_IGNORE_OUTGOING, 1)
         self.frames.setsockopt(socket.SOL_SOCKET, SO_TIMESTAMPNS, 1)
         self.frames.setsockopt(socket.SOL_SOCKET, SO_RCVBUFFORCE, 8 << 20)
-        self.frames.bind(("eth0", ETH_P_ALL))
+        self.frames.bind(("eth1" if address.startswith("10.33.44.") else "eth0", ETH_P_ALL))
         self.icmp = socket.socket(socket.AF_INET, socket.SOCK_RAW | socket.SOCK_NONBLOCK, socket.IPPROTO_ICMP)
         self.pings = {}  # without an answer so far: the time by the number
         self.answered = {}  # the machines by the question

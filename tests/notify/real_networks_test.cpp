@@ -52,5 +52,21 @@ TEST_F(EventsOfRealNetworks, a_lost_carrier_is_a_state_and_no_property) {
   EXPECT_EQ(after_publishing({first_}), Texts{"INTERFACE_STATE | interface STATE: N1 - Ethernet in N1"});
 }
 
+TEST_F(EventsOfRealNetworks, a_partition_is_a_state_of_the_interface_and_of_its_network) {
+  using model::ProbeResult;
+  const IpAddress lost = parse_ip("10.0.0.8").value(), reached = parse_ip("10.0.0.9").value();
+  const auto put_machine = [&](const std::string& name, const model::MachineAddress& address) {
+    const store::Put alive{keys::alive(name), model::encode(Record{name, {}})};
+    const store::Put row{keys::interfaces(name), model::encode_interfaces(name, {address})};
+    EXPECT_TRUE(inner().txn({.then = {alive, row}}));
+  };
+  put_machine("N1", first_);
+  put_machine("X", {"eth0", lost, 24, true, model::ProbeResults{{first_.address, ProbeResult::Missing}}});
+  put_machine("Y", {"eth0", reached, 24, true, model::ProbeResults{}});
+  first_.probes = model::ProbeResults{{lost, ProbeResult::Missing}, {reached, ProbeResult::Answers}};
+  EXPECT_EQ(after_publishing({first_}), (Texts{"INTERFACE_STATE | interface STATE: N1 - Ethernet in N1",
+                                               "NETWORK_STATE | network STATE: Cluster Network 1"}));
+}
+
 }  // namespace
 }  // namespace clus::notify::test

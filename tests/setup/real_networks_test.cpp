@@ -107,6 +107,29 @@ TEST_F(RealNetworks, an_interface_without_carrier_has_failed_and_its_node_stays_
   EXPECT_EQ(state_of_interface("A - eth0"), NetworkState::Up);
 }
 
+TEST_F(RealNetworks, probes_give_interfaces_and_networks_their_states) {
+  using model::ProbeResult;
+  ASSERT_EQ(create_with({}), Error::None);
+  const auto tell = [&](const char* machine, const char* adapter, const char* own, const char* first,
+                        ProbeResult of_first, const char* second, ProbeResult of_second) {
+    model::MachineAddress address = on(adapter, own);
+    address.probes = model::ProbeResults{{parse_ip(first).value(), of_first}, {parse_ip(second).value(), of_second}};
+    publish(machine, {address});
+    follow();
+  };
+  tell("B", "eth0", "10.0.0.2", "10.0.0.1", ProbeResult::Missing, "10.0.0.3", ProbeResult::Answers);
+  EXPECT_EQ(state_of_interface("A - eth0"), NetworkState::Up) << "A has not said so itself";
+  tell("A", "eth0", "10.0.0.1", "10.0.0.2", ProbeResult::Missing, "10.0.0.3", ProbeResult::Answers);
+  EXPECT_EQ(state_of_interface("A - eth0"), model::kInterfaceUnreachable);
+  EXPECT_EQ(state_of_network("Cluster Network 1"), NetworkState::Partitioned);
+  tell("A", "eth0", "10.0.0.1", "10.0.0.2", ProbeResult::Silent, "10.0.0.3", ProbeResult::Silent);
+  EXPECT_EQ(state_of_interface("A - eth0"), model::kInterfaceFailed);
+  EXPECT_EQ(state_of_network("Cluster Network 1"), NetworkState::Up);
+  erase(model::keys::alive("B"));
+  follow();
+  EXPECT_EQ(state_of_interface("A - eth0"), NetworkState::Up) << "the word of a lost machine does not count";
+}
+
 TEST_F(RealNetworks, a_fault_of_an_interface_isolates_no_real_node) {
   ASSERT_EQ(create_with({}), Error::None);
   const faults::Fault fault{

@@ -14,6 +14,7 @@
 #include "model/state/nodes/witness.hpp"
 #include "model/state/resources/backup_mode.hpp"
 #include "model/state/resources/dll_rows.hpp"
+#include "model/state/resources/real_rows.hpp"
 #include "model/state/resources/requirements.hpp"
 #include "model/state/resources/resource_rows.hpp"
 
@@ -63,6 +64,7 @@ std::optional<Group> GroupStore::load(const std::string& group_id) {
   find_needs(group);
   find_lacks(group);
   find_subnets(group);
+  find_links(group);
   auto simulation = context_.only_looks ? simulation_in(*row) : std::nullopt;
   if (!simulation && context_.simulation) simulation = simulation_for(tx_, cluster_id_, group_id, *context_.simulation);
   if (simulation && !context_.only_looks) commanded_[group_id] = *simulation;
@@ -122,6 +124,14 @@ void GroupStore::find_subnets(Group& group) {
   if (!addresses_) addresses_.emplace(tx_, cluster_id_);
   for (Resource& each : group.resources)
     if (is_address_type(each.type)) each.off_network = addresses_->nodes_off_network(each.id);
+}
+
+void GroupStore::find_links(Group& group) {
+  for (Resource& each : group.resources) {
+    if (!is_address_type(each.type) || dispatch_.errand_of(each.id).runner != kMachineRunner) continue;
+    if (!addresses_) addresses_.emplace(tx_, cluster_id_);
+    each.without_link = addresses_->nodes_without_link(each.id);
+  }
 }
 
 // ---- writing --------------------------------------------------------------------------------------------------------

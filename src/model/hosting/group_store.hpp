@@ -34,6 +34,7 @@ class GroupStore {
  private:
   void load_resources(failover::Group& group, std::vector<std::string> ids);
   void find_needs(failover::Group& group);
+  void find_links(failover::Group& group);
   void find_subnets(failover::Group& group);
 
   bool save_row(const failover::Group& group, GroupState was);

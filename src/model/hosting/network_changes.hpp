@@ -11,7 +11,7 @@ class Hosting;
 // Belongs in the transaction that has changed the faults or the role. state/nodes/isolation.hpp has the rules.
 void networks_are_changed(Transaction& tx, Context context, const std::string& cluster_id);
 
-// The same for nodes that have gained or lost an interface.
+// The same for nodes that have gained or lost an interface, or its link.
 void interfaces_are_changed(Transaction& tx, Context context, const std::string& cluster_id);
 
 // The same for nodes that have come or gone, which can leave an interface without a route.

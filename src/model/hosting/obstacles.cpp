@@ -6,6 +6,7 @@
 
 #include "base/cause.hpp"
 #include "failover/candidates.hpp"
+#include "failover/links.hpp"
 #include "failover/needs.hpp"
 #include "failover/running.hpp"
 #include "failover/subnets.hpp"
@@ -20,6 +21,7 @@ std::string what_follows_failure(const failover::Resource& resource, const failo
   if (resource.is_stuck) return "Take it offline to terminate it again.";
   if (failover::stays_failed(resource)) return "It has been terminated. Take it offline again to clear the failure.";
   if (restarts_soon(resource, world.now_ms)) return "It will be restarted.";
+  if (failover::awaits_link(resource)) return "It starts again when a node has a link to its network.";
   const std::string remedy = " Bring it online when the cause is removed.";
   if (resource.action == failover::RestartAction::None) return "Its RestartAction allows no restart." + remedy;
   if (resource.due_ms == 0) return "No restart is left." + remedy;
@@ -47,6 +49,8 @@ NodeObjection objection_of_node(const failover::Group& group, const failover::Wo
       return {node.name + " is no possible owner of resource " + in_quotes(each.name) + ".", "add a possible owner"};
   if (!node.up) return {node.name + " is down.", "start a node that is down"};
   if (node.paused) return {node.name + " is paused.", "resume a paused node"};
+  if (failover::is_worse_linked(group, world, node.number))
+    return {node.name + " has no working interface on the network of an address.", "repair the link"};
   if (failover::is_allowed(group, world, node.number)) return {};
   return {"An affinity rule or an anti-affinity class keeps it from " + node.name + ".",
           "move the other groups or change the rule"};

@@ -35,7 +35,8 @@ void Session::start() {
   transport_->shake_hands([self = shared_from_this()](error_code error, std::size_t) {
     if (self->state_ == State::Closed) return;
     if (!error) return self->welcome();
-    log::info("A connection from " + self->peer_.origin + " is refused: " + error.message());
+    if (error != asio::error::connection_reset)  // so ends a probe of another daemon
+      log::info("A connection from " + self->peer_.origin + " is refused: " + error.message());
     self->transport_->finish_writing();
     self->drain();
   });

@@ -9,8 +9,8 @@
 #include "node/daemon/election.hpp"
 #include "node/daemon/front.hpp"
 #include "node/daemon/intake.hpp"
-#include "node/daemon/interface_row.hpp"
 #include "node/daemon/lookout.hpp"
+#include "node/daemon/network_watch.hpp"
 #include "node/daemon/timekeeping.hpp"
 #include "node/daemon/upkeep.hpp"
 #include "node/daemon/voter_watch.hpp"
@@ -57,9 +57,8 @@ class Parts final : public Daemon {
         exporter_(files, settings.self.name, service_.copy(), time_.clock()),
         front_(files, settings, keys, identity_, service_, routes()) {
     alive_key_.emplace(settings.self, members_, *origin_.store);
-    interface_rounds_.emplace(1s, [this, machine = settings.self.name] {
-      if (replica_->wait(0, 0)) publish_interfaces(machine, service_.copy(), *origin_.store);
-    });
+    network_watch_.emplace(NetworkWatch::Inputs{settings, service_.copy(), *origin_.store,
+                                                [this] { return static_cast<bool>(replica_->wait(0, 0)); }});
     election_.emplace(files, settings.self.name, members_, service_.copy(), time_.clock());
     voter_watch_.emplace(tls_, survey_, service_.copy(), *origin_.store);
     closing_.emplace(pulses_, service_.copy(), *rebased_);
@@ -108,7 +107,7 @@ class Parts final : public Daemon {
   Exporter exporter_;
   Front front_;
   std::optional<AliveKey> alive_key_;  // last: a daemon that fails to start must not keep its node up
-  std::optional<Rounds> interface_rounds_;
+  std::optional<NetworkWatch> network_watch_;
   std::optional<Election> election_;
   std::optional<VoterWatch> voter_watch_;
   std::optional<Closing> closing_;

@@ -5,7 +5,9 @@
 #include <linux/filter.h>
 #include <linux/if.h>
 #include <linux/if_arp.h>
+#include <linux/neighbour.h>
 #include <linux/rtnetlink.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <cerrno>
@@ -119,6 +121,18 @@ void read_route(const nlmsghdr& message, std::vector<Ip>& gateways) {
   }
 }
 
+void read_neighbour(const nlmsghdr& message, std::vector<Neighbour>& neighbours) {
+  const auto header = value_of<ndmsg>(payload_of(message));
+  const Bytes attributes = after(payload_of(message), sizeof header);
+  const auto address = ip_of(attribute(attributes, NDA_DST));
+  constexpr unsigned kResolved = NUD_REACHABLE | NUD_STALE | NUD_DELAY | NUD_PROBE;
+  if (!address || !is_ip(header.ndm_family) || (header.ndm_state & (kResolved | NUD_INCOMPLETE | NUD_FAILED)) == 0)
+    return;
+  const std::int64_t ticks = value_of<nda_cacheinfo>(attribute(attributes, NDA_CACHEINFO)).ndm_confirmed;
+  const std::int64_t ago_ms = std::min<std::int64_t>(ticks * 1'000 / ::sysconf(_SC_CLK_TCK), UINT32_MAX);
+  neighbours.push_back({*address, (header.ndm_state & kResolved) != 0, static_cast<std::uint32_t>(ago_ms)});
+}
+
 }  // namespace
 
 const Link* Tables::link(int index) const {
@@ -179,6 +193,12 @@ std::set<Ip> Netlink::gateways() {
   return {all.begin(), all.end()};
 }
 
+std::vector<Neighbour> Netlink::neighbours() {
+  std::vector<Neighbour> all = dump(RTM_GETNEIGH, sizeof(ndmsg), read_neighbour);
+  std::ranges::sort(all, {}, &Neighbour::confirmed_ago_ms);
+  return all;
+}
+
 nlmsghdr* Netlink::begin(std::uint16_t type, int flags, const Assignment& floating) {
   nlmsghdr* const request = begin(type, NLM_F_ACK | flags);
   *static_cast<ifaddrmsg*>(mnl_nlmsg_put_extra_header(request, sizeof(ifaddrmsg))) = {
@@ -224,10 +244,18 @@ void Netlink::remove(const Assignment& floating) {
 
 LinkNews::LinkNews() : socket_(open_netlink(RTMGRP_LINK | RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR)) {
   // Each prolongation is told as a new address, and is to wake nobody.
-  std::array<sock_filter, 4> steps{{{BPF_LD | BPF_H | BPF_ABS, 0, 0, offsetof(nlmsghdr, nlmsg_type)},
-                                    {BPF_JMP | BPF_JEQ | BPF_K, 0, 1, htons(RTM_NEWADDR)},
-                                    {BPF_RET | BPF_K, 0, 0, 0},
-                                    {BPF_RET | BPF_K, 0, 0, UINT32_MAX}}};
+  constexpr auto kFindAttribute = static_cast<std::uint32_t>(SKF_AD_OFF + SKF_AD_NLATTR);
+  std::array<sock_filter, 11> steps{{{BPF_LD | BPF_H | BPF_ABS, 0, 0, offsetof(nlmsghdr, nlmsg_type)},
+                                     {BPF_JMP | BPF_JEQ | BPF_K, 0, 8, htons(RTM_NEWADDR)},
+                                     {BPF_LD | BPF_IMM, 0, 0, sizeof(nlmsghdr) + sizeof(ifaddrmsg)},
+                                     {BPF_LDX | BPF_IMM, 0, 0, IFA_RT_PRIORITY},
+                                     {BPF_LD | BPF_W | BPF_ABS, 0, 0, kFindAttribute},
+                                     {BPF_JMP | BPF_JEQ | BPF_K, 4, 0, 0},
+                                     {BPF_MISC | BPF_TAX, 0, 0, 0},
+                                     {BPF_LD | BPF_W | BPF_IND, 0, 0, sizeof(nlattr)},
+                                     {BPF_JMP | BPF_JEQ | BPF_K, 0, 1, htonl(kFloatingMetric)},
+                                     {BPF_RET | BPF_K, 0, 0, 0},
+                                     {BPF_RET | BPF_K, 0, 0, UINT32_MAX}}};
   const sock_fprog filter{steps.size(), steps.data()};
   if (::setsockopt(descriptor(), SOL_SOCKET, SO_ATTACH_FILTER, &filter, sizeof filter) != 0) throw_netlink(errno);
 }

@@ -39,6 +39,13 @@ struct Assignment {
   Subnet subnet() const { return Subnet::of(address, prefix); }
 };
 
+// An entry of the table of ARP or neighbour discovery.
+struct Neighbour {
+  Ip address{};
+  bool is_resolved = false;
+  std::uint32_t confirmed_ago_ms = 0;
+};
+
 struct Tables {
   std::vector<Link> links{};
   std::vector<Assignment> assignments{};
@@ -56,6 +63,7 @@ class Netlink {
   Tables tables();
   std::vector<Assignment> assignments();
   std::set<Ip> gateways();
+  std::vector<Neighbour> neighbours();  // the last confirmed first; without permanent ones
 
   // All three are for floating addresses. The kernel lets prolong() add one that is missing.
   void add(const Assignment& floating, std::uint32_t lifetime_s);
@@ -78,7 +86,7 @@ class Netlink {
   std::uint32_t sequence_ = 0;
 };
 
-// Hears when a link changes or loses an address.
+// Hears when a link changes, loses an address, or gains one that is not floating.
 class LinkNews {
  public:
   LinkNews();

@@ -55,6 +55,17 @@ TEST_F(Interfaces, SayWhenTheCarrierIsLost) {
   EXPECT_EQ(listed_interfaces(), "eth0 10.9.0.1 10.9.0.0/24 cut\neth0 fd09::1 fd09::/64 cut\n");
 }
 
+TEST_F(Interfaces, AreNewsWhenTheyGainAnAddressThatIsNotFloating) {
+  network::LinkNews news;
+  const auto has_news = [&] { return news.take([](int link) { return link == 7; }); };
+  network::Netlink().add({.link = 7, .address = ip("10.9.0.50"), .prefix = 24}, 100);
+  EXPECT_FALSE(has_news());
+  here("address add 10.7.0.9/16 dev eth0");
+  EXPECT_TRUE(has_news());
+  here("address add 10.6.0.9/16 dev eth0 metric 100");
+  EXPECT_TRUE(has_news());
+}
+
 TEST_F(Interfaces, AreAllReadWhenTheyFillSeveralAnswers) {
   std::string commands;
   for (int at = 0; at < 600; ++at)

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "failover/links.hpp"
 #include "model/keys.hpp"
 #include "model/state/addresses/address_resources.hpp"
 #include "model/state/groups/backlog.hpp"
@@ -43,13 +44,24 @@ class MachineRunner final : public Runner {
     if (!shift_of(tx_, job.node.name)) return {job.now_ms, report_without_runner(job.resource, job.node.name)};
     if (job.resource.order.task != failover::Task::Start) return {};
     Objection objection = objection_to_address(job.resource);
+    if (objection.status == Error::None) objection = objection_to_link(job);
     if (objection.status == Error::None) return {};
     return {job.now_ms, failover::Report{job.resource.order.number, objection.status, std::move(objection.why)}};
   }
 
-  Pledge watch(const Job&, const Pledge& pledge) override { return pledge; }
+  Pledge watch(const Job& job, const Pledge& pledge) override {
+    Objection objection = pledge.report ? Objection{} : objection_to_link(job);
+    if (objection.status == Error::None) return pledge;
+    return {job.now_ms, failover::Report{job.resource.order.number, objection.status, std::move(objection.why)}};
+  }
 
  private:
+  // The machine cannot see by itself that its port drops everything.
+  Objection objection_to_link(const Job& job) {
+    if (!failover::lacks_link(job.resource, job.node.number)) return {};
+    return addresses_.failed_link(job.resource.id, job.node.number);
+  }
+
   // An address that another resource has online fails, and does not wait for its lock. One that names no network is left
   // to the machine, which knows its subnets.
   Objection objection_to_address(const failover::Resource& resource) {

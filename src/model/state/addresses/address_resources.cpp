@@ -7,6 +7,7 @@
 #include "base/contains.hpp"
 #include "failover/subnets.hpp"
 #include "model/keys.hpp"
+#include "model/state/nodes/network_states.hpp"
 #include "model/state/objects/common_properties.hpp"
 #include "model/state/objects/objects.hpp"
 
@@ -189,6 +190,28 @@ Objection AddressResources::other_subnet(const std::string& resource_id, std::ui
   if (!network || !contains(members_.nodes_outside(network->id), node)) return {};
   return {failover::kNetworkNotAvailable, "Node " + node_name + " has no interface on its network \"" + network->name +
                                               "\". Move the group to a node that has one."};
+}
+
+std::optional<std::vector<std::uint32_t>> AddressResources::nodes_without_link(const std::string& resource_id) {
+  const Network* const network =
+      network_of(tx_.read(keys::reg_parameters(cluster_id_, resource_id)).value_or(Record{}));
+  if (!network) return std::nullopt;
+  std::vector<std::uint32_t> nodes = members_.nodes_outside(network->id);
+  for (const auto& failed : members_.failed_on(network->id)) nodes.push_back(failed.first);
+  return nodes;
+}
+
+Objection AddressResources::failed_link(const std::string& resource_id, std::uint32_t node) {
+  const Network* const network =
+      network_of(tx_.read(keys::reg_parameters(cluster_id_, resource_id)).value_or(Record{}));
+  if (!network) return {};
+  const auto all = members_.failed_on(network->id);
+  const auto failed = all.find(node);
+  if (failed == all.end()) return {};
+  const char* const why = connectivity_in(failed->second) == Connectivity::CutOff
+                              ? " reaches nobody on its network, while other machines do. Check its port and VLAN."
+                              : " is down or has no carrier. Set it up, and check its cable.";
+  return {failover::kNetworkNotAvailable, "Interface \"" + failed->second.text("Name") + "\"" + why};
 }
 
 Error AddressResources::objection_to_change(const Record& resource, const Record& before, const Record& after) {

@@ -42,6 +42,12 @@ class AddressResources {
   // Why an address resource does not work on one of those nodes: ERROR_NETWORK_NOT_AVAILABLE.
   Objection other_subnet(const std::string& resource_id, std::uint32_t node, const std::string& node_name);
 
+  // Returns the nodes of a real cluster that have no working interface on that network. Nothing: it names no network.
+  std::optional<std::vector<std::uint32_t>> nodes_without_link(const std::string& resource_id);
+
+  // Why a real address does not work on a node whose interface has failed: ERROR_NETWORK_NOT_AVAILABLE.
+  Objection failed_link(const std::string& resource_id, std::uint32_t node);
+
   // Why new private properties of a resource are refused, as far as they are wrong whatever is set later. The same errors.
   Error objection_to_change(const Record& resource, const Record& before, const Record& after);
 

@@ -5,6 +5,7 @@
 
 #include "model/keys.hpp"
 #include "model/state/nodes/interfaces.hpp"
+#include "model/state/nodes/network_states.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/shifts.hpp"
 
@@ -29,6 +30,22 @@ std::vector<std::uint32_t> NetworkMembers::nodes_outside(const std::string& netw
   for (const auto& [node, its_networks] : *networks_)
     if (!its_networks.contains(network_id)) nodes.push_back(node);
   return nodes;
+}
+
+std::map<std::uint32_t, Record> NetworkMembers::failed_on(const std::string& network_id) {
+  if (!interfaces_) interfaces_ = tx_.list(keys::reg_objects(cluster_id_, ObjectKind::Interface));
+  std::map<std::uint32_t, Record> failed;
+  std::set<std::uint32_t> working;
+  for (const auto& [key, record] : *interfaces_) {
+    if (record.text("Network") != network_id) continue;
+    const auto node = static_cast<std::uint32_t>(std::strtoul(record.text("Node").c_str(), nullptr, 10));
+    if (has_carrier(record))
+      working.insert(node);
+    else
+      failed.emplace(node, record);
+  }
+  for (const std::uint32_t node : working) failed.erase(node);
+  return failed;
 }
 
 bool NetworkMembers::is_known_on_all(const std::string& node_name) {

@@ -20,6 +20,9 @@ class NetworkMembers {
   // interfaces, so its node is not among them.
   std::vector<std::uint32_t> nodes_outside(const std::string& network_id);
 
+  // Returns the nodes of a real cluster whose interfaces on the network have all failed, each with one of these.
+  std::map<std::uint32_t, Record> failed_on(const std::string& network_id);
+
   // Returns true if a few rows show that the node is on every network.
   bool is_known_on_all(const std::string& node_name);
 
@@ -30,6 +33,7 @@ class NetworkMembers {
   Transaction& tx_;
   const std::string cluster_id_;
   std::optional<Networks> networks_;
+  std::optional<Rows> interfaces_;
   std::map<std::string, bool> is_on_all_;  // by the names of nodes
 };
 

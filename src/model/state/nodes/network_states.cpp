@@ -61,13 +61,16 @@ std::set<std::string> NetworkFaults::without_route(const std::vector<Attachment>
 NetworkState NetworkFaults::interface_state(const Attachment& attachment, bool node_is_up) const {
   if (!node_is_up) return NetworkState::Unavailable;
   if (!attachment.has_carrier || !attachment.has_route) return kInterfaceFailed;
+  if (attachment.connectivity == Connectivity::Partial || attachment.connectivity == Connectivity::Alone)
+    return kInterfaceUnreachable;
   const faults::Fault* const fault = of(attachment);
   if (!fault) return NetworkState::Up;
   return fault->kind == faults::Kind::Interface ? kInterfaceFailed : kInterfaceUnreachable;
 }
 
 // An interface is Up while it reaches all that have not failed, so a failed one does not partition the network.
-NetworkState network_state(const std::vector<NetworkState>& interfaces) {
+NetworkState network_state(const std::vector<NetworkState>& interfaces, bool is_in_parts) {
+  if (is_in_parts) return NetworkState::Partitioned;
   const bool any_unreachable = contains(interfaces, kInterfaceUnreachable);
   if (contains(interfaces, NetworkState::Up)) return any_unreachable ? NetworkState::Partitioned : NetworkState::Up;
   return any_unreachable || contains(interfaces, kInterfaceFailed) ? NetworkState::Down : NetworkState::Unavailable;

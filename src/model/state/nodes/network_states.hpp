@@ -15,17 +15,30 @@ namespace clus::model {
 // Interfaces share the numbers of Unavailable and Up with networks, and have other names for the two between.
 inline constexpr NetworkState kInterfaceFailed{1}, kInterfaceUnreachable{2};
 
+// What probes show of an interface of a real cluster: see connectivity.hpp. The numbers are stored.
+enum class Connectivity : std::uint32_t {
+  Whole = 0,
+  Partial = 1,  // it reaches some machines, and not others
+  Alone = 2,    // it reaches no machine, and nothing shows whose fault that is
+  CutOff = 3,   // the fault is its own
+};
+
 // An interface, as faults name it.
 struct Attachment {
   std::string_view interface_id, network_id, node_name;
   bool has_carrier = true;
   bool has_route = true;  // see NetworkFaults::without_route()
+  Connectivity connectivity = Connectivity::Whole;
 };
 
-// The key of an interface of a real cluster has this value while its adapter has no carrier.
+// The key of an interface of a real cluster has this value while its adapter has no carrier, or is cut off.
 inline constexpr char kNoCarrierValue[] = "NoCarrier";
 inline bool has_carrier(const Record& interface) { return interface.number(kNoCarrierValue) == 0; }
 void set_carrier(Record& interface, bool has_it);
+
+// Released libraries do not know this value, so it only explains a failure.
+inline constexpr char kConnectivityValue[] = "Connectivity";
+inline Connectivity connectivity_in(const Record& key) { return Connectivity{key.number(kConnectivityValue)}; }
 
 bool is_of_networks(const faults::Fault& fault);
 
@@ -53,7 +66,7 @@ class NetworkFaults {
   std::vector<faults::Fault> faults_;
 };
 
-// Returns the state of a network whose interfaces have these.
-NetworkState network_state(const std::vector<NetworkState>& interfaces);
+// Returns the state of a network whose interfaces have these. `is_in_parts`: an unreachable one reaches some others.
+NetworkState network_state(const std::vector<NetworkState>& interfaces, bool is_in_parts = false);
 
 }  // namespace clus::model

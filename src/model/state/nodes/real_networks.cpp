@@ -10,6 +10,7 @@
 #include "model/keys.hpp"
 #include "model/state/addresses/address_resources.hpp"
 #include "model/state/faults/stored_faults.hpp"
+#include "model/state/nodes/connectivity.hpp"
 #include "model/state/nodes/machine_interfaces.hpp"
 #include "model/state/nodes/network_states.hpp"
 #include "model/state/nodes/shifts.hpp"
@@ -26,16 +27,22 @@ struct RealInterface {
   Subnet subnet;
   std::vector<std::string> addresses{};
   bool has_carrier = true;
+  Connectivity connectivity = Connectivity::Whole;
 };
 
 // Those of IPv4 come first, so that they get the plain names.
-std::vector<RealInterface> by_adapter_and_subnet(const NodeRow& node, const std::vector<MachineAddress>& published) {
+std::vector<RealInterface> by_adapter_and_subnet(const NodeRow& node, const std::vector<MachineAddress>& published,
+                                                 const std::vector<ProbingAddress>& site) {
+  const bool is_alive = std::ranges::any_of(site, [&](const auto& each) { return same_name(each.machine, node.name); });
   std::vector<RealInterface> all;
   for (const MachineAddress& each : published) {
     const Subnet subnet{network_of(each.address, each.prefix), each.prefix};
     auto same = std::ranges::find_if(
         all, [&](const RealInterface& known) { return known.adapter == each.adapter && known.subnet == subnet; });
-    if (same == all.end()) same = all.insert(same, {&node, each.adapter, subnet, {}, each.has_carrier});
+    if (same == all.end()) {
+      same = all.insert(same, {&node, each.adapter, subnet, {}, each.has_carrier});
+      if (is_alive) same->connectivity = connectivity_of(each, site);
+    }
     same->addresses.push_back(ip_text(each.address));
   }
   std::stable_partition(all.begin(), all.end(), [](const RealInterface& each) { return !each.subnet.network.v6; });
@@ -44,16 +51,27 @@ std::vector<RealInterface> by_adapter_and_subnet(const NodeRow& node, const std:
 
 Record with_facts(Record key, const RealInterface& real) {
   set_addresses_of_interface(key, real.addresses);
-  set_carrier(key, real.has_carrier);
+  set_carrier(key, real.has_carrier && real.connectivity != Connectivity::CutOff);
+  if (real.connectivity == Connectivity::Whole)
+    key.remove(kConnectivityValue);
+  else
+    key.set_number(kConnectivityValue, static_cast<std::uint32_t>(real.connectivity));
   return key;
+}
+
+const char* trouble_in_words(const Record& interface) {
+  const Connectivity connectivity = connectivity_in(interface);
+  if (connectivity == Connectivity::CutOff) return ", and is cut off from its network.";
+  if (connectivity == Connectivity::Alone) return ", and reaches no other machine.";
+  if (connectivity == Connectivity::Partial) return ", and does not reach all other machines.";
+  return has_carrier(interface) ? "." : ", and no carrier.";
 }
 
 std::string facts_in_words(const Record& interface) {
   std::string addresses;
   for (const char* list : {"IPv4Addresses", "IPv6Addresses"})
     for (const std::string& each : interface.list(list)) addresses += (addresses.empty() ? "" : ", ") + each;
-  return "Interface \"" + interface.text("Name") + "\" has " + addresses +
-         (has_carrier(interface) ? "." : ", and no carrier.");
+  return "Interface \"" + interface.text("Name") + "\" has " + addresses + trouble_in_words(interface);
 }
 
 // What differs between some nodes of a cluster and their machines. Making it only reads.
@@ -61,9 +79,7 @@ class NetworkDifferences {
  public:
   NetworkDifferences(Transaction& tx, const std::string& cluster_id, std::vector<NodeRow> nodes)
       : tx_(tx), cluster_id_(cluster_id), nodes_(std::move(nodes)) {
-    std::vector<std::string> rows;
-    for (const NodeRow& node : nodes_) rows.push_back(keys::interfaces(node.name));
-    tx.foresee(rows);
+    site_ = probing_addresses(tx);
     for (auto& [key, network] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Network))) {
       network_names_.insert(fold_case(network.text("Name")));
       if (const auto subnet = subnet_of(network)) networks_.emplace(*subnet, std::move(network));
@@ -81,6 +97,7 @@ class NetworkDifferences {
   }
 
   bool empty() const { return new_addresses_.empty() && deserted_.empty(); }
+  bool concerns_addresses() const { return has_come_or_gone() || has_failed_or_returned_; }
   bool has_come_or_gone() const { return !gone_.empty() || !come_.empty(); }
 
   // Returns what it has done, in sentences.
@@ -102,7 +119,7 @@ class NetworkDifferences {
     const auto published = interfaces_of_machine(tx_, node.name);
     if (!published) return;
     const std::size_t before = come_.size() + changed_.size();
-    for (RealInterface& real : by_adapter_and_subnet(node, *published)) {
+    for (RealInterface& real : by_adapter_and_subnet(node, *published, site_)) {
       const auto network = networks_.find(real.subnet);
       const std::string network_id = network == networks_.end() ? std::string() : network->second.name;
       const auto same = std::ranges::find_if(stored, [&](const Record& each) {
@@ -113,7 +130,9 @@ class NetworkDifferences {
         come_.push_back(std::move(real));
         continue;
       }
-      if (Record now = with_facts(*same, real); now != *same) changed_.push_back(std::move(now));
+      Record now = with_facts(*same, real);
+      if (has_carrier(now) != has_carrier(*same)) has_failed_or_returned_ = true;
+      if (now != *same) changed_.push_back(std::move(now));
       stored.erase(same);
     }
     if (stored.empty() && come_.size() + changed_.size() == before) return;
@@ -172,6 +191,7 @@ class NetworkDifferences {
   Transaction& tx_;
   const std::string& cluster_id_;
   const std::vector<NodeRow> nodes_;
+  std::vector<ProbingAddress> site_;
   std::map<Subnet, Record> networks_;
   std::map<std::string, int> uses_;                        // of networks by interfaces, as they are going to be
   std::set<std::string> network_names_, interface_names_;  // folded
@@ -180,6 +200,7 @@ class NetworkDifferences {
   std::vector<Record> changed_, gone_;                             // interfaces
   std::vector<Record> deserted_;                                   // networks
   std::map<std::string, std::vector<std::string>> new_addresses_;  // of each node for which anything differs
+  bool has_failed_or_returned_ = false;
   std::vector<std::string> told_;
 };
 
@@ -210,7 +231,7 @@ Status follow_interfaces(Context context, const std::string& cluster_id,
       if (!applies || !differs) return {};
       for (const std::string& sentence : differences.apply(context))
         tx.log_when_done(cluster->text(value::kName) + ": " + sentence);
-      if (then && differences.has_come_or_gone()) then(tx);
+      if (then && differences.concerns_addresses()) then(tx);
       return {};
     };
   };

@@ -17,7 +17,7 @@ void add_real_interfaces(Transaction& tx, Context context, const std::string& cl
 
 // Makes networks and interfaces what the machines have published. While nothing differs it only reads, and asks no other
 // machine. It does nothing to a cluster that is not real, or not complete. `then` runs in the same transaction if an
-// interface has come or gone.
+// interface has come, gone, failed or returned.
 Status follow_interfaces(Context context, const std::string& cluster_id,
                          const std::function<void(Transaction&)>& then = {});
 

@@ -8,6 +8,7 @@
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/nodes/links.hpp"
 #include "model/state/nodes/network_states.hpp"
+#include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/object_pages.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
@@ -31,7 +32,7 @@ NetworkState state_of_interface(Transaction& tx, const std::string& cluster_id, 
   const bool is_up = row && row->number(value::kState, 1) == static_cast<std::uint32_t>(NodeState::Up);
   const auto node = down.empty() ? std::nullopt : tx.read(keys::reg_object(cluster_id, ObjectKind::Node, interface.text("Node")));
   return down.interface_state({interface.name, interface.text("Network"), node ? node->text("NodeName") : "", has_carrier(interface),
-                               !links.without_route().contains(interface.name)}, is_up);
+                               !links.without_route().contains(interface.name), connectivity_in(interface)}, is_up);
 }
 
 // Gives `read` the key of a network or an interface. The row that tells of faults comes with the same request.
@@ -110,12 +111,16 @@ Result<NetworkState> network_status(Context context, const std::string& cluster_
   const auto read = [&](Transaction& tx, const Record& network, const NetworkFaults& down) {
     const Links links(tx, cluster_id);
     std::vector<NetworkState> states;
+    const bool is_simulated = !is_real(tx, cluster_id);
+    bool is_in_parts = false;
     read_objects_until(tx, cluster_id, ObjectKind::Interface, [&](const Record& interface) {
       if (interface.text("Network") != network.name) return false;
       states.push_back(state_of_interface(tx, cluster_id, interface, down, links));
-      return down.empty() && states.back() == NetworkState::Up;      // the others cannot change the answer
+      if (states.back() == kInterfaceUnreachable && connectivity_in(interface) == Connectivity::Partial)
+        is_in_parts = true;
+      return is_simulated && down.empty() && states.back() == NetworkState::Up;      // the others cannot change the answer
     });
-    return network_state(states);
+    return network_state(states, is_in_parts);
   };
   return look_with_faults(context, cluster_id, keys::reg_object(cluster_id, ObjectKind::Network, network_id), refusal::kNetworkGone, read);
 }

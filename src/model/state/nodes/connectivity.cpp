@@ -1,0 +1,63 @@
+#include "model/state/nodes/connectivity.hpp"
+
+#include <algorithm>
+
+#include "model/keys.hpp"
+
+namespace clus::model {
+namespace {
+
+std::optional<ProbeResult> result_for(const MachineAddress& from, const IpAddress& target) {
+  if (!from.probes) return std::nullopt;
+  const auto found = from.probes->find(target);
+  return found == from.probes->end() ? std::nullopt : std::optional(found->second);
+}
+
+bool has_lost(const MachineAddress& from, const IpAddress& target) {
+  const auto result = result_for(from, target);
+  return result && !is_reached(*result);
+}
+
+bool is_cut_off(const MachineAddress& own, const std::vector<ProbingAddress>& site) {
+  if (!own.probes || std::ranges::any_of(*own.probes, [](const auto& each) { return is_reached(each.second); }))
+    return false;
+  const auto decides = [&](const auto& third) { return is_reached(third.second) && has_lost(own, third.first); };
+  return std::ranges::any_of(site, [&](const ProbingAddress& other) {
+    return other.own.probes && result_for(other.own, own.address) == ProbeResult::Missing &&
+           std::ranges::any_of(*other.own.probes, decides);
+  });
+}
+
+// Two addresses that have never been in contact may be on separate links, such as the bridges of containers.
+bool are_parted(const MachineAddress& one, const MachineAddress& other) {
+  const bool have_met =
+      result_for(one, other.address) != ProbeResult::Absent || result_for(other, one.address) != ProbeResult::Absent;
+  return has_lost(one, other.address) && has_lost(other, one.address) && have_met;
+}
+
+}  // namespace
+
+Connectivity connectivity_of(const MachineAddress& own, const std::vector<ProbingAddress>& site) {
+  if (is_cut_off(own, site)) return Connectivity::CutOff;
+  const auto is_parted = [&](const ProbingAddress& other) {
+    return are_parted(own, other.own) && !is_cut_off(other.own, site);
+  };
+  if (std::ranges::none_of(site, is_parted)) return Connectivity::Whole;
+  const bool reaches_some = std::ranges::any_of(site, [&](const ProbingAddress& other) {
+    const auto result = result_for(own, other.own.address);
+    return result && is_reached(*result);
+  });
+  return reaches_some ? Connectivity::Partial : Connectivity::Alone;
+}
+
+std::vector<ProbingAddress> probing_addresses(Transaction& tx) {
+  std::vector<ProbingAddress> all;
+  for (const auto& [key, row] : tx.list(std::string(keys::kInterfaces))) {
+    if (!tx.exists(keys::alive(row.name))) continue;
+    for (MachineAddress& each : decode_interfaces(row).value_or(std::vector<MachineAddress>()))
+      if (each.probes) all.push_back({row.name, std::move(each)});
+  }
+  return all;
+}
+
+}  // namespace clus::model

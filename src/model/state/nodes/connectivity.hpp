@@ -1,0 +1,25 @@
+#pragma once
+// Concludes from the probes of all machines which interfaces reach their network. Pure.
+//
+// No machine can fail the interface of another. An interface is cut off only if its own machine reaches nobody through
+// it, and a second machine misses it while reaching a third address that the first has tried, too.
+#include <string>
+#include <vector>
+
+#include "model/state/nodes/machine_interfaces.hpp"
+#include "model/state/nodes/network_states.hpp"
+
+namespace clus::model {
+
+// An address of a machine whose daemon is alive.
+struct ProbingAddress {
+  std::string machine;
+  MachineAddress own;
+};
+
+Connectivity connectivity_of(const MachineAddress& own, const std::vector<ProbingAddress>& site);
+
+// Returns those of all machines, also of the ones that are no nodes.
+std::vector<ProbingAddress> probing_addresses(Transaction& tx);
+
+}  // namespace clus::model

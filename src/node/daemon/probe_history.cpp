@@ -1,0 +1,118 @@
+#include "node/daemon/probe_history.hpp"
+
+#include <algorithm>
+
+namespace clus::node {
+namespace {
+
+using model::ProbeResult;
+
+constexpr unsigned kNeighbourRounds = 4;   // a neighbour is asked only once the machines are silent
+constexpr unsigned kUnresolvedRounds = 6;  // the kernel asks once per second
+constexpr unsigned kLoneRounds = 4;        // more than a network needs to fail or return for all
+
+}  // namespace
+
+ProbeHistory::ProbeHistory(const model::ProbeResults& published) {
+  for (const auto& [address, result] : published)
+    targets_[address] = {.has_met = result != ProbeResult::Absent,
+                         .used_to_answer = result == ProbeResult::Answers,
+                         .lone_misses = result == ProbeResult::Missing ? kLoneRounds : 0,
+                         .result = result};
+}
+
+void ProbeHistory::aim(const std::set<IpAddress>& machines, const std::set<IpAddress>& neighbours) {
+  std::erase_if(targets_,
+                [&](const auto& each) { return !machines.contains(each.first) && !neighbours.contains(each.first); });
+  for (const IpAddress& each : neighbours) targets_[each].is_machine = false;
+  for (const IpAddress& each : machines) targets_[each].is_machine = true;
+}
+
+void ProbeHistory::Target::hear(const Echo& echo) {
+  if (echo.has_answered) {
+    *this = {.is_machine = is_machine, .has_met = true, .used_to_answer = true, .result = ProbeResult::Answers};
+    return;
+  }
+  ++misses;
+  if (echo.arp != Echo::Arp::Unknown) unresolved = echo.arp == Echo::Arp::Unresolved ? unresolved + 1 : 0;
+  if (unresolved != 0) is_confirmed = false;
+  // An earlier confirmation may be from before the fault.
+  if (echo.arp == Echo::Arp::Confirmed && (misses > 2 || !used_to_answer)) is_confirmed = true;
+  if (misses < (is_machine ? kSilentRounds : kNeighbourRounds)) return;
+  if (is_confirmed) {
+    result = ProbeResult::Filtered;
+    has_met = true;
+    used_to_answer = false;
+    lone_misses = 0;
+  } else if (!is_lost() && (used_to_answer || !is_machine || unresolved >= kUnresolvedRounds)) {
+    result = ProbeResult::Silent;
+  }
+}
+
+void ProbeHistory::Target::restart() {
+  *this = {.is_machine = is_machine, .has_met = has_met, .used_to_answer = used_to_answer};
+}
+
+// One that answers only by TCP is asked in every other round.
+bool ProbeHistory::Target::is_in_contact() const {
+  return result == ProbeResult::Filtered || (result == ProbeResult::Answers && misses <= 1);
+}
+
+void ProbeHistory::end_round(const std::function<Echo(const IpAddress&)>& echo_of) {
+  const bool was_alone = std::ranges::none_of(targets_, [](const auto& each) { return each.second.is_in_contact(); });
+  bool has_returned = false, machine_answers = false, neighbour_answers = false, is_confirmed_again = false;
+  for (auto& [address, target] : targets_) {
+    const Echo echo = echo_of(address);
+    const bool was_lost = target.is_lost();
+    if (target.result == ProbeResult::Filtered && echo.arp == Echo::Arp::Confirmed) is_confirmed_again = true;
+    target.hear(echo);
+    if (was_lost && !target.is_lost()) has_returned = true;
+    if (target.result == ProbeResult::Answers && target.is_in_contact())
+      (target.is_machine ? machine_answers : neighbour_answers) = true;
+  }
+  if (was_alone && has_returned)  // the others get their time to return, too
+    for (auto& [address, target] : targets_)
+      if (target.is_lost()) target.restart();
+  compare(machine_answers, neighbour_answers, is_confirmed_again);
+}
+
+// A neighbour says nothing about a machine that was never reached: it may be a container on a bridge of this machine.
+void ProbeHistory::compare(bool machine_answers, bool neighbour_answers, bool is_confirmed_again) {
+  const bool is_alone = std::ranges::none_of(targets_, [](const auto& each) { return each.second.is_in_contact(); });
+  for (auto& [address, target] : targets_) {
+    if (is_alone)
+      target.lone_misses = 0;
+    else if (is_confirmed_again && target.unresolved >= kUnresolvedRounds)
+      target.lone_misses = kLoneRounds;
+    else if (target.misses != 0 && (machine_answers || (neighbour_answers && target.has_met)))
+      target.lone_misses = std::min(target.lone_misses + 1, kLoneRounds);
+    if (!target.is_lost()) continue;
+    if (target.is_machine && target.lone_misses == kLoneRounds)
+      target.result = ProbeResult::Missing;
+    else
+      target.result = target.has_met ? ProbeResult::Silent : ProbeResult::Absent;
+  }
+}
+
+void ProbeHistory::restart() {
+  for (auto& [address, target] : targets_) target.restart();
+}
+
+model::ProbeResults ProbeHistory::results() const {
+  model::ProbeResults all;
+  for (const auto& [address, target] : targets_)
+    if (target.result) all.emplace(address, *target.result);
+  return all;
+}
+
+std::vector<IpAddress> ProbeHistory::machines_in_doubt() const {
+  std::vector<IpAddress> silent;
+  for (const auto& [address, target] : targets_) {
+    if (!target.is_machine) continue;
+    if (target.is_in_contact()) return {};
+    if (target.has_met && target.misses > 1) silent.push_back(address);
+  }
+  return silent;
+}
+
+}  // namespace clus::node

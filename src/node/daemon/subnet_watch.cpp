@@ -1,0 +1,126 @@
+#include "node/daemon/subnet_watch.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/contains.hpp"
+#include "base/log.hpp"
+
+namespace clus::node {
+namespace {
+
+constexpr std::size_t kOwnNeighbours = 4, kAllNeighbours = 8;
+constexpr unsigned kRoundsBeforeWarning = 20;
+
+}  // namespace
+
+SubnetWatch::SubnetWatch(model::MachineAddress own, std::uint16_t port, bool answers,
+                         const model::ProbeResults& published)
+    : own_(std::move(own)), port_(port), answers_(answers), history_(published) {}
+
+bool SubnetWatch::is_in_subnet(const IpAddress& address) const {
+  return address.v6 == own_.address.v6 && network_of(address, own_.prefix) == network_of(own_.address, own_.prefix);
+}
+
+void SubnetWatch::receive() {
+  if (socket_) socket_->receive();
+}
+
+void SubnetWatch::restart() {
+  history_.restart();
+  targets_.clear();
+}
+
+// An older daemon would log each TCP connection, so only ARP can show that its machine is there.
+void SubnetWatch::begin_round(const std::vector<PeerAddress>& peers, NetworkFacts& around) {
+  targets_.clear();
+  std::set<IpAddress> machines;
+  std::set<std::pair<std::string, std::string>> adapters;
+  for (const PeerAddress& peer : peers) {
+    const model::MachineAddress& its = peer.published;
+    if (its.prefix != own_.prefix || !is_in_subnet(its.address)) continue;
+    if (!adapters.emplace(peer.machine, its.adapter).second) continue;
+    machines.insert(its.address);
+    targets_[its.address] = {.port = peer.port, .takes_tcp = its.probes.has_value()};
+    if (its.probes) probers_[its.address].machine = peer.machine;
+  }
+  std::erase_if(probers_, [&](const auto& each) { return !machines.contains(each.first); });
+  choose_neighbours(peers, around);
+  for (const IpAddress& each : neighbours_) targets_.try_emplace(each, ProbeTarget{.port = port_, .takes_udp = false});
+  history_.aim(machines, neighbours_);
+
+  if (targets_.empty()) return socket_.reset();
+  if (descriptor() < 0) socket_.emplace(own_.address, answers_ ? port_ : 0);
+  if (descriptor() < 0) return restart();
+  socket_->begin_round(targets_);
+}
+
+// Both sides must ask the same host, so each also asks those that the other has asked.
+void SubnetWatch::choose_neighbours(const std::vector<PeerAddress>& peers, NetworkFacts& around) {
+  const std::vector<IpAddress> silent = history_.machines_in_doubt();
+  std::vector<IpAddress> theirs;
+  bool is_in_doubt = false;
+  for (const PeerAddress& peer : peers) {
+    const model::MachineAddress& its = peer.published;
+    if (!its.probes || !its.has_carrier || !contains(silent, its.address) || !around.is_alive(peer.machine)) continue;
+    is_in_doubt = true;
+    for (const auto& [address, result] : *its.probes)
+      theirs.insert(model::is_reached(result) ? theirs.begin() : theirs.end(), address);
+  }
+  if (!is_in_doubt) return neighbours_.clear();
+
+  std::set<IpAddress> unfit = around.local_addresses();
+  for (const PeerAddress& peer : peers) unfit.insert(peer.published.address);
+  std::erase_if(neighbours_, [&](const IpAddress& each) { return unfit.contains(each); });
+  const auto add = [&](const IpAddress& address, std::size_t most) {
+    if (neighbours_.size() < most && is_in_subnet(address) && !unfit.contains(address)) neighbours_.insert(address);
+  };
+  if (neighbours_.size() < kOwnNeighbours) {
+    for (const IpAddress& each : around.gateways()) add(each, kOwnNeighbours);
+    for (const auto& each : around.neighbours())
+      if (each.is_resolved) add(each.address, kOwnNeighbours);
+  }
+  for (const IpAddress& each : theirs) add(each, kAllNeighbours);
+}
+
+Echo::Arp SubnetWatch::arp_of(const IpAddress& target, NetworkFacts& around, std::uint32_t round_ms) const {
+  Echo::Arp best = Echo::Arp::Unknown;
+  for (const auto& each : around.neighbours()) {
+    if (static_cast<const IpAddress&>(each.address) != target) continue;
+    const Echo::Arp resolved = each.confirmed_ago_ms <= round_ms ? Echo::Arp::Confirmed : Echo::Arp::Cached;
+    best = std::max(best, each.is_resolved ? resolved : Echo::Arp::Unresolved);
+  }
+  return best;
+}
+
+void SubnetWatch::end_round(NetworkFacts& around, std::uint32_t round_ms) {
+  if (targets_.empty() || !socket_) return;
+  socket_->receive();
+  std::map<IpAddress, Echo> echoes;
+  for (const auto& [address, target] : targets_) {
+    const ProbeAnswer answer = socket_->take_answer(address);
+    warn_of_firewall(address, answer, around);
+    echoes[address] = answer == ProbeAnswer::None ? Echo{.arp = arp_of(address, around, round_ms)} : Echo{true};
+  }
+  history_.end_round([&](const IpAddress& address) { return echoes[address]; });
+  targets_.clear();
+}
+
+void SubnetWatch::warn_of_firewall(const IpAddress& target, ProbeAnswer answer, NetworkFacts& around) {
+  const auto prober = probers_.find(target);
+  if (prober == probers_.end()) return;
+  unsigned& rounds = prober->second.rounds_without_udp;
+  if (answer == ProbeAnswer::Udp) rounds = 0;
+  if (answer == ProbeAnswer::Udp || rounds == kRoundsBeforeWarning || !targets_.at(target).takes_tcp) return;
+  const model::ProbeResults all = results();
+  const auto result = all.find(target);
+  if (result == all.end() || !model::is_reached(result->second)) return;
+  rounds = around.is_alive(prober->second.machine) ? rounds + 1 : 0;
+  if (rounds != kRoundsBeforeWarning) return;
+  const bool takes_tcp = result->second == model::ProbeResult::Answers;
+  log::warning(prober->second.machine + " does not answer probes at " + ip_text(target) +
+               (takes_tcp ? ", so TCP connections are used instead" : ", so a fault there may take a minute to find") +
+               ". Open UDP and TCP port " + std::to_string(targets_.at(target).port) + " on that network.");
+}
+
+}  // namespace clus::node

@@ -1,0 +1,68 @@
+#pragma once
+// Probes one subnet from one address of this machine: the other machines always, and neighbours when those are silent.
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "node/daemon/probe_history.hpp"
+#include "node/daemon/probe_socket.hpp"
+#include "runner/network/netlink.hpp"
+
+namespace clus::node {
+
+// An address that another machine of the site has published.
+struct PeerAddress {
+  std::string machine;
+  std::uint16_t port = 0;
+  model::MachineAddress published;
+};
+
+// What a round may ask of the kernel and the site. A network that is well needs none of it.
+class NetworkFacts {
+ public:
+  virtual ~NetworkFacts() = default;
+  virtual const std::vector<runner::network::Neighbour>& neighbours() = 0;
+  virtual std::set<IpAddress> gateways() = 0;
+  virtual std::set<IpAddress> local_addresses() = 0;  // floating ones, too
+  virtual bool is_alive(const std::string& machine) = 0;
+};
+
+class SubnetWatch {
+ public:
+  // `port` is the daemon's. `answers`: the daemon listens on this address.
+  SubnetWatch(model::MachineAddress own, std::uint16_t port, bool answers, const model::ProbeResults& published);
+
+  bool is_for(const model::MachineAddress& own) const { return own.prefix == own_.prefix; }
+
+  int descriptor() const { return socket_ ? socket_->descriptor() : -1; }
+  void receive();
+
+  // `peers` has no address that this machine has, too.
+  void begin_round(const std::vector<PeerAddress>& peers, NetworkFacts& around);
+  void end_round(NetworkFacts& around, std::uint32_t round_ms);
+
+  void restart();
+  model::ProbeResults results() const { return history_.results(); }
+
+ private:
+  bool is_in_subnet(const IpAddress& address) const;
+  void choose_neighbours(const std::vector<PeerAddress>& peers, NetworkFacts& around);
+  Echo::Arp arp_of(const IpAddress& target, NetworkFacts& around, std::uint32_t round_ms) const;
+  void warn_of_firewall(const IpAddress& target, ProbeAnswer answer, NetworkFacts& around);
+
+  struct Prober {
+    std::string machine;
+    unsigned rounds_without_udp = 0;  // in which it was reached otherwise
+  };
+
+  const model::MachineAddress own_;
+  const std::uint16_t port_;
+  const bool answers_;
+  ProbeHistory history_;
+  std::optional<ProbeSocket> socket_;  // while there are targets
+  ProbeTargets targets_;               // of the round that runs
+  std::set<IpAddress> neighbours_;
+  std::map<IpAddress, Prober> probers_;  // the targets that should answer by UDP
+};
+
+}  // namespace clus::node

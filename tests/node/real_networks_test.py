@@ -1,0 +1,138 @@
+"""Links that are lost, ports that go deaf and firewalls, on a network of the clients that etcd does not use."""
+import shutil
+import time
+import unittest
+
+import machines
+from machines import soon
+from real_cluster import CORE, CORE_ADDRESS, CREATE, RealCluster
+
+FRONT = "10.33.44.200"
+QUIET_S = 8  # twice the silence after which a port counts as deaf
+
+
+class ClientNetwork(RealCluster):
+    ALLOWED = f"--addresses {FRONT} --names c1"
+    PORT = ""
+    PLUGGED = RealCluster.NODES
+
+    @classmethod
+    def watch(cls, address, port=""):
+        cls.plug(*cls.PLUGGED, "n4")
+        return super().watch(FRONT)
+
+    @classmethod
+    def prepare(cls):
+        cls.on("n1", f"{CREATE} --ip {FRONT}/24")
+        cls.ctl(f"group set '{CORE}' FailoverThreshold=0")
+        cls.ctl(f"resource set '{CORE_ADDRESS}' RestartThreshold=0")
+
+    def setUp(self):
+        self.mend()
+        self.for_all("plug")
+        self.for_all("heal")
+        soon(self.is_at_rest)
+        self.await_interfaces(*["Up"] * len(self.PLUGGED))
+        self.move(CORE, "n1")
+        self.await_service("n1")
+        type(self).began, self.known_doubles = time.monotonic(), 0
+
+    def for_all(self, command, *arguments):
+        for machine in self.PLUGGED:
+            self.machines(command, machine, *arguments)
+
+    def await_interfaces(self, *states):
+        names = [f"{machine} - eth1" for machine in self.PLUGGED]
+        soon(lambda: tuple(map(self.states("interface").get, names)) == states)
+
+    def await_service(self, owners):
+        soon(lambda: self.states("group", "owner").get(CORE) in [f"Online {each}" for each in owners.split()])
+        self.client.await_owner(lambda owner: owner in owners.split())
+
+    def network_state(self):
+        return self.states("network")[self.network("10.33.44.0")]
+
+    def expect_no_change(self, seconds=QUIET_S):
+        before = self.shown("resource", CORE_ADDRESS)
+        time.sleep(seconds)
+        self.assertEqual(self.shown("resource", CORE_ADDRESS), before)
+        self.await_service("n1")
+
+
+class ThreeNodes(ClientNetwork):
+    def drop(self, rule, machines):
+        if not shutil.which("nft", path="/usr/sbin:/sbin"):
+            raise unittest.SkipTest("it takes nft")
+        for machine in machines:
+            chain = "chain in { type filter hook input priority 0; %s drop; }" % rule
+            self.on(machine, "nft 'table inet test { %s; }'" % chain)
+            self.addCleanup(self.on, machine, "nft delete table inet test")
+
+    def await_log(self, machine, text):
+        soon(lambda: text in self.file(machine, "/var/log/clusapi/clusnode.log").read_text())
+
+    def test_the_address_returns_with_the_first_link(self):
+        for first in ("n2", "n2", "n3"):
+            self.for_all("unlink", "eth1")
+            self.await_interfaces("Failed", "Failed", "Failed")
+            self.assertEqual(self.network_state(), "Down")
+            self.await_state(CORE_ADDRESS, "Failed n.")
+            self.machines("heal", first)
+            self.await_service(first)
+
+    def test_the_address_returns_with_its_adapter(self):
+        self.for_all("unplug")
+        self.await_interfaces(None, None, None)
+        self.await_state(CORE_ADDRESS, "Failed n.")
+        self.plug("n3")
+        self.await_service("n3")
+
+    def test_the_address_leaves_a_deaf_node_and_is_not_placed_there(self):
+        self.machines("cut", "n1", "eth1")
+        self.await_service("n2 n3")
+        self.await_interfaces("Failed", "Up", "Up")
+        self.assertEqual((self.network_state(), self.states("node")["n1"]), ("Up", "Up"))
+        self.assertIn("no working interface", self.ctl(f"group move '{CORE}' n1", 1))
+
+    def test_a_switch_that_drops_everything_moves_nothing(self):
+        self.for_all("cut", "eth1")
+        self.await_interfaces("Unreachable", "Unreachable", "Unreachable")
+        self.assertEqual(self.network_state(), "Down")
+        self.for_all("heal")
+        self.expect_no_change()
+
+    def test_a_firewall_that_drops_udp_on_the_owner_is_only_logged(self):
+        self.drop("udp dport 3343", ["n1"])
+        self.await_log("n2", "n1 does not answer probes at 10.33.44.1, so TCP")
+        self.expect_no_change()
+        self.await_interfaces("Up", "Up", "Up")
+        self.assertNotIn("is refused", self.file("n1", "/var/log/clusapi/clusnode.log").read_text())
+
+    def test_a_firewall_that_drops_all_probes_moves_nothing(self):
+        self.drop("ip saddr 10.33.44.1-10.33.44.3", self.NODES)
+        self.expect_no_change()
+        self.await_interfaces("Up", "Up", "Up")
+        self.await_service("n1")
+
+
+class TwoOnTheNetwork(ClientNetwork):
+    PLUGGED = ("n1", "n2")
+
+    def test_a_client_decides_who_is_deaf(self):
+        self.machines("cut", "n1", "eth1")
+        self.await_service("n2")
+        self.await_interfaces("Failed", "Up")
+
+    def test_the_owner_keeps_the_address_when_the_other_is_deaf_or_dead(self):
+        self.machines("cut", "n2", "eth1")
+        self.await_interfaces("Up", "Failed")
+        self.await_service("n1")
+        self.machines("heal", "n2")
+        self.await_interfaces("Up", "Up")
+        self.harm("n2", "kill")
+        self.expect_no_change()
+        self.await_interfaces("Up", "Unavailable")
+
+
+if __name__ == "__main__":
+    machines.main()
