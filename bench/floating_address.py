@@ -19,6 +19,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests/node
 import real_cluster  # type: ignore[import]  # noqa: E402
 
 ADDRESS, CORE = real_cluster.ADDRESS, real_cluster.CORE
+FRONT_ADDRESS = "10.33.44.200"  # on the second network, which only the clients and VRRP use
 NODES = ("n1", "n2", "n3")
 SHORTEST_HOLD_MS = 2500
 DUMMY = "/usr/lib/ocf/resource.d/heartbeat/Dummy"
@@ -31,7 +32,7 @@ done"""
 WITHOUT_POWERS = "setpriv --bounding-set=-sys_boot,-sys_module,-sys_time,-sys_rawio"
 
 KEEPALIVED = """vrrp_instance bench {{
-  interface eth0
+  interface {adapter}
   virtual_router_id 1
   priority {priority}
   virtual_ipaddress {{
@@ -68,8 +69,9 @@ PRIMITIVE = f"""<primitive id="address" class="ocf" provider="heartbeat" type="I
 class Holder:
     """What keeps the address on the machines. Its times are its defaults."""
 
-    def __init__(self, site: Any) -> None:
-        self.site = site
+    def __init__(self, site: Any, adapter: str = "eth0") -> None:
+        self.site, self.adapter = site, adapter
+        self.address = ADDRESS if adapter == "eth0" else FRONT_ADDRESS
 
     def begin(self) -> None:
         for machine in NODES:
@@ -83,6 +85,10 @@ class Holder:
 
     def restore(self, machine: str) -> None:
         """Returns when a machine that has lost the address could take it again."""
+        raise NotImplementedError
+
+    def await_links(self) -> None:
+        """Returns when all machines could take the address, after their links were repaired."""
         raise NotImplementedError
 
     def launch(self, machine: str, command: str) -> None:
@@ -100,13 +106,17 @@ class Keepalived(Holder):
     """The priorities differ, or both others would take the address at once. A move ends the owner's keepalived."""
 
     def boot(self, machine: str) -> None:
-        text = KEEPALIVED.format(priority=200 - 50 * int(machine[1:]), address=ADDRESS)
+        text = KEEPALIVED.format(priority=200 - 50 * int(machine[1:]), address=self.address, adapter=self.adapter)
         self.site.file(machine, "/etc/keepalived.conf").write_text(text)
         self.launch(machine, "exec keepalived --dont-fork --vrrp --log-console --no-syslog -f /etc/keepalived.conf")
 
     def begin(self) -> None:
         super().begin()
+        self.await_links()
+
+    def await_links(self) -> None:
         self.site.client.await_owner(lambda owner: owner == "n1")
+        real_cluster.soon(lambda: not any(self.address in self.site.addresses_of(each) for each in NODES[1:]))
 
     def move(self, owner: str, other: str) -> None:
         self.site.on(owner, "sh -c 'kill $(cat /run/keepalived.pid)'")
@@ -156,8 +166,15 @@ class Pacemaker(Holder):
 
 class Clusapi(Holder):
     def begin(self) -> None:
-        self.site.machines("up", *self.site.ALLOWED.split())
-        self.site.prepare()
+        self.site.machines("up", *self.site.ALLOWED.split(), "--addresses", FRONT_ADDRESS)
+        if self.address == ADDRESS:
+            self.site.prepare()
+        else:
+            self.site.on("n1", f"{real_cluster.CREATE} --ip {self.address}/24")
+
+    def await_links(self) -> None:
+        real_cluster.soon(lambda: set(self.site.states("interface").values()) == {"Up"})
+        self.site.await_rest()
 
     def move(self, owner: str, other: str) -> None:
         self.site.move(CORE, other)
@@ -196,6 +213,46 @@ def time_gaps(name: str, holder: Holder, event: str, runs: int) -> list[float]:
         holder.restore(old)
     print(f"{name}, {event}:", *("%.3f" % gap for gap in gaps), f"s; two owners in {doubles} runs", flush=True)
     return gaps
+
+
+def time_deaf_port(holder: Holder) -> float:
+    """Returns the seconds for which pings had no answer when the owner's port began to drop everything."""
+    site, began = holder.site, time.monotonic()
+    old = site.client.await_owner()
+    site.machines("cut", old, holder.adapter)
+    site.client.await_owner(lambda owner: owner != old)
+    gap = float(site.client.since(began).gap("ping"))
+    site.machines("heal", old)
+    return gap
+
+
+def time_link_return(holder: Holder) -> float:
+    """Returns the seconds from the return of the first link to the first answer, after all links were lost."""
+    site = holder.site
+    for machine in NODES:
+        site.machines("unlink", machine, holder.adapter)
+    time.sleep(5 + random.random())
+    began = time.monotonic()
+    for machine in NODES:
+        site.machines("heal", machine, holder.adapter)
+    site.client.await_owner()
+    return float(site.client.since(began).spans["ping"][0][1] - began)
+
+
+def time_link_faults(name: str, kind: type[Holder], runs: int) -> dict[tuple[str, str], list[float]]:
+    times: dict[tuple[str, str], list[float]] = {}
+    with fresh_machines() as site:
+        site.plug(*NODES, "n4")
+        type(site).client = site.watch(FRONT_ADDRESS)
+        holder = kind(site, "eth1")
+        holder.begin()
+        for event, measure in (("deaf", time_deaf_port), ("return", time_link_return)):
+            for _ in range(runs):
+                holder.await_links()
+                time.sleep(2 + random.random())
+                times.setdefault((name, event), []).append(measure(holder))
+            print(f"{name}, {event}:", *("%.3f" % each for each in times[name, event]), "s", flush=True)
+    return times
 
 
 def add_idle_resources(site: Any) -> None:
@@ -247,7 +304,9 @@ def print_figures(gaps: dict[tuple[str, str], list[float]]) -> None:
             ("a planned move", "clusapi", "keepalived", "move", "<= 0.5"),
             ("a planned move", "clusapi", "pacemaker", "move", "-"),
             ("the owner's death", "clusapi", "pacemaker", "kill", "<= 0.6"),
-            ("the same with the shortest hold time", "shortest", "keepalived", "kill", "< 1")):
+            ("the same with the shortest hold time", "shortest", "keepalived", "kill", "< 1"),
+            ("the owner's port goes deaf", "clusapi", "keepalived", "deaf", "<= 2"),
+            ("the links return", "clusapi", "keepalived", "return", "<= 1")):
         if (ours, event) in gaps and (peer, event) in gaps:
             ratio = statistics.median(gaps[ours, event]) / statistics.median(gaps[peer, event])
             print("figure", f"address: {text} / {peer}", spread(gaps[ours, event]), spread(gaps[peer, event]),
@@ -281,6 +340,8 @@ def main() -> None:
                 share = measure_idling(site, options.idle_seconds)
                 print("figure", "address: an idle machine with 50 resources / a tenth of a core", f"{share:.1%}", "10%",
                       "%.2f" % (10 * share), "< 1", sep="\t")
+        if name != "pacemaker" and options.runs:
+            gaps.update(time_link_faults(name, holders[name], options.runs))
     print_figures(gaps)
 
 
