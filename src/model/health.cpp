@@ -8,6 +8,7 @@
 #include "model/cluster/view.hpp"
 #include "model/enumerate.hpp"
 #include "model/hosting/journal.hpp"
+#include "model/hosting/maintenance.hpp"
 #include "model/hosting/prospects.hpp"
 #include "model/look.hpp"
 #include "model/state/nodes/network_states.hpp"
@@ -56,7 +57,10 @@ class RoleExaminer {
     std::optional<std::size_t> missing;
     for (std::size_t i = 0; i < group->resources.size(); ++i) {
       const failover::Resource& each = group->resources[i];
-      if (each.state == ResourceState::Online) continue;
+      if (each.state == ResourceState::Online) {
+        examine_maintenance(each);
+        continue;
+      }
       if (expected[i] && !has_working_alternative(*group, i)) {
         if (!missing || each.state == ResourceState::Failed) missing = i;
       } else if (each.is_witness) {
@@ -77,6 +81,14 @@ class RoleExaminer {
   }
 
  private:
+  // A mode that is forgotten would hide the next outage.
+  void examine_maintenance(const failover::Resource& resource) {
+    const auto row = view_.is_real ? tx_.read(keys::run_resource(view_.id, resource.id)) : std::nullopt;
+    if (row && maintenance_switches_in(*row) % 2 == 1)
+      add_warning(health_, "maintenance", resource.name,
+                  "Resource " + in_quotes(resource.name) + " is in maintenance mode, so it is not monitored.");
+  }
+
   std::string why_not_online(const failover::Group& group, std::size_t resource) {
     const failover::Resource& it = group.resources[resource];
     if (it.state == ResourceState::Failed) return why_failed(it, hosting_.world());

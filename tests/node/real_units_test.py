@@ -205,11 +205,13 @@ class Units(RealCluster, SystemdTest):
         self.assertFalse(self.can_start("n3", "kept"))
         self.assertEqual(self.health_of("kept"), ("Online", "n2", True, None))
         self.assertIn(True, [each.get("maintenance") for each in json.loads(self.ctl("resource list --json"))])
+        self.assertIn('"kept" is in maintenance mode', self.ctl("health", 1))
         process = self.unit("n2", "kept", "MainPID")
         self.ctl("resource maintenance kept --off")
         time.sleep(2)
         self.assertEqual(self.health_of("kept"), ("Online", "n2", False, None))
         self.assertEqual(self.unit("n2", "kept", "MainPID"), process)
+        self.assertNotIn("maintenance", self.ctl("health", None))
         self.on("n2", "kill -KILL " + process)
         soon(lambda: "SIGKILL" in str(self.health_of("kept")))
 
