@@ -31,7 +31,7 @@ std::filesystem::path own_control_group() {
   for (std::string line; std::getline(lines, line);) {
     if (!line.starts_with("0::")) continue;
     for (const char* mount : {"/sys/fs/cgroup", "/sys/fs/cgroup/unified"})
-      if (const std::string own = mount + line.substr(3); has_line(own + "/cgroup.procs", std::to_string(::getpid())))
+      if (std::string own = mount + line.substr(3); has_line(own + "/cgroup.procs", std::to_string(::getpid())))
         return own;
   }
   return {};
