@@ -36,7 +36,7 @@ class Deployment(SystemdTest):
             unit = pathlib.Path(f"/lib/systemd/system/{name}.service")
             if package in packages and unit.exists():
                 shutil.copy(unit, self.file(machine, "/systemd/units"))
-                self.on(machine, "sh -c 'install -d -o etcd /var/lib/etcd'", None)
+                self.on(machine, "install -d -o etcd /var/lib/etcd", None)
                 self.on(machine, f"systemctl enable --now {name}")
         self.on(machine, "systemctl daemon-reload")
 
@@ -80,14 +80,16 @@ class Deployment(SystemdTest):
         self.machines("start", owner)
         self.assertNotEqual(self.unit(owner, "nginx", "ActiveState"), "active")
         soon(lambda: "CLUSTER OK" in self.on("n3", "clusctl health --cluster C1", None))
+        self.machines("kill", "n3")
+        soon(lambda: "The witness is not online" in self.on(standby, "clusctl health", None))
+        self.assertIn("CLUSTER WARNING", self.on(standby, "clusctl health", 1))
         self.restore_on(standby)
 
     def restore_on(self, machine):
         allowlist = self.file(machine, "/etc/clusapi/resources.json")
         before = allowlist.read_text()
         self.on(machine, "clusnode backup /var/tmp/backup")
-        for other in set(MACHINES) - {machine}:
-            self.machines("kill", other)
+        self.machines("kill", "n2" if machine == "n1" else "n1")
 
         def restore(option):
             self.on(machine, "clusnode leave --force")

@@ -5,6 +5,7 @@ import subprocess
 import unittest
 import urllib.parse
 
+from agent import Agent
 from machines import PROJECT, main, soon
 from real_cluster import ADDRESS, CORE, RealCluster
 from web import CURL
@@ -33,6 +34,14 @@ class Monitoring(RealCluster):
         self.assertEqual([(each["kind"], each["object"]) for each in found], [("role", CORE)])
         self.assertIn(f'C1 CRITICAL: Role "{CORE}" is down.', self.on("n2", "clusnode status"))
         self.assertEqual(self.site("n2")["findings"][0]["kind"], "role")
+
+    def test_health_is_critical_while_a_role_waits_for_a_lock(self):
+        Agent(self, "Mount", "n2")
+        self.ctl("role online Mount n2 --wait")
+        self.harm("n2", "kill")
+        self.health("n1", 2, 'Role "Mount" is down.', "clusnode confirm-off n2")
+        self.on("n1", "clusnode confirm-off n2")
+        self.health("n1", 1, "roles_online=2;;;0;2")
 
     def test_health_warns_of_one_lost_machine_and_is_critical_without_a_majority(self):
         self.serve_on("n1")
