@@ -5,6 +5,7 @@
 
 #include "base/text.hpp"
 #include "node/cli/cli.hpp"
+#include "node/cli/help_format.hpp"
 #include "node/refusal.hpp"
 #include "node/site/fallback_addresses.hpp"
 #include "program_version.h"
@@ -51,6 +52,7 @@ int main(int argc, char** argv) {
       "clusnode");
   try {
     std::string root = "/";
+    app.formatter(std::make_shared<HelpFormat>());
     app.set_help_flag("-h,--help", "Show help (also /?)");
     app.set_version_flag("--version", std::string("clusnode ") + clus_version_text());
     app.require_subcommand(0, 1)->fallthrough();

@@ -116,7 +116,7 @@ struct Section {
 
 std::vector<Section> overview_sections() {
   return {
-      {"Basic commands", {{"show"}, {"watch"}, {"apply"}, {"export"}, {"ui"}}},
+      {"Basic commands", {{"show"}, {"health"}, {"watch"}, {"apply"}, {"export"}, {"ui"}}},
       {"Testing",
        {{"run"},
         {"explore"},
