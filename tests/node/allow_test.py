@@ -90,6 +90,75 @@ class Allow(MachinesTest):
         self.on("n1", "clusnode disallow " + entry)
         self.assertEqual(self.rules()["agents"], [])
 
+    def keep_file(self):
+        self.addCleanup(self.file("n1", FILE).write_text, self.file("n1", FILE).read_text())
+
+    def test_entries_that_differ_in_the_health_check_share_the_latest_user(self):
+        def users():
+            return [each["user"] for each in self.rules()["applications"] if each["command_line"] == "sleep 7"]
+        self.keep_file()
+        self.resource("Checked", "Generic Application", CommandLine="sleep 7", CurrentDirectory="/")
+        self.on("n1", "clusnode allow Checked --yes --user root")
+        self.change("Checked", HealthCheckUrl="tcp://localhost:1")
+        self.on("n1", "clusnode allow Checked --yes")
+        self.assertEqual(users(), ["root", "root"])
+        self.change("Checked", HealthCheckUrl="tcp://localhost:2")
+        self.on("n1", "clusnode allow Checked --yes --user daemon")
+        self.assertEqual(users(), ["daemon"] * 3)
+
+    def test_an_option_is_not_spread_over_a_role(self):
+        self.keep_file()
+        before = self.rules()
+        self.on("n1", f"clusctl role create Many --agent {DUMMY} --set state=1")
+        for name, kind, setting in (("Mount", "Script", f"ScriptFilepath={DUMMY}"),
+                                    ("One", "Application", "'CommandLine=sleep 11' CurrentDirectory=/"),
+                                    ("Two", "Application", "'CommandLine=sleep 12' CurrentDirectory=/")):
+            self.on("n1", f"clusctl resource create {name} --role Many --type 'Generic {kind}'")
+            self.on("n1", f"clusctl resource set {name} --private {setting}")
+        for option in ("--ends-with-processes", "--user root"):
+            self.assertIn("several resources", self.on("n1", f"clusnode allow --role Many --yes {option}", 1))
+        self.assertEqual(self.rules(), before)
+        self.on("n1", "clusnode allow Two --yes --user root")
+        self.on("n1", "clusnode allow --role Many --yes")
+        users = {each["command_line"]: each["user"] for each in self.rules()["applications"]}
+        self.assertEqual((users["sleep 11"], users["sleep 12"]), ("nobody", "root"))
+
+    def test_an_older_runner_gets_no_key_that_it_rejects(self):
+        self.keep_file()
+        lock = "/run/clusapi-runner/allowlist-keys-2.lock"  # which such a runner does not hold
+        self.on("n1", f"mv {lock} {lock}.away")
+        self.addCleanup(self.on, "n1", f"mv {lock}.away {lock}")
+        self.resource("Early", "Generic Application", CommandLine="sleep 8", CurrentDirectory="/")
+        self.on("n1", "clusnode allow Early --yes")
+        before = self.rules()
+        self.change("Early", HealthCheckUrl="tcp://localhost:1")
+        self.assertIn("older release", self.on("n1", "clusnode allow Early --yes", 1))
+        self.assertEqual(self.rules(), before)
+
+    def test_a_backup_only_adds_and_a_restore_fails_if_it_cannot(self):
+        def allowlist(user, zone, seconds, **more):
+            file.write_text(json.dumps({
+                "format": 1, "dns": {"server": "127.0.0.1", "zone": zone},
+                "watchdog": {"device": "/etc/no-watchdog", "timeout_seconds": seconds},
+                "applications": [{"command_line": "sleep 1", "user": user, **more}]}))
+        self.machines("start", "n3")
+        self.on("n3", "clusnode init")
+        file = self.file("n3", FILE)
+        allowlist("root", "saved.test", 10, health_check="tcp://localhost:1")
+        self.on("n3", "clusnode backup /var/tmp/backup")
+        self.on("n3", "clusnode leave --force")
+        allowlist("daemon", "own.test", 20)
+        self.assertRegex(self.on("n3", "clusnode allow --from-backup /var/tmp/backup --yes"),
+                         "(?s)settings for application/sleep.*settings for dns.*settings for watchdog")
+        rules = self.rules("n3")
+        self.assertEqual([each["user"] for each in rules["applications"]], ["daemon", "daemon"])
+        self.assertEqual((rules["dns"]["zone"], rules["watchdog"]["timeout_seconds"]), ("own.test", 20))
+        self.assertIn("adds nothing", self.on("n3", "clusnode allow --from-backup /var/tmp/backup"))
+
+        file.write_text("{")
+        self.assertIn("is not added", self.on("n3", "clusnode restore /var/tmp/backup --with-allowlist", 1))
+        self.await_health("n3")
+
     def test_a_file_with_a_mistake_stays_as_it_is_and_comments_are_saved(self):
         file = self.file("n1", FILE)
         before = file.read_text()

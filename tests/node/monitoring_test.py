@@ -6,7 +6,7 @@ import unittest
 import urllib.parse
 
 from agent import Agent
-from machines import PROJECT, main, soon
+from machines import PROJECT, MachinesTest, main, soon
 from real_cluster import ADDRESS, CORE, RealCluster
 from web import CURL
 
@@ -76,8 +76,13 @@ class Monitoring(RealCluster):
         for wrong in ("9182", "n1:9182", "10.33.43.1", "[::]", "0.0.0.0:0"):
             self.assertIn("no numeric address with a port", self.on("n1", f"clusnode metrics --listen {wrong}", 1))
         self.addCleanup(self.on, "n1", "clusnode metrics --off")
-        self.assertIn("in use", self.on("n1", "clusnode metrics --listen 0.0.0.0:3343", 1))
+        for port in (3343, 3344, 3345):
+            self.assertIn("belong to the site", self.on("n1", f"clusnode metrics --listen 0.0.0.0:{port}", 1))
+        self.assertIn("not changed", self.on("n1", "clusnode metrics --listen 10.33.43.2:9182", 1))
+        self.assertIn("are off", self.on("n1", "clusnode metrics"))
         self.on("n1", "clusnode metrics --listen 10.33.43.1:9182")
+        self.assertIn("not changed", self.on("n1", "clusnode metrics --listen 10.33.43.2:9182", 1))
+        self.assertIn("10.33.43.1:9182", self.on("n1", "clusnode metrics"))
         self.assertIn("\nclusapi_site_available 1\n", self.on("n4", fetch))
         self.assertIn("only GET /metrics", self.on("n4", f"{CURL} http://n1:9182/v1/status"))
         self.on("n1", "clusnode metrics --off")
@@ -141,6 +146,29 @@ class Monitoring(RealCluster):
         self.await_alerts("ClusterSiteWithoutMajority", "ClusterMachineUnavailable")
         self.harm("n1", "kill")
         self.await_alerts("ClusterSiteSilent", "ClusterMachineUnavailable")
+
+
+@unittest.skipUnless(shutil.which("promtool"), "it takes Prometheus")
+class LostQuorum(MachinesTest):
+    def fires(self):
+        """Returns whether the alert fires if the findings of n1 stay as they are."""
+        lines = self.on("n1", f"{CURL} http://127.0.0.1:9182/metrics").splitlines()
+        findings = [line.rsplit(" ", 1) for line in lines if line.startswith("clusapi_health_finding")]
+        self.file("n1", "/etc/alerts_test.yml").write_text(json.dumps({"rule_files": [str(ALERTS)], "tests": [{
+            "interval": "1m",
+            "input_series": [{"series": series, "values": f"{value}+0x5"} for series, value in findings],
+            "promql_expr_test": [{
+                "expr": 'count by (cluster) (ALERTS{alertname="ClusterQuorumLost",alertstate="firing"})',
+                "eval_time": "3m", "exp_samples": [{"labels": '{cluster="C1"}', "value": 1}]}]}]}))
+        return "SUCCESS" in self.on("n1", "promtool test rules /etc/alerts_test.yml", None)
+
+    def test_the_alert_fires_when_the_site_outlives_the_cluster(self):
+        self.machines("up")
+        self.on("n1", "create_cluster --name C1 --node n3")
+        self.on("n1", "clusnode metrics --listen 127.0.0.1:9182")
+        self.assertFalse(self.fires())
+        self.machines("kill", "n3")
+        soon(self.fires)
 
 
 main()

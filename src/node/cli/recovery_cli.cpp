@@ -16,15 +16,19 @@ struct RecoveryOptions {
 };
 
 // A backup is only a file, so it permits nothing without root's word. The site is restored whatever that is.
-void offer_allowlist(const Files& files, const SavedAllowlist& saved, bool is_confirmed) {
-  if (saved.text.empty()) return;
+// Returns whether nothing was refused.
+bool offer_allowlist(const Files& files, const SavedAllowlist& saved, bool is_confirmed) {
+  if (saved.text.empty()) return true;
+  bool is_refused = false;
   try {
     allow_saved(files, saved,
                 {.is_confirmed = is_confirmed, .is_dry_run = !is_confirmed && ::isatty(STDIN_FILENO) == 0});
   } catch (const Refusal& refusal) {
     say(refusal.what());
+    is_refused = true;
   }
   say("To add the allowlist of the backup on any machine: clusnode allow --from-backup FILE");
+  return !is_refused;
 }
 
 int serve_new_site(const Files& files, bool in_foreground) {
@@ -55,9 +59,11 @@ void declare_recovery(CommandLine& line) {
     if (options->takes_allowlist && saved.text.empty())
       throw Refusal("The backup has no allowlist. Leave out --with-allowlist.");
     restore_site(files, options->settings, options->file);
-    offer_allowlist(files, saved, options->takes_allowlist);
+    const bool has_failed = !offer_allowlist(files, saved, options->takes_allowlist) && options->takes_allowlist;
     allow_ranges(files, options->ranges);
-    return serve_new_site(files, options->foreground);
+    const int status = serve_new_site(files, options->foreground);
+    if (status == 0 && has_failed) throw Refusal("The site is restored, but the allowlist of the backup is not added.");
+    return status;
   };
   CLI::App& restoring = line.add("restore", "Create a site on this machine from a backup", restore);
   restoring.add_option("file", options->file, "Backup file")->required()->check(names_a_file);

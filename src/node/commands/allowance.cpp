@@ -15,6 +15,7 @@
 #include "node/commands/listed_units.hpp"
 #include "node/commands/site_state.hpp"
 #include "node/commands/steps.hpp"
+#include "node/host/allowlist_version.hpp"
 #include "node/site/reserved.hpp"
 #include "runner/permissions/command_line.hpp"
 #include "runner/permissions/ownership.hpp"
@@ -40,6 +41,23 @@ LoadedRules load_rules(const Files& files) {
   return {must(text), must(runner::parse_rules(*text, files.permissions()))};
 }
 
+bool has_newer_keys(const Rules& rules) {
+  return std::ranges::any_of(rules.entries, [](const runner::Entry& entry) {
+    if (const auto* unit = std::get_if<runner::UnitEntry>(&entry))
+      return !unit->health_check.empty() || unit->ends_with_processes.has_value();
+    const auto* application = std::get_if<runner::ApplicationEntry>(&entry);
+    return application != nullptr && !application->health_check.empty();
+  });
+}
+
+void require_newer_runner(const Files& files) {
+  if (ProcessLock::holder(files.runner_lock()) && !ProcessLock::holder(newer_keys_lock(files)))
+    throw Refusal(
+        "Nothing is allowed. The runner of this machine is of an older release, and would reject an allowlist with a "
+        "health check, or with --ends-with-processes for a unit. Restart it first, which moves its roles: "
+        "\"clusnode stop\", then \"clusnode start\".");
+}
+
 // `change` returns whether it has changed anything. Two commands take turns, so that neither undoes the other.
 void change_rules(const Files& files, const std::function<bool(Rules&)>& change) {
   if (Rules trial = load_rules(files).rules; !change(trial)) return;
@@ -49,7 +67,9 @@ void change_rules(const Files& files, const std::function<bool(Rules&)>& change)
   insist("no other command changes " + files.permissions().string(), std::chrono::seconds(30),
          [&] { lock.emplace(files.permissions_lock(), "Another one does."); });
   auto [text, rules] = load_rules(files);
+  const bool had_newer_keys = has_newer_keys(rules);
   if (!change(rules)) return;
+  if (!had_newer_keys && has_newer_keys(rules)) require_newer_runner(files);
   const Path file = weakly_canonical(files.permissions());
   if (!exists(file.parent_path())) make_folder(file.parent_path(), 0755);
   struct stat before = {};
@@ -83,13 +103,38 @@ bool add_all(Rules& rules, const Rules& more) {
   for (const auto& range : more.addresses) has_changed |= rules.add(range);
   for (const auto& pattern : more.names) has_changed |= rules.add(pattern);
   for (const auto& entry : more.entries) has_changed |= rules.add(entry);
-  if (more.dns || more.watchdog) {
-    const std::string before = runner::text_of(rules);
-    if (more.dns) rules.dns = more.dns;
-    if (more.watchdog) rules.watchdog = more.watchdog;
-    has_changed |= runner::text_of(rules) != before;
-  }
   return has_changed;
+}
+
+struct Merger {
+  Rules added{};
+  std::vector<std::string> conflicts{};  // what the machine has otherwise
+
+  bool adds() const { return runner::text_of(added) != runner::text_of({}); }
+};
+
+// Adds what the machine lacks, and changes nothing that it has.
+Merger merge_saved(Rules& rules, const Rules& saved) {
+  Merger merger;
+  const Rules own = rules;
+  for (const auto& range : saved.addresses)
+    if (rules.add(range)) merger.added.add(range);
+  for (const auto& pattern : saved.names)
+    if (rules.add(pattern)) merger.added.add(pattern);
+  for (const runner::Entry& entry : saved.entries) {
+    const runner::Entry chosen = own.as_chosen(entry).value_or(entry);
+    if (chosen != entry) merger.conflicts.push_back(runner::lock_of(entry));
+    if (own.match(entry) != nullptr) continue;
+    rules.entries.push_back(chosen);
+    merger.added.entries.push_back(chosen);
+  }
+  if (!own.dns) merger.added.dns = rules.dns = saved.dns;
+  if (saved.dns && runner::text_of({.dns = rules.dns}) != runner::text_of({.dns = saved.dns}))
+    merger.conflicts.emplace_back("dns");
+  if (!own.watchdog) merger.added.watchdog = rules.watchdog = saved.watchdog;
+  if (saved.watchdog && runner::text_of({.watchdog = rules.watchdog}) != runner::text_of({.watchdog = saved.watchdog}))
+    merger.conflicts.emplace_back("watchdog");
+  return merger;
 }
 
 // ---- what people see -----------------------------------------------------------------------------------------------
@@ -224,18 +269,7 @@ std::vector<NamedWish> wishes_for(const Files& files, const Settings& settings, 
   return {{options.resource, must(model::read_wish(context, cluster_id, resource->name))}};
 }
 
-// An application that only gets another health check still runs as the same user.
-void keep_user(runner::ApplicationEntry& entry, const Rules& rules) {
-  for (const runner::Entry& each : rules.entries) {
-    const auto* const known = std::get_if<runner::ApplicationEntry>(&each);
-    if (known == nullptr) continue;
-    runner::ApplicationEntry twin = entry;
-    twin.health_check = known->health_check;
-    if (runner::have_same_properties(twin, each)) entry.user = known->user;
-  }
-}
-
-// Other parameters or another health check do not change what a unit leaves behind.
+// Other parameters do not change what a unit leaves behind.
 void keep_fencing(runner::UnitEntry& entry, const Rules& rules) {
   for (const runner::Entry& other : rules.entries)
     if (const auto* unit = std::get_if<runner::UnitEntry>(&other); unit != nullptr && unit->unit == entry.unit)
@@ -244,19 +278,16 @@ void keep_fencing(runner::UnitEntry& entry, const Rules& rules) {
 
 // An entry that is there keeps what root has chosen before, unless an option says otherwise.
 runner::Entry entry_to_allow(const runner::ProgramRequest& request, const Rules& rules, const AllowOptions& options) {
-  const runner::Entry* const known = rules.match(request.entry);
-  if (known == nullptr && std::holds_alternative<runner::DllEntry>(request.entry))
+  const auto known = rules.as_chosen(request.entry);
+  if (!known && std::holds_alternative<runner::DllEntry>(request.entry))
     throw Refusal("A resource DLL runs it. Name its file: clusnode allow --resource-dll TYPE=FILE");
-  runner::Entry entry = known != nullptr ? *known : request.entry;
-  if (auto* const application = std::get_if<runner::ApplicationEntry>(&entry);
-      application != nullptr && known == nullptr)
-    keep_user(*application, rules);
+  runner::Entry entry = known.value_or(request.entry);
   if (auto* const application = std::get_if<runner::ApplicationEntry>(&entry); application != nullptr && options.user)
     application->user = *options.user;
   if (auto* const agent = std::get_if<runner::AgentEntry>(&entry))
     agent->ends_with_processes |= options.ends_with_processes;
   if (auto* const unit = std::get_if<runner::UnitEntry>(&entry)) {
-    if (known == nullptr) keep_fencing(*unit, rules);
+    if (!known) keep_fencing(*unit, rules);
     if (options.ends_with_processes) unit->ends_with_processes = true;
   }
   if (const auto flaw = runner::flaw_of(entry)) throw Refusal("It cannot run: " + *flaw + '.');
@@ -264,16 +295,23 @@ runner::Entry entry_to_allow(const runner::ProgramRequest& request, const Rules&
 }
 
 template <class Kind>
-bool has_entry_of(const Rules& rules) {
-  return std::ranges::any_of(rules.entries, [](const auto& each) { return std::holds_alternative<Kind>(each); });
+std::ptrdiff_t count_of(const Rules& rules) {
+  return std::ranges::count_if(rules.entries, [](const auto& each) { return std::holds_alternative<Kind>(each); });
+}
+
+// What is true of one resource of a role may be harmful for another.
+void require_one_fit(const std::string& option, std::ptrdiff_t fitting, const char* types) {
+  if (fitting == 0) throw Refusal(option + " is for " + types + " only.");
+  if (fitting > 1)
+    throw Refusal(option + " fits several resources of the role. Give it for each that needs it: " +
+                  "clusnode allow RESOURCE " + option);
 }
 
 void require_fitting_options(const Rules& needs, const AllowOptions& options) {
-  if (options.user && !has_entry_of<runner::ApplicationEntry>(needs))
-    throw Refusal("--user is for a Generic Application only.");
-  if (options.ends_with_processes && !has_entry_of<runner::AgentEntry>(needs) &&
-      !has_entry_of<runner::UnitEntry>(needs))
-    throw Refusal("--ends-with-processes is for a Generic Script or a Generic Service only.");
+  if (options.user) require_one_fit("--user", count_of<runner::ApplicationEntry>(needs), "a Generic Application");
+  if (options.ends_with_processes)
+    require_one_fit("--ends-with-processes", count_of<runner::AgentEntry>(needs) + count_of<runner::UnitEntry>(needs),
+                    "a Generic Script or a Generic Service");
 }
 
 // Returns what a resource needs of the file, but for addresses and names that a range or a pattern has.
@@ -400,13 +438,17 @@ std::string allowlist_text(const Files& files) {
 void allow_saved(const Files& files, const SavedAllowlist& saved, const AllowOptions& options) {
   if (saved.text.empty()) throw Refusal("The backup has no allowlist.");
   const Rules more = must(runner::parse_rules(saved.text, "The allowlist of the backup"));
-  if (Rules trial = load_rules(files).rules; !add_all(trial, more) && exists(files.permissions()))
-    return say("This machine has all of the allowlist in the backup already.");
-  say("The backup has the allowlist of " + printable(saved.machine) + ":");
-  show_rules(more);
+  Rules trial = load_rules(files).rules;
+  const Merger merger = merge_saved(trial, more);
+  for (const std::string& conflict : merger.conflicts)
+    say("The backup has other settings for " + conflict + ". This machine keeps its own.");
+  if (!merger.adds() && exists(files.permissions())) return say("The backup adds nothing to this machine's allowlist.");
+  say("The backup has the allowlist of " + printable(saved.machine) + ", which adds:");
+  show_rules(merger.added);
   if (options.is_dry_run) return;
   if (!options.is_confirmed) require_consent("this machine");
-  change_rules(files, [&](Rules& rules) { return add_all(rules, more) || !exists(files.permissions()); });
+  change_rules(files,
+               [&](Rules& rules) { return merge_saved(rules, merger.added).adds() || !exists(files.permissions()); });
   say("It is allowed on this machine.");
 }
 

@@ -28,7 +28,7 @@ void Exporter::follow_file() {
   error_.clear();
   if (wanted.empty()) return;
   try {
-    const config::Endpoint endpoint = metrics_endpoint(wanted);
+    const config::Endpoint endpoint = metrics_endpoint(files_, wanted);
     auto server = std::make_unique<net::HttpServer>(
         [this](const net::Request& request, net::Reply reply) { serve(request, reply); },
         net::Limits{.request_bytes = 4'096, .connections = 16, .handlers = 1});

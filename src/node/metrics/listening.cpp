@@ -4,6 +4,7 @@
 
 #include "base/ip_address.hpp"
 #include "node/commands/steps.hpp"
+#include "node/host/settings.hpp"
 #include "node/site/etcd_admin.hpp"
 
 namespace clus::node {
@@ -11,10 +12,13 @@ namespace {
 
 Path metrics_file(const Files& files) { return files.configuration().parent_path() / "metrics.json"; }
 
-void store_metrics_address(const Files& files, const std::string& address) {
+void prepare_metrics_folder(const Files& files) {
   const Path folder = metrics_file(files).parent_path();
   if (!exists(folder)) make_folder(folder, 0755);
   if (::access(folder.c_str(), W_OK) != 0) throw Refusal("Run this command as root.");
+}
+
+void store_metrics_address(const Files& files, const std::string& address) {
   if (address.empty())
     remove(metrics_file(files));
   else
@@ -31,13 +35,39 @@ std::string await_metrics(const Files& files, const std::string& address) {
   return state.value("error", "");
 }
 
+std::string usable_metrics_address(const Files& files) {
+  try {
+    return wanted_metrics_address(files);
+  } catch (const Refusal&) {
+    return {};
+  }
+}
+
+void change_metrics_address(const Files& files, const std::string& address, bool is_served) {
+  prepare_metrics_folder(files);
+  if (!address.empty()) metrics_endpoint(files, address);
+  const std::string before = usable_metrics_address(files);
+  store_metrics_address(files, address);
+  if (!is_served || address.empty() || address == before) return;
+  try {
+    if (const std::string error = await_metrics(files, address); !error.empty()) throw Refusal(error);
+  } catch (const Refusal& refusal) {
+    store_metrics_address(files, before);
+    throw Refusal(std::string(refusal.what()) + " The setting is not changed.");
+  }
+}
+
 }  // namespace
 
-config::Endpoint metrics_endpoint(const std::string& text) {
+config::Endpoint metrics_endpoint(const Files& files, const std::string& text) {
   const auto endpoint = config::parse_endpoint(text);
   const bool has_port = endpoint && endpoint->host != text && !text.ends_with(']');
   if (!has_port || !parse_ip(endpoint->host))
     throw Refusal('"' + text + "\" is no numeric address with a port, such as 10.0.0.1:9182 or [::]:9182.");
+  const Machine self = find_settings(files).value_or(Settings()).self;
+  if (endpoint->port >= self.port && endpoint->port <= self.peer_port())
+    throw Refusal("The ports " + std::to_string(self.port) + " to " + std::to_string(self.peer_port()) +
+                  " belong to the site. Choose another, such as 9182.");
   return *endpoint;
 }
 
@@ -52,10 +82,9 @@ std::string wanted_metrics_address(const Files& files) {
 }
 
 void configure_metrics(const Files& files, const std::optional<std::string>& address) {
-  if (address && !address->empty()) metrics_endpoint(*address);
-  if (address) store_metrics_address(files, *address);
-  const std::string wanted = wanted_metrics_address(files);
   const bool is_served = exists(files.socket()) && ProcessLock::holder(files.daemon_lock());
+  if (address) change_metrics_address(files, *address, is_served);
+  const std::string wanted = wanted_metrics_address(files);
   if (const std::string error = is_served ? await_metrics(files, wanted) : ""; !error.empty())
     throw Refusal(error + " The daemon keeps trying. \"clusnode metrics --off\" ends that.");
   if (wanted.empty()) return say("Metrics are off.");

@@ -36,12 +36,15 @@ class CheckedDriver final : public Driver {
     bool is_of_probe = false;  // the service runs, but fails the health check
   };
 
-  // If the service has ended, its own driver knows the better reason.
+  // If the service has ended, its own driver knows the better reason. The time that it takes, as while
+  // systemd reloads, is not the service's.
   Verdict examine(Check check, const std::stop_token& token) {
     constexpr std::chrono::milliseconds kPause{200};
-    const auto deadline = std::chrono::steady_clock::now() + patience_;
+    auto deadline = std::chrono::steady_clock::now() + patience_;
     for (;; check = Check::IsAlive) {
+      const auto asked = std::chrono::steady_clock::now();
       if (Outcome own = driver_->check(check, token); own.status != Error::None) return {std::move(own)};
+      deadline += std::chrono::steady_clock::now() - asked;
       const std::string wrong = probe_service(check_, deadline, token);
       if (wrong.empty()) return {};
       std::this_thread::sleep_for(kPause);

@@ -12,6 +12,15 @@ bool add_once(std::vector<T>& all, const T& one) {
   return true;
 }
 
+Entry with_check_of(Entry entry, const Entry& other) {
+  std::visit(
+      [](auto& to, const auto& from) {
+        if constexpr (requires { to.health_check = from.health_check; }) to.health_check = from.health_check;
+      },
+      entry, other);
+  return entry;
+}
+
 }  // namespace
 
 bool Rules::permits(const Ip& address) const {
@@ -28,13 +37,26 @@ const Entry* Rules::match(const Entry& wished) const {
   return nullptr;
 }
 
+std::optional<Entry> Rules::as_chosen(const Entry& wished) const {
+  if (const Entry* const known = match(wished)) return *known;
+  for (const Entry& each : entries)
+    if (Entry twin = with_check_of(each, wished); have_same_properties(twin, wished)) return twin;
+  return std::nullopt;
+}
+
 bool Rules::add(const AddressRange& range) { return add_once(addresses, range); }
 
 bool Rules::add(const NamePattern& pattern) { return add_once(names, pattern); }
 
 bool Rules::add(const Entry& entry) {
-  std::erase_if(entries, [&](const Entry& each) { return each != entry && have_same_properties(each, entry); });
-  return add_once(entries, entry);
+  bool has_changed = false;
+  for (Entry& each : entries) {
+    const Entry twin = with_check_of(entry, each);
+    if (each == twin || !have_same_properties(each, twin)) continue;
+    each = twin;
+    has_changed = true;
+  }
+  return add_once(entries, entry) || has_changed;
 }
 
 }  // namespace clus::runner

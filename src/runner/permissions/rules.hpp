@@ -20,7 +20,11 @@ struct Rules {
   bool permits(const std::string& label) const;
   const Entry* match(const Entry& wished) const;  // null: there is none
 
-  // Each returns whether the rules have changed. An entry replaces the one with its properties.
+  // Returns it with root's choices for the entry that matches, or that differs only in its health check.
+  std::optional<Entry> as_chosen(const Entry& wished) const;
+
+  // Each returns whether the rules have changed. An entry replaces the one with its properties. Those that differ
+  // only in the health check get its choices, since whoever can change a resource can pick among them.
   bool add(const AddressRange& range);
   bool add(const NamePattern& pattern);
   bool add(const Entry& entry);

@@ -33,12 +33,16 @@ TEST(HealthCheckUrl, HasANumericAddressAndAPort) {
 }
 
 struct Service final : Driver {
-  explicit Service(const Outcome& of_test) : state(of_test) {}
+  Service(const Outcome& of_test, std::chrono::seconds of_check) : state(of_test), delay(of_check) {}
   Outcome start(std::stop_token /*token*/) override { return {}; }
-  Outcome check(Check /*check*/, std::stop_token /*token*/) override { return state; }
+  Outcome check(Check /*check*/, std::stop_token /*token*/) override {
+    std::this_thread::sleep_for(delay);
+    return state;
+  }
   Outcome stop(std::stop_token /*token*/) override { return {Error::Busy}; }
   Outcome terminate(std::stop_token /*token*/) override { return {Error::Timeout}; }
   const Outcome& state;
+  const std::chrono::seconds delay;
 };
 
 // Its port of loopback refuses connections until it listens.
@@ -70,11 +74,13 @@ class CheckedService : public testing::Test {
   }
 
   std::unique_ptr<Driver> driver(const std::string& scheme, std::chrono::milliseconds patience) {
-    return with_health_check(std::make_unique<Service>(state), HealthCheck::parse(scheme + "://" + host), patience);
+    return with_health_check(std::make_unique<Service>(state, delay), HealthCheck::parse(scheme + "://" + host),
+                             patience);
   }
 
   std::string host, request;
   Outcome state;
+  std::chrono::seconds delay{};
 
  private:
   const Descriptor socket_{::socket(AF_INET, SOCK_STREAM, 0)};
@@ -103,6 +109,12 @@ TEST_F(CheckedService, OutlastsABadAnswer) {
     answer("HTTP/1.1 200 OK\r\n\r\n");
   });
   EXPECT_EQ(driver("http", 10min)->check(Check::IsAlive, {}), Outcome{});
+}
+
+TEST_F(CheckedService, IsNotBlamedForASlowServiceManager) {
+  listen();
+  delay = 3s;
+  EXPECT_EQ(driver("tcp", delay)->check(Check::LooksAlive, {}), Outcome{});
 }
 
 TEST_F(CheckedService, StartsWhenItListensHoweverLate) {

@@ -56,7 +56,8 @@ role_that_cannot_be_created_leaves_nothing() {
     expect_code 64
   done
   ctl role create Other --ip 10.0.0.51 --service a --set nothing
-  [[ $(cat "$err") ]] || fail 'a property without a value is taken'
+  expect_code 64
+  expect_err nothing
   prints "$before" show
   fails ERROR_OBJECT_ALREADY_EXISTS role create 'Cluster Group' --service nginx
   prints "$before" show
