@@ -59,6 +59,62 @@ class Units(RealCluster, SystemdTest):
         self.assertEqual(self.active_on("web"), ["n3"])
         self.assertFalse(self.can_start("n2", "web"))
 
+    def test_neither_a_timer_nor_a_socket_starts_the_unit_on_a_standby(self):
+        self.add_service("woken", SLEEP)
+        for kind, text in (("timer", "[Timer]\nOnActiveSec=0\nAccuracySec=1ms\n"),
+                           ("socket", "[Socket]\nListenFIFO=/run/woken\n")):
+            self.file("n3", "/etc/systemd/system/woken." + kind).write_text(text)
+        self.on("n3", "systemctl start woken.timer")
+        soon(lambda: self.unit("n3", "woken.timer", "LastTriggerUSecMonotonic") != "0")
+        self.on("n3", "sh -ec 'systemctl start woken.socket; echo >/run/woken'")
+        soon(lambda: self.unit("n3", "woken.socket", "Result") == "trigger-limit-hit")
+        self.assertEqual(self.unit("n3", "woken", "ExecMainStartTimestampMonotonic"), "0")
+        self.on("n3", "systemctl stop woken.timer woken.socket")
+        self.ctl("group online Own n3 --wait")
+        self.assertEqual(self.active_on("woken"), ["n3"])
+
+    def test_a_name_that_stands_for_many_units_or_for_ours_restricts_none(self):
+        self.add("Many", SERVICE, "Own", ServiceName="kin-")
+        self.await_copy("n3", "Many")
+        self.assertIn("all units whose names begin alike", self.on("n3", "clusnode allow Many --yes", 1))
+        for name in ("kin-a", "kin-b@", "sound"):
+            self.add_unit(name, SLEEP)
+        listed = ("kin-", "kin-@x", "clusapi-allowlist", "sound")
+        self.amend_permissions("n3", units=[{"unit": name} for name in listed])
+        self.on("n3", "clusnode sync-units")
+        self.assertEqual(self.on("n3", "clusnode allowed").count("cannot run"), 3)
+        self.assertEqual([self.can_start("n3", name) for name in ("kin-a", "kin-b@x", "sound")], [True, True, False])
+        self.assertEqual(self.unit("n3", "clusapi-allowlist", "DropInPaths"), "")
+
+    def test_an_interrupted_sync_is_finished_by_the_next(self):
+        self.add_unit("first", SLEEP, "ExecStop=sh -c 'until [ -e /run/first.go ]; do sleep 0.1; done'")
+        self.add_unit("second", SLEEP)
+        self.on("n3", "systemctl start first second")
+        self.amend_permissions("n3", units=[{"unit": "first"}, {"unit": "second"}])
+        soon(lambda: self.unit("n3", "first", "SubState") == "stop")
+        self.on("n3", "sh -ec 'systemctl stop clusapi-allowlist.service; touch /run/first.go; clusnode sync-units'")
+        self.assertEqual(self.active_on("second"), [])
+
+    def test_disallow_gives_back_a_unit_that_a_killed_runner_has_left(self):
+        self.add_service("orphan", SLEEP)
+        self.add_service("online", SLEEP)
+        self.start()
+        self.assertIn("once its resource is offline", self.on("n2", "clusnode disallow unit/online.service"))
+        self.assertEqual(self.active_on("online"), ["n2"])
+        self.hurt.add("n2")
+        self.on("n2", f"sh -c 'systemctl kill --signal STOP {RUNNER}; systemctl stop --no-block {RUNNER}; "
+                      f"systemctl kill --signal KILL {RUNNER}'", None)
+        soon(lambda: self.unit("n2", RUNNER, "MainPID") == "0" and self.unit("n2", "orphan", "MainPID") == "0")
+        self.assertIn("zz-clusapi.conf", self.unit("n2", "orphan", "DropInPaths"))
+        self.on("n2", "clusnode disallow unit/orphan.service")
+        self.assertEqual([self.can_start("n2", name) for name in ("orphan", "online")], [True, True])
+
+    def test_allow_refuses_a_unit_that_is_ordered_after_the_runner(self):
+        self.add_unit("late", SLEEP, "[Unit]", "After=" + RUNNER)
+        self.add("Late", SERVICE, "Own", ServiceName="late")
+        self.await_copy("n2", "Late")
+        self.assertIn("has After=" + RUNNER, self.on("n2", "clusnode allow Late --yes", 1))
+
     def test_allow_stops_a_running_copy_and_disallow_and_leave_give_the_unit_back(self):
         self.add_unit("early", SLEEP)
         self.add("Early", SERVICE, "Own", ServiceName="early")
@@ -155,11 +211,13 @@ class Units(RealCluster, SystemdTest):
     # ---- a healthy service is left running ---------------------------------------------------------------------------
 
     def test_a_shutdown_and_a_stop_of_the_runner_end_units_cleanly_and_in_order(self):
-        self.add_service("base", SLEEP, "ExecStop=sh -c 'echo base >>/var/tmp/ended'")
+        self.add_service("base", SLEEP, "ExecStop=sh -c 'echo base >>/var/tmp/ended'",
+                         "[Unit]", "After=multi-user.target")
         self.add_service("front", SLEEP, "ExecStop=sh -c 'sleep 3; echo front >>/var/tmp/ended'", needs="base")
         ended = self.file("n2", "/var/tmp/ended")
         for command in ("stop " + RUNNER, "start --job-mode=replace-irreversibly shutdown.target"):
             self.start()
+            self.assertNotIn(RUNNER, self.unit("n2", "multi-user.target", "After"))  # that would be a cycle
             ended.write_text("")
             self.hurt.add("n2")
             self.on("n2", "systemctl --no-block " + command)

@@ -1,5 +1,6 @@
 #include "node/commands/listed_units.hpp"
 
+#include <algorithm>
 #include <iostream>
 #include <set>
 
@@ -25,14 +26,18 @@ Path standby_drop_in_of(const std::string& unit) {
   return Path(kUnitFolder) / (unit + ".d") / processes::kStandbyDropIn;
 }
 
-UnitNames units_with_drop_in() {
+// `drop_in_of` returns the path of a drop-in.
+UnitNames units_with(Path (*drop_in_of)(const std::string&)) {
   UnitNames found;
   std::error_code ignored;
-  for (const auto& entry : std::filesystem::directory_iterator(kUnitFolder, ignored))
-    if (entry.path().extension() == ".d" && exists(entry.path() / processes::kStandbyDropIn, ignored))
+  for (const auto& entry : std::filesystem::directory_iterator(drop_in_of("").parent_path().parent_path(), ignored))
+    if (entry.path().extension() == ".d" && exists(drop_in_of(entry.path().stem()), ignored))
       found.insert(entry.path().stem());
   return found;
 }
+
+// It exists from the first change of a drop-in until systemd and the units have followed.
+Path unfinished_mark(const Files& files) { return files.runner_run() / "units-unfinished"; }
 
 // Nothing: the file has a mistake.
 std::optional<UnitNames> listed_units(const Files& files) {
@@ -43,7 +48,8 @@ std::optional<UnitNames> listed_units(const Files& files) {
   const auto rules = runner::parse_rules(*text, files.permissions());
   if (!rules) return std::nullopt;
   for (const runner::Entry& entry : rules->entries)
-    if (const auto* unit = std::get_if<runner::UnitEntry>(&entry)) listed.insert(unit->unit);
+    if (const auto* unit = std::get_if<runner::UnitEntry>(&entry))
+      if (std::holds_alternative<runner::Grant>(runner::grant_of(entry))) listed.insert(unit->unit);
   return listed;
 }
 
@@ -60,29 +66,60 @@ void stop_outside_cluster(const processes::Unit& unit) {
     std::cerr << "clusnode: " << failure->what() << " Make sure that the service has ended.\n";
 }
 
-void give_drop_in_to(const UnitNames& wanted) {
-  const UnitNames present = units_with_drop_in();
-  if (present == wanted) return;
-  for (const std::string& name : present) {
-    if (wanted.contains(name)) continue;
-    remove(standby_drop_in_of(name));
-    ::rmdir(standby_drop_in_of(name).parent_path().c_str());  // unless it has others
-    say(name + " can start without the cluster again. If it is enabled, it starts at the next boot.");
-  }
-  for (const std::string& name : wanted) {
-    if (present.contains(name)) continue;
-    const Path file = standby_drop_in_of(name);
-    if (!exists(file.parent_path())) make_folder(file.parent_path(), 0755);
-    write_file(file, processes::standby_drop_in_text(), 0644);
-    say("From now on, only the cluster starts " + name + " on this machine.");
-  }
+// A runner that is killed, or ends after a failed stop, leaves its drop-in behind.
+void free_from_ended_runner(const Files& files, const processes::Unit& unit) {
+  const std::string scope = processes::scope_in_drop_in(unit.name());
+  if (scope.empty() || (ProcessLock::holder(files.runner_lock()) && !unit.other(scope).is_at_rest())) return;
+  unit.stop();
+  if (processes::scope_in_drop_in(unit.name()) != scope) return;  // the next runner has it
+  if (unit.has_failed())
+    std::cerr << "clusnode: " << unit.name() << " has not stopped cleanly. Make sure that the service has ended.\n";
+  write_file(unfinished_mark(files), "", 0644);
+  processes::remove_drop_in(unit.name());
+}
+
+void lift_restriction(const std::string& name) {
+  remove(standby_drop_in_of(name));
+  ::rmdir(standby_drop_in_of(name).parent_path().c_str());  // unless it has others
+  say(name + " can start without the cluster again" +
+      (exists(processes::drop_in_of(name)) ? " once its resource is offline" : "") +
+      ". If it is enabled, it starts at the next boot.");
+}
+
+void impose_restriction(const std::string& name) {
+  const Path file = standby_drop_in_of(name);
+  if (!exists(file.parent_path())) make_folder(file.parent_path(), 0755);
+  write_file(file, processes::standby_drop_in_text(), 0644);
+  say("From now on, only the cluster starts " + name + " on this machine.");
+}
+
+void with_systemd(const std::function<void(processes::Bus&)>& work) {
   const runner::Outcome outcome = processes::outcome_of([&] {
     processes::Bus bus([](const std::string&) {});
-    bus.call({}, "Reload", "");
-    for (const std::string& name : wanted)
-      if (!present.contains(name)) stop_outside_cluster({bus, name, {}});
+    work(bus);
   });
   if (outcome.status != Error::None) throw Refusal(outcome.why);
+}
+
+void give_drop_in_to(const Files& files, const UnitNames& wanted) {
+  const bool was_interrupted = exists(unfinished_mark(files));
+  with_systemd([&](processes::Bus& bus) {
+    for (const std::string& name : units_with(processes::drop_in_of))
+      if (!wanted.contains(name)) free_from_ended_runner(files, {bus, name, {}});
+  });
+  const UnitNames present = units_with(standby_drop_in_of);
+  if (present == wanted && !exists(unfinished_mark(files))) return;
+  write_file(unfinished_mark(files), "", 0644);
+  for (const std::string& name : present)
+    if (!wanted.contains(name)) lift_restriction(name);
+  for (const std::string& name : wanted)
+    if (!present.contains(name)) impose_restriction(name);
+  with_systemd([&](processes::Bus& bus) {
+    bus.call({}, "Reload", "");
+    for (const std::string& name : wanted)
+      if (was_interrupted || !present.contains(name)) stop_outside_cluster({bus, name, {}});
+  });
+  remove(unfinished_mark(files));
 }
 
 void with_allowlist_locked(const Files& files, const std::function<void()>& work) {
@@ -103,6 +140,9 @@ void check_unit(const Files& files, const std::string& name) {
     processes::Bus bus([](const std::string&) {});
     const processes::Unit unit(bus, name, {});
     flaw = processes::flaw_of_name(unit);
+    if (const auto earlier = unit.list("After"); std::ranges::count(earlier, processes::kRunnerUnit) > 0)
+      flaw.emplace(Error::BadConfiguration, name + " has After=" + processes::kRunnerUnit +
+                                                ", but the cluster orders it before that unit. Remove the setting.");
     if (flaw) return;
     if (processes::needs_stop_command(unit))
       say("Only its stop command ends " + name + ". Without --ends-with-processes, a failover waits until that has " +
@@ -116,7 +156,7 @@ void check_unit(const Files& files, const std::string& name) {
 void sync_listed_units(const Files& files) {
   if (!manages_units(files)) return;
   for (auto listed = listed_units(files); listed;) {
-    give_drop_in_to(*listed);
+    give_drop_in_to(files, *listed);
     if (const auto before = std::exchange(listed, listed_units(files)); before == listed) return;
   }
 }
@@ -128,7 +168,9 @@ void lock_and_sync_listed_units(const Files& files) {
 void release_listed_units(const Files& files) {
   if (!manages_units(files)) return;
   if (has_unit(files, kAllowlistPathUnit)) tell_systemd("stop", {kAllowlistPathUnit, kAllowlistUnit});
-  if (!units_with_drop_in().empty()) with_allowlist_locked(files, [] { give_drop_in_to({}); });
+  if (!units_with(standby_drop_in_of).empty() || !units_with(processes::drop_in_of).empty() ||
+      exists(unfinished_mark(files)))
+    with_allowlist_locked(files, [&] { give_drop_in_to(files, {}); });
 }
 
 }  // namespace clus::node

@@ -8,11 +8,12 @@
 
 namespace clus::node {
 
-// Before a unit is listed: refuses an alias or a wrapper, and tells what listing will do to it.
+// Before a unit is listed: refuses an alias, a wrapper or an ordering cycle, and tells what listing will do to it.
 void check_unit(const Files& files, const std::string& name);
 
 // Gives the drop-in to the listed units, and takes it from all others. It stops a unit that gets it and runs outside
-// the cluster. A file with a mistake changes nothing. The caller holds Files::permissions_lock().
+// the cluster, takes from the others what an ended runner has left, and finishes an interrupted call. A file with a
+// mistake changes nothing. The caller holds Files::permissions_lock().
 void sync_listed_units(const Files& files);
 
 void lock_and_sync_listed_units(const Files& files);

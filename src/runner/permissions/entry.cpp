@@ -151,7 +151,14 @@ Verdict grant_for(const ApplicationEntry& entry) {
                .health_check = HealthCheck::parse(entry.health_check)};
 }
 
+// Released allowlists may have these names, so they are no flaw of the file.
 Verdict grant_for(const UnitEntry& entry) {
+  const std::string& unit = entry.unit;
+  if (unit.substr(0, std::min(unit.find('@'), unit.rfind('.'))).ends_with('-'))
+    return Outcome{Error::InvalidName, "systemd applies the settings of " + unit +
+                                           " to all units whose names begin alike. Set ServiceName to one of them."};
+  if (unit == "clusapi-allowlist.service" || unit.starts_with("clusapi-guard-"))
+    return Outcome{Error::InvalidName, unit + " is part of clusapi. Set ServiceName to another unit."};
   return Grant{.lock = lock_for(entry),
                .what = ServiceGrant{.unit = entry.unit,
                                     .parameters = entry.parameters,

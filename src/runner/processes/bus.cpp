@@ -142,8 +142,9 @@ void Bus::disconnect() {
 Bus::Values Bus::ask(Question question, const std::stop_token& token) {
   std::unique_lock lock(mutex_);
   if (!connection_) connect();
-  if (!changed_.wait(lock, token, [this] { return !connection_ || sd().is_ready(connection_) > 0; }) || !connection_)
-    throw unreachable("it does not take the connection");
+  if (!changed_.wait(lock, token, [this] { return !connection_ || sd().is_ready(connection_) > 0; }))
+    throw Failure(Error::Timeout, "systemd has not taken the connection in time.");
+  if (!connection_) throw unreachable("it does not take the connection");
 
   Message* message = nullptr;
   int result =

@@ -3,6 +3,7 @@
 #include <sys/stat.h>
 
 #include <cerrno>
+#include <fstream>
 
 #include "base/text.hpp"
 #include "runner/processes/failures.hpp"
@@ -49,6 +50,7 @@ std::string drop_in_text(const std::string& guard, const std::filesystem::path& 
   text += "BindsTo=" + guard + ".scope\n";
   text += "After=" + guard + ".scope\n";
   text += "Before=" + guard + ".service " + kRunnerUnit + '\n';
+  if (custody.only_stops) text += "ConditionPathExists=\nAssertPathExists=\n";  // these reset all kinds
   text += "ConditionPathExists=" + permit.string() + '\n';
   text += "CollectMode=inactive\n";  // a failed stop has to stay in sight
   if (custody.only_stops) text += "StartLimitIntervalSec=0\n";
@@ -58,6 +60,14 @@ std::string drop_in_text(const std::string& guard, const std::filesystem::path& 
         "Type=oneshot\nRemainAfterExit=yes\nExecCondition=\nExecStartPre=\nExecStartPost=\n"
         "ExecStart=\nExecStart=-/bin/true\n";
   return text + "Environment=\"StartupParameters=" + as_setting(parameters) + "\"\n";
+}
+
+std::string scope_in_drop_in(const std::string& unit) {
+  constexpr std::string_view kKey = "BindsTo=";
+  std::ifstream file(drop_in_of(unit));
+  for (std::string line; std::getline(file, line);)
+    if (line.starts_with(kKey)) return line.substr(kKey.size());
+  return {};
 }
 
 void remove_drop_in(const std::string& unit) {

@@ -24,6 +24,9 @@ std::string drop_in_text(const std::string& guard, const std::filesystem::path& 
 inline constexpr char kStandbyDropIn[] = "zz-clusapi-allowlist.conf";
 std::string standby_drop_in_text();
 
+// Returns the scope of the guard that the runner's drop-in binds a unit to; nothing without that drop-in.
+std::string scope_in_drop_in(const std::string& unit);
+
 void remove_drop_in(const std::string& unit);
 
 // Replaces a file as a whole, and makes its folder. Throws a Failure.

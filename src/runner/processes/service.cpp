@@ -54,14 +54,14 @@ class ServiceDriver final : public Driver {
                                                ". Use a Generic Application or a Generic Script.");
       const Unit unit(watch_.bus(), grant_.unit, token);
       admit(unit);
-      may_run_ = is_start_open_ = true;
+      may_run_ = true;
+      has_start_failed_ = false;
       unit.stop();
       guard_.take(unit, {grant_.parameters, lingers_}, token);
       if (!lingers_ && !grant_.ends_with_processes && needs_stop_command(unit))
         throw Failure(Error::BadConfiguration, "The file of " + unit.name() + " has just changed. Start it again.");
       unit.forget_failures();  // the cluster counts restarts itself
-      const std::string result = unit.start();
-      is_start_open_ = result != "done";
+      const std::string result = run_start_job(unit);
       run_ = unit.run();
       if (result != "done" || run_.empty()) throw failed_start(unit, result);
       follow(unit);
@@ -90,7 +90,7 @@ class ServiceDriver final : public Driver {
     return end(token, [&](const Unit& unit) {
       const bool had_ended = unit.is_at_rest();
       unit.stop();
-      if (lingers_ && had_ended) confirm_stop(unit, token);
+      if (lingers_ && (had_ended || guard_.is_start_open(unit))) confirm_stop(unit, token);
       if (const auto failure = had_ended ? std::nullopt : unit.failure_of_stop(lingers_)) throw Failure(*failure);
     });
   }
@@ -104,6 +104,22 @@ class ServiceDriver final : public Driver {
   }
 
  private:
+  // A start stays open unless systemd has completed it or given it up.
+  std::string run_start_job(const Unit& unit) {
+    if (lingers_) guard_.open_start(unit);
+    std::string result;
+    try {
+      result = unit.start();
+    } catch (const BusRefusal&) {
+      guard_.close_start(unit);
+      throw;
+    }
+    if (result == "canceled" || result == "timeout") return result;  // of the job, and not of the unit
+    guard_.close_start(unit);
+    has_start_failed_ = result != "done";
+    return result;
+  }
+
   void follow(const Unit& unit) {
     guard_.locate(unit);
     watch_.add(grant_.unit, run_, this, [this](const Outcome& failure) { alarm_.raise(failure); });
@@ -117,17 +133,18 @@ class ServiceDriver final : public Driver {
     return outcome_of([this] { alarm_.arm(); });
   }
 
-  // Only a unit that is inactive has run its stop commands to their end. systemd runs them again after another start.
-  // It owes none to a start that has failed, so then their failure keeps no lock.
+  // Only a unit that has started and is inactive has run its stop commands to their end. systemd runs them again after
+  // another start. It owes none to a start that has failed, so then their failure keeps no lock.
   void confirm_stop(const Unit& unit, const std::stop_token& token) {
-    if (!unit.has_failed()) return;
+    if (!unit.has_failed() && !guard_.is_start_open(unit)) return;
     guard_.take(unit, {.parameters = grant_.parameters, .lingers = true, .only_stops = true}, token);
     const Outcome started = outcome_of([&] { unit.start_alone(); });
     guard_.forbid_start(unit);
     if (started.status != Error::None) throw Failure(started.status, started.why);
+    guard_.close_start(unit);
     unit.stop();
     const auto failure = unit.failure_of_stop(true);
-    if (!failure || is_start_open_) return;
+    if (!failure || has_start_failed_) return;
     throw Failure(failure->status,
                   failure->what() + std::string(" Its lock stays until a stop succeeds. If you have ") +
                       "stopped the service yourself, confirm that by: systemctl reset-failed " + unit.name());
@@ -139,6 +156,7 @@ class ServiceDriver final : public Driver {
     return outcome_of([&] {
       const Unit unit(watch_.bus(), grant_.unit, token);
       guard_.forbid_start(unit);
+      if (guard_.is_start_open(unit) && !unit.run().empty()) guard_.close_start(unit);
       if (unit.get("Id") == grant_.unit) means(unit);  // no runner has started an alias
       guard_.release(unit, token);
       may_run_ = false;
@@ -150,8 +168,8 @@ class ServiceDriver final : public Driver {
   Alarm alarm_;
   UnitWatch& watch_;
   UnitGuard& guard_;
-  bool may_run_ = true;         // without a start, an earlier runner may have left it
-  bool is_start_open_ = false;  // systemd has not completed it
+  bool may_run_ = true;  // without a start, an earlier runner may have left it
+  bool has_start_failed_ = false;
   std::string run_;
 };
 

@@ -107,6 +107,7 @@ void UnitGuard::locate(const Unit& unit) {
 void UnitGuard::release(const Unit& unit, const std::stop_token& token) {
   if (!std::filesystem::exists(folder_ / unit.name())) return;
   remove_drop_in(unit.name());
+  close_start(unit);
   unit.forget_failures();
   const auto turn = await_turn(token);
   unit.reload_if_changed();
@@ -122,7 +123,7 @@ void UnitGuard::release_leftovers(const std::stop_token& token) {
     outcome_of([&] {
       const Unit unit(bus_, name, token);
       forbid_start(unit);
-      if (guard_of(name) == kNoGuard && (!unit.is_at_rest() || unit.has_failed())) return;
+      if (guard_of(name) == kNoGuard && (!unit.is_at_rest() || unit.has_failed() || is_start_open(unit))) return;
       unit.kill();
       remove_drop_in(name);  // all before the one reload
       ended.push_back(name);

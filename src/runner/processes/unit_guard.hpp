@@ -28,6 +28,11 @@ class UnitGuard {
   // Keeps sockets, timers and everything else from starting the unit, until it is taken again or released.
   void forbid_start(const Unit& unit);
 
+  // systemd runs no ExecStop for a start that is cut short. So that is noted, also for the next runner.
+  void open_start(const Unit& unit) { put_file(start_note_of(unit), ""); }
+  void close_start(const Unit& unit) { std::filesystem::remove(start_note_of(unit)); }
+  bool is_start_open(const Unit& unit) const { return std::filesystem::exists(start_note_of(unit)); }
+
   // Notes the control group of a unit that has started, by which it is killed sooner.
   void locate(const Unit& unit);
 
@@ -41,6 +46,7 @@ class UnitGuard {
  private:
   std::unique_lock<std::timed_mutex> await_turn(const std::stop_token& token);
   std::filesystem::path permit_of(const Unit& unit) const { return folder_ / (unit.name() + ".permit"); }
+  std::filesystem::path start_note_of(const Unit& unit) const { return folder_ / (unit.name() + ".open"); }
   std::string guard_of(const std::string& unit) const;
   void post(const std::stop_token& token);
 

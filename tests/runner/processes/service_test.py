@@ -195,6 +195,53 @@ class GenericService(machines.SystemdTest):
         self.ask("terminate")
         self.assertEqual(calls.read_text().split(), ["start", "stop"])
 
+    def begin_endless_start(self, status):
+        """The start exits with that status when it gets SIGTERM."""
+        calls = self.install_oneshot(start=f'trap "exit {status}" TERM; touch /tmp/%n.begun; sleep 600 & wait')
+        self.touch("go")
+        self.ask("start-later")
+        soon(self.file("n1", f"/tmp/{self.name}.begun").exists)
+        return calls
+
+    def expect_stop_that_has_to_succeed(self, calls, verb):
+        self.ask(verb, 1067, "Its lock stays")
+        self.touch("mended")
+        self.ask("terminate")
+        self.assertEqual(calls.read_text().split(), ["start", "stop", "stop"])
+        self.assertEqual((self.show("ActiveState"), self.show("DropInPaths")), ("inactive", ""))
+
+    def test_cancelled_start_that_ends_cleanly_needs_its_stop_command(self):
+        calls = self.begin_endless_start(0)
+        self.ask("cancel", 1460)
+        self.expect_stop_that_has_to_succeed(calls, "stop")
+
+    def test_cancelled_start_that_fails_needs_its_stop_command(self):
+        calls = self.begin_endless_start(1)
+        self.ask("cancel", 1460)
+        self.expect_stop_that_has_to_succeed(calls, "terminate")
+
+    def test_start_that_dies_with_the_runner_needs_its_stop_command(self):
+        calls = self.begin_endless_start(0)
+        self.ask("die")
+        soon(lambda: self.show("ActiveState") == "inactive")
+        self.start_runner()
+        self.expect_stop_that_has_to_succeed(calls, "terminate")
+
+    def test_oneshot_starts_although_systemd_is_slow_to_take_the_connection(self):
+        self.install_oneshot()
+        self.touch("go", "mended")
+        self.ask("terminate")  # so the next runner has nothing to clean up, and connects only for the start
+        self.start_runner()
+        generator = self.file("n1", "/etc/systemd/system-generators/slow")
+        generator.parent.mkdir(exist_ok=True)
+        generator.write_text("#!/bin/sh\nrm $0\nsleep 3\n")
+        generator.chmod(0o755)
+        reload = self.begin("n1", "systemctl daemon-reload")
+        soon(lambda: not generator.exists())
+        self.ask("start")
+        self.finish(reload)
+        self.ask("stop")
+
     def test_stop_command_of_a_oneshot_outlasts_two_runners(self):
         calls = self.install_oneshot()
         self.ask("start")

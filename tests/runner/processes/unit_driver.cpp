@@ -1,6 +1,7 @@
 // Plays a runner for service_test.py. It answers each line "VERB UNIT [PARAMETERS IN HEX]" with "STATUS WHY".
 //   start, check, stop, terminate   call the driver
 //   start-later, stop-later         begin such a call, and do not wait for it
+//   cancel                          cancels start-later, and answers with its outcome
 //   failure                         waits for the voice
 //   die                             stops this process, and has a timer kill it. It answers when, in monotonic ms
 #include <signal.h>
@@ -20,6 +21,8 @@ using namespace clus::runner;
 struct Run {
   std::promise<Outcome> failure;
   std::unique_ptr<Driver> driver;
+  std::stop_source cancel;
+  std::promise<Outcome> late_start;
 };
 
 void die() {
@@ -62,7 +65,9 @@ int main() {
     if (verb == "start") outcome = run.driver->start({});
     if (verb == "check") outcome = run.driver->check(Check::IsAlive, {});
     if (verb == "stop") outcome = run.driver->stop({});
-    if (verb == "start-later") std::thread([&run] { run.driver->start({}); }).detach();
+    if (verb == "start-later")
+      std::thread([&run] { run.late_start.set_value(run.driver->start(run.cancel.get_token())); }).detach();
+    if (verb == "cancel" && run.cancel.request_stop()) outcome = run.late_start.get_future().get();
     if (verb == "stop-later") std::thread([&run] { run.driver->stop({}); }).detach();
     if (verb == "terminate") outcome = run.driver->terminate({});
     if (verb == "failure") outcome = run.failure.get_future().get();
