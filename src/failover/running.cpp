@@ -298,6 +298,11 @@ bool Running::follow_link(std::size_t i) {
   }
   if (resource.due_ms > world_.now_ms && resource.due_ms <= world_.now_ms + kLinkDelay_ms) return false;
   try_again(i);
+  // A paused node goes on with a group that would not leave it for the start.
+  Place& place = group_.place;
+  if (!world_.takes_groups(place.owner()) && !place.is_moving() &&
+      (is_active(group_) || candidates(group_, world_, place.owner()).empty()))
+    place.give_up();
   return true;
 }
 

@@ -42,7 +42,7 @@ clus_model_room(state
           groups/group_rows.cpp groups/group_set.cpp groups/group_simulation.cpp groups/running_groups.cpp
           groups/start_order.cpp groups/waiting.cpp nodes/interfaces.cpp nodes/isolation.cpp
           nodes/links.cpp nodes/machine_interfaces.cpp nodes/machines.cpp nodes/network_states.cpp nodes/quorum.cpp
-          nodes/connectivity.cpp
+          nodes/connectivity.cpp nodes/link_returns.cpp
           nodes/real_networks.cpp nodes/releases.cpp nodes/votes.cpp nodes/shifts.cpp nodes/witness.cpp
           nodes/resiliency.cpp nodes/split.cpp
           nodes/network_members.cpp nodes/site_voters.cpp

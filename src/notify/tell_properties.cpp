@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "base/contains.hpp"
+#include "model/state/nodes/link_returns.hpp"
 #include "notify/tell.hpp"
 
 namespace clus::notify {
@@ -52,6 +53,7 @@ bool has_own_flag(const Id& id, const ValueChange& change) {
   if (id.first == ObjectType::Cluster) return change.name == "CLUSTERNAME";
   if (id.first == ObjectType::Interface && model::same_name(change.name, model::kNoCarrierValue)) return true;
   if (id.first == ObjectType::Interface && model::same_name(change.name, model::kConnectivityValue)) return true;
+  if (id.first == ObjectType::Interface && model::same_name(change.name, model::kLinkReturnValue)) return true;
   return change.name == "CONTAINS" || change.name == "PREFERREDOWNERS" || change.name == "POSSIBLEOWNERS" ||
          change.name == "CROSSCLUSTERPROVIDERS";
 }

@@ -56,6 +56,27 @@ TEST_F(LostLinks, losses_too_short_for_the_cluster_to_see_use_up_no_restart) {
   }
 }
 
+TEST_F(LostLinks, a_paused_node_starts_the_address_again_beside_what_still_runs) {
+  add("other");
+  play();
+  node(1).paused = true;
+  runner_sees_loss();
+  play_out();
+  EXPECT_EQ(states(), (std::vector{S::Online, S::Online, S::Online}));
+  EXPECT_EQ(group_.place, Place(1));
+}
+
+TEST_F(LostLinks, a_group_that_has_stopped_on_a_paused_node_leaves_if_it_can) {
+  node(1).paused = node(2).paused = node(3).paused = true;
+  runner_sees_loss();
+  play_out();
+  EXPECT_TRUE(serves_on(1));
+  node(3).paused = false;
+  runner_sees_loss();
+  play_out();
+  EXPECT_TRUE(serves_on(3));
+}
+
 TEST_F(LostLinks, a_start_that_finds_no_network_despite_a_link_is_counted) {
   fails_[{"address", 1}] = Error::NetworkNotFound;
   runner_sees_loss();

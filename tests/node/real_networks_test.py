@@ -60,12 +60,12 @@ class ClientNetwork(RealCluster):
 
 
 class ThreeNodes(ClientNetwork):
-    def drop(self, rule, machines):
+    def drop(self, rule, machines, hooks=("input",)):
         if not shutil.which("nft", path="/usr/sbin:/sbin"):
             raise unittest.SkipTest("it takes nft")
         for machine in machines:
-            chain = "chain in { type filter hook input priority 0; %s drop; }" % rule
-            self.on(machine, "nft 'table inet test { %s; }'" % chain)
+            chains = ["chain on_%s { type filter hook %s priority 0; %s drop; }" % (each, each, rule) for each in hooks]
+            self.on(machine, "nft 'table inet test { %s; }'" % "; ".join(chains))
             self.addCleanup(self.on, machine, "nft delete table inet test")
 
     def await_log(self, machine, text):
@@ -113,6 +113,28 @@ class ThreeNodes(ClientNetwork):
         self.expect_no_change()
         self.await_interfaces("Up", "Up", "Up")
         self.await_service("n1")
+
+    def test_a_firewall_on_the_owner_that_drops_probes_both_ways_moves_nothing(self):
+        self.drop("ip saddr 10.33.44.1-10.33.44.3 ip daddr 10.33.44.1-10.33.44.3", ["n1"], ("input", "output"))
+        self.expect_no_change()
+
+    def use_the_client_as_gateway(self):
+        for machine in self.NODES:
+            self.on(machine, "ip route add default via 10.33.44.4")
+            self.addCleanup(self.on, machine, "ip route delete default")
+
+    def test_the_address_leaves_a_deaf_node_that_has_a_gateway(self):
+        self.use_the_client_as_gateway()
+        self.on("n1", "ip neighbour replace 10.33.44.4 dev eth1 lladdr 02:00:00:00:00:04 nud permanent")
+        self.addCleanup(self.on, "n1", "ip neighbour delete 10.33.44.4 dev eth1")  # so only the others can tell
+        self.machines("cut", "n1", "eth1")
+        self.await_service("n2 n3")
+
+    def test_the_owner_that_keeps_only_a_gateway_that_drops_probes_keeps_the_address(self):
+        self.use_the_client_as_gateway()
+        self.drop("tcp dport 3343", ["n4"])
+        self.drop("ip saddr 10.33.44.2-10.33.44.3", ["n1"])
+        self.expect_no_change()
 
 
 class TwoOnTheNetwork(ClientNetwork):

@@ -1,7 +1,12 @@
 #include "model/state/nodes/real_networks.hpp"
 
+#include "model/groups/drain.hpp"
+#include "model/groups/owners.hpp"
+#include "model/hosting/network_changes.hpp"
+#include "model/hosting/settle.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/nodes/isolation.hpp"
+#include "model/state/nodes/link_returns.hpp"
 #include "model/state/nodes/network_states.hpp"
 #include "real_fixture.hpp"
 
@@ -125,9 +130,66 @@ TEST_F(RealNetworks, probes_give_interfaces_and_networks_their_states) {
   tell("A", "eth0", "10.0.0.1", "10.0.0.2", ProbeResult::Silent, "10.0.0.3", ProbeResult::Silent);
   EXPECT_EQ(state_of_interface("A - eth0"), model::kInterfaceFailed);
   EXPECT_EQ(state_of_network("Cluster Network 1"), NetworkState::Up);
+  tell("B", "eth0", "10.0.0.2", "10.0.0.1", ProbeResult::Silent, "10.0.0.3", ProbeResult::Silent);
+  EXPECT_EQ(state_of_interface("A - eth0"), model::kInterfaceFailed) << "a gap in the evidence mends nothing";
+  tell("A", "eth0", "10.0.0.1", "10.0.0.2", ProbeResult::Answers, "10.0.0.3", ProbeResult::Silent);
+  EXPECT_EQ(state_of_interface("A - eth0"), NetworkState::Up);
+  tell("B", "eth0", "10.0.0.2", "10.0.0.1", ProbeResult::Missing, "10.0.0.3", ProbeResult::Answers);
+  tell("A", "eth0", "10.0.0.1", "10.0.0.2", ProbeResult::Silent, "10.0.0.3", ProbeResult::Silent);
+  EXPECT_EQ(state_of_interface("A - eth0"), model::kInterfaceFailed);
   erase(model::keys::alive("B"));
   follow();
   EXPECT_EQ(state_of_interface("A - eth0"), NetworkState::Up) << "the word of a lost machine does not count";
+}
+
+class RealLinks : public RealNetworks {
+ protected:
+  void SetUp() override {
+    RealNetworks::SetUp();
+    ASSERT_EQ(create_with({{"10.0.0.100", 24}}, {}, {"A", "B"}), Error::None);
+    group_ = object(model::ObjectKind::Group, "Cluster Group").name;
+    ASSERT_EQ(owner(), 1U);
+  }
+  void pass(Millis ms) {
+    clock_.advance_to(clock_.now() + ms);
+    for (int round = 0; round < 8; ++round) {
+      ASSERT_TRUE(model::settle_groups(context_, id_));
+      let_runners_answer();
+    }
+  }
+  void set_first_link(bool has_carrier) {
+    publish("A", {on("eth0", "10.0.0.1", 24, has_carrier)});
+    ASSERT_TRUE(model::follow_real_networks(context_, id_));
+    pass(0);
+  }
+  std::uint32_t owner() { return read(model::keys::run_group(id_, group_))->number(model::value::kOwner); }
+
+  std::string group_;
+};
+
+TEST_F(RealLinks, an_address_that_waits_for_a_link_goes_to_a_node_that_is_resumed) {
+  ASSERT_TRUE(model::pause_node(context_, id_, 2));
+  set_first_link(false);
+  pass(10'000);
+  EXPECT_EQ(owner(), 1U);
+  ASSERT_TRUE(model::resume_node(context_, id_, 2, failover::DrainedGroups::Stay));
+  pass(0);
+  EXPECT_EQ(owner(), 2U);
+}
+
+TEST_F(RealLinks, failback_waits_until_a_link_has_lasted) {
+  ASSERT_TRUE(model::set_preferred_owners(context_, id_, group_, {1}));
+  model::Record key = read(model::keys::reg_group(id_, group_)).value();
+  key.set_number("AutoFailbackType", 1);
+  put(model::keys::reg_group(id_, group_), model::encode(key));
+  for (int flap = 0; flap < 3; ++flap) {
+    set_first_link(false);
+    set_first_link(true);
+    pass(model::kLinkTrial_ms - 1);
+    EXPECT_EQ(owner(), 2U);
+  }
+  pass(1);
+  EXPECT_EQ(owner(), 1U);
 }
 
 TEST_F(RealNetworks, a_fault_of_an_interface_isolates_no_real_node) {

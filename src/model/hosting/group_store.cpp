@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "failover/failback.hpp"
 #include "failover/needs.hpp"
 #include "model/hosting/journal.hpp"
 #include "model/hosting/site_witness.hpp"
@@ -11,6 +12,7 @@
 #include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/groups/group_simulation.hpp"
+#include "model/state/nodes/link_returns.hpp"
 #include "model/state/nodes/witness.hpp"
 #include "model/state/resources/backup_mode.hpp"
 #include "model/state/resources/dll_rows.hpp"
@@ -36,6 +38,17 @@ void find_lacks(Group& group) {
       if (each != i) providers.push_back(group.resources[each].type);
     resource.lacks_required = !lacking(*type, providers).empty();
   }
+}
+
+// Returns until when failback waits for the links of the node that it would go to; 0: it does not.
+Millis failback_waits_until(Transaction& tx, const std::string& cluster_id, const Group& group,
+                            const failover::World& world) {
+  Millis until_ms = 0;
+  for (const Resource& each : group.resources) {
+    const failover::NodeNumber home = each.without_link && each.wanted ? failover::way_back(group, world) : 0;
+    if (home != 0) until_ms = std::max(until_ms, end_of_link_trial(tx, cluster_id, each.id, home, world.now_ms));
+  }
+  return until_ms;
 }
 
 }  // namespace
@@ -65,6 +78,7 @@ std::optional<Group> GroupStore::load(const std::string& group_id) {
   find_lacks(group);
   find_subnets(group);
   find_links(group);
+  if (group.goes_back && failback_waits_until(tx_, cluster_id_, group, world_) != 0) group.goes_back = false;
   auto simulation = context_.only_looks ? simulation_in(*row) : std::nullopt;
   if (!simulation && context_.simulation) simulation = simulation_for(tx_, cluster_id_, group_id, *context_.simulation);
   if (simulation && !context_.only_looks) commanded_[group_id] = *simulation;
@@ -140,6 +154,8 @@ bool GroupStore::save(Group& group) {
   log_journal(tx_, cluster_id_, group, world_);
   group.journal.clear();
   group.due_ms = dispatch_.next_due(group);
+  const Millis failback_ms = group.place.memory().away ? failback_waits_until(tx_, cluster_id_, group, world_) : 0;
+  if (failback_ms != 0 && (group.due_ms == 0 || failback_ms < group.due_ms)) group.due_ms = failback_ms;
   Group& before = stored_.at(group.id);
   for (std::size_t i = 0; i < group.resources.size(); ++i) {
     Resource& resource = group.resources[i];

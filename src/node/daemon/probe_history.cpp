@@ -21,11 +21,13 @@ ProbeHistory::ProbeHistory(const model::ProbeResults& published) {
                          .result = result};
 }
 
-void ProbeHistory::aim(const std::set<IpAddress>& machines, const std::set<IpAddress>& neighbours) {
+void ProbeHistory::aim(const std::set<IpAddress>& machines, const std::set<IpAddress>& neighbours,
+                       const std::set<IpAddress>& quiet_gateways) {
   std::erase_if(targets_,
                 [&](const auto& each) { return !machines.contains(each.first) && !neighbours.contains(each.first); });
   for (const IpAddress& each : neighbours) targets_[each].is_machine = false;
   for (const IpAddress& each : machines) targets_[each].is_machine = true;
+  for (auto& [address, target] : targets_) target.is_quiet_gateway = quiet_gateways.contains(address);
 }
 
 void ProbeHistory::Target::hear(const Echo& echo) {
@@ -35,22 +37,27 @@ void ProbeHistory::Target::hear(const Echo& echo) {
   }
   ++misses;
   if (echo.arp != Echo::Arp::Unknown) unresolved = echo.arp == Echo::Arp::Unresolved ? unresolved + 1 : 0;
+  if (echo.is_blocked) is_confirmed = true;
   if (unresolved != 0) is_confirmed = false;
   // An earlier confirmation may be from before the fault.
   if (echo.arp == Echo::Arp::Confirmed && (misses > 2 || !used_to_answer)) is_confirmed = true;
   if (misses < (is_machine ? kSilentRounds : kNeighbourRounds)) return;
+  const bool may_drop_probes = is_quiet_gateway && !used_to_answer && echo.arp == Echo::Arp::Cached;
   if (is_confirmed) {
     result = ProbeResult::Filtered;
     has_met = true;
     used_to_answer = false;
     lone_misses = 0;
-  } else if (!is_lost() && (used_to_answer || !is_machine || unresolved >= kUnresolvedRounds)) {
+  } else if (!is_lost() && !may_drop_probes && (used_to_answer || !is_machine || unresolved >= kUnresolvedRounds)) {
     result = ProbeResult::Silent;
   }
 }
 
 void ProbeHistory::Target::restart() {
-  *this = {.is_machine = is_machine, .has_met = has_met, .used_to_answer = used_to_answer};
+  *this = {.is_machine = is_machine,
+           .is_quiet_gateway = is_quiet_gateway,
+           .has_met = has_met,
+           .used_to_answer = used_to_answer};
 }
 
 // One that answers only by TCP is asked in every other round.
@@ -100,9 +107,19 @@ void ProbeHistory::restart() {
 
 model::ProbeResults ProbeHistory::results() const {
   model::ProbeResults all;
-  for (const auto& [address, target] : targets_)
+  bool awaits_gateway = false, reaches_some = false;
+  for (const auto& [address, target] : targets_) {
     if (target.result) all.emplace(address, *target.result);
-  return all;
+    if (target.result && !target.is_lost()) reaches_some = true;
+    if (!target.result && target.is_quiet_gateway) awaits_gateway = true;
+  }
+  return awaits_gateway && !reaches_some ? model::ProbeResults() : all;
+}
+
+bool ProbeHistory::misses(const IpAddress& target) const {
+  const auto found = targets_.find(target);
+  if (found == targets_.end() || found->second.is_in_contact()) return false;
+  return found->second.is_lost() || found->second.misses > 1;
 }
 
 std::vector<IpAddress> ProbeHistory::machines_in_doubt() const {

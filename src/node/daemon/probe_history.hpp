@@ -24,6 +24,7 @@ struct Echo {
 
   bool has_answered = false;
   Arp arp = Arp::Unknown;
+  bool is_blocked = false;  // the probe has not left this machine
 };
 
 class ProbeHistory {
@@ -31,15 +32,20 @@ class ProbeHistory {
   ProbeHistory() = default;
   explicit ProbeHistory(const model::ProbeResults& published);  // by an earlier daemon
 
-  // Sets the targets. Neighbours are other hosts, such as a gateway.
-  void aim(const std::set<IpAddress>& machines, const std::set<IpAddress>& neighbours);
+  // Sets the targets. Neighbours are other hosts, such as a gateway. `quiet_gateways` are those among them that
+  // answer no other machine. They may drop all probes, so they are lost only when ARP fails.
+  void aim(const std::set<IpAddress>& machines, const std::set<IpAddress>& neighbours,
+           const std::set<IpAddress>& quiet_gateways = {});
 
   void end_round(const std::function<Echo(const IpAddress&)>& echo_of);
 
   // Drops the results and starts counting anew. It keeps who has been reached before.
   void restart();
 
+  // There are none while only a quiet gateway may still be in reach, since the clients may be, too.
   model::ProbeResults results() const;
+
+  bool misses(const IpAddress& target) const;
 
   // Returns the machines that were reached once, if none is now. Only a neighbour can then tell which side is deaf.
   std::vector<IpAddress> machines_in_doubt() const;
@@ -47,6 +53,7 @@ class ProbeHistory {
  private:
   struct Target {
     bool is_machine = true;
+    bool is_quiet_gateway = false;
     bool has_met = false;
     bool used_to_answer = false;  // so its silence means something
     bool is_confirmed = false;    // by ARP, since it has been silent

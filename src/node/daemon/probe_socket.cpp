@@ -63,8 +63,9 @@ Descriptor bound_socket(int type, const IpAddress& own, std::uint16_t port) {
   return socket;
 }
 
-void send_datagram(const Descriptor& socket, const SocketName& to, const ProbeDatagram& datagram) {
-  ::sendto(*socket, &datagram, sizeof datagram, MSG_NOSIGNAL, &to.name.any, to.size);
+// Returns false if a firewall of this machine has dropped it.
+bool send_datagram(const Descriptor& socket, const SocketName& to, const ProbeDatagram& datagram) {
+  return ::sendto(*socket, &datagram, sizeof datagram, MSG_NOSIGNAL, &to.name.any, to.size) >= 0 || errno != EPERM;
 }
 
 // It ends with a reset, which leaves no state on either side.
@@ -99,7 +100,7 @@ void ProbeSocket::begin_round(const ProbeTargets& targets) {
     Exchange& exchange = exchanges_[address];
     const SocketName to(address, target.port);
     exchange.last_token = std::exchange(exchange.token, SystemRandom().next());
-    if (target.takes_udp) send_datagram(socket_, to, {kProbeRequest, exchange.token});
+    exchange.is_blocked = target.takes_udp && !send_datagram(socket_, to, {kProbeRequest, exchange.token});
     if (exchange.connection && ++exchange.connection_rounds == kConnectionRounds) exchange.connection = {};
     if (exchange.connection || !target.takes_tcp) continue;
     if (!exchange.was_silent && (target.takes_udp || exchange.last_token != 0)) continue;
@@ -132,7 +133,7 @@ ProbeAnswer ProbeSocket::take_answer(const IpAddress& target) {
     answer = ProbeAnswer::Tcp;
   exchange.was_silent = answer == ProbeAnswer::None;
   if (!exchange.was_silent) exchange.connection = {};
-  return answer;
+  return exchange.was_silent && exchange.is_blocked ? ProbeAnswer::Blocked : answer;
 }
 
 }  // namespace clus::node

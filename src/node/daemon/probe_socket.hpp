@@ -17,7 +17,7 @@ struct ProbeTarget {
 };
 using ProbeTargets = std::map<IpAddress, ProbeTarget>;
 
-enum class ProbeAnswer { None, Udp, Tcp };
+enum class ProbeAnswer { None, Udp, Tcp, Blocked };  // Blocked: by the firewall of this machine
 
 class ProbeSocket {
  public:
@@ -40,6 +40,7 @@ class ProbeSocket {
     std::uint64_t token = 0, last_token = 0;  // random, so that only who sees a probe can answer it
     bool has_echo = false;
     bool was_silent = false;
+    bool is_blocked = false;
     Descriptor connection{};
     unsigned connection_rounds = 0;
   };

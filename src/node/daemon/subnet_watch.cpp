@@ -12,6 +12,14 @@ namespace {
 constexpr std::size_t kOwnNeighbours = 4, kAllNeighbours = 8;
 constexpr unsigned kRoundsBeforeWarning = 20;
 
+bool answers_a_peer(const IpAddress& host, const std::vector<PeerAddress>& peers, NetworkFacts& around) {
+  return std::ranges::any_of(peers, [&](const PeerAddress& peer) {
+    const auto& probes = peer.published.probes;
+    return probes && probes->contains(host) && probes->at(host) == model::ProbeResult::Answers &&
+           around.is_alive(peer.machine);
+  });
+}
+
 }  // namespace
 
 SubnetWatch::SubnetWatch(model::MachineAddress own, std::uint16_t port, bool answers,
@@ -46,13 +54,32 @@ void SubnetWatch::begin_round(const std::vector<PeerAddress>& peers, NetworkFact
   }
   std::erase_if(probers_, [&](const auto& each) { return !machines.contains(each.first); });
   choose_neighbours(peers, around);
-  for (const IpAddress& each : neighbours_) targets_.try_emplace(each, ProbeTarget{.port = port_, .takes_udp = false});
-  history_.aim(machines, neighbours_);
+  std::set<IpAddress> others = neighbours_, quiet_gateways;
+  for (const IpAddress& each : gateways_to_ask(peers, around)) {
+    others.insert(each);
+    if (!answers_a_peer(each, peers, around)) quiet_gateways.insert(each);
+  }
+  for (const IpAddress& each : others) targets_.try_emplace(each, ProbeTarget{.port = port_, .takes_udp = false});
+  history_.aim(machines, others, quiet_gateways);
 
   if (targets_.empty()) return socket_.reset();
   if (descriptor() < 0) socket_.emplace(own_.address, answers_ ? port_ : 0);
   if (descriptor() < 0) return restart();
   socket_->begin_round(targets_);
+}
+
+// Also a machine that reaches others asks, to show the missing one that the gateway answers probes.
+std::set<IpAddress> SubnetWatch::gateways_to_ask(const std::vector<PeerAddress>& peers, NetworkFacts& around) const {
+  const auto is_missed = [&](const PeerAddress& peer) {
+    const model::MachineAddress& its = peer.published;
+    return its.probes && its.has_carrier && history_.misses(its.address) && around.is_alive(peer.machine);
+  };
+  if (std::ranges::none_of(peers, is_missed)) return {};
+  std::set<IpAddress> unfit = around.local_addresses(), gateways;
+  for (const PeerAddress& peer : peers) unfit.insert(peer.published.address);
+  for (const IpAddress& each : around.gateways())
+    if (gateways.size() < kOwnNeighbours && is_in_subnet(each) && !unfit.contains(each)) gateways.insert(each);
+  return gateways;
 }
 
 // Both sides must ask the same host, so each also asks those that the other has asked.
@@ -100,7 +127,9 @@ void SubnetWatch::end_round(NetworkFacts& around, std::uint32_t round_ms) {
   for (const auto& [address, target] : targets_) {
     const ProbeAnswer answer = socket_->take_answer(address);
     warn_of_firewall(address, answer, around);
-    echoes[address] = answer == ProbeAnswer::None ? Echo{.arp = arp_of(address, around, round_ms)} : Echo{true};
+    const bool has_answered = answer == ProbeAnswer::Udp || answer == ProbeAnswer::Tcp;
+    echoes[address] =
+        has_answered ? Echo{true} : Echo{false, arp_of(address, around, round_ms), answer == ProbeAnswer::Blocked};
   }
   history_.end_round([&](const IpAddress& address) { return echoes[address]; });
   targets_.clear();

@@ -47,6 +47,7 @@ class SubnetWatch {
  private:
   bool is_in_subnet(const IpAddress& address) const;
   void choose_neighbours(const std::vector<PeerAddress>& peers, NetworkFacts& around);
+  std::set<IpAddress> gateways_to_ask(const std::vector<PeerAddress>& peers, NetworkFacts& around) const;
   Echo::Arp arp_of(const IpAddress& target, NetworkFacts& around, std::uint32_t round_ms) const;
   void warn_of_firewall(const IpAddress& target, ProbeAnswer answer, NetworkFacts& around);
 

@@ -31,7 +31,7 @@ class Probes : public testing::Test {
         for (const auto& other : histories_)
           if (other.first != from) machines.insert(ip(other.first));
         if (!history.machines_in_doubt().empty()) neighbours.insert(ip(kGateway));
-        history.aim(machines, neighbours);
+        history.aim(machines, neighbours, gateway_is_quiet_ ? neighbours : std::set<IpAddress>());
         if (from != frozen_) history.end_round([&](const IpAddress& to) { return wire(from, to.bytes[3]); });
         site.push_back({std::to_string(from), {"eth0", ip(from), 24, true, history.results()}});
       }
@@ -49,6 +49,7 @@ class Probes : public testing::Test {
 
   std::map<int, ProbeHistory> histories_;
   int frozen_ = 0;
+  bool gateway_is_quiet_ = false;
   bool ever_cut_off_ = false;
 };
 
@@ -69,6 +70,28 @@ TEST_F(Probes, a_gateway_decides_between_two_machines) {
   start(2);
   play(1, all_well);
   EXPECT_EQ(play(kSilentRounds, first_is_deaf), "CW");
+}
+
+TEST_F(Probes, a_machine_keeps_a_gateway_that_drops_probes_until_arp_fails) {
+  start(3);
+  gateway_is_quiet_ = true;
+  play(1, all_well);
+  play(50, [](int from, int to) { return to == kGateway ? Echo{false, Arp::Cached} : first_is_deaf(from, to); });
+  EXPECT_FALSE(ever_cut_off_);
+  EXPECT_EQ(play(1, first_is_deaf), "CWW");
+}
+
+TEST_F(Probes, a_gateway_that_answers_others_is_lost_without_waiting_for_arp) {
+  start(3);
+  play(1, all_well);
+  EXPECT_EQ(play(kSilentRounds, [](int from, int to) { return Echo{from != 1 && to != 1, Arp::Cached}; }), "CWW");
+}
+
+TEST_F(Probes, a_machine_whose_firewall_stops_its_probes_is_not_cut_off) {
+  start(3);
+  play(1, all_well);
+  EXPECT_EQ(play(50, [](int from, int to) { return Echo{from != 1 && to != 1, Arp::Cached, from == 1}; }), "WWW");
+  EXPECT_FALSE(ever_cut_off_);
 }
 
 TEST_F(Probes, two_machines_without_a_third_party_are_both_alone) {

@@ -1,5 +1,6 @@
 #include "model/state/groups/group_event.hpp"
 
+#include <algorithm>
 #include <cstdlib>
 #include <utility>
 
@@ -12,8 +13,20 @@
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/quorum.hpp"
 #include "model/state/nodes/resiliency.hpp"
+#include "model/state/nodes/shifts.hpp"
 
 namespace clus::model {
+namespace {
+
+bool has_failed_resource(Transaction& tx, const std::string& cluster_id, const std::string& group_id) {
+  const auto resources = tx.read(keys::reg_group(cluster_id, group_id)).value_or(Record{}).list("Contains");
+  return std::any_of(resources.begin(), resources.end(), [&](const std::string& id) {
+    const auto row = tx.read(keys::run_resource(cluster_id, id));
+    return row && row->number(value::kState) == static_cast<std::uint32_t>(ResourceState::Failed);
+  });
+}
+
+}  // namespace
 
 Record record_of(const GroupEvent& event) {
   std::vector<std::string> nodes;
@@ -91,6 +104,7 @@ Rows PlaceChanges::concerned_by(const GroupEvent& event) {
     add_owners([&](failover::NodeNumber node) { return !is_up(node) || is_back_from_isolation(event, node); });
   } else if (event.kind == Kind::NodeResumed) {
     conditions = {indexes::drained_from(event.node()), indexes::kAway};
+    if (is_real(tx_, cluster_id_)) conditions.emplace_back(indexes::kNotOnline);
     add_owners([&](failover::NodeNumber node) { return node == event.node() || is_paused(node); });
   } else {
     return tx_.list(keys::run_groups(cluster_id_));
@@ -130,7 +144,9 @@ bool PlaceChanges::apply(const GroupEvent& event, const std::string& group_id, c
       const bool is_resumed = failover::node_resumed(place, event.node(), event.then, waits());
       const bool is_recalled = event.then == failover::DrainedGroups::AsTheyMay &&
                                failover::node_recalls(place, event.node(), is_paused(place.owner()));
-      return is_resumed || is_recalled;
+      // A real address that has lost its link waits for any node that takes its group.
+      return is_resumed || is_recalled ||
+             (is_real(tx_, cluster_id_) && has_failed_resource(tx_, cluster_id_, group_id));
     }
     case Kind::NumberReused:
       failover::forget_node(place, event.node());

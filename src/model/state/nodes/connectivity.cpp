@@ -18,9 +18,12 @@ bool has_lost(const MachineAddress& from, const IpAddress& target) {
   return result && !is_reached(*result);
 }
 
+bool reaches_nobody(const MachineAddress& own) {
+  return own.probes && std::ranges::none_of(*own.probes, [](const auto& each) { return is_reached(each.second); });
+}
+
 bool is_cut_off(const MachineAddress& own, const std::vector<ProbingAddress>& site) {
-  if (!own.probes || std::ranges::any_of(*own.probes, [](const auto& each) { return is_reached(each.second); }))
-    return false;
+  if (!reaches_nobody(own)) return false;
   const auto decides = [&](const auto& third) { return is_reached(third.second) && has_lost(own, third.first); };
   return std::ranges::any_of(site, [&](const ProbingAddress& other) {
     return other.own.probes && result_for(other.own, own.address) == ProbeResult::Missing &&
@@ -48,6 +51,16 @@ Connectivity connectivity_of(const MachineAddress& own, const std::vector<Probin
     return result && is_reached(*result);
   });
   return reaches_some ? Connectivity::Partial : Connectivity::Alone;
+}
+
+bool stays_cut_off(const MachineAddress& own, const std::vector<ProbingAddress>& site) {
+  const auto is_own = [&](const ProbingAddress& each) { return each.own.address == own.address; };
+  const auto self = std::ranges::find_if(site, is_own);
+  return reaches_nobody(own) && std::ranges::any_of(site, [&](const ProbingAddress& other) {
+           return (self == site.end() || other.machine != self->machine) && other.own.has_carrier &&
+                  other.own.prefix == own.prefix &&
+                  network_of(other.own.address, own.prefix) == network_of(own.address, own.prefix);
+         });
 }
 
 std::vector<ProbingAddress> probing_addresses(Transaction& tx) {

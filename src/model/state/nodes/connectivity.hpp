@@ -19,6 +19,10 @@ struct ProbingAddress {
 
 Connectivity connectivity_of(const MachineAddress& own, const std::vector<ProbingAddress>& site);
 
+// Returns whether an interface that was cut off still is, although the evidence has gaps: it reaches nobody, and
+// another machine is there to be reached.
+bool stays_cut_off(const MachineAddress& own, const std::vector<ProbingAddress>& site);
+
 // Returns those of all machines, also of the ones that are no nodes.
 std::vector<ProbingAddress> probing_addresses(Transaction& tx);
 

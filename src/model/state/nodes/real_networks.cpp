@@ -11,6 +11,7 @@
 #include "model/state/addresses/address_resources.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/nodes/connectivity.hpp"
+#include "model/state/nodes/link_returns.hpp"
 #include "model/state/nodes/machine_interfaces.hpp"
 #include "model/state/nodes/network_states.hpp"
 #include "model/state/nodes/shifts.hpp"
@@ -28,6 +29,7 @@ struct RealInterface {
   std::vector<std::string> addresses{};
   bool has_carrier = true;
   Connectivity connectivity = Connectivity::Whole;
+  bool stays_cut_off = false;  // if it was
 };
 
 // Those of IPv4 come first, so that they get the plain names.
@@ -42,6 +44,7 @@ std::vector<RealInterface> by_adapter_and_subnet(const NodeRow& node, const std:
     if (same == all.end()) {
       same = all.insert(same, {&node, each.adapter, subnet, {}, each.has_carrier});
       if (is_alive) same->connectivity = connectivity_of(each, site);
+      same->stays_cut_off = stays_cut_off(each, site);
     }
     same->addresses.push_back(ip_text(each.address));
   }
@@ -77,8 +80,8 @@ std::string facts_in_words(const Record& interface) {
 // What differs between some nodes of a cluster and their machines. Making it only reads.
 class NetworkDifferences {
  public:
-  NetworkDifferences(Transaction& tx, const std::string& cluster_id, std::vector<NodeRow> nodes)
-      : tx_(tx), cluster_id_(cluster_id), nodes_(std::move(nodes)) {
+  NetworkDifferences(Transaction& tx, const std::string& cluster_id, std::vector<NodeRow> nodes, Millis now_ms)
+      : tx_(tx), cluster_id_(cluster_id), nodes_(std::move(nodes)), now_ms_(now_ms) {
     site_ = probing_addresses(tx);
     for (auto& [key, network] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Network))) {
       network_names_.insert(fold_case(network.text("Name")));
@@ -130,7 +133,10 @@ class NetworkDifferences {
         come_.push_back(std::move(real));
         continue;
       }
+      if (real.stays_cut_off && connectivity_in(*same) == Connectivity::CutOff)
+        real.connectivity = Connectivity::CutOff;
       Record now = with_facts(*same, real);
+      if (has_carrier(now) && !has_carrier(*same)) note_link_return(now, now_ms_);
       if (has_carrier(now) != has_carrier(*same)) has_failed_or_returned_ = true;
       if (now != *same) changed_.push_back(std::move(now));
       stored.erase(same);
@@ -173,6 +179,7 @@ class NetworkDifferences {
     const std::string& network_id = network_for(context, real.subnet);
     const Interface interface { make_guid(context.clock, context.random), network_id, real.adapter, {}, false };
     Record key = with_facts(interface_key(*real.node, interface), real);
+    note_link_return(key, now_ms_);
     const std::string plain = key.text("Name");
     for (int number = 2; !interface_names_.insert(fold_case(key.text("Name"))).second; ++number)
       key.set_text("Name", plain + " (" + std::to_string(number) + ")");
@@ -191,6 +198,7 @@ class NetworkDifferences {
   Transaction& tx_;
   const std::string& cluster_id_;
   const std::vector<NodeRow> nodes_;
+  const Millis now_ms_;  // 0: the nodes are new, so no link returns
   std::vector<ProbingAddress> site_;
   std::map<Subnet, Record> networks_;
   std::map<std::string, int> uses_;                        // of networks by interfaces, as they are going to be
@@ -215,7 +223,7 @@ std::vector<NodeRow> nodes_in_registry(Transaction& tx, const std::string& clust
 
 void add_real_interfaces(Transaction& tx, Context context, const std::string& cluster_id,
                          const std::vector<NodeRow>& nodes) {
-  (void)NetworkDifferences(tx, cluster_id, nodes).apply(context);
+  (void)NetworkDifferences(tx, cluster_id, nodes, 0).apply(context);
 }
 
 Status follow_interfaces(Context context, const std::string& cluster_id,
@@ -226,7 +234,7 @@ Status follow_interfaces(Context context, const std::string& cluster_id,
       differs = false;
       const auto cluster = standing_cluster(tx, cluster_id);
       if (!cluster || !is_real(*cluster)) return {};
-      NetworkDifferences differences(tx, cluster_id, nodes_in_registry(tx, cluster_id));
+      NetworkDifferences differences(tx, cluster_id, nodes_in_registry(tx, cluster_id), context.clock.now());
       differs = !differences.empty();
       if (!applies || !differs) return {};
       for (const std::string& sentence : differences.apply(context))
