@@ -69,7 +69,7 @@ class RandomPartialFaults(PartialFaults, SystemdTest):
         return True
 
     def unit_started_by_hand(self, machine):
-        self.on(machine, "systemctl start web", None)
+        self.on(machine, "systemctl start web")
         return True
 
     FAULTS = (stalled_disk, lost_link, lost_link, lost_network_of_clients, power_failure, shutdown,
@@ -85,6 +85,7 @@ class RandomPartialFaults(PartialFaults, SystemdTest):
     def compare_health_with_client(self):
         asked = time.monotonic()
         code, printed = self.health()
+        time.sleep(1)  # an outage may just have begun, or be about to end
         if self.client.since(asked - SERVED_FOR_S).gap("page") < 0.5:
             self.assertLess(code, CRITICAL, printed)
             self.counts["health while served"] += 1
@@ -102,7 +103,6 @@ class RandomPartialFaults(PartialFaults, SystemdTest):
         end = time.monotonic() + seconds
         while time.monotonic() < end:
             self.compare_health_with_client()
-            time.sleep(1)
         self.mend()
         self.await_rest()
         soon(lambda: self.health()[0] == OK)
