@@ -8,6 +8,7 @@
 #include "node/commands/launcher.hpp"
 #include "node/commands/runner_launcher.hpp"
 #include "node/commands/steps.hpp"
+#include "node/host/own_host.hpp"
 #include "node/host/programs.hpp"
 #include "node/site/etcd_admin.hpp"
 #include "node/site/etcd_program.hpp"

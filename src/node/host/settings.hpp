@@ -38,7 +38,4 @@ net::Identity identity_of(const net::SiteKeys& keys, const Settings& settings);
 
 std::string host_name();
 
-// Returns whether the host has an address of this machine other than loopback, which every machine gives its own name.
-bool is_own_host(const std::string& host);
-
 }  // namespace clus::node
