@@ -91,6 +91,10 @@ class PowerShell(FreeSite):
         self.allow("Web", "--user root")
         first = self.play("(Start-ClusterResource Web).OwnerNode.Name").strip()
         self.assertEqual(self.client.await_owner(), first)
+        self.play("Suspend-ClusterResource Web -Force")
+        self.assertTrue(self.shown("resource", "Web")["maintenance"])
+        self.play("Resume-ClusterResource Web")
+        self.assertFalse(self.shown("resource", "Web").get("maintenance"))
         second = self.play(f"$null = Suspend-ClusterNode {first} -Drain -Wait",
                            "(Get-ClusterGroup web1).OwnerNode.Name").strip()
         self.assertNotEqual(second, first)
