@@ -162,7 +162,7 @@ words_of_faults_are_completed() {
   prints terminate complete -- fault add --at t
   prints evict complete -- fault add --call e
   prints FormingCluster complete -- fault add --phase form
-  prints ERROR_TIMEOUT complete -- fault add --error error_tim
+  prints ERROR_TIMEOUT complete -- fault add --error error_timeo
 }
 
 # ---- what follows ---------------------------------------------------------------------------------------------------
