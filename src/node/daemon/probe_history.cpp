@@ -9,6 +9,7 @@ using model::ProbeResult;
 
 constexpr unsigned kNeighbourRounds = 4;   // a neighbour is asked only once the machines are silent
 constexpr unsigned kUnresolvedRounds = 6;  // the kernel asks once per second
+constexpr unsigned kHintsOfTraffic = 5;    // more than connections give that are only closing
 constexpr unsigned kLoneRounds = 4;        // more than a network needs to fail or return for all
 
 }  // namespace
@@ -40,7 +41,9 @@ void ProbeHistory::Target::hear(const Echo& echo) {
   if (echo.is_blocked) is_confirmed = true;
   if (unresolved != 0) is_confirmed = false;
   // An earlier confirmation may be from before the fault.
-  if (echo.arp == Echo::Arp::Confirmed && (misses > 2 || !used_to_answer)) is_confirmed = true;
+  if (echo.arp >= Echo::Arp::Hinted && (misses > 2 || !used_to_answer)) {
+    if (echo.arp == Echo::Arp::Confirmed || !used_to_answer || ++hints >= kHintsOfTraffic) is_confirmed = true;
+  }
   if (misses < (is_machine ? kSilentRounds : kNeighbourRounds)) return;
   const bool may_drop_probes = is_quiet_gateway && !used_to_answer && echo.arp == Echo::Arp::Cached;
   if (is_confirmed) {
@@ -71,7 +74,7 @@ void ProbeHistory::end_round(const std::function<Echo(const IpAddress&)>& echo_o
   for (auto& [address, target] : targets_) {
     const Echo echo = echo_of(address);
     const bool was_lost = target.is_lost();
-    if (target.result == ProbeResult::Filtered && echo.arp == Echo::Arp::Confirmed) is_confirmed_again = true;
+    if (target.result == ProbeResult::Filtered && echo.arp >= Echo::Arp::Hinted) is_confirmed_again = true;
     target.hear(echo);
     if (was_lost && !target.is_lost()) has_returned = true;
     if (target.result == ProbeResult::Answers && target.is_in_contact())

@@ -20,7 +20,9 @@ inline constexpr unsigned kSilentRounds = 8;  // after which a machine is lost
 
 // What a round has brought from one target. ARP stands for the neighbour discovery of IPv6, too.
 struct Echo {
-  enum class Arp { Unknown, Unresolved, Cached, Confirmed };  // Confirmed: within this round
+  // Confirmed: by an answer within this round. Hinted: by a TCP connection, which does so when it next sends, however
+  // long after it has last received.
+  enum class Arp { Unknown, Unresolved, Cached, Hinted, Confirmed };
 
   bool has_answered = false;
   Arp arp = Arp::Unknown;
@@ -57,7 +59,7 @@ class ProbeHistory {
     bool has_met = false;
     bool used_to_answer = false;  // so its silence means something
     bool is_confirmed = false;    // by ARP, since it has been silent
-    unsigned misses = 0, unresolved = 0;
+    unsigned misses = 0, unresolved = 0, hints = 0;
     unsigned lone_misses = 0;  // while others answered
     std::optional<model::ProbeResult> result{};
 

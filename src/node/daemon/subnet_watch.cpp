@@ -114,7 +114,8 @@ Echo::Arp SubnetWatch::arp_of(const IpAddress& target, NetworkFacts& around, std
   Echo::Arp best = Echo::Arp::Unknown;
   for (const auto& each : around.neighbours()) {
     if (static_cast<const IpAddress&>(each.address) != target) continue;
-    const Echo::Arp resolved = each.confirmed_ago_ms <= round_ms ? Echo::Arp::Confirmed : Echo::Arp::Cached;
+    const Echo::Arp fresh = each.updated_ago_ms <= round_ms ? Echo::Arp::Confirmed : Echo::Arp::Hinted;
+    const Echo::Arp resolved = each.confirmed_ago_ms <= round_ms ? fresh : Echo::Arp::Cached;
     best = std::max(best, each.is_resolved ? resolved : Echo::Arp::Unresolved);
   }
   return best;

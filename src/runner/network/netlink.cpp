@@ -128,9 +128,12 @@ void read_neighbour(const nlmsghdr& message, std::vector<Neighbour>& neighbours)
   constexpr unsigned kResolved = NUD_REACHABLE | NUD_STALE | NUD_DELAY | NUD_PROBE;
   if (!address || !is_ip(header.ndm_family) || (header.ndm_state & (kResolved | NUD_INCOMPLETE | NUD_FAILED)) == 0)
     return;
-  const std::int64_t ticks = value_of<nda_cacheinfo>(attribute(attributes, NDA_CACHEINFO)).ndm_confirmed;
-  const std::int64_t ago_ms = std::min<std::int64_t>(ticks * 1'000 / ::sysconf(_SC_CLK_TCK), UINT32_MAX);
-  neighbours.push_back({*address, (header.ndm_state & kResolved) != 0, static_cast<std::uint32_t>(ago_ms)});
+  const auto ages = value_of<nda_cacheinfo>(attribute(attributes, NDA_CACHEINFO));
+  const auto in_ms = [](std::int64_t ticks) {
+    return static_cast<std::uint32_t>(std::min<std::int64_t>(ticks * 1'000 / ::sysconf(_SC_CLK_TCK), UINT32_MAX));
+  };
+  neighbours.push_back(
+      {*address, (header.ndm_state & kResolved) != 0, in_ms(ages.ndm_confirmed), in_ms(ages.ndm_updated)});
 }
 
 }  // namespace

@@ -43,7 +43,8 @@ struct Assignment {
 struct Neighbour {
   Ip address{};
   bool is_resolved = false;
-  std::uint32_t confirmed_ago_ms = 0;
+  std::uint32_t confirmed_ago_ms = 0;  // by an answer, or by a TCP connection
+  std::uint32_t updated_ago_ms = 0;    // its state, as an answer does
 };
 
 struct Tables {

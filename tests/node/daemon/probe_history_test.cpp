@@ -143,6 +143,15 @@ TEST_F(Probes, a_new_firewall_cuts_off_nobody_and_a_fault_behind_it_is_found) {
             "CWW");
 }
 
+TEST_F(Probes, connections_that_close_hide_no_fault_but_steady_traffic_shows_a_firewall) {
+  start(3);
+  play(1, all_well);
+  play(4, [](int, int) { return Echo{false, Arp::Cached}; });
+  play(2, [](int, int) { return Echo{false, Arp::Hinted}; });
+  EXPECT_EQ(play(4, [](int, int) { return Echo{false, Arp::Cached}; }), "AAA");
+  EXPECT_EQ(play(4, [](int, int) { return Echo{false, Arp::Hinted}; }), "WWW");
+}
+
 TEST_F(Probes, a_restarted_daemon_goes_on_with_what_it_has_published) {
   start(2);
   play(1, all_well);
