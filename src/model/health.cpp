@@ -11,6 +11,7 @@
 #include "model/hosting/maintenance.hpp"
 #include "model/hosting/prospects.hpp"
 #include "model/look.hpp"
+#include "model/state/nodes/connectivity.hpp"
 #include "model/state/nodes/network_states.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/nodes/site_voters.hpp"
@@ -71,9 +72,9 @@ class RoleExaminer {
     }
     if (!contains(expected, true)) return;
     ++health_.roles;
-    if (missing) {
-      health_.findings.push_back({Urgency::Critical, "role", group->name,
-                                  "Role " + in_quotes(group->name) + " is down. " + why_not_online(*group, *missing)});
+    if (const std::string why = missing ? why_not_online(*group, *missing) : why_unreachable(*group); !why.empty()) {
+      health_.findings.push_back(
+          {Urgency::Critical, "role", group->name, "Role " + in_quotes(group->name) + " is down. " + why});
     } else {
       ++health_.roles_online;
       examine_standbys(*group);
@@ -81,6 +82,27 @@ class RoleExaminer {
   }
 
  private:
+  // An address stays online when no other node would do better, as behind a switch that drops everything.
+  std::string why_unreachable(const failover::Group& group) {
+    const std::string owner = name_of_node(group.place.owner());
+    std::string why;
+    for (const failover::Resource& each : group.resources) {
+      if (!each.without_link || each.state != ResourceState::Online) continue;
+      if (!probing_) probing_ = probing_addresses(tx_);
+      const auto address =
+          parse_ip(tx_.read(keys::reg_parameters(view_.id, each.id)).value_or(Record{}).text("Address"));
+      if (!address || !is_isolated(owner, *address, *probing_)) return {};
+      why = owner + " reaches no host on the network of resource " + in_quotes(each.name) + ".";
+    }
+    return why;
+  }
+
+  std::string name_of_node(failover::NodeNumber number) {
+    for (const failover::Node& node : hosting_.world().nodes)
+      if (node.number == number) return node.name;
+    return {};
+  }
+
   // A mode that is forgotten would hide the next outage.
   void examine_maintenance(const failover::Resource& resource) {
     const auto row = view_.is_real ? tx_.read(keys::run_resource(view_.id, resource.id)) : std::nullopt;
@@ -127,6 +149,7 @@ class RoleExaminer {
   Health& health_;
   Hosting hosting_;
   Prospects prospects_;
+  std::optional<std::vector<ProbingAddress>> probing_;
 };
 
 void examine_nodes(const ClusterView& view, Health& health) {

@@ -78,6 +78,14 @@ class Networks(PartialFaults):
                              [[each.id for each in lease] for lease in leases], "a lease has expired")
             self.mend()
 
+    def test_health_tells_of_clients_that_reach_no_node(self):
+        self.do_without_second_network()
+        for machine in self.NODES:
+            self.harm(machine, "cut")
+        soon(lambda: "is down. n" in (told := self.ctl("health", None)) and "reaches no host" in told)
+        self.mend()
+        soon(lambda: "CLUSTER OK" in self.ctl("health", None))
+
     def test_and_without_the_other_one_no_request_is_lost(self):
         self.do_without_second_network()
         mark = self.mark(self.await_rest())

@@ -14,7 +14,8 @@ from web import SERVE
 
 SECONDS = int(os.environ.get("CLUS_SITE_SECONDS", 90))
 OK, CRITICAL = 0, 2  # of `clusctl health`
-SERVED_FOR_S, SILENT_FOR_S = 3, 8  # so long the cluster may take to notice either
+# So long the cluster may take to notice either. The slowest is a deaf network that etcd has to leave first.
+SERVED_FOR_S, SILENT_FOR_S = 3, 14
 
 
 class RandomPartialFaults(PartialFaults, SystemdTest):
@@ -33,7 +34,7 @@ class RandomPartialFaults(PartialFaults, SystemdTest):
             cls.machines("heal", machine)
         cls.hurt.clear()
 
-    # ---- The faults. Each returns whether it spares the owner and its clients, if it hits another machine. ------------
+    # ---- The faults. Each returns whether it spares the owner and its clients, if it hits another machine. ----
 
     def stalled_disk(self, machine):
         self.harm(machine, "stall")
@@ -95,7 +96,7 @@ class RandomPartialFaults(PartialFaults, SystemdTest):
 
     def play_a_round(self, owner):
         fault, machine = self.draw.choice(self.FAULTS), self.draw.choice(self.NODES)
-        seconds = self.draw.uniform(1, 15)
+        seconds = self.draw.uniform(1, 20)
         print(f"{fault.__name__} on {machine} for {seconds:.1f} s; the owner is {owner}", flush=True)
         self.counts[fault.__name__] += 1
         mark = self.mark(owner)

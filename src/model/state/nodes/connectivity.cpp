@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/text.hpp"
 #include "model/keys.hpp"
 
 namespace clus::model {
@@ -61,6 +62,16 @@ bool stays_cut_off(const MachineAddress& own, const std::vector<ProbingAddress>&
                   other.own.prefix == own.prefix &&
                   network_of(other.own.address, own.prefix) == network_of(own.address, own.prefix);
          });
+}
+
+bool is_isolated(const std::string& machine, const IpAddress& address, const std::vector<ProbingAddress>& site) {
+  bool is_alone = false;
+  for (const auto& [name, own] : site) {
+    if (!same_folded(name, machine) || network_of(address, own.prefix) != network_of(own.address, own.prefix)) continue;
+    if (!reaches_nobody(own)) return false;
+    is_alone = is_alone || connectivity_of(own, site) != Connectivity::Whole;
+  }
+  return is_alone;
 }
 
 std::vector<ProbingAddress> probing_addresses(Transaction& tx) {

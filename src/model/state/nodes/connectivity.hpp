@@ -23,6 +23,9 @@ Connectivity connectivity_of(const MachineAddress& own, const std::vector<Probin
 // another machine is there to be reached.
 bool stays_cut_off(const MachineAddress& own, const std::vector<ProbingAddress>& site);
 
+// Returns whether a machine has lost the other machines in the subnet of this address, and no other host answers there.
+bool is_isolated(const std::string& machine, const IpAddress& address, const std::vector<ProbingAddress>& site);
+
 // Returns those of all machines, also of the ones that are no nodes.
 std::vector<ProbingAddress> probing_addresses(Transaction& tx);
 
