@@ -307,7 +307,8 @@ fs::path to_path(const std::string& utf8) {
 std::string to_text(const fs::path& path) {
   const std::wstring& wide = path.native();
   auto text = to_utf8(std::u16string(wide.begin(), wide.end()));
-  if (!text) throw fs::filesystem_error("path is no valid text", std::make_error_code(std::errc::illegal_byte_sequence));
+  if (!text)
+    throw fs::filesystem_error("path is not valid Unicode", std::make_error_code(std::errc::illegal_byte_sequence));
   return *std::move(text);
 }
 #else

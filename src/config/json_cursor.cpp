@@ -101,10 +101,11 @@ std::uint32_t JsonCursor::code(std::uint32_t least) const {
 std::string JsonCursor::text() const {
   const auto* value = std::get_if<std::string>(&value_.data);
   if (!value || value->empty()) {
-    refuse("is " + described() + "; expected a text that is not empty");
+    refuse("is " + described() + "; expected a non-empty string");
     return {};
   }
-  if (has_controls(*value)) refuse("is " + described() + "; expected a text without control characters; write a backslash as \\\\");
+  if (has_controls(*value))
+    refuse("is " + described() + "; expected a string without control characters; write a backslash as \\\\");
   return *value;
 }
 

@@ -37,9 +37,8 @@ Result<model::DllReply> await_reply(Engine& engine, model::ViewCache& views, sto
     if (const model::NodeView* const node = (*view)->find(call.node); node == nullptr || !node->runs())
       return cause::keep(Error::HostNodeNotAvailable, "The node went down before the resource DLL had answered there.");
   }
-  return cause::keep(Error::Timeout,
-                     "The resource DLL of the type \"" + call.type +
-                         "\" has not answered within DeadlockTimeout. The log of the cluster tells more.");
+  return cause::keep(Error::Timeout, "The resource DLL of the type \"" + call.type +
+                                         "\" has not answered within DeadlockTimeout. See the cluster log.");
 }
 
 }  // namespace

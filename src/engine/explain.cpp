@@ -55,7 +55,7 @@ Error database_is_damaged(const config::Config& config) {
     return cause::keep_default(Error::DatabaseCorrupt, "A record in the state of the site is damaged.");
   return cause::keep_default(
       Error::DatabaseCorrupt,
-      "The database in " + place_of(config) + " is damaged. It is left as it is; move the folder away to begin anew.");
+      "The database in " + place_of(config) + " is damaged. It is left as it is; move the folder away to start over.");
 }
 
 Error cluster_is_down(const model::ClusterView& view) {

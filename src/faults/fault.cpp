@@ -44,9 +44,9 @@ bool use_up(std::vector<Fault>& faults, const Applies& applies) {
 }
 
 std::string origin_of(const Effect& effect) {
-  if (effect.fault == 0) return "The scenario of a configuration file asks for this.";
+  if (effect.fault == 0) return "The scenario of a configuration file injected this.";
   return "Fault " + std::to_string(effect.fault) +
-         " asks for this. \"clusctl fault list\" shows the faults that are left.";
+         " injected this. \"clusctl fault list\" shows the faults that are left.";
 }
 
 }  // namespace clus::faults

@@ -42,7 +42,7 @@ std::string objection_to_subject(const Fault& fault) {
     return "A fault of " + noun + " needs a step: start, stop, terminate, health, migrate or lock.";
   if (fault.kind != Kind::Phase) return fault.phase == 0 ? "" : "Only setup calls have phases; " + noun + " has none.";
   if (fault.name != kCreate && fault.name != kAdd && fault.name != kEvict && fault.name != kDestroy)
-    return '"' + fault.name + "\" is no setup call. There are create, add, evict and destroy.";
+    return '"' + fault.name + "\" is not a setup call. The calls are create, add, evict and destroy.";
   return fault.phase == 0 ? "A fault of a setup call needs a phase." : "";
 }
 
@@ -67,14 +67,14 @@ std::string objection_to_effect(const Fault& fault) {
   if (fault.step == Step::Lock) return objection_to_lock(fault);
   if (fault.step == Step::Migrate && (fault.hangs || fault.delay_ms))
     return "A live migration can only fail. To slow a move down, delay the stop or the start.";
-  if (fault.hangs && !is_of_resources(fault)) return "Only resources can hang. Ask for a long delay instead.";
+  if (fault.hangs && !is_of_resources(fault)) return "Only resources can hang. Inject a long delay instead.";
   if (fault.hangs && fault.status != Error::None) return "What hangs never answers, so it has no error code.";
   if (fault.hangs && fault.delay_ms) return "What hangs never answers, so it has no delay.";
   const Millis delay_ms = fault.delay_ms.value_or(0);
   if (delay_ms < 0 || delay_ms > kLongestDelay_ms)
     return "A delay is from 0 to " + std::to_string(kLongestDelay_ms) + " ms, which is an hour.";
   if (fault.status == Error::IoPending && fault.kind != Kind::Function)
-    return "997 is no failure: it says that the work goes on. Ask for a delay instead.";
+    return "997 is not a failure: it means that the work is pending. Inject a delay instead.";
   if (fault.status == Error::Unavailable) return "The library keeps this code for itself. Callers see it as 1722.";
   const bool replaces_a_time = fault.delay_ms && (fault.step == Step::Start || fault.step == Step::Stop);
   if (!fault.has_outcome() && delay_ms == 0 && !replaces_a_time)

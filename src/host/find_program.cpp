@@ -81,12 +81,13 @@ Result<std::string> folder_for(const std::string& shown, const std::string& head
   const unsigned machine = is_dll ? word(word(offsetof(IMAGE_DOS_HEADER, e_lfanew)) + 4) : 0;
   if (machine == IMAGE_FILE_MACHINE_AMD64) return std::string(sizeof(void*) == 8 ? "" : "..\\..\\x64\\bin\\");
   if (machine == IMAGE_FILE_MACHINE_I386) return std::string(sizeof(void*) == 4 ? "" : "..\\..\\x86\\bin\\");
-  return cause::keep(kNoLibrary, shown + (is_elf ? " is a library for Linux. Use the programs for Linux."
-                                                 : " is no DLL for x64 or x86. Name the DLL that your build makes."));
+  return cause::keep(kNoLibrary,
+                     shown + (is_elf ? " is a library for Linux. Use the programs for Linux."
+                                     : " is not a DLL for x64 or x86. Name the DLL that your build produces."));
 #else
   if (is_elf) return std::string();
   return cause::keep(kNoLibrary, shown + (is_dll ? " is a DLL for Windows. Use the programs for Windows, under Wine."
-                                                 : " is no shared library. Name the .so that your build makes."));
+                                                 : " is not a shared library. Name the .so that your build produces."));
 #endif
 }
 
@@ -97,7 +98,7 @@ Result<std::string> find_program(const std::string& file) {
   const auto head = head_of(file);
   if (!head)
     return cause::keep(Error::FileNotFound,
-                       "The resource DLL " + printable(file) + " is no file that can be read. Check its path.");
+                       "The resource DLL " + printable(file) + " is not a readable file. Check its path.");
   const auto folder = folder_for(printable(file), *head);
   if (!folder) return folder.error();
   std::string program = named_program();
@@ -110,7 +111,8 @@ Result<std::string> find_program(const std::string& file) {
   }
   for (const std::string& each : candidates)
     if (head_of(each)) return each;
-  return cause::keep(Error::FileNotFound, "The host for " + printable(file) + " is missing: " + printable(program) +
+  return cause::keep(Error::FileNotFound, "The resource host for " + printable(file) +
+                                              " is missing: " + printable(program) +
                                               ". Install the whole package, or let CLUSAPI_HOST name " + kProgramFile +
                                               (folder->empty() ? "." : " of the DLL's bitness."));
 }

@@ -121,7 +121,7 @@ std::string Host::Parts::listen() {
     frames.add(*bytes);
     while (const auto notice = frames.take<Notice>()) take(*notice);
     if (frames.is_broken())
-      return " has sent what is no message" + calls_in_words() +
+      return " sent an invalid message" + calls_in_words() +
              ", and was killed. Its DLL writes to a handle that is not its own, or clushost is of another version.";
     if (!given_up.empty()) return " has ended. " + given_up;
     heard = clock.now();
@@ -198,7 +198,7 @@ Result<std::unique_ptr<Host>> Host::start(const Launch& launch, Listener listene
 
   auto parts = std::make_unique<Parts>();
   parts->listener = std::move(listener);
-  parts->name = printable("The host of " + launch.file + (launch.node.empty() ? "" : " on " + launch.node));
+  parts->name = printable("The resource host of " + launch.file + (launch.node.empty() ? "" : " on " + launch.node));
   parts->silence_ms = launch.silence_ms;
   parts->channel = std::move(ends->first);
   parts->process = std::move(*process);

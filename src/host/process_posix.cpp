@@ -72,7 +72,7 @@ Result<std::unique_ptr<Process>> start_process(const std::string& program, std::
   posix_spawn_file_actions_destroy(&files);
   if (error != 0)
     return cause::keep(error == ENOENT ? Error::FileNotFound : Error::GenFailure,
-                       "The host " + printable(program) + " cannot be started: " + std::strerror(error) + ".");
+                       "The resource host " + printable(program) + " cannot be started: " + std::strerror(error) + ".");
   return std::unique_ptr<Process>(std::make_unique<ChildProcess>(id));
 }
 

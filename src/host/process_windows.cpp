@@ -107,8 +107,8 @@ Result<std::unique_ptr<Process>> start_process(const std::string& program, std::
                       CREATE_NEW_PROCESS_GROUP | EXTENDED_STARTUPINFO_PRESENT, nullptr, nullptr, &how.StartupInfo,
                       &started)) {
     const DWORD error = GetLastError();
-    return cause::keep(from_win32(error),
-                       "The host " + printable(program) + " cannot be started: error " + std::to_string(error) + ".");
+    return cause::keep(from_win32(error), "The resource host " + printable(program) + " cannot be started: error " +
+                                              std::to_string(error) + ".");
   }
   CloseHandle(started.hThread);
   return std::unique_ptr<Process>(std::make_unique<ChildProcess>(started));

@@ -24,9 +24,9 @@ void tell(const model::ClusterView& view, const model::NodeChange& change) {
     case Why::Lost:
       return log::warning(node + " is down: its machine is lost.");
     case Why::Rebooted:
-      return log::warning(node + " is down: its machine has started anew.");
+      return log::warning(node + " is down: its machine rebooted.");
     case Why::ShiftEnded:
-      return log::warning(node + " is down: the shift of its runner has ended.");
+      return log::warning(node + " is down: its runner's lease ended.");
     case Why::RunnerLeft:
       return log::warning(node + " runs no real resources any more: its machine has no runner.");
     case Why::Noted:

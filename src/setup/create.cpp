@@ -228,7 +228,7 @@ std::string CreateCall::why(Error status) const {
     return "No majority of the " + std::to_string(plan_.nodes.size()) + " nodes has joined in time. timeouts.create_ms allows " +
            std::to_string(environment_.config.timeouts.create_ms) + " ms." + hint_at_delays();
   const std::string node = describe_stopped(status);
-  return !node.empty() && plan_.nodes.size() > 1 ? node + " The other nodes are no majority." : node;
+  return !node.empty() && plan_.nodes.size() > 1 ? node + " The other nodes are not a majority." : node;
 }
 
 // A node that is refused need not make the call fail.

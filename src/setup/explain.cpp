@@ -27,7 +27,7 @@ std::string describe_machine(model::Context context, const Stopped& stopped) {
     return stopped.status == Error::NodeUnreachable ? model::why_absent(stopped.node, *presence) : std::string();
   if (stopped.status != Error::IncompatibleVersions || presence->alive->format == model::kSiteFormat) return {};
   return "The machine " + stopped.node + " runs clusnode " + presence->alive->version +
-         ", which this library cannot work with. Update the older one.";
+         ", which this library cannot work with. Upgrade the older one.";
 }
 
 std::string describe_failed_phase(const Stopped& stopped) {

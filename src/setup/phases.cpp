@@ -72,7 +72,7 @@ std::string objection_to_phase(const faults::Fault& fault) {
   if (fault.kind != faults::Kind::Phase) return {};
   std::vector<CallPhase> phases = phases_of(fault.name);
   if (phases.empty())
-    return '"' + printable(fault.name) + "\" is no setup call. The calls are create, add, evict and destroy.";
+    return '"' + printable(fault.name) + "\" is not a setup call. The calls are create, add, evict and destroy.";
   const auto found = std::ranges::find(phases, static_cast<Phase>(fault.phase), &CallPhase::phase);
   if (found == phases.end())
     return "The call " + fault.name + " has no phase " + std::to_string(fault.phase) + ". Its phases are " +

@@ -138,7 +138,8 @@ void Ward::carry_out(const std::string& id, Entry& entry) {
     if (seat.runs() || seat.has_order()) seat.order(failover::Task::Terminate, [](const host::Answer&) {}, {});
   } else if (charge.is_online && !seat.runs() && std::exchange(entry.mourned, number) != number) {
     desk_.write([context = desk_.context, cluster = cluster_id_, id, number] {
-      return model::report(context, cluster, id, {number, host::kHostEnded, "Its host does not run it any more."});
+      return model::report(context, cluster, id,
+                           {number, host::kHostEnded, "Its resource host does not run it any more."});
     });
   }
 }

@@ -214,7 +214,7 @@ const SizeRow kSizeRows[] = {
     {"name_of_a_value_in_a_batch", &Sizes::value_name_in_a_batch, 16'383, kWrong, "more than 16,383 characters"},
     {"data_of_a_value_in_a_batch", &Sizes::data_in_a_batch, 4 * kMebibyte, kTooMuch, "more than 4 MiB"},
     {"bytes_of_a_batch", &Sizes::batch_bytes, 6 * kMebibyte, kTooMuch, "more than 6 MiB"},
-    {"keys_that_a_batch_makes", &Sizes::new_keys, 16'384, kTooMuch, "makes more than 16,384 keys"},
+    {"keys_that_a_batch_makes", &Sizes::new_keys, 16'384, kTooMuch, "creates more than 16,384 keys"},
     {"what_conditions_read", &Sizes::conditions, 64, kTooMuch, "conditions read have more than 64 MiB"},
     {"commands_of_a_read_batch", &Sizes::reads, 8'000, kTooMuch, "more than 8,000 commands"},
     {"names_of_a_read_batch", &Sizes::names_to_read, 512, kTooMuch, "names of the read batch have more than 8 MiB"},

@@ -118,7 +118,7 @@ TEST_F(ErrorCause, says_that_a_file_is_in_the_place_of_the_state_folder) {
 TEST_F(ErrorCause, says_that_the_database_is_damaged) {
   folder_.write("cluster.db", std::string(8192, 'x'));
   EXPECT_EQ(open("C1"), nullptr);
-  expect_cause(ERROR_FILE_CORRUPT, {"cluster.db", "left as it is", "begin anew"});
+  expect_cause(ERROR_FILE_CORRUPT, {"cluster.db", "left as it is", "start over"});
 }
 
 #if !defined(_WIN32)

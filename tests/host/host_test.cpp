@@ -263,8 +263,9 @@ TEST(Host, SaysWhyAResourceDoesNotOpen) {
 TEST(Host, SaysWhyAFileIsNoResourceDll) {
   const test::Folder folder;
   const std::string text = folder.write("text.dll", "words");
-  for (const auto& row :
-       {std::pair(text, " is no "), {text + ".gone", "is no file"}, {test::utf8(folder.path()), "is no file"}}) {
+  for (const auto& row : {std::pair(text, " is not a "),
+                          {text + ".gone", "not a readable file"},
+                          {test::utf8(folder.path()), "not a readable file"}}) {
     const auto program = find_program(row.first);
     EXPECT_TRUE(has(std::string(cause::kept_for(program.error())), row.second));
   }
@@ -435,7 +436,7 @@ TEST(Host, IsKilledWhenItIsFrozen) {
 }
 
 TEST(Host, IsKilledWhenItsDllWritesIntoTheChannel) {
-  EXPECT_TRUE(has(Hosting("Open=garble").call("Open").why, "has sent what is no message during Open"));
+  EXPECT_TRUE(has(Hosting("Open=garble").call("Open").why, "sent an invalid message during Open"));
 }
 
 TEST(Host, IsFoundDeadAlthoughAChildKeepsItsChannelAndTakesThatChildAlong) {

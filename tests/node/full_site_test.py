@@ -109,8 +109,8 @@ class SmallSite(Site):
             self.python("n2", 'assert put("same", 300_000) == 0, cause()')
             return (call := program.call("open", "C1")).status != 0 and call
         self.expect(soon(failure), UNAVAILABLE, "its file system is full")
-        self.assertRegex(self.on("n1", "clusnode status", CHANGES_FAIL), "n1: The copy.*is full")
-        self.assertRegex(self.on("n2", "clusnode status"), "n1: The copy.*is full")
+        self.assertRegex(self.on("n1", "clusnode status", CHANGES_FAIL), "n1: The local replica.*is full")
+        self.assertRegex(self.on("n2", "clusnode status"), "n1: The local replica.*is full")
         self.python("n2", 'assert api.ClusterRegDeleteValue(key, "same") == 0')
 
 

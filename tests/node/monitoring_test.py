@@ -74,7 +74,7 @@ class Monitoring(RealCluster):
         self.assertIn("are off", self.on("n1", "clusnode metrics"))
         self.on("n4", fetch, 7)
         for wrong in ("9182", "n1:9182", "10.33.43.1", "[::]", "0.0.0.0:0"):
-            self.assertIn("no numeric address with a port", self.on("n1", f"clusnode metrics --listen {wrong}", 1))
+            self.assertIn("not a numeric address with a port", self.on("n1", f"clusnode metrics --listen {wrong}", 1))
         self.addCleanup(self.on, "n1", "clusnode metrics --off")
         for port in (3343, 3344, 3345):
             self.assertIn("belong to the site", self.on("n1", f"clusnode metrics --listen 0.0.0.0:{port}", 1))

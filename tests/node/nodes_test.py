@@ -55,14 +55,14 @@ class Nodes(MachinesTest):
         self.expect_one_state("n2", "registry_example", "n3", "watch_cluster")
 
     def test_the_callback_tells_what_each_machine_says(self):
-        self.assertIn("typo is no machine of the site", self.on("n1", "create_cluster --name C1 --node typo", 1))
+        self.assertIn("typo is not a machine of the site", self.on("n1", "create_cluster --name C1 --node typo", 1))
         self.on("n4", "clusctl cluster create Other --node n4")
         self.addCleanup(self.on, "n4", "clusctl cluster destroy Other")
         printed = self.on("n1", "create_cluster --name C1 --node n1 --node n2 --node n3 --node n4 --node n9", 2)
         self.assertRegex(printed, "n4.*5065")
         self.assertRegex(printed, "n9.*5051")
         self.await_nodes("n1", n1="Up", n2="Up", n3="Up", n9="Down")
-        self.assertIn("no machine", self.on("n1", "clusctl node up n9", 1))
+        self.assertIn("not a machine", self.on("n1", "clusctl node up n9", 1))
         self.on("n1", "clusctl node evict n9")
 
     def test_the_scenario_of_the_caller_comes_first(self):

@@ -85,7 +85,7 @@ class Recovery(MachinesTest):
         acknowledged = self.back_up_during_writes()
         self.assertEqual(self.file("n3", "/tmp/backup").stat().st_mode & 0o777, 0o600)
         backup, key = self.file("n3", "/tmp/backup").read_bytes(), self.file("n1", KEY).read_text()
-        self.assertIn("is no backup", self.on("n3", "clusnode backup " + KEY, 1))
+        self.assertIn("is not a backup", self.on("n3", "clusnode backup " + KEY, 1))
         self.assertIn("in no site", self.on("n3", "clusnode restore /tmp/backup", 1))
         self.start_new(key, "n4")
         self.file("n4", "/tmp/backup").write_bytes(backup)

@@ -28,7 +28,7 @@ class Troubles(MachinesTest):
     def test_a_lost_machine_is_named_with_the_remedy(self):
         self.machines("kill", self.follower)
         self.addCleanup(self.machines, "start", self.follower)
-        self.await_status(self.leader, f'lost for good, run "clusnode leave {self.follower}"')
+        self.await_status(self.leader, f'permanently lost, run "clusnode leave {self.follower}"')
 
     def test_a_broken_founder_is_sent_to_the_others(self):
         """Its daemon has started when it was alone."""

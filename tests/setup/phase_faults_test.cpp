@@ -168,7 +168,7 @@ class EachPhase : public FaultsOfPhases, public testing::WithParamInterface<Phas
 
   void expect_failure(Error result) {
     EXPECT_EQ(to_win32(result), row_.result);
-    EXPECT_TRUE(result == Error::None || is_told(result, is_clean_up() ? "Fault 2 asks" : "Fault 1 asks"))
+    EXPECT_TRUE(result == Error::None || is_told(result, is_clean_up() ? "Fault 2 injected" : "Fault 1 injected"))
         << cause::kept_for(result);
     EXPECT_EQ(nodes_of_cluster(), row_.nodes);
     ASSERT_TRUE(recover(environment()));
@@ -340,7 +340,7 @@ TEST_F(FaultsOfPhases, the_cause_names_a_fault_whose_status_has_a_meaning_of_its
     for (const std::uint32_t phase : {100u, 200u}) {
       ask_for(fault_in(kCreate, phase, {}, status));
       EXPECT_EQ(play(kCreate), status);
-      EXPECT_TRUE(is_told(status, "asks for this")) << cause::kept_for(status);
+      EXPECT_TRUE(is_told(status, "injected this")) << cause::kept_for(status);
       clear_all();
     }
   }
@@ -372,7 +372,7 @@ TEST_F(FaultsOfPhases, a_stored_fault_comes_before_the_scenario) {
 
 TEST(ObjectionToPhase, says_what_can_be_met_instead) {
   EXPECT_EQ(objection_to_phase(fault_in("move", 100)),
-            "\"move\" is no setup call. The calls are create, add, evict and destroy.");
+            "\"move\" is not a setup call. The calls are create, add, evict and destroy.");
   EXPECT_EQ(objection_to_phase(fault_in(kEvict, 200)),
             "The call evict has no phase 200. Its phases are 404 EvictNode, 405 CleanupNode.");
   EXPECT_EQ(objection_to_phase(fault_in(kDestroy, 403, {"A"})),

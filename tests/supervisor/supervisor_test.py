@@ -278,7 +278,8 @@ class Unhosted(Folder):
 
     def test_a_wrong_mapping_is_refused_before_the_command_runs(self):
         for mappings, status, words in ((["Diary"], 64, "TYPE=FILE"), (["Diary=nowhere.so"], 1, "nowhere.so"),
-                                        ([f"Diary={__file__}"], 1, "no shared library"), ([MAPPING] * 2, 64, "twice"),
+                                        ([f"Diary={__file__}"], 1, "not a shared library"),
+                                        ([MAPPING] * 2, 64, "twice"),
                                         (["IP Address" + MAPPING[5:]], 1, "built into"),
                                         (["a\\" + MAPPING], 1, "backslash")):
             options = [word for mapping in mappings for word in ("--resource-dll", mapping)]

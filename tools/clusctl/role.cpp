@@ -49,7 +49,7 @@ PlannedResource plan_address(const Call& call, const std::string& text, const st
   const auto address = clus::parse_ip(text.substr(0, text.find('/')));
   const auto stated = clus::model::parse_subnet(text);
   if (!address || (!stated && text.find('/') != std::string::npos))
-    throw WrongUsage{'"' + text + "\" is no IP address, such as 10.0.0.51", call.command->words};
+    throw WrongUsage{'"' + text + "\" is not an IP address, such as 10.0.0.51", call.command->words};
   const KnownSubnet* best = nullptr;
   std::vector<std::string> all;
   for (const KnownSubnet& each : subnets) {

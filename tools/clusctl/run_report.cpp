@@ -37,7 +37,7 @@ void show_end_of_log(const std::string& file, std::int64_t begin) {
     print_safe_line(stderr, "clusctl: The last %s of %s lines in %s:", std::to_string(kShown).c_str(),
                     std::to_string(count).c_str(), for_shell(file).c_str());
   else if (count > 0)
-    std::fputs("clusctl: The log of the cluster:\n", stderr);
+    std::fputs("clusctl: Cluster log:\n", stderr);
   for (const auto& line : lines) print_safe_line(stderr, "  %s", line.c_str());
 }
 
@@ -51,7 +51,7 @@ void tell_of_kept(const std::string& folder) {
 #else
   const std::string setting = "CLUSAPI_STATE_DIR=" + for_shell(folder);
 #endif
-  print_safe_line(stderr, "clusctl: The state folder is kept until you delete it. Look at it with:");
+  print_safe_line(stderr, "clusctl: The state folder is kept until you delete it. Inspect it with:");
   print_safe_line(stderr, "  %s clusctl show", setting.c_str());
 }
 

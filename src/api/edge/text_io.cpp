@@ -17,10 +17,11 @@ Result<std::string> read_text(LPCWSTR text, std::size_t limit) {
   std::size_t length = 0;
   while (length <= limit && text[length] != 0) ++length;
   if (length > limit)
-    return limit::exceeded(Error::InvalidName, "A text that was passed has", limit::count(limit, "characters"),
+    return limit::exceeded(Error::InvalidName, "A string argument has", limit::count(limit, "characters"),
                            "Shorten it, or end it with a null character. The name of an object has a lower limit still.");
   auto utf8 = to_utf8({reinterpret_cast<const char16_t*>(text), length});
-  if (!utf8) return cause::keep(Error::InvalidName, "A text that was passed is not valid UTF-16: it has an unpaired surrogate.");
+  if (!utf8)
+    return cause::keep(Error::InvalidName, "A string argument is not valid UTF-16: it has an unpaired surrogate.");
   return std::move(*utf8);
 }
 

@@ -59,7 +59,7 @@ Result<model::Explanation> explain_topic(HANDLE hObject, DWORD dwTopic) {
   const auto asked = asked_about(hObject);
   if (!asked) return asked.error();
   if (dwTopic > CLUSAPI_EXPLAIN_LAST_MOVE)
-    return cause::keep(Error::InvalidParameter, "dwTopic is no CLUSAPI_EXPLAIN_*.");
+    return cause::keep(Error::InvalidParameter, "dwTopic is not a CLUSAPI_EXPLAIN_* value.");
   const ClusterObject& cluster = *asked->cluster;
   return model::explanation_of(cluster.engine->model(), cluster.id(), asked->object,
                                static_cast<model::Topic>(dwTopic));
@@ -71,7 +71,8 @@ DWORD WINAPI ClusapiGetOutcome(HANDLE hObject, DWORD dwGoal) {
   return guard([&]() -> Status {
     const auto asked = asked_about(hObject);
     if (!asked) return asked.error();
-    if (dwGoal > CLUSAPI_GOAL_OFFLINE) return cause::keep(Error::InvalidParameter, "dwGoal is no CLUSAPI_GOAL_*.");
+    if (dwGoal > CLUSAPI_GOAL_OFFLINE)
+      return cause::keep(Error::InvalidParameter, "dwGoal is not a CLUSAPI_GOAL_* value.");
     const ClusterObject& cluster = *asked->cluster;
     const auto prospect =
         model::prospect_of(cluster.engine->model(), cluster.id(), asked->object, static_cast<model::Goal>(dwGoal));

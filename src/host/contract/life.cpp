@@ -96,11 +96,11 @@ bool Life::step(Millis now) {
 
 void Life::serve(Request request) {
   if (state_ == State::Closed && request.verb != Verb::Open)
-    return answer(request.number, {Error::ResourceNotFound, "The resource is not open in its host."});
+    return answer(request.number, {Error::ResourceNotFound, "The resource is not open in its resource host."});
   switch (request.verb) {
     case Verb::Open:
       if (state_ != State::Closed)
-        return answer(request.number, {Error::AlreadyExists, "The resource is open in its host already."});
+        return answer(request.number, {Error::AlreadyExists, "The resource is open in its resource host already."});
       resource_ = request.resource;
       asked_ = request.number;
       return call({Entry::Open});

@@ -58,7 +58,7 @@ Answer api_failure(const std::string& what, DWORD error) {
 
 // The key of a resource, with the subkey that DLLs expect.
 Answer open_key(const std::string& cluster_name, const std::string& name, HKEY& key) {
-  const std::string what = "The host cannot open the key of " + in_quotes(name);
+  const std::string what = "The resource host cannot open the key of " + in_quotes(name);
   const HCLUSTER cluster = OpenCluster(Wide(cluster_name).get());
   const HRESOURCE resource = cluster ? OpenClusterResource(cluster, Wide(name).get()) : nullptr;
   if (resource) key = GetClusterResourceKey(resource, KEY_ALL_ACCESS);

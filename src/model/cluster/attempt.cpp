@@ -235,7 +235,8 @@ Result<std::vector<Error>> complete(Context context, const Plan& plan, const std
     }
     if (with_runner != 0) owner = with_runner;
     if (plan.of_machines && !members.empty() && up < membership::majority_of(static_cast<std::uint32_t>(plan.nodes.size())))
-      return cause::keep(Error::NodeUnreachable, "Machines were lost while the cluster was formed. The others are no majority.");
+      return cause::keep(Error::NodeUnreachable,
+                         "Machines were lost while the cluster was formed. The others are not a majority.");
     give_votes(tx, rows);
     write_root(tx, plan);
     write_types(tx, plan);

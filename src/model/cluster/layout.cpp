@@ -118,7 +118,7 @@ class Layout {
     for (const LaidNetwork& network : networks_)
       for (const LaidInterface& each : network.interfaces) {
         if (!nodes_.contains(fold_case(each.node)))
-          return cause::keep(Error::NodeNotFound, each.node + " is no node of the cluster.");
+          return cause::keep(Error::NodeNotFound, each.node + " is not a node of the cluster.");
         if (!each.address.empty() && !take(each.address, each.node))
           return cause::keep(Error::AddressInUse, "The address " + each.address + " of node " + each.node +
                                                       " is in use by another node or resource. Choose another one.");

@@ -38,7 +38,7 @@ Status check_daemons(Context context) {
   if (!read || older.empty()) return read;
   return cause::tell(Error::IncompatibleVersions,
                      "A real cluster needs a newer clusnode on " + older +
-                         ". Update and restart it there, or create a simulated cluster: set clusnode.resources to "
+                         ". Upgrade and restart it there, or create a simulated cluster: set clusnode.resources to "
                          "\"simulated\" in the configuration of this program.");
 }
 
@@ -47,12 +47,12 @@ Objection objection_to_joining(Context context, const std::string& machine) {
   const auto judge = [&](Transaction& tx) -> Objection {
     if (const auto arrived = tx.read(keys::arrived(machine)); arrived && !knows_real_clusters(*arrived))
       return {Error::IncompatibleVersions,
-              "The clusnode of " + machine + " is too old for a real cluster. Update and restart it."};
+              "The clusnode of " + machine + " is too old for a real cluster. Upgrade and restart it."};
     if (const Presence presence = presence_of_node(tx, machine, true); !presence.is_there())
       return {Error::NodeUnreachable, why_absent(machine, presence)};
     if (interfaces_of_machine(tx, machine) || !tx.any(std::string(keys::kShifts))) return {};
     return {Error::NodeUnreachable,
-            "The machine " + machine + " has not told which interfaces it has. The log of its clusnode says why."};
+            "The machine " + machine + " has not reported its interfaces. See its clusnode log."};
   };
   const Status read = inspect(context, {}, [&](Transaction& tx) -> Status {
     objection = judge(tx);

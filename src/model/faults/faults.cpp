@@ -188,7 +188,7 @@ Status clear_faults(Context context, const FaultTarget& target, const std::vecto
     for (const std::uint32_t number : numbers)
       if (std::none_of(cleared.begin(), cleared.end(), [&](const Fault& fault) { return fault.number == number; }))
         return cause::keep(Error::NotFound, "Cluster " + target.name + " has no fault " + std::to_string(number) +
-                                                ". It may have been used up.");
+                                                ". It may have been consumed.");
     for (const Fault& fault : cleared)
       tx.log_when_done(target.name + ": Fault " + std::to_string(fault.number) + " is cleared.");
     return {};

@@ -46,7 +46,7 @@ NodeObjection objection_of_node(const failover::Group& group, const failover::Wo
                                 const failover::Node& node) {
   for (const failover::Resource& each : group.resources)
     if (!failover::can_run_on(each, node.number))
-      return {node.name + " is no possible owner of resource " + in_quotes(each.name) + ".", "add a possible owner"};
+      return {node.name + " is not a possible owner of resource " + in_quotes(each.name) + ".", "add a possible owner"};
   if (!node.up) return {node.name + " is down.", "start a node that is down"};
   if (node.paused) return {node.name + " is paused.", "resume a paused node"};
   if (failover::is_worse_linked(group, world, node.number))

@@ -142,7 +142,7 @@ Prospect Prospects::of_stop(const failover::Group& group, Part part) {
   if (left->state == ResourceState::Failed) return {Error::ResourceFailed, why_failed(*left, world_)};
   if (!left->wanted && failover::is_stuck(group)) return of_settling(group);
   if (!left->wanted) return goes_on({});
-  return {Error::ResourceOnline, "Resource " + in_quotes(left->name) + " is wanted online on " +
+  return {Error::ResourceOnline, "Resource " + in_quotes(left->name) + " is set to be online on " +
                                      name_of_node(world_, group.place.owner()) + ". Take it offline."};
 }
 

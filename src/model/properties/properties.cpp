@@ -373,7 +373,8 @@ Status set_properties(Context context, const std::string& cluster_id, const Targ
                           known(tx, cluster_id, target, *key, common), common);
     if (!values) return values.error();
     if (common && changes_fixed_priority(target, *key, *values))
-      return cause::keep(Error::InvalidParameter, "Priority is fixed for the core group and the groups of shared volumes.");
+      return cause::keep(Error::InvalidParameter,
+                         "Priority is fixed for the core group and the groups of Cluster Shared Volumes.");
     if (const auto name = !common && is_core(tx, cluster_id, target) ? take_cluster_name(*values, *key) : std::nullopt) {
       const Status renamed = take_name(tx, cluster_id, *name);
       stored = renamed.error() == Error::ResourcePropertiesStored;

@@ -68,7 +68,8 @@ class Runner {
 
   // A short command can make hundreds of keys, or read a large value. Such a batch ends long before its commit.
   Status check_work() const {
-    if (tree_.made().keys > store::kMaxOps) return refuse_batch("The batch makes", limit::count(store::kMaxOps, "keys"));
+    if (tree_.made().keys > store::kMaxOps)
+      return refuse_batch("The batch creates", limit::count(store::kMaxOps, "keys"));
     if (read_bytes_ + tree_.made().path_bytes <= kMaxReadBytes) return {};
     return refuse_batch("The paths of the batch and the values that its conditions read have", limit::mebibytes(kMaxReadBytes));
   }

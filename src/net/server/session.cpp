@@ -97,7 +97,7 @@ void Session::parse() {
     arrived_.erase(0, taken);
     if (error == http::error::body_limit)
       return refuse(413, "The request is longer than " + std::to_string(around_.limits.request_bytes) + " bytes.");
-    if (error && error != http::error::need_more) return refuse(400, "This is no request of HTTP/1.1.");
+    if (error && error != http::error::need_more) return refuse(400, "This is not an HTTP/1.1 request.");
     if (parser_->is_done()) return hand_over();
     if (parser_->is_header_done() && !invited_) {
       invited_ = true;

@@ -55,15 +55,14 @@ Result<SiteKeys> read_site_keys(const std::string& path) {
   const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
   if (!file && errno == ENOENT)
     return refuse(Error::FileNotFound, path,
-                  "is missing. Copy it from another machine of the site, or make a new site.");
+                  "is missing. Copy it from another machine of the site, or create a new site.");
   struct stat found {};
   if (!file || ::fstat(*file, &found) != 0)
     return refuse(Error::AccessDenied, path, std::string("cannot be opened: ") + std::strerror(errno) + ".");
   if ((found.st_mode & (S_IRWXG | S_IRWXO)) != 0 || found.st_uid != ::geteuid())
-    return refuse(
-        Error::AccessDenied, path,
-        "is open to others. Make it a file of the user that runs the daemon, with permissions 0600; if others may "
-        "have read it, make a new key.");
+    return refuse(Error::AccessDenied, path,
+                  "is open to others. Make it a file of the user that runs the daemon, with permissions 0600; if "
+                  "others may have read it, create a new key.");
   std::string text(1u << 16, '\0');  // more than anybody needs
   const ssize_t size = ::read(*file, text.data(), text.size());
   if (size < 0)

@@ -97,7 +97,7 @@ class Judgement {
   static std::string id_of(const std::string& cluster_key) { return cluster_key.substr(keys::kClusters.size()); }
 
   [[noreturn]] static void deny_other_kind() {
-    deny("A cluster is real or simulated for good. Destroy it, and create another one.");
+    deny("A cluster cannot change between real and simulated. Destroy it, and create another one.");
   }
 
   bool is_out_of_reach(std::string_view cluster_row) const {

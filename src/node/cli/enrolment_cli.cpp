@@ -25,7 +25,8 @@ int init(const Files& files, const EnrolmentOptions& options) {
 
 int join(const Files& files, const EnrolmentOptions& options) {
   const auto other = config::parse_endpoint(options.machine);
-  if (!other) throw Refusal("\"" + options.machine + "\" is no machine. Expected HOST, HOST:PORT or [IPv6]:PORT.");
+  if (!other)
+    throw Refusal("\"" + options.machine + "\" is not a machine address. Expected HOST, HOST:PORT or [IPv6]:PORT.");
   check_ranges(files, options.ranges);
   join_site(files, options.settings, *other);
   allow_ranges(files, options.ranges);

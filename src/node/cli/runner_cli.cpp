@@ -19,10 +19,10 @@ void confirm_off(const Files& files, const std::string& machine) {
   std::erase_if(locks, [&](const runner::Lock& lock) { return !same_folded(lock.machine, machine); });
   const auto rows = must(site.origin().range({.key = model::keys::shift(machine)})).kvs;
   if (!rows.empty() && model::decode_shift(rows.front().value).value_or(model::Shift{}).is_open)
-    throw Refusal("The runner of " + machine + " has an open shift. If the machine has just gone off, try again " +
+    throw Refusal("The runner of " + machine + " still holds a lease. If the machine has just gone off, try again " +
                   "when its node is down. Otherwise that runner frees the locks itself: see its runner.log.");
   if (locks.empty() && rows.empty() && must(read_roster(site.origin())).find(machine) == nullptr)
-    throw Refusal(machine + " is no machine of the site. \"clusnode status\" lists them.");
+    throw Refusal(machine + " is not a machine of the site. \"clusnode status\" lists them.");
   if (locks.empty()) say(machine + " has no locks.");
   for (const runner::Lock& lock : locks) {
     must(runner::free_lock(site.origin(), lock));

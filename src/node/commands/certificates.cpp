@@ -67,7 +67,7 @@ ListedCertificate certificate_with_serial(const std::string& text) {
   std::string serial = fold_case(text);
   std::erase(serial, ':');
   if (serial.size() != kSerialDigits || serial.find_first_not_of("0123456789ABCDEF") != std::string::npos)
-    throw Refusal(text + " is no serial number, which has 32 hexadecimal digits. See \"clusnode certificates\".");
+    throw Refusal(text + " is not a serial number of 32 hexadecimal digits. See \"clusnode certificates\".");
   return {.serial = serial};
 }
 
@@ -96,7 +96,7 @@ void warn_of_older_daemons(const SiteAccess& site) {
                                       net::Clock::now() + std::chrono::seconds(2));
     if (answer && answer->status == 404)
       std::cerr << "clusnode: The daemon of " << printable(machine.name)
-                << " is older, and still accepts revoked certificates. Update clusnode there, and restart it.\n";
+                << " is older, and still accepts revoked certificates. Upgrade clusnode there, and restart it.\n";
   }
 }
 
@@ -119,7 +119,7 @@ void write_certificate(const Files& files, const CertificateOptions& options) {
   try_to_list(files, certificate);
   std::cout << "Whoever has " << printable(file.string()) << " may " << certificate.right
             << " every cluster of the site until " << date_text(certificate.expires_ms)
-            << ". A configuration beside it says:\n"
+            << ". Use this configuration in the same folder:\n"
             << configuration << '\n';
 }
 

@@ -135,9 +135,8 @@ Roster newest_roster(const Settings& settings, const Tls& tls) {
   if (roster.error() == Error::Unavailable)
     throw Refusal(
         "No majority of the site's voters answers, so no machine can leave. Bring the voters back first. If they are "
-        "lost for good, \"clusnode recover\" on a voter that is left saves the clusters, and \"clusnode leave "
-        "--force\" "
-        "deletes what this machine has of them.");
+        "permanently lost, \"clusnode recover\" on a voter that is left saves the clusters, and \"clusnode leave "
+        "--force\" deletes what this machine has of them.");
   return must(roster);
 }
 
@@ -440,7 +439,7 @@ void remove_machine(const Files& files, const std::string& name) {
   }
   if (machine == nullptr) throw Refusal("The site has no machine named " + name + ". \"clusnode status\" lists them.");
   take_out(settings, *machine, tls);
-  say(machine->name + " is no machine of the site any more.");
+  say(machine->name + " is no longer in the site.");
 }
 
 void forget_site(const Files& files) {

@@ -172,7 +172,7 @@ void back_up_site(const Files& files, const Path& file) {
   if (roster.error() == Error::Unavailable)
     throw Refusal(
         "No majority of the site's voters answers, so a backup could miss changes. Bring the voters back. If they are "
-        "lost for good, run \"clusnode recover\" first.");
+        "permanently lost, run \"clusnode recover\" first.");
   const BackupSource source{must(roster), SystemClock().now(), allowlist_to_save(files, settings)};
   const auto copy = open_copy(files, site);
   const store::Revision revision = copy && copy->catch_up() ? save_state(*copy, source, file, kPageOfCopy)

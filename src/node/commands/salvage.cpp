@@ -36,7 +36,7 @@ void clear_salvage(const Files& files) {
 
 void save_copy(const Files& files, const Settings& settings, const Path& backup) {
   if (!succeeds({"cp", "-a", files.member_data() / ".", salvage_folder(files)}, STDERR_FILENO))
-    throw Refusal(files.member_data().string() + " cannot be copied. Make room for twice its size on that disk.");
+    throw Refusal(files.member_data().string() + " cannot be copied. Free up twice its size on that disk.");
   // Not the port for clients: daemons of the old site would take it for a majority.
   const net::Address address = settings.address_of(settings.self, settings.self.peer_port(), tls_of(files, settings));
   Member member(lone_member(files, settings, address));

@@ -63,7 +63,7 @@ void complete(const Files& files, Settings& settings) {
     throw Refusal("--address " + self.host + " is neither a host name nor a numeric address.");
   if (settings.listen == "0.0.0.0" || settings.listen == "::") settings.listen.clear();
   if (!settings.listen.empty() && !parse_ip(settings.listen))
-    throw Refusal("--listen " + settings.listen + " is no numeric address.");
+    throw Refusal("--listen " + settings.listen + " is not a numeric address.");
   if (Path(settings.etcd).has_parent_path()) settings.etcd = absolute(Path(settings.etcd));
   self.name = *name;
   self.id = new_id();

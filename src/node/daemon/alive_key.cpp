@@ -34,7 +34,7 @@ void AliveKey::round() {
   const std::vector<store::Kv> found = must(origin_.range({.key = key_})).kvs;
   if (found.empty() || !lease_) return take(found.empty() ? 0 : found.front().mod_rev);
   if (found.front().value != value_)
-    throw Refusal("Another machine holds the alive key of " + self_.name +
+    throw Refusal("Another machine holds the heartbeat key of " + self_.name +
                   ". If it is a copy of this one, run \"clusnode leave --force\" there.");
 }
 
@@ -48,7 +48,7 @@ void AliveKey::take(store::Revision replaces) {
   if (lease.error() == Error::ObjectAlreadyExists) return;
   auto taken = must(std::move(lease));
   taken->let_run_out();
-  if (lease_) log::warning("The alive key of this machine had gone, and stands again.");
+  if (lease_) log::warning("This machine's heartbeat key was lost and has been restored.");
   lease_ = std::move(taken);
   SystemRandom random;
   must(model::release_host({origin_, random, SystemClock()}, self_.name));  // if it was evicted in its absence

@@ -70,7 +70,7 @@ void Closing::close(runner::Closer::Closing closing) {
   pulses_.use([&](auto& closer) { closer.hear(closing, result, raw_ms()); });
   if (!result.succeeded) return;
   for (const model::Shift& shift : closing.shifts)
-    log::warning("The shift of " + shift.machine + " is closed: its runner has not renewed it.");
+    log::warning("The lease of " + shift.machine + " expired: its runner did not renew it.");
 }
 
 }  // namespace clus::node

@@ -12,7 +12,7 @@ namespace {
 nlohmann::json read_configuration(const Files& files) {
   auto found = nlohmann::json::parse(read_file(files.configuration()).value_or("{}"), nullptr, false);
   if (!found.is_object())
-    throw Refusal(files.configuration().string() + " is no JSON object in UTF-8. Correct or remove it.");
+    throw Refusal(files.configuration().string() + " is not a JSON object in UTF-8. Correct or remove it.");
   return found;
 }
 

@@ -40,7 +40,7 @@ void add_system_user() {
   if (succeeds_as_caller(useradd, STDERR_FILENO) || ::getpwnam(kSystemUser) != nullptr) return;
   throw Refusal(std::string("There is no user ") + kSystemUser + ", as which the daemon and etcd run, and " +
                 useradd.front() +
-                " cannot make it. Add a system user of that name, to the image if this is a container.");
+                " cannot create it. Add a system user of that name, to the image if this is a container.");
 }
 
 // What a link leads to does not change hands, and the units may not write there.
@@ -48,7 +48,7 @@ void refuse_linked_data(const Files& files) {
   const Path member = files.member_data() / "member";
   for (const Path& folder : {files.member_data(), member, member / "snap", member / "wal"}) {
     if (std::error_code missing; is_symlink(folder, missing))
-      throw Refusal(folder.string() + " is a link, behind which etcd cannot work as the user " + kSystemUser +
+      throw Refusal(folder.string() + " is a link, which etcd cannot use as the user " + kSystemUser +
                     ". Run \"clusnode stop\", replace the link by a folder, and mount the data there: \"mount --bind " +
                     weakly_canonical(folder, missing).string() + " " + folder.string() +
                     "\", and the same in /etc/fstab. Then run \"clusnode start\".");

@@ -63,7 +63,7 @@ config::Endpoint metrics_endpoint(const Files& files, const std::string& text) {
   const auto endpoint = config::parse_endpoint(text);
   const bool has_port = endpoint && endpoint->host != text && !text.ends_with(']');
   if (!has_port || !parse_ip(endpoint->host))
-    throw Refusal('"' + text + "\" is no numeric address with a port, such as 10.0.0.1:9182 or [::]:9182.");
+    throw Refusal('"' + text + "\" is not a numeric address with a port, such as 10.0.0.1:9182 or [::]:9182.");
   const Machine self = find_settings(files).value_or(Settings()).self;
   if (endpoint->port >= self.port && endpoint->port <= self.peer_port())
     throw Refusal("The ports " + std::to_string(self.port) + " to " + std::to_string(self.peer_port()) +

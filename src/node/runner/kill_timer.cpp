@@ -13,7 +13,7 @@ KillTimer::KillTimer() {
   event.sigev_notify = SIGEV_SIGNAL;
   event.sigev_signo = SIGKILL;
   if (::timer_create(CLOCK_BOOTTIME, &event, &timer_) != 0)
-    throw Refusal(std::string("The kernel refuses the timer that ends a shift: ") + std::strerror(errno) + ".");
+    throw Refusal(std::string("Cannot create the lease timer: ") + std::strerror(errno) + ".");
 }
 
 KillTimer::~KillTimer() { ::timer_delete(timer_); }

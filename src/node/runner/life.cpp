@@ -60,8 +60,9 @@ bool await_shift(pid_t child) {
   remove_addresses_of_last_shift();
   if (WIFSIGNALED(status))
     log::warning(WTERMSIG(status) == SIGKILL
-                     ? "The shift was killed, and all that it ran. That happens when it cannot be renewed in time."
-                     : "The shift has ended by signal " + std::to_string(WTERMSIG(status)) + ", and all that it ran.");
+                     ? "The lease holder was killed with its resources. That happens if it cannot renew in time."
+                     : "The lease holder was killed by signal " + std::to_string(WTERMSIG(status)) +
+                           ", with its resources.");
   return is_told;
 }
 
@@ -104,7 +105,7 @@ void run_runner(const Files& files) {
   for (bool ends = false; !ends;) {
     const pid_t child = ::fork();
     if (child == 0) be_shift(files, armed, self);
-    if (child < 0) log::error(std::string("No shift can begin: ") + std::strerror(errno) + ".");
+    if (child < 0) log::error(std::string("Cannot start the lease holder: ") + std::strerror(errno) + ".");
     ends = (child > 0 && await_shift(child)) || !exists(files.permissions()) || is_told_within_a_second();
   }
   await_reset(armed);

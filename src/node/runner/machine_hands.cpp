@@ -120,7 +120,7 @@ Result<runner::Hands::Claim> MachineHands::face(const runner::Locks::Obstacle& o
                     "Another resource is online with " + lock.name + " on " + lock.machine + ". Stop that one, or " +
                         "change this one."}};
   }
-  return waits(lock.machine + " has not stopped what it runs with it. Its runner.log tells more.");
+  return waits(lock.machine + " has not stopped what it runs with it. See its runner.log.");
 }
 
 // It needs no daemon.
@@ -155,7 +155,8 @@ Status MachineHands::report(const model::Duty& duty, const runner::Outcome& outc
   }
   const Status answered = model::answer(site_.context(), shift_, as_started, answer);
   if (answered && releases) holdings_.erase(duty.resource_id);
-  if (!answered && answered.error() != Error::Unavailable) tell_once("A report fails. " + in_words(answered.error()));
+  if (!answered && answered.error() != Error::Unavailable)
+    tell_once("Cannot report a result. " + in_words(answered.error()));
   return answered;
 }
 
@@ -200,7 +201,7 @@ void MachineHands::sweep(runner::Foreman& foreman) {
     if (holdings_.contains(lock.name)) continue;
     auto grant = permissions_->find(lock.name);
     if (!grant) {
-      tell_once("A resource may have left something on this machine, but root's file does not list it any more. The " +
+      tell_once("A resource may have left something on this machine, but it is no longer in the allowlist. The " +
                 ("lock " + lock.name) + " stays until it is listed again, or the machine reboots.");
       continue;
     }

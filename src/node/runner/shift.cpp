@@ -40,9 +40,9 @@ std::optional<store::Revision> await_turn(const Files& files, SiteLine& site) {
       const auto rows = must(site.store().range({.key = model::keys::shift(site.self().name)})).kvs;
       if (rows.empty()) return 0;
       if (!model::decode_shift(rows.front().value).value_or(model::Shift{}).is_open) return rows.front().mod_rev;
-      throw Refusal("The last one is not closed yet.");
+      throw Refusal("The previous lease has not ended yet.");
     } catch (const Refusal& refusal) {
-      if (std::exchange(told, refusal.what()) != refusal.what()) log::info("A new shift has to wait. " + told);
+      if (std::exchange(told, refusal.what()) != refusal.what()) log::info("Waiting for a new lease. " + told);
     }
   }
   return std::nullopt;
@@ -60,7 +60,7 @@ class Shift {
         hands_(files, site, renewer_.shift(), {*network_, processes, watchdog_}, inbox_) {}
 
   [[noreturn]] void work() noexcept {
-    log::info("The shift " + renewer_.shift().id + " begins.");
+    log::info("The lease " + renewer_.shift().id + " begins.");
     const std::jthread follower([this] { follow_changes(); });
     while (!foreman_.has_wound_up()) round();
     end();
@@ -80,7 +80,7 @@ class Shift {
 
   void look_around() {
     const Millis now_ms = boot_ms();
-    if (is_told_to_end()) return wind_up("The runner is told to end.");
+    if (is_told_to_end()) return wind_up("The runner was asked to stop.");
     if (now_ms >= chores_ms_) {
       if (!exists(files_.permissions())) return wind_up(files_.permissions().string() + " has gone.");
       if (const auto roster = read_roster(site_.store()); roster && !roster->has(site_.self()))
@@ -100,7 +100,7 @@ class Shift {
       is_stale_ = true;
       may_read_ms_ = boot_ms() + kLongestWait_ms / 5;
       if (boot_ms() - seen_ms_ > std::max(kLongestBlind_ms, hold_ms_))
-        wind_up("No order can be read. " + in_words(duties.error()) + " See \"clusnode status\".");
+        wind_up("Cannot read pending operations. " + in_words(duties.error()) + " See \"clusnode status\".");
       return;
     }
     seen_ms_ = boot_ms();
@@ -140,8 +140,8 @@ class Shift {
   void end() {
     if (!exists(files_.permissions())) hands_.resolve({});
     const Status freed = hands_.free_all_unused(foreman_);
-    if (foreman_.is_machine_clear() && freed && renewer_.close()) return log::info("The shift has ended in order.");
-    log::warning("The shift cannot end in order. The daemons will close it.");
+    if (foreman_.is_machine_clear() && freed && renewer_.close()) return log::info("The lease was released.");
+    log::warning("Cannot release the lease. It will expire.");
   }
 
   const Files& files_;

@@ -48,7 +48,7 @@ Millis Watchdog::arm(const runner::Watchdog& wanted) {
   int timeout_s = static_cast<int>((wanted.timeout_ms + 999) / 1'000);
   if (!S_ISFIFO(found.st_mode)) {
     watchdog_info info{};
-    if (::ioctl(*device, WDIOC_GETSUPPORT, &info) != 0) throw refusal("it is no watchdog");
+    if (::ioctl(*device, WDIOC_GETSUPPORT, &info) != 0) throw refusal("it is not a watchdog");
     if ((info.options & WDIOF_MAGICCLOSE) == 0) throw refusal("it stops when the runner is killed");
     if (::ioctl(*device, WDIOC_SETTIMEOUT, &timeout_s) != 0) {
       send_byte(*device, kMagicClose);

@@ -44,7 +44,7 @@ const Path& replaceable(const Path& file) {
   if (is_regular_file(there)) {
     if (std::ifstream stream(file, std::ios::binary); stream && begins_as_backup(stream)) return file;
   }
-  throw Refusal(file.string() + " is there already, and is no backup. Name a new file, or an earlier backup.");
+  throw Refusal(file.string() + " already exists and is not a backup. Name a new file, or an earlier backup.");
 }
 
 }  // namespace
@@ -76,7 +76,7 @@ void BackupWriter::add(char kind, std::string_view key, std::string_view value) 
 BackupReader::BackupReader(Path file) : file_(std::move(file)) {
   std::error_code shown_by_opening;
   if (const auto there = status(file_, shown_by_opening); exists(there) && !is_regular_file(there))
-    throw Refusal(file_.string() + " is no plain file. Name a file that \"clusnode backup\" has written.");
+    throw Refusal(file_.string() + " is not a regular file. Name a file that \"clusnode backup\" has written.");
   stream_.open(file_, std::ios::binary);
   if (!stream_) {
     const std::string why = std::strerror(errno);
@@ -99,7 +99,7 @@ void BackupReader::read_head() {
   stream_.seekg(0);
   checksum_ = 0;
   if (!begins_as_backup(stream_))
-    throw Refusal(file_.string() + " is no backup. Name a file that \"clusnode backup\" has written.");
+    throw Refusal(file_.string() + " is not a backup. Name a file that \"clusnode backup\" has written.");
   if (const auto format = number_in(read_bytes(kNumberSize)); format != kBackupFormat)
     throw Refusal(file_.string() + " has the format " + std::to_string(format) + ", and this clusnode reads " +
                   std::to_string(kBackupFormat) + ". Use the version that has written it, or a newer one.");

@@ -52,7 +52,7 @@ bool serves_socket(const EtcdVersion& version) {
 std::string objection_to(const EtcdVersion& version, const EtcdSurroundings& around) {
   const auto& [site, before, has_peers] = around;
   if (version < kOldestEtcd) return "A site needs etcd " + kOldestEtcd.series() + " or newer. Install that.";
-  if (version.major != kOldestEtcd.major) return "This clusnode knows only etcd 3. Install that, or update clusnode.";
+  if (version.major != kOldestEtcd.major) return "This clusnode knows only etcd 3. Install that, or upgrade clusnode.";
   if (version.minor == kFirstSound35.minor && version < kFirstSound35)
     return "That version can lose changes when it crashes. Install etcd " + kFirstSound35.text() + " or newer.";
   if (site && version.minor < site->minor)

@@ -98,7 +98,7 @@ PeerProxy::PeerProxy()
   const Descriptor self(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
   const bool is_connected = ::connect(*self, name, size) == 0 && await_input(*listener_, *stop_, kPatience_ms);
   if (!is_connected || !net::owner_of_client(*Descriptor(::accept4(*listener_, nullptr, nullptr, SOCK_CLOEXEC))))
-    throw Refusal("The kernel does not tell who connects to the proxy for etcd. Load its module tcp_diag.");
+    throw Refusal("The kernel does not report who connects to the proxy for etcd. Load its module tcp_diag.");
   thread_ = std::jthread([this] { accept_clients(); });
 }
 

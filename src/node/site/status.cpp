@@ -14,7 +14,7 @@ namespace clus::node {
 namespace {
 
 constexpr char kWithoutMajority[] =
-    "Bring the missing voters back. If they are lost for good, run \"clusnode recover\" on a voter that is left.\n";
+    "Bring the missing voters back. If they are permanently lost, run \"clusnode recover\" on a voter that is left.\n";
 
 std::string or_dash(const std::string& text) { return text.empty() ? "-" : text; }
 

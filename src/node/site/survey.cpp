@@ -50,7 +50,7 @@ std::vector<std::string> alarms_at(const net::Address& member) {
         "ETCD_QUOTA_BACKEND_BYTES.");
   if (alarms.find("CORRUPT") != std::string::npos)
     found.emplace_back(
-        "etcd has found that the data of its members differ. Make the site anew with \"clusnode restore\".");
+        "etcd has found that the data of its members differ. Recreate the site with \"clusnode restore\".");
   return found;
 }
 
@@ -106,8 +106,7 @@ void Survey::see_term(const std::string& term) {
 std::string Survey::copy_fault() {
   const Error fault = replica_.fault();
   if (fault == Error::None) return {};
-  return "The copy of the state in " + files_.copy().string() +
-         " cannot be written, so programs on the machine get 1722" +
+  return "The local replica in " + files_.copy().string() + " cannot be written, so programs on the machine get 1722" +
          (fault == Error::DiskFull ? ": its file system is full. Free some space there, or enlarge it."
                                    : ". The log says why: " + files_.log().string());
 }
@@ -203,10 +202,9 @@ SiteStatus Survey::status() {
   }
   if (!tried) status.obstacles.push_back("A change was tried just now: " + why_not);
   if (!copy_fault().empty()) {
-    status.obstacles.emplace_back("This machine has no current copy of the state; see below.");
+    status.obstacles.emplace_back("This machine has no current local replica; see below.");
   } else if (tried && !replica_.wait(0, store::kPatience_ms)) {
-    status.obstacles.push_back("This machine's copy of the state is behind. If that lasts, read " +
-                               files_.log().string());
+    status.obstacles.push_back("This machine's local replica is lagging. If that lasts, read " + files_.log().string());
   } else {
     const Capacity capacity = room_.of_site();
     const store::Size state = replica_.usage().state;

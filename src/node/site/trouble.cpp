@@ -48,7 +48,7 @@ std::optional<Trouble> diagnose(const std::string& last_words, const Files& file
   const Machine& self = settings.self;
   if (says({"o space left on device", "isk quota exceeded"}))  // Go writes them in lower case, and C does not
     return Trouble{"The disk of " + data + " is full.", last_words,
-                   std::string("Make room there, 200 MB or more.") + kStartsAgain};
+                   std::string("Free up at least 200 MB there.") + kStartsAgain};
   if (says({"ead-only file system", "nput/output error"}))
     return Trouble{"The disk of " + data + " fails, or cannot be written.", last_words,
                    std::string("Repair its file system, and mount it for writing.") + kStartsAgain};
@@ -81,7 +81,7 @@ std::optional<Trouble> diagnose(const std::string& last_words, const Files& file
                    last_words, std::string("Install the newer etcd again.") + kStartsAgain};
   if (says({"flag provided but not defined"}))
     return Trouble{"The program " + settings.etcd + " is an etcd that this clusnode does not know.", last_words,
-                   "Install the etcd that the machine had before, or update clusnode."};
+                   "Install the etcd that the machine had before, or upgrade clusnode."};
   if (says({"wal: ", "walpb: ", "snap: ", "proto: ", "crc mismatch", "invalid database", "checksum error", "freepages",
             "already freed", "invalid page type", "failed to recover v3 backend", "fatal error: fault"}))
     return Trouble{"The data of etcd in " + files.member_data().string() + " is damaged.", last_words,

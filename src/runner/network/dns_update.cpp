@@ -28,7 +28,7 @@ struct Symptom {
 
 constexpr char kCheckKey[] = "Check that the key file has a key which the server knows.";
 constexpr char kCheckZone[] = "Check that the server is the primary one of the zone.";
-constexpr char kCheckLog[] = "See the log of the server.";
+constexpr char kCheckLog[] = "See the server's log.";
 constexpr char kCheckServer[] = "Check that the server runs, and can be reached by TCP.";
 
 constexpr Symptom kSymptoms[] = {
@@ -86,8 +86,7 @@ Outcome diagnose(int status, std::string output) {
   if (WIFSIGNALED(status) && WTERMSIG(status) == SIGALRM) output += "timed out";
   while (output.ends_with('\n')) output.pop_back();
   std::ranges::replace(output, '\n', ' ');
-  const std::string told =
-      output.empty() ? "nsupdate has failed without a word. " : "nsupdate says \"" + output + "\". ";
+  const std::string told = output.empty() ? "nsupdate failed without output. " : "nsupdate says \"" + output + "\". ";
   for (const Symptom& symptom : kSymptoms)
     if (output.find(symptom.words) != std::string::npos) return {symptom.status, told + symptom.remedy};
   return {kBadPacket, told + kCheckLog};

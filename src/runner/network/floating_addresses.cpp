@@ -93,7 +93,7 @@ std::variant<Place, Outcome> FloatingAddresses::locate(const AddressGrant& grant
   const bool is_reserved =
       subnet.prefix + 1 < 8 * address.size() && (address == subnet.first || (!address.v6 && address == subnet.last()));
   if (!subnet.contains(address) || is_reserved)
-    return Outcome{Error::NetworkNotFound, address.text() + " is no address of a host in the network " + subnet.text() +
+    return Outcome{Error::NetworkNotFound, address.text() + " is not a host address in the network " + subnet.text() +
                                                ". Choose another address or network."};
   const std::lock_guard lock(mutex_);
   const Tables tables = netlink_.tables();

@@ -169,8 +169,9 @@ Status HostsFile::write(const std::vector<NameGrant>& names) {
       return {};
     }
   } catch (const std::system_error& error) {
-    return cause::keep(error.code().value() == ENOSPC ? Error::DiskFull : Error::WriteFault,
-                       failure + " (" + error.what() + "). Make the file writable for root, on a disk with room.");
+    return cause::keep(
+        error.code().value() == ENOSPC ? Error::DiskFull : Error::WriteFault,
+        failure + " (" + error.what() + "). Make the file writable for root, on a disk with free space.");
   }
   return cause::keep(Error::Busy, failure + ", because another program keeps changing it. End that program.");
 }

@@ -20,7 +20,7 @@ namespace {
 namespace fs = std::filesystem;
 using Flaw = std::optional<std::string>;
 
-constexpr char kNoText[] = "a property has a zero character, or bytes that are no UTF-8";
+constexpr char kNoText[] = "a property has a zero character, or bytes that are not UTF-8";
 
 bool is_text(std::string_view text) {
   return valid_utf8(text) == text.size() && text.find('\0') == std::string_view::npos;
@@ -64,7 +64,7 @@ Flaw flaw_in(const UnitEntry& entry) {
       !unit.ends_with(".service") || unit.ends_with("@.service"))
     return "the name is not that of a service of systemd, such as nginx or postgresql@15-main.service";
   if (unit == "clusnode.service" || unit == "clusapi-etcd.service" || unit == "clusapi-runner.service")
-    return "the site itself stands on this service";
+    return "the site itself depends on this service";
   return flaw_in_health_check(entry.health_check);
 }
 

@@ -87,7 +87,7 @@ std::optional<PathFlaw> flaw_at_depth(const File& program, const File& directory
 std::optional<PathFlaw> flaw_behind_env(const std::string& argument, const File& directory, int depth) {
   const auto name = command_of_env(argument);
   if (!name)
-    return PathFlaw{.why = "It cannot be told which program env runs for " + shown(argument) +
+    return PathFlaw{.why = "Cannot determine which program env runs for " + shown(argument) +
                            ". Put the path of that program after #!."};
   if (name->find('/') != std::string::npos) return flaw_at_depth(directory / *name, directory, depth);
   bool is_found = false;

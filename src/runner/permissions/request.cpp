@@ -38,7 +38,7 @@ Request address_request(const model::Wish& wish, bool v6, const Reserved& reserv
   const bool leases = is_set(wish, "EnableDhcp");
   if (!leases) {
     if (!address || address->v6 != v6)
-      return never(std::string("Its Address is no numeric address of ") + (v6 ? "IPv6" : "IPv4") + ". Correct it.");
+      return never(std::string("Its Address is not a numeric address for ") + (v6 ? "IPv6" : "IPv4") + ". Correct it.");
     const bool is_inside = network && network->contains(*address);
     const char* const why = is_inside ? why_reserved(*address, *network, reserved) : why_reserved(*address, reserved);
     if (why != nullptr)
@@ -57,7 +57,7 @@ std::variant<std::string, Outcome> label_in(const model::Wish& wish, const Reser
   const auto label = label_of(wish.name.label);
   if (!label)
     return never(
-        "Its network name is no host name. That has up to 63 letters, digits and inner hyphens, not only digits, "
+        "Its network name is not a host name, which has up to 63 letters, digits and inner hyphens, not only digits, "
         "and no dot.");
   if (const char* const why = why_reserved(*label, reserved))
     return never("No resource may have the name " + *label + ": " + why + ". Choose another one.");

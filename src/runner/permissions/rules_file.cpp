@@ -57,7 +57,7 @@ class Place {
 
   std::string text() const {
     if (const auto* found = std::get_if<std::string>(&value_.data)) return *found;
-    expect("a text");
+    expect("a string");
     return {};
   }
 
@@ -293,7 +293,7 @@ Result<std::string> read_rules_text(const std::filesystem::path& file) {
   std::ifstream stream;
   if (std::error_code none; is_regular_file(file, none)) stream.open(file, std::ios::binary);
   if (!stream.is_open())
-    return cause::keep(Error::AccessDenied, file.string() + " is no file that this user can read.");
+    return cause::keep(Error::AccessDenied, file.string() + " is not a file that this user can read.");
   return std::string(std::istreambuf_iterator<char>(stream), {});
 }
 

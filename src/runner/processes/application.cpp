@@ -52,7 +52,7 @@ class ApplicationDriver final : public Driver {
     enclosure_.kill();
     const std::string event = program() + ' ' + ending.text(), words = output_.last_line();
     output_.note(event);
-    alarm_.raise({kProcessAborted, event + ". " + (words.empty() ? "" : "Its last words were \"" + words + "\". ") +
+    alarm_.raise({kProcessAborted, event + ". " + (words.empty() ? "" : "Its last output was \"" + words + "\". ") +
                                        output_.whereabouts()});
   }
 

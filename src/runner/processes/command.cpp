@@ -125,13 +125,13 @@ Failure explain(const Command& command, const Mishap& mishap) {
     case Mishap::Step::Directory:
       return {mishap.code == EACCES ? Error::AccessDenied : kBadDirectory,
               "The directory " + printable(command.directory) + " cannot be entered" + cause +
-                  "Make it on this machine, and let the user " + user + " enter it."};
+                  "Create it on this machine, and let the user " + user + " enter it."};
     case Mishap::Step::Program:
       return {program_error(mishap.code), program + " cannot be run" + cause +
                                               "Install it on this machine as a program that the user " + user +
                                               " may run. A script needs a first line with #! and its interpreter."};
   }
-  return {Error::NoSystemResources, "No process can be made for " + program + cause +
+  return {Error::NoSystemResources, "Cannot create a process for " + program + cause +
                                         "Check the machine's memory, and the runner's limits of tasks and files."};
 }
 

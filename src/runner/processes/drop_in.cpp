@@ -45,7 +45,7 @@ std::string standby_drop_in_text() {
 std::string drop_in_text(const std::string& guard, const std::filesystem::path& permit, const Custody& custody) {
   const std::string& parameters = custody.parameters;
   if (parameters.find('\0') != std::string::npos || valid_utf8(parameters) != parameters.size())
-    throw Failure(Error::InvalidParameter, "StartupParameters has a null character, or is not UTF-8. Set it anew.");
+    throw Failure(Error::InvalidParameter, "StartupParameters has a null character, or is not UTF-8. Set it again.");
   std::string text = "# The cluster runs this unit. Its runner deletes this file afterwards.\n[Unit]\n";
   text += "BindsTo=" + guard + ".scope\n";
   text += "After=" + guard + ".scope\n";

@@ -36,13 +36,13 @@ void demand(int result, const char* what) {
 }  // namespace
 
 void enter_namespaces(const std::string& host_name) {
-  demand(::unshare(CLONE_NEWPID | (host_name.empty() ? 0 : CLONE_NEWUTS)), "make namespaces");
+  demand(::unshare(CLONE_NEWPID | (host_name.empty() ? 0 : CLONE_NEWUTS)), "create namespaces");
   if (!host_name.empty()) demand(::sethostname(host_name.data(), host_name.size()), "set a host name");
 
   // Otherwise an agent's mount would not reach the machine, and a disk that it unmounts would stay mounted for other
   // resources. systemd does the same at boot, but not in a container.
   if (!is_root_shared()) demand(::mount(nullptr, "/", nullptr, MS_REC | MS_SHARED, nullptr), "share mounts");
-  demand(::unshare(CLONE_NEWNS), "make namespaces");
+  demand(::unshare(CLONE_NEWNS), "create namespaces");
   demand(::mount(nullptr, "/proc", nullptr, MS_REC | MS_SLAVE, nullptr), "mount /proc");
 }
 

@@ -104,7 +104,7 @@ class ScriptDriver final : public Driver {
   }
 
   Ending run(const ocf::Action& action, const std::stop_token& token) {
-    if (!enclosure_) throw Failure(kServiceNotActive, "The agent was not started.");
+    if (!enclosure_) throw Failure(kServiceNotActive, "The OCF resource agent was not started.");
     output_.forget();
     const auto child = enclosure_->start(ocf::prepare(grant_, lock_, action), token);
     if (const auto ending = enclosure_->await(*child, token)) return *ending;

@@ -15,8 +15,7 @@ namespace {
 using std::chrono::milliseconds;
 using Clock = std::chrono::steady_clock;
 
-constexpr char kLate[] =
-    "The change was sent, but the clusnode service of this machine does not tell what became of it.";
+constexpr char kLate[] = "The change was sent, but the clusnode service of this machine did not report the result.";
 
 class CopyWatch final : public Watch {
  public:

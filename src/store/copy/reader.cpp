@@ -20,7 +20,7 @@ namespace {
 constexpr std::int64_t kLongestWait_ms = 30'000;  // for a daemon that hears its origin and is behind
 
 constexpr char kNoDaemon[] =
-    "The clusnode daemon of this machine does not run, or stands still. \"clusnode status\" tells how to start it.";
+    "The clusnode daemon of this machine does not run, or hangs. \"clusnode status\" shows how to start it.";
 
 constexpr char kBehind[] = "The clusnode service of this machine does not keep up with the other machines of the site.";
 
@@ -62,11 +62,11 @@ void CopyReader::require_current() {
 
 Error CopyReader::why_not_current() const {
   if (!page_.may_read())
-    return cause::keep(Error::AccessDenied, "This user may not read the machine's copy of the clusters, " + database_);
+    return cause::keep(Error::AccessDenied, "This user may not read the local replica, " + database_);
   if (const Error fault = page_->fault.load(); fault != Error::None && page_.has_daemon()) {
     return cause::keep(
         Error::Unavailable,
-        "The clusnode daemon cannot write this machine's copy of the clusters, " + database_ +
+        "The clusnode daemon cannot write the local replica, " + database_ +
             (fault == Error::DiskFull ? ": its file system is full. Free some space there." : ". Its log says why."));
   }
   if (const char* const lack = page_.has_daemon() ? nullptr : why_no_file_opens())

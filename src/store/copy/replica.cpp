@@ -197,7 +197,7 @@ class Follower final : public Replica {
       std::unique_lock lock(mutex_);
       if (stops_) return;
       if (error != Error::Aborted && error != std::exchange(told_, error))
-        log::warning("store: the copy in " + copy_.folder() + " cannot follow: error " +
+        log::warning("store: the local replica in " + copy_.folder() + " cannot follow: error " +
                      std::to_string(to_win32(error)));
       pause = copy_.revision() != before ? 0ms : std::clamp(2 * pause, kPause, kLongestPause);
       stopped_.wait_for(lock, pause, [this] { return stops_.load(); });
@@ -289,7 +289,7 @@ class Follower final : public Replica {
         if (fault_ != Error::None) note_fault(Error::None);
         copy_.page().confirm(asked_ms);
         if (std::exchange(told_, Error::None) != Error::None)
-          log::info("store: the copy in " + copy_.folder() + " is current");
+          log::info("store: the local replica in " + copy_.folder() + " is current");
         moved = now;
       }
       const auto left = std::chrono::ceil<milliseconds>(question - Clock::now());

@@ -33,7 +33,7 @@ const std::string& made(const std::string& folder) {
 
 File lock_alone(const StateFolder& folder) {
   File lock = File::create(folder.path() + "/lock");
-  if (!lock.try_lock()) fail(Error::Busy, "Another process keeps the copy in " + folder.path());
+  if (!lock.try_lock()) fail(Error::Busy, "Another process maintains the local replica in " + folder.path());
   return lock;
 }
 
@@ -70,7 +70,7 @@ class CopyWriter::Tables final : public Writer {
 
   // Ends with the transaction that it returns.
   Transaction begin() {
-    if (!try_begin(false)) fail(Error::Busy, "Another process keeps the copy locked");
+    if (!try_begin(false)) fail(Error::Busy, "Another process keeps the local replica locked");
     return begun();
   }
 
@@ -155,7 +155,7 @@ void CopyWriter::open() {
     open_files();
   } catch (const Failure& failure) {
     if (failure.error != Error::DatabaseCorrupt && failure.error != Error::IncompatibleVersions) throw;
-    log::warning("store: the copy in " + name_ + " is fetched anew");
+    log::warning("store: the local replica in " + name_ + " is being reloaded");
     discard();
     open_files();
   }

@@ -11,7 +11,7 @@ std::string in_plain_words(Error error) {
     case Error::DiskFull:
       return "The disk with the state folder is full. Free some space, and try again. ";
     case Error::DatabaseCorrupt:
-      return "The database in the state folder is damaged. It is left as it is; move the folder away to begin anew. ";
+      return "The database in the state folder is damaged. It is left as it is; move the folder away to start over. ";
     case Error::PathTooLong:
       return "Set CLUSAPI_STATE_DIR to a folder with a shorter path. ";
     default:

@@ -36,8 +36,9 @@ void make(const std::string& folder) {
   const int code = errno;
   struct stat status;
   if (::stat(folder.c_str(), &status) == 0 && S_ISDIR(status.st_mode)) return;
-  if (code == EEXIST || code == ENOTDIR) fail(Error::AccessDenied, "The state folder cannot be made: " + folder + " is a file." + kAnother);
-  fail(error_of(code), "The state folder cannot be made: " + folder + ": " + std::strerror(code) + "." + kAnother);
+  if (code == EEXIST || code == ENOTDIR)
+    fail(Error::AccessDenied, "The state folder cannot be created: " + folder + " is a file." + kAnother);
+  fail(error_of(code), "The state folder cannot be created: " + folder + ": " + std::strerror(code) + "." + kAnother);
 }
 
 void make_with_parents(const std::string& folder) {

@@ -33,7 +33,7 @@ TEST_F(FunctionFaults, TheNextCallsFailWithoutEffectAndARetrySucceeds) {
   const std::uint32_t number = inject(fault_of("MoveClusterGroup", kNoServer, 2));
   for (int i = 0; i < 2; ++i) {
     EXPECT_EQ(MoveClusterGroup(group.get(), target.get()), kNoServer);
-    EXPECT_NE(cause().find("Fault " + std::to_string(number) + " asks"), std::string::npos) << cause();
+    EXPECT_NE(cause().find("Fault " + std::to_string(number) + " injected"), std::string::npos) << cause();
     EXPECT_EQ(owner(group), before);
   }
   EXPECT_EQ(left(), FunctionNames());

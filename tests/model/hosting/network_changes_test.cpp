@@ -64,7 +64,7 @@ TEST_F(NetworkDown, an_address_fails_at_once_and_its_group_fails_over_by_the_pol
   EXPECT_EQ(resource(ip).state, ResourceState::Failed);
   EXPECT_EQ(resource(ip).last_failure.in, failover::Failure::In::Service);
   EXPECT_EQ(resource(ip).status, kNotAvailable);
-  EXPECT_TRUE(resource(ip).last_failure.why.starts_with("Interface \"N1 - Ethernet\" has failed. Fault 1 asks"));
+  EXPECT_TRUE(resource(ip).last_failure.why.starts_with("Interface \"N1 - Ethernet\" has failed. Fault 1 injected"));
   EXPECT_EQ(owner(), "N1");
   pass(500);
   EXPECT_EQ(resource(ip).last_failure.in, failover::Failure::In::Start);

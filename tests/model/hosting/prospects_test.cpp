@@ -83,7 +83,7 @@ TEST_F(Waits, go_on_while_a_resource_is_pending_and_end_when_it_is_there) {
   expect({false, group_}, Goal::Settled, Error::IoPending);
   pass(100);
   expect_online(Error::None);
-  expect({true, app_}, Goal::Offline, Error::ResourceOnline, {"\"App\" is wanted online"});
+  expect({true, app_}, Goal::Offline, Error::ResourceOnline, {"\"App\" is set to be online"});
   (void)offline_group(program(), cluster_, group_);
   expect({false, group_}, Goal::Offline, Error::IoPending, {"is going offline"});
   pass(50);
@@ -155,7 +155,7 @@ TEST_F(Waits, tell_that_what_cannot_be_terminated_keeps_its_group) {
 
 TEST_F(Waits, end_when_no_possible_owner_is_up_unless_one_is_joining) {
   keep_app_on_n1_and_lose_it();
-  expect_online(Error::NodeCannotHost, {"N1 is down", "N2 is no possible owner of resource \"App\""});
+  expect_online(Error::NodeCannotHost, {"N1 is down", "N2 is not a possible owner of resource \"App\""});
   change([&](Transaction& tx) {
     Record row = *tx.read(keys::run_node(cluster_, 1));
     set_state(row, NodeState::Down, clock_.now_ms + 5'000);

@@ -107,7 +107,7 @@ TEST_F(BackupFiles, that_are_not_finished_leave_the_earlier_one_and_nothing_else
 }
 
 TEST_F(BackupFiles, replace_no_file_of_another_kind) {
-  EXPECT_NE(refusal_of("a key").find("is no backup"), std::string::npos);
+  EXPECT_NE(refusal_of("a key").find("is not a backup"), std::string::npos);
   EXPECT_THROW(write_sample(), Refusal);
   EXPECT_EQ(read_file(file_), "a key");
   EXPECT_THROW(BackupWriter(folder_.path(), {}), Refusal);

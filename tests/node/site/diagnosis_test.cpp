@@ -27,7 +27,7 @@ TEST(Diagnosis, tells_of_a_runner_only_where_one_is_missed) {
               {{.report = none, .site_has_real_cluster = true}, "none", ""},
               {{.report = none, .is_real_node = true}, "none", "clusnode allow"},
               {{.report = old}, "none", ""},
-              {{.report = old, .site_has_real_cluster = true}, "none", "Update"}};
+              {{.report = old, .site_has_real_cluster = true}, "none", "Upgrade"}};
   for (const auto& row : rows) {
     const std::string trouble = runner_trouble(row.facts);
     EXPECT_EQ(runner_state(row.facts), row.state) << &row - rows;

@@ -114,7 +114,7 @@ TEST_F(Interpreters, ThatEnvRunsCount) {
   EXPECT_EQ(judged_with("#!/usr/bin/env -S A=b sh -e\n"), "safe");
   EXPECT_EQ(judged_with("#!/usr/bin/env no-such-interpreter\n"), "missing");
   for (const std::string rest : {"", "-S PATH=/tmp sh", "-S -C /tmp ./sh", "-S ${SHELL}"})
-    EXPECT_NE(judged_with("#!/usr/bin/env " + rest).find("cannot be told"), std::string::npos) << rest;
+    EXPECT_NE(judged_with("#!/usr/bin/env " + rest).find("Cannot determine"), std::string::npos) << rest;
 }
 
 TEST_F(Interpreters, OfBinariesCount) {

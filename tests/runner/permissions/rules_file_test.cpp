@@ -90,7 +90,7 @@ TEST(RulesFile, AMistakeNamesItsPlace) {
       {R"("resource_dlls": [{"type": "T", "path": "my.so"}])", "resource_dlls[0] cannot run: the path"},
       {R"("resource_dlls": [{"type": "ip address", "path": "/a"}])", "resource_dlls[0] cannot run: the type is built"},
       {R"("agents": [{"path": "Dummy"}])", "agents[0] cannot run: the path"},
-      {R"("agents": [{"path": "/a", "parameters": {"p": 1}}])", "agents[0].parameters.p is 1; expected a text"},
+      {R"("agents": [{"path": "/a", "parameters": {"p": 1}}])", "agents[0].parameters.p is 1; expected a string"},
       {R"("agents": [{"path": "/a", "parameters": {"p=q": ""}}])", "agents[0] cannot run: the name of a parameter"},
       {R"("agents": [{"path": "/a", "parameters": {"p": "", "P": ""}}])", "agents[0] cannot run: two parameters"},
   };

@@ -92,7 +92,7 @@ TEST_F(Application, FailsWithItsStatusAndLastWordsAndTakesItsChildrenAlong) {
   ASSERT_EQ(driver->start({}), Outcome{});
   folder_.write("go", "");
   const Outcome outcome = failure();
-  EXPECT_TRUE(fails_with(outcome, 1067, "status 3. Its last words were \"no disk\". Its output is in " + path("")));
+  EXPECT_TRUE(fails_with(outcome, 1067, "status 3. Its last output was \"no disk\". Its output is in " + path("")));
   EXPECT_EQ(driver->check(Check::LooksAlive, {}), outcome);
   EXPECT_TRUE(soon([&] { return !has_stubborn_child(); }));
 }

@@ -487,7 +487,7 @@ home_that_is_read_only_is_told() {
   # shellcheck disable=SC2016  # the inner shell expands it
   HOME=$temp/home run unshare --map-root-user --mount sh -c 'mount -t tmpfs -o ro none "$HOME" && exec "$0"' "$create_cluster"
   expect_code 1
-  expect_err "ERROR_ACCESS_DENIED (5): The state folder cannot be made: $temp/home/.local: Read-only file system."
+  expect_err "ERROR_ACCESS_DENIED (5): The state folder cannot be created: $temp/home/.local: Read-only file system."
   expect_err 'Set CLUSAPI_STATE_DIR to a folder of your own.'
 }
 

@@ -164,7 +164,7 @@ void check_references(Object& cluster) {
     if (object.sort == Sort::Interface) check_interface(index, object, container);
     if (object.sort == Sort::Resource) check_resource(index, object, container);
     if (object.sort == Sort::Volume && !has_disk_id(object))
-      refuse(object.place, "a shared volume needs the private property DiskSignature or DiskIdGuid");
+      refuse(object.place, "a Cluster Shared Volume needs the private property DiskSignature or DiskIdGuid");
     check_core_names(cluster, object);
   });
 }

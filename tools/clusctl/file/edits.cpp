@@ -208,7 +208,7 @@ int add_volume(const Call& call) {
   return edit(call, [&](Object& wanted, HCLUSTER cluster) {
     const Object disk = take_out(wanted, cluster, Sort::Resource, call.word(0));
     if (disk.type != kDiskType || disk.name == wanted.witness)
-      refuse({}, "A shared volume is a Physical Disk, and not the witness.");
+      refuse({}, "A Cluster Shared Volume must be a Physical Disk, and not the witness.");
     Object& volume = wanted.volumes.emplace_back(disk);
     volume.sort = Sort::Volume;
     volume.folder = call.text("--folder");

@@ -160,7 +160,8 @@ Objection AddressResources::objection(const std::string& resource_id, const IsOn
   if (!address) return lacks("Address");
   const std::string its_address = "Its Address " + parameters.text("Address");
   if (!usable)
-    return {Error::InvalidParameter, its_address + " is no host of its " + its_network + ". Change one of the two."};
+    return {Error::InvalidParameter,
+            its_address + " is not a host address of its " + its_network + ". Change one of the two."};
   if (!has_mask(*resource, parameters)) return lacks(is_v6(*resource) ? "PrefixLength" : "SubnetMask");
   if (!holder) return {};
   return {Error::AddressInUse, its_address + " is in use by " + describe(*holder) + ". Choose another one."};

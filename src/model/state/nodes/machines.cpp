@@ -64,7 +64,7 @@ Result<Presence> find_presence(Context context, const std::string& machine) {
 }
 
 std::string why_absent(const std::string& machine, const Presence& presence) {
-  if (presence.arrived == 0) return machine + " is no machine of the site. \"clusnode status\" lists them.";
+  if (presence.arrived == 0) return machine + " is not a machine of the site. \"clusnode status\" lists them.";
   if (presence.alive)
     return "The runner of " + machine + " does not run. Run \"clusnode start\" there as root, and see its log.";
   return "The machine " + machine + " does not answer. Start it and its clusnode daemon, and check its network.";

@@ -39,8 +39,9 @@ TEST_F(AddressResource, says_what_it_lacks) {
 TEST_F(AddressResource, says_what_is_wrong_with_its_network) {
   set_up(plan_of("C1", {"N1"}));
   const std::string ip = add_address(web_, "IP", "10.9.9.9");
-  EXPECT_EQ(objection_to(ip),
-            "87: Its Address 10.9.9.9 is no host of its network \"Cluster Network 1\". Change one of the two.");
+  EXPECT_EQ(
+      objection_to(ip),
+      "87: Its Address 10.9.9.9 is not a host address of its network \"Cluster Network 1\". Change one of the two.");
   write_parameter(ip, "Network", "Storage");
   EXPECT_EQ(objection_to(ip),
             "5045: Its Network \"Storage\" does not exist. Set this private property to the name of a network of the "
