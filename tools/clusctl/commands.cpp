@@ -17,7 +17,7 @@ namespace {
 
 const Option kJson{"--json", {}, "print JSON"};
 const Option kWait{"--wait", {}, "wait for the operation to complete"};
-const Option kTimeout{"--timeout", "MS", "timeout for --wait, in milliseconds (default 60000)"};
+const Option kTimeout{"--timeout", "MS", "timeout for --wait, in milliseconds (default: 60000)"};
 const Option kPrivate{"--private", {}, "use private properties instead of common properties"};
 const Option kTypes{"--types", {}, "show the type of each value"};
 const Option kAs{
@@ -92,11 +92,11 @@ std::vector<Command> general_commands() {
         {"--node", "NODE", "first create a cluster with these nodes (repeatable or comma-separated)", true},
         {"--ip", "ADDRESS/PREFIX", "IP address of the new cluster, such as 10.0.0.10/24", true},
         {"--resource-dll", "TYPE=FILE", "run resources of TYPE with this resource DLL (repeatable)", true},
-        {"--release", "YEAR", "release of Windows Server for new nodes, such as 2019 (sets CLUSAPI_RELEASE)"},
+        {"--release", "YEAR", "Windows Server release of new nodes, such as 2019 (sets CLUSAPI_RELEASE)"},
         {"--domain", "DOMAIN", "DNS domain of this computer and of new clusters (sets CLUSAPI_DOMAIN)"},
-        {"--account", "ACCOUNT", "account as which COMMAND opens clusters (sets CLUSAPI_ACCOUNT)"},
+        {"--account", "ACCOUNT", "account that COMMAND uses to open clusters (sets CLUSAPI_ACCOUNT)"},
         {"--instant", {}, "complete operations immediately (sets CLUSAPI_INSTANT=1)"},
-        {"--no-preload", {}, "do not make COMMAND load clusctl's own cluster libraries"},
+        {"--no-preload", {}, "do not preload clusctl's cluster libraries into COMMAND"},
         {"--keep",
          "WHEN",
          "when to keep the state folder: failed (default), always or never",
@@ -143,11 +143,11 @@ std::vector<Command> cluster_commands() {
        {},
        {{"NODE", Count::Several, Kind::Node}},
        {kWait, kTimeout},
-       "Cut these nodes off from the others",
+       "Inject a network partition that isolates these nodes",
        "The side with quorum keeps running. The nodes of the other side are down until you run \"clusctl cluster "
        "heal\", and programs on them cannot reach the cluster.",
        split_cluster},
-      {"cluster heal", {}, {}, {kWait, kTimeout}, "End a split", {}, heal_cluster},
+      {"cluster heal", {}, {}, {kWait, kTimeout}, "End a network partition", {}, heal_cluster},
       {"cluster rename",
        {},
        {{"NEW"}},
@@ -236,8 +236,8 @@ std::vector<Command> group_commands() {
        with_role_options({{"--owner", "NODE", "preferred owner (repeatable, in order of preference)", true, Kind::Node},
                           file::group_type_option()}),
        "Create a group, empty or with an address, name and service",
-       "The service depends on the name, and the name on any of the addresses. All are offline. If a step fails, the "
-       "group is deleted again.\n"
+       "The service depends on the name, and the name on any of the addresses. The new resources are offline. If a "
+       "step fails, the group is deleted.\n"
        "In a real cluster, run \"clusnode allow --role NAME\" on each node before you bring the group online.",
        create_group},
       {"group delete",
@@ -404,7 +404,7 @@ std::vector<Command> fault_commands() {
        options,
        "Inject a failure, hang or delay",
        "Injects a fault and prints its number. The fault affects all programs until it is cleared or consumed.\n"
-       "--program, --object, --code and --nth restrict the fault of a function to some of its calls.\n"
+       "--program, --object, --code and --nth restrict a --function fault to matching calls.\n"
        "Select the target with one of --resource, --type, --interface, --network, --call or --function. With --call "
        "create, use --cluster to name the cluster that will be created.\n"
        "Without --error, --hang or --delay, a resource or setup phase fails with ERROR_GEN_FAILURE, and a function "

@@ -136,7 +136,13 @@ std::vector<Option> fault_options() {
   return {
       {"--resource", "RESOURCE", "target this resource", false, Kind::Resource},
       {"--type", "TYPE", "target every resource of this type", false, Kind::Type},
-      {"--at", "STEP", "start (default), stop, terminate, health, migrate or lock", false, {}, 0, step_words},
+      {"--at",
+       "STEP",
+       "resource step: start (default), stop, terminate, health, migrate or lock",
+       false,
+       {},
+       0,
+       step_words},
       {"--interface", "INTERFACE", "take this network interface down", false, Kind::Interface},
       {"--network", "NETWORK", "take this network down", false, Kind::Network},
       {"--call", "CALL", "target a setup call: create, add, evict or destroy", false, {}, 0, setup_call_words},
@@ -150,7 +156,7 @@ std::vector<Option> fault_options() {
       {"--program", "PROGRAM", "trigger only in the program with this file name"},
       {"--object", "OBJECT", "trigger only in calls that have this object or name as an argument"},
       {"--code", "CODE", "trigger only for this control code, by name or number", false, {}, 0, codes},
-      {"--nth", "N", "trigger at the Nth matching call (default: once)", false, {}, 1},
+      {"--nth", "N", "trigger at the Nth matching call; with --times, from that call on", false, {}, 1},
   };
 }
 

@@ -66,10 +66,10 @@ std::vector<Command> health_commands() {
            {},
            {},
            {{"--json", {}, "print JSON"}},
-           "Check the cluster, as a monitoring plug-in",
+           "Check cluster health (usable as a monitoring plug-in)",
            "The exit status is 0 (OK), 1 (WARNING), 2 (CRITICAL) or 3 (UNKNOWN).\n"
-           "CRITICAL means that a role that should be online is not, or that quorum or the site's majority is lost. "
-           "WARNING means that all roles are online, but redundancy is lost or a spare resource has failed.",
+           "CRITICAL means that a group is not online although it should be, or that quorum or the site's majority is "
+           "lost. WARNING means that all groups are online, but redundancy is lost or a spare resource has failed.",
            show_health}};
 }
 

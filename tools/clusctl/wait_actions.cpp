@@ -139,7 +139,7 @@ int wait_for_rest(const Call& call) {
 }  // namespace
 
 std::vector<Command> wait_commands() {
-  const Option timeout{"--timeout", "MS", "timeout in milliseconds (default 60000); 0 checks once"};
+  const Option timeout{"--timeout", "MS", "timeout in milliseconds (default: 60000); 0 checks once"};
   const Option appear{"--appear", {}, "keep waiting if the object or its cluster does not exist yet"};
   const std::vector<Option> plain{appear, timeout};
   const std::vector<Option> owned{{"--on", "NODE", "require one of these nodes as the owner", true, Kind::Node},

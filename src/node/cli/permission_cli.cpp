@@ -24,7 +24,8 @@ void declare_allow(CommandLine& line) {
         return 0;
       });
   CLI::Option* const resource = command.add_option("resource", options->resource, "Resource name or ID");
-  command.add_flag("--role", options->is_role, "The name is a role: allow all its resources")->needs(resource);
+  command.add_flag("--role", options->is_role, "Treat the name as a role (group), and allow all its resources")
+      ->needs(resource);
   command
       .add_option("--cluster", options->cluster, "Cluster that contains the resource (default: this machine's cluster)")
       ->needs(resource);
@@ -35,7 +36,7 @@ void declare_allow(CommandLine& line) {
       ->needs(resource);
   command
       .add_flag("--ends-with-processes", options->ends_with_processes,
-                "Declare that nothing, such as a mount, outlives the processes of the OCF agent or unit")
+                "Declare that the OCF agent or unit leaves nothing (such as a mount) behind when killed")
       ->needs(resource);
   command.add_flag("-y,--yes", options->is_confirmed, "Do not prompt for confirmation");
   command.add_flag("--dry-run", options->is_dry_run, "Show what would be allowed without changing the allowlist");
@@ -51,7 +52,7 @@ void declare_allow(CommandLine& line) {
   command
       .add_option_function<std::string>(
           "--from-backup", [backup](const std::string& file) { *backup = file; },
-          "Add the allowlist that this backup has")
+          "Add the allowlist entries from this backup")
       ->type_name("FILE")
       ->excludes(resource)
       ->excludes("--addresses", "--names", "--resource-dll");

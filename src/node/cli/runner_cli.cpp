@@ -38,7 +38,7 @@ void declare_runner(CommandLine& line) {
     return 0;
   });
   const auto releases = std::make_shared<bool>();
-  line.add("sync-units", "Let only the cluster start the units in the allowlist (used by systemd)",
+  line.add("sync-units", "Prevent allowlisted units from starting outside the cluster (used by systemd)",
            [releases](const Files& files) {
              if (::geteuid() != 0) throw Refusal("Run this command as root.");
              if (*releases)
@@ -47,7 +47,7 @@ void declare_runner(CommandLine& line) {
                lock_and_sync_listed_units(files);
              return 0;
            })
-      .add_flag("--release", *releases, "Let all units start without the cluster again (used by the package)");
+      .add_flag("--release", *releases, "Allow the units to start outside the cluster again (used by the package)");
   const auto machine = std::make_shared<std::string>();
   line.add("confirm-off", "Confirm that a lost machine is off, so resources that need fencing can fail over",
            [machine](const Files& files) {

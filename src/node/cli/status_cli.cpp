@@ -20,11 +20,11 @@ void declare_metrics(CommandLine& line) {
   command
       .add_option_function<std::string>(
           "--listen", [address](const std::string& text) { *address = text; },
-          "Serve /metrics here, without authentication")
+          "Serve /metrics at this address, without authentication")
       ->type_name("ADDRESS:PORT");
   command
       .add_flag_callback(
-          "--off", [address] { *address = ""; }, "Serve no metrics (default)")
+          "--off", [address] { *address = ""; }, "Do not serve metrics (default)")
       ->excludes("--listen");
 }
 

@@ -83,23 +83,34 @@ void add_command(std::vector<Command>& all) {
   command.options.insert(
       command.options.end(),
       {{"--check", "LINE", "shell command that must succeed after each run; it gets CLUSCTL_EXIT_STATUS"},
-       {"--fail-on-error", {}, "count a clean exit with an error as a finding"},
-       {"--ignore", "KIND", "do not report crash, hang, leak, use-after-close or check", true, {}, 0, finding_kinds},
-       {"--timeout", "MS", "a longer run is a hang (default: 10000 plus five times the first run)", false, {}, 1},
-       {"--budget", "MS", "start no further run after this time"},
+       {"--fail-on-error", {}, "report a nonzero exit status as a finding"},
+       {"--ignore",
+        "KIND",
+        "finding to ignore: crash, hang, leak, use-after-close or check",
+        true,
+        {},
+        0,
+        finding_kinds},
+       {"--timeout",
+        "MS",
+        "report a hang after MS milliseconds (default: 10000 plus five times the first run)",
+        false,
+        {},
+        1},
+       {"--budget", "MS", "stop starting new runs after MS milliseconds"},
        {"--jobs", "N", "number of parallel runs (default: number of cores)", false, {}, 1},
        {"--junit", "FILE", "also write the results as JUnit XML"},
        {"--json", {}, "print JSON"},
        {"--only", "DISTURBANCE", "repeat one run, and show the output of COMMAND"}});
-  command.summary = "Find a program's bugs by disturbing its calls";
+  command.summary = "Find bugs by injecting faults into a program's API calls";
   command.details =
       "Runs COMMAND once, as clusctl run does, to learn its calls. Then runs it again on new clusters with one "
       "disturbance each: an error, a lost connection, a pending operation, a moved or deleted object, a buffer that "
       "has become too small, the loss of a node or of quorum, or a failed setup phase.\n"
-      "A finding is a crash, a hang, a handle that is leaked or used after its close, or a failure of --check. Each "
-      "comes with a command that repeats it.\n"
-      "The exit status is 0 without findings and 1 with findings. It is 2 if the disturbance of --only was not "
-      "applicable.";
+      "A finding is a crash, a hang, a handle that is leaked or used after it was closed, or a failure of --check. "
+      "Each comes with a command that reproduces it.\n"
+      "The exit status is 0 without findings and 1 with findings. It is 2 if the disturbance given to --only could not "
+      "be applied.";
   all.insert(run + 1, std::move(command));
 }
 

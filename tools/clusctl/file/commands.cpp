@@ -26,7 +26,7 @@ std::vector<Command> commands_of_files() {
        {{"--dry-run", {}, "show the changes without applying them"},
         {"--prune", {}, "delete anything that is not in the file"},
         {"--json", {}, "print JSON"},
-        {"--timeout", "MS", "milliseconds to wait for a group to reach a stable state (default 60000)"}},
+        {"--timeout", "MS", "milliseconds to wait for a group to reach a stable state (default: 60000)"}},
        "Create or update a cluster from a file",
        "Validates FILE, applies it and prints one line per change. Errors in the file are reported with their line "
        "number before anything is changed.\n"
@@ -47,17 +47,17 @@ std::vector<Command> commands_of_objects() {
        {},
        {{"ACCOUNT"}, {"LEVEL"}},
        {},
-       "Grant or deny an account access",
-       "LEVEL is full, read, none or default. It applies to programs that set CLUSAPI_ACCOUNT. export lists the "
-       "accounts.",
+       "Set an account's access level",
+       "LEVEL is full, read, none or default. It applies to programs that set CLUSAPI_ACCOUNT. Run \"clusctl export\" "
+       "to list the accounts.",
        set_access},
       {"node version",
        {},
        {{"NODE", Count::One, Kind::Node}, {"VERSION"}},
        {},
        "Set the Windows version that a node reports",
-       "VERSION is a version such as 10.0.17763. The cluster's functional level stays until it is upgraded, but is "
-       "lowered for a node that is older.",
+       "VERSION has the form 10.0.17763. An older version lowers the cluster functional level; a newer one does not "
+       "raise it.",
        set_version},
       {"group needs",
        {},
