@@ -4,7 +4,7 @@ set(clus_standard_headers
   <algorithm> <array> <atomic> <charconv> <chrono> <condition_variable> <deque> <filesystem> <functional> <map> <memory>
   <memory_resource> <mutex> <optional> <set> <shared_mutex> <span> <sstream> <string> <thread> <unordered_map> <variant>
   <vector>)
-if(NOT (PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Debug AND CMAKE_CXX_COMPILER_ID STREQUAL GNU) OR WIN32)
+if(NOT clus_quick_build)
   return()
 endif()
 

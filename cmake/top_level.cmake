@@ -8,6 +8,21 @@ endif()
 option(CMAKE_UNITY_BUILD "Compile several sources at once; OFF rebuilds single files faster" ON)
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 27)
 
+# Debug builds with g++ are tuned for the time they take. Much of it goes into templates, which each batch instantiates again.
+set(clus_quick_build OFF)
+if(CMAKE_BUILD_TYPE STREQUAL Debug AND CMAKE_CXX_COMPILER_ID STREQUAL GNU AND NOT WIN32)
+  set(clus_quick_build ON)
+  set(CMAKE_UNITY_BUILD_BATCH_SIZE 66)
+  foreach(language C CXX)  # a thin archive copies no objects
+    set(CMAKE_${language}_CREATE_STATIC_LIBRARY "<CMAKE_COMMAND> -E rm -f <TARGET>" "<CMAKE_AR> qcsT <TARGET> <OBJECTS>")
+  endforeach()
+  find_program(CLUSAPI_GOLD ld.gold)
+  mark_as_advanced(CLUSAPI_GOLD)
+  if(CLUSAPI_GOLD)
+    add_link_options($<$<STREQUAL:$<TARGET_PROPERTY:TYPE>,EXECUTABLE>:-fuse-ld=gold>)
+  endif()
+endif()
+
 # Programs find the library beside them, as on Windows.
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
 set(CMAKE_LIBRARY_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)

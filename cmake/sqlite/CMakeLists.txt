@@ -5,7 +5,7 @@
 if(NOT MSVC)
   string(REGEX REPLACE "-f(no-)?sanitize[^ ]*" "" CMAKE_C_FLAGS "${CMAKE_C_FLAGS}")
   string(STRIP "${CMAKE_C_FLAGS}" CMAKE_C_FLAGS)
-  set(CMAKE_C_FLAGS_DEBUG "-O1 -DNDEBUG")
+  set(CMAKE_C_FLAGS_DEBUG "-Og -DNDEBUG")
   foreach(config RELEASE RELWITHDEBINFO MINSIZEREL)
     set(CMAKE_C_FLAGS_${config} "-O2 -DNDEBUG")
   endforeach()

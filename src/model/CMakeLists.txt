@@ -23,14 +23,23 @@ target_include_directories(clus_model_ground PUBLIC ${PROJECT_BINARY_DIR}/layers
 target_link_libraries(clus_model_ground PUBLIC clus_catalog clus_store)
 
 # Each folder here is a library, too. It sees those that its link line names, so they use each other in one direction only.
+# A quick build leaves that check to the others, and compiles all folders as one library, in fewer batches.
 function(clus_model_room name)
   cmake_parse_arguments(ROOM "" "" "SOURCES;USES" ${ARGN})
   set(shown ${PROJECT_BINARY_DIR}/layers/model_${name})
   clus_expose(${CMAKE_CURRENT_SOURCE_DIR}/${name} ${shown}/model/${name})
   list(TRANSFORM ROOM_SOURCES PREPEND ${name}/)
-  add_library(clus_model_${name} STATIC ${ROOM_SOURCES})
-  target_include_directories(clus_model_${name} PUBLIC ${shown})
-  target_link_libraries(clus_model_${name} PUBLIC ${ROOM_USES})
+  if(clus_quick_build)
+    set(library clus_model_ground)
+    add_library(clus_model_${name} ALIAS ${library})
+    list(FILTER ROOM_USES EXCLUDE REGEX ^clus_model_)
+  else()
+    set(library clus_model_${name})
+    add_library(${library} STATIC)
+  endif()
+  target_sources(${library} PRIVATE ${ROOM_SOURCES})
+  target_include_directories(${library} PUBLIC ${shown})
+  target_link_libraries(${library} PUBLIC ${ROOM_USES})
 endfunction()
 
 clus_model_room(state

@@ -105,7 +105,7 @@ Result<CLUSTER_NODE_STATE> state_of(HNODE hNode) {
 }
 
 // Of the node, or with a null handle of the local node of the local cluster.
-Result<std::uint32_t> number_of(HNODE hNode) {
+Result<std::uint32_t> node_number_of(HNODE hNode) {
   if (hNode) {
     const auto node = object_of<NodeObject>(hNode);
     if (!node) return node.error();
@@ -220,7 +220,7 @@ CLUSTER_NODE_STATE WINAPI GetClusterNodeState(HNODE hNode) {
 DWORD WINAPI GetClusterNodeId(HNODE hNode, LPWSTR lpszNodeId, LPDWORD lpcchName) {
   return guard([&]() -> Status {
     if (!lpcchName) return Error::InvalidParameter;
-    const auto number = number_of(hNode);
+    const auto number = node_number_of(hNode);
     if (!number) return number.error();
     return copy_out(std::to_string(*number), lpszNodeId, lpcchName);
   });

@@ -27,19 +27,19 @@ using faults::Kind;
 
 constexpr char kLastNumber[] = "Last";
 
-struct Subject {
+struct FaultSubject {
   Kind kind;
   ObjectKind object;
   const char* word;
   Error not_found;
 };
-constexpr Subject kSubjects[] = {{Kind::Resource, ObjectKind::Resource, "resource", Error::ResourceNotFound},
-                                 {Kind::Interface, ObjectKind::Interface, "interface", Error::InterfaceNotFound},
-                                 {Kind::Network, ObjectKind::Network, "network", Error::NetworkNotFound}};
+constexpr FaultSubject kSubjects[] = {{Kind::Resource, ObjectKind::Resource, "resource", Error::ResourceNotFound},
+                                      {Kind::Interface, ObjectKind::Interface, "interface", Error::InterfaceNotFound},
+                                      {Kind::Network, ObjectKind::Network, "network", Error::NetworkNotFound}};
 
-const Subject* subject_of(const Fault& fault) {
+const FaultSubject* subject_of(const Fault& fault) {
   const auto* found = std::find_if(std::begin(kSubjects), std::end(kSubjects),
-                                   [&](const Subject& each) { return each.kind == fault.kind; });
+                                   [&](const FaultSubject& each) { return each.kind == fault.kind; });
   return found == std::end(kSubjects) ? nullptr : found;
 }
 
@@ -61,7 +61,7 @@ Status check_future_nodes(const Fault& fault) {
 
 // Gives the fault the id of its object, and the names as the cluster spells them.
 Status resolve_names(Transaction& tx, const FaultTarget& target, Fault& fault) {
-  if (const Subject* const subject = subject_of(fault)) {
+  if (const FaultSubject* const subject = subject_of(fault)) {
     const auto object = find_object(tx, target.cluster_id, subject->object, fault.name);
     if (!object) return refuse_unknown(subject->not_found, target, subject->word, fault.name);
     fault.id = object->name;
@@ -163,7 +163,7 @@ Result<std::vector<Fault>> list_faults(Context context, const FaultTarget& targe
     if (target.cluster_id.empty()) return {};
     StoredFaults stored(tx, target.cluster_id);
     for (Fault fault : stored.all()) {
-      const Subject* const subject = subject_of(fault);
+      const FaultSubject* const subject = subject_of(fault);
       const auto object =
           subject ? tx.read(keys::reg_object(target.cluster_id, subject->object, fault.id)) : std::nullopt;
       if (object) fault.name = object->text("Name");

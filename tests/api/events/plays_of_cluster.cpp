@@ -68,7 +68,7 @@ void set_in(HKEY key, const char* name, DWORD number) {
   done(ClusterRegSetValue(key, wide(name).c_str(), REG_DWORD, reinterpret_cast<const BYTE*>(&number), 4));
 }
 
-Key own_key(World& world) { return make_key(Key(GetClusterKey(world.cluster(), KEY_ALL_ACCESS)), "Shop\\Till"); }
+Key played_key(World& world) { return make_key(Key(GetClusterKey(world.cluster(), KEY_ALL_ACCESS)), "Shop\\Till"); }
 
 }  // namespace
 
@@ -304,7 +304,7 @@ std::vector<Play> plays_of_cluster() {
 
       {"CLUSTER_CHANGE_REGISTRY_ATTRIBUTES_V2", "CLUSTER_CHANGE_REGISTRY_ATTRIBUTES",
        [](Scene& scene) -> Content {
-         const Key key = own_key(scene.world);
+         const Key key = played_key(scene.world);
          // Self-relative, with an empty list of access rights behind it.
          BYTE descriptor[] = {1, 0, 4, 0x80, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 20, 0, 0, 0, 2, 0, 8, 0, 0, 0, 0, 0};
          scene.listen_to(key.get());
@@ -313,21 +313,21 @@ std::vector<Play> plays_of_cluster() {
        }},
       {"CLUSTER_CHANGE_REGISTRY_NAME_V2", "CLUSTER_CHANGE_REGISTRY_NAME",
        [](Scene& scene) -> Content {
-         const Key key = own_key(scene.world);
+         const Key key = played_key(scene.world);
          scene.listen_to(key.get());
          done(ClusterRegDeleteKey(scene.world.key(), wide("Shop\\Till").c_str()));
          return {"Shop\\Till"};
        }},
       {"CLUSTER_CHANGE_REGISTRY_VALUE_V2", "CLUSTER_CHANGE_REGISTRY_VALUE",
        [](Scene& scene) -> Content {
-         const Key key = own_key(scene.world);
+         const Key key = played_key(scene.world);
          scene.listen_to(key.get());
          set_in(key.get(), "Colour", 1);
          return {"Shop\\Till", "Colour"};
        }},
       {"CLUSTER_CHANGE_REGISTRY_VALUE_V2", "CLUSTER_CHANGE_REGISTRY_VALUE",
        [](Scene& scene) -> Content {
-         const Key key = own_key(scene.world);
+         const Key key = played_key(scene.world);
          set_in(key.get(), "Colour", 1);
          scene.listen_to(key.get());
          done(ClusterRegDeleteValue(key.get(), wide("COLOUR").c_str()));
@@ -335,14 +335,14 @@ std::vector<Play> plays_of_cluster() {
        }},
       {"CLUSTER_CHANGE_REGISTRY_SUBTREE_V2", "CLUSTER_CHANGE_REGISTRY_SUBTREE",
        [](Scene& scene) -> Content {
-         const Key key = own_key(scene.world);
+         const Key key = played_key(scene.world);
          scene.listen();
          set_in(key.get(), "Colour", 1);
          return {"Shop\\Till", "Colour"};
        }},
       {"CLUSTER_CHANGE_REGISTRY_HANDLE_CLOSE_V2", "CLUSTER_CHANGE_HANDLE_CLOSE",
        [](Scene& scene) -> Content {
-         close_after_listening(scene, own_key(scene.world).release());
+         close_after_listening(scene, played_key(scene.world).release());
          return {};
        }},
   };

@@ -92,15 +92,15 @@ TEST_F(SharedVolumes, are_changed_by_their_own_functions_alone) {
   ASSERT_EQ(share(disk_), kSuccess);
   const Group group = group_of_volume(disk_), web = new_group("Web");
   const Resource app = new_resource(web, "App");
-  const DWORD kRefused = ERROR_CLUSTER_USE_SHARED_VOLUMES_API;
-  EXPECT_EQ(ChangeClusterResourceGroup(disk_.get(), web.get()), kRefused);
-  EXPECT_EQ(DeleteClusterGroup(group.get()), kRefused);
-  EXPECT_EQ(DestroyClusterGroup(group.get()), kRefused);
+  const DWORD kRefusal = ERROR_CLUSTER_USE_SHARED_VOLUMES_API;
+  EXPECT_EQ(ChangeClusterResourceGroup(disk_.get(), web.get()), kRefusal);
+  EXPECT_EQ(DeleteClusterGroup(group.get()), kRefusal);
+  EXPECT_EQ(DestroyClusterGroup(group.get()), kRefusal);
   EXPECT_EQ(CreateClusterResource(group.get(), wide("Other").c_str(), wide("Physical Disk").c_str(), 0), nullptr);
-  EXPECT_EQ(GetLastError(), kRefused);
+  EXPECT_EQ(GetLastError(), kRefusal);
   EXPECT_EQ(SetClusterQuorumResource(disk_.get(), nullptr, CLUS_HYBRID_QUORUM), DWORD{ERROR_NOT_QUORUM_CAPABLE});
   ASSERT_EQ(OfflineClusterResource(disk_.get()), kSuccess);
-  EXPECT_EQ(DeleteClusterResource(disk_.get()), kRefused);
+  EXPECT_EQ(DeleteClusterResource(disk_.get()), kRefusal);
 }
 
 TEST_F(SharedVolumes, have_folders_that_are_the_same_everywhere) {
