@@ -55,7 +55,7 @@ Describe 'disks' {
         ($disk | Suspend-ClusterPhysicalDiskResource -Force).MaintenanceMode | Should -BeTrue
         ($disk | Resume-ClusterPhysicalDiskResource | Stop-ClusterResource).MaintenanceMode | Should -BeExactly $false
         ($disk | Start-ClusterPhysicalDiskResource).State | Should -Be 'Online'
-        { Start-ClusterPhysicalDiskResource 'Cluster Name' -ErrorAction Stop } | Should -Throw '*is no Physical Disk*'
+        { Start-ClusterPhysicalDiskResource 'Cluster Name' -ErrorAction Stop } | Should -Throw '*is not a Physical Disk*'
     }
 }
 

@@ -30,7 +30,7 @@ Describe 'a variable that is not set' {
 Describe 'a cmdlet for nodes' {
     It 'refuses a role: <_>' -ForEach 'Suspend-ClusterNode', 'Stop-ClusterNode', 'Start-ClusterNode' {
         $cmdlet = $_
-        { Get-ClusterGroup Web | & $cmdlet -ErrorAction Stop } | Should -Throw "*'Web' is no node*"
+        { Get-ClusterGroup Web | & $cmdlet -ErrorAction Stop } | Should -Throw "*'Web' is not a node*"
         (Get-ClusterNode).State | Should -Be 'Up', 'Up', 'Up'
     }
 

@@ -14,7 +14,7 @@ struct Refusal : std::runtime_error {
 };
 
 inline constexpr char kInNoSite[] =
-    "This machine is in no site. \"clusnode init\" makes one, and \"clusnode join MACHINE\" joins one.";
+    "This machine is in no site. \"clusnode init\" creates one, and \"clusnode join MACHINE\" joins one.";
 
 inline std::string in_words(Error error) {
   const std::string_view text = cause::kept_for(error);

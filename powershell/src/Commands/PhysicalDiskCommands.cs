@@ -10,7 +10,7 @@ public abstract class PhysicalDiskCommand : ResourceCommand
     private protected sealed override bool Act(Connection connection, ResourceHandle handle, ClusterResource resource) =>
         resource.ResourceType.Equals(AddClusterDiskCommand.ResourceType)
             ? Act(connection, handle, resource.Name)
-            : throw Errors.Argument($"The cluster resource '{resource.Name}' is no {AddClusterDiskCommand.ResourceType}.");
+            : throw Errors.Argument($"The cluster resource '{resource.Name}' is not a {AddClusterDiskCommand.ResourceType}.");
 
     private protected abstract bool Act(Connection connection, ResourceHandle disk, string name);
 }

@@ -45,7 +45,7 @@ internal static class FaultDomainXml
                 if (type == FaultDomainType.Unknown) throw Mistake(element, $"{element.Name} is not Site, Rack, Chassis or Node.");
                 var name = Attribute(element, "Name") ?? throw Mistake(element, $"The {type} has no Name.");
                 var entry = type == FaultDomainType.Node ? tree.Find(name) : tree.Add(name, type, ids[(type, name.ToUpperInvariant())].FirstOrDefault());
-                if (entry?.Type != type) throw Mistake(element, $"'{name}' is no node of the cluster.");
+                if (entry?.Type != type) throw Mistake(element, $"'{name}' is not a node of the cluster.");
                 if (!placed.Add(entry)) throw Mistake(element, $"The node '{name}' is named twice.");
                 entry.Parent = parent;
                 entry.Description = Attribute(element, "Description") ?? entry.Description;

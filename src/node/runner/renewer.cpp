@@ -39,7 +39,7 @@ Renewer::Renewer(SiteLine& site, store::Revision last, std::function<void(Millis
     : site_(site), on_renewal_(std::move(on_renewal)), tenure_(site.self().name, new_shift_id(site)) {
   const auto opening = tenure_.opening(last, lease_ms(), hold_ms_);
   const store::TxnResult result = must(site_.origin().txn(opening.txn));
-  if (!result.succeeded) throw Refusal("Another runner has begun a shift for this machine. Is there a copy of it?");
+  if (!result.succeeded) throw Refusal("Another runner has acquired this machine's lease. Was the machine cloned?");
   tenure_.hear(opening, result, lease_ms());
   set_deadline();
   renewing_ = std::jthread([this](const std::stop_token& stop) { keep_renewing(stop); });

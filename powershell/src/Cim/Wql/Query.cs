@@ -121,7 +121,7 @@ internal sealed class Associators : Query
     {
         if (Association?.IsAssociation == false)
         {
-            throw new CimException(CimStatus.InvalidClass, $"{Association.CimClassName} is no association. Name it as the result class.");
+            throw new CimException(CimStatus.InvalidClass, $"{Association.CimClassName} is not an association. Name it as the result class.");
         }
 
         using var start = Subjects.One(scope, path, hint);
