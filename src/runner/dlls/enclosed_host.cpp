@@ -26,7 +26,7 @@ class EnclosedHost final : public host::Process {
   std::int64_t id() const override { return id_; }
 
   std::optional<std::string> ending() override {
-    std::stop_source at_once;
+    static std::stop_source at_once;  // g++ 12 takes one on the stack for uninitialized
     at_once.request_stop();
     const auto ended = enclosure_.await(*child_, at_once.get_token());
     if (!ended) return std::nullopt;
