@@ -2,6 +2,7 @@
 import contextlib
 import os
 import re
+import shlex
 import subprocess
 import time
 
@@ -10,6 +11,16 @@ from machines import BIN, PROJECT, RUNS, SIMULATED, main, soon
 from real_cluster import ADDRESS, HOLD_MS, RealCluster
 
 SECONDS = int(os.environ.get("CLUS_SITE_SECONDS", 10))
+
+
+@contextlib.contextmanager
+def busy_cores():
+    """Each loop has a session, as a service does: the kernel's autogroups share the cores among sessions."""
+    with contextlib.ExitStack() as stack:
+        for _ in range(2 * len(os.sched_getaffinity(0))):
+            loop = ["setpriv", "--pdeathsig", "KILL", "sh", "-c", "while :; do :; done"]
+            stack.callback(stack.enter_context(subprocess.Popen(loop, start_new_session=True)).kill)
+        yield
 
 
 class Steady(RealCluster):
@@ -61,10 +72,10 @@ class Steady(RealCluster):
                 self.harm(leader, "STOP", "etcd")
                 time.sleep(7)  # longer than the hold time
 
-    def test_the_largest_changes_lose_no_request(self):
+    def test_the_largest_changes_lose_no_request_on_busy_cores(self):
         self.simulate_on("n1")
         for _ in range(RUNS):
-            with self.undisturbed("n1"):
+            with self.undisturbed("n1"), busy_cores():
                 self.on("n1", f"env PYTHONPATH='{PROJECT}/python' CLUSAPI_LIBRARY='{BIN}/libclusapi.so' "
                               "python3 -B tests/node/large_changes.py")
                 nodes = ",".join(f"S{number}" for number in range(2000))
@@ -72,11 +83,18 @@ class Steady(RealCluster):
                 self.on("n1", f"env {SIMULATED} clusctl cluster destroy Large")
 
     def test_busy_cores_stop_no_service(self):
-        with self.undisturbed("n1"), contextlib.ExitStack() as stack:
-            for _ in range(2 * len(os.sched_getaffinity(0))):
-                busy = stack.enter_context(subprocess.Popen(["sh", "-c", "while :; do :; done"]))
-                stack.callback(busy.kill)
+        with self.undisturbed("n1"), busy_cores():
             time.sleep(SECONDS)
+
+    def test_etcd_and_the_daemon_have_a_raised_priority_that_no_service_inherits(self):
+        def nice_values(processes):
+            """Of all their threads, and of their autogroups where the kernel has those."""
+            script = "; ".join(f"ps -L -o ni= {each.id}; grep -so '[^ ]*$' /proc/{each.id}/autogroup"
+                               for each in processes)
+            return set(self.on("n1", shlex.join(["sh", "-c", script]), None).split())
+        self.serve_on("n1")
+        self.assertEqual(nice_values(self.daemons("n1", "daemon", "etcd")), {"-10"})
+        self.assertEqual(nice_values(self.running("n1", "nginx")), {"0"})
 
     def test_a_stop_that_fails_never_starts_the_group_elsewhere(self):
         agent = Agent(self, "Stuck", "n2")

@@ -31,6 +31,8 @@ void close_other_files() noexcept {
   for (int file = 3; file < 65'536; ++file) ::close(file);  // Linux before 5.9
 }
 
+bool has_terminal() noexcept { return Descriptor(::open("/dev/tty", O_RDONLY | O_NONBLOCK)) || errno != ENXIO; }
+
 // Looks past `env` with its options and variables.
 const std::string& program_of(const Command& command) {
   if (command.front() != "env") return command.front();
@@ -89,9 +91,13 @@ pid_t spawn_as(const std::optional<SystemUser>& user, const Command& command, in
     return child;
   }
 
-  ::setsid();  // Ctrl+C is for this process, which ends its children in order
+  // Ctrl+C is for this process, which ends its children in order.
+  if (lifetime == Lifetime::PartOfThisService && !has_terminal())
+    ::setpgid(0, 0);
+  else
+    ::setsid();
   enter_or_report(user, program, ends[1]);
-  if (lifetime == Lifetime::EndsWithThisThread && (::prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || ::getppid() != parent))
+  if (lifetime != Lifetime::Detached && (::prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || ::getppid() != parent))
     ::_exit(127);
   if (lifetime == Lifetime::Detached && ::chdir("/") != 0) ::_exit(127);
   const int nothing = ::open("/dev/null", O_RDWR);

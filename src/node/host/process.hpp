@@ -16,7 +16,11 @@ namespace clus::node {
 
 using Command = std::vector<std::string>;
 
-enum class Lifetime { EndsWithThisThread, Detached };
+enum class Lifetime {
+  EndsWithThisThread,
+  PartOfThisService,  // the same, but in this session and so at its priority, unless that would give it a terminal
+  Detached
+};
 
 // Starts a program that has no file of this process but `output`; -1: none.
 pid_t spawn(const Command& command, int output, Lifetime lifetime);

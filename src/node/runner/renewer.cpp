@@ -1,12 +1,10 @@
 #include "node/runner/renewer.hpp"
 
-#include <sys/resource.h>
-#include <unistd.h>
-
 #include <condition_variable>
 #include <future>
 #include <map>
 
+#include "node/host/priority.hpp"
 #include "node/refusal.hpp"
 
 namespace clus::node {
@@ -15,15 +13,11 @@ namespace {
 constexpr Millis kLongestHang_ms = 120'000;  // well beyond the longest call of the store
 constexpr Millis kAfterFailedRenewal_ms = 50;
 constexpr Millis kLateRenewal_ms = 300, kWhileLate_ms = 100;
-constexpr int kNiceOfRenewals = -10;
 
 // An address needs no time to be killed, so it may use most of the margin that the daemons leave for that.
 constexpr Millis kGraceOfAddresses_ms = 180;
 
 std::string new_shift_id(SiteLine& site) { return make_guid(site.context().clock, site.context().random); }
-
-// Threads that this one starts inherit that.
-void run_before_others() { ::setpriority(PRIO_PROCESS, static_cast<id_t>(::gettid()), kNiceOfRenewals); }
 
 // A slewed clock would make a long pause too long, so the caller looks at its own clock each second.
 void pause_for(Millis pause_ms, const std::stop_token& stop) {
@@ -70,7 +64,7 @@ bool Renewer::renew(const Send& send) {
 }
 
 void Renewer::keep_renewing(const std::stop_token& stop) {
-  run_before_others();
+  raise_thread_priority();
   while (!stop.stop_requested() && is_vouched_for()) {
     if (const Millis rest_ms = next_ms_ - lease_ms(); rest_ms > 0)
       pause_for(rest_ms, stop);
@@ -81,7 +75,7 @@ void Renewer::keep_renewing(const std::stop_token& stop) {
 
 // A member whose disk has stalled takes a renewal and says nothing. So while one is late, every member gets its own.
 void Renewer::watch_renewals(const std::stop_token& stop) {
-  run_before_others();
+  raise_thread_priority();
   std::map<std::string, std::future<bool>> attempts;  // by member
   while (!stop.stop_requested() && is_vouched_for()) {
     if (const Millis rest_ms = next_ms_ + kLateRenewal_ms - lease_ms(); rest_ms > 0) {

@@ -24,7 +24,7 @@ pid_t spawn_with_lax_timers(const Command& command, int output) {
   constexpr unsigned long kSlack_ns = 1'000'000, kDefault = 0;
   ::prctl(PR_SET_TIMERSLACK, kSlack_ns);
   const std::shared_ptr<void> reset(nullptr, [](void*) { ::prctl(PR_SET_TIMERSLACK, kDefault); });
-  return spawn(command, output, Lifetime::EndsWithThisThread);
+  return spawn(command, output, Lifetime::PartOfThisService);
 }
 
 // Without its log of changes, etcd would take itself for a new member.
