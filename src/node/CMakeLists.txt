@@ -10,7 +10,6 @@ clus_layer(node
           daemon/network_watch.cpp daemon/probe_history.cpp daemon/probe_socket.cpp daemon/subnet_watch.cpp
           daemon/timekeeping.cpp daemon/upkeep.cpp daemon/voter_watch.cpp host/files.cpp host/last_words.cpp host/process.cpp
           host/lease_clock.cpp host/own_host.cpp site/fallback_addresses.cpp site/peer_proxy.cpp site/reserved.cpp
-          host/priority.cpp
           host/programs.cpp host/service_manager.cpp host/settings.cpp host/supplies.cpp host/system_user.cpp
           host/units.cpp host/whole_file.cpp site/backup.cpp site/backup_file.cpp site/capacity.cpp
           site/diagnosis.cpp site/etcd_admin.cpp site/etcd_diet.cpp site/etcd_output.cpp site/etcd_program.cpp

@@ -86,7 +86,7 @@ class Steady(RealCluster):
         with self.undisturbed("n1"), busy_cores():
             time.sleep(SECONDS)
 
-    def test_etcd_and_the_daemon_have_a_raised_priority_that_no_service_inherits(self):
+    def test_etcd_daemon_and_guards_have_a_raised_priority_that_no_service_inherits(self):
         def nice_values(processes):
             """Of all their threads, and of their autogroups where the kernel has those."""
             script = "; ".join(f"ps -L -o ni= {each.id}; grep -so '[^ ]*$' /proc/{each.id}/autogroup"
@@ -94,6 +94,7 @@ class Steady(RealCluster):
             return set(self.on("n1", shlex.join(["sh", "-c", script]), None).split())
         self.serve_on("n1")
         self.assertEqual(nice_values(self.daemons("n1", "daemon", "etcd")), {"-10"})
+        self.assertEqual(nice_values(self.running("n1", "/bin/cat")), {"-20"})
         self.assertEqual(nice_values(self.running("n1", "nginx")), {"0"})
 
     def test_a_stop_that_fails_never_starts_the_group_elsewhere(self):

@@ -37,6 +37,10 @@ class Units(Service):
     def setUp(self):
         self.await_health()
 
+    def test_the_daemon_and_etcd_have_a_raised_priority(self):
+        self.assertEqual(set(self.on("n1", "ps -L -u clusapi -o ni=").split()), {"-10"})
+        self.assertEqual({self.unit("n1", name, "CPUWeight") for name in (DAEMON, MEMBER)}, {"1000"})
+
     def test_the_machine_keeps_its_systemd_from_this_computer(self):
         self.assertEqual(self.on("n1", "cat /proc/1/comm"), "systemd\n")
         for folder in ("/proc/sys", "/sys"):

@@ -10,10 +10,10 @@
 #include "node/commands/runner_launcher.hpp"
 #include "node/commands/steps.hpp"
 #include "node/daemon/life.hpp"
-#include "node/host/priority.hpp"
 #include "node/host/system_user.hpp"
 #include "node/refusal.hpp"
 #include "node/site/supervisor.hpp"
+#include "runner/processes/priority.hpp"
 
 namespace clus::node {
 namespace {
@@ -56,7 +56,7 @@ int member(const Files& files) {
   const Settings settings = load_joined(files);
   if (!settings.self.votes) return 0;
   const net::SiteKeys keys = must(net::read_site_keys(files.site_key()));
-  if (is_root_of_system(files)) raise_process_priority();
+  if (is_root_of_system(files)) runner::raise_process_priority(runner::Priority::Leases);
   leave_root(files);
   return run_member(files, settings, keys);
 }

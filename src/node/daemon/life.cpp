@@ -6,7 +6,6 @@
 
 #include "base/log.hpp"
 #include "node/daemon/daemon.hpp"
-#include "node/host/priority.hpp"
 #include "node/host/programs.hpp"
 #include "node/host/service_manager.hpp"
 #include "node/host/system_user.hpp"
@@ -16,6 +15,7 @@
 #include "node/site/status.hpp"
 #include "node/site/supervisor.hpp"
 #include "node/site/trouble.hpp"
+#include "runner/processes/priority.hpp"
 
 namespace clus::node {
 namespace {
@@ -92,7 +92,7 @@ int run_daemon(const Files& files, bool runs_member) {
   allow_many_connections();
   const ServiceManager manager;
   open_to_programs(files, settings, keys);
-  if (is_root_of_system(files)) raise_process_priority();
+  if (is_root_of_system(files)) runner::raise_process_priority(runner::Priority::Leases);
   leave_root(files);
   open_log_file(files);
 

@@ -10,13 +10,13 @@
 
 #include "base/log.hpp"
 #include "node/host/allowlist_version.hpp"
-#include "node/host/priority.hpp"
 #include "node/host/service_manager.hpp"
 #include "node/host/settings.hpp"
 #include "node/refusal.hpp"
 #include "node/runner/shift.hpp"
 #include "runner/core/locks.hpp"
 #include "runner/network/network.hpp"
+#include "runner/processes/priority.hpp"
 
 namespace clus::node {
 namespace {
@@ -98,7 +98,7 @@ void run_runner(const Files& files) {
   ::sigprocmask(SIG_BLOCK, &signals, nullptr);
   std::signal(SIGCHLD, SIG_DFL);
   std::signal(SIGPIPE, SIG_IGN);
-  raise_session_priority();  // applications and agents get sessions of their own
+  runner::raise_session_priority(runner::Priority::Leases);  // applications and agents get sessions of their own
   ServiceManager().tell("READY=1");
 
   const pid_t self = ::getpid();

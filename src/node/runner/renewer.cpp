@@ -4,8 +4,8 @@
 #include <future>
 #include <map>
 
-#include "node/host/priority.hpp"
 #include "node/refusal.hpp"
+#include "runner/processes/priority.hpp"
 
 namespace clus::node {
 namespace {
@@ -64,7 +64,7 @@ bool Renewer::renew(const Send& send) {
 }
 
 void Renewer::keep_renewing(const std::stop_token& stop) {
-  raise_thread_priority();
+  runner::raise_thread_priority(runner::Priority::Leases);
   while (!stop.stop_requested() && is_vouched_for()) {
     if (const Millis rest_ms = next_ms_ - lease_ms(); rest_ms > 0)
       pause_for(rest_ms, stop);
@@ -75,7 +75,7 @@ void Renewer::keep_renewing(const std::stop_token& stop) {
 
 // A member whose disk has stalled takes a renewal and says nothing. So while one is late, every member gets its own.
 void Renewer::watch_renewals(const std::stop_token& stop) {
-  raise_thread_priority();
+  runner::raise_thread_priority(runner::Priority::Leases);
   std::map<std::string, std::future<bool>> attempts;  // by member
   while (!stop.stop_requested() && is_vouched_for()) {
     if (const Millis rest_ms = next_ms_ + kLateRenewal_ms - lease_ms(); rest_ms > 0) {

@@ -3,7 +3,6 @@
 #include <poll.h>
 #include <sys/eventfd.h>
 #include <sys/prctl.h>
-#include <sys/resource.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 
@@ -11,6 +10,7 @@
 
 #include "base/text.hpp"
 #include "runner/processes/namespaces.hpp"
+#include "runner/processes/priority.hpp"
 
 namespace clus::runner::processes {
 
@@ -31,7 +31,7 @@ constexpr const char* kWereKilled = "The processes of the resource were killed."
 
 Command first_process(std::function<bool()> mount_proc) {
   return {.arguments = {"/bin/cat"}, .prepare = [mount = std::move(mount_proc)] {
-            ::setpriority(PRIO_PROCESS, 0, -20);  // the others die only when it gets a processor
+            raise_process_priority(Priority::Guards);
             ::signal(SIGCHLD, SIG_IGN);
             return ::prctl(PR_SET_PDEATHSIG, SIGKILL) == 0 && mount();
           }};
@@ -42,7 +42,7 @@ Command guarding_process(const ControlGroup* group) {
   constexpr const char* kScript = R"sh(printf %s "$0" >/proc/self/comm; read -r _; [ -z "$1" ] || echo 1 >"$1")sh";
   return {.arguments = {"/bin/sh", "-c", kScript, "clusapi-guard", group ? group->kill_file().string() : ""},
           .prepare = [last_signal = group ? SIGCONT : SIGKILL] {
-            ::setpriority(PRIO_PROCESS, 0, -20);
+            raise_process_priority(Priority::Guards);
             for (int number = 1; number < NSIG; ++number) ::signal(number, SIG_IGN);
             return ::prctl(PR_SET_PDEATHSIG, last_signal) == 0;
           }};
