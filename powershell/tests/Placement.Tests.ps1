@@ -54,7 +54,7 @@ Describe 'fault domains' {
         { Set-ClusterFaultDomain R1 -Description "bell`a" } | Should -Throw '*control character*'
         { Remove-ClusterFaultDomain R1 -Confirm:0 } | Should -Throw '*has children*'
         { Remove-ClusterFaultDomain NODE1 -Confirm:0 } | Should -Throw '*is a node*'
-        { Set-ClusterFaultDomainXML "<Topology>`n<Node Name='NODE9'/></Topology>" } | Should -Throw 'Line 2*no node*'
+        { Set-ClusterFaultDomainXML "<Topology>`n<Node Name='NODE9'/></Topology>" } | Should -Throw 'Line 2*not a node*'
         { Set-ClusterFaultDomainXML '<!DOCTYPE a [<!ENTITY b "c">]><Topology/>' } | Should -Throw '*not XML*'
         Get-ClusterFaultDomainXML | Should -BeExactly $xml
     }
