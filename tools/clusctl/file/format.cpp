@@ -143,12 +143,12 @@ constexpr bool kRequired = true;
 constexpr Field kCommon{"properties", &Object::common, "Common properties that differ from their defaults."};
 constexpr Field kOwn{"private", &Object::own, "Private properties that differ from their defaults."};
 constexpr Field kRegistry{"registry", &Object::registry,
-                          "Keys below its key in the cluster registry, by their paths, each with its values."};
-constexpr Field kOwner{"node", &Object::node, "The node that owns it. Default: where it is, or its best node.",
+                          "Its subkeys in the cluster registry, by path, with their values."};
+constexpr Field kOwner{"node", &Object::node, "The owner node. Default: the current owner, or the best node.",
                        Sort::Node};
 constexpr Field kPossibleOwners{"possibleOwners", &Object::owners, "The nodes that it may run on. Default: all.",
                                 Sort::Node};
-constexpr Field kOffline{"offline", &Object::offline, "It is not to be online."};
+constexpr Field kOffline{"offline", &Object::offline, "Keep it offline."};
 constexpr Field kNeededSets{"needsSets", &Object::needed_sets, "The group sets that have to be ready first.",
                             Sort::Set};
 
@@ -167,15 +167,15 @@ constexpr Field kClusterFields[] = {
     {"sharedVolumes", &Object::volumes, "The disks that are cluster shared volumes, by name.", Sort::Volume},
     {"groupSets", &Object::sets, "Group sets by name.", Sort::Set},
     {"affinityRules", &Object::rules, "Affinity rules by name.", Sort::Rule},
-    {"quorum", Section{}, "Who votes beside the nodes.", Sort::Quorum},
+    {"quorum", Section{}, "The quorum configuration.", Sort::Quorum},
     kRegistry,
     {"faults", &Object::faults, "Faults, each with the options of \"clusctl fault add\". They are added last."},
 };
 
 constexpr Field kQuorumFields[] = {
     {"witness", &Object::witness, "The witness, a resource of the core group.", Sort::Resource},
-    {"witnessOnly", &Object::witness_only, "The witness alone decides, not the nodes."},
-    {"folder", &Object::folder, "The folder on a disk that is the witness. Default: \\MSCS\\."},
+    {"witnessOnly", &Object::witness_only, "Only the witness has a vote (disk-only quorum)."},
+    {"folder", &Object::folder, "The quorum folder on a disk witness. Default: \\MSCS\\."},
     {"lowerPriorityNode", &Object::lower_priority_node, "The node that gives up its vote in a tie.", Sort::Node},
 };
 
@@ -190,19 +190,19 @@ constexpr Field kNetworkFields[] = {
 constexpr Field kNodeFields[] = {
     {"version",
      &Object::version,
-     "Its version of Windows, which chooses a release of Windows Server.",
+     "The Windows version, which selects a Windows Server release.",
      {},
      &kVersionSyntax},
     {"state", &Object::state, "Default: Up.", {}, &kStateSyntax},
-    {"interfaces", &Object::interfaces, "Its interfaces, by the names of their networks.", Sort::Interface},
+    {"interfaces", &Object::interfaces, "Its interfaces, by network name.", Sort::Interface},
     kCommon,
     kOwn,
     kRegistry,
 };
 
 constexpr Field kInterfaceFields[] = {
-    {"address", &Object::address, "Default: the one that it has, or the highest free one.", {}, &kAddressSyntax},
-    {"adapter", &Object::adapter, "Default: the one that it has, or Ethernet, Ethernet 2 and so on."},
+    {"address", &Object::address, "Default: the current one, or the highest free one.", {}, &kAddressSyntax},
+    {"adapter", &Object::adapter, "Default: the current one, or Ethernet, Ethernet 2 and so on."},
     kCommon,
     kOwn,
     kRegistry,
@@ -217,9 +217,9 @@ constexpr Field kTypeFields[] = {
 };
 
 constexpr Field kGroupFields[] = {
-    {"type", &Object::type, "Default: Unknown, but for Cluster Group and Available Storage.", {}, &kGroupTypeSyntax},
+    {"type", &Object::type, "Default: Unknown (Cluster Group and Available Storage differ).", {}, &kGroupTypeSyntax},
     kOwner,
-    {"preferredOwners", &Object::owners, "The nodes that it prefers, the best first.", Sort::Node},
+    {"preferredOwners", &Object::owners, "The preferred owners, in order of preference.", Sort::Node},
     kOffline,
     {"needs", &Object::needed_groups, "The groups that have to be online first.", Sort::Group},
     kNeededSets,
@@ -231,9 +231,9 @@ constexpr Field kGroupFields[] = {
 
 constexpr Field kResourceFields[] = {
     {"type", &Object::type, "A standard type, or one of \"types\".", Sort::Type, nullptr, kRequired},
-    {"core", &Object::core, "It is the name of the cluster, or one of its addresses."},
+    {"core", &Object::core, "A core resource: the cluster name or one of its addresses."},
     {"drive", &Object::drive, "The drive letter of a Physical Disk.", {}, &kDriveSyntax},
-    {"needs", &Object::needs, "Resources of its group that it needs. Of an inner array it needs any one.",
+    {"needs", &Object::needs, "Its dependencies in the same group. A nested array means OR.",
      Sort::Resource},
     kPossibleOwners,
     kOffline,
@@ -244,7 +244,7 @@ constexpr Field kResourceFields[] = {
 
 constexpr Field kVolumeFields[] = {
     {"folder", &Object::folder,
-     "Its folder in C:\\ClusterStorage. Default: the one that it has, or Volume1 and so on."},
+     "Its folder in C:\\ClusterStorage. Default: the current one, or Volume1 and so on."},
     kOwner,
     kPossibleOwners,
     kOffline,
@@ -261,7 +261,7 @@ constexpr Field kSetFields[] = {
 
 constexpr Field kRuleFields[] = {
     {"type", &Object::type, "Where its groups run.", {}, &kRuleTypeSyntax, kRequired},
-    {"groups", &Object::members, "The groups that it holds for.", Sort::Group},
+    {"groups", &Object::members, "The groups that the rule applies to.", Sort::Group},
     kCommon,
 };
 
