@@ -40,5 +40,5 @@ def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, Any, None]:
         folder = str(made.folder)
         setting = ("$env:CLUSAPI_STATE_DIR = '%s';" % folder.replace("'", "''") if os.name == "nt" else
                    "CLUSAPI_STATE_DIR=" + shlex.quote(folder))
-        lines = [*made.log().splitlines()[-_SHOWN_LINES:], f"Look at the cluster with: {setting} clusctl show"]
-        report.sections.append(("Log of the cluster", "\n".join(lines)))
+        lines = [*made.log().splitlines()[-_SHOWN_LINES:], f"Inspect the cluster with: {setting} clusctl show"]
+        report.sections.append(("Cluster log", "\n".join(lines)))

@@ -95,7 +95,7 @@ Canonical one_of(const Names& choices, const std::string& text) {
 
 Names node_states() { return {"Up", kPaused, kDown}; }
 
-constexpr Syntax kGroupTypeSyntax{"a type of groups, such as FileServer", "^[0-9]+$",
+constexpr Syntax kGroupTypeSyntax{"a group type, such as FileServer", "^[0-9]+$",
                                   [](const std::string& text) -> Canonical {
                                     const auto number = number_of(kGroupTypes, text);
                                     if (!number || *number == ClusGroupTypeSharedVolume) return std::nullopt;
