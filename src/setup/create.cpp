@@ -223,7 +223,7 @@ std::string CreateCall::why(Error status) const {
   const bool is_by_fault = is_asked_for(status);
   if (is_by_fault && stopped(status)->node.empty()) return describe_stopped(status);
   if (status == Error::ClusterNameExists && !is_by_fault)
-    return "A cluster named " + plan_.name + " is there already, or is being created. Choose another name, or destroy that cluster.";
+    return "A cluster named " + plan_.name + " already exists, or is being created. Choose another name, or destroy that cluster.";
   if (status == Error::Timeout && !is_by_fault)
     return "No majority of the " + std::to_string(plan_.nodes.size()) + " nodes has joined in time. timeouts.create_ms allows " +
            std::to_string(environment_.config.timeouts.create_ms) + " ms." + hint_at_delays();

@@ -210,7 +210,7 @@ static int report(const Failure *failure) {
   fprintf(stderr, "%s\n", error);
   free(error);
   if (failure->error == ERROR_CLUSTER_DATABASE_UPDATE_CONDITION_FAILED) {
-    fprintf(stderr, "The key '%s' is there already; nothing was written.\n", application);
+    fprintf(stderr, "The key '%s' already exists; nothing was written.\n", application);
     return ExitThere;
   }
   if (failure->error == EPT_S_NOT_REGISTERED) fputs("Hint: name a cluster, registry_example NAME.\n", stderr);

@@ -42,7 +42,7 @@ Status create_site_key(const std::string& path) {
   text += '\n';
   const Descriptor file(::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, S_IRUSR | S_IWUSR));
   if (!file && errno == EEXIST)
-    return refuse(Error::AlreadyExists, path, "is there already. Delete it first if its site is no longer needed.");
+    return refuse(Error::AlreadyExists, path, "already exists. Delete it first if its site is no longer needed.");
   if (!file || ::write(*file, text.data(), text.size()) != static_cast<ssize_t>(text.size()) || ::fsync(*file) != 0) {
     const std::string why = std::strerror(errno);
     if (file) ::unlink(path.c_str());

@@ -113,7 +113,7 @@ void write_certificate(const Files& files, const CertificateOptions& options) {
     return try_to_list(files, certificate);
   }
   const Path file = options.file.empty() ? options.name + ".pem" : options.file;
-  if (exists(file)) throw Refusal(file.string() + " is there already. Delete it, or choose another --output.");
+  if (exists(file)) throw Refusal(file.string() + " already exists. Delete it, or choose another --output.");
   const std::string configuration = configuration_for(load_settings(files), file);
   write_file(file, text, 0600);
   try_to_list(files, certificate);

@@ -85,7 +85,7 @@ TEST_F(SetupProgress, explains_a_name_that_is_taken) {
   const Cluster first = create("C1", {"M1"});
   ASSERT_EQ(create_with({"N1"}), nullptr);
   const std::string why = expect_failure(ClusterSetupPhaseInitialize, ERROR_CLUSTER_CANT_CREATE_DUP_CLUSTER_NAME);
-  EXPECT_NE(why.find("C1 is there already"), std::string::npos) << why;
+  EXPECT_NE(why.find("C1 already exists"), std::string::npos) << why;
 }
 
 TEST_F(SetupProgress, explains_a_node_of_another_cluster_and_leaves_it_alone) {

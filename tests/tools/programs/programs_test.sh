@@ -353,7 +353,7 @@ registry_example_writes_only_once() {
   expect_code 2
   expect_empty "$out"
   expect_err 'ClusterRegCloseBatch: command 0: ERROR_CLUSTER_DATABASE_UPDATE_CONDITION_FAILED (5986): '
-  expect_err "The key 'Example Application' is there already; nothing was written."
+  expect_err "The key 'Example Application' already exists; nothing was written."
 }
 
 # ---- spread_groups --------------------------------------------------------------------------------------------------
