@@ -6,6 +6,7 @@
 
 #include "fixture.hpp"
 #include "index_check.hpp"
+#include "model/cluster/outage.hpp"
 #include "model/enumerate.hpp"
 #include "model/groups/affinity.hpp"
 #include "model/groups/group_dependencies.hpp"
@@ -209,6 +210,21 @@ TEST_F(Indexes, find_the_groups_of_a_node_and_the_resources_of_a_type_without_re
   EXPECT_LT(
       rows_read_by([&] { EXPECT_EQ(list_type(context_, id_, "generic service", list::kTypeResources)->size(), 1U); }),
       10U);
+}
+
+TEST_F(Indexes, a_node_is_lost_without_reading_the_virtual_machines_of_the_others) {
+  const auto rows_of_a_loss = [&] {
+    const std::size_t rows = rows_read_by([&] { EXPECT_TRUE(take_nodes_down(context_, id_, {2})); });
+    EXPECT_TRUE(bring_nodes_up(context_, id_, {2}));
+    return rows;
+  };
+  const std::size_t without_machines = rows_of_a_loss();
+  for (std::size_t i = 0; i < kMany; ++i) {
+    const std::string guest = group();
+    resource(guest, "Virtual Machine");
+    ASSERT_TRUE(online_group(context_, id_, guest, {.node = 1}));
+  }
+  EXPECT_LT(rows_of_a_loss(), without_machines + kMany);
 }
 
 // ---- groups, sets and rules -----------------------------------------------------------------------------------------

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <cstdlib>
-#include <map>
 
 #include "model/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
+#include "model/state/groups/running_groups.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/quorum.hpp"
 #include "model/state/nodes/releases.hpp"
@@ -102,30 +102,34 @@ bool runs_steadily(const Record& group_row, const failover::Place& place) {
   return place.state() == failover::Place::State::Settled && group_row.big(value::kOnlineSince) != 0;
 }
 
-// Returns the longest period among the running virtual machines of each node.
-std::map<std::uint32_t, Millis> periods_of_hosts(Transaction& tx, const std::string& cluster_id,
-                                                 const Resiliency& resiliency) {
-  std::map<std::uint32_t, Millis> periods;
-  for (const auto& [at, key] : resources_of_types(tx, cluster_id, {kMachineType})) {
-    const std::string id = tx.read(keys::run_resource(cluster_id, key.name)).value_or(Record{}).text(value::kGroup);
-    const Record row = tx.read(keys::run_group(cluster_id, id)).value_or(Record{});
-    const failover::Place place = read_place(row);
-    if (!runs_steadily(row, place)) continue;
-    Millis& longest = periods[place.owner()];
-    longest = std::max(longest, resiliency.period_of(tx.read(keys::reg_group(cluster_id, id)).value_or(Record{})));
+bool has_virtual_machine(Transaction& tx, const std::string& cluster_id, const Record& group_key) {
+  return std::ranges::any_of(group_key.list("Contains"), [&](const std::string& id) {
+    return same_name(tx.read(keys::reg_resource(cluster_id, id)).value_or(Record{}).text("Type"), kMachineType);
+  });
+}
+
+// Returns the longest period among the running virtual machines of a node.
+Millis period_of_host(Transaction& tx, const std::string& cluster_id, const Resiliency& resiliency,
+                      std::uint32_t number) {
+  Millis longest_ms = 0;
+  for (const auto& [at, row] : groups_of_node(tx, cluster_id, number)) {
+    if (!runs_steadily(row, read_place(row))) continue;
+    const Record key = tx.read(keys::reg_group(cluster_id, at.substr(at.rfind('/') + 1))).value_or(Record{});
+    const Millis period_ms = resiliency.period_of(key);
+    if (period_ms > longest_ms && has_virtual_machine(tx, cluster_id, key)) longest_ms = period_ms;
   }
-  return periods;
+  return longest_ms;
 }
 
 void isolate_hosts(Transaction& tx, const std::string& cluster_id, const Resiliency& resiliency,
                    const std::vector<std::uint32_t>& numbers) {
   const Millis now_ms = tx.context().clock.now();
-  auto periods = periods_of_hosts(tx, cluster_id, resiliency);
   for (const std::uint32_t number : numbers) {
-    if (periods[number] == 0) continue;
+    const Millis period_ms = period_of_host(tx, cluster_id, resiliency, number);
+    if (period_ms == 0) continue;
     Record row = tx.read(keys::run_node(cluster_id, number)).value_or(Record{});
     if (quarantined_until(row, now_ms) != 0) continue;
-    const Millis until_ms = now_ms + periods[number];
+    const Millis until_ms = now_ms + period_ms;
     put_time(row, kIsolatedAt, now_ms);
     put_time(row, kIsolatedUntil, until_ms);
     tx.write(keys::run_node(cluster_id, number), row);
@@ -133,12 +137,6 @@ void isolate_hosts(Transaction& tx, const std::string& cluster_id, const Resilie
     put_time(quorum, kIsolatedUntil, std::max(time_in(quorum, kIsolatedUntil), until_ms));
     tx.write(keys::run_quorum(cluster_id), quorum);
   }
-}
-
-bool has_virtual_machine(Transaction& tx, const std::string& cluster_id, const Record& group_key) {
-  return std::ranges::any_of(group_key.list("Contains"), [&](const std::string& id) {
-    return same_name(tx.read(keys::reg_resource(cluster_id, id)).value_or(Record{}).text("Type"), kMachineType);
-  });
 }
 
 }  // namespace
