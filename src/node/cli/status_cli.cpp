@@ -19,7 +19,7 @@ void declare_metrics(CommandLine& line) {
       });
   command
       .add_option_function<std::string>(
-          "--listen", [address](const std::string& text) { *address = text; },
+          "--listen", [&wanted = *address](const std::string& text) { wanted = text; },
           "Serve /metrics at this address, without authentication")
       ->type_name("ADDRESS:PORT");
   command

@@ -51,6 +51,7 @@ void ArmedDevice::keep(int device, Millis timeout_ms) const {
   std::memcpy(parcel.control.data(), &rights, sizeof rights);
   std::memcpy(parcel.control.data() + CMSG_LEN(0), &device, sizeof device);
   if (::sendmsg(*in_, &parcel.message, 0) < 0) throw cannot_keep();
+  // NOLINTNEXTLINE(clang-analyzer-unix.BlockInCriticalSection): the socket is non-blocking
   if (had_one) ::recv(*out_, nullptr, 0, 0);
 }
 
@@ -63,6 +64,7 @@ std::optional<ArmedDevice::Kept> ArmedDevice::find() const {
 }
 
 void ArmedDevice::drop() const {
+  // NOLINTNEXTLINE(clang-analyzer-unix.BlockInCriticalSection): the socket is non-blocking
   while (::recv(*out_, nullptr, 0, 0) >= 0) {
   }
 }

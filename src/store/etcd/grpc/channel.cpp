@@ -254,6 +254,7 @@ Status Channel::receive(net::Deadline deadline, bool may_be_woken) {
   if (call_.is_closed || nghttp2_session_want_read(session_) == 0) return Error::ReadFault;
   if (const Status ready = await_socket(socket_, POLLIN, may_be_woken ? wake_ : -1, deadline); !ready) return ready;
   std::array<std::uint8_t, kAtOnce> bytes;  // NOLINT(cppcoreguidelines-pro-type-member-init): filled at once
+  // NOLINTNEXTLINE(clang-analyzer-unix.BlockInCriticalSection): MSG_DONTWAIT
   const auto got = ::recv(socket_, bytes.data(), bytes.size(), MSG_DONTWAIT);
   if (got <= 0 || nghttp2_session_mem_recv(session_, bytes.data(), static_cast<std::size_t>(got)) < 0)
     return Error::ReadFault;
