@@ -188,11 +188,7 @@ constexpr Field kNetworkFields[] = {
 };
 
 constexpr Field kNodeFields[] = {
-    {"version",
-     &Object::version,
-     "The Windows version, which selects a Windows Server release.",
-     {},
-     &kVersionSyntax},
+    {"version", &Object::version, "The Windows version, which selects a Windows Server release.", {}, &kVersionSyntax},
     {"state", &Object::state, "Default: Up.", {}, &kStateSyntax},
     {"interfaces", &Object::interfaces, "Its interfaces, by network name.", Sort::Interface},
     kCommon,
@@ -233,8 +229,7 @@ constexpr Field kResourceFields[] = {
     {"type", &Object::type, "A standard type, or one of \"types\".", Sort::Type, nullptr, kRequired},
     {"core", &Object::core, "A core resource: the cluster name or one of its addresses."},
     {"drive", &Object::drive, "The drive letter of a Physical Disk.", {}, &kDriveSyntax},
-    {"needs", &Object::needs, "Its dependencies in the same group. A nested array means OR.",
-     Sort::Resource},
+    {"needs", &Object::needs, "Its dependencies in the same group. A nested array means OR.", Sort::Resource},
     kPossibleOwners,
     kOffline,
     kCommon,
@@ -243,8 +238,7 @@ constexpr Field kResourceFields[] = {
 };
 
 constexpr Field kVolumeFields[] = {
-    {"folder", &Object::folder,
-     "Its folder in C:\\ClusterStorage. Default: the current one, or Volume1 and so on."},
+    {"folder", &Object::folder, "Its folder in C:\\ClusterStorage. Default: the current one, or Volume1 and so on."},
     kOwner,
     kPossibleOwners,
     kOffline,
