@@ -25,6 +25,8 @@ class WindowsPrograms(MachinesTest):
         self.await_nodes("n1", N1="Up", N2="Up", N3="Up")
 
         self.on("n2", "clusnode leave")
+        self.await_nodes("n1", N1="Up", N2="Down", N3="Up")  # or the watcher counts the events of that
+        self.on("n1", "clusctl wait settled")
         self.equip_outsider("n2")
         self.expect_one_state("n2", WINE % "registry_example", "n1", "watch_cluster")
 
