@@ -78,7 +78,10 @@ void Performance::all_steps() {
     for (const Object& group : wanted_.groups)
       if (is_new == !group.present) make_group(group);
   for (const Object& group : wanted_.groups) {
-    for (const Object& resource : group.resources) make_resource(resource, group.name);
+    for (const Object& resource : group.resources) {
+      const bool stays = resource.present && &before_.container_of(*resource.present) == group.present;
+      make_resource(resource, stays ? std::string() : group.name);
+    }
     for (const Object& resource : group.resources) set_needs(resource);
   }
   make_volumes();
