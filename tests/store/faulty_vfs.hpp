@@ -45,6 +45,7 @@ class FaultyVfs {
   std::atomic<bool> database_full{false};   // only the database file itself, which a checkpoint writes to
   std::atomic<bool> shared_memory_full{false};
   std::atomic<int> system_error{0};         // that the system tells of each fault
+  void (*before_sync)() = nullptr;
   std::atomic<int> met{0};   // faults that were hit
 
   void heal() {
@@ -96,6 +97,7 @@ class FaultyVfs {
     return real_of(f)->pMethods->xRead(real_of(f), bytes, size, at);
   }
   static int sync(sqlite3_file* f, int flags) {
+    if (owner(f).before_sync) owner(f).before_sync();
     if (owner(f).hits(owner(f).syncs_left)) return SQLITE_IOERR_FSYNC;
     return real_of(f)->pMethods->xSync(real_of(f), flags);
   }

@@ -75,6 +75,11 @@ void RevisionPage::seen(Revision revision) noexcept {
   if (page_->covered.load(std::memory_order_acquire) < static_cast<std::uint64_t>(revision)) committed(revision);
 }
 
+void RevisionPage::withdraw(Revision revision) noexcept {
+  auto announced = static_cast<std::uint64_t>(revision);
+  page_->announced.compare_exchange_strong(announced, 0);
+}
+
 #if defined(_WIN32)
 
 void RevisionPage::follow() noexcept {}   // a file that is mapped stays where it is

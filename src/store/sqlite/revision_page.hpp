@@ -35,6 +35,15 @@ class RevisionPage {
   Move committed(Revision revision) noexcept;   // moves the count, in any case, and wakes the watchers
   void seen(Revision revision) noexcept;        // the same, if no writer has said so yet: perhaps it has died
 
+  // A writer announces the revision that it is about to commit, while it has the database locked. That revision is
+  // unfinished until the count covers it, or until the announcement is withdrawn. Older copies of the library announce nothing.
+  void announce(Revision revision) noexcept { page_->announced.store(static_cast<std::uint64_t>(revision)); }
+  void withdraw(Revision revision) noexcept;
+  Revision unfinished() const noexcept {   // 0: none
+    const std::uint64_t announced = page_->announced.load();
+    return announced > page_->covered.load() ? static_cast<Revision>(announced) : 0;
+  }
+
   // Sleeps until something has happened since the ticket was taken, at most for the time given; holds no lock
   // meanwhile.
   std::uint32_t ticket() const noexcept { return page_->wakes.load(std::memory_order_acquire); }

@@ -21,14 +21,16 @@ struct SharedPage {
 
   char magic[8];
   alignas(64) std::atomic<std::uint64_t> count;
-  std::atomic<std::uint64_t> covered;  // revision of the database that the count speaks for
+  std::atomic<std::uint64_t> covered;    // revision of the database that the count speaks for
+  std::atomic<std::uint64_t> announced;  // revision of the last commit that has begun
   alignas(64) std::atomic<std::uint32_t> wakes;
   std::atomic<std::uint32_t> polled;  // not 0: a process that polls has the page
   QueueWords writers, folder;
   alignas(64) std::atomic<std::int64_t> examined;  // at this revision the table needed no other layout
 };
-static_assert(offsetof(SharedPage, writers) == 192 && offsetof(SharedPage, folder) == 256 &&
-              offsetof(SharedPage, examined) == 320 && sizeof(SharedPage) <= SharedPage::kSize);
+static_assert(offsetof(SharedPage, announced) == 80 && offsetof(SharedPage, writers) == 192 &&
+              offsetof(SharedPage, folder) == 256 && offsetof(SharedPage, examined) == 320 &&
+              sizeof(SharedPage) <= SharedPage::kSize);
 static_assert(std::atomic<std::uint64_t>::is_always_lock_free && std::atomic<std::uint32_t>::is_always_lock_free);
 
 // How often those look who cannot be woken: a median of half of it passes until they see a change.

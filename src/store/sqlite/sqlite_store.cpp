@@ -1,6 +1,7 @@
 #include "store/sqlite/sqlite_store.hpp"
 
 #include <algorithm>
+#include <limits>
 #include <mutex>
 #include <new>
 #include <utility>
@@ -157,6 +158,7 @@ class SqliteCore::Writing {
 
 TxnResult SqliteCore::write(const Txn& txn) {
   TxnResult result = perform(txn);
+  discard_abandoned_commit();   // a transaction that changes nothing has only read
   if (needs_index_) make_indexed();
   return result;
 }
@@ -266,6 +268,7 @@ bool SqliteCore::holds(Writer& writer, const Guard& guard, Revision newest) {
 }
 
 TxnResult SqliteCore::read(const Txn& txn) {
+  discard_abandoned_commit();
   if (TxnResult result; known(txn, result)) return result;
   if (waiting_writers_ == 0) {
     const std::unique_lock borrowed(write_mutex_, std::try_to_lock);
@@ -299,6 +302,7 @@ bool SqliteCore::known(const Txn& txn, TxnResult& result) {
 }
 
 Result<RangeResult> SqliteCore::range(const Range& query, Revision at) {
+  discard_abandoned_commit();
   if (at == 0) {
     {
       const std::lock_guard lock(cache_mutex_);
@@ -320,6 +324,7 @@ Result<RangeResult> SqliteCore::range(const Range& query, Revision at) {
 
 std::uint64_t SqliteCore::change_count() noexcept {
   page_.follow_now_and_then();
+  discard_abandoned_commit();
   return page_.count();
 }
 
@@ -339,6 +344,7 @@ void SqliteCore::check() {
 }
 
 Result<Batch> SqliteCore::look(Span span, Revision& position) {
+  discard_abandoned_commit();
   const std::lock_guard lock(read_mutex_);
   Reader& reader = this->reader();
   const Transaction snapshot = reader.snapshot();
@@ -363,6 +369,7 @@ Status SqliteCore::compact(Revision revision) {
 
 void SqliteCore::commit(Transaction& transaction, Revision revision, const std::vector<Op>& changes) {
   const std::uint64_t count = page_.count();   // nobody else can change the store meanwhile
+  page_.announce(revision);
   try {
     transaction.commit();
   } catch (const Failure& failure) {
@@ -372,6 +379,36 @@ void SqliteCore::commit(Transaction& transaction, Revision revision, const std::
   const RevisionPage::Move moved = page_.committed(revision);
   const std::lock_guard lock(cache_mutex_);
   cache_.follow(changes, revision, count, moved);
+}
+
+// A writer that dies or fails between writing its commit to the write-ahead log and entering it in the log's index leaves
+// a commit that readers do not see, but that SQLite's recovery would apply. So whoever reads the state without that commit
+// overwrites it first. This never waits: as long as the database is locked, the commit may still finish.
+void SqliteCore::discard_abandoned_commit() noexcept {
+  constexpr std::chrono::microseconds kRetryAfter{200};   // spares the readers beside a live writer most system calls
+  constexpr Revision kDiscarding = std::numeric_limits<Revision>::max();   // which no later writer announces
+  Revision abandoned = page_.unfinished();
+  if (abandoned == 0) return;
+  const std::unique_lock lock(write_mutex_, std::try_to_lock);
+  const auto now = std::chrono::steady_clock::now();
+  if (!lock || now - found_locked_at_ < kRetryAfter) return;
+
+  const cause::Interlude interlude;   // a failure here is logged, and is not the caller's
+  const Result<bool> was_free = contain([&]() -> Result<bool> {
+    Writer& writer = opened(writer_);
+    if (!writer.try_begin(true)) return false;
+    Transaction transaction = writer.begun();
+    page_.seen(writer.newest());
+    abandoned = page_.unfinished();
+    if (abandoned == 0) return true;
+    abandoned = kDiscarding;
+    page_.announce(abandoned);
+    writer.touch();
+    transaction.commit();
+    return true;
+  });
+  if (was_free && !*was_free) found_locked_at_ = now;
+  else page_.withdraw(abandoned);   // also after a failure, or every read would try the failing disk again
 }
 
 void SqliteCore::trim(Writer& writer, const LogMark& before, const LogMark& now) {

@@ -73,6 +73,7 @@ class SqliteCore final : private ForkMember {
   void examine(Writer& writer, Revision before, const std::vector<Op>& changes);
   void make_indexed() noexcept;
   void commit(Transaction& transaction, Revision revision, const std::vector<Op>& changes);
+  void discard_abandoned_commit() noexcept;
   void trim(Writer& writer, const LogMark& before, const LogMark& now);
 
   void before_fork() noexcept override;
@@ -88,6 +89,7 @@ class SqliteCore final : private ForkMember {
   Mutex write_mutex_;
   std::optional<Writer> writer_;   // both under write_mutex_
   BatchWriter batch_;
+  std::chrono::steady_clock::time_point found_locked_at_;   // by discard_abandoned_commit(), under write_mutex_
   std::atomic<bool> needs_index_{false};
   std::atomic<Millis> next_try_ms_{0};   // to make it, by the steady clock
   Mutex read_mutex_;

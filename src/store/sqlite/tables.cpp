@@ -148,6 +148,10 @@ bool Writer::try_begin(bool durable) {
   return Transaction::try_begin(database_, begin_immediate_);
 }
 
+void Writer::touch() {
+  database_.exec(("PRAGMA user_version=" + std::to_string(database_.number("PRAGMA user_version"))).c_str());
+}
+
 // Neighbours are alike: keys are created or replaced in a row, and which of the two is tried first is what the last one was.
 void Writer::put(std::string_view key, std::string_view value, Revision revision, const KnownRow& known, BatchWriter& batch) {
   if (known.kv) {

@@ -87,6 +87,9 @@ class Writer : public Reader {
   void tidy_log(std::size_t written) noexcept { database_.tidy_log(written); }   // between transactions
   void empty_log() noexcept { database_.empty_log(); }                            // likewise
 
+  // Makes the transaction write one page to the write-ahead log, without changing the state.
+  void touch();
+
   bool make_indexed() { return store::make_indexed(database_); }
 
   // What is known of the key is neither looked for nor tried.
