@@ -4,6 +4,7 @@
 
 #include <csignal>
 #include <filesystem>
+#include <utility>
 
 #include "faulty_vfs.hpp"
 #include "stores.hpp"
@@ -23,15 +24,16 @@ class AbandonedCommit : public testing::Test {
 
   // Another process puts "late", and stops before it syncs the log.
   void stop_writer_in_its_commit() {
-    writer_ = ::fork();
-    ASSERT_GE(writer_, 0);
-    if (writer_ == 0) {
+    const pid_t child = ::fork();
+    ASSERT_GE(child, 0);
+    if (child == 0) {
       vfs_.before_sync = [] { ::raise(SIGSTOP); };
       ::_exit(store().txn(put_of("late", "")) ? 0 : 1);
     }
     int status = 0;
-    ASSERT_EQ(::waitpid(writer_, &status, WUNTRACED), writer_);
+    ASSERT_EQ(::waitpid(child, &status, WUNTRACED), child);
     ASSERT_TRUE(WIFSTOPPED(status));
+    writer_ = child;
     EXPECT_EQ(keys_of(read(store(), everything())), "kept");  // which also opens the files that the fork has closed
     ::usleep(1'000);                                          // a reader does not try the lock again at once
   }

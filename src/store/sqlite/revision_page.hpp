@@ -39,10 +39,7 @@ class RevisionPage {
   // unfinished until the count covers it, or until the announcement is withdrawn. Older copies of the library announce nothing.
   void announce(Revision revision) noexcept { page_->announced.store(static_cast<std::uint64_t>(revision)); }
   void withdraw(Revision revision) noexcept;
-  Revision unfinished() const noexcept {   // 0: none
-    const std::uint64_t announced = page_->announced.load();
-    return announced > page_->covered.load() ? static_cast<Revision>(announced) : 0;
-  }
+  bool has_unfinished() const noexcept { return page_->announced.load() > page_->covered.load(); }
 
   // Sleeps until something has happened since the ticket was taken, at most for the time given; holds no lock
   // meanwhile.

@@ -22,7 +22,7 @@ struct SharedPage {
   char magic[8];
   alignas(64) std::atomic<std::uint64_t> count;
   std::atomic<std::uint64_t> covered;    // revision of the database that the count speaks for
-  std::atomic<std::uint64_t> announced;  // revision of the last commit that has begun
+  std::atomic<std::uint64_t> announced;  // revision that a writer is committing; 0: none
   alignas(64) std::atomic<std::uint32_t> wakes;
   std::atomic<std::uint32_t> polled;  // not 0: a process that polls has the page
   QueueWords writers, folder;

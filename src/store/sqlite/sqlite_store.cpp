@@ -377,38 +377,44 @@ void SqliteCore::commit(Transaction& transaction, Revision revision, const std::
     throw;
   }
   const RevisionPage::Move moved = page_.committed(revision);
+  page_.withdraw(revision);   // or it would seem unfinished beside an older copy of the database
   const std::lock_guard lock(cache_mutex_);
   cache_.follow(changes, revision, count, moved);
 }
 
 // A writer that dies or fails between writing its commit to the write-ahead log and entering it in the log's index leaves
-// a commit that readers do not see, but that SQLite's recovery would apply. So whoever reads the state without that commit
-// overwrites it first. This never waits: as long as the database is locked, the commit may still finish.
+// a commit that readers do not see, but that SQLite's recovery would apply. So a reader overwrites it first. It waits for
+// no writer: while the database is locked, the commit may still finish.
 void SqliteCore::discard_abandoned_commit() noexcept {
-  constexpr std::chrono::microseconds kRetryAfter{200};   // spares the readers beside a live writer most system calls
-  constexpr Revision kDiscarding = std::numeric_limits<Revision>::max();   // which no later writer announces
-  Revision abandoned = page_.unfinished();
-  if (abandoned == 0) return;
-  const std::unique_lock lock(write_mutex_, std::try_to_lock);
+  constexpr std::chrono::microseconds kRetryIfLocked{200}, kRetryIfFailed{1'000'000};
+  constexpr Revision kDiscarding = std::numeric_limits<Revision>::max();   // which no writer announces
+  if (!page_.has_unfinished()) return;
   const auto now = std::chrono::steady_clock::now();
-  if (!lock || now - found_locked_at_ < kRetryAfter) return;
+  if (now < next_discard_.load() || waiting_writers_ != 0) return;
+  const std::unique_lock lock(write_mutex_, std::try_to_lock);
+  if (!lock) return;
 
   const cause::Interlude interlude;   // a failure here is logged, and is not the caller's
-  const Result<bool> was_free = contain([&]() -> Result<bool> {
+  const Status tried = contain([&]() -> Status {
     Writer& writer = opened(writer_);
-    if (!writer.try_begin(true)) return false;
+    const auto has_finished = [&] {
+      page_.seen(writer.newest());
+      return !page_.has_unfinished();
+    };
+    if (has_finished()) return {};   // without taking the lock from the next writer
+    if (!writer.try_begin(true)) {
+      next_discard_ = now + kRetryIfLocked;
+      return {};
+    }
     Transaction transaction = writer.begun();
-    page_.seen(writer.newest());
-    abandoned = page_.unfinished();
-    if (abandoned == 0) return true;
-    abandoned = kDiscarding;
-    page_.announce(abandoned);
+    if (has_finished()) return {};
+    page_.announce(kDiscarding);
     writer.touch();
     transaction.commit();
-    return true;
+    page_.withdraw(kDiscarding);
+    return {};
   });
-  if (was_free && !*was_free) found_locked_at_ = now;
-  else page_.withdraw(abandoned);   // also after a failure, or every read would try the failing disk again
+  if (!tried) next_discard_ = now + kRetryIfFailed;
 }
 
 void SqliteCore::trim(Writer& writer, const LogMark& before, const LogMark& now) {

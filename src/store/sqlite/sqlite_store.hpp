@@ -89,7 +89,7 @@ class SqliteCore final : private ForkMember {
   Mutex write_mutex_;
   std::optional<Writer> writer_;   // both under write_mutex_
   BatchWriter batch_;
-  std::chrono::steady_clock::time_point found_locked_at_;   // by discard_abandoned_commit(), under write_mutex_
+  std::atomic<std::chrono::steady_clock::time_point> next_discard_{};   // not tried before
   std::atomic<bool> needs_index_{false};
   std::atomic<Millis> next_try_ms_{0};   // to make it, by the steady clock
   Mutex read_mutex_;
