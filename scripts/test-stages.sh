@@ -4,8 +4,10 @@
 
 first_ring=(quick)
 second_ring=(site install release wine asan powershell browser lint)
-third_ring=(processes simulators long-site newer-etcd old-library more-asan tsan more-wine mixed x86 packages consumers
-  system-sqlite more-browser newer-wine wine-pwsh msvc-abi workflows analyzer)
+# These only compute, and no result of theirs depends on time. They use what the other stages leave of the processors.
+background_stages=(simulators consumers analyzer)
+third_ring=("${background_stages[@]}" processes long-site newer-etcd old-library more-asan tsan more-wine mixed x86
+  packages system-sqlite more-browser newer-wine wine-pwsh msvc-abi workflows)
 
 # Prints the group of scripts/install-dependencies that a stage needs.
 needs_of() {

@@ -63,5 +63,24 @@ class Stages(unittest.TestCase):
         self.assertEqual(self.run_script("--continue", "lint"), (1, "1 passed, 1 failed, 0 skipped"))
         self.assertEqual(self.run_script("lint"), (0, "1 passed, 0 failed, 0 skipped"))
 
+    def define_stages(self, background, foreground):
+        with open(self.root / "scripts/test-stages.sh", "a") as file:
+            print("first_ring=() second_ring=() background_stages=(back) third_ring=(back fore)", file=file)
+            print(f"stage_back() {{ {background}; }}; stage_fore() {{ {foreground}; }}", file=file)
+        os.mkfifo(self.root / "pipe")
+
+    def test_background_stage_runs_beside_the_others_at_a_low_priority_and_counts(self):
+        self.define_stages("timeout 60 sh -c 'nice >pipe'; sleep 0.2; check false", "check timeout 60 grep -x 19 pipe")
+        self.assertEqual(self.run_script("all"), (1, "1 passed, 1 failed, 0 skipped"))
+
+    def test_background_stage_that_is_killed_is_a_failure(self):
+        self.define_stages("kill -KILL $BASHPID", "check true")
+        self.assertEqual(self.run_script("all"), (1, "1 passed, 1 failed, 0 skipped"))
+
+    def test_background_stage_ends_with_the_run(self):
+        self.define_stages("flock held sh -c 'echo >pipe; sleep 120'", "cat pipe; kill $$")
+        self.run_script("all")
+        self.assertEqual(subprocess.run(["flock", "--wait", "60", self.root / "held", "true"]).returncode, 0)
+
 
 unittest.main()

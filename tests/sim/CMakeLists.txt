@@ -5,6 +5,7 @@ add_executable(cluster_sim caller.cpp forming.cpp frames.cpp groups.cpp main.cpp
 target_include_directories(cluster_sim PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(cluster_sim PRIVATE clus_options clus_setup clus_model clus_store Threads::Threads)
 
+set(long_timeout 7200)  # the long ones may run in the background of other tests
 set(seeds 1000)
 if(CMAKE_CXX_FLAGS MATCHES "sanitize")   # which takes fifteen times as long
   set(seeds 100)
@@ -22,7 +23,7 @@ add_test(NAME sim.twenty_thousand_seeds_of_reports_keep_the_rules
   COMMAND cluster_sim --world reports --seeds 20000 --first 1001)
 set_tests_properties(sim.twenty_thousand_seeds_keep_the_rules sim.twenty_thousand_seeds_of_groups_keep_the_rules
   sim.twenty_thousand_seeds_of_reports_keep_the_rules sim.twenty_thousand_seeds_of_splits_keep_the_rules PROPERTIES
-  LABELS "long;no-sanitizer;native-only" TIMEOUT 900 PROCESSORS 2)
+  LABELS "long;no-sanitizer;native-only" TIMEOUT ${long_timeout} PROCESSORS 2)
 
 if(TARGET clus_runner_core)
   target_sources(cluster_sim PRIVATE shifts.cpp)
@@ -34,7 +35,7 @@ if(TARGET clus_runner_core)
   add_test(NAME sim.every_named_fault_of_shifts_is_caught
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/faults.sh ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_BINARY_DIR}/faults_of_shifts shifts 20000)
   set_tests_properties(sim.twenty_thousand_seeds_of_shifts_keep_the_rules sim.every_named_fault_of_shifts_is_caught
-    PROPERTIES LABELS "long;no-sanitizer;native-only" TIMEOUT 900 PROCESSORS 2)
+    PROPERTIES LABELS "long;no-sanitizer;native-only" TIMEOUT ${long_timeout} PROCESSORS 2)
 endif()
 
 if(NOT CMAKE_CROSSCOMPILING)
@@ -43,5 +44,5 @@ if(NOT CMAKE_CROSSCOMPILING)
   add_test(NAME sim.every_named_fault_of_failover_is_caught
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/faults.sh ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_BINARY_DIR}/faults_of_failover reports)
   set_tests_properties(sim.every_named_fault_is_caught sim.every_named_fault_of_failover_is_caught PROPERTIES
-    LABELS "long;no-sanitizer;native-only" TIMEOUT 900 COST 100)
+    LABELS "long;no-sanitizer;native-only" TIMEOUT ${long_timeout} COST 100)
 endif()
