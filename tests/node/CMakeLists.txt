@@ -86,5 +86,5 @@ set_tests_properties(site.enrolment site.member_trouble site.real_cluster_tests 
   PROPERTIES LABELS long)  # under sanitizers, too
 set_tests_properties(site.recovery site.real_failover site.real_steady site.real_resources site.real_random_losses
   site.real_partial_faults
-  PROPERTIES TIMEOUT 1500)
+  PROPERTIES COST 250 TIMEOUT 1500)
 set_tests_properties(site.history site.failovers PROPERTIES LABELS no-sanitizer COST 0)
