@@ -32,8 +32,11 @@ function(site_test name script)
 endfunction()
 
 site_test(api_tests loopback_site.py $<TARGET_FILE:api_tests>)
-site_test(real_cluster_tests loopback_site.py --elsewhere $<TARGET_FILE:real_cluster_tests>)
-site_test(some_real_cluster_tests loopback_site.py --elsewhere $<TARGET_FILE:real_cluster_tests>)
+foreach(shard RANGE 3)  # which mostly wait, and so take less time side by side
+  site_test(real_cluster_tests.${shard} loopback_site.py --elsewhere $<TARGET_FILE:real_cluster_tests>)
+  set_property(TEST site.real_cluster_tests.${shard} APPEND PROPERTY ENVIRONMENT GTEST_TOTAL_SHARDS=4 GTEST_SHARD_INDEX=${shard})
+  set_tests_properties(site.real_cluster_tests.${shard} PROPERTIES LABELS long COST 250 TIMEOUT 3600)  # under sanitizers, too
+endforeach()
 site_test(programs programs_test.py)
 site_test(enrolment enrolment_test.py)
 site_test(faults faults_test.py)
@@ -76,13 +79,13 @@ site_test(deploy deploy_test.py)
 site_test(real_dlls real_dlls_test.py)
 site_test(real_programs real_programs_test.py Samples PowerShell)
 site_test(real_wine real_programs_test.py Windows)
-set_tests_properties(site.api_tests site.real_cluster_tests PROPERTIES COST 300 TIMEOUT 3600)
+set_tests_properties(site.api_tests PROPERTIES COST 300 TIMEOUT 3600)
 set_tests_properties(site.api_tests site.faults site.real_steady PROPERTIES PROCESSORS 2)
 set_tests_properties(site.wine site.real_wine PROPERTIES LABELS mixed)
-set_tests_properties(site.faults site.lost_machines site.real_smoke site.some_real_cluster_tests
+set_tests_properties(site.faults site.lost_machines site.real_smoke
   PROPERTIES LABELS no-sanitizer)  # not long: on every submission
-set_property(TEST site.some_real_cluster_tests APPEND PROPERTY ENVIRONMENT GTEST_TOTAL_SHARDS=4 GTEST_SHARD_INDEX=0)
-set_tests_properties(site.enrolment site.member_trouble site.real_cluster_tests site.recovery site.status
+set_tests_properties(site.real_cluster_tests.0 PROPERTIES LABELS site)  # likewise
+set_tests_properties(site.enrolment site.member_trouble site.recovery site.status
   PROPERTIES LABELS long)  # under sanitizers, too
 set_tests_properties(site.recovery site.real_failover site.real_steady site.real_resources site.real_random_losses
   site.real_partial_faults
