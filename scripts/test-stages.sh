@@ -6,8 +6,8 @@ first_ring=(quick)
 second_ring=(site install release wine asan powershell browser lint)
 # These only compute, and no result of theirs depends on time. They use what the other stages leave of the processors.
 background_stages=(simulators consumers analyzer)
-third_ring=("${background_stages[@]}" processes long-site newer-etcd old-library more-asan tsan more-wine mixed x86
-  packages system-sqlite more-browser newer-wine wine-pwsh msvc-abi workflows)
+third_ring=("${background_stages[@]}" newer-wine wine-pwsh msvc-abi workflows long-site more-asan processes old-library
+  system-sqlite tsan more-wine mixed more-browser x86 packages newer-etcd)
 
 # Prints the group of scripts/install-dependencies that a stage needs.
 needs_of() {
@@ -106,7 +106,7 @@ stage_lint() { check scripts/lint; }
 # ---- the third ring: scripts/test all --------------------------------------------------------------------------------
 
 stage_processes() { build linux && run_tests long -E "$simulators|$long_site|$old_library|$consumers|^browser\."; }
-stage_simulators() { build linux cluster_sim && run_tests long -R "$simulators"; }
+stage_simulators() { build release cluster_sim && run_tests release -L long -R "$simulators"; }
 stage_long-site() { build linux && run_tests long -R "$long_site" -E "$etcd_update"; }
 stage_old-library() { build linux && run_tests long -R "$old_library"; }
 stage_consumers() { build linux clusapi && run_tests long -R "$consumers"; }
