@@ -72,6 +72,7 @@ TEST_F(Application, RunsInGreaterNumberThanTheUsualLimitOfFilesPermitsAndGetsTha
       if (drivers.emplace_back(of(grant))->start({}) != Outcome{}) return 1;
     const bool has_usual_limit = appears("limit") && text_of(path("limit")) == "64\n";
     drivers.clear();
+    processes_.reset();  // whose thread may still write the log
     std::filesystem::remove_all(folder_.path());
     return has_usual_limit ? 0 : 2;
   };
