@@ -125,8 +125,14 @@ TEST_P(Transactions, carry_values_of_megabytes) {
 TEST_P(Transactions, of_the_greatest_size_are_whole) {
   Txn txn;
   for (std::size_t i = 0; i < kMaxOps; ++i) txn.then.push_back(Put{"key/" + std::to_string(i), "v"});
-  EXPECT_EQ(commit(store_, txn), 2);
-  EXPECT_EQ(read(store_, {.key = "key/", .end = prefix_end("key/"), .count_only = true}).count, kMaxOps);
+  // On a busy machine, etcd is silent for longer than a client other than the daemon waits. The read then tells.
+  const Error error = store_.txn(txn).error();
+  if (error != Error::OutcomeUnknown || GetParam() != std::string("etcd")) {
+    EXPECT_EQ(error, Error::None);
+  }
+  const RangeResult all = read(store_, {.key = "key/", .end = prefix_end("key/"), .count_only = true});
+  EXPECT_EQ(all.count, kMaxOps);
+  EXPECT_EQ(all.revision, 2);
 }
 
 struct GuardRow {
