@@ -67,7 +67,7 @@ Describe 'methods' {
         @{ Method = 'Pause'; Arguments = @{ Drain = 1 }; Status = 4; Cause = "no parameter 'Drain'" }
         @{ Method = 'Pause'; Arguments = @{ DrainType = 'much' }; Status = 4; Cause = 'the type uint32' }
         @{ Method = 'Pause'; Arguments = @{ DrainType = 3 }; Status = 4; Cause = '0, 1 or 2' }
-        @{ Method = 'Pause'; Arguments = @{ DrainType = 1; TargetNode = 'NODE9' }; Status = 6; Cause = 'has failed' }
+        @{ Method = 'Pause'; Arguments = @{ DrainType = 1; TargetNode = 'NODE9' }; Status = 6; Cause = ' failed' }
     ) {
         $failure = Get-Failure { Get-One Node NODE2 | Invoke-CimMethod -MethodName $Method -Arguments $Arguments -ErrorAction Stop }
         $failure.Exception.StatusCode | Should -Be $Status

@@ -108,12 +108,12 @@ Describe 'a query' {
         @{ Query = 'SELECT Nome FROM MSCluster_Node'; Cause = "has no member 'Nome'" }
         @{ Query = 'SELECT * FROM MSCluster_Node WITHIN 5'; Cause = "found 'WITHIN 5'" }
         @{ Query = 'SELECT * FROM MSCluster_Node WHERE Name IN (1)'; Cause = 'a comparison, LIKE or IS' }
-        @{ Query = 'SELECT * FROM MSCluster_Node WHERE Name = NODE1'; Cause = 'a text in quotes' }
+        @{ Query = 'SELECT * FROM MSCluster_Node WHERE Name = NODE1'; Cause = 'a quoted string' }
         @{ Query = 'SELECT * FROM MSCluster_Node WHERE State = "Up"'; Cause = 'State has the type uint32' }
         @{ Query = 'SELECT * FROM MSCluster_Node WHERE State LIKE "0"'; Cause = 'LIKE needs' }
         @{ Query = 'SELECT * FROM MSCluster_Node WHERE Roles = "x"'; Cause = 'cannot be compared' }
         @{ Query = 'SELECT * FROM MSCluster_Node WHERE State < NULL'; Cause = 'NULL has no order' }
-        @{ Query = 'SELECT * FROM MSCluster_Node WHERE Name = "C:\Data"'; Cause = 'Write a backslash in a text twice' }
+        @{ Query = 'SELECT * FROM MSCluster_Node WHERE Name = "C:\Data"'; Cause = 'Write a backslash in a string twice' }
         @{ Query = 'SELECT * FROM MSCluster_Node WHERE ' + '(' * 100000; Cause = 'more than 100 deep' }
         @{ Query = 'ASSOCIATORS OF {MSCluster_Node.State=0}'; Cause = 'each of its keys once' }
         @{ Query = 'ASSOCIATORS OF {root\cimv2:MSCluster_Node="NODE1"}'; Cause = 'which is not in' }

@@ -46,11 +46,11 @@ Describe 'fault domains' {
     It 'stay as they are after a mistake' {
         $xml = Get-ClusterFaultDomainXML
         $ErrorActionPreference = 'Stop'
-        { New-ClusterFaultDomain -Name node1 -Type Rack } | Should -Throw '*exists already*'
+        { New-ClusterFaultDomain -Name node1 -Type Rack } | Should -Throw '*already exists*'
         { New-ClusterFaultDomain -Name N -Type Node } | Should -Throw '*Site, a Rack or a Chassis*'
         { New-ClusterFaultDomain -Name R2 -Type Rack -Parent North } | Should -Throw '*not found*'
-        { Set-ClusterFaultDomain East -Parent R1 } | Should -Throw '*cannot lie in*'
-        { Set-ClusterFaultDomain R1 -Parent West -NewName West } | Should -Throw '*exists already*'
+        { Set-ClusterFaultDomain East -Parent R1 } | Should -Throw '*cannot be a child of*'
+        { Set-ClusterFaultDomain R1 -Parent West -NewName West } | Should -Throw '*already exists*'
         { Set-ClusterFaultDomain R1 -Description "bell`a" } | Should -Throw '*control character*'
         { Remove-ClusterFaultDomain R1 -Confirm:0 } | Should -Throw '*has children*'
         { Remove-ClusterFaultDomain NODE1 -Confirm:0 } | Should -Throw '*is a node*'

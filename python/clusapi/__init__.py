@@ -263,5 +263,5 @@ def load(path: Union[str, os.PathLike[str], None] = None) -> Library:
     try:
         return _windows_search.search(_FILES[0], Library) if sys.platform == "win32" else Library(_FILES[0])
     except OSError as error:
-        raise OSError("%s was not found: put it beside the program, or name it in CLUSAPI_LIBRARY (%s)" % (
+        raise OSError("%s was not found: copy it to the program's folder, or set CLUSAPI_LIBRARY (%s)" % (
             _FILES[0], error)) from None

@@ -26,7 +26,7 @@ def search(name: str, load: Callable[[str], AnyLibrary]) -> AnyLibrary:
             continue
         if hasattr(library, "ClusapiGetErrorCause"):
             return library
-        problems.append(f"{candidate} is the library of the system, which is used only if you give its path")
+        problems.append(f"{candidate} is the system's library, which is used only if you give its path")
         if sys.platform == "win32":  # Otherwise later imports of that name would bind to it.
             ctypes.WinDLL("kernel32").FreeLibrary(ctypes.c_void_p(library._handle))
     raise OSError("; ".join(problems))

@@ -65,7 +65,7 @@ _END = struct.pack("<I", c.CLUSPROP_SYNTAX_ENDMARK)
 
 def _text_bytes(name: str, text: str) -> bytes:
     if "\0" in text:
-        raise ValueError(f"{name!r}: a text ends at a zero character, so it can have none")
+        raise ValueError(f"{name!r}: a string cannot contain a null character")
     return (text + "\0").encode("utf-16-le", "surrogatepass")
 
 
@@ -76,7 +76,7 @@ def _entry(syntax: int, data: bytes) -> bytes:
 def _value_entry(name: str, value: Any) -> bytes:
     number = next((number for number, (kind, _) in _FORMATS.items() if isinstance(value, kind)), None)
     if number is None:
-        raise TypeError(f"{name!r}: a property is an int, a str, a list of str or bytes, and no {type(value).__name__}")
+        raise TypeError(f"{name!r}: a property must be int, str, bytes or a list of str, not {type(value).__name__}")
     if isinstance(value, int):
         try:
             data = struct.pack(_FORMATS[number][1], value)
@@ -85,7 +85,7 @@ def _value_entry(name: str, value: Any) -> bytes:
                              "Long, ULargeInteger and LargeInteger hold other numbers") from None
     elif isinstance(value, list):
         if not all(isinstance(text, str) and text for text in value):
-            raise ValueError(f"{name!r}: a list has texts, of which none is empty")
+            raise ValueError(f"{name!r}: a list must contain only non-empty strings")
         data = b"".join(_text_bytes(name, text) for text in value + [""])
     else:
         data = _text_bytes(name, value) if isinstance(value, str) else value

@@ -27,7 +27,7 @@ Path = Union[str, "os.PathLike[str]"]
 Names = Union[str, Sequence[str]]
 
 _TEST_VERSION = 1  # CLUSAPI_TEST_VERSION
-_OTHER_FOLDER = "the library uses another state folder while a handle from before is open; close it first"
+_OTHER_FOLDER = "the library keeps its previous state folder while a handle is open; close it first"
 
 # What clusctl says becomes an exception, and a trace is to show the code under test.
 _QUIET = {"CLUSAPI_LOG": "", "CLUSAPI_TRACE": ""}
@@ -44,7 +44,7 @@ def _find_clusctl(api: Library) -> str:
     path = os.pathsep.join(map(str, [*folders, *_installation.folders(), *os.get_exec_path()]))
     found = shutil.which("clusctl", path=path)
     if not found:
-        raise FileNotFoundError("clusctl is neither beside the library nor in PATH; add its folder to PATH")
+        raise FileNotFoundError("clusctl is neither in the library's folder nor in PATH; add its folder to PATH")
     return found
 
 

@@ -66,13 +66,13 @@ bool is_loopback(const IpAddress& address) {
 }
 
 const char* why_no_host(const IpAddress& address, std::uint32_t prefix) {
-  if (is_mapped_v4(address)) return "an IPv4 address is given in its own form, not in that of IPv6";
-  if (is_loopback(address)) return "a loopback address cannot be a cluster's";
-  if (address.v6 && address.bytes[0] == 0xFF) return "a multicast address cannot be a cluster's";
-  if (address.v6 && address.bytes == Bytes{}) return "the unspecified address cannot be a cluster's";
-  if (!address.v6 && address.bytes[0] == 0) return "an address of network 0 cannot be a cluster's";
-  if (!address.v6 && address.bytes[0] >= 224) return "a multicast or reserved address cannot be a cluster's";
-  if (is_broadcast(address, prefix)) return "the broadcast address of a network cannot be a cluster's";
+  if (is_mapped_v4(address)) return "an IPv4-mapped address must be written as an IPv4 address";
+  if (is_loopback(address)) return "a loopback address cannot be a cluster address";
+  if (address.v6 && address.bytes[0] == 0xFF) return "a multicast address cannot be a cluster address";
+  if (address.v6 && address.bytes == Bytes{}) return "the unspecified address cannot be a cluster address";
+  if (!address.v6 && address.bytes[0] == 0) return "an address of network 0 cannot be a cluster address";
+  if (!address.v6 && address.bytes[0] >= 224) return "a multicast or reserved address cannot be a cluster address";
+  if (is_broadcast(address, prefix)) return "the broadcast address of a network cannot be a cluster address";
   return nullptr;
 }
 

@@ -83,7 +83,7 @@ void read_fault(const JsonCursor& at, std::vector<Fault>& faults) {
       {"already_member", effect([&](const JsonCursor& value) { already_member = value.flag(); })},
       {"times", [&](const JsonCursor& value) { fault.once = value.choice<bool>({{"always", false}, {"once", true}}); }},
   });
-  if (!says_something) at.refuse("does not say what happens; expected delay_ms, unreachable, status or already_member");
+  if (!says_something) at.refuse("has no outcome; expected delay_ms, unreachable, status or already_member");
   if ((fault.status != Error::None) + fault.unreachable + already_member > 1) {
     at.refuse("has several outcomes; expected one of unreachable, status, already_member");
   }
@@ -104,7 +104,7 @@ class Names {
   std::string key(const std::string& name, const JsonCursor& at, std::string_view (*label)(std::string_view)) {
     const std::string_view counts = label(name);
     if (counts.empty()) at.refuse("has an empty name; expected a name or \"*\"");
-    if (has_unseen(name)) at.refuse("has characters in its name that are not seen; expected a name or \"*\"");
+    if (has_unseen(name)) at.refuse("has invisible characters in its name; expected a name or \"*\"");
     const auto [other, is_new] = seen_.try_emplace(fold_case(counts), Seen{name, at.line()});
     if (!is_new) {
       at.refuse("is the same name as \"" + shortened(other->second.name) + "\" on line " +
@@ -149,7 +149,7 @@ void read_resource(const JsonCursor& at, ResourceFault& fault, Scenario& scenari
       {"online_ms", [&](const JsonCursor& value) { fault.online_ms = value.number(0, kHour); }},
       {"offline_ms", [&](const JsonCursor& value) { fault.offline_ms = value.number(0, kHour); }},
   });
-  if (fault == ResourceFault{}) at.refuse("does not say what happens; expected status, online_ms or offline_ms");
+  if (fault == ResourceFault{}) at.refuse("has no outcome; expected status, online_ms or offline_ms");
   if (!fault.nodes.empty() && fault.status == Error::None) at.refuse("names nodes and no status; expected status");
 }
 
@@ -195,9 +195,9 @@ void read_disk(const JsonCursor& at, std::vector<Disk>& disks) {
        }},
   });
   if (disk.signature != 0 && !disk.guid.empty()) at.refuse("has two ids; expected one of signature, guid");
-  if (disk == Disk{}) at.refuse("does not say which disk it is; expected signature or guid");
+  if (disk == Disk{}) at.refuse("has no disk ID; expected signature or guid");
   const auto is_same = [&](const Disk& other) { return other.signature == disk.signature && other.guid == disk.guid; };
-  if (std::any_of(disks.begin(), disks.end(), is_same)) at.refuse("is the same disk as one before it");
+  if (std::any_of(disks.begin(), disks.end(), is_same)) at.refuse("duplicates an earlier disk");
   if (disks.size() == kMost) at.refuse("is one disk too many; expected at most 256");
   disk.space = space;
   disks.push_back(disk);
@@ -325,7 +325,7 @@ fs::path absolute_path(const fs::path& path) {
   if (path.is_absolute()) return path;
   std::error_code error;
   fs::path whole = fs::absolute(path, error);
-  if (error) throw NoCurrentFolder(to_text(path) + ": is relative, and there is no current folder that it could count from");
+  if (error) throw NoCurrentFolder(to_text(path) + ": is relative, and the current folder no longer exists");
   return whole;
 }
 
@@ -348,7 +348,7 @@ std::optional<std::string> meant_from(const fs::path& base, const std::string& w
 
 std::string meant_or_refused(const fs::path& base, const std::string& written, const Environment& environment) {
   if (auto path = meant_from(base, written, environment)) return *std::move(path);
-  throw std::runtime_error(written + ": begins with ~, and this user has no home folder; write the whole path");
+  throw std::runtime_error(written + ": begins with ~, and this user has no home folder; specify the full path");
 }
 
 struct CloseFile {

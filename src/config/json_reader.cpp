@@ -150,7 +150,7 @@ bool Builder::key(std::string& name) {
   const std::size_t line = position_.token_line();
   std::get<JsonObject>(frame.container->data).push_back({name, {nullptr, line}});
   const auto [first, is_new] = frame.lines.emplace(name, line);
-  return is_new || refuse("is there twice; the first is on line " + std::to_string(first->second));
+  return is_new || refuse("is a duplicate; the first is on line " + std::to_string(first->second));
 }
 
 std::string Builder::path() const {

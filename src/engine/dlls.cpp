@@ -35,10 +35,10 @@ Result<model::DllReply> await_reply(Engine& engine, model::ViewCache& views, sto
     const auto view = engine.look(views);
     if (!view) return view.error();
     if (const model::NodeView* const node = (*view)->find(call.node); node == nullptr || !node->runs())
-      return cause::keep(Error::HostNodeNotAvailable, "The node went down before the resource DLL had answered there.");
+      return cause::keep(Error::HostNodeNotAvailable, "The node went down before the resource DLL responded.");
   }
   return cause::keep(Error::Timeout, "The resource DLL of the type \"" + call.type +
-                                         "\" has not answered within DeadlockTimeout. See the cluster log.");
+                                         "\" did not respond within DeadlockTimeout. See the cluster log.");
 }
 
 }  // namespace

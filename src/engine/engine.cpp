@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/cause.hpp"
+#include "base/error_names.hpp"
 #include "base/ip_address.hpp"
 #include "base/log.hpp"
 #include "config/use_marker.hpp"
@@ -54,7 +55,7 @@ Status open_log(const std::string& folder, log::Settings settings) {
   log::close();                                      // an open() counts also when it has failed
   const std::string wanted = std::exchange(settings.file, folder + "/cluster.log");
   (void)log::open(settings);                         // without any log nobody can be told
-  log::error("log.file " + wanted + " cannot be written: status " + std::to_string(to_win32(opened.error())) + "; the log is here");
+  log::error("log.file " + wanted + " cannot be written: " + error_in_words(opened.error()) + "; the log is here");
   return usable;
 }
 
@@ -88,7 +89,7 @@ Result<std::shared_ptr<Engine>> Engine::open(const config::Environment& environm
     return usable ? store::open_sqlite(config->state_dir) : usable.error();
   });
   if (!opened) {
-    log::error(place_of(*config) + ": status " + std::to_string(to_win32(opened.error())));
+    log::error(place_of(*config) + ": " + error_in_words(opened.error()));
     log::close();
     return opened.error();
   }
@@ -150,7 +151,7 @@ Result<std::shared_ptr<const model::ClusterView>> Engine::settle_and_view(model:
     if (settled.error() == Error::Unavailable) return Error::Unavailable;
     if (settled) view = views.get(model());
     else if (settled.error() != Error::AccessDenied)     // who may only read leaves it to others
-      log::warning("what is due could not be done: status " + std::to_string(to_win32(settled.error())));
+      log::warning("cannot apply pending changes: " + error_in_words(settled.error()));
     if (!settled) cause::forget();
   }
   if (view.error() == Error::DatabaseCorrupt) return database_is_damaged(config_);

@@ -23,7 +23,7 @@ bool on_site(const config::Config& config) { return config.engine == config::Eng
 
 std::string no_cluster_in(const config::Config& config) {
   return "There is no cluster in " + place_of(config) + ". Create one first" +
-         (on_site(config) ? "." : ", or let CLUSAPI_STATE_DIR name the folder that has it.");
+         (on_site(config) ? "." : ", or set CLUSAPI_STATE_DIR to the folder that has it.");
 }
 
 }  // namespace
@@ -45,7 +45,7 @@ Error no_local_cluster(model::Context context, const config::Config& config, con
   const auto known = model::cluster_names(context);
   if (!known) return Error::EndpointNotRegistered;
   const std::string text = known->empty() ? no_cluster_in(config)
-                                          : "This computer, " + computer + ", is a node of none of the clusters in " +
+                                          : "This computer, " + computer + ", is not a node of any cluster in " +
                                                 place_of(config) + ". Name one of them: " + listed(*known) + ".";
   return cause::keep(Error::EndpointNotRegistered, text);
 }
@@ -62,9 +62,8 @@ Error cluster_is_down(const model::ClusterView& view) {
   if (!view.exists) return cause::keep(Error::RpcServerUnavailable, "The cluster has been destroyed.");
   const auto up = std::count_if(view.nodes.begin(), view.nodes.end(), [](const auto& node) { return node.runs(); });
   const char* const remedy = !view.cut_off.empty() ? " cluster heal\" ends its split."
-                             : view.of_machines
-                                 ? " quorum restore --force\" lets it go on with the machines that are alive."
-                                 : " quorum restore\" brings all nodes back.";
+                             : view.of_machines ? " quorum restore --force\" forces quorum with the running machines."
+                                                : " quorum restore\" brings all nodes back.";
   return cause::keep(Error::RpcServerUnavailable,
                      "Cluster " + view.name + " has no quorum: " + std::to_string(up) + " of its " +
                          std::to_string(view.nodes.size()) +

@@ -89,6 +89,6 @@ Status Faults::restore_quorum(bool forces) {
   }, " is restored");
 }
 
-Status Faults::discard() { return change_quorum(model::discard_cluster, " is given up, and the cluster destroyed"); }
+Status Faults::discard() { return change_quorum(model::discard_cluster, " is abandoned, and the cluster destroyed"); }
 
 }  // namespace clus::engine

@@ -37,16 +37,16 @@ std::string_view why_no_fault(const ExportedFunction& function) {
   const auto has = [name](std::string_view part) { return name.find(part) != std::string_view::npos; };
   if (!function.is_implemented) return "is not implemented.";
   if (has("Close") && name != "ClusterRegCloseBatch" && name != "ClusterRegCloseReadBatch")
-    return "only closes a handle, and does not ask the cluster.";
+    return "only closes a handle, and does not contact the cluster.";
   if (name.ends_with("EnumCount") || (name.ends_with("Enum") && !name.ends_with("OpenEnum")))
-    return "only reads a list that the program has already. Give the fault to the function that opens the list.";
+    return "only reads a list that the program already has. Inject the fault into the function that opens the list.";
   if (name.ends_with("Command"))
-    return "only works on a batch that the program holds. Give the fault to the function that sends or fetches the "
+    return "only works on a batch that the program holds. Inject the fault into the function that sends or fetches the "
            "batch.";
   if (name == "GetNotifyEventHandle")
-    return "does not ask the cluster. Give the fault to GetClusterNotify or GetClusterNotifyV2.";
+    return "does not contact the cluster. Inject the fault into GetClusterNotify or GetClusterNotifyV2.";
   if (name.starts_with("Clusapi") || name.ends_with("FromNodelist") || name == "GetNodeCloudTypeDW")
-    return "is not about a cluster.";
+    return "does not operate on a cluster.";
   return {};
 }
 

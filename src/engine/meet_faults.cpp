@@ -7,6 +7,7 @@
 
 #include "base/cause.hpp"
 #include "base/contains.hpp"
+#include "base/error_names.hpp"
 #include "engine/engine.hpp"
 #include "engine/program_names.hpp"
 #include "model/faults/function_faults.hpp"
@@ -34,8 +35,8 @@ Status suffer(const Result<faults::Effect>& effect, const std::string& function)
   if (!effect) return effect.error();
   if (effect->delay_ms) std::this_thread::sleep_for(std::chrono::milliseconds(*effect->delay_ms));
   if (effect->status == Error::None) return {};
-  return cause::tell(effect->status, function + " fails with status " + std::to_string(to_win32(effect->status)) +
-                                         ". " + faults::origin_of(*effect));
+  return cause::tell(effect->status,
+                     function + " failed with " + error_in_words(effect->status) + ". " + faults::origin_of(*effect));
 }
 
 }  // namespace

@@ -45,15 +45,14 @@ Result<std::uint32_t> add_fault(Engine& engine, const std::string& cluster, cons
     return cause::keep(Error::InvalidParameter, why);
   if (const std::string why = setup::objection_to_phase(fault); !why.empty())
     return cause::keep(Error::InvalidParameter, why);
-  return on_target(
-      engine, cluster, !faults::is_of_create(fault),
-      [&](model::Context context, const auto& target) -> Result<std::uint32_t> {
-        if (faults::is_of_create(fault) && model::name_key(cluster) != model::name_key(target.name))
-          return cause::keep(
-              Error::InvalidParameter,
-              "A fault of a create needs the name of the cluster that is to be created. Give it with --cluster.");
-        return model::add_fault(context, target, fault);
-      });
+  return on_target(engine, cluster, !faults::is_of_create(fault),
+                   [&](model::Context context, const auto& target) -> Result<std::uint32_t> {
+                     if (faults::is_of_create(fault) && model::name_key(cluster) != model::name_key(target.name))
+                       return cause::keep(
+                           Error::InvalidParameter,
+                           "Creation faults are stored by cluster name. Specify the name with --cluster.");
+                     return model::add_fault(context, target, fault);
+                   });
 }
 
 Result<std::vector<faults::Fault>> list_faults(Engine& engine, const std::string& cluster) {

@@ -45,8 +45,7 @@ bool use_up(std::vector<Fault>& faults, const Applies& applies) {
 
 std::string origin_of(const Effect& effect) {
   if (effect.fault == 0) return "The scenario of a configuration file injected this.";
-  return "Fault " + std::to_string(effect.fault) +
-         " injected this. \"clusctl fault list\" shows the faults that are left.";
+  return "Fault " + std::to_string(effect.fault) + " injected this. \"clusctl fault list\" shows the remaining faults.";
 }
 
 }  // namespace clus::faults

@@ -8,7 +8,7 @@
 
 namespace clus::faults {
 
-inline nlohmann::ordered_json json_of_fault(const Fault& fault, const NumberNames& names = {}) {
+inline nlohmann::ordered_json json_of_fault(const Fault& fault, PhaseNamer name_of_phase = nullptr) {
   using Json = nlohmann::ordered_json;
   const auto null_unless = [](bool is_set, Json value) { return is_set ? std::move(value) : Json(); };
   Json json = {{"number", fault.number},
@@ -21,7 +21,7 @@ inline nlohmann::ordered_json json_of_fault(const Fault& fault, const NumberName
                {"delayMs", null_unless(fault.delay_ms.has_value(), fault.delay_ms.value_or(0))},
                {"times", null_unless(fault.times != kAlways, fault.times)},
                {"nodes", fault.nodes},
-               {"description", describe(fault, names)}};
+               {"description", describe(fault, name_of_phase)}};
   const Conditions conditions = conditions_of(fault);
   if (!conditions.program.empty()) json["program"] = conditions.program;
   if (!conditions.object.empty()) json["object"] = conditions.object;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/error_names.hpp"
 #include "base/text.hpp"
 #include "faults/conditions.hpp"
 
@@ -52,7 +53,7 @@ std::string objection_to_link(const Fault& fault) {
   if (fault.status != Error::None) return is_down + "It has no error code.";
   if (fault.hangs) return is_down + "It cannot hang.";
   if (fault.delay_ms) return is_down + "It has no delay.";
-  if (fault.times != kAlways) return is_down + "That is not counted.";
+  if (fault.times != kAlways) return is_down + "It has no count.";
   return fault.kind == Kind::Interface && !fault.nodes.empty()
              ? "An interface belongs to one node, so its fault names none."
              : "";
@@ -68,14 +69,15 @@ std::string objection_to_effect(const Fault& fault) {
   if (fault.step == Step::Migrate && (fault.hangs || fault.delay_ms))
     return "A live migration can only fail. To slow a move down, delay the stop or the start.";
   if (fault.hangs && !is_of_resources(fault)) return "Only resources can hang. Inject a long delay instead.";
-  if (fault.hangs && fault.status != Error::None) return "What hangs never answers, so it has no error code.";
-  if (fault.hangs && fault.delay_ms) return "What hangs never answers, so it has no delay.";
+  if (fault.hangs && fault.status != Error::None) return "A hang never returns, so it has no error code.";
+  if (fault.hangs && fault.delay_ms) return "A hang never returns, so it has no delay.";
   const Millis delay_ms = fault.delay_ms.value_or(0);
   if (delay_ms < 0 || delay_ms > kLongestDelay_ms)
     return "A delay is from 0 to " + std::to_string(kLongestDelay_ms) + " ms, which is an hour.";
   if (fault.status == Error::IoPending && fault.kind != Kind::Function)
-    return "997 is not a failure: it means that the work is pending. Inject a delay instead.";
-  if (fault.status == Error::Unavailable) return "The library keeps this code for itself. Callers see it as 1722.";
+    return "ERROR_IO_PENDING is not a failure: it means that the operation is pending. Inject a delay instead.";
+  if (fault.status == Error::Unavailable)
+    return "This code is reserved for the library. Callers see it as RPC_S_SERVER_UNAVAILABLE.";
   const bool replaces_a_time = fault.delay_ms && (fault.step == Step::Start || fault.step == Step::Stop);
   if (!fault.has_outcome() && delay_ms == 0 && !replaces_a_time)
     return "The fault would do nothing. It needs an error code other than 0, or a delay.";
@@ -85,7 +87,7 @@ std::string objection_to_effect(const Fault& fault) {
 std::string objection_to_nodes(const Fault& fault) {
   const std::vector<std::string>& nodes = fault.nodes;
   if (nodes.size() > kMostNodesOfAFault)
-    return "A fault names at most " + std::to_string(kMostNodesOfAFault) + " nodes. Without any, it holds on all.";
+    return "A fault names at most " + std::to_string(kMostNodesOfAFault) + " nodes. Without nodes, it applies to all.";
   for (auto node = nodes.begin(); node != nodes.end(); ++node) {
     if (node->empty() || has_unseen(*node)) return '"' + printable(*node) + "\" cannot be the name of a node.";
     const auto is_it = [&](const std::string& each) { return same_folded(first_label(each), first_label(*node)); };
@@ -107,7 +109,7 @@ std::string objection_to_conditions(const Fault& fault) {
 
 // ---- descriptions ---------------------------------------------------------------------------------------------------
 
-std::string subject_in_words(const Fault& fault, const NumberNames& names) {
+std::string subject_in_words(const Fault& fault, PhaseNamer name_of_phase) {
   std::string quoted = '"' + fault.name + '"';
   switch (fault.kind) {
     case Kind::Resource:
@@ -119,7 +121,7 @@ std::string subject_in_words(const Fault& fault, const NumberNames& names) {
     case Kind::Network:
       return "network " + quoted;
     case Kind::Phase: {
-      const char* const name = names.of_phase ? names.of_phase(fault.phase) : nullptr;
+      const char* const name = name_of_phase ? name_of_phase(fault.phase) : nullptr;
       return "phase " + (name ? std::string(name) : std::to_string(fault.phase)) + " of " + fault.name;
     }
     case Kind::Function:
@@ -128,15 +130,13 @@ std::string subject_in_words(const Fault& fault, const NumberNames& names) {
   return quoted;
 }
 
-std::string effect_in_words(const Fault& fault, const NumberNames& names) {
+std::string effect_in_words(const Fault& fault) {
   if (takes_down(fault.kind)) return "is down";
   if (fault.step == Step::Lock) return "is locked";
   if (fault.hangs) return "hangs";
   const std::string time = std::to_string(fault.delay_ms.value_or(0)) + " ms";
   if (fault.status == Error::None) return (is_of_resources(fault) ? "takes " : "is delayed by ") + time;
-  const std::string number = std::to_string(to_win32(fault.status));
-  const char* const name = names.of_error ? names.of_error(to_win32(fault.status)) : nullptr;
-  return "fails with " + (name ? name + (" (" + number + ")") : number) + (fault.delay_ms ? " after " + time : "");
+  return "fails with " + error_in_words(fault.status) + (fault.delay_ms ? " after " + time : "");
 }
 
 std::string conditions_in_words(const Conditions& conditions) {
@@ -203,9 +203,10 @@ std::string objection_to(const Fault& fault) {
   return why;
 }
 
-std::string describe(const Fault& fault, const NumberNames& names) {
-  if (!noun_of(fault.kind)) return subject_in_words(fault, names) + " has a fault that only a later version knows";
-  std::string text = subject_in_words(fault, names) + ' ' + effect_in_words(fault, names) + step_in_words(fault.step);
+std::string describe(const Fault& fault, PhaseNamer name_of_phase) {
+  if (!noun_of(fault.kind))
+    return subject_in_words(fault, name_of_phase) + " has a fault that requires a later version";
+  std::string text = subject_in_words(fault, name_of_phase) + ' ' + effect_in_words(fault) + step_in_words(fault.step);
   text += conditions_in_words(conditions_of(fault));
   for (std::size_t i = 0; i < fault.nodes.size(); ++i)
     text += (i == 0 ? ", on " : i + 1 == fault.nodes.size() ? " and " : ", ") + fault.nodes[i];

@@ -37,13 +37,10 @@ Step step_called(std::string_view word);
 // Fills in what a person has left out: a resource meets its fault at the start, and a fault without an effect fails.
 void fill_defaults(Fault& fault);
 
-// The names of numbers, for a caller that knows them. Each function may be null, and returns null for an unknown number.
-struct NumberNames {
-  const char* (*of_error)(std::uint32_t) = nullptr;
-  const char* (*of_phase)(std::uint32_t) = nullptr;
-};
+// Returns the name of a setup phase, or null for an unknown one.
+using PhaseNamer = const char* (*)(std::uint32_t);
 
-// Returns what the fault does, as one clause: resource "App" fails with 31 at its start, on N1, 2 more times.
-std::string describe(const Fault& fault, const NumberNames& names = {});
+// Returns what the fault does, as one clause: resource "App" hangs at its start, on N1, 2 more times.
+std::string describe(const Fault& fault, PhaseNamer name_of_phase = nullptr);
 
 }  // namespace clus::faults

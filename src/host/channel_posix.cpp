@@ -20,7 +20,7 @@ Result<Channel::Pair> Channel::make_pair() {
   int ends[2];
   if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0)
     return cause::keep(Error::NoSystemResources,
-                       std::string("There is no socket for a host of resource DLLs: ") + std::strerror(errno) + ".");
+                       std::string("Cannot create a socket for the resource host: ") + std::strerror(errno) + ".");
   return Pair(std::make_unique<Channel>(ends[0]), std::make_unique<Channel>(ends[1]));
 }
 

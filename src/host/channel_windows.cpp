@@ -4,6 +4,7 @@
 #include <string>
 
 #include "base/cause.hpp"
+#include "base/error_names.hpp"
 #include "host/channel.hpp"
 
 namespace clus::host {
@@ -30,8 +31,8 @@ Result<Channel::Pair> Channel::make_pair() {
   const std::wstring name = L"\\\\.\\pipe\\clushost-" + std::to_wstring(GetCurrentProcessId()) + L"-" +
                             std::to_wstring(GetTickCount64()) + L"-" + std::to_wstring(++made);
   const auto refuse = [] {
-    return cause::keep(Error::NoSystemResources,
-                       "There is no pipe for a host of resource DLLs: error " + std::to_string(GetLastError()) + ".");
+    return cause::keep(Error::NoSystemResources, "Cannot create a pipe for the resource host: " +
+                                                     error_in_words(from_win32(GetLastError())) + ".");
   };
   const HANDLE ours =
       CreateNamedPipeW(name.c_str(), PIPE_ACCESS_DUPLEX | FILE_FLAG_OVERLAPPED | FILE_FLAG_FIRST_PIPE_INSTANCE,

@@ -113,7 +113,7 @@ Result<std::string> find_program(const std::string& file) {
     if (head_of(each)) return each;
   return cause::keep(Error::FileNotFound, "The resource host for " + printable(file) +
                                               " is missing: " + printable(program) +
-                                              ". Install the whole package, or let CLUSAPI_HOST name " + kProgramFile +
+                                              ". Install the whole package, or set CLUSAPI_HOST to " + kProgramFile +
                                               (folder->empty() ? "." : " of the DLL's bitness."));
 }
 

@@ -115,14 +115,14 @@ std::string Host::Parts::listen() {
     if (bytes->empty()) {
       has_ended = ending().has_value();  // one more round takes its last words
       if (!has_ended && asked - heard > silence_ms)
-        return " has said nothing for " + in_ms(silence_ms) + calls_in_words() + ", and was killed.";
+        return " did not respond for " + in_ms(silence_ms) + calls_in_words() + ", and was killed.";
       continue;
     }
     frames.add(*bytes);
     while (const auto notice = frames.take<Notice>()) take(*notice);
     if (frames.is_broken())
       return " sent an invalid message" + calls_in_words() +
-             ", and was killed. Its DLL writes to a handle that is not its own, or clushost is of another version.";
+             ", and was killed. Its DLL writes to a handle that is not its own, or clushost has a different version.";
     if (!given_up.empty()) return " has ended. " + given_up;
     heard = clock.now();
   }

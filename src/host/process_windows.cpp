@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "base/cause.hpp"
+#include "base/error_names.hpp"
 #include "base/text.hpp"
 #include "base/windows_path.hpp"
 #include "host/process.hpp"
@@ -107,8 +108,8 @@ Result<std::unique_ptr<Process>> start_process(const std::string& program, std::
                       CREATE_NEW_PROCESS_GROUP | EXTENDED_STARTUPINFO_PRESENT, nullptr, nullptr, &how.StartupInfo,
                       &started)) {
     const DWORD error = GetLastError();
-    return cause::keep(from_win32(error), "The resource host " + printable(program) + " cannot be started: error " +
-                                              std::to_string(error) + ".");
+    return cause::keep(from_win32(error), "The resource host " + printable(program) +
+                                              " cannot be started: " + error_in_words(from_win32(error)) + ".");
   }
   CloseHandle(started.hThread);
   return std::unique_ptr<Process>(std::make_unique<ChildProcess>(started));

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "base/error_names.hpp"
 #include "base/log.hpp"
 #include "model/cluster/machine_nodes.hpp"
 #include "model/cluster/outage.hpp"
@@ -28,7 +29,7 @@ void tell(const model::ClusterView& view, const model::NodeChange& change) {
     case Why::ShiftEnded:
       return log::warning(node + " is down: its runner's lease ended.");
     case Why::RunnerLeft:
-      return log::warning(node + " runs no real resources any more: its machine has no runner.");
+      return log::warning(node + " no longer runs real resources: its machine has no runner.");
     case Why::Noted:
       return;
   }
@@ -93,8 +94,7 @@ Status Keeper::keep_all() {
     if (error == Error::None) continue;
     if (concerns_the_site(error)) return error;
     failing_[id] = error;
-    if (told[id] != error)
-      log::error("The cluster " + id + " cannot be kept: error " + std::to_string(to_win32(error)) + ".");
+    if (told[id] != error) log::error("The cluster " + id + " cannot be kept: " + error_in_words(error) + ".");
   }
   return {};
 }

@@ -75,7 +75,8 @@ Status write_copied_rows(store::Store& target, CopiedRows rows) {
     const auto written = target.txn(std::exchange(txn, {}));
     if (!written) return written.error();
     if (!written->succeeded)
-      return cause::keep(Error::ObjectAlreadyExists, "The folder has had clusters already. Copy into a new one.");
+      return cause::keep(Error::ObjectAlreadyExists,
+                         "The folder has already been used for clusters. Copy into a new one.");
     bytes = 0;
   }
   return {};

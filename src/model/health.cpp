@@ -140,8 +140,9 @@ class RoleExaminer {
       obstacles += obstacle;
     }
     add_warning(health_, "standby", group.name,
-                obstacles.empty() ? why_not_on(group, world, 0)
-                                  : "Group " + in_quotes(group.name) + " has no other node to go to." + obstacles);
+                obstacles.empty()
+                    ? why_not_on(group, world, 0)
+                    : "Group " + in_quotes(group.name) + " has no other node to fail over to." + obstacles);
   }
 
   Transaction& tx_;

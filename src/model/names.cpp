@@ -24,7 +24,7 @@ std::string check_label(std::string_view label) {
   if (label.empty()) return "a label is empty";
   if (characters > kMaxLabel) return "a label has more than 63 characters";
   if (!std::all_of(label.begin(), label.end(), may_stand_in_label)) return "a character is not allowed in a name";
-  if (has_unseen(label)) return "a character is not seen: a control, format, bidi or zero-width one";
+  if (has_unseen(label)) return "a character is invisible (control, format, bidi or zero-width)";
   if (label.front() == '-' || label.back() == '-') return "a label begins or ends with a hyphen";
   return {};
 }

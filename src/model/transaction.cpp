@@ -33,7 +33,7 @@ bool is_transient(Error error) { return error == Error::Busy || error == Error::
 
 Error left_in_doubt(Error why) {
   if (why != Error::Unavailable) return why;
-  return cause::keep(why, std::string(cause::kept_for(why)) + " The change was on its way, and may have been made.");
+  return cause::keep(why, std::string(cause::kept_for(why)) + " The change was sent, and may have been made.");
 }
 
 // Thrown by a read that finds the scopes moved: what the body goes by does not hold any more, and it is run again.
@@ -355,8 +355,8 @@ Result<Transaction::Outcome> Transaction::submit(std::vector<store::Op> ops, boo
     // Lost, or refused after an answer that was lost: the refusal may be the work of our own first try.
     auto outcome = outcome_of(signature);
     if (outcome && !answer)
-      log::info(*outcome == Outcome::Done ? "The answer to a change was lost; the change was made."
-                                          : "The answer to a change was lost; the change is sent again.");
+      log::info(*outcome == Outcome::Done ? "The response to a change was lost; the change was made."
+                                          : "The response to a change was lost; the change is sent again.");
     if (outcome && *outcome == Outcome::Done) return outcome;
     if (outcome && answer) return Outcome::Moved;
     if (outcome.error() == Error::Unavailable) return left_in_doubt(outcome.error());

@@ -182,7 +182,8 @@ class HttpConnection::Stream {
         return cause::keep(Error::PathTooLong, "The path " + name_ + " is too long for a Unix socket.");
       }
 #else
-      return cause::keep(Error::NotSupported, "There are no Unix sockets here: use the host and port of the server.");
+      return cause::keep(Error::NotSupported,
+                         "This system does not support Unix sockets: use the host and port of the server.");
 #endif
     }
     resolved_ = resolve(address_.host, deadline, error_);
@@ -236,9 +237,8 @@ class HttpConnection::Stream {
   Status nobody_there() {
     if (error_ == boost::system::errc::permission_denied)
       return cause::keep(Error::AccessDenied, "This user may not connect to " + name_ +
-                                                  ". The permissions of the socket "
-                                                  "and of its folder say who may.");
-    return cause::keep(Error::HostNodeNotAvailable, "There is no connection to " + name_ + ": " + error_.message() +
+                                                  ". Check the permissions of the socket and its folder.");
+    return cause::keep(Error::HostNodeNotAvailable, "Cannot connect to " + name_ + ": " + error_.message() +
                                                         ". Start the server there, or correct the address.");
   }
 
@@ -358,7 +358,7 @@ Result<Answer> ask_over(HttpConnection& connection, std::string_view target, con
   Result<Answer> answer = sent ? connection.answer(deadline) : sent.error();
   while (answer && answer->status == kProcessing) answer = connection.answer(deadline);
   if (answer.error() == Error::WaitTimeout)
-    return cause::keep(Error::WaitTimeout, text_of(connection.address()) + " does not answer in time.");
+    return cause::keep(Error::WaitTimeout, text_of(connection.address()) + " did not respond in time.");
   return answer;
 }
 

@@ -5,6 +5,7 @@
 #include <type_traits>
 
 #include "base/cause.hpp"
+#include "base/error_names.hpp"
 #include "base/result.hpp"
 
 namespace clus::node {
@@ -14,11 +15,11 @@ struct Refusal : std::runtime_error {
 };
 
 inline constexpr char kInNoSite[] =
-    "This machine is in no site. \"clusnode init\" creates one, and \"clusnode join MACHINE\" joins one.";
+    "This machine is not in a site. \"clusnode init\" creates one, and \"clusnode join MACHINE\" joins one.";
 
 inline std::string in_words(Error error) {
   const std::string_view text = cause::kept_for(error);
-  return text.empty() ? "Error " + std::to_string(to_win32(error)) + "." : std::string(text);
+  return text.empty() ? "The call failed with " + error_in_words(error) + "." : std::string(text);
 }
 
 // Returns the value, or refuses with the cause of the error.

@@ -269,8 +269,8 @@ Result<void*> Port::event_handle() {
   if (!started) {
     waitable_.close();
     return cause::keep(started.error(),
-                       "The system gives this program no further thread, and each port with an event handle needs one. "
-                       "Close some ports, or wait in GetClusterNotify instead.");
+                       "Cannot create another thread, which each port with an event handle needs. Close some ports, or wait "
+                       "in GetClusterNotify instead.");
   }
   changed();
   return waitable_.handle();

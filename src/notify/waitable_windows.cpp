@@ -7,7 +7,7 @@ namespace clus::notify {
 
 Status Waitable::open() {
   const HANDLE event = CreateEventW(nullptr, TRUE, FALSE, nullptr);
-  if (event == nullptr) return cause::keep(Error::NotEnoughMemory, "Windows gives this program no further handle. Close some.");
+  if (event == nullptr) return cause::keep(Error::NotEnoughMemory, "Cannot create another handle. Close some.");
   system_ = reinterpret_cast<std::intptr_t>(event);
   is_open_ = true;
   return {};

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "base/cause.hpp"
+#include "base/error_names.hpp"
 #include "base/log.hpp"
 #include "model/cluster/members.hpp"
 #include "model/cluster/upgrade.hpp"
@@ -71,7 +72,7 @@ std::string AddCall::why(Error status) const {
   if (status == Error::NodeUnreachable && !why_unreachable_.empty()) return why_unreachable_;
   if (std::string told = status == Error::IncompatibleVersions ? why_other_release() : std::string(); !told.empty()) return told;
   if (status != Error::Timeout || is_asked_for(status)) return describe_stopped(status);
-  return "Node " + node_ + " has not joined in time. timeouts.create_ms allows " +
+  return "Node " + node_ + " did not join in time. timeouts.create_ms allows " +
          std::to_string(environment_.config.timeouts.create_ms) + " ms." + hint_at_delays();
 }
 
@@ -107,7 +108,7 @@ Result<std::uint32_t> add_node(const Environment& environment, WaitingLink& link
     (void)call.undo();
     throw;
   }
-  log::error("node " + *name + " was not added: status " + std::to_string(to_win32(call.status())));
+  log::error("node " + *name + " was not added: " + error_in_words(call.status()));
   note_nodes_asked_for(environment.config.scenario, environment.store, {*name});
   call.explain();
   return call.status();

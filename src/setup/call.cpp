@@ -4,6 +4,7 @@
 
 #include "base/cause.hpp"
 #include "base/contains.hpp"
+#include "base/error_names.hpp"
 #include "base/log.hpp"
 #include "membership/walk.hpp"
 #include "model/cluster/real_machines.hpp"
@@ -131,8 +132,8 @@ void Call::note_stop(const membership::Report& line, const std::string& object) 
     stopped_.insert_or_assign(line.status, *asked);
   else if (line.node != membership::kNoNode && !asked && !(line.status == Error::Timeout && is_asked_for(line.status)))
     stopped_.insert_or_assign(line.status, Stopped{object, line.phase, line.status});
-  log::warning("setup phase " + std::to_string(static_cast<std::uint32_t>(line.phase)) + " of " + object + ": status " +
-               std::to_string(to_win32(line.status)) + (asked ? ", by fault " + std::to_string(asked->asked.fault) : ""));
+  log::warning("setup phase " + std::to_string(static_cast<std::uint32_t>(line.phase)) + " of " + object + ": " +
+               error_in_words(line.status) + (asked ? ", by fault " + std::to_string(asked->asked.fault) : ""));
 }
 
 // A callback that throws undoes the call. What is left of the present effects is still performed, so that every phase
@@ -143,7 +144,7 @@ void Call::tell(const ProgressLine& line) {
   } catch (...) {
     if (caller_failed_) return;
     caller_failed_ = true;
-    const Error error = cause::tell(Error::InternalError, "The progress callback threw an exception: the call is undone.");
+    const Error error = cause::tell(Error::InternalError, "The progress callback threw an exception: the call is rolled back.");
     queue_.push_front(membership::CallerFailed{error});
   }
 }
@@ -191,7 +192,7 @@ bool Call::is_asked_for(Error status) const {
 }
 
 std::string Call::hint_at_delays() const {
-  return held_until_ms_.empty() ? "" : " A fault has made a phase slow. \"clusctl fault list\" shows the faults that are left.";
+  return held_until_ms_.empty() ? "" : " A fault delayed a phase. \"clusctl fault list\" shows the remaining faults.";
 }
 
 Millis Call::held_back_ms(membership::NodeIndex node) const {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/cause.hpp"
+#include "base/error_names.hpp"
 #include "base/log.hpp"
 #include "base/text.hpp"
 #include "model/cluster/members.hpp"
@@ -137,10 +138,10 @@ bool CreateCall::have_starts_ended() {
   if (starts) starts_ = std::move(starts->resources);
   const Error unknown = starts ? Error::ResourceNotFound : starts.error();
   const std::size_t addresses = plan_.addresses.size();
-  starts_.resize(addresses + 1, {unknown, "What has come of its start is not known. " + std::string(cause::kept_for(unknown))});
+  starts_.resize(addresses + 1, {unknown, "The outcome of its start is unknown. " + std::string(cause::kept_for(unknown))});
   for (model::Prospect& each : starts_) {
     if (each.outcome != Error::IoPending) continue;
-    each = {Error::Timeout, each.why + (each.why.empty() ? "" : " ") + "The start goes on. timeouts.create_ms allows the call " +
+    each = {Error::Timeout, each.why + (each.why.empty() ? "" : " ") + "The start continues. timeouts.create_ms allows the call " +
                                 std::to_string(environment_.config.timeouts.create_ms) + " ms."};
   }
   const auto has_failed = [](const model::Prospect& each) { return each.outcome != Error::None; };
@@ -225,7 +226,7 @@ std::string CreateCall::why(Error status) const {
   if (status == Error::ClusterNameExists && !is_by_fault)
     return "A cluster named " + plan_.name + " already exists, or is being created. Choose another name, or destroy that cluster.";
   if (status == Error::Timeout && !is_by_fault)
-    return "No majority of the " + std::to_string(plan_.nodes.size()) + " nodes has joined in time. timeouts.create_ms allows " +
+    return "No majority of the " + std::to_string(plan_.nodes.size()) + " nodes joined in time. timeouts.create_ms allows " +
            std::to_string(environment_.config.timeouts.create_ms) + " ms." + hint_at_delays();
   const std::string node = describe_stopped(status);
   return !node.empty() && plan_.nodes.size() > 1 ? node + " The other nodes are not a majority." : node;
@@ -251,7 +252,7 @@ Status carry_out(CreateCall& call, WaitingLink& link, model::Attempt& attempt) {
   attempt.cluster_id = call.plan().cluster_id;
   run(call, link);
   if (call.status() == Error::None) return {};
-  log::error("cluster " + call.plan().name + " was not created: status " + std::to_string(to_win32(call.status())));
+  log::error("cluster " + call.plan().name + " was not created: " + error_in_words(call.status()));
   call.explain();
   return call.status();
 }
@@ -305,7 +306,7 @@ Result<std::string> create_cluster(const Environment& environment, WaitingLink& 
   plan->is_real = *is_real;
   if (const Status recovered = recover(environment); !recovered) return recovered.error();
   if (const Status freed = free_if_cleaned(environment, plan->nodes); !freed) return freed.error();
-  const std::string created = "cluster " + plan->name + " was created with " + std::to_string(plan->nodes.size()) + " nodes asked for";
+  const std::string created = "cluster " + plan->name + " was created with " + std::to_string(plan->nodes.size()) + " requested nodes";
   const bool is_small = plan->nodes.size() * std::max<std::size_t>(plan->addresses.size(), 1) <= kMostInterfacesAtOnce;
   model::Attempt attempt;
   try {

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "base/cause.hpp"
+#include "base/error_names.hpp"
 #include "base/log.hpp"
 #include "model/cluster/members.hpp"
 #include "model/cluster/view.hpp"
@@ -38,10 +39,10 @@ std::string DestroyCall::object_of(const membership::Report& report) const {
 
 void DestroyCall::explain() const {
   if (is_asked_for(status()))
-    (void)cause::keep(status(), "Cluster " + name_ + (destroyed() ? " is destroyed, but not all went well. " : " is not destroyed. ") +
+    (void)cause::keep(status(), "Cluster " + name_ + (destroyed() ? " is destroyed, but with errors. " : " is not destroyed. ") +
                                     describe_stopped(status()));
   else if (const Stopped* const node = destroyed() ? stopped(status()) : nullptr)
-    (void)cause::keep(status(), "Cluster " + name_ + " is destroyed, but node " + node->node + " did not confirm its clean-up. It is free all the same." +
+    (void)cause::keep(status(), "Cluster " + name_ + " is destroyed, but node " + node->node + " did not confirm its cleanup. It can still join another cluster." +
                                     (status() == Error::Timeout ? hint_at_delays() + hint_at_running(node->node) : ""));
 }
 
@@ -61,9 +62,9 @@ Status destroy_cluster(const Environment& environment, WaitingLink& link, const 
   if (of_cluster->is_real) config.timeouts.grace_ms = config.timeouts.create_ms;     // a real stop takes its time
   DestroyCall call(of_cluster->with(config), link, cluster_id, view->name, std::move(nodes), progress, std::move(*stored));
   run(call, link);
-  const std::string status = ": status " + std::to_string(to_win32(call.status()));
+  const std::string status = ": " + error_in_words(call.status());
   if (!call.destroyed()) log::warning("cluster " + view->name + " was not destroyed" + status);
-  else if (call.status() != Error::None) log::warning("cluster " + view->name + " was destroyed, and not all went well" + status);
+  else if (call.status() != Error::None) log::warning("cluster " + view->name + " was destroyed with errors" + status);
   else log::info("cluster " + view->name + " was destroyed");
   call.explain();
   return call.status();

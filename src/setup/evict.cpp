@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/cause.hpp"
+#include "base/error_names.hpp"
 #include "base/log.hpp"
 #include "model/cluster/members.hpp"
 #include "setup/recover.hpp"
@@ -42,13 +43,13 @@ void EvictCall::explain() const {
   else if (why == Error::Timeout && !hint_at_delays().empty())
     (void)cause::keep(status(), result + hint_at_delays());
   else if (is_out)
-    (void)cause::keep(status(), result + " It did not confirm its clean-up: status " + std::to_string(to_win32(why)) +
+    (void)cause::keep(status(), result + " It did not confirm its cleanup: " + error_in_words(why) +
                                     ". The eviction need not be repeated." + hint_at_running(node_));
 }
 
 void EvictCall::leave_uncleaned() {
   if (const Status ended = model::end_eviction(environment_.model(), attempt_id_); !ended)
-    log::warning("the eviction of " + node_ + " could not be ended: status " + std::to_string(to_win32(ended.error())));
+    log::warning("the eviction of " + node_ + " could not be completed: " + error_in_words(ended.error()));
 }
 
 Evicted evict_node(const Environment& environment, WaitingLink& link, const std::string& cluster_id,
@@ -69,8 +70,8 @@ Evicted evict_node(const Environment& environment, WaitingLink& link, const std:
   call.explain();
   if (evicted.status == Error::None) log::info("node " + node + " was evicted");
   else if (!call.is_left_uncleaned())
-    log::warning("node " + node + " was not evicted: status " + std::to_string(to_win32(evicted.status)));
-  else log::warning("node " + node + " was evicted and not cleaned up: status " + std::to_string(to_win32(evicted.cleanup)));
+    log::warning("node " + node + " was not evicted: " + error_in_words(evicted.status));
+  else log::warning("node " + node + " was evicted and not cleaned up: " + error_in_words(evicted.cleanup));
   return evicted;
 }
 

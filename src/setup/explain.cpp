@@ -1,6 +1,7 @@
 #include "setup/explain.hpp"
 
 #include "base/cause.hpp"
+#include "base/error_names.hpp"
 #include "model/cluster/real_machines.hpp"
 #include "model/cluster/view.hpp"
 #include "model/state/cluster.hpp"
@@ -32,9 +33,9 @@ std::string describe_machine(model::Context context, const Stopped& stopped) {
 
 std::string describe_failed_phase(const Stopped& stopped) {
   const std::string phase = std::to_string(static_cast<std::uint32_t>(stopped.phase));
-  const std::string status = " with status " + std::to_string(to_win32(stopped.status)) + ".";
-  if (stopped.node.empty()) return "Setup phase " + phase + " has failed" + status;
-  return "Node " + stopped.node + " has failed in setup phase " + phase + status;
+  const std::string status = " with " + error_in_words(stopped.status) + ".";
+  if (stopped.node.empty()) return "Setup phase " + phase + " failed" + status;
+  return "Node " + stopped.node + " failed in setup phase " + phase + status;
 }
 
 }  // namespace
@@ -43,7 +44,7 @@ std::string describe(model::Context context, const Stopped& stopped, bool is_mac
   if (stopped.is_asked_for()) return describe_failed_phase(stopped) + " " + faults::origin_of(stopped.asked);
   if (std::string told = is_machine ? describe_machine(context, stopped) : std::string(); !told.empty()) return told;
   const std::string node = "Node " + stopped.node;
-  if (stopped.status == Error::NodeUnreachable) return "Nobody answers at node " + stopped.node + ".";
+  if (stopped.status == Error::NodeUnreachable) return "No response from node " + stopped.node + ".";
   if (stopped.status == Error::NodeAlreadyMember) {
     const std::string cluster = cluster_of(context, stopped.node);
     return node + " belongs to " + (cluster.empty() ? "another cluster" : "cluster " + cluster) +

@@ -80,7 +80,7 @@ std::string objection_to_phase(const faults::Fault& fault) {
   if (!fault.nodes.empty() && !found->is_of_node) {
     const std::string named = number_and_name(*found);
     std::erase_if(phases, [](const CallPhase& each) { return !each.is_of_node; });
-    return "Phase " + named + " is one of the whole cluster, so its fault takes no node. The phases of a node are " +
+    return "Phase " + named + " applies to the whole cluster, so its fault takes no node. The phases of a node are " +
            list_of_phases(phases) + ".";
   }
   return {};

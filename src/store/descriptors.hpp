@@ -10,7 +10,7 @@ inline const char* lack_of_descriptors(int code) noexcept {
     return "This program has too many open files. Close some, or raise its limit: \"ulimit -n\" in a shell, "
            "LimitNOFILE in "
            "a systemd unit.";
-  if (code == ENFILE) return "The system has too many open files. End some programs, or raise the limit fs.file-max.";
+  if (code == ENFILE) return "The system has too many open files. Stop some programs, or raise the limit fs.file-max.";
   return nullptr;
 }
 

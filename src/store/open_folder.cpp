@@ -14,9 +14,10 @@ Result<Opened> open_sqlite(const std::string& folder_utf8) {
   return contain([&]() -> Result<Opened> {
     const StateFolder folder(folder_utf8);
     Opened opened;
-    opened.store = make_read_only(read_snapshot(folder), "The clusters in the state folder " + folder.path() +
-                                                             " can only be read, as nothing can be written there. Set "
-                                                             "CLUSAPI_STATE_DIR to a folder of your own.");
+    opened.store = make_read_only(
+        read_snapshot(folder),
+        "The clusters in the state folder " + folder.path() +
+            " are read-only, because the folder is not writable. Set CLUSAPI_STATE_DIR to a folder of your own.");
     opened.owners = make_memory_owners();
     return opened;
   });

@@ -12,8 +12,8 @@ inline constexpr std::string_view kNoEnd{"\0", 1};
 
 // The cause of Unavailable where the daemon itself is well.
 inline constexpr char kNoMajority[] =
-    "The clusnode daemon reaches no majority of the site's voters. \"clusnode status\" shows which are missing. "
-    "If they are permanently lost, run \"clusnode recover\" on one that is left.";
+    "The clusnode daemon reaches no majority of the site's voters. \"clusnode status\" shows which are missing. If "
+    "they are permanently lost, run \"clusnode recover\" on a surviving voter.";
 
 // The keys that a (key, end) pair names. Views only: the pair outlives it.
 struct Span {

@@ -82,7 +82,7 @@ void Seat::tend_closed() {
   if (order_ && order_->task != Task::Start) std::exchange(order_, {})->done({});
   if (!is_due_to_open_ && !order_ && controls_.empty()) return;
   if (place_.node == 0)
-    refuse_all({Error::HostNodeNotAvailable, "The resource has left its node, or that is down. Try again."});
+    refuse_all({Error::HostNodeNotAvailable, "The resource has moved, or its node is down. Try again."});
   else if (!place_.is_starting)
     open();
 }

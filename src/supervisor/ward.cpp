@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/error_names.hpp"
 #include "model/hosting/reports.hpp"
 #include "model/names.hpp"
 #include "model/state/resources/dll_rows.hpp"
@@ -138,8 +139,7 @@ void Ward::carry_out(const std::string& id, Entry& entry) {
     if (seat.runs() || seat.has_order()) seat.order(failover::Task::Terminate, [](const host::Answer&) {}, {});
   } else if (charge.is_online && !seat.runs() && std::exchange(entry.mourned, number) != number) {
     desk_.write([context = desk_.context, cluster = cluster_id_, id, number] {
-      return model::report(context, cluster, id,
-                           {number, host::kHostEnded, "Its resource host does not run it any more."});
+      return model::report(context, cluster, id, {number, host::kHostEnded, "Its resource host no longer runs it."});
     });
   }
 }
@@ -148,8 +148,8 @@ Seat::Told Ward::reporter(const std::string& id, std::uint32_t order) {
   return [this, id, order](const host::Answer& answer) {
     const model::Charge& charge = seats_.at(id).seat->charge();
     if (answer.status != Error::None && charge.order.number == order && charge.may_run && desk_.settings.tell)
-      desk_.settings.tell(place_of(charge).node_name + ": Resource \"" + charge.name + "\" has failed with error " +
-                          std::to_string(to_win32(answer.status)) + ". " + answer.why);
+      desk_.settings.tell(place_of(charge).node_name + ": Resource \"" + charge.name + "\" failed with " +
+                          error_in_words(answer.status) + ". " + answer.why);
     const failover::Report report{order, answer.status, answer.why};
     desk_.write([context = desk_.context, cluster = cluster_id_, id, report] {
       return model::report(context, cluster, id, report);

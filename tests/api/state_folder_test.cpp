@@ -87,7 +87,7 @@ TEST_F(Broken, state_folder_that_is_refused_is_told_by_a_log_elsewhere) {
   configure("{\"log\": {\"file\": \"" + utf8(other / "x.log") + "\"}}");
   ASSERT_EQ(chmod(folder_.path().c_str(), 0770), 0);
   expect_everything_fails(ERROR_ACCESS_DENIED);
-  EXPECT_NE(bytes_of(other / "x.log").find("may write to the state folder"), std::string::npos);
+  EXPECT_NE(bytes_of(other / "x.log").find("can write to the state folder"), std::string::npos);
   EXPECT_FALSE(std::filesystem::exists(folder_ / "cluster.log"));
 }
 

@@ -1,5 +1,5 @@
 set(sources ../child.cpp cause_test.cpp crc32_test.cpp following_clock_test.cpp guid_test.cpp ip_address_test.cpp log_test.cpp
-  sleep_test.cpp sync_test.cpp text_test.cpp)
+  error_names_test.cpp sleep_test.cpp sync_test.cpp text_test.cpp)
 if(WIN32)
   list(APPEND sources windows_path_test.cpp)
 endif()

@@ -62,7 +62,7 @@ TEST_F(AsTyped, folder_that_a_released_version_has_called_tilde_keeps_its_cluste
 TEST_F(AsTyped, tilde_without_a_home_is_refused) {
   environment_.home.reset();
   loaded(R"({"state_dir": "~/clusters"})");
-  EXPECT_EQ(problem_, "~/clusters: begins with ~, and this user has no home folder; write the whole path");
+  EXPECT_EQ(problem_, "~/clusters: begins with ~, and this user has no home folder; specify the full path");
 }
 
 TEST_F(AsTyped, every_line_end_ends_a_comment_and_counts_as_one_line) {

@@ -107,9 +107,9 @@ const Refusal kBrokenText[] = {
     {"not_utf8", "{\n\n\"state_dir\": \"\xE4\"}", "c.json:3: has a character that is not UTF-8; save the file as UTF-8"},
     {"utf16_with_half_a_character", "\xFF\xFE{", "c.json:1: has a character that is not UTF-8; save the file as UTF-8"},
     {"key_twice", "{\"log\": {\n\"level\": \"info\",\n\"level\": \"info\"}}",
-     "c.json:3: log.level: is there twice; the first is on line 2"},
+     "c.json:3: log.level: is a duplicate; the first is on line 2"},
     {"key_twice_at_the_top", "{\"strict\": true,\n\"log\": {},\n\"strict\": true}",
-     "c.json:3: strict: is there twice; the first is on line 1"},
+     "c.json:3: strict: is a duplicate; the first is on line 1"},
     {"too_deep", "{\"log\":\n" + std::string(16, '['),
      "c.json:2: log[0][0][0][0][0][0][0][0][0][0][0][0][0][0][0]: is nested too deeply; at most 16 levels"},
     {"far_too_deep", std::string(500'000, '['),
@@ -191,7 +191,7 @@ const Refusal kWrongValues[] = {
      "c.json:1: log.level: is \"warn\"; did you mean warning? Expected one of \"debug\", \"info\", \"warning\", \"error\", \"off\""},
     {"phase_with_a_typo", node("{\"phase\": \"StartingClusSrv\", \"status\": 5}"),
      "c.json:2: scenario.nodes.N2.phase: is \"StartingClusSrv\"; did you mean StartingClusSvc? E" + kPhases.substr(3)},
-    {"disk_that_is_none", "{\"disks\": [\n{}]}", "c.json:2: disks[0]: does not say which disk it is; expected signature or guid"},
+    {"disk_that_is_none", "{\"disks\": [\n{}]}", "c.json:2: disks[0]: has no disk ID; expected signature or guid"},
     {"disk_of_both_kinds", "{\"disks\": {\"signature\": 1, \"guid\": \"0f8fad5b-d9cb-469f-a165-70867728950e\"}}",
      "c.json:1: disks: has two ids; expected one of signature, guid"},
     {"disk_without_a_number", "{\"disks\": [{\"signature\": 0}]}",
@@ -200,7 +200,7 @@ const Refusal kWrongValues[] = {
      "c.json:1: disks[0].guid: is \"{0f8fad5b}\"; expected a GUID of 36 characters"},
     {"disk_too_small", "{\"disks\": [{\"signature\": 1, \"size\": 512}]}",
      "c.json:1: disks[0].size: is 512; expected a whole number from 2097152 to 1152921504606846976"},
-    {"disk_twice", "{\"disks\": [{\"signature\": 1}, {\"signature\": 1}]}", "c.json:1: disks[1]: is the same disk as one before it"},
+    {"disk_twice", "{\"disks\": [{\"signature\": 1}, {\"signature\": 1}]}", "c.json:1: disks[1]: duplicates an earlier disk"},
     {"log_too_small", "{\"log\": {\"max_bytes\": 4095}}",
      "c.json:1: log.max_bytes: is 4095; expected a whole number from 4096 to 1073741824"},
     {"log_too_large", "{\"log\": {\"max_bytes\": 1073741825}}",
@@ -242,7 +242,7 @@ const Refusal kWrongValues[] = {
      "c.json:2: scenario.nodes.N2.phase: is \"105\"" + kPhases},
     {"phase_as_flag", node("{\"phase\": true, \"status\": 5}"), "c.json:2: scenario.nodes.N2.phase: is true" + kPhases},
     {"nothing_happens", node("{\"phase\": 105}"),
-     "c.json:2: scenario.nodes.N2: does not say what happens; expected delay_ms, unreachable, status or "
+     "c.json:2: scenario.nodes.N2: has no outcome; expected delay_ms, unreachable, status or "
      "already_member"},
     {"unreachable_with_a_status", node("[\n{\"unreachable\": true, \"status\": 5}]"),
      "c.json:3: scenario.nodes.N2[0]: has several outcomes; expected one of unreachable, status, already_member"},
@@ -251,7 +251,7 @@ const Refusal kWrongValues[] = {
     {"already_member_while_starting", node("{\"already_member\": true, \"phase\": 105}"),
      "c.json:2: scenario.nodes.N2: has already_member in phase 105; expected phase 100, or none"},
     {"resource_without_status", "{\"scenario\": {\"resources\": {\n\"R\": {}}}}",
-     "c.json:2: scenario.resources.R: does not say what happens; expected status, online_ms or offline_ms"},
+     "c.json:2: scenario.resources.R: has no outcome; expected status, online_ms or offline_ms"},
     {"resource_with_nodes_alone", "{\"scenario\": {\"resources\": {\n\"R\": {\"nodes\": [\"N1\"]}}}}",
      "c.json:2: scenario.resources.R: names nodes and no status; expected status"},
     {"resource_with_one_node_as_text", "{\"scenario\": {\"resources\": {\n\"R\": {\"status\": 5, \"nodes\": \"N1\"}}}}",
@@ -267,7 +267,7 @@ const Refusal kWrongValues[] = {
     {"resource_without_name", "{\"scenario\": {\"resources\": {\n\"\": {\"status\": 5}}}}",
      "c.json:2: scenario.resources.: has an empty name; expected a name or \"*\""},
     {"node_with_line_feed", "{\"scenario\": {\"nodes\": {\n\"N\\r\\n2\": {\"status\": 5}}}}",
-     "c.json:2: scenario.nodes.N\\r\\n2: has characters in its name that are not seen; expected a name or \"*\""},
+     "c.json:2: scenario.nodes.N\\r\\n2: has invisible characters in its name; expected a name or \"*\""},
     {"nodes_that_differ_in_case",
      "{\"scenario\": {\"nodes\": {\n\"n\xC3\xA4\": {\"status\": 5},\n\"N\xC3\x84\": {\"status\": 5}}}}",
      "c.json:3: scenario.nodes.N\xC3\x84: is the same name as \"n\xC3\xA4\" on line 2"},
@@ -551,7 +551,7 @@ TEST_F(WithoutCurrentFolder, absolute_paths_are_as_good_as_ever) {
 }
 
 TEST_F(WithoutCurrentFolder, relative_paths_are_not_found) {
-  const std::string why = "relative: is relative, and there is no current folder that it could count from";
+  const std::string why = "relative: is relative, and the current folder no longer exists";
   for (const Environment& environment : {Environment{"relative", std::nullopt, "/default"},
                                          Environment{std::nullopt, "relative", "/default"}}) {
     const Loaded loaded = load_from(environment);

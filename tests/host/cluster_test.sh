@@ -41,7 +41,7 @@ start_without_a_report_times_out_and_is_repeated() {
 
 broken_rule_is_told() {
   play Online=slow 'group online G --wait'
-  expect_err 'Unruly "R": Online has taken '
+  expect_err 'Unruly "R": Online took '
   expect_err 'Rule slow-call: '
 }
 

@@ -155,7 +155,7 @@ TEST_P(EachEntry, ThatCrashesEndsTheHostAndIsNamed) {
   Hosting hosting(entry + "=crash");
   hosting.prepare_for(entry);
   const Answer answer = hosting.call(entry);
-  if (entry == "Load" && answer.why.ends_with("Its DllMain has crashed.")) return;  // the loader of Windows catches it
+  if (entry == "Load" && answer.why.ends_with("Its DllMain crashed.")) return;  // the loader of Windows catches it
   ASSERT_EQ(answer.status, kHostEnded);
   EXPECT_TRUE(has(answer.why, " on N1 has ended "));
   EXPECT_TRUE(has(answer.why, " during " + (entry == "Load" ? "the loading" : entry) + " "));
@@ -173,7 +173,7 @@ TEST_P(EachEntry, ThatHangsEndsTheHost) {
   const Answer answer = hosting.call(entry);
   EXPECT_EQ(answer.status, kHostEnded);
   EXPECT_TRUE(has(answer.why, "DeadlockTimeout"));
-  EXPECT_TRUE(has(answer.why, "in vain for " + (is_of_resource ? entry : "")));
+  EXPECT_TRUE(has(answer.why, "timed out waiting for " + (is_of_resource ? entry : "")));
 }
 
 TEST_P(EachEntry, ThatReturnsLateSucceedsAndIsTold) {
@@ -209,10 +209,10 @@ TEST(Host, TerminatesAResourceThatReportsTooLate) {
     hosting.prepare_for(entry);
     const Answer answer = hosting.call(entry);
     EXPECT_EQ(answer.status, Error::Timeout);
-    EXPECT_EQ(answer.why, entry + " of \"R\" has reported no new checkpoint within its PendingTimeout of 20 ms.");
+    EXPECT_EQ(answer.why, entry + " of \"R\" reported no new checkpoint within its PendingTimeout of 20 ms.");
     EXPECT_TRUE(hosting.heard().ends_with(lines_of_r({entry.c_str(), "Terminate"})));
     EXPECT_EQ(hosting.perform("report"), 2001u);
-    EXPECT_TRUE(has(hosting.heard(), "It has reported Online while it was offline. Rule late-report"));
+    EXPECT_TRUE(has(hosting.heard(), "It reported Online while it was offline. Rule late-report"));
   }
 }
 
@@ -243,12 +243,12 @@ TEST(Host, SaysWhyAResourceDoesNotOpen) {
     std::uint32_t status;
     const char* why;
   } rows[] = {
-      {"Startup=fail", 1234, "has returned the error 1234 for the type \"Unruly\""},
+      {"Startup=fail", 1234, "returned error 1234 for the type \"Unruly\""},
       {"Version=5", 1306, "has the version 1280"},
       {"Startup=short", 13, "has a TableSize of 8"},
       {"Startup=no_table", 13, "is NULL"},
       {"Startup=no_open", 13, "has no Open"},
-      {"Open=fail", 1234, "Open of \"R\" has returned NULL, with the last error 1234."},
+      {"Open=fail", 1234, "Open of \"R\" returned NULL with error 1234."},
   };
   for (const auto& row : rows) {
     const Answer answer = Hosting(row.deeds).call("Open");
@@ -257,7 +257,7 @@ TEST(Host, SaysWhyAResourceDoesNotOpen) {
   }
   Hosting hosting;
   hosting.resource.name = "Nobody";
-  EXPECT_TRUE(has(hosting.call("Open").why, "cannot open the key of \"Nobody\": error 5007"));
+  EXPECT_TRUE(has(hosting.call("Open").why, "cannot open the key of \"Nobody\": ERROR_RESOURCE_NOT_FOUND (5007)"));
 }
 
 TEST(Host, SaysWhyAFileIsNoResourceDll) {
@@ -339,9 +339,9 @@ TEST(Host, HearsOfAFailureInEveryWay) {
     std::vector<std::string> deeds;
     const char* why;
   } rows[] = {
-      {"", 10, {"sick"}, "IsAlive of \"R\" has returned FALSE."},
-      {"Online=event", 0, {"sick", "raise"}, "IsAlive of \"R\" has returned FALSE."},
-      {"", 0, {"signal"}, "The DLL of \"R\" has called SignalFailure with the code 77."},
+      {"", 10, {"sick"}, "IsAlive of \"R\" returned FALSE."},
+      {"Online=event", 0, {"sick", "raise"}, "IsAlive of \"R\" returned FALSE."},
+      {"", 0, {"signal"}, "The DLL of \"R\" called SignalFailure with error 77."},
       {"", 0, {"lose"}, "The DLL of \"R\" has lost the quorum resource."},
   };
   for (const auto& row : rows) {
@@ -379,16 +379,16 @@ TEST(Host, FormatsTheLog) {
   EXPECT_EQ(hosting.perform("lock"), 120u);
   EXPECT_TRUE(has(hosting.heard(), lines_of_r({"a\\nb 1099511627776 -2 narrow 000000ff last", "%s is %d"})));
   EXPECT_TRUE(has(hosting.heard(), "Rule log-format"));
-  EXPECT_TRUE(has(hosting.heard(), "The DLL has called SetResourceLockedMode. Rule unsupported"));
+  EXPECT_TRUE(has(hosting.heard(), "The DLL called SetResourceLockedMode. Rule unsupported"));
 }
 
 TEST(Host, TellsOfForbiddenCallsOfTheApi) {
   Hosting hosting("Open=write,Online=move,IsAlive=ask,ResourceControl=write");
   hosting.succeed({"Open", "Online", "IsAlive", "ResourceControl", "Terminate", "Close"});
   const std::string heard = hosting.heard();
-  EXPECT_TRUE(has(heard, "Unruly \"R\": Open has called ClusterRegSetValue. Rule writes-registry: "));
-  EXPECT_TRUE(has(heard, "Unruly \"R\": Online has called MoveClusterGroup. Rule changes-cluster: "));
-  EXPECT_TRUE(has(heard, "Unruly \"R\": IsAlive has called ClusterResourceControl. Rule needs-worker: "));
+  EXPECT_TRUE(has(heard, "Unruly \"R\": Open called ClusterRegSetValue. Rule writes-registry: "));
+  EXPECT_TRUE(has(heard, "Unruly \"R\": Online called MoveClusterGroup. Rule changes-cluster: "));
+  EXPECT_TRUE(has(heard, "Unruly \"R\": IsAlive called ClusterResourceControl. Rule needs-worker: "));
   EXPECT_TRUE(heard.ends_with(lines_of_r({"ResourceControl", "Terminate", "Close"}))) << heard;
 }
 
@@ -432,7 +432,7 @@ TEST(Host, IsKilledWhenItIsFrozen) {
   launch.silence_ms = 300;
   Hosting hosting(launch);
   kill(static_cast<pid_t>(hosting.host->process_id()), SIGSTOP);
-  EXPECT_TRUE(hosting.hears("has said nothing for 300 ms"));
+  EXPECT_TRUE(hosting.hears("did not respond for 300 ms"));
 }
 
 TEST(Host, IsKilledWhenItsDllWritesIntoTheChannel) {

@@ -167,7 +167,7 @@ TEST(Monitor, StartsTypesAndOpensResources) {
                 {"Load=0", "open -> Startup", "Startup=0 -> Open", "terminate", "Open=0 -> open:0 Terminate"}},
                {"the loading has a deadline",
                 {"+199999",
-                 "+1 -> It has waited in vain for the loading of the DLL to return, for the DeadlockTimeout of 200000 "
+                 "+1 -> It timed out waiting for the loading of the DLL to return, after the DeadlockTimeout of 200000 "
                  "ms. end"}},
            });
 }
@@ -193,7 +193,7 @@ TEST(Monitor, ServesAResourceThatIsOffline) {
             "Terminate=0 -> online:995 terminate:0"}},
           {"an Online that hangs ends the host, not the pending time",
            {"online -> Online", "+299999",
-            "+1 -> It has waited in vain for Online of \"R\" to return, for the DeadlockTimeout of 300000 ms. end"}},
+            "+1 -> It timed out waiting for Online of \"R\" to return, after the DeadlockTimeout of 300000 ms. end"}},
           {"a slow call is told once", {"online -> Online", "took 300", "took 301 -> !slow-call", "took 999"}},
           {"Terminate may take its time", {"terminate -> Terminate", "took 9000"}},
           {"a report is late", {"report Online -> !late-report stop", "signal"}},
@@ -278,22 +278,23 @@ TEST(Monitor, ChecksAResourceThatIsOnline) {
 }
 
 TEST(Monitor, OrdersControls) {
-  play_all(kOpened,
-           {
-               {"those of a resource come one at a time",
-                {"control -> ResourceControl", "control", "ResourceControl=234 -> control:234 ResourceControl"}},
-               {"so do those of a type",
-                {"type -> ResourceTypeControl", "type", "ResourceTypeControl=0 -> type:0 ResourceTypeControl"}},
-               {"resources do not wait for each other", {"control -> ResourceControl", "open S -> Open"}},
-               {"one that goes on holds up nothing",
-                {"control -> ResourceControl", "close", "ResourceControl=later -> Close", "Close=0 -> close:0",
-                 "ResourceControl=7 -> control:7"}},
-               {"it may extend its time, but has to end",
-                {"control -> ResourceControl", "ResourceControl=later", "+290000", "extend 50000", "+49999",
-                 ("+1 -> It has waited in vain for ResourceControl 0x00000000 of \"R\" to call EndControlCall, for the "
-                  "DeadlockTimeout of 50000 ms. end")}},
-               {"too much input is refused", {"flood -> flood:87"}},
-           });
+  play_all(
+      kOpened,
+      {
+          {"those of a resource come one at a time",
+           {"control -> ResourceControl", "control", "ResourceControl=234 -> control:234 ResourceControl"}},
+          {"so do those of a type",
+           {"type -> ResourceTypeControl", "type", "ResourceTypeControl=0 -> type:0 ResourceTypeControl"}},
+          {"resources do not wait for each other", {"control -> ResourceControl", "open S -> Open"}},
+          {"one that goes on holds up nothing",
+           {"control -> ResourceControl", "close", "ResourceControl=later -> Close", "Close=0 -> close:0",
+            "ResourceControl=7 -> control:7"}},
+          {"it may extend its time, but has to end",
+           {"control -> ResourceControl", "ResourceControl=later", "+290000", "extend 50000", "+49999",
+            ("+1 -> It timed out waiting for ResourceControl 0x00000000 of \"R\" to call EndControlCall, after the "
+             "DeadlockTimeout of 50000 ms. end")}},
+          {"too much input is refused", {"flood -> flood:87"}},
+      });
 }
 
 TEST(Monitor, EndsItsResourcesBeforeItself) {

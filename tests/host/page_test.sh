@@ -49,6 +49,6 @@ esac </dev/null 2>&1 | tr -d '\r' | tee "$temp/output"
 
 fail() { echo "FAILED: $*" && exit 1; }
 grep -qx 'Passed\.' "$temp/output" || fail "the sample's test has not passed"
-grep -qF 'IsAlive of "File" has returned FALSE' "$temp/output" || fail "nothing tells of the failed health check"
+grep -qF 'IsAlive of "File" returned FALSE' "$temp/output" || fail "nothing tells of the failed health check"
 # On busy cores any call may be slow.
 if grep 'Rule [a-z-]*:' "$temp/output" | grep -qv slow-call; then fail "the sample breaks a rule"; fi

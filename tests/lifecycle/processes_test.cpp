@@ -83,7 +83,7 @@ TEST_P(Processes, open_a_cluster_also_when_what_a_dead_one_has_left_cannot_be_en
   }
   const auto database = folder_ / "state" / "cluster.db";
   exec(database, "CREATE TRIGGER nothing_goes BEFORE DELETE ON kv BEGIN SELECT RAISE(ABORT, 'no'); END");
-  EXPECT_TRUE(open_until_log_says("could not be ended"));
+  EXPECT_TRUE(open_until_log_says("could not be cleaned up"));
   EXPECT_EQ(log().find("has been ended"), std::string::npos) << log();
 
   exec(database, "DROP TRIGGER nothing_goes");

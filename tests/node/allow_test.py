@@ -132,7 +132,7 @@ class Allow(MachinesTest):
         self.on("n1", "clusnode allow Early --yes")
         before = self.rules()
         self.change("Early", HealthCheckUrl="tcp://localhost:1")
-        self.assertIn("older release", self.on("n1", "clusnode allow Early --yes", 1))
+        self.assertIn("older runner", self.on("n1", "clusnode allow Early --yes", 1))
         self.assertEqual(self.rules(), before)
 
     def test_a_backup_only_adds_and_a_restore_fails_if_it_cannot(self):

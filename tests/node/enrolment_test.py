@@ -29,7 +29,7 @@ class Enrolment(MachinesTest):
         self.on("n4", "clusnode leave n1")
         self.expect_votes({"n2": True, "n3": True, "n4": False}, "n2")
         self.finish(self.spawn("start", "n1"), None)
-        soon(lambda: "taken out of its site" in self.file("n1", "/var/log/clusapi/clusnode.log").read_text())
+        soon(lambda: "removed from its site" in self.file("n1", "/var/log/clusapi/clusnode.log").read_text())
         self.on("n1", "clusnode leave")
         self.on("n1", "clusnode join n4")
         self.on("n2", "clusnode leave")
@@ -47,24 +47,24 @@ class Enrolment(MachinesTest):
         for machine in ("n1", "n2"):
             self.file(machine, "/tmp/ends").write_text('#!/bin/sh\n[ "$1" != --version ] || exec etcd "$1"\n')
             self.file(machine, "/tmp/ends").chmod(0o755)
-        for command, status, text in (("status", 1, "in no site"), ("leave", 1, "in no site"), ("run", 1, "in no site"),
+        for command, status, text in (("status", 1, "not in a site"), ("leave", 1, "not in a site"), ("run", 1, "not in a site"),
                                       ("", 64, "Usage"), ("init --voters 2", 64, "--voters"),
-                                      ("init --name 'a b'", 1, "--name"), ("init --group none", 1, "no group"),
-                                      ("init --etcd /missing", 1, "etcd-server"), ("init --etcd true", 1, "no version"),
+                                      ("init --name 'a b'", 1, "--name"), ("init --group none", 1, "no user group"),
+                                      ("init --etcd /missing", 1, "etcd-server"), ("init --etcd true", 1, "did not print an etcd version"),
                                       ("init --etcd /tmp/ends", 1, "etcd has ended"),
                                       ("join n2:x", 1, "HOST:PORT")):
             self.assertIn(text, self.on("n1", "clusnode " + command, status))
         configuration = self.file("n1", "/etc/clusapi/clusapi.json")
         configuration.write_text('{"strict": false}')
         self.on("n1", "clusnode init")
-        self.assertIn("runs already", self.on("n1", "clusnode run", 1))
+        self.assertIn("already running", self.on("n1", "clusnode run", 1))
         self.assertIn("site.key is missing", self.on("n2", "clusnode join n1", 1))
         self.give_key("n2")
         self.file("n2", "/etc/clusapi/site.key").write_text("ab" * 32)
         self.assertIn("need the same", self.on("n2", "clusnode join n1", 1))
         self.give_key("n2")
         self.assertIn("named n1 already", self.on("n2", "clusnode join n1 --name N1", 1))
-        self.assertIn("undone", self.on("n2", "clusnode join n1 --etcd /tmp/ends", 1))
+        self.assertIn("rolled back", self.on("n2", "clusnode join n1 --etcd /tmp/ends", 1))
         self.expect_votes({"n1": True})
         self.assertIn("no machine named", self.on("n1", "clusnode leave ''", 1))
         self.assertIn("last machine", self.on("n1", "clusnode leave", 1))
@@ -86,7 +86,7 @@ class Enrolment(MachinesTest):
         self.on("n1", "clusnode status")
         self.on("n1", "clusnode leave n2")
         etcd.write_text('#!/bin/sh\nexec etcd "$@"\n')
-        self.assertIn("goes on", self.on("n2", "clusnode join n1"))
+        self.assertIn("resumes", self.on("n2", "clusnode join n1"))
         self.on("n2", "cluster_info C1")
         self.expect_votes({"n1": True, "n2": True})
 
@@ -94,7 +94,7 @@ class Enrolment(MachinesTest):
         self.machines("up", "2")
         self.on("n1", "clusnode leave --force")
         self.on("n1", "clusnode init")
-        self.assertIn("No majority", self.on("n2", "clusnode leave", 1))
+        self.assertIn("no majority", self.on("n2", "clusnode leave", 1))
         self.assertRegex(self.on("n2", "clusnode status", 2), r"n1:3343 +yes +down +down")
 
     def test_a_group_keeps_other_users_out(self):

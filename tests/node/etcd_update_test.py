@@ -76,7 +76,7 @@ class EtcdUpdate(MachinesTest):
             reader = self.program(machine, "C1")
             soon(lambda: all(reader.call("count", name).number == len(keys) for name, keys in written.items()))
 
-        refusal = f"The site runs etcd {series(NEW)}, and cannot go back"
+        refusal = f"The site runs etcd {series(NEW)}, and cannot be downgraded"
         self.restart_with("n3", OLD)
         soon(lambda: refusal in self.on("n3", "cat /run/clusapi/member.trouble", None))
         self.install("n3", NEW)

@@ -46,7 +46,7 @@ class Faults(MachinesTest):
 
     def lost_answers(self):
         logs = [self.file(machine, "/var/tmp/clusapi/cluster.log") for machine in (*VOTERS, "n4")]
-        return sum(log.read_text().count("answer to a change was lost") for log in logs if log.exists())
+        return sum(log.read_text().count("response to a change was lost") for log in logs if log.exists())
 
     def one_run(self, cluster, run, harm, mend, isolates):
         """The second program is on the leader's machine, on the third one, or elsewhere."""

@@ -39,9 +39,9 @@ class MemberTrouble(MachinesTest):
         self.on(self.victim, "clusnode stop")
         self.on(self.victim, f"sh -c 'rm -r {DATA}/etcd && mv /var/tmp/snapshot {DATA}/etcd'")
         self.on(self.victim, "clusnode start")
-        self.await_trouble("was set back")
+        self.await_trouble("was rolled back")
         soon(lambda: self.log().count("etcd: panic") >= 3)
-        self.assertEqual(self.log().count("was set back"), 1)
+        self.assertEqual(self.log().count("was rolled back"), 1)
         for command in re.findall('"(clusnode [^"]*)"', self.trouble()):
             self.on(self.victim, command)
         self.assertEqual(self.trouble(), "")

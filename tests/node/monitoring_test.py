@@ -84,7 +84,7 @@ class Monitoring(RealCluster):
         self.assertIn("not changed", self.on("n1", "clusnode metrics --listen 10.33.43.2:9182", 1))
         self.assertIn("10.33.43.1:9182", self.on("n1", "clusnode metrics"))
         self.assertIn("\nclusapi_site_available 1\n", self.on("n4", fetch))
-        self.assertIn("only GET /metrics", self.on("n4", f"{CURL} http://n1:9182/v1/status"))
+        self.assertIn("Only GET /metrics", self.on("n4", f"{CURL} http://n1:9182/v1/status"))
         self.on("n1", "clusnode metrics --off")
         self.on("n4", fetch, 7)
 

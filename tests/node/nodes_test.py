@@ -42,7 +42,7 @@ class Nodes(MachinesTest):
             self.assertIn("C1", self.on(machine, "cluster_info"))
         outside = self.program("n4", "C1")
         self.assertEqual(outside.call("state", "-").number, NOT_CONFIGURED)
-        self.expect(outside.call("id", "-"), NO_LOCAL_CLUSTER, "n4, is a node of none")
+        self.expect(outside.call("id", "-"), NO_LOCAL_CLUSTER, "n4, is not a node of any cluster")
         self.on("n1", "clusctl node down n1")
         self.assertEqual(program.call("state", "-").number, NOT_RUNNING)
 

@@ -76,7 +76,7 @@ class Programs(MachinesTest):
         foreign = self.on("n4", "clusnode --root /tmp/other certificate x --output -")
         own = self.file("n4", "/etc/clusapi/agent.pem").read_text()
         for text, status, cause in ((foreign, 1397, "another site"),
-                                    (foreign + own[own.rindex("-----BEGIN"):], 5, "refuses the certificate"),
+                                    (foreign + own[own.rindex("-----BEGIN"):], 5, "rejected the client certificate"),
                                     (self.on("n1", "cat /run/clusapi/local.pem"), 5, "on a machine of the site only"),
                                     ("no certificate", 1610, "/tmp/x.pem")):
             self.file("n4", "/tmp/x.pem").write_text(text)
@@ -86,7 +86,7 @@ class Programs(MachinesTest):
         for machine in ("n2", "n3"):
             self.file(machine, "/tmp/kept.pem").write_text(self.on("n2", "cat /run/clusapi/local.pem"))
         self.expect(self.open_elsewhere(["127.0.0.1"], "/tmp/kept.pem", on="n2"), 0)
-        self.expect(self.open_elsewhere(["127.0.0.1"], "/tmp/kept.pem", on="n3"), 5, "refuses the certificate")
+        self.expect(self.open_elsewhere(["127.0.0.1"], "/tmp/kept.pem", on="n3"), 5, "rejected the client certificate")
         as_under_wine = self.program("n2", "C1", self.configure("n2", ["127.0.0.1"], "/run/clusapi/local.pem"))
         self.on("n2", "clusnode stop")
         self.on("n2", "clusnode start")
@@ -98,8 +98,8 @@ class Programs(MachinesTest):
         reader = self.configure("n4", ["n2"], self.certify("monitor", "--read-only"))
         self.expect_one_state("n1", "registry_example", "n4", f"env {reader} watch_cluster")
         program = self.program("n4", "C1", reader)
-        self.expect(program.call("create", "ByReader"), 5, "for reading only")
-        self.expect(program.call("form", "C2,N9"), 5, "for reading only")
+        self.expect(program.call("create", "ByReader"), 5, "is read-only")
+        self.expect(program.call("form", "C2,N9"), 5, "is read-only")
         self.expect(program.call("open", "C1"), 0)
         self.expect(program.call("count", "ByReader"), 2)
 
@@ -172,7 +172,7 @@ class Programs(MachinesTest):
         self.assertIn("Watching", watch.stderr.readline())
         self.on("n3", "pkill -KILL -x clusnode")
         self.expect(program.call("create", "After"), UNAVAILABLE, "clusnode daemon")
-        self.expect(program.call("count", "Before"), UNAVAILABLE, "does not run")
+        self.expect(program.call("count", "Before"), UNAVAILABLE, "is not running")
         self.assertIn("(1722)", self.finish(watch, 1))
         self.assertIn("clusnode start", self.on("n3", "clusnode status", 1))
         self.on("n3", "clusnode start")

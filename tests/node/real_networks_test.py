@@ -106,7 +106,7 @@ class ThreeNodes(ClientNetwork):
         self.await_log("n2", "n1 does not answer probes at 10.33.44.1, so TCP")
         self.expect_no_change()
         self.await_interfaces("Up", "Up", "Up")
-        self.assertNotIn("is refused", self.file("n1", "/var/log/clusapi/clusnode.log").read_text())
+        self.assertNotIn("was refused", self.file("n1", "/var/log/clusapi/clusnode.log").read_text())
 
     def test_a_firewall_that_drops_all_probes_moves_nothing(self):
         self.drop("ip saddr 10.33.44.1-10.33.44.3", self.NODES)

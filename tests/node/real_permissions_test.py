@@ -47,7 +47,7 @@ class Refusals(RealCluster):
     def expect_refusal(self, caller, words):
         self.assertIn(words, self.ask(caller, "resource online It --wait", 1))
         text = json.loads(self.ask(caller, "resource show It --json"))["lastFailure"]["text"]
-        self.assertRegex(text, r"error 5\b")
+        self.assertRegex(text, r"ERROR_ACCESS_DENIED \(5\)")
         self.assertIn(words, text)
 
     def expect_refusals(self, *changes):

@@ -37,7 +37,7 @@ class Recovery(MachinesTest):
 
     def await_dismissal(self, machine):
         soon(self.file(machine, "/var/lib/clusapi/dismissal.json").exists)
-        soon(lambda: "runs already" not in self.on(machine, "clusnode run", None))
+        soon(lambda: "already running" not in self.on(machine, "clusnode run", None))
         return self.on(machine, "clusnode run", DISMISSED)
 
     def watcher(self, machine):
@@ -86,7 +86,7 @@ class Recovery(MachinesTest):
         self.assertEqual(self.file("n3", "/tmp/backup").stat().st_mode & 0o777, 0o600)
         backup, key = self.file("n3", "/tmp/backup").read_bytes(), self.file("n1", KEY).read_text()
         self.assertIn("is not a backup", self.on("n3", "clusnode backup " + KEY, 1))
-        self.assertIn("in no site", self.on("n3", "clusnode restore /tmp/backup", 1))
+        self.assertIn("not in a site", self.on("n3", "clusnode restore /tmp/backup", 1))
         self.start_new(key, "n4")
         self.file("n4", "/tmp/backup").write_bytes(backup)
         self.assertIn("still works", self.on("n4", "clusnode restore /tmp/backup", 1))
@@ -203,7 +203,7 @@ class Recovery(MachinesTest):
         self.name_etcd("n2", "etcd")  # as e3a016d has it
         self.kill_when_it_makes_the_site("n2", "clusnode recover --accept-loss")
         for command in ("init", "join n1", "leave", "member"):
-            self.assertIn('"clusnode recover" goes on', self.on("n2", "clusnode " + command, 1))
+            self.assertIn('"clusnode recover" resumes', self.on("n2", "clusnode " + command, 1))
         self.on("n2", "cp /var/lib/clusapi/salvaged.backup /tmp")
         self.on("n2", "clusnode recover")
         self.await_nodes("n2", n2="Up")
@@ -236,7 +236,7 @@ class Recovery(MachinesTest):
         self.assertIn("clusnode join n2", self.await_dismissal("n1"))
         self.on("n1", "clusnode join n2")
         self.expect(self.program("n1", "C1").call("count", "Newer"), 0)
-        self.assertIn("do not ask", self.on("n1", "clusnode leave n3"))
+        self.assertIn("no longer contact", self.on("n1", "clusnode leave n3"))
         self.assertIn("no machine named", self.on("n1", "clusnode leave n3", 1))
 
     def test_machines_that_start_together_become_a_site_and_a_free_vote_is_taken(self):

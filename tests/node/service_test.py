@@ -97,7 +97,7 @@ class Units(Service):
         self.write_unit("n4", "test-port.socket", "[Socket]", "ListenStream=3343", "Accept=yes")
         self.write_unit("n4", "test-port@.service", "[Service]", "ExecStart=true")
         self.on("n4", "systemctl start test-port.socket")
-        self.assertRegex(self.on("n4", "clusnode start", 1), "does not start.*3343")
+        self.assertRegex(self.on("n4", "clusnode start", 1), "failed to start.*3343")
         soon(lambda: int(self.unit("n4", DAEMON, "NRestarts")) > 6)
         self.on("n4", "systemctl stop test-port.socket")
         soon(lambda: self.unit("n4", DAEMON, "ActiveState") == "active")
@@ -172,11 +172,11 @@ class Recovery(Service):
         self.on("n4", "kill -KILL " + self.file("n4", "/tmp/vote").read_text())
         self.finish(vote, None)
         held.unlink()
-        soon(lambda: '"clusnode vote" on it goes on' in self.on("n1", "clusnode status", None))
+        soon(lambda: '"clusnode vote" on it resumes' in self.on("n1", "clusnode status", None))
         held = self.hold_etcd("n4", "force-new-cluster")
         self.on("n4", "clusnode vote")
         self.await_health()
-        self.assertNotIn("goes on", self.on("n1", "clusnode status"))
+        self.assertNotIn("resumes", self.on("n1", "clusnode status"))
         self.assertEqual(self.states("n4"), {"active", "enabled"})
         self.on("n4", "clusnode backup /tmp/backup")
 
@@ -186,7 +186,7 @@ class Recovery(Service):
         soon(held.exists)
         self.on("n4", "systemctl --no-block start " + DAEMON)  # as a unit that wants it does
         for unit in (DAEMON, MEMBER):
-            soon(lambda: "is under way" in self.on("n4", "journalctl -u " + unit))
+            soon(lambda: "is in progress" in self.on("n4", "journalctl -u " + unit))
         held.unlink()
         self.finish(recovery)
         self.await_nodes("n4", n4="Up")

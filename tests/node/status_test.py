@@ -22,7 +22,7 @@ class Troubles(MachinesTest):
         for here, there in ((self.leader, self.follower), (self.follower, self.leader)):
             self.on(here, f"ip route add blackhole 10.33.43.{there[1:]}")
             self.addCleanup(self.on, here, f"ip route delete blackhole 10.33.43.{there[1:]}")
-        printed = self.await_status(self.follower, f"{self.leader}: It does not answer this machine, but")
+        printed = self.await_status(self.follower, f"{self.leader}: It does not respond to this machine, but")
         self.assertNotIn("NO MAJORITY", printed)
 
     def test_a_lost_machine_is_named_with_the_remedy(self):

@@ -70,7 +70,7 @@ class SystemUser(MachinesTest):
         self.on("n1", "sh -ec 'clusnode stop; umount %s/etcd'" % DATA)
         self.on("n1", f"ln {DATA}/daemon.lock /var/lib/other-name")
         self.on("n1", "chown root /var/lib/other-name")
-        self.assertIn("has another name", self.on("n1", "clusnode start", 1))
+        self.assertIn("several hard links", self.on("n1", "clusnode start", 1))
         self.on("n1", f"ln -sf /etc/made {DATA}/command.lock")
         self.assertIn("is a link", self.on("n1", "clusnode leave --force", 1))
         self.assertFalse(self.file("n1", "/etc/made").exists())

@@ -79,7 +79,7 @@ class FaultsOfFunctions(unittest.TestCase):
             self.assertEqual(number, raised.exception.winerror)
 
     def test_senseless_conditions_are_refused(self):
-        for options, told in (({"resource": "Web", "nth": 2}, "only to the fault of a function"),
+        for options, told in (({"resource": "Web", "nth": 2}, "only to function faults"),
                               ({"function": "OpenCluster", "code": 1}, "takes no control code"),
                               ({"function": "OpenCluster", "program": "bin/agent"}, "without a folder"),
                               ({"function": "ClusterControl", "code": "GET_NOTHING"}, "a known name")):

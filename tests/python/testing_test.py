@@ -38,7 +38,7 @@ class Isolation(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder, unittest.mock.patch.dict(os.environ, CLUSAPI_STATE_DIR=folder):
             other = api.CreateCluster(clusapi.CREATE_CLUSTER_CONFIG.of("C1", ["N1"]), None, None)
             for nodes in (["N1"], []):
-                with self.assertRaisesRegex(RuntimeError, "a handle from before"):
+                with self.assertRaisesRegex(RuntimeError, "previous state folder"):
                     Cluster(nodes)
             self.assertTrue(api.CloseCluster(other))
 

@@ -242,7 +242,7 @@ TEST_F(Destroy, refused_by_the_store_leaves_the_cluster_as_it_was) {
   store_.refused = store_.commits + 1;
   EXPECT_EQ(destroy().error(), Error::DiskFull);
   EXPECT_EQ(everything(), before);
-  EXPECT_EQ(log.count("WARNING cluster CL was not destroyed: status 112"), 1u) << log.text();
+  EXPECT_EQ(log.count("WARNING cluster CL was not destroyed: ERROR_DISK_FULL (112)"), 1u) << log.text();
   EXPECT_EQ(log.count("was destroyed"), 0u) << log.text();
 }
 

@@ -332,7 +332,7 @@ TEST_F(FaultsOfPhases, a_core_resource_really_fails_and_is_restarted) {
 TEST_F(FaultsOfPhases, the_cause_of_a_timeout_tells_of_a_slow_phase) {
   ask_for(delay_in(kCreate, 100, 60'000));
   EXPECT_EQ(play(kCreate), Error::Timeout);
-  EXPECT_TRUE(is_told(Error::Timeout, "A fault has made a phase slow."));
+  EXPECT_TRUE(is_told(Error::Timeout, "A fault delayed a phase."));
 }
 
 TEST_F(FaultsOfPhases, the_cause_names_a_fault_whose_status_has_a_meaning_of_its_own) {
@@ -376,7 +376,7 @@ TEST(ObjectionToPhase, says_what_can_be_met_instead) {
   EXPECT_EQ(objection_to_phase(fault_in(kEvict, 200)),
             "The call evict has no phase 200. Its phases are 404 EvictNode, 405 CleanupNode.");
   EXPECT_EQ(objection_to_phase(fault_in(kDestroy, 403, {"A"})),
-            "Phase 403 OfflineGroup is one of the whole cluster, so its fault takes no node. The phases of a node are "
+            "Phase 403 OfflineGroup applies to the whole cluster, so its fault takes no node. The phases of a node are "
             "404 EvictNode, 405 CleanupNode.");
   EXPECT_EQ(objection_to_phase({.kind = faults::Kind::Resource, .name = "App"}), "");
 }

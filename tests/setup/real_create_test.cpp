@@ -116,7 +116,7 @@ TEST_F(RealCreate, a_machine_whose_shift_is_closed_is_down_and_the_callback_says
   put(model::keys::shift("A"), model::encode_shift(shift("A", false)));
   ASSERT_EQ(create_with(address_, recorder()), Error::None);
   EXPECT_EQ(members(id_), "1 A Down, 2 B Up, 3 C Up");
-  EXPECT_TRUE(was_told("report 100", "The runner of A does not run"));
+  EXPECT_TRUE(was_told("report 100", "The runner of A is not running"));
   EXPECT_EQ(status_of("Cluster IP Address").owner, "B");
 }
 

@@ -61,7 +61,7 @@ int host_dlls(const Call& call) {
   for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, [](int) { is_hosting_over = 1; });
   const HostedDlls dlls(call, call.words);
   dlls.register_types();
-  std::printf("Hosting %s. Ctrl+C ends this.\n", one_line(joined(call.words, ", ")).c_str());
+  std::printf("Hosting %s. Press Ctrl+C to stop.\n", one_line(joined(call.words, ", ")).c_str());
   std::fflush(stdout);
   while (is_hosting_over == 0) std::this_thread::sleep_for(std::chrono::milliseconds(100));
   return kDone;

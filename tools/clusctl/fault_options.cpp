@@ -114,7 +114,7 @@ const char* control_code_at(std::size_t index, DWORD* code) {
 void read_conditions(const Call& call, Fault& fault) {
   for (const std::string option : {"--program", "--object", "--code", "--nth"}) {
     if (!call.has(option)) continue;
-    if (fault.kind != FaultKind::Function) refuse_fault(call, option + " applies only to the fault of a function");
+    if (fault.kind != FaultKind::Function) refuse_fault(call, option + " applies only to function faults");
     if (call.text(option).empty() || clus::has_controls(call.text(option)))
       refuse_fault(call, option + " needs a value without control characters");
   }

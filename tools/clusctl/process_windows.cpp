@@ -87,7 +87,7 @@ struct OwnStateFolder::Keeper {
 
 OwnStateFolder::OwnStateFolder() : keeper_(std::make_unique<Keeper>()) {
   wchar_t temporary[MAX_PATH + 1] = L"";
-  if (!GetTempPathW(MAX_PATH + 1, temporary)) fail("There is no folder for temporary files");
+  if (!GetTempPathW(MAX_PATH + 1, temporary)) fail("Cannot find the temporary folder");
   delete_left_over(temporary);
   // The library makes it, for its owner alone.
   keeper_->folder = std::wstring(temporary) + L"clusctl-run-" + std::to_wstring(GetCurrentProcessId()) + L"-" +

@@ -2,9 +2,6 @@
 
 #include "faults/json.hpp"
 #include "phase_names.h"
-extern "C" {
-#include "error_text.h"
-}
 
 namespace clusctl {
 
@@ -19,8 +16,7 @@ std::uint32_t store_fault(const Session& session, const std::string& cluster, co
 }
 
 Json shown_fault(const clus::faults::Fault& fault) {
-  return clus::faults::json_of_fault(fault, {[](std::uint32_t code) { return error_name(code); },
-                                             [](std::uint32_t phase) { return name_of_phase(phase); }});
+  return clus::faults::json_of_fault(fault, [](std::uint32_t phase) { return name_of_phase(phase); });
 }
 
 }  // namespace clusctl

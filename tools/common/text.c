@@ -151,7 +151,7 @@ void drop_line_end(const char *program, int *argc, char **argv) {
   if (length == 0 || last[length - 1] != '\r') return;
   last[length - 1] = 0;
   if (length == 1) argv[--*argc] = NULL;
-  fprintf(stderr, "%s: warning: the carriage return at the end of the command is taken for a line end\n", program);
+  fprintf(stderr, "%s: warning: the carriage return at the end of the command is treated as a line ending\n", program);
 }
 
 bool read_decimal(const char *text, unsigned long least, unsigned long *number) {

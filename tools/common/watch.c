@@ -252,7 +252,7 @@ WatchEnd watch_cluster(HCLUSTER cluster, const WatchOptions *options, DWORD *err
   }
   learn_names(&names, cluster);
   end_on_interrupt();
-  fputs("Watching; Ctrl+C ends it.\n", stderr);
+  fputs("Watching. Press Ctrl+C to stop.\n", stderr);
   fflush(stderr); /* not every C library writes it at once where it is no terminal */
   end = follow(port, &names, options, error);
   free_names(&names);

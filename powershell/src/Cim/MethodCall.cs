@@ -35,7 +35,7 @@ internal sealed class MethodCall
             values[parameter.Name] =
                 LanguagePrimitives.TryConvertTo(argument.Value, Values.TypeOf(parameter.CimType), CultureInfo.InvariantCulture, out var value)
                     ? value
-                    : throw CimException.InvalidParameter($"{parameter} of {method} has the type {parameter.CimType}. '{argument.Value}' is none.");
+                    : throw CimException.InvalidParameter($"{parameter} of {method} has the type {parameter.CimType}. '{argument.Value}' is not of that type.");
         }
     }
 
@@ -45,8 +45,8 @@ internal sealed class MethodCall
         if (method.IsStatic != row is null)
         {
             throw CimException.InvalidParameter(method.IsStatic
-                ? $"{method} is a method of the class. Give -ClassName {type.CimClassName} instead of an instance."
-                : $"{method} is a method of an instance. Give one of {type.CimClassName} instead of the class.");
+                ? $"{method} is a method of the class. Specify -ClassName {type.CimClassName} instead of an instance."
+                : $"{method} is a method of an instance. Pass an instance of {type.CimClassName} instead of the class.");
         }
 
         using var subject = row is null ? null : Subjects.One(scope, row.Path, row.Hint);
@@ -57,7 +57,7 @@ internal sealed class MethodCall
         }
         catch (Win32Failure failure)
         {
-            throw CimException.Of(failure, $"{method} of {row?.Path.ToString() ?? type.CimClassName} has failed.");
+            throw CimException.Of(failure, $"{method} of {row?.Path.ToString() ?? type.CimClassName} failed.");
         }
 
         var result = new PSObject();
@@ -126,7 +126,7 @@ internal sealed class MethodCall
             if (clock.Elapsed.TotalSeconds >= seconds)
             {
                 throw new CimException(
-                    CimStatus.Failed, $"{method} is not done after {seconds} s. The change goes on. Give a longer TimeOut.", TimedOut);
+                    CimStatus.Failed, $"{method} timed out after {seconds} s. The operation continues. Specify a longer TimeOut.", TimedOut);
             }
 
             if (stop.WaitHandle.WaitOne(pause)) throw new PipelineStoppedException();

@@ -73,7 +73,7 @@ public sealed class GrantClusterAccessCommand : ClusterObjectCommand
 
     private protected override void Process(Connection connection, ClusterObject? input)
     {
-        if (Full == ReadOnly) throw Errors.Argument("Say either -Full or -ReadOnly.");
+        if (Full == ReadOnly) throw Errors.Argument("Specify either -Full or -ReadOnly.");
         foreach (var user in User!.Cast<string>())
         {
             Attempt($"granting access to '{user}'", () => Win32.Check(

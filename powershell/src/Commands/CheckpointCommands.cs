@@ -30,7 +30,7 @@ public sealed class AddClusterCheckpointCommand : ClusterObjectCommand
         var crypto = new[] { CryptoCheckpointType, CryptoCheckpointName, CryptoCheckpointKey }.OfType<string>().ToList();
         if (crypto.Count != 3 && (crypto.Count != 0 || RegistryCheckpoint is null))
         {
-            throw Errors.Argument("Give -RegistryCheckpoint, or all of -CryptoCheckpointName, -CryptoCheckpointType and -CryptoCheckpointKey.");
+            throw Errors.Argument("Specify -RegistryCheckpoint, or all of -CryptoCheckpointName, -CryptoCheckpointType and -CryptoCheckpointKey.");
         }
 
         foreach (var resource in Targets(connection, input, Kinds.Resource, ResourceName))

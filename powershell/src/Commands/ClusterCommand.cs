@@ -118,7 +118,7 @@ public abstract partial class ClusterCommand : PSCmdlet, IDisposable
         }
         catch (Exception nobody) when (nobody is PSInvalidOperationException || nobody is HostException || nobody is PSNotImplementedException)
         {
-            Fail(new ClusterCmdletException(null, ErrorCategory.InvalidOperation, $"{question} Nobody can be asked here: use -Force."));
+            Fail(new ClusterCmdletException(null, ErrorCategory.InvalidOperation, $"{question} This session cannot prompt for confirmation. Use -Force."));
             return false;
         }
     }

@@ -149,7 +149,7 @@ public sealed class UpdateClusterFunctionalLevelCommand : ClusterObjectCommand
     [Parameter]
     public SwitchParameter Force { get; set; }
 
-    /// <summary>Looks whether it could be raised. It is a parameter of this cmdlet, not the common one.</summary>
+    /// <summary>Checks whether it could be raised. It is a parameter of this cmdlet, not the common one.</summary>
     [Parameter]
     public SwitchParameter WhatIf { get; set; }
 

@@ -52,7 +52,7 @@ public abstract class ClusterObjectCommand : ClusterCommand
         ClusterNode or ClusterFaultDomain { Type: FaultDomainType.Node } => new[] { input.Label },
         _ when names != null => names.Cast<string>().ToArray(),
         null or PowerShell.Cluster => new[] { Computer.Node },
-        _ => throw Errors.Argument($"The input object '{input}' is not a node. Give nodes, or name them: -Name."),
+        _ => throw Errors.Argument($"The input object '{input}' is not a node. Pass node objects, or use -Name."),
     };
 
     private IEnumerable<ClusterObject?> Inputs()

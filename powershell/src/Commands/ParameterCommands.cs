@@ -149,5 +149,5 @@ internal static class PrivateProperties
         null,
         ErrorCategory.ObjectNotFound,
         $"The parameter '{name}' does not exist on the cluster object '{target.Label}'." +
-        (propose ? " To make it, use Set-ClusterParameter with -Create." : string.Empty));
+        (propose ? " To create it, use Set-ClusterParameter with -Create." : string.Empty));
 }

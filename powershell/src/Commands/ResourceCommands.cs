@@ -155,7 +155,7 @@ public sealed class UpdateClusterIPResourceCommand : ResourceCommand
 
     private protected override bool Act(Connection connection, ResourceHandle handle, ClusterResource resource)
     {
-        if (Renew && Release) throw Errors.Argument("Say either -Renew or -Release.");
+        if (Renew && Release) throw Errors.Argument("Specify either -Renew or -Release.");
         Win32.Check(handle.Tell(Release ? Control.ReleaseLease : Control.RenewLease));
         return true;
     }

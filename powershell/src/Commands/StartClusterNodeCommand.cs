@@ -36,7 +36,7 @@ public sealed class StartClusterNodeCommand : ClusterObjectCommand
 
     private protected override void Process(ClusterObject? input)
     {
-        if (ForceQuorum && PreventQuorum) throw Errors.Argument("Say either -ForceQuorum or -PreventQuorum.");
+        if (ForceQuorum && PreventQuorum) throw Errors.Argument("Specify either -ForceQuorum or -PreventQuorum.");
         foreach (var name in NodeNames(input, Name))
         {
             Attempt($"starting the cluster service on the node '{name}'", () =>

@@ -60,11 +60,11 @@ public sealed class TestClusterCommand : ClusterCommand
     private static readonly ClusterTestInfo[] Tests =
     {
         new ClusterTestInfo("Inventory", "List Nodes", "Lists the nodes and their states.", DownNodes),
-        new ClusterTestInfo("Network", "Validate Network Communication", "Looks for more than one network between the nodes.", SingleNetwork),
+        new ClusterTestInfo("Network", "Validate Network Communication", "Checks for more than one network between the nodes.", SingleNetwork),
         new ClusterTestInfo("Storage", "List Disks", "Lists the disks that all nodes see.", _ => Enumerable.Empty<string>()),
-        new ClusterTestInfo("System Configuration", "Validate Node Membership", "Looks whether a node belongs to another cluster.", ForeignNodes),
-        new ClusterTestInfo("System Configuration", "Validate Operating System Version", "Looks whether the releases of the nodes can share a cluster.", DistantReleases, isRequired: true),
-        new ClusterTestInfo("Cluster Configuration", "Validate Quorum Configuration", "Looks whether an even number of nodes has a witness.", WeakQuorum),
+        new ClusterTestInfo("System Configuration", "Validate Node Membership", "Checks whether a node belongs to another cluster.", ForeignNodes),
+        new ClusterTestInfo("System Configuration", "Validate Operating System Version", "Checks whether the releases of the nodes can share a cluster.", DistantReleases, isRequired: true),
+        new ClusterTestInfo("Cluster Configuration", "Validate Quorum Configuration", "Checks whether an even number of nodes has a witness.", WeakQuorum),
     };
 
     [Parameter(Position = 0)]

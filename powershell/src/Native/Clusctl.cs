@@ -17,7 +17,7 @@ internal static class Clusctl
     internal static string Call(string? cluster, IEnumerable<string> command, IEnumerable<string>? words = null, Action<string>? warn = null)
     {
         var path = Path.Combine(Library.Folder, Library.OnWindows ? "clusctl.exe" : "clusctl");
-        if (!File.Exists(path)) throw new ClusterCmdletException(null, ErrorCategory.NotInstalled, $"The module lacks its program: {path}");
+        if (!File.Exists(path)) throw new ClusterCmdletException(null, ErrorCategory.NotInstalled, $"The module's program is missing: {path}");
         var line = (cluster is null ? Array.Empty<string>() : new[] { "--cluster", cluster })
             .Concat(command).Append("--").Concat(words ?? Array.Empty<string>());
         using var process = Process.Start(new ProcessStartInfo(path, string.Join(" ", line.Select(Quote)))

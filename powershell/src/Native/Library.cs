@@ -61,7 +61,7 @@ internal static class Library
     private static void Load()
     {
         var path = Path.Combine(Folder, OnWindows ? "clusapi.dll" : "libclusapi.so");
-        if (!File.Exists(path)) throw new DllNotFoundException($"The module lacks its native library: {path}");
+        if (!File.Exists(path)) throw new DllNotFoundException($"The module's native library is missing: {path}");
         if (OnWindows && LoadLibraryEx(path, IntPtr.Zero, SearchItsOwnFolder) == IntPtr.Zero)
         {
             throw new DllNotFoundException(

@@ -114,7 +114,7 @@ internal sealed class FaultDomains
             throw Errors.Argument($"The name of a fault domain has 1 to {LongestName} visible characters.");
         }
 
-        if (Find(name) is { } other) throw Errors.Refused($"The fault domain '{other.Name}' exists already. Choose another name.");
+        if (Find(name) is { } other) throw Errors.Refused($"The fault domain '{other.Name}' already exists. Choose another name.");
     }
 
     // Any program can write the registry, so a parent that cannot be one is passed over.
@@ -189,7 +189,7 @@ internal sealed class FaultDomains
             get => parent;
             set => parent = value is null || value.Type < Type
                 ? value
-                : throw Errors.Refused($"The {Type} '{Name}' cannot lie in the {value.Type} '{value.Name}'. From the top the order is Site, Rack, Chassis, Node.");
+                : throw Errors.Refused($"The {Type} '{Name}' cannot be a child of the {value.Type} '{value.Name}'. From the top the order is Site, Rack, Chassis, Node.");
         }
 
         internal IEnumerable<string> Ancestors => parent is null ? Enumerable.Empty<string>() : parent.Ancestors.Append($"{parent.Type}:{parent.Name}");

@@ -71,7 +71,7 @@ Result<setup::CreateRequest> read_config(const CREATE_CLUSTER_CONFIG* config, bo
   if (!config) return refuse(Error::InvalidParameter, "(itself)", "the pointer is null");
   const DWORD version = form_of(config->dwVersion);
   if (version == 0)
-    return refuse(Error::InvalidParameter, "dwVersion", std::to_string(config->dwVersion) + " is not a version known here");
+    return refuse(Error::InvalidParameter, "dwVersion", std::to_string(config->dwVersion) + " is not a supported version");
   setup::CreateRequest request;
   auto name = read_member(config->lpszClusterName, "lpszClusterName");
   if (!name) return name.error();

@@ -123,7 +123,7 @@ Status repair_account(HCLUSTER hCluster, const REPAIR_CLUSTER_NAME_ACCOUNT_CONFI
   const auto resource = model::name_resource((*cluster)->engine->model(), (*cluster)->id());
   if (!resource) return resource.error();
   if (*resource == model::NameResource::None) return model::refusal::kNoAccessPoint;
-  return cause::keep(Error::NoSuchDomain, "There is no domain: this library has no directory.");
+  return cause::keep(Error::NoSuchDomain, "No domain is available: this library does not simulate Active Directory.");
 }
 
 }  // namespace

@@ -90,8 +90,8 @@ Result<void*> open_named(HCLUSTER hCluster, LPCWSTR lpszNodeName, const Access& 
     return name->find_first_of(".:") == std::string::npos ? engine.find_node(view, *name) : nullptr;
   });
   if (node.error() != Error::NodeNotFound) return node;
-  return cause::keep_default(Error::NodeNotFound, *name + " is not among the nodes of the cluster, "
-                                                          "which go by their names without a domain.");
+  return cause::keep_default(Error::NodeNotFound, *name + " is not a node of the cluster. Node names do "
+                                                          "not include the domain.");
 }
 
 Result<CLUSTER_NODE_STATE> state_of(HNODE hNode) {

@@ -40,7 +40,7 @@ bool com_is_initialised() { return true; }
 
 Status check_com(bool strict) {
   if (com_is_initialised()) return {};
-  return object_to("CreateCluster: COM is not initialised on this thread; call CoInitializeEx first",
+  return object_to("CreateCluster: COM is not initialized on this thread; call CoInitializeEx first",
                    Error::CoNotInitialized, strict);
 }
 

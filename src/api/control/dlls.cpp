@@ -99,7 +99,7 @@ std::optional<model::DllReply> ask_dll(const ControlTarget& target, const model:
   model::DllReply reply = engine::call_dll(*target.cluster.engine, *target.cluster.views, *std::move(call));
   if (reply.has_reached_dll ? reply.status == Error::InvalidFunction : can_do_without_dll(code)) return std::nullopt;
   if (reply.status == Error::MoreData && reply.needed > model::kMostCallBytes)
-    return beyond_limit("The answer of the resource DLL has");
+    return beyond_limit("The output of the resource DLL has");
   return reply;
 }
 

@@ -42,7 +42,7 @@ Result<std::shared_ptr<NodeObject>> node_of(HNODE handle) {
   const ClusterObject& cluster = *(*node)->cluster;
   const auto view = cluster.views->get(cluster.engine->model());
   if (!view || !(*view)->find((*node)->number) || (*node)->in(**view)) return node;
-  return cause::keep(Error::NodeNotFound, "Node " + (*node)->name + " was evicted after this handle had been opened.");
+  return cause::keep(Error::NodeNotFound, "Node " + (*node)->name + " was evicted after this handle was opened.");
 }
 
 Result<std::shared_ptr<NodeObject>> changeable_node(HNODE handle) {
@@ -53,7 +53,7 @@ Result<std::shared_ptr<NodeObject>> changeable_node(HNODE handle) {
 
 Error refuse_to_change() noexcept {
   return cause::keep(Error::AccessDenied,
-                     "The handle was opened for reading only. Open it with GENERIC_ALL to change something.");
+                     "The handle was opened for reading only. Open it with GENERIC_ALL to make changes.");
 }
 
 Result<std::shared_ptr<ClusterObject>> changeable_cluster(HCLUSTER handle) {

@@ -18,7 +18,7 @@ Result<std::string> read_text(LPCWSTR text, std::size_t limit) {
   while (length <= limit && text[length] != 0) ++length;
   if (length > limit)
     return limit::exceeded(Error::InvalidName, "A string argument has", limit::count(limit, "characters"),
-                           "Shorten it, or end it with a null character. The name of an object has a lower limit still.");
+                           "Shorten it, or end it with a null character. Object names have a lower limit.");
   auto utf8 = to_utf8({reinterpret_cast<const char16_t*>(text), length});
   if (!utf8)
     return cause::keep(Error::InvalidName, "A string argument is not valid UTF-16: it has an unpaired surrogate.");

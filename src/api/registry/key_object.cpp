@@ -31,7 +31,7 @@ Result<std::shared_ptr<KeyObject>> key_of(HKEY handle, REGSAM right) {
   auto key = object_of<KeyObject>(handle);
   if (!key) return key.error();
   if (((*key)->access & right) != right)
-    return cause::keep(Error::AccessDenied, "The key was opened without the right that the call needs. Open it with more in samDesired.");
+    return cause::keep(Error::AccessDenied, "The key was opened without the access right that the call needs. Add it to samDesired.");
   return standing(std::move(key));
 }
 

@@ -117,7 +117,7 @@ Result<Json> host_dlls(const TestRequest& request) {
   if (request.engine().config().engine != config::Engine::Embedded)
     return cause::keep(Error::InvalidRequest,
                        "A session hosts resource DLLs only for a state folder. On a site, use clusnode allow.");
-  if (request.session.dlls) return cause::keep(Error::ObjectAlreadyExists, "This session hosts resource DLLs already.");
+  if (request.session.dlls) return cause::keep(Error::ObjectAlreadyExists, "This session already hosts resource DLLs.");
   if (request.arguments.at("types").empty()) return refuse_argument(R"(The argument "types" is empty.)");
   auto dlls = std::make_shared<HostedDlls>(request.engine());
   for (Json each : request.arguments.at("types")) {

@@ -2,10 +2,10 @@
 #include <charconv>
 #include <utility>
 
-#include "api/testing/error_names.hpp"
 #include "api/testing/operation.hpp"
 #include "api/trace/names.hpp"
 #include "base/cause.hpp"
+#include "base/error_names.hpp"
 #include "base/text.hpp"
 #include "engine/faults.hpp"
 #include "engine/stored_faults.hpp"
@@ -112,7 +112,7 @@ Result<faults::Fault> fault_in_arguments(Json arguments) {
   if (arguments.contains("at") && fault.step == faults::Step::None)
     return refuse_argument(R"(The argument "at" must be start, stop, terminate, health, migrate or lock.)");
   if (fault.kind != faults::Kind::Function && !fault.id.empty())
-    return refuse_argument("Only the fault of a function can name a program, an object, a control code or a call.");
+    return refuse_argument("Only a function fault can name a program, an object, a control code or a call.");
   faults::fill_defaults(fault);
   return fault;
 }
@@ -137,8 +137,7 @@ Result<Json> list_stored_faults(const TestRequest& request) {
   const auto stored = faults_of_named_cluster(request);
   if (!stored) return stored.error();
   Json all = Json::array();
-  for (const faults::Fault& fault : *stored)
-    all.push_back(faults::json_of_fault(fault, {name_of_code, name_of_call_phase}));
+  for (const faults::Fault& fault : *stored) all.push_back(faults::json_of_fault(fault, name_of_call_phase));
   return all;
 }
 

@@ -20,7 +20,7 @@ Result<model::LaidInterface> interface_in(Json json, const model::Subnet& subnet
   model::LaidInterface laid{json.value("node", ""), json.value("adapter", model::adapter_name(network)),
                             json.value("address", "")};
   if (!model::check_object_name(laid.node + " - " + laid.adapter))
-    return refuse_argument("No adapter can be called " + quoted_name(laid.adapter) + ".");
+    return refuse_argument("Invalid adapter name " + quoted_name(laid.adapter) + ".");
   if (laid.address.empty()) return laid;
   const auto address = parse_ip(laid.address);
   if (!address || !subnet.contains(*address) || why_no_host(*address, subnet.prefix) != nullptr)
@@ -39,7 +39,7 @@ Result<model::LaidNetwork> network_in(Json json, std::size_t index) {
   if (!subnet) return refuse_argument(R"(The argument "subnet" must be ADDRESS/PREFIX, such as 10.0.0.0/24.)");
   model::LaidNetwork network{json.value("id", ""), json.value("name", ""), *subnet, {}};
   if (!model::check_object_name(network.name))
-    return refuse_argument("No network can be called " + quoted_name(network.name) + ".");
+    return refuse_argument("Invalid network name " + quoted_name(network.name) + ".");
   std::set<std::string> nodes;
   for (const Json& each : json.value("interfaces", Json::array())) {
     auto laid = interface_in(each, *subnet, index);
@@ -58,7 +58,7 @@ Result<Json> set_networks(const TestRequest& request) {
     if (!network) return network.error();
     const auto is_namesake = [&](const model::LaidNetwork& other) { return same_folded(other.name, network->name); };
     if (std::any_of(networks.begin(), networks.end(), is_namesake))
-      return refuse_argument("Two networks are called " + quoted_name(network->name) + ".");
+      return refuse_argument("Two networks are named " + quoted_name(network->name) + ".");
     networks.push_back(*std::move(network));
   }
   if (networks.empty()) return refuse_argument("A cluster needs at least one network.");

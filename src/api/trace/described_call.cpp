@@ -229,7 +229,7 @@ std::string DescribedCall::without_secrets(std::string text) const {
   constexpr std::size_t kTelling = 4;  // characters; a cause may also quote the beginning of a value
   for (const std::string& secret : secrets_)
     if (secret.size() >= kTelling && has_part(text, std::string_view(secret).substr(0, kTelling)))
-      return "The cause is left out, because it may quote a secret.";
+      return "The cause is omitted, because it may contain a secret.";
   return text;
 }
 

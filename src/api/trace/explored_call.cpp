@@ -85,7 +85,7 @@ ExploredCall::ExploredCall(const config::ExplorationSetting& setting, std::strin
 }
 
 Word ExploredCall::fail() const noexcept {
-  cause::end_call(cause::keep(from_win32(interference_.error), "clusctl explore has disturbed this call."));
+  cause::end_call(cause::keep(from_win32(interference_.error), "clusctl explore injected this error."));
   const std::string_view type = call_.prototype.result;
   if (type == "DWORD" || type == "LONG") return interference_.error;
   set_last_error(interference_.error);

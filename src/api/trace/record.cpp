@@ -117,7 +117,7 @@ std::string as_text_line(const Json& record) {
   const std::string head =
       string_at(record, "time") + " [" + record.at("process").dump() + "/" + record.at("thread").dump() + "] ";
   if (record.contains("function")) return head + shown_call(record) + "\n";
-  return head + "never closed: " + shown(record.at("never_closed")) + ", from " + string_at(record, "opened_by") + "\n";
+  return head + "leaked: " + shown(record.at("never_closed")) + ", from " + string_at(record, "opened_by") + "\n";
 }
 
 }  // namespace clus::api::trace

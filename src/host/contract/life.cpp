@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/error_names.hpp"
 #include "base/text.hpp"
 #include "host/steady.hpp"
 
@@ -73,7 +74,7 @@ Millis Life::advance(Millis now) {
 bool Life::step(Millis now) {
   if (state_ == State::Terminating) return step_terminating();
   if (is_pending() && now >= pending_due()) {
-    fail(Error::Timeout, about(transition()) + " has reported no new checkpoint within its PendingTimeout of " +
+    fail(Error::Timeout, about(transition()) + " reported no new checkpoint within its PendingTimeout of " +
                              in_ms(resource_.pending_ms) + ".");
     return true;
   }
@@ -100,7 +101,7 @@ void Life::serve(Request request) {
   switch (request.verb) {
     case Verb::Open:
       if (state_ != State::Closed)
-        return answer(request.number, {Error::AlreadyExists, "The resource is open in its resource host already."});
+        return answer(request.number, {Error::AlreadyExists, "The resource is already open in its resource host."});
       resource_ = request.resource;
       asked_ = request.number;
       return call({Entry::Open});
@@ -178,7 +179,7 @@ void Life::transition_returned(Entry entry, const Outcome& outcome, Millis now) 
     return;
   }
   if (status != Error::None && status != Error::IoPending)
-    return fail(status, about(name_of(entry)) + " has returned the error " + std::to_string(to_win32(status)) + ".");
+    return fail(status, about(name_of(entry)) + " returned " + error_in_words(status) + ".");
   if (event_ == 0) event_ = outcome.event;
   progressed_ = now;
   if (early_)
@@ -192,7 +193,7 @@ bool Life::report(const Report& report, Millis now) {
   if (!is_pending()) {
     const bool is_online = state_ == State::Online;
     outside_.warn(handle_, Rule::LateReport,
-                  "It has reported " + name_of(report.state) + " while it was " + (is_online ? "online" : "offline"));
+                  "It reported " + name_of(report.state) + " while it was " + (is_online ? "online" : "offline"));
     if (is_online && report.state == Reported::Failed) fail(Error::ResourceFailed, about("A report") + " says Failed.");
     return state_ == State::Online;
   }
@@ -208,10 +209,10 @@ bool Life::report(const Report& report, Millis now) {
 
 void Life::take_checkpoint(const Report& report, Millis now) {
   if (report.state != (state_ == State::Starting ? Reported::OnlinePending : Reported::OfflinePending))
-    outside_.warn(handle_, Rule::WrongState, "It has reported " + name_of(report.state) + " after " + transition());
+    outside_.warn(handle_, Rule::WrongState, "It reported " + name_of(report.state) + " after " + transition());
   if (checkpoint_ == report.checkpoint)
     return outside_.warn(handle_, Rule::SameCheckpoint,
-                         "It has reported " + name_of(report.state) + " with the same checkpoint again");
+                         "It reported " + name_of(report.state) + " with the same checkpoint again");
   checkpoint_ = report.checkpoint;
   progressed_ = now;
   outside_.send({.news = News::Progressed, .text = id_});
@@ -220,13 +221,13 @@ void Life::take_checkpoint(const Report& report, Millis now) {
 void Life::conclude(const Report& report, Millis now) {
   if (report.state == (state_ == State::Starting ? Reported::Online : Reported::Offline)) return arrive(now);
   if (report.state == Reported::Online || report.state == Reported::Offline || report.state == Reported::Unknown)
-    outside_.warn(handle_, Rule::WrongState, "It has reported " + name_of(report.state) + " after " + transition());
+    outside_.warn(handle_, Rule::WrongState, "It reported " + name_of(report.state) + " after " + transition());
   const Error status = report.state == Reported::NotOnThisNode  ? Error::NodeCannotHost
                        : report.state == Reported::NotOnAnyNode ? Error::HostNodeNotAvailable
                        : report.code != 0                       ? from_win32(report.code)
                                                                 : Error::ResourceFailed;
-  fail(status, about(transition()) + " has reported " + name_of(report.state) +
-                   (report.code != 0 ? " with the code " + std::to_string(report.code) : "") + ".");
+  fail(status, about(transition()) + " reported " + name_of(report.state) +
+                   (report.code != 0 ? " with " + error_in_words(from_win32(report.code)) : "") + ".");
 }
 
 void Life::arrive(Millis now) {
@@ -260,7 +261,7 @@ bool Life::step_checks(Millis now) {
 void Life::check_returned(Entry entry, bool is_alive, Millis now) {
   looked_ = now;
   if (entry == Entry::IsAlive) {
-    if (!is_alive) return fail(Error::ResourceFailed, about("IsAlive") + " has returned FALSE.");
+    if (!is_alive) return fail(Error::ResourceFailed, about("IsAlive") + " returned FALSE.");
     checked_ = now;
     if (is_suspect_) event_due_ = now + kFalseAlarmMs;
   }

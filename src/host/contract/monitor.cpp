@@ -173,7 +173,8 @@ bool Monitor::extend(std::uint64_t call, Millis timeout_ms) {
 Life* Monitor::life_of(Handle handle, const char* callback) {
   const auto found = hosted_.find(handle);
   if (found != hosted_.end()) return &found->second.life;
-  warn(0, Rule::WrongHandle, std::string("The DLL has called ") + callback + " for no open resource");
+  warn(0, Rule::WrongHandle,
+       std::string("The DLL called ") + callback + " with a handle that does not belong to an open resource");
   return nullptr;
 }
 
@@ -215,7 +216,7 @@ void Monitor::warn(Handle handle, Rule rule, const std::string& deed, const std:
 void Monitor::note_duration(const Call& call, Millis took_ms) {
   if (took_ms > kSlowCallMs && call.entry != Entry::Load && call.entry != Entry::Terminate)
     warn(call.handle, Rule::SlowCall, call.handle != 0 ? entry_in_words(call) : call_in_words(call),
-         " has taken " + in_ms(took_ms));
+         " took " + in_ms(took_ms));
 }
 
 // ---- time -----------------------------------------------------------------------------------------------------------
@@ -243,8 +244,8 @@ void Monitor::advance() {
   if (!deadlines_.empty() && now >= deadlines_.begin()->first) {
     const Running& running = running_.at(deadlines_.begin()->second);
     send({.news = News::GivesUp,
-          .text = "It has waited in vain for " + call_in_words(running.call) +
-                  (running.continues ? " to call EndControlCall" : " to return") + ", for the DeadlockTimeout of " +
+          .text = "It timed out waiting for " + call_in_words(running.call) +
+                  (running.continues ? " to call EndControlCall" : " to return") + ", after the DeadlockTimeout of " +
                   in_ms(running.limit_ms) + "."});
     return world_.end();
   }

@@ -57,7 +57,7 @@ RuleText text_of(Rule rule) {
       return {"late-report",
               "SetResourceStatus is for a pending resource only; let Terminate wait for the worker that reports."};
     case Rule::WrongState:
-      return {"wrong-state", "A report has the state that was asked for, its pending state, or a failure."};
+      return {"wrong-state", "A status report must have the requested state, its pending state, or a failure."};
     case Rule::WrongHandle:
       return {"wrong-handle",
               "A callback takes the handle that Open was given, until Close, or the context of a control, once."};
@@ -70,7 +70,7 @@ RuleText text_of(Rule rule) {
     case Rule::Unsupported:
       break;
   }
-  return {"unsupported", "This host does not have that callback, and answers ERROR_CALL_NOT_IMPLEMENTED."};
+  return {"unsupported", "This host does not have that callback, and returns ERROR_CALL_NOT_IMPLEMENTED."};
 }
 
 std::optional<Rule> rule_against(std::string_view function, std::optional<Entry> within) {

@@ -4,6 +4,7 @@
 #include <cstring>
 #include <map>
 
+#include "base/error_names.hpp"
 #include "host/contract/log_format.hpp"
 #include "host/program/system.hpp"
 
@@ -82,13 +83,14 @@ void log_event(RESOURCE_HANDLE handle, LOG_LEVEL level, LPCWSTR format, ...) {
 }
 
 DWORD WINAPI signal_failure(RESOURCE_HANDLE handle, FAILURE_TYPE, DWORD code) {
-  const std::string why = "has called SignalFailure with the code " + std::to_string(code);
+  const std::string why = "called SignalFailure with " + error_in_words(from_win32(code));
   with_monitor([&](Monitor& monitor) { monitor.signal_failure(handle_of(handle), why); });
   return ERROR_SUCCESS;
 }
 
 DWORD no_such_control(const std::string& callback) {
-  warn(0, Rule::WrongHandle, "The DLL has called " + callback + " for no control that is open");
+  warn(0, Rule::WrongHandle,
+       "The DLL called " + callback + " with a context that does not belong to a pending control");
   return ERROR_INVALID_PARAMETER;
 }
 
@@ -121,7 +123,7 @@ constexpr const char* kUnsupported[] = {"SetResourceLockedMode",        "SetReso
 // It has the arguments of its place in the table, since on x86 it must take them off the stack.
 template <int kIndex, class... Arguments>
 DWORD WINAPI unsupported(Arguments...) {
-  warn(0, Rule::Unsupported, std::string("The DLL has called ") + kUnsupported[kIndex]);
+  warn(0, Rule::Unsupported, std::string("The DLL called ") + kUnsupported[kIndex]);
   return ERROR_CALL_NOT_IMPLEMENTED;
 }
 
@@ -132,7 +134,7 @@ void WINAPI observe(const char* function) {
   const std::string caller = !call                        ? "A thread of the DLL"
                              : call->entry == Entry::Load ? "DllMain"
                                                           : name_of(call->entry);
-  warn(call ? call->handle : 0, *rule, caller + " has called " + function);
+  warn(call ? call->handle : 0, *rule, caller + " called " + function);
 }
 
 }  // namespace

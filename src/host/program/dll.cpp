@@ -4,6 +4,7 @@
 #include <cstring>
 
 #include "base/cause.hpp"
+#include "base/error_names.hpp"
 #include "base/text.hpp"
 #include "host/program/callbacks.hpp"
 #include "host/program/system.hpp"
@@ -53,7 +54,8 @@ Answer api_failure(const std::string& what, DWORD error) {
   DWORD length = 1001;
   ClusapiGetErrorCause(reinterpret_cast<LPWSTR>(words), &length);
   const std::string cause = to_utf8(words).value_or("");
-  return {from_win32(error), what + ": error " + std::to_string(error) + "." + (cause.empty() ? "" : " " + cause)};
+  return {from_win32(error),
+          what + ": " + error_in_words(from_win32(error)) + "." + (cause.empty() ? "" : " " + cause)};
 }
 
 // The key of a resource, with the subkey that DLLs expect.
@@ -96,7 +98,7 @@ std::size_t functions_size(DWORD version) {
 // Copies the DLL's table, or says why it cannot be used. All versions have the first eleven entries in the same places.
 Answer take_table(const std::string& type, const CLRES_FUNCTION_TABLE* given, CLRES_FUNCTION_TABLE& table) {
   const std::string subject = "The function table of " + in_quotes(type);
-  if (!given) return {Error::InvalidData, subject + " is NULL, although Startup has succeeded."};
+  if (!given) return {Error::InvalidData, subject + " is NULL, although Startup succeeded."};
   constexpr std::size_t kHead = offsetof(CLRES_FUNCTION_TABLE, V1Functions);
   std::memcpy(&table, given, kHead);
   const std::size_t size = functions_size(table.Version);
@@ -156,8 +158,8 @@ Answer call_quorum(const Call& call, const CLRES_V1_FUNCTIONS& all, RESID id) {
   const Within within(call);
   const DWORD status = call.entry == Entry::Arbitrate ? all.Arbitrate(id, callbacks::lose_quorum) : all.Release(id);
   if (status == ERROR_SUCCESS) return {};
-  return {from_win32(status), name_of(call.entry) + " of " + in_quotes(call.name) + " has returned the error " +
-                                  std::to_string(status) + "."};
+  return {from_win32(status), name_of(call.entry) + " of " + in_quotes(call.name) + " returned " +
+                                  error_in_words(from_win32(status)) + "."};
 }
 
 // `plain` and `begin` are the same entry, as versions before and from 3 have it. `subject` is the resource or the type.
@@ -178,7 +180,7 @@ Answer call_control(const Call& call, DWORD version, auto plain, auto begin, aut
   // Without a buffer a program asks for the size alone.
   const bool claims_too_much = status == ERROR_SUCCESS && output.size() != 0 && size > output.size();
   if (claims_too_much || output.is_overrun())
-    callbacks::warn(call.handle, Rule::OutputSize, name_of(call.entry) + " has given more than its buffer holds");
+    callbacks::warn(call.handle, Rule::OutputSize, name_of(call.entry) + " returned more data than its buffer holds");
   if (claims_too_much) status = ERROR_MORE_DATA;
   return {.status = from_win32(status), .output = status == ERROR_MORE_DATA ? "" : output.first(size), .needed = size};
 }
@@ -255,7 +257,7 @@ Answer Dll::startup(const Call& call) {
     status = startup_(type.get(), CLRES_VERSION_V1_00, CLRES_VERSION_V4_00, callbacks::set_resource_status,
                       callbacks::table()->LogEvent, &given);
   if (status != ERROR_SUCCESS)
-    return {from_win32(status), "Startup of " + printable(file_) + " has returned the error " + std::to_string(status) +
+    return {from_win32(status), "Startup of " + printable(file_) + " returned " + error_in_words(from_win32(status)) +
                                     " for the type " + in_quotes(call.type) +
                                     ". Is that the name which the DLL expects?"};
   CLRES_FUNCTION_TABLE table{};
@@ -280,9 +282,8 @@ Answer Dll::open(const Call& call, const CLRES_FUNCTION_TABLE& table) {
   }
   if (!opened.id) {
     ClusterRegCloseKey(opened.key);
-    return {
-        error == ERROR_SUCCESS ? Error::ResourceFailed : from_win32(error),
-        "Open of " + in_quotes(call.name) + " has returned NULL, with the last error " + std::to_string(error) + "."};
+    return {error == ERROR_SUCCESS ? Error::ResourceFailed : from_win32(error),
+            "Open of " + in_quotes(call.name) + " returned NULL with " + error_in_words(from_win32(error)) + "."};
   }
   const std::lock_guard lock(mutex_);
   opened_[call.handle] = opened;

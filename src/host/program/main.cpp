@@ -31,7 +31,7 @@ int main(int count, char** words) {
     greeting = frames.take<Greeting>();
   }
   if (!greeting || greeting->version != kWireVersion) {
-    std::fputs("clushost: the program that has started it is of another version. Install both from one package.\n",
+    std::fputs("clushost: the program that started it has a different version. Install both from one package.\n",
                stderr);
     return 1;
   }

@@ -4,6 +4,7 @@
 #include <cstdlib>
 
 #include "base/cause.hpp"
+#include "base/error_names.hpp"
 #include "base/text.hpp"
 #include "base/windows_path.hpp"
 #include "host/program/crash_report_windows.hpp"
@@ -63,14 +64,14 @@ Result<void*> load(const std::string& file) {
   }
   const DWORD error = GetLastError();
   const char* const remedy = error == ERROR_MOD_NOT_FOUND
-                                 ? " It or a DLL that it imports is missing; put those beside it."
+                                 ? " It or a DLL that it imports is missing; copy the missing DLLs to its folder."
                              : error == ERROR_PROC_NOT_FOUND  ? " It imports a function that its DLL does not have."
                              : error == ERROR_BAD_EXE_FORMAT  ? " It or a DLL that it imports is for another processor."
-                             : error == ERROR_NOACCESS        ? " Its DllMain has crashed."
-                             : error == ERROR_DLL_INIT_FAILED ? " Its DllMain has failed."
+                             : error == ERROR_NOACCESS        ? " Its DllMain crashed."
+                             : error == ERROR_DLL_INIT_FAILED ? " Its DllMain failed."
                                                               : "";
-  return cause::keep(from_win32(error), "The resource DLL " + printable(file) + " cannot be loaded: error " +
-                                            std::to_string(error) + "." + remedy);
+  return cause::keep(from_win32(error), "The resource DLL " + printable(file) +
+                                            " cannot be loaded: " + error_in_words(from_win32(error)) + "." + remedy);
 }
 
 Function find(void* library, const std::string& name, int stack_bytes) {

@@ -66,7 +66,7 @@ Status check_name_resource(Transaction& tx, const Plan& plan) {
   for (std::size_t i = 0; i < plan.addresses.size(); ++i) names.push_back(address_resource_name(plan, i));
   for (const std::string& name : names)
     if (const Status free = may_be_called(tx, plan.cluster_id, ObjectKind::Resource, name); !free)
-      return cause::keep(free.error(), "Another resource is called " + name + ". Rename it first.");
+      return cause::keep(free.error(), "Another resource is named " + name + ". Rename it first.");
   return {};
 }
 
@@ -88,7 +88,7 @@ Result<Plan> give_access_point(Context context, const std::string& cluster_id, c
     if (const auto cluster = complete_cluster(tx, cluster_id); !cluster) return cluster.error();
     const ManagementPoint present = access_point_in(tx.read(keys::reg(cluster_id, "")).value_or(Record{}));
     if (has_account(present) || present == wanted.kind)
-      return cause::keep(Error::ObjectAlreadyExists, "The cluster has such an access point already.");
+      return cause::keep(Error::ObjectAlreadyExists, "The cluster already has such an access point.");
     const Status renamed = rename_cluster(tx, cluster_id, wanted.name);
     if (!renamed && renamed.error() != Error::ResourcePropertiesStored) return renamed;
     if (present == ManagementPoint::None) {
@@ -108,7 +108,7 @@ Status remove_name_account(Context context, const std::string& cluster_id) {
     if (const auto cluster = complete_cluster(tx, cluster_id); !cluster) return cluster.error();
     const ManagementPoint present = access_point_in(tx.read(keys::reg(cluster_id, "")).value_or(Record{}));
     if (present == ManagementPoint::None) return refusal::kNoAccessPoint;
-    if (!has_account(present)) return cause::keep(Error::NoSuchDomain, "The name of the cluster is in no domain.");
+    if (!has_account(present)) return cause::keep(Error::NoSuchDomain, "The cluster name has no domain.");
     write_access_point(tx, cluster_id, ManagementPoint::DnsOnly, {});
     return {};
   });

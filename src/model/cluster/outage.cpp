@@ -178,7 +178,7 @@ Status force_nodes_up(Context context, const std::string& cluster_id, const std:
     if (has_quorum(tx, cluster_id)) return {};
     const QuorumChange quorum = force_votes(tx, cluster_id);
     if (quorum != QuorumChange::Regained)
-      return cause::keep(Error::InvalidState, "The disk that alone decides the quorum has failed. Clear its fault.");
+      return cause::keep(Error::InvalidState, "The quorum disk failed, and the cluster uses disk-only quorum. Clear its fault.");
     Hosting(tx, context, cluster_id).follow(quorum);
     return {};
   });

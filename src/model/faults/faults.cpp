@@ -55,7 +55,7 @@ Error refuse_missing_cluster(const FaultTarget& target) {
 Status check_future_nodes(const Fault& fault) {
   for (const std::string& name : fault.nodes)
     if (std::string reason; !check_name(name, reason))
-      return cause::keep(Error::InvalidName, "No node can be called \"" + printable(name) + "\": " + reason + ".");
+      return cause::keep(Error::InvalidName, "Invalid node name \"" + printable(name) + "\": " + reason + ".");
   return {};
 }
 
@@ -90,9 +90,9 @@ Status resolve_names(Transaction& tx, const FaultTarget& target, Fault& fault) {
 Status check_simulated(Transaction& tx, const FaultTarget& target, const Fault& fault) {
   if (target.cluster_id.empty() || !is_real(tx, target.cluster_id)) return {};
   const auto refuse = [](const std::string& what, const std::string& remedy) {
-    return cause::keep(Error::InvalidRequest, what + ", and only what is simulated takes a fault. " + remedy);
+    return cause::keep(Error::InvalidRequest, what + ", and faults apply only to simulated objects. " + remedy);
   };
-  const std::string by_hand = "\"clusctl resource fail\" lets a real resource fail.";
+  const std::string by_hand = "\"clusctl resource fail\" fails a real resource.";
   if (faults::takes_down(fault.kind))
     return refuse("The networks of cluster " + target.name + " are real", "Take the link down on the machine.");
   const auto with_dlls = tx.read(keys::cluster(target.cluster_id)).value_or(Record{}).list(kDllTypes);

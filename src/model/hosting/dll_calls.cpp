@@ -46,10 +46,10 @@ Status check_somebody_replies(Transaction& tx, const std::string& cluster_id, co
   const auto row = tx.read(keys::run_node(cluster_id, call.node));
   if (!row || state_of(*row) != NodeState::Up)
     return cause::keep(Error::HostNodeNotAvailable,
-                       "The resource DLL has to answer on the node " + node + ", which is down. Bring it up first.");
+                       "The resource DLL must run on node " + node + ", which is down. Bring it up first.");
   if (!is_real(cluster) || shift_of(tx, node)) return {};
-  return cause::keep(kNoDll, "Root has allowed no resource DLL on " + node + ". To allow one, run as root on " + node +
-                                 ": clusnode allow --resource-dll TYPE=FILE");
+  return cause::keep(kNoDll, "No resource DLL is in the allowlist of " + node + ". To allow one, run as root on " +
+                                 node + ": clusnode allow --resource-dll TYPE=FILE");
 }
 
 // A call does not outlive a power failure, so it need not be durable.

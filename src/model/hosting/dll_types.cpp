@@ -113,7 +113,7 @@ void drop_calls(Transaction& tx, const std::string& cluster_id) {
 Status check_dll_type(const std::string& type) {
   constexpr std::size_t kLongest = 255;  // of a key of the registry
   if (!check_object_name(type) || type.find('\\') != std::string::npos || to_utf16(type).size() > kLongest)
-    return cause::keep(Error::InvalidName, "No resource type can be called " + in_quotes(printable(type)) +
+    return cause::keep(Error::InvalidName, "Invalid resource type name " + in_quotes(printable(type)) +
                                                ". A name has 1 to 255 visible characters, and no backslash.");
   if (find_standard_type(type) != nullptr)
     return cause::keep(
@@ -185,7 +185,8 @@ Status forget_dll(Context context, const std::string& cluster_id, const std::str
       return cause::keep(Error::ResourceTypeNotFound,
                          "No resource DLL runs a type " + in_quotes(printable(type)) + " in this cluster.");
     if (!cluster->text(kSupervisor).empty())
-      return cause::keep(Error::InvalidState, "The resource DLLs of this cluster are being hosted. End that first.");
+      return cause::keep(Error::InvalidState,
+                         "The resource DLLs of this cluster are being hosted. Stop \"clusctl dll host\" first.");
     if (is_real(*cluster) && is_any_active(tx, cluster_id, resources_by_group(tx, cluster_id, {type})))
       return cause::keep(Error::InvalidState, "A machine runs a resource of this type. Take them all offline first.");
     unmark_type(tx, cluster_id, *cluster, type);

@@ -149,7 +149,7 @@ Status Hosting::withdraw(HostedResource hosted) {
   if (failover::is_active(hosted.resource()))
     return cause::keep(Error::InvalidState,
                        "Resource \"" + hosted.resource().name +
-                           "\" has to go to another node, and may still run. Move its group there first.");
+                           "\" must move to another node, and may still be running. Move its group there first.");
   groups_.save(hosted.group);
   return {};
 }

@@ -1,5 +1,6 @@
 #include "model/hosting/journal.hpp"
 
+#include "base/error_names.hpp"
 #include "base/visit.hpp"
 #include "model/keys.hpp"
 #include "model/state/objects/objects.hpp"
@@ -27,7 +28,7 @@ const char* what_it_did(Failure::In in) {
 
 std::string why_of(const failover::Resource& resource, const Failure& failure) {
   if (!failure.why.empty()) return " " + failure.why;
-  if (failure.in == Failure::In::Request) return " A program asked for this by FailClusterResource.";
+  if (failure.in == Failure::In::Request) return " A program called FailClusterResource.";
   if (failure.status != Error::Timeout || failure.in == Failure::In::Service) return {};
   if (failure.in == Failure::In::Terminate)
     return " It did not report within its DeadlockTimeout of " + std::to_string(resource.deadlock_limit_ms) + " ms.";
@@ -36,15 +37,15 @@ std::string why_of(const failover::Resource& resource, const Failure& failure) {
 }
 
 std::string reason_of(const failover::Move& move, const failover::World& world) {
-  std::string failed = move.culprit.empty() ? "a resource had failed"
-                                            : "resource " + in_quotes(move.culprit) + " had failed with error " +
-                                                  std::to_string(to_win32(move.status));
+  std::string failed = move.culprit.empty()
+                           ? "a resource failed"
+                           : "resource " + in_quotes(move.culprit) + " failed with " + error_in_words(move.status);
   const std::string from = name_of_node(world, move.from), to = name_of_node(world, move.to);
   switch (move.reason) {
     case MoveReason::Command:
-      return "a program asked for it";
+      return "a program requested it";
     case MoveReason::Migration:
-      return "a program asked for a live migration";
+      return "a program requested a live migration";
     case MoveReason::Drain:
       return from + " was drained";
     case MoveReason::Resume:
@@ -78,7 +79,7 @@ std::string describe_need(const failover::Resource& resource, const failover::Re
 std::string describe_failure(const failover::Resource& resource, const Failure& failure, const failover::World& world) {
   const bool stays = failure.in == Failure::In::Terminate && resource.is_stuck;
   return "Resource " + in_quotes(resource.name) + " " + what_it_did(failure.in) + " on " +
-         name_of_node(world, failure.node) + ", with error " + std::to_string(to_win32(failure.status)) + "." +
+         name_of_node(world, failure.node) + " with " + error_in_words(failure.status) + "." +
          why_of(resource, failure) + (stays ? " It may still run, so its group stays there." : "");
 }
 
@@ -95,7 +96,7 @@ std::string describe_move(const failover::Group& group, const failover::Move& mo
 
 std::string describe_migration(const failover::FailedMigration& failed, const failover::World& world) {
   return "The live migration of resource " + in_quotes(failed.resource) + " to " + name_of_node(world, failed.to) +
-         " failed with error " + std::to_string(to_win32(failed.status)) + ". " + failed.why;
+         " failed with " + error_in_words(failed.status) + ". " + failed.why;
 }
 
 void log_journal(Transaction& tx, const std::string& cluster_id, const failover::Group& group,
@@ -108,13 +109,14 @@ void log_journal(Transaction& tx, const std::string& cluster_id, const failover:
       },
       [&](const failover::Restarted& restart) {
         tx.log_when_done(cluster + "Resource " + in_quotes(group.resources[restart.resource].name) +
-                         " is restarted on " + name_of_node(world, restart.node) +
-                         ", because it had failed with error " + std::to_string(to_win32(restart.after)) + ".");
+                         " is restarted on " + name_of_node(world, restart.node) + ", because it failed with " +
+                         error_in_words(restart.after) + ".");
       },
       [&](const failover::GaveUp& gave_up) {
-        tx.warn_when_done(
-            cluster + "Group " + in_quotes(group.name) + " stays on " + name_of_node(world, gave_up.owner) +
-            (gave_up.is_stuck ? ", because a resource could not be terminated." : ", because no other node takes it."));
+        tx.warn_when_done(cluster + "Group " + in_quotes(group.name) + " stays on " +
+                          name_of_node(world, gave_up.owner) +
+                          (gave_up.is_stuck ? ", because a resource could not be terminated."
+                                            : ", because no other node can host it."));
       },
       [&](const failover::FailedMigration& failed) { tx.warn_when_done(cluster + describe_migration(failed, world)); },
       [&](const failover::Move& move) { tx.log_when_done(cluster + describe_move(group, move, world)); }};

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "base/cause.hpp"
+#include "base/error_names.hpp"
 #include "failover/candidates.hpp"
 #include "failover/links.hpp"
 #include "failover/needs.hpp"
@@ -24,8 +25,8 @@ std::string what_follows_failure(const failover::Resource& resource, const failo
   if (failover::awaits_link(resource)) return "It starts again when a node has a link to its network.";
   const std::string remedy = " Bring it online when the cause is removed.";
   if (resource.action == failover::RestartAction::None) return "Its RestartAction allows no restart." + remedy;
-  if (resource.due_ms == 0) return "No restart is left." + remedy;
-  return "No restart is left before its RetryPeriodOnFailure has passed." + remedy;
+  if (resource.due_ms == 0) return "Its RestartThreshold has been reached." + remedy;
+  return "It will not restart until its RetryPeriodOnFailure has passed." + remedy;
 }
 
 std::string words_of_need(const Need& need) {
@@ -114,8 +115,7 @@ std::string why_failed(const failover::Resource& resource, const failover::World
   if (failure.in != failover::Failure::In::Nothing && failure.status == resource.status)
     return describe_failure(resource, failure, world) + next;
   // A released library has noted only the code.
-  return "Resource " + in_quotes(resource.name) + " failed with error " + std::to_string(to_win32(resource.status)) +
-         "." + next;
+  return "Resource " + in_quotes(resource.name) + " failed with " + error_in_words(resource.status) + "." + next;
 }
 
 std::string why_lacking(const failover::Group& group, std::size_t resource) {
@@ -156,7 +156,7 @@ std::string why_not_on(const failover::Group& group, const failover::World& worl
   if (node != 0)
     lead += " cannot run on " + name_of_node(world, node) + ".";
   else if (failover::suits(group, world, owner))
-    lead += " has no other node to go to.";
+    lead += " has no other node to fail over to.";
   else
     lead += " is on " + name_of_node(world, owner) + ", which does not suit it.";
   return reasons.empty() ? lead : lead + reasons + " To change that, " + remedies + ".";

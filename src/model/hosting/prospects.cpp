@@ -185,7 +185,7 @@ Prospect Prospects::of_offline_resource(const failover::Group& group, std::size_
   if (!it.wanted)
     return {Error::ResourceNotOnline, "Resource " + in_quotes(it.name) + " of group " + in_quotes(group.name) +
                                           " is offline on " + name_of_node(world_, group.place.owner()) +
-                                          ", and nobody has asked for it. Bring it online."};
+                                          ", because it was not requested online. Bring it online."};
   if (group.place.memory().held)
     return {Error::ResourceNotOnline, "Group " + in_quotes(group.name) +
                                           " has lost its node, and with Priority 0 it does not start by itself on " +
@@ -229,7 +229,7 @@ std::optional<Prospect> Prospects::hope_for_place(const failover::Group& group) 
   for (const std::string& id : affinities_.related_to(group.id)) {
     const auto other = hosting_.load(id);
     if (other && (is_due(id) || activity(*other)))
-      return goes_on(waits + "group " + in_quotes(other->name) + ", whose place decides where it may run.");
+      return goes_on(waits + "group " + in_quotes(other->name) + ", whose placement determines where it can run.");
   }
   return std::nullopt;
 }

@@ -152,7 +152,7 @@ Result<std::vector<Result<Value>>> read_all(Context context, const Key& key, con
   auto stored = read_stored_values(context, key, commands);
   for (int tries = 1; stored.error() == Error::Busy && tries < kTries; ++tries) stored = read_stored_values(context, key, commands);
   if (stored.error() == Error::Busy)
-    return cause::keep_default(Error::Busy, "Others kept rewriting the values of the read batch. Ask for fewer at once.");
+    return cause::keep_default(Error::Busy, "The values of the read batch kept changing. Read fewer at once.");
   for (std::size_t i = 0; stored && i < commands.size(); ++i) {
     if (!may_be_implied(key, commands[i], (*stored)[i])) continue;
     stored->clear();

@@ -26,7 +26,7 @@ constexpr std::size_t kMostLevels = 100;      // MS-CMRP 3.1.1.1.2
 
 Error refuse_depth() {
   return limit::exceeded(refusal::kTreeTooDeep, "A chain of dependencies would have", limit::count(kMostLevels, "resources"),
-                         "Let the resource depend on one further down the chain.");
+                         "Make the resource depend on one further down the chain.");
 }
 
 bool names_twice(const Dependency& dependency) {

@@ -48,7 +48,7 @@ OpenChannel* load_module(std::string& why_not) {
     loaded = ::dlopen(kModule, RTLD_NOW | RTLD_LOCAL);
   }
   if (loaded == nullptr) return nullptr;
-  why_not = "it is of another version";
+  why_not = "it has a different version";
   return reinterpret_cast<OpenChannel*>(::dlsym(loaded, kOpenChannel));
 }
 
@@ -65,7 +65,7 @@ Result<OwnedChannel> open_channel(const Address& address, const std::string& cer
     if (entry == nullptr)
       return cause::keep(Error::BadConfiguration, std::string("The engine clusnode needs ") + kModule +
                                                       ", which cannot be loaded (" + why_not +
-                                                      "). Put it beside the library.");
+                                                      "). Copy it to the library's folder.");
     g_entry.store(entry);
   }
   OwnedChannel channel(entry(address.host.c_str(), address.port, certificate_file.c_str(), address.socket.c_str()));

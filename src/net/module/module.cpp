@@ -19,7 +19,8 @@ class HttpChannel final : public Channel {
   HttpChannel(Address address, const std::string& certificate) {
     unusable_ = told([&] {
       if (const int failure = start_sockets(); failure != 0)
-        return cause::keep(Error::NoSystemResources, "Winsock does not start: error " + std::to_string(failure) + ".");
+        return cause::keep(Error::NoSystemResources,
+                           "Cannot initialize Winsock: error " + std::to_string(failure) + ".");
       if (!certificate.empty()) {
         auto tls = load_tls({certificate, certificate, certificate});
         if (!tls) return tls.error();
@@ -90,7 +91,7 @@ class HttpChannel final : public Channel {
       return error;
     } catch (const std::exception& e) {
       try {
-        text_ = std::string("The network module of this program has failed: ") + e.what();
+        text_ = std::string("The network module failed: ") + e.what();
       } catch (const std::bad_alloc&) {  // the error says it
       }
       return Error::NoSystemResources;

@@ -65,7 +65,7 @@ void Connection::leave() {
       try {
         action();
       } catch (const std::exception& e) {
-        log::error(std::string("What was to follow the end of a connection fails: ") + e.what());
+        log::error(std::string("Cleanup after a closed connection failed: ") + e.what());
       }
     });
   }

@@ -37,8 +37,8 @@ namespace {
 constexpr std::chrono::milliseconds kPause{100};  // when the system has no more sockets
 
 Error refuse(const Address& where, const std::string& why) {
-  return cause::keep(Error::BadConfiguration, "No client can be served at " + text_of(where) + ": " + why +
-                                                  ". Stop the program that uses it, or choose another place.");
+  return cause::keep(Error::BadConfiguration, "Cannot listen on " + text_of(where) + ": " + why +
+                                                  ". Stop the program that uses it, or choose another address.");
 }
 
 // A port can be taken again at once after a server has ended, and never while one listens. What says so on Linux would
@@ -135,8 +135,8 @@ class HttpServer::Core {
 #if !defined(_WIN32)
   Result<std::uint16_t> listen_on_port(const Address& where) {
     if (!where.tls)
-      return cause::keep(Error::InvalidParameter, "Nobody is served at " + text_of(where) +
-                                                      " without certificates. Name those of this machine.");
+      return cause::keep(Error::InvalidParameter, "Cannot listen on " + text_of(where) +
+                                                      " without certificates. Specify this machine's certificates.");
     error_code error;
     std::uint16_t port = where.port;
     const auto found = tcp::resolver(io_).resolve(where.host, std::to_string(port), tcp::resolver::passive, error);
@@ -212,7 +212,7 @@ class HttpServer::Core {
         io_.run();
         return;
       } catch (const std::exception& e) {  // there is no memory for what one of the clients wants
-        log::error(std::string("A connection fails: ") + e.what());
+        log::error(std::string("A connection failed: ") + e.what());
       }
     }
   }
@@ -237,7 +237,7 @@ class HttpServer::Core {
             welcome(std::move(socket));
             return accept(acceptor, welcome);
           }
-          log::warning("No new client can be served for now: " + error.message());
+          log::warning("Cannot accept new connections: " + error.message());
           const auto timer = std::make_shared<asio::steady_timer>(io_, kPause);
           timer->async_wait([this, timer, acceptor, welcome](error_code) {
             if (!stopping_) accept(acceptor, welcome);

@@ -36,7 +36,7 @@ void Session::start() {
     if (self->state_ == State::Closed) return;
     if (!error) return self->welcome();
     if (error != asio::error::connection_reset)  // so ends a probe of another daemon
-      log::info("A connection from " + self->peer_.origin + " is refused: " + error.message());
+      log::info("A connection from " + self->peer_.origin + " was refused: " + error.message());
     self->transport_->finish_writing();
     self->drain();
   });
@@ -114,9 +114,9 @@ void Session::hand_over() {
   auto message = parser_->release();
   last_ = !message.keep_alive();
   parser_.reset();
-  if (message.version() != 11) return refuse(505, "This server speaks HTTP/1.1.");
+  if (message.version() != 11) return refuse(505, "This server supports only HTTP/1.1.");
   if (message.method() != http::verb::get && message.method() != http::verb::post)
-    return refuse(405, "This server answers GET and POST.");
+    return refuse(405, "This server supports only GET and POST.");
   state_ = State::Answering;
   in_lines_ = complete_ = false;
   plan_beat();
@@ -139,11 +139,11 @@ void Session::hand_over() {
              });
 }
 
-void Session::too_late() { refuse(408, "The request takes too long to arrive."); }
+void Session::too_late() { refuse(408, "Timed out reading the request."); }
 
 // What still comes is thrown away, so that the client gets to read the answer.
 void Session::refuse(unsigned status, std::string_view why) {
-  log::info("A request from " + peer_.origin + " is refused: " + std::string(why));
+  log::info("A request from " + peer_.origin + " was refused: " + std::string(why));
   state_ = State::Answering;
   last_ = true;
   in_lines_ = complete_ = false;
@@ -176,7 +176,7 @@ void Session::go_on() {
 }
 
 void Session::cut_off() {
-  log::warning("The client " + peer_.origin + " does not read what it has asked for: its connection ends.");
+  log::warning("The client " + peer_.origin + " is not reading its responses, so its connection is closed.");
   close();
 }
 

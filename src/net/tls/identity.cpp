@@ -38,12 +38,13 @@ Error refused_server(long reason, const std::string& where) {
     case X509_V_ERR_CERT_SIGNATURE_FAILURE:
       return cause::keep(Error::MutualAuthFailed,
                          "The server at " + where +
-                             " is of another site: no authority that is trusted here has signed its "
-                             "certificate. Correct the address, or use a certificate of that site.");
+                             " belongs to another site: its certificate is not signed by a trusted authority. Correct "
+                             "the address, or use a certificate of that site.");
     case X509_V_ERR_HOSTNAME_MISMATCH:
     case X509_V_ERR_IP_ADDRESS_MISMATCH:
-      return cause::keep(Error::MutualAuthFailed, "The certificate of the server at " + where +
-                                                      " is for other names. Use a name or address that it is for.");
+      return cause::keep(Error::MutualAuthFailed,
+                         "The certificate of the server at " + where +
+                             " does not match that name. Use a name or address that the certificate lists.");
     default:
       return cause::keep(Error::MutualAuthFailed, "The certificate of the server at " + where + " is not accepted: " +
                                                       X509_verify_cert_error_string(reason) + ".");
@@ -101,12 +102,13 @@ class TlsTransport final : public Transport {
     if (failure.category() != asio::error::get_ssl_category() || ERR_GET_LIB(code) != ERR_LIB_SSL)
       return Error::ReadFault;
     if (!refuses_certificate(ERR_GET_REASON(code)))
-      return cause::keep(Error::ReadFault, "There is no TLS 1.3 connection to " + where + ": " + failure.message() +
-                                               ". Correct the address.");
+      return cause::keep(Error::ReadFault, "Cannot establish a TLS 1.3 connection to " + where + ": " +
+                                               failure.message() + ". Correct the address.");
     if (SSL_get_certificate(handle) == nullptr)
-      return cause::keep(Error::AccessDenied,
-                         "The server at " + where + " asks for a certificate. Name one that its site has signed.");
-    return cause::keep(Error::AccessDenied, "The server at " + where + " refuses the certificate of this program (" +
+      return cause::keep(
+          Error::AccessDenied,
+          "The server at " + where + " requires a client certificate. Specify one that its site has signed.");
+    return cause::keep(Error::AccessDenied, "The server at " + where + " rejected the client certificate (" +
                                                 failure.message() + "). Use one that its site has signed.");
   }
 

@@ -207,9 +207,10 @@ Result<Identity> machine_identity(const SiteKeys& keys, const std::string& name,
   if (const Status named = check_name(name); !named) return named.error();
   const auto others = alternative_names(hosts);
   if (!others)
-    return cause::keep(Error::InvalidName, "The certificate of " + name +
-                                               " is to be for something that is neither a host "
-                                               "name nor a numeric address. Correct the hosts of this machine.");
+    return cause::keep(
+        Error::InvalidName,
+        "The certificate of " + name +
+            " would have a name that is neither a host name nor a numeric address. Correct the hosts of this machine.");
   return sign(keys, authority(keys.front(), kMachines), name, *others, "serverAuth,clientAuth", std::nullopt);
 }
 

@@ -37,7 +37,7 @@ Result<SiteKey> parse(const std::string& line) {
 Status create_site_key(const std::string& path) {
   SiteKey key;
   if (RAND_priv_bytes(key.data(), static_cast<int>(key.size())) != 1) throw std::bad_alloc();
-  std::string text = "# The key of a clusapi site. Who has it can act as any of its machines.\n";
+  std::string text = "# The key of a clusapi site. Anyone who has it can act as any of its machines.\n";
   boost::algorithm::hex_lower(key, std::back_inserter(text));
   text += '\n';
   const Descriptor file(::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, S_IRUSR | S_IWUSR));
@@ -61,8 +61,8 @@ Result<SiteKeys> read_site_keys(const std::string& path) {
     return refuse(Error::AccessDenied, path, std::string("cannot be opened: ") + std::strerror(errno) + ".");
   if ((found.st_mode & (S_IRWXG | S_IRWXO)) != 0 || found.st_uid != ::geteuid())
     return refuse(Error::AccessDenied, path,
-                  "is open to others. Make it a file of the user that runs the daemon, with permissions 0600; if "
-                  "others may have read it, create a new key.");
+                  "is accessible to other users. Make the daemon's user its owner, with mode 0600; if others may have "
+                  "read it, create a new key.");
   std::string text(1u << 16, '\0');  // more than anybody needs
   const ssize_t size = ::read(*file, text.data(), text.size());
   if (size < 0)

@@ -23,8 +23,8 @@ constexpr std::string_view kInClusters = "c/", kCreateFaults = "faults/create/";
 constexpr std::string_view kNamingACluster[] = {keys::kNames, keys::kHosts, keys::kAttempts};
 
 constexpr char kWhoMayChange[] =
-    "only root and the group clusapi may change it. Use sudo, or let root add this user to the group: "
-    "\"usermod -aG clusapi USER\", and log in again.";
+    "only root and the group clusapi may change it. Use sudo, or have root add this user to the group: \"usermod -aG "
+    "clusapi USER\", and log in again.";
 
 // Ends the judgement.
 struct Verdict {
@@ -108,12 +108,12 @@ class Judgement {
   [[noreturn]] void refuse(std::string_view cluster_row) const {
     const std::string name = model::decode(cluster_row).value_or(model::Record{}).text(model::value::kName);
     if (!is_manager_) deny("The cluster " + name + " runs real resources, so " + kWhoMayChange);
-    throw Verdict{cause::keep(
-        Error::IncompatibleVersions,
-        "The cluster " + name +
-            (knows_real_ ? " has the votes of its site, which the library of this program would miscount."
-                         : " runs real resources, which the library of this program would only simulate.") +
-            " It can read the cluster. To change it, let the program use the library that came with clusnode.")};
+    throw Verdict{
+        cause::keep(Error::IncompatibleVersions,
+                    "The cluster " + name +
+                        (knows_real_ ? " has the votes of its site, which the library of this program would miscount."
+                                     : " runs real resources, which the library of this program would only simulate.") +
+                        " It can read the cluster. To change it, use the library that came with clusnode.")};
   }
 
   std::vector<store::Kv> read(const store::Range& query) {
@@ -203,7 +203,7 @@ class Judgement {
     }
     if (is_manager_) return;
     if ((names_cluster || is_below(keys::kClusters)) && !model::decode(put.value))
-      deny("Real clusters depend on the rows beside " + put.key + ", so it has to be a record.");
+      deny("Real clusters depend on the rows next to " + put.key + ", so it has to be a record.");
     if (is_below(keys::kTurns)) touch_scopes_of_ticket(model::decode(put.value).value_or(model::Record{}));
   }
 

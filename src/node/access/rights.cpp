@@ -31,8 +31,8 @@ bool changes_keys_of_daemons(const store::Op& op) {
 Status check_may_change(Role role) {
   if (role >= Role::LocalUser) return {};
   return cause::keep(Error::AccessDenied,
-                     "The certificate of this program is for reading only. \"clusnode certificate NAME\" without "
-                     "--read-only writes one that may change the site.");
+                     "The client certificate is read-only. \"clusnode certificate NAME\" without --read-only writes "
+                     "one that may change the site.");
 }
 
 Status check_may_change(Role role, const store::Txn& txn) {

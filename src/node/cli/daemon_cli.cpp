@@ -71,7 +71,7 @@ int serve(const Files& files, bool in_foreground) {
   start_runner(files, serves);
   await_voters(files);
   if (serves) return 0;
-  std::cerr << "clusnode: The daemon runs, but reaches no majority yet. See \"clusnode status\".\n";
+  std::cerr << "clusnode: The daemon is running, but has no majority yet. See \"clusnode status\".\n";
   return kNoMajority;
 }
 

@@ -53,9 +53,9 @@ bool has_newer_keys(const Rules& rules) {
 void require_newer_runner(const Files& files) {
   if (ProcessLock::holder(files.runner_lock()) && !ProcessLock::holder(newer_keys_lock(files)))
     throw Refusal(
-        "Nothing is allowed. The runner of this machine is of an older release, and would reject an allowlist with a "
-        "health check, or with --ends-with-processes for a unit. Restart it first, which moves its roles: "
-        "\"clusnode stop\", then \"clusnode start\".");
+        "The allowlist is unchanged. This machine runs an older runner, and would reject an allowlist with a health "
+        "check, or with --ends-with-processes for a unit. Restart it first, which moves its roles: \"clusnode stop\", "
+        "then \"clusnode start\".");
 }
 
 // `change` returns whether it has changed anything. Two commands take turns, so that neither undoes the other.
@@ -76,7 +76,7 @@ void change_rules(const Files& files, const std::function<bool(Rules&)>& change)
   const mode_t mode = ::stat(file.c_str(), &before) == 0 ? before.st_mode & 0644 : 0644;
   if (runner::has_comments(text)) {
     write_file(file.string() + ".old", text, mode);
-    say("The comments of the file are not written again. They stay in " + file.string() + ".old.");
+    say("The file's comments are not preserved. The original is in " + file.string() + ".old.");
   }
   write_file(file, runner::text_of(rules), mode);
   sync_listed_units(files);
@@ -87,7 +87,8 @@ std::vector<T> parsed_option(const char* option, const std::vector<std::string>&
   std::vector<T> all;
   for (const std::string& text : texts) {
     const auto parsed = T::parse(text);
-    if (!parsed) throw Refusal(std::string(option) + ' ' + shown(text) + " is wrong. Expected " + T::kExpected + '.');
+    if (!parsed)
+      throw Refusal(std::string(option) + ' ' + shown(text) + " is not valid. Expected " + T::kExpected + '.');
     all.push_back(*parsed);
   }
   return all;
@@ -211,7 +212,7 @@ void warn_of_open_arguments(const runner::ApplicationGrant& grant) {
   for (const std::string& argument : grant.arguments) {
     const Path file = Path(grant.directory) / argument;
     if (std::error_code none; is_regular_file(file, none) && runner::flaw_of_path(file))
-      say("Take care: others than root can change " + shown(file.native()) + ". If the program takes code or " +
+      say("Warning: users other than root can change " + shown(file.native()) + ". If the program takes code or " +
           "settings from there, they can act as " + grant.user + '.');
   }
 }
@@ -221,7 +222,7 @@ void require_consent(const std::string& machine) {
   std::string answer;
   if (!std::getline(std::cin, answer)) say("");
   if (!same_folded(answer, "y") && !same_folded(answer, "yes"))
-    throw Refusal("Nothing is allowed, because the answer was not yes. With --yes the command does not ask.");
+    throw Refusal("Not confirmed: the allowlist is unchanged. Use --yes to skip the prompt.");
 }
 
 // ---- a resource ----------------------------------------------------------------------------------------------------
@@ -234,7 +235,8 @@ std::string cluster_id_for(model::Context context, const Settings& settings, con
     return must(found);
   }
   const auto host = must(model::find_host(context, settings.self.name));
-  if (!host || host->evicted) throw Refusal(settings.self.name + " is a node of no cluster. Name one with --cluster.");
+  if (!host || host->evicted)
+    throw Refusal(settings.self.name + " is not a node of any cluster. Name one with --cluster.");
   return host->cluster_id;
 }
 
@@ -303,7 +305,7 @@ std::ptrdiff_t count_of(const Rules& rules) {
 void require_one_fit(const std::string& option, std::ptrdiff_t fitting, const char* types) {
   if (fitting == 0) throw Refusal(option + " is for " + types + " only.");
   if (fitting > 1)
-    throw Refusal(option + " fits several resources of the role. Give it for each that needs it: " +
+    throw Refusal(option + " applies to several resources of the role. Specify it for each one that needs it: " +
                   "clusnode allow RESOURCE " + option);
 }
 
@@ -352,7 +354,7 @@ void make_type_real(const Files& files, const Settings& settings, const runner::
   const model::Context context{*site, random, clock};
   const auto host = must(model::find_host(context, settings.self.name));
   if (!host || host->evicted || !must(model::is_real_cluster(context, host->cluster_id)))
-    throw Refusal("This machine is a node of no real cluster.");
+    throw Refusal("This machine is not a node of a real cluster.");
   const model::DllOffer offer{.types = {{entry.type, Path(entry.path).filename()}}};
   must(model::hand_to_dlls(context, host->cluster_id, offer, model::MissingTypes::AreRegistered));
 }
@@ -406,14 +408,14 @@ void allow_resource(const Files& files, const AllowOptions& options) {
   if (!is_new || options.is_dry_run) return;
   if (!options.is_confirmed) require_consent(machine);
   change_rules(files, [&](Rules& present) { return add_all(present, needs); });
-  say("It is allowed on " + machine + ". Do the same on each machine that is to run it, and then bring it online.");
+  say("It is allowed on " + machine + ". Do the same on each machine that may run it, and then bring it online.");
 }
 
 void allow_dll(const Files& files, const std::string& mapping, const AllowOptions& options) {
   const Settings settings = load_joined(files);
   const std::size_t cut = mapping.find('=');
   if (cut == std::string::npos || cut + 1 == mapping.size())
-    throw Refusal("--resource-dll " + shown(mapping) + " is wrong. Expected TYPE=FILE.");
+    throw Refusal("--resource-dll " + shown(mapping) + " is not valid. Expected TYPE=FILE.");
   const runner::DllEntry entry{mapping.substr(0, cut), absolute(Path(mapping.substr(cut + 1)))};
   must(model::check_dll_type(entry.type));
   if (const auto flaw = runner::flaw_of(entry)) throw Refusal("It cannot run: " + *flaw + '.');
@@ -422,7 +424,7 @@ void allow_dll(const Files& files, const std::string& mapping, const AllowOption
   if (options.is_dry_run) return;
   if (!options.is_confirmed) require_consent(settings.self.name);
   change_rules(files, [&](Rules& rules) { return rules.add(entry); });
-  say("It is allowed on " + settings.self.name + ". Do the same on each machine that is to run it.");
+  say("It is allowed on " + settings.self.name + ". Do the same on each machine that may run it.");
   try {
     make_type_real(files, settings, entry);
   } catch (const Refusal& refusal) {
@@ -462,7 +464,7 @@ void disallow(const Files& files, const std::vector<std::string>& ids, const Ran
         throw Refusal("The file has no entry " + shown(id) + ". Give its first line in \"clusnode allowed\".");
     return true;
   });
-  say("It will not start on this machine again. What is online goes on until you take it offline.");
+  say("It will not start on this machine again. An online resource keeps running until you take it offline.");
 }
 
 void show_allowed(const Files& files) {

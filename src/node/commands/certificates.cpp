@@ -44,7 +44,7 @@ void try_to_list(const Files& files, const ListedCertificate& certificate) {
   try {
     list_as_issued(*SiteAccess(files).store, certificate, SystemClock().now());
   } catch (const Refusal& refusal) {
-    std::cerr << "clusnode: The certificate is written, but is not on the site's list. It counts unless its name was "
+    std::cerr << "clusnode: The certificate is written, but is not on the site's list. It is valid unless its name was "
                  "ever revoked. The reason: "
               << printable(refusal.what()) << '\n';
   }
@@ -77,7 +77,7 @@ ListedCertificate certificate_in_file(const std::string& file) {
   const net::CertificateFacts facts = net::facts_in_pem(*text);
   check_program_name(facts.name);
   if (net::holder_of(facts) == net::Holder::Machine)
-    throw Refusal(file + " is the certificate of a machine. Only a new key of the site ends that.");
+    throw Refusal(file + " is the certificate of a machine. Only a new site key invalidates it.");
   if (facts.serial.size() != kSerialDigits || !facts.issuer.starts_with("clusapi site "))
     throw Refusal(file + " is not a file that \"clusnode certificate\" has written.");
   return entry_for(facts);
@@ -117,7 +117,7 @@ void write_certificate(const Files& files, const CertificateOptions& options) {
   const std::string configuration = configuration_for(load_settings(files), file);
   write_file(file, text, 0600);
   try_to_list(files, certificate);
-  std::cout << "Whoever has " << printable(file.string()) << " may " << certificate.right
+  std::cout << "Anyone who has " << printable(file.string()) << " may " << certificate.right
             << " every cluster of the site until " << date_text(certificate.expires_ms)
             << ". Use this configuration in the same folder:\n"
             << configuration << '\n';
@@ -160,7 +160,7 @@ void revoke_certificates(const Files& files, const RevokeOptions& options) {
     const std::vector<ListedCertificate> listed = revoke_name(*site.store, options.name, now_ms);
     std::ranges::for_each(listed, say_revoked);
     if (listed.empty()) std::cout << "The site has listed no certificate of " << printable(options.name) << ".\n";
-    std::cout << "Certificates of " << printable(options.name) << " that are not listed count no more.\n";
+    std::cout << "Certificates of " << printable(options.name) << " that are not listed are no longer valid.\n";
   }
   std::cout << std::flush;
   warn_of_older_daemons(site);

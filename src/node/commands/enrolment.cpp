@@ -74,7 +74,8 @@ void take_out_self(const Files& files, const Settings& settings, const Tls& tls)
 
 void stay(const Files& files, const Settings& settings) {
   direct_programs_to_site(files, settings);
-  say("This machine is " + settings.self.name + " of the site " + settings.roster.id + " already, and stays as it is.");
+  say("This machine is already " + settings.self.name + " of the site " + settings.roster.id +
+      ". Nothing was changed.");
 }
 
 // `member` is the caller's, so that it still votes while a failed join is undone.
@@ -124,7 +125,7 @@ Roster change_site(const Settings& settings, const Tls& tls, const std::function
     }
   };
   Roster changed;
-  insist("a majority of the site's voters answers", 30s, [&] {
+  insist("a majority of the site's voters responds", 30s, [&] {
     changed = change_roster(*store::open_etcd(members_beside(settings, settings.self, tls)).store, change_or_end);
   });
   return changed;
@@ -134,9 +135,9 @@ Roster newest_roster(const Settings& settings, const Tls& tls) {
   const auto roster = read_roster(*store::open_etcd(settings.members(tls)).store);
   if (roster.error() == Error::Unavailable)
     throw Refusal(
-        "No majority of the site's voters answers, so no machine can leave. Bring the voters back first. If they are "
-        "permanently lost, \"clusnode recover\" on a voter that is left saves the clusters, and \"clusnode leave "
-        "--force\" deletes what this machine has of them.");
+        "The site has no majority, so no machine can leave. Bring the voters back first. If they are permanently lost, "
+        "\"clusnode recover\" on a surviving voter saves the clusters, and \"clusnode leave --force\" deletes this "
+        "machine's copy of them.");
   return must(roster);
 }
 
@@ -157,7 +158,7 @@ void check_admission(Roster roster, const Machine& self) {
   try {
     roster.admit(self);
   } catch (const Refusal& refusal) {
-    throw Refusal(refusal.what() + std::string(" Other options count after \"clusnode leave\" on this one."));
+    throw Refusal(refusal.what() + std::string(" To use other options, run \"clusnode leave\" on this machine first."));
   }
 }
 
@@ -166,7 +167,7 @@ void leave_replaced_site(const Files& files, Settings& settings, const Roster& s
   settings.self.id = new_id();
   check_admission(successor, settings.self);
   say("The site " + successor.id + " has replaced that of " + settings.self.name +
-      ", which joins it with the options that it had.");
+      ", which joins it with its original options.");
   stop_daemon(files);
   if (has_member_data(files)) {
     remove_all(replaced_member_data(files));
@@ -219,7 +220,7 @@ void enter_site(const Files& files, Settings& settings, const Tls& tls) {
     take_out(settings, settings.self, tls);
     member.reset();
     delete_data(files);
-    throw Refusal("The join is undone. The site is as it was.");
+    throw Refusal("The join was rolled back. The site is unchanged.");
   }
   finish(files, settings);
 }
@@ -244,7 +245,7 @@ void win_vote(const Files& files, Settings& settings, const Tls& tls) {
     change_site(settings, tls, [&](Roster& roster) { roster.take_vote(settings.self); });
     member.reset();
     remove_all(files.member_data());
-    throw Refusal("The vote is free again. The voters are as they were.");
+    throw Refusal("The vote was rolled back. The voters are unchanged.");
   }
 }
 
@@ -259,7 +260,7 @@ void require_voters_up(const Settings& settings, const Tls& tls) {
 Roster want_voters(const Settings& settings, const Tls& tls, std::size_t count) {
   const Roster roster = change_roster(*store::open_etcd(settings.members(tls)).store,
                                       [&](Roster& changed) { changed.wanted_voters = count; });
-  say("The site is to have " + std::to_string(count) + " voters.");
+  say("The site is configured for " + std::to_string(count) + " voters.");
   return roster;
 }
 
@@ -333,7 +334,7 @@ void join_site(const Files& files, Settings settings, const config::Endpoint& ot
       if (dismissed) throw Refusal(dismissed->reason);  // a container that was taken out is not to come back by itself
       return stay(files, settings);
     } else {
-      say("The earlier join of " + settings.self.name + " goes on, with the options that it had.");
+      say("The earlier join of " + settings.self.name + " resumes with its original options.");
       if (!settings.roster.has(settings.self)) settings.roster = roster_at(other, files, tls_of(files, settings));
       check_admission(settings.roster, settings.self);
     }
@@ -360,7 +361,7 @@ void take_free_vote(const Files& files, std::size_t wanted_voters) {
   }
   if (settings.self.votes) {
     if (ProcessLock::holder(files.daemon_lock())) start_daemon(files);  // a vote may have been killed just before that
-    say(settings.self.name + " is a voter already, and stays as it is.");
+    say(settings.self.name + " is already a voter.");
     if (wanted_voters != 0) tell_of_count(settings.roster);
     return;
   }
@@ -393,7 +394,7 @@ void give_up_vote(const Files& files, std::size_t wanted_voters) {
   if (has_member && members_beside(settings, settings.self, tls).empty())
     throw Refusal(settings.self.name + " is the last voter. Run \"clusnode vote\" on another machine first.");
   if (wanted_voters != 0) settings.roster = want_voters(settings, tls, wanted_voters);
-  if (!has_member) return say(settings.self.name + " has no vote, and stays as it is.");
+  if (!has_member) return say(settings.self.name + " has no vote.");
 
   remove_member(settings, settings.self, tls);
   settings.roster = change_site(settings, tls, [&](Roster& roster) { roster.take_vote(settings.self); });
@@ -421,7 +422,8 @@ void leave_site(const Files& files) {
     if (settings->roster.has(settings->self)) take_out_self(files, *settings, tls);
   }
   clear_machine(files);
-  say(settings->self.name + " has left the site. Delete " + files.site_key().string() + " unless it is to join again.");
+  say(settings->self.name + " has left the site. Delete " + files.site_key().string() +
+      " unless the machine will join again.");
 }
 
 void remove_machine(const Files& files, const std::string& name) {
@@ -435,7 +437,7 @@ void remove_machine(const Files& files, const std::string& name) {
   if (machine == nullptr && std::ranges::any_of(settings.roster.former, is_named)) {
     change_roster(*store::open_etcd(settings.members(tls)).store,
                   [&](Roster& roster) { std::erase_if(roster.former, is_named); });
-    return say(name + " was a machine of the replaced site. The daemons do not ask at its address any more.");
+    return say(name + " was a machine of the replaced site. The daemons no longer contact its address.");
   }
   if (machine == nullptr) throw Refusal("The site has no machine named " + name + ". \"clusnode status\" lists them.");
   take_out(settings, *machine, tls);
@@ -445,7 +447,8 @@ void remove_machine(const Files& files, const std::string& name) {
 void forget_site(const Files& files) {
   const ProcessLock lock = lock_commands(files);
   clear_machine(files);
-  say("This machine is in no site now. If the site goes on, remove the machine there with \"clusnode leave NAME\".");
+  say("This machine is no longer in a site. If the site is still running, remove the machine there with \"clusnode "
+      "leave NAME\".");
 }
 
 }  // namespace clus::node

@@ -74,7 +74,7 @@ class Children {
 }  // namespace
 
 int run_daemon_and_runner(const Files& files) {
-  constexpr char kRunsAlready[] = "The daemon of this machine runs already.";
+  constexpr char kRunsAlready[] = "The daemon is already running on this machine.";
   if (ProcessLock::holder(files.daemon_lock())) throw Refusal(kRunsAlready);
   if (!exists(files.runner_run())) make_folder(files.runner_run(), 0755);
   sigset_t awaited;

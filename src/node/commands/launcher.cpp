@@ -50,7 +50,7 @@ void restart_in_foreground(const Files& files, pid_t parent) {
   ::kill(parent, SIGHUP);
   if (!soon(2 * kStop + kStart,
             [&] { return ProcessLock::holder(files.daemon_lock()) != before && own_report(files); }))
-    throw Refusal("The daemon does not start. " + last_words(files));
+    throw Refusal("The daemon failed to start. " + last_words(files));
 }
 
 }  // namespace
@@ -75,8 +75,8 @@ void start_daemon(const Files& files) {
   }
   if (own_report(files)) return;
   const std::string error = new_error(files.log(), logged);
-  if (!error.empty()) throw Refusal("The daemon does not start. " + error);
-  throw Refusal(std::string("The daemon does not start. This says why: ") +
+  if (!error.empty()) throw Refusal("The daemon failed to start. " + error);
+  throw Refusal(std::string("The daemon failed to start. For details, run: ") +
                 (by_systemd ? "journalctl -u clusnode -u clusapi-etcd" : "clusnode run"));
 }
 

@@ -63,7 +63,7 @@ void stop_outside_cluster(const processes::Unit& unit) {
   say("Stopping " + unit.name() + ", which runs outside the cluster.");
   unit.stop();
   if (const auto failure = unit.failure_of_stop(false))
-    std::cerr << "clusnode: " << failure->what() << " Make sure that the service has ended.\n";
+    std::cerr << "clusnode: " << failure->what() << " Make sure that the service has stopped.\n";
 }
 
 // A runner that is killed, or ends after a failed stop, leaves its drop-in behind.
@@ -73,7 +73,7 @@ void free_from_ended_runner(const Files& files, const processes::Unit& unit) {
   unit.stop();
   if (processes::scope_in_drop_in(unit.name()) != scope) return;  // the next runner has it
   if (unit.has_failed())
-    std::cerr << "clusnode: " << unit.name() << " has not stopped cleanly. Make sure that the service has ended.\n";
+    std::cerr << "clusnode: " << unit.name() << " did not stop cleanly. Make sure that the service has stopped.\n";
   write_file(unfinished_mark(files), "", 0644);
   processes::remove_drop_in(unit.name());
 }
@@ -147,7 +147,7 @@ void check_unit(const Files& files, const std::string& name) {
     if (processes::needs_stop_command(unit))
       say("Only its stop command ends " + name + ". Without --ends-with-processes, a failover waits until that has " +
           "succeeded, or until a lost machine is off.");
-    if (runs_outside_cluster(unit)) say("Take care: " + name + " runs outside the cluster. Allowing it stops it.");
+    if (runs_outside_cluster(unit)) say("Warning: " + name + " runs outside the cluster. Allowing it stops it.");
   });
   if (flaw) throw Refusal(std::string("It is not allowed. ") + flaw->what());
 }

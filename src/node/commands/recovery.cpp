@@ -92,12 +92,11 @@ void require_lost_majority(const Files& files, const Settings& settings, const T
   if (const auto dismissed = judge_standing(settings, sightings, tls)) throw Refusal(dismissed->reason);
   if (works || find_working(sightings, settings.roster.id, {settings.roster}, tls) != nullptr)
     throw Refusal(
-        "A majority of the site's voters answers, so there is nothing to recover. \"clusnode leave NAME\" takes out a "
-        "machine that is lost.");
+        "The site has a majority, so there is nothing to recover. \"clusnode leave NAME\" removes a lost machine.");
   if (!settings.self.votes && has_member_data(files)) throw Refusal(kUnfinishedVote);
   if (!settings.self.votes || !has_member_data(files))
     throw Refusal(
-        "This machine has no data of etcd. Run \"clusnode recover\" on a voter that has: the voters are " +
+        "This machine has no etcd data. Run \"clusnode recover\" on a voter that has its data: the voters are " +
         names_of(settings.roster.voters()) +
         ". If none is left, run \"clusnode leave --force\" here, and \"clusnode restore FILE\" with a backup.");
   std::vector<Progress> others;
@@ -116,7 +115,7 @@ void tell_risks(const Settings& settings) {
       " the only machine of a new site, with the state that " + name + " has.");
   say("- Changes that have not reached " + name + " are lost, even if they were acknowledged: those of the last " +
       "moment, and all since " + name + " was last in touch with a majority.");
-  say("- If the other voters are only cut off, they go on as a second site until they reach " + name +
+  say("- If the other voters are only cut off, they continue as a second site until they reach " + name +
       ". What they change is lost, too. Switch them off if you can.");
 }
 
@@ -171,8 +170,8 @@ void back_up_site(const Files& files, const Path& file) {
   const auto roster = read_roster(*site);
   if (roster.error() == Error::Unavailable)
     throw Refusal(
-        "No majority of the site's voters answers, so a backup could miss changes. Bring the voters back. If they are "
-        "permanently lost, run \"clusnode recover\" first.");
+        "The site has no majority, so a backup could miss changes. Bring the voters back. If they are permanently "
+        "lost, run \"clusnode recover\" first.");
   const BackupSource source{must(roster), SystemClock().now(), allowlist_to_save(files, settings)};
   const auto copy = open_copy(files, site);
   const store::Revision revision = copy && copy->catch_up() ? save_state(*copy, source, file, kPageOfCopy)
@@ -188,22 +187,22 @@ void restore_site(const Files& files, Settings settings, const Path& file) {
   const auto earlier = find_settings(files);
   if (earlier && earlier->has_joined)
     throw Refusal("This machine is " + earlier->self.name + " of the site " + earlier->roster.id +
-                  ", and a restore needs one that is in no site. If that is the restored site, \"clusnode start\" is "
-                  "all that is left to do. Else \"clusnode leave --force\" deletes what the machine has of it.");
+                  ", and a restore needs one that is not in a site. If that is the restored site, \"clusnode start\" "
+                  "is all that is left to do. Otherwise, \"clusnode leave --force\" deletes the machine's site data.");
   if (earlier && (!is_founding(*earlier) || is_recovering(files, *earlier))) refuse_unfinished(files, *earlier);
   if (!earlier) refuse_stray_data(files);
   require_room(backup, space_for_copy(files), memory_size());
   complete(files, settings);
   if (make_missing_key(files))
-    say("There was no " + files.site_key().string() + ", so the site gets a new key. Programs elsewhere need new " +
+    say("There was no " + files.site_key().string() + ", so the site gets a new key. Remote clients need new " +
         "certificates, and machines with the old key do not learn of the restore.");
 
   const Tls tls = tls_of(files, settings);
   const std::vector<Sighting> sightings = ask_around(before.machines, tls);
   if (const Sighting* const working = find_working(sightings, before.id, {}, tls))
     throw Refusal("The site of this backup still works, as " + working->machine.name +
-                  " says. To replace it, first run \"clusnode leave --force\" on its machines. To try the backup "
-                  "beside it, move " +
+                  " says. To replace it, first run \"clusnode leave --force\" on its machines. To test the backup "
+                  "separately, move " +
                   files.site_key().string() + " away on this machine.");
   store::Revision known = backup.revision();
   for (const Sighting& each : sightings)
@@ -231,14 +230,14 @@ void recover_site(const Files& files, bool accepts_loss) {
   const bool goes_on = earlier && is_recovering(files, *earlier);
   Settings settings = goes_on ? *earlier : load_joined(files);
   if (goes_on) {
-    say("The earlier recovery goes on.");
+    say("Resuming the earlier recovery.");
   } else {
     require_lost_majority(files, settings, tls_of(files, settings));
     tell_risks(settings);
-    if (!accepts_loss) throw Refusal("The site is as it was. To go on: clusnode recover --accept-loss");
+    if (!accepts_loss) throw Refusal("The site is unchanged. To continue: clusnode recover --accept-loss");
     find_etcd(settings.etcd);
   }
-  const ProcessLock under_way(files.recovery_lock(), "A recovery of this machine is under way.");
+  const ProcessLock under_way(files.recovery_lock(), "A recovery is in progress on this machine.");
   stop_daemon(files);
   if (!goes_on) {
     try {
@@ -246,8 +245,8 @@ void recover_site(const Files& files, bool accepts_loss) {
     } catch (const Refusal& refusal) {
       say(refusal.what());
       throw Refusal(
-          "The data of this machine is as it was, and its daemon is stopped. Mend the cause and repeat the command, or "
-          "run it on another voter. Else \"clusnode leave --force\" and \"clusnode restore FILE\" go back to a "
+          "This machine's data is unchanged, and its daemon is stopped. Fix the cause and repeat the command, or run "
+          "it on another voter. Otherwise, \"clusnode leave --force\" and \"clusnode restore FILE\" go back to a "
           "backup.");
     }
   }
@@ -262,7 +261,7 @@ void recover_site(const Files& files, bool accepts_loss) {
   } catch (const Refusal& refusal) {
     say(refusal.what());
     throw Refusal("The state is safe in " + salvaged_state(files).string() +
-                  ", which is a backup. Mend the cause, and repeat the command.");
+                  ", which is a backup. Fix the cause, and repeat the command.");
   }
   remove(salvaged_state(files));
   say("The state at revision " + std::to_string(backup.revision()) + " is recovered.");

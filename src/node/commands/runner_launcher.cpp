@@ -84,10 +84,12 @@ void start_runner(const Files& files, bool has_majority) {
   };
   const bool has_come_to_an_end = soon(kShiftsOpening, [&] { return !runner_runs(files) || is_ready(); });
   if (has_come_to_an_end && runner_runs(files)) return;
-  const std::string what = has_come_to_an_end ? "The runner does not start. " : "The runner runs, but is not ready. ";
+  const std::string what =
+      has_come_to_an_end ? "The runner failed to start. " : "The runner is running, but is not ready. ";
   if (const std::string error = new_error(files.runner_log(), logged); !error.empty()) throw Refusal(what + error);
   const std::string otherwise = by_systemd ? "journalctl -u clusapi-runner" : "clusnode runner";
-  throw Refusal(what + "This says why: " + (has_come_to_an_end ? otherwise : files.runner_log().string()));
+  throw Refusal(what + "For details, " +
+                (has_come_to_an_end ? "run: " + otherwise : "see " + files.runner_log().string()));
 }
 
 void signal_runner_to_end(const Files& files) {

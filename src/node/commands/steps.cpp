@@ -38,12 +38,12 @@ void insist(const std::string& awaited, std::chrono::seconds limit, const std::f
     if (net::Clock::now() >= worth_telling && !std::exchange(is_told, true)) say("Waiting until " + awaited + ".");
     return false;
   });
-  if (!done) throw Refusal("Gave up waiting until " + awaited + ". The last answer: " + why_not);
+  if (!done) throw Refusal("Timed out waiting until " + awaited + ". Last response: " + why_not);
 }
 
 ProcessLock lock_commands(const Files& files) {
   make_folder(files.data(), 0700);
-  return {files.command_lock(), "Another command of clusnode changes this machine. Wait for its end."};
+  return {files.command_lock(), "Another clusnode command is changing this machine. Wait for it to finish."};
 }
 
 std::string new_id() {
@@ -124,16 +124,16 @@ bool is_recovering(const Files& files, const Settings& settings) {
 
 void refuse_unfinished(const Files& files, const Settings& settings) {
   if (is_recovering(files, settings))
-    throw Refusal("A recovery of this machine has not come to its end. \"clusnode recover\" goes on with it.");
+    throw Refusal("A recovery of this machine did not finish. \"clusnode recover\" resumes it.");
   if (!is_founding(settings))
-    throw Refusal("A join of this machine has not come to its end. Repeat it, or run \"clusnode leave\".");
+    throw Refusal("A join of this machine did not finish. Repeat it, or run \"clusnode leave\".");
   throw Refusal(std::string(base_of(settings.roster.id) == 0 ? "An init" : "A restore") +
-                " of this machine has not come to its end. Repeat it, or run \"clusnode leave --force\".");
+                " of this machine did not finish. Repeat it, or run \"clusnode leave --force\".");
 }
 
 void refuse_if_unfinished(const Files& files) {
   if (ProcessLock::holder(files.recovery_lock()))
-    throw Refusal("A recovery of this machine is under way. Wait for its end: it starts the daemon.");
+    throw Refusal("A recovery is in progress on this machine. It starts the daemon when it finishes.");
   if (const auto settings = find_settings(files); settings && !settings->has_joined)
     refuse_unfinished(files, *settings);
 }

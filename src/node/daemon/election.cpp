@@ -53,7 +53,7 @@ void Election::stand() {
 }
 
 void Election::resign() {
-  log::info("This machine is the keeper no longer.");
+  log::info("This machine is no longer the keeper.");
   keeper_.reset();
   lease_.reset();
 }
@@ -64,7 +64,7 @@ config::Config Election::configuration() {
   if (found)
     config_ = *std::move(found);
   else if (problem.text != problem_)
-    log::warning("The keeper stays with the configuration that it had. " + problem.text);
+    log::warning("The keeper still uses the previous configuration. " + problem.text);
   problem_ = problem.text;
   return config_;
 }

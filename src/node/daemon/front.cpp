@@ -33,7 +33,8 @@ class PermitByRole final : public store::remote::Permit {
     if (const Status allowed = check_may_change(role_); !allowed) return allowed;
     const auto attempt = copy_.range({.key = model::keys::attempt(id), .count_only = true});
     if (!attempt || attempt->count == 0) return attempt.error();
-    return cause::keep(Error::ObjectAlreadyExists, "The owner id belongs to the setup call of another. Use a new one.");
+    return cause::keep(Error::ObjectAlreadyExists,
+                       "The owner id belongs to another client's setup call. Use a new one.");
   }
 
   void note_change(const store::Txn& txn, const Result<store::TxnResult>& result) override {
@@ -117,7 +118,7 @@ void Front::turn_away(const net::Request& request, net::Reply& reply, Error erro
     return store::remote::Service::refuse(reply, error);
   }
   if (has_local_certificate(peer) && local_.is_new(peer.since)) return reply.answer(401, body);
-  log::info("A request of the " + caller_text(peer) + " is refused: " + why);
+  log::info("A request of the " + caller_text(peer) + " was refused: " + why);
   reply.answer(403, body);
 }
 

@@ -82,7 +82,7 @@ void open_log_file(const Files& files) {
 
 int run_daemon(const Files& files, bool runs_member) {
   const Settings settings = load_settings(files);
-  const ProcessLock lock(files.daemon_lock(), "The daemon of this machine runs already.");
+  const ProcessLock lock(files.daemon_lock(), "The daemon is already running on this machine.");
   const net::SiteKeys keys = must(net::read_site_keys(files.site_key()));
   sigset_t ends;
   ::sigemptyset(&ends);

@@ -13,7 +13,7 @@ void Lookout::admit_programs() {
   ask(settings, other_machines(settings));
   if (!is_found_) return;
   released_.wait();
-  throw Refusal("This machine serves no programs any more.");
+  throw Refusal("This machine no longer serves programs.");
 }
 
 void Lookout::round(const Settings& settings, store::Store* copy) {

@@ -61,7 +61,7 @@ void hand_over_entry(const Descriptor& entry, const Path& path, uid_t user, gid_
   if (!entry || ::fstat(*entry, &found) != 0) cannot_be("read", path);
   if (found.st_uid != user) {
     if (!S_ISDIR(found.st_mode) && found.st_nlink > 1)
-      throw Refusal(path.string() + " cannot be given to the system user, because the file has another name, too. " +
+      throw Refusal(path.string() + " cannot be given to the system user, because the file has several hard links. " +
                     "Replace it by a copy.");
     if (::fchownat(*entry, "", user, group, AT_EMPTY_PATH) != 0)
       throw Refusal(path.string() + " cannot be given to the system user: " + std::strerror(errno) +

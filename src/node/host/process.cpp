@@ -47,9 +47,10 @@ bool is_out_of_reach(const std::string& program) noexcept {
 }
 
 [[noreturn]] void refuse_out_of_reach(const std::string& program, uid_t user) {
-  throw Refusal("The user " + name_of_user(user) + " may not run " + program +
-                ": the file or a folder above it is closed to that user. Put it where all users can run it, such as " +
-                "/usr/local/bin. Name it with --etcd, or as \"etcd\" in machine.json of a machine that has joined.");
+  throw Refusal(
+      "The user " + name_of_user(user) + " may not run " + program +
+      ": the file or a folder above it is not accessible to that user. Put it where all users can run it, such as " +
+      "/usr/local/bin. Name it with --etcd, or as \"etcd\" in machine.json of a machine that has joined.");
 }
 
 std::optional<SystemUser> user_for_programs() {

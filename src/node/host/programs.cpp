@@ -18,7 +18,7 @@ nlohmann::json read_configuration(const Files& files) {
 
 gid_t group_id(const std::string& name) {
   const group* const found = ::getgrnam(name.c_str());
-  if (found == nullptr) throw Refusal("There is no group of users named " + name + ".");
+  if (found == nullptr) throw Refusal("There is no user group named " + name + ".");
   return found->gr_gid;
 }
 

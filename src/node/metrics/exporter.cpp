@@ -35,7 +35,7 @@ void Exporter::follow_file() {
     must(server->listen_without_tls(endpoint.host, endpoint.port));
     server_ = std::move(server);
   } catch (const Refusal& refusal) {
-    error_ = std::string("Metrics cannot be served. ") + refusal.what();
+    error_ = std::string("Cannot serve metrics. ") + refusal.what();
     throw Refusal(error_);
   }
 }
@@ -43,7 +43,7 @@ void Exporter::follow_file() {
 void Exporter::serve(const net::Request& request, net::Reply& reply) {
   constexpr char kText[] = "text/plain; version=0.0.4; charset=utf-8";
   if (request.method != "GET" || request.target.substr(0, request.target.find('?')) != "/metrics")
-    return reply.answer(404, "There is only GET /metrics.\n", kText);
+    return reply.answer(404, "Only GET /metrics is supported.\n", kText);
   SystemRandom random;
   reply.answer(200, metrics_text({copy_, random, clock_}, machine_), kText);
 }

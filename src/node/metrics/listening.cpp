@@ -89,7 +89,7 @@ void configure_metrics(const Files& files, const std::optional<std::string>& add
     throw Refusal(error + " The daemon keeps trying. \"clusnode metrics --off\" ends that.");
   if (wanted.empty()) return say("Metrics are off.");
   say("Metrics are at http://" + wanted + "/metrics" + (is_served ? "" : " once the daemon runs") +
-      ", for everybody who reaches that address.");
+      ", without authentication.");
 }
 
 }  // namespace clus::node

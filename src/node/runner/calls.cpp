@@ -1,5 +1,6 @@
 #include "node/runner/calls.hpp"
 
+#include "base/error_names.hpp"
 #include "base/log.hpp"
 #include "node/runner/kill_timer.hpp"
 #include "runner/checks/checked_driver.hpp"
@@ -23,18 +24,18 @@ Outcome perform(runner::Driver& driver, Call call, const std::stop_token& token)
 }
 
 void tell_failure(const model::Duty& duty, const std::string& what, const Outcome& outcome) {
-  log::warning("Resource \"" + duty.name + "\" " + what + " with error " + std::to_string(to_win32(outcome.status)) +
-               ". " + outcome.why);
+  log::warning("Resource \"" + duty.name + "\" " + what + " with " + error_in_words(outcome.status) + ". " +
+               outcome.why);
 }
 
 void tell_outcome(const model::Duty& duty, Call call, const Outcome& outcome) {
   const bool has_failed = outcome.status != Error::None;
   if (call == Call::LooksAlive || call == Call::IsAlive || call == Call::CheckAfterMaintenance) {
-    if (has_failed) tell_failure(duty, "fails its check", outcome);
+    if (has_failed) tell_failure(duty, "failed its health check", outcome);
     return;
   }
   const std::string done = call == Call::Start ? "started" : call == Call::Stop ? "stopped" : "terminated";
-  if (has_failed) return tell_failure(duty, "is not " + done + ": it fails", outcome);
+  if (has_failed) return tell_failure(duty, "was not " + done + ": the call failed", outcome);
   log::info("Resource \"" + duty.name + "\" is " + done + ".");
 }
 
@@ -57,7 +58,7 @@ runner::Voice Calls::voice_of(const model::Duty& duty, std::uint64_t number) {
   const auto fails = [this, duty, is_current](const Outcome& outcome) {
     inbox_.post([duty, is_current, outcome](runner::Foreman& foreman) {
       if (!is_current()) return;
-      tell_failure(duty, "has failed", outcome);
+      tell_failure(duty, "failed", outcome);
       foreman.fail(duty.resource_id, outcome);
     });
   };

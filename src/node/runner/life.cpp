@@ -85,13 +85,13 @@ void await_reset(const ArmedDevice& armed) {
 }  // namespace
 
 void run_runner(const Files& files) {
-  if (::geteuid() != 0) throw Refusal("The runner needs root. Run this command as root.");
+  if (::geteuid() != 0) throw Refusal("The runner requires root. Run this command as root.");
   (void)load_settings(files);
   if (!exists(files.permissions()))
     throw Refusal(files.permissions().string() + " is missing, so nothing may run here. \"clusnode allow\" writes it.");
   make_folder(files.runner_run(), 0755);
   make_folder(files.runner_logs(), 0750);
-  constexpr char kRunsAlready[] = "The runner of this machine runs already.";
+  constexpr char kRunsAlready[] = "The runner is already running on this machine.";
   const ProcessLock lock(files.runner_lock(), kRunsAlready), knows_keys(newer_keys_lock(files), kRunsAlready);
   (void)log::open({.file = files.runner_log(), .console = log::Level::Info});
   const sigset_t signals = signals_of_runner();

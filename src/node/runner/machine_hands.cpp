@@ -83,7 +83,7 @@ Result<runner::Hands::Claim> MachineHands::claim_lock(const model::Duty& duty, c
       .name = grant.lock, .cluster_id = duty.cluster_id, .resource_id = duty.resource_id, .lingers = grant.lingers};
   if (const auto watchdog = grant.lingers ? permissions_->watchdog() : std::nullopt) {
     if (is_watched_for_leftovers_)
-      return Claim{Kind::Waits, {.why = shift_.machine + " first stops what its runner has left there before."}};
+      return Claim{Kind::Waits, {.why = shift_.machine + " first cleans up what its previous runner left running."}};
     try {
       wanted.watchdog_ms = tools_.watchdog.arm(*watchdog);
     } catch (const Refusal& refusal) {
@@ -105,10 +105,10 @@ Result<runner::Hands::Claim> MachineHands::face(const runner::Locks::Obstacle& o
     return Claim{Kind::Waits, {.why = "It waits for the lock " + lock.name + ". " + why}};
   };
   if (!obstacle.has_runner) {
-    const std::string watchdog = lock.watchdog_ms == 0 ? "" : ", or its watchdog has had its time";
+    const std::string watchdog = lock.watchdog_ms == 0 ? "" : ", or its watchdog has expired";
     return waits("The runner of " + lock.machine + " was lost, and the resource may have left something there. The " +
                  "lock is free once a runner there has stopped it" + watchdog + ". If that machine is off, " +
-                 "root says so by: clusnode confirm-off " + lock.machine);
+                 "confirm that as root: clusnode confirm-off " + lock.machine);
   }
   if (lock.resource_id != duty.resource_id) {
     const auto is_online = model::is_online(site_.context(), lock.cluster_id, lock.resource_id);

@@ -36,7 +36,7 @@ std::optional<store::Revision> await_turn(const Files& files, SiteLine& site) {
     try {
       site.keep_members();
       must(site.store().catch_up());
-      if (!must(read_roster(site.store())).has(site.self())) throw Refusal("This machine was taken out of its site.");
+      if (!must(read_roster(site.store())).has(site.self())) throw Refusal("This machine was removed from its site.");
       const auto rows = must(site.store().range({.key = model::keys::shift(site.self().name)})).kvs;
       if (rows.empty()) return 0;
       if (!model::decode_shift(rows.front().value).value_or(model::Shift{}).is_open) return rows.front().mod_rev;
@@ -84,7 +84,7 @@ class Shift {
     if (now_ms >= chores_ms_) {
       if (!exists(files_.permissions())) return wind_up(files_.permissions().string() + " has gone.");
       if (const auto roster = read_roster(site_.store()); roster && !roster->has(site_.self()))
-        return wind_up("This machine was taken out of its site.");
+        return wind_up("This machine was removed from its site.");
       is_stale_ = has_chores_ = true;
       hands_.sweep(foreman_);
       chores_ms_ = boot_ms() + (hands_.awaits_leftovers() ? kLongestWait_ms : kChores_ms);

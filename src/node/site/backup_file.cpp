@@ -76,7 +76,7 @@ void BackupWriter::add(char kind, std::string_view key, std::string_view value) 
 BackupReader::BackupReader(Path file) : file_(std::move(file)) {
   std::error_code shown_by_opening;
   if (const auto there = status(file_, shown_by_opening); exists(there) && !is_regular_file(there))
-    throw Refusal(file_.string() + " is not a regular file. Name a file that \"clusnode backup\" has written.");
+    throw Refusal(file_.string() + " is not a regular file. Specify a file that \"clusnode backup\" created.");
   stream_.open(file_, std::ios::binary);
   if (!stream_) {
     const std::string why = std::strerror(errno);
@@ -99,10 +99,10 @@ void BackupReader::read_head() {
   stream_.seekg(0);
   checksum_ = 0;
   if (!begins_as_backup(stream_))
-    throw Refusal(file_.string() + " is not a backup. Name a file that \"clusnode backup\" has written.");
+    throw Refusal(file_.string() + " is not a backup. Specify a file that \"clusnode backup\" created.");
   if (const auto format = number_in(read_bytes(kNumberSize)); format != kBackupFormat)
     throw Refusal(file_.string() + " has the format " + std::to_string(format) + ", and this clusnode reads " +
-                  std::to_string(kBackupFormat) + ". Use the version that has written it, or a newer one.");
+                  std::to_string(kBackupFormat) + ". Use the version that created it, or a newer one.");
   const Record record = read_record();
   if (record.kind != kSourceRecord) refuse("damaged");
   try {

@@ -8,23 +8,23 @@ std::vector<std::string> diagnose(const MachineStatus& machine, bool site_has_ma
   if (machine.daemon == "down") {
     if (holds_alive_key)
       return {
-          "It does not answer this machine, but its heartbeat key is present. If that lasts, check the network between "
-          "the two."};
+          "It does not respond to this machine, but its heartbeat key is present. If this persists, check the network "
+          "between the two."};
     if (machine.votes && !is_member_down)
-      return {"Its etcd answers, but its daemon does not. Run \"clusnode status\" there."};
-    return {"It does not answer. Check its power and its network, and run \"clusnode status\" there." +
+      return {"Its etcd responds, but its daemon does not. Run \"clusnode status\" there."};
+    return {"It does not respond. Check its power and its network, and run \"clusnode status\" there." +
             (site_has_majority ? " If it is permanently lost, run \"clusnode leave " + machine.name + "\" here." : "")};
   }
   if (machine.daemon == "waiting" && site_has_majority && !is_member_down)
     return {
-        "Its local replica is out of date. If that lasts, check that it reaches the voters' ports of etcd, and read "
+        "Its local replica is out of date. If this persists, check that it reaches the voters' etcd ports, and read "
         "the log there."};
   if (is_member_down)
     return {
-        "Its daemon answers, but its etcd does not. It may be starting. If not, look for a firewall, and read the log "
+        "Its daemon responds, but its etcd does not. It may be starting. If not, look for a firewall, and read the log "
         "there."};
   if (machine.member == "no leader" && site_has_majority)
-    return {"Its etcd does not reach the leader. If that lasts, check the network between the two."};
+    return {"Its etcd does not reach the leader. If this persists, check the network between the two."};
   return {};
 }
 
@@ -36,10 +36,10 @@ std::string runner_state(const RunnerFacts& facts) {
 std::string runner_trouble(const RunnerFacts& facts) {
   if (!facts.report || !facts.report->serves) return {};
   if (facts.report->runner.empty() && facts.site_has_real_cluster)
-    return "Its daemon is of an older release, and lets every user change real clusters. Upgrade clusapi there.";
+    return "Its daemon is from an older release, and lets every user change real clusters. Upgrade clusapi there.";
   if (runner_state(facts) == "open" || facts.is_starting) return {};
   if (facts.report->runner == "wanted")
-    return "Its runner holds no lease, so no real resource runs there. If that lasts, run \"clusnode start\" there, "
+    return "Its runner holds no lease, so no real resource runs there. If this persists, run \"clusnode start\" there, "
            "and read " +
            (Files().runner_logs() / "runner.log").string() + ".";
   if (!facts.is_real_node) return {};

@@ -33,7 +33,7 @@ json ask_json(const net::Address& address, const std::string& target, const json
   const net::Answer answer = must(std::move(asked));
   json body = json::parse(answer.body, nullptr, false);
   if (!body.is_object())
-    throw Refusal(net::text_of(address) + " does not answer as a part of a site does. Correct the address.");
+    throw Refusal(net::text_of(address) + " is not a clusnode or etcd endpoint. Correct the address.");
   if (answer.status != 200) throw Refusal(body.value("message", body.value("error", answer.body)));
   return body;
 }

@@ -90,7 +90,7 @@ EtcdProgram find_etcd(const std::string& name) {
   const auto version =
       label == std::string::npos ? std::nullopt : parse_etcd_version(said.substr(label + kLabel.size()));
   if (!version)
-    throw Refusal(path->string() + " --version names no version of etcd, but says \"" +
+    throw Refusal(path->string() + " --version did not print an etcd version. It printed \"" +
                   said.substr(0, std::min<std::size_t>(said.find('\n'), 200)) + "\"." + kGetEtcd);
   EtcdProgram program{*path, *version};
   refuse_unfit(program, {});

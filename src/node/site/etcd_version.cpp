@@ -10,7 +10,8 @@ constexpr EtcdVersion kFirstSound35{3, 5, 3};
 constexpr EtcdVersion kLastStopBefore36{3, 5, 26};  // mends the list of members, which 3.6 takes from the database
 
 std::string by_way_of(const std::string& from, const std::string& next) {
-  return from + ", and etcd is updated by one step at a time. Bring all voters to etcd " + next + " first.";
+  return from + ", and etcd can be upgraded only one minor version at a time. Upgrade all voters to etcd " + next +
+         " first.";
 }
 
 }  // namespace
@@ -52,20 +53,21 @@ bool serves_socket(const EtcdVersion& version) {
 std::string objection_to(const EtcdVersion& version, const EtcdSurroundings& around) {
   const auto& [site, before, has_peers] = around;
   if (version < kOldestEtcd) return "A site needs etcd " + kOldestEtcd.series() + " or newer. Install that.";
-  if (version.major != kOldestEtcd.major) return "This clusnode knows only etcd 3. Install that, or upgrade clusnode.";
+  if (version.major != kOldestEtcd.major)
+    return "This clusnode supports only etcd 3. Install that, or upgrade clusnode.";
   if (version.minor == kFirstSound35.minor && version < kFirstSound35)
     return "That version can lose changes when it crashes. Install etcd " + kFirstSound35.text() + " or newer.";
   if (site && version.minor < site->minor)
-    return "The site runs etcd " + site->series() + ", and cannot go back. Install etcd " + site->series() +
+    return "The site runs etcd " + site->series() + ", and cannot be downgraded. Install etcd " + site->series() +
            " on this machine.";
   if (site && version.minor > site->minor + 1)
     return by_way_of("The site runs etcd " + site->series(), EtcdVersion{site->major, site->minor + 1}.series());
   if (!before || version.minor <= before->minor) return {};
-  const std::string from = "This machine has last run etcd " + before->text();
+  const std::string from = "This machine last ran etcd " + before->text();
   if (version.minor > before->minor + 1) return by_way_of(from, EtcdVersion{before->major, before->minor + 1}.series());
   if (has_peers && before->minor == kLastStopBefore36.minor && *before < kLastStopBefore36)
-    return from + ", whose list of members etcd 3.6 may refuse. Bring all voters to etcd " + kLastStopBefore36.text() +
-           " or a later 3.5 first.";
+    return from + ", whose list of members etcd 3.6 may refuse. Upgrade all voters to etcd " +
+           kLastStopBefore36.text() + " or a later 3.5 first.";
   return {};
 }
 

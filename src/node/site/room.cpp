@@ -65,7 +65,7 @@ Capacity Room::of_site() const {
   for (const auto& [id, demand] : others_) smallest = smaller_of(smallest, demand);
   if (is_run_short_)
     smallest.lack = "The file system of " + files_.run().string() + " on " + machine_ +
-                    " is nearly full, so the site takes no more data from there. Free some space.";
+                    " is nearly full, so the site accepts no more data from that machine. Free some space.";
   return smallest;
 }
 
@@ -77,7 +77,7 @@ std::vector<std::string> Room::shortages(bool has_member) const {
                     " free. When it is full, " + outcome + ". Free some space there.");
   };
   if (const Space run = space_at(files_.run()); is_short(run))
-    tell(files_.run(), run, "programs on this machine get 1722");
+    tell(files_.run(), run, "programs on this machine get RPC_S_SERVER_UNAVAILABLE");
   if (const Space data = space_at(files_.data()); has_member && data.size != 0 && data.free < kForMember)
     tell(files_.data(), data, "this machine cannot vote");
   return found;

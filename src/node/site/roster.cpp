@@ -95,7 +95,7 @@ void Roster::dismiss(const Machine& machine) {
 }
 
 void Roster::give_vote(const Machine& machine) {
-  if (!has(machine)) throw Refusal(machine.name + " was taken out of the site. \"clusnode leave\" clears it.");
+  if (!has(machine)) throw Refusal(machine.name + " was removed from the site. \"clusnode leave\" clears it.");
   if (!find(machine.name)->votes && voters().size() >= wanted_voters)
     throw Refusal("No vote is free: the site has its " + std::to_string(wanted_voters) +
                   " voters. Raise their number with --voters, run \"clusnode vote --give-up\" on one of them, or "

@@ -17,8 +17,8 @@ namespace {
 
 Dismissal replaced(const Settings& settings, const Sighting& sighting) {
   return {settings.self.id, true,
-          "This machine was taken out of its site: a restore or a recovery has replaced that by the site " +
-              sighting.site.id + ". \"" + join_command(sighting.machine) + "\" brings it into the new one."};
+          "This machine was removed from its site: a restore or a recovery replaced that site with " +
+              sighting.site.id + ". \"" + join_command(sighting.machine) + "\" joins it to the new one."};
 }
 
 }  // namespace
@@ -49,8 +49,8 @@ std::vector<Machine> other_machines(const Settings& settings) {
 
 Dismissal taken_out(const Settings& settings, const Roster& site) {
   return {settings.self.id, false,
-          R"(This machine was taken out of its site. "clusnode leave" clears it. After that, ")" +
-              join_command(site.voters().front()) + "\" brings it in again."};
+          R"(This machine was removed from its site. "clusnode leave" clears it. After that, ")" +
+              join_command(site.voters().front()) + "\" joins it again."};
 }
 
 std::optional<Dismissal> judge_standing(const Settings& settings, const std::vector<Sighting>& sightings,

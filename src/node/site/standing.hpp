@@ -46,7 +46,7 @@ bool has_vote(const Files& files, const Settings& settings);
 // Not for a process that holds the lock of commands.
 bool is_vote_unfinished(const Files& files);
 inline constexpr char kUnfinishedVote[] =
-    "A vote of this machine has not come to its end, so its etcd does not run. \"clusnode vote\" on it goes on with "
-    "that, and \"clusnode vote --give-up\" ends it.";
+    "A vote of this machine did not finish, so its etcd is not running. \"clusnode vote\" on it resumes the change, "
+    "and \"clusnode vote --give-up\" cancels it.";
 
 }  // namespace clus::node

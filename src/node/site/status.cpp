@@ -14,7 +14,7 @@ namespace clus::node {
 namespace {
 
 constexpr char kWithoutMajority[] =
-    "Bring the missing voters back. If they are permanently lost, run \"clusnode recover\" on a voter that is left.\n";
+    "Bring the missing voters back. If they are permanently lost, run \"clusnode recover\" on a surviving voter.\n";
 
 std::string or_dash(const std::string& text) { return text.empty() ? "-" : text; }
 
@@ -35,7 +35,7 @@ std::string why_no_daemon(const Files& files) {
   if (std::string reason = dismissal(files); !reason.empty()) return reason;
   if (!exists(files.configuration())) return kInNoSite;
   const std::string error = last_words(files);
-  return "The daemon of this machine does not run. " +
+  return "The daemon is not running on this machine. " +
          (error.empty() ? "\"clusnode start\" starts it." : "It ended with: " + error) +
          " Its log: " + files.log().string();
 }
@@ -86,7 +86,7 @@ std::string status_text(const SiteStatus& status) {
     if (has_runners) rows.back().push_back(or_dash(each.runner));
   }
   const std::size_t needed = voters / 2 + 1;
-  const std::string outlook = !status.majority ? "there is NO MAJORITY, and calls fail with 1722"
+  const std::string outlook = !status.majority ? "there is NO MAJORITY, and calls fail with RPC_S_SERVER_UNAVAILABLE"
                               : up > needed    ? std::to_string(up - needed) + " may fail"
                                                : "none may fail";
   std::vector<std::vector<std::string>> head = {

@@ -93,7 +93,7 @@ void Supervisor::see_running(Clock::time_point now) {
   if (!trouble_ || (trouble_->needs_long_run && ends_ != 0) || (trouble_->shows_with_leader && !hears_leader())) return;
   trouble_.reset();
   publish_trouble(files_, {});
-  log::info("etcd runs again.");
+  log::info("etcd is running again.");
 }
 
 void Supervisor::pause(Clock::time_point now) {

@@ -46,8 +46,8 @@ std::vector<std::string> alarms_at(const net::Address& member) {
   std::vector<std::string> found;
   if (alarms.find("NOSPACE") != std::string::npos)
     found.emplace_back(
-        "etcd has reached its quota, and the daemons drop its history. If this lasts, restart the voters with a larger "
-        "ETCD_QUOTA_BACKEND_BYTES.");
+        "etcd has reached its quota, and the daemons drop its history. If this persists, restart the voters with a "
+        "larger ETCD_QUOTA_BACKEND_BYTES.");
   if (alarms.find("CORRUPT") != std::string::npos)
     found.emplace_back(
         "etcd has found that the data of its members differ. Recreate the site with \"clusnode restore\".");
@@ -106,7 +106,8 @@ void Survey::see_term(const std::string& term) {
 std::string Survey::copy_fault() {
   const Error fault = replica_.fault();
   if (fault == Error::None) return {};
-  return "The local replica in " + files_.copy().string() + " cannot be written, so programs on the machine get 1722" +
+  return "The local replica in " + files_.copy().string() +
+         " cannot be written, so programs on the machine get RPC_S_SERVER_UNAVAILABLE" +
          (fault == Error::DiskFull ? ": its file system is full. Free some space there, or enlarge it."
                                    : ". The log says why: " + files_.log().string());
 }
@@ -204,7 +205,8 @@ SiteStatus Survey::status() {
   if (!copy_fault().empty()) {
     status.obstacles.emplace_back("This machine has no current local replica; see below.");
   } else if (tried && !replica_.wait(0, store::kPatience_ms)) {
-    status.obstacles.push_back("This machine's local replica is lagging. If that lasts, read " + files_.log().string());
+    status.obstacles.push_back("This machine's local replica is lagging. If this persists, read " +
+                               files_.log().string());
   } else {
     const Capacity capacity = room_.of_site();
     const store::Size state = replica_.usage().state;

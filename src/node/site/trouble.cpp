@@ -24,7 +24,7 @@ std::string way_to_new_data(const Settings& settings) {
   const Machine& other = others.front();
   const std::string join = "\"clusnode join " +
                            (other.port == config::kDaemonPort ? other.host : net::text_of({other.host, other.port})) +
-                           " --name " + settings.self.name + "\", with the other options that it had.";
+                           " --name " + settings.self.name + "\", with its other original options.";
   if (others.size() == 1)
     return "Run \"clusnode recover\" on " + other.name +
            ", which has no majority alone. Then run on this machine \"clusnode leave --force\", and join again: " +
@@ -53,9 +53,9 @@ std::optional<Trouble> diagnose(const std::string& last_words, const Files& file
     return Trouble{"The disk of " + data + " fails, or cannot be written.", last_words,
                    std::string("Repair its file system, and mount it for writing.") + kStartsAgain};
   if (says({"address already in use"}))
-    return Trouble{"Another program has a port of etcd, " + std::to_string(self.client_port()) + " or " +
+    return Trouble{"Another program uses an etcd port, " + std::to_string(self.client_port()) + " or " +
                        std::to_string(self.peer_port()) + ".",
-                   last_words, std::string("End that program, which \"ss -ltnp\" names.") + kStartsAgain};
+                   last_words, std::string("Find it with \"ss -ltnp\", and stop it.") + kStartsAgain};
   if (says({"cannot assign requested address"}))
     return Trouble{"This machine does not have the address " + settings.listen + ", on which etcd is to listen.",
                    last_words,
@@ -65,35 +65,35 @@ std::optional<Trouble> diagnose(const std::string& last_words, const Files& file
     return Trouble{"etcd may not use its files in " + data + ".", last_words,
                    "Give them to the user who runs the daemon: \"chown -R USER " + data + "\"." + kStartsAgain};
   if (says({"permanently removed"}))
-    return Trouble{"This machine was taken out of its site.",
+    return Trouble{"This machine was removed from its site.",
                    {},
                    "\"clusnode leave\" clears it, so that it can join again.",
                    true};
   if (says({"Was the raft log corrupted, truncated, or lost"}))
     return Trouble{
-        "The data of etcd lacks changes that this machine has confirmed. It was set back, as by a snapshot "
-        "of a virtual machine.",
+        "The etcd data lacks changes that this machine acknowledged. It was rolled back, for example to a virtual "
+        "machine snapshot.",
         {},
         way_to_new_data(settings),
         true};
   if (says({"invalid downgrade", "cannot be downgraded", "incompatible with current running cluster"}))
-    return Trouble{"The program " + settings.etcd + " is an older etcd than the site runs, which cannot go back.",
+    return Trouble{"The program " + settings.etcd + " is an older etcd than the site runs, which cannot be downgraded.",
                    last_words, std::string("Install the newer etcd again.") + kStartsAgain};
   if (says({"flag provided but not defined"}))
     return Trouble{"The program " + settings.etcd + " is an etcd that this clusnode does not know.", last_words,
                    "Install the etcd that the machine had before, or upgrade clusnode."};
   if (says({"wal: ", "walpb: ", "snap: ", "proto: ", "crc mismatch", "invalid database", "checksum error", "freepages",
             "already freed", "invalid page type", "failed to recover v3 backend", "fatal error: fault"}))
-    return Trouble{"The data of etcd in " + files.member_data().string() + " is damaged.", last_words,
+    return Trouble{"The etcd data in " + files.member_data().string() + " is damaged.", last_words,
                    way_to_new_data(settings)};
   return std::nullopt;
 }
 
 Trouble crash_loop(const std::string& ending, const Files& files, const Settings& settings) {
   return {
-      .cause = "etcd ends again and again.",
+      .cause = "etcd keeps exiting.",
       .evidence = ending,
-      .remedy = "See what it has said in " + files.log().string() +
+      .remedy = "Check its output in " + files.log().string() +
                 ", and whether the machine is short of memory. If its data is at fault: " + way_to_new_data(settings),
       .needs_long_run = true};
 }

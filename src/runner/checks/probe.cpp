@@ -89,8 +89,8 @@ std::string judge_answer(const std::string& answer) {
   unsigned status = 0;
   if (answer.size() < kStatusEnd || !answer.starts_with("HTTP/1.") ||
       std::from_chars(answer.data() + kStatusBegin, answer.data() + kStatusEnd, status).ec != std::errc())
-    return "the answer is not HTTP";
-  return status >= 200 && status < 400 ? "" : "the answer has the status " + std::to_string(status);
+    return "the response is not HTTP";
+  return status >= 200 && status < 400 ? "" : "the response has status " + std::to_string(status);
 }
 
 }  // namespace
@@ -99,14 +99,14 @@ std::string probe_service(const HealthCheck& check, Deadline deadline, const std
   const auto words = [](int error) { return std::generic_category().message(error); };
   const Descriptor socket(
       ::socket(check.address.v6 ? AF_INET6 : AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
-  if (*socket < 0) return "there is no socket (" + words(errno) + ")";
+  if (*socket < 0) return "cannot create a socket (" + words(errno) + ")";
   const Conversation talk(*socket, deadline, token);
-  if (const int error = talk.connect(check)) return "there is no connection (" + words(error) + ")";
+  if (const int error = talk.connect(check)) return "cannot connect (" + words(error) + ")";
   if (check.path.empty()) return {};
   std::string answer;
   int error = talk.send("GET " + check.path + " HTTP/1.0\r\nHost: " + check.host + "\r\nUser-Agent: clusnode\r\n\r\n");
   if (error == 0) error = talk.receive(answer, kStatusEnd);
-  if (error != 0) return "there is no answer (" + words(error) + ")";
+  if (error != 0) return "no response (" + words(error) + ")";
 
   // A server logs an error if its answer is cut off.
   constexpr std::size_t kMostAnswer = 65'536;

@@ -17,10 +17,10 @@ constexpr Millis kLastCheck_ms = 20'000;  // so long a check may hold up the sto
 Outcome not_running() { return {Error::ResourceNotOnline, "The runner of its machine does not run it."}; }
 
 Outcome outcome_of_cancelled(Call call) {
-  if (call == Call::Start) return {Error::Aborted, "The start was given up."};
-  if (call == Call::Stop) return {Error::Timeout, "The stop has not ended within PendingTimeout."};
-  if (call == Call::Terminate) return {Error::Timeout, "The termination has not ended within DeadlockTimeout."};
-  return {Error::Timeout, "A health check has not returned within DeadlockTimeout."};
+  if (call == Call::Start) return {Error::Aborted, "The start was cancelled."};
+  if (call == Call::Stop) return {Error::Timeout, "The stop did not finish within PendingTimeout."};
+  if (call == Call::Terminate) return {Error::Timeout, "The termination did not finish within DeadlockTimeout."};
+  return {Error::Timeout, "A health check did not return within DeadlockTimeout."};
 }
 
 }  // namespace

@@ -52,7 +52,7 @@ class DllDriver final : public Driver {
     supervisor_.order(grant_.cluster_id, grant_.resource_id, task, done, fails);
     std::unique_lock lock(awaited->mutex);
     awaited->has_come.wait(lock, token, [&] { return awaited->outcome.has_value(); });
-    return awaited->outcome.value_or(Outcome{Error::Timeout, grant_.path + " has not finished in time."});
+    return awaited->outcome.value_or(Outcome{Error::Timeout, grant_.path + " timed out."});
   }
 
   supervisor::Supervisor& supervisor_;

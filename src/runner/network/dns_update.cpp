@@ -33,7 +33,7 @@ constexpr char kCheckServer[] = "Check that the server runs, and can be reached 
 
 constexpr Symptom kSymptoms[] = {
     {"failed: NXRRSET", kNoSuchRecords, kCheckLog},
-    {"failed: YXDOMAIN", kNameExists, "The name is somebody else's: delete its records, or choose another name."},
+    {"failed: YXDOMAIN", kNameExists, "The name has another owner: delete its records, or choose another name."},
     {"could not read key", kBadKey, kCheckKey},
     {"BADSIG", from_win32(9016), kCheckKey},
     {"BADKEY", kBadKey, kCheckKey},
@@ -41,8 +41,8 @@ constexpr Symptom kSymptoms[] = {
     {"failed: FORMERR", from_win32(9001), kCheckLog},
     {"failed: SERVFAIL", from_win32(9002), kCheckLog},
     {"failed: NXDOMAIN", from_win32(9003), kCheckZone},
-    {"failed: NOTIMP", from_win32(9004), "Name a server that takes dynamic updates."},
-    {"failed: REFUSED", from_win32(9005), "Let the key update the records A, AAAA and TXT of the name."},
+    {"failed: NOTIMP", from_win32(9004), "Specify a server that accepts dynamic updates."},
+    {"failed: REFUSED", from_win32(9005), "Allow the key to update the name's A, AAAA and TXT records."},
     {"failed: NOTAUTH", from_win32(9009), kCheckZone},
     {"failed: NOTZONE", from_win32(9010), kCheckZone},
     {"Communication with", Error::Timeout, kCheckServer},
@@ -118,7 +118,7 @@ Outcome run_nsupdate(const DnsServer& server, const std::string& commands, const
 Outcome register_name(const NameGrant& name, const std::stop_token& token) {
   const DnsServer& server = name.dns.value();
   if (!is_plain(name.label) || !is_plain(name.owner) || !is_plain(server.zone, "._"))
-    return {kBadName, "The name or its zone has other characters than letters, digits and hyphens. Correct it."};
+    return {kBadName, "The name or its zone has characters other than letters, digits and hyphens. Correct it."};
   const std::string zone = server.zone.ends_with('.') ? server.zone : server.zone + '.';
   const std::string host = name.label + '.' + zone, mark = " TXT \"clusapi=" + name.owner + "\"\n";
   const std::string target =

@@ -41,7 +41,7 @@ std::optional<Outcome> obstacle(const Tables& tables, const Place& place) {
   const Subnet subnet = place.floating.subnet();
   const auto has = [&](const auto& fits) { return std::ranges::any_of(tables.assignments, fits); };
   if (has([&](const Assignment& one) { return one.address == address && !one.is_floating; }))
-    return Outcome{Error::AddressInUse, "This machine has " + address.text() + " apart from the cluster. " +
+    return Outcome{Error::AddressInUse, "This machine has " + address.text() + " outside the cluster. " +
                                             "Remove it from the machine, or choose another address."};
   const Link* const link = tables.link(place.link.index);
   if (link && !link->has_carrier)
@@ -59,7 +59,7 @@ Outcome refusal_of_kernel(const Ip& address, const std::system_error& error) {
   const bool is_denied = error.code().value() == EPERM || error.code().value() == EACCES;
   return {
       is_denied ? Error::AccessDenied : Error::GenFailure,
-      "The kernel refuses a call for the address " + address.text() + " (" + error.what() + "). " +
+      "The kernel rejected an operation on the address " + address.text() + " (" + error.what() + "). " +
           (is_denied ? "Give the runner CAP_NET_ADMIN and CAP_NET_RAW." : "Check the interface with \"ip address\".")};
 }
 
@@ -110,7 +110,7 @@ std::variant<Place, Outcome> FloatingAddresses::locate(const AddressGrant& grant
 }
 
 Outcome FloatingAddresses::hold(const Place& place, const Voice& holder, const std::stop_token& token) {
-  Outcome given_up{Error::Aborted, "The start of " + place.floating.address.text() + " was given up."};
+  Outcome given_up{Error::Aborted, "The start of " + place.floating.address.text() + " was cancelled."};
   if (token.stop_requested()) return given_up;
   std::unique_lock lock(mutex_);
   const auto [entry, is_new] = held_.try_emplace(place.floating.address, Held{.place = place, .holder = &holder});

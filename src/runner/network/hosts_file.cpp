@@ -150,7 +150,7 @@ Status HostsFile::write(const std::vector<NameGrant>& names) {
   for (const NameGrant& name : names) {
     if (!is_plain(name.label))
       return cause::keep(Error::InvalidName,
-                         "A name has other characters than letters, digits and hyphens. Correct it.");
+                         "A name has characters other than letters, digits and hyphens. Correct it.");
     wanted[in_lower_case(name.label)].insert(name.addresses.begin(), name.addresses.end());
   }
   const std::lock_guard lock(mutex_);
@@ -173,7 +173,7 @@ Status HostsFile::write(const std::vector<NameGrant>& names) {
         error.code().value() == ENOSPC ? Error::DiskFull : Error::WriteFault,
         failure + " (" + error.what() + "). Make the file writable for root, on a disk with free space.");
   }
-  return cause::keep(Error::Busy, failure + ", because another program keeps changing it. End that program.");
+  return cause::keep(Error::Busy, failure + ", because another program keeps changing it. Stop that program.");
 }
 
 }  // namespace clus::runner::network

@@ -12,7 +12,7 @@ namespace {
 
 Error unreadable(const std::string& what, const std::system_error& error) {
   return cause::keep(Error::ReadFault, "The " + what + " of this machine cannot be read (" + error.what() +
-                                           "). Let the process open sockets of the family AF_NETLINK.");
+                                           "). Allow the process to open AF_NETLINK sockets.");
 }
 
 }  // namespace

@@ -20,7 +20,7 @@ namespace {
 namespace fs = std::filesystem;
 using Flaw = std::optional<std::string>;
 
-constexpr char kNoText[] = "a property has a zero character, or bytes that are not UTF-8";
+constexpr char kNoText[] = "a property has a null character, or bytes that are not UTF-8";
 
 bool is_text(std::string_view text) {
   return valid_utf8(text) == text.size() && text.find('\0') == std::string_view::npos;
@@ -62,7 +62,7 @@ Flaw flaw_in(const UnitEntry& entry) {
   if (!is_text(entry.parameters)) return kNoText;
   if (!has_alphanumerics_and(unit, ":_.@-\\") || !is_alphanumeric_or(unit.front(), "_") || unit.size() > 200 ||
       !unit.ends_with(".service") || unit.ends_with("@.service"))
-    return "the name is not that of a service of systemd, such as nginx or postgresql@15-main.service";
+    return "the name is not a systemd service name, such as nginx or postgresql@15-main.service";
   if (unit == "clusnode.service" || unit == "clusapi-etcd.service" || unit == "clusapi-runner.service")
     return "the site itself depends on this service";
   return flaw_in_health_check(entry.health_check);
@@ -141,7 +141,7 @@ Verdict grant_for(const ApplicationEntry& entry) {
   std::vector<std::string> words = *split_command_line(entry.command_line);
   const auto program = find_program(words.front(), entry.directory);
   if (!program)
-    return Outcome{Error::FileNotFound, "No folder of the system has the program " + shown(words.front()) +
+    return Outcome{Error::FileNotFound, "No system folder contains the program " + shown(words.front()) +
                                             ". Install it on this machine, or give its path."};
   if (const auto flaw = flaw_of_path(entry.directory, *user)) return refusal_for(*flaw);
   if (const auto flaw = flaw_of_program(*program, entry.directory)) return refusal_for(*flaw);

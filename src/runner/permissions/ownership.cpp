@@ -17,11 +17,11 @@ bool others_can_write(const struct stat& file) { return (file.st_mode & (S_IWGRP
 
 PathFlaw writable(const std::filesystem::path& path) {
   return {.why = "Other users can write to " + shown(path.native()) +
-                 ". Take that right from its group and from others, or choose another place."};
+                 ". Remove the write permission for group and others, or choose another location."};
 }
 
 PathFlaw unreadable(const std::filesystem::path& path, int code) {
-  return {.why = shown(path.native()) + " cannot be looked at: " + std::generic_category().message(code) + "."};
+  return {.why = shown(path.native()) + " cannot be accessed: " + std::generic_category().message(code) + "."};
 }
 
 }  // namespace
@@ -49,7 +49,7 @@ std::optional<PathFlaw> flaw_of_path(const std::filesystem::path& path, uid_t ow
     }
     if (found.st_uid != 0 && found.st_uid != owner && found.st_uid != ::geteuid())
       return PathFlaw{.why = shown(next.native()) + " belongs to the user " + std::to_string(found.st_uid) +
-                             ". Give it to root, or choose another place."};
+                             ". Make root its owner, or choose another location."};
     if (is_inside && is_shared && !S_ISDIR(found.st_mode) && found.st_nlink > 1) return writable(reached);
     if (S_ISLNK(found.st_mode)) {
       const std::filesystem::path target = read_symlink(next, error);

@@ -103,12 +103,12 @@ std::optional<PathFlaw> flaw_behind_env(const std::string& argument, const File&
       break;
   }
   if (is_found) return std::nullopt;
-  return PathFlaw{true, "No folder of the system has the program " + shown(*name) + "."};
+  return PathFlaw{true, "No system folder contains the program " + shown(*name) + "."};
 }
 
 std::optional<PathFlaw> flaw_at_depth(const File& program, const File& directory, int depth) {
   constexpr int kMostInterpreters = 8;
-  if (depth > kMostInterpreters) return PathFlaw{.why = "The interpreters name each other. Correct their first lines."};
+  if (depth > kMostInterpreters) return PathFlaw{.why = "The interpreters form a loop. Correct their #! lines."};
   if (auto flaw = flaw_of_path(program)) return flaw;
   const Interpreter interpreter = interpreter_of(program);
   if (interpreter.path.empty()) return std::nullopt;

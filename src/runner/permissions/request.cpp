@@ -126,14 +126,14 @@ const char* why_reserved(const Ip& address, const Reserved& reserved) {
 // A network of one or two addresses has none that stands for all.
 const char* why_reserved(const Ip& address, const Subnet& network, const Reserved& reserved) {
   const bool is_for_all = address == network.first || (!address.v6 && address == network.last());
-  if (is_for_all && network.prefix + 1 < 8 * address.size()) return "it stands for its whole network";
+  if (is_for_all && network.prefix + 1 < 8 * address.size()) return "it is the network or broadcast address";
   return why_reserved(address, reserved);
 }
 
 const char* why_reserved(const std::string& label, const Reserved& reserved) {
   for (const char* own : {"localhost", "ip6-localhost", "ip6-loopback", "ip6-localnet", "ip6-mcastprefix",
                           "ip6-allnodes", "ip6-allrouters"})
-    if (label == own) return "each machine has it for itself";
+    if (label == own) return "it is local to each machine";
   const bool is_taken = std::any_of(reserved.names.begin(), reserved.names.end(),
                                     [&](const std::string& name) { return same_folded(first_label(name), label); });
   return is_taken ? "it is the name of a machine" : nullptr;

@@ -35,7 +35,7 @@ class ApplicationDriver final : public Driver {
     if (process_) {
       enclosure_.ask_to_end(*process_);
       if (!enclosure_.await(*process_, token))
-        return {Error::Timeout, program() + " has not ended after SIGTERM. " + output_.whereabouts()};
+        return {Error::Timeout, program() + " did not exit after SIGTERM. " + output_.whereabouts()};
     }
     return terminate(token);
   }

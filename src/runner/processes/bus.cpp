@@ -62,7 +62,7 @@ const SdBus& sd() {
 }
 
 Failure unreachable(const std::string& cause) {
-  return {Error::RpcServerUnavailable, "systemd does not answer: " + cause + ". Check it with \"systemctl status\"."};
+  return {Error::RpcServerUnavailable, "systemd does not respond: " + cause + ". Check it with \"systemctl status\"."};
 }
 
 template <class Value>
@@ -143,8 +143,8 @@ Bus::Values Bus::ask(Question question, const std::stop_token& token) {
   std::unique_lock lock(mutex_);
   if (!connection_) connect();
   if (!changed_.wait(lock, token, [this] { return !connection_ || sd().is_ready(connection_) > 0; }))
-    throw Failure(Error::Timeout, "systemd has not taken the connection in time.");
-  if (!connection_) throw unreachable("it does not take the connection");
+    throw Failure(Error::Timeout, "Timed out connecting to systemd.");
+  if (!connection_) throw unreachable("it does not accept the connection");
 
   Message* message = nullptr;
   int result =
@@ -159,8 +159,8 @@ Bus::Values Bus::ask(Question question, const std::stop_token& token) {
   changed_.wait(lock, token, [&] { return question.is_over; });
   questions_.remove(&question);
   if (!question.is_over)
-    throw Failure(Error::Timeout, std::string("systemd has not ended ") + question.method + " in time.");
-  if (question.is_lost) throw unreachable("it has closed the connection");
+    throw Failure(Error::Timeout, std::string("systemd did not finish ") + question.method + " in time.");
+  if (question.is_lost) throw unreachable("it closed the connection");
   if (question.is_refused)
     throw BusRefusal(Error::GenFailure, "systemd says \"" + printable(question.answer.at(0)) + "\".");
   return std::move(question.answer);

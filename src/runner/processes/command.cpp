@@ -23,7 +23,7 @@ std::vector<char*> c_strings(const std::vector<std::string>& texts) {
   std::vector<char*> pointers;
   for (const std::string& text : texts) {
     if (text.find('\0') != std::string::npos)
-      throw Failure(Error::InvalidParameter, "\"" + printable(text) + "\" has a null character. Take it out.");
+      throw Failure(Error::InvalidParameter, "\"" + printable(text) + "\" has a null character. Remove it.");
     pointers.push_back(const_cast<char*>(text.c_str()));
   }
   pointers.push_back(nullptr);
@@ -121,7 +121,7 @@ Failure explain(const Command& command, const Mishap& mishap) {
       return refused_namespaces("mount /proc", mishap.code);
     case Mishap::Step::Account:
       return {Error::AccessDenied,
-              "The runner cannot become the user " + user + cause + "Run it with all rights of root."};
+              "The runner cannot become the user " + user + cause + "Run it as root, with all capabilities."};
     case Mishap::Step::Directory:
       return {mishap.code == EACCES ? Error::AccessDenied : kBadDirectory,
               "The directory " + printable(command.directory) + " cannot be entered" + cause +

@@ -98,7 +98,7 @@ void Enclosure::await_program(const Child& child, const std::stop_token& token) 
     changed_.wait(lock, [&] { return child.id != 0 || child.ending; });
     send(child, SIGKILL, false);
     send(child, SIGKILL, true);
-    throw Failure(Error::Timeout, printable(child.command.arguments.at(0)) + " has not begun in time.");
+    throw Failure(Error::Timeout, printable(child.command.arguments.at(0)) + " did not start in time.");
   }
   if (!child.has_begun) throw Failure(child.refusal.status, child.refusal.why);
 }
@@ -142,8 +142,8 @@ void Enclosure::kill_and_await(const std::stop_token& token) {
   std::unique_lock lock(mutex_);
   if (!changed_.wait(lock, token, [this] { return !is_served_; }))
     throw Failure(Error::Timeout,
-                  "A process of the resource was killed, but has not ended yet. It may wait for a disk or a file "
-                  "server: ps shows it in the state D.");
+                  "A process of the resource was killed, but has not exited yet. It may be waiting for a disk or a "
+                  "file server: ps shows it in state D.");
 }
 
 void Enclosure::serve() {

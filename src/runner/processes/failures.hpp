@@ -31,7 +31,7 @@ Outcome outcome_of(const Work& work) {
   } catch (const Failure& failure) {
     return {failure.status, failure.what()};
   } catch (const std::exception& error) {
-    return {Error::NoSystemResources, std::string("The machine refuses what the runner needs: ") + error.what() + '.'};
+    return {Error::NoSystemResources, std::string("The runner hit a system error: ") + error.what() + '.'};
   }
 }
 

@@ -26,7 +26,7 @@ Command prepare(const ScriptGrant& grant, const std::string& lock, const Action&
 
 struct Meaning {
   Error error = Error::GenFailure;
-  const char* words = "no code of OCF";
+  const char* words = "not an OCF exit code";
   bool is_unfit = false;  // the agent cannot work on this machine with these parameters
 };
 

@@ -53,7 +53,8 @@ void Logs::write(const std::stop_token& token) {
     for (const auto& [path, backlog] : taken) {
       log::LogFile file(path, kLogBytes);
       if (backlog.lost_bytes > 0)
-        file.append('\n' + own_line(std::to_string(backlog.lost_bytes) + " bytes came too fast, and are left out"));
+        file.append('\n' + own_line(std::to_string(backlog.lost_bytes) +
+                                    " bytes arrived faster than they could be written, and were dropped"));
       file.append(backlog.text);
     }
     lock.lock();

@@ -109,7 +109,7 @@ class ScriptDriver final : public Driver {
     const auto child = enclosure_->start(ocf::prepare(grant_, lock_, action), token);
     if (const auto ending = enclosure_->await(*child, token)) return *ending;
     enclosure_->kill_group(*child);
-    const std::string event = title(action) + " has not ended in time";
+    const std::string event = title(action) + " timed out";
     output_.note(event);
     throw Failure(Error::Timeout, event + ". " + output_.whereabouts());
   }

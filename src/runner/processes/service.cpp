@@ -23,13 +23,12 @@ void admit(const Unit& unit) {
 
 Failure failed_start(const Unit& unit, const std::string& result) {
   if (result == "dependency")
-    return {kServiceDependencyFailed,
-            "A unit that " + unit.name() + " needs has failed. \"systemctl --failed\" names it."};
+    return {kServiceDependencyFailed, "A dependency of " + unit.name() + " failed. \"systemctl --failed\" lists it."};
   if (unit.get_of_service("Result") != "success") return unit.ending();
-  return {kServiceNotActive, "The unit " + unit.name() +
-                                 " has not stayed active. Its conditions must hold, and Type=oneshot needs "
-                                 "RemainAfterExit=yes. " +
-                                 unit.whereabouts()};
+  return {kServiceNotActive,
+          "The unit " + unit.name() +
+              " did not stay active. Its conditions must be met, and Type=oneshot needs RemainAfterExit=yes. " +
+              unit.whereabouts()};
 }
 
 class ServiceDriver final : public Driver {

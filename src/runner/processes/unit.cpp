@@ -135,7 +135,7 @@ std::optional<Failure> Unit::failure_of_stop(bool blames_main) const {
                           (has_exited ? result == "exit-code" : result == "signal" || result == "core-dump");
   if (is_of_main && !blames_main) return std::nullopt;
   return Failure(result == "timeout" ? kServiceTimeout : kProcessAborted,
-                 "The stop of " + name_ + " has failed with the result \"" + result + "\". " + whereabouts());
+                 "The stop of " + name_ + " failed with result \"" + result + "\". " + whereabouts());
 }
 
 Failure Unit::ending() const {
@@ -144,12 +144,11 @@ Failure Unit::ending() const {
   const int number = std::stoi(get_of_service("ExecMainStatus"));
   const std::string unit = "The unit " + name_ + ' ';
   if (result == "success")
-    return {kServiceNotActive,
-            unit + "has ended, or was stopped or restarted from outside the cluster. " + whereabouts()};
+    return {kServiceNotActive, unit + "exited, or was stopped or restarted from outside the cluster. " + whereabouts()};
   if (number != 0 && (result == "exit-code" || result == "signal" || result == "core-dump"))
     return {kProcessAborted, unit + ending_text(code != CLD_EXITED, number) + ". " + whereabouts()};
   return {result == "timeout" ? kServiceTimeout : kProcessAborted,
-          unit + "has failed with the result \"" + result + "\". " + whereabouts()};
+          unit + "failed with result \"" + result + "\". " + whereabouts()};
 }
 
 }  // namespace clus::runner::processes

@@ -15,7 +15,7 @@ namespace {
 using std::chrono::milliseconds;
 using Clock = std::chrono::steady_clock;
 
-constexpr char kLate[] = "The change was sent, but the clusnode service of this machine did not report the result.";
+constexpr char kLate[] = "The change was sent, but the clusnode daemon of this machine did not report the result.";
 
 class CopyWatch final : public Watch {
  public:

@@ -20,9 +20,9 @@ namespace {
 constexpr std::int64_t kLongestWait_ms = 30'000;  // for a daemon that hears its origin and is behind
 
 constexpr char kNoDaemon[] =
-    "The clusnode daemon of this machine does not run, or hangs. \"clusnode status\" shows how to start it.";
+    "The clusnode daemon of this machine is not running or not responding. \"clusnode status\" shows how to start it.";
 
-constexpr char kBehind[] = "The clusnode service of this machine does not keep up with the other machines of the site.";
+constexpr char kBehind[] = "The clusnode daemon of this machine does not keep up with the other machines of the site.";
 
 constexpr int kBusy_ms = 1'000;  // for a reader whose pages are overwritten again and again
 

@@ -9,6 +9,7 @@
 #include <thread>
 #include <utility>
 
+#include "base/error_names.hpp"
 #include "base/log.hpp"
 #include "store/copy/writer.hpp"
 #include "store/rules.hpp"
@@ -197,8 +198,7 @@ class Follower final : public Replica {
       std::unique_lock lock(mutex_);
       if (stops_) return;
       if (error != Error::Aborted && error != std::exchange(told_, error))
-        log::warning("store: the local replica in " + copy_.folder() + " cannot follow: error " +
-                     std::to_string(to_win32(error)));
+        log::warning("store: the local replica in " + copy_.folder() + " cannot follow: " + error_in_words(error));
       pause = copy_.revision() != before ? 0ms : std::clamp(2 * pause, kPause, kLongestPause);
       stopped_.wait_for(lock, pause, [this] { return stops_.load(); });
     }

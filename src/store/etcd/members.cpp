@@ -40,13 +40,13 @@ std::optional<Error> end_of(const Refusal& refusal, bool repeatable) {
       [[fallthrough]];
     case InvalidArgument:
       return cause::tell(Error::InvalidParameter,
-                         "etcd refuses a transaction: " + refusal.text +
+                         "etcd rejected a transaction: " + refusal.text +
                              ". Its members have to be started with --max-txn-ops 20000 --max-request-bytes 12582912.");
     default:
       break;
   }
   if (repeatable || says("no leader") || says("proposal dropped")) return std::nullopt;
-  return cause::tell(Error::OutcomeUnknown, "etcd does not say whether it has changed anything: " + refusal.text);
+  return cause::tell(Error::OutcomeUnknown, "etcd did not report the outcome of the change: " + refusal.text);
 }
 
 }  // namespace
@@ -106,7 +106,7 @@ Result<Revision> Members::revision(net::Deadline last) {
 // `before`: a revision that the store had reached before the change was sent.
 Error Members::end_at_quota(Revision before) {
   if (const auto now = revision(); now && *now == before) return cause::keep(Error::DiskFull, kAtQuota);
-  return cause::keep(Error::OutcomeUnknown, std::string(kAtQuota) + " The change may have been made all the same.");
+  return cause::keep(Error::OutcomeUnknown, std::string(kAtQuota) + " The change may have been made anyway.");
 }
 
 Clock::time_point Members::last_contact() {

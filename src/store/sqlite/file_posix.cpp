@@ -130,7 +130,7 @@ void rename_file(const std::string& from, const std::string& to) {
   const int folder = ::open(to.substr(0, to.rfind('/')).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
   const bool synced = folder >= 0 && ::fsync(folder) == 0;
   if (folder >= 0) ::close(folder);
-  if (!synced) fail_errno(Error::WriteFault, "cannot make durable " + to);
+  if (!synced) fail_errno(Error::WriteFault, "cannot sync " + to);
 }
 
 std::vector<std::string> files_in(const std::string& folder) {

@@ -50,10 +50,9 @@ std::string uri_of(const std::string& path) {
   if (code == SQLITE_NOMEM) throw std::bad_alloc();
   if (code == SQLITE_CORRUPT || code == SQLITE_NOTADB || code == SQLITE_ERROR) fail(Error::DatabaseCorrupt, what);
   if (!changes_beside) fail(Error::ReadFault, what);
-  fail(Error::ReadFault,
-       path +
-           " has changes beside it that only a program that may write can read. Open it once where the "
-           "state folder can be written to");
+  fail(Error::ReadFault, path +
+                             " has a write-ahead log that cannot be read without write access. Open it once with write "
+                             "access to the state folder");
 }
 
 std::string_view blob(sqlite3_stmt* row, int column) {

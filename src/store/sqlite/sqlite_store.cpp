@@ -100,7 +100,7 @@ Connection& SqliteCore::opened(std::optional<Connection>& connection) {
   if (!connection) page_.follow();
   else page_.follow_now_and_then();
   if (connection) return *connection;
-  if (file_size(path_) < 0) fail(Error::RpcServerUnavailable, "The state is gone: somebody has deleted " + path_);
+  if (file_size(path_) < 0) fail(Error::RpcServerUnavailable, "The cluster state was deleted: " + path_);
   return connection.emplace(path_, vfs_.c_str(), busy_limit_ms_);
 }
 

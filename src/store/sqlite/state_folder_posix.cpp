@@ -82,7 +82,7 @@ void refuse_foreign_folder(const std::string& folder) {
                                   ", and this program runs as user " + std::to_string(::geteuid()) + "." + kAnother);
   }
   if ((status.st_mode & (S_IWGRP | S_IWOTH)) == 0) return;
-  fail(Error::AccessDenied, "Others than its owner may write to the state folder " + folder + ". \"chmod 700 " + for_shell(folder) +
+  fail(Error::AccessDenied, "Users other than its owner can write to the state folder " + folder + ". \"chmod 700 " + for_shell(folder) +
                                 "\" keeps them out.");
 }
 

@@ -86,7 +86,7 @@ void make(const std::wstring& folder, const Me& me, PSID user) {
   if (GetFileAttributesW(folder.c_str()) != INVALID_FILE_ATTRIBUTES)
     fail(Error::AccessDenied, "The state folder " + shown(folder) + " is a file" + kAnother);
   SetLastError(code);
-  fail_windows(Error::AccessDenied, "CLUSAPI_STATE_DIR has to name a folder of your own, as " + shown(folder) + " cannot be made");
+  fail_windows(Error::AccessDenied, "CLUSAPI_STATE_DIR has to name a folder of your own, as " + shown(folder) + " cannot be created");
 }
 
 // The system is an administrator, too. One who has not been elevated is none.
@@ -119,8 +119,8 @@ void require_access(const std::wstring& state, const std::wstring& folder, const
 void refuse_foreign_folder(const std::wstring& state, const std::wstring& folder, const FolderSecurity& security, const Me& me) {
   const PSID owner = security.owner();
   if (!owner || EqualSid(owner, me.sid()) || is_system_or_administrators(owner)) return;
-  if (!runs_as_administrator()) refuse_account(state, folder, " belongs to somebody else", me);
-  if (!security.is_owner_only()) refuse_account(state, folder, " belongs to somebody else, and others may use it, too", me);
+  if (!runs_as_administrator()) refuse_account(state, folder, " belongs to another account", me);
+  if (!security.is_owner_only()) refuse_account(state, folder, " belongs to another account, and is accessible to others", me);
 }
 
 }  // namespace

@@ -10,7 +10,7 @@ class VisualCpp(WineTest):
     def play(self, case, status=0):
         code = compiled(PROGRAMS / "throwing_callbacks.cpp", OUR_HEADERS, "/EHs", "/O2", "/DWIN32_LEAN_AND_MEAN")
         program = self.link("throws.exe", code, *OUR_LIBRARIES, "/delayload:resutils.dll")
-        self.assertNotIn("never closed", self.run_program(program, case, status=status, CLUSAPI_TRACE="stderr"))
+        self.assertNotIn("leaked: ", self.run_program(program, case, status=status, CLUSAPI_TRACE="stderr"))
 
     def test_create_is_rolled_back(self):
         self.play("create_cluster")

@@ -106,7 +106,7 @@ TEST_F(Broken, log_in_a_folder_that_is_not_there_is_written_in_the_state_folder)
     configure("{\"log\": {\"file\": \"" + missing + "/x.log\"}}");
     EXPECT_EQ(create("", {"N1"}), nullptr);
     const std::string log = bytes_of(folder_ / "state" / "cluster.log");
-    EXPECT_NE(log.find("x.log cannot be written: status "), std::string::npos) << log;
+    EXPECT_NE(log.find("x.log cannot be written: ERROR_"), std::string::npos) << log;
     EXPECT_NE(log.find("lpszClusterName"), std::string::npos) << log;
     std::filesystem::remove(folder_ / "state" / "cluster.log");
   }
@@ -133,7 +133,7 @@ TEST_F(Broken, log_that_is_a_link_is_not_written_through) {
 #if defined(_WIN32)
 TEST_F(Broken, precondition_of_COM_is_an_error_in_strict_mode_and_a_warning_otherwise) {
   EXPECT_NE(create("C1", {"N1"}), nullptr) << GetLastError();
-  EXPECT_NE(log_text().find("COM is not initialised"), std::string::npos);
+  EXPECT_NE(log_text().find("COM is not initialized"), std::string::npos);
   configure(R"({"strict": true})");
   EXPECT_EQ(create("C2", {"N2"}), nullptr);
   EXPECT_EQ(GetLastError(), static_cast<DWORD>(CO_E_NOTINITIALIZED));

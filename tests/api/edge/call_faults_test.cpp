@@ -102,7 +102,7 @@ TEST_F(FunctionFaults, CallsAboutAnotherClusterDoNotMeetThem) {
   EXPECT_EQ(state_of(other, "M1"), ClusterNodeUp);
   EXPECT_EQ(left().size(), 2U);
   EXPECT_EQ(open("N2"), nullptr);
-  expect_cause(kWrongState, {"OpenCluster fails"});
+  expect_cause(kWrongState, {"OpenCluster failed"});
 }
 
 TEST_F(FunctionFaults, CallsAboutTheLocalClusterGetTheCodeUntranslated) {
@@ -125,7 +125,7 @@ TEST_F(FunctionFaults, ACodeThatTheFunctionHasAnywayStillNamesTheFault) {
   make();
   inject(fault_of("OpenClusterNode", ERROR_CLUSTER_NODE_NOT_FOUND));
   EXPECT_EQ(node("N1"), nullptr);
-  expect_cause(ERROR_CLUSTER_NODE_NOT_FOUND, {"OpenClusterNode fails"});
+  expect_cause(ERROR_CLUSTER_NODE_NOT_FOUND, {"OpenClusterNode failed"});
 }
 
 TEST_F(FunctionFaults, OnlyTheNameThatTheProgramCallsCounts) {
@@ -181,7 +181,7 @@ TEST_F(FunctionFaults, ACreateMeetsThoseOfItsName) {
   EXPECT_NE(create("C2", {"M1"}), nullptr);
   Recorder recorder;
   EXPECT_EQ(create("c1.example.org", {"N1"}, &recorder), nullptr);
-  expect_cause(kNoServer, {"CreateCluster fails"});
+  expect_cause(kNoServer, {"CreateCluster failed"});
   EXPECT_TRUE(recorder.lines.empty());
   expect_nothing_left("C1", {"N1"});
   EXPECT_NE(create("C1", {"N1"}), nullptr);
@@ -243,7 +243,7 @@ TEST_F(FunctionFaults, OneThatNoCallWouldMeetIsRefusedWithTheReason) {
   expect_refused(fault_of("ClusterRegBatchAddCommand", kNoServer), "batch");
   expect_refused(fault_of("BackupClusterDatabase", kNoServer), "not implemented");
   expect_refused(fault_of("OpenClusterEx2", kNoServer), "not implemented");
-  expect_refused(fault_of("ClusapiGetErrorCause", kNoServer), "not about a cluster");
+  expect_refused(fault_of("ClusapiGetErrorCause", kNoServer), "does not operate on a cluster");
   clus::faults::Fault odd = fault_of("OpenCluster", 0);
   odd.hangs = true;
   expect_refused(odd, "Only resources can hang");

@@ -139,7 +139,7 @@ TEST_F(ErrorCause, names_the_node_that_keeps_a_cluster_from_forming) {
   configure(
       R"({"timeouts": {"retries": 0}, "scenario": {"nodes": {"N1": {"unreachable": true}, "N2": {"phase": 105, "status": 1066}}}})");
   EXPECT_EQ(create("C1", {"N1"}), nullptr);
-  expect_cause(RPC_S_SERVER_UNAVAILABLE, {"Nobody answers at node N1."});
+  expect_cause(RPC_S_SERVER_UNAVAILABLE, {"No response from node N1."});
   EXPECT_EQ(create("C1", {"N2"}), nullptr);
   expect_cause(ERROR_SERVICE_SPECIFIC_ERROR, {"Node N2 ", "105", "1066"});
 }

@@ -161,7 +161,7 @@ TEST_F(FunctionFaults, EveryFunctionThatMayHaveOneMeetsItsOwn) {
     for (arguments.form = 0; code == kInvalidParameter && arguments.form < AnyArguments::kForms; ++arguments.form)
       code = function.call(arguments);
     EXPECT_EQ(code, wanted++) << function.name;
-    EXPECT_TRUE(cause().starts_with(std::string(function.name) + " fails")) << function.name << ": " << cause();
+    EXPECT_TRUE(cause().starts_with(std::string(function.name) + " failed")) << function.name << ": " << cause();
   }
   EXPECT_EQ(left(), std::vector<std::string>());
 }

@@ -51,7 +51,7 @@ TEST_F(Outcomes, a_synchronous_start_has_the_cause_of_a_later_failure) {
   configure(R"({"timeouts": {"online_ms": 20}, "scenario": {"resources": {"App": {"status": 31}}}})");
   make_web();
   expect_told(OnlineClusterGroupEx(web_.get(), nullptr, CLUSAPI_GROUP_ONLINE_SYNCHRONOUS, nullptr, 0),
-              ERROR_RESOURCE_FAILED, "with error 31. The scenario");
+              ERROR_RESOURCE_FAILED, "with ERROR_GEN_FAILURE (31). The scenario");
 }
 
 TEST_F(Outcomes, a_wait_for_a_group_that_nobody_starts_ends_at_once) {
@@ -90,7 +90,7 @@ TEST_F(Outcomes, an_explanation_follows_the_rules_of_buffers) {
   Text text(++count, 0);
   EXPECT_EQ(ClusapiGetExplanation(app_.get(), CLUSAPI_EXPLAIN_LAST_MOVE, &time, text.data(), &count), kSuccess);
   EXPECT_EQ(count, text.size() - 1);
-  EXPECT_TRUE(narrow(text.c_str()).ends_with("to N3, because a program asked for it.")) << narrow(text.c_str());
+  EXPECT_TRUE(narrow(text.c_str()).ends_with("to N3, because a program requested it.")) << narrow(text.c_str());
   EXPECT_GT(time.dwHighDateTime, 0x01D00000U) << "after 2014";
 }
 

@@ -118,12 +118,12 @@ class Places(InFolder):
     def test_text_has_one_line_for_each_record(self):
         lines = run(self.folder, "stderr")[1].split("\n")[:-1]
         for line in lines:
-            self.assertRegex(line, r"^\d{4}-\d\d-\d\dT[\d:.]{15}Z \[\d+/\d+\] (\w+\(.*\) = .* <\d+ us>|never closed: )")
+            self.assertRegex(line, r"^\d{4}-\d\d-\d\dT[\d:.]{15}Z \[\d+/\d+\] (\w+\(.*\) = .* <\d+ us>|leaked: )")
         text = "\n".join(lines)
         self.assertIn(r'OpenClusterGroup(hCluster=cluster#1 "C1", lpszGroupName="no \"such\" group\\") = NULL, '
                       "error 5013 ERROR_GROUP_NOT_FOUND <", text)
         self.assertIn('CloseClusterGroup(hGroup=closed group#2 "Web") = FALSE, error 6 ERROR_INVALID_HANDLE', text)
-        self.assertIn('never closed: resource#3 "App", from CreateClusterResource', text)
+        self.assertIn('leaked: resource#3 "App", from CreateClusterResource', text)
         self.assertNotIn("\x1b", text)
 
     def test_a_program_sees_the_same_with_and_without(self):

@@ -41,12 +41,14 @@ TEST_F(Journal, has_each_failure_restart_and_move_with_its_reason) {
   Lines lines = logged();
   std::erase_if(
       lines, [](const std::string& line) { return line.starts_with("Group \"") && !line.starts_with("Group \"Web"); });
-  EXPECT_EQ(lines,
-            (Lines{"Resource \"App\" failed on N1, with error 5038. A program asked for this by FailClusterResource.",
-                   "Resource \"App\" is restarted on N1, because it had failed with error 5038.",
-                   "Resource \"App\" failed to come online on N1, with error 31. " + faults::origin_of({.fault = 7}),
-                   "Group \"Web\" moved from N1 to N2, because resource \"App\" had failed with error 31.",
-                   "Group \"Web\" moved from N2 to N3, because N2 was lost."}));
+  EXPECT_EQ(
+      lines,
+      (Lines{"Resource \"App\" failed on N1 with ERROR_RESOURCE_FAILED (5038). A program called FailClusterResource.",
+             "Resource \"App\" is restarted on N1, because it failed with ERROR_RESOURCE_FAILED (5038).",
+             "Resource \"App\" failed to come online on N1 with ERROR_GEN_FAILURE (31). " +
+                 faults::origin_of({.fault = 7}),
+             "Group \"Web\" moved from N1 to N2, because resource \"App\" failed with ERROR_GEN_FAILURE (31).",
+             "Group \"Web\" moved from N2 to N3, because N2 was lost."}));
 }
 
 TEST_F(Journal, has_an_event_once_when_its_transaction_is_repeated_or_its_answer_is_lost) {
@@ -55,7 +57,7 @@ TEST_F(Journal, has_an_event_once_when_its_transaction_is_repeated_or_its_answer
   store_.lost_after = commits + 2;
   ASSERT_TRUE(move_group(context_, cluster_, group_, {.node = 2}));
   EXPECT_EQ(store_.commits, commits + 2);
-  EXPECT_EQ(logged(), Lines{"Group \"Web\" moved from N1 to N2, because a program asked for it."});
+  EXPECT_EQ(logged(), Lines{"Group \"Web\" moved from N1 to N2, because a program requested it."});
 }
 
 TEST_F(Journal, has_nothing_of_a_change_that_the_store_refuses) {
@@ -79,7 +81,7 @@ TEST_F(Journal, leaves_the_culprit_of_the_last_move_and_the_restart_after_the_la
   }
   const auto told = [&](Topic topic) { return explanation_of(context_, cluster_, {.id = group_}, topic)->text; };
   EXPECT_EQ(told(Topic::LastMove),
-            "Group \"Web\" moved from N1 to N2, because resource \"App\" had failed with error 31.");
+            "Group \"Web\" moved from N1 to N2, because resource \"App\" failed with ERROR_GEN_FAILURE (31).");
   EXPECT_TRUE(told(Topic::LastFailure).ends_with(" It was restarted 500 ms later."));
 }
 
@@ -88,7 +90,7 @@ TEST_F(Journal, names_the_timeout_that_has_ended_an_order) {
   EXPECT_EQ(offline_group(context_, cluster_, group_).error(), Error::IoPending);
   pass(180'000);
   EXPECT_EQ(logged(),
-            Lines{"Resource \"App\" failed to go offline on N1, with error 1460. It did not report within its "
+            Lines{"Resource \"App\" failed to go offline on N1 with ERROR_TIMEOUT (1460). It did not report within its "
                   "PendingTimeout of 180000 ms. Raise this property if it needs longer."});
 }
 

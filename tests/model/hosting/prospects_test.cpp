@@ -77,7 +77,7 @@ class Waits : public Hosted {
 };
 
 TEST_F(Waits, go_on_while_a_resource_is_pending_and_end_when_it_is_there) {
-  expect_online(Error::ResourceNotOnline, {"\"App\"", "nobody has asked for it"});
+  expect_online(Error::ResourceNotOnline, {"\"App\"", "not requested online"});
   start(group_);
   expect_online(Error::IoPending, {"\"App\" is coming online on N1"});
   expect({false, group_}, Goal::Settled, Error::IoPending);
@@ -98,7 +98,8 @@ TEST_F(Waits, outlast_every_restart_and_failover_and_end_with_the_last_failure) 
     pass(25);
   }
   EXPECT_EQ(group().failovers.count, 2U);
-  expect_online(Error::ResourceFailed, {"\"App\" failed to come online on N3", "error 31", "RetryPeriodOnFailure"});
+  expect_online(Error::ResourceFailed,
+                {"\"App\" failed to come online on N3", "ERROR_GEN_FAILURE (31)", "RetryPeriodOnFailure"});
   expect({false, group_}, Goal::Settled, Error::None);
 }
 
@@ -147,7 +148,7 @@ TEST_F(Waits, tell_that_what_cannot_be_terminated_keeps_its_group) {
   run_web();
   set_faults({{.id = app_, .step = Step::Stop, .status = Error::GenFailure},
               {.id = app_, .step = Step::Terminate, .status = Error::AccessDenied}});
-  const Words words{"could not be terminated on N1", "error 5.", "its group stays there"};
+  const Words words{"could not be terminated on N1", "ERROR_ACCESS_DENIED (5).", "its group stays there"};
   expect_answer(move_group(context_, cluster_, group_, {.node = 2}), Error::ResourceFailed, words);
   for (const Goal goal : {Goal::Settled, Goal::Online, Goal::Offline})
     expect({false, group_}, goal, Error::ResourceFailed, words);
@@ -252,10 +253,10 @@ TEST_F(Waits, are_explained_with_the_last_failure_and_move) {
   expect_words(told(Topic::Wait).text, {"is coming online"});
   pass(10'000);
   EXPECT_EQ(told(Topic::Wait).text, "");
-  expect_words(told(Topic::LastFailure).text, {"\"App\" failed to come online on N1, with error 31."});
+  expect_words(told(Topic::LastFailure).text, {"\"App\" failed to come online on N1 with ERROR_GEN_FAILURE (31)."});
   EXPECT_EQ(told(Topic::LastFailure).at_ms, begun_ms + 700);
   EXPECT_EQ(told(Topic::LastMove).text,
-            "Group \"Web\" moved from N1 to N2, because resource \"App\" had failed with error 31.");
+            "Group \"Web\" moved from N1 to N2, because resource \"App\" failed with ERROR_GEN_FAILURE (31).");
 }
 
 }  // namespace

@@ -53,12 +53,13 @@ TEST_F(IdentityTest, of_another_site_is_refused_by_the_server) {
   const auto port = serve(machine());
   EXPECT_EQ(ask({"127.0.0.1", port, tls(stranger)}), Error::AccessDenied);
   const std::string cause = cause_of(Error::AccessDenied);
-  EXPECT_NE(cause.find("127.0.0.1:" + std::to_string(port) + " refuses the certificate"), std::string::npos) << cause;
+  EXPECT_NE(cause.find("127.0.0.1:" + std::to_string(port) + " rejected the client certificate"), std::string::npos)
+      << cause;
 }
 
 TEST_F(IdentityTest, without_a_certificate_is_refused_by_the_server) {
   EXPECT_EQ(ask({"127.0.0.1", serve(machine()), tls({machine_authorities(site()), {}, {}})}), Error::AccessDenied);
-  EXPECT_NE(cause_of(Error::AccessDenied).find("asks for a certificate"), std::string::npos);
+  EXPECT_NE(cause_of(Error::AccessDenied).find("requires a client certificate"), std::string::npos);
 }
 
 TEST_F(IdentityTest, that_has_expired_is_refused_by_the_server) {
@@ -70,12 +71,12 @@ TEST_F(IdentityTest, refuses_a_server_of_another_site) {
   Identity other = machine(site(2));
   other.authorities = program_authorities(site());
   EXPECT_EQ(ask({"127.0.0.1", serve(other), tls(program())}), Error::MutualAuthFailed);
-  EXPECT_NE(cause_of(Error::MutualAuthFailed).find("is of another site"), std::string::npos);
+  EXPECT_NE(cause_of(Error::MutualAuthFailed).find("belongs to another site"), std::string::npos);
 }
 
 TEST_F(IdentityTest, refuses_a_server_with_the_name_of_another_host) {
   EXPECT_EQ(ask({"127.0.0.1", serve(machine(site(), "n2")), tls(program())}), Error::MutualAuthFailed);
-  EXPECT_NE(cause_of(Error::MutualAuthFailed).find("is for other names"), std::string::npos);
+  EXPECT_NE(cause_of(Error::MutualAuthFailed).find("does not match that name"), std::string::npos);
   EXPECT_EQ(ask({"localhost", serve(machine(site(), "localhost")), tls(program())}), Error::None);
 }
 
@@ -102,7 +103,7 @@ TEST_F(IdentityTest, says_when_the_other_side_speaks_no_tls_and_when_there_is_no
     ::close(peer);
   });
   EXPECT_EQ(ask({"127.0.0.1", port, tls(program())}), Error::ReadFault);
-  EXPECT_NE(cause_of(Error::ReadFault).find("There is no TLS 1.3 connection"), std::string::npos);
+  EXPECT_NE(cause_of(Error::ReadFault).find("Cannot establish a TLS 1.3 connection"), std::string::npos);
   plain.join();
   ::close(unheard);
 }

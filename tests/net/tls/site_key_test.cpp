@@ -59,7 +59,7 @@ TEST_F(SiteKeyTest, that_is_damaged_is_refused_with_its_line) {
 TEST_F(SiteKeyTest, that_others_can_read_is_refused) {
   for (const mode_t permissions : {0640, 0604}) {
     EXPECT_EQ(read(kKey, permissions).error(), Error::AccessDenied);
-    EXPECT_NE(cause_of(Error::AccessDenied).find("is open to others"), std::string::npos);
+    EXPECT_NE(cause_of(Error::AccessDenied).find("is accessible to other users"), std::string::npos);
   }
 }
 

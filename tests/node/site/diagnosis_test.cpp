@@ -53,7 +53,7 @@ TEST(Diagnosis, tells_a_broken_link_and_a_stopped_daemon_from_a_lost_machine) {
 }
 
 TEST(Diagnosis, tells_a_daemon_that_alone_reaches_no_majority) {
-  EXPECT_NE(said_of("none", "waiting", "").find("ports of etcd"), std::string::npos);
+  EXPECT_NE(said_of("none", "waiting", "").find("etcd ports"), std::string::npos);
 }
 
 TEST(Diagnosis, prefers_what_the_machine_says_of_itself) {

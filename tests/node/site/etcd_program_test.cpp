@@ -45,13 +45,13 @@ TEST_F(EtcdPrograms, that_cannot_work_are_refused_by_name) {
   install("3.3.25");
   EXPECT_TRUE(says(refusal_of([&] { prepare(); }), settings_.etcd + " is etcd 3.3.25"));
   install("unknown");
-  EXPECT_TRUE(says(refusal_of([&] { prepare(); }), "says \"etcd Version: unknown\""));
+  EXPECT_TRUE(says(refusal_of([&] { prepare(); }), "It printed \"etcd Version: unknown\""));
 }
 
 TEST_F(EtcdPrograms, that_skip_a_version_are_refused_at_every_start) {
   prepare();
   install("3.6.4");
-  for (int start = 0; start < 2; ++start) EXPECT_TRUE(says(refusal_of([&] { prepare(); }), "last run etcd 3.4.23"));
+  for (int start = 0; start < 2; ++start) EXPECT_TRUE(says(refusal_of([&] { prepare(); }), "last ran etcd 3.4.23"));
   EXPECT_NO_THROW(prepare_member(files_, settings_, keys_, FirstStart{"n1=url", true}));
 }
 

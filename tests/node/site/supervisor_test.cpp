@@ -50,8 +50,8 @@ TEST_F(Supervisors, pause_longer_each_time_and_tell_a_crash_loop_once) {
   EXPECT_EQ(starts, (std::vector{0, 1, 3, 6, 11, 20, 37, 54}));
   EXPECT_TRUE(says(member_trouble(files_), "with the status 2. Its last message: panic: number"));
   const std::string logged = *read_file(folder_ / "log");
-  EXPECT_TRUE(says(logged, "again and again"));
-  EXPECT_EQ(logged.find("again and again"), logged.rfind("again and again"));
+  EXPECT_TRUE(says(logged, "keeps exiting"));
+  EXPECT_EQ(logged.find("keeps exiting"), logged.rfind("keeps exiting"));
   EXPECT_FALSE(says(logged, "goroutine"));
 }
 
@@ -66,7 +66,7 @@ TEST_F(Supervisors, take_a_trouble_back_when_the_member_has_run_for_a_while) {
 TEST_F(Supervisors, do_not_trust_a_member_that_was_set_back_while_it_hears_no_leader) {
   end_once("Was the raft log corrupted, truncated, or lost?");
   look_after(seconds(600));
-  EXPECT_TRUE(says(member_trouble(files_), "was set back"));
+  EXPECT_TRUE(says(member_trouble(files_), "was rolled back"));
 }
 
 TEST_F(Supervisors, tell_that_the_data_is_missing_until_the_machine_joins_again) {

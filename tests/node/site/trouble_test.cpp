@@ -28,9 +28,9 @@ TEST_F(Troubles, are_told_by_the_line_that_ends_etcd) {
       {{R"({"level":"fatal","msg":"discovery failed","error":"walpb: crc mismatch"})"}, "is damaged"},
       {{"unexpected fault address 0x7f", "fatal error: fault", "[signal SIGBUS: bus error]"}, "is damaged"},
       {{"panic: tocommit(15) is out of range [lastIndex(8)]. Was the raft log corrupted, truncated, or lost?"},
-       "was set back"},
+       "was rolled back"},
       {{R"({"level":"warn","msg":"server error","error":"the member has been permanently removed from the cluster"})"},
-       "taken out of its site"},
+       "removed from its site"},
       {{R"({"level":"fatal","msg":"invalid downgrade; server version is lower than determined cluster version",)"
         R"("determined-cluster-version":"3.5"})"},
        "cluster version 3.5"},

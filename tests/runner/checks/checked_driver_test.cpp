@@ -90,13 +90,13 @@ TEST_F(CheckedService, IsWellWithAStatusFrom200To399) {
   EXPECT_EQ(verdict_on("HTTP/1.1 200 OK\r\n\r\n"), "");
   EXPECT_TRUE(request.starts_with("GET /well HTTP/1.0\r\nHost: " + host + "\r\n")) << request;
   EXPECT_EQ(verdict_on("HTTP/1.0 302 Found\r\nLocation: /other\r\n\r\n"), "");
-  EXPECT_EQ(verdict_on("HTTP/1.1 503 Busy\r\n\r\n"), "the answer has the status 503");
-  EXPECT_EQ(verdict_on("SSH-2.0-OpenSSH_9\r\n"), "the answer is not HTTP");
-  EXPECT_EQ(verdict_on(""), "the answer is not HTTP");
+  EXPECT_EQ(verdict_on("HTTP/1.1 503 Busy\r\n\r\n"), "the response has status 503");
+  EXPECT_EQ(verdict_on("SSH-2.0-OpenSSH_9\r\n"), "the response is not HTTP");
+  EXPECT_EQ(verdict_on(""), "the response is not HTTP");
 }
 
 TEST_F(CheckedService, ThatHangsPassesOnlyTheTcpCheck) {
-  EXPECT_NE(driver("tcp", 300ms)->check(Check::LooksAlive, {}).why.find("no connection"), std::string::npos);
+  EXPECT_NE(driver("tcp", 300ms)->check(Check::LooksAlive, {}).why.find("cannot connect"), std::string::npos);
   listen();
   EXPECT_EQ(driver("tcp", 10min)->check(Check::LooksAlive, {}), Outcome{});
   EXPECT_EQ(to_win32(driver("http", 300ms)->check(Check::LooksAlive, {}).status), 1053U);

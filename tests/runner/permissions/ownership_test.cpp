@@ -105,7 +105,7 @@ TEST_F(Interpreters, CountLikeTheScript) {
 
 TEST_F(Interpreters, OfInterpretersCountAndACircleEnds) {
   EXPECT_TRUE(blames_open("#!" + top.file("outer", "#!" + top.file("inner", "#!" + open))));
-  EXPECT_NE(judged_with("#!" + top / "script").find("name each other"), std::string::npos);
+  EXPECT_NE(judged_with("#!" + top / "script").find("form a loop"), std::string::npos);
 }
 
 TEST_F(Interpreters, ThatEnvRunsCount) {

@@ -80,7 +80,7 @@ TEST(RulesFile, AMistakeNamesItsPlace) {
       {R"("applications": [7])", "applications[0] is 7; expected an object"},
       {R"("applications": [{"command_line": "a", "usr": "b"}])", "applications[0].usr is not a known key"},
       {R"("applications": [{"command_line": "a 'b"}])", "applications[0] cannot run: the command line has a quote"},
-      {R"("applications": [{"command_line": "a\u0000b"}])", "applications[0] cannot run: a property has a zero"},
+      {R"("applications": [{"command_line": "a\u0000b"}])", "applications[0] cannot run: a property has a null"},
       {R"("applications": [{"command_line": "a", "directory": "d"}])", "applications[0] cannot run: the directory"},
       {R"("applications": [{"command_line": "a", "user": ""}])", "applications[0] cannot run: the user"},
       {R"("units": [{"unit": "a"}, {"unit": "a.service"}])", "units[1] has the same properties"},

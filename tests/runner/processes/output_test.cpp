@@ -23,7 +23,7 @@ TEST(ProcessOutput, SaysWhatItLeavesOutAndKeepsTheEnd) {
     Output(logs, "agent/a").take(std::string(kLogBytes / 4, 'x') + "end");
   }
   const std::string log = text_of(folder / "agent-a.log");
-  EXPECT_NE(log.find("are left out"), std::string::npos);
+  EXPECT_NE(log.find("were dropped"), std::string::npos);
   EXPECT_TRUE(log.ends_with("xend"));
 }
 

@@ -112,7 +112,7 @@ TEST_F(Script, WhoseStartHangsIsStoppedByTerminate) {
   auto start = std::async(std::launch::async, [&] { return driver->start(source.get_token()); });
   EXPECT_TRUE(appears("stubborn"));
   source.request_stop();
-  EXPECT_TRUE(fails_with(start.get(), 1460, "in time"));
+  EXPECT_TRUE(fails_with(start.get(), 1460, "timed out"));
   EXPECT_EQ(driver->terminate({}), Outcome{});
   EXPECT_EQ(actions(), "monitor start stop ");
   EXPECT_FALSE(has_stubborn_child());

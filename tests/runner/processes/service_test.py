@@ -127,7 +127,7 @@ class GenericService(machines.SystemdTest):
         self.on("n1", "ln -s /dev/null /etc/systemd/system/masked.service")
         self.on("n1", "ln -s brief.service /etc/systemd/system/alias.service")
         rows = (("missing", 1060, "has no unit"), ("masked", 1058, "unmask"), ("empty", 1610, "cannot load"),
-                ("alias", 123, "brief.service"), ("broken", 1067, "status 3"), ("needy", 1068, "needs"),
+                ("alias", 123, "brief.service"), ("broken", 1067, "status 3"), ("needy", 1068, "A dependency of"),
                 ("brief", 1062, "RemainAfterExit"))
         for name, status, words in rows:
             with self.subTest(name):

@@ -85,14 +85,14 @@ correct_agent_has_no_findings() {
 planned_runs() {
   write_cluster "$1"
   ctl explore "${on_cluster[@]}" --budget 0 -- "$agent" list
-  sed -n 's/.*Left out: \([0-9]*\)\.$/\1/p' "$out"
+  sed -n 's/.*Skipped: \([0-9]*\)\.$/\1/p' "$out"
 }
 
 loop_over_many_groups_needs_no_more_runs() {
   local few many
   few=$(planned_runs 10) many=$(planned_runs 1000)
   ((few > 0 && many == few)) || fail "$few runs for 10 groups, $many for 1,000"
-  expect_out 'Left out, because the budget is used up:'
+  expect_out 'Skipped, because the time budget is exhausted:'
   expect_line '^  OpenClusterGroup: [0-9]+$'
 }
 

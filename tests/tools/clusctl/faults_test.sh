@@ -66,7 +66,7 @@ faults_of_every_kind_are_added_listed_and_cleared() {
   prints 9 fault add --network 'cluster network 1'
   ctl fault add --call create --phase 200
   expect_code 64
-  expect_err 'needs the name of the cluster'
+  expect_err 'stored by cluster name'
   ctl fault list
   lists 1 'resource "App" fails with ERROR_GEN_FAILURE \(31\) at its start'
   lists 2 'resource "App" fails with ERROR_PROCESS_ABORTED \(1067\) after 20 ms at its stop, on N1 and N2, 2 more times'
@@ -268,7 +268,7 @@ move_that_ends_in_a_failure_warns_of_it() {
   prints 1 fault add --resource App --error 1067
   ctl group move Web N2 --wait
   expect_code 0
-  expect_err 'warning: Resource "App" failed to come online on N2, with error 1067'
+  expect_err 'warning: Resource "App" failed to come online on N2 with ERROR_PROCESS_ABORTED (1067)'
 }
 
 add_of_an_isolated_node_names_the_fault() {

@@ -43,7 +43,7 @@ health_is_critical_only_while_a_role_is_down() {
   reports 0 '1 of 1 roles'
   succeeds role online Web --wait
   succeeds resource owners 'Web Service' --set N1
-  reports 1 'has no other node to go to' 'N2 is not a possible owner'
+  reports 1 'has no other node to fail over to' 'N2 is not a possible owner'
   succeeds node down N1
   reports 2 'Role "Web" is down.' 'WARNING: Node N1 is down.'
 }

@@ -89,7 +89,7 @@ script_with_the_line_ends_of_windows_works() {
   printf '%s\r\n' '"$1" group set Role Description=mine' '"$1" group offline Role --wait ' >"$temp/script"
   run bash -e "$temp/script" "$clusctl"
   expect_code 0
-  expect_err 'taken for a line end'
+  expect_err 'treated as a line ending'
   ctl group get Role Description --json
   expect_out '"mine"'
   prints 2 run -- sh -c 'echo ${#0}' $'a\r'

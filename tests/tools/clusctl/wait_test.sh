@@ -59,7 +59,7 @@ wait_outlasts_a_restart_and_a_failover() {
   succeeds resource fail App --wait
   succeeds group show Web
   expect_line '^  State +Online$'
-  expect_line '^  Last move +.* from N1 to N., because resource "App" had failed'
+  expect_line '^  Last move +.* from N1 to N., because resource "App" failed'
 }
 
 wait_that_runs_out_says_for_what() {

@@ -28,7 +28,7 @@ eviction_without_clean_up_says_what_is_left() {
 code_that_is_not_of_the_library_is_told_so() {
   configure '{"timeouts": {"retries": 0}, "scenario": {"nodes": {"N3": {"phase": "StartingClusSvc", "status": 536870999}}}}'
   ctl cluster create C1 --node N1,N2,N3
-  expect_err 'error 536870999: The library has no such code of its own.'
+  expect_err 'error 536870999: The library does not define this error.'
 }
 
 lists_are_split_at_commas_unless_a_resource_is_called_so() {

@@ -59,7 +59,7 @@ refused_request_says_what_is_wrong() {
   create --name C1 --node N1 --ip 127.0.0.1/8
   expect_code 1
   expect_err 'ERROR_INVALID_PARAMETER (87): '
-  expect_err "a loopback address cannot be a cluster's"
+  expect_err "a loopback address cannot be a cluster address"
 }
 
 configuration_with_a_typo_is_named() {
@@ -108,7 +108,7 @@ status_of_a_node_is_not_explained_as_that_of_the_call() {
   create --name C1 --node N1 --node N2 --node N3 --node N4 --node N5
   expect_code 2
   expect_line '^ *[0-9]+%  StartingClusSvc +N2  warning: ERROR_ACCESS_DENIED \(5\): Access is denied\.$'
-  expect_line '^ *[0-9]+%  StartingClusSvc +N3  warning: RPC_S_SERVER_UNAVAILABLE \(1722\): It cannot be reached\.$'
+  expect_line '^ *[0-9]+%  StartingClusSvc +N3  warning: RPC_S_SERVER_UNAVAILABLE \(1722\): The server cannot be reached\.$'
 }
 
 node_out_of_reach_is_a_member_that_is_down() {
@@ -166,7 +166,7 @@ lists_may_have_commas() {
 line_end_of_windows_is_no_part_of_a_name() {
   create --node N1 --name $'C1\r'
   expect_line '^Cluster C1 is formed'
-  expect_err 'taken for a line end'
+  expect_err 'treated as a line ending'
 }
 
 json_escapes_text() {
@@ -511,7 +511,7 @@ clusters_on_a_read_only_disk_are_shown() {
   expect_line '^  N1 +[0-9]+ +Up +1$'
   run unshare --map-root-user --mount sh -c "$mount && exec \"\$@\"" "$state" "$create_cluster" --name C2 --node N3
   expect_code 1
-  expect_err "ERROR_ACCESS_DENIED (5): The clusters in the state folder $state can only be read"
+  expect_err "ERROR_ACCESS_DENIED (5): The clusters in the state folder $state are read-only"
   info C1
   expect_code 0
 }
@@ -537,7 +537,7 @@ administrator_uses_the_state_folder_of_a_user_unless_others_may() {
   create --name C2 --node N2
   expect_code 1
   expect_err 'ERROR_ACCESS_DENIED (5): '
-  expect_err 'belongs to somebody else, and others may use it, too. Set CLUSAPI_STATE_DIR'
+  expect_err 'belongs to another account, and is accessible to others. Set CLUSAPI_STATE_DIR'
 }
 
 arguments_cannot_command_a_terminal_and_are_utf8() {

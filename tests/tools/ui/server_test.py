@@ -118,7 +118,7 @@ class Gate(Case):
         for body, status, text in (
                 (command("run", "true"), 422, "cannot run"),
                 (command("cluster destroy", "C1"), 422, "cannot run"),
-                (command("node down", "N1", wait=[]), 422, "cannot give"),
+                (command("node down", "N1", wait=[]), 422, "cannot pass"),
                 (dict(command("node down", "N1"), cluster=""), 422, "names no cluster"),
                 (command("node down", "N9"), 422, "no such node"),
                 (command("node down", "N1\0x"), 400, "null character"),

@@ -37,7 +37,8 @@ int explore_one(const Call& call) {
   } else if (!trial.interrupted) {
     for (const Finding& each : trial.findings) print_safe_line(stdout, "%s: %s", each.kind.c_str(), each.text.c_str());
     if (!has_happened)
-      print_safe_line(stderr, "clusctl: Not applicable: %s. The call did not come, or does not allow it.",
+      print_safe_line(stderr,
+                      "clusctl: Not applicable: %s. The call was not made, or the disturbance does not apply to it.",
                       described(trial.disturbance).c_str());
     else if (trial.findings.empty())
       std::printf("No findings. The command exits with %d.\n", trial.status);

@@ -155,7 +155,7 @@ class Explorer {
     }
     result_.why_left_out = is_interrupted_   ? kInterrupted
                            : has_broken_run_ ? "a run has no result"
-                                             : "the budget is used up";
+                                             : "the time budget is exhausted";
     result_.is_broken_off = is_interrupted_ || has_broken_run_;
   }
 

@@ -74,12 +74,12 @@ void print_clean_errors(const Exploration& exploration) {
 
 void print_left_out(const Exploration& exploration) {
   if (exploration.trials.front().truncated)
-    std::printf("Left out: what a process calls after its first %s calls.\n",
+    std::printf("Skipped: the calls of a process after its first %s calls.\n",
                 std::to_string(clus::config::kMostLearnedCalls).c_str());
   if (exploration.left_out.empty()) return;
   std::map<std::string, std::size_t> counts;
   for (const auto& each : exploration.left_out) ++counts[each.substr(0, each.find(':'))];
-  std::printf("Left out, because %s:\n", exploration.why_left_out.c_str());
+  std::printf("Skipped, because %s:\n", exploration.why_left_out.c_str());
   for (const auto& [function, count] : counts)
     std::printf("  %s: %s\n", function.c_str(), std::to_string(count).c_str());
   std::puts("");
@@ -119,7 +119,7 @@ void print_report(const Exploration& exploration) {
   const auto& trials = exploration.trials;
   const auto missed =
       std::count_if(trials.begin(), trials.end(), [](const Trial& each) { return !has_happened(each); });
-  std::printf("Findings: %s. Runs: %s. Not applicable: %s. Left out: %s.\n", std::to_string(findings.size()).c_str(),
+  std::printf("Findings: %s. Runs: %s. Not applicable: %s. Skipped: %s.\n", std::to_string(findings.size()).c_str(),
               std::to_string(trials.size()).c_str(), std::to_string(missed).c_str(),
               std::to_string(exploration.left_out.size()).c_str());
 }

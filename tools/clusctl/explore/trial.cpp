@@ -87,9 +87,9 @@ class TrialRun {
     });
     const std::string crash = crash_of(trial_.status, folder_.has_ended_by_signal(), processes);
     if (is_late_)
-      find("hang", "the command does not end");
+      find("hang", "the command does not exit");
     else if (!crash.empty())
-      find("crash", "the command ends by " + crash);
+      find("crash", "the command is terminated by " + crash);
     learn_from_journal(!crash.empty());
     trial_.interrupted = folder_.ending() == OwnStateFolder::Ending::Interrupted;
     if (call_.has("--check") && !is_late_ && crash.empty() && !trial_.interrupted) run_check();
@@ -123,7 +123,7 @@ class TrialRun {
     put_variable("CLUSCTL_EXIT_STATUS", std::to_string(trial_.status));
     const int status = run_in_time(shell_command(call_.text("--check")));
     trial_.interrupted = folder_.ending() == OwnStateFolder::Ending::Interrupted;
-    if (status != 0) find("check", is_late_ ? "the check does not end" : "the check fails");
+    if (status != 0) find("check", is_late_ ? "the check does not exit" : "the check fails");
   }
 
   template <class Take>
@@ -141,7 +141,7 @@ class TrialRun {
       trial_.disturbed = record.value("disturbed", trial_.disturbed);
       trial_.truncated = record.value("truncated", trial_.truncated);
       if (record.contains("never_closed") && !has_crashed)
-        find("leak", "a handle from " + record.value("opened_by", "") + " is never closed");
+        find("leak", "a handle from " + record.value("opened_by", "") + " is leaked");
       if (record.contains("used_after_close"))
         find("use-after-close", record.value("used_after_close", "") + " gets a closed handle");
       if (!record.contains("function")) return;

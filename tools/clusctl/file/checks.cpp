@@ -33,7 +33,7 @@ void resolve(const Index& index, Sort sort, const Place& place, std::string& nam
   const std::string meant = did_you_mean(name, known);
   refuse(place,
          in_words(name) + " is not a known " + noun_of(sort) + (place.line != 0 ? " of this file" : " of the cluster") +
-             (sort != Sort::Type ? meant : meant + (meant.empty() ? "; add" : " Else add") + " it to \"types\""));
+             (sort != Sort::Type ? meant : meant + (meant.empty() ? "; add" : " Otherwise, add") + " it to \"types\""));
 }
 
 void resolve_field(const Index& index, const Field& field, Object& object) {

@@ -125,7 +125,7 @@ int create_network(const Call& call) {
     network.subnet = canonical_text(Sort::Network, "subnet", call.word(1));
     network.on_nodes = call.list("--node");
     for (const Object& each : wanted.networks)
-      if (each.subnet == network.subnet) refuse({}, "Network \"" + each.name + "\" has this subnet already.");
+      if (each.subnet == network.subnet) refuse({}, "Network \"" + each.name + "\" already has this subnet.");
     wanted.networks.push_back(std::move(network));
   });
 }
@@ -246,8 +246,8 @@ int delete_set(const Call& call) {
     const std::string name = take_out(wanted, cluster, Sort::Set, call.word(0)).name;
     walk(wanted, [&](Object& each, Object&) {
       if (has_name(each.needed_sets, name))
-        refuse({},
-               std::string("The ") + noun_of(each.sort) + " \"" + each.name + "\" needs this set. Change that first.");
+        refuse({}, std::string("The ") + noun_of(each.sort) + " \"" + each.name +
+                       "\" depends on this set. Change that first.");
     });
   });
 }

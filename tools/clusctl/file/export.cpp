@@ -89,7 +89,7 @@ int export_cluster(const Call& call) {
   else
     std::fputs(text.c_str(), stdout);
   std::fflush(stdout);
-  for (const std::string& loss : losses) std::fprintf(stderr, "Left out of %s\n", one_line(loss).c_str());
+  for (const std::string& loss : losses) std::fprintf(stderr, "Omitted from %s\n", one_line(loss).c_str());
   if (!call.has("--secrets"))
     for (const std::string& each : possible_passwords(cluster))
       std::fprintf(stderr, "Warning: %s\n", one_line(each).c_str());

@@ -207,7 +207,7 @@ class Merge {
           const Object* needed = index.find(Sort::Resource, name);
           if (!needed || &index.container_of(*needed) == &group) continue;
           refuse(needed->place, "cannot leave its group, because \"" + object.name +
-                                    "\" needs it; add that resource to the file, or delete it with --prune");
+                                    "\" depends on it; add that resource to the file, or delete it with --prune");
         }
       if (object.place.line == 0 || !clus::model::is_address_type(object.type)) return;
       const std::string network = text_of(object.own, "Network");

@@ -69,7 +69,7 @@ void run_for_page(const std::string& cluster, const std::string& command, std::v
   call.words = std::move(words);
   for (const auto& option : options.items()) {
     if (!takes_option(*call.command, option.key()))
-      throw WrongUsage{"The page cannot give \"" + option.key() + "\" to \"" + command + "\".", {}};
+      throw WrongUsage{"The page cannot pass \"" + option.key() + "\" to \"" + command + "\".", {}};
     call.given.push_back({option.key(), option.value().get<std::vector<std::string>>()});
   }
   static std::mutex turns;

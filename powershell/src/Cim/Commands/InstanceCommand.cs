@@ -78,7 +78,7 @@ public abstract class InstanceCommand : CimCommand
         var row = (Unwrap(input) as Instance)?.Row;
         if (row is null && !HasSystem)
         {
-            throw CimException.InvalidParameter($"'{input}' is not an instance of {Schema.Namespace}. Give an object of Get-CimInstance.");
+            throw CimException.InvalidParameter($"'{input}' is not an instance of {Schema.Namespace}. Pass an object from Get-CimInstance.");
         }
 
         return IsAnswered(row != null, "ResourceUri") ? row : null;
@@ -88,7 +88,7 @@ public abstract class InstanceCommand : CimCommand
     {
         if (className is null == text is null || (text != null && (filter != null || columns != null)))
         {
-            throw CimException.InvalidParameter("Give either a class, or -Query without a filter and a list of properties.");
+            throw CimException.InvalidParameter("Specify either a class, or -Query without a filter and a list of properties.");
         }
 
         if (MyInvocation.BoundParameters.TryGetValue("QueryDialect", out var dialect) && !Schema.Same(dialect?.ToString(), "WQL"))

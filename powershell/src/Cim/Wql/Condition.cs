@@ -84,7 +84,7 @@ internal sealed class Condition
     {
         if (constant is not string text || (operand.Type != typeof(string) && !operand.IsPrivate))
         {
-            throw CimException.InvalidQuery($"LIKE needs a member that is a text and a pattern in quotes. {operand.Description}.");
+            throw CimException.InvalidQuery($"LIKE needs a string property and a pattern in quotes. {operand.Description}.");
         }
 
         var pattern = new LikePattern(text);

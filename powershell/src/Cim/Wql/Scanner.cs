@@ -63,7 +63,7 @@ internal sealed class Scanner
         return true;
     }
 
-    internal object? Constant() => TakeConstant(out var value) ? value : throw Expected("a number, a text in quotes, TRUE, FALSE or NULL");
+    internal object? Constant() => TakeConstant(out var value) ? value : throw Expected("a number, a quoted string, TRUE, FALSE or NULL");
 
     internal CimException Expected(string what)
     {
@@ -115,7 +115,7 @@ internal sealed class Scanner
         {
             if (text[at] == '\\' && (++at == text.Length || text[at] is not ('\\' or '"' or '\'')))
             {
-                throw CimException.InvalidQuery($"The backslash at character {at} escapes nothing. Write a backslash in a text twice.");
+                throw CimException.InvalidQuery($"The backslash at character {at} escapes nothing. Write a backslash in a string twice.");
             }
 
             value.Append(text[at]);

@@ -31,7 +31,7 @@ failover::Report report_without_runner(const failover::Resource& resource, const
   const failover::Order& order = resource.order;
   if (order.is_open() && order.task != failover::Task::Start) return {order.number};
   return {order.number, Error::AccessDenied,
-          "Root has allowed no resources on " + machine + ". To allow this one, run as root on " + machine +
+          "No resources are allowed on " + machine + ". To allow this one, run as root on " + machine +
               ": clusnode allow " + word_for(resource)};
 }
 

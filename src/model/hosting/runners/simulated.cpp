@@ -163,7 +163,7 @@ class SimulatedRunner final : public Runner {
     const Effect effect = meet(job, Step::Health);
     if (!is_deadlock(effect, job)) return effect.has_outcome() ? pledge_of(effect, 0, job) : Pledge{};
     return pledge_after(job.resource.deadlock_limit_ms, job, Error::Timeout,
-                        "A health check has not returned within DeadlockTimeout, because of a fault.");
+                        "A health check did not return within DeadlockTimeout, because of a fault.");
   }
 
   bool would_fail_check(const Job& job) {

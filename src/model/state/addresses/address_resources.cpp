@@ -149,7 +149,8 @@ Objection AddressResources::objection(const std::string& resource_id, const IsOn
   if (!network || !network->subnet) return {Error::NetworkNotFound, why_no_network(parameters)};
   const std::string its_network = "network \"" + network->name + "\"";
   if ((network->role & kRoleForClients) == 0)
-    return {Error::NetworkNotFound, "Its " + its_network + " takes no clients. Set the Role of the network to 3."};
+    return {Error::NetworkNotFound,
+            "Its " + its_network + " does not allow client access. Set the Role of the network to 3."};
   const auto address = address_in(*resource, parameters);
   const bool usable = is_usable(*resource, parameters, *network);
   const AddressHolder* const holder = usable ? rival(*address, resource_id, is_online) : nullptr;
@@ -209,9 +210,10 @@ Objection AddressResources::failed_link(const std::string& resource_id, std::uin
   const auto all = members_.failed_on(network->id);
   const auto failed = all.find(node);
   if (failed == all.end()) return {};
-  const char* const why = connectivity_in(failed->second) == Connectivity::CutOff
-                              ? " reaches nobody on its network, while other machines do. Check its port and VLAN."
-                              : " is down or has no carrier. Set it up, and check its cable.";
+  const char* const why =
+      connectivity_in(failed->second) == Connectivity::CutOff
+          ? " cannot reach any host on its network, although other machines can. Check its port and VLAN."
+          : " is down or has no carrier. Set it up, and check its cable.";
   return {failover::kNetworkNotAvailable, "Interface \"" + failed->second.text("Name") + "\"" + why};
 }
 

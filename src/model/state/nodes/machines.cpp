@@ -66,8 +66,8 @@ Result<Presence> find_presence(Context context, const std::string& machine) {
 std::string why_absent(const std::string& machine, const Presence& presence) {
   if (presence.arrived == 0) return machine + " is not a machine of the site. \"clusnode status\" lists them.";
   if (presence.alive)
-    return "The runner of " + machine + " does not run. Run \"clusnode start\" there as root, and see its log.";
-  return "The machine " + machine + " does not answer. Start it and its clusnode daemon, and check its network.";
+    return "The runner of " + machine + " is not running. Run \"clusnode start\" there as root, and see its log.";
+  return "The machine " + machine + " does not respond. Start it and its clusnode daemon, and check its network.";
 }
 
 bool is_of_machines(Transaction& tx, const std::string& cluster_id) {

@@ -37,7 +37,8 @@ inline std::string prefix_of_dll_calls(std::string_view cluster_id) {
 }
 
 inline std::string why_without_dll(const std::string& type) {
-  return "A resource DLL runs the type \"" + type + "\", and nobody hosts it now. \"clusctl dll host\" does so, and " +
+  return "A resource DLL runs the type \"" + type +
+         "\", and no resource host is running. \"clusctl dll host\" starts one, and " +
          "\"clusctl dll forget\" lets the cluster simulate the type again.";
 }
 

@@ -49,7 +49,7 @@ TEST_F(AddressResource, says_what_is_wrong_with_its_network) {
   set_role(0, 1);
   write_parameter(ip, "Network", "Cluster Network 1");
   EXPECT_EQ(objection_to(ip),
-            "5045: Its network \"Cluster Network 1\" takes no clients. Set the Role of the network to 3.");
+            "5045: Its network \"Cluster Network 1\" does not allow client access. Set the Role of the network to 3.");
 }
 
 TEST_F(AddressResource, says_who_has_its_address) {

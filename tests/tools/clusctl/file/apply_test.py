@@ -110,7 +110,7 @@ class Apply(Case):
         self.ctl.apply(self.file)
         before = self.ctl.exported()
         disk = self.web["resources"]["Disk"]
-        for resources, message in (({"Disk": disk}, '"App" needs it'),
+        for resources, message in (({"Disk": disk}, '"App" depends on it'),
                                    ({"Log": {**disk, "private": {"DiskSignature": 2}}}, "Another disk has this letter"),
                                    ({"Second": {"type": "DHCP Service"}}, "SINGLETON")):
             for options in [], ["--dry-run"]:

@@ -61,7 +61,7 @@ REFUSED = [("node version N1 2019", "is not a version"), ("node version N3 1.2.3
            ('interface address "N1 - Team" 10.1.0.1', "is not a host"),
            ("type delete 'Physical Disk'", "its resources first"),
            ("volume add Name", "must be a Physical Disk"), ("resource core D", "core group"),
-           ("groupset delete S", "needs this set"),
+           ("groupset delete S", "depends on this set"),
            ("group needs A B", "circular dependencies"), ("registry delete Groups", "ACCESS_DENIED"),
            ("resource delete Name", "5026")]
 

@@ -63,7 +63,7 @@ class Export(Case):
         self.ctl.apply(SECRETS)
         done = self.ctl.run("export")
         self.assertNotIn("hunter2", done.stdout + done.stderr)
-        self.assertIn('Left out of resource "W": Connect, PrimaryKey.', done.stderr)
+        self.assertIn('Omitted from resource "W": Connect, PrimaryKey.', done.stderr)
         self.assertEqual(self.ctl.apply(done.stdout, "--prune"), UNCHANGED)
         self.assertEqual(self.ctl.exported("--secrets"), SECRETS)
         changes = self.ctl.apply(json.dumps(SECRETS).replace("hunter2", "hunter3"))
@@ -85,7 +85,7 @@ class Export(Case):
         self.ctl("cluster", "create", "C1", "--node", "N1")
         self.ctl("registry", "set", "--json", "Nodes\\1", "NodeWeight=7")
         done = self.ctl.run("export")
-        self.assertIn('Left out of node "N1": the property NodeWeight takes a number from 0 to 1', done.stderr)
+        self.assertIn('Omitted from node "N1": the property NodeWeight takes a number from 0 to 1', done.stderr)
         self.assertEqual(json.loads(done.stdout)["nodes"], {"N1": {}})
 
     def test_secret_is_known_by_its_name_its_key_or_its_text(self):
@@ -122,7 +122,7 @@ class Export(Case):
                                    {"function": "ClusterRegOpenKey", "error": 5, "times": 1}]})
         done = self.ctl.run("export", program=program)
         for loss in 'type "Own": its properties', 'cluster "C1": its key A', 'interface "N1 - Ethernet": it':
-            self.assertIn(f"Left out of {loss} cannot be read", done.stderr)
+            self.assertIn(f"Omitted from {loss} cannot be read", done.stderr)
         file = json.loads(done.stdout)
         self.assertEqual((file["types"], file["registry"]), ({"Own": {}}, {"B": {"V": 1}}))
 

@@ -123,7 +123,7 @@ function boxView({resource, x, row}) {
     'data-id': id,
     'href': addressOf({kind: 'resource', name}),
     'class': toneOf(state),
-    'title': dependencies ? `${name} needs ${dependencies}` : name,
+    'title': dependencies ? `${name} depends on ${dependencies}` : name,
     'style': `left:${x - BOX_WIDTH / 2}px;top:${row * ROW_HEIGHT}px;width:${BOX_WIDTH}px;height:${BOX_HEIGHT}px`,
   }, h('strong', {}, h('bdi', {}, name)), h('span.faint', {}, h('bdi', {}, type)),
   h('span', {}, dot(toneOf(state)), wordsOf(state)));

@@ -1,11 +1,9 @@
-#include "api/testing/error_names.hpp"
-
-#include <string>
+#include "base/error_names.hpp"
 
 #include "base/text.hpp"
 #include "further_codes.h"
 
-namespace clus::api::testing {
+namespace clus {
 namespace {
 
 struct NamedCode {
@@ -22,10 +20,11 @@ constexpr NamedCode kNamedCodes[] = {
 
 }  // namespace
 
-const char* name_of_code(std::uint32_t code) {
+std::string error_in_words(Error error) {
+  const std::uint32_t code = to_win32(error);
   for (const NamedCode& each : kNamedCodes)
-    if (each.code == code) return each.name;
-  return nullptr;
+    if (each.code == code) return std::string(each.name) + " (" + std::to_string(code) + ")";
+  return "error " + std::to_string(code);
 }
 
 std::optional<std::uint32_t> code_called(std::string_view name) {
@@ -35,4 +34,4 @@ std::optional<std::uint32_t> code_called(std::string_view name) {
   return std::nullopt;
 }
 
-}  // namespace clus::api::testing
+}  // namespace clus
