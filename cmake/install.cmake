@@ -31,9 +31,7 @@ endforeach()
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/include/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} FILES_MATCHING PATTERN "*.h")
 install(FILES ${PROJECT_SOURCE_DIR}/exports.def DESTINATION ${common_folder} COMPONENT common)
 install(FILES ${PROJECT_SOURCE_DIR}/LICENSE DESTINATION ${documents_folder} COMPONENT common)
-install(FILES ${PROJECT_SOURCE_DIR}/README.md ${PROJECT_SOURCE_DIR}/CONTRIBUTING.md DESTINATION ${documents_folder}
-  COMPONENT common)
-install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs DESTINATION ${documents_folder} COMPONENT common)
+include(${CMAKE_CURRENT_LIST_DIR}/install_manual.cmake)
 
 set(package ${CMAKE_INSTALL_LIBDIR}/cmake/clusapi)
 install(EXPORT clusapi NAMESPACE clusapi:: FILE clusapiTargets.cmake DESTINATION ${package})

@@ -13,3 +13,8 @@ if(Python3_Interpreter_FOUND)
   add_test(NAME bench.sweep_has_every_export COMMAND Python3::Interpreter -B ${PROJECT_SOURCE_DIR}/tests/bench/sweep_test.py)
   set_tests_properties(bench.sweep_has_every_export PROPERTIES LABELS native-only)
 endif()
+if(Python3_Interpreter_FOUND AND CLUSAPI_INSTALL)
+  add_test(NAME docs.installed
+    COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/installed_test.py ${CMAKE_COMMAND} ${PROJECT_BINARY_DIR})
+  set_tests_properties(docs.installed PROPERTIES LABELS "native-only;no-sanitizer")
+endif()
