@@ -58,10 +58,10 @@ CODE(CLCTL_GET_PRIVATE_RESOURCE_PROPERTY_FMTS, kType, private_formats_of_resourc
      "formats of the private properties of the type's resources")
 CODE(CLCTL_GROUP_SET_CCF_FROM_MASTER, kGroup, set_epoch, "property list of exactly two common properties", "")
 CODE(CLCTL_CLOUD_WITNESS_RESOURCE_UPDATE_TOKEN, kResource, update_cloud_token,
-     "of a Cloud Witness: property list with `PrimaryToken`", "")
+     "for a Cloud Witness: property list with `PrimaryToken`", "")
 CODE(CLCTL_CLOUD_WITNESS_RESOURCE_TYPE_VALIDATE_CREDENTIALS, kType, check_cloud_credentials,
-     "of Cloud Witness: property list with `PrimaryToken`, `AccountName` and `EndpointInfo`",
-     "succeeds if all three are there; no cloud is asked")
+     "for Cloud Witness: property list with `PrimaryToken`, `AccountName` and `EndpointInfo`",
+     "succeeds if all three are present; the credentials are not verified")
 
 // ---- checkpoints ----------------------------------------------------------------------------------------------------
 CODE(CLCTL_ADD_REGISTRY_CHECKPOINT, kResource, add_registry_checkpoint,
@@ -83,28 +83,28 @@ CODE(CLCTL_GET_CRYPTO_CHECKPOINTS, kType, no_texts, "", "an empty list")
 CODE(CLCTL_GET_LOADBAL_PROCESS_LIST, kResource, nothing, "", "an empty list: simulated resources have no processes")
 CODE(CLCTL_GET_DNS_NAME, kResource, dns_name, "", "the DNS name of a Network Name or Distributed Network Name")
 CODE(CLCTL_NETNAME_GET_VIRTUAL_SERVER_TOKEN, kResource, need_domain, "",
-     "of a network name: fails with `ERROR_NO_SUCH_DOMAIN` (1355)")
+     "for a Network Name: fails with `ERROR_NO_SUCH_DOMAIN` (1355)")
 CODE(CLCTL_NETNAME_SET_PWD_INFO, kResource, need_domain, "",
-     "of a network name: fails with `ERROR_NO_SUCH_DOMAIN` (1355)")
+     "for a Network Name: fails with `ERROR_NO_SUCH_DOMAIN` (1355)")
 CODE(CLCTL_NETNAME_SET_PWD_INFOEX, kResource, need_domain, "",
-     "of a network name: fails with `ERROR_NO_SUCH_DOMAIN` (1355)")
-CODE(CLCTL_NETNAME_DELETE_CO, kResource, need_domain, "", "of a network name: fails with `ERROR_NO_SUCH_DOMAIN` (1355)")
+     "for a Network Name: fails with `ERROR_NO_SUCH_DOMAIN` (1355)")
+CODE(CLCTL_NETNAME_DELETE_CO, kResource, need_domain, "", "for a Network Name: fails with `ERROR_NO_SUCH_DOMAIN` (1355)")
 CODE(CLCTL_NETNAME_VALIDATE_VCO, kResource, check_account, "",
-     "of the cluster's name: fails with `ERROR_NO_SUCH_DOMAIN` (1355)")
+     "for the cluster's name: fails with `ERROR_NO_SUCH_DOMAIN` (1355)")
 CODE(CLCTL_NETNAME_RESET_VCO, kResource, reset_account, "",
-     "of the cluster's name: fails with `ERROR_NO_SUCH_DOMAIN` (1355)")
+     "for the cluster's name: fails with `ERROR_NO_SUCH_DOMAIN` (1355)")
 CODE(CLCTL_NETNAME_REPAIR_VCO, kResource, need_domain, "",
-     "of a network name: fails with `ERROR_NO_SUCH_DOMAIN` (1355)")
+     "for a Network Name: fails with `ERROR_NO_SUCH_DOMAIN` (1355)")
 CODE(CLCTL_NETNAME_REGISTER_DNS_RECORDS, kResource, need_dns, "",
-     "of a network name: fails with `DNS_ERROR_NO_DNS_SERVERS` (9852)")
-CODE(CLCTL_IPADDRESS_RENEW_LEASE, kResource, change_lease, "", "of an address by DHCP: succeeds")
-CODE(CLCTL_IPADDRESS_RELEASE_LEASE, kResource, change_lease, "", "of an address by DHCP: succeeds")
-CODE(CLCTL_VALIDATE_NETNAME, kType, check_network_name, "of the network name types: a name",
+     "for a Network Name: fails with `DNS_ERROR_NO_DNS_SERVERS` (9852)")
+CODE(CLCTL_IPADDRESS_RENEW_LEASE, kResource, change_lease, "", "for a DHCP address: succeeds")
+CODE(CLCTL_IPADDRESS_RELEASE_LEASE, kResource, change_lease, "", "for a DHCP address: succeeds")
+CODE(CLCTL_VALIDATE_NETNAME, kType, check_network_name, "for the network name types: a name",
      "succeeds if the name is free")
 CODE(CLCTL_VALIDATE_PATH, kType, check_path,
-     "of Generic Application and Generic Script: a path; of File Share Witness: a property list with `SharePath`",
+     "for Generic Application and Generic Script: a path; for File Share Witness: a property list with `SharePath`",
      "succeeds if the path is well formed")
-CODE(CLCTL_VALIDATE_DIRECTORY, kType, check_directory, "of Generic Application: a path",
+CODE(CLCTL_VALIDATE_DIRECTORY, kType, check_directory, "for Generic Application: a path",
      "succeeds if the path is well formed")
 
 // ---- disks ----------------------------------------------------------------------------------------------------------
@@ -124,7 +124,7 @@ CODE(CLCTL_STORAGE_REMOVE_VM_OWNERSHIP, kType, release_ownership, "the id of a d
      "succeeds if the disk is configured or is a resource: nothing restricts access to it")
 CODE(CLCTL_STORAGE_GET_DIRTY, kResource, dirty_volumes, "", "an empty list: no volume is dirty")
 CODE(CLCTL_STORAGE_GET_RESOURCEID, kType, resource_of_path, "a path", "the resource id of the disk with that path")
-CODE(CLCTL_STORAGE_IS_CSV_FILE, kType, is_on_shared_volume, "a path", "succeeds if the path is on a shared volume",
+CODE(CLCTL_STORAGE_IS_CSV_FILE, kType, is_on_shared_volume, "a path", "succeeds if the path is on a CSV",
      CLUS_OBJECT_RESOURCE)
 CODE(CLCTL_STORAGE_IS_PATH_VALID, kResource, is_path_valid, "a path; the file need not exist",
      "succeeds if the path is on this disk")
@@ -146,7 +146,7 @@ CODE(CLCTL_SET_MAINTENANCE_MODE, kResource, set_maintenance,
      "`CLUS_MAINTENANCE_MODE_INFO` or `CLUS_MAINTENANCE_MODE_INFOEX`", "")
 
 // ---- shared volumes -------------------------------------------------------------------------------------------------
-CODE(CLCTL_STORAGE_IS_SHARED_VOLUME, kResource, is_shared_volume, "", "`TRUE` if the disk is a shared volume")
+CODE(CLCTL_STORAGE_IS_SHARED_VOLUME, kResource, is_shared_volume, "", "`TRUE` if the disk is a CSV")
 CODE(CLCTL_STORAGE_GET_SHARED_VOLUME_INFO, kResource, shared_volume_info, "", "value list of `CLUS_CSV_VOLUME_INFO`")
 CODE(CLCTL_STORAGE_GET_SHARED_VOLUME_PARTITION_NAMES, kResource, shared_volume_names, "",
      "value list of `CLUS_CSV_VOLUME_NAME`")
@@ -189,16 +189,16 @@ CODE(CLCTL_GET_ARB_TIMEOUT, kType, arbitration_timeout, "",
 
 // ---- codes without a name in the header -----------------------------------------------------------------------------
 PROTOCOL_CODE(CLUSCTL_RESOURCE_NETNAME_CREDS_UPDATED, 0x01C0018AU, kResource, credentials_updated, "",
-              "of a network name: succeeds")
+              "for a Network Name: succeeds")
 PROTOCOL_CODE(CLUSCTL_RESOURCE_GET_RELATED_RESOURCE_NAMES, 0x01001FADU, kResource, related_resources, "",
-              "of an online resource: an empty list")
+              "for an online resource: an empty list")
 PROTOCOL_CODE(CLUSCTL_RESOURCE_NETNAME_CHECK_OU_PERMISSIONS, 0x07002121U, kResource, check_unit_permissions, "",
-              "of the cluster's name: fails with `ERROR_NO_SUCH_DOMAIN` (1355)")
+              "for the cluster's name: fails with `ERROR_NO_SUCH_DOMAIN` (1355)")
 PROTOCOL_CODE(CLUSCTL_RESOURCE_NETNAME_CHECK_AD_STATE, 0x07002125U, kResource, directory_state, "",
-              "of a network name: the `DWORD` 1, which says that no directory server answers")
+              "for a Network Name: the `DWORD` 1, which says that no directory server answers")
 PROTOCOL_CODE(CLUSCTL_GROUP_GET_STATE_CHANGE_TIME, 0x03002D5DU, kGroup, group_state_change_time, "", "`FILETIME`")
 PROTOCOL_CODE(CLUSCTL_GROUP_CHECK_FOR_STABLE_ONLINE_OR_TERMINAL_FAILED, 0x0300228DU, kGroup, outcome_of_start, "",
-              "a `DWORD`: 0 if the group is online or partly online, 997 if it is pending, else `ERROR_RESMON_ONLINE_FAILED`")
+              "a `DWORD`: 0 if the group is online or partially online, `ERROR_IO_PENDING` if it is pending, otherwise `ERROR_RESMON_ONLINE_FAILED`")
 PROTOCOL_CODE(CLUSCTL_CLUSTER_UPGRADE_CLUSTER_VERSION, 0x074000CEU, kCluster, upgrade_version,
               "a `DWORD`: 1 to check, 2 to upgrade", "after 2 the functional level")
 PROTOCOL_CODE(CLUSCTL_CLUSTER_CLEAR_UPGRADE_IN_PROGRESS, 0x074000D2U, kCluster, nothing, "",
@@ -206,6 +206,6 @@ PROTOCOL_CODE(CLUSCTL_CLUSTER_CLEAR_UPGRADE_IN_PROGRESS, 0x074000D2U, kCluster, 
 PROTOCOL_CODE(CLUSCTL_CLUSTER_IS_READY_FOR_UPGRADE, 0x070000D5U, kCluster, is_ready_for_upgrade, "",
               "fails with `ERROR_CLUSTER_UPGRADE_INCOMPATIBLE_VERSIONS` (5973) unless all nodes have a higher version")
 PROTOCOL_CODE(CLUSCTL_CLUSTER_GET_OS_AND_OS_VERSION_INFO, 0x07002101U, kCluster, operating_system, "",
-              "two `DWORD`s, then the name and the version of the system; each counts the characters of one text "
+              "two `DWORD`s, then the name and the version of the system; each counts the characters of one string "
               "with its terminator")
 PROTOCOL_CODE(CLUSCTL_CLUSTER_NOTIFY_INFRASTRUCTURE_SOFS_CHANGED, 0x07402D92U, kCluster, nothing, "", "")
