@@ -3,11 +3,11 @@
 # To be sourced by scripts/test, which provides build, run_tests, run_counting, check and skip.
 
 first_ring=(quick)
-second_ring=(site install release wine asan powershell browser lint)
+second_ring=(lint site install wine asan powershell browser)
 # These only compute, and no result of theirs depends on time. They use what the other stages leave of the processors.
-background_stages=(simulators consumers analyzer)
-third_ring=("${background_stages[@]}" newer-wine wine-pwsh msvc-abi workflows long-site more-asan processes old-library
-  system-sqlite tsan more-wine mixed more-browser x86 packages newer-etcd)
+background_stages=(lint simulators consumers analyzer)
+third_ring=(simulators consumers analyzer release newer-wine wine-pwsh msvc-abi workflows long-site more-asan processes
+  old-library system-sqlite tsan more-wine mixed more-browser x86 packages newer-etcd)
 
 # Prints the group of scripts/install-dependencies that a stage needs.
 needs_of() {
@@ -32,6 +32,9 @@ affected_by() {
   case $1 in
     tests/*) ;;
     *.[ch] | *.[ch]pp | *.clang-tidy | scripts/lint) printf 'analyzer ' ;;
+  esac
+  case $1 in
+    src/* | include/* | exports.def | tests/api/* | tests/lifecycle/*) printf 'release ' ;;
   esac
   case $1 in
     scripts/*wine | src/api/* | src/*_windows.?pp) printf 'newer-wine wine-pwsh ' ;;
@@ -85,7 +88,6 @@ stage_quick() { build linux quick_tests && run_tests quick; }
 
 stage_site() { build linux && run_tests site; }
 stage_install() { build linux installed && run_tests install; }
-stage_release() { build release api_tests unload_test && run_tests release -R '^(api_tests|unload_test)$'; }
 
 stage_wine() {
   build mingw64 interface_tests lifecycle_tests old_caller_test left_open_test && run_tests mingw64 -R "$wine_first"
@@ -105,6 +107,7 @@ stage_lint() { check scripts/lint; }
 
 # ---- the third ring: scripts/test all --------------------------------------------------------------------------------
 
+stage_release() { build release api_tests unload_test && run_tests release -R '^(api_tests|unload_test)$'; }
 stage_processes() { build linux && run_tests long -E "$simulators|$long_site|$old_library|$consumers|^browser\."; }
 stage_simulators() { build release cluster_sim && run_tests release -L long -R "$simulators"; }
 stage_long-site() { build linux && run_tests long -R "$long_site" -E "$etcd_update"; }

@@ -41,6 +41,8 @@ class Stages(unittest.TestCase):
         self.assertEqual(self.stages("changed", "HEAD"), rings)
         self.change("tests/sim/world.cpp")
         self.assertEqual(self.stages("changed", "HEAD"), rings + ["simulators"])
+        self.change("src/base/text.cpp")
+        self.assertIn("release", self.stages("changed", "HEAD"))
         self.change("cmake/sqlite.cmake")
         self.assertEqual(self.stages("changed", "HEAD"), self.stages("all"))
 
@@ -63,15 +65,19 @@ class Stages(unittest.TestCase):
         self.assertEqual(self.run_script("--continue", "lint"), (1, "1 passed, 1 failed, 0 skipped"))
         self.assertEqual(self.run_script("lint"), (0, "1 passed, 0 failed, 0 skipped"))
 
-    def define_stages(self, background, foreground):
+    def define_stages(self, background, foreground, ring="third_ring"):
         with open(self.root / "scripts/test-stages.sh", "a") as file:
-            print("first_ring=() second_ring=() background_stages=(back) third_ring=(back fore)", file=file)
+            print(f"first_ring=() second_ring=() third_ring=() background_stages=(back) {ring}=(back fore)", file=file)
             print(f"stage_back() {{ {background}; }}; stage_fore() {{ {foreground}; }}", file=file)
         os.mkfifo(self.root / "pipe")
 
     def test_background_stage_runs_beside_the_others_at_a_low_priority_and_counts(self):
         self.define_stages("timeout 60 sh -c 'nice >pipe'; sleep 0.2; check false", "check timeout 60 grep -x 19 pipe")
         self.assertEqual(self.run_script("all"), (1, "1 passed, 1 failed, 0 skipped"))
+
+    def test_second_ring_has_a_background_too(self):
+        self.define_stages("timeout 60 sh -c 'nice >pipe'", "check timeout 60 grep -x 19 pipe", ring="second_ring")
+        self.assertEqual(self.run_script("wider"), (0, "1 passed, 0 failed, 0 skipped"))
 
     def test_background_stage_that_is_killed_is_a_failure(self):
         self.define_stages("kill -KILL $BASHPID", "check true")
