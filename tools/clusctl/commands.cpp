@@ -316,9 +316,9 @@ std::vector<Command> resource_commands() {
        {resource},
        {{"--off", {}, "end maintenance mode, and check the resource"}},
        "Put an online resource into maintenance mode",
-       "The cluster ignores the resource's health, so you can restart or upgrade it on its owner. The mode also ends "
-       "when the resource goes offline or moves. It applies to disks, and to the applications, services and scripts "
-       "of a real cluster.",
+       "The cluster ignores the resource's health, so you can restart or upgrade it on its owner. The mode ends "
+       "with --off, or when the resource goes offline or moves. It applies to disks, and to the applications, "
+       "services and scripts of a real cluster.",
        maintain_resource},
       {"resource move",
        {},

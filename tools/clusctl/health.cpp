@@ -69,7 +69,7 @@ std::vector<Command> health_commands() {
            "Check cluster health (usable as a monitoring plug-in)",
            "The exit status is 0 (OK), 1 (WARNING), 2 (CRITICAL) or 3 (UNKNOWN).\n"
            "CRITICAL means that a group is not online although it should be, or that quorum or the site's majority is "
-           "lost. WARNING means that all groups are online, but redundancy is lost or a redundant resource failed.",
+           "lost. WARNING means that all groups are online, but the cluster or a group has lost redundancy.",
            show_health}};
 }
 
