@@ -6,6 +6,7 @@
 #include <cstdio>
 #include <fstream>
 
+#include "clusapi/testing.h"
 #include "cluster.hpp"
 #include "figure.hpp"
 
@@ -14,6 +15,7 @@ using namespace clus::bench;
 namespace {
 
 constexpr double kAim = 1.1;  // two runs of one build differ by up to a tenth
+constexpr int kManyNodes = 64;
 
 #define FUNCTION(name) reinterpret_cast<decltype(&::name)>(dlsym(library_, #name))
 
@@ -34,6 +36,7 @@ class Build {
  public:
   explicit Build(const std::filesystem::path& file) : library_(prepare_and_load(file)) {
     for (int i = 0; i < 100; ++i) groups_.push_back(add_group("Group " + std::to_string(i)));
+    open_session();
   }
 
   void node_state(benchmark::State& state) {
@@ -77,7 +80,36 @@ class Build {
     }
   }
 
+  template <int kNodes>
+  void create_only(benchmark::State& state) {
+    while (state.KeepRunning()) {
+      HCLUSTER made = create("Other", kNodes);
+      state.PauseTiming();
+      needed(FUNCTION(DestroyCluster)(made, nullptr, nullptr, FALSE) == ERROR_SUCCESS);
+      FUNCTION(CloseCluster)(made);
+      state.ResumeTiming();
+    }
+  }
+
+  bool can_lose_nodes() const { return session_ != nullptr; }
+
+  // The node has no groups, whose failover would hide the cost of membership.
+  void lose_node(benchmark::State& state) {
+    const auto request = FUNCTION(ClusapiTestRequest);
+    while (state.KeepRunning()) {
+      needed(request(session_, "Large", "node down", R"({"node": "LargeN32"})", nullptr) == ERROR_SUCCESS);
+      state.PauseTiming();
+      needed(request(session_, "Large", "node up", R"({"node": "LargeN32"})", nullptr) == ERROR_SUCCESS);
+      state.ResumeTiming();
+    }
+  }
+
  private:
+  void open_session() {
+    create("Large", kManyNodes);
+    if (const auto open = FUNCTION(ClusapiTestOpen)) needed(open(1, nullptr, nullptr, &session_) == ERROR_SUCCESS);
+  }
+
   void* prepare_and_load(const std::filesystem::path& file) const {
     std::filesystem::create_directory(copies_.path());
     std::filesystem::copy_file(file, copies_.path() / "libclusapi.so");
@@ -87,14 +119,16 @@ class Build {
     return load(file);
   }
 
-  HCLUSTER create(const std::string& name) {
-    const std::array<Text, 4> texts{wide(name), wide(name + "N1"), wide(name + "N2"), wide(name + "N3")};
-    PCWSTR nodes[] = {texts[1].c_str(), texts[2].c_str(), texts[3].c_str()};
+  HCLUSTER create(const std::string& name, int count = 3) {
+    std::vector<Text> texts{wide(name)};
+    for (int i = 1; i <= count; ++i) texts.push_back(wide(name + "N" + std::to_string(i)));
+    std::vector<PCWSTR> nodes;
+    for (std::size_t i = 1; i < texts.size(); ++i) nodes.push_back(texts[i].c_str());
     CREATE_CLUSTER_CONFIG config{};
     config.dwVersion = CLUSAPI_VERSION;
     config.lpszClusterName = texts[0].c_str();
-    config.cNodes = 3;
-    config.ppszNodeNames = nodes;
+    config.cNodes = static_cast<DWORD>(count);
+    config.ppszNodeNames = nodes.data();
     config.managementPointType = CLUSTER_MGMT_POINT_TYPE_CNO;
     return needed(FUNCTION(CreateCluster)(&config, nullptr, nullptr));
   }
@@ -118,6 +152,7 @@ class Build {
                                     needed(FUNCTION(OpenClusterNode)(cluster_, u"CN2"))};
   std::vector<HGROUP> groups_;
   std::size_t moves_ = 0;
+  HCLUSTEST session_ = nullptr;  // null: the library has no test interface
 };
 
 int compare(int argc, char** argv) {
@@ -137,6 +172,9 @@ int compare(int argc, char** argv) {
   both("load and unload", &Build::load_a_copy, 30);
   both("MoveClusterGroup", &Build::move, 10);
   both("create and destroy", &Build::create_and_destroy, 5);
+  both("creation of 3 nodes", &Build::create_only<3>, 5);
+  both("creation of 64 nodes", &Build::create_only<kManyNodes>, 2);
+  if (before.can_lose_nodes()) both("loss of one of 64 nodes", &Build::lose_node, 5);
   // The two differ by less than the machine does from one second to the next, so they take many short turns.
   std::string repetitions = "--benchmark_repetitions=301";
   argv[1] = argv[0];

@@ -84,7 +84,7 @@ add_library(clus_api OBJECT
   testing/fault_operations.cpp
   testing/group_operations.cpp
   testing/health_operations.cpp
-  testing/layout_operations.cpp
+  testing/layout_operations.cpp testing/membership_operations.cpp
   testing/testing.cpp
   trace/described_call.cpp
   trace/disturbance.cpp

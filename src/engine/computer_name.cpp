@@ -71,6 +71,8 @@ std::string computer_name() {
   return played.empty() ? system_label() : std::string(first_label(played));
 }
 
+bool has_chosen_computer_name() { return !played_name().empty(); }
+
 bool is_this_computer(const std::string& name) {
   if (is_local_alias(name)) return true;
   if (parse_ip(name)) return false;

@@ -57,7 +57,8 @@ bool reaches_server(const Connection& connection, const ClusterView& view) {
   const NodeView* const host = view.find(connection.host.number);
   if (host != nullptr && view.cut_off.contains(host->serial) != is_cut_off) return false;
   if (host != nullptr && host->awaits_network && !is_cut_off) return false;
-  return server->state != NodeState::Down || server->is_only_stopped || (is_cut_off && server->awaits_network);
+  if (server->awaits_network) return is_cut_off;
+  return server->service != membership::Service::Off && server->service != membership::Service::Retrying;
 }
 
 }  // namespace
@@ -72,6 +73,7 @@ Result<Connected> connect_to(Engine& engine, const std::string& cluster_id, cons
   }
   if (!view) return view.error();
   Connection connection = connection_by(engine, **view, name);
+  connection.played = engine.played_computers().of_this_thread().value_or("");
   if (connection.obstacle(**view) == Connection::Obstacle::None)
     return Connected{*std::move(view), std::move(connection)};
   return cause::keep(reaches_server(connection, **view) ? Error::EndpointNotRegistered : Error::RpcServerUnavailable,
@@ -80,7 +82,9 @@ Result<Connected> connect_to(Engine& engine, const std::string& cluster_id, cons
 
 Connection connection_of_creator(Engine& engine, const std::string& cluster_id) {
   const auto view = engine.views(cluster_id)->get(engine.model());
-  if (view) return {host_in(engine, **view).value_or(Connection::Node{})};
+  if (view)
+    return {.host = host_in(engine, **view).value_or(Connection::Node{}),
+            .played = engine.played_computers().of_this_thread().value_or("")};
   cause::forget();
   return {};
 }

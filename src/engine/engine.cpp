@@ -130,12 +130,12 @@ std::shared_ptr<model::ViewCache> Engine::views(const std::string& cluster_id) {
   return views;
 }
 
-Result<std::shared_ptr<const model::ClusterView>> Engine::look(model::ViewCache& views, const ExportCall* call) {
+Result<std::shared_ptr<const model::ClusterView>> Engine::look(model::ViewCache& views, const ExportCall* call, std::string_view played) {
   auto view = views.get(model());
   if (view && !(*view)->supervisor.empty() && bury_dead_supervisor(*this, **view)) view = views.get(model());
   const bool is_at_rest = view && (*view)->complete && (*view)->quorum && (*view)->next_due_ms == 0;
   if (!is_at_rest || !(*view)->faulty_functions.empty())
-    view = settle_and_meet_faults(views, std::move(view), call);
+    view = settle_and_meet_faults(views, std::move(view), call, played);
   return view;
 }
 

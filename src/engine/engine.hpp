@@ -46,11 +46,12 @@ class Engine {
 
   // The cluster as it is now: what is due by now is applied first; where the store refuses that, on a full disk, it stays
   // due. RpcServerUnavailable: it is no more, or has no quorum. A call meets the faults of its function first.
-  Result<std::shared_ptr<const model::ClusterView>> look(model::ViewCache& views, const ExportCall* call = nullptr);
+  Result<std::shared_ptr<const model::ClusterView>> look(model::ViewCache& views, const ExportCall* call = nullptr,
+                                                         std::string_view played = {});
 
   // Lets one call of an exported function meet its faults: waits as long as they say, and returns their code with its
-  // cause. Reads nothing unless the view names the function. A null call has no faults.
-  Status meet_faults(const model::ClusterView& view, const ExportCall* call);
+  // cause. Reads nothing unless the view names the function. A null call has no faults. `played` is that of its connection.
+  Status meet_faults(const model::ClusterView& view, const ExportCall* call, std::string_view played = {});
 
   // The same for a call that is going to create a cluster of this name.
   Status meet_faults_of_create(const std::string& cluster_name, const ExportCall* call);
@@ -72,7 +73,7 @@ class Engine {
   Result<std::shared_ptr<const model::ClusterView>> settle_and_view(model::ViewCache& views,
                                                                     Result<std::shared_ptr<const model::ClusterView>> view);
   using Viewed = Result<std::shared_ptr<const model::ClusterView>>;
-  Viewed settle_and_meet_faults(model::ViewCache& views, Viewed view, const ExportCall* call);
+  Viewed settle_and_meet_faults(model::ViewCache& views, Viewed view, const ExportCall* call, std::string_view played);
   Result<std::string> look_up(const std::string& name);
 
   bool creates_of_machines() const { return config_.engine == config::Engine::Clusnode && !config_.clusnode.simulates_nodes; }

@@ -2,10 +2,8 @@
 
 #include "base/cause.hpp"
 #include "base/log.hpp"
-#include "model/cluster/machine_nodes.hpp"
 #include "model/cluster/members.hpp"
 #include "model/cluster/outage.hpp"
-#include "model/cluster/sides.hpp"
 
 namespace clus::engine {
 
@@ -82,11 +80,7 @@ Status Faults::force_up(const std::string& node) { return change(node, model::fo
 Status Faults::cut_quorum() { return change_quorum(model::cut_quorum, " is cut"); }
 
 Status Faults::restore_quorum(bool forces) {
-  const auto view = look();
-  if (!view) return view.error();
-  return change_quorum([&](model::Context context, const std::string& id) {
-    return (*view)->of_machines ? model::bring_machines_up(context, id, forces) : model::restore_quorum(context, id);
-  }, " is restored");
+  return change_quorum(forces ? model::force_quorum : model::restore_quorum, " is restored");
 }
 
 Status Faults::discard() { return change_quorum(model::discard_cluster, " is abandoned, and the cluster destroyed"); }

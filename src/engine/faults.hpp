@@ -26,7 +26,7 @@ class Faults {
   // The same, and its quarantine ends.
   Status release(const std::string& node);
 
-  // See model/cluster/sides.hpp.
+  // See model/cluster/outage.hpp.
   Status split(const std::vector<std::string>& nodes);
   Status heal();
 
@@ -35,7 +35,7 @@ class Faults {
   Status force_up(const std::string& node);
 
   // As many nodes are lost in one moment as it takes for the cluster to have no quorum; NodeAlreadyDown: it has none. All nodes
-  // that are down are back; NodeAlreadyUp: none is. Of machines: see model::bring_machines_up().
+  // that are down are back; NodeAlreadyUp: none is. See model::force_quorum().
   Status cut_quorum();
   Status restore_quorum(bool forces = false);
 

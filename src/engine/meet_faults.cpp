@@ -8,6 +8,7 @@
 #include "base/cause.hpp"
 #include "base/contains.hpp"
 #include "base/error_names.hpp"
+#include "engine/computer_name.hpp"
 #include "engine/engine.hpp"
 #include "engine/program_names.hpp"
 #include "model/faults/function_faults.hpp"
@@ -31,6 +32,16 @@ std::optional<faults::FunctionCall> facts_of_call(const ExportCall& call, const 
   return facts;
 }
 
+// A program that has not chosen a computer runs on the local node of a simulated cluster.
+const model::NodeView* node_of_caller(Engine& engine, const model::ClusterView& view, std::string_view played) {
+  const std::string name =
+      played.empty() ? engine.played_computers().of_this_thread().value_or("") : std::string(played);
+  if (name.empty())
+    return view.of_machines || has_chosen_computer_name() ? view.find(engine.own_name()) : engine.local_node(view);
+  const model::NodeView* const node = view.find(name);
+  return node != nullptr ? node : view.find_by_netbios_name(name);
+}
+
 Status suffer(const Result<faults::Effect>& effect, const std::string& function) {
   if (!effect) return effect.error();
   if (effect->delay_ms) std::this_thread::sleep_for(std::chrono::milliseconds(*effect->delay_ms));
@@ -43,25 +54,27 @@ Status suffer(const Result<faults::Effect>& effect, const std::string& function)
 
 void bypass_function_faults(Bypass calls) { bypassed_calls.store(calls); }
 
-Status Engine::meet_faults(const model::ClusterView& view, const ExportCall* call) {
+Status Engine::meet_faults(const model::ClusterView& view, const ExportCall* call, std::string_view played) {
   if (!has_fault_of(view, call)) return {};
-  const model::NodeView* const node = local_node(view);
+  const model::NodeView* const node = node_of_caller(*this, view, played);
   const auto facts = facts_of_call(*call, node ? node->name : std::string());
   return facts ? suffer(model::meet_function_faults(model(), view.id, *facts), call->function) : Status();
 }
 
 Status Engine::meet_faults_of_create(const std::string& cluster_name, const ExportCall* call) {
-  auto facts = call ? facts_of_call(*call, own_name()) : std::nullopt;
+  const std::string played = played_computers().of_this_thread().value_or("");
+  auto facts = call ? facts_of_call(*call, played.empty() ? own_name() : played) : std::nullopt;
   if (!facts) return {};
   facts->objects.push_back(cluster_name);
   return suffer(model::meet_function_faults_of_create(model(), cluster_name, *facts), call->function);
 }
 
 // After a delay the view is old.
-Engine::Viewed Engine::settle_and_meet_faults(model::ViewCache& views, Viewed view, const ExportCall* call) {
+Engine::Viewed Engine::settle_and_meet_faults(model::ViewCache& views, Viewed view, const ExportCall* call,
+                                              std::string_view played) {
   view = settle_and_view(views, std::move(view));
   if (!view || !has_fault_of(**view, call)) return view;
-  const Status met = meet_faults(**view, call);
+  const Status met = meet_faults(**view, call, played);
   return met ? look(views) : met.error();
 }
 

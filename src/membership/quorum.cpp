@@ -66,7 +66,7 @@ bool decides(const Electorate& votes, std::span<const Vote> nodes, Witness witne
   for (std::size_t i = 0; i < voters.size(); ++i) voters[i].weight = votes.nodes[i];
   const Tally sum = tally(voters, {witness.configured && votes.witness, witness.up});
   const bool any_up = std::any_of(nodes.begin(), nodes.end(), [](const Vote& node) { return node.up; });
-  return any_up && (sum.total == 0 || sum.majority());
+  return any_up && sum.suffices();
 }
 
 Count count(const Electorate& votes, std::span<const Vote> nodes, Witness witness, const VoteRules& rules) {

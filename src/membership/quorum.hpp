@@ -17,10 +17,14 @@ struct Witness {
   bool up = false;
 };
 
+// Votes needed when `total` exist.
+constexpr std::uint32_t majority_of(std::uint32_t total) { return total / 2 + 1; }
+
 struct Tally {
   std::uint32_t up = 0;       // votes present
   std::uint32_t total = 0;    // votes that exist
-  constexpr bool majority() const { return up > total / 2; }
+  constexpr bool majority() const { return up >= majority_of(total); }
+  constexpr bool suffices() const { return total == 0 || majority(); }
 };
 
 Tally tally(std::span<const Vote> nodes, Witness witness = {});
@@ -32,6 +36,7 @@ enum class QuorumKind : std::uint8_t { Majority, DiskOnly };   // DiskOnly: the 
 struct Electorate {
   std::vector<std::uint32_t> nodes;   // the vote of each, 0 or its weight, in the order of the nodes
   bool witness = false;               // whether it votes
+  bool operator==(const Electorate&) const = default;
 };
 
 struct VoteRules {
@@ -62,8 +67,5 @@ Count count(const Electorate& votes, std::span<const Vote> nodes, Witness witnes
 // Members, weights, the witness or the rules are others than before, as the cluster itself has decided: so what it elects now
 // counts if it has a majority then, else the votes there were.
 Count recount(const Electorate& votes, std::span<const Vote> nodes, Witness witness, const VoteRules& rules);
-
-// Votes needed when `total` exist.
-constexpr std::uint32_t majority_of(std::uint32_t total) { return total / 2 + 1; }
 
 }  // namespace clus::membership

@@ -49,11 +49,11 @@ clus_model_room(state
           faults/stored_faults.cpp groups/affinities.cpp groups/agenda.cpp groups/group_graph.cpp
           groups/backlog.cpp groups/group_event.cpp
           groups/group_rows.cpp groups/group_set.cpp groups/group_simulation.cpp groups/running_groups.cpp
-          groups/start_order.cpp groups/waiting.cpp nodes/interfaces.cpp nodes/isolation.cpp
+          groups/start_order.cpp groups/waiting.cpp nodes/interfaces.cpp nodes/membership_rows.cpp
           nodes/links.cpp nodes/machine_interfaces.cpp nodes/machines.cpp nodes/network_states.cpp nodes/quorum.cpp
           nodes/connectivity.cpp nodes/link_returns.cpp
           nodes/real_networks.cpp nodes/releases.cpp nodes/votes.cpp nodes/shifts.cpp nodes/witness.cpp
-          nodes/resiliency.cpp nodes/split.cpp
+          nodes/resiliency.cpp nodes/node_facts.cpp
           nodes/network_members.cpp nodes/site_voters.cpp
           objects/key_values.cpp objects/object_names.cpp objects/objects.cpp
           objects/private_values.cpp objects/status.cpp resources/backup_mode.cpp
@@ -70,7 +70,7 @@ file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/layers/model_hosting/runner_kinds.in
 clus_model_room(hosting
   SOURCES answers.cpp charges.cpp dispatch.cpp dll_calls.cpp dll_types.cpp runners/dll.cpp
           duties.cpp effects.cpp first_start.cpp group_events.cpp group_store.cpp hosting.cpp journal.cpp
-          network_changes.cpp obstacles.cpp prospects.cpp reports.cpp rest.cpp settle.cpp voters.cpp runners/runner.cpp
+          network_changes.cpp obstacles.cpp prospects.cpp reports.cpp rest.cpp settle.cpp reconcile.cpp runners/runner.cpp
           migration.cpp site_witness.cpp wishes.cpp ${runner_sources} maintenance.cpp
   USES clus_model_state)
 clus_model_room(faults
@@ -90,7 +90,7 @@ clus_model_room(cluster
   SOURCES access_point.cpp attempt.cpp comebacks.cpp join_faults.cpp layout.cpp machine_nodes.cpp members.cpp
           name_resource.cpp node_numbers.cpp outage.cpp real_addresses.cpp real_machines.cpp upgrade.cpp view.cpp
           witness.cpp
-          sides.cpp
+          laid_membership.cpp
   USES clus_model_groups)
 clus_model_room(properties
   SOURCES present_values.cpp properties.cpp property_list.cpp

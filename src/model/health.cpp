@@ -153,13 +153,14 @@ class RoleExaminer {
   std::optional<std::vector<ProbingAddress>> probing_;
 };
 
-void examine_nodes(const ClusterView& view, Health& health) {
+void examine_nodes(const ClusterView& view, Millis now_ms, Health& health) {
   health.nodes = view.nodes.size();
   for (const NodeView& node : view.nodes) {
     if (node.runs()) ++health.nodes_up;
     if (node.state == NodeState::Up) continue;
     const char* const state = node.runs() ? "paused" : node.state == NodeState::Joining ? "joining" : "down";
-    add_warning(health, "node", node.name, "Node " + node.name + " is " + state + ".");
+    const std::string why = node.state == NodeState::Down ? membership::in_words(view.absence_of(node, now_ms)) : "";
+    add_warning(health, "node", node.name, "Node " + node.name + " is " + state + (why.empty() ? "." : ". " + why));
   }
 }
 
@@ -209,7 +210,7 @@ Result<Health> read_health(Context context, const std::string& cluster_id) {
   bool counts_own_votes = false;
   auto found = look<Health>(context, cluster_id, [&](Transaction& tx) -> Result<Health> {
     Health health{.cluster = view->name};
-    examine_nodes(*view, health);
+    examine_nodes(*view, context.clock.now(), health);
     const auto votes = SiteVotes::read(tx, cluster_id);
     counts_own_votes = !votes;
     if (votes) examine_site_votes(*votes, health);

@@ -64,7 +64,7 @@ void Seat::tend() {
   if (is_busy_) return;
   if (process_ && process_->end()) {
     if (calls_in_host_ > 0) return;  // their answers are on the way
-    missed_close_ = process_->is_killed;
+    missed_close_ = desk_.settings.plays_all_nodes();
     lose({host::kHostEnded, *std::exchange(process_, {})->end()});
   }
   if (!process_) return tend_closed();
@@ -99,8 +99,8 @@ void Seat::open() {
                        }));
 }
 
-// Simulated nodes share one computer. There the hosts of other nodes can keep alive what the DLL took on a lost node,
-// such as a named semaphore, so Open gets a second try without them.
+// Simulated nodes share one computer. There the hosts of other nodes can keep alive what the DLL took in a host that
+// has ended, such as a named semaphore, so Open gets a second try without them.
 void Seat::fail_to_open(const std::string& name, const host::Answer& answer) {
   is_busy_ = false;
   const std::string file = process_->file;

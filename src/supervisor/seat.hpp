@@ -92,7 +92,7 @@ class Seat : public std::enable_shared_from_this<Seat> {
   bool is_busy_ = false;  // it is being opened, terminated or closed, and all else waits
   bool runs_ = false;
   bool is_due_to_open_ = false;  // once: a DLL that crashes in Open gets no second try unasked
-  bool missed_close_ = false;    // its last host went down with its node
+  bool missed_close_ = false;    // its last host has ended on a simulated node
   bool asks_for_reasons_ = false;
   bool is_gone_ = false;
 };

@@ -140,6 +140,15 @@ TEST_F(LostNodes, a_port_of_the_clusters_name_reconnects_when_the_owner_of_the_n
   EXPECT_EQ(next(port), kNothing);
 }
 
+TEST_F(LostNodes, a_function_fault_of_a_node_follows_the_connection) {
+  const Cluster on_first = open_on("N1", "C1"), on_second = open_on("N2", "C1"), elsewhere = open_on("LAPTOP", "C1");
+  ASSERT_EQ(ask_for("fault add", R"({"kind": "function", "name": "OpenClusterGroup", "error": 70, "nodes": ["N1"]})"),
+            kSuccess);
+  EXPECT_EQ(use(on_first), kSharingPaused);
+  EXPECT_EQ(use(on_second), kSuccess);
+  EXPECT_EQ(use(elsewhere), kSuccess);
+}
+
 // ---- splits ---------------------------------------------------------------------------------------------------------
 
 TEST_F(LostNodes, the_side_without_quorum_stops_and_reaches_nobody) {

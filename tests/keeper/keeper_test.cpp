@@ -118,8 +118,8 @@ TEST_F(KeeperTest, a_majority_that_goes_at_once_takes_the_quorum_until_it_is_for
   EXPECT_EQ(keep(kAlmostLost_ms), kAllUp);
   keep(kRound_ms);
   EXPECT_FALSE(has_quorum());
-  EXPECT_EQ(model::bring_machines_up(context_, id_, false).error(), Error::NodeUnreachable);
-  ASSERT_TRUE(model::bring_machines_up(context_, id_, true));
+  EXPECT_EQ(model::restore_quorum(context_, id_).error(), Error::NodeUnreachable);
+  ASSERT_TRUE(model::force_quorum(context_, id_));
   EXPECT_EQ(keep(kLong_ms), "1 A Down, 2 B Down, 3 C Up");
   EXPECT_EQ(groups_on(3), 2);
   EXPECT_EQ(model::discard_cluster(context_, id_).error(), Error::InvalidState);

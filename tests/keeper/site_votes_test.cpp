@@ -113,7 +113,7 @@ TEST_F(SiteVotes, one_node_is_enough_and_ends_an_outage_by_the_old_count) {
   ASSERT_FALSE(has_quorum());
   voters_are({{"A", "B", "C"}});
   EXPECT_TRUE(has_quorum());
-  EXPECT_TRUE(model::bring_machines_up(context_, id_, true));
+  EXPECT_TRUE(model::force_quorum(context_, id_));
   set_shift("C", false);
   step();
   EXPECT_FALSE(has_quorum());
@@ -145,6 +145,12 @@ TEST_F(SiteVotes, the_last_node_cannot_be_spared_whatever_the_voters) {
   EXPECT_TRUE(has_quorum());
   EXPECT_FALSE(outlives("3"));
   EXPECT_FALSE(outlives("3", VoterLoss::Evicted));
+}
+
+TEST_F(SiteVotes, a_voter_that_is_down_cannot_be_lost_again) {
+  voters_are({{"A", "B", "C"}, {"A"}});
+  EXPECT_TRUE(outlives("1"));
+  EXPECT_FALSE(outlives("2"));
 }
 
 TEST_F(SiteVotes, five_machines_with_three_voters_are_warned_of) {

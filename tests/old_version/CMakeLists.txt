@@ -11,7 +11,7 @@ if(NOT SQLite3_FOUND)
   set(sqlite -DSQLite3_INCLUDE_DIR=${PROJECT_BINARY_DIR}/sqlite -DSQLite3_LIBRARY=$<TARGET_FILE:deps_sqlite>)
 endif()
 foreach(commit 6cacc0e0be543a5e7ccdb02989d797fbb9aa7163 e3a016d19d961e5c6bc3c569b8d6b513e11cd00e
-               f50252679b4ff62d57822e7aca850710972d570e)
+               f50252679b4ff62d57822e7aca850710972d570e 6ff5efc7d5065cc1bc7535891ebff25fe19f87cd)
   string(SUBSTRING ${commit} 0 7 release)
   add_test(NAME old_version.library_${release}
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/build_library.sh ${PROJECT_SOURCE_DIR} ${commit} ${old_libraries}/${release}
@@ -29,6 +29,14 @@ add_dependencies(old_version_tests old_version_neighbour)
 target_compile_definitions(old_version_tests PRIVATE
   CLUS_NEIGHBOUR="$<TARGET_FILE:old_version_neighbour>" CLUS_OLD_LIBRARIES="${old_libraries}")
 set_tests_properties(old_version_tests PROPERTIES FIXTURES_REQUIRED old_library)
+
+function(clusctl_beside release)
+  add_test(NAME old_version.clusctl_${release} COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/clusctl_test.py
+    $<TARGET_FILE:clusctl> ${old_libraries}/${release}/bin/clusctl ${old_libraries}/${release}/source ${ARGN})
+  set_tests_properties(old_version.clusctl_${release} PROPERTIES FIXTURES_REQUIRED old_library SKIP_RETURN_CODE 77)
+endfunction()
+clusctl_beside(f502526 Samples)
+clusctl_beside(6ff5efc)
 
 if(TARGET clusnode)
   add_test(NAME old_version.site

@@ -10,7 +10,7 @@ namespace clus::old_version {
 namespace {
 
 using SharedIndexes = testing::TestWithParam<std::string>;
-INSTANTIATE_TEST_SUITE_P(with, SharedIndexes, testing::Values("6cacc0e", "e3a016d", "f502526"),
+INSTANTIATE_TEST_SUITE_P(with, SharedIndexes, testing::Values("6cacc0e", "e3a016d", "f502526", "6ff5efc"),
                          [](const auto& row) { return row.param; });
 
 TEST_P(SharedIndexes, equal_a_scan_after_random_changes_and_killed_writers) {

@@ -5,8 +5,8 @@
 #include "model/hosting/network_changes.hpp"
 #include "model/hosting/settle.hpp"
 #include "model/state/faults/stored_faults.hpp"
-#include "model/state/nodes/isolation.hpp"
 #include "model/state/nodes/link_returns.hpp"
+#include "model/state/nodes/membership_rows.hpp"
 #include "model/state/nodes/network_states.hpp"
 #include "real_fixture.hpp"
 
@@ -198,7 +198,7 @@ TEST_F(RealNetworks, a_fault_of_an_interface_isolates_no_real_node) {
       .number = 1, .kind = faults::Kind::Interface, .id = object(model::ObjectKind::Interface, "B - eth0").name};
   ASSERT_TRUE(model::run(context_, {model::keys::seq(id_)}, [&](model::Transaction& tx) -> Status {
     model::StoredFaults(tx, id_).replace({fault});
-    EXPECT_TRUE(model::Isolation(tx, id_).nodes_left_out().empty());
+    EXPECT_TRUE(membership::derive(model::MembershipRows(tx, id_).facts()).gone.empty());
     return {};
   }));
 }

@@ -1,7 +1,7 @@
 # The simulator is a program of its own: a failing seed is played again with a trace. A million seeds:
 #   build/linux/bin/cluster_sim --seeds 1000000
 add_executable(cluster_sim caller.cpp forming.cpp frames.cpp groups.cpp main.cpp referee.cpp reports.cpp rows.cpp run.cpp
-  runners.cpp splits.cpp world.cpp)
+  runners.cpp member_rules.cpp members.cpp world.cpp)
 target_include_directories(cluster_sim PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(cluster_sim PRIVATE clus_options clus_setup clus_model clus_store Threads::Threads)
 
@@ -13,16 +13,16 @@ endif()
 add_test(NAME sim.every_seed_keeps_the_rules COMMAND cluster_sim --seeds ${seeds})
 add_test(NAME sim.every_seed_of_groups_keeps_the_rules COMMAND cluster_sim --world groups --seeds ${seeds})
 add_test(NAME sim.every_seed_of_reports_keeps_the_rules COMMAND cluster_sim --world reports --seeds ${seeds})
-add_test(NAME sim.every_seed_of_splits_keeps_the_rules COMMAND cluster_sim --world splits --seeds ${seeds})
-add_test(NAME sim.twenty_thousand_seeds_of_splits_keep_the_rules
-  COMMAND cluster_sim --world splits --seeds 20000 --first 1001)
+add_test(NAME sim.every_seed_of_members_keeps_the_rules COMMAND cluster_sim --world members --seeds ${seeds})
+add_test(NAME sim.twenty_thousand_seeds_of_members_keep_the_rules
+  COMMAND cluster_sim --world members --seeds 20000 --first 1001)
 add_test(NAME sim.twenty_thousand_seeds_keep_the_rules COMMAND cluster_sim --seeds 20000 --first 1001)
 add_test(NAME sim.twenty_thousand_seeds_of_groups_keep_the_rules
   COMMAND cluster_sim --world groups --seeds 20000 --first 1001)
 add_test(NAME sim.twenty_thousand_seeds_of_reports_keep_the_rules
   COMMAND cluster_sim --world reports --seeds 20000 --first 1001)
 set_tests_properties(sim.twenty_thousand_seeds_keep_the_rules sim.twenty_thousand_seeds_of_groups_keep_the_rules
-  sim.twenty_thousand_seeds_of_reports_keep_the_rules sim.twenty_thousand_seeds_of_splits_keep_the_rules PROPERTIES
+  sim.twenty_thousand_seeds_of_reports_keep_the_rules sim.twenty_thousand_seeds_of_members_keep_the_rules PROPERTIES
   LABELS "long;no-sanitizer;native-only" TIMEOUT ${long_timeout} PROCESSORS 2)
 
 if(TARGET clus_runner_core)
@@ -43,6 +43,9 @@ if(NOT CMAKE_CROSSCOMPILING)
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/faults.sh ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_BINARY_DIR}/faults)
   add_test(NAME sim.every_named_fault_of_failover_is_caught
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/faults.sh ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_BINARY_DIR}/faults_of_failover reports)
-  set_tests_properties(sim.every_named_fault_is_caught sim.every_named_fault_of_failover_is_caught PROPERTIES
+  add_test(NAME sim.every_named_fault_of_members_is_caught
+    COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/faults.sh ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_BINARY_DIR}/faults_of_members members)
+  set_tests_properties(sim.every_named_fault_is_caught sim.every_named_fault_of_failover_is_caught
+    sim.every_named_fault_of_members_is_caught PROPERTIES
     LABELS "long;no-sanitizer;native-only" TIMEOUT ${long_timeout} COST 100)
 endif()

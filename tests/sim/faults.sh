@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Puts ten faults, one at a time, into a copy of the code, and expects the simulator alone to catch each. Those of the world
 # `setup` are in src/membership and src/setup, those of `reports` in src/failover, and those of `shifts` in src/runner/core.
+# Those of `members` are in the derivation of src/membership.
 #   faults.sh SOURCE_DIR WORK_DIR [WORLD [SEEDS]]
 set -euo pipefail
 source=$(cd "$1" && pwd)
@@ -50,11 +51,24 @@ faults_of_shifts=(
   'closed without a margin|src/runner/core/closer.cpp|pulse->hold_ms + margin_ms(pulse->hold_ms)|pulse->hold_ms'
   'closing not guarded|src/runner/core/closer.cpp|    closing.txn.guards.push_back({.key = key, .number = seen.revision});|'
 )
+faults_of_members=(
+  'tie ignores the owner of the witness|src/membership/derive.cpp|is_able && each.has_witness_owner|false'
+  'tie goes by the name of the split|src/membership/derive.cpp|-std::int64_t{each.first->number}|0'
+  'size beats votes|src/membership/derive.cpp|each.is_forced, is_able,|each.is_forced,'
+  'only members form again|src/membership/derive.cpp|(among == Among::Members && !node.is_member)|((among == Among::Members \|\| node.is_split_off) && !node.is_member)'
+  'losses judged by the new votes|src/membership/derive.cpp|? &recount : &count|? &recount : &recount'
+  'quarantine not enforced|src/membership/derive.cpp| && !is_quarantined(node))|)'
+  'quarantine without a deadline|src/membership/derive.cpp|is_in_chosen(node) ? node.quarantined_until_ms : 0|0'
+  'quarantine without a limit|src/membership/derive.cpp|      --room;|'
+  'stop counted as a loss|src/membership/derive.cpp| \|\| node.service == Service::Stopped) continue;|) continue;'
+  'old losses counted|src/membership/derive.cpp|node.losses_ms = recent_losses(node, cluster_.now_ms);|'
+)
 case $world in
+  members) faults=("${faults_of_members[@]}") ;;
   setup) faults=("${faults_of_setup[@]}") ;;
   reports) faults=("${faults_of_reports[@]}") ;;
   shifts) faults=("${faults_of_shifts[@]}") ;;
-  *) echo "The world is setup, reports or shifts, not $world." >&2; exit 2 ;;
+  *) echo "The world is setup, members, reports or shifts, not $world." >&2; exit 2 ;;
 esac
 
 # Replaces the only place where TEXT stands in FILE.

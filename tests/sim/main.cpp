@@ -1,5 +1,5 @@
-// cluster_sim [--world setup|groups|reports|shifts|splits] [--seeds COUNT] [--first SEED] [--jobs N] [--trace SEED]
-// Runs seeded worlds, of setup calls, of groups, reports, shifts or splits; the first that goes wrong is played again with a trace.
+// cluster_sim [--world setup|groups|reports|shifts|members] [--seeds COUNT] [--first SEED] [--jobs N] [--trace SEED]
+// Runs seeded worlds, of setup calls, of groups, reports, shifts or members; the first that goes wrong is played again with a trace.
 // Exit code 1 then.
 #include <atomic>
 #include <cstdio>
@@ -10,10 +10,10 @@
 #include <vector>
 
 #include "sim/groups.hpp"
+#include "sim/members.hpp"
 #include "sim/reports.hpp"
 #include "sim/run.hpp"
 #include "sim/shifts.hpp"
-#include "sim/splits.hpp"
 #include "sim/world.hpp"
 
 namespace {
@@ -41,7 +41,7 @@ bool parse(int argc, char** argv, Options& options) {
     if (std::strcmp(argv[i], "--world") == 0) {
       if (std::strcmp(argv[i + 1], "groups") == 0) options.run = clus::sim::run_groups_seed;
       else if (std::strcmp(argv[i + 1], "reports") == 0) options.run = clus::sim::run_reports_seed;
-      else if (std::strcmp(argv[i + 1], "splits") == 0) options.run = clus::sim::run_splits_seed;
+      else if (std::strcmp(argv[i + 1], "members") == 0) options.run = clus::sim::run_members_seed;
 #ifdef __linux__   // where runners are
       else if (std::strcmp(argv[i + 1], "shifts") == 0) options.run = clus::sim::run_shifts_seed;
 #endif
@@ -63,7 +63,7 @@ bool parse(int argc, char** argv, Options& options) {
 int main(int argc, char** argv) {
   Options options;
   if (!parse(argc, argv, options)) {
-    std::fprintf(stderr, "usage: cluster_sim [--world setup|groups|reports|shifts|splits] [--seeds COUNT] [--first SEED] [--jobs N] [--trace SEED]\n");
+    std::fprintf(stderr, "usage: cluster_sim [--world setup|groups|reports|shifts|members] [--seeds COUNT] [--first SEED] [--jobs N] [--trace SEED]\n");
     return 2;
   }
   std::string why;

@@ -122,6 +122,13 @@ class Hosted(Folder):
         self.ctl("group online G --wait", "node down N1")
         soon(lambda: "N2 Online" in self.diary("Single"))
 
+    def test_what_a_dll_took_before_a_crash_does_not_block_its_restart(self):
+        soon(lambda: sum(line.endswith("PHASE2") for line in self.diary("type")) == 3)
+        self.add("Single")
+        self.ctl("group online G --wait")
+        self.assertEqual(self.control("Single", CRASH)[0], 1067)
+        soon(lambda: self.diary("Single").count("N1 Online") == 2)
+
     def test_the_dll_hears_of_each_change_also_if_it_is_undone_at_once(self):
         self.add("R")
         self.process_of("R")

@@ -1,5 +1,6 @@
 #include "print.hpp"
 
+#include <algorithm>
 #include <cstdio>
 
 #include "states.hpp"
@@ -17,6 +18,8 @@ std::string cell(const Json& object, const char* member) {
   if (found->is_array()) return joined(found->get<std::vector<std::string>>(), ", ");
   if (!found->is_string()) return found->dump();
   const auto text = found->get<std::string>();
+  if (std::string(member) == "reason" && object.contains("splitOff"))
+    return text == "SplitOff" ? "Split off" : text + ", split off";
   return std::string(member) == "state" ? state_words(text) : text;
 }
 
@@ -63,7 +66,7 @@ std::vector<Column> columns_of(Kind kind, bool own_list) {
     case Kind::Cluster:
       return {{"Name", "name"}, {"Quorum", "quorum"}, {"Nodes", "nodes"}, {"Up", "nodesUp"}};
     case Kind::Node:
-      return {{"Name", "name"}, {"Id", "id"}, {"State", "state"}, {"Vote", "vote"}};
+      return {{"Name", "name"}, {"Id", "id"}, {"State", "state"}, {"Vote", "vote"}, {"Reason", "reason"}};
     case Kind::Group:
       return {{"Name", "name"}, {"State", "state"}, {"Owner", "owner"}, {"Id", "id"}};
     case Kind::Resource:
@@ -82,7 +85,9 @@ std::vector<Column> columns_of(Kind kind, bool own_list) {
   return {};
 }
 
-void print_table(const std::vector<Column>& columns, const Json& objects) {
+void print_table(std::vector<Column> columns, const Json& objects) {
+  if (std::none_of(objects.begin(), objects.end(), [](const Json& each) { return each.contains("reason"); }))
+    std::erase_if(columns, [](const Column& each) { return std::string(each.member) == "reason"; });
   std::vector<const char*> headings;
   for (const auto& column : columns) headings.push_back(column.heading);
   headings.push_back(nullptr);
@@ -99,6 +104,7 @@ void print_members(const Json& object) {
   table_begin_plain(&table, 2);
   for (const auto& [member, value] : object.items()) {
     if (value.is_null() && is_explanation(member)) continue;
+    if (member == "splitOff") continue;  // the reason tells it
     add(table, words_of(member));
     if (value.is_object() && is_explanation(member))
       add(table, cell(value, "time") + "  " + cell(value, "text"));

@@ -20,7 +20,7 @@ struct Column {
 std::vector<Column> columns_of(Kind kind, bool own_list);
 
 // A heading for each column, and a line for each object; nothing when there is none.
-void print_table(const std::vector<Column>& columns, const Json& objects);
+void print_table(std::vector<Column> columns, const Json& objects);
 
 // A line for each member, of which an array has texts: what it is, in words, and its value.
 void print_members(const Json& object);

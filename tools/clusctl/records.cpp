@@ -1,6 +1,7 @@
 #include "records.hpp"
 
 #include <cstring>
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -9,6 +10,7 @@
 #include "outcomes.hpp"
 #include "properties.hpp"
 #include "relations.hpp"
+#include "session.hpp"
 #include "states.hpp"
 #include "text.hpp"
 
@@ -82,6 +84,20 @@ Json read_node(HCLUSTER cluster, const Named& named) {
   if ((flags & NodeStatusIsolated) != 0) record["status"] = "Isolated";
   if ((flags & NodeStatusQuarantined) != 0) record["status"] = "Quarantined";
   return record;
+}
+
+// The API does not tell why a node is down.
+Json with_reasons(HCLUSTER cluster, Json nodes) {
+  std::map<std::string, Json*> down;
+  for (Json& node : nodes)
+    if (node.at("state") == "Down") down[node.at("id")] = &node;
+  const Json stored = down.empty() || !has_test_interface() ? Json() : stored_cluster(read_cluster(cluster).at("name"));
+  if (stored.is_null()) return nodes;
+  for (const Json& each : stored.at("nodes"))
+    for (const char* member : {"reason", "splitOff"})
+      if (Json* const node = down[each.at("id")]; node != nullptr && each.contains(member))
+        (*node)[member] = each.at(member);
+  return nodes;
 }
 
 Json read_group(const Named& named, HGROUP group) {
@@ -298,7 +314,7 @@ Json read_objects(HCLUSTER cluster, Kind kind) {
     case Kind::Cluster:
       return Json::array({read_cluster(cluster)});
     case Kind::Node:
-      return read_plain(cluster, kind, read_node);
+      return with_reasons(cluster, read_plain(cluster, kind, read_node));
     case Kind::Group:
       return read_groups(cluster);
     case Kind::Resource:
@@ -334,7 +350,7 @@ Json read_object(HCLUSTER cluster, Kind kind, const std::string& name) {
   if (kind == Kind::Network) return read_network(cluster, named);
   if (kind == Kind::Interface) return read_interface(cluster, named);
   if (kind == Kind::Node) {
-    Json node = read_node(cluster, named);
+    Json node = with_reasons(cluster, Json::array({read_node(cluster, named)})).front();
     node["groups"] = groups_of(target.node());
     return node;
   }

@@ -58,6 +58,18 @@ int wait_while(const Call& call, const std::function<std::string()>& obstacle) {
   return kDone;
 }
 
+// Nodes have a state without quorum, too. One that runs is of no use then, so only a wait for Down or Gone ends.
+bool is_reached_without_quorum(const Call& call) {
+  if (call.command->kind != Kind::Node) return false;
+  const Json stored = stored_cluster(call.cluster);
+  if (stored.is_null()) return false;
+  const std::string wanted = state_asked_for(call);
+  for (const Json& node : stored.at("nodes"))
+    if (same_name(node.at("name").get<std::string>(), call.word(0)) || node.at("id") == call.word(0))
+      return wanted == state_name(ClusterNodeDown) && node.at("state") == int{ClusterNodeDown};
+  return wanted == kGone;
+}
+
 // Keeps the cluster open, and outlasts a loss of its quorum.
 int wait_in_cluster(const Call& call, const std::function<std::string(HCLUSTER)>& obstacle) {
   Cluster cluster;
@@ -70,7 +82,8 @@ int wait_in_cluster(const Call& call, const std::function<std::string(HCLUSTER)>
         may_retry = true;
         return found;
       } catch (const Failure& failed) {
-        if (!cluster_without_quorum(call.cluster).empty()) return "The cluster has no quorum.";
+        if (!cluster_without_quorum(call.cluster).empty())
+          return is_reached_without_quorum(call) ? "" : "The cluster has no quorum.";
         const bool is_missing = failed.code == RPC_S_SERVER_UNAVAILABLE || failed.code == EPT_S_NOT_REGISTERED;
         if (!is_missing) throw;
         cluster.reset();

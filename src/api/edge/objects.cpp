@@ -13,7 +13,7 @@ Result<std::shared_ptr<const model::ClusterView>> ClusterObject::look_through_no
   auto view = engine->look(*views);
   if (view && function && !(*view)->faulty_functions.empty() &&
       connection.obstacle(**view) == model::Connection::Obstacle::None)
-    view = engine->look(*views, function);
+    view = engine->look(*views, function, connection.played);
   if (!view) return view;
   if (const Status connected = engine::check_connection(connection, **view); !connected) return connected.error();
   return view;
@@ -26,7 +26,7 @@ Status ClusterObject::reach() const {
     if (view && view->exists)
       if (const Status connected = engine::check_connection(connection, *view); !connected) return connected;
   }
-  return meet_faults(*engine, *views);
+  return meet_faults(*engine, *views, connection.played);
 }
 
 Result<std::shared_ptr<ClusterObject>> cluster_of(HCLUSTER handle) {

@@ -23,7 +23,7 @@ struct ClusterObject : Object {
 
   // The first look of a call meets the faults of its function.
   Result<std::shared_ptr<const model::ClusterView>> look() const {
-    return connection.depends_on_nodes() ? look_through_node() : engine->look(*views, Call::take_name());
+    return connection.depends_on_nodes() ? look_through_node() : engine->look(*views, Call::take_name(), connection.played);
   }
   Result<std::shared_ptr<const model::ClusterView>> look_through_node() const;
 

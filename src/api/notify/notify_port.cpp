@@ -58,6 +58,7 @@ void NotifyPortObject::bind(const ClusterObject& cluster) {
   const std::lock_guard lock(mutex_);
   engine_ = cluster.engine;
   views_ = cluster.views;
+  played_ = cluster.connection.played;
 }
 
 // A new view may cost a read or a request, which an event that is here already should not.
@@ -65,11 +66,12 @@ Status NotifyPortObject::meet_faults() {
   std::unique_lock lock(mutex_);
   const auto engine = engine_.lock();
   const auto views = views_.lock();
+  const std::string played = played_;
   lock.unlock();
   if (!engine || !views) return {};
-  if (!port->holds_event()) return api::meet_faults(*engine, *views);
+  if (!port->holds_event()) return api::meet_faults(*engine, *views, played);
   const auto view = views->last();
-  return view ? api::meet_faults(*engine, *view) : Status();
+  return view ? api::meet_faults(*engine, *view, played) : Status();
 }
 
 Result<std::shared_ptr<NotifyPortObject>> port_of(HCHANGE handle, notify::Version version) {

@@ -39,6 +39,7 @@ class NotifyPortObject : public Object {
   std::size_t sweep_at_ = 0;                              // with so many, those of closed handles are dropped
   std::weak_ptr<engine::Engine> engine_;                  // under the mutex; the port holds both
   std::weak_ptr<model::ViewCache> views_;
+  std::string played_;                                    // of its connection
 };
 
 // InvalidHandle: no live port. InvalidParameter: of the other kind.

@@ -131,11 +131,15 @@ Result<Json> show_cluster(const TestRequest& request) {
   if (!view) return view.error();
   if (!view->exists) return engine::cluster_is_down(*view);
   Json nodes = Json::array();
-  for (const model::NodeView& each : view->nodes)
+  for (const model::NodeView& each : view->nodes) {
     nodes.push_back({{"name", each.name},
                      {"id", std::to_string(each.number)},
                      {"state", static_cast<int>(each.state)},
                      {"vote", each.vote}});
+    if (each.state == NodeState::Down)
+      nodes.back()["reason"] = membership::name_of(view->absence_of(each, engine.model().clock.now()));
+    if (view->cut_off.contains(each.serial)) nodes.back()["splitOff"] = true;
+  }
   Json shown = {{"name", view->name},
                 {"id", *id},
                 {"real", view->is_real},

@@ -53,6 +53,7 @@ Operations fault_operations();
 Operations group_operations();
 Operations health_operations();
 Operations layout_operations();
+Operations membership_operations();
 
 // Returns the reply of an operation that has nothing to tell.
 inline Result<Json> empty_reply(Status done) { return done ? Result<Json>(Json::object()) : done.error(); }

@@ -183,7 +183,7 @@ void go_by_machine(Transaction& tx, const std::string& machine, bool is_real, Re
   else if (state_of(row) == NodeState::Up) put_presence(row, presence);
 }
 
-// As count_votes() does it later: all weights are still 1, and there is no witness.
+// As reconcile() does it later: all weights are still 1, and there is no witness.
 void give_votes(Transaction& tx, std::map<std::string, Record>& rows) {
   std::vector<membership::Vote> nodes;
   for (const auto& [key, row] : rows) nodes.push_back({1, state_of(row) == NodeState::Up});

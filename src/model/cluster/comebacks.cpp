@@ -2,14 +2,12 @@
 
 #include <algorithm>
 #include <limits>
-#include <vector>
 
 #include "model/cluster/join_faults.hpp"
-#include "model/hosting/voters.hpp"
+#include "model/hosting/reconcile.hpp"
 #include "model/keys.hpp"
 #include "model/state/groups/clock_steps.hpp"
 #include "model/state/groups/group_rows.hpp"
-#include "model/state/nodes/machines.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/standing.hpp"
 
@@ -45,19 +43,20 @@ void put_rejoin_interval(Record& node_row, Millis again_ms) { put_time(node_row,
 bool Comebacks::apply_first(Transaction& tx, Millis until_ms) {
   const Millis witness_ms = witness_due(tx, until_ms);
   if (std::min(witness_ms, nodes_due_ms_) > until_ms) return false;
-  auto rows = tx.list(keys::run_nodes(cluster_id_));
+  const auto rows = tx.list(keys::run_nodes(cluster_id_));
   nodes_due_ms_ = kNoComeback;
   for (const auto& [key, row] : rows) nodes_due_ms_ = std::min(nodes_due_ms_, due_in(row, until_ms));
   const Millis at_ms = std::min(witness_ms, nodes_due_ms_);
   if (at_ms > until_ms || !standing_cluster(tx, cluster_id_)) return false;
 
-  std::vector<std::uint32_t> come;
-  for (auto& [key, row] : rows)
-    if (due_in(row, until_ms) <= at_ms && try_node(tx, key, row, at_ms)) come.push_back(number_at(key));
-  if (!come.empty())
-    follow(tx, come, at_ms);
-  else if (witness_ms == at_ms)
+  if (nodes_due_ms_ > at_ms) {
     retry_witness(tx, at_ms);
+    return true;
+  }
+  MembershipRows members(tx, cluster_id_);
+  for (const auto& [key, row] : rows)
+    if (due_in(row, until_ms) <= at_ms) try_node(members, number_at(key), row, at_ms);
+  reconcile_at(members, {}, at_ms);
   return true;
 }
 
@@ -73,25 +72,28 @@ Millis Comebacks::witness_due(Transaction& tx, Millis until_ms) const {
   return row && row->number(value::kWitnessLost) != 0 ? due_in(*row, until_ms) : kNoComeback;
 }
 
-// Returns whether the node has come up.
-bool Comebacks::try_node(Transaction& tx, const std::string& key, Record& row, Millis at_ms) const {
-  const auto record = tx.read(keys::reg(cluster_id_, node_path(number_at(key))));
-  const bool may_join = record && rejoin_(record->text("NodeName")) == Error::None &&
-                        !is_kept_from_joining(tx, cluster_id_, record->text("NodeName"));
-  put_time(row, value::kDue, 0);
-  const bool has_come = may_join && try_to_rise(tx, cluster_id_, number_at(key), row);
+void Comebacks::try_node(MembershipRows& members, std::uint32_t number, const Record& row, Millis at_ms) const {
+  using membership::Service;
+  membership::NodeFacts* const node = members.find(number);
+  if (node == nullptr) return;  // the transaction has failed
+  members.touch(*node);
+  if (node->service != Service::Joining && node->service != Service::Retrying) return;  // its quarantine ends
+  const auto record = members.tx().read(keys::reg(cluster_id_, node_path(number)));
+  if (record && rejoin_(record->text("NodeName")) == Error::None &&
+      !is_kept_from_joining(members.tx(), cluster_id_, record->text("NodeName"))) {
+    if (!members.start(*node)) members.lose_machine(*node);
+    return;
+  }
   const Millis interval_ms = row.find(kRejoinInterval) ? time_in(row, kRejoinInterval) : again_ms_;
-  const bool waits_in_quarantine = may_join && time_in(row, value::kDue) > context_.clock.now();
-  if (!has_come && !waits_in_quarantine)
-    set_state(row, NodeState::Down, may_join ? 0 : first_try_after(context_.clock.now(), at_ms, interval_ms));
-  tx.write(key, row);
-  return has_come;
+  node->service = Service::Retrying;
+  node->due_ms = first_try_after(context_.clock.now(), at_ms, interval_ms);
 }
 
 // A try that has failed, and has used up no fault, fails again until a node comes.
 void Comebacks::retry_witness(Transaction& tx, Millis at_ms) {
   const auto faults_before = tx.read_bytes(keys::faults(cluster_id_));
-  follow(tx, {}, at_ms);
+  MembershipRows members(tx, cluster_id_);
+  reconcile_at(members, {membership::Occasion::Kind::Witness}, at_ms);
   if (tx.read_bytes(keys::faults(cluster_id_)) != faults_before && ++witness_tries_ < kWitnessTriesRelived) return;
   const std::string key = keys::run_quorum(cluster_id_);
   auto row = tx.read(key);
@@ -101,12 +103,11 @@ void Comebacks::retry_witness(Transaction& tx, Millis at_ms) {
   tx.write(key, *row);
 }
 
-// Tries the witness, counts the votes, and tells the groups.
-void Comebacks::follow(Transaction& tx, const std::vector<std::uint32_t>& come, Millis at_ms) const {
+void Comebacks::reconcile_at(MembershipRows& members, membership::Occasion occasion, Millis at_ms) const {
   const RelivedClock then(context_.clock, at_ms);
   Context looking{context_.store, context_.random, then, context_.simulation, context_.whole};
   looking.only_looks = true;
-  nodes_are_up(tx, looking, cluster_id_, come);
+  reconcile(members, looking, occasion);
 }
 
 }  // namespace clus::model

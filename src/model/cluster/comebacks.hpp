@@ -3,6 +3,7 @@
 #include <string>
 
 #include "model/cluster/outage.hpp"
+#include "model/state/nodes/membership_rows.hpp"
 
 namespace clus::model {
 
@@ -22,9 +23,9 @@ class Comebacks {
  private:
   Millis due_in(const Record& row, Millis until_ms) const;
   Millis witness_due(Transaction& tx, Millis until_ms) const;
-  bool try_node(Transaction& tx, const std::string& key, Record& row, Millis at_ms) const;
+  void try_node(MembershipRows& members, std::uint32_t number, const Record& row, Millis at_ms) const;
   void retry_witness(Transaction& tx, Millis at_ms);
-  void follow(Transaction& tx, const std::vector<std::uint32_t>& come, Millis at_ms) const;
+  void reconcile_at(MembershipRows& members, membership::Occasion occasion, Millis at_ms) const;
 
   const Context context_;
   const std::string& cluster_id_;

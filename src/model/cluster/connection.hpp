@@ -19,6 +19,7 @@ struct Connection {
   Node host{};                // on which the program runs
   Node server{};              // that it has opened
   bool follows_name = false;  // it has opened the cluster's name, so the owner of the core group serves it
+  std::string played{};       // the computer as which a thread has opened it, if any
 
   bool depends_on_nodes() const { return host.number != 0 || server.number != 0; }
 

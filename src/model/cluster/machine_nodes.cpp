@@ -1,14 +1,12 @@
 #include "model/cluster/machine_nodes.hpp"
 
 #include "model/hosting/hosting.hpp"
+#include "model/hosting/reconcile.hpp"
 #include "model/hosting/runners/machine.hpp"
 #include "model/hosting/settle.hpp"
-#include "model/hosting/voters.hpp"
 #include "model/keys.hpp"
-#include "model/state/nodes/isolation.hpp"
 #include "model/state/nodes/machines.hpp"
 #include "model/state/nodes/node_rows.hpp"
-#include "model/state/nodes/site_voters.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {
@@ -81,27 +79,15 @@ void note_shifts(Transaction& tx, Context context, const ClusterView& view, cons
 std::vector<NodeChange> apply_changes(Transaction& tx, Context context, const std::string& cluster_id,
                                       const std::vector<NodeChange>& changes) {
   const bool come = changes.front().why == Why::Came;
-  Isolation isolation(tx, cluster_id);
-  std::vector<NodeChange> made;
-  std::vector<std::uint32_t> numbers;
+  MembershipRows rows(tx, cluster_id);
   for (const NodeChange& change : changes) {
-    const std::string key = keys::run_node(cluster_id, change.node->number);
-    Record row = tx.read(key).value_or(Record{});
-    if (!come) {
-      set_down(row, Departure::Lost);
-      put_presence(row, {});
-    }
-    if (!come || try_to_rise(tx, cluster_id, change.node->number, row, isolation)) {
-      made.push_back(change);
-      numbers.push_back(change.node->number);
-    }
-    tx.write(key, row);
+    membership::NodeFacts* const node = rows.find(change.node->number);
+    if (node == nullptr) return {};  // the transaction has failed
+    if (!come || !rows.start(*node)) rows.lose_machine(*node);
   }
-  if (made.empty()) return made;
-  if (come)
-    nodes_are_up(tx, context, cluster_id, numbers);
-  else
-    nodes_are_down(tx, context, cluster_id, numbers, numbers);
+  reconcile(rows, context);
+  std::vector<NodeChange> made = changes;
+  std::erase_if(made, [&](const NodeChange& each) { return rows.find(each.node->number)->is_member != come; });
   return made;
 }
 
@@ -131,32 +117,6 @@ Result<std::vector<NodeChange>> follow_machines(Context context, const ClusterVi
   const Status done = and_settle(run(context, {keys::seq(view.id)}, body, compared_keys(view)), context, view.id);
   if (!done) return done.error();
   return changes;
-}
-
-Status bring_machines_up(Context context, const std::string& cluster_id, bool forces) {
-  const Status done = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
-    if (const auto cluster = standing_cluster(tx, cluster_id); !cluster) return cluster.error();
-    const bool had_quorum = has_quorum(tx, cluster_id);
-    Isolation isolation(tx, cluster_id);
-    bool any_down = false;
-    std::vector<std::uint32_t> come;
-    for (auto& [key, row] : tx.list(keys::run_nodes(cluster_id))) {
-      if (state_of(row) != NodeState::Down) continue;
-      any_down = true;
-      if (!try_to_rise(tx, cluster_id, number_at(key), row, isolation)) continue;
-      tx.write(key, row);
-      come.push_back(number_at(key));
-    }
-    nodes_are_up(tx, context, cluster_id, come);
-    if (forces && !has_quorum(tx, cluster_id)) {
-      const QuorumChange quorum = force_votes(tx, cluster_id);
-      Hosting(tx, context, cluster_id).follow(quorum);
-    }
-    if (!come.empty() || has_quorum(tx, cluster_id) != had_quorum) return {};
-    if (forces && had_quorum && has_site_votes(tx, cluster_id)) return {};  // a script's step after "clusnode recover"
-    return any_down ? Error::NodeUnreachable : Error::NodeAlreadyUp;
-  });
-  return and_settle(done, context, cluster_id);
 }
 
 }  // namespace clus::model

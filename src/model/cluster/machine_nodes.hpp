@@ -6,7 +6,7 @@
 //   Up                         of another boot            goes down, and comes up in the next step
 //   Down                       stands                     comes up
 //   Down by take_nodes_down()  of the same boot           stays
-//   Down, with no network      stands                     stays, and comes up when it has one: see state/nodes/isolation.hpp
+//   Down, with no network      stands                     stays, and comes up when it has one: see membership/derive.hpp
 //   Joining, or with a time    any                        stays: its setup call, or settle(), decides
 //
 // In a real cluster, a node whose machine has a shift follows that instead.
@@ -40,9 +40,5 @@ Result<std::vector<NodeChange>> compare_with_machines(Context context, const Clu
 
 // Takes that step, with what follows for votes and groups, and returns it.
 Result<std::vector<NodeChange>> follow_machines(Context context, const ClusterView& view, const IsLost& is_lost);
-
-// Brings up every node that is down while its machine is alive. `forces`: if there is no quorum even then, those that are up get all
-// votes. NodeAlreadyUp: no node is down. NodeUnreachable: nothing has changed, because no such node has its machine and a network.
-Status bring_machines_up(Context context, const std::string& cluster_id, bool forces);
 
 }  // namespace clus::model

@@ -8,14 +8,13 @@
 #include "model/cluster/node_numbers.hpp"
 #include "model/cluster/upgrade.hpp"
 #include "model/hosting/hosting.hpp"
+#include "model/hosting/reconcile.hpp"
 #include "model/hosting/settle.hpp"
 #include "model/hosting/site_witness.hpp"
-#include "model/hosting/voters.hpp"
 #include "model/keys.hpp"
 #include "model/names.hpp"
 #include "model/state/addresses/addresses.hpp"
 #include "model/state/faults/stored_faults.hpp"
-#include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/machines.hpp"
 #include "model/state/nodes/node_rows.hpp"
@@ -86,8 +85,8 @@ bool leave(Transaction& tx, Context context, const std::string& cluster_id, std:
   hosting.raise({.kind = GroupEvent::Kind::OwnerGone, .nodes = {number}});
   hosting.nodes_are_gone({number});
   hosting.put_waiting_on_agenda();      // a resource that only this node could run may run anywhere now
-  votes_are_changed(tx, context, cluster_id);
-  return has_quorum(tx, cluster_id) && tx.any(keys::run_nodes(cluster_id));
+  const membership::Derived rest = votes_are_changed(tx, context, cluster_id);
+  return rest.cluster.has_quorum && !rest.quorum_lost && !rest.cluster.nodes.empty();
 }
 
 // What undo_add() frees when its owner has died: a node that joins, or one that has left and is cleaned up.
@@ -113,23 +112,12 @@ void undo_add(Transaction& tx, Context context, const std::string& cluster_id, c
   else tx.erase_all(keys::all_of_cluster(cluster_id));     // destroyed meanwhile: nothing may be left of it
 }
 
-bool concerns_a_group(Transaction& tx, const std::string& cluster_id, std::uint32_t joined) {
-  const GroupEvent event{.kind = GroupEvent::Kind::NodesCame, .nodes = {joined}};
-  PlaceChanges changes(tx, cluster_id);
-  for (const auto& [key, row] : changes.concerned_by(event)) {
-    failover::Place place = read_place(row);
-    if (changes.apply(event, key.substr(key.rfind('/') + 1), row, place)) return true;
-  }
-  return false;
-}
-
-// One more node cannot cost a cluster its quorum. So unless a group has a use for it, only the votes change.
-void node_has_joined(Transaction& tx, Context context, const std::string& cluster_id, std::uint32_t number) {
-  if (has_quorum(tx, cluster_id) && Backlog(tx, cluster_id).empty() && !concerns_a_group(tx, cluster_id, number)) {
-    (void)count_votes(tx, cluster_id);
-    return;
-  }
-  nodes_are_up(tx, context, cluster_id, {number});
+Status start_new_member(Transaction& tx, Context context, const std::string& cluster_id, std::uint32_t number) {
+  MembershipRows rows(tx, cluster_id);
+  if (rows.find(number) == nullptr) return Error::JoinAborted;
+  if (const Status started = rows.start(*rows.find(number)); !started) return started;
+  reconcile(rows, context);
+  return rows.find(number)->is_member ? Error::None : rows.refusal_of(*rows.find(number));
 }
 
 // Returns whether the node is above the cluster's functional level. Adding such a node counts as choosing a release.
@@ -205,13 +193,10 @@ Status member_up(Context context, const std::string& cluster_id, const std::stri
   const Status up = run(context, both_scopes(cluster_id), [&](Transaction& tx) -> Status {
     auto row = tx.read(keys::run_node(cluster_id, number));
     if (!row || !tx.read(keys::attempt(attempt_id))) return Error::JoinAborted;    // evicted, or the cluster destroyed
-    if (!try_to_rise(tx, cluster_id, number, *row)) return Error::NodeUnreachable;
-    tx.write(keys::run_node(cluster_id, number), *row);
     tx.erase(keys::attempt(attempt_id));
     is_newer = note_release_of_member(tx, cluster_id, number);
     drop_witness_on(tx, context, cluster_id, number);
-    node_has_joined(tx, context, cluster_id, number);           // also to groups of a cluster that had no node yet
-    return {};
+    return start_new_member(tx, context, cluster_id, number);
   });
   if (up && is_newer) move_core_to_first_newer(context, cluster_id, number);
   return and_settle(up, context, cluster_id);

@@ -4,80 +4,103 @@
 
 #include "base/cause.hpp"
 #include "model/cluster/comebacks.hpp"
-#include "model/cluster/sides.hpp"
-#include "model/hosting/hosting.hpp"
+#include "model/hosting/reconcile.hpp"
 #include "model/hosting/settle.hpp"
-#include "model/hosting/voters.hpp"
 #include "model/keys.hpp"
-#include "model/state/groups/group_rows.hpp"
-#include "model/state/nodes/isolation.hpp"
-#include "model/state/nodes/machines.hpp"
-#include "model/state/nodes/node_rows.hpp"
-#include "model/state/nodes/resiliency.hpp"
-#include "model/state/nodes/split.hpp"
-#include "model/state/objects/objects.hpp"
-#include "model/state/resources/resource_rows.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {
 namespace {
 
+using membership::NodeFacts;
+using membership::Occasion;
+using membership::Service;
 using Numbers = std::vector<std::uint32_t>;
 
-// Returns those that were up. One that waits to join does so no longer.
-Result<Numbers> set_rows_down(Transaction& tx, const std::string& cluster_id, const Numbers& numbers, Departure how) {
-  if (const auto cluster = standing_cluster(tx, cluster_id); !cluster) return cluster.error();
-  Numbers gone;
+Status change_members(Context context, const std::string& cluster_id, const std::function<Status(MembershipRows&)>& change) {
+  const Status changed = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+    if (const auto cluster = standing_cluster(tx, cluster_id); !cluster) return cluster.error();
+    MembershipRows rows(tx, cluster_id);
+    return change(rows);
+  });
+  return and_settle(changed, context, cluster_id);
+}
+
+bool is_left_to_setup_call(const NodeFacts& node) { return node.service == Service::Joining && node.due_ms == 0; }
+
+Status end_service(MembershipRows& rows, const Numbers& numbers, Service service) {
   for (const std::uint32_t number : numbers) {
-    const std::string key = keys::run_node(cluster_id, number);
-    auto row = tx.read(key);
-    if (!row) return Error::NodeNotFound;
-    const bool waits = awaits_network(*row) || (was_quarantined(*row) && row->big(value::kDue) != 0);
-    if (state_of(*row) == NodeState::Up) gone.push_back(number);
-    else if (!waits) return Error::NodeAlreadyDown;
-    set_down(*row, how);
-    tx.write(key, *row);
+    NodeFacts* const node = rows.find(number);
+    if (node == nullptr) return Error::NodeNotFound;
+    if (node->service == service || is_left_to_setup_call(*node)) return Error::NodeAlreadyDown;
+    node->service = service;
   }
-  return gone;
+  return numbers.empty() ? Error::NodeAlreadyDown : Error::None;
 }
 
-// What has come of starting nodes.
-struct Started {
-  Numbers come;
-  Error refusal = Error::None;  // why one waits to join. Its row is written all the same
-};
-
-Error refuse_quarantined(Transaction& tx, const Record& row) {
-  const Millis now_ms = tx.context().clock.now();
-  const Millis seconds = (quarantined_until(row, now_ms) - now_ms + 999) / 1'000;
-  return cause::keep(Error::NodeQuarantined, "The node was lost too often, and joins in " + std::to_string(seconds) +
-                                                 " s. \"clusctl node up --clear-quarantine\" lets it join now.");
+Status take_down(Context context, const std::string& cluster_id, const Numbers& numbers, Service service) {
+  return change_members(context, cluster_id, [&](MembershipRows& rows) {
+    const Status ended = end_service(rows, numbers, service);
+    if (ended) reconcile(rows, context);
+    return ended;
+  });
 }
 
-Result<Started> set_rows_up(Transaction& tx, const std::string& cluster_id, const Numbers& numbers) {
-  if (const auto cluster = standing_cluster(tx, cluster_id); !cluster) return cluster.error();
-  const Serials cut_off = read_cut_off(tx, cluster_id);
-  Started started;
-  for (const std::uint32_t number : numbers) {
-    const std::string key = keys::run_node(cluster_id, number);
-    auto row = tx.read(key);
-    if (!row) return Error::NodeNotFound;
-    if (state_of(*row) == NodeState::Up) return Error::NodeAlreadyUp;
-    const Millis due_before_ms = time_in(*row, value::kDue);
-    put_time(*row, value::kDue, 0);
-    if (try_to_rise(tx, cluster_id, number, *row)) {
-      started.come.push_back(number);
-    } else if (time_in(*row, value::kDue) != 0) {
-      started.refusal = refuse_quarantined(tx, *row);
-    } else if (awaits_network(*row) && cut_off.contains(serial_in(*row, number))) {
-      put_time(*row, value::kDue, due_before_ms);
-      started.refusal = Error::NodeUnreachable;
-    } else {
-      return Error::NodeUnreachable;
+// A start is committed even if the node has to wait. `start` returns that refusal as its value.
+Status start_and_tell(Context context, const std::string& cluster_id, const std::function<Result<Status>(MembershipRows&)>& start) {
+  Error refusal = Error::None;
+  std::string why;
+  const Status changed = change_members(context, cluster_id, [&](MembershipRows& rows) -> Status {
+    const Result<Status> started = start(rows);
+    if (!started) return started.error();
+    refusal = started->error();
+    why = cause::kept_for(refusal);
+    return {};
+  });
+  return !changed || refusal == Error::None ? changed : cause::keep(refusal, why);
+}
+
+enum class StartMode { Plain, EndsQuarantine, Forced };
+
+Status bring_up(Context context, const std::string& cluster_id, const Numbers& numbers, StartMode mode) {
+  if (numbers.empty()) return Error::NodeAlreadyUp;
+  const bool forces = mode == StartMode::Forced;
+  return start_and_tell(context, cluster_id, [&](MembershipRows& rows) -> Result<Status> {
+    for (const std::uint32_t number : numbers) {
+      NodeFacts* const node = rows.find(number);
+      if (node == nullptr) return Error::NodeNotFound;
+      if (node->is_member && !forces) return Error::NodeAlreadyUp;
+      if (const Status started = node->is_member ? Status() : rows.start(*node); !started) return started.error();
+      if (mode == StartMode::EndsQuarantine) node->quarantined_until_ms = 0;
     }
-    tx.write(key, *row);
-  }
-  return started;
+    reconcile(rows, context, forces ? Occasion{Occasion::Kind::Force, numbers.front()} : Occasion{});
+    if (forces && !rows.facts().has_quorum)
+      return cause::keep(Error::InvalidState, "The quorum disk failed, and the cluster uses disk-only quorum. Clear its fault.");
+    const bool has_helped = std::ranges::any_of(numbers, [&](std::uint32_t number) { return rows.find(number)->is_member; });
+    return has_helped ? Status() : Status(rows.refusal_of(*rows.find(numbers.front())));
+  });
+}
+
+// Switches off the last members, as few as it takes to leave the others without a majority.
+void lose_majority(membership::ClusterFacts& facts) {
+  std::vector<std::size_t> members;
+  for (std::size_t i = facts.nodes.size(); i-- > 0;)
+    if (facts.nodes[i].is_member) members.push_back(i);
+  const auto last_lost = std::ranges::partition_point(members, [&](std::size_t from) {
+    membership::ClusterFacts rest = facts;
+    for (std::size_t i = from; i < rest.nodes.size(); ++i) rest.nodes[i].is_member = false;
+    return membership::members_decide(rest);
+  });
+  for (const std::size_t i : members)
+    if (i >= *last_lost) facts.nodes[i].service = Service::Off;
+}
+
+bool is_running(const membership::ClusterFacts& facts) {
+  return facts.has_quorum && std::ranges::any_of(facts.nodes, &NodeFacts::is_member);
+}
+
+bool has_any_vote(const membership::ClusterFacts& facts) {
+  return facts.witness_votes || std::ranges::any_of(facts.nodes, [](const NodeFacts& node) { return node.vote != 0; });
 }
 
 }  // namespace
@@ -87,114 +110,105 @@ Status settle(Context context, const std::string& cluster_id, std::int64_t again
   return settle_groups(context, cluster_id, [&](Transaction& tx, Millis until_ms) { return comebacks.apply_first(tx, until_ms); });
 }
 
-namespace {
-
-// `choose` says which nodes.
-template <class Choose>
-Status take_down(Context context, const std::string& cluster_id, Departure how, Choose&& choose) {
-  const Status changed = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
-    const Numbers numbers = choose(tx);
-    const auto gone = set_rows_down(tx, cluster_id, numbers, how);
-    if (!gone) return gone.error();
-    const bool had_quorum = has_quorum(tx, cluster_id);
-    nodes_are_down(tx, context, cluster_id, *gone, how == Departure::Lost ? *gone : Numbers());
-    return !numbers.empty() || has_quorum(tx, cluster_id) != had_quorum ? Error::None : Error::NodeAlreadyDown;
-  });
-  return and_settle(changed, context, cluster_id);
+Status take_nodes_down(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers) {
+  return take_down(context, cluster_id, numbers, Service::Off);
 }
 
-// Fails if nothing has come of it, but commits that nodes wait to join.
-template <class Choose>
-Status bring_up(Context context, const std::string& cluster_id, Choose&& choose) {
-  Error refusal = Error::None;
-  const Status changed = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
-    const auto started = set_rows_up(tx, cluster_id, choose(tx));
-    if (!started) return started.error();
-    const bool had_quorum = has_quorum(tx, cluster_id);
-    nodes_are_up(tx, context, cluster_id, started->come);     // a witness may be all that was missing
-    let_other_side_form(tx, context, cluster_id);
-    const bool has_helped = !started->come.empty() || has_quorum(tx, cluster_id) != had_quorum;
-    refusal = has_helped ? Error::None : started->refusal;
-    return has_helped || refusal != Error::None ? Error::None : Error::NodeAlreadyUp;
+Status shut_nodes_down(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers) {
+  return take_down(context, cluster_id, numbers, Service::Stopped);
+}
+
+Status bring_nodes_up(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers) {
+  return bring_up(context, cluster_id, numbers, StartMode::Plain);
+}
+
+Status release_nodes(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers) {
+  return bring_up(context, cluster_id, numbers, StartMode::EndsQuarantine);
+}
+
+Status force_nodes_up(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers) {
+  return bring_up(context, cluster_id, numbers, StartMode::Forced);
+}
+
+Status stop_nodes(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers) {
+  return change_members(context, cluster_id, [&](MembershipRows& rows) -> Status {
+    for (const std::uint32_t number : numbers)
+      if (const NodeFacts* node = rows.find(number); node && node->service == Service::Off) return Error::NodeAlreadyDown;
+    if (const Status ended = end_service(rows, numbers, Service::Stopped); !ended) return ended;
+    const bool had_votes = has_any_vote(rows.facts());
+    if (reconcile(rows, context, {Occasion::Kind::Decision}).quorum_lost || (had_votes && !has_any_vote(rows.facts())))
+      return cause::keep(Error::InvalidState, "Without this node the cluster would lose its quorum. Start another node first.");
+    return {};
   });
-  return changed && refusal != Error::None ? refusal : and_settle(changed, context, cluster_id);
+}
+
+Status cut_quorum(Context context, const std::string& cluster_id) {
+  return change_members(context, cluster_id, [&](MembershipRows& rows) -> Status {
+    membership::ClusterFacts& facts = rows.facts();
+    if (!is_running(facts)) return Error::NodeAlreadyDown;
+    // Nodes that have waited may form the cluster again.
+    for (membership::ClusterFacts next = facts; is_running(next); next = membership::derive(facts).cluster) {
+      next.witness_votes = facts.witness_votes;
+      for (std::size_t i = 0; i < facts.nodes.size(); ++i) next.nodes[i].vote = facts.nodes[i].vote;
+      lose_majority(next);
+      for (std::size_t i = 0; i < facts.nodes.size(); ++i) facts.nodes[i].service = next.nodes[i].service;
+    }
+    reconcile(rows, context);
+    return {};
+  });
+}
+
+namespace {
+
+Status start_all(Context context, const std::string& cluster_id, Occasion::Kind kind) {
+  return start_and_tell(context, cluster_id, [&](MembershipRows& rows) -> Result<Status> {
+    Error refusal = Error::NodeAlreadyUp;
+    for (NodeFacts& node : rows.facts().nodes)
+      if (!node.is_member && !is_left_to_setup_call(node))
+        if (const Status started = rows.start(node); !started) refusal = started.error();
+    const membership::Derived derived = reconcile(rows, context, rows.facts().has_quorum ? Occasion{} : Occasion{kind});
+    const membership::ClusterFacts& now = derived.cluster;
+    if (!derived.came.empty() || derived.quorum_regained) return Status();
+    // That is a script's step after "clusnode recover".
+    if (kind == Occasion::Kind::Force && now.has_site_votes && now.has_quorum) return Status();
+    for (const NodeFacts& node : now.nodes)
+      if (!node.is_member && node.service == Service::Started) return Status(rows.refusal_of(node));
+    return refusal;
+  });
 }
 
 }  // namespace
 
-Status take_nodes_down(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers) {
-  return take_down(context, cluster_id, Departure::Lost, [&](Transaction&) { return numbers; });
-}
-
-Status shut_nodes_down(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers) {
-  return take_down(context, cluster_id, Departure::Stopped, [&](Transaction&) { return numbers; });
-}
-
-Status bring_nodes_up(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers) {
-  return bring_up(context, cluster_id, [&](Transaction&) { return numbers; });
-}
-
-Status release_nodes(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers) {
-  return bring_up(context, cluster_id, [&](Transaction& tx) {
-    for (const std::uint32_t number : numbers) {
-      auto row = tx.read(keys::run_node(cluster_id, number));
-      if (!row) continue;
-      end_quarantine(*row);
-      tx.write(keys::run_node(cluster_id, number), *row);
-    }
-    return numbers;
-  });
-}
-
-Status stop_nodes(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers) {
-  const Status stopped = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
-    const auto anybody_votes = [&] {
-      const auto voters = read_voters(tx, cluster_id);
-      return witness_votes(tx, cluster_id) || std::any_of(voters.begin(), voters.end(), [](const Voter& each) { return each.vote != 0; });
-    };
-    const bool had_votes = anybody_votes();
-    const auto gone = set_rows_down(tx, cluster_id, numbers, Departure::Stopped);
-    if (!gone) return gone.error();
-    if (recount_votes(tx, cluster_id) == QuorumChange::Lost || (had_votes && !anybody_votes()))
-      return cause::keep(Error::InvalidState, "Without this node the cluster would lose its quorum. Start another node first.");
-    nodes_are_down(tx, context, cluster_id, *gone, {});
-    return {};
-  });
-  return and_settle(stopped, context, cluster_id);
-}
-
-Status force_nodes_up(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers) {
-  const Status forced = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
-    std::vector<std::uint32_t> come;
-    for (const std::uint32_t number : numbers) {
-      take_side_of(tx, context, cluster_id, number);
-      const auto started = set_rows_up(tx, cluster_id, {number});
-      if (started.error() == Error::NodeAlreadyUp) continue;
-      if (!started) return started.error();
-      if (started->come.empty()) return started->refusal;
-      come.push_back(number);
-    }
-    nodes_are_up(tx, context, cluster_id, come);
-    if (has_quorum(tx, cluster_id)) return {};
-    const QuorumChange quorum = force_votes(tx, cluster_id);
-    if (quorum != QuorumChange::Regained)
-      return cause::keep(Error::InvalidState, "The quorum disk failed, and the cluster uses disk-only quorum. Clear its fault.");
-    Hosting(tx, context, cluster_id).follow(quorum);
-    return {};
-  });
-  return and_settle(forced, context, cluster_id);
-}
-
-Status cut_quorum(Context context, const std::string& cluster_id) {
-  return take_down(context, cluster_id, Departure::Lost, [&](Transaction& tx) { return nodes_to_lose(tx, cluster_id); });
-}
-
 Status restore_quorum(Context context, const std::string& cluster_id) {
-  return bring_up(context, cluster_id, [&](Transaction& tx) {
-    std::vector<std::uint32_t> down;
-    for (const auto& [key, row] : tx.list(keys::run_nodes(cluster_id)))
-      if (state_of(row) != NodeState::Up) down.push_back(number_at(key));
-    return down;
+  return start_all(context, cluster_id, Occasion::Kind::Witness);
+}
+
+Status force_quorum(Context context, const std::string& cluster_id) { return start_all(context, cluster_id, Occasion::Kind::Force); }
+
+Status split_nodes(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers) {
+  return change_members(context, cluster_id, [&](MembershipRows& rows) -> Status {
+    if (is_real(rows.tx(), cluster_id))
+      return cause::keep(Error::NotSupported, "A real cluster cannot be split by a command. Disconnect its machines.");
+    if (rows.is_split())
+      return cause::keep(Error::InvalidState, "The cluster is already split. Run \"clusctl cluster heal\" first.");
+    for (const std::uint32_t number : numbers) {
+      NodeFacts* const node = rows.find(number);
+      if (node == nullptr) return Error::NodeNotFound;
+      node->is_split_off = true;
+    }
+    if (numbers.empty() || std::ranges::all_of(rows.facts().nodes, &NodeFacts::is_split_off))
+      return cause::keep(Error::InvalidParameter, "Each side of a split needs a node. Name some nodes, but not all.");
+    reconcile(rows, context);
+    return {};
+  });
+}
+
+Status heal_split(Context context, const std::string& cluster_id) {
+  return change_members(context, cluster_id, [&](MembershipRows& rows) -> Status {
+    if (!rows.is_split()) return cause::keep(Error::InvalidState, "The cluster is not split.");
+    rows.heal();
+    reconcile(rows, context);
+    return {};
   });
 }
 

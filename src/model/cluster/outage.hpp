@@ -1,5 +1,6 @@
 #pragma once
 // Nodes that are members and come and go: by themselves as time passes, or because somebody wants to see what happens.
+// Each command changes a fact. membership/derive.hpp says what follows from it.
 #include <functional>
 #include <string>
 #include <vector>
@@ -16,15 +17,15 @@ using Rejoin = std::function<Error(const std::string& node)>;
 // Groups and resources go on.
 Status settle(Context context, const std::string& cluster_id, std::int64_t again_ms, const Rejoin& rejoin);
 
-// The nodes are down until they are brought up, all in one moment: what ran there runs elsewhere, unless they take the quorum
+// The nodes are off until they are brought up, all in one moment: what ran there runs elsewhere, unless they take the quorum
 // with them. NodeNotFound; NodeAlreadyDown.
 Status take_nodes_down(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers);
 
-// The same for nodes whose computers keep running.
+// The same, but their computers run.
 Status shut_nodes_down(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers);
 
 // They are up, and take groups again unless they are paused. NodeNotFound; NodeAlreadyUp; NodeUnreachable: a machine has no
-// alive key, or its shift is closed. One that a split has cut off (NodeUnreachable), or that is in quarantine (NodeQuarantined),
+// alive key, or its shift is closed. One that is split off or disconnected (NodeUnreachable), or that is in quarantine (NodeQuarantined),
 // joins when that ends.
 Status bring_nodes_up(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers);
 
@@ -43,5 +44,14 @@ Status force_nodes_up(Context context, const std::string& cluster_id, const std:
 // be brought.
 Status cut_quorum(Context context, const std::string& cluster_id);
 Status restore_quorum(Context context, const std::string& cluster_id);
+
+// As restore_quorum(). If there is no quorum even then, those that are up get all votes. Both start the nodes that they can, and
+// fail as bring_nodes_up() only if that has not helped.
+Status force_quorum(Context context, const std::string& cluster_id);
+
+// Separates these nodes from the others. NodeNotFound. InvalidParameter: a side is empty. InvalidState: there is a split already.
+// NotSupported: the cluster is real.
+Status split_nodes(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers);
+Status heal_split(Context context, const std::string& cluster_id);   // InvalidState: there is no split
 
 }  // namespace clus::model

@@ -10,7 +10,6 @@
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/groups/backlog.hpp"
 #include "model/state/groups/clock_steps.hpp"
-#include "model/state/nodes/isolation.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/releases.hpp"
 #include "model/state/nodes/shifts.hpp"
@@ -69,12 +68,24 @@ std::optional<std::vector<NodeView>> decode_nodes(const std::vector<store::Kv>& 
 void read_node_row(NodeView& node, const Record& row) {
   node.state = static_cast<NodeState>(row.number(value::kState, static_cast<std::uint32_t>(NodeState::Down)));
   if (node.state == NodeState::Up && row.number(value::kPaused) != 0) node.state = NodeState::Paused;
-  node.vote = vote_in(row);
+  const membership::NodeFacts facts = facts_in(row, node.number);
+  node.vote = facts.vote;
   node.serial = serial_in(row, node.number);
-  node.due_ms = static_cast<std::int64_t>(row.big(value::kDue));
+  node.due_ms = facts.due_ms;
   node.written_ms = row.written_ms;
-  node.is_only_stopped = node.state == NodeState::Down && is_only_stopped(row);
-  node.awaits_network = awaits_network(row);
+  node.service = facts.service;
+  node.is_cleared = facts.is_cleared;
+  node.awaits_network = facts.awaits_network;
+  node.quarantined_until_ms = facts.quarantined_until_ms;
+  node.isolated_until_ms = facts.isolated_until_ms;
+}
+
+membership::Absence ClusterView::absence_of(const NodeView& node, Millis now_ms) const {
+  const membership::Absence absence = membership::absence_of(
+      {.service = node.service, .is_cleared = node.is_cleared, .is_split_off = cut_off.contains(node.serial),
+       .quarantined_until_ms = node.quarantined_until_ms, .isolated_until_ms = node.isolated_until_ms,
+       .is_member = node.runs(), .awaits_network = node.awaits_network}, now_ms);
+  return of_machines && absence == membership::Absence::Off ? membership::Absence::Lost : absence;
 }
 
 const NodeView* ClusterView::find(std::uint32_t number) const {

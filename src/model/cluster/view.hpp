@@ -11,7 +11,7 @@
 #include "base/cluster_types.hpp"
 #include "base/sync.hpp"
 #include "base/windows_release.hpp"
-#include "model/state/nodes/split.hpp"
+#include "model/state/nodes/node_facts.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {
@@ -25,7 +25,9 @@ struct NodeView {
   std::int64_t due_ms = 0, written_ms = 0;   // of its row
   OsVersion os{};
   std::uint32_t highest_version = 0;
-  bool is_only_stopped = false, awaits_network = false;   // see state/nodes/node_rows.hpp and isolation.hpp
+  membership::Service service = membership::Service::Off;   // these are as in membership::NodeFacts
+  bool is_cleared = false, awaits_network = false;
+  Millis quarantined_until_ms = 0, isolated_until_ms = 0;
 
   bool runs() const { return state == NodeState::Up || state == NodeState::Paused; }
 };
@@ -55,6 +57,7 @@ struct ClusterView {
   const NodeView* find(std::string_view node_name) const;
   const NodeView* find_by_netbios_name(std::string_view shortened) const;   // null: no node has it, or several
   const NodeView* first_running() const;
+  membership::Absence absence_of(const NodeView& node, Millis now_ms) const;
 };
 
 Result<ClusterView> read_view(Context context, const std::string& cluster_id);

@@ -6,8 +6,8 @@
 
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/network_changes.hpp"
+#include "model/hosting/reconcile.hpp"
 #include "model/hosting/rest.hpp"
-#include "model/hosting/voters.hpp"
 #include "model/keys.hpp"
 #include "model/state/addresses/address_index.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"

@@ -8,7 +8,6 @@
 #include "model/keys.hpp"
 #include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"
-#include "model/state/nodes/resiliency.hpp"
 
 namespace clus::model {
 namespace {
@@ -104,19 +103,19 @@ bool Hosting::for_each_place(GroupEvent& event) {
 void Hosting::put_waiting_on_agenda() { raise({.kind = EventKind::Waiting}); }
 
 // A cluster that has its quorum again begins to run as if all its nodes had just come.
-void Hosting::follow(QuorumChange change) {
-  if (change == QuorumChange::None) return;
-  if (change == QuorumChange::Lost) end_all_isolation(tx_, cluster_id_);
-  read_nodes();
-  std::set<failover::NodeNumber> all;
-  for (const failover::Node& node : world_.nodes) all.insert(node.number);
-  if (change == QuorumChange::Lost)
-    nodes_are_gone(all);
-  else
-    nodes_have_come(all);
+void Hosting::follow(const membership::Derived& change) {
+  std::set<failover::NodeNumber> gone(change.gone.begin(), change.gone.end());
+  std::set<failover::NodeNumber> came(change.came.begin(), change.came.end());
+  for (const membership::NodeFacts& node : change.cluster.nodes) {
+    if (change.quorum_lost) gone.insert(node.number);
+    if (change.quorum_regained) came.insert(node.number);
+  }
+  if (!gone.empty()) nodes_are_gone(gone);
+  if (!came.empty()) nodes_have_come(came);
 }
 
 void Hosting::nodes_are_gone(const std::set<failover::NodeNumber>& nodes) {
+  if (has_nodes_) read_nodes();
   raise({.kind = EventKind::NodesLost, .nodes = nodes});
 }
 

@@ -7,6 +7,7 @@
 #include "base/contains.hpp"
 #include "failover/running.hpp"
 #include "model/hosting/migration.hpp"
+#include "model/hosting/reconcile.hpp"
 #include "model/keys.hpp"
 #include "model/state/addresses/address_index.hpp"
 #include "model/state/cluster.hpp"
@@ -128,7 +129,8 @@ void Hosting::advance(Group& group) {
   const Outline before(groups_.stored(group.id));
   // A command does not wait for an isolated node.
   const bool may_wait_for_node = context_.only_looks && !world_.is_up(group.place.owner());
-  const Millis until_ms = may_wait_for_node ? unmonitored_until(tx_, cluster_id_, group.id, group.place, world_.now_ms) : 0;
+  const Millis until_ms =
+      may_wait_for_node ? unmonitored_until(tx_, cluster_id_, group.id, group.place, world_.now_ms) : 0;
   if (until_ms != 0)
     group.due_ms = until_ms;
   else
@@ -174,7 +176,9 @@ void Hosting::react(const Outline& before, const Group& group) {
     const bool other_vote = (was == ResourceState::Failed) != (is == ResourceState::Failed);
     witness_changed = witness_changed || (other_vote && resource.is_witness);
   }
-  if (witness_changed) follow(count_votes(tx_, cluster_id_));
+  if (!witness_changed) return;
+  MembershipRows rows(tx_, cluster_id_);
+  reconcile(rows, *this, {membership::Occasion::Kind::Witness});
 }
 
 void Hosting::foresee_groups(const std::vector<std::string>& entries) {

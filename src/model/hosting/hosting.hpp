@@ -7,6 +7,7 @@
 #include <string>
 
 #include "failover/planner.hpp"
+#include "membership/derive.hpp"
 #include "model/hosting/dispatch.hpp"
 #include "model/hosting/group_store.hpp"
 #include "model/state/groups/affinities.hpp"
@@ -39,6 +40,7 @@ class Hosting {
 
   // The nodes are read when this or a group is first asked for.
   const failover::World& world();
+  Millis now_ms() const { return world_.now_ms; }
   Dispatch& dispatch() { return dispatch_; }
 
   // Returns whether the owner of the group runs one of its anti-affinity class, and the cluster forbids that.
@@ -73,8 +75,8 @@ class Hosting {
   // Goes on with the first event of the backlog, as of its time.
   void work_off_backlog();
 
-  // What follows for all groups when the quorum has been lost, or is there again.
-  void follow(QuorumChange change);
+  // What follows for all groups when members or the quorum have come or gone.
+  void follow(const membership::Derived& change);
 
   // What nodes that come and go mean for every group of the cluster: see failover/node_events.hpp.
   void nodes_are_gone(const std::set<failover::NodeNumber>& nodes);

@@ -8,7 +8,7 @@ namespace clus::model {
 
 class Hosting;
 
-// Belongs in the transaction that has changed the faults or the role. state/nodes/isolation.hpp has the rules.
+// Belongs in the transaction that has changed the faults or the role. membership/derive.hpp has the rules.
 void networks_are_changed(Transaction& tx, Context context, const std::string& cluster_id);
 
 // The same for nodes that have gained or lost an interface, or its link.

@@ -4,6 +4,7 @@
 
 #include "failover/running.hpp"
 #include "model/hosting/hosting.hpp"
+#include "model/hosting/reconcile.hpp"
 #include "model/hosting/settle.hpp"
 #include "model/look.hpp"
 #include "model/names.hpp"
@@ -86,9 +87,9 @@ Status follow_site_voters(Context context, const std::string& cluster_id) {
     const auto voters = read_site_voters(tx);
     if (!voters || !standing_cluster(tx, cluster_id)) return {};
     take_site_voters(tx, cluster_id, *voters);
-    const QuorumChange quorum = recount_votes(tx, cluster_id);
+    MembershipRows rows(tx, cluster_id);
     Hosting hosting(tx, context, cluster_id);
-    hosting.follow(quorum);
+    reconcile(rows, hosting, {membership::Occasion::Kind::Decision});
     const auto votes = SiteVotes::read(tx, cluster_id);
     if (votes && is_witness_behind(tx, cluster_id, *votes)) advance_witness(tx, hosting, cluster_id);
     return {};
@@ -103,7 +104,8 @@ void begin_with_site_votes(Transaction& tx, Context context, const Plan& plan) {
   const auto votes = SiteVotes::read(tx, plan.cluster_id);
   const std::vector<std::string> others = votes ? votes->voters_beside_nodes() : std::vector<std::string>();
   if (others.size() == 1) write_witness(tx, context, plan, others.front());
-  (void)recount_votes(tx, plan.cluster_id);
+  MembershipRows rows(tx, plan.cluster_id);
+  reconcile(rows, context, {membership::Occasion::Kind::Decision});
 }
 
 void drop_witness_on(Transaction& tx, Context context, const std::string& cluster_id, std::uint32_t node) {

@@ -12,6 +12,7 @@
 #include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/groups/running_groups.hpp"
+#include "model/state/nodes/node_facts.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/resiliency.hpp"
 #include "model/state/nodes/witness.hpp"
@@ -67,8 +68,9 @@ std::uint64_t status_of_node(const Subject& node) {
   constexpr std::uint64_t kIsolated = 0x1, kQuarantined = 0x2;
   const Record row = row_at(node, keys::run_node(node.cluster_id, node_number(node)));
   const Millis now_ms = node.context.clock.now();
-  return kOfDrain[drain_status(node)] | (is_isolated_at(row, now_ms) ? kIsolated : 0) |
-         (quarantined_until(row, now_ms) != 0 ? kQuarantined : 0);
+  const membership::Absence absence = membership::absence_of(facts_in(row, 0), now_ms);
+  return kOfDrain[drain_status(node)] | (absence == membership::Absence::Isolated ? kIsolated : 0) |
+         (absence == membership::Absence::Quarantined ? kQuarantined : 0);
 }
 
 // The node that a drain goes to, while it does; none is named: -1.

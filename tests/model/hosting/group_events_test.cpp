@@ -194,6 +194,35 @@ TEST_F(GroupEvents, a_supervisor_has_no_node_for_a_group_whose_loss_is_in_the_ba
   EXPECT_EQ(released_stage(), Stage::Formed) << "as it was before";
 }
 
+TEST_F(GroupEvents, an_event_of_the_backlog_is_not_applied_to_a_group_again) {
+  add_groups(3);
+  std::ranges::sort(groups_);
+  change([&](Transaction& tx) {
+    Backlog(tx, cluster_)
+        .append({.kind = GroupEvent::Kind::NodesLost,
+                 .nodes = {1},
+                 .applied_until = groups_[0],
+                 .applied_ahead = {groups_[2]}});
+  });
+  for (std::size_t i = 0; i < groups_.size(); ++i)
+    EXPECT_EQ(place_of(groups_[i]).state() == failover::Place::State::Lost, i == 1) << i;
+}
+
+TEST_F(GroupEvents, an_online_group_forgets_its_failure_on_a_node_that_returns) {
+  add_groups(1);
+  pass(60'000);
+  ASSERT_EQ(count(1, ResourceState::Online), 1U);
+  ASSERT_TRUE(take_nodes_down(context_, cluster_, {3}));
+  change([&](Transaction& tx) {
+    Record row = *tx.read(keys::run_group(cluster_, groups_[0]));
+    row.set_list(value::kFailedOn, {"3"});
+    tx.write(keys::run_group(cluster_, groups_[0]), row);
+  });
+  ASSERT_EQ(place_of(groups_[0]).memory().failed_on.size(), 1U);
+  ASSERT_TRUE(bring_nodes_up(context_, cluster_, {3}));
+  EXPECT_TRUE(place_of(groups_[0]).memory().failed_on.empty());
+}
+
 class RealGroupEvents : public RealCluster {
  protected:
   RealGroupEvents() {

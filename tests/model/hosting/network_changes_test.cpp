@@ -297,7 +297,7 @@ TEST_F(NetworkDownOnMachines, the_keeper_leaves_an_isolated_node_down_also_after
   const unsigned commits = store_.commits;
   keep();
   EXPECT_EQ(store_.commits, commits);
-  EXPECT_TRUE(cause_of(bring_machines_up(context_, id_, true)).starts_with("Node N1 has no working network"));
+  EXPECT_TRUE(cause_of(force_quorum(context_, id_)).starts_with("Node N1 has no working network"));
   EXPECT_EQ(nodes(), kWithoutN1);
   clear();
   EXPECT_EQ(nodes(), kAllUp);

@@ -97,6 +97,8 @@ class Browser:
             field, = eventually(lambda: self.driver.find_elements("css selector", f'dialog[open] [name="{name}"]'))
             if field.tag_name == "select":
                 Select(field).select_by_value(value)
+            elif value is True:
+                field.click()
             else:
                 field.clear()
                 field.send_keys(value)

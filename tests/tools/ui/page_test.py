@@ -58,7 +58,7 @@ class Basics(Case):
         page.shows(".node", "N1 Up 1 vote")
         page.shows("#groups tr", "Web Online N1")
         self.served.ctl("node down N1")
-        page.shows(".node", "N1 Down No vote · 0 groups")
+        page.shows(".node", "N1 Down Off No vote · 0 groups")
         page.shows("#groups tr", "Web Online N2")
         page.shows(".node:nth-child(2) .chip", "Web")
         page.shows("#timeline li", "Group Web moved to N2")
@@ -172,6 +172,18 @@ class Actions(Case):
         self.served.ctl("resource online Share --wait")
         self.served.ctl("quorum witness Share")
         page.shows("#quorum", "The witness Share has no vote")
+        self.served.ctl("node down N3")
+        self.served.ctl("node down N2 --graceful")
+        page.shows(".node", "N2 Down Stopped")
+        page.shows("#quorum", "Held 2 of 3")
+
+    def test_the_cluster_is_split_and_healed(self):
+        self.open_web_cluster()
+        page.click("#quorum", "Split…")
+        page.submit({"node-2": True, "node-3": True}, "Split")
+        page.shows(".node", "N1 Down Split off")
+        page.click("#quorum", "Heal split")
+        self.becomes("node show N1", state="Up")
 
     def test_a_resource_is_stopped_started_restarted_and_failed(self):
         self.open_web_cluster()
@@ -379,7 +391,7 @@ class Use(Case):
         eventually(lambda: page.texts("#groups tbody tr"), ["VM 7999 Online N64"])
         page.click("#nodes", "N64")
         page.click("#details", "Take down N64")
-        page.shows(".node", "N64 Down No vote · 0 groups")
+        page.shows(".node", "N64 Down Off No vote · 0 groups")
         page.shows("#groups tr", "VM 7999 Online " + self.served.read("group show 'VM 7999'")["owner"])
         page.click("#quorum", "Cut quorum")
         page.shows("#groups tr", "VM 7999 Offline")

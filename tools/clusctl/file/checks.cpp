@@ -8,6 +8,7 @@
 #include "base/text.hpp"
 #include "defaults.hpp"
 #include "format.hpp"
+#include "membership.hpp"
 #include "model/names.hpp"
 #include "model/state/resources/standard_types.hpp"
 #include "registry.hpp"
@@ -177,6 +178,7 @@ void check_file(Object& cluster) {
   fill_plain_defaults(cluster);
   check_references(cluster);
   check_quorum(Index(cluster), cluster);
+  check_membership(cluster);
   walk(cluster, [&](Object& object, Object&) {
     check_settings(object, Scope::Common, object.common);
     check_settings(object, Scope::Private, object.own);

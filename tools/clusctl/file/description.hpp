@@ -74,6 +74,7 @@ struct Object {
   std::map<std::string_view, Place> places{};  // of the members that the file has
   std::string id{};                            // as a survey has found it
   bool is_real = false;                        // the same, of a cluster
+  bool has_release = false;                    // the same: it was created with a configured release
   bool is_failed = false;                      // the same, of a resource
   const Object* present = nullptr;             // the same object in the cluster; null: it is new
 
@@ -83,6 +84,10 @@ struct Object {
   Names full_access{}, read_access{}, no_access{};
   bool offline = false, core = false, witness_only = false;
   Names owners{}, on_nodes{}, members{}, needed_groups{}, needed_sets{};
+  std::string service{};
+  bool paused = false, split_off = false, quarantined = false, isolated = false, cleared = false, witness_votes = false;
+  std::uint32_t failures = 0;
+  Names voters{};
   Needs needs{};
   Settings common{}, own{};
   Keys registry{};
@@ -95,6 +100,7 @@ struct Object {
 
 inline constexpr char kCoreType[] = "CoreCluster", kStorageType[] = "AvailableStorage", kDiskType[] = "Physical Disk";
 inline constexpr char kPaused[] = "Paused", kDown[] = "Down";
+inline constexpr char kOff[] = "Off", kStopped[] = "Stopped", kStarted[] = "Started";
 
 // Visits an object and all that it contains, each with its container. That of the first is itself.
 void walk(Object& object, const std::function<void(Object&, Object& container)>& visit);

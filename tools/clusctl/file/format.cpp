@@ -94,6 +94,7 @@ Canonical one_of(const Names& choices, const std::string& text) {
 }
 
 Names node_states() { return {"Up", kPaused, kDown}; }
+Names node_services() { return {kOff, kStopped, kStarted}; }
 
 constexpr Syntax kGroupTypeSyntax{"a group type, such as FileServer", "^[0-9]+$",
                                   [](const std::string& text) -> Canonical {
@@ -111,6 +112,12 @@ constexpr Syntax kStateSyntax{"Up, Paused or Down", nullptr,
                                 return state == "Up" ? Canonical("") : state;
                               },
                               node_states};
+constexpr Syntax kNodeServiceSyntax{"Off, Stopped or Started", nullptr,
+                                    [](const std::string& text) {
+                                      const Canonical service = one_of(node_services(), text);
+                                      return service == kStopped ? Canonical("") : service;
+                                    },
+                                    node_services};
 constexpr Syntax kVersionSyntax{"a version such as 10.0.17763", "^[0-9]+\\.[0-9]+\\.[0-9]+$",
                                 [](const std::string& text) -> Canonical {
                                   Names parts;
@@ -177,6 +184,8 @@ constexpr Field kQuorumFields[] = {
     {"witnessOnly", &Object::witness_only, "Only the witness has a vote (disk-only quorum)."},
     {"folder", &Object::folder, "The quorum folder on a disk witness. Default: \\MSCS\\."},
     {"lowerPriorityNode", &Object::lower_priority_node, "The node that gives up its vote in a tie.", Sort::Node},
+    {"voters", &Object::voters, "The nodes that have a vote now. Default: the cluster decides.", Sort::Node},
+    {"witnessVotes", &Object::witness_votes, "With voters: the witness has a vote now."},
 };
 
 constexpr Field kNetworkFields[] = {
@@ -190,6 +199,17 @@ constexpr Field kNetworkFields[] = {
 constexpr Field kNodeFields[] = {
     {"version", &Object::version, "The Windows version, which selects a Windows Server release.", {}, &kVersionSyntax},
     {"state", &Object::state, "Default: Up.", {}, &kStateSyntax},
+    {"service",
+     &Object::service,
+     "If Down: the computer is Off, or its service is Stopped or Started.",
+     {},
+     &kNodeServiceSyntax},
+    {"paused", &Object::paused, "If Down: it is paused when it returns."},
+    {"splitOff", &Object::split_off, "If Down: it is on the other side of a split."},
+    {"quarantined", &Object::quarantined, "If Down: it is quarantined."},
+    {"isolated", &Object::isolated, "If Down: its virtual machines stay on it, unmonitored."},
+    {"cleared", &Object::cleared, "If Down: its cluster configuration was cleared."},
+    {"failures", &Object::failures, "Its failures that count toward quarantine."},
     {"interfaces", &Object::interfaces, "Its interfaces, by network name.", Sort::Interface},
     kCommon,
     kOwn,

@@ -20,8 +20,9 @@ struct Syntax {
 // Members that the file has in an object of their own.
 struct Section {};
 
-using Slot = std::variant<std::string Object::*, bool Object::*, Names Object::*, Needs Object::*, Settings Object::*,
-                          Keys Object::*, FaultEntries Object::*, Objects Object::*, Section>;
+using Slot =
+    std::variant<std::string Object::*, bool Object::*, std::uint32_t Object::*, Names Object::*, Needs Object::*,
+                 Settings Object::*, Keys Object::*, FaultEntries Object::*, Objects Object::*, Section>;
 
 struct Field {
   const char* key;

@@ -8,6 +8,7 @@
 #include "access.hpp"
 #include "base/text.hpp"
 #include "defaults.hpp"
+#include "membership.hpp"
 #include "model/state/resources/standard_types.hpp"
 #include "settings.hpp"
 #include "values.hpp"
@@ -31,6 +32,7 @@ class Merge {
       if (object.present) keep_settings(object, *object.present);
     });
     keep_state_of_cluster();
+    merge_membership(wanted_, present_);
     merge_access(wanted_, present_);
     for (Object& node : wanted_.nodes) fill_interfaces(node);
     fill_implied_properties(wanted_);

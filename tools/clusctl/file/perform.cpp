@@ -9,6 +9,7 @@
 #include "base/text.hpp"
 #include "difference.hpp"
 #include "format.hpp"
+#include "membership.hpp"
 #include "merge.hpp"
 #include "model/state/objects/standard_objects.hpp"
 #include "model/state/resources/standard_types.hpp"
@@ -97,7 +98,12 @@ void Performance::all_steps() {
   choose_witness();
   set_order();
   retire_nodes();
-  if (is_of_file) set_faults();
+  if (!is_of_file) return;
+  at(wanted_, "nodes");
+  set_membership(wanted_, MembershipStep::BeforeFaults);
+  set_faults();
+  at(wanted_, "nodes");
+  set_membership(wanted_, MembershipStep::AfterFaults);
 }
 
 // A fault that is to stay is left alone, unless it is in the way of the steps.
@@ -300,9 +306,10 @@ void Performance::retire_nodes() {
   for (const Object& node : wanted_.nodes) {
     at(node, "state");
     const Node opened = open_node(cluster_, node.name);
-    if (node.state == kPaused && GetClusterNodeState(opened.get()) == ClusterNodeUp)
+    if ((node.state == kPaused || node.paused) && GetClusterNodeState(opened.get()) == ClusterNodeUp)
       check(PauseClusterNode(opened.get()));
     if (node.state != kDown || !differs(node, "state")) continue;
+    if (node.isolated && !present_.is_real) continue;  // set_membership() has it fail
     beyond_.set_down(node.name, true);
     has_lost_any = true;
   }

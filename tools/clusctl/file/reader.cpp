@@ -16,6 +16,12 @@ namespace {
   refuse(place, "is a duplicate; the first is on line " + std::to_string(first_line));
 }
 
+std::uint32_t read_count(const JsonValue& value, const Place& place) {
+  const auto* const number = std::get_if<clus::config::JsonNumber>(&value.data);
+  if (!number || !number->whole || !std::in_range<std::uint32_t>(number->value)) refuse_value(value, place, "a count");
+  return static_cast<std::uint32_t>(number->value);
+}
+
 Names read_names(const JsonValue& value, const Place& place) {
   Names names;
   const JsonArray& array = as_array(value, place);
@@ -66,6 +72,7 @@ void read_field(const Field& field, const JsonValue& value, const Place& place, 
                    object.*slot = field.syntax ? canonical_text(*field.syntax, text, place) : text;
                  },
                  [&](bool Object::*slot) { object.*slot = as_flag(value, place); },
+                 [&](std::uint32_t Object::*slot) { object.*slot = read_count(value, place); },
                  [&](Names Object::*slot) { object.*slot = read_names(value, place); },
                  [&](Needs Object::*slot) { object.*slot = read_needs(value, place); },
                  [&](Settings Object::*slot) { object.*slot = read_settings(value, place); },

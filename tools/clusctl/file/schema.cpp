@@ -39,6 +39,7 @@ JsonObject schema_of(const Field& field) {
       clus::overloaded{
           [&](std::string Object::*) { return schema_of_text(field.syntax); },
           [](bool Object::*) { return members_of(R"({"type": "boolean"})"); },
+          [](std::uint32_t Object::*) { return members_of(R"({"type": "integer", "minimum": 0})"); },
           [](Names Object::*) { return members_of(R"({"type": "array", "items": {"type": "string"}})"); },
           [](Needs Object::*) {
             return members_of(

@@ -12,6 +12,7 @@
 #include "beyond_api.hpp"
 #include "defaults.hpp"
 #include "format.hpp"
+#include "membership.hpp"
 #include "model/dependency.hpp"
 #include "model/names.hpp"
 #include "model/state/resources/standard_types.hpp"
@@ -108,6 +109,7 @@ class Survey {
       cluster_.is_real = beyond.is_real();
       cluster_.faults = beyond.faults();
       beyond.read_access(cluster_);
+      survey_membership(cluster_);
     }
     put_in_order();
     return std::move(cluster_);

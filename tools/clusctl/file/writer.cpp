@@ -36,6 +36,7 @@ Written json_of(const Field& field, const Object& object) {
       clus::overloaded{
           [&](std::string Object::*slot) { return unless_empty(object.*slot); },
           [&](bool Object::*slot) { return object.*slot ? JsonValue{true} : Written(); },
+          [&](std::uint32_t Object::*slot) { return object.*slot != 0 ? json_number(object.*slot) : Written(); },
           [&](Names Object::*slot) { return (object.*slot).empty() ? Written() : json_texts(object.*slot); },
           [&](Needs Object::*slot) {
             JsonArray parts;

@@ -24,7 +24,8 @@ constexpr std::string_view kCommandsOfPage[] = {
     "resource fail", "fault add",       "fault clear"};
 
 // These share the text of fault_cause(), so they take turns. No fault can make them slow.
-constexpr std::string_view kCommandsInTurn[] = {"node down", "node up", "quorum cut", "quorum restore"};
+constexpr std::string_view kCommandsInTurn[] = {"node down",      "node up",       "quorum cut",
+                                                "quorum restore", "cluster split", "cluster heal"};
 
 bool is_among(const auto& all, const std::string& words) {
   return std::find(std::begin(all), std::end(all), words) != std::end(all);

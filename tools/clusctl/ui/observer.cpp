@@ -30,9 +30,9 @@ bool has_fault(const Json& picture, const Json& fault) {
 
 Json empty_picture(const std::string& name) {
   const Json none = Json::array();
-  return {{"clusters", none}, {"name", name},      {"cluster", nullptr},        {"quorum", nullptr},
-          {"nodes", none},    {"networks", none},  {"networkInterfaces", none}, {"faults", none},
-          {"volumes", none},  {"problem", nullptr}};
+  return {{"clusters", none}, {"name", name},       {"cluster", nullptr},        {"quorum", nullptr},
+          {"nodes", none},    {"networks", none},   {"networkInterfaces", none}, {"faults", none},
+          {"volumes", none},  {"problem", nullptr}, {"membership", nullptr}};
 }
 
 }  // namespace
@@ -133,6 +133,8 @@ void Observer::read(Json& picture, std::optional<Json>& groups) {
     groups = Json::array();
     return;
   }
+  picture["membership"] = session_->request("membership show", name);
+  picture["membership"].erase("nodes");
   if (view.at("quorum") == true) {
     try {
       return read_through_api(name, picture, groups);

@@ -1,13 +1,9 @@
 #include "model/state/nodes/machines.hpp"
 
-#include "base/cause.hpp"
 #include "model/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/daemon_mark.hpp"
-#include "model/state/nodes/isolation.hpp"
 #include "model/state/nodes/node_rows.hpp"
-#include "model/state/nodes/quorum.hpp"
-#include "model/state/nodes/resiliency.hpp"
 
 namespace clus::model {
 namespace {
@@ -88,51 +84,6 @@ std::uint32_t node_with_shift(Transaction& tx, const std::string& cluster_id, co
   for (const auto& [key, row] : tx.list(keys::run_nodes(cluster_id)))
     if (state_of(row) == NodeState::Up && shift_id_in(row) == shift.id) return number_at(key);
   return 0;
-}
-
-void set_down(Record& row, Departure how) {
-  if (state_of(row) == NodeState::Up) end_isolation(row);  // of an earlier loss
-  set_state(row, NodeState::Down, 0);
-  set_awaits_network(row, how == Departure::CutOff);
-  set_only_stopped(row, how == Departure::Stopped);
-}
-
-bool try_to_rise(Transaction& tx, const std::string& cluster_id, std::uint32_t number, Record& row) {
-  Isolation isolation(tx, cluster_id);
-  return try_to_rise(tx, cluster_id, number, row, isolation);
-}
-
-bool try_to_rise(Transaction& tx, const std::string& cluster_id, std::uint32_t number, Record& row,
-                 Isolation& isolation) {
-  if (is_of_machines(tx, cluster_id)) {
-    const std::string machine = tx.read(keys::reg(cluster_id, node_path(number))).value_or(Record{}).text("NodeName");
-    const Presence presence = presence_of_node(tx, machine, is_real(tx, cluster_id));
-    if (!presence.is_there()) {
-      cause::keep(Error::NodeUnreachable, why_absent(machine, presence));
-      // It is lost now, and joins when its machine is back.
-      if (awaits_network(row) || was_quarantined(row)) row.remove(value::kBoot);
-      set_awaits_network(row, false);
-      return false;
-    }
-    put_presence(row, presence);
-  }
-  const std::string why_not = isolation.why_cannot_join(number);
-  set_awaits_network(row, !why_not.empty());
-  if (!why_not.empty()) {
-    cause::keep(Error::NodeUnreachable, why_not);
-    return false;
-  }
-  const Millis until_ms = quarantined_until(row, tx.context().clock.now());
-  const bool is_kept_out = until_ms != 0 && has_quorum(tx, cluster_id);  // by the nodes that run
-  set_only_stopped(row, is_kept_out);
-  if (is_kept_out) {
-    set_state(row, NodeState::Down, until_ms);
-    return false;
-  }
-  end_quarantine(row);
-  set_state(row, NodeState::Up, 0);
-  isolation.note_up(number);
-  return true;
 }
 
 }  // namespace clus::model

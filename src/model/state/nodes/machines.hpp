@@ -9,8 +9,6 @@
 
 namespace clus::model {
 
-class Isolation;
-
 // Machines and programs work together while they agree on it. What only adds to the state leaves it as it is.
 inline constexpr std::uint32_t kSiteFormat = 1;
 
@@ -54,17 +52,5 @@ std::string shift_id_in(const Record& row);
 
 // Returns the node that is up with this shift, which is still open; 0: none is.
 std::uint32_t node_with_shift(Transaction& tx, const std::string& cluster_id, const Shift& shift);
-
-// Sets the row of a node Down. Only one that is cut off joins by itself, when a network connects it again.
-enum class Departure { Lost, Stopped, CutOff };
-void set_down(Record& row, Departure how);
-
-// Sets the row of a node Up. Returns false when the node is a machine that is not there, or no network connects it to the
-// cluster. The cause of NodeUnreachable says so then. A caller that writes the row all the same has the node join when its
-// network is back. It also returns false for a node in quarantine, whose row is then due when that ends.
-bool try_to_rise(Transaction& tx, const std::string& cluster_id, std::uint32_t number, Record& row);
-// The same for one of many nodes.
-bool try_to_rise(Transaction& tx, const std::string& cluster_id, std::uint32_t number, Record& row,
-                 Isolation& isolation);
 
 }  // namespace clus::model

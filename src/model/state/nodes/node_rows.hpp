@@ -13,14 +13,6 @@ inline void set_state(Record& row, NodeState state, std::int64_t due_ms) {
   row.set_big(value::kDue, static_cast<std::uint64_t>(due_ms));
 }
 
-// Returns whether the computer of a node that is down still runs, so that only its cluster service is stopped.
-inline bool is_only_stopped(const Record& row) { return row.number("Stopped") != 0; }
-
-inline void set_only_stopped(Record& row, bool is_stopped) {
-  if (is_stopped) row.set_number("Stopped", 1);
-  else row.remove("Stopped");
-}
-
 // The vote that a node has now, whatever its weight: 1, unless its row says something else.
 inline std::uint32_t vote_in(const Record& row) { return row.number(value::kVote, 1); }
 

@@ -1,11 +1,12 @@
 #include "model/state/nodes/resiliency.hpp"
 
 #include <algorithm>
-#include <cstdlib>
+#include <utility>
 
 #include "model/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/groups/running_groups.hpp"
+#include "model/state/nodes/node_facts.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/quorum.hpp"
 #include "model/state/nodes/releases.hpp"
@@ -17,18 +18,17 @@ namespace clus::model {
 namespace {
 
 // Values of the row of a node. The row run/quorum has the latest kIsolatedUntil, too.
-constexpr char kLosses[] = "Losses", kQuarantinedUntil[] = "QuarantinedUntil";
 constexpr char kIsolatedAt[] = "IsolatedAt", kIsolatedUntil[] = "IsolatedUntil";
 
 constexpr char kMachineType[] = "Virtual Machine";
 constexpr std::uint32_t kAlwaysIsolate = 2, kPeriodOfCluster = 0xFFFF'FFFF;
-constexpr Millis kLossesCountFor_ms = 3'600'000;
 
 Millis seconds_to_ms(std::uint32_t seconds) { return Millis{seconds} * 1'000; }
 
 // The settings of one cluster.
 class Resiliency {
  public:
+  Resiliency(Record cluster_row, Record root_key) : root_(std::move(root_key)), cluster_(std::move(cluster_row)) {}
   Resiliency(Transaction& tx, const std::string& cluster_id)
       : root_(tx.read(keys::reg(cluster_id, "")).value_or(Record{})),
         cluster_(tx.read(keys::cluster(cluster_id)).value_or(Record{})) {}
@@ -55,48 +55,6 @@ class Resiliency {
   const Record root_, cluster_;
 };
 
-// Returns how many losses count now, with this one.
-std::size_t count_loss(Record& row, Millis now_ms, std::uint32_t threshold) {
-  std::vector<std::string> losses = row.list(kLosses);
-  std::erase_if(losses, [&](const std::string& at) {
-    return std::strtoll(at.c_str(), nullptr, 10) <= now_ms - kLossesCountFor_ms;
-  });
-  losses.push_back(std::to_string(now_ms));
-  if (losses.size() > threshold) losses.erase(losses.begin());
-  row.set_list(kLosses, losses);
-  return losses.size();
-}
-
-// A quarter of the nodes may be in quarantine, and one in any case.
-std::size_t room_in_quarantine(Transaction& tx, const std::string& cluster_id, Millis now_ms) {
-  const Rows rows = tx.list(keys::run_nodes(cluster_id));
-  const std::size_t most = std::max<std::size_t>(rows.size() / 4, 1);
-  const auto taken =
-      std::ranges::count_if(rows, [&](const auto& each) { return quarantined_until(each.second, now_ms) != 0; });
-  return most - std::min(most, static_cast<std::size_t>(taken));
-}
-
-void quarantine_often_lost(Transaction& tx, const std::string& cluster_id, const Resiliency& resiliency,
-                           const std::vector<std::uint32_t>& numbers) {
-  const std::uint32_t threshold = resiliency.setting("QuarantineThreshold");
-  const std::uint32_t seconds = resiliency.setting("QuarantineDuration");
-  if (!resiliency.is_asked_for() || threshold == 0 || seconds == 0) return;
-  const Millis now_ms = tx.context().clock.now();
-  std::size_t room = room_in_quarantine(tx, cluster_id, now_ms);
-  for (const std::uint32_t number : numbers) {
-    Record row = tx.read(keys::run_node(cluster_id, number)).value_or(Record{});
-    if (count_loss(row, now_ms, threshold) >= threshold && room > 0) {
-      --room;
-      row.remove(kLosses);
-      put_time(row, kQuarantinedUntil, now_ms + seconds_to_ms(seconds));
-      tx.warn_when_done(tx.read(keys::reg(cluster_id, "")).value_or(Record{}).text("ClusterName") + ": Node " +
-                        tx.read(keys::reg(cluster_id, node_path(number))).value_or(Record{}).text("NodeName") +
-                        " is quarantined for " + std::to_string(seconds) + " s.");
-    }
-    tx.write(keys::run_node(cluster_id, number), row);
-  }
-}
-
 // All its resources are online, and it is not about to move.
 bool runs_steadily(const Record& group_row, const failover::Place& place) {
   return place.state() == failover::Place::State::Settled && group_row.big(value::kOnlineSince) != 0;
@@ -121,14 +79,23 @@ Millis period_of_host(Transaction& tx, const std::string& cluster_id, const Resi
   return longest_ms;
 }
 
-void isolate_hosts(Transaction& tx, const std::string& cluster_id, const Resiliency& resiliency,
-                   const std::vector<std::uint32_t>& numbers) {
+}  // namespace
+
+membership::QuarantineRules quarantine_rules(const Record& cluster_row, const Record& root_key) {
+  const Resiliency resiliency(cluster_row, root_key);
+  return {resiliency.is_asked_for() ? resiliency.setting("QuarantineThreshold") : 0,
+          seconds_to_ms(resiliency.setting("QuarantineDuration"))};
+}
+
+void isolate_hosts(Transaction& tx, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers) {
+  if (numbers.empty()) return;
+  const Resiliency resiliency(tx, cluster_id);
   const Millis now_ms = tx.context().clock.now();
   for (const std::uint32_t number : numbers) {
     const Millis period_ms = period_of_host(tx, cluster_id, resiliency, number);
     if (period_ms == 0) continue;
     Record row = tx.read(keys::run_node(cluster_id, number)).value_or(Record{});
-    if (quarantined_until(row, now_ms) != 0) continue;
+    if (facts_in(row, number).quarantined_until_ms > now_ms) continue;
     const Millis until_ms = now_ms + period_ms;
     put_time(row, kIsolatedAt, now_ms);
     put_time(row, kIsolatedUntil, until_ms);
@@ -139,30 +106,8 @@ void isolate_hosts(Transaction& tx, const std::string& cluster_id, const Resilie
   }
 }
 
-}  // namespace
-
-void note_losses(Transaction& tx, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers) {
-  if (numbers.empty() || !has_quorum(tx, cluster_id)) return;
-  const Resiliency resiliency(tx, cluster_id);
-  quarantine_often_lost(tx, cluster_id, resiliency, numbers);
-  isolate_hosts(tx, cluster_id, resiliency, numbers);
-}
-
-// ---- quarantine -----------------------------------------------------------------------------------------------------
-
-Millis quarantined_until(const Record& node_row, Millis now_ms) {
-  const Millis until_ms = time_in(node_row, kQuarantinedUntil);
-  return until_ms > now_ms && state_of(node_row) == NodeState::Down ? until_ms : 0;
-}
-
-bool was_quarantined(const Record& node_row) { return node_row.find(kQuarantinedUntil) != nullptr; }
-
-void end_quarantine(Record& node_row) { node_row.remove(kQuarantinedUntil); }
-
-// ---- isolation ------------------------------------------------------------------------------------------------------
-
-bool is_isolated_at(const Record& node_row, Millis now_ms) {
-  return time_in(node_row, kIsolatedUntil) > now_ms && state_of(node_row) == NodeState::Down;
+Millis isolated_until(const Record& node_row) {
+  return state_of(node_row) == NodeState::Down ? time_in(node_row, kIsolatedUntil) : 0;
 }
 
 bool was_isolated(const Record& node_row) { return node_row.find(kIsolatedUntil) != nullptr; }
@@ -192,7 +137,7 @@ bool may_have_isolated_nodes(Transaction& tx, const std::string& cluster_id, Mil
 Millis unmonitored_until(Transaction& tx, const std::string& cluster_id, const std::string& group_id,
                          const failover::Place& place, Millis now_ms) {
   const auto node = tx.read(keys::run_node(cluster_id, place.owner()));
-  if (!node || !is_isolated_at(*node, now_ms)) return 0;
+  if (!node || isolated_until(*node) <= now_ms) return 0;
   const auto row = tx.read(keys::run_group(cluster_id, group_id));
   const auto key = tx.read(keys::reg_group(cluster_id, group_id));
   if (!row || !key || !runs_steadily(*row, place) || !has_virtual_machine(tx, cluster_id, *key)) return 0;

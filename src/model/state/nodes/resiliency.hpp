@@ -1,30 +1,25 @@
 #pragma once
-// What becomes of a node that is lost while its cluster keeps the quorum. It is Down in both cases.
+// The settings for lost nodes, and their isolation.
 //
-// Quarantined: it was lost too often within an hour, and cannot join for a while.
-// Isolated: it had running virtual machines. They stay there for a while, unmonitored, and go on if it returns in time.
-// This is the Windows term; isolation.hpp is about networks.
-//
-// The row of the node holds the times. Nothing is written when they pass.
+// A node is isolated if it had running virtual machines when it was lost. They stay there for a while, unmonitored, and
+// go on if it returns in time. Its row holds the times. Nothing is written when they pass.
 #include <cstdint>
 #include <string>
 #include <vector>
 
 #include "failover/place.hpp"
+#include "membership/facts.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {
 
-// Belongs in the transaction that has set these nodes Down and counted the votes, before their groups are told.
-void note_losses(Transaction& tx, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers);
+membership::QuarantineRules quarantine_rules(const Record& cluster_row, const Record& root_key);
 
-// Returns when the quarantine of a node ends; 0: it is in none.
-Millis quarantined_until(const Record& node_row, Millis now_ms);
-bool was_quarantined(const Record& node_row);  // and has not been up since
-void end_quarantine(Record& node_row);
+// Belongs in the transaction that has lost these nodes, before their groups are told.
+void isolate_hosts(Transaction& tx, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers);
 
-bool is_isolated_at(const Record& node_row, Millis now_ms);
-bool was_isolated(const Record& node_row);  // when it last went down
+Millis isolated_until(const Record& node_row);  // 0: it is up, or was not isolated
+bool was_isolated(const Record& node_row);      // when it last went down
 void end_isolation(Record& node_row);
 void end_all_isolation(Transaction& tx, const std::string& cluster_id);
 

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "membership/quorum.hpp"
 #include "model/state/addresses/address_resources.hpp"
 #include "model/transaction.hpp"
 
@@ -19,7 +20,7 @@ struct SiteVoters {
 
   bool has(const std::string& machine) const;
   bool is_up(const std::string& machine) const;
-  std::size_t needed() const { return all.size() / 2 + 1; }
+  std::size_t needed() const { return membership::majority_of(static_cast<std::uint32_t>(all.size())); }
   std::size_t may_fail() const;
   bool operator==(const SiteVoters&) const = default;
 };
@@ -35,7 +36,7 @@ inline constexpr char kSiteVotesValue[] = "SiteVotes";
 inline bool has_site_votes(const Record& cluster) { return cluster.number(kSiteVotesValue) != 0; }
 bool has_site_votes(Transaction& tx, const std::string& cluster_id);
 
-// Gives a cluster these voters. recount_votes() has to follow.
+// Gives a cluster these voters. reconcile() has to follow.
 void take_site_voters(Transaction& tx, const std::string& cluster_id, const SiteVoters& voters);
 
 inline constexpr char kShareWitnessType[] = "File Share Witness";

@@ -1,6 +1,6 @@
 #include "model/state/nodes/votes.hpp"
 
-#include <set>
+#include <cstdlib>
 
 #include "model/keys.hpp"
 #include "model/state/nodes/node_rows.hpp"
@@ -8,14 +8,19 @@
 
 namespace clus::model {
 
-std::vector<Voter> read_voters(Transaction& tx, const std::string& cluster_id) {
-  std::set<std::string> weightless;  // by number
+std::set<std::uint32_t> weightless_nodes(Transaction& tx, const std::string& cluster_id) {
+  std::set<std::uint32_t> numbers;
   for (const std::string& key : tx.find_keys(indexes::kWeightlessNodes, cluster_id, {"0"}))
-    weightless.insert(key.substr(key.rfind('\x01') + 1));
+    numbers.insert(static_cast<std::uint32_t>(std::strtoul(key.c_str() + key.rfind('\x01') + 1, nullptr, 10)));
+  return numbers;
+}
+
+std::vector<Voter> read_voters(Transaction& tx, const std::string& cluster_id) {
+  const std::set<std::uint32_t> weightless = weightless_nodes(tx, cluster_id);
   std::vector<Voter> voters;
   for (const auto& [key, row] : tx.list(keys::run_nodes(cluster_id))) {
     const std::uint32_t number = number_at(key);
-    const std::uint32_t weight = !weightless.empty() && weightless.contains(std::to_string(number)) ? 0 : 1;
+    const std::uint32_t weight = weightless.contains(number) ? 0 : 1;
     voters.push_back({number, weight, vote_in(row), state_of(row) == NodeState::Up});
   }
   return voters;

@@ -1,6 +1,7 @@
 #pragma once
 // The nodes of a cluster as voters.
 #include <cstdint>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -15,6 +16,8 @@ struct Voter {
   bool up = false;
   bool operator==(const Voter&) const = default;
 };
+
+std::set<std::uint32_t> weightless_nodes(Transaction& tx, const std::string& cluster_id);
 
 // Returns all nodes by number.
 std::vector<Voter> read_voters(Transaction& tx, const std::string& cluster_id);

@@ -2,6 +2,7 @@
 
 #include "../../fixture.hpp"
 #include "model/enumerate.hpp"
+#include "model/hosting/reconcile.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/quorum.hpp"
 
@@ -30,7 +31,7 @@ class ManyNodes : public ModelTest {
       Record key = tx.read(keys::reg(cluster_id, node_path(number))).value_or(Record{});
       key.set_number(kNodeWeight, 0);
       tx.write(keys::reg(cluster_id, node_path(number)), key);
-      (void)recount_votes(tx, cluster_id);
+      votes_are_changed(tx, context_, cluster_id);
       return {};
     });
     EXPECT_EQ(done.error(), Error::None);
@@ -40,7 +41,7 @@ class ManyNodes : public ModelTest {
   void expect_as_stored(const std::string& cluster_id, ViewCache& views) {
     const Everything before = everything();
     const Status done = run(context_, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
-      (void)recount_votes(tx, cluster_id);
+      votes_are_changed(tx, context_, cluster_id);
       return {};
     });
     EXPECT_EQ(done.error(), Error::None);

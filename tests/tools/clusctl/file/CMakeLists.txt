@@ -29,7 +29,7 @@ if(NOT Python3_FOUND)
 endif()
 set(tests export)
 if(NOT CMAKE_CROSSCOMPILING)
-  list(APPEND tests access apply commands hidden mistakes nodes releases round_trip schema)
+  list(APPEND tests access apply commands copies hidden mistakes nodes releases round_trip schema)
 endif()
 set(environment CLUSCTL=$<TARGET_FILE:clusctl> MICROSOFT_NAMES=$<TARGET_FILE:microsoft_names>
   EMULATOR=${CMAKE_CROSSCOMPILING_EMULATOR})
@@ -41,4 +41,7 @@ if(NOT CMAKE_CROSSCOMPILING)
   add_test(NAME clusctl.file.many_round_trips COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/round_trip_test.py)
   set_tests_properties(clusctl.file.many_round_trips PROPERTIES ENVIRONMENT "${environment};CLUS_SEEDS=40"
     LABELS "long;no-sanitizer")  # each start of clusctl is slow under sanitizers, where round_trip plays two seeds
+  add_test(NAME clusctl.file.many_copies COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/copies_test.py)
+  set_tests_properties(clusctl.file.many_copies PROPERTIES ENVIRONMENT "${environment};CLUS_SEEDS=100"
+    LABELS "long;no-sanitizer")
 endif()

@@ -43,6 +43,43 @@ class Nodes(Case):
         self.ctl("cluster", "heal", "--wait")
         self.assertEqual(self.states(), ["Up", "Up", "Up"])
 
+    def test_clusctl_health_and_export_tell_the_same_reasons(self):
+        down = {"Off": {"service": "Off"}, "Stopped": {}, "SplitOff": {"service": "Started", "splitOff": True},
+                "Disconnected": {"service": "Started"}, "Quarantined": {"quarantined": True},
+                "Isolated": {"service": "Off", "isolated": True, "failures": 1}, "Cleared": {"cleared": True}}
+        nodes = {"N1": {}, **{reason: {"state": "Down", **keys} for reason, keys in down.items()}}
+        self.ctl.apply({**WITH_QUARANTINE, "nodes": nodes,
+                        "groups": {"VM": {"node": "Isolated", "resources": {"VM": {"type": "Virtual Machine"}}}},
+                        "faults": [{"interface": "Disconnected - Ethernet"}]})
+        self.assertEqual([node.get("reason") for node in self.ctl.shown("node", "list")], [None, *down])
+        self.assertRegex(self.ctl("show"), r"SplitOff +4 +Down +0 +Split off\n")
+        self.assertEqual(self.ctl.exported()["nodes"], nodes)
+        health = self.ctl.run("health").stdout
+        for reason, words in zip(down, ["is off", "stopped", "split off", "network", "quarant", "isolated", "cleared"]):
+            self.assertRegex(health, rf"Node {reason} is down\. [^.]*{words}")
+        self.ctl("quorum", "restore")
+        self.assertEqual(self.states(), ["Up", "Up", "Up", "Down", "Down", "Quarantined", "Up", "Down"])
+
+    def test_a_file_that_contradicts_itself_is_refused(self):
+        for more, message in (({"nodes": {"N1": {"splitOff": True}}}, '"state": "Down"'),
+                              ({"nodes": {"N1": {"failures": -1}}}, "a count"),
+                              ({"nodes": {"N1": {"failures": 1001}}}, "at most 1000"),
+                              ({"nodes": {"N1": {}, "N2": {"state": "Down"}}, "quorum": {"voters": ["N2"]}}, "majority")):
+            self.assertIn(message, self.ctl.run("apply", self.ctl.save({**PLAIN, **more})).stderr)
+        self.assertEqual(self.ctl.shown("cluster", "list"), [])
+
+    def test_the_quarantine_of_a_configured_release_is_exported(self):
+        self.ctl.environment["CLUSAPI_RELEASE"] = "2019"
+        self.ctl.apply(PLAIN)
+        self.assertEqual(self.ctl.apply(PLAIN), UNCHANGED)
+        self.assertEqual(self.ctl.exported()["properties"]["QuarantineThreshold"], 3)
+
+    def test_a_wait_for_a_down_node_needs_no_quorum(self):
+        self.ctl.apply(PLAIN)
+        self.ctl("quorum", "cut")
+        waits = ("N3", "Down"), ("N1", "Down"), ("N1", "Up")
+        self.assertEqual([self.ctl.run("wait", "node", *each, "--timeout", 0).returncode for each in waits], [0, 2, 2])
+
 
 if __name__ == "__main__":
     unittest.main()

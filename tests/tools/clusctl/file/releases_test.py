@@ -65,7 +65,7 @@ class Releases(Case):
     def test_run_gives_its_release_to_nodes_without_a_version(self):
         state = self.new_state()
         said = state("run", "--release", "2016", "--from", state.save(file_of(None, V2019)), "--", CLUSCTL, "export")
-        self.assertEqual(json.loads(said), file_of(V2016, V2019))
+        self.assertEqual(json.loads(said), {**file_of(V2016, V2019), "properties": {"QuarantineThreshold": 3}})
         self.assertIn("2016, 2019, 2022 or 2025", state.run("run", "--release", "11", "--", CLUSCTL).stderr)
 
 

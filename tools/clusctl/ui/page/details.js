@@ -3,7 +3,7 @@ import {runner} from './commands.js';
 import {h} from './dom.js';
 import {addFault, createResource, moveGroup} from './forms.js';
 import {graphView} from './graph.js';
-import {listGroupsOf, nodeButtons} from './nodes.js';
+import {listGroupsOf, nodeButtons, reasonOf} from './nodes.js';
 import {asChoices, badge, button, counted, link, select, timeView, withValue} from './parts.js';
 import {addressOf, canRead, labelOf, state} from './state.js';
 
@@ -81,7 +81,7 @@ const PARTS = {
         button('Pause and drain', node.state === 'Up' && runner('node pause', [node.name], {'--drain': []})),
       button('List its groups', () => listGroupsOf(node.name)),
     ],
-    facts: [['Vote', String(node.vote)], ['Groups', links('group', node.groups)]],
+    facts: [['Reason', reasonOf(node)], ['Vote', String(node.vote)], ['Groups', links('group', node.groups)]],
     more: interfacesView(networkInterfaces.filter(each => each.node === node.name)),
   }),
   'group': group => ({

@@ -1,4 +1,4 @@
-// The forms: a move, a fault, and new clusters, groups and resources.
+// The forms: a move, a split, a fault, and new clusters, groups and resources.
 import {call, stream} from './api.js';
 import {run} from './commands.js';
 import {openForm} from './dialog.js';
@@ -25,6 +25,19 @@ export function moveGroup(group) {
     values: {},
     view: fields => [fields.choice('node', 'To', [['', 'The best node'], ...asChoices(others)])],
     submit: values => run(cluster, 'group move', values.node ? [group.name, values.node] : [group.name]),
+  });
+}
+
+/** @param {{name: string, id: string}[]} nodes */
+export function splitCluster(nodes) {
+  const cluster = clusterName();
+  const fieldOf = (/** @type {{id: string}} */ node) => `node-${node.id}`;
+  openForm({
+    title: 'Split these nodes from the others',
+    verb: 'Split',
+    values: {},
+    view: fields => nodes.map(node => fields.box(fieldOf(node), node.name)),
+    submit: values => run(cluster, 'cluster split', nodes.filter(node => values[fieldOf(node)]).map(node => node.name)),
   });
 }
 

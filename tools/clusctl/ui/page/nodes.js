@@ -1,6 +1,7 @@
 // The nodes with their votes and groups, and the quorum that they make.
 import {runner} from './commands.js';
 import {h} from './dom.js';
+import {splitCluster} from './forms.js';
 import {badge, button, counted, dot, isSelected, link, panel, toneOf, wordsOf} from './parts.js';
 import {changed, state} from './state.js';
 
@@ -11,9 +12,15 @@ import {changed, state} from './state.js';
 const MOST_FULL_CARDS = 8;
 const GROUPS_ON_CARD = 5;
 
-/** @param {{name: string, state: string, status?: string}} node */
-export function nodeButtons({name, state: nodeState, status}) {
-  if (status === 'Quarantined') {
+/** @param {{reason?: string, splitOff?: boolean}} node @returns {string} why it is down, as clusctl says it */
+export function reasonOf({reason = '', splitOff}) {
+  if (reason === 'SplitOff') return 'Split off';
+  return reason && splitOff ? `${reason}, split off` : reason;
+}
+
+/** @param {{name: string, state: string, reason?: string}} node */
+export function nodeButtons({name, state: nodeState, reason}) {
+  if (reason === 'Quarantined') {
     const clear = runner('node up', [name], {'--clear-quarantine': []});
     return [button('Clear quarantine', clear, {'aria-label': `Clear quarantine of ${name}`})];
   }
@@ -46,7 +53,7 @@ function card(node, groups, hasRoom) {
   const more = groups.length - GROUPS_ON_CARD;
   return h('li.node', {key: node.id, class: `${toneOf(node.state)} ${isSelected('node', node.name) ? 'selected' : ''}`},
       h('header', {}, h('h3', {}, link('node', node.name)), badge(node.state)),
-      node.status && h('p', {}, node.status),
+      node.reason && h('p', {}, reasonOf(node)),
       h('p.faint', {}, `${node.vote ? counted(node.vote, 'vote') : 'No vote'} · ${counted(groups.length, 'group')}`),
       hasRoom && h('ul.chips', {}, groups.slice(0, GROUPS_ON_CARD).map(chip),
           more > 0 && h('li', {key: 'more'}, button(`${more} more`, () => listGroupsOf(node.name), {class: 'quiet'}))),
@@ -73,18 +80,19 @@ const QUORUM_TYPES = {
 };
 
 /** @param {Picture} picture */
-export function quorumPanel({nodes, quorum}) {
-  if (!quorum) return null;
+export function quorumPanel({cluster, membership, nodes, quorum}) {
+  if (!cluster || !membership || !quorum) return null;
   const runs = (/** @type {ClusterNode} */ node) => node.state === 'Up' || node.state === 'Paused';
   const site = quorum.site;
   const votes = site ? site.voters.map(voter => ({name: voter.name, isPresent: voter.state === 'Up'})) :
                        nodes.filter(node => node.vote).map(node => ({name: node.name, isPresent: runs(node)}));
+  if (!site && membership.witnessVotes) votes.push({name: 'The witness', isPresent: !membership.witnessFailed});
   const present = votes.filter(vote => vote.isPresent).length;
   const witness = quorum.witness;
   return panel('quorum', 'Quorum', [badge(quorum.held ? 'Held' : 'Lost')],
       h('div.body', {},
           h('p', {}, h('strong.figure', {}, `${present} of ${votes.length}`),
-              site ? ` voters are up, and ${site.mayFail || 'none'} may fail` : ' node votes are present'),
+              site ? ` voters are up, and ${site.mayFail || 'none'} may fail` : ' votes are present'),
           h('div.votes', {'aria-hidden': 'true'},
               votes.map(vote => h('span', {key: vote.name, title: vote.name, class: vote.isPresent ? 'good' : 'bad'}))),
           h('p.faint', {}, quorum.held ? QUORUM_TYPES[quorum.type || ''] : 'The cluster has stopped.'),
@@ -93,5 +101,7 @@ export function quorumPanel({nodes, quorum}) {
           site && site.warnings.map(warning => h('p', {key: warning}, warning)),
           h('footer', {},
               button('Cut quorum', quorum.held && runner('quorum cut'), {class: 'fault'}),
+              !cluster.real && (membership.split ? button('Heal split', runner('cluster heal')) :
+                button('Split…', nodes.length > 1 && (() => splitCluster(nodes)), {class: 'fault'})),
               button('Bring all up', nodes.some(node => node.state === 'Down') && runner('quorum restore')))));
 }

@@ -2,7 +2,9 @@
 import {Refusal, call, explain, keepSecret, stream} from './api.js';
 
 /** @typedef {'cluster' | 'node' | 'group' | 'resource' | 'network' | 'network interface'} Kind */
-/** @typedef {{name: string, id: string, state: string, vote: number, status?: string}} ClusterNode */
+/**
+ * @typedef {{name: string, id: string, state: string, vote: number, reason?: string, splitOff?: boolean}} ClusterNode
+ */
 /** @typedef {{name: string, id: string, state: string, owner: string}} Group */
 /** @typedef {{name: string, id: string, state?: string, node?: string, network?: string}} Link */
 /** @typedef {{voters: {name: string, state: string}[], mayFail: number, warnings: string[]}} Site */
@@ -15,6 +17,7 @@ import {Refusal, call, explain, keepSecret, stream} from './api.js';
  * @property {string} name of the one that is followed, also if it does not exist
  * @property {{real: boolean} | null} cluster
  * @property {Quorum | null} quorum
+ * @property {{split: boolean, witnessVotes: boolean, witnessFailed: boolean} | null} membership
  * @property {ClusterNode[]} nodes
  * @property {Link[]} networks
  * @property {Link[]} networkInterfaces

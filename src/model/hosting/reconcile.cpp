@@ -1,0 +1,104 @@
+#include "model/hosting/reconcile.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "failover/candidates.hpp"
+#include "model/hosting/hosting.hpp"
+#include "model/hosting/network_changes.hpp"
+#include "model/keys.hpp"
+#include "model/state/nodes/resiliency.hpp"
+#include "model/state/nodes/witness.hpp"
+#include "model/state/objects/objects.hpp"
+#include "model/state/resources/resource_rows.hpp"
+
+namespace clus::model {
+namespace {
+
+using OccasionKind = membership::Occasion::Kind;
+
+// Returns the member on which the witness works, the owner of its group before others; 0: none.
+failover::NodeNumber where_it_works(Hosting& hosting, const HostedResource& witness,
+                                    const membership::ClusterFacts& cluster) {
+  std::set<failover::NodeNumber> members;
+  for (const membership::NodeFacts& node : cluster.nodes)
+    if (node.is_member) members.insert(node.number);
+  std::vector<failover::Node> nodes = hosting.world().nodes;
+  std::stable_partition(nodes.begin(), nodes.end(),
+                        [&](const failover::Node& node) { return node.number == witness.group.place.owner(); });
+  for (const failover::Node& node : nodes) {
+    if (!members.contains(node.number) || !failover::can_run_on(witness.resource(), node.number)) continue;
+    if (hosting.dispatch().arbitrate(witness.group, witness.resource(), node)) return node.number;
+  }
+  return 0;
+}
+
+bool should_try_witness(MembershipRows& rows, membership::Occasion occasion) {
+  if (rows.facts().has_quorum) return false;
+  const auto row = rows.tx().read(keys::run_quorum(rows.cluster_id()));
+  if (!row || row->number(value::kWitnessLost) == 0) return false;
+  return occasion.kind == OccasionKind::Witness || occasion.kind == OccasionKind::Force || rows.has_started_any() ||
+         !membership::derive(rows.facts(), occasion).came.empty();
+}
+
+// Tries it on the nodes that would be members with its vote. If it fails, it is due after its RetryPeriodOnFailure.
+void try_witness(MembershipRows& rows, Context context, membership::Occasion occasion) {
+  Transaction& tx = rows.tx();
+  Hosting hosting(tx, context, rows.cluster_id());
+  const auto witness = hosting.load_resource_with_group(witness_of(tx, rows.cluster_id()));
+  membership::ClusterFacts hoped = rows.facts();
+  hoped.witness.up = true;
+  hoped.now_ms = context.clock.now();
+  const failover::NodeNumber node =
+      witness ? where_it_works(hosting, *witness, membership::derive(hoped, occasion).cluster) : 0;
+  const std::string key = keys::run_quorum(rows.cluster_id());
+  Record row = tx.read(key).value_or(Record{});
+  row.remove(value::kDue);
+  if (node != 0) {
+    row.remove(value::kWitnessLost);
+    rows.facts().witness.up = true;
+  } else if (witness && witness->resource().retry_ms != failover::kUnlimited) {
+    row.set_big(value::kDue, static_cast<std::uint64_t>(hoped.now_ms) + std::max(witness->resource().retry_ms, 1U));
+  }
+  tx.write(key, row);
+  if (node != 0) hosting.wait_on(witness->group.id, node);
+}
+
+}  // namespace
+
+membership::Derived reconcile(MembershipRows& rows, Context context, membership::Occasion occasion) {
+  if (should_try_witness(rows, occasion)) try_witness(rows, context, occasion);
+  Hosting hosting(rows.tx(), context, rows.cluster_id());
+  return reconcile(rows, hosting, occasion);
+}
+
+membership::Derived reconcile(MembershipRows& rows, Hosting& hosting, membership::Occasion occasion) {
+  rows.facts().now_ms = hosting.now_ms();
+  membership::Derived derived = membership::derive(rows.facts(), occasion);
+  rows.store(derived);
+  isolate_hosts(rows.tx(), rows.cluster_id(), derived.lost);
+  if (derived.quorum_lost) end_all_isolation(rows.tx(), rows.cluster_id());
+  hosting.follow(derived);
+  if (!derived.came.empty() || !derived.gone.empty()) follow_lost_routes(rows.tx(), hosting, rows.cluster_id());
+  return derived;
+}
+
+membership::Derived votes_are_changed(Transaction& tx, Context context, const std::string& cluster_id) {
+  MembershipRows rows(tx, cluster_id);
+  Hosting hosting(tx, context, cluster_id);
+  membership::Derived derived = reconcile(rows, hosting, {OccasionKind::Decision});
+  // The witness is to be online, however it was chosen, and stays so when it is none any more.
+  const std::string witness = witness_of(tx, cluster_id);
+  auto row = witness.empty() ? std::nullopt : tx.read(keys::run_resource(cluster_id, witness));
+  if (row) {
+    if (row->number(value::kWanted) == 0) {  // its stop has not begun yet
+      row->set_number(value::kWanted, 1);
+      tx.write(keys::run_resource(cluster_id, witness), *row);
+    }
+    set_persistent_state(tx, keys::reg_resource(cluster_id, witness), true);
+    hosting.put_on_agenda(row->text(value::kGroup));
+  }
+  return derived;
+}
+
+}  // namespace clus::model

@@ -1,0 +1,116 @@
+#include "membership.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "../session.hpp"
+#include "base/text.hpp"
+#include "settings.hpp"
+
+namespace clusctl::file {
+namespace {
+
+constexpr std::pair<const char*, bool Object::*> kFlagsOfDownNode[] = {{"paused", &Object::paused},
+                                                                       {"splitOff", &Object::split_off},
+                                                                       {"quarantined", &Object::quarantined},
+                                                                       {"isolated", &Object::isolated},
+                                                                       {"cleared", &Object::cleared}};
+
+// Returns the first key that says more than that a node is stopped; null: there is none.
+const char* key_of_reason(const Object& node) {
+  if (!node.service.empty()) return "service";
+  for (const auto& [key, flag] : kFlagsOfDownNode)
+    if (node.*flag) return key;
+  return nullptr;
+}
+
+bool states_reason(const Object& node) {
+  return node.places.contains("service") ||
+         std::ranges::any_of(kFlagsOfDownNode, [&](const auto& each) { return node.places.contains(each.first); });
+}
+
+// A copy may be created without a configured release, so its file has to ask for quarantine.
+void enable_quarantine(Object& cluster) {
+  constexpr char kThreshold[] = "QuarantineThreshold";
+  cluster.common.emplace(clus::fold_case(kThreshold), default_setting(cluster, Scope::Common, kThreshold));
+}
+
+// Null: it stays as it is. Only a node that fails is isolated.
+Json service_to_set(const Object& node, MembershipStep step) {
+  if (node.state != kDown || !states_reason(node)) return nullptr;
+  if (step == MembershipStep::BeforeFaults) return node.isolated ? kOff : kStopped;
+  return node.service.empty() ? kStopped : node.service;
+}
+
+}  // namespace
+
+void survey_membership(Object& cluster) {
+  const Json shown = Session().request("membership show", cluster.name);
+  std::map<std::string, const Json*> by_name;
+  for (const Json& each : shown.at("nodes")) by_name[each.at("name")] = &each;
+  for (Object& node : cluster.nodes) {
+    const Json* const facts = by_name[node.name];
+    if (facts == nullptr) continue;  // it has just been evicted
+    node.failures = facts->at("failures");
+    if (shown.at("votesDependOnHistory") == true && facts->at("vote") != 0) cluster.voters.push_back(node.name);
+    if (node.state != kDown) continue;
+    if (const std::string service = facts->at("service"); service == kOff || service == kStarted)
+      node.service = service;
+    for (const auto& [key, flag] : kFlagsOfDownNode) node.*flag = facts->at(key);
+  }
+  std::ranges::sort(cluster.voters);
+  cluster.witness_votes = !cluster.voters.empty() && shown.at("witnessVotes") == true;
+  cluster.has_release = shown.at("createdWithRelease") == true && !cluster.is_real;
+  if (cluster.has_release) enable_quarantine(cluster);
+}
+
+void check_membership(const Object& cluster) {
+  for (const Object& node : cluster.nodes)
+    if (const char* const key = key_of_reason(node); key != nullptr && node.state != kDown)
+      refuse(node.place_of(key), R"(is only for a node with "state": "Down")");
+  if (cluster.witness_votes && (cluster.voters.empty() || cluster.witness.empty()))
+    refuse(cluster.place_of("witnessVotes"), R"(needs "voters" and "witness")");
+}
+
+void merge_membership(Object& wanted, const Object& present) {
+  if (present.has_release) enable_quarantine(wanted);
+  std::ranges::sort(wanted.voters);
+  if (wanted.voters.empty() || present.is_real) {
+    wanted.voters = present.voters;
+    wanted.witness_votes = present.witness_votes;
+    wanted.places.erase("voters");
+  }
+  for (Object& node : wanted.nodes) {
+    const Object* const old = node.present;
+    if (old == nullptr) continue;
+    if (!node.places.contains("failures") || present.is_real) node.failures = old->failures;
+    if (node.state != kDown || old->state != kDown) continue;
+    node.paused = old->paused;  // these two are decided as it goes down
+    node.isolated = old->isolated;
+    if (states_reason(node) && !present.is_real) continue;
+    node.service = old->service;
+    for (const auto& [key, flag] : kFlagsOfDownNode) node.*flag = old->*flag;
+  }
+}
+
+void set_membership(const Object& wanted, MembershipStep step) {
+  const bool has_voters = wanted.places.contains("voters");
+  const auto is_described = [](const Object& node) { return states_reason(node) || node.places.contains("failures"); };
+  if (wanted.present->is_real || (!has_voters && std::ranges::none_of(wanted.nodes, is_described))) return;
+  Json arguments = Json::object({{"nodes", Json::array()}});
+  for (const Object& node : wanted.nodes)
+    if (is_described(node))
+      arguments["nodes"].push_back({{"name", node.name},
+                                    {"service", service_to_set(node, step)},
+                                    {"splitOff", node.split_off},
+                                    {"quarantined", node.quarantined},
+                                    {"cleared", node.cleared},
+                                    {"failures", node.failures}});
+  if (has_voters) {
+    arguments["voters"] = wanted.voters;
+    arguments["witnessVotes"] = wanted.witness_votes;
+  }
+  Session().request("membership set", wanted.name, arguments);
+}
+
+}  // namespace clusctl::file

@@ -1,0 +1,20 @@
+#pragma once
+// The keys that tell why a node is down, and who has the votes. They make a copy react as its original does.
+#include "description.hpp"
+
+namespace clusctl::file {
+
+// Adds them to a survey. Needs the test interface.
+void survey_membership(Object& cluster);
+
+// Refuses keys that contradict each other.
+void check_membership(const Object& cluster);
+
+// Gives `wanted` what the cluster has, where the file is silent or cannot change it.
+void merge_membership(Object& wanted, const Object& present);
+
+// A started node may need a fault to stay down, so it is only started afterwards.
+enum class MembershipStep { BeforeFaults, AfterFaults };
+void set_membership(const Object& wanted, MembershipStep step);
+
+}  // namespace clusctl::file
