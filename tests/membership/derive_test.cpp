@@ -45,7 +45,7 @@ std::string outcome_in(const Derived& derived) {
 }
 
 struct DeriveRow {
-  const char *sentence, *facts, *outcome;
+  const char *sentence = "", *facts = "", *outcome = "";
   Occasion occasion{};
 };
 

@@ -64,7 +64,8 @@ class Nodes(Case):
         for more, message in (({"nodes": {"N1": {"splitOff": True}}}, '"state": "Down"'),
                               ({"nodes": {"N1": {"failures": -1}}}, "a count"),
                               ({"nodes": {"N1": {"failures": 1001}}}, "at most 1000"),
-                              ({"nodes": {"N1": {}, "N2": {"state": "Down"}}, "quorum": {"voters": ["N2"]}}, "majority")):
+                              ({"nodes": {"N1": {}, "N2": {"state": "Down"}}, "quorum": {"voters": ["N2"]}},
+                               "majority")):
             self.assertIn(message, self.ctl.run("apply", self.ctl.save({**PLAIN, **more})).stderr)
         self.assertEqual(self.ctl.shown("cluster", "list"), [])
 
