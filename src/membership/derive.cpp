@@ -101,12 +101,18 @@ class Derivation {
     return counted.quorum;
   }
 
+  bool give_votes_to_members() {
+    return renew_votes(&recount, {.kind = cluster_.rules.kind, .yields = cluster_.rules.yields});
+  }
+
   bool survive() {
     chosen_ = choose_partition(Among::Members);
     bool has_any_left = false;
     for (NodeFacts& node : cluster_.nodes)
       if (!is_in_chosen(node) && std::exchange(node.is_member, false)) has_any_left = true;
     if (!has_any_left && (occasion_.kind == Kind::Nodes || occasion_.kind == Kind::Force)) return true;
+    // The last voter was evicted or removed. Without any votes, every partition could go on.
+    if (votes_of_members(cluster_).total == 0) give_votes_to_members();
     if (renew_votes(occasion_.kind == Kind::Decision ? &recount : &count, cluster_.rules)) return true;
     result_.quorum_lost = votes_of_members(cluster_);
     return false;
@@ -125,8 +131,7 @@ class Derivation {
     for (NodeFacts& node : cluster_.nodes) node.is_member = is_in_chosen(node);
     const Tally present = votes_of_members(cluster_);
     const bool has_majority = renew_votes(&count, cluster_.rules);
-    cluster_.is_forced = !has_majority && occasion_.kind == Kind::Force &&
-                         renew_votes(&recount, {.kind = cluster_.rules.kind, .yields = cluster_.rules.yields});
+    cluster_.is_forced = !has_majority && occasion_.kind == Kind::Force && give_votes_to_members();
     cluster_.has_quorum = has_majority || cluster_.is_forced;
     if (cluster_.has_quorum) {
       result_.quorum_regained = present;

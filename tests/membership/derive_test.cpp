@@ -93,6 +93,12 @@ TEST(Derive, a_loss_counts_toward_quarantine_for_an_hour) {
   EXPECT_EQ(outcome_in(derive(facts)), "Up Up Off 100");
 }
 
+TEST(Derive, a_forced_minority_inherits_the_vote_of_its_evicted_voter) {
+  ClusterFacts facts = cluster_from("U0 D0/ D0/");
+  facts.rules.dynamic = false;
+  EXPECT_EQ(outcome_in(derive(facts, {Occasion::Kind::Decision})), "Up SplitOff SplitOff 100");
+}
+
 TEST(Derive, a_site_keeps_its_votes_and_needs_one_member) {
   ClusterFacts facts = cluster_from("Uo Uo U0");
   facts.has_site_votes = true;

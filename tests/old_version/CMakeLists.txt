@@ -35,8 +35,10 @@ function(clusctl_beside release)
     $<TARGET_FILE:clusctl> ${old_libraries}/${release}/bin/clusctl ${old_libraries}/${release}/source ${ARGN})
   set_tests_properties(old_version.clusctl_${release} PROPERTIES FIXTURES_REQUIRED old_library SKIP_RETURN_CODE 77)
 endfunction()
-clusctl_beside(f502526 Samples)
-clusctl_beside(6ff5efc)
+if(TARGET clusctl)
+  clusctl_beside(f502526 Samples)
+  clusctl_beside(6ff5efc)
+endif()
 
 if(TARGET clusnode)
   add_test(NAME old_version.site

@@ -108,6 +108,20 @@ class Folder(StoredCluster, unittest.TestCase):
         nodes = {each["name"]: each["state"] for each in json.loads(self.clusctl("node list --json"))}
         self.assertEqual(nodes, {"N1": "Up", "N2": "Down", "N3": "Paused", "N5": "Up", "N6": "Up"})
 
+    def test_the_down_nodes_of_6ff5efc_keep_their_reasons_and_return(self):
+        shutil.copyfile(DATA.parent / "state-6ff5efc.db", self.state / "cluster.db")
+
+        def reasons():
+            return [each["reason"] for each in json.loads(self.clusctl("node list --json")) if each["state"] != "Up"]
+        self.assertEqual(reasons(), ["Quarantined", "Isolated", "Off", "Stopped", "SplitOff", "Disconnected"])
+        self.expect_group("VM", "Online", "ISOLATED")
+        self.assertEqual(json.loads(self.clusctl("export"))["nodes"]["Quarantined"]["service"], "Started")
+        self.clusctl("cluster heal")
+        self.clusctl("fault clear --all")
+        self.assertEqual(reasons(), ["Quarantined", "Isolated", "Off", "Stopped"])
+        self.clusctl("quorum restore")
+        self.assertEqual(reasons(), ["Quarantined"])
+
 
 class Site(StoredCluster, unittest.TestCase):
     kind = "site"

@@ -5,6 +5,7 @@
 
 #include "../session.hpp"
 #include "base/text.hpp"
+#include "difference.hpp"
 #include "settings.hpp"
 
 namespace clusctl::file {
@@ -35,9 +36,11 @@ void enable_quarantine(Object& cluster) {
   cluster.common.emplace(clus::fold_case(kThreshold), default_setting(cluster, Scope::Common, kThreshold));
 }
 
+bool sets_service(const Object& node) { return node.state == kDown && (states_reason(node) || differs(node, "state")); }
+
 // Null: it stays as it is. Only a node that fails is isolated.
 Json service_to_set(const Object& node, MembershipStep step) {
-  if (node.state != kDown || !states_reason(node)) return nullptr;
+  if (!sets_service(node)) return nullptr;
   if (step == MembershipStep::BeforeFaults) return node.isolated ? kOff : kStopped;
   return node.service.empty() ? kStopped : node.service;
 }
@@ -95,7 +98,7 @@ void merge_membership(Object& wanted, const Object& present) {
 
 void set_membership(const Object& wanted, MembershipStep step) {
   const bool has_voters = wanted.places.contains("voters");
-  const auto is_described = [](const Object& node) { return states_reason(node) || node.places.contains("failures"); };
+  const auto is_described = [](const Object& node) { return sets_service(node) || node.places.contains("failures"); };
   if (wanted.present->is_real || (!has_voters && std::ranges::none_of(wanted.nodes, is_described))) return;
   Json arguments = Json::object({{"nodes", Json::array()}});
   for (const Object& node : wanted.nodes)

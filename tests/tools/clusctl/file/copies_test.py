@@ -48,6 +48,8 @@ class Copies(Case):
         events.append(["node", "up", rng.choice(nodes), "--force"])  # an export needs quorum
         for event in events:
             original.run(*event)
+        if picture(original)["groups"]["Role"][0] != "Online":
+            original("group", "offline", "Role")  # a file does not keep a start that waits for a paused node
         exported = original.exported()
         self.assertEqual(original.apply(exported), UNCHANGED)
         copy.apply(exported)
