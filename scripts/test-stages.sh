@@ -1,75 +1,32 @@
 # shellcheck shell=bash disable=SC2034  # scripts/test reads the variables
-# The stages of scripts/test: which ring each is in, what it needs, what it runs, and which changes affect it.
+# The stages of scripts/test: which ring each is in, what it needs, and what it runs.
 # To be sourced by scripts/test, which provides build, run_tests, run_counting, check and skip.
 
-first_ring=(quick)
-second_ring=(lint site install wine asan powershell browser)
+first_ring=(quick docs)
+second_ring=(lint site install powershell browser wine)
+# Stages with the same preset are adjacent, so that the rest of an interrupted run needs few builds.
+third_ring=(simulators consumers analyzer workflows release asan more-asan tsan system-sqlite more-wine newer-wine wine-pwsh
+  msvc-abi x86 packages package-docs mixed processes more-browser old-library site-docs long-site newer-etcd)
 # These only compute, and no result of theirs depends on time. They use what the other stages leave of the processors.
-background_stages=(lint simulators consumers analyzer)
-third_ring=(simulators consumers analyzer release newer-wine wine-pwsh msvc-abi workflows long-site more-asan processes
-  old-library system-sqlite tsan more-wine mixed more-browser x86 packages newer-etcd)
+background_stages=(simulators consumers analyzer)
+# These run in real time, so they wait until the background is done.
+undisturbed_stages=(long-site newer-etcd)
 
 # Prints the group of scripts/install-dependencies that a stage needs.
 needs_of() {
   case $1 in
     old-library) echo machines ;;
     site | more-asan) echo resources ;;
-    long-site | newer-etcd) echo systemd resources ;;
+    long-site | site-docs | newer-etcd) echo systemd resources ;;
     wine | more-wine) echo native windows ;;
     newer-wine | wine-pwsh) echo native newer-wine ;;
     mixed) echo web windows ;;
     msvc-abi) echo msvc ;;
     x86) echo native x86 ;;
-    packages) echo package x86 ;;
+    packages | package-docs) echo package x86 ;;
     lint | workflows | analyzer | system-sqlite) echo lint ;;
     browser | more-browser) echo browser ;;
     *) echo native ;;
-  esac
-}
-
-# Prints the stages of the third ring that the change of a file may break.
-affected_by() {
-  case $1 in
-    tests/*) ;;
-    *.[ch] | *.[ch]pp | *.clang-tidy | scripts/lint) printf 'analyzer ' ;;
-  esac
-  case $1 in
-    src/* | include/* | exports.def | tests/api/* | tests/lifecycle/*) printf 'release ' ;;
-  esac
-  case $1 in
-    scripts/*wine | src/api/* | src/*_windows.?pp) printf 'newer-wine wine-pwsh ' ;;
-    tests/api/* | tests/store/windows/*) printf 'newer-wine ' ;;
-    powershell/*) printf 'wine-pwsh ' ;;
-  esac
-  case $1 in
-    .github/* | scripts/lint-workflows) printf 'workflows ' ;;
-    src/api/* | src/resutils/* | src/host/* | src/base/* | */CMakeLists.txt | include/* | exports.def | samples/* | \
-      tests/abi/* | scripts/windows-sdk | .gitattributes) printf 'msvc-abi ' ;;
-  esac
-  case $1 in
-    *.md) ;;
-    CMake* | cmake/* | scripts/versions | tests/CMakeLists.txt) echo "${third_ring[@]}" ;;
-    scripts/*-dependencies | scripts/sqlite-source | scripts/private-apt.sh | scripts/package) echo packages consumers ;;
-    scripts/newer-etcd | scripts/machines* | scripts/demo-failover) echo long-site newer-etcd mixed ;;
-    scripts/wine) echo more-wine mixed x86 ;;
-    src/store/* | tests/store/*)
-      echo processes long-site newer-etcd old-library more-asan tsan more-wine mixed system-sqlite ;;
-    src/net/* | src/node/* | src/keeper/* | src/runner/* | tests/net/* | tests/node/* | tests/runner/*)
-      echo long-site newer-etcd old-library more-asan tsan mixed ;;
-    src/model/* | src/setup/* | src/membership/* | src/failover/*)
-      echo processes simulators long-site old-library more-asan tsan more-wine ;;
-    src/api/* | include/* | exports.def | tests/api/* | tests/abi/*)
-      echo processes long-site more-asan tsan more-wine mixed x86 packages ;;
-    src/*) echo processes more-asan tsan more-wine mixed x86 ;;
-    tools/clusctl/ui/* | tests/tools/ui/*) echo long-site more-asan more-wine more-browser ;;
-    tools/* | samples/* | tests/tools/* | tests/samples/*) echo more-asan more-wine x86 packages ;;
-    python/* | pyproject.toml | packaging/* | dotnet/* | examples/* | scripts/windows-python) echo packages ;;
-    powershell/* | tests/packages/*) echo packages ;;
-    tests/preload/*) echo x86 ;;
-    tests/sim/*) echo simulators ;;
-    tests/consumers/*) echo consumers ;;
-    tests/old_version/* | tests/campaign/*) echo old-library more-asan system-sqlite ;;
-    tests/*) echo processes more-asan tsan more-wine mixed ;;
   esac
 }
 
@@ -78,11 +35,16 @@ wine_first='^(.*exports_test|function_test_.*|not_implemented_test|(api|resutils
 wine_first+='|trace_test|preload\..*|lifecycle_tests|samples\..*|programs\..*)$'
 asan_first='^(api_tests|state_folder_tests|store_tests|fuzz\..*|stress\..*)$'
 simulators='^sim\.' long_site='^(site\.|store_etcd_|net_etcd_)' old_library='^old_version' consumers='^consumers\.'
+# The tests that read the manual. Name a new one docs.*.
+docs='^(docs\..*|every_function_is_tested_and_on_its_page|clusctl\.(pages_are_.*|file\.schema)|host_contract_tests|host\.page_.*'
+docs+='|python_test(\.constants)?)$'
+site_docs='^site\.(deploy|nodes)$' package_docs='^packages\.(tar|zip_.*)$'
 etcd_update='^site\.etcd_update$'  # takes two versions of etcd
 
 # ---- the first ring: scripts/test ------------------------------------------------------------------------------------
 
-stage_quick() { build linux quick_tests && run_tests quick; }
+stage_quick() { build linux quick_tests && run_tests quick -E "$docs"; }
+stage_docs() { build linux quick_tests && run_tests quick -R "$docs"; }
 
 # ---- the second ring: every submission -------------------------------------------------------------------------------
 
@@ -91,10 +53,6 @@ stage_install() { build linux installed && run_tests install; }
 
 stage_wine() {
   build mingw64 interface_tests lifecycle_tests old_caller_test left_open_test && run_tests mingw64 -R "$wine_first"
-}
-
-stage_asan() {
-  build asan api_tests state_folder_tests store_tests fuzz api_stress && run_tests asan -R "$asan_first"
 }
 
 stage_powershell() {
@@ -110,7 +68,8 @@ stage_lint() { check scripts/lint; }
 stage_release() { build release api_tests unload_test && run_tests release -R '^(api_tests|unload_test)$'; }
 stage_processes() { build linux && run_tests long -E "$simulators|$long_site|$old_library|$consumers|^browser\."; }
 stage_simulators() { build release cluster_sim && run_tests release -L long -R "$simulators"; }
-stage_long-site() { build linux && run_tests long -R "$long_site" -E "$etcd_update"; }
+stage_long-site() { build linux && run_tests long -R "$long_site" -E "$etcd_update|$site_docs"; }
+stage_site-docs() { build linux && run_tests long -R "$site_docs"; }
 stage_old-library() { build linux && run_tests long -R "$old_library"; }
 stage_consumers() { build linux clusapi && run_tests long -R "$consumers"; }
 stage_more-browser() { build linux clusctl && run_tests long -R '^browser\.more$'; }
@@ -119,7 +78,12 @@ stage_more-asan() { build asan && run_tests asan -E "$asan_first"; }
 stage_tsan() { build tsan && run_tests tsan; }
 stage_more-wine() { build mingw64 && run_tests mingw64 -E "$wine_first"; }
 stage_mixed() { build linux && build mingw64 && run_tests mixed; }
-stage_packages() { prepare scripts/package && run_tests packages; }
+stage_packages() { prepare scripts/package && run_tests packages -E "$package_docs"; }
+stage_package-docs() { prepare scripts/package && run_tests packages -R "$package_docs"; }
+
+stage_asan() {
+  build asan api_tests state_folder_tests store_tests fuzz api_stress && run_tests asan -R "$asan_first"
+}
 
 stage_newer-etcd() {
   local etcd

@@ -17,6 +17,7 @@ class Stages(unittest.TestCase):
         self.addCleanup(shutil.rmtree, self.root)
         shutil.copytree(SCRIPTS, self.root / "scripts")
         self.fake("install-dependencies", 0)
+        (self.root / ".gitignore").write_text("/build\n")
         git = ["git", "-c", "user.name=test", "-c", "user.email=test@clusapi.invalid", "-c", "commit.gpgsign=false"]
         for words in (["init"], ["add", "."], ["commit", "--message=scripts"]):
             subprocess.run(git + words, cwd=self.root, env=ENVIRONMENT, capture_output=True, check=True)
@@ -26,25 +27,80 @@ class Stages(unittest.TestCase):
 
     def run_script(self, *words):
         result = subprocess.run([self.root / "scripts/test", *words], env=ENVIRONMENT, capture_output=True, text=True)
+        self.output = result.stdout
         return result.returncode, (result.stdout.splitlines() or [""])[-1]
 
     def stages(self, *words):
         return self.run_script("--list", *words)[1].split()
 
     def change(self, name):
-        (self.root / name).parent.mkdir(parents=True)
-        (self.root / name).touch()
+        (self.root / name).parent.mkdir(parents=True, exist_ok=True)
+        with open(self.root / name, "a") as file:
+            file.write("more")
+
+    def affected_by(self, name):
+        self.change(name)
+        stages = self.stages("changed", "HEAD")
+        (self.root / name).unlink()
+        return stages
 
     def test_change_runs_two_rings_and_what_its_folders_affect(self):
         rings = self.stages() + self.stages("wider")
+        self.assertEqual(self.affected_by("tools/clusctl/ui/page/app.js"), rings + ["more-wine", "more-browser"])
+        self.assertEqual(self.affected_by("src/api/registry/key.cpp"), rings + ["analyzer", "asan"])
+        for name, stage in (("tests/sim/world.cpp", "simulators"), ("src/runner/core/shift.cpp", "simulators"),
+                            ("src/engine/engine.cpp", "long-site"), ("src/base/text.cpp", "release")):
+            self.assertIn(stage, self.affected_by(name), name)
+        self.assertEqual(self.affected_by("cmake/sqlite.cmake"), self.stages("all"))
+
+    def test_change_of_docs_runs_only_their_tests(self):
+        self.assertEqual(self.affected_by("docs/page.md"), ["docs"])
+        self.assertEqual(self.affected_by("docs/operations/deploy.md"), ["docs", "site-docs"])
+
+    def define_ring(self, **bodies):
+        with open(self.root / "scripts/test-stages.sh", "a") as file:
+            print(f"first_ring=({' '.join(bodies)}) second_ring=() third_ring=()", file=file)
+            for name, body in bodies.items():
+                print(f"stage_{name}() {{ {body}; }}", file=file)
+
+    def test_interrupted_run_goes_on_where_it_stopped(self):
+        self.define_ring(one="check true", two="check true; if mkdir build/once; then kill -KILL $$; fi",
+                         three="check true")
+        self.run_script("all")
+        self.assertEqual(self.stages("all"), ["two", "three"])
+        self.assertEqual(self.run_script("all"), (0, "2 passed, 0 failed, 0 skipped"))
+        self.assertIn("one is not repeated", self.output)
+        self.assertEqual(self.run_script("all"), (0, "0 passed, 0 failed, 0 skipped"))
+        self.assertEqual(self.run_script("--again", "all"), (0, "3 passed, 0 failed, 0 skipped"))
+
+    def test_failed_or_skipped_stage_has_not_passed(self):
+        report = '<a><testcase name="t"><skipped message="SKIP_RETURN_CODE=77"/></testcase></a>'
+        self.define_ring(good="check true", bad="check false; check true", skips="skip it; check true", ends="false",
+                         lacks=f"ctest() {{ echo '{report}' >$4; }}; run_tests any")
+        self.assertEqual(self.run_script("all"), (1, "3 passed, 2 failed, 2 skipped"))
+        self.assertEqual(self.stages("all"), ["bad", "skips", "ends", "lacks"])
+
+    def test_named_stage_always_runs_and_its_last_result_counts(self):
+        self.define_ring(one="check mkdir build/once")
+        self.run_script("one")
+        self.assertEqual(self.stages("all"), [])
+        self.run_script("one")
+        self.assertEqual(self.stages("all"), ["one"])
+
+    def test_pass_lasts_until_a_file_of_its_stage_changes(self):
+        self.define_ring(quick="check true", docs="check true")
+        self.change("src/text.cpp")
+        self.run_script("all")
         self.change("docs/page.md")
-        self.assertEqual(self.stages("changed", "HEAD"), rings)
-        self.change("tests/sim/world.cpp")
-        self.assertEqual(self.stages("changed", "HEAD"), rings + ["simulators"])
-        self.change("src/base/text.cpp")
-        self.assertIn("release", self.stages("changed", "HEAD"))
-        self.change("cmake/sqlite.cmake")
-        self.assertEqual(self.stages("changed", "HEAD"), self.stages("all"))
+        self.assertEqual(self.stages("all"), ["docs"])
+        self.change("src/text.cpp")
+        self.assertEqual(self.stages("all"), ["quick", "docs"])
+
+    def test_stage_whose_sources_change_meanwhile_has_not_passed(self):
+        self.define_ring(one="check touch new.cpp")
+        self.run_script("all")
+        (self.root / "new.cpp").unlink()
+        self.assertEqual(self.stages("all"), ["one"])
 
     def test_unknown_stage_or_commit_is_refused(self):
         self.assertEqual(self.run_script("quick", "nonsense"), (2, ""))
@@ -52,11 +108,11 @@ class Stages(unittest.TestCase):
 
     def test_build_that_fails_is_a_failure(self):
         self.fake("build", 1)
-        self.assertEqual(self.run_script(), (1, "0 passed, 1 failed, 0 skipped"))
+        self.assertEqual(self.run_script("quick"), (1, "0 passed, 1 failed, 0 skipped"))
 
     def test_run_that_finds_no_test_is_a_failure(self):
         self.fake("build", 0)
-        self.assertEqual(self.run_script(), (1, "0 passed, 1 failed, 0 skipped"))
+        self.assertEqual(self.run_script("quick"), (1, "0 passed, 1 failed, 0 skipped"))
 
     def test_continued_run_keeps_earlier_failures_and_a_new_one_forgets_them(self):
         self.fake("lint", 1)

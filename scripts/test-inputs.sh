@@ -1,0 +1,98 @@
+# shellcheck shell=bash disable=SC2053,SC2154  # the patterns are to match; scripts/test-stages.sh has the rings
+# Which files each stage of scripts/test depends on. To be sourced by it. In a pattern, * also matches slashes.
+shopt -s extglob
+
+# Sets `readers` to the only stages that use a file, or to `all`. This must be complete: a stage that is not named keeps
+# its pass when the file changes.
+find_readers() {
+  case $1 in
+    docs/operations/deploy.md) readers='docs site-docs' ;;
+    docs/start/quickstart.md | docs/guides/resource-dlls.md) readers='docs package-docs' ;;
+    docs/* | README.md | CONTRIBUTING.md | tests/stored_state/README.md) readers=docs ;;
+    */CMakeLists.txt) readers=all ;;
+    *) find_readers_of_code "$1" && readers+=' lint docs' || readers=all ;;  # the manual links to sources
+  esac
+}
+
+find_readers_of_code() {
+  case $1 in
+    .github/* | scripts/lint-workflows) readers=workflows ;;
+    *.clang-@(tidy|format) | .flake8 | mypy.ini | scripts/lint | bench/*) readers='quick analyzer' ;;
+    .ci/* | tests/scripts/*.py) readers=quick ;;
+    powershell/tests/*.Tests.ps1) readers='powershell wine-pwsh' ;;
+    powershell/*) readers='quick powershell wine-pwsh packages package-docs long-site' ;;
+    dotnet/* | packaging/* | pyproject.toml) readers='quick packages package-docs' ;;
+    tests/packages/*) readers='packages package-docs' ;;
+    tests/consumers/*) readers='install consumers' ;;
+    tests/sim/*) readers='quick simulators more-asan more-wine' ;;
+    tests/node/*.py) readers='quick site site-docs long-site newer-etcd old-library more-asan mixed' ;;
+    *) return 1 ;;
+  esac
+}
+
+# What a stage of the third ring tests that the first two do not. `scripts/test changed` selects it for these files.
+on_windows='@(src|tools|tests)/*@(windows|mingw)* scripts/wine'
+declare -A subjects=(
+  [simulators]='src/@(failover|membership|model|setup|runner/core)/* tests/sim/*'
+  [consumers]='src/*CMakeLists.txt src/*.cmake scripts/sqlite-source tests/consumers/*'
+  [analyzer]='@(src|tools|samples|include|fuzz)/*.[ch]?(pp)'
+  [processes]='src/@(engine|host|model|notify|setup|store|supervisor|api/trace)/* tools/clusctl/@(explore|file)/*
+    tests/@(lifecycle|model/large|same|supervisor|tools/clusctl)/*'
+  [old-library]='src/@(model|store|node/site|node/daemon)/* tests/@(old_version|campaign)/*'
+  [more-browser]='tools/clusctl/ui/* tests/tools/ui/*'
+  [asan]='src/!(node/*|runner/*|keeper/*|preload/*) fuzz/* tests/@(api|store|stress)/*'
+  [more-asan]='@(src|tests)/@(host|keeper|net|node|resutils|runner|supervisor)/*pp tools/*.[ch]?(pp)'
+  [tsan]='src/@(base|engine|net|notify|setup|store|api/edge|api/notify)/* tests/stress/*'
+  [system-sqlite]='@(src|tests)/store/sqlite/*'
+  [release]='src/@(base|baseline|api/edge)/* tests/lifecycle/*'
+  [more-wine]="$on_windows @(src|tests)/@(base|config|host|net|store/sqlite|supervisor)/* tools/* tests/tools/*"
+  [mixed]='src/@(net|store/sqlite|store/remote)/* scripts/@(wine|machines*)'
+  [newer-wine]="$on_windows scripts/newer-wine"
+  [wine-pwsh]='scripts/*wine src/base/callback*'
+  [x86]="$on_windows include/* *exports.def src/api/*.cmake @(src|tests)/preload/* tests/abi/*"
+  [msvc-abi]='include/* *exports.def src/api/*.cmake src/base/callback* src/host/program/* samples/*.c tests/abi/*
+    scripts/windows-sdk .gitattributes'
+  [packages]='python/* examples/* src/baseline/* scripts/@(package|windows-python|*-dependencies|private-apt.sh)'
+  [package-docs]='samples/* examples/* scripts/package tests/docs/quickstart_test.py tests/host/page_test.sh'
+  [site-docs]='src/node/@(cli|commands|systemd)/* tools/clusctl/role* scripts/machines*'
+  [long-site]='src/@(engine|failover|keeper|membership|model|net|node|runner|setup|store)/* tools/clusctl/@(health|role)*
+    tests/@(net|node|runner|store/etcd)/* scripts/@(machines*|demo-failover)'
+  [newer-etcd]='@(src|tests)/@(store/etcd|node/site)/* scripts/newer-etcd'
+)
+
+# Prints the stages that a change of a file can break.
+stages_affected_by() {
+  local readers stage pattern patterns
+  find_readers "$1"
+  if [[ $readers != all ]]; then echo "$readers"; return; fi
+  echo "${first_ring[*]} ${second_ring[*]}"
+  case $1 in
+    cmake/@(install|package|debian)* | cmake/*.in) echo packages package-docs long-site ;;
+    CMake* | cmake/* | scripts/versions) echo "${third_ring[*]}" ;;
+  esac
+  for stage in "${!subjects[@]}"; do
+    read -r -d '' -a patterns <<<"${subjects[$stage]}"
+    for pattern in "${patterns[@]}"; do
+      if [[ $1 == $pattern ]]; then echo "$stage"; fi
+    done
+  done
+}
+
+# Prints a hash of the files that a stage uses, and of the variables that steer tests. Fails outside a git checkout.
+hash_inputs() {
+  local file readers files=() uncommitted
+  uncommitted=$(git status --porcelain --no-renames 2>/dev/null) || return
+  while IFS= read -r -d '' file; do
+    find_readers "$file"
+    if [[ -f $file && " $readers " == *\ @(all|"$1")\ * ]]; then files+=("$file"); fi
+  done < <(git ls-files --cached --others --exclude-standard -z | LC_ALL=C sort -zu)
+  ((${#files[@]})) || return
+  {
+    sha256sum -- "${files[@]}"
+    stat --format=%a -- "${files[@]}"
+    env | grep -E '^(CLUS|GTEST)_' | sort
+    # These test the last commit, too, so a pass does not cover what is committed later.
+    if [[ $1 == @(packages|consumers) ]]; then cut -c 4- <<<"$uncommitted" | grep -Fxf <(printf '%s\n' "${files[@]}"); fi
+    true
+  } | sha256sum | cut -d ' ' -f 1
+}
