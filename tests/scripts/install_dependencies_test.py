@@ -16,17 +16,22 @@ STAND_INS = {
 }
 
 
-def install(*missing):
+def install(*missing, group="native", system="debian", versions="", **programs):
     with tempfile.TemporaryDirectory() as name:
         folder = pathlib.Path(name)
-        for script in ("install-dependencies", "versions"):
+        for script in ("install-dependencies", "versions", "find-tools.sh"):
             shutil.copy(SCRIPTS / script, folder)
-        for program, text in STAND_INS.items():
+        with open(folder / "versions", "a") as file:
+            file.write(versions)
+        (folder / "os-release").write_text(f"ID={system}\nID_LIKE=debian\n")
+        (folder / "log").touch()
+        for program, text in {**STAND_INS, **programs}.items():
             (folder / program).write_text(f"#!/bin/sh\n{text}\n")
             (folder / program).chmod(0o755)
         (folder / "missing").write_text("\n".join(missing))
-        environment = dict(os.environ, HERE=name, PATH=name + os.pathsep + os.environ["PATH"])
-        subprocess.run([folder / "install-dependencies", "native"], env=environment, capture_output=True, check=True)
+        environment = dict(os.environ, HERE=name, PATH=name + os.pathsep + os.environ["PATH"],
+                           OS_RELEASE=folder / "os-release")
+        subprocess.run([folder / "install-dependencies", group], env=environment, capture_output=True, check=True)
         return (folder / "log").read_text().splitlines()
 
 
@@ -39,6 +44,19 @@ class Dependencies(unittest.TestCase):
 
     def test_complete_system_installs_nothing(self):
         self.assertEqual(install(), ["sqlite"])
+
+    def test_linux_packages_need_no_wine(self):
+        self.assertCountEqual(install("file", "wine64", group="linux-package"), ["install file", "sqlite"])
+
+    def test_other_distribution_that_has_the_tools_goes_on(self):
+        self.assertEqual(install("g++", system="ubuntu"), [])
+
+    def test_other_distribution_is_told_only_what_it_lacks(self):
+        with self.assertRaises(subprocess.CalledProcessError) as failed:
+            install(system="ubuntu", cmake="echo cmake version 3.22.1", versions="native_packages+=(python3-nil=2)")
+        self.assertEqual(failed.exception.stderr.decode().splitlines()[1:],
+                         ["  cmake 3.25 or later: the one in PATH is 3.22.1",
+                          "  Python module nil (on Debian: python3-nil 2)"])
 
 
 unittest.main()

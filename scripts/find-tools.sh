@@ -1,0 +1,67 @@
+# shellcheck shell=bash
+# Finds what the Debian packages of scripts/versions provide, on a system with other packages. To be sourced by
+# scripts/install-dependencies.
+
+# Prints what stands for a package: a <header>, a /path, python:MODULE or a command. Nothing: the scripts do without it.
+sign_of() {
+  case $1 in
+    ccache | tcl | xz-utils | dpkg-dev | file | fonts-* | libbenchmark-dev | libsqlite3-dev | libclang-rt-dev | wine32:*) ;;
+    libboost-dev) echo '<boost/asio.hpp>' ;;
+    libspdlog-dev) echo '<spdlog/spdlog.h>' ;;
+    libfmt-dev) echo '<fmt/core.h>' ;;
+    nlohmann-json3-dev) echo '<nlohmann/json.hpp>' ;;
+    libcli11-dev) echo '<CLI/CLI.hpp>' ;;
+    zlib1g-dev) echo '<zlib.h>' ;;
+    libgtest-dev) echo '<gtest/gtest.h>' ;;
+    libssl-dev) echo '<openssl/ssl.h>' ;;
+    libnghttp2-dev) echo '<nghttp2/nghttp2.h>' ;;
+    libprotozero-dev) echo '<protozero/pbf_reader.hpp>' ;;
+    libmnl-dev) echo '<libmnl/libmnl.h>' ;;
+    python3-*) echo "python:${1#python3-}" ;;
+    g++-mingw-w64-x86-64-posix) echo x86_64-w64-mingw32-g++-posix ;;
+    g++-mingw-w64-i686-posix) echo i686-w64-mingw32-g++-posix ;;
+    libz-mingw-w64-dev) echo /usr/x86_64-w64-mingw32/lib/libz.a ;;
+    googletest) echo "${googletest_folder:?}" ;;
+    wine64) echo "${CLUSAPI_WINE_FOLDER:-/usr/lib/wine}/wine64" ;;
+    resource-agents) echo /usr/lib/ocf/resource.d/heartbeat ;;
+    etcd-server) echo etcd ;;
+    ninja-build) echo ninja ;;
+    node-typescript) echo tsc ;;
+    chromium-driver) echo chromedriver ;;
+    llvm) echo llvm-dlltool ;;
+    iproute2) echo ip ;;
+    procps) echo ps ;;
+    nftables) echo nft ;;
+    e2fsprogs) echo mkfs.ext4 ;;
+    bind9) echo named ;;
+    bind9-dnsutils) echo nsupdate ;;
+    pacemaker) echo pacemakerd ;;
+    pacemaker-cli-utils) echo crm_resource ;;
+    systemd) echo systemctl ;;
+    *) echo "$1" ;;
+  esac
+}
+
+is_present() {
+  case $1 in
+    '') ;;
+    \<*) [[ -e /usr/include/${1//[<>]/} ]] || g++ -E -xc++ - <<<"#include $1" ;;
+    /*) [[ -e $1 ]] ;;
+    python:*) python3 -c "import ${1#*:}" || /usr/bin/python3 -c "import ${1#*:}" ;;
+    *) PATH=$PATH:/usr/sbin:/sbin command -v "$1" ;;
+  esac >/dev/null 2>&1
+}
+
+# Prints a line for each PACKAGE=VERSION that this system lacks. Only the versions of the compiler and CMake are checked.
+list_missing_tools() {
+  local entry name least sign
+  for entry; do
+    name=${entry%%=*} least=${entry#*=} sign=$(sign_of "${entry%%=*}")
+    if ! is_present "$sign"; then
+      echo "  ${sign/#python:/Python module } (on Debian: $name ${least%\~})"
+    elif [[ $name == @(g++|cmake) && $("$name" --version) =~ [0-9]+\.[0-9.]+ ]] &&
+      ! printf '%s\n' "$least" "${BASH_REMATCH[0]}" | sort --version-sort --check=quiet; then
+      echo "  $name $least or later: the one in PATH is ${BASH_REMATCH[0]}"
+    fi
+  done
+}
