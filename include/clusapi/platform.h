@@ -251,7 +251,7 @@ typedef struct _SECURITY_ATTRIBUTES {
 #endif
 
 /* The error of the calling thread, as on Windows: functions that return a handle, a BOOL or a state report theirs
- * here. Only a failure writes it. Never fails; every thread begins with ERROR_SUCCESS. */
+ * here. Only a failure writes it, and sets errno to the same code. Never fails; every thread begins with ERROR_SUCCESS. */
 #pragma GCC visibility push(default)
 DWORD WINAPI GetLastError(void);
 void WINAPI SetLastError(DWORD dwErrCode);

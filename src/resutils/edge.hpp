@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "base/kept_errno.hpp"
 #include "base/result.hpp"
 #include "resapi.h"
 
@@ -24,6 +25,7 @@ inline Error last_error() { return from_win32(GetLastError()); }
 // Runs the body of an export. No exception leaves the library, and the caller's last error comes back.
 template <class Outcome, class Body>
 Outcome caught(const Body& body) noexcept {
+  [[maybe_unused]] const KeptErrno kept{};
   const DWORD before = GetLastError();
   Outcome outcome = [&]() -> Outcome {
     try {

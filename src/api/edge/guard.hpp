@@ -7,6 +7,7 @@
 
 #include "api/edge/last_error.hpp"
 #include "base/cause.hpp"
+#include "base/kept_errno.hpp"
 #include "base/result.hpp"
 
 namespace clus::api {
@@ -33,6 +34,7 @@ class KeptLastError {
   KeptLastError& operator=(const KeptLastError&) = delete;
 
  private:
+  const KeptErrno errno_{};
   const DWORD code_ = last_error();
 };
 
@@ -66,6 +68,8 @@ T guard_state(T failure, Body&& body) noexcept {
   const Result<T> state = [&] {
 #if defined(_WIN32)   // elsewhere only a callback could change it, and these functions have none
     const KeptLastError kept;
+#else
+    const KeptErrno kept;
 #endif
     Result<T> made = caught([&]() -> Result<T> { return body(); });
     cause::end_call(made.error());

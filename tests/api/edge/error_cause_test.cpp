@@ -29,6 +29,21 @@ TEST_F(ErrorCause, follows_the_rules_of_buffers) {
   EXPECT_EQ(cause(), text) << "its own failures do not count";
 }
 
+#if !defined(_WIN32)
+TEST_F(ErrorCause, errno_is_the_last_error_after_a_failure_and_untouched_by_a_success) {
+  errno = 0;
+  const Cluster cluster = create("C1", {"N1"});
+  EXPECT_EQ(errno, 0) << "although files were missing";
+  EXPECT_EQ(OpenClusterGroup(cluster.get(), u"Missing"), nullptr);
+  EXPECT_EQ(errno, ERROR_GROUP_NOT_FOUND);
+  EXPECT_EQ(GetClusterGroupState(nullptr, nullptr, nullptr), ClusterGroupStateUnknown);
+  EXPECT_EQ(errno, ERROR_INVALID_HANDLE);
+  errno = 0;
+  EXPECT_TRUE(CloseClusterGroup(OpenClusterGroup(cluster.get(), u"Cluster Group")));
+  EXPECT_EQ(errno, 0) << "the earlier error does not come back";
+}
+#endif
+
 TEST_F(ErrorCause, belongs_to_the_last_failing_call_of_the_thread) {
   std::thread([] { EXPECT_EQ(cause(), "(not known)") << "no call has failed"; }).join();
   const Cluster cluster = create("C1", {"N1"});
