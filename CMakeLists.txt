@@ -23,6 +23,8 @@ set(CMAKE_VISIBILITY_INLINES_HIDDEN ON)
 
 if(PROJECT_IS_TOP_LEVEL)  # as part of another project it is built by the rules of that one
   include(cmake/top_level.cmake)
+else()
+  include(cmake/batches.cmake)
 endif()
 include(cmake/windows/binary.cmake)
 include(cmake/dependencies.cmake)

@@ -4,15 +4,10 @@ if(NOT CMAKE_BUILD_TYPE AND NOT several_configurations)
   set(CMAKE_BUILD_TYPE Release CACHE STRING "Debug, Release, RelWithDebInfo or MinSizeRel" FORCE)
 endif()
 
-# Headers are read once for several sources: the whole build takes a third of the time.
 option(CMAKE_UNITY_BUILD "Compile several sources at once; OFF rebuilds single files faster" ON)
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 27)
+include(${CMAKE_CURRENT_LIST_DIR}/batches.cmake)
 
-# Debug builds with g++ are tuned for the time they take. Much of it goes into templates, which each batch instantiates again.
-set(clus_quick_build OFF)
-if(CMAKE_BUILD_TYPE STREQUAL Debug AND CMAKE_CXX_COMPILER_ID STREQUAL GNU AND NOT WIN32)
-  set(clus_quick_build ON)
-  set(CMAKE_UNITY_BUILD_BATCH_SIZE 66)
+if(clus_quick_build)
   foreach(language C CXX)  # a thin archive copies no objects
     set(CMAKE_${language}_CREATE_STATIC_LIBRARY "<CMAKE_COMMAND> -E rm -f <TARGET>" "<CMAKE_AR> qcsT <TARGET> <OBJECTS>")
   endforeach()

@@ -1,6 +1,6 @@
 """The build backend (PEP 517) for `pip install` of a checkout or a git URL.
 
-It uses only the standard library, so the build needs no package index, and its wheel is that of scripts/package.
+It uses only the standard library, so the build needs no package index.
 The environment variable CMAKE_ARGS adds arguments for CMake. The config setting build-dir names the build folder.
 """
 import os
@@ -29,7 +29,10 @@ def _run(program: str, *arguments: Union[str, Path]) -> None:
 
 def _cmake_arguments() -> list[str]:
     arguments = ["-DCLUSAPI_TESTS=OFF", "-DCLUSAPI_TLS=OFF"]
-    if os.name == "nt" and "VCPKG_ROOT" in os.environ:
+    if os.name != "nt":  # the flags of the preset `linux`, which compile in a third of the time
+        os.environ.setdefault("CMAKE_BUILD_TYPE", "Debug")
+        arguments += [f"-DCMAKE_{language}_FLAGS_DEBUG=-Og -DNDEBUG" for language in ("C", "CXX")]
+    elif "VCPKG_ROOT" in os.environ:
         processor = {"win32": "x86", "win-arm64": "arm64"}.get(sysconfig.get_platform(), "x64")
         arguments += ["--toolchain", os.environ["VCPKG_ROOT"] + "/scripts/buildsystems/vcpkg.cmake",
                       f"-DVCPKG_TARGET_TRIPLET={processor}-windows-static",

@@ -77,7 +77,7 @@ plain_cmake() {
   LD_LIBRARY_PATH=$temp/build/bin expect_nodes "$temp/form_cluster"
 }
 
-# The sources are compiled alone here, not in batches. Without a network, too.
+# Without a network, too.
 fetch_content() {
   local commit problem from=()
   if commit=$(git -C "$source" rev-parse HEAD 2>&1) && problem=$(git ls-remote "file://$source" HEAD 2>&1); then
@@ -95,6 +95,7 @@ fetch_content() {
   offline cmake -S "$here/fetch_content" -B "$temp/build" "${from[@]}"
   cmake --build "$temp/build" --parallel "$(nproc)"
   expect_nodes "$temp/build/form_cluster"
+  (($(find "$temp/build" -name '*.o' | wc -l) < 100)) || { echo "FAILED: the sources were not compiled in batches"; exit 1; }
   [[ -z $(find "$temp/build" -name 'libresutils.so*') ]] || { echo "FAILED: resutils was built unasked"; exit 1; }
   cmake --build "$temp/build" --parallel "$(nproc)" --target resutils
   cmake --install "$temp/build" --prefix "$prefix"

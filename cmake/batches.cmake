@@ -1,0 +1,15 @@
+# How the sources are compiled quickly, also as a part of another project. These settings stay within our folders.
+
+# Headers are read once for several sources: the whole build takes a fraction of the time.
+if(NOT DEFINED CMAKE_UNITY_BUILD)
+  set(CMAKE_UNITY_BUILD ON)
+endif()
+set(CMAKE_UNITY_BUILD_BATCH_SIZE 27)
+
+# Unoptimized builds with g++ spend much of their time on templates, which each batch instantiates again.
+get_property(several_configurations GLOBAL PROPERTY GENERATOR_IS_MULTI_CONFIG)
+set(clus_quick_build OFF)
+if(CMAKE_BUILD_TYPE MATCHES "^(Debug)?$" AND NOT several_configurations AND CMAKE_CXX_COMPILER_ID STREQUAL GNU AND NOT WIN32)
+  set(clus_quick_build ON)
+  set(CMAKE_UNITY_BUILD_BATCH_SIZE 66)
+endif()
