@@ -1,4 +1,7 @@
 # The layers, each a folder, from the bottom up.
+if(CMAKE_SYSTEM_NAME STREQUAL Linux)
+  add_subdirectory(baseline)
+endif()
 add_subdirectory(version)
 add_subdirectory(error_table)
 add_subdirectory(base)
