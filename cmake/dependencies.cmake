@@ -41,7 +41,6 @@ else()
   set(targets Boost::headers nlohmann_json::nlohmann_json fmt::fmt spdlog::spdlog)
   if(CLUSAPI_SAMPLES)
     find_package(CLI11 CONFIG REQUIRED)
-    list(APPEND targets CLI11::CLI11)
   endif()
   foreach(target IN LISTS targets)  # their headers alone
     target_include_directories(deps_headers SYSTEM INTERFACE $<TARGET_PROPERTY:${target},INTERFACE_INCLUDE_DIRECTORIES>)
@@ -55,6 +54,9 @@ add_library(deps::json ALIAS deps_json)
 if(CLUSAPI_SAMPLES)
   add_library(deps_cli INTERFACE)
   target_link_libraries(deps_cli INTERFACE deps_headers)
+  if(NOT CLUSAPI_HEADERS)  # the package of vcpkg is a compiled library
+    target_link_libraries(deps_cli INTERFACE CLI11::CLI11)
+  endif()
   add_library(deps::cli ALIAS deps_cli)
 endif()
 

@@ -17,7 +17,7 @@
 #define CLUSAPI_H
 
 #if defined(_CLUSTER_API_)
-#error "the toolchain's own clusapi.h was included first: name the folder of this header before the system's"
+#error "the toolchain's own clusapi.h was included first. Name the folder of this header before the system's, and include <clusapi.h> before headers of the SDK that bring their own, such as cluadmex.h (or compile with /FIclusapi.h)"
 #endif
 #define _CLUSTER_API_       /* a later include of the toolchain's header, or of one that asks for it, does nothing */
 #define _CLUSTER_API_TYPES_

@@ -39,6 +39,13 @@ class MicrosoftsHeader(Callers, WineTest):
 class OurHeader(Callers, WineTest):
     options = (OUR_HEADERS,)
 
+    def test_advice_for_a_header_of_the_sdk_that_brings_its_own_works(self):
+        source = self.folder / "extension.c"
+        source.write_text("#include <windows.h>\n#include <cluadmex.h>\n#include <clusapi.h>\n")
+        with self.assertRaisesRegex(AssertionError, "/FIclusapi.h"):
+            compiled(source, OUR_HEADERS)
+        compiled(source, OUR_HEADERS, "/FIclusapi.h")
+
 
 class Com(WineTest):
     def test_strict_mode_accepts_com_without_ole32(self):

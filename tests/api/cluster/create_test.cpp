@@ -198,7 +198,7 @@ TEST_F(CreateCallback, sees_nothing_before_the_cluster_is_formed) {
     const Cluster seen = open("C1");
     EXPECT_EQ(GetLastError(), formed ? kUntouched : DWORD{RPC_S_SERVER_UNAVAILABLE}) << line;
     EXPECT_EQ(seen != nullptr, formed) << line;
-    EXPECT_EQ(computer_state("N1"), DWORD{formed ? ClusterStateRunning : ClusterStateNotConfigured}) << line;
+    EXPECT_EQ(computer_state("N1"), static_cast<DWORD>(formed ? ClusterStateRunning : ClusterStateNotConfigured)) << line;
     return TRUE;
   };
   EXPECT_NE(create("C1", {"N1", "N2"}, &recorder), nullptr);
