@@ -9,10 +9,11 @@ namespace clus::preload {
 
 struct Library {
   const wchar_t* file;
-  const char* function;  // any export: the loader skips a DLL from which nothing is imported
+  const char* function;         // any export: the loader skips a DLL from which nothing is imported
+  std::wstring_view api_set{};  // how the names begin that Windows resolves to its own file
 };
-inline constexpr Library kClusapi{L"clusapi.dll", "ClusapiGetErrorCause"};
-inline constexpr Library kResutils{L"resutils.dll", "ResUtilDupString"};
+inline constexpr Library kClusapi{L"clusapi.dll", "ClusapiGetErrorCause", L"ext-ms-win-cluster-clusapi-l"};
+inline constexpr Library kResutils{L"resutils.dll", "ResUtilDupString", L"ext-ms-win-cluster-resutils-l"};
 inline constexpr Library kHooks{L"clusapi_preload.dll", "ClusapiStopPreloading"};
 inline constexpr wchar_t kHelper[] = L"cluspreload.exe";
 

@@ -49,11 +49,12 @@ NTSTATUS NTAPI create_process(HANDLE* process, HANDLE* thread, ULONG process_acc
   return status;
 }
 
-// Returns our file for the path of another cluster library, and an empty string for all other names. A program's own copy
-// is replaced too: its resutils.dll would bind to our clusapi.dll, and get the handles of the other one.
+// Returns our file for the path or API set of another cluster library, and an empty string for all other names.
+// A program's own copy is replaced too: its resutils.dll would bind to our clusapi.dll, and get the other one's handles.
 std::wstring replacement_for(std::wstring_view name) {
   const std::wstring file(file_name(name));
   for (const Library& each : {kClusapi, kResutils}) {
+    if (same_path(name.substr(0, each.api_set.size()), each.api_set)) return folder_of(this_module) + each.file;
     if (!same_path(file, each.file) && !same_path(file + L".dll", each.file)) continue;
     const std::wstring asked = std::wstring(name.substr(0, name.size() - file.size())) + each.file;
     std::wstring ours = folder_of(this_module) + each.file;

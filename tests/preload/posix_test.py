@@ -19,12 +19,17 @@ class LibraryPath(unittest.TestCase):
         for name in "libclusapi.so", "libclusapi.so.1", "libresutils.so", "libresutils.so.1":
             self.assertEqual(run(PROBE, name).stdout.strip(), str((CLUSCTL.parent / name).resolve()))
 
+    def test_dotnet_finds_them_by_the_usual_spellings(self):
+        for name in "clusapi.dll", "ClusApi.dll", "CLUSAPI.DLL", "ClusAPI", "ResUtils.dll":
+            library = CLUSCTL.parent / f"lib{name.lower().removesuffix('.dll')}.so"
+            self.assertEqual(run(PROBE, f"lib{name}.so").stdout.strip(), str(library.resolve()))
+
     def test_nested_run_finds_them(self):
         found = run(CLUSCTL, "run", PROBE, "libresutils.so").stdout.strip()
         self.assertEqual(found, str((CLUSCTL.parent / "libresutils.so").resolve()))
 
     def test_other_files_beside_them_are_not_exposed(self):
-        names = run("sh", "-c", 'ls "$LD_LIBRARY_PATH"', LD_LIBRARY_PATH="").stdout.split()
+        names = run("sh", "-c", 'ls "$LD_LIBRARY_PATH"', LD_LIBRARY_PATH="").stdout.lower().split()
         self.assertEqual({name.split(".")[0] for name in names} - {"libclusapi-net"}, {"libclusapi", "libresutils"})
 
     def test_path_of_the_user_is_kept(self):

@@ -54,6 +54,13 @@ static int start(char* line, DWORD flags, void* environment) {
   return (int)status;
 }
 
+/* Starts a program as Git Bash does, and leaves it running with our standard output. */
+static int leave_behind(char* line) {
+  STARTUPINFOA how = {.cb = sizeof how, .dwFlags = STARTF_USESTDHANDLES, .hStdOutput = GetStdHandle(STD_OUTPUT_HANDLE)};
+  PROCESS_INFORMATION child;
+  return !CreateProcessA(NULL, line, NULL, NULL, TRUE, CREATE_BREAKAWAY_FROM_JOB, NULL, NULL, &how, &child);
+}
+
 int main(int argc, char** argv) {
   if (argc < 3) return 64;
   const char* const way = argv[1];
@@ -68,6 +75,8 @@ int main(int argc, char** argv) {
   if (!strcmp(way, "suspended")) return start(argv[2], CREATE_SUSPENDED, NULL);
   if (!strcmp(way, "breakaway")) return start(argv[2], CREATE_BREAKAWAY_FROM_JOB, NULL);
   if (!strcmp(way, "bare")) return start(argv[2], 0, "SystemRoot=C:\\windows\0");
+  if (!strcmp(way, "leave")) return leave_behind(argv[2]);
+  if (!strcmp(way, "later")) Sleep(60000);
   for (int i = 2; i < argc; ++i) printf("[%s]\n", argv[i]);
   return 0;
 }

@@ -79,6 +79,13 @@ class Preload(Case):
         for name in "clusapi", r"C:\Windows\System32\CLUSAPI.dll", "c:/windows/system32/resutils":
             self.assertEqual(self.run_command("probe", "load", name), ["ours"], name)
 
+    def test_load_by_api_set(self):
+        for name in "ext-ms-win-cluster-clusapi-l1-1-1.dll", "EXT-MS-Win-Cluster-ResUtils-L1-1-0":
+            self.assertEqual(self.run_command("probe", "load", name), ["ours"], name)
+
+    def test_descendant_that_breaks_away_ends_with_the_run(self):
+        self.assertEqual(self.run_command("probe", "leave", "probe later survived"), [])
+
     def test_load_from_system32_only(self):
         self.assertEqual(self.run_command("probe", "system32", "clusapi.dll"), ["ours"])
 
@@ -145,6 +152,12 @@ class BatchFile(Case):
         else:
             self.environment["WINEPATH"] = windows(tools)
         self.assertEqual(self.run_command("npm", "test", status=7), BOTH_OURS)
+
+    def test_path_is_searched_before_the_system_folder(self):
+        (self.root / "hostname.cmd").write_text("@echo mine\n")
+        (self.work / "outer.cmd").write_text(
+            f'@set PATH={windows(self.root)};%PATH%\n@"{windows(self.package / "clusctl.exe")}" run hostname\n')
+        self.assertEqual(self.run_command("outer"), ["mine"])
 
     def test_arguments_stay_text(self):
         arguments = ["a b", "", "x&echo", "a>b", "k=v", "my dir\\"]

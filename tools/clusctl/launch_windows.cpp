@@ -79,8 +79,9 @@ std::wstring system_folder() { return preload::folder_of(GetModuleHandleW(L"kern
 std::vector<std::wstring> search_folders() {
   std::vector<std::wstring> folders{preload::folder_of(nullptr)};
   if (NeedCurrentDirectoryForExePathW(L"")) folders.emplace_back(L".");
-  folders.insert(folders.end(), {system_folder(), system_folder() + L".."});
   for (auto& folder : list_variable(L"PATH")) folders.push_back(std::move(folder));
+  // After PATH, as in a shell: the bash.exe of WSL must not hide that of Git.
+  folders.insert(folders.end(), {system_folder(), system_folder() + L".."});
   return folders;
 }
 

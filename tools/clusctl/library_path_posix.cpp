@@ -12,6 +12,17 @@
 namespace clusctl {
 namespace {
 
+// Windows ignores the case of a DLL's name. For DllImport("NAME"), .NET on Linux looks for libNAME.so as it is spelled.
+void link_spellings(const std::filesystem::path& library, std::initializer_list<const char*> spellings) {
+  if (!exists(library)) return;
+  for (const char* spelling : spellings) {
+    for (const char* extension : {"", ".dll", ".Dll", ".DLL"}) {
+      const auto link = library.parent_path() / (std::string("lib") + spelling + extension + ".so");
+      if (!exists(link)) create_symlink(library, link);
+    }
+  }
+}
+
 void link_libraries(const std::filesystem::path& folder) {
   namespace fs = std::filesystem;
   if (folder.string().find_first_of(":;") != std::string::npos)
@@ -28,6 +39,8 @@ void link_libraries(const std::filesystem::path& folder) {
     fs::create_symlink(file, folder / name);
     fs::create_symlink(file, folder / soname);
   }
+  link_spellings(folder / "libclusapi.so", {"clusapi", "Clusapi", "ClusApi", "ClusAPI", "CLUSAPI"});
+  link_spellings(folder / "libresutils.so", {"resutils", "Resutils", "ResUtils", "RESUTILS"});
 }
 
 }  // namespace

@@ -76,13 +76,33 @@ BOOL WINAPI leave_to_command(DWORD event) {
   return event == CTRL_C_EVENT || event == CTRL_BREAK_EVENT;
 }
 
+HANDLE create_job(DWORD limit_flags) {
+  const HANDLE job = CreateJobObjectW(nullptr, nullptr);
+  JOBOBJECT_EXTENDED_LIMIT_INFORMATION limits{};
+  limits.BasicLimitInformation.LimitFlags = limit_flags;
+  SetInformationJobObject(job, JobObjectExtendedLimitInformation, &limits, sizeof limits);
+  return job;
+}
+
 }  // namespace
 
-// All that is started belongs to a job, which ends with this process.
+// All that is started belongs to a job, which ends with this process. A child that asks to break away, as all of Git
+// Bash do, leaves only the inner job. Without that job its start would fail. Source: Microsoft, "Nested jobs".
 struct OwnStateFolder::Keeper {
   std::filesystem::path folder;
-  HANDLE job = nullptr;
+  HANDLE job = nullptr, inner_job = nullptr;
   bool has_started = false, stays = false;
+
+  void adopt(HANDLE process, const std::string& name) const {
+    if (!process) return;  // Wine started a Linux program
+    if (AssignProcessToJobObject(job, process)) {
+      AssignProcessToJobObject(inner_job, process);
+      return;
+    }
+    const std::string reason = std::system_category().message(static_cast<int>(GetLastError()));
+    print_safe_line(stderr, "Warning: %s and its child processes may outlive this run. It cannot be added to a job: %s",
+                    name.c_str(), reason.c_str());
+  }
 };
 
 OwnStateFolder::OwnStateFolder() : keeper_(std::make_unique<Keeper>()) {
@@ -93,14 +113,13 @@ OwnStateFolder::OwnStateFolder() : keeper_(std::make_unique<Keeper>()) {
   keeper_->folder = std::wstring(temporary) + L"clusctl-run-" + std::to_wstring(GetCurrentProcessId()) + L"-" +
                     std::to_wstring(std::chrono::system_clock::now().time_since_epoch().count());
   SetEnvironmentVariableW(kVariable, keeper_->folder.c_str());
-  keeper_->job = CreateJobObjectW(nullptr, nullptr);
-  JOBOBJECT_EXTENDED_LIMIT_INFORMATION limits{};
-  limits.BasicLimitInformation.LimitFlags = JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE | JOB_OBJECT_LIMIT_BREAKAWAY_OK;
-  SetInformationJobObject(keeper_->job, JobObjectExtendedLimitInformation, &limits, sizeof limits);
+  keeper_->job = create_job(JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE);
+  keeper_->inner_job = create_job(JOB_OBJECT_LIMIT_BREAKAWAY_OK);
 }
 
 OwnStateFolder::~OwnStateFolder() {
   CloseHandle(keeper_->job);
+  CloseHandle(keeper_->inner_job);
   if (!keeper_->stays) delete_folder(keeper_->folder);
 }
 
@@ -164,7 +183,7 @@ int OwnStateFolder::run_clusctl(std::vector<std::string> arguments, const std::s
     SetLastError(error);
     if (!has_started) fail("Cannot start clusctl again");
   }
-  AssignProcessToJobObject(keeper_->job, started.hProcess);
+  keeper_->adopt(started.hProcess, "clusctl");
   ResumeThread(started.hThread);
   CloseHandle(started.hThread);
   WaitForSingleObject(started.hProcess, INFINITE);
@@ -190,7 +209,7 @@ int OwnStateFolder::run(std::vector<std::string> command, Preload preload, const
                       nullptr, TRUE, CREATE_SUSPENDED, nullptr, nullptr, &how, &started))
     return report_failed_start(command.front(), GetLastError());
   keeper_->has_started = true;
-  AssignProcessToJobObject(keeper_->job, started.hProcess);
+  keeper_->adopt(started.hProcess, command.front());
   if (preload == Preload::On) {
     const HMODULE library = GetModuleHandleW(clus::preload::kClusapi.file);
     clus::preload::preload(started.hProcess, started.hThread, clus::preload::folder_of(library));
