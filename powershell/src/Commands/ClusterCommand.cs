@@ -36,6 +36,8 @@ public abstract partial class ClusterCommand : PSCmdlet, IDisposable
         connections.Clear();
     }
 
+    protected sealed override void BeginProcessing() => HiddenModule.WarnOnce(Host);
+
     protected sealed override void ProcessRecord() => Attempt($"running {CommandName}", Process);
 
     protected override void StopProcessing() => stopped.Set();

@@ -57,6 +57,8 @@ public abstract class CimCommand : PSCmdlet, IDisposable
         stop.Dispose();
     }
 
+    protected sealed override void BeginProcessing() => HiddenModule.WarnOnce(Host);
+
     protected sealed override void ProcessRecord() => Attempt(null, Process);
 
     protected override void StopProcessing() => stop.Cancel();
