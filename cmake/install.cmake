@@ -132,5 +132,6 @@ get_property(pdb_files GLOBAL PROPERTY CLUS_PDB_FILES)
 install(FILES ${pdb_files} DESTINATION ${CMAKE_INSTALL_BINDIR})
 
 if(PROJECT_IS_TOP_LEVEL)
+  include(${CMAKE_CURRENT_LIST_DIR}/install_wheel.cmake)
   include(${CMAKE_CURRENT_LIST_DIR}/package.cmake)
 endif()

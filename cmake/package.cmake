@@ -21,7 +21,10 @@ if(WIN32)
   install(FILES ${PROJECT_BINARY_DIR}/README.txt DESTINATION . COMPONENT common)
   install(FILES /usr/share/common-licenses/Apache-2.0 RENAME LICENSE-OpenSSL.txt DESTINATION . COMPONENT common OPTIONAL)
 else()
-  set(CPACK_GENERATOR DEB TGZ)
+  set(CPACK_GENERATOR TGZ)
+  if(EXISTS /etc/debian_version)  # also on its derivatives
+    list(PREPEND CPACK_GENERATOR DEB)
+  endif()
   set(CPACK_PACKAGE_FILE_NAME ${PROJECT_NAME}-${PROJECT_VERSION}-linux-${CMAKE_SYSTEM_PROCESSOR})
   set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
   set(CPACK_DEBIAN_PACKAGE_MAINTAINER "the clusapi authors <authors@clusapi.invalid>")  # who publishes one says who he is

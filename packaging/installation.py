@@ -6,7 +6,6 @@ from pathlib import Path
 from project import ROOT, Files, tree
 
 # The runtime identifier of .NET and the platform tag of Python, by the machine in the header of the library.
-# The Linux tags are not manylinux: the binaries need the C++ runtime and OpenSSL of the system that built them.
 _WINDOWS = {0x8664: ("win-x64", "win_amd64"), 0x14C: ("win-x86", "win32"), 0xAA64: ("win-arm64", "win_arm64")}
 _LINUX = {62: ("linux-x64", "linux_x86_64"), 183: ("linux-arm64", "linux_aarch64"), 3: ("linux-x86", "linux_i686")}
 
@@ -50,3 +49,9 @@ class Installation:
         folder = self.prefix if self.is_windows else self.prefix / "share/doc/clusapi"
         pages = sorted([*folder.glob("*.md"), *folder.glob("LICENSE*")])
         return {**{prefix + page.name: page for page in pages}, **tree(folder / "docs", prefix + "docs/")}
+
+    def samples(self, prefix: str) -> Files:
+        """Returns the sample cluster files, their schema, and the examples of tests."""
+        folder = self.prefix if self.is_windows else self.prefix / "share/clusapi"
+        return {**{prefix + schema.name: schema for schema in folder.glob("*.schema.json")},
+                **tree(folder / "clusters", prefix + "clusters/"), **tree(folder / "examples", prefix + "examples/")}

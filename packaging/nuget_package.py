@@ -12,10 +12,12 @@ from project import DESCRIPTION, ROOT, VERSION, Files, tree
 
 def _files(installations: Sequence[Installation]) -> Files:
     files = {"build/native/clusapi.targets": ROOT / "dotnet/targets/native.targets",
+             "build/LibraryResolver.cs": ROOT / "dotnet/targets/LibraryResolver.cs",
              "build/netstandard2.0/clusapi.targets": ROOT / "dotnet/targets/managed.targets",
              "buildTransitive/netstandard2.0/clusapi.targets": ROOT / "dotnet/targets/managed.targets"}
     for each in installations:
         files.update(each.manual(""))
+        files.update(each.samples(""))
         files.update(tree(each.prefix / "include", "build/native/include/"))
         files.update({f"runtimes/{each.runtime}/native/{file.name}": file for file in each.binaries()})
         files.update({f"build/native/lib/{each.processor}/{file.name}": file for file in each.prefix.glob("lib/*.lib")})

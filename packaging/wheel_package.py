@@ -3,12 +3,14 @@ import base64
 import csv
 import hashlib
 import io
+import shutil
 import stat
 import zipfile
 from pathlib import Path
 from typing import Sequence
 
 from installation import Installation
+from manylinux import oldest_tag
 from project import DESCRIPTION, ROOT, VERSION, Files, tree
 
 NAME = f"clusapi-{VERSION}"
@@ -44,7 +46,15 @@ Description-Content-Type: text/markdown
 
 def _binaries(installation: Installation) -> Files:
     folder = _NATIVE_FOLDER + (installation.processor + "/bin/" if installation.is_windows else "")
-    return {folder + file.name: file for file in installation.binaries() if file.suffix != ".pdb"}
+    files = [*installation.binaries(), *installation.prefix.glob("wheel/*.so")]  # see cmake/install_wheel.cmake
+    return {folder + file.name: file for file in files if file.suffix != ".pdb"}
+
+
+def _platform(installation: Installation) -> str:
+    """Returns the platform tag. It is a manylinux tag only if the binaries meet its rules."""
+    if installation.is_windows or not shutil.which("objdump"):
+        return installation.wheel_platform
+    return installation.wheel_platform.replace("linux", oldest_tag(list(_binaries(installation).values())) or "linux")
 
 
 def _record(contents: dict[str, bytes]) -> bytes:
@@ -59,10 +69,12 @@ def _record(contents: dict[str, bytes]) -> bytes:
 
 def write_wheel(output: Path, installation: Installation, others: Sequence[Installation] = ()) -> Path:
     """Returns the new file. A Windows wheel also gets the other bitness from `others`, for `clusctl run`."""
-    files = {**tree(ROOT / "python/clusapi", "clusapi/"), **installation.manual("clusapi/manual/")}
+    files = {**tree(ROOT / "python/clusapi", "clusapi/"), **installation.manual("clusapi/manual/"),
+             **installation.samples("clusapi/")}
+    files.update({"clusapi/manual/" + file.name: file for file in installation.prefix.glob("wheel/LICENSE*")})
     for each in [installation, *(other for other in others if other.is_windows and installation.is_windows)]:
         files.update(_binaries(each))
-    tag = "py3-none-" + installation.wheel_platform  # ctypes needs no ABI of Python
+    tag = "py3-none-" + _platform(installation)  # ctypes needs no ABI of Python
     contents = {name: file.read_bytes() for name, file in files.items()}
     contents[INFO_FOLDER + "/LICENSE"] = (ROOT / "LICENSE").read_bytes()
     contents[INFO_FOLDER + "/METADATA"] = metadata()

@@ -1,9 +1,13 @@
 """What every package must contain, and how its binaries identify themselves."""
 import re
 import shutil
+import sys
 import zipfile
 
 from consumer import ROOT, WINE, Consumer, main, package
+
+sys.path.insert(0, str(ROOT / "packaging"))
+from manylinux import BASELINE, unmet_needs  # noqa: E402
 
 NUGET = ["*.nupkg"] if shutil.which("dotnet") else []
 RUNTIME = ["clusapi.dll", "resutils.dll", "clusapi-net.dll", "clusctl.exe", "clushost.exe", "clusapi_preload.dll",
@@ -15,13 +19,28 @@ class Contents(Consumer):
         super().setUp()
         self.version = package("*.zip").name.split("-")[1]
 
-    def test_every_package_has_the_version_and_the_manual(self):
-        pages = ["README.md", *(str(page.relative_to(ROOT)) for page in ROOT.glob("docs/*/*"))]
+    def test_every_package_has_the_version_the_manual_and_the_cluster_files(self):
+        pages = ["README.md", *(str(page.relative_to(ROOT)) for page in ROOT.glob("docs/*/*")),
+                 *("clusters/" + file.name for file in ROOT.glob("samples/clusters/*")), "cluster.schema.json"]
         for pattern in ("*.deb", "*.tar.gz", "*.zip", "*linux*.whl", "*win_amd64.whl", "*win32.whl", *NUGET):
             lister = ["dpkg-deb", "--contents"] if pattern == "*.deb" else ["cmake", "-E", "tar", "tf"]
             listed = self.call(*lister, package(pattern))
             self.assertEqual([page for page in pages if page not in listed], [], pattern)
             self.assertIn(self.version, package(pattern).name)
+
+    def test_linux_binaries_load_on_the_oldest_supported_system(self):
+        own = {"libclusapi.so.1", "libresutils.so.1"}
+        documented = {"libssl.so.3", "libcrypto.so.3", "OPENSSL_3.0.0", "libmnl.so.0", "LIBMNL_1.0", "LIBMNL_1.1",
+                      "LIBMNL_1.2"}
+        for pattern in (f"*-{BASELINE}_*.whl", "*.tar.gz", *NUGET):
+            folder = self.folder / package(pattern).name
+            folder.mkdir()
+            self.call("cmake", "-E", "tar", "xf", package(pattern), cwd=folder)
+            binaries = [file for file in folder.rglob("*") if file.is_file() and file.read_bytes()[:4] == b"\x7fELF"]
+            self.assertIn("libclusapi-net.so", [file.name for file in binaries])
+            for file in binaries:
+                may_need_more = file.name in ("libclusapi-net.so", "clusnode") and not pattern.endswith(".whl")
+                self.assertLessEqual(unmet_needs(file, BASELINE), own | documented if may_need_more else own, file)
 
     def test_every_windows_package_has_what_clusctl_run_needs(self):
         places = [(pattern, f"{processor}/native" if pattern in NUGET else f"{processor}/bin")

@@ -64,11 +64,11 @@ class NuGet(Consumer):
 
     def test_xunit_example_passes_on_linux(self):
         self.configure_source_with_newer_namesake()
-        self.assertRegex(self.dotnet("test", self.xunit_project()), r"Failed: +0, Passed: +8,")
+        self.assertRegex(self.dotnet("test", self.xunit_project()), r"Failed: +0, Passed: +9,")
 
     def test_xunit_example_passes_under_wine(self):
         self.dotnet("build", self.xunit_project(), "-p:RuntimeIdentifier=win-x64", "-p:SelfContained=true")
-        self.assertIn("Total: 8, Errors: 0, Failed: 0, Skipped: 0", self.call(WINE, "out/Failover.exe", "-noColor"))
+        self.assertIn("Total: 9, Errors: 0, Failed: 0, Skipped: 0", self.call(WINE, "out/Failover.exe", "-noColor"))
 
     def test_dotnet_test_runs_behind_clusctl_run(self):
         project = self.folder / "plain/plain.csproj"
@@ -87,6 +87,20 @@ class NuGet(Consumer):
         for target, processor in (("AnyCPU", "x64"), ("x86", "x86")):
             self.dotnet("build", project, "-p:PlatformTarget=" + target)
             self.check_output_has(processor)
+
+    def test_net_framework_program_ignores_the_runtime_that_windows_gives_it(self):
+        project = shutil.copytree(Path(__file__).parent / "dotnet/framework", self.folder / "app") / "framework.csproj"
+        as_on_windows = ["-p:RuntimeIdentifier=win-x86", "-p:_UsingDefaultRuntimeIdentifier=true"]
+        for choice, processor in (("Prefer32Bit=false", "x64"), ("Prefer32Bit=true", "x86"),
+                                  ("PlatformTarget=x86", "x86"), ("ClusapiProcessor=x86", "x86")):
+            self.dotnet("build", project, *as_on_windows, "-p:" + choice)
+            self.check_output_has(processor)
+
+    def test_old_csharp_and_strict_warnings_still_build(self):
+        project = shutil.copytree(Path(__file__).parent / "dotnet/framework", self.folder / "app") / "framework.csproj"
+        project.write_text(project.read_text().replace("net48", "net10.0"))
+        for version in "7.3", "9.0":
+            self.dotnet("build", project, "-warnaserror", "-p:OutputType=Library", "-p:LangVersion=" + version)
 
     def test_runtime_without_binaries_fails_the_build(self):
         said = self.dotnet("build", self.framework_project(), "-p:RuntimeIdentifier=win-arm64", status=1)

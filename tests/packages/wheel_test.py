@@ -35,6 +35,11 @@ class Wheel(Pip):
         self.check_examples(python)
         self.assertRegex(self.call(clusctl, "run", "--node", "A,B", "--", clusctl, "node", "list"), r"B +2 +Up")
         self.call(clusctl, "nonsense", status=64)
+        sample = next(self.folder.glob("venv/lib/*/site-packages/clusapi/clusters/file-server.json"))
+        self.assertIn("Online", self.call(clusctl, "run", "--from", sample, "--", clusctl, "group", "list"))
+        (self.folder / "site.json").write_text(  # only the network module reads certificates
+            '{"engine": "clusnode", "clusnode": {"machines": ["127.0.0.1"], "certificate": "site.json"}}')
+        self.assertIn("cannot be used", self.call(clusctl, "cluster", "list", status=1, CLUSAPI_CONFIG="site.json"))
 
     def test_forms_a_cluster_under_wine(self):
         self.call(WINE, windows_python(), *VENV)
@@ -66,9 +71,7 @@ class Source(Pip):
 
     def test_git_url_forms_a_cluster(self):
         python, commit = self.linux_environment(), self.commit()
-        # With the flags and the folder of the preset, ccache has the objects.
-        self.call(*python, *INSTALL, "--config-settings=build-dir=build/release", f"git+{ROOT.as_uri()}@{commit}",
-                  CMAKE_ARGS="--preset release")
+        self.call(*python, *INSTALL, f"git+{ROOT.as_uri()}@{commit}")
         self.check_examples(python)
         self.assertIn(f"({commit[:12]})", self.call("venv/bin/clusctl", "--version"))
 

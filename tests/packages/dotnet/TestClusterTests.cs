@@ -63,6 +63,24 @@ public class TestClusterTests
         Assert.True(equal & CloseClusterGroup(one) & CloseClusterGroup(other));
     }
 
+    [Fact]
+    public void AnySpellingLoadsAndSetsTheLastError()
+    {
+        using var cluster = new TestCluster();
+        Assert.Equal((0, 5042), (OpenClusterNode(cluster.Handle, "N9"), Marshal.GetLastWin32Error()));
+        Assert.Equal((true, 0), (CloseClusterNode(OpenClusterNode(cluster.Handle, "N1")), Marshal.GetLastWin32Error()));
+        Assert.Equal((0, 6), (ResUtilGetResourceDependency(1, "IP Address"), Marshal.GetLastWin32Error()));
+    }
+
+    [DllImport("ClusApi.dll", CharSet = CharSet.Unicode, SetLastError = true)]
+    static extern nint OpenClusterNode(nint cluster, string name);
+
+    [DllImport("CLUSAPI.DLL", SetLastError = true), DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
+    static extern bool CloseClusterNode(nint node);
+
+    [DllImport("ResUtils", CharSet = CharSet.Unicode, SetLastError = true)]
+    static extern nint ResUtilGetResourceDependency(nint resource, string type);
+
     [DllImport("clusapi.dll", CharSet = CharSet.Unicode), DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
     internal static extern nint OpenClusterGroup(nint cluster, string name);
 

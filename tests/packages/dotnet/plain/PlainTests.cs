@@ -4,7 +4,7 @@ using Xunit;
 // A test that knows nothing of this project: it only imports the library by its Windows name.
 public class PlainTests
 {
-    [DllImport("clusapi", CharSet = CharSet.Unicode)]
+    [DllImport("ClusApi.dll", CharSet = CharSet.Unicode)]
     static extern nint OpenCluster(string name);
 
     [Fact]
