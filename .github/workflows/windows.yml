@@ -68,6 +68,46 @@ jobs:
             build/mingw*/bin
             build/mingw*/tests/preload/programs
 
+  powershell-module:
+    needs: mingw
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-dotnet@v4
+        with:
+          dotnet-version: 10.0.x
+      - uses: actions/download-artifact@v4
+        with:
+          name: mingw-stage
+          path: stage
+      - run: powershell/build "$PWD/stage/x64/bin"
+      - uses: actions/upload-artifact@v4
+        with:
+          name: powershell-module
+          path: build/powershell/FailoverClusters
+
+  powershell:
+    needs: powershell-module
+    runs-on: windows-2022
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/download-artifact@v4
+        with:
+          name: powershell-module
+          path: FailoverClusters
+      - name: Windows PowerShell 5.1
+        shell: cmd
+        run: FailoverClusters\clusctl run -- powershell -NoProfile -File powershell\tests\windows\Test-Desktop.ps1 FailoverClusters
+      - name: Warning beside Microsoft's module
+        if: ${{ !cancelled() }}
+        shell: powershell
+        run: |
+          Install-WindowsFeature RSAT-Clustering-PowerShell
+          $said = powershell -NoProfile -Command 'Import-Module .\FailoverClusters; New-Cluster -Name LAB -Node N1 -NoStorage'
+          if ("$said" -notmatch 'PSModulePath') { throw "There was no warning: $said" }
+
   mingw-tests:
     needs: mingw
     runs-on: windows-2025
@@ -160,9 +200,24 @@ jobs:
           dotnet restore examples/xunit || exit 1
           dotnet add examples/xunit package clusapi --source %CD%\dist || exit 1
           dotnet test examples/xunit
+      - name: .NET Framework 4.8, preloaded
+        run: |
+          dotnet build tests/packages/dotnet/framework --output build/plain || exit 1
+          stage\x64\bin\clusctl run --node N1 -- build\plain\framework.exe
+      - name: NuGet package, .NET Framework 4.8
+        if: ${{ !cancelled() }}
+        run: |
+          dotnet add tests/packages/dotnet/framework package clusapi --source %CD%\dist || exit 1
+          dotnet build tests/packages/dotnet/framework --output build/packaged || exit 1
+          stage\x64\bin\clusctl run --no-preload --node N1 -- build\packaged\framework.exe
+      - name: clusctl explore
+        if: ${{ !cancelled() }}
+        run: stage\x64\bin\clusctl explore --node N1,N2,N3 -- stage\x64\bin\cluster_info.exe
       - name: NuGet package, C++
+        if: ${{ !cancelled() }}
         run: |
           msbuild examples\msbuild -restore -p:Platform=x64 -p:RestoreAdditionalProjectSources=%CD%\dist || exit 1
           examples\msbuild\bin\clusctl run --node N1,N2,N3 --instant -- examples\msbuild\bin\failover_test.exe
       - name: Wheel
+        if: ${{ !cancelled() }}
         run: pip install pytest && pip install --no-index --find-links dist clusapi && pytest examples/pytest
