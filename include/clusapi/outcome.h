@@ -9,6 +9,8 @@
 #define CLUSAPI_GOAL_SETTLED 0 /* nothing of the group is pending, moving or about to be restarted */
 #define CLUSAPI_GOAL_ONLINE 1  /* its state is online; a group without resources counts as online */
 #define CLUSAPI_GOAL_OFFLINE 2 /* its state is offline; of a group: that of each resource but the witness */
+#define CLUSAPI_GOAL_MOVED 3   /* the last move through this handle has left the group settled on another node */
+#define CLUSAPI_GOAL_DRAINED 4 /* the drained node owns no group, and none that left it has failed to start */
 
 #define CLUSAPI_EXPLAIN_WAIT 0         /* why it is not yet, or will not be, as the last command wanted it */
 #define CLUSAPI_EXPLAIN_LAST_FAILURE 1 /* of a group: the latest failure of its resources */
@@ -26,7 +28,7 @@ extern "C" {
 /* Tells whether a group or a resource has reached a goal, is on its way there, or will not get there until somebody acts. It
  * does not block and changes nothing: after ERROR_IO_PENDING from a call, ask until the answer is another one. Restarts and
  * failovers that the policy allows, start delays and joining nodes are waited for; RetryPeriodOnFailure is not.
- *   hObject  an HGROUP or an HRESOURCE; the right to read is enough.
+ *   hObject  an HGROUP or an HRESOURCE; for _MOVED an HGROUP; for _DRAINED an HNODE. The right to read is enough.
  *   dwGoal   CLUSAPI_GOAL_*.
  * Returns ERROR_SUCCESS (reached), ERROR_IO_PENDING (997: it goes on by itself), or what keeps it: ERROR_RESOURCE_FAILED (5038:
  * no restart is left, a stop has failed, or a resource could not be terminated, which alone ends _SETTLED so),
@@ -34,7 +36,9 @@ extern "C" {
  * a resource lacks what its type cannot do without), ERROR_RESOURCE_NOT_ONLINE (5004: nobody has asked for it, or for something
  * that it needs; or Priority 0 holds its group), ERROR_RESOURCE_ONLINE (5019: for _OFFLINE, it is wanted online),
  * ERROR_NODE_CANT_HOST_RESOURCE (5071: possible owners or affinity rules), ERROR_SHARING_PAUSED (70),
- * ERROR_HOST_NODE_NOT_AVAILABLE (5005). For each of these, ClusapiGetErrorCause names the object, the node, the reason and the
+ * ERROR_HOST_NODE_NOT_AVAILABLE (5005). A move or drain can also end with ERROR_CLUSTER_RESOURCE_LOCKED_STATUS (5960), the error
+ * of a live migration, or ERROR_CLUSTER_NODE_NOT_PAUSED (5058: there is no drain).
+ * For each of these, ClusapiGetErrorCause names the object, the node, the reason and the
  * remedy. The call itself fails with ERROR_INVALID_PARAMETER (unknown goal), ERROR_INVALID_HANDLE, ERROR_GROUP_NOT_AVAILABLE or
  * ERROR_RESOURCE_NOT_AVAILABLE (it was deleted), or RPC_S_SERVER_UNAVAILABLE. */
 DWORD WINAPI ClusapiGetOutcome(HANDLE hObject, DWORD dwGoal);

@@ -82,7 +82,7 @@ Describe 'a running virtual machine' {
         $null = Suspend-ClusterNode NODE1 -Drain -Wait -WarningVariable warning -WarningAction SilentlyContinue
         (Get-ClusterNode NODE1).DrainStatus | Should -Be 'Failed'
         Get-Place | Should -Be 'Online on NODE1'
-        "$warning" | Should -BeLike "*live migration of 'Virtual Machine vm' failed*"
+        "$warning" | Should -BeLike '*live migration of resource "Virtual Machine vm" to NODE2 failed*'
     }
 
     It 'moves by a quick migration when a live one fails' {

@@ -46,3 +46,33 @@ Describe 'waiting' {
         (Get-ClusterResource a).State | Should -Be 'OnlinePending'
     }
 }
+
+Describe 'a role that cannot leave its node' {
+    BeforeEach {
+        New-Nodes $TestDrive 2
+        Add-Service Web
+        (Get-ClusterResource WebSvc).RestartThreshold = 0
+        $null = Start-ClusterGroup Web
+    }
+
+    It 'draws a warning from the drain, and an error in strict mode' {
+        Set-ClusterOwnerNode -Resource WebSvc -Owners NODE1
+        $null = Suspend-ClusterNode NODE1 -Drain -Wait -WarningVariable warning -WarningAction SilentlyContinue
+        "$warning" | Should -BeLike '*"Web" stays on NODE1*'
+        Set-Content $env:CLUSAPI_CONFIG '{"strict": true}'
+        $null = Suspend-ClusterNode NODE1 -Drain -Wait -ErrorVariable failure -ErrorAction SilentlyContinue
+        "$failure" | Should -BeLike '*"Web" stays on NODE1*'
+    }
+
+    It 'draws a warning from the move from which it comes back' {
+        $null = Add-VirtualClusterFault WebSvc -Node NODE2
+        $null = Move-ClusterGroup Web NODE2 -WarningVariable warning -WarningAction SilentlyContinue
+        "$warning" | Should -BeLike '*back on its previous node*'
+    }
+
+    It 'draws a warning if the drain leaves it down' {
+        $null = Add-VirtualClusterFault WebSvc -Node NODE2
+        $null = Suspend-ClusterNode NODE1 -Drain -Wait -WarningVariable warning -WarningAction SilentlyContinue
+        "$warning" | Should -BeLike '*"Web" has moved to NODE2, but is not online*'
+    }
+}

@@ -78,6 +78,7 @@ clus_model_room(faults
   USES clus_model_hosting)
 clus_model_room(groups
   SOURCES affinity.cpp drain.cpp explanations.cpp group_dependencies.cpp group_sets.cpp groups.cpp owners.cpp
+          move_outcomes.cpp
   USES clus_model_hosting)
 clus_model_room(registry
   SOURCES batch.cpp checkpoints.cpp follow.cpp implied.cpp key_reader.cpp numbered_rows.cpp read.cpp registry.cpp

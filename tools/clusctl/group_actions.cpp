@@ -24,31 +24,6 @@ void prefer(HCLUSTER cluster, HGROUP group, const std::vector<std::string>& name
   check(SetClusterGroupNodeList(group, static_cast<DWORD>(handles.size()), handles.data()));
 }
 
-// A group may move and come back, so its owner alone does not tell whether it has moved.
-struct Whereabouts {
-  std::string owner;
-  std::optional<Explanation> last_move;
-  bool operator==(const Whereabouts&) const = default;
-};
-
-Whereabouts whereabouts_of(HGROUP group) {
-  Whereabouts found{{}, explanation_of(group, CLUSAPI_EXPLAIN_LAST_MOVE)};
-  check(read_text(found.owner, [&](WCHAR* buffer, DWORD* cch) {
-    return GetClusterGroupState(group, buffer, cch) == ClusterGroupStateUnknown ? GetLastError() : DWORD{ERROR_SUCCESS};
-  }));
-  return found;
-}
-
-// Returns whether a move that has begun is over. Throws if it was given up.
-bool has_moved(HGROUP group, const std::string& name, const Whereabouts& before) {
-  if (is_on_its_way(group)) return false;
-  if (whereabouts_of(group) != before) return true;
-  check_not_stuck(group);
-  const std::string cause = "Group \"" + name + "\" stays on " + before.owner +
-                            ". Its move was cancelled, or the target node no longer accepts it. Move it again.";
-  throw failure_for(ERROR_HOST_NODE_NOT_AVAILABLE, one_line(cause).c_str());
-}
-
 // The node that is named behind the group; null: none is.
 Node destination(const Call& call, HCLUSTER cluster) {
   return call.words.size() > 1 ? open_node(cluster, call.word(1)) : Node();
@@ -111,13 +86,9 @@ int move_group(const Call& call) {
   const Cluster cluster = open_cluster(call.cluster);
   const Group group = open_group(cluster.get(), call.word(0));
   const Node node = destination(call, cluster.get());
-  const bool follows = call.has("--wait") && library_explains();
-  const Whereabouts before = follows ? whereabouts_of(group.get()) : Whereabouts{};
-  const DWORD result = MoveClusterGroup(group.get(), node.get());
-  const int status = finish_change(call, cluster.get(), result, {call.word(0)}, [&] {
-    return !follows || result == ERROR_SUCCESS || has_moved(group.get(), call.word(0), before);
-  });
-  if (follows) warn_if_failed(group.get());
+  const int status = finish_change(call, cluster.get(), MoveClusterGroup(group.get(), node.get()), {call.word(0)},
+                                   [&] { return has_left(group.get(), CLUSAPI_GOAL_MOVED); });
+  if (call.has("--wait")) warn_if_failed(group.get());
   return status;
 }
 

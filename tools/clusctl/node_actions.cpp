@@ -6,27 +6,9 @@
 #include "failure.hpp"
 #include "forming.hpp"
 #include "outcomes.hpp"
-#include "properties.hpp"
-#include "relations.hpp"
+#include "text.hpp"
 
 namespace clusctl {
-namespace {
-
-// Throws if a group has stayed on a drained node because a live migration failed.
-void check_migrated(HCLUSTER cluster, HGROUP group) {
-  for (const std::string& name : resources_of(group)) {
-    const Target resource(cluster, Kind::Resource, name);
-    if (!same_name(resource.text(CLCTL_GET_RESOURCE_TYPE), "Virtual Machine")) continue;
-    for (const Property& each : read_properties(resource, Which::Private)) {
-      if (!same_name(each.name, "MigrationFailureReason") || value_of(each) == 0) continue;
-      const auto last = explanation_of(group, CLUSAPI_EXPLAIN_LAST_FAILURE);
-      const std::string cause = last ? last->text : "The live migration of resource \"" + name + "\" failed.";
-      throw failure_for(value_of(each).get<DWORD>(), one_line(cause).c_str());
-    }
-  }
-}
-
-}  // namespace
 
 int add_node(const Call& call) {
   const Cluster cluster = open_cluster(call.cluster);
@@ -56,14 +38,8 @@ int pause_node(const Call& call) {
   const Node node = open_node(cluster.get(), call.word(0));
   const DWORD result = PauseClusterNodeEx(node.get(), call.has("--drain"),
                                           CLUSAPI_NODE_PAUSE_REMAIN_ON_PAUSED_NODE_ON_MOVE_ERROR, nullptr);
-  const int status = finish_change(call, cluster.get(), result, {}, [] { return true; });
-  if (!call.has("--drain") || !call.has("--wait")) return status;
-  for (const std::string& left : groups_of(node.get())) {
-    const Group group = open_group(cluster.get(), left);
-    check_not_stuck(group.get());
-    check_migrated(cluster.get(), group.get());
-  }
-  return status;
+  return finish_change(call, cluster.get(), result, {},
+                       [&] { return !call.has("--drain") || has_left(node.get(), CLUSAPI_GOAL_DRAINED); });
 }
 
 int resume_node(const Call& call) {

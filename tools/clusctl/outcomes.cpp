@@ -74,10 +74,7 @@ bool is_on_its_way(HGROUP group) {
   return outcome == ERROR_IO_PENDING;
 }
 
-void check_not_stuck(HGROUP group) {
-  const auto ask = outcome_function();
-  if (ask && ask(group, CLUSAPI_GOAL_SETTLED) == ERROR_RESOURCE_FAILED) throw failure(ERROR_RESOURCE_FAILED);
-}
+bool has_left(HANDLE group_or_node, DWORD goal) { return judge_goal(group_or_node, goal, false, false); }
 
 void warn_if_failed(HGROUP group) {
   if (GetClusterGroupState(group, nullptr, nullptr) != ClusterGroupFailed) return;

@@ -16,8 +16,8 @@ bool has_reached(HRESOURCE resource, DWORD goal);
 // Returns whether something of the group is pending, or has failed and is about to be restarted or moved.
 bool is_on_its_way(HGROUP group);
 
-// Throws the reason if a resource keeps the group on its node.
-void check_not_stuck(HGROUP group);
+// Returns whether a move or drain is over: CLUSAPI_GOAL_MOVED or _DRAINED. Throws the reason if it has failed.
+bool has_left(HANDLE group_or_node, DWORD goal);
 
 // Prints the last failure on standard error if the group is Failed.
 void warn_if_failed(HGROUP group);

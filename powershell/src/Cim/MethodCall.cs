@@ -1,7 +1,6 @@
 using System;
 using System.Collections;
 using System.Collections.Generic;
-using System.Diagnostics;
 using System.Globalization;
 using System.Linq;
 using System.Management.Automation;
@@ -81,7 +80,7 @@ internal sealed class MethodCall
             Await(ClusApi.OnlineClusterGroupEx2(group.Handle, NodeHandle.None, Flags, IntPtr.Zero, 0, null), group.Handle, Goal.Online),
         (GroupSubject group, "TakeOffline") =>
             Await(ClusApi.OfflineClusterGroupEx2(group.Handle, Flags, IntPtr.Zero, 0, null), group.Handle, Goal.Offline),
-        (GroupSubject group, "MoveToNewNode") => Await(Move(group, "NodeName"), group.Handle, Goal.Settled),
+        (GroupSubject group, "MoveToNewNode") => Await(Move(group, "NodeName"), group.Handle, Goal.Moved),
         (GroupSubject group, "MoveToNewNodeEx") => Start(Move(group, "NodeName")),
         (GroupSubject group, "GetPreferredOwners") => group.PreferredOwners().ToArray(),
         (GroupSubject group, "SetPreferredOwners") => Cmdlets.Run<SetClusterOwnerNodeCommand>(
@@ -116,21 +115,15 @@ internal sealed class MethodCall
     private bool Await(uint code, ObjectHandle handle, Goal goal)
     {
         var seconds = Number("TimeOut");
-        if (!Start(code) || seconds == 0) return true;
-        var clock = Stopwatch.StartNew();
-        for (var pause = 5; ; pause = Math.Min(pause * 2, 100))
+        if ((!Start(code) && goal != Goal.Moved) || seconds == 0) return true;
+        var outcome = default(Outcome);
+        if (!Poll.Until(() => !(outcome = Outcome.Of(handle, goal)).GoesOn, seconds, stop.WaitHandle))
         {
-            var outcome = Outcome.Of(handle, goal);
-            if (outcome.IsHopeless) throw new Win32Failure(outcome.Code, outcome.Cause);
-            if (!outcome.GoesOn) return true;
-            if (clock.Elapsed.TotalSeconds >= seconds)
-            {
-                throw new CimException(
-                    CimStatus.Failed, $"{method} timed out after {seconds} s. The operation continues. Specify a longer TimeOut.", TimedOut);
-            }
-
-            if (stop.WaitHandle.WaitOne(pause)) throw new PipelineStoppedException();
+            throw new CimException(
+                CimStatus.Failed, $"{method} timed out after {seconds} s. The operation continues. Specify a longer TimeOut.", TimedOut);
         }
+
+        return outcome.IsHopeless ? throw outcome.AsFailure() : true;
     }
 
     private bool Pause(NodeSubject node)
@@ -171,6 +164,6 @@ internal sealed class MethodCall
     {
         using var resource = new ResourceSubject(volume.Scope, volume.Name);
         using var group = new GroupSubject(volume.Scope, resource.OwnerGroup);
-        return Await(Move(group, "HostName"), group.Handle, Goal.Settled);
+        return Await(Move(group, "HostName"), group.Handle, Goal.Moved);
     }
 }

@@ -30,12 +30,9 @@ public abstract class GroupStateCommand : ClusterObjectCommand
             Attempt($"{Doing} the clustered role '{group.Name}'", () =>
             {
                 using var handle = Win32.Check(ClusApi.OpenClusterGroup(connection.Handle, group.Key));
-                if (Win32.CheckStarted(Act(connection, handle)))
-                {
-                    WaitFor(handle, Goal, Wait);
-                    CheckResult(connection, group);
-                }
-
+                var goesOn = Win32.CheckStarted(Act(connection, handle));
+                if (Goal == Goal.Moved) WaitForMove(connection, handle, Wait); // one that is complete at once may have come back
+                else if (goesOn) WaitFor(handle, Goal, Wait);
                 WriteObject(One(connection, Kinds.Group, group.Key));
             });
         }
@@ -43,11 +40,6 @@ public abstract class GroupStateCommand : ClusterObjectCommand
 
     /// <summary>Begins it; returns the code of the library.</summary>
     private protected abstract uint Act(Connection connection, GroupHandle group);
-
-    /// <summary>Throws if what was pending has failed in a way that the state of the role does not show.</summary>
-    private protected virtual void CheckResult(Connection connection, ClusterGroup group)
-    {
-    }
 }
 
 [Cmdlet(VerbsLifecycle.Start, "ClusterGroup")]
@@ -105,7 +97,7 @@ public abstract class MoveGroupCommand : GroupStateCommand
 
     private protected override string Doing => "moving";
 
-    private protected override Goal Goal => Goal.Settled;
+    private protected override Goal Goal => Goal.Moved;
 
     private protected virtual string? Why => null;
 
@@ -151,10 +143,7 @@ public sealed class MoveClusterVirtualMachineRoleCommand : MoveGroupCommand
         (VirtualMachine.ResourceType, ClusterParameterType.UInt32, (object?)(uint)(MigrationType == VmMigrationType.Default ? VmMigrationType.Live : MigrationType)),
     });
 
-    private protected override void CheckResult(Connection connection, ClusterGroup group)
-    {
-        if (!Cancel && VirtualMachine.MigrationFailure(connection, group) is { } failure) throw failure;
-    }
+    private protected override void ReportStay(Connection connection, Outcome outcome) => throw outcome.AsFailure();
 
     private protected override void Process(Connection connection, ClusterObject? input) =>
         base.Process(connection, VirtualMachine.Find(connection, VMId) ?? input);

@@ -73,13 +73,12 @@ public sealed class SuspendClusterNodeCommand : NodeCommand
         using var target = TargetNode is null ? null : Win32.Check(ClusApi.OpenClusterNode(connection.Handle, TargetNode));
         var drain = Drain || ForceDrain || TargetNode != null;
         var flags = (ForceDrain ? 0 : StayOnError) | (AvoidPlacement ? NoPlacement : 0) | (RetryDrainOnFailure ? RetryOnFailure : 0);
-        var groups = drain && Wait ? GroupsOf(connection, node) : new List<ClusterGroup>();
         Win32.CheckStarted(ClusApi.PauseClusterNodeEx2(handle, drain ? 1 : 0, drain ? flags : 0, target ?? NodeHandle.None, Reason));
-        if (drain && Wait) WaitUntil(NoLimit, () => One(connection, Kinds.Node, node.Name).DrainStatus != ClusterNodeDrainStatus.InProgress);
-        WaitForGroups(connection, groups, NoLimit);
-        foreach (var left in drain && Wait ? GroupsOf(connection, node) : groups)
+        if (drain && Wait && Await(handle, Goal.Drained, NoLimit) is { IsHopeless: true } outcome)
         {
-            if (VirtualMachine.MigrationFailure(connection, left) is { } failure) WriteWarning($"{failure.Explanation} {Win32.Describe(failure.Code)}");
+            // For Windows, a drain is complete even if a role does not start on its new node.
+            if (GroupsOf(connection, node).Count > 0) ReportStay(connection, outcome);
+            else WriteWarning(outcome.Cause ?? Win32.Describe(outcome.Code));
         }
 
         WriteAgain(connection, node);

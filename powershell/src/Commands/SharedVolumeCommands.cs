@@ -114,7 +114,8 @@ public sealed class MoveClusterSharedVolumeCommand : ClusterObjectCommand
             {
                 var group = One(connection, Kinds.Resource, volume.Key).OwnerGroup;
                 using var handle = Win32.Check(ClusApi.OpenClusterGroup(connection.Handle, group.Key));
-                if (Win32.CheckStarted(MoveGroupCommand.Move(connection, handle, Node, 0, Reason))) WaitFor(handle, Goal.Settled, Wait);
+                Win32.CheckStarted(MoveGroupCommand.Move(connection, handle, Node, 0, Reason));
+                WaitForMove(connection, handle, Wait);
                 WriteObject(One(connection, Kinds.SharedVolume, volume.Key));
             });
         }

@@ -6,6 +6,8 @@ internal enum Goal : uint
     Settled = 0,
     Online = 1,
     Offline = 2,
+    Moved = 3,
+    Drained = 4,
 }
 
 /// <summary>What will come of a change of a group or a resource, and why.</summary>
@@ -30,6 +32,8 @@ internal readonly struct Outcome
     internal bool IsHopeless => Code != Win32.Success && !GoesOn;
 
     internal static Outcome Of(ObjectHandle handle, Goal goal) => new Outcome(ClusApi.ClusapiGetOutcome(handle, (uint)goal));
+
+    internal Win32Failure AsFailure() => new Win32Failure(Code, Cause);
 
     /// <summary>Returns why the last failing call of this thread has failed; null if the library does not say.</summary>
     internal static string? LastCause()

@@ -8,9 +8,11 @@
 
 #include "api/edge/call_faults.hpp"
 #include "api/edge/process.hpp"
+#include "base/sync.hpp"
 #include "clusapi.h"
 #include "engine/connections.hpp"
 #include "model/enumerate.hpp"
+#include "model/groups/departure.hpp"
 
 namespace clus::api {
 
@@ -77,7 +79,25 @@ struct NamedObject : Object {
   const std::string name;                 // as it was when the handle was opened
   const bool writable;
 };
-using GroupObject = NamedObject<Kind::Group>;
+
+// Remembers the last move through its handle, for ClusapiGetOutcome.
+struct GroupObject : NamedObject<Kind::Group> {
+  using NamedObject::NamedObject;
+
+  model::Departure departure() const {
+    const std::lock_guard lock(mutex_);
+    return departure_;
+  }
+  void set_departure(model::Departure departure) const {
+    const std::lock_guard lock(mutex_);
+    departure_ = std::move(departure);
+  }
+
+ private:
+  mutable Mutex mutex_;
+  mutable model::Departure departure_;
+};
+
 using GroupSetObject = NamedObject<Kind::GroupSet>;
 using ResourceObject = NamedObject<Kind::Resource>;
 using NetworkObject = NamedObject<Kind::Network>;

@@ -135,7 +135,9 @@ DWORD move(HGROUP hGroup, HNODE hNode, DWORD flags, const void* buffer, DWORD si
       to->returns = (flags & CLUSAPI_GROUP_MOVE_RETURN_TO_SOURCE_NODE_ON_ERROR) != 0;
       to->is_live = asks_for_live_migration(buffer, size);
       to->to_persistent = arrival == Arrival::Persistent;
-      const Status moved = model::move_group(context, group.cluster->id(), group.id, *to);
+      model::Departure departure = group.departure();
+      const Status moved = model::move_group(context, group.cluster->id(), group.id, *to, &departure);
+      group.set_departure(std::move(departure));
       return moved.error() == Error::NodeCannotHost ? Status(cause::restate(model::refusal::kAffinityConflict)) : moved;
     });
   });

@@ -6,6 +6,7 @@
 #include "api/registry/key_object.hpp"
 #include "model/describe.hpp"
 #include "model/groups/explanations.hpp"
+#include "model/groups/move_outcomes.hpp"
 
 using namespace clus;
 using namespace clus::api;
@@ -35,6 +36,31 @@ Result<AskedAbout> asked_about(HANDLE hObject) {
     return Error::InvalidHandle;
   if (const auto view = asked.cluster->look(); !view) return view.error();
   return asked;
+}
+
+Result<model::Prospect> prospect_of_drain(HANDLE hObject) {
+  const auto node = object_of<NodeObject>(hObject);
+  if (!node) return node.error();
+  const ClusterObject& cluster = *(*node)->cluster;
+  const auto view = cluster.look();
+  if (!view) return view.error();
+  if (!(*node)->in(**view)) return Error::NodeNotFound;
+  return model::outcome_of_drain(cluster.engine->model(), cluster.id(), (*node)->number);
+}
+
+Result<model::Prospect> prospect_of_goal(HANDLE hObject, DWORD dwGoal) {
+  if (dwGoal == CLUSAPI_GOAL_DRAINED) return prospect_of_drain(hObject);
+  const auto asked = asked_about(hObject);
+  if (!asked) return asked.error();
+  const ClusterObject& cluster = *asked->cluster;
+  if (dwGoal == CLUSAPI_GOAL_MOVED) {
+    const auto group = object_of<GroupObject>(hObject);
+    if (!group) return group.error();
+    return model::outcome_of_move(cluster.engine->model(), cluster.id(), (*group)->id, (*group)->departure());
+  }
+  if (dwGoal > CLUSAPI_GOAL_OFFLINE)
+    return cause::keep(Error::InvalidParameter, "dwGoal is not a CLUSAPI_GOAL_* value.");
+  return model::prospect_of(cluster.engine->model(), cluster.id(), asked->object, static_cast<model::Goal>(dwGoal));
 }
 
 Result<model::Explanation> explain_reality(HANDLE hObject) {
@@ -69,13 +95,7 @@ Result<model::Explanation> explain_topic(HANDLE hObject, DWORD dwTopic) {
 
 DWORD WINAPI ClusapiGetOutcome(HANDLE hObject, DWORD dwGoal) {
   return guard([&]() -> Status {
-    const auto asked = asked_about(hObject);
-    if (!asked) return asked.error();
-    if (dwGoal > CLUSAPI_GOAL_OFFLINE)
-      return cause::keep(Error::InvalidParameter, "dwGoal is not a CLUSAPI_GOAL_* value.");
-    const ClusterObject& cluster = *asked->cluster;
-    const auto prospect =
-        model::prospect_of(cluster.engine->model(), cluster.id(), asked->object, static_cast<model::Goal>(dwGoal));
+    const auto prospect = prospect_of_goal(hObject, dwGoal);
     if (!prospect) return prospect.error();
     return prospect->why.empty() ? prospect->outcome : cause::keep(prospect->outcome, prospect->why);
   });

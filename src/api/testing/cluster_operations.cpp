@@ -185,7 +185,7 @@ Result<Json> show_configuration(const TestRequest& request) {
                {"version", version_text(config.release->os)},
                {"functionalLevel", functional_level_of(config.release->highest_version)}};
   }
-  return Json::object({{"release", std::move(release)}});
+  return Json::object({{"release", std::move(release)}, {"strict", config.strict}});
 }
 
 // A site is asked only after its local replica has changed.

@@ -27,16 +27,6 @@ bool has_other_taker(const failover::World& world, std::uint32_t node) {
                      [&](const failover::Node& each) { return each.number != node && world.takes_groups(each.number); });
 }
 
-// Whether any group of the node is still on its way.
-bool is_draining(Transaction& tx, const std::string& cluster_id, std::uint32_t number) {
-  if (Backlog(tx, cluster_id).has_drain_of(number)) return true;
-  const auto groups = groups_drained_from(tx, cluster_id, number);
-  return std::any_of(groups.begin(), groups.end(), [&](const auto& group) {
-    const failover::Place place = read_place(group.second);
-    return place.owner() == number && place.is_moving();
-  });
-}
-
 Status settled(Context context, const std::string& cluster_id, std::uint32_t number) {
   (void)settle_groups(context, cluster_id);
   return inspect(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
@@ -45,6 +35,15 @@ Status settled(Context context, const std::string& cluster_id, std::uint32_t num
 }
 
 }  // namespace
+
+bool is_draining(Transaction& tx, const std::string& cluster_id, std::uint32_t number) {
+  if (Backlog(tx, cluster_id).has_drain_of(number)) return true;
+  const auto groups = groups_drained_from(tx, cluster_id, number);
+  return std::any_of(groups.begin(), groups.end(), [&](const auto& group) {
+    const failover::Place place = read_place(group.second);
+    return place.owner() == number && place.is_moving();
+  });
+}
 
 Status pause_node(Context context, const std::string& cluster_id, std::uint32_t number, const Drain& drain) {
   const Status paused = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {

@@ -20,6 +20,9 @@ using failover::DrainedGroups;
 // HostNodeNotAvailable; InvalidTargetHandle: it is the same node. DrainInProgress: an earlier drain goes on. IoPending: groups are on their way.
 Status pause_node(Context context, const std::string& cluster_id, std::uint32_t number, const Drain& drain = {});
 
+// Returns whether any group is still leaving the node.
+bool is_draining(Transaction& tx, const std::string& cluster_id, std::uint32_t number);
+
 // NodeNotPaused. The groups that a drain has taken away come back: not, at once, or as AutoFailbackType and their preferred owners say.
 Status resume_node(Context context, const std::string& cluster_id, std::uint32_t number,
                    DrainedGroups groups = DrainedGroups::Stay);

@@ -179,9 +179,11 @@ Result<Progress> group_progress(Context context, const std::string& cluster_id, 
   return progress;
 }
 
-Status move_group(Context context, const std::string& cluster_id, const std::string& id, const Destination& to) {
+Status move_group(Context context, const std::string& cluster_id, const std::string& id, const Destination& to,
+                  Departure* departure) {
   return begin(context, cluster_id, id, to.node, [&](Transaction&, Hosting& hosting, Group& group) -> Error {
     const Error refused = failover::move(group, hosting.world(), to);
+    if (departure && refused == Error::None) *departure = {group.place.is_moving() ? group.place.owner() : 0, group.last_move};
     if (refused != Error::None || !group.place.is_moving()) return refused;
     hosting.advance(group);
     // Windows does not know the result of a live migration when the call returns, so the caller has to look for it.

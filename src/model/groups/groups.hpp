@@ -6,6 +6,7 @@
 #include <string>
 
 #include "failover/commands.hpp"
+#include "model/groups/departure.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {
@@ -29,7 +30,8 @@ using failover::Destination;
 // the owner counts, not what becomes of the resources there.
 Status online_group(Context context, const std::string& cluster_id, const std::string& id, const Destination& to);
 Status offline_group(Context context, const std::string& cluster_id, const std::string& id, bool ignores_locks = false);
-Status move_group(Context context, const std::string& cluster_id, const std::string& id, const Destination& to);
+Status move_group(Context context, const std::string& cluster_id, const std::string& id, const Destination& to,
+                  Departure* departure = nullptr);
 Status cancel_group_operation(Context context, const std::string& cluster_id, const std::string& id);
 
 // What has come of it by now. An outcome that is an error is kept with its cause, as by the functions above.

@@ -3,6 +3,7 @@
 
 #include "../failures.hpp"
 #include "../running_fixture.hpp"
+#include "clusapi/testing.h"
 
 namespace clus::test {
 namespace {
@@ -94,6 +95,70 @@ TEST_F(Outcomes, an_explanation_follows_the_rules_of_buffers) {
   EXPECT_GT(time.dwHighDateTime, 0x01D00000U) << "after 2014";
 }
 
+class MoveOutcomes : public Outcomes {
+ protected:
+  // Web runs on N1, and N2 is its only other possible owner.
+  void start_web() {
+    make_web();
+    set(app_, "RestartThreshold", 0);
+    EXPECT_EQ(RemoveClusterResourceNode(app_.get(), node("N3").get()), kSuccess);
+    OnlineClusterGroup(web_.get(), node("N1").get());
+    EXPECT_EQ(awaited(web_.get(), CLUSAPI_GOAL_ONLINE), kSuccess);
+  }
+  static void fail_starts_on_second() {
+    HANDLE session = nullptr;
+    ASSERT_EQ(ClusapiTestOpen(CLUSAPI_TEST_VERSION, nullptr, nullptr, &session), kSuccess);
+    EXPECT_EQ(ClusapiTestRequest(session, "C1", "fault add", R"({"kind": "resource", "name": "App", "nodes": ["N2"]})",
+                                 nullptr),
+              kSuccess)
+        << cause();
+    ClusapiTestClose(session);
+  }
+  DWORD move_to(const char* name) {
+    MoveClusterGroup(web_.get(), node(name).get());
+    return awaited(web_.get(), CLUSAPI_GOAL_MOVED);
+  }
+  DWORD drain_first() {
+    PauseClusterNodeEx(node("N1").get(), TRUE, CLUSAPI_NODE_PAUSE_REMAIN_ON_PAUSED_NODE_ON_MOVE_ERROR, nullptr);
+    return awaited(node("N1").get(), CLUSAPI_GOAL_DRAINED);
+  }
+};
+
+TEST_F(MoveOutcomes, a_move_and_a_drain_succeed_when_the_group_has_left) {
+  start_web();
+  EXPECT_EQ(ClusapiGetOutcome(node("N1").get(), CLUSAPI_GOAL_DRAINED), DWORD{ERROR_CLUSTER_NODE_NOT_PAUSED});
+  for (const char* target : {"N2", "N1", "N1"}) EXPECT_EQ(move_to(target), kSuccess) << cause();
+  EXPECT_EQ(drain_first(), kSuccess);
+  EXPECT_EQ(owner(web_), "N2");
+}
+
+TEST_F(MoveOutcomes, both_are_pending_while_the_group_stops) {
+  hold_stops();
+  start_web();
+  MoveClusterGroup(web_.get(), nullptr);
+  EXPECT_EQ(ClusapiGetOutcome(web_.get(), CLUSAPI_GOAL_MOVED), kPending);
+  PauseClusterNodeEx(node("N1").get(), TRUE, 0, nullptr);
+  EXPECT_EQ(ClusapiGetOutcome(node("N1").get(), CLUSAPI_GOAL_DRAINED), kPending);
+}
+
+TEST_F(MoveOutcomes, a_move_that_comes_back_has_failed) {
+  start_web();
+  fail_starts_on_second();
+  expect_told(move_to("N2"), ERROR_RESOURCE_FAILED, "moved from N2 to N1");
+}
+
+TEST_F(MoveOutcomes, a_drain_that_leaves_a_group_behind_has_failed) {
+  start_web();
+  EXPECT_EQ(RemoveClusterResourceNode(app_.get(), node("N2").get()), kSuccess);
+  expect_told(drain_first(), ERROR_HOST_NODE_NOT_AVAILABLE, "\"Web\" stays on N1");
+}
+
+TEST_F(MoveOutcomes, a_drain_that_leaves_a_group_down_has_failed) {
+  start_web();
+  fail_starts_on_second();
+  expect_told(drain_first(), ERROR_RESOURCE_FAILED, "has moved to N2, but is not online");
+}
+
 TEST_F(Outcomes, a_simulated_cluster_and_its_resources_are_not_real) {
   make_web();
   EXPECT_EQ(explanation(cluster_.get(), CLUSAPI_EXPLAIN_REAL), "error 1168");
@@ -102,7 +167,9 @@ TEST_F(Outcomes, a_simulated_cluster_and_its_resources_are_not_real) {
 
 TEST_F(Outcomes, wrong_arguments_are_refused) {
   make_web();
-  EXPECT_EQ(ClusapiGetOutcome(web_.get(), 3), kInvalidParameter);
+  EXPECT_EQ(ClusapiGetOutcome(web_.get(), 5), kInvalidParameter);
+  EXPECT_EQ(ClusapiGetOutcome(web_.get(), CLUSAPI_GOAL_DRAINED), kInvalidHandle);
+  EXPECT_EQ(ClusapiGetOutcome(app_.get(), CLUSAPI_GOAL_MOVED), kInvalidHandle);
   EXPECT_EQ(explanation(app_.get(), 4), "error 87");
   EXPECT_EQ(explanation(web_.get(), CLUSAPI_EXPLAIN_REAL), "error 87");
   EXPECT_EQ(ClusapiGetExplanation(web_.get(), CLUSAPI_EXPLAIN_WAIT, nullptr, nullptr, nullptr), kInvalidParameter);

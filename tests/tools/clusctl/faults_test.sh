@@ -257,7 +257,7 @@ drain_reports_a_failed_live_migration() {
   # The next drain leaves the group for another reason.
   does fault clear 1
   prints 2 fault add --resource VM --at lock
-  does node pause N1 --drain --wait
+  fails 'stays on N1. Resource "VM" is locked' node pause N1 --drain --wait
   fails 'Resource "VM" is locked' group move Web N2
   app_becomes Online N1
 }

@@ -1,0 +1,85 @@
+#include "model/groups/move_outcomes.hpp"
+
+#include "failover/candidates.hpp"
+#include "model/groups/drain.hpp"
+#include "model/hosting/journal.hpp"
+#include "model/keys.hpp"
+#include "model/look.hpp"
+#include "model/state/groups/running_groups.hpp"
+#include "model/state/objects/objects.hpp"
+#include "model/state/refusals.hpp"
+
+namespace clus::model {
+namespace {
+
+// Explains why a group is on the node that it was to leave. `settling` is its final prospect of Goal::Settled.
+Prospect why_it_stays(const failover::Group& group, const failover::World& world, const Prospect& settling) {
+  const failover::NodeNumber owner = group.place.owner();
+  const std::string stays = "Group " + in_quotes(group.name) + " stays on " + name_of_node(world, owner) + ". ";
+  if (settling.outcome != Error::None) return {settling.outcome, stays + settling.why};
+  if (group.failed_migration.status != Error::None)
+    return {group.failed_migration.status, stays + describe_migration(group.failed_migration, world)};
+  for (const failover::Resource& each : group.resources)
+    if (each.is_locked) return {Error::ResourceLocked, stays + why_locked(each)};
+  if (group.locked) return {Error::ResourceLocked, stays + "It is locked. Set its LockedFromMoving to 0."};
+  if (failover::candidates(group, world, owner).empty())
+    return {Error::HostNodeNotAvailable, stays + why_not_on(group, world, 0)};
+  return {Error::HostNodeNotAvailable,
+          stays + "Its move was cancelled, or the target node did not accept it. Move it again."};
+}
+
+// Returns the failure of a settled group that is to run on its new node and does not.
+Prospect failure_on_arrival(Prospects& prospects, const failover::Group& group, const failover::World& world) {
+  if (failover::group_state(group) == GroupState::Online) return {};
+  const Prospect start = prospects.of_what_is_wanted(group, std::nullopt);
+  if (start.outcome != Error::ResourceFailed && start.outcome != Error::ProviderFailed &&
+      start.outcome != Error::NodeCannotHost)
+    return {};
+  return {start.outcome, "Group " + in_quotes(group.name) + " has moved to " +
+                             name_of_node(world, group.place.owner()) + ", but is not online. " + start.why};
+}
+
+}  // namespace
+
+Result<Prospect> outcome_of_move(Context context, const std::string& cluster_id, const std::string& group_id,
+                                 const Departure& departure) {
+  context.only_looks = true;
+  return look<Prospect>(context, cluster_id, [&](Transaction& tx) -> Result<Prospect> {
+    Hosting hosting(tx, context, cluster_id);
+    const auto group = hosting.load(group_id);
+    if (!group) return refusal::kGroupGone;
+    Prospect settling = Prospects(tx, cluster_id, hosting).of(*group, std::nullopt, Goal::Settled);
+    if (settling.outcome == Error::IoPending) return settling;
+    if (departure.from == 0 || group->place.owner() != departure.from) return Prospect{};
+    const failover::Move& last = group->last_move;
+    if (last == departure.last_move) return why_it_stays(*group, hosting.world(), settling);
+    return Prospect{last.culprit.empty() ? Error::HostNodeNotAvailable : Error::ResourceFailed,
+                    "The group is back on its previous node. " + describe_move(*group, last, hosting.world())};
+  });
+}
+
+Result<Prospect> outcome_of_drain(Context context, const std::string& cluster_id, failover::NodeNumber node) {
+  context.only_looks = true;
+  return look<Prospect>(context, cluster_id, [&](Transaction& tx) -> Result<Prospect> {
+    if (tx.read(keys::run_node(cluster_id, node)).value_or(Record{}).number(value::kDrained) == 0)
+      return Prospect{Error::NodeNotPaused, "The node has not been drained, or it has been resumed since."};
+    if (is_draining(tx, cluster_id, node)) return Prospect{Error::IoPending};
+    Hosting hosting(tx, context, cluster_id);
+    Prospects prospects(tx, cluster_id, hosting);
+    Prospect verdict;
+    for (const Rows& rows : {groups_of_node(tx, cluster_id, node), groups_drained_from(tx, cluster_id, node)}) {
+      for (const auto& [key, row] : rows) {
+        const auto group = hosting.load(key.substr(key.rfind('/') + 1));
+        if (!group) continue;
+        Prospect settling = prospects.of(*group, std::nullopt, Goal::Settled);
+        if (settling.outcome == Error::IoPending) return settling;
+        if (verdict.outcome != Error::None) continue;
+        verdict = group->place.owner() == node ? why_it_stays(*group, hosting.world(), settling)
+                                               : failure_on_arrival(prospects, *group, hosting.world());
+      }
+    }
+    return verdict;
+  });
+}
+
+}  // namespace clus::model
