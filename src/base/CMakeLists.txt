@@ -14,5 +14,4 @@ clus_layer(base
           accounts.cpp own_folders.cpp ${system} text.cpp windows_release.cpp health_check.cpp error_names.cpp
   HIDES clus_error_table clus_public deps::spdlog deps::zlib ${CMAKE_DL_LIBS} $<$<PLATFORM_ID:Windows>:advapi32> $<$<PLATFORM_ID:Windows>:ws2_32>)
 set_source_files_properties(guid.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)   # says what it wants of <stdlib.h> before anybody includes it
-set_source_files_properties(error_names.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)   # brings in the macros of the public header
 set_source_files_properties(callback_windows.cpp text.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)   # resutils takes them without the log

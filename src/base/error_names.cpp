@@ -1,36 +1,30 @@
 #include "base/error_names.hpp"
 
 #include "base/text.hpp"
-#include "further_codes.h"
+#include "code_names.h"
 
 namespace clus {
-namespace {
 
-struct NamedCode {
-  std::uint32_t code;
-  char name[80];  // no pointer, which every program would have to relocate when it loads the library
-};
+std::string_view name_of_error(std::uint32_t code) {
+  const char* const name = error_name(code);
+  return name ? name : "";
+}
 
-#define NAMED(code) \
-  { static_cast<std::uint32_t>(code), #code }
-constexpr NamedCode kNamedCodes[] = {
-#include "named_codes.inc"
-};
-#undef NAMED
-
-}  // namespace
+std::string_view phase_name(Phase phase) {
+  const char* const name = name_of_phase(static_cast<std::uint32_t>(phase));
+  return name ? name : "";
+}
 
 std::string error_in_words(Error error) {
-  const std::uint32_t code = to_win32(error);
-  for (const NamedCode& each : kNamedCodes)
-    if (each.code == code) return std::string(each.name) + " (" + std::to_string(code) + ")";
-  return "error " + std::to_string(code);
+  const std::string name(name_of_error(to_win32(error))), number = std::to_string(to_win32(error));
+  return name.empty() ? "error " + number : name + " (" + number + ")";
 }
 
 std::optional<std::uint32_t> code_called(std::string_view name) {
   const std::string prefixed = "ERROR_" + std::string(name);
-  for (const NamedCode& each : kNamedCodes)
-    if (same_folded(each.name, name) || same_folded(each.name, prefixed)) return each.code;
+  std::uint32_t code = 0;
+  for (std::size_t i = 0; const char* const each = error_name_at(i, &code); ++i)
+    if (same_folded(each, name) || same_folded(each, prefixed)) return code;
   return std::nullopt;
 }
 

@@ -11,6 +11,7 @@
 #include <stdexcept>
 #include <system_error>
 
+#include "base/error_names.hpp"
 #include "base/process_identity.hpp"
 #include "base/text.hpp"
 #include "config/json_cursor.hpp"
@@ -32,31 +33,20 @@ constexpr std::size_t kMaxFileBytes = 1u << 20;
 constexpr Millis kHour = 3'600'000;
 
 // The phases in which a node takes part: what can go wrong with it.
-struct NodePhase {
-  std::uint32_t number;
-  std::string_view name;  // the SDK's, without ClusterSetupPhase
-};
-constexpr std::uint32_t kValidateNodeState = 100;
-constexpr std::array kNodePhases{
-    NodePhase{kValidateNodeState, "ValidateNodeState"},
-    NodePhase{102, "ValidateNetft"},
-    NodePhase{103, "ValidateClusDisk"},
-    NodePhase{104, "ConfigureClusSvc"},
-    NodePhase{105, "StartingClusSvc"},
-    NodePhase{300, "GettingCurrentMembership"},
-    NodePhase{301, "AddNodeToCluster"},
-    NodePhase{302, "NodeUp"},
-    NodePhase{405, "CleanupNode"},
-};
+constexpr auto kValidateNodeState = static_cast<std::uint32_t>(Phase::ValidateNodeState);
+constexpr std::array kNodePhases{Phase::ValidateNodeState, Phase::ValidateNetft,   Phase::ValidateClusDisk,
+                                 Phase::ConfigureClusSvc,  Phase::StartingClusSvc, Phase::GettingCurrentMembership,
+                                 Phase::AddNodeToCluster,  Phase::NodeUp,          Phase::CleanupNode};
 
 std::uint32_t read_phase(const JsonCursor& at) {
   std::string known;
   std::vector<std::string_view> names;
-  for (const NodePhase& phase : kNodePhases) {
-    const bool is_named = at.is_text(phase.name) || at.is_text("ClusterSetupPhase" + std::string(phase.name));
-    if (is_named || at.is_number(phase.number)) return phase.number;
-    names.push_back(phase.name);
-    known += (known.empty() ? "" : ", ") + std::to_string(phase.number) + " " + std::string(phase.name);
+  for (const Phase phase : kNodePhases) {
+    const auto number = static_cast<std::uint32_t>(phase);
+    const std::string_view name = phase_name(phase);
+    if (at.is_text(name) || at.is_text("ClusterSetupPhase" + std::string(name)) || at.is_number(number)) return number;
+    names.push_back(name);
+    known += (known.empty() ? "" : ", ") + std::to_string(number) + " " + std::string(name);
   }
   at.refuse("is " + at.described() + JsonCursor::suggestion(at.is_text() ? at.described() : "", names) +
             "a phase of a node, by number or name: " + known);

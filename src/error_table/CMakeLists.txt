@@ -1,6 +1,7 @@
-# The names and texts of error codes, for the library's test interface and for the programs.
-add_library(clus_error_table INTERFACE)
-target_include_directories(clus_error_table INTERFACE ${CMAKE_CURRENT_SOURCE_DIR})
+# The names and texts of error codes, and the names of setup phases, for the library and for the programs.
+add_library(clus_error_table STATIC code_names.c)
+target_include_directories(clus_error_table INTERFACE ${CMAKE_CURRENT_SOURCE_DIR} PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
+target_link_libraries(clus_error_table PRIVATE clus_public)
 
 # Lists every code that has a name, also those without a text.
 set(headers ${PROJECT_SOURCE_DIR}/include/clusapi/errors.h ${CMAKE_CURRENT_SOURCE_DIR}/further_codes.h)
@@ -12,4 +13,13 @@ foreach(header IN LISTS headers)
   string(APPEND named ${lines})
 endforeach()
 file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/named_codes.inc CONTENT "${named}" @ONLY)
-target_include_directories(clus_error_table INTERFACE ${CMAKE_CURRENT_BINARY_DIR})
+
+set(header ${PROJECT_SOURCE_DIR}/include/clusapi/cluster.h)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${header})
+file(READ ${header} text)
+string(REGEX MATCH "enum CLUSTER_SETUP_PHASE {[^}]*" text "${text}")
+string(REGEX MATCHALL "ClusterSetupPhase[A-Za-z]+ += [0-9]+" phases "${text}")
+list(TRANSFORM phases REPLACE "ClusterSetupPhase([A-Za-z]+) += ([0-9]+)" "{\\2, \"\\1\"},\n")
+list(SORT phases COMPARE NATURAL)
+string(CONCAT named ${phases})
+file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/named_phases.inc CONTENT "${named}" @ONLY)

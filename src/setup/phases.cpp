@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 
+#include "base/error_names.hpp"
 #include "base/text.hpp"
 
 namespace clus::setup {
@@ -11,35 +12,36 @@ namespace {
 constexpr unsigned kInCreate = 1, kInAdd = 2, kInEvict = 4, kInDestroy = 8;
 
 struct PhaseInCalls {
-  CallPhase phase;
+  Phase phase;
+  bool is_of_node = false;
   unsigned calls = 0;
 };
 constexpr PhaseInCalls kPhasesInCalls[] = {
-    {{Phase::Initialize, "Initialize", false}, kInCreate},
-    {{Phase::ValidateNodeState, "ValidateNodeState", true}, kInCreate | kInAdd},
-    {{Phase::ValidateNetft, "ValidateNetft", true}, kInCreate | kInAdd},
-    {{Phase::ValidateClusDisk, "ValidateClusDisk", true}, kInCreate | kInAdd},
-    {{Phase::ConfigureClusSvc, "ConfigureClusSvc", true}, kInCreate | kInAdd},
-    {{Phase::StartingClusSvc, "StartingClusSvc", true}, kInCreate | kInAdd},
-    {{Phase::QueryClusterNameAccount, "QueryClusterNameAccount", false}, kInCreate},
-    {{Phase::ValidateClusterNameAccount, "ValidateClusterNameAccount", false}, kInCreate},
-    {{Phase::ConfigureClusterAccount, "ConfigureClusterAccount", false}, kInCreate},
-    {{Phase::FormingCluster, "FormingCluster", false}, kInCreate},
-    {{Phase::AddClusterProperties, "AddClusterProperties", false}, kInCreate},
-    {{Phase::CreateResourceTypes, "CreateResourceTypes", false}, kInCreate},
-    {{Phase::CreateGroups, "CreateGroups", false}, kInCreate},
-    {{Phase::CreateIPAddressResources, "CreateIPAddressResources", false}, kInCreate},
-    {{Phase::CreateNetworkName, "CreateNetworkName", false}, kInCreate},
-    {{Phase::ClusterGroupOnline, "ClusterGroupOnline", false}, kInCreate},
-    {{Phase::GettingCurrentMembership, "GettingCurrentMembership", true}, kInCreate | kInAdd},
-    {{Phase::AddNodeToCluster, "AddNodeToCluster", true}, kInCreate | kInAdd},
-    {{Phase::NodeUp, "NodeUp", true}, kInCreate | kInAdd},
-    {{Phase::CleanupCOs, "CleanupCOs", false}, kInDestroy},
-    {{Phase::OfflineGroup, "OfflineGroup", false}, kInDestroy},
-    {{Phase::EvictNode, "EvictNode", true}, kInEvict | kInDestroy},
-    {{Phase::CleanupNode, "CleanupNode", true}, kInEvict | kInDestroy},
-    {{Phase::CoreGroupCleanup, "CoreGroupCleanup", false}, kInDestroy},
-    {{Phase::FailureCleanup, "FailureCleanup", true}, kInCreate | kInAdd},
+    {Phase::Initialize, false, kInCreate},
+    {Phase::ValidateNodeState, true, kInCreate | kInAdd},
+    {Phase::ValidateNetft, true, kInCreate | kInAdd},
+    {Phase::ValidateClusDisk, true, kInCreate | kInAdd},
+    {Phase::ConfigureClusSvc, true, kInCreate | kInAdd},
+    {Phase::StartingClusSvc, true, kInCreate | kInAdd},
+    {Phase::QueryClusterNameAccount, false, kInCreate},
+    {Phase::ValidateClusterNameAccount, false, kInCreate},
+    {Phase::ConfigureClusterAccount, false, kInCreate},
+    {Phase::FormingCluster, false, kInCreate},
+    {Phase::AddClusterProperties, false, kInCreate},
+    {Phase::CreateResourceTypes, false, kInCreate},
+    {Phase::CreateGroups, false, kInCreate},
+    {Phase::CreateIPAddressResources, false, kInCreate},
+    {Phase::CreateNetworkName, false, kInCreate},
+    {Phase::ClusterGroupOnline, false, kInCreate},
+    {Phase::GettingCurrentMembership, true, kInCreate | kInAdd},
+    {Phase::AddNodeToCluster, true, kInCreate | kInAdd},
+    {Phase::NodeUp, true, kInCreate | kInAdd},
+    {Phase::CleanupCOs, false, kInDestroy},
+    {Phase::OfflineGroup, false, kInDestroy},
+    {Phase::EvictNode, true, kInEvict | kInDestroy},
+    {Phase::CleanupNode, true, kInEvict | kInDestroy},
+    {Phase::CoreGroupCleanup, false, kInDestroy},
+    {Phase::FailureCleanup, true, kInCreate | kInAdd},
 };
 
 unsigned bit_of_call(std::string_view call) {
@@ -64,7 +66,7 @@ std::string list_of_phases(const std::vector<CallPhase>& phases) {
 std::vector<CallPhase> phases_of(std::string_view call) {
   std::vector<CallPhase> phases;
   for (const PhaseInCalls& each : kPhasesInCalls)
-    if ((each.calls & bit_of_call(call)) != 0) phases.push_back(each.phase);
+    if ((each.calls & bit_of_call(call)) != 0) phases.push_back({each.phase, phase_name(each.phase), each.is_of_node});
   return phases;
 }
 

@@ -115,7 +115,8 @@ class Codes(unittest.TestCase):
 
     def test_the_phases_of_a_scenario_are_those_that_the_configuration_takes(self):
         rows = Page.read(ROOT / "docs/guides/fault-injection.md").table("number", "name")
-        taken = re.findall(r'NodePhase\{\w+, "(\w+)"\}', SOURCES)
+        listed = (ROOT / "src/config/config.cpp").read_text(encoding="utf-8").split("kNodePhases{")[1].split("}")[0]
+        taken = re.findall(r"Phase::(\w+)", listed)
         self.assertEqual([(int(number), name) for number, name in rows], [(PHASES[name], name) for name in taken])
 
     def test_a_planted_wrong_number_is_found_in_the_table(self):

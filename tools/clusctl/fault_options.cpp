@@ -4,10 +4,10 @@
 #include <optional>
 
 #include "base/text.hpp"
+#include "code_names.h"
 #include "failure.hpp"
 #include "faults/conditions.hpp"
 #include "faults/words.hpp"
-#include "phase_names.h"
 #include "suggest.hpp"
 #include "text.hpp"
 extern "C" {
@@ -32,11 +32,11 @@ std::vector<std::string> setup_call_words() {
   return {std::string(kCreate), std::string(kAdd), std::string(kEvict), std::string(kDestroy)};
 }
 
-using NameAt = const char* (*)(std::size_t index, DWORD* number);
+using NameAt = const char* (*)(std::size_t index, std::uint32_t* number);
 
 std::vector<std::string> all_names(NameAt name_at) {
   std::vector<std::string> names;
-  DWORD number = 0;
+  std::uint32_t number = 0;
   while (const char* name = name_at(names.size(), &number)) names.emplace_back(name);
   return names;
 }
@@ -66,7 +66,7 @@ std::size_t choice_of(const Call& call, const std::string& option, const std::ve
 std::uint32_t number_or_name(const Call& call, const std::string& option, NameAt name_at, const std::string& prefix) {
   const std::string given = call.text(option);
   if (const auto number = decimal_or_hex(given)) return *number;
-  DWORD named = 0;
+  std::uint32_t named = 0;
   for (std::size_t i = 0; const char* name = name_at(i, &named); ++i)
     if (same_name(name, given) || same_name(name, prefix + given) || same_name(prefix + name, given)) return named;
   refuse_fault(
@@ -96,7 +96,7 @@ clus::Error status_asked_for(const Call& call) {
   return clus::from_win32(code);
 }
 
-const char* control_code_at(std::size_t index, DWORD* code) {
+const char* control_code_at(std::size_t index, std::uint32_t* code) {
   struct NamedCode {
     DWORD code;
     const char* name;

@@ -1,7 +1,7 @@
 #include "stored_faults.hpp"
 
+#include "code_names.h"
 #include "faults/json.hpp"
-#include "phase_names.h"
 
 namespace clusctl {
 

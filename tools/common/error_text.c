@@ -32,29 +32,6 @@ static const ErrorText *find(DWORD code) {
   return NULL;
 }
 
-#define NAMED(code) {(DWORD)(code), #code}
-
-static const struct {
-  DWORD code;
-  const char *name;
-} named[] = {
-#include "named_codes.inc"
-};
-
-const char *error_name(DWORD code) {
-  size_t i;
-  for (i = 0; i < sizeof named / sizeof *named; ++i) {
-    if (named[i].code == code) return named[i].name;
-  }
-  return NULL;
-}
-
-const char *error_name_at(size_t index, DWORD *code) {
-  if (index >= sizeof named / sizeof *named) return NULL;
-  *code = named[index].code;
-  return named[index].name;
-}
-
 #if defined(_WIN32)
 
 AnyFunction find_own_function(const char *name) {

@@ -5,13 +5,8 @@
 #include <stddef.h>
 
 #include "clusapi.h"
+#include "code_names.h"
 #include "further_codes.h"
-
-/* The name that the SDK gives a code; null when it is not in the table. */
-const char *error_name(DWORD code);
-
-/* Lists the codes of the table, by an index from 0. Returns null after the last. */
-const char *error_name_at(size_t index, DWORD *code);
 
 /* What it means that a call ended with it, to be freed; on Windows the system is asked about codes that are not in the
  * table. */

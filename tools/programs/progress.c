@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "error_text.h"
-#include "phase_names.h"
+#include "code_names.h"
 
 #define BAR_CELLS 20
 #define PHASE_COLUMNS 27 /* the longest name of a phase while a cluster forms */

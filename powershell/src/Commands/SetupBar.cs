@@ -74,36 +74,3 @@ internal sealed class SetupBar : IDisposable
 
     private static string Words(SetupPhase phase) => Regex.Replace(phase.ToString(), "(?<=[a-z])(?=[A-Z])", " ");
 }
-
-/// <summary>CLUSTER_SETUP_PHASE.</summary>
-internal enum SetupPhase
-{
-    Initialize = 1,
-    ValidateNodeState = 100,
-    ValidateNetft = 102,
-    ValidateClusDisk = 103,
-    ConfigureClusSvc = 104,
-    StartingClusSvc = 105,
-    QueryClusterNameAccount = 106,
-    ValidateClusterNameAccount = 107,
-    CreateClusterAccount = 108,
-    ConfigureClusterAccount = 109,
-    FormingCluster = 200,
-    AddClusterProperties = 201,
-    CreateResourceTypes = 202,
-    CreateGroups = 203,
-    CreateIPAddressResources = 204,
-    CreateNetworkName = 205,
-    ClusterGroupOnline = 206,
-    GettingCurrentMembership = 300,
-    AddNodeToCluster = 301,
-    NodeUp = 302,
-    MoveGroup = 400,
-    DeleteGroup = 401,
-    CleanupCOs = 402,
-    OfflineGroup = 403,
-    EvictNode = 404,
-    CleanupNode = 405,
-    CoreGroupCleanup = 406,
-    FailureCleanup = 999,
-}

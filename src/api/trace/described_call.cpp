@@ -5,6 +5,7 @@
 
 #include "api/cluster/create_config.hpp"
 #include "api/trace/names.hpp"
+#include "base/error_names.hpp"
 #include "base/secrets.hpp"
 #include "base/text.hpp"
 #include "clusapi.h"

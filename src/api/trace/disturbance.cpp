@@ -4,8 +4,8 @@
 
 #include "api/edge/objects.hpp"
 #include "api/edge/text_io.hpp"
-#include "api/trace/names.hpp"
 #include "base/contains.hpp"
+#include "base/error_names.hpp"
 #include "base/sleep.hpp"
 #include "base/text.hpp"
 #include "clusapi/testing.h"

@@ -2,7 +2,7 @@
 # Puts an entry in front of each function of exports.def that include/clusapi declares. So no function has to remember the
 # trace, and calls of one function by another pass no entry. On Windows the .def file exports the entry under the function's
 # name. Elsewhere the entry has that name, and the function gets another one for the linker.
-# Also lists the names of the states, the error codes and the control codes.
+# Also lists the names of the states and the control codes.
 function(clus_add_entries target)
   set(folder ${CMAKE_CURRENT_BINARY_DIR}/trace)
   file(GLOB headers CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/include/clusapi/*.h)
@@ -44,13 +44,11 @@ function(clus_add_entries target)
   endforeach()
   file(CONFIGURE OUTPUT ${folder}/states.inc CONTENT "${states}" @ONLY)
 
-  foreach(list "error_codes;\n#define ([A-Z0-9_]+) [0-9]+L;errors" "control_codes;\n  (CLUSCTL_[A-Z0-9_]+) +=;control_codes")
-    list(POP_FRONT list file pattern header)
-    file(READ ${PROJECT_SOURCE_DIR}/include/clusapi/${header}.h text)
-    string(REGEX MATCHALL "${pattern}" names "${text}")
-    string(REGEX REPLACE "${pattern};?" "NAME(\\1)\n" names "${names}")
-    file(CONFIGURE OUTPUT ${folder}/${file}.inc CONTENT "${names}" @ONLY)
-  endforeach()
+  file(READ ${PROJECT_SOURCE_DIR}/include/clusapi/control_codes.h text)
+  set(pattern "\n  (CLUSCTL_[A-Z0-9_]+) +=")
+  string(REGEX MATCHALL "${pattern}" names "${text}")
+  string(REGEX REPLACE "${pattern};?" "NAME(\\1)\n" names "${names}")
+  file(CONFIGURE OUTPUT ${folder}/control_codes.inc CONTENT "${names}" @ONLY)
   target_include_directories(${target} PRIVATE ${folder})
 
   target_sources(${target} PRIVATE ${folder}/entries.cpp)

@@ -19,18 +19,12 @@ std::string_view name_among(std::span<const std::uint32_t> values, std::string_v
 }
 
 #define NAME(name) static_cast<std::uint32_t>(name),
-constexpr std::uint32_t kErrorValues[] = {
-#include "error_codes.inc"
-};
 constexpr std::uint32_t kControlValues[] = {
 #include "control_codes.inc"
 };
 #undef NAME
 
 #define NAME(name) #name " "
-constexpr char kErrorNames[] =
-#include "error_codes.inc"
-    ;
 constexpr char kControlNames[] =
 #include "control_codes.inc"
     ;
@@ -38,7 +32,6 @@ constexpr char kControlNames[] =
 
 }  // namespace
 
-std::string_view name_of_error(std::uint32_t code) { return name_among(kErrorValues, kErrorNames, code); }
 std::string_view name_of_control_code(std::uint32_t code) { return name_among(kControlValues, kControlNames, code); }
 
 std::optional<std::uint32_t> control_code_called(std::string_view name) {

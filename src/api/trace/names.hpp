@@ -6,7 +6,6 @@
 
 namespace clus::api::trace {
 
-std::string_view name_of_error(std::uint32_t code);
 std::string_view name_of_control_code(std::uint32_t code);
 
 // Takes a name in any case.

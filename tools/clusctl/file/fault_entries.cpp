@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "../fault_options.hpp"
+#include "code_names.h"
 #include "faults/conditions.hpp"
 #include "faults/words.hpp"
-#include "phase_names.h"
 extern "C" {
 #include "error_text.h"
 }

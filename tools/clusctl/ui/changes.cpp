@@ -5,10 +5,10 @@
 #include <mutex>
 #include <string_view>
 
+#include "code_names.h"
 #include "command.hpp"
 #include "failure.hpp"
 #include "forming.hpp"
-#include "phase_names.h"
 #include "text.hpp"
 extern "C" {
 #include "error_text.h"
