@@ -64,12 +64,18 @@ bool matches(const Fault& fault, const FunctionCall& call) {
          (wanted.code == 0 || call.code == wanted.code);
 }
 
+bool changes_cluster(std::string_view function) {
+  constexpr std::string_view kAlias = "ForceSync";  // such a function calls the one without that suffix
+  constexpr std::string_view kWriting = " "
+#include "writing_functions.inc"
+      ;
+  if (function.ends_with(kAlias)) function.remove_suffix(kAlias.size());
+  return kWriting.find(' ' + std::string(function) + ' ') != std::string_view::npos;
+}
+
 bool only_reads(const FunctionCall& call) {
   constexpr std::uint32_t kModifies = 1U << 22U;  // CLCTL_MODIFY_MASK
-  if (call.code) return (*call.code & kModifies) == 0;
-  constexpr std::string_view kOfReading[] = {"Open", "Get", "Enum", "Query", "Notify", "ReadBatch", "CanResource"};
-  return std::any_of(std::begin(kOfReading), std::end(kOfReading),
-                     [&](std::string_view part) { return call.function.find(part) != std::string::npos; });
+  return call.code ? (*call.code & kModifies) == 0 : !changes_cluster(call.function);
 }
 
 }  // namespace clus::faults

@@ -40,6 +40,9 @@ struct FunctionCall {
 // Returns whether the call meets all conditions of the fault but `nth`.
 bool matches(const Fault& fault, const FunctionCall& call);
 
+// Returns what exports.def says of the function. For a control function that is false, because its code decides.
+bool changes_cluster(std::string_view function);
+
 // Returns whether the call only opens, reads or watches.
 bool only_reads(const FunctionCall& call);
 

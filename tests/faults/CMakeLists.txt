@@ -1,3 +1,3 @@
 clus_test(faults_tests
-  SOURCES fault_test.cpp words_test.cpp
+  SOURCES conditions_test.cpp fault_test.cpp words_test.cpp
   USES clus_faults)

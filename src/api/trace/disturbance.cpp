@@ -10,6 +10,7 @@
 #include "base/text.hpp"
 #include "clusapi/testing.h"
 #include "engine/faulty_functions.hpp"
+#include "faults/conditions.hpp"
 #include "setup/phases.hpp"
 
 namespace clus::api::trace {
@@ -71,10 +72,11 @@ std::vector<std::uint32_t> errors_of(std::string_view function) {
   return errors;
 }
 
+// A reply with a handle is not lost, because the handle would count as the program's leak.
 bool returns_code_of_change(const Prototype& prototype) {
-  return (prototype.result == "DWORD" || prototype.result == "LONG") &&
-         starts_with_any(prototype.name, {"Online", "Offline", "Move", "Delete", "DestroyClusterGroup", "Set", "Add",
-                                          "Remove", "Change", "Pause", "Resume", "ClusterRegSet", "ClusterRegDelete"});
+  const auto is_new_key = [](const Parameter& each) { return each.type == "PHKEY"; };
+  return (prototype.result == "DWORD" || prototype.result == "LONG") && faults::changes_cluster(prototype.name) &&
+         std::none_of(prototype.parameters.begin(), prototype.parameters.end(), is_new_key);
 }
 
 // Returns its name in a stored fault; empty: the function is no setup call.
