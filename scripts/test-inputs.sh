@@ -20,7 +20,7 @@ find_readers_of_code() {
     *.clang-@(tidy|format) | .flake8 | mypy.ini | scripts/lint | bench/*) readers='quick analyzer' ;;
     .ci/* | tests/scripts/*.py) readers=quick ;;
     powershell/tests/*.Tests.ps1) readers='powershell wine-pwsh' ;;
-    powershell/*) readers='quick powershell wine-pwsh packages package-docs long-site' ;;
+    powershell/* | dotnet/common/*) readers='quick powershell wine-pwsh packages package-docs long-site' ;;
     dotnet/* | packaging/* | pyproject.toml) readers='quick packages package-docs' ;;
     tests/packages/*) readers='packages package-docs' ;;
     tests/consumers/*) readers='install consumers' ;;
@@ -55,7 +55,8 @@ declare -A subjects=(
   [packages]='python/* examples/* src/baseline/* scripts/@(package|windows-python|*-dependencies|private-apt.sh)'
   [package-docs]='samples/* examples/* scripts/package tests/docs/quickstart_test.py tests/host/page_test.sh'
   [site-docs]='src/node/@(cli|commands|systemd)/* tools/clusctl/role* scripts/machines*'
-  [long-site]='src/@(engine|failover|keeper|membership|model|net|node|runner|setup|store)/* tools/clusctl/@(health|role)*
+  [long-site]='src/@(engine|failover|keeper|membership|model|net|node|runner|setup|store|api/groups)/*
+    tools/clusctl/@(health|role|outcomes|wait|*_actions)*
     tests/@(net|node|runner|store/etcd)/* scripts/@(machines*|demo-failover)'
   [newer-etcd]='@(src|tests)/@(store/etcd|node/site)/* scripts/newer-etcd'
 )
@@ -67,8 +68,8 @@ stages_affected_by() {
   if [[ $readers != all ]]; then echo "$readers"; return; fi
   echo "${first_ring[*]} ${second_ring[*]}"
   case $1 in
-    cmake/@(install|package|debian)* | cmake/*.in) echo packages package-docs long-site ;;
-    CMake* | cmake/* | scripts/versions) echo "${third_ring[*]}" ;;
+    cmake/@(install|package|debian)* | cmake/*.in | tests/packages/*) echo packages package-docs long-site ;;
+    CMake* | cmake/* | tests/CMakeLists.txt | scripts/@(versions|test-stages.sh)) echo "${third_ring[*]}" ;;
   esac
   for stage in "${!subjects[@]}"; do
     read -r -d '' -a patterns <<<"${subjects[$stage]}"
@@ -90,7 +91,7 @@ hash_inputs() {
   {
     sha256sum -- "${files[@]}"
     stat --format=%a -- "${files[@]}"
-    env | grep -E '^(CLUS|GTEST)_' | sort
+    env | grep -E '^(CLUS|GTEST_)' | sort
     # These test the last commit, too, so a pass does not cover what is committed later.
     if [[ $1 == @(packages|consumers) ]]; then cut -c 4- <<<"$uncommitted" | grep -Fxf <(printf '%s\n' "${files[@]}"); fi
     true

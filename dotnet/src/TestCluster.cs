@@ -2,7 +2,6 @@ using System;
 using System.Collections.Generic;
 using System.IO;
 using System.Linq;
-using System.Text.RegularExpressions;
 using System.Threading;
 
 namespace Clusapi.Testing;
@@ -73,14 +72,10 @@ public sealed class TestCluster : IDisposable
     public string Run(params string[] arguments)
     {
         if (disposed != 0) throw new ObjectDisposedException(nameof(TestCluster));
-        var (output, error) = Clusctl.Run(["--cluster", Name, .. arguments]);
-        foreach (Match line in Regex.Matches(error, @"(?m)^(?:Warning|clusctl: warning): ([^\r\n]*)"))
-        {
-            // A later command may create what the scenario names, so Dispose checks that.
-            if (!line.Value.Contains("\" has matched no ")) Warn(line.Groups[1].Value);
-        }
-
-        return output;
+        var run = Clusctl.Run(["--cluster", Name, .. arguments]);
+        // A later command may create what the scenario names, so Dispose checks that.
+        foreach (var warning in run.Warnings.Where(each => each.Topic != "scenario")) Warn(warning.Text);
+        return run.Output;
     }
 
     /// <summary>Restores the environment and deletes the state folder.</summary>
@@ -121,7 +116,7 @@ public sealed class TestCluster : IDisposable
     // The ID of a group tells this cluster from an earlier one of the same name.
     private void Open()
     {
-        var groupId = Regex.Match(Run("--json", "group", "list"), "\"id\": *\"([^\"]+)\"").Groups[1].Value;
+        var groupId = Json.Read(Run("--json", "group", "list")).Elements().First().Member("id")!;
         if (TryOpen(groupId)) return;
         Close();
         GC.Collect(); // Closes the SafeHandles that an earlier test has dropped.

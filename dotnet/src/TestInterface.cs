@@ -3,7 +3,6 @@ using System.Collections.Generic;
 using System.Linq;
 using System.Runtime.InteropServices;
 using System.Text;
-using System.Text.RegularExpressions;
 
 namespace Clusapi.Testing;
 
@@ -31,8 +30,7 @@ internal static class TestInterface
         try
         {
             if (NativeMethods.ClusapiTestRequest(session, null, "scenario check", null, out var reply) != 0) return [];
-            var strings = Regex.Matches(TextAt(reply), @"""((?:[^""\\]|\\.)*)""").Cast<Match>();
-            return strings.Select(each => Regex.Unescape(each.Groups[1].Value)).ToArray();
+            return Json.Read(TextAt(reply)).Elements().Select(each => each.Value).ToArray();
         }
         finally
         {

@@ -14,7 +14,6 @@ import ctypes
 import json
 import os
 import pathlib
-import re
 import shutil
 import subprocess
 import tempfile
@@ -22,6 +21,7 @@ import warnings
 from typing import Any, Dict, Iterator, List, Mapping, Optional, Sequence, Union
 
 from . import HANDLE, HCLUSTER, ClusterError, Library, _installation, _open_handles, _prototypes, errors, load
+from ._messages import error_of, warnings_in
 
 Path = Union[str, "os.PathLike[str]"]
 Names = Union[str, Sequence[str]]
@@ -30,7 +30,7 @@ _TEST_VERSION = 1  # CLUSAPI_TEST_VERSION
 _OTHER_FOLDER = "the library keeps its previous state folder while a handle is open; close it first"
 
 # What clusctl says becomes an exception, and a trace is to show the code under test.
-_QUIET = {"CLUSAPI_LOG": "", "CLUSAPI_TRACE": ""}
+_QUIET = {"CLUSAPI_LOG": "", "CLUSAPI_TRACE": "", "CLUSCTL_MESSAGES": "json"}
 _SETTING_UP = {"CLUSCTL_BYPASS_FAULTS": "1"}
 
 
@@ -57,22 +57,6 @@ def _options(**values: Any) -> List[str]:
             if each is not None and each is not False:
                 words += [option] if each is True else [option, str(int(each) if isinstance(each, int) else each)]
     return words
-
-
-def _error_of(status: int, said: str) -> Exception:
-    text = re.sub(r"(?m)^clusctl: |\nTry clusctl .*", "", said.strip())
-    if status == 2:
-        return TimeoutError(text)
-    if status == 64:
-        return ValueError(text)
-    code = re.search(r"(?ms)^(?:\w+ \((\d+)\)|error (\d+)): (.*)", text)
-    return ClusterError(int(code[1] or code[2]), code[3]) if code else RuntimeError(text)
-
-
-def _warnings_in(said: str) -> List[str]:
-    """Leaves out those about the scenario, whose names a later command may create. close() checks them."""
-    found = re.findall(r"(?m)^(?:Warning|clusctl: warning): (.*)", said)
-    return [text for text in found if '" has matched no ' not in text]
 
 
 class Fault:
@@ -232,7 +216,7 @@ class Cluster:
 
     def _run_and_warn(self, words: Sequence[str], variables: Mapping[str, str]) -> str:
         done = self._run(words, variables)
-        for text in _warnings_in(done.stderr):
+        for text in warnings_in(done.stderr):
             warnings.warn(text, ClusterWarning, stacklevel=3)
         return done.stdout
 
@@ -243,7 +227,7 @@ class Cluster:
                               capture_output=True, encoding="utf-8", errors="replace", check=False,
                               env={**os.environ, "CLUSAPI_STATE_DIR": str(self.folder), **_QUIET, **variables})
         if done.returncode != 0:
-            raise _error_of(done.returncode, done.stderr)
+            raise error_of(done.returncode, done.stderr)
         return done
 
     def json(self, *words: str) -> Any:

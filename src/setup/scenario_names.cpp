@@ -11,6 +11,7 @@
 #include "base/log.hpp"
 #include "base/text.hpp"
 #include "config/nearest.hpp"
+#include "config/scenario_tag.hpp"
 #include "model/keys.hpp"
 #include "model/names.hpp"
 #include "model/state/groups/group_simulation.hpp"
@@ -167,7 +168,8 @@ void ScenarioNames::warn_of_unmatched() noexcept {
   if (since == 0 || !log::takes(log::Level::Warning)) return;
   const cause::Interlude keeps_the_cause;
   try {
-    for (const std::string& line : unmatched_names(scenario_, store_, since)) log::warning(line);
+    for (const std::string& line : unmatched_names(scenario_, store_, since))
+      log::warning(config::kScenarioLogTag + line);
   } catch (...) {  // a warning is no reason for anything to fail
   }
 }

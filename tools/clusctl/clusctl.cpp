@@ -10,6 +10,7 @@
 #include "failure.hpp"
 #include "health.hpp"
 #include "help.hpp"
+#include "messages.hpp"
 #include "program_version.h"
 #include "scenario_warnings.hpp"
 #include "session.hpp"
@@ -43,17 +44,15 @@ int perform(const CommandLine& line) {
 
 int run(const std::vector<std::string>& arguments) {
   try {
+    choose_message_format();
     set_caller_aside();
     put_variable("CLUSAPI_EXPLORE_FOLDER", {});  // in an explored script, clusctl is not the program under test
     return perform(read_command_line(arguments));
   } catch (const WrongUsage& wrong) {
-    std::fprintf(stderr, "clusctl: %s\nTry clusctl %s%s--help\n", one_line(wrong.text).c_str(), wrong.command.c_str(),
-                 wrong.command.empty() ? "" : " ");
+    print_error(wrong);
     return wrong.command == kHealthWord ? kHealthUnknown : kWrongUsage;
   } catch (const Failure& failed) {
-    std::fflush(stdout);
-    std::fprintf(stderr, "clusctl: %s\n", one_line(failed.text).c_str());
-    if (!failed.hint.empty()) std::fprintf(stderr, "Hint: %s\n", one_line(failed.hint).c_str());
+    print_error(failed);
     return failed.status;
   } catch (const std::bad_alloc&) {
     std::fputs("clusctl: There is not enough memory.\n", stderr);

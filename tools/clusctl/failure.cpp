@@ -11,16 +11,18 @@ extern "C" {
 namespace clusctl {
 
 Failure failure(DWORD code, std::string hint) {
-  char* text = describe_error(code);
-  Failure result{kFailed, text, std::move(hint), code};
-  std::free(text);
+  char* cause = error_cause(nullptr);
+  Failure result = failure_for(code, cause);
+  std::free(cause);
+  result.hint = std::move(hint);
   return result;
 }
 
 Failure failure_for(DWORD code, const char* cause) {
-  char* text = describe_cause(code, cause);
-  Failure result{kFailed, text, {}, code};
+  char *text = describe_cause(code, cause), *meaning = error_meaning(code);
+  Failure result{kFailed, text, {}, code, cause ? cause : meaning};
   std::free(text);
+  std::free(meaning);
   return result;
 }
 

@@ -14,6 +14,7 @@ struct Failure {
   std::string text;            // what has failed
   std::string hint;            // what the user may do about it; may be empty
   DWORD code = ERROR_SUCCESS;  // of the call that has failed, if it was one
+  std::string cause{};         // `text` without that code
 };
 
 // The failure of a call that has just been made on this thread: the library is asked for the cause, which the next call forgets.

@@ -7,6 +7,7 @@
 
 #include "caller.hpp"
 #include "failure.hpp"
+#include "messages.hpp"
 #include "model/names.hpp"
 #include "session.hpp"
 #include "text.hpp"
@@ -57,7 +58,7 @@ BOOL WINAPI keep_warning(PVOID warnings, CLUSTER_SETUP_PHASE, CLUSTER_SETUP_PHAS
 
 // Of what is there nevertheless; a failure speaks for itself.
 void tell(const Warnings& warnings) {
-  for (const auto& warning : warnings) std::fprintf(stderr, "Warning: %s\n", one_line(warning).c_str());
+  for (const auto& warning : warnings) warn(warning);
 }
 
 struct Address {

@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <stdexcept>
 
+#include "messages.hpp"
 #include "process.hpp"
 #include "text.hpp"
 
@@ -49,7 +50,7 @@ LibraryPath::LibraryPath(std::filesystem::path folder) : folder_(std::move(folde
   try {
     link_libraries(folder_);
   } catch (const std::runtime_error& error) {
-    print_safe_line(stderr, "Warning: The command may not find the cluster libraries: %s", error.what());
+    warn(std::string("The command may not find the cluster libraries: ") + error.what());
     return;
   }
   std::string path = folder_.string();

@@ -3,6 +3,7 @@
 #include "actions.hpp"
 #include "change.hpp"
 #include "failure.hpp"
+#include "messages.hpp"
 #include "print.hpp"
 #include "properties.hpp"
 #include "records.hpp"
@@ -58,8 +59,7 @@ void print_value(const Property& property) {
   print_names({text_of(property)});
   const Json value = value_of(property);
   if (value.is_string() && one_line(value.get<std::string>()) != value.get<std::string>())
-    print_safe_line(stderr, "clusctl: warning: %s has control characters, which only --json shows",
-                    property.name.c_str());
+    warn(property.name + " has control characters, which only --json shows");
 }
 
 std::optional<WORD> stated_format(const Call& call) {

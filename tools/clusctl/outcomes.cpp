@@ -5,6 +5,7 @@
 #include <cstdio>
 
 #include "failure.hpp"
+#include "messages.hpp"
 #include "text.hpp"
 extern "C" {
 #include "error_text.h"
@@ -78,8 +79,7 @@ bool has_left(HANDLE group_or_node, DWORD goal) { return judge_goal(group_or_nod
 
 void warn_if_failed(HGROUP group) {
   if (GetClusterGroupState(group, nullptr, nullptr) != ClusterGroupFailed) return;
-  if (const auto last = explanation_of(group, CLUSAPI_EXPLAIN_LAST_FAILURE))
-    std::fprintf(stderr, "clusctl: warning: %s\n", one_line(last->text).c_str());
+  if (const auto last = explanation_of(group, CLUSAPI_EXPLAIN_LAST_FAILURE)) warn(last->text);
 }
 
 bool library_explains() { return explanation_function() != nullptr; }

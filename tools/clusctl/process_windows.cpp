@@ -10,6 +10,7 @@
 
 #include "failure.hpp"
 #include "launch_windows.hpp"
+#include "messages.hpp"
 #include "preload/files.hpp"
 #include "preload/preload.hpp"
 #include "preload/report.hpp"
@@ -50,7 +51,7 @@ int report_failed_start(const std::string& program, DWORD error) {
 }
 
 void print_warnings(clus::preload::Report& report) {
-  for (const auto& warning : report.take_warnings()) print_safe_line(stderr, "Warning: %s", warning.c_str());
+  for (const auto& warning : report.take_warnings()) warn(warning);
   std::fflush(stderr);
 }
 
@@ -100,8 +101,7 @@ struct OwnStateFolder::Keeper {
       return;
     }
     const std::string reason = std::system_category().message(static_cast<int>(GetLastError()));
-    print_safe_line(stderr, "Warning: %s and its child processes may outlive this run. It cannot be added to a job: %s",
-                    name.c_str(), reason.c_str());
+    warn(name + " and its child processes may outlive this run. It cannot be added to a job: " + reason);
   }
 };
 

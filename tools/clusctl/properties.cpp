@@ -7,6 +7,7 @@
 
 #include "base/text.hpp"
 #include "failure.hpp"
+#include "messages.hpp"
 #include "property_list/property_list.hpp"
 #include "suggest.hpp"
 #include "value_text.hpp"
@@ -238,7 +239,7 @@ bool set_properties(const Target& target, Which which, const std::vector<std::st
   const DWORD result = target.control(code, list.data(), static_cast<DWORD>(list.size()), nullptr, 0, nullptr);
   if (result != ERROR_RESOURCE_PROPERTIES_STORED) check(result);
   for (const auto& each : warnings)
-    if (!each.empty()) print_safe_line(stderr, "clusctl: warning: %s", each.c_str());
+    if (!each.empty()) warn(each);
   return result == ERROR_SUCCESS;
 }
 

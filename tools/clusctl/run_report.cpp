@@ -7,8 +7,10 @@
 
 #include "base/contains.hpp"
 #include "config/config.hpp"
+#include "config/scenario_tag.hpp"
 #include "config/use_marker.hpp"
 #include "failure.hpp"
+#include "messages.hpp"
 #include "text.hpp"
 
 namespace clusctl {
@@ -27,7 +29,8 @@ void show_end_of_log(const std::string& file, std::int64_t begin) {
   std::deque<std::string> lines;
   std::size_t count = 0;
   for (std::string line; std::getline(log, line);) {
-    if (line.find("\" has matched no ") != std::string::npos) continue;  // the run judges the scenario as a whole
+    if (line.find(clus::config::kScenarioLogTag) != std::string::npos)
+      continue;  // the run judges the scenario as a whole
     ++count;
     if (line.ends_with('\r')) line.pop_back();
     lines.push_back(std::move(line));
@@ -84,10 +87,9 @@ int RunReport::finish(int status) const {
     show_end_of_log(log_, log_begin_);
   }
   if ((was_still_marked || !is_used) && folder_.ending() == OwnStateFolder::Ending::ByItself)
-    std::fputs(
-        "Warning: The command never used the clusters of this run. If it calls the cluster API, it loaded another "
-        "library or changed CLUSAPI_STATE_DIR.\n",
-        stderr);
+    warn(
+        "The command never used the clusters of this run. If it calls the cluster API, it loaded another "
+        "library or changed CLUSAPI_STATE_DIR.");
   if (is_used && (keep_ == "always" || (keep_ == "failed" && has_failed))) {
     folder_.keep();
     tell_of_kept(folder_.path());

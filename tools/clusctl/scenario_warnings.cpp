@@ -6,6 +6,7 @@
 #include <string>
 
 #include "config/config.hpp"
+#include "messages.hpp"
 #include "process.hpp"
 #include "session.hpp"
 #include "text.hpp"
@@ -47,8 +48,7 @@ ScenarioWarnings::~ScenarioWarnings() {
   if (since_ == 0) return;
   try {
     const Json lines = Session().request("scenario check", {}, {{"since", since_}});
-    std::fflush(stdout);
-    for (const Json& line : lines) std::fprintf(stderr, "Warning: %s\n", one_line(line).c_str());
+    for (const Json& line : lines) warn(line.get<std::string>(), "scenario");
   } catch (...) {  // a warning does not change the result of the command
   }
 }

@@ -268,7 +268,7 @@ move_that_ends_in_a_failure_warns_of_it() {
   prints 1 fault add --resource App --error 1067
   ctl group move Web N2 --wait
   expect_code 0
-  expect_err 'warning: Resource "App" failed to come online on N2 with ERROR_PROCESS_ABORTED (1067)'
+  expect_err 'Warning: Resource "App" failed to come online on N2 with ERROR_PROCESS_ABORTED (1067)'
 }
 
 add_of_an_isolated_node_names_the_fault() {

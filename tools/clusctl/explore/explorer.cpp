@@ -11,6 +11,7 @@
 #include "base/contains.hpp"
 #include "caller.hpp"
 #include "failure.hpp"
+#include "messages.hpp"
 #include "process.hpp"
 #include "text.hpp"
 
@@ -68,12 +69,12 @@ class Explorer {
     Trial first = start(kUndisturbed, options, 0, output);
     if (first.interrupted) throw Failure{kFailed, kInterrupted, {}};
     const bool has_failed = first.status != 0 || !first.findings.empty();
-    if (!has_failed) std::erase_if(output, [](const std::string& line) { return !line.starts_with("Warning: "); });
+    if (!has_failed) std::erase_if(output, [](const std::string& line) { return !line.starts_with(kWarningPrefix); });
     show_end_of_output(output);
     if (first.calls == 0 && first.findings.empty())
       throw Failure{kFailed, "The command made no call of the cluster API, so there is nothing to explore.", {}};
     if (first.status != 0 && first.findings.empty())
-      std::fprintf(stderr, "Warning: The command exits with %d without a disturbance.\n", first.status);
+      warn("The command exits with " + std::to_string(first.status) + " without a disturbance.");
     std::fprintf(stderr, "Calls: %s. Disturbances to try: %s.\n", std::to_string(first.calls).c_str(),
                  std::to_string(first.disturbances.size()).c_str());
     return first;

@@ -4,6 +4,7 @@
 
 #include "../clusters.hpp"
 #include "../forming.hpp"
+#include "../messages.hpp"
 #include "../print.hpp"
 #include "../session.hpp"
 #include "actions.hpp"
@@ -47,8 +48,8 @@ Object load(const std::string& path, const std::string& name) {
   }
   check_file(file);
   for (const Place& place : places_of_pasted_paths(file)) {
-    std::fprintf(stderr, "Warning: %s: The value has a control character. In a path, write a backslash as \\\\.\n",
-                 one_line(place_in_words(path, place.line, place.path)).c_str());
+    warn(place_in_words(path, place.line, place.path) +
+         ": The value has a control character. In a path, write a backslash as \\\\.");
   }
   fill_configured_release(file);
   return file;

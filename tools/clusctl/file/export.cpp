@@ -3,6 +3,7 @@
 #include <set>
 #include <utility>
 
+#include "../messages.hpp"
 #include "../outcomes.hpp"
 #include "../text.hpp"
 #include "actions.hpp"
@@ -61,8 +62,8 @@ void warn_if_refused(const std::string& text) {
     Object file = read_description(text);
     check_file(file);
   } catch (const Mistake& mistake) {
-    std::fprintf(stderr, "Warning: apply refuses this file until line %s is changed: %s\n",
-                 std::to_string(mistake.line).c_str(), one_line(mistake.path + ": " + mistake.what).c_str());
+    warn("apply refuses this file until line " + std::to_string(mistake.line) + " is changed: " + mistake.path + ": " +
+         mistake.what);
   }
 }
 
@@ -91,8 +92,7 @@ int export_cluster(const Call& call) {
   std::fflush(stdout);
   for (const std::string& loss : losses) std::fprintf(stderr, "Omitted from %s\n", one_line(loss).c_str());
   if (!call.has("--secrets"))
-    for (const std::string& each : possible_passwords(cluster))
-      std::fprintf(stderr, "Warning: %s\n", one_line(each).c_str());
+    for (const std::string& each : possible_passwords(cluster)) warn(each);
   warn_if_refused(text);
   return kDone;
 }

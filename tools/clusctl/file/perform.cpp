@@ -5,6 +5,7 @@
 #include <cstdlib>
 
 #include "../forming.hpp"
+#include "../messages.hpp"
 #include "access.hpp"
 #include "base/text.hpp"
 #include "difference.hpp"
@@ -153,8 +154,7 @@ void Performance::set_properties(const Opened& opened, const Object& object, Sco
   const DWORD code = is_common ? CLCTL_SET_COMMON_PROPERTIES : CLCTL_SET_PRIVATE_PROPERTIES;
   const DWORD result = opened.send(code, property_list_of(listed));
   if (result == ERROR_RESOURCE_PROPERTIES_STORED && !manner_.is_rehearsal) {
-    std::fprintf(stderr, "Warning: The new properties of \"%s\" take effect when it comes online again.\n",
-                 one_line(object.name).c_str());
+    warn("The new properties of \"" + object.name + "\" take effect when it comes online again.");
   }
   if (result == ERROR_SUCCESS || result == ERROR_RESOURCE_PROPERTIES_STORED) return;
   const Failure failed = failure(result);

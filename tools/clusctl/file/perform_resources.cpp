@@ -3,6 +3,7 @@
 #include <cstdio>
 #include <cstring>
 
+#include "../messages.hpp"
 #include "../outcomes.hpp"
 #include "../relations.hpp"
 #include "base/text.hpp"
@@ -66,7 +67,7 @@ void warn_if_resource_failed(HCLUSTER cluster, const Object& resource) {
     return;
   const auto last = explanation_of(opened.get(), CLUSAPI_EXPLAIN_LAST_FAILURE);
   const std::string text = "Resource \"" + resource.name + "\" stays Failed." + (last ? " " + last->text : "");
-  std::fprintf(stderr, "clusctl: warning: %s\n", one_line(text).c_str());
+  warn(text);
 }
 
 // Returns whether the description changes something outside the groups that a start can depend on.
@@ -300,7 +301,7 @@ void Performance::start(const Object& group) {
   const auto warn_unless_begun = [&](DWORD result) {
     if (result == ERROR_SUCCESS || result == ERROR_IO_PENDING) return;
     if (result == RPC_S_SERVER_UNAVAILABLE) check(result);
-    std::fprintf(stderr, "Warning: %s: %s\n", one_line(place_.path).c_str(), one_line(failure(result).text).c_str());
+    warn(place_.path + ": " + failure(result).text);
   };
   at(group);
   const bool is_mixed =

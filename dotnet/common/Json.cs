@@ -7,7 +7,7 @@ using System.Text;
 using System.Xml;
 using System.Xml.Linq;
 
-namespace Microsoft.FailoverClusters.PowerShell;
+namespace Clusapi.Common;
 
 /// <summary>JSON with the means of .NET Standard.</summary>
 internal static class Json

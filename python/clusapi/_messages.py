@@ -1,0 +1,36 @@
+"""Reads the errors and warnings that clusctl prints with CLUSCTL_MESSAGES=json."""
+import json
+from typing import Any, Dict, List
+
+from . import ClusterError
+
+
+def _message(line: str) -> Dict[str, Any]:
+    """A line of another program, such as the command of `run`, is a message without a level."""
+    try:
+        message = json.loads(line)
+    except ValueError:
+        message = None
+    is_ours = isinstance(message, dict) and "level" in message and isinstance(message.get("text"), str)
+    return dict(message) if is_ours else {"level": None, "text": line}
+
+
+def _with_hint(message: Dict[str, Any], key: str) -> str:
+    return f"{message[key]}\nHint: {message['hint']}" if "hint" in message else str(message[key])
+
+
+def error_of(status: int, said: str) -> Exception:
+    messages = [_message(line) for line in said.splitlines()]
+    text = "\n".join(_with_hint(each, "text") for each in messages)
+    if status == 2:
+        return TimeoutError(text)
+    if status == 64:
+        return ValueError(text)
+    call = next((each for each in messages if "code" in each and "cause" in each), None)
+    return ClusterError(call["code"], _with_hint(call, "cause")) if call else RuntimeError(text)
+
+
+def warnings_in(said: str) -> List[str]:
+    """Leaves out those about the scenario, whose names a later command may create. Cluster.close() checks them."""
+    return [each["text"] for each in map(_message, said.splitlines())
+            if each["level"] == "warning" and each.get("topic") != "scenario"]

@@ -1,0 +1,21 @@
+#pragma once
+// Errors and warnings on standard error: as text for people or, with CLUSCTL_MESSAGES=json, as one object a line.
+#include <string>
+#include <string_view>
+
+#include "failure.hpp"
+
+namespace clusctl {
+
+inline constexpr std::string_view kWarningPrefix = "Warning: ";
+
+// Reads the variable and removes it, so that the programs that clusctl starts do not inherit it.
+void choose_message_format();
+
+// `topic` lets a program pick out a kind of warning.
+void warn(const std::string& text, const char* topic = nullptr);
+
+void print_error(const Failure& failed);
+void print_error(const WrongUsage& wrong);
+
+}  // namespace clusctl
