@@ -109,3 +109,31 @@ Describe 'Storage Spaces Direct' {
         (Get-ClusterS2D -CimSession LAB, ([pscustomobject]@{ ComputerName = 'H2' })).State | Should -Be 'Disabled', 'Enabled'
     }
 }
+
+Describe 'the name and addresses of a role' {
+    It 'are the same from <_>' -ForEach 'a cmdlet', 'clusctl', 'a cluster file' {
+        $env:CLUSAPI_STATE_DIR = Join-Path $TestDrive ([guid]::NewGuid())
+        $env:CLUSAPI_CONFIG = $null
+        $name = 'billing-service-prod'
+        $file = @{ name = 'LAB'; nodes = @{ NODE1 = @{} }; networks = @{ Four = @{ subnet = '10.4.0.0/22' }; Six = @{ subnet = 'fd00:6::/64' } } }
+        $role = $name
+        if ($_ -eq 'a cluster file') {
+            # It implies the name only of the cluster's own access point.
+            $file.name, $role = $name, 'Cluster Group'
+            $file.groups = @{ $role = @{ resources = @{
+                        A = @{ type = 'IP Address'; core = $true; private = @{ Address = '10.4.1.9' } }
+                        B = @{ type = 'IPv6 Address'; core = $true; private = @{ Address = 'fd00:6::9' } }
+                        'Cluster Name' = @{ type = 'Network Name'; core = $true; needs = @(, @('A', 'B')) }
+                    } } }
+        }
+        $file | ConvertTo-Json -Depth 9 | Set-Content "$TestDrive/lab.json"
+        $null = Import-VirtualCluster "$TestDrive/lab.json"
+        if ($_ -eq 'a cmdlet') { $null = Add-ClusterServerRole $name -StaticAddress 10.4.1.9, fd00:6::9 }
+        if ($_ -eq 'clusctl') {
+            $null = & "$((Get-Module FailoverClusters).ModuleBase)/clusctl$($IsWindows ? '.exe' : '')" role create $name --name $name --ip 10.4.1.9 --ip fd00:6::9
+        }
+        Get-ClusterGroup $role | Get-ClusterResource | Get-ClusterParameter |
+            Where-Object Name -In Name, DnsName, Network, SubnetMask, PrefixLength | ForEach-Object { "$($_.Name)=$($_.Value)" } | Sort-Object |
+            Should -BeExactly "DnsName=$name", 'Name=BILLING-SERVICE', 'Network=Four', 'Network=Six', 'PrefixLength=64', 'SubnetMask=255.255.252.0'
+    }
+}

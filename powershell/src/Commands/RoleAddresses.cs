@@ -1,11 +1,12 @@
 using System.Collections.Generic;
 using System.Collections.Specialized;
+using System.Globalization;
 using System.Linq;
 using System.Net;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>The address resources of a new role: one for each IPv4 client network that is not ignored.</summary>
+/// <summary>The address resources of a new role: the given ones, and one for each other IPv4 client network that is not ignored.</summary>
 internal static class RoleAddresses
 {
     private const string Type = "IP Address";
@@ -14,10 +15,11 @@ internal static class RoleAddresses
     internal static string[] Create(Connection connection, ClusterGroup group, StringCollection? staticAddresses, StringCollection? ignoredNetworks)
     {
         var all = Kinds.Network.All(connection).ToList();
-        var networks = all.Where(network => network.Role == ClusterNetworkRole.ClusterAndClient && network.Ipv4Addresses.Count > 0).ToList();
+        var forClients = all.FindAll(network => network.Role == ClusterNetworkRole.ClusterAndClient);
+        var networks = forClients.FindAll(network => network.Ipv4Addresses.Count > 0);
         // A cluster that was created without addresses has a placeholder for whatever network the test has in mind.
         var placeholder = all.Count == 1 ? networks.Find(network => Subnet(network) == NewClusterCommand.DefaultNetwork) : null;
-        var given = Hosts(staticAddresses).Select(address => (Address: address, Network: networks.Find(network => Contains(network, address)) ?? placeholder
+        var given = Hosts(staticAddresses).Select(address => (Address: address, Network: Smallest(forClients, address) ?? placeholder
             ?? throw Errors.Argument($"Static address '{address}' was not found on any cluster network."))).ToList();
         var ignored = Hosts(ignoredNetworks);
         var open = networks.Where(network => !given.Exists(each => each.Network == network) && !ignored.Exists(address => Contains(network, address))).ToList();
@@ -43,6 +45,12 @@ internal static class RoleAddresses
 
     private static string CreateStatic(Connection connection, ClusterGroup group, string address, ClusterNetwork network)
     {
+        if (address.Contains(':') && PrefixLength(network, address) is { } length)
+        {
+            return Parts.Create(connection, group, "IPv6 Address", $"{Type} {address}",
+                ("Address", address), ("PrefixLength", length.ToString(CultureInfo.InvariantCulture)), ("Network", network.Name));
+        }
+
         var parameters = new List<(string, string)> { ("Address", address), ("SubnetMask", network.AddressMask), ("Network", network.Name) };
         if (!Contains(network, address)) parameters.Add(("OverrideAddressMatch", "1"));
         return Parts.Create(connection, group, Type, $"{Type} {address}", parameters.ToArray());
@@ -55,10 +63,20 @@ internal static class RoleAddresses
 
     private static string Subnet(ClusterNetwork network) => $"{network.Address}/{network.Ipv4PrefixLengths.Cast<string>().FirstOrDefault()}";
 
-    private static bool Contains(ClusterNetwork network, string address)
+    /// <summary>Of nested networks it takes the smallest, as routing does.</summary>
+    private static ClusterNetwork? Smallest(List<ClusterNetwork> networks, string address) =>
+        networks.Where(network => Contains(network, address)).OrderByDescending(network => PrefixLength(network, address)).FirstOrDefault();
+
+    private static bool Contains(ClusterNetwork network, string address) => PrefixLength(network, address) != null;
+
+    /// <summary>Returns the prefix length of the network's subnet that contains the address; null if none does.</summary>
+    private static int? PrefixLength(ClusterNetwork network, string address)
     {
-        if (!IPAddress.TryParse(address, out var host) || !IPAddress.TryParse(network.Address, out var start) || !IPAddress.TryParse(network.AddressMask, out var mask)) return false;
-        var bits = mask.GetAddressBytes();
-        return host.AddressFamily == start.AddressFamily && host.GetAddressBytes().Zip(bits, (part, bit) => part & bit).SequenceEqual(start.GetAddressBytes().Select(part => (int)part));
+        var (starts, lengths) = address.Contains(':') ? (network.Ipv6Addresses, network.Ipv6PrefixLengths) : (network.Ipv4Addresses, network.Ipv4PrefixLengths);
+        return starts.Cast<string>().Zip(lengths.Cast<string>(), (start, text) =>
+            int.TryParse(text, out var length) && Bits(start).Take(length).SequenceEqual(Bits(address).Take(length)) ? length : (int?)null).Max();
     }
+
+    private static IEnumerable<int> Bits(string address) =>
+        IPAddress.Parse(address).GetAddressBytes().SelectMany(part => Enumerable.Range(0, 8).Select(bit => (part >> (7 - bit)) & 1));
 }

@@ -38,6 +38,15 @@ public abstract class RoleCommand : ClusterObjectCommand
     }
 
     private protected abstract void Fill(Connection connection, ClusterGroup group);
+
+    /// <summary>Returns the parameters of a name resource. Its Name is the NetBIOS name: the first 15 characters of the first label.</summary>
+    private protected static (string Name, string Value)[] NameParameters(string name)
+    {
+        const int longest = 15;
+        var label = name.Split('.')[0].ToUpperInvariant();
+        if (label.Length > longest) label = label.Substring(0, char.IsLowSurrogate(label[longest]) ? longest - 1 : longest);
+        return [("Name", label), ("DnsName", name)];
+    }
 }
 
 /// <summary>Makes a role with addresses, a name that needs one of them, disks, and a resource that needs all of these.</summary>
@@ -65,7 +74,7 @@ public abstract class AddRoleCommand : RoleCommand
     {
         var disks = Storage?.Cast<string>().Select(disk => One(connection, Kinds.Resource, disk)).ToList() ?? new List<ClusterResource>();
         var addresses = RoleAddresses.Create(connection, group, StaticAddress, IgnoreNetwork);
-        var name = Parts.Create(connection, group, "Network Name", group.Name, ("Name", NetworkName(group.Name)), ("DnsName", NetworkName(group.Name)));
+        var name = Parts.Create(connection, group, "Network Name", group.Name, NameParameters(NetworkName(group.Name)));
         Parts.Depend(connection, name, "or", addresses);
         var worker = Worker is { } wanted ? Parts.Create(connection, group, wanted.Type, wanted.Name, wanted.Parameters) : null;
         foreach (var key in Checkpoints?.Cast<string>() ?? Enumerable.Empty<string>())
@@ -225,7 +234,7 @@ public sealed class AddClusterScaleOutFileServerRoleCommand : RoleCommand
 
     private protected override void Fill(Connection connection, ClusterGroup group)
     {
-        var name = Parts.Create(connection, group, "Distributed Network Name", group.Name, ("Name", group.Name), ("DnsName", group.Name));
+        var name = Parts.Create(connection, group, "Distributed Network Name", group.Name, NameParameters(group.Name));
         var server = Parts.Create(connection, group, "Scale Out File Server", $@"Scale-Out File Server (\\{group.Name})");
         Parts.Depend(connection, server, "and", name);
     }
