@@ -1,6 +1,6 @@
 cmake_minimum_required(VERSION 3.25)
 # The one place of the version: everything else takes it from here.
-project(clusapi VERSION 0.2.0 DESCRIPTION "Drop-in replacement for the Windows Failover Cluster API" LANGUAGES C CXX)
+project(clusapi VERSION 0.3.0 DESCRIPTION "Drop-in replacement for the Windows Failover Cluster API" LANGUAGES C CXX)
 
 set(with_tests ${PROJECT_IS_TOP_LEVEL})
 if(MSVC)  # its presets turn on the API tests, and fetch GoogleTest for them
