@@ -4,12 +4,12 @@
 if(NOT DEFINED CMAKE_UNITY_BUILD)
   set(CMAKE_UNITY_BUILD ON)
 endif()
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 27)
+set(CMAKE_UNITY_BUILD_BATCH_SIZE 27)  # not that of a parent: only our batches are known to have no names that collide
 
 # Unoptimized builds with g++ spend much of their time on templates, which each batch instantiates again.
 get_property(several_configurations GLOBAL PROPERTY GENERATOR_IS_MULTI_CONFIG)
 set(clus_quick_build OFF)
-if(CMAKE_BUILD_TYPE MATCHES "^(Debug)?$" AND NOT several_configurations AND CMAKE_CXX_COMPILER_ID STREQUAL GNU AND NOT WIN32)
+if(CMAKE_BUILD_TYPE MATCHES "^(Debug)?$" AND NOT several_configurations AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   set(clus_quick_build ON)
   set(CMAKE_UNITY_BUILD_BATCH_SIZE 66)
 endif()

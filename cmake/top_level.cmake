@@ -7,7 +7,7 @@ endif()
 option(CMAKE_UNITY_BUILD "Compile several sources at once; OFF rebuilds single files faster" ON)
 include(${CMAKE_CURRENT_LIST_DIR}/batches.cmake)
 
-if(clus_quick_build)
+if(clus_quick_build AND NOT WIN32)
   foreach(language C CXX)  # a thin archive copies no objects
     set(CMAKE_${language}_CREATE_STATIC_LIBRARY "<CMAKE_COMMAND> -E rm -f <TARGET>" "<CMAKE_AR> qcsT <TARGET> <OBJECTS>")
   endforeach()

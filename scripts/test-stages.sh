@@ -3,12 +3,12 @@
 # To be sourced by scripts/test, which provides build, run_tests, run_counting, check and skip.
 
 first_ring=(quick docs)
-second_ring=(lint site install powershell browser wine)
+second_ring=(lint wine-build site install powershell browser wine)
 # Stages with the same preset are adjacent, so that the rest of an interrupted run needs few builds.
 third_ring=(simulators consumers analyzer workflows release asan more-asan tsan system-sqlite more-wine newer-wine wine-pwsh
   msvc-abi x86 packages package-docs mixed processes more-browser old-library site-docs long-site newer-etcd)
 # These only compute, and no result of theirs depends on time. They use what the other stages leave of the processors.
-background_stages=(simulators consumers analyzer)
+background_stages=(wine-build simulators consumers analyzer)
 # These run in real time, so they wait until the background is done.
 undisturbed_stages=(long-site newer-etcd)
 
@@ -18,7 +18,7 @@ needs_of() {
     old-library) echo machines ;;
     site | more-asan) echo resources ;;
     long-site | site-docs | newer-etcd) echo systemd resources ;;
-    wine | more-wine) echo native windows ;;
+    wine | wine-build | more-wine) echo native windows ;;
     newer-wine | wine-pwsh) echo native newer-wine ;;
     mixed) echo web windows ;;
     msvc-abi) echo msvc ;;
@@ -30,7 +30,7 @@ needs_of() {
   esac
 }
 
-# Two stages part the tests of one preset between them by such a pattern: one takes what matches, the other the rest.
+# A stage takes the tests that match such a pattern, and another stage the rest.
 wine_first='^(.*exports_test|function_test_.*|not_implemented_test|(api|resutils)_tests|c_caller_.*|test_interface_.*|old_caller_test|left_open_test'
 wine_first+='|trace_test|preload\..*|lifecycle_tests|samples\..*|programs\..*)$'
 asan_first='^(api_tests|state_folder_tests|store_tests|fuzz\..*|stress\..*)$'
@@ -48,12 +48,11 @@ stage_docs() { build linux quick_tests && run_tests quick -R "$docs"; }
 
 # ---- the second ring: every submission -------------------------------------------------------------------------------
 
-stage_site() { build linux && run_tests site; }
+stage_site() { build linux site_tests installed && run_tests site; }
 stage_install() { build linux installed && run_tests install; }
 
-stage_wine() {
-  build mingw64 interface_tests lifecycle_tests old_caller_test left_open_test && run_tests mingw64 -R "$wine_first"
-}
+stage_wine-build() { build mingw64-debug interface_tests lifecycle_tests old_caller_test left_open_test; }
+stage_wine() { stage_wine-build && run_tests mingw64-debug -R "$wine_first"; }
 
 stage_powershell() {
   command -v dotnet >/dev/null || { skip "the PowerShell module, which needs the .NET SDK"; return; }
@@ -76,7 +75,7 @@ stage_more-browser() { build linux clusctl && run_tests long -R '^browser\.more$
 stage_analyzer() { check scripts/lint --analyze; }
 stage_more-asan() { build asan && run_tests asan -E "$asan_first"; }
 stage_tsan() { build tsan && run_tests tsan; }
-stage_more-wine() { build mingw64 && run_tests mingw64 -E "$wine_first"; }
+stage_more-wine() { build mingw64 && run_tests mingw64; }
 stage_mixed() { build linux && build mingw64 && run_tests mixed; }
 stage_packages() { prepare scripts/package && run_tests packages -E "$package_docs"; }
 stage_package-docs() { prepare scripts/package && run_tests packages -R "$package_docs"; }

@@ -13,7 +13,7 @@ if(CMAKE_CXX_FLAGS MATCHES "-fsanitize")  # for their reports
 elseif(MSVC)
   set(test_options "")
 elseif(WIN32)  # whose linker takes long for each of the small functions that are not inlined
-  set(test_options -Og -g1)
+  set(test_options -Og -g0)
 endif()
 if(CMAKE_CXX_FLAGS MATCHES "undefined")
   list(APPEND test_options -fno-sanitize=undefined -fno-sanitize-address-use-after-scope)
@@ -24,7 +24,7 @@ endif()
 target_compile_options(tests_pch PRIVATE ${test_options})
 target_precompile_headers(tests_pch PRIVATE
   <gtest/gtest.h> ${clus_standard_headers} <fstream> <random>)
-if(clus_quick_build AND NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
+if(clus_quick_build AND NOT WIN32 AND NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   add_library(string_templates OBJECT string_templates.cpp)
   target_link_libraries(string_templates PRIVATE clus_options)
   target_compile_options(string_templates PRIVATE -O1 -g0)
