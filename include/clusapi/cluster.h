@@ -416,8 +416,8 @@ typedef DWORD(WINAPI *PCLUSAPI_SET_CLUSTER_NAME_EX)(HCLUSTER hCluster, LPCWSTR l
  *                     localhost or a loopback address: this computer.
  *   pdwClusterState   receives a NODE_CLUSTER_STATE: ClusterStateNotInstalled, NotConfigured (no member), NotRunning
  *                     (member that is down) or Running.
- * Returns ERROR_SUCCESS, ERROR_INVALID_PARAMETER (null pdwClusterState), ERROR_INVALID_NAME, or the error of the state
- * folder.
+ * Returns ERROR_SUCCESS, ERROR_INVALID_PARAMETER (null pdwClusterState), ERROR_INVALID_NAME, RPC_S_SERVER_UNAVAILABLE
+ * (a described computer is off), or the error of the state folder.
  * Source: Microsoft Learn, "GetNodeClusterState function". */
 DWORD WINAPI GetNodeClusterState(LPCWSTR lpszNodeName, LPDWORD pdwClusterState);
 typedef DWORD(WINAPI *PCLUSAPI_GET_NODE_CLUSTER_STATE)(LPCWSTR lpszNodeName, LPDWORD pdwClusterState);

@@ -127,8 +127,8 @@ typedef DWORD(WINAPI *PCLUSAPI_EVICT_CLUSTER_NODE)(HNODE hNode);
 
 /* EvictClusterNode with a limit for the clean-up.
  *   dwTimeOut         milliseconds; INFINITE waits for its end.
- *   phrCleanupStatus  receives the HRESULT of the clean-up when the result is ERROR_CLUSTER_EVICT_WITHOUT_CLEANUP, else
- *                     S_OK; may be null.
+ *   phrCleanupStatus  receives the HRESULT of the clean-up; may be null. Outside strict mode, it can be a failure
+ *                     after ERROR_SUCCESS: the simulated computer is out of reach, and has no description.
  * Source: Microsoft Learn, "EvictClusterNodeEx function". */
 DWORD WINAPI EvictClusterNodeEx(HNODE hNode, DWORD dwTimeOut, HRESULT *phrCleanupStatus);
 typedef DWORD(WINAPI *PCLUSAPI_EVICT_CLUSTER_NODE_EX)(HNODE hNode, DWORD dwTimeOut, HRESULT *phrCleanupStatus);

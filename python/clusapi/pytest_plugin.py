@@ -16,7 +16,8 @@ _SHOWN_LINES = 40
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    config.addinivalue_line("markers", "cluster(nodes, addresses, file, name, instant, config): the fixture's cluster")
+    config.addinivalue_line("markers",
+                            "cluster(nodes, addresses, file, name, instant, config, computers): the fixture's cluster")
 
 
 @pytest.fixture

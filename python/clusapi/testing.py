@@ -80,11 +80,47 @@ class Fault:
         self.clear()
 
 
+class Computer:
+    """A simulated computer, whether or not it is a node."""
+
+    def __init__(self, cluster: Cluster, name: str) -> None:
+        self.cluster, self.name = cluster, name
+
+    def _request(self, verb: str, **arguments: Any) -> Any:
+        return self.cluster.request("computer " + verb, {**arguments, "name": self.name})
+
+    def show(self) -> Dict[str, Any]:
+        """Returns what `clusctl computer show --json` prints."""
+        return dict(self._request("show"))
+
+    def set(self, **description: Any) -> None:
+        """The keywords are those of a cluster file: domain, release, feature, power, adapters and disks."""
+        self._request("set", **description)
+
+    def off(self) -> None:
+        self._request("off")
+
+    def on(self) -> None:
+        self._request("on")
+
+    def reboot(self) -> None:
+        self._request("reboot")
+
+    def reinstall(self, **description: Any) -> None:
+        """The computer forgets its cluster, which still lists the node. The keywords are those of set()."""
+        self._request("reinstall", **description)
+
+    def clear(self) -> None:
+        """Deletes its cluster configuration, as Clear-ClusterNode does."""
+        self._request("clear")
+
+
 class Cluster:
     """A new cluster in a state folder of its own, which this process and its children use until close().
 
     nodes, addresses  those of the cluster; without nodes there is no cluster yet, and `handle` is null
     file              a cluster file, in place of nodes and addresses
+    computers         descriptions by name, as in a cluster file; they exist before the cluster is created
     name              of the cluster; the default is that of the file, or C1
     instant           nothing takes time, so nothing is pending
     config            the keys of a configuration file, in place of CLUSAPI_CONFIG
@@ -93,7 +129,7 @@ class Cluster:
 
     def __init__(self, nodes: Names = ("N1", "N2", "N3"), *, addresses: Names = (), file: Optional[Path] = None,
                  name: Optional[str] = None, instant: bool = False, config: Optional[Mapping[str, Any]] = None,
-                 folder: Optional[Path] = None) -> None:
+                 folder: Optional[Path] = None, computers: Optional[Mapping[str, Mapping[str, Any]]] = None) -> None:
         if _open_handles.noted is not None:
             raise RuntimeError("a process has one state folder at a time; close the other Cluster first")
         self.api = load()
@@ -109,12 +145,16 @@ class Cluster:
         try:
             self.folder.mkdir(mode=0o700, parents=True, exist_ok=True)
             self._configure(instant, config)
+            if computers:
+                self._require_own_folder()
+                for each, description in computers.items():
+                    self.computer(each).set(**description)
             if file:
                 self.ctl("apply", "--", os.fspath(file))
             elif nodes:
                 self._set_up("cluster", "create", *_options(node=nodes, ip=addresses), "--", self.name)
             self._require_own_folder()
-            if file or nodes:
+            if self.json("cluster", "list") if file else nodes:  # a file may have only computers
                 with self._bypassing_faults():
                     self._open()
             self._is_made = True
@@ -292,6 +332,15 @@ class Cluster:
     def settle(self, timeout_ms: Optional[int] = None) -> None:
         """Waits until no group is pending, moving or about to be restarted."""
         self.ctl("wait", "settled", *_options(timeout=timeout_ms))
+
+    # ---- computers ---------------------------------------------------------------------------------------------------
+
+    def computer(self, name: str) -> Computer:
+        return Computer(self, name)
+
+    def computer_account(self, name: str, *, delete: bool = False) -> None:
+        """Leaves an enabled computer account behind, which blocks a new cluster of that name, or deletes it."""
+        self.request("computer account", {"name": name, "delete": delete})
 
     # ---- faults: each returns at once, and what follows from it takes its time ---------------------------------------
 

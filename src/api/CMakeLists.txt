@@ -80,6 +80,8 @@ add_library(clus_api OBJECT
   testing/arguments.cpp
   testing/access_operations.cpp
   testing/cluster_operations.cpp
+  testing/computer_json.cpp
+  testing/computer_operations.cpp
   testing/dll_operations.cpp
   testing/fault_operations.cpp
   testing/group_operations.cpp

@@ -12,6 +12,7 @@
 #include <system_error>
 
 #include "base/error_names.hpp"
+#include "base/guid_text.hpp"
 #include "base/process_identity.hpp"
 #include "base/text.hpp"
 #include "config/json_cursor.hpp"
@@ -152,13 +153,6 @@ void read_resources(const JsonCursor& at, Scenario& scenario) {
   });
 }
 
-bool is_guid(std::string_view text) {
-  constexpr std::string_view kShape = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
-  return std::equal(text.begin(), text.end(), kShape.begin(), kShape.end(), [](char given, char shape) {
-    return shape == '-' ? given == '-' : std::isxdigit(static_cast<unsigned char>(given)) != 0;
-  });
-}
-
 void read_disk(const JsonCursor& at, std::vector<Disk>& disks) {
   constexpr std::size_t kMost = 256;
   const auto bytes = [](const JsonCursor& value, std::int64_t least) {
@@ -170,11 +164,8 @@ void read_disk(const JsonCursor& at, std::vector<Disk>& disks) {
       {"signature", [&](const JsonCursor& value) { disk.signature = value.code(1); }},
       {"guid",
        [&](const JsonCursor& value) {
-         disk.guid = value.text();
-         const bool in_braces = disk.guid.starts_with('{') && disk.guid.ends_with('}');   // as Windows writes it
-         if (in_braces) disk.guid = disk.guid.substr(1, disk.guid.size() - 2);
-         if (!is_guid(disk.guid)) value.refuse("is " + value.described() + "; expected a GUID of 36 characters");
-         for (char& c : disk.guid) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+         disk.guid = plain_guid(value.text()).value_or("");
+         if (disk.guid.empty()) value.refuse("is " + value.described() + "; expected a GUID of 36 characters");
        }},
       {"size", [&](const JsonCursor& value) { space.size = bytes(value, DiskSpace::kSmallestSize); }},
       {"free", [&](const JsonCursor& value) { space.free = bytes(value, 0); }},

@@ -198,7 +198,8 @@ void Form::checked(Phase phase, Error status) {
     frames_.end(out_, phase, kNoNode, ok ? Severity::Informational : Severity::Fatal, status);
     account_failed_ = !ok;
   }
-  if (!ok && !is_of_resource) return give_up(status);
+  const bool is_refused = phase == Phase::CreateIPAddressResources && request_.refused_addresses.contains(address_in_hand());
+  if (!ok && (!is_of_resource || is_refused)) return give_up(status);
   switch (phase) {
     case Phase::Initialize: return out_.push_back(Commit{Change::Reserve});
     case Phase::QueryClusterNameAccount: return begin_phase(Phase::ValidateClusterNameAccount);

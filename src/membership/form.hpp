@@ -28,7 +28,7 @@
 // A call that fails has a phase that ends as Fatal: 1, 200 or 201, and while it is Rising that of a node.
 // Checks (checks.hpp): 1, 200 and 201 are asked before their commits. The nodes go on during 106 and 107, but Forming waits
 // for both. The phases after the last commit are asked in Closing, which stands before Done and is left as Done is. A
-// failure is a warning in 204, 205 and 206, and Fatal in all others.
+// failure is a warning in 204 (but for a refused address), 205 and 206, and Fatal in all others.
 // Deadlines: that of the call, armed by the driver, is for a majority to have joined. ArmGrace round 1 begins when it has,
 // round 2 when a majority is up, or at the deadline for one that has joined and is not, round 3 with the cleaning.
 #include <cstdint>
@@ -50,6 +50,7 @@ struct FormRequest {
   bool network_name = false;           // a Network Name (or Distributed Network Name) resource is made
   std::uint32_t retries = 5;           // repeats of a question that nobody answers
   std::set<Phase> checked{};           // see checks.hpp
+  std::set<NodeIndex> refused_addresses{};   // positions of those whose failure in 204 is Fatal
 };
 
 class Form {

@@ -44,6 +44,7 @@ endfunction()
 
 clus_model_room(state
   SOURCES addresses/address_index.cpp addresses/address_resources.cpp addresses/addresses.cpp cluster.cpp
+          computers/computer.cpp computers/inventory.cpp computers/validation.cpp
           dependencies/dependency_graph.cpp
           dependencies/resource_dependents.cpp
           faults/stored_faults.cpp groups/affinities.cpp groups/agenda.cpp groups/group_graph.cpp
@@ -92,6 +93,7 @@ clus_model_room(cluster
           name_resource.cpp node_numbers.cpp outage.cpp real_addresses.cpp real_machines.cpp upgrade.cpp view.cpp
           witness.cpp
           laid_membership.cpp
+          computers.cpp node_interfaces.cpp
   USES clus_model_groups)
 clus_model_room(properties
   SOURCES present_values.cpp properties.cpp property_list.cpp

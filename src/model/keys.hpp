@@ -4,6 +4,8 @@
 //   seq                                 moves with every change of what clusters or attempts there are; see signature.hpp
 //   names/<NAME>                        cluster of that name
 //   hosts/<NODE>                        cluster that has, or whose attempt has reserved, the node; IP addresses of the node
+//   computers/<NODE>                    a simulated computer that a test has described, see state/computers/computer.hpp
+//   accounts/<NAME>                     a leftover computer account, by its NetBIOS name
 //   clusters/<cluster>                  its name and stage
 //   addresses                           released libraries only: moves with seq while they find addresses/ complete
 //   addresses/<block>                   all of 256 neighbouring IP addresses are taken
@@ -41,6 +43,7 @@
 //   c/<cluster>/run/resource/<id>
 //   c/<cluster>/run/quorum              whether the nodes that are up are the cluster; the witness and its vote; the backlog,
 //                                       see state/groups/backlog.hpp
+//   c/<cluster>/former/<NODE>           the networks of an evicted node that was not on all
 //   c/<cluster>/faults                  the faults that were asked for
 //   c/<cluster>/call/<id>               a control code on its way to a resource DLL, or its reply
 //   c/<cluster>/due/<time>/<rank>/<group>   the agenda: groups to be looked at from that time on, in the order of

@@ -6,10 +6,9 @@
 #include "base/error_names.hpp"
 #include "base/log.hpp"
 #include "model/cluster/members.hpp"
-#include "model/cluster/upgrade.hpp"
-#include "model/cluster/view.hpp"
+#include "model/keys.hpp"
 #include "model/names.hpp"
-#include "model/state/cluster.hpp"
+#include "model/state/computers/validation.hpp"
 #include "setup/recover.hpp"
 #include "setup/scenario_names.hpp"
 
@@ -49,17 +48,14 @@ Committed AddCall::commit(const membership::Commit& commit) {
 std::optional<Error> AddCall::known_answer(const membership::AskNode& ask) const {
   if (ask.step != Phase::ValidateNodeState) return std::nullopt;
   if (!environment_.is_administrator) return Error::AccessDenied;
-  const auto host = model::find_host(environment_.model(), node_);
-  if (!host) return host.error();
-  if (*host) return Error::NodeAlreadyMember;
-  return why_other_release().empty() ? std::nullopt : std::optional(Error::IncompatibleVersions);
+  const Status fits = check_computer();
+  return fits ? std::nullopt : std::optional(fits.error());
 }
 
-std::string AddCall::why_other_release() const {
-  const WindowsRelease* const release = environment_.config.release;
-  if (!release) return {};
-  const auto view = model::read_view(environment_.model(), cluster_id_);
-  return view && view->exists ? model::why_incompatible(node_, *release, view->version) : std::string();
+Status AddCall::check_computer() const {
+  return model::inspect(environment_.model(), {std::string(model::keys::kSeq), model::keys::seq(cluster_id_)}, [&](model::Transaction& tx) {
+    return model::check_newcomer(tx, cluster_id_, node_, environment_.config.release);
+  });
 }
 
 // A callback that throws in its very last report leaves a node that is up.
@@ -70,7 +66,9 @@ Status AddCall::undo() {
 
 std::string AddCall::why(Error status) const {
   if (status == Error::NodeUnreachable && !why_unreachable_.empty()) return why_unreachable_;
-  if (std::string told = status == Error::IncompatibleVersions ? why_other_release() : std::string(); !told.empty()) return told;
+  if (!is_asked_for(status) && number_ == 0 && check_computer().error() == status) {
+    if (const std::string_view told = cause::kept_for(status); !told.empty()) return std::string(told);
+  }
   if (status != Error::Timeout || is_asked_for(status)) return describe_stopped(status);
   return "Node " + node_ + " did not join in time. timeouts.create_ms allows " +
          std::to_string(environment_.config.timeouts.create_ms) + " ms." + hint_at_delays();

@@ -30,7 +30,7 @@ class AddCall final : public Call {
 
  private:
   std::string why(Error status) const;
-  std::string why_other_release() const;              // empty: the release of the node fits the cluster
+  Status check_computer() const;
 
   std::string cluster_id_, node_;
   std::uint32_t number_ = 0;

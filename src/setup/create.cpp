@@ -25,16 +25,19 @@ using membership::Change;
 using membership::Committed;
 
 model::Plan with_ids(model::Plan plan, const Environment& environment, const std::string& attempt_id) {
-  for (const config::Disk& disk : environment.config.disks) plan.disks.push_back({disk.signature, disk.guid});
+  if (!plan.is_of_described) {
+    for (const config::Disk& disk : environment.config.disks) plan.disks.push_back({disk.signature, disk.guid});
+    plan.release = environment.config.release;
+  }
   model::complete_plan(plan, environment.clock, environment.random);
   plan.created_ms = environment.clock.now();
   plan.attempt_id = attempt_id;
   plan.of_machines = environment.of_machines;
-  plan.release = environment.config.release;
   return plan;
 }
 
-membership::FormRequest form_request(const model::Plan& plan, const config::Config& config, const PhaseFaults& stored) {
+membership::FormRequest form_request(const model::Plan& plan, const config::Config& config, const PhaseFaults& stored,
+                                     const Refusals& refusals) {
   membership::FormRequest request;
   request.weights.assign(plan.nodes.size(), 1);
   request.addresses = static_cast<std::uint32_t>(plan.addresses.size());
@@ -42,6 +45,10 @@ membership::FormRequest form_request(const model::Plan& plan, const config::Conf
   request.retries = config.timeouts.retries;
   request.checked = stored.phases();
   if (plan.is_real) request.checked.insert({Phase::CreateIPAddressResources, Phase::CreateNetworkName});
+  for (const auto& [place, defect] : refusals) {
+    request.checked.insert(place.first);
+    if (place.first == Phase::CreateIPAddressResources) request.refused_addresses.insert(place.second);
+  }
   return request;
 }
 
@@ -64,10 +71,17 @@ faults::Simulation with_present_names(faults::Simulation simulation, const model
 
 }  // namespace
 
-CreateCall::CreateCall(const Environment& environment, NodeLink& link, model::Plan plan, Progress progress, PhaseFaults stored)
+CreateCall::CreateCall(const Environment& environment, NodeLink& link, model::Plan plan, Progress progress, PhaseFaults stored,
+                       Refusals refusals)
     : Call(environment, link, std::move(progress), std::move(stored)),
       plan_(with_ids(std::move(plan), environment, attempt_id_)),
-      machine_(form_request(plan_, environment.config, faults_)) {}
+      refusals_(std::move(refusals)),
+      machine_(form_request(plan_, environment.config, faults_, refusals_)) {}
+
+const model::Defect* CreateCall::refusal_at(Phase phase, membership::NodeIndex object) const {
+  const auto found = refusals_.find({phase, object});
+  return found == refusals_.end() ? nullptr : &found->second;
+}
 
 Committed CreateCall::commit(const membership::Commit& commit) {
   const auto model = environment_.model();
@@ -91,6 +105,8 @@ Committed CreateCall::commit(const membership::Commit& commit) {
 // A node that belongs elsewhere is refused whether or not it can be reached to say so.
 std::optional<Error> CreateCall::known_answer(const membership::AskNode& ask) const {
   if (ask.step == Phase::ValidateNodeState && !environment_.is_administrator) return Error::AccessDenied;
+  const bool is_of_address = ask.step == Phase::CreateIPAddressResources;
+  if (const auto* refusal = refusal_at(ask.step, is_of_address ? machine_.address_in_hand() : ask.node)) return refusal->status;
   if (ask.step != Phase::ValidateNodeState || !taken_.contains(ask.node)) return std::nullopt;
   return Error::NodeAlreadyMember;
 }
@@ -223,6 +239,11 @@ std::string CreateCall::object_of(const membership::Report& report) const {
 std::string CreateCall::why(Error status) const {
   const bool is_by_fault = is_asked_for(status);
   if (is_by_fault && stopped(status)->node.empty()) return describe_stopped(status);
+  for (const auto& [place, defect] : refusals_) {
+    if (defect.status != status || is_by_fault) continue;
+    const bool is_one_of_several = place.first == Phase::ValidateNodeState && plan_.nodes.size() > 1;
+    return defect.why + (is_one_of_several ? " The other nodes are not a majority." : "");
+  }
   if (status == Error::ClusterNameExists && !is_by_fault)
     return "A cluster named " + plan_.name + " already exists, or is being created. Choose another name, or destroy that cluster.";
   if (status == Error::Timeout && !is_by_fault)
@@ -234,6 +255,7 @@ std::string CreateCall::why(Error status) const {
 
 // A node that is refused need not make the call fail.
 std::string CreateCall::why_fatal(const membership::Report& report) const {
+  if (const auto* refusal = refusal_at(report.phase, report.node); refusal && refusal->status == report.status) return refusal->why;
   const bool is_own_answer = report.node != membership::kNoNode && report.status != Error::Timeout;
   const std::string told = is_own_answer ? describe_stopped(report.status) : why(report.status);
   return told.empty() ? describe_phase(report.phase, report.status) : told;
@@ -287,11 +309,11 @@ Result<bool> decide_real(const Environment& environment, const model::Plan& plan
 }
 
 Status create_in_steps(Environment environment, WaitingLink& link, model::Plan plan, const Progress& progress,
-                       model::Attempt& attempt) {
+                       const Refusals& refusals, model::Attempt& attempt) {
   environment.is_real = plan.is_real;
   auto stored = PhaseFaults::read(environment.model(), faults::kCreate, plan.name);
   if (!stored) return stored.error();
-  CreateCall call(environment, link, std::move(plan), progress, std::move(*stored));
+  CreateCall call(environment, link, std::move(plan), progress, std::move(*stored), refusals);
   return carry_out(call, link, attempt);
 }
 
@@ -306,13 +328,16 @@ Result<std::string> create_cluster(const Environment& environment, WaitingLink& 
   plan->is_real = *is_real;
   if (const Status recovered = recover(environment); !recovered) return recovered.error();
   if (const Status freed = free_if_cleaned(environment, plan->nodes); !freed) return freed.error();
+  const Result<Refusals> refusals =
+      environment.of_machines ? Refusals() : plan_with_computers(environment.model(), environment.config, request.default_domain, *plan);
+  if (!refusals) return refusals.error();
   const std::string created = "cluster " + plan->name + " was created with " + std::to_string(plan->nodes.size()) + " requested nodes";
-  const bool is_small = plan->nodes.size() * std::max<std::size_t>(plan->addresses.size(), 1) <= kMostInterfacesAtOnce;
+  const bool is_small = plan->nodes.size() * std::max<std::size_t>({plan->addresses.size(), plan->networks.size(), 1}) <= kMostInterfacesAtOnce;
   model::Attempt attempt;
   try {
     const bool may_wait = progress || !environment.is_administrator || plan->is_real || !is_small || !link.answers_at_once(plan->nodes);
-    const auto at_once = may_wait ? false : create_at_once(environment, *plan, attempt);
-    const Status made = !at_once || *at_once ? at_once.error() : create_in_steps(environment, link, std::move(*plan), progress, attempt);
+    const auto at_once = may_wait || !refusals->empty() ? false : create_at_once(environment, *plan, attempt);
+    const Status made = !at_once || *at_once ? at_once.error() : create_in_steps(environment, link, std::move(*plan), progress, *refusals, attempt);
     if (!made) {
       note_nodes_asked_for(environment.config.scenario, environment.store, request.nodes);
       return made.error();

@@ -4,6 +4,7 @@
 #include "model/cluster/attempt.hpp"
 #include "model/hosting/first_start.hpp"
 #include "setup/call.hpp"
+#include "setup/computer_plan.hpp"
 #include "setup/validate.hpp"
 
 namespace clus::setup {
@@ -11,7 +12,8 @@ namespace clus::setup {
 class CreateCall final : public Call {
  public:
   // `plan` comes from validate(); its ids are chosen here.
-  CreateCall(const Environment& environment, NodeLink& link, model::Plan plan, Progress progress, PhaseFaults stored = {});
+  CreateCall(const Environment& environment, NodeLink& link, model::Plan plan, Progress progress, PhaseFaults stored = {},
+             Refusals refusals = {});
 
   const model::Plan& plan() const { return plan_; }
 
@@ -33,6 +35,7 @@ class CreateCall final : public Call {
 
  private:
   std::string why(Error status) const;     // the call fails; empty: a lower layer knows
+  const model::Defect* refusal_at(Phase phase, membership::NodeIndex object) const;
   membership::Committed complete(const membership::Commit& commit);
   Result<std::vector<faults::Fault>> meet_faults_of_resources();
   bool have_starts_ended();
@@ -40,6 +43,7 @@ class CreateCall final : public Call {
   std::vector<model::PlannedMember> planned(const membership::Commit& commit);
 
   model::Plan plan_;
+  Refusals refusals_;
   std::set<std::size_t> taken_;       // nodes that could not be reserved
   std::vector<model::Prospect> starts_;   // of a real cluster, once they have ended: each address, then the name
   membership::Form machine_;

@@ -7,7 +7,9 @@
 #include "base/log.hpp"
 #include "model/cluster/members.hpp"
 #include "model/cluster/view.hpp"
+#include "model/names.hpp"
 #include "model/state/objects/plan.hpp"
+#include "model/state/refusals.hpp"
 #include "setup/recover.hpp"
 
 namespace clus::setup {
@@ -32,6 +34,11 @@ Committed DestroyCall::commit(const membership::Commit& commit) {
   }
 }
 
+std::optional<Error> DestroyCall::known_answer(const membership::AskNode& ask) const {
+  if (ask.step != Phase::CleanupNode || !out_of_reach_.contains(model::name_key(nodes_[ask.node]))) return std::nullopt;
+  return model::refusal::kNoNetworkPath;
+}
+
 std::string DestroyCall::object_of(const membership::Report& report) const {
   if (report.node != membership::kNoNode) return nodes_[report.node];
   return report.phase == Phase::CleanupCOs ? name_ : model::kCoreGroup;
@@ -42,7 +49,8 @@ void DestroyCall::explain() const {
     (void)cause::keep(status(), "Cluster " + name_ + (destroyed() ? " is destroyed, but with errors. " : " is not destroyed. ") +
                                     describe_stopped(status()));
   else if (const Stopped* const node = destroyed() ? stopped(status()) : nullptr)
-    (void)cause::keep(status(), "Cluster " + name_ + " is destroyed, but node " + node->node + " did not confirm its cleanup. It can still join another cluster." +
+    (void)cause::keep(status(), "Cluster " + name_ + " is destroyed, but node " + node->node + " did not confirm its cleanup. " +
+                                    (out_of_reach_.contains(model::name_key(node->node)) ? "It needs Clear-ClusterNode." : "It can still join another cluster.") +
                                     (status() == Error::Timeout ? hint_at_delays() + hint_at_running(node->node) : ""));
 }
 
@@ -61,6 +69,7 @@ Status destroy_cluster(const Environment& environment, WaitingLink& link, const 
   config::Config config = environment.config;
   if (of_cluster->is_real) config.timeouts.grace_ms = config.timeouts.create_ms;     // a real stop takes its time
   DestroyCall call(of_cluster->with(config), link, cluster_id, view->name, std::move(nodes), progress, std::move(*stored));
+  if (auto lost = model::computers_out_of_reach(environment.model(), cluster_id)) call.set_out_of_reach(*std::move(lost));
   run(call, link);
   const std::string status = ": " + error_in_words(call.status());
   if (!call.destroyed()) log::warning("cluster " + view->name + " was not destroyed" + status);

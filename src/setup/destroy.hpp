@@ -15,7 +15,11 @@ class DestroyCall final : public Call {
   // Tells that it is destroyed, where a node or a fault has made the call fail.
   void explain() const;
 
+  // These computers, by their folded names, miss their cleanup.
+  void set_out_of_reach(std::set<std::string> computers) { out_of_reach_ = std::move(computers); }
+
  protected:
+  std::optional<Error> known_answer(const membership::AskNode& ask) const override;
   membership::Effects first() override { return machine_.begin(); }
   membership::Effects next(const membership::Event& event) override { return machine_.step(event); }
   membership::Committed commit(const membership::Commit& commit) override;
@@ -26,6 +30,7 @@ class DestroyCall final : public Call {
  private:
   std::string cluster_id_, name_;
   std::vector<std::string> nodes_;
+  std::set<std::string> out_of_reach_;
   membership::Destroy machine_;
 };
 

@@ -23,15 +23,24 @@ EvictCall::EvictCall(const Environment& environment, NodeLink& link, std::string
       cluster_id_(std::move(cluster_id)),
       node_(std::move(node)),
       number_(number),
+      eviction_{environment.config.strict},
       machine_(environment.config.timeouts.retries, faults_.phases().contains(Phase::EvictNode)) {}
 
 Committed EvictCall::commit(const membership::Commit& commit) {
   const auto model = environment_.model();
   switch (commit.change) {
-    case Change::Remove: return {commit.change, model::evict_member(model, cluster_id_, number_, attempt_id_, node_).error()};
-    case Change::Release: return {commit.change, model::release_host(model, node_, attempt_id_).error()};
+    case Change::Remove: return {commit.change, model::evict_member(model, cluster_id_, number_, attempt_id_, node_, &eviction_).error()};
+    case Change::Release: return {commit.change, clean_up().error()};
     default: return {commit.change, Error::InternalError};
   }
+}
+
+Status EvictCall::clean_up() {
+  if (eviction_.cleanup == model::Cleanup::Impossible) return Error::RpcServerUnavailable;
+  if (eviction_.cleanup == model::Cleanup::ByName) {
+    if (const Status cleared = model::clear_computer(environment_.model(), node_); !cleared) return cleared;
+  }
+  return model::release_host(environment_.model(), node_, attempt_id_);
 }
 
 void EvictCall::explain() const {
@@ -42,6 +51,9 @@ void EvictCall::explain() const {
     (void)cause::keep(status(), result + " " + describe(environment_.model(), *stop, environment_.of_machines));
   else if (why == Error::Timeout && !hint_at_delays().empty())
     (void)cause::keep(status(), result + hint_at_delays());
+  else if (is_out && eviction_.cleanup == model::Cleanup::Impossible)
+    (void)cause::keep(status(), result + " Its computer cannot be reached. When it is back, run Clear-ClusterNode, or "
+                                         "\"clusctl computer clear " + node_ + "\".");
   else if (is_out)
     (void)cause::keep(status(), result + " It did not confirm its cleanup: " + error_in_words(why) +
                                     ". The eviction need not be repeated." + hint_at_running(node_));
@@ -63,7 +75,11 @@ Evicted evict_node(const Environment& environment, WaitingLink& link, const std:
   if (!of_cluster) return {of_cluster.error()};
   EvictCall call(of_cluster->with(config), link, cluster_id, number, node, std::move(*stored));
   run(call, link);
-  const Evicted evicted{call.status(), call.cleanup_status()};
+  Evicted evicted{call.status(), call.cleanup_status()};
+  if (evicted.status == Error::None && call.has_assumed_cleanup()) {
+    evicted.cleanup = Error::RpcServerUnavailable;
+    log::warning("node " + node + " cannot be reached for its cleanup; on Windows and in strict mode, it needs Clear-ClusterNode");
+  }
   if (call.is_left_uncleaned()) call.leave_uncleaned();
   if (evicted.status == Error::CantEvictActiveNode)
     (void)cause::keep(evicted.status, "Without node " + node + " the cluster would have no node, or no majority of its votes.");

@@ -1,6 +1,7 @@
 #pragma once
 // EvictClusterNode.
 #include "membership/evict.hpp"
+#include "model/cluster/members.hpp"
 #include "setup/call.hpp"
 
 namespace clus::setup {
@@ -12,6 +13,7 @@ class EvictCall final : public Call {
 
   Error cleanup_status() const { return machine_.cleanup_status(); }
   bool is_left_uncleaned() const { return machine_.state() == membership::Evict::State::Evicted; }
+  bool has_assumed_cleanup() const { return eviction_.cleanup == model::Cleanup::Assumed; }
   void explain() const;       // tells of a stored fault that has made it fail
   void leave_uncleaned();     // the node stays taken until somebody cleans it up
 
@@ -24,14 +26,17 @@ class EvictCall final : public Call {
   std::string cluster_id() const override { return cluster_id_; }
 
  private:
+  Status clean_up();
+
   std::string cluster_id_, node_;
   std::uint32_t number_;
+  model::Eviction eviction_;
   membership::Evict machine_;
 };
 
 struct Evicted {
   Error status = Error::None;      // EvictWithoutCleanup: it is out, and `cleanup` says why it was not cleaned
-  Error cleanup = Error::None;
+  Error cleanup = Error::None;     // can also fail in a success: see model::Cleanup::Assumed
 };
 
 // `timeout_ms` bounds the clean-up, which in a real cluster waits until the machine has stopped its resources.

@@ -1,6 +1,6 @@
 # clusctl: uses the library as any program does. For what no function of the API does, it uses the test interface.
 add_executable(clusctl
-  caller.cpp
+  caller.cpp computer_commands.cpp
   change.cpp cluster_actions.cpp clusctl.cpp clusters.cpp command.cpp command_line.cpp commands.cpp completion.cpp dump.c
   dll_hosting.cpp examples.cpp failure.cpp fault_actions.cpp
   fault_options.cpp

@@ -1,6 +1,7 @@
 #include <iterator>
 
 #include "actions.hpp"
+#include "computer_commands.hpp"
 #include "dll_hosting.hpp"
 #include "explore/commands.hpp"
 #include "fault_options.hpp"
@@ -473,7 +474,7 @@ const std::vector<Command>& commands() {
     std::vector<Command> joined;
     for (auto* part : {general_commands, health_commands, ui_commands, cluster_commands, node_commands, group_commands,
                        resource_commands, quorum_commands, network_commands, fault_commands, dll_commands,
-                       wait_commands, help_commands}) {
+                       computer_commands, wait_commands, help_commands}) {
       auto some = part();
       joined.insert(joined.end(), std::make_move_iterator(some.begin()), std::make_move_iterator(some.end()));
     }

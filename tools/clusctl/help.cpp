@@ -120,6 +120,7 @@ std::vector<Section> overview_sections() {
       {"Testing",
        {{"run"},
         {"explore"},
+        {"computer", "Describe, switch off and reinstall simulated computers"},
         {"fault", "Inject, list and clear faults"},
         {"wait", "Wait until an object reaches a state"},
         {"dll", "Host resource DLLs"}}},

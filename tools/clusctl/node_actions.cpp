@@ -6,6 +6,7 @@
 #include "failure.hpp"
 #include "forming.hpp"
 #include "outcomes.hpp"
+#include "session.hpp"
 #include "text.hpp"
 
 namespace clusctl {
@@ -25,6 +26,9 @@ int evict_node(const Call& call) {
     return kDone;
   }
   Failure failed = failure(result);
+  if (has_test_interface() && !uses_site() &&
+      Session().request("computer show", {}, {{"name", name}}).at("description").is_object())
+    throw Failure(std::move(failed));  // its cause has the remedy
   failed.hint = name + " is no longer a node. ";
   failed.hint += uses_site() ? "Its machine cleans up when it comes back. If it is lost permanently, run on another "
                                "machine: clusnode leave " +

@@ -58,7 +58,8 @@ Session::Session(PCLUSAPI_TEST_NOTICE notice) : handle_(nullptr, test_interface(
          "Keep clusctl and its libraries in one installation."},
         {}};
   HCLUSTEST opened = nullptr;
-  check_request(test_interface().open(CLUSAPI_TEST_VERSION, notice, nullptr, &opened));
+  constexpr DWORD kLeastVersion = 1;  // an older library refuses only the operations that it lacks
+  check_request(test_interface().open(kLeastVersion, notice, nullptr, &opened));
   handle_.reset(opened);
 }
 

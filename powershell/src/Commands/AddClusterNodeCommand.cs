@@ -15,19 +15,28 @@ public sealed class AddClusterNodeCommand : ClusterObjectCommand
     [Parameter]
     public NodeType Type { get; set; }
 
-    /// <summary>Taken and without effect: a new node brings no disks along.</summary>
     [Parameter]
     public SwitchParameter NoStorage { get; set; }
 
     private protected override void Process(Connection connection, ClusterObject? input)
     {
         if (Type != NodeType.Node) throw Errors.NotSupported("Add-ClusterNode -Type StorageNode");
+        var hasAdded = false;
         foreach (var name in Name?.Cast<string>().ToArray() ?? new[] { Computer.Node })
         {
             using var bar = new SetupBar(this, $"Adding the node {name}");
-            var node = ClusApi.AddClusterNode(connection.Handle, name, bar.Callback, IntPtr.Zero);
-            if (node.IsInvalid) Fail(Errors.NodeNotAdded(name, Library.LastError(), Outcome.LastCause()));
-            node.Dispose();
+            using var node = ClusApi.AddClusterNode(connection.Handle, name, bar.Callback, IntPtr.Zero);
+            if (node.IsInvalid)
+            {
+                Fail(Errors.NodeNotAdded(name, Library.LastError(), Outcome.LastCause()));
+                continue;
+            }
+
+            hasAdded = true;
+            SubnetSites.Extend(connection, node);
         }
+
+        if (NoStorage || !hasAdded) return;
+        foreach (var disk in GetClusterAvailableDiskCommand.Available(connection).ToList()) AddDisk(connection, disk, disk.Name);
     }
 }

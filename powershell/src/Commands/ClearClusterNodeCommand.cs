@@ -39,7 +39,17 @@ public sealed class ClearClusterNodeCommand : ClusterCommand
 
     private void ClearNode(string name)
     {
+        if (Computer.IsOff(name)) throw new Win32Failure(Win32.ServerUnavailable, $"Computer {name} is switched off.");
         if (!Computer.IsNode(name)) return;
+        var computer = Computer.Show(name);
+        var isPlainNode = computer.Member("description") is null && (Computer.RunsInCluster(name) || computer.Member("power") == "Off");
+        if (computer.Member("simulated") == "true" && !isPlainNode)
+        {
+            TestInterface.RequestAsAccount(name, "computer clear", ("name", name));
+            return;
+        }
+
+        // Scripts for version 0.2.0 rely on the eviction, which Windows leaves to Remove-ClusterNode.
         var connection = Connect(name);
         var node = Kinds.Node.Find(connection, name) ?? throw Errors.NotFound(Kinds.Node.Noun, name, connection.Cluster.Name);
         RemoveClusterNodeCommand.Evict(connection, node, Wait, null);

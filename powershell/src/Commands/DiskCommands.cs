@@ -6,7 +6,7 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Disks that all nodes see and that are no resource of the cluster: those of the configuration file.</summary>
+/// <summary>Disks that all nodes see and that are no resource of the cluster.</summary>
 [Cmdlet(VerbsCommon.Get, "ClusterAvailableDisk")]
 [OutputType(typeof(ClusterDiskInfo))]
 public sealed class GetClusterAvailableDiskCommand : ClusterObjectCommand
@@ -64,15 +64,19 @@ public sealed class AddClusterDiskCommand : ClusterCommand
                 var disk = GetClusterAvailableDiskCommand.Available(connection)
                     .FirstOrDefault(item => listed is null ? LanguagePrimitives.Equals(item.Number, number) : item.Id == listed.Id);
                 if (disk is null) throw Errors.Argument($"'{input}' is not a disk that is available to the cluster. Use Get-ClusterAvailableDisk.");
-                Add(connection, disk, listed != null && Kinds.Resource.Find(connection, listed.Name) is null ? listed.Name : disk.Name);
+                WriteObject(AddDisk(connection, disk, listed != null && Kinds.Resource.Find(connection, listed.Name) is null ? listed.Name : disk.Name));
             });
         }
     }
+}
 
-    private void Add(Connection connection, ClusterDiskInfo disk, string name)
+public abstract partial class ClusterCommand
+{
+    /// <summary>Puts a disk into Available Storage, and brings it online.</summary>
+    private protected ClusterResource? AddDisk(Connection connection, ClusterDiskInfo disk, string name)
     {
         var storage = Kinds.Group.All(connection).First(group => group.GroupType == GroupType.AvailableStorage);
-        var resource = AddClusterResourceCommand.Create(connection, storage.Key, name, ResourceType);
+        var resource = AddClusterResourceCommand.Create(connection, storage.Key, name, AddClusterDiskCommand.ResourceType);
         using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, resource.Key));
         PrivateProperties.Write(handle, new (string, ClusterParameterType, object?)[]
         {
@@ -82,6 +86,6 @@ public sealed class AddClusterDiskCommand : ClusterCommand
                 : ("DiskSignature", ClusterParameterType.UInt32, System.Convert.ToUInt32(disk.Id, 16)),
         });
         BringOnline(connection, handle);
-        WriteObject(Kinds.Resource.Find(connection, resource.Key));
+        return Kinds.Resource.Find(connection, resource.Key);
     }
 }

@@ -71,7 +71,11 @@ public sealed class NewClusterCommand : ClusterCommand
             if (NoStorage) RemoveDisks(connection, disks);
             else ChooseWitness(connection, disks);
             if (S2D) WaitForGroups(connection, StorageSpacesDirect.Enable(connection, pool: StorageSpacesDirect.PoolName(connection), history: true), NoLimit);
-            if (bar.Problems.Count > 0) Warn(bar);
+            var isReal = SiteVotes.Warnings(connection) != null;
+            if (!isReal) SubnetSites.Create(connection);
+            var issues = bar.Problems.Select(problem => new[] { problem.Phase.ToString(), problem.Subject, Win32.Describe(problem.Status) }).ToList();
+            if (!isReal) issues.AddRange(TestClusterCommand.MissingWitness(connection).Select(text => new[] { "Quorum", CommonName(), text }));
+            if (issues.Count > 0) Warn(issues);
             bar.Advice.ForEach(WriteWarning);
             WriteObject(connection.Cluster);
         }
@@ -84,13 +88,16 @@ public sealed class NewClusterCommand : ClusterCommand
     /// <summary>CreateCluster makes do with a majority of the nodes, and with an address that fails. The cmdlet does not.</summary>
     private static ClusterCmdletException? Objection(Connection connection, SetupBar bar)
     {
-        if (bar.RefusedNode is var (node, status)) return Errors.NodeNotAdded(node, status, null);
+        if (bar.RefusedNode is var (node, status)) return NodeRefused(node, status, bar.Refusal);
         var taken = bar.Problems.Find(problem => problem is { Phase: SetupPhase.CreateIPAddressResources, Status: Win32.AddressInUse }).Subject;
         if (taken is null) return null;
         using var resource = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, taken));
         var address = PrivateProperties.Read(resource)["Address"].Value;
         return new ClusterCmdletException(null, ErrorCategory.NotSpecified, $"The IP Address '{address}' is already used.", Win32.AddressInUse);
     }
+
+    private static ClusterCmdletException NodeRefused(string node, uint code, string? explanation) =>
+        Errors.NodeNotAdded(node, code == Win32.BadNetworkPath && Computer.IsOff(node) ? Win32.ServerUnavailable : code, explanation);
 
     /// <summary>A distinguished name also says where the account is to be. There is no directory.</summary>
     private string CommonName() => Name!.StartsWith("CN=", StringComparison.OrdinalIgnoreCase) ? Name.Substring(3).Split(',')[0].Trim() : Name;
@@ -120,8 +127,45 @@ public sealed class NewClusterCommand : ClusterCommand
     {
         if (AdministrativeAccessPoint == AdminAccessPoint.None) return Enumerable.Empty<(string, uint)>();
         var ignored = IgnoreNetwork?.Cast<string>().ToList() ?? new List<string>();
+        if (DescribedNetworks() is { Count: > 0 } networks) return AddressesOn(networks, ignored);
         var wanted = StaticAddress?.Cast<string>() ?? new[] { DefaultNetwork }.Where(network => !ignored.Contains(network));
         return wanted.Select(Parse);
+    }
+
+    private List<(string Subnet, bool IsForClients, bool HasDhcp)>? DescribedNetworks()
+    {
+        try
+        {
+            return new ComputerValidation(NodeNames()).Networks;
+        }
+        catch (ClusterCmdletException)
+        {
+            return null; // CreateCluster reports it, with the error id that scripts know
+        }
+    }
+
+    /// <summary>Each client network that is not ignored gets a static address, or else a lease.</summary>
+    private List<(string Text, uint Prefix)> AddressesOn(List<(string Subnet, bool IsForClients, bool HasDhcp)> networks, List<string> ignored)
+    {
+        var addresses = StaticAddress?.Cast<string>().Select(Parse).ToList() ?? new List<(string Text, uint Prefix)>();
+        if (ManagementPointNetworkType == AdminAccessPointResType.Distributed) return addresses;
+        var ofClients = networks.Where(each => each.IsForClients).ToList();
+        if (addresses.Exists(address => !ofClients.Exists(each => IsIn(address.Text, each.Subnet)))) return addresses; // CreateCluster refuses it
+        foreach (var (subnet, _, hasDhcp) in ofClients)
+        {
+            if (addresses.Concat(ignored.Select(Parse)).Any(address => IsIn(address.Text, subnet))) continue;
+            if (!hasDhcp && !subnet.Contains(':')) throw Errors.NetworkNotConfigured(subnet);
+            addresses.Add(Parse(subnet));
+        }
+
+        return addresses.Count > 0 ? addresses : throw Errors.Argument("No network with a gateway is left for the address of the cluster.");
+    }
+
+    private static bool IsIn(string address, string subnet)
+    {
+        var (start, prefix) = Parse(subnet);
+        byte[] own = IPAddress.Parse(address).GetAddressBytes(), first = IPAddress.Parse(start).GetAddressBytes();
+        return own.Length == first.Length && Enumerable.Range(0, (int)prefix).All(bit => ((own[bit / 8] ^ first[bit / 8]) & (0x80 >> (bit % 8))) == 0);
     }
 
     private static (string Text, uint Prefix) Parse(string address)
@@ -160,12 +204,12 @@ public sealed class NewClusterCommand : ClusterCommand
         WriteWarning("No disk could become the witness. Choose one with Set-ClusterQuorum.");
     }
 
-    private void Warn(SetupBar bar)
+    private void Warn(List<string[]> issues)
     {
         var time = DateTime.Now;
         var file = Path.Combine(Path.GetTempPath(), $"Create Cluster Wizard {CommonName()} on {time:yyyy.MM.dd} At {time:HH.mm.ss}.htm");
         new Report($"Create Cluster {Name}")
-            .Table(new[] { "Step", "Object", "Result" }, bar.Problems.Select(problem => new[] { problem.Phase.ToString(), problem.Subject, Win32.Describe(problem.Status) }))
+            .Table(new[] { "Step", "Object", "Result" }, issues)
             .Save(file);
         WriteWarning(
             "There were issues while creating the clustered role that may prevent it from starting. " +
@@ -178,7 +222,7 @@ public sealed class NewClusterCommand : ClusterCommand
         if (bar.RefusedNode is var (node, status))
         {
             var code = status == Win32.NodeUnreachable && failure.Code == Win32.ServerUnavailable ? failure.Code : status;
-            return Errors.NodeNotAdded(node, code, failure.Explanation);
+            return NodeRefused(node, code, failure.Explanation);
         }
 
         // Windows checks the nodes before the name.
@@ -187,9 +231,12 @@ public sealed class NewClusterCommand : ClusterCommand
             return Errors.NodeNotAdded(member, Win32.NodeAlreadyMember, failure.Explanation);
         }
 
+        var message = failure.Code is Win32.InvalidNetwork or Win32.NoNetworkForAddress
+            ? "Static address was given for the Cluster Name but no appropriate ClusterAndClient network was found to host it."
+            : Errors.OperationFailed;
         var error = failure.Code == Win32.InvalidHandle
             ? new ClusterCmdletException("InvalidHandle", ErrorCategory.InvalidArgument, Errors.OperationFailed, failure.Code)
-            : new ClusterCmdletException(null, ErrorCategory.NotSpecified, Errors.OperationFailed, failure.Code);
+            : new ClusterCmdletException(null, ErrorCategory.NotSpecified, message, failure.Code);
         error.Explanation = failure.Explanation;
         return error;
     }

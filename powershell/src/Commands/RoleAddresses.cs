@@ -40,7 +40,7 @@ internal static class RoleAddresses
         if (TestInterface.Request(connection.Cluster.Name, "cluster show").Member("real") == "true") return open.Take(hasStatic ? 0 : 1).ToList();
         var withDhcp = Kinds.NetworkInterface.All(connection).Where(each => each.DhcpEnabled != 0).Select(each => each.Network).ToList();
         if (open.Find(network => !withDhcp.Contains(network) && Subnet(network) != NewClusterCommand.DefaultNetwork) is not { } lacking) return open;
-        throw Errors.Argument($"Static network {Subnet(lacking)} was not configured. Please use -StaticAddress to use this network or -IgnoreNetwork to ignore it.");
+        throw Errors.NetworkNotConfigured(Subnet(lacking));
     }
 
     private static string CreateStatic(Connection connection, ClusterGroup group, string address, ClusterNetwork network)

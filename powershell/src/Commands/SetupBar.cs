@@ -39,6 +39,9 @@ internal sealed class SetupBar : IDisposable
     /// <summary>The first node that did not pass validation; one that is only slow does not count.</summary>
     internal (string Name, uint Status)? RefusedNode { get; private set; }
 
+    /// <summary>Why the library refused that node.</summary>
+    internal string? Refusal { get; private set; }
+
     public void Dispose()
     {
         record.RecordType = ProgressRecordType.Completed;
@@ -67,6 +70,7 @@ internal sealed class SetupBar : IDisposable
     // The call may end while it still retries a node, whose phase then ends with a timeout.
     private void NoteValidation(string node, int phaseType, uint status)
     {
+        if (phaseType == ReportText && RefusedNode is null) Refusal = node;
         if (phaseType == ReportContinue && status != 0) retried[node] = status;
         if (phaseType != ReportEnd || status == 0) return;
         if (status != Win32.Timeout || retried.TryGetValue(node, out status)) RefusedNode ??= (node, status);

@@ -1,7 +1,6 @@
 using System;
 using System.Collections.Generic;
 using System.Collections.Specialized;
-using System.Globalization;
 using System.IO;
 using System.Linq;
 using System.Management.Automation;
@@ -45,14 +44,17 @@ internal sealed class ValidatedNodes
     {
         Names = names;
         Connection = connection;
+        Computers = new ComputerValidation(names, connection);
     }
 
     internal IReadOnlyList<string> Names { get; }
 
     internal Connection? Connection { get; }
+
+    internal ComputerValidation Computers { get; }
 }
 
-/// <summary>Checks what a virtual cluster can get wrong: names, nodes, releases, networks and quorum. It writes a report.</summary>
+/// <summary>Checks what a virtual cluster can get wrong: computers, nodes, networks, disks and quorum. It writes a report.</summary>
 [Cmdlet(VerbsDiagnostic.Test, "Cluster", SupportsShouldProcess = true)]
 [OutputType(typeof(FileInfo), typeof(ClusterTestInfo))]
 public sealed class TestClusterCommand : ClusterCommand
@@ -61,9 +63,13 @@ public sealed class TestClusterCommand : ClusterCommand
     {
         new ClusterTestInfo("Inventory", "List Nodes", "Lists the nodes and their states.", DownNodes),
         new ClusterTestInfo("Network", "Validate Network Communication", "Checks for more than one network between the nodes.", SingleNetwork),
-        new ClusterTestInfo("Storage", "List Disks", "Lists the disks that all nodes see.", _ => Enumerable.Empty<string>()),
-        new ClusterTestInfo("System Configuration", "Validate Node Membership", "Checks whether a node belongs to another cluster.", ForeignNodes),
-        new ClusterTestInfo("System Configuration", "Validate Operating System Version", "Checks whether the releases of the nodes can share a cluster.", DistantReleases, isRequired: true),
+        new ClusterTestInfo("Network", "Validate IP Configuration", "Checks for duplicate addresses and missing routes.", ProblemsWith("network"), isRequired: true),
+        new ClusterTestInfo("Storage", "List Disks", "Lists the disks that all nodes see.", NoSharedDisks),
+        new ClusterTestInfo("System Configuration", "Validate Node Membership", "Checks whether a node belongs to another cluster.", ProblemsWith("membership")),
+        new ClusterTestInfo("System Configuration", "Validate Operating System Version", "Checks whether the releases of the nodes can share a cluster.", ProblemsWith("release"), isRequired: true),
+        new ClusterTestInfo("System Configuration", "Validate Active Directory Configuration", "Checks whether the nodes are in one domain.", ProblemsWith("domain"), isRequired: true),
+        new ClusterTestInfo("System Configuration", "Validate Required Services", "Checks whether each computer runs and has the clustering feature.",
+            nodes => nodes.Computers.Problems("power").Concat(nodes.Computers.Problems("feature")), isRequired: true),
         new ClusterTestInfo("Cluster Configuration", "Validate Quorum Configuration", "Checks whether an even number of nodes has a witness.", WeakQuorum),
     };
 
@@ -144,7 +150,7 @@ public sealed class TestClusterCommand : ClusterCommand
         }
 
         var names = Node.Cast<string>().ToList();
-        var member = names.Find(Computer.IsNode);
+        var member = names.Find(Computer.RunsInCluster) ?? names.Find(name => Computer.IsNode(name) && Computer.Show(name).Member("membership") != "Stale");
         return new ValidatedNodes(names, member is null ? null : Connect(member));
     }
 
@@ -174,37 +180,29 @@ public sealed class TestClusterCommand : ClusterCommand
 
     private static IEnumerable<string> SingleNetwork(ValidatedNodes nodes)
     {
-        if (nodes.Connection != null && nodes.Connection.List(Listed.Networks).Count < 2) yield return "The nodes have one network only, which is a single point of failure.";
+        if ((nodes.Connection?.List(Listed.Networks).Count ?? nodes.Computers.Networks.Count) == 1) yield return "The nodes have one network only, which is a single point of failure.";
     }
 
-    private static IEnumerable<string> ForeignNodes(ValidatedNodes nodes)
-    {
-        var members = nodes.Connection?.List(Listed.Nodes).Select(node => node.Name).ToList() ?? new List<string>();
-        return nodes.Names
-            .Where(name => !members.Contains(name, StringComparer.OrdinalIgnoreCase) && Computer.IsNode(name))
-            .Select(name => $"The node {name} belongs to another cluster.");
-    }
+    private static Func<ValidatedNodes, IEnumerable<string>> ProblemsWith(string subject) => nodes => nodes.Computers.Problems(subject);
 
-    // A computer that is no node yet has the release of the configuration, or else that of the cluster.
-    private static IEnumerable<string> DistantReleases(ValidatedNodes nodes)
+    private static IEnumerable<string> NoSharedDisks(ValidatedNodes nodes)
     {
-        if (nodes.Connection is null) yield break;
-        var members = Kinds.Node.All(nodes.Connection).ToDictionary(node => node.Name, node => node.NodeHighestVersion >> 16, StringComparer.OrdinalIgnoreCase);
-        var configured = TestInterface.Request(null, "configuration show").Element("release")?.Member("functionalLevel");
-        var level = nodes.Connection.Cluster.ClusterFunctionalLevel;
-        var ofOthers = configured is null ? level : uint.Parse(configured, CultureInfo.InvariantCulture);
-        foreach (var name in nodes.Names)
+        if (nodes.Computers.HasSharedDisks) yield break;
+        if (nodes.Connection is { } connection)
         {
-            var own = members.TryGetValue(name.Split('.')[0], out var known) ? known : ofOthers;
-            if (own != level && own != level + 1) yield return $"The node {name} has functional level {own}, and the cluster has {level}.";
+            if (SiteVotes.Warnings(connection) != null) yield break; // a real cluster has no storage
+            if (Kinds.Resource.All(connection).Any(resource => resource.ResourceType.Equals(AddClusterDiskCommand.ResourceType))) yield break;
+            if (connection.List(Listed.SharedVolumes).Count > 0) yield break;
         }
+
+        yield return "No disk is visible to all nodes.";
     }
 
     private static IEnumerable<string> WeakQuorum(ValidatedNodes nodes) => nodes.Connection is null
         ? Enumerable.Empty<string>()
         : SiteVotes.Warnings(nodes.Connection) ?? MissingWitness(nodes.Connection);
 
-    private static IEnumerable<string> MissingWitness(Connection connection)
+    internal static IEnumerable<string> MissingWitness(Connection connection)
     {
         if (connection.List(Listed.Nodes).Count % 2 != 0) yield break;
         if (ClusterQuorumSettings.Read(connection, out _).Length == 0) yield return "The cluster has an even number of nodes and no witness.";

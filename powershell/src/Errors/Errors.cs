@@ -50,6 +50,9 @@ internal static class Errors
     internal static ClusterCmdletException Argument(string message) =>
         new ClusterCmdletException("PSArgument", ErrorCategory.InvalidArgument, message);
 
+    internal static ClusterCmdletException NetworkNotConfigured(string subnet) =>
+        Argument($"Static network {subnet} was not configured. Please use -StaticAddress to use this network or -IgnoreNetwork to ignore it.");
+
     internal static ClusterCmdletException NoObject() => Argument("No cluster object was specified.");
 
     /// <summary>Only a node that does not answer has an id of its own.</summary>

@@ -57,6 +57,8 @@ internal static partial class Win32
     internal const uint NetworkNotFound = 5045;
     internal const uint NetworkInterfaceNotFound = 5047;
     internal const uint NodeUnreachable = 5051;
+    internal const uint InvalidNetwork = 5054;
+    internal const uint NoNetworkForAddress = 5894;
     internal const uint NodeAlreadyUp = 5061;
     internal const uint ResourceTypeNotFound = 5078;
     internal const uint GroupSetGone = 5991;

@@ -1,4 +1,5 @@
 using System;
+using System.Xml.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
@@ -6,6 +7,7 @@ namespace Microsoft.FailoverClusters.PowerShell;
 internal static class Computer
 {
     private const uint NotConfigured = 1; // NODE_CLUSTER_STATE: up to here a computer is in no cluster
+    private const uint NotRunning = 3;
     private const uint Running = 0x13;
 
     /// <summary>Its name, which scripts know as $env:COMPUTERNAME. Only Windows sets that by itself.</summary>
@@ -27,11 +29,35 @@ internal static class Computer
 
     internal static bool RunsInCluster(string name) => StateOf(name) == Running;
 
+    /// <summary>Returns the simulated computer, as the test interface shows it.</summary>
+    internal static XElement Show(string name) => TestInterface.Send(string.Empty, "computer show", ("name", name));
+
+    /// <summary>Tells whether it is a described computer without power, which answers nobody.</summary>
+    internal static bool IsOff(string name)
+    {
+        try
+        {
+            var shown = Show(name);
+            return shown.Member("description") != null && shown.Member("power") == "Off";
+        }
+        catch (ClusterCmdletException)
+        {
+            return false; // it is an address, or the site is out of reach
+        }
+    }
+
     private static uint StateOf(string name)
     {
         Library.Prepare();
         var status = ClusApi.GetNodeClusterState(name, out var state);
         if (status == Win32.InvalidName) return 0;
+        if (status == Win32.ServerUnavailable)
+        {
+            var failure = new Win32Failure(status, Outcome.LastCause());
+            if (!IsOff(name)) throw failure;
+            return Show(name).Member("membership") == "None" ? NotConfigured : NotRunning;
+        }
+
         Win32.Check(status);
         return state;
     }

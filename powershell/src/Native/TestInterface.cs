@@ -17,9 +17,12 @@ internal static class TestInterface
         !Computer.IsMeantBy(cluster) ? cluster : Computer.ChosenName is { } own && Computer.IsNode(own) ? own : null;
 
     /// <summary>Performs an operation, and returns its reply. An argument whose value is null counts as missing.</summary>
-    internal static XElement Request(string? cluster, string operation, params (string Name, object? Value)[] arguments)
+    internal static XElement Request(string? cluster, string operation, params (string Name, object? Value)[] arguments) =>
+        Send(Resolve(cluster) ?? string.Empty, operation, arguments);
+
+    /// <summary>The same with the name as it is, such as an empty one for an operation that needs no cluster.</summary>
+    internal static XElement Send(string name, string operation, params (string Name, object? Value)[] arguments)
     {
-        var name = Resolve(cluster) ?? string.Empty;
         if (name.Contains('\0')) throw Errors.Argument("The name of a cluster cannot contain a null character.");
         var json = ToJson(arguments);
         Library.Prepare();

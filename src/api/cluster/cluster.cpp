@@ -74,6 +74,9 @@ Result<void*> open_cluster(LPCWSTR lpszClusterName, const Access& asked, DWORD* 
   auto engine = process().engine();
   if (!engine) return engine.error();
   auto id = (*engine)->find(*name);
+  if (id ? name->empty() || (*engine)->is_own_name(*name) : id.error() == Error::RpcServerUnavailable) {
+    if (const Status serves = engine::check_described_computer(**engine, *name); !serves) return serves.error();
+  }
   if (!id) return id.error();
   const auto connected = engine::connect_to(**engine, *id, *name);
   if (!connected) return connected.error();
@@ -139,6 +142,8 @@ Status rename(HCLUSTER hCluster, LPCWSTR lpszNewClusterName) {
 
 DWORD cluster_state_of(engine::ComputerState state) {
   switch (state) {
+    case engine::ComputerState::NotInstalled:
+      return ClusterStateNotInstalled;
     case engine::ComputerState::NotConfigured:
       return ClusterStateNotConfigured;
     case engine::ComputerState::NotRunning:

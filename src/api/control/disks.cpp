@@ -12,6 +12,7 @@
 #include "model/resources/disks.hpp"
 #include "model/state/resources/virtual_disks.hpp"
 #include "model/state/refusals.hpp"
+#include "setup/computer_plan.hpp"
 
 namespace clus::api {
 namespace {
@@ -19,22 +20,17 @@ namespace {
 using model::DiskId;
 using model::VirtualDisk;
 
-std::vector<DiskId> configured_disks(const Request& request) {
-  std::vector<DiskId> ids;
-  for (const auto& each : request.target.cluster.engine->config().disks)
-    ids.push_back({each.guid.empty() ? each.signature : 0, each.guid});
-  return ids;
+Result<model::SeenDisks> disks_of_nodes(const Request& request) {
+  return model::disks_of_nodes(request.context(), request.cluster_id(), setup::configured_disks(request.target.cluster.engine->config()));
 }
 
-// A disk has the number of its place in the configuration, whether or not it is a resource. Others follow behind.
+// A disk has the number of its place among those that nodes see, whether or not it is a resource. Others follow behind.
 // Its private properties override what the configuration says of its space.
-void add_configuration(const Request& request, VirtualDisk& disk) {
+void add_configuration(const Request& request, const model::SeenDisks& seen, VirtualDisk& disk) {
   const auto& configured = request.target.cluster.engine->config().disks;
-  const auto place = std::find_if(configured.begin(), configured.end(), [&](const auto& each) {
-    return each.guid == disk.id->guid && (!each.guid.empty() || each.signature == disk.id->signature);
-  });
-  disk.number = static_cast<std::uint32_t>(place - configured.begin()) + (place == configured.end() ? disk.number : 1);
-  if (place != configured.end()) disk.space = disk.space.or_else(place->space);
+  const auto place = static_cast<std::uint32_t>(std::find(seen.known.begin(), seen.known.end(), *disk.id) - seen.known.begin());
+  disk.number = place + (place == seen.known.size() ? disk.number : 1);
+  if (place < configured.size()) disk.space = disk.space.or_else(configured[place].space);
 }
 
 std::uint64_t size_of(const VirtualDisk& disk) { return disk.space.size.value_or(DiskSpace::kDefaultSize); }
@@ -48,8 +44,10 @@ Result<VirtualDisk> disk_of(const Request& request) {
   const VirtualDisk* const found = (*disks)->of_resource(key->name);
   if (!found) return Error::InvalidFunction;
   if (!found->id) return Error::FileNotFound;
+  const auto seen = disks_of_nodes(request);
+  if (!seen) return seen.error();
   VirtualDisk disk = *found;
-  add_configuration(request, disk);
+  add_configuration(request, *seen, disk);
   return disk;
 }
 
@@ -156,17 +154,19 @@ Bytes info_of_disk(const Request& request, Partition partition) {
   return model::write_value_list(values);
 }
 
-// Configured ones that are no resource.
+// Those that all nodes see, and that are no resource.
 Bytes disks_without_resource(const Request& request, Partition partition) {
   if (const Status right = check_type(request); !right) return right.error();
   const auto disks = request.disks();
   if (!disks) return disks.error();
   std::vector<model::ListedValue> values;
-  for (const DiskId& id : configured_disks(request)) {
+  const auto seen = disks_of_nodes(request);
+  if (!seen) return seen.error();
+  for (const DiskId& id : seen->shared) {
     VirtualDisk disk;
     disk.id = id;
     if (std::any_of((*disks)->begin(), (*disks)->end(), [&](const VirtualDisk& other) { return other.id == disk.id; })) continue;
-    add_configuration(request, disk);
+    add_configuration(request, *seen, disk);
     describe(disk, partition, values);
   }
   return model::write_value_list(values);
@@ -189,7 +189,9 @@ Bytes check_disk_id(const Request& request, Error unknown) {
   if (request.input.size() < cb) return Error::InvalidParameter;
   const auto disks = request.disks();
   if (!disks) return disks.error();
-  std::vector<DiskId> ids = configured_disks(request);
+  const auto seen = disks_of_nodes(request);
+  if (!seen) return seen.error();
+  std::vector<DiskId> ids = seen->known;
   for (const VirtualDisk& disk : **disks)
     if (disk.id) ids.push_back(*disk.id);
   const auto is_meant = [&](const DiskId& id) { return id_bytes(id).starts_with(request.input.substr(0, cb)); };

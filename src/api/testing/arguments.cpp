@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <functional>
 #include <limits>
 
 #include "base/cause.hpp"
@@ -41,6 +42,10 @@ const char* missed_type(const Json& value, Parameter::Type type) {
       return is_array_of(value, is_dword_argument) ? nullptr : "an array of numbers";
     case Type::Texts:
       return is_array_of(value, is_text_argument) ? nullptr : "an array of strings";
+    case Type::NamedObjects:
+      return value.is_object() && std::all_of(value.begin(), value.end(), std::mem_fn(&Json::is_object))
+                 ? nullptr
+                 : "an object whose members are objects";
     case Type::Objects:
       break;
   }

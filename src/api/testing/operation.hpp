@@ -48,6 +48,7 @@ using Operations = std::vector<Operation>;
 
 Operations access_operations();
 Operations cluster_operations();
+Operations computer_operations();
 Operations dll_operations();
 Operations fault_operations();
 Operations group_operations();

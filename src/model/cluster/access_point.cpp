@@ -6,6 +6,7 @@
 #include "model/keys.hpp"
 #include "model/state/addresses/addresses.hpp"
 #include "model/state/cluster.hpp"
+#include "model/state/computers/computer.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/objects/common_properties.hpp"
 #include "model/state/objects/object_names.hpp"
@@ -89,6 +90,8 @@ Result<Plan> give_access_point(Context context, const std::string& cluster_id, c
     const ManagementPoint present = access_point_in(tx.read(keys::reg(cluster_id, "")).value_or(Record{}));
     if (has_account(present) || present == wanted.kind)
       return cause::keep(Error::ObjectAlreadyExists, "The cluster already has such an access point.");
+    if (const std::string why = has_account(wanted.kind) ? why_account_is_taken(tx, wanted.name) : ""; !why.empty())
+      return cause::keep(Error::ObjectAlreadyExists, why);
     const Status renamed = rename_cluster(tx, cluster_id, wanted.name);
     if (!renamed && renamed.error() != Error::ResourcePropertiesStored) return renamed;
     if (present == ManagementPoint::None) {
@@ -101,6 +104,11 @@ Result<Plan> give_access_point(Context context, const std::string& cluster_id, c
   });
   if (!done) return done.error();
   return made;
+}
+
+bool has_name_account(Transaction& tx, const std::string& cluster_id) {
+  const Record root = tx.read(keys::reg(cluster_id, "")).value_or(Record{});
+  return has_account(access_point_in(root)) && !root.text(kDnsDomain).empty();
 }
 
 Status remove_name_account(Context context, const std::string& cluster_id) {

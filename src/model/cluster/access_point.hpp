@@ -20,6 +20,9 @@ struct AccessPoint {
 // like a new one. NetworkNotFound: no network is for clients.
 Result<Plan> give_access_point(Context context, const std::string& cluster_id, const AccessPoint& wanted);
 
+// Returns whether the cluster is in a domain, and its name has a computer account there.
+bool has_name_account(Transaction& tx, const std::string& cluster_id);
+
 // The name stays, without an account. refusal::kNoAccessPoint: there is no name. NoSuchDomain: it has no account.
 Status remove_name_account(Context context, const std::string& cluster_id);
 

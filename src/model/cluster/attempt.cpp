@@ -5,6 +5,7 @@
 #include "base/cause.hpp"
 #include "membership/quorum.hpp"
 #include "model/cluster/comebacks.hpp"
+#include "model/cluster/computers.hpp"
 #include "model/cluster/real_addresses.hpp"
 #include "model/hosting/first_start.hpp"
 #include "model/hosting/site_witness.hpp"
@@ -48,6 +49,8 @@ void release_others(Transaction& tx, const Plan& plan, const std::map<std::size_
 Interface planned_interface(const Plan& plan, std::size_t node, std::size_t network) {
   const std::size_t at = node * plan.networks.size() + network;
   const std::string address = at < plan.given.interfaces.size() ? plan.given.interfaces[at] : std::string();
+  if (!plan.adapters.empty())
+    return {plan.interface_ids[at], plan.networks[network].id, plan.adapters[at].name, address, plan.adapters[at].dhcp};
   return {plan.interface_ids[at], plan.networks[network].id, adapter_name(network), address, plan.networks[network].dhcp};
 }
 
@@ -76,11 +79,12 @@ AddressHolders planned_holders(const Plan& plan, const PlannedAddresses& given, 
 
 // All traces of it.
 void forget_cluster(Transaction& tx, const std::string& cluster_id) {
+  part_with_computers(tx, cluster_id);
   forget_addresses(tx, cluster_id);
   for (const auto& [key, name] : tx.list(std::string(keys::kNames)))
     if (name.text(value::kCluster) == cluster_id) tx.erase(key);
   for (const auto& [key, host] : tx.list(std::string(keys::kHosts)))
-    if (host.text(value::kCluster) == cluster_id) tx.erase_ahead(key);
+    if (host.text(value::kCluster) == cluster_id && host.number(kNeedsClearing) == 0) tx.erase_ahead(key);
   tx.erase(keys::cluster(cluster_id));
   tx.erase_all(keys::all_of_cluster(cluster_id));
 }
@@ -166,7 +170,8 @@ Status form(Context context, const Plan& plan, const std::vector<PlannedMember>&
       const NodeRow row{numbers.at(member.node), plan.nodes[member.node], member.state, member.due_ms, 0, plan.release};
       write_node(tx, plan.cluster_id, row);
       for (std::size_t n = 0; n < plan.networks.size(); ++n)
-        write_interface(tx, plan.cluster_id, row, planned_interface(plan, member.node, n));
+        if (const Interface planned = planned_interface(plan, member.node, n); !planned.adapter.empty())
+          write_interface(tx, plan.cluster_id, row, planned);
       if (plan.is_real) real_nodes.push_back(row);
     }
     if (plan.is_real) add_real_interfaces(tx, context, plan.cluster_id, real_nodes);

@@ -1,10 +1,10 @@
 #include "model/cluster/members.hpp"
 
 #include <algorithm>
-#include <map>
 #include <set>
 
 #include "base/cause.hpp"
+#include "model/cluster/node_interfaces.hpp"
 #include "model/cluster/node_numbers.hpp"
 #include "model/cluster/upgrade.hpp"
 #include "model/hosting/hosting.hpp"
@@ -14,6 +14,7 @@
 #include "model/keys.hpp"
 #include "model/names.hpp"
 #include "model/state/addresses/addresses.hpp"
+#include "model/state/computers/validation.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/machines.hpp"
@@ -21,7 +22,6 @@
 #include "model/state/nodes/real_networks.hpp"
 #include "model/state/nodes/releases.hpp"
 #include "model/state/nodes/shifts.hpp"
-#include "model/state/objects/object_pages.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/standing.hpp"
 
@@ -35,42 +35,24 @@ std::vector<std::string> both_scopes(const std::string& cluster_id) {
 // A setup call has looked at the cluster when it began. What has become due since happens among the nodes that there were.
 void settle_before_change(Context context, const std::string& cluster_id) { (void)settle_groups(context, cluster_id); }
 
-// One on every network, with the adapter that the other nodes have there. Where nobody has one the next free adapter serves.
-// Returns their addresses.
-std::vector<std::string> add_interfaces(Transaction& tx, const Context& context, const std::string& cluster_id, const NodeRow& node) {
-  std::map<std::string, Record> others;            // an interface of each network, by the id of the network
-  const auto networks = tx.list(keys::reg_objects(cluster_id, ObjectKind::Network));
-  read_objects_until(tx, cluster_id, ObjectKind::Interface, [&](const Record& record) {
-    others.emplace(record.text("Network"), record);
-    return others.size() == networks.size();
-  });
-  std::size_t next = others.size();
-  std::vector<std::string> addresses;
-  AddressBook book(tx);
-  for (const auto& [key, network] : networks) {
-    Interface interface{make_guid(context.clock, context.random), network.name, {}, {}, false};
-    const auto other = others.find(network.name);
-    interface.adapter = other != others.end() ? other->second.text("Adapter") : adapter_name(next++);
-    interface.dhcp = other != others.end() && other->second.number("DhcpEnabled") != 0;
-    if (const auto subnet = subnet_of(network)) interface.address = book.take_free(*subnet);
-    if (!interface.address.empty()) addresses.push_back(interface.address);
-    write_interface(tx, cluster_id, node, interface);
-  }
-  return addresses;
-}
-
 void touch_holders(Transaction& tx, const std::string& cluster_id) {
   for (const ObjectKind kind : {ObjectKind::Node, ObjectKind::Interface}) touch_holder(tx, cluster_id, kind);
 }
 
 // Everything the cluster knows of a node that is no member any more.
 void erase_node(Transaction& tx, const std::string& cluster_id, std::uint32_t number) {
-  if (const auto node = tx.read(keys::reg(cluster_id, node_path(number)))) set_addresses(tx, {cluster_id, node->text("NodeName"), {}}, {});
+  const auto node = tx.read(keys::reg(cluster_id, node_path(number)));
+  if (node) set_addresses(tx, {cluster_id, node->text("NodeName"), {}}, {});
   erase_object(tx, cluster_id, ObjectKind::Node, std::to_string(number));
   tx.erase(keys::run_node(cluster_id, number));
   std::set<std::string> interfaces;
+  std::vector<std::string> networks;
   for (const auto& [key, record] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Interface)))
-    if (record.text("Node") == std::to_string(number)) interfaces.insert(record.name);
+    if (record.text("Node") == std::to_string(number)) {
+      interfaces.insert(record.name);
+      networks.push_back(record.text("Network"));
+    }
+  if (node && !is_real(tx, cluster_id)) remember_networks(tx, cluster_id, node->text("NodeName"), networks);
   for (const std::string& id : interfaces) erase_object(tx, cluster_id, ObjectKind::Interface, id);
   StoredFaults(tx, cluster_id).remove([&](const faults::Fault& fault) {
     return fault.kind == faults::Kind::Interface && interfaces.contains(fault.id);
@@ -150,16 +132,16 @@ Status may_be_named(Context context, const std::string& cluster_id, const std::s
 }
 
 Result<std::uint32_t> add_member(Context context, const std::string& cluster_id, const std::string& attempt_id,
-                                 const std::string& node, const WindowsRelease* release) {
+                                 const std::string& node, const WindowsRelease* configured) {
   std::uint32_t number = 0;
   const Status added = run(context, both_scopes(cluster_id), [&](Transaction& tx) -> Status {
     auto cluster = complete_cluster(tx, cluster_id);
     if (!cluster) return cluster.error();
-    if (tx.read(keys::host(node))) return Error::NodeAlreadyMember;
+    if (const Status fits = check_newcomer(tx, cluster_id, node, configured); !fits) return fits;
     if (is_name_of(tx, cluster_id, node)) return Error::InvalidName;
     const std::uint32_t version = cluster_version_in(tx.read(keys::reg(cluster_id, "")).value_or(Record{}));
-    if (const std::string why = release ? why_incompatible(node, *release, version) : std::string(); !why.empty())
-      return cause::keep(Error::IncompatibleVersions, why);
+    const Computer computer = cluster->number(value::kOfMachines) != 0 ? Computer{node} : read_computer(tx, node);
+    const WindowsRelease* const release = computer.release ? computer.release : configured;
     const NewNumber taken = take_node_number(tx, context, cluster_id, std::move(*cluster));
     number = taken.number;
 
@@ -173,7 +155,7 @@ Result<std::uint32_t> add_member(Context context, const std::string& cluster_id,
       tx.write(keys::host(node), host);
       add_real_interfaces(tx, context, cluster_id, {row});
     } else {
-      const auto addresses = add_interfaces(tx, context, cluster_id, row);
+      const auto addresses = add_interfaces(tx, cluster_id, row, computer.adapters);
       host.set_list(value::kAddresses, addresses);
       set_addresses(tx, {cluster_id, node, {}}, addresses);
       tx.write(keys::host(node), host);
@@ -215,7 +197,7 @@ Status undo_add(Context context, const std::string& cluster_id, const std::strin
 namespace {
 
 Status remove(Context context, const std::string& cluster_id, std::uint32_t number, bool in_any_case, const std::string& attempt_id,
-              const std::string& meant) {
+              const std::string& meant, Eviction* eviction = nullptr) {
   settle_before_change(context, cluster_id);
   const Status removed = run(context, both_scopes(cluster_id), [&](Transaction& tx) -> Status {
     const auto cluster = in_any_case ? standing_cluster(tx, cluster_id) : complete_cluster(tx, cluster_id);
@@ -231,7 +213,12 @@ Status remove(Context context, const std::string& cluster_id, std::uint32_t numb
       host.set_number(value::kNumber, number);
       write_attempt(tx, cluster_id, attempt_id, node, number);
     }
-    if (const auto stored = tx.read(keys::host(node)); !stored || stored->text(value::kCluster) == cluster_id)
+    const Cleanup cleanup = eviction && cluster->number(value::kOfMachines) == 0
+                                ? part_with_computer(tx, cluster_id, number, node, eviction->is_strict)
+                                : Cleanup::Possible;
+    if (eviction) eviction->cleanup = cleanup;
+    const bool awaits_cleanup = cleanup == Cleanup::Possible || cleanup == Cleanup::Assumed;
+    if (const auto stored = tx.read(keys::host(node)); awaits_cleanup && (!stored || stored->text(value::kCluster) == cluster_id))
       tx.write(keys::host(node), host);   // NodeName is a value of the registry, and may name the node of another cluster
     const bool stands = leave(tx, context, cluster_id, number);
     give_addresses(tx, cluster_id);      // those of the node are free
@@ -243,8 +230,8 @@ Status remove(Context context, const std::string& cluster_id, std::uint32_t numb
 }  // namespace
 
 Status evict_member(Context context, const std::string& cluster_id, std::uint32_t number, const std::string& attempt_id,
-                    const std::string& node) {
-  return remove(context, cluster_id, number, false, attempt_id, node);
+                    const std::string& node, Eviction* eviction) {
+  return remove(context, cluster_id, number, false, attempt_id, node, eviction);
 }
 
 Status remove_member(Context context, const std::string& cluster_id, std::uint32_t number, const std::string& node) {
@@ -254,7 +241,7 @@ Status remove_member(Context context, const std::string& cluster_id, std::uint32
 Status release_host(Context context, const std::string& node, const std::string& attempt_id) {
   return run(context, {std::string(keys::kSeq)}, [&](Transaction& tx) -> Status {
     const auto host = tx.read(keys::host(node));
-    if (host && host->number(value::kEvicted) == 1) tx.erase(keys::host(node));
+    if (host && host->number(value::kEvicted) == 1 && host->number(kNeedsClearing) == 0) tx.erase(keys::host(node));
     if (!attempt_id.empty()) tx.erase(keys::attempt(attempt_id));
     return {};
   });

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "model/cluster/attempt.hpp"
+#include "model/cluster/computers.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {
@@ -15,9 +16,9 @@ Status may_be_named(Context context, const std::string& cluster_id, const std::s
 
 // The node is a member that is Joining, for as long as the attempt lives. Returns its number, the lowest that is free.
 // NodeAlreadyMember: of a cluster, or reserved by an attempt. RpcServerUnavailable: there is no such cluster any more.
-// InvalidName as above. Without a release it has that of the cluster's functional level. IncompatibleVersions.
+// InvalidName as above. It has the release of its computer, or else the configured one, or else the cluster's. See check_newcomer().
 Result<std::uint32_t> add_member(Context context, const std::string& cluster_id, const std::string& attempt_id,
-                                 const std::string& node, const WindowsRelease* release = nullptr);
+                                 const std::string& node, const WindowsRelease* configured = nullptr);
 // JoinAborted: it was evicted, or the cluster destroyed, while it joined. NodeUnreachable: its machine has no alive key, or no
 // network connects it to the cluster.
 Status member_up(Context context, const std::string& cluster_id, const std::string& attempt_id, std::uint32_t number);
@@ -25,12 +26,17 @@ Status undo_add(Context context, const std::string& cluster_id, const std::strin
 
 // ---- leaving ----------------------------------------------------------------------------------------------------
 
+struct Eviction {
+  bool is_strict = false;                  // a computer that nobody has described can become stale, too
+  Cleanup cleanup = Cleanup::Possible;     // the result
+};
+
 // Takes the node out: its groups move to another node that is up, its interfaces go. The node stays taken until release_host().
 // NodeNotFound. CantEvictActiveNode: the rest would have no quorum, or there would be none.
 // With an attempt the node is free as soon as its owner has died, until the attempt is over. With the name of the node, another one
 // that has its number by now is not found.
 Status evict_member(Context context, const std::string& cluster_id, std::uint32_t number, const std::string& attempt_id = {},
-                    const std::string& node = {});
+                    const std::string& node = {}, Eviction* eviction = nullptr);
 // The same whatever becomes of the rest, also without quorum: to undo what add_member() and member_up() have done.
 Status remove_member(Context context, const std::string& cluster_id, std::uint32_t number, const std::string& node = {});
 Status release_host(Context context, const std::string& node, const std::string& attempt_id = {});

@@ -43,14 +43,6 @@ bool has_one_newer_node(Transaction& tx, const std::string& cluster_id) {
 
 }  // namespace
 
-std::string why_incompatible(const std::string& node, const WindowsRelease& release, std::uint32_t version) {
-  const std::uint32_t level = functional_level_of(version), own = functional_level_of(release.highest_version);
-  if (own == level || own == level + 1) return {};
-  return "Node " + node + " has Windows Server " + std::string(release.name) +
-         ", and the cluster has the functional level of " + std::string(release_of_cluster_version(version).name) +
-         ". A node needs that release or the next one.";
-}
-
 // The node has joined in any case, so a move that is refused is no error.
 void move_core_to_first_newer(Context context, const std::string& cluster_id, std::uint32_t node) {
   std::string core;

@@ -8,9 +8,6 @@
 
 namespace clus::model {
 
-// Returns why a node of this release cannot join a cluster that operates at `version`. Empty: it can.
-std::string why_incompatible(const std::string& node, const WindowsRelease& release, std::uint32_t version);
-
 // Moves the core group to a node above the cluster's functional level that has just joined, if it is the first.
 void move_core_to_first_newer(Context context, const std::string& cluster_id, std::uint32_t node);
 

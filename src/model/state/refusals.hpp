@@ -21,4 +21,11 @@ inline constexpr Error kWrongDisk = from_win32(34);           // ERROR_WRONG_DIS
 inline constexpr Error kNameTooLong = from_win32(1743);       // RPC_S_STRING_TOO_LONG
 inline constexpr Error kNoHigherVersion = from_win32(5973);   // ERROR_CLUSTER_UPGRADE_INCOMPATIBLE_VERSIONS
 
+// A simulated computer lacks something.
+inline constexpr Error kNoNetworkPath = from_win32(53);          // ERROR_BAD_NETPATH
+inline constexpr Error kNoClusterService = from_win32(1060);     // ERROR_SERVICE_DOES_NOT_EXIST
+inline constexpr Error kUnsuitableNetwork = from_win32(5054);    // ERROR_CLUSTER_INVALID_NETWORK
+inline constexpr Error kNoNetworkForAddress = from_win32(5894);  // ERROR_CLUSTER_NETWORK_NOT_FOUND_FOR_IP
+inline constexpr Error kDiskNotConnected = from_win32(5963);     // ERROR_CLUSTER_DISK_NOT_CONNECTED
+
 }  // namespace clus::model::refusal

@@ -2,7 +2,7 @@
 #   export:  survey -> defaults (condense) -> writer
 #   apply:   reader -> checks -> merge with a survey -> difference -> rehearsal -> perform
 add_library(clusctl_file OBJECT
-  access.cpp
+  access.cpp computers.cpp
   apply.cpp beyond_api.cpp checks.cpp commands.cpp defaults.cpp description.cpp difference.cpp edits.cpp export.cpp
   fault_entries.cpp files.cpp format.cpp json_tree.cpp merge.cpp opened.cpp perform.cpp perform_order.cpp
   perform_resources.cpp reader.cpp registry.cpp rehearsal.cpp releases.cpp schema.cpp settings.cpp survey.cpp values.cpp

@@ -10,6 +10,7 @@
 #include "actions.hpp"
 #include "checks.hpp"
 #include "commands.hpp"
+#include "computers.hpp"
 #include "difference.hpp"
 #include "files.hpp"
 #include "merge.hpp"
@@ -42,6 +43,8 @@ void with_file(const std::string& path, const char* hint, Step step) {
 
 Object load(const std::string& path, const std::string& name) {
   Object file = read_description(read_file(path));
+  fill_from_computers(file);
+  if (file.nodes.empty()) return file;
   if (!name.empty()) {
     file.name = name;
     file.places["name"] = {0, "--cluster"};
@@ -76,8 +79,16 @@ Cluster form(const Object& file) {
   }
 }
 
+void update(const Object& wanted, Manner manner) {
+  prepare_computers(wanted);
+  if (wanted.present) Performance(open_cluster(wanted.name).get(), wanted, manner).run();
+  describe_computers(wanted);
+}
+
 // A cluster that cannot be completed is taken back, unless it only takes its time.
-Cluster create(Object file, Manner manner) {
+void create(Object file, Manner manner) {
+  if (file.nodes.empty()) return describe_computers(file);
+  prepare_computers(file);
   Cluster cluster = form(file);
   const auto take_back = [&] {
     if (manner.is_rehearsal) return;
@@ -91,6 +102,7 @@ Cluster create(Object file, Manner manner) {
     const Object present = survey(cluster.get());
     merge(file, present, Rest::IsOfCreate);
     Performance(cluster.get(), file, manner).run();
+    describe_computers(file);
   } catch (const Mistake&) {
     take_back();
     throw;
@@ -98,7 +110,6 @@ Cluster create(Object file, Manner manner) {
     if (failed.status == kFailed) take_back();
     throw;
   }
-  return cluster;
 }
 
 // The copy has the ids of the cluster, so the merged description holds for it, too.
@@ -108,7 +119,7 @@ void rehearse_changes(const Object& wanted) {
   source->request("cluster copy", wanted.name, {{"folder", rehearsal.folder()}});
   source.reset();
   rehearsal.require_in_effect();
-  Performance(open_cluster(wanted.name).get(), wanted, {.is_rehearsal = true}).run();
+  update(wanted, {.is_rehearsal = true});
 }
 
 void rehearse_create(const Object& file) {
@@ -152,22 +163,23 @@ int apply_file(const Call& call) {
   with_file(path, kUnchanged, [&] {
     const Object file = load(path, call.cluster);
     wanted = file;
-    if (const Cluster found = find_cluster(file.name)) {
+    if (const Cluster found = file.nodes.empty() ? Cluster() : find_cluster(file.name)) {
       present = survey(found.get());
       merge(wanted, present, rest);
     }
-    changes = changes_to(wanted);
+    if (!file.nodes.empty()) changes = changes_to(wanted);
+    for (Change& each : changes_to_computers(file)) changes.push_back(std::move(each));
     if (!changes.empty() && has_test_interface()) {
       if (wanted.present)
         rehearse_changes(wanted);
       else
         rehearse_create(file);
     }
-    if (!wanted.present && !is_dry) create(file, manner);
+    if (!wanted.present && !is_dry && !file.nodes.empty()) create(file, manner);
   });
-  if (wanted.present && !is_dry && !changes.empty()) {
+  if ((wanted.present || wanted.nodes.empty()) && !is_dry && !changes.empty()) {
     with_file(path, "Some changes may have been made. --dry-run shows those that are left.",
-              [&] { Performance(open_cluster(wanted.name).get(), wanted, manner).run(); });
+              [&] { update(wanted, manner); });
   }
   if (wanted.present && (!is_dry || changes.empty())) warn_of_old_failures(open_cluster(wanted.name).get(), wanted);
   print_changes(call, changes);

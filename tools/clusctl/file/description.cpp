@@ -26,8 +26,9 @@ Sort sharing_names_with(Sort sort) { return sort == Sort::Volume ? Sort::Resourc
 }  // namespace
 
 const char* noun_of(Sort sort) {
-  constexpr const char* kNouns[] = {"cluster",  "node",          "interface", "network",       "type",  "group",
-                                    "resource", "shared volume", "group set", "affinity rule", "quorum"};
+  constexpr const char* kNouns[] = {"cluster", "node",     "interface",     "network",   "type",
+                                    "group",   "resource", "shared volume", "group set", "affinity rule",
+                                    "quorum",  "computer", "adapter"};
   return kNouns[static_cast<std::size_t>(sort)];
 }
 

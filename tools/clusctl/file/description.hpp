@@ -13,7 +13,21 @@
 
 namespace clusctl::file {
 
-enum class Sort { Cluster, Node, Interface, Network, Type, Group, Resource, Volume, Set, Rule, Quorum };
+enum class Sort {
+  Cluster,
+  Node,
+  Interface,
+  Network,
+  Type,
+  Group,
+  Resource,
+  Volume,
+  Set,
+  Rule,
+  Quorum,
+  Computer,
+  Adapter
+};
 
 const char* noun_of(Sort sort);
 
@@ -93,6 +107,12 @@ struct Object {
   Keys registry{};
   FaultEntries faults{};
   Objects nodes{}, interfaces{}, networks{}, types{}, groups{}, resources{}, volumes{}, sets{}, rules{};
+
+  // See computers.hpp.
+  std::string release{}, feature{}, power{}, gateway{};
+  bool dhcp = false;
+  Names disks{}, accounts{};
+  Objects computers{}, adapters{};
 
   // Returns the place of a member, or that of the object if the file does not have the member.
   const Place& place_of(std::string_view key) const;

@@ -8,6 +8,7 @@
 #include "../text.hpp"
 #include "actions.hpp"
 #include "checks.hpp"
+#include "computers.hpp"
 #include "defaults.hpp"
 #include "files.hpp"
 #include "model/state/resources/standard_types.hpp"
@@ -84,6 +85,7 @@ int export_cluster(const Call& call) {
   if (!call.has("--secrets")) drop_secrets(cluster, losses);
   drop_what_cannot_be_rebuilt(cluster, losses);
   condense(cluster);
+  survey_computers(cluster);
   const std::string text = write_description(cluster);
   if (call.has("--output") && call.text("--output") != "-")
     write_file(call.text("--output"), text, call.has("--secrets"));

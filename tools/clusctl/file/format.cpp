@@ -6,6 +6,7 @@
 #include "../suggest.hpp"
 #include "../text.hpp"
 #include "base/text.hpp"
+#include "base/windows_release.hpp"
 #include "clusapi.h"
 #include "model/names.hpp"
 
@@ -146,6 +147,23 @@ constexpr Syntax kDriveSyntax{"a letter from D to Z", "^[D-Zd-z]:?$", [](const s
                                 return is_alone && letter >= "D" && letter <= "Z" ? letter : Canonical();
                               }};
 
+Names feature_states() { return {"Installed", "Missing"}; }
+Names power_states() { return {"On", "Off"}; }
+Names release_names() {
+  Names names;
+  for (const clus::WindowsRelease& each : clus::kWindowsReleases)
+    if (each.is_offered) names.emplace_back(each.name);
+  return names;
+}
+
+template <Names (*Choices)()>
+constexpr Syntax choice_of(const char* expected) {
+  return {expected, nullptr, [](const std::string& text) { return one_of(Choices(), text); }, Choices};
+}
+constexpr Syntax kFeatureSyntax = choice_of<feature_states>("Installed or Missing");
+constexpr Syntax kPowerSyntax = choice_of<power_states>("On or Off");
+constexpr Syntax kReleaseSyntax = choice_of<release_names>("a Windows Server release such as 2022");
+
 constexpr bool kRequired = true;
 constexpr Field kCommon{"properties", &Object::common, "Common properties that differ from their defaults."};
 constexpr Field kOwn{"private", &Object::own, "Private properties that differ from their defaults."};
@@ -169,6 +187,8 @@ constexpr Field kClusterFields[] = {
     kOwn,
     {"networks", &Object::networks, "The networks by name. Default: Cluster Network 1, 192.0.2.0/24.", Sort::Network},
     {"nodes", &Object::nodes, "The nodes by name, in the order of their ids.", Sort::Node, nullptr, kRequired},
+    {"computers", &Object::computers, "Simulated computers by name, whether or not they are nodes.", Sort::Computer},
+    {"computerAccounts", &Object::accounts, "Leftover computer accounts, which block new clusters of these names."},
     {"types", &Object::types, "Resource types by name: your own, and standard ones that differ.", Sort::Type},
     {"groups", &Object::groups, "The groups by name, with their resources.", Sort::Group},
     {"sharedVolumes", &Object::volumes, "The disks that are cluster shared volumes, by name.", Sort::Volume},
@@ -222,6 +242,26 @@ constexpr Field kInterfaceFields[] = {
     kCommon,
     kOwn,
     kRegistry,
+};
+
+constexpr Field kComputerFields[] = {
+    {"domain", &Object::domain, "Its DNS domain, or WORKGROUP. Default: that of its cluster.", {}, &kDomainSyntax},
+    {"release", &Object::release, "Its Windows Server release.", {}, &kReleaseSyntax},
+    {"feature", &Object::feature, "The Failover Clustering feature. Default: Installed.", {}, &kFeatureSyntax},
+    {"power", &Object::power, "Only for a computer that is not a node. Default: On.", {}, &kPowerSyntax},
+    {"adapters", &Object::adapters, "Its network adapters by name. Default: like the other nodes.", Sort::Adapter},
+    {"disks", &Object::disks, "Signatures or GUIDs of the disks that it sees. Default: the configured disks."},
+};
+
+constexpr Field kAdapterFields[] = {
+    {"subnet", &Object::subnet, "Its subnet, such as 10.0.0.0/24.", {}, &kSubnetSyntax, kRequired},
+    {"address", &Object::address, "Default: the highest free one.", {}, &kAddressSyntax},
+    {"gateway",
+     &Object::gateway,
+     "Its default gateway, which makes the network a client network.",
+     {},
+     &kAddressSyntax},
+    {"dhcp", &Object::dhcp, "The subnet has a DHCP server."},
 };
 
 constexpr Field kTypeFields[] = {
@@ -282,17 +322,19 @@ constexpr Field kRuleFields[] = {
 }  // namespace
 
 std::span<const Field> fields_of(Sort sort) {
-  constexpr std::span<const Field> kAll[] = {kClusterFields, kNodeFields,  kInterfaceFields, kNetworkFields,
-                                             kTypeFields,    kGroupFields, kResourceFields,  kVolumeFields,
-                                             kSetFields,     kRuleFields,  kQuorumFields};
+  constexpr std::span<const Field> kAll[] = {
+      kClusterFields, kNodeFields, kInterfaceFields, kNetworkFields, kTypeFields,     kGroupFields,  kResourceFields,
+      kVolumeFields,  kSetFields,  kRuleFields,      kQuorumFields,  kComputerFields, kAdapterFields};
   return kAll[static_cast<std::size_t>(sort)];
 }
+
+bool is_outside_cluster(std::string_view key) { return key == "computers" || key == "computerAccounts"; }
 
 void each_own_field(Sort sort, const std::function<void(const Field&)>& visit) {
   for (const Field& field : fields_of(sort)) {
     if (std::holds_alternative<Section>(field.slot))
       each_own_field(*field.of, visit);
-    else if (!std::holds_alternative<Objects Object::*>(field.slot))
+    else if (!std::holds_alternative<Objects Object::*>(field.slot) && !is_outside_cluster(field.key))
       visit(field);
   }
 }

@@ -36,6 +36,9 @@ struct Field {
 // In the order of the file.
 std::span<const Field> fields_of(Sort sort);
 
+// Returns whether a key of the top level needs no cluster. A file that has only such keys needs no others.
+bool is_outside_cluster(std::string_view key);
+
 // Visits the fields that tell of the object itself: also those of its sections, and not what it contains.
 void each_own_field(Sort sort, const std::function<void(const Field&)>& visit);
 

@@ -110,6 +110,8 @@ void read_fields(Sort sort, const JsonValue& value, const Place& place, Object& 
     read_field(*field, each.value, at, object);
     object.places.emplace(field->key, at);
   }
+  const auto needs_no_cluster = [](const auto& each) { return is_outside_cluster(each.first); };
+  if (!object.places.empty() && std::all_of(object.places.begin(), object.places.end(), needs_no_cluster)) return;
   for (const Field& field : fields)
     if (field.is_required && !object.places.contains(field.key))
       refuse(place, "lacks the key \"" + std::string(field.key) + "\": " + field.explanation);
@@ -117,12 +119,14 @@ void read_fields(Sort sort, const JsonValue& value, const Place& place, Object& 
 
 }  // namespace
 
-Object read_description(std::string_view bytes) {
+Object read_description(std::string_view bytes) { return read_object(Sort::Cluster, bytes); }
+
+Object read_object(Sort sort, std::string_view bytes) {
   const JsonValue root = parse_json(bytes);
-  Object cluster;
-  cluster.place.line = root.line;
-  read_fields(Sort::Cluster, root, cluster.place, cluster);
-  return cluster;
+  Object object{sort};
+  object.place.line = root.line;
+  read_fields(sort, root, object.place, object);
+  return object;
 }
 
 }  // namespace clusctl::file

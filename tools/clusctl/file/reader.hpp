@@ -6,5 +6,6 @@ namespace clusctl::file {
 
 // Throws the first Mistake.
 Object read_description(std::string_view bytes);
+Object read_object(Sort sort, std::string_view bytes);  // one part of a file, without its name
 
 }  // namespace clusctl::file

@@ -72,6 +72,15 @@ JsonObject schema_of(Sort sort) {
     if (field.is_required) required.emplace_back(field.key);
   }
   JsonObject schema = map_of({false});
+  if (sort == Sort::Cluster) {
+    JsonArray forms{{JsonObject{{"required", json_texts(std::exchange(required, {}))}}}};
+    Names alone{"$schema"};
+    for (const Field& field : fields_of(sort))
+      if (is_outside_cluster(field.key)) alone.emplace_back(field.key);
+    forms.push_back(
+        {JsonObject{{"minProperties", json_number(1)}, {"propertyNames", {JsonObject{{"enum", json_texts(alone)}}}}}});
+    schema.push_back({"anyOf", {std::move(forms)}});
+  }
   if (!required.empty()) schema.push_back({"required", json_texts(required)});
   schema.push_back({"properties", {std::move(members)}});
   return schema;

@@ -37,7 +37,11 @@ Written json_of(const Field& field, const Object& object) {
           [&](std::string Object::*slot) { return unless_empty(object.*slot); },
           [&](bool Object::*slot) { return object.*slot ? JsonValue{true} : Written(); },
           [&](std::uint32_t Object::*slot) { return object.*slot != 0 ? json_number(object.*slot) : Written(); },
-          [&](Names Object::*slot) { return (object.*slot).empty() ? Written() : json_texts(object.*slot); },
+          [&](Names Object::*slot) {
+            const bool is_explicit =
+                slot == &Object::disks && object.places.contains(field.key);  // none is not the default
+            return (object.*slot).empty() && !is_explicit ? Written() : json_texts(object.*slot);
+          },
           [&](Needs Object::*slot) {
             JsonArray parts;
             for (const Names& part : object.*slot)
@@ -67,6 +71,6 @@ Written json_of(const Field& field, const Object& object) {
 
 bool is_blank(const Object& object) { return write_fields(object.sort, object).empty(); }
 
-std::string write_description(const Object& cluster) { return in_lines({write_fields(Sort::Cluster, cluster)}); }
+std::string write_description(const Object& object) { return in_lines({write_fields(object.sort, object)}); }
 
 }  // namespace clusctl::file

@@ -11,6 +11,6 @@ std::optional<JsonValue> json_of(const Field& field, const Object& object);
 // Returns whether the file would have no member of the object.
 bool is_blank(const Object& object);
 
-std::string write_description(const Object& cluster);
+std::string write_description(const Object& object);
 
 }  // namespace clusctl::file

@@ -10,8 +10,10 @@
 #include "model/keys.hpp"
 #include "model/state/addresses/address_index.hpp"
 #include "model/state/addresses/address_resources.hpp"
+#include "model/state/computers/computer.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/objects/objects.hpp"
+#include "model/state/refusals.hpp"
 #include "model/state/resources/poll_intervals.hpp"
 #include "model/state/resources/virtual_disks.hpp"
 
@@ -92,6 +94,7 @@ class SimulatedRunner final : public Runner {
 
   // A failure uses up its fault. After a success the start that follows meets the faults.
   bool arbitrate(const Job& job) override {
+    if (!why_no_disk(job).empty()) return false;
     const auto applies = [&](const Fault& fault) { return concerns(fault, job, Step::Start); };
     const Effect effect = effect_of_scenario(job, Step::Start, faults::effect_of(faults_.all(), applies));
     const bool is_late = effect.delay_ms.value_or(job.simulation.start_ms) > Millis{job.resource.pending_limit_ms};
@@ -132,7 +135,14 @@ class SimulatedRunner final : public Runner {
                                                                  : addresses_.outage(job.resource.id, job.node.number);
   }
 
+  std::string why_no_disk(const Job& job) {
+    if (!same_name(job.resource.type, kDiskType)) return {};
+    return why_disk_is_missing(tx_, cluster_id_, job.resource.id, job.node.name);
+  }
+
   Pledge start(const Job& job) {
+    if (std::string why = why_no_disk(job); !why.empty())
+      return pledge_after(0, job, refusal::kDiskNotConnected, std::move(why));
     const Effect effect = meet(job, Step::Start);
     const std::string& id = job.resource.id;
     if (!effect.has_outcome() && is_address_type(job.resource.type)) {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "model/keys.hpp"
+#include "model/state/computers/computer.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/resources/order_rows.hpp"
 #include "model/state/standing.hpp"
@@ -138,6 +139,7 @@ PlannedAddresses plan_addresses(Transaction& tx, const Plan& plan) {
   AddressBook book(tx);
   for (const Address& address : plan.addresses)
     if (!address.dhcp) book.add(address.text, {plan.cluster_id, {}, {}});
+  if (plan.is_of_described) reserve_described_addresses(tx, book);
   const auto take = [&](const std::string& network, std::uint32_t prefix) {
     const auto ip = parse_ip(network);
     return ip ? book.take_free({*ip, prefix}) : std::string();
@@ -146,8 +148,11 @@ PlannedAddresses plan_addresses(Transaction& tx, const Plan& plan) {
   for (const Address& address : plan.addresses)
     planned.leases.push_back(address.dhcp && !plan.is_real ? take(address.network, address.prefix) : std::string());
   for (std::size_t node = 0; node < plan.nodes.size(); ++node)
-    for (const Plan::Network& network : plan.networks)
-      planned.interfaces.push_back(take(network.address, network.prefix));
+    for (const Plan::Network& network : plan.networks) {
+      const PlannedAdapter* const adapter = plan.adapters.empty() ? nullptr : &plan.adapters[planned.interfaces.size()];
+      const bool is_decided = adapter && (adapter->name.empty() || !adapter->address.empty());
+      planned.interfaces.push_back(is_decided ? adapter->address : take(network.address, network.prefix));
+    }
   return planned;
 }
 

@@ -16,6 +16,7 @@ struct Subnet {
   bool contains(const IpAddress& address) const {
     return address.v6 == network.v6 && network_of(address, prefix) == network;
   }
+  std::string text() const { return ip_text(network) + '/' + std::to_string(prefix); }
   auto operator<=>(const Subnet&) const = default;
 };
 

@@ -102,6 +102,7 @@ std::vector<std::string> former_address_resource_names(const Plan& plan, std::si
 
 void complete_plan(Plan& plan, const Clock& clock, Random& source) {
   for (const Address& address : plan.addresses) {
+    if (!plan.adapters.empty()) break;
     const auto known = std::find_if(plan.networks.begin(), plan.networks.end(), [&](const Plan::Network& network) {
       return network.address == address.network && network.prefix == address.prefix;
     });
@@ -178,7 +179,7 @@ std::string network_name(const Plan::Network& network, std::size_t index) {
 void write_network(Transaction& tx, const std::string& cluster_id, const Plan::Network& network, std::size_t index) {
   Record key{network.id, {}};
   key.set_text("Name", network_name(network, index));
-  key.set_number("Role", 3);      // cluster and clients
+  key.set_number("Role", network.is_for_clients ? 3 : 1);      // cluster and clients, or only the cluster
   const std::vector<std::string> address{network.address}, prefix{std::to_string(network.prefix)};
   if (network.v6) {
     key.set_list("IPv6Addresses", address);

@@ -34,6 +34,12 @@ struct PlannedAddresses {
   std::vector<std::string> leases;          // of each address of the plan that is leased
 };
 
+struct PlannedAdapter {
+  std::string name;             // empty: the node is not on that network
+  std::string address;          // empty: a free one
+  bool dhcp = false;
+};
+
 enum class NameResource { None, NetworkName, DistributedNetworkName };
 
 struct Plan {
@@ -50,11 +56,14 @@ struct Plan {
   ManagementPoint management_point = ManagementPoint::Cno;
   std::int64_t created_ms = 0;
 
-  struct Network { std::string id, address; std::uint32_t prefix = 0; bool v6 = false; bool dhcp = false; std::string name{}; };
+  struct Network { std::string id, address; std::uint32_t prefix = 0; bool v6 = false; bool dhcp = false; std::string name{};
+                   bool is_for_clients = true; };
   std::string core_group_id, storage_group_id, name_resource_id;
   std::vector<std::string> address_ids;     // resource of each address
   std::vector<Network> networks;            // distinct ones of the addresses; at least one, or none if it is real. Without a name: by position
   std::vector<std::string> interface_ids;   // of node i and network j: at i * networks.size() + j
+  bool is_of_described = false;             // its release and disks are those of described computers
+  std::vector<PlannedAdapter> adapters;     // as interface_ids; none: the addresses define the networks, and all nodes are on each
   PlannedAddresses given;
 };
 

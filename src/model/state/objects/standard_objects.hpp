@@ -15,6 +15,9 @@ inline constexpr char kNodeHighestVersion[] = "NodeHighestVersion", kNodeLowestV
 // A value of the root key, which a cluster in a workgroup lacks.
 inline constexpr char kDnsDomain[] = "DnsDomain";
 
+// Stands for the domain of a computer that has none.
+inline constexpr char kWorkgroup[] = "WORKGROUP";
+
 // The keys right below the root.
 inline constexpr const char* kHolderKeys[] = {holder_name(ObjectKind::AffinityRule),
                                               "Checkpoints",

@@ -1,0 +1,204 @@
+// Operations on simulated computers. They need no cluster.
+#include <utility>
+
+#include "api/cluster/domain.hpp"
+#include "api/testing/computer_json.hpp"
+#include "api/testing/operation.hpp"
+#include "base/cause.hpp"
+#include "base/log.hpp"
+#include "model/cluster/computers.hpp"
+#include "model/keys.hpp"
+#include "model/names.hpp"
+#include "setup/computer_plan.hpp"
+#include "setup/recover.hpp"
+
+namespace clus::api::testing {
+namespace {
+
+Result<std::string> checked_computer_name(const TestRequest& request, const std::string& given) {
+  std::string why;
+  auto name = model::check_name(request.engine().node_name(given), why);
+  if (!name) return refuse_argument(quoted_name(given) + " is not a computer name: " + why + ".");
+  return name;
+}
+
+// Returns the name, after applying what is due in the computer's cluster.
+Result<std::string> prepare_change(const TestRequest& request) {
+  engine::Engine& engine = request.engine();
+  if (engine.setup().of_machines)
+    return cause::keep(Error::InvalidRequest, "The nodes of this site are machines, not simulated computers.");
+  auto name = checked_computer_name(request, request.text("name"));
+  if (!name) return name;
+  if (const auto id = engine.find(*name)) (void)engine.look(*engine.views(*id));
+  cause::forget();
+  return name;
+}
+
+Result<Json> read_reply(const TestRequest& request, const std::function<Json(model::Transaction&)>& read) {
+  (void)setup::recover(request.engine().setup());  // a caller who may only read leaves that to others
+  cause::forget();
+  Json reply;
+  const Status done =
+      model::inspect(request.engine().model(), {std::string(model::keys::kSeq)}, [&](model::Transaction& tx) -> Status {
+        reply = read(tx);
+        return {};
+      });
+  if (!done) return done.error();
+  return reply;
+}
+
+Json computer_as_json(const TestRequest& request, model::Inventory& inventory, const std::string& name) {
+  constexpr const char* kServices[] = {"Missing", "Disabled", "Stopped", "Running"};
+  model::ComputerStatus status = inventory.full_status(name);
+  model::Computer& computer = status.computer;
+  const config::Config& config = request.engine().config();
+  if (!computer.release) computer.release = config.release;
+  if (!computer.disks) computer.disks = setup::configured_disks(config);
+  Json json = {{"name", computer.name},
+               {"power", "On"},
+               {"feature", "Installed"},
+               {"service", kServices[static_cast<std::size_t>(status.service)]},
+               {"membership", status.cluster_id.empty() ? "None"
+                              : status.is_evicted       ? "Stale"
+                                                        : "Node"},
+               {"cluster", status.cluster_name.empty() ? Json() : Json(status.cluster_name)},
+               {"domain", nullptr},
+               {"release", nullptr},
+               {"adapters", Json::object()}};
+  json.update(description_of(computer));
+  json["simulated"] = !request.engine().setup().of_machines;
+  json["description"] = computer.is_described ? description_of(inventory.status(name).computer) : Json();
+  return json;
+}
+
+Result<Json> list_computers(const TestRequest& request) {
+  return read_reply(request, [&](model::Transaction& tx) {
+    model::Inventory inventory(tx);
+    Json all = Json::array();
+    for (const std::string& name : inventory.names(request.flag("described")))
+      all.push_back(computer_as_json(request, inventory, name));
+    return all;
+  });
+}
+
+Result<Json> show_computer(const TestRequest& request) {
+  const auto name = checked_computer_name(request, request.text("name"));
+  if (!name) return name.error();
+  return read_reply(request, [&](model::Transaction& tx) {
+    model::Inventory inventory(tx);
+    return computer_as_json(request, inventory, *name);
+  });
+}
+
+// The arguments are checked before anything changes.
+template <bool Reinstalls>
+Result<Json> set_computer(const TestRequest& request) {
+  const auto name = prepare_change(request);
+  if (!name) return name.error();
+  Json arguments = request.arguments;
+  const std::string given = request.text("name"), domain(model::domain_of(given));
+  if (!domain.empty() && !parse_ip(given) && !arguments.contains("domain")) arguments["domain"] = domain;
+  model::Computer asked{*name};
+  if (const Status valid = read_description(arguments, asked); !valid) return valid.error();
+  if (request.flag("dryRun")) return description_of(asked);
+  const model::Context context = request.engine().model();
+  if (const Status wiped = Reinstalls ? model::reinstall_computer(context, *name) : Status(); !wiped)
+    return wiped.error();
+  const Status edited = model::edit_computer(context, *name, [&](model::Computer& computer) {
+    if (request.flag("reset")) computer = {computer.name};
+    return read_description(arguments, computer);
+  });
+  if (!edited || !arguments.contains("power")) return empty_reply(edited);
+  return empty_reply(model::switch_computer(context, *name, !asked.is_off));
+}
+
+Result<Json> act_on_computer(const TestRequest& request, const char* done_text,
+                             Status (*act)(model::Context, const std::string&)) {
+  const auto name = prepare_change(request);
+  if (!name) return name.error();
+  const Status done = act(request.engine().model(), *name);
+  if (done) log::info("computer " + *name + done_text);
+  return empty_reply(done);
+}
+
+template <bool On>
+Result<Json> switch_power(const TestRequest& request) {
+  return act_on_computer(request, On ? " is on" : " is off", [](model::Context context, const std::string& name) {
+    return model::switch_computer(context, name, On);
+  });
+}
+
+Result<Json> reboot_one(const TestRequest& request) {
+  return act_on_computer(request, " was rebooted", model::reboot_computer);
+}
+
+Result<Json> clear_one(const TestRequest& request) {
+  return act_on_computer(request, " was cleared", model::clear_computer);
+}
+
+Result<Json> change_and_list_accounts(const TestRequest& request) {
+  if (request.arguments.contains("name") || request.flag("delete")) {
+    const auto name = prepare_change(request);
+    if (!name) return name.error();
+    const Status done = model::set_leftover_account(request.engine().model(), *name, !request.flag("delete"));
+    if (!done) return done.error();
+  }
+  return read_reply(request, [](model::Transaction& tx) {
+    Json names = Json::array();
+    for (const auto& [key, row] : tx.list(std::string(model::kAccountRows))) names.push_back(row.name);
+    return names;
+  });
+}
+
+Json validation_as_json(const model::Validation& found) {
+  Json problems = Json::array(), networks = Json::array();
+  for (std::size_t i = 0; i < found.computers.size(); ++i)
+    for (const model::Defect& each : found.defects[i])
+      problems.push_back({{"computer", found.computers[i].name},
+                          {"subject", each.subject},
+                          {"error", to_win32(each.status)},
+                          {"text", each.why}});
+  for (const model::FoundNetwork& each : found.networks)
+    networks.push_back({{"subnet", each.subnet.text()}, {"clients", each.is_for_clients}, {"dhcp", each.dhcp}});
+  return {{"problems", std::move(problems)},
+          {"networks", std::move(networks)},
+          {"disks", disks_as_json(found.disks.shared)}};
+}
+
+Result<Json> validate_computers(const TestRequest& request) {
+  std::vector<std::string> names;
+  for (const Json& each : request.arguments.at("names")) names.push_back(request.engine().node_name(each));
+  const auto id =
+      request.flag("existing") ? request.engine().find(request.cluster) : Result<std::string>(std::string());
+  if (!id) return id.error();
+  const auto domain = domain_of_caller();
+  if (!domain) return domain.error();
+  const config::Config& config = request.engine().config();
+  const model::Expectations expected{
+      .domain = *domain, .release = config.release, .disks = setup::configured_disks(config)};
+  return read_reply(request, [&](model::Transaction& tx) {
+    return validation_as_json(id->empty() ? model::validate_for_new_cluster(tx, names, expected)
+                                          : model::validate_for_cluster(tx, *id, names, expected));
+  });
+}
+
+}  // namespace
+
+Operations computer_operations() {
+  using Type = Parameter::Type;
+  const Parameter name{"name", Type::Text, true};
+  Parameters description = description_parameters();
+  description.insert(description.end(), {name, {"reset", Type::Flag}, {"dryRun", Type::Flag}});
+  return {{"computer list", {{"described", Type::Flag}}, list_computers},
+          {"computer show", {name}, show_computer},
+          {"computer set", description, set_computer<false>},
+          {"computer reinstall", description, set_computer<true>},
+          {"computer off", {name}, switch_power<false>},
+          {"computer on", {name}, switch_power<true>},
+          {"computer reboot", {name}, reboot_one},
+          {"computer clear", {name}, clear_one},
+          {"computer account", {{"name", Type::Text}, {"delete", Type::Flag}}, change_and_list_accounts},
+          {"computer validate", {{"names", Type::Texts, true}, {"existing", Type::Flag}}, validate_computers}};
+}
+
+}  // namespace clus::api::testing

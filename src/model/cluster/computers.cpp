@@ -1,0 +1,267 @@
+#include "model/cluster/computers.hpp"
+
+#include <algorithm>
+
+#include "base/cause.hpp"
+#include "model/cluster/access_point.hpp"
+#include "model/cluster/attempt.hpp"
+#include "model/cluster/outage.hpp"
+#include "model/hosting/reconcile.hpp"
+#include "model/look.hpp"
+#include "model/names.hpp"
+#include "model/state/addresses/address_index.hpp"
+#include "model/state/cluster.hpp"
+#include "model/state/nodes/node_facts.hpp"
+#include "model/state/nodes/node_rows.hpp"
+
+namespace clus::model {
+namespace {
+
+Status check_changeable(Transaction& tx, const ComputerStatus& status) {
+  const std::string& name = status.computer.name;
+  const auto cluster = status.cluster_id.empty() ? std::nullopt : tx.read(keys::cluster(status.cluster_id));
+  if (!cluster) return {};
+  if (cluster->number(value::kOfMachines) != 0)
+    return cause::keep(Error::InvalidState, name + " is a machine of the site, not a simulated computer.");
+  bool is_in_setup = stage_of(*cluster) != Stage::Complete;
+  for (const auto& [key, attempt] : tx.list(std::string(keys::kAttempts)))
+    is_in_setup = is_in_setup || (status.node != 0 && attempt.text(value::kCluster) == status.cluster_id &&
+                                  same_folded(attempt.text(value::kNode), name));
+  if (!is_in_setup) return {};
+  return cause::keep(Error::InvalidState, "A setup call is working on computer " + name + ". Wait until it returns.");
+}
+
+// Runs `change` in a transaction that also guards the computer's cluster. Returns the status that `change` was given.
+Result<ComputerStatus> change_computer(Context context, const std::string& name,
+                                       const std::function<Status(Transaction&, const ComputerStatus&)>& change) {
+  for (;;) {
+    const auto host = find_host(context, name);
+    if (!host) return host.error();
+    const std::string guarded = *host && !(*host)->evicted ? (*host)->cluster_id : std::string();
+    std::vector<std::string> scopes{std::string(keys::kSeq)};
+    if (!guarded.empty()) scopes.push_back(keys::seq(guarded));
+    ComputerStatus status;
+    bool has_moved = false;
+    const Status done = run(context, scopes, [&](Transaction& tx) -> Status {
+      status = Inventory(tx).status(name);
+      has_moved = guarded != (status.is_evicted ? std::string() : status.cluster_id);
+      if (has_moved) return {};
+      const Status possible = check_changeable(tx, status);
+      return possible ? change(tx, status) : possible;
+    });
+    if (!done) return done.error();
+    if (!has_moved) return status;
+  }
+}
+
+// These errors say that the node has the power and service that were asked for.
+Status unless_only_a_remark(Status done) {
+  for (const Error remark :
+       {Error::NodeAlreadyUp, Error::NodeAlreadyDown, Error::NodeUnreachable, Error::NodeQuarantined})
+    if (done.error() == remark) {
+      cause::forget();
+      return {};
+    }
+  return done;
+}
+
+// Stops it gracefully, and also if that costs the quorum.
+Result<ComputerStatus> stop_cluster_service(Context context, const std::string& name) {
+  auto found = change_computer(context, name, [&](Transaction&, const ComputerStatus& status) -> Status {
+    if (!status.computer.is_off) return {};
+    return cause::keep(Error::RpcServerUnavailable, why_off(name));
+  });
+  if (!found || found->node == 0) return found;
+  Status stopped = stop_nodes(context, found->cluster_id, {found->node});
+  if (stopped.error() == Error::InvalidState) stopped = shut_nodes_down(context, found->cluster_id, {found->node});
+  if (const Status done = unless_only_a_remark(stopped); !done) return done.error();
+  return found;
+}
+
+bool has_same_adapters(const Computer& wanted, const Computer& actual) {
+  for (const Adapter& each : wanted.adapters) {
+    const Adapter* const has = actual.adapter_on(each.subnet);
+    if (!has || has->name != each.name || (!each.address.empty() && has->address != each.address)) return false;
+  }
+  return wanted.adapters.size() == actual.adapters.size();
+}
+
+// Returns what a computer in a cluster cannot change. Null: nothing.
+const char* contradiction_of_node(const Computer& wanted, const ComputerStatus& now) {
+  if (!wanted.has_feature) return "clustering feature";
+  if (now.node == 0) return nullptr;
+  const Computer& actual = now.computer;
+  if (wanted.release && wanted.release != actual.release) return "release";
+  if (wanted.domain && actual.domain && !same_folded(*wanted.domain, *actual.domain)) return "domain";
+  return wanted.adapters.empty() || has_same_adapters(wanted, actual) ? nullptr : "adapters";
+}
+
+void tell_interfaces_of_dhcp(Transaction& tx, const ComputerStatus& status, const Computer& computer) {
+  for (auto& [key, record] : tx.list(keys::reg_objects(status.cluster_id, ObjectKind::Interface))) {
+    if (record.text("Node") != std::to_string(status.node)) continue;
+    for (const Adapter& each : computer.adapters) {
+      if (each.name != record.text("Adapter") || each.dhcp == (record.number("DhcpEnabled") != 0)) continue;
+      record.set_number("DhcpEnabled", each.dhcp ? 1 : 0);
+      tx.write(key, record);
+    }
+  }
+}
+
+void erase_if_forgotten(Transaction& tx, const std::string& cluster_id) {
+  for (const auto& [key, row] : tx.list(keys::run_nodes(cluster_id)))
+    if (!facts_in(row, number_at(key)).is_cleared) return;
+  const Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
+  const std::string name = cluster.text(value::kName);
+  if (has_name_account(tx, cluster_id)) tx.write(account_key(name), Record{netbios_name(name), {}});
+  undo_create(tx, cluster.text(value::kAttempt), cluster_id);
+}
+
+void set_free(Transaction& tx, const ComputerStatus& status, bool is_off) {
+  Computer computer = status.computer;
+  computer.is_off = is_off;
+  if (computer.is_described || status.node != 0) write_computer(tx, computer);
+  if (!status.cluster_id.empty()) tx.erase(keys::host(computer.name));
+  if (status.node != 0) set_addresses(tx, {status.cluster_id, computer.name, {}}, {});
+}
+
+// The computer is on afterwards.
+Status forget_configuration(Transaction& tx, const ComputerStatus& status) {
+  const Computer& computer = status.computer;
+  set_free(tx, status, false);
+  if (status.node == 0) return {};
+  MembershipRows rows(tx, status.cluster_id);
+  membership::NodeFacts* const node = rows.find(status.node);
+  if (!node) return Error::NodeNotFound;
+  node->service = membership::Service::Stopped;
+  node->is_cleared = true;
+  reconcile(rows, tx.context());
+  tx.log_when_done("computer " + computer.name + " lost the configuration of cluster " + status.cluster_name);
+  erase_if_forgotten(tx, status.cluster_id);
+  return {};
+}
+
+struct LeavingComputer {
+  Computer computer;
+  bool is_reached = true;
+};
+
+// Returns the described computers of a cluster's nodes.
+std::vector<LeavingComputer> leaving_computers(Transaction& tx, const std::string& cluster_id) {
+  std::vector<LeavingComputer> all;
+  if (!tx.any(std::string(kComputerRows))) return all;
+  if (tx.read(keys::cluster(cluster_id)).value_or(Record{}).number(value::kOfMachines) != 0) return all;
+  Inventory inventory(tx);
+  MembershipRows rows(tx, cluster_id);
+  const auto& nodes = rows.facts().nodes;
+  const auto member = std::ranges::find_if(nodes, &membership::NodeFacts::is_member);
+  for (const membership::NodeFacts& node : nodes) {
+    const Record key = tx.read(keys::reg(cluster_id, node_path(node.number))).value_or(Record{});
+    const ComputerStatus status = inventory.status(key.text("NodeName"));
+    if (!status.computer.is_described || status.cluster_id != cluster_id || status.node == 0) continue;
+    const bool is_connected = member == nodes.end() || membership::are_connected(node, *member);
+    all.push_back({status.computer, is_connected && !status.computer.is_off});
+  }
+  return all;
+}
+
+void write_leaving(Transaction& tx, const std::string& cluster_id, const LeavingComputer& leaving) {
+  write_computer(tx, leaving.computer);
+  if (leaving.is_reached) return;
+  Record host{leaving.computer.name, {}};
+  host.set_text(value::kCluster, cluster_id);
+  host.set_number(value::kEvicted, 1);
+  host.set_number(kNeedsClearing, 1);
+  tx.write(keys::host(host.name), host);
+}
+
+}  // namespace
+
+Status edit_computer(Context context, const std::string& name, const ComputerEdit& edit) {
+  const auto change = [&](Transaction& tx, const ComputerStatus& status) -> Status {
+    Computer wanted = status.computer;
+    if (const Status edited = edit(wanted); !edited) return edited;
+    wanted.is_off = status.node == 0 && status.computer.is_off;
+    const bool is_free = status.cluster_id.empty();
+    if (const char* fixed = is_free ? nullptr : contradiction_of_node(wanted, Inventory(tx).full_status(name))) {
+      return cause::keep(Error::InvalidState, "Computer " + name + " belongs to a cluster, so its " + fixed +
+                                                  " cannot change. Evict or reinstall it first.");
+    }
+    if (status.node != 0 && wanted.adapters != status.computer.adapters) tell_interfaces_of_dhcp(tx, status, wanted);
+    write_computer(tx, wanted);
+    return {};
+  };
+  return change_computer(context, name, change).error();
+}
+
+Status switch_computer(Context context, const std::string& name, bool on) {
+  const auto before = change_computer(context, name, [&](Transaction& tx, const ComputerStatus& status) -> Status {
+    Computer computer = status.computer;
+    computer.is_off = status.node == 0 && !on;
+    write_computer(tx, computer);
+    return {};
+  });
+  if (!before || before->node == 0 || before->computer.is_off != on) return before.error();
+  return unless_only_a_remark(on ? bring_nodes_up(context, before->cluster_id, {before->node})
+                                 : take_nodes_down(context, before->cluster_id, {before->node}));
+}
+
+Status reboot_computer(Context context, const std::string& name) {
+  if (const auto stopped = stop_cluster_service(context, name); !stopped) return stopped.error();
+  const Status off = switch_computer(context, name, false);
+  return off ? switch_computer(context, name, true) : off;
+}
+
+Status clear_computer(Context context, const std::string& name) {
+  if (const auto stopped = stop_cluster_service(context, name); !stopped) return stopped.error();
+  return change_computer(context, name, forget_configuration).error();
+}
+
+Status reinstall_computer(Context context, const std::string& name) {
+  if (const Status off = switch_computer(context, name, false); !off) return off;
+  return change_computer(context, name, forget_configuration).error();
+}
+
+Status set_leftover_account(Context context, const std::string& name, bool exists) {
+  return run(context, {std::string(keys::kSeq)}, [&](Transaction& tx) -> Status {
+    const std::string key = account_key(name);
+    if (exists && !tx.exists(key)) tx.write(key, Record{netbios_name(name), {}});
+    if (!exists && tx.exists(key)) tx.erase(key);
+    return {};
+  });
+}
+
+void free_computer_of_node(Transaction& tx, const std::string& cluster_id, std::uint32_t number, bool is_off) {
+  const std::string name = tx.read(keys::reg(cluster_id, node_path(number))).value_or(Record{}).text("NodeName");
+  tx.rely_on(keys::host(name));
+  const ComputerStatus status = Inventory(tx).status(name);
+  if (status.cluster_id == cluster_id) set_free(tx, status, is_off);
+}
+
+Cleanup part_with_computer(Transaction& tx, const std::string& cluster_id, std::uint32_t number,
+                           const std::string& name, bool is_strict) {
+  if (facts_in(tx.read(keys::run_node(cluster_id, number)).value_or(Record{}), number).is_cleared)
+    return Cleanup::ByName;
+  const bool is_reached = is_reachable(tx, cluster_id, number);
+  if (!read_computer(tx, name).is_described && (is_reached || !is_strict))
+    return is_reached ? Cleanup::Possible : Cleanup::Assumed;
+  const ComputerStatus status = Inventory(tx).status(name);
+  if (status.cluster_id != cluster_id) return Cleanup::Possible;  // any program can write NodeName
+  write_leaving(tx, cluster_id, {status.computer, is_reached});
+  return is_reached ? Cleanup::Possible : Cleanup::Impossible;
+}
+
+void part_with_computers(Transaction& tx, const std::string& cluster_id) {
+  for (const LeavingComputer& each : leaving_computers(tx, cluster_id)) write_leaving(tx, cluster_id, each);
+}
+
+Result<std::set<std::string>> computers_out_of_reach(Context context, const std::string& cluster_id) {
+  using Names = std::set<std::string>;
+  return look<Names>(context, cluster_id, [&](Transaction& tx) -> Result<Names> {
+    Names names;
+    for (const LeavingComputer& each : leaving_computers(tx, cluster_id))
+      if (!each.is_reached) names.insert(name_key(each.computer.name));
+    return names;
+  });
+}
+
+}  // namespace clus::model

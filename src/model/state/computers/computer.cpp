@@ -1,0 +1,125 @@
+#include "model/state/computers/computer.hpp"
+
+#include <algorithm>
+#include <charconv>
+
+#include "base/contains.hpp"
+#include "base/guid_text.hpp"
+#include "model/keys.hpp"
+#include "model/names.hpp"
+#include "model/state/addresses/addresses.hpp"
+
+namespace clus::model {
+namespace {
+
+std::string computer_key(std::string_view name) { return std::string(kComputerRows) + name_key(name); }
+
+std::string adapter_value(const char* name, std::size_t index) { return name + std::to_string(index); }
+
+Result<bool> has_row_in(Context context, store::Range range) {
+  range.limit = 1;
+  const auto found = context.store.range(range);
+  if (!found) return found.error();
+  return !found->kvs.empty();
+}
+
+}  // namespace
+
+const Adapter* Computer::adapter_on(const Subnet& subnet) const {
+  for (const Adapter& each : adapters)
+    if (each.subnet == subnet) return &each;
+  return nullptr;
+}
+
+Computer read_computer(Transaction& tx, const std::string& name) {
+  const auto row = tx.read(computer_key(name));
+  if (!row) return {std::string(first_label(name))};
+  Computer computer{row->name, true};
+  if (row->find("Domain")) computer.domain = row->text("Domain");
+  if (row->find("Version")) computer.release = &release_of_cluster_version(row->number("Version"));
+  for (std::size_t i = 0; const auto subnet = parse_subnet(row->text(adapter_value("Subnet", i))); ++i) {
+    computer.adapters.push_back({row->text(adapter_value("Adapter", i)), *subnet,
+                                 row->text(adapter_value("Address", i)), row->text(adapter_value("Gateway", i)),
+                                 row->number(adapter_value("Dhcp", i)) != 0});
+  }
+  if (row->find("Disks")) computer.disks.emplace();
+  for (const std::string& text : row->list("Disks"))
+    if (const auto id = parse_disk_id(text)) computer.disks->push_back(*id);
+  computer.has_feature = row->number("NoFeature") == 0;
+  computer.is_off = row->number("Off") != 0;
+  return computer;
+}
+
+void write_computer(Transaction& tx, const Computer& computer) {
+  Record row{computer.name, {}};
+  if (computer.domain) row.set_text("Domain", *computer.domain);
+  if (computer.release) row.set_number("Version", computer.release->highest_version);
+  for (std::size_t i = 0; i < computer.adapters.size(); ++i) {
+    const Adapter& adapter = computer.adapters[i];
+    row.set_text(adapter_value("Adapter", i), adapter.name);
+    row.set_text(adapter_value("Subnet", i), adapter.subnet.text());
+    row.set_text(adapter_value("Address", i), adapter.address);
+    row.set_text(adapter_value("Gateway", i), adapter.gateway);
+    if (adapter.dhcp) row.set_number(adapter_value("Dhcp", i), 1);
+  }
+  if (computer.disks) {
+    std::vector<std::string> texts;
+    for (const DiskId& id : *computer.disks) texts.push_back(disk_id_text(id));
+    row.set_list("Disks", texts);
+  }
+  if (!computer.has_feature) row.set_number("NoFeature", 1);
+  if (computer.is_off) row.set_number("Off", 1);
+  const std::string key = computer_key(computer.name);
+  if (const auto old = tx.read(key); !old || old->values != row.values) tx.write(key, row);
+}
+
+Result<bool> is_described(Context context, const std::string& name) {
+  return has_row_in(context, {computer_key(name)});
+}
+
+Result<bool> has_computers(Context context) { return has_row_in(context, store::below(std::string(kComputerRows))); }
+
+std::string why_off(const std::string& name) {
+  return "Computer " + name + " is switched off. Run \"clusctl computer on " + name + "\".";
+}
+
+void reserve_described_addresses(Transaction& tx, AddressBook& book) {
+  for (const auto& [key, row] : tx.list(std::string(kComputerRows)))
+    for (std::size_t i = 0; row.find(adapter_value("Address", i)); ++i)
+      book.add(row.text(adapter_value("Address", i)), {{}, row.name, {}});
+}
+
+std::optional<DiskId> parse_disk_id(std::string_view text) {
+  if (auto guid = plain_guid(text)) return DiskId{0, *std::move(guid)};
+  const bool is_hex = text.starts_with("0x");
+  const char* const end = text.data() + text.size();
+  DiskId id;
+  const auto read = std::from_chars(text.data() + (is_hex ? 2 : 0), end, id.signature, is_hex ? 16 : 10);
+  if (read.ec != std::errc() || read.ptr != end || id.signature == 0) return std::nullopt;
+  return id;
+}
+
+std::string disk_id_text(const DiskId& id) { return id.guid.empty() ? std::to_string(id.signature) : id.guid; }
+
+std::string why_disk_is_missing(Transaction& tx, const std::string& cluster_id, const std::string& resource_id,
+                                const std::string& node) {
+  const auto seen = read_computer(tx, node).disks;
+  if (!seen) return {};
+  const auto id = disk_id(tx.read(keys::reg_parameters(cluster_id, resource_id)).value_or(Record{}));
+  if (!id || contains(*seen, *id)) return {};
+  return "Computer " + node + " does not see disk " + disk_id_text(*id) + ".";
+}
+
+std::string account_key(std::string_view name) { return std::string(kAccountRows) + netbios_name(name); }
+
+std::string why_account_is_taken(Transaction& tx, const std::string& name) {
+  if (tx.exists(account_key(name))) {
+    return "An enabled computer account named " + netbios_name(name) +
+           " already exists. Choose another name, or run \"clusctl computer account --delete " + name + "\".";
+  }
+  if (!read_computer(tx, name).domain.value_or("").empty())
+    return "The account " + netbios_name(name) + " belongs to a computer. Choose another name.";
+  return {};
+}
+
+}  // namespace clus::model

@@ -1,0 +1,80 @@
+#pragma once
+// A simulated computer as a test has described it, and leftover computer accounts. Their rows belong to the scope
+// keys::kSeq and outlive clusters. Released libraries ignore them.
+//
+// The row in hosts/ is the computer's belief about its cluster. While that cluster has it as a node, the node's rows
+// hold its power, release and adapters: read such a computer through inventory.hpp.
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/windows_release.hpp"
+#include "model/state/addresses/subnet.hpp"
+#include "model/state/resources/virtual_disks.hpp"
+#include "model/transaction.hpp"
+
+namespace clus::model {
+
+inline constexpr std::string_view kComputerRows = "computers/", kAccountRows = "accounts/";
+inline constexpr std::size_t kMostAdapters = 64, kMostDisksOfComputer = 256;
+
+// A value in hosts/: the computer missed its cleanup, and keeps its configuration until it is cleared.
+inline constexpr char kNeedsClearing[] = "NeedsClearing";
+
+struct Adapter {
+  std::string name;
+  Subnet subnet;
+  std::string address{};  // empty: any free one
+  std::string gateway{};  // empty: none
+  bool dhcp = false;
+
+  bool operator==(const Adapter&) const = default;
+};
+
+// A domain, release or list of adapters that is not set fits every cluster.
+struct Computer {
+  std::string name;
+  bool is_described = false;            // it has a row
+  std::optional<std::string> domain{};  // empty: a workgroup
+  const WindowsRelease* release = nullptr;
+  std::vector<Adapter> adapters{};             // in distinct subnets
+  std::optional<std::vector<DiskId>> disks{};  // not set: those of the configuration
+  bool has_feature = true;
+  bool is_off = false;
+
+  const Adapter* adapter_on(const Subnet& subnet) const;
+  bool operator==(const Computer&) const = default;
+};
+
+// Returns a healthy computer for a name without a row.
+Computer read_computer(Transaction& tx, const std::string& name);
+void write_computer(Transaction& tx, const Computer& computer);
+
+// These need no transaction, so that those who describe nothing pay one read.
+Result<bool> is_described(Context context, const std::string& name);
+Result<bool> has_computers(Context context);
+
+// Returns the cause for a call that needs the computer to run.
+std::string why_off(const std::string& name);
+
+// Keeps the book from giving away the fixed addresses of computers.
+class AddressBook;
+void reserve_described_addresses(Transaction& tx, AddressBook& book);
+
+// A disk is named by its signature, in decimal or after 0x, or by its GUID.
+std::optional<DiskId> parse_disk_id(std::string_view text);
+std::string disk_id_text(const DiskId& id);
+
+// Returns why a resource cannot start on a node that does not see its disk. Empty: it can.
+std::string why_disk_is_missing(Transaction& tx, const std::string& cluster_id, const std::string& resource_id,
+                                const std::string& node);
+
+// The directory knows an account by its NetBIOS name.
+std::string account_key(std::string_view name);
+
+// Returns why a cluster cannot get an account of this name. Empty: it can.
+std::string why_account_is_taken(Transaction& tx, const std::string& name);
+
+}  // namespace clus::model

@@ -1,0 +1,130 @@
+#include "model/state/computers/inventory.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+#include <utility>
+
+#include "model/look.hpp"
+#include "model/names.hpp"
+#include "model/state/addresses/addresses.hpp"
+#include "model/state/nodes/node_facts.hpp"
+#include "model/state/nodes/node_rows.hpp"
+#include "model/state/nodes/releases.hpp"
+
+namespace clus::model {
+
+ComputerStatus Inventory::status(const std::string& name) { return read(name, false); }
+
+ComputerStatus Inventory::full_status(const std::string& name) { return read(name, true); }
+
+ComputerStatus Inventory::read(const std::string& name, bool is_full) {
+  ComputerStatus status{read_computer(tx_, name)};
+  Computer& computer = status.computer;
+  if (!computer.has_feature) status.service = ClusterService::Missing;
+  const auto host = tx_.read(keys::host(name));
+  if (!host) return status;
+  if (!computer.is_described) computer.name = host->name;
+  status.cluster_id = host->text(value::kCluster);
+  const std::string& id = status.cluster_id;
+  status.cluster_name = tx_.read(keys::cluster(id)).value_or(Record{}).text(value::kName);
+  status.is_evicted = host->number(value::kEvicted) != 0;
+  status.service = ClusterService::Stopped;
+  status.node = status.is_evicted ? 0 : node_named(id, name);
+  if (status.node == 0) return status;
+
+  const auto service = service_in(tx_.read(keys::run_node(id, status.node)).value_or(Record{}));
+  computer.is_off = service == membership::Service::Off;
+  if (!computer.is_off && service != membership::Service::Stopped) status.service = ClusterService::Running;
+  if (is_full || computer.release)
+    computer.release = &release_of(os_version_in(tx_.read(keys::reg(id, node_path(status.node))).value_or(Record{})));
+  if (is_full || !computer.adapters.empty()) computer.adapters = adapters_of(status, is_full);
+  if (is_full && !computer.domain) {
+    std::string domain = tx_.read(keys::reg(id, "")).value_or(Record{}).text(kDnsDomain);
+    if (!domain.empty()) computer.domain = std::move(domain);
+  }
+  return status;
+}
+
+// The described adapters come first, in their order.
+std::vector<Adapter> Inventory::adapters_of(const ComputerStatus& status, bool is_full) {
+  const auto [of_cluster, is_new] = interfaces_.try_emplace(status.cluster_id);
+  if (is_new) {
+    for (const auto& [key, each] : tx_.list(keys::reg_objects(status.cluster_id, ObjectKind::Interface)))
+      of_cluster->second[each.text("Node")].push_back(each);
+  }
+  const Computer& computer = status.computer;
+  std::vector<Adapter> adapters(computer.adapters.size());
+  for (const Record& each : of_cluster->second[std::to_string(status.node)]) {
+    const auto network = tx_.read(keys::reg_object(status.cluster_id, ObjectKind::Network, each.text("Network")));
+    const auto subnet = network ? subnet_of(*network) : std::nullopt;
+    if (!subnet) continue;
+    const Adapter* const described = computer.adapter_on(*subnet);
+    Adapter adapter = described ? *described : Adapter{{}, *subnet, {}, {}, each.number("DhcpEnabled") != 0};
+    adapter.name = each.text("Adapter");
+    const auto addresses = each.list(subnet->network.v6 ? "IPv6Addresses" : "IPv4Addresses");
+    if ((is_full || !adapter.address.empty()) && !addresses.empty()) adapter.address = addresses.front();
+    if (described)
+      adapters[static_cast<std::size_t>(described - computer.adapters.data())] = std::move(adapter);
+    else
+      adapters.push_back(std::move(adapter));
+  }
+  std::erase_if(adapters, [](const Adapter& each) { return each.name.empty(); });
+  return adapters;
+}
+
+std::vector<std::string> Inventory::names(bool only_described) {
+  std::map<std::string, std::string> by_key;
+  for (const auto& [key, row] : tx_.list(std::string(kComputerRows))) by_key.emplace(name_key(row.name), row.name);
+  for (const auto& [key, host] : only_described ? Rows() : tx_.list(std::string(keys::kHosts))) {
+    const auto cluster = tx_.read(keys::cluster(host.text(value::kCluster)));
+    if (cluster && cluster->number(value::kOfMachines) == 0) by_key.emplace(name_key(host.name), host.name);
+  }
+  std::vector<std::string> all;
+  for (auto& [key, name] : by_key) all.push_back(std::move(name));
+  return all;
+}
+
+std::uint32_t Inventory::node_named(const std::string& cluster_id, const std::string& name) {
+  const auto [numbers, is_new] = numbers_.try_emplace(cluster_id);
+  if (is_new) {
+    for (const auto& [key, node] : tx_.list(keys::reg_objects(cluster_id, ObjectKind::Node)))
+      numbers->second[name_key(node.text("NodeName"))] =
+          static_cast<std::uint32_t>(std::strtoul(node.name.c_str(), nullptr, 10));
+  }
+  const auto found = numbers->second.find(name_key(name));
+  return found == numbers->second.end() ? 0 : found->second;
+}
+
+SeenDisks disks_seen_by(const std::vector<Computer>& computers, const std::vector<DiskId>& configured) {
+  SeenDisks disks{configured, {}};
+  std::map<std::string, std::size_t> viewers;
+  for (const DiskId& id : configured) viewers[disk_id_text(id)] = 0;
+  for (const Computer& computer : computers)
+    for (const DiskId& id : computer.disks ? *computer.disks : configured) {
+      const auto [count, is_new] = viewers.try_emplace(disk_id_text(id), 0);
+      ++count->second;
+      if (is_new) disks.known.push_back(id);
+    }
+  for (const DiskId& id : disks.known)
+    if (viewers[disk_id_text(id)] == computers.size()) disks.shared.push_back(id);
+  return disks;
+}
+
+Result<SeenDisks> disks_of_nodes(Context context, const std::string& cluster_id,
+                                 const std::vector<DiskId>& configured) {
+  const auto is_any = has_computers(context);
+  if (!is_any) return is_any.error();
+  if (!*is_any) return SeenDisks{configured, configured};
+  return look<SeenDisks>(context, cluster_id, [&](Transaction& tx) -> Result<SeenDisks> {
+    std::vector<Computer> all, up;
+    for (const auto& [key, row] : tx.list(keys::run_nodes(cluster_id))) {
+      const auto node = tx.read(keys::reg(cluster_id, node_path(number_at(key))));
+      all.push_back(read_computer(tx, node.value_or(Record{}).text("NodeName")));
+      if (state_of(row) == NodeState::Up) up.push_back(all.back());
+    }
+    // The numbers of disks must not change when a node goes down.
+    return SeenDisks{disks_seen_by(all, configured).known, disks_seen_by(up, configured).shared};
+  });
+}
+
+}  // namespace clus::model

@@ -1,0 +1,233 @@
+#include "model/state/computers/validation.hpp"
+
+#include <map>
+#include <set>
+#include <utility>
+
+#include "base/cause.hpp"
+#include "model/keys.hpp"
+#include "model/names.hpp"
+#include "model/state/addresses/addresses.hpp"
+#include "model/state/nodes/releases.hpp"
+#include "model/state/objects/objects.hpp"
+#include "model/state/refusals.hpp"
+
+namespace clus::model {
+namespace {
+
+// Returns the position of the first of the most frequent texts, in any case.
+std::size_t most_frequent(const std::vector<std::string>& texts) {
+  std::map<std::string, std::size_t> counts;
+  for (const std::string& text : texts) ++counts[fold_case(text)];
+  std::size_t best = 0;
+  for (std::size_t i = 1; i < texts.size(); ++i)
+    if (counts[fold_case(texts[i])] > counts[fold_case(texts[best])]) best = i;
+  return best;
+}
+
+std::string domain_in_words(const std::string& domain) { return domain.empty() ? "a workgroup" : "domain " + domain; }
+
+// Empty: the node can join a cluster that operates at this version.
+std::string why_incompatible(const std::string& node, const WindowsRelease& release, std::uint32_t version) {
+  const std::uint32_t level = functional_level_of(version), own = functional_level_of(release.highest_version);
+  if (own == level || own == level + 1) return {};
+  return "Node " + node + " has Windows Server " + std::string(release.name) +
+         ", and the cluster has the functional level of " + std::string(release_of_cluster_version(version).name) +
+         ". A node needs that release or the next one.";
+}
+
+class ComputerValidator {
+ public:
+  ComputerValidator(Transaction& tx, std::string cluster_id, Expectations expected)
+      : tx_(tx), cluster_id_(std::move(cluster_id)), expected_(std::move(expected)), inventory_(tx) {}
+
+  Validation run(const std::vector<std::string>& names) {
+    for (const std::string& name : names) check_alone(name);
+    if (cluster_id_.empty()) {
+      choose_release();
+      choose_domain();
+    } else {
+      compare_with_cluster();
+    }
+    if (expected_.needs_one_domain && found_.domain) check_domains(*found_.domain);
+    check_routes();
+    check_addresses();
+    collect_networks_and_disks();
+    return std::move(found_);
+  }
+
+ private:
+  void refuse(std::size_t at, const char* subject, Error status, const std::string& what) {
+    found_.defects[at].push_back({subject, status, "Computer " + found_.computers[at].name + " " + what});
+  }
+
+  std::vector<Computer> fit() const {
+    std::vector<Computer> computers;
+    for (std::size_t i = 0; i < size(); ++i)
+      if (found_.defects[i].empty()) computers.push_back(found_.computers[i]);
+    return computers;
+  }
+
+  std::size_t size() const { return found_.computers.size(); }
+
+  void check_alone(const std::string& name) {
+    const ComputerStatus status = inventory_.status(name);
+    const bool is_node = status.cluster_id == cluster_id_ && status.node != 0;
+    const std::size_t at = size();
+    Computer& computer = found_.computers.emplace_back(status.computer);
+    found_.defects.emplace_back();
+    if (is_node) computer.release = inventory_.full_status(name).computer.release;
+    if (!computer.release) computer.release = expected_.release;
+    if (computer.is_off && computer.is_described) refuse(at, "power", refusal::kNoNetworkPath, "is switched off.");
+    if (!computer.has_feature)
+      refuse(at, "feature", refusal::kNoClusterService, "does not have the Failover Clustering feature.");
+    if (const std::string why = is_node ? std::string() : why_taken(status); !why.empty())
+      refuse(at, "membership", Error::NodeAlreadyMember, why);
+  }
+
+  std::string why_taken(const ComputerStatus& status) {
+    const std::string& name = status.computer.name;
+    if (status.is_evicted) {
+      return "still has the configuration of its former cluster. Run Clear-ClusterNode, or \"clusctl computer clear " +
+             name + "\".";
+    }
+    if (!status.cluster_id.empty())
+      return "belongs to cluster " + status.cluster_name + " already. Evict it there first, or name another node.";
+    if (!cluster_id_.empty() && inventory_.node_named(cluster_id_, name) != 0)
+      return "is still listed as a node of this cluster. Evict that node first.";
+    return {};
+  }
+
+  void choose_release() {
+    const std::vector<Computer> voters = fit();
+    std::vector<std::string> votes;
+    for (const Computer& each : voters) votes.emplace_back((each.release ? *each.release : kDefaultRelease).name);
+    if (votes.empty()) return;
+    const std::string& chosen = votes[most_frequent(votes)];
+    for (std::size_t i = 0; i < size(); ++i) {
+      const WindowsRelease* const own = found_.computers[i].release;
+      if (own && own->name == chosen) found_.release = own;
+      if (!own || own->name == chosen) continue;
+      refuse(i, "release", Error::IncompatibleVersions,
+             "has Windows Server " + std::string(own->name) + ", but the other nodes of the new cluster have " +
+                 chosen + ".");
+    }
+  }
+
+  void choose_domain() {
+    if (!expected_.domain.empty()) found_.domain = expected_.domain;
+    std::vector<std::string> votes;
+    for (const Computer& each : fit())
+      if (each.domain || found_.domain) votes.push_back(each.domain.value_or(expected_.domain));
+    if (!votes.empty() && !expected_.is_domain_fixed) found_.domain = votes[most_frequent(votes)];
+  }
+
+  void compare_with_cluster() {
+    const Record root = tx_.read(keys::reg(cluster_id_, "")).value_or(Record{});
+    if (!root.text(kDnsDomain).empty()) found_.domain = root.text(kDnsDomain);
+    expected_.needs_one_domain =
+        root.number("AdminAccessPoint") != static_cast<std::uint32_t>(ManagementPoint::DnsOnly);
+    for (std::size_t i = 0; i < size(); ++i) {
+      const Computer& each = found_.computers[i];
+      std::string why = each.release ? why_incompatible(each.name, *each.release, cluster_version_in(root)) : "";
+      if (!why.empty()) found_.defects[i].push_back({"release", Error::IncompatibleVersions, std::move(why)});
+    }
+  }
+
+  void check_domains(const std::string& domain) {
+    for (std::size_t i = 0; i < size(); ++i) {
+      const std::string own = found_.computers[i].domain.value_or(domain);
+      if (same_folded(own, domain)) continue;
+      refuse(i, "domain", Error::NoSuchDomain,
+             "is in " + domain_in_words(own) + ", but the cluster is in " + domain_in_words(domain) + ".");
+    }
+  }
+
+  // A computer without a gateway reaches only its own subnets. Those without adapters are beside the first that has any.
+  void check_routes() {
+    std::map<Subnet, std::size_t> users;
+    std::size_t parties = cluster_id_.empty() ? 0 : 1;
+    if (!cluster_id_.empty()) {
+      for (const auto& [key, network] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::Network)))
+        if (const auto subnet = subnet_of(network)) ++users[*subnet];
+    }
+    for (const Computer& computer : found_.computers) {
+      parties += computer.adapters.empty() ? 0 : 1;
+      for (const Adapter& each : computer.adapters) ++users[each.subnet];
+    }
+    for (std::size_t i = 0; i < size() && parties > 1; ++i) {
+      bool has_route = found_.computers[i].adapters.empty();
+      for (const Adapter& each : found_.computers[i].adapters)
+        has_route = has_route || !each.gateway.empty() || users[each.subnet] > 1;
+      if (!has_route)
+        refuse(i, "network", refusal::kNoNetworkPath, "has no gateway, and shares no subnet with the other nodes.");
+    }
+  }
+
+  void check_addresses() {
+    AddressBook book(tx_);
+    for (std::size_t i = 0; i < size(); ++i) {
+      const Computer& computer = found_.computers[i];
+      for (const Adapter& each : computer.adapters) {
+        const auto address = parse_ip(each.address);
+        if (!address) continue;
+        bool is_used = false;
+        for (const AddressHolder& holder : book.holders(*address))
+          is_used = is_used || (!same_folded(holder.node, computer.name) && has_online(tx_, holder));
+        if (is_used)
+          refuse(i, "network", Error::AddressInUse, "has the address " + each.address + ", which is in use.");
+        if (!computer.is_off) book.add(each.address, {cluster_id_, computer.name, {}});
+      }
+    }
+  }
+
+  void collect_networks_and_disks() {
+    const std::vector<Computer> computers = fit();
+    std::map<Subnet, std::size_t> positions;
+    for (const Computer& computer : computers)
+      for (const Adapter& each : computer.adapters) {
+        const auto [position, is_new] = positions.try_emplace(each.subnet, found_.networks.size());
+        if (is_new) found_.networks.push_back({each.subnet});
+        FoundNetwork& network = found_.networks[position->second];
+        network.is_for_clients = network.is_for_clients || !each.gateway.empty();
+        network.dhcp = network.dhcp || each.dhcp;
+      }
+    found_.disks = disks_seen_by(computers, expected_.disks);
+  }
+
+  Transaction& tx_;
+  const std::string cluster_id_;  // empty: a new cluster
+  Expectations expected_;
+  Inventory inventory_;
+  Validation found_;
+};
+
+}  // namespace
+
+Validation validate_for_new_cluster(Transaction& tx, const std::vector<std::string>& names,
+                                    const Expectations& expected) {
+  return ComputerValidator(tx, {}, expected).run(names);
+}
+
+Validation validate_for_cluster(Transaction& tx, const std::string& cluster_id, const std::vector<std::string>& names,
+                                const Expectations& expected) {
+  return ComputerValidator(tx, cluster_id, expected).run(names);
+}
+
+// A computer without a description can only have the wrong release, which takes no look at the other nodes.
+Status check_newcomer(Transaction& tx, const std::string& cluster_id, const std::string& name,
+                      const WindowsRelease* configured) {
+  const Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
+  if (cluster.number(value::kOfMachines) == 0 && read_computer(tx, name).is_described) {
+    const Validation found = validate_for_cluster(tx, cluster_id, {name}, {.release = configured});
+    if (const auto& defects = found.defects.front(); !defects.empty())
+      return cause::keep(defects.front().status, defects.front().why);
+    configured = nullptr;
+  }
+  if (tx.read(keys::host(name))) return Error::NodeAlreadyMember;
+  const auto root = configured ? tx.read(keys::reg(cluster_id, "")) : std::nullopt;
+  const std::string why = root ? why_incompatible(name, *configured, cluster_version_in(*root)) : "";
+  return why.empty() ? Error::None : cause::keep(Error::IncompatibleVersions, why);
+}
+
+}  // namespace clus::model

@@ -1,0 +1,115 @@
+#include "setup/computer_plan.hpp"
+
+#include "model/keys.hpp"
+#include "model/state/refusals.hpp"
+
+namespace clus::setup {
+namespace {
+
+using membership::NodeIndex;
+
+// A computer without adapters is like the first one that has some.
+void plan_networks(const model::Validation& found, model::Plan& plan) {
+  for (const model::FoundNetwork& each : found.networks) {
+    const model::Subnet& subnet = each.subnet;
+    plan.networks.push_back(
+        {{}, ip_text(subnet.network), subnet.prefix, subnet.network.v6, each.dhcp, {}, each.is_for_clients});
+  }
+  model::Computer usual;
+  for (std::size_t i = 0; i < found.computers.size() && usual.adapters.empty(); ++i)
+    if (found.defects[i].empty()) usual = found.computers[i];
+  for (model::Adapter& each : usual.adapters) each.address.clear();
+  for (std::size_t i = 0; i < found.computers.size(); ++i) {
+    const model::Computer& computer = found.computers[i].adapters.empty() ? usual : found.computers[i];
+    for (const model::FoundNetwork& network : found.networks) {
+      const model::Adapter* const adapter = found.defects[i].empty() ? computer.adapter_on(network.subnet) : nullptr;
+      plan.adapters.push_back(adapter ? model::PlannedAdapter{adapter->name, adapter->address, adapter->dhcp}
+                                      : model::PlannedAdapter{});
+    }
+  }
+}
+
+// The address takes the prefix of the smallest network that contains it.
+std::optional<model::Defect> place_address(const std::vector<model::FoundNetwork>& networks, model::Address& address) {
+  const IpAddress ip = parse_ip(address.text).value_or(IpAddress{});
+  const model::FoundNetwork* home = nullptr;
+  for (const model::FoundNetwork& each : networks)
+    if (each.subnet.contains(ip) && (!home || each.subnet.prefix > home->subnet.prefix)) home = &each;
+  if (!home) {
+    return model::Defect{"network", model::refusal::kNoNetworkForAddress,
+                         "No node has an adapter in the subnet of the address " + address.text + "."};
+  }
+  address.network = ip_text(home->subnet.network);
+  address.prefix = home->subnet.prefix;
+  address.dhcp = address.dhcp && ip == home->subnet.network;
+  const std::string network = "The network " + home->subnet.text();
+  if (!home->is_for_clients) {
+    return model::Defect{"network", model::refusal::kUnsuitableNetwork,
+                         network +
+                             " has no gateway, so it is not a ClusterAndClient network and cannot host the address " +
+                             address.text + "."};
+  }
+  if (!address.dhcp || address.v6 || home->dhcp) return std::nullopt;
+  return model::Defect{"network", model::refusal::kUnsuitableNetwork,
+                       network + " has no DHCP. Specify a static address."};
+}
+
+void take_from_computers(const model::Validation& found, model::Plan& plan, Refusals& refusals) {
+  for (NodeIndex i = 0; i < found.defects.size(); ++i)
+    if (!found.defects[i].empty()) refusals.insert({{Phase::ValidateNodeState, i}, found.defects[i].front()});
+  plan.is_of_described = true;
+  plan.domain = found.domain.value_or("");
+  plan.release = found.release;
+  for (const model::DiskId& id : found.disks.shared) plan.disks.push_back({id.signature, id.guid});
+  if (found.networks.empty()) return;
+  plan_networks(found, plan);
+  if (plan.name_resource == model::NameResource::DistributedNetworkName) return;
+  for (NodeIndex i = 0; i < plan.addresses.size(); ++i)
+    if (const auto defect = place_address(found.networks, plan.addresses[i]))
+      refusals.insert({{Phase::CreateIPAddressResources, i}, *defect});
+}
+
+bool names_described_computer(model::Transaction& tx, const model::Plan& plan) {
+  if (!tx.any(std::string(model::kComputerRows))) return false;
+  for (const std::string& node : plan.nodes)
+    if (model::read_computer(tx, node).is_described) return true;
+  return false;
+}
+
+}  // namespace
+
+std::vector<model::DiskId> configured_disks(const config::Config& config) {
+  std::vector<model::DiskId> ids;
+  for (const config::Disk& each : config.disks) ids.push_back({each.guid.empty() ? each.signature : 0, each.guid});
+  return ids;
+}
+
+Result<Refusals> plan_with_computers(model::Context context, const config::Config& config,
+                                     const std::string& default_domain, model::Plan& plan) {
+  const bool uses_directory = plan.management_point != model::ManagementPoint::DnsOnly;
+  const bool gets_account = uses_directory && plan.name_resource != model::NameResource::None;
+  std::optional<model::Validation> found;
+  std::string why_taken;
+  const Status read = model::inspect(context, {std::string(model::keys::kSeq)}, [&](model::Transaction& tx) -> Status {
+    if (gets_account) why_taken = model::why_account_is_taken(tx, plan.name);
+    if (!names_described_computer(tx, plan)) return {};
+    found = model::validate_for_new_cluster(
+        tx, plan.nodes,
+        {plan.domain, plan.domain != default_domain, uses_directory, config.release, configured_disks(config)});
+    return {};
+  });
+  if (!read) return read.error();
+  Refusals refusals;
+  if (found) take_from_computers(*found, plan, refusals);
+  if (gets_account && found && found->domain == "") {
+    refusals.insert({{Phase::QueryClusterNameAccount, membership::kNoNode},
+                     {"domain", Error::NoSuchDomain,
+                      "The nodes are in a workgroup, so the cluster needs a DNS-only access point."}});
+  }
+  if (!why_taken.empty())
+    refusals.insert(
+        {{Phase::ValidateClusterNameAccount, membership::kNoNode}, {"domain", Error::ObjectAlreadyExists, why_taken}});
+  return refusals;
+}
+
+}  // namespace clus::setup

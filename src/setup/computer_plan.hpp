@@ -1,0 +1,23 @@
+#pragma once
+// What a CreateCluster learns from the described computers before it begins.
+#include <map>
+#include <utility>
+
+#include "config/config.hpp"
+#include "membership/machine.hpp"
+#include "model/state/computers/validation.hpp"
+#include "model/state/objects/plan.hpp"
+
+namespace clus::setup {
+
+// The phases that will fail, each with the position of its node or address, or else kNoNode.
+using Refusals = std::map<std::pair<Phase, membership::NodeIndex>, model::Defect>;
+
+std::vector<model::DiskId> configured_disks(const config::Config& config);
+
+// Gives the plan the domain, release, networks and disks of its computers, if any is described. `default_domain` is
+// that of the caller, which they can outvote.
+Result<Refusals> plan_with_computers(model::Context context, const config::Config& config,
+                                     const std::string& default_domain, model::Plan& plan);
+
+}  // namespace clus::setup

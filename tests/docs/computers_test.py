@@ -1,0 +1,39 @@
+"""Runs the examples on simulated computers as the manual has them."""
+import re
+import shlex
+import shutil
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+from clusapi.testing import Cluster
+from manual import ROOT
+
+
+def example(page, heading, language):
+    text = (ROOT / "docs" / page).read_text(encoding="utf-8")
+    return re.search(rf"(?s)## {heading}\n.*?```{language}\n(.*?)```", text)[1]
+
+
+class Examples(unittest.TestCase):
+    @unittest.skipUnless(shutil.which("pytest-3") or shutil.which("pytest"), "pytest is not installed")
+    def test_the_test_of_an_installer_passes(self):
+        with tempfile.TemporaryDirectory() as folder:
+            Path(folder, "test_installer.py").write_text(example("guides/testing.md", "Test an installer", "python"))
+            command = [shutil.which("pytest-3") or "pytest", "-p", "clusapi.pytest_plugin", "--basetemp=temp"]
+            done = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
+        self.assertIn("1 passed", done.stdout, done.stdout + done.stderr)
+
+    def test_the_commands_and_the_file_describe_computers(self):
+        section = "reference/computers.md", "Describe a computer"
+        with Cluster([]) as lab:
+            printed = [lab.ctl(*shlex.split(line)[1:]) for line in example(*section, "sh").splitlines()]
+            self.assertRegex(printed[-1], r"N2 +On +Disabled +None +corp\.example")
+            (lab.folder / "lab.json").write_text(example(*section, "json"))
+            lab.ctl("apply", str(lab.folder / "lab.json"))
+            self.assertEqual({"release": "2016", "feature": "Missing"}, lab.computer("N2").show()["description"])
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,163 @@
+#include "computer_commands.hpp"
+
+#include <algorithm>
+
+#include "base/windows_release.hpp"
+#include "model/state/addresses/subnet.hpp"
+#include "model/state/objects/standard_objects.hpp"
+#include "print.hpp"
+#include "session.hpp"
+
+namespace clusctl {
+namespace {
+
+constexpr char kAdapterForm[] = "ADDRESS/PREFIX[,gateway=ADDRESS][,dhcp][,name=NAME]";
+
+void add_adapter_option(const Call& call, const std::string& text, Json& adapters) {
+  const auto refuse = [&] { throw WrongUsage{'"' + text + "\" is not " + kAdapterForm, call.command->words}; };
+  std::size_t end = std::min(text.find(','), text.size());
+  const auto subnet = clus::model::parse_subnet(text.substr(0, end));
+  if (!subnet) return refuse();
+  Json adapter = Json::object({{"subnet", subnet->text()}});
+  if (const std::string host = text.substr(0, text.find('/')); clus::parse_ip(host) != subnet->network)
+    adapter["address"] = host;
+  std::string name = clus::model::adapter_name(adapters.size());
+  while (end < text.size()) {
+    const std::size_t begin = end + 1;
+    end = std::min(text.find(',', begin), text.size());
+    const std::string part = text.substr(begin, end - begin), value = part.substr(part.find('=') + 1);
+    if (part == "dhcp")
+      adapter["dhcp"] = true;
+    else if (part.starts_with("gateway="))
+      adapter["gateway"] = value;
+    else if (part.starts_with("name="))
+      name = value;
+    else
+      refuse();
+  }
+  if (adapters.contains(name)) throw WrongUsage{"two adapters are named \"" + name + '"', call.command->words};
+  adapters[name] = std::move(adapter);
+}
+
+Json description_in_options(const Call& call) {
+  Json description = Json::object();
+  for (const std::string key : {"domain", "release", "feature"})
+    if (call.has("--" + key)) description[key] = call.text("--" + key);
+  for (const std::string& text : call.texts("--adapter")) add_adapter_option(call, text, description["adapters"]);
+  if (const auto disks = call.list("--disk"); !disks.empty())
+    description["disks"] = disks.size() == 1 && disks.front() == "none" ? Json::array() : Json(disks);
+  if (call.has("--reset")) description["reset"] = true;
+  return description;
+}
+
+// The operation has the name of the command. An invalid name changes no computer.
+int change_computers(const Call& call) {
+  Json arguments = description_in_options(call);
+  const Session session;
+  for (const std::string& name : call.words) session.request("computer show", {}, {{"name", name}});
+  for (const std::string& name : call.words) {
+    arguments["name"] = name;
+    session.request(call.command->words.c_str(), {}, arguments);
+  }
+  return kDone;
+}
+
+int list_computers(const Call& call) {
+  const Json all = Session().request("computer list");
+  if (call.has("--json")) {
+    print_json(all);
+    return kDone;
+  }
+  print_table({{"Computer", "name"},
+               {"Power", "power"},
+               {"Service", "service"},
+               {"Membership", "membership"},
+               {"Cluster", "cluster"},
+               {"Domain", "domain"},
+               {"Release", "release"}},
+              all);
+  return kDone;
+}
+
+int show_computer(const Call& call) {
+  Json computer = Session().request("computer show", {}, {{"name", call.word(0)}});
+  if (call.has("--json")) {
+    print_json(computer);
+    return kDone;
+  }
+  Json adapters = Json::array();
+  for (const auto& each : computer.at("adapters").items()) {
+    adapters.push_back(each.value());
+    adapters.back()["name"] = each.key();
+    adapters.back()["dhcp"] = each.value().contains("dhcp") ? "Yes" : "No";
+  }
+  for (const char* member : {"adapters", "description", "simulated"}) computer.erase(member);
+  print_members(computer);
+  if (!adapters.empty()) print_names({""});
+  print_table(
+      {{"Adapter", "name"}, {"Subnet", "subnet"}, {"Address", "address"}, {"Gateway", "gateway"}, {"DHCP", "dhcp"}},
+      adapters);
+  return kDone;
+}
+
+int change_or_list_accounts(const Call& call) {
+  if (call.has("--delete") && call.words.empty()) throw WrongUsage{"--delete needs a NAME", call.command->words};
+  if (call.words.empty())
+    print_names(Session().request("computer account"));
+  else
+    Session().request("computer account", {}, {{"name", call.word(0)}, {"delete", call.has("--delete")}});
+  return kDone;
+}
+
+}  // namespace
+
+std::vector<Command> computer_commands() {
+  const Argument names{"NAME", Count::Several, Kind::Node};
+  const Option json{"--json", {}, "print JSON"};
+  const std::vector<Option> description{
+      {"--domain", "DOMAIN", "DNS domain, or WORKGROUP"},
+      {"--release", "RELEASE", "Windows Server " + clus::offered_releases()},
+      {"--feature", "STATE", "the Failover Clustering feature: installed or missing"},
+      {"--adapter", "ADAPTER", "network adapter, such as 10.0.0.0/24,gateway=10.0.0.1 (repeatable)", true},
+      {"--disk", "DISK", "signature or GUID of a visible disk, or none (repeatable or comma-separated)", true},
+      {"--reset", {}, "restore the defaults of the omitted options"}};
+  const std::string details = std::string("Omitted options keep their values. ADAPTER is ") + kAdapterForm +
+                              ". If ADDRESS is that of the subnet, the adapter gets a free one.";
+  return {
+      {"computer list", {}, {}, {json}, "List the simulated computers", {}, list_computers},
+      {"computer show",
+       {},
+       {{"NAME", Count::One, Kind::Node}},
+       {json},
+       "Show a computer with its adapters and disks",
+       {},
+       show_computer},
+      {"computer set", {}, {names}, description, "Describe simulated computers", details, change_computers},
+      {"computer off", {}, {names}, {}, "Cut the power of computers", {}, change_computers},
+      {"computer on", {}, {names}, {}, "Switch computers on", {}, change_computers},
+      {"computer reboot", {}, {names}, {}, "Shut computers down and start them again", {}, change_computers},
+      {"computer reinstall",
+       {},
+       {names},
+       description,
+       "Reinstall computers without evicting their nodes",
+       details,
+       change_computers},
+      {"computer clear",
+       {},
+       {names},
+       {},
+       "Delete the cluster configuration of computers",
+       "A node stays listed as Down until you evict it.",
+       change_computers},
+      {"computer account",
+       {},
+       {{"NAME", Count::Optional}},
+       {{"--delete", {}, "delete the account"}},
+       "Create, delete or list leftover computer accounts",
+       "An account prevents the creation of a cluster with its name. Without NAME, lists the accounts.",
+       change_or_list_accounts},
+  };
+}
+
+}  // namespace clusctl

@@ -1,0 +1,244 @@
+#include "computers.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "../session.hpp"
+#include "base/windows_release.hpp"
+#include "model/names.hpp"
+#include "model/state/objects/standard_objects.hpp"
+#include "reader.hpp"
+#include "values.hpp"
+#include "writer.hpp"
+
+namespace clusctl::file {
+namespace {
+
+using clus::model::name_key;
+
+// Returns the replies of `computer list` by folded name.
+std::map<std::string, Json> described_computers() {
+  std::map<std::string, Json> all;
+  if (!has_test_interface()) return all;
+  try {
+    for (const Json& each : Session().request("computer list", {}, {{"described", true}}))
+      all.emplace(name_key(each.at("name").get<std::string>()), each);
+  } catch (const Refusal& refused) {
+    if (refused.code != ERROR_INVALID_FUNCTION) throw;  // library 0.2.0 has no computers
+  }
+  return all;
+}
+
+// A node's version can be that of a release which cannot be chosen by name.
+Object computer_in(const Json& listed) {
+  Json description = listed.at("description");
+  if (!clus::find_release(description.value("release", ""))) description.erase("release");
+  Object computer = read_object(Sort::Computer, description.dump());
+  computer.name = listed.at("name");
+  return computer;
+}
+
+Json request_at(const Session& session, const Place& place, const char* operation, const Json& arguments) {
+  try {
+    return session.request(operation, {}, arguments);
+  } catch (const Refusal& refused) {
+    refuse(place, refused.cause.empty() ? refused.text : refused.cause);
+  }
+}
+
+Json arguments_for(const Object& computer) {
+  Json arguments = Json::parse(write_description(computer));
+  arguments["name"] = computer.name;
+  arguments["reset"] = true;
+  return arguments;
+}
+
+std::set<std::string> keys_of_nodes(const Object& file) {
+  std::set<std::string> keys;
+  for (const Object& node : file.nodes) keys.insert(name_key(node.name));
+  return keys;
+}
+
+// Gives a member a value, unless the file has given it another one.
+void imply(Object& object, const char* key, std::string Object::*member, const std::string& value,
+           const Object& computer) {
+  if (value.empty()) return;
+  if (!object.places.emplace(key, computer.place).second && !clus::same_folded(object.*member, value))
+    refuse(object.place_of(key), "is " + object.*member + ", but computer " + computer.name + " has " + value);
+  object.*member = value;
+}
+
+const clus::WindowsRelease* release_of_node(const Object& node) {
+  const auto parts = parse_version(node.version);
+  return parts.empty() ? nullptr : &clus::release_of({parts[0], parts[1], parts[2]});
+}
+
+Object& network_for(Object& file, const Object& adapter) {
+  for (Object& each : file.networks)
+    if (each.subnet == adapter.subnet) return each;
+  std::size_t index = 0;
+  while (named(file.networks, clus::model::default_network_name(index))) ++index;
+  Object& network =
+      file.networks.emplace_back(Object{Sort::Network, clus::model::default_network_name(index), adapter.place});
+  network.subnet = adapter.subnet;
+  put(network.common, number_setting("Role", ClusterNetworkRoleInternalUse));
+  return network;
+}
+
+void connect_node(Object& file, Object& node, const Object& computer) {
+  for (const Object& adapter : computer.adapters) {
+    Object& network = network_for(file, adapter);
+    if (network.places.empty() && !adapter.gateway.empty()) network.common.clear();
+    const auto is_on_it = [&](const Object& each) { return clus::same_folded(each.name, network.name); };
+    auto link = std::find_if(node.interfaces.begin(), node.interfaces.end(), is_on_it);
+    if (link == node.interfaces.end())
+      link = node.interfaces.insert(link, {Sort::Interface, network.name, adapter.place});
+    imply(*link, "adapter", &Object::adapter, adapter.name, computer);
+    imply(*link, "address", &Object::address, adapter.address, computer);
+  }
+}
+
+// `wired` has the nodes whose computers have adapters. The others are on every network.
+void list_nodes_of_networks(Object& file, const std::set<std::string>& wired) {
+  for (Object& network : file.networks) {
+    if (wired.empty() || !network.on_nodes.empty()) continue;
+    for (const Object& node : file.nodes)
+      if (!wired.contains(node.name) || named(node.interfaces, network.name)) network.on_nodes.push_back(node.name);
+    if (network.on_nodes.empty()) refuse(network.place, "no computer has an adapter in subnet " + network.subnet);
+  }
+}
+
+// Returns the descriptions that nodes go by, by folded name. A stored one yields to the file once its computer is a node.
+std::map<std::string, Object> descriptions_for(const Object& file) {
+  std::map<std::string, Object> all;
+  for (const Object& each : file.computers) {
+    if (!clus::model::domain_of(each.name).empty()) refuse(each.place, "has a dot in its name; use the key \"domain\"");
+    if (!all.emplace(name_key(each.name), each).second) refuse(each.place, "is a duplicate");
+  }
+  for (const auto& [key, listed] : described_computers()) {
+    Object stored = computer_in(listed);
+    stored.power.clear();
+    stored.place = file.place_of("nodes");
+    if (listed.at("membership") == "Node") {
+      stored.adapters.clear();
+      stored.domain.clear();
+      if (const Object* node = named(file.nodes, stored.name); node && !node->version.empty()) stored.release.clear();
+    }
+    all.emplace(key, std::move(stored));
+  }
+  return all;
+}
+
+void compare_computer(const std::string& name, const Json& wanted, const Json& present, std::vector<Change>& changes) {
+  Json both = present;
+  both.update(wanted);
+  for (const auto& each : both.items()) {
+    const auto shown = [&](const Json& side) {
+      return side.contains(each.key()) ? side.at(each.key()).dump() : "default";
+    };
+    if (shown(wanted) != shown(present))
+      changes.push_back(
+          {Change::Action::Change, "computer", name, each.key() + ": " + shown(present) + " -> " + shown(wanted)});
+  }
+}
+
+}  // namespace
+
+void fill_from_computers(Object& file) {
+  const auto descriptions = descriptions_for(file);
+  std::set<std::string> wired;
+  for (Object& node : file.nodes) {
+    const auto found = descriptions.find(name_key(node.name));
+    if (found == descriptions.end()) continue;
+    const Object& computer = found->second;
+    if (computer.power == "Off")
+      refuse(computer.place_of("power"), "cannot be set for a node; set the node's \"state\"");
+    if (computer.feature == "Missing")
+      refuse(computer.place, "node " + node.name + " needs the Failover Clustering feature");
+    if (const auto* release = clus::find_release(computer.release); release && release != release_of_node(node))
+      imply(node, "version", &Object::version, clus::version_text(release->os), computer);
+    if (!clus::same_folded(computer.domain, clus::model::kWorkgroup))
+      imply(file, "domain", &Object::domain, computer.domain, computer);
+    connect_node(file, node, computer);
+    if (!computer.adapters.empty()) wired.insert(node.name);
+  }
+  list_nodes_of_networks(file, wired);
+}
+
+std::vector<Change> changes_to_computers(const Object& file) {
+  std::vector<Change> changes;
+  if (!has_test_interface() || (file.computers.empty() && file.accounts.empty())) return changes;
+  const Session session;
+  const auto described = described_computers();
+  const auto nodes = keys_of_nodes(file);
+  for (const Object& computer : file.computers) {
+    Json arguments = arguments_for(computer);
+    arguments["dryRun"] = true;
+    const Json wanted = request_at(session, computer.place, "computer set", arguments);
+    const auto found = described.find(name_key(computer.name));
+    if (found == described.end()) {
+      changes.push_back({Change::Action::Add, "computer", computer.name, {}});
+      continue;
+    }
+    Json present = found->second.at("description");
+    if (nodes.contains(found->first)) present.erase("power");
+    compare_computer(computer.name, wanted, present, changes);
+  }
+  const Names accounts = session.request("computer account");
+  for (const std::string& name : file.accounts) {
+    if (std::string why; !clus::model::check_name(name, why))
+      refuse(file.place_of("computerAccounts"), name + ": " + why);
+    if (!has_name(accounts, clus::model::netbios_name(name)))
+      changes.push_back({Change::Action::Add, "computer account", name, {}});
+  }
+  return changes;
+}
+
+void prepare_computers(const Object& file) {
+  if (file.computers.empty()) return;
+  const Session session;
+  const auto described = described_computers();
+  const auto nodes = keys_of_nodes(file);
+  for (const Object& each : file.computers) {
+    const auto found = described.find(name_key(each.name));
+    if (found == described.end() || !nodes.contains(found->first)) continue;
+    const Json& listed = found->second;
+    Json arguments = {{"name", each.name}, {"reset", true}};
+    if (listed.at("membership") == "None")
+      arguments["power"] = "On";
+    else if (!listed.at("cluster").is_string() ||
+             !clus::same_folded(listed.at("cluster").get<std::string>(), file.name))
+      continue;
+    request_at(session, each.place, "computer set", arguments);
+  }
+}
+
+void describe_computers(const Object& file) {
+  if (file.computers.empty() && file.accounts.empty()) return;
+  const Session session;
+  const auto nodes = keys_of_nodes(file);
+  for (const Object& each : file.computers) {
+    Json arguments = arguments_for(each);
+    arguments["power"] = nodes.contains(name_key(each.name)) ? Json() : Json(each.power.empty() ? "On" : each.power);
+    request_at(session, each.place, "computer set", arguments);
+  }
+  for (const std::string& name : file.accounts)
+    request_at(session, file.place_of("computerAccounts"), "computer account", {{"name", name}});
+}
+
+void survey_computers(Object& cluster) {
+  const auto described = described_computers();
+  for (const Object& node : cluster.nodes) {
+    const auto found = described.find(name_key(node.name));
+    if (found == described.end()) continue;
+    Object computer = computer_in(found->second);
+    const Json& listed = found->second;
+    if (listed.at("membership") != "Node" || listed.at("cluster") != cluster.name) continue;
+    computer.power.clear();  // the node tells it
+    if (!cluster.domain.empty() && !clus::same_folded(computer.domain, cluster.domain)) computer.domain.clear();
+    cluster.computers.push_back(std::move(computer));
+  }
+}
+
+}  // namespace clusctl::file
