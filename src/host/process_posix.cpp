@@ -1,6 +1,5 @@
 #include <fcntl.h>
 #include <signal.h>
-#include <spawn.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -8,6 +7,7 @@
 #include <cstring>
 
 #include "base/cause.hpp"
+#include "base/spawn.hpp"
 #include "base/text.hpp"
 #include "host/process.hpp"
 
@@ -48,29 +48,13 @@ class ChildProcess final : public Process {
 }  // namespace
 
 Result<std::unique_ptr<Process>> start_process(const std::string& program, std::intptr_t channel) {
-  posix_spawn_file_actions_t files;
-  posix_spawn_file_actions_init(&files);
-  posix_spawn_file_actions_adddup2(&files, static_cast<int>(channel), STDIN_FILENO);
-  if (fcntl(STDERR_FILENO, F_GETFD) != 0)  // closed, or something private of this process
-    posix_spawn_file_actions_addopen(&files, STDERR_FILENO, "/dev/null", O_WRONLY, 0);
-  posix_spawn_file_actions_adddup2(&files, STDERR_FILENO, STDOUT_FILENO);
-
-  posix_spawnattr_t how;
-  posix_spawnattr_init(&how);
-  sigset_t signals;
-  sigemptyset(&signals);
-  posix_spawnattr_setsigmask(&how, &signals);
-  sigfillset(&signals);
-  posix_spawnattr_setsigdefault(&how, &signals);
-  posix_spawnattr_setflags(&how, POSIX_SPAWN_SETSID | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
-
-  std::string words[] = {program, "--channel", "0"};
-  char* const arguments[] = {words[0].data(), words[1].data(), words[2].data(), nullptr};
-  pid_t id = 0;
-  const int error = posix_spawn(&id, program.c_str(), &files, &how, arguments, environ);
-  posix_spawnattr_destroy(&how);
-  posix_spawn_file_actions_destroy(&files);
-  if (error != 0)
+  // Otherwise it is closed, or something private of this process.
+  const int output = fcntl(STDERR_FILENO, F_GETFD) == 0 ? STDERR_FILENO : SpawnOptions::kNullDevice;
+  const auto [id, failure] = spawn_program({program, "--channel", "0"},
+                                           {.streams = {static_cast<int>(channel), output, output},
+                                            .inherits_files = true,
+                                            .leads = SpawnOptions::Leads::Session});
+  if (const int error = failure.code; id == 0)
     return cause::keep(error == ENOENT ? Error::FileNotFound : Error::GenFailure,
                        "The resource host " + printable(program) + " cannot be started: " + std::strerror(error) + ".");
   return std::unique_ptr<Process>(std::make_unique<ChildProcess>(id));

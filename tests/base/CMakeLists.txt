@@ -2,6 +2,8 @@ set(sources ../child.cpp cause_test.cpp crc32_test.cpp following_clock_test.cpp 
   error_names_test.cpp sleep_test.cpp sync_test.cpp text_test.cpp)
 if(WIN32)
   list(APPEND sources windows_path_test.cpp)
+else()
+  list(APPEND sources spawn_test.cpp)
 endif()
 clus_test(base_tests SOURCES ${sources} USES clus_base)
 

@@ -1,7 +1,6 @@
 #include <dirent.h>
 #include <fcntl.h>
 #include <signal.h>
-#include <spawn.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -16,6 +15,8 @@
 #include <iterator>
 #include <thread>
 
+#include "base/descriptor.hpp"
+#include "base/spawn.hpp"
 #include "failure.hpp"
 #include "library_path_posix.hpp"
 #include "process.hpp"
@@ -183,25 +184,13 @@ std::optional<int> held_signal() {
 int OwnStateFolder::run_clusctl(std::vector<std::string> arguments, const std::string& output) const {
   std::error_code ignored;
   arguments.insert(arguments.begin(), std::filesystem::read_symlink("/proc/self/exe", ignored).string());
-  std::vector<char*> words;
-  for (auto& word : arguments) words.push_back(word.data());
-  words.push_back(nullptr);
-  posix_spawn_file_actions_t files;
-  posix_spawn_file_actions_init(&files);
-  posix_spawn_file_actions_addopen(&files, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
-  posix_spawn_file_actions_addopen(&files, STDOUT_FILENO, output.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_APPEND,
-                                   0600);
-  posix_spawn_file_actions_adddup2(&files, STDOUT_FILENO, STDERR_FILENO);
-  posix_spawnattr_t how;
-  posix_spawnattr_init(&how);
-  posix_spawnattr_setsigmask(&how, &mask_before());
-  posix_spawnattr_setflags(&how, POSIX_SPAWN_SETSIGMASK);
-  pid_t child = 0;
-  const int error = posix_spawn(&child, words[0], &files, &how, words.data(), environ);
-  posix_spawnattr_destroy(&how);
-  posix_spawn_file_actions_destroy(&files);
-  errno = error;
-  if (error != 0) fail("Cannot start clusctl again");
+  const clus::Descriptor file(open(output.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_APPEND | O_CLOEXEC, 0600));
+  if (!file) fail("Cannot create " + output);
+  const auto [child, why] = clus::spawn_program(
+      arguments,
+      {.streams = {clus::SpawnOptions::kNullDevice, *file, *file}, .inherits_files = true, .signal_mask = mask_before()});
+  errno = why.code;
+  if (child == 0) fail("Cannot start clusctl again");
   int status = 0;
   while (waitpid(child, &status, 0) < 0 && errno == EINTR) continue;
   return WIFSIGNALED(status) ? kSignalBase + WTERMSIG(status) : WEXITSTATUS(status);
@@ -210,25 +199,16 @@ int OwnStateFolder::run_clusctl(std::vector<std::string> arguments, const std::s
 int OwnStateFolder::run(std::vector<std::string> command, Preload preload, const std::function<bool()>& goes_on) const {
   std::optional<LibraryPath> libraries;
   if (preload == Preload::On) libraries.emplace(keeper_->folder + kLibraries);
-  std::vector<char*> words;
-  for (auto& word : command) words.push_back(word.data());
-  words.push_back(nullptr);
-  int news[2];  // the child writes a byte if it cannot become the command
-  if (pipe2(news, O_CLOEXEC) != 0) fail("Cannot create a pipe");
-  const pid_t child = fork();
-  if (child < 0) fail("Cannot start a process");
+  const auto [child, why] =
+      clus::spawn_program(command, {.searches_path = true, .inherits_files = true, .signal_mask = mask_before()});
+  keeper_->ending = child == 0 ? Ending::NotStarted : Ending::ByItself;
+  keeper_->has_ended_by_signal = false;
   if (child == 0) {
-    sigprocmask(SIG_SETMASK, &mask_before(), nullptr);
-    execvp(words[0], words.data());
-    const int error = errno;
-    std::fprintf(stderr, "clusctl: %s: %s\n", one_line(words[0]).c_str(), std::strerror(error));
-    (void)!write(news[1], "n", 1);
-    _exit(error == ENOENT ? 127 : 126);
+    errno = why.code;
+    if (why.step != clus::SpawnFailure::kProgram) fail("Cannot start a process");
+    std::fprintf(stderr, "clusctl: %s: %s\n", one_line(command[0]).c_str(), std::strerror(why.code));
+    return why.code == ENOENT ? 127 : 126;
   }
-  close(news[1]);
-  char ignored = 0;
-  keeper_->ending = read(news[0], &ignored, 1) == 1 ? Ending::NotStarted : Ending::ByItself;
-  close(news[0]);
   sigset_t set = passed_on();
   sigaddset(&set, SIGCHLD);
   for (int status = 0;;) {

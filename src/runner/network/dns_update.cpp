@@ -1,20 +1,17 @@
 #include "runner/network/dns_update.hpp"
 
-#include <fcntl.h>
-#include <sys/mman.h>
-#include <sys/prctl.h>
-#include <sys/wait.h>
+#include <unistd.h>
 
-#include <csignal>
-#include <vector>
+#include <algorithm>
+#include <system_error>
 
-#include "runner/network/file_calls.hpp"
 #include "runner/network/label.hpp"
+#include "runner/tool.hpp"
 
 namespace clus::runner::network {
 namespace {
 
-constexpr unsigned kNsupdateLimit_s = 30;
+constexpr std::chrono::seconds kNsupdateLimit{30};
 
 // The codes of Windows are 9000 and the number that the server answers.
 constexpr Error kNameExists = from_win32(9006), kNoSuchRecords = from_win32(9008), kBadKey = from_win32(9017);
@@ -55,35 +52,9 @@ const char* find_nsupdate() {
   return nullptr;
 }
 
-// In the child of a process with threads, so it makes system calls only.
-[[noreturn]] void become_nsupdate(pid_t parent, const char* const* arguments, int input, int output) {
-  if (::prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || ::getppid() != parent) ::_exit(126);
-  sigset_t none{};
-  ::sigemptyset(&none);
-  ::sigprocmask(SIG_SETMASK, &none, nullptr);
-  ::signal(SIGALRM, SIG_DFL);
-  ::alarm(kNsupdateLimit_s);
-  const std::array<char*, 1> no_environment{};
-  if (::dup2(input, STDIN_FILENO) >= 0 && ::dup2(output, STDOUT_FILENO) >= 0 && ::dup2(output, STDERR_FILENO) >= 0)
-    ::execve(arguments[0], const_cast<char* const*>(arguments), no_environment.data());
-  ::_exit(127);
-}
-
-// Returns the status of wait().
-int await_nsupdate(pid_t child, const std::stop_token& token) {
-  {  // Until the child is reaped, its number is nobody else's.
-    const std::stop_callback end(token, [child] { ::kill(child, SIGKILL); });
-    siginfo_t ended{};
-    while (::waitid(P_PID, static_cast<id_t>(child), &ended, WEXITED | WNOWAIT) != 0 && errno == EINTR) continue;
-  }
-  int status = 0;
-  checked(::waitpid(child, &status, 0), "wait");
-  return status;
-}
-
-Outcome diagnose(int status, std::string output) {
-  if (status == 0) return {};
-  if (WIFSIGNALED(status) && WTERMSIG(status) == SIGALRM) output += "timed out";
+Outcome diagnose(const ToolResult& result) {
+  if (result.exit_status == 0) return {};
+  std::string output = result.output + (result.has_timed_out ? "timed out" : "");
   while (output.ends_with('\n')) output.pop_back();
   std::ranges::replace(output, '\n', ' ');
   const std::string told = output.empty() ? "nsupdate failed without output. " : "nsupdate says \"" + output + "\". ";
@@ -93,21 +64,12 @@ Outcome diagnose(int status, std::string output) {
 }
 
 Outcome run_nsupdate(const DnsServer& server, const std::string& commands, const std::stop_token& token) try {
-  std::vector<const char*> arguments{find_nsupdate(), "-v", "-t",
-                                     "10"};  // by TCP, which tells at once of a closed port
-  if (!arguments[0]) return {Error::FileNotFound, "The program nsupdate is missing. Install bind9-dnsutils."};
-  if (!server.key_file.empty()) {
-    arguments.push_back("-k");
-    arguments.push_back(server.key_file.c_str());
-  }
-  arguments.push_back(nullptr);
-  const Descriptor input(checked(::memfd_create("commands", MFD_CLOEXEC), "memfd_create"));
-  const Descriptor output(checked(::memfd_create("answers", MFD_CLOEXEC), "memfd_create"));
-  write_at(input, 0, commands);
-  const pid_t self = ::getpid(), child = checked(::fork(), "fork");
-  if (child == 0) become_nsupdate(self, arguments.data(), *input, *output);
-  const int status = await_nsupdate(child, token);
-  return diagnose(status, read_all(output));
+  const char* const program = find_nsupdate();
+  if (!program) return {Error::FileNotFound, "The program nsupdate is missing. Install bind9-dnsutils."};
+  // By TCP, which tells at once of a closed port.
+  ToolCall call{.arguments = {program, "-v", "-t", "10"}, .input = commands, .limit = kNsupdateLimit};
+  if (!server.key_file.empty()) call.arguments.insert(call.arguments.end(), {"-k", server.key_file});
+  return diagnose(run_tool(call, token));
 } catch (const std::system_error& error) {
   return {Error::NoSystemResources,
           std::string("nsupdate cannot be run (") + error.what() + "). Check the limits of the runner's process."};

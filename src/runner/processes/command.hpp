@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "base/spawn.hpp"
 #include "runner/processes/account.hpp"
 #include "runner/processes/failures.hpp"
 
@@ -24,21 +25,15 @@ struct Command {
   std::function<bool()> prepare{};
 };
 
-// What a child writes to its report if it does not get as far as its program.
-struct Mishap {
-  enum class Step { Descriptors, ControlGroup, Prepare, Account, Directory, Program } step = Step::Descriptors;
-  int code = 0;
-};
-
 struct Streams {
   int input = -1, output = -1;
-  int report = -1;  // is closed by the exec
+  int report = -1;  // as in SpawnOptions
 };
 
 // Returns the child, which leads a session of its own. Throws a Failure.
 pid_t launch(const Command& command, const Streams& streams);
 
-Failure explain(const Command& command, const Mishap& mishap);
+Failure explain(const Command& command, const SpawnFailure& mishap);
 
 // Returns words such as "ended with status 3" and "was killed by signal 9 (SIGKILL)".
 std::string ending_text(bool by_signal, int number);

@@ -221,7 +221,7 @@ void Enclosure::look_at(Child& child) {
   int status = SIGKILL;
   const bool has_ended = ::waitpid(child.id, &status, WNOHANG) != 0;
   if (child.report) {
-    Mishap mishap;
+    SpawnFailure mishap;
     // NOLINTNEXTLINE(clang-analyzer-unix.BlockInCriticalSection): the pipe is opened for polling
     const ssize_t size = ::read(*child.report, &mishap, sizeof mishap);
     if (size > 0) {

@@ -1,6 +1,5 @@
 #include <fcntl.h>
 #include <semaphore.h>
-#include <spawn.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -11,6 +10,7 @@
 #include <cstring>
 #include <thread>
 
+#include "base/spawn.hpp"
 #include "desktop.hpp"
 #include "text.hpp"
 
@@ -30,24 +30,13 @@ void tell_no_browser(const std::string& what, int error) {
 }
 
 // The browser has a session of its own, so Ctrl+C does not end it. It gets none of the server's sockets.
-void start_browser(std::string program, std::string file) {
-  posix_spawnattr_t how;
-  posix_spawnattr_init(&how);
-  posix_spawnattr_setflags(&how, POSIX_SPAWN_SETSID);
-  posix_spawn_file_actions_t files;
-  posix_spawn_file_actions_init(&files);
-  posix_spawn_file_actions_addopen(&files, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
-  posix_spawn_file_actions_adddup2(&files, STDOUT_FILENO, STDERR_FILENO);
-#if defined(__GLIBC__) && (__GLIBC__ > 2 || __GLIBC_MINOR__ >= 34)
-  posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
-#endif
-  char* const words[] = {program.data(), file.data(), nullptr};
-  pid_t child = 0;
-  const int error = posix_spawnp(&child, program.c_str(), &files, &how, words, environ);
-  posix_spawn_file_actions_destroy(&files);
-  posix_spawnattr_destroy(&how);
-  if (error != 0) return tell_no_browser(program, error);
-  std::thread([child] { waitpid(child, nullptr, 0); }).detach();
+void start_browser(const std::string& program, const std::string& file) {
+  const clus::Spawned child =
+      clus::spawn_program({program, file}, {.searches_path = true,
+                                            .streams = {clus::SpawnOptions::kNullDevice, STDOUT_FILENO, STDOUT_FILENO},
+                                            .leads = clus::SpawnOptions::Leads::Session});
+  if (child.id == 0) return tell_no_browser(program, child.failure.code);
+  std::thread([child] { waitpid(child.id, nullptr, 0); }).detach();
 }
 
 }  // namespace
