@@ -157,6 +157,55 @@ class Units(RealCluster, SystemdTest):
         self.assertIn("Set ServiceName to db@main.service.", self.on("n2", "clusnode allow Db --yes", 1))
         self.assertNotIn("db.service", self.on("n2", "clusnode allowed"))
 
+    # ---- nothing starts on behalf of a unit ---------------------------------------------------------------------------
+
+    def add_unit_with_mount(self, name):
+        for machine in self.NODES:
+            self.file(machine, f"/etc/systemd/system/var-{name}.mount").write_text(
+                f"[Mount]\nWhat=shared\nWhere=/var/{name}\nType=tmpfs\nOptions=noauto\n")
+        self.add_unit(name, SLEEP, "PrivateTmp=yes", "[Unit]", f"RequiresMountsFor=/var/{name}/main", *ENABLED)
+        self.add(name, SERVICE, "Own", ServiceName=name)
+        for machine in self.NODES:
+            self.await_copy(machine, name)
+            self.on(machine, "systemctl enable " + name)
+
+    def test_allow_refuses_a_unit_that_pulls_in_a_mount_until_either_remedy_is_applied(self):
+        self.add_unit_with_mount("store")
+        refusal = self.on("n2", "clusnode allow store --yes", 1)
+        self.assertIn("store.service pulls in var-store.mount", refusal)
+        self.assertNotIn("store.service", self.on("n2", "clusnode allowed"))
+        self.on("n2", 'sh -c "%s"' % refusal.split("start it at boot: ")[1])
+        self.on("n3", "sh -ec 'rm /etc/systemd/system/var-store.mount; systemctl daemon-reload; "
+                      "mount --mkdir -t tmpfs agent /var/store'")
+        self.allow("store", machines=("n2", "n3"))
+
+    def test_allow_refuses_a_unit_that_pulls_in_a_service_unless_that_is_listed_or_enabled(self):
+        self.add_unit("holder", SLEEP, *ENABLED)
+        for machine in self.NODES:
+            self.file(machine, "/etc/systemd/system/between.target").write_text("[Unit]\nRequires=holder.service\n")
+        self.add_unit("user", SLEEP, "[Unit]", "Wants=between.target missing.service network-online.target")
+        for name in ("user", "holder"):
+            self.add(name, SERVICE, "Own", ServiceName=name)
+        self.await_copy("n2", "holder")
+        self.assertIn("user.service pulls in holder.service", self.on("n2", "clusnode allow user --yes", 1))
+        self.on("n2", "sh -ec 'clusnode allow --role Own --yes; systemctl start user'")
+        self.assertEqual(self.active_on("holder"), [])
+        self.on("n3", "systemctl enable holder")
+        self.allow("user", machines=["n3"])
+
+    def test_a_listed_unit_that_pulls_in_a_mount_is_reported_and_mounts_only_on_the_owner(self):
+        self.add_unit_with_mount("legacy")
+        for machine in self.NODES:
+            self.amend_permissions(machine, units=[{"unit": "legacy"}])
+            self.assertIn("pulls in var-legacy.mount", self.on(machine, "clusnode sync-units"))
+        self.assertIn("Warning: legacy.service pulls in", self.on("n3", "clusnode allowed"))
+        self.start()
+        self.on("n1", "systemctl start legacy")
+        self.reboot("n3")
+        self.assertEqual(self.active_on("var-legacy.mount"), ["n2"])
+        self.on("n3", "clusnode disallow unit/legacy.service")
+        self.assertTrue(self.can_start("n3", "var-legacy.mount"))
+
     # ---- only a stop command ends a unit -----------------------------------------------------------------------------
 
     def add_stack(self, name, options=""):

@@ -404,7 +404,7 @@ void allow_resource(const Files& files, const AllowOptions& options) {
   show_rules(needs);
   for (const runner::Entry& entry : needs.entries) check_entry(entry);
   for (const runner::Entry& entry : needs.entries)
-    if (const auto* unit = std::get_if<runner::UnitEntry>(&entry)) check_unit(files, unit->unit);
+    if (const auto* unit = std::get_if<runner::UnitEntry>(&entry)) check_unit(files, unit->unit, rules.units());
   if (!is_new || options.is_dry_run) return;
   if (!options.is_confirmed) require_consent(machine);
   change_rules(files, [&](Rules& present) { return add_all(present, needs); });
@@ -447,6 +447,9 @@ void allow_saved(const Files& files, const SavedAllowlist& saved, const AllowOpt
   if (!merger.adds() && exists(files.permissions())) return say("The backup adds nothing to this machine's allowlist.");
   say("The backup has the allowlist of " + printable(saved.machine) + ", which adds:");
   show_rules(merger.added);
+  const std::set<std::string> units = trial.units();
+  for (const std::string& unit : merger.added.units())
+    for (const std::string& danger : dangers_of_unit(files, unit, units)) say("Warning: " + danger);
   if (options.is_dry_run) return;
   if (!options.is_confirmed) require_consent("this machine");
   change_rules(files,
@@ -471,6 +474,9 @@ void show_allowed(const Files& files) {
   const auto [text, rules] = load_rules(files);
   if (text.empty()) return say("There is no " + files.permissions().string() + ", so this machine runs no resources.");
   show_rules(rules);
+  const std::set<std::string> units = rules.units();
+  for (const std::string& unit : units)
+    for (const std::string& danger : dangers_of_unit(files, unit, units)) say("Warning: " + danger);
 }
 
 std::string mistake_in_permissions(const Files& files) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iostream>
+#include <map>
 #include <set>
 
 #include "node/commands/steps.hpp"
@@ -9,12 +10,14 @@
 #include "runner/permissions/rules_file.hpp"
 #include "runner/processes/drop_in.hpp"
 #include "runner/processes/unit_kind.hpp"
+#include "runner/processes/unit_needs.hpp"
 
 namespace clus::node {
 namespace {
 
 namespace processes = runner::processes;
-using UnitNames = std::set<std::string>;
+using processes::UnitNames;
+using DropIns = std::map<std::string, std::string>;  // their texts, by unit
 
 constexpr char kUnitFolder[] = "/etc/systemd/system";
 
@@ -41,16 +44,12 @@ Path unfinished_mark(const Files& files) { return files.runner_run() / "units-un
 
 // Nothing: the file has a mistake.
 std::optional<UnitNames> listed_units(const Files& files) {
-  UnitNames listed;
-  if (!exists(files.settings()) || !exists(files.permissions())) return listed;
+  if (!exists(files.settings()) || !exists(files.permissions())) return UnitNames();
   const auto text = runner::read_rules_text(files.permissions());
   if (!text) return std::nullopt;
   const auto rules = runner::parse_rules(*text, files.permissions());
   if (!rules) return std::nullopt;
-  for (const runner::Entry& entry : rules->entries)
-    if (const auto* unit = std::get_if<runner::UnitEntry>(&entry))
-      if (std::holds_alternative<runner::Grant>(runner::grant_of(entry))) listed.insert(unit->unit);
-  return listed;
+  return rules->units();
 }
 
 bool runs_outside_cluster(const processes::Unit& unit) {
@@ -86,10 +85,10 @@ void lift_restriction(const std::string& name) {
       ". If it is enabled, it starts at the next boot.");
 }
 
-void impose_restriction(const std::string& name) {
+void impose_restriction(const std::string& name, const std::string& text) {
   const Path file = standby_drop_in_of(name);
   if (!exists(file.parent_path())) make_folder(file.parent_path(), 0755);
-  write_file(file, processes::standby_drop_in_text(), 0644);
+  write_file(file, text, 0644);
   say("From now on, only the cluster starts " + name + " on this machine.");
 }
 
@@ -101,19 +100,37 @@ void with_systemd(const std::function<void(processes::Bus&)>& work) {
   if (outcome.status != Error::None) throw Refusal(outcome.why);
 }
 
+// `clusnode allow` refuses such units. But the allowlist may be older or edited, and units change.
+DropIns drop_ins_for(processes::Bus& bus, const UnitNames& listed) {
+  DropIns texts;
+  std::map<std::string, UnitNames> users;  // by mount
+  for (const std::string& name : listed) {
+    texts[name] = processes::standby_drop_in_text();
+    for (const std::string& needed : processes::unmanaged_needs({bus, name, {}}, listed)) {
+      std::cerr << "clusnode: " << processes::describe_unmanaged(name, needed) << '\n';
+      if (needed.ends_with(".mount")) users[needed].insert(name);
+    }
+  }
+  for (const auto& [mount, units] : users) texts[mount] = processes::standby_drop_in_text(units);
+  return texts;
+}
+
 void give_drop_in_to(const Files& files, const UnitNames& wanted) {
   const bool was_interrupted = exists(unfinished_mark(files));
+  DropIns texts, present;
   with_systemd([&](processes::Bus& bus) {
     for (const std::string& name : units_with(processes::drop_in_of))
       if (!wanted.contains(name)) free_from_ended_runner(files, {bus, name, {}});
+    texts = drop_ins_for(bus, wanted);
   });
-  const UnitNames present = units_with(standby_drop_in_of);
-  if (present == wanted && !exists(unfinished_mark(files))) return;
+  for (const std::string& name : units_with(standby_drop_in_of))
+    present[name] = read_file(standby_drop_in_of(name)).value_or("");
+  if (present == texts && !exists(unfinished_mark(files))) return;
   write_file(unfinished_mark(files), "", 0644);
-  for (const std::string& name : present)
-    if (!wanted.contains(name)) lift_restriction(name);
-  for (const std::string& name : wanted)
-    if (!present.contains(name)) impose_restriction(name);
+  for (const auto& [name, text] : present)
+    if (!texts.contains(name)) lift_restriction(name);
+  for (const auto& [name, text] : texts)
+    if (!present.contains(name) || present.at(name) != text) impose_restriction(name, text);
   with_systemd([&](processes::Bus& bus) {
     bus.call({}, "Reload", "");
     for (const std::string& name : wanted)
@@ -132,8 +149,8 @@ void with_allowlist_locked(const Files& files, const std::function<void()>& work
 
 }  // namespace
 
-// What systemd does not tell now is left to the start.
-void check_unit(const Files& files, const std::string& name) {
+// A wrong name that systemd does not tell of now is left to the start.
+void check_unit(const Files& files, const std::string& name, const UnitNames& listed) {
   if (!manages_units(files)) return;
   std::optional<processes::Failure> flaw;
   processes::outcome_of([&] {
@@ -150,6 +167,19 @@ void check_unit(const Files& files, const std::string& name) {
     if (runs_outside_cluster(unit)) say("Warning: " + name + " runs outside the cluster. Allowing it stops it.");
   });
   if (flaw) throw Refusal(std::string("It is not allowed. ") + flaw->what());
+  std::string dangers;
+  for (const std::string& each : dangers_of_unit(files, name, listed)) dangers += (dangers.empty() ? "" : "\n") + each;
+  if (!dangers.empty()) throw Refusal("It is not allowed. " + dangers);
+}
+
+std::vector<std::string> dangers_of_unit(const Files& files, const std::string& name, const UnitNames& listed) {
+  std::vector<std::string> dangers;
+  if (!manages_units(files)) return dangers;
+  with_systemd([&](processes::Bus& bus) {
+    for (const std::string& needed : processes::unmanaged_needs({bus, name, {}}, listed))
+      dangers.push_back(processes::describe_unmanaged(name, needed));
+  });
+  return dangers;
 }
 
 // systemd does not tell of a change while this runs, so it looks again.

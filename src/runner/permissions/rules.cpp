@@ -44,6 +44,14 @@ std::optional<Entry> Rules::as_chosen(const Entry& wished) const {
   return std::nullopt;
 }
 
+std::set<std::string> Rules::units() const {
+  std::set<std::string> names;
+  for (const Entry& entry : entries)
+    if (const auto* unit = std::get_if<UnitEntry>(&entry); unit && std::holds_alternative<Grant>(grant_of(entry)))
+      names.insert(unit->unit);
+  return names;
+}
+
 bool Rules::add(const AddressRange& range) { return add_once(addresses, range); }
 
 bool Rules::add(const NamePattern& pattern) { return add_once(names, pattern); }

@@ -1,6 +1,7 @@
 #pragma once
 // What root's file says.
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -19,6 +20,7 @@ struct Rules {
   bool permits(const Ip& address) const;
   bool permits(const std::string& label) const;
   const Entry* match(const Entry& wished) const;  // null: there is none
+  std::set<std::string> units() const;  // that can run
 
   // Returns it with root's choices for the entry that matches, or that differs only in its health check.
   std::optional<Entry> as_chosen(const Entry& wished) const;

@@ -41,6 +41,12 @@ std::string standby_drop_in_text() {
          drop_in_of("%n").string() + '\n';
 }
 
+std::string standby_drop_in_text(const std::set<std::string>& users) {
+  std::string text = "# A unit of the cluster pulls this in. \"clusnode allowed\" says what to do about it.\n[Unit]\n";
+  for (const std::string& unit : users) text += "ConditionPathExists=|" + drop_in_of(unit).string() + '\n';
+  return text;
+}
+
 // At a shutdown, a unit that is before the runner stops after it. So the runner can stop its units in their order.
 std::string drop_in_text(const std::string& guard, const std::filesystem::path& permit, const Custody& custody) {
   const std::string& parameters = custody.parameters;

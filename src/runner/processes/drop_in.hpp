@@ -1,6 +1,7 @@
 #pragma once
 // What a unit gets beside its own settings from the cluster.
 #include <filesystem>
+#include <set>
 #include <string>
 
 namespace clus::runner::processes {
@@ -23,6 +24,9 @@ std::string drop_in_text(const std::string& guard, const std::filesystem::path& 
 // The drop-in that a unit has while the allowlist lists it. The unit starts only while it has the other one, too.
 inline constexpr char kStandbyDropIn[] = "zz-clusapi-allowlist.conf";
 std::string standby_drop_in_text();
+
+// The same for a mount that listed units pull in. It starts only while the cluster runs one of them here.
+std::string standby_drop_in_text(const std::set<std::string>& users);
 
 // Returns the scope of the guard that the runner's drop-in binds a unit to; nothing without that drop-in.
 std::string scope_in_drop_in(const std::string& unit);

@@ -1,0 +1,77 @@
+#include "runner/processes/unit_needs.hpp"
+
+#include <algorithm>
+#include <initializer_list>
+#include <vector>
+
+namespace clus::runner::processes {
+namespace {
+
+// Visits each unit once that the relations lead to. `enters` returns whether to go on from there.
+void walk_units(const Unit& first, std::initializer_list<const char*> relations,
+                const std::function<bool(const std::string&)>& enters) {
+  UnitNames seen{first.name()};
+  for (std::vector<std::string> open{first.name()}; !open.empty();) {
+    const Unit unit = first.other(std::move(open.back()));
+    open.pop_back();
+    for (const char* relation : relations) {
+      try {
+        for (const std::string& next : unit.list(relation))
+          if (seen.insert(next).second && enters(next)) open.push_back(next);
+      } catch (const BusRefusal&) {  // an older systemd lacks the relation
+      }
+    }
+  }
+}
+
+// The runner itself wants network-online.target.
+bool is_boot_target(const std::string& name) {
+  return name == "sysinit.target" || name == "basic.target" || name == "multi-user.target" ||
+         name == "network-online.target";
+}
+
+// A mount that only a service or an access brings is not the machine's own: that is how a shared disk looks.
+bool starts_at_boot(const Unit& unit, const UnitNames& listed) {
+  const std::string default_target = unit.other("default.target").get("Id");
+  const bool is_mount = unit.name().ends_with(".mount");
+  bool starts = false;
+  walk_units(unit, {"WantedBy", "RequiredBy", "BoundBy", "UpheldBy", "TriggeredBy"}, [&](const std::string& name) {
+    starts = starts || is_boot_target(name) || name == default_target;
+    return !starts && !listed.contains(name) && (!is_mount || name.ends_with(".target") || name.ends_with(".mount"));
+  });
+  return starts;
+}
+
+// systemd cannot start a mount that it only knows from the kernel, such as that of an agent.
+bool may_hold_data(const Unit& unit) {
+  const std::string& name = unit.name();
+  return (name.ends_with(".service") || name.ends_with(".mount") || name.ends_with(".swap")) &&
+         !unit.get("FragmentPath").empty();
+}
+
+}  // namespace
+
+UnitNames unmanaged_needs(const Unit& unit, const UnitNames& listed) {
+  UnitNames found;
+  walk_units(unit, {"Requires", "Wants", "BindsTo", "Upholds", "Triggers"}, [&](const std::string& name) {
+    if (is_boot_target(name) || listed.contains(name) || name == "-.mount") return false;
+    if (name.ends_with(".slice") || name.ends_with(".scope") || name.ends_with(".device")) return false;
+    const Unit other = unit.other(name);
+    if (other.get("LoadState") != "loaded" || starts_at_boot(other, listed)) return false;
+    if (may_hold_data(other)) found.insert(name);
+    return true;
+  });
+  return found;
+}
+
+std::string describe_unmanaged(const std::string& unit, const std::string& needed) {
+  const bool is_service = needed.ends_with(".service");
+  return unit + " pulls in " + needed + ", which the cluster does not stop, so two nodes can have it at once. " +
+         (is_service ? "If it uses the role's data, add it to the role as a Generic Service, and allow it. "
+                     : "If it is on shared storage, remove it from /etc/fstab or delete its unit, and let a resource "
+                       "of the role activate it, such as the Filesystem agent. ") +
+         "If every node may have it, start it at boot: systemctl add-wants multi-user.target '" + needed + "'" +
+         (is_service ? "" : " && clusnode sync-units");
+}
+
+}  // namespace clus::runner::processes
