@@ -93,6 +93,16 @@ class MachinesTest(unittest.TestCase):
             cls.machines("plug", machine)
 
     @classmethod
+    @contextlib.contextmanager
+    def slow_link(cls, machine, seconds, ramp=8):
+        """Delays its eth0 each way. The delay grows for `ramp` seconds, because a jump would cause an election."""
+        relay = cls.begin("switch", f"nice -n -15 python3 -B tests/node/slow_link.py {machine} {seconds} {ramp}")
+        try:
+            yield
+        finally:
+            cls.finish(relay)
+
+    @classmethod
     def begin(cls, machine, command):
         return cls.spawn("run", machine, *shlex.split(command))
 

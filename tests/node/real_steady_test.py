@@ -72,6 +72,26 @@ class Steady(RealCluster):
                 self.harm(leader, "STOP", "etcd")
                 time.sleep(7)  # longer than the hold time
 
+    def test_a_leader_with_a_slow_link_is_replaced_and_loses_no_request(self):
+        for number in range(RUNS):
+            slow = self.await_health()
+            owner = self.beside(slow)
+            with self.undisturbed(owner), self.slow_link(slow, (0.5, 0.7, 0.4)[number % 3]):
+                time.sleep(20)
+                soon(lambda: self.site(owner)["leader"] not in (slow, "", None))
+                self.assertLessEqual(set(re.findall(r"Voter (\w+) is down", self.on(owner, "clusctl health", None))),
+                                     {slow})
+
+    def test_renewals_that_all_take_two_seconds_keep_the_address(self):
+        owner = self.beside(self.await_health())
+        self.serve_on(owner)
+        starts = self.web.starts()
+        with self.slow_link(owner, 1.1):
+            changes = self.on(owner, "timeout 25 ip -oneline monitor address", None)
+        self.assertIn(ADDRESS, changes)
+        self.assertNotIn("Deleted", changes)
+        self.assertEqual(self.web.starts(), starts)
+
     def test_the_largest_changes_lose_no_request_on_busy_cores(self):
         self.simulate_on("n1")
         for _ in range(RUNS):

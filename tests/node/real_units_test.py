@@ -277,6 +277,17 @@ class Units(RealCluster, SystemdTest):
             self.await_rest()
             self.ctl("group offline Own --wait")
 
+    def test_a_leader_hands_over_before_its_etcd_is_stopped(self):
+        def status(machine):
+            return json.loads(self.on(machine, "curl --silent --unix-socket /var/lib/clusapi/etcd:0 --data {} "
+                                               "http://localhost/v3/maintenance/status"))
+        leader = self.await_health()
+        member = status(leader)["leader"]
+        self.hurt.add(leader)
+        self.on(leader, "systemctl stop clusapi-etcd")
+        self.assertNotIn(status(self.beside(leader)).get("leader"), (member, None))
+        self.on(leader, "systemctl start clusapi-etcd")
+
     def test_the_runner_is_protected_when_memory_is_short(self):
         self.assertRegex(self.on("n2", "systemctl cat " + RUNNER), "(?m)^OOMScoreAdjust=-1000$")
         shift, = self.daemons("n2", "shift")

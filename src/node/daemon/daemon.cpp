@@ -9,6 +9,7 @@
 #include "node/daemon/election.hpp"
 #include "node/daemon/front.hpp"
 #include "node/daemon/intake.hpp"
+#include "node/daemon/leader_watch.hpp"
 #include "node/daemon/lookout.hpp"
 #include "node/daemon/network_watch.hpp"
 #include "node/daemon/timekeeping.hpp"
@@ -61,6 +62,7 @@ class Parts final : public Daemon {
                                                 [this] { return static_cast<bool>(replica_->wait(0, 0)); }});
     election_.emplace(files, settings.self.name, members_, service_.copy(), time_.clock());
     voter_watch_.emplace(tls_, survey_, service_.copy(), *origin_.store);
+    leader_watch_.emplace(files, tls_, survey_, *replica_, service_.copy());
     closing_.emplace(pulses_, service_.copy(), *rebased_);
     lookout_rounds_.emplace(
         1s, [this] { lookout_.round(survey_.settings(), replica_->wait(0, 0) ? &service_.copy() : nullptr); });
@@ -110,6 +112,7 @@ class Parts final : public Daemon {
   std::optional<NetworkWatch> network_watch_;
   std::optional<Election> election_;
   std::optional<VoterWatch> voter_watch_;
+  std::optional<LeaderWatch> leader_watch_;
   std::optional<Closing> closing_;
   std::optional<Rounds> lookout_rounds_;  // ends first, which may take a second: the alive key is still renewed then
 };

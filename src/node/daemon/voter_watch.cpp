@@ -86,7 +86,9 @@ model::SiteVoters VoterWatch::probe(const Settings& settings, const model::SiteV
     found.all.push_back(each.name);
     if (silent_since_.contains(each.name) && is_down(each, stored)) found.down.push_back(each.name);
   }
-  return found;
+  if (working.size() >= found.needed()) return found;
+  silent_since_.clear();  // a majority has confirmed the list, so this machine is the slow one
+  return stored;
 }
 
 // One late answer is no failure, unless the machine has lost its alive key, too.

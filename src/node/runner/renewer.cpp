@@ -2,6 +2,7 @@
 
 #include <condition_variable>
 #include <future>
+#include <list>
 #include <map>
 
 #include "node/refusal.hpp"
@@ -26,6 +27,30 @@ void pause_for(Millis pause_ms, const std::stop_token& stop) {
   const std::chrono::milliseconds pause(std::min<Millis>(pause_ms, 1'000));
   std::condition_variable_any().wait_for(lock, stop, pause, [] { return false; });
 }
+
+// The renewals that one member has not answered yet.
+class OpenRenewals {
+ public:
+  // One that was refused, as during an election, is repeated at once.
+  bool wants_another(Millis interval_ms) {
+    const auto has_ended = [](const std::future<bool>& each) {
+      return each.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
+    };
+    if (!attempts_.empty() && has_ended(attempts_.back())) sent_ms_.reset();
+    attempts_.remove_if(has_ended);
+    return !sent_ms_ || lease_ms() - *sent_ms_ >= interval_ms;
+  }
+
+  void add(std::function<bool()> attempt) try {
+    attempts_.push_back(std::async(std::launch::async, std::move(attempt)));
+    sent_ms_ = lease_ms();
+  } catch (const std::system_error&) {  // there is no thread to be had now
+  }
+
+ private:
+  std::list<std::future<bool>> attempts_;
+  std::optional<Millis> sent_ms_;  // of the last one
+};
 
 }  // namespace
 
@@ -74,22 +99,25 @@ void Renewer::keep_renewing(const std::stop_token& stop) {
 }
 
 // A member whose disk has stalled takes a renewal and says nothing. So while one is late, every member gets its own.
+// They keep their schedule and do not wait for each other, or the delays of two would add up.
 void Renewer::watch_renewals(const std::stop_token& stop) {
   runner::raise_thread_priority(runner::Priority::Leases);
-  std::map<std::string, std::future<bool>> attempts;  // by member
+  std::map<std::string, OpenRenewals> open;  // by member
   while (!stop.stop_requested() && is_vouched_for()) {
     if (const Millis rest_ms = next_ms_ + kLateRenewal_ms - lease_ms(); rest_ms > 0) {
       pause_for(rest_ms, stop);
       continue;
     }
+    const Millis hold_ms = hold_ms_, asked_ms = lease_ms();
+    const auto is_awaited = [this, stop, hold_ms, asked_ms] {
+      const bool is_overtaken = next_ms_ > asked_ms + 2 * hold_ms / runner::kRenewalsPerHold;
+      return !stop.stop_requested() && !is_overtaken && lease_ms() < asked_ms + hold_ms;
+    };
     for (const net::Address& member : site_.members()) {
-      std::future<bool>& attempt = attempts[net::text_of(member)];
-      if (attempt.valid() && attempt.wait_for(std::chrono::seconds(0)) != std::future_status::ready) continue;
-      const Send send = [member](const store::Txn& txn) { return SiteLine::repeat_at(member, txn); };
-      try {
-        attempt = std::async(std::launch::async, [this, send] { return renew(send); });
-      } catch (const std::system_error&) {  // there is no thread to be had now
-      }
+      OpenRenewals& renewals = open[net::text_of(member)];
+      if (!renewals.wants_another(hold_ms / runner::kRenewalsPerHold - kWhileLate_ms)) continue;
+      const Send send = [=](const store::Txn& txn) { return SiteLine::send_to(member, txn, is_awaited); };
+      renewals.add([this, send] { return renew(send); });
     }
     pause_for(kWhileLate_ms, stop);
     const std::lock_guard lock(mutex_);

@@ -26,13 +26,6 @@ std::optional<ClockSetting> clock_setting_of(const Files& files) {
   }
 }
 
-Result<store::TxnResult> repeat_by(store::etcd::Members& members, const store::Txn& txn,
-                                   std::chrono::milliseconds patience) {
-  const auto body = members.ask_for(store::etcd::TxnRequest{txn}, true, net::Clock::now() + patience);
-  if (!body) return body.error();
-  return store::etcd::txn_answer(txn, *body);
-}
-
 }  // namespace
 
 SiteLine::SiteLine(const Files& files)
@@ -45,14 +38,23 @@ SiteLine::SiteLine(const Files& files)
       clock_([this] { return clock_setting_of(files_); }) {}
 
 Result<store::TxnResult> SiteLine::repeat(const store::Txn& txn) {
-  return repeat_by(*members_, txn, store::etcd::kPatience);
+  const auto body = members_->ask_for(store::etcd::TxnRequest{txn}, true);
+  if (!body) return body.error();
+  return store::etcd::txn_answer(txn, *body);
 }
 
-Result<store::TxnResult> SiteLine::repeat_at(const net::Address& member, const store::Txn& txn) {
-  store::etcd::Timing timing = kTimingOfRunner;
-  timing.longest = std::chrono::seconds(1);
-  store::etcd::Members one({member}, timing);
-  return repeat_by(one, txn, timing.longest);
+Result<store::TxnResult> SiteLine::send_to(const net::Address& member, const store::Txn& txn,
+                                           const std::function<bool()>& is_awaited) {
+  using namespace std::chrono_literals;
+  store::etcd::Connection line(member);
+  const net::Deadline deadline = net::Clock::now() + 2s;
+  if (!line.connect(deadline) || !line.post(store::etcd::TxnRequest{txn}, deadline)) return Error::Unavailable;
+  while (is_awaited()) {
+    const auto answer = line.answer(net::Clock::now() + 200ms);
+    if (answer && answer->status == 200) return store::etcd::txn_answer(txn, answer->body);
+    if (answer.error() != Error::WaitTimeout) break;
+  }
+  return Error::OutcomeUnknown;
 }
 
 void SiteLine::keep_members() {

@@ -1,6 +1,7 @@
 #pragma once
 // How root reaches the site from a machine. It reads the machine's copy, and sends its changes straight to etcd. So the
 // daemon needs no door for the keys that programs must not write, and a shift is renewed while the daemon restarts.
+#include <functional>
 #include <memory>
 
 #include "base/following_clock.hpp"
@@ -23,8 +24,9 @@ class SiteLine {
   // For a change that does no harm when it is made twice, and that names no revision. It is sent until a member answers.
   Result<store::TxnResult> repeat(const store::Txn& txn);
 
-  // The same for one of members(), over a connection of its own. It gives up after a second or two.
-  static Result<store::TxnResult> repeat_at(const net::Address& member, const store::Txn& txn);
+  // Sends it once to one of members(), over a connection of its own, and waits as long as the answer is awaited.
+  static Result<store::TxnResult> send_to(const net::Address& member, const store::Txn& txn,
+                                          const std::function<bool()>& is_awaited);
   std::vector<net::Address> members() const { return members_->all(); }
 
   // Follows the roster as the daemon has noted it, and returns to the machine's own member. It may take a second. Throws.

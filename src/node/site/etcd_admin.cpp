@@ -38,9 +38,9 @@ json ask_json(const net::Address& address, const std::string& target, const json
   return body;
 }
 
-std::optional<MemberStatus> member_status(const net::Address& member, net::KeptConnections* kept) {
+std::optional<MemberStatus> member_status(const net::Address& member, net::KeptConnections* kept, std::chrono::milliseconds limit) {
   try {
-    const json status = ask_json(member, "/v3/maintenance/status", json::object(), std::chrono::seconds(1), kept);
+    const json status = ask_json(member, "/v3/maintenance/status", json::object(), limit, kept);
     const std::string leader = status.value("leader", "");
     return MemberStatus{.has_leader = !leader.empty(),
                         .leads = leader == status.at("header").value("member_id", "?"),
@@ -48,15 +48,26 @@ std::optional<MemberStatus> member_status(const net::Address& member, net::KeptC
                         .is_full = status.value("errors", json()).dump().find("NOSPACE") != std::string::npos,
                         .term = status.value("raftTerm", ""),
                         .bytes = std::stoll(status.value("dbSize", "0")),
-                        .applied = std::stoull(status.value("raftAppliedIndex", "0"))};
+                        .applied = std::stoull(status.value("raftAppliedIndex", "0")),
+.id = status.at("header").value("member_id", ""),
+.leader_id = leader};
   } catch (const std::exception&) {
     return std::nullopt;
   }
 }
 
-bool keeps_up(const net::Address& member) {
+bool keeps_up(const net::Address& member, net::KeptConnections* kept, std::chrono::milliseconds limit) {
   try {
-    ask_json(member, kRange, smallest_read(), std::chrono::seconds(1));
+    ask_json(member, kRange, smallest_read(), limit, kept);
+    return true;
+  } catch (const Refusal&) {
+    return false;
+  }
+}
+
+bool transfer_leadership(const net::Address& leader, const std::string& successor, std::chrono::milliseconds limit) {
+  try {
+    ask_json(leader, "/v3/maintenance/transfer-leadership", {{"targetID", successor}}, limit);
     return true;
   } catch (const Refusal&) {
     return false;

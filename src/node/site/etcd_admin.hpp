@@ -24,13 +24,19 @@ struct MemberStatus {
   std::string term{};
   std::int64_t bytes = 0;     // of its database
   std::uint64_t applied = 0;  // the last entry of the Raft log that it has applied
+  std::string id{}, leader_id{};
 };
-// Nothing: it does not answer within a second.
-std::optional<MemberStatus> member_status(const net::Address& member, net::KeptConnections* kept = nullptr);
+// Nothing: it does not answer in time.
+std::optional<MemberStatus> member_status(const net::Address& member, net::KeptConnections* kept = nullptr,
+ std::chrono::milliseconds limit = std::chrono::seconds(1));
 
-// Returns whether it answers, within a second, a read that a majority has to confirm. A member whose disk has stalled
+// Returns whether it answers, in time, a read that a majority has to confirm. A member whose disk has stalled
 // does not, though its status says that it has a leader.
-bool keeps_up(const net::Address& member);
+bool keeps_up(const net::Address& member, net::KeptConnections* kept = nullptr,
+              std::chrono::milliseconds limit = std::chrono::seconds(1));
+
+// Asks the leader to hand over to the member with that id. Returns whether it has confirmed that in time.
+bool transfer_leadership(const net::Address& leader, const std::string& successor, std::chrono::milliseconds limit);
 
 // These throw a Refusal.
 void confirm_majority(const net::Address& member);

@@ -120,7 +120,7 @@ Member::Member(const Command& command) {
   process_ = spawn_with_lax_timers(command, *input);
 }
 
-// A leader that is asked to end hands over first. A member loses nothing when it is killed.
+// A member loses nothing when it is killed.
 Member::~Member() {
   if (process_ == 0) return;
   ::kill(process_, SIGTERM);

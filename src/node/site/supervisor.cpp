@@ -7,6 +7,7 @@
 #include "node/refusal.hpp"
 #include "node/site/etcd_admin.hpp"
 #include "node/site/fallback_addresses.hpp"
+#include "node/site/leadership.hpp"
 #include "node/site/standing.hpp"
 #include "runner/network/interfaces.hpp"
 
@@ -29,6 +30,16 @@ Supervisor::Supervisor(const Files& files, const Settings& settings, const net::
     : files_(files), settings_(settings), keys_(keys) {
   if (!settings.self.votes) publish_trouble(files, {});
   if (!member_trouble(files).empty()) trouble_.emplace();  // of an earlier process
+}
+
+Supervisor::~Supervisor() {
+  if (!member_ || member_->has_ended()) return;
+  try {
+    follow_roster();
+    if (const auto all = members(); settings_.self.votes && all.size() > 1) resign_leadership(all);
+  } catch (const std::exception& e) {  // the others hold an election
+    log::debug(e.what());
+  }
 }
 
 void Supervisor::look(Clock::time_point now) {
@@ -107,10 +118,15 @@ void Supervisor::tell(const Trouble& trouble) {
   trouble_ = trouble;
 }
 
-bool Supervisor::hears_leader() const {
+std::vector<net::Address> Supervisor::members() const {
   const std::string identity = files_.member_identity();
   const auto tls = net::load_tls({files_.member_authorities(), identity, identity});
-  const auto status = tls ? member_status(members_for_daemon(files_, settings_, *tls).front()) : std::nullopt;
+  return tls ? members_for_daemon(files_, settings_, *tls) : std::vector<net::Address>();
+}
+
+bool Supervisor::hears_leader() const {
+  const std::vector<net::Address> all = members();
+  const auto status = all.empty() ? std::nullopt : member_status(all.front());
   return status && status->has_leader;
 }
 

@@ -15,6 +15,7 @@ class Supervisor {
   using Clock = std::chrono::steady_clock;
 
   Supervisor(const Files& files, const Settings& settings, const net::SiteKeys& keys);
+  ~Supervisor();  // a leader hands over first
 
   // Starts the member if that does not run. The pause before that grows while it keeps ending.
   void look(Clock::time_point now = Clock::now());
@@ -27,6 +28,7 @@ class Supervisor {
   void see_running(Clock::time_point now);
   void pause(Clock::time_point now);
   void tell(const Trouble& trouble);
+  std::vector<net::Address> members() const;  // none without the certificates of the member
   bool hears_leader() const;
 
   const Files& files_;
