@@ -60,11 +60,12 @@ class ClientNetwork(RealCluster):
 
 
 class ThreeNodes(ClientNetwork):
-    def drop(self, rule, machines, hooks=("input",)):
+    def drop(self, rule, machines, hooks=("input",), verdict="drop"):
         if not shutil.which("nft", path="/usr/sbin:/sbin"):
             raise unittest.SkipTest("it takes nft")
         for machine in machines:
-            chains = ["chain on_%s { type filter hook %s priority 0; %s drop; }" % (each, each, rule) for each in hooks]
+            chains = ["chain on_%s { type filter hook %s priority 0; %s %s; }" % (each, each, rule, verdict)
+                      for each in hooks]
             self.on(machine, "nft 'table inet test { %s; }'" % "; ".join(chains))
             self.addCleanup(self.on, machine, "nft delete table inet test")
 
@@ -117,6 +118,13 @@ class ThreeNodes(ClientNetwork):
     def test_a_firewall_on_the_owner_that_drops_probes_both_ways_moves_nothing(self):
         self.drop("ip saddr 10.33.44.1-10.33.44.3 ip daddr 10.33.44.1-10.33.44.3", ["n1"], ("input", "output"))
         self.expect_no_change()
+
+    def test_a_firewall_that_rejects_its_own_probes_hides_no_deaf_port(self):
+        self.use_the_client_as_gateway()
+        self.drop("oifname eth1 meta l4proto { tcp, udp }", self.NODES, ["output"], "reject")
+        self.expect_no_change()
+        self.machines("cut", "n1", "eth1")
+        self.await_service("n2 n3")
 
     def use_the_client_as_gateway(self):
         for machine in self.NODES:

@@ -77,12 +77,13 @@ Descriptor begin_connection(const IpAddress& own, const SocketName& to) {
   return socket;
 }
 
-bool is_accepted_or_refused(const Descriptor& connection) {
+// A firewall that rejects the datagram may refuse the connection, too, and that proves no path.
+bool is_answered(const Descriptor& connection, bool is_blocked) {
   pollfd state{*connection, POLLOUT, 0};
   int code = 0;
   socklen_t size = sizeof code;
   if (::poll(&state, 1, 0) != 1 || ::getsockopt(*connection, SOL_SOCKET, SO_ERROR, &code, &size) != 0) return false;
-  if (code == ECONNREFUSED || code == ECONNRESET) return true;
+  if (code == ECONNREFUSED || code == ECONNRESET) return !is_blocked;
   SocketName peer;
   return ::getpeername(*connection, &peer.name.any, &peer.size) == 0;
 }
@@ -100,10 +101,11 @@ void ProbeSocket::begin_round(const ProbeTargets& targets) {
     Exchange& exchange = exchanges_[address];
     const SocketName to(address, target.port);
     exchange.last_token = std::exchange(exchange.token, SystemRandom().next());
-    exchange.is_blocked = target.takes_udp && !send_datagram(socket_, to, {kProbeRequest, exchange.token});
+    if (target.takes_udp) exchange.is_blocked = !send_datagram(socket_, to, {kProbeRequest, exchange.token});
     if (exchange.connection && ++exchange.connection_rounds == kConnectionRounds) exchange.connection = {};
     if (exchange.connection || !target.takes_tcp) continue;
     if (!exchange.was_silent && (target.takes_udp || exchange.last_token != 0)) continue;
+    if (!target.takes_udp) exchange.is_blocked = !send_datagram(socket_, to, {kProbeRequest, 0});  // only to learn that
     exchange.connection = begin_connection(own_, to);
     exchange.connection_rounds = 0;
   }
@@ -129,7 +131,7 @@ ProbeAnswer ProbeSocket::take_answer(const IpAddress& target) {
   if (found == exchanges_.end()) return ProbeAnswer::None;
   Exchange& exchange = found->second;
   ProbeAnswer answer = std::exchange(exchange.has_echo, false) ? ProbeAnswer::Udp : ProbeAnswer::None;
-  if (answer == ProbeAnswer::None && exchange.connection && is_accepted_or_refused(exchange.connection))
+  if (answer == ProbeAnswer::None && exchange.connection && is_answered(exchange.connection, exchange.is_blocked))
     answer = ProbeAnswer::Tcp;
   exchange.was_silent = answer == ProbeAnswer::None;
   if (!exchange.was_silent) exchange.connection = {};

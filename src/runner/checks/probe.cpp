@@ -85,11 +85,31 @@ class Conversation {
 
 constexpr std::size_t kStatusBegin = sizeof "HTTP/1.1", kStatusEnd = kStatusBegin + 3;
 
-std::string judge_answer(const std::string& answer) {
+constexpr std::size_t kMostAnswer = 65'536;
+
+// Returns 0 if the text does not begin as HTTP does.
+unsigned status_in(std::string_view answer) {
   unsigned status = 0;
-  if (answer.size() < kStatusEnd || !answer.starts_with("HTTP/1.") ||
-      std::from_chars(answer.data() + kStatusBegin, answer.data() + kStatusEnd, status).ec != std::errc())
-    return "the response is not HTTP";
+  if (answer.size() >= kStatusEnd && answer.starts_with("HTTP/1."))
+    std::from_chars(answer.data() + kStatusBegin, answer.data() + kStatusEnd, status);
+  return status;
+}
+
+// Receives up to the status, and drops interim responses such as "103 Early Hints". Returns 0 or an errno.
+int receive_status(const Conversation& talk, std::string& answer) {
+  constexpr std::string_view kEndOfHeaders = "\r\n\r\n";
+  for (std::size_t wanted = kStatusEnd;;) {
+    if (const int error = talk.receive(answer, wanted)) return error;
+    if (answer.size() < wanted || answer.size() > kMostAnswer || status_in(answer) / 100 != 1) return 0;
+    const std::size_t end = answer.find(kEndOfHeaders);
+    wanted = end == std::string::npos ? answer.size() + 1 : kStatusEnd;
+    if (end != std::string::npos) answer.erase(0, end + kEndOfHeaders.size());
+  }
+}
+
+std::string judge_answer(const std::string& answer) {
+  const unsigned status = status_in(answer);
+  if (status == 0) return "the response is not HTTP";
   return status >= 200 && status < 400 ? "" : "the response has status " + std::to_string(status);
 }
 
@@ -104,12 +124,11 @@ std::string probe_service(const HealthCheck& check, Deadline deadline, const std
   if (const int error = talk.connect(check)) return "cannot connect (" + words(error) + ")";
   if (check.path.empty()) return {};
   std::string answer;
-  int error = talk.send("GET " + check.path + " HTTP/1.0\r\nHost: " + check.host + "\r\nUser-Agent: clusnode\r\n\r\n");
-  if (error == 0) error = talk.receive(answer, kStatusEnd);
+  int error = talk.send("GET " + check.path + " HTTP/1.1\r\nHost: " + check.host + "\r\nUser-Agent: clusnode\r\nConnection: close\r\n\r\n");
+  if (error == 0) error = receive_status(talk, answer);
   if (error != 0) return "no response (" + words(error) + ")";
 
   // A server logs an error if its answer is cut off.
-  constexpr std::size_t kMostAnswer = 65'536;
   const auto soon = std::chrono::steady_clock::now() + std::chrono::milliseconds(500);
   Conversation(*socket, soon, token).receive(answer, kMostAnswer);
   return judge_answer(answer);

@@ -88,7 +88,12 @@ class CheckedService : public testing::Test {
 
 TEST_F(CheckedService, IsWellWithAStatusFrom200To399) {
   EXPECT_EQ(verdict_on("HTTP/1.1 200 OK\r\n\r\n"), "");
-  EXPECT_TRUE(request.starts_with("GET /well HTTP/1.0\r\nHost: " + host + "\r\n")) << request;
+  EXPECT_TRUE(request.starts_with("GET /well HTTP/1.1\r\nHost: " + host + "\r\n")) << request;
+  EXPECT_TRUE(request.ends_with("\r\nConnection: close\r\n\r\n")) << request;
+  const std::string hints = "HTTP/1.1 103 Early Hints\r\nLink: " + std::string(5'000, 'a') + "\r\n\r\n";
+  EXPECT_EQ(verdict_on(hints + hints + "HTTP/1.1 200 OK\r\n\r\n"), "");
+  EXPECT_EQ(verdict_on(hints + "HTTP/1.1 500 No\r\n\r\n"), "the response has status 500");
+  EXPECT_EQ(verdict_on("HTTP/1.1 100 Continue\r\n"), "the response has status 100");
   EXPECT_EQ(verdict_on("HTTP/1.0 302 Found\r\nLocation: /other\r\n\r\n"), "");
   EXPECT_EQ(verdict_on("HTTP/1.1 503 Busy\r\n\r\n"), "the response has status 503");
   EXPECT_EQ(verdict_on("SSH-2.0-OpenSSH_9\r\n"), "the response is not HTTP");
