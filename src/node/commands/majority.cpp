@@ -5,6 +5,7 @@
 #include <iostream>
 
 #include "base/contains.hpp"
+#include "membership/quorum.hpp"
 #include "node/commands/steps.hpp"
 #include "node/site/stored_voters.hpp"
 #include "node/site/voters.hpp"
@@ -20,7 +21,7 @@ std::string warning_of_stop(const Files& files) {
     if (!settings.self.votes || settings.roster.machines.size() < 2) return {};
     const std::vector<Machine> voters = settings.roster.voters();
     const std::vector<std::string> down = voters_down(settings, tls_of(files, settings));
-    const std::size_t needed = voters.size() / 2 + 1;
+    const std::size_t needed = membership::majority_of(static_cast<std::uint32_t>(voters.size()));
     if (voters.size() - down.size() != needed || contains(down, settings.self.name)) return {};
     return "Without " + settings.self.name + " the site loses its majority: it needs " + std::to_string(needed) +
            " of its " + std::to_string(voters.size()) +
@@ -49,7 +50,8 @@ void report_stopped_voter(const Files& files) {
     if (!settings.self.votes) return;
     const Tls tls = tls_of(files, settings);
     const std::vector<std::string> down = voters_down(settings, tls);
-    if (2 * down.size() >= settings.roster.voters().size()) return;
+    const auto voters = static_cast<std::uint32_t>(settings.roster.voters().size());
+    if (voters - down.size() < membership::majority_of(voters)) return;
     std::erase_if(settings.roster.machines, [&](const Machine& each) { return contains(down, each.name); });
     if (contains(down, settings.self.name))
       store_as_down(*store::open_etcd(settings.members(tls)).store, settings.self.name);

@@ -4,6 +4,7 @@
 #include <ctime>
 
 #include "base/text.hpp"
+#include "membership/quorum.hpp"
 #include "net/http_connection.hpp"
 #include "node/host/last_words.hpp"
 #include "node/refusal.hpp"
@@ -85,7 +86,7 @@ std::string status_text(const SiteStatus& status) {
                     or_dash(each.version), or_dash(each.cluster)});
     if (has_runners) rows.back().push_back(or_dash(each.runner));
   }
-  const std::size_t needed = voters / 2 + 1;
+  const std::size_t needed = membership::majority_of(static_cast<std::uint32_t>(voters));
   const std::string outlook = !status.majority ? "there is NO MAJORITY, and calls fail with RPC_S_SERVER_UNAVAILABLE"
                               : up > needed    ? std::to_string(up - needed) + " may fail"
                                                : "none may fail";

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <future>
 
+#include "membership/quorum.hpp"
 #include "net/http_connection.hpp"
 #include "node/refusal.hpp"
 #include "node/site/etcd_admin.hpp"
@@ -41,7 +42,7 @@ bool could_be_majority(const Settings& settings, const Tls& tls) {
   const auto running = std::ranges::count_if(voters, [&](const Machine& each) {
     return each.id == settings.self.id || member_answers_peers(settings, each, tls);
   });
-  return 2 * running > std::ssize(voters);
+  return running >= membership::majority_of(static_cast<std::uint32_t>(voters.size()));
 }
 
 std::vector<std::string> voters_down(const Settings& settings, const Tls& tls) {
