@@ -52,6 +52,10 @@ class Monitoring(RealCluster):
         self.harm("n1", "KILL", "daemon")
         self.health("n1", 3, "CLUSTER UNKNOWN")
 
+    def test_health_gives_up_at_its_timeout(self):
+        self.harm("n3", "STOP", "daemon")
+        self.assertIn("UNKNOWN - Timed out after 200 ms.", self.on("n3", "clusctl health --timeout 200", 3))
+
     def test_a_hung_nginx_fails_its_health_check_and_is_restarted(self):
         self.serve_on("n1")
         self.ctl("resource offline Web --wait")

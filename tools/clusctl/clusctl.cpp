@@ -50,7 +50,7 @@ int run(const std::vector<std::string>& arguments) {
     return perform(read_command_line(arguments));
   } catch (const WrongUsage& wrong) {
     print_error(wrong);
-    return wrong.command == kHealthWord ? kHealthUnknown : kWrongUsage;
+    return wrong.command == kHealthWord ? print_unknown_health(wrong.text) : kWrongUsage;
   } catch (const Failure& failed) {
     print_error(failed);
     return failed.status;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <cstdlib>
+#include <future>
 
 #include "print.hpp"
 #include "session.hpp"
@@ -10,13 +12,16 @@
 namespace clusctl {
 namespace {
 
+Json unknown_health(const std::string& cluster, const std::string& why) {
+  const Json finding = {{"status", "UNKNOWN"}, {"kind", "unknown"}, {"object", ""}, {"text", why}};
+  return {{"cluster", cluster}, {"status", "UNKNOWN"}, {"code", kHealthUnknown}, {"findings", Json::array({finding})}};
+}
+
 Json ask_for_health(const std::string& cluster) {
   try {
     return Session().request("cluster health", cluster);
   } catch (const Refusal& refusal) {
-    const Json finding = {{"status", "UNKNOWN"}, {"kind", "unknown"}, {"object", ""}, {"text", refusal.text}};
-    return {
-        {"cluster", cluster}, {"status", "UNKNOWN"}, {"code", kHealthUnknown}, {"findings", Json::array({finding})}};
+    return unknown_health(cluster, refusal.text);
   }
 }
 
@@ -50,8 +55,7 @@ void print_as_plugin(const Json& health) {
     std::puts((each.at("status").get<std::string>() + ": " + plugin_text(each.at("text"))).c_str());
 }
 
-int show_health(const Call& call) {
-  const Json health = ask_for_health(call.cluster);
+int print_health(const Call& call, const Json& health) {
   if (call.has("--json"))
     print_json(health);
   else
@@ -59,13 +63,29 @@ int show_health(const Call& call) {
   return health.at("code");
 }
 
+// A call of the library cannot be cancelled, so the process ends around it.
+int show_health(const Call& call) {
+  if (!call.has("--timeout")) return print_health(call, ask_for_health(call.cluster));
+  const std::chrono::milliseconds limit(call.number("--timeout", 0, 1));
+  auto health = std::async(std::launch::async, ask_for_health, call.cluster);
+  if (health.wait_for(limit) == std::future_status::ready) return print_health(call, health.get());
+  print_health(call, unknown_health(call.cluster, "Timed out after " + std::to_string(limit.count()) + " ms."));
+  std::fflush(stdout);
+  std::_Exit(kHealthUnknown);
+}
+
 }  // namespace
+
+int print_unknown_health(const std::string& why) {
+  print_as_plugin(unknown_health({}, why));
+  return kHealthUnknown;
+}
 
 std::vector<Command> health_commands() {
   return {{kHealthWord,
            {},
            {},
-           {{"--json", {}, "print JSON"}},
+           {{"--json", {}, "print JSON"}, {"--timeout", "MS", "report UNKNOWN after MS milliseconds"}},
            "Check cluster health (usable as a monitoring plug-in)",
            "The exit status is 0 (OK), 1 (WARNING), 2 (CRITICAL) or 3 (UNKNOWN).\n"
            "CRITICAL means that a group is not online although it should be, or that quorum or the site's majority is "

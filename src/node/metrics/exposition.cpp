@@ -55,9 +55,9 @@ std::string label(const char* name, std::string_view value) {
   return text + '"';
 }
 
-// windows_exporter has renamed its labels in version 0.32. Queries for either version work.
-std::string labels(const char* name, const char* earlier_name, const std::string& value) {
-  return label(name, value) + ',' + label(earlier_name, value);
+// The second name is that of windows_exporter 0.31. The first is the same in all series, so that they can be joined.
+std::string labels(const char* name, const char* exporter_name, const std::string& value) {
+  return label(name, value) + ',' + label(exporter_name, value);
 }
 
 class Gauges {

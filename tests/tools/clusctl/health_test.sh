@@ -88,6 +88,8 @@ health_tells_lost_quorum_from_what_is_unknown() {
   begin
   ctl health --no-such-option
   expect_code 3
+  expect_out 'CLUSTER UNKNOWN - '
+  succeeds health --timeout 600000
   succeeds quorum cut
   reports 2 'CLUSTER CRITICAL - C1: The cluster has lost quorum.'
 }
