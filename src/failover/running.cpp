@@ -8,6 +8,7 @@
 #include "failover/links.hpp"
 #include "failover/moves.hpp"
 #include "failover/needs.hpp"
+#include "failover/rounds.hpp"
 #include "failover/subnets.hpp"
 #include "failover/thresholds.hpp"
 
@@ -263,6 +264,7 @@ void Running::note_failure(std::size_t i, Failure::In in, Error status, std::str
 }
 
 void Running::fail(std::size_t i, Failure::In in, Error status, std::string why) {
+  if (tries_in_rounds(group_, group_.resources[i])) note_end_of_run(group_, group_.resources[i], world_);
   note_failure(i, in, status, std::move(why));
   give(i, Task::Terminate);
 }
@@ -285,6 +287,7 @@ void Running::recover(Resource& resource) {
     resource.due_ms = world_.now_ms + std::max<std::int64_t>(resource.restart_delay_ms, kMoment_ms);
     return;
   }
+  if (tries_in_rounds(group_, resource)) return continue_round(group_, resource, world_);
   retry_later(resource);
   if (!turn_back(group_, world_) && may_move) fail_over(group_, world_);
 }
@@ -309,6 +312,8 @@ bool Running::follow_link(std::size_t i) {
 void Running::try_again(std::size_t i) {
   Resource& resource = group_.resources[i];
   if (resource.is_stuck) return give(i, Task::Terminate);
+  const bool has_paused = tries_in_rounds(group_, resource) && resource.failures.count > resource.restarts;
+  if (has_paused && begin_round(group_, world_)) return rest(resource);
   resource.last_failure.restarted_ms = world_.now_ms;
   group_.journal.emplace_back(Restarted{i, group_.place.owner(), resource.status});
   const Tally failures = resource.failures.count > resource.restarts ? Tally{} : resource.failures;

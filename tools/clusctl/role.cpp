@@ -3,6 +3,7 @@
 #include "base/health_check.hpp"
 #include "model/names.hpp"
 #include "model/state/addresses/subnet.hpp"
+#include "outcomes.hpp"
 #include "properties.hpp"
 
 namespace clusctl {
@@ -99,6 +100,13 @@ PlannedResource plan_service(const Call& call, const ServiceKind& kind) {
   return service;
 }
 
+// Windows' defaults give up for an hour after one failure on each node. And a service that is restarted in place after
+// a failed check would wait out its PendingTimeout there.
+void plan_real_policy(const Call& call, RolePlan& plan) {
+  plan.policy = {"FailoverThreshold=4294967294"};
+  if (call.has("--check")) plan.layers.back().front().policy = {"RestartThreshold=0", "LooksAlivePollInterval=2000"};
+}
+
 }  // namespace
 
 std::vector<Option> with_role_options(std::vector<Option> options) {
@@ -119,7 +127,7 @@ RolePlan plan_role(const Call& call, HCLUSTER cluster) {
   const std::vector<std::string> addresses = call.list("--ip");
   if (addresses.empty() && (call.has("--name") || call.has("--ip")))
     throw WrongUsage{"--ip with an address is missing", call.command->words};
-  RolePlan plan;
+  RolePlan plan{.group = call.word(0)};
   if (!addresses.empty()) {
     const std::vector<KnownSubnet> subnets = subnets_of(cluster);
     auto& layer = plan.layers.emplace_back();
@@ -135,10 +143,12 @@ RolePlan plan_role(const Call& call, HCLUSTER cluster) {
     plan.layers.push_back({plan_service(call, *kind)});
     plan.group_type = kind->group_type;
   }
+  if (!plan.layers.empty() && explanation_of(cluster, CLUSAPI_EXPLAIN_REAL)) plan_real_policy(call, plan);
   return plan;
 }
 
 void create_planned(HCLUSTER cluster, HGROUP group, const RolePlan& plan) {
+  if (!plan.policy.empty()) set_properties(Target(cluster, Kind::Group, plan.group), Which::Common, plan.policy);
   std::vector<std::string> providers;
   for (const auto& layer : plan.layers) {
     std::vector<std::string> made;
@@ -147,6 +157,7 @@ void create_planned(HCLUSTER cluster, HGROUP group, const RolePlan& plan) {
       if (!resource) throw failure(GetLastError());
       const Target target(cluster, Kind::Resource, each.name);
       set_properties(target, Which::Private, each.properties);
+      if (!each.policy.empty()) set_properties(target, Which::Common, each.policy);
       if (!providers.empty())
         check(SetClusterResourceDependencyExpression(resource.get(), wide(joined(providers, " or ")).c_str()));
       made.push_back('[' + target.text(CLCTL_GET_ID) + ']');

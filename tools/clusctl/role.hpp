@@ -15,12 +15,15 @@ std::vector<Option> with_role_options(std::vector<Option> options);
 struct PlannedResource {
   std::string name{}, type{};
   std::vector<std::string> properties{};  // private ones, as NAME=VALUE
+  std::vector<std::string> policy{};  // common ones
 };
 
 // Each layer depends on any resource of the one before.
 struct RolePlan {
   std::vector<std::vector<PlannedResource>> layers{};
   std::optional<std::uint32_t> group_type{};
+  std::string group{};
+  std::vector<std::string> policy{};  // common properties of the group
 };
 
 // Throws what is wrong with the options. It changes nothing.

@@ -5,6 +5,7 @@
 
 #include "failover/failback.hpp"
 #include "failover/needs.hpp"
+#include "failover/rounds.hpp"
 #include "model/hosting/journal.hpp"
 #include "model/hosting/site_witness.hpp"
 #include "model/keys.hpp"
@@ -13,6 +14,7 @@
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/groups/group_simulation.hpp"
 #include "model/state/nodes/link_returns.hpp"
+#include "model/state/nodes/shifts.hpp"
 #include "model/state/nodes/witness.hpp"
 #include "model/state/resources/backup_mode.hpp"
 #include "model/state/resources/dll_rows.hpp"
@@ -71,6 +73,7 @@ std::optional<Group> GroupStore::load(const std::string& group_id) {
   if (!key || !row) return std::nullopt;
   Group group;
   read_settings(group, *key);
+  group.keeps_trying = group.failovers_allowed == failover::kKeepsTrying && is_real(tx_, cluster_id_);
   read_running(group, *row);
   if (const Backlog backlog(tx_, cluster_id_); !backlog.empty()) group.place = backlog.place_of(group_id, *row);
   load_resources(group, key->list("Contains"));

@@ -9,6 +9,7 @@
 #include "failover/candidates.hpp"
 #include "failover/links.hpp"
 #include "failover/needs.hpp"
+#include "failover/rounds.hpp"
 #include "failover/running.hpp"
 #include "failover/subnets.hpp"
 #include "model/hosting/journal.hpp"
@@ -26,6 +27,8 @@ std::string what_follows_failure(const failover::Resource& resource, const failo
   const std::string remedy = " Bring it online when the cause is removed.";
   if (resource.action == failover::RestartAction::None) return "Its RestartAction allows no restart." + remedy;
   if (resource.due_ms == 0) return "Its RestartThreshold has been reached." + remedy;
+  if (resource.retry_ms > failover::kLongestPause_ms && resource.due_ms - world.now_ms <= failover::kLongestPause_ms)
+    return "The cluster tries again shortly.";
   return "It will not restart until its RetryPeriodOnFailure has passed." + remedy;
 }
 
