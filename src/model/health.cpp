@@ -3,8 +3,11 @@
 #include <algorithm>
 
 #include "base/contains.hpp"
+#include "base/text.hpp"
 #include "failover/candidates.hpp"
+#include "failover/rounds.hpp"
 #include "failover/subnets.hpp"
+#include "failover/thresholds.hpp"
 #include "model/cluster/view.hpp"
 #include "model/enumerate.hpp"
 #include "model/hosting/journal.hpp"
@@ -13,6 +16,7 @@
 #include "model/look.hpp"
 #include "model/state/nodes/connectivity.hpp"
 #include "model/state/nodes/network_states.hpp"
+#include "model/state/nodes/readiness.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/nodes/site_voters.hpp"
 #include "model/state/objects/status.hpp"
@@ -49,7 +53,16 @@ bool has_working_alternative(const failover::Group& group, std::size_t resource)
 class RoleExaminer {
  public:
   RoleExaminer(Transaction& tx, Context context, const ClusterView& view, Health& health)
-      : tx_(tx), view_(view), health_(health), hosting_(tx, context, view.id), prospects_(tx, view.id, hosting_) {}
+      : tx_(tx), view_(view), health_(health), hosting_(tx, context, view.id), prospects_(tx, view.id, hosting_) {
+    for (const NodeView& node : view.nodes)
+      if (auto found = view.is_real && node.runs() ? readiness_of(tx, node.name) : std::nullopt)
+        readiness_[node.number] = *std::move(found);
+  }
+
+  void examine_machines() {
+    for (const auto& [node, readiness] : readiness_)
+      for (const auto& each : readiness.warnings) add_warning(health_, each.kind.c_str(), each.object, each.text);
+  }
 
   void examine(const std::string& group_id) {
     const auto group = hosting_.load(group_id);
@@ -130,15 +143,61 @@ class RoleExaminer {
     return {};
   }
 
+  // The same, as the node's runner reports it.
+  std::string reported_obstacle(const failover::Group& group, const failover::Node& node) {
+    const auto& obstacles = readiness_[node.number].obstacles;
+    if (obstacles.empty()) return {};
+    const std::vector<bool> standby = failover::on_standby(group, node.number);
+    for (std::size_t i = 0; i < standby.size(); ++i) {
+      const failover::Resource& each = group.resources[i];
+      if (const auto found = obstacles.find(each.id); found != obstacles.end() && each.wanted && !standby[i])
+        return "Role " + in_quotes(group.name) + " cannot fail over to " + node.name + ", where resource " +
+               in_quotes(each.name) + " would not start. " + found->second;
+    }
+    return {};
+  }
+
+  void examine_fencing(const failover::Group& group, const failover::Node& standby) {
+    const Readiness& owner = readiness_[group.place.owner()];
+    const auto is_owner = [&](const std::string& machine) { return same_folded(machine, owner.machine); };
+    if (std::ranges::any_of(readiness_[standby.number].fences, is_owner)) return;
+    for (const failover::Resource& each : group.resources)
+      if (each.state == ResourceState::Online && std::ranges::binary_search(owner.lingering, each.id))
+        return add_warning(health_, "fence", group.name,
+                           "If " + owner.machine + " is lost, role " + in_quotes(group.name) + " waits on " +
+                               standby.name + " for an operator: resource " + in_quotes(each.name) +
+                               " requires fencing, and " + standby.name + " has no fence agent for " + owner.machine + ".");
+  }
+
+  void examine_failovers_left(const failover::Group& group) {
+    const failover::World& world = hosting_.world();
+    if (failover::may_fail_over(group, world.nodes.size(), world.now_ms)) return;
+    add_warning(health_, "failover", group.name,
+                "Role " + in_quotes(group.name) + " has no failover left in its FailoverPeriod, so a failed resource " +
+                    "would not move it. Raise its FailoverThreshold" +
+                    (view_.is_real ? "; with " + std::to_string(failover::kKeepsTrying) + " it keeps trying." : "."));
+  }
+
+  // The planner does not know what runners report, so in a real cluster each standby counts.
   void examine_standbys(const failover::Group& group) {
     const failover::World& world = hosting_.world();
     std::string obstacles;
+    bool has_standby = false;
     for (const failover::Node& node : world.nodes) {
       if (node.number == group.place.owner() || !failover::suits(group, world, node.number)) continue;
       const std::string obstacle = hidden_obstacle(group, node);
-      if (obstacle.empty()) return;
       obstacles += obstacle;
+      if (!obstacle.empty()) continue;
+      has_standby = true;
+      if (!view_.is_real) break;
+      if (const std::string why = reported_obstacle(group, node); !why.empty())
+        add_warning(health_, "standby", group.name, why);
+      examine_fencing(group, node);
     }
+    if (has_standby && view_.is_real && !obstacles.empty())
+      add_warning(health_, "standby", group.name,
+                  "Role " + in_quotes(group.name) + " cannot fail over to every possible owner." + obstacles);
+    if (has_standby) return examine_failovers_left(group);
     add_warning(health_, "standby", group.name,
                 obstacles.empty()
                     ? why_not_on(group, world, 0)
@@ -151,6 +210,7 @@ class RoleExaminer {
   Hosting hosting_;
   Prospects prospects_;
   std::optional<std::vector<ProbingAddress>> probing_;
+  std::map<failover::NodeNumber, Readiness> readiness_;  // of the nodes that run
 };
 
 void examine_nodes(const ClusterView& view, Millis now_ms, Health& health) {
@@ -221,6 +281,7 @@ Result<Health> read_health(Context context, const std::string& cluster_id) {
     RoleExaminer examiner(tx, context, *view, health);
     for (const auto& group : tx.list(keys::reg_objects(cluster_id, ObjectKind::Group)))
       examiner.examine(group.second.name);
+    examiner.examine_machines();
     return health;
   });
   if (!found) return found;

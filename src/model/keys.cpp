@@ -30,6 +30,7 @@ std::string alive(std::string_view machine_name) { return join("site/alive/", na
 std::string arrived(std::string_view machine_name) { return join("site/arrived/", name_key(machine_name)); }
 std::string shift(std::string_view machine_name) { return join(kShifts, name_key(machine_name)); }
 std::string pulse(std::string_view machine_name) { return join(kPulses, name_key(machine_name)); }
+std::string readiness(std::string_view machine_name) { return join(kReadiness, name_key(machine_name)); }
 std::string interfaces(std::string_view machine_name) { return join(kInterfaces, name_key(machine_name)); }
 std::string cluster(std::string_view cluster_id) { return join(kClusters, cluster_id); }
 std::string attempt(std::string_view attempt_id) { return join(kAttempts, attempt_id); }

@@ -22,6 +22,7 @@
 //   site/pulse/<NODE>                   the last renewal of that shift; only in etcd, not in the copies
 //   site/lock/<name>                    the shift that may run an address, a name or a program, see src/runner/core/locks.hpp
 //   site/interfaces/<NODE>              the interfaces that the machine has
+//   site/readiness/<NODE>               what its runner could not start, see state/nodes/readiness.hpp
 //   site/voters                         the machines that vote, and those that are down, see state/nodes/site_voters.hpp
 //   owners/, site, site/keeper          on several machines: not the model's, but the store's and the daemon's
 //   c/<cluster>/seq                     moves with every change of the cluster; see signature.hpp
@@ -75,6 +76,7 @@ inline constexpr std::string_view kShifts = "site/shift/";
 inline constexpr std::string_view kPulses = "site/pulse/";
 inline constexpr std::string_view kLocks = "site/lock/";
 inline constexpr std::string_view kInterfaces = "site/interfaces/";
+inline constexpr std::string_view kReadiness = "site/readiness/";
 inline constexpr std::string_view kVoters = "site/voters";
 
 std::string name(std::string_view cluster_name);
@@ -84,6 +86,7 @@ std::string arrived(std::string_view machine_name);
 std::string shift(std::string_view machine_name);
 std::string pulse(std::string_view machine_name);
 std::string interfaces(std::string_view machine_name);
+std::string readiness(std::string_view machine_name);
 std::string cluster(std::string_view cluster_id);
 std::string attempt(std::string_view attempt_id);
 

@@ -131,6 +131,24 @@ Result<Duties> read_duties(Context context, const Shift& shift) {
   return all;
 }
 
+Result<std::vector<Duty>> read_possible_duties(Context context, const std::string& machine) {
+  const auto clusters = real_clusters(context.store);
+  if (!clusters) return clusters.error();
+  for (const std::string& id : *clusters) {
+    auto found = look<std::vector<Duty>>(context, id, [&](Transaction& tx) -> Result<std::vector<Duty>> {
+      std::vector<Duty> duties;
+      if (!has_machine(tx, id, machine) || !complete_cluster(tx, id)) return duties;
+      for (const auto& [key, row] : tx.list(keys::run_resources(id)))
+        if (is_real_resource(row)) duties.push_back({.cluster_id = id, .resource_id = id_at(key)});
+      Wishes wishes(tx, id);
+      for (Duty& duty : duties) complete_duty(tx, wishes, 0, duty);
+      return duties;
+    });
+    if (!found || !found->empty()) return found;
+  }
+  return std::vector<Duty>();
+}
+
 Result<Wish> read_wish(Context context, const std::string& cluster_id, const std::string& resource_id) {
   return look<Wish>(context, cluster_id, [&](Transaction& tx) -> Result<Wish> {
     const auto key = tx.read(keys::reg_resource(cluster_id, resource_id));

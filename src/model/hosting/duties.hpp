@@ -61,6 +61,9 @@ struct Duties {
 // It reads one state of each cluster, writes nothing and asks no other machine.
 Result<Duties> read_duties(Context context, const Shift& shift);
 
+// Returns all real resources of the cluster that has the machine, as duties without an order.
+Result<std::vector<Duty>> read_possible_duties(Context context, const std::string& machine);
+
 // Returns what a real resource is to run on any node. InvalidRequest: the resource is simulated.
 Result<Wish> read_wish(Context context, const std::string& cluster_id, const std::string& resource_id);
 

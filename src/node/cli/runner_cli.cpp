@@ -1,7 +1,5 @@
 #include <unistd.h>
 
-#include "base/text.hpp"
-#include "model/keys.hpp"
 #include "node/cli/cli.hpp"
 #include "node/commands/listed_units.hpp"
 #include "node/commands/steps.hpp"
@@ -12,19 +10,16 @@
 namespace clus::node {
 namespace {
 
-// The locks are read first. So none of them can be of a shift that has begun after the look at the shift.
 void confirm_off(const Files& files, const std::string& machine) {
   SiteLine site(files);
-  std::vector<runner::Lock> locks = must(runner::read_locks(site.origin()));
-  std::erase_if(locks, [&](const runner::Lock& lock) { return !same_folded(lock.machine, machine); });
-  const auto rows = must(site.origin().range({.key = model::keys::shift(machine)})).kvs;
-  if (!rows.empty() && model::decode_shift(rows.front().value).value_or(model::Shift{}).is_open)
+  const auto locks = must(runner::read_locks_of_lost(site.origin(), machine));
+  if (!locks)
     throw Refusal("The runner of " + machine + " still holds a lease. If the machine has just gone off, try again " +
                   "when its node is down. Otherwise that runner frees the locks itself: see its runner.log.");
-  if (locks.empty() && rows.empty() && must(read_roster(site.origin())).find(machine) == nullptr)
+  if (locks->empty() && must(read_roster(site.origin())).find(machine) == nullptr)
     throw Refusal(machine + " is not a machine of the site. \"clusnode status\" lists them.");
-  if (locks.empty()) say(machine + " has no locks.");
-  for (const runner::Lock& lock : locks) {
+  if (locks->empty()) say(machine + " has no locks.");
+  for (const runner::Lock& lock : *locks) {
     must(runner::free_lock(site.origin(), lock));
     say("The lock " + lock.name + " is free.");
   }

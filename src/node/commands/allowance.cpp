@@ -11,12 +11,15 @@
 #include "model/enumerate.hpp"
 #include "model/hosting/dll_types.hpp"
 #include "model/state/cluster.hpp"
+#include "model/state/nodes/readiness.hpp"
 #include "model/state/objects/object_names.hpp"
 #include "node/commands/listed_units.hpp"
 #include "node/commands/site_state.hpp"
 #include "node/commands/steps.hpp"
 #include "node/host/allowlist_version.hpp"
+#include "node/host/process.hpp"
 #include "node/site/reserved.hpp"
+#include "node/site/shift_rows.hpp"
 #include "runner/permissions/command_line.hpp"
 #include "runner/permissions/ownership.hpp"
 #include "runner/permissions/request.hpp"
@@ -346,6 +349,16 @@ void check_entry(const runner::Entry& entry) {
     warn_of_open_arguments(*application);
 }
 
+// So that a following `clusctl health` knows of the change.
+void await_readiness(const Files& files, const Settings& settings) {
+  if (!ProcessLock::holder(files.runner_lock())) return;
+  const auto site = open_site(files, settings);
+  soon(std::chrono::seconds(3), [&] {
+    const auto stored = model::read_readiness(*site, settings.self.name);
+    return !stored || !*stored || (*stored)->allowlist_time == allowlist_time(files);
+  });
+}
+
 // The runner would do it, too, but a moment later.
 void make_type_real(const Files& files, const Settings& settings, const runner::DllEntry& entry) {
   const auto site = open_site(files, settings);
@@ -408,6 +421,7 @@ void allow_resource(const Files& files, const AllowOptions& options) {
   if (!is_new || options.is_dry_run) return;
   if (!options.is_confirmed) require_consent(machine);
   change_rules(files, [&](Rules& present) { return add_all(present, needs); });
+  await_readiness(files, settings);
   say("It is allowed on " + machine + ". Do the same on each machine that may run it, and then bring it online.");
 }
 

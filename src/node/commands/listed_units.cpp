@@ -9,6 +9,7 @@
 #include "node/host/units.hpp"
 #include "runner/permissions/rules_file.hpp"
 #include "runner/processes/drop_in.hpp"
+#include "runner/processes/forecast.hpp"
 #include "runner/processes/unit_kind.hpp"
 #include "runner/processes/unit_needs.hpp"
 
@@ -175,10 +176,8 @@ void check_unit(const Files& files, const std::string& name, const UnitNames& li
 std::vector<std::string> dangers_of_unit(const Files& files, const std::string& name, const UnitNames& listed) {
   std::vector<std::string> dangers;
   if (!manages_units(files)) return dangers;
-  with_systemd([&](processes::Bus& bus) {
-    for (const std::string& needed : processes::unmanaged_needs({bus, name, {}}, listed))
-      dangers.push_back(processes::describe_unmanaged(name, needed));
-  });
+  const auto asked = processes::outcome_of([&] { dangers = processes::Forecaster().dangers_of(name, listed); });
+  if (asked.status != Error::None) throw Refusal(asked.why);
   return dangers;
 }
 

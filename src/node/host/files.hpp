@@ -21,6 +21,7 @@ struct Files {
   Path configuration() const { return root / config::kMachineConfiguration; }  // of programs
   Path site_key() const { return configuration().parent_path() / "site.key"; }
   Path permissions() const { return configuration().parent_path() / "resources.json"; }  // what may run here
+  Path fence_agents() const { return configuration().parent_path() / "fencing.json"; }
 
   Path data() const { return root / "var/lib/clusapi"; }  // for the daemon's user alone
   Path settings() const { return data() / "machine.json"; }

@@ -4,12 +4,10 @@
 
 #include "base/log.hpp"
 #include "model/hosting/wishes.hpp"
-#include "model/state/nodes/machine_interfaces.hpp"
 #include "node/daemon/alive_key.hpp"
 #include "node/refusal.hpp"
 #include "node/runner/kill_timer.hpp"
 #include "node/site/reserved.hpp"
-#include "runner/network/interfaces.hpp"
 
 namespace clus::node {
 namespace {
@@ -30,27 +28,6 @@ MachineHands::MachineHands(const Files& files, SiteLine& site, const model::Shif
       dlls_(site.context(), shift.machine, {files.permissions(), files.runner_logs(), files.configuration()}),
       calls_(tools.network, tools.processes, dlls_, inbox) {}
 
-Result<runner::Reserved> MachineHands::reserved() {
-  const auto roster = read_roster(site_.store());
-  if (!roster) return roster.error();
-  const auto gateways = runner::read_gateways();
-  if (!gateways) return gateways.error();
-  const auto own = runner::read_interfaces();
-  if (!own) return own.error();
-  runner::Reserved all = reserved_in(*roster);
-  all.addresses.insert(all.addresses.end(), gateways->begin(), gateways->end());
-  for (const runner::Interface& each : *own) all.addresses.push_back(each.address);
-  const Status read = model::inspect(site_.context(), {}, [&](model::Transaction& tx) {
-    for (const Machine& machine : roster->machines) {
-      if (const auto addresses = model::interfaces_of_machine(tx, machine.name))
-        for (const model::MachineAddress& each : *addresses) all.addresses.push_back({each.address});
-    }
-    return Status();
-  });
-  if (!read) return read.error();
-  return all;
-}
-
 bool MachineHands::is_taken(const runner::Grant& grant, const model::Duty& duty) {
   const auto answered = answered_ms_.find(grant.lock);
   if (answered != answered_ms_.end() && boot_ms() - answered->second < kTakenFor_ms) return true;
@@ -62,7 +39,7 @@ bool MachineHands::is_taken(const runner::Grant& grant, const model::Duty& duty)
 
 Result<runner::Hands::Claim> MachineHands::claim(const model::Duty& duty) {
   if (!has_swept_) return Error::Aborted;  // what earlier shifts have left is not known yet
-  const auto all = reserved();
+  const auto all = read_reserved(site_.context());
   if (!all) return all.error();
   runner::Verdict verdict =
       permissions_->judge(duty, *all, [&](const runner::Grant& grant) { return is_taken(grant, duty); });
@@ -106,8 +83,9 @@ Result<runner::Hands::Claim> MachineHands::face(const runner::Locks::Obstacle& o
   };
   if (!obstacle.has_runner) {
     const std::string watchdog = lock.watchdog_ms == 0 ? "" : ", or its watchdog has expired";
-    return waits("The runner of " + lock.machine + " was lost, and the resource may have left something there. The " +
-                 "lock is free once a runner there has stopped it" + watchdog + ". If that machine is off, " +
+    const std::string fencing = tools_.fencer.request(lock.machine);
+    return waits("The runner of " + lock.machine + " was lost, and the resource may have left something there. " +
+                 fencing + (fencing.empty() ? "" : " ") + "The lock is free once a runner there has stopped it" + watchdog + ". If that machine is off, " +
                  "confirm that as root: clusnode confirm-off " + lock.machine);
   }
   if (lock.resource_id != duty.resource_id) {
@@ -177,7 +155,7 @@ bool MachineHands::has_alternative(const model::Duty& duty, const runner::Outcom
 
 void MachineHands::resolve(const std::vector<model::HostName>& names) {
   std::vector<runner::NameGrant> permitted;
-  const auto all = names.empty() ? runner::Reserved{} : reserved();
+  const auto all = names.empty() ? runner::Reserved{} : read_reserved(site_.context());
   if (!all) return;
   for (const model::HostName& name : names)
     if (auto grant = permissions_->judge(name, *all)) permitted.push_back(*std::move(grant));

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "node/runner/calls.hpp"
+#include "node/runner/fencer.hpp"
 #include "node/runner/site_line.hpp"
 #include "node/runner/watchdog.hpp"
 #include "runner/core/locks.hpp"
@@ -17,6 +18,7 @@ class MachineHands final : public runner::Hands {
     runner::Network& network;
     runner::Processes& processes;
     Watchdog& watchdog;
+    Fencer& fencer;
   };
 
   MachineHands(const Files& files, SiteLine& site, const model::Shift& shift, Tools tools, Inbox& inbox);
@@ -52,7 +54,6 @@ class MachineHands final : public runner::Hands {
     std::optional<runner::Lock> left{};  // by an earlier shift
   };
 
-  Result<runner::Reserved> reserved();
   bool is_taken(const runner::Grant& grant, const model::Duty& duty);
   Result<Claim> claim_lock(const model::Duty& duty, const runner::Grant& grant);
   Result<Claim> face(const runner::Locks::Obstacle& obstacle, const model::Duty& duty, const runner::Grant& grant);

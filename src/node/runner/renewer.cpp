@@ -13,7 +13,7 @@ namespace {
 
 constexpr Millis kLongestHang_ms = 120'000;  // well beyond the longest call of the store
 constexpr Millis kAfterFailedRenewal_ms = 50;
-constexpr Millis kLateRenewal_ms = 300, kWhileLate_ms = 100;
+constexpr Millis kLateRenewal_ms = 300, kWhileLate_ms = 100, kCountedDelay_ms = 1'000;
 
 // An address needs no time to be killed, so it may use most of the margin that the daemons leave for that.
 constexpr Millis kGraceOfAddresses_ms = 180;
@@ -84,6 +84,7 @@ bool Renewer::renew(const Send& send) {
   lock.lock();
   tenure_.hear(renewal, *result, lease_ms());
   set_deadline();
+  if (sent_ms >= next_ms_ && lease_ms() - next_ms_ >= kCountedDelay_ms) ++late_renewals_;
   next_ms_ = std::max<Millis>(next_ms_, sent_ms + hold_ms / runner::kRenewalsPerHold);
   return true;
 }

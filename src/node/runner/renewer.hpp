@@ -23,6 +23,9 @@ class Renewer {
   // Says that the runner still works. One that hangs is not renewed for ever.
   void vouch() { vouched_ms_ = lease_ms(); }
 
+  // Counts the times that the lease has gone a second longer without a renewal than it should.
+  std::uint32_t late_renewals() const { return late_renewals_; }
+
   // For a runner that has stopped everything.
   Status close();
 
@@ -43,6 +46,7 @@ class Renewer {
   KillTimer timer_;
   std::atomic<Millis> hold_ms_{model::kDefaultHold_ms}, vouched_ms_{lease_ms()};
   std::atomic<Millis> next_ms_{lease_ms()};  // when a renewal is due, after the last one that was answered
+  std::atomic<std::uint32_t> late_renewals_{0};
   Rounds members_{std::chrono::seconds(2), [this] { site_.keep_members(); }};
   std::jthread renewing_, watching_;
 };

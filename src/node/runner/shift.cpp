@@ -9,6 +9,7 @@
 #include "base/log.hpp"
 #include "model/keys.hpp"
 #include "node/refusal.hpp"
+#include "node/runner/inspector.hpp"
 #include "node/runner/machine_hands.hpp"
 #include "node/runner/renewer.hpp"
 
@@ -57,7 +58,9 @@ class Shift {
         network_(runner::open_network(files.root / "etc/hosts")),
         watchdog_(files.runner_run() / "watchdog-armed", armed),
         renewer_(site, last, [this](Millis until_ms) { network_->prolong(until_ms); }),
-        hands_(files, site, renewer_.shift(), {*network_, processes, watchdog_}, inbox_) {}
+        fencer_(files, site, renewer_.shift()),
+        hands_(files, site, renewer_.shift(), {*network_, processes, watchdog_, fencer_}, inbox_),
+        inspector_(files, site, renewer_, *network_, fencer_) {}
 
   [[noreturn]] void work() noexcept {
     log::info("The lease " + renewer_.shift().id + " begins.");
@@ -126,6 +129,7 @@ class Shift {
   }
 
   void note_change() {
+    inspector_.note_change();
     if (!is_stale_.exchange(true)) inbox_.wake();
   }
 
@@ -150,7 +154,9 @@ class Shift {
   Watchdog watchdog_;
   Renewer renewer_;
   Inbox inbox_;
+  Fencer fencer_;
   MachineHands hands_;
+  Inspector inspector_;
   runner::Foreman foreman_{hands_};
   std::atomic<bool> is_stale_{true};  // the duties may have changed
   Millis seen_ms_ = boot_ms(), hold_ms_ = 0, may_read_ms_ = 0, chores_ms_ = 0;

@@ -7,4 +7,7 @@ namespace clus::node {
 
 runner::Reserved reserved_in(const Roster& roster);
 
+// The same with the addresses of all interfaces of those machines, and with this one's gateways.
+Result<runner::Reserved> read_reserved(model::Context context);
+
 }  // namespace clus::node

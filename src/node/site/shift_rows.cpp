@@ -16,6 +16,11 @@ bool wants_runner(const Files& files) {
   return exists(files.permissions(), unknown) || unknown;
 }
 
+std::uint64_t allowlist_time(const Files& files) {
+  std::error_code missing;
+  return static_cast<std::uint64_t>(last_write_time(files.permissions(), missing).time_since_epoch().count());
+}
+
 Status sweep_shifts(store::Store& store, const std::string& without_runner) {
   const auto rows = store.range(store::below(std::string(model::keys::kShifts)));
   if (!rows) return rows.error();
@@ -28,7 +33,7 @@ Status sweep_shifts(store::Store& store, const std::string& without_runner) {
     const store::Guard same_shift{.key = row.key, .number = row.mod_rev};
     const store::Guard same_roster{.key = kRosterKey, .cmp = store::Guard::Cmp::Lt, .number = rows->revision + 1};
     const auto swept = store.txn({.guards = {same_shift, same_roster},
-                                  .then = {store::Delete{row.key}, store::Delete{model::keys::pulse(shift->machine)}}});
+                                  .then = {store::Delete{row.key}, store::Delete{model::keys::pulse(shift->machine)}, store::Delete{model::keys::readiness(shift->machine)}}});
     if (!swept) return swept.error();
   }
   return {};

@@ -59,6 +59,17 @@ Result<std::optional<Lock>> read_lock(store::Store& store, const std::string& na
   return locks->empty() ? std::nullopt : std::optional(locks->front());
 }
 
+// The locks are read first. So none of them can be of a shift that has begun after the look at the shift.
+Result<std::optional<std::vector<Lock>>> read_locks_of_lost(store::Store& store, const std::string& machine) {
+  auto locks = read_locks(store);
+  if (!locks) return locks.error();
+  std::erase_if(*locks, [&](const Lock& each) { return !same_folded(each.machine, machine); });
+  const auto shifts = store.range({.key = model::keys::shift(machine)});
+  if (!shifts) return shifts.error();
+  const bool runs = !shifts->kvs.empty() && model::decode_shift(shifts->kvs[0].value).value_or(model::Shift{}).is_open;
+  return runs ? std::nullopt : std::optional(*std::move(locks));
+}
+
 Status free_lock(store::Store& store, const Lock& lock) {
   const std::string key = lock_key(lock.name);
   return store.txn({.guards = {{.key = key, .number = lock.revision}}, .then = {store::Delete{key}}}).error();

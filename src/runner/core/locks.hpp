@@ -32,6 +32,10 @@ constexpr Millis watchdog_fired_after(Millis timeout_ms) { return timeout_ms + t
 Result<std::vector<Lock>> read_locks(store::Store& store);
 Result<std::optional<Lock>> read_lock(store::Store& store, const std::string& name);
 
+// Returns the locks that may be freed if the machine is off at any later time. Nothing: it has an open shift. The store
+// must not be a copy.
+Result<std::optional<std::vector<Lock>>> read_locks_of_lost(store::Store& store, const std::string& machine);
+
 // Succeeds also if the row has changed since it was read. It stays then.
 Status free_lock(store::Store& store, const Lock& lock);
 

@@ -87,6 +87,19 @@ void FloatingAddresses::prolong(Millis until_ms) {
   set_alarm();
 }
 
+std::map<Ip, Link> FloatingAddresses::links() {
+  const std::lock_guard lock(mutex_);
+  std::map<Ip, Link> all;
+  for (const auto& [address, held] : held_)
+    if (held.is_set) all[address] = held.place.link;
+  return all;
+}
+
+std::vector<std::pair<Ip, Millis>> FloatingAddresses::take_lapses() {
+  const std::lock_guard lock(mutex_);
+  return std::exchange(lapses_, {});
+}
+
 std::variant<Place, Outcome> FloatingAddresses::locate(const AddressGrant& grant) {
   const Ip& address = grant.address;
   const Subnet& subnet = grant.subnet;
@@ -242,6 +255,7 @@ void FloatingAddresses::fit(Held& held) try {
       netlink_.prolong(held.place.floating, lifetime_s);
     } else {
       netlink_.add(held.place.floating, lifetime_s);
+      if (held.ends_ms != 0 && now_ms >= held.ends_ms) lapses_.emplace_back(held.place.floating.address, now_ms - held.ends_ms);
       held.is_set = true;
       held.announce_ms = now_ms;
       held.announce_gap_ms = kFirstAnnounceGap_ms;

@@ -35,6 +35,9 @@ class FloatingAddresses {
 
   void prolong(Millis until_ms);
 
+  std::map<Ip, Link> links();  // of the addresses that are in the kernel
+  std::vector<std::pair<Ip, Millis>> take_lapses();
+
   // The rest throws std::system_error. A holder is known by its voice.
 
   // Returns where the address can be, or why it cannot.
@@ -81,6 +84,7 @@ class FloatingAddresses {
   const Descriptor alarm_;
   std::unique_ptr<Announcer> announcer_;  // closed soon after each use: an open one delays the end of a killed runner
   std::map<Ip, Held> held_;
+  std::vector<std::pair<Ip, Millis>> lapses_;
   Millis until_ms_ = 0;
   Millis fitted_ms_ = 0;  // when fit_all() last began
   bool needs_review_ = false;

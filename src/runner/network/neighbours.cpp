@@ -121,7 +121,7 @@ void listen_for_claims(const Descriptor& socket, const Link& link, const Ip& add
   checked(::bind(*socket, reinterpret_cast<const sockaddr*>(&self), sizeof self), "bind");
 }
 
-std::optional<Mac> await_claim(const Descriptor& socket, const Mac& own, Millis until_ms) {
+std::optional<Mac> await_claim(const Descriptor& socket, const std::set<Mac>& own, Millis until_ms) {
   for (;;) {
     const Millis rest_ms = std::max<Millis>(until_ms - boot_time_ms(), 0);
     pollfd waiting{*socket, POLLIN, 0};
@@ -133,7 +133,7 @@ std::optional<Mac> await_claim(const Descriptor& socket, const Mac& own, Millis 
       Mac sender{};
       std::copy_n(from.sll_addr, sender.size(), sender.begin());
       // Frames of a VLAN that this machine does not have come as those for other hosts.
-      if (sender != own && from.sll_pkttype != PACKET_OTHERHOST) return sender;
+      if (!own.contains(sender) && from.sll_pkttype != PACKET_OTHERHOST) return sender;
     }
     if (rest_ms == 0) return std::nullopt;
   }
@@ -148,14 +148,15 @@ std::string mac_text(const Mac& mac) {
   return text.substr(1);
 }
 
-std::optional<Mac> probe(const Link& link, const Ip& address, const std::stop_token& token) {
+std::optional<Mac> probe(const Link& link, const Ip& address, const std::stop_token& token, std::set<Mac> ignored) {
   if (!link.mac) return std::nullopt;
+  ignored.insert(*link.mac);
   const Descriptor socket = open_packet_socket();
   listen_for_claims(socket, link, address);
   const Frame question = question_for(*link.mac, address);
   for (int sent = 0; sent < kProbes && !token.stop_requested(); ++sent) {
     if (const ssize_t size = send_frame(socket, link, address, question); errno != ENOBUFS) checked(size, "probe");
-    if (const auto other = await_claim(socket, *link.mac, boot_time_ms() + kProbeGap_ms)) return other;
+    if (const auto other = await_claim(socket, ignored, boot_time_ms() + kProbeGap_ms)) return other;
   }
   return std::nullopt;
 }

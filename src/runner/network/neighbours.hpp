@@ -13,7 +13,7 @@ namespace clus::runner::network {
 std::string mac_text(const Mac& mac);
 
 // Asks for 200 ms who has the address, and returns the first who answers.
-std::optional<Mac> probe(const Link& link, const Ip& address, const std::stop_token& token);
+std::optional<Mac> probe(const Link& link, const Ip& address, const std::stop_token& token, std::set<Mac> ignored = {});
 
 // Its destructor takes the kernel tens of milliseconds.
 class Announcer {

@@ -22,6 +22,31 @@ class MachineNetwork final : public Network {
     return network::drive_name(grant, std::move(voice));
   }
 
+  Outcome foresee(const AddressGrant& grant) override try {
+    const auto found = addresses_.locate(grant);
+    return std::holds_alternative<Outcome>(found) ? std::get<Outcome>(found) : Outcome{};
+  } catch (const std::system_error& error) {
+    return network::refusal_of_kernel(grant.address, error);
+  }
+
+  std::vector<Ip> held() override {
+    std::vector<Ip> all;
+    for (const auto& [address, link] : addresses_.links()) all.push_back(address);
+    return all;
+  }
+
+  // Linux also answers on the machine's other adapters. After a move, the new owner is no rival.
+  std::string find_rival(const Ip& address) override {
+    const auto links = addresses_.links();
+    if (!links.contains(address)) return {};
+    std::set<network::Mac> own;
+    for (const network::Link& link : network::Netlink().tables().links)
+      if (link.mac) own.insert(*link.mac);
+    const auto other = network::probe(links.at(address), address, {}, own);
+    return other && addresses_.links().contains(address) ? network::mac_text(*other) : "";
+  }
+
+  std::vector<std::pair<Ip, Millis>> take_lapses() override { return addresses_.take_lapses(); }
   void prolong(Millis until_ms) override { addresses_.prolong(until_ms); }
   Status resolve(const std::vector<NameGrant>& names) override { return hosts_.write(names); }
 

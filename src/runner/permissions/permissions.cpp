@@ -175,6 +175,11 @@ class RootsFile final : public Permissions {
     return std::nullopt;
   }
 
+  std::set<std::string> listed_units() override {
+    look();
+    return rules_.units();
+  }
+
   std::optional<Watchdog> watchdog() override {
     look();
     return rules_.watchdog && !flaw_unless_missing(rules_.watchdog->device) ? rules_.watchdog : std::nullopt;

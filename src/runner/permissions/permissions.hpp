@@ -4,6 +4,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <variant>
 #include <vector>
@@ -49,6 +50,7 @@ class Permissions {
   // Returns the agent or unit of the file whose lock this is.
   virtual std::optional<Grant> find(const std::string& lock) = 0;
 
+  virtual std::set<std::string> listed_units() = 0;
   virtual std::optional<Watchdog> watchdog() = 0;
 };
 

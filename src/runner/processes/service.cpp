@@ -1,25 +1,10 @@
 #include "runner/processes/service.hpp"
 
-#include "base/text.hpp"
 #include "runner/processes/alarm.hpp"
 #include "runner/processes/unit_kind.hpp"
 
 namespace clus::runner::processes {
 namespace {
-
-// Throws unless the cluster can run the unit.
-void admit(const Unit& unit) {
-  const std::string& name = unit.name();
-  const std::string state = unit.get("LoadState");
-  if (state == "not-found")
-    throw Failure(kNoSuchService, "This machine has no unit " + name + ". Install it, or correct ServiceName.");
-  if (state == "masked")
-    throw Failure(kServiceDisabled, "The unit " + name + " is masked. Run \"systemctl unmask " + name + "\".");
-  if (state != "loaded")
-    throw Failure(Error::BadConfiguration,
-                  "systemd cannot load " + name + ". \"systemctl status " + name + "\" says why.");
-  if (const auto flaw = flaw_of_name(unit)) throw Failure(*flaw);
-}
 
 Failure failed_start(const Unit& unit, const std::string& result) {
   if (result == "dependency")
@@ -45,12 +30,6 @@ class ServiceDriver final : public Driver {
   Outcome start(std::stop_token token) override {
     may_run_ = false;
     return outcome_of([&] {
-      if (!is_service_name(grant_.unit))
-        throw Failure(Error::InvalidName, "\"" + printable(grant_.unit) +
-                                              "\" names no service. Set ServiceName to one like nginx.service.");
-      if (!has_systemd())
-        throw Failure(Error::NotSupported, "This machine does not run systemd, and so cannot start " + grant_.unit +
-                                               ". Use a Generic Application or a Generic Script.");
       const Unit unit(watch_.bus(), grant_.unit, token);
       admit(unit);
       may_run_ = true;

@@ -1,5 +1,7 @@
 #include "runner/processes/unit_kind.hpp"
 
+#include "base/text.hpp"
+
 #include <set>
 
 namespace clus::runner::processes {
@@ -47,6 +49,25 @@ std::optional<Failure> flaw_of_name(const Unit& unit) {
   if (choices.empty()) return std::nullopt;
   return Failure(Error::InvalidName, unit.name() + " only wraps other units, which the cluster could neither monitor " +
                                          "nor kill. Set ServiceName to " + choices + '.');
+}
+
+void admit(const Unit& unit) {
+  const std::string& name = unit.name();
+      if (!is_service_name(name))
+        throw Failure(Error::InvalidName, "\"" + printable(name) +
+                                              "\" names no service. Set ServiceName to one like nginx.service.");
+      if (!has_systemd())
+        throw Failure(Error::NotSupported, "This machine does not run systemd, and so cannot start " + name +
+                                               ". Use a Generic Application or a Generic Script.");
+  const std::string state = unit.get("LoadState");
+  if (state == "not-found")
+    throw Failure(kNoSuchService, "This machine has no unit " + name + ". Install it, or correct ServiceName.");
+  if (state == "masked")
+    throw Failure(kServiceDisabled, "The unit " + name + " is masked. Run \"systemctl unmask " + name + "\".");
+  if (state != "loaded")
+    throw Failure(Error::BadConfiguration,
+                  "systemd cannot load " + name + ". \"systemctl status " + name + "\" says why.");
+  if (const auto flaw = flaw_of_name(unit)) throw Failure(*flaw);
 }
 
 }  // namespace clus::runner::processes

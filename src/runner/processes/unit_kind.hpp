@@ -12,4 +12,7 @@ bool needs_stop_command(const Unit& unit);
 // Returns why ServiceName has to name another unit: this one is an alias, or only wraps others.
 std::optional<Failure> flaw_of_name(const Unit& unit);
 
+// Throws unless the cluster can run the unit.
+void admit(const Unit& unit);
+
 }  // namespace clus::runner::processes

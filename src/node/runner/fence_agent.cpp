@@ -1,0 +1,64 @@
+#include "node/runner/fence_agent.hpp"
+
+#include <algorithm>
+#include <system_error>
+
+#include "base/log.hpp"
+#include "base/text.hpp"
+#include "node/refusal.hpp"
+#include "runner/permissions/programs.hpp"
+#include "runner/tool.hpp"
+
+namespace clus::node {
+namespace {
+
+constexpr int kPowerIsOff = 2;  // the exit status of the action "status"
+
+// Agents have many names for their secrets, so all values go but flags. The longest go first: one may contain another.
+std::string last_line_without_values(std::string output, const runner::FenceDevice& device) {
+  output.erase(output.find_last_not_of("\r\n ") + 1);
+  output.erase(0, output.rfind('\n') + 1);
+  std::vector<std::string> values;
+  for (const auto& [name, value] : device.options)
+    if (value.size() > 1) values.push_back(value);
+  std::ranges::sort(values, std::greater(), &std::string::size);
+  for (const std::string& value : values)
+    for (std::size_t at = 0; (at = output.find(value, at)) != std::string::npos; at += 3)
+      output.replace(at, value.size(), "***");
+  return output;
+}
+
+int call_fence_agent(const runner::FenceDevice& device, const std::string& action) try {
+  const std::string agent = printable(device.agent);
+  const auto program = runner::find_program(device.agent, "/");
+  if (!program) throw Refusal("The fence agent " + agent + " is not installed.");
+  if (const auto flaw = runner::flaw_of_program(*program, "/")) throw Refusal(flaw->why);
+  runner::ToolCall call{.arguments = {*program},
+                        .environment = {"PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
+                                        "HOME=/root", "LANG=C.UTF-8"},
+                        .limit = std::chrono::minutes(2)};
+  for (const auto& [name, value] : device.options) call.input += name + '=' + value + '\n';
+  call.input += "action=" + action + '\n';
+  const runner::ToolResult result = runner::run_tool(call, {});
+  const int status = result.exit_status.value_or(-1);
+  if (status == 0 || (status == kPowerIsOff && action == "status")) return status;
+  const std::string how = result.has_timed_out ? "timed out"
+                          : status < 0         ? "was killed"
+                                               : "failed with status " + std::to_string(status);
+  const std::string failure = "The action \"" + action + "\" of " + agent + ' ' + how + '.';
+  log::warning(failure + " Its last line: " + last_line_without_values(result.output, device));
+  throw Refusal(failure + " Check the device and its options; runner.log has the agent's message.");
+} catch (const std::system_error& error) {
+  throw Refusal(std::string("The fence agent cannot be run: ") + error.what() + '.');
+}
+
+}  // namespace
+
+bool is_powered_on(const runner::FenceDevice& device) { return call_fence_agent(device, "status") != kPowerIsOff; }
+
+void power_off(const runner::FenceDevice& device) {
+  call_fence_agent(device, "off");
+  if (is_powered_on(device)) throw Refusal("The device still reports that the power is on.");
+}
+
+}  // namespace clus::node

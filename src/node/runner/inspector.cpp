@@ -1,0 +1,128 @@
+#include "node/runner/inspector.hpp"
+
+#include <algorithm>
+
+#include "base/log.hpp"
+#include "model/keys.hpp"
+#include "node/refusal.hpp"
+#include "node/site/reserved.hpp"
+#include "node/site/shift_rows.hpp"
+
+namespace clus::node {
+namespace {
+
+constexpr Millis kBetweenInspections_ms = 10'000, kBetweenProbes_ms = 20'000, kAfterFinding_ms = 3'000;
+constexpr Millis kRestPerWork = 20, kLongestRest_ms = 60'000;
+
+model::Readiness::Warning warning_of_rival(const std::string& machine, const runner::Ip& address,
+                                           const std::string& mac) {
+  return {"address", address.text(),
+          "Another host answers for " + address.text() + ", which is online on " + machine +
+              ", so clients may reach either. Remove the address from the host with the MAC address " + mac + "."};
+}
+
+}  // namespace
+
+Inspector::Inspector(const Files& files, SiteLine& site, const Renewer& renewer, runner::Network& network,
+                     Fencer& fencer)
+    : files_(files),
+      site_(site),
+      renewer_(renewer),
+      network_(network),
+      fencer_(fencer),
+      permissions_(runner::open_permissions(files.permissions(), site.self().name)) {}
+
+// Others tell when the site does not answer.
+void Inspector::round() try {
+  for (const auto& [address, lapse_ms] : network_.take_lapses()) {
+    ++lapses_;
+    log::warning("The address " + address.text() + " lapsed for up to " + std::to_string(lapse_ms) +
+                 " ms, because the lease was renewed late. Check the disks, links and load of the voters.");
+  }
+  if (!earlier_) earlier_ = must(model::read_readiness(site_.store(), site_.self().name)).value_or(model::Readiness{});
+  const Millis began_ms = boot_ms();
+  const bool is_edited = allowlist_time(files_) != inspected_.allowlist_time, is_due = began_ms >= due_ms_;
+  if (is_edited || (began_ms >= rests_until_ms_ && (has_site_changed_.exchange(false) || is_due))) {
+    const auto duties = must(model::read_possible_duties(site_.context(), site_.self().name));
+    const Millis read_ms = std::min<Millis>(boot_ms() - began_ms, std::ssize(duties));  // the rest was waiting
+    rests_until_ms_ = boot_ms() + kRestPerWork * read_ms;
+    if (is_edited || is_due || duties != duties_) inspect(duties);
+  }
+  publish();
+  probe_one_address();
+} catch (const Refusal& refusal) {
+  log::debug(refusal.what());
+}
+
+void Inspector::inspect(const std::vector<model::Duty>& duties) {
+  const std::string& machine = site_.self().name;
+  model::Readiness found{.machine = machine, .allowlist_time = allowlist_time(files_)};
+  const runner::Reserved reserved = must(read_reserved(site_.context()));
+  const Millis began_ms = boot_ms();
+  try {
+    const bool has_watchdog = permissions_->watchdog().has_value();
+    for (const model::Duty& duty : duties) {
+      const auto [start, lingers] = foresee(duty, reserved);
+      if (start.status != Error::None) found.obstacles[duty.resource_id] = start.why;
+      if (lingers && !has_watchdog) found.lingering.push_back(duty.resource_id);
+    }
+    const std::set<std::string> units = permissions_->listed_units();
+    for (const std::string& unit : units)
+      for (const std::string& danger : forecaster_.dangers_of(unit, units))
+        found.warnings.push_back({"unit", unit, "On " + machine + ", " + danger});
+  } catch (const runner::processes::Failure& failure) {
+    found.warnings.push_back({"node", machine, "The units of " + machine + " cannot be checked. " + failure.what()});
+  }
+  std::ranges::sort(found.lingering);
+  inspected_ = std::move(found);
+  duties_ = duties;
+  const bool has_findings = !inspected_.obstacles.empty() || !inspected_.warnings.empty();
+  const Millis least_ms = has_findings ? kAfterFinding_ms : kBetweenInspections_ms;
+  due_ms_ = boot_ms() + std::clamp(kRestPerWork * (boot_ms() - began_ms), least_ms, kLongestRest_ms);
+}
+
+// A lost carrier is the planner's business, which knows of it sooner.
+runner::processes::Forecast Inspector::foresee(const model::Duty& duty, const runner::Reserved& reserved) {
+  constexpr Error kNoCarrier = from_win32(5035);  // ERROR_NETWORK_NOT_AVAILABLE
+  const runner::Verdict verdict = permissions_->judge(duty, reserved, [](const runner::Grant&) { return false; });
+  const auto* const grant = std::get_if<runner::Grant>(&verdict);
+  if (grant == nullptr) return {std::get<runner::Outcome>(verdict)};
+  const auto* const address = std::get_if<runner::AddressGrant>(&grant->what);
+  if (address == nullptr) return forecaster_.of(*grant);
+  const runner::Outcome start = network_.foresee(*address);
+  return {start.status == kNoCarrier ? runner::Outcome{} : start};
+}
+
+void Inspector::probe_one_address() {
+  std::map<runner::Ip, Rivalry> held;
+  for (const runner::Ip& address : network_.held())
+    held[address] = rivalries_.contains(address) ? rivalries_[address] : Rivalry{boot_ms() + kBetweenProbes_ms};
+  rivalries_ = std::move(held);
+  const auto next = std::ranges::min_element(rivalries_, {}, [](const auto& each) { return each.second.due_ms; });
+  if (next == rivalries_.end() || boot_ms() < next->second.due_ms) return;
+  auto& [address, rivalry] = *next;
+  rivalry.due_ms = boot_ms() + kBetweenProbes_ms;
+  rivalry.mac = network_.find_rival(address);
+  if (!rivalry.mac.empty()) rivalry.due_ms = boot_ms() + kAfterFinding_ms;
+}
+
+void Inspector::publish() {
+  model::Readiness now = inspected_;
+  now.leases = earlier_->leases + 1;
+  now.late_renewals = earlier_->late_renewals + renewer_.late_renewals();
+  now.lapsed_addresses = earlier_->lapsed_addresses + lapses_;
+  for (const auto& [address, rivalry] : rivalries_)
+    if (!rivalry.mac.empty()) now.warnings.push_back(warning_of_rival(now.machine, address, rivalry.mac));
+  fencer_.describe(now);
+  std::string row = model::encode_readiness(now);
+  if (row == published_ || now.machine.empty()) return;
+  const std::set<std::string> known = std::exchange(logged_, {});
+  for (const auto& warning : now.warnings)
+    if (logged_.insert(warning.text).second && !known.contains(warning.text)) log::warning(warning.text);
+  published_.clear();  // a write that fails may still be made
+  must(site_.origin().txn({.guards = {runner::takes_orders_guard(renewer_.shift())},
+                           .then = {store::Put{model::keys::readiness(now.machine), row}}}));
+  published_ = std::move(row);
+}
+
+}  // namespace clus::node
