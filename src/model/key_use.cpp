@@ -15,7 +15,7 @@ Use use_of(std::string_view key) {
   if (key.starts_with(seq(id))) return Use::Signature;
   if (key.starts_with(indexes(id))) return Use::Index;
   for (const std::string& prefix :
-       {run_nodes(id), run_groups(id), run_resources(id), run_quorum(id), roll(id), agenda(id)}) {
+       {run_nodes(id), run_groups(id), run_resources(id), run_quorum(id), roll(id), agenda(id), histories(id)}) {
     if (key.starts_with(prefix)) return Use::Running;
   }
   return Use::Data;

@@ -136,6 +136,7 @@ std::string digits(std::uint64_t number, std::size_t width) {
 
 }  // namespace
 
+std::string histories(std::string_view cluster_id) { return within(cluster_id, "history/"); }
 std::string run_quorum(std::string_view cluster_id) { return within(cluster_id, "run/quorum"); }
 
 std::string faults(std::string_view cluster_id) { return within(cluster_id, "faults"); }

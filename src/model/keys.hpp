@@ -45,6 +45,7 @@
 //   c/<cluster>/run/quorum              whether the nodes that are up are the cluster; the witness and its vote; the backlog,
 //                                       see state/groups/backlog.hpp
 //   c/<cluster>/former/<NODE>           the networks of an evicted node that was not on all
+//   c/<cluster>/history/<group>/<number>   of a real cluster, see hosting/group_history.hpp; its counts stand at the prefix
 //   c/<cluster>/faults                  the faults that were asked for
 //   c/<cluster>/call/<id>               a control code on its way to a resource DLL, or its reply
 //   c/<cluster>/due/<time>/<rank>/<group>   the agenda: groups to be looked at from that time on, in the order of
@@ -126,6 +127,7 @@ std::string run_group(std::string_view cluster_id, std::string_view group_id);
 std::string run_resource(std::string_view cluster_id, std::string_view resource_id);
 
 std::string run_quorum(std::string_view cluster_id);
+std::string histories(std::string_view cluster_id);        // prefix
 std::string faults(std::string_view cluster_id);
 std::string faults_of_create(std::string_view cluster_name);
 

@@ -9,7 +9,7 @@ add_executable(clusctl
   print.cpp properties.cpp quorum_actions.cpp records.cpp relations.cpp resource_actions.cpp run.cpp
   scenario_warnings.cpp session.cpp show_actions.cpp states.cpp stored_faults.cpp
   suggest.cpp text.cpp wait.cpp
-  health.cpp role.cpp run_report.cpp value_text.cpp wait_actions.cpp)
+  health.cpp history.cpp role.cpp run_report.cpp value_text.cpp wait_actions.cpp)
 target_sources(clusctl PRIVATE explore/commands.cpp explore/explorer.cpp explore/plan.cpp explore/report.cpp
   explore/trial.cpp)
 target_include_directories(clusctl PRIVATE .)

@@ -48,6 +48,7 @@ int set_witness(const Call& call);
 int set_majority(const Call& call);
 
 // group_actions.cpp
+int show_group_history(const Call& call);
 int create_group(const Call& call);
 int delete_group(const Call& call);
 int online_group(const Call& call);

@@ -231,6 +231,13 @@ std::vector<Command> group_commands() {
   add_common(all, "group", Kind::Group, "groups with their states and owners",
              " with its resources and preferred owners");
   const std::vector<Command> own{
+      {"group history",
+       {},
+       {{"GROUP", Count::One, Kind::Group}},
+       {{"--json", {}, "print JSON"}},
+       "Show why a group of a real cluster failed or moved",
+       "It lists the last 64 failures, restarts and moves from all machines, oldest first. Times are in UTC.",
+       show_group_history},
       {"group create",
        {},
        {{"NAME"}},

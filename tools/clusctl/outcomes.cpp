@@ -36,20 +36,10 @@ bool judge_goal(HANDLE object, DWORD goal, bool is_online, bool has_failed) {
   return is_online;
 }
 
-std::string time_in_utc(const FILETIME& time) {
-  namespace chrono = std::chrono;
+std::int64_t unix_ms_of(const FILETIME& time) {
   constexpr std::int64_t kFrom1601To1970_ms = 11'644'473'600'000, kTicksInMs = 10'000;
   const auto ticks = static_cast<std::int64_t>(std::uint64_t{time.dwHighDateTime} << 32U | time.dwLowDateTime);
-  const chrono::sys_time<chrono::milliseconds> moment{chrono::milliseconds(ticks / kTicksInMs - kFrom1601To1970_ms)};
-  const auto midnight = chrono::floor<chrono::days>(moment);
-  const chrono::year_month_day date(midnight);
-  const chrono::hh_mm_ss clock(moment - midnight);
-  char text[96];
-  std::snprintf(text, sizeof text, "%04d-%02u-%02uT%02d:%02d:%02d.%03dZ", static_cast<int>(date.year()),
-                static_cast<unsigned>(date.month()), static_cast<unsigned>(date.day()),
-                static_cast<int>(clock.hours().count()), static_cast<int>(clock.minutes().count()),
-                static_cast<int>(clock.seconds().count()), static_cast<int>(clock.subseconds().count()));
-  return text;
+  return ticks / kTicksInMs - kFrom1601To1970_ms;
 }
 
 }  // namespace
@@ -82,6 +72,20 @@ void warn_if_failed(HGROUP group) {
   if (const auto last = explanation_of(group, CLUSAPI_EXPLAIN_LAST_FAILURE)) warn(last->text);
 }
 
+std::string time_in_utc(std::int64_t unix_ms) {
+  namespace chrono = std::chrono;
+  const chrono::sys_time<chrono::milliseconds> moment{chrono::milliseconds(unix_ms)};
+  const auto midnight = chrono::floor<chrono::days>(moment);
+  const chrono::year_month_day date(midnight);
+  const chrono::hh_mm_ss clock(moment - midnight);
+  char text[96];
+  std::snprintf(text, sizeof text, "%04d-%02u-%02uT%02d:%02d:%02d.%03dZ", static_cast<int>(date.year()),
+                static_cast<unsigned>(date.month()), static_cast<unsigned>(date.day()),
+                static_cast<int>(clock.hours().count()), static_cast<int>(clock.minutes().count()),
+                static_cast<int>(clock.seconds().count()), static_cast<int>(clock.subseconds().count()));
+  return text;
+}
+
 bool library_explains() { return explanation_function() != nullptr; }
 
 std::optional<Explanation> explanation_of(HANDLE object, DWORD topic) {
@@ -93,7 +97,7 @@ std::optional<Explanation> explanation_of(HANDLE object, DWORD topic) {
       read_text(text, [&](WCHAR* buffer, DWORD* cch) { return ask(object, topic, &time, buffer, cch); });
   if (result == ERROR_NOT_FOUND) return std::nullopt;
   check(result);
-  return Explanation{time_in_utc(time), text};
+  return Explanation{time_in_utc(unix_ms_of(time)), text};
 }
 
 }  // namespace clusctl

@@ -1,6 +1,7 @@
 #pragma once
 // What the library says of a group or a resource beyond its state. Released libraries and Windows' own say nothing, and then
 // the state has to do.
+#include <cstdint>
 #include <optional>
 #include <string>
 
@@ -27,6 +28,8 @@ struct Explanation {
   std::string text;
   bool operator==(const Explanation&) const = default;
 };
+
+std::string time_in_utc(std::int64_t unix_ms);  // in that form
 
 bool library_explains();
 

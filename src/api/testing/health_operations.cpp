@@ -1,7 +1,11 @@
-// The operation `cluster health`.
+// The operations `cluster health` and `group history`.
 #include "api/testing/operation.hpp"
 #include "base/cause.hpp"
 #include "model/health.hpp"
+#include "model/hosting/group_history.hpp"
+#include "model/look.hpp"
+#include "model/state/nodes/shifts.hpp"
+#include "model/state/objects/object_names.hpp"
 #include "store/rules.hpp"
 
 namespace clus::api::testing {
@@ -39,8 +43,26 @@ Result<Json> tell_health(const TestRequest& request) {
                        {"findings", std::move(findings)}});
 }
 
+Result<Json> tell_group_history(const TestRequest& request) {
+  engine::Engine& engine = request.engine();
+  if (const auto newest = engine.model().store.catch_up(); !newest) return newest.error();
+  const auto id = engine.find(request.cluster);
+  if (!id) return id.error();
+  const auto group = model::find_object(engine.model(), *id, model::ObjectKind::Group, request.text("group"));
+  if (!group) return group.error();
+  if (!*group) return cause::keep(Error::GroupNotFound, "The cluster has no group " + quoted_name(request.text("group")) + ".");
+  return model::look<Json>(engine.model(), *id, [&](model::Transaction& tx) -> Result<Json> {
+    if (!model::is_real(tx, *id))
+      return cause::keep(Error::InvalidRequest, "Only a real cluster keeps a history. A simulated one logs its failures and moves in its state folder.");
+    Json entries = Json::array();
+    for (const model::HistoryEntry& each : model::history_of(tx, *id, (*group)->name))
+      entries.push_back({{"time", each.at_ms}, {"kind", each.kind}, {"count", each.count}, {"text", each.text}});
+    return entries;
+  });
+}
+
 }  // namespace
 
-Operations health_operations() { return {{"cluster health", {}, tell_health}}; }
+Operations health_operations() { return {{"cluster health", {}, tell_health}, {"group history", {{"group", Parameter::Type::Text, true}}, tell_group_history}}; }
 
 }  // namespace clus::api::testing

@@ -6,6 +6,7 @@
 #include "failover/failback.hpp"
 #include "failover/needs.hpp"
 #include "failover/rounds.hpp"
+#include "model/hosting/group_history.hpp"
 #include "model/hosting/journal.hpp"
 #include "model/hosting/site_witness.hpp"
 #include "model/keys.hpp"
@@ -155,6 +156,7 @@ void GroupStore::find_links(Group& group) {
 
 bool GroupStore::save(Group& group) {
   log_journal(tx_, cluster_id_, group, world_);
+  extend_history(tx_, cluster_id_, stored_.at(group.id), group, world_);
   group.journal.clear();
   group.due_ms = dispatch_.next_due(group);
   const Millis failback_ms = group.place.memory().away ? failback_waits_until(tx_, cluster_id_, group, world_) : 0;

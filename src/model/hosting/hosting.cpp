@@ -6,6 +6,7 @@
 #include "base/cause.hpp"
 #include "base/contains.hpp"
 #include "failover/running.hpp"
+#include "model/hosting/group_history.hpp"
 #include "model/hosting/migration.hpp"
 #include "model/hosting/reconcile.hpp"
 #include "model/keys.hpp"
@@ -290,6 +291,7 @@ void Hosting::wait_on(const std::string& group_id, NodeNumber node) {
 }
 
 void Hosting::forget(const std::string& group_id) {
+  erase_history(tx_, cluster_id_, group_id);
   for (const std::string& dependent : orders_.dependents_of(group_id)) put_on_agenda(dependent);
   for (const std::string& other : affinities_.related_to(group_id)) look_if_waiting(other);
   const auto row = tx_.read(keys::run_group(cluster_id_, group_id));

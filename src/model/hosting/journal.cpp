@@ -99,28 +99,37 @@ std::string describe_migration(const failover::FailedMigration& failed, const fa
          " failed with " + error_in_words(failed.status) + ". " + failed.why;
 }
 
+std::string describe_happening(const failover::Group& group, const failover::Happening& happening,
+                               const failover::World& world) {
+  const auto describe = overloaded{
+      [&](const failover::Failed& failed) {
+        return describe_failure(group.resources[failed.resource], failed.failure, world);
+      },
+      [&](const failover::Restarted& restart) {
+        return "Resource " + in_quotes(group.resources[restart.resource].name) + " is restarted on " +
+               name_of_node(world, restart.node) + ", because it failed with " + error_in_words(restart.after) + ".";
+      },
+      [&](const failover::GaveUp& gave_up) {
+        return "Group " + in_quotes(group.name) + " stays on " + name_of_node(world, gave_up.owner) +
+               (gave_up.is_stuck ? ", because a resource could not be terminated."
+                                 : ", because no other node can host it.");
+      },
+      [&](const failover::FailedMigration& failed) { return describe_migration(failed, world); },
+      [&](const failover::Move& move) { return describe_move(group, move, world); }};
+  return std::visit(describe, happening);
+}
+
 void log_journal(Transaction& tx, const std::string& cluster_id, const failover::Group& group,
                  const failover::World& world) {
   if (group.journal.empty()) return;
   const std::string cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{}).text(value::kName) + ": ";
-  const auto log = overloaded{
-      [&](const failover::Failed& failed) {
-        tx.warn_when_done(cluster + describe_failure(group.resources[failed.resource], failed.failure, world));
-      },
-      [&](const failover::Restarted& restart) {
-        tx.log_when_done(cluster + "Resource " + in_quotes(group.resources[restart.resource].name) +
-                         " is restarted on " + name_of_node(world, restart.node) + ", because it failed with " +
-                         error_in_words(restart.after) + ".");
-      },
-      [&](const failover::GaveUp& gave_up) {
-        tx.warn_when_done(cluster + "Group " + in_quotes(group.name) + " stays on " +
-                          name_of_node(world, gave_up.owner) +
-                          (gave_up.is_stuck ? ", because a resource could not be terminated."
-                                            : ", because no other node can host it."));
-      },
-      [&](const failover::FailedMigration& failed) { tx.warn_when_done(cluster + describe_migration(failed, world)); },
-      [&](const failover::Move& move) { tx.log_when_done(cluster + describe_move(group, move, world)); }};
-  for (const failover::Happening& each : group.journal) std::visit(log, each);
+  for (const failover::Happening& each : group.journal) {
+    std::string line = cluster + describe_happening(group, each, world);
+    if (std::holds_alternative<failover::Restarted>(each) || std::holds_alternative<failover::Move>(each))
+      tx.log_when_done(std::move(line));
+    else
+      tx.warn_when_done(std::move(line));
+  }
 }
 
 }  // namespace clus::model

@@ -28,6 +28,9 @@ std::string describe_move(const failover::Group& group, const failover::Move& mo
 // Returns whole sentences: which virtual machine has failed to migrate, to which node, with which code, and why.
 std::string describe_migration(const failover::FailedMigration& failed, const failover::World& world);
 
+std::string describe_happening(const failover::Group& group, const failover::Happening& happening,
+                               const failover::World& world);
+
 // Writes the journal of a group to the log, once the transaction is committed.
 void log_journal(Transaction& tx, const std::string& cluster_id, const failover::Group& group,
                  const failover::World& world);

@@ -1,0 +1,123 @@
+#include "model/hosting/group_history.hpp"
+
+#include "base/text.hpp"
+#include "model/hosting/journal.hpp"
+#include "model/keys.hpp"
+#include "model/state/groups/group_rows.hpp"
+#include "model/state/nodes/shifts.hpp"
+
+namespace clus::model {
+namespace {
+
+// The row of counts has a value for each kind.
+constexpr char kFailureEntry[] = "failure", kRestartEntry[] = "restart", kFailoverEntry[] = "failover";
+constexpr char kMoveEntry[] = "move", kLastEntry[] = "Last";
+constexpr char kEntryTime[] = "At", kEntryText[] = "Text", kEntryCount[] = "Count", kEntryLikeness[] = "Like";
+constexpr char kEntryRun[] = "Run";  // how many like it have come shortly after each other
+
+constexpr Millis kRepeatedWithin_ms = 900'000;
+constexpr std::uint32_t kUnfoldedRepeats = 3;
+constexpr std::size_t kLongestEntry = 1'000;  // bytes
+
+struct NewEntry {
+  const char* kind;
+  std::string text{};
+  std::string likeness{};  // for a text that may quote times and process ids; empty: the text
+};
+
+std::string history_prefix(const std::string& cluster_id, const std::string& group_id) {
+  return keys::histories(cluster_id) + fold_case(group_id) + '/';
+}
+
+Rows history_rows(Transaction& tx, const std::string& prefix) {
+  Rows rows = tx.list(prefix);
+  std::erase_if(rows, [&](const auto& row) { return row.first == prefix; });
+  return rows;
+}
+
+NewEntry new_entry_of(const failover::Group& group, const failover::Happening& happening, const failover::World& world) {
+  NewEntry entry{kMoveEntry, describe_happening(group, happening, world)};
+  if (std::holds_alternative<failover::Restarted>(happening)) entry.kind = kRestartEntry;
+  if (const auto* failed = std::get_if<failover::Failed>(&happening)) {
+    entry.kind = kFailureEntry;
+    entry.likeness = group.resources[failed->resource].id + ' ' + std::to_string(failed->failure.node) + ' ' +
+                     std::to_string(to_win32(failed->failure.status));
+  }
+  using Reason = failover::MoveReason;
+  if (const auto* move = std::get_if<failover::Move>(&happening))
+    if (move->reason == Reason::Failover || move->reason == Reason::NodeLost || move->reason == Reason::Return)
+      entry.kind = kFailoverEntry;
+  return entry;
+}
+
+// Takes over the last entry like it, if that has come often enough.
+void fold_repeat(Transaction& tx, Rows& rows, Record& entry) {
+  const char* const compared = entry.find(kEntryLikeness) ? kEntryLikeness : kEntryText;
+  const std::string likeness = entry.text(compared);
+  for (auto each = rows.end(); each != rows.begin();) {
+    const auto& [key, earlier] = *--each;
+    if (time_in(entry, kEntryTime) - time_in(earlier, kEntryTime) > kRepeatedWithin_ms) return;
+    if (earlier.text(compared) != likeness) continue;
+    entry.set_number(kEntryRun, earlier.number(kEntryRun, 1) + 1);
+    if (earlier.number(kEntryRun, 1) < kUnfoldedRepeats) return;
+    entry.set_number(kEntryCount, earlier.number(kEntryCount, 1) + 1);
+    tx.erase(key);
+    rows.erase(each);
+    return;
+  }
+}
+
+void append_entries(Transaction& tx, const std::string& prefix, const std::vector<NewEntry>& entries, Millis now_ms) {
+  Record counts = tx.read(prefix).value_or(Record{});
+  Rows rows = history_rows(tx, prefix);
+  for (const NewEntry& each : entries) {
+    counts.set_number(each.kind, counts.number(each.kind) + 1);
+    counts.set_big(kLastEntry, counts.big(kLastEntry) + 1);
+    Record entry{each.kind, {}};
+    put_time(entry, kEntryTime, now_ms);
+    const std::string_view text = std::string_view(each.text).substr(0, kLongestEntry);
+    entry.set_text(kEntryText, text.substr(0, valid_utf8(text)));
+    put_text(entry, kEntryLikeness, each.likeness);
+    fold_repeat(tx, rows, entry);
+    const std::string number = std::to_string(counts.big(kLastEntry));
+    const std::string key = prefix + std::string(20 - number.size(), '0') + number;
+    tx.write(key, entry);
+    rows.emplace_back(key, std::move(entry));
+  }
+  for (std::size_t i = 0; i + kHistoryLength < rows.size(); ++i) tx.erase(rows[i].first);
+  tx.write(prefix, counts);
+}
+
+}  // namespace
+
+void extend_history(Transaction& tx, const std::string& cluster_id, const failover::Group& before,
+                    const failover::Group& group, const failover::World& world) {
+  using State = failover::Place::State;
+  const bool is_lost_in_place = before.place.state() == State::Lost && group.place.state() != State::Lost &&
+                                group.place.owner() == before.place.owner() && failover::is_active(before);
+  if ((group.journal.empty() && !is_lost_in_place) || !is_real(tx, cluster_id)) return;
+  std::vector<NewEntry> entries;
+  if (is_lost_in_place)
+    entries.push_back({kFailureEntry, "Group " + in_quotes(group.name) + " stopped, because " +
+                                          name_of_node(world, group.place.owner()) + " was lost."});
+  for (const failover::Happening& each : group.journal) entries.push_back(new_entry_of(group, each, world));
+  append_entries(tx, history_prefix(cluster_id, group.id), entries, world.now_ms);
+}
+
+void erase_history(Transaction& tx, const std::string& cluster_id, const std::string& group_id) {
+  if (is_real(tx, cluster_id)) tx.erase_all(history_prefix(cluster_id, group_id));
+}
+
+std::vector<HistoryEntry> history_of(Transaction& tx, const std::string& cluster_id, const std::string& group_id) {
+  std::vector<HistoryEntry> entries;
+  for (const auto& [key, row] : history_rows(tx, history_prefix(cluster_id, group_id)))
+    entries.push_back({time_in(row, kEntryTime), row.name, row.text(kEntryText), row.number(kEntryCount, 1)});
+  return entries;
+}
+
+HistoryCounts history_counts_of(Transaction& tx, const std::string& cluster_id, const std::string& group_id) {
+  const Record counts = tx.read(history_prefix(cluster_id, group_id)).value_or(Record{});
+  return {counts.number(kFailureEntry), counts.number(kRestartEntry), counts.number(kFailoverEntry)};
+}
+
+}  // namespace clus::model

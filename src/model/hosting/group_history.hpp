@@ -1,0 +1,34 @@
+#pragma once
+// The last failures, restarts and moves of each group of a real cluster. The transaction that decides an event stores it,
+// so the order holds across machines.
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "failover/world.hpp"
+#include "model/transaction.hpp"
+
+namespace clus::model {
+
+inline constexpr std::size_t kHistoryLength = 64;
+
+struct HistoryEntry {
+  Millis at_ms = 0;
+  std::string kind{};  // failure, restart, failover or move
+  std::string text{};
+  std::uint32_t count = 1;  // it also stands for earlier ones, so that a loop does not displace its cause
+};
+
+struct HistoryCounts {
+  std::uint32_t failures = 0, restarts = 0, failovers = 0;
+};
+
+// Stores the group's journal. `before` is the group as it was loaded.
+void extend_history(Transaction& tx, const std::string& cluster_id, const failover::Group& before,
+                    const failover::Group& group, const failover::World& world);
+void erase_history(Transaction& tx, const std::string& cluster_id, const std::string& group_id);
+
+std::vector<HistoryEntry> history_of(Transaction& tx, const std::string& cluster_id, const std::string& group_id);
+HistoryCounts history_counts_of(Transaction& tx, const std::string& cluster_id, const std::string& group_id);
+
+}  // namespace clus::model
