@@ -115,7 +115,7 @@ class RealCluster(MachinesTest):
                 parts += [f"---- {machine}: {path}", *(line[:300] for line in lines[-25:])]
             parts.append(cls.on(machine, "sh -c 'ip -brief address; ps -eH -o pid,user,stat,args | cut -c -99'", None))
         witness = min(set(cls.NODES) - cls.hurt, default="n1")
-        parts.append(cls.on(witness, "sh -c 'clusnode status; timeout 10 clusctl show'", None))
+        parts.append(cls.on(witness, "sh -c 'clusnode status; timeout 10 clusctl show; clusctl health'", None))
         print("", *parts, sep="\n", file=sys.stderr, flush=True)
 
     # ---- the cluster -------------------------------------------------------------------------------------------------
@@ -211,6 +211,10 @@ class RealCluster(MachinesTest):
     def await_state(self, resource, pattern):
         """The pattern is for the state and the owner, such as "Online n2"."""
         soon(lambda: re.fullmatch(pattern, self.states("resource", "owner").get(resource, "")))
+
+    def await_finding(self, *texts):
+        """Waits until `clusctl health` prints them all."""
+        soon(lambda: (told := self.ctl("health", None)) and all(text in told for text in texts))
 
     def is_at_rest(self):
         return (self.states("node") == dict.fromkeys(self.NODES, "Up")

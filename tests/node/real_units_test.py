@@ -200,11 +200,22 @@ class Units(RealCluster, SystemdTest):
             self.assertIn("pulls in var-legacy.mount", self.on(machine, "clusnode sync-units"))
         self.assertIn("Warning: legacy.service pulls in", self.on("n3", "clusnode allowed"))
         self.start()
+        self.await_finding("On n3, legacy.service pulls in var-legacy.mount")
         self.on("n1", "systemctl start legacy")
         self.reboot("n3")
         self.assertEqual(self.active_on("var-legacy.mount"), ["n2"])
         self.on("n3", "clusnode disallow unit/legacy.service")
         self.assertTrue(self.can_start("n3", "var-legacy.mount"))
+
+    def test_health_warns_of_a_standby_without_the_unit_or_its_program(self):
+        self.add_service("absent", SLEEP)
+        self.start()
+        self.await_finding("CLUSTER OK")
+        self.file("n1", "/etc/systemd/system/absent.service").unlink()
+        self.file("n3", "/etc/systemd/system/absent.service").write_text("[Service]\nExecStart=/usr/sbin/removed\n")
+        for machine in ("n1", "n3"):
+            self.on(machine, "systemctl daemon-reload")
+        self.await_finding("has no unit absent.service", "/usr/sbin/removed cannot be run")
 
     # ---- only a stop command ends a unit -----------------------------------------------------------------------------
 

@@ -60,12 +60,7 @@ void Inspector::inspect(const std::vector<model::Duty>& duties) {
   const runner::Reserved reserved = must(read_reserved(site_.context()));
   const Millis began_ms = boot_ms();
   try {
-    const bool has_watchdog = permissions_->watchdog().has_value();
-    for (const model::Duty& duty : duties) {
-      const auto [start, lingers] = foresee(duty, reserved);
-      if (start.status != Error::None) found.obstacles[duty.resource_id] = start.why;
-      if (lingers && !has_watchdog) found.lingering.push_back(duty.resource_id);
-    }
+    foresee_all(duties, reserved, found);
     const std::set<std::string> units = permissions_->listed_units();
     for (const std::string& unit : units)
       for (const std::string& danger : forecaster_.dangers_of(unit, units))
@@ -79,6 +74,23 @@ void Inspector::inspect(const std::vector<model::Duty>& duties) {
   const bool has_findings = !inspected_.obstacles.empty() || !inspected_.warnings.empty();
   const Millis least_ms = has_findings ? kAfterFinding_ms : kBetweenInspections_ms;
   due_ms_ = boot_ms() + std::clamp(kRestPerWork * (boot_ms() - began_ms), least_ms, kLongestRest_ms);
+}
+
+// The files of an application may be on a disk that its role mounts first.
+void Inspector::foresee_all(const std::vector<model::Duty>& duties, const runner::Reserved& reserved,
+                            model::Readiness& found) {
+  const bool has_watchdog = permissions_->watchdog().has_value();
+  std::set<std::string> may_mount;  // ids of groups
+  std::vector<const model::Duty*> without_files;
+  for (const model::Duty& duty : duties) {
+    const auto [start, lingers] = foresee(duty, reserved);
+    if (start.status != Error::None) found.obstacles[duty.resource_id] = start.why;
+    if (start.status == Error::FileNotFound && duty.wish.type == "Generic Application") without_files.push_back(&duty);
+    if (lingers) may_mount.insert(duty.group_id);
+    if (lingers && !has_watchdog) found.lingering.push_back(duty.resource_id);
+  }
+  for (const model::Duty* duty : without_files)
+    if (may_mount.contains(duty->group_id)) found.obstacles.erase(duty->resource_id);
 }
 
 // A lost carrier is the planner's business, which knows of it sooner.

@@ -27,6 +27,7 @@ class Inspector {
 
   void round();
   void inspect(const std::vector<model::Duty>& duties);
+  void foresee_all(const std::vector<model::Duty>& duties, const runner::Reserved& reserved, model::Readiness& found);
   runner::processes::Forecast foresee(const model::Duty& duty, const runner::Reserved& reserved);
   void probe_one_address();
   void publish();

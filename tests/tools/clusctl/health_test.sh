@@ -53,6 +53,12 @@ health_warns_of_lost_redundancy() {
   succeeds node pause N3
   reports 1 'CLUSTER WARNING - C1: Node N3 is paused.'
   succeeds node resume N3
+  succeeds role set Web FailoverThreshold=1
+  succeeds resource set 'Web Service' RestartThreshold=0
+  reports 0
+  succeeds resource fail 'Web Service'
+  reports 1 'Role "Web" has no failover left'
+  succeeds role set Web FailoverThreshold=9
   succeeds network create Second 10.0.1.0/24
   succeeds fault add --interface 'N3 - Ethernet'
   reports 1 'Interface "N3 - Ethernet" has failed.'
