@@ -15,10 +15,10 @@ struct SpawnOptions {
   static constexpr int kNullDevice = -1, kInherited = -2;
   enum class Leads { Nothing, Group, Session };
 
-  bool searches_path = false;                             // as a shell does
-  std::optional<std::vector<std::string>> environment{};  // nothing: that of this process
+  bool searches_path = false;                                      // as a shell does
+  std::optional<std::vector<std::string>> environment{};           // nothing: that of this process
   std::array<int, 3> streams{kInherited, kInherited, kInherited};  // its input, output and error output
-  bool inherits_files = false;                            // the other ones without FD_CLOEXEC
+  bool inherits_files = false;                                     // the other ones without FD_CLOEXEC
   Leads leads = Leads::Nothing;
   bool ends_with_thread = false;  // the kernel kills it when the calling thread ends
   int control_group = -1;         // of the file cgroup.procs that it enters

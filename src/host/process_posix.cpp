@@ -50,10 +50,10 @@ class ChildProcess final : public Process {
 Result<std::unique_ptr<Process>> start_process(const std::string& program, std::intptr_t channel) {
   // Otherwise it is closed, or something private of this process.
   const int output = fcntl(STDERR_FILENO, F_GETFD) == 0 ? STDERR_FILENO : SpawnOptions::kNullDevice;
-  const auto [id, failure] = spawn_program({program, "--channel", "0"},
-                                           {.streams = {static_cast<int>(channel), output, output},
-                                            .inherits_files = true,
-                                            .leads = SpawnOptions::Leads::Session});
+  const auto [id, failure] =
+      spawn_program({program, "--channel", "0"}, {.streams = {static_cast<int>(channel), output, output},
+                                                  .inherits_files = true,
+                                                  .leads = SpawnOptions::Leads::Session});
   if (const int error = failure.code; id == 0)
     return cause::keep(error == ENOENT ? Error::FileNotFound : Error::GenFailure,
                        "The resource host " + printable(program) + " cannot be started: " + std::strerror(error) + ".");

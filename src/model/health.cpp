@@ -166,7 +166,8 @@ class RoleExaminer {
         return add_warning(health_, "fence", group.name,
                            "If " + owner.machine + " is lost, role " + in_quotes(group.name) + " waits on " +
                                standby.name + " for an operator: resource " + in_quotes(each.name) +
-                               " requires fencing, and " + standby.name + " has no fence agent for " + owner.machine + ".");
+                               " requires fencing, and " + standby.name + " has no fence agent for " + owner.machine +
+                               ".");
   }
 
   void examine_failovers_left(const failover::Group& group) {

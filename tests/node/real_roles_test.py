@@ -174,8 +174,9 @@ class Roles(RealCluster):
         time.sleep(1)
         late = self.counter('clusapi_late_renewals_total{node="n1"}')
         shift, = self.daemons("n1", "shift")
-        self.on("n1", f"sh -c 'kill -STOP {shift.id}; while ip address | grep -q {SECOND_ADDRESS}; do sleep 0.1; done; "
-                      f"kill -CONT {shift.id}'")
+        hurry = "ip address replace 127.0.0.2/8 dev lo"  # at each change the kernel looks for expired addresses
+        self.on("n1", f"sh -c 'kill -STOP {shift.id}; while ip address | grep -q {SECOND_ADDRESS}; "
+                      f"do {hurry}; sleep 0.2; done; kill -CONT {shift.id}'")
         soon(lambda: self.counter('clusapi_lapsed_addresses_total{node="n1"}') > 0)
         self.assertGreater(self.counter('clusapi_late_renewals_total{node="n1"}'), late)
         self.assertIn(f"{SECOND_ADDRESS} lapsed", self.file("n1", "/var/log/clusapi-runner/runner.log").read_text())

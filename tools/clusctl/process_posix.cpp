@@ -186,9 +186,9 @@ int OwnStateFolder::run_clusctl(std::vector<std::string> arguments, const std::s
   arguments.insert(arguments.begin(), std::filesystem::read_symlink("/proc/self/exe", ignored).string());
   const clus::Descriptor file(open(output.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_APPEND | O_CLOEXEC, 0600));
   if (!file) fail("Cannot create " + output);
-  const auto [child, why] = clus::spawn_program(
-      arguments,
-      {.streams = {clus::SpawnOptions::kNullDevice, *file, *file}, .inherits_files = true, .signal_mask = mask_before()});
+  const auto [child, why] = clus::spawn_program(arguments, {.streams = {clus::SpawnOptions::kNullDevice, *file, *file},
+                                                            .inherits_files = true,
+                                                            .signal_mask = mask_before()});
   errno = why.code;
   if (child == 0) fail("Cannot start clusctl again");
   int status = 0;

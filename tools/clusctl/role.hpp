@@ -15,7 +15,7 @@ std::vector<Option> with_role_options(std::vector<Option> options);
 struct PlannedResource {
   std::string name{}, type{};
   std::vector<std::string> properties{};  // private ones, as NAME=VALUE
-  std::vector<std::string> policy{};  // common ones
+  std::vector<std::string> policy{};      // common ones
 };
 
 // Each layer depends on any resource of the one before.

@@ -50,10 +50,13 @@ Result<Json> tell_group_history(const TestRequest& request) {
   if (!id) return id.error();
   const auto group = model::find_object(engine.model(), *id, model::ObjectKind::Group, request.text("group"));
   if (!group) return group.error();
-  if (!*group) return cause::keep(Error::GroupNotFound, "The cluster has no group " + quoted_name(request.text("group")) + ".");
+  if (!*group)
+    return cause::keep(Error::GroupNotFound, "The cluster has no group " + quoted_name(request.text("group")) + ".");
   return model::look<Json>(engine.model(), *id, [&](model::Transaction& tx) -> Result<Json> {
     if (!model::is_real(tx, *id))
-      return cause::keep(Error::InvalidRequest, "Only a real cluster keeps a history. A simulated one logs its failures and moves in its state folder.");
+      return cause::keep(
+          Error::InvalidRequest,
+          "Only a real cluster keeps a history. A simulated one logs its failures and moves in its state folder.");
     Json entries = Json::array();
     for (const model::HistoryEntry& each : model::history_of(tx, *id, (*group)->name))
       entries.push_back({{"time", each.at_ms}, {"kind", each.kind}, {"count", each.count}, {"text", each.text}});
@@ -63,6 +66,9 @@ Result<Json> tell_group_history(const TestRequest& request) {
 
 }  // namespace
 
-Operations health_operations() { return {{"cluster health", {}, tell_health}, {"group history", {{"group", Parameter::Type::Text, true}}, tell_group_history}}; }
+Operations health_operations() {
+  return {{"cluster health", {}, tell_health},
+          {"group history", {{"group", Parameter::Type::Text, true}}, tell_group_history}};
+}
 
 }  // namespace clus::api::testing

@@ -139,7 +139,8 @@ Result<std::vector<Duty>> read_possible_duties(Context context, const std::strin
       std::vector<Duty> duties;
       if (!has_machine(tx, id, machine) || !complete_cluster(tx, id)) return duties;
       for (const auto& [key, row] : tx.list(keys::run_resources(id)))
-        if (is_real_resource(row)) duties.push_back({.cluster_id = id, .resource_id = id_at(key), .group_id = row.text(value::kGroup)});
+        if (is_real_resource(row))
+          duties.push_back({.cluster_id = id, .resource_id = id_at(key), .group_id = row.text(value::kGroup)});
       Wishes wishes(tx, id);
       for (Duty& duty : duties) complete_duty(tx, wishes, 0, duty);
       return duties;

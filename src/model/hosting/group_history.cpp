@@ -35,7 +35,8 @@ Rows history_rows(Transaction& tx, const std::string& prefix) {
   return rows;
 }
 
-NewEntry new_entry_of(const failover::Group& group, const failover::Happening& happening, const failover::World& world) {
+NewEntry new_entry_of(const failover::Group& group, const failover::Happening& happening,
+                      const failover::World& world) {
   NewEntry entry{kMoveEntry, describe_happening(group, happening, world)};
   if (std::holds_alternative<failover::Restarted>(happening)) entry.kind = kRestartEntry;
   if (const auto* failed = std::get_if<failover::Failed>(&happening)) {

@@ -18,7 +18,9 @@
 namespace clus::node {
 namespace {
 
-bool has_terminal() noexcept { return Descriptor(::open("/dev/tty", O_RDONLY | O_NONBLOCK | O_CLOEXEC)) || errno != ENXIO; }
+bool has_terminal() noexcept {
+  return Descriptor(::open("/dev/tty", O_RDONLY | O_NONBLOCK | O_CLOEXEC)) || errno != ENXIO;
+}
 
 // Looks past `env` with its options and variables.
 const std::string& program_of(const Command& command) {

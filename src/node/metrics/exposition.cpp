@@ -24,7 +24,7 @@ struct Metric {
 };
 
 constexpr Metric kSiteAvailable{"clusapi_site_available",
-                               "1 if this machine has a current replica of the site's state."};
+                                "1 if this machine has a current replica of the site's state."};
 constexpr Metric kVoterUp{"clusapi_voter_up", "1 if the etcd member of the voter responds."};
 constexpr Metric kHealthStatus{"clusapi_health_status", "As clusctl health: 0 OK, 1 WARNING, 2 CRITICAL."};
 constexpr Metric kHealthFinding{"clusapi_health_finding", "A finding of clusctl health: 1 WARNING, 2 CRITICAL."};
@@ -38,13 +38,13 @@ constexpr Metric kNodeState{"windows_mscluster_node_state", "0 Up, 1 Down, 2 Pau
 constexpr Metric kNodeVote{"windows_mscluster_node_dynamic_weight", "The current vote of the node."};
 constexpr Metric kNetworkState{"windows_mscluster_network_state", "0 Unavailable, 1 Down, 2 Partitioned, 3 Up."};
 constexpr Metric kGroupState{"windows_mscluster_resourcegroup_state",
-                            "0 Online, 1 Offline, 2 Failed, 3 PartialOnline, 4 Pending."};
+                             "0 Online, 1 Offline, 2 Failed, 3 PartialOnline, 4 Pending."};
 constexpr Metric kGroupOwner{"windows_mscluster_resourcegroup_owner_node", "1 if the node owns the group."};
 constexpr Metric kGroupPriority{"windows_mscluster_resourcegroup_priority", "The property Priority."};
 constexpr Metric kGroupFailovers{"windows_mscluster_resourcegroup_failover_threshold",
-                                "The property FailoverThreshold."};
+                                 "The property FailoverThreshold."};
 constexpr Metric kResourceState{"windows_mscluster_resource_state",
-                               "2 Online, 3 Offline, 4 Failed, 129 OnlinePending, 130 OfflinePending."};
+                                "2 Online, 3 Offline, 4 Failed, 129 OnlinePending, 130 OfflinePending."};
 constexpr Metric kResourceOwner{"windows_mscluster_resource_owner_node", "1 if the node owns the resource."};
 constexpr Metric kResourceAction{"windows_mscluster_resource_restart_action", "The property RestartAction."};
 constexpr Metric kResourceRestarts{"windows_mscluster_resource_restart_threshold", "The property RestartThreshold."};
@@ -81,7 +81,8 @@ class Metrics {
   std::string text() const {
     std::string text;
     for (const auto& [name, family] : families_) {
-      text += "# HELP " + name + ' ' + family.help + "\n# TYPE " + name + (name.ends_with("_total") ? " counter\n" : " gauge\n");
+      text += "# HELP " + name + ' ' + family.help + "\n# TYPE " + name +
+              (name.ends_with("_total") ? " counter\n" : " gauge\n");
       for (const auto& [labels, value] : family.samples)
         text += name + (labels.empty() ? "" : '{' + labels + '}') + ' ' + std::to_string(value) + '\n';
     }
@@ -155,7 +156,7 @@ void add_health(Metrics& metrics, const model::Health& health) {
   metrics.set(kHealthStatus, cluster, health.urgency());
   for (const model::HealthFinding& each : health.findings)
     metrics.set(kHealthFinding, cluster + ',' + label("kind", each.kind) + ',' + label("object", each.object),
-               each.urgency);
+                each.urgency);
 }
 
 // The names of windows_exporter have no label for the cluster, so they are for that of the machine.

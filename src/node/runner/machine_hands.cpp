@@ -85,8 +85,9 @@ Result<runner::Hands::Claim> MachineHands::face(const runner::Locks::Obstacle& o
     const std::string watchdog = lock.watchdog_ms == 0 ? "" : ", or its watchdog has expired";
     const std::string fencing = tools_.fencer.request(lock.machine);
     return waits("The runner of " + lock.machine + " was lost, and the resource may have left something there. " +
-                 fencing + (fencing.empty() ? "" : " ") + "The lock is free once a runner there has stopped it" + watchdog + ". If that machine is off, " +
-                 "confirm that as root: clusnode confirm-off " + lock.machine);
+                 fencing + (fencing.empty() ? "" : " ") + "The lock is free once a runner there has stopped it" +
+                 watchdog + ". If that machine is off, " + "confirm that as root: clusnode confirm-off " +
+                 lock.machine);
   }
   if (lock.resource_id != duty.resource_id) {
     const auto is_online = model::is_online(site_.context(), lock.cluster_id, lock.resource_id);

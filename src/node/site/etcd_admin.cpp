@@ -38,7 +38,8 @@ json ask_json(const net::Address& address, const std::string& target, const json
   return body;
 }
 
-std::optional<MemberStatus> member_status(const net::Address& member, net::KeptConnections* kept, std::chrono::milliseconds limit) {
+std::optional<MemberStatus> member_status(const net::Address& member, net::KeptConnections* kept,
+                                          std::chrono::milliseconds limit) {
   try {
     const json status = ask_json(member, "/v3/maintenance/status", json::object(), limit, kept);
     const std::string leader = status.value("leader", "");
@@ -49,8 +50,8 @@ std::optional<MemberStatus> member_status(const net::Address& member, net::KeptC
                         .term = status.value("raftTerm", ""),
                         .bytes = std::stoll(status.value("dbSize", "0")),
                         .applied = std::stoull(status.value("raftAppliedIndex", "0")),
-.id = status.at("header").value("member_id", ""),
-.leader_id = leader};
+                        .id = status.at("header").value("member_id", ""),
+                        .leader_id = leader};
   } catch (const std::exception&) {
     return std::nullopt;
   }

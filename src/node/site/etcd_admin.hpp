@@ -28,7 +28,7 @@ struct MemberStatus {
 };
 // Nothing: it does not answer in time.
 std::optional<MemberStatus> member_status(const net::Address& member, net::KeptConnections* kept = nullptr,
- std::chrono::milliseconds limit = std::chrono::seconds(1));
+                                          std::chrono::milliseconds limit = std::chrono::seconds(1));
 
 // Returns whether it answers, in time, a read that a majority has to confirm. A member whose disk has stalled
 // does not, though its status says that it has a leader.

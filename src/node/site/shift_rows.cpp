@@ -33,7 +33,8 @@ Status sweep_shifts(store::Store& store, const std::string& without_runner) {
     const store::Guard same_shift{.key = row.key, .number = row.mod_rev};
     const store::Guard same_roster{.key = kRosterKey, .cmp = store::Guard::Cmp::Lt, .number = rows->revision + 1};
     const auto swept = store.txn({.guards = {same_shift, same_roster},
-                                  .then = {store::Delete{row.key}, store::Delete{model::keys::pulse(shift->machine)}, store::Delete{model::keys::readiness(shift->machine)}}});
+                                  .then = {store::Delete{row.key}, store::Delete{model::keys::pulse(shift->machine)},
+                                           store::Delete{model::keys::readiness(shift->machine)}}});
     if (!swept) return swept.error();
   }
   return {};

@@ -124,7 +124,8 @@ std::string probe_service(const HealthCheck& check, Deadline deadline, const std
   if (const int error = talk.connect(check)) return "cannot connect (" + words(error) + ")";
   if (check.path.empty()) return {};
   std::string answer;
-  int error = talk.send("GET " + check.path + " HTTP/1.1\r\nHost: " + check.host + "\r\nUser-Agent: clusnode\r\nConnection: close\r\n\r\n");
+  int error = talk.send("GET " + check.path + " HTTP/1.1\r\nHost: " + check.host +
+                        "\r\nUser-Agent: clusnode\r\nConnection: close\r\n\r\n");
   if (error == 0) error = receive_status(talk, answer);
   if (error != 0) return "no response (" + words(error) + ")";
 

@@ -255,7 +255,8 @@ void FloatingAddresses::fit(Held& held) try {
       netlink_.prolong(held.place.floating, lifetime_s);
     } else {
       netlink_.add(held.place.floating, lifetime_s);
-      if (held.ends_ms != 0 && now_ms >= held.ends_ms) lapses_.emplace_back(held.place.floating.address, now_ms - held.ends_ms);
+      if (held.ends_ms != 0 && now_ms >= held.ends_ms)
+        lapses_.emplace_back(held.place.floating.address, now_ms - held.ends_ms);
       held.is_set = true;
       held.announce_ms = now_ms;
       held.announce_gap_ms = kFirstAnnounceGap_ms;

@@ -32,9 +32,9 @@ FenceDevice fence_device_in(const std::string& machine, const nlohmann::json& en
     require_of_fence_file(is_fence_word(name), subject + " has an option whose name is not a single word.");
     require_of_fence_file(name != "action" && name != "option", subject + " must not set the action.");
     const std::string text = value.is_string() ? value.get<std::string>() : value.dump();
-    require_of_fence_file(value.is_primitive() && !value.is_null() &&
-                              std::ranges::none_of(text, [](unsigned char c) { return c < ' '; }),
-                          subject + " needs one line of text, a number or a Boolean for the option " + name + ".");
+    require_of_fence_file(
+        value.is_primitive() && !value.is_null() && std::ranges::none_of(text, [](unsigned char c) { return c < ' '; }),
+        subject + " needs one line of text, a number or a Boolean for the option " + name + ".");
     device.options[name] = text;
   }
   return device;

@@ -45,11 +45,11 @@ std::optional<Entry> Rules::as_chosen(const Entry& wished) const {
 }
 
 std::set<std::string> Rules::units() const {
-  std::set<std::string> names;
+  std::set<std::string> found;
   for (const Entry& entry : entries)
     if (const auto* unit = std::get_if<UnitEntry>(&entry); unit && std::holds_alternative<Grant>(grant_of(entry)))
-      names.insert(unit->unit);
-  return names;
+      found.insert(unit->unit);
+  return found;
 }
 
 bool Rules::add(const AddressRange& range) { return add_once(addresses, range); }

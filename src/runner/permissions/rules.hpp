@@ -20,7 +20,7 @@ struct Rules {
   bool permits(const Ip& address) const;
   bool permits(const std::string& label) const;
   const Entry* match(const Entry& wished) const;  // null: there is none
-  std::set<std::string> units() const;  // that can run
+  std::set<std::string> units() const;            // that can run
 
   // Returns it with root's choices for the entry that matches, or that differs only in its health check.
   std::optional<Entry> as_chosen(const Entry& wished) const;

@@ -53,12 +53,12 @@ std::optional<Failure> flaw_of_name(const Unit& unit) {
 
 void admit(const Unit& unit) {
   const std::string& name = unit.name();
-      if (!is_service_name(name))
-        throw Failure(Error::InvalidName, "\"" + printable(name) +
-                                              "\" names no service. Set ServiceName to one like nginx.service.");
-      if (!has_systemd())
-        throw Failure(Error::NotSupported, "This machine does not run systemd, and so cannot start " + name +
-                                               ". Use a Generic Application or a Generic Script.");
+  if (!is_service_name(name))
+    throw Failure(Error::InvalidName,
+                  "\"" + printable(name) + "\" names no service. Set ServiceName to one like nginx.service.");
+  if (!has_systemd())
+    throw Failure(Error::NotSupported, "This machine does not run systemd, and so cannot start " + name +
+                                           ". Use a Generic Application or a Generic Script.");
   const std::string state = unit.get("LoadState");
   if (state == "not-found")
     throw Failure(kNoSuchService, "This machine has no unit " + name + ". Install it, or correct ServiceName.");
