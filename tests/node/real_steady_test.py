@@ -82,16 +82,6 @@ class Steady(RealCluster):
                 self.assertLessEqual(set(re.findall(r"Voter (\w+) is down", self.on(owner, "clusctl health", None))),
                                      {slow})
 
-    def test_renewals_that_all_take_two_seconds_keep_the_address(self):
-        owner = self.beside(self.await_health())
-        self.serve_on(owner)
-        starts = self.web.starts()
-        with self.slow_link(owner, 1.1):
-            changes = self.on(owner, "timeout 25 ip -oneline monitor address", None)
-        self.assertIn(ADDRESS, changes)
-        self.assertNotIn("Deleted", changes)
-        self.assertEqual(self.web.starts(), starts)
-
     def test_the_largest_changes_lose_no_request_on_busy_cores(self):
         self.simulate_on("n1")
         for _ in range(RUNS):
@@ -138,6 +128,23 @@ class Steady(RealCluster):
         failure.unlink()
         self.await_state("Stuck", "Online n[13]")
         self.assertFalse(agent.is_on("n2"))
+
+
+class SlowRenewals(RealCluster):
+    @classmethod
+    def wire(cls, machine):
+        """BBR would answer the growing delay with seconds of its own."""
+        cls.on(machine, "sysctl net.ipv4.tcp_congestion_control=reno")
+
+    def test_renewals_that_all_take_two_seconds_keep_the_address(self):
+        owner = self.beside(self.await_health())
+        self.serve_on(owner)
+        starts = self.web.starts()
+        with self.slow_link(owner, 1.1):
+            changes = self.on(owner, "timeout 25 ip -oneline monitor address", None)
+        self.assertIn(ADDRESS, changes)
+        self.assertNotIn("Deleted", changes)
+        self.assertEqual(self.web.starts(), starts)
 
 
 class Endings(RealCluster):
