@@ -157,7 +157,7 @@ class Units(RealCluster, SystemdTest):
         self.assertIn("Set ServiceName to db@main.service.", self.on("n2", "clusnode allow Db --yes", 1))
         self.assertNotIn("db.service", self.on("n2", "clusnode allowed"))
 
-    # ---- nothing starts on behalf of a unit ---------------------------------------------------------------------------
+    # ---- nothing starts on behalf of a unit --------------------------------------------------------------------------
 
     def add_unit_with_mount(self, name):
         for machine in self.NODES:
