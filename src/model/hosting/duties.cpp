@@ -114,7 +114,8 @@ Result<Duties> read_duties(Context context, const Shift& shift) {
     auto found = look<Duties>(context, id, [&](Transaction& tx) -> Result<Duties> {
       is_own = has_machine(tx, id, shift.machine);
       Duties duties = duties_in(tx, id, shift);
-      if (is_own) duties.hold_ms = hold_time_in(tx.read(keys::reg(id, "")).value_or(Record{}));
+      // A cluster that is only reserved has no key yet, and the defaults of Windows would make a lease of 20 seconds.
+      if (const auto root = is_own ? tx.read(keys::reg(id, "")) : std::nullopt) duties.hold_ms = hold_time_in(*root);
       if (is_own) duties.dll_types = tx.read(keys::cluster(id)).value_or(Record{}).list(kDllTypes);
       return duties;
     });

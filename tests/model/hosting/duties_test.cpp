@@ -105,6 +105,11 @@ TEST_F(ReadDuties, the_hold_time_is_a_product_within_bounds) {
   EXPECT_EQ(duties({"Other", "x", true}).hold_ms, kDefaultHold_ms);
 }
 
+TEST_F(ReadDuties, a_cluster_that_is_being_created_does_not_lengthen_the_hold_time) {
+  ASSERT_TRUE(inner().txn({.then = {store::Delete{keys::reg(cluster_, "")}}}));
+  EXPECT_EQ(duties(n1_).hold_ms, kDefaultHold_ms);
+}
+
 TEST_F(ReadDuties, a_node_that_is_back_with_its_shift_gets_new_orders) {
   ASSERT_EQ(say(n1_, start_app()), Error::None);
   ASSERT_TRUE(take_nodes_down(context_, cluster_, {1, 2, 3}));
