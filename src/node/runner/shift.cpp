@@ -12,6 +12,7 @@
 #include "node/runner/inspector.hpp"
 #include "node/runner/machine_hands.hpp"
 #include "node/runner/renewer.hpp"
+#include "node/runner/solicitation.hpp"
 
 namespace clus::node {
 namespace {
@@ -157,6 +158,7 @@ class Shift {
   Fencer fencer_;
   MachineHands hands_;
   Inspector inspector_;
+  Rounds solicitations_{std::chrono::milliseconds(kChores_ms), [this] { solicit_silent_hosts(site_); }};
   runner::Foreman foreman_{hands_};
   std::atomic<bool> is_stale_{true};  // the duties may have changed
   Millis seen_ms_ = boot_ms(), hold_ms_ = 0, may_read_ms_ = 0, chores_ms_ = 0;

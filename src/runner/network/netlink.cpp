@@ -132,8 +132,8 @@ void read_neighbour(const nlmsghdr& message, std::vector<Neighbour>& neighbours)
   const auto in_ms = [](std::int64_t ticks) {
     return static_cast<std::uint32_t>(std::min<std::int64_t>(ticks * 1'000 / ::sysconf(_SC_CLK_TCK), UINT32_MAX));
   };
-  neighbours.push_back(
-      {*address, (header.ndm_state & kResolved) != 0, in_ms(ages.ndm_confirmed), in_ms(ages.ndm_updated)});
+  neighbours.push_back({*address, (header.ndm_state & kResolved) != 0, in_ms(ages.ndm_confirmed),
+                        in_ms(ages.ndm_updated), header.ndm_ifindex});
 }
 
 }  // namespace
@@ -200,6 +200,20 @@ std::vector<Neighbour> Netlink::neighbours() {
   std::vector<Neighbour> all = dump(RTM_GETNEIGH, sizeof(ndmsg), read_neighbour);
   std::ranges::sort(all, {}, &Neighbour::confirmed_ago_ms);
   return all;
+}
+
+// A refusal means that the entry is permanent, or has just changed. NLM_F_REPLACE would clear the mark of a router.
+void Netlink::solicit(int link, const Ip& address, const Neighbour* entry) {
+  nlmsghdr* const request = begin(RTM_NEWNEIGH, NLM_F_ACK | (entry ? 0 : NLM_F_CREATE | NLM_F_EXCL));
+  auto& header = *static_cast<ndmsg*>(mnl_nlmsg_put_extra_header(request, sizeof(ndmsg)));
+  header.ndm_family = address.v6 ? AF_INET6 : AF_INET;
+  header.ndm_ifindex = link;
+  if (entry && entry->is_resolved)
+    header.ndm_state = NUD_PROBE;
+  else
+    header.ndm_flags = NTF_USE;
+  mnl_attr_put(request, NDA_DST, address.size(), address.bytes.data());
+  exchange({});
 }
 
 nlmsghdr* Netlink::begin(std::uint16_t type, int flags, const Assignment& floating) {

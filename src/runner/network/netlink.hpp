@@ -45,6 +45,7 @@ struct Neighbour {
   bool is_resolved = false;
   std::uint32_t confirmed_ago_ms = 0;  // by an answer, or by a TCP connection
   std::uint32_t updated_ago_ms = 0;    // its state, as an answer does
+  int link = 0;
 };
 
 struct Tables {
@@ -65,6 +66,9 @@ class Netlink {
   std::vector<Assignment> assignments();
   std::set<Ip> gateways();
   std::vector<Neighbour> neighbours();  // the last confirmed first; without permanent ones
+
+  // Has the kernel ask for a neighbour now. `entry` is that of neighbours(), or null. A permanent one stays as it is.
+  void solicit(int link, const Ip& address, const Neighbour* entry);
 
   // All three are for floating addresses. The kernel lets prolong() add one that is missing.
   void add(const Assignment& floating, std::uint32_t lifetime_s);
