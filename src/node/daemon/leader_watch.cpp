@@ -9,19 +9,18 @@ namespace clus::node {
 
 // Behind a slow leader the copy may not be current. Each attempt holds up writes for a moment, so they are rare.
 void LeaderWatch::round() {
-  constexpr std::chrono::seconds kBetweenAttempts{10};
+  constexpr std::chrono::seconds kBetweenAttempts{5};
   if (replica_.wait(0, 0)) has_runners_ = !stored_voters(copy_).all.empty();
   if (!has_runners_ || net::Clock::now() < rests_until_) return;
   const Settings settings = survey_.settings();
   if (!settings.self.votes) return;
   const std::vector<net::Address> members = members_for_daemon(files_, settings, tls_);
   const auto leader = find_slow_leader(members, connections_);
-  if (!leader) return slow_term_.clear();
-  if (std::exchange(slow_term_, leader->term) != leader->term) return;
-  log::warning(replace_leader(*leader, members.front())
+  const Handover handover = leader ? replace_leader(*leader, members, connections_) : Handover::NotNeeded;
+  if (handover == Handover::NotNeeded) return;
+  log::warning(handover == Handover::Done
                    ? "The leader of etcd responded slowly, so another voter leads now."
                    : "The leader of etcd responds slowly, and has not handed over. Check its machine and its link.");
-  slow_term_.clear();
   rests_until_ = net::Clock::now() + kBetweenAttempts;
 }
 

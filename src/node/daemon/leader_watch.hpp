@@ -20,7 +20,6 @@ class LeaderWatch {
   store::Store& copy_;
   net::KeptConnections connections_;
   bool has_runners_ = false;
-  std::string slow_term_;  // of the leader that was slow in the last round
   net::Deadline rests_until_{};
   Rounds rounds_{std::chrono::milliseconds(500), [this] { round(); }};
 };

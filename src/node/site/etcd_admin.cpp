@@ -66,15 +66,6 @@ bool keeps_up(const net::Address& member, net::KeptConnections* kept, std::chron
   }
 }
 
-bool transfer_leadership(const net::Address& leader, const std::string& successor, std::chrono::milliseconds limit) {
-  try {
-    ask_json(leader, "/v3/maintenance/transfer-leadership", {{"targetID", successor}}, limit);
-    return true;
-  } catch (const Refusal&) {
-    return false;
-  }
-}
-
 void confirm_majority(const net::Address& member) { ask_json(member, kRange, smallest_read()); }
 
 void defragment(const net::Address& member) {

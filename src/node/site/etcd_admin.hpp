@@ -35,9 +35,6 @@ std::optional<MemberStatus> member_status(const net::Address& member, net::KeptC
 bool keeps_up(const net::Address& member, net::KeptConnections* kept = nullptr,
               std::chrono::milliseconds limit = std::chrono::seconds(1));
 
-// Asks the leader to hand over to the member with that id. Returns whether it has confirmed that in time.
-bool transfer_leadership(const net::Address& leader, const std::string& successor, std::chrono::milliseconds limit);
-
 // These throw a Refusal.
 void confirm_majority(const net::Address& member);
 void defragment(const net::Address& member);

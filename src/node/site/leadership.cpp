@@ -5,12 +5,16 @@
 #include <thread>
 
 #include "membership/quorum.hpp"
+#include "node/host/process.hpp"
 #include "node/site/etcd_admin.hpp"
 
 namespace clus::node {
 namespace {
 
 constexpr std::chrono::milliseconds kSlowAnswer{200}, kQuickAnswer{100};
+
+constexpr char kTransferTarget[] = "/v3/maintenance/transfer-leadership";
+std::string transfer_to(const std::string& id) { return nlohmann::json{{"targetID", id}}.dump(); }
 
 using Statuses = std::vector<std::future<std::optional<MemberStatus>>>;
 
@@ -27,6 +31,23 @@ std::optional<MemberStatus> prompt_status(const net::Address& member, net::KeptC
   return status ? member_status(member, &kept, status->leads ? kSlowAnswer : kQuickAnswer) : std::nullopt;
 }
 
+using Lines = std::vector<std::unique_ptr<net::HttpConnection>>;
+
+// Returns those that have connected.
+Lines connect_lines(const net::Address& member) {
+  constexpr std::size_t kLines = 10;
+  const net::Deadline deadline = net::Clock::now() + std::chrono::seconds(6);
+  Lines lines(kLines);
+  std::vector<std::jthread> threads;
+  for (auto& line : lines) {
+    line = std::make_unique<net::HttpConnection>(member);
+    threads.emplace_back([&line, deadline] { (void)line->connect(deadline); });
+  }
+  threads.clear();
+  std::erase_if(lines, [](const auto& line) { return !line->connected(); });
+  return lines;
+}
+
 }  // namespace
 
 void resign_leadership(const std::vector<net::Address>& members) {
@@ -35,7 +56,10 @@ void resign_leadership(const std::vector<net::Address>& members) {
   const auto if_working = [](const net::Address& each) { return keeps_up(each) ? member_status(each) : std::nullopt; };
   for (auto& asked : ask_all({members.begin() + 1, members.end()}, if_working)) {
     const auto other = asked.get();
-    if (other && !other->is_learner && transfer_leadership(members.front(), other->id, std::chrono::seconds(1))) return;
+    if (!other || other->is_learner) continue;
+    const auto answer = net::ask_once(members.front(), kTransferTarget, transfer_to(other->id),
+                                      net::Clock::now() + std::chrono::seconds(1));
+    if (answer && answer->status == 200) return;
   }
 }
 
@@ -60,23 +84,30 @@ std::optional<SlowLeader> find_slow_leader(const std::vector<net::Address>& memb
 }
 
 // A leader takes no writes until its successor has confirmed the last one, but gives up after the election timeout. On a
-// slow link that is too soon. A request for another successor restarts that time, so the requests alternate.
-bool replace_leader(const SlowLeader& leader, const net::Address& own) {
-  constexpr std::size_t kRequests = 5;
-  constexpr std::chrono::milliseconds kBetweenRequests{300}, kForRequest{6'000};
+// slow link that is too soon. A request for another successor restarts that time, so the requests alternate. Each needs a
+// connection of its own, and the handshakes come first, or their differences would leave gaps.
+Handover replace_leader(const SlowLeader& leader, const std::vector<net::Address>& members,
+                        net::KeptConnections& kept) {
+  constexpr std::chrono::milliseconds kBetweenRequests{250};
+  std::vector<std::future<Lines>> connecting;
+  for (const net::Address& each : leader.silent)
+    connecting.push_back(std::async(std::launch::async, connect_lines, each));
+  const auto again = find_slow_leader(members, kept);
+  if (!again || again->term != leader.term) return Handover::NotNeeded;
   const auto is_replaced = [&] {
-    const auto status = member_status(own);
-    return status && status->has_leader && status->leader_id != leader.id;
+    const auto status = member_status(members.front(), &kept, kQuickAnswer);
+    return status && status->term != leader.term;
   };
-  std::vector<std::future<bool>> requests;
-  for (std::size_t i = 0; i < kRequests && !is_replaced(); ++i) {
-    const std::string& successor = leader.successors[i % leader.successors.size()];
-    for (const net::Address& member : leader.silent)
-      requests.push_back(std::async(std::launch::async, transfer_leadership, member, successor, kForRequest));
-    std::this_thread::sleep_for(kBetweenRequests);
+  for (auto& each : connecting) {
+    const Lines lines = each.get();
+    for (std::size_t i = 0; i < lines.size() && !is_replaced(); ++i) {
+      (void)lines[i]->post(kTransferTarget, {}, transfer_to(leader.successors[i % leader.successors.size()]),
+                           net::Clock::now() + kBetweenRequests);
+      std::this_thread::sleep_for(kBetweenRequests);
+    }
+    if (soon(std::chrono::seconds(lines.empty() ? 0 : 2), is_replaced)) return Handover::Done;
   }
-  requests.clear();
-  return is_replaced();
+  return Handover::Failed;
 }
 
 }  // namespace clus::node

@@ -21,7 +21,8 @@ struct SlowLeader {
 // change, or if only this machine's link to the leader is. Only one member of that majority finds it.
 std::optional<SlowLeader> find_slow_leader(const std::vector<net::Address>& members, net::KeptConnections& kept);
 
-// Takes a few seconds. Returns whether the own member has another leader then.
-bool replace_leader(const SlowLeader& leader, const net::Address& own);
+// Looks a second time, and then asks the leader to hand over. It takes a few seconds.
+enum class Handover { NotNeeded, Done, Failed };
+Handover replace_leader(const SlowLeader& leader, const std::vector<net::Address>& members, net::KeptConnections& kept);
 
 }  // namespace clus::node
