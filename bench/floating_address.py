@@ -38,8 +38,20 @@ KEEPALIVED = """vrrp_instance bench {{
   virtual_ipaddress {{
     {address}/24
   }}
+  {tracking}
 }}
 """
+CHECK_INTERVAL_S = 5
+KEEPALIVED_CHECK = f"""global_defs {{
+  script_user root
+}}
+vrrp_script page {{
+  script "/usr/bin/curl --silent --fail --noproxy localhost http://localhost/"
+  interval {CHECK_INTERVAL_S}
+  fall 2
+}}
+"""
+NGINX = "/usr/sbin/nginx -c /etc/page.conf"
 COROSYNC = """totem {
   version: 2
   cluster_name: bench
@@ -91,6 +103,13 @@ class Holder:
         """Returns when all machines could take the address, after their links were repaired."""
         raise NotImplementedError
 
+    def begin_with_service(self) -> None:
+        """Instead of begin(): the address follows an nginx with a health check, on n1 or else n2."""
+        raise NotImplementedError
+
+    def restart_service(self, machine: str) -> None:
+        """After a repair, if the holder does not start the service itself."""
+
     def launch(self, machine: str, command: str) -> None:
         self.site.on(machine, f"setsid --fork {WITHOUT_POWERS} sh -c 'exec >>/var/log/peer.log 2>&1; {command}'")
 
@@ -105,8 +124,22 @@ class Holder:
 class Keepalived(Holder):
     """The priorities differ, or both others would take the address at once. A move ends the owner's keepalived."""
 
+    check = ""
+
+    def begin_with_service(self) -> None:
+        self.check = KEEPALIVED_CHECK
+        for machine in NODES[:2]:
+            self.restart_service(machine)
+            self.boot(machine)
+
+    def restart_service(self, machine: str) -> None:
+        if not self.site.running(machine, "nginx"):
+            self.launch(machine, "exec " + NGINX)
+
     def boot(self, machine: str) -> None:
-        text = KEEPALIVED.format(priority=200 - 50 * int(machine[1:]), address=self.address, adapter=self.adapter)
+        tracking = "nopreempt\n  track_script {\n    page\n  }" if self.check else ""
+        text = self.check + KEEPALIVED.format(priority=200 - 50 * int(machine[1:]), address=self.address,
+                                              adapter=self.adapter, tracking=tracking)
         self.site.file(machine, "/etc/keepalived.conf").write_text(text)
         self.launch(machine, "exec keepalived --dont-fork --vrrp --log-console --no-syslog -f /etc/keepalived.conf")
 
@@ -165,6 +198,14 @@ class Pacemaker(Holder):
 
 
 class Clusapi(Holder):
+    def begin_with_service(self) -> None:
+        self.site.machines("up", *self.site.ALLOWED.split())
+        self.site.on("n1", f"clusctl cluster create C1 --node n1,n2 --ip {real_cluster.SECOND_ADDRESS}/24")
+        self.site.ctl(f"role create Web --ip {ADDRESS} --application '{NGINX}' --check http://localhost/")
+        self.site.ctl(f"resource set 'Web Service' LooksAlivePollInterval={1000 * CHECK_INTERVAL_S}")
+        self.site.allow("Web Service", "--user root", NODES[:2])
+        self.site.ctl("role online Web n1 --wait")
+
     def begin(self) -> None:
         self.site.machines("up", *self.site.ALLOWED.split(), "--addresses", FRONT_ADDRESS)
         if self.address == ADDRESS:
@@ -255,6 +296,41 @@ def time_link_faults(name: str, kind: type[Holder], runs: int) -> dict[tuple[str
     return times
 
 
+def repair_service(site: Any, machine: str) -> None:
+    site.file(machine, "/etc/page.conf").write_text("daemon off; events {} http { server { root /var/www/html; } }")
+    site.file(machine, "/var/www/html/index.html").write_text(machine)
+
+
+def await_page(site: Any) -> str:
+    """Returns the machine that has served it."""
+    fetch = f"curl --silent --fail --noproxy {ADDRESS} --max-time 0.2 http://{ADDRESS}"
+    return str(site.on("n4", f"timeout 200 sh -c 'until {fetch}; do sleep 0.05; done'"))
+
+
+def time_service_faults(name: str, kind: type[Holder], runs: int) -> dict[tuple[str, str], list[float]]:
+    """The check fails on the owner, which is then repaired. Next, the service crashes for good on the new owner."""
+    times: dict[tuple[str, str], list[float]] = {}
+    with fresh_machines() as site:
+        for machine in NODES:
+            repair_service(site, machine)
+        holder = kind(site)
+        holder.begin_with_service()
+        for event in ("check", "second") * runs:
+            time.sleep(CHECK_INTERVAL_S * (2 + random.random()))
+            owner, began = await_page(site), time.monotonic()
+            if event == "check":
+                site.file(owner, "/var/www/html/index.html").unlink()
+            else:
+                site.file(owner, "/etc/page.conf").write_text("typo")
+                site.signal(owner, site.running(owner, "nginx"), "KILL")
+            real_cluster.soon(lambda: await_page(site) != owner)
+            times.setdefault((name, event), []).append(time.monotonic() - began)
+            print(f"{name}, {event}: {times[name, event][-1]:.3f} s", flush=True)
+            repair_service(site, owner)
+            holder.restart_service(owner)
+    return times
+
+
 def add_idle_resources(site: Any) -> None:
     """Brings the two resources of the new cluster to 50: 20 addresses, 10 names, 15 applications and 5 agents."""
     for number in range(19):
@@ -295,8 +371,9 @@ def measure_idling(site: Any, seconds: float) -> float:
 
 def spread(times: list[float]) -> str:
     quartiles = statistics.quantiles(times, method="inclusive") if len(times) > 1 else times * 3
-    lower, median, upper = ("%.3g s" % each if each >= 1 else "%.3g ms" % (1000 * each) for each in quartiles)
-    return f"{median} ({lower} - {upper})"
+    lower, median, upper, worst = ("%.3g s" % each if each >= 1 else "%.3g ms" % (1000 * each)
+                                   for each in [*quartiles, max(times)])
+    return f"{median} ({lower} - {upper}), worst {worst}"
 
 
 def print_figures(gaps: dict[tuple[str, str], list[float]]) -> None:
@@ -306,6 +383,8 @@ def print_figures(gaps: dict[tuple[str, str], list[float]]) -> None:
             ("the owner's death", "clusapi", "pacemaker", "kill", "<= 0.6"),
             ("the same with the shortest hold time", "shortest", "keepalived", "kill", "< 1"),
             ("the owner's port goes deaf", "clusapi", "keepalived", "deaf", "<= 2"),
+            ("a failing health check", "clusapi", "keepalived", "check", "<= 1.5"),
+            ("a second failure", "clusapi", "keepalived", "second", "<= 1.5"),
             ("the links return", "clusapi", "keepalived", "return", "<= 1")):
         if (ours, event) in gaps and (peer, event) in gaps:
             ratio = statistics.median(gaps[ours, event]) / statistics.median(gaps[peer, event])
@@ -342,6 +421,7 @@ def main() -> None:
                       "%.2f" % (10 * share), "< 1", sep="\t")
         if name != "pacemaker" and options.runs:
             gaps.update(time_link_faults(name, holders[name], options.runs))
+            gaps.update(time_service_faults(name, holders[name], options.runs))
     print_figures(gaps)
 
 
