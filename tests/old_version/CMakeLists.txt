@@ -52,6 +52,9 @@ if(TARGET clusnode)
   add_test(NAME old_version.real_update COMMAND python3 -B ${PROJECT_SOURCE_DIR}/tests/node/real_update_test.py)
   set_tests_properties(old_version.real_update PROPERTIES FIXTURES_REQUIRED old_library SKIP_RETURN_CODE 77
     ENVIRONMENT "CLUSAPI_BIN=$<TARGET_FILE_DIR:clusnode>;CLUS_RELEASE=${old_libraries}/f502526/bin")
+  add_test(NAME old_version.real_rolling_update COMMAND python3 -B ${PROJECT_SOURCE_DIR}/tests/node/real_rolling_update_test.py)
+  set_tests_properties(old_version.real_rolling_update PROPERTIES FIXTURES_REQUIRED old_library SKIP_RETURN_CODE 77
+    ENVIRONMENT "CLUSAPI_BIN=$<TARGET_FILE_DIR:clusnode>;CLUS_RELEASE=${old_libraries}/6ff5efc/bin")
   add_test(NAME old_version.site_recovery COMMAND python3 -B ${PROJECT_SOURCE_DIR}/tests/node/recovery_test.py -k old_machines)
   set_tests_properties(old_version.site_recovery PROPERTIES FIXTURES_REQUIRED old_library SKIP_RETURN_CODE 77
     ENVIRONMENT "CLUSAPI_BIN=$<TARGET_FILE_DIR:clusnode>;CLUS_OLD_LIBRARY=${old_libraries}/e3a016d/bin")
