@@ -66,7 +66,7 @@ class Roles(RealCluster):
 
     def test_a_move_that_bounces_back_fails_its_command(self):
         self.spoil("n2")
-        self.assertIn("on n2", self.ctl("role move Shop n2 --wait", 1))
+        self.assertIn("from n2 to n1", self.ctl("role move Shop n2 --wait", 1))
         self.await_page("n1")
 
     # ---- would a failover work? --------------------------------------------------------------------------------------
