@@ -138,7 +138,10 @@ TEST_P(SharedOrders, the_old_library_does_not_take_a_group_for_online_whose_loss
   model::Context killed = engine_->model();
   killed.rows_at_once = 1;
   ASSERT_TRUE(model::run(killed, {model::keys::seq(cluster_id_)}, [&](model::Transaction& tx) {
-    model::Hosting(tx, killed, cluster_id_).follow(model::QuorumChange::Lost);
+    model::Hosting hosting(tx, killed, cluster_id_);
+    std::set<failover::NodeNumber> all;
+    for (const failover::Node& node : hosting.world().nodes) all.insert(node.number);
+    hosting.nodes_are_gone(all);
     return Status();
   }));
   if (std::getenv("CLUS_SITE") == nullptr) {  // whose keeper may finish the work
