@@ -12,7 +12,7 @@ namespace {
 constexpr unsigned kInCreate = 1, kInAdd = 2, kInEvict = 4, kInDestroy = 8;
 
 struct PhaseInCalls {
-  Phase phase;
+  Phase phase{};
   bool is_of_node = false;
   unsigned calls = 0;
 };

@@ -106,7 +106,7 @@ class MoveOutcomes : public Outcomes {
     EXPECT_EQ(awaited(web_.get(), CLUSAPI_GOAL_ONLINE), kSuccess);
   }
   static void fail_starts_on_second() {
-    HANDLE session = nullptr;
+    HCLUSTEST session = nullptr;
     ASSERT_EQ(ClusapiTestOpen(CLUSAPI_TEST_VERSION, nullptr, nullptr, &session), kSuccess);
     EXPECT_EQ(ClusapiTestRequest(session, "C1", "fault add", R"({"kind": "resource", "name": "App", "nodes": ["N2"]})",
                                  nullptr),
