@@ -78,8 +78,10 @@ void Fencer::tend(const std::string& machine, Target& target) {
     target.check = target.checking.get();
     target.check_ms = now_ms + (target.check.trouble.empty() ? kBetweenDeviceChecks_ms : kAfterDeviceTrouble_ms);
   }
-  if (has_result(target.fencing)) {
+  if (has_result(target.fencing) && !target.checking.valid()) {  // an earlier check must not overrule it
     target.failure = target.fencing.get();
+    // Another try would free the locks of a running machine as soon as it is cut off.
+    if (target.failure == kWrongDevice) target.check = {kWrongDevice, kDenialsOfWrongDevice};
     target.fence_ms = now_ms + kAfterDeviceTrouble_ms;
   }
   if (target.fencing.valid()) return;
