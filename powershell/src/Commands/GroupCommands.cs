@@ -143,7 +143,11 @@ public sealed class MoveClusterVirtualMachineRoleCommand : MoveGroupCommand
         (VirtualMachine.ResourceType, ClusterParameterType.UInt32, (object?)(uint)(MigrationType == VmMigrationType.Default ? VmMigrationType.Live : MigrationType)),
     });
 
-    private protected override void ReportStay(Connection connection, Outcome outcome) => throw outcome.AsFailure();
+    private protected override void ReportFailedMove(Connection connection, GroupHandle group, Outcome outcome)
+    {
+        if (VirtualMachine.MigrationFailure(connection, One(connection, Kinds.Group, group.AskText(Control.GetId))) is { } failure) throw failure;
+        ReportStay(connection, outcome);
+    }
 
     private protected override void Process(Connection connection, ClusterObject? input) =>
         base.Process(connection, VirtualMachine.Find(connection, VMId) ?? input);

@@ -25,8 +25,10 @@ public abstract partial class ClusterCommand
 
     private protected void WaitForMove(Connection connection, GroupHandle group, int seconds)
     {
-        if (Await(group, Goal.Moved, seconds) is { IsHopeless: true } outcome) ReportStay(connection, outcome);
+        if (Await(group, Goal.Moved, seconds) is { IsHopeless: true } outcome) ReportFailedMove(connection, group, outcome);
     }
+
+    private protected virtual void ReportFailedMove(Connection connection, GroupHandle group, Outcome outcome) => ReportStay(connection, outcome);
 
     private protected Outcome Await(ObjectHandle handle, Goal goal, int seconds)
     {
@@ -36,10 +38,9 @@ public abstract partial class ClusterCommand
     }
 
     /// <summary>Tells that a role has not left its node. Windows fails the cmdlet, but released tests expect it to return.</summary>
-    private protected virtual void ReportStay(Connection connection, Outcome outcome)
+    private protected void ReportStay(Connection connection, Outcome outcome)
     {
-        bool Says(string operation, string member) => TestInterface.Request(connection.Cluster.Name, operation).Member(member) == "true";
-        if (Says("configuration show", "strict") || Says("cluster show", "real")) throw outcome.AsFailure();
+        if (TestInterface.IsStrictOrReal(connection.Cluster.Name)) throw outcome.AsFailure();
         WriteWarning($"{outcome.Cause ?? Win32.Describe(outcome.Code)} On Windows, and in strict mode, this is an error.");
     }
 

@@ -56,6 +56,9 @@ internal static class TestInterface
         return Request(cluster, operation, arguments);
     }
 
+    internal static bool IsStrictOrReal(string cluster) =>
+        Request(cluster, "configuration show").Member("strict") == "true" || Request(cluster, "cluster show").Member("real") == "true";
+
     /// <summary>Opens a cluster as if this thread ran on that computer. An empty name connects through no node.</summary>
     internal static T ConnectAs<T>(string computer, Func<T> open)
     {

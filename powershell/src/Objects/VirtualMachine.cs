@@ -24,4 +24,19 @@ internal static class VirtualMachine
         using var handle = resource.Open(connection);
         return PrivateProperties.Read(handle).TryGetValue(IdParameter, out var id) ? id.Value as string : null;
     }
+
+    /// <summary>Returns why the last move of a role has failed; null unless that was a live migration that did.</summary>
+    internal static Win32Failure? MigrationFailure(Connection connection, ClusterGroup role)
+    {
+        foreach (var machine in role.Resources(connection).Where(resource => resource.ResourceType.Equals(ResourceType)))
+        {
+            using var handle = machine.Open(connection);
+            if (PrivateProperties.Read(handle).TryGetValue("MigrationFailureReason", out var reason) && reason.Value is uint code and not 0u)
+            {
+                return new Win32Failure(code, $"The live migration of '{machine.Name}' failed.");
+            }
+        }
+
+        return null;
+    }
 }
