@@ -24,6 +24,8 @@ sign_of() {
     googletest) echo "${googletest_folder:?}" ;;
     wine64) echo "${CLUSAPI_WINE_FOLDER:-/usr/lib/wine}/wine64" ;;
     resource-agents) echo /usr/lib/ocf/resource.d/heartbeat ;;
+    fence-agents) echo fence_ipmilan ;;
+    openipmi) echo ipmi_sim ;;
     etcd-server) echo etcd ;;
     ninja-build) echo ninja ;;
     node-typescript) echo tsc ;;

@@ -17,7 +17,7 @@ needs_of() {
   case $1 in
     old-library) echo machines ;;
     site | more-asan) echo resources ;;
-    long-site | site-docs | newer-etcd) echo systemd resources ;;
+    long-site | site-docs | newer-etcd) echo systemd fencing ;;
     wine | wine-build | more-wine) echo native windows ;;
     newer-wine | wine-pwsh) echo native newer-wine ;;
     mixed) echo web windows ;;
