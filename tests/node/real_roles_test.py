@@ -71,6 +71,11 @@ class Roles(RealCluster):
 
     # ---- would a failover work? --------------------------------------------------------------------------------------
 
+    def test_health_tells_when_no_failover_is_left(self):
+        self.ctl("role set Shop FailoverThreshold=1")
+        self.spoil("n1")
+        self.await_finding("has no failover left")
+
     def test_health_knows_whether_each_standby_has_the_entry_and_the_program(self):
         self.await_finding("CLUSTER OK")
         self.ctl("resource owners 'Shop Service' --set n1,n2,n3")

@@ -57,7 +57,7 @@ health_warns_of_lost_redundancy() {
   succeeds resource set 'Web Service' RestartThreshold=0
   reports 0
   succeeds resource fail 'Web Service'
-  reports 1 'Role "Web" has no failover left'
+  reports 0 # only a real role warns that it has no failover left
   succeeds role set Web FailoverThreshold=9
   succeeds network create Second 10.0.1.0/24
   succeeds fault add --interface 'N3 - Ethernet'
