@@ -82,7 +82,7 @@ TEST_F(NamesOfScenario, are_warned_of_once) {
   create_with();
   names.warn_of_unmatched();
   names.warn_of_unmatched();
-  EXPECT_EQ(log.count("WARNING f:2: key: \"App\""), 1u);
+  EXPECT_EQ(log.count("WARNING [scenario] f:2: key: \"App\""), 1u);
 }
 
 TEST_F(NamesOfScenario, cost_nothing_when_there_are_none) {

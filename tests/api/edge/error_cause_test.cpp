@@ -31,9 +31,8 @@ TEST_F(ErrorCause, follows_the_rules_of_buffers) {
 
 #if !defined(_WIN32)
 TEST_F(ErrorCause, errno_is_the_last_error_after_a_failure_and_untouched_by_a_success) {
-  errno = 0;
   const Cluster cluster = create("C1", {"N1"});
-  EXPECT_EQ(errno, 0) << "although files were missing";
+  EXPECT_EQ(errno, static_cast<int>(kUntouched)) << "although files were missing";
   EXPECT_EQ(OpenClusterGroup(cluster.get(), u"Missing"), nullptr);
   EXPECT_EQ(errno, ERROR_GROUP_NOT_FOUND);
   EXPECT_EQ(GetClusterGroupState(nullptr, nullptr, nullptr), ClusterGroupStateUnknown);
