@@ -4,7 +4,7 @@
 function New-Lab([string] $Folder) {
     $env:CLUSAPI_STATE_DIR = Join-Path $Folder ([guid]::NewGuid())
     $env:COMPUTERNAME = 'NODE1'
-    $null = New-Cluster -Name LAB -Node NODE1, NODE2 -StaticAddress 10.0.0.50, 10.1.0.50 -NoStorage
+    $null = New-Cluster -Name LAB -Node NODE1, NODE2 -StaticAddress 10.0.0.50, 10.1.0.50 -NoStorage -WarningAction SilentlyContinue
     $null = Add-ClusterGroup Web | Add-ClusterResource -Name WebSvc -ResourceType 'Generic Service'
     $null = Start-ClusterGroup Web
 }
@@ -20,7 +20,7 @@ function New-Nodes([string] $Folder, [int] $Count, [string] $Config = '{"timeout
     $env:CLUSAPI_CONFIG = "$env:CLUSAPI_STATE_DIR.json"
     $env:COMPUTERNAME = 'NODE1'
     Set-Content $env:CLUSAPI_CONFIG $Config
-    $null = New-Cluster -Name LAB -Node (1..$Count).ForEach({ "NODE$_" }) -StaticAddress 10.0.0.50 -NoStorage:(-not $WithDisks)
+    $null = New-Cluster -Name LAB -Node (1..$Count).ForEach({ "NODE$_" }) -StaticAddress 10.0.0.50 -NoStorage:(-not $WithDisks) -WarningAction SilentlyContinue
 }
 
 function Add-Service([string] $Role, [string[]] $Name = "${Role}Svc") {
