@@ -12,6 +12,7 @@
 
 #if defined(_WIN32)
 #include <objbase.h>
+#undef interface  // other sources of its batch use that name
 #endif
 
 namespace clus::test {
