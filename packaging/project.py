@@ -11,6 +11,6 @@ Files = dict[str, Path]  # the source of each file, by its name in a package
 
 
 def tree(folder: Path, prefix: str) -> Files:
-    """Returns all files below a folder, with `prefix` before their relative names."""
+    """Returns the files below a folder that are not hidden, with `prefix` before their relative names."""
     return {prefix + file.relative_to(folder).as_posix(): file for file in sorted(folder.rglob("*"))
-            if file.is_file() and "__pycache__" not in file.parts}
+            if file.is_file() and "__pycache__" not in file.parts and not file.name.startswith(".")}
