@@ -24,7 +24,7 @@ endif()
 if(TARGET clusnode)
   figure(site clusapi clus_store_etcd clus_net_tls)
   target_sources(bench_site PRIVATE ${PROJECT_SOURCE_DIR}/tests/child.cpp)
-  add_dependencies(bench_site clusnode clusapi_net clusctl create_cluster)  # the last two for machines.py
+  add_dependencies(bench_site clusnode clusapi_net clusctl create_cluster cluster_info)  # the last three for *.py
   figure(stall clusapi clus_store_etcd clus_net_tls)
   set(site bench_site bench_stall)
 endif()
