@@ -12,6 +12,9 @@ class Length(unittest.TestCase):
     def test_the_path_from_the_readme_to_fault_injection_is_short(self):
         self.assertLessEqual(sum(WORDS[name] for name in FIRST_PAGES), 7_000)
 
+    def test_the_whole_manual_is_short(self):
+        self.assertLessEqual(sum(WORDS.values()), 71_600)
+
 
 if __name__ == "__main__":
     unittest.main()
