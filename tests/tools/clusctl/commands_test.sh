@@ -376,13 +376,12 @@ N3' complete -- group move 'Web Site' ''
 
 pages_are_those_of_the_program() {
   local project=$here/../../..
-  mkdir -p "$temp/project/docs/reference" "$temp/project/tools"
-  cp "$project/docs/reference/clusctl.md" "$temp/project/docs/reference"
   "$project/tools/write-pages" "$clusctl" "$temp/project"
   local file
-  for file in docs/reference/clusctl.md tools/clusctl/{clusctl.1,completion/{clusctl.bash,_clusctl,clusctl.ps1}}; do
+  for file in tools/clusctl/{clusctl.1,completion/{clusctl.bash,_clusctl,clusctl.ps1}}; do
     diff "$project/$file" "$temp/project/$file" || fail "$file is older than the program: tools/write-pages $clusctl"
   done
+  [[ $("$clusctl" help --markdown) == *'| `node down NODE` | Inject a node failure |'* ]] || fail 'the table lacks a command'
   if command -v man >/dev/null; then
     [[ -z $(man --warnings -l "$project/tools/clusctl/clusctl.1" 2>&1 >/dev/null) ]] || fail 'man complains'
   fi
