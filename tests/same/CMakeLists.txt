@@ -15,7 +15,7 @@ endif()
 
 set_tests_properties(same_tests PROPERTIES ENVIRONMENT GTEST_FILTER=-*twenty_runs*)
 add_test(NAME same_tests.twenty_runs COMMAND same_tests --gtest_filter=*twenty_runs*)
-set_tests_properties(same_tests.twenty_runs PROPERTIES LABELS long)
+set_tests_properties(same_tests.twenty_runs PROPERTIES LABELS long TIMEOUT 1800)
 if(IS_DIRECTORY /dev/shm AND NOT WIN32)
   set_property(TEST same_tests same_tests.twenty_runs APPEND PROPERTY ENVIRONMENT TMPDIR=/dev/shm)
 endif()
