@@ -103,7 +103,7 @@ Describe 'the pipe' {
 
     It 'never takes nothing for the cluster of this computer' {
         $null | Remove-Cluster -Force -ErrorAction SilentlyContinue -ErrorVariable refused
-        $refused.Exception.Message | Should -Be 'No cluster object was specified.'
+        $refused.FullyQualifiedErrorId | Should -BeLike 'ParameterArgumentValidationError,*'
         (Get-Cluster).Name | Should -Be 'LAB'
     }
 }

@@ -36,7 +36,6 @@ Describe 'with strict: <Strict>' -ForEach @{ Strict = 'true'; Facility = 0x80070
         @{ Code = 5940; Reason = 'Old'; Act = {
                 1, 2 | ForEach-Object { Set-ClusterQuorum -CloudWitness -AccountName lab -AccessKey $_ }
                 Add-ClusterResource Old 'Cluster Group' 'Cloud Witness'; Set-ClusterQuorum -CloudWitness -AccountName lab -AccessKey 3 } }
-        @{ Code = 87; Reason = 'null'; Act = { Add-ClusterGroup Web | Move-ClusterGroup -Node $null } }
         @{ Code = 5019; Reason = 'offline first'; Act = { Remove-ClusterNameAccount } }
     ) {
         $refusal = Get-Refusal $Act

@@ -36,12 +36,17 @@ public abstract partial class ClusterCommand : PSCmdlet, IDisposable
         connections.Clear();
     }
 
-    protected sealed override void BeginProcessing() => HiddenModule.WarnOnce(Host);
+    protected sealed override void BeginProcessing()
+    {
+        HiddenModule.WarnOnce(Host);
+        if (ArgumentChecks.Refusal(this) is { } refusal) ThrowTerminatingError(refusal);
+    }
 
     protected sealed override void ProcessRecord()
     {
         using var place = CmdletPlace.Enter(MyInvocation);
-        Attempt($"running {CommandName}", Process);
+        if (MyInvocation.ExpectingInput && ArgumentChecks.Refusal(this) is { } refusal) WriteError(refusal);
+        else Attempt($"running {CommandName}", Process);
     }
 
     protected override void StopProcessing() => stopped.Set();

@@ -107,11 +107,6 @@ public abstract class MoveGroupCommand : GroupStateCommand
 
     private protected override uint Act(Connection connection, GroupHandle group)
     {
-        if (Node is null && IsGiven(nameof(Node)) && this is MoveClusterGroupCommand)
-        {
-            StrictMode.Refuse(Win32.InvalidParameter, CommandName, "-Node is $null.", "Name a node, or omit the parameter." + StrictMode.CodeIsOurs);
-        }
-
         return Move(connection, group, Node, (IgnoreLocked ? IgnoreStatus : 0) | (IgnoreAffinityRule ? IgnoreRule : 0), Why, Options);
     }
 

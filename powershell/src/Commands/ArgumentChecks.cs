@@ -1,0 +1,72 @@
+using System;
+using System.Collections;
+using System.Collections.Concurrent;
+using System.Collections.Generic;
+using System.IO;
+using System.Linq;
+using System.Management.Automation;
+
+namespace Microsoft.FailoverClusters.PowerShell;
+
+/// <summary>
+/// The checks for null and empty arguments that parameters.tsv lists. Without them, an unset variable counts as an omitted
+/// parameter, which selects the local node, the local cluster or all objects.
+/// A cmdlet that changes something always refuses such an argument. One that reads follows the rule for strict mode, which
+/// validation attributes could not do.
+/// </summary>
+internal static class ArgumentChecks
+{
+    private const char NotNull = '~';
+    private const char NotEmpty = '+';
+
+    private static readonly ConcurrentDictionary<string, string[]> Rows = new();
+
+    /// <summary>Returns the error for the first argument that is refused, or null.</summary>
+    internal static ErrorRecord? Refusal(PSCmdlet command)
+    {
+        foreach (var argument in command.MyInvocation.BoundParameters)
+        {
+            var values = Flatten(argument.Value);
+            if (values.Count > 0 && !values.Exists(value => value is null or "")) continue;
+
+            // The name in MyInvocation would include the prefix of an import.
+            var declared = command.GetType().GetCustomAttributes(inherit: false).OfType<CmdletAttribute>().First();
+            var cmdlet = $"{declared.VerbName}-{declared.NounName}";
+            var entry = Array.Find(Rows.GetOrAdd(cmdlet, ReadRow), each => each.StartsWith(argument.Key + ":", StringComparison.Ordinal)) ?? "";
+            var fault = entry.Contains(NotEmpty) ? "null or empty" : entry.Contains(NotNull) && values.Contains(null) ? "null" : null;
+            if (fault is null) continue;
+
+            var reason = $"Cannot validate argument on parameter '{argument.Key}'. The argument is {fault}.";
+            var remedy = $"Give -{argument.Key} a value, or omit it.";
+            if (!OnlyReads(declared) || StrictMode.IsOn)
+            {
+                return new ErrorRecord(new ParameterBindingException($"{reason} {remedy}"), "ParameterArgumentValidationError", ErrorCategory.InvalidData, null);
+            }
+
+            StrictMode.Warn(Win32.InvalidParameter, cmdlet, reason, remedy);
+        }
+
+        return null;
+    }
+
+    // Test-ClusterResourceFailure is not among these: it fails a resource.
+    private static bool OnlyReads(CmdletAttribute cmdlet) => cmdlet is { VerbName: "Get" } or { VerbName: "Test", NounName: "Cluster" };
+
+    private static List<object?> Flatten(object? argument) => argument switch
+    {
+        PSObject { BaseObject: not PSCustomObject } wrapped => Flatten(wrapped.BaseObject),
+        IList list => list.Cast<object?>().Select(each => each is PSObject wrapped ? wrapped.BaseObject : each).ToList(),
+        _ => [argument],
+    };
+
+    private static string[] ReadRow(string cmdlet)
+    {
+        using var table = new StreamReader(typeof(ArgumentChecks).Assembly.GetManifestResourceStream("parameters.tsv"));
+        while (table.ReadLine()?.Split('\t') is { } columns)
+        {
+            if (columns[0] == cmdlet) return columns[1].Split(' ');
+        }
+
+        return [];
+    }
+}
