@@ -11,7 +11,7 @@ if ([System.IO.Directory]::Exists([Environment]::SystemDirectory + '\WindowsPowe
 
 $short = @{ 'Add-WindowsFeature' = 'Install-WindowsFeature'; 'Remove-WindowsFeature' = 'Uninstall-WindowsFeature' }
 foreach ($name in $short.Keys) {
-    if (-not (Test-Path "Function:$name")) { Set-Alias -Name $name -Value $short[$name] }
+    if (-not (Test-Path "Function:$name")) { Set-Alias -Name $name -Value $short[$name] -WhatIf:$false -Confirm:$false }
 }
 
 Export-ModuleMember -Cmdlet * -Alias *

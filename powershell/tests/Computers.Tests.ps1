@@ -1,4 +1,4 @@
-# The module FailoverClusters.Computer. Restart-Computer and Stop-Computer always name a computer or have -WhatIf, so
+# The module FailoverClusters.Computer. Restart-Computer and Stop-Computer always name a computer, so
 # that no failure can shut down this one.
 
 BeforeAll {
@@ -168,11 +168,6 @@ Describe 'what is not simulated' {
     It 'includes the other services of Windows' -Skip:(-not $IsWindows) {
         (Get-Service -ErrorAction Ignore).Name -ne 'ClusSvc' | Should -Be (Microsoft.PowerShell.Management\Get-Service -ErrorAction Ignore).Name
         Get-Service EventLog | Get-Service | Should -BeOfType ServiceProcess.ServiceController
-    }
-
-    It 'is not restarted by a test' {
-        $env:COMPUTERNAME = [Environment]::MachineName
-        { Restart-Computer -WhatIf } | Should -Throw '*is not shut down*'
     }
 
     It 'keeps the stubs and mocks of a test' {

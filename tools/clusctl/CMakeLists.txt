@@ -13,6 +13,10 @@ add_executable(clusctl
 target_sources(clusctl PRIVATE explore/commands.cpp explore/explorer.cpp explore/plan.cpp explore/report.cpp
   explore/comparison.cpp explore/crashes.cpp explore/journal.cpp explore/outage.cpp explore/places.cpp explore/runs.cpp
   explore/service.cpp explore/streams.cpp explore/trial.cpp explore/trial_run.cpp time_commands.cpp)
+target_sources(clusctl PRIVATE powershell_hook.cpp)
+include(GNUInstallDirs)
+set_source_files_properties(powershell_hook.cpp PROPERTIES COMPILE_DEFINITIONS
+  CLUS_POWERSHELL_FOLDER="$<$<NOT:$<BOOL:${WIN32}>>:${CMAKE_INSTALL_LIBDIR}/clusapi/>powershell")
 target_include_directories(clusctl PRIVATE .)
 target_link_libraries(clusctl PRIVATE tools_views clus_config clus_faults clus_options deps::cli deps::json
   $<$<BOOL:${WIN32}>:ole32>)

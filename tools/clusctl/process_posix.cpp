@@ -19,6 +19,7 @@
 #include "base/spawn.hpp"
 #include "failure.hpp"
 #include "library_path_posix.hpp"
+#include "powershell_hook.hpp"
 #include "process.hpp"
 #include "text.hpp"
 
@@ -189,6 +190,7 @@ int OwnStateFolder::run_clusctl(std::vector<std::string> arguments, const std::s
 }
 
 int OwnStateFolder::run(std::vector<std::string> command, Preload preload, const std::function<bool()>& goes_on) const {
+  if (preload == Preload::On) hook_powershell();
   std::optional<LibraryPath> libraries;
   if (preload == Preload::On) libraries.emplace(keeper_->folder + kLibraries);
   const auto [child, why] =

@@ -11,6 +11,7 @@
 #include "failure.hpp"
 #include "launch_windows.hpp"
 #include "messages.hpp"
+#include "powershell_hook.hpp"
 #include "preload/files.hpp"
 #include "preload/preload.hpp"
 #include "preload/report.hpp"
@@ -181,6 +182,7 @@ int OwnStateFolder::run_clusctl(std::vector<std::string> arguments, const std::s
 
 int OwnStateFolder::run(std::vector<std::string> command, Preload preload, const std::function<bool()>& goes_on) const {
   if (goes_on) SetErrorMode(SEM_NOGPFAULTERRORBOX);  // the command inherits it: a crash must not wait for a click
+  if (preload == Preload::On) hook_powershell();
   Launch launch = prepare_launch(command);
   clus::preload::stop_inherited_preloading();
   clus::preload::Report report(keeper_->folder.wstring() + L".warnings");

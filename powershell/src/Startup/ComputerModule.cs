@@ -1,0 +1,83 @@
+using System;
+using System.Collections.Generic;
+using System.IO;
+using System.Linq;
+using System.Management.Automation;
+using System.Management.Automation.Runspaces;
+using System.Reflection;
+using System.Text.RegularExpressions;
+
+namespace Microsoft.FailoverClusters.PowerShell.Startup;
+
+/// <summary>
+/// Imports FailoverClusters.Computer into the runspace of this thread, just before it first needs one of its commands.
+/// A process can load only one build of the module, so waiting lets a script import the copy of its choice.
+/// </summary>
+public static class ComputerModule
+{
+    private const string Name = "FailoverClusters.Computer";
+
+    private static readonly HashSet<string> Triggers = new(ReadCommands().Append("Get-Command"), StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>The $ExecutionContext of this thread's runspace. The public way to it fails while a pipeline runs.</summary>
+    public static EngineIntrinsics? Engine => Member(Member(Runspace.DefaultRunspace, "ExecutionContext"), "EngineIntrinsics") as EngineIntrinsics;
+
+    internal static void ImportFor(string command)
+    {
+        if (Engine?.InvokeCommand is not { } commands || !IsTrigger(commands, command)) return;
+        if (commands.GetCommands($@"{Name}\Restart-Computer", CommandTypes.Cmdlet, nameIsPattern: false).Any()) return;
+
+        // An execution policy can block the module's script, but not its assembly.
+        var path = Path.Combine(FindFolder(), Name);
+        if (Import(path + ".psd1") is { } failure && Import("Microsoft.PowerShell.Management", path + ".dll") != null)
+        {
+            Engine.Host.UI?.WriteWarningLine($"{Name} cannot be loaded, so commands act on real computers. {failure}");
+        }
+    }
+
+    private static bool IsTrigger(CommandInvocationIntrinsics commands, string command)
+    {
+        const int longestChain = 16; // Aliases can form a circle.
+        for (var step = 0; step < longestChain; step++)
+        {
+            if (Triggers.Contains(command.Substring(command.LastIndexOf('\\') + 1))) return true;
+            if (command.IndexOfAny(['/', '\\', ':']) >= 0) break;
+            if (commands.GetCommands(command, CommandTypes.Alias, nameIsPattern: false).FirstOrDefault() is not AliasInfo alias) break;
+            command = alias.Definition;
+        }
+
+        return false;
+    }
+
+    /// <summary>Returns the reason of a failure, or null.</summary>
+    private static string? Import(params string[] modules)
+    {
+        try
+        {
+            using var shell = System.Management.Automation.PowerShell.Create(RunspaceMode.CurrentRunspace);
+            shell.AddCommand(@"Microsoft.PowerShell.Core\Import-Module").AddParameter("Name", modules).AddParameter("Global")
+                .AddParameter("Verbose", false).AddParameter("ErrorAction", ActionPreference.Stop).Invoke();
+            return null;
+        }
+        catch (RuntimeException failure)
+        {
+            return failure.Message;
+        }
+    }
+
+    // Prefers the copy that the script has loaded, and then the one that it would load by name.
+    private static string FindFolder() => AppDomain.CurrentDomain.GetAssemblies()
+        .Where(each => each.GetName().Name == "FailoverClusters").Select(each => Path.GetDirectoryName(each.Location))
+        .Concat($"{Environment.GetEnvironmentVariable("PSModulePath")}".Split([Path.PathSeparator], StringSplitOptions.RemoveEmptyEntries)
+            .Select(each => each + "/FailoverClusters"))
+        .FirstOrDefault(folder => File.Exists($"{folder}/{Name}.psd1")) ?? Path.GetDirectoryName(typeof(ComputerModule).Assembly.Location);
+
+    private static IEnumerable<string> ReadCommands()
+    {
+        using var manifest = new StreamReader(typeof(ComputerModule).Assembly.GetManifestResourceStream("manifest"));
+        return Regex.Matches(manifest.ReadToEnd(), @"'(\w+-\w+)'").Cast<Match>().Select(each => each.Groups[1].Value);
+    }
+
+    private static object? Member(object? owner, string name) =>
+        owner?.GetType().GetProperty(name, BindingFlags.Instance | BindingFlags.NonPublic)?.GetValue(owner);
+}
