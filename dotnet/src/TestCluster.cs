@@ -40,11 +40,11 @@ public sealed partial class TestCluster : IDisposable
         turn = new Turn(Folder, options.IdleTimeout);
         try
         {
-            foreach (var name in variables.Keys) previousVariables[name] = Environment.GetEnvironmentVariable(name);
             SetVariables(variables);
             Begin(collectsGarbage: true);
             session = new TestSession();
             Create(options);
+            PrepareChildren();
             CallPlaces.FollowStack(true);
             if (!Send("cluster list").HasElements) return;
             var opened = Send("test open");
@@ -123,10 +123,12 @@ public sealed partial class TestCluster : IDisposable
 
     internal XElement Send(string operation, params (string, object?)[] arguments) => Json.Read(Request(operation, Json.WriteObject(arguments)));
 
-    private static void SetVariables(Dictionary<string, string?> variables)
+    private void SetVariables(Dictionary<string, string?> variables)
     {
+        foreach (var name in variables.Keys.Where(name => !previousVariables.ContainsKey(name)))
+            previousVariables[name] = Environment.GetEnvironmentVariable(name);
         foreach (var each in variables) Environment.SetEnvironmentVariable(each.Key, each.Value);
-        NativeEnvironment.Update();
+        NativeEnvironment.UpdateAll();
     }
 
     private static void Begin(bool collectsGarbage)
@@ -154,6 +156,14 @@ public sealed partial class TestCluster : IDisposable
         var nodes = (options.Nodes ?? ["N1", "N2", "N3"]).Select(node => "--node=" + node).ToList();
         if (options.File != null) SetUp("apply", "--", options.File);
         else if (nodes.Count > 0) SetUp(["cluster", "create", .. nodes, .. options.Addresses.Select(each => "--ip=" + each), "--", Name]);
+    }
+
+    private void PrepareChildren()
+    {
+        var children = Send("test environment", ("clusctl", NativeFiles.FindClusctl()));
+        SetVariables(children.Element("variables").Elements()
+            .ToDictionary(each => each.Member("name")!, each => each.Member("value") is { Length: > 0 } value ? value : null));
+        foreach (var warning in children.Element("warnings").Elements()) Warn(warning.Value);
     }
 
     private void SetUp(params string[] arguments) => RunClusctl(arguments, bypassesFaults: true);

@@ -9,7 +9,7 @@ namespace Clusapi.Testing;
 /// <summary>A session of include/clusapi/testing.h. A failed request throws a Win32Exception with its cause.</summary>
 internal sealed class TestSession : IDisposable
 {
-    private const uint Version = 2;
+    private const uint Version = 3;
 
     private readonly object requesting = new();
     private readonly IntPtr handle;

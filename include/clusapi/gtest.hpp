@@ -222,6 +222,7 @@ class ClusterTest : public ::testing::Test {
     for (const std::string& each : options.addresses) create.push_back("--ip=" + each);
     if (!nodes.empty()) Ctl(create);
     if (!options.file.empty()) Ctl({"apply", "--", options.file});
+    PrepareChildren();
     if (Request("cluster list").empty()) return;
     const Json opened = Request("test open");
     name_ = opened.at("name").get<std::string>();
@@ -264,12 +265,19 @@ class ClusterTest : public ::testing::Test {
     variables_->Set("CLUSAPI_STATE_DIR", folder_);
   }
 
+  void PrepareChildren() {
+    const Json children = Request("test environment", {{"clusctl", CLUSAPI_CLUSCTL}});
+    for (const Json& each : children.at("variables"))
+      variables_->Set(each.value("name", ""), detail::FromUtf8(each.value("value", "")));
+    children.at("warnings").get_to(warnings_);
+  }
+
   void End() {
     if (!variables_) return;
     EXPECT_TRUE(OptionsAsJson() == used_options_) << "The options changed after SetUp(). Set them in the constructor.";
     const char* reply = nullptr;
     if (ClusapiTestRequest(session_, nullptr, "test end", nullptr, &reply) == ERROR_SUCCESS)
-      Json::parse(reply).get_to(warnings_);
+      for (const Json& each : Json::parse(reply)) warnings_.push_back(each.get<std::string>());
     ClusapiTestClose(session_);
     session_ = nullptr;
     handle_ = nullptr;

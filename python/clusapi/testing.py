@@ -28,7 +28,7 @@ from ._messages import error_of, warnings_in
 Path = Union[str, "os.PathLike[str]"]
 Names = Union[str, Sequence[str]]
 
-_TEST_VERSION = 2  # CLUSAPI_TEST_VERSION
+_TEST_VERSION = 3  # CLUSAPI_TEST_VERSION
 _DEFAULT_NODES = ("N1", "N2", "N3")
 _LASTING = ("connect ", "dll host")  # operations whose effect ends with their session
 _turn = threading.Lock()
@@ -187,6 +187,10 @@ class Cluster:
             if (file or nodes) and self.request("cluster list"):  # a file may have only computers
                 opened = self.request("test open")
                 self.name, self.handle = opened["name"], HCLUSTER(opened["handle"])
+            children = self.request("test environment", {"clusctl": self._clusctl})
+            self._set_variables({each["name"]: each["value"] or None for each in children["variables"]})
+            for text in children["warnings"]:
+                warnings.warn(text, ClusterWarning, stacklevel=2)
         except BaseException:
             self._end()
             raise
@@ -197,13 +201,20 @@ class Cluster:
         if config is not None:
             (self.folder / "config.json").write_text(json.dumps(config, indent=2), encoding="ascii")
             variables["CLUSAPI_CONFIG"] = str(self.folder / "config.json")
-        self._environment = {name: os.environ.get(name) for name in variables}
-        os.environ.update(variables)
+        self._set_variables(variables)
         if code := self.api.ClusapiTestRequest(None, None, b"test begin", None, None):
             error = self.api.error(code)
             is_refusal = code in (errors.ERROR_NOT_SUPPORTED, errors.ERROR_INVALID_STATE)
             raise RuntimeError(error.cause) if is_refusal else error
         self._has_begun = True
+
+    def _set_variables(self, variables: Mapping[str, Optional[str]]) -> None:
+        for name, value in variables.items():
+            self._environment.setdefault(name, os.environ.get(name))
+            if value is None:
+                os.environ.pop(name, None)
+            else:
+                os.environ[name] = value
 
     def close(self) -> None:
         """Closes all handles of the process, restores the environment, and warns of what the test has left."""
@@ -221,11 +232,7 @@ class Cluster:
 
     def _restore(self) -> None:
         self._is_open = False
-        for name, value in self._environment.items():
-            if value is None:
-                os.environ.pop(name, None)
-            else:
-                os.environ[name] = value
+        self._set_variables(self._environment)
         _turn.release()
         if self._is_temporary:
             shutil.rmtree(self.folder, ignore_errors=True)

@@ -89,6 +89,7 @@ add_library(clus_api OBJECT
   testing/fault_operations.cpp
   testing/fixture_operations.cpp
   testing/process_operations.cpp
+  testing/program_operations.cpp
   testing/group_operations.cpp
   testing/health_operations.cpp
   testing/layout_operations.cpp testing/membership_operations.cpp
@@ -111,7 +112,7 @@ clus_add_entries(clus_api registry/key_force_sync.cpp)
 set_source_files_properties(edge/last_error.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 target_include_directories(clus_api PUBLIC ${shown})
 target_link_libraries(clus_api PUBLIC clus_options clus_public clus_base clus_engine clus_setup clus_model
-  clus_notify PRIVATE clus_supervisor deps::json)
+  clus_notify PRIVATE clus_launch clus_supervisor deps::json)
 
 clus_exports(exports ${PROJECT_SOURCE_DIR}/exports.def ENTRIES ON_LINUX GetLastError SetLastError)
 add_library(clusapi SHARED)

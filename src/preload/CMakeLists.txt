@@ -1,7 +1,7 @@
 # How `clusctl run` gives programs our libraries (preload.hpp) and a simulated computer (node/table.hpp, names_posix.c).
 # It is loaded into other programs, so it uses no other layer.
 if(NOT WIN32)
-  add_library(clusapi_preload MODULE names_posix.c startup_hook_posix.c)
+  add_library(clusapi_preload MODULE names_posix.c power_command_posix.c power_posix.c startup_hook_posix.c)
   target_link_libraries(clusapi_preload PRIVATE clus_public ${CMAKE_DL_LIBS})
   target_compile_definitions(clusapi_preload PRIVATE _GNU_SOURCE)
   target_compile_options(clusapi_preload PRIVATE ${clus_warnings} -fno-sanitize=all -U_FORTIFY_SOURCE)
@@ -13,7 +13,7 @@ endif()
 clus_layer(preload SOURCES files.cpp handle.cpp image.cpp preload.cpp report.cpp wmi.cpp HIDES advapi32 ntdll)
 
 add_library(clusapi_preload MODULE hooks.cpp
-  node/computer.cpp node/hive.cpp node/key_information.cpp node/service.cpp node/table.cpp)
+  node/computer.cpp node/hive.cpp node/key_information.cpp node/service.cpp node/shutdown_program.cpp node/table.cpp)
 target_link_libraries(clusapi_preload PRIVATE clus_preload clus_public deps::json)
 set_target_properties(clusapi_preload PROPERTIES PREFIX "")
 clus_windows_binary(clusapi_preload "Preloads the cluster libraries into child processes")

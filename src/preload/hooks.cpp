@@ -10,6 +10,7 @@
 
 #include "preload/files.hpp"
 #include "preload/image.hpp"
+#include "preload/node/shutdown_program.hpp"
 #include "preload/node/table.hpp"
 #include "preload/preload.hpp"
 #include "preload/report.hpp"
@@ -20,6 +21,7 @@ namespace {
 
 HMODULE this_module = nullptr;
 std::atomic<bool> is_stopped{false};
+bool is_of_fixture = false;  // a fixture has loaded this DLL, for its children only
 
 NTSTATUS(NTAPI* next_create_process)(HANDLE*, HANDLE*, ULONG, ULONG, void*, void*, ULONG, ULONG, void*, void*, void*);
 NTSTATUS(NTAPI* next_load_dll)(void*, void*, UNICODE_STRING*, HMODULE*);
@@ -84,7 +86,14 @@ bool hook(const char* name, Function replacement, Function& next) {
 }
 
 void attach() {
+  is_of_fixture = environment_variable(L"CLUSCTL_FIXTURE_PROCESS") == std::to_wstring(GetCurrentProcessId());
+  if (is_of_fixture) {
+    if (!hook("NtCreateUserProcess", create_process, next_create_process))
+      report(L"Child processes may use the cluster libraries of Windows: CreateProcess cannot be intercepted.");
+    return;
+  }
   restore_own_headers();
+  replace_shutdown_program();
   become_node();
   const std::wstring program = program_of(GetCurrentProcess());
   const std::wstring system = folder_of(GetModuleHandleW(L"kernel32.dll"));
@@ -102,6 +111,11 @@ void attach() {
 }  // namespace clus::preload
 
 extern "C" __declspec(dllexport) void ClusapiStopPreloading() { clus::preload::is_stopped = true; }
+
+// Begins or ends a fixture's test. Under `clusctl run`, children get the libraries in any case.
+extern "C" __declspec(dllexport) void ClusapiAdoptChildren(BOOL adopts) {
+  if (clus::preload::is_of_fixture) clus::preload::is_stopped = !adopts;
+}
 
 extern "C" BOOL WINAPI DllMain(HINSTANCE module, DWORD reason, LPVOID) {
   using namespace clus::preload;

@@ -15,10 +15,7 @@
 #include <unistd.h>
 
 #include "clusapi/testing.h"
-
-#define EXPORTED __attribute__((visibility("default")))
-#define FIND(library, function) (__extension__(__typeof__(&(function))) dlsym(library, #function))
-#define ORIGINAL(function) FIND(RTLD_NEXT, function)
+#include "posix.h"
 
 enum { kNetbiosLength = 15 };
 static const char kOwnAddress[] = "127.0.1.1"; /* as in Debian's /etc/hosts */

@@ -13,6 +13,15 @@ if(NOT WIN32)
   target_link_libraries(probe PRIVATE ${CMAKE_DL_LIBS})
   add_test(NAME preload.posix
     COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/posix_test.py $<TARGET_FILE:clusctl> $<TARGET_FILE:probe>)
+  if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")  # Python loads the library, and one program is static
+    add_executable(stand_in stand_in.c)
+    add_executable(static_stand_in stand_in.c)
+    target_link_options(static_stand_in PRIVATE -static)
+    add_test(NAME preload.power COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/power_posix_test.py
+      $<TARGET_FILE:clusctl> ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+    set_tests_properties(preload.power PROPERTIES SKIP_RETURN_CODE 77
+      ENVIRONMENT "PYTHONPATH=${PROJECT_SOURCE_DIR}/python;CLUSAPI_LIBRARY=$<TARGET_FILE:clusapi>")
+  endif()
 elseif(CMAKE_CROSSCOMPILING)
   add_executable(probe probe_windows.c)
   target_link_libraries(probe PRIVATE clus_public)

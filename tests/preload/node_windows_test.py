@@ -119,11 +119,23 @@ class NoHarm(unittest.TestCase):
         hooked.remove("ClusSvc ClusSvc 16 2 Cluster Service 0")
         self.assertEqual(hooked, plain)
 
-    def test_node_lacks_only_the_privilege_to_shut_down_the_real_computer(self):
+    def test_program_lacks_only_the_privilege_to_shut_down_the_real_computer(self):
         steps = "privilege=SeShutdownPrivilege", "privilege=SeBackupPrivilege", "privilege=SeCreateTokenPrivilege"
-        plain = run("node_probe", *steps)
+        plain = output(PROGRAMS / "node_probe.exe", *steps)
         self.assertEqual(plain[0], "0 held")
         self.assertEqual(on_n2(*steps), ["0 not held", *plain[1:]])
+        self.assertEqual(run("node_probe", *steps), ["0 not held", *plain[1:]])
+
+    def test_only_a_simulated_computer_is_shut_down(self):
+        self.assertEqual(run("node_probe", "shut-down", "machine=localhost", "shut-down", "machine=N3", "shut-down"),
+                         ["5", "5", "0"])
+
+    @unittest.skipIf(os.name == "nt", "Wine's shutdown.exe does nothing, but that of Windows would if the guard broke")
+    def test_shutdown_program_acts_on_a_simulated_computer_or_fails(self):
+        run("shutdown", "/r", "/t", "0", status=5)
+        run("--as=N2", "shutdown", "/h", status=50)
+        on_n2('run=shutdown -R -f -c "a /s b"', "sleep", status=137)
+        self.assertEqual(on_n2(r"run=shutdown /s /m \\N3", "machine=N3", "service=ClusSvc"), ["error 1722"])
 
     def test_program_that_is_not_a_node_sees_the_real_computer(self):
         steps = "names", "service=ClusSvc", "open=Cluster"

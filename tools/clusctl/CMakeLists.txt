@@ -1,6 +1,6 @@
 # clusctl: uses the library as any program does. For what no function of the API does, it uses the test interface.
 add_executable(clusctl
-  caller.cpp computer_commands.cpp
+  caller.cpp child_environment.cpp computer_commands.cpp power_command.cpp
   change.cpp cluster_actions.cpp clusctl.cpp clusters.cpp command.cpp command_line.cpp commands.cpp completion.cpp dump.c
   dll_hosting.cpp examples.cpp failure.cpp fault_actions.cpp
   fault_options.cpp
@@ -13,12 +13,8 @@ add_executable(clusctl
 target_sources(clusctl PRIVATE explore/commands.cpp explore/explorer.cpp explore/plan.cpp explore/report.cpp
   explore/comparison.cpp explore/crashes.cpp explore/journal.cpp explore/outage.cpp explore/places.cpp explore/runs.cpp
   explore/service.cpp explore/streams.cpp explore/trial.cpp explore/trial_run.cpp time_commands.cpp)
-target_sources(clusctl PRIVATE powershell_hook.cpp)
-include(GNUInstallDirs)
-set_source_files_properties(powershell_hook.cpp PROPERTIES COMPILE_DEFINITIONS
-  CLUS_POWERSHELL_FOLDER="$<$<NOT:$<BOOL:${WIN32}>>:${CMAKE_INSTALL_LIBDIR}/clusapi/>powershell")
 target_include_directories(clusctl PRIVATE .)
-target_link_libraries(clusctl PRIVATE tools_views clus_config clus_faults clus_options deps::cli deps::json
+target_link_libraries(clusctl PRIVATE tools_views clus_config clus_faults clus_launch clus_options deps::cli deps::json
   $<$<BOOL:${WIN32}>:ole32>)
 target_include_directories(clusctl PRIVATE ${PROJECT_BINARY_DIR}/src/api/trace)  # control_codes.inc
 add_dependencies(clusctl clusapi_preload clushost resutils)
@@ -27,7 +23,7 @@ if(WIN32)
   target_link_libraries(clusctl PRIVATE clus_preload)
   add_dependencies(clusctl cluspreload)
 else()
-  target_sources(clusctl PRIVATE library_path_posix.cpp process_posix.cpp)
+  target_sources(clusctl PRIVATE process_posix.cpp)
   target_link_libraries(clusctl PRIVATE ${CMAKE_DL_LIBS})
 endif()
 add_subdirectory(file)

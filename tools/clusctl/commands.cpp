@@ -7,6 +7,7 @@
 #include "fault_options.hpp"
 #include "file/commands.hpp"
 #include "health.hpp"
+#include "power_command.hpp"
 #include "role.hpp"
 #include "run_as.hpp"
 #include "run_report.hpp"
@@ -123,6 +124,7 @@ std::vector<Command> general_commands() {
        false,
        true},
       exec_command(),
+      power_command(),
   };
 }
 

@@ -1,4 +1,3 @@
-#include <dirent.h>
 #include <fcntl.h>
 #include <signal.h>
 #include <sys/wait.h>
@@ -11,15 +10,13 @@
 #include <cstdlib>
 #include <cstring>
 #include <filesystem>
-#include <fstream>
-#include <iterator>
 #include <thread>
 
 #include "base/descriptor.hpp"
 #include "base/spawn.hpp"
+#include "child_environment.hpp"
 #include "failure.hpp"
-#include "library_path_posix.hpp"
-#include "powershell_hook.hpp"
+#include "launch/processes_posix.hpp"
 #include "process.hpp"
 #include "text.hpp"
 
@@ -47,32 +44,14 @@ sigset_t& mask_before() {
 
 // ---- the one who deletes the folder ---------------------------------------------------------------------------------
 
-bool is_process(const char* name) {
-  return *name != 0 &&
-         std::all_of(name, name + std::strlen(name), [](char letter) { return letter >= '0' && letter <= '9'; });
-}
-
-// Whether a process was started with the folder: its environment says so. One that still searches the folder for libraries
-// counts too, because another user could create that path again.
-bool uses(const char* process, const std::string& folder) {
-  std::ifstream file("/proc/" + std::string(process) + "/environ", std::ios::binary);
-  const std::string environment((std::istreambuf_iterator<char>(file)), std::istreambuf_iterator<char>());
-  const std::string wanted = std::string(kVariable) + '=' + folder + '\0';
-  return environment.starts_with(wanted) || environment.find('\0' + wanted) != std::string::npos ||
-         environment.find(std::string(kExecVariable) + '=' + folder + '\0') != std::string::npos ||
-         environment.find(folder + kLibraries) != std::string::npos;
-}
-
-// Ends what is left over; returns whether there was anything.
+// Ends the processes that were started with the folder; returns whether there were any. One that still searches the
+// folder for libraries counts too, because another user could create that path again.
 bool end_users(const std::string& folder) {
+  const auto entry = [&](const std::string& name) { return '\0' + name + '=' + folder + '\0'; };
   bool any = false;
-  DIR* const processes = opendir("/proc");
-  if (!processes) return false;
-  while (const dirent* each = readdir(processes)) {
-    if (!is_process(each->d_name) || std::atoi(each->d_name) == getpid() || !uses(each->d_name, folder)) continue;
-    any = kill(std::atoi(each->d_name), SIGKILL) == 0 || any;
-  }
-  closedir(processes);
+  for (const pid_t each :
+       clus::launch::processes_marked_by({entry(kVariable), entry(kExecVariable), folder + kLibraries}))
+    any = kill(each, SIGKILL) == 0 || any;
   return any;
 }
 
@@ -190,9 +169,8 @@ int OwnStateFolder::run_clusctl(std::vector<std::string> arguments, const std::s
 }
 
 int OwnStateFolder::run(std::vector<std::string> command, Preload preload, const std::function<bool()>& goes_on) const {
-  if (preload == Preload::On) hook_powershell();
-  std::optional<LibraryPath> libraries;
-  if (preload == Preload::On) libraries.emplace(keeper_->folder + kLibraries);
+  std::optional<ChildEnvironment> environment;
+  if (preload == Preload::On) environment.emplace(keeper_->folder + kLibraries);
   const auto [child, why] =
       clus::spawn_program(command, {.searches_path = true, .inherits_files = true, .signal_mask = mask_before()});
   keeper_->ending = child == 0 ? Ending::NotStarted : Ending::ByItself;

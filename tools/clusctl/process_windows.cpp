@@ -8,10 +8,10 @@
 #include <mutex>
 #include <thread>
 
+#include "child_environment.hpp"
 #include "failure.hpp"
 #include "launch_windows.hpp"
 #include "messages.hpp"
-#include "powershell_hook.hpp"
 #include "preload/files.hpp"
 #include "preload/preload.hpp"
 #include "preload/report.hpp"
@@ -182,8 +182,9 @@ int OwnStateFolder::run_clusctl(std::vector<std::string> arguments, const std::s
 
 int OwnStateFolder::run(std::vector<std::string> command, Preload preload, const std::function<bool()>& goes_on) const {
   if (goes_on) SetErrorMode(SEM_NOGPFAULTERRORBOX);  // the command inherits it: a crash must not wait for a click
-  if (preload == Preload::On) hook_powershell();
   Launch launch = prepare_launch(command);
+  std::optional<ChildEnvironment> environment;
+  if (preload == Preload::On) environment.emplace();
   clus::preload::stop_inherited_preloading();
   clus::preload::Report report(keeper_->folder.wstring() + L".warnings");
   STARTUPINFOW how{};

@@ -6,6 +6,7 @@
 #include "failure.hpp"
 #include "file/commands.hpp"
 #include "forming.hpp"
+#include "launch/children.hpp"
 #include "model/names.hpp"
 #include "process.hpp"
 #include "run_as.hpp"
@@ -42,6 +43,7 @@ int run_in_own_folder(const Call& call, const std::function<int(const OwnStateFo
   if (call.has("--instant")) set_variable("CLUSAPI_INSTANT", "1");
   if (call.has("--strict")) set_variable("CLUSAPI_STRICT", "1");
   if (call.has("--release")) set_variable("CLUSAPI_RELEASE", call.text("--release").c_str());
+  if (call.has("--no-preload")) set_variable(clus::launch::kPreloadVariable, "0");
   OwnStateFolder folder;
   const RunReport report(call, folder);
   if (uses_site())

@@ -3,6 +3,7 @@
 #include <chrono>
 
 #include "caller.hpp"
+#include "launch/children.hpp"
 #include "messages.hpp"
 #include "model/names.hpp"
 
@@ -24,7 +25,7 @@ int exec_on_computer(const Call& call) {
 }  // namespace
 
 CommandComputer::CommandComputer(const Call& call) : call_(call) {
-  if (call.has("--as") || call.has("--wmi")) put_variable("CLUSAPI_WMI", "1");
+  if (call.has("--wmi")) put_variable("CLUSAPI_WMI", "1");
   if (!call.has("--as")) return;
   const std::string given = call.text("--as");
   if (std::string why; !clus::model::check_name(given, why))
@@ -45,12 +46,9 @@ CommandComputer::CommandComputer(const Call& call) : call_(call) {
   if (status.at("power") == "Off")
     throw Failure{kFailed, "Computer " + name_ + " is switched off.", "Run \"clusctl computer on " + name_ + "\"."};
   put_variable("CLUSAPI_COMPUTER_NAME", name_);
-  put_variable("COMPUTERNAME", status.at("netbiosName").get<std::string>());
-  put_variable("USERDNSDOMAIN",
-               status.at("domain").is_null() ? caller().domain : status.at("domain").get<std::string>());
-#if !defined(_WIN32)
-  put_variable("HOSTNAME", name_);
-#endif
+  const std::string domain = status.at("domain").is_null() ? caller().domain : status.at("domain").get<std::string>();
+  for (const auto& [name, value] : clus::launch::computer_variables(name_, status.value("netbiosName", ""), domain))
+    put_variable(name.c_str(), value);
 }
 
 int CommandComputer::run(const OwnStateFolder& folder) const {

@@ -10,20 +10,25 @@ namespace Clusapi.Common;
 internal static class NativeEnvironment
 {
     private static readonly Dictionary<string, string?> Passed = new(StringComparer.Ordinal);
+    private static List<string>? inherited;
 
     /// <summary>Passes on the variables that the library reads. Returns the names of those that have changed.</summary>
-    internal static List<string> Update()
+    internal static List<string> Update() => Update(name => name.StartsWith("CLUSAPI_", StringComparison.Ordinal));
+
+    /// <summary>Passes on all variables, for the programs that the library prepares or starts.</summary>
+    internal static void UpdateAll() => Update(name => name.Length > 0);
+
+    internal static byte[] Utf8(string text) => Encoding.UTF8.GetBytes(text + "\0");
+
+    private static List<string> Update(Func<string, bool> isWanted)
     {
         if (RuntimeInformation.IsOSPlatform(OSPlatform.Windows)) return [];
         lock (Passed)
         {
-            var names = Environment.GetEnvironmentVariables().Keys.Cast<string>().Concat(Passed.Count == 0 ? InheritedNames() : Passed.Keys);
-            return names.Where(name => name.StartsWith("CLUSAPI_", StringComparison.Ordinal))
-                .Union(["HOME", "XDG_STATE_HOME"]).ToList().FindAll(Pass);
+            var names = Environment.GetEnvironmentVariables().Keys.Cast<string>().Concat(inherited ??= InheritedNames().ToList());
+            return names.Concat(Passed.Keys).Where(isWanted).Union(["HOME", "XDG_STATE_HOME"]).ToList().FindAll(Pass);
         }
     }
-
-    internal static byte[] Utf8(string text) => Encoding.UTF8.GetBytes(text + "\0");
 
     // The program may have removed some of them before the first update.
     private static IEnumerable<string> InheritedNames()

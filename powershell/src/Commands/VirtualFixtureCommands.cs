@@ -83,7 +83,6 @@ public sealed class NewVirtualClusterFixtureCommand : VirtualFixtureCommand
             Instant = IfGiven(nameof(Instant), Instant.IsPresent),
             Strict = IfGiven(nameof(Strict), Strict.IsPresent),
         };
-        if (ComputerName != null) options.Environment["COMPUTERNAME"] = ComputerName;
         try
         {
             Begin(options);

@@ -11,6 +11,10 @@ class Translators;
 
 namespace clus::api {
 
+namespace testing {
+struct TestPrograms;
+}
+
 class Process {
  public:
   explicit Process(std::uint64_t salt) : handles(salt) {}
@@ -36,6 +40,7 @@ class Process {
     Mutex mutex;
     void* cluster = nullptr;
     std::map<std::string, std::string> variables;
+    std::shared_ptr<testing::TestPrograms> programs;
   } fixture;
 
   HandleTable handles;

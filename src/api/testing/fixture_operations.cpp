@@ -73,6 +73,7 @@ Json warnings_of_test(const TestRequest& request) {
 }
 
 Result<Json> end_test(const TestRequest& request) {
+  end_programs_of_test();
   Json warnings = warnings_of_test(request);
   if (const auto* const explored = trace::explored_process())
     if (const auto facts = take_snapshot(request); facts)

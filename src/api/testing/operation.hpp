@@ -75,10 +75,14 @@ Operations group_operations();
 Operations health_operations();
 Operations layout_operations();
 Operations membership_operations();
+Operations program_operations();
 Operations strict_operations();
 
 // The operation "test begin".
 Status begin_test(const Json& arguments);
+
+// Undoes "test environment".
+void end_programs_of_test();
 
 // A long array as its text, which takes a fraction of the memory of its values.
 class ArrayReply {

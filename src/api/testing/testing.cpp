@@ -27,7 +27,7 @@ Result<Operation> operation_called(std::string_view name) {
   for (const auto subject :
        {access_operations, cluster_operations, dll_operations, fault_operations, group_operations, health_operations,
         layout_operations, membership_operations, computer_operations, computer_system_operations, strict_operations,
-        call_operations, clock_operations, fixture_operations})
+        call_operations, clock_operations, fixture_operations, program_operations})
     for (Operation& each : subject()) {
       if (each.name == name) return std::move(each);
       known.push_back(each.name);

@@ -5,6 +5,7 @@
 
 #include "preload/handle.hpp"
 #include "preload/node/hook.hpp"
+#include "preload/report.hpp"
 
 namespace clus::preload::power {
 
@@ -34,19 +35,20 @@ inline BOOL WINAPI adjust_privileges(HANDLE token, BOOL disables_all, TOKEN_PRIV
   return call_original<&adjust_privileges>(token, disables_all, wanted, cb_previous, previous, cb_needed);
 }
 
-// Returns the Win32 result, or nothing for a computer that is not simulated.
+// Returns the Win32 result. Any name that is not simulated is refused, because it may be an alias of the host.
 template <class Char>
-std::optional<DWORD> shut_down(const Char* machine, bool reboots) {
-  bool is_simulated = true;
-  const DWORD code = error_of([&] {
+DWORD shut_down(const Char* machine, bool reboots) {
+  return error_of([&] {
     const Computers computers;
     const ComputerStatus computer = computers.status(machine && *machine ? decode(machine) : own_name());
-    is_simulated = computer.is_known || computer.is_own();
-    if (!is_simulated) return;
+    if (!computer.is_known && !computer.is_own()) {
+      report(L"A test may not shut down the real computer " + computer.name +
+             L". Name a simulated one, or use \"clusctl run --as NODE\".");
+      throw Refusal{ERROR_ACCESS_DENIED};
+    }
     if (!computer.is_on) throw Refusal{ERROR_BAD_NETPATH};
     computers.switch_off(computer.name, reboots);
   });
-  return is_simulated ? std::optional(code) : std::nullopt;
 }
 
 inline BOOL as_boolean(DWORD code) {
@@ -55,27 +57,24 @@ inline BOOL as_boolean(DWORD code) {
 }
 
 template <class Char>
-BOOL WINAPI system_shutdown(Char* machine, Char* message, DWORD seconds, BOOL forces, BOOL reboots) {
-  if (const auto code = shut_down(machine, reboots)) return as_boolean(*code);
-  return call_original<&system_shutdown<Char>>(machine, message, seconds, forces, reboots);
+BOOL WINAPI system_shutdown(Char* machine, Char*, DWORD, BOOL, BOOL reboots) {
+  return as_boolean(shut_down(machine, reboots));
 }
 
 template <class Char>
-BOOL WINAPI system_shutdown_ex(Char* machine, Char* message, DWORD seconds, BOOL forces, BOOL reboots, DWORD reason) {
-  if (const auto code = shut_down(machine, reboots)) return as_boolean(*code);
-  return call_original<&system_shutdown_ex<Char>>(machine, message, seconds, forces, reboots, reason);
+BOOL WINAPI system_shutdown_ex(Char* machine, Char*, DWORD, BOOL, BOOL reboots, DWORD) {
+  return as_boolean(shut_down(machine, reboots));
 }
 
 template <class Char>
-DWORD WINAPI initiate(Char* machine, Char* message, DWORD seconds, DWORD flags, DWORD reason) {
-  if (const auto code = shut_down(machine, (flags & (SHUTDOWN_RESTART | SHUTDOWN_RESTARTAPPS)) != 0)) return *code;
-  return call_original<&initiate<Char>>(machine, message, seconds, flags, reason);
+DWORD WINAPI initiate(Char* machine, Char*, DWORD, DWORD flags, DWORD) {
+  return shut_down(machine, (flags & (SHUTDOWN_RESTART | SHUTDOWN_RESTARTAPPS)) != 0);
 }
 
 inline BOOL WINAPI exit_windows(UINT flags, DWORD) {
   const bool reboots = (flags & (EWX_REBOOT | EWX_RESTARTAPPS)) != 0;
   const bool logs_off = !reboots && (flags & (EWX_SHUTDOWN | EWX_POWEROFF)) == 0;
-  return as_boolean(logs_off ? ERROR_NOT_SUPPORTED : shut_down(L"", reboots).value_or(ERROR_NOT_SUPPORTED));
+  return as_boolean(logs_off ? ERROR_NOT_SUPPORTED : shut_down(L"", reboots));
 }
 
 }  // namespace clus::preload::power

@@ -28,6 +28,7 @@ struct NodeHook {
   const char* function;
   void* replacement;
   std::atomic<void*>& original;
+  bool is_guard = false;
   std::atomic<void*> of_api_set{nullptr};
 };
 
@@ -36,12 +37,18 @@ NodeHook row(const Exporter& exporter, const char* function) {
   return {exporter, function, reinterpret_cast<void*>(Hook), original_address<Hook>};
 }
 
+// A hook that protects the host, and so also applies to a process that is not a node.
+template <auto Hook>
+NodeHook guard(const Exporter& exporter, const char* function) {
+  return {exporter, function, reinterpret_cast<void*>(Hook), original_address<Hook>, true};
+}
+
 void* WINAPI find_function(HMODULE module, const char* name);
 
 // The functions of ntdll.dll are hooked in kernelbase.dll. All others are hooked in the program and its own DLLs, so
 // Windows itself keeps the real name and services.
 NodeHook node_hooks[] = {
-    row<&find_function>(kernel32, "GetProcAddress"),
+    guard<&find_function>(kernel32, "GetProcAddress"),
 
     row<&names::computer_name<char>>(kernel32, "GetComputerNameA"),
     row<&names::computer_name<wchar_t>>(kernel32, "GetComputerNameW"),
@@ -82,14 +89,14 @@ NodeHook node_hooks[] = {
     row<&service::translate_name<char, true>>(services, "GetServiceKeyNameA"),
     row<&service::translate_name<wchar_t, true>>(services, "GetServiceKeyNameW"),
 
-    row<&power::system_shutdown<char>>(services, "InitiateSystemShutdownA"),
-    row<&power::system_shutdown<wchar_t>>(services, "InitiateSystemShutdownW"),
-    row<&power::system_shutdown_ex<char>>(services, "InitiateSystemShutdownExA"),
-    row<&power::system_shutdown_ex<wchar_t>>(services, "InitiateSystemShutdownExW"),
-    row<&power::initiate<char>>(services, "InitiateShutdownA"),
-    row<&power::initiate<wchar_t>>(services, "InitiateShutdownW"),
-    row<&power::exit_windows>(user32, "ExitWindowsEx"),
-    row<&power::adjust_privileges>(advapi32, "AdjustTokenPrivileges"),
+    guard<&power::system_shutdown<char>>(services, "InitiateSystemShutdownA"),
+    guard<&power::system_shutdown<wchar_t>>(services, "InitiateSystemShutdownW"),
+    guard<&power::system_shutdown_ex<char>>(services, "InitiateSystemShutdownExA"),
+    guard<&power::system_shutdown_ex<wchar_t>>(services, "InitiateSystemShutdownExW"),
+    guard<&power::initiate<char>>(services, "InitiateShutdownA"),
+    guard<&power::initiate<wchar_t>>(services, "InitiateShutdownW"),
+    guard<&power::exit_windows>(user32, "ExitWindowsEx"),
+    guard<&power::adjust_privileges>(advapi32, "AdjustTokenPrivileges"),
 
     row<&hive::connect<char>>(advapi32, "RegConnectRegistryA"),
     row<&hive::connect<wchar_t>>(advapi32, "RegConnectRegistryW"),
@@ -125,7 +132,7 @@ void resolve_originals() {
 void* hook_or_same(void* function) {
   for (const NodeHook& hook : node_hooks)
     if (function && &hook.exporter != &ntdll && (function == hook.original || function == hook.of_api_set))
-      return hook.replacement;
+      return hook.is_guard || !own_name().empty() ? hook.replacement : function;
   return function;
 }
 
@@ -176,17 +183,16 @@ void set_name_variable() {
 }  // namespace
 
 void become_node() {
-  if (own_name().empty()) return;
-  set_name_variable();
+  const bool is_node = !own_name().empty();
+  if (is_node) set_name_variable();
   hook_node_module(GetModuleHandleW(nullptr));
   if (!power::drop_privilege())
     report(program_of(GetCurrentProcess()) + L" keeps the privilege to shut down the real computer.");
-  if (!hook_registry())
+  if (is_node && !hook_registry())
     report(program_of(GetCurrentProcess()) + L" does not see HKLM\\Cluster: its registry calls cannot be intercepted.");
 }
 
 void hook_node_module(HMODULE module) {
-  if (own_name().empty()) return;
   resolve_originals();
   std::set<HMODULE> seen;
   hook_with_dependencies(module, seen);

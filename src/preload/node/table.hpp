@@ -1,6 +1,6 @@
 #pragma once
-// Makes a process that starts with CLUSAPI_COMPUTER_NAME see that simulated computer. In any other process these
-// functions do nothing. Only import slots change, and no code.
+// Makes a process that starts with CLUSAPI_COMPUTER_NAME see that simulated computer. Any other process only
+// loses its ways to shut down a real computer. Only import slots change, and no code.
 #include <windows.h>
 
 namespace clus::preload {

@@ -37,4 +37,17 @@ TEST_F(GtestFixture, fails_a_test_that_sets_an_option_too_late) {
   EXPECT_NONFATAL_FAILURE(TearDown(), "after SetUp()");
 }
 
+struct GtestFixtureOnNode : clusapi::ClusterTest {
+  GtestFixtureOnNode() { options.computer_name = "N2"; }
+};
+
+TEST_F(GtestFixtureOnNode, gives_its_children_the_name_until_it_ends) {
+  EXPECT_EQ(clusapi::detail::OutputOf("hostname"), "N2\n");
+  TearDown();
+  EXPECT_EQ(Warnings(), Words());
+  clusapi::detail::Variables variables;
+  variables.Set("CLUSAPI_COMPUTER_NAME", "N2");
+  EXPECT_NE(clusapi::detail::OutputOf("hostname"), "N2\n");
+}
+
 }  // namespace

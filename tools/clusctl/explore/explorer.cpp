@@ -194,9 +194,7 @@ Trial explore_only(const Call& call) {
   constexpr int kUndisturbedRuns = 2;
   Runs runs(call);
   save_input(runs.input_file());
-  const std::string library_path = clus::config::variable_called("LD_LIBRARY_PATH");
   Trial trial = run_trial(call, runs.input_file(), Echo::On);
-  put_variable("LD_LIBRARY_PATH", library_path);  // another user could create the deleted folder of that run
   const bool is_compared = claims_success_after_failure(trial) && !trial.interrupted && !call.has("--workload");
   for (int run = 0; run < kUndisturbedRuns && (run == 0 || has_kind(trial, {"wrong-result"})); ++run) {
     if (is_compared) runs.add_undisturbed();

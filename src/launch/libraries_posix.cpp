@@ -1,0 +1,79 @@
+#include "launch/libraries_posix.hpp"
+
+#include <fstream>
+#include <stdexcept>
+
+namespace clus::launch {
+namespace {
+
+// Windows ignores the case of a DLL's name. For DllImport("NAME"), .NET on Linux looks for libNAME.so as it is spelled.
+void link_spellings(const std::filesystem::path& library, std::initializer_list<const char*> spellings) {
+  if (!exists(library)) return;
+  for (const char* spelling : spellings) {
+    for (const char* extension : {"", ".dll", ".Dll", ".DLL"}) {
+      const auto link = library.parent_path() / (std::string("lib") + spelling + extension + ".so");
+      if (!exists(link)) create_symlink(library, link);
+    }
+  }
+}
+
+// Any descendant may get CLUSAPI_COMPUTER_NAME or call a shutdown program, so all load this library. LD_PRELOAD cannot
+// quote a path, but it searches LD_LIBRARY_PATH.
+void preload_hooks(const std::filesystem::path& library, const std::filesystem::path& folder, ChildSetup& setup) {
+  if (!exists(library)) {
+    setup.warnings.push_back(library.string() + " is missing, so programs keep the host's name and can shut it down.");
+    return;
+  }
+  const bool is_plain = library.string().find_first_of(" :$") == std::string::npos;
+  if (!is_plain) {
+    create_directory(folder);
+    create_symlink(library, folder / library.filename());
+  }
+  setup.prepend("LD_PRELOAD", is_plain ? library : library.filename());
+  setup.prepend("ASAN_OPTIONS", "verify_asan_link_order=0");  // for a program with default options of its own
+}
+
+// A setuid program ignores LD_PRELOAD, so only its parent can see "sudo reboot". A fixture's own process and a Go
+// program have no hooks, so a shell goes in between.
+void interpose_shell(const std::filesystem::path& folder, ChildSetup& setup) {
+  for (const std::string name : {"sudo", "doas", "pkexec"}) {
+    const std::string program = locate_program(name);
+    if (program != "/usr/bin/" + name && program != "/bin/" + name) continue;
+    create_directory(folder);
+    std::ofstream(folder / name) << "#!/bin/sh\nexec " << program << " \"$@\"\n";
+    permissions(folder / name, std::filesystem::perms::owner_all);
+    setup.prepend("PATH", folder);
+  }
+}
+
+void link_libraries(const std::filesystem::path& source, const std::filesystem::path& folder) {
+  namespace fs = std::filesystem;
+  if (folder.string().find_first_of(":;") != std::string::npos)
+    throw std::runtime_error("LD_LIBRARY_PATH cannot contain " + folder.string() +
+                             "; set TMPDIR to a path without : and ;");
+  fs::create_directory(folder);
+  for (const std::string name : {"libclusapi.so", "libresutils.so", "libclusapi-net.so"}) {
+    const std::string soname = name + ".1";
+    const fs::path file = source / (fs::exists(source / soname) ? soname : name);  // a package may have only one name
+    if (!fs::exists(file)) continue;
+    fs::create_symlink(file, folder / name);
+    fs::create_symlink(file, folder / soname);
+  }
+  link_spellings(folder / "libclusapi.so", {"clusapi", "Clusapi", "ClusApi", "ClusAPI", "CLUSAPI"});
+  link_spellings(folder / "libresutils.so", {"resutils", "Resutils", "ResUtils", "RESUTILS"});
+}
+
+}  // namespace
+
+void offer_libraries(const Installation& installation, const std::filesystem::path& folder, ChildSetup& setup) try {
+  if (installation.library_folder.empty()) throw std::runtime_error("their folder is unknown");
+  setup.variables["CLUSCTL_PROGRAM"] = installation.clusctl;
+  preload_hooks(installation.library_folder + "libclusapi-preload.so", folder, setup);
+  link_libraries(installation.library_folder, folder);
+  setup.prepend("LD_LIBRARY_PATH", folder);
+  interpose_shell(folder / ".programs", setup);
+} catch (const std::runtime_error& error) {
+  setup.warnings.push_back(std::string("Programs may not find the cluster libraries: ") + error.what());
+}
+
+}  // namespace clus::launch

@@ -1,0 +1,11 @@
+#pragma once
+#include <filesystem>
+#include <string>
+
+namespace clus::launch {
+
+inline constexpr char kListSeparator = std::filesystem::path::preferred_separator == '/' ? ':' : ';';  // as in PATH
+
+inline std::filesystem::path path_from(const std::string& utf8) { return std::u8string(utf8.begin(), utf8.end()); }
+
+}  // namespace clus::launch

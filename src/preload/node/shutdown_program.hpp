@@ -1,0 +1,10 @@
+#pragma once
+
+namespace clus::preload {
+
+// If this process is the system's shutdown.exe, does its work on the simulated computer and ends the process. The
+// program itself never runs: that of Windows has more ways to shut down than the hooks cover, and that of Wine reports
+// success without doing anything.
+void replace_shutdown_program();
+
+}  // namespace clus::preload

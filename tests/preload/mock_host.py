@@ -1,0 +1,48 @@
+"""Moves a test into namespaces of its own, where it does no harm even if the guard that it tests is broken.
+
+The shutdown programs are recording stand-ins there, /run is empty, and there is no other process and no network.
+"""
+import os
+import pathlib
+import shutil
+import subprocess
+import sys
+
+CALLS = pathlib.Path("/run/calls")
+UNSHARE = ["unshare", "--map-root-user", "--mount-proc", "--pid", "--net", "--uts", "--ipc", "--kill-child"]
+PROGRAMS = "shutdown", "reboot", "poweroff", "halt", "init", "telinit", "systemctl", "service"
+SETUID = "sudo", "su", "doas", "pkexec"
+
+
+def or_skip(*command):
+    done = subprocess.run(command, capture_output=True, text=True)
+    if done.returncode != 0:
+        print("skipped: this system gives the test no namespaces of its own:", done.stderr)
+        sys.exit(77)
+
+
+def empty(folder):
+    or_skip("mount", "-t", "tmpfs", "none", folder)
+    return pathlib.Path(folder)
+
+
+def enter(programs):
+    """Starts the script again in the namespaces, and returns only there. `programs` has the built stand-ins."""
+    if os.environ.pop("CLUS_MOCK_HOST", None) is None:
+        or_skip(*UNSHARE, "true")
+        os.execvpe("unshare", [*UNSHARE, sys.executable, "-B", *sys.argv], {**os.environ, "CLUS_MOCK_HOST": "1"})
+    assert os.getpid() == 1
+    stand_ins = empty("/run") / "stand-ins"
+    stand_ins.mkdir()
+    for name in PROGRAMS + SETUID:  # a static program ignores LD_PRELOAD, as a setuid one does
+        shutil.copy(pathlib.Path(programs, "static_stand_in" if name in SETUID else "stand_in"), stand_ins / name)
+    os.environ["PATH"] = "/usr/bin:/bin:/usr/sbin:/sbin"
+    for folder in {os.path.realpath(each) for each in os.get_exec_path()}:
+        or_skip("mount", "-t", "overlay", "-o", f"lowerdir={stand_ins}:{folder}", "none", folder)
+    CALLS.touch()
+
+
+def take_calls():
+    calls = CALLS.read_text().splitlines()
+    CALLS.write_text("")
+    return calls

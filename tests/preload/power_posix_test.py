@@ -1,0 +1,83 @@
+"""Linux's shutdown programs act on the simulated computer, or fail.  power_posix_test.py CLUSCTL PROGRAMS"""
+import os
+import pathlib
+import subprocess
+import sys
+import tempfile
+import unittest
+
+import mock_host
+from clusapi.testing import Cluster
+
+CLUSCTL, PROGRAMS = sys.argv[1:3]
+mock_host.enter(PROGRAMS)
+
+REBOOTS = ["reboot", "/sbin/reboot -f", "/sbin/shutdown -r now", "shutdown --reboot +5 patching", "init 6",
+           "systemctl --no-wall reboot", "systemctl start reboot.target", "sudo reboot", "nohup reboot",
+           "sudo -n -u root env A=b /sbin/shutdown -fr now"]
+STOPS = ["poweroff", "halt", "shutdown -h now", "shutdown", "reboot -p", "telinit 0", "doas systemctl poweroff"]
+REFUSED = ["shutdown -c", "shutdown -k now", "systemctl suspend", "systemctl -H other reboot", "env -i /sbin/reboot",
+           "sudo sh -c 'sleep 1 && reboot'", "su root -c poweroff"]
+OTHERS = ["systemctl restart nginx", "systemctl status reboot", "sudo grep reboot log", "sudo sh -c 'echo reboot'",
+          "shutdown --help", "sudo ./shutdown"]
+
+
+def call(command, **options):
+    return subprocess.run(command, shell=isinstance(command, str), capture_output=True, text=True, **options)
+
+
+class Guard(unittest.TestCase):
+    def tearDown(self):
+        self.assertEqual(mock_host.take_calls(), [])
+
+    def check(self, commands, status, shutdown, power):
+        with Cluster(computer_name="N2", instant=True) as cluster:
+            for command in commands:
+                boot = cluster.request("computer status")["boot"]
+                done = call(command)
+                after = cluster.request("computer status", {"boot": boot})
+                self.assertEqual((done.returncode != 0, after["shutdown"], after["power"]), (status, shutdown, power),
+                                 done)
+                cluster.computer("N2").on()
+
+    def test_node_reboots(self):
+        self.check(REBOOTS + [line.split() for line in REBOOTS], 0, "Graceful", "On")
+
+    def test_node_stops(self):
+        self.check(STOPS + [line.split() for line in STOPS], 0, "Graceful", "Off")
+
+    def test_what_is_not_simulated_fails(self):
+        self.check(REFUSED, 1, None, "On")
+
+    def test_other_commands_reach_their_programs(self):
+        self.check(OTHERS, 0, None, "On")
+        self.assertEqual(len(mock_host.take_calls()), len(OTHERS))
+
+    def test_every_way_to_start_a_setuid_program_is_guarded(self):
+        ways = ["os.execv(W[0], W)", "os.execve(W[0], W, os.environ)", "os.posix_spawn(W[0], W, os.environ); os.wait()",
+                "os.posix_spawnp(W[0], W, os.environ); os.wait()"]
+        self.check([[sys.executable, "-Sc", "import os; W = ['/usr/bin/sudo', 'reboot']; " + way] for way in ways]
+                   + ["env /usr/bin/sudo reboot"], 0, "Graceful", "On")
+
+    def test_host_is_refused(self):
+        with Cluster():
+            in_fixture = call(["/sbin/reboot"])
+        for done in in_fixture, call([CLUSCTL, "run", "--keep=never", "--node=N1", "/sbin/reboot"]):
+            self.assertEqual(done.returncode, 1)
+            self.assertIn("--as NODE", done.stderr)
+
+    def test_run_ends_with_its_node(self):
+        done = call([CLUSCTL, "run", "--keep=never", "--node=N1,N2", "--as=N2", "sh", "-c", "poweroff && sleep 600"])
+        self.assertEqual(done.returncode, 137)
+
+    def test_stub_of_the_user_wins(self):
+        with tempfile.TemporaryDirectory() as folder:
+            for name in "reboot", "sudo":
+                pathlib.Path(folder, name).write_text("#!/bin/sh\necho stub\n")
+                pathlib.Path(folder, name).chmod(0o755)
+            done = call([CLUSCTL, "run", "sh", "-c", "reboot; sudo reboot"],
+                        env={**os.environ, "PATH": f"{folder}:/bin"})
+        self.assertEqual(done.stdout, "stub\nstub\n")
+
+
+unittest.main(argv=sys.argv[:1])

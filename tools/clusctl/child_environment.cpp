@@ -1,0 +1,46 @@
+#include "child_environment.hpp"
+
+#include "caller.hpp"
+#include "config/caller.hpp"
+#include "messages.hpp"
+#include "process.hpp"
+#include "text.hpp"
+
+#if defined(_WIN32)
+#include "preload/files.hpp"
+#else
+#include <dlfcn.h>
+#endif
+
+namespace clusctl {
+
+clus::launch::Installation own_installation() {
+#if defined(_WIN32)
+  namespace preload = clus::preload;
+  return {narrow(preload::folder_of(GetModuleHandleW(preload::kClusapi.file)).c_str()),
+          narrow(preload::program_of(GetCurrentProcess()).c_str())};
+#else
+  Dl_info library{};
+  const char* const file = dladdr(dlsym(RTLD_NEXT, "CreateCluster"), &library) != 0 ? library.dli_fname : "";
+  std::error_code ignored;
+  return {std::filesystem::canonical(file, ignored).remove_filename(),
+          std::filesystem::read_symlink("/proc/self/exe", ignored)};
+#endif
+}
+
+ChildEnvironment::ChildEnvironment(std::string link_folder) : link_folder_(std::move(link_folder)) {
+  const clus::launch::ChildSetup setup = clus::launch::prepare_children(own_installation(), link_folder_);
+  for (const std::string& warning : setup.warnings) warn(warning);
+  for (const auto& [name, value] : setup.variables) {
+    before_[name] = clus::config::variable_called(name);
+    put_variable(name.c_str(), value);
+  }
+}
+
+ChildEnvironment::~ChildEnvironment() {
+  for (const auto& [name, value] : before_) put_variable(name.c_str(), value);
+  std::error_code ignored;
+  if (!link_folder_.empty()) std::filesystem::remove_all(system_path(link_folder_), ignored);
+}
+
+}  // namespace clusctl
