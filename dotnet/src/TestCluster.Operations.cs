@@ -34,6 +34,13 @@ public sealed partial class TestCluster
     /// <summary>Waits until no group is pending, moving or about to be restarted.</summary>
     public void Settle() => Run("wait", "settled");
 
+    /// <summary>Starts a program in the background on a simulated computer, as "clusctl exec" does.</summary>
+    public Agent Start(string computer, params string[] command)
+    {
+        NativeEnvironment.UpdateAll();
+        return new(this, (int)Send("agent start", ("computer", computer), ("command", command)).Element("number"));
+    }
+
     /// <summary>Fails a node and everything on it.</summary>
     public void NodeDown(string node) => Send("node down", ("node", node));
 

@@ -24,6 +24,7 @@
 #include <random>
 #include <stdexcept>
 #include <string>
+#include <thread>
 #include <vector>
 
 // The path of clusctl. By default the shell searches for it.
@@ -176,6 +177,27 @@ class ClusterTest : public ::testing::Test {
 
   void NodeDown(const std::string& node) { Request("node down", {{"node", node}}); }
   void NodeUp(const std::string& node) { Request("node up", {{"node", node}}); }
+
+  // Starts a program in the background on a simulated computer, and returns its number. It ends with the test.
+  int StartAgent(const std::string& computer, const Words& command) {
+    return Request("agent start", {{"computer", computer}, {"command", command}}).at("number");
+  }
+  void StopAgent(int agent) { Request("agent stop", {{"number", agent}}); }
+  std::string AgentOutput(int agent) { return Request("agent output", {{"number", agent}}).at("output"); }
+
+  // Returns nothing while it runs, and 137 after StopAgent() or after its computer was switched off.
+  std::optional<int> AgentExitCode(int agent) {
+    const Json code = Request("agent status", {{"number", agent}}).at("exitCode");
+    return code.is_null() ? std::nullopt : std::optional<int>(code.get<int>());
+  }
+
+  int WaitForAgent(int agent, std::chrono::milliseconds timeout = std::chrono::minutes(1)) {
+    for (const auto begin = std::chrono::steady_clock::now();;) {
+      if (const auto code = AgentExitCode(agent)) return *code;
+      if (std::chrono::steady_clock::now() - begin >= timeout) throw std::runtime_error("The agent still runs.");
+      std::this_thread::sleep_for(std::chrono::milliseconds(10));
+    }
+  }
 
   // Takes the arguments of "fault add", and returns the number of the fault.
   int AddFault(const Json& fault) { return Request("fault add", fault).at("number"); }

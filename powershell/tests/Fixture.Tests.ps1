@@ -14,6 +14,17 @@ Describe 'The fixture' {
         $env:CLUSAPI_STATE_DIR | Should -Be $before
     }
 
+    It 'runs its children and its agents as nodes' {
+        $cluster = New-VirtualClusterFixture -ComputerName N2
+        $env:COMPUTERNAME, (hostname) | Should -Be N2, N2
+        $agent = $cluster.Start('N3', 'hostname')
+        $agent.Wait(), $agent.Output.Trim() | Should -Be 0, N3
+        $agent = $cluster.Start('N1', "$((Get-Module FailoverClusters).ModuleBase)/clusctl", 'watch')
+        { $agent.Wait(0) } | Should -Throw '*still runs*'
+        $agent.Stop()
+        $agent.ExitCode | Should -Be 137
+    }
+
     It 'loses a reply' {
         $null = New-VirtualClusterFixture
         (Add-VirtualClusterFault -Function PauseClusterNodeEx2 -LostReply).LostReply | Should -BeTrue

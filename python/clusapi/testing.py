@@ -19,6 +19,7 @@ import shutil
 import subprocess
 import tempfile
 import threading
+import time
 import warnings
 from typing import Any, Dict, List, Mapping, Optional, Sequence, Union
 
@@ -30,7 +31,7 @@ Names = Union[str, Sequence[str]]
 
 _TEST_VERSION = 3  # CLUSAPI_TEST_VERSION
 _DEFAULT_NODES = ("N1", "N2", "N3")
-_LASTING = ("connect ", "dll host")  # operations whose effect ends with their session
+_LASTING = ("connect ", "dll host", "agent start")  # operations that need their session until the test ends
 _turn = threading.Lock()
 
 # Windows starts no such resource without these private properties.
@@ -101,6 +102,47 @@ class Fault:
 
     def __exit__(self, *_: object) -> None:
         self.clear()
+
+
+class Agent:
+    """A program in the background on a simulated computer. It is stopped at the end of a `with`, or of the test."""
+
+    def __init__(self, cluster: Cluster, number: int) -> None:
+        self.cluster, self.number = cluster, number
+
+    def _request(self, verb: str) -> Any:
+        return self.cluster.request("agent " + verb, {"number": self.number})
+
+    @property
+    def exit_code(self) -> Optional[int]:
+        """None while it runs. It is 137 after stop(), or after its computer was switched off."""
+        code: Optional[int] = self._request("status")["exitCode"]
+        return code
+
+    @property
+    def output(self) -> str:
+        """What it has written to standard output and standard error so far."""
+        return str(self._request("output")["output"])
+
+    def wait(self, timeout_ms: int = 60_000) -> int:
+        """Waits for its end, and returns its exit code. Raises TimeoutError."""
+        deadline = time.monotonic() + timeout_ms / 1000
+        while (code := self.exit_code) is None:
+            if time.monotonic() >= deadline:
+                raise TimeoutError(f"the agent still runs after {timeout_ms} ms")
+            time.sleep(0.01)
+        return code
+
+    def stop(self) -> None:
+        """Kills it and its child processes, and waits for their end."""
+        if self.cluster._is_open:
+            self._request("stop")
+
+    def __enter__(self) -> Agent:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.stop()
 
 
 class Computer:
@@ -372,6 +414,14 @@ class Cluster:
 
     def computer(self, name: str) -> Computer:
         return Computer(self, name)
+
+    def start(self, computer: str, *command: Path) -> Agent:
+        """Starts a program in the background on a simulated computer, as `clusctl exec` does.
+
+        Raises ValueError if the program cannot start, or the computer is unknown or off.
+        """
+        started = self.request("agent start", {"computer": computer, "command": [os.fspath(each) for each in command]})
+        return Agent(self, started["number"])
 
     def computer_account(self, name: str, *, delete: bool = False) -> None:
         """Leaves an enabled computer account behind, which blocks a new cluster of that name, or deletes it."""

@@ -1,12 +1,11 @@
 # How the programs of a test are started. clusctl links it, and the fixtures reach it through the test interface.
 if(WIN32)
-  set(system adoption_windows.cpp)
+  set(system adoption_windows.cpp background_process_windows.cpp)
 else()
-  set(system adoption_posix.cpp libraries_posix.cpp processes_posix.cpp)
+  set(system adoption_posix.cpp background_process_posix.cpp libraries_posix.cpp processes_posix.cpp)
 endif()
-clus_layer(launch SOURCES children.cpp ${system} USES clus_base HIDES clus_config)
+clus_layer(launch SOURCES agent.cpp children.cpp powershell_hook.cpp ${system} USES clus_base HIDES clus_config)
 
-target_sources(clus_launch PRIVATE powershell_hook.cpp)
 include(GNUInstallDirs)
 target_compile_definitions(clus_launch PRIVATE
   CLUS_POWERSHELL_FOLDER="$<$<NOT:$<BOOL:${WIN32}>>:${CMAKE_INSTALL_LIBDIR}/clusapi/>powershell")

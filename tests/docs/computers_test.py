@@ -1,4 +1,5 @@
 """Runs the examples on simulated computers as the manual has them."""
+import os
 import re
 import shlex
 import shutil
@@ -6,6 +7,7 @@ import subprocess
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 from clusapi.testing import Cluster
 from manual import ROOT
@@ -24,6 +26,12 @@ class Examples(unittest.TestCase):
             command = [shutil.which("pytest-3") or "pytest", "-p", "clusapi.pytest_plugin", "--basetemp=temp"]
             done = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
         self.assertIn("1 passed", done.stdout, done.stdout + done.stderr)
+
+    def test_the_test_of_an_agent_passes(self):
+        defined = {}
+        exec(example("guides/testing.md", "Start an agent on a node", "python"), defined)
+        with Cluster() as lab, mock.patch.dict(os.environ, PATH=os.path.dirname(os.environ["CLUSAPI_LIBRARY"])):
+            defined["test_agent_ends_with_its_node"](lab)
 
     def test_the_commands_and_the_file_describe_computers(self):
         section = "reference/computers.md", "Describe a computer"

@@ -124,6 +124,7 @@ std::vector<Command> general_commands() {
        false,
        true},
       exec_command(),
+      agent_command(),
       power_command(),
   };
 }

@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include "failure.hpp"
+#include "launch/quoting_windows.hpp"
 #include "preload/files.hpp"
 #include "text.hpp"
 
@@ -14,24 +15,8 @@ namespace clusctl {
 namespace {
 
 namespace preload = clus::preload;
-
-// Quotes an argument by the rules of the C runtime: backslashes are doubled where a quote follows. `escape` goes before
-// an inner quote.
-std::wstring in_quotes(const std::wstring& argument, wchar_t escape) {
-  std::wstring text = L"\"";
-  std::size_t backslashes = 0;
-  for (const wchar_t letter : argument) {
-    if (letter == L'"') text.append(backslashes, L'\\') += escape;
-    backslashes = letter == L'\\' ? backslashes + 1 : 0;
-    text += letter;
-  }
-  return text.append(backslashes, L'\\') + L'"';
-}
-
-std::wstring for_program(const std::wstring& argument) {
-  const bool is_plain = !argument.empty() && argument.find_first_of(L" \t\"") == std::wstring::npos;
-  return is_plain ? argument : in_quotes(argument, L'\\');
-}
+using clus::launch::for_program;
+using clus::launch::in_quotes;
 
 // cmd.exe takes a doubled quote as two, so all of the argument stays quoted.
 std::wstring for_batch_file(const std::wstring& argument) {

@@ -3,14 +3,13 @@
 #include <chrono>
 
 #include "caller.hpp"
+#include "launch/agent.hpp"
 #include "launch/children.hpp"
 #include "messages.hpp"
 #include "model/names.hpp"
 
 namespace clusctl {
 namespace {
-
-constexpr int kSwitchedOff = 137;  // as after SIGKILL, on every system
 
 int exec_on_computer(const Call& call) {
   if (!call.has("--as")) throw WrongUsage{"--as NODE is required", call.command->words};
@@ -69,16 +68,18 @@ int CommandComputer::run(const OwnStateFolder& folder) const {
   };
   bool is_killed = false;
   const int status = folder.run(call_.words, preload, [&] {
+    lifeline_.report_start();
     try {
       if (!deadline) poll();
     } catch (const Refusal&) {  // a store that fails is no power loss; the command gets the error itself
     }
-    is_killed = deadline && Clock::now() >= *deadline;
+    is_killed = (deadline && Clock::now() >= *deadline) || !lifeline_.holds();
     return !is_killed;
   });
+  if (folder.ending() != OwnStateFolder::Ending::NotStarted) lifeline_.report_start();
   if (!is_killed) return status;
-  warn("The command was killed, because computer " + name_ + " was switched off or rebooted.");
-  return kSwitchedOff;
+  if (deadline) warn("The command was killed, because computer " + name_ + " was switched off or rebooted.");
+  return clus::launch::kKilledStatus;
 }
 
 Command exec_command() {
@@ -94,6 +95,14 @@ Command exec_command() {
               "exit status is 137. They keep running when only the cluster service stops.",
           .run = exec_on_computer,
           .carries = true};
+}
+
+Command agent_command() {
+  Command command = exec_command();
+  command.words = "__agent";
+  command.options.push_back({"--lifeline", "FILE", "created when COMMAND has started; deleting it kills COMMAND"});
+  command.hidden = true;
+  return command;
 }
 
 }  // namespace clusctl

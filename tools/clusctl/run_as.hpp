@@ -1,6 +1,7 @@
 #pragma once
 // Runs a command on a simulated computer: the option --as, and `clusctl exec`.
 #include "command.hpp"
+#include "lifeline.hpp"
 #include "process.hpp"
 #include "session.hpp"
 
@@ -17,10 +18,12 @@ class CommandComputer {
 
  private:
   const Call& call_;
+  mutable Lifeline lifeline_{call_.text("--lifeline")};
   std::optional<Session> session_;
   std::string name_, boot_;
 };
 
 Command exec_command();
+Command agent_command();  // its hidden form for fixtures
 
 }  // namespace clusctl

@@ -73,8 +73,8 @@ Json warnings_of_test(const TestRequest& request) {
 }
 
 Result<Json> end_test(const TestRequest& request) {
-  end_programs_of_test();
-  Json warnings = warnings_of_test(request);
+  Json warnings = end_programs_of_test();
+  for (Json& each : warnings_of_test(request)) warnings.push_back(std::move(each));
   if (const auto* const explored = trace::explored_process())
     if (const auto facts = take_snapshot(request); facts)
       explored->write({{"snapshot", Json::parse(facts->get_binary().begin(), facts->get_binary().end())}});

@@ -81,8 +81,8 @@ Operations strict_operations();
 // The operation "test begin".
 Status begin_test(const Json& arguments);
 
-// Undoes "test environment".
-void end_programs_of_test();
+// Stops the agents and undoes "test environment". Returns warnings.
+std::vector<std::string> end_programs_of_test();
 
 // A long array as its text, which takes a fraction of the memory of its values.
 class ArrayReply {

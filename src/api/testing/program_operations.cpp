@@ -1,4 +1,6 @@
 // The programs that a test starts.
+#include <mutex>
+
 #include "api/edge/process.hpp"
 #include "api/testing/operation.hpp"
 #include "base/cause.hpp"
@@ -6,12 +8,23 @@
 #include "base/text.hpp"
 #include "config/caller.hpp"
 #include "launch/adoption.hpp"
+#include "launch/agent.hpp"
 
 namespace clus::api::testing {
+
+struct AgentOfTest {
+  explicit AgentOfTest(const std::string& files) : process(files) {}
+
+  launch::Agent process;
+  std::string description;
+  bool is_end_known = false;  // to the test
+};
 
 struct TestPrograms {
   launch::Installation installation;
   std::optional<launch::Adoption> adoption;
+  Mutex mutex;  // of the following
+  std::vector<std::shared_ptr<AgentOfTest>> agents;
 };
 
 namespace {
@@ -46,17 +59,88 @@ Result<Json> prepare_environment(const TestRequest& request) {
   return Json::object({{"variables", std::move(variables)}, {"warnings", setup.warnings}});
 }
 
+Result<std::shared_ptr<TestPrograms>> programs_of_test() {
+  const std::lock_guard lock(process().fixture.mutex);
+  if (process().fixture.programs) return process().fixture.programs;
+  return cause::keep(Error::InvalidState, R"(Agents exist only between "test environment" and "test end".)");
+}
+
+Result<Json> start_agent(const TestRequest& request) {
+  const auto found = programs_of_test();
+  if (!found) return found.error();
+  TestPrograms& programs = **found;
+  const auto command = request.arguments.at("command").get<std::vector<std::string>>();
+  if (command.empty()) return refuse_argument("The command of the agent is missing.");
+  if (programs.installation.clusctl.empty()) return refuse_argument("clusctl was not found. Add its folder to PATH.");
+  const std::lock_guard lock(programs.mutex);
+  const std::size_t number = programs.agents.size() + 1;
+  const auto agent =
+      std::make_shared<AgentOfTest>(request.engine().config().state_dir + "/agent-" + std::to_string(number));
+  agent->description = quoted_name(command.front()) + " on " + request.text("computer");
+  const Status started = agent->process.start(programs.installation.clusctl, request.text("computer"), command);
+  if (!started) return started.error();
+  programs.agents.push_back(agent);
+  return Json::object({{"number", number}});
+}
+
+template <Json (*Act)(AgentOfTest&)>
+Result<Json> on_agent(const TestRequest& request) {
+  const auto programs = programs_of_test();
+  if (!programs) return programs.error();
+  const auto number = request.arguments.at("number").get<std::size_t>();
+  const std::lock_guard lock((*programs)->mutex);
+  if (number == 0 || number > (*programs)->agents.size())
+    return refuse_argument("The test has no agent " + std::to_string(number) + ".");
+  return Act(*(*programs)->agents[number - 1]);
+}
+
+Json status_of_agent(AgentOfTest& agent) {
+  const auto status = agent.process.exit_status();
+  agent.is_end_known = status.has_value();
+  return Json::object({{"exitCode", status ? Json(*status) : Json()}});
+}
+
+Json output_of_agent(AgentOfTest& agent) { return Json::object({{"output", agent.process.output()}}); }
+
+Json stop_agent(AgentOfTest& agent) {
+  agent.process.stop();
+  return Json::object();
+}
+
+// Otherwise "the standby does nothing" would pass for an agent that crashed at its start.
+void warn_of_unnoticed_failure(AgentOfTest& agent, std::vector<std::string>& warnings) {
+  constexpr std::size_t kShown = 500;
+  const std::uint32_t status = agent.process.exit_status().value_or(0);
+  if (agent.is_end_known || status == 0 || status == launch::kKilledStatus) return;
+  std::string output = agent.process.output();
+  output.erase(output.find_last_not_of("\r\n") + 1);
+  output.erase(0, output.size() - std::min(output.size(), kShown));
+  warnings.push_back("The agent " + agent.description + " exited with status " + std::to_string(status) +
+                     (output.empty() ? "." : ". Its output ends with: " + output));
+}
+
 }  // namespace
 
-void end_programs_of_test() {
-  std::shared_ptr<TestPrograms> ended;  // outlives the lock
-  const std::lock_guard lock(process().fixture.mutex);
-  ended.swap(process().fixture.programs);
+std::vector<std::string> end_programs_of_test() {
+  std::unique_lock of_fixture(process().fixture.mutex);
+  const auto programs = std::exchange(process().fixture.programs, nullptr);
+  of_fixture.unlock();
+  if (!programs) return {};
+  std::vector<std::string> warnings;
+  const std::lock_guard lock(programs->mutex);
+  for (const auto& agent : programs->agents) warn_of_unnoticed_failure(*agent, warnings);
+  for (const auto& agent : programs->agents) agent->process.stop();
+  return warnings;
 }
 
 Operations program_operations() {
   using Type = Parameter::Type;
-  return {{"test environment", {{"clusctl", Type::Text, true}}, prepare_environment}};
+  const Parameter number{"number", Type::Number, true};
+  return {{"test environment", {{"clusctl", Type::Text, true}}, prepare_environment},
+          {"agent start", {{"computer", Type::Text, true}, {"command", Type::Texts, true}}, start_agent},
+          {"agent status", {number}, on_agent<status_of_agent>},
+          {"agent output", {number}, on_agent<output_of_agent>},
+          {"agent stop", {number}, on_agent<stop_agent>}};
 }
 
 }  // namespace clus::api::testing

@@ -37,6 +37,21 @@ TEST_F(GtestFixture, fails_a_test_that_sets_an_option_too_late) {
   EXPECT_NONFATAL_FAILURE(TearDown(), "after SetUp()");
 }
 
+TEST_F(GtestFixture, runs_agents_on_nodes) {
+  const int brief = StartAgent("N3", {"hostname"});
+  EXPECT_EQ(WaitForAgent(brief), 0);
+  EXPECT_EQ(AgentOutput(brief).substr(0, 2), "N3");
+  EXPECT_THROW(StartAgent("N3", {"no-such-program"}), std::runtime_error);
+
+  const Words lasting{CLUSAPI_CLUSCTL, "wait", "group", "Not there", "--appear", "--timeout=600000"};
+  const int first = StartAgent("N1", lasting), second = StartAgent("N2", lasting);
+  NodeDown("N1");
+  EXPECT_EQ(WaitForAgent(first), 137);
+  EXPECT_EQ(AgentExitCode(second), std::nullopt);
+  StopAgent(second);
+  EXPECT_EQ(AgentExitCode(second), 137);
+}
+
 struct GtestFixtureOnNode : clusapi::ClusterTest {
   GtestFixtureOnNode() { options.computer_name = "N2"; }
 };
