@@ -15,6 +15,7 @@
 #include "preload/preload.hpp"
 #include "preload/report.hpp"
 #include "preload/wmi.hpp"
+#include "preload/wmi_watch.hpp"
 
 namespace clus::preload {
 namespace {
@@ -68,12 +69,14 @@ std::wstring replacement_for(std::wstring_view name) {
 }
 
 NTSTATUS NTAPI load_dll(void* search_path, void* flags, UNICODE_STRING* name, HMODULE* module) {
+  const std::wstring_view asked(name->Buffer, name->Length / sizeof(wchar_t));
   std::wstring ours;
-  if (!run_guarded([&] { ours = replacement_for({name->Buffer, name->Length / sizeof(wchar_t)}); })) return kNoMemory;
+  if (!run_guarded([&] { ours = replacement_for(asked); })) return kNoMemory;
   UNICODE_STRING replaced{};
   RtlInitUnicodeString(&replaced, ours.c_str());
   const NTSTATUS status = next_load_dll(search_path, flags, ours.empty() ? name : &replaced, module);
   if (status >= 0) run_guarded([&] { hook_node_module(*module); });
+  if (status >= 0 && ours.empty()) run_guarded([&] { watch_system_wmi(asked, *module); });
   return status;
 }
 

@@ -12,6 +12,7 @@ constexpr wchar_t kWmiEngine[] = L"clusapi-cim.dll";
 bool wants_wmi() {
   wchar_t setting[2] = L"";
   GetEnvironmentVariableW(L"CLUSAPI_WMI", setting, 2);
+  if (setting[0] == L'0') return false;
   return setting[0] == L'1' || GetProcAddress(GetModuleHandleW(L"ntdll.dll"), "wine_get_version") != nullptr;
 }
 

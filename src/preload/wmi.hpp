@@ -6,7 +6,7 @@ namespace clus::preload {
 
 inline constexpr Library kMi{L"mi.dll", "MI_Application_InitializeV1"};
 
-// Returns true under Wine, and on Windows with CLUSAPI_WMI=1.
+// Follows CLUSAPI_WMI. The default is true under Wine, and false on Windows.
 bool wants_wmi();
 
 // The same, if the folder has the files.

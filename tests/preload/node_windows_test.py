@@ -6,6 +6,7 @@ import os
 import pathlib
 import subprocess
 import sys
+import tempfile
 import unittest
 import uuid
 
@@ -102,6 +103,21 @@ class Power(unittest.TestCase):
     def test_power_loss_ends_the_run(self):
         on_n2(ctl("node down N2"), "sleep", status=137)
         on_n2("shut-down", "sleep", status=137)
+
+
+class WmiIsOff(unittest.TestCase):
+    def warns(self, namespace, *options):
+        with tempfile.TemporaryDirectory() as folder:
+            script = pathlib.Path(folder, "ask.vbs")
+            script.write_text(f'On Error Resume Next\nSet w = GetObject("winmgmts:{namespace}")\n')
+            done = subprocess.run([*START, CLUSCTL, "run", "--node=N1", *options, "cscript", "ask.vbs"], cwd=folder,
+                                  env={**os.environ, "CLUSAPI_WMI": "0"}, capture_output=True, timeout=90, check=True)
+        return b"Add --wmi" in done.stderr
+
+    def test_program_that_asks_for_the_cluster_namespace_gets_a_warning(self):
+        self.assertTrue(self.warns(r"\\.\ROOT\mscluster"))
+        self.assertFalse(self.warns(r"\\.\root\cimv2"))
+        self.assertFalse(self.warns(r"\\.\root\MSCluster", "--wmi"))
 
 
 class NoHarm(unittest.TestCase):
