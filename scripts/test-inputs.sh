@@ -50,8 +50,8 @@ declare -A subjects=(
   [release]='src/@(base|baseline|api/edge)/* tests/lifecycle/*'
   [more-wine]="$on_windows @(src|tests)/@(base|config|host|net|preload|store/sqlite|supervisor)/*
     ?(tests/)@(samples|tools)/*"
-  [mixed]='src/@(net|store/sqlite|store/remote)/* scripts/@(wine|machines*)'
-  [newer-wine]="$on_windows scripts/newer-wine @(src|tests)/preload/*"
+  [mixed]='src/@(net|store/sqlite|store/remote)/* scripts/@(wine|machines*) tools/clusctl/sandbox/* tests/preload/*'
+  [newer-wine]="$on_windows scripts/newer-wine src/launch/* @(src|tests)/preload/*"
   [wine-pwsh]='scripts/*wine src/base/callback*'
   [wmi]='src/@(cim|preload|wmi)/* tests/wmi/* scripts/@(*wine|windows-*)'
   [x86]="$on_windows include/* *exports.def src/api/*.cmake @(src|tests)/@(preload|wmi)/* tests/abi/*"

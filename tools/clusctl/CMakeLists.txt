@@ -12,18 +12,18 @@ add_executable(clusctl
   health.cpp history.cpp role.cpp run_as.cpp run_report.cpp value_text.cpp wait_actions.cpp)
 target_sources(clusctl PRIVATE explore/commands.cpp explore/explorer.cpp explore/plan.cpp explore/report.cpp
   explore/comparison.cpp explore/crashes.cpp explore/journal.cpp explore/outage.cpp explore/places.cpp explore/runs.cpp
-  explore/service.cpp explore/streams.cpp explore/trial.cpp explore/trial_run.cpp time_commands.cpp)
+  explore/service.cpp explore/streams.cpp explore/trial.cpp explore/trial_run.cpp sandbox/options.cpp time_commands.cpp)
 target_include_directories(clusctl PRIVATE .)
 target_link_libraries(clusctl PRIVATE tools_views clus_config clus_faults clus_launch clus_options deps::cli deps::json
   $<$<BOOL:${WIN32}>:ole32>)
 target_include_directories(clusctl PRIVATE ${PROJECT_BINARY_DIR}/src/api/trace)  # control_codes.inc
 add_dependencies(clusctl clusapi_preload clushost resutils)
 if(WIN32)
-  target_sources(clusctl PRIVATE launch_windows.cpp process_windows.cpp)
+  target_sources(clusctl PRIVATE launch_windows.cpp process_windows.cpp sandbox/sandbox_windows.cpp)
   target_link_libraries(clusctl PRIVATE clus_preload)
   add_dependencies(clusctl cluspreload)
 else()
-  target_sources(clusctl PRIVATE process_posix.cpp)
+  target_sources(clusctl PRIVATE process_posix.cpp sandbox/host_name.cpp sandbox/mounts.cpp sandbox/sandbox_posix.cpp)
   target_link_libraries(clusctl PRIVATE ${CMAKE_DL_LIBS})
 endif()
 add_subdirectory(file)

@@ -12,6 +12,7 @@
 #include "help.hpp"
 #include "messages.hpp"
 #include "program_version.h"
+#include "sandbox/sandbox.hpp"
 #include "scenario_warnings.hpp"
 #include "session.hpp"
 #include "text.hpp"
@@ -44,6 +45,7 @@ int perform(const CommandLine& line) {
 
 int run(const std::vector<std::string>& arguments) {
   try {
+    sandbox::arrive();
     choose_message_format();
     set_caller_aside();
     put_variable("CLUSAPI_EXPLORE_FOLDER", {});  // in an explored script, clusctl is not the program under test

@@ -104,6 +104,10 @@ std::vector<Command> general_commands() {
         {"--instant", {}, "complete operations immediately (sets CLUSAPI_INSTANT=1)"},
         {"--strict", {}, "fail the calls that Windows would fail (sets CLUSAPI_STRICT=1)"},
         {"--no-preload", {}, "do not preload clusctl's cluster libraries into COMMAND"},
+        {"--sandbox", {}, "on Linux, make the host's files read-only, and hide its network and processes"},
+        {"--writable", "PATH", "let the sandbox change this folder or file (repeatable)", true},
+        {"--overlay", "FOLDER", "the same, but discard the changes (repeatable)", true},
+        {"--readable", "PATH", "show the sandbox a path in a hidden folder, such as /tmp (repeatable)", true},
         {"--keep",
          "WHEN",
          "when to keep the state folder: failed (default), always or never",
@@ -115,6 +119,7 @@ std::vector<Command> general_commands() {
        "Runs COMMAND with a private, temporary state folder (CLUSAPI_STATE_DIR). The folder is empty unless --node or "
        "--from creates a cluster in it. Use --cluster to name that cluster (default with --node: C1).\n"
        "The command and its child processes load clusctl's own cluster libraries unless --no-preload is given.\n"
+       "Without --sandbox, the command can change the host's files and services, and reach its network.\n"
        "The folder is deleted when the command exits, even if clusctl is interrupted or killed. If the command fails, "
        "clusctl prints the end of the log and keeps the folder.\n"
        "Signals are forwarded to the command. clusctl returns the command's exit status, or 128+N if signal N "

@@ -30,6 +30,8 @@ void choose_message_format() {
   put_variable(kName, {});
 }
 
+bool are_messages_json() { return messages_are_json; }
+
 void warn(const std::string& text, const char* topic) {
   Json message{{"level", "warning"}, {"text", one_line(text)}};
   if (topic) message["topic"] = topic;

@@ -8,6 +8,7 @@ namespace clusctl {
 
 // Reads the variable and removes it, so that the programs that clusctl starts do not inherit it.
 void choose_message_format();
+bool are_messages_json();
 
 // `topic` lets a program pick out a kind of warning.
 void warn(const std::string& text, const char* topic = nullptr);

@@ -57,6 +57,11 @@ class OwnStateFolder {
   // Leaves the folder where it is. What still runs is ended nevertheless.
   void keep();
 
+#if !defined(_WIN32)
+  // Saves the time of the search for what still runs.
+  void expect_no_processes();
+#endif
+
  private:
   struct Keeper;
   std::unique_ptr<Keeper> keeper_;

@@ -18,6 +18,9 @@
 #include "failure.hpp"
 #include "launch/processes_posix.hpp"
 #include "process.hpp"
+#include "sandbox/host_name.hpp"
+#include "sandbox/sandbox.hpp"
+#include "signals_posix.hpp"
 #include "text.hpp"
 
 namespace clusctl {
@@ -26,14 +29,7 @@ namespace {
 constexpr char kVariable[] = "CLUSAPI_STATE_DIR";
 constexpr char kExecVariable[] = "CLUSCTL_EXEC_FOLDER";  // marks the processes that keep another state folder
 constexpr char kLibraries[] = "/.clusctl-libraries";     // in the state folder
-constexpr int kSignalBase = 128;
-
-sigset_t passed_on() {
-  sigset_t set;
-  sigemptyset(&set);
-  for (const int signal : {SIGHUP, SIGINT, SIGQUIT, SIGTERM, SIGUSR1, SIGUSR2}) sigaddset(&set, signal);
-  return set;
-}
+constexpr char kKeep = 'k', kNoProcesses = 'n';          // what the pipe tells the one who deletes the folder
 
 sigset_t& mask_before() {
   static sigset_t mask;
@@ -56,7 +52,6 @@ bool end_users(const std::string& folder) {
 }
 
 // Waits for the end of the process that holds the other end of the pipe. It keeps nothing open on which others may wait.
-// A byte in the pipe says that the folder stays.
 [[noreturn]] void clean_up_after(int pipe_end, const std::string& folder) {
   setsid();
   for (char** entry = environ; *entry; ++entry) {  // or that of a run around this one would take it for left over
@@ -68,15 +63,16 @@ bool end_users(const std::string& folder) {
   for (int file = 3; file < most; ++file) {
     if (file != pipe_end) close(file);
   }
-  char ignored = 0;
-  bool stays = false;
-  while (const ssize_t got = read(pipe_end, &ignored, 1)) {
+  char told = 0;
+  bool stays = false, searches = true;
+  while (const ssize_t got = read(pipe_end, &told, 1)) {
     if (got < 0 && errno != EINTR) break;
-    stays = stays || got > 0;
+    stays = stays || told == kKeep;
+    searches = searches && told != kNoProcesses;
   }
   // A process shows no environment while it begins another program: it is found by a later look.
   constexpr int kTries = 100, kLooksWithout = 3;
-  for (int tries = 0, without = 0; tries < kTries && without < kLooksWithout; ++tries) {
+  for (int tries = 0, without = 0; searches && tries < kTries && without < kLooksWithout; ++tries) {
     without = end_users(folder) ? 0 : without + 1;
     std::this_thread::sleep_for(std::chrono::milliseconds(10));
   }
@@ -96,7 +92,8 @@ struct OwnStateFolder::Keeper {
 };
 
 OwnStateFolder::OwnStateFolder(Clusters clusters) : keeper_(std::make_unique<Keeper>()) {
-  const char* const wanted = std::getenv("TMPDIR");
+  const std::string& shared = sandbox::shared_folder();
+  const char* const wanted = shared.empty() ? std::getenv("TMPDIR") : shared.c_str();
   std::error_code error;  // the command may change its folder: the path is absolute
   std::string folder =
       std::filesystem::absolute(wanted && *wanted ? wanted : "/tmp", error).string() + "/clusctl-XXXXXX";
@@ -127,7 +124,11 @@ bool OwnStateFolder::has_ended_by_signal() const { return keeper_->has_ended_by_
 std::string OwnStateFolder::path() const { return keeper_->folder; }
 
 void OwnStateFolder::keep() {
-  if (write(keeper_->pipe_end, "k", 1) != 1) fail("The state folder cannot be kept");
+  if (write(keeper_->pipe_end, &kKeep, 1) != 1) fail("The state folder cannot be kept");
+}
+
+void OwnStateFolder::expect_no_processes() {
+  if (write(keeper_->pipe_end, &kNoProcesses, 1) != 1) fail("The state folder cannot be deleted");
 }
 
 void set_variable(const char* name, const char* value) { setenv(name, value, 1); }
@@ -171,8 +172,8 @@ int OwnStateFolder::run_clusctl(std::vector<std::string> arguments, const std::s
 int OwnStateFolder::run(std::vector<std::string> command, Preload preload, const std::function<bool()>& goes_on) const {
   std::optional<ChildEnvironment> environment;
   if (preload == Preload::On) environment.emplace(keeper_->folder + kLibraries);
-  const auto [child, why] =
-      clus::spawn_program(command, {.searches_path = true, .inherits_files = true, .signal_mask = mask_before()});
+  const auto [child, why] = sandbox::spawn_with_host_name(
+      command, {.searches_path = true, .inherits_files = true, .signal_mask = mask_before()});
   keeper_->ending = child == 0 ? Ending::NotStarted : Ending::ByItself;
   keeper_->has_ended_by_signal = false;
   if (child == 0) {
@@ -194,7 +195,9 @@ int OwnStateFolder::run(std::vector<std::string> command, Preload preload, const
     if (goes_on && !goes_on()) kill(child, SIGKILL);
     if (sigtimedwait(&set, &signal, goes_on ? &poll : nullptr) <= 0 || signal.si_signo == SIGCHLD) continue;
     if (signal.si_signo != SIGUSR1 && signal.si_signo != SIGUSR2) keeper_->ending = Ending::Interrupted;
-    const bool from_terminal = signal.si_code == SI_KERNEL;  // which has told the command, too
+    // A terminal has told the command, too. In a sandbox, the clusctl outside plays its part.
+    const bool from_outside = signal.si_code == SI_USER && signal.si_pid == 0;
+    const bool from_terminal = signal.si_code == SI_KERNEL || (from_outside && std::getenv(sandbox::kInsideVariable));
     if (!from_terminal) kill(child, signal.si_signo);
   }
 }

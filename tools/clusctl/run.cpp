@@ -11,6 +11,7 @@
 #include "process.hpp"
 #include "run_as.hpp"
 #include "run_report.hpp"
+#include "sandbox/sandbox.hpp"
 #include "scenario_warnings.hpp"
 #include "session.hpp"
 #include "text.h"
@@ -20,7 +21,10 @@ extern "C" {
 
 namespace clusctl {
 
-int run_command(const Call& call) { return run_in_own_folder(call, {}); }
+int run_command(const Call& call) {
+  sandbox::check_options(call);
+  return sandbox::is_needed(call) ? sandbox::repeat_inside(call).status : run_in_own_folder(call, {});
+}
 
 int run_in_own_folder(const Call& call, const std::function<int(const OwnStateFolder&)>& start) {
   if (call.has("--from") && (call.has("--node") || call.has("--ip")))

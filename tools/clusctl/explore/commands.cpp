@@ -13,6 +13,7 @@
 #include "explore/trial_run.hpp"
 #include "failure.hpp"
 #include "process.hpp"
+#include "sandbox/sandbox.hpp"
 #include "text.hpp"
 
 namespace clusctl::explore {
@@ -69,6 +70,8 @@ int explore_one(const Call& call) {
 
 int explore_command(const Call& call) {
   check_usage(call);
+  sandbox::check_options(call);
+  if (!sandbox::shared_folder().empty()) return run_trial_for_outside(call);
   if (call.has("--only")) return explore_one(call);
   const auto write_junit = [&](const std::string& text) {
     if (!call.has("--junit")) return;

@@ -5,9 +5,11 @@
 
 #include "actions.hpp"
 #include "caller.hpp"
+#include "config/caller.hpp"
 #include "explore/crashes.hpp"
 #include "explore/service.hpp"
 #include "process.hpp"
+#include "sandbox/sandbox.hpp"
 #include "session.hpp"
 
 namespace clusctl::explore {
@@ -194,9 +196,35 @@ class TrialRun {
   bool is_done_ = false;  // the service is no longer needed
 };
 
+constexpr char kInputVariable[] = "CLUSCTL_SANDBOX_INPUT", kEchoVariable[] = "CLUSCTL_SANDBOX_ECHO";
+
+Trial run_trial_in_sandbox(const Call& call, const std::string& input, Echo echo) {
+  put_variable(kInputVariable, input);
+  put_variable(kEchoVariable, echo == Echo::On ? "1" : "");
+  const sandbox::Outcome outcome = sandbox::repeat_inside(call, input);
+  const Json result = Json::parse(outcome.result, nullptr, false);
+  if (!result.is_object())  // the process inside has said why
+    throw Failure{outcome.status != 0 ? outcome.status : kFailed, "The run in the sandbox failed.", {}};
+  if (result.contains("wrongUsage")) throw WrongUsage{result.value("wrongUsage", ""), call.command->words};
+  return trial_of(result);
+}
+
 }  // namespace
 
+int run_trial_for_outside(const Call& call) {
+  const Echo echo = clus::config::variable_called(kEchoVariable).empty() ? Echo::Off : Echo::On;
+  Json result;
+  try {
+    result = whole_json_of(run_trial(call, clus::config::variable_called(kInputVariable), echo));
+  } catch (const WrongUsage& wrong) {
+    result["wrongUsage"] = wrong.text;
+  }
+  sandbox::hand_over(result.dump(-1, ' ', false, Json::error_handler_t::replace));
+  return kDone;
+}
+
 Trial run_trial(const Call& call, const std::string& input, Echo echo) {
+  if (sandbox::is_needed(call)) return run_trial_in_sandbox(call, input, echo);
   Trial trial;
   trial.disturbance = call.text("--only");
   trial.interrupted = true;  // unless the command is reached

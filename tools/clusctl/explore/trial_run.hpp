@@ -11,4 +11,7 @@ enum class Echo { Off, On };
 // `input` if that exists.
 Trial run_trial(const Call& call, const std::string& input, Echo echo);
 
+// With --sandbox, run_trial() gives each trial a new sandbox. This is its other half, in there.
+int run_trial_for_outside(const Call& call);
+
 }  // namespace clusctl::explore

@@ -1,0 +1,206 @@
+#include "sandbox/mounts.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <map>
+#include <set>
+#include <sstream>
+
+#include "child_environment.hpp"
+#include "config/caller.hpp"
+#include "failure.hpp"
+#include "launch/powershell_hook.hpp"
+#include "text.hpp"
+
+namespace clusctl::sandbox {
+namespace {
+
+using Path = std::filesystem::path;
+using clus::config::variable_called;
+
+// Returns an empty path for one that does not exist.
+Path resolved(const Path& path) {
+  std::error_code ignored;
+  return canonical(path, ignored);
+}
+
+std::filesystem::file_status status_of(const Path& path) {
+  std::error_code ignored;
+  return status(path, ignored);
+}
+
+bool is_below(const Path& path, const Path& folder) { return path.native().starts_with(folder.native() + '/'); }
+
+Path user_folder(const char* variable, const char* in_home) {
+  const std::string set = variable_called(variable);
+  const Path folder = resolved(set.empty() ? variable_called("HOME") + '/' + in_home : set);
+  return is_directory(status_of(folder)) ? folder : Path();
+}
+
+// The kernel writes a space as \040. A file that is mounted by itself has a root other than "/".
+std::map<Path, std::string> roots_by_mount_point() {
+  std::map<Path, std::string> roots;
+  std::ifstream table("/proc/self/mountinfo");
+  for (std::string other, root, point; table >> other >> other >> other >> root >> point; std::getline(table, other)) {
+    for (auto at = point.find('\\'); at != std::string::npos; at = point.find('\\', at + 1))
+      point.replace(at, 4, 1, static_cast<char>(std::stoi(point.substr(at + 1, 3), nullptr, 8)));
+    roots[point] = root;
+  }
+  return roots;
+}
+
+class Mounts {
+ public:
+  enum class Access { ReadOnly, Writable, Overlay, Empty, Devices, Processes, Covered };
+
+  void set(const Path& path, Access access) {
+    if (const Path real = resolved(path); !real.empty()) rules_[real] = access;
+  }
+
+  void set_named(const Call& call, const std::string& option, Access access) {
+    for (const std::string& given : call.texts(option)) {
+      const Path path = resolved(path_of(given));
+      if (path.empty()) throw WrongUsage{option + ": \"" + given + "\" does not exist", call.command->words};
+      if (access == Access::Overlay && !can_overlay(path))
+        throw WrongUsage{option + " takes a folder without mount points below it", call.command->words};
+      rules_[path] = access;
+    }
+  }
+
+  // A folder that the user has named keeps its rule.
+  void add_wine_prefix(const Path& prefix, Overlays overlays) {
+    if (overlays == Overlays::Usual && can_overlay(prefix)) rules_.emplace(prefix, Access::Overlay);
+  }
+
+  // Without an overlay, programs get a new folder, unless that would hide the user's PowerShell modules and settings.
+  void add_user_folder(const char* variable, const char* in_home, Overlays overlays) {
+    const Path folder = user_folder(variable, in_home);
+    if (!folder.empty() && (access_to(folder) == Access::Writable || rules_.contains(folder))) return;
+    if (overlays == Overlays::Usual && can_overlay(folder)) {
+      rules_[folder] = Access::Overlay;
+    } else if (!folder.empty() && exists(status_of(folder / "powershell"))) {
+      reveal(folder);
+    } else {
+      const std::string own = std::string("/run/home/") + in_home;
+      last_words_.insert(last_words_.end(), {"--dir", own, "--setenv", variable, own});
+    }
+  }
+
+  // Shows a folder that would be hidden. A file comes with its folder, unless that is /tmp or the like.
+  void reveal(const Path& given) {
+    Path path = resolved(given);
+    const auto found = status_of(path);
+    if ((!is_directory(found) && !is_regular_file(found)) || access_to(path) != Access::Empty) return;
+    if (is_regular_file(found) && !rules_.contains(path.parent_path())) path = path.parent_path();
+    rules_.emplace(path, Access::ReadOnly);
+  }
+
+  // /run has the host's services, so a mere mention does not reveal it. A link needs its own folder, too.
+  void reveal_mentioned(const Path& path) {
+    if (is_below(resolved(path), "/run")) return;
+    reveal(path);
+    if (std::error_code ignored; is_symlink(path, ignored)) reveal(path.parent_path());
+  }
+
+  // A container's sockets may belong to another network namespace, but then they are mount points.
+  void cover_sockets() {
+    std::set<Path> candidates;
+    for (const auto& [point, root] : mounted_)
+      if (root != "/") candidates.insert(point);
+    std::ifstream table("/proc/net/unix");
+    for (std::string line; std::getline(table, line);)
+      if (const auto at = line.find(" /"); at != std::string::npos) candidates.insert(line.substr(at + 1));
+    for (const Path& each : candidates) {
+      const Path path = resolved(each);
+      if (is_socket(status_of(path)) && (access_to(path) == Access::ReadOnly || access_to(path) == Access::Writable))
+        rules_.emplace(path, Access::Covered);
+    }
+  }
+
+  std::vector<std::string> arguments() const {
+    std::vector<std::string> all;
+    for (const auto& [path, access] : rules_) std::ranges::move(words_for(path, access), std::back_inserter(all));
+    all.insert(all.end(), last_words_.begin(), last_words_.end());
+    return all;
+  }
+
+ private:
+  static std::vector<std::string> words_for(const std::string& path, Access access) {
+    switch (access) {
+      case Access::ReadOnly:
+        return {"--ro-bind", path, path};
+      case Access::Writable:
+        return {"--bind", path, path};
+      case Access::Overlay:
+        return {"--overlay-src", path, "--tmp-overlay", path};
+      case Access::Empty:
+        return {"--tmpfs", path};
+      case Access::Devices:
+        return {"--dev", path};
+      case Access::Processes:
+        return {"--proc", path};
+      case Access::Covered:
+        break;
+    }
+    return {"--ro-bind", "/dev/null", path};
+  }
+
+  Access access_to(Path path) const {
+    while (!rules_.contains(path)) path = path.parent_path();
+    return rules_.at(path);
+  }
+
+  bool can_overlay(const Path& folder) const {
+    return is_directory(status_of(folder)) && folder != "/" &&
+           std::ranges::none_of(mounted_, [&](const auto& each) { return is_below(each.first, folder); });
+  }
+
+  const std::map<Path, std::string> mounted_ = roots_by_mount_point();
+  std::map<Path, Access> rules_{{"/", Access::ReadOnly}};  // a folder sorts before what it contains
+  std::vector<std::string> last_words_;
+};
+
+void reveal_inputs(const Call& call, Mounts& mounts) {
+  const clus::launch::Installation installation = own_installation();
+  for (const std::string& each : {std::string("."), installation.clusctl, installation.library_folder})
+    mounts.reveal(each);
+  mounts.reveal(Path(clus::launch::missing_powershell_hook(installation)).parent_path());
+  for (const std::string& word : call.words) mounts.reveal_mentioned(word.starts_with("Z:/") ? word.substr(2) : word);
+  for (const std::string& each : call.texts("--from")) mounts.reveal_mentioned(path_of(each));
+  for (const std::string& each : call.texts("--resource-dll")) mounts.reveal_mentioned(each.substr(each.find('=') + 1));
+  for (const char* name :
+       {"CLUSAPI_CONFIG", "HOME", "PATH", "LD_LIBRARY_PATH", "PYTHONPATH", "PSModulePath", "DOTNET_STARTUP_HOOKS"}) {
+    std::istringstream list(variable_called(name));
+    for (std::string entry; std::getline(list, entry, ':');) mounts.reveal_mentioned(entry);
+  }
+}
+
+}  // namespace
+
+std::string wine_prefix() { return user_folder("WINEPREFIX", ".wine"); }
+
+std::vector<std::string> mount_arguments(const Call& call, const std::string& shared, const std::string& needed_file,
+                                         Overlays overlays) {
+  using Access = Mounts::Access;
+  Mounts mounts;
+  mounts.set("/dev", Access::Devices);
+  mounts.set("/proc", Access::Processes);
+  // Root can write these without any capability.
+  for (const char* each : {"/proc/sys", "/proc/sysrq-trigger"}) mounts.set(each, Access::ReadOnly);
+  for (const char* each : {"/dev/shm", "/run", "/var/run", "/tmp", "/var/tmp"}) mounts.set(each, Access::Empty);
+  mounts.set_named(call, "--readable", Access::ReadOnly);
+  mounts.set_named(call, "--overlay", Access::Overlay);
+  mounts.set_named(call, "--writable", Access::Writable);
+  mounts.set(shared, Access::Writable);
+  mounts.add_wine_prefix(wine_prefix(), overlays);
+  mounts.add_user_folder("XDG_CACHE_HOME", ".cache", overlays);
+  mounts.add_user_folder("XDG_CONFIG_HOME", ".config", overlays);
+  mounts.add_user_folder("XDG_DATA_HOME", ".local/share", overlays);
+  reveal_inputs(call, mounts);
+  mounts.reveal(needed_file);
+  mounts.cover_sockets();
+  return mounts.arguments();
+}
+
+}  // namespace clusctl::sandbox

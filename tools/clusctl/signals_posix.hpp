@@ -1,0 +1,17 @@
+#pragma once
+#include <csignal>
+#include <initializer_list>
+
+namespace clusctl {
+
+inline constexpr int kSignalBase = 128;
+
+// Returns the signals that a run forwards to its command.
+inline sigset_t passed_on() {
+  sigset_t set;
+  sigemptyset(&set);
+  for (const int signal : {SIGHUP, SIGINT, SIGQUIT, SIGTERM, SIGUSR1, SIGUSR2}) sigaddset(&set, signal);
+  return set;
+}
+
+}  // namespace clusctl
