@@ -291,25 +291,25 @@ typedef BOOL(WINAPI *PCLUSTER_SETUP_PROGRESS_CALLBACK)(PVOID pvCallbackArg, CLUS
  *                        A node may be given by host or DNS name; its first label is the name, in any case.
  *   pfnProgressCallback  told of every phase, on this thread; may be null. See PCLUSTER_SETUP_PROGRESS_CALLBACK.
  *   pvCallbackArg        handed to it; may be null.
- * Returns a handle to be closed with CloseCluster. It does not mean that all went well: nodes that were late or out of
- * reach are members that are down or joining and join when they can, a node that refused is left out, and IP Address or
- * Network Name resources may have failed to come online, as an address does that another cluster has
+ * Returns a handle to be closed with CloseCluster. Every requested node is a member then, but not all may have gone well:
+ * nodes that were late or out of reach are down or joining and join when they can, and IP Address or Network Name
+ * resources may be missing or have failed to come online, as an address does that another cluster has
  * (ERROR_CLUSTER_IPADDR_IN_USE); only the callback tells. Phases 204 and 205 have the status of each resource, phase
  * 206 that of the first that failed.
- * Returns null when fewer than a majority of the nodes came up; nothing is left behind then. GetLastError:
+ * Returns null when a node is rejected, or fewer than a majority came up; nothing is left behind then. GetLastError:
  *   ERROR_INVALID_PARAMETER  null pConfig, dwVersion below 0x0500 or of a newer major, cNodes 0 without fEmptyCluster,
  *                            nodes or addresses with it, a bad address or prefix, a management point that is none, in
  *                            strict mode also NONE with addresses
  *   ERROR_INVALID_NAME       cluster or node name that is empty, too long, malformed or given twice; a character in it
  *                            that is not seen, such as a zero-width or a bidi one; a node with the cluster's name
  *   ERROR_CLUSTER_CANT_CREATE_DUP_CLUSTER_NAME  the name is taken
- *   ERROR_CLUSTER_NODE_ALREADY_MEMBER  or what else the node said that made a majority impossible
+ *   ERROR_CLUSTER_NODE_ALREADY_MEMBER  or another error of the node that was rejected, or made a majority impossible
  *   ERROR_CLUSTER_TOO_MANY_NODES, CO_E_NOTINITIALIZED  in strict mode: more than 64 nodes; no COM (Windows)
  *   ERROR_TIMEOUT            the deadline passed without a majority
  *   ERROR_NOT_ENOUGH_MEMORY, ERROR_INTERNAL_ERROR, or that of the state folder: ERROR_ACCESS_DENIED, ERROR_DISK_FULL,
  *                            ERROR_FILE_CORRUPT, ERROR_FILENAME_EXCED_RANGE (its path is too long)
  * Blocks; may be called by several threads. A process that dies in it leaves nothing that does not clean itself up.
- * Source: Microsoft Learn, "CreateCluster function". Silent there: errors, threads, less than all nodes. */
+ * Source: Microsoft Learn, "CreateCluster function". Silent there: errors, threads. */
 HCLUSTER WINAPI CreateCluster(PCREATE_CLUSTER_CONFIG pConfig, PCLUSTER_SETUP_PROGRESS_CALLBACK pfnProgressCallback,
                               PVOID pvCallbackArg);
 typedef HCLUSTER(WINAPI *PCLUSAPI_CREATE_CLUSTER)(PCREATE_CLUSTER_CONFIG pConfig,

@@ -86,7 +86,7 @@ void Form::on(const Committed& done) {
 void Form::on(const GracePassed& grace) {
   if (grace.round != grace_round_) return;
   if (state_ == State::Joining && joined_.votes >= needed_) return form();
-  if (state_ == State::Rising && grace.round == 2) return up_.votes >= needed_ ? complete() : give_up(Error::Timeout);
+  if (state_ == State::Rising && grace.round == 2) return up_.votes >= needed_ ? complete() : time_out();
   if (state_ == State::Cleaning) return undo();
 }
 
@@ -136,14 +136,20 @@ void Form::joined(NodeIndex index) {
 void Form::stopped(NodeIndex index) {
   Node& node = nodes_[index];
   status_ = node.walk.status;
-  const bool may_be_left_out = state_ == State::Joining || (state_ == State::Forming && checks_.is_open());
-  node.refused = may_be_left_out && is_refusal(node.walk.step, node.walk.status);
+  const bool is_candidate = state_ == State::Joining || (state_ == State::Forming && checks_.is_open());
+  if (is_candidate && is_refusal(node.walk.step, status_)) return refused(index);
   const bool hopeless = votes_within_reach(is_formed() ? &Node::up : &Node::joined) < needed_;
-  frames_.end(out_, node.walk.step, index, node.refused || hopeless ? Severity::Fatal : Severity::Warning, node.walk.status);
+  frames_.end(out_, node.walk.step, index, hopeless ? Severity::Fatal : Severity::Warning, node.walk.status);
   if (hopeless) node_was_fatal_ = true;
   else frames_.skip(std::exchange(node.steps_left, 0));
-  if (node.refused) clean(index);
   look_for_majority();
+}
+
+void Form::refused(NodeIndex index) {
+  was_refused_ = true;
+  frames_.end(out_, nodes_[index].walk.step, index, Severity::Fatal, status_);
+  clean(index);
+  give_up(status_);
 }
 
 void Form::clean(NodeIndex index) {
@@ -156,12 +162,10 @@ void Form::clean(NodeIndex index) {
 void Form::cleaned(NodeIndex index, Error status) {
   Node& node = nodes_[index];
   node.cleaning = false;
-  node.cleaned = true;
   node.walk.state = Walk::State::Stopped;
   frames_.end(out_, Phase::FailureCleanup, index,
               status == Error::None ? Severity::Informational : Severity::Warning, status);
-  if (state_ == State::Cleaning && !anyone_moving()) return undo();
-  look_for_majority();
+  if (!anyone_moving()) undo();
 }
 
 // ---- the cluster -----------------------------------------------------------------------------------------------
@@ -179,7 +183,7 @@ void Form::look_for_majority(News news) {
     return give_up(status_ == Error::None ? Error::NoQuorum : status_);
   const bool enough = turnout.votes >= needed_;
   if (!enough && !late_) return;
-  if (!enough && joining) return give_up(Error::Timeout);
+  if (!enough && joining) return time_out();
   if (enough && (late_ || !anyone_moving())) return joining ? form() : complete();
   const std::uint32_t round = joining ? 1 : 2;        // for the rest, or for a majority that joined in time to be up
   if (grace_round_ < round) out_.push_back(ArmGrace{grace_round_ = round});
@@ -293,7 +297,7 @@ void Form::closed(Error status) {
   out_.push_back(Finish{Error::None});
 }
 
-void Form::give_up(Error status) {
+void Form::give_up(Error status, Error of_open_phases) {
   const bool reserved = state_ != State::Reserving;
   const bool may_be_complete = state_ == State::Completing || state_ == State::Closing || state_ == State::Done;
   const bool formed = state_ == State::Rising || may_be_complete;
@@ -308,11 +312,11 @@ void Form::give_up(Error status) {
     Node& node = nodes_[index];
     if (node.cleaning) continue;
     if (node.walk.moving() && fails_in_nodes) frames_.end(out_, node.walk.step, index, Severity::Fatal, status);
-    else if (node.walk.moving()) frames_.end(out_, node.walk.step, index, Severity::Warning, Error::Timeout);
+    else if (node.walk.moving()) frames_.end(out_, node.walk.step, index, Severity::Warning, of_open_phases);
     node.walk.state = Walk::State::Stopped;
   }
   for (const Phase phase : {Phase::QueryClusterNameAccount, Phase::ValidateClusterNameAccount})
-    frames_.end(out_, phase, kNoNode, Severity::Warning, Error::Timeout);
+    frames_.end(out_, phase, kNoNode, Severity::Warning, of_open_phases);
   if (reserved && !formed && !account_failed_ && !frames_.is_open(Phase::FormingCluster, kNoNode)) {
     frames_.skip_to(steps_before_forming(request_));   // the phase has the percent that it has in a success
     frames_.start(out_, Phase::FormingCluster);
@@ -321,7 +325,7 @@ void Form::give_up(Error status) {
   frames_.end(out_, Phase::AddClusterProperties, kNoNode, Severity::Fatal, status);
   for (NodeIndex index = 0; index < nodes_.size(); ++index) {
     const Node& node = nodes_[index];
-    if (node.configured && !node.cleaning && !node.cleaned) clean(index);
+    if (node.configured && !node.cleaning) clean(index);
   }
   if (!anyone_moving()) return undo();
   out_.push_back(ArmGrace{grace_round_ = 3});
@@ -331,7 +335,7 @@ void Form::give_up(Error status) {
 // were left behind may have joined by themselves since.
 void Form::condemn() {
   out_.push_back(Commit{Change::Condemn});
-  for (Node& node : nodes_) node.configured = node.configured || !node.refused;
+  for (Node& node : nodes_) node.configured = true;
 }
 
 // Without it nodes would join what is being undone: worth some tries. None are needed where there is nothing complete.
@@ -365,7 +369,6 @@ std::vector<Member> Form::members() const {
   std::vector<Member> members;
   for (NodeIndex index = 0; index < nodes_.size(); ++index) {
     const Node& node = nodes_[index];
-    if (node.refused) continue;
     const bool up = node.up || (state_ == State::Forming && node.joined);
     members.push_back({index, up ? NodeState::Up : node.walk.moving() ? NodeState::Joining : NodeState::Down});
   }
@@ -374,7 +377,7 @@ std::vector<Member> Form::members() const {
 
 std::uint32_t Form::votes_within_reach(bool Node::*flag) const {
   std::uint32_t sum = 0;
-  for (const Node& node : nodes_) sum += node.*flag || (node.walk.moving() && !node.cleaning) ? node.weight : 0;
+  for (const Node& node : nodes_) sum += node.*flag || node.walk.moving() ? node.weight : 0;
   return sum;
 }
 

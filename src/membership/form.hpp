@@ -1,14 +1,14 @@
 #pragma once
 // Forming a cluster (CreateCluster): a majority of the votes has joined, then the cluster is committed, then a majority
-// is up, then all of it is durable, and only then is success reported.
+// is up, then all of it is durable, and only then is success reported. Every requested node is a member by then.
 //
 //   begin: commit Reserve
 //     |
 //     v  reserved                  majority joined, and all settled or grace passed
 //   Reserving ------> Joining -------------------------------------------> Forming   commit Form
 //     |                 |                                                     |
-//     | refused         | a majority has become impossible,                   v  formed
-//     |                 | or the deadline                                  Rising    joined nodes do 300, 301, 302
+//     | refused         | a node is refused, a majority has become            v  formed
+//     |                 | impossible, or the deadline                      Rising    joined nodes do 300, 301, 302
 //     |                 |                                                     |  a majority is up, and all settled
 //     |                 |          <--- impossible, a grace after deadline --+|  or grace passed
 //     |                 |          <--- store refused ------------------ Forming
@@ -22,9 +22,10 @@
 //
 // A node walks 100, 102, 103, 104, 105 (joined) and, but for the one that forms, 300, 301, 302 (up); see walk.hpp.
 //   refused      100 answered with a failure, or 5065/5075 in any step before the cluster is formed: End Fatal, 999,
-//                left out of the cluster
+//                and the call fails with that status
 //   stopped      nobody answered after all repeats, or a later step failed: a member that is Down, End Warning
-//   left behind  still walking when the call ends: a member that is Joining, End Warning 1460
+//   left behind  still walking when the call succeeds: a member that is Joining, End Warning 1460
+//   interrupted  still walking when the call fails: End Warning 1235, or 1460 if the deadline is the reason
 // A call that fails has a phase that ends as Fatal: 1, 200 or 201, and while it is Rising that of a node.
 // Checks (checks.hpp): 1, 200 and 201 are asked before their commits. The nodes go on during 106 and 107, but Forming waits
 // for both. The phases after the last commit are asked in Closing, which stands before Done and is left as Done is. A
@@ -64,6 +65,7 @@ class Form {
 
   State state() const { return state_; }
   bool over() const { return state_ == State::Done || state_ == State::Failed; }
+  bool was_refused() const { return was_refused_; }   // it fails for one node, whatever the others do
   Phase step_of(NodeIndex node) const { return nodes_[node].walk.step; }   // where a node that is left behind stands
   // While it is Closing: the position of the address whose phase has begun.
   NodeIndex address_in_hand() const { return closing_.front().object; }
@@ -75,7 +77,7 @@ class Form {
     Walk walk;
     std::uint32_t weight = 1;
     std::uint32_t steps_left = kCreateSteps.size();   // that have not begun
-    bool joined = false, up = false, refused = false, configured = false, cleaning = false, cleaned = false;
+    bool joined = false, up = false, configured = false, cleaning = false;
   };
 
   // Votes of the nodes that have come so far; none goes back while the cluster is being formed.
@@ -104,6 +106,7 @@ class Form {
   void validated_first();
   void joined(NodeIndex node);
   void stopped(NodeIndex node);
+  void refused(NodeIndex node);
   void cleaned(NodeIndex node, Error status);
 
   void add_vote(Turnout& turnout, Node& node);
@@ -120,7 +123,8 @@ class Form {
   void completed(const std::vector<Error>& online);
   void close();
   void closed(Error status);
-  void give_up(Error status);
+  void give_up(Error status, Error of_open_phases = Error::Aborted);
+  void time_out() { give_up(Error::Timeout, Error::Timeout); }
   void condemn();
   void condemned(Error status);
   void clean(NodeIndex node);
@@ -147,6 +151,7 @@ class Form {
   std::uint32_t grace_round_ = 0;     // the newest that was armed
   bool late_ = false;                 // the deadline has passed
   bool node_was_fatal_ = false;       // a node has made a majority impossible, and that is reported
+  bool was_refused_ = false;
   bool validated_ = false;            // some node has been validated
   bool waits_to_form_ = false;        // for the phases of the account
   bool account_failed_ = false;

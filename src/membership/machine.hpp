@@ -80,7 +80,7 @@ using Effects = std::vector<Effect>;
 // Nobody answered: ask again, and if that does not help the node is a member that is Down.
 bool is_unreachable(Error status);
 
-// The node will not be a member: it said so when it was validated, or it says that it belongs elsewhere.
+// The node cannot be a member: it said so when it was validated, or it says that it belongs elsewhere.
 bool is_refusal(Phase step, Error status);
 
 }  // namespace clus::membership

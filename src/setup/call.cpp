@@ -125,9 +125,11 @@ void Call::report(const membership::Report& line) {
   tell({line.phase, line.mark, line.severity, line.percent, object, line.status});
 }
 
-// A call that fails ends the phases of other nodes with Timeout. That must not hide a fault which has this status.
+// A call that fails ends the phases of other nodes with Timeout or Aborted. That must not hide the node or the fault that
+// has failed it with this status.
 void Call::note_stop(const membership::Report& line, const std::string& object) {
   const auto asked = stopped_by_fault(line.node, line.phase, line.status);
+  if (!asked && line.status == Error::Aborted && line.severity == Severity::Warning) return;
   if (asked && line.mark == Mark::End)
     stopped_.insert_or_assign(line.status, *asked);
   else if (line.node != membership::kNoNode && !asked && !(line.status == Error::Timeout && is_asked_for(line.status)))

@@ -239,21 +239,17 @@ std::string CreateCall::object_of(const membership::Report& report) const {
 std::string CreateCall::why(Error status) const {
   const bool is_by_fault = is_asked_for(status);
   if (is_by_fault && stopped(status)->node.empty()) return describe_stopped(status);
-  for (const auto& [place, defect] : refusals_) {
-    if (defect.status != status || is_by_fault) continue;
-    const bool is_one_of_several = place.first == Phase::ValidateNodeState && plan_.nodes.size() > 1;
-    return defect.why + (is_one_of_several ? " The other nodes are not a majority." : "");
-  }
+  for (const auto& [place, defect] : refusals_)
+    if (defect.status == status && !is_by_fault) return defect.why;
   if (status == Error::ClusterNameExists && !is_by_fault)
     return "A cluster named " + plan_.name + " already exists, or is being created. Choose another name, or destroy that cluster.";
   if (status == Error::Timeout && !is_by_fault)
     return "No majority of the " + std::to_string(plan_.nodes.size()) + " nodes joined in time. timeouts.create_ms allows " +
            std::to_string(environment_.config.timeouts.create_ms) + " ms." + hint_at_delays();
   const std::string node = describe_stopped(status);
-  return !node.empty() && plan_.nodes.size() > 1 ? node + " The other nodes are not a majority." : node;
+  return !node.empty() && plan_.nodes.size() > 1 && !machine_.was_refused() ? node + " The other nodes are not a majority." : node;
 }
 
-// A node that is refused need not make the call fail.
 std::string CreateCall::why_fatal(const membership::Report& report) const {
   if (const auto* refusal = refusal_at(report.phase, report.node); refusal && refusal->status == report.status) return refusal->why;
   const bool is_own_answer = report.node != membership::kNoNode && report.status != Error::Timeout;
@@ -331,7 +327,7 @@ Result<std::string> create_cluster(const Environment& environment, WaitingLink& 
   const Result<Refusals> refusals =
       environment.of_machines ? Refusals() : plan_with_computers(environment.model(), environment.config, request.default_domain, *plan);
   if (!refusals) return refusals.error();
-  const std::string created = "cluster " + plan->name + " was created with " + std::to_string(plan->nodes.size()) + " requested nodes";
+  const std::string created = "cluster " + plan->name + " was created with " + std::to_string(plan->nodes.size()) + " nodes";
   const bool is_small = plan->nodes.size() * std::max<std::size_t>({plan->addresses.size(), plan->networks.size(), 1}) <= kMostInterfacesAtOnce;
   model::Attempt attempt;
   try {

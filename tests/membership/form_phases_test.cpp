@@ -76,8 +76,6 @@ TEST(FormPhases, three_nodes_join_before_the_cluster_forms_and_rise_after_it) {
 TEST(FormPhases, a_success_ends_at_a_hundred_percent_whatever_became_of_the_rest) {
   const std::vector<Moves> fates = {
       {silent(C)},
-      {answers(C, Error::AccessDenied), answers(C)},
-      {answers(C, Error::AccessDenied)},
       {answers(C), answers(C), answers(C, Error::GenFailure)},
       {joins(C)},
       {},

@@ -61,15 +61,12 @@ const FormRow kCompleting[] = {
      "end 201, start 202, end 202, start 203, end 203, start 206, end 206, finish 0"},
     {"node_that_fails_while_completing_is_a_warning", three(), to_completing() + Moves{answers(C, Error::AccessDenied)},
      FormState::Completing, "end 100 C warning 5"},
-    {"refused_node_still_being_cleaned_is_left_behind", three(),
-     to_majority() + Moves{answers(C, Error::NodeAlreadyMember), grace(1), formed(), rises(B), grace(2), completed()}, FormState::Done,
-     "end 201, start 202, end 202, start 203, end 203, start 206, end 999 C warning 1460, end 206, finish 0"},
     {"deadline_while_completing_changes_nothing", three(), to_completing() + Moves{deadline()}, FormState::Completing, ""},
     {"store_that_refuses_to_complete_cleans_up", three(), to_completing() + Moves{commits(Change::Complete, Error::DiskFull)},
      FormState::Cleaning,
-     "commit Condemn, end 100 C warning 1460, end 201 fatal 112, start 999 A, ask A 999, start 999 B, ask B 999, start 999 C, ask C 999, grace 3"},
+     "commit Condemn, end 100 C warning 1235, end 201 fatal 112, start 999 A, ask A 999, start 999 B, ask B 999, start 999 C, ask C 999, grace 3"},
     {"caller_that_throws_while_completing_cleans_up", three(), to_completing() + Moves{caller_throws()}, FormState::Cleaning,
-     "commit Condemn, end 100 C warning 1460, end 201 fatal 1359, start 999 A, ask A 999, start 999 B, ask B 999, start 999 C, ask C 999, grace 3"},
+     "commit Condemn, end 100 C warning 1235, end 201 fatal 1359, start 999 A, ask A 999, start 999 B, ask B 999, start 999 C, ask C 999, grace 3"},
 };
 
 const FormRow kDone[] = {
@@ -103,9 +100,6 @@ const FormRow kCleaning[] = {
      FormState::Cleaning, "ask A 999"},
     {"node_that_cannot_be_cleaned_is_a_warning", three(), to_cleaning() + Moves{silent(A)}, FormState::Undoing,
      "end 999 A warning 5051, start 999, commit Undo"},
-    {"refused_node_is_not_cleaned_twice", three(),
-     {reserved(), passes(C, Phase::ConfigureClusSvc), answers(C, Error::NodeAlreadyMember), answers(C), joins(A), silent(B)},
-     FormState::Cleaning, "end 100 B fatal 5051, start 200, end 200 fatal 5051, start 999 A, ask A 999, grace 3"},
     {"late_answer_to_an_earlier_step_cleans_nothing", three(), to_cleaning() + Moves{hears(NodeAnswered{A, 5, Error::None})},
      FormState::Cleaning, ""},
     {"deadline_while_cleaning_changes_nothing", three(), to_cleaning() + Moves{deadline()}, FormState::Cleaning, ""},

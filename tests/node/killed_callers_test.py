@@ -110,7 +110,7 @@ class KilledCallers(MachinesTest):
         with concurrent.futures.ThreadPoolExecutor() as pool:
             for wishes in (("A,n1,n2,n3", "B,n3,n2,n1"), ("A,n2", "B,n1,n2,n3"), ("A,n1,n2", "B,n2,n3")) * 5 * RUNS:
                 calls = list(pool.map(lambda wish: programs[wish[0]].call("form", wish), wishes))
-                self.assertIn({call.status for call in calls}, ({0}, {0, ALREADY_MEMBER}), calls)
+                self.assertEqual({call.status for call in calls}, {0, ALREADY_MEMBER}, calls)
                 made = [call.key[0] for call in calls if call.status == 0]
                 nodes = [node for name in made for node in soon(lambda: self.listed("n2", "node", "state", cluster=name))]
                 self.assertCountEqual(nodes, set(nodes))

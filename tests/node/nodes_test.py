@@ -58,8 +58,8 @@ class Nodes(MachinesTest):
         self.assertIn("typo is not a machine of the site", self.on("n1", "create_cluster --name C1 --node typo", 1))
         self.on("n4", "clusctl cluster create Other --node n4")
         self.addCleanup(self.on, "n4", "clusctl cluster destroy Other")
-        printed = self.on("n1", "create_cluster --name C1 --node n1 --node n2 --node n3 --node n4 --node n9", 2)
-        self.assertRegex(printed, "n4.*5065")
+        self.assertRegex(self.on("n1", "create_cluster --name C1 --node n1 --node n2 --node n3 --node n4", 1), "n4.*5065")
+        printed = self.on("n1", "create_cluster --name C1 --node n1 --node n2 --node n3 --node n9", 2)
         self.assertRegex(printed, "n9.*5051")
         self.await_nodes("n1", n1="Up", n2="Up", n3="Up", n9="Down")
         self.assertIn("not a machine", self.on("n1", "clusctl node up n9", 1))
@@ -68,8 +68,8 @@ class Nodes(MachinesTest):
     def test_the_scenario_of_the_caller_comes_first(self):
         scenario = {"nodes": {"n3": [{"phase": 100, "status": 5075}]}}
         self.file("n1", "/tmp/c.json").write_text(json.dumps({"engine": "clusnode", "scenario": scenario}))
-        self.assertRegex(self.on("n1", "env CLUSAPI_CONFIG=/tmp/c.json create_cluster --name C1 --node n1 --node n2 --node n3", 2), "n3.*5075")
-        self.await_nodes("n1", n1="Up", n2="Up")
+        self.assertRegex(self.on("n1", "env CLUSAPI_CONFIG=/tmp/c.json create_cluster --name C1 --node n1 --node n2 --node n3", 1), "n3.*5075")
+        self.on("n1", "create_cluster --name C1 --node n1 --node n2 --node n3")
 
     def test_a_machine_leaves_is_renamed_and_is_replaced(self):
         self.on("n1", "clusctl cluster create C1 --node n4,n1 --ip 10.0.0.10/24")

@@ -96,17 +96,20 @@ class Setup(Lab):
             with self.subTest(defect):
                 self.describe("N1", **{**SERVER, **defect})
                 order = ["N2", "N1", "N3"] if code == errors.ERROR_CLUSTER_IPADDR_IN_USE else THREE
-                for call, result in (lambda: self.create(order), 0), (lambda: self.add("N1"), code):
-                    self.assertEqual(result, call())
-                    self.assertEqual([(100, "N1", code)], self.fatal)
-                    self.assertIn(word, self.explanations[0])
+                self.assertEqual(code, self.create(order))
+                self.assertEqual([(100, "N1", code), (200, "C1", code)], self.fatal)
+                self.assertIn(word, self.explanations[0])
+                self.assertEqual(0, self.create(["N2", "N3"]))
+                self.assertEqual(code, self.add("N1"))
+                self.assertEqual([(100, "N1", code)], self.fatal)
+                self.assertIn(word, self.explanations[0])
                 self.assertEqual({"N2": "Up", "N3": "Up"}, self.nodes())
                 self.describe("N1", reset=True, power="On")
                 self.assertEqual(0, self.add("N1"))
                 self.assertEqual({"Lan": EAST["subnet"]}, self.subnets("N1"))
                 self.assertEqual(0, self.api.DestroyCluster(self.handle, None, None, True))
 
-    def test_without_a_majority_nothing_is_left_and_the_cause_names_the_defect(self):
+    def test_after_a_rejection_nothing_is_left_and_the_cause_names_the_defect(self):
         self.describe("N2", feature="Missing")
         self.assertFalse(self.api.CreateCluster(clusapi.CREATE_CLUSTER_CONFIG.of("C1", ["N1", "N2"]), None, None))
         self.assertIn("N2 does not have the Failover Clustering feature", self.api.error().cause)

@@ -42,7 +42,7 @@ class Fixture(unittest.TestCase):
             said = subprocess.run(["pytest-3", "--strict-markers", "-p", "clusapi.pytest_plugin", "--basetemp=kept"],
                                   cwd=folder, stdout=subprocess.PIPE, text=True, check=False).stdout
             self.assertIn("1 failed, 1 passed", said)
-            self.assertIn("cluster DB was created with 2 requested nodes", said)
+            self.assertIn("cluster DB was created with 2 nodes", said)
             self.assertTrue(pathlib.Path(re.search(r"CLUSAPI_STATE_DIR=(\S+)", said)[1], "cluster.db").exists())
 
     def test_suite_example_passes_without_warnings_and_a_marker_takes_several_nodes(self):

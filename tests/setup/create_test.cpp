@@ -61,9 +61,7 @@ TEST_F(Create, a_taken_name_fails_and_leaves_the_other_alone) {
 TEST_F(Create, a_node_of_another_cluster_is_refused_without_being_asked) {
   ASSERT_TRUE(create("FIRST", {"N3"}));
   link_.questions.clear();
-  const auto id = create("CL", {"N1", "N2", "N3"});
-  ASSERT_TRUE(id);
-  EXPECT_EQ(members(*id), "1 N1 Up, 2 N2 Up");
+  EXPECT_EQ(create("CL", {"N1", "N2", "N3"}).error(), Error::NodeAlreadyMember);
   EXPECT_EQ(link_.times_asked("N3", Phase::ValidateNodeState), 0u);
   EXPECT_TRUE(reported("end 100 N3 fatal 5065"));
   EXPECT_TRUE(reported("end 999 N3"));

@@ -98,7 +98,7 @@ TEST_F(Embedded, an_unreachable_node_is_tried_again_in_time) {
 
 TEST_F(Embedded, a_refused_node_is_cleaned_although_its_fault_names_no_phase) {
   config_.scenario.nodes["N3"] = {{0, 0, false, Error::AccessDenied, false}};
-  ASSERT_EQ(status_of_create({"N1", "N2", "N3"}), Error::None);
+  ASSERT_EQ(status_of_create({"N1", "N2", "N3"}), Error::AccessDenied);
   EXPECT_TRUE(reported("end 100 N3 fatal 5"));
   EXPECT_TRUE(reported("end 999 N3"));
 }

@@ -17,9 +17,12 @@ TEST_F(MachineLink, a_missing_machine_is_down_and_does_not_come_up_by_time) {
 
 TEST_F(MachineLink, a_machine_of_another_format_is_refused_and_its_version_is_named) {
   arrive("C", {.version = "9.0.0", .format = model::kSiteFormat + 1});
-  ASSERT_EQ(form(recorder()), Error::None);
+  ASSERT_EQ(form(recorder()), Error::IncompatibleVersions);
   EXPECT_TRUE(reported("end 100 C fatal 5075"));
-  EXPECT_EQ(add_node(site(), *make_link(site()), id_, "C", {}).error(), Error::IncompatibleVersions);
+  arrive("C");
+  arrive("D", {.version = "9.0.0", .format = model::kSiteFormat + 1});
+  ASSERT_EQ(form(), Error::None);
+  EXPECT_EQ(add_node(site(), *make_link(site()), id_, "D", {}).error(), Error::IncompatibleVersions);
   EXPECT_NE(cause::kept_for(Error::IncompatibleVersions).find("clusnode 9.0.0"), std::string::npos);
 }
 

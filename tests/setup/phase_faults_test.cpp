@@ -104,7 +104,7 @@ struct PhaseRow {
 
 constexpr PhaseRow kPhaseRows[] = {
     {kCreate, 1, "CL fatal", 31, ""},
-    {kCreate, 100, "C fatal", 31, ""},
+    {kCreate, 100, "B fatal", 31, ""},
     {kCreate, 102, "C fatal", 31, ""},
     {kCreate, 103, "C fatal", 31, ""},
     {kCreate, 104, "C fatal", 31, ""},
@@ -350,7 +350,7 @@ TEST_F(FaultsOfPhases, nodes_that_fail_end_a_slow_phase_of_the_account) {
   ask_for(delay_in(kCreate, 106, 60'000));
   ask_for(fault_in(kCreate, 105));
   EXPECT_EQ(play(kCreate), kAskedStatus);
-  EXPECT_TRUE(reported("end 106 CL warning 1460"));
+  EXPECT_TRUE(reported("end 106 CL warning 1235"));
 }
 
 TEST_F(FaultsOfPhases, a_callback_that_throws_in_a_slow_phase_undoes_the_create) {

@@ -16,12 +16,12 @@ add_test(NAME sim.every_seed_of_reports_keeps_the_rules COMMAND cluster_sim --wo
 add_test(NAME sim.every_seed_of_members_keeps_the_rules COMMAND cluster_sim --world members --seeds ${seeds})
 add_test(NAME sim.twenty_thousand_seeds_of_members_keep_the_rules
   COMMAND cluster_sim --world members --seeds 20000 --first 1001)
-add_test(NAME sim.twenty_thousand_seeds_keep_the_rules COMMAND cluster_sim --seeds 20000 --first 1001)
+add_test(NAME sim.a_hundred_thousand_seeds_keep_the_rules COMMAND cluster_sim --seeds 100000 --first 1001)
 add_test(NAME sim.twenty_thousand_seeds_of_groups_keep_the_rules
   COMMAND cluster_sim --world groups --seeds 20000 --first 1001)
 add_test(NAME sim.twenty_thousand_seeds_of_reports_keep_the_rules
   COMMAND cluster_sim --world reports --seeds 20000 --first 1001)
-set_tests_properties(sim.twenty_thousand_seeds_keep_the_rules sim.twenty_thousand_seeds_of_groups_keep_the_rules
+set_tests_properties(sim.a_hundred_thousand_seeds_keep_the_rules sim.twenty_thousand_seeds_of_groups_keep_the_rules
   sim.twenty_thousand_seeds_of_reports_keep_the_rules sim.twenty_thousand_seeds_of_members_keep_the_rules PROPERTIES
   LABELS "long;no-sanitizer;native-only" TIMEOUT ${long_timeout} PROCESSORS 2)
 

@@ -179,6 +179,9 @@ void Caller::create() {
   world_.trace(who() + " creates " + call->plan().name + " of " + std::to_string(call->plan().nodes.size()) + " nodes");
   const setup::CreateCall& made = *call;
   watch_ = [this, &made](const setup::ProgressLine& line) {
+    const auto& timeouts = world_.config.timeouts;
+    if (line.status == Error::Timeout && !node_statuses_.contains(Error::Timeout) && world_.store.faults == faults_before_)
+      world_.check(world_.clock.now() - began_ >= std::min(timeouts.grace_ms, timeouts.create_ms), "a timeout is reported before any has passed");
     if (line.mark != Mark::End || line.severity == Severity::Fatal) return;
     if (line.phase != Phase::FormingCluster && line.phase != Phase::ClusterGroupOnline) return;
     const auto view = model::read_view({world_.store, world_.random, world_.clock}, made.plan().cluster_id);
@@ -196,6 +199,8 @@ void Caller::check_created(const setup::CreateCall& call, Error status) {
   const auto majority = plan.nodes.size() / 2 + 1;
   if (status == Error::None) {
     world_.check(view->complete, "success without a cluster");
+    world_.check(view->nodes.size() == plan.nodes.size(), "success with other nodes than were requested");
+    for (const auto& name : plan.nodes) world_.check(view->find(name) != nullptr, "success without " + name);
     std::size_t up = 0;
     for (const auto& member : view->nodes) {
       const Node& node = world_.node(member.name);
@@ -210,7 +215,7 @@ void Caller::check_created(const setup::CreateCall& call, Error status) {
     return;
   }
   const bool by_node = node_statuses_.contains(status) && !threw_ && world_.store.faults == faults_before_;
-  if (by_node && status != Error::ClusterNameExists) {
+  if (by_node && status != Error::ClusterNameExists && !frames_->has_refusal(status)) {
     const bool formed = !frames_->passed(Phase::FormingCluster).empty();
     const auto& joined = frames_->passed(Phase::StartingClusSvc);
     const auto up = frames_->passed(Phase::NodeUp).size() + 1;
@@ -222,8 +227,7 @@ void Caller::check_created(const setup::CreateCall& call, Error status) {
   world_.check(!undone || !view->exists, "a cluster is left after a failed create");
   for (const auto& name : plan.nodes) {
     const Node& node = world_.node(name);
-    if (uncleaned_.contains(name)) continue;
-    world_.check(node.cluster_id != plan.cluster_id, name + " is not as it was before a failed create");
+    world_.check(uncleaned_.contains(name) || node.cluster_id != plan.cluster_id, name + " is not as it was before a failed create");
     const auto host = model::find_host({world_.store, world_.random, world_.clock}, name);
     world_.check(!undone || !host || !*host || (*host)->cluster_id != plan.cluster_id, name + " is left reserved");
   }

@@ -14,7 +14,7 @@ tree=$work/tree
 faults_of_setup=(
   'quorum off by one|src/membership/quorum.hpp|return total / 2 + 1;|return (total + 1) / 2;'
   'node counted twice|src/membership/form.cpp|turnout.votes += node.weight;|turnout.votes += 2 * node.weight;'
-  'clean-up skipped|src/membership/form.cpp|if (node.configured && !node.cleaning && !node.cleaned) clean(index);|'
+  'clean-up skipped|src/membership/form.cpp|if (node.configured && !node.cleaning) clean(index);|'
   'End lost|src/membership/frames.cpp|  out.push_back(Report{phase, Mark::End,|  if (severity != Severity::Warning) out.push_back(Report{phase, Mark::End,'
   'vote of a failed node kept|src/membership/form.cpp|  status_ = node.walk.status;|  add_vote(is_formed() ? up_ : joined_, node);
   status_ = node.walk.status;'

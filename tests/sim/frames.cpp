@@ -30,6 +30,8 @@ void FrameCheck::see(const setup::ProgressLine& line) {
       world_.check((line.severity == Severity::Informational) == (line.status == Error::None),
                    what + ": severity and status do not agree");
       if (line.severity == Severity::Informational) passed_[line.phase].insert(line.object);
+      if (line.phase < Phase::FormingCluster && passed(Phase::FormingCluster).empty() && membership::is_refusal(line.phase, line.status))
+        refusals_.insert(line.status);
       break;
   }
 }

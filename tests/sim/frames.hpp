@@ -20,12 +20,16 @@ class FrameCheck {
   // Objects that ended the phase without a warning.
   const std::set<std::string>& passed(Phase phase) { return passed_[phase]; }
 
+  // Returns whether a node was refused with this status before the cluster was formed.
+  bool has_refusal(Error status) const { return refusals_.contains(status); }
+
  private:
   using Key = std::pair<Phase, std::string>;
 
   World& world_;
   std::set<Key> open_, ended_;
   std::map<Phase, std::set<std::string>> passed_;
+  std::set<Error> refusals_;
   std::uint32_t percent_ = 0;
   bool over_ = false, any_ = false;
 };

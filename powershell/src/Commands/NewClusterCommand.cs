@@ -87,7 +87,7 @@ public sealed class NewClusterCommand : ClusterCommand
         }
     }
 
-    /// <summary>CreateCluster makes do with a majority of the nodes, and with an address that fails. The cmdlet does not.</summary>
+    /// <summary>CreateCluster makes do with a node that is unreachable, and with an address that fails. The cmdlet does not.</summary>
     private static ClusterCmdletException? Objection(Connection connection, SetupBar bar)
     {
         if (bar.RefusedNode is var (node, status)) return NodeRefused(node, status, bar.Refusal);

@@ -67,13 +67,13 @@ internal sealed class SetupBar : IDisposable
         return 1;
     }
 
-    // The call may end while it still retries a node, whose phase then ends with a timeout.
+    // The call may end while it still validates or retries a node, whose phase then ends as timed out or aborted.
     private void NoteValidation(string node, int phaseType, uint status)
     {
         if (phaseType == ReportText && RefusedNode is null) Refusal = node;
         if (phaseType == ReportContinue && status != 0) retried[node] = status;
         if (phaseType != ReportEnd || status == 0) return;
-        if (status != Win32.Timeout || retried.TryGetValue(node, out status)) RefusedNode ??= (node, status);
+        if (status is not (Win32.Timeout or Win32.RequestAborted) || retried.TryGetValue(node, out status)) RefusedNode ??= (node, status);
     }
 
     private static string Words(SetupPhase phase) => Regex.Replace(phase.ToString(), "(?<=[a-z])(?=[A-Z])", " ");

@@ -37,6 +37,7 @@ internal static partial class Win32
     internal const uint NoMoreItems = 259;
     internal const uint IoPending = 997;
     internal const uint NotFound = 1168;
+    internal const uint RequestAborted = 1235;
     internal const uint Timeout = 1460;
     internal const uint ServerUnavailable = 1722;
     internal const uint EndpointNotRegistered = 1753;

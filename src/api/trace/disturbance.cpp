@@ -126,7 +126,7 @@ class OtherProgram {
 
   bool cut_quorum() const { return !request("quorum cut", Json::object()).is_null(); }
 
-  // In a creation only the last node fails, so that the cluster can form without it.
+  // In a creation only the last node fails, so that the others can reach quorum.
   bool fail_phase(std::string_view phase) const {
     const std::string_view setup_call = setup_call_of(call_.prototype.name);
     Json fault{{"kind", "call"}, {"name", setup_call}, {"phase", phase}};

@@ -31,21 +31,7 @@ void set_complete(Transaction& tx, const std::string& cluster_id) {
   tx.write(keys::cluster(cluster_id), *row);
 }
 
-// Numbers of the members: 1, 2, ... in the order of the request, without those that were refused.
-std::map<std::size_t, std::uint32_t> number_members(const std::vector<PlannedMember>& members) {
-  std::map<std::size_t, std::uint32_t> numbers;
-  for (const auto& member : members) numbers.emplace(member.node, static_cast<std::uint32_t>(numbers.size() + 1));
-  return numbers;
-}
-
-// Nodes that were reserved and refused are free again.
-void release_others(Transaction& tx, const Plan& plan, const std::map<std::size_t, std::uint32_t>& numbers) {
-  for (std::size_t i = 0; i < plan.nodes.size(); ++i) {
-    if (numbers.contains(i)) continue;
-    const auto host = tx.read(keys::host(plan.nodes[i]));
-    if (host && host->text(value::kCluster) == plan.cluster_id) tx.erase(keys::host(plan.nodes[i]));
-  }
-}
+std::uint32_t number_of_member(const PlannedMember& member) { return static_cast<std::uint32_t>(member.node + 1); }
 
 Interface planned_interface(const Plan& plan, std::size_t node, std::size_t network) {
   const std::size_t at = node * plan.networks.size() + network;
@@ -63,15 +49,15 @@ std::vector<std::string> addresses_of(const Plan& plan, const PlannedAddresses& 
   return addresses;
 }
 
-// Who has which address of the plan, without the nodes that are left out.
-template <class IsLeftOut>
-AddressHolders planned_holders(const Plan& plan, const PlannedAddresses& given, IsLeftOut&& is_left_out) {
+// Who has which address of the plan. A node that could not be reserved has none.
+AddressHolders planned_holders(const Plan& plan, const Reservation& reservation) {
+  const PlannedAddresses& given = reservation.given;
   AddressHolders holders;
   const auto add = [&](const std::string& text, AddressHolder holder) {
     if (const auto address = parse_ip(text)) holders[*address].push_back(std::move(holder));
   };
   for (std::size_t i = 0; i < plan.nodes.size(); ++i)
-    if (!is_left_out(i))
+    if (!reservation.refused.contains(i))
       for (const std::string& address : addresses_of(plan, given, i)) add(address, {plan.cluster_id, plan.nodes[i], {}});
   for (std::size_t i = 0; i < plan.addresses.size(); ++i)
     add(plan.addresses[i].dhcp ? given.leases[i] : plan.addresses[i].text, {plan.cluster_id, {}, plan.address_ids[i]});
@@ -139,7 +125,7 @@ Result<Reservation> reserve(Context context, const Plan& plan) {
       host.set_list(value::kAddresses, addresses_of(plan, reservation.given, i));
       tx.write(key, host);
     }
-    write_holders(tx, planned_holders(plan, reservation.given, [&](std::size_t node) { return refused.contains(node); }));
+    write_holders(tx, planned_holders(plan, reservation));
     return {};
   };
   Status reserved = run(context, {std::string(keys::kSeq)}, body, foreseen);
@@ -152,7 +138,6 @@ Result<Reservation> reserve(Context context, const Plan& plan) {
 }
 
 Status form(Context context, const Plan& plan, const std::vector<PlannedMember>& members) {
-  const auto numbers = number_members(members);
   return run(context, {keys::seq(plan.cluster_id)}, [&](Transaction& tx) -> Status {
     tx.leave_durability_to_later();      // as in reserve()
     auto cluster = tx.read(keys::cluster(plan.cluster_id));
@@ -169,7 +154,7 @@ Status form(Context context, const Plan& plan, const std::vector<PlannedMember>&
     for (std::size_t n = 0; n < plan.networks.size(); ++n) write_network(tx, plan.cluster_id, plan.networks[n], n);
     std::vector<NodeRow> real_nodes;
     for (const auto& member : members) {
-      const NodeRow row{numbers.at(member.node), plan.nodes[member.node], member.state, member.due_ms, 0, plan.release};
+      const NodeRow row{number_of_member(member), plan.nodes[member.node], member.state, member.due_ms, 0, plan.release};
       write_node(tx, plan.cluster_id, row);
       for (std::size_t n = 0; n < plan.networks.size(); ++n)
         if (const Interface planned = planned_interface(plan, member.node, n); !planned.adapter.empty())
@@ -218,7 +203,6 @@ std::vector<Error> statuses_in(const failover::Group& core) {
 
 Result<std::vector<Error>> complete(Context context, const Plan& plan, const std::vector<PlannedMember>& members,
                                     const std::vector<faults::Fault>& first_faults) {
-  const auto numbers = number_members(members);
   std::vector<Error> statuses;
   const Status completed = run(context, {keys::seq(plan.cluster_id)}, [&](Transaction& tx) -> Status {
     if (!tx.read(keys::attempt(plan.attempt_id))) return Error::Aborted;
@@ -227,7 +211,7 @@ Result<std::vector<Error>> complete(Context context, const Plan& plan, const std
     std::uint32_t owner = 0, with_runner = 0, up = 0;
     std::vector<failover::Node> nodes;
     for (const auto& member : members) {
-      const std::uint32_t number = numbers.at(member.node);
+      const std::uint32_t number = number_of_member(member);
       const auto row = rows.find(keys::run_node(plan.cluster_id, number));
       if (row == rows.end()) return Error::Aborted;
       const bool has_changed = state_of(row->second) != member.state;
@@ -252,11 +236,6 @@ Result<std::vector<Error>> complete(Context context, const Plan& plan, const std
     if (plan.is_real) write_real_resources(tx, plan);
     else write_resources(tx, plan);
     write_name_dependency(tx, plan);
-    if (numbers.size() < plan.nodes.size()) release_others(tx, plan, numbers);
-    if (numbers.size() < plan.nodes.size() && !plan.is_real) {     // else only members have got addresses
-      forget_addresses(tx, plan.cluster_id);
-      write_holders(tx, planned_holders(plan, plan.given, [&](std::size_t node) { return !numbers.contains(node); }));
-    }
     if (plan.is_real) begin_with_site_votes(tx, context, plan);
     if (!plan.is_real) adopt_early_faults(tx, plan.cluster_id, plan.name);   // any user of a site may have added them
     if (!plan.disks.empty()) start_new_group(tx, context, plan.cluster_id, plan.storage_group_id, nodes);

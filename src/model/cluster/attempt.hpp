@@ -24,7 +24,7 @@ struct Reservation {
 // ClusterNameExists: the name is a cluster's, or taken by an attempt under way.
 Result<Reservation> reserve(Context context, const Plan& plan);
 
-// `members` in the order of the request, by their position there.
+// `members`: all nodes of the plan, in its order and by their position there.
 struct PlannedMember {
   std::size_t node = 0;
   NodeState state = NodeState::Up;

@@ -62,9 +62,9 @@ INSTANTIATE_TEST_SUITE_P(
         FaultRow{"two_do_not_come_up", R"({"N2": {"phase": 302, "status": 1067}, "N3": {"phase": 302, "status": 1067}})", 1067},
         FaultRow{"all_fail", R"({"*": {"phase": 103, "status": 31}})", 31},
         FaultRow{"the_first_failure_is_not_the_one_that_decides",
-            R"({"N1": {"phase": 100, "status": 5075}, "N3": {"phase": 104, "status": 8}})", 8},
-        FaultRow{"one_refuses_and_one_is_out_of_reach_later",
-            R"({"N1": {"phase": 100, "status": 5075}, "N3": {"phase": 301, "unreachable": true}})", 1722}),
+            R"({"N1": {"phase": 102, "status": 31}, "N3": {"phase": 104, "status": 8}})", 8},
+        FaultRow{"one_fails_and_one_is_out_of_reach_later",
+            R"({"N1": {"phase": 102, "status": 31}, "N3": {"phase": 301, "unreachable": true}})", 1722}),
     [](const auto& row) { return std::string(row.param.name); });
 
 TEST_F(CreateFaults, of_the_only_node_are_fatal) {
@@ -194,18 +194,18 @@ TEST_F(CreateFaults, at_the_deadline_with_a_majority_leave_a_cluster) {
 
 // ---- nodes of another cluster -------------------------------------------------------------------------------------
 
-TEST_F(CreateFaults, of_one_node_of_three_that_is_a_member_elsewhere_leave_it_out) {
+TEST_F(CreateFaults, of_one_node_of_three_that_is_a_member_elsewhere_fail_the_call) {
   const Cluster other = create("C0", {"N3"});
   Recorder recorder;
-  const Cluster cluster = create("C1", {"N1", "N2", "n3"}, &recorder);
-  ASSERT_NE(cluster, nullptr) << GetLastError();
+  EXPECT_EQ(create("C1", {"N1", "N2", "n3"}, &recorder), nullptr);
+  EXPECT_EQ(GetLastError(), DWORD{ERROR_CLUSTER_NODE_ALREADY_MEMBER});
   expect_frames(recorder.lines);
-  EXPECT_EQ(recorder.lines.back().percent, 100U);
+  EXPECT_EQ(recorder.end_of(ClusterSetupPhaseValidateNodeState, "N1").status, DWORD{ERROR_REQUEST_ABORTED});
   const Line end = recorder.end_of(ClusterSetupPhaseValidateNodeState, "n3");
   EXPECT_EQ(end.severity, kFatal);
   EXPECT_EQ(end.status, DWORD{ERROR_CLUSTER_NODE_ALREADY_MEMBER});
   recorder.end_of(ClusterSetupPhaseFailureCleanup, "n3");
-  EXPECT_EQ(listed(cluster, CLUSTER_ENUM_NODE), (Names{"N1", "N2"}));
+  expect_nothing_left("C1", {"N1", "N2"});
   EXPECT_EQ(listed(other, CLUSTER_ENUM_NODE), (Names{"N3"}));
   EXPECT_EQ(state_of(other, "N3"), ClusterNodeUp);
 }
@@ -221,13 +221,12 @@ TEST_F(CreateFaults, of_one_node_of_two_that_is_a_member_elsewhere_fail_the_call
   EXPECT_EQ(computer_state("N2"), DWORD{ClusterStateRunning});
 }
 
-TEST_F(CreateFaults, of_a_node_that_refused_leave_it_free_for_another_cluster) {
-  scenario(R"({"N3": {"phase": 100, "status": 5075, "times": "once"}})");
-  const Cluster cluster = create("C1", {"N1", "N2", "N3"});
-  ASSERT_NE(cluster, nullptr) << GetLastError();
-  EXPECT_EQ(listed(cluster, CLUSTER_ENUM_NODE), (Names{"N1", "N2"}));
-  EXPECT_EQ(computer_state("N3"), DWORD{ClusterStateNotConfigured});
-  configure_nothing();
+TEST_F(CreateFaults, of_a_node_that_refuses_after_the_majority_has_joined_leave_all_nodes_free) {
+  scenario(R"({"N3": {"phase": 100, "status": 5075, "delay_ms": 10}})");
+  EXPECT_EQ(create("C1", {"N1", "N2", "N3"}), nullptr);
+  EXPECT_EQ(GetLastError(), DWORD{ERROR_CLUSTER_INCOMPATIBLE_VERSIONS});
+  expect_nothing_left("C1", {"N1", "N2", "N3"});
+  expect_success_without_faults({"N1", "N2", "N3"});
 }
 
 // ---- resources ----------------------------------------------------------------------------------------------------

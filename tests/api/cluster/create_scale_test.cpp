@@ -89,14 +89,11 @@ TEST_F(CreateMany, two_calls_that_share_a_node_give_it_to_one) {
   for (int round = 0; round < kRounds; ++round) {
     Cluster a, b;
     together([&] { a = create("CA", {"N1", "N2", "N3"}); }, [&] { b = create("CB", {"N3", "N4", "N5"}); });
-    ASSERT_NE(a, nullptr);
-    ASSERT_NE(b, nullptr);
-    const Names in_a = listed(a, CLUSTER_ENUM_NODE), in_b = listed(b, CLUSTER_ENUM_NODE);
-    EXPECT_EQ(in_a.size() + in_b.size(), 5U);
-    EXPECT_NE(in_a == (Names{"N1", "N2", "N3"}), in_b == (Names{"N3", "N4", "N5"}));
-    EXPECT_EQ(name_of(open("N3")), in_a.size() == 3 ? "CA" : "CB");
-    EXPECT_EQ(destroy(a), DWORD{ERROR_SUCCESS});
-    EXPECT_EQ(destroy(b), DWORD{ERROR_SUCCESS});
+    ASSERT_NE(a != nullptr, b != nullptr);
+    const Cluster& winner = a ? a : b;
+    EXPECT_EQ(listed(winner, CLUSTER_ENUM_NODE).size(), 3U);
+    EXPECT_EQ(name_of(open("N3")), a ? "CA" : "CB");
+    EXPECT_EQ(destroy(winner), DWORD{ERROR_SUCCESS});
   }
 }
 

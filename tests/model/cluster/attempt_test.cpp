@@ -79,11 +79,11 @@ TEST_F(AttemptTest, form_shows_the_cluster_with_its_members_and_no_groups) {
   EXPECT_FALSE(read(keys::reg(plan.cluster_id, "Groups")));
 }
 
-TEST_F(AttemptTest, members_are_numbered_in_the_order_of_the_request_without_those_refused) {
+TEST_F(AttemptTest, members_are_numbered_in_the_order_of_the_request) {
   const Plan plan = plan_of("CL", {"N3", "N1", "N2"});
   ASSERT_TRUE(reserve(context_, plan));
-  ASSERT_TRUE(form(context_, plan, {{0, NodeState::Up, 0}, {2, NodeState::Up, 0}}));
-  EXPECT_EQ(members_of(plan), "1 N3 Up, 2 N2 Up");
+  ASSERT_TRUE(form(context_, plan, {{0, NodeState::Up, 0}, {1, NodeState::Up, 0}, {2, NodeState::Up, 0}}));
+  EXPECT_EQ(members_of(plan), "1 N3 Up, 2 N1 Up, 3 N2 Up");
 }
 
 TEST_F(AttemptTest, complete_writes_the_objects_and_ends_the_attempt) {
@@ -101,20 +101,6 @@ TEST_F(AttemptTest, complete_writes_the_objects_and_ends_the_attempt) {
   EXPECT_EQ(parameters->text("Address"), "10.0.0.9");
   EXPECT_EQ(parameters->text("SubnetMask"), "255.255.255.0");
   EXPECT_EQ(parameters->text("Network"), "Cluster Network 1");
-}
-
-TEST_F(AttemptTest, complete_frees_the_nodes_that_were_refused) {
-  const Plan plan = make(two(), {{0, NodeState::Up, 0}});
-  EXPECT_TRUE(is_free("N2"));
-  EXPECT_FALSE(is_free("N1"));
-}
-
-TEST_F(AttemptTest, complete_leaves_a_refused_node_to_whom_it_belongs) {
-  const Plan first = make(plan_of("FIRST", {"N2"}));
-  make(two(), {{0, NodeState::Up, 0}});
-  const auto host = find_host(context_, "N2");
-  ASSERT_TRUE(host && *host);
-  EXPECT_EQ((*host)->cluster_id, first.cluster_id);
 }
 
 TEST_F(AttemptTest, complete_takes_over_what_became_of_the_members_since) {

@@ -118,12 +118,6 @@ TEST_F(AddressIndex, has_the_addresses_of_a_new_cluster) {
   EXPECT_EQ(indexed(), stored());
 }
 
-TEST_F(AddressIndex, leaves_out_nodes_that_did_not_join) {
-  make(plan_of("TWO", {"N3", "N4"}), {{1, NodeState::Up, 0}});
-  EXPECT_EQ(indexed().size(), 4U);
-  EXPECT_EQ(indexed(), stored());
-}
-
 TEST_F(AddressIndex, follows_nodes_that_come_and_go) {
   const auto number = add_member(context_, id(), "A", "N3");
   ASSERT_TRUE(number);
