@@ -270,7 +270,8 @@ typedef struct CLUSAPI_REASON_HANDLER {
  *   pvCallbackArg     the pointer given with the callback, unchanged.
  *   eSetupPhase       what is being done. Numbers may come in any order; phases of different nodes may interleave.
  *   ePhaseType        ClusterSetupPhaseStart once, Continue any number of times, End exactly once per phase and object,
- *                     also after a failure. ClusterSetupPhaseReport may come between them.
+ *                     also after a failure. ClusterSetupPhaseReport may come between them. While the call waits, each
+ *                     running phase reports Continue once a second.
  *   ePhaseSeverity    Informational; Warning: done, but something is missing; Fatal: this phase cannot complete.
  *   dwPercentComplete 0 to 100 of the whole call, never falling; 100 at the end of a success. A step counts from its start.
  *   lpszObjectName    node, cluster, group or resource the phase is about; may be null; valid until the return. With

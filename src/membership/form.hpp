@@ -99,6 +99,7 @@ class Form {
   void on(const RetryDue& due);
   void on(const GracePassed& grace);
   void on(const DeadlinePassed&);
+  void on(const ProgressDue&) { frames_.continue_all(out_); }
   void on(const CallerFailed& failure);
 
   void next_step(NodeIndex node, Phase step);

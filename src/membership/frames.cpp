@@ -14,6 +14,10 @@ void Frames::go_on(Effects& out, Phase phase, Severity severity, NodeIndex node,
   out.push_back(Report{phase, Mark::Continue, severity, percent(), node, status});
 }
 
+void Frames::continue_all(Effects& out) {
+  for (const auto& [node, phase] : open_) go_on(out, phase, Severity::Informational, node);
+}
+
 void Frames::end(Effects& out, Phase phase, NodeIndex node, Severity severity, Error status) {
   if (open_.erase({node, phase}) == 0) return;
   out.push_back(Report{phase, Mark::End, severity, percent(), node, status});

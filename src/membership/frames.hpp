@@ -17,6 +17,7 @@ class Frames {
   // `steps`: none for a clean-up, and for a phase that shares its step with an earlier one.
   void start(Effects& out, Phase phase, NodeIndex node = kNoNode, std::uint64_t steps = 1);
   void go_on(Effects& out, Phase phase, Severity severity, NodeIndex node, Error status = Error::None);
+  void continue_all(Effects& out);
 
   void end(Effects& out, Phase phase, NodeIndex node, Severity severity = Severity::Informational,
            Error status = Error::None);

@@ -39,9 +39,10 @@ struct Committed { Change change; Error status = Error::None; std::vector<Error>
 struct RetryDue { NodeIndex node; std::uint32_t ask; };
 struct GracePassed { std::uint32_t round; };
 struct DeadlinePassed {};
+struct ProgressDue {};                   // the caller is told which phases are still running
 struct CallerFailed { Error status; };   // the progress callback threw: undo
 
-using Event = std::variant<NodeAnswered, Committed, RetryDue, GracePassed, DeadlinePassed, CallerFailed>;
+using Event = std::variant<NodeAnswered, Committed, RetryDue, GracePassed, DeadlinePassed, ProgressDue, CallerFailed>;
 
 // ---- effects ---------------------------------------------------------------------------------------------------
 

@@ -14,6 +14,7 @@ namespace {
 
 constexpr Millis kLongestRetry = 5'000;
 constexpr Millis kLongestLook_ms = 200;
+constexpr Millis kProgressInterval_ms = 1'000;
 
 }  // namespace
 
@@ -41,6 +42,7 @@ void Call::begin() {
   }
   hold_ = std::move(*hold);
   link_.arm(membership::DeadlinePassed{}, environment_.config.timeouts.create_ms);
+  if (progress_) link_.arm(membership::ProgressDue{}, kProgressInterval_ms);
   perform(first());
   drain();
 }
@@ -57,6 +59,8 @@ void Call::hear(const membership::Event& event) {
     link_.arm(event, look_again_ms_);
   }
   drain();
+  // Only now, so that a slow callback does not keep the call busy with reports.
+  if (!over_ && std::holds_alternative<membership::ProgressDue>(event)) link_.arm(event, kProgressInterval_ms);
 }
 
 // Where faults and the link have let a step pass, the runners have the last word. Nothing: that has to be waited for.

@@ -25,6 +25,8 @@ const FormRow kReserving[] = {
 
 const FormRow kJoining[] = {
     {"one_vote_of_three_waits", three(), {reserved(), joins(A)}, FormState::Joining, "end 105 A"},
+    {"running_phases_report_that_they_continue", three(), {reserved(), joins(A), answers(B), hears(ProgressDue{})}, FormState::Joining,
+     "continue 102 B, continue 100 C"},
     {"same_node_twice_is_one_vote", three(), {reserved(), joins(A), answers(A)}, FormState::Joining, ""},
     {"first_validated_node_goes_on", three(), {reserved(), answers(B)}, FormState::Joining, "end 100 B, start 102 B, ask B 102"},
     {"answer_of_a_node_nobody_asked_for_changes_nothing", three(), {reserved(), hears(NodeAnswered{9, 1, Error::None})},

@@ -116,7 +116,7 @@ TEST_F(CreateFaults, of_one_node_of_three_that_is_out_of_reach_leave_it_a_member
   EXPECT_EQ(end.status, DWORD{ERROR_CLUSTER_NODE_UNREACHABLE});
   std::size_t repeats = 0;
   for (const Line& line : recorder.of(ClusterSetupPhaseValidateNodeState, "N3"))
-    repeats += line.type == ClusterSetupPhaseContinue ? 1 : 0;
+    repeats += line.type == ClusterSetupPhaseContinue && line.severity == kWarning ? 1 : 0;
   EXPECT_EQ(repeats, 2U);
   EXPECT_EQ(listed(cluster, CLUSTER_ENUM_NODE), (Names{"N1", "N2", "N3"}));
   EXPECT_EQ(state_of(cluster, "N3"), ClusterNodeDown);
