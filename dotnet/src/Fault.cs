@@ -118,4 +118,7 @@ public enum ResourceStep
 
     /// <summary>It is locked while the fault lasts.</summary>
     Lock,
+
+    /// <summary>CreateCluster creates it, in the phase CreateIPAddressResources or CreateNetworkName.</summary>
+    Create,
 }

@@ -26,7 +26,8 @@ Effect effect_of(const std::vector<Fault>& faults, const Applies& applies, Effec
     if (sum.has_outcome()) break;
     if (!applies(fault)) continue;
     if (fault.delay_ms) sum.delay_ms = sum.delay_ms.value_or(0) + *fault.delay_ms;
-    if (fault.has_outcome()) sum = {sum.delay_ms, fault.status, fault.hangs, fault.number, fault.loses_reply};
+    if (fault.has_outcome())
+      sum = {sum.delay_ms, fault.status, fault.hangs, fault.number, fault.loses_reply, fault.step == Step::Create};
   }
   return sum;
 }

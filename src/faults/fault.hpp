@@ -15,7 +15,16 @@ namespace clus::faults {
 
 // The numbers of both enums are stored.
 enum class Kind : std::uint32_t { Resource = 1, Type = 2, Interface = 3, Network = 4, Phase = 5, Function = 6 };
-enum class Step : std::uint32_t { None = 0, Start = 1, Stop = 2, Terminate = 3, Health = 4, Migrate = 5, Lock = 6 };
+enum class Step : std::uint32_t {
+  None = 0,
+  Start = 1,
+  Stop = 2,
+  Terminate = 3,
+  Health = 4,
+  Migrate = 5,
+  Lock = 6,
+  Create = 7  // only in the phases in which CreateCluster creates an address or the name
+};
 
 inline constexpr std::uint32_t kAlways = 0;
 inline constexpr std::string_view kEvery = "*";  // in a scenario: the name of whatever has no fault of its own
@@ -30,7 +39,7 @@ struct Fault {
   Kind kind = Kind::Resource;
   std::string name{};                // of the resource, type, interface, network, setup call or function
   std::string id{};                  // of a resource, interface or network; without one, the name decides
-  Step step = Step::None;            // of a resource or type
+  Step step = Step::None;            // of a resource or type, or Create
   std::uint32_t phase = 0;           // of a setup call: CLUSTER_SETUP_PHASE
   std::vector<std::string> nodes{};  // by name; empty: everywhere
   std::uint32_t times = kAlways;     // that are left
@@ -63,6 +72,7 @@ struct Effect {
   bool hangs = false;
   std::uint32_t fault = 0;  // number of the one that has the outcome
   bool loses_reply = false;
+  bool prevents_creation = false;  // the outcome is that of Step::Create
 
   bool has_outcome() const { return hangs || status != Error::None; }
   bool operator==(const Effect&) const = default;

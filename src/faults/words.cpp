@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/cluster_types.hpp"
 #include "base/error_names.hpp"
 #include "base/text.hpp"
 #include "faults/conditions.hpp"
@@ -32,11 +33,21 @@ const char* noun_of(Kind kind) {
   return nullptr;
 }
 
+std::string objection_to_creation(const Fault& fault) {
+  const auto phase = static_cast<Phase>(fault.phase);
+  if (fault.kind == Kind::Phase && fault.name == kCreate &&
+      (phase == Phase::CreateIPAddressResources || phase == Phase::CreateNetworkName))
+    return {};
+  return "The step create is only for the phases CreateIPAddressResources and CreateNetworkName of the call create. "
+         "For other resources, target the function CreateClusterResource.";
+}
+
 std::string objection_to_subject(const Fault& fault) {
   if (!noun_of(fault.kind)) return "There are no faults of this kind.";
   const std::string noun = noun_of(fault.kind);
   if (fault.name.empty()) return "The fault needs the name of " + noun + ".";
   if (has_unseen(fault.name)) return '"' + printable(fault.name) + "\" cannot be the name of " + noun + ".";
+  if (fault.step == Step::Create) return objection_to_creation(fault);
   if (!is_of_resources(fault) && fault.step != Step::None)
     return "Only resources have a start, a stop, a terminate and a health check; " + noun + " has none.";
   if (is_of_resources(fault) && (fault.step < Step::Start || fault.step > Step::Lock))
@@ -164,6 +175,8 @@ const char* step_in_words(Step step) {
       return " at its health check";
     case Step::Migrate:
       return " at its live migration";
+    case Step::Create:
+      return " before its resource is created";
     case Step::Lock:
     case Step::None:
       break;

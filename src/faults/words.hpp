@@ -25,9 +25,9 @@ struct Word {
 inline constexpr Word<Kind> kKindWords[] = {{Kind::Resource, "resource"},   {Kind::Type, "type"},
                                             {Kind::Interface, "interface"}, {Kind::Network, "network"},
                                             {Kind::Phase, "call"},          {Kind::Function, "function"}};
-inline constexpr Word<Step> kStepWords[] = {{Step::Start, "start"},         {Step::Stop, "stop"},
-                                            {Step::Terminate, "terminate"}, {Step::Health, "health"},
-                                            {Step::Migrate, "migrate"},     {Step::Lock, "lock"}};
+inline constexpr Word<Step> kStepWords[] = {
+    {Step::Start, "start"},     {Step::Stop, "stop"}, {Step::Terminate, "terminate"}, {Step::Health, "health"},
+    {Step::Migrate, "migrate"}, {Step::Lock, "lock"}, {Step::Create, "create"}};
 
 // Each returns an empty word, or the value 0, for what it does not know.
 std::string word_of(Kind kind);

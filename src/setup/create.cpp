@@ -125,24 +125,40 @@ Result<std::vector<faults::Fault>> CreateCall::meet_faults_of_resources() {
     if (!faults_.foresee(Phase::ConfigureClusterAccount).has_outcome())
       resources.emplace_back(Phase::ClusterGroupOnline, plan_.name_resource_id);
   }
-  for (const auto& [phase, id] : resources) {
+  for (std::size_t i = 0; i < resources.size(); ++i) {
+    const auto& [phase, id] = resources[i];
     const faults::Effect met = faults_.meet_ahead(environment_.model(), phase);
     if (met.status == Error::None) continue;
     if (met.fault == 0) return met.status;
-    of_starts.push_back({.number = met.fault, .id = id, .step = faults::Step::Start, .status = met.status});
+    if (met.prevents_creation) omitted_[i] = met.status;
+    else of_starts.push_back({.number = met.fault, .id = id, .step = faults::Step::Start, .status = met.status});
   }
   return of_starts;
+}
+
+// A single name cannot exist without an address.
+void CreateCall::omit_resources() {
+  if (omitted_.empty()) return;
+  const std::size_t name = plan_.addresses.size();
+  for (std::size_t i = 0; i < name; ++i) plan_.addresses[i].is_omitted = omitted_.contains(i);
+  if (std::ranges::all_of(plan_.addresses, &model::Address::is_omitted)) omitted_.emplace(name, omitted_.begin()->second);
+  if (!omitted_.contains(name)) return;
+  plan_.name_resource = model::NameResource::None;
+  plan_.declines_name = true;
 }
 
 Committed CreateCall::complete(const membership::Commit& commit) {
   const auto first_faults = meet_faults_of_resources();
   if (!first_faults) return {commit.change, first_faults.error()};
+  omit_resources();
   const faults::Simulation simulation = with_present_names(simulation_of(environment_.config), plan_);
   model::Context context = environment_.model();
   context.simulation = &simulation;
   auto statuses = model::complete(context, plan_, planned(commit), *first_faults);
   if (!statuses) return {commit.change, statuses.error()};
   if (plan_.is_real) statuses->clear();   // real_outcome() tells them
+  for (const auto& [at, status] : omitted_)
+    statuses->insert(statuses->begin() + static_cast<std::ptrdiff_t>(std::min(at, statuses->size())), status);
   return {commit.change, Error::None, std::move(*statuses)};
 }
 

@@ -38,6 +38,7 @@ class CreateCall final : public Call {
   const model::Defect* refusal_at(Phase phase, membership::NodeIndex object) const;
   membership::Committed complete(const membership::Commit& commit);
   Result<std::vector<faults::Fault>> meet_faults_of_resources();
+  void omit_resources();
   bool have_starts_ended();
   Millis time_to_join(membership::NodeIndex node);
   std::vector<model::PlannedMember> planned(const membership::Commit& commit);
@@ -45,6 +46,7 @@ class CreateCall final : public Call {
   model::Plan plan_;
   Refusals refusals_;
   std::set<std::size_t> taken_;       // nodes that could not be reserved
+  std::map<std::size_t, Error> omitted_;   // resources that are not created: each address by its position, then the name
   std::vector<model::Prospect> starts_;   // of a real cluster, once they have ended: each address, then the name
   membership::Form machine_;
 };

@@ -59,7 +59,7 @@ TEST(FaultWords, senseless_faults_are_told_why) {
       {{.step = Step::Start, .status = kBroken}, "needs the name of a resource"},
       {{.name = "A\n", .step = Step::Start, .status = kBroken}, "\"A\\n\" cannot be the name"},
       {{.name = "App", .status = kBroken}, "needs a step"},
-      {{.kind = Kind::Type, .name = "T", .step = Step{7}, .status = kBroken}, "needs a step"},
+      {{.kind = Kind::Type, .name = "T", .step = Step{99}, .status = kBroken}, "needs a step"},
       {{.name = "VM", .step = Step::Migrate, .hangs = true}, "can only fail"},
       {{.name = "VM", .step = Step::Lock, .times = 1}, "locked until its fault is cleared"},
       {{.name = "App", .step = Step::Start, .phase = 200, .status = kBroken}, "Only setup calls have phases"},

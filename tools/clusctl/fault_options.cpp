@@ -138,7 +138,7 @@ std::vector<Option> fault_options() {
       {"--type", "TYPE", "target every resource of this type", false, Kind::Type},
       {"--at",
        "STEP",
-       "resource step: start (default), stop, terminate, health, migrate or lock",
+       "resource step: start (default), stop, terminate, health, migrate or lock; in phase 204 or 205, create",
        false,
        {},
        0,

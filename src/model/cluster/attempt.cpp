@@ -23,10 +23,12 @@
 namespace clus::model {
 namespace {
 
-void set_complete(Transaction& tx, const std::string& cluster_id) {
+void set_complete(Transaction& tx, const Plan& plan) {
+  const std::string& cluster_id = plan.cluster_id;
   auto row = tx.read(keys::cluster(cluster_id));
   if (!row) return;
   row->set_number(value::kStage, static_cast<std::uint32_t>(Stage::Complete));
+  if (plan.declines_name) row->set_number(kDeclinedName, 1);
   if (is_real(*row)) (void)close_to_released_libraries(*row);
   tx.write(keys::cluster(cluster_id), *row);
 }
@@ -104,7 +106,6 @@ Result<Reservation> reserve(Context context, const Plan& plan) {
     cluster.set_number(value::kStage, static_cast<std::uint32_t>(Stage::Reserved));
     if (plan.of_machines) cluster.set_number(value::kOfMachines, 1);
     if (plan.is_real) cluster.set_number(kRealValue, 1);
-    if (plan.declines_name) cluster.set_number(kDeclinedName, 1);
     if (plan.release) cluster.set_number(kCreatedWithRelease, 1);
     tx.write(keys::cluster(plan.cluster_id), cluster);
 
@@ -236,11 +237,13 @@ Result<std::vector<Error>> complete(Context context, const Plan& plan, const std
     if (plan.is_real) write_real_resources(tx, plan);
     else write_resources(tx, plan);
     write_name_dependency(tx, plan);
+    for (std::size_t i = 0; i < plan.addresses.size(); ++i)
+      if (plan.addresses[i].is_omitted) set_addresses(tx, {plan.cluster_id, {}, plan.address_ids[i]}, {});
     if (plan.is_real) begin_with_site_votes(tx, context, plan);
     if (!plan.is_real) adopt_early_faults(tx, plan.cluster_id, plan.name);   // any user of a site may have added them
     if (!plan.disks.empty()) start_new_group(tx, context, plan.cluster_id, plan.storage_group_id, nodes);
     statuses = statuses_in(start_new_group(tx, context, plan.cluster_id, plan.core_group_id, std::move(nodes), first_faults));
-    set_complete(tx, plan.cluster_id);
+    set_complete(tx, plan);
     tx.erase(keys::attempt(plan.attempt_id));
     return {};
   }, {{keys::cluster(plan.cluster_id), keys::attempt(plan.attempt_id), keys::faults_of_create(plan.name)},

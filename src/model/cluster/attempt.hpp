@@ -33,8 +33,8 @@ struct PlannedMember {
 };
 Status form(Context context, const Plan& plan, const std::vector<PlannedMember>& members);
 
-// Brings the resources online, and returns what came of each address, then of the name. `members` as at form(), in their
-// present states. NodeUnreachable: they are machines, and no majority of them has an alive key. `first_faults`: of core
+// Brings the resources online, and returns what came of each address that is not omitted, then of the name. `members` as at
+// form(), in their present states. NodeUnreachable: they are machines, and no majority of them has an alive key. `first_faults`: of core
 // resources, by their ids, for their first start only. Real resources are only ordered to start: see look_at_starts().
 Result<std::vector<Error>> complete(Context context, const Plan& plan, const std::vector<PlannedMember>& members,
                                     const std::vector<faults::Fault>& first_faults = {});

@@ -271,8 +271,19 @@ void write_types(Transaction& tx, const Plan& plan) {
   }
 }
 
+namespace {
+
+std::vector<std::string> created_address_ids(const Plan& plan) {
+  std::vector<std::string> ids;
+  for (std::size_t i = 0; i < plan.addresses.size(); ++i)
+    if (!plan.addresses[i].is_omitted) ids.push_back(plan.address_ids[i]);
+  return ids;
+}
+
+}  // namespace
+
 void write_groups(Transaction& tx, const Plan& plan, std::uint32_t owner) {
-  std::vector<std::string> core = plan.address_ids;
+  std::vector<std::string> core = created_address_ids(plan);
   if (plan.name_resource != NameResource::None) core.push_back(plan.name_resource_id);
   write_group(tx, plan, plan.core_group_id, kCoreGroup, kGroupTypeCore, core, owner);
   std::vector<std::string> disks;
@@ -305,14 +316,15 @@ void write_name(Transaction& tx, const Plan& plan) {
 }  // namespace
 
 void write_resources(Transaction& tx, const Plan& plan) {
-  for (std::size_t i = 0; i < plan.addresses.size(); ++i) write_address(tx, plan, i);
+  for (std::size_t i = 0; i < plan.addresses.size(); ++i)
+    if (!plan.addresses[i].is_omitted) write_address(tx, plan, i);
   if (plan.name_resource != NameResource::None) write_name(tx, plan);
 }
 
 void write_name_dependency(Transaction& tx, const Plan& plan) {
   if (plan.name_resource == NameResource::None) return;
   std::string expression;       // depends on any one of its addresses
-  for (const auto& id : plan.address_ids) expression += (expression.empty() ? "[" : " or [") + id + "]";
+  for (const auto& id : created_address_ids(plan)) expression += (expression.empty() ? "[" : " or [") + id + "]";
   if (expression.empty()) return;
   Record dependencies{"Dependencies", {}};
   dependencies.set_text(plan.name_resource_id, expression);

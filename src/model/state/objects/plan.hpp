@@ -17,6 +17,7 @@ struct Address {
   std::uint32_t prefix = 0;     // bits
   bool v6 = false;
   bool dhcp = false;            // the network itself was given: an address is to be leased
+  bool is_omitted = false;      // the creation of its resource has failed
 };
 
 // CLUSTER_MGMT_POINT_TYPE and CLUSTER_MGMT_POINT_RESTYPE
@@ -42,7 +43,7 @@ struct PlannedAdapter {
 
 enum class NameResource { None, NetworkName, DistributedNetworkName };
 
-// In the row of a cluster whose creator has asked for no access point. Releases 1 to 4 neither write nor read it.
+// In the row of a cluster whose creator has asked for no access point, or could not create it. Releases 1 to 4 neither write nor read it.
 inline constexpr char kDeclinedName[] = "DeclinedName";
 
 struct Plan {

@@ -129,7 +129,7 @@ export async function addFault(preset = {}) {
         '--interface': () => pick('--interface', 'Interface'),
         '--call': () => pick('--call', 'Call'),
         '--function': () => fields.text('--function', 'Function', {required: true, placeholder: 'MoveClusterGroup'}),
-        '--at': () => pick('--at', 'Operation'),
+        '--at': () => fields.choice('--at', 'Operation', asChoices(of('--at').filter(step => step !== 'create'))),
         '--phase': () => pick('--phase', 'Phase'),
         'effect': () => effect,
         '--error': () =>
