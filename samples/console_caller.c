@@ -34,7 +34,8 @@ static void fail(const char* what, const char* detail) {
 static Function find(const char* name) { return (Function)GetProcAddress(library, name); }
 static DWORD last_error(void) { return GetLastError(); }
 static void load_library(void) {
-  if (FAILED(CoInitializeEx(NULL, COINIT_MULTITHREADED))) fail("CreateCluster needs COM,", "which does not start.");
+  if (FAILED(CoInitializeEx(NULL, COINIT_MULTITHREADED | COINIT_DISABLE_OLE1DDE)))
+    fail("CreateCluster needs COM,", "which does not start.");
   library = LoadLibraryW(L"clusapi.dll");
   if (!library) fail("cannot load the library:", "put clusapi.dll beside this program.");
 }

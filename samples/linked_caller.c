@@ -127,7 +127,8 @@ int main(int argc, char** argv) {
       .managementPointType = CLUSTER_MGMT_POINT_TYPE_CNO,  // The default is NONE, which permits no address.
   };
 #ifdef _WIN32
-  if (FAILED(CoInitializeEx(NULL, COINIT_MULTITHREADED))) fail("CreateCluster needs COM,", "which does not start.");
+  if (FAILED(CoInitializeEx(NULL, COINIT_MULTITHREADED | COINIT_DISABLE_OLE1DDE)))
+    fail("CreateCluster needs COM,", "which does not start.");
 #endif
   const HCLUSTER cluster = CreateCluster(&config, show_progress, NULL);
   if (!cluster) return fail_in("CreateCluster");

@@ -305,7 +305,8 @@ typedef BOOL(WINAPI *PCLUSTER_SETUP_PROGRESS_CALLBACK)(PVOID pvCallbackArg, CLUS
  *                            that is not seen, such as a zero-width or a bidi one; a node with the cluster's name
  *   ERROR_CLUSTER_CANT_CREATE_DUP_CLUSTER_NAME  the name is taken
  *   ERROR_CLUSTER_NODE_ALREADY_MEMBER  or another error of the node that was rejected, or made a majority impossible
- *   ERROR_CLUSTER_TOO_MANY_NODES, CO_E_NOTINITIALIZED  in strict mode: more than 64 nodes; no COM (Windows)
+ *   ERROR_CLUSTER_TOO_MANY_NODES, CO_E_NOTINITIALIZED  in strict mode: more than 64 nodes; the thread is not in COM's
+ *                            multithreaded apartment (Windows)
  *   ERROR_TIMEOUT            the deadline passed without a majority
  *   ERROR_NOT_ENOUGH_MEMORY, ERROR_INTERNAL_ERROR, or that of the state folder: ERROR_ACCESS_DENIED, ERROR_DISK_FULL,
  *                            ERROR_FILE_CORRUPT, ERROR_FILENAME_EXCED_RANGE (its path is too long)

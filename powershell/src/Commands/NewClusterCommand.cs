@@ -122,7 +122,7 @@ public sealed class NewClusterCommand : ClusterCommand
             ManagementPointType = (int)AdministrativeAccessPoint,
             ManagementPointResourceType = (int)ManagementPointNetworkType,
         };
-        return Win32.Check(ClusApi.CreateCluster(ref config, progress, IntPtr.Zero));
+        return TestInterface.Directly(() => Win32.Check(ClusApi.CreateCluster(ref config, progress, IntPtr.Zero)));
     }
 
     private IEnumerable<(string Text, uint Prefix)> Addresses()

@@ -48,7 +48,7 @@ Result<void*> create(const CREATE_CLUSTER_CONFIG* config, Naming naming, const s
         {Error::TooManyNodes, "CreateCluster", "It names " + std::to_string(request->nodes.size()) + " nodes.", "Use at most 64."});
   for (std::string& node : request->nodes) node = (*engine)->node_name(node);
   if (naming == Naming::None) request = without_name(std::move(*request));
-  if (const Status ready = check_com(strict); !ready) return ready.error();
+  if (const Status ready = check_com(**engine); !ready) return ready.error();
   if (const Status met = (*engine)->meet_faults_of_create(request->name, Call::take_name()); !met)
     return met.error();
   const auto domain = domain_of_caller();

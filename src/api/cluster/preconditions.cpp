@@ -24,27 +24,39 @@ Status object_to(const char* why, Error error, bool strict) {
   return cause::tell(error, why);
 }
 
+enum class Apartment { None, SingleThreaded, Multithreaded };
+
 #if defined(_WIN32)
 // Asked of the COM library that the caller has loaded, if any: this library needs none.
-bool com_is_initialised() {
+Apartment apartment_of_thread() {
+  constexpr int kSta = 0, kMainSta = 3, kNeutralOnSta = 3, kNeutralOnMainSta = 5;   // APTTYPE, APTTYPEQUALIFIER
   using GetApartmentType = HRESULT(WINAPI*)(int* type, int* qualifier);
   HMODULE ole = GetModuleHandleW(L"combase.dll");
   if (!ole) ole = GetModuleHandleW(L"ole32.dll");
-  if (!ole) return false;
+  if (!ole) return Apartment::None;
   const auto get = reinterpret_cast<GetApartmentType>(reinterpret_cast<void*>(GetProcAddress(ole, "CoGetApartmentType")));
   int type = 0, qualifier = 0;
-  return !get || SUCCEEDED(get(&type, &qualifier));
+  if (!get) return Apartment::Multithreaded;
+  if (FAILED(get(&type, &qualifier))) return Apartment::None;
+  const bool is_single = type == kSta || type == kMainSta || qualifier == kNeutralOnSta || qualifier == kNeutralOnMainSta;
+  return is_single ? Apartment::SingleThreaded : Apartment::Multithreaded;
 }
 #else
-bool com_is_initialised() { return true; }
+Apartment apartment_of_thread() { return Apartment::Multithreaded; }
 #endif
 
 }  // namespace
 
-Status check_com(bool strict) {
-  if (com_is_initialised()) return {};
-  return object_to("CreateCluster: COM is not initialized on this thread; call CoInitializeEx first",
-                   Error::CoNotInitialized, strict);
+// Our cmdlet is exempt: PowerShell runs it in a single-threaded apartment, in which Microsoft's cmdlet works, too.
+Status check_com(engine::Engine& engine) {
+  const Apartment apartment = apartment_of_thread();
+  if (apartment == Apartment::Multithreaded || engine.played_computers().is_direct()) return {};
+  return object_to(apartment == Apartment::None
+                       ? "CreateCluster: COM is not initialized on this thread; call "
+                         "CoInitializeEx(NULL, COINIT_MULTITHREADED | COINIT_DISABLE_OLE1DDE) first"
+                       : "CreateCluster: this thread is in a single-threaded apartment; use one that has called "
+                         "CoInitializeEx(NULL, COINIT_MULTITHREADED | COINIT_DISABLE_OLE1DDE)",
+                   Error::CoNotInitialized, engine.config().strict);
 }
 
 Status check_age(std::int64_t age_ms, bool strict) {

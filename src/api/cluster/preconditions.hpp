@@ -8,8 +8,8 @@
 
 namespace clus::api {
 
-// CreateCluster: COM is initialised on this thread (Windows). CoNotInitialized.
-Status check_com(bool strict);
+// CreateCluster: this thread is in COM's multithreaded apartment (Windows). CoNotInitialized.
+Status check_com(engine::Engine& engine);
 
 // AddClusterNode: the cluster has existed for 30 seconds. JoinInProgress.
 Status check_age(std::int64_t age_ms, bool strict);

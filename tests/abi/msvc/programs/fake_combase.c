@@ -7,6 +7,7 @@ long __stdcall CoInitializeEx(void* reserved, unsigned long model) {
 }
 
 long __stdcall CoGetApartmentType(int* type, int* qualifier) {
-  *type = *qualifier = 0;
+  *type = 1;  // APTTYPE_MTA
+  *qualifier = 0;
   return status;
 }
