@@ -310,7 +310,8 @@ typedef BOOL(WINAPI *PCLUSTER_SETUP_PROGRESS_CALLBACK)(PVOID pvCallbackArg, CLUS
  *   ERROR_TIMEOUT            the deadline passed without a majority
  *   ERROR_NOT_ENOUGH_MEMORY, ERROR_INTERNAL_ERROR, or that of the state folder: ERROR_ACCESS_DENIED, ERROR_DISK_FULL,
  *                            ERROR_FILE_CORRUPT, ERROR_FILENAME_EXCED_RANGE (its path is too long)
- * Blocks; may be called by several threads. A process that dies in it leaves nothing that does not clean itself up.
+ * Blocks; may be called by several threads. A process that dies in it leaves no cluster or, from the end of phase 201,
+ * the complete one.
  * Source: Microsoft Learn, "CreateCluster function". Silent there: errors, threads. */
 HCLUSTER WINAPI CreateCluster(PCREATE_CLUSTER_CONFIG pConfig, PCLUSTER_SETUP_PROGRESS_CALLBACK pfnProgressCallback,
                               PVOID pvCallbackArg);

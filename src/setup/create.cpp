@@ -343,6 +343,7 @@ Result<std::string> create_cluster(const Environment& environment, WaitingLink& 
   const Result<Refusals> refusals =
       environment.of_machines ? Refusals() : plan_with_computers(environment.model(), environment.config, request.default_domain, *plan);
   if (!refusals) return refusals.error();
+  plan->is_refused = std::ranges::any_of(*refusals, [](const auto& each) { return each.first.first == Phase::CreateIPAddressResources; });
   const std::string created = "cluster " + plan->name + " was created with " + std::to_string(plan->nodes.size()) + " nodes";
   const bool is_small = plan->nodes.size() * std::max<std::size_t>({plan->addresses.size(), plan->networks.size(), 1}) <= kMostInterfacesAtOnce;
   model::Attempt attempt;

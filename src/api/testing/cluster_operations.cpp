@@ -15,6 +15,7 @@
 #include "model/state/nodes/site_voters.hpp"
 #include "model/state/objects/standard_objects.hpp"
 #include "model/state/objects/status.hpp"
+#include "setup/recover.hpp"
 #include "store/sqlite/failure.hpp"
 
 namespace clus::api::testing {
@@ -22,6 +23,9 @@ namespace {
 
 // A damaged cluster is left out, so that the others can still be listed.
 Result<Json> list_all_clusters(const TestRequest& request) {
+  // What a killed creation has left is no cluster.
+  (void)setup::recover(request.engine().setup());
+  cause::forget();
   const model::Context context = request.engine().model();
   const auto ids = model::list_clusters(context);
   if (!ids) return ids.error();

@@ -244,7 +244,7 @@ Result<std::vector<Error>> complete(Context context, const Plan& plan, const std
     if (!plan.disks.empty()) start_new_group(tx, context, plan.cluster_id, plan.storage_group_id, nodes);
     statuses = statuses_in(start_new_group(tx, context, plan.cluster_id, plan.core_group_id, std::move(nodes), first_faults));
     set_complete(tx, plan);
-    tx.erase(keys::attempt(plan.attempt_id));
+    if (!plan.is_refused) tx.erase(keys::attempt(plan.attempt_id));
     return {};
   }, {{keys::cluster(plan.cluster_id), keys::attempt(plan.attempt_id), keys::faults_of_create(plan.name)},
       {keys::run_nodes(plan.cluster_id)}});

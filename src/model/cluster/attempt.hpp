@@ -4,7 +4,8 @@
 //
 //   reserve    the name and the nodes are taken; no cluster is to be seen
 //   form       the cluster is to be seen, with its nodes, networks and interfaces
-//   complete   it has its properties, types, groups and resources; the attempt is over
+//   complete   it has its properties, types, groups and resources; the attempt is over. That of a refused plan stays, so
+//              that the cluster does not outlive a caller who dies before it has reported the refusal
 #include <set>
 #include <string>
 #include <vector>

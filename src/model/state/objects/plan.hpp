@@ -58,6 +58,7 @@ struct Plan {
   std::vector<PlannedDisk> disks;
   NameResource name_resource = NameResource::None;
   bool declines_name = false;
+  bool is_refused = false;                  // a phase after its last commit is going to fail the call
   ManagementPoint management_point = ManagementPoint::Cno;
   std::int64_t created_ms = 0;
 
