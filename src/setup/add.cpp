@@ -8,6 +8,7 @@
 #include "model/cluster/members.hpp"
 #include "model/keys.hpp"
 #include "model/names.hpp"
+#include "model/state/computers/contradictions.hpp"
 #include "model/state/computers/validation.hpp"
 #include "setup/recover.hpp"
 #include "setup/scenario_names.hpp"
@@ -18,10 +19,11 @@ using membership::Change;
 using membership::Committed;
 
 AddCall::AddCall(const Environment& environment, NodeLink& link, std::string cluster_id, std::string node,
-                 Progress progress, PhaseFaults stored)
+                 Progress progress, PhaseFaults stored, std::string spelling)
     : Call(environment, link, std::move(progress), std::move(stored)),
       cluster_id_(std::move(cluster_id)),
       node_(std::move(node)),
+      spelling_(spelling.empty() ? node_ : std::move(spelling)),
       machine_(environment.config.timeouts.retries) {}
 
 Committed AddCall::commit(const membership::Commit& commit) {
@@ -53,8 +55,11 @@ std::optional<Error> AddCall::known_answer(const membership::AskNode& ask) const
 }
 
 Status AddCall::check_computer() const {
-  return model::inspect(environment_.model(), {std::string(model::keys::kSeq), model::keys::seq(cluster_id_)}, [&](model::Transaction& tx) {
-    return model::check_newcomer(tx, cluster_id_, node_, environment_.config.release);
+  return model::inspect(environment_.model(), {std::string(model::keys::kSeq), model::keys::seq(cluster_id_)}, [&](model::Transaction& tx) -> Status {
+    const Status fits = model::check_newcomer(tx, cluster_id_, node_, environment_.config.release);
+    if (!fits || environment_.of_machines) return fits;
+    const auto violation = model::violation_of_added_name(tx, cluster_id_, spelling_);
+    return violation ? tx.context().strict.refuse(*violation) : Error::None;
   });
 }
 
@@ -95,7 +100,7 @@ Result<std::uint32_t> add_node(const Environment& environment, WaitingLink& link
   if (!stored) return stored.error();
   const auto of_cluster = for_cluster(environment, cluster_id);
   if (!of_cluster) return of_cluster.error();
-  AddCall call(*of_cluster, link, cluster_id, *name, progress, std::move(*stored));
+  AddCall call(*of_cluster, link, cluster_id, *name, progress, std::move(*stored), node);
   try {
     run(call, link);
     if (call.status() == Error::None) {

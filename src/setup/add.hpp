@@ -8,7 +8,7 @@ namespace clus::setup {
 class AddCall final : public Call {
  public:
   AddCall(const Environment& environment, NodeLink& link, std::string cluster_id, std::string node, Progress progress,
-          PhaseFaults stored = {});
+          PhaseFaults stored = {}, std::string spelling = {});
 
   std::uint32_t number() const { return number_; }    // of the node, once it is a member
 
@@ -33,6 +33,7 @@ class AddCall final : public Call {
   Status check_computer() const;
 
   std::string cluster_id_, node_;
+  std::string spelling_;                              // of the node's name by the caller, perhaps with a domain
   std::uint32_t number_ = 0;
   bool up_ = false;                                   // and no attempt any more
   std::string why_unreachable_;     // as the model has told it: the node answers, but cannot come up

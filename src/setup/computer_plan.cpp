@@ -1,6 +1,7 @@
 #include "setup/computer_plan.hpp"
 
 #include "model/keys.hpp"
+#include "model/state/computers/contradictions.hpp"
 #include "model/state/refusals.hpp"
 
 namespace clus::setup {
@@ -70,10 +71,25 @@ void take_from_computers(const model::Validation& found, model::Plan& plan, Refu
 }
 
 bool names_described_computer(model::Transaction& tx, const model::Plan& plan) {
-  if (!tx.any(std::string(model::kComputerRows))) return false;
   for (const std::string& node : plan.nodes)
     if (model::read_computer(tx, node).is_described) return true;
   return false;
+}
+
+using Violations = std::map<Refusals::key_type, Violation>;
+
+// Outside strict mode, the resources warn of their name and addresses when they start.
+Violations contradictions_in(model::Transaction& tx, const CreateRequest& request, const model::Plan& plan) {
+  Violations found;
+  for (const auto& [node, violation] : model::violations_of_node_names(tx, request.nodes))
+    found[{Phase::ValidateNodeState, static_cast<NodeIndex>(node)}] = violation;
+  if (!tx.context().strict.is_on || plan.name_resource == model::NameResource::None || plan.nodes.empty()) return found;
+  if (const auto violation = model::violation_of_network_name(tx, plan.name, "CreateCluster"))
+    found[{Phase::ValidateClusterNameAccount, membership::kNoNode}] = *violation;
+  for (NodeIndex i = 0; i < plan.addresses.size() && plan.name_resource == model::NameResource::NetworkName; ++i)
+    if (const auto violation = model::violation_of_address(tx, plan.addresses[i].text, "CreateCluster"))
+      found[{Phase::CreateIPAddressResources, i}] = *violation;
+  return found;
 }
 
 }  // namespace
@@ -84,18 +100,21 @@ std::vector<model::DiskId> configured_disks(const config::Config& config) {
   return ids;
 }
 
-Result<Refusals> plan_with_computers(model::Context context, const config::Config& config,
-                                     const std::string& default_domain, model::Plan& plan) {
+Result<Refusals> plan_with_computers(model::Context context, const config::Config& config, const CreateRequest& request,
+                                     model::Plan& plan) {
   const bool uses_directory = plan.management_point != model::ManagementPoint::DnsOnly;
   const bool gets_account = uses_directory && plan.name_resource != model::NameResource::None;
   std::optional<model::Validation> found;
   std::string why_taken;
+  Violations violations;
   const Status read = model::inspect(context, {std::string(model::keys::kSeq)}, [&](model::Transaction& tx) -> Status {
     if (gets_account) why_taken = model::why_account_is_taken(tx, plan.name);
+    if (!tx.any(std::string(model::kComputerRows))) return {};
+    violations = contradictions_in(tx, request, plan);
     if (!names_described_computer(tx, plan)) return {};
     found = model::validate_for_new_cluster(
         tx, plan.nodes,
-        {plan.domain, plan.domain != default_domain, uses_directory, config.release, configured_disks(config)});
+        {plan.domain, plan.domain != request.default_domain, uses_directory, config.release, configured_disks(config)});
     return {};
   });
   if (!read) return read.error();
@@ -109,6 +128,10 @@ Result<Refusals> plan_with_computers(model::Context context, const config::Confi
   if (!why_taken.empty())
     refusals.insert({{Phase::ValidateClusterNameAccount, membership::kNoNode},
                      {"domain", model::refusal::kAccountExists, why_taken}});
+  if (!refusals.empty()) return refusals;
+  for (const auto& [place, violation] : violations)
+    if (context.strict.refuse(violation) != Error::None)
+      refusals.insert({place, {"network", violation.error, violation.cause()}});
   return refusals;
 }
 

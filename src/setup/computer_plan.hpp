@@ -7,6 +7,7 @@
 #include "membership/machine.hpp"
 #include "model/state/computers/validation.hpp"
 #include "model/state/objects/plan.hpp"
+#include "setup/validate.hpp"
 
 namespace clus::setup {
 
@@ -15,9 +16,9 @@ using Refusals = std::map<std::pair<Phase, membership::NodeIndex>, model::Defect
 
 std::vector<model::DiskId> configured_disks(const config::Config& config);
 
-// Gives the plan the domain, release, networks and disks of its computers, if any is described. `default_domain` is
-// that of the caller, which they can outvote.
-Result<Refusals> plan_with_computers(model::Context context, const config::Config& config,
-                                     const std::string& default_domain, model::Plan& plan);
+// Gives the plan the domain, release, networks and disks of its computers, if any is described. They can outvote the
+// request's default domain.
+Result<Refusals> plan_with_computers(model::Context context, const config::Config& config, const CreateRequest& request,
+                                     model::Plan& plan);
 
 }  // namespace clus::setup

@@ -335,13 +335,14 @@ Result<std::string> create_cluster(const Environment& environment, WaitingLink& 
                                    const Progress& progress) {
   auto plan = validate(request, environment.config.strict, environment.config.cloud);
   if (!plan) return plan.error();
+  if (const Status global = check_ipv6_scopes(*plan, environment.config.strict_mode()); !global) return global.error();
   const auto is_real = decide_real(environment, *plan);
   if (!is_real) return is_real.error();
   plan->is_real = *is_real;
   if (const Status recovered = recover(environment); !recovered) return recovered.error();
   if (const Status freed = free_if_cleaned(environment, plan->nodes); !freed) return freed.error();
   const Result<Refusals> refusals =
-      environment.of_machines ? Refusals() : plan_with_computers(environment.model(), environment.config, request.default_domain, *plan);
+      environment.of_machines ? Refusals() : plan_with_computers(environment.model(), environment.config, request, *plan);
   if (!refusals) return refusals.error();
   plan->is_refused = std::ranges::any_of(*refusals, [](const auto& each) { return each.first.first == Phase::CreateIPAddressResources; });
   const std::string created = "cluster " + plan->name + " was created with " + std::to_string(plan->nodes.size()) + " nodes";

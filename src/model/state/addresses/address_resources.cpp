@@ -36,9 +36,6 @@ bool fits(const Subnet& subnet, const IpAddress& address) {
   return address != subnet.network || host_numbers(subnet.network, subnet.prefix).first == 0;
 }
 
-// Link-local, site-local, IPv4-compatible and IPv4-mapped addresses are not.
-bool is_global_v6(const IpAddress& address) { return address.bytes[0] != 0 && address.bytes[0] < 0xFE; }
-
 Objection lacks(const std::string& property) {
   return {Error::InvalidParameter, "It has no valid " + property + ". Set this private property."};
 }
@@ -50,6 +47,8 @@ std::string why_no_network(const Record& parameters) {
 }
 
 }  // namespace
+
+bool is_global_v6(const IpAddress& address) { return address.bytes[0] != 0 && address.bytes[0] < 0xFE; }
 
 // ---- networks -------------------------------------------------------------------------------------------------------
 

@@ -92,4 +92,7 @@ class AddressResources {
 void follow_network_name(Transaction& tx, const std::string& cluster_id, const std::string& old_name,
                          const std::string& new_name);
 
+// Link-local, site-local, IPv4-compatible and IPv4-mapped addresses are not.
+bool is_global_v6(const IpAddress& address);
+
 }  // namespace clus::model

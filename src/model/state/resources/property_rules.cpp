@@ -6,6 +6,7 @@
 #include "base/text.hpp"
 #include "model/keys.hpp"
 #include "model/names.hpp"
+#include "model/state/computers/contradictions.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/objects/common_properties.hpp"
 #include "model/state/objects/private_values.hpp"
@@ -140,9 +141,15 @@ std::optional<Violation> violation_of_change(Transaction& tx, const std::string&
 std::optional<Violation> violation_of_start(Transaction& tx, const std::string& cluster_id,
                                             const std::string& resource_id, const std::string& type) {
   const StandardType* const known = find_standard_type(type);
-  if (known == nullptr || known->required.empty() || is_address_type(type)) return std::nullopt;
+  const bool is_address = is_address_type(type), is_name = is_name_type(type);
+  if (known == nullptr || (known->required.empty() && !is_address && !is_name)) return std::nullopt;
+  constexpr char kCall[] = "the start of a resource";
   const Record values = tx.read(keys::reg_parameters(cluster_id, resource_id)).value_or(Record{});
-  return RequiredProperties{tx, cluster_id, *known, resource_id, values}.violation("the start of a resource");
+  if (is_address)
+    return values.number("EnableDhcp") == 0 ? violation_of_address(tx, values.text("Address"), kCall) : std::nullopt;
+  for (const char* property : {"Name", "DnsName"})
+    if (auto taken = is_name ? violation_of_network_name(tx, values.text(property), kCall) : std::nullopt) return taken;
+  return RequiredProperties{tx, cluster_id, *known, resource_id, values}.violation(kCall);
 }
 
 }  // namespace clus::model
