@@ -4,6 +4,7 @@
 #include "forming.hpp"
 #include "print.hpp"
 #include "session.hpp"
+#include "text.h"
 
 namespace clusctl {
 
@@ -24,7 +25,10 @@ int list_clusters(const Call& call) {
 int create_cluster(const Call& call) {
   const std::vector<std::string> nodes = call.list("--node");
   if (nodes.empty()) throw WrongUsage{"--node is missing", call.command->words};
-  form_cluster(call.word(0), nodes, call.list("--ip"), call.has("--distributed"));
+  if (is_terminal(stdout))
+    form_on_terminal({call.word(0), nodes, call.list("--ip"), call.has("--distributed")});
+  else
+    form_cluster(call.word(0), nodes, call.list("--ip"), call.has("--distributed"));
   return kDone;
 }
 

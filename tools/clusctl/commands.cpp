@@ -144,8 +144,9 @@ std::vector<Command> cluster_commands() {
         {"--ip", "ADDRESS/PREFIX", "cluster IP address, such as 10.0.0.10/24 or fd00::10/64", true},
         {"--distributed", {}, "use a distributed network name, which resolves to the node addresses"}},
        "Create a cluster",
-       "Returns when a majority of the nodes is up. Warnings are printed to standard error and do not prevent the "
-       "cluster from being created.",
+       "Returns when a majority of the nodes is up. On a terminal, it shows each phase. A node that is rejected fails "
+       "the command. If a node is not up, or an address or the name is not online, the command succeeds and warns that "
+       "the cluster is incomplete.",
        create_cluster},
       {"cluster destroy",
        {},

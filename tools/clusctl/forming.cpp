@@ -10,9 +10,12 @@
 #include "messages.hpp"
 #include "model/names.hpp"
 #include "session.hpp"
+#include "states.hpp"
+#include "text.h"
 #include "text.hpp"
 extern "C" {
 #include "error_text.h"
+#include "progress.h"
 }
 #if defined(_WIN32)
 #include <objbase.h>
@@ -79,11 +82,59 @@ Address read_address(const std::string& text) {
   return address;
 }
 
+// Stands between the library and another callback, and notes which phases ended badly.
+struct SetupWatch {
+  PCLUSTER_SETUP_PROGRESS_CALLBACK report;
+  void* argument;
+  bool has_problem = false;
+  std::vector<std::string> resources{};
+
+  static BOOL WINAPI call(PVOID self, CLUSTER_SETUP_PHASE phase, CLUSTER_SETUP_PHASE_TYPE type,
+                          CLUSTER_SETUP_PHASE_SEVERITY severity, DWORD percent, PCWSTR object, DWORD status) {
+    SetupWatch& watch = *static_cast<SetupWatch*>(self);
+    if (type == ClusterSetupPhaseEnd && status != ERROR_SUCCESS) {
+      watch.has_problem = true;
+      if (phase == ClusterSetupPhaseCreateIPAddressResources || phase == ClusterSetupPhaseCreateNetworkName)
+        watch.resources.push_back(narrow(object));
+    }
+    return watch.report(watch.argument, phase, type, severity, percent, object, status);
+  }
+};
+
+// Goes by the present states, because a node or a resource may have recovered since its report.
+std::vector<std::string> unfinished_parts(HCLUSTER cluster, const std::vector<std::string>& resources) {
+  std::vector<std::string> parts;
+  for (const std::string& name : names_of(cluster, Kind::Node)) {
+    const CLUSTER_NODE_STATE state = GetClusterNodeState(open_node(cluster, name).get());
+    if (state != ClusterNodeUp) parts.push_back("node " + name + " is " + state_name(state));
+  }
+  for (const std::string& name : resources) {
+    const Resource resource(OpenClusterResource(cluster, wide(name).c_str()));
+    if (!resource) {
+      parts.push_back("resource \"" + name + "\" is missing");
+      continue;
+    }
+    const CLUSTER_RESOURCE_STATE state = GetClusterResourceState(resource.get(), nullptr, nullptr, nullptr, nullptr);
+    if (state != ClusterResourceOnline) parts.push_back("resource \"" + name + "\" is " + state_name(state));
+  }
+  return parts;
+}
+
+std::string warning_about(HCLUSTER cluster, const std::string& name, const SetupWatch& watch) {
+  if (!watch.has_problem) return {};
+  const std::string start = "Cluster " + name + " was created, but ";
+  try {
+    const std::vector<std::string> parts = unfinished_parts(cluster, watch.resources);
+    return parts.empty() ? std::string() : start + "is incomplete: " + joined(parts, ", ") + ".";
+  } catch (const Failure&) {  // the cluster exists all the same
+    return start + "a phase failed, and its state cannot be read.";
+  }
+}
+
 }  // namespace
 
-Cluster form_cluster(const std::string& name, const std::vector<std::string>& nodes,
-                     const std::vector<std::string>& addresses, bool distributed,
-                     PCLUSTER_SETUP_PROGRESS_CALLBACK report, void* report_argument) {
+FormedCluster form_with_reports(const NewCluster& wanted, PCLUSTER_SETUP_PROGRESS_CALLBACK report, void* argument) {
+  const auto& [name, nodes, addresses, distributed] = wanted;
   const auto has_domain = [](const std::string& node) { return !clus::model::domain_of(node).empty(); };
   const bool nodes_choose = std::any_of(nodes.begin(), nodes.end(), has_domain);
   const Wide wide_name = wide(nodes_choose ? name : clus::model::qualified_name(name, caller().domain));
@@ -105,12 +156,32 @@ Cluster form_cluster(const std::string& name, const std::vector<std::string>& no
   config.managementPointType = CLUSTER_MGMT_POINT_TYPE_CNO;
   config.managementPointResType = distributed ? CLUSTER_MGMT_POINT_RESTYPE_DNN : CLUSTER_MGMT_POINT_RESTYPE_AUTO;
   const Com com;
-  Warnings warnings;
+  SetupWatch watch{report, argument};
   const FromAnywhere anywhere;
-  Cluster cluster(CreateCluster(&config, report ? report : keep_warning, report ? report_argument : &warnings));
-  if (!cluster) throw failure(GetLastError());
+  FormedCluster formed{Cluster(CreateCluster(&config, SetupWatch::call, &watch)), {}};
+  if (!formed.handle) throw failure(GetLastError());
+  formed.warning = warning_about(formed.handle.get(), name, watch);
+  return formed;
+}
+
+void form_on_terminal(const NewCluster& wanted) {
+  ::Progress progress{ProgressLogAndBar, 0, 0};
+  std::unique_ptr<::Progress, decltype(&progress_end)> bar(&progress, progress_end);
+  const FormedCluster formed = form_with_reports(wanted, progress_report, &progress);
+  bar.reset();
+  if (formed.warning.empty())
+    print_safe_line(stdout, "Cluster %s was created.", wanted.name.c_str());
+  else
+    warn(formed.warning);
+}
+
+Cluster form_cluster(const std::string& name, const std::vector<std::string>& nodes,
+                     const std::vector<std::string>& addresses, bool distributed) {
+  Warnings warnings;
+  FormedCluster formed = form_with_reports({name, nodes, addresses, distributed}, keep_warning, &warnings);
   tell(warnings);
-  return cluster;
+  if (!formed.warning.empty()) warn(formed.warning);
+  return std::move(formed.handle);
 }
 
 Node join_node(HCLUSTER cluster, const std::string& name) {

@@ -2,7 +2,7 @@
 set(CMAKE_UNITY_BUILD OFF)
 
 # Does not link the library, because create_cluster loads it by name.
-add_library(tools_text STATIC error_text.c text.c)
+add_library(tools_text STATIC error_text.c progress.c text.c)
 target_include_directories(tools_text INTERFACE ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(tools_text PUBLIC clus_error_table clus_public PRIVATE ${CMAKE_DL_LIBS} $<$<BOOL:${WIN32}>:shell32>)
 

@@ -2,7 +2,7 @@
 set(CMAKE_UNITY_BUILD OFF)   # each is built as a user builds it
 
 # Loads the library by name, when it runs.
-add_executable(create_cluster create_cluster.c create_options.c progress.c)
+add_executable(create_cluster create_cluster.c create_options.c)
 target_link_libraries(create_cluster PRIVATE tools_text ${CMAKE_DL_LIBS} $<$<BOOL:${WIN32}>:ole32>)
 add_dependencies(create_cluster clusapi)
 

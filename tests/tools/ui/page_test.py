@@ -278,6 +278,15 @@ class Actions(Case):
         page.click("dialog", "Add fault")
         page.shows("dialog .problem", 'did you mean "App"?')
 
+    def test_a_cluster_that_is_created_incomplete_says_what_it_lacks(self):
+        self.served.ctl("--cluster C1 fault add --call create --phase StartingClusSvc --node N3")
+        self.served.ctl("--cluster C1 fault add --call create --phase CreateNetworkName --at create")
+        self.open()
+        page.click("main", "Create a cluster")
+        page.fill({"name": "C1", "nodes": "N1, N2, N3", "addresses": "10.0.0.10/24"})
+        page.click("dialog", "Create")
+        page.shows("dialog .incomplete", 'node N3 is Down, resource "Cluster Name" is missing')
+
     def test_a_cluster_is_created_and_each_phase_is_shown_while_it_runs(self):
         self.open()
         page.click("#faults", "Add fault")
@@ -290,7 +299,7 @@ class Actions(Case):
         page.shows("dialog .problem", "(31)")
         page.click("dialog", "Create")
         page.shows("dialog footer", "Done")
-        self.assertEqual(page.texts(".phases li:has(.bad, .busy)"), [])
+        self.assertEqual(page.texts(".phases li:has(.bad, .busy), .incomplete"), [])
         page.click("dialog", "Done")
         page.shows("#groups tr", "Cluster Group Online")
 

@@ -79,9 +79,11 @@ void run_for_page(const std::string& cluster, const std::string& command, std::v
   call.command->run(call);
 }
 
-std::string create_for_page(const NewCluster& wanted, Reporter reporter) {
-  form_cluster(wanted.name, wanted.nodes, wanted.addresses, wanted.distributed, report_phase, &reporter);
-  return wanted.name;
+Json create_for_page(const NewCluster& wanted, Reporter reporter) {
+  const FormedCluster formed = form_with_reports(wanted, report_phase, &reporter);
+  Json result{{"created", wanted.name}};
+  if (!formed.warning.empty()) result["warning"] = formed.warning;
+  return result;
 }
 
 }  // namespace clusctl::ui

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "forming.hpp"
 #include "json.hpp"
 
 namespace clusctl::ui {
@@ -13,16 +14,10 @@ namespace clusctl::ui {
 void run_for_page(const std::string& cluster, const std::string& command, std::vector<std::string> words,
                   const Json& options);
 
-struct NewCluster {
-  std::string name;
-  std::vector<std::string> nodes, addresses;
-  bool distributed = false;
-};
-
 // Gets each call of the progress callback: "phase", "type", "severity", "percent", "object" and "status".
 using Reporter = std::function<void(const Json& report)>;
 
-// Returns the name of the new cluster.
-std::string create_for_page(const NewCluster& wanted, Reporter reporter);
+// Returns the name of the new cluster as "created", and a "warning" if it is incomplete.
+Json create_for_page(const NewCluster& wanted, Reporter reporter);
 
 }  // namespace clusctl::ui

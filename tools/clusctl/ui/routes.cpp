@@ -69,9 +69,8 @@ void Routes::answer_call(const Request& request, Reply& reply) {
   } else if (request.target == "/api/create") {
     const NewCluster wanted{cluster, body.at("nodes").get<Texts>(), body.at("addresses").get<Texts>(),
                             body.at("distributed").get<bool>()};
-    reply.line(line_of(or_error([&] {
-      return Json{{"created", create_for_page(wanted, [&](const Json& report) { reply.line(line_of(report)); })}};
-    })));
+    reply.line(line_of(
+        or_error([&] { return create_for_page(wanted, [&](const Json& report) { reply.line(line_of(report)); }); })));
   } else {
     refuse(reply, 404, "There is no such call.");
   }

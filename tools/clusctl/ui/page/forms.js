@@ -194,6 +194,7 @@ export function createCluster(name = '') {
   /** @type {Report[]} the last of each phase that has begun */
   let phases = [];
   let percent = 0;
+  let warning = '';
 
   /** @param {Report} report */
   function note(report) {
@@ -217,6 +218,7 @@ export function createCluster(name = '') {
       phases.length > 0 && h('progress', {'max': 100, 'value': percent, 'aria-label': 'Progress'}),
       phases.length > 0 && h('div.phases', {'tabindex': 0, 'role': 'log', 'aria-label': 'Phases'},
           h('ol', {}, phases.map(phaseRow))),
+      warning !== '' && h('p.incomplete', {role: 'alert'}, warning),
     ],
     async submit(values, redraw) {
       phases = [];
@@ -230,6 +232,7 @@ export function createCluster(name = '') {
       await stream('create', wanted, message => {
         if (message.created) created = message.created;
         else note(message);
+        warning = message.warning || '';
         redraw();
       });
       if (!created) throw new Error('The response was incomplete.');

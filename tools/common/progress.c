@@ -122,7 +122,8 @@ BOOL WINAPI progress_report(PVOID argument, CLUSTER_SETUP_PHASE phase, CLUSTER_S
       if (warns || type == ClusterSetupPhaseEnd || type == ClusterSetupPhaseReport) print_line(&report);
       break;
     case ProgressBar:
-      if (warns || type == ClusterSetupPhaseReport) {
+    case ProgressLogAndBar:
+      if (warns || type == ClusterSetupPhaseReport || (type == ClusterSetupPhaseEnd && progress->form == ProgressLogAndBar)) {
         erase_bar(progress);
         print_line(&report);
       }
@@ -135,6 +136,7 @@ BOOL WINAPI progress_report(PVOID argument, CLUSTER_SETUP_PHASE phase, CLUSTER_S
 }
 
 void progress_end(Progress *progress) {
+  if (progress->form == ProgressLogAndBar) erase_bar(progress);
   if (progress->drawn > 0) putchar('\n');
   progress->drawn = 0;
   fflush(stdout);

@@ -7,6 +7,7 @@
 typedef enum ProgressForm {
   ProgressBar, /* one line that is drawn again and again; warnings stay above it */
   ProgressLog, /* a line for each phase that has ended, and for each warning */
+  ProgressLogAndBar, /* both; the bar is gone at the end */
   ProgressJson /* a JSON object for each report */
 } ProgressForm;
 
