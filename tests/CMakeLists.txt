@@ -129,7 +129,8 @@ endif()
 # Of a second build for the same system nothing else is tested: what programs call and see.
 get_property(targets DIRECTORY abi PROPERTY BUILDSYSTEM_TARGETS)
 add_custom_target(abi_tests DEPENDS ${targets})
-add_custom_target(library_tests DEPENDS abi_tests api_tests resutils_tests c_caller_test test_interface_test trace_guest)
+add_custom_target(library_tests DEPENDS abi_tests api_tests create_contract_tests resutils_tests c_caller_test
+  test_interface_test trace_guest)
 add_custom_target(interface_tests DEPENDS library_tests state_folder_tests)
 if(CLUSAPI_SAMPLES)
   get_property(targets DIRECTORY ${PROJECT_SOURCE_DIR}/tools/programs PROPERTY BUILDSYSTEM_TARGETS)

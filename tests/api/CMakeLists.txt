@@ -24,6 +24,12 @@ clus_test_in_memory(api_tests)
 clus_test(state_folder_tests SOURCES cluster_fixture.cpp state_folder_test.cpp
   USES clusapi clus_engine clus_base $<$<BOOL:${WIN32}>:ole32>)
 
+# Microsoft's page of CreateCluster. The program loads the library when it runs.
+clus_test(create_contract_tests SOURCES cluster/create_contract_test.cpp
+  USES clus_public ${CMAKE_DL_LIBS} $<$<BOOL:${WIN32}>:ole32>)
+target_compile_definitions(create_contract_tests PRIVATE CLUSAPI_LIBRARY="$<TARGET_FILE:clusapi>")
+add_dependencies(create_contract_tests clusapi)
+
 if(MSVC)  # the other tests need awk or options of gcc
   return()
 endif()
