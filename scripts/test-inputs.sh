@@ -7,7 +7,8 @@ shopt -s extglob
 find_readers() {
   case $1 in
     docs/operations/deploy.md) readers='docs site-docs' ;;
-    README.md | docs/@(start|guides)/*) readers='docs package-docs' ;;
+    README.md | docs/guides/create-cluster.md) readers='docs package-docs wine' ;;
+    docs/@(start|guides)/*) readers='docs package-docs' ;;
     docs/* | CONTRIBUTING.md | tests/stored_state/README.md) readers=docs ;;
     */CMakeLists.txt) readers=all ;;
     *) find_readers_of_code "$1" && readers+=' lint docs' || readers=all ;;  # the manual links to sources
@@ -18,7 +19,7 @@ find_readers_of_code() {
   case $1 in
     .github/* | scripts/lint-workflows) readers=workflows ;;
     examples/ci/*) readers='workflows package-docs' ;;
-    tests/docs/*.py) readers=package-docs ;;
+    tests/docs/*.py) readers='package-docs wine' ;;
     *.clang-@(tidy|format) | .flake8 | mypy.ini | scripts/lint | bench/*) readers='quick analyzer' ;;
     .ci/* | tests/scripts/*.py) readers=quick ;;
     powershell/tests/windows/*) readers='wine-pwsh wmi packages' ;;

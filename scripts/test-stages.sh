@@ -33,7 +33,7 @@ needs_of() {
 
 # A stage takes the tests that match such a pattern, and another stage the rest.
 wine_first='^(.*exports_test|function_test_.*|not_implemented_test|(api|resutils)_tests|c_caller_.*|test_interface_.*|old_caller_test|left_open_test'
-wine_first+='|trace_test|lifecycle_tests|create_contract_tests)$'
+wine_first+='|trace_test|lifecycle_tests|create_contract_tests|docs\.c_programs)$'
 asan_first='^(api_tests|state_folder_tests|store_tests|fuzz\..*|stress\..*)$'
 simulators='^sim\.' long_site='^(site\.|store_etcd_|net_etcd_)' old_library='^old_version' consumers='^consumers\.'
 # The tests that read the manual. Name a new one docs.*.
@@ -76,7 +76,7 @@ stage_more-browser() { build linux clusctl && run_tests long -R '^browser\.more$
 stage_analyzer() { check scripts/lint --analyze; }
 stage_more-asan() { build asan && run_tests asan -E "$asan_first"; }
 stage_tsan() { build tsan && run_tests tsan; }
-stage_more-wine() { build mingw64 && run_tests mingw64 -E '^wmi\.'; }
+stage_more-wine() { build mingw64 && run_tests mingw64 -E '^(wmi|docs)\.'; }
 stage_mixed() { build linux && build mingw64 && run_tests mixed; }
 stage_packages() { prepare scripts/package && run_tests packages -E "$package_docs"; }
 stage_package-docs() { prepare scripts/package && run_tests packages -R "$package_docs"; }

@@ -19,6 +19,13 @@ if(Python3_Interpreter_FOUND AND CLUSAPI_INSTALL)
   set_tests_properties(docs.installed PROPERTIES LABELS "native-only;no-sanitizer")
 endif()
 
+# The guide's commands are for x64, and cannot use a library with sanitizers.
+if(Python3_Interpreter_FOUND AND CMAKE_SIZEOF_VOID_P EQUAL 8 AND (CMAKE_CROSSCOMPILING OR NOT WIN32))
+  add_test(NAME docs.c_programs COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/c_programs_test.py
+    $<TARGET_FILE:clusapi> $<TARGET_LINKER_FILE:clusapi> ${CMAKE_CROSSCOMPILING_EMULATOR})
+  set_tests_properties(docs.c_programs PROPERTIES LABELS no-sanitizer)
+endif()
+
 # The commands of the manual, with the built programs and with the packages.
 if(Python3_Interpreter_FOUND AND CLUSAPI_SAMPLES AND NOT WIN32)
   add_test(NAME docs.commands

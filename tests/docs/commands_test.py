@@ -65,10 +65,12 @@ class Commands(unittest.TestCase):
         (self.folder / f"{name}.c").write_text(source)
         self.sh(f"cc -g -o {name} {name}.c '-I{ROOT}/include' '-L{self.bin}' '-Wl,-rpath,{self.bin}' -lclusapi")
 
-    def replay(self, transcript, status=0):
-        """Runs each command, and expects the lines below it, in order. `...`, times, counts and folders may vary."""
+    def replay(self, transcript, status=0, program=""):
+        """Runs each command, and expects the lines below it, in order. `...`, times, counts and folders may vary.
+
+        The commands that start with `program` exit with `status`."""
         for command, *shown in map(str.splitlines, re.split(r"(?m)^\$ ", transcript)[1:]):
-            output = self.sh(command, status)
+            output = self.sh(command, status if command.startswith(program) else 0)
             lines = map(str.strip, output.splitlines())
             for line in shown:
                 pattern = ".*".join(map(re.escape, re.split(r"\.\.\.|\d+(?= us| runs)|/src/", line.strip())))
@@ -77,6 +79,13 @@ class Commands(unittest.TestCase):
     @runs("README", "$ console_caller")
     def test_the_demo_forms_a_cluster(self, transcript):
         self.replay(transcript)
+
+    @runs("create-cluster", "C1 is ready.\n", "--delay", "--at create", "--feature")
+    def test_the_installer_reports_success_partial_success_and_failure(self, *transcripts):
+        self.environment["CLUSAPI_STRICT"] = "1"
+        self.compile("installer", find("create-cluster", "&problems").text)
+        for transcript, status in zip(transcripts, (0, 2, 2, 1)):
+            self.replay(transcript, status, program="./installer")
 
     def test_the_example_of_clusctl_runs_in_strict_mode(self):
         page, = (each for each in pages() if each.name == "docs/reference/clusctl.md")

@@ -1,7 +1,8 @@
 """Every block of commands in the README, the start pages and the guides is run by a test, or is exempt for a reason."""
 import unittest
 
-import commands_test  # noqa: F401 (its tests register their blocks)
+import c_programs_test  # noqa: F401 (its tests register their blocks)
+import commands_test  # noqa: F401
 import package_commands_test  # noqa: F401
 from blocks import BLOCKS, TESTED, blocks_of, find
 from manual import Page
@@ -16,6 +17,9 @@ RUN_ELSEWHERE = {
 }
 EXEMPT = {
     find("README", "scripts/demo"): "installs system packages, and runs these tests",
+    find("README", "scripts/build linux"): "builds what these tests run",
+    find("install", "scripts/package linux"): "the stage packages runs it",
+    find("install", "ctest --test-dir"): "runs these tests; scripts.plain_ctest checks which",
     find("install", "apt install"): "changes the system; packages.deb checks and extracts the file",
     find("install", "ldconfig"): "changes the system; consumers.plain_cmake builds without the scripts",
     find("install", "scripts/build mingw64"): "changes the system; scripts/package runs the same builds",

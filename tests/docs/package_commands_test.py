@@ -12,7 +12,7 @@ from manual import ROOT
 sys.path.append(str(ROOT / "tests/packages"))
 from consumer import PACKAGES, Consumer, main, package  # noqa: E402
 
-TOOL = find("programming", "int main").text
+TOOL = find("create-cluster", "&problems").text
 needs_dotnet = unittest.skipUnless(shutil.which("dotnet"), "there is no .NET SDK")
 
 

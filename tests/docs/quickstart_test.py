@@ -14,8 +14,8 @@ from manual import ROOT
 
 PAGE = "docs/start/quickstart.md"
 # The results that the page describes, in order.
-EXPECTED = (r"FILES +Online +FS1", r"FILES +Online +FS2", r"FILES +Online +FS1", r"FS1 .*Up", r"FS1 .*Down",
-            r"^Passed\.$")
+EXPECTED = (r"^Cluster DEMO is formed", r"NODE3 .*Up", r"FILES +Online +FS1", r"FILES +Online +FS2",
+            r"FILES +Online +FS1", r"FS1 .*Up", r"FS1 .*Down", r"^Passed\.$")
 
 
 def read_steps(page: Path, language: str) -> tuple[list[str], dict[str, str]]:
