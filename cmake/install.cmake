@@ -51,7 +51,7 @@ install(FILES ${CMAKE_CURRENT_BINARY_DIR}/clusapi.pc DESTINATION ${pkgconfig})
 # ---- clusctl, the other programs and the samples ---------------------------------------------------------------------
 if(CLUSAPI_SAMPLES)
   get_property(targets DIRECTORY ${PROJECT_SOURCE_DIR}/tools/programs PROPERTY BUILDSYSTEM_TARGETS)
-  set(programs "")
+  set(programs console_caller)
   foreach(target IN LISTS targets)
     get_target_property(type ${target} TYPE)
     if(type STREQUAL "EXECUTABLE")

@@ -37,7 +37,8 @@ class Installation:
 
     def binaries(self) -> list[Path]:
         """Returns the libraries, tools and PDB files, without the daemon and the example programs."""
-        omitted = {"clusnode", "sample_resource", *(source.stem for source in ROOT.glob("tools/programs/*.c"))}
+        omitted = {"clusnode", "console_caller", "sample_resource",
+                   *(source.stem for source in ROOT.glob("tools/programs/*.c"))}
         found = [file for file in (self.prefix / "bin").iterdir() if file.is_file() and file.stem not in omitted]
         # These packages cannot hold symbolic links, so each shared library goes in once, under its SONAME.
         found += [file for file in self._library_folder.glob("*.so*")

@@ -11,6 +11,7 @@ endfunction()
 
 clus_sample(console_caller console_caller.c clus_public ${CMAKE_DL_LIBS} $<$<BOOL:${WIN32}>:ole32>)
 add_dependencies(console_caller clusapi)  # It loads the library when it runs.
+clus_windows_binary(console_caller "Cluster API example: console_caller")
 clus_sample(linked_caller linked_caller.c clusapi $<$<BOOL:${WIN32}>:ole32>)
 clus_sample(sample_events events.c clusapi)
 clus_sample(sample_registry registry.c clusapi)

@@ -84,7 +84,7 @@ main_job() {
     tail -n 30 log
     fail "the samples cannot be built"
   fi
-  for name in clusctl create_cluster cluster_info watch_cluster registry_example spread_groups clushost; do
+  for name in clusctl console_caller create_cluster cluster_info watch_cluster registry_example spread_groups clushost; do
     [[ -e $programs/$name$suffix ]] || fail "$name is missing"
   done
   if ((${#emulator[@]} == 0)); then
