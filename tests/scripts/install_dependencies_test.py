@@ -16,14 +16,14 @@ STAND_INS = {
 }
 
 
-def install(*missing, group="native", system="debian", versions="", **programs):
+def install(*missing, group="native", system="debian", like="", versions="", **programs):
     with tempfile.TemporaryDirectory() as name:
         folder = pathlib.Path(name)
         for script in ("install-dependencies", "versions", "find-tools.sh"):
             shutil.copy(SCRIPTS / script, folder)
         with open(folder / "versions", "a") as file:
             file.write(versions)
-        (folder / "os-release").write_text(f"ID={system}\nID_LIKE=debian\n")
+        (folder / "os-release").write_text(f"ID={system}\nID_LIKE={like}\n")
         (folder / "log").touch()
         for program, text in {**STAND_INS, **programs}.items():
             (folder / program).write_text(f"#!/bin/sh\n{text}\n")
@@ -49,11 +49,22 @@ class Dependencies(unittest.TestCase):
         self.assertCountEqual(install("file", "wine64", group="linux-package"), ["install file", "sqlite"])
 
     def test_other_distribution_that_has_the_tools_goes_on(self):
-        self.assertEqual(install("g++", system="ubuntu"), [])
+        self.assertEqual(install("g++", system="fedora"), [])
+
+    def test_derivative_of_debian_gets_what_is_missing(self):
+        python = '[ ! -e "$HERE/missing" ]'
+        for system, like in ("ubuntu", "debian"), ("linuxmint", '"ubuntu debian"'), ("elementary", "ubuntu"):
+            self.assertEqual(install("python3-nil", system=system, like=like, python3=python,
+                                     versions="native_packages+=(python3-nil=2)"), ["install python3-nil"])
+
+    def test_derivative_whose_packages_are_too_old_is_told_so(self):
+        with self.assertRaises(subprocess.CalledProcessError) as failed:
+            install(system="ubuntu", like="debian", cmake="echo cmake version 3.22.1")
+        self.assertRegex(failed.exception.stderr.decode(), "not sufficient.*\n  cmake 3.25 or later")
 
     def test_other_distribution_is_told_only_what_it_lacks(self):
         with self.assertRaises(subprocess.CalledProcessError) as failed:
-            install(system="ubuntu", cmake="echo cmake version 3.22.1", versions="native_packages+=(python3-nil=2)")
+            install(system="fedora", cmake="echo cmake version 3.22.1", versions="native_packages+=(python3-nil=2)")
         self.assertEqual(failed.exception.stderr.decode().splitlines()[1:],
                          ["  cmake 3.25 or later: the one in PATH is 3.22.1",
                           "  Python module nil (on Debian: python3-nil 2)"])
