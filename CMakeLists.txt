@@ -2,11 +2,16 @@ cmake_minimum_required(VERSION 3.25)
 # The one place of the version: everything else takes it from here.
 project(clusapi VERSION 0.3.0 DESCRIPTION "Drop-in replacement for the Windows Failover Cluster API" LANGUAGES C CXX)
 
+if(APPLE)
+  message(FATAL_ERROR "clusapi builds for Linux and Windows. On macOS, use a Linux virtual machine or container: see docs/start/install.md.")
+endif()
+
 set(with_tests ${PROJECT_IS_TOP_LEVEL})
 if(MSVC)  # its presets turn on the API tests, and fetch GoogleTest for them
   set(with_tests OFF)
 endif()
 option(CLUSAPI_TESTS "Build the tests" ${with_tests})
+option(CLUSAPI_ALL_TESTS "Also build and run the long tests, and those that need root, etcd or packages" OFF)
 option(CLUSAPI_BENCH "Build the benchmarks" OFF)
 option(CLUSAPI_FUZZ "Build the fuzz targets with libFuzzer, which takes clang; without it they are tests" OFF)
 option(CLUSAPI_SAMPLES "Build clusctl, the other programs and the samples" ${PROJECT_IS_TOP_LEVEL})
@@ -42,7 +47,7 @@ if(CLUSAPI_TESTS)
   add_subdirectory(tests)
 endif()
 set(replays ${CLUSAPI_TESTS})   # the fuzz targets as tests, which have one thread
-if(CMAKE_CROSSCOMPILING OR MSVC OR CMAKE_CXX_FLAGS MATCHES "sanitize=thread")
+if(NOT CLUSAPI_ALL_TESTS OR CMAKE_CROSSCOMPILING OR MSVC OR CMAKE_CXX_FLAGS MATCHES "sanitize=thread")
   set(replays OFF)
 endif()
 if(CLUSAPI_FUZZ OR replays)
