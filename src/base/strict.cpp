@@ -41,8 +41,14 @@ std::string read_warning_lines(const std::string& path) {
 
 }  // namespace
 
+bool StrictMode::selects(Leniency leniency, Circumstance given) const {
+  if (is_on || given == Circumstance::None) return is_on;
+  const LeniencyRow* const row = find_row(leniency);
+  return row != nullptr && row->also_selected_by == given;
+}
+
 Error StrictMode::refuse(const Violation& violation, Error lenient) const {
-  if (is_on) return cause::keep(violation.error, violation.cause());
+  if (selects(violation.leniency)) return cause::keep(violation.error, violation.cause());
   warn(violation);
   return lenient;
 }

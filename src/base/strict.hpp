@@ -1,17 +1,19 @@
 #pragma once
 // The rule for calls that Windows refuses and earlier releases accept: strict mode refuses them, too. Otherwise they
-// work, and leave a warning in the state folder for the report of a test. docs/reference/configuration.md#strict-mode
+// work, and leave a warning in the state folder for the report of a test. leniencies.hpp lists them.
 #include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "base/leniencies.hpp"
 #include "base/result.hpp"
 
 namespace clus {
 
 // The error, the call and the remedy identify a rule, so only the reason may name objects.
 struct Violation {
+  Leniency leniency{""};
   Error error = Error::None;
   std::string call{};              // completes "Windows would fail ..."
   std::string reason{}, remedy{};  // whole sentences
@@ -21,6 +23,9 @@ struct Violation {
 struct StrictMode {
   bool is_on = false;
   std::string_view state_dir{};  // empty: warnings are dropped
+
+  // Returns whether Windows' behavior applies. `given` is a circumstance that holds.
+  bool selects(Leniency leniency, Circumstance given = Circumstance::None) const;
 
   // In strict mode, returns the error with its cause. Otherwise warns, and returns `lenient`.
   Error refuse(const Violation& violation, Error lenient = Error::None) const;

@@ -31,8 +31,8 @@ Status check_name_is_online(Engine& engine, const model::ClusterView& view, cons
   const auto why = model::why_unreachable(engine.model(), view.id, view.name, name);
   if (!why) return why.error() == Error::DatabaseCorrupt ? Error::None : why.error();
   if (why->empty()) return {};
-  return engine.config().strict_mode().refuse(
-      {Error::RpcServerUnavailable, "OpenCluster", *why, "Open the cluster by the name of a node."});
+  return engine.config().strict_mode().refuse({Leniency{"offline-name"}, Error::RpcServerUnavailable, "OpenCluster",
+                                               *why, "Open the cluster by the name of a node."});
 }
 
 }  // namespace clus::engine

@@ -83,7 +83,9 @@ Violations contradictions_in(model::Transaction& tx, const CreateRequest& reques
   Violations found;
   for (const auto& [node, violation] : model::violations_of_node_names(tx, request.nodes))
     found[{Phase::ValidateNodeState, static_cast<NodeIndex>(node)}] = violation;
-  if (!tx.context().strict.is_on || plan.name_resource == model::NameResource::None || plan.nodes.empty()) return found;
+  if (!tx.context().strict.selects(Leniency{"contradicted-computer"}) ||
+      plan.name_resource == model::NameResource::None || plan.nodes.empty())
+    return found;
   if (const auto violation = model::violation_of_network_name(tx, plan.name, "CreateCluster"))
     found[{Phase::ValidateClusterNameAccount, membership::kNoNode}] = *violation;
   for (NodeIndex i = 0; i < plan.addresses.size() && plan.name_resource == model::NameResource::NetworkName; ++i)

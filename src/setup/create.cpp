@@ -333,9 +333,10 @@ Status create_in_steps(Environment environment, WaitingLink& link, model::Plan p
 
 Result<std::string> create_cluster(const Environment& environment, WaitingLink& link, const CreateRequest& request,
                                    const Progress& progress) {
-  auto plan = validate(request, environment.config.strict, environment.config.cloud);
+  const StrictMode strict = environment.config.strict_mode();
+  auto plan = validate(request, strict.selects(Leniency{"addresses-without-access-point"}), environment.config.cloud);
   if (!plan) return plan.error();
-  if (const Status global = check_ipv6_scopes(*plan, environment.config.strict_mode()); !global) return global.error();
+  if (const Status global = check_ipv6_scopes(*plan, strict); !global) return global.error();
   const auto is_real = decide_real(environment, *plan);
   if (!is_real) return is_real.error();
   plan->is_real = *is_real;

@@ -24,7 +24,6 @@ EvictCall::EvictCall(const Environment& environment, NodeLink& link, std::string
       cluster_id_(std::move(cluster_id)),
       node_(std::move(node)),
       number_(number),
-      eviction_{environment.config.strict},
       machine_(environment.config.timeouts.retries, faults_.phases().contains(Phase::EvictNode)) {}
 
 Committed EvictCall::commit(const membership::Commit& commit) {
@@ -80,14 +79,14 @@ Evicted evict_node(const Environment& environment, WaitingLink& link, const std:
   if (evicted.status == Error::None && call.has_assumed_cleanup()) {
     evicted.cleanup = Error::RpcServerUnavailable;
     log::warning("node " + node + " cannot be reached for its cleanup; on Windows and in strict mode, it needs Clear-ClusterNode");
-    config.strict_mode().warn({Error::EvictWithoutCleanup, "EvictClusterNode", "Node " + node + " cannot be reached for its cleanup.",
+    config.strict_mode().warn({Leniency{"missed-cleanup"}, Error::EvictWithoutCleanup, "EvictClusterNode", "Node " + node + " cannot be reached for its cleanup.",
                                "Accept this result, and run Clear-ClusterNode when the computer is back."});
   }
   if (call.is_left_uncleaned()) call.leave_uncleaned();
   if (evicted.status == Error::CantEvictActiveNode && call.is_refused()) {
     const std::string why = "Without node " + node + " the cluster would have no node, or no majority of its votes.";
     evicted.status = config.strict_mode().refuse(
-        {model::refusal::kBadEviction, "EvictClusterNode", why, "Start more nodes first, or destroy the cluster."},
+        {Leniency{"eviction-error"}, model::refusal::kBadEviction, "EvictClusterNode", why, "Start more nodes first, or destroy the cluster."},
         cause::keep(evicted.status, why));
   }
   call.explain();

@@ -113,7 +113,7 @@ Status check_ipv6_scopes(const model::Plan& plan, const StrictMode& strict) {
   if (plan.name_resource != model::NameResource::NetworkName) return {};
   for (const model::Address& each : plan.addresses)
     if (each.v6 && !model::is_global_v6(parse_ip(each.text).value_or(IpAddress{})))
-      return strict.refuse({model::refusal::kBadIpv6Address, "CreateCluster", "The address " + each.text + " is not global.",
+      return strict.refuse({Leniency{"unsuitable-address"}, model::refusal::kBadIpv6Address, "CreateCluster", "The address " + each.text + " is not global.",
                             "Use a global or unique local IPv6 address."});
   return {};
 }

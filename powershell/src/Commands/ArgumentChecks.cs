@@ -38,7 +38,7 @@ internal static class ArgumentChecks
 
             var reason = $"Cannot validate argument on parameter '{argument.Key}'. The argument is {fault}.";
             var remedy = $"Give -{argument.Key} a value, or omit it.";
-            if (!OnlyReads(declared) || StrictMode.IsOn)
+            if (!OnlyReads(declared) || StrictMode.Selects("null-argument"))
             {
                 return new ErrorRecord(new ParameterBindingException($"{reason} {remedy}"), "ParameterArgumentValidationError", ErrorCategory.InvalidData, null);
             }

@@ -102,7 +102,7 @@ public sealed class StartClusterCommand : ClusterCommand
         var running = TryConnect(Name);
         if (running is null && Name != null && IsClusterName(Name.Split('.')[0]))
         {
-            StrictMode.Refuse(Win32.ServerUnavailable, CommandName, $"The cluster {Name} is stopped, so its name is offline.", "Specify the name of a node.");
+            StrictMode.Refuse("offline-name", Win32.ServerUnavailable, CommandName, $"The cluster {Name} is stopped, so its name is offline.", "Specify the name of a node.");
         }
 
         var busy = Unsettled(running);

@@ -69,7 +69,7 @@ public sealed class GetClusterLogCommand : ClusterObjectCommand
         var lines = Lines().ToList();
         foreach (var node in nodes)
         {
-            var file = Destination is null && StrictMode.IsOn
+            var file = Destination is null && StrictMode.Selects("log-folder")
                 ? Path.Combine(Directory.CreateDirectory(Path.Combine(folder, $"{node.Name}_Reports")).FullName, "Cluster.log")
                 : Path.Combine(folder, $"{node.Name}_cluster.log");
             File.WriteAllLines(file, State(connection, node).Concat(lines));

@@ -86,7 +86,7 @@ public sealed class RemoveClusterNameAccountCommand : ClusterObjectCommand
     {
         if (NewClusterNameAccountCommand.OnlineName(connection) is { } name)
         {
-            StrictMode.Refuse(Win32.ResourceOnline, CommandName, $"Resource \"{name.Name}\" is online.", "Take the cluster's name offline first." + StrictMode.CodeIsOurs);
+            StrictMode.Refuse("online-name-account", Win32.ResourceOnline, CommandName, $"Resource \"{name.Name}\" is online.", "Take the cluster's name offline first." + StrictMode.CodeIsOurs);
         }
 
         Win32.Check(ClusApi.RemoveClusterNameAccount(connection.Handle, DeleteComputerObjects ? 1 : 0));

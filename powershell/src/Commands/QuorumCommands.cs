@@ -91,7 +91,7 @@ public sealed class SetClusterQuorumCommand : ClusterObjectCommand
         const uint LevelOf2016 = 9;
         if (connection.Cluster.ClusterFunctionalLevel < LevelOf2016)
         {
-            StrictMode.Refuse(Win32.ResourceTypeNotFound, CommandName, "A cloud witness needs Windows Server 2016.", "Use a file share or disk witness." + StrictMode.CodeIsOurs);
+            StrictMode.Refuse("early-cloud-witness", Win32.ResourceTypeNotFound, CommandName, "A cloud witness needs Windows Server 2016.", "Use a file share or disk witness." + StrictMode.CodeIsOurs);
         }
 
         return CreateWitness(connection, CloudType, ("AccountName", AccountName!), ("EndpointInfo", Endpoint ?? "core.windows.net"));
@@ -163,7 +163,7 @@ public sealed class SetClusterQuorumCommand : ClusterObjectCommand
         catch (Exception failure) when (failure is Win32Failure || failure is ClusterCmdletException)
         {
             // Windows reports the witness's own error. Released scripts expect ERROR_RESOURCE_FAILED.
-            var own = failure is Win32Failure { Code: Win32.ResourceFailed } && StrictMode.IsOn
+            var own = failure is Win32Failure { Code: Win32.ResourceFailed } && StrictMode.Selects("witness-error")
                 ? (uint)new ClusterResource(connection, handle).LastOperationStatusCode
                 : 0;
             DeleteResource(connection, handle);
@@ -189,7 +189,7 @@ public sealed class SetClusterQuorumCommand : ClusterObjectCommand
             var current = new ClusterQuorumSettings(connection).QuorumResource?.Key;
             if (type == CloudType && core.Resources(connection).FirstOrDefault(each => each.ResourceType.Equals(type) && each.Key != current) is { } leftover)
             {
-                StrictMode.Refuse(Win32.SingletonResource, CommandName, $"The cloud witness '{leftover.Name}' is left over.", "Remove that resource first." + StrictMode.CodeIsOurs);
+                StrictMode.Refuse("singleton", Win32.SingletonResource, CommandName, $"The cloud witness '{leftover.Name}' is left over.", "Remove that resource first." + StrictMode.CodeIsOurs);
             }
 
             return AddClusterResourceCommand.Create(connection, core.Key, name, type);

@@ -261,7 +261,7 @@ public sealed class AddClusterScaleOutFileServerRoleCommand : RoleCommand
     {
         if (Infrastructure && Kinds.Group.All(connection).FirstOrDefault(each => each.GroupType == Type && each.Key != group.Key) is { } other)
         {
-            StrictMode.Refuse(Win32.SingletonResource, CommandName, $"The cluster already has the infrastructure file server '{other.Name}'.", "Remove that role first." + StrictMode.CodeIsOurs);
+            StrictMode.Refuse("singleton", Win32.SingletonResource, CommandName, $"The cluster already has the infrastructure file server '{other.Name}'.", "Remove that role first." + StrictMode.CodeIsOurs);
         }
 
         var name = Parts.Create(connection, group, "Distributed Network Name", group.Name, NameParameters(group.Name));

@@ -30,7 +30,7 @@ public sealed class ClusterCmdletException : Exception
         Code = code;
         Explanation = explanation;
         if (code != 0) HResult = ToHResult(code);
-        ErrorCode = code != 0 && StrictMode.IsOn ? HResult : unchecked((int)code);
+        ErrorCode = code != 0 && StrictMode.Selects("cmdlet-error-code") ? HResult : unchecked((int)code);
         Cause = code == 0 ? null : Win32.Describe(code);
     }
 
@@ -60,7 +60,7 @@ public sealed class ClusterCmdletException : Exception
     /// </summary>
     internal ClusterCmdletException WithStrictCode(uint code)
     {
-        if (code != 0 && StrictMode.IsOn) ErrorCode = HResult = ToHResult(code);
+        if (code != 0 && StrictMode.Selects("cmdlet-error-code")) ErrorCode = HResult = ToHResult(code);
         return this;
     }
 

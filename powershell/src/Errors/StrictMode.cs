@@ -1,18 +1,21 @@
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>The rule of src/base/strict.hpp, for what a cmdlet judges itself.</summary>
+/// <summary>Asks the table of src/base/leniencies.hpp, for what a cmdlet judges itself. A rule is the name of a row.</summary>
 internal static class StrictMode
 {
     /// <summary>Ends the remedy of a rule whose code is our choice.</summary>
     internal const string CodeIsOurs = " (Windows' own code is unpublished.)";
 
-    /// <summary>False, too, if the library cannot read its configuration.</summary>
-    internal static bool IsOn => TestInterface.TrySend("configuration show")?.Member("strict") == "true";
+    /// <summary>Tells whether Windows' behavior applies. False, too, if the library cannot read its configuration.</summary>
+    internal static bool Selects(string rule) => TestInterface.TrySend("strict check", ("rule", rule))?.Member("selected") == "true";
+
+    /// <summary>The same for a rule that also depends on the cluster.</summary>
+    internal static bool SelectsFor(string rule, string cluster) => TestInterface.Request(cluster, "strict check", ("rule", rule)).Member("selected") == "true";
 
     /// <summary>Throws in strict mode, and otherwise warns.</summary>
-    internal static void Refuse(uint code, string cmdlet, string reason, string remedy)
+    internal static void Refuse(string rule, uint code, string cmdlet, string reason, string remedy)
     {
-        if (IsOn) throw new Win32Failure(code, $"{reason} {remedy}");
+        if (Selects(rule)) throw new Win32Failure(code, $"{reason} {remedy}");
         Warn(code, cmdlet, reason, remedy);
     }
 

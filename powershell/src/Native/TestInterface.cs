@@ -71,9 +71,6 @@ internal static class TestInterface
         }
     }
 
-    internal static bool IsStrictOrReal(string cluster) =>
-        Request(cluster, "configuration show").Member("strict") == "true" || Request(cluster, "cluster show").Member("real") == "true";
-
     /// <summary>Opens a cluster as if this thread ran on that computer. An empty name connects through no node.</summary>
     internal static T ConnectAs<T>(string computer, Func<T> open) => While("connect as", ToJson(("computer", computer)), open);
 

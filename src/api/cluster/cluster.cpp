@@ -40,12 +40,11 @@ setup::CreateRequest without_name(setup::CreateRequest request) {
 Result<void*> create(const CREATE_CLUSTER_CONFIG* config, Naming naming, const setup::Progress& progress) {
   auto engine = process().engine();
   if (!engine) return engine.error();
-  const bool strict = (*engine)->config().strict;
-  auto request = read_config(config, strict);
+  auto request = read_config(config, (*engine)->config().strict_mode().selects(Leniency{"too-many-nodes"}));
   if (!request) return request.error();
   if (request->nodes.size() > setup::kMaxSupportedNodes)
     (*engine)->config().strict_mode().warn(
-        {Error::TooManyNodes, "CreateCluster", "It names " + std::to_string(request->nodes.size()) + " nodes.", "Use at most 64."});
+        {Leniency{"too-many-nodes"}, Error::TooManyNodes, "CreateCluster", "It names " + std::to_string(request->nodes.size()) + " nodes.", "Use at most 64."});
   for (std::string& node : request->nodes) node = (*engine)->node_name(node);
   if (naming == Naming::None) request = without_name(std::move(*request));
   if (const Status ready = check_com(**engine); !ready) return ready.error();

@@ -56,7 +56,7 @@ Status check_com(engine::Engine& engine) {
                          "CoInitializeEx(NULL, COINIT_MULTITHREADED | COINIT_DISABLE_OLE1DDE) first"
                        : "CreateCluster: this thread is in a single-threaded apartment; use one that has called "
                          "CoInitializeEx(NULL, COINIT_MULTITHREADED | COINIT_DISABLE_OLE1DDE)",
-                   Error::CoNotInitialized, engine.config().strict);
+                   Error::CoNotInitialized, engine.config().strict_mode().selects(Leniency{"com-apartment"}));
 }
 
 Status check_age(std::int64_t age_ms, bool strict) {
@@ -66,7 +66,7 @@ Status check_age(std::int64_t age_ms, bool strict) {
 
 Status check_room_for_node(engine::Engine& engine, const model::ClusterView& view) {
   if (view.nodes.size() < setup::kMaxSupportedNodes) return {};
-  return engine.config().strict_mode().refuse({model::refusal::kClusterIsFull, "AddClusterNode",
+  return engine.config().strict_mode().refuse({Leniency{"too-many-nodes"}, model::refusal::kClusterIsFull, "AddClusterNode",
                                                "Cluster " + view.name + " has " + std::to_string(view.nodes.size()) + " nodes.",
                                                "Use at most 64."});
 }
@@ -77,7 +77,7 @@ Status check_no_roles(engine::Engine& engine, const model::ClusterView& view) {
   const auto role = model::first_role(engine.model(), view.id);
   if (!role) return role.error() == Error::DatabaseCorrupt ? Error::None : role.error();
   if (role->empty()) return {};
-  return engine.config().strict_mode().refuse({model::refusal::kRolesFound, "DestroyCluster",
+  return engine.config().strict_mode().refuse({Leniency{"destroy-with-roles"}, model::refusal::kRolesFound, "DestroyCluster",
                                                "Cluster " + view.name + " has the role \"" + *role + "\".",
                                                "Delete all roles first, with DestroyClusterGroup or Remove-ClusterGroup."});
 }

@@ -99,7 +99,7 @@ Status check_nodes_for_deletion(const ClusterObject& cluster, const model::Clust
   if (reply.status == Error::None) reply.output.copy(reinterpret_cast<char*>(&flags), sizeof flags);
   if ((flags & CLUS_CHAR_DELETE_REQUIRES_ALL_NODES) == 0) return {};
   return cluster.engine->config().strict_mode().refuse(
-      {model::refusal::kNotAllNodes, "DeleteClusterResource",
+      {Leniency{"deletion-needs-all-nodes"}, model::refusal::kNotAllNodes, "DeleteClusterResource",
        "The resource has CLUS_CHAR_DELETE_REQUIRES_ALL_NODES, and node " + down->name + " is down.",
        "Start all nodes first."});
 }
@@ -119,7 +119,8 @@ std::optional<model::DllReply> ask_dll(const ControlTarget& target, const model:
     return beyond_limit("The output of the resource DLL has");
   if (reply.on_windows != Error::None)
     reply.status = target.cluster.engine->config().strict_mode().refuse(
-        {reply.on_windows, "a control code", reply.why, "Fix the resource DLL."}, reply.status);
+        {Leniency{"failed-control"}, reply.on_windows, "a control code", reply.why, "Fix the resource DLL."},
+        reply.status);
   return reply;
 }
 

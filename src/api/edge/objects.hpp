@@ -36,7 +36,9 @@ struct ClusterObject : Object {
 
   // A real cluster keeps an object usable when its cluster handle has been closed first, though the documentation forbids
   // it. Strict mode takes the documentation at its word, but for a handle by which resutils opens what it returns.
-  bool lets_use_objects() const { return !closed || is_from_object || !engine->config().strict; }
+  bool lets_use_objects() const {
+    return !closed || is_from_object || !engine->config().strict_mode().selects(Leniency{"closed-cluster-handle"});
+  }
 
   const std::shared_ptr<engine::Engine> engine;
   const std::shared_ptr<model::ViewCache> views;

@@ -17,12 +17,34 @@ Result<Json> list_strict_warnings(const TestRequest& request) {
 }
 
 Result<Json> add_strict_warning(const TestRequest& request) {
-  const Violation violation{from_win32(request.arguments.at("code").get<std::uint32_t>()), request.text("call"),
-                            request.text("reason"), request.text("remedy")};
+  const Violation violation{.error = from_win32(request.arguments.at("code").get<std::uint32_t>()),
+                            .call = request.text("call"),
+                            .reason = request.text("reason"),
+                            .remedy = request.text("remedy")};
   if (violation.call.size() + violation.cause().size() > 4 * cause::kMost)
     return refuse_argument("A warning has at most " + std::to_string(4 * cause::kMost) + " bytes.");
   request.engine().config().strict_mode().warn(violation);
   return Json::object();
+}
+
+// Of the circumstances, front ends need only that of their cluster.
+bool is_selected_for(const TestRequest& request, const LeniencyRow& row) {
+  engine::Engine& engine = request.engine();
+  Circumstance given = Circumstance::None;
+  if (row.also_selected_by == Circumstance::RealCluster) {
+    const auto id = engine.find(request.cluster);
+    const auto view = id ? engine.views(*id)->get(engine.model()) : id.error();
+    if (view && (*view)->is_real) given = Circumstance::RealCluster;
+    cause::forget();
+  }
+  return engine.config().strict_mode().selects(Leniency{row.name}, given);
+}
+
+Result<Json> check_leniency(const TestRequest& request) {
+  const std::string name = request.text("rule");
+  const LeniencyRow* const row = find_row(Leniency{name});
+  if (row == nullptr) return refuse_argument("Strict mode has no rule " + quoted_name(name) + ".");
+  return Json::object({{"selected", is_selected_for(request, *row)}});
 }
 
 Result<Json> connect_directly(const TestRequest& request) {
@@ -42,6 +64,7 @@ Operations strict_operations() {
             {"reason", Type::Text, true},
             {"remedy", Type::Text, true}},
            add_strict_warning},
+          {"strict check", {{"rule", Type::Text, true}}, check_leniency},
           {"connect directly", {}, connect_directly}};
 }
 

@@ -114,9 +114,16 @@ std::vector<Connection::Listed> Connection::list(DWORD what) {
   return found;
 }
 
-bool Connection::is_strict_or_real() {
-  return test_request(opened_by_, "configuration show").value("strict", false) ||
-         test_request(opened_by_, "cluster show").value("real", false);
+bool Connection::fails_incomplete_moves() {
+  return test_request(opened_by_, "strict check", {{"rule", "incomplete-move"}}).at("selected");
+}
+
+void Connection::warn_of_incomplete_move(const std::string& method, DWORD code, const std::string& group) {
+  test_request(opened_by_, "warning add",
+               {{"code", code},
+                {"call", method},
+                {"reason", "Role \"" + group + "\" has not moved."},
+                {"remedy", "Handle the error of a role that stays on its node."}});
 }
 
 void Connection::set_service(const std::string& node, bool runs) {

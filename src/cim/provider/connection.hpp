@@ -37,7 +37,8 @@ class Connection {
   std::vector<Listed> list(DWORD what);  // CLUSTER_ENUM
 
   // Both use the test interface, because the API has no such functions.
-  bool is_strict_or_real();
+  bool fails_incomplete_moves();
+  void warn_of_incomplete_move(const std::string& method, DWORD code, const std::string& group);
   void set_service(const std::string& node, bool runs);
 
   std::vector<Failure> failures;  // of instances that a list has left out

@@ -32,8 +32,12 @@ DWORD begin_move(MethodCall& call, HGROUP group, const char* parameter) {
 
 // Released tests expect a move that comes back to succeed.
 void move_group(MethodCall& call, HGROUP group, const char* parameter) {
-  const DWORD goal = call.connection.is_strict_or_real() ? CLUSAPI_GOAL_MOVED : CLUSAPI_GOAL_SETTLED;
+  const DWORD goal = call.connection.fails_incomplete_moves() ? CLUSAPI_GOAL_MOVED : CLUSAPI_GOAL_SETTLED;
   call.await(begin_move(call, group, parameter), group, goal);
+  if (goal == CLUSAPI_GOAL_MOVED) return;
+  if (const DWORD outcome = ClusapiGetOutcome(group, CLUSAPI_GOAL_MOVED);
+      outcome != ERROR_SUCCESS && outcome != ERROR_IO_PENDING)
+    call.connection.warn_of_incomplete_move(call.method.name, outcome, call.subject->name);
 }
 
 void move_volume(MethodCall& call) {

@@ -1,6 +1,7 @@
 #include "model/cluster/computers.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/cause.hpp"
 #include "model/cluster/access_point.hpp"
@@ -13,6 +14,7 @@
 #include "model/state/cluster.hpp"
 #include "model/state/nodes/node_facts.hpp"
 #include "model/state/nodes/node_rows.hpp"
+#include "model/state/refusals.hpp"
 
 namespace clus::model {
 namespace {
@@ -160,10 +162,20 @@ struct LeavingComputer {
   bool is_reached = true;
 };
 
-// Returns the described computers of a cluster's nodes.
+// Returns whether the computer needs rows of its own from now on.
+bool keeps_facts(Transaction& tx, const LeavingComputer& leaving) {
+  const bool is_described = leaving.computer.is_described;
+  if (leaving.is_reached) return is_described;
+  return tx.context().strict.selects(Leniency{"missed-cleanup"},
+                                     is_described ? Circumstance::DescribedComputer : Circumstance::None);
+}
+
+// Returns the computers of a cluster's nodes, or none if all are up and nobody has described any.
 std::vector<LeavingComputer> leaving_computers(Transaction& tx, const std::string& cluster_id) {
   std::vector<LeavingComputer> all;
-  if (!tx.any(std::string(kComputerRows))) return all;
+  const auto is_up = [](const auto& row) { return state_of(row.second) == NodeState::Up; };
+  if (!tx.any(std::string(kComputerRows)) && std::ranges::all_of(tx.list(keys::run_nodes(cluster_id)), is_up))
+    return all;
   if (tx.read(keys::cluster(cluster_id)).value_or(Record{}).number(value::kOfMachines) != 0) return all;
   Inventory inventory(tx);
   MembershipRows rows(tx, cluster_id);
@@ -172,7 +184,7 @@ std::vector<LeavingComputer> leaving_computers(Transaction& tx, const std::strin
   for (const membership::NodeFacts& node : nodes) {
     const Record key = tx.read(keys::reg(cluster_id, node_path(node.number))).value_or(Record{});
     const ComputerStatus status = inventory.status(key.text("NodeName"));
-    if (!status.computer.is_described || status.cluster_id != cluster_id || status.node == 0) continue;
+    if (status.cluster_id != cluster_id || status.node == 0) continue;
     const bool is_connected = member == nodes.end() || membership::are_connected(node, *member);
     all.push_back({status.computer, is_connected && !status.computer.is_off});
   }
@@ -256,12 +268,11 @@ void free_computer_of_node(Transaction& tx, const std::string& cluster_id, std::
 }
 
 Cleanup part_with_computer(Transaction& tx, const std::string& cluster_id, std::uint32_t number,
-                           const std::string& name, bool is_strict) {
+                           const std::string& name) {
   if (facts_in(tx.read(keys::run_node(cluster_id, number)).value_or(Record{}), number).is_cleared)
     return Cleanup::ByName;
   const bool is_reached = is_reachable(tx, cluster_id, number);
-  if (!read_computer(tx, name).is_described && (is_reached || !is_strict))
-    return is_reached ? Cleanup::Possible : Cleanup::Assumed;
+  if (!keeps_facts(tx, {read_computer(tx, name), is_reached})) return is_reached ? Cleanup::Possible : Cleanup::Assumed;
   const ComputerStatus status = Inventory(tx).status(name);
   if (status.cluster_id != cluster_id) return Cleanup::Possible;  // any program can write NodeName
   write_leaving(tx, cluster_id, {status.computer, is_reached});
@@ -269,15 +280,24 @@ Cleanup part_with_computer(Transaction& tx, const std::string& cluster_id, std::
 }
 
 void part_with_computers(Transaction& tx, const std::string& cluster_id) {
-  for (const LeavingComputer& each : leaving_computers(tx, cluster_id)) write_leaving(tx, cluster_id, each);
+  for (const LeavingComputer& each : leaving_computers(tx, cluster_id))
+    if (keeps_facts(tx, each)) write_leaving(tx, cluster_id, each);
 }
 
 Result<std::set<std::string>> computers_out_of_reach(Context context, const std::string& cluster_id) {
   using Names = std::set<std::string>;
   return look<Names>(context, cluster_id, [&](Transaction& tx) -> Result<Names> {
     Names names;
-    for (const LeavingComputer& each : leaving_computers(tx, cluster_id))
-      if (!each.is_reached) names.insert(name_key(each.computer.name));
+    bool has_warned = false;
+    for (const LeavingComputer& each : leaving_computers(tx, cluster_id)) {
+      if (each.is_reached) continue;
+      if (keeps_facts(tx, each))
+        names.insert(name_key(each.computer.name));
+      else if (!std::exchange(has_warned, true))
+        context.strict.warn({Leniency{"missed-cleanup"}, refusal::kNoNetworkPath, "DestroyCluster",
+                             "Node " + each.computer.name + " cannot be reached for its cleanup.",
+                             "Accept this result, and run Clear-ClusterNode when the computer is back."});
+    }
     return names;
   });
 }

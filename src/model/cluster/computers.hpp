@@ -45,7 +45,7 @@ void free_computer_of_node(Transaction& tx, const std::string& cluster_id, std::
 
 enum class Cleanup {
   Possible,
-  Assumed,     // the computer is out of reach, but nobody has described it, so it is free all the same
+  Assumed,     // the computer is out of reach, but the leniency "missed-cleanup" frees it all the same
   Impossible,  // it is out of reach
   ByName,      // it has forgotten this cluster, so the cleanup hits the one that it has now
 };
@@ -53,12 +53,12 @@ enum class Cleanup {
 // Gives a simulated computer back what its node has held. Call it before the node is erased, and with the scope
 // keys::kSeq. A computer that misses its cleanup becomes stale; otherwise the caller frees it.
 Cleanup part_with_computer(Transaction& tx, const std::string& cluster_id, std::uint32_t number,
-                           const std::string& name, bool is_strict);
+                           const std::string& name);
 
-// Does that for the described computers of a cluster that is being erased.
+// Does that for the computers of a cluster that is being erased.
 void part_with_computers(Transaction& tx, const std::string& cluster_id);
 
-// Returns the folded names of those that will become stale.
+// Returns the folded names of those that will become stale, and warns of those that would on Windows.
 Result<std::set<std::string>> computers_out_of_reach(Context context, const std::string& cluster_id);
 
 }  // namespace clus::model

@@ -214,7 +214,7 @@ Status remove(Context context, const std::string& cluster_id, std::uint32_t numb
       write_attempt(tx, cluster_id, attempt_id, node, number);
     }
     const Cleanup cleanup = eviction && cluster->number(value::kOfMachines) == 0
-                                ? part_with_computer(tx, cluster_id, number, node, eviction->is_strict)
+                                ? part_with_computer(tx, cluster_id, number, node)
                                 : Cleanup::Possible;
     if (eviction) eviction->cleanup = cleanup;
     const bool awaits_cleanup = cleanup == Cleanup::Possible || cleanup == Cleanup::Assumed;

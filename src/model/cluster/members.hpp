@@ -27,7 +27,6 @@ Status undo_add(Context context, const std::string& cluster_id, const std::strin
 // ---- leaving ----------------------------------------------------------------------------------------------------
 
 struct Eviction {
-  bool is_strict = false;                  // a computer that nobody has described can become stale, too
   Cleanup cleanup = Cleanup::Possible;     // the result
 };
 

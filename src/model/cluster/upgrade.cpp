@@ -28,9 +28,9 @@ Result<Upgrade> plan_upgrade(Transaction& tx, const std::string& cluster_id, con
                                                       ". Upgrade or evict it first.");
   }
   if (MembershipRows(tx, cluster_id).facts().is_forced) {
-    const Status allowed =
-        tx.context().strict.refuse({refusal::kQuorumIsForced, "ClusterUpgradeFunctionalLevel",
-                                    "The cluster runs with a forced quorum.", "Start the other nodes first."});
+    const Status allowed = tx.context().strict.refuse(
+        {Leniency{"upgrade-with-forced-quorum"}, refusal::kQuorumIsForced, "ClusterUpgradeFunctionalLevel",
+         "The cluster runs with a forced quorum.", "Start the other nodes first."});
     if (!allowed) return allowed.error();
   }
   for (const auto& [key, row] : tx.list(keys::run_nodes(cluster_id)))

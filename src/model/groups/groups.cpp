@@ -45,7 +45,7 @@ Status begin(Context context, const std::string& cluster_id, const std::string& 
     outcome = body(tx, hosting, group);
     with_cause(outcome, group, std::nullopt, hosting.world(), named);
     if (outcome == Error::GroupMoving && group.place.is_queued())
-      outcome = context.strict.refuse({refusal::kGroupQueued, "a start or move of a group", "The group is queued for a move.",
+      outcome = context.strict.refuse({Leniency{"queued-group"}, refusal::kGroupQueued, "a start or move of a group", "The group is queued for a move.",
                                        "Wait for that move, or cancel it."}, outcome);
     return is_begun(outcome) ? Error::None : outcome;
   });
@@ -161,7 +161,7 @@ namespace {
 // Microsoft says that sets serve all roles alike. Released programs rely on the wait of other roles.
 bool starts_its_providers(Transaction& tx, const std::string& cluster_id, const std::string& id) {
   constexpr std::uint32_t kVirtualMachineRole = 111;   // CLUSGROUP_TYPE
-  return tx.context().strict.is_on ||
+  return tx.context().strict.selects(Leniency{"start-of-providers"}) ||
          tx.read(keys::reg_group(cluster_id, id)).value_or(Record{}).number("GroupType") == kVirtualMachineRole;
 }
 
@@ -201,7 +201,7 @@ Status online_with_providers(Context context, const std::string& cluster_id, con
   const Status begun = start_alone(context, cluster_id, id, to, &holdup);
   // KB313882 has this code, and MS-CMRP 3.1.4.2.50 reserves the released one for anti-affinity.
   if (begun.error() == Error::NodeCannotHost && holdup.lacks_owner)
-    return context.strict.refuse({Error::HostNodeNotResourceOwner, "the start of a group", std::string(cause::kept_for(begun.error())),
+    return context.strict.refuse({Leniency{"start-without-owner"}, Error::HostNodeNotResourceOwner, "the start of a group", std::string(cause::kept_for(begun.error())),
                                   "The group starts once a possible owner of all its resources is up and not paused."}, begun.error());
   if (begun.error() != Error::IoPending || holdup.providers.empty()) return begun;
   for (const std::string& provider : holdup.providers) (void)online_group(context, cluster_id, provider, {});

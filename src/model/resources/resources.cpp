@@ -84,7 +84,7 @@ Error has_another(Transaction& tx, const std::string& cluster_id, const std::str
   for (const std::string& id : tx.read(keys::reg_group(cluster_id, group_id))->list("Contains")) {
     if (!is_of_type(tx.read(keys::reg_resource(cluster_id, id)))) continue;
     if (!known->is_one_per_group) return Error::GroupSingletonResource;
-    return tx.context().strict.refuse({Error::GroupSingletonResource, "adding a resource to a group",
+    return tx.context().strict.refuse({Leniency{"singleton"}, Error::GroupSingletonResource, "adding a resource to a group",
                                        "The group already has one of the type " + type + ".", "Use another group."});
   }
   return Error::None;
@@ -113,7 +113,7 @@ Result<std::string> create_resource(Context context, const std::string& cluster_
     key.set_number("PersistentState", 0);   // it is not to be online
     if (separate_monitor) key.set_number("SeparateMonitor", 1);
     write_object(tx, cluster_id, ObjectKind::Resource, key);
-    tx.write(keys::reg_parameters(cluster_id, id), new_parameters(known->name, context.strict.is_on));
+    tx.write(keys::reg_parameters(cluster_id, id), new_parameters(known->name, context.strict));
     Record row = new_resource_row(tx, cluster_id, known->name, group_id);
     if (const std::string runner = runner_of_dll(*cluster, known->name); !runner.empty()) row.set_text(kRunnerValue, runner);
     tx.write(keys::run_resource(cluster_id, id), row);

@@ -150,7 +150,7 @@ bool is_strict() {
 Settings initial_settings(const Object& object) {
   Settings settings;
   if (object.sort != Sort::Resource) return settings;
-  for (const clus::model::Value& each : clus::model::new_parameters(object.type, is_strict()).values)
+  for (const clus::model::Value& each : clus::model::new_parameters(object.type, {is_strict()}).values)
     put(settings, {each.name, static_cast<std::uint32_t>(each.type), each.data});
   return settings;
 }

@@ -268,7 +268,8 @@ std::optional<Violation> AddressResources::violation_of_change(const Record& res
   };
   if (!is_address_type(resource.text("Type")) || place(before) == place(after)) return std::nullopt;
   const auto violation = [&](Error error, const std::string& what, const char* remedy) {
-    return Violation{error, kSettingPrivateProperties, "Resource \"" + resource.text("Name") + "\" " + what, remedy};
+    return Violation{Leniency{"unsuitable-address"}, error, kSettingPrivateProperties,
+                     "Resource \"" + resource.text("Name") + "\" " + what, remedy};
   };
   const auto address = after.number("EnableDhcp") == 0 ? address_in(resource, after) : std::nullopt;
   const bool must_match = address && after.number("OverrideAddressMatch") == 0;

@@ -31,13 +31,13 @@ std::optional<Violation> violation_of_node_name(Transaction& tx, const std::stri
                                                 const char* call) {
   const Computer computer = read_computer(tx, name);
   if (!computer.is_described && !spare.empty() && !tx.exists(keys::host(name))) {
-    return Violation{refusal::kNoNetworkPath, call,
+    return Violation{Leniency{"contradicted-computer"}, refusal::kNoNetworkPath, call,
                      "There is no computer " + name + ", although the other nodes and " + spare + " are described.",
                      "Correct the name, or describe that computer."};
   }
   const std::string domain = computer.domain.value_or("");
   if (domain.empty() || domain_of(name).empty() || same_folded(domain_of(name), domain)) return std::nullopt;
-  return Violation{refusal::kNoNetworkPath, call,
+  return Violation{Leniency{"contradicted-computer"}, refusal::kNoNetworkPath, call,
                    "There is no computer " + name + ": " + computer.name + " is in domain " + domain + ".",
                    "Correct the name."};
 }
@@ -52,8 +52,8 @@ std::optional<Violation> violation_of_address(Transaction& tx, const std::string
     for (const Adapter& each : computer.adapters) {
       if (parse_ip(each.address) != wanted || computer.is_off) continue;
       if (const auto host = tx.read(keys::host(row.name)); host && host->number(value::kEvicted) == 0) continue;
-      return Violation{Error::AddressInUse, call, "Computer " + row.name + " has the address " + address + ".",
-                       "Choose another address."};
+      return Violation{Leniency{"contradicted-computer"}, Error::AddressInUse, call,
+                       "Computer " + row.name + " has the address " + address + ".", "Choose another address."};
     }
   }
   return std::nullopt;
@@ -61,8 +61,8 @@ std::optional<Violation> violation_of_address(Transaction& tx, const std::string
 
 std::optional<Violation> violation_of_network_name(Transaction& tx, const std::string& name, const char* call) {
   if (name.empty() || (!tx.exists(keys::host(name)) && !read_computer(tx, name).is_described)) return std::nullopt;
-  return Violation{refusal::kAccountExists, call, "The network name " + name + " belongs to a computer.",
-                   "Choose another name."};
+  return Violation{Leniency{"contradicted-computer"}, refusal::kAccountExists, call,
+                   "The network name " + name + " belongs to a computer.", "Choose another name."};
 }
 
 std::map<std::size_t, Violation> violations_of_node_names(Transaction& tx, const std::vector<std::string>& names) {

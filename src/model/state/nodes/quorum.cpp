@@ -64,7 +64,8 @@ Error objection_to_weight(Transaction& tx, const std::string& cluster_id, const 
   const std::uint32_t weight = after.number(kNodeWeight, 1);
   if (weight == before.number(kNodeWeight, 1) || SiteVotes::read(tx, cluster_id)) return Error::None;
   const auto refuse = [&](const std::string& reason, const char* remedy) {
-    return tx.context().strict.refuse({refusal::kBadNodeWeight, "a change of NodeWeight", reason, remedy});
+    return tx.context().strict.refuse(
+        {Leniency{"node-weight"}, refusal::kBadNodeWeight, "a change of NodeWeight", reason, remedy});
   };
   const Record quorum = tx.read(keys::reg(cluster_id, quorum_key::kPath)).value_or(Record{});
   if (quorum.number(quorum_key::kType) == quorum_type::kLegacy)

@@ -19,6 +19,7 @@ namespace {
 
 // Values of the row of a node. The row run/quorum has the latest kIsolatedUntil, too.
 constexpr char kIsolatedAt[] = "IsolatedAt", kIsolatedUntil[] = "IsolatedUntil";
+constexpr char kIsolatedStrictly[] = "IsolatedStrictly";  // so that every reader finds the same periods
 
 constexpr char kMachineType[] = "Virtual Machine";
 constexpr std::uint32_t kAlwaysIsolate = 2, kPeriodOfCluster = 0xFFFF'FFFF;
@@ -28,17 +29,20 @@ Millis seconds_to_ms(std::uint32_t seconds) { return Millis{seconds} * 1'000; }
 // The settings of one cluster.
 class Resiliency {
  public:
-  Resiliency(Record cluster_row, Record root_key) : root_(std::move(root_key)), cluster_(std::move(cluster_row)) {}
-  Resiliency(Transaction& tx, const std::string& cluster_id)
-      : root_(tx.read(keys::reg(cluster_id, "")).value_or(Record{})),
-        cluster_(tx.read(keys::cluster(cluster_id)).value_or(Record{})) {}
+  Resiliency(Record cluster_row, Record root_key, StrictMode strict)
+      : root_(std::move(root_key)), cluster_(std::move(cluster_row)), strict_(strict) {}
+  Resiliency(Transaction& tx, const std::string& cluster_id, StrictMode strict)
+      : Resiliency(tx.read(keys::cluster(cluster_id)).value_or(Record{}),
+                   tx.read(keys::reg(cluster_id, "")).value_or(Record{}), strict) {}
 
   // Programs that take a node down again and again rely on a cluster without these rules, so a user has to ask for them.
   // A node's version in a cluster file does not, because files had that key before. A real cluster needs all its machines.
   bool is_asked_for() const {
     const auto is_set = [&](const char* name) { return root_.find(name) != nullptr; };
+    const bool is_chosen =
+        std::ranges::any_of(kResiliencyProperties, is_set) || cluster_.number(kCreatedWithRelease) != 0;
     return !is_real(cluster_) &&
-           (std::ranges::any_of(kResiliencyProperties, is_set) || cluster_.number(kCreatedWithRelease) != 0);
+           strict_.selects(Leniency{"resiliency"}, is_chosen ? Circumstance::ChosenResiliency : Circumstance::None);
   }
 
   std::uint32_t setting(const char* property) const { return number_of(root_, ObjectKind::Cluster, property); }
@@ -53,6 +57,7 @@ class Resiliency {
 
  private:
   const Record root_, cluster_;
+  const StrictMode strict_;
 };
 
 // All its resources are online, and it is not about to move.
@@ -81,15 +86,15 @@ Millis period_of_host(Transaction& tx, const std::string& cluster_id, const Resi
 
 }  // namespace
 
-membership::QuarantineRules quarantine_rules(const Record& cluster_row, const Record& root_key) {
-  const Resiliency resiliency(cluster_row, root_key);
+membership::QuarantineRules quarantine_rules(const Record& cluster_row, const Record& root_key, StrictMode strict) {
+  const Resiliency resiliency(cluster_row, root_key, strict);
   return {resiliency.is_asked_for() ? resiliency.setting("QuarantineThreshold") : 0,
           seconds_to_ms(resiliency.setting("QuarantineDuration"))};
 }
 
 void isolate_hosts(Transaction& tx, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers) {
   if (numbers.empty()) return;
-  const Resiliency resiliency(tx, cluster_id);
+  const Resiliency resiliency(tx, cluster_id, tx.context().strict);
   const Millis now_ms = tx.context().clock.now();
   for (const std::uint32_t number : numbers) {
     const Millis period_ms = period_of_host(tx, cluster_id, resiliency, number);
@@ -98,6 +103,7 @@ void isolate_hosts(Transaction& tx, const std::string& cluster_id, const std::ve
     if (facts_in(row, number).quarantined_until_ms > now_ms) continue;
     const Millis until_ms = now_ms + period_ms;
     put_time(row, kIsolatedAt, now_ms);
+    put_number(row, kIsolatedStrictly, tx.context().strict.is_on ? 1 : 0);
     put_time(row, kIsolatedUntil, until_ms);
     tx.write(keys::run_node(cluster_id, number), row);
     Record quorum = tx.read(keys::run_quorum(cluster_id)).value_or(Record{});
@@ -114,6 +120,7 @@ bool was_isolated(const Record& node_row) { return node_row.find(kIsolatedUntil)
 
 void end_isolation(Record& node_row) {
   node_row.remove(kIsolatedAt);
+  node_row.remove(kIsolatedStrictly);
   node_row.remove(kIsolatedUntil);
 }
 
@@ -141,8 +148,9 @@ Millis unmonitored_until(Transaction& tx, const std::string& cluster_id, const s
   const auto row = tx.read(keys::run_group(cluster_id, group_id));
   const auto key = tx.read(keys::reg_group(cluster_id, group_id));
   if (!row || !key || !runs_steadily(*row, place) || !has_virtual_machine(tx, cluster_id, *key)) return 0;
-  const Millis until_ms = std::min(time_in(*node, kIsolatedAt) + Resiliency(tx, cluster_id).period_of(*key),
-                                   time_in(*node, kIsolatedUntil));
+  const Resiliency resiliency(tx, cluster_id, {node->number(kIsolatedStrictly) != 0});
+  const Millis until_ms =
+      std::min(time_in(*node, kIsolatedAt) + resiliency.period_of(*key), time_in(*node, kIsolatedUntil));
   return until_ms > now_ms ? until_ms : 0;
 }
 

@@ -13,7 +13,7 @@
 
 namespace clus::model {
 
-membership::QuarantineRules quarantine_rules(const Record& cluster_row, const Record& root_key);
+membership::QuarantineRules quarantine_rules(const Record& cluster_row, const Record& root_key, StrictMode strict);
 
 // Belongs in the transaction that has lost these nodes, before their groups are told.
 void isolate_hosts(Transaction& tx, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers);

@@ -46,7 +46,7 @@ void write_resource(Transaction& tx, const Plan& plan, const std::string& id, co
 void write_address(Transaction& tx, const Plan& plan, std::size_t index) {
   const Address& address = plan.addresses[index];
   const char* const type = address.v6 ? kIpv6Type : kIpv4Type;
-  Record parameters = new_parameters(type, tx.context().strict.is_on);
+  Record parameters = new_parameters(type, tx.context().strict);
   const std::string lease = address.dhcp && index < plan.given.leases.size() ? plan.given.leases[index] : std::string();
   parameters.set_text("Address", address.dhcp ? lease : address.text);
   for (std::size_t n = 0; n < plan.networks.size(); ++n)

@@ -106,13 +106,14 @@ struct RequiredProperties {
   std::optional<Violation> violation(const char* call) const {
     for (const AnyOf& names : type.required) {
       if (std::ranges::any_of(names, [&](const char* name) { return has(name); })) continue;
-      return Violation{Error::InvalidData, call, subject() + " lacks the private property " + names.front() + ".",
-                       remedy() + kCodeIsOurs};
+      return Violation{Leniency{"required-property"}, Error::InvalidData, call,
+                       subject() + " lacks the private property " + names.front() + ".", remedy() + kCodeIsOurs};
     }
     for (const PropertyRule& rule : type.rules) {
       if (rule.form != PropertyRule::Form::NameProvider || values.number(rule.property) == 0) continue;
       if (!depends_on_name())
-        return Violation{Error::DependencyNotFound, call, subject() + " has " + rule.property + " set.",
+        return Violation{Leniency{"required-property"}, Error::DependencyNotFound, call,
+                         subject() + " has " + rule.property + " set.",
                          std::string("Make it depend on a Network Name first.") + kCodeIsOurs};
     }
     return std::nullopt;
@@ -131,7 +132,7 @@ std::optional<Violation> violation_of_change(Transaction& tx, const std::string&
     if (before.text(name) == after.text(name) && before.number(name) == after.number(name)) continue;
     const bool is_taken = rule.form == PropertyRule::Form::Unique && required.shares_value(rule.property);
     if (const char* const form = is_taken ? "a value that is unique in the cluster" : unmet_form(rule, after))
-      return Violation{Error::InvalidParameter, kSettingPrivateProperties,
+      return Violation{Leniency{"malformed-property"}, Error::InvalidParameter, kSettingPrivateProperties,
                        required.subject() + " got an invalid " + name + ".",
                        name + " takes " + form + "." + kCodeIsOurs};
   }

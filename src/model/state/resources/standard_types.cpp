@@ -133,9 +133,9 @@ bool is_name_type(std::string_view type) {
   return same_name(type, "Network Name") || same_name(type, "Distributed Network Name");
 }
 
-Record new_parameters(std::string_view type, bool is_strict) {
+Record new_parameters(std::string_view type, const StrictMode& strict) {
   Record parameters{"Parameters", {}};
-  if (is_strict && same_name(type, kIpv4Type)) parameters.set_number("EnableNetBIOS", 0);
+  if (strict.selects(Leniency{"netbios-default"}) && same_name(type, kIpv4Type)) parameters.set_number("EnableNetBIOS", 0);
   return parameters;
 }
 

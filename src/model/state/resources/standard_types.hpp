@@ -6,6 +6,7 @@
 #include <span>
 #include <string_view>
 
+#include "base/strict.hpp"
 #include "model/record.hpp"
 
 namespace clus::model {
@@ -59,7 +60,7 @@ bool is_name_type(std::string_view type);
 
 // Returns the private properties that a new resource stores. Since Windows Server 2016, an address has no NetBIOS
 // (KB4556018). That is for strict mode only, because released programs and exported files rely on the default.
-Record new_parameters(std::string_view type, bool is_strict);
+Record new_parameters(std::string_view type, const StrictMode& strict);
 
 // What a type has when its creator, or its own table, says nothing.
 inline constexpr std::uint32_t kLooksAliveInterval_ms = 5'000, kIsAliveInterval_ms = 60'000;
