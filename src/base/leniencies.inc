@@ -122,3 +122,7 @@
  "`Get-ClusterLog` without `-Destination`",
  "It writes to a folder for each node",
  "It writes to one folder"},
+{"instant-reboot",
+ "A shutdown, a reboot, or the start of the cluster service",
+ "The node drains first, and each step [takes time](computers.md#shutdown-and-reboot), except in instant mode",
+ "It completes at once, and the roles fail over"},

@@ -186,6 +186,15 @@ class Derivation {
 
 Derived derive(ClusterFacts facts, Occasion occasion) { return Derivation(std::move(facts), occasion).run(); }
 
+bool survives(const ClusterFacts& facts, Occasion occasion) {
+  const auto has_any_vote = [](const ClusterFacts& cluster) {
+    return cluster.witness_votes ||
+           std::ranges::any_of(cluster.nodes, [](const NodeFacts& node) { return node.vote != 0; });
+  };
+  const Derived next = derive(facts, occasion);
+  return !next.quorum_lost && (!has_any_vote(facts) || has_any_vote(next.cluster));
+}
+
 bool members_decide(const ClusterFacts& cluster) {
   if (cluster.has_site_votes) return cluster.nodes.empty() || std::ranges::any_of(cluster.nodes, &NodeFacts::is_member);
   return decides(electorate_of(cluster), attendance_of(cluster), cluster.witness);

@@ -50,4 +50,7 @@ bool members_decide(const ClusterFacts& cluster);
 // Returns whether the same members could have other votes, had they come and gone in another order.
 bool votes_depend_on_history(const ClusterFacts& cluster);
 
+// Returns whether the cluster would neither lose its quorum nor its last vote.
+bool survives(const ClusterFacts& facts, Occasion occasion);
+
 }  // namespace clus::membership

@@ -94,7 +94,7 @@ clus_model_room(cluster
           name_resource.cpp node_numbers.cpp outage.cpp real_addresses.cpp real_machines.cpp upgrade.cpp view.cpp
           witness.cpp
           laid_membership.cpp test_clock.cpp
-          computers.cpp node_interfaces.cpp
+          computers.cpp node_interfaces.cpp shutdown.cpp
   USES clus_model_groups)
 clus_model_room(properties
   SOURCES present_values.cpp properties.cpp property_list.cpp

@@ -44,6 +44,10 @@ CommandComputer::CommandComputer(const Call& call) : call_(call) {
   boot_ = status.at("boot").get<std::string>();
   if (status.at("power") == "Off")
     throw Failure{kFailed, "Computer " + name_ + " is switched off.", "Run \"clusctl computer on " + name_ + "\"."};
+  try {
+    session.request("computer attach", {}, {{"name", name_}, {"grace", call.number("--grace", 0) != 0}});
+  } catch (const Refusal&) {  // the command also runs on a state that cannot be written
+  }
   put_variable("CLUSAPI_COMPUTER_NAME", name_);
   const std::string domain = status.at("domain").is_null() ? caller().domain : status.at("domain").get<std::string>();
   for (const auto& [name, value] : clus::launch::computer_variables(name_, status.value("netbiosName", ""), domain))
@@ -64,7 +68,8 @@ int CommandComputer::run(const OwnStateFolder& folder) const {
     if (!status.at("shutdown").is_null()) deadline = Clock::now();
     if (status.at("shutdown") == "Graceful") *deadline += grace;
     boot = status.at("boot");
-    revision = std::move(newest);
+    // The end of a drain is a timer, which happens only if somebody looks.
+    if (!status.value("shuttingDown", false)) revision = std::move(newest);
   };
   bool is_killed = false;
   const int status = folder.run(call_.words, preload, [&] {

@@ -55,7 +55,7 @@ Result<Json> advance_the_clock(const TestRequest& request) {
 Operations clock_operations() {
   using Type = Parameter::Type;
   return {{"clock show", {}, show_clock},
-          {"clock advance", {{"ms", Type::Revision}, {"until", Type::Text}}, advance_the_clock}};
+          {"clock advance", {{"ms", Type::Revision}, {"until", Type::Text}}, advance_the_clock, kCutsPower}};
 }
 
 }  // namespace clus::api::testing

@@ -191,11 +191,11 @@ Operations computer_operations() {
   description.insert(description.end(), {name, {"reset", Type::Flag}, {"dryRun", Type::Flag}});
   return {{"computer list", {{"described", Type::Flag}}, list_computers},
           {"computer show", {name}, show_computer},
-          {"computer set", description, set_computer<false>},
-          {"computer reinstall", description, set_computer<true>},
-          {"computer off", {name, {"graceful", Type::Flag}}, switch_power<false>},
+          {"computer set", description, set_computer<false>, kCutsPower},
+          {"computer reinstall", description, set_computer<true>, kCutsPower},
+          {"computer off", {name, {"graceful", Type::Flag}}, switch_power<false>, kCutsPower},
           {"computer on", {name}, switch_power<true>},
-          {"computer reboot", {name}, reboot_one},
+          {"computer reboot", {name}, reboot_one, kCutsPower},
           {"computer clear", {name}, clear_one},
           {"computer account", {{"name", Type::Text}, {"delete", Type::Flag}}, change_and_list_accounts},
           {"computer validate", {{"names", Type::Texts, true}, {"existing", Type::Flag}}, validate_computers}};

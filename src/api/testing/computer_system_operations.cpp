@@ -9,6 +9,7 @@
 #include "base/hex.hpp"
 #include "clusapi/errors.h"
 #include "clusapi/resource_platform.h"
+#include "engine/computer_programs.hpp"
 #include "model/cluster/computers.hpp"
 #include "model/indexes.hpp"
 #include "model/keys.hpp"
@@ -23,7 +24,6 @@ namespace {
 
 struct AskedComputer {
   model::ComputerStatus status;
-  model::Shutdowns shutdowns;
   std::string domain;
   bool is_known = false;
 };
@@ -54,7 +54,7 @@ Result<AskedComputer> asked_computer(const TestRequest& request) {
   engine::Engine& engine = request.engine();
   std::string name = request.text("name");
   if (name.empty() || name == ".") name = engine.own_name();
-  AskedComputer asked{{{name}}, {}, {}};
+  AskedComputer asked{{{name}}, {}};
   if (engine.setup().of_machines) return asked;
   const auto host = model::find_host(engine.model(), name);
   if (!host) return host.error();
@@ -76,7 +76,6 @@ Result<AskedComputer> asked_computer(const TestRequest& request) {
   }
   const Status read = model::inspect(engine.model(), {std::string(model::keys::kSeq)}, [&](model::Transaction& tx) {
     asked.status = model::Inventory(tx).status(name);
-    asked.shutdowns = model::read_shutdowns(tx, asked.status.computer.name, asked.status.cluster_id, asked.status.node);
     return Status();
   });
   if (!read) return read.error();
@@ -95,9 +94,9 @@ Result<Json> shutdown_since(const std::string& boot, const AskedComputer& asked)
   const char* const dot = std::from_chars(boot.data(), end, before.of_computer).ptr;
   if (dot == end || *dot != '.' || std::from_chars(dot + 1, end, before.of_node).ptr != end)
     return refuse_argument("The argument \"boot\" must come from an earlier reply.");
-  const model::Shutdowns& now = asked.shutdowns;
-  if (now.of_computer > before.of_computer) return Json(now.last_was_graceful ? "Graceful" : "PowerLoss");
-  return now.of_node > before.of_node || asked.status.computer.is_off ? Json("PowerLoss") : Json();
+  const model::ShutdownKind kind = asked.status.shutdown_since(before);
+  if (kind == model::ShutdownKind::None) return Json();
+  return Json(kind == model::ShutdownKind::Graceful ? "Graceful" : "PowerLoss");
 }
 
 Result<Json> tell_computer_status(const TestRequest& request) {
@@ -110,8 +109,11 @@ Result<Json> tell_computer_status(const TestRequest& request) {
                 {"known", asked->is_known},
                 {"simulated", !request.engine().setup().of_machines},
                 {"power", computer.is_off ? "Off" : "On"},
-                {"boot", std::to_string(asked->shutdowns.of_computer) + '.' + std::to_string(asked->shutdowns.of_node)},
+                {"boot", std::to_string(asked->status.shutdowns.of_computer) + '.' +
+                             std::to_string(asked->status.shutdowns.of_node)},
                 {"service", service_text(asked->status.service)},
+                {"starting", asked->status.is_starting},
+                {"shuttingDown", asked->status.is_shutting_down},
                 {"serviceConfig",
                  {{"displayName", "Cluster Service"},
                   {"description", "Lets this computer take part in a failover cluster."},
@@ -142,6 +144,12 @@ Result<Json> switch_service(const TestRequest& request) {
     return refuse(ERROR_SERVICE_DISABLED, " is disabled, because the computer is in no cluster.");
   if (status.node == 0) return refuse(ERROR_SERVICE_SPECIFIC_ERROR, " cannot start, because its node was evicted.");
   return empty_reply(model::switch_cluster_service(request.engine().model(), name, starts));
+}
+
+Result<Json> attach_to_computer(const TestRequest& request) {
+  auto hold = engine::attach_program(request.engine(), request.text("name"), request.flag("grace"));
+  if (hold) request.session.program = *std::move(hold);
+  return empty_reply(hold.error());
 }
 
 Json hive_value_as_json(const model::Value& value) {
@@ -193,6 +201,7 @@ Operations computer_system_operations() {
   const Parameter name{"name", Type::Text};
   return {{"computer status", {name, {"boot", Type::Text}}, tell_computer_status},
           {"computer service", {name, {"running", Type::Flag, true}}, switch_service},
+          {"computer attach", {{"name", Type::Text, true}, {"grace", Type::Flag}}, attach_to_computer},
           {"computer registry", {name, {"key", Type::Text}, {"value", Type::Text}, {"list", Type::Flag}}, read_hive}};
 }
 

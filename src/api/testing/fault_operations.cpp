@@ -211,11 +211,11 @@ Result<Json> clear_stored_faults(const TestRequest& request) {
 Operations fault_operations() {
   using Type = Parameter::Type;
   return {
-      {"node down", {{"node", Type::Text, true}, {"graceful", Type::Flag}}, take_node_down},
+      {"node down", {{"node", Type::Text, true}, {"graceful", Type::Flag}}, take_node_down, kCutsPower},
       {"node up", {{"node", Type::Text, true}, {"force", Type::Flag}, {"clearQuarantine", Type::Flag}}, bring_node_up},
       {"cluster split", {{"nodes", Type::Texts, true}}, split_the_cluster},
       {"cluster heal", {}, heal_the_cluster},
-      {"quorum cut", {}, cut_the_quorum},
+      {"quorum cut", {}, cut_the_quorum, kCutsPower},
       {"quorum restore", {{"force", Type::Flag}}, restore_the_quorum},
       {"cluster discard", {}, discard_the_cluster},
       {"fault add",

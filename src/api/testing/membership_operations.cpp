@@ -112,7 +112,8 @@ Operations membership_operations() {
   return {{"membership show", {}, show_membership},
           {"membership set",
            {{"nodes", Type::Objects, true}, {"voters", Type::Texts}, {"witnessVotes", Type::Flag}},
-           set_membership}};
+           set_membership,
+           kCutsPower}};
 }
 
 }  // namespace clus::api::testing

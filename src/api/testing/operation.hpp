@@ -25,6 +25,7 @@ struct Session {
   void* handle = nullptr;                    // its own
   std::shared_ptr<engine::Engine> buffer{};  // in memory, until "store flush"
   std::unique_ptr<engine::PlayedComputers::Role> role{};
+  std::unique_ptr<store::Owners::Hold> program{};  // of "computer attach"
   std::shared_ptr<HostedDlls> dlls{};  // comes last, because it uses the other members until it is destroyed
 };
 
@@ -48,7 +49,9 @@ struct Operation {
   std::string_view name;
   Parameters parameters;
   Result<Json> (*perform)(const TestRequest&);
+  bool cuts_power = false;  // it may, and so returns only when the programs of that computer are dead
 };
+inline constexpr bool kCutsPower = true;
 using Operations = std::vector<Operation>;
 
 // It concerns the process, has an empty reply, and needs no session. So it opens no state folder by itself.

@@ -9,6 +9,7 @@
 #include "api/testing/operation.hpp"
 #include "base/callback.hpp"
 #include "base/text.hpp"
+#include "engine/computer_programs.hpp"
 
 namespace clus::api::testing {
 namespace {
@@ -52,8 +53,12 @@ Result<std::string> perform_request(Session& session, const char* cluster, const
   if (!operation) return operation.error();
   auto read = read_arguments(arguments != nullptr ? arguments : "", operation->parameters);
   if (!read) return read.error();
-  const auto reply = operation->perform({session, cluster != nullptr ? cluster : "", *std::move(read)});
+  const TestRequest request{session, cluster != nullptr ? cluster : "", *std::move(read)};
+  const auto reply = operation->perform(request);
   if (!reply) return reply.error();
+  if (operation->cuts_power && !request.flag("administrator")) {
+    if (const Status dead = engine::await_killed_programs(*session.engine); !dead) return dead.error();
+  }
   if (reply->is_binary()) return std::string(reply->get_binary().begin(), reply->get_binary().end());
   return reply->dump(-1, ' ', false, Json::error_handler_t::replace);
 }

@@ -4,10 +4,12 @@
 #include <limits>
 
 #include "model/cluster/join_faults.hpp"
+#include "model/cluster/shutdown.hpp"
 #include "model/hosting/reconcile.hpp"
 #include "model/keys.hpp"
 #include "model/state/groups/clock_steps.hpp"
 #include "model/state/groups/group_rows.hpp"
+#include "model/state/nodes/node_power.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/standing.hpp"
 
@@ -29,6 +31,13 @@ class RelivedClock final : public Clock {
   const Clock& real_;
   const Millis at_ms_;
 };
+
+Context looking_at(const Context& context, const Clock& then) {
+  Context looking{context.store, context.random, then, context.simulation, context.whole};
+  looking.strict = context.strict;
+  looking.only_looks = true;
+  return looking;
+}
 
 // Returns the time of the first try after `end_ms`, of those that follow one at `at_ms` at equal intervals.
 Millis first_try_after(Millis end_ms, Millis at_ms, Millis interval_ms) {
@@ -53,6 +62,15 @@ bool Comebacks::apply_first(Transaction& tx, Millis until_ms) {
     retry_witness(tx, at_ms);
     return true;
   }
+  for (const auto& [key, row] : rows) {
+    const Millis check_ms = power::drain_check_at(row);
+    if (check_ms == 0 || due_in(row, until_ms) > at_ms ||
+        check_ms != power::first_timer(row, time_in(row, value::kDue)))
+      continue;
+    const RelivedClock then(context_.clock, at_ms);
+    NodePower(tx, looking_at(context_, then), cluster_id_, number_at(key)).check_drain();
+    return true;
+  }
   MembershipRows members(tx, cluster_id_);
   for (const auto& [key, row] : rows)
     if (due_in(row, until_ms) <= at_ms) try_node(members, number_at(key), row, at_ms);
@@ -62,7 +80,7 @@ bool Comebacks::apply_first(Transaction& tx, Millis until_ms) {
 
 // What waits for a clock that has been set back since is due at once.
 Millis Comebacks::due_in(const Record& row, Millis until_ms) const {
-  const Millis due_ms = time_in(row, value::kDue);
+  const Millis due_ms = power::first_timer(row, time_in(row, value::kDue));
   if (due_ms == 0) return kNoComeback;
   return is_ahead_of(context_.clock.now(), row.written_ms) ? std::min(due_ms, until_ms) : due_ms;
 }
@@ -79,8 +97,8 @@ void Comebacks::try_node(MembershipRows& members, std::uint32_t number, const Re
   members.touch(*node);
   if (node->service != Service::Joining && node->service != Service::Retrying) return;  // its quarantine ends
   const auto record = members.tx().read(keys::reg(cluster_id_, node_path(number)));
-  if (record && rejoin_(record->text("NodeName")) == Error::None &&
-      !is_kept_from_joining(members.tx(), cluster_id_, record->text("NodeName"))) {
+  if (row.find(power::kStarting) || (record && rejoin_(record->text("NodeName")) == Error::None &&
+                                     !is_kept_from_joining(members.tx(), cluster_id_, record->text("NodeName")))) {
     if (!members.start(*node)) members.lose_machine(*node);
     return;
   }
@@ -105,10 +123,7 @@ void Comebacks::retry_witness(Transaction& tx, Millis at_ms) {
 
 void Comebacks::reconcile_at(MembershipRows& members, membership::Occasion occasion, Millis at_ms) const {
   const RelivedClock then(context_.clock, at_ms);
-  Context looking{context_.store, context_.random, then, context_.simulation, context_.whole};
-  looking.strict = context_.strict;
-  looking.only_looks = true;
-  reconcile(members, looking, occasion);
+  reconcile(members, looking_at(context_, then), occasion);
 }
 
 }  // namespace clus::model

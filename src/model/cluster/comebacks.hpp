@@ -1,5 +1,6 @@
 #pragma once
-// The tries of nodes and of the witness to come back by themselves. Their times stand in their rows, not on the agenda.
+// The tries of nodes and of the witness to come back by themselves, and the steps of shutdown.hpp. Their times stand in
+// their rows, not on the agenda.
 #include <string>
 
 #include "model/cluster/outage.hpp"

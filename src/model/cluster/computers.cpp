@@ -6,8 +6,9 @@
 #include "base/cause.hpp"
 #include "model/cluster/access_point.hpp"
 #include "model/cluster/attempt.hpp"
-#include "model/cluster/outage.hpp"
+#include "model/cluster/shutdown.hpp"
 #include "model/hosting/reconcile.hpp"
+#include "model/hosting/settle.hpp"
 #include "model/look.hpp"
 #include "model/names.hpp"
 #include "model/state/addresses/address_index.hpp"
@@ -56,43 +57,52 @@ Result<ComputerStatus> change_computer(Context context, const std::string& name,
   }
 }
 
-// These errors say that the node has the power and service that were asked for.
-Status unless_only_a_remark(Status done) {
-  for (const Error remark :
-       {Error::NodeAlreadyUp, Error::NodeAlreadyDown, Error::NodeUnreachable, Error::NodeQuarantined})
-    if (done.error() == remark) {
-      cause::forget();
-      return {};
-    }
-  return done;
+using ComputerChange = std::function<Status(Transaction&, const ComputerStatus&)>;
+
+// Commits the change, and then lets the groups of its cluster react.
+Status operate(Context context, const std::string& name, const ComputerChange& change) {
+  const auto before = change_computer(context, name, change);
+  return before && before->node != 0 ? and_settle({}, context, before->cluster_id) : Status(before.error());
 }
 
-Status check_power(Transaction&, const ComputerStatus& status) {
-  if (!status.computer.is_off) return {};
-  return cause::keep(Error::RpcServerUnavailable, why_off(status.computer.name));
-}
-
-// Stops it gracefully, and also if that costs the quorum.
-Result<ComputerStatus> stop_cluster_service(Context context, const std::string& name) {
-  auto found = change_computer(context, name, check_power);
-  if (!found || found->node == 0) return found;
-  Status stopped = stop_nodes(context, found->cluster_id, {found->node});
-  if (stopped.error() == Error::InvalidState) stopped = shut_nodes_down(context, found->cluster_id, {found->node});
-  if (const Status done = unless_only_a_remark(stopped); !done) return done.error();
-  return found;
-}
-
-Status set_power(Context context, const std::string& name, bool on, bool is_graceful) {
-  const auto before = change_computer(context, name, [&](Transaction& tx, const ComputerStatus& status) -> Status {
-    Computer computer = status.computer;
-    computer.is_off = status.node == 0 && !on;
-    write_computer(tx, computer);
-    if (!on && !status.computer.is_off) count_shutdown(tx, name, is_graceful);
-    return {};
+Status operate_if_on(Context context, const std::string& name, const ComputerChange& change) {
+  return operate(context, name, [&](Transaction& tx, const ComputerStatus& status) -> Status {
+    if (status.computer.is_off) return cause::keep(Error::RpcServerUnavailable, why_off(status.computer.name));
+    return change(tx, status);
   });
-  if (!before || before->node == 0 || before->computer.is_off != on) return before.error();
-  return unless_only_a_remark(on ? bring_nodes_up(context, before->cluster_id, {before->node})
-                                 : take_nodes_down(context, before->cluster_id, {before->node}));
+}
+
+NodePower power_of(Transaction& tx, const ComputerStatus& status) {
+  return {tx, tx.context(), status.cluster_id, status.node};
+}
+
+Status set_power(Transaction& tx, const ComputerStatus& status, bool on) {
+  Computer computer = status.computer;
+  const bool was_off = std::exchange(computer.is_off, status.node == 0 && !on);
+  computer.off_until_ms = 0;
+  if (on && was_off) computer.booted_ms = tx.context().clock.now();
+  write_computer(tx, computer);
+  if (!on && !was_off) count_shutdown(tx, computer.name, false);
+  if (status.node == 0 || (on && !was_off)) return {};
+  if (on) return power_of(tx, status).start_service();
+  power_of(tx, status).cut_power();
+  return {};
+}
+
+// The programs of a node that drains keep running, so its shutdown is counted only when it goes down.
+Status shut_down(Context context, const std::string& name, bool restarts) {
+  return operate_if_on(context, name, [&](Transaction& tx, const ComputerStatus& status) {
+    const bool takes_time = power_takes_time(context);
+    Computer computer = status.computer;
+    if (status.node == 0) {
+      computer.is_off = !restarts || takes_time;
+      if (restarts) computer.off_until_ms = computer.booted_ms = context.clock.now() + (takes_time ? kReboot_ms : 0);
+    }
+    write_computer(tx, computer);
+    if (status.node == 0 || !takes_time) count_shutdown(tx, computer.name, true);
+    if (status.node != 0) power_of(tx, status).shut_down(restarts);
+    return Status();
+  });
 }
 
 bool has_same_adapters(const Computer& wanted, const Computer& actual) {
@@ -208,6 +218,8 @@ Status edit_computer(Context context, const std::string& name, const ComputerEdi
     Computer wanted = status.computer;
     if (const Status edited = edit(wanted); !edited) return edited;
     wanted.is_off = status.node == 0 && status.computer.is_off;
+    wanted.off_until_ms = status.computer.off_until_ms;
+    wanted.booted_ms = status.computer.booted_ms;
     const bool is_free = status.cluster_id.empty();
     if (const char* fixed = is_free ? nullptr : contradiction_of_node(wanted, Inventory(tx).full_status(name))) {
       return cause::keep(Error::InvalidState, "Computer " + name + " belongs to a cluster, so its " + fixed +
@@ -221,34 +233,44 @@ Status edit_computer(Context context, const std::string& name, const ComputerEdi
 }
 
 Status switch_computer(Context context, const std::string& name, bool on) {
-  return set_power(context, name, on, false);
+  return operate(context, name,
+                 [&](Transaction& tx, const ComputerStatus& status) { return set_power(tx, status, on); });
 }
 
 Status switch_cluster_service(Context context, const std::string& name, bool on) {
-  if (!on) return stop_cluster_service(context, name).error();
-  const auto found = change_computer(context, name, check_power);
-  if (!found || found->node == 0) return found.error();
-  return unless_only_a_remark(bring_nodes_up(context, found->cluster_id, {found->node}));
+  return operate_if_on(context, name, [&](Transaction& tx, const ComputerStatus& status) -> Status {
+    if (status.node == 0) return {};
+    if (on) return power_of(tx, status).start_service(power_takes_time(context) ? kServiceStart_ms : 0);
+    power_of(tx, status).stop_service();
+    return {};
+  });
 }
 
-Status shut_computer_down(Context context, const std::string& name) {
-  if (const auto stopped = stop_cluster_service(context, name); !stopped) return stopped.error();
-  return set_power(context, name, false, true);
-}
+Status shut_computer_down(Context context, const std::string& name) { return shut_down(context, name, false); }
 
+// The second commit only spares the caller the wait for the node's timer.
 Status reboot_computer(Context context, const std::string& name) {
-  const Status off = shut_computer_down(context, name);
-  return off ? switch_computer(context, name, true) : off;
+  const Status begun = shut_down(context, name, true);
+  if (!begun || power_takes_time(context)) return begun;
+  return operate(context, name, [](Transaction& tx, const ComputerStatus& status) {
+    return status.is_starting ? power_of(tx, status).start_service() : Status();
+  });
 }
 
 Status clear_computer(Context context, const std::string& name) {
-  if (const auto stopped = stop_cluster_service(context, name); !stopped) return stopped.error();
-  return change_computer(context, name, forget_configuration).error();
+  return operate_if_on(context, name, [](Transaction& tx, const ComputerStatus& status) {
+    if (status.node != 0) power_of(tx, status).stop_service();
+    return forget_configuration(tx, status);
+  });
 }
 
 Status reinstall_computer(Context context, const std::string& name) {
-  if (const Status off = switch_computer(context, name, false); !off) return off;
-  return change_computer(context, name, forget_configuration).error();
+  return operate(context, name, [](Transaction& tx, ComputerStatus status) {
+    if (const Status off = set_power(tx, status, false); !off) return off;
+    status.computer.is_described = true;
+    status.computer.booted_ms = tx.context().clock.now();
+    return forget_configuration(tx, status);
+  });
 }
 
 Status set_leftover_account(Context context, const std::string& name, bool exists) {

@@ -7,7 +7,8 @@
 //    | '-----------------------'  | clear, reinstall: its node stays listed, and Down      | clear, reinstall
 //    '----------------------------+--------------------------------------------------------'
 //
-// Power is independent of that. A change makes the computer a described one, and repeating it has no effect.
+// Power is independent of that. A change makes the computer a described one, and repeating it has no effect. Each
+// is decided in one commit; shutdown.hpp has the steps that follow.
 // InvalidState, with a cause: a setup call is working on the computer, or it is a machine of a site.
 #include <functional>
 #include <set>

@@ -99,10 +99,6 @@ bool is_running(const membership::ClusterFacts& facts) {
   return facts.has_quorum && std::ranges::any_of(facts.nodes, &NodeFacts::is_member);
 }
 
-bool has_any_vote(const membership::ClusterFacts& facts) {
-  return facts.witness_votes || std::ranges::any_of(facts.nodes, [](const NodeFacts& node) { return node.vote != 0; });
-}
-
 }  // namespace
 
 Status settle(Context context, const std::string& cluster_id, std::int64_t again_ms, const Rejoin& rejoin) {
@@ -135,9 +131,9 @@ Status stop_nodes(Context context, const std::string& cluster_id, const std::vec
     for (const std::uint32_t number : numbers)
       if (const NodeFacts* node = rows.find(number); node && node->service == Service::Off) return Error::NodeAlreadyDown;
     if (const Status ended = end_service(rows, numbers, Service::Stopped); !ended) return ended;
-    const bool had_votes = has_any_vote(rows.facts());
-    if (reconcile(rows, context, {Occasion::Kind::Decision}).quorum_lost || (had_votes && !has_any_vote(rows.facts())))
+    if (!membership::survives(rows.facts(), {Occasion::Kind::Decision}))
       return cause::keep(Error::InvalidState, "Without this node the cluster would lose its quorum. Start another node first.");
+    reconcile(rows, context, {Occasion::Kind::Decision});
     return {};
   });
 }

@@ -10,6 +10,7 @@
 #include "model/state/groups/agenda.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/node_facts.hpp"
+#include "model/state/nodes/node_power.hpp"
 #include "model/state/nodes/node_rows.hpp"
 
 namespace clus::model {
@@ -24,7 +25,9 @@ Millis first_timer_until(Millis end_ms, Transaction& tx, const std::string& clus
   consider(time_in(tx.read(keys::run_quorum(cluster_id)).value_or(Record{}), value::kDue));
   for (const auto& [key, row] : tx.list(keys::run_nodes(cluster_id))) {
     const membership::NodeFacts node = facts_in(row, number_at(key));
-    if (with_retries || node.service != membership::Service::Retrying) consider(node.due_ms);
+    if (with_retries || node.service != membership::Service::Retrying || row.find(power::kStarting))
+      consider(node.due_ms);
+    consider(power::drain_check_at(row));
   }
   return end_ms;
 }

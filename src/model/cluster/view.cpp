@@ -10,6 +10,7 @@
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/groups/backlog.hpp"
 #include "model/state/groups/clock_steps.hpp"
+#include "model/state/nodes/node_power.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/releases.hpp"
 #include "model/state/nodes/shifts.hpp"
@@ -71,7 +72,7 @@ void read_node_row(NodeView& node, const Record& row) {
   const membership::NodeFacts facts = facts_in(row, node.number);
   node.vote = facts.vote;
   node.serial = serial_in(row, node.number);
-  node.due_ms = facts.due_ms;
+  node.due_ms = power::first_timer(row, facts.due_ms);
   node.written_ms = row.written_ms;
   node.service = facts.service;
   node.is_cleared = facts.is_cleared;

@@ -18,6 +18,7 @@
 #include "model/state/groups/group_simulation.hpp"
 #include "model/state/groups/running_groups.hpp"
 #include "model/state/groups/waiting.hpp"
+#include "model/state/nodes/node_power.hpp"
 #include "model/state/nodes/resiliency.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
@@ -36,7 +37,7 @@ failover::Node read_node(Transaction& tx, const std::string& cluster_id, NodeNum
   node.number = number;
   if (const auto row = tx.read(keys::run_node(cluster_id, number))) {
     node.up = quorum && row->number(value::kState) == static_cast<std::uint32_t>(NodeState::Up);
-    node.paused = row->number(value::kPaused) != 0;
+    node.paused = power::acts_paused(*row);
   }
   return node;
 }

@@ -8,7 +8,9 @@
 #include "model/keys.hpp"
 #include "model/names.hpp"
 #include "model/state/addresses/addresses.hpp"
+#include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/node_facts.hpp"
+#include "model/state/nodes/node_power.hpp"
 
 namespace clus::model {
 namespace {
@@ -49,7 +51,11 @@ Computer read_computer(Transaction& tx, const std::string& name) {
   for (const std::string& text : row->list("Disks"))
     if (const auto id = parse_disk_id(text)) computer.disks->push_back(*id);
   computer.has_feature = row->number("NoFeature") == 0;
-  computer.is_off = row->number("Off") != 0;
+  if (const Millis until_ms = time_in(*row, power::kOffUntil); until_ms > tx.context().clock.now())
+    computer.off_until_ms = until_ms;
+  computer.is_off = row->number("Off") != 0 || computer.off_until_ms != 0;
+  computer.booted_ms =
+      row->find(power::kBootedAt) ? time_in(*row, power::kBootedAt) : row->written_ms - kFirstUptime_ms;
   return computer;
 }
 
@@ -71,7 +77,10 @@ void write_computer(Transaction& tx, const Computer& computer) {
     row.set_list("Disks", texts);
   }
   if (!computer.has_feature) row.set_number("NoFeature", 1);
-  if (computer.is_off) row.set_number("Off", 1);
+  if (computer.is_off && computer.off_until_ms == 0) row.set_number("Off", 1);
+  if (computer.is_off) put_time(row, power::kOffUntil, computer.off_until_ms);
+  put_time(row, power::kBootedAt,
+           computer.booted_ms != 0 ? computer.booted_ms : tx.context().clock.now() - kFirstUptime_ms);
   const std::string key = computer_key(computer.name);
   const auto old = tx.read(key);
   for (const char* kept : {kShutdowns, kGraceful})
@@ -82,7 +91,8 @@ void write_computer(Transaction& tx, const Computer& computer) {
 Shutdowns read_shutdowns(Transaction& tx, const std::string& name, const std::string& cluster_id, std::uint32_t node) {
   const Record row = tx.read(computer_key(name)).value_or(Record{});
   const auto of_node = node == 0 ? std::nullopt : tx.read(keys::run_node(cluster_id, node));
-  return {row.number(kShutdowns), of_node ? of_node->number(kShutdowns) : 0, row.number(kGraceful) != 0};
+  return {row.number(kShutdowns), of_node ? of_node->number(kShutdowns) : 0, row.number(kGraceful) != 0,
+          of_node && of_node->number(power::kLastGraceful) == of_node->number(kShutdowns)};
 }
 
 void count_shutdown(Transaction& tx, const std::string& name, bool is_graceful) {

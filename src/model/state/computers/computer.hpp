@@ -43,10 +43,15 @@ struct Computer {
   std::optional<std::vector<DiskId>> disks{};  // not set: those of the configuration
   bool has_feature = true;
   bool is_off = false;
+  Millis off_until_ms = 0;  // not 0: it is off only because it reboots
+  Millis booted_ms = 0;     // 0: not known yet
 
   const Adapter* adapter_on(const Subnet& subnet) const;
   bool operator==(const Computer&) const = default;
 };
+
+// A computer that was never rebooted has started so long before it was first described, or its cluster was created.
+inline constexpr Millis kFirstUptime_ms = 3'600'000;
 
 // Returns a healthy computer for a name without a row.
 Computer read_computer(Transaction& tx, const std::string& name);
@@ -55,7 +60,7 @@ void write_computer(Transaction& tx, const Computer& computer);
 // A reboot is too short to be seen by polling, so shutdowns are counted. A node's count ends with the node.
 struct Shutdowns {
   std::uint32_t of_computer = 0, of_node = 0;
-  bool last_was_graceful = false;  // of those of the computer
+  bool last_was_graceful = false, last_of_node_was_graceful = false;
 };
 Shutdowns read_shutdowns(Transaction& tx, const std::string& name, const std::string& cluster_id, std::uint32_t node);
 void count_shutdown(Transaction& tx, const std::string& name, bool is_graceful);

@@ -7,13 +7,26 @@
 #include "model/look.hpp"
 #include "model/names.hpp"
 #include "model/state/addresses/addresses.hpp"
+#include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/node_facts.hpp"
+#include "model/state/nodes/node_power.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/releases.hpp"
 
 namespace clus::model {
 
-ComputerStatus Inventory::status(const std::string& name) { return read(name, false); }
+ShutdownKind ComputerStatus::shutdown_since(const Shutdowns& before) const {
+  const auto kind = [](bool is_graceful) { return is_graceful ? ShutdownKind::Graceful : ShutdownKind::PowerLoss; };
+  if (shutdowns.of_node > before.of_node) return kind(shutdowns.last_of_node_was_graceful);
+  if (shutdowns.of_computer > before.of_computer) return kind(shutdowns.last_was_graceful);
+  return computer.is_off ? ShutdownKind::PowerLoss : ShutdownKind::None;
+}
+
+ComputerStatus Inventory::status(const std::string& name) {
+  ComputerStatus status = read(name, false);
+  status.shutdowns = read_shutdowns(tx_, name, status.cluster_id, status.node);
+  return status;
+}
 
 ComputerStatus Inventory::full_status(const std::string& name) { return read(name, true); }
 
@@ -32,8 +45,18 @@ ComputerStatus Inventory::read(const std::string& name, bool is_full) {
   status.node = status.is_evicted ? 0 : node_named(id, name);
   if (status.node == 0) return status;
 
-  const auto service = service_in(tx_.read(keys::run_node(id, status.node)).value_or(Record{}));
-  computer.is_off = service == membership::Service::Off;
+  const Record row = tx_.read(keys::run_node(id, status.node)).value_or(Record{});
+  const auto service = service_in(row);
+  const bool starts = row.find(power::kStarting) &&
+                      (service == membership::Service::Joining || service == membership::Service::Retrying);
+  const Millis on_ms = time_in(row, power::kOffUntil);
+  computer.off_until_ms = starts && on_ms > tx_.context().clock.now() ? on_ms : 0;
+  computer.is_off = service == membership::Service::Off || computer.off_until_ms != 0;
+  if (row.find(power::kBootedAt)) computer.booted_ms = time_in(row, power::kBootedAt);
+  if (computer.booted_ms == 0)
+    computer.booted_ms = time_in(tx_.read(keys::cluster(id)).value_or(Record{}), value::kCreated) - kFirstUptime_ms;
+  status.is_starting = starts && !computer.is_off;
+  status.is_shutting_down = power::drain_check_at(row) != 0;
   if (!computer.is_off && service != membership::Service::Stopped) status.service = ClusterService::Running;
   if (is_full || computer.release)
     computer.release = &release_of(os_version_in(tx_.read(keys::reg(id, node_path(status.node))).value_or(Record{})));

@@ -12,12 +12,20 @@ namespace clus::model {
 // Windows installs the service with the feature, and disables it outside a cluster.
 enum class ClusterService { Missing, Disabled, Stopped, Running };
 
+enum class ShutdownKind { None, Graceful, PowerLoss };
+
 struct ComputerStatus {
   Computer computer;
   std::string cluster_id{}, cluster_name{};  // that it believes to be in; a destroyed cluster has no name
   std::uint32_t node = 0;                    // 0: that cluster has no such node
   bool is_evicted = false;                   // and not cleaned up
   ClusterService service = ClusterService::Disabled;
+  bool is_starting = false;       // its service is Running, and has not finished its start
+  bool is_shutting_down = false;  // its node drains
+  Shutdowns shutdowns{};          // not in a full status
+
+  // Returns how it went down after it had these counts.
+  ShutdownKind shutdown_since(const Shutdowns& before) const;
 };
 
 // Reads the nodes and the interfaces of each cluster once. It does not notice later changes to them.

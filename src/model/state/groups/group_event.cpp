@@ -10,6 +10,7 @@
 #include "model/state/groups/group_simulation.hpp"
 #include "model/state/groups/running_groups.hpp"
 #include "model/state/groups/waiting.hpp"
+#include "model/state/nodes/node_power.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/quorum.hpp"
 #include "model/state/nodes/resiliency.hpp"
@@ -81,7 +82,7 @@ bool PlaceChanges::is_up(failover::NodeNumber node) {
   return has_quorum_ && row.find(value::kState) != nullptr && state_of(row) == NodeState::Up;
 }
 
-bool PlaceChanges::is_paused(failover::NodeNumber node) { return row_of(node).number(value::kPaused) != 0; }
+bool PlaceChanges::is_paused(failover::NodeNumber node) { return power::acts_paused(row_of(node)); }
 
 bool PlaceChanges::is_back_from_isolation(const GroupEvent& event, failover::NodeNumber node) {
   return event.nodes.contains(node) && was_isolated(row_of(node));

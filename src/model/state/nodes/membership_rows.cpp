@@ -6,6 +6,7 @@
 #include "base/cause.hpp"
 #include "model/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
+#include "model/state/nodes/node_power.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/quorum.hpp"
 #include "model/state/nodes/resiliency.hpp"
@@ -167,6 +168,10 @@ void MembershipRows::store(const membership::Derived& derived) {
 
 void MembershipRows::store_node(const Node& before, const Node& node) {
   if (node == before && !touched_.contains(node.number)) return;
+  const bool was_off =
+      before.service == membership::Service::Off || time_in(row_of(node), power::kOffUntil) > facts_.now_ms;
+  if (was_off && node.service != before.service && cluster_.number(value::kOfMachines) == 0)
+    put_time(row_of(node), power::kBootedAt, facts_.now_ms);
   put_facts(row_of(node), node);
   tx_.write(keys::run_node(cluster_id_, node.number), row_of(node));
   if (node.weight != before.weight) {

@@ -6,6 +6,7 @@
 
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/membership_rows.hpp"
+#include "model/state/nodes/node_power.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/resiliency.hpp"
 
@@ -37,7 +38,8 @@ membership::Service service_in(const Record& row) {
   if (const NodeState state = state_of(row); state != NodeState::Down)
     return state == NodeState::Up ? Service::Started : Service::Joining;
   if (row.number(kAwaitsNetwork) != 0) return Service::Started;
-  if (row.big(value::kDue) != 0) return row.find(kQuarantinedUntil) ? Service::Started : Service::Retrying;
+  if (row.big(value::kDue) != 0)
+    return row.find(kQuarantinedUntil) && !row.find(power::kStarting) ? Service::Started : Service::Retrying;
   return row.number(kServiceStopped) != 0 ? Service::Stopped : Service::Off;
 }
 
@@ -64,6 +66,10 @@ void put_facts(Record& row, const membership::NodeFacts& node) {
   const NodeState absent = node.service == Service::Joining ? NodeState::Joining : NodeState::Down;
   const bool is_kept_out = node.service == Service::Started && node.due_ms != 0;
   set_state(row, node.is_member ? NodeState::Up : absent, node.due_ms);
+  if (node.service != Service::Joining && node.service != Service::Retrying) {
+    row.remove(power::kStarting);
+    row.remove(power::kOffUntil);
+  }
   set_vote(row, node.vote);
   put_number(row, kNodeCleared, node.is_cleared ? 1 : 0);
   put_number(row, kAwaitsNetwork, node.awaits_network ? 1 : 0);

@@ -1,0 +1,125 @@
+#include "model/cluster/shutdown.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "faults/fault.hpp"
+#include "model/groups/drain.hpp"
+#include "model/hosting/hosting.hpp"
+#include "model/hosting/reconcile.hpp"
+#include "model/keys.hpp"
+#include "model/state/groups/group_rows.hpp"
+#include "model/state/nodes/node_power.hpp"
+#include "model/state/nodes/node_rows.hpp"
+#include "model/state/objects/common_properties.hpp"
+
+namespace clus::model {
+namespace {
+
+// A fixed interval makes the end of a drain independent of when anybody looks.
+constexpr Millis kBetweenDrainChecks_ms = 1'000;
+
+}  // namespace
+
+bool power_takes_time(const Context& context) {
+  return context.strict.selects(Leniency{"instant-reboot"}) && !(context.simulation && context.simulation->is_instant);
+}
+
+NodePower::NodePower(Transaction& tx, Context context, std::string cluster_id, std::uint32_t number)
+    : tx_(tx),
+      context_(context),
+      cluster_id_(std::move(cluster_id)),
+      key_(keys::run_node(cluster_id_, number)),
+      number_(number) {}
+
+void NodePower::set_service(membership::Service service, Millis due_ms) {
+  MembershipRows rows(tx_, cluster_id_);
+  membership::NodeFacts* const node = rows.find(number_);
+  if (node == nullptr) return;  // the transaction has failed
+  node->service = service;
+  node->due_ms = due_ms;
+  reconcile(rows, context_);
+  if (due_ms == 0) return;
+  Record starting = row();
+  starting.set_number(power::kStarting, 1);
+  tx_.write(key_, starting);
+}
+
+void NodePower::cut_power() { set_service(membership::Service::Off); }
+
+// The others take over its vote, if that keeps the cluster running.
+void NodePower::stop_service() {
+  MembershipRows rows(tx_, cluster_id_);
+  membership::NodeFacts* const node = rows.find(number_);
+  if (node == nullptr || node->service == membership::Service::Stopped) return;
+  node->service = membership::Service::Stopped;
+  const membership::Occasion handover{membership::Occasion::Kind::Decision};
+  reconcile(rows, context_, membership::survives(rows.facts(), handover) ? handover : membership::Occasion{});
+}
+
+Status NodePower::start_service(Millis delay_ms) {
+  MembershipRows rows(tx_, cluster_id_);
+  membership::NodeFacts* const node = rows.find(number_);
+  if (node == nullptr) return Error::NodeNotFound;
+  if (node->service == membership::Service::Started) return {};
+  if (const Status started = rows.start(*node); !started) return started;
+  if (delay_ms == 0)
+    reconcile(rows, context_);
+  else
+    set_service(membership::Service::Joining, context_.clock.now() + delay_ms);
+  return {};
+}
+
+void NodePower::shut_down(bool restarts) {
+  Record draining = row();
+  const bool takes_time = power_takes_time(context_);
+  if (!takes_time || state_of(draining) != NodeState::Up || !has_quorum(tx_, cluster_id_))
+    return go_down(restarts, takes_time);
+  const Record root = tx_.read(keys::reg(cluster_id_, "")).value_or(Record{});
+  const Millis now_ms = context_.clock.now(),
+               minutes = number_of(root, ObjectKind::Cluster, "ShutdownTimeoutInMinutes");
+  const bool has_begun = power::drain_check_at(draining) != 0;
+  put_number(draining, power::kRestarts, restarts ? 1 : 0);
+  put_number(draining, power::kDrainInBoot, draining.number(kShutdowns));
+  if (!has_begun) {
+    put_time(draining, power::kDrainCheckAt, now_ms + kBetweenDrainChecks_ms);
+    put_time(draining, power::kDrainUntil, now_ms + minutes * 60'000);
+  }
+  tx_.write(key_, draining);
+  if (!has_begun) Hosting(tx_, context_, cluster_id_).drain(number_, failover::kAnyNode, true);
+}
+
+void NodePower::check_drain() {
+  Record draining = row();
+  const Millis now_ms = context_.clock.now();
+  const bool is_wanted = draining.number(power::kDrainInBoot) == draining.number(kShutdowns);
+  if (is_wanted && state_of(draining) == NodeState::Up && now_ms < time_in(draining, power::kDrainUntil) &&
+      is_draining(tx_, cluster_id_, number_)) {
+    put_time(draining, power::kDrainCheckAt, now_ms + kBetweenDrainChecks_ms);
+    return tx_.write(key_, draining);
+  }
+  const bool restarts = draining.number(power::kRestarts) != 0;
+  for (const char* name : {power::kDrainCheckAt, power::kDrainUntil, power::kDrainInBoot, power::kRestarts})
+    draining.remove(name);
+  tx_.write(key_, draining);
+  if (draining.number(value::kPaused) == 0) {
+    Hosting hosting(tx_, context_, cluster_id_);
+    hosting.end_drain(number_, DrainedGroups::AsTheyMay);
+    if (!is_wanted) hosting.nodes_have_come({number_});
+  }
+  if (is_wanted) go_down(restarts, true);
+}
+
+void NodePower::go_down(bool restarts, bool takes_time) {
+  const Millis on_ms = context_.clock.now() + (takes_time ? kReboot_ms : 0);
+  stop_service();
+  cut_power();
+  if (restarts) set_service(membership::Service::Retrying, on_ms + (takes_time ? kServiceStart_ms : 1));
+  Record down = row();
+  down.set_number(power::kLastGraceful, down.number(kShutdowns));
+  if (restarts) put_time(down, power::kBootedAt, on_ms);
+  if (restarts && takes_time) put_time(down, power::kOffUntil, on_ms);
+  tx_.write(key_, down);
+}
+
+}  // namespace clus::model

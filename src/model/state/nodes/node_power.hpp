@@ -1,0 +1,35 @@
+#pragma once
+// The values in the row of a simulated node that tell of its computer's shutdown and start. cluster/shutdown.hpp has
+// the transitions. Released libraries ignore these values: to them, a node that reboots is one that retries to join.
+#include "base/clock.hpp"
+#include "model/record.hpp"
+#include "model/state/objects/objects.hpp"
+
+namespace clus::model::power {
+
+// While the node drains before a shutdown. That is called off if the power fails first, which changes kShutdowns.
+inline constexpr char kDrainCheckAt[] = "DrainCheckAt", kDrainUntil[] = "DrainUntil", kDrainInBoot[] = "DrainInBoot";
+inline constexpr char kRestarts[] = "Restarts";
+
+// While the service is Joining or Retrying, because somebody has started it or rebooted the computer.
+inline constexpr char kStarting[] = "Starting";
+
+// These two are also values in the row of a computer. During a reboot, it is off until kOffUntil.
+inline constexpr char kOffUntil[] = "OffUntil", kBootedAt[] = "BootedAt";
+
+// The value that kShutdowns got in the last graceful shutdown.
+inline constexpr char kLastGraceful[] = "LastGraceful";
+
+// 0: the node is not shutting down.
+inline Millis drain_check_at(const Record& row) { return static_cast<Millis>(row.big(kDrainCheckAt)); }
+
+// To groups, a node that is shutting down is a paused one.
+inline bool acts_paused(const Record& row) { return row.number(value::kPaused) != 0 || drain_check_at(row) != 0; }
+
+// Returns the earlier of that time and the node's other deadline, where 0 means none.
+inline Millis first_timer(const Record& row, Millis due_ms) {
+  const Millis check_ms = drain_check_at(row);
+  return check_ms != 0 && (due_ms == 0 || check_ms < due_ms) ? check_ms : due_ms;
+}
+
+}  // namespace clus::model::power
