@@ -85,6 +85,7 @@ add_library(clus_api OBJECT
   testing/computer_json.cpp
   testing/computer_operations.cpp
   testing/computer_system_operations.cpp
+  testing/computer_facts.cpp testing/named_computer.cpp
   testing/dll_operations.cpp
   testing/fault_operations.cpp
   testing/fixture_operations.cpp

@@ -126,3 +126,7 @@
  "A shutdown, a reboot, or the start of the cluster service",
  "The node drains first, and each step [takes time](computers.md#shutdown-and-reboot), except in instant mode",
  "It completes at once, and the roles fail over"},
+{"unreachable-computer",
+ "A command for a computer that is cut off; `Start-ClusterNode` or `Start-Cluster` for one that is off",
+ "`RPC_S_SERVER_UNAVAILABLE`; `Start-Cluster` leaves it off",
+ "Succeeds with a warning, and switches it on"},

@@ -37,7 +37,8 @@ Result<std::optional<model::ComputerStatus>> ask_described(Engine& engine, const
     return Status();
   });
   if (!read) return read.error();
-  if (status->computer.is_off && !is_here) return cause::keep(Error::RpcServerUnavailable, model::why_off(name));
+  if (status->computer.is_off && !is_here)
+    return cause::keep(Error::RpcServerUnavailable, model::why_off(status->computer));
   return status;
 }
 

@@ -83,6 +83,8 @@ Status Faults::restore_quorum(bool forces) {
   return change_quorum(forces ? model::force_quorum : model::restore_quorum, " is restored");
 }
 
+Status Faults::start_cluster() { return change_quorum(model::start_cluster, " is restored"); }
+
 Status Faults::discard() { return change_quorum(model::discard_cluster, " is abandoned, and the cluster destroyed"); }
 
 }  // namespace clus::engine

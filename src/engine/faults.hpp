@@ -38,6 +38,7 @@ class Faults {
   // that are down are back; NodeAlreadyUp: none is. See model::force_quorum().
   Status cut_quorum();
   Status restore_quorum(bool forces = false);
+  Status start_cluster();   // as an administrator
 
   // The cluster, which has no quorum, is no more.
   Status discard();

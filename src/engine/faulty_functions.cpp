@@ -4,6 +4,7 @@
 
 #include "base/text.hpp"
 #include "config/nearest.hpp"
+#include "faults/conditions.hpp"
 
 namespace clus::engine {
 namespace {
@@ -51,7 +52,7 @@ std::string_view why_no_fault(const ExportedFunction& function) {
 }
 
 std::string objection_to_unknown(const std::string& name) {
-  std::vector<std::string_view> known;
+  std::vector<std::string_view> known(std::begin(faults::kSystemFunctions), std::end(faults::kSystemFunctions));
   for (const ExportedFunction& function : kExportedFunctions)
     if (why_no_fault(function).empty()) known.emplace_back(function.name);
   const std::string_view meant = config::nearest(name, known);
@@ -62,13 +63,15 @@ std::string objection_to_unknown(const std::string& name) {
 }  // namespace
 
 std::string_view exported_name(std::string_view name) {
+  for (const std::string_view each : faults::kSystemFunctions)
+    if (same_folded(each, name)) return each;
   const ExportedFunction* const function = find_exported(name);
   return function ? std::string_view(function->name) : std::string_view();
 }
 
 std::string objection_to_function(const faults::Fault& fault) {
   const ExportedFunction* const function = find_exported(fault.name);
-  if (!function) return objection_to_unknown(fault.name);
+  if (!function) return exported_name(fault.name).empty() ? objection_to_unknown(fault.name) : std::string();
   if (const std::string_view why = why_no_fault(*function); !why.empty())
     return std::string(function->name) + " cannot have a fault: it " + std::string(why);
   return {};

@@ -91,6 +91,7 @@ bool changes_cluster(std::string_view function) {
   constexpr std::string_view kWriting = " "
 #include "writing_functions.inc"
       ;
+  if (std::ranges::count(kSystemFunctions, function) != 0) return true;
   if (function.ends_with(kAlias)) function.remove_suffix(kAlias.size());
   return kWriting.find(' ' + std::string(function) + ' ') != std::string_view::npos;
 }

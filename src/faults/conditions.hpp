@@ -52,4 +52,10 @@ bool changes_cluster(std::string_view function);
 // Returns whether the call only opens, reads or watches.
 bool only_reads(const FunctionCall& call);
 
+// The functions of Windows that stand for a program's commands to a simulated computer: a shutdown or reboot, and the
+// start and the stop of its cluster service.
+inline constexpr char kShutdownFunction[] = "InitiateShutdown", kStartFunction[] = "StartService",
+                      kStopFunction[] = "ControlService";
+inline constexpr std::string_view kSystemFunctions[] = {kShutdownFunction, kStartFunction, kStopFunction};
+
 }  // namespace clus::faults

@@ -113,7 +113,7 @@ std::string objection_to_conditions(const Fault& fault) {
     return "The name of a program or an object cannot have control characters.";
   if (conditions.program.find_first_of("/\\") != std::string::npos)
     return "Name the program by its file name, without a folder.";
-  const bool takes_code = fault.name.find("Control") != std::string::npos;
+  const bool takes_code = fault.name.find("Control") != std::string::npos && fault.name != kStopFunction;
   if (conditions.code != 0 && !takes_code) return fault.name + " takes no control code.";
   if (fault.loses_reply && fault.kind != Kind::Function) return "Only a function can lose its reply.";
   if (fault.loses_reply && !takes_code && !changes_cluster(fault.name))

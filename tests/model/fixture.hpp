@@ -118,6 +118,7 @@ class ModelTest : public testing::Test {
     EXPECT_TRUE(static_cast<bool>(found));
     for (const auto& kv : found->kvs)
       if (kv.key != keys::kSeq && kv.key != keys::kAddressesSeq) all[kv.key] = kv.value;      // what they say of writers is no state
+    std::erase_if(all, [](const auto& row) { return row.first.starts_with("former/"); });      // names outlive their nodes
     return all;
   }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/windows_release.hpp"
+#include "messages.hpp"
 #include "model/state/addresses/subnet.hpp"
 #include "model/state/objects/standard_objects.hpp"
 #include "print.hpp"
@@ -46,6 +47,10 @@ Json description_in_options(const Call& call) {
   for (const std::string& text : call.texts("--adapter")) add_adapter_option(call, text, description["adapters"]);
   if (const auto disks = call.list("--disk"); !disks.empty())
     description["disks"] = disks.size() == 1 && disks.front() == "none" ? Json::array() : Json(disks);
+  if (call.has("--processors")) description["processors"] = call.number("--processors", 0);
+  if (call.has("--memory")) description["memoryMb"] = call.number("--memory", 0);
+  if (const auto features = call.list("--features"); !features.empty())
+    description["features"] = features.size() == 1 && features.front() == "none" ? Json::array() : Json(features);
   if (call.has("--reset")) description["reset"] = true;
   return description;
 }
@@ -57,7 +62,8 @@ int change_computers(const Call& call) {
   for (const std::string& name : call.words) session.request("computer show", {}, {{"name", name}});
   for (const std::string& name : call.words) {
     arguments["name"] = name;
-    session.request(call.command->words.c_str(), {}, arguments);
+    const Json reply = session.request(call.command->words.c_str(), {}, arguments);
+    if (reply.contains("warning")) warn(reply.at("warning"));
   }
   return kDone;
 }
@@ -120,6 +126,9 @@ std::vector<Command> computer_commands() {
       {"--feature", "STATE", "the Failover Clustering feature: installed or missing"},
       {"--adapter", "ADAPTER", "network adapter, such as 10.0.0.0/24,gateway=10.0.0.1 (repeatable)", true},
       {"--disk", "DISK", "signature or GUID of a visible disk, or none (repeatable or comma-separated)", true},
+      {"--processors", "N", "number of logical processors (default: 4)"},
+      {"--memory", "MB", "memory in megabytes (default: 16384)"},
+      {"--features", "FEATURE", "other installed Windows features, or none (repeatable or comma-separated)", true},
       {"--reset", {}, "restore the defaults of the omitted options"}};
   const std::string details = std::string("Omitted options keep their values. ADAPTER is ") + kAdapterForm +
                               ". If ADDRESS is that of the subnet, the adapter gets a free one.";

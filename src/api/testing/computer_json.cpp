@@ -86,6 +86,18 @@ Status read_power(const Json& json, model::Computer& computer) {
   return computer.is_off || same_folded(word, "On") ? Error::None : refuse_argument("The power must be On or Off.");
 }
 
+Status read_features(const Json& json, model::Computer& computer) {
+  computer.features.clear();
+  return set_features(json, true, computer);
+}
+
+template <std::uint32_t model::Computer::*Size, std::uint32_t Most>
+Status read_hardware(const Json& json, model::Computer& computer) {
+  computer.*Size = json.get<std::uint32_t>();
+  if (computer.*Size >= 1 && computer.*Size <= Most) return {};
+  return refuse_argument("A computer has 1 to 2048 processors, and 1 to 50331648 MB of memory.");
+}
+
 struct DescriptionKey {
   const char* name;
   Parameter::Type type;
@@ -98,6 +110,9 @@ constexpr DescriptionKey kDescriptionKeys[] = {
     {"power", Parameter::Type::Text, read_power},
     {"adapters", Parameter::Type::NamedObjects, read_adapters},
     {"disks", Parameter::Type::Texts, read_seen_disks},
+    {"processors", Parameter::Type::Number, read_hardware<&model::Computer::processors, 2'048>},
+    {"memoryMb", Parameter::Type::Number, read_hardware<&model::Computer::memory_mb, 48U << 20U>},
+    {"features", Parameter::Type::Texts, read_features},
 };
 
 }  // namespace
@@ -130,7 +145,29 @@ Json description_of(const model::Computer& computer) {
     if (each.dhcp) adapter["dhcp"] = true;
   }
   if (computer.disks) json["disks"] = disks_as_json(*computer.disks);
+  if (computer.processors != 0) json["processors"] = computer.processors;
+  if (computer.memory_mb != 0) json["memoryMb"] = computer.memory_mb;
+  if (!computer.features.empty()) json["features"] = computer.features;
   return json;
+}
+
+Status set_features(const Json& names, bool is_installed, model::Computer& computer) {
+  std::vector<std::string>& features = computer.features;
+  for (const Json& each : names) {
+    const auto& name = each.get_ref<const std::string&>();
+    if (!model::check_object_name(name)) return refuse_argument(quoted_name(name) + " is not the name of a feature.");
+    const auto found =
+        std::ranges::find_if(features, [&](const std::string& other) { return same_folded(other, name); });
+    if (same_folded(name, model::kClusteringFeature))
+      computer.has_feature = is_installed;
+    else if (is_installed && found == features.end())
+      features.push_back(name);
+    else if (!is_installed && found != features.end())
+      features.erase(found);
+    if (std::max(features.size(), names.size()) > model::kMostFeatures)
+      return refuse_argument("A computer has at most " + std::to_string(model::kMostFeatures) + " features.");
+  }
+  return {};
 }
 
 const char* service_text(model::ClusterService service) {

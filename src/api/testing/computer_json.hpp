@@ -16,4 +16,7 @@ Json description_of(const model::Computer& computer);
 Json disks_as_json(const std::vector<model::DiskId>& disks);
 const char* service_text(model::ClusterService service);
 
+// Installs or removes the features of an array of names.
+Status set_features(const Json& names, bool is_installed, model::Computer& computer);
+
 }  // namespace clus::api::testing

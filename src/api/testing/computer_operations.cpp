@@ -3,9 +3,10 @@
 
 #include "api/cluster/domain.hpp"
 #include "api/testing/computer_json.hpp"
-#include "api/testing/operation.hpp"
+#include "api/testing/named_computer.hpp"
 #include "base/cause.hpp"
 #include "base/log.hpp"
+#include "faults/conditions.hpp"
 #include "model/cluster/computers.hpp"
 #include "model/keys.hpp"
 #include "model/names.hpp"
@@ -111,29 +112,59 @@ Result<Json> set_computer(const TestRequest& request) {
   return empty_reply(model::switch_computer(context, *name, !asked.is_off));
 }
 
-Result<Json> act_on_computer(const TestRequest& request, const char* done_text,
+// Before there is a cluster, switching a computer off is a way to describe it. Later the name is probably mistyped.
+Json reply_for_changed(const TestRequest& request, const engine::NamedComputer& named) {
+  if (named.is_simulated || request.engine().is_own_name(named.host_name)) return Json::object();
+  const auto clusters = model::list_clusters(request.engine().model());
+  if (!clusters || clusters->empty()) return Json::object();
+  return Json::object({{"warning", warn_of_unknown_computer(request, named.host_name, false)}});
+}
+
+// `function` is what an administrator's command counts as; null: it is not recorded.
+Result<Json> act_on_computer(const TestRequest& request, const char* done_text, const char* function,
                              Status (*act)(model::Context, const std::string&)) {
+  const auto named = named_computer(request, request.text("name"));
+  if (!named) return named.error();
+  const bool is_found = named->is_simulated && !request.text("name").empty();
+  const auto name = is_found ? Result<std::string>(named->status.computer.name) : prepare_change(request);
+  if (!name) return name.error();
+  const Json reply = reply_for_changed(request, *named);
+  const bool is_administrator = request.flag("administrator");
+  const auto perform = [&] {
+    const Status reached =
+        is_administrator ? engine::check_reachable(request.engine(), *named, "a command for a computer") : Status();
+    return reached ? act(request.engine().model(), *name) : reached;
+  };
+  const Status done =
+      is_administrator && function != nullptr ? as_call_of(function, request, *named, perform) : perform();
+  if (!done) return done.error();
+  log::info("computer " + *name + done_text);
+  return reply;
+}
+
+Result<Json> install_features(const TestRequest& request) {
   const auto name = prepare_change(request);
   if (!name) return name.error();
-  const Status done = act(request.engine().model(), *name);
-  if (done) log::info("computer " + *name + done_text);
-  return empty_reply(done);
+  return empty_reply(model::edit_computer(request.engine().model(), *name, [&](model::Computer& computer) {
+    return set_features(request.arguments.at("features"), request.flag("installed"), computer);
+  }));
 }
 
 template <bool On>
 Result<Json> switch_power(const TestRequest& request) {
-  if (request.flag("graceful")) return act_on_computer(request, " was shut down", model::shut_computer_down);
-  return act_on_computer(request, On ? " is on" : " is off", [](model::Context context, const std::string& name) {
-    return model::switch_computer(context, name, On);
-  });
+  if (request.flag("graceful") || request.flag("administrator"))
+    return act_on_computer(request, " was shut down", faults::kShutdownFunction, model::shut_computer_down);
+  return act_on_computer(
+      request, On ? " is on" : " is off", nullptr,
+      [](model::Context context, const std::string& name) { return model::switch_computer(context, name, On); });
 }
 
 Result<Json> reboot_one(const TestRequest& request) {
-  return act_on_computer(request, " was rebooted", model::reboot_computer);
+  return act_on_computer(request, " was rebooted", faults::kShutdownFunction, model::reboot_computer);
 }
 
 Result<Json> clear_one(const TestRequest& request) {
-  return act_on_computer(request, " was cleared", model::clear_computer);
+  return act_on_computer(request, " was cleared", nullptr, model::clear_computer);
 }
 
 Result<Json> change_and_list_accounts(const TestRequest& request) {
@@ -186,19 +217,21 @@ Result<Json> validate_computers(const TestRequest& request) {
 
 Operations computer_operations() {
   using Type = Parameter::Type;
-  const Parameter name{"name", Type::Text, true};
+  const Parameter name{"name", Type::Text, true}, administrator{"administrator", Type::Flag};
   Parameters description = description_parameters();
   description.insert(description.end(), {name, {"reset", Type::Flag}, {"dryRun", Type::Flag}});
-  return {{"computer list", {{"described", Type::Flag}}, list_computers},
-          {"computer show", {name}, show_computer},
-          {"computer set", description, set_computer<false>, kCutsPower},
-          {"computer reinstall", description, set_computer<true>, kCutsPower},
-          {"computer off", {name, {"graceful", Type::Flag}}, switch_power<false>, kCutsPower},
-          {"computer on", {name}, switch_power<true>},
-          {"computer reboot", {name}, reboot_one, kCutsPower},
-          {"computer clear", {name}, clear_one},
-          {"computer account", {{"name", Type::Text}, {"delete", Type::Flag}}, change_and_list_accounts},
-          {"computer validate", {{"names", Type::Texts, true}, {"existing", Type::Flag}}, validate_computers}};
+  return {
+      {"computer list", {{"described", Type::Flag}}, list_computers},
+      {"computer show", {name}, show_computer},
+      {"computer set", description, set_computer<false>, kCutsPower},
+      {"computer reinstall", description, set_computer<true>, kCutsPower},
+      {"computer off", {name, {"graceful", Type::Flag}, administrator}, switch_power<false>, kCutsPower},
+      {"computer on", {name}, switch_power<true>},
+      {"computer reboot", {name, administrator}, reboot_one, kCutsPower},
+      {"computer clear", {name, administrator}, clear_one},
+      {"computer features", {name, {"features", Type::Texts, true}, {"installed", Type::Flag, true}}, install_features},
+      {"computer account", {{"name", Type::Text}, {"delete", Type::Flag}}, change_and_list_accounts},
+      {"computer validate", {{"names", Type::Texts, true}, {"existing", Type::Flag}}, validate_computers}};
 }
 
 }  // namespace clus::api::testing

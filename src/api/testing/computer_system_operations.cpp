@@ -2,93 +2,27 @@
 #include <charconv>
 #include <utility>
 
-#include "api/cluster/domain.hpp"
+#include "api/testing/computer_facts.hpp"
 #include "api/testing/computer_json.hpp"
-#include "api/testing/operation.hpp"
+#include "api/testing/named_computer.hpp"
 #include "base/cause.hpp"
 #include "base/hex.hpp"
 #include "clusapi/errors.h"
 #include "clusapi/resource_platform.h"
 #include "engine/computer_programs.hpp"
+#include "faults/conditions.hpp"
 #include "model/cluster/computers.hpp"
-#include "model/indexes.hpp"
-#include "model/keys.hpp"
 #include "model/names.hpp"
 #include "model/registry/key_reader.hpp"
-#include "model/state/addresses/addresses.hpp"
-#include "model/state/objects/objects.hpp"
-#include "model/state/objects/status.hpp"
 
 namespace clus::api::testing {
 namespace {
 
-struct AskedComputer {
-  model::ComputerStatus status;
-  std::string domain;
-  bool is_known = false;
-};
-
-// An address resource leads to its owner, and the name of the cluster to that of the core group.
-Result<std::string> answering_node(engine::Engine& engine, const model::ClusterView& view, const std::string& name) {
-  if (const model::NodeView* const node = engine.find_node(view, name)) return node->name;
-  if (const auto address = parse_ip(name)) {
-    const auto holder = model::find_holder(engine.model(), *address);
-    if (!holder || !*holder) return holder ? Error::RpcServerUnavailable : holder.error();
-    const auto resource = model::resource_status(engine.model(), view.id, (*holder)->resource_id);
-    if (!resource) return resource.error();
-    return resource->owner;
-  }
-  std::string core;
-  const Status read = model::inspect(engine.model(), {model::keys::seq(view.id)}, [&](model::Transaction& tx) {
-    core = model::group_of_type(tx, view.id, model::kGroupTypeCore);
-    return Status();
-  });
-  if (!read) return read.error();
-  const auto status = model::group_status(engine.model(), view.id, core);
-  if (!status) return status.error();
-  return status->owner;
+Result<engine::NamedComputer> asked_computer(const TestRequest& request) {
+  return named_computer(request, request.text("name"));
 }
 
-// Finds the computer that answers to a name or an address, after applying what is due in its cluster.
-Result<AskedComputer> asked_computer(const TestRequest& request) {
-  engine::Engine& engine = request.engine();
-  std::string name = request.text("name");
-  if (name.empty() || name == ".") name = engine.own_name();
-  AskedComputer asked{{{name}}, {}};
-  if (engine.setup().of_machines) return asked;
-  const auto host = model::find_host(engine.model(), name);
-  if (!host) return host.error();
-  const bool is_own = !*host && engine.is_own_name(name);
-  if (is_own) name = engine.own_name();
-  std::shared_ptr<const model::ClusterView> view;
-  if (const auto id = engine.find(name)) {
-    const auto views = engine.views(*id);
-    (void)engine.look(*views);
-    view = views->last();
-  } else if (id.error() != Error::RpcServerUnavailable && id.error() != Error::EndpointNotRegistered) {
-    return id.error();  // or the caller would take the name for that of a real computer
-  }
-  cause::forget();
-  if (view && !is_own && !*host) {
-    auto answering = answering_node(engine, *view, name);
-    if (!answering) return answering.error();
-    name = *std::move(answering);
-  }
-  const Status read = model::inspect(engine.model(), {std::string(model::keys::kSeq)}, [&](model::Transaction& tx) {
-    asked.status = model::Inventory(tx).status(name);
-    return Status();
-  });
-  if (!read) return read.error();
-  const model::ComputerStatus& status = asked.status;
-  asked.is_known = (status.computer.is_described || !status.cluster_id.empty()) && !(view && view->of_machines);
-  const auto of_caller = domain_of_caller();
-  if (!of_caller) return of_caller.error();
-  const bool has_cluster_domain = view && status.node != 0 && !view->domain.empty();
-  asked.domain = status.computer.domain.value_or(has_cluster_domain ? view->domain : *of_caller);
-  return asked;
-}
-
-Result<Json> shutdown_since(const std::string& boot, const AskedComputer& asked) {
+Result<Json> shutdown_since(const std::string& boot, const engine::NamedComputer& asked) {
   model::Shutdowns before;
   const char* const end = boot.data() + boot.size();
   const char* const dot = std::from_chars(boot.data(), end, before.of_computer).ptr;
@@ -99,26 +33,44 @@ Result<Json> shutdown_since(const std::string& boot, const AskedComputer& asked)
   return Json(kind == model::ShutdownKind::Graceful ? "Graceful" : "PowerLoss");
 }
 
+Json status_as_json(const TestRequest& request, const engine::NamedComputer& asked) {
+  constexpr const char* kKinds[] = {"Computer", "Cluster", "Role"};
+  const model::ComputerStatus& status = asked.status;
+  const model::Computer& computer = status.computer;
+  const std::string& host = parse_ip(asked.host_name) ? computer.name : asked.host_name;
+  return {{"domain", asked.domain.empty() ? Json() : Json(asked.domain)},
+          {"name", computer.name},
+          {"netbiosName", model::netbios_name(computer.name)},
+          {"known", asked.is_simulated},
+          {"simulated", !request.engine().setup().of_machines},
+          {"power", computer.is_off ? "Off" : "On"},
+          {"boot", std::to_string(status.shutdowns.of_computer) + '.' + std::to_string(status.shutdowns.of_node)},
+          {"service", service_text(status.service)},
+          {"serviceConfig", cluster_service_config()},
+          {"starting", status.is_starting},
+          {"shuttingDown", status.is_shutting_down},
+          {"kind", kKinds[static_cast<std::size_t>(asked.kind)]},
+          {"hostName", model::qualified_name(host, asked.domain)},
+          {"loopback", engine::loopback_address_of(host)},
+          {"answers", asked.answers()}};
+}
+
 Result<Json> tell_computer_status(const TestRequest& request) {
   const auto asked = asked_computer(request);
   if (!asked) return asked.error();
-  const model::Computer& computer = asked->status.computer;
-  Json reply = {{"domain", asked->domain.empty() ? Json() : Json(asked->domain)},
-                {"name", computer.name},
-                {"netbiosName", model::netbios_name(computer.name)},
-                {"known", asked->is_known},
-                {"simulated", !request.engine().setup().of_machines},
-                {"power", computer.is_off ? "Off" : "On"},
-                {"boot", std::to_string(asked->status.shutdowns.of_computer) + '.' +
-                             std::to_string(asked->status.shutdowns.of_node)},
-                {"service", service_text(asked->status.service)},
-                {"starting", asked->status.is_starting},
-                {"shuttingDown", asked->status.is_shutting_down},
-                {"serviceConfig",
-                 {{"displayName", "Cluster Service"},
-                  {"description", "Lets this computer take part in a failover cluster."},
-                  {"path", R"(C:\Windows\Cluster\clussvc.exe -s)"},
-                  {"account", "LocalSystem"}}}};
+  Json reply = status_as_json(request, *asked);
+  if (request.arguments.contains("connect") && asked->is_simulated) {
+    if (const Status reached = engine::check_reachable(request.engine(), *asked, request.text("connect")); !reached)
+      return reached.error();
+  } else if (request.arguments.contains("connect") && !request.engine().is_own_name(asked->host_name)) {
+    if (const std::string warning = warn_of_unknown_computer(request, request.text("name"), true); !warning.empty())
+      reply["warning"] = warning;
+  }
+  for (const std::string& part : request.arguments.value("with", std::vector<std::string>())) {
+    auto facts = facts_of_computer(request, *asked, part);
+    if (!facts) return facts;
+    reply[part] = *std::move(facts);
+  }
   if (!request.arguments.contains("boot")) return reply;
   auto shutdown = shutdown_since(request.text("boot"), *asked);
   if (!shutdown) return shutdown;
@@ -126,16 +78,21 @@ Result<Json> tell_computer_status(const TestRequest& request) {
   return reply;
 }
 
-Result<Json> switch_service(const TestRequest& request) {
-  const auto asked = asked_computer(request);
-  if (!asked) return asked.error();
-  const model::ComputerStatus& status = asked->status;
+Result<Json> list_simulated_names(const TestRequest& request) {
+  const auto names = engine::simulated_names(request.engine());
+  if (!names) return names.error();
+  return Json(*names);
+}
+
+Status switch_service_of(const TestRequest& request, const engine::NamedComputer& asked) {
+  const model::ComputerStatus& status = asked.status;
   const std::string& name = status.computer.name;
   const auto refuse = [&](std::uint32_t code, const char* why) {
     return cause::keep(from_win32(code), "The cluster service of " + printable(name) + why);
   };
   const bool starts = request.flag("running"), runs = status.service == model::ClusterService::Running;
-  if (status.computer.is_off) return cause::keep(Error::RpcServerUnavailable, model::why_off(name));
+  if (const Status reached = engine::check_reachable(request.engine(), asked, "a command for a service"); !reached)
+    return reached;
   if (status.service == model::ClusterService::Missing)
     return refuse(ERROR_SERVICE_DOES_NOT_EXIST, " is not installed.");
   if (starts && runs) return refuse(ERROR_SERVICE_ALREADY_RUNNING, " is already running.");
@@ -143,7 +100,14 @@ Result<Json> switch_service(const TestRequest& request) {
   if (status.service == model::ClusterService::Disabled)
     return refuse(ERROR_SERVICE_DISABLED, " is disabled, because the computer is in no cluster.");
   if (status.node == 0) return refuse(ERROR_SERVICE_SPECIFIC_ERROR, " cannot start, because its node was evicted.");
-  return empty_reply(model::switch_cluster_service(request.engine().model(), name, starts));
+  return model::switch_cluster_service(request.engine().model(), name, starts);
+}
+
+Result<Json> switch_service(const TestRequest& request) {
+  const auto asked = asked_computer(request);
+  if (!asked) return asked.error();
+  const char* const function = request.flag("running") ? faults::kStartFunction : faults::kStopFunction;
+  return empty_reply(as_call_of(function, request, *asked, [&] { return switch_service_of(request, *asked); }));
 }
 
 Result<Json> attach_to_computer(const TestRequest& request) {
@@ -199,7 +163,10 @@ Result<Json> read_hive(const TestRequest& request) {
 Operations computer_system_operations() {
   using Type = Parameter::Type;
   const Parameter name{"name", Type::Text};
-  return {{"computer status", {name, {"boot", Type::Text}}, tell_computer_status},
+  return {{"computer status",
+           {name, {"boot", Type::Text}, {"with", Type::Texts}, {"connect", Type::Text}},
+           tell_computer_status},
+          {"computer names", {}, list_simulated_names},
           {"computer service", {name, {"running", Type::Flag, true}}, switch_service},
           {"computer attach", {{"name", Type::Text, true}, {"grace", Type::Flag}}, attach_to_computer},
           {"computer registry", {name, {"key", Type::Text}, {"value", Type::Text}, {"list", Type::Flag}}, read_hive}};

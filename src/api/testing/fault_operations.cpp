@@ -3,7 +3,7 @@
 #include <map>
 #include <utility>
 
-#include "api/testing/operation.hpp"
+#include "api/testing/named_computer.hpp"
 #include "api/trace/names.hpp"
 #include "base/cause.hpp"
 #include "base/error_names.hpp"
@@ -26,14 +26,39 @@ Result<Json> change_nodes(const TestRequest& request, const Change& change) {
   return cause::keep(Error::NodeNotFound, "The cluster has no node " + quoted_name(request.text("node")) + ".");
 }
 
+// Released tests start a node that has failed with Start-ClusterNode, so by default that also switches it on.
+Status check_node_reachable(const TestRequest& request, const engine::NamedComputer& named, bool starts) {
+  if (!named.is_simulated || !request.arguments.contains("node")) return {};
+  const char* const call = starts ? "the start of a node" : "the stop of a node";
+  if (!starts || !named.status.computer.is_off) return engine::check_reachable(request.engine(), named, call);
+  return request.engine().config().strict_mode().refuse(
+      {Leniency{"unreachable-computer"}, Error::RpcServerUnavailable, call,
+       "Computer " + named.status.computer.name + " is switched off.", R"(Switch it on with "clusctl computer on".)"});
+}
+
+// Starts or stops cluster services, as the tester or as an administrator.
+Result<Json> switch_nodes(const TestRequest& request, bool starts,
+                          const std::function<Status(engine::Faults&)>& change) {
+  return change_nodes(request, [&](engine::Faults& cluster) -> Status {
+    if (!request.flag("administrator")) return change(cluster);
+    const auto named = named_computer(request, request.arguments.value("node", request.cluster));
+    if (!named) return named.error();
+    return as_call_of(starts ? faults::kStartFunction : faults::kStopFunction, request, *named, [&] {
+      const Status reached = check_node_reachable(request, *named, starts);
+      return reached ? change(cluster) : reached;
+    });
+  });
+}
+
 Result<Json> take_node_down(const TestRequest& request) {
-  return change_nodes(request, [&](engine::Faults& cluster) {
-    return request.flag("graceful") ? cluster.stop(request.text("node")) : cluster.lose(request.text("node"));
+  return switch_nodes(request, false, [&](engine::Faults& cluster) {
+    return request.flag("graceful") || request.flag("administrator") ? cluster.stop(request.text("node"))
+                                                                     : cluster.lose(request.text("node"));
   });
 }
 
 Result<Json> bring_node_up(const TestRequest& request) {
-  return change_nodes(request, [&](engine::Faults& cluster) {
+  return switch_nodes(request, true, [&](engine::Faults& cluster) {
     const std::string node = request.text("node");
     if (!request.flag("clearQuarantine"))
       return request.flag("force") ? cluster.force_up(node) : cluster.bring_back(node);
@@ -56,7 +81,9 @@ Result<Json> cut_the_quorum(const TestRequest& request) {
 }
 
 Result<Json> restore_the_quorum(const TestRequest& request) {
-  return change_nodes(request, [&](engine::Faults& cluster) { return cluster.restore_quorum(request.flag("force")); });
+  return switch_nodes(request, true, [&](engine::Faults& cluster) {
+    return request.flag("administrator") ? cluster.start_cluster() : cluster.restore_quorum(request.flag("force"));
+  });
 }
 
 Result<Json> discard_the_cluster(const TestRequest& request) {
@@ -210,13 +237,16 @@ Result<Json> clear_stored_faults(const TestRequest& request) {
 
 Operations fault_operations() {
   using Type = Parameter::Type;
+  const Parameter administrator{"administrator", Type::Flag};
   return {
-      {"node down", {{"node", Type::Text, true}, {"graceful", Type::Flag}}, take_node_down, kCutsPower},
-      {"node up", {{"node", Type::Text, true}, {"force", Type::Flag}, {"clearQuarantine", Type::Flag}}, bring_node_up},
+      {"node down", {{"node", Type::Text, true}, {"graceful", Type::Flag}, administrator}, take_node_down, kCutsPower},
+      {"node up",
+       {{"node", Type::Text, true}, {"force", Type::Flag}, {"clearQuarantine", Type::Flag}, administrator},
+       bring_node_up},
       {"cluster split", {{"nodes", Type::Texts, true}}, split_the_cluster},
       {"cluster heal", {}, heal_the_cluster},
       {"quorum cut", {}, cut_the_quorum, kCutsPower},
-      {"quorum restore", {{"force", Type::Flag}}, restore_the_quorum},
+      {"quorum restore", {{"force", Type::Flag}, administrator}, restore_the_quorum},
       {"cluster discard", {}, discard_the_cluster},
       {"fault add",
        {{"kind", Type::Text, true},

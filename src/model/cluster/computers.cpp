@@ -67,7 +67,7 @@ Status operate(Context context, const std::string& name, const ComputerChange& c
 
 Status operate_if_on(Context context, const std::string& name, const ComputerChange& change) {
   return operate(context, name, [&](Transaction& tx, const ComputerStatus& status) -> Status {
-    if (status.computer.is_off) return cause::keep(Error::RpcServerUnavailable, why_off(status.computer.name));
+    if (status.computer.is_off) return cause::keep(Error::RpcServerUnavailable, why_off(status.computer));
     return change(tx, status);
   });
 }
@@ -294,6 +294,7 @@ Cleanup part_with_computer(Transaction& tx, const std::string& cluster_id, std::
   if (facts_in(tx.read(keys::run_node(cluster_id, number)).value_or(Record{}), number).is_cleared)
     return Cleanup::ByName;
   const bool is_reached = is_reachable(tx, cluster_id, number);
+  remember_former_node(tx, name, Inventory(tx).status(name).computer.booted_ms);
   if (!keeps_facts(tx, {read_computer(tx, name), is_reached})) return is_reached ? Cleanup::Possible : Cleanup::Assumed;
   const ComputerStatus status = Inventory(tx).status(name);
   if (status.cluster_id != cluster_id) return Cleanup::Possible;  // any program can write NodeName
@@ -302,6 +303,12 @@ Cleanup part_with_computer(Transaction& tx, const std::string& cluster_id, std::
 }
 
 void part_with_computers(Transaction& tx, const std::string& cluster_id) {
+  const Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
+  if (cluster.number(value::kOfMachines) == 0 && stage_of(cluster) != Stage::Formed) {
+    Inventory inventory(tx);
+    for (const auto& [key, node] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Node)))
+      remember_former_node(tx, node.text("NodeName"), inventory.status(node.text("NodeName")).computer.booted_ms);
+  }
   for (const LeavingComputer& each : leaving_computers(tx, cluster_id))
     if (keeps_facts(tx, each)) write_leaving(tx, cluster_id, each);
 }

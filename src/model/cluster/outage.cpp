@@ -7,6 +7,8 @@
 #include "model/hosting/reconcile.hpp"
 #include "model/hosting/settle.hpp"
 #include "model/keys.hpp"
+#include "model/state/groups/group_rows.hpp"
+#include "model/state/nodes/node_power.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {
@@ -156,12 +158,23 @@ Status cut_quorum(Context context, const std::string& cluster_id) {
 
 namespace {
 
-Status start_all(Context context, const std::string& cluster_id, Occasion::Kind kind) {
+Status check_power_for_start(MembershipRows& rows, const NodeFacts& node) {
+  const Record cluster = rows.tx().read(keys::cluster(rows.cluster_id())).value_or(Record{});
+  const Record row = rows.tx().read(keys::run_node(rows.cluster_id(), node.number)).value_or(Record{});
+  const bool is_off = node.service == Service::Off || time_in(row, power::kOffUntil) > rows.facts().now_ms;
+  if (!is_off || cluster.number(value::kOfMachines) != 0) return {};
+  return rows.tx().context().strict.refuse({Leniency{"unreachable-computer"}, Error::RpcServerUnavailable, "the start of a node",
+                                            "A computer of the cluster is switched off.", "Switch it on with \"clusctl computer on\"."});
+}
+
+Status start_all(Context context, const std::string& cluster_id, Occasion::Kind kind, bool is_by_administrator = false) {
   return start_and_tell(context, cluster_id, [&](MembershipRows& rows) -> Result<Status> {
     Error refusal = Error::NodeAlreadyUp;
-    for (NodeFacts& node : rows.facts().nodes)
-      if (!node.is_member && !is_left_to_setup_call(node))
-        if (const Status started = rows.start(node); !started) refusal = started.error();
+    for (NodeFacts& node : rows.facts().nodes) {
+      if (node.is_member || is_left_to_setup_call(node)) continue;
+      const Status possible = is_by_administrator ? check_power_for_start(rows, node) : Status();
+      if (const Status started = possible ? rows.start(node) : possible; !started) refusal = started.error();
+    }
     const membership::Derived derived = reconcile(rows, context, rows.facts().has_quorum ? Occasion{} : Occasion{kind});
     const membership::ClusterFacts& now = derived.cluster;
     if (!derived.came.empty() || derived.quorum_regained) return Status();
@@ -178,6 +191,8 @@ Status start_all(Context context, const std::string& cluster_id, Occasion::Kind 
 Status restore_quorum(Context context, const std::string& cluster_id) {
   return start_all(context, cluster_id, Occasion::Kind::Witness);
 }
+
+Status start_cluster(Context context, const std::string& cluster_id) { return start_all(context, cluster_id, Occasion::Kind::Witness, true); }
 
 Status force_quorum(Context context, const std::string& cluster_id) { return start_all(context, cluster_id, Occasion::Kind::Force); }
 

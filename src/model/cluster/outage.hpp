@@ -45,6 +45,9 @@ Status force_nodes_up(Context context, const std::string& cluster_id, const std:
 Status cut_quorum(Context context, const std::string& cluster_id);
 Status restore_quorum(Context context, const std::string& cluster_id);
 
+// As restore_quorum(), but by an administrator, who cannot switch a simulated computer on.
+Status start_cluster(Context context, const std::string& cluster_id);
+
 // As restore_quorum(). If there is no quorum even then, those that are up get all votes. Both start the nodes that they can, and
 // fail as bring_nodes_up() only if that has not helped.
 Status force_quorum(Context context, const std::string& cluster_id);

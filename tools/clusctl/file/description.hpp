@@ -111,7 +111,8 @@ struct Object {
   // See computers.hpp.
   std::string release{}, feature{}, power{}, gateway{};
   bool dhcp = false;
-  Names disks{}, accounts{};
+  std::uint32_t processors = 0, memory_mb = 0;
+  Names disks{}, accounts{}, features{};
   Objects computers{}, adapters{};
 
   // Returns the place of a member, or that of the object if the file does not have the member.

@@ -251,6 +251,9 @@ constexpr Field kComputerFields[] = {
     {"power", &Object::power, "Only for a computer that is not a node. Default: On.", {}, &kPowerSyntax},
     {"adapters", &Object::adapters, "Its network adapters by name. Default: like the other nodes.", Sort::Adapter},
     {"disks", &Object::disks, "Signatures or GUIDs of the disks that it sees. Default: the configured disks."},
+    {"processors", &Object::processors, "Its logical processors. Default: 4."},
+    {"memoryMb", &Object::memory_mb, "Its memory in megabytes. Default: 16384."},
+    {"features", &Object::features, "Other installed Windows features, such as Hyper-V."},
 };
 
 constexpr Field kAdapterFields[] = {

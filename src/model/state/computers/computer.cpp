@@ -50,6 +50,9 @@ Computer read_computer(Transaction& tx, const std::string& name) {
   if (row->find("Disks")) computer.disks.emplace();
   for (const std::string& text : row->list("Disks"))
     if (const auto id = parse_disk_id(text)) computer.disks->push_back(*id);
+  computer.processors = row->number("Processors");
+  computer.memory_mb = row->number("MemoryMb");
+  computer.features = row->list("Features");
   computer.has_feature = row->number("NoFeature") == 0;
   if (const Millis until_ms = time_in(*row, power::kOffUntil); until_ms > tx.context().clock.now())
     computer.off_until_ms = until_ms;
@@ -76,6 +79,9 @@ void write_computer(Transaction& tx, const Computer& computer) {
     for (const DiskId& id : *computer.disks) texts.push_back(disk_id_text(id));
     row.set_list("Disks", texts);
   }
+  put_number(row, "Processors", computer.processors);
+  put_number(row, "MemoryMb", computer.memory_mb);
+  if (!computer.features.empty()) row.set_list("Features", computer.features);
   if (!computer.has_feature) row.set_number("NoFeature", 1);
   if (computer.is_off && computer.off_until_ms == 0) row.set_number("Off", 1);
   if (computer.is_off) put_time(row, power::kOffUntil, computer.off_until_ms);
@@ -86,6 +92,33 @@ void write_computer(Transaction& tx, const Computer& computer) {
   for (const char* kept : {kShutdowns, kGraceful})
     if (old && old->find(kept)) row.set_number(kept, old->number(kept));
   if (!old || old->values != row.values) tx.write(key, row);
+}
+
+void remember_former_node(Transaction& tx, const std::string& name, Millis booted_ms) {
+  const std::string key = std::string(kFormerNodeRows) + name_key(name);
+  Record row{name, {}};
+  put_time(row, power::kBootedAt, booted_ms);
+  if (const auto old = tx.read(key); !old)
+    tx.write_ahead(key, row);
+  else if (old->values != row.values)
+    tx.write(key, row);
+}
+
+std::string stored_computer_name(Transaction& tx, const std::string& name) {
+  if (const auto address = parse_ip(name)) {
+    for (const auto& [key, row] : tx.list(std::string(kComputerRows)))
+      for (std::size_t i = 0; row.find(adapter_value("Address", i)); ++i)
+        if (parse_ip(row.text(adapter_value("Address", i))) == address) return row.name;
+    return {};
+  }
+  const std::string places[] = {computer_key(name), keys::host(name), std::string(kFormerNodeRows) + name_key(name)};
+  // A former node's name may have been given to a cluster since.
+  for (const std::string& key : places)
+    if (const auto row = tx.read(key); row && (key != places[2] || !tx.exists(keys::name(name)))) return row->name;
+  if (!may_be_shortened(first_label(name))) return {};
+  for (const std::string& prefix : places)
+    if (const Rows rows = tx.list(prefix); rows.size() == 1) return rows.front().second.name;
+  return {};
 }
 
 Shutdowns read_shutdowns(Transaction& tx, const std::string& name, const std::string& cluster_id, std::uint32_t node) {
@@ -108,7 +141,9 @@ Result<bool> is_described(Context context, const std::string& name) {
 
 Result<bool> has_computers(Context context) { return has_row_in(context, store::below(std::string(kComputerRows))); }
 
-std::string why_off(const std::string& name) {
+std::string why_off(const Computer& computer) {
+  const std::string& name = computer.name;
+  if (computer.off_until_ms != 0) return "Computer " + name + " is restarting.";
   return "Computer " + name + " is switched off. Run \"clusctl computer on " + name + "\".";
 }
 

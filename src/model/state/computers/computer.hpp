@@ -17,8 +17,9 @@
 
 namespace clus::model {
 
-inline constexpr std::string_view kComputerRows = "computers/", kAccountRows = "accounts/";
-inline constexpr std::size_t kMostAdapters = 64, kMostDisksOfComputer = 256;
+inline constexpr std::string_view kComputerRows = "computers/", kAccountRows = "accounts/", kFormerNodeRows = "former/";
+inline constexpr std::size_t kMostAdapters = 64, kMostDisksOfComputer = 256, kMostFeatures = 512;
+inline constexpr char kClusteringFeature[] = "Failover-Clustering";
 
 // A value in hosts/: the computer missed its cleanup, and keeps its configuration until it is cleared.
 inline constexpr char kNeedsClearing[] = "NeedsClearing";
@@ -43,8 +44,10 @@ struct Computer {
   std::optional<std::vector<DiskId>> disks{};  // not set: those of the configuration
   bool has_feature = true;
   bool is_off = false;
-  Millis off_until_ms = 0;  // not 0: it is off only because it reboots
-  Millis booted_ms = 0;     // 0: not known yet
+  Millis off_until_ms = 0;                      // not 0: it is off only because it reboots
+  std::uint32_t processors = 0, memory_mb = 0;  // 0: the usual
+  std::vector<std::string> features{};          // other than clustering; they have no effect
+  Millis booted_ms = 0;                         // 0: not known yet
 
   const Adapter* adapter_on(const Subnet& subnet) const;
   bool operator==(const Computer&) const = default;
@@ -56,6 +59,13 @@ inline constexpr Millis kFirstUptime_ms = 3'600'000;
 // Returns a healthy computer for a name without a row.
 Computer read_computer(Transaction& tx, const std::string& name);
 void write_computer(Transaction& tx, const Computer& computer);
+
+// Keeps the name of a node that leaves its cluster simulated. That does not describe the computer.
+void remember_former_node(Transaction& tx, const std::string& name, Millis booted_ms);
+
+// Returns the node, described computer or former node that has this name or NetBIOS name, or the described one that has
+// this address. Empty: there is none.
+std::string stored_computer_name(Transaction& tx, const std::string& name);
 
 // A reboot is too short to be seen by polling, so shutdowns are counted. A node's count ends with the node.
 struct Shutdowns {
@@ -70,7 +80,7 @@ Result<bool> is_described(Context context, const std::string& name);
 Result<bool> has_computers(Context context);
 
 // Returns the cause for a call that needs the computer to run.
-std::string why_off(const std::string& name);
+std::string why_off(const Computer& computer);
 
 // Keeps the book from giving away the fixed addresses of computers.
 class AddressBook;

@@ -34,6 +34,9 @@ ComputerStatus Inventory::read(const std::string& name, bool is_full) {
   ComputerStatus status{read_computer(tx_, name)};
   Computer& computer = status.computer;
   if (!computer.has_feature) status.service = ClusterService::Missing;
+  if (const auto former =
+          computer.is_described ? std::nullopt : tx_.read(std::string(kFormerNodeRows) + name_key(name)))
+    computer.booted_ms = time_in(*former, power::kBootedAt);
   const auto host = tx_.read(keys::host(name));
   if (!host) return status;
   if (!computer.is_described) computer.name = host->name;

@@ -1,0 +1,73 @@
+#include "model/state/computers/access_names.hpp"
+
+#include <map>
+
+#include "model/keys.hpp"
+#include "model/names.hpp"
+#include "model/state/addresses/address_index.hpp"
+#include "model/state/nodes/node_rows.hpp"
+#include "model/state/nodes/quorum.hpp"
+#include "model/state/objects/objects.hpp"
+#include "model/state/objects/plan.hpp"
+#include "model/state/resources/resource_rows.hpp"
+#include "model/state/standing.hpp"
+
+namespace clus::model {
+namespace {
+
+Record row_or_empty(Transaction& tx, const std::string& key) { return tx.read(key).value_or(Record{}); }
+
+}  // namespace
+
+std::vector<AccessName> access_names(Transaction& tx, const std::string& cluster_id) {
+  const Record root = row_or_empty(tx, keys::reg(cluster_id, ""));
+  const std::string own = root.text("ClusterName"), core = root.text("ClusterNameResource");
+  std::vector<AccessName> all{{own, netbios_name(own), core, true}};
+  for (const auto& [key, each] : resources_of_types(tx, cluster_id, {"Network Name", "Distributed Network Name"})) {
+    const Record values = row_or_empty(tx, keys::reg_parameters(cluster_id, each.name));
+    const std::string name = values.text(values.text("DnsName").empty() ? "Name" : "DnsName");
+    if (!name.empty())
+      all.push_back({std::string(first_label(name)), values.text("Name"), each.name, each.name == core});
+  }
+  return all;
+}
+
+// A cluster that was to have an access point but got no addresses stands for one whose name works.
+AccessPointState access_point_state(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
+  const std::string core = group_of_type(tx, cluster_id, kGroupTypeCore);
+  const auto resource = resource_id.empty() ? std::nullopt : tx.read(keys::run_resource(cluster_id, resource_id));
+  const std::string group = resource ? resource->text(value::kGroup) : core;
+  const std::uint32_t owner = row_or_empty(tx, keys::run_group(cluster_id, group)).number(value::kOwner);
+  AccessPointState state{row_or_empty(tx, keys::reg(cluster_id, node_path(owner))).text("NodeName")};
+  state.is_in_core_group = group == core;
+  state.is_online = has_quorum(tx, cluster_id) &&
+                    (resource ? static_cast<ResourceState>(resource->number(value::kState)) == ResourceState::Online
+                              : row_or_empty(tx, keys::cluster(cluster_id)).number(kDeclinedName) == 0);
+  for (const std::string& id : row_or_empty(tx, keys::reg_group(cluster_id, group)).list("Contains")) {
+    if (!is_address_type(row_or_empty(tx, keys::reg_resource(cluster_id, id)).text("Type"))) continue;
+    const std::string address = row_or_empty(tx, keys::reg_parameters(cluster_id, id)).text("Address");
+    if (!address.empty()) state.addresses.push_back(address);
+  }
+  return state;
+}
+
+std::vector<RoleService> role_services(Transaction& tx, const std::string& cluster_id, std::uint32_t node) {
+  std::map<std::string, RoleService> by_name;
+  for (const auto& [key, each] : resources_of_types(tx, cluster_id, {"Generic Service"})) {
+    const std::string name = row_or_empty(tx, keys::reg_parameters(cluster_id, each.name)).text("ServiceName");
+    if (name.empty()) continue;
+    RoleService& service =
+        by_name.try_emplace(fold_case(name), RoleService{name, each.text("Name"), ResourceState::Offline})
+            .first->second;
+    const Record row = row_or_empty(tx, keys::run_resource(cluster_id, each.name));
+    const bool is_here =
+        row_or_empty(tx, keys::run_group(cluster_id, row.text(value::kGroup))).number(value::kOwner) == node;
+    if (is_here && service.state != ResourceState::Online)
+      service.state = static_cast<ResourceState>(row.number(value::kState));
+  }
+  std::vector<RoleService> all;
+  for (auto& [folded, service] : by_name) all.push_back(std::move(service));
+  return all;
+}
+
+}  // namespace clus::model

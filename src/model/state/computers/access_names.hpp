@@ -1,0 +1,35 @@
+#pragma once
+// The names and addresses of a cluster that are not those of a node. Each leads to the owner of its group. These
+// functions read within a transaction over the cluster's scope, and need no quorum.
+#include <string>
+#include <vector>
+
+#include "base/cluster_types.hpp"
+#include "model/transaction.hpp"
+
+namespace clus::model {
+
+struct AccessName {
+  std::string name{}, netbios_name{};  // of an address: the address, and nothing
+  std::string resource_id{};           // empty: the cluster has no name resource
+  bool is_core = false;
+};
+
+// Returns the cluster's own name first, and then those of its other name resources.
+std::vector<AccessName> access_names(Transaction& tx, const std::string& cluster_id);
+
+struct AccessPointState {
+  std::string owner{};  // empty: the cluster has no node for it
+  bool is_online = false, is_in_core_group = false;
+  std::vector<std::string> addresses{};  // of the address resources in its group
+};
+AccessPointState access_point_state(Transaction& tx, const std::string& cluster_id, const std::string& resource_id);
+
+// The service of a Generic Service resource is installed on every node, and runs on the owner.
+struct RoleService {
+  std::string name, resource;
+  ResourceState state;  // on this node
+};
+std::vector<RoleService> role_services(Transaction& tx, const std::string& cluster_id, std::uint32_t node);
+
+}  // namespace clus::model
