@@ -34,4 +34,4 @@ class Symbols(unittest.TestCase):
         self.assertIsNone(oldest_tag([self.library("", "-Wl,--no-as-needed", "-lgomp")]))
 
 
-unittest.main(argv=sys.argv[:1])
+unittest.main(argv=sys.argv[:1], verbosity=2)

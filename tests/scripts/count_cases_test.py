@@ -32,6 +32,13 @@ class Cases(unittest.TestCase):
     def test_googletest_cases_are_counted_also_when_skipped(self):
         self.assertEqual(count(GOOGLETEST % (9, 7) + "[  SKIPPED ] 2 tests.\n"), ["passed 7 t", "skipped 2 t"])
 
+    def test_reasons_of_skips_are_given_once_each(self):
+        self.assertEqual(count("skipped: no etcd\n", 77), ["skipped 1 t", "reason 1 no etcd"])
+        self.assertEqual(count("a.cpp:7: Skipped\nno disk\n" * 2 + GOOGLETEST % (9, 7) + "[  SKIPPED ] 2 tests.\n")[1:],
+                         ["skipped 2 t", "reason 2 no disk"])
+        self.assertEqual(count("test_a (x) ... skipped 'no git'\nRan 4 tests in 0.1s\n\nOK (skipped=1)\n")[1:],
+                         ["skipped 1 t", "reason 1 no git"])
+
     def test_failed_case_is_named(self):
         self.assertEqual(count("[  FAILED  ] Store.keeps (1 ms)\n" + GOOGLETEST % (9, 8), 1),
                          ["passed 8 t", "failed 1 t Store.keeps"])

@@ -80,6 +80,16 @@ class Stages(unittest.TestCase):
         self.assertEqual(self.run_script("all"), (1, "3 passed, 2 failed, 2 skipped"))
         self.assertEqual(self.stages("all"), ["bad", "skips", "ends", "lacks"])
 
+    def test_output_has_failures_and_reasons_but_no_test_that_passed(self):
+        (self.root / "CTestTestfile.cmake").write_text(
+            'add_test(good true)\nadd_test(bad sh -c "echo it broke && false")\n'
+            'add_test(lacks sh -c "echo no etcd && exit 77")\nset_tests_properties(lacks PROPERTIES SKIP_RETURN_CODE 77)')
+        self.define_ring(one='ctest() { command ctest --output-on-failure "${@:3}"; }; run_tests any')
+        self.assertEqual(self.run_script("one"), (1, "1 passed, 1 failed, 1 skipped"))
+        self.assertRegex(self.output, "(?s)it broke.*one: lacks\n  no etcd\n")
+        self.assertNotIn("good", self.output)
+        self.assertIn("good", (self.root / "build/logs/one-tests.log").read_text())
+
     def test_named_stage_always_runs_and_its_last_result_counts(self):
         self.define_ring(one="check mkdir build/once")
         self.run_script("one")
@@ -145,4 +155,4 @@ class Stages(unittest.TestCase):
         self.assertEqual(subprocess.run(["flock", "--wait", "60", self.root / "held", "true"]).returncode, 0)
 
 
-unittest.main()
+unittest.main(verbosity=2)
