@@ -1,0 +1,258 @@
+"""The names, facts and power of simulated computers, as the library tells them to all front ends."""
+import os
+import signal
+import subprocess
+import unittest
+from pathlib import Path
+
+from clusapi import ClusterError, errors
+from clusapi.testing import Cluster
+
+CLUSCTL = Path(os.environ["CLUSAPI_LIBRARY"]).with_name("clusctl")
+UNAVAILABLE = errors.RPC_S_SERVER_UNAVAILABLE
+
+
+class ThreeNodes(unittest.TestCase):
+    lab = None
+
+    def begin(self, **options):
+        self.doCleanups()
+        self.lab = Cluster([], name="LAB", **options)
+        self.addCleanup(self.lab.close)
+        self.lab.ctl("cluster", "create", "LAB.corp.example", "--node", "N1,N2,N3", "--ip", "10.0.0.50/24")
+        self.lab.ctl("role", "create", "Web", "--ip", "10.0.0.51", "--name", "shop", "--service", "W3SVC")
+        self.lab.ctl("group", "online", "Web", "N2", "--wait")
+
+    def status(self, name, *members, **arguments):
+        reply = self.lab.request("computer status", {"name": name, **arguments})
+        return [reply[each] for each in members]
+
+    def fact(self, name, part):
+        return self.status(name, part, **{"with": [part]})[0]
+
+    def code_of(self, operation, **arguments):
+        try:
+            self.lab.request(operation, arguments)
+        except ClusterError as error:
+            return error.winerror
+        return 0
+
+    def warnings(self):
+        return [each["text"] for each in self.lab.request("warning list", {"clear": True})["warnings"]]
+
+    def advance(self, seconds):
+        self.lab.request("clock advance", {"ms": seconds * 1000})
+
+
+class Names(ThreeNodes):
+    def test_every_kind_of_name_leads_to_its_computer(self):
+        self.begin(instant=True)
+        self.lab.ctl("computer", "set", "a-very-long-server-name", "--adapter", "10.0.0.9/24")
+        for names, expected in [
+            (["n2", "N2.corp.example", *self.fact("N2", "addresses")], ["N2", "Computer"]),
+            (["A-VERY-LONG-SER", "10.0.0.9"], ["a-very-long-server-name", "Computer"]),
+            (["lab", "LAB.corp.example.", "10.0.0.50"], ["N1", "Cluster"]),
+            (["SHOP", "shop.corp.example", "10.0.0.51"], ["N2", "Role"]),
+        ]:
+            for name in names + self.status(names[0], "loopback"):
+                self.assertEqual([True, True, *expected], self.status(name, "known", "answers", "name", "kind"), name)
+        for name in "N4", "Web", "shop.example.org", "10.0.0.52":
+            self.assertEqual([False], self.status(name, "known"), name)
+
+    def test_a_name_stays_simulated_while_nothing_answers(self):
+        self.begin(instant=True)
+        self.lab.ctl("group", "offline", "Web", "--wait")
+        self.assertEqual([True, False], self.status("shop", "known", "answers"))
+        self.assertEqual(UNAVAILABLE, self.code_of("computer status", name="shop", connect="Get-Service"))
+        self.lab.cut_quorum()
+        for name in "LAB", "10.0.0.50", "shop", "N3":
+            self.assertEqual([True, False], self.status(name, "known", "answers"), name)
+
+    def test_former_nodes_stay_simulated_and_keep_their_boot_time(self):
+        self.begin(instant=True)
+        booted = self.fact("N1", "system")["bootTime"]
+        self.lab.ctl("node", "evict", "N3")
+        self.lab.ctl("cluster", "destroy", "LAB")
+        for name in "N1", "N3":
+            self.assertEqual([True, "Disabled"], self.status(name, "known", "service"))
+            self.assertEqual(booted, self.fact(name, "system")["bootTime"])
+        self.assertEqual([], self.lab.request("computer list", {"described": True}))
+
+    def test_a_mistyped_name_warns(self):
+        self.begin(instant=True)
+        self.status("example.org", connect="Get-Service")
+        self.assertEqual([], self.warnings())
+        self.assertIn("shop", self.status("shopp", "warning", connect="Get-Service")[0])
+        self.assertIn('no simulated computer "N03"', self.lab.request("computer off", {"name": "N03"})["warning"])
+        self.assertEqual(1, len(self.warnings()))
+
+
+class Facts(ThreeNodes):
+    def test_the_service_of_a_role_runs_on_its_owner(self):
+        self.begin(instant=True)
+        for node, state in ("N2", "Running"), ("N3", "Stopped"):
+            self.assertEqual({"ClusSvc": "Running", "W3SVC": state},
+                             {each["name"]: each["state"] for each in self.fact(node, "services")})
+
+    def test_hardware_and_features_are_recorded_and_exported(self):
+        self.begin(instant=True, release=2019)
+        self.lab.ctl("computer", "set", "N2", "--processors", "8", "--memory", "4096", "--features", "DNS")
+        self.lab.request("computer features", {"name": "N2", "features": ["Hyper-V", "dns"], "installed": True})
+        file = self.lab.folder / "export.json"
+        file.write_text(self.lab.ctl("export"))
+        self.lab.ctl("computer", "set", "N2", "--reset")
+        self.lab.ctl("apply", str(file))
+        self.assertEqual(["DNS", "Hyper-V", "Failover-Clustering"], self.fact("N2", "features"))
+        self.assertEqual([8, 4096, 17763], [self.fact("N2", "system")[key] for key in ("processors", "memoryMb", "build")])
+        self.assertEqual(errors.ERROR_INVALID_STATE,
+                         self.code_of("computer features", name="N2", features=["failover-clustering"], installed=False))
+
+    def test_each_way_to_restart_moves_the_boot_time_and_a_service_restart_does_not(self):
+        self.begin(instant=True)
+        for commands, moves in [(["computer reboot"], True), (["computer off", "computer on"], True),
+                                (["node down", "node up"], True), (["node down --graceful", "node up"], False)]:
+            before = self.fact("N3", "system")["bootTime"]
+            self.advance(60)
+            for each in commands:
+                self.lab.ctl(*each.split(), "N3")
+            self.assertEqual(moves, self.fact("N3", "system")["bootTime"] > before, commands)
+
+
+class Power(ThreeNodes):
+    def start_agent(self, script, *options, computer="N3"):
+        agent = subprocess.Popen([CLUSCTL, "exec", "--as", computer, *options, "--", "sh", "-c", script],
+                                 stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
+        self.addCleanup(agent.communicate)
+        self.addCleanup(agent.terminate)
+        return agent, int(agent.stdout.readline())
+
+    def test_a_strict_reboot_drains_then_is_off_and_then_starts(self):
+        self.begin(strict=True)
+        self.lab.ctl("fault", "add", "--resource", "Web Service", "--at", "stop", "--delay", "120000", "--times", "1")
+        self.lab.computer("N2").reboot()
+        self.assertEqual("OfflinePending", self.lab.state("resource", "Web Service"))
+        self.advance(100)
+        seen = []
+        for _ in range(400):
+            step = self.status("N2", "shuttingDown", "power", "starting")
+            seen += [step] * (step not in seen)
+            self.lab.request("clock advance", {"ms": 100})
+        self.assertEqual([[True, "On", False], [False, "Off", False], [False, "On", True], [False, "On", False]], seen)
+        self.assertEqual(("Up", "Online"), (self.lab.state("node", "N2"), self.lab.state("group", "Web")))
+        self.assertNotEqual("N2", self.status("shop", "name")[0])
+        self.assertNotIn("was lost", self.lab.log())
+
+    def test_reboots_do_not_count_toward_quarantine_but_failures_do(self):
+        self.begin(strict=True)
+        for _ in range(4):
+            self.lab.computer("N3").reboot()
+            self.advance(60)
+        for code in 0, 0, errors.ERROR_CLUSTER_NODE_QUARANTINED:
+            self.lab.node_down("N3")
+            self.assertEqual(code, self.code_of("node up", node="N3"))
+
+    def test_a_power_loss_ends_a_reboot(self):
+        self.begin(strict=True)
+        self.lab.computer("FREE").set()
+        for name, seconds in ("N3", 0), ("N3", 2), ("FREE", 0):
+            self.lab.computer(name).reboot()
+            self.advance(seconds)
+            self.lab.computer(name).off()
+            self.advance(60)
+            self.assertEqual(["Off"], self.status(name, "power"))
+            self.lab.computer(name).on()
+
+    def test_a_power_loss_ends_the_grace_period(self):
+        self.begin(strict=True)
+        self.lab.computer("FREE").set()
+        for name in "N3", "FREE":
+            _, program = self.start_agent("echo $$; exec sleep 600", "--grace", "600000", computer=name)
+            self.lab.computer(name).reboot()
+            self.advance(1)
+            self.lab.computer(name).off()
+            self.assertRaises(ProcessLookupError, os.kill, program, 0)
+
+    def test_a_node_that_is_evicted_while_it_drains_still_shuts_down(self):
+        self.begin(strict=True)
+        self.lab.ctl("fault", "add", "--resource", "Web Service", "--at", "stop", "--delay", "120000", "--times", "1")
+        self.lab.request("computer off", {"name": "N2", "graceful": True})
+        self.lab.ctl("node", "evict", "N2")
+        self.assertEqual(["Off"], self.status("N2", "power"))
+
+    def test_a_power_loss_ends_the_drain(self):
+        self.begin(strict=True)
+        self.lab.computer("N3").reboot()
+        self.lab.node_down("N3")
+        self.lab.node_up("N3")
+        self.assertEqual([False], self.status("N3", "shuttingDown"))
+
+    def test_the_tester_learns_which_computer_the_name_of_a_role_has_hit(self):
+        self.begin(instant=True)
+        self.assertEqual("N2", self.lab.request("computer show", {"name": "shop"})["name"])
+        self.assertIn("N2", self.lab.request("computer off", {"name": "shop"})["warning"])
+
+    def test_a_cluster_whose_nodes_all_reboot_comes_back(self):
+        self.begin(strict=True)
+        for name in "N1", "N2", "N3":
+            self.lab.computer(name).reboot()
+        self.advance(60)
+        self.assertEqual("Online", self.lab.state("group", "Web"))
+
+    def test_the_programs_of_a_computer_are_dead_when_its_power_is_cut(self):
+        self.begin(instant=True)
+        for cut in self.lab.computer("N3").off, lambda: self.lab.node_down("N3"), self.lab.computer("N3").reboot:
+            _, program = self.start_agent("echo $$; exec sleep 600")
+            cut()
+            self.assertRaises(ProcessLookupError, os.kill, program, 0)
+            self.lab.computer("N3").on()
+
+    def test_a_supervisor_that_was_killed_keeps_nobody_waiting(self):
+        self.begin(instant=True)
+        agent, program = self.start_agent("echo $$; exec sleep 600")
+        agent.send_signal(signal.SIGSTOP)
+        os.kill(program, signal.SIGKILL)
+        agent.kill()
+        self.assertEqual(0, self.code_of("computer off", name="N3"))
+
+    def test_a_node_comes_back_although_its_own_program_is_killed_in_the_reboot(self):
+        self.begin(instant=True)
+        for run in range(int(os.environ.get("CLUS_REBOOTS", 10))):
+            script = f"sleep 0.{run * 7 % 50:03}; exec '{CLUSCTL}' computer reboot N2"
+            done = subprocess.run([CLUSCTL, "exec", "--as", "N2", "--", "sh", "-c", script], capture_output=True)
+            self.assertEqual(137, done.returncode, done.stderr)
+            self.advance(1)
+            self.assertEqual("Up", self.lab.state("node", "N2"))
+
+
+class Administrator(ThreeNodes):
+    def test_commands_are_recorded_and_trigger_faults_unlike_those_of_the_tester(self):
+        self.begin(instant=True)
+        for function, operation, arguments in [
+            ("InitiateShutdown", "computer reboot", {"name": "N3", "administrator": True}),
+            ("ControlService", "node down", {"node": "N3", "administrator": True}),
+            ("StartService", "computer service", {"name": "N3", "running": True}),
+        ]:
+            self.lab.fault(function=function, error=errors.ERROR_ACCESS_DENIED, times=1, object="N3")
+            self.assertEqual([errors.ERROR_ACCESS_DENIED, 0], [self.code_of(operation, **arguments) for _ in range(2)])
+            self.assertEqual(2, len(self.lab.calls(function)))
+        self.lab.computer("N3").reboot()
+        self.assertEqual(2, len(self.lab.calls("InitiateShutdown")))
+
+    def test_only_the_tester_switches_a_computer_on_in_strict_mode(self):
+        for strict, expected in (True, (UNAVAILABLE, ["Off"], 0)), (False, (0, ["On"], 1)):
+            self.begin(instant=True, strict=strict)
+            for operation, arguments in ("node up", {"node": "N3"}), ("quorum restore", {}):
+                self.lab.computer("N3").off()
+                code = self.code_of(operation, administrator=True, **arguments)
+                self.assertEqual(expected, (code, self.status("N3", "power"), len(self.warnings())))
+
+    def test_a_command_does_not_cross_a_split_in_strict_mode(self):
+        for strict, expected in (True, (UNAVAILABLE, 0)), (False, (0, 1)):
+            self.begin(instant=True, strict=strict, computer_name="N1")
+            self.lab.split("N3")
+            self.assertEqual([False, "Running"], self.status("N3", "answers", "service"))
+            self.assertEqual(expected, (self.code_of("computer service", name="N3", running=False), len(self.warnings())))
+
+
+if __name__ == "__main__":
+    unittest.main()
