@@ -50,7 +50,7 @@ void DestroyCall::explain() const {
                                     describe_stopped(status()));
   else if (const Stopped* const node = destroyed() ? stopped(status()) : nullptr)
     (void)cause::keep(status(), "Cluster " + name_ + " is destroyed, but node " + node->node + " did not confirm its cleanup. " +
-                                    (out_of_reach_.contains(model::name_key(node->node)) ? "It needs Clear-ClusterNode." : "It can still join another cluster.") +
+                                    (out_of_reach_.contains(model::name_key(node->node)) ? "When it is back, it needs Clear-ClusterNode, or \"clusctl computer clear\"." : "It can still join another cluster.") +
                                     (status() == Error::Timeout ? hint_at_delays() + hint_at_running(node->node) : ""));
 }
 

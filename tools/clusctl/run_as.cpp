@@ -65,8 +65,10 @@ int CommandComputer::run(const OwnStateFolder& folder) const {
     Json newest = session_->request("store revision");
     if (newest == revision) return;
     const Json status = session_->request("computer status", {}, {{"name", name_}, {"boot", boot}});
-    if (!status.at("shutdown").is_null()) deadline = Clock::now();
-    if (status.at("shutdown") == "Graceful") *deadline += grace;
+    if (status.at("shutdown") == "Graceful")
+      deadline = deadline.value_or(Clock::now() + grace);
+    else if (!status.at("shutdown").is_null())
+      deadline = Clock::now();
     boot = status.at("boot");
     // The end of a drain is a timer, which happens only if somebody looks.
     if (!status.value("shuttingDown", false)) revision = std::move(newest);
@@ -75,7 +77,7 @@ int CommandComputer::run(const OwnStateFolder& folder) const {
   const int status = folder.run(call_.words, preload, [&] {
     lifeline_.report_start();
     try {
-      if (!deadline) poll();
+      poll();
     } catch (const Refusal&) {  // a store that fails is no power loss; the command gets the error itself
     }
     is_killed = (deadline && Clock::now() >= *deadline) || !lifeline_.holds();

@@ -37,6 +37,8 @@ Result<std::string> prepare_change(const TestRequest& request) {
 
 Result<Json> read_reply(const TestRequest& request, const std::function<Json(model::Transaction&)>& read) {
   (void)setup::recover(request.engine().setup());  // a caller who may only read leaves that to others
+  if (const auto ids = model::list_clusters(request.engine().model()))  // the steps of a reboot are timers
+    for (const std::string& id : *ids) (void)request.engine().look(*request.engine().views(id));
   cause::forget();
   Json reply;
   const Status done =
@@ -82,7 +84,10 @@ Result<Json> list_computers(const TestRequest& request) {
 }
 
 Result<Json> show_computer(const TestRequest& request) {
-  const auto name = checked_computer_name(request, request.text("name"));
+  const auto named = named_computer(request, request.text("name"));
+  if (!named) return named.error();
+  const bool is_access_name = named->kind != engine::NamedComputer::Kind::Computer;
+  const auto name = checked_computer_name(request, is_access_name ? named->status.computer.name : request.text("name"));
   if (!name) return name.error();
   return read_reply(request, [&](model::Transaction& tx) {
     model::Inventory inventory(tx);
@@ -114,10 +119,18 @@ Result<Json> set_computer(const TestRequest& request) {
 
 // Before there is a cluster, switching a computer off is a way to describe it. Later the name is probably mistyped.
 Json reply_for_changed(const TestRequest& request, const engine::NamedComputer& named) {
+  if (named.kind != engine::NamedComputer::Kind::Computer && !request.flag("administrator"))
+    return Json::object({{"warning", named.host_name + " is not a computer. The command acted on its owner, " +
+                                         named.status.computer.name + "."}});
   if (named.is_simulated || request.engine().is_own_name(named.host_name)) return Json::object();
   const auto clusters = model::list_clusters(request.engine().model());
   if (!clusters || clusters->empty()) return Json::object();
   return Json::object({{"warning", warn_of_unknown_computer(request, named.host_name, false)}});
+}
+
+Result<std::string> computer_to_change(const TestRequest& request, const engine::NamedComputer& named) {
+  if (named.is_simulated && !request.text("name").empty()) return named.status.computer.name;
+  return prepare_change(request);
 }
 
 // `function` is what an administrator's command counts as; null: it is not recorded.
@@ -125,8 +138,7 @@ Result<Json> act_on_computer(const TestRequest& request, const char* done_text, 
                              Status (*act)(model::Context, const std::string&)) {
   const auto named = named_computer(request, request.text("name"));
   if (!named) return named.error();
-  const bool is_found = named->is_simulated && !request.text("name").empty();
-  const auto name = is_found ? Result<std::string>(named->status.computer.name) : prepare_change(request);
+  const auto name = computer_to_change(request, *named);
   if (!name) return name.error();
   const Json reply = reply_for_changed(request, *named);
   const bool is_administrator = request.flag("administrator");
@@ -143,7 +155,8 @@ Result<Json> act_on_computer(const TestRequest& request, const char* done_text, 
 }
 
 Result<Json> install_features(const TestRequest& request) {
-  const auto name = prepare_change(request);
+  const auto named = named_computer(request, request.text("name"));
+  const auto name = named ? computer_to_change(request, *named) : named.error();
   if (!name) return name.error();
   return empty_reply(model::edit_computer(request.engine().model(), *name, [&](model::Computer& computer) {
     return set_features(request.arguments.at("features"), request.flag("installed"), computer);

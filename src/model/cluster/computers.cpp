@@ -14,6 +14,7 @@
 #include "model/state/addresses/address_index.hpp"
 #include "model/state/cluster.hpp"
 #include "model/state/nodes/node_facts.hpp"
+#include "model/state/nodes/node_power.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/refusals.hpp"
 
@@ -34,9 +35,10 @@ Status check_changeable(Transaction& tx, const ComputerStatus& status) {
   return cause::keep(Error::InvalidState, "A setup call is working on computer " + name + ". Wait until it returns.");
 }
 
+using ComputerChange = std::function<Status(Transaction&, const ComputerStatus&)>;
+
 // Runs `change` in a transaction that also guards the computer's cluster. Returns the status that `change` was given.
-Result<ComputerStatus> change_computer(Context context, const std::string& name,
-                                       const std::function<Status(Transaction&, const ComputerStatus&)>& change) {
+Result<ComputerStatus> change_computer(Context context, const std::string& name, const ComputerChange& change) {
   for (;;) {
     const auto host = find_host(context, name);
     if (!host) return host.error();
@@ -56,8 +58,6 @@ Result<ComputerStatus> change_computer(Context context, const std::string& name,
     if (!has_moved) return status;
   }
 }
-
-using ComputerChange = std::function<Status(Transaction&, const ComputerStatus&)>;
 
 // Commits the change, and then lets the groups of its cluster react.
 Status operate(Context context, const std::string& name, const ComputerChange& change) {
@@ -79,28 +79,42 @@ NodePower power_of(Transaction& tx, const ComputerStatus& status) {
 Status set_power(Transaction& tx, const ComputerStatus& status, bool on) {
   Computer computer = status.computer;
   const bool was_off = std::exchange(computer.is_off, status.node == 0 && !on);
-  computer.off_until_ms = 0;
+  const bool was_rebooting = std::exchange(computer.off_until_ms, 0) != 0;
   if (on && was_off) computer.booted_ms = tx.context().clock.now();
   write_computer(tx, computer);
-  if (!on && !was_off) count_shutdown(tx, computer.name, false);
+  if (!on && (!was_off || was_rebooting)) count_shutdown(tx, computer.name, false);
   if (status.node == 0 || (on && !was_off)) return {};
   if (on) return power_of(tx, status).start_service();
   power_of(tx, status).cut_power();
   return {};
 }
 
+// For a computer that is no node.
+void go_down_alone(Transaction& tx, Computer computer, bool restarts, bool takes_time) {
+  computer.is_off = !restarts || takes_time;
+  if (restarts) computer.off_until_ms = computer.booted_ms = tx.context().clock.now() + (takes_time ? kReboot_ms : 0);
+  write_computer(tx, computer);
+  count_shutdown(tx, computer.name, true);
+}
+
+// A computer that leaves its cluster during the drain of a shutdown has nothing left to wait for.
+void finish_shutdown(Transaction& tx, const ComputerStatus& status) {
+  if (!status.is_shutting_down) return;
+  const Record row = tx.read(keys::run_node(status.cluster_id, status.node)).value_or(Record{});
+  go_down_alone(tx, status.computer, row.number(power::kRestarts) != 0, true);
+}
+
 // The programs of a node that drains keep running, so its shutdown is counted only when it goes down.
 Status shut_down(Context context, const std::string& name, bool restarts) {
   return operate_if_on(context, name, [&](Transaction& tx, const ComputerStatus& status) {
     const bool takes_time = power_takes_time(context);
-    Computer computer = status.computer;
     if (status.node == 0) {
-      computer.is_off = !restarts || takes_time;
-      if (restarts) computer.off_until_ms = computer.booted_ms = context.clock.now() + (takes_time ? kReboot_ms : 0);
+      go_down_alone(tx, status.computer, restarts, takes_time);
+      return Status();
     }
-    write_computer(tx, computer);
-    if (status.node == 0 || !takes_time) count_shutdown(tx, computer.name, true);
-    if (status.node != 0) power_of(tx, status).shut_down(restarts);
+    write_computer(tx, status.computer);
+    if (!takes_time) count_shutdown(tx, status.computer.name, true);
+    power_of(tx, status).shut_down(restarts);
     return Status();
   });
 }
@@ -294,23 +308,30 @@ Cleanup part_with_computer(Transaction& tx, const std::string& cluster_id, std::
   if (facts_in(tx.read(keys::run_node(cluster_id, number)).value_or(Record{}), number).is_cleared)
     return Cleanup::ByName;
   const bool is_reached = is_reachable(tx, cluster_id, number);
-  remember_former_node(tx, name, Inventory(tx).status(name).computer.booted_ms);
-  if (!keeps_facts(tx, {read_computer(tx, name), is_reached})) return is_reached ? Cleanup::Possible : Cleanup::Assumed;
   const ComputerStatus status = Inventory(tx).status(name);
+  remember_former_node(tx, name, status.computer.booted_ms);
+  const bool is_kept = keeps_facts(tx, {status.computer, is_reached});
   if (status.cluster_id != cluster_id) return Cleanup::Possible;  // any program can write NodeName
-  write_leaving(tx, cluster_id, {status.computer, is_reached});
-  return is_reached ? Cleanup::Possible : Cleanup::Impossible;
+  if (is_kept) write_leaving(tx, cluster_id, {status.computer, is_reached});
+  finish_shutdown(tx, status);
+  if (is_reached) return Cleanup::Possible;
+  return is_kept ? Cleanup::Impossible : Cleanup::Assumed;
 }
 
 void part_with_computers(Transaction& tx, const std::string& cluster_id) {
   const Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
+  std::vector<ComputerStatus> nodes;
   if (cluster.number(value::kOfMachines) == 0 && stage_of(cluster) != Stage::Formed) {
     Inventory inventory(tx);
-    for (const auto& [key, node] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Node)))
-      remember_former_node(tx, node.text("NodeName"), inventory.status(node.text("NodeName")).computer.booted_ms);
+    for (const auto& [key, node] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Node))) {
+      nodes.push_back(inventory.status(node.text("NodeName")));
+      remember_former_node(tx, node.text("NodeName"), nodes.back().computer.booted_ms);
+    }
   }
   for (const LeavingComputer& each : leaving_computers(tx, cluster_id))
     if (keeps_facts(tx, each)) write_leaving(tx, cluster_id, each);
+  for (const ComputerStatus& each : nodes)
+    if (each.cluster_id == cluster_id) finish_shutdown(tx, each);
 }
 
 Result<std::set<std::string>> computers_out_of_reach(Context context, const std::string& cluster_id) {

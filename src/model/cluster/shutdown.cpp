@@ -78,7 +78,7 @@ void NodePower::shut_down(bool restarts) {
   const Record root = tx_.read(keys::reg(cluster_id_, "")).value_or(Record{});
   const Millis now_ms = context_.clock.now(),
                minutes = number_of(root, ObjectKind::Cluster, "ShutdownTimeoutInMinutes");
-  const bool has_begun = power::drain_check_at(draining) != 0;
+  const bool has_begun = power::is_shutting_down(draining);
   put_number(draining, power::kRestarts, restarts ? 1 : 0);
   put_number(draining, power::kDrainInBoot, draining.number(kShutdowns));
   if (!has_begun) {
@@ -92,7 +92,7 @@ void NodePower::shut_down(bool restarts) {
 void NodePower::check_drain() {
   Record draining = row();
   const Millis now_ms = context_.clock.now();
-  const bool is_wanted = draining.number(power::kDrainInBoot) == draining.number(kShutdowns);
+  const bool is_wanted = power::is_shutting_down(draining);
   if (is_wanted && state_of(draining) == NodeState::Up && now_ms < time_in(draining, power::kDrainUntil) &&
       is_draining(tx_, cluster_id_, number_)) {
     put_time(draining, power::kDrainCheckAt, now_ms + kBetweenDrainChecks_ms);

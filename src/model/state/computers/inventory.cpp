@@ -59,7 +59,7 @@ ComputerStatus Inventory::read(const std::string& name, bool is_full) {
   if (computer.booted_ms == 0)
     computer.booted_ms = time_in(tx_.read(keys::cluster(id)).value_or(Record{}), value::kCreated) - kFirstUptime_ms;
   status.is_starting = starts && !computer.is_off;
-  status.is_shutting_down = power::drain_check_at(row) != 0;
+  status.is_shutting_down = power::is_shutting_down(row);
   if (!computer.is_off && service != membership::Service::Stopped) status.service = ClusterService::Running;
   if (is_full || computer.release)
     computer.release = &release_of(os_version_in(tx_.read(keys::reg(id, node_path(status.node))).value_or(Record{})));

@@ -3,6 +3,7 @@
 // the transitions. Released libraries ignore these values: to them, a node that reboots is one that retries to join.
 #include "base/clock.hpp"
 #include "model/record.hpp"
+#include "model/state/nodes/node_facts.hpp"
 #include "model/state/objects/objects.hpp"
 
 namespace clus::model::power {
@@ -20,11 +21,15 @@ inline constexpr char kOffUntil[] = "OffUntil", kBootedAt[] = "BootedAt";
 // The value that kShutdowns got in the last graceful shutdown.
 inline constexpr char kLastGraceful[] = "LastGraceful";
 
-// 0: the node is not shutting down.
+// 0: none is due.
 inline Millis drain_check_at(const Record& row) { return static_cast<Millis>(row.big(kDrainCheckAt)); }
 
+inline bool is_shutting_down(const Record& row) {
+  return drain_check_at(row) != 0 && row.number(kDrainInBoot) == row.number(kShutdowns);
+}
+
 // To groups, a node that is shutting down is a paused one.
-inline bool acts_paused(const Record& row) { return row.number(value::kPaused) != 0 || drain_check_at(row) != 0; }
+inline bool acts_paused(const Record& row) { return row.number(value::kPaused) != 0 || is_shutting_down(row); }
 
 // Returns the earlier of that time and the node's other deadline, where 0 means none.
 inline Millis first_timer(const Record& row, Millis due_ms) {
