@@ -21,10 +21,12 @@ if(NOT WIN32)
       $<TARGET_FILE:clusctl> ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
     set_tests_properties(preload.power PROPERTIES SKIP_RETURN_CODE 77
       ENVIRONMENT "PYTHONPATH=${PROJECT_SOURCE_DIR}/python;CLUSAPI_LIBRARY=$<TARGET_FILE:clusapi>")
+    add_test(NAME preload.resolver COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/resolver_posix_test.py
+      $<TARGET_FILE:clusctl> ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
     set(test python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/sandbox_test.py $<TARGET_FILE:clusctl> ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
     add_test(NAME sandbox COMMAND ${test} Linux)
     add_test(NAME mixed.sandbox COMMAND ${test} Wine)
-    set_tests_properties(sandbox mixed.sandbox PROPERTIES SKIP_RETURN_CODE 77)
+    set_tests_properties(preload.resolver sandbox mixed.sandbox PROPERTIES SKIP_RETURN_CODE 77)
     set_tests_properties(mixed.sandbox PROPERTIES LABELS mixed TIMEOUT 900
       ENVIRONMENT CLUS_WINDOWS_BIN=${PROJECT_SOURCE_DIR}/build/mingw64/bin)
   endif()

@@ -1,0 +1,119 @@
+/* Resolves simulated names to their loopback addresses, and back. The C library gets the address in place of the name,
+ * so it asks no DNS server, which might know a production server of that name. */
+#include <arpa/inet.h>
+#include <link.h>
+#include <netdb.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "lookup_posix.h"
+#include "posix.h"
+
+static int is_network_module(struct dl_phdr_info* module, size_t size, void* context) {
+  (void)size, (void)context;
+  return strstr(module->dlpi_name, "libclusapi-net.so") != NULL;
+}
+
+/* A question would create the state folder again after its test. The library's network module resolves the machines
+ * of a site while the library is locked. */
+static bool may_ask(void) {
+  const char* const folder = variable_in(environ, "CLUSAPI_STATE_DIR");
+  if (folder ? access(folder, F_OK) != 0 : !variable_in(environ, "CLUSAPI_COMPUTER_NAME")) return false;
+  return dl_iterate_phdr(is_network_module, NULL) == 0;
+}
+
+/* To the library, localhost and an address also name a computer. To a resolver they mean themselves. */
+static Host by_name(const char* name) {
+  struct in_addr address;
+  const bool is_name = name && *name && !strchr(name, ':') && !inet_aton(name, &address) &&
+                       !(strncasecmp(name, "localhost", 9) == 0 && (name[9] == 0 || name[9] == '.'));
+  return is_name && may_ask() ? look_up_host(name) : (Host){0};
+}
+
+static Host by_address(const void* address, socklen_t length, int family) {
+  char text[INET_ADDRSTRLEN];
+  if (family != AF_INET || length != sizeof(struct in_addr) || !inet_ntop(family, address, text, sizeof text) ||
+      strncmp(text, "127.0.", 6) == 0 || !may_ask())
+    return (Host){0};
+  Host host = look_up_host(text);
+  memcpy(host.loopback, text, sizeof text); /* the answer repeats the address of the question */
+  return host;
+}
+
+EXPORTED int getaddrinfo(const char* name, const char* service, const struct addrinfo* hints, struct addrinfo** found) {
+  const Host host = by_name(hints && (hints->ai_flags & AI_NUMERICHOST) ? NULL : name);
+  const int result = ORIGINAL(getaddrinfo)(host.is_simulated ? host.loopback : name, service, hints, found);
+#if defined(__GLIBC__) /* which allocates that name separately */
+  char* const canonical = host.is_simulated && result == 0 && (*found)->ai_canonname ? strdup(host.full_name) : NULL;
+  if (canonical) {
+    free((*found)->ai_canonname);
+    (*found)->ai_canonname = canonical;
+  }
+#endif
+  return result;
+}
+
+EXPORTED int getnameinfo(const struct sockaddr* address, socklen_t length, char* name, socklen_t name_size,
+                         char* service, socklen_t service_size, int flags) {
+  Host host = {0};
+  if (address && length >= sizeof(struct sockaddr_in) && name && name_size != 0 && !(flags & NI_NUMERICHOST))
+    host = by_address(&((const struct sockaddr_in*)address)->sin_addr, sizeof(struct in_addr), address->sa_family);
+  if (!host.is_simulated) return ORIGINAL(getnameinfo)(address, length, name, name_size, service, service_size, flags);
+  if (flags & NI_NOFQDN) host.full_name[strcspn(host.full_name, ".")] = 0;
+  if (!memccpy(name, host.full_name, 0, name_size)) return EAI_OVERFLOW;
+  return service ? ORIGINAL(getnameinfo)(address, length, NULL, 0, service, service_size, flags & ~NI_NAMEREQD) : 0;
+}
+
+/* ---- the older functions ----------------------------------------------------------------------------------------- */
+
+static int fill_entry(const Host* host, int family, struct hostent* entry, char* buffer, size_t size,
+                      struct hostent** found, int* error) {
+  const size_t of_name = strlen(host->full_name) + 1, rest = size > of_name ? size - of_name : 0;
+  const int result = ORIGINAL(gethostbyname2_r)(host->loopback, family, entry, buffer, rest, found, error);
+  if (result == 0 && *found) entry->h_name = memcpy(buffer + rest, host->full_name, of_name);
+  return result;
+}
+
+static struct hostent* static_entry(const Host* host, int family) {
+  static struct hostent entry;
+  static _Alignas(void*) char buffer[2 * kNameSize];
+  struct hostent* found = NULL;
+  fill_entry(host, family, &entry, buffer, sizeof buffer, &found, &h_errno);
+  return found;
+}
+
+EXPORTED int gethostbyname2_r(const char* name, int family, struct hostent* entry, char* buffer, size_t size,
+                              struct hostent** found, int* error) {
+  const Host host = by_name(name);
+  if (host.is_simulated) return fill_entry(&host, family, entry, buffer, size, found, error);
+  return ORIGINAL(gethostbyname2_r)(name, family, entry, buffer, size, found, error);
+}
+
+EXPORTED int gethostbyname_r(const char* name, struct hostent* entry, char* buffer, size_t size, struct hostent** found,
+                             int* error) {
+  const Host host = by_name(name);
+  if (host.is_simulated) return fill_entry(&host, AF_INET, entry, buffer, size, found, error);
+  return ORIGINAL(gethostbyname_r)(name, entry, buffer, size, found, error);
+}
+
+EXPORTED int gethostbyaddr_r(const void* address, socklen_t length, int family, struct hostent* entry, char* buffer,
+                             size_t size, struct hostent** found, int* error) {
+  const Host host = by_address(address, length, family);
+  if (host.is_simulated) return fill_entry(&host, family, entry, buffer, size, found, error);
+  return ORIGINAL(gethostbyaddr_r)(address, length, family, entry, buffer, size, found, error);
+}
+
+EXPORTED struct hostent* gethostbyname2(const char* name, int family) {
+  const Host host = by_name(name);
+  return host.is_simulated ? static_entry(&host, family) : ORIGINAL(gethostbyname2)(name, family);
+}
+
+EXPORTED struct hostent* gethostbyname(const char* name) {
+  const Host host = by_name(name);
+  return host.is_simulated ? static_entry(&host, AF_INET) : ORIGINAL(gethostbyname)(name);
+}
+
+EXPORTED struct hostent* gethostbyaddr(const void* address, socklen_t length, int family) {
+  const Host host = by_address(address, length, family);
+  return host.is_simulated ? static_entry(&host, family) : ORIGINAL(gethostbyaddr)(address, length, family);
+}

@@ -1,0 +1,52 @@
+"""Simulated names resolve, and never to a real namesake.  resolver_posix_test.py CLUSCTL PROGRAMS"""
+import pathlib
+import subprocess
+import sys
+import unittest
+
+import mock_host
+
+CLUSCTL, PROGRAMS = sys.argv[1:3]
+mock_host.enter(PROGRAMS)
+NAMES = "N1", "n2", "N2.corp.example", "N2.corp.example.", "C1", "Web"
+REAL = "192.0.2.1"
+for file, text in (("hosts", f"127.0.0.1 localhost\n{REAL} other web.example.org {' '.join(NAMES)}\n"),
+                   ("nsswitch.conf", "hosts: files\n")):
+    pathlib.Path("/run", file).write_text(text)
+    mock_host.or_skip("mount", "--bind", f"/run/{file}", f"/etc/{file}")
+
+# Prints the addresses and the full names that all functions give for a name.
+ASK = """
+import ctypes, socket as s, sys
+c = ctypes.CDLL(None)
+c.gethostbyname.restype = c.gethostbyname2.restype = c.gethostbyaddr.restype = ctypes.POINTER(ctypes.c_char_p)
+for name in sys.argv[1:]:
+    (*_, full, (address, _)), old = s.getaddrinfo(name, 80, flags=s.AI_CANONNAME)[0], s.gethostbyname_ex(name)
+    entries = (c.gethostbyname(name.encode())[0], c.gethostbyname2(name.encode(), s.AF_INET)[0],
+               c.gethostbyaddr(s.inet_aton(address), 4, s.AF_INET)[0])
+    print(*{address, *old[2]},
+          *{full, old[0], s.gethostbyaddr(address)[0], s.getnameinfo((address, 80), 0)[0], *map(bytes.decode, entries)})
+"""
+
+
+def resolve(names, *options):
+    output = subprocess.check_output(
+        [CLUSCTL, "run", "--keep=never", "--instant", "--node=N1,N2", "--ip=10.0.0.5/24", "--domain=corp.example",
+         *options, "sh", "-c", '"$0" role create Web --ip=10.0.0.6 --name=Web >&2 && "$@"', CLUSCTL,
+         sys.executable, "-Sc", ASK, *names], text=True)
+    return [line.split() for line in output.splitlines()]
+
+
+class Resolver(unittest.TestCase):
+    def test_each_name_has_one_loopback_address_for_all_programs(self):
+        answers = resolve(NAMES, "--as=N1")
+        self.assertEqual([(address[:4], full.lower()) for address, full in answers],
+                         [("127.", name.split(".")[0].lower() + ".corp.example") for name in NAMES])
+        self.assertEqual(resolve(NAMES), answers)
+
+    def test_other_names_are_the_hosts(self):
+        self.assertEqual(resolve(["other", "web.example.org", "localhost"], "--as=N1"),
+                         [[REAL, "other"], [REAL, "other"], ["127.0.0.1", "localhost"]])
+
+
+unittest.main(argv=sys.argv[:1])
