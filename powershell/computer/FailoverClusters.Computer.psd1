@@ -15,7 +15,5 @@
         'Get-WindowsFeature', 'Install-WindowsFeature', 'Uninstall-WindowsFeature'
         'Restart-Computer', 'Stop-Computer', 'Invoke-Command', 'New-PSSession', 'Enter-PSSession'
     )
-    AliasesToExport        = @(
-        'Add-WindowsFeature', 'Remove-WindowsFeature', 'Get-WindowsFeature', 'Install-WindowsFeature', 'Uninstall-WindowsFeature'
-    )
+    AliasesToExport        = 'Add-WindowsFeature', 'Remove-WindowsFeature'
 }

@@ -2,13 +2,6 @@
 Import-Module -Name Microsoft.PowerShell.Management -Global -Verbose:$false
 Import-Module -Name ([System.IO.Path]::Combine($PSScriptRoot, 'FailoverClusters.Computer.dll'))
 
-# Scripts import ServerManager themselves, and only an alias wins against that.
-if ([System.IO.Directory]::Exists([Environment]::SystemDirectory + '\WindowsPowerShell\v1.0\Modules\ServerManager')) {
-    foreach ($name in 'Get-WindowsFeature', 'Install-WindowsFeature', 'Uninstall-WindowsFeature') {
-        if (-not (Test-Path "Function:$name")) { Set-Alias -Name $name -Value "FailoverClusters.Computer\$name" }
-    }
-}
-
 $short = @{ 'Add-WindowsFeature' = 'Install-WindowsFeature'; 'Remove-WindowsFeature' = 'Uninstall-WindowsFeature' }
 foreach ($name in $short.Keys) {
     if (-not (Test-Path "Function:$name")) { Set-Alias -Name $name -Value $short[$name] -WhatIf:$false -Confirm:$false }

@@ -7,6 +7,8 @@ namespace Microsoft.FailoverClusters.PowerShell.Computers;
 /// <summary>Separates the clustering features of a simulated computer from the other features that a command names.</summary>
 public abstract class FeatureCommand : SystemCommand
 {
+    internal const string ServerManager = nameof(ServerManager);
+
     private readonly List<string> names = [];
 
     [Parameter(Position = 0, ValueFromPipeline = true)]
@@ -26,7 +28,7 @@ public abstract class FeatureCommand : SystemCommand
     [Parameter]
     public string? Vhd { get; set; }
 
-    private protected override string SystemModule => "ServerManager";
+    private protected override string SystemModule => ServerManager;
 
     protected override void ProcessRecord() =>
         names.AddRange((Name ?? []).Select(each => (PSObject.AsPSObject(each).Properties[nameof(Name)]?.Value ?? each).ToString()));

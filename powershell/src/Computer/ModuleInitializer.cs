@@ -1,10 +1,27 @@
+using System.Linq;
 using System.Management.Automation;
 using Microsoft.FailoverClusters.PowerShell.Startup;
 
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
-/// <summary>Runs whenever a runspace imports this module.</summary>
+/// <summary>Runs whenever a runspace imports this module, and lets the module correct the result of each command lookup there.</summary>
 public sealed class ModuleInitializer : IModuleAssemblyInitializer
 {
-    public void OnImport() => LookupListener.Start(always: SimulatedComputer.InSession);
+    public void OnImport()
+    {
+        LookupListener.Start(always: SimulatedComputer.InSession);
+        if (ComputerModule.Engine?.InvokeCommand is not { } commands) return;
+        commands.PostCommandLookupAction -= AfterLookup;
+        commands.PostCommandLookupAction += AfterLookup;
+    }
+
+    private static void AfterLookup(object sender, CommandLookupEventArgs lookup)
+    {
+        var found = (lookup.Command as AliasInfo)?.ResolvedCommand ?? lookup.Command;
+        if (Replacement(lookup.CommandName, found) is { } ours) lookup.Command = ours;
+    }
+
+    // Scripts import ServerManager themselves, which hides our cmdlets. An alias would win against that, but also against a stub.
+    private static CommandInfo? Replacement(string asked, CommandInfo found) =>
+        !SimulatedComputer.Same(found.ModuleName, FeatureCommand.ServerManager) || asked.Contains('\\') ? null : ComputerModule.Find(found.Name);
 }

@@ -15,19 +15,13 @@ public abstract class PowerCommand : SystemCommand
     [Parameter(Position = 1)]
     public object? Credential { get; set; }
 
-    [Parameter]
-    [Alias("F")]
-    public SwitchParameter Force { get; set; }
-
+    // Only Windows PowerShell has the following parameters.
     [Parameter]
     public SwitchParameter AsJob { get; set; }
 
     [Parameter]
     [Alias("Authentication")]
     public object? DcomAuthentication { get; set; }
-
-    [Parameter]
-    public object? WsmanAuthentication { get; set; }
 
     [Parameter]
     public object? Impersonation { get; set; }
@@ -68,18 +62,8 @@ public abstract class PowerCommand : SystemCommand
 }
 
 [Cmdlet(VerbsLifecycle.Restart, "Computer", SupportsShouldProcess = true)]
-public sealed class RestartComputerCommand : PowerCommand
+public sealed partial class RestartComputerCommand : PowerCommand
 {
-    [Parameter]
-    public SwitchParameter Wait { get; set; }
-
-    [Parameter]
-    [Alias("TimeoutSec")]
-    public int Timeout { get; set; }
-
-    [Parameter]
-    public short Delay { get; set; }
-
     [Parameter]
     [ValidateSet("Wmi", "WinRM", "PowerShell")]
     public string? For { get; set; }
@@ -88,6 +72,13 @@ public sealed class RestartComputerCommand : PowerCommand
 
     private protected override void Act(SimulatedComputer computer)
     {
+        if (!Wait && Array.Find([nameof(Timeout), nameof(For), nameof(Delay)], name => Given(name) != null) is { } needsWait)
+        {
+            var (reason, remedy) = ($"-{needsWait} is valid only with -Wait.", "Add -Wait.");
+            if (StrictMode.Selects("restart-without-wait")) throw new ClusterCmdletException("RestartComputerInvalidParameter", ErrorCategory.InvalidOperation, $"{reason} {remedy}");
+            StrictMode.Warn(Win32.InvalidParameter, CommandName, reason, remedy);
+        }
+
         if (Wait && computer.IsLocal)
         {
             throw new ClusterCmdletException("CannotWaitLocalComputer", ErrorCategory.InvalidOperation,
@@ -99,7 +90,7 @@ public sealed class RestartComputerCommand : PowerCommand
 }
 
 [Cmdlet(VerbsLifecycle.Stop, "Computer", SupportsShouldProcess = true)]
-public sealed class StopComputerCommand : PowerCommand
+public sealed partial class StopComputerCommand : PowerCommand
 {
     private protected override string ErrorId => "StopComputerException";
 

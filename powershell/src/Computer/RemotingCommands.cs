@@ -8,7 +8,7 @@ using System.Threading.Tasks;
 
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
-/// <summary>Has exactly the parameters of the system cmdlet, and replaces the names of simulated computers with sessions.</summary>
+/// <summary>Replaces the names of simulated computers with sessions.</summary>
 public abstract class RemotingCommand : SystemCommand, IDynamicParameters
 {
     private static readonly string[] Addresses = { "ComputerName", "HostName", "ConnectionUri" };
@@ -19,10 +19,11 @@ public abstract class RemotingCommand : SystemCommand, IDynamicParameters
     /// <summary>The parameter that names computers, if one is given.</summary>
     private protected string? Address => Array.Find(Addresses, name => Given(name) != null);
 
+    /// <summary>Adds the parameters that this version of PowerShell has beyond the generated ones.</summary>
     public object GetDynamicParameters()
     {
         var parameters = new RuntimeDefinedParameterDictionary();
-        foreach (var each in Original.Parameters.Values.Where(each => !CommonParameters.Contains(each.Name)))
+        foreach (var each in Original.Parameters.Values.Where(each => !CommonParameters.Contains(each.Name) && GetType().GetProperty(each.Name) is null))
         {
             parameters.Add(each.Name, new RuntimeDefinedParameter(each.Name, each.ParameterType, each.Attributes));
         }
@@ -87,7 +88,7 @@ public abstract class RemotingCommand : SystemCommand, IDynamicParameters
 }
 
 [Cmdlet(VerbsLifecycle.Invoke, "Command", DefaultParameterSetName = "InProcess")]
-public sealed class InvokeCommandCommand : RemotingCommand, IDisposable
+public sealed partial class InvokeCommandCommand : RemotingCommand, IDisposable
 {
     private readonly List<SteppablePipeline> pipelines = [];
     private List<PSSession> temporary = [];
@@ -120,7 +121,7 @@ public sealed class InvokeCommandCommand : RemotingCommand, IDisposable
     protected override void EndProcessing()
     {
         pipelines.ForEach(pipeline => pipeline.End());
-        if (temporary.Count == 0 || !LanguagePrimitives.IsTrue(Given("AsJob"))) return;
+        if (temporary.Count == 0 || !AsJob) return;
         foreach (var job in JobRepository.Jobs.SelectMany(job => job.ChildJobs))
         {
             var runspace = job.GetType().GetProperty("Runspace", SimulatedConnection.AnyMember)?.GetValue(job) as Runspace;
@@ -138,7 +139,7 @@ public sealed class InvokeCommandCommand : RemotingCommand, IDisposable
 
 [Cmdlet(VerbsCommon.New, "PSSession", DefaultParameterSetName = "ComputerName")]
 [OutputType(typeof(PSSession))]
-public sealed class NewPSSessionCommand : RemotingCommand
+public sealed partial class NewPSSessionCommand : RemotingCommand
 {
     protected override void ProcessRecord()
     {
@@ -162,7 +163,7 @@ public sealed class NewPSSessionCommand : RemotingCommand
 }
 
 [Cmdlet(VerbsCommon.Enter, "PSSession", DefaultParameterSetName = "ComputerName")]
-public sealed class EnterPSSessionCommand : RemotingCommand
+public sealed partial class EnterPSSessionCommand : RemotingCommand
 {
     protected override void ProcessRecord()
     {

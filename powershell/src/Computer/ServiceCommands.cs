@@ -1,3 +1,4 @@
+using System;
 using System.Globalization;
 using System.Linq;
 using System.Management.Automation;
@@ -5,24 +6,43 @@ using System.Management.Automation;
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
 /// <summary>Separates ClusSvc of simulated computers from the other services that a command names.</summary>
-public abstract class ServiceCommand : SystemCommand
+public abstract class ServiceCommand : SystemCommand, IDisposable
 {
+    private string[] commandLine = [];
+    private SteppablePipeline? toOriginal;
+
     /// <summary>The first position also takes services.</summary>
     [Parameter(Position = 0)]
     [Alias("ServiceName")]
     [ValidateNotNullOrEmpty]
-    public object[]? Name { get; set; }
+    public virtual object[]? Name { get; set; }
 
     [Parameter(ValueFromPipeline = true)]
     [ValidateNotNull]
     public object[]? InputObject { get; set; }
 
-    private protected virtual string[]? DisplayNames => null;
+    private protected virtual string[]? DisplayNames => Given("DisplayName") as string[];
 
     private protected virtual bool OnlyReads => false;
 
+    public void Dispose()
+    {
+        toOriginal?.Dispose();
+        GC.SuppressFinalize(this);
+    }
+
+    protected override void BeginProcessing() => commandLine = [.. MyInvocation.BoundParameters.Keys];
+
+    protected override void EndProcessing() => toOriginal?.End();
+
     protected override void ProcessRecord()
     {
+        if (ConcernsOnlyRealServices())
+        {
+            Attempt(null, ForwardUnchanged);
+            return;
+        }
+
         var items = Name ?? InputObject;
         foreach (var item in (items ?? []).Where(item => Unwrap(item) is not string)) Attempt(item, () => ProcessObject(item));
         var patterns = items?.Select(Unwrap).OfType<string>().ToArray() ?? DisplayNames ?? (OnlyReads ? ["*"] : null);
@@ -56,6 +76,35 @@ public abstract class ServiceCommand : SystemCommand
 
     private protected static string Label(ClusterService service) => $"{service.DisplayName} ({service.Name})";
 
+    private static string? Member(object item, string name) => PSObject.AsPSObject(item).Properties[name]?.Value?.ToString();
+
+    // As for the system cmdlet, an object without a name stands for its text.
+    private static string[] NamesOf(object item)
+    {
+        var members = PSObject.AsPSObject(item).Properties;
+        return LanguagePrimitives.ConvertTo<string[]>(members["ServiceName"]?.Value ?? members["Name"]?.Value ?? PSObject.AsPSObject(item).ToString());
+    }
+
+    private static bool IsOfSystem(object item) => Unwrap(item)!.GetType().Name == "ServiceController";
+
+    private bool ConcernsOnlyRealServices()
+    {
+        object[] items = [.. Name ?? [], .. InputObject ?? []];
+        if (SimulatedComputer.InSession || Original is null || items.Length == 0) return false;
+        var computers = items.Select(item => Member(item, "PSComputerName")).Concat(Given("ComputerName") as string[] ?? []);
+        return !items.SelectMany(NamesOf).Any(name => Matches(name, ClusterService.Key)) && computers.All(name => name is null || SimulatedComputer.Find(name) is null);
+    }
+
+    // The system cmdlet binds the piped objects itself, and keeps an answer such as "Yes to All".
+    private void ForwardUnchanged()
+    {
+        static object? Single(object[]? items) => items is { Length: 1 } ? items[0] : items;
+        var (names, services) = InputObject is null && Name!.All(IsOfSystem) ? (null, Name) : (Name, InputObject);
+        var fromPipe = MyInvocation.BoundParameters.Keys.Except(commandLine).Select(name => (name, (object?)null));
+        toOriginal ??= BeginOriginal(MyInvocation.ExpectingInput, [(nameof(Name), Single(names)), (nameof(InputObject), Single(services)), .. fromPipe]);
+        _ = MyInvocation.ExpectingInput ? toOriginal.Process(Single(InputObject)) : toOriginal.Process();
+    }
+
     private void ProcessObject(object item)
     {
         if (Unwrap(item) is ClusterService own)
@@ -65,20 +114,19 @@ public abstract class ServiceCommand : SystemCommand
             return;
         }
 
-        string? Member(string name) => PSObject.AsPSObject(item).Properties[name]?.Value?.ToString();
-        var service = Member("ServiceName") ?? Member("Name") ?? (OnlyReads ? "*" : item.ToString());
-        var isOfSystem = Unwrap(item)!.GetType().Name == "ServiceController";
-        if (isOfSystem && !SimulatedComputer.InSession && !SimulatedComputer.Same(service, ClusterService.Key))
+        var names = NamesOf(item);
+        var isOfSystem = IsOfSystem(item);
+        if (isOfSystem && !SimulatedComputer.InSession && !SimulatedComputer.Same(names[0], ClusterService.Key))
         {
             Forward((nameof(Name), null), (nameof(InputObject), item));
             return;
         }
 
-        var machine = isOfSystem ? Member("MachineName") : Member("PSComputerName");
+        var machine = Member(item, isOfSystem ? "MachineName" : "PSComputerName");
         if (!isOfSystem && machine != null && SimulatedComputer.Find(machine) is null) machine = null; // the system ignores it
         foreach (var computer in OrLocal(machine is null or "." ? Given("ComputerName") as string[] : [machine]))
         {
-            ProcessNames(computer, [service], byDisplayName: false);
+            ProcessNames(computer, names, byDisplayName: false);
         }
     }
 
@@ -124,34 +172,12 @@ public abstract class ServiceCommand : SystemCommand
     }
 }
 
-public abstract class FilteredServiceCommand : ServiceCommand
-{
-    [Parameter]
-    public string[]? DisplayName { get; set; }
-
-    [Parameter]
-    public string[]? Include { get; set; }
-
-    [Parameter]
-    public string[]? Exclude { get; set; }
-
-    private protected override string[]? DisplayNames => DisplayName;
-}
-
 [Cmdlet(VerbsCommon.Get, "Service")]
-public sealed class GetServiceCommand : FilteredServiceCommand
+public sealed partial class GetServiceCommand : ServiceCommand
 {
     [Parameter(ValueFromPipelineByPropertyName = true)]
     [Alias("CN")]
     public string[]? ComputerName { get; set; }
-
-    [Parameter]
-    [Alias("DS")]
-    public SwitchParameter DependentServices { get; set; }
-
-    [Parameter]
-    [Alias("SDO", "ServicesDependedOn")]
-    public SwitchParameter RequiredServices { get; set; }
 
     private protected override bool OnlyReads => true;
 
@@ -161,81 +187,49 @@ public sealed class GetServiceCommand : FilteredServiceCommand
     }
 }
 
-public abstract class ServiceControlCommand : FilteredServiceCommand
+public abstract class ServiceControlCommand : ServiceCommand
 {
-    [Parameter]
-    public SwitchParameter PassThru { get; set; }
-
     private protected void Control(ClusterService service, bool stops, bool starts)
     {
         if (!ShouldProcess(Label(service))) return;
         if (stops) Switch(service, runs: false);
         if (starts) Switch(service, runs: true);
-        if (PassThru) WriteObject(service.Show());
+        if (IsSet("PassThru")) WriteObject(service.Show());
     }
 }
 
 [Cmdlet(VerbsLifecycle.Start, "Service", SupportsShouldProcess = true)]
-public sealed class StartServiceCommand : ServiceControlCommand
+public sealed partial class StartServiceCommand : ServiceControlCommand
 {
     private protected override void Act(ClusterService service) => Control(service, stops: false, starts: true);
 }
 
 [Cmdlet(VerbsLifecycle.Stop, "Service", SupportsShouldProcess = true)]
-public sealed class StopServiceCommand : ServiceControlCommand
+public sealed partial class StopServiceCommand : ServiceControlCommand
 {
-    [Parameter]
-    public SwitchParameter Force { get; set; }
-
-    [Parameter]
-    public SwitchParameter NoWait { get; set; }
-
     private protected override void Act(ClusterService service) => Control(service, stops: true, starts: false);
 }
 
 [Cmdlet(VerbsLifecycle.Restart, "Service", SupportsShouldProcess = true)]
-public sealed class RestartServiceCommand : ServiceControlCommand
+public sealed partial class RestartServiceCommand : ServiceControlCommand
 {
-    [Parameter]
-    public SwitchParameter Force { get; set; }
-
     private protected override void Act(ClusterService service) => Control(service, stops: true, starts: true);
 }
 
 [Cmdlet(VerbsCommon.Set, "Service", SupportsShouldProcess = true)]
-public sealed class SetServiceCommand : ServiceCommand
+public sealed partial class SetServiceCommand : ServiceCommand
 {
+    [Parameter(Position = 0)]
+    [Alias("ServiceName", "SN")]
+    [ValidateNotNullOrEmpty]
+    public override object[]? Name { get; set; }
+
     [Parameter(ValueFromPipelineByPropertyName = true)]
     [Alias("CN")]
     public string[]? ComputerName { get; set; }
 
     [Parameter]
-    [ValidateSet("Running", "Stopped", "Paused")]
-    public string? Status { get; set; }
-
-    [Parameter]
-    [Alias("StartMode", "SM", "ST", "StartType")]
-    public object? StartupType { get; set; }
-
-    [Parameter]
-    [Alias("DN")]
-    public string? DisplayName { get; set; }
-
-    [Parameter]
-    public string? Description { get; set; }
-
-    [Parameter]
     public object? Credential { get; set; }
-
-    [Parameter]
-    [Alias("SD")]
-    public string? SecurityDescriptorSddl { get; set; }
-
-    [Parameter]
-    public SwitchParameter Force { get; set; }
-
-    [Parameter]
-    public SwitchParameter PassThru { get; set; }
 
     private protected override void Act(ClusterService service)
     {

@@ -6,7 +6,10 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
-/// <summary>A cmdlet that has the name of a system cmdlet. It acts on simulated computers, and forwards everything else.</summary>
+/// <summary>
+/// A cmdlet that has the name of a system cmdlet. It acts on simulated computers, and forwards everything else.
+/// Write-Parameters.ps1 generates the other part of each partial class, from the metadata of the system cmdlet.
+/// </summary>
 public abstract class SystemCommand : PSCmdlet
 {
     // This cmdlet fills these variables itself, also with what the system cmdlet writes.
@@ -31,6 +34,8 @@ public abstract class SystemCommand : PSCmdlet
     private protected static IEnumerable<string?> OrLocal(string[]? computers) => computers ?? new string?[] { null };
 
     private protected object? Given(string parameter) => MyInvocation.BoundParameters.TryGetValue(parameter, out var value) ? value : null;
+
+    private protected bool IsSet(string parameter) => LanguagePrimitives.IsTrue(Given(parameter));
 
     /// <summary>Does something and writes its failure, so that the next computer or object goes on.</summary>
     private protected void Attempt(object? target, Action action)
@@ -70,9 +75,6 @@ public abstract class SystemCommand : PSCmdlet
                 "Describe it with \"clusctl computer set\", or run the script with \"clusctl run --as NODE\".");
         }
 
-        var pipeline = ScriptBlock.Create("param($__command, $__parameters) & $__command @__parameters")
-            .GetSteppablePipeline(CommandOrigin.Internal, new object[] { Original, parameters });
-        pipeline.Begin(expectsInput, (EngineIntrinsics)GetVariableValue("ExecutionContext"));
-        return pipeline;
+        return ForwardedCall.Begin(this, Original, parameters, expectsInput);
     }
 }

@@ -22,10 +22,14 @@ public static class ComputerModule
     /// <summary>The $ExecutionContext of this thread's runspace. The public way to it fails while a pipeline runs.</summary>
     public static EngineIntrinsics? Engine => Member(Member(Runspace.DefaultRunspace, "ExecutionContext"), "EngineIntrinsics") as EngineIntrinsics;
 
+    /// <summary>Returns a cmdlet of the module, even a hidden one. Null: there is none, or the runspace has not imported it.</summary>
+    public static CommandInfo? Find(string cmdlet) =>
+        Engine?.InvokeCommand.GetCommands($@"{Name}\{cmdlet}", CommandTypes.Cmdlet, nameIsPattern: false).FirstOrDefault();
+
     internal static void ImportFor(string command)
     {
         if (Engine?.InvokeCommand is not { } commands || !IsTrigger(commands, command)) return;
-        if (commands.GetCommands($@"{Name}\Restart-Computer", CommandTypes.Cmdlet, nameIsPattern: false).Any()) return;
+        if (Find("Restart-Computer") != null) return;
 
         // An execution policy can block the module's script, but not its assembly.
         var path = Path.Combine(FindFolder(), Name);

@@ -105,9 +105,7 @@ public abstract partial class CimCommand : PSCmdlet, IDisposable
         var input = MyInvocation.ExpectingInput ? parameters[Piped] : null;
         if (input != null) parameters.Remove(Piped);
         if (Unwrap(input) is CimSession own) (parameters["CimSession"], input) = (own.ComputerName, null);
-        using var pipeline = ScriptBlock.Create("param($command, $parameters) & $command @parameters")
-            .GetSteppablePipeline(CommandOrigin.Internal, new object?[] { system, parameters });
-        pipeline.Begin(expectInput: input != null, (EngineIntrinsics)GetVariableValue("ExecutionContext"));
+        using var pipeline = Computers.ForwardedCall.Begin(this, system!, parameters, expectsInput: input != null);
         _ = input is null ? pipeline.Process() : pipeline.Process(input);
         pipeline.End();
     }
