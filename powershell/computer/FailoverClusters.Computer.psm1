@@ -1,5 +1,5 @@
 # Of two cmdlets with one name, the one that is loaded later wins. Functions, such as the stubs of a test, still come first.
-Import-Module -Name Microsoft.PowerShell.Management -Global -Verbose:$false
+Import-Module -Name Microsoft.PowerShell.Management -Global -Verbose:$false -WarningAction SilentlyContinue  # it may be a snap-in
 Import-Module -Name ([System.IO.Path]::Combine($PSScriptRoot, 'FailoverClusters.Computer.dll'))
 
 $short = @{ 'Add-WindowsFeature' = 'Install-WindowsFeature'; 'Remove-WindowsFeature' = 'Uninstall-WindowsFeature' }

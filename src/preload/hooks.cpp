@@ -10,6 +10,7 @@
 
 #include "preload/files.hpp"
 #include "preload/image.hpp"
+#include "preload/node/session.hpp"
 #include "preload/node/shutdown_program.hpp"
 #include "preload/node/table.hpp"
 #include "preload/preload.hpp"
@@ -97,6 +98,7 @@ void attach() {
   }
   restore_own_headers();
   replace_shutdown_program();
+  session::check_own_program();
   become_node();
   const std::wstring program = program_of(GetCurrentProcess());
   const std::wstring system = folder_of(GetModuleHandleW(L"kernel32.dll"));

@@ -138,6 +138,10 @@ class PowerShell(Reader):
         (self.folder / "web.json").write_text(find("cluster-files", '"Web App"').text)
         self.assert_pester_passes(body + "It owner { $cluster.Owner('Web') | Should -Be N2 }")
 
+    @runs("nodes", "stubs.ps1")
+    def test_a_session_has_the_stubs(self, script):
+        self.assertIn("Formatted E on N2", self.pwsh(script))
+
     @runs("nodes", "Install-WindowsFeature")
     def test_simulated_computers_become_a_cluster(self, script):
         # The system's cmdlets would contact real computers.

@@ -58,6 +58,7 @@ public sealed class GetWindowsFeatureCommand : FeatureCommand
         if (patterns.Length == 0) patterns = ["*"];
         if (computer.ExtendsHost && !patterns.All(IsOurs) && Original != null)
         {
+            if (!Computer.IsMeantBy(ComputerName)) HostAnswers.Tell(CommandName, WriteWarning);
             var ofHost = InvokeCommand.InvokeScript("& $args[0] -Name $args[1]", Original, patterns);
             WriteObject(ofHost.Where(each => !IsOurs($"{each.Properties[nameof(Name)]?.Value}")), enumerateCollection: true);
         }
@@ -80,16 +81,16 @@ public abstract class FeatureChangeCommand : FeatureCommand
     private protected override void Act(SimulatedComputer computer, string[] patterns)
     {
         var others = patterns.Where(pattern => !WindowsFeature.All(true).Any(each => Matches(pattern, each.Name))).ToArray();
-        var asksHost = computer.ExtendsHost && Computer.IsMeantBy(ComputerName) && Original != null;
         if (others.Length > 0 || patterns.Length == 0)
         {
-            if (!asksHost)
+            if (!ChangesHost(computer, ComputerName, HostCommands.Features))
             {
                 throw new ClusterCmdletException("NameDoesNotExist", ErrorCategory.InvalidArgument,
-                    $"The feature name '{string.Join(",", others)}' is not valid. The simulated computer {computer.Name} has only the clustering features.");
+                    $"The feature name '{string.Join(",", others)}' is not valid. The simulated computer {computer.Name} has only the clustering features. " +
+                    SessionGuard.Remedy(CommandName));
             }
 
-            Forward((nameof(Name), others.Length > 0 ? others : null), (nameof(Restart), null));
+            Forward((nameof(Name), others.Length > 0 ? others : null), (nameof(Restart), null), (nameof(ComputerName), null));
             if (others.Length == patterns.Length) return;
         }
 

@@ -19,6 +19,7 @@ public sealed class ModuleInitializer : IModuleAssemblyInitializer
     {
         var found = (lookup.Command as AliasInfo)?.ResolvedCommand ?? lookup.Command;
         if (Replacement(lookup.CommandName, found) is { } ours) lookup.Command = ours;
+        else if (SimulatedComputer.InSession) SessionGuard.Check(lookup, found);
     }
 
     // Scripts import ServerManager themselves, which hides our cmdlets. An alias would win against that, but also against a stub.

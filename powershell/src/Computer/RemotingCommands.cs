@@ -36,6 +36,7 @@ public abstract class RemotingCommand : SystemCommand, IDynamicParameters
     {
         var others = new List<object>();
         var opening = new List<(string Name, Task<PSSession> Session)>();
+        var script = SimulatedComputer.Variable(SessionGuard.ScriptVariable) is { } path ? GetUnresolvedProviderPathFromPSPath(path) : null;
         var given = Address is null ? "localhost" : Given(Address)!;
         foreach (var address in given as object[] ?? [given])
         {
@@ -49,7 +50,7 @@ public abstract class RemotingCommand : SystemCommand, IDynamicParameters
                 }
 
                 if (!computer.IsKnown) computer.Send("computer set");
-                opening.Add((name, Task.Factory.StartNew(() => SimulatedConnection.Open(computer, name, Host), TaskCreationOptions.LongRunning)));
+                opening.Add((name, Task.Factory.StartNew(() => SimulatedConnection.Open(computer, name, Host, script), TaskCreationOptions.LongRunning)));
             });
         }
 
@@ -121,6 +122,7 @@ public sealed partial class InvokeCommandCommand : RemotingCommand, IDisposable
     protected override void EndProcessing()
     {
         pipelines.ForEach(pipeline => pipeline.End());
+        HostAnswers.TellNoted(WriteWarning);
         if (temporary.Count == 0 || !AsJob) return;
         foreach (var job in JobRepository.Jobs.SelectMany(job => job.ChildJobs))
         {

@@ -148,20 +148,43 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
         var ours = patterns.Where(pattern => Matches(pattern, byDisplayName ? service.DisplayName : service.Name)).ToList();
         var literal = patterns.Where(pattern => !WildcardPattern.ContainsWildcardCharacters(pattern)).ToList();
         var others = patterns.Except(literal.Intersect(ours)).ToArray();
-        var asksHost = computer.ExtendsHost && (OnlyReads || Computer.IsMeantBy(machine)) && Original != null;
-        if (asksHost && others.Length > 0)
+        var readsHost = computer.ExtendsHost || SessionGuard.IsAllowed(CommandName, HostCommands.Services);
+        var asksHost = others.Length > 0 && (OnlyReads ? readsHost && Original != null : ChangesHost(computer, machine, HostCommands.Services));
+        if (asksHost)
         {
             var excluded = Given("Exclude") as string[];
-            ForwardNames(others, null, others.Intersect(ours).Any() ? (excluded ?? []).Append(service.Name).ToArray() : excluded);
+            if (others.Intersect(ours).Any()) excluded = [.. excluded ?? [], service.Name];
+            if (OnlyReads && !Computer.IsMeantBy(machine)) WriteCopiesOfHost(machine!, (parameter, others), ("Exclude", excluded));
+            else ForwardNames(others, null, excluded);
         }
 
         foreach (var name in literal.Where(name => ours.Contains(name) ? !computer.HasFeature : !asksHost))
         {
+            var remedy = OnlyReads || ours.Contains(name) ? "" : $" {CommandName} simulates only {service.Name}. {SessionGuard.Remedy(CommandName)}";
             Attempt(name, () => throw new ClusterCmdletException($"NoServiceFoundForGiven{parameter}", ErrorCategory.ObjectNotFound,
-                $"Cannot find any service with {(byDisplayName ? "display" : "service")} name '{name}'."));
+                $"Cannot find any service with {(byDisplayName ? "display" : "service")} name '{name}'.{remedy}"));
         }
 
         if (ours.Count > 0 && computer.HasFeature) ActUnlessFiltered(service);
+    }
+
+    // A live object would change the host, through its methods or the next cmdlet, although the script has named another computer.
+    private void WriteCopiesOfHost(string machine, params (string, object?)[] changes)
+    {
+        if (!SessionGuard.IsAllowed(CommandName, HostCommands.Services)) HostAnswers.Tell(CommandName, WriteWarning);
+        var parameters = ParametersWith([(nameof(InputObject), null), ("ComputerName", null), ("ErrorAction", "Continue"), .. changes]);
+        foreach (var found in InvokeCommand.InvokeScript("param($command, $parameters) & $command @parameters 2>&1", Original, parameters))
+        {
+            if (found.BaseObject is ErrorRecord error)
+            {
+                WriteError(error);
+                continue;
+            }
+
+            var copy = PSObject.AsPSObject(PSSerializer.Deserialize(PSSerializer.Serialize(found)));
+            copy.Properties.Add(new PSNoteProperty("PSComputerName", machine));
+            WriteObject(copy);
+        }
     }
 
     private void ActUnlessFiltered(ClusterService service)

@@ -8,14 +8,11 @@ namespace Microsoft.FailoverClusters.PowerShell.Computers;
 /// <summary>A simulated computer at one moment, as the test interface shows it.</summary>
 internal sealed class SimulatedComputer
 {
-    /// <summary>Marks the process of a remote session.</summary>
-    internal const string SessionVariable = "CLUSAPI_REMOTE_SESSION";
-
     private readonly XElement status;
 
     private SimulatedComputer(XElement status) => this.status = status;
 
-    internal static bool InSession => Variable(SessionVariable) != null;
+    internal static bool InSession => Variable(Startup.ComputerModule.SessionVariable) != null;
 
     internal string Name => status.Member("name")!;
 

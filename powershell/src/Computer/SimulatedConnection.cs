@@ -43,8 +43,8 @@ public sealed class SimulatedConnection : RunspaceConnectionInfo
 
     private Process Process => (Process)server.GetType().GetProperty(nameof(Process)).GetValue(server);
 
-    /// <summary>Throws a PSRemotingTransportException if the computer is off.</summary>
-    internal static PSSession Open(SimulatedComputer computer, string name, PSHost host)
+    /// <summary>Throws a PSRemotingTransportException if the computer is off. The session first runs <paramref name="script"/>.</summary>
+    internal static PSSession Open(SimulatedComputer computer, string name, PSHost host, string? script)
     {
         if (computer.IsOff)
         {
@@ -56,7 +56,7 @@ public sealed class SimulatedConnection : RunspaceConnectionInfo
         var connection = new SimulatedConnection(computer, name);
         try
         {
-            return connection.Start(host);
+            return connection.Start(host, script);
         }
         catch
         {
@@ -81,7 +81,7 @@ public sealed class SimulatedConnection : RunspaceConnectionInfo
         repository.GetType().GetMethod("Add").Invoke(repository, [session]);
     }
 
-    private PSSession Start(PSHost host)
+    private PSSession Start(PSHost host, string? script)
     {
         RunOnComputer(Process.StartInfo);
         using var withoutHost = (Runspace)typeof(RunspaceFactory).GetMethod("CreateOutOfProcessRunspace", [typeof(TypeTable), server.GetType()])
@@ -89,7 +89,9 @@ public sealed class SimulatedConnection : RunspaceConnectionInfo
         var runspace = RunspaceFactory.CreateRunspace(withoutHost.ConnectionInfo, host, TypeTable.LoadDefaultTypeFiles());
         runspace.StateChanged += (_, change) =>
         {
-            if (change.RunspaceStateInfo.State is RunspaceState.Closed or RunspaceState.Broken) EndProcess();
+            if (change.RunspaceStateInfo.State is not (RunspaceState.Closed or RunspaceState.Broken)) return;
+            EndProcess();
+            HostAnswers.TellNoted(warning => host.UI?.WriteWarningLine(warning)); // of a job or an interactive session
         };
         runspace.Open();
         using (var shell = System.Management.Automation.PowerShell.Create())
@@ -97,6 +99,11 @@ public sealed class SimulatedConnection : RunspaceConnectionInfo
             shell.Runspace = runspace;
             shell.AddCommand("Import-Module").AddParameter("ErrorAction", "Stop")
                 .AddArgument(Modules.Select(module => Path.Combine(Library.Folder, module + ".psd1")).ToArray()).Invoke();
+            if (script != null)
+            {
+                shell.Commands.Clear();
+                shell.AddScript("try { . $args[0] } catch { throw \"$($args[1]) failed: $_\" }").AddArgument(script).AddArgument(SessionGuard.ScriptVariable).Invoke();
+            }
         }
 
         // Windows PowerShell has no public way to create a session, or to name its computer.
@@ -127,6 +134,6 @@ public sealed class SimulatedConnection : RunspaceConnectionInfo
         (start.GetType().GetProperty("ArgumentList")?.GetValue(start) as IList)?.Clear();
         start.Arguments = $"exec --as \"{computer.Name}\" --grace {ShutdownGraceMs} -- \"{start.FileName}\" -s -NoLogo -NoProfile";
         start.FileName = Path.Combine(Library.Folder, Library.OnWindows ? "clusctl.exe" : "clusctl");
-        start.Environment[SimulatedComputer.SessionVariable] = "1";
+        start.Environment[Startup.ComputerModule.SessionVariable] = Library.Folder;
     }
 }

@@ -37,6 +37,13 @@ public abstract class SystemCommand : PSCmdlet
 
     private protected bool IsSet(string parameter) => LanguagePrimitives.IsTrue(Given(parameter));
 
+    /// <summary>
+    /// Tells whether the host takes a change that a simulated computer cannot. It does if the script itself runs as that computer
+    /// and has named none, or if the user allows it.
+    /// </summary>
+    private protected bool ChangesHost(SimulatedComputer computer, string? named, string subject) =>
+        ((computer.ExtendsHost && Computer.IsMeantBy(named)) || SessionGuard.Admit(CommandName, subject)) && Original != null;
+
     /// <summary>Does something and writes its failure, so that the next computer or object goes on.</summary>
     private protected void Attempt(object? target, Action action)
     {
@@ -58,7 +65,7 @@ public abstract class SystemCommand : PSCmdlet
         pipeline.End();
     }
 
-    private protected SteppablePipeline BeginOriginal(bool expectsInput, params (string Name, object? Value)[] changes)
+    private protected Hashtable ParametersWith(params (string Name, object? Value)[] changes)
     {
         var parameters = new Hashtable(MyInvocation.BoundParameters, StringComparer.OrdinalIgnoreCase);
         foreach (var name in NotForwarded) parameters.Remove(name);
@@ -68,6 +75,12 @@ public abstract class SystemCommand : PSCmdlet
             else parameters[name] = value;
         }
 
+        return parameters;
+    }
+
+    private protected SteppablePipeline BeginOriginal(bool expectsInput, params (string Name, object? Value)[] changes)
+    {
+        var parameters = ParametersWith(changes);
         if (Original is null || (parameters.ContainsKey("ComputerName") && !Original.Parameters.ContainsKey("ComputerName")))
         {
             throw new ClusterCmdletException("ComputerNotSimulated", ErrorCategory.ObjectNotFound,

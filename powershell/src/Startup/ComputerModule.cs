@@ -15,6 +15,9 @@ namespace Microsoft.FailoverClusters.PowerShell.Startup;
 /// </summary>
 public static class ComputerModule
 {
+    /// <summary>Marks the processes of a session on a simulated computer. Its value is the folder of the caller's module.</summary>
+    public const string SessionVariable = "CLUSAPI_REMOTE_SESSION";
+
     private const string Name = "FailoverClusters.Computer";
 
     private static readonly HashSet<string> Triggers = new(ReadCommands().Append("Get-Command"), StringComparer.OrdinalIgnoreCase);
@@ -28,7 +31,10 @@ public static class ComputerModule
 
     internal static void ImportFor(string command)
     {
-        if (Engine?.InvokeCommand is not { } commands || !IsTrigger(commands, command)) return;
+        if (Engine?.InvokeCommand is not { } commands) return;
+
+        // In a session, the module checks every command.
+        if (Environment.GetEnvironmentVariable(SessionVariable) is null && !IsTrigger(commands, command)) return;
         if (Find("Restart-Computer") != null) return;
 
         // An execution policy can block the module's script, but not its assembly.
@@ -69,9 +75,10 @@ public static class ComputerModule
         }
     }
 
-    // Prefers the copy that the script has loaded, and then the one that it would load by name.
+    // Prefers the copy that the script or its caller has loaded, and then the one that it would load by name.
     private static string FindFolder() => AppDomain.CurrentDomain.GetAssemblies()
         .Where(each => each.GetName().Name == "FailoverClusters").Select(each => Path.GetDirectoryName(each.Location))
+        .Concat(Environment.GetEnvironmentVariable(SessionVariable) is { } ofCaller ? [ofCaller] : [])
         .Concat($"{Environment.GetEnvironmentVariable("PSModulePath")}".Split([Path.PathSeparator], StringSplitOptions.RemoveEmptyEntries)
             .Select(each => each + "/FailoverClusters"))
         .FirstOrDefault(folder => File.Exists($"{folder}/{Name}.psd1")) ?? Path.GetDirectoryName(typeof(ComputerModule).Assembly.Location);

@@ -5,6 +5,7 @@
 
 #include "preload/files.hpp"
 #include "preload/node/key_information.hpp"
+#include "preload/node/session.hpp"
 
 namespace clus::preload::hive {
 namespace {
@@ -141,17 +142,21 @@ bool is_simulated(HANDLE handle) { return keys().find(handle) != nullptr; }
 
 NTSTATUS NTAPI open(HANDLE* handle, ACCESS_MASK access, OBJECT_ATTRIBUTES* name) {
   if (const auto status = open_simulated(handle, name, kNotFound)) return *status;
-  return opened_by_system(call_original<&open>(handle, access, name), handle);
+  return opened_by_system(call_original<&open>(handle, session::key_rights(access), name), handle);
 }
 
 NTSTATUS NTAPI open_ex(HANDLE* handle, ACCESS_MASK access, OBJECT_ATTRIBUTES* name, ULONG options) {
   if (const auto status = open_simulated(handle, name, kNotFound)) return *status;
-  return opened_by_system(call_original<&open_ex>(handle, access, name, options), handle);
+  return opened_by_system(call_original<&open_ex>(handle, session::key_rights(access), name, options), handle);
 }
 
 NTSTATUS NTAPI create(HANDLE* handle, ACCESS_MASK access, OBJECT_ATTRIBUTES* name, ULONG title, void* key_class,
                       ULONG options, ULONG* disposition) {
-  const auto status = open_simulated(handle, name, kDenied);
+  auto status = open_simulated(handle, name, kDenied);
+  if (!status && session::protects_registry()) {  // the key must exist
+    status = open(handle, access, name);
+    if (status == kNotFound) status = kDenied;
+  }
   if (!status)
     return opened_by_system(call_original<&create>(handle, access, name, title, key_class, options, disposition),
                             handle);

@@ -41,7 +41,8 @@ std::optional<Manager> simulated_manager(const std::wstring& machine) {
 }
 
 SC_HANDLE open_simulated_manager(const Manager& manager, const wchar_t* database, DWORD access) {
-  const SC_HANDLE handle = open_local_manager(database, manager.is_local ? access : SC_MANAGER_CONNECT);
+  const SC_HANDLE handle =
+      open_local_manager(database, manager.is_local ? session::manager_rights(access) : SC_MANAGER_CONNECT);
   managers().add(handle, std::make_shared<Manager>(manager));
   return handle;
 }

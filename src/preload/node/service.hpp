@@ -11,6 +11,7 @@
 
 #include "preload/files.hpp"
 #include "preload/node/hook.hpp"
+#include "preload/node/session.hpp"
 
 namespace clus::preload::service {
 
@@ -66,7 +67,8 @@ SC_HANDLE WINAPI open_manager(const Char* machine, const Char* database, DWORD a
     if (const auto manager = simulated_manager(decode(machine)))
       handle = open_simulated_manager(*manager, database ? decode(database).c_str() : nullptr, access);
   });
-  return handle || !is_decided ? handle : call_original<&open_manager<Char>>(machine, database, access);
+  return handle || !is_decided ? handle
+                               : call_original<&open_manager<Char>>(machine, database, session::manager_rights(access));
 }
 
 template <class Char>
@@ -74,7 +76,7 @@ SC_HANDLE WINAPI open(SC_HANDLE of, const Char* name, DWORD access) {
   SC_HANDLE handle = nullptr;
   const auto manager = managers().find(of);
   if (manager && !succeeds([&] { handle = open_simulated(*manager, decode(name), access); })) return nullptr;
-  return handle ? handle : call_original<&open<Char>>(of, name, access);
+  return handle ? handle : call_original<&open<Char>>(of, name, session::service_rights(access));
 }
 
 template <class Char>

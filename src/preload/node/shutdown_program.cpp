@@ -3,27 +3,12 @@
 #include <algorithm>
 
 #include "preload/files.hpp"
+#include "preload/node/arguments.hpp"
 #include "preload/node/power.hpp"
 #include "preload/report.hpp"
 
 namespace clus::preload {
 namespace {
-
-// CommandLineToArgvW would load shell32.dll under the loader lock.
-std::vector<std::wstring> own_arguments() {
-  std::vector<std::wstring> words;
-  bool is_quoted = false, is_in_word = false;
-  for (const wchar_t letter : std::wstring_view(GetCommandLineW())) {
-    const bool is_blank = !is_quoted && (letter == L' ' || letter == L'\t');
-    if (!is_blank && !is_in_word) words.emplace_back();
-    is_in_word = !is_blank;
-    if (letter == L'"')
-      is_quoted = !is_quoted;
-    else if (is_in_word)
-      words.back() += letter;
-  }
-  return words;
-}
 
 bool is_switch(std::wstring_view word, std::initializer_list<std::wstring_view> names) {
   return (word.starts_with(L'/') || word.starts_with(L'-')) &&

@@ -1,0 +1,87 @@
+using System;
+using System.Collections;
+using System.IO;
+using System.Linq;
+using System.Management.Automation;
+
+namespace Microsoft.FailoverClusters.PowerShell.Computers;
+
+/// <summary>
+/// Knows the system's commands that act on the computer itself. A command of the same name from elsewhere is a user's stub.
+/// Whole modules are listed, so that a later Windows can add commands. src/preload/node/session.cpp has the programs of Windows.
+/// </summary>
+internal static class HostCommands
+{
+    internal const string Registry = "registry";
+    internal const string Services = "services";
+    internal const string Features = "features";
+
+    private const string ReadingVerbs = "Get-* Test-* Find-* Measure-* Resolve-* Show-* Compare-* ConvertFrom-* ConvertTo-*";
+
+    // These only build objects or open connections.
+    private const string Harmless = "New-ScheduledTask New-ScheduledTask?* New-*Option New-JobTrigger New-DscChecksum Configuration";
+
+    private const string ItemCmdlets = "*-Item *-ItemProperty Get-ItemPropertyValue Get-ChildItem Test-Path ?et-Acl";
+
+    // The words that make a Linux program only read. The restarts of systemctl are simulated beneath PowerShell.
+    private const string ReadingWords = "status show list list-* is-* cat --status-all --list --version --help";
+    private const string PowerWords = "reboot poweroff halt";
+
+    private static readonly (string Subject, string Modules, string Cmdlets, string LinuxPrograms)[] Subjects =
+    [
+        ("disks", "Storage StorageBusCache StorageQoS StorageReplica iSCSI IscsiTarget MPIO BitLocker Deduplication FileServerResourceManager",
+            "Clear-RecycleBin", "mount umount mkfs mkfs.* fdisk sfdisk parted wipefs"),
+        (Services, "WebAdministration IISAdministration",
+            "New-Service Remove-Service Res*-Service Set-Service St*-Service Suspend-Service", "systemctl service"),
+        (Registry, "", "New-EventLog Remove-EventLog Limit-EventLog", ""),
+        ("networks", "Net* DnsClient DnsServer DhcpServer DcbQos Smb* NFS DFS? VpnClient HostNetworkingService Microsoft.WSMan.Management",
+            "*able-PSRemoting *able-PSSessionConfiguration *register-PSSessionConfiguration Set-PSSessionConfiguration", "iptables nft nmcli"),
+        (Features, "ServerManager ServerManagerTasks Dism Appx WindowsUpdate* ClusterAwareUpdating", "Get-HotFix", ""),
+        ("system", "Hyper-V ScheduledTasks PSScheduledJob PSDesiredStateConfiguration *Defender PnpDevice MsDtc International " +
+            "ADDSDeployment Microsoft.PowerShell.LocalAccounts",
+            "*-Computer *able-ComputerRestore Reset-ComputerMachinePassword Set-Date Set-TimeZone Clear-EventLog " +
+            "Invoke-CimMethod New-CimInstance Remove-CimInstance Set-CimInstance Invoke-WmiMethod Remove-WmiObject Set-WmiInstance " +
+            "Get-ComputerInfo Get-Uptime Get-WinEvent Get-EventLog Get-Counter", ""),
+    ];
+
+    /// <summary>Returns what a command reads or changes, or null if it does not concern the host's system.</summary>
+    internal static string? SubjectOf(CommandInfo command)
+    {
+        if (command is ApplicationInfo program)
+        {
+            var isInstalled = Lists("/bin /sbin /usr/bin /usr/sbin", Path.GetDirectoryName(program.Path));
+            return isInstalled ? Array.Find(Subjects, each => Lists(each.LinuxPrograms, program.Name)).Subject : null;
+        }
+
+        if (!IsOfSystem(command) || Lists(Harmless, command.Name)) return null;
+        return Array.Find(Subjects, each => Lists(each.Modules, command.ModuleName) || Lists(each.Cmdlets, command.Name)).Subject;
+    }
+
+    internal static bool OnlyReads(CommandInfo command) => Lists(ReadingVerbs, command.Name);
+
+    internal static bool OnlyReads(string[] arguments) => arguments.Length == 0 || arguments.Any(word => Lists(ReadingWords, word));
+
+    internal static bool IsSimulated(string program, string[] arguments) => program == "systemctl" && arguments.Any(word => Lists(PowerWords, word));
+
+    /// <summary>Tells whether it works on any drive, so that only its path shows whether it concerns the registry.</summary>
+    internal static bool TakesItems(CmdletInfo cmdlet) => Lists(ItemCmdlets, cmdlet.Name) && IsOfSystem(cmdlet);
+
+    internal static bool Lists(string patterns, string name) => patterns.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries)
+        .Any(pattern => new WildcardPattern(pattern, WildcardOptions.IgnoreCase).IsMatch(name));
+
+    private static bool IsOfSystem(CommandInfo command)
+    {
+        if (command is CmdletInfo && command.ModuleName.StartsWith("Microsoft.PowerShell.", StringComparison.Ordinal)) return true;
+        if (command.Module is not { } module) return false;
+
+        // PowerShell 7 reaches some modules of Windows through proxies in a temporary folder.
+        var isProxy = module.PrivateData is IDictionary data && data.Contains("ImplicitRemoting");
+        string?[] homes = [Path.GetDirectoryName(typeof(PSObject).Assembly.Location), SystemFolder("System32"), SystemFolder("SysWOW64")];
+        var isInstalled = homes.Any(home => home != null && module.ModuleBase.StartsWith(home, StringComparison.OrdinalIgnoreCase));
+
+        // A function that reads may have private helpers with any verb.
+        return (isProxy || isInstalled || module.Name == "CimCmdlets") && (command is CmdletInfo || module.ExportedFunctions.ContainsKey(command.Name));
+    }
+
+    private static string? SystemFolder(string name) => SimulatedComputer.Variable("SystemRoot") is { } root ? Path.Combine(root, name) : null;
+}

@@ -1,0 +1,162 @@
+# What is sent to a simulated computer does not change the host.
+# A failure would change it, so these tests run only under the script `isolate`, which also gives Wine a prefix of its own.
+
+Describe 'a session' -Skip:(-not $env:STAND_IN_CALLS) {
+    BeforeAll {
+        $null = New-VirtualClusterFixture N1, N2, N3 -Name LAB -ComputerName N1
+
+        # Neither Linux nor Wine has the module Storage. This one is where Windows has it, and records its changes.
+        $windows = $IsWindows ? $env:SystemRoot : "$TestDrive/windows"
+        $storage, $changes = (Join-Path $windows System32 Modules Storage Storage.psm1), "$TestDrive/changes"
+        $null = New-Item $storage -Force -Value @"
+            function New-Helper { 'disk' }
+            function Get-Disk { New-Helper }
+            function Clear-Disk { [CmdletBinding()] param([int] `$Number) Add-Content '$changes' `$Number }
+            Export-ModuleMember *-Disk
+"@
+        $env:CLUSAPI_SESSION_SCRIPT = "$TestDrive/stubs.ps1"
+        Set-Content $env:CLUSAPI_SESSION_SCRIPT "`$env:SystemRoot = '$windows'; Import-Module '$storage'; function Set-Date { 'stub' }"
+        $session = New-PSSession N2
+
+        # Returns the output and the errors as one text.
+        function Invoke-OnNode([scriptblock] $Block) { "$(Invoke-Command $session $Block -ErrorAction Continue 2>&1)" }
+
+        function Get-Warnings($Target, [scriptblock] $Block) {
+            $null = Invoke-Command $Target $Block -WarningVariable warnings -WarningAction SilentlyContinue
+            $warnings.Message
+        }
+    }
+
+    BeforeEach {
+        Set-Content $changes, $env:STAND_IN_CALLS @()
+        Invoke-Command $session { $env:CLUSAPI_ALLOW_ON_HOST = $null }
+    }
+
+    AfterAll {
+        Remove-PSSession $session
+        $env:CLUSAPI_SESSION_SCRIPT = $null
+        Remove-VirtualClusterFixture
+    }
+
+    It 'refuses, with the remedy: <_>' -ForEach @(
+        { Clear-Disk -Number 1 }
+        { Storage\Clear-Disk 1 }
+        { Set-Alias wipe Clear-Disk; wipe 1 }
+        { (Get-Module Storage).Path | ForEach-Object -Parallel { Import-Module $_; Clear-Disk 1 } }
+        { Start-Job { Import-Module $args[0]; Clear-Disk 1 } -ArgumentList (Get-Module Storage).Path | Receive-Job -Wait }
+        { Microsoft.PowerShell.Management\Restart-Computer }
+        { Stop-Service Spooler }
+        { Install-WindowsFeature Hyper-V }
+        { New-Item HKLM:\Software\Patched }
+        if (-not $IsWindows) { { systemctl stop cups }, { /usr/sbin/service cups stop } }
+    ) {
+        Invoke-OnNode $_ | Should -BeLike '*CLUSAPI_SESSION_SCRIPT*CLUSAPI_ALLOW_ON_HOST=*'
+        Get-Content $changes, $env:STAND_IN_CALLS | Should -BeNullOrEmpty
+    }
+
+    It 'runs a command that is allowed as <_>' -ForEach 'Clear-Disk', 'reg, *-disk', 'disks' {
+        Invoke-Command $session { $env:CLUSAPI_ALLOW_ON_HOST = $args[0]; Clear-Disk 7 } -ArgumentList $_
+        Get-Content $changes | Should -Be 7
+        Invoke-OnNode { New-Item HKLM:\Software\Patched } | Should -BeLike '*not simulated*'
+    }
+
+    It 'lets stubs and mocks win' {
+        Invoke-OnNode { Set-Date; & { function Clear-Disk { 'own' }; Clear-Disk 1 } } | Should -Be 'stub own'
+        Invoke-Command $session -ArgumentList (Get-Module Pester).Path {
+            Import-Module ($args[0] -replace 'psm1$', 'psd1')
+            $test = { Describe d { It i { Mock Clear-Disk { 'mock' } -ParameterFilter { $Number -eq 1 }; Clear-Disk 1 | Should -Be mock } } }
+            (Invoke-Pester -Configuration @{
+                Run = @{ ScriptBlock = $test; PassThru = $true }; Output = @{ Verbosity = 'None' }; TestRegistry = @{ Enabled = $false }
+            }).PassedCount
+        } | Should -Be 1
+    }
+
+    It 'leaves files and variables alone' {
+        Invoke-Command $session { (New-Item $args[0]).Name; Remove-Item $args[0]; Set-Item Variable:mine 1; $mine } -ArgumentList "$TestDrive/file" |
+            Should -Be file, 1
+    }
+
+    It 'warns once, for all sessions, that an answer is that of the host' {
+        $warnings = Get-Warnings $session { Get-Disk; Get-Disk }
+        $warnings | Should -BeLike "Get-Disk is not simulated: the answer is the host's*"
+        $warnings | Should -HaveCount 1
+        Get-Warnings N3 { Get-Disk } | Should -BeNullOrEmpty
+        Invoke-OnNode { Get-Disk } | Should -Be disk
+    }
+
+    It 'lets a Linux program read' -Skip:$IsWindows {
+        Get-Warnings $session { systemctl is-active --quiet cups } | Should -BeLike 'systemctl *'
+        Get-Content $env:STAND_IN_CALLS | Should -Be 'systemctl is-active --quiet cups'
+    }
+
+    Context 'on Windows' -Skip:(-not $IsWindows) {
+        BeforeAll {
+            function Get-HostState {
+                (Get-Service Spooler).Status
+                reg query HKLM\Software\OfHost /s | Out-String
+                reg query HKLM\System\CurrentControlSet\Services\Spooler | Out-String
+                Test-Path HKLM:\System\CurrentControlSet\Services\Added, HKCU:\Added
+            }
+        }
+
+        BeforeEach {
+            Start-Service Spooler
+            $null = New-Item HKLM:\Software\OfHost\Below -Force
+            Set-ItemProperty HKLM:\Software\OfHost Value old
+            $before = Get-HostState
+        }
+
+        It 'changes no service or key: <_>' -ForEach @(
+            { net stop Spooler }
+            { cmd /c 'sc stop Spooler' }
+            { sc.exe create Added binPath= C:\added.exe }
+            { reg add HKLM\Software\OfHost /v Value /d new /f }
+            { netsh advfirewall set allprofiles state off }
+            { Set-ItemProperty HKLM:\Software\OfHost Value new }
+            { Get-ChildItem HKLM:\Software\OfHost | Remove-Item }
+            { mkdir HKCU:\Added }
+            { New-Service Added C:\added.exe }
+            { Microsoft.PowerShell.Management\Set-Service Spooler -StartupType Disabled }
+        ) {
+            Invoke-OnNode $_ | Should -BeLike '*CLUSAPI_ALLOW_ON_HOST=*'
+            Get-HostState | Should -Be $before
+        }
+
+        It 'denies the direct way: <_>' -ForEach @(
+            { [Microsoft.Win32.Registry]::SetValue('HKEY_LOCAL_MACHINE\Software\OfHost', 'Value', 'new') }
+            { [Microsoft.Win32.Registry]::CurrentUser.CreateSubKey('Added') }
+            { [Microsoft.Win32.Registry]::LocalMachine.DeleteSubKeyTree('Software\OfHost') }
+            { [ServiceProcess.ServiceController]::new('Spooler').Stop() }
+        ) {
+            Invoke-OnNode $_ | Should -BeLike 'Exception calling*'
+            Get-HostState | Should -Be $before
+        }
+
+        It 'ends a program that Start-Process starts' {
+            Invoke-OnNode { (Start-Process msiexec '/i patch.msi /qn' -Wait -PassThru -RedirectStandardError $env:TEMP\error).ExitCode } | Should -Be 5
+        }
+
+        It 'does not hand out a service of the host under the name of the cluster' {
+            $service = Get-Service Spooler -ComputerName LAB
+            $service.Status | Should -Be Running
+            { $service | Stop-Service -ErrorAction Stop } | Should -Throw '*CLUSAPI_ALLOW_ON_HOST=Stop-Service*'
+            Get-HostState | Should -Be $before
+        }
+
+        It 'runs programs for what is simulated, and warns of the others' {
+            Get-Warnings $session { reg query HKLM\Cluster; net stop ClusSvc } | Should -BeNullOrEmpty
+            (Get-ClusterNode N2).State | Should -Be Down
+            Get-Warnings $session { sc.exe start ClusSvc; reg query HKLM\Software\OfHost } | Should -BeLike 'reg *'
+            (Get-ClusterNode N2).State | Should -Be Up
+        }
+
+        It 'changes the host when that is allowed: <_>' -ForEach @(
+            { $env:CLUSAPI_ALLOW_ON_HOST = 'reg'; reg add HKLM\Software\OfHost /v Value /d new /f }
+            { $env:CLUSAPI_ALLOW_ON_HOST = 'Set-ItemProperty'; Set-ItemProperty HKLM:\Software\OfHost Value new }
+            { $env:CLUSAPI_ALLOW_ON_HOST = 'services'; Stop-Service Spooler }
+        ) {
+            $said = Invoke-OnNode $_
+            "$(Get-HostState)" | Should -Not -Be "$before" -Because $said
+        }
+    }
+}

@@ -1,0 +1,23 @@
+#pragma once
+// Protects the host from the processes of a PowerShell session on a simulated computer, which CLUSAPI_REMOTE_SESSION
+// marks. powershell/src/Computer/Guard does the same for cmdlets. The aim is to stop careless scripts, not hostile ones.
+//
+// - A program of Windows that changes the system ends before its first instruction, however it was started.
+// - Every other program gets the host's keys and services without the rights to change them, so Windows itself refuses.
+//
+// CLUSAPI_ALLOW_ON_HOST lifts both for the programs and subjects that it lists. Outside a session, nothing here acts.
+#include <windows.h>
+
+namespace clus::preload::session {
+
+// Ends this process with a message and ERROR_ACCESS_DENIED, if its command line would change the host.
+void check_own_program();
+
+bool protects_registry();
+
+// Each returns those of the requested rights that this process may have on the host.
+DWORD key_rights(DWORD requested);
+DWORD manager_rights(DWORD requested);
+DWORD service_rights(DWORD requested);
+
+}  // namespace clus::preload::session
