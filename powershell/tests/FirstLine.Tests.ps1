@@ -49,11 +49,12 @@ Describe 'the host of a test' -Skip:(-not $env:STAND_IN_CALLS) {
         Get-Content $env:STAND_IN_CALLS | Should -BeNullOrEmpty
     }
 
-    It 'is not restarted from the runspaces of a fixture' {
+    It 'is not restarted from the runspaces and children of a fixture' {
         $cluster = New-VirtualClusterFixture N1, N2, N3 -ComputerName N3
         try {
             1 | ForEach-Object -Parallel { Restart-Computer }
             $cluster.Log | Should -Match 'N3 was rebooted'
+            & $pwsh -NoProfile -Command '(Get-Command Restart-Computer).Source' | Should -Be FailoverClusters.Computer
         }
         finally { Remove-VirtualClusterFixture }
         Get-Content $env:STAND_IN_CALLS | Should -BeNullOrEmpty
