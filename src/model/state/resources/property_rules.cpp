@@ -19,7 +19,7 @@ namespace {
 constexpr char kCodeIsOurs[] = " (Windows' own code is unpublished.)";
 
 // A POSIX path counts, because real clusters and programs on Linux have no others.
-bool is_folder(const std::string& path) {
+bool is_folder_path(const std::string& path) {
   const bool has_drive = path.size() > 2 && path[1] == ':' && (path[2] == '\\' || path[2] == '/');
   const bool has_variable = std::ranges::count(path, '%') > 1;
   return path == "." || path.starts_with('/') || ((has_drive || path.starts_with("\\\\")) && !has_variable);
@@ -43,7 +43,7 @@ const char* unmet_form(const PropertyRule& rule, const Record& values) {
     case Form::UncPath:
       return text.starts_with("\\\\") && text.find('\\', 3) < text.size() - 1 ? nullptr : "the UNC path of a share";
     case Form::Folder:
-      return is_folder(text) ? nullptr : "an absolute path without environment variables, or a dot";
+      return is_folder_path(text) ? nullptr : "an absolute path without environment variables, or a dot";
     case Form::TunnelType:
       return same_folded(text, "ISATAP") ? nullptr : "ISATAP, or an empty string";
     case Form::DiskIdType:
