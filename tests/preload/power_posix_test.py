@@ -59,6 +59,12 @@ class Guard(unittest.TestCase):
         self.check([[sys.executable, "-Sc", "import os; W = ['/usr/bin/sudo', 'reboot']; " + way] for way in ways]
                    + ["env /usr/bin/sudo reboot"], 0, "Graceful", "On")
 
+    def test_is_recorded_and_triggers_faults(self):
+        with Cluster(computer_name="N2", instant=True) as cluster:
+            cluster.fault(function="InitiateShutdown", error=5, times=1)
+            self.assertEqual([call(each).returncode for each in ("poweroff", "reboot")], [1, 0])
+            self.assertEqual([each.error for each in cluster.calls("InitiateShutdown")], [5, 0])
+
     def test_host_is_refused(self):
         with Cluster():
             in_fixture = call(["/sbin/reboot"])

@@ -6,7 +6,7 @@ namespace clusctl {
 namespace {
 
 int shut_own_computer_down(const Call& call) {
-  leave_trace_to_command();
+  bypass_faults("none");  // this is a call of the program under test
   const std::string verb = call.word(0);
   if (verb != "reboot" && verb != "off")
     throw Failure{kFailed, "A test may not shut down a real computer, and this command is not simulated.",
@@ -17,9 +17,9 @@ int shut_own_computer_down(const Call& call) {
     throw Failure{kFailed, "A test may not shut down a real computer.",
                   R"(Run the program on a simulated one, as with "clusctl run --as NODE".)"};
   if (verb == "reboot")
-    session.request("computer reboot", {}, {{"name", status.at("name")}});
+    session.request("computer reboot", {}, {{"name", status.at("name")}, {"administrator", true}});
   else
-    session.request("computer off", {}, {{"name", status.at("name")}, {"graceful", true}});
+    session.request("computer off", {}, {{"name", status.at("name")}, {"graceful", true}, {"administrator", true}});
   return kDone;
 }
 
