@@ -131,7 +131,8 @@ class Clusctl(Lab):
     def test_only_a_terminal_gets_the_phases(self):
         self.assertEqual(("", ""), self.create_with_clusctl(on_terminal=False))
         output, warnings = self.create_with_clusctl(on_terminal=True)
-        self.assertRegex(output, r"(?s)StartingClusSvc +N3\r\n.*100%  ClusterGroupOnline.*\rCluster C1 was created\.\r\n$")
+        self.assertRegex(output,
+                         r"(?s)StartingClusSvc +N3\r\n.*100%  ClusterGroupOnline.*\rCluster C1 was created\.\r\n$")
         self.assertEqual("", warnings)
 
     def test_the_last_line_says_what_an_incomplete_cluster_lacks(self):

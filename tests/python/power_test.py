@@ -103,9 +103,11 @@ class Facts(ThreeNodes):
         self.lab.ctl("computer", "set", "N2", "--reset")
         self.lab.ctl("apply", str(file))
         self.assertEqual(["DNS", "Hyper-V", "Failover-Clustering"], self.fact("N2", "features"))
-        self.assertEqual([8, 4096, 17763], [self.fact("N2", "system")[key] for key in ("processors", "memoryMb", "build")])
+        self.assertEqual([8, 4096, 17763],
+                         [self.fact("N2", "system")[key] for key in ("processors", "memoryMb", "build")])
         self.assertEqual(errors.ERROR_INVALID_STATE,
-                         self.code_of("computer features", name="N2", features=["failover-clustering"], installed=False))
+                         self.code_of("computer features", name="N2", features=["failover-clustering"],
+                                      installed=False))
 
     def test_each_way_to_restart_moves_the_boot_time_and_a_service_restart_does_not(self):
         self.begin(instant=True)
@@ -251,7 +253,8 @@ class Administrator(ThreeNodes):
             self.begin(instant=True, strict=strict, computer_name="N1")
             self.lab.split("N3")
             self.assertEqual([False, "Running"], self.status("N3", "answers", "service"))
-            self.assertEqual(expected, (self.code_of("computer service", name="N3", running=False), len(self.warnings())))
+            code = self.code_of("computer service", name="N3", running=False)
+            self.assertEqual(expected, (code, len(self.warnings())))
 
 
 if __name__ == "__main__":

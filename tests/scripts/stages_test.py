@@ -83,7 +83,8 @@ class Stages(unittest.TestCase):
     def test_output_has_failures_and_reasons_but_no_test_that_passed(self):
         (self.root / "CTestTestfile.cmake").write_text(
             'add_test(good true)\nadd_test(bad sh -c "echo it broke && false")\n'
-            'add_test(lacks sh -c "echo no etcd && exit 77")\nset_tests_properties(lacks PROPERTIES SKIP_RETURN_CODE 77)')
+            'add_test(lacks sh -c "echo no etcd && exit 77")\n'
+            'set_tests_properties(lacks PROPERTIES SKIP_RETURN_CODE 77)')
         self.define_ring(one='ctest() { command ctest --output-on-failure "${@:3}"; }; run_tests any')
         self.assertEqual(self.run_script("one"), (1, "1 passed, 1 failed, 1 skipped"))
         self.assertRegex(self.output, "(?s)it broke.*one: lacks\n  no etcd\n")
