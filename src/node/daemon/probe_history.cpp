@@ -7,10 +7,11 @@ namespace {
 
 using model::ProbeResult;
 
-constexpr unsigned kNeighbourRounds = 4;   // a neighbour is asked only once the machines are silent
-constexpr unsigned kUnresolvedRounds = 6;  // the kernel asks once per second
-constexpr unsigned kHintsOfTraffic = 5;    // more than connections give that are only closing
-constexpr unsigned kLoneRounds = 4;        // more than a network needs to fail or return for all
+constexpr unsigned kNeighbourRounds = 4;    // a neighbour is asked only once the machines are silent
+constexpr unsigned kUnresolvedRounds = 6;   // the kernel asks once per second
+constexpr unsigned kHintsOfTraffic = 5;     // more than connections give that are only closing
+constexpr unsigned kLoneRounds = 4;         // more than a network needs to fail or return for all
+constexpr unsigned kRefusalsBeforeArp = 8;  // one per second; the kernel waits five before it checks an old entry
 
 }  // namespace
 
@@ -31,9 +32,25 @@ void ProbeHistory::aim(const std::set<IpAddress>& machines, const std::set<IpAdd
   for (auto& [address, target] : targets_) target.is_quiet_gateway = quiet_gateways.contains(address);
 }
 
+Echo ProbeHistory::Target::weigh_refusal(const Echo& echo) {
+  if (echo.has_answered || echo.refusal == Echo::Refusal::Vouched) {
+    bare_refusals = 0;
+    return {true};
+  }
+  if (echo.refusal == Echo::Refusal::None) return echo;
+  if (echo.arp == Echo::Arp::Unresolved) bare_refusals = kRefusalsBeforeArp;
+  if (bare_refusals == kRefusalsBeforeArp) return {.arp = echo.arp, .is_blocked = true};
+  ++bare_refusals;
+  return {true};
+}
+
 void ProbeHistory::Target::hear(const Echo& echo) {
   if (echo.has_answered) {
-    *this = {.is_machine = is_machine, .has_met = true, .used_to_answer = true, .result = ProbeResult::Answers};
+    *this = {.is_machine = is_machine,
+             .has_met = true,
+             .used_to_answer = true,
+             .result = ProbeResult::Answers,
+             .bare_refusals = bare_refusals};
     return;
   }
   ++misses;
@@ -60,7 +77,8 @@ void ProbeHistory::Target::restart() {
   *this = {.is_machine = is_machine,
            .is_quiet_gateway = is_quiet_gateway,
            .has_met = has_met,
-           .used_to_answer = used_to_answer};
+           .used_to_answer = used_to_answer,
+           .bare_refusals = bare_refusals};
 }
 
 // One that answers only by TCP is asked in every other round.
@@ -72,7 +90,7 @@ void ProbeHistory::end_round(const std::function<Echo(const IpAddress&)>& echo_o
   const bool was_alone = std::ranges::none_of(targets_, [](const auto& each) { return each.second.is_in_contact(); });
   bool has_returned = false, machine_answers = false, neighbour_answers = false, is_confirmed_again = false;
   for (auto& [address, target] : targets_) {
-    const Echo echo = echo_of(address);
+    const Echo echo = target.weigh_refusal(echo_of(address));
     const bool was_lost = target.is_lost();
     if (target.result == ProbeResult::Filtered && echo.arp >= Echo::Arp::Hinted) is_confirmed_again = true;
     target.hear(echo);

@@ -27,6 +27,11 @@ struct Echo {
   bool has_answered = false;
   Arp arp = Arp::Unknown;
   bool is_blocked = false;  // the probe has not left this machine
+
+  // A refused connection is an answer only with the support of ARP, because a local firewall can refuse it, too.
+  // Vouched: the kernel has confirmed the target as recently as it does while packets really leave for it.
+  enum class Refusal { None, Bare, Vouched };
+  Refusal refusal = Refusal::None;
 };
 
 class ProbeHistory {
@@ -62,7 +67,9 @@ class ProbeHistory {
     unsigned misses = 0, unresolved = 0, hints = 0;
     unsigned lone_misses = 0;  // while others answered
     std::optional<model::ProbeResult> result{};
+    unsigned bare_refusals = 0;  // since the last proven answer
 
+    Echo weigh_refusal(const Echo& echo);
     void hear(const Echo& echo);
     void restart();
     bool is_lost() const { return result && !model::is_reached(*result); }

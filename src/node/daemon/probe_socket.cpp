@@ -78,14 +78,15 @@ Descriptor begin_connection(const IpAddress& own, const SocketName& to) {
 }
 
 // A firewall that rejects the datagram may refuse the connection, too, and that proves no path.
-bool is_answered(const Descriptor& connection, bool is_blocked) {
+ProbeAnswer answer_to(const Descriptor& connection, bool is_blocked) {
   pollfd state{*connection, POLLOUT, 0};
   int code = 0;
   socklen_t size = sizeof code;
-  if (::poll(&state, 1, 0) != 1 || ::getsockopt(*connection, SOL_SOCKET, SO_ERROR, &code, &size) != 0) return false;
-  if (code == ECONNREFUSED || code == ECONNRESET) return !is_blocked;
+  if (::poll(&state, 1, 0) != 1 || ::getsockopt(*connection, SOL_SOCKET, SO_ERROR, &code, &size) != 0)
+    return ProbeAnswer::None;
+  if (code == ECONNREFUSED || code == ECONNRESET) return is_blocked ? ProbeAnswer::None : ProbeAnswer::Refused;
   SocketName peer;
-  return ::getpeername(*connection, &peer.name.any, &peer.size) == 0;
+  return ::getpeername(*connection, &peer.name.any, &peer.size) == 0 ? ProbeAnswer::Tcp : ProbeAnswer::None;
 }
 
 }  // namespace
@@ -131,8 +132,7 @@ ProbeAnswer ProbeSocket::take_answer(const IpAddress& target) {
   if (found == exchanges_.end()) return ProbeAnswer::None;
   Exchange& exchange = found->second;
   ProbeAnswer answer = std::exchange(exchange.has_echo, false) ? ProbeAnswer::Udp : ProbeAnswer::None;
-  if (answer == ProbeAnswer::None && exchange.connection && is_answered(exchange.connection, exchange.is_blocked))
-    answer = ProbeAnswer::Tcp;
+  if (answer == ProbeAnswer::None && exchange.connection) answer = answer_to(exchange.connection, exchange.is_blocked);
   exchange.was_silent = answer == ProbeAnswer::None;
   if (!exchange.was_silent) exchange.connection = {};
   return exchange.was_silent && exchange.is_blocked ? ProbeAnswer::Blocked : answer;

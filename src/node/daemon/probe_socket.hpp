@@ -17,7 +17,8 @@ struct ProbeTarget {
 };
 using ProbeTargets = std::map<IpAddress, ProbeTarget>;
 
-enum class ProbeAnswer { None, Udp, Tcp, Blocked };  // Blocked: by the firewall of this machine
+// Refused: by the target, or by the firewall of this machine; a socket cannot tell. Blocked: by that firewall.
+enum class ProbeAnswer { None, Udp, Tcp, Refused, Blocked };
 
 class ProbeSocket {
  public:

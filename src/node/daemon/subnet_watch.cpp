@@ -20,6 +20,16 @@ bool answers_a_peer(const IpAddress& host, const std::vector<PeerAddress>& peers
   });
 }
 
+// By default, Linux trusts an entry that is in use for up to 45 seconds, and checks it 5 seconds later.
+Echo::Refusal refusal_by(const IpAddress& target, NetworkFacts& around) {
+  constexpr std::uint32_t kLongestUnconfirmed_ms = 50'000;
+  const bool is_vouched = std::ranges::any_of(around.neighbours(), [&](const auto& each) {
+    return static_cast<const IpAddress&>(each.address) == target && each.is_resolved &&
+           each.confirmed_ago_ms <= kLongestUnconfirmed_ms;
+  });
+  return is_vouched ? Echo::Refusal::Vouched : Echo::Refusal::Bare;
+}
+
 }  // namespace
 
 SubnetWatch::SubnetWatch(model::MachineAddress own, std::uint16_t port, bool answers,
@@ -131,6 +141,7 @@ void SubnetWatch::end_round(NetworkFacts& around, std::uint32_t round_ms) {
     const bool has_answered = answer == ProbeAnswer::Udp || answer == ProbeAnswer::Tcp;
     echoes[address] =
         has_answered ? Echo{true} : Echo{false, arp_of(address, around, round_ms), answer == ProbeAnswer::Blocked};
+    if (answer == ProbeAnswer::Refused) echoes[address].refusal = refusal_by(address, around);
   }
   history_.end_round([&](const IpAddress& address) { return echoes[address]; });
   targets_.clear();

@@ -161,5 +161,23 @@ TEST_F(Probes, a_restarted_daemon_goes_on_with_what_it_has_published) {
   EXPECT_EQ(play(kSilentRounds, first_is_deaf), "CW");
 }
 
+TEST_F(Probes, refusals_by_its_own_firewall_do_not_hide_a_deaf_machine) {
+  start(3);
+  play(10, all_well);
+  const auto wire = [](int from, int to) {
+    return from == 1 ? Echo{.arp = Arp::Unresolved, .refusal = Echo::Refusal::Bare} : first_is_deaf(from, to);
+  };
+  EXPECT_EQ(play(30, wire), "CWW");
+}
+
+TEST_F(Probes, refusals_are_answers_only_while_arp_supports_them) {
+  start(2);
+  play(30, [](int, int) { return Echo{.arp = Arp::Cached, .refusal = Echo::Refusal::Vouched}; });
+  EXPECT_EQ(histories_[1].results().at(ip(2)), model::ProbeResult::Answers);
+  EXPECT_EQ(play(30, [](int, int) { return Echo{.arp = Arp::Cached, .refusal = Echo::Refusal::Bare}; }), "WW");
+  EXPECT_EQ(histories_[1].results().at(ip(2)), model::ProbeResult::Filtered);
+  EXPECT_FALSE(ever_cut_off_);
+}
+
 }  // namespace
 }  // namespace clus::node

@@ -62,7 +62,7 @@ TEST_F(ProbeSockets, the_kernel_answers_for_a_daemon_that_does_not) {
   ProbeAnswer answer = ProbeAnswer::None;
   for (int tries = 0; tries < 12'000 && answer == ProbeAnswer::None; ++tries, ::poll(nullptr, 0, 10))
     answer = asker_.take_answer(first_);
-  EXPECT_EQ(answer, ProbeAnswer::Tcp);
+  EXPECT_EQ(answer, ProbeAnswer::Refused);
 }
 
 }  // namespace
