@@ -4,6 +4,7 @@
 
 #include "keeper/keeper.hpp"
 #include "model/keys.hpp"
+#include "model/state/nodes/shifts.hpp"
 #include "node/refusal.hpp"
 #include "node/site/capacity.hpp"
 #include "node/site/shift_rows.hpp"
@@ -67,6 +68,12 @@ void load_piece(store::Store& store, std::map<std::string, std::optional<std::st
   must(std::move(written));
 }
 
+// Without the row, its node would count as one that has no runner, on which every start fails.
+std::optional<std::string> as_closed(const std::string& row) {
+  const auto shift = model::decode_shift(row);
+  return shift ? std::optional(model::encode_shift({shift->machine, shift->id})) : std::nullopt;
+}
+
 }  // namespace
 
 store::Revision save_state(store::Store& store, const BackupSource& source, const Path& file, std::size_t page) {
@@ -108,7 +115,9 @@ std::set<std::string> load_state(BackupReader& backup, store::Store& store, Runn
   std::size_t bytes = 0;
   std::set<std::string> locks;
   backup.replay([&](std::string key, std::optional<std::string> value) {
-    if (runners == Runners::Forgotten && is_of_runners(key)) {
+    if (runners == Runners::Forgotten && key.starts_with(model::keys::kShifts)) {
+      if (value) value = as_closed(*value);
+    } else if (runners == Runners::Forgotten && is_of_runners(key)) {
       if (!key.starts_with(model::keys::kLocks)) return;
       key.erase(0, model::keys::kLocks.size());
       if (value)

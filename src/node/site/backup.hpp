@@ -20,6 +20,7 @@ store::Revision save_state(store::Store& store, const BackupSource& source, cons
 void require_room(BackupReader& backup, const Space& run, std::int64_t memory);
 
 // What becomes of shifts, renewals and locks. They tell what runs now only in a state that was just taken from the site.
+// A shift that is forgotten stays as a closed one.
 enum class Runners { Forgotten, Kept };
 
 // Fills an empty store, in small transactions. Returns the names of the locks that it has forgotten.

@@ -1,5 +1,7 @@
 #include "node/site/shift_rows.hpp"
 
+#include <algorithm>
+
 #include "base/text.hpp"
 #include "model/keys.hpp"
 #include "model/state/nodes/shifts.hpp"
@@ -29,7 +31,9 @@ Status sweep_shifts(store::Store& store, const std::string& without_runner) {
     if (!shift || shift->is_open) continue;
     const auto roster = read_roster(store);
     if (!roster) return roster.error();
-    if (roster->find(shift->machine) != nullptr && !same_folded(shift->machine, without_runner)) continue;
+    const auto is_its = [&](const Machine& each) { return same_folded(each.name, shift->machine); };
+    const bool is_known = roster->find(shift->machine) != nullptr || std::ranges::any_of(roster->former, is_its);
+    if (is_known && !same_folded(shift->machine, without_runner)) continue;
     const store::Guard same_shift{.key = row.key, .number = row.mod_rev};
     const store::Guard same_roster{.key = kRosterKey, .cmp = store::Guard::Cmp::Lt, .number = rows->revision + 1};
     const auto swept = store.txn({.guards = {same_shift, same_roster},

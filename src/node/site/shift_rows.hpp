@@ -16,8 +16,8 @@ bool wants_runner(const Files& files);
 // Returns what tells one version of that file from the next.
 std::uint64_t allowlist_time(const Files& files);
 
-// Deletes the closed shifts that no runner will follow, with their renewals: those of machines that are not in the site,
-// and that of `without_runner`, if it names a machine. Open shifts and all locks stay.
+// Deletes the closed shifts that no runner will follow, with their renewals: those of machines that are not in the site
+// or expected back after a restore, and that of `without_runner`, if it names a machine. Open shifts and all locks stay.
 Status sweep_shifts(store::Store& store, const std::string& without_runner);
 
 }  // namespace clus::node

@@ -4,6 +4,7 @@
 
 #include <map>
 
+#include "model/state/nodes/shifts.hpp"
 #include "node/refusal.hpp"
 #include "scratch_folder.hpp"
 #include "store/memory/memory_store.hpp"
@@ -77,6 +78,12 @@ TEST_F(Backups, give_shifts_and_locks_to_a_recovery_and_tell_a_restore_which_loc
   EXPECT_EQ(restored_.state(), State{});
   EXPECT_TRUE(load_state(backup, restored_, Runners::Kept).empty());
   EXPECT_EQ(restored_.state(), of_runners);
+}
+
+TEST_F(Backups, keep_a_node_down_until_its_runner_is_back) {
+  site_.put("site/shift/N1", model::encode_shift({"n1", "7", true}));
+  save_and_load(2);
+  EXPECT_EQ(restored_.state(), (State{{"site/shift/N1", model::encode_shift({"n1", "7", false})}}));
 }
 
 TEST_F(Backups, have_one_revision_while_others_write_and_history_is_forgotten) {

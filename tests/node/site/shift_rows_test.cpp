@@ -50,5 +50,12 @@ TEST_F(ShiftRows, of_a_machine_of_the_site_go_only_when_it_wants_no_runner) {
   EXPECT_FALSE(has(model::keys::shift("n2")));
 }
 
+TEST_F(ShiftRows, of_a_machine_that_is_expected_back_after_a_restore_stay) {
+  put_shift("n4", false);
+  change_roster(*site_, [](Roster& roster) { roster.former.push_back({.name = "n4", .id = "n4", .host = "n4"}); });
+  ASSERT_TRUE(sweep_shifts(*site_, ""));
+  EXPECT_TRUE(has(model::keys::shift("n4")));
+}
+
 }  // namespace
 }  // namespace clus::node
