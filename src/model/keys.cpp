@@ -31,6 +31,8 @@ std::string arrived(std::string_view machine_name) { return join("site/arrived/"
 std::string shift(std::string_view machine_name) { return join(kShifts, name_key(machine_name)); }
 std::string pulse(std::string_view machine_name) { return join(kPulses, name_key(machine_name)); }
 std::string readiness(std::string_view machine_name) { return join(kReadiness, name_key(machine_name)); }
+std::string fence(std::string_view machine_name) { return join(kFences, name_key(machine_name)); }
+std::string agent_probes(std::string_view machine_name) { return join(kAgentProbes, name_key(machine_name)); }
 std::string interfaces(std::string_view machine_name) { return join(kInterfaces, name_key(machine_name)); }
 std::string cluster(std::string_view cluster_id) { return join(kClusters, cluster_id); }
 std::string attempt(std::string_view attempt_id) { return join(kAttempts, attempt_id); }

@@ -27,6 +27,8 @@
 //   site/lock/<name>                    the shift that may run an address, a name or a program, see src/runner/core/locks.hpp
 //   site/interfaces/<NODE>              the interfaces that the machine has
 //   site/readiness/<NODE>               what its runner could not start, see state/nodes/readiness.hpp
+//   site/fence/<NODE>                   the last request to power that machine off, see state/nodes/fences.hpp
+//   site/agents/<NODE>                  what its resource agents say about resources that it does not own
 //   site/voters                         the machines that vote, and those that are down, see state/nodes/site_voters.hpp
 //   owners/, site, site/keeper          on several machines: not the model's, but the store's and the daemon's
 //   c/<cluster>/seq                     moves with every change of the cluster; see signature.hpp
@@ -84,6 +86,8 @@ inline constexpr std::string_view kPulses = "site/pulse/";
 inline constexpr std::string_view kLocks = "site/lock/";
 inline constexpr std::string_view kInterfaces = "site/interfaces/";
 inline constexpr std::string_view kReadiness = "site/readiness/";
+inline constexpr std::string_view kFences = "site/fence/";
+inline constexpr std::string_view kAgentProbes = "site/agents/";
 inline constexpr std::string_view kVoters = "site/voters";
 
 std::string name(std::string_view cluster_name);
@@ -94,6 +98,8 @@ std::string shift(std::string_view machine_name);
 std::string pulse(std::string_view machine_name);
 std::string interfaces(std::string_view machine_name);
 std::string readiness(std::string_view machine_name);
+std::string fence(std::string_view machine_name);
+std::string agent_probes(std::string_view machine_name);
 std::string cluster(std::string_view cluster_id);
 std::string attempt(std::string_view attempt_id);
 

@@ -50,6 +50,12 @@ faults_of_shifts=(
   'shorter hold time told at once|src/runner/core/tenure.cpp|pulse_.hold_ms = asked_until_ms_ - now_ms;|pulse_.hold_ms = hold_ms;'
   'closed without a margin|src/runner/core/closer.cpp|pulse->hold_ms + margin_ms(pulse->hold_ms)|pulse->hold_ms'
   'closing not guarded|src/runner/core/closer.cpp|    closing.txn.guards.push_back({.key = key, .number = seen.revision});|'
+  'locks freed before the power is off|src/runner/core/fences.cpp|  return Attempt{|  for (const Lock& lock : view.locks_of(machine)) (void)free_lock(store_, lock); return Attempt{'
+  'locks read after the power was off|src/runner/core/fences.cpp|lock : attempt.locks|lock : view->locks_of(attempt.machine)'
+  'fence decided alone|src/runner/core/fences.cpp|row->fence.stage == Stage::Begun \|\| row|row'
+  'fence decided on an old view|src/runner/core/fences.cpp|  guards.push_back(unchanged_since(view, all_fences()));|'
+  'failed fence taken for harmless|src/runner/core/fences.cpp|  if (fence.stage == Stage::Begun) fence.is_in_doubt = true;|'
+  'voter that is off counted|src/runner/core/fences.cpp|voters.is_up(voter) && |'
 )
 faults_of_members=(
   'tie ignores the owner of the witness|src/membership/derive.cpp|is_able && each.has_witness_owner|false'

@@ -7,6 +7,7 @@
 
 #include "model/keys.hpp"
 #include "runner/core/closer.hpp"
+#include "runner/core/fences.hpp"
 #include "runner/core/foreman.hpp"
 #include "runner/core/locks.hpp"
 #include "runner/core/tenure.hpp"
@@ -20,7 +21,7 @@ using failover::Task;
 using runner::Call;
 using runner::Outcome;
 
-constexpr Millis kStorm_ms = 30'000, kLongestCalm_ms = 120'000, kLongestKill_ms = 80, kWatchdog_ms = 2'000;
+constexpr Millis kStorm_ms = 30'000, kLongestCalm_ms = 240'000, kLongestKill_ms = 80, kWatchdog_ms = 2'000;
 constexpr std::int64_t kMostDrift = 1'000;  // parts per million
 
 // Two resources want the same lock.
@@ -53,6 +54,7 @@ struct Stage {
   const bool tracing;
   Millis now_ms = 0;
   bool is_calm = false;
+  const bool has_fencing = random.chance(50);
   std::multimap<Millis, std::function<void()>> events;
   const std::unique_ptr<store::Store> etcd = store::open_memory().store;
   store::Revision revision = 1;
@@ -126,6 +128,7 @@ struct Machine {
   void start_runner();
   void kill_runner();
   void reboot();
+  void power_off();
   void watch_pulses();
   void order(const Thing& thing, Task task);
 
@@ -137,6 +140,8 @@ struct Machine {
   Line line;
   Millis hold_ms = model::kShortestHold_ms, frozen_until_ms = 0, closes_at_ms = 0;
   unsigned boots = 0, feeds = 0;
+  bool is_off = false;   // by a fence device
+  bool is_sick = false;  // nothing can be stopped until it reboots
   runner::Closer closer;
   std::shared_ptr<Process> process;
   std::map<std::string, model::Duty> duties;
@@ -151,7 +156,8 @@ class Process final : public runner::Hands, public std::enable_shared_from_this<
       : machine_(machine),
         stage_(machine.stage),
         tenure_(machine.name, std::to_string(++stage_.shifts)),
-        locks_(machine.line, tenure_.shift(), std::to_string(machine.boots)) {}
+        locks_(machine.line, tenure_.shift(), std::to_string(machine.boots)),
+        fences_(machine.line, tenure_.shift()) {}
 
   void open() {
     const auto rows = machine_.line.range({.key = model::keys::shift(machine_.name)}, 0)->kvs;
@@ -196,6 +202,7 @@ class Process final : public runner::Hands, public std::enable_shared_from_this<
     if (is_watched && !*obstacle) feed();
     if (!*obstacle) return Claim{};
     holdings_.erase(thing.id);
+    if (!(*obstacle)->has_runner) awaited_until_ms_[(*obstacle)->lock.machine] = stage_.now_ms + 2'500;
     return Claim{Claim::Kind::Waits, {.why = "waits"}};
   }
 
@@ -243,7 +250,7 @@ class Process final : public runner::Hands, public std::enable_shared_from_this<
     calls_[id] = number;
     later(stage_.faults(5) ? 8'000 : stage_.random.between(0, 200), [this, id, call, number] {
       if (calls_[id] != number) return;
-      const bool fails = stage_.faults(15);
+      const bool fails = machine_.is_sick || stage_.faults(15);
       if (!fails && (call == Call::Stop || call == Call::Terminate)) {
         machine_.used.erase(thing_of(id).id);
         started_.erase(id);
@@ -296,7 +303,47 @@ class Process final : public runner::Hands, public std::enable_shared_from_this<
     stage_.trace(machine_.name, "begins the shift " + tenure_.shift().id);
     set_kill_timer();
     keep_renewing();
+    if (stage_.has_fencing) tend_fences();
     poke();
+  }
+
+  void tend_fences() {
+    later(stage_.random.between(300, 1'000), [this] { tend_fences(); });
+    const auto view = runner::read_fence_view(machine_.line);
+    if (!view) return;
+    runner::Fences::Round round{.executing = executing_, .now_ms = machine_.clock()};
+    for (const auto& [name, until_ms] : awaited_until_ms_)
+      if (stage_.now_ms < until_ms) round.wanted.push_back({name});
+    if (!foreman_.stuck_since(machine_.clock()).empty())
+      round.wanted.push_back({.machine = machine_.name, .cause = model::Fence::Cause::FailedStop});
+    fences_.tend(*view, round);
+    model::SiteVoters voters;
+    for (const Machine& each : *stage_.machines) {
+      voters.all.push_back(each.name);
+      if (each.is_off) voters.down.push_back(each.name);
+    }
+    for (Machine& target : *stage_.machines)
+      if (fences_.may_begin(*view, target.name) && executing_.insert(target.name).second)
+        later(stage_.latency(), [this, &target, view = *view, voters] { execute_fence(target, view, voters); });
+  }
+
+  // A device may obey although its agent has failed, or its caller has died.
+  void execute_fence(Machine& target, const runner::FenceView& view, const model::SiteVoters& voters) {
+    const auto attempt = fences_.begin(view, target.name, voters);
+    if (!attempt) return void(executing_.erase(target.name));
+    const bool fails = stage_.faults(25);
+    const Millis delay_ms = stage_.random.between(0, 4'000);
+    if (!fails || stage_.random.chance(50)) stage_.after(delay_ms, [&target] { target.power_off(); });
+    if (fails) {
+      (void)fences_.fail(target.name, "fails");
+      return void(executing_.erase(target.name));
+    }
+    later(delay_ms + stage_.random.between(1, 9'000), [this, attempt = *attempt] { finish_fence(attempt); });
+  }
+
+  void finish_fence(const runner::Fences::Attempt& attempt) {
+    if (!fences_.finish(attempt, 0)) return later(300, [this, attempt] { finish_fence(attempt); });
+    executing_.erase(attempt.machine);
   }
 
   // The kernel's, so it also fires while the process is frozen. A hold time that shrinks leaves it as it is.
@@ -351,6 +398,9 @@ class Process final : public runner::Hands, public std::enable_shared_from_this<
   Stage& stage_;
   runner::Tenure tenure_;
   runner::Locks locks_;
+  runner::Fences fences_;
+  std::map<std::string, Millis> awaited_until_ms_;  // by the lost machine whose lock a start waits for
+  std::set<std::string> executing_;
   runner::Foreman foreman_{*this};
   std::set<std::string> holdings_, started_;
   std::map<std::string, unsigned> calls_;
@@ -361,7 +411,7 @@ class Process final : public runner::Hands, public std::enable_shared_from_this<
 };
 
 void Machine::start_runner() {
-  if (process) return;
+  if (process || is_off) return;
   process = std::make_shared<Process>(*this);
   process->open();
 }
@@ -379,7 +429,22 @@ void Machine::reboot() {
   kill_runner();
   used.clear();
   closer = {};
+  is_sick = false;
   ++boots;
+}
+
+// All three machines vote.
+void Machine::power_off() {
+  if (is_off) return;
+  for (const Machine& each : *stage.machines)
+    if (each.is_off) throw Violation(name + " is fenced while " + each.name + " is off, which costs the majority");
+  stage.trace(name, "is powered off");
+  is_off = true;
+  reboot();
+  stage.after(stage.random.between(kLongestKill_ms + 1, 10'000), [this] {
+    is_off = false;
+    start_runner();
+  });
 }
 
 void Machine::watch_pulses() {
@@ -439,7 +504,9 @@ void disturb(Stage& stage) {
   Machine& machine = (*stage.machines)[random.below(stage.machines->size())];
   const Thing& thing = kThings[random.below(kThings.size())];
   const std::uint64_t what = random.below(100);
-  if (what < 50)
+  if (what < 4 && stage.has_fencing)
+    machine.is_sick = true;
+  else if (what < 50)
     machine.order(thing, Task::Start);
   else if (what < 60)
     machine.order(thing, Task::Stop);

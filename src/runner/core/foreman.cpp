@@ -80,6 +80,13 @@ bool Foreman::is_machine_clear() const {
   return std::ranges::all_of(runs_, [](const auto& each) { return each.second.state == State::Absent; });
 }
 
+std::vector<model::Duty> Foreman::stuck_since(Millis time_ms) const {
+  std::vector<model::Duty> stuck;
+  for (const auto& [id, run] : runs_)
+    if (run.stuck_ms && *run.stuck_ms <= time_ms) stuck.push_back(run.duty);
+  return stuck;
+}
+
 void Foreman::end_call(const std::string& resource_id, const Outcome& outcome, Millis now_ms) {
   Run& run = runs_.at(resource_id);
   const Call call = *std::exchange(run.call, {});
@@ -89,9 +96,11 @@ void Foreman::end_call(const std::string& resource_id, const Outcome& outcome, M
     run.failure = std::exchange(run.is_cancelled, false) ? outcome_of_cancelled(call) : outcome;
     if (call == Call::Start && hands_.has_alternative(run.duty, run.failure)) run.started = 0;
     if (call == Call::Terminate && !run.is_asked) run.rests_until_ms = now_ms + kBetweenTerminations_ms;
+    if (call == Call::Terminate && !run.stuck_ms) run.stuck_ms = now_ms;
   } else if (call == Call::Stop || call == Call::Terminate) {
     run.state = State::Absent;
     run.failure = not_running();
+    run.stuck_ms.reset();
   } else if (call == Call::Start) {
     if (run.failure.status == Error::None) run.state = State::Running;
     run.came_at = ++count_;

@@ -74,6 +74,9 @@ class Foreman {
   bool is_online(const std::string& resource_id) const;  // and the cluster knows
   bool is_machine_clear() const;
 
+  // Returns what is still on the machine although its first termination failed at or before that time.
+  std::vector<model::Duty> stuck_since(Millis time_ms) const;
+
  private:
   enum class State { Absent, Running, Broken };
 
@@ -82,6 +85,7 @@ class Foreman {
     bool is_asked = true;
     State state = State::Absent;
     Outcome failure{};
+    std::optional<Millis> stuck_ms{};  // when a termination first failed
 
     std::optional<Call> call{};
     Millis call_began_ms = 0;

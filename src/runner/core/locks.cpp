@@ -40,16 +40,20 @@ Lock lock_in(const model::Record& record, store::Revision revision) {
 Result<std::vector<Lock>> locks_in(store::Store& store, const store::Range& range) {
   const auto rows = store.range(range);
   if (!rows) return rows.error();
+  return decode_locks(rows->kvs);
+}
+
+}  // namespace
+
+Result<std::vector<Lock>> decode_locks(const std::vector<store::Kv>& rows) {
   std::vector<Lock> locks;
-  for (const store::Kv& row : rows->kvs) {
+  for (const store::Kv& row : rows) {
     const auto record = model::decode(row.value);
     if (!record) return Error::DatabaseCorrupt;
     locks.push_back(lock_in(*record, row.mod_rev));
   }
   return locks;
 }
-
-}  // namespace
 
 Result<std::vector<Lock>> read_locks(store::Store& store) { return locks_in(store, store::below(lock_key(""))); }
 

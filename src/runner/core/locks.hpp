@@ -29,6 +29,7 @@ struct Lock {
 // A watchdog counts whole seconds, by a clock of its own.
 constexpr Millis watchdog_fired_after(Millis timeout_ms) { return timeout_ms + timeout_ms / 10 + 1'000; }
 
+Result<std::vector<Lock>> decode_locks(const std::vector<store::Kv>& rows);
 Result<std::vector<Lock>> read_locks(store::Store& store);
 Result<std::optional<Lock>> read_lock(store::Store& store, const std::string& name);
 

@@ -191,5 +191,21 @@ TEST_F(ForemanTest, winding_up_stops_a_service_before_its_address) {
   EXPECT_TRUE(foreman_.has_wound_up() && foreman_.is_machine_clear());
 }
 
+TEST_F(ForemanTest, CountsAResourceAsStuckFromItsFirstFailedTerminationUntilOneSucceeds) {
+  bring_online();
+  ASSERT_EQ(given({duty(Task::Terminate, 2)}), "terminate r");
+  EXPECT_TRUE(foreman_.stuck_since(now_ms_).empty());
+  ended(kBroken);
+  const Millis failed_ms = now_ms_;
+  given({});
+  ASSERT_EQ(after(1'000), "terminate r");
+  ended(kBroken);
+  EXPECT_TRUE(foreman_.stuck_since(failed_ms - 1).empty());
+  EXPECT_EQ(foreman_.stuck_since(failed_ms).size(), 1U);
+  ASSERT_EQ(given({duty(Task::Terminate, 3)}), "terminate r");
+  ended();
+  EXPECT_TRUE(foreman_.stuck_since(now_ms_).empty());
+}
+
 }  // namespace
 }  // namespace clus::runner

@@ -1,0 +1,45 @@
+#pragma once
+// The request to power a machine off. A machine has at most one, and its row stays as the record of the last.
+// Only runners write it, by the rules of runner/core/fences.hpp. Everybody else reads it to report.
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+
+#include "model/transaction.hpp"
+
+namespace clus::model {
+
+struct Fence {
+  // The numbers are stored. Announced: the machine's other roles are still leaving.
+  enum class Stage : std::uint32_t { Withdrawn = 0, Announced = 1, Requested = 2, Begun = 3, Done = 4 };
+  enum class Cause : std::uint32_t { Lost = 0, FailedStop = 1, Test = 2 };
+
+  std::string machine{};
+  Stage stage = Stage::Requested;
+  Cause cause = Cause::Lost;
+  std::string cluster_id{}, resource_id{}, resource{};  // the resource that waits or does not stop, and its name
+  std::uint32_t device = 0;                             // of a test: its position in the machine's entry
+
+  std::string requester_shift{}, target_shift{};  // ids, at the time of the request
+  std::string executor{}, executor_shift{};       // of the last attempt
+  std::map<std::string, std::string> troubles{};  // by machine: why it could not fence, or not power on afterwards
+  bool is_in_doubt = false;                       // an unconfirmed "off" may still take effect, also after the request
+  bool is_powered_on = false;                     // again, by the executor
+  Millis at_ms = 0;                               // site time at which it was made, withdrawn or done
+  std::uint32_t count = 0;                        // how often the machine has been fenced
+
+  bool is_open() const { return stage != Stage::Withdrawn && stage != Stage::Done; }
+  bool operator==(const Fence&) const = default;
+};
+
+std::string encode_fence(const Fence& fence);
+Fence fence_in(const Record& row);
+std::optional<Fence> fence_of(Transaction& tx, const std::string& machine);
+
+const char* name_of(Fence::Stage stage);
+
+// Returns its stage, reason and troubles in whole sentences.
+std::string describe_fence(const Fence& fence);
+
+}  // namespace clus::model
