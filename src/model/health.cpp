@@ -15,6 +15,7 @@
 #include "model/hosting/prospects.hpp"
 #include "model/look.hpp"
 #include "model/state/nodes/connectivity.hpp"
+#include "model/state/nodes/fences.hpp"
 #include "model/state/nodes/network_states.hpp"
 #include "model/state/nodes/readiness.hpp"
 #include "model/state/nodes/shifts.hpp"
@@ -62,6 +63,15 @@ class RoleExaminer {
   void examine_machines() {
     for (const auto& [node, readiness] : readiness_)
       for (const auto& each : readiness.warnings) add_warning(health_, each.kind.c_str(), each.object, each.text);
+    for (const NodeView& node : view_.nodes) {
+      const auto fence = view_.is_real ? fence_of(tx_, node.name) : std::nullopt;
+      if (!fence || fence->stage == Fence::Stage::Withdrawn) continue;
+      if (fence->is_open())
+        add_warning(health_, "fence", node.name, describe_fence(*fence));
+      else if (!node.runs() && shift_of(tx_, node.name).value_or(Shift{}).id == fence->target_shift)
+        add_warning(health_, "fence", node.name,
+                    describe_fence(*fence) + (fence->is_powered_on ? "" : " Power it on when it is repaired."));
+    }
   }
 
   void examine(const std::string& group_id) {
@@ -165,6 +175,9 @@ class RoleExaminer {
     const Readiness& owner = readiness_[group.place.owner()];
     const auto is_owner = [&](const std::string& machine) { return same_folded(machine, owner.machine); };
     if (std::ranges::any_of(readiness_[standby.number].fences, is_owner)) return;
+    for (const auto& [number, third] : readiness_)
+      if (third.shares_fencing && readiness_[standby.number].shares_fencing && std::ranges::any_of(third.fences, is_owner))
+        return;
     for (const failover::Resource& each : group.resources)
       if (each.state == ResourceState::Online && std::ranges::binary_search(owner.lingering, each.id))
         return add_warning(health_, "fence", group.name,

@@ -29,11 +29,12 @@ endif()
 # The runner as a process.
 add_library(clus_node_runner STATIC runner/calls.cpp runner/kill_timer.cpp runner/life.cpp runner/machine_hands.cpp
   runner/armed_device.cpp runner/fence_agent.cpp runner/fencer.cpp runner/inspector.cpp runner/ipmi_password.cpp
-  runner/solicitation.cpp
+  runner/solicitation.cpp runner/device_watch.cpp runner/evacuation.cpp runner/fence_execution.cpp
+  runner/fence_test_command.cpp
   runner/renewer.cpp runner/shift.cpp runner/site_line.cpp runner/watchdog.cpp)
 target_link_libraries(clus_node_runner
   PUBLIC clus_node clus_runner_core clus_runner_dlls clus_runner_network clus_runner_permissions clus_runner_processes
-  PRIVATE clus_runner_checks)
+  PRIVATE clus_model_groups clus_runner_checks)
 
 add_executable(clusnode main.cpp cli/access_cli.cpp cli/daemon_cli.cpp cli/enrolment_cli.cpp cli/permission_cli.cpp
   cli/recovery_cli.cpp cli/runner_cli.cpp cli/status_cli.cpp)

@@ -37,7 +37,7 @@ void add_examples(CLI::App& app) {
   for (const std::string example :
        {"init --address 10.0.0.11", "join 10.0.0.11 --address 10.0.0.12", "leave node3", "backup site.backup",
         "restore site.backup", "certificate monitor --read-only --days 90", "revoke monitor",
-        "allow App --user www-data", "disallow unit/nginx.service", "confirm-off node3"})
+        "allow App --user www-data", "disallow unit/nginx.service", "confirm-off node3", "test-fence node3"})
     app.get_subcommand(example.substr(0, example.find(' ')))
         ->footer("Example:\n  clusnode " + example + "\n\n" + app.get_footer());
 }

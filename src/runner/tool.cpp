@@ -21,7 +21,7 @@ Descriptor memory_file(const std::string& text) {
 }
 
 std::string end_of_file(const Descriptor& file) {
-  std::string text(16'384, '\0');
+  std::string text(kToolOutputBytes, '\0');
   const off_t from = std::max<off_t>(::lseek(*file, 0, SEEK_END) - std::ssize(text), 0);
   text.resize(static_cast<std::size_t>(std::max<ssize_t>(::pread(*file, text.data(), text.size(), from), 0)));
   return text;

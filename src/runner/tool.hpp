@@ -8,6 +8,8 @@
 
 namespace clus::runner {
 
+inline constexpr std::size_t kToolOutputBytes = 16'384;
+
 struct ToolCall {
   std::vector<std::string> arguments{};  // the first is an absolute path
   std::vector<std::string> environment{};
@@ -18,7 +20,7 @@ struct ToolCall {
 struct ToolResult {
   std::optional<int> exit_status{};  // nothing: it was killed
   bool has_timed_out = false;
-  std::string output{};  // the last 16 KiB of both streams
+  std::string output{};  // the last kToolOutputBytes of both streams
 };
 
 // Leaves nothing of the program's process group. Throws a std::system_error if it cannot be started.

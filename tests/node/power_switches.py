@@ -1,6 +1,8 @@
 """An IPMI controller for each node, simulated by OpenIPMI's ipmi_sim on the client machine n4."""
+import json
 import threading
 
+FENCING = "/etc/clusapi/fencing.json"
 PASSWORD = "hush-hush-4711"
 CONFIGURATION = """name "{name}"
 set_working_mc 0x20
@@ -18,12 +20,13 @@ CONTROL = """#!/bin/sh
 case "$2 $3 $4" in
   "get power ") if [ -e /etc/power/$1.off ]; then echo power:0; else echo power:1; fi ;;
   "set power 0") touch /etc/power/$1.asked ;;
+  "set power 1") [ ! -e /etc/power/$1.off ] || mv /etc/power/$1.off /etc/power/$1.boots ;;
 esac
 """
 
 
 class PowerSwitches:
-    """They last for one test. A thread kills the machines that they are asked to power off."""
+    """They last for one test. A thread kills and starts the machines that they are asked to power off and on."""
 
     def __init__(self, test):
         self.test, self.folder, self.ends = test, test.file("n4", "/etc/power"), threading.Event()
@@ -44,6 +47,12 @@ class PowerSwitches:
                                                       "lanplus": True, "cipher": 3, "username": "admin",
                                                       "password": PASSWORD}}
 
+    def configure(self, entries, *machines):
+        """Writes fencing.json on these machines, or else on all."""
+        for machine in machines or self.test.NODES:
+            self.test.file(machine, FENCING).touch(0o600)
+            self.test.file(machine, FENCING).write_text(json.dumps(entries))
+
     def start(self):
         for name in self.test.NODES:
             port = self.entry(name)["options"]["ipport"]
@@ -57,9 +66,18 @@ class PowerSwitches:
     def obey(self):
         while not self.ends.wait(0.1):
             for request in self.folder.glob("*.asked"):
-                self.test.hurt.add(request.stem)
-                self.test.finish(self.test.spawn("kill", request.stem), None)
+                self.power_off(request.stem)
                 request.rename(request.with_suffix(".off"))
+            for request in self.folder.glob("*.boots"):
+                request.unlink()
+                self.power_on(request.stem)
+
+    def power_off(self, machine):
+        self.test.hurt.add(machine)
+        self.test.finish(self.test.spawn("kill", machine), None)
+
+    def power_on(self, machine):
+        self.test.finish(self.test.spawn("start", machine), None)
 
     def off(self):
         return sorted(each.stem for each in self.folder.glob("*.off"))

@@ -1,13 +1,12 @@
-"""A role with a mount fails over once fence_ipmilan has powered its lost owner off."""
-import json
+"""A role with a mount fails over once fence_ipmilan has powered its lost or stuck owner off."""
 import shutil
 import time
 
+from agent import Agent
 from machines import RUNS, main, skip, soon
-from power_switches import PASSWORD, PowerSwitches
+from power_switches import FENCING, PASSWORD, PowerSwitches
 from real_cluster import DAEMONS, RealCluster
 
-FENCING = "/etc/clusapi/fencing.json"
 LONGER_THAN_THE_GRACE_S = 25
 MOUNT = """#!/bin/sh
 case $1 in
@@ -24,6 +23,7 @@ class Fencing(RealCluster):
     def setUp(self):
         super().setUp()
         self.switches = PowerSwitches(self)
+        self.configure = self.switches.configure
         self.configure({machine: self.switches.entry(machine) for machine in self.NODES})
         self.ctl("role create Disk --agent /etc/mount-agent")
         self.groups.append("Disk")
@@ -34,10 +34,14 @@ class Fencing(RealCluster):
         self.ctl("role online Disk n2 --wait")
         self.await_finding("CLUSTER OK")
 
-    def configure(self, entries):
-        for machine in self.NODES:
-            self.file(machine, FENCING).touch(0o600)
-            self.file(machine, FENCING).write_text(json.dumps(entries))
+    def block_stop(self):
+        """Tries to move the role off n2, where another mount keeps its own busy."""
+        self.on("n2", "mount --mkdir -t tmpfs inner /var/shared/inner")
+        self.addCleanup(self.on, "n2", "umount /var/shared/inner", None)
+        self.ctl("role move Disk")
+
+    def fence_state(self, machine):
+        return self.shown("node", machine).get("lastFence", {}).get("state")
 
     def mounted_on(self, first="n2"):
         """The old owner is asked last, so it counts only if it has the mount after another has."""
@@ -63,8 +67,8 @@ class Fencing(RealCluster):
     def test_an_unreachable_device_releases_nothing_and_no_password_is_told(self):
         self.switches.stop()
         self.harm("n2", "cut")
-        self.await_finding('cannot fence it, and keeps trying. The action "off" of fence_ipmilan failed')
-        self.await_finding('The action "status" of fence_ipmilan failed')
+        self.await_finding('cannot fence it, and keeps trying. The action "status" of fence_ipmilan failed')
+        self.await_finding('could not fence n3. The action "status" of fence_ipmilan failed')
         self.assertEqual(self.mounted_on(), "n2")
         self.on("n1", "clusnode backup /var/log/site.backup")
         for machine in self.NODES:
@@ -110,6 +114,81 @@ class Fencing(RealCluster):
         self.await_finding("would lose its majority")
         self.assertEqual((self.switches.off(), self.mounted_on()), ([], "n2"))
         self.configure({})
+
+    def test_a_third_node_fences_with_its_second_device_and_leaves_a_record(self):
+        self.configure({}, "n1")
+        self.configure({"n2": {"devices": [{"agent": "false", "options": {}}, self.switches.entry("n2")]}}, "n3")
+        self.ctl("role owners Disk --set n2,n1")
+        self.on("n1", "clusnode metrics --listen 127.0.0.1:9182")
+        self.harm("n2", "cut")
+        self.await_failover("n2")
+        self.await_finding("n3 fenced n2", "Power it on")
+        soon(lambda: "n3 fenced n2" in self.ctl("role history Disk"))
+        self.assertEqual((self.mounted_on(), self.fence_state("n2")), ("n1", "Done"))
+        self.assertRegex(self.on("n1", "curl --silent --noproxy * http://127.0.0.1:9182/metrics"),
+                         r'(?s)clusapi_fence_pending{node="n2"} 0.*clusapi_fences_total{node="n2"} [1-9]')
+
+    def test_of_two_hung_voters_only_one_is_fenced(self):
+        Agent(self, "Other", "n3")
+        self.ctl("role online Other --wait")
+        for machine in ("n2", "n3"):
+            self.harm(machine, "STOP", "runner")
+        self.await_finding("n1 fenced", "would lose its majority")
+        self.assertEqual(len(self.switches.off()), 1)
+        self.configure({})
+
+    def test_a_failed_stop_is_fenced_after_the_other_roles_have_left_and_the_power_returns(self):
+        self.configure({each: self.switches.entry(each) | {"power_on": True} for each in self.NODES})
+        other = Agent(self, "Leaver", "n2")
+        self.ctl("role online Leaver --wait")
+        other.flag("n2", "stop-hangs").touch()
+        self.block_stop()
+        soon(lambda: self.running("n2", "sleep 1000"))
+        time.sleep(5)
+        self.await_finding("Its other roles leave first")
+        self.signal("n2", self.running("n2", "sleep 1000"), "KILL")
+        soon(lambda: self.mounted_on() not in ("", "n2"))
+        self.await_finding("CLUSTER OK")
+        self.assertNotIn("was lost", self.ctl("role history Leaver"))
+        soon(lambda: "could not be stopped there. It was powered off and on" in self.ctl("node show n2"))
+
+    def test_a_request_is_withdrawn_when_the_stop_succeeds_after_all(self):
+        self.switches.stop()
+        self.block_stop()
+        self.await_finding("could not be stopped there", "keeps trying")
+        self.on("n2", "umount /var/shared/inner")
+        self.await_state("Disk Service", "Online n.")
+        soon(lambda: self.fence_state("n2") == "Withdrawn" and "withdrawn" in self.ctl("role history Disk"))
+
+    def test_root_can_keep_a_failed_stop_from_being_fenced(self):
+        self.configure({"n2": self.switches.entry("n2") | {"after_failed_stop": False}}, "n2")
+        self.block_stop()
+        self.await_finding("It may still run")
+        time.sleep(LONGER_THAN_THE_GRACE_S)
+        self.assertNotIn("fence", self.ctl("role history Disk"))
+        self.assertEqual(self.switches.off(), [])
+
+    def test_the_command_tells_what_is_wrong_with_an_entry(self):
+        self.assertIn("n2 is on", self.on("n1", "clusnode test-fence N2"))
+        for arguments, words in (("n9", "not a machine"), ("n2 --device 2", "no device 2"),
+                                 ("n2 --power-cycle", "Drain it"), ("n1 --power-cycle", "another node")):
+            self.assertIn(words, self.on("n1", "clusnode test-fence " + arguments, 1))
+        self.configure({"n2": {"agent": "fence_ipmilan", "options": {"ip": "10.33.43.4", "method": "hammer"}}})
+        self.assertRegex(self.on("n1", "clusnode test-fence n2", 1), "It says: .*--method")
+        self.assertIn("no entry", self.on("n1", "clusnode test-fence n3", 1))
+        self.configure(dict.fromkeys(("n1", "n2"), self.switches.entry("n1")))
+        self.assertIn("same device", self.on("n1", "clusnode test-fence n2", 1))
+        self.await_finding("same device for n2 and n1")
+
+    def test_the_command_cycles_the_power_and_finds_the_device_of_another_machine(self):
+        self.serve_on("n1")
+        self.move("Disk", "n1")
+        self.assertIn("off and on again", self.on("n1", "clusnode test-fence n3 --power-cycle"))
+        self.await_finding("CLUSTER OK")
+        self.configure({"n3": self.switches.entry("n2")})
+        self.await_finding("no fence agent for n1")
+        self.assertIn("may name another machine", self.on("n1", "clusnode test-fence n3 --power-cycle", 1))
+        self.await_rest()
 
     def test_health_warns_of_a_missing_agent_and_of_a_file_that_others_can_read(self):
         self.configure({"n3": {"agent": "fence_nothing", "options": {}}})

@@ -40,7 +40,7 @@ std::string words_of(const std::string& member) {
 
 // These get a line only when there is something to tell.
 bool is_explanation(const std::string& member) {
-  return member == "waiting" || member == "lastFailure" || member == "lastMove";
+  return member == "waiting" || member == "lastFailure" || member == "lastMove" || member == "lastFence";
 }
 
 void add(Table& table, const std::string& text) { table_add(&table, format_text("%s", text.c_str())); }

@@ -115,6 +115,17 @@ Json read_reality(HANDLE object) {
   return library_explains() ? Json(explanation_of(object, CLUSAPI_EXPLAIN_REAL).has_value()) : Json();
 }
 
+void add_last_fence(HCLUSTER cluster, Json& node) {
+  if (!has_test_interface() || read_reality(cluster) != true) return;
+  const Json stored = stored_cluster(read_cluster(cluster).at("name"));
+  if (stored.is_null()) return;
+  for (const Json& each : stored.at("nodes")) {
+    if (each.at("id") != node.at("id") || !each.contains("lastFence")) continue;
+    Json& fence = node["lastFence"] = each.at("lastFence");
+    fence["time"] = time_in_utc(fence.at("time").get<std::int64_t>());
+  }
+}
+
 // Only an online resource of certain types answers.
 bool is_in_maintenance(HRESOURCE resource) {
   CLUS_MAINTENANCE_MODE_INFO mode{};
@@ -352,6 +363,7 @@ Json read_object(HCLUSTER cluster, Kind kind, const std::string& name) {
   if (kind == Kind::Node) {
     Json node = with_reasons(cluster, Json::array({read_node(cluster, named)})).front();
     node["groups"] = groups_of(target.node());
+    add_last_fence(cluster, node);
     return node;
   }
   if (kind == Kind::Group) {

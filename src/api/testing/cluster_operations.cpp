@@ -12,6 +12,7 @@
 #include "model/enumerate.hpp"
 #include "model/keys.hpp"
 #include "model/look.hpp"
+#include "model/state/nodes/fences.hpp"
 #include "model/state/nodes/site_voters.hpp"
 #include "model/state/objects/standard_objects.hpp"
 #include "model/state/objects/status.hpp"
@@ -123,6 +124,16 @@ Result<Json> site_votes(model::Context context, const std::string& id) {
   });
 }
 
+Status add_last_fences(model::Context context, Json& nodes) {
+  return model::inspect(context, {}, [&](model::Transaction& tx) {
+    for (Json& node : nodes)
+      if (const auto fence = model::fence_of(tx, node.at("name").get<std::string>()))
+        node["lastFence"] = {
+            {"time", fence->at_ms}, {"state", model::name_of(fence->stage)}, {"text", model::describe_fence(*fence)}};
+    return Status();
+  });
+}
+
 Result<Json> show_cluster(const TestRequest& request) {
   engine::Engine& engine = request.engine();
   const auto id =
@@ -154,6 +165,7 @@ Result<Json> show_cluster(const TestRequest& request) {
   for (const model::NodeView& each : view->nodes)
     if (view->cut_off.contains(each.serial)) shown["cutOff"].push_back(each.name);
   if (view->is_real) {
+    if (const Status added = add_last_fences(engine.model(), shown["nodes"]); !added) return added.error();
     auto votes = site_votes(engine.model(), *id);
     if (!votes) return votes.error();
     if (!votes->is_null()) shown["site"] = *std::move(votes);

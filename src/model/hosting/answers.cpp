@@ -144,6 +144,19 @@ Status note_wait(Context context, const Duty& duty, const std::string& why) {
   });
 }
 
+Status retry_termination(Context context, const std::string& cluster_id, const std::string& resource_id) {
+  return change_on_time(context, cluster_id, [&](Transaction& tx, Context looking) -> Status {
+    const auto found = find_duty_row(tx, {.cluster_id = cluster_id, .resource_id = resource_id});
+    if (!found || !found->resource.is_stuck) return {};
+    Hosting hosting(tx, looking, cluster_id);
+    auto hosted = hosting.load_resource_with_group(resource_id);
+    if (!hosted) return hosted.error();
+    hosted->group.resources[hosted->at].due_ms = hosting.world().now_ms;
+    hosting.advance(hosted->group);
+    return {};
+  });
+}
+
 Status note_results(Context context, const Duty& duty, const PropertyTexts& results) {
   return run(context, {keys::seq(duty.cluster_id)}, [&](Transaction& tx) -> Status {
     const auto found = find_duty_row(tx, duty);

@@ -70,6 +70,7 @@ Duties duties_in(Transaction& tx, const std::string& cluster_id, const Shift& sh
     const failover::Resource resource = running_in(row);
     const bool is_online = resource.state == ResourceState::Online;
     if (!label.empty() && (is_online || resource.wanted)) labels.emplace_back(id, label);
+    if (resource.is_stuck && groups.contains(row.text(value::kGroup))) found.stuck.push_back(id);
     if (!(is_online || resource.order.is_open()) || !groups.contains(row.text(value::kGroup))) continue;
     found.duties.push_back({.cluster_id = cluster_id,
                             .resource_id = id,
@@ -125,6 +126,7 @@ Result<Duties> read_duties(Context context, const Shift& shift) {
       all.hold_ms = found->hold_ms;
       all.cluster_id = id;
       all.dll_types = found->dll_types;
+      all.stuck = found->stuck;
     }
     std::move(found->duties.begin(), found->duties.end(), std::back_inserter(all.duties));
     std::move(found->names.begin(), found->names.end(), std::back_inserter(all.names));

@@ -55,6 +55,7 @@ struct Duties {
   Millis hold_ms = kDefaultHold_ms;      // of the cluster that has the machine
   std::string cluster_id{};              // likewise; empty: no real one has it
   std::vector<std::string> dll_types{};  // likewise
+  std::vector<std::string> stuck{};      // ids of the resources that hold their groups on its node
 };
 
 // Returns what is asked of a shift. That is nothing unless the node is up with this very shift in a cluster with quorum.
@@ -86,6 +87,9 @@ Status answer(Context context, const Shift& shift, const Duty& duty, const Answe
 // Says in whole sentences why the start of a duty waits. It has no timeout meanwhile. An empty text ends the wait, and
 // PendingTimeout begins anew. Nothing changes if the order was replaced.
 Status note_wait(Context context, const Duty& duty, const std::string& why);
+
+// Terminates a stuck resource again now, instead of after its RetryPeriodOnFailure. For a runner that has got rid of it.
+Status retry_termination(Context context, const std::string& cluster_id, const std::string& resource_id);
 
 // Stores read-only properties, such as "StatusDNS", of a resource that is still online by the order of the duty.
 Status note_results(Context context, const Duty& duty, const PropertyTexts& results);

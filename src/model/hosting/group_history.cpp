@@ -1,17 +1,20 @@
 #include "model/hosting/group_history.hpp"
 
+#include <set>
+
 #include "base/text.hpp"
 #include "model/hosting/journal.hpp"
 #include "model/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/shifts.hpp"
+#include "model/state/objects/objects.hpp"
 
 namespace clus::model {
 namespace {
 
 // The row of counts has a value for each kind.
 constexpr char kFailureEntry[] = "failure", kRestartEntry[] = "restart", kFailoverEntry[] = "failover";
-constexpr char kMoveEntry[] = "move", kLastEntry[] = "Last";
+constexpr char kMoveEntry[] = "move", kFenceEntry[] = "fence", kLastEntry[] = "Last";
 constexpr char kEntryTime[] = "At", kEntryText[] = "Text", kEntryCount[] = "Count", kEntryLikeness[] = "Like";
 constexpr char kEntryRun[] = "Run";  // how many like it have come shortly after each other
 
@@ -107,6 +110,18 @@ void extend_history(Transaction& tx, const std::string& cluster_id, const failov
 
 void erase_history(Transaction& tx, const std::string& cluster_id, const std::string& group_id) {
   if (is_real(tx, cluster_id)) tx.erase_all(history_prefix(cluster_id, group_id));
+}
+
+Status note_fence(Context context, const std::string& cluster_id, const std::vector<std::string>& resource_ids,
+                  const std::string& text) {
+  return run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+    std::set<std::string> groups;
+    for (const std::string& id : resource_ids)
+      if (const auto row = tx.read(keys::run_resource(cluster_id, id))) groups.insert(row->text(value::kGroup));
+    for (const std::string& id : groups)
+      append_entries(tx, history_prefix(cluster_id, id), {{kFenceEntry, text}}, context.clock.now());
+    return {};
+  });
 }
 
 std::vector<HistoryEntry> history_of(Transaction& tx, const std::string& cluster_id, const std::string& group_id) {

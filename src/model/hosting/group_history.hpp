@@ -14,7 +14,7 @@ inline constexpr std::size_t kHistoryLength = 64;
 
 struct HistoryEntry {
   Millis at_ms = 0;
-  std::string kind{};  // failure, restart, failover or move
+  std::string kind{};  // failure, restart, failover, move or fence
   std::string text{};
   std::uint32_t count = 1;  // it also stands for earlier ones, so that a loop does not displace its cause
 };
@@ -27,6 +27,10 @@ struct HistoryCounts {
 void extend_history(Transaction& tx, const std::string& cluster_id, const failover::Group& before,
                     const failover::Group& group, const failover::World& world);
 void erase_history(Transaction& tx, const std::string& cluster_id, const std::string& group_id);
+
+// Adds a step of a fence request to the history of each group that has one of the resources.
+Status note_fence(Context context, const std::string& cluster_id, const std::vector<std::string>& resource_ids,
+                  const std::string& text);
 
 std::vector<HistoryEntry> history_of(Transaction& tx, const std::string& cluster_id, const std::string& group_id);
 HistoryCounts history_counts_of(Transaction& tx, const std::string& cluster_id, const std::string& group_id);

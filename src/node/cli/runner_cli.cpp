@@ -3,6 +3,7 @@
 #include "node/cli/cli.hpp"
 #include "node/commands/listed_units.hpp"
 #include "node/commands/steps.hpp"
+#include "node/runner/fence_test_command.hpp"
 #include "node/runner/life.hpp"
 #include "node/runner/site_line.hpp"
 #include "runner/core/locks.hpp"
@@ -23,6 +24,18 @@ void confirm_off(const Files& files, const std::string& machine) {
     must(runner::free_lock(site.origin(), lock));
     say("The lock " + lock.name + " is free.");
   }
+}
+
+void declare_fence_test(CommandLine& line) {
+  const auto test = std::make_shared<FenceTest>();
+  CLI::App& command = line.add("test-fence", "Test a machine's entry in fencing.json", [test](const Files& files) {
+    test_fence(files, *test);
+    return 0;
+  });
+  command.add_option("machine", test->machine, "Name of the machine")->required();
+  command.add_flag("--power-cycle", test->cycles_power, "Really power it off and on again (drain it first)");
+  command.add_option("--device", test->device, "Position in its list (default: all, or 1 for a power cycle)")
+      ->check(CLI::Range(1, 99));
 }
 
 }  // namespace
@@ -51,6 +64,7 @@ void declare_runner(CommandLine& line) {
            })
       .add_option("machine", *machine, "Name of the lost machine")
       ->required();
+  declare_fence_test(line);
 }
 
 }  // namespace clus::node

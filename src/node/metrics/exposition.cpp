@@ -10,6 +10,7 @@
 #include "model/hosting/hosting.hpp"
 #include "model/keys.hpp"
 #include "model/state/cluster.hpp"
+#include "model/state/nodes/fences.hpp"
 #include "model/state/nodes/readiness.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/status.hpp"
@@ -34,6 +35,8 @@ constexpr Metric kRoleFailovers{"clusapi_role_failovers_total", "Moves after a f
 constexpr Metric kLeases{"clusapi_leases_total", "Leases that the node's runner has begun."};
 constexpr Metric kLateRenewals{"clusapi_late_renewals_total", "Lease renewals that were at least a second late."};
 constexpr Metric kLapses{"clusapi_lapsed_addresses_total", "Addresses that expired and returned within a lease."};
+constexpr Metric kFencePending{"clusapi_fence_pending", "1 while a request to fence the node is open."};
+constexpr Metric kFencesDone{"clusapi_fences_total", "Times that a fence agent has powered the node off."};
 constexpr Metric kNodeState{"windows_mscluster_node_state", "0 Up, 1 Down, 2 Paused, 3 Joining."};
 constexpr Metric kNodeVote{"windows_mscluster_node_dynamic_weight", "The current vote of the node."};
 constexpr Metric kNetworkState{"windows_mscluster_network_state", "0 Unavailable, 1 Down, 2 Partitioned, 3 Up."};
@@ -126,6 +129,9 @@ void add_counters(Metrics& metrics, model::Transaction& tx, const std::string& i
     metrics.set(kRoleFailovers, role, counts.failovers);
   }
   for (const failover::Node& node : world.nodes) {
+    const auto fence = model::fence_of(tx, node.name);
+    metrics.set(kFencePending, label("node", node.name), fence && fence->is_open());
+    metrics.set(kFencesDone, label("node", node.name), fence ? fence->count : 0);
     const auto counts = model::readiness_of(tx, node.name);
     if (!counts) continue;
     metrics.set(kLeases, label("node", node.name), counts->leases);

@@ -1,6 +1,7 @@
 #include "node/runner/fence_agent.hpp"
 
 #include <algorithm>
+#include <sstream>
 #include <system_error>
 
 #include "base/log.hpp"
@@ -16,9 +17,7 @@ namespace {
 constexpr int kPowerIsOff = 2;  // the exit status of the action "status"
 
 // Agents have many names for their secrets, so all values go but flags. The longest go first: one may contain another.
-std::string last_line_without_values(std::string output, const runner::FenceDevice& device) {
-  output.erase(output.find_last_not_of("\r\n ") + 1);
-  output.erase(0, output.rfind('\n') + 1);
+std::string without_values(std::string output, const runner::FenceDevice& device) {
   std::vector<std::string> values;
   for (const auto& [name, value] : device.options)
     if (value.size() > 1) values.push_back(value);
@@ -29,7 +28,23 @@ std::string last_line_without_values(std::string output, const runner::FenceDevi
   return output;
 }
 
+// The stock agents print the reason first, and a crashed script prints it last.
+std::string message_in(std::string output, const runner::FenceDevice& device) {
+  constexpr std::ptrdiff_t kLinesAtEachEnd = 5;
+  if (output.size() == runner::kToolOutputBytes) output.erase(0, output.find('\n'));  // it may begin within a secret
+  std::vector<std::string> lines;
+  std::istringstream all(without_values(std::move(output), device));
+  for (std::string line; std::getline(all, line);)
+    if (!line.erase(line.find_last_not_of("\r ") + 1).empty()) lines.push_back(printable(line));
+  if (std::ssize(lines) > 2 * kLinesAtEachEnd)
+    lines.insert(lines.erase(lines.begin() + kLinesAtEachEnd, lines.end() - kLinesAtEachEnd), "...");
+  std::string message;
+  for (const std::string& line : lines) message += (message.empty() ? "" : " | ") + line;
+  return message.empty() ? "(nothing)" : message;
+}
+
 int call_fence_agent(const runner::FenceDevice& device, const std::string& action) try {
+  if (!device.refusal.empty()) throw Refusal(device.refusal);
   const std::string agent = printable(device.agent);
   const auto program = runner::find_program(device.agent, "/");
   if (!program) throw Refusal("The fence agent " + agent + " is not installed.");
@@ -48,19 +63,31 @@ int call_fence_agent(const runner::FenceDevice& device, const std::string& actio
                           : status < 0         ? "was killed"
                                                : "failed with status " + std::to_string(status);
   const std::string failure = "The action \"" + action + "\" of " + agent + ' ' + how + '.';
-  log::warning(failure + " Its last line: " + last_line_without_values(result.output, device));
-  throw Refusal(failure + " Check the device and its options; runner.log has the agent's message.");
+  throw FenceAgentFailure(failure, message_in(result.output, device));
 } catch (const std::system_error& error) {
   throw Refusal(std::string("The fence agent cannot be run: ") + error.what() + '.');
 }
 
 }  // namespace
 
+std::string log_and_summarize(const Refusal& refusal) {
+  std::string what = refusal.what();
+  const auto* const failure = dynamic_cast<const FenceAgentFailure*>(&refusal);
+  if (failure == nullptr) return what;
+  log::warning(what + " It says: " + failure->message);
+  return what + " Check the device and its options; runner.log has the agent's message.";
+}
+
 bool is_powered_on(const runner::FenceDevice& device) { return call_fence_agent(device, "status") != kPowerIsOff; }
 
 void power_off(const runner::FenceDevice& device) {
   call_fence_agent(device, "off");
   if (is_powered_on(device)) throw Refusal("The device still reports that the power is on.");
+}
+
+void power_on(const runner::FenceDevice& device) {
+  call_fence_agent(device, "on");
+  if (!is_powered_on(device)) throw Refusal("The device still reports that the power is off.");
 }
 
 }  // namespace clus::node

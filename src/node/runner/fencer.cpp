@@ -3,152 +3,130 @@
 #include "base/log.hpp"
 #include "base/text.hpp"
 #include "model/keys.hpp"
-#include "node/host/process.hpp"
 #include "node/refusal.hpp"
-#include "node/runner/fence_agent.hpp"
-#include "node/site/stored_voters.hpp"
-#include "runner/core/locks.hpp"
+#include "node/runner/fence_execution.hpp"
+#include "node/runner/futures.hpp"
 
 namespace clus::node {
 namespace {
 
 // A healthy machine gets time to open its next shift, and more after an outage that has ended this machine's, too.
 constexpr Millis kFenceGrace_ms = 3'000, kFenceGraceOfNewShift_ms = 20'000;
-constexpr Millis kRequestLasts_ms = 2'500, kBetweenDeviceChecks_ms = 60'000, kAfterDeviceTrouble_ms = 10'000;
-constexpr unsigned kDenialsOfWrongDevice = 2;  // one may come from a machine that has just lost its power
+constexpr Millis kRequestLasts_ms = 2'500;
 
-constexpr char kWrongDevice[] =
-    "The agent reports that the power is off, although the machine was running. Its options may name another machine.";
-
-template <class T>
-bool has_result(const std::future<T>& work) {
-  return work.valid() && work.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
+model::Fence fence_for(const std::string& machine, model::Fence::Cause cause, const model::Duty& duty) {
+  return {.machine = machine,
+          .cause = cause,
+          .cluster_id = duty.cluster_id,
+          .resource_id = duty.resource_id,
+          .resource = duty.name};
 }
 
 }  // namespace
 
-std::string Fencer::request(const std::string& machine) {
+std::string Fencer::request(const std::string& machine, const model::Duty& duty) {
   const std::lock_guard lock(mutex_);
-  for (auto& [name, target] : targets_) {
-    if (!same_folded(name, machine)) continue;
-    const Millis now_ms = boot_ms();
-    if (std::exchange(target.asked_until_ms, now_ms + kRequestLasts_ms) < now_ms) {
-      target.fence_ms = std::max(now_ms + kFenceGrace_ms, began_ms_ + kFenceGraceOfNewShift_ms);
-      target.failure.clear();
-    }
-    return target.failure.empty() ? shift_.machine + " is fencing it."
-                                  : shift_.machine + " cannot fence it, and keeps trying. " + target.failure;
-  }
-  return mistake_;
-}
-
-void Fencer::describe(model::Readiness& readiness) {
-  const std::lock_guard lock(mutex_);
-  if (!mistake_.empty()) readiness.warnings.push_back({"fence", shift_.machine, mistake_});
-  for (const auto& [machine, target] : targets_) {
-    readiness.fences.push_back(machine);
-    if (const std::string& trouble = target.check.trouble; !trouble.empty())
-      readiness.warnings.push_back({"fence", machine, shift_.machine + " could not fence " + machine + ". " + trouble});
-  }
-}
-
-// A target that the file no longer has stays until its agents have ended, and begins nothing.
-void Fencer::round() {
-  const auto read = runner::read_fence_file(file_);
-  const runner::FenceDevices devices = read ? *read : runner::FenceDevices();
-  const auto is_current = [&](const auto& each) {
-    return devices.contains(each.first) && devices.at(each.first) == each.second.device;
-  };
-  const auto runs = [](const auto& work) { return work.valid() && !has_result(work); };
-  const std::lock_guard lock(mutex_);
-  mistake_ = read ? "" : shift_.machine + " cannot use its fence agents. " + in_words(read.error());
-  std::erase_if(targets_, [&](const auto& each) {
-    return !is_current(each) && !runs(each.second.checking) && !runs(each.second.fencing);
-  });
-  for (const auto& [machine, device] : devices) {
-    if (same_folded(machine, shift_.machine)) continue;
-    const auto [target, is_new] = targets_.try_emplace(machine, Target{device});
-    if (std::error_code ignored; is_new && exists(mark_of(machine, device), ignored))
-      target->second.check = {kWrongDevice, kDenialsOfWrongDevice};
-    if (is_current(*target)) tend(machine, target->second);
-  }
-}
-
-// Returns the file that tells later shifts of a wrong device. Once its machine is cut off, they could not find out.
-Path Fencer::mark_of(const std::string& machine, const runner::FenceDevice& device) const {
-  std::string all = machine + '\n' + device.agent;
-  for (const auto& [name, value] : device.options) all += '\n' + name + '=' + value;
-  return marks_ / std::to_string(std::hash<std::string>()(all));
-}
-
-void Fencer::record(const std::string& machine, Target& target, Check check) try {
-  target.check = std::move(check);
-  const Path mark = mark_of(machine, target.device);
-  if (target.check.denials < kDenialsOfWrongDevice) {
-    remove(mark);
-    return;
-  }
-  make_folder(marks_, 0700);
-  write_file(mark, "", 0600);
-} catch (const std::exception& failure) {
-  log::warning(failure.what());
-}
-
-void Fencer::tend(const std::string& machine, Target& target) {
   const Millis now_ms = boot_ms();
-  if (has_result(target.checking)) {
-    record(machine, target, target.checking.get());
-    target.check_ms = now_ms + (target.check.trouble.empty() ? kBetweenDeviceChecks_ms : kAfterDeviceTrouble_ms);
-  }
-  if (has_result(target.fencing) && !target.checking.valid()) {  // an earlier check must not overrule it
-    target.failure = target.fencing.get();
-    // Another try would free the locks of a running machine as soon as it is cut off.
-    if (target.failure == kWrongDevice) record(machine, target, {kWrongDevice, kDenialsOfWrongDevice});
-    target.fence_ms = now_ms + kAfterDeviceTrouble_ms;
-  }
-  if (target.fencing.valid()) return;
-  const bool is_due = now_ms < target.asked_until_ms && now_ms >= target.fence_ms;
-  if (is_due && target.check.denials < kDenialsOfWrongDevice) {
-    target.fencing = std::async(std::launch::async, &Fencer::fence, this, machine, target.device);
-    return;
-  }
-  if (is_due) target.failure = kWrongDevice;
-  if (!target.checking.valid() && now_ms >= target.check_ms)
-    target.checking = std::async(std::launch::async, &Fencer::check, this, machine, target.device, target.check);
+  Need& need = needs_[machine];
+  if (need.until_ms < now_ms)
+    need = {fence_for(machine, model::Fence::Cause::Lost, duty),
+            std::max(now_ms + kFenceGrace_ms, began_ms_ + kFenceGraceOfNewShift_ms)};
+  need.until_ms = now_ms + kRequestLasts_ms;
+  if (!need.progress.empty()) return need.progress;
+  return devices_.entry_of(machine) ? "It will be fenced unless it returns." : devices_.mistake();
 }
 
-bool Fencer::is_alive(const std::string& machine) {
-  return !must(site_.origin().range({.key = model::keys::alive(machine)})).kvs.empty();
+void Fencer::set_stuck(std::vector<model::Duty> stuck) {
+  const std::lock_guard lock(mutex_);
+  stuck_ = std::move(stuck);
 }
 
-Fencer::Check Fencer::check(const std::string& machine, const runner::FenceDevice& device, Check last) {
-  try {
-    if (must(read_roster(site_.origin())).find(machine) == nullptr) return {"It is not a machine of the site."};
-    const bool was_alive = is_alive(machine);
-    if (is_powered_on(device)) return {};
-    if (was_alive && is_alive(machine)) return {kWrongDevice, last.denials + 1};
-    return last.denials < kDenialsOfWrongDevice ? Check{} : Check{kWrongDevice, last.denials};
-  } catch (const Refusal& refusal) {
-    last.trouble = refusal.what();
-    return last;
+// Others tell when the site does not answer.
+void Fencer::round() try {
+  devices_.round();
+  runner::Fences::Round now;
+  for (auto& [machine, execution] : executions_) {
+    if (has_result(execution.has_failed) && execution.has_failed.get())
+      execution.rests_until_ms = boot_ms() + kAfterDeviceTrouble_ms;
+    if (execution.has_failed.valid()) now.executing.insert(machine);
   }
-}
-
-std::string Fencer::fence(const std::string& machine, const runner::FenceDevice& device) try {
-  store::Store& site = site_.origin();
-  if (const auto voters = stored_voters(site); voters.is_up(machine) && voters.may_fail() == 0)
-    throw Refusal("It still votes, and the site would lose its majority without it.");
-  if (!must(site.txn({.guards = {runner::takes_orders_guard(shift_)}})).succeeded) return {};
-  const auto locks = must(runner::read_locks_of_lost(site, machine));
-  if (!locks || locks->empty()) return {};
-  log::warning("Fencing " + machine + ", because a resource waits for its lock.");
-  power_off(device);
-  if (!soon(std::chrono::seconds(10), [&] { return !is_alive(machine); })) throw Refusal(kWrongDevice);
-  for (const runner::Lock& lock : *locks) must(runner::free_lock(site, lock));
-  log::warning(machine + " is powered off, and its locks are free. Power it on when it is repaired.");
-  return {};
+  if (!has_work()) return;
+  runner::FenceView view = must(runner::read_fence_view(site_.origin()));
+  now.wanted = wanted_for_starts(view);
+  if (const auto own = wanted_for_stops(view)) now.wanted.push_back(*own);
+  now.now_ms = boot_ms();
+  now.site_ms = site_.context().clock.now();
+  for (const model::Fence& each : fences_.tend(view, now)) record_fence(site_, each);
+  view = must(runner::read_fence_view(site_.origin()));
+  for (const auto& [fence, revision] : view.rows)
+    if (fences_.may_begin(view, fence.machine)) execute(fence);
 } catch (const Refusal& refusal) {
-  return refusal.what();
+  log::debug(refusal.what());
+}
+
+// An idle site gets no request from here: the copy answers.
+bool Fencer::has_work() {
+  {
+    const std::lock_guard lock(mutex_);
+    std::erase_if(needs_, [](const auto& each) { return each.second.until_ms < boot_ms(); });
+    if (!needs_.empty() || !stuck_.empty()) return true;
+  }
+  const auto rows = must(site_.store().range(store::below(std::string(model::keys::kFences)))).kvs;
+  return std::ranges::any_of(rows, [](const store::Kv& row) {
+    const model::Fence fence = model::fence_in(model::decode(row.value).value_or(model::Record{}));
+    return fence.is_open() || fence.is_in_doubt;
+  });
+}
+
+std::vector<model::Fence> Fencer::wanted_for_starts(const runner::FenceView& view) {
+  std::vector<model::Fence> wanted;
+  {
+    const std::lock_guard lock(mutex_);
+    for (auto& [machine, need] : needs_) {
+      const auto* const row = view.find(machine);
+      need.progress = row != nullptr && row->fence.is_open() ? describe_fence(row->fence) : "";
+      if (need.from_ms <= std::min(boot_ms(), need.until_ms)) wanted.push_back(need.fence);
+    }
+  }
+  std::erase_if(wanted, [&](const auto& each) { return !devices_.entry_of(each.machine) && !is_offered(view, each); });
+  return wanted;
+}
+
+// The roles leave only once the request is stored, so that everybody can see why.
+std::optional<model::Fence> Fencer::wanted_for_stops(const runner::FenceView& view) {
+  std::unique_lock lock(mutex_);
+  const std::vector<model::Duty> stuck = stuck_;
+  lock.unlock();
+  const auto own_entry = devices_.entry_of(shift_.machine);
+  if (stuck.empty() || (own_entry && !own_entry->after_failed_stop)) return std::nullopt;
+  model::Fence fence = fence_for(shift_.machine, model::Fence::Cause::FailedStop, stuck.front());
+  if (!is_offered(view, fence)) return std::nullopt;
+  const auto* const row = view.find(shift_.machine);
+  const bool is_stored = row != nullptr && row->fence.is_open();
+  if (!is_stored) evacuation_ = {};
+  if (!is_stored || !evacuation_.advance(site_.context(), shift_, stuck)) fence.stage = model::Fence::Stage::Announced;
+  return fence;
+}
+
+bool Fencer::is_offered(const runner::FenceView& view, const model::Fence& fence) {
+  return std::ranges::any_of(view.shifts, [&](const model::Shift& shift) {
+    const auto its = shift.takes_orders() ? must(model::read_readiness(site_.store(), shift.machine)) : std::nullopt;
+    if (!its || !its->shares_fencing) return false;
+    return std::ranges::any_of(fence.cause == model::Fence::Cause::FailedStop ? its->fences_after_stop : its->fences,
+                               [&](const std::string& each) { return same_folded(each, fence.machine); });
+  });
+}
+
+// A test is executed even without an entry, which ends it.
+void Fencer::execute(const model::Fence& fence) {
+  const auto entry = devices_.entry_of(fence.machine);
+  if (!entry && fence.cause != model::Fence::Cause::Test) return;
+  if (entry && !entry->after_failed_stop && fence.cause == model::Fence::Cause::FailedStop) return;
+  Execution& execution = executions_[fence.machine];
+  if (execution.has_failed.valid()) return;
+  if (std::exchange(execution.request_ms, fence.at_ms) == fence.at_ms && boot_ms() < execution.rests_until_ms) return;
+  execution.has_failed =
+      std::async(std::launch::async, [this, fence] { return execute_fence(site_, devices_, fences_, fence); });
 }
 
 }  // namespace clus::node

@@ -1,66 +1,68 @@
 #pragma once
-// Powers off a lost machine whose lock a start waits for, and then frees its locks. It also checks the devices.
+// This machine's part in fencing, by the rules of runner/core/fences.hpp. It requests the fence of a lost machine whose
+// lock a start waits for, and its own after a failed stop. It executes any request for which it has a device.
 //
 //   - It lives in the process of a shift, so it acts only while this machine is with the majority.
-//   - It frees only locks that it has read before the power went off, and only as they were then.
-//   - No method waits for an agent. May be used from several threads.
-#include <future>
-#include <map>
-#include <mutex>
-
-#include "model/state/nodes/readiness.hpp"
-#include "model/state/nodes/shifts.hpp"
+//   - It requests nothing that no running machine has a device for.
+//   - It has a thread of its own, and one for each execution. The public methods are for any other, and none waits for
+//     an agent.
 #include "node/daemon/rounds.hpp"
 #include "node/host/lease_clock.hpp"
-#include "node/runner/site_line.hpp"
-#include "runner/permissions/fence_file.hpp"
+#include "node/runner/device_watch.hpp"
+#include "node/runner/evacuation.hpp"
+#include "runner/core/fences.hpp"
 
 namespace clus::node {
 
+// From a failed termination to the request. The foreman begins one or two more meanwhile.
+inline constexpr Millis kFenceAfterStuck_ms = 15'000;
+
 class Fencer {
  public:
-  Fencer(const Files& files, SiteLine& site, model::Shift shift)
-      : file_(files.fence_agents()),
-        marks_(files.runner_run() / "wrong-fence-devices"),
-        site_(site),
-        shift_(std::move(shift)) {}
+  Fencer(const Files& files, SiteLine& site, const model::Shift& shift)
+      : site_(site), shift_(shift), devices_(files, site), fences_(site.origin(), shift) {}
 
-  // To be called each second while a start waits for a lock of that machine, which has no open shift. Returns what is
-  // being done, in whole sentences; empty: it has no fence agent.
-  std::string request(const std::string& machine);
+  // To be called each second while the start of a duty waits for a lock of that machine, which has no open shift.
+  // Returns what is being done, in whole sentences; empty: nothing.
+  std::string request(const std::string& machine, const model::Duty& duty);
 
-  void describe(model::Readiness& readiness);
+  // Sets all resources that have been stuck on this machine for kFenceAfterStuck_ms.
+  void set_stuck(std::vector<model::Duty> stuck);
+
+  void describe(model::Readiness& readiness) { devices_.describe(readiness); }
 
  private:
-  struct Check {
-    std::string trouble{};
-    unsigned denials = 0;  // in a row: the device said "off" while the machine ran
+  struct Need {
+    model::Fence fence{};
+    Millis from_ms = 0, until_ms = 0;
+    std::string progress{};
   };
 
-  struct Target {
-    runner::FenceDevice device{};
-    Check check{};
-    std::string failure{};  // of the last attempt for this request
-    Millis check_ms = 0, fence_ms = 0, asked_until_ms = 0;
-    std::future<Check> checking{};
-    std::future<std::string> fencing{};
+  struct Execution {
+    std::future<bool> has_failed{};
+    Millis request_ms = 0;  // tells one request from the next
+    Millis rests_until_ms = 0;
   };
 
   void round();
-  Path mark_of(const std::string& machine, const runner::FenceDevice& device) const;
-  void record(const std::string& machine, Target& target, Check check);
-  void tend(const std::string& machine, Target& target);
-  Check check(const std::string& machine, const runner::FenceDevice& device, Check last);
-  std::string fence(const std::string& machine, const runner::FenceDevice& device);  // returns why it has failed
-  bool is_alive(const std::string& machine);
+  bool has_work();
+  std::vector<model::Fence> wanted_for_starts(const runner::FenceView& view);
+  std::optional<model::Fence> wanted_for_stops(const runner::FenceView& view);
+  bool is_offered(const runner::FenceView& view, const model::Fence& fence);
+  void execute(const model::Fence& fence);
 
-  const Path file_, marks_;
   SiteLine& site_;
   const model::Shift shift_;
   const Millis began_ms_ = boot_ms();
-  std::mutex mutex_;  // of what follows
-  std::string mistake_;
-  std::map<std::string, Target> targets_;
+  DeviceWatch devices_;
+  runner::Fences fences_;
+  Evacuation evacuation_;
+  std::map<std::string, Execution> executions_;  // by machine
+
+  std::mutex mutex_;                   // of the next two
+  std::map<std::string, Need> needs_;  // by machine
+  std::vector<model::Duty> stuck_;
+
   Rounds rounds_{std::chrono::seconds(1), [this] { round(); }};
 };
 

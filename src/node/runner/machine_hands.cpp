@@ -83,7 +83,7 @@ Result<runner::Hands::Claim> MachineHands::face(const runner::Locks::Obstacle& o
   };
   if (!obstacle.has_runner) {
     const std::string watchdog = lock.watchdog_ms == 0 ? "" : ", or its watchdog has expired";
-    const std::string fencing = tools_.fencer.request(lock.machine);
+    const std::string fencing = tools_.fencer.request(lock.machine, duty);
     return waits("The runner of " + lock.machine + " was lost, and the resource may have left something there. " +
                  fencing + (fencing.empty() ? "" : " ") + "The lock is free once a runner there has stopped it" +
                  watchdog + ". If that machine is off, " + "confirm that as root: clusnode confirm-off " +
@@ -186,8 +186,18 @@ void MachineHands::sweep(runner::Foreman& foreman) {
     }
     if (std::holds_alternative<runner::ServiceGrant>(grant->what)) grant->lingers = true;  // or the lock were free
     holdings_.emplace(lock.name, Holding{*std::move(grant), {}, lock});
-    foreman.adopt({.resource_id = lock.name, .name = lock.name, .deadlock_ms = kLeftoverLimit_ms});
+    foreman.adopt(duty_to_clean_up(lock));
   }
+}
+
+// It goes by the name of its lock, because its resource may have a duty of its own, or be gone.
+model::Duty MachineHands::duty_to_clean_up(const runner::Lock& left) {
+  model::Duty duty{.cluster_id = left.cluster_id, .name = left.name, .deadlock_ms = kLeftoverLimit_ms};
+  if (const auto all = model::read_possible_duties(site_.context(), shift_.machine))
+    for (const model::Duty& each : *all)
+      if (each.resource_id == left.resource_id) duty = each;
+  duty.resource_id = left.name;
+  return duty;
 }
 
 // Only a process that has the device open can disarm it.
@@ -208,6 +218,15 @@ void MachineHands::tidy(const runner::Foreman& foreman) {
   });
   if (std::ranges::none_of(holdings_, [](const auto& each) { return each.second.grant.lingers; }))
     tools_.watchdog.disarm();
+  std::vector<model::Duty> stuck = foreman.stuck_since(boot_ms() - kFenceAfterStuck_ms);
+  for (model::Duty& duty : stuck)
+    if (const auto& left = holdings_.at(duty.resource_id).left) duty.resource_id = left->resource_id;
+  tools_.fencer.set_stuck(std::move(stuck));
+}
+
+void MachineHands::report_recovered(const model::Duties& duties, const runner::Foreman& foreman) {
+  for (const std::string& id : duties.stuck)
+    if (!foreman.is_on_machine(id) && !model::retry_termination(site_.context(), duties.cluster_id, id)) return;
 }
 
 Status MachineHands::free_all_unused(const runner::Foreman& foreman) {

@@ -41,8 +41,12 @@ class MachineHands final : public runner::Hands {
   void sweep(runner::Foreman& foreman);
   bool awaits_leftovers() const { return !has_swept_ || is_watched_for_leftovers_; }
 
-  // To be called after the foreman has worked: stores what drivers have found, and disarms a watchdog that is idle.
+  // To be called after the foreman has worked: stores what drivers have found, tells the fencer what is stuck,
+  // and disarms a watchdog that is idle.
   void tidy(const runner::Foreman& foreman);
+
+  // Lets the groups go on whose stuck resources the foreman has terminated since, by its own retries.
+  void report_recovered(const model::Duties& duties, const runner::Foreman& foreman);
 
   // At the end of the shift. It needs no daemon.
   Status free_all_unused(const runner::Foreman& foreman);
@@ -58,6 +62,7 @@ class MachineHands final : public runner::Hands {
   Result<Claim> claim_lock(const model::Duty& duty, const runner::Grant& grant);
   Result<Claim> face(const runner::Locks::Obstacle& obstacle, const model::Duty& duty, const runner::Grant& grant);
   Status free_holding(const std::string& resource_id);
+  model::Duty duty_to_clean_up(const runner::Lock& left);
   void disarm_left_watchdog();
   void tell_once(const std::string& warning);
 

@@ -112,6 +112,7 @@ class Shift {
     hold_ms_ = duties->hold_ms;
     renewer_.set_hold(hold_ms_);
     foreman_.assign(duties->duties);
+    hands_.report_recovered(*duties, foreman_);
     hands_.resolve(duties->names);
     hands_.follow_dlls(*duties, std::exchange(has_chores_, false));
   }

@@ -1,5 +1,7 @@
 #include "node/runner/site_line.hpp"
 
+#include "base/text.hpp"
+#include "model/keys.hpp"
 #include "node/commands/site_state.hpp"
 #include "node/refusal.hpp"
 #include "node/site/etcd_admin.hpp"
@@ -8,6 +10,8 @@
 #include "node/site/member.hpp"
 #include "node/site/rebased_store.hpp"
 #include "node/site/standing.hpp"
+#include "node/site/stored_voters.hpp"
+#include "node/site/voters.hpp"
 #include "store/etcd/etcd_store.hpp"
 #include "store/etcd/messages.hpp"
 
@@ -55,6 +59,26 @@ Result<store::TxnResult> SiteLine::send_to(const net::Address& member, const sto
     if (answer.error() != Error::WaitTimeout) break;
   }
   return Error::OutcomeUnknown;
+}
+
+bool SiteLine::is_alive(const std::string& machine) {
+  return !must(origin_->range({.key = model::keys::alive(machine)})).kvs.empty();
+}
+
+// The stored voters lag by seconds, but know of learners and of members whose disk has stalled, which still answer.
+model::SiteVoters SiteLine::ask_voters_but(const std::string& spared) {
+  Settings asked = settings_;
+  asked.roster = must(read_roster(*origin_));
+  model::SiteVoters voters = stored_voters(*origin_);
+  if (voters.all.empty())
+    for (const Machine& each : asked.roster.voters()) voters.all.push_back(each.name);
+  std::erase_if(asked.roster.machines, [&](const Machine& each) {
+    return !each.votes || !voters.is_up(each.name) || same_folded(each.name, spared);
+  });
+  voters.down = voters_down(asked, tls_);
+  for (const std::string& each : voters.all)
+    if (asked.roster.find(each) == nullptr) voters.down.push_back(each);
+  return voters;
 }
 
 void SiteLine::keep_members() {

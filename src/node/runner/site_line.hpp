@@ -5,6 +5,7 @@
 #include <memory>
 
 #include "base/following_clock.hpp"
+#include "model/state/nodes/site_voters.hpp"
 #include "model/transaction.hpp"
 #include "node/host/settings.hpp"
 #include "store/etcd/members.hpp"
@@ -28,6 +29,12 @@ class SiteLine {
   static Result<store::TxnResult> send_to(const net::Address& member, const store::Txn& txn,
                                           const std::function<bool()>& is_awaited);
   std::vector<net::Address> members() const { return members_->all(); }
+
+  // Returns whether the daemon of a machine has its heartbeat key. Throws.
+  bool is_alive(const std::string& machine);
+
+  // Returns the voters as they answer now. `spared` is not asked, and counts as down. It may take a second. Throws.
+  model::SiteVoters ask_voters_but(const std::string& spared);
 
   // Follows the roster as the daemon has noted it, and returns to the machine's own member. It may take a second. Throws.
   void keep_members();

@@ -10,7 +10,7 @@ namespace clus::node {
 
 bool is_of_runners(std::string_view key) {
   return key.starts_with(model::keys::kShifts) || key.starts_with(model::keys::kPulses) ||
-         key.starts_with(model::keys::kLocks);
+         key.starts_with(model::keys::kLocks) || key.starts_with(model::keys::kFences);
 }
 
 bool wants_runner(const Files& files) {

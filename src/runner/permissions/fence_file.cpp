@@ -6,6 +6,7 @@
 
 #include "base/cause.hpp"
 #include "base/text.hpp"
+#include "runner/permissions/programs.hpp"
 #include "runner/permissions/rules_file.hpp"
 
 namespace clus::runner {
@@ -22,11 +23,11 @@ bool is_fence_word(const std::string& name) {
 }
 
 // Each option becomes a line of the agent's input. Older agents call the action "option".
-FenceDevice fence_device_in(const std::string& machine, const nlohmann::json& entry) {
-  const std::string subject = "The entry of " + printable(machine);
+FenceDevice fence_device_in(const std::string& subject, const nlohmann::json& entry) {
   require_of_fence_file(entry.is_object() && entry.size() == 2 && entry.value("agent", nlohmann::json()).is_string() &&
                             entry.value("options", nlohmann::json()).is_object(),
-                        subject + R"( must have a string "agent", an object "options", and nothing else.)");
+                        subject + R"( must have a string "agent" and an object "options", or a list "devices" of )" +
+                            R"(such. Its only other keys are "power_on" and "after_failed_stop".)");
   FenceDevice device{entry.at("agent").get<std::string>()};
   for (const auto& [name, value] : entry.at("options").items()) {
     require_of_fence_file(is_fence_word(name), subject + " has an option whose name is not a single word.");
@@ -40,25 +41,59 @@ FenceDevice fence_device_in(const std::string& machine, const nlohmann::json& en
   return device;
 }
 
-FenceDevices fence_devices_in(const nlohmann::json& all) {
+FenceEntry fence_entry_in(const std::string& machine, nlohmann::json json) {
+  const std::string subject = "The entry of " + printable(machine);
+  const auto take_flag = [&](const char* key, bool& flag) {
+    if (!json.contains(key)) return;
+    require_of_fence_file(json.at(key).is_boolean(), subject + " needs true or false for " + key + ".");
+    flag = json.at(key).get<bool>();
+    json.erase(key);
+  };
+  FenceEntry entry;
+  take_flag("power_on", entry.powers_on);
+  take_flag("after_failed_stop", entry.after_failed_stop);
+  const bool has_list = json.size() == 1 && json.contains("devices") && json.at("devices").is_array();
+  for (const nlohmann::json& each : has_list ? json.at("devices") : nlohmann::json::array({json}))
+    entry.devices.push_back(fence_device_in(subject, each));
+  require_of_fence_file(!entry.devices.empty(), subject + " has no device.");
+  return entry;
+}
+
+// An agent is not told which machine is meant, so equal options switch the same power.
+bool is_same_device(const FenceDevice& a, const FenceDevice& b) {
+  return a.options == b.options &&
+         find_program(a.agent, "/").value_or(a.agent) == find_program(b.agent, "/").value_or(b.agent);
+}
+
+void refuse_if_shared(FenceDevice& device, const std::string& machine, const FenceEntries& entries) {
+  const auto is_same = [&](const FenceDevice& each) { return is_same_device(each, device); };
+  for (const auto& [other, entry] : entries)
+    if (other != machine && std::ranges::any_of(entry.devices, is_same))
+      device.refusal = "fencing.json has the same device for " + machine + " and " + other +
+                       ", so it is used for neither. Give each machine its own address or plug.";
+}
+
+FenceEntries fence_entries_in(const nlohmann::json& all) {
   require_of_fence_file(all.is_object(), "It must be an object with an entry for each machine.");
-  FenceDevices devices;
+  FenceEntries entries;
   for (const auto& item : all.items()) {
     const std::string& machine = item.key();
     const auto is_same = [&](const auto& other) { return same_folded(other.first, machine); };
-    require_of_fence_file(!machine.empty() && printable(machine) == machine && std::ranges::none_of(devices, is_same),
+    require_of_fence_file(!machine.empty() && printable(machine) == machine && std::ranges::none_of(entries, is_same),
                           "Each entry must have the name of another machine.");
-    devices[machine] = fence_device_in(machine, item.value());
+    entries[machine] = fence_entry_in(machine, item.value());
   }
-  return devices;
+  for (auto& [machine, entry] : entries)
+    for (FenceDevice& device : entry.devices) refuse_if_shared(device, machine, entries);
+  return entries;
 }
 
 }  // namespace
 
-Result<FenceDevices> read_fence_file(const std::filesystem::path& file) {
+Result<FenceEntries> read_fence_file(const std::filesystem::path& file) {
   using std::filesystem::perms;
   const auto text = read_rules_text(file);
-  if (text.error() == Error::FileNotFound) return FenceDevices();
+  if (text.error() == Error::FileNotFound) return FenceEntries();
   if (!text) return text.error();
   if (std::error_code gone; (status(file, gone).permissions() & (perms::group_all | perms::others_all)) != perms::none)
     return cause::keep(Error::AccessDenied, "Only root may have access to its file. Run: chmod 600 " + file.string());
@@ -66,7 +101,7 @@ Result<FenceDevices> read_fence_file(const std::filesystem::path& file) {
     return cause::keep(Error::BadConfiguration, file.string() + " is not valid. " + why);
   };
   try {
-    return fence_devices_in(nlohmann::json::parse(*text, nullptr, true, true));
+    return fence_entries_in(nlohmann::json::parse(*text, nullptr, true, true));
   } catch (const nlohmann::json::parse_error& error) {
     return refuse("It has a JSON syntax error at byte " + std::to_string(error.byte) + ".");
   } catch (const nlohmann::json::exception&) {
@@ -74,6 +109,11 @@ Result<FenceDevices> read_fence_file(const std::filesystem::path& file) {
   } catch (const std::invalid_argument& error) {
     return refuse(error.what());
   }
+}
+
+std::optional<FenceEntry> fence_entry_of(const FenceEntries& entries, const std::string& machine) {
+  const auto found = std::ranges::find_if(entries, [&](const auto& each) { return same_folded(each.first, machine); });
+  return found == entries.end() ? std::nullopt : std::optional(found->second);
 }
 
 }  // namespace clus::runner

@@ -10,10 +10,10 @@ namespace {
 
 TEST(FenceFile, NamesAnAgentWithItsOptionsForEachMachineAndIsForRootAlone) {
   const OwnFolder folder;
-  EXPECT_EQ(*read_fence_file(folder / "f"), FenceDevices());
+  EXPECT_EQ(*read_fence_file(folder / "f"), FenceEntries());
   const std::string text = R"({"n1": {"agent": "fence_x", "options": {"password": "a b=c", "ipport": 623}}})";
   EXPECT_EQ(*read_fence_file(folder.file("f", text, 0600)),
-            (FenceDevices{{"n1", {"fence_x", {{"password", "a b=c"}, {"ipport", "623"}}}}}));
+            (FenceEntries{{"n1", {.devices = {FenceDevice{"fence_x", {{"password", "a b=c"}, {"ipport", "623"}}}}}}}));
   EXPECT_EQ(read_fence_file(folder.file("f", text, 0640)).error(), Error::AccessDenied);
 }
 
@@ -24,10 +24,27 @@ TEST(FenceFile, WithAnErrorIsRefusedWithoutQuotingAValue) {
        {with(R"({"password": "hush)"), with(R"({"password": "hush\nmore"})"), with(R"({"password=hush": 1})"),
         with(R"({"action": "hush"})"), with(R"({"password": ["hush"]})"), with(R"("hush")"),
         with(R"({}, "password": "hush")"), with(R"({}}, "N1": {"agent": "x", "options": {})"), with(R"({"a": 1e999})"),
-        std::string(R"(["hush"])"), std::string()}) {
+        with(R"({}, "power_on": "hush")"), with(R"({}, "devices": [])"), std::string(R"({"n1": {"devices": []}})"),
+        std::string(R"({"n1": {"devices": ["hush"]}})"), std::string(R"({"n1": "hush"})"), std::string(R"(["hush"])"),
+        std::string()}) {
     EXPECT_EQ(read_fence_file(folder.file("f", text, 0600)).error(), Error::BadConfiguration) << text;
     EXPECT_EQ(cause::kept_for(Error::BadConfiguration).find("hush"), std::string::npos) << text;
   }
+}
+
+TEST(FenceFile, ListsDevicesInOrderAndRefusesOnlyThoseThatTwoMachinesShare) {
+  const OwnFolder folder;
+  const std::string text = R"({
+    "n1": {"devices": [{"agent": "x", "options": {"plug": 1}}, {"agent": "y", "options": {"plug": 2}}], "power_on": true},
+    "n2": {"agent": "y", "options": {"plug": "2"}, "after_failed_stop": false}})";
+  const FenceEntries entries = *read_fence_file(folder.file("f", text, 0600));
+  const FenceEntry &first = entries.at("n1"), &second = entries.at("n2");
+  EXPECT_EQ(fence_entry_of(entries, "N1"), first);
+  EXPECT_TRUE(first.powers_on && first.after_failed_stop);
+  EXPECT_FALSE(second.powers_on || second.after_failed_stop);
+  EXPECT_EQ(first.devices.at(0).refusal, "");
+  EXPECT_NE(first.devices.at(1).refusal, "");
+  EXPECT_NE(second.devices.at(0).refusal, "");
 }
 
 }  // namespace

@@ -7,6 +7,7 @@ namespace {
 
 constexpr char kAllowlistTime[] = "AllowlistTime", kObstacleList[] = "Obstacles", kWarningList[] = "Warnings";
 constexpr char kLingeringList[] = "Lingering", kFenceList[] = "Fences", kReportingShift[] = "Shift";
+constexpr char kFencesAfterStop[] = "FencesAfterStop", kSharesFencing[] = "SharesFencing";
 constexpr char kLeaseCount[] = "Leases", kLateRenewals[] = "LateRenewals", kLapsedAddresses[] = "LapsedAddresses";
 
 std::optional<Readiness> readiness_in(const std::optional<Record>& row) {
@@ -16,6 +17,8 @@ std::optional<Readiness> readiness_in(const std::optional<Record>& row) {
                   .allowlist_time = row->big(kAllowlistTime),
                   .lingering = row->list(kLingeringList),
                   .fences = row->list(kFenceList),
+                  .fences_after_stop = row->list(kFencesAfterStop),
+                  .shares_fencing = row->number(kSharesFencing) != 0,
                   .leases = row->number(kLeaseCount),
                   .late_renewals = row->number(kLateRenewals),
                   .lapsed_addresses = row->number(kLapsedAddresses)};
@@ -39,6 +42,8 @@ std::string encode_readiness(const Readiness& readiness) {
   row.set_list(kWarningList, triples);
   row.set_list(kLingeringList, readiness.lingering);
   row.set_list(kFenceList, readiness.fences);
+  row.set_list(kFencesAfterStop, readiness.fences_after_stop);
+  row.set_number(kSharesFencing, readiness.shares_fencing ? 1 : 0);
   row.set_number(kLeaseCount, readiness.leases);
   row.set_number(kLateRenewals, readiness.late_renewals);
   row.set_number(kLapsedAddresses, readiness.lapsed_addresses);

@@ -1,0 +1,129 @@
+#include "node/runner/device_watch.hpp"
+
+#include <set>
+
+#include "base/log.hpp"
+#include "base/text.hpp"
+#include "node/host/lease_clock.hpp"
+#include "node/refusal.hpp"
+#include "node/runner/fence_agent.hpp"
+#include "node/runner/futures.hpp"
+
+namespace clus::node {
+namespace {
+
+constexpr Millis kBetweenDeviceChecks_ms = 60'000;
+constexpr unsigned kDenialsOfWrongDevice = 2;  // one may come from a machine that has just lost its power
+
+}  // namespace
+
+void DeviceWatch::round() {
+  const auto read = runner::read_fence_file(file_);
+  const std::lock_guard lock(mutex_);
+  mistake_ = read ? "" : site_.self().name + " cannot use its fence agents. " + in_words(read.error());
+  entries_ = read ? *read : runner::FenceEntries();
+  std::set<Path> current;
+  for (const auto& [machine, entry] : entries_) {
+    if (same_folded(machine, site_.self().name)) continue;
+    for (const runner::FenceDevice& device : entry.devices) {
+      if (!device.refusal.empty()) continue;
+      current.insert(mark_of(machine, device));
+      tend(machine, device);
+    }
+  }
+  std::erase_if(watched_,
+                [&](const auto& each) { return !current.contains(each.first) && !is_running(each.second.checking); });
+}
+
+std::optional<runner::FenceEntry> DeviceWatch::entry_of(const std::string& machine) {
+  const std::lock_guard lock(mutex_);
+  return runner::fence_entry_of(entries_, machine);
+}
+
+std::string DeviceWatch::mistake() {
+  const std::lock_guard lock(mutex_);
+  return mistake_;
+}
+
+bool DeviceWatch::is_wrong(const std::string& machine, const runner::FenceDevice& device) {
+  const std::lock_guard lock(mutex_);
+  return watched(mark_of(machine, device)).check.denials >= kDenialsOfWrongDevice;
+}
+
+void DeviceWatch::note_wrong(const std::string& machine, const runner::FenceDevice& device) {
+  const std::lock_guard lock(mutex_);
+  const Path mark = mark_of(machine, device);
+  record(mark, {kWrongDevice, kDenialsOfWrongDevice});
+  watched(mark).is_overruled = watched(mark).checking.valid();
+}
+
+void DeviceWatch::describe(model::Readiness& readiness) {
+  const std::string& self = site_.self().name;
+  const std::lock_guard lock(mutex_);
+  readiness.shares_fencing = true;
+  if (!mistake_.empty()) readiness.warnings.push_back({"fence", self, mistake_});
+  for (const auto& [machine, entry] : entries_) {
+    if (same_folded(machine, self)) continue;
+    readiness.fences.push_back(machine);
+    if (entry.after_failed_stop) readiness.fences_after_stop.push_back(machine);
+    for (std::size_t at = 0; at < entry.devices.size(); ++at) {
+      const runner::FenceDevice& device = entry.devices[at];
+      const auto& trouble = device.refusal.empty() ? watched(mark_of(machine, device)).check.trouble : device.refusal;
+      if (trouble.empty()) continue;
+      readiness.warnings.push_back(
+          {"fence", machine, self + " could not fence " + machine + ". " + entry.label_of(at) + trouble});
+    }
+  }
+}
+
+// The name is spelled as in the file, as in the marks of 0.3.0.
+Path DeviceWatch::mark_of(const std::string& machine, const runner::FenceDevice& device) const {
+  const auto entry = std::ranges::find_if(entries_, [&](const auto& each) { return same_folded(each.first, machine); });
+  std::string all = (entry == entries_.end() ? machine : entry->first) + '\n' + device.agent;
+  for (const auto& [name, value] : device.options) all += '\n' + name + '=' + value;
+  return marks_ / std::to_string(std::hash<std::string>()(all));
+}
+
+DeviceWatch::Watched& DeviceWatch::watched(const Path& mark) {
+  const auto [found, is_new] = watched_.try_emplace(mark, Watched{});
+  if (std::error_code ignored; is_new && exists(mark, ignored))
+    found->second.check = {kWrongDevice, kDenialsOfWrongDevice};
+  return found->second;
+}
+
+void DeviceWatch::record(const Path& mark, const Check& check) try {
+  watched(mark).check = check;
+  watched(mark).due_ms = boot_ms() + (check.trouble.empty() ? kBetweenDeviceChecks_ms : kAfterDeviceTrouble_ms);
+  if (check.denials < kDenialsOfWrongDevice) {
+    remove(mark);
+    return;
+  }
+  make_folder(marks_, 0700);
+  write_file(mark, "", 0600);
+} catch (const std::exception& failure) {
+  log::warning(failure.what());
+}
+
+void DeviceWatch::tend(const std::string& machine, const runner::FenceDevice& device) {
+  const Path mark = mark_of(machine, device);
+  Watched& it = watched(mark);
+  if (has_result(it.checking))
+    if (const Check found = it.checking.get(); !std::exchange(it.is_overruled, false)) record(mark, found);
+  if (!it.checking.valid() && boot_ms() >= it.due_ms)
+    it.checking = std::async(std::launch::async, &DeviceWatch::check, this, machine, device, it.check);
+}
+
+DeviceWatch::Check DeviceWatch::check(const std::string& machine, const runner::FenceDevice& device, Check last) {
+  try {
+    if (must(read_roster(site_.origin())).find(machine) == nullptr) return {"It is not a machine of the site."};
+    const bool was_alive = site_.is_alive(machine);
+    if (is_powered_on(device)) return {};
+    if (was_alive && site_.is_alive(machine)) return {kWrongDevice, last.denials + 1};
+    return last.denials < kDenialsOfWrongDevice ? Check{} : Check{kWrongDevice, last.denials};
+  } catch (const Refusal& refusal) {
+    last.trouble = log_and_summarize(refusal);
+    return last;
+  }
+}
+
+}  // namespace clus::node

@@ -1,0 +1,43 @@
+#include "node/runner/evacuation.hpp"
+
+#include "model/groups/groups.hpp"
+#include "node/host/lease_clock.hpp"
+#include "node/refusal.hpp"
+
+namespace clus::node {
+namespace {
+
+// InvalidState: a resource is starting or stopping.
+bool may_move_later(Error refusal) {
+  return refusal == Error::InvalidState || refusal == Error::GroupMoving || refusal == Error::Unavailable ||
+         refusal == Error::OutcomeUnknown;
+}
+
+}  // namespace
+
+bool Evacuation::advance(model::Context context, const model::Shift& shift, const std::vector<model::Duty>& stuck) {
+  context.only_looks = true;
+  const model::Duties running = must(model::read_duties(context, shift));
+  std::map<std::string, Millis> stops_ms;
+  std::map<std::string, bool> is_changing;
+  for (const model::Duty& duty : running.duties) {
+    stops_ms[duty.group_id] += duty.pending_ms;
+    if (duty.task != failover::Task::None) is_changing[duty.group_id] = true;
+  }
+  for (const model::Duty& duty : stuck) stops_ms.erase(duty.group_id);
+  bool waits = false;
+  for (const auto& [group_id, time_ms] : stops_ms) {
+    Leaver& leaver = leavers_.try_emplace(group_id, Leaver{boot_ms() + time_ms}).first->second;
+    if (boot_ms() >= leaver.until_ms) continue;
+    if (leaver.is_sent) {  // one that is online here has come back
+      waits = waits || is_changing[group_id];
+      continue;
+    }
+    const Error answer = model::move_group(context, running.cluster_id, group_id, {.best = true}).error();
+    leaver.is_sent = answer == Error::None || answer == Error::IoPending;
+    waits = waits || leaver.is_sent || may_move_later(answer);
+  }
+  return !waits;
+}
+
+}  // namespace clus::node

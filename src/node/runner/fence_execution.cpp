@@ -1,0 +1,126 @@
+#include "node/runner/fence_execution.hpp"
+
+#include <thread>
+
+#include "base/log.hpp"
+#include "model/hosting/group_history.hpp"
+#include "node/host/lease_clock.hpp"
+#include "node/host/process.hpp"
+#include "node/runner/fence_agent.hpp"
+
+namespace clus::node {
+namespace {
+
+constexpr std::chrono::seconds kHeartbeatEnds{10};
+constexpr Millis kLeaseEnds_ms = model::kLongestHold_ms + 10'000;
+constexpr int kTriesToPowerOn = 3;
+
+class FenceExecution {
+ public:
+  FenceExecution(SiteLine& site, DeviceWatch& devices, const runner::Fences& fences, const model::Fence& fence)
+      : site_(site), devices_(devices), fences_(fences), fence_(fence), machine_(fence.machine) {}
+
+  // Does nothing if another machine has been quicker, or the request has changed.
+  void use(const runner::FenceDevice& device, bool powers_on) {
+    if (devices_.is_wrong(machine_, device)) throw Refusal(kWrongDevice);
+    const bool was_on = is_powered_on(device);
+    const auto attempt = begin();
+    if (!attempt) return;
+    log::warning("Fencing " + machine_ + ".");
+    try {
+      power_off(device);
+      record_fence(site_, finish(*attempt, device), attempt->locks);
+    } catch (const Refusal&) {
+      if (is_test() && was_on) restore_power(device);  // of whichever machine that was
+      throw;
+    }
+    if (powers_on || is_test()) (void)fences_.note_power_on(machine_, restore_power(device));
+  }
+
+  bool is_test() const { return fence_.cause == model::Fence::Cause::Test; }
+
+ private:
+  std::optional<runner::Fences::Attempt> begin() {
+    const runner::FenceView view = must(runner::read_fence_view(site_.origin()));
+    if (!fences_.may_begin(view, machine_) || view.find(machine_)->fence.cause != fence_.cause) return std::nullopt;
+    const auto attempt = fences_.begin(view, machine_, site_.ask_voters_but(machine_));
+    if (attempt.error() == Error::Aborted) return std::nullopt;
+    if (attempt.error() == Error::InvalidState)
+      throw Refusal("The site would lose its majority without it: other voters are down or being fenced.");
+    return must(attempt);
+  }
+
+  model::Fence finish(const runner::Fences::Attempt& attempt, const runner::FenceDevice& device) {
+    const bool is_silent = soon(kHeartbeatEnds, [&] { return !is_alive(); });
+    for (const Millis last_ms = boot_ms() + kLeaseEnds_ms; is_silent && boot_ms() < last_ms;) {
+      if (const auto done = fences_.finish(attempt, site_.context().clock.now())) return *done;
+      std::this_thread::sleep_for(std::chrono::milliseconds(250));
+    }
+    devices_.note_wrong(machine_, device);
+    throw Refusal(kWrongDevice);
+  }
+
+  // The machine may have been the leader of etcd, so a read can fail. A longer outage ends this process.
+  bool is_alive() {
+    for (;; std::this_thread::sleep_for(std::chrono::milliseconds(250))) {
+      try {
+        return site_.is_alive(machine_);
+      } catch (const Refusal& refusal) {
+        log::debug(refusal.what());
+      }
+    }
+  }
+
+  // Returns why it has failed. It does not keep trying, because somebody may soon be working on the machine.
+  std::string restore_power(const runner::FenceDevice& device) {
+    for (int tries = 1;; ++tries) {
+      try {
+        power_on(device);
+        log::info("The fence device of " + machine_ + " is switched on again.");
+        return {};
+      } catch (const Refusal& refusal) {
+        if (tries == kTriesToPowerOn) return log_and_summarize(refusal);
+      }
+      std::this_thread::sleep_for(std::chrono::seconds(2));
+    }
+  }
+
+  SiteLine& site_;
+  DeviceWatch& devices_;
+  const runner::Fences& fences_;
+  const model::Fence& fence_;
+  const std::string& machine_;
+};
+
+}  // namespace
+
+bool execute_fence(SiteLine& site, DeviceWatch& devices, const runner::Fences& fences, const model::Fence& fence) {
+  FenceExecution execution(site, devices, fences, fence);
+  const runner::FenceEntry entry = devices.entry_of(fence.machine).value_or(runner::FenceEntry{});
+  std::string troubles;
+  for (std::size_t at = 0; at < entry.devices.size(); ++at) {
+    if (execution.is_test() && at != fence.device) continue;
+    try {
+      execution.use(entry.devices[at], entry.powers_on);
+      return false;
+    } catch (const Refusal& refusal) {
+      troubles += (troubles.empty() ? "" : " ") + entry.label_of(at) + log_and_summarize(refusal);
+      (void)fences.fail(fence.machine, troubles);
+    }
+  }
+  if (troubles.empty()) (void)fences.fail(fence.machine, "Its fencing.json no longer has the device.");
+  return true;
+}
+
+void record_fence(SiteLine& site, const model::Fence& fence, const std::vector<runner::Lock>& locks) {
+  const std::string text = describe_fence(fence);
+  log::warning(text);
+  if (fence.cluster_id.empty()) return;
+  std::vector<std::string> resources{fence.resource_id};
+  for (const runner::Lock& lock : locks)
+    if (lock.lingers || fence.cause == model::Fence::Cause::FailedStop) resources.push_back(lock.resource_id);
+  if (const Status noted = model::note_fence(site.context(), fence.cluster_id, resources, text); !noted)
+    log::warning("Cannot add that to the history. " + in_words(noted.error()));
+}
+
+}  // namespace clus::node
