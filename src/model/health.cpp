@@ -5,6 +5,7 @@
 #include "base/contains.hpp"
 #include "base/text.hpp"
 #include "failover/candidates.hpp"
+#include "failover/needs.hpp"
 #include "failover/rounds.hpp"
 #include "failover/subnets.hpp"
 #include "failover/thresholds.hpp"
@@ -14,6 +15,7 @@
 #include "model/hosting/maintenance.hpp"
 #include "model/hosting/prospects.hpp"
 #include "model/look.hpp"
+#include "model/state/nodes/agent_probes.hpp"
 #include "model/state/nodes/connectivity.hpp"
 #include "model/state/nodes/fences.hpp"
 #include "model/state/nodes/network_states.hpp"
@@ -58,6 +60,7 @@ class RoleExaminer {
     for (const NodeView& node : view.nodes)
       if (auto found = view.is_real && node.runs() ? readiness_of(tx, node.name) : std::nullopt)
         readiness_[node.number] = *std::move(found);
+    if (view.is_real) probes_ = agent_probes_of_nodes(tx, view.id);
   }
 
   void examine_machines() {
@@ -77,6 +80,7 @@ class RoleExaminer {
   void examine(const std::string& group_id) {
     const auto group = hosting_.load(group_id);
     if (!group) return;
+    examine_probes(*group);
     const std::vector<bool> expected = expected_online(*group);
     std::optional<std::size_t> missing;
     for (std::size_t i = 0; i < group->resources.size(); ++i) {
@@ -105,6 +109,26 @@ class RoleExaminer {
   }
 
  private:
+  // A failed probe counts as an obstacle, unless the agent's files may be on a disk that another agent mounts first.
+  void examine_probes(const failover::Group& group) {
+    for (const AgentProbes& probes : probes_) {
+      for (std::size_t i = 0; i < group.resources.size(); ++i) {
+        const failover::Resource& each = group.resources[i];
+        const auto found = probes.by_resource.find(each.id);
+        if (found == probes.by_resource.end()) continue;
+        const AgentProbe& probe = found->second;
+        if (probe.runs)
+          health_.findings.push_back(
+              {Urgency::Critical, "stray", each.name,
+               "Resource " + in_quotes(each.name) + " " + describe_stray(tx_, probes.machine, probe)});
+        const auto is_other_agent = [&](std::size_t at) { return at != i && group.resources[at].type == each.type; };
+        if (probe.trouble.empty() || std::ranges::any_of(failover::with_needs(group, i), is_other_agent)) continue;
+        for (auto& [node, readiness] : readiness_)
+          if (same_folded(readiness.machine, probes.machine)) readiness.obstacles.try_emplace(each.id, probe.trouble);
+      }
+    }
+  }
+
   // An address stays online when no other node would do better, as behind a switch that drops everything.
   std::string why_unreachable(const failover::Group& group) {
     const std::string owner = name_of_node(group.place.owner());
@@ -176,7 +200,8 @@ class RoleExaminer {
     const auto is_owner = [&](const std::string& machine) { return same_folded(machine, owner.machine); };
     if (std::ranges::any_of(readiness_[standby.number].fences, is_owner)) return;
     for (const auto& [number, third] : readiness_)
-      if (third.shares_fencing && readiness_[standby.number].shares_fencing && std::ranges::any_of(third.fences, is_owner))
+      if (third.shares_fencing && readiness_[standby.number].shares_fencing &&
+          std::ranges::any_of(third.fences, is_owner))
         return;
     for (const failover::Resource& each : group.resources)
       if (each.state == ResourceState::Online && std::ranges::binary_search(owner.lingering, each.id))
@@ -230,6 +255,7 @@ class RoleExaminer {
   Prospects prospects_;
   std::optional<std::vector<ProbingAddress>> probing_;
   std::map<failover::NodeNumber, Readiness> readiness_;  // of the nodes that run
+  std::vector<AgentProbes> probes_;
 };
 
 void examine_nodes(const ClusterView& view, Millis now_ms, Health& health) {

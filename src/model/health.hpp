@@ -9,7 +9,8 @@
 
 namespace clus::model {
 
-// The numbers are the exit codes of a monitoring plug-in. Critical: clients miss a service that should be there.
+// The numbers are the exit codes of a monitoring plug-in. Critical: clients miss a service that should be there, or
+// its data is in danger.
 enum class Urgency { Ok = 0, Warning = 1, Critical = 2 };
 const char* name_of(Urgency urgency);  // in capitals
 

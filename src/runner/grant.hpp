@@ -57,6 +57,8 @@ struct DllGrant {
   std::string cluster_id{}, resource_id{};  // empty: the grant is for the type
 };
 
+inline constexpr char kAgentLocks[] = "agent/";  // how the locks of ScriptGrants begin
+
 struct Grant {
   // The same on all machines for the same thing: a kind, a slash, and letters, digits and ".:@_-". It may stand in a path.
   std::string lock{};

@@ -1,4 +1,5 @@
 // The half of duties.hpp that writes.
+#include <algorithm>
 #include <charconv>
 #include <optional>
 
@@ -99,6 +100,15 @@ void note_taken(Transaction& tx, const Duty& duty, DutyRow& found, const Propert
   put_taken(found.row, {leased ? ip_text(*leased) : text_among(duty.wish.properties, "Address"), {}, found.node});
 }
 
+// Returns by how much the timeout has grown.
+Millis adopt_timeout(Record& key, const char* name, Millis time_ms) {
+  const Millis before_ms = number_of(key, ObjectKind::Resource, name);
+  time_ms = std::clamp<Millis>(time_ms, 1'000, failover::kUnlimited - 1);
+  if (key.find(name) || time_ms == before_ms) return 0;
+  key.set_number(name, static_cast<std::uint32_t>(time_ms));
+  return time_ms - before_ms;
+}
+
 }  // namespace
 
 Status answer(Context context, const Shift& shift, const Duty& duty, const Answer& answer) {
@@ -152,6 +162,29 @@ Status retry_termination(Context context, const std::string& cluster_id, const s
     auto hosted = hosting.load_resource_with_group(resource_id);
     if (!hosted) return hosted.error();
     hosted->group.resources[hosted->at].due_ms = hosting.world().now_ms;
+    hosting.advance(hosted->group);
+    return {};
+  });
+}
+
+Status adopt_timeouts(Context context, const Duty& duty, Millis pending_ms, Millis deadlock_ms) {
+  return change_on_time(context, duty.cluster_id, [&](Transaction& tx, Context looking) -> Status {
+    const std::string key_at = keys::reg_resource(duty.cluster_id, duty.resource_id);
+    const std::string row_at = keys::run_resource(duty.cluster_id, duty.resource_id);
+    auto key = tx.read(key_at), row = tx.read(row_at);
+    if (!complete_cluster(tx, duty.cluster_id) || !key || !row || row->number(kLacksTimeouts) == 0) return {};
+    row->remove(kLacksTimeouts);
+    tx.write(row_at, *row);
+    const Millis more_ms = adopt_timeout(*key, "PendingTimeout", pending_ms);
+    if (adopt_timeout(*key, "DeadlockTimeout", deadlock_ms) == 0 && more_ms == 0) return {};
+    tx.write(key_at, *key);
+
+    Hosting hosting(tx, looking, duty.cluster_id);
+    auto hosted = hosting.load_resource_with_group(duty.resource_id);
+    if (!hosted) return hosted.error();
+    failover::Order& order = hosted->group.resources[hosted->at].order;
+    if (order.task != failover::Task::Start || order.deadline_ms == 0) return {};
+    order.deadline_ms += more_ms;
     hosting.advance(hosted->group);
     return {};
   });

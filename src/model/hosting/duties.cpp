@@ -28,6 +28,8 @@
 namespace clus::model {
 namespace {
 
+constexpr Millis kFirstCheck_ms = 30'000;
+
 std::string id_at(const std::string& key) { return key.substr(key.rfind('/') + 1); }
 
 Millis hold_time_in(const Record& root) {
@@ -54,6 +56,9 @@ void complete_duty(Transaction& tx, Wishes& wishes, failover::NodeNumber node, D
   duty.is_alive_ms = intervals.is_alive_ms;
   duty.pending_ms = number_of(key, ObjectKind::Resource, "PendingTimeout");
   duty.deadlock_ms = number_of(key, ObjectKind::Resource, "DeadlockTimeout");
+  const Record row = tx.read(keys::run_resource(duty.cluster_id, duty.resource_id)).value_or(Record{});
+  duty.lacks_timeouts = row.number(kLacksTimeouts) != 0;
+  if (row.number(kLimitsFirstCheck) != 0 && !key.find("PendingTimeout")) duty.first_check_ms = kFirstCheck_ms;
 }
 
 // Of the resources that neither run here nor are names, only the row is read.
@@ -97,11 +102,6 @@ Result<std::vector<std::string>> real_clusters(store::Store& store) {
   for (const store::Kv& kv : rows->kvs)
     if (const auto cluster = decode(kv.value); cluster && is_real(*cluster)) ids.push_back(id_at(kv.key));
   return ids;
-}
-
-bool has_machine(Transaction& tx, const std::string& cluster_id, const std::string& machine) {
-  const auto host = tx.read(keys::host(machine));
-  return host && host->text(value::kCluster) == cluster_id && host->number(value::kEvicted) == 0;
 }
 
 }  // namespace

@@ -45,6 +45,8 @@ struct Duty {
   Millis pending_ms = 0, deadlock_ms = 0;
   std::string waits_for{};                 // as note_wait() has stored it for this order
   std::uint32_t maintenance_switches = 0;  // see maintenance.hpp
+  Millis first_check_ms = 0;               // to pass its health check once it runs; 0: only PendingTimeout limits that
+  bool lacks_timeouts = false;             // it is a new agent, see adopt_timeouts()
   bool is_in_maintenance() const { return maintenance_switches % 2 == 1; }
   bool operator==(const Duty&) const = default;
 };
@@ -90,6 +92,9 @@ Status note_wait(Context context, const Duty& duty, const std::string& why);
 
 // Terminates a stuck resource again now, instead of after its RetryPeriodOnFailure. For a runner that has got rid of it.
 Status retry_termination(Context context, const std::string& cluster_id, const std::string& resource_id);
+
+// Gives a resource that lacks its timeouts these as PendingTimeout and DeadlockTimeout, except one that somebody has set.
+Status adopt_timeouts(Context context, const Duty& duty, Millis pending_ms, Millis deadlock_ms);
 
 // Stores read-only properties, such as "StatusDNS", of a resource that is still online by the order of the duty.
 Status note_results(Context context, const Duty& duty, const PropertyTexts& results);

@@ -1,5 +1,6 @@
 #include <unistd.h>
 
+#include "model/state/nodes/agent_probes.hpp"
 #include "node/cli/cli.hpp"
 #include "node/commands/listed_units.hpp"
 #include "node/commands/steps.hpp"
@@ -17,6 +18,7 @@ void confirm_off(const Files& files, const std::string& machine) {
   if (!locks)
     throw Refusal("The runner of " + machine + " still holds a lease. If the machine has just gone off, try again " +
                   "when its node is down. Otherwise that runner frees the locks itself: see its runner.log.");
+  must(model::forget_agent_probes(site.origin(), machine));
   if (locks->empty() && must(read_roster(site.origin())).find(machine) == nullptr)
     throw Refusal(machine + " is not a machine of the site. \"clusnode status\" lists them.");
   if (locks->empty()) say(machine + " has no locks.");

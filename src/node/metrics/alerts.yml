@@ -9,6 +9,11 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: 'Role {{ $labels.object }} of {{ $labels.cluster }} is down. Run clusctl health.'
+      - alert: ClusterStrayResource
+        expr: max by (cluster, object) (clusapi_health_finding{kind="stray"}) == 2
+        labels: {severity: critical}
+        annotations:
+          summary: 'Resource {{ $labels.object }} runs outside the control of {{ $labels.cluster }}. Run clusctl health.'
       - alert: ClusterQuorumLost
         expr: max by (cluster) (clusapi_health_finding{kind="quorum"}) == 2
         for: 30s

@@ -48,7 +48,8 @@ std::unique_ptr<runner::Driver> Calls::drive(const runner::Grant& grant, runner:
   if (const auto* name = std::get_if<runner::NameGrant>(&grant.what)) return network_.drive(*name, std::move(voice));
   if (const auto* dll = std::get_if<runner::DllGrant>(&grant.what)) return dlls_.drive(*dll, std::move(voice));
   return runner::with_health_check(processes_.drive(grant, std::move(voice), timing), grant.health_check,
-                                   runner::patience_of_check(std::chrono::milliseconds(timing.is_alive_ms)));
+                                   runner::patience_of_check(std::chrono::milliseconds(timing.is_alive_ms)),
+                                   std::chrono::milliseconds(timing.first_check_ms));
 }
 
 runner::Voice Calls::voice_of(const model::Duty& duty, std::uint64_t number) {
@@ -76,7 +77,7 @@ void Calls::begin(const model::Duty& duty, const runner::Grant& grant, Call call
     inbox_.post([this, duty, call, outcome](runner::Foreman& foreman) { end(duty, call, outcome, foreman); });
   };
   Driven& driven = driven_[duty.resource_id];
-  driven.timing = {duty.pending_ms, duty.deadlock_ms, duty.looks_alive_ms, duty.is_alive_ms};
+  driven.timing = {duty.pending_ms, duty.deadlock_ms, duty.looks_alive_ms, duty.is_alive_ms, duty.first_check_ms};
   try {
     if (!driven.driver) {
       driven.number = ++count_;

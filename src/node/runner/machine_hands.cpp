@@ -47,11 +47,29 @@ Result<runner::Hands::Claim> MachineHands::claim(const model::Duty& duty) {
     const std::optional<bool> lingers = tools_.processes.lingers(*grant);
     if (!lingers) return Error::Aborted;
     grant->lingers = *lingers;
+    if (std::holds_alternative<runner::ScriptGrant>(grant->what)) return claim_agent(duty, *grant);
     return claim_lock(duty, *grant);
   }
   const auto& refusal = std::get<runner::Outcome>(verdict);
   log::warning("Resource \"" + duty.name + "\" is refused. " + refusal.why);
   return Claim{Kind::Refused, refusal};
+}
+
+// The lock is taken twice: to ask the other nodes, and directly before the start, as for any resource.
+Result<runner::Hands::Claim> MachineHands::claim_agent(const model::Duty& duty, const runner::Grant& grant) {
+  const auto held = holdings_.find(duty.resource_id);
+  auto inquiry = held != holdings_.end() && held->second.grant.lock == grant.lock ? held->second.inquiry : std::nullopt;
+  if (!inquiry || inquiry->order != duty.order) {
+    if (auto claim = claim_lock(duty, grant); !claim || claim->kind != Kind::Granted) return claim;
+    const auto lock = runner::read_lock(site_.store(), grant.lock);
+    if (!lock || !*lock) return lock ? Error::Aborted : lock.error();
+    tools_.prober.make_way(grant.lock);
+    inquiry = holdings_.at(duty.resource_id).inquiry = StartInquiry{duty.order, (*lock)->revision, boot_ms()};
+  }
+  const auto wait = inquiry->wait_of(site_, tools_.prober, duty, grant);
+  if (!wait) return wait.error();
+  if (*wait) return Claim{Kind::Waits, {.why = **wait}};
+  return claim_lock(duty, grant);
 }
 
 // Others count on the watchdog of an earlier shift. So it is not fed again until what that has left is gone.

@@ -7,6 +7,7 @@
 #include "node/runner/calls.hpp"
 #include "node/runner/fencer.hpp"
 #include "node/runner/site_line.hpp"
+#include "node/runner/start_inquiry.hpp"
 #include "node/runner/watchdog.hpp"
 #include "runner/core/locks.hpp"
 
@@ -19,6 +20,7 @@ class MachineHands final : public runner::Hands {
     runner::Processes& processes;
     Watchdog& watchdog;
     Fencer& fencer;
+    AgentProber& prober;
   };
 
   MachineHands(const Files& files, SiteLine& site, const model::Shift& shift, Tools tools, Inbox& inbox);
@@ -56,9 +58,11 @@ class MachineHands final : public runner::Hands {
     runner::Grant grant;
     model::Wish wish{};                  // of which the grant was made
     std::optional<runner::Lock> left{};  // by an earlier shift
+    std::optional<StartInquiry> inquiry{};
   };
 
   bool is_taken(const runner::Grant& grant, const model::Duty& duty);
+  Result<Claim> claim_agent(const model::Duty& duty, const runner::Grant& grant);
   Result<Claim> claim_lock(const model::Duty& duty, const runner::Grant& grant);
   Result<Claim> face(const runner::Locks::Obstacle& obstacle, const model::Duty& duty, const runner::Grant& grant);
   Status free_holding(const std::string& resource_id);

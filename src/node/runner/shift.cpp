@@ -60,7 +60,8 @@ class Shift {
         watchdog_(files.runner_run() / "watchdog-armed", armed),
         renewer_(site, last, [this](Millis until_ms) { network_->prolong(until_ms); }),
         fencer_(files, site, renewer_.shift()),
-        hands_(files, site, renewer_.shift(), {*network_, processes, watchdog_, fencer_}, inbox_),
+        prober_(files, site, renewer_.shift(), processes),
+        hands_(files, site, renewer_.shift(), {*network_, processes, watchdog_, fencer_, prober_}, inbox_),
         inspector_(files, site, renewer_, *network_, fencer_) {}
 
   [[noreturn]] void work() noexcept {
@@ -132,6 +133,7 @@ class Shift {
 
   void note_change() {
     inspector_.note_change();
+    prober_.note_change();
     if (!is_stale_.exchange(true)) inbox_.wake();
   }
 
@@ -157,6 +159,7 @@ class Shift {
   Renewer renewer_;
   Inbox inbox_;
   Fencer fencer_;
+  AgentProber prober_;
   MachineHands hands_;
   Inspector inspector_;
   Rounds solicitations_{std::chrono::milliseconds(kChores_ms), [this] { solicit_silent_hosts(site_); }};

@@ -20,7 +20,8 @@ bool is_backed_up(std::string_view key) {
   return key != kRosterKey && key != keeper::kKeeperKey && key != model::keys::kAddressesSeq &&
          !key.starts_with(kAlive) && !key.starts_with(kArrived) && !key.starts_with(store::etcd::kOwners) &&
          !key.starts_with(model::keys::kTurns) && !key.starts_with(model::keys::kInterfaces) &&
-         !key.starts_with(model::keys::kReadiness) && !key.starts_with(model::keys::kFences);
+         !key.starts_with(model::keys::kReadiness) && !key.starts_with(model::keys::kFences) &&
+         !key.starts_with(model::keys::kAgentProbes);
 }
 
 // Each page is read at the newest revision, after the changes since the last one to the keys that are saved already. So

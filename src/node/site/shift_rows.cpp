@@ -10,7 +10,8 @@ namespace clus::node {
 
 bool is_of_runners(std::string_view key) {
   return key.starts_with(model::keys::kShifts) || key.starts_with(model::keys::kPulses) ||
-         key.starts_with(model::keys::kLocks) || key.starts_with(model::keys::kFences);
+         key.starts_with(model::keys::kLocks) || key.starts_with(model::keys::kFences) ||
+         key.starts_with(model::keys::kAgentProbes);
 }
 
 bool wants_runner(const Files& files) {

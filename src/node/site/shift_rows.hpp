@@ -7,7 +7,7 @@
 
 namespace clus::node {
 
-// Returns whether this is the key of a shift, a renewal, a lock or a fence request.
+// Returns whether this is the key of a shift, a renewal, a lock, a fence request or the probes of agents.
 bool is_of_runners(std::string_view key);
 
 // Returns whether root's file is on this machine. In doubt it is.

@@ -13,15 +13,20 @@ constexpr Error kFailsHealthCheck = from_win32(1053);  // ERROR_SERVICE_REQUEST_
 
 class CheckedDriver final : public Driver {
  public:
-  CheckedDriver(std::unique_ptr<Driver> driver, HealthCheck check, std::chrono::milliseconds patience)
-      : driver_(std::move(driver)), check_(std::move(check)), patience_(patience) {}
+  CheckedDriver(std::unique_ptr<Driver> driver, HealthCheck check, std::chrono::milliseconds patience,
+                std::chrono::milliseconds first_check)
+      : driver_(std::move(driver)), check_(std::move(check)), patience_(patience), first_check_(first_check) {}
 
   // PendingTimeout ends the wait, and tells no reason. So the log does.
   Outcome start(std::stop_token token) override {
     if (Outcome own = driver_->start(token); own.status != Error::None) return own;
+    const auto last = std::chrono::steady_clock::now() + first_check_;
     for (std::string told;;) {
       const Verdict verdict = examine(Check::LooksAlive, token);
       if (!verdict.is_of_probe || token.stop_requested()) return verdict.outcome;
+      if (first_check_.count() != 0 && std::chrono::steady_clock::now() >= last)
+        return {kFailsHealthCheck, verdict.outcome.why + " It has never passed since the start. If the service needs " +
+                                       "more time, set the PendingTimeout of its resource."};
       if (told != verdict.outcome.why) log::warning("A start waits. " + verdict.outcome.why);
       told = verdict.outcome.why;
     }
@@ -56,7 +61,7 @@ class CheckedDriver final : public Driver {
 
   const std::unique_ptr<Driver> driver_;
   const HealthCheck check_;
-  const std::chrono::milliseconds patience_;
+  const std::chrono::milliseconds patience_, first_check_;
 };
 
 }  // namespace
@@ -67,9 +72,9 @@ std::chrono::milliseconds patience_of_check(std::chrono::milliseconds is_alive_i
 }
 
 std::unique_ptr<Driver> with_health_check(std::unique_ptr<Driver> driver, const std::optional<HealthCheck>& check,
-                                          std::chrono::milliseconds patience) {
+                                          std::chrono::milliseconds patience, std::chrono::milliseconds first_check) {
   if (!check) return driver;
-  return std::make_unique<CheckedDriver>(std::move(driver), *check, patience);
+  return std::make_unique<CheckedDriver>(std::move(driver), *check, patience, first_check);
 }
 
 }  // namespace clus::runner

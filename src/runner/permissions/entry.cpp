@@ -112,7 +112,7 @@ std::string lock_for(const UnitEntry& entry) { return "unit/" + fit_for_lock(ent
 std::string lock_for(const AgentEntry& entry) {
   std::vector<std::string> parts{fs::path(entry.path).lexically_normal()};
   for (const auto& [name, value] : folded(entry.parameters)) parts.insert(parts.end(), {name, value});
-  return hashed_lock("agent/", parts.front(), parts);
+  return hashed_lock(kAgentLocks, parts.front(), parts);
 }
 
 std::string lock_for(const DllEntry& entry) {

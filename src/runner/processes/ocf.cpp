@@ -83,4 +83,8 @@ Meaning meaning_of(int status) {
   }
 }
 
+bool is_active(int status) {
+  return status == kSuccess || status == kDegraded || meaning_of(status).error == Error::InvalidState;
+}
+
 }  // namespace clus::runner::processes::ocf

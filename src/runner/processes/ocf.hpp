@@ -32,4 +32,6 @@ struct Meaning {
 
 Meaning meaning_of(int status);  // of one that is not kSuccess
 
+bool is_active(int status);  // of a monitor: the resource runs, if perhaps degraded or promoted
+
 }  // namespace clus::runner::processes::ocf

@@ -30,6 +30,10 @@ class MachineProcesses final : public Processes {
     return processes::drive_script(grant, timing, logs_, agent_grace_ms_);
   }
 
+  AgentState probe(const Grant& grant, Millis timeout_ms, const std::stop_token& token) override {
+    return processes::probe_script(grant, logs_, timeout_ms, token);
+  }
+
   std::optional<bool> lingers(const Grant& grant) override {
     const auto* const service = std::get_if<ServiceGrant>(&grant.what);
     if (service == nullptr) return grant.lingers;

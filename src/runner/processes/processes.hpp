@@ -11,12 +11,22 @@
 
 namespace clus::runner {
 
+struct AgentState {
+  std::optional<bool> runs{};  // nothing: the agent has not said so for certain
+  std::string trouble{};       // why not, in whole sentences
+};
+
 class Processes {
  public:
   virtual ~Processes() = default;  // after its drivers
 
   // For the grant of an application, a service or a script. `timing` outlives the driver.
   virtual std::unique_ptr<Driver> drive(const Grant& grant, Voice voice, const Timing& timing) = 0;
+
+  // Asks the agent of a ScriptGrant whether its resource runs, and changes nothing. One that does not linger never
+  // runs: it ends with its processes, so only a stale file could say otherwise. It returns when the agent is dead,
+  // which on a hung disk may be long after the timeout.
+  virtual AgentState probe(const Grant& grant, Millis timeout_ms, const std::stop_token& token) = 0;
 
   // Returns what Grant::lingers has to be, which for a unit depends on its file. Nothing: systemd is busy, so ask again.
   // It returns soon, and is for one thread.

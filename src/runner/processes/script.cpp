@@ -82,6 +82,21 @@ class ScriptDriver final : public Driver {
     });
   }
 
+  AgentState find_state(Millis timeout_ms, const std::stop_token& token) {
+    AgentState state;
+    const Outcome outcome = outcome_of([&] {
+      const Patience patience(timeout_ms, token);
+      enclose(patience.token());
+      const ocf::Action probe{"monitor", timeout_ms};
+      const Ending found = run(probe, patience.token());
+      if (found.by_signal || (found.number != ocf::kNotRunning && !ocf::is_active(found.number)))
+        throw failure(probe, found);
+      state.runs = lingers_ && ocf::is_active(found.number);
+    });
+    state.trouble = outcome.why;
+    return state;
+  }
+
  private:
   Outcome try_stop(const ocf::Action& action, const std::stop_token& token) {
     if (!needs_stop_) return {};
@@ -147,6 +162,10 @@ class ScriptDriver final : public Driver {
 
 std::unique_ptr<Driver> drive_script(const Grant& grant, const Timing& timing, Logs& logs, Millis grace_ms) {
   return std::make_unique<ScriptDriver>(grant, timing, logs, grace_ms);
+}
+
+AgentState probe_script(const Grant& grant, Logs& logs, Millis timeout_ms, const std::stop_token& token) {
+  return ScriptDriver(grant, kDefaultTiming, logs, 0).find_state(timeout_ms, token);
 }
 
 }  // namespace clus::runner::processes

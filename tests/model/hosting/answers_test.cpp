@@ -140,5 +140,37 @@ TEST_F(Answers, results_are_read_only_properties_of_one_run) {
   EXPECT_EQ(dns_status(), number_bytes(0));
 }
 
+TEST_F(Answers, a_stuck_resource_is_terminated_again_as_soon_as_its_runner_asks) {
+  say(n1_, start_app(), Error::GenFailure);
+  say(n1_, duty(n1_, app_), Error::GenFailure);
+  ASSERT_EQ(duties(n1_).stuck, std::vector{app_});
+  EXPECT_TRUE(duties(n2_).stuck.empty());
+  ASSERT_TRUE(retry_termination(context_, cluster_, app_));
+  EXPECT_EQ(duty(n1_, app_).task, Task::Terminate);
+  EXPECT_TRUE(duties(n1_).stuck.empty());
+}
+
+TEST_F(Answers, advised_timeouts_are_adopted_once_and_also_by_an_open_start) {
+  const std::string agent = add("Agent", "Generic Script");
+  edit(keys::reg_resource(cluster_, agent), [](Record& key) { key.set_number("DeadlockTimeout", 7'000); });
+  start_app();
+  ASSERT_TRUE(duty(n1_, agent).lacks_timeouts);
+  for (const Millis advised_ms : {600'000, 5'000})
+    ASSERT_TRUE(adopt_timeouts(context_, duty(n1_, agent), advised_ms, advised_ms));
+  EXPECT_EQ(duty(n1_, agent).pending_ms, 600'000);
+  EXPECT_EQ(duty(n1_, agent).deadlock_ms, 7'000);
+  pass(599'000);
+  EXPECT_EQ(stored(agent).state, S::OnlinePending);
+}
+
+TEST_F(Answers, the_first_check_has_a_limit_only_for_a_new_resource_without_a_pending_timeout) {
+  const std::string slow = add("Slow"), older = add("Older");
+  edit(keys::reg_resource(cluster_, slow), [](Record& key) { key.set_number("PendingTimeout", 180'000); });
+  edit(keys::run_resource(cluster_, older), [](Record& row) { row.remove("LimitsFirstCheck"); });
+  EXPECT_EQ(start_app().first_check_ms, 30'000);
+  EXPECT_EQ(duty(n1_, slow).first_check_ms, 0);
+  EXPECT_EQ(duty(n1_, older).first_check_ms, 0);
+}
+
 }  // namespace
 }  // namespace clus::model::test

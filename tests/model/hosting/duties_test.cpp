@@ -15,7 +15,9 @@ TEST_F(ReadDuties, a_start_is_the_duty_of_the_owner_alone_and_stays_one_while_it
   ASSERT_EQ(set(app_, "servicename", "nginx"), Error::None);
   const Duty start = start_app();
   const Wish wish{"Generic Service", {{"ServiceName", "nginx"}, {"StartupParameters", ""}, {"UseNetworkName", "0"}}};
-  EXPECT_EQ(start, (Duty{cluster_, app_, group_, "App", 1, Task::Start, wish, 5'000, 60'000, 180'000, 300'000}));
+  EXPECT_EQ(
+      start,
+      (Duty{cluster_, app_, group_, "App", 1, Task::Start, wish, 5'000, 60'000, 180'000, 300'000, {}, 0, 30'000}));
   EXPECT_TRUE(duties(n2_).duties.empty());
   EXPECT_TRUE(duties({"N1", "earlier", true}).duties.empty());
   EXPECT_FALSE(*is_online(context_, cluster_, app_));

@@ -146,5 +146,11 @@ TEST_F(CheckedService, IsNotAwaitedWhenItHasEndedOrTheCallIsCancelled) {
   EXPECT_EQ(driver("http", 10min)->terminate({}).status, Error::Timeout);
 }
 
+TEST_F(CheckedService, ThatNeverPassesFailsItsStartAfterTheTimeForItsFirstCheck) {
+  const auto limited =
+      with_health_check(std::make_unique<Service>(state, delay), HealthCheck::parse("tcp://" + host), 300ms, 1ms);
+  EXPECT_NE(limited->start({}).why.find("set the PendingTimeout"), std::string::npos);
+}
+
 }  // namespace
 }  // namespace clus::runner

@@ -3,6 +3,7 @@
 #include <cstdlib>
 
 #include "ground.hpp"
+#include "runner/processes/agent_metadata.hpp"
 #include "runner/processes/control_group.hpp"
 
 namespace clus::runner {
@@ -30,6 +31,33 @@ TEST_F(Script, IsProbedStartedCheckedAndStopped) {
   EXPECT_EQ(driver->check(Check::LooksAlive, {}), Outcome{});
   EXPECT_EQ(driver->stop({}), Outcome{});
   EXPECT_EQ(actions(), "monitor start monitor stop ");
+}
+
+TEST_F(Script, OnAStandbyOnlySaysWhetherItRuns) {
+  const auto probe = [&](const std::string& monitor, bool lingers = true, Millis timeout_ms = 600'000) {
+    agent("monitor) " + monitor + ";;");
+    return processes_->probe({"agent/a", lingers, ScriptGrant{path("agent")}}, timeout_ms, {});
+  };
+  EXPECT_EQ(probe("exit 7").runs, false);
+  for (const char* active : {"exit 0", "exit 8", "exit 190"}) EXPECT_EQ(probe(active).runs, true);
+  EXPECT_EQ(actions(), "monitor monitor monitor monitor ");
+  EXPECT_EQ(probe("exit 0", false).runs, false);
+  EXPECT_NE(probe("echo ocf-exit-reason:no fuser; exit 5").trouble.find("no fuser"), std::string::npos);
+  EXPECT_EQ(probe("exit 1").runs, std::nullopt);
+  EXPECT_EQ(probe("sleep 1000", true, 50).runs, std::nullopt);
+}
+
+TEST(AgentMetadata, AdvisesTheLongestTimeoutOfEachAction) {
+  using processes::AdvisedTimeouts, processes::timeouts_in_metadata;
+  EXPECT_EQ(timeouts_in_metadata(R"(desc><actions><action name="start" timeout="2m"/>
+      <action
+        timeout = '90' name='stop' /> <!-- > <action name="stop" timeout="1h"/> -->
+      <action name="monitor" timeout="45s" depth="20"/><action name="monitor" timeout="500ms" interval="1h"/>)"),
+            (AdvisedTimeouts{120'000, 90'000, 45'000}));
+  for (const char* xml :
+       {"", "<", "<action", R"(<action name="start" timeout="5)", R"(<action name="stop" timeout="-1"/>)",
+        R"(<action name="stop" timeout="9y"/>)", R"(<actions name="stop" timeout="1"/>)"})
+    EXPECT_EQ(timeouts_in_metadata(xml), AdvisedTimeouts{}) << xml;
 }
 
 TEST_F(Script, GetsItsParametersAndTheNameOfItsLock) {

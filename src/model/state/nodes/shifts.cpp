@@ -1,6 +1,7 @@
 #include "model/state/nodes/shifts.hpp"
 
 #include "model/keys.hpp"
+#include "model/state/objects/objects.hpp"
 
 namespace clus::model {
 namespace {
@@ -36,6 +37,11 @@ std::optional<Shift> shift_of(Transaction& tx, const std::string& machine) {
 bool is_real(Transaction& tx, const std::string& cluster_id) {
   const auto cluster = tx.read(keys::cluster(cluster_id));
   return cluster && is_real(*cluster);
+}
+
+bool has_machine(Transaction& tx, const std::string& cluster_id, const std::string& machine) {
+  const auto host = tx.read(keys::host(machine));
+  return host && host->text(value::kCluster) == cluster_id && host->number(value::kEvicted) == 0;
 }
 
 }  // namespace clus::model

@@ -36,4 +36,6 @@ inline constexpr char kRealValue[] = "Real";
 inline bool is_real(const Record& cluster) { return cluster.number(kRealValue) != 0; }
 bool is_real(Transaction& tx, const std::string& cluster_id);
 
+bool has_machine(Transaction& tx, const std::string& cluster_id, const std::string& machine);  // as a node
+
 }  // namespace clus::model

@@ -17,6 +17,10 @@ inline constexpr char kMachineRunner[] = "machine";
 bool is_real_type(std::string_view type);
 bool is_real_resource(const Record& row);
 
+// Flags of resources that were created since 0.4.0, so that older ones keep their waits. The first is for an agent, until
+// a runner has read its metadata. The second is for a service or an application: see Duty::first_check_ms.
+inline constexpr char kLacksTimeouts[] = "LacksTimeouts", kLimitsFirstCheck[] = "LimitsFirstCheck";
+
 // Why the open start waits; empty: it does not. A start that waits has no deadline.
 std::string wait_in(const Record& row);
 void put_wait(Record& row, const std::string& why);

@@ -1,0 +1,21 @@
+#pragma once
+// What the start of an agent waits for once it has its lock: the other nodes' probes, the end of this machine's own,
+// and the timeouts of a new resource. A resource that runs elsewhere holds it up indefinitely. A node that does not
+// answer holds it up for longer than two probes take, and then counts with its last answer.
+//
+// MachineHands has one for each such start, in the main thread.
+#include "node/runner/agent_prober.hpp"
+
+namespace clus::node {
+
+struct StartInquiry {
+  std::uint32_t order = 0;
+  store::Revision asked = 0;  // of the lock
+  Millis began_ms = 0;
+
+  // Returns nothing when the start may begin; otherwise why it waits, which is empty for the usual first moments.
+  Result<std::optional<std::string>> wait_of(SiteLine& site, AgentProber& prober, const model::Duty& duty,
+                                             const runner::Grant& grant) const;
+};
+
+}  // namespace clus::node

@@ -1,0 +1,76 @@
+"""Agents are probed on all nodes, and new resources get waits that fit them."""
+from agent import Agent
+from machines import main, soon
+from real_cluster import RealCluster
+
+DUMMY = "/usr/lib/ocf/resource.d/heartbeat/Dummy"  # advises 20 seconds for everything
+
+
+class Probes(RealCluster):
+    PORT = ""
+
+    def await_wait(self, resource, words):
+        soon(lambda: words in str(self.shown("resource", resource)["waiting"]))
+
+    def test_what_was_started_by_hand_a_moment_ago_is_not_started_again(self):
+        agent = Agent(self, "Left", "n1")
+        soon(lambda: agent.calls("n2", "monitor"))
+        self.on("n2", "touch /run/agent-Left")
+        self.ctl("role online Left")
+        self.await_wait("Left", "is running on n2")
+        agent.flag("n2", "monitor-fails").touch()
+        self.await_wait("Left", "cannot be probed again")
+        self.assertEqual((agent.started_on(), agent.calls("n2", "stop")), ([], []))
+        self.on("n2", "rm /run/agent-Left")
+        agent.flag("n2", "monitor-fails").unlink()
+        self.await_state("Left", "Online n1")
+        self.await_finding("CLUSTER WARNING")  # of the missing fence agents
+
+    def test_what_a_joining_node_brings_is_critical_and_can_be_taken_over_there(self):
+        Agent(self, "Booted", "n1")
+        self.ctl("role online Booted --wait")
+        self.on("n3", "clusnode stop")
+        self.on("n3", "touch /run/agent-Booted")
+        self.on("n3", "clusnode start")
+        self.await_finding("CLUSTER CRITICAL", '"Booted" is running on n3')
+        self.await_rest()
+        self.move("Booted", "n3")
+        self.await_finding("CLUSTER WARNING")  # of the missing fence agents
+
+    def test_what_was_found_on_a_lost_node_counts_until_that_is_confirmed_off(self):
+        agent = Agent(self, "Lost", "n1")
+        self.on("n3", "touch /run/agent-Lost")
+        self.await_finding('"Lost" is running on n3')
+        self.harm("n3", "kill")
+        self.await_finding("confirm-off n3")
+        self.ctl("role online Lost")
+        self.await_wait("Lost", "confirm-off n3")
+        self.assertEqual(agent.started_on(), [])
+        self.on("n1", "clusnode confirm-off n3")
+        self.await_state("Lost", "Online n1")
+
+    def test_standbys_whose_agents_fail_or_hang_are_reported_and_keep_no_role_down(self):
+        agent = Agent(self, "Sick", "n1")
+        self.ctl("resource set Sick DeadlockTimeout=8000")
+        agent.flag("n2", "monitor-fails").touch()
+        agent.flag("n3", "monitor-hangs").touch()
+        self.ctl("role online Sick")
+        self.await_finding("CLUSTER WARNING", '"Sick" cannot fail over to n2', '"Sick" cannot fail over to n3')
+
+    def test_a_new_agent_gets_the_timeouts_of_its_metadata_except_one_that_was_set(self):
+        self.ctl(f"role create Timed --agent {DUMMY}")
+        self.groups.append("Timed")
+        self.ctl("resource set 'Timed Service' PendingTimeout=180000")
+        self.allow("Timed Service")
+        self.ctl("role online Timed --wait")
+        self.assertRegex(self.ctl("resource get 'Timed Service' PendingTimeout"), r"\b180000\b")
+        self.assertRegex(self.ctl("resource get 'Timed Service' DeadlockTimeout"), r"\b20000\b")
+
+    def test_a_service_that_never_passes_its_check_fails_before_its_pending_timeout(self):
+        self.ctl("role create Deaf --application '/bin/sleep 1000' --check tcp://localhost:81")
+        self.groups.append("Deaf")
+        self.allow("Deaf Service")
+        self.assertIn("never passed", self.failure_of("Deaf Service"))
+
+
+main()
