@@ -27,6 +27,9 @@ sign_of() {
     resource-agents) echo /usr/lib/ocf/resource.d/heartbeat ;;
     fence-agents) echo fence_ipmilan ;;
     openipmi) echo ipmi_sim ;;
+    postgresql) echo pg_createcluster ;;
+    psmisc) echo fuser ;;
+    kmod) echo modprobe ;;
     etcd-server) echo etcd ;;
     ninja-build) echo ninja ;;
     node-typescript) echo tsc ;;

@@ -6,7 +6,7 @@ shopt -s extglob
 # its pass when the file changes.
 find_readers() {
   case $1 in
-    docs/operations/deploy.md) readers='docs site-docs' ;;
+    docs/operations/deploy.md | docs/operations/postgresql.md) readers='docs site-docs' ;;
     README.md | docs/guides/create-cluster.md) readers='docs package-docs wine' ;;
     docs/@(start|guides)/*) readers='docs package-docs' ;;
     docs/* | CONTRIBUTING.md | tests/stored_state/README.md) readers=docs ;;

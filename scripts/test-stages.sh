@@ -15,7 +15,7 @@ undisturbed_stages=(long-site newer-etcd)
 # Prints the group of scripts/install-dependencies that a stage needs.
 needs_of() {
   case $1 in
-    old-library) echo machines ;;
+    old-library) echo fencing ;;
     site | more-asan) echo resources ;;
     long-site | site-docs | newer-etcd) echo systemd fencing ;;
     wine | wine-build | more-wine) echo native windows ;;
@@ -39,7 +39,7 @@ simulators='^sim\.' long_site='^(site\.|store_etcd_|net_etcd_)' old_library='^ol
 # The tests that read the manual. Name a new one docs.*.
 docs='^(docs\..*|every_function_is_tested_and_on_its_page|clusctl\.(pages_are_.*|file\.schema)|host_contract_tests|host\.page_.*'
 docs+='|python_test(\.constants)?)$'
-site_docs='^site\.(deploy|nodes)$' package_docs='^(packages\.(tar|zip_.*)|docs\.package_commands)$'
+site_docs='^site\.(deploy|nodes|postgresql)$' package_docs='^(packages\.(tar|zip_.*)|docs\.package_commands)$'
 etcd_update='^site\.etcd_update$'  # takes two versions of etcd
 
 # ---- the first ring: scripts/test ------------------------------------------------------------------------------------

@@ -73,6 +73,8 @@ site_test(real_random_partial_faults real_random_partial_faults_test.py)
 site_test(real_networks real_networks_test.py)
 site_test(real_resources real_resources_test.py)
 site_test(real_fencing real_fencing_test.py)
+site_test(real_probes real_probes_test.py)
+site_test(postgresql postgresql_test.py)
 site_test(real_roles real_roles_test.py)
 site_test(real_units real_units_test.py)
 site_test(real_permissions real_permissions_test.py)
@@ -89,6 +91,6 @@ set_tests_properties(site.faults site.lost_machines site.real_smoke
 set_tests_properties(site.enrolment site.member_trouble site.recovery site.status
   PROPERTIES LABELS long)  # under sanitizers, too
 set_tests_properties(site.recovery site.real_failover site.real_steady site.real_resources site.real_random_losses
-  site.real_partial_faults
+  site.real_partial_faults site.real_fencing site.postgresql
   PROPERTIES COST 250 TIMEOUT 1500)
 set_tests_properties(site.history site.failovers PROPERTIES LABELS no-sanitizer COST 0)

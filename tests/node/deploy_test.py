@@ -1,69 +1,25 @@
-"""The steps of docs/operations/deploy.md from three fresh machines to nginx, and the way back from a backup.
-
-Where the page installs packages, the machines get Debian's units of etcd and nginx, enabled and running, as apt leaves
-them. A pipe into ssh becomes a pipe into the other machine.
-"""
-import pathlib
-import re
-import shlex
-import shutil
-import subprocess
+"""The steps of docs/operations/deploy.md from three fresh machines to nginx, and the way back from a backup."""
 import unittest
 
-from machines import BIN, PROJECT, SystemdTest, main, soon
+from machines import main, soon
+from pages import PageTest, commands_in, read_page
 from web import CURL, Web
 
 MOST_COMMANDS = 14
 MACHINES = ("n1", "n2", "n3")
-PAGE = (PROJECT / "docs/operations/deploy.md").read_text().replace("10.0.0.", "10.33.43.")
-STEPS = PAGE[PAGE.index("### 1. "):PAGE.index("### 5. ")]
+COMMANDS = commands_in(read_page("deploy.md", "### 1. ", "### 5. "))
 ROLE_ADDRESS = "10.33.43.51"
 
 
-def commands():
-    """Returns each line of the steps' code as a machine and a command."""
-    lines = "".join(re.findall(r"(?s)```\w*\n(.*?)```", STEPS)).splitlines()
-    return [re.fullmatch(r"(n\d)\$ ([^#;&]*)", line).groups() for line in lines]
-
-
 @unittest.skipUnless(Web.is_installed(), "it takes nginx")
-class Deployment(SystemdTest):
-    def install(self, machine, packages):
-        for unit in (PROJECT / "src/node/systemd").iterdir():
-            shutil.copy(unit, self.file(machine, "/systemd/units"))
-        self.on(machine, f"install {BIN}/clusnode /usr/local/bin/clusnode")
-        for package, name in (("etcd-server", "etcd"), ("nginx", "nginx")):
-            unit = pathlib.Path(f"/lib/systemd/system/{name}.service")
-            if package in packages and unit.exists():
-                shutil.copy(unit, self.file(machine, "/systemd/units"))
-                self.on(machine, "install -d -o etcd /var/lib/etcd", None)
-                self.on(machine, f"systemctl enable --now {name}")
-        self.on(machine, "systemctl daemon-reload")
-
-    def play(self, machine, command):
-        if command.startswith("apt install"):
-            self.install(machine, command.split())
-        elif piped := re.fullmatch(r"(.*) \| ssh (n\d) (.*)", command):
-            self.pipe(machine, *piped.groups())
-        else:
-            process = self.begin(machine, command)
-            if command.startswith("clusnode allow"):
-                print("y", file=process.stdin, flush=True)
-            self.finish(process)
-
-    def pipe(self, machine, source, other, sink):
-        def run(where, command, **more):
-            return subprocess.run([PROJECT / "scripts/machines", "run", where, *shlex.split(command)],
-                                  env=self.environment, check=True, stdout=subprocess.PIPE, **more).stdout
-        run(other, sink, input=run(machine, source))
-
+class Deployment(PageTest):
     def await_page(self, owner):
         soon(lambda: self.on("n4", f"{CURL} --max-time 1 http://{ROLE_ADDRESS}", None) == owner + "\n")
 
     def test_takes_few_commands_fails_over_and_is_restored(self):
-        self.assertLessEqual(len(commands()), MOST_COMMANDS)
+        self.assertLessEqual(len(COMMANDS), MOST_COMMANDS)
         self.machines("start", *MACHINES, "n4")
-        for machine, command in commands():
+        for machine, command in COMMANDS:
             self.play(machine, command)
         owner = self.listed("n1", "group", "owner")["Web"]
         standby = "n2" if owner == "n1" else "n1"

@@ -36,9 +36,9 @@ def require_etcd():
         skip("etcd is not installed; scripts/install-dependencies installs it")
 
 
-def soon(condition):
+def soon(condition, seconds=LONG_S):
     """Returns the value of the condition as soon as that is true."""
-    last = time.monotonic() + LONG_S
+    last = time.monotonic() + seconds
     while not (value := condition()):
         assert time.monotonic() < last, "it does not come true"
         time.sleep(0.1)
@@ -71,9 +71,9 @@ class MachinesTest(unittest.TestCase):
         cls.addClassCleanup(cls.machines, "down")
 
     @classmethod
-    def spawn(cls, *arguments):
-        return subprocess.Popen([PROJECT / "scripts/machines", *arguments], env=cls.environment, cwd=PROJECT, text=True,
-                                stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+    def spawn(cls, *arguments, **variables):
+        return subprocess.Popen([PROJECT / "scripts/machines", *arguments], env=cls.environment | variables, cwd=PROJECT,
+                                text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
 
     @staticmethod
     def finish(process, status=0):

@@ -1,0 +1,153 @@
+"""The commands of docs/operations/postgresql.md, and then each fault of that page under a client that writes.
+
+With CLUS_SITE_SECONDS, the faults go on for so long, in random order. The worst gap of each kind is printed. Nobody
+repairs anything: the cluster has to power the machines on again.
+"""
+import collections
+import json
+import os
+import random
+import re
+import shutil
+import time
+
+from machines import LONG_S, SEED, main, skip, soon
+from pages import PageTest, commands_in, read_page
+from power_switches import FENCING, PowerSwitches
+from shared_disk import SharedDisk, is_mounted
+
+SECONDS = int(os.environ.get("CLUS_SITE_SECONDS", 0))
+VERSION = max(os.listdir("/usr/lib/postgresql"), key=float) if os.path.isdir("/usr/lib/postgresql") else ""
+RECIPE = re.sub(r"\b15\b", VERSION, read_page("postgresql.md", "## 1. ", "## What happens"))
+URL = re.search(r"postgresql://\S+", RECIPE)[0]
+ACKNOWLEDGED = "/var/tmp/acknowledged"
+SHELL = "import os, signal; os.chdir('/srv/db'); signal.signal(signal.SIGTERM, signal.SIG_IGN)"
+PIN = ("import os, socket; pair = socket.socketpair(); held = os.open('/srv/db', os.O_RDONLY); "
+       "socket.send_fds(pair[0], [b'x'], [held]); os.close(held)")  # fuser does not see a descriptor in flight
+
+
+class SwitchesWithDisk(PowerSwitches):
+    def power_off(self, machine):
+        self.test.cut_power(machine)
+
+    def power_on(self, machine):
+        soon(lambda: not is_mounted(self.test.disk.devices[machine]))
+        self.test.disk.set(machine, "well")
+        self.test.machines("start", machine)
+
+    def stop(self):
+        """They end with their machine."""
+
+
+class Recipe(PageTest):
+    NODES = ("n1", "n2")
+
+    def install(self, machine, packages):
+        if "postgresql" not in packages:
+            return super().install(machine, packages)
+        shutil.copy("/lib/systemd/system/postgresql@.service", self.file(machine, "/systemd/units"))
+        shutil.rmtree(self.file(machine, "/etc/postgresql"), ignore_errors=True)
+        number = os.stat(self.disk.devices[machine]).st_rdev
+        self.file(machine, "/etc/systemd/system/hardware.service").write_text(f"""
+            [Unit]
+            Before=clusapi-runner.service
+            [Service]
+            Type=oneshot
+            ExecStart=mount -t tmpfs -o mode=755 srv /srv
+            ExecStart=mkdir -p /dev/disk/by-id
+            ExecStart=mknod /dev/disk/by-id/shared b {os.major(number)} {os.minor(number)}
+            ExecStart=install -d -o postgres -g postgres /run/postgresql /var/log/postgresql /var/lib/postgresql
+            [Install]
+            WantedBy=multi-user.target""")
+        self.on(machine, "systemctl enable --now hardware")
+        self.on(machine, f"pg_createcluster {VERSION} main -- --no-sync")
+
+    def play(self, machine, command):
+        if command.startswith("chmod"):
+            entries = json.loads(re.search(r"(?s)```json\n(.*?)```", RECIPE)[1])
+            for name, entry in entries.items():
+                entry["options"] |= PowerSwitches.entry(name)["options"]
+            self.file(machine, FENCING).write_text(json.dumps(entries))
+        if command == "clusctl health":
+            return self.await_ok()
+        super().play(machine, command)
+
+    def ctl(self, command, status=0):
+        return self.on("n3", "clusctl --cluster C1 " + command, status)
+
+    def await_ok(self):
+        soon(lambda: "CLUSTER OK" in self.ctl("health", None))
+
+    def cut_power(self, machine):
+        self.finish(self.spawn("cut", machine), None)  # so that it reports no disk error
+        self.disk.set(machine, "off")
+        self.finish(self.spawn("kill", machine), None)
+
+    def move_despite(self, owner, program):
+        user = self.spawn("run", owner, "python3", "-c", program + "; print('ready', flush=True); input()")
+        self.addCleanup(self.finish, user, None)
+        self.assertEqual(user.stdout.readline(), "ready\n")
+        self.ctl("role move DB")
+
+    def acknowledged(self):
+        """Returns the times of the rows by their numbers."""
+        lines = self.file("n4", ACKNOWLEDGED).read_text().split("\n")[:-1]
+        return {int(number): float(at) for number, at in map(str.split, lines)}
+
+    def await_write(self):
+        count = len(self.acknowledged())
+        soon(lambda: len(self.acknowledged()) > count + 20)
+
+    def survive(self, fault):
+        """Returns the longest gap between two writes."""
+        owner, first = self.listed("n3", "group", "owner")["DB"], len(self.acknowledged()) - 1
+        standby, = set(self.NODES) - {owner}
+        fault(owner)
+        soon(lambda: is_mounted(self.disk.devices[standby]), 3 * LONG_S)
+        self.await_write()
+        self.await_ok()
+        self.await_write()
+        rows = self.acknowledged()
+        stored = self.on("n4", f"psql {URL} --tuples-only -c 'select number from written'")
+        self.assertEqual(set(rows) - set(map(int, stored.split())), set(), "acknowledged rows are lost")
+        self.assertEqual(self.disk.set(owner, "well"), 0, "the disk was mounted twice")
+        times = list(rows.values())[first:]
+        return max(later - earlier for earlier, later in zip(times, times[1:]))
+
+    def follow_recipe(self):
+        self.disk = SharedDisk(self.NODES)
+        self.addCleanup(self.disk.close)
+        self.machines("start", "n1", "n2", "n3", "n4")
+        SwitchesWithDisk(self)
+        self.addCleanup(lambda: print(self.ctl("role history DB", None), self.ctl("health", None)))
+        for machine, command in commands_in(read_page("deploy.md", "### 1. ", "### 4. ") + RECIPE):
+            self.play(machine, command.removesuffix(" nginx"))
+
+    def test_loses_no_row_and_needs_no_operator(self):
+        self.follow_recipe()
+        self.on("n4", f"psql {URL} -c 'create table written (number integer primary key)'")
+        self.file("n4", ACKNOWLEDGED).touch()
+        writer = self.begin("n4", f"python3 -B tests/node/database_writer.py {URL} {ACKNOWLEDGED}")
+        self.addCleanup(self.finish, writer)
+        self.await_write()
+        faults = {"crash": self.cut_power,
+                  "split": lambda owner: self.machines("split", owner),
+                  "busy mount": lambda owner: self.move_despite(owner, SHELL),
+                  "pinned mount": lambda owner: self.move_despite(owner, PIN),
+                  "hung disk": lambda owner: self.disk.set(owner, "hung")}
+        gaps, dice, end = collections.defaultdict(list), random.Random(SEED), time.monotonic() + SECONDS
+        while not gaps or time.monotonic() < end:
+            for kind in dice.sample(list(faults), len(faults)):
+                gaps[kind].append(self.survive(faults[kind]))
+                print(f"{kind}: {gaps[kind][-1]:.1f} s", flush=True)
+        for kind, seconds in gaps.items():
+            print(f"{kind}: {len(seconds)} times, {min(seconds):.1f} to {max(seconds):.1f} s")
+        print(len(self.acknowledged()), "rows")
+        self.ctl("role offline DB --wait")
+        self.on("n1", "e2fsck -f -n /dev/disk/by-id/shared")
+
+
+TOOLS = ("pg_createcluster", "fuser", "modprobe", "fence_ipmilan", "ipmi_sim", "ipmitool")
+if not all(shutil.which(each, path="/usr/sbin:/usr/bin") for each in TOOLS) or not os.path.exists("/dev/fuse"):
+    skip("it takes FUSE, PostgreSQL and a simulated fence device; scripts/install-dependencies installs them")
+main()
