@@ -11,7 +11,8 @@ if(NOT SQLite3_FOUND)
   set(sqlite -DSQLite3_INCLUDE_DIR=${PROJECT_BINARY_DIR}/sqlite -DSQLite3_LIBRARY=$<TARGET_FILE:deps_sqlite>)
 endif()
 foreach(commit 6cacc0e0be543a5e7ccdb02989d797fbb9aa7163 e3a016d19d961e5c6bc3c569b8d6b513e11cd00e
-               f50252679b4ff62d57822e7aca850710972d570e 6ff5efc7d5065cc1bc7535891ebff25fe19f87cd)
+               f50252679b4ff62d57822e7aca850710972d570e 6ff5efc7d5065cc1bc7535891ebff25fe19f87cd
+               3dfd5bdffe0c617077782ac01cd14d58bbc62bcc)
   string(SUBSTRING ${commit} 0 7 release)
   add_test(NAME old_version.library_${release}
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/build_library.sh ${PROJECT_SOURCE_DIR} ${commit} ${old_libraries}/${release}
@@ -55,6 +56,9 @@ if(TARGET clusnode)
   add_test(NAME old_version.real_rolling_update COMMAND python3 -B ${PROJECT_SOURCE_DIR}/tests/node/real_rolling_update_test.py)
   set_tests_properties(old_version.real_rolling_update PROPERTIES FIXTURES_REQUIRED old_library SKIP_RETURN_CODE 77
     ENVIRONMENT "CLUSAPI_BIN=$<TARGET_FILE_DIR:clusnode>;CLUS_RELEASE=${old_libraries}/6ff5efc/bin")
+  add_test(NAME old_version.real_fencing_update COMMAND python3 -B ${PROJECT_SOURCE_DIR}/tests/node/real_fencing_update_test.py)
+  set_tests_properties(old_version.real_fencing_update PROPERTIES FIXTURES_REQUIRED old_library SKIP_RETURN_CODE 77
+    ENVIRONMENT "CLUSAPI_BIN=$<TARGET_FILE_DIR:clusnode>;CLUS_RELEASE=${old_libraries}/3dfd5bd/bin")
   add_test(NAME old_version.site_recovery COMMAND python3 -B ${PROJECT_SOURCE_DIR}/tests/node/recovery_test.py -k old_machines)
   set_tests_properties(old_version.site_recovery PROPERTIES FIXTURES_REQUIRED old_library SKIP_RETURN_CODE 77
     ENVIRONMENT "CLUSAPI_BIN=$<TARGET_FILE_DIR:clusnode>;CLUS_OLD_LIBRARY=${old_libraries}/e3a016d/bin")

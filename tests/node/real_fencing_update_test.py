@@ -1,0 +1,87 @@
+"""A real cluster of 0.3.0 with fencing is upgraded machine by machine while a role serves, and its backup is restored.
+CLUS_RELEASE names the folder with the programs and the library of that release."""
+import json
+import os
+import pathlib
+import shutil
+import time
+
+from agent import Agent
+from machines import main, skip, soon
+from power_switches import PowerSwitches
+from real_cluster import ADDRESS, CORE, RealCluster
+
+RELEASE = pathlib.Path(os.environ.get("CLUS_RELEASE", "/nowhere"))
+BACKUP = "/var/tmp/release.backup"
+
+
+class Update(RealCluster):
+    PORT = ""
+    old = set()  # the machines that run the release
+
+    @classmethod
+    def spawn(cls, *arguments):
+        folder = cls.environment["CLUSAPI_BIN"]
+        is_old = arguments[0] == "up" or cls.old.intersection(arguments[1:2])
+        return super().spawn(*arguments, CLUSAPI_BIN=str(RELEASE) if is_old else folder)
+
+    @classmethod
+    def prepare(cls):
+        cls.old.update(cls.NODES)
+        cls.on("n1", f"clusctl cluster create C1 --node n1,n2,n3 --ip {ADDRESS}/24")
+
+    def upgrade(self, machine):
+        began = time.monotonic()
+        self.old.remove(machine)
+        self.on(machine, "clusnode stop")
+        self.on(machine, "clusnode start")
+        self.await_rest()
+        self.await_finding("CLUSTER OK")
+        self.assertEqual(self.switches.off(), [])
+        print(f"\n{machine} is upgraded; the address paused for {self.client.since(began).gap('ping'):.1f} s")
+
+    def fail_over(self, owner, heir):
+        self.ctl(f"role owners Disk --set {owner},{heir}")
+        self.move("Disk", owner)
+        self.harm(owner, "cut")
+        self.await_state("Disk", "Online " + heir)
+        self.assertEqual(self.switches.off(), [owner])
+        self.switches.reset()
+        self.mend()
+        self.await_rest()
+
+    def failures(self):
+        entries = [each for role in ("Disk", CORE) for each in json.loads(self.ctl(f"role history '{role}' --json"))]
+        return [each["text"] for each in entries if "ERROR_" in each["text"]]
+
+    def test_fences_in_a_mixed_site_and_restores_without_a_failure(self):
+        self.switches = PowerSwitches(self)
+        self.switches.configure({machine: self.switches.entry(machine) for machine in self.NODES})
+        Agent(self, "Disk", "n2")
+        self.ctl("role online Disk --wait")
+        self.serve_on("n2")
+        self.on("n1", "clusnode backup " + BACKUP)
+        before = self.failures()
+        self.upgrade("n1")
+        self.fail_over("n2", "n1")
+        self.fail_over("n1", "n2")
+        self.upgrade("n2")
+        self.upgrade("n3")
+        self.fail_over("n2", "n3")
+
+        for machine in self.NODES:
+            self.on(machine, "clusnode leave --force")
+        self.on("n1", f"clusnode restore {BACKUP} --with-allowlist")
+        self.await_state("Disk", "Online n1")
+        for machine in ("n2", "n3"):
+            shutil.copy(self.file("n1", BACKUP), self.file(machine, BACKUP))
+            self.on(machine, f"clusnode allow --from-backup {BACKUP} --yes")
+            self.on(machine, "clusnode join n1")
+        soon(self.is_at_rest)
+        self.await_finding("CLUSTER OK")
+        self.assertEqual(self.failures(), before)
+
+
+if not (RELEASE / "clusctl").exists() or not shutil.which("ipmi_sim"):
+    skip("it takes openipmi, and a folder with a clusctl in CLUS_RELEASE")
+main()
