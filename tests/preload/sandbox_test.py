@@ -239,6 +239,10 @@ class Wine(Host):
         self.assertTrue(contents(SYSTEM, self.folder) == before)
         self.assertEqual(contacts, [])
 
+        program = os.environ["CLUS_WINDOWS_BIN"] + "/cluster_info.exe"
+        self.call(CLUSCTL, "explore", "--sandbox", "--node=N1,N2", "--only=OpenCluster:1:ERROR_ACCESS_DENIED",
+                  "--keep=never", "--timeout=600000", *wine, program)  # the status is 2 if nothing was disturbed
+
         self.check_patched(self.on_host(*wine, clusctl, "run", "--node=N1,N2,N3", "all.cmd"))
         self.assertTrue(contacts and (SYSTEM / "settings").exists())
         self.assertTrue((self.home / ".wine/drive_c/windows/system32/patched.txt").exists())

@@ -387,7 +387,10 @@ std::optional<Interference> disturb(const PlannedCall& call, const std::string& 
   if (!engine || !contains(disturbances_of(call), name)) return std::nullopt;
   const auto& config = (*engine)->config();
   if (config.engine != config::Engine::Embedded) return std::nullopt;
-  if (config.state_dir != state_folder && !file_exists(config.state_dir + kFixtureMark)) return std::nullopt;
+  std::error_code unknown;  // under Wine, the folder of a Linux clusctl has another spelling
+  const bool is_of_run =
+      config.state_dir == state_folder || equivalent(native_path(config.state_dir), native_path(state_folder), unknown);
+  if (!is_of_run && !file_exists(config.state_dir + kFixtureMark)) return std::nullopt;
   for (const std::uint32_t error : errors_of(call.prototype.name))
     if (name == name_of_error(error)) return Interference{error};
   if (name == config::kLostReply) return Interference{faults::kLostReplyCode, true};
@@ -402,7 +405,7 @@ std::optional<Interference> disturb(const PlannedCall& call, const std::string& 
   const OtherProgram other(*engine, call);
   auto running = other.running_nodes();
   if (!change_cluster(other, name)) return std::nullopt;
-  record["folder"] = config.state_dir;
+  record["folder"] = is_of_run ? state_folder : config.state_dir;
   other.note_changes(std::move(running), record);
   return Interference{};
 }
