@@ -112,8 +112,9 @@ Result<Json> switch_service(const TestRequest& request) {
 
 Result<Json> attach_to_computer(const TestRequest& request) {
   auto hold = engine::attach_program(request.engine(), request.text("name"), request.flag("grace"));
-  if (hold) request.session.program = *std::move(hold);
-  return empty_reply(hold.error());
+  if (!hold) return hold.error();
+  request.session.program = *std::move(hold);
+  return Json::object();
 }
 
 Json hive_value_as_json(const model::Value& value) {
