@@ -13,7 +13,7 @@
     CmdletsToExport        = @(
         'Get-Service', 'Start-Service', 'Stop-Service', 'Restart-Service', 'Set-Service'
         'Get-WindowsFeature', 'Install-WindowsFeature', 'Uninstall-WindowsFeature'
-        'Restart-Computer', 'Stop-Computer', 'Invoke-Command', 'New-PSSession', 'Enter-PSSession'
+        'Restart-Computer', 'Stop-Computer', 'Invoke-Command', 'New-PSSession', 'Enter-PSSession', 'Test-Connection'
     )
     AliasesToExport        = 'Add-WindowsFeature', 'Remove-WindowsFeature'
 }

@@ -12,7 +12,11 @@ Set-StrictMode -Version Latest
 
 # These classes declare some parameters themselves, to take simulated objects, too. They have a single parameter set, and leave
 # the check of combinations to the original.
-$declaredByNoun = @{ Service = 'Name', 'InputObject', 'Credential'; Computer = 'ComputerName', 'Credential', 'For' }
+$declaredByNoun = @{
+    Service    = 'Name', 'InputObject', 'Credential'
+    Computer   = 'ComputerName', 'Credential', 'For'
+    Connection = 'TargetName', 'Source'
+}
 
 function ConvertTo-Literals([string[]] $Texts) { ($Texts | ForEach-Object { "`"$_`"" }) -join ', ' }
 
@@ -20,7 +24,7 @@ function Format-Attribute($Attribute, [bool] $WithSets) {
     switch -Regex ($Attribute.GetType().Name -replace 'Attribute$') {
         '^Alias$' { "[Alias($(ConvertTo-Literals $Attribute.AliasNames))]" }
         '^ValidateSet$' { "[ValidateSet($(ConvertTo-Literals $Attribute.ValidValues))]" }
-        '^ValidateRange$' { "[ValidateRange($($Attribute.MinRange), $($Attribute.MaxRange))]" }
+        '^ValidateRange$' { "[ValidateRange($($Attribute.MinRange ?? 1), $($Attribute.MaxRange ?? 'int.MaxValue'))]" }  # none: positive
         '^(Credential|ValidateNotNull|ValidateNotNullOrEmpty)$' { "[$_]" }
         '^Parameter$' {
             $arguments = @(

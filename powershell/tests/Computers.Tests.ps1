@@ -59,7 +59,6 @@ Describe 'a simulated computer' {
         Invoke-Clusctl computer set NEW --feature missing
         (Get-WindowsFeature failover* -ComputerName NEW).InstallState | Should -Be Available
         { Get-Service ClusSvc -ComputerName NEW } | Should -Throw '*Cannot find any service*'
-        { Install-WindowsFeature Failover-Clustering, Hyper-V -ComputerName NEW } | Should -Throw '*Hyper-V*'
         (1, 2 | ForEach-Object { Add-WindowsFeature Failover-Clustering, RSAT-Clustering -ComputerName NEW }).ExitCode |
             Should -Be Success, NoChangeNeeded
         { Get-Service ClusSvc -ComputerName NEW | Start-Service } | Should -Throw '*disabled*'
@@ -113,7 +112,7 @@ Describe 'a simulated computer' {
         $id = (Add-ClusterGroup Web).Id
         (Get-Item HKLM:\Cluster\Groups\$id).GetValue('name') | Should -Be Web
         { Set-ItemProperty HKLM:\Cluster ClusterName X } | Should -Throw '*read-only*'
-        Test-Path HKLM:\Software | Should -BeFalse
+        Test-Path HKLM:\Software\Other | Should -BeFalse
         Stop-Service ClusSvc
         Test-Path HKLM:\Cluster | Should -BeFalse
     }

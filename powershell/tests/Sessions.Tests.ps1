@@ -46,7 +46,6 @@ Describe 'a session' -Skip:(-not $env:STAND_IN_CALLS) {
         { Start-Job { Import-Module $args[0]; Clear-Disk 1 } -ArgumentList (Get-Module Storage).Path | Receive-Job -Wait }
         { Microsoft.PowerShell.Management\Restart-Computer }
         { Stop-Service Spooler }
-        { Install-WindowsFeature Hyper-V }
         { New-Item HKLM:\Software\Patched }
         if (-not $IsWindows) { { systemctl stop cups }, { /usr/sbin/service cups stop } }
     ) {

@@ -1,8 +1,10 @@
 # The namespace root\MSCluster: see engine.hpp. clus_cim has its classes and languages, which need no cluster.
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS classes.tsv)
-file(READ classes.tsv bytes HEX)
-string(REGEX REPLACE "(..)" "0x\\1,\n" bytes ${bytes})
-file(CONFIGURE OUTPUT classes.inc CONTENT "${bytes}")
+foreach(table classes computer_classes)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${table}.tsv)
+  file(READ ${table}.tsv bytes HEX)
+  string(REGEX REPLACE "(..)" "0x\\1,\n" bytes ${bytes})
+  file(CONFIGURE OUTPUT ${table}.inc CONTENT "${bytes}")
+endforeach()
 
 clus_layer(cim
   SOURCES class_table.cpp failure.cpp instance.cpp metadata.cpp schema.cpp value.cpp
@@ -14,7 +16,8 @@ if(NOT CLUSAPI_SAMPLES)
 endif()
 
 add_library(clus_cim_engine OBJECT engine.cpp requests.cpp subscription.cpp
-  provider/associations.cpp provider/calls.cpp provider/connection.cpp provider/creation_methods.cpp
+  provider/associations.cpp provider/calls.cpp provider/computers.cpp
+  provider/connection.cpp provider/creation_methods.cpp
   provider/fault_domains.cpp provider/lookup.cpp provider/method_call.cpp provider/object_methods.cpp
   provider/objects.cpp provider/placement_methods.cpp provider/properties.cpp provider/storage.cpp provider/subject.cpp)
 target_link_libraries(clus_cim_engine PUBLIC clus_cim clus_public clus_property_list PRIVATE deps::json)

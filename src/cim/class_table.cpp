@@ -11,6 +11,9 @@ namespace {
 constexpr char kTableText[] = {
 #include "classes.inc"
     0};
+constexpr char kComputerTableText[] = {
+#include "computer_classes.inc"
+    0};
 
 Texts split_at(std::string_view text, const char* separators) {
   Texts parts;
@@ -71,10 +74,10 @@ void add_line_of_class(Class& type, const Texts& words) {
   }
 }
 
-ClassTable read_class_table() {
+ClassTable read_class_table(std::string_view text) {
   ClassTable table;
   std::vector<Class> classes;
-  for (const std::string& line : split_at(kTableText, "\r\n")) {
+  for (const std::string& line : split_at(text, "\r\n")) {
     const Texts words = split_at(line, "\t ");
     if (line.starts_with("\tlacks\tclasses"))
       table.unsupported.insert(table.unsupported.end(), words.begin() + 2, words.end());
@@ -95,7 +98,12 @@ ClassTable read_class_table() {
 
 // It is never destroyed, because other threads may still use it while the process ends.
 const ClassTable& class_table() {
-  static const ClassTable* const table = new ClassTable(read_class_table());
+  static const ClassTable* const table = new ClassTable(read_class_table(kTableText));
+  return *table;
+}
+
+const ClassTable& computer_class_table() {
+  static const ClassTable* const table = new ClassTable(read_class_table(kComputerTableText));
   return *table;
 }
 

@@ -1,5 +1,5 @@
 #pragma once
-// Reads classes.tsv, which the build embeds.
+// Reads classes.tsv and computer_classes.tsv, which the build embeds.
 #include "cim/schema.hpp"
 
 namespace clus::cim {
@@ -10,5 +10,6 @@ struct ClassTable {
 };
 
 const ClassTable& class_table();
+const ClassTable& computer_class_table();
 
 }  // namespace clus::cim

@@ -2,6 +2,7 @@
 
 #include "base/text.hpp"
 #include "cim/provider/associations.hpp"
+#include "cim/provider/computers.hpp"
 #include "cim/provider/lookup.hpp"
 #include "cim/provider/method_call.hpp"
 #include "cim/provider/properties.hpp"
@@ -40,6 +41,17 @@ void require_namespace_of(const Class& type, const Target& target) {
                                           ", not in " + target.name_space + '.');
 }
 
+std::vector<Instance> select_of_computer(const Target& target, const Selection& query, const ClassPtr& shown) {
+  std::vector<Instance> found;
+  for (Instance& each : computer_instances(target.host, query.type)) {
+    if (!query.condition.holds_for(each)) continue;
+    for (std::size_t i = 0; query.columns && i < each.values.size(); ++i)
+      if (!query.columns->contains(i)) each.values[i] = Value();
+    found.push_back(as_instance_of(shown, std::move(each)));
+  }
+  return found;
+}
+
 // root\MSCluster has no namespaces below it.
 Answer run_selection(const Target& target, const Selection& query, Unselected unselected) {
   const ClassPtr& type = query.type;
@@ -47,11 +59,13 @@ Answer run_selection(const Target& target, const Selection& query, Unselected un
   if (!is_of_cluster && is_namespace(target.name_space, kNamespace)) return {};
   require_namespace_of(*type, target);
   Connection connection(target);
-  ClassPtr shown = in_build(type, is_of_cluster ? connection.build() : 0);
+  const bool is_of_computer = is_computer_class(type->name);
+  ClassPtr shown = is_of_computer ? type : in_build(type, is_of_cluster ? connection.build() : 0);
   for (const auto& named : {query.condition.members, query.columns.value_or(std::set<std::size_t>())})
     for (const std::size_t each : named) shown->index_of(type->members[each].name);
   if (query.columns && unselected == Unselected::Absent)
     shown = with_members(shown, [&](const Member& each) { return query.columns->contains(type->index_of(each.name)); });
+  if (is_of_computer) return {select_of_computer(target, query, shown)};
   const auto& key = query.condition.key;
   std::vector<Instance> found;
   visit_each(key ? subjects_near(connection, type, key->first, key->second) : all_subjects(connection, type),
@@ -73,6 +87,7 @@ bool is_wanted(const Traversal& query, const Class& association, std::size_t end
 
 Answer run_traversal(const Target& target, const Traversal& query) {
   require_namespace_of(*query.start.type, target);
+  if (is_computer_class(query.start.type->name)) throw not_supported("An association of " + query.start.type->name);
   for (const std::string& name : {query.association, query.result_class})
     if (!name.empty()) require_class(name);
   const auto is_named = [&](const ClassPtr& each) { return each->is_association() && each->is_a(query.association); };
@@ -121,12 +136,17 @@ Answer run_query(const Target& target, const Query& query, Unselected unselected
 Instance get_object(const Target& target, const Instance& path) {
   Connection connection(with_host_of(path, target));
   const ClassPtr& type = class_named(path.type->name);
+  if (is_computer_class(type->name)) {
+    require_namespace_of(*type, target);
+    return path.is_class ? description_for(connection, type, UINT32_MAX) : computer_instance_at(target.host, path);
+  }
   if (path.is_class) return description_for(connection, type, build_for_descriptions(connection));
   const ClassPtr shown = type->name == kNamespacesClass ? type : in_build(type, connection.build());
   return as_instance_of(shown, subject_at(connection, path)->snapshot());
 }
 
 void modify_instance(const Target& target, const Instance& path, const NamedValues& changes) {
+  if (is_computer_class(path.type->name)) throw not_supported("Changing a " + path.type->name);
   Connection connection(target);
   const SubjectPtr subject = subject_at(connection, path);
   Instance given(in_build(subject->type, connection.build()));
@@ -174,6 +194,13 @@ Instance invoke_method(const Target& target, const Instance& path, std::string_v
   if (path.is_class && !method.is_static)
     throw Failure(Code::InvalidParameter, method.name + " is a method of an instance. Pass an instance of " +
                                               type->name + " instead of the class.");
+  if (is_computer_class(type->name)) {
+    require_namespace_of(*type, target);
+    const std::uint32_t result = call_computer_method(computer_instance_at(target.host, path), method, input);
+    Instance output(method.output);
+    output.set("ReturnValue", unsigned_value(result));
+    return output;
+  }
   Connection connection(with_host_of(path, target));
   if (type->since > 0) in_build(type, connection.build());
   MethodCall call{connection,

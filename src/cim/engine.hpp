@@ -1,5 +1,5 @@
 #pragma once
-// The namespace root\MSCluster, for all front ends. docs/guides/wmi.md
+// The namespace root\MSCluster, and root\cimv2 of simulated computers, for all front ends. docs/guides/wmi.md
 //
 //   - It knows the cluster only by the public functions of clusapi, so faults, accounts and the trace apply.
 //   - Each function opens the cluster for itself, may be called from any thread, and throws a Failure.
@@ -27,6 +27,9 @@ using IsCancelled = std::function<bool()>;
 
 // Returns whether it is one of the names that mean this computer everywhere.
 bool is_local(std::string_view host);
+
+// Returns whether requests for root\cimv2 of this host belong here. The other functions take any name for simulated.
+bool is_simulated_computer(const std::string& host);
 
 // A member of a cluster that is down has the namespace, too.
 bool has_namespace(const Target& target);

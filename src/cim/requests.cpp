@@ -90,20 +90,6 @@ Query query_of_request(const Json& request) {
                    .keys_only = request.value("keysOnly", false)};
 }
 
-// Tests an object of another namespace, which the module simulates itself.
-bool matches_filter(const Json& request) {
-  const NamedValues values = values_of_request(request);
-  Class type{"of this object"};
-  for (const auto& [name, value] : values)
-    type.members.push_back({name,
-                            {std::holds_alternative<bool>(value)           ? Scalar::Boolean
-                             : std::holds_alternative<std::int64_t>(value) ? Scalar::Sint64
-                                                                           : Scalar::String}});
-  const std::string filter = request.value("filter", "");
-  Scanner scanner(filter);
-  return parse_condition(scanner, type).holds([&](std::size_t index) { return values[index].second; });
-}
-
 // "Yes" is one empty instance.
 Answer yes_if(bool truth) { return {std::vector<Instance>(truth ? 1 : 0, Instance(make_class({})))}; }
 
@@ -117,7 +103,7 @@ Answer answer_request(const Json& request, const IsCancelled& is_cancelled) {
     return {{check_arguments(path_of_request(request).type->method(method), values_of_request(request))}};
   if (operation == "invoke")
     return {{invoke_method(target, path_of_request(request), method, values_of_request(request), is_cancelled)}};
-  if (operation == "match") return yes_if(matches_filter(request));
+  if (operation == "isOfComputer") return yes_if(is_computer_class(request.value("class", "")));
   if (operation == "probe") return yes_if(has_namespace(target));
   if (operation != "connect") throw not_supported("The operation " + excerpt(operation));
   require_namespace(target);

@@ -34,6 +34,10 @@ bool Class::is_a(std::string_view class_name) const {
   return same_name(name, class_name) || has_name(ancestors, class_name);
 }
 
+const char* Class::name_space() const {
+  return name == kNamespacesClass ? kRootNamespace : is_computer_class(name) ? kComputerNamespace : kNamespace;
+}
+
 std::optional<std::size_t> Class::find(std::string_view member) const {
   for (std::size_t i = 0; i < members.size(); ++i)
     if (same_name(members[i].name, member)) return i;
@@ -68,8 +72,9 @@ ClassPtr with_members(const ClassPtr& type, const std::function<bool(const Membe
 const std::vector<ClassPtr>& all_classes() { return class_table().classes; }
 
 const ClassPtr& class_named(std::string_view name) {
-  for (const ClassPtr& each : all_classes())
-    if (same_name(each->name, name)) return each;
+  for (const ClassTable* table : {&class_table(), &computer_class_table()})
+    for (const ClassPtr& each : table->classes)
+      if (same_name(each->name, name)) return each;
   for (const std::string& each : class_table().unsupported)
     if (each.ends_with('*') ? same_name(std::string(name.substr(0, each.size() - 1)) + '*', each)
                             : same_name(name, each))
@@ -80,6 +85,11 @@ const ClassPtr& class_named(std::string_view name) {
     if (each->name != kNamespacesClass) known += (known.empty() ? "" : ", ") + each->name;
   throw Failure(Code::InvalidClass,
                 "Invalid class " + excerpt(name) + ". The classes of " + kNamespace + " are: " + known + '.');
+}
+
+bool is_computer_class(std::string_view name) {
+  return std::ranges::any_of(computer_class_table().classes,
+                             [&](const ClassPtr& each) { return same_name(each->name, name); });
 }
 
 void require_class(std::string_view name) {

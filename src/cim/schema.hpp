@@ -9,7 +9,7 @@
 
 namespace clus::cim {
 
-inline constexpr char kNamespace[] = "root\\MSCluster", kRootNamespace[] = "root";
+inline constexpr char kNamespace[] = "root\\MSCluster", kRootNamespace[] = "root", kComputerNamespace[] = "root\\cimv2";
 inline constexpr char kNamespacesClass[] = "__NAMESPACE";  // the one class of root
 
 bool same_name(std::string_view a, std::string_view b);
@@ -55,7 +55,7 @@ struct Class {
   std::span<const Member> keys() const;
   bool is_association() const { return !members.empty() && members[0].type.scalar == Scalar::Reference; }
   bool is_a(std::string_view class_name) const;
-  const char* name_space() const { return name == kNamespacesClass ? kRootNamespace : kNamespace; }
+  const char* name_space() const;
   std::optional<std::size_t> find(std::string_view member) const;
 
   // These throw a Failure for an unknown name.
@@ -68,8 +68,11 @@ ClassPtr make_class(Class type);
 // Returns the class itself if all its members are kept.
 ClassPtr with_members(const ClassPtr& type, const std::function<bool(const Member&)>& keeps);
 
-const std::vector<ClassPtr>& all_classes();
+const std::vector<ClassPtr>& all_classes();          // without those of a computer
 const ClassPtr& class_named(std::string_view name);  // throws a Failure
+
+// Returns whether it is one of the classes of root\cimv2 that a simulated computer has.
+bool is_computer_class(std::string_view name);
 
 // Also takes the name of a superclass.
 void require_class(std::string_view name);

@@ -34,10 +34,6 @@ internal static class Engine
         return new Reply(Json.Read(Encoding.UTF8.GetString(reply ?? throw new InsufficientMemoryException())), source);
     }
 
-    /// <summary>Tests the values of an object of another namespace with a condition of WQL.</summary>
-    internal static bool Matches(string condition, IDictionary values) =>
-        Request("match", new Source(null), [("filter", condition), ("values", Pairs(values))]).IsYes;
-
     /// <summary>Returns names and values in the forms that the engine converts.</summary>
     internal static object?[][] Pairs(IDictionary? values) =>
         values?.Keys.Cast<object>().Select(name => new[] { name.ToString(), Plain(values[name]) }).ToArray() ?? [];

@@ -37,7 +37,7 @@ internal sealed class Reply
         var parts = instance.Elements().ToArray();
         var layout = classes[(int)parts[0]];
         var values = parts[4].Elements().Select((value, index) => ValueOf(value, layout.Types[index])).ToArray();
-        if (layout.Class is null) return new EmbeddedValues(layout.Name, layout.Members, values);
+        if (layout.Class is null) return new EmbeddedValues(layout.Name, layout.Members, values, parts[1].Value, parts[2].Value);
         var all = new object?[layout.Class.Members.Length]; // an earlier release of Windows has fewer
         for (var index = 0; index < values.Length; ++index) all[layout.Places[index]] = values[index];
         return new Row(layout.Class, source, parts[1].Value, parts[2].Value, parts[3].Value, all);

@@ -70,7 +70,6 @@ public sealed class RemoveClusterCommand : ClusterObjectCommand
     {
         var name = connection.Cluster.Name;
         if (!Confirmed(name, $"Are you sure you want to completely remove the cluster {name}?", Force)) return;
-        FormerNodes.AddAllOf(name);
         using var progress = new SetupBar(this, $"Removing the cluster {name}");
         Attempt($"removing the cluster '{name}'", () => Win32.Check(
             ClusApi.DestroyCluster(connection.Handle, progress.Callback, IntPtr.Zero, CleanupAD ? 1 : 0)));

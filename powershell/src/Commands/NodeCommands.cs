@@ -154,7 +154,6 @@ public sealed class RemoveClusterNodeCommand : NodeCommand
     {
         using var handle = Win32.Check(ClusApi.OpenClusterNode(connection.Handle, node.Name));
         var limit = seconds == NoLimit ? uint.MaxValue : (uint)Math.Min(seconds * 1000L, uint.MaxValue - 1);
-        FormerNodes.Add(node.Name);
         Win32.Check(ClusApi.EvictClusterNodeEx2(handle, limit, out _, reason));
     }
 }

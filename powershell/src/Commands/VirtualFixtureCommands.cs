@@ -83,6 +83,7 @@ public sealed class NewVirtualClusterFixtureCommand : VirtualFixtureCommand
             Instant = IfGiven(nameof(Instant), Instant.IsPresent),
             Strict = IfGiven(nameof(Strict), Strict.IsPresent),
         };
+        foreach (var spelling in ComputerName is null ? [] : NameVariable.Spellings) options.Environment[spelling] = ComputerName;
         try
         {
             Begin(options);

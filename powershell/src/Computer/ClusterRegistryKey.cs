@@ -1,11 +1,12 @@
 using System;
+using System.Collections.Generic;
 using System.Linq;
 using System.Text;
 using System.Xml.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
-/// <summary>HKLM or a key in HKLM\Cluster of the local simulated computer, with the reading members of a RegistryKey.</summary>
+/// <summary>A key of the local simulated computer, in HKLM\Cluster or among its facts, with the reading members of a RegistryKey.</summary>
 public sealed class ClusterRegistryKey
 {
     internal const string Machine = "HKEY_LOCAL_MACHINE";
@@ -26,21 +27,25 @@ public sealed class ClusterRegistryKey
     public int ValueCount => GetValueNames().Length;
 
     /// <summary>The values, with the name that PowerShell gives to the default value.</summary>
-    internal (string Name, object Value)[] Values =>
-        Read("values", ("list", true)).Select(each => (each.Member("name") is { Length: > 0 } name ? name : "(default)", Decode(each))).ToArray();
+    internal (string Name, object Value)[] Values => !IsInHive
+        ? FactKeys().Where(each => each.Below.Length == 0).SelectMany(each => each.Key.Elements()).Select(each => (NameOf(each), ValueOf(each))).ToArray()
+        : Read("values", ("list", true)).Select(each => (each.Member("name") is { Length: > 0 } name ? name : "(default)", Decode(each))).ToArray();
 
-    public string[] GetSubKeyNames() => path.Length > 0 ? Read("subkeys", ("list", true)).Select(each => each.Member("name")!).ToArray()
-        : OpenSubKey(Hive) is null ? [] : [Hive];
+    private bool IsInHive => SimulatedComputer.Same(path.FirstOrDefault(), Hive);
 
-    public string[] GetValueNames() => Read("values", ("list", true)).Select(each => each.Member("name")!).ToArray();
+    public string[] GetSubKeyNames() => IsInHive ? Read("subkeys", ("list", true)).Select(each => each.Member("name")!).ToArray()
+        : FactKeys().SelectMany(each => each.Below.Take(1)).Union(path.Length == 0 && OpenSubKey(Hive) != null ? [Hive] : []).ToArray();
 
-    public object? GetValue(string? name, object? defaultValue = null) =>
-        Read("values", ("value", name ?? string.Empty)).Select(Decode).FirstOrDefault() ?? defaultValue;
+    public string[] GetValueNames() => !IsInHive ? Property : Read("values", ("list", true)).Select(each => each.Member("name")!).ToArray();
+
+    public object? GetValue(string? name, object? defaultValue = null) => !IsInHive
+        ? Array.Find(Values, each => SimulatedComputer.Same(each.Name, name)).Value ?? defaultValue
+        : Read("values", ("value", name ?? string.Empty)).Select(Decode).FirstOrDefault() ?? defaultValue;
 
     public ClusterRegistryKey? OpenSubKey(string name)
     {
         var key = new ClusterRegistryKey(computer, [.. path, .. name.Split(['\\'], StringSplitOptions.RemoveEmptyEntries)]);
-        if (key.path.Length > 0 && (computer is null || !SimulatedComputer.Same(key.path[0], Hive))) return null;
+        if (computer is null || !key.IsInHive) return key.path.Length == 0 || key.FactKeys().Any() ? key : null;
         try
         {
             _ = key.Read("values", ("list", false));
@@ -78,6 +83,18 @@ public sealed class ClusterRegistryKey
         };
     }
 
-    private XElement[] Read(string list, (string, object?) argument) => path.Length == 0 ? []
-        : computer!.Send("computer registry", ("key", string.Join(@"\", path.Skip(1))), argument).Element(list)!.Elements().ToArray();
+    // The reader of JSON puts a name that XML does not allow into an attribute.
+    private static string NameOf(XElement member) => member.Attribute("item")?.Value ?? member.Name.LocalName;
+
+    private static object ValueOf(XElement member) => member.Attribute("type")?.Value == "number" ? (int)member : member.Value;
+
+    /// <summary>Returns the keys with facts at or below this one, each with the rest of its path.</summary>
+    private IEnumerable<(XElement Key, string[] Below)> FactKeys() =>
+        from key in computer?.Facts("registry") ?? []
+        let names = NameOf(key).Split('\\')
+        where names.Take(path.Length).SequenceEqual(path, StringComparer.OrdinalIgnoreCase)
+        select (key, names.Skip(path.Length).ToArray());
+
+    private XElement[] Read(string list, (string, object?) argument) =>
+        computer!.Send("computer registry", ("key", string.Join(@"\", path.Skip(1))), argument).Element(list)!.Elements().ToArray();
 }

@@ -3,41 +3,45 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Management.Automation;
 using System.Threading;
+using System.Xml.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
-/// <summary>The service ClusSvc, with the members of a ServiceController. It keeps its status until <see cref="Refresh"/>.</summary>
+/// <summary>ClusSvc or the service of a role, with the members of a ServiceController. It keeps its status until <see cref="Refresh"/>.</summary>
 public sealed class ClusterService
 {
     internal const string Key = "ClusSvc";
 
-    internal ClusterService(SimulatedComputer computer, string? machineName) => (Owner, MachineName) = (computer, machineName ?? ".");
+    private XElement facts;
 
-    public string Name => Key;
+    private ClusterService(SimulatedComputer computer, string? machineName, XElement facts) =>
+        (Owner, MachineName, this.facts) = (computer, machineName ?? ".", facts);
 
-    public string ServiceName => Key;
+    public string Name => Fact("name");
+
+    public string ServiceName => Fact("name");
 
     public string MachineName { get; }
 
-    public string DisplayName => Owner.ServiceSetting("displayName");
+    public string DisplayName => Fact("displayName");
 
-    public string Description => Owner.ServiceSetting("description");
+    public string Description => Fact("description");
 
-    public string BinaryPathName => Owner.ServiceSetting("path");
+    public string BinaryPathName => Fact("path");
 
-    public string UserName => Owner.ServiceSetting("account");
+    public string UserName => Fact("account");
 
-    public object Status => Constant("ServiceControllerStatus", Owner.IsServiceRunning ? "Running" : "Stopped");
+    public object Status => Constant("ServiceControllerStatus", Fact("state"));
 
-    public object StartType => Constant("ServiceStartMode", Owner.IsServiceDisabled ? "Disabled" : "Automatic");
+    public object StartType => Constant("ServiceStartMode", Fact("startType"));
 
     public object StartupType => StartType;
 
     public object ServiceType => Constant("ServiceType", "Win32OwnProcess");
 
-    public bool CanStop => Owner.IsServiceRunning;
+    public bool CanStop => Fact("state") == "Running";
 
-    public bool CanShutdown => Owner.IsServiceRunning;
+    public bool CanShutdown => Fact("state") == "Running";
 
     public bool CanPauseAndContinue => false;
 
@@ -47,11 +51,16 @@ public sealed class ClusterService
 
     internal SimulatedComputer Owner { get; private set; }
 
-    public void Refresh() => Owner = SimulatedComputer.Read(Owner.Name);
+    public void Refresh()
+    {
+        Owner = SimulatedComputer.Read(Owner.Name);
+        facts = Array.Find(Owner.Facts("services"), each => each.Member("name") == Name) ?? throw new ClusterCmdletException(
+            "NoServiceFoundForGivenName", ErrorCategory.ObjectNotFound, $"The service {Name} no longer exists on {Owner.Name}.");
+    }
 
-    public void Start() => Owner.SetService(runs: true);
+    public void Start() => Switch(runs: true);
 
-    public void Stop() => Owner.SetService(runs: false);
+    public void Stop() => Switch(runs: false);
 
     public void WaitForStatus(object desiredStatus) => WaitForStatus(desiredStatus, TimeSpan.MaxValue);
 
@@ -60,7 +69,7 @@ public sealed class ClusterService
         var waited = Stopwatch.StartNew();
         for (Refresh(); !LanguagePrimitives.Equals(Status, desiredStatus, ignoreCase: true, CultureInfo.InvariantCulture); Refresh())
         {
-            if (waited.Elapsed >= timeout) throw new TimeoutException($"The service {Key} did not reach the status {desiredStatus} in time.");
+            if (waited.Elapsed >= timeout) throw new TimeoutException($"The service {Name} did not reach the status {desiredStatus} in time.");
             Thread.Sleep(50);
         }
     }
@@ -72,7 +81,10 @@ public sealed class ClusterService
 
     public void Dispose() => Close();
 
-    public override string ToString() => Key;
+    public override string ToString() => Fact("name");
+
+    internal static ClusterService[] AllOf(SimulatedComputer computer, string? machineName) =>
+        Array.ConvertAll(computer.Facts("services"), each => new ClusterService(computer, machineName, each));
 
     /// <summary>Returns it in the form that prints in one table with other services.</summary>
     internal PSObject Show()
@@ -80,6 +92,14 @@ public sealed class ClusterService
         var shown = new PSObject(this);
         shown.TypeNames.Insert(0, "System.ServiceProcess.ServiceController");
         return shown;
+    }
+
+    private string Fact(string name) => facts.Member(name)!;
+
+    private void Switch(bool runs)
+    {
+        if (Name != Key) throw new NotSupportedException($"The service {Name} follows the resource '{Fact("resource")}'. Start or stop that instead.");
+        Owner.SetService(runs);
     }
 
     // .NET Standard lacks these enumerations, but PowerShell has them.

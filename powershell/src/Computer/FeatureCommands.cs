@@ -4,7 +4,7 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
-/// <summary>Separates the clustering features of a simulated computer from the other features that a command names.</summary>
+/// <summary>Reads or records the features of a simulated computer. Only Failover-Clustering has an effect.</summary>
 public abstract class FeatureCommand : SystemCommand
 {
     internal const string ServerManager = nameof(ServerManager);
@@ -53,19 +53,8 @@ public abstract class FeatureCommand : SystemCommand
 [OutputType(typeof(WindowsFeature))]
 public sealed class GetWindowsFeatureCommand : FeatureCommand
 {
-    private protected override void Act(SimulatedComputer computer, string[] patterns)
-    {
-        if (patterns.Length == 0) patterns = ["*"];
-        if (computer.ExtendsHost && !patterns.All(IsOurs) && Original != null)
-        {
-            if (!Computer.IsMeantBy(ComputerName)) HostAnswers.Tell(CommandName, WriteWarning);
-            var ofHost = InvokeCommand.InvokeScript("& $args[0] -Name $args[1]", Original, patterns);
-            WriteObject(ofHost.Where(each => !IsOurs($"{each.Properties[nameof(Name)]?.Value}")), enumerateCollection: true);
-        }
-
-        var ours = WindowsFeature.All(computer.HasFeature).Where(each => patterns.Any(pattern => Matches(pattern, each.Name)));
-        WriteObject(ours, enumerateCollection: true);
-    }
+    private protected override void Act(SimulatedComputer computer, string[] patterns) =>
+        WriteObject(WindowsFeature.Select(computer, patterns.Length == 0 ? ["*"] : patterns), enumerateCollection: true);
 }
 
 public abstract class FeatureChangeCommand : FeatureCommand
@@ -80,30 +69,24 @@ public abstract class FeatureChangeCommand : FeatureCommand
 
     private protected override void Act(SimulatedComputer computer, string[] patterns)
     {
-        var others = patterns.Where(pattern => !WindowsFeature.All(true).Any(each => Matches(pattern, each.Name))).ToArray();
-        if (others.Length > 0 || patterns.Length == 0)
+        var named = WindowsFeature.Select(computer, patterns);
+        if (named.Length == 0)
         {
-            if (!ChangesHost(computer, ComputerName, HostCommands.Features))
-            {
-                throw new ClusterCmdletException("NameDoesNotExist", ErrorCategory.InvalidArgument,
-                    $"The feature name '{string.Join(",", others)}' is not valid. The simulated computer {computer.Name} has only the clustering features. " +
-                    SessionGuard.Remedy(CommandName));
-            }
-
-            Forward((nameof(Name), others.Length > 0 ? others : null), (nameof(Restart), null), (nameof(ComputerName), null));
-            if (others.Length == patterns.Length) return;
+            throw new ClusterCmdletException("NameDoesNotExist", ErrorCategory.InvalidArgument,
+                $"No feature of the simulated computer {computer.Name} matches '{string.Join(",", patterns)}'. Specify the full name.");
         }
 
-        var namesClustering = patterns.Any(pattern => Matches(pattern, WindowsFeature.Clustering));
-        if (!Installs && !namesClustering)
+        var recorded = named.Where(each => each.Name == WindowsFeature.Clustering || !IsOurs(each.Name)).ToList();
+        if (!Installs && recorded.Count == 0)
         {
             throw new ClusterCmdletException("NotSupported", ErrorCategory.NotImplemented, "A simulated computer always has the management tools.");
         }
 
         if (!ShouldProcess(computer.Name)) return;
-        var changes = namesClustering && computer.HasFeature != Installs;
-        if (changes || !computer.IsKnown) computer.Send("computer set", ("feature", Installs ? "Installed" : "Missing"));
-        WriteObject(new FeatureOperationResult(changes ? [WindowsFeature.All(Installs)[0]] : []));
+        var changed = recorded.Where(each => each.Installed != Installs).Select(each => each.Name).ToArray();
+        if (!computer.IsKnown) computer.Send("computer set");
+        if (changed.Length > 0) computer.Send("computer features", ("features", changed), ("installed", Installs));
+        WriteObject(new FeatureOperationResult(WindowsFeature.Select(computer, changed)));
     }
 }
 

@@ -4,7 +4,7 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
-/// <summary>Shuts computers down. A simulated one has done so when the cmdlet returns, so there is nothing to wait for.</summary>
+/// <summary>Shuts computers down.</summary>
 public abstract class PowerCommand : SystemCommand
 {
     [Parameter(Position = 0, ValueFromPipeline = true, ValueFromPipelineByPropertyName = true)]
@@ -64,11 +64,30 @@ public abstract class PowerCommand : SystemCommand
 [Cmdlet(VerbsLifecycle.Restart, "Computer", SupportsShouldProcess = true)]
 public sealed partial class RestartComputerCommand : PowerCommand
 {
+    private readonly List<string> awaited = [];
+
     [Parameter]
     [ValidateSet("Wmi", "WinRM", "PowerShell")]
     public string? For { get; set; }
 
     private protected override string ErrorId => "RestartcomputerFailed";
+
+    // As on Windows, the cluster service may still be starting afterwards.
+    protected override void EndProcessing()
+    {
+        bool AreBack()
+        {
+            awaited.RemoveAll(name => SimulatedComputer.Read(name) is { IsShuttingDown: false, IsOff: false });
+            return awaited.Count == 0;
+        }
+
+        WaitUntil(AreBack, Given(nameof(Timeout)) is int and >= 0 ? Timeout : null);
+        foreach (var name in awaited)
+        {
+            var late = new TimeoutException($"The computer {name} did not finish restarting within {Timeout} seconds.");
+            WriteError(new ErrorRecord(late, "RestartComputerTimeout", ErrorCategory.OperationTimeout, name));
+        }
+    }
 
     private protected override void Act(SimulatedComputer computer)
     {
@@ -85,7 +104,8 @@ public sealed partial class RestartComputerCommand : PowerCommand
                 $"Cannot wait for the local computer {computer.Name} to restart.");
         }
 
-        computer.Send("computer reboot");
+        computer.Send("computer reboot", ("administrator", true));
+        if (Wait) awaited.Add(computer.Name);
     }
 }
 
@@ -94,5 +114,5 @@ public sealed partial class StopComputerCommand : PowerCommand
 {
     private protected override string ErrorId => "StopComputerException";
 
-    private protected override void Act(SimulatedComputer computer) => computer.Send("computer off", ("graceful", true));
+    private protected override void Act(SimulatedComputer computer) => computer.Send("computer off", ("administrator", true));
 }

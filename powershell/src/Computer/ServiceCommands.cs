@@ -5,7 +5,7 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
-/// <summary>Separates ClusSvc of simulated computers from the other services that a command names.</summary>
+/// <summary>Separates the services of simulated computers from the others that a command names. Only ClusSvc can be changed.</summary>
 public abstract class ServiceCommand : SystemCommand, IDisposable
 {
     private string[] commandLine = [];
@@ -57,11 +57,12 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
     private protected abstract void Act(ClusterService service);
 
     /// <summary>Starts or stops the service, unless it has that status.</summary>
-    private protected static void Switch(ClusterService service, bool runs)
+    private protected void Switch(ClusterService service, bool runs)
     {
         try
         {
             if (service.Owner.Reach().IsServiceRunning != runs) service.Owner.SetService(runs);
+            WaitUntil(() => !SimulatedComputer.Read(service.Owner.Name).IsServiceStarting);
             service.Refresh();
         }
         catch (ClusterCmdletException failure)
@@ -92,7 +93,10 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
         object[] items = [.. Name ?? [], .. InputObject ?? []];
         if (SimulatedComputer.InSession || Original is null || items.Length == 0) return false;
         var computers = items.Select(item => Member(item, "PSComputerName")).Concat(Given("ComputerName") as string[] ?? []);
-        return !items.SelectMany(NamesOf).Any(name => Matches(name, ClusterService.Key)) && computers.All(name => name is null || SimulatedComputer.Find(name) is null);
+        var local = OnlyReads && SimulatedComputer.Find(null) is { } own ? ClusterService.AllOf(own, null) : [];
+        var simulated = local.Select(each => each.Name).Append(ClusterService.Key);
+        return !items.Any(item => Unwrap(item) is ClusterService || simulated.Any(name => NamesOf(item).Any(pattern => Matches(pattern, name))))
+            && computers.All(name => name is null || SimulatedComputer.Find(name) is null);
     }
 
     // The system cmdlet binds the piped objects itself, and keeps an answer such as "Yes to All".
@@ -110,7 +114,8 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
         if (Unwrap(item) is ClusterService own)
         {
             own.Refresh();
-            ActUnlessFiltered(own);
+            if (OnlyReads || own.Name == ClusterService.Key) ActUnlessFiltered(own);
+            else ProcessNames(own.Owner.Name, [own.Name], byDisplayName: false);
             return;
         }
 
@@ -132,7 +137,7 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
 
     private void ProcessNames(string? machine, string[] patterns, bool byDisplayName)
     {
-        var mayBeOurs = machine != null || byDisplayName || SimulatedComputer.InSession || Original is null
+        var mayBeOurs = OnlyReads || machine != null || byDisplayName || SimulatedComputer.InSession || Original is null
             || patterns.Any(pattern => Matches(pattern, ClusterService.Key));
         var parameter = byDisplayName ? "DisplayName" : nameof(Name);
         void ForwardNames(string[] names, string? to, object? excluded) => Forward(
@@ -144,8 +149,13 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
             return;
         }
 
-        var service = new ClusterService(computer.IsLocal ? computer : computer.Reach(), machine);
-        var ours = patterns.Where(pattern => Matches(pattern, byDisplayName ? service.DisplayName : service.Name)).ToList();
+        var services = ClusterService.AllOf(Computer.IsMeantBy(machine) ? computer : computer.Reach(), machine)
+            .Where(each => OnlyReads || each.Name == ClusterService.Key).ToList();
+        bool Selects(string pattern, ClusterService service) => Matches(pattern, byDisplayName ? service.DisplayName : service.Name);
+
+        // The host's own ClusSvc never stands in for one that is not installed.
+        var reserved = byDisplayName ? computer.ServiceDisplayName : ClusterService.Key;
+        var ours = patterns.Where(pattern => Matches(pattern, reserved) || services.Any(each => Selects(pattern, each))).ToList();
         var literal = patterns.Where(pattern => !WildcardPattern.ContainsWildcardCharacters(pattern)).ToList();
         var others = patterns.Except(literal.Intersect(ours)).ToArray();
         var readsHost = computer.ExtendsHost || SessionGuard.IsAllowed(CommandName, HostCommands.Services);
@@ -153,19 +163,19 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
         if (asksHost)
         {
             var excluded = Given("Exclude") as string[];
-            if (others.Intersect(ours).Any()) excluded = [.. excluded ?? [], service.Name];
+            if (others.Intersect(ours).Any()) excluded = [.. excluded ?? [], .. services.Select(each => each.Name).Union([ClusterService.Key])];
             if (OnlyReads && !Computer.IsMeantBy(machine)) WriteCopiesOfHost(machine!, (parameter, others), ("Exclude", excluded));
             else ForwardNames(others, null, excluded);
         }
 
-        foreach (var name in literal.Where(name => ours.Contains(name) ? !computer.HasFeature : !asksHost))
+        foreach (var name in literal.Where(name => ours.Contains(name) ? !services.Any(each => Selects(name, each)) : !asksHost))
         {
-            var remedy = OnlyReads || ours.Contains(name) ? "" : $" {CommandName} simulates only {service.Name}. {SessionGuard.Remedy(CommandName)}";
+            var remedy = OnlyReads || ours.Contains(name) ? "" : $" {CommandName} simulates only {ClusterService.Key}. {SessionGuard.Remedy(CommandName)}";
             Attempt(name, () => throw new ClusterCmdletException($"NoServiceFoundForGiven{parameter}", ErrorCategory.ObjectNotFound,
                 $"Cannot find any service with {(byDisplayName ? "display" : "service")} name '{name}'.{remedy}"));
         }
 
-        if (ours.Count > 0 && computer.HasFeature) ActUnlessFiltered(service);
+        foreach (var service in services.Where(each => ours.Any(pattern => Selects(pattern, each)))) ActUnlessFiltered(service);
     }
 
     // A live object would change the host, through its methods or the next cmdlet, although the script has named another computer.

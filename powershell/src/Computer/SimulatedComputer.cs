@@ -8,28 +8,35 @@ namespace Microsoft.FailoverClusters.PowerShell.Computers;
 /// <summary>A simulated computer at one moment, as the test interface shows it.</summary>
 internal sealed class SimulatedComputer
 {
+    private const string Command = "a command for another computer";
+
     private readonly XElement status;
 
-    private SimulatedComputer(XElement status) => this.status = status;
+    private SimulatedComputer(string asked) => (AskedName, status) = (asked, Status(asked));
 
     internal static bool InSession => Variable(Startup.ComputerModule.SessionVariable) != null;
+
+    /// <summary>The name that has led here, which may be that of a cluster or a role.</summary>
+    internal string AskedName { get; }
 
     internal string Name => status.Member("name")!;
 
     internal string NetBiosName => status.Member("netbiosName")!;
 
-    internal string? Domain => status.Member("domain");
-
-    /// <summary>Tells whether it is a node or has a description.</summary>
+    /// <summary>Tells whether the library simulates the name.</summary>
     internal bool IsKnown => status.Member("known") == "true";
 
     internal bool IsSimulated => status.Member("simulated") == "true";
 
-    internal bool HasFeature => status.Member("service") != "Missing";
-
-    internal bool IsServiceDisabled => status.Member("service") == "Disabled";
+    internal string ServiceDisplayName => status.Element("serviceConfig")!.Member("displayName")!;
 
     internal bool IsServiceRunning => status.Member("service") == "Running";
+
+    internal bool IsServiceStarting => status.Member("starting") == "true";
+
+    internal bool IsShuttingDown => status.Member("shuttingDown") == "true";
+
+    internal bool Answers => status.Member("answers") == "true";
 
     internal bool IsOff => status.Member("power") == "Off";
 
@@ -49,25 +56,39 @@ internal sealed class SimulatedComputer
     internal static SimulatedComputer? Find(string? name)
     {
         var computer = Read(name);
-        var isImplied = (computer.IsLocal && HasChosenName) || FormerNodes.Contains(computer.Name);
-        return computer.IsKnown || (computer.IsSimulated && isImplied) ? computer : null;
+        if (computer.IsKnown || (computer.IsSimulated && computer.IsLocal && HasChosenName)) return computer;
+        if (!computer.IsLocal) Status(computer.AskedName, ("connect", Command)); // warns of a name that seems mistyped
+        return null;
     }
 
-    internal static SimulatedComputer Read(string? name) =>
-        new(TestInterface.Send(string.Empty, "computer status", ("name", Computer.IsMeantBy(name) ? LocalName : name)));
+    internal static SimulatedComputer Read(string? name) => new(Computer.IsMeantBy(name) ? LocalName : name!);
 
     internal static bool Same(string? a, string? b) => string.Equals(a, b, StringComparison.OrdinalIgnoreCase);
 
     internal static string? Variable(string name) => Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;
 
-    internal string ServiceSetting(string name) => status.Element("serviceConfig")!.Member(name)!;
+    /// <summary>Returns the items of a further part of its status, as they are now.</summary>
+    internal XElement[] Facts(string part) => Status(AskedName, ("with", new[] { part })).Element(part)!.Elements().ToArray();
 
-    /// <summary>Fails if the computer is off.</summary>
-    internal SimulatedComputer Reach(string? errorId = null) => !IsOff ? this : throw new ClusterCmdletException(
-        errorId, ErrorCategory.ConnectionError, $"The RPC server is unavailable. Computer {Name} is switched off.", Win32.ServerUnavailable);
+    /// <summary>Fails if a command from this computer would not arrive.</summary>
+    internal SimulatedComputer Reach(string? errorId = null)
+    {
+        try
+        {
+            if (IsKnown) Status(AskedName, ("connect", Command));
+            return this;
+        }
+        catch (ClusterCmdletException failure) when (failure.Code == Win32.ServerUnavailable)
+        {
+            throw new ClusterCmdletException(errorId, ErrorCategory.ConnectionError, $"The RPC server is unavailable. {failure.Message}", failure.Code);
+        }
+    }
 
     internal void SetService(bool runs) => Send("computer service", ("running", runs));
 
     internal XElement Send(string operation, params (string Name, object? Value)[] arguments) =>
-        TestInterface.Send(string.Empty, operation, arguments.Append(("name", Name)).ToArray());
+        TestInterface.AsThisComputer(() => TestInterface.Send(string.Empty, operation, [.. arguments, ("name", Name)]));
+
+    private static XElement Status(string name, params (string, object?)[] arguments) =>
+        TestInterface.AsThisComputer(() => TestInterface.Send(string.Empty, "computer status", [.. arguments, ("name", name)]));
 }

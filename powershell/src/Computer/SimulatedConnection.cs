@@ -43,14 +43,18 @@ public sealed class SimulatedConnection : RunspaceConnectionInfo
 
     private Process Process => (Process)server.GetType().GetProperty(nameof(Process)).GetValue(server);
 
-    /// <summary>Throws a PSRemotingTransportException if the computer is off. The session first runs <paramref name="script"/>.</summary>
+    /// <summary>Throws a PSRemotingTransportException if the computer is out of reach. The session first runs <paramref name="script"/>.</summary>
     internal static PSSession Open(SimulatedComputer computer, string name, PSHost host, string? script)
     {
-        if (computer.IsOff)
+        try
+        {
+            computer.Reach();
+        }
+        catch (ClusterCmdletException failure)
         {
             const int cannotConnect = unchecked((int)0x80338126);
             throw new PSRemotingTransportException($"Connecting to remote server {name} failed with the following error message : " +
-                $"WinRM cannot complete the operation. Computer {computer.Name} is switched off.") { ErrorCode = cannotConnect };
+                $"WinRM cannot complete the operation. {failure.Message}") { ErrorCode = cannotConnect };
         }
 
         var connection = new SimulatedConnection(computer, name);

@@ -44,6 +44,10 @@ public abstract class SystemCommand : PSCmdlet
     private protected bool ChangesHost(SimulatedComputer computer, string? named, string subject) =>
         ((computer.ExtendsHost && Computer.IsMeantBy(named)) || SessionGuard.Admit(CommandName, subject)) && Original != null;
 
+    /// <summary>Returns whether it is done within so many seconds. Null sets no limit.</summary>
+    private protected bool WaitUntil(Func<bool> done, double? seconds = null) =>
+        Poll.Until(() => Stopping ? throw new PipelineStoppedException() : done(), seconds, System.Threading.CancellationToken.None.WaitHandle);
+
     /// <summary>Does something and writes its failure, so that the next computer or object goes on.</summary>
     private protected void Attempt(object? target, Action action)
     {

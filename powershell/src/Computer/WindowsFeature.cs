@@ -1,4 +1,5 @@
 using System.Linq;
+using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
@@ -8,7 +9,7 @@ public enum InstallState
     Installed,
 }
 
-/// <summary>A clustering feature. The management tools are always installed, because this module provides them.</summary>
+/// <summary>A feature of a simulated computer. The management tools for clustering are always installed, because this module provides them.</summary>
 public sealed class WindowsFeature
 {
     internal const string Clustering = "Failover-Clustering";
@@ -30,6 +31,17 @@ public sealed class WindowsFeature
     public string[] SubFeatures => Name == Tools ? All(true).Select(each => each.Name).Except([Clustering, Tools]).ToArray() : [];
 
     public override string ToString() => Name;
+
+    /// <summary>Returns those that match. No list of Windows' features exists here, so any name without wildcards is available.</summary>
+    internal static WindowsFeature[] Select(SimulatedComputer computer, string[] patterns)
+    {
+        var ignoringCase = System.StringComparer.OrdinalIgnoreCase;
+        var installed = computer.Facts("features").Select(each => each.Value).ToList();
+        var own = All(installed.Contains(Clustering));
+        var others = installed.Concat(patterns.Where(each => !WildcardPattern.ContainsWildcardCharacters(each))).Except(own.Select(each => each.Name), ignoringCase);
+        return own.Concat(others.Select(name => new WindowsFeature(name, name, installed.Contains(name))))
+            .Where(each => patterns.Any(pattern => new WildcardPattern(pattern, WildcardOptions.IgnoreCase).IsMatch(each.Name))).ToArray();
+    }
 
     internal static WindowsFeature[] All(bool hasClustering) =>
     [

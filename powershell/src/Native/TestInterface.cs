@@ -53,7 +53,7 @@ internal static class TestInterface
             });
         }
 
-        return Request(cluster, operation, arguments);
+        return AsThisComputer(() => Request(cluster, operation, [.. arguments, ("administrator", true)]));
     }
 
     /// <summary>Performs an operation that needs no cluster. Returns null if it fails, so that building an error can use it.</summary>
@@ -73,6 +73,13 @@ internal static class TestInterface
 
     /// <summary>Opens a cluster as if this thread ran on that computer. An empty name connects through no node.</summary>
     internal static T ConnectAs<T>(string computer, Func<T> open) => While("connect as", ToJson(("computer", computer)), open);
+
+    /// <summary>Tells the library where a command comes from, which decides the computers that it can reach.</summary>
+    internal static T AsThisComputer<T>(Func<T> action)
+    {
+        Library.Prepare();
+        return Computer.NameToConnectAs is { } own ? ConnectAs(own, action) : action();
+    }
 
     /// <summary>Runs an action for which a cluster's name need not be online, and which need not wait to add a node.</summary>
     internal static T Directly<T>(Func<T> action) => While("connect directly", ToJson(), action);

@@ -1,4 +1,5 @@
 using System;
+using Microsoft.FailoverClusters.PowerShell;
 using Microsoft.FailoverClusters.PowerShell.Startup;
 
 /// <summary>
@@ -10,6 +11,8 @@ internal static class StartupHook
     public static void Initialize()
     {
         var assemblies = AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES") as string;
-        if (assemblies?.Contains("System.Management.Automation.dll") == true) LookupListener.Start(always: true);
+        if (assemblies?.Contains("System.Management.Automation.dll") != true) return;
+        foreach (var spelling in NameVariable.Spellings) Environment.SetEnvironmentVariable(spelling, Environment.GetEnvironmentVariable(NameVariable.Name));
+        LookupListener.Start(always: true);
     }
 }

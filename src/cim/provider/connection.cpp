@@ -1,15 +1,12 @@
 #include "cim/provider/connection.hpp"
 
-#include <nlohmann/json.hpp>
-
 #include "base/text.hpp"
+#include "cim/provider/test_request.hpp"
 #include "clusapi/testing.h"
 
 namespace clus::cim {
-namespace {
 
-nlohmann::json test_request(const std::string& cluster, const char* operation,
-                            const nlohmann::json& arguments = nlohmann::json::object()) {
+nlohmann::json test_request(const std::string& cluster, const char* operation, const nlohmann::json& arguments) {
   HCLUSTEST opened = nullptr;
   check(ClusapiTestOpen(CLUSAPI_TEST_VERSION, nullptr, nullptr, &opened));
   const auto session = owned(opened, ClusapiTestClose);
@@ -17,8 +14,6 @@ nlohmann::json test_request(const std::string& cluster, const char* operation,
   check(ClusapiTestRequest(session.get(), cluster.c_str(), operation, arguments.dump().c_str(), &reply));
   return nlohmann::json::parse(reply);
 }
-
-}  // namespace
 
 bool is_local(std::string_view host) {
   if (host.ends_with('.')) host.remove_suffix(1);

@@ -1,6 +1,7 @@
 #include "cim/provider/lookup.hpp"
 
 #include "cim/provider/associations.hpp"
+#include "cim/provider/computers.hpp"
 #include "cim/provider/fault_domains.hpp"
 #include "cim/provider/objects.hpp"
 #include "cim/provider/storage.hpp"
@@ -26,7 +27,8 @@ SubjectPtr storage_spaces(Subject& cluster, const ClassPtr& type) {
 }
 
 SubjectPtr service_of(Subject& node, const ClassPtr& type) {
-  const bool runs = node.read(node.type->index_of("State")) != unsigned_value(ClusterNodeDown);
+  const bool runs =
+      node.read(node.type->index_of("State")) != unsigned_value(ClusterNodeDown) || runs_simulated_service(node.name);
   return known_subject(node.connection, type, node.name,
                        {{"Name", "ClusSvc"},
                         {"SystemName", node.name},

@@ -43,9 +43,10 @@ public abstract partial class CimCommand
             Attempt(name, () =>
             {
                 if (computer is null && HasSystem) HandOn((parameter, target));
-                else if (computer is null || (computer.IsOff && !computer.IsLocal)) throw Unreachable(name);
-                else if (isSimulatedClass) Answer(new ComputerInstance(computer, className, name), condition);
-                else if (AsksHost(computer, name) && !(CanShutDown(className) && !Computer.IsMeantBy(name))) HandOnLocally();
+                else if (computer is null) throw Unreachable(name);
+                else if (isSimulatedClass) Answer(computer, name, className, condition);
+                else if (computer.IsOff && !computer.IsLocal) throw Unreachable(name);
+                else if (AsksHost(computer, name)) HandOnLocally();
                 else throw new CimException(CimStatus.InvalidClass, $"Invalid class. The simulated computer {computer.Name} has no {className} in {space}.");
             });
         }
@@ -56,8 +57,7 @@ public abstract partial class CimCommand
     private static CimException Unreachable(string? name) =>
         new(CimStatus.Failed, $"The RPC server is unavailable. Computer {name} is switched off, or is not simulated.", Win32.ServerUnavailable);
 
-    // An object of Get-WmiObject calls its methods without this module.
-    private bool CanShutDown(string className) => AsWmi && SimulatedComputer.Same(className, "Win32_OperatingSystem");
+    private static bool IsService(string className) => SimulatedComputer.Same(className, "Win32_Service");
 
     private void RefuseShutdownOfHost()
     {
@@ -68,13 +68,13 @@ public abstract partial class CimCommand
         throw new CimException(CimStatus.NotSupported, "This would shut down the real computer. Use Restart-Computer or Stop-Computer.");
     }
 
-    /// <summary>Adds the members that are not simulated, such as the memory, where the system can supply them.</summary>
+    /// <summary>Adds the members that are not simulated, such as the model, where the system can supply them.</summary>
     private PSObject WithHardware(ComputerInstance instance)
     {
-        var shown = instance.Show();
-        if (instance.IsService || !AsksHost(instance.Owner, null)) return shown;
-        var host = InvokeCommand.InvokeScript("try { & $args[0] Win32_ComputerSystem -ErrorAction Ignore } catch { }", system);
-        foreach (var each in host.SelectMany(found => found.Properties).Where(each => shown.Properties[each.Name] is null))
+        var shown = instance.Show(AsWmi);
+        if (IsService(instance.ClassName) || !AsksHost(SimulatedComputer.Read(instance.Server), null)) return shown;
+        var host = InvokeCommand.InvokeScript("try { & $args[0] $args[1] -ErrorAction Ignore } catch { }", system, instance.ClassName);
+        foreach (var each in host.SelectMany(found => found.Properties).Where(each => each.Name is not ("Workgroup" or "PSComputerName") && shown.Properties[each.Name]?.Value is null))
         {
             shown.Properties.Add(new PSNoteProperty(each.Name, each.Value));
         }
@@ -87,14 +87,19 @@ public abstract partial class CimCommand
 
     private void HandOnLocally(params (string, object?)[] changes) => HandOn([("ComputerName", null), ("CimSession", null), (Piped, null), .. changes]);
 
-    private void Answer(ComputerInstance instance, string? condition)
+    private void Answer(SimulatedComputer computer, string? name, string className, string? condition)
     {
         var isStatic = IsGiven("MethodName") && !IsGiven("Query");
         var hasCondition = !string.IsNullOrWhiteSpace(condition);
         var asksOnlyForOurs = Parse(condition, $@"^\s*Name\s*=\s*['""]{ClusterService.Key}['""]\s*$").Success;
-        if (instance.IsService && !asksOnlyForOurs && AsksHost(instance.Owner, instance.PSComputerName))
+        var found = isStatic ? [] : ComputerInstance.Query(computer.AskedName, name, className, condition);
+
+        // The methods of the host's services would change the host, so a script that names the computer does not get them.
+        if (IsService(className) && !asksOnlyForOurs && Computer.IsMeantBy(name) && AsksHost(computer, name))
         {
-            var others = $"{(hasCondition ? $"({condition}) AND " : null)}Name <> '{ClusterService.Key}'";
+            var notOurs = ClusterService.AllOf(computer, name).Select(each => each.Name).Union([ClusterService.Key])
+                .Select(each => $"Name <> '{Regex.Replace(each, @"['\\]", @"\$0")}'");
+            var others = string.Join(" AND ", hasCondition ? notOurs.Prepend($"({condition})") : notOurs);
             if (isStatic) HandOnLocally();
             else if (Given("Query") is not string query) HandOnLocally(("Filter", others));
             else HandOnLocally(("Query", hasCondition ? $"{query.Substring(0, query.Length - condition!.Length)} {others}" : $"{query} WHERE {others}"));
@@ -104,14 +109,13 @@ public abstract partial class CimCommand
             throw new CimException(CimStatus.NotSupported, "The classes of a simulated computer have no static methods.");
         }
 
-        if (!isStatic && instance.Exists && (!hasCondition || Engine.Matches(condition!, instance.Values))) Deliver(instance);
+        found.ForEach(Deliver);
     }
 
     private void Deliver(ComputerInstance instance)
     {
         if (this is GetCimAssociatedInstanceCommand) throw new CimException(CimStatus.NotSupported, $"{instance} has no simulated associations.");
-        if (instance.Owner.IsOff && !instance.Owner.IsLocal) throw Unreachable(instance.Owner.Name);
         if (Given("MethodName") is not string method) WriteObject(WithHardware(instance));
-        else if (ShouldProcess(instance.ToString(), method)) WriteObject(instance.Call(method));
+        else if (ShouldProcess(instance.ToString(), method)) WriteObject(instance.Call(method, Given("Arguments") as System.Collections.IDictionary));
     }
 }

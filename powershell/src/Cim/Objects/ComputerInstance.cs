@@ -1,124 +1,65 @@
-using System;
 using System.Collections;
-using System.Collections.Specialized;
+using System.Collections.Generic;
+using System.Linq;
 using System.Management.Automation;
-using Microsoft.FailoverClusters.PowerShell.Computers;
 
 namespace Microsoft.FailoverClusters.PowerShell.Cim;
 
-/// <summary>The Win32_ComputerSystem of a simulated computer, or the Win32_Service of its ClusSvc.</summary>
+/// <summary>An instance in root\cimv2 of a simulated computer. The engine has its members and performs its methods.</summary>
 public sealed class ComputerInstance
 {
-    private const string SystemClass = "Win32_ComputerSystem", ServiceClass = "Win32_Service";
+    private static readonly (string, object?) Namespace = ("namespace", "root/cimv2");
 
-    internal ComputerInstance(SimulatedComputer computer, string className, string? computerName) =>
-        (Owner, IsService, PSComputerName) = (computer, SimulatedComputer.Same(className, ServiceClass), computerName);
+    private readonly EmbeddedValues values;
+
+    private ComputerInstance(object values, string? computerName) => (this.values, PSComputerName) = ((EmbeddedValues)values, computerName);
 
     public string? PSComputerName { get; }
 
-    internal SimulatedComputer Owner { get; }
+    internal string ClassName => values.Name;
 
-    internal bool IsService { get; }
-
-    internal bool Exists => !IsService || Owner.HasFeature;
-
-    internal IDictionary Values => IsService ? ServiceValues() : SystemValues();
-
-    private string ClassName => IsService ? ServiceClass : SystemClass;
+    internal string Server => values.Server;
 
     public PSObject StartService() => Call(nameof(StartService));
 
     public PSObject StopService() => Call(nameof(StopService));
 
-    public override string ToString() => $"{ClassName} (Name = \"{Values["Name"]}\")";
+    public PSObject Reboot() => Call(nameof(Reboot));
 
-    internal static bool HasClass(string name) => SimulatedComputer.Same(name, SystemClass) || SimulatedComputer.Same(name, ServiceClass);
+    public PSObject Shutdown() => Call(nameof(Shutdown));
 
-    internal ComputerInstance ReadAgain() => new(SimulatedComputer.Read(Owner.Name), ClassName, PSComputerName);
+    public PSObject Win32Shutdown(int flags, int reserved = 0) => Call(nameof(Win32Shutdown), new Hashtable { ["Flags"] = flags, ["Reserved"] = reserved });
 
-    internal PSObject Show()
+    public override string ToString() => values.Path;
+
+    internal static bool HasClass(string name) => Engine.Request("isOfComputer", new Source(null), [("class", name)]).IsYes;
+
+    /// <summary><paramref name="named"/> is the name that the script has given, or null.</summary>
+    internal static List<ComputerInstance> Query(string computer, string? named, string className, string? condition) =>
+        new Source(computer).Ask("query", [Namespace, ("class", className), ("filter", condition)]).Whole()
+            .Select(each => new ComputerInstance(each, named)).ToList();
+
+    internal ComputerInstance ReadAgain() => new(new Source(Server).Ask("get", [Namespace, ("path", values.Path)]).Whole().Single(), PSComputerName);
+
+    internal PSObject Show(bool asWmi)
     {
-        var shown = new PSObject(this);
-        foreach (DictionaryEntry each in Values) shown.Properties.Add(new PSNoteProperty((string)each.Key, each.Value));
+        var shown = WithProperties(new PSObject(this), values, asWmi);
+        if (asWmi) shown.Methods.Add(new PSCodeMethod(nameof(ConvertToDateTime), typeof(ComputerInstance).GetMethod(nameof(ConvertToDateTime))));
         return shown;
     }
 
-    // Source of the return values: Microsoft, "StartService method of the Win32_Service class".
-    internal PSObject Call(string method)
+    /// <summary>Windows PowerShell adds this method to every result of Get-WmiObject.</summary>
+    public static System.DateTime ConvertToDateTime(PSObject instance, string time) => Values.ReadTime(time).ToLocalTime();
+
+    internal PSObject Call(string method, IDictionary? arguments = null)
     {
-        const uint cannotAcceptControl = 5, unknownFailure = 8, alreadyRunning = 10, disabled = 14;
-        var starts = SimulatedComputer.Same(method, nameof(StartService));
-        if (!IsService || !(starts || SimulatedComputer.Same(method, nameof(StopService))))
-        {
-            throw new CimException(CimStatus.NotSupported, $"The method {ClassName}.{method} is not simulated.");
-        }
-
-        var now = SimulatedComputer.Read(Owner.Name).Reach();
-        var code = 0u;
-        try
-        {
-            now.SetService(starts);
-        }
-        catch (ClusterCmdletException)
-        {
-            code = now.IsServiceRunning == starts ? (starts ? alreadyRunning : cannotAcceptControl) : now.IsServiceDisabled ? disabled : unknownFailure;
-        }
-
-        var result = new PSObject();
-        result.Properties.Add(new PSNoteProperty("ReturnValue", code));
-        return result;
+        var reply = new Source(Server).Ask("invoke", [Namespace, ("path", values.Path), ("method", method), ("values", Engine.Pairs(arguments))]);
+        return WithProperties(new PSObject(), (EmbeddedValues)reply.Whole().Single(), asWmi: false);
     }
 
-    private OrderedDictionary SystemValues()
+    private static PSObject WithProperties(PSObject shown, EmbeddedValues values, bool asWmi)
     {
-        const ushort standaloneServer = 2, memberServer = 3;
-        return new(StringComparer.OrdinalIgnoreCase)
-        {
-            ["Name"] = Owner.NetBiosName,
-            ["Caption"] = Owner.NetBiosName,
-            ["DNSHostName"] = Owner.Name,
-            ["Domain"] = Owner.Domain ?? "WORKGROUP",
-            ["Workgroup"] = Owner.Domain is null ? "WORKGROUP" : null,
-            ["PartOfDomain"] = Owner.Domain != null,
-            ["DomainRole"] = Owner.Domain is null ? standaloneServer : memberServer,
-            ["NumberOfLogicalProcessors"] = (uint)Environment.ProcessorCount,
-            ["CreationClassName"] = SystemClass,
-            ["Status"] = "OK",
-        };
-    }
-
-    private OrderedDictionary ServiceValues()
-    {
-        const uint neverStarted = 1077;
-        var service = new ClusterService(Owner, PSComputerName);
-        return new(StringComparer.OrdinalIgnoreCase)
-        {
-            ["Name"] = service.Name,
-            ["DisplayName"] = service.DisplayName,
-            ["Caption"] = service.DisplayName,
-            ["Description"] = service.Description,
-            ["State"] = service.Status.ToString(),
-            ["Started"] = Owner.IsServiceRunning,
-            ["StartMode"] = Owner.IsServiceDisabled ? "Disabled" : "Auto",
-            ["StartName"] = service.UserName,
-            ["PathName"] = service.BinaryPathName,
-            ["ExitCode"] = Owner.IsServiceDisabled ? neverStarted : 0u,
-            ["ServiceSpecificExitCode"] = 0u,
-            ["ProcessId"] = 0u,
-            ["AcceptStop"] = service.CanStop,
-            ["AcceptPause"] = service.CanPauseAndContinue,
-            ["DelayedAutoStart"] = false,
-            ["DesktopInteract"] = false,
-            ["ErrorControl"] = "Normal",
-            ["ServiceType"] = "Own Process",
-            ["CheckPoint"] = 0u,
-            ["WaitHint"] = 0u,
-            ["TagId"] = 0u,
-            ["InstallDate"] = null,
-            ["SystemName"] = Owner.NetBiosName,
-            ["SystemCreationClassName"] = SystemClass,
-            ["CreationClassName"] = ServiceClass,
-            ["Status"] = "OK",
-        };
+        foreach (var each in values.Properties(asWmi)) shown.Properties.Add(new PSNoteProperty(each.Name, each.Value));
+        return shown;
     }
 }

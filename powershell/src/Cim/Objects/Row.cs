@@ -35,9 +35,15 @@ internal sealed class Row(CimClass type, Source source, string path, string serv
         [("path", path), ("hint", hint), ("association", association), ("resultClass", resultClass), ("keysOnly", keysOnly)];
 }
 
-/// <summary>The private properties of an instance, or the output parameters of a method.</summary>
-internal sealed class EmbeddedValues(string name, string[] members, object?[] values)
+/// <summary>The private properties of an instance, the output parameters of a method, or an instance of a computer.</summary>
+internal sealed class EmbeddedValues(string name, string[] members, object?[] values, string path, string server)
 {
+    internal string Name => name;
+
+    internal string Path => path;
+
+    internal string Server => server;
+
     internal PropertyValues Properties(bool asWmi) => new PropertyValues(
         members.Zip(values, (member, value) => new PropertyValue(member, value is Row row ? row.Show(asWmi) : Values.Show(value, asWmi)))
             .GroupBy(property => property.Name, StringComparer.OrdinalIgnoreCase).Select(alike => alike.Last()));

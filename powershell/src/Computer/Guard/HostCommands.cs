@@ -14,7 +14,6 @@ internal static class HostCommands
 {
     internal const string Registry = "registry";
     internal const string Services = "services";
-    internal const string Features = "features";
 
     private const string ReadingVerbs = "Get-* Test-* Find-* Measure-* Resolve-* Show-* Compare-* ConvertFrom-* ConvertTo-*";
 
@@ -36,7 +35,7 @@ internal static class HostCommands
         (Registry, "", "New-EventLog Remove-EventLog Limit-EventLog", ""),
         ("networks", "Net* DnsClient DnsServer DhcpServer DcbQos Smb* NFS DFS? VpnClient HostNetworkingService Microsoft.WSMan.Management",
             "*able-PSRemoting *able-PSSessionConfiguration *register-PSSessionConfiguration Set-PSSessionConfiguration", "iptables nft nmcli"),
-        (Features, "ServerManager ServerManagerTasks Dism Appx WindowsUpdate* ClusterAwareUpdating", "Get-HotFix", ""),
+        ("features", "ServerManager ServerManagerTasks Dism Appx WindowsUpdate* ClusterAwareUpdating", "Get-HotFix", ""),
         ("system", "Hyper-V ScheduledTasks PSScheduledJob PSDesiredStateConfiguration *Defender PnpDevice MsDtc International " +
             "ADDSDeployment Microsoft.PowerShell.LocalAccounts",
             "*-Computer *able-ComputerRestore Reset-ComputerMachinePassword Set-Date Set-TimeZone Clear-EventLog " +
