@@ -23,7 +23,7 @@ Describe 'a simulated computer' {
     It 'gives the same answers as <Names> after "<Change>"' -ForEach @(
         @{ Change = ''; Names = 'N2', 'n2.invalid', 'LAB', 'web', '10.0.0.50', '10.0.0.51'; Service = 'Running'; Web = 'Running' }
         @{ Change = 'node down N2 --graceful'; Names = 'N2', 'n2.invalid'; Service = 'Stopped'; Web = 'Stopped' }
-        @{ Change = 'quarantine'; Names = 'N2', 'n2.invalid'; Service = 'Stopped'; Web = 'Stopped' }
+        @{ Change = 'quarantine'; Names = 'N2', 'n2.invalid'; Service = 'Running'; Web = 'Stopped' }
         @{ Change = 'node evict N2'; Names = 'N2', 'n2.invalid'; Service = 'Stopped'; Web = '' }
         @{ Change = 'computer off N2'; Names = 'N2', 'n2.invalid'; Service = $null }
         @{ Change = 'cluster split N2'; Names = 'N2', 'n2.invalid'; Service = $null }
