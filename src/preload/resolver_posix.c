@@ -1,6 +1,7 @@
 /* Resolves simulated names to their loopback addresses, and back. The C library gets the address in place of the name,
  * so it asks no DNS server, which might know a production server of that name. */
 #include <arpa/inet.h>
+#include <errno.h>
 #include <link.h>
 #include <netdb.h>
 #include <stdlib.h>
@@ -62,6 +63,21 @@ EXPORTED int getnameinfo(const struct sockaddr* address, socklen_t length, char*
   if (flags & NI_NOFQDN) host.full_name[strcspn(host.full_name, ".")] = 0;
   if (!memccpy(name, host.full_name, 0, name_size)) return EAI_OVERFLOW;
   return service ? ORIGINAL(getnameinfo)(address, length, NULL, 0, service, service_size, flags & ~NI_NAMEREQD) : 0;
+}
+
+/* "ssh N2 sudo reboot" would reach the host's own SSH server. A sandbox has a loopback interface to itself.
+ * The label avoids the C library's prototype, which has a transparent union. */
+EXPORTED int guarded_connect(int descriptor, const struct sockaddr* address, socklen_t length) __asm__("connect");
+int guarded_connect(int descriptor, const struct sockaddr* address, socklen_t length) {
+  enum { kSshPort = 22 };
+  const struct sockaddr_in* const target = (const struct sockaddr_in*)address;
+  if (address && length >= sizeof *target && target->sin_port == htons(kSshPort) &&
+      !variable_in(environ, "CLUSCTL_SANDBOX") &&
+      by_address(&target->sin_addr, sizeof target->sin_addr, address->sa_family).is_simulated) {
+    errno = EACCES;
+    return -1;
+  }
+  return (__extension__(__typeof__(&guarded_connect)) dlsym(RTLD_NEXT, "connect"))(descriptor, address, length);
 }
 
 /* ---- the older functions ----------------------------------------------------------------------------------------- */

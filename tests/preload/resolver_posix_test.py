@@ -1,5 +1,7 @@
 """Simulated names resolve, and never to a real namesake.  resolver_posix_test.py CLUSCTL PROGRAMS"""
+import errno
 import pathlib
+import socket
 import subprocess
 import sys
 import unittest
@@ -43,6 +45,13 @@ class Resolver(unittest.TestCase):
         self.assertEqual([(address[:4], full.lower()) for address, full in answers],
                          [("127.", name.split(".")[0].lower() + ".corp.example") for name in NAMES])
         self.assertEqual(resolve(NAMES), answers)
+
+    def test_a_node_does_not_lead_to_the_ssh_server_of_the_host(self):
+        code = "import socket as s; print(*(s.socket().connect_ex(a) for a in [('N2', 22), ('N2', 80), ('127.1', 22)]))"
+        with socket.create_server(("", 22)), socket.create_server(("", 80)):
+            output = subprocess.check_output([CLUSCTL, "run", "--keep=never", "--instant", "--node=N1,N2",
+                                              sys.executable, "-Sc", code], text=True)
+        self.assertEqual(output, f"{errno.EACCES} 0 0\n")
 
     def test_other_names_are_the_hosts(self):
         self.assertEqual(resolve(["other", "web.example.org", "localhost"], "--as=N1"),
