@@ -13,8 +13,8 @@ static const char kPowerPrograms[] = "shutdown:reboot:poweroff:halt:init:telinit
 static const char kWrappers[] = "sudo:doas:pkexec:su:busybox:systemd-run";
 static const char kShells[] = "sh:bash:dash:ash:ksh:zsh:su";
 /* Behind a wrapper, the command follows these words. */
-static const char kPrefixes[] = "env:nohup:nice:setsid:timeout:exec:command:then:else:do:{";
-static const char kOptionsWithValue[] = "-u:--user:-g:--group:-p:--prompt:-D:--chdir:--unit";
+static const char kPrefixes[] = "env:nohup:nice:setsid:timeout:exec:command:then:else:do:{:KILL:TERM:INT";
+static const char kOptionsWithValue[] = "--user:--group:--prompt:--chdir:--unit";
 
 static const char* next_entry(const char* list) {
   const char* const colon = strchr(list, ':');
@@ -102,11 +102,18 @@ static PowerCommand of_power_program(const char* name, char* const* words) {
   return is_among(name, "reboot") && !has_option(words, "p", "--poweroff:--halt") ? kReboot : kPowerOff;
 }
 
+/* The last letter of a bundle such as -iu decides. */
+static bool takes_value(const char* word) {
+  if (word[0] != '-' || word[1] == '-') return is_among(word, kOptionsWithValue);
+  const char* const last = strpbrk(word, "ugpD");
+  return last && !last[1];
+}
+
 /* Skips wrappers, their options, numbers and assignments. */
 static char* const* wrapped_command(char* const* words) {
   for (; *words && !is_among(basename(*words), kShells); ++words) {
     const char* const name = basename(*words);
-    if (is_among(*words, kOptionsWithValue) && words[1])
+    if (takes_value(*words) && words[1])
       ++words;
     else if (!strchr("-0123456789", **words) && !strchr(*words, '=') && !is_among(name, kWrappers) &&
              !is_among(name, kPrefixes))

@@ -14,7 +14,8 @@ mock_host.enter(PROGRAMS)
 
 REBOOTS = ["reboot", "/sbin/reboot -f", "/sbin/shutdown -r now", "shutdown --reboot +5 patching", "init 6",
            "systemctl --no-wall reboot", "systemctl start reboot.target", "sudo reboot", "nohup reboot",
-           "sudo -n -u root env A=b /sbin/shutdown -fr now"]
+           "sudo -n -u root env A=b /sbin/shutdown -fr now", "sudo -Hu root reboot",
+           "sudo timeout -s KILL 5 reboot"]
 STOPS = ["poweroff", "halt", "shutdown -h now", "shutdown", "reboot -p", "telinit 0", "doas systemctl poweroff"]
 REFUSED = ["shutdown -c", "shutdown -k now", "systemctl suspend", "systemctl -H other reboot", "env -i /sbin/reboot",
            "sudo sh -c 'sleep 1 && reboot'", "su root -c poweroff"]
