@@ -162,6 +162,13 @@ class Fencing(RealCluster):
 
     def test_root_can_keep_a_failed_stop_from_being_fenced(self):
         self.configure({"n2": self.switches.entry("n2") | {"after_failed_stop": False}}, "n2")
+        self.expect_no_fence_after_a_failed_stop()
+
+    def test_a_typo_in_the_file_does_not_cancel_that(self):
+        self.configure({"n2": self.switches.entry("n2") | {"after_failed_stop": False, "power_onn": True}}, "n2")
+        self.expect_no_fence_after_a_failed_stop()
+
+    def expect_no_fence_after_a_failed_stop(self):
         self.block_stop()
         self.await_finding("It may still run")
         time.sleep(LONGER_THAN_THE_GRACE_S)
