@@ -2,13 +2,17 @@
 
 The shutdown programs are recording stand-ins there, /run is empty, and there is no other process and no network.
 """
+import fcntl
 import os
 import pathlib
 import shutil
+import socket
+import struct
 import subprocess
 import sys
 
 CALLS = pathlib.Path("/run/calls")
+SIOCSIFFLAGS, IFF_UP = 0x8914, 1
 UNSHARE = ["unshare", "--map-root-user", "--mount-proc", "--pid", "--net", "--uts", "--ipc", "--kill-child"]
 PROGRAMS = "shutdown", "reboot", "poweroff", "halt", "init", "telinit", "systemctl", "service"
 SETUID = "sudo", "su", "doas", "pkexec"
@@ -40,6 +44,8 @@ def enter(programs):
     for folder in {os.path.realpath(each) for each in os.get_exec_path()}:
         or_skip("mount", "-t", "overlay", "-o", f"lowerdir={stand_ins}:{folder}", "none", folder)
     CALLS.touch()
+    with socket.socket() as any_socket:
+        fcntl.ioctl(any_socket, SIOCSIFFLAGS, struct.pack("16sH22x", b"lo", IFF_UP))
 
 
 def take_calls():

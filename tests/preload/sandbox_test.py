@@ -2,7 +2,6 @@
 
 The class Wine needs CLUS_WINDOWS_BIN, the folder of the Windows build.
 """
-import fcntl
 import hashlib
 import json
 import os
@@ -12,7 +11,6 @@ import re
 import select
 import shutil
 import socket
-import struct
 import subprocess
 import sys
 import tempfile
@@ -30,9 +28,6 @@ SYSTEM = mock_host.empty("/etc/default")  # stands for the host's system files
 HAS_OVERLAYS = "--tmp-overlay" in subprocess.check_output(["bwrap", "--help"], text=True)
 NODES = "N1", "N2", "N3"
 STATIC = PROGRAMS / "static_stand_in"
-with socket.socket() as any_socket:
-    SIOCSIFFLAGS, IFF_UP = 0x8914, 1
-    fcntl.ioctl(any_socket, SIOCSIFFLAGS, struct.pack("16sH22x", b"lo", IFF_UP))
 
 PATCH_SH = """
 echo "patching $(uname -n)"
