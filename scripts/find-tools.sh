@@ -29,6 +29,7 @@ sign_of() {
     openipmi) echo ipmi_sim ;;
     postgresql) echo pg_createcluster ;;
     psmisc) echo fuser ;;
+    bubblewrap) echo bwrap ;;
     kmod) echo modprobe ;;
     etcd-server) echo etcd ;;
     ninja-build) echo ninja ;;
