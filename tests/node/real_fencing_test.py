@@ -161,7 +161,8 @@ class Fencing(RealCluster):
         soon(lambda: self.fence_state("n2") == "Withdrawn" and "withdrawn" in self.ctl("role history Disk"))
 
     def test_root_can_keep_a_failed_stop_from_being_fenced(self):
-        self.configure({"n2": self.switches.entry("n2") | {"after_failed_stop": False}}, "n2")
+        self.configure({"n2": {"after_failed_stop": False}}, "n2")
+        self.assertIn("has no device", self.on("n2", "clusnode test-fence n2", 1))
         self.expect_no_fence_after_a_failed_stop()
 
     def test_a_typo_in_the_file_does_not_cancel_that(self):

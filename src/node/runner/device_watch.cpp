@@ -37,7 +37,15 @@ void DeviceWatch::round() {
 
 std::optional<runner::FenceEntry> DeviceWatch::entry_of(const std::string& machine) {
   const std::lock_guard lock(mutex_);
-  return runner::fence_entry_of(entries_, machine);
+  const auto entry = runner::fence_entry_of(entries_, machine);
+  return entry && !entry->devices.empty() ? entry : std::nullopt;
+}
+
+// A file that cannot be read may forbid it.
+bool DeviceWatch::permits_own_fence() {
+  const std::lock_guard lock(mutex_);
+  const auto entry = runner::fence_entry_of(entries_, site_.self().name);
+  return mistake_.empty() && (!entry || entry->after_failed_stop);
 }
 
 std::string DeviceWatch::mistake() {
@@ -63,7 +71,7 @@ void DeviceWatch::describe(model::Readiness& readiness) {
   readiness.shares_fencing = true;
   if (!mistake_.empty()) readiness.warnings.push_back({"fence", self, mistake_});
   for (const auto& [machine, entry] : entries_) {
-    if (same_folded(machine, self)) continue;
+    if (same_folded(machine, self) || entry.devices.empty()) continue;
     readiness.fences.push_back(machine);
     if (entry.after_failed_stop) readiness.fences_after_stop.push_back(machine);
     for (std::size_t at = 0; at < entry.devices.size(); ++at) {

@@ -26,8 +26,9 @@ class DeviceWatch {
 
   void round();
 
-  std::optional<runner::FenceEntry> entry_of(const std::string& machine);
-  std::string mistake();  // why the file cannot be used; empty: it can
+  std::optional<runner::FenceEntry> entry_of(const std::string& machine);  // only one that has devices
+  bool permits_own_fence();                                                // after a failed stop
+  std::string mistake();                                                   // why the file cannot be used; empty: it can
 
   bool is_wrong(const std::string& machine, const runner::FenceDevice& device);
   void note_wrong(const std::string& machine, const runner::FenceDevice& device);

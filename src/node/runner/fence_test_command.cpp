@@ -78,6 +78,7 @@ void test_fence(const Files& files, const FenceTest& test) {
   const std::string& machine = found->name;
   const auto entry = runner::fence_entry_of(must(runner::read_fence_file(files.fence_agents())), machine);
   if (!entry) throw Refusal(files.fence_agents().string() + " has no entry for " + machine + ".");
+  if (entry->devices.empty()) throw Refusal("The entry of " + machine + " has no device.");
   if (test.device > entry->devices.size())
     throw Refusal("The entry of " + machine + " has no device " + std::to_string(test.device) + ".");
   const unsigned chosen = test.cycles_power ? std::max(test.device, 1U) : test.device;

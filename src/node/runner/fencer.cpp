@@ -97,9 +97,7 @@ std::optional<model::Fence> Fencer::wanted_for_stops(const runner::FenceView& vi
   std::unique_lock lock(mutex_);
   const std::vector<model::Duty> stuck = stuck_;
   lock.unlock();
-  const auto own_entry = devices_.entry_of(shift_.machine);
-  if (stuck.empty() || (own_entry && !own_entry->after_failed_stop)) return std::nullopt;
-  if (!devices_.mistake().empty()) return std::nullopt;  // the file that cannot be read may forbid it
+  if (stuck.empty() || !devices_.permits_own_fence()) return std::nullopt;
   model::Fence fence = fence_for(shift_.machine, model::Fence::Cause::FailedStop, stuck.front());
   if (!is_offered(view, fence)) return std::nullopt;
   const auto* const row = view.find(shift_.machine);

@@ -49,9 +49,11 @@ FenceEntry fence_entry_in(const std::string& machine, nlohmann::json json) {
     flag = json.at(key).get<bool>();
     json.erase(key);
   };
+  const bool only_opts_out = json.size() == 1 && json.contains("after_failed_stop");
   FenceEntry entry;
   take_flag("power_on", entry.powers_on);
   take_flag("after_failed_stop", entry.after_failed_stop);
+  if (only_opts_out) return entry;
   const bool has_list = json.size() == 1 && json.contains("devices") && json.at("devices").is_array();
   for (const nlohmann::json& each : has_list ? json.at("devices") : nlohmann::json::array({json}))
     entry.devices.push_back(fence_device_in(subject, each));

@@ -18,6 +18,7 @@ struct FenceDevice {
   bool operator==(const FenceDevice&) const = default;
 };
 
+// An entry without devices only sets after_failed_stop.
 struct FenceEntry {
   std::vector<FenceDevice> devices{};  // each can power the machine off alone; they are tried in this order
   bool powers_on = false;              // once its locks are free

@@ -32,6 +32,14 @@ TEST(FenceFile, WithAnErrorIsRefusedWithoutQuotingAValue) {
   }
 }
 
+TEST(FenceFile, NeedsNoDeviceToKeepAFailedStopFromBeingFenced) {
+  const OwnFolder folder;
+  EXPECT_EQ(*read_fence_file(folder.file("f", R"({"n1": {"after_failed_stop": false}})", 0600)),
+            (FenceEntries{{"n1", {.after_failed_stop = false}}}));
+  for (const char* text : {R"({"n1": {}})", R"({"n1": {"power_on": true}})", R"({"n1": {"after_failed_stop": 0}})"})
+    EXPECT_EQ(read_fence_file(folder.file("f", text, 0600)).error(), Error::BadConfiguration) << text;
+}
+
 TEST(FenceFile, ListsDevicesInOrderAndRefusesOnlyThoseThatTwoMachinesShare) {
   const OwnFolder folder;
   const std::string text = R"({
