@@ -202,7 +202,8 @@ class Process final : public runner::Hands, public std::enable_shared_from_this<
     if (is_watched && !*obstacle) feed();
     if (!*obstacle) return Claim{};
     holdings_.erase(thing.id);
-    if (!(*obstacle)->has_runner) awaited_until_ms_[(*obstacle)->lock.machine] = stage_.now_ms + 2'500;
+    const runner::Lock& lock = (*obstacle)->lock;
+    if (!(*obstacle)->has_runner) awaited_until_ms_[{lock.machine, lock.revision}] = stage_.now_ms + 2'500;
     return Claim{Claim::Kind::Waits, {.why = "waits"}};
   }
 
@@ -312,10 +313,13 @@ class Process final : public runner::Hands, public std::enable_shared_from_this<
     const auto view = runner::read_fence_view(machine_.line);
     if (!view) return;
     runner::Fences::Round round{.executing = executing_, .now_ms = machine_.clock()};
-    for (const auto& [name, until_ms] : awaited_until_ms_)
-      if (stage_.now_ms < until_ms) round.wanted.push_back({name});
-    if (!foreman_.stuck_since(machine_.clock()).empty())
-      round.wanted.push_back({.machine = machine_.name, .cause = model::Fence::Cause::FailedStop});
+    for (const auto& [lock, until_ms] : awaited_until_ms_)
+      if (stage_.now_ms < until_ms) round.wanted.push_back({.machine = lock.first, .lock = lock.second});
+    for (const model::Duty& stuck : foreman_.stuck_since(machine_.clock()))
+      for (const runner::Lock& lock : view->locks_of(machine_.name))
+        if (stuck.resource_id == lock.resource_id || stuck.resource_id == lock.name)
+          round.wanted.push_back(
+              {.machine = machine_.name, .cause = model::Fence::Cause::FailedStop, .resource_id = lock.resource_id});
     fences_.tend(*view, round);
     model::SiteVoters voters;
     for (const Machine& each : *stage_.machines) {
@@ -399,7 +403,7 @@ class Process final : public runner::Hands, public std::enable_shared_from_this<
   runner::Tenure tenure_;
   runner::Locks locks_;
   runner::Fences fences_;
-  std::map<std::string, Millis> awaited_until_ms_;  // by the lost machine whose lock a start waits for
+  std::map<std::pair<std::string, store::Revision>, Millis> awaited_until_ms_;  // by a lost machine and its lock
   std::set<std::string> executing_;
   runner::Foreman foreman_{*this};
   std::set<std::string> holdings_, started_;

@@ -24,16 +24,21 @@ model::Fence fence_for(const std::string& machine, model::Fence::Cause cause, co
 
 }  // namespace
 
-std::string Fencer::request(const std::string& machine, const model::Duty& duty) {
+std::string Fencer::request(const runner::Lock& awaited, const model::Duty& duty) {
+  model::Fence fence = fence_for(awaited.machine, model::Fence::Cause::Lost, duty);
+  fence.lock = awaited.revision;
+  return note_need(fence);
+}
+
+std::string Fencer::note_need(const model::Fence& fence) {
   const std::lock_guard lock(mutex_);
   const Millis now_ms = boot_ms();
-  Need& need = needs_[machine];
-  if (need.until_ms < now_ms)
-    need = {fence_for(machine, model::Fence::Cause::Lost, duty),
-            std::max(now_ms + kFenceGrace_ms, began_ms_ + kFenceGraceOfNewShift_ms)};
+  Need& need = needs_[{fence.machine, fence.resource_id}];
+  if (need.until_ms < now_ms || need.fence != fence)
+    need = {fence, std::max(now_ms + kFenceGrace_ms, began_ms_ + kFenceGraceOfNewShift_ms)};
   need.until_ms = now_ms + kRequestLasts_ms;
   if (!need.progress.empty()) return need.progress;
-  return devices_.entry_of(machine) ? "It will be fenced unless it returns." : devices_.mistake();
+  return devices_.entry_of(fence.machine) ? "It will be fenced unless it returns." : devices_.mistake();
 }
 
 void Fencer::set_stuck(std::vector<model::Duty> stuck) {
@@ -82,8 +87,8 @@ std::vector<model::Fence> Fencer::wanted_for_starts(const runner::FenceView& vie
   std::vector<model::Fence> wanted;
   {
     const std::lock_guard lock(mutex_);
-    for (auto& [machine, need] : needs_) {
-      const auto* const row = view.find(machine);
+    for (auto& [key, need] : needs_) {
+      const auto* const row = view.find(need.fence.machine);
       need.progress = row != nullptr && row->fence.is_open() ? describe_fence(row->fence) : "";
       if (need.from_ms <= std::min(boot_ms(), need.until_ms)) wanted.push_back(need.fence);
     }
@@ -98,10 +103,13 @@ std::optional<model::Fence> Fencer::wanted_for_stops(const runner::FenceView& vi
   const std::vector<model::Duty> stuck = stuck_;
   lock.unlock();
   if (stuck.empty() || !devices_.permits_own_fence()) return std::nullopt;
-  model::Fence fence = fence_for(shift_.machine, model::Fence::Cause::FailedStop, stuck.front());
-  if (!is_offered(view, fence)) return std::nullopt;
   const auto* const row = view.find(shift_.machine);
-  const bool is_stored = row != nullptr && row->fence.is_open();
+  const bool is_open = row != nullptr && row->fence.is_open();
+  const auto named =
+      is_open ? std::ranges::find(stuck, row->fence.resource_id, &model::Duty::resource_id) : stuck.end();
+  const bool is_stored = named != stuck.end();
+  model::Fence fence = fence_for(shift_.machine, model::Fence::Cause::FailedStop, is_stored ? *named : stuck.front());
+  if (!is_offered(view, fence)) return std::nullopt;
   if (!is_stored) evacuation_ = {};
   if (!is_stored || !evacuation_.advance(site_.context(), shift_, stuck)) fence.stage = model::Fence::Stage::Announced;
   return fence;

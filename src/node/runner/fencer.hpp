@@ -22,9 +22,9 @@ class Fencer {
   Fencer(const Files& files, SiteLine& site, const model::Shift& shift)
       : site_(site), shift_(shift), devices_(files, site), fences_(site.origin(), shift) {}
 
-  // To be called each second while the start of a duty waits for a lock of that machine, which has no open shift.
+  // To be called each second while the start of a duty waits for that lock, whose machine has no open shift.
   // Returns what is being done, in whole sentences; empty: nothing.
-  std::string request(const std::string& machine, const model::Duty& duty);
+  std::string request(const runner::Lock& awaited, const model::Duty& duty);
 
   // Sets all resources that have been stuck on this machine for kFenceAfterStuck_ms.
   void set_stuck(std::vector<model::Duty> stuck);
@@ -44,6 +44,7 @@ class Fencer {
     Millis rests_until_ms = 0;
   };
 
+  std::string note_need(const model::Fence& fence);
   void round();
   bool has_work();
   std::vector<model::Fence> wanted_for_starts(const runner::FenceView& view);
@@ -59,8 +60,8 @@ class Fencer {
   Evacuation evacuation_;
   std::map<std::string, Execution> executions_;  // by machine
 
-  std::mutex mutex_;                   // of the next two
-  std::map<std::string, Need> needs_;  // by machine
+  std::mutex mutex_;                                           // of the next two
+  std::map<std::pair<std::string, std::string>, Need> needs_;  // by machine and resource
   std::vector<model::Duty> stuck_;
 
   Rounds rounds_{std::chrono::seconds(1), [this] { round(); }};

@@ -101,7 +101,7 @@ Result<runner::Hands::Claim> MachineHands::face(const runner::Locks::Obstacle& o
   };
   if (!obstacle.has_runner) {
     const std::string watchdog = lock.watchdog_ms == 0 ? "" : ", or its watchdog has expired";
-    const std::string fencing = tools_.fencer.request(lock.machine, duty);
+    const std::string fencing = tools_.fencer.request(lock, duty);
     return waits("The runner of " + lock.machine + " was lost, and the resource may have left something there. " +
                  fencing + (fencing.empty() ? "" : " ") + "The lock is free once a runner there has stopped it" +
                  watchdog + ". If that machine is off, " + "confirm that as root: clusnode confirm-off " +

@@ -11,13 +11,20 @@ namespace {
 using model::Fence;
 using Stage = Fence::Stage;
 
+// Returns a guard on the row that makes the fence necessary; nothing if that is gone.
+std::optional<store::Guard> guard_of_reason(const FenceView& view, const Fence& fence) {
+  for (const Lock& lock : view.locks_of(fence.machine))
+    if (lock.revision == fence.lock)
+      return store::Guard{.key = std::string(model::keys::kLocks) + lock.name, .number = lock.revision};
+  return std::nullopt;
+}
+
 // Returns whether the site still shows the reason. Only the requester knows whether it still needs the fence.
 bool has_reason(const FenceView& view, const Fence& fence) {
   const model::Shift target = view.shift_of(fence.machine);
   if (!view.shift_with(fence.requester_shift).takes_orders() || target.id != fence.target_shift) return false;
-  const bool has_locks = !view.locks_of(fence.machine).empty();
-  if (fence.cause == Fence::Cause::Test) return !has_locks;
-  return has_locks && (fence.cause == Fence::Cause::FailedStop || !target.is_open);
+  if (fence.cause == Fence::Cause::Test) return view.locks_of(fence.machine).empty();
+  return guard_of_reason(view, fence) && (fence.cause == Fence::Cause::FailedStop || !target.is_open);
 }
 
 bool keeps_majority(const FenceView& view, const std::string& machine, const model::SiteVoters& voters) {
@@ -109,7 +116,9 @@ Fence Fences::tended(const FenceView& view, const FenceView::Row& row, const Rou
   }
   if (!fence.is_open()) return fence;
   if (fence.requester_shift == shift_.id && fence.cause != Fence::Cause::Test) {
-    const auto is_same = [&](const Fence& each) { return same_folded(each.machine, fence.machine); };
+    const auto is_same = [&](const Fence& each) {
+      return same_folded(each.machine, fence.machine) && each.resource_id == fence.resource_id;
+    };
     const auto wanted = std::ranges::find_if(round.wanted, is_same);
     fence.stage = wanted == round.wanted.end() ? Stage::Withdrawn : wanted->stage;
   }
@@ -123,6 +132,8 @@ Status Fences::request(const FenceView& view, Fence wanted, Millis site_ms) cons
   wanted.requester_shift = shift_.id;
   wanted.target_shift = view.shift_of(wanted.machine).id;
   wanted.at_ms = site_ms;
+  for (const Lock& lock : view.locks_of(wanted.machine))
+    if (wanted.lock == 0 && lock.resource_id == wanted.resource_id) wanted.lock = lock.revision;
   if (!has_reason(view, wanted)) return Error::InvalidState;
   if (last == nullptr) return put(wanted, 0);
   if (last->fence.is_open()) return Error::InvalidState;
@@ -151,6 +162,7 @@ Result<Fences::Attempt> Fences::begin(const FenceView& view, const std::string& 
   fence.troubles.erase(shift_.machine);
   std::vector guards{takes_orders_guard(shift_), unchanged_since(view, {model::keys::shift(machine)})};
   guards.push_back(unchanged_since(view, all_fences()));
+  if (const auto reason = guard_of_reason(view, fence)) guards.push_back(*reason);
   if (const Status begun = put(fence, revision, std::move(guards)); !begun) return begun.error();
   return Attempt{fence.machine, fence.target_shift, view.locks_of(machine)};
 }

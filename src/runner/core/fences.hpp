@@ -9,6 +9,7 @@
 //
 //   - A fence never costs the majority. begin() counts no voter whose own fence has begun or is in doubt, and is
 //     committed only if no request has changed since it was read.
+//   - A request names the row that is in the way, and begin() is committed only while that row is unchanged.
 //   - A lock is freed only if it was read before the power went off, is unchanged, and its shift has been closed.
 //   - Every change is guarded by the revision of its row, so a stale view or a late message changes nothing.
 //
@@ -65,6 +66,7 @@ class Fences {
   // requests that it has made or withdrawn. What fails is left to the next call.
   std::vector<model::Fence> tend(const FenceView& view, const Round& round);
 
+  // A request that names no lock gets the one that the machine holds for its resource.
   // InvalidState: the machine has an open request already, or the reason does not hold.
   Status request(const FenceView& view, model::Fence wanted, Millis site_ms) const;
 

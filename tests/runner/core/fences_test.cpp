@@ -15,16 +15,19 @@ class FenceRequests : public test::ShiftsTest {
     hold(n1_, "one");
     hold(n2_, "two");
     apply(n1_.closing());
-    EXPECT_EQ(third_.tend(view(), {.wanted = {{"n1"}}}).size(), 1U);
+    EXPECT_EQ(third_.tend(view(), {.wanted = {lost("n1", "one")}}).size(), 1U);
   }
 
+  static model::Fence lost(const std::string& machine, const std::string& resource) {
+    return {.machine = machine, .resource_id = resource};
+  }
   void hold(const Tenure& tenure, const std::string& name) {
     Locks locks(*store_, tenure.shift(), tenure.shift().id);
     EXPECT_FALSE(locks.take({.name = name, .resource_id = name, .lingers = true}, 0)->has_value());
   }
   void lose_second() {
     apply(n2_.closing());
-    fourth_.tend(view(), {.wanted = {{"n2"}}});
+    fourth_.tend(view(), {.wanted = {lost("n2", "two")}});
   }
   FenceView view() { return *read_fence_view(*store_); }
   model::Fence fence(const std::string& machine) { return view().find(machine)->fence; }
@@ -46,7 +49,7 @@ TEST_F(FenceRequests, AreCarriedOutByOneOfAnyOtherMachines) {
   EXPECT_EQ(view().locks.size(), 2U);
   for (int repeat = 0; repeat < 2; ++repeat) EXPECT_EQ(fourth_.finish(*attempt, 7)->count, 1U);
   EXPECT_EQ(view().locks.size(), 1U);
-  EXPECT_TRUE(third_.tend(view(), {.wanted = {{"n1"}}}).empty());
+  EXPECT_TRUE(third_.tend(view(), {.wanted = {lost("n1", "one")}}).empty());
   EXPECT_TRUE(describe_fence(fence("n1")).starts_with("n4 fenced n1"));
 }
 
@@ -84,6 +87,24 @@ TEST_F(FenceRequests, AreWithdrawnWhenTheRequesterIsLost) {
   EXPECT_EQ(fourth_.tend(view(), {}).at(0).stage, Stage::Withdrawn);
 }
 
+TEST_F(FenceRequests, EndWithTheirOwnLockWhateverElseTheMachineHolds) {
+  hold(n2_, "other");
+  lose_second();
+  const FenceView before = view();
+  ASSERT_TRUE(free_lock(*store_, **read_lock(*store_, "two")));
+  EXPECT_EQ(third_.begin(before, "n2", voters_).error(), Error::Aborted);
+  EXPECT_FALSE(third_.may_begin(view(), "n2"));
+  fourth_.tend(view(), {.wanted = {lost("n2", "two")}});
+  EXPECT_EQ(fence("n2").stage, Stage::Withdrawn);
+}
+
+TEST_F(FenceRequests, AfterAFailedStopDoNotApplyToTheNextStart) {
+  second_.tend(view(), {.wanted = {{"n2", Stage::Requested, Cause::FailedStop, "", "two"}}});
+  EXPECT_TRUE(third_.may_begin(view(), "n2"));
+  hold(n2_, "two");
+  EXPECT_FALSE(third_.may_begin(view(), "n2"));
+}
+
 TEST_F(FenceRequests, AreTakenOverFromALostExecutor) {
   ASSERT_TRUE(begin(fourth_, "n1"));
   apply(n4_.closing());
@@ -99,9 +120,9 @@ TEST_F(FenceRequests, LeaveALockThatTheMachineHasTakenAgain) {
 }
 
 TEST_F(FenceRequests, AfterAFailedStopWaitForOtherRolesAndThenForTheEndOfTheLease) {
-  second_.tend(view(), {.wanted = {{"n2", Stage::Announced, Cause::FailedStop}}});
+  second_.tend(view(), {.wanted = {{"n2", Stage::Announced, Cause::FailedStop, "", "two"}}});
   EXPECT_FALSE(third_.may_begin(view(), "n2"));
-  second_.tend(view(), {.wanted = {{"n2", Stage::Requested, Cause::FailedStop}}});
+  second_.tend(view(), {.wanted = {{"n2", Stage::Requested, Cause::FailedStop, "", "two"}}});
   EXPECT_FALSE(second_.may_begin(view(), "n2"));
   const auto attempt = begin(third_, "n2");
   ASSERT_TRUE(attempt);

@@ -13,6 +13,7 @@ void visit_fence_values(auto& fence, const auto& visit) {
   visit("Resource", fence.resource_id);
   visit("ResourceName", fence.resource);
   visit("Device", fence.device);
+  visit("Lock", fence.lock);
   visit("RequesterShift", fence.requester_shift);
   visit("TargetShift", fence.target_shift);
   visit("Executor", fence.executor);

@@ -20,6 +20,7 @@ struct Fence {
   Cause cause = Cause::Lost;
   std::string cluster_id{}, resource_id{}, resource{};  // the resource that waits or does not stop, and its name
   std::uint32_t device = 0;                             // of a test: its position in the machine's entry
+  store::Revision lock = 0;  // the revision of the machine's lock that is in the way; 0: there is none
 
   std::string requester_shift{}, target_shift{};  // ids, at the time of the request
   std::string executor{}, executor_shift{};       // of the last attempt
