@@ -5,7 +5,7 @@ import time
 from agent import Agent
 from machines import RUNS, main, skip, soon
 from power_switches import FENCING, PASSWORD, PowerSwitches
-from real_cluster import DAEMONS, RealCluster
+from real_cluster import CORE, DAEMONS, RealCluster
 
 LONGER_THAN_THE_GRACE_S = 25
 MOUNT = """#!/bin/sh
@@ -153,7 +153,7 @@ class Fencing(RealCluster):
         soon(lambda: "could not be stopped there. It was powered off and on" in self.ctl("node show n2"))
 
     def test_a_request_is_withdrawn_when_the_stop_succeeds_after_all(self):
-        self.switches.stop()
+        self.configure({"n2": {"agent": "true", "options": {}}})  # it answers, and switches nothing off
         self.block_stop()
         self.await_finding("could not be stopped there", "keeps trying")
         self.on("n2", "umount /var/shared/inner")
@@ -168,6 +168,13 @@ class Fencing(RealCluster):
     def test_a_typo_in_the_file_does_not_cancel_that(self):
         self.configure({"n2": self.switches.entry("n2") | {"after_failed_stop": False, "power_onn": True}}, "n2")
         self.expect_no_fence_after_a_failed_stop()
+
+    def test_no_role_leaves_for_a_fence_that_no_device_could_carry_out(self):
+        self.serve_on("n2")
+        self.configure({"n2": {"agent": "false", "options": {}}}, "n1")
+        self.configure(dict.fromkeys(("n1", "n2"), self.switches.entry("n1")), "n3")
+        self.expect_no_fence_after_a_failed_stop()
+        self.assertEqual(self.shown("group", CORE)["owner"], "n2")
 
     def expect_no_fence_after_a_failed_stop(self):
         self.block_stop()

@@ -65,6 +65,13 @@ void DeviceWatch::note_wrong(const std::string& machine, const runner::FenceDevi
   watched(mark).is_overruled = watched(mark).checking.valid();
 }
 
+void DeviceWatch::check_again(const std::string& machine) {
+  const runner::FenceEntry entry = entry_of(machine).value_or(runner::FenceEntry{});
+  const std::lock_guard lock(mutex_);
+  for (const runner::FenceDevice& device : entry.devices)
+    if (Watched& it = watched(mark_of(machine, device)); it.works) it.due_ms = 0;
+}
+
 void DeviceWatch::describe(model::Readiness& readiness) {
   const std::string& self = site_.self().name;
   const std::lock_guard lock(mutex_);
@@ -73,7 +80,11 @@ void DeviceWatch::describe(model::Readiness& readiness) {
   for (const auto& [machine, entry] : entries_) {
     if (same_folded(machine, self) || entry.devices.empty()) continue;
     readiness.fences.push_back(machine);
-    if (entry.after_failed_stop) readiness.fences_after_stop.push_back(machine);
+    const auto works = [&, &name = machine](const runner::FenceDevice& each) {
+      return each.refusal.empty() && watched(mark_of(name, each)).works;
+    };
+    if (entry.after_failed_stop && std::ranges::any_of(entry.devices, works))
+      readiness.fences_after_stop.push_back(machine);
     for (std::size_t at = 0; at < entry.devices.size(); ++at) {
       const runner::FenceDevice& device = entry.devices[at];
       const auto& trouble = device.refusal.empty() ? watched(mark_of(machine, device)).check.trouble : device.refusal;
@@ -101,6 +112,7 @@ DeviceWatch::Watched& DeviceWatch::watched(const Path& mark) {
 
 void DeviceWatch::record(const Path& mark, const Check& check) try {
   watched(mark).check = check;
+  watched(mark).works = check.trouble.empty();
   watched(mark).due_ms = boot_ms() + (check.trouble.empty() ? kBetweenDeviceChecks_ms : kAfterDeviceTrouble_ms);
   if (check.denials < kDenialsOfWrongDevice) {
     remove(mark);

@@ -33,6 +33,8 @@ class DeviceWatch {
   bool is_wrong(const std::string& machine, const runner::FenceDevice& device);
   void note_wrong(const std::string& machine, const runner::FenceDevice& device);
 
+  void check_again(const std::string& machine);  // in the next round: those of its devices that seem to work
+
   void describe(model::Readiness& readiness);
 
  private:
@@ -43,6 +45,7 @@ class DeviceWatch {
 
   struct Watched {
     Check check{};
+    bool works = false;  // it has passed its last check
     Millis due_ms = 0;
     std::future<Check> checking{};
     bool is_overruled = false;  // the running check began before a fence showed the device to be wrong

@@ -6,6 +6,7 @@
 #include "node/refusal.hpp"
 #include "node/runner/fence_execution.hpp"
 #include "node/runner/futures.hpp"
+#include "node/site/stored_voters.hpp"
 
 namespace clus::node {
 namespace {
@@ -51,8 +52,10 @@ void Fencer::round() try {
   devices_.round();
   runner::Fences::Round now;
   for (auto& [machine, execution] : executions_) {
-    if (has_result(execution.has_failed) && execution.has_failed.get())
+    if (has_result(execution.has_failed) && execution.has_failed.get()) {
       execution.rests_until_ms = boot_ms() + kAfterDeviceTrouble_ms;
+      devices_.check_again(machine);
+    }
     if (execution.has_failed.valid()) now.executing.insert(machine);
   }
   if (!has_work()) return;
@@ -97,7 +100,8 @@ std::vector<model::Fence> Fencer::wanted_for_starts(const runner::FenceView& vie
   return wanted;
 }
 
-// The roles leave only once the request is stored, so that everybody can see why.
+// The roles leave only once the request is stored, so that everybody can see why. A request that nobody could carry out
+// would move them for nothing.
 std::optional<model::Fence> Fencer::wanted_for_stops(const runner::FenceView& view) {
   std::unique_lock lock(mutex_);
   const std::vector<model::Duty> stuck = stuck_;
@@ -109,7 +113,8 @@ std::optional<model::Fence> Fencer::wanted_for_stops(const runner::FenceView& vi
       is_open ? std::ranges::find(stuck, row->fence.resource_id, &model::Duty::resource_id) : stuck.end();
   const bool is_stored = named != stuck.end();
   model::Fence fence = fence_for(shift_.machine, model::Fence::Cause::FailedStop, is_stored ? *named : stuck.front());
-  if (!is_offered(view, fence)) return std::nullopt;
+  if (!is_offered(view, fence) || !runner::keeps_majority(view, shift_.machine, stored_voters(site_.store())))
+    return std::nullopt;
   if (!is_stored) evacuation_ = {};
   if (!is_stored || !evacuation_.advance(site_.context(), shift_, stuck)) fence.stage = model::Fence::Stage::Announced;
   return fence;

@@ -27,15 +27,6 @@ bool has_reason(const FenceView& view, const Fence& fence) {
   return guard_of_reason(view, fence) && (fence.cause == Fence::Cause::FailedStop || !target.is_open);
 }
 
-bool keeps_majority(const FenceView& view, const std::string& machine, const model::SiteVoters& voters) {
-  const auto stays = [&](const std::string& voter) {
-    const FenceView::Row* const row = view.find(voter);
-    const bool may_go_off = row != nullptr && (row->fence.stage == Stage::Begun || row->fence.is_in_doubt);
-    return voters.is_up(voter) && !may_go_off && !same_folded(voter, machine);
-  };
-  return !voters.has(machine) || static_cast<std::size_t>(std::ranges::count_if(voters.all, stays)) >= voters.needed();
-}
-
 void give_up_attempt(Fence& fence) {
   if (fence.stage == Stage::Begun) fence.is_in_doubt = true;
   fence.stage = fence.cause == Fence::Cause::Test ? Stage::Withdrawn : Stage::Requested;
@@ -69,6 +60,15 @@ std::vector<Lock> FenceView::locks_of(const std::string& machine) const {
   std::vector<Lock> own = locks;
   std::erase_if(own, [&](const Lock& each) { return !same_folded(each.machine, machine); });
   return own;
+}
+
+bool keeps_majority(const FenceView& view, const std::string& machine, const model::SiteVoters& voters) {
+  const auto stays = [&](const std::string& voter) {
+    const FenceView::Row* const row = view.find(voter);
+    const bool may_go_off = row != nullptr && (row->fence.stage == Stage::Begun || row->fence.is_in_doubt);
+    return voters.is_up(voter) && !may_go_off && !same_folded(voter, machine);
+  };
+  return !voters.has(machine) || static_cast<std::size_t>(std::ranges::count_if(voters.all, stays)) >= voters.needed();
 }
 
 Result<FenceView> read_fence_view(store::Store& store) {

@@ -44,6 +44,9 @@ struct FenceView {
   std::vector<Lock> locks_of(const std::string& machine) const;
 };
 
+// Returns whether the site can lose the machine, beside those that are down or may go off by another request.
+bool keeps_majority(const FenceView& view, const std::string& machine, const model::SiteVoters& voters);
+
 Result<FenceView> read_fence_view(store::Store& store);
 
 // The requests as one shift makes and executes them. Aborted: the view is out of date, and nothing has changed.

@@ -22,7 +22,7 @@ struct Readiness {
   std::vector<Warning> warnings{};
   std::vector<std::string> lingering{};          // sorted ids of resources that need fencing, if it has no watchdog
   std::vector<std::string> fences{};             // the machines for which it has a fence agent
-  std::vector<std::string> fences_after_stop{};  // those of them that it also fences after a failed stop
+  std::vector<std::string> fences_after_stop{};  // those that it fences after a failed stop, by a working device
   bool shares_fencing = false;                   // it makes and executes stored requests, unlike a runner of 0.3.0
   std::uint32_t leases = 0, late_renewals = 0, lapsed_addresses = 0;  // over all its shifts
 };
