@@ -17,7 +17,7 @@ bool World::is_up(NodeNumber number) const {
 
 bool World::takes_groups(NodeNumber number) const {
   const Node* node = find(number);
-  return node != nullptr && node->up && !node->paused;
+  return node != nullptr && node->up && !node->paused && !node->awaits_fence;
 }
 
 }  // namespace clus::failover

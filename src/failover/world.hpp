@@ -16,6 +16,7 @@ struct Node {
   std::string name;
   bool up = false;          // runs what it has, paused or not
   bool paused = false;      // takes nothing more
+  bool awaits_fence = false;   // likewise, because it is about to lose power
 };
 
 struct World {
@@ -37,7 +38,7 @@ struct World {
 
   const Node* find(NodeNumber number) const;
   bool is_up(NodeNumber number) const;
-  bool takes_groups(NodeNumber number) const;   // up, and not paused
+  bool takes_groups(NodeNumber number) const;   // up, and neither paused nor about to be fenced
 };
 
 }  // namespace clus::failover

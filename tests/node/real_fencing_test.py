@@ -152,11 +152,20 @@ class Fencing(RealCluster):
         self.assertNotIn("was lost", self.ctl("role history Leaver"))
         soon(lambda: "could not be stopped there. It was powered off and on" in self.ctl("node show n2"))
 
-    def test_a_request_is_withdrawn_when_the_stop_succeeds_after_all(self):
+    def test_a_machine_takes_no_role_until_its_stop_succeeds_and_the_request_is_withdrawn(self):
+        waiter = Agent(self, "Waiter", "n3")
+        self.ctl("resource owners Waiter --set n2,n3")
+        self.ctl("role online Waiter --wait")
         self.configure({"n2": {"agent": "true", "options": {}}})  # it answers, and switches nothing off
         self.block_stop()
         self.await_finding("could not be stopped there", "keeps trying")
+        self.assertIn("n2 is about to be fenced", self.ctl("role move Waiter n2", 1))
+        self.hurt.add("n3")
+        self.signal("n3", self.daemons("n3", "runner"), "TERM")
+        self.await_state("Waiter", "Offline n2")
+        self.assertEqual(waiter.started_on(), ["n3"])
         self.on("n2", "umount /var/shared/inner")
+        self.await_state("Waiter", "Online n2")
         self.await_state("Disk Service", "Online n.")
         soon(lambda: self.fence_state("n2") == "Withdrawn" and "withdrawn" in self.ctl("role history Disk"))
 

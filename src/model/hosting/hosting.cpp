@@ -18,8 +18,10 @@
 #include "model/state/groups/group_simulation.hpp"
 #include "model/state/groups/running_groups.hpp"
 #include "model/state/groups/waiting.hpp"
+#include "model/state/nodes/fences.hpp"
 #include "model/state/nodes/node_power.hpp"
 #include "model/state/nodes/resiliency.hpp"
+#include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
 #include "model/state/resources/resource_rows.hpp"
@@ -76,6 +78,8 @@ void Hosting::read_nodes() {
     const auto number = static_cast<NodeNumber>(std::strtoul(record.name.c_str(), nullptr, 10));
     nodes.emplace_back(read_node(tx_, cluster_id_, number, quorum)).name = record.text("NodeName");
   }
+  if (is_real(tx_, cluster_id_))
+    for (failover::Node& node : nodes) node.awaits_fence = node.up && awaits_fence(tx_, node.name);
   std::sort(nodes.begin(), nodes.end(), [](const auto& a, const auto& b) { return a.number < b.number; });
   world_.nodes = std::move(nodes);
   has_nodes_ = true;

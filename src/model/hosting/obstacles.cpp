@@ -52,6 +52,7 @@ NodeObjection objection_of_node(const failover::Group& group, const failover::Wo
     if (!failover::can_run_on(each, node.number))
       return {node.name + " is not a possible owner of resource " + in_quotes(each.name) + ".", "add a possible owner"};
   if (!node.up) return {node.name + " is down.", "start a node that is down"};
+  if (node.awaits_fence) return {node.name + " is about to be fenced.", "wait for the fence"};
   if (node.paused) return {node.name + " is paused.", "resume a paused node"};
   if (failover::is_worse_linked(group, world, node.number))
     return {node.name + " has no working interface on the network of an address.", "repair the link"};

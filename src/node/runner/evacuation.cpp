@@ -1,6 +1,9 @@
 #include "node/runner/evacuation.hpp"
 
 #include "model/groups/groups.hpp"
+#include "model/hosting/hosting.hpp"
+#include "model/hosting/reports.hpp"
+#include "model/state/standing.hpp"
 #include "node/host/lease_clock.hpp"
 #include "node/refusal.hpp"
 
@@ -38,6 +41,15 @@ bool Evacuation::advance(model::Context context, const model::Shift& shift, cons
     waits = waits || leaver.is_sent || may_move_later(answer);
   }
   return !waits;
+}
+
+void wake_waiting_groups(model::Context context, const model::Shift& shift) {
+  const std::string cluster_id = must(model::read_duties(context, shift)).cluster_id;
+  if (cluster_id.empty()) return;
+  must(model::change_on_time(context, cluster_id, [&](model::Transaction& tx, model::Context looking) -> Status {
+    if (model::complete_cluster(tx, cluster_id)) model::Hosting(tx, looking, cluster_id).put_waiting_on_agenda();
+    return {};
+  }));
 }
 
 }  // namespace clus::node

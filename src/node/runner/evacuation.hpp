@@ -24,4 +24,7 @@ class Evacuation {
   std::map<std::string, Leaver> leavers_;  // by the id of the group
 };
 
+// Lets the groups go on that have waited because the machine of the shift took none. Throws a Refusal.
+void wake_waiting_groups(model::Context context, const model::Shift& shift);
+
 }  // namespace clus::node

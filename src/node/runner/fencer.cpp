@@ -58,6 +58,7 @@ void Fencer::round() try {
     }
     if (execution.has_failed.valid()) now.executing.insert(machine);
   }
+  follow_own_request();
   if (!has_work()) return;
   runner::FenceView view = must(runner::read_fence_view(site_.origin()));
   now.wanted = wanted_for_starts(view);
@@ -68,6 +69,17 @@ void Fencer::round() try {
   view = must(runner::read_fence_view(site_.origin()));
   for (const auto& [fence, revision] : view.rows)
     if (fences_.may_begin(view, fence.machine)) execute(fence);
+} catch (const Refusal& refusal) {
+  log::debug(refusal.what());
+}
+
+// The planner gives this machine no group while its request is open, and does not notice the end by itself.
+void Fencer::follow_own_request() try {
+  const auto rows = must(site_.store().range({.key = model::keys::fence(shift_.machine)})).kvs;
+  if (rows.empty() || rows.front().mod_rev == followed_) return;
+  if (!model::fence_in(model::decode(rows.front().value).value_or(model::Record{})).is_open())
+    wake_waiting_groups(site_.context(), shift_);
+  followed_ = rows.front().mod_rev;
 } catch (const Refusal& refusal) {
   log::debug(refusal.what());
 }

@@ -46,6 +46,7 @@ class Fencer {
 
   std::string note_need(const model::Fence& fence);
   void round();
+  void follow_own_request();
   bool has_work();
   std::vector<model::Fence> wanted_for_starts(const runner::FenceView& view);
   std::optional<model::Fence> wanted_for_stops(const runner::FenceView& view);
@@ -58,6 +59,7 @@ class Fencer {
   DeviceWatch devices_;
   runner::Fences fences_;
   Evacuation evacuation_;
+  store::Revision followed_ = 0;                 // of this machine's request
   std::map<std::string, Execution> executions_;  // by machine
 
   std::mutex mutex_;                                           // of the next two

@@ -1,6 +1,7 @@
 #include "model/state/nodes/fences.hpp"
 
 #include "model/keys.hpp"
+#include "model/state/nodes/shifts.hpp"
 
 namespace clus::model {
 namespace {
@@ -82,6 +83,14 @@ Fence fence_in(const Record& row) {
 std::optional<Fence> fence_of(Transaction& tx, const std::string& machine) {
   const auto row = tx.read(keys::fence(machine));
   return row ? std::optional(fence_in(*row)) : std::nullopt;
+}
+
+// Nobody begins a request against an earlier shift.
+bool awaits_fence(Transaction& tx, const std::string& machine) {
+  const auto fence = fence_of(tx, machine);
+  if (!fence || !fence->is_open()) return false;
+  tx.rely_on(keys::fence(machine));
+  return fence->stage == Fence::Stage::Begun || shift_of(tx, machine).value_or(Shift{}).id == fence->target_shift;
 }
 
 const char* name_of(Fence::Stage stage) {

@@ -1,6 +1,6 @@
 #pragma once
 // The request to power a machine off. A machine has at most one, and its row stays as the record of the last.
-// Only runners write it, by the rules of runner/core/fences.hpp. Everybody else reads it to report.
+// Only runners write it, by the rules of runner/core/fences.hpp. Others read it to report, and to place groups.
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -37,6 +37,9 @@ struct Fence {
 std::string encode_fence(const Fence& fence);
 Fence fence_in(const Record& row);
 std::optional<Fence> fence_of(Transaction& tx, const std::string& machine);
+
+// Returns whether the machine is about to lose power. If so, the transaction is committed only while that holds.
+bool awaits_fence(Transaction& tx, const std::string& machine);
 
 const char* name_of(Fence::Stage stage);
 
