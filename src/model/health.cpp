@@ -68,6 +68,9 @@ class RoleExaminer {
       for (const auto& each : readiness.warnings) add_warning(health_, each.kind.c_str(), each.object, each.text);
     for (const NodeView& node : view_.nodes) {
       const auto fence = view_.is_real ? fence_of(tx_, node.name) : std::nullopt;
+      if (fence && fence->is_failed_test())
+        add_warning(health_, "fence", node.name,
+                    describe_fence(*fence) + " Correct fencing.json on every node, and repeat the power cycle.");
       if (!fence || fence->stage == Fence::Stage::Withdrawn) continue;
       if (fence->is_open())
         add_warning(health_, "fence", node.name, describe_fence(*fence));

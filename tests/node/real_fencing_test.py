@@ -207,12 +207,27 @@ class Fencing(RealCluster):
     def test_the_command_cycles_the_power_and_finds_the_device_of_another_machine(self):
         self.serve_on("n1")
         self.move("Disk", "n1")
-        self.assertIn("off and on again", self.on("n1", "clusnode test-fence n3 --power-cycle"))
-        self.await_finding("CLUSTER OK")
+        cycle = "clusnode test-fence n3 --power-cycle"
         self.configure({"n3": self.switches.entry("n2")})
         self.await_finding("no fence agent for n1")
-        self.assertIn("may name another machine", self.on("n1", "clusnode test-fence n3 --power-cycle", 1))
+        self.assertIn("n1 runs a resource that requires fencing", self.on("n1", cycle, 1))
+        self.assertIn("may name another machine", self.on("n1", cycle + " --force", 1))
         self.await_rest()
+        self.await_finding("repeat the power cycle")
+
+        self.ctl("role offline Disk --wait")
+        self.configure({"n3": self.switches.entry("n1"), "n1": self.switches.entry("n3")})
+        time.sleep(3)  # the runners read the file each second
+        self.on("n1", cycle, None)
+        self.await_finding("the device may be its own")
+        self.await_rest()
+        self.assertEqual(self.switches.off(), [])
+
+        self.configure({machine: self.switches.entry(machine) for machine in self.NODES})
+        time.sleep(3)
+        self.assertIn("off and on again", self.on("n1", cycle))
+        self.mend()
+        self.await_finding("CLUSTER OK")
 
     def test_health_warns_of_a_missing_agent_and_of_a_file_that_others_can_read(self):
         self.configure({"n3": {"agent": "fence_nothing", "options": {}}})

@@ -36,6 +36,8 @@ void declare_fence_test(CommandLine& line) {
   });
   command.add_option("machine", test->machine, "Name of the machine")->required();
   command.add_flag("--power-cycle", test->cycles_power, "Really power it off and on again (drain it first)");
+  command.add_flag("--force", test->is_forced, "Cycle the power although roles that require fencing are online")
+      ->needs("--power-cycle");
   command.add_option("--device", test->device, "Position in its list (default: all, or 1 for a power cycle)")
       ->check(CLI::Range(1, 99));
 }

@@ -45,7 +45,7 @@ class FenceExecution {
   std::optional<runner::Fences::Attempt> begin() {
     const runner::FenceView view = must(runner::read_fence_view(site_.origin()));
     if (!fences_.may_begin(view, machine_) || view.find(machine_)->fence.cause != fence_.cause) return std::nullopt;
-    const auto attempt = fences_.begin(view, machine_, site_.ask_voters_but(machine_));
+    const auto attempt = fences_.begin(view, machine_, site_.ask_voters_but(is_test() ? "" : machine_));
     if (attempt.error() == Error::Aborted) return std::nullopt;
     if (attempt.error() == Error::InvalidState)
       throw Refusal("The site would lose its majority without it: other voters are down or being fenced.");
@@ -112,6 +112,15 @@ bool execute_fence(SiteLine& site, DeviceWatch& devices, const runner::Fences& f
   }
   if (troubles.empty()) (void)fences.fail(fence.machine, "Its fencing.json no longer has the device.");
   return true;
+}
+
+void undo_fence_test(DeviceWatch& devices, const model::Fence& test) try {
+  const auto entry = devices.entry_of(test.machine);
+  if (!entry || test.device >= entry->devices.size() || is_powered_on(entry->devices[test.device])) return;
+  log::warning(test.executor + " has left the fence device of " + test.machine + " off in a test. Switching it on.");
+  power_on(entry->devices[test.device]);
+} catch (const Refusal& refusal) {
+  log::warning(log_and_summarize(refusal));
 }
 
 void record_fence(SiteLine& site, const model::Fence& fence, const std::vector<runner::Lock>& locks) {

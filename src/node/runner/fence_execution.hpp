@@ -13,6 +13,9 @@ namespace clus::node {
 // Returns whether it has failed. The reason is then in the request.
 bool execute_fence(SiteLine& site, DeviceWatch& devices, const runner::Fences& fences, const model::Fence& fence);
 
+// Switches the device of an abandoned test on, if this machine has it and finds it off.
+void undo_fence_test(DeviceWatch& devices, const model::Fence& test);
+
 // Writes the stage of a request to the log, and to the history of its role and of those that have one of the locks.
 void record_fence(SiteLine& site, const model::Fence& fence, const std::vector<runner::Lock>& locks = {});
 

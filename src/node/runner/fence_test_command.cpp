@@ -29,8 +29,16 @@ bool report_status(SiteLine& site, const std::string& machine, const runner::Fen
   return false;
 }
 
+// A wrong entry would crash that machine, and its failover would then rely on the same untested file.
+void refuse_if_data_is_at_risk(const runner::FenceView& view) {
+  const auto held = std::ranges::find_if(view.locks, &runner::Lock::lingers);
+  if (held == view.locks.end()) return;
+  throw Refusal(held->machine + " runs a resource that requires fencing, and a wrong entry could cut its power " +
+                "instead. Take such roles offline first, or accept that risk with --force.");
+}
+
 // Returns the shift that will execute it.
-model::Shift request_test(SiteLine& site, const std::string& machine, std::uint32_t device) {
+model::Shift request_test(SiteLine& site, const std::string& machine, std::uint32_t device, bool is_forced) {
   const std::string& self = site.self().name;
   if (same_folded(machine, self)) throw Refusal("A machine does not fence itself. Run this on another node.");
   if (!site.is_alive(machine)) throw Refusal(machine + " is not running, so a power cycle would prove nothing.");
@@ -41,6 +49,7 @@ model::Shift request_test(SiteLine& site, const std::string& machine, std::uint3
     throw Refusal(R"(This machine's runner is stopped or older. Run "clusnode stop", then "clusnode start".)");
   if (!view.locks_of(machine).empty())
     throw Refusal(machine + " still runs resources. Drain it first: clusctl node pause " + machine + " --drain --wait");
+  if (!is_forced) refuse_if_data_is_at_risk(view);
   const model::Fence fence{.machine = machine, .cause = model::Fence::Cause::Test, .device = device};
   const Status stored = runner::Fences(site.origin(), shift).request(view, fence, site.context().clock.now());
   if (stored.error() == Error::InvalidState || stored.error() == Error::Aborted)
@@ -86,7 +95,7 @@ void test_fence(const Files& files, const FenceTest& test) {
   for (std::size_t at = 0; at < entry->devices.size(); ++at)
     if (chosen == 0 || chosen == at + 1) all_work = report_status(site, machine, *entry, at) && all_work;
   if (!all_work) throw Refusal("The entry of " + machine + " failed the test.");
-  if (test.cycles_power) return await_test(site, machine, request_test(site, machine, chosen - 1));
+  if (test.cycles_power) return await_test(site, machine, request_test(site, machine, chosen - 1, test.is_forced));
   say("Only --power-cycle proves that the device belongs to " + machine + ".");
 }
 

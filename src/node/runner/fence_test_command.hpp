@@ -13,6 +13,7 @@ struct FenceTest {
   std::string machine{};
   unsigned device = 0;  // from 1; 0: all, or the first for a power cycle
   bool cycles_power = false;
+  bool is_forced = false;  // although other machines run resources that require fencing
 };
 
 // Prints each result. Throws a Refusal unless all is well.

@@ -67,8 +67,10 @@ void Fencer::round() try {
   now.site_ms = site_.context().clock.now();
   for (const model::Fence& each : fences_.tend(view, now)) record_fence(site_, each);
   view = must(runner::read_fence_view(site_.origin()));
-  for (const auto& [fence, revision] : view.rows)
+  for (const auto& [fence, revision] : view.rows) {
     if (fences_.may_begin(view, fence.machine)) execute(fence);
+    if (runner::is_abandoned_test(view, fence)) undo_test(fence);
+  }
 } catch (const Refusal& refusal) {
   log::debug(refusal.what());
 }
@@ -146,11 +148,22 @@ void Fencer::execute(const model::Fence& fence) {
   const auto entry = devices_.entry_of(fence.machine);
   if (!entry && fence.cause != model::Fence::Cause::Test) return;
   if (entry && !entry->after_failed_stop && fence.cause == model::Fence::Cause::FailedStop) return;
+  launch(fence, [this, fence] { return execute_fence(site_, devices_, fences_, fence); });
+}
+
+// It is repeated like a failed attempt, because the device may obey the "off" late.
+void Fencer::undo_test(const model::Fence& test) {
+  launch(test, [this, test] {
+    undo_fence_test(devices_, test);
+    return true;
+  });
+}
+
+void Fencer::launch(const model::Fence& fence, std::function<bool()> attempt) {
   Execution& execution = executions_[fence.machine];
   if (execution.has_failed.valid()) return;
   if (std::exchange(execution.request_ms, fence.at_ms) == fence.at_ms && boot_ms() < execution.rests_until_ms) return;
-  execution.has_failed =
-      std::async(std::launch::async, [this, fence] { return execute_fence(site_, devices_, fences_, fence); });
+  execution.has_failed = std::async(std::launch::async, std::move(attempt));
 }
 
 }  // namespace clus::node

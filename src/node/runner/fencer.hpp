@@ -52,6 +52,8 @@ class Fencer {
   std::optional<model::Fence> wanted_for_stops(const runner::FenceView& view);
   bool is_offered(const runner::FenceView& view, const model::Fence& fence);
   void execute(const model::Fence& fence);
+  void undo_test(const model::Fence& test);
+  void launch(const model::Fence& fence, std::function<bool()> attempt);
 
   SiteLine& site_;
   const model::Shift shift_;

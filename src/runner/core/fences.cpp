@@ -71,6 +71,10 @@ bool keeps_majority(const FenceView& view, const std::string& machine, const mod
   return !voters.has(machine) || static_cast<std::size_t>(std::ranges::count_if(voters.all, stays)) >= voters.needed();
 }
 
+bool is_abandoned_test(const FenceView& view, const Fence& fence) {
+  return fence.is_failed_test() && fence.is_in_doubt && !view.shift_with(fence.executor_shift).is_open;
+}
+
 Result<FenceView> read_fence_view(store::Store& store) {
   const auto read = store.txn({.then = {all_fences(), store::below(std::string(model::keys::kShifts)),
                                         store::below(std::string(model::keys::kLocks))}});
@@ -112,6 +116,8 @@ Fence Fences::tended(const FenceView& view, const FenceView::Row& row, const Rou
     const bool goes_on = fence.executor_shift == shift_.id ? round.executing.contains(fence.machine)
                                                            : view.shift_with(fence.executor_shift).is_open;
     if (goes_on) return row.fence;
+    if (fence.cause == Fence::Cause::Test && fence.executor_shift != shift_.id)
+      fence.troubles[fence.executor] = "It was lost during the test, so the device may be its own.";
     give_up_attempt(fence);
   }
   if (!fence.is_open()) return fence;
@@ -156,6 +162,8 @@ Result<Fences::Attempt> Fences::begin(const FenceView& view, const std::string& 
   if (!may_begin(view, machine)) return Error::Aborted;
   if (!keeps_majority(view, machine, voters)) return Error::InvalidState;
   auto [fence, revision] = *view.find(machine);
+  const auto is_spare = [&](const std::string& voter) { return keeps_majority(view, voter, voters); };
+  if (fence.cause == Fence::Cause::Test && !std::ranges::all_of(voters.all, is_spare)) return Error::InvalidState;
   fence.stage = Stage::Begun;
   fence.executor = shift_.machine;
   fence.executor_shift = shift_.id;

@@ -47,6 +47,9 @@ struct FenceView {
 // Returns whether the site can lose the machine, beside those that are down or may go off by another request.
 bool keeps_majority(const FenceView& view, const std::string& machine, const model::SiteVoters& voters);
 
+// Returns whether the executor of a test has just been lost, so that others have to restore the power.
+bool is_abandoned_test(const FenceView& view, const model::Fence& fence);
+
 Result<FenceView> read_fence_view(store::Store& store);
 
 // The requests as one shift makes and executes them. Aborted: the view is out of date, and nothing has changed.
@@ -76,7 +79,8 @@ class Fences {
   bool may_begin(const FenceView& view, const std::string& machine) const;
 
   // Only after a success may the power be switched off. The voters must have been asked after the view was read, so
-  // that a fence which is Done shows in them. InvalidState: the majority may need the machine's vote.
+  // that a fence which is Done shows in them. InvalidState: the majority may need the machine's vote. A test may
+  // hit any machine, so it needs a majority without any one of them.
   Result<Attempt> begin(const FenceView& view, const std::string& machine, const model::SiteVoters& voters) const;
 
   // For a device that has confirmed "off" since begin(). Busy: the machine's shift is still open. May be repeated.

@@ -134,6 +134,17 @@ TEST_F(FenceRequests, AfterAFailedStopWaitForOtherRolesAndThenForTheEndOfTheLeas
   EXPECT_TRUE(view().locks_of("n2").empty());
 }
 
+TEST_F(FenceRequests, ForATestAllowForTheDeviceOfAnyMachine) {
+  ASSERT_TRUE(third_.request(view(), {.machine = "n4", .cause = Cause::Test}, 0));
+  EXPECT_EQ(third_.begin(view(), "n4", {voters_.all, {"n1"}}).error(), Error::InvalidState);
+  ASSERT_TRUE(begin(third_, "n4"));
+  EXPECT_FALSE(is_abandoned_test(view(), fence("n4")));
+  apply(n3_.closing());
+  fourth_.tend(view(), {});
+  EXPECT_TRUE(is_abandoned_test(view(), fence("n4")));
+  EXPECT_TRUE(describe_fence(fence("n4")).ends_with("the device may be its own."));
+}
+
 TEST_F(FenceRequests, ForATestNeedAnIdleMachineAndAreTriedOnceByTheirRequester) {
   EXPECT_EQ(third_.request(view(), {.machine = "n2", .cause = Cause::Test}, 0).error(), Error::InvalidState);
   ASSERT_TRUE(third_.request(view(), {.machine = "n4", .cause = Cause::Test}, 0));

@@ -31,6 +31,8 @@ struct Fence {
   std::uint32_t count = 0;                        // how often the machine has been fenced
 
   bool is_open() const { return stage != Stage::Withdrawn && stage != Stage::Done; }
+  // Returns whether a test has told its device to cut the power, and has not seen this machine go off.
+  bool is_failed_test() const { return cause == Cause::Test && stage == Stage::Withdrawn && !executor.empty(); }
   bool operator==(const Fence&) const = default;
 };
 
