@@ -13,6 +13,7 @@
 #include "model/enumerate.hpp"
 #include "model/hosting/journal.hpp"
 #include "model/hosting/maintenance.hpp"
+#include "model/hosting/probe_verdict.hpp"
 #include "model/hosting/prospects.hpp"
 #include "model/look.hpp"
 #include "model/state/nodes/agent_probes.hpp"
@@ -120,12 +121,11 @@ class RoleExaminer {
         const auto found = probes.by_resource.find(each.id);
         if (found == probes.by_resource.end()) continue;
         const AgentProbe& probe = found->second;
-        if (probe.runs)
+        if (probe.may_run())
           health_.findings.push_back(
-              {Urgency::Critical, "stray", each.name,
+              {probe.runs ? Urgency::Critical : Urgency::Warning, "stray", each.name,
                "Resource " + in_quotes(each.name) + " " + describe_stray(tx_, probes.machine, probe)});
-        const auto is_other_agent = [&](std::size_t at) { return at != i && group.resources[at].type == each.type; };
-        if (probe.trouble.empty() || std::ranges::any_of(failover::with_needs(group, i), is_other_agent)) continue;
+        if (probe.trouble.empty() || needs_other_agent(group, i)) continue;
         for (auto& [node, readiness] : readiness_)
           if (same_folded(readiness.machine, probes.machine)) readiness.obstacles.try_emplace(each.id, probe.trouble);
       }

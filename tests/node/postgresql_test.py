@@ -114,6 +114,15 @@ class Recipe(PageTest):
         times = list(rows.values())[first:]
         return max(later - earlier for earlier, later in zip(times, times[1:]))
 
+    def restart_beside_a_hung_standby(self):
+        owner = self.listed("n3", "group", "owner")["DB"]
+        standby, = set(self.NODES) - {owner}
+        self.disk.set(standby, "hung")
+        self.ctl("role offline DB --wait")
+        self.ctl(f"role online DB {owner} --wait")
+        self.await_write()
+        self.disk.set(standby, "well")
+
     def follow_recipe(self):
         self.disk = SharedDisk(self.NODES)
         self.addCleanup(self.disk.close)
@@ -130,6 +139,7 @@ class Recipe(PageTest):
         writer = self.begin("n4", f"python3 -B tests/node/database_writer.py {URL} {ACKNOWLEDGED}")
         self.addCleanup(self.finish, writer)
         self.await_write()
+        self.restart_beside_a_hung_standby()
         faults = {"crash": self.cut_power,
                   "split": lambda owner: self.machines("split", owner),
                   "busy mount": lambda owner: self.move_despite(owner, SHELL),

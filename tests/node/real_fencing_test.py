@@ -169,6 +169,15 @@ class Fencing(RealCluster):
         self.await_state("Disk Service", "Online n.")
         soon(lambda: self.fence_state("n2") == "Withdrawn" and "withdrawn" in self.ctl("role history Disk"))
 
+    def test_a_standby_whose_probe_and_stop_hang_is_fenced_so_that_the_role_starts(self):
+        agent = Agent(self, "Hung", "n1")
+        self.ctl("resource set Hung DeadlockTimeout=8000")
+        for action in ("monitor", "stop"):
+            agent.flag("n3", action + "-hangs").touch()
+        self.ctl("role online Hung")
+        soon(agent.started_on)
+        self.assertEqual(self.switches.off(), ["n3"])
+
     def test_root_can_keep_a_failed_stop_from_being_fenced(self):
         self.configure({"n2": {"after_failed_stop": False}}, "n2")
         self.assertIn("has no device", self.on("n2", "clusnode test-fence n2", 1))

@@ -40,6 +40,8 @@ class Refusals(RealCluster):
         """Adds the resource "It", which root allows as it is."""
         self.add("It", kind, "Own", needs, **properties)
         self.ctl("resource set It RestartAction=0")
+        if kind == SCRIPT:
+            self.ctl("resource owners It --set n2")  # the first start waits for all of them to allow it
         self.allow("It", machines=["n2"])
         self.ctl("resource online It --wait")
         self.ctl("resource offline It --wait")

@@ -1,7 +1,7 @@
 """Agents are probed on all nodes, and new resources get waits that fit them."""
-from agent import Agent
+from agent import PATH, Agent
 from machines import main, soon
-from real_cluster import RealCluster
+from real_cluster import PERMISSIONS, SCRIPT, RealCluster
 
 DUMMY = "/usr/lib/ocf/resource.d/heartbeat/Dummy"  # advises 20 seconds for everything
 
@@ -49,13 +49,48 @@ class Probes(RealCluster):
         self.on("n1", "clusnode confirm-off n3")
         self.await_state("Lost", "Online n1")
 
-    def test_standbys_whose_agents_fail_or_hang_are_reported_and_keep_no_role_down(self):
+    def test_standbys_whose_agents_fail_or_hang_stop_them_before_another_node_starts(self):
         agent = Agent(self, "Sick", "n1")
         self.ctl("resource set Sick DeadlockTimeout=8000")
         agent.flag("n2", "monitor-fails").touch()
         agent.flag("n3", "monitor-hangs").touch()
-        self.ctl("role online Sick")
+        for machine in ("n2", "n3"):
+            self.on(machine, "touch /run/agent-Sick")
+        self.ctl("role online Sick --wait")
+        for machine in ("n2", "n3"):
+            self.assertLess(agent.calls(machine, "stop")[0], agent.calls("n1", "start")[0])
+            self.assertFalse(agent.is_on(machine))
         self.await_finding("CLUSTER WARNING", '"Sick" cannot fail over to n2', '"Sick" cannot fail over to n3')
+
+    def test_a_start_waits_while_a_standby_can_neither_probe_nor_stop(self):
+        agent = Agent(self, "Vague", "n1")
+        for action in ("monitor", "stop"):
+            agent.flag("n2", action + "-fails").touch()
+        self.await_finding("CLUSTER WARNING", '"Vague" may be running on n2')
+        self.assertEqual(agent.calls("n2", "stop"), [])
+        self.ctl("role online Vague")
+        soon(lambda: len(agent.calls("n2", "stop")) > 1)
+        self.assertEqual(agent.started_on(), [])
+        agent.flag("n2", "monitor-fails").unlink()
+        self.await_state("Vague", "Online n1")
+
+    def test_an_agent_may_fail_on_a_standby_that_lacks_its_disk(self):
+        disk = Agent(self, "Below", "n1")
+        self.add("Above", SCRIPT, "Below", "Below", ScriptFilepath=PATH, name="Above")
+        for action in ("monitor", "stop"):
+            disk.flag("n2", action + "-fails").with_stem("Above").touch()
+        self.allow("Above")
+        self.ctl("role online Below --wait")
+
+    def test_only_the_first_start_waits_for_a_possible_owner_that_has_not_allowed_the_agent(self):
+        Agent(self, "New", "n1")
+        self.file("n3", PERMISSIONS).write_text(self.permissions)
+        self.ctl("role online New")
+        self.await_wait("New", "n3 has not allowed it")
+        self.ctl("resource owners New --set n1,n2")
+        self.await_state("New", "Online n1")
+        self.ctl("resource owners New --set n1,n2,n3")
+        self.move("New", "n2")
 
     def test_a_new_agent_gets_the_timeouts_of_its_metadata_except_one_that_was_set(self):
         self.ctl(f"role create Timed --agent {DUMMY}")

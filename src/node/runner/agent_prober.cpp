@@ -4,17 +4,17 @@
 
 #include "base/log.hpp"
 #include "base/text.hpp"
+#include "model/hosting/probe_verdict.hpp"
 #include "model/keys.hpp"
 #include "node/daemon/alive_key.hpp"
-#include "node/host/lease_clock.hpp"
 #include "node/refusal.hpp"
-#include "node/runner/futures.hpp"
 #include "runner/processes/agent_metadata.hpp"
 
 namespace clus::node {
 namespace {
 
 constexpr Millis kBetweenAgentProbes_ms = 20'000, kBetweenUnsettledProbes_ms = 5'000, kBetweenAgentLists_ms = 5'000;
+constexpr Millis kToKillAgent_ms = 1'000;
 constexpr std::ptrdiff_t kMostRoutineProbes = 2, kMostProbes = 16;
 
 // PendingTimeout covers the start and the stop. DeadlockTimeout covers a check, and the stop of a termination.
@@ -47,10 +47,19 @@ bool AgentProber::make_way(const std::string& lock) {
   bool have_ended = true;
   for (auto& [id, job] : jobs_) {
     if (job.lock != lock) continue;
-    job.cancel.request_stop();
-    have_ended = have_ended && !is_running(job.result);
+    job.monitor.cancel.request_stop();
+    job.stop.cancel.request_stop();
+    have_ended = have_ended && !job.has_calls();
   }
   return have_ended;
+}
+
+std::vector<model::Duty> AgentProber::stuck_since(Millis time_ms) {
+  const std::lock_guard lock(mutex_);
+  std::vector<model::Duty> stuck;
+  for (const auto& [id, job] : jobs_)
+    if (job.stuck_ms && *job.stuck_ms <= time_ms) stuck.push_back(job.duty);
+  return stuck;
 }
 
 // Others tell when the site does not answer.
@@ -64,14 +73,20 @@ void AgentProber::round() try {
   const store::Range of_agents = store::below(std::string(model::keys::kLocks) + runner::kAgentLocks);
   const auto locks = must(runner::decode_locks(must(site_.store().range(of_agents)).kvs));
   read_agents(locks);
+  const std::set<std::string> awaited = read_awaited();
   guard.lock();
   if (has_taken_lock_) return;
-  running_ = std::ranges::count_if(
-      jobs_, [](const auto& each) { return is_running(each.second.result) && boot_ms() < each.second.overdue_ms; });
-  for (const model::Duty& duty : agents_) tend(duty, locks);
+  running_ = std::ranges::count_if(jobs_, [](const auto& each) {
+    return is_running(each.second.monitor.result) && each.second.monitor.is_in_time();
+  });
+  for (const model::Duty& duty : agents_) tend(duty, locks, awaited.contains(duty.resource_id));
+  for (auto& [id, job] : jobs_) {
+    if (!awaited.contains(id)) job.stuck_ms.reset();
+    if (!job.stop.is_in_time()) job.stop.cancel.request_stop();
+  }
   std::erase_if(jobs_, [&](const auto& each) {
     const auto& [id, job] = each;
-    return !found_.by_resource.contains(id) && !is_running(job.result) && !is_running(job.timeouts);
+    return !found_.by_resource.contains(id) && !job.has_calls() && !is_running(job.timeouts);
   });
   guard.unlock();
   publish();
@@ -85,7 +100,9 @@ void AgentProber::load() {
     published_ = model::agent_probes_in(model::decode(row.value).value_or(model::Record{}));
   found_ = {shift_.machine, boot};
   if (published_.boot != boot) return;
-  for (const auto& [id, probe] : published_.by_resource) found_.by_resource[id].runs = probe.runs;
+  for (const auto& [id, probe] : published_.by_resource)
+    if (probe.may_run())
+      found_.by_resource[id] = {.runs = probe.runs, .trouble = probe.trouble, .is_unknown = probe.is_unknown};
 }
 
 // They are read after a new lock, so that the answer is about the properties with which the resource is to start.
@@ -101,53 +118,134 @@ void AgentProber::read_agents(const std::vector<runner::Lock>& locks) {
   for (const model::Duty& duty : agents_) found_.by_resource[duty.resource_id] = before[duty.resource_id];
 }
 
-void AgentProber::collect(Job& job, model::AgentProbe& probe) {
-  const runner::AgentState state = job.result.get();
-  if (job.cancel.stop_requested()) return;
-  probe = {state.runs.value_or(probe.runs), state.trouble, std::max(probe.answers, job.answers)};
-  job.due_ms = boot_ms() + (probe.runs || !probe.trouble.empty() ? kBetweenUnsettledProbes_ms : kBetweenAgentProbes_ms);
+// Returns the ids of the resources whose unknown state on this machine holds up a start. One that was seen running is
+// left alone, because somebody may be using it.
+std::set<std::string> AgentProber::read_awaited() {
+  std::set<std::string> awaited;
+  for (const model::Duty& duty : agents_) {
+    const model::AgentProbe& probe = found_.by_resource[duty.resource_id];
+    if (probe.is_unknown && !probe.runs && must(model::has_waiting_start(site_.context(), duty)))
+      awaited.insert(duty.resource_id);
+  }
+  return awaited;
 }
 
-void AgentProber::tend(const model::Duty& duty, const std::vector<runner::Lock>& locks) {
+// "Unknown" is a safe answer also to a question that came after the probe had begun.
+void AgentProber::note_state(const Job& job, model::AgentProbe& probe, const runner::AgentState& state) {
+  probe = {.runs = state.runs.value_or(probe.runs),
+           .trouble = state.trouble,
+           .answers = state.is_unknown ? job.asked : std::max(probe.answers, job.monitor.answers),
+           .is_unknown = state.is_unknown && job.stopped_for != job.asked};
+}
+
+void AgentProber::note_stopped(Job& job, model::AgentProbe& probe, store::Revision question) {
+  if (question != job.asked) return;
+  job.stopped_for = question;
+  probe.runs = probe.is_unknown = false;
+}
+
+// A call that cannot be killed counts as failed from its timeout on.
+void AgentProber::collect(Job& job, model::AgentProbe& probe) {
+  if (has_result(job.monitor.result)) {
+    const runner::AgentState state = job.monitor.result.get();
+    if (!job.monitor.cancel.stop_requested()) {
+      note_state(job, probe, state);
+      const bool is_settled = !probe.runs && probe.trouble.empty();
+      job.monitor.due_ms = boot_ms() + (is_settled ? kBetweenAgentProbes_ms : kBetweenUnsettledProbes_ms);
+    }
+  } else if (job.monitor.result.valid() && !job.monitor.is_in_time()) {
+    job.monitor.answers = job.asked;
+    job.monitor.cancel.request_stop();  // a late result would be older than that question
+    note_state(job, probe, {.trouble = "The action \"monitor\" of its agent hangs.", .is_unknown = job.lingers});
+  }
+  if (has_result(job.stop.result)) {
+    const runner::Outcome outcome = job.stop.result.get();
+    if (outcome.status == Error::None) return note_stopped(job, probe, job.stop.answers);
+    log::warning("Resource \"" + job.duty.name + "\" was not stopped. " + outcome.why);
+    job.stop.due_ms = boot_ms() + kBetweenUnsettledProbes_ms;
+  } else if (!job.stop.result.valid() || job.stop.is_in_time()) {
+    return;
+  }
+  if (!job.stuck_ms) job.stuck_ms = boot_ms();
+}
+
+void AgentProber::tend(const model::Duty& duty, const std::vector<runner::Lock>& locks, bool is_awaited) {
   Job& job = jobs_[duty.resource_id];
   model::AgentProbe& probe = found_.by_resource[duty.resource_id];
-  if (has_result(job.result)) collect(job, probe);
-  store::Revision asked = probe.answers;
-  for (const runner::Lock& lock : locks)
-    if (lock.resource_id == duty.resource_id) asked = std::max(asked, lock.revision);
-  if (job.result.valid()) {
-    if (boot_ms() >= job.overdue_ms) probe = {probe.runs, "The action \"monitor\" of its agent hangs.", asked};
-    return;
+  job.duty = duty;
+  bool is_held_elsewhere = false, is_held_here = false;
+  for (const runner::Lock& lock : locks) {
+    const bool is_own = same_folded(lock.machine, shift_.machine), is_its = lock.resource_id == duty.resource_id;
+    if (is_its) job.asked = std::max(job.asked, lock.revision);
+    is_held_elsewhere = is_held_elsewhere || (is_its && !is_own);
+    is_held_here = is_held_here || (is_own && (is_its || lock.name == job.lock));
   }
-  const bool is_asked = asked != probe.answers;
-  if (is_asked ? running_ >= kMostProbes : boot_ms() < job.due_ms || running_ >= kMostRoutineProbes) return;
-  job.due_ms = boot_ms() + kBetweenUnsettledProbes_ms;
-  const runner::Verdict verdict = permissions_->judge(duty, {}, [](const runner::Grant&) { return false; });
-  const auto* const grant = std::get_if<runner::Grant>(&verdict);
-  if (grant == nullptr) {  // the inspector reports that
-    probe = {probe.runs, probe.runs ? std::get<runner::Outcome>(verdict).why : "", asked};
-    return;
-  }
-  if (duty.lacks_timeouts && !is_running(job.timeouts))
-    job.timeouts = std::async(std::launch::async, store_advised_timeouts, site_.context(), duty, *grant);
-  const auto is_own = [&](const runner::Lock& lock) {
-    return same_folded(lock.machine, shift_.machine) &&
-           (lock.name == grant->lock || lock.resource_id == duty.resource_id);
-  };
-  job.answers = asked;
-  if (std::ranges::none_of(locks, is_own)) return launch(job, duty, *grant);
-  probe = {.answers = asked};
+  collect(job, probe);
+  const bool needs_stop = is_awaited && is_held_elsewhere && !is_held_here && probe.is_unknown && !probe.runs &&
+                          !probe.is_refused && probe.answers == job.asked;
+  if (!needs_stop) job.stuck_ms.reset();
+  if (job.monitor.is_in_time() || job.stop.is_in_time()) return;
+  if (!needs_stop || job.stop.result.valid() || boot_ms() < job.stop.due_ms) return probe_if_due(job, probe, locks);
+  job.stop.due_ms = boot_ms() + kBetweenUnsettledProbes_ms;
+  if (const auto grant = grant_for(job, probe)) launch_stop(job, *grant);
 }
 
-void AgentProber::launch(Job& job, const model::Duty& duty, const runner::Grant& grant) {
-  const Millis timeout_ms = probe_timeout_of(duty);
+void AgentProber::probe_if_due(Job& job, model::AgentProbe& probe, const std::vector<runner::Lock>& locks) {
+  if (job.monitor.result.valid()) return;
+  const bool is_asked = job.asked != probe.answers;
+  if (is_asked ? running_ >= kMostProbes : boot_ms() < job.monitor.due_ms || running_ >= kMostRoutineProbes) return;
+  job.monitor.due_ms = boot_ms() + kBetweenUnsettledProbes_ms;
+  const auto grant = grant_for(job, probe);
+  if (!grant) return;
+  if (job.duty.lacks_timeouts && !is_running(job.timeouts))
+    job.timeouts = std::async(std::launch::async, store_advised_timeouts, site_.context(), job.duty, *grant);
+  const auto is_own = [&](const runner::Lock& lock) {
+    return same_folded(lock.machine, shift_.machine) &&
+           (lock.name == grant->lock || lock.resource_id == job.duty.resource_id);
+  };
+  if (std::ranges::none_of(locks, is_own)) return launch_monitor(job, *grant);
+  probe = {.answers = job.asked};
+}
+
+// Answers the question itself if the agent may not run. The inspector reports that.
+std::optional<runner::Grant> AgentProber::grant_for(Job& job, model::AgentProbe& probe) {
+  const runner::Verdict verdict = permissions_->judge(job.duty, {}, [](const runner::Grant&) { return false; });
+  if (const auto* const grant = std::get_if<runner::Grant>(&verdict)) return *grant;
+  const auto& refusal = std::get<runner::Outcome>(verdict);
+  probe.trouble = probe.may_run() ? refusal.why : "";
+  probe.answers = job.asked;
+  probe.is_refused = refusal.status == Error::AccessDenied;
+  return std::nullopt;
+}
+
+// An error is usual for an agent whose files are on the role's disk. The agent of that disk answers for both.
+void AgentProber::launch_monitor(Job& job, const runner::Grant& grant) {
+  const Millis timeout_ms = probe_timeout_of(job.duty);
   job.lock = grant.lock;
-  job.cancel = {};
-  job.overdue_ms = boot_ms() + timeout_ms;
-  job.result = std::async(std::launch::async, [this, grant, timeout_ms, token = job.cancel.get_token()] {
-    return processes_.probe(grant, timeout_ms, token);
-  });
+  job.lingers = grant.lingers;
+  job.monitor = {
+      .answers = job.asked, .due_ms = job.monitor.due_ms, .overdue_ms = boot_ms() + timeout_ms + kToKillAgent_ms};
+  const auto monitor = [this, grant, timeout_ms, duty = job.duty](const std::stop_token& token) {
+    runner::AgentState state = processes_.probe(grant, timeout_ms, token);
+    if (!state.is_unknown || state.has_timed_out) return state;
+    const auto is_excused = model::needs_other_agent(site_.context(), duty);
+    state.is_unknown = !is_excused || !*is_excused;
+    return state;
+  };
+  job.monitor.result = std::async(std::launch::async, monitor, job.monitor.cancel.get_token());
   ++running_;
+}
+
+void AgentProber::launch_stop(Job& job, const runner::Grant& grant) {
+  log::warning("Stopping resource \"" + job.duty.name +
+               "\", because its probe fails and another node waits to start it.");
+  const runner::Timing timing{.pending_ms = job.duty.deadlock_ms};
+  job.lock = grant.lock;
+  job.stop = {.answers = job.asked, .overdue_ms = boot_ms() + timing.pending_ms};
+  const auto stop = [this, grant, timing](const std::stop_token& token) {
+    return processes_.drive(grant, {}, timing)->stop(token);
+  };
+  job.stop.result = std::async(std::launch::async, stop, job.stop.cancel.get_token());
 }
 
 void AgentProber::publish() {

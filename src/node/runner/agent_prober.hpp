@@ -1,19 +1,24 @@
 #pragma once
 // Keeps the machine's model::AgentProbes true. It runs "monitor" for each allowed agent whose lock the machine does not
-// hold: when the shift begins, when another machine takes the lock, and every 20 seconds. It starts and stops nothing.
+// hold: when the shift begins, when another machine takes the lock, and every 20 seconds.
 // It also gives a new resource the timeouts that its agent advises.
 //
 //   - Each question gets an answer within the probe's timeout, even if the agent cannot be killed.
 //   - A probe that fails does not undo an earlier "running". Only "not running", a reboot or the lock does.
+//   - After a probe that fails, the state is unknown. While a start elsewhere waits for that, the agent's "stop" settles
+//     it. A stop that fails makes the resource stuck, like one that the cluster has started.
 //   - No probe overlaps a start on this machine, so it never takes the cluster's own resource for a stray one.
 //
-// The shift owns it. It has a thread of its own, and one for each probe. The public methods are for any other.
+// The shift owns it. It has a thread of its own, and one for each call. The public methods are for any other.
 #include <condition_variable>
 #include <future>
 #include <map>
+#include <set>
 
 #include "model/state/nodes/agent_probes.hpp"
 #include "node/daemon/rounds.hpp"
+#include "node/host/lease_clock.hpp"
+#include "node/runner/futures.hpp"
 #include "node/runner/site_line.hpp"
 #include "runner/core/locks.hpp"
 #include "runner/permissions/permissions.hpp"
@@ -32,22 +37,46 @@ class AgentProber {
   // To be called after this machine has taken the lock. Cancels its probes, and returns whether all have ended.
   bool make_way(const std::string& lock);
 
+  // Returns the resources of unknown state whose stops have failed since that time or longer, while a start waits.
+  std::vector<model::Duty> stuck_since(Millis time_ms);
+
  private:
-  struct Job {
-    std::string lock{};
+  template <class T>
+  struct Call {
+    std::future<T> result{};
+    std::stop_source cancel{};
     store::Revision answers = 0;
     Millis due_ms = 0, overdue_ms = 0;
-    std::future<runner::AgentState> result{};
-    std::stop_source cancel{};
+
+    bool is_in_time() const { return result.valid() && boot_ms() < overdue_ms; }
+  };
+
+  struct Job {
+    model::Duty duty{};
+    bool lingers = false;
+    std::string lock{};
+    store::Revision asked = 0;
+    Call<runner::AgentState> monitor{};
+    Call<runner::Outcome> stop{};
+    std::optional<store::Revision> stopped_for{};  // the question that a stop has answered, whatever later probes fail
+    std::optional<Millis> stuck_ms{};
     std::future<Status> timeouts{};
+
+    bool has_calls() const { return is_running(monitor.result) || is_running(stop.result); }
   };
 
   void round();
   void load();
   void read_agents(const std::vector<runner::Lock>& locks);
-  void collect(Job& job, model::AgentProbe& probe);
-  void tend(const model::Duty& duty, const std::vector<runner::Lock>& locks);
-  void launch(Job& job, const model::Duty& duty, const runner::Grant& grant);
+  std::set<std::string> read_awaited();
+  static void note_state(const Job& job, model::AgentProbe& probe, const runner::AgentState& state);
+  static void note_stopped(Job& job, model::AgentProbe& probe, store::Revision question);
+  static void collect(Job& job, model::AgentProbe& probe);
+  void tend(const model::Duty& duty, const std::vector<runner::Lock>& locks, bool is_awaited);
+  void probe_if_due(Job& job, model::AgentProbe& probe, const std::vector<runner::Lock>& locks);
+  std::optional<runner::Grant> grant_for(Job& job, model::AgentProbe& probe);
+  void launch_monitor(Job& job, const runner::Grant& grant);
+  void launch_stop(Job& job, const runner::Grant& grant);
   void publish();
 
   SiteLine& site_;

@@ -4,7 +4,6 @@
 
 #include "base/log.hpp"
 #include "model/hosting/group_history.hpp"
-#include "model/state/nodes/agent_probes.hpp"
 #include "node/host/lease_clock.hpp"
 #include "node/host/process.hpp"
 #include "node/runner/fence_agent.hpp"
@@ -31,7 +30,6 @@ class FenceExecution {
     try {
       power_off(device);
       record_fence(site_, finish(*attempt, device), attempt->locks);
-      (void)model::forget_agent_probes(site_.origin(), machine_);
     } catch (const Refusal&) {
       if (is_test() && was_on) restore_power(device);  // of whichever machine that was
       throw;

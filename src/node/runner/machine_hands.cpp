@@ -239,6 +239,7 @@ void MachineHands::tidy(const runner::Foreman& foreman) {
   std::vector<model::Duty> stuck = foreman.stuck_since(boot_ms() - kFenceAfterStuck_ms);
   for (model::Duty& duty : stuck)
     if (const auto& left = holdings_.at(duty.resource_id).left) duty.resource_id = left->resource_id;
+  std::ranges::move(tools_.prober.stuck_since(boot_ms() - kFenceAfterStuck_ms), std::back_inserter(stuck));
   tools_.fencer.set_stuck(std::move(stuck));
 }
 

@@ -39,6 +39,7 @@ std::optional<store::Revision> await_turn(const Files& files, SiteLine& site) {
       site.keep_members();
       must(site.store().catch_up());
       if (!must(read_roster(site.store())).has(site.self())) throw Refusal("This machine was removed from its site.");
+      must(model::announce_agent_probes(site.origin(), site.self().name));
       const auto rows = must(site.store().range({.key = model::keys::shift(site.self().name)})).kvs;
       if (rows.empty()) return 0;
       if (!model::decode_shift(rows.front().value).value_or(model::Shift{}).is_open) return rows.front().mod_rev;

@@ -1,7 +1,7 @@
 #pragma once
 // What the start of an agent waits for once it has its lock: the other nodes' probes, the end of this machine's own,
-// and the timeouts of a new resource. A resource that runs elsewhere holds it up indefinitely. A node that does not
-// answer holds it up for longer than two probes take, and then counts with its last answer.
+// and the timeouts of a new resource. It waits for other nodes without a limit. An agent that hangs on this machine
+// holds it up only for a while, so that the start can fail and the role move on.
 //
 // MachineHands has one for each such start, in the main thread.
 #include "node/runner/agent_prober.hpp"

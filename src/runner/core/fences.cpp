@@ -16,6 +16,9 @@ std::optional<store::Guard> guard_of_reason(const FenceView& view, const Fence& 
   for (const Lock& lock : view.locks_of(fence.machine))
     if (lock.revision == fence.lock)
       return store::Guard{.key = std::string(model::keys::kLocks) + lock.name, .number = lock.revision};
+  for (const FenceView::Stray& stray : view.strays)
+    if (fence.lock == 0 && same_folded(stray.machine, fence.machine) && stray.resource_id == fence.resource_id)
+      return store::Guard{.key = model::keys::agent_probes(stray.machine), .number = stray.revision};
   return std::nullopt;
 }
 
@@ -76,8 +79,9 @@ bool is_abandoned_test(const FenceView& view, const Fence& fence) {
 }
 
 Result<FenceView> read_fence_view(store::Store& store) {
-  const auto read = store.txn({.then = {all_fences(), store::below(std::string(model::keys::kShifts)),
-                                        store::below(std::string(model::keys::kLocks))}});
+  const auto read = store.txn(
+      {.then = {all_fences(), store::below(std::string(model::keys::kShifts)),
+                store::below(std::string(model::keys::kLocks)), store::below(std::string(model::keys::kAgentProbes))}});
   if (!read) return read.error();
   const auto part = [&](std::size_t at) -> auto& { return std::get<store::RangeResult>(read->responses.at(at)).kvs; };
   auto locks = decode_locks(part(2));
@@ -92,6 +96,11 @@ Result<FenceView> read_fence_view(store::Store& store) {
     const auto shift = model::decode_shift(row.value);
     if (!shift) return Error::DatabaseCorrupt;
     view.shifts.push_back(*shift);
+  }
+  for (const store::Kv& row : part(3)) {
+    const model::AgentProbes probes = model::agent_probes_in(model::decode(row.value).value_or(model::Record{}));
+    for (const auto& [id, probe] : probes.by_resource)
+      if (probe.may_run()) view.strays.push_back({probes.machine, id, row.mod_rev});
   }
   return view;
 }
@@ -182,6 +191,10 @@ Result<Fence> Fences::finish(const Attempt& attempt, Millis site_ms) const {
   if (view->shift_with(attempt.target_shift).is_open) return Error::Busy;
   for (const Lock& lock : attempt.locks)
     if (const Status freed = free_lock(store_, lock); !freed) return freed.error();
+  const auto is_its = [&](const FenceView::Stray& each) { return same_folded(each.machine, attempt.machine); };
+  if (view->shift_of(attempt.machine).id == attempt.target_shift && std::ranges::any_of(view->strays, is_its))
+    if (const Status forgotten = model::forget_agent_probes(store_, attempt.machine); !forgotten)
+      return forgotten.error();
   return amend(attempt.machine, [&](Fence& fence) {
     if (fence.stage != Stage::Begun || fence.executor_shift != shift_.id) return;
     fence.stage = Stage::Done;

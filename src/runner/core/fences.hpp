@@ -17,6 +17,7 @@
 // are for any.
 #include <set>
 
+#include "model/state/nodes/agent_probes.hpp"
 #include "model/state/nodes/fences.hpp"
 #include "model/state/nodes/site_voters.hpp"
 #include "runner/core/locks.hpp"
@@ -26,17 +27,24 @@ namespace clus::runner {
 // So long after the last change of its request, a device may still obey an "off" that it has not confirmed.
 inline constexpr Millis kFenceDoubt_ms = 60'000;
 
-// The requests, shifts and locks of the site at one revision.
+// The requests, shifts, locks and strays of the site at one revision.
 struct FenceView {
   struct Row {
     model::Fence fence;
     store::Revision revision = 0;
   };
 
+  // A resource that may run on a machine without its lock.
+  struct Stray {
+    std::string machine{}, resource_id{};
+    store::Revision revision = 0;  // of the machine's AgentProbes
+  };
+
   store::Revision revision = 0;
   std::vector<Row> rows{};
   std::vector<model::Shift> shifts{};
   std::vector<Lock> locks{};
+  std::vector<Stray> strays{};
 
   const Row* find(const std::string& machine) const;
   model::Shift shift_of(const std::string& machine) const;  // a closed one without an id if it has none

@@ -14,6 +14,8 @@ namespace clus::runner {
 struct AgentState {
   std::optional<bool> runs{};  // nothing: the agent has not said so for certain
   std::string trouble{};       // why not, in whole sentences
+  bool is_unknown = false;     // it has failed, and not just because it cannot work on this machine
+  bool has_timed_out = false;
 };
 
 class Processes {

@@ -84,16 +84,21 @@ class ScriptDriver final : public Driver {
 
   AgentState find_state(Millis timeout_ms, const std::stop_token& token) {
     AgentState state;
+    bool is_unfit = false;
     const Outcome outcome = outcome_of([&] {
       const Patience patience(timeout_ms, token);
       enclose(patience.token());
       const ocf::Action probe{"monitor", timeout_ms};
       const Ending found = run(probe, patience.token());
+      is_unfit = !found.by_signal && ocf::meaning_of(found.number).is_unfit;
       if (found.by_signal || (found.number != ocf::kNotRunning && !ocf::is_active(found.number)))
         throw failure(probe, found);
       state.runs = lingers_ && ocf::is_active(found.number);
     });
+    const bool cannot_be_called = outcome.status == Error::FileNotFound || outcome.status == Error::InvalidParameter;
     state.trouble = outcome.why;
+    state.is_unknown = lingers_ && !state.runs && !is_unfit && !cannot_be_called;
+    state.has_timed_out = outcome.status == Error::Timeout;
     return state;
   }
 

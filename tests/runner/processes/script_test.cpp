@@ -45,6 +45,9 @@ TEST_F(Script, OnAStandbyOnlySaysWhetherItRuns) {
   EXPECT_NE(probe("echo ocf-exit-reason:no fuser; exit 5").trouble.find("no fuser"), std::string::npos);
   EXPECT_EQ(probe("exit 1").runs, std::nullopt);
   EXPECT_EQ(probe("sleep 1000", true, 50).runs, std::nullopt);
+  for (const char* vague : {"exit 1", "exit 3", "kill -9 $$"}) EXPECT_TRUE(probe(vague).is_unknown) << vague;
+  for (const char* clear : {"exit 0", "exit 2", "exit 5", "exit 7"}) EXPECT_FALSE(probe(clear).is_unknown) << clear;
+  EXPECT_FALSE(probe("exit 1", false).is_unknown);
 }
 
 TEST(AgentMetadata, AdvisesTheLongestTimeoutOfEachAction) {

@@ -2,7 +2,6 @@
 
 #include <cstdlib>
 
-#include "base/text.hpp"
 #include "model/keys.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/objects.hpp"
@@ -11,18 +10,17 @@ namespace clus::model {
 namespace {
 
 constexpr char kAnswerList[] = "Answers", kRunningList[] = "Running", kProbeTroubleList[] = "Troubles";
-
-bool has_working_runner(Transaction& tx, const std::string& machine) {
-  return shift_of(tx, machine).value_or(Shift{}).takes_orders();
-}
+constexpr char kUnknownList[] = "Unknown", kRefusedList[] = "Refused";
 
 }  // namespace
 
 std::string encode_agent_probes(const AgentProbes& probes) {
-  std::vector<std::string> answers, running, troubles;
+  std::vector<std::string> answers, running, troubles, unknown, refused;
   for (const auto& [id, probe] : probes.by_resource) {
     answers.insert(answers.end(), {id, std::to_string(probe.answers)});
     if (probe.runs) running.push_back(id);
+    if (probe.is_unknown) unknown.push_back(id);
+    if (probe.is_refused) refused.push_back(id);
     if (!probe.trouble.empty()) troubles.insert(troubles.end(), {id, probe.trouble});
   }
   Record row{probes.machine, {}};
@@ -30,6 +28,8 @@ std::string encode_agent_probes(const AgentProbes& probes) {
   row.set_list(kAnswerList, answers);
   row.set_list(kRunningList, running);
   row.set_list(kProbeTroubleList, troubles);
+  row.set_list(kUnknownList, unknown);
+  row.set_list(kRefusedList, refused);
   return encode(row);
 }
 
@@ -39,6 +39,8 @@ AgentProbes agent_probes_in(const Record& row) {
   for (std::size_t i = 0; i + 1 < answers.size(); i += 2)
     probes.by_resource[answers[i]].answers = std::strtoll(answers[i + 1].c_str(), nullptr, 10);
   for (const std::string& id : row.list(kRunningList)) probes.by_resource[id].runs = true;
+  for (const std::string& id : row.list(kUnknownList)) probes.by_resource[id].is_unknown = true;
+  for (const std::string& id : row.list(kRefusedList)) probes.by_resource[id].is_refused = true;
   for (std::size_t i = 0; i + 1 < troubles.size(); i += 2) probes.by_resource[troubles[i]].trouble = troubles[i + 1];
   return probes;
 }
@@ -50,6 +52,12 @@ std::vector<AgentProbes> agent_probes_of_nodes(Transaction& tx, const std::strin
   return all;
 }
 
+Status announce_agent_probes(store::Store& store, const std::string& machine) {
+  const std::string key = keys::agent_probes(machine);
+  const store::Guard has_no_row{.key = key};
+  return store.txn({.guards = {has_no_row}, .then = {store::Put{key, encode_agent_probes({machine})}}}).error();
+}
+
 // Its runner may be back already, and its findings are then of the new boot.
 Status forget_agent_probes(store::Store& store, const std::string& machine) {
   const std::string key = keys::agent_probes(machine);
@@ -59,25 +67,13 @@ Status forget_agent_probes(store::Store& store, const std::string& machine) {
 }
 
 std::string describe_stray(Transaction& tx, const std::string& machine, const AgentProbe& probe) {
-  const std::string where = " on " + machine + " outside the cluster's control";
-  if (!has_working_runner(tx, machine))
-    return "was running" + where +
-           " when that node went down. If the machine is off, confirm that as root: " + "clusnode confirm-off " +
-           machine;
-  if (!probe.trouble.empty()) return "was running" + where + ", and cannot be probed again. " + probe.trouble;
-  return "is running" + where + ". Stop it there; until then, no other node starts it.";
-}
-
-ProbeVerdict judge_by_probes(Transaction& tx, const std::string& cluster_id, const std::string& resource_id,
-                             const std::string& machine, store::Revision asked) {
-  ProbeVerdict verdict;
-  for (AgentProbes& other : agent_probes_of_nodes(tx, cluster_id)) {
-    if (same_folded(other.machine, machine)) continue;
-    const AgentProbe& probe = other.by_resource[resource_id];
-    if (probe.runs) verdict.objection = "It " + describe_stray(tx, other.machine, probe);
-    if (probe.answers < asked && has_working_runner(tx, other.machine)) verdict.awaited = other.machine;
-  }
-  return verdict;
+  const std::string where = " running on " + machine + " outside the cluster's control";
+  if (!shift_of(tx, machine).value_or(Shift{}).takes_orders())
+    return (probe.runs ? "was" : "may have been") + where +
+           " when that node went down. If the machine is off, confirm that as root: clusnode confirm-off " + machine;
+  if (probe.trouble.empty()) return "is" + where + ". Stop it there; until then, no other node starts it.";
+  return (probe.runs ? "was" + where + ", and cannot be probed again. " : "may be" + where + ": its probe fails. ") +
+         probe.trouble;
 }
 
 }  // namespace clus::model

@@ -17,6 +17,10 @@ struct AgentProbe {
   bool runs = false;            // as the agent has last said for certain in this boot
   std::string trouble{};        // why the last probe has failed, in whole sentences
   store::Revision answers = 0;  // the revision of the lock that was known before that probe began
+  bool is_unknown = false;      // a probe has failed without ruling out that it runs, and no stop has succeeded since
+  bool is_refused = false;      // the allowlist lacks the agent
+
+  bool may_run() const { return runs || is_unknown; }
   bool operator==(const AgentProbe&) const = default;
 };
 
@@ -32,19 +36,13 @@ AgentProbes agent_probes_in(const Record& row);
 // Returns those of the cluster's nodes, up or not. A runner of 0.3.0 has none.
 std::vector<AgentProbes> agent_probes_of_nodes(Transaction& tx, const std::string& cluster_id);
 
+// Gives the machine a row if it has none. A runner does so before its shift opens, so that starts wait for its answers.
+Status announce_agent_probes(store::Store& store, const std::string& machine);
+
 // For a machine that is known to be off. The row stays, so that starts wait for its answers as soon as it is back.
 Status forget_agent_probes(store::Store& store, const std::string& machine);
 
-// Returns the end of a sentence about a resource that runs on that machine, and the remedy.
+// Returns the end of a sentence about a resource that may run on that machine, and the remedy.
 std::string describe_stray(Transaction& tx, const std::string& machine, const AgentProbe& probe);
-
-struct ProbeVerdict {
-  std::string objection{};  // it runs elsewhere, in whole sentences
-  std::string awaited{};    // a machine that is up, and has not answered yet
-};
-
-// Judges a start on `machine`, which took the resource's lock at revision `asked`.
-ProbeVerdict judge_by_probes(Transaction& tx, const std::string& cluster_id, const std::string& resource_id,
-                             const std::string& machine, store::Revision asked);
 
 }  // namespace clus::model

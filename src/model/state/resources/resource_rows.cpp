@@ -36,7 +36,8 @@ Record new_resource_row(Transaction& tx, const std::string& cluster_id, std::str
   row.set_text(value::kGroup, group_id);
   if (!is_real_type(type) || !is_real(tx, cluster_id)) return row;
   row.set_text(kRunnerValue, kMachineRunner);
-  if (same_name(type, "Generic Script")) row.set_number(kLacksTimeouts, 1);
+  if (same_name(type, "Generic Script"))
+    for (const char* flag : {kLacksTimeouts, kNeverStarted}) row.set_number(flag, 1);
   if (same_name(type, "Generic Service") || same_name(type, "Generic Application"))
     row.set_number(kLimitsFirstCheck, 1);
   return row;

@@ -1,0 +1,84 @@
+#include "model/hosting/probe_verdict.hpp"
+
+#include <algorithm>
+
+#include "base/text.hpp"
+#include "failover/candidates.hpp"
+#include "failover/needs.hpp"
+#include "model/hosting/hosting.hpp"
+#include "model/look.hpp"
+#include "model/state/nodes/agent_probes.hpp"
+#include "model/state/nodes/readiness.hpp"
+#include "model/state/resources/real_rows.hpp"
+
+namespace clus::model {
+namespace {
+
+Record run_row_of_agent(Transaction& tx, const Duty& duty) {
+  return tx.read(keys::run_resource(duty.cluster_id, duty.resource_id)).value_or(Record{});
+}
+
+// For a machine that has a row of probes. It keeps that row if it goes back to a runner of 0.3.0.
+bool answers_probes(Transaction& tx, const std::string& machine) {
+  const Shift shift = shift_of(tx, machine).value_or(Shift{});
+  const Readiness readiness = readiness_of(tx, machine).value_or(Readiness{});
+  return shift.takes_orders() && (readiness.shares_fencing || readiness.shift != shift.id);
+}
+
+// Only a first start waits for that. Somebody attends it, and it follows the set-up that leaves disks mounted.
+std::string objection_to_first_start(Transaction& tx, const Duty& duty, const std::vector<std::string>& refusers) {
+  if (run_row_of_agent(tx, duty).number(kNeverStarted) == 0) return {};
+  Hosting hosting(tx, tx.context(), duty.cluster_id);
+  const auto group = hosting.load(duty.group_id);
+  for (const failover::Node& node : hosting.world().nodes) {
+    if (!group || !node.up || !failover::can_host(*group, node.number)) continue;
+    const auto is_it = [&](const std::string& machine) { return same_folded(machine, node.name); };
+    if (!shift_of(tx, node.name) || std::ranges::any_of(refusers, is_it))
+      return "Its first start needs a probe on every possible owner, and " + node.name +
+             " has not allowed it. Run \"clusnode allow\" there, or exclude that node with \"clusctl resource "
+             "owners\".";
+  }
+  return {};
+}
+
+}  // namespace
+
+Result<ProbeVerdict> judge_by_probes(Context context, const Duty& duty, const std::string& machine,
+                                     store::Revision asked) {
+  return look<ProbeVerdict>(context, duty.cluster_id, [&](Transaction& tx) -> Result<ProbeVerdict> {
+    ProbeVerdict verdict;
+    std::vector<std::string> refusers;
+    for (AgentProbes& other : agent_probes_of_nodes(tx, duty.cluster_id)) {
+      if (same_folded(other.machine, machine)) continue;
+      const AgentProbe& probe = other.by_resource[duty.resource_id];
+      if (probe.may_run()) verdict.objection = "It " + describe_stray(tx, other.machine, probe);
+      if (!answers_probes(tx, other.machine)) continue;
+      if (probe.answers < asked)
+        verdict.awaited = other.machine;
+      else if (probe.is_refused)
+        refusers.push_back(other.machine);
+    }
+    if (verdict.objection.empty()) verdict.objection = objection_to_first_start(tx, duty, refusers);
+    return verdict;
+  });
+}
+
+Result<bool> has_waiting_start(Context context, const Duty& duty) {
+  return look<bool>(context, duty.cluster_id,
+                    [&](Transaction& tx) -> Result<bool> { return !wait_in(run_row_of_agent(tx, duty)).empty(); });
+}
+
+bool needs_other_agent(const failover::Group& group, std::size_t agent) {
+  return std::ranges::any_of(failover::with_needs(group, agent), [&](std::size_t at) {
+    return at != agent && group.resources[at].type == group.resources[agent].type;
+  });
+}
+
+Result<bool> needs_other_agent(Context context, const Duty& duty) {
+  return look<bool>(context, duty.cluster_id, [&](Transaction& tx) -> Result<bool> {
+    const auto hosted = Hosting(tx, context, duty.cluster_id).load_resource_with_group(duty.resource_id);
+    return hosted && needs_other_agent(hosted->group, hosted->at);
+  });
+}
+
+}  // namespace clus::model
