@@ -178,6 +178,16 @@ class Fencing(RealCluster):
         soon(agent.started_on)
         self.assertEqual(self.switches.off(), ["n3"])
 
+    def test_a_lost_standby_with_a_stray_is_fenced_so_that_the_role_starts(self):
+        agent = Agent(self, "Stray", "n1")
+        self.on("n3", "touch /run/agent-Stray")
+        self.ctl("role online Stray")
+        self.await_finding('"Stray" is running on n3')
+        self.harm("n3", "cut")
+        soon(agent.started_on)
+        self.assertEqual(self.switches.off(), ["n3"])
+        self.await_finding("fenced n3", "may have run there")
+
     def test_root_can_keep_a_failed_stop_from_being_fenced(self):
         self.configure({"n2": {"after_failed_stop": False}}, "n2")
         self.assertIn("has no device", self.on("n2", "clusnode test-fence n2", 1))

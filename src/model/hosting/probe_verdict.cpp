@@ -51,7 +51,9 @@ Result<ProbeVerdict> judge_by_probes(Context context, const Duty& duty, const st
     for (AgentProbes& other : agent_probes_of_nodes(tx, duty.cluster_id)) {
       if (same_folded(other.machine, machine)) continue;
       const AgentProbe& probe = other.by_resource[duty.resource_id];
-      if (probe.may_run()) verdict.objection = "It " + describe_stray(tx, other.machine, probe);
+      if (probe.may_run()) verdict.objection = "The resource " + describe_stray(tx, other.machine, probe);
+      if (probe.may_run() && !shift_of(tx, other.machine).value_or(Shift{}).is_open)
+        verdict.lost.push_back(other.machine);
       if (!answers_probes(tx, other.machine)) continue;
       if (probe.answers < asked)
         verdict.awaited = other.machine;

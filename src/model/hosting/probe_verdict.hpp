@@ -6,8 +6,9 @@
 namespace clus::model {
 
 struct ProbeVerdict {
-  std::string objection{};  // it may run elsewhere, in whole sentences
-  std::string awaited{};    // a machine that is up, and has not answered yet
+  std::string objection{};          // it may run elsewhere, in whole sentences
+  std::string awaited{};            // a machine that is up, and has not answered yet
+  std::vector<std::string> lost{};  // the machines without a lease on which it may run
 };
 
 // Judges a start on `machine`, which took the resource's lock at revision `asked`.

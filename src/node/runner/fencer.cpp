@@ -31,6 +31,10 @@ std::string Fencer::request(const runner::Lock& awaited, const model::Duty& duty
   return note_need(fence);
 }
 
+std::string Fencer::request_for_stray(const std::string& machine, const model::Duty& duty) {
+  return note_need(fence_for(machine, model::Fence::Cause::Stray, duty));
+}
+
 std::string Fencer::note_need(const model::Fence& fence) {
   const std::lock_guard lock(mutex_);
   const Millis now_ms = boot_ms();
@@ -39,7 +43,7 @@ std::string Fencer::note_need(const model::Fence& fence) {
     need = {fence, std::max(now_ms + kFenceGrace_ms, began_ms_ + kFenceGraceOfNewShift_ms)};
   need.until_ms = now_ms + kRequestLasts_ms;
   if (!need.progress.empty()) return need.progress;
-  return devices_.entry_of(fence.machine) ? "It will be fenced unless it returns." : devices_.mistake();
+  return devices_.entry_of(fence.machine) ? fence.machine + " will be fenced unless it returns." : devices_.mistake();
 }
 
 void Fencer::set_stuck(std::vector<model::Duty> stuck) {

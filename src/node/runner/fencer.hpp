@@ -1,6 +1,6 @@
 #pragma once
-// This machine's part in fencing, by the rules of runner/core/fences.hpp. It requests the fence of a lost machine whose
-// lock a start waits for, and its own after a failed stop. It executes any request for which it has a device.
+// This machine's part in fencing, by the rules of runner/core/fences.hpp. It requests the fence of a lost machine that
+// a start waits for, and its own after a failed stop. It executes any request for which it has a device.
 //
 //   - It lives in the process of a shift, so it acts only while this machine is with the majority.
 //   - It requests nothing that no running machine has a device for.
@@ -25,6 +25,9 @@ class Fencer {
   // To be called each second while the start of a duty waits for that lock, whose machine has no open shift.
   // Returns what is being done, in whole sentences; empty: nothing.
   std::string request(const runner::Lock& awaited, const model::Duty& duty);
+
+  // The same for a lost machine on which the resource may run without a lock.
+  std::string request_for_stray(const std::string& machine, const model::Duty& duty);
 
   // Sets all resources that have been stuck on this machine for kFenceAfterStuck_ms.
   void set_stuck(std::vector<model::Duty> stuck);

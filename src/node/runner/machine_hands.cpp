@@ -66,7 +66,7 @@ Result<runner::Hands::Claim> MachineHands::claim_agent(const model::Duty& duty, 
     tools_.prober.make_way(grant.lock);
     inquiry = holdings_.at(duty.resource_id).inquiry = StartInquiry{duty.order, (*lock)->revision, boot_ms()};
   }
-  const auto wait = inquiry->wait_of(site_, tools_.prober, duty, grant);
+  const auto wait = inquiry->wait_of(site_, tools_.prober, tools_.fencer, duty, grant);
   if (!wait) return wait.error();
   if (*wait) return Claim{Kind::Waits, {.why = **wait}};
   return claim_lock(duty, grant);

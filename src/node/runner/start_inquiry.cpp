@@ -6,14 +6,18 @@
 
 namespace clus::node {
 
-Result<std::optional<std::string>> StartInquiry::wait_of(SiteLine& site, AgentProber& prober, const model::Duty& duty,
-                                                         const runner::Grant& grant) const {
+Result<std::optional<std::string>> StartInquiry::wait_of(SiteLine& site, AgentProber& prober, Fencer& fencer,
+                                                         const model::Duty& duty, const runner::Grant& grant) const {
   using Wait = std::optional<std::string>;
   constexpr Millis kUsual_ms = 900, kForOwnAgent_ms = 30'000;
   Result<model::ProbeVerdict> verdict = model::ProbeVerdict{};  // see Processes::probe()
   if (grant.lingers) verdict = model::judge_by_probes(site.context(), duty, site.self().name, asked);
   if (!verdict) return verdict.error();
-  if (!verdict->objection.empty()) return Wait(verdict->objection);
+  std::string fencing;
+  for (const std::string& machine : verdict->lost)
+    if (const std::string progress = fencer.request_for_stray(machine, duty); !progress.empty())
+      fencing = progress + ' ';
+  if (!verdict->objection.empty()) return Wait(fencing + verdict->objection);
   const Millis waited_ms = boot_ms() - began_ms;
   const auto wait = [&](const std::string& why) { return Wait(waited_ms < kUsual_ms ? "" : why); };
   if (!verdict->awaited.empty()) return wait(verdict->awaited + " has not yet confirmed that it does not run there.");

@@ -5,6 +5,7 @@
 //
 // MachineHands has one for each such start, in the main thread.
 #include "node/runner/agent_prober.hpp"
+#include "node/runner/fencer.hpp"
 
 namespace clus::node {
 
@@ -14,8 +15,8 @@ struct StartInquiry {
   Millis began_ms = 0;
 
   // Returns nothing when the start may begin; otherwise why it waits, which is empty for the usual first moments.
-  Result<std::optional<std::string>> wait_of(SiteLine& site, AgentProber& prober, const model::Duty& duty,
-                                             const runner::Grant& grant) const;
+  Result<std::optional<std::string>> wait_of(SiteLine& site, AgentProber& prober, Fencer& fencer,
+                                             const model::Duty& duty, const runner::Grant& grant) const;
 };
 
 }  // namespace clus::node

@@ -105,6 +105,19 @@ TEST_F(FenceRequests, AfterAFailedStopDoNotApplyToTheNextStart) {
   EXPECT_FALSE(third_.may_begin(view(), "n2"));
 }
 
+TEST_F(FenceRequests, ForAStrayNeedALostMachineAndClearItsFindings) {
+  const model::AgentProbes found{"n4", "boot", {{"disk", {.runs = true}}}};
+  apply({.then = {store::Put{model::keys::agent_probes("n4"), encode_agent_probes(found)}}});
+  const model::Fence wanted{.machine = "n4", .cause = Cause::Stray, .resource_id = "disk"};
+  EXPECT_EQ(third_.request(view(), wanted, 0).error(), Error::InvalidState);
+  apply(n4_.closing());
+  ASSERT_TRUE(third_.request(view(), wanted, 0));
+  const auto attempt = begin(second_, "n4");
+  EXPECT_EQ(view().strays.size(), 1U);
+  ASSERT_TRUE(second_.finish(*attempt, 0));
+  EXPECT_EQ(third_.request(view(), wanted, 0).error(), Error::InvalidState);
+}
+
 TEST_F(FenceRequests, AreTakenOverFromALostExecutor) {
   ASSERT_TRUE(begin(fourth_, "n1"));
   apply(n4_.closing());

@@ -30,6 +30,7 @@ std::string reason_for(const Fence& fence) {
   if (fence.cause == Fence::Cause::Test) return "because root asked for a test";
   const std::string resource = "resource \"" + fence.resource + '"';
   if (fence.cause == Fence::Cause::FailedStop) return "because " + resource + " could not be stopped there";
+  if (fence.cause == Fence::Cause::Stray) return "because it went down while " + resource + " may have run there";
   return "because it was lost with the lock of " + resource;
 }
 

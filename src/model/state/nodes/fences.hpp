@@ -13,7 +13,7 @@ namespace clus::model {
 struct Fence {
   // The numbers are stored. Announced: the machine's other roles are still leaving.
   enum class Stage : std::uint32_t { Withdrawn = 0, Announced = 1, Requested = 2, Begun = 3, Done = 4 };
-  enum class Cause : std::uint32_t { Lost = 0, FailedStop = 1, Test = 2 };
+  enum class Cause : std::uint32_t { Lost = 0, FailedStop = 1, Test = 2, Stray = 3 };
 
   std::string machine{};
   Stage stage = Stage::Requested;
