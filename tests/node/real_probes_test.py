@@ -92,6 +92,20 @@ class Probes(RealCluster):
         self.ctl("resource owners New --set n1,n2,n3")
         self.move("New", "n2")
 
+    def test_root_clears_a_stray_whose_agent_is_no_longer_allowed(self):
+        Agent(self, "Banned", "n1")
+        self.ctl("resource owners Banned --set n1,n2")
+        self.on("n3", "touch /run/agent-Banned")
+        self.ctl("role online Banned")
+        self.await_wait("Banned", "is running on n3")
+        self.assertIn("Stop it first", self.on("n3", "clusnode confirm-stopped Banned", 1))
+        self.assertIn("not a real resource", self.on("n3", "clusnode confirm-stopped Nothing", 1))
+        self.file("n3", PERMISSIONS).write_text(self.permissions)
+        self.await_wait("Banned", "clusnode confirm-stopped")
+        self.on("n3", "rm /run/agent-Banned")
+        self.on("n3", "clusnode confirm-stopped Banned")
+        self.await_state("Banned", "Online n1")
+
     def test_a_new_agent_gets_the_timeouts_of_its_metadata_except_one_that_was_set(self):
         self.ctl(f"role create Timed --agent {DUMMY}")
         self.groups.append("Timed")

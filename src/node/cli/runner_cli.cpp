@@ -7,6 +7,7 @@
 #include "node/runner/fence_test_command.hpp"
 #include "node/runner/life.hpp"
 #include "node/runner/site_line.hpp"
+#include "node/runner/stop_confirmation.hpp"
 #include "runner/core/locks.hpp"
 
 namespace clus::node {
@@ -26,6 +27,17 @@ void confirm_off(const Files& files, const std::string& machine) {
     must(runner::free_lock(site.origin(), lock));
     say("The lock " + lock.name + " is free.");
   }
+}
+
+void declare_stop_confirmation(CommandLine& line) {
+  const auto resource = std::make_shared<std::string>();
+  const auto run = [resource](const Files& files) {
+    confirm_stopped(files, *resource);
+    return 0;
+  };
+  line.add("confirm-stopped", "Confirm that a resource that cannot be probed is not running on this machine", run)
+      .add_option("resource", *resource, "Name of the resource")
+      ->required();
 }
 
 void declare_fence_test(CommandLine& line) {
@@ -68,6 +80,7 @@ void declare_runner(CommandLine& line) {
            })
       .add_option("machine", *machine, "Name of the lost machine")
       ->required();
+  declare_stop_confirmation(line);
   declare_fence_test(line);
 }
 

@@ -8,6 +8,7 @@
 #include "model/keys.hpp"
 #include "node/daemon/alive_key.hpp"
 #include "node/refusal.hpp"
+#include "node/runner/stop_confirmation.hpp"
 #include "runner/processes/agent_metadata.hpp"
 
 namespace clus::node {
@@ -30,7 +31,8 @@ Status store_advised_timeouts(model::Context context, const model::Duty& duty, c
 }  // namespace
 
 AgentProber::AgentProber(const Files& files, SiteLine& site, model::Shift shift, runner::Processes& processes)
-    : site_(site),
+    : files_(files),
+      site_(site),
       shift_(std::move(shift)),
       processes_(processes),
       permissions_(runner::open_permissions(files.permissions(), shift_.machine)) {}
@@ -181,6 +183,8 @@ void AgentProber::tend(const model::Duty& duty, const std::vector<runner::Lock>&
     is_held_here = is_held_here || (is_own && (is_its || lock.name == job.lock));
   }
   collect(job, probe);
+  if (probe.may_run() && take_stop_confirmation(files_, duty.resource_id) && !probe.trouble.empty())
+    note_stopped(job, probe, job.asked);
   const bool needs_stop = is_awaited && is_held_elsewhere && !is_held_here && probe.is_unknown && !probe.runs &&
                           !probe.is_refused && probe.answers == job.asked;
   if (!needs_stop) job.stuck_ms.reset();

@@ -4,7 +4,7 @@
 // It also gives a new resource the timeouts that its agent advises.
 //
 //   - Each question gets an answer within the probe's timeout, even if the agent cannot be killed.
-//   - A probe that fails does not undo an earlier "running". Only "not running", a reboot or the lock does.
+//   - A probe that fails does not undo an earlier "running". Only "not running", a reboot, the lock or root does.
 //   - After a probe that fails, the state is unknown. While a start elsewhere waits for that, the agent's "stop" settles
 //     it. A stop that fails makes the resource stuck, like one that the cluster has started.
 //   - No probe overlaps a start on this machine, so it never takes the cluster's own resource for a stray one.
@@ -79,6 +79,7 @@ class AgentProber {
   void launch_stop(Job& job, const runner::Grant& grant);
   void publish();
 
+  const Files files_;
   SiteLine& site_;
   const model::Shift shift_;
   runner::Processes& processes_;

@@ -73,7 +73,7 @@ std::string describe_stray(Transaction& tx, const std::string& machine, const Ag
            " when that node went down. If the machine is off, confirm that as root: clusnode confirm-off " + machine;
   if (probe.trouble.empty()) return "is" + where + ". Stop it there; until then, no other node starts it.";
   return (probe.runs ? "was" + where + ", and cannot be probed again. " : "may be" + where + ": its probe fails. ") +
-         probe.trouble;
+         "If it is stopped, you can confirm that there with \"clusnode confirm-stopped\". " + probe.trouble;
 }
 
 }  // namespace clus::model

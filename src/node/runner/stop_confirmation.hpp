@@ -1,0 +1,17 @@
+#pragma once
+// `clusnode confirm-stopped`: root says that a resource does not run on this machine, where no probe can tell.
+//
+// Only the runner writes the machine's findings. So the command leaves a file for its AgentProber, and waits until that
+// has taken it.
+#include <string>
+
+#include "node/host/files.hpp"
+
+namespace clus::node {
+
+void confirm_stopped(const Files& files, const std::string& resource);  // by name; throws a Refusal
+
+// Removes root's confirmation for a resource, and returns whether there was one.
+bool take_stop_confirmation(const Files& files, const std::string& resource_id);
+
+}  // namespace clus::node
