@@ -224,6 +224,12 @@ class Fencing(RealCluster):
         self.await_finding("same device for n2 and n1")
 
     def test_the_command_cycles_the_power_and_finds_the_device_of_another_machine(self):
+        def cycle_when_possible():
+            for _ in range(30):
+                if "Try again in a minute" not in (told := self.on("n1", cycle, None)):
+                    return told
+                time.sleep(5)
+            self.fail(told)
         self.serve_on("n1")
         self.move("Disk", "n1")
         cycle = "clusnode test-fence n3 --power-cycle"
@@ -231,21 +237,21 @@ class Fencing(RealCluster):
         self.await_finding("no fence agent for n1")
         self.assertIn("n1 runs a resource that requires fencing", self.on("n1", cycle, 1))
         self.assertIn("may name another machine", self.on("n1", cycle + " --force", 1))
+        soon(lambda: self.daemons("n2", "shift"))
         self.await_rest()
         self.await_finding("repeat the power cycle")
 
         self.ctl("role offline Disk --wait")
         self.configure({"n3": self.switches.entry("n1"), "n1": self.switches.entry("n3")})
         time.sleep(3)  # the runners read the file each second
-        self.on("n1", cycle, None)
+        cycle_when_possible()
         self.await_finding("the device may be its own")
+        soon(lambda: self.daemons("n1", "shift"))  # another node has powered it on
         self.await_rest()
-        self.assertEqual(self.switches.off(), [])
 
         self.configure({machine: self.switches.entry(machine) for machine in self.NODES})
         time.sleep(3)
-        self.assertIn("off and on again", self.on("n1", cycle))
-        self.mend()
+        self.assertIn("off and on again", cycle_when_possible())
         self.await_finding("CLUSTER OK")
 
     def test_health_warns_of_a_missing_agent_and_of_a_file_that_others_can_read(self):

@@ -49,6 +49,8 @@ model::Shift request_test(SiteLine& site, const std::string& machine, std::uint3
     throw Refusal(R"(This machine's runner is stopped or older. Run "clusnode stop", then "clusnode start".)");
   if (!view.locks_of(machine).empty())
     throw Refusal(machine + " still runs resources. Drain it first: clusctl node pause " + machine + " --drain --wait");
+  if (const auto* const last = view.find(machine); last != nullptr && last->fence.is_in_doubt)
+    throw Refusal("The last attempt to power " + machine + " off may still take effect. Try again in a minute.");
   if (!is_forced) refuse_if_data_is_at_risk(view);
   const model::Fence fence{.machine = machine, .cause = model::Fence::Cause::Test, .device = device};
   const Status stored = runner::Fences(site.origin(), shift).request(view, fence, site.context().clock.now());
