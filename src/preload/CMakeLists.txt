@@ -11,11 +11,11 @@ if(NOT WIN32)
   return()
 endif()
 
-clus_layer(preload SOURCES files.cpp handle.cpp image.cpp preload.cpp report.cpp wmi.cpp HIDES advapi32 ntdll)
+clus_layer(preload SOURCES files.cpp handle.cpp host_access.cpp image.cpp preload.cpp report.cpp wmi.cpp HIDES advapi32 ntdll)
 
 add_library(clusapi_preload MODULE hooks.cpp wmi_watch.cpp
-  node/computer.cpp node/hive.cpp node/key_information.cpp node/service.cpp node/session.cpp
-  node/shutdown_program.cpp node/table.cpp)
+  node/computer.cpp node/hive.cpp node/host_keys.cpp node/key_information.cpp node/key_paths.cpp node/resolver.cpp
+  node/servers.cpp node/service.cpp node/session.cpp node/shutdown_program.cpp node/table.cpp)
 target_link_libraries(clusapi_preload PRIVATE clus_preload clus_public deps::json)
 set_target_properties(clusapi_preload PROPERTIES PREFIX "")
 clus_windows_binary(clusapi_preload "Preloads the cluster libraries into child processes")

@@ -209,7 +209,7 @@ int main(int argc, char** argv) {
     if (IS("open")) kept_key = open_key(value, KEY_READ | KEY_WOW64_64KEY);
     if (IS("value")) print_value(value);
     if (IS("save")) printf("%ld\n", RegSaveKeyA(kept_key, value, NULL));
-    if (IS("write")) write_and_delete(HKEY_LOCAL_MACHINE, value);
+    if (IS("write")) write_and_delete(machine ? open_key("", KEY_READ) : HKEY_LOCAL_MACHINE, value);
     if (IS("write-user")) write_and_delete(HKEY_CURRENT_USER, value);
     if (IS("shut-down")) shut_down();
     if (IS("privilege")) enable_privilege(value);

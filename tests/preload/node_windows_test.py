@@ -49,6 +49,15 @@ class Name(unittest.TestCase):
         self.assertEqual(run("cmd", "/c", f"set CLUSAPI_COMPUTER_NAME={name}&& node_probe names"),
                          [f"A-RATHER-LONG-N A-RATHER-LONG-N {name}  {name} {name}"])
 
+    def test_a_program_of_a_role_gets_its_network_name(self):
+        self.assertEqual(on_n2("run=set _CLUSTER_NETWORK_NAME_=WEB&& node_probe names"),
+                         ["WEB N2 WEB corp.example N2.corp.example WEB"])
+
+    def test_the_registry_lists_it_among_the_values_of_the_host(self):
+        lines = on_n2(r"tree=System\CurrentControlSet\Services")
+        self.assertLessEqual({"Hostname 1 4e0032000000", "[ClusSvc]", "ClusterName 1 430031000000", "[Tcpip]"}, set(lines))
+        self.assertEqual([line for line in lines if line.startswith(("error", "Hostname"))], ["Hostname 1 4e0032000000"])
+
 
 class Service(unittest.TestCase):
     def test_stops_and_starts_the_node(self):
@@ -68,6 +77,16 @@ class Service(unittest.TestCase):
             run("--as=N4", "node_probe", "service=ClusSvc", "start", "open=Cluster",
                 ctl("computer set N4 --feature missing"), "service=ClusSvc"),
             ["ClusSvc 1 4 Cluster Service 0", "1058", "error 2", "error 1060"])
+
+    def test_is_pending_while_it_starts_in_strict_mode(self):
+        self.assertEqual(
+            output(CLUSCTL, "run", "--keep=never", "--strict", "--node=N1,N2,N3", "--as=N2", "node_probe",
+                   "open=Cluster", "stop", "start", "service=ClusSvc", ctl("clock advance 1m"), "service=ClusSvc"),
+            ["0", "0", "ClusSvc 2 2 Cluster Service 0", RUNNING])
+
+    def test_forces_the_quorum_with_an_argument(self):
+        self.assertEqual(on_n2(ctl("node down N1"), "stop", ctl("node down N3"), "run=sc start ClusSvc /forcequorum >nul",
+                               ctl("wait node N2 Up --timeout 0") + "&& echo up"), ["0", "up"])
 
     def test_is_listed_once_whatever_the_size_of_the_pages(self):
         lines = on_n2("list=200000", "list=700")
@@ -100,6 +119,9 @@ class Power(unittest.TestCase):
         os.environ["STEP"] = '"run=clusctl computer reboot N3 & node_probe sleep"'
         self.assertEqual(on_n2(f"run={line}", "service=ClusSvc"), ["killed", RUNNING])
 
+    def test_a_shutdown_triggers_the_faults_of_its_function(self):
+        self.assertEqual(on_n2(ctl("fault add --function InitiateShutdown --error 1115"), "machine=N3", "shut-down"), ["1115"])
+
     def test_power_loss_ends_the_run(self):
         on_n2(ctl("node down N2"), "sleep", status=137)
         on_n2("shut-down", "sleep", status=137)
@@ -125,7 +147,6 @@ class NoHarm(unittest.TestCase):
         steps = ["list=200000", "describe", "service=ClusSvc2", "service=Clus", "open=Cluster2", "open=Clus",
                  r"open=Software\Cluster", r"tree=Hardware\Description\System\BIOS",
                  r"tree=Software\Microsoft\Cryptography\Defaults",
-                 r"tree=System\CurrentControlSet\Control\ComputerName",
                  r"tree=System\CurrentControlSet\Services\EventLog", rf"write-user=Software\{uuid.uuid4()}"]
         plain = output(PROGRAMS / "node_probe.exe", *steps)
         self.assertGreater(len(plain), 50)
@@ -134,6 +155,11 @@ class NoHarm(unittest.TestCase):
         hooked.remove(LISTED)
         hooked.remove("ClusSvc ClusSvc 16 2 Cluster Service 0")
         self.assertEqual(hooked, plain)
+
+    def test_a_request_that_names_the_own_node_does_not_change_the_host(self):
+        key = uuid.uuid4()
+        self.assertEqual(on_n2("machine=N2", rf"write=Software\{key}", rf"run=sc \\N2 create {key} binPath= none >nul",
+                               f"service={key}"), ["5", "error 1060"])
 
     def test_program_lacks_only_the_privilege_to_shut_down_the_real_computer(self):
         steps = "privilege=SeShutdownPrivilege", "privilege=SeBackupPrivilege", "privilege=SeCreateTokenPrivilege"

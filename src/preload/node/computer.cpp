@@ -31,11 +31,11 @@ std::shared_ptr<void> open_session() {
 }
 
 // A session owns its last reply, so each request has its own.
-Json request(const char* operation, const Json& arguments) {
+Json request(const char* operation, const Json& arguments, const char* cluster = nullptr) {
   const auto session = open_session();
   const char* reply = nullptr;
   const DWORD code = library_function<PCLUSAPI_TEST_REQUEST>("ClusapiTestRequest")(
-      static_cast<HCLUSTEST>(session.get()), nullptr, operation, arguments.dump().c_str(), &reply);
+      static_cast<HCLUSTEST>(session.get()), cluster, operation, arguments.dump().c_str(), &reply);
   if (code != ERROR_SUCCESS) throw Refusal{code};
   return Json::parse(reply);
 }
@@ -55,6 +55,52 @@ HiveValue value_of(const Json& json) {
     value.data += static_cast<char>(byte);
   }
   return value;
+}
+
+HiveValue fact_value(const std::string& name, const Json& json) {
+  if (json.is_number()) {
+    const auto number = json.get<DWORD>();
+    return {text_of(name), REG_DWORD, {reinterpret_cast<const char*>(&number), sizeof number}};
+  }
+  const std::wstring text = text_of(json);
+  return {text_of(name), REG_SZ, {reinterpret_cast<const char*>(text.c_str()), (text.size() + 1) * sizeof(wchar_t)}};
+}
+
+std::wstring without_backslashes(const std::wstring& name) {
+  return name.substr(std::min(name.find_first_not_of(L'\\'), name.size()));
+}
+
+// A program reaches its own computer as long as it runs.
+Json ask_status(const std::wstring& name, bool connects, const char* part = nullptr) {
+  const std::wstring plain = without_backslashes(name);
+  Json arguments{{"name", utf8(plain)}};
+  if (connects && !same_path(plain, own_name())) arguments["connect"] = "a request to another computer";
+  if (part) arguments["with"] = Json::array({part});
+  Json reply = request("computer status", arguments);
+  return part ? reply.at(part) : reply;
+}
+
+ComputerStatus status_in(const Json& reply) {
+  return {.name = text_of(reply.at("name")),
+          .netbios_name = text_of(reply.at("netbiosName")),
+          .domain = text_of(reply.at("domain")),
+          .host_name = text_of(reply.at("hostName")),
+          .loopback = text_of(reply.at("loopback")),
+          .is_known = reply.at("known").get<bool>(),
+          .is_running = reply.at("service") == "Running"};
+}
+
+ServiceFacts service_in(const Json& json) {
+  ServiceFacts service{text_of(json.at("name")),        text_of(json.at("displayName")),
+                       text_of(json.at("description")), text_of(json.at("path")),
+                       text_of(json.at("account")),     text_of(json.value("resource", Json()))};
+  const Json &state = json.at("state"), &start_type = json.at("startType");
+  if (state == "Running") service.state = SERVICE_RUNNING;
+  if (state == "StartPending") service.state = SERVICE_START_PENDING;
+  if (state == "StopPending") service.state = SERVICE_STOP_PENDING;
+  if (start_type == "Automatic") service.start_type = SERVICE_AUTO_START;
+  if (start_type == "Disabled") service.start_type = SERVICE_DISABLED;
+  return service;
 }
 
 }  // namespace
@@ -78,32 +124,56 @@ bool ComputerStatus::is_own() const { return same_path(name, own_name()); }
 
 Computers::Computers() : session_(open_session()) {}
 
-ComputerStatus Computers::status(const std::wstring& name) const {
-  const std::wstring plain = name.substr(std::min(name.find_first_not_of(L'\\'), name.size()));
-  const Json reply = request("computer status", {{"name", utf8(plain)}});
-  const Json &service = reply.at("service"), &config = reply.at("serviceConfig");
-  return {.name = text_of(reply.at("name")),
-          .domain = text_of(reply.at("domain")),
-          .is_known = reply.at("known").get<bool>(),
-          .is_on = reply.at("power") == "On",
-          .has_service = service != "Missing",
-          .is_enabled = service != "Disabled",
-          .is_running = service == "Running",
-          .display_name = text_of(config.at("displayName")),
-          .description = text_of(config.at("description")),
-          .path = text_of(config.at("path")),
-          .account = text_of(config.at("account"))};
+ComputerStatus Computers::status(const std::wstring& name) const { return status_in(ask_status(name, false)); }
+
+ComputerStatus Computers::reach(const std::wstring& name) const { return status_in(ask_status(name, true)); }
+
+std::vector<ServiceFacts> Computers::services(const std::wstring& computer) const {
+  std::vector<ServiceFacts> all;
+  for (const Json& each : ask_status(computer, true, "services")) all.push_back(service_in(each));
+  return all;
 }
 
-void Computers::set_service(const std::wstring& computer, bool runs) const {
-  request("computer service", {{"name", utf8(computer)}, {"running", runs}});
+std::pair<DWORD, DWORD> Computers::version(const std::wstring& computer) const {
+  const Json system = ask_status(computer, true, "system");
+  return {system.at("major").get<DWORD>(), system.at("minor").get<DWORD>()};
+}
+
+std::map<std::wstring, std::vector<HiveValue>> Computers::fact_keys(const std::wstring& computer) const {
+  std::map<std::wstring, std::vector<HiveValue>> all;
+  const Json keys = ask_status(computer, true, "registry");
+  for (const auto& key : keys.items()) {
+    std::vector<HiveValue>& values = all[text_of(key.key())];
+    for (const auto& each : key.value().items()) values.push_back(fact_value(each.key(), each.value()));
+  }
+  return all;
+}
+
+void Computers::refuse(const Leniency& leniency) const {
+  if (request("strict check", {{"rule", leniency.rule}}).at("selected").get<bool>()) throw Refusal{leniency.code};
+  request("warning add",
+          {{"code", leniency.code}, {"call", leniency.call}, {"reason", leniency.reason}, {"remedy", leniency.remedy}});
+}
+
+void Computers::start_service(const std::wstring& computer, const StartOptions& options) const {
+  const std::string name = utf8(computer);
+  if (options.forces_quorum || options.clears_quarantine)
+    request("node up",
+            {{"node", name},
+             {"force", options.forces_quorum},
+             {"clearQuarantine", options.clears_quarantine},
+             {"administrator", true}},
+            name.c_str());
+  else
+    request("computer service", {{"name", name}, {"running", true}});
+}
+
+void Computers::stop_service(const std::wstring& computer) const {
+  request("computer service", {{"name", utf8(computer)}, {"running", false}});
 }
 
 void Computers::switch_off(const std::wstring& computer, bool reboots) const {
-  if (reboots)
-    request("computer reboot", {{"name", utf8(computer)}});
-  else
-    request("computer off", {{"name", utf8(computer)}, {"graceful", true}});
+  request(reboots ? "computer reboot" : "computer off", {{"name", utf8(computer)}, {"administrator", true}});
 }
 
 HiveKey Computers::key(const std::wstring& computer, const std::wstring& path, bool with_contents) const {
@@ -126,6 +196,26 @@ std::optional<HiveValue> Computers::value(const std::wstring& computer, const st
 
 std::int64_t Computers::revision() const {
   return request("store revision", Json::object()).at("revision").get<std::int64_t>();
+}
+
+bool is_local_machine(const std::wstring& machine) {
+  const std::wstring plain = without_backslashes(machine);
+  return plain.empty() || plain == L"." || plain == L"127.0.0.1" || plain == L"::1" || same_path(plain, L"localhost");
+}
+
+bool has_state_folder() {
+  const std::wstring folder = environment_variable(L"CLUSAPI_STATE_DIR");
+  return folder.empty() ? !own_name().empty() : GetFileAttributesW(folder.c_str()) != INVALID_FILE_ATTRIBUTES;
+}
+
+std::optional<ComputerStatus> reach_simulated(const std::wstring& machine, DWORD if_unreachable) try {
+  const bool is_local = is_local_machine(machine);
+  if (own_name().empty() && (is_local || !has_state_folder())) return {};
+  ComputerStatus status = Computers().reach(is_local ? own_name() : machine);
+  if (!status.is_known && !status.is_own()) return {};
+  return status;
+} catch (const Refusal& refusal) {
+  throw Refusal{refusal.code == RPC_S_SERVER_UNAVAILABLE ? if_unreachable : refusal.code};
 }
 
 }  // namespace clus::preload

@@ -3,6 +3,7 @@
 #include <windows.h>
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -20,12 +21,28 @@ const std::wstring& own_name();
 std::wstring own_netbios_name();
 
 struct ComputerStatus {
-  std::wstring name, domain;
-  bool is_known = false, is_on = true;
-  bool has_service = false, is_enabled = false, is_running = false;
-  std::wstring display_name, description, path, account;  // of the service
+  std::wstring name, netbios_name, domain;  // of the computer that answers
+  std::wstring host_name, loopback;         // the full form of the name that was asked, and its address
+  bool is_known = false, is_running = false;
 
   bool is_own() const;
+};
+
+struct ServiceFacts {
+  std::wstring name, display_name, description, path, account;
+  std::wstring resource;  // empty for ClusSvc
+  DWORD state = SERVICE_STOPPED, start_type = SERVICE_DEMAND_START;
+};
+
+struct StartOptions {
+  bool forces_quorum = false, clears_quarantine = false;
+};
+
+// A row of the library's leniencies, and the words of its warning.
+struct Leniency {
+  const char* rule;
+  DWORD code;
+  const char *call, *reason, *remedy;
 };
 
 struct HiveValue {
@@ -52,7 +69,19 @@ class Computers {
 
   // `name` may begin with backslashes.
   ComputerStatus status(const std::wstring& name) const;
-  void set_service(const std::wstring& computer, bool runs) const;
+  // The same for a request over the network. RPC_S_SERVER_UNAVAILABLE: it is simulated, and does not answer.
+  ComputerStatus reach(const std::wstring& name) const;
+  // These reach it, too. A version is the major and the minor number.
+  std::vector<ServiceFacts> services(const std::wstring& computer) const;
+  std::pair<DWORD, DWORD> version(const std::wstring& computer) const;
+  // Returns the values of its name, version and services, by the path of their key below HKLM.
+  std::map<std::wstring, std::vector<HiveValue>> fact_keys(const std::wstring& computer) const;
+
+  // Throws in strict mode, and otherwise warns.
+  void refuse(const Leniency& leniency) const;
+
+  void start_service(const std::wstring& computer, const StartOptions& options) const;
+  void stop_service(const std::wstring& computer) const;
   void switch_off(const std::wstring& computer, bool reboots) const;
 
   // ERROR_FILE_NOT_FOUND: there is no such key, or the cluster service does not run.
@@ -65,5 +94,15 @@ class Computers {
  private:
   std::shared_ptr<void> session_;
 };
+
+// Returns whether a machine argument means the local computer everywhere, as an empty one and "." do.
+bool is_local_machine(const std::wstring& machine);
+
+// Returns false once a test has deleted its state folder, which a question would create again.
+bool has_state_folder();
+
+// Reaches the computer that a machine argument names. Returns nothing for a real one. Throws a Refusal, with
+// `if_unreachable` for a computer that does not answer.
+std::optional<ComputerStatus> reach_simulated(const std::wstring& machine, DWORD if_unreachable);
 
 }  // namespace clus::preload

@@ -4,31 +4,20 @@
 #include <utility>
 
 #include "preload/files.hpp"
+#include "preload/node/host_keys.hpp"
 #include "preload/node/key_information.hpp"
+#include "preload/node/key_paths.hpp"
 #include "preload/node/session.hpp"
+#include "preload/node/table.hpp"
 
 namespace clus::preload::hive {
 namespace {
 
-constexpr std::wstring_view kMachine = L"\\REGISTRY\\MACHINE", kCluster = L"Cluster";
+// These and their subkeys are wholly the node's.
+constexpr std::wstring_view kOwnKeys[] = {kCluster, LR"(SYSTEM\CurrentControlSet\Services\ClusSvc)",
+                                          LR"(SOFTWARE\Microsoft\Windows NT\CurrentVersion\Cluster Server)"};
 constexpr auto kNotFound = static_cast<NTSTATUS>(0xC000'0034), kDenied = static_cast<NTSTATUS>(0xC000'0022),
                kDeleted = static_cast<NTSTATUS>(0xC000'017C), kNoMore = static_cast<NTSTATUS>(0x8000'001A);
-
-// Removes the leading names `first` from a path. Returns whether it began with them.
-bool take(std::wstring_view& path, std::wstring_view first) {
-  if (path.size() < first.size() || (path.size() > first.size() && path[first.size()] != L'\\')) return false;
-  if (!same_path(path.substr(0, first.size()), first)) return false;
-  path.remove_prefix(std::min(path.find_first_not_of(L'\\', first.size()), path.size()));
-  return true;
-}
-
-// Windows ignores repeated and trailing backslashes.
-std::wstring join(std::wstring path, std::wstring_view below) {
-  for (const wchar_t unit : L'\\' + std::wstring(below))
-    if (unit != L'\\' || (!path.empty() && path.back() != L'\\')) path += unit;
-  if (path.ends_with(L'\\')) path.pop_back();
-  return path;
-}
 
 // A key of a simulated computer, by its path below HKLM. HKLM itself is open only through RegConnectRegistry.
 class Key {
@@ -41,14 +30,15 @@ class Key {
   std::wstring full_path() const { return join(std::wstring(kMachine), path_); }
 
   HiveKey read(bool with_contents) const {
-    if (!path_.empty()) return computers_.key(computer_, path_in_hive(), with_contents);
-    HiveKey root;
-    if (computers_.status(computer_).is_running) root.subkeys.push_back({std::wstring(kCluster)});
-    return root;
+    if (const auto path = path_in_hive()) return computers_.key(computer_, *path, with_contents);
+    auto key = fact_key(computer_, path_);
+    if (!key) throw Refusal{ERROR_FILE_NOT_FOUND};
+    return *std::move(key);
   }
 
   std::optional<HiveValue> value(const std::wstring& name) const {
-    return path_.empty() ? std::nullopt : computers_.value(computer_, path_in_hive(), name);
+    const auto path = path_in_hive();
+    return path ? computers_.value(computer_, *path, name) : value_in(read(true), name);
   }
 
   // An enumeration that goes on to the next `index` keeps its listing, so that it takes linear time beside a writer.
@@ -65,9 +55,9 @@ class Key {
   }
 
  private:
-  std::wstring path_in_hive() const {
+  std::optional<std::wstring> path_in_hive() const {
     std::wstring_view path = path_;
-    if (!take(path, kCluster)) throw Refusal{ERROR_FILE_NOT_FOUND};
+    if (!take(path, kCluster)) return {};
     return std::wstring(path);
   }
 
@@ -81,6 +71,21 @@ class Key {
 
 HandleMap<Key>& keys() { return HandleMap<Key>::instance(); }
 
+// The keys of the host that the program has reached by the name of its own node.
+HandleMap<Addressed>& named_keys() { return HandleMap<Addressed>::instance(); }
+
+Addressed how_addressed(const OBJECT_ATTRIBUTES* name) {
+  return name && named_keys().find(name->RootDirectory) ? Addressed::ByName : Addressed::Locally;
+}
+
+void forget(HANDLE handle) {
+  const DWORD error = GetLastError();
+  keys().remove(handle);
+  named_keys().remove(handle);
+  forget_shared_key(handle);
+  SetLastError(error);
+}
+
 std::wstring_view view_of(const UNICODE_STRING* text) {
   return text && text->Buffer ? std::wstring_view(text->Buffer, text->Length / sizeof(wchar_t)) : L"";
 }
@@ -89,51 +94,67 @@ std::wstring_view view_of(const UNICODE_STRING* text) {
 template <class Work>
 NTSTATUS status_of(NTSTATUS if_missing, const Work& work) {
   constexpr DWORD kWin32Facility = 0xC007'0000;
+  const ProgramsCall own_calls(false);
   NTSTATUS status = 0;
   const DWORD code = error_of([&] { status = work(); });
   if (code == ERROR_SUCCESS) return status;
   return code == ERROR_FILE_NOT_FOUND ? if_missing : static_cast<NTSTATUS>(kWin32Facility | code);
 }
 
-bool is_machine_key(HANDLE handle) {
-  struct {
-    ULONG cb;
-    wchar_t text[32];
-  } name{};
-  ULONG cb = 0;
-  return call_original<&query>(handle, kKeyName, &name, ULONG{sizeof name}, &cb) == 0 &&
-         same_path({name.text, name.cb / sizeof(wchar_t)}, kMachine);
+NTSTATUS open_system_key(HANDLE* handle, const wchar_t* path, ACCESS_MASK access) {
+  UNICODE_STRING name{};
+  RtlInitUnicodeString(&name, path);
+  OBJECT_ATTRIBUTES attributes{};
+  InitializeObjectAttributes(&attributes, &name, OBJ_CASE_INSENSITIVE, nullptr, nullptr);
+  return call_original<&open_ex>(handle, access, &attributes, 0);
 }
 
 NTSTATUS open_handle(HANDLE* handle, std::shared_ptr<Key> key) {
   key->read(false);
-  UNICODE_STRING name{};
-  RtlInitUnicodeString(&name, L"\\Registry\\Machine\\Hardware");
-  OBJECT_ATTRIBUTES attributes{};
-  InitializeObjectAttributes(&attributes, &name, OBJ_CASE_INSENSITIVE, nullptr, nullptr);
-  const NTSTATUS status = call_original<&open_ex>(handle, READ_CONTROL, &attributes, 0);
+  const NTSTATUS status = open_system_key(handle, L"\\Registry\\Machine\\Hardware", READ_CONTROL);
   if (status >= 0) keys().add(*handle, std::move(key));
   return status;
+}
+
+// Every key of the process comes by here, so a quick test goes first. Returns an empty path for a key of the system.
+std::wstring own_key_at(HANDLE root, std::wstring_view below) {
+  const auto same_letter = [](wchar_t given, wchar_t lower) { return (given | 0x20) == lower; };
+  if (own_name().empty() || std::ranges::search(below, std::wstring_view(L"clus"), same_letter).empty()) return {};
+  const std::wstring path = path_below_machine(root, below).value_or(L"");
+  std::wstring_view rest = path;
+  return std::ranges::any_of(kOwnKeys, [&](std::wstring_view each) { return take(rest, each); }) ? path : L"";
 }
 
 // Returns nothing for a key of the system.
 std::optional<NTSTATUS> open_simulated(HANDLE* handle, const OBJECT_ATTRIBUTES* name, NTSTATUS if_missing) {
   if (!handle || !name) return {};
-  std::wstring_view path = view_of(name->ObjectName);
-  const HANDLE root = name->RootDirectory;
-  const auto parent = keys().find(root);
-  if (!parent && !(root ? take(path, kCluster) && is_machine_key(root) : take(path, kMachine) && take(path, kCluster)))
-    return {};
+  const std::wstring_view below = view_of(name->ObjectName);
+  const auto parent = keys().find(name->RootDirectory);
+  std::wstring own;
+  if (!parent) error_of([&] { own = own_key_at(name->RootDirectory, below); });
+  if (!parent && own.empty()) return {};
   *handle = nullptr;
   return status_of(if_missing, [&] {
-    return open_handle(handle, parent ? parent->subkey(path) : Key(own_name(), std::wstring(kCluster)).subkey(path));
+    return open_handle(handle, parent ? parent->subkey(below) : std::make_shared<Key>(own_name(), own));
   });
 }
 
 // The system may reuse a handle that was closed without our hook.
-NTSTATUS opened_by_system(NTSTATUS status, const HANDLE* handle) {
-  if (status >= 0) keys().remove(*handle);
+NTSTATUS opened_by_system(NTSTATUS status, const HANDLE* handle, Addressed addressed) {
+  if (status < 0) return status;
+  forget(*handle);
+  if (addressed == Addressed::ByName)
+    error_of([&] { named_keys().add(*handle, std::make_shared<Addressed>(addressed)); });
   return status;
+}
+
+HKEY connect_to_own_node(HKEY root) {
+  if (root != HKEY_LOCAL_MACHINE && root != HKEY_USERS) return root;
+  HANDLE handle = nullptr;
+  const NTSTATUS status =
+      open_system_key(&handle, root == HKEY_USERS ? L"\\Registry\\User" : kMachine.data(), KEY_READ);
+  if (opened_by_system(status, &handle, Addressed::ByName) < 0) throw Refusal{ERROR_ACCESS_DENIED};
+  return static_cast<HKEY>(handle);
 }
 
 }  // namespace
@@ -142,35 +163,41 @@ bool is_simulated(HANDLE handle) { return keys().find(handle) != nullptr; }
 
 NTSTATUS NTAPI open(HANDLE* handle, ACCESS_MASK access, OBJECT_ATTRIBUTES* name) {
   if (const auto status = open_simulated(handle, name, kNotFound)) return *status;
-  return opened_by_system(call_original<&open>(handle, session::key_rights(access), name), handle);
+  const Addressed addressed = how_addressed(name);
+  return opened_by_system(call_original<&open>(handle, session::key_rights(access, addressed), name), handle,
+                          addressed);
 }
 
 NTSTATUS NTAPI open_ex(HANDLE* handle, ACCESS_MASK access, OBJECT_ATTRIBUTES* name, ULONG options) {
   if (const auto status = open_simulated(handle, name, kNotFound)) return *status;
-  return opened_by_system(call_original<&open_ex>(handle, session::key_rights(access), name, options), handle);
+  const Addressed addressed = how_addressed(name);
+  return opened_by_system(call_original<&open_ex>(handle, session::key_rights(access, addressed), name, options),
+                          handle, addressed);
 }
 
 NTSTATUS NTAPI create(HANDLE* handle, ACCESS_MASK access, OBJECT_ATTRIBUTES* name, ULONG title, void* key_class,
                       ULONG options, ULONG* disposition) {
   auto status = open_simulated(handle, name, kDenied);
-  if (!status && session::protects_registry()) {  // the key must exist
+  if (!status && session::protects_registry(how_addressed(name))) {  // the key must exist
     status = open(handle, access, name);
     if (status == kNotFound) status = kDenied;
   }
   if (!status)
     return opened_by_system(call_original<&create>(handle, access, name, title, key_class, options, disposition),
-                            handle);
+                            handle, how_addressed(name));
   if (*status >= 0 && disposition) *disposition = REG_OPENED_EXISTING_KEY;
   return *status;
 }
 
 NTSTATUS NTAPI close(HANDLE handle) {
-  if (is_simulated(handle)) error_of([&] { keys().remove(handle); });
+  forget(handle);
   return call_original<&close>(handle);
 }
 
 NTSTATUS NTAPI query(HANDLE handle, ULONG form, void* buffer, ULONG cb, ULONG* cb_needed) {
   const auto key = form <= kKeyCached ? keys().find(handle) : nullptr;
+  if (const auto shared = !key && (form == kKeyFull || form == kKeyCached) ? shared_key(handle) : nullptr)
+    return status_of(kDeleted, [&] { return describe_key({}, *shared, form).copy_to(buffer, cb, cb_needed); });
   if (!key) return call_original<&query>(handle, form, buffer, cb, cb_needed);
   return status_of(kDeleted, [&] {
     const auto contents = form == kKeyName ? std::make_shared<const HiveKey>() : key->listing();
@@ -180,6 +207,11 @@ NTSTATUS NTAPI query(HANDLE handle, ULONG form, void* buffer, ULONG cb, ULONG* c
 
 NTSTATUS NTAPI list_subkey(HANDLE handle, ULONG index, ULONG form, void* buffer, ULONG cb, ULONG* cb_needed) {
   const auto key = keys().find(handle);
+  if (const auto shared = key ? nullptr : shared_key(handle, index))
+    return status_of(kDeleted, [&] {
+      if (index >= shared->subkeys.size()) return kNoMore;
+      return describe_key(shared->subkeys[index].name, {}, form).copy_to(buffer, cb, cb_needed);
+    });
   if (!key) return call_original<&list_subkey>(handle, index, form, buffer, cb, cb_needed);
   return status_of(kDeleted, [&] {
     const auto listing = key->listing(index);
@@ -192,35 +224,33 @@ NTSTATUS NTAPI list_subkey(HANDLE handle, ULONG index, ULONG form, void* buffer,
 
 NTSTATUS NTAPI query_value(HANDLE handle, UNICODE_STRING* name, ULONG form, void* buffer, ULONG cb, ULONG* cb_needed) {
   const auto key = keys().find(handle);
-  if (!key) return call_original<&query_value>(handle, name, form, buffer, cb, cb_needed);
+  const std::wstring_view given = view_of(name), wanted = given.substr(0, given.find(L'\0'));
+  const auto shared = key ? std::nullopt : shared_value(handle, wanted);
+  if (!key && !shared) return call_original<&query_value>(handle, name, form, buffer, cb, cb_needed);
   return status_of(kDeleted, [&] {
-    const std::wstring_view given = view_of(name);  // it may include its terminator
-    const auto value = key->value(std::wstring(given.substr(0, given.find(L'\0'))));
+    const auto value = key ? key->value(std::wstring(wanted)) : shared;
     return value ? describe_value(*value, form).copy_to(buffer, cb, cb_needed) : kNotFound;
   });
 }
 
 NTSTATUS NTAPI list_value(HANDLE handle, ULONG index, ULONG form, void* buffer, ULONG cb, ULONG* cb_needed) {
   const auto key = keys().find(handle);
-  if (!key) return call_original<&list_value>(handle, index, form, buffer, cb, cb_needed);
+  const auto shared = key ? nullptr : shared_key(handle, index);
+  if (!key && !shared) return call_original<&list_value>(handle, index, form, buffer, cb, cb_needed);
   return status_of(kDeleted, [&] {
-    const auto listing = key->listing(index);
+    const auto listing = key ? key->listing(index) : shared;
     if (index >= listing->values.size()) return kNoMore;
     return describe_value(listing->values[index], form).copy_to(buffer, cb, cb_needed);
   });
 }
 
 HKEY connect_to_simulated(const std::wstring& machine, HKEY root) {
-  const ComputerStatus computer = Computers().status(machine);
-  if (computer.is_own()) {
-    HKEY local = nullptr;
-    if (const LSTATUS code = RegConnectRegistryW(nullptr, root, &local)) throw Refusal{static_cast<DWORD>(code)};
-    return local;
-  }
-  if (!computer.is_known) return nullptr;
-  if (!computer.is_on) throw Refusal{ERROR_BAD_NETPATH};
+  const auto computer = is_local_machine(machine) ? std::nullopt : reach_simulated(machine, ERROR_BAD_NETPATH);
+  if (!computer) return nullptr;
+  if (!intercept_registry()) throw Refusal{ERROR_NOT_SUPPORTED};
+  if (computer->is_own()) return connect_to_own_node(root);
   HANDLE handle = nullptr;
-  if (root != HKEY_LOCAL_MACHINE || open_handle(&handle, std::make_shared<Key>(computer.name, L"")) < 0)
+  if (root != HKEY_LOCAL_MACHINE || open_handle(&handle, std::make_shared<Key>(computer->name, L"")) < 0)
     throw Refusal{ERROR_ACCESS_DENIED};
   return static_cast<HKEY>(handle);
 }

@@ -1,5 +1,5 @@
 #pragma once
-// HKLM\Cluster. Each hook has the contract of the function that table.cpp pairs it with.
+// HKLM\Cluster, the keys of ClusSvc, and the registry of other simulated computers. Each hook has the contract of the function that table.cpp pairs it with.
 //
 // All registry functions end in a few calls from kernelbase.dll to ntdll.dll. A handle of a simulated key is really one
 // of a volatile system key, without the right to read or write it. So the system itself refuses every change.
@@ -37,7 +37,7 @@ HKEY connect_to_simulated(const std::wstring& machine, HKEY root);
 template <class Char>
 LSTATUS WINAPI connect(const Char* machine, HKEY root, HKEY* result) {
   HKEY key = nullptr;
-  if (machine && *machine && result)
+  if (result)
     if (const DWORD code = error_of([&] { key = connect_to_simulated(decode(machine), root); }))
       return static_cast<LSTATUS>(code);
   if (!key) return call_original<&connect<Char>>(machine, root, result);

@@ -7,6 +7,7 @@
 #include <memory>
 #include <mutex>
 #include <new>
+#include <set>
 #include <string>
 #include <type_traits>
 
@@ -23,6 +24,12 @@ template <auto Hook, class... Arguments>
 auto call_original(Arguments... arguments) {
   return reinterpret_cast<decltype(Hook)>(original_address<Hook>.load())(arguments...);
 }
+
+// For a hook that only passes its arguments on. Each fits a pointer.
+template <std::size_t>
+struct AnyParameter {
+  using Type = void*;
+};
 
 template <class Char, class Ansi, class Unicode>
 using ByChar = std::conditional_t<std::is_same_v<Char, char>, Ansi, Unicode>;
@@ -70,6 +77,15 @@ BOOL succeeds(const Work& work) {
   const DWORD code = error_of(work);
   if (code != ERROR_SUCCESS) SetLastError(code);
   return code == ERROR_SUCCESS;
+}
+
+// Returns a copy that lasts as long as the process, for a structure that the system frees as one block.
+template <class Char>
+Char* lasting(const std::basic_string<Char>& text) {
+  static SlimLock lock;
+  static auto* const texts = new std::set<std::basic_string<Char>>;
+  const std::lock_guard guard(lock);
+  return const_cast<Char*>(texts->insert(text).first->c_str());
 }
 
 // What some handles of the system stand for. Threads: any.

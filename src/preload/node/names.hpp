@@ -11,7 +11,17 @@ namespace clus::preload::names {
 
 inline std::wstring own_domain() { return Computers().status(own_name()).domain; }
 
+// A clustered program that uses its role's network name has that in a variable. Source: Microsoft, "GetHostNameW".
+inline std::wstring network_name_in(COMPUTER_NAME_FORMAT format) {
+  constexpr const wchar_t* kVariables[] = {L"_CLUSTER_NETWORK_NAME_", L"_CLUSTER_NETWORK_HOSTNAME_",
+                                           L"_CLUSTER_NETWORK_DOMAIN_", L"_CLUSTER_NETWORK_FQDN_"};
+  const auto index = static_cast<std::size_t>(format);
+  const std::wstring name = index < std::size(kVariables) ? environment_variable(kVariables[index]) : L"";
+  return name.empty() && format == ComputerNameDnsHostname ? network_name_in(ComputerNameNetBIOS) : name;
+}
+
 inline std::wstring name_in(COMPUTER_NAME_FORMAT format) {
+  if (std::wstring of_role = network_name_in(format); !of_role.empty()) return of_role;
   switch (format) {
     case ComputerNameNetBIOS:
     case ComputerNamePhysicalNetBIOS:
@@ -67,27 +77,5 @@ inline DWORD WINAPI network_parameters(FIXED_INFO* info, ULONG* cb) {
     lstrcpynA(info->DomainName, encode<char>(own_domain()).c_str(), sizeof info->DomainName);
   });
 }
-
-inline bool is_own(std::wstring name) {
-  if (name.ends_with(L'.')) name.pop_back();
-  const std::wstring label = name.substr(0, name.find(L'.'));
-  if (!same_path(label, own_name()) && !same_path(label, own_netbios_name())) return false;
-  return label == name || same_path(name.substr(label.size() + 1), own_domain());
-}
-
-// Programs resolve their own name, which no DNS server knows. To Winsock, an empty name means this computer.
-template <class Result, class Char, class... Rest>
-Result WINAPI resolve(const Char* name, Rest... rest) {
-  static constexpr Char kThisComputer[1] = {};
-  error_of([&] { name = is_own(decode(name)) ? kThisComputer : name; });
-  constexpr Result(WINAPI * kSelf)(const Char*, Rest...) = &resolve<Result, Char, Rest...>;
-  return call_original<kSelf>(name, rest...);
-}
-
-inline constexpr void*(WINAPI* kHostByName)(const char*) = &resolve;
-template <class Char>
-inline constexpr int(WINAPI* kAddressInfo)(const Char*, void*, void*, void*) = &resolve;
-inline constexpr int(WINAPI* kAddressInfoEx)(const wchar_t*, void*, DWORD, void*, void*, void*, void*, void*, void*,
-                                             void*) = &resolve;
 
 }  // namespace clus::preload::names

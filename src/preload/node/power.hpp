@@ -39,15 +39,12 @@ inline BOOL WINAPI adjust_privileges(HANDLE token, BOOL disables_all, TOKEN_PRIV
 template <class Char>
 DWORD shut_down(const Char* machine, bool reboots) {
   return error_of([&] {
-    const Computers computers;
-    const ComputerStatus computer = computers.status(machine && *machine ? decode(machine) : own_name());
-    if (!computer.is_known && !computer.is_own()) {
-      report(L"A test may not shut down the real computer " + computer.name +
-             L". Name a simulated one, or use \"clusctl run --as NODE\".");
+    const auto computer = reach_simulated(decode(machine), ERROR_BAD_NETPATH);
+    if (!computer) {
+      report(L"A test may not shut down a real computer. Name a simulated one, or use \"clusctl run --as NODE\".");
       throw Refusal{ERROR_ACCESS_DENIED};
     }
-    if (!computer.is_on) throw Refusal{ERROR_BAD_NETPATH};
-    computers.switch_off(computer.name, reboots);
+    Computers().switch_off(computer->name, reboots);
   });
 }
 

@@ -1,5 +1,7 @@
 #include "preload/node/service.hpp"
 
+#include "preload/report.hpp"
+
 namespace clus::preload::service {
 namespace {
 
@@ -12,80 +14,127 @@ DWORD specific_rights(DWORD access) {
   return access;
 }
 
+// The program is an administrator of its simulated computer, but need not be one of the host.
 SC_HANDLE open_local_manager(const wchar_t* database, DWORD access) {
-  const SC_HANDLE handle = OpenSCManagerW(nullptr, database, access);
+  SC_HANDLE handle = OpenSCManagerW(nullptr, database, access);
+  if (!handle && GetLastError() == ERROR_ACCESS_DENIED) handle = OpenSCManagerW(nullptr, database, GENERIC_READ);
   if (!handle) throw Refusal{GetLastError()};
   return handle;
 }
 
+std::optional<ServiceFacts> find_service(const std::wstring& computer, const std::wstring& name,
+                                         std::wstring ServiceFacts::*member = &ServiceFacts::name) {
+  for (ServiceFacts& each : Computers().services(computer))
+    if (same_path(each.*member, name)) return std::move(each);
+  return {};
+}
+
+// A ClusSvc of the host is never shown.
+void require_of_host(const Manager& manager, const std::wstring& name) {
+  if (!manager.is_local || same_path(name, kName)) throw Refusal{ERROR_SERVICE_DOES_NOT_EXIST};
+}
+
+void require_cluster_service(const ServiceFacts& service) {
+  if (service.resource.empty()) return;
+  report(L"The service " + service.name + L" follows the resource \"" + service.resource +
+         L"\". Start or stop that instead.");
+  throw Refusal{ERROR_NOT_SUPPORTED};
+}
+
 }  // namespace
 
-ComputerStatus reach(const std::wstring& computer) {
-  ComputerStatus status = Computers().status(computer);
-  if (!status.is_on && !status.is_own()) throw Refusal{RPC_S_SERVER_UNAVAILABLE};
-  return status;
-}
-
-ComputerStatus Service::status(DWORD right) const {
+ServiceFacts Service::status(DWORD right) const {
   if ((access & right) != right) throw Refusal{ERROR_ACCESS_DENIED};
-  ComputerStatus now = reach(computer);
-  if (!now.has_service) throw Refusal{ERROR_SERVICE_MARKED_FOR_DELETE};
-  return now;
+  auto now = find_service(computer, name);
+  if (!now) throw Refusal{ERROR_SERVICE_MARKED_FOR_DELETE};
+  return *std::move(now);
 }
 
-std::optional<Manager> simulated_manager(const std::wstring& machine) {
-  if (machine.empty() || machine == L".") return Manager{own_name(), true};
-  const ComputerStatus status = reach(machine);
-  if (!status.is_known && !status.is_own()) return {};
-  return Manager{status.name, status.is_own()};
+std::optional<Manager> simulated_manager(const std::wstring& machine, DWORD access) {
+  if (is_local_machine(machine) && !own_name().empty()) return Manager{own_name(), true, Addressed::Locally, access};
+  const auto computer = reach_simulated(machine, RPC_S_SERVER_UNAVAILABLE);
+  if (!computer) return {};
+  return Manager{computer->name, computer->is_own(), Addressed::ByName, access};
 }
 
-SC_HANDLE open_simulated_manager(const Manager& manager, const wchar_t* database, DWORD access) {
-  const SC_HANDLE handle =
-      open_local_manager(database, manager.is_local ? session::manager_rights(access) : SC_MANAGER_CONNECT);
+SC_HANDLE open_simulated_manager(const Manager& manager, const wchar_t* database) {
+  const SC_HANDLE handle = open_local_manager(
+      database, manager.is_local ? session::manager_rights(manager.access, manager.addressed) : SC_MANAGER_CONNECT);
   managers().add(handle, std::make_shared<Manager>(manager));
   return handle;
 }
 
 SC_HANDLE open_simulated(const Manager& manager, const std::wstring& name, DWORD access) {
-  const bool is_ours = same_path(name, kName);
-  if (!is_ours && manager.is_local) return nullptr;
-  auto service = std::make_shared<Service>(Service{manager.computer, specific_rights(access)});
-  if (!reach(manager.computer).has_service || !is_ours) throw Refusal{ERROR_SERVICE_DOES_NOT_EXIST};
+  auto service = std::make_shared<Service>(Service{manager.computer, name, specific_rights(access)});
+  if (!find_service(manager.computer, name)) {
+    require_of_host(manager, name);
+    return nullptr;
+  }
   const SC_HANDLE handle = open_local_manager(nullptr, SC_MANAGER_CONNECT);
   services().add(handle, std::move(service));
   return handle;
 }
 
 std::optional<std::wstring> other_name(const Manager& manager, const std::wstring& name, bool is_display_name) {
-  if (manager.is_local && !is_display_name && !same_path(name, kName)) return {};
-  const ComputerStatus computer = reach(manager.computer);
-  const bool is_ours = same_path(name, is_display_name ? computer.display_name : kName);
-  if (!is_ours && manager.is_local) return {};
-  if (!is_ours || !computer.has_service) throw Refusal{ERROR_SERVICE_DOES_NOT_EXIST};
-  return is_display_name ? kName : computer.display_name;
+  const auto member = is_display_name ? &ServiceFacts::display_name : &ServiceFacts::name;
+  if (const auto found = find_service(manager.computer, name, member))
+    return is_display_name ? found->name : found->display_name;
+  require_of_host(manager, name);
+  return {};
+}
+
+void start_simulated(const Service& service, const std::vector<std::wstring>& arguments) {
+  const ServiceFacts facts = service.status(SERVICE_START);
+  require_cluster_service(facts);
+  StartOptions options;
+  for (const std::wstring& each : arguments) {
+    if (matches_any(L"%fq,%forcequorum,%fixquorum", each))
+      options.forces_quorum = true;
+    else if (matches_any(L"%cq,%clearquarantine", each))
+      options.clears_quarantine = true;
+    else if (!same_path(each, kName))
+      throw Refusal{ERROR_NOT_SUPPORTED};
+  }
+  // Without options, the library refuses a service that runs or is disabled.
+  const bool can_start =
+      facts.start_type != SERVICE_DISABLED && (facts.state == SERVICE_STOPPED || options.clears_quarantine);
+  service.computers.start_service(service.computer, can_start ? options : StartOptions());
+}
+
+void require_right_to_list(const Manager& manager) {
+  if ((manager.access & (SC_MANAGER_ENUMERATE_SERVICE | GENERIC_READ | GENERIC_ALL | MAXIMUM_ALLOWED)) != 0) return;
+  Computers().refuse(Leniency{"service-list-rights", ERROR_ACCESS_DENIED, "EnumServicesStatus",
+                              "The handle lacks the right to list services.",
+                              "Open the manager with SC_MANAGER_ENUMERATE_SERVICE."});
 }
 
 // The process ID stays 0: a program might kill any other one.
-SERVICE_STATUS_PROCESS status_of(const ComputerStatus& computer) {
+SERVICE_STATUS_PROCESS status_of(const ServiceFacts& service) {
+  constexpr DWORD kWaitHint_ms = 30'000;
   SERVICE_STATUS_PROCESS status{};
   status.dwServiceType = SERVICE_WIN32_OWN_PROCESS;
-  status.dwCurrentState = computer.is_running ? SERVICE_RUNNING : SERVICE_STOPPED;
-  status.dwControlsAccepted = computer.is_running ? SERVICE_ACCEPT_STOP | SERVICE_ACCEPT_SHUTDOWN : 0;
-  status.dwWin32ExitCode = computer.is_enabled ? ERROR_SUCCESS : ERROR_SERVICE_NEVER_STARTED;
+  status.dwCurrentState = service.state;
+  status.dwControlsAccepted = service.state == SERVICE_RUNNING ? SERVICE_ACCEPT_STOP | SERVICE_ACCEPT_SHUTDOWN : 0;
+  status.dwWin32ExitCode = service.start_type == SERVICE_DISABLED ? ERROR_SERVICE_NEVER_STARTED : ERROR_SUCCESS;
+  if (service.state != SERVICE_RUNNING && service.state != SERVICE_STOPPED) status.dwWaitHint = kWaitHint_ms;
   return status;
 }
 
-// SERVICE_STATUS is the beginning of SERVICE_STATUS_PROCESS.
+// SERVICE_STATUS is the beginning of SERVICE_STATUS_PROCESS. Source: Microsoft, "ControlService", its table of states.
 BOOL send_control(const Service& service, DWORD code, void* status, std::size_t cb_status) {
   return succeeds([&] {
     if (!status) throw Refusal{ERROR_INVALID_ADDRESS};
     const bool stops = code == SERVICE_CONTROL_STOP, asks = code == SERVICE_CONTROL_INTERROGATE;
-    const bool was_running = service.status(stops ? SERVICE_STOP : asks ? SERVICE_INTERROGATE : 0).is_running;
-    if (stops && was_running) service.computers.set_service(service.computer, false);
+    const ServiceFacts before = service.status(stops ? SERVICE_STOP : asks ? SERVICE_INTERROGATE : 0);
+    if (stops && before.state == SERVICE_RUNNING) {
+      require_cluster_service(before);
+      service.computers.stop_service(service.computer);
+    }
     const SERVICE_STATUS_PROCESS now = status_of(service.status(0));
     std::memcpy(status, &now, cb_status);
-    if (!was_running) throw Refusal{ERROR_SERVICE_NOT_ACTIVE};
+    if (before.state == SERVICE_STOPPED) throw Refusal{ERROR_SERVICE_NOT_ACTIVE};
+    if (stops && before.state == SERVICE_START_PENDING) throw Refusal{ERROR_INVALID_SERVICE_CONTROL};
+    if (before.state != SERVICE_RUNNING) throw Refusal{ERROR_SERVICE_CANNOT_ACCEPT_CTRL};
     if (!stops && !asks) throw Refusal{ERROR_INVALID_SERVICE_CONTROL};
   });
 }

@@ -1,7 +1,7 @@
 #pragma once
-// The service ClusSvc. Each hook has the contract of the function that table.cpp pairs it with.
+// ClusSvc and the services of roles. Each hook has the contract of the function that table.cpp pairs it with.
 //
-// A handle of that service, or of another simulated computer's manager, is really one of the local manager with only the
+// A handle of such a service, or of another simulated computer's manager, is really one of the local manager with only the
 // right to connect. So a function without a hook fails, and changes nothing.
 #include <windows.h>
 #include <winsvc.h>
@@ -20,27 +20,30 @@ inline constexpr wchar_t kName[] = L"ClusSvc";
 struct Manager {
   std::wstring computer;
   bool is_local;  // it also has the services of Windows
+  Addressed addressed;
+  DWORD access;
 };
 
 struct Service {
-  std::wstring computer;
+  std::wstring computer, name;
   DWORD access;
   Computers computers{};
 
-  ComputerStatus status(DWORD right) const;
+  ServiceFacts status(DWORD right) const;
 };
 
 inline HandleMap<Manager>& managers() { return HandleMap<Manager>::instance(); }
 inline HandleMap<Service>& services() { return HandleMap<Service>::instance(); }
 
 // These throw a Refusal.
-ComputerStatus reach(const std::wstring& computer);
-std::optional<Manager> simulated_manager(const std::wstring& machine);
-SC_HANDLE open_simulated_manager(const Manager& manager, const wchar_t* database, DWORD access);
+std::optional<Manager> simulated_manager(const std::wstring& machine, DWORD access);
+SC_HANDLE open_simulated_manager(const Manager& manager, const wchar_t* database);
 SC_HANDLE open_simulated(const Manager& manager, const std::wstring& name, DWORD access);
 std::optional<std::wstring> other_name(const Manager& manager, const std::wstring& name, bool is_display_name);
+void start_simulated(const Service& service, const std::vector<std::wstring>& arguments);
+void require_right_to_list(const Manager& manager);
 
-SERVICE_STATUS_PROCESS status_of(const ComputerStatus& computer);
+SERVICE_STATUS_PROCESS status_of(const ServiceFacts& service);
 BOOL send_control(const Service& service, DWORD code, void* status, std::size_t cb_status);
 
 // Zeroes the part of a caller's buffer that a result needs.
@@ -64,11 +67,12 @@ template <class Char>
 SC_HANDLE WINAPI open_manager(const Char* machine, const Char* database, DWORD access) {
   SC_HANDLE handle = nullptr;
   const BOOL is_decided = succeeds([&] {
-    if (const auto manager = simulated_manager(decode(machine)))
-      handle = open_simulated_manager(*manager, database ? decode(database).c_str() : nullptr, access);
+    if (const auto manager = simulated_manager(decode(machine), access))
+      handle = open_simulated_manager(*manager, database ? decode(database).c_str() : nullptr);
   });
   return handle || !is_decided ? handle
-                               : call_original<&open_manager<Char>>(machine, database, session::manager_rights(access));
+                               : call_original<&open_manager<Char>>(
+                                     machine, database, session::manager_rights(access, Addressed::Locally));
 }
 
 template <class Char>
@@ -76,7 +80,8 @@ SC_HANDLE WINAPI open(SC_HANDLE of, const Char* name, DWORD access) {
   SC_HANDLE handle = nullptr;
   const auto manager = managers().find(of);
   if (manager && !succeeds([&] { handle = open_simulated(*manager, decode(name), access); })) return nullptr;
-  return handle ? handle : call_original<&open<Char>>(of, name, session::service_rights(access));
+  const Addressed addressed = manager ? manager->addressed : Addressed::Locally;
+  return handle ? handle : call_original<&open<Char>>(of, name, session::service_rights(access, addressed));
 }
 
 template <class Char>
@@ -84,9 +89,9 @@ BOOL WINAPI start(SC_HANDLE handle, DWORD count, const Char** arguments) {
   const auto service = services().find(handle);
   if (!service) return call_original<&start<Char>>(handle, count, arguments);
   return succeeds([&] {
-    service->status(SERVICE_START);
-    if (count != 0) throw Refusal{ERROR_NOT_SUPPORTED};  // such as /forcequorum
-    service->computers.set_service(service->computer, true);
+    std::vector<std::wstring> words;
+    for (DWORD i = 0; arguments && i < count; ++i) words.push_back(decode(arguments[i]));
+    start_simulated(*service, words);
   });
 }
 
@@ -104,15 +109,15 @@ BOOL WINAPI query_config(SC_HANDLE handle, ByChar<Char, QUERY_SERVICE_CONFIGA, Q
   const auto service = services().find(handle);
   if (!service) return call_original<&query_config<Char>>(handle, config, cb, cb_needed);
   return succeeds([&] {
-    const ComputerStatus computer = service->status(SERVICE_QUERY_CONFIG);
-    const auto path = encode<Char>(computer.path), account = encode<Char>(computer.account),
-               display_name = encode<Char>(computer.display_name);
+    const ServiceFacts facts = service->status(SERVICE_QUERY_CONFIG);
+    const auto path = encode<Char>(facts.path), account = encode<Char>(facts.account),
+               display_name = encode<Char>(facts.display_name);
     constexpr std::size_t kTerminators = 5;  // of these strings, and two for an empty list
     const std::size_t cch = path.size() + account.size() + display_name.size() + kTerminators;
     prepare_buffer(config, cb, cb_needed, sizeof *config + cch * sizeof(Char));
     auto* next = reinterpret_cast<Char*>(config + 1);
     config->dwServiceType = SERVICE_WIN32_OWN_PROCESS;
-    config->dwStartType = computer.is_enabled ? SERVICE_AUTO_START : SERVICE_DISABLED;
+    config->dwStartType = facts.start_type;
     config->dwErrorControl = SERVICE_ERROR_NORMAL;
     config->lpBinaryPathName = put_string(next, path);
     config->lpServiceStartName = put_string(next, account);

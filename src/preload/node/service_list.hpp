@@ -1,5 +1,5 @@
 #pragma once
-// Lists of services: those of Windows in their order, then ClusSvc. A resume handle is an index into that list.
+// Lists of services: those of Windows in their order, then the simulated ones. A resume handle is an index into that list.
 #include <vector>
 
 #include "preload/node/service.hpp"
@@ -25,14 +25,17 @@ class ServiceList {
   template <class Read>
   ServiceList(const Manager& manager, const ListFilter& filter, const Read& read) {
     if (manager.is_local) add_those_of_windows(read);
+    require_right_to_list(manager);
     if ((filter.types & SERVICE_WIN32_OWN_PROCESS) == 0 || filter.names_group) return;
-    const ComputerStatus computer = reach(manager.computer);
-    if (!computer.has_service || (filter.states & (computer.is_running ? SERVICE_ACTIVE : SERVICE_INACTIVE)) == 0)
-      return;
-    const ENUM_SERVICE_STATUS_PROCESSW longest_form{nullptr, nullptr, status_of(computer)};
-    Entry entry{};
-    std::memcpy(&entry, &longest_form, sizeof entry);
-    items_.push_back({entry, encode<Char>(kName), encode<Char>(computer.display_name)});
+    for (const ServiceFacts& each : Computers().services(manager.computer)) {
+      if (manager.is_local)
+        std::erase_if(items_, [&](const Item& of_host) { return same_path(decode(of_host.name.c_str()), each.name); });
+      if ((filter.states & (each.state == SERVICE_STOPPED ? SERVICE_INACTIVE : SERVICE_ACTIVE)) == 0) continue;
+      const ENUM_SERVICE_STATUS_PROCESSW longest_form{nullptr, nullptr, status_of(each)};
+      Entry entry{};
+      std::memcpy(&entry, &longest_form, sizeof entry);
+      items_.push_back({entry, encode<Char>(each.name), encode<Char>(each.display_name)});
+    }
   }
 
   void fill(const Page<Entry>& page) const {

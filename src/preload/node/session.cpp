@@ -11,8 +11,6 @@
 namespace clus::preload::session {
 namespace {
 
-constexpr wchar_t kAllowVariable[] = L"CLUSAPI_ALLOW_ON_HOST";
-
 // The patterns are for the arguments, joined by spaces and without quotes. Harmless ones concern only files, or what is
 // simulated. Arguments that match neither list are refused.
 struct SystemProgram {
@@ -47,46 +45,15 @@ constexpr SystemProgram kSystemPrograms[] = {
     {L"wmic", L"system", L"%,* get,* get *,* list,* list *", L"*MSCluster*"},
 };
 
-// Ignores case. * stands for any text, and % for any without a space.
-bool matches(std::wstring_view pattern, std::wstring_view text) {
-  for (; !pattern.empty() && pattern[0] != L'*' && pattern[0] != L'%'; pattern.remove_prefix(1), text.remove_prefix(1))
-    if (text.empty() || !same_path(pattern.substr(0, 1), text.substr(0, 1))) return false;
-  if (pattern.empty()) return text.empty();
-  for (; !matches(pattern.substr(1), text); text.remove_prefix(1))
-    if (text.empty() || (pattern[0] == L'%' && text[0] == L' ')) return false;
-  return true;
-}
-
-bool matches_any(std::wstring_view patterns, std::wstring_view text, std::wstring_view separators = L",") {
-  for (std::size_t begin = 0, end = 0; end != std::wstring_view::npos; begin = end + 1) {
-    end = patterns.find_first_of(separators, begin);
-    if (matches(patterns.substr(begin, end - begin), text)) return true;
-  }
-  return false;
-}
-
-std::wstring without_extension(std::wstring_view file) { return std::wstring(file.substr(0, file.rfind(L'.'))); }
-
-bool is_in_session() { return !environment_variable(L"CLUSAPI_REMOTE_SESSION").empty(); }
-
-// Reads the variable each time, because a script block may set it.
-bool is_allowed(std::wstring_view subject) {
-  const std::wstring allowed = environment_variable(kAllowVariable);
-  if (allowed.empty()) return false;
-  const std::wstring file(file_name(program_of(GetCurrentProcess())));
-  const auto lists = [&](std::wstring_view name) { return matches_any(allowed, name, L", "); };
-  return lists(subject) || lists(file) || lists(without_extension(file));
-}
-
-bool protects(std::wstring_view subject) {
+bool protects(std::wstring_view subject, Addressed addressed) {
   bool is_protected = true;
-  error_of([&] { is_protected = is_in_session() && !is_allowed(subject); });
+  error_of([&] { is_protected = protects_host(subject, addressed); });
   return is_protected;
 }
 
-DWORD reading_rights(std::wstring_view subject, DWORD requested, DWORD harmless) {
+DWORD reading_rights(std::wstring_view subject, Addressed addressed, DWORD requested, DWORD harmless) {
   const DWORD kept = requested & (harmless | GENERIC_READ | READ_CONTROL);
-  return kept != requested && protects(subject) ? kept | GENERIC_READ : requested;
+  return kept != requested && protects(subject, addressed) ? kept | GENERIC_READ : requested;
 }
 
 // The caller's PowerShell turns the file into a warning: see HostAnswers.cs. In a session, a line on the standard error
@@ -134,24 +101,26 @@ void check_own_program() {
   std::wstring arguments;
   for (std::size_t i = 1; i < words.size(); ++i) arguments.append(i > 1 ? L" " : L"").append(words[i]);
   if (arguments == L"/?" || matches_any(program->harmless, arguments)) return;
-  if (matches_any(program->reads, arguments))
+  if (matches_any(program->reads, arguments) || (matches(L"share %", arguments) && !matches(L"*=*", arguments)))
     note_answer_of_host(name);
   else
     refuse_program(name);
 }
 
-bool protects_registry() { return protects(L"registry"); }
+bool protects_registry(Addressed addressed) { return protects(L"registry", addressed); }
 
-DWORD key_rights(DWORD requested) { return reading_rights(L"registry", requested, KEY_READ | KEY_WOW64_RES); }
+DWORD key_rights(DWORD requested, Addressed addressed) {
+  return reading_rights(L"registry", addressed, requested, KEY_READ | KEY_WOW64_RES);
+}
 
-DWORD manager_rights(DWORD requested) {
-  return reading_rights(L"services", requested,
+DWORD manager_rights(DWORD requested, Addressed addressed) {
+  return reading_rights(L"services", addressed, requested,
                         SC_MANAGER_CONNECT | SC_MANAGER_ENUMERATE_SERVICE | SC_MANAGER_QUERY_LOCK_STATUS);
 }
 
-DWORD service_rights(DWORD requested) {
+DWORD service_rights(DWORD requested, Addressed addressed) {
   return reading_rights(
-      L"services", requested,
+      L"services", addressed, requested,
       SERVICE_QUERY_CONFIG | SERVICE_QUERY_STATUS | SERVICE_ENUMERATE_DEPENDENTS | SERVICE_INTERROGATE);
 }
 

@@ -5,13 +5,18 @@
 
 #include "preload/image.hpp"
 #include "preload/node/hive.hpp"
+#include "preload/node/host_keys.hpp"
 #include "preload/node/names.hpp"
 #include "preload/node/power.hpp"
+#include "preload/node/resolver.hpp"
+#include "preload/node/servers.hpp"
 #include "preload/node/service_list.hpp"
 #include "preload/report.hpp"
 
 namespace clus::preload {
 namespace {
+
+using servers::HostServes;
 
 // The DLL that exports a function, and the one to which its API set leads.
 struct Exporter {
@@ -21,14 +26,14 @@ struct Exporter {
 Exporter kernel32{L"kernel32.dll", L"kernelbase.dll"}, services{L"advapi32.dll", L"sechost.dll"},
     advapi32{L"advapi32.dll", L"kernelbase.dll"}, winsock{L"ws2_32.dll", L"ws2_32.dll"},
     ip_helper{L"iphlpapi.dll", L"iphlpapi.dll"}, user32{L"user32.dll", L"user32.dll"},
-    ntdll{L"ntdll.dll", L"ntdll.dll"};
+    netapi32{L"netapi32.dll", L"netapi32.dll"}, ntdll{L"ntdll.dll", L"ntdll.dll"};
 
 struct NodeHook {
   const Exporter& exporter;
   const char* function;
   void* replacement;
   std::atomic<void*>& original;
-  bool is_guard = false;
+  bool needs_node = false;
   std::atomic<void*> of_api_set{nullptr};
 };
 
@@ -37,9 +42,9 @@ NodeHook row(const Exporter& exporter, const char* function) {
   return {exporter, function, reinterpret_cast<void*>(Hook), original_address<Hook>};
 }
 
-// A hook that protects the host, and so also applies to a process that is not a node.
+// A hook that applies only to a process that runs as a node.
 template <auto Hook>
-NodeHook guard(const Exporter& exporter, const char* function) {
+NodeHook of_node(const Exporter& exporter, const char* function) {
   return {exporter, function, reinterpret_cast<void*>(Hook), original_address<Hook>, true};
 }
 
@@ -48,19 +53,65 @@ void* WINAPI find_function(HMODULE module, const char* name);
 // The functions of ntdll.dll are hooked in kernelbase.dll. All others are hooked in the program and its own DLLs, so
 // Windows itself keeps the real name and services.
 NodeHook node_hooks[] = {
-    guard<&find_function>(kernel32, "GetProcAddress"),
+    row<&find_function>(kernel32, "GetProcAddress"),
 
-    row<&names::computer_name<char>>(kernel32, "GetComputerNameA"),
-    row<&names::computer_name<wchar_t>>(kernel32, "GetComputerNameW"),
-    row<&names::computer_name_ex<char>>(kernel32, "GetComputerNameExA"),
-    row<&names::computer_name_ex<wchar_t>>(kernel32, "GetComputerNameExW"),
-    row<&names::host_name<char>>(winsock, "gethostname"),
-    row<&names::host_name<wchar_t>>(winsock, "GetHostNameW"),
-    row<names::kHostByName>(winsock, "gethostbyname"),
-    row<names::kAddressInfo<char>>(winsock, "getaddrinfo"),
-    row<names::kAddressInfo<wchar_t>>(winsock, "GetAddrInfoW"),
-    row<names::kAddressInfoEx>(winsock, "GetAddrInfoExW"),
-    row<&names::network_parameters>(ip_helper, "GetNetworkParams"),
+    of_node<&names::computer_name<char>>(kernel32, "GetComputerNameA"),
+    of_node<&names::computer_name<wchar_t>>(kernel32, "GetComputerNameW"),
+    of_node<&names::computer_name_ex<char>>(kernel32, "GetComputerNameExA"),
+    of_node<&names::computer_name_ex<wchar_t>>(kernel32, "GetComputerNameExW"),
+    of_node<&names::host_name<char>>(winsock, "gethostname"),
+    of_node<&names::host_name<wchar_t>>(winsock, "GetHostNameW"),
+    of_node<&names::network_parameters>(ip_helper, "GetNetworkParams"),
+
+    row<&resolver::host_by_name>(winsock, "gethostbyname"),
+    row<&resolver::host_by_address>(winsock, "gethostbyaddr"),
+    row<&resolver::address_info<char>>(winsock, "getaddrinfo"),
+    row<&resolver::address_info<wchar_t>>(winsock, "GetAddrInfoW"),
+    row<&resolver::address_info_ex<char>>(winsock, "GetAddrInfoExA"),
+    row<&resolver::address_info_ex<wchar_t>>(winsock, "GetAddrInfoExW"),
+    row<&resolver::free_address_info<char, false>>(winsock, "freeaddrinfo"),
+    row<&resolver::free_address_info<wchar_t, false>>(winsock, "FreeAddrInfoW"),
+    row<&resolver::free_address_info<char, true>>(winsock, "FreeAddrInfoEx"),
+    row<&resolver::free_address_info<wchar_t, true>>(winsock, "FreeAddrInfoExW"),
+    row<&resolver::name_info<char>>(winsock, "getnameinfo"),
+    row<&resolver::name_info<wchar_t>>(winsock, "GetNameInfoW"),
+
+    row<&servers::workstation_info>(netapi32, "NetWkstaGetInfo"),
+    row<&servers::server_info>(netapi32, "NetServerGetInfo"),
+    row<&servers::join_information>(netapi32, "NetGetJoinInformation"),
+    row<servers::kHook<__LINE__, HostServes::All, BOOL, char, 7>>(advapi32, "LookupAccountNameA"),
+    row<servers::kHook<__LINE__, HostServes::All, BOOL, wchar_t, 7>>(advapi32, "LookupAccountNameW"),
+    row<servers::kHook<__LINE__, HostServes::All, BOOL, char, 7>>(advapi32, "LookupAccountSidA"),
+    row<servers::kHook<__LINE__, HostServes::All, BOOL, wchar_t, 7>>(advapi32, "LookupAccountSidW"),
+    row<servers::kHook<__LINE__, HostServes::All, BOOL, char, 4>>(advapi32, "LookupPrivilegeNameA"),
+    row<servers::kHook<__LINE__, HostServes::All, BOOL, wchar_t, 4>>(advapi32, "LookupPrivilegeNameW"),
+    row<servers::kHook<__LINE__, HostServes::All, BOOL, char, 3>>(advapi32, "LookupPrivilegeValueA"),
+    row<servers::kHook<__LINE__, HostServes::All, BOOL, wchar_t, 3>>(advapi32, "LookupPrivilegeValueW"),
+    row<servers::kHook<__LINE__, HostServes::OwnNode, HANDLE, char, 2>>(advapi32, "OpenEventLogA"),
+    row<servers::kHook<__LINE__, HostServes::OwnNode, HANDLE, wchar_t, 2>>(advapi32, "OpenEventLogW"),
+    row<servers::kHook<__LINE__, HostServes::OwnNode, HANDLE, char, 2>>(advapi32, "RegisterEventSourceA"),
+    row<servers::kHook<__LINE__, HostServes::OwnNode, HANDLE, wchar_t, 2>>(advapi32, "RegisterEventSourceW"),
+    row<servers::kHook<__LINE__, HostServes::None, BOOL, char, 1>>(advapi32, "AbortSystemShutdownA"),
+    row<servers::kHook<__LINE__, HostServes::None, BOOL, wchar_t, 1>>(advapi32, "AbortSystemShutdownW"),
+    row<servers::kHook<__LINE__, HostServes::All, DWORD, wchar_t, 2>>(netapi32, "NetRemoteTOD"),
+    row<servers::kHook<__LINE__, HostServes::OwnNode, DWORD, wchar_t, 6>>(netapi32, "DsGetDcNameW"),
+    row<servers::kHook<__LINE__, HostServes::OwnNode, DWORD, wchar_t, 3>>(netapi32,
+                                                                          "DsRoleGetPrimaryDomainInformation"),
+    row<servers::kHook<__LINE__, HostServes::OwnNode, DWORD, wchar_t, 7>>(netapi32, "NetLocalGroupEnum"),
+    row<servers::kHook<__LINE__, HostServes::OwnNode, DWORD, wchar_t, 8>>(netapi32, "NetLocalGroupGetMembers"),
+    row<servers::kHook<__LINE__, HostServes::OwnNode, DWORD, wchar_t, 7>>(netapi32, "NetShareEnum"),
+    row<servers::kHook<__LINE__, HostServes::OwnNode, DWORD, wchar_t, 4>>(netapi32, "NetShareGetInfo"),
+    row<servers::kHook<__LINE__, HostServes::OwnNode, DWORD, wchar_t, 8>>(netapi32, "NetUserEnum"),
+    row<servers::kHook<__LINE__, HostServes::OwnNode, DWORD, wchar_t, 4>>(netapi32, "NetUserGetInfo"),
+    row<servers::kHook<__LINE__, HostServes::OwnNode, DWORD, wchar_t, 8>>(netapi32, "NetUserGetLocalGroups"),
+    row<servers::kHook<__LINE__, HostServes::None, DWORD, wchar_t, 5>>(netapi32, "NetLocalGroupAddMembers"),
+    row<servers::kHook<__LINE__, HostServes::None, DWORD, wchar_t, 5>>(netapi32, "NetLocalGroupDelMembers"),
+    row<servers::kHook<__LINE__, HostServes::None, DWORD, wchar_t, 4>>(netapi32, "NetShareAdd"),
+    row<servers::kHook<__LINE__, HostServes::None, DWORD, wchar_t, 3>>(netapi32, "NetShareDel"),
+    row<servers::kHook<__LINE__, HostServes::None, DWORD, wchar_t, 5>>(netapi32, "NetShareSetInfo"),
+    row<servers::kHook<__LINE__, HostServes::None, DWORD, wchar_t, 4>>(netapi32, "NetUserAdd"),
+    row<servers::kHook<__LINE__, HostServes::None, DWORD, wchar_t, 2>>(netapi32, "NetUserDel"),
+    row<servers::kHook<__LINE__, HostServes::None, DWORD, wchar_t, 5>>(netapi32, "NetUserSetInfo"),
 
     row<&service::open_manager<char>>(services, "OpenSCManagerA"),
     row<&service::open_manager<wchar_t>>(services, "OpenSCManagerW"),
@@ -89,14 +140,14 @@ NodeHook node_hooks[] = {
     row<&service::translate_name<char, true>>(services, "GetServiceKeyNameA"),
     row<&service::translate_name<wchar_t, true>>(services, "GetServiceKeyNameW"),
 
-    guard<&power::system_shutdown<char>>(services, "InitiateSystemShutdownA"),
-    guard<&power::system_shutdown<wchar_t>>(services, "InitiateSystemShutdownW"),
-    guard<&power::system_shutdown_ex<char>>(services, "InitiateSystemShutdownExA"),
-    guard<&power::system_shutdown_ex<wchar_t>>(services, "InitiateSystemShutdownExW"),
-    guard<&power::initiate<char>>(services, "InitiateShutdownA"),
-    guard<&power::initiate<wchar_t>>(services, "InitiateShutdownW"),
-    guard<&power::exit_windows>(user32, "ExitWindowsEx"),
-    guard<&power::adjust_privileges>(advapi32, "AdjustTokenPrivileges"),
+    row<&power::system_shutdown<char>>(services, "InitiateSystemShutdownA"),
+    row<&power::system_shutdown<wchar_t>>(services, "InitiateSystemShutdownW"),
+    row<&power::system_shutdown_ex<char>>(services, "InitiateSystemShutdownExA"),
+    row<&power::system_shutdown_ex<wchar_t>>(services, "InitiateSystemShutdownExW"),
+    row<&power::initiate<char>>(services, "InitiateShutdownA"),
+    row<&power::initiate<wchar_t>>(services, "InitiateShutdownW"),
+    row<&power::exit_windows>(user32, "ExitWindowsEx"),
+    row<&power::adjust_privileges>(advapi32, "AdjustTokenPrivileges"),
 
     row<&hive::connect<char>>(advapi32, "RegConnectRegistryA"),
     row<&hive::connect<wchar_t>>(advapi32, "RegConnectRegistryW"),
@@ -104,6 +155,18 @@ NodeHook node_hooks[] = {
     row<hive::kSave<wchar_t>>(advapi32, "RegSaveKeyW"),
     row<hive::kSave<char, DWORD>>(advapi32, "RegSaveKeyExA"),
     row<hive::kSave<wchar_t, DWORD>>(advapi32, "RegSaveKeyExW"),
+    of_node<hive::kReader<__LINE__, 4>>(advapi32, "RegEnumKeyA"),
+    of_node<hive::kReader<__LINE__, 4>>(advapi32, "RegEnumKeyW"),
+    of_node<hive::kReader<__LINE__, 8>>(advapi32, "RegEnumKeyExA"),
+    of_node<hive::kReader<__LINE__, 8>>(advapi32, "RegEnumKeyExW"),
+    of_node<hive::kReader<__LINE__, 8>>(advapi32, "RegEnumValueA"),
+    of_node<hive::kReader<__LINE__, 8>>(advapi32, "RegEnumValueW"),
+    of_node<hive::kReader<__LINE__, 7>>(advapi32, "RegGetValueA"),
+    of_node<hive::kReader<__LINE__, 7>>(advapi32, "RegGetValueW"),
+    of_node<hive::kReader<__LINE__, 12>>(advapi32, "RegQueryInfoKeyA"),
+    of_node<hive::kReader<__LINE__, 12>>(advapi32, "RegQueryInfoKeyW"),
+    of_node<hive::kReader<__LINE__, 6>>(advapi32, "RegQueryValueExA"),
+    of_node<hive::kReader<__LINE__, 6>>(advapi32, "RegQueryValueExW"),
     row<&hive::open>(ntdll, "NtOpenKey"),
     row<&hive::open_ex>(ntdll, "NtOpenKeyEx"),
     row<&hive::create>(ntdll, "NtCreateKey"),
@@ -116,7 +179,7 @@ NodeHook node_hooks[] = {
 
 // Looks up the functions of the DLLs that have been loaded since the last call. These DLLs then stay.
 void resolve_originals() {
-  for (Exporter* each : {&kernel32, &services, &advapi32, &winsock, &ip_helper, &user32, &ntdll}) {
+  for (Exporter* each : {&kernel32, &services, &advapi32, &winsock, &ip_helper, &user32, &netapi32, &ntdll}) {
     HMODULE module = nullptr;
     if (each->is_resolved || !GetModuleHandleExW(GET_MODULE_HANDLE_EX_FLAG_PIN, each->classic, &module)) continue;
     for (NodeHook& hook : node_hooks) {
@@ -132,7 +195,7 @@ void resolve_originals() {
 void* hook_or_same(void* function) {
   for (const NodeHook& hook : node_hooks)
     if (function && &hook.exporter != &ntdll && (function == hook.original || function == hook.of_api_set))
-      return hook.is_guard || !own_name().empty() ? hook.replacement : function;
+      return !hook.needs_node || !own_name().empty() ? hook.replacement : function;
   return function;
 }
 
@@ -140,11 +203,16 @@ void* WINAPI find_function(HMODULE module, const char* name) {
   return hook_or_same(call_original<&find_function>(module, name));
 }
 
-// The library locks its state folder with the real name of the computer.
+// The library locks its state folder with the real name of the computer, and resolves the machines of a site.
+// Some DLLs of Windows only work for the program: WScript.Network, and the HTTP clients.
 bool keeps_originals(HMODULE module) {
   if (module == GetModuleHandleW(nullptr)) return false;
-  return module == GetModuleHandleW(kClusapi.file) || module == GetModuleHandleW(kHooks.file) ||
-         is_in_system_folder(folder_of(module));
+  const auto is_among = [module](std::initializer_list<const wchar_t*> files) {
+    return std::ranges::any_of(files, [module](const wchar_t* each) { return module == GetModuleHandleW(each); });
+  };
+  if (is_among({kClusapi.file, kHooks.file, L"clusapi-net.dll"})) return true;
+  return is_in_system_folder(folder_of(module)) &&
+         !is_among({L"wshom.ocx", L"winhttp.dll", L"wininet.dll", L"webio.dll"});
 }
 
 void hook_with_dependencies(HMODULE module, std::set<HMODULE>& seen) {
@@ -188,8 +256,13 @@ void become_node() {
   hook_node_module(GetModuleHandleW(nullptr));
   if (!power::drop_privilege())
     report(program_of(GetCurrentProcess()) + L" keeps the privilege to shut down the real computer.");
-  if (is_node && !hook_registry())
+  if (is_node && !intercept_registry())
     report(program_of(GetCurrentProcess()) + L" does not see HKLM\\Cluster: its registry calls cannot be intercepted.");
+}
+
+bool intercept_registry() {
+  static const bool is_hooked = hook_registry();
+  return is_hooked;
 }
 
 void hook_node_module(HMODULE module) {
