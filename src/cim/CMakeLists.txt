@@ -7,7 +7,7 @@ foreach(table classes computer_classes)
 endforeach()
 
 clus_layer(cim
-  SOURCES class_table.cpp failure.cpp instance.cpp metadata.cpp schema.cpp value.cpp
+  SOURCES class_table.cpp failure.cpp instance.cpp metadata.cpp schema.cpp value.cpp xml.cpp
           wql/condition.cpp wql/like_pattern.cpp wql/path.cpp wql/query.cpp wql/scanner.cpp
   USES clus_base)
 target_include_directories(clus_cim PRIVATE ${CMAKE_CURRENT_BINARY_DIR})

@@ -41,15 +41,17 @@ void require_namespace_of(const Class& type, const Target& target) {
                                           ", not in " + target.name_space + '.');
 }
 
-std::vector<Instance> select_of_computer(const Target& target, const Selection& query, const ClassPtr& shown) {
-  std::vector<Instance> found;
-  for (Instance& each : computer_instances(target.host, query.type)) {
-    if (!query.condition.holds_for(each)) continue;
-    for (std::size_t i = 0; query.columns && i < each.values.size(); ++i)
-      if (!query.columns->contains(i)) each.values[i] = Value();
-    found.push_back(as_instance_of(shown, std::move(each)));
-  }
-  return found;
+// Without all of its keys, an instance has no path.
+ClassPtr class_of_result(const ClassPtr& whole, const Selection& query, Unselected unselected) {
+  if (!query.columns || unselected == Unselected::Null) return whole;
+  const bool lacks_keys = unselected == Unselected::AbsentEvenIfKey && !query.unnamed_keys.empty();
+  Class shown = *with_members(whole, [&](const Member& each) {
+    const std::size_t index = query.type->index_of(each.name);
+    return query.columns->contains(index) && !(lacks_keys && query.unnamed_keys.contains(index));
+  });
+  for (Member& each : shown.members)
+    if (lacks_keys && each.is_key()) each.origin = Origin::Read;
+  return make_class(std::move(shown));
 }
 
 // root\MSCluster has no namespaces below it.
@@ -58,14 +60,13 @@ Answer run_selection(const Target& target, const Selection& query, Unselected un
   const bool is_of_cluster = type->name != kNamespacesClass;
   if (!is_of_cluster && is_namespace(target.name_space, kNamespace)) return {};
   require_namespace_of(*type, target);
+  if (is_computer_class(type->name)) return {select_among(computer_instances(target.host, type), query, unselected)};
   Connection connection(target);
-  const bool is_of_computer = is_computer_class(type->name);
-  ClassPtr shown = is_of_computer ? type : in_build(type, is_of_cluster ? connection.build() : 0);
+  ClassPtr shown = in_build(type, is_of_cluster ? connection.build() : 0);
   for (const auto& named : {query.condition.members, query.columns.value_or(std::set<std::size_t>())})
     for (const std::size_t each : named) shown->index_of(type->members[each].name);
-  if (query.columns && unselected == Unselected::Absent)
-    shown = with_members(shown, [&](const Member& each) { return query.columns->contains(type->index_of(each.name)); });
-  if (is_of_computer) return {select_of_computer(target, query, shown)};
+  shown = class_of_result(shown, query, unselected);
+
   const auto& key = query.condition.key;
   std::vector<Instance> found;
   visit_each(key ? subjects_near(connection, type, key->first, key->second) : all_subjects(connection, type),
@@ -131,6 +132,17 @@ Answer run_query(const Target& target, const Query& query, Unselected unselected
   if (const auto* selection = std::get_if<Selection>(&query)) return run_selection(target, *selection, unselected);
   if (const auto* traversal = std::get_if<Traversal>(&query)) return run_traversal(target, *traversal);
   return run_schema_query(target, std::get<SchemaQuery>(query));
+}
+
+std::vector<Instance> select_among(std::vector<Instance> all, const Selection& query, Unselected unselected) {
+  const ClassPtr shown = class_of_result(query.type, query, unselected);
+  std::erase_if(all, [&](const Instance& each) { return !query.condition.holds_for(each); });
+  for (Instance& each : all) {
+    for (std::size_t i = 0; query.columns && i < each.values.size(); ++i)
+      if (!query.columns->contains(i)) each.values[i] = Value();
+    each = as_instance_of(shown, std::move(each));
+  }
+  return all;
 }
 
 Instance get_object(const Target& target, const Instance& path) {

@@ -4,6 +4,7 @@
 //   - It knows the cluster only by the public functions of clusapi, so faults, accounts and the trace apply.
 //   - Each function opens the cluster for itself, may be called from any thread, and throws a Failure.
 //   - A path is an instance of which only the keys count.
+#include "base/leniencies.hpp"
 #include "cim/wql/query.hpp"
 
 namespace clus::cim {
@@ -20,8 +21,8 @@ struct Answer {
   std::string cluster{};
 };
 
-// COM removes the members that a query has not selected, and MI leaves them null.
-enum class Unselected { Null, Absent };
+// COM removes the members that a query has not selected, and MI leaves them null. Only the last form removes keys.
+enum class Unselected { Null, Absent, AbsentEvenIfKey };
 
 using IsCancelled = std::function<bool()>;
 
@@ -30,12 +31,22 @@ bool is_local(std::string_view host);
 
 // Returns whether requests for root\cimv2 of this host belong here. The other functions take any name for simulated.
 bool is_simulated_computer(const std::string& host);
+// Throws unless a simulated computer answers.
+void reach_computer(const std::string& host);
+
+// Returns whether Windows' behavior applies for a row of base/leniencies.hpp.
+bool is_selected(Leniency leniency);
+// Throws the failure if it does, and otherwise leaves a warning. `call` and `remedy` are those of a Violation.
+void refuse(Leniency leniency, const Failure& failure, const std::string& call, const std::string& remedy);
 
 // A member of a cluster that is down has the namespace, too.
 bool has_namespace(const Target& target);
 void require_namespace(const Target& target);
 
 Answer run_query(const Target& target, const Query& query, Unselected unselected = Unselected::Null);
+
+// Applies a query to instances of its class that have been read already.
+std::vector<Instance> select_among(std::vector<Instance> all, const Selection& query, Unselected unselected);
 
 // Returns an instance, or the description of a class.
 Instance get_object(const Target& target, const Instance& path);

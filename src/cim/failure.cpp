@@ -22,7 +22,7 @@ std::uint32_t Failure::cim_status() const {
 Failure invalid_query(const std::string& cause) { return {Code::InvalidQuery, "Invalid query. " + cause}; }
 
 Failure not_supported(const std::string& call) {
-  return {Code::NotSupported, call + " is not supported for root\\MSCluster."};
+  return {Code::NotSupported, call + " is not supported for root\\MSCluster or a simulated computer."};
 }
 
 std::string excerpt(std::string_view text) {

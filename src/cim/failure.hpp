@@ -23,6 +23,7 @@ enum class Code : std::uint32_t {
   Cancelled = 0x8004'1032,
   InvalidPath = 0x8004'103A,
   QueueOverflow = 0x8004'1063,
+  LocalCredentials = 0x8004'1064,
 };
 
 class Failure : public std::runtime_error {

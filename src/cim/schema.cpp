@@ -81,10 +81,12 @@ const ClassPtr& class_named(std::string_view name) {
       throw not_supported("The class " + excerpt(name));
   if (is_superclass(name)) throw not_supported("The abstract class " + excerpt(name));
   std::string known;
-  for (const ClassPtr& each : all_classes())
+  const bool is_of_computer = same_name(name.substr(0, 6), "Win32_");
+  for (const ClassPtr& each : is_of_computer ? computer_class_table().classes : all_classes())
     if (each->name != kNamespacesClass) known += (known.empty() ? "" : ", ") + each->name;
-  throw Failure(Code::InvalidClass,
-                "Invalid class " + excerpt(name) + ". The classes of " + kNamespace + " are: " + known + '.');
+  throw Failure(Code::InvalidClass, "Invalid class " + excerpt(name) + ". The classes of " +
+                                        (is_of_computer ? "a simulated computer" : kNamespace) + " are: " + known +
+                                        '.');
 }
 
 bool is_computer_class(std::string_view name) {

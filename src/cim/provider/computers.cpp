@@ -136,6 +136,8 @@ bool asks_for_reboot(const Method& method, const Instance& input) {
 
 bool is_simulated_computer(const std::string& host) { return status_of_computer(host).at("known"); }
 
+void reach_computer(const std::string& host) { status_of_computer(host, {{"connect", "a WMI request"}}); }
+
 std::vector<Instance> computer_instances(const std::string& host, const ClassPtr& type) {
   const bool is_service = type->name == "Win32_Service";
   const Facts status =
@@ -152,7 +154,7 @@ std::vector<Instance> computer_instances(const std::string& host, const ClassPtr
 
 Instance computer_instance_at(const std::string& host, const Instance& path) {
   for (Instance& each : computer_instances(is_local(path.server) ? host : path.server, class_named(path.type->name)))
-    if (same_path(each, path)) return std::move(each);
+    if (same_path(each, path) || path.relative_path() == "Win32_OperatingSystem.Name=\"@\"") return std::move(each);
   throw Failure(Code::NotFound, "Not found. The simulated computer has no " + excerpt(path.relative_path()) + '.');
 }
 

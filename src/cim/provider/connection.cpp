@@ -15,6 +15,16 @@ nlohmann::json test_request(const std::string& cluster, const char* operation, c
   return nlohmann::json::parse(reply);
 }
 
+bool is_selected(Leniency leniency) {
+  return test_request({}, "strict check", {{"rule", leniency.name}}).at("selected");
+}
+
+void refuse(Leniency leniency, const Failure& failure, const std::string& call, const std::string& remedy) {
+  if (is_selected(leniency)) throw Failure(failure.code(), failure.what() + (' ' + remedy), failure.win32());
+  test_request({}, "warning add",
+               {{"code", failure.win32()}, {"call", call}, {"reason", failure.what()}, {"remedy", remedy}});
+}
+
 bool is_local(std::string_view host) {
   if (host.ends_with('.')) host.remove_suffix(1);
   return host.empty() || host == "127.0.0.1" || host == "::1" || same_name(host, "localhost");

@@ -43,7 +43,9 @@ void take_keys(Scanner& scanner, Instance& path) {
     for (const Member& each : keys) names += (names.empty() ? "" : ", ") + each.name;
     return invalid_query("A path of " + path.type->name + " names each of its keys once: " + names + '.');
   };
-  if (keys.size() == 1 && scanner.take("=")) {
+  if (path.type->name == "Win32_OperatingSystem" && scanner.take("=@")) {  // it is a singleton
+    path.values[0] = std::string("@");
+  } else if (keys.size() == 1 && scanner.take("=")) {
     path.values[0] = take_key(scanner, keys[0]);
   } else {
     scanner.expect(".");

@@ -26,6 +26,18 @@ std::optional<std::set<std::size_t>> columns_of(const Class& type, const Texts& 
   return std::ranges::count(names, "*") > 0 ? std::nullopt : std::optional(columns);
 }
 
+// A path needs all keys.
+Selection selection_of(const ClassPtr& type, const Texts& names) {
+  Selection selection{type, columns_of(*type, names)};
+  const auto is_named = [&](std::string_view name) {
+    return std::ranges::any_of(names, [&](const std::string& each) { return same_name(each, name); });
+  };
+  if (!selection.columns || is_named("__PATH") || is_named("__RELPATH")) return selection;
+  for (std::size_t i = 0; i < type->keys().size(); ++i)
+    if (!is_named(type->members[i].name)) selection.unnamed_keys.insert(i);
+  return selection;
+}
+
 Condition take_where(Scanner& scanner, const Class& type) {
   if (scanner.take("WHERE")) return parse_condition(scanner, type);
   scanner.expect_end("WHERE");
@@ -104,9 +116,27 @@ Query parse_query(std::string_view text, Dialect dialect) {
 }
 
 Selection select(std::string_view class_name, const Texts& columns, std::string_view filter) {
-  const ClassPtr& type = class_named(class_name);
-  Scanner scanner(filter);
-  return {type, columns_of(*type, columns), scanner.at_end() ? Condition() : parse_condition(scanner, *type)};
+  Selection selection = selection_of(class_named(class_name), columns);
+  if (Scanner scanner(filter); !scanner.at_end()) selection.condition = parse_condition(scanner, *selection.type);
+  return selection;
+}
+
+std::string selected_class(std::string_view text) try {
+  Scanner scanner(text);
+  scanner.expect("SELECT");
+  take_columns(scanner);
+  return scanner.word("a class");
+} catch (const Failure&) {
+  return {};
+}
+
+Selection parse_selection(std::string_view text, const ClassPtr& type) {
+  Scanner scanner(text);
+  scanner.expect("SELECT");
+  Selection selection = selection_of(type, take_columns(scanner));
+  scanner.expect(type->name);
+  selection.condition = take_where(scanner, *type);
+  return selection;
 }
 
 // Abstract classes are only names here, so a shallow list of the top level has all classes, too.

@@ -10,6 +10,7 @@ struct Selection {
   ClassPtr type{};
   std::optional<std::set<std::size_t>> columns{};  // with the keys; nothing: all
   Condition condition{};
+  std::set<std::size_t> unnamed_keys{};  // columns that the query has not asked for
 };
 
 // ASSOCIATORS OF and REFERENCES OF. An empty name restricts nothing.
@@ -32,6 +33,10 @@ enum class Dialect { Full, Module };
 
 Query parse_query(std::string_view text, Dialect dialect = Dialect::Full);
 Selection select(std::string_view class_name, const Texts& columns = {"*"}, std::string_view filter = {});
+// Returns the class that a SELECT statement names, which need not be ours. Empty: it is another text.
+std::string selected_class(std::string_view text);
+// Reads such a statement for another form of its class.
+Selection parse_selection(std::string_view text, const ClassPtr& type);
 SchemaQuery subclasses_of(const std::string& name, bool is_deep);
 void require_wql(std::string_view language);
 
