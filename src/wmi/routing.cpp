@@ -4,6 +4,7 @@
 
 #include "base/text.hpp"
 #include "preload/files.hpp"
+#include "preload/host_access.hpp"
 #include "preload/image.hpp"
 #include "preload/report.hpp"
 
@@ -15,17 +16,38 @@ bool is_cluster_namespace(const std::string& name_space) {
                            cim::kNamespace);
 }
 
-bool is_served(const std::string& host, const std::string& name_space) try {
-  return is_cluster_namespace(name_space) ||
-         (cim::is_namespace(name_space, cim::kRootNamespace) && cim::has_namespace({host}));
-} catch (const cim::Failure&) {
-  return false;
+Computer computer_named(const std::string& host) {
+  if (cim::is_local(host))
+    return preload::environment_variable(L"CLUSAPI_COMPUTER_NAME").empty() ? Computer::Real : Computer::OwnNode;
+  if (is_own_node(host)) return Computer::OwnNode;
+  return cim::is_simulated_computer(host) ? Computer::OtherSimulated : Computer::Real;
 }
 
-cim::Target cluster_target(const std::string& host, const std::string& name_space) {
-  if (!cim::is_namespace(name_space, cim::kNamespace))
-    throw cim::Failure(cim::Code::InvalidNamespace, "Invalid namespace " + cim::excerpt(name_space) + '.');
-  return {host};
+bool is_served(const std::string& host, const std::string& name_space) {
+  if (is_cluster_namespace(name_space) || computer_named(host) == Computer::OtherSimulated) return true;
+  try {
+    return cim::is_namespace(name_space, cim::kRootNamespace) && cim::has_namespace({host});
+  } catch (const cim::Failure&) {
+    return false;
+  }
+}
+
+cim::Target simulated_target(const std::string& host, const std::string& name_space) {
+  if (name_space.empty()) return {host, {}, cim::kComputerNamespace};
+  for (const char* each : {cim::kNamespace, cim::kRootNamespace, cim::kComputerNamespace})
+    if (cim::is_namespace(name_space, each)) return {host, {}, each};
+  throw cim::Failure(cim::Code::InvalidNamespace, "Invalid namespace " + cim::excerpt(name_space) + '.');
+}
+
+void protect_host(const std::string& host, const std::string& method) {
+  const auto addressed = cim::is_local(host) ? preload::Addressed::Locally : preload::Addressed::ByName;
+  if (!preload::protects_host(L"system", addressed) ||
+      preload::matches_any(L"Get*,Enum*,Check*,Find*,Is*,Query*,Test*,Interrogate*", wide(method)))
+    return;
+  const std::string why = (method.empty() ? "Changing this WMI object" : "The WMI method " + cim::excerpt(method)) +
+                          " is not simulated, and would change the host. Allow it with CLUSAPI_ALLOW_ON_HOST=system.";
+  preload::report(wide(why));
+  throw cim::Failure(cim::Code::AccessDenied, why);
 }
 
 bool mentions(const wchar_t* text, const wchar_t* words) noexcept {

@@ -1,5 +1,5 @@
 // The COM server that stands for wbemprox.dll and wbemdisp.dll. It serves their entry points, and forwards other classes.
-#include "wmi/com/services.hpp"
+#include "wmi/com/locator.hpp"
 #include "wmi/scripting/locator.hpp"
 
 namespace clus::wmi {

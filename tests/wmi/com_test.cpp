@@ -10,6 +10,8 @@
 
 #include "heap.hpp"
 
+#pragma GCC diagnostic ignored "-Wnon-virtual-dtor"  // no COM interface has one
+
 namespace {
 
 using Microsoft::WRL::ComPtr;
@@ -29,13 +31,13 @@ class Com : public testing::Test {
     CoUninitialize();
   }
 
-  ULONG connect(const wchar_t* path) {
+  ULONG connect(const wchar_t* path, DWORD level = RPC_C_AUTHN_LEVEL_PKT_PRIVACY,
+                DWORD impersonation = RPC_C_IMP_LEVEL_IMPERSONATE, const wchar_t* user = nullptr) {
     ComPtr<IWbemLocator> locator;
     CoCreateInstance(__uuidof(WbemLocator), nullptr, CLSCTX_INPROC_SERVER, IID_PPV_ARGS(locator.GetAddressOf()));
-    const HRESULT code = locator->ConnectServer(text(path), {}, {}, {}, 0, {}, {}, &services);
+    const HRESULT code = locator->ConnectServer(text(path), text(user), {}, {}, 0, {}, {}, &services);
     return FAILED(code) ? code
-                        : CoSetProxyBlanket(services.Get(), RPC_C_AUTHN_WINNT, 0, {}, RPC_C_AUTHN_LEVEL_PKT_PRIVACY,
-                                            RPC_C_IMP_LEVEL_IMPERSONATE, {}, 0);
+                        : CoSetProxyBlanket(services.Get(), RPC_C_AUTHN_WINNT, 0, {}, level, impersonation, {}, 0);
   }
 
   ULONG query(const wchar_t* wql) {
@@ -123,6 +125,74 @@ TEST_F(Com, TheScriptingObjectsHaveTheirDualInterfaces) {
   LONG count = 0;
   nodes->get_Count(&count);
   EXPECT_EQ(count, 3);
+}
+
+TEST_F(Com, ASinkThatCannotBeCalledHearsOfIt) {
+  struct Sink final : IWbemObjectSink {
+    STDMETHODIMP QueryInterface(REFIID, void**) override { return E_NOINTERFACE; }
+    STDMETHODIMP_(ULONG) AddRef() override { return 1; }
+    STDMETHODIMP_(ULONG) Release() override { return 1; }
+    STDMETHODIMP Indicate(LONG, IWbemClassObject**) override { return E_NOINTERFACE; }
+    STDMETHODIMP SetStatus(LONG, HRESULT code, BSTR, IWbemClassObject*) override { return status = code, S_OK; }
+    ULONG status = 0;
+  } sink;
+  services->CreateInstanceEnumAsync(text(L"MSCluster_Node"), 0, {}, &sink);
+  EXPECT_EQ(sink.status, WBEM_E_NOT_SUPPORTED);
+}
+
+// These run as N1, in strict mode.
+class OnNode : public Com {
+ protected:
+  bool has(const wchar_t* member) {
+    VARIANT value{};
+    return first->Get(member, 0, &value, {}, {}) == S_OK && value.vt != VT_NULL;
+  }
+
+  ULONG call(const wchar_t* path, const wchar_t* method) {
+    return services->ExecMethod(text(path), text(method), 0, {}, {}, &first, {});
+  }
+};
+
+TEST_F(OnNode, AConnectionNeedsTheSecuritySettingsThatWindowsDemands) {
+  const auto result = [&](auto... settings) {
+    const ULONG code = connect(settings...);
+    return code != 0 ? code : query(L"SELECT * FROM MSCluster_Node");
+  };
+  EXPECT_EQ(result(L"\\\\N2\\root\\MSCluster"), 0U);
+  EXPECT_EQ(result(L"\\\\N2\\root\\MSCluster", RPC_C_AUTHN_LEVEL_CALL), WBEM_E_ACCESS_DENIED);
+  EXPECT_EQ(result(L"\\\\N1\\root\\MSCluster", RPC_C_AUTHN_LEVEL_CALL), 0U);
+  EXPECT_EQ(result(L"root\\MSCluster", 0, RPC_C_IMP_LEVEL_IDENTIFY), WBEM_E_ACCESS_DENIED);
+  EXPECT_EQ(result(L"\\\\N2\\root\\MSCluster", 0, 0, L"user"), 0U);
+  EXPECT_EQ(result(L"\\\\N1\\root\\MSCluster", 0, 0, L"user"), WBEM_E_LOCAL_CREDENTIALS);
+}
+
+TEST_F(OnNode, AnEventQueryNeedsItsFlags) {
+  ComPtr<IEnumWbemClassObject> events;
+  const BSTR wql = text(L"SELECT * FROM __InstanceCreationEvent WITHIN 1 WHERE TargetInstance ISA 'MSCluster_Node'");
+  EXPECT_EQ(ULONG(services->ExecNotificationQuery(text(L"WQL"), wql, 0, {}, &events)), WBEM_E_INVALID_PARAMETER);
+}
+
+TEST_F(OnNode, AResultHasOnlyTheKeysThatWereSelected) {
+  ASSERT_EQ(query(L"SELECT State FROM MSCluster_Node"), 0U);
+  EXPECT_FALSE(has(L"Name") || has(L"__PATH"));
+  ASSERT_EQ(query(L"SELECT State, __PATH FROM MSCluster_Node"), 0U);
+  EXPECT_TRUE(has(L"__PATH"));
+}
+
+TEST_F(OnNode, TheHostSuppliesWhatIsNotSimulated) {
+  ASSERT_EQ(connect(L"root\\cimv2"), 0U);
+  ASSERT_EQ(query(L"SELECT FreePhysicalMemory, CurrentTimeZone FROM Win32_OperatingSystem WHERE CSName = 'N1'"), 0U);
+  EXPECT_TRUE(has(L"FreePhysicalMemory") && has(L"CurrentTimeZone"));
+  EXPECT_EQ(services->GetObject(text(L"Win32_OperatingSystem=@"), 0, {}, &first, {}), S_OK);
+  EXPECT_EQ(query(L"SELECT * FROM Win32_Service WHERE Name = 'EventLog' AND SystemName = 'N1'"), 0U);
+  EXPECT_EQ(query(L"SELECT * FROM Win32_Process"), 0U);
+}
+
+TEST_F(OnNode, ARequestByItsNameChangesOnlyWhatIsSimulated) {
+  ASSERT_EQ(connect(L"\\\\N1\\root\\cimv2"), 0U);
+  EXPECT_EQ(call(L"Win32_Service.Name='NoSuchService'", L"StopService"), WBEM_E_ACCESS_DENIED);
+  EXPECT_EQ(call(L"Win32_Service.Name='ClusSvc'", L"StopService"), 0U);
+  EXPECT_EQ(query(L"SELECT * FROM Win32_Service WHERE Name = 'ClusSvc' AND State = 'Stopped'"), 0U);
 }
 
 }  // namespace

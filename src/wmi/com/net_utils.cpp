@@ -1,7 +1,7 @@
 // The exports of .NET Framework's wminet_utils.dll, through which System.Management calls WMI. They stand in only where
 // that file is missing, as under Wine, so no proxy needs credentials.
 // Source: Microsoft Learn, "Windows Management Instrumentation (WMI) and Performance Counters (Unmanaged API Reference)".
-#include "wmi/com/services.hpp"
+#include "wmi/com/locator.hpp"
 
 // The first parameter is unused, and the second is the object whose method is called.
 #define CLUS_LIST(...) __VA_ARGS__
@@ -87,9 +87,11 @@ CLUS_SERVICES(PutInstance, (IWbemClassObject* a, LONG b, IWbemContext* c, IWbemC
 // clang-format on
 
 HRESULT WINAPI ConnectServerWmi(BSTR path, BSTR user, BSTR password, BSTR locale, LONG flags, BSTR authority,
-                                IWbemContext* context, IWbemServices** services, DWORD, DWORD) {
-  return guard(
-      [&] { return make_locator()->ConnectServer(path, user, password, locale, flags, authority, context, services); });
+                                IWbemContext* context, IWbemServices** services, DWORD impersonation, LONG level) {
+  return guard([&] {
+    check(make_locator()->ConnectServer(path, user, password, locale, flags, authority, context, services));
+    CoSetProxyBlanket(*services, RPC_C_AUTHN_WINNT, 0, nullptr, level < 0 ? 0 : level, impersonation, nullptr, 0);
+  });
 }
 
 HRESULT WINAPI CloneEnumWbemClassObject(IEnumWbemClassObject** copy, DWORD, DWORD, IEnumWbemClassObject* self, BSTR,

@@ -114,7 +114,10 @@ HRESULT Outcome::status() const {
   return failure ? guard([this] { std::rethrow_exception(failure); }) : S_OK;
 }
 
-Outcome attempt(const std::function<Outcome()>& work) try { return work(); } catch (...) {
+Outcome attempt(const std::function<Outcome()>& work) try {
+  const KeptLastError kept;
+  return work();
+} catch (...) {
   return {.failure = std::current_exception()};
 }
 
@@ -142,13 +145,24 @@ HRESULT return_object(Outcome outcome, LONG flags, IWbemClassObject** object, IW
   });
 }
 
+// Our objects cannot be marshaled to another process, such as that of an unsecured apartment.
+void indicate(IWbemObjectSink& sink, ComPtr<IWbemClassObject> object) {
+  const HRESULT code = sink.Indicate(1, object.GetAddressOf());
+  if (code == E_NOINTERFACE || (FAILED(code) && HRESULT_FACILITY(code) == FACILITY_RPC))
+    throw cim::not_supported("A sink in another process or apartment");
+  check(code);
+}
+
 HRESULT return_to_sink(const Outcome& outcome, IWbemObjectSink* sink) {
   if (sink == nullptr) return WBEM_E_INVALID_PARAMETER;
   const ComPtr<IWbemObjectSink> kept(sink);
   return guard([&] {
-    for (ComPtr<IWbemClassObject> each : outcome.objects) kept->Indicate(1, each.GetAddressOf());
-    kept->SetStatus(WBEM_STATUS_COMPLETE, outcome.status(), outcome.path.empty() ? nullptr : Bstr(outcome.path).value,
-                    nullptr);
+    const HRESULT delivered = guard([&] {
+      for (const auto& each : outcome.objects) indicate(*sink, each);
+    });
+    const HRESULT told = sink->SetStatus(WBEM_STATUS_COMPLETE, FAILED(delivered) ? delivered : outcome.status(),
+                                         outcome.path.empty() ? nullptr : Bstr(outcome.path).value, nullptr);
+    return FAILED(told) ? delivered : S_OK;
   });
 }
 
@@ -170,7 +184,7 @@ void send_events(std::shared_ptr<cim::Subscription> subscription, ComPtr<IWbemOb
   std::thread([events = std::move(subscription), receiver = std::move(sink)]() mutable {
     CoInitializeEx(nullptr, COINIT_MULTITHREADED);
     const HRESULT end = guard([&] {
-      for (;;) receiver->Indicate(1, make_class_object(events->next().value()).GetAddressOf());
+      for (;;) indicate(*receiver.Get(), make_class_object(events->next().value()));
     });
     receiver->SetStatus(WBEM_STATUS_COMPLETE, end, nullptr, nullptr);
     receiver.Reset();

@@ -24,6 +24,9 @@ HRESULT return_list(Outcome outcome, LONG flags, IEnumWbemClassObject** list);
 HRESULT return_object(Outcome outcome, LONG flags, IWbemClassObject** object, IWbemCallResult** result);
 HRESULT return_to_sink(const Outcome& outcome, IWbemObjectSink* sink);
 
+// Throws if the sink cannot be called, or refuses the object.
+void indicate(IWbemObjectSink& sink, ComPtr<IWbemClassObject> object);
+
 Outcome read_list(IEnumWbemClassObject& list);
 
 ComPtr<IEnumWbemClassObject> make_event_list(std::unique_ptr<cim::Subscription> subscription);

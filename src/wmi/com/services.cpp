@@ -1,32 +1,41 @@
 #include "wmi/com/services.hpp"
 
 #include "cim/wql/path.hpp"
+#include "preload/host_access.hpp"
 #include "wmi/com/class_object.hpp"
 #include "wmi/com/results.hpp"
 #include "wmi/com/variant.hpp"
+#include "wmi/own_node.hpp"
 
 namespace clus::wmi {
 namespace {
 
-// A method gives its call to `system_` if there is one, which is in root, unless a path leads into our namespace.
+// A method gives its call to `system_` if there is one, unless the call concerns what we add to that namespace.
 class Services final : public Proxy<IWbemServices> {
  public:
-  Services(cim::Target target, ComPtr<IWbemServices> system) : target_(std::move(target)) {
+  Services(cim::Target target, ComPtr<IWbemServices> system, bool is_of_own_node)
+      : target_(std::move(target)), is_of_own_node_(is_of_own_node) {
     system_ = std::move(system);
   }
 
-  static ComPtr<IWbemServices> open_cluster(const std::string& host, const std::string& name_space) {
-    const cim::Target target = cluster_target(host, name_space);
-    cim::require_namespace(target);
-    return make<Services>(target, nullptr);
+  // Refreshers of performance classes need IWbemRefreshingServices. Source: MS-WMI 1.9.
+  STDMETHODIMP QueryInterface(REFIID iid, void** object) override {
+    constexpr IID kRefreshing{0x2C9273E0, 0x1DC3, 0x11D3, {0xB3, 0x64, 0, 0x10, 0x5A, 0x1F, 0x81, 0x77}};
+    return system_ && iid == kRefreshing ? system_->QueryInterface(iid, object) : Proxy::QueryInterface(iid, object);
   }
 
   STDMETHODIMP OpenNamespace(BSTR name, LONG flags, IWbemContext* context, IWbemServices** opened,
                              IWbemCallResult** result) override {
     return guard([&] {
       const std::string below = target_.name_space + '\\' + narrow(name);
-      if (system_ && !is_cluster_namespace(below)) return system_->OpenNamespace(name, flags, context, opened, result);
-      const Outcome outcome = attempt([&] { return Outcome{.services = open_cluster(target_.host, below)}; });
+      const bool is_of_system = system_ && !is_cluster_namespace(below);
+      if (is_of_system && !is_of_own_node_) return system_->OpenNamespace(name, flags, context, opened, result);
+      const Outcome outcome = attempt([&] {
+        if (!is_of_system) return Outcome{.services = connect_simulated(target_.host, below)};
+        ComPtr<IWbemServices> theirs;
+        check(system_->OpenNamespace(name, 0, context, theirs.GetAddressOf(), nullptr));
+        return Outcome{.services = extend_system(target_.host, below, theirs)};
+      });
       if (opened) *opened = ComPtr<IWbemServices>(outcome.services).Detach();
       return return_object(outcome, flags, nullptr, result);
     });
@@ -34,33 +43,47 @@ class Services final : public Proxy<IWbemServices> {
 
   STDMETHODIMP GetObject(BSTR path, LONG flags, IWbemContext* context, IWbemClassObject** object,
                          IWbemCallResult** result) override {
-    return is_of_system(path) ? system_->GetObject(path, flags, context, object, result)
-                              : return_object(get(path), flags, object, result);
+    return guard([&] {
+      return is_of_system(path) ? system_->GetObject(for_system(path).value, flags, context, object, result)
+                                : return_object(get(path), flags, object, result);
+    });
   }
+
   STDMETHODIMP GetObjectAsync(BSTR path, LONG flags, IWbemContext* context, IWbemObjectSink* sink) override {
-    return is_of_system(path) ? system_->GetObjectAsync(path, flags, context, sink) : return_to_sink(get(path), sink);
+    return guard([&] {
+      return is_of_system(path) ? system_->GetObjectAsync(for_system(path).value, flags, context, sink)
+                                : return_to_sink(get(path), sink);
+    });
   }
 
   STDMETHODIMP ExecQuery(BSTR language, BSTR text, LONG flags, IWbemContext* context,
                          IEnumWbemClassObject** list) override {
-    if (mentions(text, L"MSCluster:")) return return_list(run(language, text, flags), flags, list);
-    return merge(run(language, text, flags), flags, list,
-                 [&](auto** theirs) { return system_->ExecQuery(language, text, flags, context, theirs); });
+    return guard([&] {
+      return answer(narrow(language), narrow(text), flags, list,
+                    [&](auto** theirs) { return system_->ExecQuery(language, text, flags, context, theirs); });
+    });
   }
+
   STDMETHODIMP ExecQueryAsync(BSTR language, BSTR text, LONG flags, IWbemContext* context,
                               IWbemObjectSink* sink) override {
-    if (mentions(text, L"MSCluster:")) return return_to_sink(run(language, text, flags), sink);
-    return merge(run(language, text, flags), sink,
-                 [&] { return system_->ExecQueryAsync(language, text, flags, context, sink); });
+    return guard([&] {
+      return answer(narrow(language), narrow(text), flags, sink,
+                    [&] { return system_->ExecQueryAsync(language, text, flags, context, sink); });
+    });
   }
 
   STDMETHODIMP CreateInstanceEnum(BSTR name, LONG flags, IWbemContext* context, IEnumWbemClassObject** list) override {
-    return merge(instances_of(name), flags, list,
-                 [&](auto** theirs) { return system_->CreateInstanceEnum(name, flags, context, theirs); });
+    return guard([&] {
+      return answer("WQL", "SELECT * FROM " + narrow(name), flags, list,
+                    [&](auto** theirs) { return system_->CreateInstanceEnum(name, flags, context, theirs); });
+    });
   }
+
   STDMETHODIMP CreateInstanceEnumAsync(BSTR name, LONG flags, IWbemContext* context, IWbemObjectSink* sink) override {
-    return merge(instances_of(name), sink,
-                 [&] { return system_->CreateInstanceEnumAsync(name, flags, context, sink); });
+    return guard([&] {
+      return answer("WQL", "SELECT * FROM " + narrow(name), flags, sink,
+                    [&] { return system_->CreateInstanceEnumAsync(name, flags, context, sink); });
+    });
   }
 
   STDMETHODIMP CreateClassEnum(BSTR name, LONG flags, IWbemContext* context, IEnumWbemClassObject** list) override {
@@ -74,29 +97,45 @@ class Services final : public Proxy<IWbemServices> {
 
   STDMETHODIMP PutInstance(IWbemClassObject* object, LONG flags, IWbemContext* context,
                            IWbemCallResult** result) override {
-    return system_ ? system_->PutInstance(object, flags, context, result)
+    return system_ ? change_system([&] { return system_->PutInstance(object, flags, context, result); })
                    : return_object(put(object, flags), flags, nullptr, result);
   }
   STDMETHODIMP PutInstanceAsync(IWbemClassObject* object, LONG flags, IWbemContext* context,
                                 IWbemObjectSink* sink) override {
-    return system_ ? system_->PutInstanceAsync(object, flags, context, sink) : return_to_sink(put(object, flags), sink);
+    return system_ ? change_system([&] { return system_->PutInstanceAsync(object, flags, context, sink); })
+                   : return_to_sink(put(object, flags), sink);
   }
 
   STDMETHODIMP ExecMethod(BSTR path, BSTR method, LONG flags, IWbemContext* context, IWbemClassObject* input,
                           IWbemClassObject** output, IWbemCallResult** result) override {
-    return is_of_system(path) ? system_->ExecMethod(path, method, flags, context, input, output, result)
-                              : return_object(invoke(path, method, input), flags, output, result);
+    const auto forward = [&] {
+      return system_->ExecMethod(for_system(path).value, method, flags, context, input, output, result);
+    };
+    return guard([&] {
+      return is_of_system(path) ? change_system(forward, method)
+                                : return_object(invoke(path, method, input), flags, output, result);
+    });
   }
   STDMETHODIMP ExecMethodAsync(BSTR path, BSTR method, LONG flags, IWbemContext* context, IWbemClassObject* input,
                                IWbemObjectSink* sink) override {
-    return is_of_system(path) ? system_->ExecMethodAsync(path, method, flags, context, input, sink)
-                              : return_to_sink(invoke(path, method, input), sink);
+    const auto forward = [&] {
+      return system_->ExecMethodAsync(for_system(path).value, method, flags, context, input, sink);
+    };
+    return guard([&] {
+      return is_of_system(path) ? change_system(forward, method) : return_to_sink(invoke(path, method, input), sink);
+    });
   }
 
   STDMETHODIMP ExecNotificationQuery(BSTR language, BSTR text, LONG flags, IWbemContext* context,
                                      IEnumWbemClassObject** list) override {
     if (system_) return system_->ExecNotificationQuery(language, text, flags, context, list);
-    return give(list, [&] { return make_event_list(subscribe(language, text)); });
+    return give(list, [&] {
+      if ((flags & WBEM_FLAG_RETURN_IMMEDIATELY) == 0 || (flags & WBEM_FLAG_FORWARD_ONLY) == 0)
+        cim::refuse(Leniency{"wmi-event-flags"},
+                    {cim::Code::InvalidParameter, "An event query lacks a required flag.", ERROR_INVALID_PARAMETER},
+                    "ExecNotificationQuery", "Pass WBEM_FLAG_RETURN_IMMEDIATELY and WBEM_FLAG_FORWARD_ONLY.");
+      return make_event_list(subscribe(language, text));
+    });
   }
   STDMETHODIMP ExecNotificationQueryAsync(BSTR language, BSTR text, LONG flags, IWbemContext* context,
                                           IWbemObjectSink* sink) override {
@@ -124,42 +163,93 @@ class Services final : public Proxy<IWbemServices> {
   }
   STDMETHODIMP PutClass(IWbemClassObject* object, LONG flags, IWbemContext* context,
                         IWbemCallResult** result) override {
-    return system_ ? system_->PutClass(object, flags, context, result) : unsupported("PutClass");
+    return system_ ? change_system([&] { return system_->PutClass(object, flags, context, result); })
+                   : unsupported("PutClass");
   }
   STDMETHODIMP PutClassAsync(IWbemClassObject* object, LONG flags, IWbemContext* context,
                              IWbemObjectSink* sink) override {
-    return system_ ? system_->PutClassAsync(object, flags, context, sink) : unsupported("PutClassAsync");
+    return system_ ? change_system([&] { return system_->PutClassAsync(object, flags, context, sink); })
+                   : unsupported("PutClassAsync");
   }
   STDMETHODIMP DeleteClass(BSTR name, LONG flags, IWbemContext* context, IWbemCallResult** result) override {
-    return system_ ? system_->DeleteClass(name, flags, context, result) : unsupported("DeleteClass");
+    return system_ ? change_system([&] { return system_->DeleteClass(name, flags, context, result); })
+                   : unsupported("DeleteClass");
   }
   STDMETHODIMP DeleteClassAsync(BSTR name, LONG flags, IWbemContext* context, IWbemObjectSink* sink) override {
-    return system_ ? system_->DeleteClassAsync(name, flags, context, sink) : unsupported("DeleteClassAsync");
+    return system_ ? change_system([&] { return system_->DeleteClassAsync(name, flags, context, sink); })
+                   : unsupported("DeleteClassAsync");
   }
   STDMETHODIMP DeleteInstance(BSTR path, LONG flags, IWbemContext* context, IWbemCallResult** result) override {
-    return is_of_system(path) ? system_->DeleteInstance(path, flags, context, result) : unsupported("DeleteInstance");
+    const auto forward = [&] { return system_->DeleteInstance(for_system(path).value, flags, context, result); };
+    return guard([&] { return is_of_system(path) ? change_system(forward) : unsupported("DeleteInstance"); });
   }
   STDMETHODIMP DeleteInstanceAsync(BSTR path, LONG flags, IWbemContext* context, IWbemObjectSink* sink) override {
-    return is_of_system(path) ? system_->DeleteInstanceAsync(path, flags, context, sink)
-                              : unsupported("DeleteInstanceAsync");
+    const auto forward = [&] { return system_->DeleteInstanceAsync(for_system(path).value, flags, context, sink); };
+    return guard([&] { return is_of_system(path) ? change_system(forward) : unsupported("DeleteInstanceAsync"); });
   }
 
  private:
-  bool is_of_system(BSTR path) const { return system_ && !mentions(path); }
+  bool has_facts_of_node() const { return is_of_own_node_ && target_.name_space == cim::kComputerNamespace; }
 
-  // The system lists its own namespaces after ours. Wine has no such class.
-  HRESULT merge(Outcome ours, LONG flags, IEnumWbemClassObject** list,
-                const std::function<HRESULT(IEnumWbemClassObject**)>& ask_system) {
-    if (system_ && ours.objects.empty()) return ask_system(list);
-    if (ComPtr<IEnumWbemClassObject> theirs; system_ && SUCCEEDED(ask_system(theirs.GetAddressOf())))
+  bool is_of_system(BSTR path) const {
+    if (!system_) return false;
+    if (has_facts_of_node()) return !own_node::has_object(narrow(path));
+    return target_.name_space != cim::kRootNamespace || !mentions(path);
+  }
+
+  // The copies of the host's services have the node's name in their paths.
+  static Bstr for_system(BSTR path) {
+    const std::string text = narrow(path);
+    return Bstr(is_own_node(cim::Location(text).host) ? text.substr(text.find(':') + 1) : text);
+  }
+
+  template <class Call>
+  HRESULT change_system(const Call& call, BSTR method = nullptr) const {
+    return guard([&] {
+      if (is_of_own_node_) protect_host(target_.host, narrow(method));
+      return call();
+    });
+  }
+
+  bool is_only_ours(const std::string& query) const {
+    if (has_facts_of_node()) return own_node::has_query(query);
+    return !system_ || mentions(wide(query).c_str(), L"MSCluster:");
+  }
+
+  // In root, the system lists its own namespaces after ours. Wine has no such class.
+  Outcome our_namespaces(const std::string& language, const std::string& query, LONG flags) const {
+    return target_.name_space == cim::kRootNamespace ? run(language, query, flags) : Outcome();
+  }
+
+  HRESULT answer(const std::string& language, const std::string& query, LONG flags, IEnumWbemClassObject** list,
+                 const std::function<HRESULT(IEnumWbemClassObject**)>& ask_system) const {
+    if (is_only_ours(query)) return return_list(run(language, query, flags), flags, list);
+    Outcome ours = our_namespaces(language, query, flags);
+    if (ours.objects.empty()) return ask_system(list);
+    if (ComPtr<IEnumWbemClassObject> theirs; SUCCEEDED(ask_system(theirs.GetAddressOf())))
       guard([&] { std::ranges::copy(read_list(*theirs.Get()).objects, std::back_inserter(ours.objects)); });
     return return_list(std::move(ours), flags, list);
   }
 
-  HRESULT merge(Outcome ours, IWbemObjectSink* sink, const std::function<HRESULT()>& ask_system) {
-    if (!system_ || sink == nullptr) return return_to_sink(ours, sink);
-    for (auto& each : ours.objects) sink->Indicate(1, each.GetAddressOf());
+  HRESULT answer(const std::string& language, const std::string& query, LONG flags, IWbemObjectSink* sink,
+                 const std::function<HRESULT()>& ask_system) const {
+    if (is_only_ours(query) || sink == nullptr) return return_to_sink(run(language, query, flags), sink);
+    for (const auto& each : our_namespaces(language, query, flags).objects) indicate(*sink, each);
     return ask_system();
+  }
+
+  // Returns the target, if the settings of the proxy suffice. Source: MS-WMI 2.2.30.3; Microsoft, "Setting the Default
+  // Process Security Level Using C++".
+  const cim::Target& secured() const {
+    const auto denied = [](const char* why) { return cim::Failure(cim::Code::AccessDenied, why, ERROR_ACCESS_DENIED); };
+    if (level_ < RPC_C_AUTHN_LEVEL_PKT_PRIVACY && target_.name_space == cim::kNamespace &&
+        !cim::is_local(target_.host) && !is_own_node(target_.host))
+      cim::refuse(Leniency{"wmi-encryption"}, denied("root\\MSCluster of another computer requires encryption."),
+                  "a WMI request", "Use the authentication level PacketPrivacy.");
+    if (impersonation_ < RPC_C_IMP_LEVEL_IMPERSONATE)
+      cim::refuse(Leniency{"wmi-impersonation"}, denied("The provider cannot impersonate the client."), "a WMI request",
+                  "Use the impersonation level Impersonate.");
+    return target_;
   }
 
   // WMI calls an unknown class "not found" here.
@@ -170,7 +260,7 @@ class Services final : public Proxy<IWbemServices> {
       try {
         const cim::Instance parsed = cim::parse_path(text);
         if (parsed.type->name_space() != target_.name_space) throw ComError{WBEM_E_NOT_FOUND};
-        return outcome_of({{cim::get_object(target_, parsed)}});
+        return outcome_of({{has_facts_of_node() ? own_node::get_object(parsed) : cim::get_object(secured(), parsed)}});
       } catch (const cim::Failure& failure) {
         if (failure.code() != cim::Code::InvalidClass || text.find('=') != text.npos) throw;
         throw cim::Failure(cim::Code::NotFound, failure.what());
@@ -178,21 +268,24 @@ class Services final : public Proxy<IWbemServices> {
     });
   }
 
-  Outcome run(BSTR language, BSTR text, LONG flags) const {
+  Outcome run(const std::string& language, const std::string& text, LONG flags) const {
     return attempt([&] {
       if ((flags & WBEM_FLAG_PROTOTYPE) != 0) throw cim::not_supported("WBEM_FLAG_PROTOTYPE");
-      cim::require_wql(narrow(language));
-      return outcome_of(cim::run_query(target_, cim::parse_query(narrow(text)), cim::Unselected::Absent));
+      cim::require_wql(language);
+      if (has_facts_of_node()) return outcome_of(own_node::run_query(text, cim::Unselected::Absent));
+      const cim::Query query = cim::parse_query(text);
+      const auto* const selection = std::get_if<cim::Selection>(&query);
+      const bool omits_keys = selection && !selection->unnamed_keys.empty() &&
+                              (flags & WBEM_FLAG_ENSURE_LOCATABLE) == 0 &&
+                              cim::is_selected(Leniency{"wmi-unselected-key"});
+      return outcome_of(
+          cim::run_query(secured(), query, omits_keys ? cim::Unselected::AbsentEvenIfKey : cim::Unselected::Absent));
     });
-  }
-
-  Outcome instances_of(BSTR name) const {
-    return attempt([&] { return outcome_of(cim::run_query(target_, cim::select(narrow(name)))); });
   }
 
   Outcome subclasses_of(BSTR name, LONG flags) const {
     return attempt([&] {
-      return outcome_of(cim::run_query(target_, cim::subclasses_of(narrow(name), (flags & WBEM_FLAG_SHALLOW) == 0)));
+      return outcome_of(cim::run_query(secured(), cim::subclasses_of(narrow(name), (flags & WBEM_FLAG_SHALLOW) == 0)));
     });
   }
 
@@ -200,7 +293,7 @@ class Services final : public Proxy<IWbemServices> {
     return attempt([&] {
       if ((flags & WBEM_FLAG_CREATE_ONLY) != 0) throw cim::not_supported("Creating an instance");
       const auto [instance, changes] = contents_of(object);
-      cim::modify_instance(target_, instance, changes);
+      cim::modify_instance(secured(), instance, changes);
       mark_as_stored(object);
       return Outcome{.path = instance.relative_path()};
     });
@@ -208,50 +301,41 @@ class Services final : public Proxy<IWbemServices> {
 
   Outcome invoke(BSTR path, BSTR method, IWbemClassObject* input) const {
     return attempt([&] {
-      const cim::NamedValues arguments = input ? contents_of(input).changes : cim::NamedValues();
-      const cim::Instance output =
-          cim::invoke_method(target_, cim::parse_path(narrow(path)), narrow(method), arguments);
+      const cim::Instance object = cim::parse_path(narrow(path));
+      const bool is_input_of_host = has_facts_of_node() && object.type->name == "Win32_Service";  // and is empty
+      const cim::NamedValues arguments = input && !is_input_of_host ? contents_of(input).changes : cim::NamedValues();
+      const cim::Instance output = cim::invoke_method(secured(), object, narrow(method), arguments);
       return output.values.empty() ? Outcome() : outcome_of({{output}});
     });
   }
 
   std::unique_ptr<cim::Subscription> subscribe(BSTR language, BSTR text) const {
     cim::require_wql(narrow(language));
-    return std::make_unique<cim::Subscription>(target_, narrow(text));
+    return std::make_unique<cim::Subscription>(secured(), narrow(text));
   }
 
   const cim::Target target_;
+  const bool is_of_own_node_;  // and `system_` is the host
   std::multimap<IWbemObjectSink*, std::weak_ptr<cim::Subscription>> subscriptions_;
-};
-
-class Locator final : public Unknown<IWbemLocator> {
- public:
-  explicit Locator(REFCLSID system_class) : system_class_(system_class) {}
-
-  STDMETHODIMP ConnectServer(BSTR path, BSTR user, BSTR password, BSTR locale, LONG flags, BSTR authority,
-                             IWbemContext* context, IWbemServices** services) override {
-    return give(services, [&]() -> ComPtr<IWbemServices> {
-      const cim::Location where(narrow(path));
-      if (is_cluster_namespace(where.name_space)) return Services::open_cluster(where.host, where.name_space);
-      const bool is_own = is_own_node(where.host), is_root = cim::is_namespace(where.name_space, cim::kRootNamespace);
-      const cim::Target root{where.host, {}, cim::kRootNamespace};
-      const bool has_cluster = is_served(where.host, where.name_space);
-      if (has_cluster && !is_own && !cim::is_local(where.host)) return make<Services>(root, nullptr);
-      ComPtr<IWbemServices> system;
-      const HRESULT code = create_system_object<IWbemLocator>(system_class_)
-                               ->ConnectServer(is_own ? Bstr("\\\\.\\" + where.name_space).value : path, user, password,
-                                               locale, flags, authority, context, system.GetAddressOf());
-      if (!has_cluster) check(code);
-      return is_root ? make<Services>(root, system).Get() : system.Get();
-    });
-  }
-
- private:
-  const CLSID system_class_;
 };
 
 }  // namespace
 
-ComPtr<IWbemLocator> make_locator(REFCLSID system_class) { return make<Locator>(system_class); }
+ComPtr<IWbemServices> connect_simulated(const std::string& host, const std::string& name_space) {
+  if (!is_cluster_namespace(name_space)) cim::reach_computer(host);
+  const cim::Target target = simulated_target(host, name_space);
+  if (is_cluster_namespace(name_space)) cim::require_namespace(target);
+  return make<Services>(target, nullptr, false);
+}
+
+ComPtr<IWbemServices> extend_system(const std::string& host, const std::string& name_space,
+                                    ComPtr<IWbemServices> system) {
+  const bool is_own = computer_named(host) == Computer::OwnNode;
+  if (cim::is_namespace(name_space, cim::kRootNamespace) ||
+      (is_own && cim::is_namespace(name_space, cim::kComputerNamespace)))
+    return make<Services>(simulated_target(host, name_space), system, is_own);
+  if (!is_own || (cim::is_local(host) && !preload::is_in_session())) return system;
+  return make<Services>(cim::Target{host, {}, name_space}, system, is_own);
+}
 
 }  // namespace clus::wmi

@@ -32,6 +32,7 @@ HRESULT current_hresult() noexcept;
 
 template <class Body>
 HRESULT guard(const Body& body) noexcept try {
+  const KeptLastError kept;
   if constexpr (std::is_void_v<decltype(body())>) {
     body();
     return S_OK;
@@ -132,8 +133,8 @@ class Proxy : public Unknown<Interface, IClientSecurity> {
     if (service) *service = RPC_C_AUTHN_WINNT;
     if (authorization) *authorization = RPC_C_AUTHZ_NONE;
     if (principal) *principal = nullptr;
-    if (level) *level = RPC_C_AUTHN_LEVEL_PKT_PRIVACY;
-    if (impersonation) *impersonation = RPC_C_IMP_LEVEL_IMPERSONATE;
+    if (level) *level = level_;
+    if (impersonation) *impersonation = impersonation_;
     if (identity) *identity = nullptr;
     if (capabilities) *capabilities = EOAC_NONE;
     return S_OK;
@@ -141,6 +142,8 @@ class Proxy : public Unknown<Interface, IClientSecurity> {
 
   STDMETHODIMP SetBlanket(IUnknown*, DWORD service, DWORD authorization, OLECHAR* principal, DWORD level,
                           DWORD impersonation, void* identity, DWORD capabilities) override {
+    level_ = level == RPC_C_AUTHN_LEVEL_DEFAULT ? RPC_C_AUTHN_LEVEL_PKT_PRIVACY : level;
+    impersonation_ = impersonation == RPC_C_IMP_LEVEL_DEFAULT ? RPC_C_IMP_LEVEL_IMPERSONATE : impersonation;
     return system_ ? CoSetProxyBlanket(system_.Get(), service, authorization, principal, level, impersonation, identity,
                                        capabilities)
                    : S_OK;
@@ -152,6 +155,8 @@ class Proxy : public Unknown<Interface, IClientSecurity> {
 
  protected:
   ComPtr<Interface> system_;
+  // The defaults of the process are unknown, and count as sufficient.
+  std::atomic<DWORD> level_ = RPC_C_AUTHN_LEVEL_PKT_PRIVACY, impersonation_ = RPC_C_IMP_LEVEL_IMPERSONATE;
 };
 
 }  // namespace clus::wmi

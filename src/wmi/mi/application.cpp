@@ -34,7 +34,8 @@ void new_session(Application* application, Text protocol, Text host, Options* op
                  Instance** error, Session* session) {
   tell(error, nullptr);
   Session wrapped = required(session) = {};
-  if (Application* const system = system_in(application))
+  Application* const system = system_in(application);
+  if (system && computer_named(narrow(host)) != Computer::OtherSimulated)
     check(system->ft->new_session(system, protocol, is_own_node(narrow(host)) ? nullptr : host, options, callbacks,
                                   error, &wrapped));
   *session = wrap_session(*application, wrapped, host);

@@ -22,6 +22,7 @@ struct Entry {
 
   template <class... Parameters>
   static Number __stdcall call(Parameters... arguments) try {
+    const KeptLastError kept;
     if constexpr (std::is_void_v<decltype(Body()(arguments...))>)
       return Body()(arguments...), kOk;
     else

@@ -54,6 +54,9 @@ __declspec(dllexport) const ClientFT_V1* mi_clientFT_V1 = &tables;
 __declspec(dllexport) Number
     __cdecl MI_Application_InitializeV1(Number flags, Text id, Instance** error, Application* application) {
   if (error) *error = nullptr;
-  return engine() ? engine()(flags, id, error, application) : kFailed;
+  const DWORD last_error = GetLastError();
+  const Number result = engine() ? engine()(flags, id, error, application) : kFailed;
+  SetLastError(last_error);
+  return result;
 }
 }

@@ -3,6 +3,7 @@
 #include "cim/wql/path.hpp"
 #include "wmi/mi/instance.hpp"
 #include "wmi/mi/operation.hpp"
+#include "wmi/own_node.hpp"
 
 namespace clus::wmi::mi {
 namespace {
@@ -25,8 +26,18 @@ Work querying(const Target& target, const cim::Query& query) {
   return {[=](const cim::IsCancelled&) { return cim::run_query(target, query); }};
 }
 
+bool is_of_own_node(const Target& target) {
+  return target.name_space == cim::kComputerNamespace && computer_named(target.host) != Computer::OtherSimulated;
+}
+
+Work querying_own_node(const std::string& text) {
+  return {[=](const cim::IsCancelled&) { return own_node::run_query(text, cim::Unselected::Null); }};
+}
+
 Work getting(const Target& target, const cim::Instance& path) {
-  return {[=](const cim::IsCancelled&) { return cim::Answer{{cim::get_object(target, path)}}; }};
+  return {[=](const cim::IsCancelled&) {
+    return cim::Answer{{is_of_own_node(target) ? own_node::get_object(path) : cim::get_object(target, path)}};
+  }};
 }
 
 cim::Instance path_in(const Instance* instance) { return read_object(required(instance), true); }
@@ -39,7 +50,7 @@ Work delete_instance(const Target&, const Instance*) { throw cim::not_supported(
 Work describe_class(const Target& target, Text name) {
   if (!cim::same_name(narrow(name), "__Provider"))
     return getting(target, cim::describe(cim::class_named(narrow(name))));
-  cim::require_namespace(target);
+  if (target.name_space == cim::kNamespace) cim::require_namespace(target);
   return {[](const cim::IsCancelled&) {
     return cim::Answer{{cim::describe(cim::make_class({"__Provider", {{"Name"}}}))}};
   }};
@@ -66,11 +77,13 @@ Work invoke_method(const Target& target, Text class_name, Text method, const Ins
 }
 
 Work enumerate_instances(const Target& target, Text name, Boolean keys_only) {
+  if (is_of_own_node(target)) return querying_own_node("SELECT * FROM " + narrow(name));
   return querying(target, cim::select(narrow(name), keys_only ? cim::Texts() : cim::Texts{"*"}));
 }
 
 Work query_instances(const Target& target, Text language, Text text) {
   cim::require_wql(narrow(language));
+  if (is_of_own_node(target)) return querying_own_node(narrow(text));
   const cim::Query query = cim::parse_query(narrow(text));
   if (std::holds_alternative<cim::SchemaQuery>(query)) throw cim::not_supported("A schema query through MI");
   return querying(target, query);
@@ -122,24 +135,81 @@ bool asks_for_namespace(Others...) {
   return false;
 }
 
+// These tell by an operation's arguments whether it concerns the facts of the own node.
+bool asks_for_facts(Text, Text query) { return own_node::has_query(narrow(query)); }
+bool asks_for_facts(Text name, Boolean) { return cim::is_computer_class(narrow(name)); }
+bool asks_for_facts(Text name) { return own_node::has_object(narrow(name)); }
+
+bool asks_for_facts(const Instance* instance) {
+  Text name = nullptr;
+  if (instance) instance->ft->get_class_name(instance, &name);
+  if (!cim::is_computer_class(narrow(name))) return false;
+  return own_node::has_object(narrow(name)) || own_node::has_object(path_in(instance).relative_path());
+}
+
+bool asks_for_facts(Text class_name, Text, const Instance* instance, const Instance*) {
+  return instance ? asks_for_facts(instance) : asks_for_facts(class_name);
+}
+
+template <class... Others>
+bool asks_for_facts(Others...) {
+  return false;
+}
+
+template <class... Arguments>
+bool goes_to_system(const OwnSession& own, const std::string& name_space, Arguments... arguments) {
+  if (!own.system.ft || is_cluster_namespace(name_space)) return false;
+  const Computer computer = computer_named(own.host);
+  if (computer == Computer::OtherSimulated) return false;
+  if (cim::is_namespace(name_space, cim::kRootNamespace)) return !asks_for_namespace(arguments...);
+  const bool has_facts = name_space.empty() || cim::is_namespace(name_space, cim::kComputerNamespace);
+  return computer == Computer::Real || !has_facts || !asks_for_facts(arguments...);
+}
+
+// In a PowerShell session, the module judges the cmdlets, whose methods have any names.
+template <auto kEntry, class... Arguments>
+void protect_host_from(const OwnSession& own, [[maybe_unused]] Arguments... arguments) {
+  if (!is_own_node(own.host)) return;
+  if constexpr (std::is_same_v<decltype(kEntry), decltype(&SessionFT::invoke)>) {
+    protect_host(own.host, narrow(std::get<1>(std::tuple(arguments...))));
+  } else if constexpr (std::is_same_v<decltype(kEntry), decltype(&SessionFT::get_instance)>) {
+    if (kEntry != &SessionFT::get_instance) protect_host(own.host);
+  }
+}
+
+// Where the system has no MI, no real computer can be asked.
+Target target_of(const OwnSession& own, const std::string& name_space) {
+  if (!is_cluster_namespace(name_space) && !cim::is_local(own.host)) cim::reach_computer(own.host);
+  Target target = simulated_target(own.host, name_space);
+  if (target.name_space == cim::kComputerNamespace && !cim::is_local(own.host) &&
+      computer_named(own.host) == Computer::Real)
+    throw cim::Failure(cim::Code::NotSupported,
+                       "This system has no MI for the computer " + cim::excerpt(own.host) + '.');
+  return target;
+}
+
 template <auto kEntry, auto kPrepare, Yields kYields, class... Parameters>
 Number __stdcall route(Session* session, Number flags, Options* options, Text name_space,
                        std::type_identity_t<Parameters>... arguments, OperationCallbacks* callbacks,
                        Operation* operation) try {
+  const KeptLastError kept;
   OwnSession& own = session_in(session);
   Text meant = name_space;
   (take_namespace(meant, arguments), ...);
   const std::string name = cim::Location(narrow(meant)).name_space;
-  const bool is_root = cim::is_namespace(name, cim::kRootNamespace);
-  if (own.system.ft && !is_cluster_namespace(name) && !(is_root && asks_for_namespace(arguments...))) {
-    (own.system.ft->*kEntry)(&own.system, flags, options, name_space, arguments..., callbacks, operation);
-    return kOk;
+  std::exception_ptr refusal;  // the function is void, so only its operation can fail
+  try {
+    if (goes_to_system(own, name, arguments...)) {
+      protect_host_from<kEntry>(own, arguments...);
+      (own.system.ft->*kEntry)(&own.system, flags, options, name_space, arguments..., callbacks, operation);
+      return kOk;
+    }
+  } catch (...) {
+    refusal = std::current_exception();
   }
   start_operation(*session, kYields, flags, callbacks, operation, [&] {
-    if (!is_root && !is_cluster_namespace(name))
-      throw cim::Failure(cim::Code::NotSupported, "This system has no MI, so the namespace " +
-                                                      cim::excerpt(meant ? name : "root/cimv2") + " is not supported.");
-    return kPrepare(is_root ? Target{own.host, {}, name} : cluster_target(own.host, name), arguments...);
+    if (refusal) std::rethrow_exception(refusal);
+    return kPrepare(target_of(own, name), arguments...);
   });
   return kOk;
 } catch (...) {
@@ -162,7 +232,8 @@ void test_connection(Session* session, Number flags, OperationCallbacks* callbac
     return;
   }
   start_operation(*session, Yields::Instances, flags, callbacks, operation, [&] {
-    if (!is_local) cim::require_namespace({own.host});
+    if (!is_local && computer_named(own.host) == Computer::Real) cim::require_namespace({own.host});
+    if (!is_local) cim::reach_computer(own.host);
     return Work();
   });
 }

@@ -1,20 +1,35 @@
 #include "wmi/scripting/locator.hpp"
 
 #include "cim/wql/path.hpp"
-#include "wmi/com/services.hpp"
+#include "wmi/com/locator.hpp"
 #include "wmi/scripting/session.hpp"
 
 namespace clus::wmi {
 namespace {
 
-ComPtr<ISWbemServices> connect_script(const cim::Location& where) {
+ComPtr<ISWbemServices> connect_script(const cim::Location& where, ScriptSecurity security, BSTR user = nullptr) {
   ComPtr<IWbemServices> services;
   const Bstr path("\\\\" + (where.host.empty() ? "." : where.host) + '\\' + where.name_space);
-  check(make_locator()->ConnectServer(path.value, nullptr, nullptr, nullptr, 0, nullptr, nullptr,
-                                      services.GetAddressOf()));
-  CoSetProxyBlanket(services.Get(), RPC_C_AUTHN_WINNT, 0, nullptr, RPC_C_AUTHN_LEVEL_DEFAULT,
-                    RPC_C_IMP_LEVEL_IMPERSONATE, nullptr, 0);
-  return make_script_services(std::make_shared<ScriptSession>(services));
+  check(
+      make_locator()->ConnectServer(path.value, user, nullptr, nullptr, 0, nullptr, nullptr, services.GetAddressOf()));
+  return make_script_services(std::make_shared<ScriptSession>(services, security));
+}
+
+// Source: Microsoft, "Constructing a Moniker String". Each list of names begins with the value 1.
+ScriptSecurity security_of_moniker(std::wstring text) {
+  std::erase(text, L' ');
+  const auto read = [&]<class Level>(Level& level, const std::wstring& key,
+                                     std::initializer_list<const wchar_t*> names) {
+    for (int value = 1; const wchar_t* each : names) {
+      for (const wchar_t end : {L',', L'}'})
+        if (mentions(text.c_str(), (key + each + end).c_str())) level = static_cast<Level>(value);
+      ++value;
+    }
+  };
+  ScriptSecurity security;
+  read(security.level, L"authenticationLevel=", {L"none", L"connect", L"call", L"pkt", L"pktIntegrity", L"pktPrivacy"});
+  read(security.impersonation, L"impersonationLevel=", {L"anonymous", L"identify", L"impersonate", L"delegate"});
+  return security;
 }
 
 // Both classes stay in the apartment in which COM creates them, because the system's objects must.
@@ -26,8 +41,11 @@ class ScriptLocator final : public Dual<ISWbemLocator> {
       cim::Location where(narrow(name_space));
       const std::string named = narrow(server);
       if (where.host.empty()) where.host = named.substr(std::min(named.find_first_not_of("\\/"), named.size()));
-      if (is_served(where.host, where.name_space)) return give(services, [&] { return connect_script(where); });
-      return system_->ConnectServer(server, name_space, user, password, locale, authority, flags, context, services);
+      if (!is_served(where.host, where.name_space))
+        return system_->ConnectServer(server, name_space, user, password, locale, authority, flags, context, services);
+      ComPtr<ISWbemSecurity> security;
+      check(get_Security_(security.GetAddressOf()));
+      return give(services, [&] { return connect_script(where, settings_in(*security.Get()), user); });
     });
   }
 
@@ -51,11 +69,13 @@ class MonikerParser final : public Unknown<IParseDisplayName> {
       cim::Location where(text);
       const std::size_t colon = std::min(where.name_space.find(':'), where.name_space.size());
       const std::string path = text.substr(text.size() - (where.name_space.size() - colon)).erase(0, 1);
-      if ((!path.empty() && !mentions(name)) || !is_served(where.host, where.name_space.erase(colon)))
+      const bool is_system_object =
+          !path.empty() && !mentions(name) && computer_named(where.host) != Computer::OtherSimulated;
+      if (is_system_object || !is_served(where.host, where.name_space.erase(colon)))
         return create_system_object<IParseDisplayName>(kMonikerParser)->ParseDisplayName(context, name, eaten, moniker);
       *moniker = nullptr;
       *eaten = static_cast<ULONG>(std::wcslen(name));
-      const ComPtr<ISWbemServices> services = connect_script(where);
+      const ComPtr<ISWbemServices> services = connect_script(where, security_of_moniker(name));
       if (path.empty()) return CreatePointerMoniker(services.Get(), moniker);
       ComPtr<ISWbemObject> object;
       check(services->Get(Bstr(path).value, 0, nullptr, object.GetAddressOf()));

@@ -1,5 +1,6 @@
 #include "wmi/scripting/object.hpp"
 
+#include "cim/xml.hpp"
 #include "wmi/com/class_object.hpp"
 
 namespace clus::wmi {
@@ -79,14 +80,14 @@ class ScriptObject final : public Dual<ISWbemObjectEx> {
   STDMETHODIMP Put_(LONG flags, IDispatch*, ISWbemObjectPath** where) override {
     return give(where, [&] {
       check(
-          it_.session->services->PutInstance(it().object.Get(), flags & ~wbemFlagReturnImmediately, nullptr, nullptr));
+          it_.session->services().PutInstance(it().object.Get(), flags & ~wbemFlagReturnImmediately, nullptr, nullptr));
       return make_script_path(it());
     });
   }
   STDMETHODIMP Refresh_(LONG, IDispatch*) override {
     return guard([&] {
       ComPtr<IWbemClassObject> fresh;
-      check(it_.session->services->GetObject(path().value, 0, nullptr, fresh.GetAddressOf(), nullptr));
+      check(it_.session->services().GetObject(path().value, 0, nullptr, fresh.GetAddressOf(), nullptr));
       const std::lock_guard lock(mutex_);
       it_.object = fresh;
     });
@@ -156,7 +157,10 @@ class ScriptObject final : public Dual<ISWbemObjectEx> {
   }
   STDMETHODIMP get_Security_(ISWbemSecurity** security) override { return it_.session->get_security(security); }
 
-  STDMETHODIMP GetText_(WbemObjectTextFormatEnum, LONG, IDispatch*, BSTR*) override { return unsupported("GetText_"); }
+  STDMETHODIMP GetText_(WbemObjectTextFormatEnum, LONG, IDispatch*, BSTR* text) override {
+    return give(text, [&] { return new_bstr(cim::xml_text(contents_of(it().object.Get()).now)); });
+  }
+
   STDMETHODIMP SetFromText_(BSTR, WbemObjectTextFormatEnum, LONG, IDispatch*) override {
     return unsupported("SetFromText_");
   }
@@ -200,8 +204,11 @@ class ScriptObject final : public Dual<ISWbemObjectEx> {
     if (cim::same_name(name, "SystemProperties_")) {
       result.pdispVal = make_property_set(it(), WBEM_FLAG_SYSTEM_ONLY).Detach();
       result.vt = VT_DISPATCH;
+    } else if (cim::same_name(name, "GetText_")) {
+      check(GetText_({}, 0, nullptr, &result.bstrVal));
+      result.vt = VT_BSTR;
     } else {
-      check(cim::same_name(name, "Refresh_") ? Refresh_(0, nullptr) : GetText_({}, 0, nullptr, nullptr));
+      check(Refresh_(0, nullptr));
     }
     return result;
   }
@@ -246,8 +253,8 @@ class ScriptObject final : public Dual<ISWbemObjectEx> {
     for (const cim::Member& each : given)
       if (each.is_in && each.type.scalar != cim::Scalar::Object)
         input.put(each.name, last_first.rbegin()[each.position]);
-    check(it_.session->services->ExecMethod(path().value, Bstr(name).value, 0, nullptr, input.object.Get(),
-                                            output.object.GetAddressOf(), nullptr));
+    check(it_.session->services().ExecMethod(path().value, Bstr(name).value, 0, nullptr, input.object.Get(),
+                                             output.object.GetAddressOf(), nullptr));
     for (const cim::Member& each : given)
       if (each.is_out) store(output.get(each.name), last_first.rbegin()[each.position]);
     return method.output->find("ReturnValue") ? output.get("ReturnValue") : Variant();

@@ -91,26 +91,33 @@ class EventSource final : public Dual<ISWbemEventSource> {
 
 class ScriptServices final : public Dual<ISWbemServices> {
  public:
-  explicit ScriptServices(SessionPtr session) : session_(std::move(session)), com_(*session_->services.Get()) {}
+  explicit ScriptServices(SessionPtr session) : session_(std::move(session)) {}
 
   STDMETHODIMP Get(BSTR path, LONG, IDispatch*, ISWbemObject** object) override {
-    return one(object, [&](auto** found) { return com_.GetObject(path, 0, nullptr, found, nullptr); });
+    return one(object, [&](auto** found) { return session_->services().GetObject(path, 0, nullptr, found, nullptr); });
   }
   STDMETHODIMP ExecMethod(BSTR path, BSTR method, IDispatch* input, LONG, IDispatch*, ISWbemObject** output) override {
     return one(output, [&](auto** found) {
-      return com_.ExecMethod(path, method, 0, nullptr, unwrap_script_object(input).Get(), found, nullptr);
+      return session_->services().ExecMethod(path, method, 0, nullptr, unwrap_script_object(input).Get(), found,
+                                             nullptr);
     });
   }
-  STDMETHODIMP Delete(BSTR path, LONG, IDispatch*) override { return com_.DeleteInstance(path, 0, nullptr, nullptr); }
+  STDMETHODIMP Delete(BSTR path, LONG, IDispatch*) override {
+    return session_->services().DeleteInstance(path, 0, nullptr, nullptr);
+  }
 
   STDMETHODIMP InstancesOf(BSTR name, LONG flags, IDispatch*, ISWbemObjectSet** set) override {
-    return many(set, flags, [&](auto** list) { return com_.CreateInstanceEnum(name, flags, nullptr, list); });
+    return many(set, flags,
+                [&](auto** list) { return session_->services().CreateInstanceEnum(name, flags, nullptr, list); });
   }
   STDMETHODIMP SubclassesOf(BSTR name, LONG flags, IDispatch*, ISWbemObjectSet** set) override {
-    return many(set, flags, [&](auto** list) { return com_.CreateClassEnum(name, flags, nullptr, list); });
+    return many(set, flags,
+                [&](auto** list) { return session_->services().CreateClassEnum(name, flags, nullptr, list); });
   }
   STDMETHODIMP ExecQuery(BSTR text, BSTR language, LONG flags, IDispatch*, ISWbemObjectSet** set) override {
-    return many(set, flags, [&](auto** list) { return com_.ExecQuery(language, text, flags, nullptr, list); });
+    return many(set, flags, [&](auto** list) {
+      return session_->services().ExecQuery(language, text, flags | WBEM_FLAG_ENSURE_LOCATABLE, nullptr, list);
+    });
   }
 
   STDMETHODIMP AssociatorsOf(BSTR path, BSTR association, BSTR result_class, BSTR result_role, BSTR role,
@@ -137,7 +144,7 @@ class ScriptServices final : public Dual<ISWbemServices> {
                                      ISWbemEventSource** source) override {
     return give(source, [&] {
       ComPtr<IEnumWbemClassObject> list;
-      check(com_.ExecNotificationQuery(language, text, flags, nullptr, list.GetAddressOf()));
+      check(session_->services().ExecNotificationQuery(language, text, flags, nullptr, list.GetAddressOf()));
       return make<EventSource>(session_, list);
     });
   }
@@ -195,16 +202,32 @@ class ScriptServices final : public Dual<ISWbemServices> {
   }
 
   const SessionPtr session_;
-  IWbemServices& com_;
 };
 
 }  // namespace
 
+// A setting that was never made cannot be read.
+ScriptSecurity settings_in(ISWbemSecurity& security) {
+  ScriptSecurity settings;
+  security.get_AuthenticationLevel(&settings.level);
+  security.get_ImpersonationLevel(&settings.impersonation);
+  return settings;
+}
+
+IWbemServices& ScriptSession::services() {
+  const std::lock_guard lock(mutex_);
+  const ScriptSecurity now = security_ ? settings_in(*security_.Get()) : given_;
+  CoSetProxyBlanket(services_.Get(), RPC_C_AUTHN_WINNT, 0, nullptr, now.level, now.impersonation, nullptr, 0);
+  return *services_.Get();
+}
+
 HRESULT ScriptSession::get_security(ISWbemSecurity** security) {
   return give(security, [&] {
     const std::lock_guard lock(mutex_);
-    if (!security_)
-      check(create_system_object<ISWbemLocator>(__uuidof(SWbemLocator))->get_Security_(security_.GetAddressOf()));
+    if (security_) return security_;
+    check(create_system_object<ISWbemLocator>(__uuidof(SWbemLocator))->get_Security_(security_.GetAddressOf()));
+    if (given_.level != wbemAuthenticationLevelDefault) security_->put_AuthenticationLevel(given_.level);
+    security_->put_ImpersonationLevel(given_.impersonation);
     return security_;
   });
 }

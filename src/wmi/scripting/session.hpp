@@ -4,16 +4,25 @@
 
 namespace clus::wmi {
 
+struct ScriptSecurity {
+  WbemAuthenticationLevelEnum level = wbemAuthenticationLevelDefault;
+  WbemImpersonationLevelEnum impersonation = wbemImpersonationLevelImpersonate;
+};
+
+ScriptSecurity settings_in(ISWbemSecurity& security);
+
 class ScriptSession {
  public:
-  explicit ScriptSession(ComPtr<IWbemServices> connected) : services(std::move(connected)) {}
+  ScriptSession(ComPtr<IWbemServices> connected, ScriptSecurity given)
+      : services_(std::move(connected)), given_(given) {}
 
-  // The settings are kept, and have no effect.
   HRESULT get_security(ISWbemSecurity** security);
-
-  const ComPtr<IWbemServices> services;
+  // Returns the connection with the script's current security settings.
+  IWbemServices& services();
 
  private:
+  const ComPtr<IWbemServices> services_;
+  const ScriptSecurity given_;
   std::mutex mutex_;
   ComPtr<ISWbemSecurity> security_;
 };
