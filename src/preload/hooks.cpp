@@ -100,6 +100,7 @@ void attach() {
   replace_shutdown_program();
   session::check_own_program();
   become_node();
+  watch_system_mi();
   const std::wstring program = program_of(GetCurrentProcess());
   const std::wstring system = folder_of(GetModuleHandleW(L"kernel32.dll"));
   for (const Library& each : {kClusapi, kResutils})

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "../wmi/mi/abi.hpp"
 #include "preload/image.hpp"
 #include "preload/node/hook.hpp"
 #include "preload/report.hpp"
@@ -21,8 +22,7 @@ bool names_cluster_namespace(std::wstring path) {
   return false;
 }
 
-HRESULT WINAPI connect_server(IWbemLocator* locator, BSTR path, BSTR user, BSTR password, BSTR locale, LONG flags,
-                              BSTR authority, IWbemContext* context, IWbemServices** services) {
+void warn_if_of_cluster(const wchar_t* path) {
   static std::atomic<bool> has_warned{false};
   error_of([&] {
     if (names_cluster_namespace(decode(path)) && !has_warned.exchange(true))
@@ -30,6 +30,39 @@ HRESULT WINAPI connect_server(IWbemLocator* locator, BSTR path, BSTR user, BSTR 
              L" uses the root\\MSCluster of Windows, not that of the simulated cluster. Add --wmi to \"clusctl run\", "
              L"or set CLUSAPI_WMI=1.");
   });
+}
+
+template <auto Hook>
+void watch_slot(const void* entry) {
+  void** const slot = static_cast<void**>(const_cast<void*>(entry));
+  if (!*slot || *slot == reinterpret_cast<void*>(Hook)) return;
+  original_address<Hook> = *slot;
+  set_import_slot(slot, reinterpret_cast<void*>(Hook));
+}
+
+namespace mi = wmi::mi;
+
+template <class Entry>
+struct WatchedOperation;
+
+template <class... Rest>
+struct WatchedOperation<mi::Function<mi::Session*, mi::Number, mi::Options*, mi::Text, Rest...>> {
+  static mi::Number __stdcall hook(mi::Session* session, mi::Number flags, mi::Options* options, mi::Text name_space,
+                                   Rest... rest) {
+    warn_if_of_cluster(name_space);
+    return call_original<&hook>(session, flags, options, name_space, rest...);
+  }
+};
+
+// No two of the entries may have the same type.
+template <class... Entries>
+void watch_operations(const Entries&... entries) {
+  (watch_slot<&WatchedOperation<Entries>::hook>(&entries), ...);
+}
+
+HRESULT WINAPI connect_server(IWbemLocator* locator, BSTR path, BSTR user, BSTR password, BSTR locale, LONG flags,
+                              BSTR authority, IWbemContext* context, IWbemServices** services) {
+  warn_if_of_cluster(path);
   return call_original<&connect_server>(locator, path, user, password, locale, flags, authority, context, services);
 }
 
@@ -46,17 +79,22 @@ IWbemLocator* create_locator(HMODULE module) {
 
 }  // namespace
 
+void watch_system_mi() {
+  const auto* const tables = static_cast<const mi::ClientFT_V1* const*>(find_export<void*>(kMi.file, "mi_clientFT_V1"));
+  const mi::SessionFT* const table = tables && !wants_wmi() ? (*tables)->session_ft : nullptr;
+  if (table)
+    watch_operations(table->get_instance, table->invoke, table->enumerate_instances, table->query_instances,
+                     table->subscribe, table->get_class);
+}
+
 // COM may unload the module and load it again, so the slot is examined each time.
 void watch_system_wmi(std::wstring_view name, HMODULE module) {
+  watch_system_mi();
   if (!same_path(file_name(name), L"wbemprox.dll") || wants_wmi()) return;
   IWbemLocator* const locator = create_locator(module);
   if (!locator) return;
   constexpr int kMethodsOfUnknown = 3;
-  void** const slot = *reinterpret_cast<void***>(locator) + kMethodsOfUnknown;
-  if (void* const found = *slot, * const hook = reinterpret_cast<void*>(&connect_server); found != hook) {
-    original_address<& connect_server> = found;
-    set_import_slot(slot, hook);
-  }
+  watch_slot<&connect_server>(*reinterpret_cast<void***>(locator) + kMethodsOfUnknown);
   locator->Release();
 }
 

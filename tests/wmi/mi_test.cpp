@@ -81,6 +81,27 @@ TEST_F(Mi, ACallbackAcknowledgesEachResultAndMayCloseItsOperation) {
   EXPECT_EQ(received.all.get_future().get(), 3);
 }
 
+TEST_F(Mi, CallsThatSucceedKeepTheLastError) {
+  SetLastError(4711);
+  pull(L"root/MSCluster", L"SELECT * FROM MSCluster_Node");
+  EXPECT_EQ(GetLastError(), 4711U);
+}
+
+TEST_F(Mi, NoRequestForASimulatedComputerReachesTheSystem) {
+  ASSERT_EQ(session.ft->close(&session, nullptr, nullptr), kOk);
+  ASSERT_EQ(application.ft->new_session(&application, {}, L"n3", {}, {}, {}, &session), kOk);
+  EXPECT_EQ(pull(L"root/cimv2", L"SELECT * FROM Win32_ComputerSystem"), L"N3 0");
+  EXPECT_EQ(pull(L"root/cimv2", L"SELECT * FROM Win32_Process"), L"5");
+  EXPECT_EQ(pull(L"root/virtualization/v2", L"SELECT * FROM Msvm_ComputerSystem"), L"3");
+}
+
+using SwitchedOff = Mi;
+
+TEST_F(SwitchedOff, TheSystemGetsTheNamespaceOfTheCluster) {
+  session.ft->query_instances(&session, 0, &options, L"root/MSCluster", L"WQL", L"any", nullptr, &operation);
+  EXPECT_EQ(operation.reserved1, 4711U);
+}
+
 using MiBesideMock = Mi;
 
 TEST_F(MiBesideMock, OtherNamespacesReachTheSystemWithItsOwnHandles) {

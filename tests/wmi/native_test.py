@@ -23,8 +23,11 @@ class Native(unittest.TestCase):
         return done.stdout + done.stderr
 
     def test_clients_pass_and_run_names_the_unsupported_call(self):
-        output = self.clusctl("run --keep never", "-MiBesideMock.*")
+        output = self.clusctl("run --keep never", "Com.*:Mi.*")
         self.assertIn("wmi_client.exe: DeleteInstance is not supported", output)
+
+    def test_clients_pass_on_a_node_in_strict_mode(self):
+        self.clusctl("run --keep never --strict --instant --as N1", "OnNode.*")
 
     def test_the_trace_has_the_calls_behind_a_query_and_no_leak(self):
         output = self.clusctl("run --keep never", "Mi.Returns*", CLUSAPI_TRACE="stderr")
@@ -43,6 +46,7 @@ class Native(unittest.TestCase):
             system, = pathlib.Path(folder).glob("*/drive_c/windows/system32")
             shutil.copy(PROGRAMS / "system_mi.dll", system / "mi.dll")
             self.assertIn("OK ] MiBesideMock.", self.clusctl("run --keep never", "Mi*", **own))
+            self.assertIn("Add --wmi", self.clusctl("run --keep never", "SwitchedOff.*", CLUSAPI_WMI="0", **own))
 
 
 unittest.main()

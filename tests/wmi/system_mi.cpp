@@ -8,7 +8,7 @@ namespace {
 constexpr std::uint64_t kOfSystem = 4711;
 SessionFT session_table;
 ApplicationFT application_table;
-const ClientFT_V1 kTables{};
+const ClientFT_V1 kTables{&application_table, &session_table, {}, {}, {}, {}, {}, {}, {}, {}};
 
 template <class Own, class... Others>
 Number __stdcall close_own(Own* handle, Others...) {
@@ -31,6 +31,15 @@ Number __stdcall new_options(Application* application, Boolean, Options* options
   return kOk;
 }
 
+[[maybe_unused]] const bool kHasTables = [] {
+  session_table.close = close_own;
+  session_table.query_instances = query;
+  application_table.close = close_own;
+  application_table.new_session = new_session;
+  application_table.new_operation_options = new_options;
+  return true;
+}();
+
 }  // namespace
 
 extern "C" {
@@ -38,11 +47,6 @@ extern "C" {
 __declspec(dllexport) const ClientFT_V1* mi_clientFT_V1 = &kTables;
 
 __declspec(dllexport) Number MI_Application_InitializeV1(Number, Text, Instance**, Application* application) {
-  session_table.close = close_own;
-  session_table.query_instances = query;
-  application_table.close = close_own;
-  application_table.new_session = new_session;
-  application_table.new_operation_options = new_options;
   *application = {kOfSystem, nullptr, &application_table};
   return kOk;
 }
