@@ -1,4 +1,5 @@
 # Every front end tells the same of a simulated computer, in each state and by each kind of name.
+# tests/wmi/facts_test.py takes the same table through the interfaces of Windows.
 
 BeforeAll {
     . $PSScriptRoot/CimLab.ps1
@@ -21,13 +22,7 @@ Describe 'a simulated computer' {
     AfterEach { Remove-VirtualClusterFixture -WarningAction SilentlyContinue }
 
     It 'gives the same answers as <Names> after "<Change>"' -ForEach @(
-        @{ Change = ''; Names = 'N2', 'n2.invalid', 'LAB', 'web', '10.0.0.50', '10.0.0.51'; Service = 'Running'; Web = 'Running' }
-        @{ Change = 'node down N2 --graceful'; Names = 'N2', 'n2.invalid'; Service = 'Stopped'; Web = 'Stopped' }
-        @{ Change = 'quarantine'; Names = 'N2', 'n2.invalid'; Service = 'Running'; Web = 'Stopped' }
-        @{ Change = 'node evict N2'; Names = 'N2', 'n2.invalid'; Service = 'Stopped'; Web = '' }
-        @{ Change = 'computer off N2'; Names = 'N2', 'n2.invalid'; Service = $null }
-        @{ Change = 'cluster split N2'; Names = 'N2', 'n2.invalid'; Service = $null }
-        @{ Change = 'group offline Web'; Names = 'Web', '10.0.0.51'; Service = $null }
+        Get-Content $PSScriptRoot/../../tests/wmi/computer_states.json -Raw | ConvertFrom-Json -AsHashtable
     ) {
         $cluster = New-WebLab
         $build = (Get-ClusterNode N2).BuildNumber
