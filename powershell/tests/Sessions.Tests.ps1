@@ -88,6 +88,11 @@ Describe 'a session' -Skip:(-not $env:STAND_IN_CALLS) {
         Get-Content $env:STAND_IN_CALLS | Should -Be 'systemctl is-active --quiet cups'
     }
 
+    It 'knows the reading options of a Linux program' -Skip:$IsWindows {
+        $null = Invoke-OnNode { systemctl --failed; systemctl -l stop cups }
+        Get-Content $env:STAND_IN_CALLS | Should -Be 'systemctl --failed'
+    }
+
     Context 'on Windows' -Skip:(-not $IsWindows) {
         BeforeAll {
             function Get-HostState {
@@ -114,6 +119,7 @@ Describe 'a session' -Skip:(-not $env:STAND_IN_CALLS) {
             { Set-ItemProperty HKLM:\Software\OfHost Value new }
             { Get-ChildItem HKLM:\Software\OfHost | Remove-Item }
             { mkdir HKCU:\Added }
+            { Get-CimInstance Win32_Service -Filter "Name='Spooler'" | Invoke-CimMethod -MethodName StopService }
             { New-Service Added C:\added.exe }
             { Microsoft.PowerShell.Management\Set-Service Spooler -StartupType Disabled }
         ) {
@@ -126,6 +132,11 @@ Describe 'a session' -Skip:(-not $env:STAND_IN_CALLS) {
             { [Microsoft.Win32.Registry]::CurrentUser.CreateSubKey('Added') }
             { [Microsoft.Win32.Registry]::LocalMachine.DeleteSubKeyTree('Software\OfHost') }
             { [ServiceProcess.ServiceController]::new('Spooler').Stop() }
+            {
+                $env:CLUSAPI_ALLOW_ON_HOST = 'Set-ItemProperty'
+                Set-ItemProperty HKLM:\Software\OfHost Value old
+                [ServiceProcess.ServiceController]::new('Spooler').Stop()
+            }
         ) {
             Invoke-OnNode $_ | Should -BeLike 'Exception calling*'
             Get-HostState | Should -Be $before

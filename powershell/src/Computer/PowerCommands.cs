@@ -57,7 +57,7 @@ public abstract class PowerCommand : SystemCommand
         if (!isHost || SimulatedComputer.Variable("CLUSAPI_STATE_DIR") is null) return name;
         throw new ClusterCmdletException(ErrorId, ErrorCategory.PermissionDenied,
             "This computer is not simulated, and is not shut down while CLUSAPI_STATE_DIR is set. " +
-            $"Run the script with \"clusctl run --as NODE\", or call {SystemModule}\\{CommandName}.");
+            "Run the script with \"clusctl run --as NODE\".");
     }
 }
 

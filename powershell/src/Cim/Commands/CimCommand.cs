@@ -4,6 +4,7 @@ using System.Linq;
 using System.Management.Automation;
 using System.Reflection;
 using System.Threading;
+using Microsoft.FailoverClusters.PowerShell.Computers;
 
 namespace Microsoft.FailoverClusters.PowerShell.Cim;
 
@@ -105,8 +106,16 @@ public abstract partial class CimCommand : PSCmdlet, IDisposable
         var input = MyInvocation.ExpectingInput ? parameters[Piped] : null;
         if (input != null) parameters.Remove(Piped);
         if (Unwrap(input) is CimSession own) (parameters["CimSession"], input) = (own.ComputerName, null);
-        using var pipeline = Computers.ForwardedCall.Begin(this, system!, parameters, expectsInput: input != null);
+        if (SimulatedComputer.InSession && WouldChangeHost(parameters) && !SessionGuard.Admit(CommandName, "system"))
+        {
+            ThrowTerminatingError(SessionGuard.Refusal(CommandName));
+        }
+
+        using var pipeline = ForwardedCall.Begin(this, system!, parameters, expectsInput: input != null);
         _ = input is null ? pipeline.Process() : pipeline.Process(input);
         pipeline.End();
     }
+
+    private static bool WouldChangeHost(Hashtable parameters) => parameters["MethodName"] is string method
+        && !HostCommands.Lists("Get* Enum* Check* Find* Is* Query* Test*", method) && (parameters["ComputerName"] ?? parameters["CimSession"]) is null;
 }

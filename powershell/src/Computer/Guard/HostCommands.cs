@@ -1,5 +1,6 @@
 using System;
 using System.Collections;
+using System.Collections.Generic;
 using System.IO;
 using System.Linq;
 using System.Management.Automation;
@@ -24,7 +25,20 @@ internal static class HostCommands
 
     // The words that make a Linux program only read. The restarts of systemctl are simulated beneath PowerShell.
     private const string ReadingWords = "status show list list-* is-* cat --status-all --list --version --help";
-    private const string PowerWords = "reboot poweroff halt";
+    private const string PowerWords = "reboot poweroff halt shutdown";
+
+    // The usual way to install updates is not a part of Windows. Its Install-WindowsUpdate is an alias of this cmdlet.
+    private const string UpdateModule = "PSWindowsUpdate";
+    private const string UpdateCmdlet = "Get-WindowsUpdate";
+
+    private static readonly Dictionary<string, string[]> ReadingOptions = new()
+    {
+        ["systemctl"] = ["--failed"],
+        ["iptables"] = ["-L", "-nL", "-nvL", "-vnL", "-S"],
+        ["fdisk"] = ["-l"],
+        ["sfdisk"] = ["-l"],
+        ["parted"] = ["-l"],
+    };
 
     private static readonly (string Subject, string Modules, string Cmdlets, string LinuxPrograms)[] Subjects =
     [
@@ -35,12 +49,12 @@ internal static class HostCommands
         (Registry, "", "New-EventLog Remove-EventLog Limit-EventLog", ""),
         ("networks", "Net* DnsClient DnsServer DhcpServer DcbQos Smb* NFS DFS? VpnClient HostNetworkingService Microsoft.WSMan.Management",
             "*able-PSRemoting *able-PSSessionConfiguration *register-PSSessionConfiguration Set-PSSessionConfiguration", "iptables nft nmcli"),
-        ("features", "ServerManager ServerManagerTasks Dism Appx WindowsUpdate* ClusterAwareUpdating", "Get-HotFix", ""),
+        ("features", "ServerManager ServerManagerTasks Dism Appx *WindowsUpdate* ClusterAwareUpdating", "Get-HotFix", ""),
         ("system", "Hyper-V ScheduledTasks PSScheduledJob PSDesiredStateConfiguration *Defender PnpDevice MsDtc International " +
             "ADDSDeployment Microsoft.PowerShell.LocalAccounts",
             "*-Computer *able-ComputerRestore Reset-ComputerMachinePassword Set-Date Set-TimeZone Clear-EventLog " +
             "Invoke-CimMethod New-CimInstance Remove-CimInstance Set-CimInstance Invoke-WmiMethod Remove-WmiObject Set-WmiInstance " +
-            "Get-ComputerInfo Get-Uptime Get-WinEvent Get-EventLog Get-Counter", ""),
+            "Get-ComputerInfo Get-Uptime Get-WinEvent Get-EventLog Get-Counter", "sudo doas pkexec su"),
     ];
 
     /// <summary>Returns what a command reads or changes, or null if it does not concern the host's system.</summary>
@@ -56,11 +70,12 @@ internal static class HostCommands
         return Array.Find(Subjects, each => Lists(each.Modules, command.ModuleName) || Lists(each.Cmdlets, command.Name)).Subject;
     }
 
-    internal static bool OnlyReads(CommandInfo command) => Lists(ReadingVerbs, command.Name);
+    internal static bool OnlyReads(CommandInfo command) => Lists(ReadingVerbs, command.Name) && command.Name != UpdateCmdlet;
 
-    internal static bool OnlyReads(string[] arguments) => arguments.Length == 0 || arguments.Any(word => Lists(ReadingWords, word));
+    internal static bool OnlyReads(string program, string[] arguments) => arguments.Length == 0
+        || arguments.Any(word => Lists(ReadingWords, word) || (ReadingOptions.TryGetValue(program, out var own) && own.Contains(word)));
 
-    internal static bool IsSimulated(string program, string[] arguments) => program == "systemctl" && arguments.Any(word => Lists(PowerWords, word));
+    internal static bool IsSimulated(string program, string[] arguments) => Lists("systemctl sudo doas pkexec", program) && arguments.Any(word => Lists(PowerWords, word));
 
     /// <summary>Tells whether it works on any drive, so that only its path shows whether it concerns the registry.</summary>
     internal static bool TakesItems(CmdletInfo cmdlet) => Lists(ItemCmdlets, cmdlet.Name) && IsOfSystem(cmdlet);
@@ -70,7 +85,7 @@ internal static class HostCommands
 
     private static bool IsOfSystem(CommandInfo command)
     {
-        if (command is CmdletInfo && command.ModuleName.StartsWith("Microsoft.PowerShell.", StringComparison.Ordinal)) return true;
+        if (command is CmdletInfo && Lists($"Microsoft.PowerShell.* {UpdateModule}", command.ModuleName)) return true;
         if (command.Module is not { } module) return false;
 
         // PowerShell 7 reaches some modules of Windows through proxies in a temporary folder.

@@ -29,7 +29,7 @@ public static class SessionGuard
     /// <summary>For the function that stands in for a Linux program.</summary>
     public static bool MayRun(string program, string[] arguments)
     {
-        if (!HostCommands.OnlyReads(arguments)) return HostCommands.IsSimulated(program, arguments);
+        if (!HostCommands.OnlyReads(program, arguments)) return HostCommands.IsSimulated(program, arguments);
         HostAnswers.Note(program);
         return true;
     }
@@ -41,14 +41,15 @@ public static class SessionGuard
     internal static bool IsAllowed(string command, string subject) =>
         SimulatedComputer.Variable(AllowVariable) is { } allowed && (HostCommands.Lists(allowed, command) || HostCommands.Lists(allowed, subject));
 
-    /// <summary>Returns whether a cmdlet may change the host. If so, this process gets back its rights to keys and services.</summary>
+    /// <summary>Returns whether a cmdlet may change the host. If so, this process gets back the rights that it needs.</summary>
     internal static bool Admit(string command, string subject)
     {
         if (!IsAllowed(command, subject)) return false;
         if (!Library.OnWindows || !SimulatedComputer.InSession) return true;
         using var process = Process.GetCurrentProcess();
         var allowed = SimulatedComputer.Variable(AllowVariable)!;
-        if (!HostCommands.Lists(allowed, process.ProcessName)) Environment.SetEnvironmentVariable(AllowVariable, $"{allowed},{process.ProcessName}");
+        var rights = $"{(subject is HostCommands.Registry or HostCommands.Services ? subject : "*")}@{process.Id}";
+        if (!HostCommands.Lists(allowed, rights)) Environment.SetEnvironmentVariable(AllowVariable, $"{allowed},{rights}");
         return true;
     }
 
