@@ -6,10 +6,34 @@
 #include "launch/paths.hpp"
 
 namespace clus::launch {
+namespace {
+
+constexpr char kHookFile[] = "FailoverClusters.Startup.dll";
+
+bool is_hook_set() { return config::variable_called("DOTNET_STARTUP_HOOKS").find(kHookFile) != std::string::npos; }
+
+// PowerShell adds these to PSModulePath only when it has started. Source: Microsoft, "about_PSModulePath".
+std::vector<std::filesystem::path> default_module_folders() {
+  std::vector<std::filesystem::path> folders;
+  const auto add = [&](const char* variable, const char* below) {
+    const std::string base = config::variable_called(variable);
+    if (!base.empty()) folders.push_back(path_from(base) / below);
+    return !base.empty();
+  };
+#if defined(_WIN32)
+  add("USERPROFILE", "Documents/PowerShell/Modules");
+  add("ProgramFiles", "PowerShell/Modules");
+#else
+  if (!add("XDG_DATA_HOME", "powershell/Modules")) add("HOME", ".local/share/powershell/Modules");
+  folders.emplace_back("/usr/local/share/powershell/Modules");
+#endif
+  return folders;
+}
+
+}  // namespace
 
 std::string missing_powershell_hook(const Installation& installation) {
-  constexpr char kFile[] = "FailoverClusters.Startup.dll";
-  if (config::variable_called("DOTNET_STARTUP_HOOKS").find(kFile) != std::string::npos) return {};
+  if (is_hook_set()) return {};
 
   // clusctl is in the module itself, or in an installation. Elsewhere, its parent folder may be anybody's.
   std::error_code error;
@@ -20,12 +44,17 @@ std::string missing_powershell_hook(const Installation& installation) {
   std::istringstream module_path(config::variable_called("PSModulePath"));
   for (std::string each; std::getline(module_path, each, kListSeparator);)
     if (!each.empty()) folders.push_back(path_from(each) / "FailoverClusters");
+  for (const std::filesystem::path& each : default_module_folders()) folders.push_back(each / "FailoverClusters");
 
   for (const std::filesystem::path& folder : folders) {
-    const std::u8string file = canonical(folder / kFile, error).u8string();
+    const std::u8string file = canonical(folder / kHookFile, error).u8string();
     if (!error && file.find(kListSeparator) == std::u8string::npos) return {file.begin(), file.end()};
   }
   return {};
+}
+
+bool has_powershell_hook(const Installation& installation) {
+  return is_hook_set() || !missing_powershell_hook(installation).empty();
 }
 
 }  // namespace clus::launch

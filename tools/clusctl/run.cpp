@@ -1,12 +1,15 @@
 #include "actions.hpp"
 #include "base/windows_release.hpp"
 #include "caller.hpp"
+#include "child_environment.hpp"
 #include "clusters.hpp"
 #include "dll_hosting.hpp"
 #include "failure.hpp"
 #include "file/commands.hpp"
 #include "forming.hpp"
 #include "launch/children.hpp"
+#include "launch/powershell_hook.hpp"
+#include "messages.hpp"
 #include "model/names.hpp"
 #include "process.hpp"
 #include "run_as.hpp"
@@ -15,11 +18,23 @@
 #include "scenario_warnings.hpp"
 #include "session.hpp"
 #include "text.h"
+#include "text.hpp"
 extern "C" {
 #include "error_text.h"
 }
 
 namespace clusctl {
+namespace {
+
+void warn_of_unguarded_powershell(const Call& call) {
+  const bool is_powershell = !call.words.empty() && path_of(call.words[0]).stem() == "pwsh";
+  if (is_powershell && !call.has("--no-preload") && !clus::launch::has_powershell_hook(own_installation()))
+    warn(
+        "The PowerShell module was not found. Until the script imports it, commands such as Invoke-Command are not "
+        "simulated. Add its parent folder to PSModulePath.");
+}
+
+}  // namespace
 
 int run_command(const Call& call) {
   sandbox::check_options(call);
@@ -61,6 +76,7 @@ int run_in_own_folder(const Call& call, const std::function<int(const OwnStateFo
   dlls.register_types();
   const CommandComputer computer(call);
   if (const auto interrupted = held_signal()) return *interrupted;
+  warn_of_unguarded_powershell(call);
   report.begin();
   pass_caller_on();
   const int status = start ? start(folder) : computer.run(folder);
