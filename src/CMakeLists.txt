@@ -21,6 +21,7 @@ add_subdirectory(resutils)
 add_subdirectory(host)
 add_subdirectory(supervisor)
 if(CLUSAPI_SAMPLES)
+  add_subdirectory(client)
   add_subdirectory(preload)
 endif()
 

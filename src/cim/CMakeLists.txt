@@ -20,7 +20,7 @@ add_library(clus_cim_engine OBJECT engine.cpp requests.cpp subscription.cpp
   provider/connection.cpp provider/creation_methods.cpp
   provider/fault_domains.cpp provider/lookup.cpp provider/method_call.cpp provider/object_methods.cpp
   provider/objects.cpp provider/placement_methods.cpp provider/properties.cpp provider/storage.cpp provider/subject.cpp)
-target_link_libraries(clus_cim_engine PUBLIC clus_cim clus_public clus_property_list PRIVATE deps::json)
+target_link_libraries(clus_cim_engine PUBLIC clus_cim clus_client PRIVATE deps::json)
 
 add_library(clusapi_cim MODULE)
 target_link_libraries(clusapi_cim PRIVATE clus_cim_engine clusapi)

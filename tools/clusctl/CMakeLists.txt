@@ -14,7 +14,7 @@ target_sources(clusctl PRIVATE explore/commands.cpp explore/explorer.cpp explore
   explore/comparison.cpp explore/crashes.cpp explore/journal.cpp explore/outage.cpp explore/places.cpp explore/runs.cpp
   explore/service.cpp explore/streams.cpp explore/trial.cpp explore/trial_run.cpp sandbox/options.cpp time_commands.cpp)
 target_include_directories(clusctl PRIVATE .)
-target_link_libraries(clusctl PRIVATE tools_views clus_config clus_faults clus_launch clus_options deps::cli deps::json
+target_link_libraries(clusctl PRIVATE tools_views clus_client clus_config clus_faults clus_launch clus_options deps::cli deps::json
   $<$<BOOL:${WIN32}>:ole32>)
 target_include_directories(clusctl PRIVATE ${PROJECT_BINARY_DIR}/src/api/trace)  # control_codes.inc
 add_dependencies(clusctl clusapi_preload clushost resutils)

@@ -10,10 +10,19 @@ extern "C" {
 
 namespace clusctl {
 
+namespace {
+
+Failure failure_of_error(const clus::client::Error& error) {
+  if (error.code == 0 || error.kind == clus::client::Error::Kind::Argument) return {kFailed, error.cause, {}};
+  return failure_for(error.code, error.cause.empty() ? nullptr : error.cause.c_str());
+}
+
+struct RaisedFailure : clus::client::Error, Failure {};
+
+}  // namespace
+
 Failure failure(DWORD code, std::string hint) {
-  char* cause = error_cause(nullptr);
-  Failure result = failure_for(code, cause);
-  std::free(cause);
+  Failure result = failure_of_error(clus::client::error_of_call(code));
   result.hint = std::move(hint);
   return result;
 }
@@ -26,8 +35,6 @@ Failure failure_for(DWORD code, const char* cause) {
   return result;
 }
 
-void check(DWORD code) {
-  if (code != ERROR_SUCCESS) throw failure(code);
-}
-
 }  // namespace clusctl
+
+void clus::client::raise(const Error& error) { throw clusctl::RaisedFailure{error, clusctl::failure_of_error(error)}; }

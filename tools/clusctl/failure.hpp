@@ -2,7 +2,7 @@
 // How a command ends early.
 #include <string>
 
-#include "clusapi.h"
+#include "client/calls.hpp"
 
 namespace clusctl {
 
@@ -24,7 +24,7 @@ Failure failure(DWORD code, std::string hint = {});
 Failure failure_for(DWORD code, const char* cause);
 
 // Throws the failure of a call unless it was a success.
-void check(DWORD code);
+using clus::client::check;
 
 struct WrongUsage {
   std::string text;

@@ -128,7 +128,7 @@ Interface open_interface(HCLUSTER cluster, const std::string& name) {
 }
 
 std::vector<std::string> names_of(HCLUSTER cluster, Kind kind) {
-  return take_names<ClusterEnum, ClusterCloseEnum>(ClusterOpenEnum(cluster, info(kind).listed));
+  return take_names(ClusterOpenEnum(cluster, info(kind).listed), ClusterEnum, ClusterCloseEnum);
 }
 
 }  // namespace clusctl

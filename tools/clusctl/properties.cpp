@@ -14,67 +14,26 @@
 
 namespace clusctl {
 
-// ---- sending control codes ------------------------------------------------------------------------------------------
+// ---- opening --------------------------------------------------------------------------------------------------------
 
-Target::Target(HCLUSTER cluster, Kind kind, const std::string& name) : cluster_(cluster), kind_(kind) {
-  switch (kind) {
-    case Kind::Cluster:
-      break;
-    case Kind::Node:
-      node_ = open_node(cluster, name);
-      break;
-    case Kind::Group:
-      group_ = open_group(cluster, name);
-      break;
-    case Kind::Resource:
-      resource_ = open_resource(cluster, name);
-      break;
-    case Kind::Type:
-      type_ = wide(name);
-      if (const DWORD result = control(CLCTL_UNKNOWN, nullptr, 0, nullptr, 0, nullptr)) {
-        fail_to_open(failure(result), cluster, kind, name);
-      }
-      break;
-    case Kind::Network:
-      network_ = open_network(cluster, name);
-      break;
-    case Kind::Interface:
-      interface_ = open_interface(cluster, name);
-      break;
-  }
+namespace {
+
+clus::client::Handle open_named(HCLUSTER cluster, Kind kind, const std::string& name) {
+  const auto object = static_cast<CLUSTER_CONTROL_OBJECT>(info(kind).controlled);
+  if (kind == Kind::Cluster) return clus::client::Handle(cluster);
+  if (kind == Kind::Node) return {cluster, object, open_node(cluster, name)};
+  if (kind == Kind::Group) return {cluster, object, open_group(cluster, name)};
+  if (kind == Kind::Resource) return {cluster, object, open_resource(cluster, name)};
+  if (kind == Kind::Network) return {cluster, object, open_network(cluster, name)};
+  if (kind == Kind::Interface) return {cluster, object, open_interface(cluster, name)};
+  clus::client::Handle type(cluster, object, name);
+  if (const DWORD result = type.send(CLCTL_UNKNOWN, {})) fail_to_open(failure(result), cluster, kind, name);
+  return type;
 }
 
-DWORD Target::control(DWORD code, void* in, DWORD cb_in, void* out, DWORD cb_out, DWORD* cb_told) const {
-  code |= info(kind_).controlled << CLUSCTL_OBJECT_SHIFT;
-  switch (kind_) {
-    case Kind::Cluster:
-      return ClusterControl(cluster_, nullptr, code, in, cb_in, out, cb_out, cb_told);
-    case Kind::Node:
-      return ClusterNodeControl(node_.get(), nullptr, code, in, cb_in, out, cb_out, cb_told);
-    case Kind::Group:
-      return ClusterGroupControl(group_.get(), nullptr, code, in, cb_in, out, cb_out, cb_told);
-    case Kind::Resource:
-      return ClusterResourceControl(resource_.get(), nullptr, code, in, cb_in, out, cb_out, cb_told);
-    case Kind::Type:
-      return ClusterResourceTypeControl(cluster_, type_.c_str(), nullptr, code, in, cb_in, out, cb_out, cb_told);
-    case Kind::Network:
-      return ClusterNetworkControl(network_.get(), nullptr, code, in, cb_in, out, cb_out, cb_told);
-    case Kind::Interface:
-      return ClusterNetInterfaceControl(interface_.get(), nullptr, code, in, cb_in, out, cb_out, cb_told);
-  }
-  return ERROR_INVALID_FUNCTION;
-}
+}  // namespace
 
-std::string Target::text(DWORD code) const {
-  std::vector<WCHAR> text(256);
-  DWORD cb = 0, result = ERROR_SUCCESS;
-  do {
-    if (result == ERROR_MORE_DATA) text.resize(cb / sizeof(WCHAR) + 1);
-    result = control(code, nullptr, 0, text.data(), static_cast<DWORD>(text.size() * sizeof(WCHAR)), &cb);
-  } while (result == ERROR_MORE_DATA);
-  check(result);
-  return narrow(text.data());
-}
+Target::Target(HCLUSTER cluster, Kind kind, const std::string& name) : Handle(open_named(cluster, kind, name)) {}
 
 // ---- reading --------------------------------------------------------------------------------------------------------
 
@@ -88,16 +47,9 @@ std::string_view bytes_of(const Property& property) {
 
 std::string narrow_units(const std::u16string& units) { return narrow(Wide(units.begin(), units.end()).c_str()); }
 
-// Somebody may make the list longer between two tries.
 void append(std::vector<Property>& all, const Target& target, DWORD code, bool read_only) {
-  std::vector<BYTE> list(4096);
-  DWORD cb = 0, result = ERROR_SUCCESS;
-  do {
-    if (result == ERROR_MORE_DATA) list.resize(cb);
-    result = target.control(code, nullptr, 0, list.data(), static_cast<DWORD>(list.size()), &cb);
-  } while (result == ERROR_MORE_DATA);
-  check(result);
-  auto found = decode_properties(list.data(), cb, read_only);
+  const std::string list = target.ask(code);
+  auto found = decode_properties(list.data(), list.size(), read_only);
   std::move(found.begin(), found.end(), std::back_inserter(all));
 }
 

@@ -4,31 +4,17 @@
 #include <string>
 #include <vector>
 
+#include "client/handle.hpp"
 #include "json.hpp"
 #include "objects.hpp"
 #include "text.hpp"
 
 namespace clusctl {
 
-// An open object of any kind, to which control codes are sent.
-class Target {
+// An open object of any kind, which a user has named. A failure to open it says which objects there are.
+class Target : public clus::client::Handle {
  public:
   Target(HCLUSTER cluster, Kind kind, const std::string& name);  // a cluster has no name
-  DWORD control(DWORD code, void* in, DWORD cb_in, void* out, DWORD cb_out, DWORD* cb_told) const;
-  std::string text(DWORD code) const;  // with which it answers, such as CLCTL_GET_NAME
-  HNODE node() const { return node_.get(); }
-  HGROUP group() const { return group_.get(); }
-  HRESOURCE resource() const { return resource_.get(); }
-
- private:
-  HCLUSTER cluster_;
-  Kind kind_;
-  Wide type_;  // a resource type has no handle
-  Node node_;
-  Group group_;
-  Resource resource_;
-  Network network_;
-  Interface interface_;
 };
 
 enum class Which { Common, Private };

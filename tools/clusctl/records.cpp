@@ -343,7 +343,7 @@ Json read_objects(HCLUSTER cluster, Kind kind) {
 Json read_volumes(HCLUSTER cluster) {
   Json all = Json::array();
   for (const std::string& name :
-       take_names<ClusterEnum, ClusterCloseEnum>(ClusterOpenEnum(cluster, CLUSTER_ENUM_SHARED_VOLUME_RESOURCE))) {
+       take_names(ClusterOpenEnum(cluster, CLUSTER_ENUM_SHARED_VOLUME_RESOURCE), ClusterEnum, ClusterCloseEnum)) {
     append_unless_gone(all, [&] {
       const Json disk = read_object(cluster, Kind::Resource, name);
       return Json{
@@ -357,7 +357,7 @@ Json read_object(HCLUSTER cluster, Kind kind, const std::string& name) {
   const Target target(cluster, kind, name);
   if (kind == Kind::Cluster) return read_cluster(cluster);
   if (kind == Kind::Type) return read_type(cluster, {name, {}});
-  const Named named{target.text(CLCTL_GET_NAME), target.text(CLCTL_GET_ID)};
+  const Named named{target.ask_text(CLCTL_GET_NAME), target.ask_text(CLCTL_GET_ID)};
   if (kind == Kind::Network) return read_network(cluster, named);
   if (kind == Kind::Interface) return read_interface(cluster, named);
   if (kind == Kind::Node) {
@@ -378,7 +378,7 @@ Json read_object(HCLUSTER cluster, Kind kind, const std::string& name) {
     const auto state = GetClusterResourceState(target.resource(), nullptr, nullptr, buffer, cch);
     return state == ClusterResourceStateUnknown ? GetLastError() : DWORD{ERROR_SUCCESS};
   }));
-  Json resource = read_resource(named, group, target.text(CLCTL_GET_RESOURCE_TYPE), target.resource());
+  Json resource = read_resource(named, group, target.ask_text(CLCTL_GET_RESOURCE_TYPE), target.resource());
   resource["possibleOwners"] = possible_owners(target.resource());
   resource["dependencies"] = dependencies_of(cluster, target.resource());
   resource["dependents"] = dependents_of(target.resource());

@@ -15,25 +15,25 @@ std::string resource_name(HCLUSTER cluster, const std::string& id) {
 }  // namespace
 
 std::vector<std::string> groups_of(HNODE node) {
-  return take_names<ClusterNodeEnum, ClusterNodeCloseEnum>(ClusterNodeOpenEnum(node, CLUSTER_NODE_ENUM_GROUPS));
+  return take_names(ClusterNodeOpenEnum(node, CLUSTER_NODE_ENUM_GROUPS), ClusterNodeEnum, ClusterNodeCloseEnum);
 }
 
 std::vector<std::string> resources_of(HGROUP group) {
-  return take_names<ClusterGroupEnum, ClusterGroupCloseEnum>(ClusterGroupOpenEnum(group, CLUSTER_GROUP_ENUM_CONTAINS));
+  return take_names(ClusterGroupOpenEnum(group, CLUSTER_GROUP_ENUM_CONTAINS), ClusterGroupEnum, ClusterGroupCloseEnum);
 }
 
 std::vector<std::string> preferred_owners(HGROUP group) {
-  return take_names<ClusterGroupEnum, ClusterGroupCloseEnum>(ClusterGroupOpenEnum(group, CLUSTER_GROUP_ENUM_NODES));
+  return take_names(ClusterGroupOpenEnum(group, CLUSTER_GROUP_ENUM_NODES), ClusterGroupEnum, ClusterGroupCloseEnum);
 }
 
 std::vector<std::string> possible_owners(HRESOURCE resource) {
-  return take_names<ClusterResourceEnum, ClusterResourceCloseEnum>(
-      ClusterResourceOpenEnum(resource, CLUSTER_RESOURCE_ENUM_NODES));
+  return take_names(ClusterResourceOpenEnum(resource, CLUSTER_RESOURCE_ENUM_NODES), ClusterResourceEnum,
+                    ClusterResourceCloseEnum);
 }
 
 std::vector<std::string> dependents_of(HRESOURCE resource) {
-  return take_names<ClusterResourceEnum, ClusterResourceCloseEnum>(
-      ClusterResourceOpenEnum(resource, CLUSTER_RESOURCE_ENUM_PROVIDES));
+  return take_names(ClusterResourceOpenEnum(resource, CLUSTER_RESOURCE_ENUM_PROVIDES), ClusterResourceEnum,
+                    ClusterResourceCloseEnum);
 }
 
 // The library tells ids in square brackets.

@@ -170,7 +170,7 @@ void create_planned(HCLUSTER cluster, HGROUP group, const RolePlan& plan) {
       if (!providers.empty())
         check(SetClusterResourceDependencyExpression(resource.get(), wide(joined(providers, " or ")).c_str()));
       set_properties(target, Which::Private, each.properties);  // UseNetworkName needs the dependency
-      made.push_back('[' + target.text(CLCTL_GET_ID) + ']');
+      made.push_back('[' + target.ask_text(CLCTL_GET_ID) + ']');
     }
     providers = std::move(made);
   }

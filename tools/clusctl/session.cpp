@@ -3,30 +3,15 @@
 #include <cstdlib>
 #include <utility>
 
-extern "C" {
-#include "error_text.h"
-}
-
 namespace clusctl {
 namespace {
 
-struct TestInterface {
-  PCLUSAPI_TEST_OPEN open = reinterpret_cast<PCLUSAPI_TEST_OPEN>(find_own_function("ClusapiTestOpen"));
-  PCLUSAPI_TEST_REQUEST request = reinterpret_cast<PCLUSAPI_TEST_REQUEST>(find_own_function("ClusapiTestRequest"));
-  PCLUSAPI_TEST_CLOSE close = reinterpret_cast<PCLUSAPI_TEST_CLOSE>(find_own_function("ClusapiTestClose"));
-};
-
-const TestInterface& test_interface() {
-  static const TestInterface found;
-  return found;
-}
-
-void check_request(DWORD code) {
-  if (code == ERROR_SUCCESS) return;
-  char* const cause = error_cause(nullptr);
-  Refusal refusal{failure_for(code, cause), cause != nullptr ? cause : ""};
-  std::free(cause);
-  throw Refusal(std::move(refusal));
+Refusal refusal_of(const clus::client::Error& error) {
+  if (has_test_interface())
+    return {failure_for(error.code, error.cause.empty() ? nullptr : error.cause.c_str()), error.cause};
+  return {{kFailed, "This command needs the library that comes with clusctl, but a different clusapi is loaded.",
+           "Keep clusctl and its libraries in one installation."},
+          {}};
 }
 
 std::string text_of_arguments(const Json& arguments) {
@@ -42,36 +27,26 @@ std::string text_of_arguments(const Json& arguments) {
 
 }  // namespace
 
-bool has_test_interface() { return test_interface().open != nullptr; }
-
 // An earlier library refuses the request, and its faults apply to every call.
 void bypass_faults(const char* calls) {
   if (!has_test_interface()) return;
   const std::string arguments = Json::object({{"calls", calls}}).dump();
-  test_interface().request(nullptr, nullptr, "fault bypass", arguments.c_str(), nullptr);
+  CLUS_FIND_FUNCTION(ClusapiTestRequest)(nullptr, nullptr, "fault bypass", arguments.c_str(), nullptr);
 }
 
 void leave_trace_to_command() {
-  if (has_test_interface()) test_interface().request(nullptr, nullptr, "trace off", nullptr, nullptr);
+  if (has_test_interface()) CLUS_FIND_FUNCTION(ClusapiTestRequest)(nullptr, nullptr, "trace off", nullptr, nullptr);
 }
 
-Session::Session(PCLUSAPI_TEST_NOTICE notice) : handle_(nullptr, test_interface().close) {
-  if (!has_test_interface())
-    throw Refusal{
-        {kFailed, "This command needs the library that comes with clusctl, but a different clusapi is loaded.",
-         "Keep clusctl and its libraries in one installation."},
-        {}};
-  HCLUSTEST opened = nullptr;
-  constexpr DWORD kLeastVersion = 1;  // an older library refuses only the operations that it lacks
-  check_request(test_interface().open(kLeastVersion, notice, nullptr, &opened));
-  handle_.reset(opened);
+Session::Session(PCLUSAPI_TEST_NOTICE notice) try : session_(notice) {
+} catch (const clus::client::Error& error) {
+  throw refusal_of(error);
 }
 
-Json Session::request(const char* operation, const std::string& cluster, const Json& arguments) const {
-  const std::string text = text_of_arguments(arguments);
-  const char* reply = nullptr;
-  check_request(test_interface().request(handle_.get(), cluster.c_str(), operation, text.c_str(), &reply));
-  return Json::parse(reply);
+Json Session::request(const char* operation, const std::string& cluster, const Json& arguments) const try {
+  return Json::parse(session_.request(operation, cluster, text_of_arguments(arguments)));
+} catch (const clus::client::Error& error) {
+  throw refusal_of(error);
 }
 
 FromAnywhere::FromAnywhere() {

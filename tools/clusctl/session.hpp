@@ -6,13 +6,13 @@
 #include <string>
 #include <type_traits>
 
-#include "clusapi/testing.h"
+#include "client/test_session.hpp"
 #include "failure.hpp"
 #include "json.hpp"
 
 namespace clusctl {
 
-bool has_test_interface();
+using clus::client::has_test_interface;
 
 // Lets calls of this process bypass the faults of functions: "all" or "reads". It opens no state folder.
 void bypass_faults(const char* calls);
@@ -34,7 +34,7 @@ class Session {
   Json request(const char* operation, const std::string& cluster = {}, const Json& arguments = Json::object()) const;
 
  private:
-  std::unique_ptr<std::remove_pointer_t<HCLUSTEST>, PCLUSAPI_TEST_CLOSE> handle_;
+  clus::client::TestSession session_;
 };
 
 // While it lives, this thread opens clusters through no node, so that clusctl also works on one that is down.

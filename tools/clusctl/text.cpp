@@ -18,14 +18,6 @@ Wide wide(const std::string& text) {
   return result;
 }
 
-std::string narrow(const WCHAR* text) {
-  if (!text) return {};
-  char* converted = to_utf8(text);
-  std::string result(converted);
-  std::free(converted);
-  return result;
-}
-
 std::string one_line(std::string text) {
   make_one_line(text.data(), text.size());
   text.resize(std::char_traits<char>::length(text.c_str()));

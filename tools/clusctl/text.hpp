@@ -3,14 +3,15 @@
 #include <string>
 #include <vector>
 
+#include "client/calls.hpp"
 #include "text.h"
 
 namespace clusctl {
 
-using Wide = std::basic_string<WCHAR>;
+using Wide = clus::client::WideText;
+using clus::client::narrow, clus::client::read_text, clus::client::take_names;
 
 Wide wide(const std::string& text);
-std::string narrow(const WCHAR* text);  // null becomes an empty text
 
 // Fit to be printed: without control characters.
 std::string one_line(std::string text);
@@ -31,19 +32,5 @@ std::string path_of(const std::string& word);
 
 // Whether two names are the same in any case.
 bool same_name(const std::string& a, const std::string& b);
-
-// A text that a function of the API writes into a buffer. `ask(buffer, &cch)` returns its status; cch is the capacity, then the
-// length. Somebody may make the text longer between two tries.
-template <class Ask>
-DWORD read_text(std::string& text, Ask ask) {
-  Wide buffer(64, 0);
-  for (;;) {
-    auto cch = static_cast<DWORD>(buffer.size());
-    const DWORD result = ask(buffer.data(), &cch);
-    if (result == ERROR_SUCCESS) text = narrow(buffer.c_str());
-    if (result != ERROR_MORE_DATA) return result;
-    buffer.assign(cch + 1, 0);
-  }
-}
 
 }  // namespace clusctl

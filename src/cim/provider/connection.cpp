@@ -2,17 +2,12 @@
 
 #include "base/text.hpp"
 #include "cim/provider/test_request.hpp"
-#include "clusapi/testing.h"
+#include "client/test_session.hpp"
 
 namespace clus::cim {
 
 nlohmann::json test_request(const std::string& cluster, const char* operation, const nlohmann::json& arguments) {
-  HCLUSTEST opened = nullptr;
-  check(ClusapiTestOpen(CLUSAPI_TEST_VERSION, nullptr, nullptr, &opened));
-  const auto session = owned(opened, ClusapiTestClose);
-  const char* reply = nullptr;
-  check(ClusapiTestRequest(session.get(), cluster.c_str(), operation, arguments.dump().c_str(), &reply));
-  return nlohmann::json::parse(reply);
+  return nlohmann::json::parse(client::TestSession().request(operation, cluster, arguments.dump()));
 }
 
 bool is_selected(Leniency leniency) {
@@ -47,13 +42,7 @@ const Handle& Connection::cluster() try {
 }
 
 std::optional<Handle> Connection::try_open(CLUSTER_CONTROL_OBJECT kind, const std::string& name) {
-  cluster();
-  try {
-    if (!name.empty()) return open(kind, name);
-  } catch (const Failure& failure) {
-    if (!is_gone(failure) && failure.win32() != ERROR_INVALID_NAME) throw;
-  }
-  return std::nullopt;
+  return cluster().try_open(kind, name);
 }
 
 const RegistryKey& Connection::registry() {
@@ -136,13 +125,6 @@ void Connection::set_service(const std::string& node, bool runs) {
   test_request({}, "computer service", {{"name", node}, {"running", runs}});
 }
 
-std::pair<DWORD, std::string> group_state(const Handle& group) {
-  CLUSTER_GROUP_STATE state = ClusterGroupStateUnknown;
-  std::string owner = read_text([&](WCHAR* name, DWORD* cch) -> DWORD {
-    state = GetClusterGroupState(group.as<HGROUP>(), name, cch);
-    return state == ClusterGroupStateUnknown ? GetLastError() : ERROR_SUCCESS;
-  });
-  return {state, std::move(owner)};
-}
+std::pair<DWORD, std::string> group_state(const Handle& group) { return client::group_state(group.group()); }
 
 }  // namespace clus::cim

@@ -8,20 +8,6 @@ namespace {
 
 constexpr std::uint64_t kNodeDomain = 4000;
 
-// Returns no bytes for a value that is missing, or of another type.
-std::string registry_value(const RegistryKey& key, const char* name, DWORD wanted) {
-  for (std::string data(512, '\0'); key;) {
-    DWORD type = 0, cb = static_cast<DWORD>(data.size());
-    const auto code = static_cast<DWORD>(
-        ClusterRegQueryValue(key.get(), wide(name).c_str(), &type, reinterpret_cast<BYTE*>(data.data()), &cb));
-    if (code == ERROR_FILE_NOT_FOUND) break;
-    if (code == ERROR_SUCCESS) return data.substr(0, type == wanted ? cb : 0);
-    if (code != ERROR_MORE_DATA || cb <= data.size()) throw api_failure(code);
-    data.resize(cb);
-  }
-  return {};
-}
-
 std::string registry_text(const RegistryKey& key, const char* name) {
   return decode_text(registry_value(key, name, REG_SZ));
 }

@@ -32,7 +32,7 @@ const ObjectClass& object_class(CLUSTER_CONTROL_OBJECT kind) {
 }
 
 Value checked_state(int state) {
-  if (state == -1) throw api_failure(GetLastError());
+  if (state == -1) client::raise(client::error_of_call(GetLastError()));
   return std::int64_t{state};
 }
 
@@ -256,8 +256,8 @@ class ResourceSubject final : public TypeSubject {
 
   Value own(std::string_view member) override {
     if (member == "IsClusterSharedVolume") return is_shared_volume(*this);
-    if (member == "RegistryCheckpoints") return handle().try_ask_texts(CLCTL_GET_REGISTRY_CHECKPOINTS);
-    if (member == "CryptoCheckpoints") return handle().try_ask_texts(CLCTL_GET_CRYPTO_CHECKPOINTS);
+    if (member == "RegistryCheckpoints") return try_ask_texts(handle(), CLCTL_GET_REGISTRY_CHECKPOINTS);
+    if (member == "CryptoCheckpoints") return try_ask_texts(handle(), CLCTL_GET_CRYPTO_CHECKPOINTS);
     if (member != "State" && !member.starts_with("Owner")) return TypeSubject::own(member);
     if (state_ == ClusterResourceStateUnknown)
       std::tie(node_, group_) =

@@ -76,26 +76,6 @@ void set_properties(const Handle& handle, DWORD get, DWORD set, const NamedValue
 
 }  // namespace
 
-std::string lossy_utf8(std::u16string text) {
-  if (auto exact = to_utf8(text)) return *std::move(exact);
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    if (to_utf8(text.substr(i, 1))) continue;
-    if (to_utf8(text.substr(i, 2)))
-      ++i;
-    else
-      text[i] = u'\uFFFD';
-  }
-  return to_utf8(text).value();
-}
-
-std::string decode_text(std::string_view bytes) { return lossy_utf8(lists::text_in(bytes)); }
-
-Texts decode_texts(std::string_view bytes) {
-  Texts texts;
-  for (std::u16string& each : lists::texts_in(bytes)) texts.push_back(lossy_utf8(std::move(each)));
-  return texts;
-}
-
 std::vector<lists::ListedValue> decode_values(std::string_view list) {
   auto values = lists::read_value_list(list);
   if (!values) throw malformed_list();

@@ -5,11 +5,6 @@
 
 namespace clus::cim {
 
-// Returns text in which a surrogate without its pair has become U+FFFD.
-std::string lossy_utf8(std::u16string text);
-
-std::string decode_text(std::string_view bytes);
-Texts decode_texts(std::string_view bytes);
 std::vector<property_list::ListedValue> decode_values(std::string_view list);
 
 // The common or the private properties of an object. A value is decoded when it is asked for.

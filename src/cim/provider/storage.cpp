@@ -57,19 +57,18 @@ std::vector<NamedValues> partitions_in(const std::string& list, Subject& resourc
     const auto info = structure_in<CLUS_PARTITION_INFO_EX>(data);
     std::string path = field_text(info.szDeviceName);
     if (path.ends_with('}') && is_shared_volume(resource)) path += '\\';  // scripts compare it with VolumeName
-    partitions.push_back(
-        {{"Path", path},
-         {"VolumeLabel", field_text(info.szVolumeLabel)},
-         {"FileSystem", field_text(info.szFileSystem)},
-         {"FileSystemFlags", unsigned_value(info.dwFileSystemFlags)},
-         {"MaximumComponentLength", unsigned_value(info.rgdwMaximumComponentLength)},
-         {"SerialNumber", unsigned_value(info.dwSerialNumber)},
-         {"PartitionNumber", unsigned_value(info.PartitionNumber)},
-         {"TotalSize", unsigned_value(info.TotalSizeInBytes.QuadPart >> 20)},
-         {"FreeSpace", unsigned_value(info.FreeSizeInBytes.QuadPart >> 20)},
-         {"VolumeGuid", guid_text(info.VolumeGuid)},
-         {"MountPoints", resource.handle().try_ask_texts(CLCTL_STORAGE_GET_MOUNTPOINTS,
-                                                         property_list::number_bytes(info.PartitionNumber))}});
+    partitions.push_back({{"Path", path},
+                          {"VolumeLabel", field_text(info.szVolumeLabel)},
+                          {"FileSystem", field_text(info.szFileSystem)},
+                          {"FileSystemFlags", unsigned_value(info.dwFileSystemFlags)},
+                          {"MaximumComponentLength", unsigned_value(info.rgdwMaximumComponentLength)},
+                          {"SerialNumber", unsigned_value(info.dwSerialNumber)},
+                          {"PartitionNumber", unsigned_value(info.PartitionNumber)},
+                          {"TotalSize", unsigned_value(info.TotalSizeInBytes.QuadPart >> 20)},
+                          {"FreeSpace", unsigned_value(info.FreeSizeInBytes.QuadPart >> 20)},
+                          {"VolumeGuid", guid_text(info.VolumeGuid)},
+                          {"MountPoints", try_ask_texts(resource.handle(), CLCTL_STORAGE_GET_MOUNTPOINTS,
+                                                        property_list::number_bytes(info.PartitionNumber))}});
   }
   return partitions;
 }

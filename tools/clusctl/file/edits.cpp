@@ -50,7 +50,7 @@ int edit(const Call& call, Change change) {
 // Fails as other commands do when there is none. Also finds an object by its id.
 Object& object_named(Object& wanted, HCLUSTER cluster, Sort sort, const std::string& word) {
   const bool has_handle = sort != Sort::Set && sort != Sort::Rule;
-  const std::string name = has_handle ? Opened(cluster, sort, word).text(CLCTL_GET_NAME) : word;
+  const std::string name = has_handle ? Opened(cluster, sort, word).ask_text(CLCTL_GET_NAME) : word;
   Object* found = nullptr;
   walk(wanted, [&](Object& each, Object&) {
     if (each.sort == sort && same_name(each.name, name)) found = &each;

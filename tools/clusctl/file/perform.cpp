@@ -288,7 +288,7 @@ void Performance::choose_witness() {
   if (differs(wanted_, "lowerPriorityNode")) {
     at(wanted_, "lowerPriorityNode");
     const std::string& node = wanted_.lower_priority_node;
-    const std::string id = node.empty() ? "0" : Opened(cluster_, Sort::Node, node).text(CLCTL_GET_ID);
+    const std::string id = node.empty() ? "0" : Opened(cluster_, Sort::Node, node).ask_text(CLCTL_GET_ID);
     const auto number = static_cast<std::uint32_t>(std::strtoul(id.c_str(), nullptr, 10));
     check(Opened(cluster_, Sort::Cluster, {})
               .send(CLCTL_SET_COMMON_PROPERTIES,

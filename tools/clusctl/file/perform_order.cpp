@@ -16,14 +16,15 @@ bool has_other_providers(const Object& object) { return differs(object, "needs")
 void set_providers(HCLUSTER cluster, const Object& dependent, const Object& providers) {
   Needs ids;
   for (const std::string& name : providers.needed_groups)
-    ids.push_back({Opened(cluster, Sort::Group, name).text(CLCTL_GET_ID)});
+    ids.push_back({Opened(cluster, Sort::Group, name).ask_text(CLCTL_GET_ID)});
   for (const std::string& name : providers.needed_sets)
-    ids.push_back({Opened(cluster, Sort::Set, name).text(CLCTL_GET_ID)});
+    ids.push_back({Opened(cluster, Sort::Set, name).ask_text(CLCTL_GET_ID)});
   const Wide expression = wide(clus::model::format_dependency(ids));
   const Opened opened(cluster, dependent.sort, dependent.name);
-  const DWORD result = dependent.sort == Sort::Set
-                           ? NEWER_FUNCTION(SetClusterGroupSetDependencyExpression)(opened.set(), expression.c_str())
-                           : NEWER_FUNCTION(SetGroupDependencyExpression)(opened.group(), expression.c_str());
+  const DWORD result =
+      dependent.sort == Sort::Set
+          ? CLUS_FIND_FUNCTION(SetClusterGroupSetDependencyExpression)(opened.set(), expression.c_str())
+          : CLUS_FIND_FUNCTION(SetGroupDependencyExpression)(opened.group(), expression.c_str());
   if (result == ERROR_INVALID_PARAMETER)
     throw failure(
         result, "Groups and sets cannot have circular dependencies, and a global set can depend only on global sets.");
@@ -52,16 +53,17 @@ void Performance::release_order() {
     if (has_providers && (wanted == &none || has_other_providers(*wanted))) set_providers(cluster_, *old, none);
     for (const std::string& name : missing_in(wanted->members, old->members)) {
       const Group group = open_group(cluster_, name);
-      check(old->sort == Sort::Set
-                ? NEWER_FUNCTION(ClusterRemoveGroupFromGroupSet)(group.get())
-                : NEWER_FUNCTION(ClusterRemoveGroupFromAffinityRule)(cluster_, wide(old->name).c_str(), group.get()));
+      check(old->sort == Sort::Set ? CLUS_FIND_FUNCTION(ClusterRemoveGroupFromGroupSet)(group.get())
+                                   : CLUS_FIND_FUNCTION(ClusterRemoveGroupFromAffinityRule)(
+                                         cluster_, wide(old->name).c_str(), group.get()));
     }
   }
   for (const Object* gone : left_over_) {
     at(*gone);
     if (gone->sort == Sort::Set)
-      check(NEWER_FUNCTION(DeleteClusterGroupSet)(Opened(cluster_, Sort::Set, gone->name).set()));
-    if (gone->sort == Sort::Rule) check(NEWER_FUNCTION(ClusterRemoveAffinityRule)(cluster_, wide(gone->name).c_str()));
+      check(CLUS_FIND_FUNCTION(DeleteClusterGroupSet)(Opened(cluster_, Sort::Set, gone->name).set()));
+    if (gone->sort == Sort::Rule)
+      check(CLUS_FIND_FUNCTION(ClusterRemoveAffinityRule)(cluster_, wide(gone->name).c_str()));
   }
 }
 
@@ -71,21 +73,23 @@ void Performance::set_order() {
   };
   for (const Object& set : wanted_.sets) {
     at(set);
-    if (!set.present && !GroupSet(NEWER_FUNCTION(CreateClusterGroupSet)(cluster_, wide(set.name).c_str())))
-      throw failure(GetLastError());
+    if (!set.present) {
+      const auto close = CLUS_NEWER_FUNCTION(CloseClusterGroupSet);
+      clus::client::owned(CLUS_NEWER_FUNCTION(CreateClusterGroupSet)(cluster_, wide(set.name).c_str()), close);
+    }
     set_all(set, set.name);
     at(set, "groups");
     const Opened opened(cluster_, Sort::Set, set.name);
     for (const std::string& name : new_members(set))
-      check(NEWER_FUNCTION(ClusterAddGroupToGroupSet)(opened.set(), open_group(cluster_, name).get()));
+      check(CLUS_FIND_FUNCTION(ClusterAddGroupToGroupSet)(opened.set(), open_group(cluster_, name).get()));
   }
   for (const Object& rule : wanted_.rules) {
     at(rule);
     const Wide name = wide(rule.name);
     const std::uint32_t type = rule_type_number(rule.type);
     if (!rule.present) {
-      check(NEWER_FUNCTION(ClusterCreateAffinityRule)(cluster_, name.c_str(),
-                                                      static_cast<CLUS_AFFINITY_RULE_TYPE>(type)));
+      check(CLUS_FIND_FUNCTION(ClusterCreateAffinityRule)(cluster_, name.c_str(),
+                                                          static_cast<CLUS_AFFINITY_RULE_TYPE>(type)));
     } else if (differs(rule, "type")) {
       namespace list = clus::property_list;
       const list::ListedValue value{CLUSPROP_SYNTAX_LIST_VALUE_DWORD, list::number_bytes(type)};
@@ -95,7 +99,8 @@ void Performance::set_order() {
     set_all(rule, rule.name);
     at(rule, "groups");
     for (const std::string& group : new_members(rule))
-      check(NEWER_FUNCTION(ClusterAddGroupToAffinityRule)(cluster_, name.c_str(), open_group(cluster_, group).get()));
+      check(
+          CLUS_FIND_FUNCTION(ClusterAddGroupToAffinityRule)(cluster_, name.c_str(), open_group(cluster_, group).get()));
   }
   for (const Objects* all : {&wanted_.sets, &wanted_.groups})
     for (const Object& each : *all) {

@@ -218,7 +218,7 @@ void Performance::make_resource(const Object& resource, const std::string& group
   }
   if (!uses_network_name(resource)) set_all(resource, resource.name);
   if (resource.core && differs(resource, "core"))
-    beyond_.set_core(Opened(cluster_, Sort::Resource, resource.name).text(CLCTL_GET_ID), true);
+    beyond_.set_core(Opened(cluster_, Sort::Resource, resource.name).ask_text(CLCTL_GET_ID), true);
 }
 
 // By ids, because a name may have the brackets of an expression.
@@ -227,7 +227,7 @@ void Performance::set_needs(const Object& resource) {
   at(resource, "needs");
   Needs ids = resource.needs;
   for (Names& part : ids)
-    for (std::string& name : part) name = Opened(cluster_, Sort::Resource, name).text(CLCTL_GET_ID);
+    for (std::string& name : part) name = Opened(cluster_, Sort::Resource, name).ask_text(CLCTL_GET_ID);
   const Wide expression = wide(clus::model::format_dependency(ids));
   const Opened opened(cluster_, Sort::Resource, resource.name);
   const DWORD result = SetClusterResourceDependencyExpression(opened.resource(), expression.c_str());

@@ -29,7 +29,7 @@ namespace {
 // as for a disk that is offline.
 std::string text_in_answer(const Opened& disk, DWORD code, std::optional<DWORD> syntax, std::size_t offset) {
   std::string answer;
-  if (disk.ask(code, answer) != ERROR_SUCCESS) return {};
+  if (disk.receive(code, answer) != ERROR_SUCCESS) return {};
   const auto values = clus::property_list::read_value_list(answer);
   if (!values) return {};
   for (const auto& value : *values)
@@ -55,7 +55,7 @@ std::string folder_of(const Opened& volume) {
 // Older versions of Windows do not know the code.
 Names names_if_known(const Opened& opened, DWORD code) {
   std::string answer;
-  const DWORD result = opened.ask(code, answer);
+  const DWORD result = opened.receive(code, answer);
   if (result != ERROR_INVALID_FUNCTION) check(result);
   return texts_in(answer);
 }
@@ -85,7 +85,7 @@ class Survey {
     const Settings told = read_object(Opened(handle_, Sort::Cluster, {}), cluster_);
     read_part(cluster_, "its root key", [&] { drop_unchosen_level(handle_, cluster_); });
     read_part(cluster_, "its domain", [&] {
-      cluster_.domain = clus::model::domain_of(Opened(handle_, Sort::Cluster, {}).text(CLCTL_GET_FQDN));
+      cluster_.domain = clus::model::domain_of(Opened(handle_, Sort::Cluster, {}).ask_text(CLCTL_GET_FQDN));
     });
     read_quorum();
     for (const std::string& name : names_of(handle_, Kind::Node)) read_node(name);
@@ -197,7 +197,7 @@ class Survey {
     const Opened opened(handle_, Sort::Network, name);
     Object network{Sort::Network, name};
     const Settings told = read_object(opened, network);
-    network.id = opened.text(CLCTL_GET_ID);
+    network.id = opened.ask_text(CLCTL_GET_ID);
     if (number_of(told, "AutoMetric") != 0) network.common.erase("METRIC");
     for (const std::string version : {"IPv4", "IPv6"}) {
       const Names addresses = texts_of(told, version + "Addresses"),
@@ -248,8 +248,8 @@ class Survey {
 
   Object read_resource(const Opened& opened, Sort sort, const std::string& name, bool may_start) {
     Object resource{sort, name};
-    resource.id = opened.text(CLCTL_GET_ID);
-    resource.type = opened.text(CLCTL_GET_RESOURCE_TYPE);
+    resource.id = opened.ask_text(CLCTL_GET_ID);
+    resource.type = opened.ask_text(CLCTL_GET_RESOURCE_TYPE);
     const bool is_wanted = number_of(read_object(opened, resource), "PersistentState") != 0;
     const auto state = GetClusterResourceState(opened.resource(), nullptr, nullptr, nullptr, nullptr);
     resource.offline = is_offline(is_wanted, state, may_start) && !same_name(name, cluster_.witness);
@@ -261,7 +261,7 @@ class Survey {
   Names owners_unless_all(HRESOURCE resource) const {
     HRESENUM list = ClusterResourceOpenEnum(resource, CLUSTER_RESOURCE_ENUM_NODES);
     if (!list || ClusterResourceGetEnumCount(list) != cluster_.nodes.size())
-      return take_names<ClusterResourceEnum, ClusterResourceCloseEnum>(list);
+      return take_names(list, ClusterResourceEnum, ClusterResourceCloseEnum);
     ClusterResourceCloseEnum(list);
     return {};
   }
@@ -282,7 +282,7 @@ class Survey {
   }
 
   void read_core(const Opened& opened, Object& resource) {
-    const std::uint64_t flags = clus::property_list::number_in(opened.answer(CLCTL_GET_FLAGS));
+    const std::uint64_t flags = clus::property_list::number_in(opened.ask(CLCTL_GET_FLAGS));
     resource.core = (flags & CLUS_FLAG_CORE) != 0 && !same_name(resource.name, cluster_.witness);
     if (!resource.core || !clus::model::is_name_type(resource.type)) return;
     has_name_resource_ = true;
@@ -304,7 +304,7 @@ class Survey {
 
   void read_groups() {
     const Names volumes =
-        take_names<ClusterEnum, ClusterCloseEnum>(ClusterOpenEnum(handle_, CLUSTER_ENUM_SHARED_VOLUME_RESOURCE));
+        take_names(ClusterOpenEnum(handle_, CLUSTER_ENUM_SHARED_VOLUME_RESOURCE), ClusterEnum, ClusterCloseEnum);
     for (const std::string& name : volumes) {
       const Opened opened(handle_, Sort::Volume, name);
       Object volume = read_resource(opened, Sort::Volume, name, true);
@@ -372,7 +372,7 @@ class Survey {
     group.offline = number_of(read_object(opened, group), "PersistentState") == 0;
     group.node = owner_of(opened.group());
     group.owners = preferred_owners(opened.group());
-    if (NEWER_FUNCTION(OpenClusterGroupSet)) {
+    if (CLUS_FIND_FUNCTION(OpenClusterGroupSet)) {
       read_part(group, "its dependencies", [&] {
         group.needed_groups = names_if_known(opened, CLUSCTL_GROUP_GET_PROVIDER_GROUPS);
         group.needed_sets = names_if_known(opened, CLUSCTL_GROUP_GET_PROVIDER_GROUPSETS);
@@ -383,15 +383,15 @@ class Survey {
   }
 
   Names names_of_sets() {
-    const auto open = NEWER_FUNCTION(ClusterGroupSetOpenEnum);
+    const auto open = CLUS_FIND_FUNCTION(ClusterGroupSetOpenEnum);
     if (!open) return {};
     const std::unique_ptr<std::remove_pointer_t<HGROUPSETENUM>, decltype(&ClusterGroupSetCloseEnum)> list(
-        open(handle_), NEWER_FUNCTION(ClusterGroupSetCloseEnum));
+        open(handle_), CLUS_FIND_FUNCTION(ClusterGroupSetCloseEnum));
     if (!list) throw failure(GetLastError());
-    Names names(NEWER_FUNCTION(ClusterGroupSetGetEnumCount)(list.get()));
+    Names names(CLUS_FIND_FUNCTION(ClusterGroupSetGetEnumCount)(list.get()));
     for (DWORD i = 0; i < names.size(); ++i) {
       check(read_text(names[i], [&](WCHAR* buffer, DWORD* cch) {
-        return NEWER_FUNCTION(ClusterGroupSetEnum)(list.get(), i, buffer, cch);
+        return CLUS_FIND_FUNCTION(ClusterGroupSetEnum)(list.get(), i, buffer, cch);
       }));
     }
     return names;
@@ -411,7 +411,7 @@ class Survey {
   }
 
   void read_rules() {
-    if (!NEWER_FUNCTION(ClusterAffinityRuleControl)) return;
+    if (!CLUS_FIND_FUNCTION(ClusterAffinityRuleControl)) return;
     read_part(cluster_, "its affinity rules", [&] {
       for (const std::string& name :
            names_if_known(Opened(handle_, Sort::Cluster, {}), CLCTL_ENUM_AFFINITY_RULE_NAMES)) {
