@@ -15,6 +15,7 @@
 #include "base/guid_text.hpp"
 #include "base/process_identity.hpp"
 #include "base/text.hpp"
+#include "base/user_values.hpp"
 #include "config/json_cursor.hpp"
 #include "config/json_reader.hpp"
 #include "config/saved_text.hpp"
@@ -32,6 +33,11 @@ namespace fs = std::filesystem;
 
 constexpr std::size_t kMaxFileBytes = 1u << 20;
 constexpr Millis kHour = 3'600'000;
+
+Millis duration_at(const JsonCursor& value, Millis least) {
+  const auto with_unit = value.is_text() ? read_duration(value.text()) : std::nullopt;
+  return with_unit && *with_unit >= least && *with_unit <= kHour ? *with_unit : value.number(least, kHour);
+}
 
 // The phases in which a node takes part: what can go wrong with it.
 constexpr auto kValidateNodeState = static_cast<std::uint32_t>(Phase::ValidateNodeState);
@@ -68,7 +74,7 @@ void read_fault(const JsonCursor& at, std::vector<Fault>& faults) {
   };
   at.members({
       {"phase", [&](const JsonCursor& value) { fault.phase = read_phase(value); }},
-      {"delay_ms", effect([&](const JsonCursor& value) { fault.delay_ms = value.number(0, kHour); })},
+      {"delay_ms", effect([&](const JsonCursor& value) { fault.delay_ms = duration_at(value, 0); })},
       {"unreachable", effect([&](const JsonCursor& value) { fault.unreachable = value.flag(); })},
       {"status", effect([&](const JsonCursor& value) { fault.status = read_status(value); })},
       {"already_member", effect([&](const JsonCursor& value) { already_member = value.flag(); })},
@@ -137,8 +143,8 @@ void read_resource(const JsonCursor& at, ResourceFault& fault, Scenario& scenari
            mention(scenario, true, name, entry);
          });
        }},
-      {"online_ms", [&](const JsonCursor& value) { fault.online_ms = value.number(0, kHour); }},
-      {"offline_ms", [&](const JsonCursor& value) { fault.offline_ms = value.number(0, kHour); }},
+      {"online_ms", [&](const JsonCursor& value) { fault.online_ms = duration_at(value, 0); }},
+      {"offline_ms", [&](const JsonCursor& value) { fault.offline_ms = duration_at(value, 0); }},
   });
   if (fault == ResourceFault{}) at.refuse("has no outcome; expected status, online_ms or offline_ms");
   if (!fault.nodes.empty() && fault.status == Error::None) at.refuse("names nodes and no status; expected status");
@@ -186,7 +192,7 @@ void read_disk(const JsonCursor& at, std::vector<Disk>& disks) {
 
 void read_timeouts(const JsonCursor& at, Timeouts& timeouts) {
   const auto time = [](Millis& into, Millis least) {
-    return [&into, least](const JsonCursor& value) { into = value.number(least, kHour); };
+    return [&into, least](const JsonCursor& value) { into = duration_at(value, least); };
   };
   at.members({
       {"create_ms", time(timeouts.create_ms, 1)},

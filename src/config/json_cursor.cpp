@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "base/text.hpp"
+#include "base/user_values.hpp"
 #include "base/visit.hpp"
 #include "config/nearest.hpp"
 
@@ -89,12 +90,7 @@ std::int64_t JsonCursor::number(std::int64_t least, std::int64_t most) const {
 
 std::uint32_t JsonCursor::code(std::uint32_t least) const {
   const auto* text = std::get_if<std::string>(&value_.data);
-  if (text && (text->starts_with("0x") || text->starts_with("0X"))) {
-    const char* const end = text->data() + text->size();
-    std::uint32_t code = 0;
-    const auto read = std::from_chars(text->data() + 2, end, code, 16);
-    if (read.ec == std::errc() && read.ptr == end && code >= least) return code;
-  }
+  if (const auto code = text ? read_dword(*text) : std::nullopt; code && *code >= least) return *code;
   return static_cast<std::uint32_t>(number(least, 0xFFFF'FFFF));
 }
 

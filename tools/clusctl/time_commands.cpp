@@ -4,6 +4,7 @@
 #include <charconv>
 #include <cstdio>
 
+#include "base/user_values.hpp"
 #include "config/caller.hpp"
 #include "messages.hpp"
 #include "print.hpp"
@@ -22,13 +23,7 @@ Json request_as_command(const Call& call, const Json& arguments) {
 }
 
 std::uint64_t duration_asked_for(const Call& call) {
-  constexpr std::pair<std::string_view, std::uint64_t> kUnits[] = {
-      {"ms", 1}, {"s", 1'000}, {"m", 60'000}, {"h", 3'600'000}, {"d", 86'400'000}};
-  const std::string text = call.word(0);
-  std::uint32_t count = 0;
-  const auto read = std::from_chars(text.data(), text.data() + text.size(), count);
-  for (const auto& [unit, unit_ms] : kUnits)
-    if (read.ec == std::errc() && unit == read.ptr) return count * unit_ms;
+  if (const auto duration = clus::read_duration(call.word(0))) return *duration;
   throw WrongUsage{"DURATION is a whole number with the unit ms, s, m, h or d, such as 90m", call.command->words};
 }
 

@@ -5,6 +5,7 @@
 
 #include "base/contains.hpp"
 #include "base/guid_text.hpp"
+#include "base/user_values.hpp"
 #include "model/keys.hpp"
 #include "model/names.hpp"
 #include "model/state/addresses/addresses.hpp"
@@ -155,12 +156,9 @@ void reserve_described_addresses(Transaction& tx, AddressBook& book) {
 
 std::optional<DiskId> parse_disk_id(std::string_view text) {
   if (auto guid = plain_guid(text)) return DiskId{0, *std::move(guid)};
-  const bool is_hex = text.starts_with("0x");
-  const char* const end = text.data() + text.size();
   DiskId id;
-  const auto read = std::from_chars(text.data() + (is_hex ? 2 : 0), end, id.signature, is_hex ? 16 : 10);
-  if (read.ec != std::errc() || read.ptr != end || id.signature == 0) return std::nullopt;
-  return id;
+  id.signature = read_dword(text).value_or(0);
+  return id.signature != 0 ? std::optional(id) : std::nullopt;
 }
 
 std::string disk_id_text(const DiskId& id) { return id.guid.empty() ? std::to_string(id.signature) : id.guid; }

@@ -1,0 +1,45 @@
+#pragma once
+// Values as users write them. Options, the configuration and cluster files all read them here, so each has one syntax.
+// Each function returns nothing for another text. windows_release.hpp and ip_address.hpp have the other readers.
+#include <charconv>
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+#include "base/text.hpp"
+
+namespace clus {
+
+// Reads an error code or a disk signature: decimal, or hexadecimal after 0x.
+inline std::optional<std::uint32_t> read_dword(std::string_view text) {
+  const bool is_hex = text.starts_with("0x") || text.starts_with("0X");
+  const char* const end = text.data() + text.size();
+  std::uint32_t number = 0;
+  const auto read = std::from_chars(text.data() + (is_hex ? 2 : 0), end, number, is_hex ? 16 : 10);
+  return read.ec == std::errc() && read.ptr == end ? std::optional(number) : std::nullopt;
+}
+
+// Reads a whole number with the unit ms, s, m, h or d, and returns milliseconds.
+inline std::optional<std::int64_t> read_duration(std::string_view text) {
+  constexpr std::pair<std::string_view, std::int64_t> kUnits[] = {
+      {"ms", 1}, {"s", 1'000}, {"m", 60'000}, {"h", 3'600'000}, {"d", 86'400'000}};
+  std::uint32_t count = 0;
+  const auto read = std::from_chars(text.data(), text.data() + text.size(), count);
+  for (const auto& [unit, unit_ms] : kUnits)
+    if (read.ec == std::errc() && unit == text.substr(read.ptr - text.data())) return count * unit_ms;
+  return std::nullopt;
+}
+
+inline constexpr char kPriorities[] = "High, Medium, Low, NoAutoStart or a number from 0 to 4999";
+
+// Reads the other spellings of a numeric property: the name of a priority, or a signature in hexadecimal.
+inline std::optional<std::uint32_t> read_named_number(std::string_view property, std::string_view text) {
+  if (same_folded(property, "DiskSignature")) return read_dword(text);
+  for (std::uint32_t number = 0; const std::string_view each : {"NoAutoStart", "Low", "Medium", "High"}) {
+    if (same_folded(property, "Priority") && same_folded(text, each)) return number;
+    number += 1000;
+  }
+  return std::nullopt;
+}
+
+}  // namespace clus
