@@ -16,6 +16,7 @@
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/quorum.hpp"
 #include "model/state/nodes/real_networks.hpp"
+#include "model/state/nodes/release_defaults.hpp"
 #include "model/state/nodes/releases.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/standing.hpp"
@@ -107,6 +108,7 @@ Result<Reservation> reserve(Context context, const Plan& plan) {
     if (plan.of_machines) cluster.set_number(value::kOfMachines, 1);
     if (plan.is_real) cluster.set_number(kRealValue, 1);
     if (plan.release) cluster.set_number(kCreatedWithRelease, 1);
+    if (gets_release_defaults(tx.context().strict, plan.is_real)) cluster.set_number(kHasReleaseDefaults, 1);
     tx.write(keys::cluster(plan.cluster_id), cluster);
 
     Record attempt{plan.name, {}};

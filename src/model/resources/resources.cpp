@@ -13,6 +13,7 @@
 #include "model/keys.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/groups/group_rows.hpp"
+#include "model/state/nodes/release_defaults.hpp"
 #include "model/state/objects/object_names.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
@@ -112,6 +113,8 @@ Result<std::string> create_resource(Context context, const std::string& cluster_
     key.set_text("Type", known->name);
     key.set_number("PersistentState", 0);   // it is not to be online
     if (separate_monitor) key.set_number("SeparateMonitor", 1);
+    if (cluster->number(kHasReleaseDefaults) != 0)
+      set_resource_defaults(key, cluster_version_in(tx.read(keys::reg(cluster_id, "")).value_or(Record{})));
     write_object(tx, cluster_id, ObjectKind::Resource, key);
     tx.write(keys::reg_parameters(cluster_id, id), new_parameters(known->name, context.strict));
     Record row = new_resource_row(tx, cluster_id, known->name, group_id);

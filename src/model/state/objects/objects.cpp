@@ -7,6 +7,7 @@
 #include "model/keys.hpp"
 #include "model/names.hpp"
 #include "model/state/groups/group_rows.hpp"
+#include "model/state/nodes/release_defaults.hpp"
 #include "model/state/nodes/releases.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/object_names.hpp"
@@ -35,6 +36,8 @@ void write_resource(Transaction& tx, const Plan& plan, const std::string& id, co
   key.set_text("Name", name);
   key.set_text("Type", type);
   key.set_number("PersistentState", 1);
+  if (gets_release_defaults(tx.context().strict, plan.is_real))
+    set_resource_defaults(key, (plan.release ? *plan.release : kDefaultRelease).highest_version);
   write_object(tx, plan.cluster_id, ObjectKind::Resource, key);
   tx.write(keys::reg_parameters(plan.cluster_id, id), parameters);
   Record row = new_resource_row(tx, plan.cluster_id, type, is_core ? plan.core_group_id : plan.storage_group_id);
@@ -229,6 +232,7 @@ void write_root(Transaction& tx, const Plan& plan) {
   if (plan.release) set_cluster_version(root, plan.release->highest_version);
   if (plan.cloud != 0 && !ReleaseFilter(tx, plan.cluster_id, ObjectKind::Cluster, root).lacks("DetectedCloudPlatform"))
     root.set_number("DetectedCloudPlatform", plan.cloud);
+  if (plan.cloud != 0 && gets_release_defaults(tx.context().strict, plan.is_real)) set_cloud_defaults(root);
   if (plan.is_real) {
     constexpr std::uint32_t kDelay_ms = 500;
     root.set_number("SameSubnetDelay", kDelay_ms);

@@ -168,7 +168,7 @@ constexpr Property kVirtualMachine[] = {
     flag("ShutdownAction"),
     number("StartMemory", 1),
     number("VirtualNumaCount", 1, 1, 64),
-    text("VmId"),
+    text("VmID"),
     read_only(number("VmState", 0, 0, 65'536)),
 };
 // Of the type itself: how virtual machines move. MoveTypeThreshold is the lowest priority of a group that is migrated live.
@@ -180,7 +180,7 @@ constexpr Property kVirtualMachineType[] = {
 };
 constexpr Property kVirtualMachineConfiguration[] = {
     text_list("DependsOnSharedVolumes"),
-    text("VmId"),
+    text("VmID"),
     read_only(text("VmPhysicalDisks")),
     text("VmStoreRootPath"),
 };

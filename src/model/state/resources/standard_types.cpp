@@ -34,7 +34,7 @@ constexpr AnyOf kShare[] = {{"Path"}, {"ShareName"}};
 constexpr AnyOf kSpool[] = {{"DefaultSpoolDirectory"}};
 constexpr AnyOf kTask[] = {{"ApplicationName"}};
 // The pages call every property required, even those that are read-only or filled in from the machine.
-constexpr AnyOf kVmId[] = {{"VmId"}};
+constexpr AnyOf kVmId[] = {{"VmID"}};
 
 using RuleForm = PropertyRule::Form;
 constexpr PropertyRule kApplicationRules[] = {{"CurrentDirectory", RuleForm::Folder}, {"UseNetworkName", RuleForm::NameProvider}};
@@ -45,7 +45,7 @@ constexpr PropertyRule kServiceRules[] = {{"UseNetworkName", RuleForm::NameProvi
 constexpr PropertyRule kNameRules[] = {
     {"Name", RuleForm::NetbiosName}, {"DnsName", RuleForm::DnsName}, {"ADAware", RuleForm::UpToTwo}};
 constexpr PropertyRule kTunnelRules[] = {{"TunnelType", RuleForm::TunnelType}};
-constexpr PropertyRule kVmRules[] = {{"VmId", RuleForm::Guid}};
+constexpr PropertyRule kVmRules[] = {{"VmID", RuleForm::Guid}};
 constexpr PropertyRule kWitnessRules[] = {{"SharePath", RuleForm::UncPath}};
 
 using characteristic::kQuorum;

@@ -1,0 +1,25 @@
+#pragma once
+// The defaults in which a release of Windows differs from the documentation. A simulated cluster gets them if it is
+// created in strict mode. They are stored with each object, so released libraries see the same values.
+// Source: the property lists that windows_exporter has recorded on Windows Server 2022 in Azure.
+#include "model/state/nodes/releases.hpp"
+
+namespace clus::model {
+
+// Value of the row of such a cluster.
+inline constexpr char kHasReleaseDefaults[] = "ReleaseDefaults";
+
+inline bool gets_release_defaults(const StrictMode& strict, bool is_real) {
+  return !is_real && strict.selects(Leniency{"release-defaults"});
+}
+
+inline void set_cloud_defaults(Record& root) {
+  for (const char* each : {"SameSubnetThreshold", "CrossSubnetThreshold"}) root.set_number(each, 30);
+}
+
+inline void set_resource_defaults(Record& key, std::uint32_t cluster_version) {
+  if (release_of_cluster_version(cluster_version).os < find_release("2022")->os) return;
+  for (const char* each : {"RestartPeriod", "RetryPeriodOnFailure"}) key.set_number(each, 600'000);
+}
+
+}  // namespace clus::model
