@@ -99,7 +99,7 @@ clus_model_room(cluster
   USES clus_model_groups)
 clus_model_room(properties
   SOURCES present_values.cpp properties.cpp property_list.cpp
-  USES clus_model_registry clus_property_list)
+  USES clus_model_groups clus_model_registry clus_property_list)
 
 clus_layer(model
   SOURCES access.cpp copy.cpp describe.cpp enumerate.cpp enumerate_objects.cpp group_settings.cpp history.cpp rename.cpp

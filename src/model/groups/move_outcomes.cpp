@@ -58,27 +58,32 @@ Result<Prospect> outcome_of_move(Context context, const std::string& cluster_id,
   });
 }
 
+Prospect verdict_on_drain(Transaction& tx, Context context, const std::string& cluster_id, failover::NodeNumber node) {
+  context.only_looks = true;
+  if (tx.read(keys::run_node(cluster_id, node)).value_or(Record{}).number(value::kDrained) == 0)
+    return Prospect{Error::NodeNotPaused, "The node has not been drained, or it has been resumed since."};
+  if (is_draining(tx, cluster_id, node)) return Prospect{Error::IoPending};
+  Hosting hosting(tx, context, cluster_id);
+  Prospects prospects(tx, cluster_id, hosting);
+  Prospect verdict;
+  for (const Rows& rows : {groups_of_node(tx, cluster_id, node), groups_drained_from(tx, cluster_id, node)}) {
+    for (const auto& [key, row] : rows) {
+      const auto group = hosting.load(key.substr(key.rfind('/') + 1));
+      if (!group) continue;
+      Prospect settling = prospects.of(*group, std::nullopt, Goal::Settled);
+      if (settling.outcome == Error::IoPending) return settling;
+      if (verdict.outcome != Error::None) continue;
+      verdict = group->place.owner() == node ? why_it_stays(*group, hosting.world(), settling)
+                                             : failure_on_arrival(prospects, *group, hosting.world());
+    }
+  }
+  return verdict;
+}
+
 Result<Prospect> outcome_of_drain(Context context, const std::string& cluster_id, failover::NodeNumber node) {
   context.only_looks = true;
   return look<Prospect>(context, cluster_id, [&](Transaction& tx) -> Result<Prospect> {
-    if (tx.read(keys::run_node(cluster_id, node)).value_or(Record{}).number(value::kDrained) == 0)
-      return Prospect{Error::NodeNotPaused, "The node has not been drained, or it has been resumed since."};
-    if (is_draining(tx, cluster_id, node)) return Prospect{Error::IoPending};
-    Hosting hosting(tx, context, cluster_id);
-    Prospects prospects(tx, cluster_id, hosting);
-    Prospect verdict;
-    for (const Rows& rows : {groups_of_node(tx, cluster_id, node), groups_drained_from(tx, cluster_id, node)}) {
-      for (const auto& [key, row] : rows) {
-        const auto group = hosting.load(key.substr(key.rfind('/') + 1));
-        if (!group) continue;
-        Prospect settling = prospects.of(*group, std::nullopt, Goal::Settled);
-        if (settling.outcome == Error::IoPending) return settling;
-        if (verdict.outcome != Error::None) continue;
-        verdict = group->place.owner() == node ? why_it_stays(*group, hosting.world(), settling)
-                                               : failure_on_arrival(prospects, *group, hosting.world());
-      }
-    }
-    return verdict;
+    return verdict_on_drain(tx, context, cluster_id, node);
   });
 }
 

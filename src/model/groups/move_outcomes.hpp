@@ -13,5 +13,7 @@ Result<Prospect> outcome_of_move(Context context, const std::string& cluster_id,
 
 // A drain has succeeded when the node owns no group, and none of those that left it has failed to start.
 Result<Prospect> outcome_of_drain(Context context, const std::string& cluster_id, failover::NodeNumber node);
+// The same inside a transaction. NodeDrainStatus and DrainErrorCode come from it, too.
+Prospect verdict_on_drain(Transaction& tx, Context context, const std::string& cluster_id, failover::NodeNumber node);
 
 }  // namespace clus::model

@@ -7,6 +7,7 @@
 #include "base/file_time.hpp"
 #include "base/text.hpp"
 #include "failover/subnets.hpp"
+#include "model/groups/move_outcomes.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/keys.hpp"
 #include "model/state/faults/stored_faults.hpp"
@@ -45,23 +46,18 @@ std::uint64_t vote_of(const Subject& node) {
 
 constexpr std::uint64_t kDrainInProgress = 1, kDrainFailed = 3;
 
-// CLUSTER_NODE_DRAIN_STATUS, as the groups tell that a drain was to take away: on their way, elsewhere, or still there because no
-// other node takes them.
-std::uint64_t drain_status(const Subject& node) {
-  constexpr std::uint64_t kNotInitiated = 0, kCompleted = 2;
-  const std::uint32_t number = node_number(node);
-  const Record row = row_at(node, keys::run_node(node.cluster_id, number));
-  if (row.number(value::kPaused) == 0) return kNotInitiated;
-  if (Backlog(node.tx, node.cluster_id).has_drain_of(number)) return kDrainInProgress;
-  std::uint64_t status = row.number(value::kDrained) != 0 ? kCompleted : kNotInitiated;
-  for (const auto& [key, group] : groups_drained_from(node.tx, node.cluster_id, number)) {
-    const failover::Place place = read_place(group);
-    const bool is_here = place.owner() == number;
-    if (is_here && place.is_moving()) return kDrainInProgress;
-    status = std::max(status, is_here ? kDrainFailed : kCompleted);
-  }
-  return status;
+Error drain_outcome(const Subject& node) {
+  return verdict_on_drain(node.tx, node.context, node.cluster_id, node_number(node)).outcome;
 }
+
+// CLUSTER_NODE_DRAIN_STATUS
+std::uint64_t drain_status_of(Error outcome) {
+  constexpr std::uint64_t kNotInitiated = 0, kCompleted = 2;
+  if (outcome == Error::NodeNotPaused) return kNotInitiated;
+  return outcome == Error::IoPending ? kDrainInProgress : outcome == Error::None ? kCompleted : kDrainFailed;
+}
+
+std::uint64_t drain_status(const Subject& node) { return drain_status_of(drain_outcome(node)); }
 
 // CLUSTER_NODE_STATUS
 std::uint64_t status_of_node(const Subject& node) {
@@ -80,14 +76,9 @@ std::uint64_t drain_target(const Subject& node) {
   return row_at(node, keys::run_node(node.cluster_id, node_number(node))).number(value::kDrainTarget, 0xFFFF'FFFF);
 }
 
-// A drain fails because a live migration does, or because no other node takes a group.
 std::uint64_t drain_error(const Subject& node) {
-  if (drain_status(node) != kDrainFailed) return 0;
-  for (const auto& [key, group] : groups_drained_from(node.tx, node.cluster_id, node_number(node))) {
-    const Error status = failed_migration_in(group).status;
-    if (status != Error::None && read_place(group).owner() == node_number(node)) return to_win32(status);
-  }
-  return to_win32(Error::HostNodeNotAvailable);
+  const Error outcome = drain_outcome(node);
+  return drain_status_of(outcome) == kDrainFailed ? to_win32(outcome) : 0;
 }
 
 // A cluster without a name has none.
