@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "api/cluster/domain.hpp"
+#include "api/security/rights.hpp"
 #include "api/testing/computer_json.hpp"
 #include "api/testing/named_computer.hpp"
 #include "base/cause.hpp"
@@ -206,6 +207,8 @@ Json validation_as_json(const model::Validation& found) {
     networks.push_back({{"subnet", each.subnet.text()}, {"clients", each.is_for_clients}, {"dhcp", each.dhcp}});
   return {{"problems", std::move(problems)},
           {"networks", std::move(networks)},
+          {"workgroup", found.domain == ""},
+          {"administrator", is_administrator(found.domain.value_or(""))},
           {"disks", disks_as_json(found.disks.shared)}};
 }
 

@@ -53,10 +53,6 @@ Result<Json> tell_group_history(const TestRequest& request) {
   if (!*group)
     return cause::keep(Error::GroupNotFound, "The cluster has no group " + quoted_name(request.text("group")) + ".");
   return model::look<Json>(engine.model(), *id, [&](model::Transaction& tx) -> Result<Json> {
-    if (!model::is_real(tx, *id))
-      return cause::keep(
-          Error::InvalidRequest,
-          "Only a real cluster keeps a history. A simulated one logs its failures and moves in its state folder.");
     Json entries = Json::array();
     for (const model::HistoryEntry& each : model::history_of(tx, *id, (*group)->name))
       entries.push_back({{"time", each.at_ms}, {"kind", each.kind}, {"count", each.count}, {"text", each.text}});

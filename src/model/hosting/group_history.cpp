@@ -99,7 +99,7 @@ void extend_history(Transaction& tx, const std::string& cluster_id, const failov
   using State = failover::Place::State;
   const bool is_lost_in_place = before.place.state() == State::Lost && group.place.state() != State::Lost &&
                                 group.place.owner() == before.place.owner() && failover::is_active(before);
-  if ((group.journal.empty() && !is_lost_in_place) || !is_real(tx, cluster_id)) return;
+  if (group.journal.empty() && !is_lost_in_place) return;
   std::vector<NewEntry> entries;
   if (is_lost_in_place)
     entries.push_back({kFailureEntry, "Group " + in_quotes(group.name) + " stopped, because " +
@@ -109,7 +109,7 @@ void extend_history(Transaction& tx, const std::string& cluster_id, const failov
 }
 
 void erase_history(Transaction& tx, const std::string& cluster_id, const std::string& group_id) {
-  if (is_real(tx, cluster_id)) tx.erase_all(history_prefix(cluster_id, group_id));
+  tx.erase_all(history_prefix(cluster_id, group_id));
 }
 
 Status note_fence(Context context, const std::string& cluster_id, const std::vector<std::string>& resource_ids,
