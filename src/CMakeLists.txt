@@ -22,6 +22,7 @@ add_subdirectory(host)
 add_subdirectory(supervisor)
 if(CLUSAPI_SAMPLES)
   add_subdirectory(client)
+  add_subdirectory(tasks)
   add_subdirectory(preload)
 endif()
 

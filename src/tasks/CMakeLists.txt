@@ -1,0 +1,8 @@
+# What an administrator does, for all front ends: see task.hpp.
+clus_layer(tasks
+  SOURCES
+    disks.cpp
+    networks.cpp
+    parts.cpp
+    task.cpp
+  USES clus_catalog clus_client deps::json)

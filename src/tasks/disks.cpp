@@ -1,0 +1,46 @@
+#include "tasks/disks.hpp"
+
+#include "property_list/property_list.hpp"
+#include "tasks/parts.hpp"
+
+namespace clus::tasks {
+namespace {
+
+Settings settings_of_disk(const std::string& id) {
+  const bool is_gpt = id.find('-') != std::string::npos;
+  return {{"DiskIdType", is_gpt ? "1" : "0"}, {is_gpt ? "DiskIdGuid" : "DiskSignature", id}};
+}
+
+}  // namespace
+
+Texts free_disk_names(const Handle& cluster, std::size_t count) {
+  Texts names;
+  for (int number = 1; names.size() < count; ++number)
+    if (std::string name = "Cluster Disk " + std::to_string(number); !cluster.try_open(CLUS_OBJECT_RESOURCE, name))
+      names.push_back(std::move(name));
+  return names;
+}
+
+Handle add_disk(const Caller& caller, const Handle& cluster, const std::string& id, const std::string& name) {
+  Handle disk =
+      create_resource(system_group(cluster, ClusGroupTypeAvailableStorage), kDiskType, name, settings_of_disk(id));
+  start_resource(caller, disk);
+  return disk;
+}
+
+void add_available_disks(const Caller& caller, const Handle& cluster) {
+  const auto values = property_list::read_value_list(
+      cluster.open(CLUS_OBJECT_RESOURCE_TYPE, kDiskType).ask(CLCTL_STORAGE_GET_AVAILABLE_DISKS_EX));
+  if (!values) raise({ERROR_INVALID_DATA, "The cluster returned a malformed list of disks."});
+  Texts ids;
+  for (const auto& [syntax, data] : *values) {
+    if (syntax == CLUSPROP_SYNTAX_DISK_SIGNATURE) ids.push_back(std::to_string(property_list::number_in(data)));
+    if (syntax == CLUSPROP_SYNTAX_DISK_GUID) ids.push_back(client::decode_text(data));
+  }
+  const Texts names = free_disk_names(cluster, ids.size());
+  for (std::size_t i = 0; i < ids.size(); ++i) add_disk(caller, cluster, ids[i], names[i]);
+}
+
+void attach_disk(const Handle& resource, const std::string& id) { set_private(resource, settings_of_disk(id)); }
+
+}  // namespace clus::tasks

@@ -1,0 +1,70 @@
+#include "tasks/networks.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <nlohmann/json.hpp>
+
+#include "base/text.hpp"
+#include "tasks/parts.hpp"
+
+namespace clus::tasks {
+
+Address read_address(const std::string& text) {
+  const std::size_t slash = std::min(text.find('/'), text.size());
+  const auto ip = parse_ip(text.substr(0, slash));
+  Address address{text.substr(0, slash), ip.value_or(IpAddress()), ip && ip->v6 ? 64U : 24U, slash < text.size()};
+  const char* const end = text.data() + text.size();
+  const auto read =
+      address.has_prefix ? std::from_chars(&text[slash + 1], end, address.prefix) : std::from_chars_result{end, {}};
+  if (!ip || read.ec != std::errc() || read.ptr != end)
+    refuse_argument('\'' + printable(text) + "' is not an IP address.");
+  return address;
+}
+
+std::vector<Address> read_addresses(const Texts& texts) {
+  std::vector<Address> all;
+  for (const std::string& each : texts) all.push_back(read_address(each));
+  return all;
+}
+
+std::vector<Network> networks_of(const Handle& cluster) {
+  std::vector<Network> found;
+  for (const std::string& name : sorted_names(cluster.list(CLUSTER_ENUM_NETWORK))) {
+    const Properties values(cluster.open(CLUS_OBJECT_NETWORK, name));
+    for (const std::string version : {"IPv4", "IPv6"}) {
+      const Texts addresses = values.texts(version + "Addresses"), lengths = values.texts(version + "PrefixLengths");
+      for (std::size_t i = 0; i < addresses.size() && i < lengths.size(); ++i)
+        if (const auto subnet = model::parse_subnet(addresses[i] + '/' + lengths[i]))
+          found.push_back({name, *subnet, (values.number("Role") & ClusterNetworkRoleClientAccess) != 0});
+    }
+  }
+  return found;
+}
+
+std::vector<Network> networks_of_computers(const Texts& names) {
+  std::vector<Network> found;
+  const nlohmann::json reply = test_request({}, "computer validate", {{"names", names}});
+  for (const auto& each : reply.at("networks"))
+    if (const auto subnet = model::parse_subnet(each.at("subnet").get<std::string>()))
+      found.push_back({{}, *subnet, each.at("clients").get<bool>(), each.at("dhcp").get<bool>()});
+  return found;
+}
+
+const Network* client_network_of(const std::vector<Network>& networks, const IpAddress& address) {
+  const Network* best = nullptr;
+  for (const Network& each : networks)
+    if (each.is_for_clients && each.subnet.contains(address) && (!best || each.subnet.prefix > best->subnet.prefix))
+      best = &each;
+  return best;
+}
+
+bool contains_any(const Subnet& subnet, const std::vector<Address>& addresses) {
+  return std::ranges::any_of(addresses, [&](const Address& each) { return subnet.contains(each.ip); });
+}
+
+void refuse_unconfigured(const Subnet& subnet) {
+  raise({0, "The network " + subnet.text() + " has no DHCP. Give it an address, or ignore it.",
+         Error::Kind::UnconfiguredNetwork, subnet.text()});
+}
+
+}  // namespace clus::tasks
