@@ -4,5 +4,7 @@ clus_layer(tasks
     disks.cpp
     networks.cpp
     parts.cpp
+    roles.cpp
     task.cpp
+    virtual_machines.cpp
   USES clus_catalog clus_client deps::json)
