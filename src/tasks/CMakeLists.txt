@@ -7,4 +7,5 @@ clus_layer(tasks
     roles.cpp
     task.cpp
     virtual_machines.cpp
+    witness.cpp
   USES clus_catalog clus_client deps::json)

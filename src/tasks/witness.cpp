@@ -1,0 +1,137 @@
+#include "tasks/witness.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include "base/text.hpp"
+#include "clusapi/outcome.h"
+#include "property_list/property_list.hpp"
+#include "tasks/parts.hpp"
+
+namespace clus::tasks {
+namespace {
+
+constexpr char kShareType[] = "File Share Witness", kCloudType[] = "Cloud Witness";
+
+// A share or a cloud is nothing without its vote.
+bool is_made_for_quorum(const Handle& resource) {
+  return has_type(resource, kShareType) || has_type(resource, kCloudType);
+}
+
+// The current cloud witness can be replaced, which is how its key is changed.
+Handle create_witness_resource(const Caller& caller, const Handle& cluster, const std::string& type) {
+  const std::string name = free_name(cluster, type);
+  const Handle core = system_group(cluster, ClusGroupTypeCoreCluster);
+  try {
+    for (const std::string& each : type == kCloudType ? resources_of_type(cluster, type) : Texts())
+      if (each != witness_of(cluster))
+        caller.refuse(Leniency{"singleton"}, ERROR_CLUSTER_SINGLETON_RESOURCE,
+                      "The cloud witness '" + each + "' is left over.",
+                      std::string("Remove that resource first.") + kCodeIsOurs);
+    return create_resource(core, type, name);
+  } catch (const Error& error) {
+    raise({error.code, error.cause, Error::Kind::WitnessNotCreated, name});
+  }
+}
+
+// Windows reports the witness's own error. Released scripts expect ERROR_RESOURCE_FAILED.
+Handle start_new_witness(const Caller& caller, const Handle& cluster, const std::string& type,
+                         const Settings& settings) {
+  Handle witness = create_witness_resource(caller, cluster, type);
+  try {
+    set_private(witness, settings);
+    start_resource(caller, witness);
+    if (GetClusterResourceState(witness.resource(), nullptr, nullptr, nullptr, nullptr) != ClusterResourceOnline)
+      raise({ERROR_RESOURCE_FAILED, outcome_of(witness, CLUSAPI_GOAL_ONLINE).cause});
+  } catch (const Error& error) {
+    const bool tells_own = error.code == ERROR_RESOURCE_FAILED && is_selected(Leniency{"witness-error"});
+    const auto own = static_cast<std::uint32_t>(tells_own ? Properties(witness).number("LastOperationStatusCode") : 0);
+    const std::string name = witness.name();
+    delete_resource(caller, witness);
+    if (error.kind != Error::Kind::Call) throw;
+    raise({own != 0 ? own : error.code, error.cause, Error::Kind::WitnessNotStarted, name});
+  }
+  return witness;
+}
+
+// The type knows what can be a witness: a share that is not on one of the nodes.
+Handle start_share_witness(const Caller& caller, const Handle& cluster, const std::string& share) {
+  namespace lists = property_list;
+  cluster.open(CLUS_OBJECT_RESOURCE_TYPE, kShareType)
+      .tell(CLCTL_VALIDATE_PATH,
+            lists::write_property_list(
+                {{"SharePath", {{lists::syntax::kListValue | lists::format::kText, lists::text_bytes(share)}}}}));
+  return start_new_witness(caller, cluster, kShareType, {{"SharePath", share}});
+}
+
+Handle start_cloud_witness(const Caller& caller, const Handle& cluster, const WitnessRequest& request) {
+  constexpr std::uint64_t kLevelOf2016 = 9;
+  if (Properties(cluster).number("ClusterFunctionalLevel") < kLevelOf2016)
+    caller.refuse(Leniency{"early-cloud-witness"}, ERROR_CLUSTER_RESOURCE_TYPE_NOT_FOUND,
+                  "A cloud witness needs Windows Server 2016.",
+                  std::string("Use a file share or disk witness.") + kCodeIsOurs);
+  return start_new_witness(
+      caller, cluster, kCloudType,
+      {{"AccountName", request.target}, {"EndpointInfo", request.path.empty() ? "core.windows.net" : request.path}});
+}
+
+void retire_witness(const Caller& caller, const Handle& witness) {
+  if (is_made_for_quorum(witness))
+    delete_resource(caller, witness);
+  else if (const auto storage = find_group(witness, ClusGroupTypeAvailableStorage))
+    change_group(caller, witness, *storage);
+}
+
+Handle install_witness(const Caller& caller, const Handle& cluster, const WitnessRequest& request) {
+  using Kind = WitnessRequest::Kind;
+  const bool exists = request.kind == Kind::Resource;
+  Handle witness = exists                        ? cluster.open(CLUS_OBJECT_RESOURCE, request.target)
+                   : request.kind == Kind::Cloud ? start_cloud_witness(caller, cluster, request)
+                                                 : start_share_witness(caller, cluster, request.target);
+  try {
+    check(SetClusterQuorumResource(witness.resource(),
+                                   exists && !request.path.empty() ? wide_name(request.path).c_str() : nullptr,
+                                   request.is_only_vote ? CLUS_LEGACY_QUORUM : CLUS_HYBRID_QUORUM));
+  } catch (const Error&) {
+    if (!exists && witness_of(cluster) != witness.name()) delete_resource(caller, witness);
+    throw;
+  }
+  return witness;
+}
+
+}  // namespace
+
+void set_witness(const Caller& caller, const Handle& cluster, const WitnessRequest& request) {
+  const auto before = cluster.try_open(CLUS_OBJECT_RESOURCE, witness_of(cluster));
+  std::optional<Handle> witness;
+  if (request.kind != WitnessRequest::Kind::None)
+    witness = install_witness(caller, cluster, request);
+  else if (before)
+    check(SetClusterQuorumResource(before->resource(), nullptr, CLUS_NODE_MAJORITY_QUORUM));
+  if (request.defaults == Defaults::Minimal) return;
+
+  if (witness) wait_for_resource(caller, *witness, CLUSAPI_GOAL_ONLINE);
+  if (before && (!witness || before->id() != witness->id())) retire_witness(caller, *before);
+  if (!witness || !is_made_for_quorum(*witness)) return;
+  const std::string own = witness->name(), name = free_name(cluster, witness->ask_text(CLCTL_GET_RESOURCE_TYPE), own);
+  if (name != own) check(SetClusterResourceName(witness->resource(), wide(name).c_str()));  // the previous one had it
+}
+
+std::string witness_of(const Handle& cluster) {
+  DWORD kind = 0;
+  return client::read_two_texts([&](WCHAR* name, DWORD* cch_name, WCHAR* path, DWORD* cch_path) {
+           return GetClusterQuorumResource(cluster.cluster(), name, cch_name, path, cch_path, &kind);
+         })
+      .first;
+}
+
+// A real cluster has the votes of its site.
+Texts quorum_warnings(const Handle& cluster) {
+  if (is_real(cluster))
+    if (const auto shown = test_request(client::name_of_cluster(cluster.cluster()), "cluster show", {});
+        shown.contains("site"))
+      return shown.at("site").at("warnings").get<Texts>();
+  if (cluster.list(CLUSTER_ENUM_NODE).size() % 2 != 0 || !witness_of(cluster).empty()) return {};
+  return {"The cluster has an even number of nodes and no witness."};
+}
+
+}  // namespace clus::tasks
