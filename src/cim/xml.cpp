@@ -1,24 +1,9 @@
 #include "cim/xml.hpp"
 
+#include "base/xml_text.hpp"
+
 namespace clus::cim {
 namespace {
-
-std::string xml_escaped(std::string_view text) {
-  std::string escaped;
-  for (const char each : text) {
-    if (std::string_view("<>&\"\t\n\r").find(each) != std::string_view::npos)
-      escaped += "&#" + std::to_string(each) + ';';
-    else if (static_cast<unsigned char>(each) < ' ')
-      escaped += "\xEF\xBF\xBD";
-    else
-      escaped += escaped.ends_with("\xEF\xBF") && (each == '\xBE' || each == '\xBF') ? '\xBD' : each;
-  }
-  return escaped;
-}
-
-std::string xml_attribute(const std::string& name, std::string_view value) {
-  return ' ' + name + "=\"" + xml_escaped(value) + '"';
-}
 
 std::string xml_element(const std::string& tag, const std::string& attributes, const std::string& contents) {
   return '<' + tag + attributes + '>' + contents + "</" + tag + '>';
@@ -43,6 +28,10 @@ std::string xml_value(const Value& value, Type type) {
                                          : xml_element("VALUE.REFERENCE", {}, xml_instance_name(**object));
   if (!type.is_array) return xml_scalar(value);
   std::string items;
+  if (const auto* const objects = std::get_if<Instances>(&value)) {
+    for (const InstancePtr& each : *objects) items += xml_value(each, {Scalar::Object});
+    return xml_element("VALUE.OBJECTARRAY", {}, items);
+  }
   if (const auto* const texts = std::get_if<Texts>(&value))
     for (const std::string& each : *texts) items += xml_scalar(each);
   else
@@ -52,7 +41,8 @@ std::string xml_value(const Value& value, Type type) {
 
 std::string xml_property(const Member& member, const Value& value) {
   const std::string name = xml_attribute("NAME", member.name), contents = xml_value(value, member.type);
-  if (member.type.scalar == Scalar::Object) return xml_element("PROPERTY.OBJECT", name, contents);
+  if (member.type.scalar == Scalar::Object)
+    return xml_element(member.type.is_array ? "PROPERTY.OBJECTARRAY" : "PROPERTY.OBJECT", name, contents);
   if (member.type.scalar == Scalar::Reference)
     return xml_element("PROPERTY.REFERENCE", name + xml_attribute("REFERENCECLASS", member.refers_to), contents);
   return xml_element(member.type.is_array ? "PROPERTY.ARRAY" : "PROPERTY",

@@ -2,9 +2,12 @@
 clus_layer(tasks
   SOURCES
     disks.cpp
+    fault_domain_xml.cpp
+    fault_domains.cpp
     networks.cpp
     parts.cpp
     roles.cpp
+    storage_spaces.cpp
     task.cpp
     virtual_machines.cpp
     witness.cpp
