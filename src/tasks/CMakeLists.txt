@@ -1,6 +1,7 @@
 # What an administrator does, for all front ends: see task.hpp.
 clus_layer(tasks
   SOURCES
+    clusters.cpp
     disks.cpp
     fault_domain_xml.cpp
     fault_domains.cpp

@@ -1,0 +1,230 @@
+#include "tasks/clusters.hpp"
+
+#include <algorithm>
+#include <cstring>
+#include <nlohmann/json.hpp>
+
+#include "base/text.hpp"
+#include "base/windows_release.hpp"
+#include "client/test_session.hpp"
+#include "clusapi/outcome.h"
+#include "tasks/disks.hpp"
+#include "tasks/fault_domains.hpp"
+#include "tasks/networks.hpp"
+#include "tasks/parts.hpp"
+#include "tasks/storage_spaces.hpp"
+#include "tasks/virtual_machines.hpp"
+#include "tasks/witness.hpp"
+
+namespace clus::tasks {
+namespace {
+
+// Stands between the library and the caller's callback, and notes what was not right.
+struct SetupWatch {
+  const Caller& caller;
+  std::vector<SetupProblem> problems{};
+  std::optional<Error>
+      rejection{};  // of the first node that has failed validation; one that is only slow does not count
+  std::string last_explanation{};
+  std::map<std::string, DWORD> retried{};
+
+  static BOOL WINAPI call(PVOID self, CLUSTER_SETUP_PHASE phase, CLUSTER_SETUP_PHASE_TYPE type,
+                          CLUSTER_SETUP_PHASE_SEVERITY severity, DWORD percent, PCWSTR object, DWORD status) {
+    SetupWatch& watch = *static_cast<SetupWatch*>(self);
+    if (type == ClusterSetupPhaseEnd && status != ERROR_SUCCESS)
+      watch.problems.push_back({phase, client::narrow(object), status});
+    if (phase == ClusterSetupPhaseValidateNodeState && object && !watch.rejection)
+      watch.note_validation(client::narrow(object), type, status);
+    const Caller& next = watch.caller;
+    return !next.progress || next.progress(next.progress_argument, phase, type, severity, percent, object, status);
+  }
+
+  // The call may end while it still validates or retries a node, whose phase then ends as timed out or aborted.
+  void note_validation(const std::string& object, CLUSTER_SETUP_PHASE_TYPE type, DWORD status) {
+    if (type == ClusterSetupPhaseReport) last_explanation = object;
+    if (type == ClusterSetupPhaseContinue && status != ERROR_SUCCESS) retried[object] = status;
+    if (type != ClusterSetupPhaseEnd) return;
+    if (status == ERROR_TIMEOUT || status == ERROR_REQUEST_ABORTED) status = retried[object];
+    if (status != ERROR_SUCCESS) rejection = Error{status, last_explanation, Error::Kind::RejectedNode, object};
+  }
+};
+
+std::vector<Network> described_networks(const Texts& nodes) try {
+  return networks_of_computers(nodes);
+} catch (const Error&) {
+  return {};  // CreateCluster reports it
+}
+
+// Each client network that is not ignored gets a static address, or else a lease, which its own address stands for.
+std::vector<Address> plan_cluster_addresses(const ClusterRequest& request, const std::vector<Network>& networks) {
+  if (request.access_point == CLUSTER_MGMT_POINT_TYPE_NONE && request.defaults == Defaults::Windows) return {};
+  std::vector<Address> addresses = read_addresses(request.addresses);
+  if (request.defaults == Defaults::Minimal) return addresses;
+  if (networks.empty()) {
+    if (addresses.empty() && std::ranges::count(request.ignored_networks, kDefaultNetwork) == 0)
+      addresses.push_back(read_address(kDefaultNetwork));
+    return addresses;
+  }
+  const auto is_misplaced = [&](const Address& each) {
+    return !client_network_of(networks, each.ip);
+  };  // CreateCluster refuses it
+  if (request.name_type == CLUSTER_MGMT_POINT_RESTYPE_DNN || std::ranges::any_of(addresses, is_misplaced))
+    return addresses;
+  const std::vector<Address> ignored = read_addresses(request.ignored_networks);
+  for (const Network& each : networks) {
+    if (!each.is_for_clients || contains_any(each.subnet, addresses) || contains_any(each.subnet, ignored)) continue;
+    if (!each.has_dhcp && !each.subnet.network.v6) refuse_unconfigured(each.subnet);
+    addresses.push_back(read_address(each.subnet.text()));
+  }
+  if (addresses.empty()) refuse_argument("No network with a gateway is left for the address of the cluster.");
+  return addresses;
+}
+
+Handle call_create_cluster(const ClusterRequest& request, const std::vector<Address>& addresses, SetupWatch& watch) {
+  std::vector<client::WideText> texts;
+  texts.reserve(1 + request.nodes.size() + addresses.size());
+  const auto keep = [&](const std::string& text) { return texts.emplace_back(wide_name(text)).c_str(); };
+  std::vector<PCWSTR> nodes;
+  std::vector<CLUSTER_IP_ENTRY> entries;
+  for (const std::string& each : request.nodes) nodes.push_back(keep(each));
+  for (const Address& each : addresses) entries.push_back({keep(each.text), each.prefix});
+
+  CREATE_CLUSTER_CONFIG config{};
+  config.dwVersion = CLUSAPI_VERSION;
+  config.lpszClusterName = keep(request.name);
+  config.cNodes = static_cast<DWORD>(nodes.size());
+  config.ppszNodeNames = nodes.data();
+  config.cIpEntries = static_cast<DWORD>(entries.size());
+  config.pIpEntries = entries.data();
+  std::memcpy(&config.managementPointType, &request.access_point, sizeof(DWORD));  // the library checks both
+  std::memcpy(&config.managementPointResType, &request.name_type, sizeof(DWORD));
+  return {nullptr, CLUS_OBJECT_CLUSTER, owned(CreateCluster(&config, SetupWatch::call, &watch), CloseCluster)};
+}
+
+bool is_member_of_cluster(const std::string& node) {
+  DWORD state = 0;
+  return GetNodeClusterState(wide(node).c_str(), &state) == ERROR_SUCCESS && state > ClusterStateNotConfigured;
+}
+
+// Names the node or the address that has failed the creation. Windows checks the nodes before the name.
+Error explain_creation(const Error& error, const ClusterRequest& request, const std::vector<Network>& networks,
+                       const SetupWatch& watch) {
+  if (const auto& node = watch.rejection) {
+    const bool keeps_code = node->code == ERROR_CLUSTER_NODE_UNREACHABLE && error.code == RPC_S_SERVER_UNAVAILABLE;
+    return {keeps_code ? error.code : node->code, error.cause, node->kind, node->subject};
+  }
+  for (const std::string& each : error.code == ERROR_CLUSTER_CANT_CREATE_DUP_CLUSTER_NAME ? request.nodes : Texts())
+    if (is_member_of_cluster(each))
+      return {ERROR_CLUSTER_NODE_ALREADY_MEMBER, error.cause, Error::Kind::RejectedNode, each};
+  if (error.code != ERROR_CLUSTER_NETWORK_NOT_FOUND_FOR_IP || networks.empty()) return error;
+  for (const std::string& text : request.addresses)
+    if (std::ranges::none_of(networks,
+                             [&](const Network& each) { return each.subnet.contains(read_address(text).ip); }))
+      return {error.code, error.cause, Error::Kind::AddressOnNoNetwork, text};
+  return error;
+}
+
+std::optional<Error> objection_to(const Handle& cluster, const SetupWatch& watch) {
+  if (watch.rejection) return watch.rejection;
+  for (const SetupProblem& each : watch.problems) {
+    if (each.phase != ClusterSetupPhaseCreateIPAddressResources || each.status != ERROR_CLUSTER_IPADDR_IN_USE) continue;
+    const auto resource = cluster.try_open(CLUS_OBJECT_RESOURCE, each.object);
+    const std::string address =
+        resource ? Properties(*resource, {CLCTL_GET_PRIVATE_PROPERTIES}).text("Address") : each.object;
+    return Error{each.status, "The IP Address '" + address + "' is already used.", Error::Kind::AddressInUse, address};
+  }
+  return std::nullopt;
+}
+
+// The cluster stands without a witness, so a failure is a warning.
+void choose_disk_witness(const Caller& caller, const Handle& cluster) {
+  if (resources_of_type(cluster, kDiskType).empty()) return;
+  const Handle storage = system_group(cluster, ClusGroupTypeAvailableStorage);
+  const Texts disks = sorted_names(storage.list(CLUSTER_GROUP_ENUM_CONTAINS));
+  wait_for_group(caller, storage, CLUSAPI_GOAL_SETTLED);
+  const std::size_t nodes = cluster.list(CLUSTER_ENUM_NODE).size();
+  const bool wants_one = nodes % 2 == 0 || (nodes > 1 && is_selected(Leniency{"odd-witness"}));
+  if (!wants_one || disks.empty() || is_real(cluster) || !witness_of(cluster).empty()) return;
+  for (const std::string& name : disks)
+    if (const Handle disk = cluster.open(CLUS_OBJECT_RESOURCE, name);
+        SetClusterQuorumResource(disk.resource(), nullptr, CLUS_HYBRID_QUORUM) == ERROR_SUCCESS)
+      return wait_for_resource(caller, disk, CLUSAPI_GOAL_ONLINE);
+  caller.warn("No disk could become the witness. Set one by hand.");
+}
+
+bool has_hyper_v(const std::string& node) {
+  const auto features =
+      test_request({}, "computer status", {{"name", node}, {"with", Texts{"features"}}}).at("features").get<Texts>();
+  return std::ranges::any_of(features, [](const std::string& each) { return same_folded(each, "Hyper-V"); });
+}
+
+// Sources: public transcripts of version 1803, of Azure Stack HCI, and of Windows Server 2025.
+void add_objects_of_release(const Caller& caller, const Handle& cluster) {
+  constexpr char kUserManager[] = "User Manager";
+  constexpr std::uint32_t kBuildOf1803 = 17134;
+  const std::uint32_t build = build_of(cluster);
+  if (build >= kBuildOf1803) add_storage_qos(caller, cluster);
+  if (std::ranges::all_of(cluster.list(CLUSTER_ENUM_NODE), has_hyper_v)) add_virtual_machine_wmi(caller, cluster);
+  if (build < find_release("2025")->os.build || find_group(cluster, ClusGroupTypeUserManager)) return;
+  ensure_resource_type(cluster, kUserManager, "clusres.dll");
+  start_group(caller, create_group(cluster, "User Manager Group", ClusGroupTypeUserManager,
+                                   [&](const Handle& group) { create_resource(group, kUserManager, kUserManager); }));
+}
+
+// Microsoft's cluster service does this by itself.
+void add_sites_and_objects(const Caller& caller, const Handle& cluster) {
+  if (!client::has_test_interface() || is_real(cluster)) return;
+  create_subnet_sites(cluster);
+  if (is_selected(Leniency{"release-objects"})) add_objects_of_release(caller, cluster);
+}
+
+}  // namespace
+
+CreatedCluster create_cluster(const Caller& caller, const ClusterRequest& request) {
+  const bool is_windows = request.defaults == Defaults::Windows;
+  const std::vector<Network> networks = is_windows ? described_networks(request.nodes) : std::vector<Network>();
+  const std::vector<Address> addresses = plan_cluster_addresses(request, networks);
+  SetupWatch watch{caller};
+  const Handle cluster = [&] {
+    try {
+      return call_create_cluster(request, addresses, watch);
+    } catch (const Error& error) {
+      raise(is_windows ? explain_creation(error, request, networks, watch) : error);
+    }
+  }();
+  if (!is_windows) return {cluster, std::move(watch.problems)};
+
+  if (const auto objection = objection_to(cluster, watch)) {
+    DestroyCluster(cluster.cluster(), nullptr, nullptr,
+                   TRUE);  // it releases every node, even if it returns an error for one
+    raise(*objection);
+  }
+  for (const std::string& each : request.takes_disks ? Texts() : resources_of_type(cluster, kDiskType))
+    delete_resource(caller, cluster.open(CLUS_OBJECT_RESOURCE, each));  // the library has added all that the nodes see
+  choose_disk_witness(caller, cluster);
+  if (request.has_storage_spaces) enable_storage_spaces(caller, cluster, {});
+  add_sites_and_objects(caller, cluster);
+  return {cluster, std::move(watch.problems), is_real(cluster) ? Texts() : quorum_warnings(cluster)};
+}
+
+void complete_cluster(const Caller& caller, const Handle& cluster) {
+  add_available_disks(caller, cluster);
+  choose_disk_witness(caller, cluster);
+  add_sites_and_objects(caller, cluster);
+}
+
+void add_node(const Caller& caller, const Handle& cluster, const std::string& name, Defaults defaults,
+              bool takes_disks) {
+  const HNODE added =
+      AddClusterNode(cluster.cluster(), wide_name(name).c_str(), caller.progress, caller.progress_argument);
+  if (!added) {
+    const Error error = client::error_of_call(GetLastError());
+    raise({error.code, error.cause, Error::Kind::RejectedNode, name});
+  }
+  const Handle node(cluster.cluster(), CLUS_OBJECT_NODE, owned(added, CloseClusterNode));
+  if (defaults == Defaults::Minimal) return;
+  extend_subnet_sites(cluster, node.name());
+  if (takes_disks) add_available_disks(caller, cluster);
+}
+
+}  // namespace clus::tasks
