@@ -10,6 +10,8 @@ clus_layer(tasks
     roles.cpp
     storage_spaces.cpp
     task.cpp
+    validation.cpp
+    validation_tests.cpp
     virtual_machines.cpp
     witness.cpp
   USES clus_catalog clus_client deps::json)

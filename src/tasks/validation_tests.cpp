@@ -1,0 +1,249 @@
+#include "tasks/validation_tests.hpp"
+
+#include <algorithm>
+
+#include "base/text.hpp"
+#include "tasks/disks.hpp"
+#include "tasks/networks.hpp"
+#include "tasks/parts.hpp"
+#include "tasks/witness.hpp"
+
+namespace clus::tasks {
+namespace {
+
+using ComputerFacts = nlohmann::json;
+
+TestFinding finding_of(TestOutcome if_any, Texts problems) {
+  return {problems.empty() ? TestOutcome::Success : if_any, std::move(problems)};
+}
+
+TestFinding not_run(const char* why = "The nodes are not in a cluster.") { return {TestOutcome::NotRun, {why}}; }
+
+Texts problems_with(const Examined& it, const char* subject) {
+  Texts problems;
+  for (const auto& each : it.findings.at("problems"))
+    if (each.at("subject") == subject) problems.push_back(each.at("text").get<std::string>());
+  return problems;
+}
+
+TestFinding of_each_computer(const Examined& it, std::string (*describe)(const ComputerFacts&)) {
+  if (it.computers.empty()) return not_run("No simulated computer answers.");
+  Texts lines;
+  for (const ComputerFacts& each : it.computers)
+    lines.push_back(each.at("name").get<std::string>() + ": " + describe(each) + '.');
+  return {TestOutcome::Success, lines};
+}
+
+// `describe` returns a sentence, or nothing.
+TestFinding of_each_object(const Examined& it, TestOutcome if_any, DWORD listed, CLUSTER_CONTROL_OBJECT kind,
+                           std::string (*describe)(const Handle&)) {
+  if (!it.cluster) return not_run();
+  Texts lines;
+  for (const std::string& name : sorted_names(it.cluster->list(listed)))
+    if (const auto each = it.cluster->try_open(kind, name))
+      if (std::string line = describe(*each); !line.empty()) lines.push_back(std::move(line));
+  return finding_of(if_any, lines);
+}
+
+TestFinding list_groups(const Examined& it) {
+  return of_each_object(it, TestOutcome::Success, CLUSTER_ENUM_GROUP, CLUS_OBJECT_GROUP, [](const Handle& group) {
+    return group.name() + " is on " + client::group_state(group.group()).second + '.';
+  });
+}
+
+TestFinding list_networks(const Examined& it) {
+  if (!it.cluster) return not_run();
+  Texts lines;
+  for (const Network& each : networks_of(*it.cluster)) lines.push_back(each.name + ": " + each.subnet.text() + '.');
+  return {TestOutcome::Success, lines};
+}
+
+TestFinding list_resources(const Examined& it) {
+  return of_each_object(
+      it, TestOutcome::Success, CLUSTER_ENUM_RESOURCE, CLUS_OBJECT_RESOURCE,
+      [](const Handle& resource) { return resource.name() + ": " + resource.ask_text(CLCTL_GET_RESOURCE_TYPE) + '.'; });
+}
+
+TestFinding check_quorum(const Examined& it) {
+  return it.cluster ? finding_of(TestOutcome::Warning, quorum_warnings(*it.cluster)) : not_run();
+}
+
+TestFinding check_resources(const Examined& it) {
+  return of_each_object(
+      it, TestOutcome::Warning, CLUSTER_ENUM_RESOURCE, CLUS_OBJECT_RESOURCE, [](const Handle& resource) {
+        const bool has_failed =
+            GetClusterResourceState(resource.resource(), nullptr, nullptr, nullptr, nullptr) == ClusterResourceFailed;
+        return has_failed ? "The resource " + resource.name() + " has failed." : "";
+      });
+}
+
+TestFinding check_nodes(const Examined& it) {
+  if (!it.cluster) return of_each_computer(it, [](const ComputerFacts&) { return std::string("in no cluster"); });
+  return of_each_object(it, TestOutcome::Warning, CLUSTER_ENUM_NODE, CLUS_OBJECT_NODE, [](const Handle& node) {
+    return GetClusterNodeState(node.node()) == ClusterNodeDown ? "The node " + node.name() + " is down." : "";
+  });
+}
+
+TestFinding check_hyper_v(const Examined& it) {
+  Texts lacking;
+  for (const ComputerFacts& each : it.computers)
+    if (std::ranges::none_of(each.at("features").get<Texts>(),
+                             [](const std::string& name) { return same_folded(name, "Hyper-V"); }))
+      lacking.push_back(each.at("name").get<std::string>() + " lacks the feature Hyper-V.");
+  return lacking.size() == it.computers.size() ? not_run("No node has the feature Hyper-V.")
+                                               : finding_of(TestOutcome::Warning, lacking);
+}
+
+TestFinding list_memory(const Examined& it) {
+  return of_each_computer(it,
+                          [](const ComputerFacts& each) { return each.at("system").at("memoryMb").dump() + " MB"; });
+}
+
+TestFinding list_systems(const Examined& it) {
+  return of_each_computer(it, [](const ComputerFacts& each) {
+    return each.at("system").value("product", "") + ", " + each.at("system").value("version", "");
+  });
+}
+
+TestFinding list_services(const Examined& it) {
+  return of_each_computer(it, [](const ComputerFacts& each) { return "ClusSvc is " + each.value("service", ""); });
+}
+
+TestFinding list_computers(const Examined& it) {
+  return of_each_computer(it, [](const ComputerFacts& each) {
+    return each.value("hostName", "") + ", " + each.at("system").at("processors").dump() + " processors";
+  });
+}
+
+TestFinding check_addresses(const Examined& it) {
+  return finding_of(TestOutcome::Failure, problems_with(it, "network"));
+}
+
+TestFinding check_communication(const Examined& it) {
+  if (TestFinding routes = check_addresses(it); !routes.details.empty()) return routes;
+  const std::size_t count =
+      it.cluster ? it.cluster->list(CLUSTER_ENUM_NETWORK).size() : it.findings.at("networks").size();
+  if (count == 0) return not_run("No adapter is described.");
+  return finding_of(
+      TestOutcome::Warning,
+      count > 1 ? Texts() : Texts{"The nodes have one network only, which is a single point of failure."});
+}
+
+TestFinding list_disks(const Examined& it) {
+  const std::size_t count =
+      std::max(it.findings.at("disks").size(), it.cluster ? resources_of_type(*it.cluster, kDiskType).size() : 0);
+  if (count == 0) return not_run("No disk is visible to all nodes.");
+  return {TestOutcome::Success, {"Disks that all nodes see: " + std::to_string(count) + '.'}};
+}
+
+TestFinding check_domain(const Examined& it) {
+  if (const Texts problems = problems_with(it, "domain"); !problems.empty()) return {TestOutcome::Failure, problems};
+  if (!it.findings.value("workgroup", false)) return {TestOutcome::Success, {}};
+  return {TestOutcome::Warning,
+          {"The nodes are in a workgroup, so the cluster can have no account in Active Directory."}};
+}
+
+TestFinding check_membership(const Examined& it) {
+  return finding_of(TestOutcome::Warning, problems_with(it, "membership"));
+}
+
+TestFinding check_release(const Examined& it) { return finding_of(TestOutcome::Failure, problems_with(it, "release")); }
+
+TestFinding check_services(const Examined& it) {
+  Texts problems = problems_with(it, "feature");
+  problems.insert(problems.end(), it.silent.begin(), it.silent.end());
+  return finding_of(TestOutcome::Failure, problems);
+}
+
+constexpr char kClusterCategory[] = "Cluster Configuration", kHyperVCategory[] = "Hyper-V Configuration",
+               kSystemCategory[] = "System Configuration";
+
+// List Nodes and Validate Node Membership are ours.
+constexpr ValidationTest kValidationTests[] = {
+    {kClusterCategory, "List Cluster Core Groups", "Lists the groups and their owners.", list_groups},
+    {kClusterCategory, "List Cluster Network Information", "Lists the networks of the cluster.", list_networks},
+    {kClusterCategory, "List Cluster Resources", "Lists the resources.", list_resources},
+    {kClusterCategory, "List Cluster Volumes"},
+    {kClusterCategory, "List Clustered Roles", "Lists the groups and their owners.", list_groups},
+    {kClusterCategory, "Validate Quorum Configuration", "Checks whether an even number of nodes has a witness.",
+     check_quorum},
+    {kClusterCategory, "Validate Resource Status", "Checks whether a resource has failed.", check_resources},
+    {kClusterCategory, "Validate Service Principal Name"},
+    {kClusterCategory, "Validate Volume Consistency"},
+    {kHyperVCategory, "List Hyper-V Virtual Machine Information"},
+    {kHyperVCategory, "List Information About Servers Running Hyper-V"},
+    {kHyperVCategory, "Validate Compatibility of Virtual Fibre Channel SANs for Hyper-V"},
+    {kHyperVCategory, "Validate Hyper-V Integration Services Version"},
+    {kHyperVCategory, "Validate Hyper-V Memory Resource Pool Compatibility"},
+    {kHyperVCategory, "Validate Hyper-V Network Resource Pool And Virtual Switch Compatibility"},
+    {kHyperVCategory, "Validate Hyper-V Processor Resource Pool Compatibility"},
+    {kHyperVCategory, "Validate Hyper-V Role Installed", "Checks whether all nodes have Hyper-V, if any has.",
+     check_hyper_v},
+    {kHyperVCategory, "Validate Hyper-V Storage Resource Pool Compatibility"},
+    {kHyperVCategory, "Validate Hyper-V Virtual Machine Network Configuration"},
+    {kHyperVCategory, "Validate Hyper-V Virtual Machine Storage Configuration"},
+    {kHyperVCategory, "Validate Matching Processor Manufacturers"},
+    {"Inventory", "List BIOS Information"},
+    {"Inventory", "List Environment Variables"},
+    {"Inventory", "List Fibre Channel Host Bus Adapters"},
+    {"Inventory", "List iSCSI Host Bus Adapters"},
+    {"Inventory", "List Memory Information", "Lists the memory of each node.", list_memory},
+    {"Inventory", "List Nodes", "Lists the nodes and their states.", check_nodes},
+    {"Inventory", "List Operating System Information", "Lists the edition and version of each node.", list_systems},
+    {"Inventory", "List Plug and Play Devices"},
+    {"Inventory", "List Running Processes"},
+    {"Inventory", "List SAS Host Bus Adapters"},
+    {"Inventory", "List Services Information", "Lists the simulated services.", list_services},
+    {"Inventory", "List Software Updates"},
+    {"Inventory", "List System Drivers"},
+    {"Inventory", "List System Information", "Lists the name and processors of each node.", list_computers},
+    {"Inventory", "List Unsigned Drivers"},
+    {"Network", "List Network Binding Order"},
+    {"Network", "Validate Cluster Network Configuration"},
+    {"Network", "Validate IP Configuration", "Checks for duplicate addresses and missing routes.", check_addresses},
+    {"Network", "Validate Multiple Subnet Properties"},
+    {"Network", "Validate Network Communication", "Checks for more than one network between the nodes.",
+     check_communication},
+    {"Network", "Validate Windows Firewall Configuration"},
+    {"Storage", "List Disks", "Lists the disks that all nodes see.", list_disks},
+    {"Storage", "List Potential Cluster Disks", "Lists the disks that all nodes see.", list_disks},
+    {"Storage", "Validate CSV Network Bindings"},
+    {"Storage", "Validate CSV Settings"},
+    {"Storage", "Validate Disk Access Latency"},
+    {"Storage", "Validate Disk Arbitration"},
+    {"Storage", "Validate Disk Failover"},
+    {"Storage", "Validate File System"},
+    {"Storage", "Validate Microsoft MPIO-based disks"},
+    {"Storage", "Validate Multiple Arbitration"},
+    {"Storage", "Validate SCSI device Vital Product Data (VPD)"},
+    {"Storage", "Validate SCSI-3 Persistent Reservation"},
+    {"Storage", "Validate Simultaneous Failover"},
+    {"Storage Spaces Direct", "List Disks for Storage Spaces Direct"},
+    {"Storage Spaces Direct", "List Storage Enclosures"},
+    {"Storage Spaces Direct", "List Storage Pools"},
+    {"Storage Spaces Direct", "Verify Node and Disk Configuration"},
+    {"Storage Spaces Direct", "Verify Unique Enclosure Identifiers"},
+    {kSystemCategory, "Validate Active Directory Configuration", "Checks whether the nodes are in one domain.",
+     check_domain},
+    {kSystemCategory, "Validate All Drivers Signed"},
+    {kSystemCategory, "Validate Cluster Service and Driver Settings"},
+    {kSystemCategory, "Validate Memory Dump Settings"},
+    {kSystemCategory, "Validate Node Membership", "Checks whether a node belongs to another cluster.",
+     check_membership},
+    {kSystemCategory, "Validate Operating System Edition", "Lists the edition and version of each node.", list_systems},
+    {kSystemCategory, "Validate Operating System Installation Option"},
+    {kSystemCategory, "Validate Operating System Version",
+     "Checks whether the releases of the nodes can share a cluster.", check_release},
+    {kSystemCategory, "Validate Required Services", "Checks whether each computer runs and has the clustering feature.",
+     check_services},
+    {kSystemCategory, "Validate Same Processor Architecture"},
+    {kSystemCategory, "Validate Service Pack Levels"},
+    {kSystemCategory, "Validate Software Update Levels"},
+    {kSystemCategory, "Validate System Drive Variable"},
+};
+
+}  // namespace
+
+std::span<const ValidationTest> validation_tests() { return kValidationTests; }
+
+}  // namespace clus::tasks

@@ -1,0 +1,31 @@
+#pragma once
+// The tests of validation.hpp. Source of their names: Microsoft, the output of Test-Cluster -List.
+#include <nlohmann/json.hpp>
+#include <span>
+
+#include "tasks/validation.hpp"
+
+namespace clus::tasks {
+
+// What the tests look at.
+struct Examined {
+  std::optional<Handle> cluster;
+  nlohmann::json findings;                  // of "computer validate"
+  std::vector<nlohmann::json> computers{};  // "computer status" of the simulated ones that answer
+  Texts silent{};                           // a sentence for each that does not
+};
+
+struct TestFinding {
+  TestOutcome outcome;
+  Texts details;
+};
+
+struct ValidationTest {
+  const char *category, *name;
+  const char* description = "Is not simulated, and does not run.";
+  TestFinding (*run)(const Examined&) = nullptr;
+};
+
+std::span<const ValidationTest> validation_tests();
+
+}  // namespace clus::tasks
