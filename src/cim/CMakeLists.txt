@@ -15,12 +15,13 @@ if(NOT CLUSAPI_SAMPLES)
   return()
 endif()
 
-add_library(clus_cim_engine OBJECT engine.cpp requests.cpp subscription.cpp
+add_library(clus_cim_engine OBJECT engine.cpp requests.cpp subscription.cpp task_requests.cpp
   provider/associations.cpp provider/calls.cpp provider/computers.cpp
-  provider/connection.cpp provider/creation_methods.cpp
+  provider/cluster_methods.cpp provider/connection.cpp provider/control_methods.cpp provider/creation_methods.cpp
   provider/fault_domains.cpp provider/lookup.cpp provider/method_call.cpp provider/object_methods.cpp
-  provider/objects.cpp provider/placement_methods.cpp provider/properties.cpp provider/storage.cpp provider/subject.cpp)
-target_link_libraries(clus_cim_engine PUBLIC clus_cim clus_client PRIVATE deps::json)
+  provider/objects.cpp provider/placement_methods.cpp provider/properties.cpp provider/storage.cpp
+  provider/storage_methods.cpp provider/subject.cpp)
+target_link_libraries(clus_cim_engine PUBLIC clus_cim clus_tasks PRIVATE deps::json)
 
 add_library(clusapi_cim MODULE)
 target_link_libraries(clusapi_cim PRIVATE clus_cim_engine clusapi)
@@ -29,7 +30,7 @@ if(WIN32)  # src/wmi adds its front ends and exports
   set_target_properties(clusapi_cim PROPERTIES PREFIX "")
   clus_windows_binary(clusapi_cim "The WMI namespace of simulated clusters")
 else()
-  file(CONFIGURE OUTPUT exports.map CONTENT "{ global: ClusapiCimRequest; local: *; };\n")
+  file(CONFIGURE OUTPUT exports.map CONTENT "{ global: ClusapiCimRequest; ClusapiTaskRequest; local: *; };\n")
   target_link_options(clusapi_cim PRIVATE -Wl,--version-script=${CMAKE_CURRENT_BINARY_DIR}/exports.map -Wl,--as-needed)
   set_target_properties(clusapi_cim PROPERTIES BUILD_WITH_INSTALL_RPATH ON INSTALL_RPATH $ORIGIN)
 endif()

@@ -6,6 +6,7 @@
 #include "cim/provider/lookup.hpp"
 #include "cim/provider/method_call.hpp"
 #include "cim/provider/properties.hpp"
+#include "cim/wql/path.hpp"
 
 namespace clus::cim {
 namespace {
@@ -14,7 +15,7 @@ namespace {
 std::uint32_t build_for_descriptions(Connection& connection) try {
   return connection.build();
 } catch (const Failure& failure) {
-  if (!is_unreachable(failure) || !connection.is_member()) throw;
+  if (!is_unreachable(failure) || !connection.has_feature()) throw;
   return UINT32_MAX;
 }
 
@@ -54,11 +55,19 @@ ClassPtr class_of_result(const ClassPtr& whole, const Selection& query, Unselect
   return make_class(std::move(shown));
 }
 
-// root\MSCluster has no namespaces below it.
+// A namespace of Windows has a child for the descriptions of its classes. Windows Admin Center detects a cluster by it.
+Instance localized_namespace(const Target& target, const ClassPtr& type) {
+  require_namespace(target);
+  Instance child(type);
+  child.set("Name", "ms_409");
+  return child;
+}
+
 Answer run_selection(const Target& target, const Selection& query, Unselected unselected) {
   const ClassPtr& type = query.type;
   const bool is_of_cluster = type->name != kNamespacesClass;
-  if (!is_of_cluster && is_namespace(target.name_space, kNamespace)) return {};
+  if (!is_of_cluster && is_namespace(target.name_space, kNamespace))
+    return {select_among({localized_namespace(target, type)}, query, unselected)};
   require_namespace_of(*type, target);
   if (is_computer_class(type->name)) return {select_among(computer_instances(target.host, type), query, unselected)};
   Connection connection(target);
@@ -125,7 +134,7 @@ Answer run_schema_query(const Target& target, const SchemaQuery& query) {
 bool has_namespace(const Target& target) { return Connection(target).has_namespace(); }
 
 void require_namespace(const Target& target) {
-  if (Connection connection(target); !connection.is_member()) connection.cluster();
+  if (Connection connection(target); !connection.has_feature()) connection.cluster();
 }
 
 Answer run_query(const Target& target, const Query& query, Unselected unselected) {
@@ -178,12 +187,20 @@ void modify_instance(const Target& target, const Instance& path, const NamedValu
   set_private(subject->handle(), own);
 }
 
+bool is_ignored(const Member& parameter) {
+  return parameter.type.scalar == Scalar::Object && parameter.name == "Parameters";
+}
+
 Instance check_arguments(const Method& method, const NamedValues& arguments) {
   Instance input(method.input);
   for (const auto& [name, value] : arguments) {
     if (const auto index = method.input->find(name)) {
       const Type type = method.input->members[*index].type;
-      if (type.scalar == Scalar::Object) continue;  // Parameters, which no simulated resource reads
+      if (is_ignored(method.input->members[*index])) continue;
+      if (const auto* const path = type.scalar == Scalar::Object ? std::get_if<std::string>(&value) : nullptr) {
+        input.set(name, share(parse_path(*path)));
+        continue;
+      }
       if (!convert(value, type))
         throw Failure(Code::InvalidParameter, name + " of " + method.name + " has the type " + name_of(type) +
                                                   ", which cannot hold this value.");

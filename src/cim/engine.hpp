@@ -39,7 +39,7 @@ bool is_selected(Leniency leniency);
 // Throws the failure if it does, and otherwise leaves a warning. `call` and `remedy` are those of a Violation.
 void refuse(Leniency leniency, const Failure& failure, const std::string& call, const std::string& remedy);
 
-// A member of a cluster that is down has the namespace, too.
+// A computer has the namespace if it has the feature, also outside a cluster.
 bool has_namespace(const Target& target);
 void require_namespace(const Target& target);
 
@@ -52,6 +52,9 @@ std::vector<Instance> select_among(std::vector<Instance> all, const Selection& q
 Instance get_object(const Target& target, const Instance& path);
 
 void modify_instance(const Target& target, const Instance& path, const NamedValues& changes);
+
+// Returns whether it is an object of Parameters, which no simulated resource reads.
+bool is_ignored(const Member& parameter);
 
 // Returns the arguments with their types, without calling the method.
 Instance check_arguments(const Method& method, const NamedValues& arguments);

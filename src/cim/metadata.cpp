@@ -22,6 +22,8 @@ std::string mof_value(const Value& value, Type type) {
   std::string items;
   if (const auto* texts = std::get_if<Texts>(&value))
     for (const std::string& each : *texts) items += ", " + mof_value(each, {});
+  else if (const auto* objects = std::get_if<Instances>(&value))
+    for (const InstancePtr& each : *objects) items += ", " + mof_value(each, {Scalar::Object});
   else
     for (const std::uint32_t each : std::get<Numbers>(value)) items += ", " + std::to_string(each);
   return '{' + items.erase(0, 2) + '}';
@@ -40,8 +42,9 @@ std::string mof_class(const Class& type) {
   std::string text = "class " + type.name + (type.ancestors.empty() ? "" : " : " + type.ancestors[0]) + "\n{\n";
   for (const Member& each : type.members) text += '\t' + mof_declaration(each) + ";\n";
   for (const Method& method : type.methods) {
+    const auto result = method.output->find("ReturnValue");
     text += method.is_static ? "\t[static] " : "\t";
-    text += (method.output->find("ReturnValue") ? "uint32 " : "void ") + method.name + '(';
+    text += (result ? name_of(method.output->members[*result].type) : "void") + ' ' + method.name + '(';
     for (const Member& each : method.parameters) text += (each.position == 0 ? "" : ", ") + mof_declaration(each);
     text += ");\n";
   }

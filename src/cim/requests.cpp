@@ -32,6 +32,11 @@ class ReplyWriter {
   Json json_of(std::monostate) { return nullptr; }
   Json json_of(const InstancePtr& instance) { return json_of(*instance); }
 
+  Json json_of(const Instances& instances) {
+    Json all = Json::array();
+    for (const InstancePtr& each : instances) all.push_back(json_of(*each));
+    return all;
+  }
   template <class Plain>
   Json json_of(const Plain& value) {
     return value;

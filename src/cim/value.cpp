@@ -82,6 +82,7 @@ std::optional<Value> convert_text(const std::string& text, Scalar scalar) {
 }
 
 std::optional<Value> convert_array(Value value, Scalar scalar) {
+  if (scalar == Scalar::Object) return std::holds_alternative<Instances>(value) ? std::optional(value) : std::nullopt;
   if (const auto* text = std::get_if<std::string>(&value)) value = text->empty() ? Texts() : Texts{*text};
   const auto* const texts = std::get_if<Texts>(&value);
   if (scalar == Scalar::String ? texts != nullptr : std::holds_alternative<Numbers>(value)) return value;

@@ -37,11 +37,13 @@ std::optional<Type> type_named(std::string_view name);
 
 struct Instance;
 using InstancePtr = std::shared_ptr<const Instance>;
+using Instances = std::vector<InstancePtr>;  // only methods return them
 using Texts = std::vector<std::string>;
 using Numbers = std::vector<std::uint32_t>;
 
 // A time is text, "20260131235959.000000+000", always in UTC. A reference is an instance that has only its keys.
-using Value = std::variant<std::monostate, bool, std::int64_t, std::uint64_t, std::string, Texts, Numbers, InstancePtr>;
+using Value = std::variant<std::monostate, bool, std::int64_t, std::uint64_t, std::string, Texts, Numbers, InstancePtr,
+                           Instances>;
 
 inline bool is_null(const Value& value) { return value.index() == 0; }
 inline Value unsigned_value(std::uint64_t number) { return number; }

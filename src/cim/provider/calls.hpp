@@ -1,13 +1,13 @@
 #pragma once
 // The C API for the provider. What it raises is also a Failure.
 #include "cim/instance.hpp"
-#include "client/handle.hpp"
+#include "tasks/task.hpp"
 
 namespace clus::cim {
 
 using client::check, client::check_started, client::decode_text, client::decode_texts, client::Handle, client::narrow,
     client::open_key, client::owned, client::read_items, client::read_names, client::read_text, client::read_two_texts,
-    client::registry_value, client::RegistryKey, client::wide, client::wide_name, client::WideText;
+    client::registry_value, client::RegistryKey, client::wide, client::wide_name, client::WideText, tasks::test_request;
 
 bool is_gone(const Failure& failure);
 bool is_unreachable(const Failure& failure);

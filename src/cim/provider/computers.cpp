@@ -1,7 +1,8 @@
 #include "cim/provider/computers.hpp"
 
+#include <nlohmann/json.hpp>
+
 #include "cim/provider/calls.hpp"
-#include "cim/provider/test_request.hpp"
 #include "cim/wql/path.hpp"
 #include "clusapi/resource_platform.h"
 

@@ -1,18 +1,12 @@
 #include "cim/provider/connection.hpp"
 
+#include <nlohmann/json.hpp>
+
 #include "base/text.hpp"
-#include "cim/provider/test_request.hpp"
-#include "client/test_session.hpp"
 
 namespace clus::cim {
 
-nlohmann::json test_request(const std::string& cluster, const char* operation, const nlohmann::json& arguments) {
-  return nlohmann::json::parse(client::TestSession().request(operation, cluster, arguments.dump()));
-}
-
-bool is_selected(Leniency leniency) {
-  return test_request({}, "strict check", {{"rule", leniency.name}}).at("selected");
-}
+bool is_selected(Leniency leniency) { return tasks::is_selected(leniency); }
 
 void refuse(Leniency leniency, const Failure& failure, const std::string& call, const std::string& remedy) {
   if (is_selected(leniency)) throw Failure(failure.code(), failure.what() + (' ' + remedy), failure.win32());
@@ -33,10 +27,11 @@ const Handle& Connection::cluster() try {
   return *cluster_;
 } catch (const Failure& failure) {
   const std::string computer = "computer" + (opened_by_.empty() ? "" : ' ' + excerpt(opened_by_));
-  if (failure.win32() != EPT_S_NOT_REGISTERED || is_member())
+  if (failure.win32() != EPT_S_NOT_REGISTERED || has_feature())
     throw failure.after("The cluster of the " + computer + " cannot be reached.");
   throw Failure(Code::InvalidNamespace,
-                "Invalid namespace. The " + computer + " is in no cluster, so it has no " + kNamespace +
+                "Invalid namespace. The " + computer +
+                    " is in no cluster and has no simulated clustering feature, so it has no " + kNamespace +
                     ". Create a cluster, or name another computer.",
                 failure.win32());
 }
@@ -81,15 +76,16 @@ DWORD Connection::node_state() const {
   return state;
 }
 
-bool Connection::is_member() const try {
+// The library takes every unknown name for a computer with the feature.
+bool Connection::has_feature() const try {
   const DWORD state = node_state();
-  return state == ClusterStateRunning || state == ClusterStateNotRunning;
+  return state == ClusterStateNotConfigured ? is_simulated_computer(opened_by_) : state != ClusterStateNotInstalled;
 } catch (const Failure&) {
   return false;  // opening the cluster tells why
 }
 
 bool Connection::has_namespace() try {
-  if (!is_member()) cluster();
+  if (!has_feature()) cluster();
   return true;
 } catch (const Failure& failure) {
   if (!is_unreachable(failure)) throw;
@@ -108,9 +104,7 @@ std::vector<Connection::Listed> Connection::list(DWORD what) {
   return found;
 }
 
-bool Connection::fails_incomplete_moves() {
-  return test_request(opened_by_, "strict check", {{"rule", "incomplete-move"}}).at("selected");
-}
+bool Connection::fails_incomplete_moves() { return tasks::is_selected(Leniency{"incomplete-move"}, opened_by_); }
 
 void Connection::warn_of_incomplete_move(const std::string& method, DWORD code, const std::string& group) {
   test_request(opened_by_, "warning add",

@@ -28,7 +28,7 @@ class Connection {
   // These need no running cluster.
   std::string host() const { return host_.empty() ? "localhost" : host_; }
   DWORD node_state() const;
-  bool is_member() const;
+  bool has_feature() const;
   bool has_namespace();
 
   struct Listed {

@@ -1,71 +1,60 @@
-// The methods that create groups and resources. One that fails leaves nothing behind.
+// The methods that create and delete groups, resources and types. One that fails leaves nothing behind.
 #include "cim/provider/method_call.hpp"
-#include "cim/provider/objects.hpp"
-#include "cim/provider/properties.hpp"
-#include "cim/provider/storage.hpp"
+#include "tasks/parts.hpp"
+#include "tasks/virtual_machines.hpp"
 
 namespace clus::cim {
 namespace {
 
-auto new_group(Connection& connection, const std::string& name, DWORD type) {
-  CLUSTER_CREATE_GROUP_INFO info{CLUSTER_CREATE_GROUP_INFO_VERSION, static_cast<CLUSGROUP_TYPE>(type)};
-  return owned(CreateClusterGroupEx(connection.raw(), wide_name(name).c_str(), &info), CloseClusterGroup);
-}
-
-auto new_resource(Connection& connection, HGROUP group, const std::string& name, const std::string& type,
-                  const NamedValues& properties) {
-  auto resource =
-      owned(CreateClusterResource(group, wide_name(name).c_str(), wide(type).c_str(), 0), CloseClusterResource);
-  try {
-    set_private(connection.open(CLUS_OBJECT_RESOURCE, name), properties);
-  } catch (const Failure&) {
-    DeleteClusterResource(resource.get());
-    throw;
-  }
-  return resource;
+void refuse_chosen_id(const MethodCall& call) {
+  if (!call.text("Id").empty()) throw Failure(Code::NotSupported, "The cluster chooses the id. Leave Id out.");
 }
 
 void create_group(MethodCall& call) {
-  if (!call.text("Id").empty())
-    throw Failure(Code::NotSupported, "The cluster chooses the id of a group. Leave Id out.");
-  const std::string name = call.need("GroupName").text("GroupName");
-  new_group(call.connection, name,
-            is_null(call.input.get("GroupType")) ? DWORD{ClusGroupTypeUnknown} : call.number("GroupType"));
-  call.output.set("Id", object_named(call.connection, CLUS_OBJECT_GROUP, name)->text("Id"));
+  refuse_chosen_id(call);
+  const auto type = static_cast<DWORD>(call.given_number("GroupType").value_or(ClusGroupTypeUnknown));
+  call.output.set("Id",
+                  tasks::create_group(call.connection.cluster(), call.need("GroupName").text("GroupName"), type).id());
 }
 
-// No Hyper-V has given the machine an id, so it takes that of its group.
+void create_resource(MethodCall& call) {
+  refuse_chosen_id(call);
+  const Handle resource =
+      tasks::create_resource(call.open(CLUS_OBJECT_GROUP, "Group"), call.need("ResourceType").text("ResourceType"),
+                             call.need("ResourceName").text("ResourceName"), {}, call.number("SeparateMonitor"));
+  call.output.set("Id", resource.id());
+}
+
+void create_resource_type(MethodCall& call) {
+  check(CreateClusterResourceType(call.connection.raw(), call.name("Name").c_str(),
+                                  wide_name(call.text("DisplayName")).c_str(), call.name("DLLName").c_str(),
+                                  call.number("LooksAlivePollInterval"), call.number("IsAlivePollInterval")));
+}
+
 void add_virtual_machine(MethodCall& call) {
-  const std::string name = call.need("VirtualMachine").text("VirtualMachine");
-  const auto group = new_group(call.connection, name, ClusGroupTypeVirtualMachine);
-  try {
-    const NamedValues id{{"VmId", object_named(call.connection, CLUS_OBJECT_GROUP, name)->text("Id")}};
-    const auto add = [&](const std::string& type) {
-      return new_resource(call.connection, group.get(), type + ' ' + name, type, id);
-    };
-    const auto configuration = add("Virtual Machine Configuration"), machine = add("Virtual Machine");
-    check(AddClusterResourceDependency(machine.get(), configuration.get()));
-  } catch (const Failure&) {
-    DestroyClusterGroup(group.get());
-    throw;
-  }
+  const auto defaults = is_selected(Leniency{"release-objects"}) ? tasks::Defaults::Windows : tasks::Defaults::Minimal;
+  tasks::add_virtual_machine(call.caller(), call.connection.cluster(),
+                             {.name = call.need("VirtualMachine").text("VirtualMachine"), .defaults = defaults});
 }
 
-void add_disk(MethodCall& call) {
-  Connection& connection = call.connection;
-  const std::string name = call.text("ResourceName").empty() ? call.subject->name : call.text("ResourceName");
-  const bool is_gpt = !call.subject->text("GptGuid").empty();
-  const Handle storage = connection.open(CLUS_OBJECT_GROUP, group_of_type(connection, ClusGroupTypeAvailableStorage));
-  const auto disk =
-      new_resource(connection, storage.as<HGROUP>(), name, kDiskType,
-                   {{"DiskIdType", is_gpt}, {is_gpt ? "DiskIdGuid" : "DiskSignature", call.subject->text("Id")}});
-  call.await(OnlineClusterResourceEx2(disk.get(), 0, nullptr, 0, nullptr), disk.get(), CLUSAPI_GOAL_SETTLED);
-  call.output.set("Path", object_named(connection, CLUS_OBJECT_RESOURCE, name)->keys().relative_path());
+// A simulated machine has no files that could have changed.
+void update_virtual_machine(MethodCall& call) {
+  if (!call.subject->text("Type").starts_with("Virtual Machine"))
+    throw Failure(Code::InvalidParameter, "The resource is not a virtual machine.");
 }
 
-constexpr MethodBody kCreationMethods[] = {{"ResourceGroup.CreateGroup", create_group},
-                                           {"Cluster.AddVirtualMachine", add_virtual_machine},
-                                           {"AvailableDisk.AddToCluster", add_disk}};
+constexpr MethodBody kCreationMethods[] = {
+    {"ResourceGroup.CreateGroup", create_group},
+    {"Resource.CreateResource", create_resource},
+    {"Resource.DeleteResource",
+     [](MethodCall& call) { check(DeleteClusterResourceEx(call.handle<HRESOURCE>(), call.reason())); }},
+    {"ResourceType.CreateResourceType", create_resource_type},
+    {"ResourceType.DeleteResourceType",
+     [](MethodCall& call) {
+       check(DeleteClusterResourceType(call.connection.raw(), wide(call.subject->name).c_str()));
+     }},
+    {"Cluster.AddVirtualMachine", add_virtual_machine},
+    {"Resource.UpdateVirtualMachine", update_virtual_machine}};
 
 }  // namespace
 

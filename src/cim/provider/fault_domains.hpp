@@ -4,6 +4,6 @@
 
 namespace clus::cim {
 
-Subjects fault_domains(Connection& connection, const ClassPtr& type);
+Subjects fault_domains(Connection& connection);
 
 }  // namespace clus::cim

@@ -52,7 +52,7 @@ Subjects all_subjects(Connection& connection, const ClassPtr& type) {
   if (const auto kind = kind_of(*type)) return all_objects(connection, *kind);
   if (lies_on_resource(*type)) return all_storage(connection, type);
   if (type->name == "MSCluster_AvailableDisk") return available_disks(connection, type);
-  if (type->name == "MSCluster_FaultDomain") return fault_domains(connection, type);
+  if (type->name == "MSCluster_FaultDomain") return fault_domains(connection);
   if (type->name == "MSCluster_StorageSpacesDirect") return one_for_each(CLUS_OBJECT_CLUSTER, storage_spaces);
   if (type->name == "MSCluster_Service") return one_for_each(CLUS_OBJECT_NODE, service_of);
   if (type->name != kNamespacesClass) return all_links(connection, type);

@@ -26,6 +26,31 @@ Texts MethodCall::texts(const char* parameter) const {
   return is_null(value) ? Texts() : std::get<Texts>(value);
 }
 
+std::string MethodCall::bytes(const char* parameter) const {
+  const auto* const numbers = std::get_if<Numbers>(&input.get(parameter));
+  return numbers ? std::string(numbers->begin(), numbers->end()) : "";
+}
+
+std::optional<std::string> MethodCall::given_text(const char* parameter) const {
+  return is_null(input.get(parameter)) ? std::nullopt : std::optional(text(parameter));
+}
+
+std::optional<std::uint64_t> MethodCall::given_number(const char* parameter) const {
+  const Value value = convert(input.get(parameter), {Scalar::Uint64}).value();
+  return is_null(value) ? std::nullopt : std::optional(std::get<std::uint64_t>(value));
+}
+
+Handle MethodCall::open(CLUSTER_CONTROL_OBJECT kind, const char* parameter) const {
+  return connection.open(kind, need(parameter).text(parameter));
+}
+
+WideText MethodCall::name(const char* parameter) const { return wide_name(need(parameter).text(parameter)); }
+
+const WCHAR* MethodCall::reason() {
+  reason_text = wide(text("Reason"));
+  return reason_text.empty() ? nullptr : reason_text.c_str();
+}
+
 const MethodCall& MethodCall::need(const char* parameter) const {
   if (is_null(input.get(parameter)))
     throw Failure(Code::InvalidParameter, method.name + " needs the parameter " + parameter + '.');
@@ -52,7 +77,8 @@ void MethodCall::await(DWORD code, HANDLE object, DWORD goal) const {
 void perform(const Class& type, MethodCall& call) {
   const std::string name = type.name.substr(type.name.find('_') + 1) + '.' + call.method.name;
   if (call.output.type->find("ReturnValue")) call.output.set("ReturnValue", unsigned_value(0));
-  for (const auto bodies : {object_methods(), creation_methods(), placement_methods()})
+  for (const auto bodies : {object_methods(), creation_methods(), placement_methods(), cluster_methods(),
+                            control_methods(), storage_methods(), fault_domain_methods()})
     for (const MethodBody& each : bodies)
       if (each.name == name) return each.perform(call);
   throw std::logic_error("Nothing performs " + name);

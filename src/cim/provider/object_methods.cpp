@@ -1,6 +1,7 @@
 // The methods of nodes, groups and resources.
 #include "cim/provider/method_call.hpp"
 #include "cim/provider/objects.hpp"
+#include "tasks/roles.hpp"
 
 namespace clus::cim {
 namespace {
@@ -10,24 +11,31 @@ DWORD with_node(MethodCall& call, const std::string& name, const std::function<D
   return name.empty() ? use(nullptr) : use(call.connection.open(CLUS_OBJECT_NODE, name).as<HNODE>());
 }
 
+// Calls a function that ends with flags, a property list and a reason.
+template <class Function, class... Objects>
+DWORD with_parameters(MethodCall& call, Function function, Objects... objects) {
+  std::string list = call.bytes("Parameters");
+  return function(objects..., call.number("Flags"), list.empty() ? nullptr : reinterpret_cast<BYTE*>(list.data()),
+                  static_cast<DWORD>(list.size()), call.reason());
+}
+
 void pause_node(MethodCall& call) {
   const DWORD drain = call.choice("DrainType", 2);
   check_started(with_node(call, drain == 0 ? "" : call.text("TargetNode"), [&](HNODE target) {
     return PauseClusterNodeEx2(call.handle<HNODE>(), drain != 0,
                                drain == 1 ? CLUSAPI_NODE_PAUSE_REMAIN_ON_PAUSED_NODE_ON_MOVE_ERROR : 0, target,
-                               nullptr);
+                               call.reason());
   }));
 }
 
 void resume_node(MethodCall& call) {
   const auto failback = static_cast<CLUSTER_NODE_RESUME_FAILBACK_TYPE>(call.choice("FailbackType", 2));
-  check_started(ResumeClusterNodeEx2(call.handle<HNODE>(), failback, 0, nullptr));
+  check_started(ResumeClusterNodeEx2(call.handle<HNODE>(), failback, 0, call.reason()));
 }
 
 DWORD begin_move(MethodCall& call, HGROUP group, const char* parameter) {
-  return with_node(call, call.text(parameter), [&](HNODE target) {
-    return MoveClusterGroupEx2(group, target, call.number("Flags"), nullptr, 0, nullptr);
-  });
+  return with_node(call, call.text(parameter),
+                   [&](HNODE target) { return with_parameters(call, MoveClusterGroupEx2, group, target); });
 }
 
 // Released tests expect a move that comes back to succeed.
@@ -47,32 +55,22 @@ void move_volume(MethodCall& call) {
 
 void start_group(MethodCall& call) {
   const auto group = call.handle<HGROUP>();
-  call.await(OnlineClusterGroupEx2(group, nullptr, call.number("Flags"), nullptr, 0, nullptr), group,
-             CLUSAPI_GOAL_ONLINE);
+  call.await(with_parameters(call, OnlineClusterGroupEx2, group, nullptr), group, CLUSAPI_GOAL_ONLINE);
 }
 
 void stop_group(MethodCall& call) {
   const auto group = call.handle<HGROUP>();
-  call.await(OfflineClusterGroupEx2(group, call.number("Flags"), nullptr, 0, nullptr), group, CLUSAPI_GOAL_OFFLINE);
-}
-
-void set_preferred_owners(MethodCall& call) {
-  std::vector<Handle> opened;
-  std::vector<HNODE> nodes;
-  for (const std::string& name : call.need("NodeNames").texts("NodeNames"))
-    if (!name.empty()) nodes.push_back(opened.emplace_back(call.connection.open(CLUS_OBJECT_NODE, name)).as<HNODE>());
-  check(SetClusterGroupNodeList(call.handle<HGROUP>(), static_cast<DWORD>(nodes.size()), nodes.data()));
+  call.await(with_parameters(call, OfflineClusterGroupEx2, group), group, CLUSAPI_GOAL_OFFLINE);
 }
 
 void start_resource(MethodCall& call) {
   const auto resource = call.handle<HRESOURCE>();
-  call.await(OnlineClusterResourceEx2(resource, 0, nullptr, 0, nullptr), resource, CLUSAPI_GOAL_ONLINE);
+  call.await(with_parameters(call, OnlineClusterResourceEx2, resource), resource, CLUSAPI_GOAL_ONLINE);
 }
 
 void stop_resource(MethodCall& call) {
   const auto resource = call.handle<HRESOURCE>();
-  call.await(OfflineClusterResourceEx2(resource, call.number("Flags"), nullptr, 0, nullptr), resource,
-             CLUSAPI_GOAL_OFFLINE);
+  call.await(with_parameters(call, OfflineClusterResourceEx2, resource), resource, CLUSAPI_GOAL_OFFLINE);
 }
 
 void get_dependencies(MethodCall& call) {
@@ -106,7 +104,26 @@ constexpr MethodBody kObjectMethods[] = {
      [](MethodCall& call) { check_started(begin_move(call, call.handle<HGROUP>(), "NodeName")); }},
     {"ResourceGroup.GetPreferredOwners",
      [](MethodCall& call) { call.output.set("NodeNames", call.subject->handle().list(CLUSTER_GROUP_ENUM_NODES)); }},
-    {"ResourceGroup.SetPreferredOwners", set_preferred_owners},
+    {"ResourceGroup.MoveToNewNodeParams",
+     [](MethodCall& call) { check_started(begin_move(call, call.handle<HGROUP>(), "NodeName")); }},
+    {"ResourceGroup.TakeOfflineParams", stop_group},
+    {"ResourceGroup.CancelOperation",
+     [](MethodCall& call) { check_started(CancelClusterGroupOperation(call.handle<HGROUP>(), call.number("Flags"))); }},
+    {"ResourceGroup.Rename",
+     [](MethodCall& call) { check(SetClusterGroupName(call.handle<HGROUP>(), call.name("NewName").c_str())); }},
+    {"ResourceGroup.GetGroupType",
+     [](MethodCall& call) {
+       call.output.set("ReturnValue", unsigned_value(tasks::group_type_of(call.subject->handle())));
+     }},
+    {"ResourceGroup.SetGroupType",
+     [](MethodCall& call) {
+       tasks::set_common(call.subject->handle(),
+                         {{"GroupType", std::to_string(call.need("GroupType").number("GroupType"))}});
+     }},
+    {"ResourceGroup.SetPreferredOwners",
+     [](MethodCall& call) {
+       tasks::set_preferred_owners(call.subject->handle(), call.need("NodeNames").texts("NodeNames"));
+     }},
     {"ResourceGroup.DeleteGroup", [](MethodCall& call) { check(DeleteClusterGroup(call.handle<HGROUP>())); }},
     {"ResourceGroup.DestroyGroup", [](MethodCall& call) { check(DestroyClusterGroup(call.handle<HGROUP>())); }},
     {"Resource.BringOnline", start_resource},
@@ -116,6 +133,37 @@ constexpr MethodBody kObjectMethods[] = {
      [](MethodCall& call) { call.output.set("NodeNames", call.subject->handle().list(CLUSTER_RESOURCE_ENUM_NODES)); }},
     {"Resource.GetDependencies", get_dependencies},
     {"Resource.SetDependencies", set_dependencies},
+    {"Resource.TakeOfflineParams", stop_resource},
+    {"Resource.AddDependency",
+     [](MethodCall& call) {
+       check(AddClusterResourceDependency(call.handle<HRESOURCE>(),
+                                          call.open(CLUS_OBJECT_RESOURCE, "Resource").resource()));
+     }},
+    {"Resource.RemoveDependency",
+     [](MethodCall& call) {
+       check(RemoveClusterResourceDependency(call.handle<HRESOURCE>(),
+                                             call.open(CLUS_OBJECT_RESOURCE, "Resource").resource()));
+     }},
+    {"Resource.AddPossibleOwner",
+     [](MethodCall& call) {
+       check(AddClusterResourceNode(call.handle<HRESOURCE>(), call.open(CLUS_OBJECT_NODE, "NodeName").node()));
+     }},
+    {"Resource.RemovePossibleOwner",
+     [](MethodCall& call) {
+       check(RemoveClusterResourceNode(call.handle<HRESOURCE>(), call.open(CLUS_OBJECT_NODE, "NodeName").node()));
+     }},
+    {"Resource.MoveToNewGroup",
+     [](MethodCall& call) {
+       tasks::change_group(call.caller(), call.subject->handle(), call.open(CLUS_OBJECT_GROUP, "Group"));
+     }},
+    {"Resource.Rename",
+     [](MethodCall& call) { check(SetClusterResourceName(call.handle<HRESOURCE>(), call.name("NewName").c_str())); }},
+    {"ResourceType.GetPossibleOwners",
+     [](MethodCall& call) {
+       call.output.set("NodeNames", call.subject->handle().list(CLUSTER_RESOURCE_TYPE_ENUM_NODES));
+     }},
+    {"Network.Rename",
+     [](MethodCall& call) { check(SetClusterNetworkName(call.handle<HNETWORK>(), call.name("NewName").c_str())); }},
     {"ClusterSharedVolume.MoveToNewHost", move_volume}};
 
 }  // namespace

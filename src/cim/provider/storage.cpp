@@ -126,13 +126,11 @@ Subjects available_disks(Connection& connection, const ClassPtr& type) {
   Texts nodes;
   for (const SubjectPtr& each : all_objects(connection, CLUS_OBJECT_NODE)) nodes.push_back(each->name);
   Subjects disks;
-  int number = 0;
-  for (NamedValues& disk :
-       disks_in(connection.open(CLUS_OBJECT_RESOURCE_TYPE, kDiskType).ask(CLCTL_STORAGE_GET_AVAILABLE_DISKS_EX))) {
-    std::string name;
-    do {
-      name = "Cluster Disk " + std::to_string(++number);
-    } while (connection.try_open(CLUS_OBJECT_RESOURCE, name));
+  auto found =
+      disks_in(connection.open(CLUS_OBJECT_RESOURCE_TYPE, kDiskType).ask(CLCTL_STORAGE_GET_AVAILABLE_DISKS_EX));
+  const Texts names = tasks::free_disk_names(connection.cluster(), found.size());
+  for (NamedValues& disk : found) {
+    const std::string& name = names[disks.size()];
     disk.insert(disk.end(), {{"ResourceName", name}, {"Node", connection.server()}, {"ConnectedNodes", nodes}});
     disks.push_back(known_subject(connection, type, name, std::move(disk)));
   }

@@ -2,10 +2,11 @@
 // Disks, partitions and shared volumes. Each has the name of its resource, and the last two the common property
 // PartitionNumber.
 #include "cim/provider/subject.hpp"
+#include "tasks/disks.hpp"
 
 namespace clus::cim {
 
-inline constexpr char kDiskType[] = "Physical Disk";
+using tasks::kDiskType;
 
 bool is_shared_volume(Subject& resource);
 

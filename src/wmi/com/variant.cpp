@@ -46,6 +46,8 @@ Variant to_variant(const cim::Value& value, cim::Type type) {
     std::vector<Variant> items;
     if (const auto* texts = std::get_if<cim::Texts>(&value))
       for (const std::string& each : *texts) items.push_back(to_variant(each, {type.scalar}));
+    else if (const auto* objects = std::get_if<cim::Instances>(&value))
+      for (const cim::InstancePtr& each : *objects) items.push_back(to_variant(each, {type.scalar}));
     else
       for (const std::uint64_t each : std::get<cim::Numbers>(value)) items.push_back(to_variant(each, {type.scalar}));
     return array_of(variant.vt, std::move(items));
@@ -108,9 +110,9 @@ Variant array_of(VARTYPE item_type, std::vector<Variant> items) {
   array.vt = VT_ARRAY | item_type;
   for (LONG index = 0; Variant & each : items) {
     check(SafeArrayPutElement(array.parray, &index,
-                              item_type == VT_VARIANT ? &each
-                              : item_type == VT_BSTR  ? each.byref
-                                                      : &each.llVal));
+                              item_type == VT_VARIANT                           ? &each
+                              : item_type == VT_BSTR || item_type == VT_UNKNOWN ? each.byref
+                                                                                : &each.llVal));
     ++index;
   }
   return array;

@@ -52,6 +52,8 @@ class ValueMaker {
       return array(kString, texts->size(), [&](Number i) { return convert((*texts)[i], kString); });
     if (const auto* numbers = std::get_if<cim::Numbers>(&given))
       return array(type - kArray, numbers->size(), [&](Number i) { return Value{.uint32 = (*numbers)[i]}; });
+    if (const auto* objects = std::get_if<cim::Instances>(&given))
+      return array(kInstance, objects->size(), [&](Number i) { return convert((*objects)[i], kInstance); });
     if (const auto* object = std::get_if<cim::InstancePtr>(&given)) return {.instance = keep(make_instance(**object))};
     if (type == kString)
       return {.string = keep(std::make_shared<std::wstring>(wide(std::get<std::string>(given))))->c_str()};

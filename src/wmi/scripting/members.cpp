@@ -177,6 +177,15 @@ cim::Texts property_names(IWbemClassObject& object, LONG flags) {
 
 Variant Scripted::get(const std::string& property) const {
   Variant value = property_of(*object.Get(), property);
+  if (value.vt == (VT_ARRAY | VT_UNKNOWN)) {
+    std::vector<Variant> items;
+    for (const Variant& each : items_of(value)) {
+      Variant& item = items.emplace_back();
+      item.pdispVal = make_script_object(session, query<IWbemClassObject>(each.punkVal)).Detach();
+      item.vt = VT_DISPATCH;
+    }
+    return array_of(VT_VARIANT, std::move(items));
+  }
   if ((value.vt & VT_ARRAY) != 0) return array_of(VT_VARIANT, items_of(value));
   if (value.vt != VT_UNKNOWN) return value;
   const auto inner = query<IWbemClassObject>(value.punkVal);

@@ -251,8 +251,7 @@ class ScriptObject final : public Dual<ISWbemObjectEx> {
     const auto given = std::span(method.parameters).first(last_first.size());
     Scripted input{it_.session, make_class_object(cim::Instance(method.input))}, output{it_.session, nullptr};
     for (const cim::Member& each : given)
-      if (each.is_in && each.type.scalar != cim::Scalar::Object)
-        input.put(each.name, last_first.rbegin()[each.position]);
+      if (each.is_in && !cim::is_ignored(each)) input.put(each.name, last_first.rbegin()[each.position]);
     check(it_.session->services().ExecMethod(path().value, Bstr(name).value, 0, nullptr, input.object.Get(),
                                              output.object.GetAddressOf(), nullptr));
     for (const cim::Member& each : given)
