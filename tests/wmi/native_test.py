@@ -15,8 +15,8 @@ class Native(unittest.TestCase):
     def clusctl(self, command, tests, **variables):
         return self.start(command, [".\\wmi_client.exe", "--gtest_filter=" + tests], **variables)
 
-    def start(self, command, client, status=0, **variables):
-        done = subprocess.run([WINE, BUILD / "bin/clusctl.exe", *command.split(), "--node", "N1,N2,N3", "--", *client],
+    def start(self, command, client, status=0, nodes=("--node", "N1,N2,N3"), **variables):
+        done = subprocess.run([WINE, BUILD / "bin/clusctl.exe", *command.split(), *nodes, "--", *client],
                               cwd=PROGRAMS, text=True, env={**os.environ, **variables}, stdin=subprocess.DEVNULL,
                               capture_output=True)
         self.assertEqual(done.returncode, status, done.stdout + done.stderr)
@@ -38,6 +38,11 @@ class Native(unittest.TestCase):
         script = ["cscript", "//nologo", f"Z:{pathlib.Path(__file__).resolve().parent}/clients/monitor.vbs"]
         self.assertIn("wrong-result", self.start("explore", [*script, "careless"], status=1))
         self.start("explore", [*script, "careful"])
+
+    def test_a_script_builds_and_destroys_a_cluster(self):
+        script = ["cscript", "//nologo", f"Z:{pathlib.Path(__file__).resolve().parent}/clients/build.vbs"]
+        said = self.start("run --keep never --strict --as N1", script, nodes=())
+        self.assertEqual(said.replace("\0", "").split(), "state 2 on N3 set Tier node state 1".split())
 
     def test_mi_forwards_to_a_system_that_has_it(self):
         with tempfile.TemporaryDirectory() as folder:
