@@ -9,12 +9,12 @@ add_executable(clusctl
   print.cpp properties.cpp quorum_actions.cpp records.cpp relations.cpp resource_actions.cpp run.cpp
   scenario_warnings.cpp session.cpp show_actions.cpp states.cpp stored_faults.cpp
   suggest.cpp text.cpp wait.cpp
-  health.cpp history.cpp role.cpp run_as.cpp run_report.cpp value_text.cpp wait_actions.cpp)
+  health.cpp history.cpp role.cpp run_as.cpp run_report.cpp task_options.cpp validate.cpp value_text.cpp wait_actions.cpp)
 target_sources(clusctl PRIVATE explore/commands.cpp explore/explorer.cpp explore/plan.cpp explore/report.cpp
   explore/comparison.cpp explore/crashes.cpp explore/journal.cpp explore/outage.cpp explore/places.cpp explore/runs.cpp
   explore/service.cpp explore/streams.cpp explore/trial.cpp explore/trial_run.cpp sandbox/options.cpp time_commands.cpp)
 target_include_directories(clusctl PRIVATE .)
-target_link_libraries(clusctl PRIVATE tools_views clus_client clus_config clus_faults clus_launch clus_options deps::cli deps::json
+target_link_libraries(clusctl PRIVATE tools_views clus_tasks clus_config clus_faults clus_launch clus_options deps::cli deps::json
   $<$<BOOL:${WIN32}>:ole32>)
 target_include_directories(clusctl PRIVATE ${PROJECT_BINARY_DIR}/src/api/trace)  # control_codes.inc
 add_dependencies(clusctl clusapi_preload clushost resutils)

@@ -21,6 +21,7 @@ int rename_object(const Call& call);
 // cluster_actions.cpp
 int list_clusters(const Call& call);
 int create_cluster(const Call& call);
+int validate_cluster(const Call& call);
 int destroy_cluster(const Call& call);
 
 // node_actions.cpp

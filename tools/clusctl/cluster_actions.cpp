@@ -5,8 +5,21 @@
 #include "print.hpp"
 #include "session.hpp"
 #include "text.h"
+#include "text.hpp"
 
 namespace clusctl {
+namespace {
+
+DWORD access_point_asked_for(const Call& call) {
+  const std::string given = call.has("--access-point") ? call.text("--access-point") : "directory";
+  if (same_name(given, "directory")) return CLUSTER_MGMT_POINT_TYPE_CNO;
+  if (same_name(given, "dns")) return CLUSTER_MGMT_POINT_TYPE_DNS_ONLY;
+  if (!same_name(given, "none")) throw WrongUsage{"--access-point takes directory, dns or none", call.command->words};
+  if (call.has("--ip")) throw WrongUsage{"--access-point none takes no --ip", call.command->words};
+  return CLUSTER_MGMT_POINT_TYPE_NONE;
+}
+
+}  // namespace
 
 int list_clusters(const Call& call) {
   Json all = Json::array();
@@ -23,12 +36,24 @@ int list_clusters(const Call& call) {
 }
 
 int create_cluster(const Call& call) {
-  const std::vector<std::string> nodes = call.list("--node");
-  if (nodes.empty()) throw WrongUsage{"--node is missing", call.command->words};
-  if (is_terminal(stdout))
-    form_on_terminal({call.word(0), nodes, call.list("--ip"), call.has("--distributed")});
-  else
-    form_cluster(call.word(0), nodes, call.list("--ip"), call.has("--distributed"));
+  const NewCluster wanted{
+      call.word(0),
+      call.list("--node"),
+      addresses_asked_for(call),
+      call.list("--ignore-network"),
+      access_point_asked_for(call),
+      static_cast<DWORD>(call.has("--distributed") ? CLUSTER_MGMT_POINT_RESTYPE_DNN : CLUSTER_MGMT_POINT_RESTYPE_AUTO),
+      defaults_asked_for(call)};
+  if (wanted.nodes.empty()) throw WrongUsage{"--node is missing", call.command->words};
+  try {
+    if (is_terminal(stdout))
+      form_on_terminal(wanted);
+    else
+      form_cluster(wanted);
+  } catch (Failure& failed) {
+    if (failed.code == ERROR_NO_SUCH_DOMAIN) failed.hint = "For a workgroup cluster, add --access-point dns.";
+    throw;
+  }
   return kDone;
 }
 

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <charconv>
+#include <utility>
 
+#include "base/user_values.hpp"
 #include "failure.hpp"
 #include "text.hpp"
 
@@ -102,6 +104,10 @@ unsigned long Call::number(const std::string& option, unsigned long otherwise, u
   constexpr unsigned long kMost = 0x7FFFFFFE;
   if (!has(option)) return otherwise;
   const std::string value = text(option);
+  const Option* const known = find_option(command->options, option);
+  const auto duration = known && known->value == "MS" ? clus::read_duration(value) : std::nullopt;
+  if (duration && std::cmp_greater_equal(*duration, least) && std::cmp_less_equal(*duration, kMost))
+    return static_cast<unsigned long>(*duration);
   unsigned long number = 0;
   const auto read = std::from_chars(value.data(), value.data() + value.size(), number);
   if (read.ec != std::errc() || read.ptr != value.data() + value.size() || number < least || number > kMost) {

@@ -11,6 +11,7 @@
 #include "role.hpp"
 #include "run_as.hpp"
 #include "run_report.hpp"
+#include "task_options.hpp"
 #include "time_commands.hpp"
 #include "ui/commands.hpp"
 #include "value_text.hpp"
@@ -95,6 +96,7 @@ std::vector<Command> general_commands() {
        {{"--from", "FILE", "first create a cluster from this cluster file"},
         {"--node", "NODE", "first create a cluster with these nodes (repeatable or comma-separated)", true},
         {"--ip", "ADDRESS/PREFIX", "IP address of the new cluster, such as 10.0.0.10/24", true},
+        windows_defaults_option("give that cluster its disks, a witness and sites"),
         {"--as", "NODE", "run COMMAND on this simulated computer, with its name, service and registry"},
         {"--wmi", {}, "provide the cluster's WMI namespace on Windows, as --as does (sets CLUSAPI_WMI=1)"},
         {"--resource-dll", "TYPE=FILE", "run resources of TYPE with this resource DLL (repeatable)", true},
@@ -142,12 +144,27 @@ std::vector<Command> cluster_commands() {
        {{"NAME"}},
        {{"--node", "NODE", "node to include (repeatable or comma-separated)", true},
         {"--ip", "ADDRESS/PREFIX", "cluster IP address, such as 10.0.0.10/24 or fd00::10/64", true},
-        {"--distributed", {}, "use a distributed network name, which resolves to the node addresses"}},
+        {"--distributed", {}, "use a distributed network name, which resolves to the node addresses"},
+        {"--access-point", "KIND", "directory (default), dns for a workgroup cluster, or none"},
+        windows_defaults_option("add an address on each network, a disk witness and sites"),
+        {"--ignore-network", "SUBNET", "with --windows-defaults, add no address on this network (repeatable)", true}},
        "Create a cluster",
        "Returns when a majority of the nodes is up. On a terminal, it shows each phase. A node that is rejected fails "
        "the command. If a node is not up, or an address or the name is not online, the command succeeds and warns that "
        "the cluster is incomplete.",
        create_cluster},
+      {"cluster validate",
+       {},
+       {},
+       {{"--node", "NODE", "computer to validate (repeatable; default: the nodes of the cluster)", true},
+        {"--include", "TEST", "run only this test or category (repeatable)", true},
+        {"--ignore", "TEST", "skip this test or category (repeatable)", true},
+        {"--list", {}, "list the tests without running them"},
+        {"--json", {}, "print JSON"}},
+       "Validate computers or a cluster, as Test-Cluster does",
+       "Runs the tests that a simulated computer can answer. The exit status is 1 if a test fails, if a computer does "
+       "not answer, or if no test has run.",
+       validate_cluster},
       {"cluster destroy",
        {},
        {{"NAME", Count::One, Kind::Cluster}},
@@ -195,7 +212,13 @@ std::vector<Command> node_commands() {
   std::vector<Command> all;
   add_common(all, "node", Kind::Node, "nodes with their states and votes", " with its groups");
   const std::vector<Command> own{
-      {"node add", {}, {{"NODE"}}, {}, "Add a node to the cluster", {}, add_node},
+      {"node add",
+       {},
+       {{"NODE"}},
+       {windows_defaults_option("place it in its site, and add new disks")},
+       "Add a node to the cluster",
+       {},
+       add_node},
       {"node evict",
        {},
        {node},
@@ -250,8 +273,8 @@ std::vector<Command> group_commands() {
        {},
        {{"GROUP", Count::One, Kind::Group}},
        {{"--json", {}, "print JSON"}},
-       "Show why a group of a real cluster failed or moved",
-       "It lists the last 64 failures, restarts and moves from all machines, oldest first. Times are in UTC.",
+       "Show why a group failed or moved",
+       "It lists the last 64 failures, restarts and moves, oldest first. Times are in UTC.",
        show_group_history},
       {"group create",
        {},
@@ -307,7 +330,8 @@ std::vector<Command> resource_commands() {
        {{"NAME"}},
        {{"--group", "GROUP", "group to create the resource in (required)", false, Kind::Group},
         {"--type", "TYPE", "resource type, such as \"Generic Application\" (required)", false, Kind::Type},
-        {"--needs", "RESOURCE", "resource to depend on (repeatable)", true, Kind::Resource}},
+        {"--needs", "RESOURCE", "resource to depend on (repeatable)", true, Kind::Resource},
+        {"--set", "PROPERTY=VALUE", "private property (repeatable)", true}},
        "Create a resource in a group",
        "The new resource is offline. Run \"clusctl type list\" to see the available types.",
        create_resource},
@@ -381,14 +405,23 @@ std::vector<Command> quorum_commands() {
       {"quorum show", {}, {}, {kJson}, "Show the quorum configuration", {}, show_quorum},
       {"quorum witness",
        {},
-       {{"RESOURCE", Count::One, Kind::Resource}},
-       {{"--path", "PATH", "quorum path on a disk witness"},
+       {{"RESOURCE", Count::Optional, Kind::Resource}},
+       {{"--share", "PATH", "create a file share witness, which replaces the current witness"},
+        {"--cloud", "ACCOUNT", "the same with a cloud witness in this storage account"},
+        windows_defaults_option("delete the previous witness, or make its disk available"),
+        {"--path", "PATH", "quorum path on a disk witness"},
         {"--only", {}, "base quorum on the witness only, not on node votes"}},
        "Set the quorum witness",
        "RESOURCE must be an online Physical Disk, File Share Witness or Cloud Witness. It is moved to the core cluster "
        "group.",
        set_witness},
-      {"quorum majority", {}, {}, {}, "Use node majority, without a witness", {}, set_majority},
+      {"quorum majority",
+       {},
+       {},
+       {windows_defaults_option("delete the witness, or make its disk available")},
+       "Use node majority, without a witness",
+       {},
+       set_majority},
       {"quorum cut", {}, {}, {}, "Fail enough nodes to lose quorum", {}, cut_quorum},
       {"quorum restore",
        {},

@@ -1,7 +1,6 @@
 #include "forming.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <cstdio>
 #include <cstdlib>
 
@@ -64,51 +63,22 @@ void tell(const Warnings& warnings) {
   for (const auto& warning : warnings) warn(warning);
 }
 
-struct Address {
-  Wide text;
-  DWORD prefix = 0;
-};
-
-Address read_address(const std::string& text) {
-  const std::size_t slash = text.find('/');
-  Address address;
-  const char* const end = text.data() + text.size();
-  const auto read = slash == std::string::npos ? std::from_chars_result{end, std::errc::invalid_argument}
-                                               : std::from_chars(text.data() + slash + 1, end, address.prefix);
-  if (read.ec != std::errc() || read.ptr != end || slash == 0) {
-    throw WrongUsage{"\"" + text + "\" is not ADDRESS/PREFIX, such as 10.0.0.10/24", {}};
-  }
-  address.text = wide(text.substr(0, slash));
-  return address;
+tasks::Caller reporting_caller(PCLUSTER_SETUP_PROGRESS_CALLBACK report, void* argument) {
+  tasks::Caller reporting = task_caller();
+  reporting.progress = report;
+  reporting.progress_argument = argument;
+  return reporting;
 }
 
-// Stands between the library and another callback, and notes which phases ended badly.
-struct SetupWatch {
-  PCLUSTER_SETUP_PROGRESS_CALLBACK report;
-  void* argument;
-  bool has_problem = false;
-  std::vector<std::string> resources{};
-
-  static BOOL WINAPI call(PVOID self, CLUSTER_SETUP_PHASE phase, CLUSTER_SETUP_PHASE_TYPE type,
-                          CLUSTER_SETUP_PHASE_SEVERITY severity, DWORD percent, PCWSTR object, DWORD status) {
-    SetupWatch& watch = *static_cast<SetupWatch*>(self);
-    if (type == ClusterSetupPhaseEnd && status != ERROR_SUCCESS) {
-      watch.has_problem = true;
-      if (phase == ClusterSetupPhaseCreateIPAddressResources || phase == ClusterSetupPhaseCreateNetworkName)
-        watch.resources.push_back(narrow(object));
-    }
-    return watch.report(watch.argument, phase, type, severity, percent, object, status);
-  }
-};
-
 // Goes by the present states, because a node or a resource may have recovered since its report.
-std::vector<std::string> unfinished_parts(HCLUSTER cluster, const std::vector<std::string>& resources) {
+std::vector<std::string> unfinished_parts(HCLUSTER cluster, const std::vector<tasks::SetupProblem>& problems) {
   std::vector<std::string> parts;
   for (const std::string& name : names_of(cluster, Kind::Node)) {
     const CLUSTER_NODE_STATE state = GetClusterNodeState(open_node(cluster, name).get());
     if (state != ClusterNodeUp) parts.push_back("node " + name + " is " + state_name(state));
   }
-  for (const std::string& name : resources) {
+  for (const auto& [phase, name, status] : problems) {
+    if (phase != ClusterSetupPhaseCreateIPAddressResources && phase != ClusterSetupPhaseCreateNetworkName) continue;
     const Resource resource(OpenClusterResource(cluster, wide(name).c_str()));
     if (!resource) {
       parts.push_back("resource \"" + name + "\" is missing");
@@ -120,11 +90,11 @@ std::vector<std::string> unfinished_parts(HCLUSTER cluster, const std::vector<st
   return parts;
 }
 
-std::string warning_about(HCLUSTER cluster, const std::string& name, const SetupWatch& watch) {
-  if (!watch.has_problem) return {};
+std::string warning_about(const tasks::CreatedCluster& created, const std::string& name) {
+  if (created.problems.empty()) return joined(created.quorum_warnings, " ");
   const std::string start = "Cluster " + name + " was created, but ";
   try {
-    const std::vector<std::string> parts = unfinished_parts(cluster, watch.resources);
+    const std::vector<std::string> parts = unfinished_parts(created.cluster.cluster(), created.problems);
     return parts.empty() ? std::string() : start + "is incomplete: " + joined(parts, ", ") + ".";
   } catch (const Failure&) {  // the cluster exists all the same
     return start + "a phase failed, and its state cannot be read.";
@@ -134,34 +104,15 @@ std::string warning_about(HCLUSTER cluster, const std::string& name, const Setup
 }  // namespace
 
 FormedCluster form_with_reports(const NewCluster& wanted, PCLUSTER_SETUP_PROGRESS_CALLBACK report, void* argument) {
-  const auto& [name, nodes, addresses, distributed] = wanted;
+  NewCluster request = wanted;
   const auto has_domain = [](const std::string& node) { return !clus::model::domain_of(node).empty(); };
-  const bool nodes_choose = std::any_of(nodes.begin(), nodes.end(), has_domain);
-  const Wide wide_name = wide(nodes_choose ? name : clus::model::qualified_name(name, caller().domain));
-  std::vector<Wide> names;
-  std::vector<PCWSTR> name_list;
-  std::vector<Address> read_addresses;
-  std::vector<CLUSTER_IP_ENTRY> entries;
-  for (const auto& node : nodes) names.push_back(wide(node));
-  for (const auto& node : names) name_list.push_back(node.c_str());
-  for (const auto& address : addresses) read_addresses.push_back(read_address(address));
-  for (const auto& address : read_addresses) entries.push_back({address.text.c_str(), address.prefix});
-  CREATE_CLUSTER_CONFIG config{};
-  config.dwVersion = CLUSAPI_VERSION;
-  config.lpszClusterName = wide_name.c_str();
-  config.cNodes = static_cast<DWORD>(name_list.size());
-  config.ppszNodeNames = name_list.data();
-  config.cIpEntries = static_cast<DWORD>(entries.size());
-  config.pIpEntries = entries.data();
-  config.managementPointType = CLUSTER_MGMT_POINT_TYPE_CNO;
-  config.managementPointResType = distributed ? CLUSTER_MGMT_POINT_RESTYPE_DNN : CLUSTER_MGMT_POINT_RESTYPE_AUTO;
+  if (std::ranges::none_of(wanted.nodes, has_domain))
+    request.name = clus::model::qualified_name(wanted.name, caller().domain);
+
   const Com com;
-  SetupWatch watch{report, argument};
   const FromAnywhere anywhere;
-  FormedCluster formed{Cluster(CreateCluster(&config, SetupWatch::call, &watch)), {}};
-  if (!formed.handle) throw failure(GetLastError());
-  formed.warning = warning_about(formed.handle.get(), name, watch);
-  return formed;
+  const tasks::CreatedCluster created = tasks::create_cluster(reporting_caller(report, argument), request);
+  return {created.cluster, warning_about(created, wanted.name)};
 }
 
 void form_on_terminal(const NewCluster& wanted) {
@@ -175,23 +126,20 @@ void form_on_terminal(const NewCluster& wanted) {
     warn(formed.warning);
 }
 
-Cluster form_cluster(const std::string& name, const std::vector<std::string>& nodes,
-                     const std::vector<std::string>& addresses, bool distributed) {
+tasks::Handle form_cluster(const NewCluster& wanted) {
   Warnings warnings;
-  FormedCluster formed = form_with_reports({name, nodes, addresses, distributed}, keep_warning, &warnings);
+  FormedCluster formed = form_with_reports(wanted, keep_warning, &warnings);
   tell(warnings);
   if (!formed.warning.empty()) warn(formed.warning);
   return std::move(formed.handle);
 }
 
-Node join_node(HCLUSTER cluster, const std::string& name) {
+void join_node(HCLUSTER cluster, const std::string& name, tasks::Defaults defaults) {
   const Com com;
   Warnings warnings;
   const FromAnywhere anywhere;
-  Node node(AddClusterNode(cluster, wide(name).c_str(), keep_warning, &warnings));
-  if (!node) throw failure(GetLastError());
+  tasks::add_node(reporting_caller(keep_warning, &warnings), tasks::Handle(cluster), name, defaults);
   tell(warnings);
-  return node;
 }
 
 }  // namespace clusctl

@@ -3,18 +3,15 @@
 #include <string>
 #include <vector>
 
-#include "objects.hpp"
+#include "task_options.hpp"
+#include "tasks/clusters.hpp"
 
 namespace clusctl {
 
-struct NewCluster {
-  std::string name;
-  std::vector<std::string> nodes, addresses;  // like 10.0.0.10/24
-  bool distributed = false;
-};
+using NewCluster = tasks::ClusterRequest;
 
 struct FormedCluster {
-  Cluster handle;
+  tasks::Handle handle;
   std::string warning;  // names the nodes that are not up, and the resources that are missing or down; empty: none
 };
 
@@ -25,9 +22,8 @@ FormedCluster form_with_reports(const NewCluster& wanted, PCLUSTER_SETUP_PROGRES
 void form_on_terminal(const NewCluster& wanted);
 
 // Prints only what has not gone well, on the standard error.
-Cluster form_cluster(const std::string& name, const std::vector<std::string>& nodes,
-                     const std::vector<std::string>& addresses, bool distributed = false);
+tasks::Handle form_cluster(const NewCluster& wanted);
 
-Node join_node(HCLUSTER cluster, const std::string& name);
+void join_node(HCLUSTER cluster, const std::string& name, tasks::Defaults defaults = tasks::Defaults::Minimal);
 
 }  // namespace clusctl

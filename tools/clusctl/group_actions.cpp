@@ -4,11 +4,9 @@
 #include "actions.hpp"
 #include "change.hpp"
 #include "failure.hpp"
-#include "file/commands.hpp"
 #include "outcomes.hpp"
 #include "print.hpp"
 #include "relations.hpp"
-#include "role.hpp"
 #include "text.hpp"
 
 namespace clusctl {
@@ -30,31 +28,6 @@ Node destination(const Call& call, HCLUSTER cluster) {
 }
 
 }  // namespace
-
-int create_group(const Call& call) {
-  CLUSTER_CREATE_GROUP_INFO info{CLUSTER_CREATE_GROUP_INFO_VERSION, ClusGroupTypeUnknown};
-  std::uint32_t type = file::group_type_asked_for(call);  // also one that the enumeration lacks
-  const Cluster cluster = open_cluster(call.cluster);
-  const RolePlan plan = plan_role(call, cluster.get());
-  if (!call.has("--type")) type = plan.group_type.value_or(type);
-  std::memcpy(&info.groupType, &type, sizeof type);
-  const std::vector<std::string> owners = call.list("--owner");
-  for (const auto& owner : owners) open_node(cluster.get(), owner);  // before anything is made
-  const Group group(CreateClusterGroupEx(cluster.get(), wide(call.word(0)).c_str(), &info));
-  if (!group) throw failure(GetLastError());
-  try {
-    if (!owners.empty()) prefer(cluster.get(), group.get(), owners);
-    create_planned(cluster.get(), group.get(), plan);
-  } catch (Failure& failed) {
-    if (DestroyClusterGroup(group.get()) != ERROR_SUCCESS)
-      failed.hint = "The group is incomplete. Delete it: clusctl group delete --force " + for_shell(call.word(0));
-    throw;
-  } catch (const WrongUsage&) {
-    DestroyClusterGroup(group.get());
-    throw;
-  }
-  return kDone;
-}
 
 int delete_group(const Call& call) {
   const Cluster cluster = open_cluster(call.cluster);

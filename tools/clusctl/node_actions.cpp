@@ -13,7 +13,7 @@ namespace clusctl {
 
 int add_node(const Call& call) {
   const Cluster cluster = open_cluster(call.cluster);
-  join_node(cluster.get(), call.word(0));
+  join_node(cluster.get(), call.word(0), defaults_asked_for(call));
   return kDone;
 }
 

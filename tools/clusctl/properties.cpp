@@ -5,9 +5,14 @@
 #include <cstdio>
 #include <set>
 
+#include "base/health_check.hpp"
 #include "base/text.hpp"
+#include "base/user_values.hpp"
+#include "config/nearest.hpp"
 #include "failure.hpp"
 #include "messages.hpp"
+#include "model/state/objects/common_properties.hpp"
+#include "model/state/objects/private_properties.hpp"
 #include "property_list/property_list.hpp"
 #include "suggest.hpp"
 #include "value_text.hpp"
@@ -163,6 +168,21 @@ std::string warning_of_change(const Assignment& wanted, const Property& stored, 
 
 }  // namespace
 
+std::string warning_of_near_miss(const std::string& resource_type, const std::string& name) {
+  const auto table = clus::model::private_properties(resource_type);
+  if (clus::model::find_property(table, name)) return {};
+  std::vector<std::string> known;
+  for (const auto& each : table) known.emplace_back(each.name);
+  if (clus::fold_case(resource_type).starts_with("GENERIC ")) known.emplace_back(clus::kHealthCheckProperty);
+  for (const std::string& each : known) {
+    const std::size_t edits =
+        clus::config::edit_distance(clus::fold_case(name), clus::fold_case(each), clus::config::Swap::OneEdit);
+    if (edits != 0 && edits <= std::min<std::size_t>(2, each.size() / 5))
+      return name + " is stored as a new property of this " + resource_type + "; did you mean \"" + each + "\"?";
+  }
+  return {};
+}
+
 bool set_properties(const Target& target, Which which, const std::vector<std::string>& words,
                     std::optional<WORD> stated) {
   const std::vector<Property> present = read_properties(target, which);
@@ -170,14 +190,22 @@ bool set_properties(const Target& target, Which which, const std::vector<std::st
   std::set<std::string> names;
   std::vector<std::string> warnings;
   for (const auto& word : words) {
-    const Assignment wanted = read_assignment(word);
+    Assignment wanted = read_assignment(word);
     if (!names.insert(clus::fold_case(wanted.name)).second)
       throw Failure{kFailed, wanted.name + " is given twice.", {}};
     const Property* const old = property_to_set(wanted.name, which, present);
     if (which == Which::Common && stated && word_of_format(*stated) != word_of_format(old->format))
       throw Failure{kFailed, old->name + " is of the type " + word_of_format(old->format) + ".", "Leave out --as."};
     const WORD format = stated ? *stated : old ? old->format : guessed_format(wanted.value);
+    if (const auto number = clus::read_named_number(wanted.name, wanted.value);
+        number && old && format == CLUSPROP_FORMAT_DWORD)
+      wanted.value = std::to_string(*number);
     const auto data = value_from_text(wanted.value, format);
+    if (!data && which == Which::Common && old->name == "Priority")
+      throw Failure{kFailed, wanted.name + " takes a number, not \"" + wanted.value + "\".",
+                    "Use " + std::string(clus::kPriorities) + '.'};
+    if (std::string type; !old && target.receive(CLCTL_GET_RESOURCE_TYPE, type) == ERROR_SUCCESS)
+      warnings.push_back(warning_of_near_miss(clus::client::decode_text(type), wanted.name));
     const bool is_open = which == Which::Private && !stated;
     if (!data) {
       throw Failure{kFailed, wanted.name + " takes " + what_it_takes(format) + ", not \"" + wanted.value + "\".",

@@ -38,6 +38,9 @@ Json value_of(const Property& property);
 // In one line, as set_properties() takes it. Only a single text loses something: its control characters.
 std::string text_of(const Property& property);
 
+// Returns a warning if the type lacks this private property, but has one of nearly the same name.
+std::string warning_of_near_miss(const std::string& resource_type, const std::string& name);
+
 // Sets properties from words NAME=VALUE. A value has the stated format, or else that of the present one of its name; a private
 // property that is new is a number when it reads as one, else a text. Returns false when the values are stored and take effect
 // later.

@@ -4,7 +4,10 @@
 #include "change.hpp"
 #include "failure.hpp"
 #include "print.hpp"
+#include "properties.hpp"
 #include "records.hpp"
+#include "task_options.hpp"
+#include "tasks/witness.hpp"
 #include "text.hpp"
 
 namespace clusctl {
@@ -26,25 +29,32 @@ int show_quorum(const Call& call) {
   return kDone;
 }
 
+// A witness that the command creates also replaces the previous one.
 int set_witness(const Call& call) {
+  using WitnessKind = tasks::WitnessRequest::Kind;
+  if (call.words.size() + call.has("--share") + call.has("--cloud") != 1)
+    throw WrongUsage{"give one of RESOURCE, --share and --cloud", call.command->words};
+  if (call.words.empty() && (call.has("--path") || call.has("--only")))
+    throw WrongUsage{"--path and --only need RESOURCE", call.command->words};
   const Cluster cluster = open_cluster(call.cluster);
-  const Resource witness = open_resource(cluster.get(), call.word(0));
-  const Wide path = wide(call.text("--path"));
-  const DWORD kind = call.has("--only") ? CLUS_LEGACY_QUORUM : CLUS_HYBRID_QUORUM;
-  const DWORD result = SetClusterQuorumResource(witness.get(), path.empty() ? nullptr : path.c_str(), kind);
-  if (result == ERROR_RESOURCE_NOT_ONLINE) {
-    throw failure(result, waiting_command(call, "resource online") + " brings it online.");
+  tasks::WitnessRequest request{WitnessKind::Resource, call.word(0), call.text("--path"), call.has("--only"),
+                                defaults_asked_for(call)};
+  if (call.has("--share")) request = {WitnessKind::FileShare, call.text("--share")};
+  if (call.has("--cloud")) request = {WitnessKind::Cloud, call.text("--cloud")};
+  if (!call.words.empty()) request.target = Target(cluster.get(), Kind::Resource, call.word(0)).id();
+  try {
+    tasks::set_witness(task_caller(), tasks::Handle(cluster.get()), request);
+  } catch (Failure& failed) {
+    if (failed.code == ERROR_RESOURCE_NOT_ONLINE)
+      failed.hint = waiting_command(call, "resource online") + " brings it online.";
+    throw;
   }
-  check(result);
   return kDone;
 }
 
 int set_majority(const Call& call) {
-  const Cluster cluster = open_cluster(call.cluster);
-  const Json quorum = read_quorum(cluster.get());
-  if (quorum["witness"].is_null()) return kDone;
-  const Resource witness = open_resource(cluster.get(), quorum["witness"]);
-  check(SetClusterQuorumResource(witness.get(), nullptr, CLUS_NODE_MAJORITY_QUORUM));
+  tasks::set_witness(task_caller(), tasks::Handle(open_cluster(call.cluster).get()),
+                     {.defaults = defaults_asked_for(call)});
   return kDone;
 }
 

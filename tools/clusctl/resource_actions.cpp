@@ -6,6 +6,7 @@
 #include "failure.hpp"
 #include "outcomes.hpp"
 #include "print.hpp"
+#include "properties.hpp"
 #include "relations.hpp"
 #include "text.hpp"
 
@@ -58,12 +59,13 @@ int create_resource(const Call& call) {
   const std::string type = call.text("--type");
   const Resource resource(CreateClusterResource(group.get(), wide(call.word(0)).c_str(), wide(type).c_str(), 0));
   if (!resource) fail_to_open(failure(GetLastError()), cluster.get(), Kind::Type, type);
-  for (const auto& each : needs) {
-    const DWORD result = AddClusterResourceDependency(resource.get(), each.get());
-    if (result == ERROR_SUCCESS) continue;
-    const Failure failed = failure(result);
+  try {
+    for (const auto& each : needs) check(AddClusterResourceDependency(resource.get(), each.get()));
+    if (call.has("--set"))
+      set_properties(Target(cluster.get(), Kind::Resource, call.word(0)), Which::Private, call.texts("--set"));
+  } catch (...) {
     DeleteClusterResource(resource.get());  // all of it is made, or nothing
-    throw Failure(failed);
+    throw;
   }
   return kDone;
 }

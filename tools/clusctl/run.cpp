@@ -18,7 +18,6 @@
 #include "scenario_warnings.hpp"
 #include "session.hpp"
 #include "text.h"
-#include "text.hpp"
 extern "C" {
 #include "error_text.h"
 }
@@ -27,7 +26,7 @@ namespace clusctl {
 namespace {
 
 void warn_of_unguarded_powershell(const Call& call) {
-  const bool is_powershell = !call.words.empty() && path_of(call.words[0]).stem() == "pwsh";
+  const bool is_powershell = !call.words.empty() && system_path(call.words[0]).stem() == "pwsh";
   if (is_powershell && !call.has("--no-preload") && !clus::launch::has_powershell_hook(own_installation()))
     warn(
         "The PowerShell module was not found. Until the script imports it, commands such as Invoke-Command are not "
@@ -70,9 +69,13 @@ int run_in_own_folder(const Call& call, const std::function<int(const OwnStateFo
                   "Unset it, or name a file with the embedded engine."};
   const ScenarioWarnings warnings(ScenarioWarnings::Of::Run);
   const HostedDlls dlls(call, call.texts("--resource-dll"));
-  if (call.has("--from")) file::apply_in_new_folder(call.text("--from"), call.cluster);
+  if (call.has("--from")) file::apply_in_new_folder(call.text("--from"), call.cluster, call.has("--windows-defaults"));
   const std::vector<std::string> nodes = call.list("--node");
-  if (!nodes.empty()) form_cluster(call.cluster.empty() ? "C1" : call.cluster, nodes, call.list("--ip"));
+  if (!nodes.empty())
+    form_cluster({.name = call.cluster.empty() ? "C1" : call.cluster,
+                  .nodes = nodes,
+                  .addresses = addresses_asked_for(call),
+                  .defaults = defaults_asked_for(call)});
   dlls.register_types();
   const CommandComputer computer(call);
   if (const auto interrupted = held_signal()) return *interrupted;

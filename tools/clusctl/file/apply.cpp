@@ -54,6 +54,8 @@ Object load(const std::string& path, const std::string& name) {
     warn(place_in_words(path, place.line, place.path) +
          ": The value has a control character. In a path, write a backslash as \\\\.");
   }
+  for (const auto& [place, text] : misspelled_properties(file))
+    warn(place_in_words(path, place.line, place.path) + ": " + text);
   fill_configured_release(file);
   return file;
 }
@@ -69,11 +71,11 @@ Cluster find_cluster(const std::string& name) {
   return {};
 }
 
-Cluster form(const Object& file) {
+tasks::Handle form(const Object& file) {
   Names nodes;
   for (const Object& node : file.nodes) nodes.push_back(node.name);
   try {
-    return form_cluster(file.name, nodes, {});
+    return form_cluster({.name = file.name, .nodes = nodes, .defaults = tasks::Defaults::Minimal});
   } catch (const Failure& failed) {
     refuse(file.place_of("nodes"), failed.text);
   }
@@ -86,24 +88,25 @@ void update(const Object& wanted, Manner manner) {
 }
 
 // A cluster that cannot be completed is taken back, unless it only takes its time.
-void create(Object file, Manner manner) {
+void create(Object file, Manner manner, bool has_windows_defaults = false) {
   if (file.nodes.empty()) return describe_computers(file);
   prepare_computers(file);
-  Cluster cluster = form(file);
+  const tasks::Handle cluster = form(file);
   const auto take_back = [&] {
     if (manner.is_rehearsal) return;
     try {
       Session().request("cluster discard", file.name);
     } catch (const Failure&) {  // it has a quorum
       const FromAnywhere anywhere;
-      DestroyCluster(cluster.get(), nullptr, nullptr, TRUE);
+      DestroyCluster(cluster.cluster(), nullptr, nullptr, TRUE);
     }
   };
   try {
-    const Object present = survey(cluster.get());
+    const Object present = survey(cluster.cluster());
     merge(file, present, Rest::IsOfCreate);
-    Performance(cluster.get(), file, manner).run();
+    Performance(cluster.cluster(), file, manner).run();
     describe_computers(file);
+    if (has_windows_defaults) tasks::complete_cluster(task_caller(), cluster);
   } catch (const Mistake&) {
     take_back();
     throw;
@@ -176,7 +179,7 @@ int apply_file(const Call& call) {
       else
         rehearse_create(file);
     }
-    if (!wanted.present && !is_dry && !file.nodes.empty()) create(file, manner);
+    if (!wanted.present && !is_dry && !file.nodes.empty()) create(file, manner, call.has("--windows-defaults"));
   });
   if ((wanted.present || wanted.nodes.empty()) && !is_dry && !changes.empty()) {
     with_file(path, "Some changes may have been made. --dry-run shows those that are left.",
@@ -188,14 +191,14 @@ int apply_file(const Call& call) {
 }
 
 // Nobody else knows the folder yet, so its many small changes are made in memory.
-void apply_in_new_folder(const std::string& path, const std::string& name) {
+void apply_in_new_folder(const std::string& path, const std::string& name, bool has_windows_defaults) {
   std::optional<Session> buffering(std::in_place);
   try {
     buffering->request("store buffer");
   } catch (const Refusal&) {  // the hosts of resource DLLs share the folder
     buffering.reset();
   }
-  with_file(path, "", [&] { create(load(path, name), {}); });
+  with_file(path, "", [&] { create(load(path, name), {}, has_windows_defaults); });
   if (buffering) buffering->request("store flush");
 }
 

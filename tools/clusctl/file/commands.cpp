@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "../task_options.hpp"
 #include "actions.hpp"
 #include "format.hpp"
 
@@ -25,6 +26,7 @@ std::vector<Command> commands_of_files() {
        {{"FILE"}},
        {{"--dry-run", {}, "show the changes without applying them"},
         {"--prune", {}, "delete anything that is not in the file"},
+        windows_defaults_option("give a new cluster its disks, a witness and sites"),
         {"--json", {}, "print JSON"},
         {"--timeout", "MS", "milliseconds to wait for a group to reach a stable state (default: 60000)"}},
        "Create or update a cluster from a file",

@@ -12,7 +12,7 @@ namespace clusctl::file {
 void add_commands(std::vector<Command>& all);
 
 // Makes the cluster of a file in a state folder that is new, and prints only warnings. An empty name: that of the file.
-void apply_in_new_folder(const std::string& path, const std::string& name);
+void apply_in_new_folder(const std::string& path, const std::string& name, bool has_windows_defaults);
 
 // Returns the CLUSGROUP_TYPE of the option --type. Throws WrongUsage.
 std::uint32_t group_type_asked_for(const Call& call);

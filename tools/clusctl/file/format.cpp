@@ -119,8 +119,10 @@ constexpr Syntax kNodeServiceSyntax{"Off, Stopped or Started", nullptr,
                                       return service == kStopped ? Canonical("") : service;
                                     },
                                     node_services};
-constexpr Syntax kVersionSyntax{"a version such as 10.0.17763", "^[0-9]+\\.[0-9]+\\.[0-9]+$",
-                                [](const std::string& text) -> Canonical {
+constexpr Syntax kVersionSyntax{"a version such as 10.0.17763, or a release such as 2019",
+                                "^[0-9]+(\\.[0-9]+\\.[0-9]+)?$", [](const std::string& text) -> Canonical {
+                                  if (const auto* release = clus::find_release(text))
+                                    return clus::version_text(release->os);
                                   Names parts;
                                   for (const auto part : parse_version(text)) parts.push_back(std::to_string(part));
                                   return parts.empty() ? Canonical() : joined(parts, ".");
@@ -371,6 +373,10 @@ std::vector<std::uint32_t> parse_version(const std::string& text) {
     at = dot + 1;
   }
   return parts.size() == std::size(kVersionParts) ? parts : std::vector<std::uint32_t>();
+}
+
+bool takes_numbers(const Field& field) {
+  return field.syntax == &kReleaseSyntax || field.syntax == &kVersionSyntax || std::string_view(field.key) == "disks";
 }
 
 }  // namespace clusctl::file

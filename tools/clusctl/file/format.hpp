@@ -60,4 +60,7 @@ using clus::model::parse_subnet;
 inline constexpr const char* kVersionParts[] = {"MajorVersion", "MinorVersion", "BuildNumber"};
 std::vector<std::uint32_t> parse_version(const std::string& text);  // empty: it is none
 
+// Returns whether its values can also be JSON numbers, as in the configuration: a release or a disk signature.
+bool takes_numbers(const Field& field);
+
 }  // namespace clusctl::file

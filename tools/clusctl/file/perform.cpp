@@ -16,6 +16,7 @@
 #include "model/state/resources/standard_types.hpp"
 #include "property_list/registry_values.hpp"
 #include "releases.hpp"
+#include "tasks/witness.hpp"
 #include "values.hpp"
 
 namespace clusctl::file {
@@ -300,8 +301,9 @@ void Performance::choose_witness() {
   const Resource witness = open_resource(cluster_, wanted_.witness);
   if (const DWORD result = OnlineClusterResource(witness.get()); result != ERROR_IO_PENDING) check(result);
   wait_for(group_of(witness.get()));
-  check(SetClusterQuorumResource(witness.get(), wide(wanted_.folder).c_str(),
-                                 wanted_.witness_only ? CLUS_LEGACY_QUORUM : CLUS_HYBRID_QUORUM));
+  tasks::set_witness(task_caller(), tasks::Handle(cluster_),
+                     {tasks::WitnessRequest::Kind::Resource, wanted_.witness, wanted_.folder, wanted_.witness_only,
+                      tasks::Defaults::Minimal});
 }
 
 void Performance::retire_nodes() {

@@ -22,10 +22,16 @@ std::uint32_t read_count(const JsonValue& value, const Place& place) {
   return static_cast<std::uint32_t>(number->value);
 }
 
-Names read_names(const JsonValue& value, const Place& place) {
+std::string read_word(const JsonValue& value, const Place& place, bool may_be_number) {
+  const auto* const number = may_be_number ? std::get_if<clus::config::JsonNumber>(&value.data) : nullptr;
+  return number && number->whole ? std::to_string(number->value) : as_text(value, place);
+}
+
+Names read_names(const JsonValue& value, const Place& place, bool may_be_numbers = false) {
   Names names;
   const JsonArray& array = as_array(value, place);
-  for (std::size_t i = 0; i < array.size(); ++i) names.push_back(as_text(array[i], place_in(array, i, place)));
+  for (std::size_t i = 0; i < array.size(); ++i)
+    names.push_back(read_word(array[i], place_in(array, i, place), may_be_numbers));
   return names;
 }
 
@@ -68,12 +74,12 @@ void read_fields(Sort sort, const JsonValue& value, const Place& place, Object& 
 void read_field(const Field& field, const JsonValue& value, const Place& place, Object& object) {
   std::visit(clus::overloaded{
                  [&](std::string Object::*slot) {
-                   const std::string& text = as_text(value, place);
+                   const std::string text = read_word(value, place, takes_numbers(field));
                    object.*slot = field.syntax ? canonical_text(*field.syntax, text, place) : text;
                  },
                  [&](bool Object::*slot) { object.*slot = as_flag(value, place); },
                  [&](std::uint32_t Object::*slot) { object.*slot = read_count(value, place); },
-                 [&](Names Object::*slot) { object.*slot = read_names(value, place); },
+                 [&](Names Object::*slot) { object.*slot = read_names(value, place, takes_numbers(field)); },
                  [&](Needs Object::*slot) { object.*slot = read_needs(value, place); },
                  [&](Settings Object::*slot) { object.*slot = read_settings(value, place); },
                  [&](Keys Object::*slot) { object.*slot = read_keys(value, place); },

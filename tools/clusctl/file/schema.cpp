@@ -37,10 +37,16 @@ JsonObject schema_of(Sort sort);
 JsonObject schema_of(const Field& field) {
   return std::visit(
       clus::overloaded{
-          [&](std::string Object::*) { return schema_of_text(field.syntax); },
+          [&](std::string Object::*) {
+            return takes_numbers(field) ? members_of(R"({"type": ["string", "integer"]})")
+                                        : schema_of_text(field.syntax);
+          },
           [](bool Object::*) { return members_of(R"({"type": "boolean"})"); },
           [](std::uint32_t Object::*) { return members_of(R"({"type": "integer", "minimum": 0})"); },
-          [](Names Object::*) { return members_of(R"({"type": "array", "items": {"type": "string"}})"); },
+          [&](Names Object::*) {
+            return members_of(takes_numbers(field) ? R"({"type": "array", "items": {"type": ["string", "integer"]}})"
+                                                   : R"({"type": "array", "items": {"type": "string"}})");
+          },
           [](Needs Object::*) {
             return members_of(
                 R"({"type": "array", "items": {"type": ["string", "array"], "minItems": 1, "items": {"type": "string"}}})");

@@ -5,6 +5,7 @@
 
 #include "../suggest.hpp"
 #include "base/text.hpp"
+#include "base/user_values.hpp"
 #include "base/windows_release.hpp"
 #include "clusapi.h"
 #include "config/config.hpp"
@@ -44,7 +45,8 @@ constexpr Elsewhere kElsewhere[] = {
 // They are read-only, and tell what a cluster is made of.
 constexpr const char* kFacts[] = {"AdminAccessPoint",   "ClusterFunctionalLevel", "ClusterUpgradeVersion",
                                   "CSDVersion",         "Manufacturer",           "Model",
-                                  "NodeHighestVersion", "NodeLowestVersion",      "S2DEnabled"};
+                                  "NodeHighestVersion", "NodeLowestVersion",      "S2DEnabled",
+                                  "FaultDomain"};
 
 bool is_fact(std::string_view name) {
   return std::find(std::begin(kFacts), std::end(kFacts), name) != std::end(kFacts);
@@ -91,12 +93,18 @@ Objection objection_to_name(const Object& object, Scope scope, const clus::model
   }
   if (name.ends_with("Descriptor")) return {"is a security descriptor, which a cluster file cannot contain"};
   if (object.sort == Sort::Type && name == "Name") return {"is given by the key \"displayName\""};
+  if (name == "FaultDomain" && object.sort != Sort::Node) return {"is read-only"};
   if (name == "Priority" && object.type == kCoreType) return {"is fixed for the core group"};
   return {property.writable || is_fact(name) ? "" : "is read-only"};
 }
 
 Objection objection_to_value(const clus::model::Property& property, Setting& setting) {
   const auto type = static_cast<std::uint32_t>(clus::model::type_of(property.format));
+  const Names texts = type == REG_DWORD && setting.type == REG_SZ ? texts_in(setting.data) : Names();
+  if (const auto named = texts.empty() ? std::nullopt : clus::read_named_number(property.name, texts[0])) {
+    setting.data = clus::property_list::number_bytes(*named);
+    setting.type = type;
+  }
   if (type == REG_QWORD && setting.type == REG_DWORD) {
     setting.data.resize(sizeof(std::uint64_t));
     setting.type = type;

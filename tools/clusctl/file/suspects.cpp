@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <sstream>
 
+#include "../properties.hpp"
 #include "base/text.hpp"
 #include "clusapi.h"
 #include "survey.hpp"
@@ -77,6 +78,17 @@ std::vector<Place> places_of_pasted_paths(const Object& cluster) {
     if (clus::has_controls(setting.name) || has_text_that(setting, has_lost_backslash)) places.push_back(place);
   });
   return places;
+}
+
+std::vector<std::pair<Place, std::string>> misspelled_properties(const Object& cluster) {
+  std::vector<std::pair<Place, std::string>> found;
+  walk(cluster, [&](const Object& object, const Object&) {
+    for (const auto& [folded, each] : object.own)
+      if (std::string text = object.sort == Sort::Resource ? warning_of_near_miss(object.type, each.name) : "";
+          !text.empty())
+        found.emplace_back(object.place_of("private").member(each.name, each.line), std::move(text));
+  });
+  return found;
 }
 
 Names possible_passwords(const Object& cluster) {

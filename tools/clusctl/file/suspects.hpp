@@ -10,4 +10,7 @@ std::vector<Place> places_of_pasted_paths(const Object& cluster);
 // Returns a sentence for each value that looks like a command line with a password which is_secret() cannot be sure of.
 Names possible_passwords(const Object& cluster);
 
+// Returns a warning for each private property whose name is nearly that of a known one.
+std::vector<std::pair<Place, std::string>> misspelled_properties(const Object& cluster);
+
 }  // namespace clusctl::file

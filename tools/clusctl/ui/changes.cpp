@@ -17,7 +17,7 @@ extern "C" {
 namespace clusctl::ui {
 namespace {
 
-// Nothing here starts a program, reads or writes a file, or sets what a real resource runs.
+// Nothing here starts a program, or reads or writes a file. A real resource runs only what root's allowlist permits.
 constexpr std::string_view kCommandsOfPage[] = {
     "node pause",    "node resume",     "group create",    "group online",     "group offline",
     "group move",    "resource create", "resource online", "resource offline", "resource restart",

@@ -67,8 +67,9 @@ void Routes::answer_call(const Request& request, Reply& reply) {
                   return Json::object();
                 }));
   } else if (request.target == "/api/create") {
-    const NewCluster wanted{cluster, body.at("nodes").get<Texts>(), body.at("addresses").get<Texts>(),
-                            body.at("distributed").get<bool>()};
+    NewCluster wanted{cluster, body.at("nodes").get<Texts>(), body.at("addresses").get<Texts>()};
+    if (body.at("distributed").get<bool>()) wanted.name_type = CLUSTER_MGMT_POINT_RESTYPE_DNN;
+    if (!body.value("windowsDefaults", false)) wanted.defaults = tasks::Defaults::Minimal;
     reply.line(line_of(
         or_error([&] { return create_for_page(wanted, [&](const Json& report) { reply.line(line_of(report)); }); })));
   } else {

@@ -46,13 +46,22 @@ export function createGroup() {
   openForm({
     title: 'New group',
     verb: 'Create',
-    values: {},
+    values: {kind: '--service'},
     view: fields => [
       fields.text('name', 'Name', {required: true}),
+      fields.choice('kind', 'Runs', [['--service', 'A service'], ['--application', 'An application']]),
+      fields.text('program', 'Service name or command line', {placeholder: 'Optional'}),
+      fields.text('addresses', 'Addresses', {placeholder: 'Optional; 10.0.0.51'}),
+      fields.box('windows', 'Add a network name and start the role, as Windows does'),
       fields.text('owners', 'Preferred owners', {placeholder: 'Optional; comma-separated, in order'}),
     ],
-    async submit({name, owners}) {
-      await run(cluster, 'group create', [name], {'--owner': listOf(owners)});
+    async submit({name, kind, program, addresses, windows, owners}) {
+      await run(cluster, 'group create', [name], {
+        '--owner': listOf(owners),
+        ...program && {[kind]: [program]},
+        ...addresses && {'--ip': listOf(addresses)},
+        ...windows && {'--windows-defaults': []},
+      });
       if (cluster === clusterName()) location.hash = addressOf({kind: 'group', name});
     },
   });
@@ -70,9 +79,14 @@ export async function createResource(group) {
       fields.text('name', 'Name', {required: true}),
       fields.choice('type', 'Type', asChoices(choices['--type'] || [])),
       fields.choice('needs', 'Depends on', [['', 'Nothing'], ...asChoices(group.resources)]),
+      fields.text('properties', 'Private properties', {placeholder: 'CommandLine=app.exe; CurrentDirectory=C:\\'}),
     ],
-    submit: ({name, type, needs}) => run(cluster, 'resource create', [name],
-        {'--group': [group.name], '--type': [type], '--needs': needs ? [needs] : []}),
+    submit: ({name, type, needs, properties}) => run(cluster, 'resource create', [name], {
+      '--group': [group.name],
+      '--type': [type],
+      '--needs': needs ? [needs] : [],
+      ...properties && {'--set': properties.trim().split(/;\s*(?=\w+=)/)},
+    }),
   });
 }
 
@@ -215,6 +229,7 @@ export function createCluster(name = '') {
       fields.text('nodes', 'Nodes', {required: true, placeholder: 'N1, N2, N3'}),
       fields.text('addresses', 'Addresses', {placeholder: 'Optional; 10.0.0.10/24'}),
       fields.box('distributed', 'Use a distributed network name (resolves to the node addresses)'),
+      fields.box('windows', 'Add a disk witness and sites, as New-Cluster does'),
       phases.length > 0 && h('progress', {'max': 100, 'value': percent, 'aria-label': 'Progress'}),
       phases.length > 0 && h('div.phases', {'tabindex': 0, 'role': 'log', 'aria-label': 'Phases'},
           h('ol', {}, phases.map(phaseRow))),
@@ -227,6 +242,7 @@ export function createCluster(name = '') {
         nodes: listOf(values.nodes),
         addresses: listOf(values.addresses),
         distributed: Boolean(values.distributed),
+        windowsDefaults: Boolean(values.windows),
       };
       let created = '';
       await stream('create', wanted, message => {

@@ -1,0 +1,56 @@
+// The command `cluster validate`.
+#include "actions.hpp"
+#include "messages.hpp"
+#include "print.hpp"
+#include "task_options.hpp"
+#include "tasks/validation.hpp"
+#include "text.hpp"
+
+namespace clusctl {
+namespace {
+
+Json records_of_tests(const std::vector<tasks::TestResult>& tests) {
+  Json all = Json::array();
+  for (const tasks::TestResult& each : tests)
+    all.push_back({{"category", each.category},
+                   {"name", each.name},
+                   {"description", each.description},
+                   {"result", name_of(each.outcome)},
+                   {"details", each.details}});
+  return all;
+}
+
+void print_validation(const tasks::Validation& done) {
+  for (const tasks::TestResult& each : done.results) {
+    if (each.outcome == tasks::TestOutcome::NotRun) continue;
+    std::printf("%-8s %s - %s\n", name_of(each.outcome), each.category.c_str(), each.name.c_str());
+    if (each.outcome == tasks::TestOutcome::Success) continue;
+    for (const std::string& detail : each.details) std::printf("         %s\n", one_line(detail).c_str());
+  }
+  std::printf("\n%s\n%s\n", done.verdict().c_str(), done.summary().c_str());
+}
+
+}  // namespace
+
+int validate_cluster(const Call& call) {
+  const tasks::ValidationRequest request{call.list("--node"), call.list("--include"), call.list("--ignore")};
+  if (call.has("--list")) {
+    const Json all = records_of_tests(tasks::list_tests(request));
+    if (call.has("--json"))
+      print_json(all);
+    else
+      print_table({{"Category", "category"}, {"Test", "name"}, {"Description", "description"}}, all);
+    return kDone;
+  }
+  const Cluster cluster = request.nodes.empty() || !call.cluster.empty() ? open_cluster(call.cluster) : Cluster();
+  const tasks::Validation done =
+      tasks::validate(task_caller(), cluster ? std::optional(tasks::Handle(cluster.get())) : std::nullopt, request);
+  for (const std::string& each : done.unexamined) warn(each);
+  if (call.has("--json"))
+    print_json({{"nodes", done.nodes}, {"verdict", done.verdict()}, {"tests", records_of_tests(done.results)}});
+  else
+    print_validation(done);
+  return done.outcome == tasks::TestOutcome::Success || done.outcome == tasks::TestOutcome::Warning ? kDone : kFailed;
+}
+
+}  // namespace clusctl
