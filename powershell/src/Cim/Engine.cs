@@ -41,6 +41,7 @@ internal static class Engine
     private static object? Plain(object? value) => (value is PSObject wrapped ? wrapped.BaseObject : value) switch
     {
         var same when same is null or string or bool or int or uint or ushort or long => same,
+        Instance instance => instance.Row.Path,
         SwitchParameter flag => flag.IsPresent,
         IConvertible number when number is Enum or (double and > int.MinValue and < uint.MaxValue) => number.ToInt64(CultureInfo.InvariantCulture),
         IEnumerable items => items.Cast<object?>().Select(item => $"{item}").ToArray(),

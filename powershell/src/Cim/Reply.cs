@@ -57,6 +57,7 @@ internal sealed class Reply
         "uint8[]" => value.Elements().Select(item => (byte)(uint)item).ToArray(),
         "uint16[]" => value.Elements().Select(item => (ushort)(uint)item).ToArray(),
         "uint32[]" => value.Elements().Select(item => (uint)item).ToArray(),
+        "object[]" => value.Elements().Select(item => (Row)InstanceOf(item)).ToArray(),
         _ => InstanceOf(value),
     };
 

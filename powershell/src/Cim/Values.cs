@@ -12,6 +12,7 @@ internal static class Values
     internal static object? Show(object? value, bool asWmi) => value switch
     {
         DateTime time => asWmi ? time.ToString(WmiTime, CultureInfo.InvariantCulture) : time.ToLocalTime(),
+        Row[] rows => Array.ConvertAll(rows, row => row.Show(asWmi)),
         Row reference => asWmi ? reference.Path : reference.Show(asWmi),
         EmbeddedValues properties => properties.Show(asWmi),
         _ => value,

@@ -25,27 +25,18 @@ public sealed class AddClusterNodeCommand : ClusterObjectCommand
         foreach (var name in Name?.Cast<string>().ToArray() ?? new[] { Computer.Node })
         {
             using var bar = new SetupBar(this, $"Adding the node {name}");
-            using var node = Add(connection, name, bar);
-            if (node is null) continue;
-            hasAdded = true;
-            SubnetSites.Extend(connection, node);
+            try
+            {
+                // Unlike the page of AddClusterNode, that of the cmdlet asks for no pause after the cluster's creation.
+                TestInterface.Directly(() => new ClusterTask(connection, this, bar).Run("node add", ("name", name)));
+                hasAdded = true;
+            }
+            catch (Win32Failure failure) when (failure.Kind == TaskError.RejectedNode)
+            {
+                Fail(Errors.NodeNotAdded(name, failure.Code, failure.Explanation));
+            }
         }
 
-        if (NoStorage || !hasAdded) return;
-        foreach (var disk in GetClusterAvailableDiskCommand.Available(connection).ToList()) AddDisk(connection, disk, disk.Name);
-    }
-
-    // Unlike the page of AddClusterNode, that of the cmdlet asks for no pause after the cluster's creation.
-    private NodeHandle? Add(Connection connection, string name, SetupBar bar)
-    {
-        try
-        {
-            return TestInterface.Directly(() => Win32.Check(ClusApi.AddClusterNode(connection.Handle, name, bar.Callback, IntPtr.Zero)));
-        }
-        catch (Win32Failure failure)
-        {
-            Fail(Errors.NodeNotAdded(name, failure.Code, failure.Explanation));
-            return null;
-        }
+        if (hasAdded && !NoStorage) Perform(connection, "disk add all");
     }
 }

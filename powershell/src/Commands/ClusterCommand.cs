@@ -3,6 +3,7 @@ using System.Collections.Generic;
 using System.Management.Automation;
 using System.Management.Automation.Host;
 using System.Threading;
+using System.Xml.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
@@ -86,6 +87,9 @@ public abstract partial class ClusterCommand : PSCmdlet, IDisposable
             return null;
         }
     }
+
+    private protected XElement Perform(Connection connection, string task, params (string Name, object? Value)[] arguments) =>
+        new ClusterTask(connection, this).Run(task, arguments);
 
     private protected bool IsGiven(string parameter) => MyInvocation.BoundParameters.ContainsKey(parameter);
 
