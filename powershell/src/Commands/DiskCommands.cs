@@ -30,12 +30,9 @@ public sealed class GetClusterAvailableDiskCommand : ClusterObjectCommand
     {
         using var type = new ResourceTypeReference(connection.Handle, AddClusterDiskCommand.ResourceType);
         var disks = ClusterDiskInfo.Read(connection.Cluster, type.Ask(Control.GetAvailableDisks)).ToList();
-        var taken = new HashSet<string>(connection.List(Listed.Resources).Select(resource => resource.Name), StringComparer.OrdinalIgnoreCase);
-        foreach (var disk in disks)
-        {
-            disk.Name = Enumerable.Range(1, int.MaxValue).Select(number => $"Cluster Disk {number}").First(taken.Add);
-            yield return disk;
-        }
+        var names = ClusterTask.Texts(new ClusterTask(connection).Run("disk names", ("count", disks.Count)));
+        for (var index = 0; index < disks.Count; ++index) disks[index].Name = names[index];
+        return disks;
     }
 }
 
@@ -64,28 +61,10 @@ public sealed class AddClusterDiskCommand : ClusterCommand
                 var disk = GetClusterAvailableDiskCommand.Available(connection)
                     .FirstOrDefault(item => listed is null ? LanguagePrimitives.Equals(item.Number, number) : item.Id == listed.Id);
                 if (disk is null) throw Errors.Argument($"'{input}' is not a disk that is available to the cluster. Use Get-ClusterAvailableDisk.");
-                WriteObject(AddDisk(connection, disk, listed != null && Kinds.Resource.Find(connection, listed.Name) is null ? listed.Name : disk.Name));
+                var name = listed != null && Kinds.Resource.Find(connection, listed.Name) is null ? listed.Name : disk.Name;
+                var added = Perform(connection, "disk add", ("id", disk.IsGpt ? disk.Id : $"{Convert.ToUInt32(disk.Id, 16)}"), ("name", name));
+                WriteObject(Kinds.Resource.Find(connection, added.Value));
             });
         }
-    }
-}
-
-public abstract partial class ClusterCommand
-{
-    /// <summary>Puts a disk into Available Storage, and brings it online.</summary>
-    private protected ClusterResource? AddDisk(Connection connection, ClusterDiskInfo disk, string name)
-    {
-        var storage = Kinds.Group.All(connection).First(group => group.GroupType == GroupType.AvailableStorage);
-        var resource = AddClusterResourceCommand.Create(connection, storage.Key, name, AddClusterDiskCommand.ResourceType);
-        using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, resource.Key));
-        PrivateProperties.Write(handle, new (string, ClusterParameterType, object?)[]
-        {
-            ("DiskIdType", ClusterParameterType.UInt32, disk.IsGpt ? 1 : 0),
-            disk.IsGpt
-                ? ("DiskIdGuid", ClusterParameterType.String, disk.Id)
-                : ("DiskSignature", ClusterParameterType.UInt32, System.Convert.ToUInt32(disk.Id, 16)),
-        });
-        BringOnline(connection, handle);
-        return Kinds.Resource.Find(connection, resource.Key);
     }
 }
