@@ -85,7 +85,7 @@ Describe 'public reports on computers' {
     # http://blog.dba-ob.com/post/2017/03/03/Windows-2012-Cluster-et-les-droits
     It 'validation warns unless the nodes share a disk' {
         Invoke-Computer set N1 --disk 7
-        Get-Verdict N1, N2 | Should -BeLike 'Storage - *ClusterConditionallyApproved*'
+        Get-Verdict N1, N2 -Include Inventory, Storage | Should -BeLike '*No disk is visible*ClusterConditionallyApproved*'
         Invoke-Computer set N2 --disk 7
         Get-Verdict N1, N2 | Should -BeLike '*ClusterApproved*'
     }

@@ -34,12 +34,15 @@ public sealed class GetClusterCommand : ClusterCommand
         foreach (var name in names.Where(name => pattern?.IsMatch(name) != false)) WriteObject(new Cluster(name));
     }
 
-    // A directory has computer accounts, whose names end after 15 characters. Returns false if no cluster has a domain.
+    // A directory has computer accounts, whose names end after 15 characters. Released scripts also name a node, if no
+    // cluster has a domain: that returns false.
     private bool ListDomain(WildcardPattern? pattern)
     {
         const int longest = 15;
         var all = TestInterface.Request(null, "cluster list").Elements().Select(item => (Name: item.Member("name")!, Domain: item.Member("domain"))).ToList();
-        if (all.TrueForAll(each => each.Domain is null)) return false;
+        if (all.TrueForAll(each => each.Domain is null) && pattern is null && !Computer.IsMeantBy(Name) && Computer.IsNode(Name!)) return false;
+        all.AddRange(TestInterface.Send(string.Empty, "computer account").Elements()
+            .Where(left => !all.Exists(each => Same(each.Name, left.Value))).Select(left => (left.Value, Domain)).ToList());
         var asked = Computer.IsMeantBy(Name) ? null : Name!.Split('.')[0];
         foreach (var (name, domain) in all)
         {
