@@ -54,13 +54,7 @@ public sealed class NewClusterFaultDomainCommand : CimClusterCommand
 
     private protected override void Process(Connection connection)
     {
-        FaultDomains.Change(connection, tree =>
-        {
-            var entry = tree.Add(Name!, FaultDomainType);
-            entry.Parent = string.IsNullOrEmpty(FaultDomain) ? null : tree.GetParent(FaultDomain!);
-            entry.Description = Description ?? string.Empty;
-            entry.Location = Location ?? string.Empty;
-        });
+        Perform(connection, "domain edit", ("name", Name), ("type", (int)FaultDomainType), ("parent", FaultDomain), ("description", Description), ("location", Location));
         WriteObject(One(connection, Kinds.FaultDomain, Name));
     }
 }
@@ -106,14 +100,8 @@ public sealed class SetClusterFaultDomainCommand : FaultDomainCommand
 
     private protected override ClusterFaultDomain Act(Connection connection, ClusterFaultDomain item)
     {
-        FaultDomains.Change(connection, tree =>
-        {
-            var entry = tree.Get(item.Name);
-            if (IsGiven(nameof(FaultDomain))) entry.Parent = string.IsNullOrEmpty(FaultDomain) ? null : tree.GetParent(FaultDomain!);
-            if (NewName != null) tree.Rename(entry, NewName);
-            entry.Description = Description ?? entry.Description;
-            entry.Location = Location ?? entry.Location;
-        });
+        var parent = IsGiven(nameof(FaultDomain)) ? FaultDomain ?? string.Empty : null;
+        Perform(connection, "domain edit", ("name", item.Name), ("newName", NewName), ("parent", parent), ("description", Description), ("location", Location));
         return One(connection, Kind, NewName ?? item.Name);
     }
 }
@@ -125,7 +113,7 @@ public sealed class RemoveClusterFaultDomainCommand : FaultDomainCommand
     private protected override ClusterFaultDomain? Act(Connection connection, ClusterFaultDomain item)
     {
         if (!ShouldProcess(item.Name)) return null;
-        FaultDomains.Change(connection, tree => tree.Remove(tree.Get(item.Name)));
+        Perform(connection, "domain edit", ("name", item.Name), ("remove", true));
         return item;
     }
 }
@@ -137,7 +125,7 @@ public sealed class GetClusterFaultDomainXMLCommand : CimClusterCommand
     [Parameter(ParameterSetName = "GetFaultDomainXML2")]
     public uint Flags { get; set; }
 
-    private protected override void Process(Connection connection) => WriteObject(FaultDomainXml.Write(new FaultDomains(connection)));
+    private protected override void Process(Connection connection) => WriteObject(Perform(connection, "topology get").Value.Replace("\n", Environment.NewLine));
 }
 
 [Cmdlet(VerbsCommon.Set, "ClusterFaultDomainXML")]
@@ -162,5 +150,5 @@ public sealed class SetClusterFaultDomainXMLCommand : CimClusterCommand
     // Get-Content gives a file line by line.
     private protected override void Process() => text.AppendLine(XML);
 
-    private protected override void Process(Connection connection) => FaultDomains.Change(connection, tree => FaultDomainXml.Read(text.ToString(), tree));
+    private protected override void Process(Connection connection) => Perform(connection, "topology set", ("xml", text.ToString()));
 }

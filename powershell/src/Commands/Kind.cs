@@ -174,7 +174,7 @@ internal static class Kinds
         connection => connection.Handle.AskTexts(Control.GetAffinityRuleNames)
             .Select(name => connection.ReadOne(name, () => new ClusterAffinityRule(connection, name))).OfType<ClusterAffinityRule>());
 
-    internal static readonly Kind<ClusterFaultDomain> FaultDomain = Among("fault domain", 0, connection => new FaultDomains(connection).Objects());
+    internal static readonly Kind<ClusterFaultDomain> FaultDomain = Among("fault domain", 0, ClusterFaultDomain.All);
 
     /// <summary>The pattern that a name is; null if it has no wildcards, or a bracket that is not closed.</summary>
     internal static WildcardPattern? Pattern(string name)

@@ -37,7 +37,7 @@ public sealed class NewClusterNameAccountCommand : ClusterObjectCommand
         using var bar = new SetupBar(this, $"Creating the name account {Name}");
         var config = new NameAccountConfig
         {
-            Version = CreateClusterConfig.Rs3,
+            Version = NameAccountConfig.Rs3,
             ClusterName = memory.Text(Name!),
             ManagementPointType = (int)AdminAccessPoint.ActiveDirectoryAndDns,
             ManagementPointResourceType = (int)ManagementPointNetworkType,

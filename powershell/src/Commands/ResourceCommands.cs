@@ -112,7 +112,7 @@ public sealed class MoveClusterResourceCommand : ResourceCommand
 
     private protected override bool Act(Connection connection, ResourceHandle handle, ClusterResource resource)
     {
-        ChangeGroup(connection, resource.Key, One(connection, Kinds.Group, Group).Key);
+        Perform(connection, "resource move", ("resource", resource.Key), ("group", One(connection, Kinds.Group, Group).Key));
         return true;
     }
 }

@@ -19,7 +19,8 @@ public sealed class AddClusterResourceTypeCommand : ClusterObjectCommand
 
     private protected override void Process(Connection connection, ClusterObject? input) => Attempt($"creating the resource type '{Name}'", () =>
     {
-        Win32.Check(Parts.CreateType(connection, Name!, Dll!, DisplayName));
+        const uint looksAliveMilliseconds = 5000, isAliveMilliseconds = 60000;
+        Win32.Check(ClusApi.CreateClusterResourceType(connection.Handle, Name!, DisplayName ?? Name!, Dll!, looksAliveMilliseconds, isAliveMilliseconds));
         WriteObject(One(connection, Kinds.ResourceType, Name));
     });
 }

@@ -15,12 +15,9 @@ public abstract class StorageSpacesDirectCommand : CimClusterCommand
         ? One(connection, Kinds.Node, node).Name
         : (Kinds.Node.Find(connection, Computer.Node) ?? Kinds.Node.All(connection).First(item => item.State != ClusterNodeState.Down)).Name;
 
-    private protected static void MustBeEnabled(Connection connection)
-    {
-        connection.Cluster.Update();
-        if (connection.Cluster.S2DEnabled != 0) return;
-        throw Errors.Refused($"Storage Spaces Direct is not enabled in the cluster '{connection.Cluster}'. Use Enable-ClusterStorageSpacesDirect.");
-    }
+    /// <summary>Returns those of these parameters that were given, as numbers.</summary>
+    private protected (string, object?)[] Numbers(params string[] names) =>
+        names.Where(IsGiven).Select(name => (name, (object?)LanguagePrimitives.ConvertTo<ulong>(MyInvocation.BoundParameters[name]))).ToArray();
 }
 
 [Cmdlet(VerbsCommon.Get, Noun)]
@@ -80,21 +77,10 @@ public sealed class EnableClusterStorageSpacesDirectCommand : StorageSpacesDirec
     private protected override void Process(Connection connection) => Attempt("enabling Storage Spaces Direct", () =>
     {
         if (!ShouldProcess(connection.Cluster.Name)) return;
-        if (XML != null) FaultDomains.Change(connection, tree => FaultDomainXml.Read(XML, tree));
-        connection.Cluster.Store(
-            connection,
-            ("S2DCacheDesiredState", IfGiven(nameof(CacheState), CacheState)),
-            ("S2DCacheMetadataReserveBytes", IfGiven(nameof(CacheMetadataReserveBytes), CacheMetadataReserveBytes)),
-            ("S2DCachePageSizeKBytes", IfGiven(nameof(CachePageSizeKBytes), CachePageSizeKBytes)),
-            ("S2DBusTypes", BusTypesToUse?.Aggregate(0u, (mask, bus) => mask | (1u << (int)bus))));
-        var pool = Autoconfig ? PoolFriendlyName ?? StorageSpacesDirect.PoolName(connection) : null;
-        var groups = StorageSpacesDirect.Enable(connection, pool, CollectPerformanceHistory);
-        foreach (var group in groups)
-        {
-            using var handle = Win32.Check(ClusApi.OpenClusterGroup(connection.Handle, group.Key));
-            WaitFor(handle, Goal.Online, NoLimit);
-        }
-
+        var groups = ClusterTask.Texts(Perform(connection, "s2d enable", [
+            ("xml", XML), ("pool", Autoconfig), ("poolName", PoolFriendlyName), ("history", CollectPerformanceHistory),
+            (nameof(BusTypesToUse), BusTypesToUse?.Select(bus => (int)bus)),
+            .. Numbers(nameof(CacheState), nameof(CacheMetadataReserveBytes), nameof(CachePageSizeKBytes))])).Select(id => One(connection, Kinds.Group, id));
         var rows = groups.SelectMany(group => group.Resources(connection)).Select(item => new[] { item.Name, item.OwnerGroup.Name, item.State.ToString() });
         var report = new Report($"Storage Spaces Direct on {connection.Cluster.Name}")
             .Table(new[] { "Resource", "Role", "State" }, rows)
@@ -114,13 +100,7 @@ public sealed class DisableClusterStorageSpacesDirectCommand : StorageSpacesDire
     private protected override void Process(Connection connection) => Attempt("disabling Storage Spaces Direct", () =>
     {
         if (!ShouldProcess(connection.Cluster.Name)) return;
-        foreach (var pool in StorageSpacesDirect.Pools(connection))
-        {
-            using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, pool.Key));
-            TakeOffline(connection, handle);
-        }
-
-        StorageSpacesDirect.SetEnabled(connection, enabled: false);
+        Perform(connection, "s2d disable");
     });
 }
 
@@ -155,15 +135,7 @@ public sealed class SetClusterStorageSpacesDirectCommand : StorageSpacesDirectCo
     public bool UseSedExclusively { get; set; }
 
     private protected override void Process(Connection connection) => Attempt("changing Storage Spaces Direct", () =>
-    {
-        MustBeEnabled(connection);
-        var behavior = ClusterStorageSpacesDirect.Change(
-            connection.Cluster.S2DCacheBehavior,
-            IfGiven(nameof(CacheModeHDD), CacheModeHDD),
-            IfGiven(nameof(CacheModeSSD), CacheModeSSD),
-            IfGiven(nameof(ScmUse), ScmUse));
-        connection.Cluster.Store(connection, ("S2DCacheDesiredState", IfGiven(nameof(CacheState), CacheState)), ("S2DCacheBehavior", behavior));
-    });
+        Perform(connection, "s2d set", Numbers(nameof(CacheState), nameof(CacheModeHDD), nameof(CacheModeSSD), nameof(ScmUse))));
 }
 
 /// <summary>There are no drives to mend. What can be wrong is a pool that is not online.</summary>
@@ -189,12 +161,6 @@ public sealed class RepairClusterStorageSpacesDirectCommand : StorageSpacesDirec
 
     private protected override void Process(Connection connection) => Attempt("repairing Storage Spaces Direct", () =>
     {
-        MustBeEnabled(connection);
-        if (!ShouldProcess(Answering(connection, Node))) return;
-        foreach (var pool in StorageSpacesDirect.Pools(connection))
-        {
-            using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, pool.Key));
-            BringOnline(connection, handle);
-        }
+        if (ShouldProcess(Answering(connection, Node))) Perform(connection, "s2d repair");
     });
 }

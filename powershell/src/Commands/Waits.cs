@@ -91,23 +91,6 @@ public abstract partial class ClusterCommand
         Win32.Check(ClusApi.DeleteClusterResourceEx(resource, reason));
     }
 
-    /// <summary>A resource changes its group on one node only. So Available Storage goes to the node of the other group first.</summary>
-    private protected void ChangeGroup(Connection connection, string resource, string group)
-    {
-        ClusterGroup from = One(connection, Kinds.Group, One(connection, Kinds.Resource, resource).OwnerGroup.Key), to = One(connection, Kinds.Group, group);
-        var (storage, other) = from.GroupType == GroupType.AvailableStorage ? (from, to) : (to, from);
-        if (storage.GroupType == GroupType.AvailableStorage && !storage.OwnerNode.Equals(other.OwnerNode))
-        {
-            using var moved = Win32.Check(ClusApi.OpenClusterGroup(connection.Handle, storage.Key));
-            Win32.CheckStarted(MoveGroupCommand.Move(connection, moved, other.OwnerNode.Name, 0, null));
-            WaitForMove(connection, moved, NoLimit);
-        }
-
-        using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, resource));
-        using var target = Win32.Check(ClusApi.OpenClusterGroup(connection.Handle, to.Key));
-        Win32.Check(ClusApi.ChangeClusterResourceGroup(handle, target));
-    }
-
     private static bool Rests(Connection connection, string group)
     {
         using var handle = ClusApi.OpenClusterGroup(connection.Handle, group);

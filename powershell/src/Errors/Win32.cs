@@ -19,6 +19,11 @@ internal sealed class Win32Failure : Exception
 
     /// <summary>Whether the cluster has refused to be opened.</summary>
     internal bool IsOfConnection { get; set; }
+
+    /// <summary>In which step a task has failed, and for which object.</summary>
+    internal TaskError Kind { get; set; }
+
+    internal string Subject { get; set; } = string.Empty;
 }
 
 /// <summary>The codes that the module reacts to, and checking for success.</summary>
@@ -37,24 +42,19 @@ internal static partial class Win32
     internal const uint NoMoreItems = 259;
     internal const uint IoPending = 997;
     internal const uint NotFound = 1168;
-    internal const uint RequestAborted = 1235;
     internal const uint Timeout = 1460;
     internal const uint ServerUnavailable = 1722;
     internal const uint EndpointNotRegistered = 1753;
     internal const uint ResourceNotOnline = 5004;
-    internal const uint HostNodeNotAvailable = 5005;
     internal const uint ResourceGone = 5006;
     internal const uint ResourceNotFound = 5007;
     internal const uint AlreadyExists = 5010;
     internal const uint AddressInUse = 5057;
-    internal const uint NodeAlreadyMember = 5065;
-    internal const uint ClusterNameExists = 5900;
     internal const uint GroupGone = 5012;
     internal const uint GroupNotFound = 5013;
     internal const uint InvalidState = 5023;
     internal const uint PropertiesStored = 5024;
     internal const uint ResourceOnline = 5019;
-    internal const uint ResourceFailed = 5038;
     internal const uint NodeNotFound = 5042;
     internal const uint NetworkNotFound = 5045;
     internal const uint NetworkInterfaceNotFound = 5047;
@@ -63,11 +63,8 @@ internal static partial class Win32
     internal const uint NoNetworkForAddress = 5894;
     internal const uint NodeAlreadyUp = 5061;
     internal const uint ResourceTypeNotFound = 5078;
-    internal const uint SingletonResource = 5940;
     internal const uint GroupSetGone = 5991;
     internal const uint GroupSetNotFound = 5992;
-    internal const uint FaultDomainParentNotFound = 5994;
-    internal const uint FaultDomainInvalidHierarchy = 5995;
 
     internal static string NameOf(uint code) => Names.TryGetValue(code, out var name) ? name : "Win32 error";
 

@@ -41,9 +41,6 @@ internal static class ClusApi
     [DllImport(Name, SetLastError = true)]
     internal static extern int CloseCluster(IntPtr cluster);
 
-    [DllImport(Name, SetLastError = true)]
-    internal static extern ClusterHandle CreateCluster(ref CreateClusterConfig config, SetupProgress? progress, IntPtr argument);
-
     [DllImport(Name)]
     internal static extern uint DestroyCluster(ClusterHandle cluster, SetupProgress? progress, IntPtr argument, int deleteAccounts);
 
@@ -68,9 +65,6 @@ internal static class ClusApi
     [DllImport(Name, CharSet = CharSet.Unicode)]
     internal static extern uint GetClusterQuorumResource(
         ClusterHandle cluster, [Out] char[] resource, ref uint resourceLength, [Out] char[] path, ref uint pathLength, out uint kind);
-
-    [DllImport(Name, CharSet = CharSet.Unicode)]
-    internal static extern uint SetClusterQuorumResource(ResourceHandle resource, string? path, uint kind);
 
     [DllImport(Name)]
     internal static extern uint ClusterUpgradeFunctionalLevel(ClusterHandle cluster, int perform, IntPtr progress, IntPtr argument);
@@ -100,21 +94,6 @@ internal static class ClusApi
     [DllImport(Name)]
     internal static extern int ClusterRegCloseKey(IntPtr key);
 
-    [DllImport(Name, CharSet = CharSet.Unicode)]
-    internal static extern int ClusterRegOpenKey(IntPtr key, string path, uint access, out IntPtr opened);
-
-    [DllImport(Name, CharSet = CharSet.Unicode)]
-    internal static extern int ClusterRegEnumKey(IntPtr key, uint index, [Out] char[] name, ref uint length, IntPtr time);
-
-    [DllImport(Name)]
-    internal static extern int ClusterRegCreateBatch(IntPtr key, out IntPtr batch);
-
-    [DllImport(Name, CharSet = CharSet.Unicode)]
-    internal static extern int ClusterRegBatchAddCommand(IntPtr batch, int command, string name, uint type, byte[]? data, uint size);
-
-    [DllImport(Name)]
-    internal static extern int ClusterRegCloseBatch(IntPtr batch, int commit, out int failedCommand);
-
     // ---- nodes
 
     internal static NodeHandle OpenClusterNode(ClusterHandle cluster, string name) =>
@@ -128,9 +107,6 @@ internal static class ClusApi
 
     [DllImport(Name)]
     internal static extern int CloseClusterNode(IntPtr node);
-
-    [DllImport(Name, CharSet = CharSet.Unicode, SetLastError = true)]
-    internal static extern NodeHandle AddClusterNode(ClusterHandle cluster, string name, SetupProgress? progress, IntPtr argument);
 
     [DllImport(Name, CharSet = CharSet.Unicode)]
     internal static extern uint EvictClusterNodeEx2(NodeHandle node, uint milliseconds, out int cleanup, string? reason);
@@ -313,9 +289,6 @@ internal static class ClusApi
 
     [DllImport(Name)]
     internal static extern uint FailClusterResource(ResourceHandle resource);
-
-    [DllImport(Name)]
-    internal static extern uint ChangeClusterResourceGroup(ResourceHandle resource, GroupHandle group);
 
     [DllImport(Name, CharSet = CharSet.Unicode)]
     internal static extern uint AddClusterResourceDependencyEx(ResourceHandle resource, ResourceHandle provider, string? reason);

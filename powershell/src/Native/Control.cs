@@ -33,7 +33,6 @@ internal static class Control
     internal const uint GetFlags = 0x00000009;
     internal const uint GetClassInfo = 0x0000000D;
     internal const uint GetName = 0x00000029;
-    internal const uint GetNode = 0x00000031;
     internal const uint GetNetwork = 0x00000035;
     internal const uint GetId = 0x00000039;
     internal const uint GetFullName = 0x0000003D;
@@ -47,10 +46,8 @@ internal static class Control
     internal const uint RegisterDnsRecords = 0x00000172;
     internal const uint GetDiskInfo = 0x000001F1;
     internal const uint GetAvailableDisks = 0x000001F5;
-    internal const uint QueryMaintenanceMode = 0x000001E1;
     internal const uint SetMaintenanceMode = 0x004001E6;
     internal const uint GetSharedVolumeInfo = 0x00000225;
-    internal const uint ValidatePath = 0x00000231;
     internal const uint EnableDirectIo = 0x0040028A;
     internal const uint DisableDirectIo = 0x0040028E;
     internal const uint SetVolumeMaintenance = 0x00400296;
@@ -65,7 +62,6 @@ internal static class Control
     internal const uint GetCryptoCheckpoints = 0x000000B5;
     internal const uint RenewLease = 0x004001BE;
     internal const uint ReleaseLease = 0x004001C2;
-    internal const uint SetStorageSpacesDirect = 0x00402D62;
     internal const uint GetGroups = 0x00002D71;
     internal const uint GetProviderSets = 0x00002D79;
     internal const uint GetAffinityRuleNames = 0x00002DDD;

@@ -1,5 +1,4 @@
 using System;
-using System.Collections.Generic;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
@@ -7,7 +6,6 @@ namespace Microsoft.FailoverClusters.PowerShell;
 internal sealed class RegistryKey : IDisposable
 {
     private const uint Read = 0x20019; // KEY_READ
-    private const uint All = 0xF003F;
 
     private RegistryKey(IntPtr key) => Handle = key;
 
@@ -15,29 +13,11 @@ internal sealed class RegistryKey : IDisposable
 
     public void Dispose() => _ = ClusApi.ClusterRegCloseKey(Handle);
 
-    internal static RegistryKey Root(ClusterHandle cluster, bool forWriting) =>
-        new RegistryKey(Win32.Check(ClusApi.GetClusterKey(cluster, forWriting ? All : Read)));
-
-    /// <summary>Opens a key below this one for reading; null if there is none.</summary>
-    internal RegistryKey? Open(string path)
-    {
-        var status = (uint)ClusApi.ClusterRegOpenKey(Handle, path, Read, out var key);
-        if (status == Win32.FileNotFound) return null;
-        Win32.Check(status);
-        return new RegistryKey(key);
-    }
-
-    internal List<string> Subkeys() => Items.Names((uint index, out uint type, char[] name, ref uint length) =>
-    {
-        type = 0;
-        return (uint)ClusApi.ClusterRegEnumKey(Handle, index, name, ref length, IntPtr.Zero);
-    });
+    internal static RegistryKey Root(ClusterHandle cluster) =>
+        new RegistryKey(Win32.Check(ClusApi.GetClusterKey(cluster, Read)));
 
     /// <summary>Empty if there is no such value.</summary>
     internal string Text(string name) => Control.Text(Value(name));
-
-    /// <summary>Null if there is no such value.</summary>
-    internal uint? Number(string name) => Value(name) is { Length: sizeof(uint) } data ? BitConverter.ToUInt32(data, 0) : null;
 
     private byte[] Value(string name)
     {

@@ -3,27 +3,12 @@ using System.Runtime.InteropServices;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>CREATE_CLUSTER_CONFIG up to managementPointResType: the form of <see cref="Rs3"/>.</summary>
-[StructLayout(LayoutKind.Sequential)]
-internal struct CreateClusterConfig
-{
-    internal const uint Rs3 = 0x00000A00;
-
-    public uint Version;
-    public IntPtr ClusterName;
-    public uint NodeCount;
-    public IntPtr NodeNames;
-    public uint AddressCount;
-    public IntPtr Addresses;
-    public byte EmptyCluster;
-    public int ManagementPointType;
-    public int ManagementPointResourceType;
-}
-
-/// <summary>CREATE_CLUSTER_NAME_ACCOUNT, in the form of <see cref="CreateClusterConfig.Rs3"/>.</summary>
+/// <summary>CREATE_CLUSTER_NAME_ACCOUNT, in the form of <see cref="Rs3"/>.</summary>
 [StructLayout(LayoutKind.Sequential)]
 internal struct NameAccountConfig
 {
+    internal const uint Rs3 = 0x00000A00;
+
     public uint Version;
     public IntPtr ClusterName;
     public uint Flags;
@@ -43,14 +28,6 @@ internal struct AvailabilitySetConfig
     public uint UpdateDomains;
     public uint FaultDomains;
     public int ReserveSpareNode;
-}
-
-/// <summary>CLUSTER_IP_ENTRY.</summary>
-[StructLayout(LayoutKind.Sequential)]
-internal struct IpEntry
-{
-    public IntPtr Address;
-    public uint PrefixLength;
 }
 
 /// <summary>CLUSTER_CREATE_GROUP_INFO.</summary>

@@ -36,7 +36,7 @@ public sealed class Cluster : ClusterObject
     /// <summary>No property tells it, but the cluster registry does.</summary>
     public string Id => Use((connection, _) =>
     {
-        using var root = RegistryKey.Root(connection.Handle, forWriting: false);
+        using var root = RegistryKey.Root(connection.Handle);
         return root.Text("ClusterInstanceID");
     });
 

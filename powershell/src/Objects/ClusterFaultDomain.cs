@@ -1,19 +1,20 @@
 using System.Collections.Generic;
 using System.Linq;
+using System.Xml.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
 /// <summary>A site, a rack, a chassis or a node.</summary>
 public sealed class ClusterFaultDomain : ClusterObject
 {
-    internal ClusterFaultDomain(Cluster cluster, FaultDomains.Entry entry, IEnumerable<FaultDomains.Entry> children) : base(cluster, entry.Name)
+    private ClusterFaultDomain(Cluster cluster, XElement entry, IEnumerable<string> children) : base(cluster, entry.Member("name")!)
     {
-        Id = entry.Id;
-        Type = entry.Type;
-        ParentName = entry.Parent?.Name ?? string.Empty;
-        ChildrenNames = children.Select(child => child.Name).ToArray();
-        Location = entry.Location;
-        Description = entry.Description;
+        Id = entry.Member("id")!;
+        Type = (FaultDomainType)(int)entry.Element("type");
+        ParentName = entry.Member("parent")!;
+        ChildrenNames = children.ToArray();
+        Location = entry.Member("location")!;
+        Description = entry.Member("description")!;
     }
 
     public string Name => Label;
@@ -29,6 +30,13 @@ public sealed class ClusterFaultDomain : ClusterObject
     public string Description { get; }
 
     public string Id { get; }
+
+    internal static IEnumerable<ClusterFaultDomain> All(Connection connection)
+    {
+        var all = new ClusterTask(connection).Run("domain list").Elements().ToList();
+        var children = all.ToLookup(each => each.Member("parent"), each => each.Member("name")!);
+        return all.Select(each => new ClusterFaultDomain(connection.Cluster, each, children[each.Member("name")]));
+    }
 
     internal override IControlled Open(Connection connection) => throw Errors.Argument($"The fault domain '{Label}' has no parameters.");
 }

@@ -41,17 +41,6 @@ public sealed class ClusterStorageSpacesDirect
     public StorageSpacesDirectState State { get; }
 
     public override string ToString() => Name;
-
-    /// <summary>Returns S2DCacheBehavior with those of the settings that are not null.</summary>
-    internal static ulong Change(S2DCacheBehavior behavior, CacheModeType? hdd, CacheModeType? ssd, ScmUse? scm)
-    {
-        const ulong capacity = (ulong)S2DCacheBehavior.UseScmForCapacity;
-        var bits = (ulong)behavior;
-        if (hdd != null) bits = (bits & ~(ModeBits << HddShift)) | ((ulong)hdd << HddShift);
-        if (ssd != null) bits = (bits & ~(ModeBits << SsdShift)) | ((ulong)ssd << SsdShift);
-        if (scm != null) bits = scm == ScmUse.Capacity ? bits | capacity : bits & ~capacity;
-        return bits;
-    }
 }
 
 /// <summary>What enabling it returns.</summary>
