@@ -5,12 +5,12 @@ BeforeAll { $env:CLUSAPI_CONFIG = $null }
 Describe 'The fixture' {
     AfterEach { Remove-VirtualClusterFixture }
 
-    It 'names the function that a cmdlet calls instead of that of a fault' {
+    It 'fails a cmdlet by a fault of the plain function' {
         $before = $env:CLUSAPI_STATE_DIR
         (New-VirtualClusterFixture A, B, C -Instant -ComputerName B).AddGroup('Web', 'A')
         $null = Add-VirtualClusterFault -Function MoveClusterGroup
-        (Move-ClusterGroup Web -Wait 0).State | Should -Be Online
-        "$(Remove-VirtualClusterFixture 3>&1)" | Should -BeLike '*never triggered*MoveClusterGroupEx2 was called instead*'
+        { Move-ClusterGroup Web -ErrorAction Stop } | Should -Throw
+        Remove-VirtualClusterFixture 3>&1 | Should -BeNullOrEmpty
         $env:CLUSAPI_STATE_DIR | Should -Be $before
     }
 

@@ -70,7 +70,8 @@ bool is_conditional(const Fault& fault) {
 }
 
 bool matches(const Fault& fault, const FunctionCall& call) {
-  return fault.kind == Kind::Function && fault.name == call.function && unmet_condition(fault, call).empty();
+  return fault.kind == Kind::Function && includes_function(fault.name, call.function) &&
+         unmet_condition(fault, call).empty();
 }
 
 std::string_view family_of(std::string_view function) {
@@ -79,9 +80,15 @@ std::string_view family_of(std::string_view function) {
   return function;
 }
 
+bool includes_function(std::string_view name, std::string_view called) {
+  return called.starts_with(name) && family_of(name) == family_of(called);
+}
+
 std::string near_miss(const Fault& fault, const FunctionCall& call) {
   if (fault.kind != Kind::Function || family_of(fault.name) != family_of(call.function)) return {};
-  if (fault.name != call.function) return call.function + " was called instead, which needs its own fault.";
+  if (!includes_function(fault.name, call.function))
+    return call.function + " was called instead. A fault of " + std::string(family_of(fault.name)) +
+           " includes all forms.";
   if (const std::string unmet = unmet_condition(fault, call); !unmet.empty()) return "It was called " + unmet + ".";
   return conditions_of(fault).nth > 1 ? "It was not called often enough." : "";
 }

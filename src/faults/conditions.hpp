@@ -43,6 +43,9 @@ bool matches(const Fault& fault, const FunctionCall& call);
 // Returns the name without a suffix such as Ex or Ex2, which the forms of one function share.
 std::string_view family_of(std::string_view function);
 
+// The one rule by which faults and lists of calls match names: a name includes the forms that add suffixes to it.
+bool includes_function(std::string_view name, std::string_view called);
+
 // Returns a sentence that says why the call narrowly misses the fault; empty: it matches, or is unrelated.
 std::string near_miss(const Fault& fault, const FunctionCall& call);
 

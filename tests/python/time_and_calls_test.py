@@ -118,13 +118,31 @@ class Calls(WithWeb):
 
     def test_untriggered_faults_have_their_near_miss(self):
         self.cluster.fault(function="OpenClusterGroup", object="Db")
-        with self.cluster.fault(function="MoveClusterGroup"), self.cluster.fault(function="OpenClusterNode") as hit:
+        self.cluster.fault(function="MoveClusterGroupEx2")
+        with self.cluster.fault(function="OpenClusterNode") as hit:
             self.api.MoveClusterGroupEx(self.group, None, 0, None, 0)
             self.api.OpenClusterGroup(self.cluster.handle, "Wbe")
             self.api.OpenClusterNode(self.cluster.handle, "N1")
         self.assertEqual(1, hit.hits)
         self.assertRegex(warnings_at_end(self.cluster), '^Fault 1 .* with "Wbe".\nFault 2 .*MoveClusterGroupEx was .*\n'
                          'The test left handles open: group "Web" from OpenClusterGroup.$')
+
+    def test_faults_and_calls_match_the_same_forms(self):
+        names = "MoveClusterGroup", "MoveClusterGroupEx", "MoveClusterGroupEx2", "OpenCluster"
+        faults = [self.cluster.fault(function=name, delay=1) for name in names]
+        self.api.MoveClusterGroup(self.group, None)
+        self.api.MoveClusterGroupEx(self.group, None, 0, None, 0)
+        self.api.MoveClusterGroupEx2(self.group, None, 0, None, 0, "why")
+        self.api.OpenClusterNode(self.cluster.handle, "N1")
+        self.assertEqual([3, 2, 1, 0], [fault.hits for fault in faults])
+        self.assertEqual([3, 2, 1, 0], [len(self.cluster.calls(name)) for name in names])
+
+    def test_lasting_faults_count_one_hit(self):
+        for options in ({"resource": "Web", "at": "health", "delay": 10}, {"resource": "Web", "at": "lock"},
+                        {"interface": "N3 - Ethernet"}, {"network": "Cluster Network 1"}):
+            with self.subTest(options), self.cluster.fault(**options) as fault:
+                self.cluster.advance(days=30)
+                self.assertEqual(1, fault.hits)
 
     def test_lost_reply_has_its_effect_and_leaves_no_handle(self):
         self.api.CloseClusterGroup(self.group)

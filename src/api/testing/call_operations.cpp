@@ -16,7 +16,6 @@ Result<Json> mark_calls(const TestRequest& request) {
   return Json::object({{"mark", *mark}});
 }
 
-// A plain name includes its Ex forms, or "was never called" would pass for a program that calls those.
 Result<Json> list_calls(const TestRequest& request) {
   if (const Status allowed = request.refuse_on_site("record calls"); !allowed) return allowed.error();
   const std::string_view wanted = engine::exported_name(request.text("function"));
@@ -26,7 +25,7 @@ Result<Json> list_calls(const TestRequest& request) {
   const trace::CallLog recorded(request.engine().config().state_dir);
   const Status read = recorded.read(request.arguments.value("since", std::uint64_t{0}), [&](const Json& call) {
     const std::string function = call.at("function");
-    if (wanted.empty() || wanted == function || wanted == faults::family_of(function)) calls.add(call);
+    if (wanted.empty() || faults::includes_function(wanted, function)) calls.add(call);
   });
   if (!read) return read.error();
   return std::move(calls).finish();

@@ -148,6 +148,7 @@ Result<std::uint32_t> add_fault(Context context, const FaultTarget& target, cons
                          "A cluster has at most " + std::to_string(kMostFaults) + " faults. Clear some first.");
     fault.number = take_number(tx);
     begin_fault_history(tx, fault);
+    if (faults::is_state(fault)) count_fault_hit(tx, fault.number);  // it takes effect now, and only once
     all.push_back(fault);
     stored.replace(std::move(all));
     if (!is_of_create) follow_faults(tx, context, target.cluster_id, {fault});

@@ -146,7 +146,10 @@ TEST_F(FunctionFaults, EveryFunctionThatMayHaveOneMeetsItsOwn) {
 
   constexpr DWORD kFirstCode = 30'000;
   std::vector<AnyFunction> accepted;
-  for (const AnyFunction& function : kAllFunctions) {
+  // A fault includes the later forms of its function, so theirs come first.
+  std::vector<AnyFunction> all(std::begin(kAllFunctions), std::end(kAllFunctions));
+  std::ranges::sort(all, std::greater(), [](const AnyFunction& each) { return std::string_view(each.name); });
+  for (const AnyFunction& function : all) {
     const auto fault = fault_of(function.name, kFirstCode + static_cast<DWORD>(accepted.size()));
     if (!engine::objection_to_function(fault).empty()) continue;
     inject(fault);

@@ -11,6 +11,7 @@
 #include "model/state/addresses/address_index.hpp"
 #include "model/state/addresses/address_resources.hpp"
 #include "model/state/computers/computer.hpp"
+#include "model/state/faults/fault_history.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
@@ -203,9 +204,11 @@ class SimulatedRunner final : public Runner {
            ++instant_checks_[job.resource.id] <= kMostInstantChecks;
   }
 
+  // A check that is only slow changes nothing, so after its first hit it needs no timers.
   bool has_use_for_checks(const Job& job) {
     const auto is_counted = [&](const Fault& fault) {
-      return fault.times != faults::kAlways && concerns(fault, job, Step::Health);
+      return concerns(fault, job, Step::Health) &&
+             (fault.times != faults::kAlways || awaits_first_hit(tx_, fault.number));
     };
     const std::vector<Fault>& all = faults_.all();
     return would_fail_check(job) || std::any_of(all.begin(), all.end(), is_counted);

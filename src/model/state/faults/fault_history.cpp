@@ -28,6 +28,11 @@ void count_fault_hit(Transaction& tx, std::uint32_t number) {
   tx.write(fault_history_key(number), *row);
 }
 
+bool awaits_first_hit(Transaction& tx, std::uint32_t number) {
+  const auto row = tx.read(fault_history_key(number));
+  return row && row->big(kFaultHits) == 0;
+}
+
 void note_near_miss(Transaction& tx, std::uint32_t number, const std::string& text) {
   auto row = tx.read(fault_history_key(number));
   if (!row || row->find(kNearMiss) || row->find(kFaultHits)) return;

@@ -20,6 +20,7 @@ struct FaultHistory {
 // Each belongs in a transaction over the scope of the fault.
 void begin_fault_history(Transaction& tx, const faults::Fault& fault);
 void count_fault_hit(Transaction& tx, std::uint32_t number);
+bool awaits_first_hit(Transaction& tx, std::uint32_t number);
 void note_near_miss(Transaction& tx, std::uint32_t number, const std::string& text);
 
 // Returns the entries of all clusters, by their numbers.
