@@ -18,6 +18,7 @@
 
 #include "base/log_batch.hpp"
 #include "base/log_file.hpp"
+#include "base/log_stamp.hpp"
 #include "base/sleep.hpp"
 #include "base/sync.hpp"
 #include "base/text.hpp"
@@ -27,6 +28,7 @@ namespace clus::log {
 namespace {
 
 constexpr std::size_t kMaxMessage = 8192;  // bytes; the bound on the file needs one on the line
+constexpr std::size_t kMaxComputer = 63;   // bytes: a DNS label
 constexpr int kForkedChildTries = 100;     // of a millisecond
 constexpr std::size_t kMaxBatch = 4096;    // bytes: the least size of a log file
 
@@ -76,6 +78,8 @@ constinit spdlog::logger* g_console = nullptr;          // guarded by g_lock
 constinit unsigned g_opened = 0;                        // guarded by g_lock
 constinit std::atomic<Level> g_level{Level::Off};       // what is below needs no lock
 constinit std::atomic<unsigned long> g_locker_process{0};  // the process that last took g_lock
+constinit std::atomic<std::int64_t> g_clock_offset_ms{0};
+constinit std::atomic<std::string (*)()> g_computer_source{nullptr};
 
 // After a fork a thread that the child does not have may hold the lock for ever. So the child waits for it briefly,
 // until it has had it once.
@@ -127,7 +131,7 @@ spdlog::level::level_enum to_spdlog(Level level) {
 }
 
 spdlog::logger* start(const spdlog::sink_ptr& sink, Level level) {
-  sink->set_formatter(std::make_unique<spdlog::pattern_formatter>("%Y-%m-%d %H:%M:%S.%e [%P] %l %v",
+  sink->set_formatter(std::make_unique<spdlog::pattern_formatter>("%Y-%m-%d %H:%M:%S.%e [%P%n] %l %v",
                                                                   spdlog::pattern_time_type::utc, "\n"));
   auto logger = std::make_unique<spdlog::logger>("clusapi", sink);
   logger->set_level(to_spdlog(level));
@@ -156,10 +160,15 @@ void write(Level level, std::string_view message) noexcept {
   if (level < g_level.load(std::memory_order_relaxed)) return;
   try {
     const std::string line = as_line(message);
+    const auto source = g_computer_source.load();
+    std::string computer = source ? printable(source().substr(0, kMaxComputer)) : std::string();
+    if (!computer.empty()) computer.insert(0, 1, ' ');
     const Locked locked;
     if (!locked) return;
+    const auto time = spdlog::log_clock::now() + std::chrono::milliseconds(clock_offset_ms());
     for (spdlog::logger* const logger : {g_file, g_console})
-      if (logger) logger->log(to_spdlog(level), line);
+      if (logger && logger->should_log(to_spdlog(level)))
+        logger->sinks().front()->log({time, {}, computer, to_spdlog(level), line});
   } catch (...) {  // a log is no reason for anything to fail
   }
 }
@@ -198,6 +207,12 @@ Batch::~Batch() {
   const Locked locked;
   if (locked && g_file) g_file->flush();     // which lets no exception out
 }
+
+void set_clock_offset(std::int64_t offset_ms) noexcept { g_clock_offset_ms.store(offset_ms, std::memory_order_relaxed); }
+
+std::int64_t clock_offset_ms() noexcept { return g_clock_offset_ms.load(std::memory_order_relaxed); }
+
+void set_computer_source(std::string (*name)()) noexcept { g_computer_source.store(name); }
 
 bool takes(Level level) noexcept { return level != Level::Off && level >= g_level.load(std::memory_order_relaxed); }
 

@@ -7,6 +7,7 @@
 #include "base/error_names.hpp"
 #include "base/ip_address.hpp"
 #include "base/log.hpp"
+#include "base/log_stamp.hpp"
 #include "config/use_marker.hpp"
 #include "engine/computer_name.hpp"
 #include "engine/dlls.hpp"
@@ -74,6 +75,8 @@ void report_broken(const config::Environment& environment, Error error, const co
 }  // namespace
 
 Result<std::shared_ptr<Engine>> Engine::open(const config::Environment& environment, Storage storage) {
+  log::set_clock_offset(0);
+  log::set_computer_source([] { return has_chosen_computer_name() ? computer_name() : std::string(); });
   config::Problem problem;
   auto config = config::load(environment, problem);
   if (!config) {
@@ -95,7 +98,9 @@ Result<std::shared_ptr<Engine>> Engine::open(const config::Environment& environm
     return opened.error();
   }
   if (!on_site) config::remove_unused_marker(config->state_dir);
-  return std::shared_ptr<Engine>(new Engine(std::move(*config), std::move(*opened)));
+  std::shared_ptr<Engine> engine(new Engine(std::move(*config), std::move(*opened)));
+  if (!on_site) (void)engine->advanced_ms();  // passes the clock on to the log
+  return engine;
 }
 
 Engine::~Engine() {

@@ -10,6 +10,7 @@
 #include <chrono>
 #include <cstdio>
 
+#include "base/log_stamp.hpp"
 #include "base/log_system.hpp"
 #include "base/text.hpp"
 
@@ -23,11 +24,9 @@ unsigned long thread_id() {
 #endif
 }
 
-namespace {
-
-std::string time_of_day() {
+std::string time_in_record(std::chrono::system_clock::time_point moment) {
   using namespace std::chrono;
-  const auto now = floor<microseconds>(system_clock::now());
+  const auto now = floor<microseconds>(moment) + milliseconds(log::clock_offset_ms());
   const year_month_day day(floor<days>(now));
   const hh_mm_ss time(now - floor<days>(now));
   char text[96];
@@ -37,6 +36,8 @@ std::string time_of_day() {
                 static_cast<int>(time.seconds().count()), static_cast<int>(time.subseconds().count()));
   return text;
 }
+
+namespace {
 
 std::string string_at(const Json& object, const char* key) { return object.at(key).get<std::string>(); }
 
@@ -108,7 +109,11 @@ std::string shown_call(const Json& record) {
 
 }  // namespace
 
-Json new_record() { return {{"time", time_of_day()}, {"process", log::system::process_id()}, {"thread", thread_id()}}; }
+Json new_record() {
+  return {{"time", time_in_record(std::chrono::system_clock::now())},
+          {"process", log::system::process_id()},
+          {"thread", thread_id()}};
+}
 
 std::string as_json_line(const Json& record) {
   return record.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n";

@@ -1,5 +1,6 @@
 #pragma once
 // One line of the trace, as docs/guides/testing.md describes its JSON. The form for people is made of the same record.
+#include <chrono>
 #include <nlohmann/json.hpp>
 #include <string>
 
@@ -8,6 +9,9 @@ namespace clus::api::trace {
 using Json = nlohmann::ordered_json;
 
 unsigned long thread_id();
+
+// Returns a time of the system as the clock of the state folder shows it.
+std::string time_in_record(std::chrono::system_clock::time_point moment);
 
 // Returns a record that has the time, the process and the thread.
 Json new_record();

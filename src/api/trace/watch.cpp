@@ -14,6 +14,7 @@
 #include "clusapi/observer.h"
 #include "config/caller.hpp"
 #include "config/trace.hpp"
+#include "engine/computer_name.hpp"
 
 namespace clus::api::trace {
 
@@ -96,6 +97,15 @@ bool is_under_test(const char* prototype) {
   return !engine::bypasses_function_faults() && !name_in(prototype).starts_with("Clusapi");
 }
 
+// Returns the computer of this thread, and brings the clock of records and of the log up to date.
+std::string refresh_clock_and_name_computer() {
+  const auto opened = process().current_engine();
+  if (!opened) return engine::computer_name();
+  if (opened->config().engine == config::Engine::Embedded) (void)opened->advanced_ms();
+  const std::string played = opened->played_computers().of_this_thread().value_or("");
+  return played.empty() ? opened->own_name() : played;
+}
+
 // In this order nothing is missed that another thread asks for meanwhile.
 void stop_watching_if_nobody_does(Trace& trace) noexcept {
   const std::lock_guard lock(trace.mutex);
@@ -132,6 +142,8 @@ struct Watch::Begun {
 
   Trace& trace;
   Outputs outputs;
+  std::string computer = refresh_clock_and_name_computer();
+  std::chrono::system_clock::time_point began_at = std::chrono::system_clock::now();
   DescribedCall call;
   std::optional<ExploredCall> explored;
   std::chrono::steady_clock::time_point start = std::chrono::steady_clock::now();
@@ -170,6 +182,8 @@ Word Watch::end(Word result) noexcept {
   try {
     Json record = begun_->call.finish(result, error, cause::of_last_failure(),
                                       begun_->explored ? begun_->explored->place() : Json());
+    record["time"] = time_in_record(begun_->began_at);  // the call may have opened the state folder
+    record["computer"] = begun_->computer;
     record["microseconds"] = std::chrono::duration_cast<std::chrono::microseconds>(took).count();
     begun_->trace.write(begun_->outputs.setting, record);
     if (begun_->outputs.calls) begun_->outputs.calls->append(record);

@@ -5,6 +5,7 @@
 #include <shared_mutex>
 
 #include "base/cause.hpp"
+#include "base/log_stamp.hpp"
 #include "model/keys.hpp"
 #include "model/state/cluster.hpp"
 #include "model/state/groups/agenda.hpp"
@@ -71,6 +72,7 @@ Millis TestClock::advanced_ms() const {
   if (found && change_count_ < count) {
     change_count_ = count;
     advanced_ms_ = row ? static_cast<Millis>(row->big(kAdvancedBy)) : 0;
+    log::set_clock_offset(advanced_ms_);
   }
   return advanced_ms_;
 }
