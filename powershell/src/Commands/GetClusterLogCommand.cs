@@ -90,7 +90,8 @@ public sealed class GetClusterLogCommand : ClusterObjectCommand
     {
         var path = Path.Combine(Library.StateFolder, "cluster.log");
         if (!File.Exists(path)) yield break;
-        var since = TimeSpan == 0 ? DateTime.MinValue : DateTime.UtcNow.AddMinutes(-(double)TimeSpan);
+        var advancedMs = (long)TestInterface.Send(string.Empty, "clock show").Element("advancedMs");
+        var since = TimeSpan == 0 ? DateTime.MinValue : DateTime.UtcNow.AddMilliseconds(advancedMs).AddMinutes(-(double)TimeSpan);
         using var log = new StreamReader(new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete));
         while (log.ReadLine() is { } line)
         {
