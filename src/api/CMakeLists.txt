@@ -99,6 +99,7 @@ add_library(clus_api OBJECT
   trace/disturbance.cpp
   trace/explored_call.cpp
   trace/abort_watch.cpp
+  trace/crash_watch.cpp
   trace/call_log.cpp
   trace/caller_place.cpp
   trace/explored_process.cpp

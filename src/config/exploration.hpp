@@ -15,11 +15,13 @@
 //   invalid_handle    the function that got another invalid one
 //   never_closed      as in the trace
 //   snapshot          the clusters of a fixture at its end
-//   processes         1 or -1: one has made its first call, or has exited
+//   processes         1 or -1: one has made its first call, with its `process` and `program`, or has exited
+//   fatal             the signal or exception that is about to end a `process`; 0: it has survived
 //   unloads           1: one has unloaded the library instead
 //   aborted           on Windows, a C runtime has reported a failed assertion
 //
 // A line about a call has its `place`: null, {module, offset}, or {caller, file, line, cmdlet} from an interpreter.
+// A place also has the `operation` for which the call is made, if that is a request of WMI.
 #include <charconv>
 #include <optional>
 #include <string>
@@ -34,7 +36,9 @@ inline constexpr std::size_t kMostLearnedCalls = 100'000;
 // The disturbances that both sides treat specially.
 inline constexpr std::string_view kLostReply = "lost-reply", kConnectionLost = "connection-lost",
                                   kBufferGrows = "buffer-grows", kNodeRestarts = "node-restarts",
-                                  kQuorumLost = "quorum-lost", kDeleted = "deleted", kPhasePrefix = "phase-";
+                                  kQuorumLost = "quorum-lost", kDeleted = "deleted", kPhasePrefix = "phase-",
+                                  kPending = "pending", kStartFails = "start-fails", kDrainFails = "drain-fails",
+                                  kNameMissing = "name-missing", kAddressMissing = "address-missing";
 
 // What happens at which call. As a text it is FUNCTION:NUMBER:NAME[:OBJECT].
 struct Disturbance {

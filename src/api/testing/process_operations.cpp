@@ -25,6 +25,11 @@ Status set_place_of_calls(const Json& arguments) {
   return {};
 }
 
+Status set_operation_of_calls(const Json& arguments) {
+  if (auto* const explored = trace::explored_process()) explored->set_operation(arguments.value("operation", ""));
+  return {};
+}
+
 }  // namespace
 
 std::vector<ProcessOperation> process_operations() {
@@ -34,6 +39,7 @@ std::vector<ProcessOperation> process_operations() {
           {"calls from",
            {{"caller", Type::Text}, {"file", Type::Text}, {"line", Type::Number}, {"cmdlet", Type::Flag}},
            set_place_of_calls},
+          {"calls for", {{"operation", Type::Text}}, set_operation_of_calls},
           {"test begin", {}, begin_test}};
 }
 

@@ -15,7 +15,7 @@
 namespace clus::api::trace {
 namespace {
 
-using StackFrames = std::array<void*, 24>;
+using StackFrames = std::array<void*, 62>;
 
 struct CodeModule {
   std::uintptr_t base = 0;

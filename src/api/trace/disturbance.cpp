@@ -136,6 +136,10 @@ class OtherProgram {
     return add_fault(fault);
   }
 
+  bool prevent_creation(const char* phase) const {
+    return add_fault({{"kind", "call"}, {"name", faults::kCreate}, {"phase", phase}, {"at", "create"}});
+  }
+
   // The node is the object or its owner, or else the first that is up.
   bool lose_node() const {
     std::string node = call_.kind == "node" ? call_.object : subject().value("owner", "");
@@ -305,12 +309,14 @@ class OtherProgram {
 
 bool change_cluster(const OtherProgram& other, const std::string& name) {
   if (name.starts_with(kPhasePrefix)) return other.fail_phase(std::string_view(name).substr(kPhasePrefix.size()));
+  if (name == config::kNameMissing) return other.prevent_creation("CreateNetworkName");
+  if (name == config::kAddressMissing) return other.prevent_creation("CreateIPAddressResources");
   if (name == "node-down") return other.lose_node();
   if (name == config::kNodeRestarts) return other.lose_own_node();
-  if (name == "drain-fails") return other.fail_drain();
+  if (name == config::kDrainFails) return other.fail_drain();
   if (name == config::kQuorumLost) return other.cut_quorum();
-  if (name == "pending") return other.delay_operation();
-  if (name == "start-fails") return other.fail_start();
+  if (name == config::kPending) return other.delay_operation();
+  if (name == config::kStartFails) return other.fail_start();
   return name == "moved" ? other.move() : other.erase();
 }
 
@@ -373,7 +379,9 @@ std::vector<std::string> disturbances_of(const PlannedCall& call) {
   }
   for (const setup::CallPhase& phase : setup::phases_of(setup_call))
     if (phase.name != "FailureCleanup") names.push_back(std::string(kPhasePrefix).append(phase.name));
-  if (setup_call != faults::kCreate)
+  if (setup_call == faults::kCreate)
+    names.insert(names.end(), {std::string(config::kNameMissing), std::string(config::kAddressMissing)});
+  else
     names.insert(names.end(), {"node-down", std::string(config::kQuorumLost), std::string(config::kNodeRestarts)});
   if (needs_connection(call)) names.emplace_back(config::kConnectionLost);
   return names;

@@ -5,8 +5,10 @@
 
 #include "api/trace/abort_watch.hpp"
 #include "api/trace/caller_place.hpp"
+#include "api/trace/crash_watch.hpp"
 #include "base/log_system.hpp"
 #include "clusapi.h"
+#include "engine/program_names.hpp"
 
 namespace clus::api::trace {
 namespace {
@@ -21,13 +23,17 @@ bool is_failure_code(std::uint32_t error) {
 }  // namespace
 
 void ExploredProcess::begin() const {
-  write({{"processes", 1}});
+  const auto names = engine::program_names();
+  write({{"processes", 1}, {"process", log::system::process_id()}, {"program", names.empty() ? "" : names.front()}});
+  watch_for_crash(setting.folder + config::kJournal);
   process_to_abort = this;
   watch_for_abort([] { process_to_abort.load()->write({{"aborted", true}}); });
 }
 
 void ExploredProcess::end(bool is_unloaded) const {
   watch_for_abort(nullptr);
+  end_crash_watch();
+  write({{"fatal", 0}, {"process", log::system::process_id()}});
   write(is_unloaded ? Json{{"unloads", 1}} : Json{{"processes", -1}});
 }
 
@@ -52,12 +58,20 @@ void ExploredProcess::set_place(Json place) {
   threads_[thread_id()].place = std::move(place);
 }
 
+void ExploredProcess::set_operation(std::string operation) {
+  const std::lock_guard lock(mutex_);
+  threads_[thread_id()].operation = std::move(operation);
+}
+
 Json ExploredProcess::place() {
-  {
-    const std::lock_guard lock(mutex_);
-    if (const Json& named = threads_[thread_id()].place; !named.is_null()) return named;
-  }
-  return native_caller();
+  std::unique_lock lock(mutex_);
+  Json found = threads_[thread_id()].place;
+  const std::string operation = threads_[thread_id()].operation;
+  lock.unlock();
+  if (found.is_object() && found.value("cmdlet", false)) return found;
+  if (found.is_null()) found = native_caller();
+  if (!operation.empty()) found["operation"] = operation;
+  return found;
 }
 
 void ExploredProcess::note_entry(const Call& call) {

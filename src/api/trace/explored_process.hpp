@@ -37,6 +37,9 @@ class ExploredProcess {
   void set_place(Json place);
   Json place();
 
+  // Names what the program has asked for, such as a WMI query, while this thread makes the calls for it. Empty: nothing.
+  void set_operation(std::string operation);
+
   void note_entry(const Call& call);
   void note_disturbance(const Call& call);
   void note_result(const Call& call, std::uint32_t error);
@@ -47,6 +50,7 @@ class ExploredProcess {
   using Time = std::chrono::steady_clock::time_point;
   struct Thread {
     Json place;
+    std::string operation;
     Time returned_at;
     std::set<std::string> failed_since_pause;
   };
