@@ -1,6 +1,7 @@
 #include "cim/engine.hpp"
 
 #include "base/text.hpp"
+#include "cim/named_operation.hpp"
 #include "cim/provider/associations.hpp"
 #include "cim/provider/computers.hpp"
 #include "cim/provider/lookup.hpp"
@@ -64,6 +65,7 @@ Instance localized_namespace(const Target& target, const ClassPtr& type) {
 }
 
 Answer run_selection(const Target& target, const Selection& query, Unselected unselected) {
+  const NamedOperation operation(query.text.empty() ? "SELECT * FROM " + query.type->name : query.text);
   const ClassPtr& type = query.type;
   const bool is_of_cluster = type->name != kNamespacesClass;
   if (!is_of_cluster && is_namespace(target.name_space, kNamespace))
@@ -96,6 +98,8 @@ bool is_wanted(const Traversal& query, const Class& association, std::size_t end
 }
 
 Answer run_traversal(const Target& target, const Traversal& query) {
+  const NamedOperation operation((query.wants_references ? "REFERENCES OF " : "ASSOCIATORS OF ") +
+                                 query.start.type->name);
   require_namespace_of(*query.start.type, target);
   if (is_computer_class(query.start.type->name)) throw not_supported("An association of " + query.start.type->name);
   for (const std::string& name : {query.association, query.result_class})
@@ -120,6 +124,7 @@ Answer run_traversal(const Target& target, const Traversal& query) {
 }
 
 Answer run_schema_query(const Target& target, const SchemaQuery& query) {
+  const NamedOperation operation("SELECT * FROM meta_class");
   Connection connection(target);
   const std::uint32_t build = build_for_descriptions(connection);
   Answer answer;
@@ -131,9 +136,13 @@ Answer run_schema_query(const Target& target, const SchemaQuery& query) {
 
 }  // namespace
 
-bool has_namespace(const Target& target) { return Connection(target).has_namespace(); }
+bool has_namespace(const Target& target) {
+  const NamedOperation operation("ConnectServer");
+  return Connection(target).has_namespace();
+}
 
 void require_namespace(const Target& target) {
+  const NamedOperation operation("ConnectServer");
   if (Connection connection(target); !connection.has_feature()) connection.cluster();
 }
 
@@ -155,6 +164,7 @@ std::vector<Instance> select_among(std::vector<Instance> all, const Selection& q
 }
 
 Instance get_object(const Target& target, const Instance& path) {
+  const NamedOperation operation("GetObject " + path.type->name);
   Connection connection(with_host_of(path, target));
   const ClassPtr& type = class_named(path.type->name);
   if (is_computer_class(type->name)) {
@@ -167,6 +177,7 @@ Instance get_object(const Target& target, const Instance& path) {
 }
 
 void modify_instance(const Target& target, const Instance& path, const NamedValues& changes) {
+  const NamedOperation operation("PutInstance " + path.type->name);
   if (is_computer_class(path.type->name)) throw not_supported("Changing a " + path.type->name);
   Connection connection(target);
   const SubjectPtr subject = subject_at(connection, path);
@@ -219,6 +230,7 @@ Instance invoke_method(const Target& target, const Instance& path, std::string_v
                        const NamedValues& arguments, const IsCancelled& is_cancelled) {
   const ClassPtr& type = class_named(path.type->name);
   const Method& method = type->method(method_name);
+  const NamedOperation operation(type->name + '.' + method.name);
   Instance input = check_arguments(method, arguments);
   if (path.is_class && !method.is_static)
     throw Failure(Code::InvalidParameter, method.name + " is a method of an instance. Pass an instance of " +

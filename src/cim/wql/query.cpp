@@ -112,6 +112,7 @@ Query parse_query(std::string_view text, Dialect dialect) {
   if (is_full && scanner.take("meta_class")) return take_schema_query(scanner);
   Selection selection = select(scanner.word("a class"), columns);
   selection.condition = take_where(scanner, *selection.type);
+  selection.text = text;
   return selection;
 }
 
