@@ -1,0 +1,247 @@
+#include "explore/output_values.hpp"
+
+#include <algorithm>
+#include <cctype>
+#include <charconv>
+
+#include "base/text.hpp"
+#include "json.hpp"
+
+namespace clusctl::explore {
+namespace {
+
+constexpr char kMaskedTime[] = "#", kDecimalDigits[] = "0123456789";
+
+bool is_word_letter(char letter) {
+  const auto byte = static_cast<unsigned char>(letter);
+  return std::isalnum(byte) != 0 || byte >= 0x80 || letter == '_';
+}
+
+std::size_t leading(std::string_view text, const char* letters) {
+  return std::min(text.find_first_not_of(letters), text.size());
+}
+
+// Returns how much of the text has the form, or 0. In it, 9 is a digit, and 0 is one that may be missing.
+std::size_t length_of_form(std::string_view text, std::string_view form) {
+  std::size_t at = 0;
+  for (const char wanted : form) {
+    const bool is_digit = wanted == '9' || wanted == '0';
+    if (at < text.size() && (is_digit ? leading(text.substr(at, 1), kDecimalDigits) == 1 : text[at] == wanted))
+      ++at;
+    else if (wanted != '0')
+      return 0;
+  }
+  return leading(text.substr(at), kDecimalDigits) == 0 ? at : 0;
+}
+
+std::size_t length_of_moment(std::string_view text, std::int64_t now_s) {
+  constexpr std::int64_t kDay_s = 86'400;
+  constexpr std::size_t kEpochDigits = 10;
+  for (const char* form : {"9999-99-99T99:99:99.900000000", "9999-99-99T99:99:99", "9999-99-99", "9999/99/99",
+                           "90/90/9999", "90.90.9999", "90:99:99.900000000", "90:99:99,999", "90:99:99", "90:99"})
+    if (const std::size_t length = length_of_form(text, form); length != 0)
+      return length_of_form(text.substr(length), ":9000") == 0 ? length : 0;  // or it is an address
+  const std::size_t digits = leading(text, kDecimalDigits);
+  if (digits < kEpochDigits || (digits - kEpochDigits) % 3 != 0) return 0;
+  std::int64_t seconds = 0;
+  std::from_chars(text.data(), text.data() + kEpochDigits, seconds);
+  return std::abs(seconds - now_s) < kDay_s ? leading(text, "0123456789.") : 0;
+}
+
+std::size_t length_of_duration(std::string_view text) {
+  std::size_t at = leading(text, "0123456789.");
+  if (text.substr(at).starts_with(' ')) ++at;
+  for (const std::string_view unit :
+       {"ns", "us", "ms", "s", "sec", "secs", "second", "seconds", "milliseconds", "min", "minutes"})
+    if (const std::size_t end = at + unit.size();
+        text.substr(at).starts_with(unit) && (end == text.size() || !is_word_letter(text[end])))
+      return end;
+  return 0;
+}
+
+std::string without_times(std::string_view text, std::int64_t now_s) {
+  std::string masked;
+  for (std::size_t at = 0; at < text.size();) {
+    const char before = at == 0 ? ' ' : text[at - 1];
+    const bool continues = is_word_letter(before) || before == '.' ||
+                           (before == ':' && at > 1 && leading(text.substr(at - 2, 1), "0123456789:") == 1);
+    const std::string_view rest = text.substr(at);
+    const bool may_be_time = !continues && leading(rest.substr(0, 1), kDecimalDigits) == 1;
+    const std::size_t length = may_be_time ? std::max(length_of_moment(rest, now_s), length_of_duration(rest)) : 0;
+    masked += length != 0 ? kMaskedTime[0] : text[at];
+    at += std::max<std::size_t>(length, 1);
+  }
+  return masked;
+}
+
+OutputValue named_value(std::string name, std::string text, bool is_field) {
+  if (!text.empty() && leading(text, "0123456789.eE-") == text.size()) {
+    const std::string folded = clus::fold_case(name);
+    for (const char* end : {"TIME", "TIMESTAMP", "DURATION", "ELAPSED", "SECONDS", "_MS"})
+      if (folded.ends_with(end) || name.ends_with("Ms")) text = kMaskedTime;
+  }
+  return {std::move(name), std::move(text), is_field};
+}
+
+Lines fields_of_row(const std::string& line, char separator) {
+  Lines fields(1);
+  bool is_quoted = false;
+  for (const char letter : line) {
+    if (letter == '"')
+      is_quoted = !is_quoted;
+    else if (letter == separator && !is_quoted)
+      fields.emplace_back();
+    else
+      fields.back() += letter;
+  }
+  return fields;
+}
+
+class RecordReader {
+ public:
+  RecordReader(const Lines& lines, std::int64_t now_s) : lines_(lines), now_s_(now_s) {}
+
+  OutputRecords read() && {
+    while (next_ < lines_.size())
+      if (!take_json() && !take_table()) take_text();
+    return std::move(records_);
+  }
+
+ private:
+  void add(OutputRecord record) {
+    if (!record.values.empty()) records_.push_back(std::move(record));
+  }
+
+  // A word without a letter or a digit is layout, such as the rule below a heading.
+  void take_text() {
+    OutputRecord record{lines_[next_++], {}};
+    const std::string line = without_times(record.shown, now_s_);
+    for (std::size_t at = 0, end = 0; at < line.size(); at = end + 1) {
+      end = std::min(line.find_first_of(" \t,;:|=<>\"'{}[]()!", at), line.size());
+      std::string word = line.substr(at, end - at);
+      word.erase(word.find_last_not_of('.') + 1);
+      if (word == kMaskedTime || std::ranges::any_of(word, is_word_letter))
+        record.values.push_back(named_value(record.values.empty() ? "" : record.values.back().text, word, false));
+    }
+    add(std::move(record));
+  }
+
+  // An indented document ends at its next line that is not indented.
+  bool take_json() {
+    constexpr int kDeepest = 64;
+    std::string text = lines_[next_];
+    if (!text.starts_with('{') && !text.starts_with('[')) return false;
+    std::size_t end = next_ + 1;
+    for (bool goes_on = !Json::accept(text); goes_on && end < lines_.size(); text += lines_[end++])
+      goes_on = leading(lines_[end], " \t") != 0;
+    bool is_too_deep = false;
+    const auto keeps = [&](int depth, Json::parse_event_t, Json&) { return !(is_too_deep |= depth > kDeepest); };
+    const Json document = Json::parse(text, keeps, false);
+    if (document.is_discarded() || is_too_deep) return false;
+    add_json(document, "");
+    next_ = end;
+    return true;
+  }
+
+  void add_json(const Json& json, const std::string& path) {  // NOLINT(misc-no-recursion): take_json() limits the depth
+    if (json.is_array()) {
+      for (const Json& each : json) add_json(each, path);
+      return;
+    }
+    OutputRecord record;
+    for (const auto& member : json.items()) {
+      const Json& value = member.value();
+      const std::string name = path + (path.empty() || member.key().empty() ? "" : ".") + member.key();
+      if (value.is_structured()) {
+        add_json(value, name);
+        continue;
+      }
+      const std::string text = value.is_string() ? value.get<std::string>() : value.dump();
+      record.shown += (record.shown.empty() ? "" : ", ") + name + (name.empty() ? "" : ": ") + text;
+      record.values.push_back(named_value(name, without_times(text, now_s_), true));
+    }
+    std::ranges::sort(record.values, {}, &OutputValue::name);  // a hash table has another order in each process
+    add(std::move(record));
+  }
+
+  // A heading has only names, and no space after a separator, as a sentence would.
+  bool take_table() {
+    const auto is_name = [](const std::string& field) {
+      return !field.empty() && is_word_letter(field[0]) && field.find_first_of("0123456789=:") == std::string::npos;
+    };
+    for (const char separator : {',', ';', '\t'}) {
+      const Lines names = fields_of_row(lines_[next_], separator);
+      if (names.size() < 2 || !std::ranges::all_of(names, is_name)) continue;
+      for (take_text(); next_ < lines_.size(); ++next_) {
+        const Lines fields = fields_of_row(lines_[next_], separator);
+        if (fields.size() != names.size()) break;
+        OutputRecord record{lines_[next_], {}};
+        for (std::size_t i = 0; i < names.size(); ++i)
+          record.values.push_back(named_value(names[i], without_times(fields[i], now_s_), true));
+        add(std::move(record));
+      }
+      return true;
+    }
+    return false;
+  }
+
+  const Lines& lines_;
+  const std::int64_t now_s_;
+  std::size_t next_ = 0;
+  OutputRecords records_;
+};
+
+std::string take_wide_line(std::string_view& bytes, bool is_big_endian) {
+  std::u16string line;
+  while (bytes.size() >= 2 && !line.ends_with(u'\n')) {
+    const auto first = static_cast<unsigned char>(bytes[0]), second = static_cast<unsigned char>(bytes[1]);
+    line += static_cast<char16_t>(is_big_endian ? first << 8 | second : second << 8 | first);
+    bytes.remove_prefix(2);
+  }
+  if (bytes.size() == 1) bytes = {};
+  if (auto text = clus::to_utf8(line)) return *std::move(text);
+  std::ranges::replace_if(
+      line, [](char16_t unit) { return unit >= 0xD800 && unit <= 0xDFFF; }, u'\uFFFD');
+  return clus::to_utf8(line).value_or("");
+}
+
+// UTF-16 has a zero after each ASCII character, and so after its line feed.
+bool begins_wide_line(std::string_view bytes) {
+  if (bytes.starts_with("\xFF\xFE") || (bytes.size() > 1 && bytes[1] == 0)) return true;
+  const std::size_t end = bytes.find('\n');
+  return end < bytes.size() - 1 && end % 2 == 0 && bytes[end + 1] == 0;
+}
+
+std::string without_controls(std::string_view line) {
+  if (line.starts_with("\xEF\xBB\xBF")) line.remove_prefix(3);
+  std::string text;
+  for (std::size_t at = 0; at < line.size(); ++at) {
+    if (line.substr(at).starts_with("\x1B["))
+      at += 2 + leading(line.substr(at + 2), "0123456789;?");
+    else if (line[at] != '\r' && line[at] != '\n')
+      text += line[at] == 0 ? ' ' : line[at];
+  }
+  return text;
+}
+
+}  // namespace
+
+OutputRecords records_in(const Lines& lines, std::int64_t now_s) { return RecordReader(lines, now_s).read(); }
+
+Lines decoded_lines(std::string_view bytes) {
+  const bool is_big_endian = bytes.starts_with("\xFE\xFF");
+  Lines lines;
+  while (!bytes.empty()) {
+    std::string line;
+    if (is_big_endian || begins_wide_line(bytes)) {
+      line = take_wide_line(bytes, is_big_endian);
+    } else {
+      line = bytes.substr(0, bytes.find('\n'));
+      bytes.remove_prefix(std::min(line.size() + 1, bytes.size()));
+    }
+    if (line = without_controls(line); !line.empty()) lines.push_back(std::move(line));
+  }
+  return lines;
+}
+
+}  // namespace clusctl::explore

@@ -1,0 +1,92 @@
+#include "explore/wording.hpp"
+
+#include <algorithm>
+#include <cctype>
+#include <cstdio>
+
+#include "base/text.hpp"
+
+namespace clusctl::explore {
+namespace {
+
+using Vocabulary = std::initializer_list<std::string_view>;
+
+// Returns the words in capitals, each between spaces.
+std::string spaced_words(const std::string& text) {
+  std::string words = " ";
+  unsigned char before = 0;
+  for (const char each : text) {
+    const auto letter = static_cast<unsigned char>(each);
+    if (std::islower(before) != 0 && std::isupper(letter) != 0) words += ' ';
+    words += std::isalnum(letter) != 0 ? static_cast<char>(std::toupper(letter)) : ' ';
+    before = letter;
+  }
+  return words + ' ';
+}
+
+bool has_any_of(const std::string& words, Vocabulary parts) {
+  return std::ranges::any_of(parts, [&](auto each) { return words.find(each) != std::string::npos; });
+}
+
+bool has_failure_word(const std::string& words) {
+  return has_any_of(words,
+                    {" ERROR",        " ERR ",           " FAIL ",      " FAILS ",     " FAILED ", " FAILURE",
+                     " WARN",         " CRIT",           " FATAL ",     " ALARM",      " ALERT",   " UNKNOWN ",
+                     " CANNOT ",      " CAN T ",         " COULD NOT ", " COULDN T ",  " UNABLE ", " UNAVAILABLE ",
+                     " UNREACHABLE ", " NOT REACHABLE ", " NOT OK ",    " UNHEALTHY ", " DENIED ", " EXCEPTION "});
+}
+
+bool means_nothing(const std::string& text) {
+  const Vocabulary all{"", "0", "NO", "NONE", "NULL", "FALSE"};
+  return std::ranges::find(all, clus::fold_case(text)) != all.end();
+}
+
+// Leaves out words that are denied, as in "no errors" and "failed: 0".
+std::string stated_words(const std::vector<OutputValue>& values) {
+  std::string text;
+  for (std::size_t i = 0; i < values.size(); ++i) {
+    const OutputValue& each = values[i];
+    const bool is_denied =
+        (!each.name.empty() && means_nothing(each.name)) || (i + 1 < values.size() && values[i + 1].text == "0");
+    const bool is_status = each.text == clus::fold_case(each.text);  // as in "OK - 0 nodes"
+    if (each.is_field || is_status || !is_denied) text += each.text + ' ';
+  }
+  return spaced_words(text);
+}
+
+bool is_failure_flag(const OutputValue& value) {
+  const std::string name = spaced_words(value.name);
+  if (!means_nothing(value.text))
+    return (value.is_field || value.text == "1") && has_any_of(name, {" ERROR", " ERR ", " FAILED ", " EXCEPTION "});
+  return has_any_of(name, {" SUCCESS ", " REACHABLE "}) || (value.is_field && has_any_of(name, {" OK ", " HEALTHY "}));
+}
+
+}  // namespace
+
+bool names_failure(const std::vector<OutputValue>& values, const std::set<std::uint32_t>& codes) {
+  const std::string words = stated_words(values);
+  const auto is_named = [&](std::uint32_t code) {
+    char hex[16], result[16];
+    std::snprintf(hex, sizeof hex, "%X ", code);
+    std::snprintf(result, sizeof result, "8007%04X ", code);
+    return has_any_of(words, {' ' + std::to_string(code) + ' ', result}) ||
+           (code > UINT8_MAX && has_any_of(words, {hex}));
+  };
+  return has_failure_word(words) || std::ranges::any_of(values, is_failure_flag) ||
+         std::ranges::any_of(codes, is_named);
+}
+
+bool gives_all_clear(const std::vector<OutputValue>& values) {
+  return !names_failure(values) && has_any_of(stated_words(values), {" OK ", " HEALTHY ", " PASSED "});
+}
+
+// PowerShell 7 begins with "Verb-Noun:", and Windows PowerShell with "Verb-Noun :".
+bool is_unhandled_error(const std::string& line) {
+  const std::string command = line.substr(0, line.find_first_of(" :"));
+  const std::size_t dash = command.find('-');
+  const auto is_capital = [&](std::size_t at) { return std::isupper(static_cast<unsigned char>(command[at])) != 0; };
+  return dash != std::string::npos && is_capital(0) && is_capital(dash + 1) && command != "Write-Error" &&
+         command.find('.') == std::string::npos && line.find(':') <= command.size() + 1;
+}
+
+}  // namespace clusctl::explore

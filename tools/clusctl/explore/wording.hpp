@@ -1,0 +1,18 @@
+#pragma once
+// Guesses what English output means. Pure. A guess never excuses an exit status or a cluster: see comparison.hpp.
+#include <set>
+
+#include "explore/output_values.hpp"
+
+namespace clusctl::explore {
+
+// Returns whether values name a failure or one of its codes. "errors: 0" does not, and "success: false" does.
+bool names_failure(const std::vector<OutputValue>& values, const std::set<std::uint32_t>& codes = {});
+
+// Returns whether they say that all is well, and name no failure.
+bool gives_all_clear(const std::vector<OutputValue>& values);
+
+// Returns whether it is the first line of an error that PowerShell prints because the script has not handled it.
+bool is_unhandled_error(const std::string& line);
+
+}  // namespace clusctl::explore
