@@ -36,7 +36,9 @@ class Native(unittest.TestCase):
 
     def test_explore_finds_only_the_script_that_hides_an_error(self):
         script = ["cscript", "//nologo", f"Z:{pathlib.Path(__file__).resolve().parent}/clients/monitor.vbs"]
-        self.assertIn("wrong-result", self.start("explore", [*script, "careless"], status=1))
+        report = self.start("explore", [*script, "careless"], status=1)
+        self.assertIn("Findings: 1.", report)
+        self.assertIn("wrong-result:SELECT Name FROM MSCluster_Node WHERE State = 0", report)
         self.start("explore", [*script, "careful"])
 
     def test_a_script_builds_and_destroys_a_cluster(self):

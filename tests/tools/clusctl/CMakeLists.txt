@@ -173,8 +173,11 @@ target_link_libraries(explored_agent PRIVATE clusapi)
 target_compile_options(explored_agent PRIVATE ${clus_warnings})
 add_executable(explored_tools explored_tools.c)
 target_link_libraries(explored_tools PRIVATE clusapi)
-target_compile_options(explored_tools PRIVATE ${clus_warnings} -O0 -gdwarf-4 -g2)
+target_compile_options(explored_tools PRIVATE ${clus_warnings} -O0 $<$<NOT:$<BOOL:${MINGW}>>:-gdwarf-4> -g2)
 set(bugs
+  finds_cluster_without_its_name_or_address
+  crash_is_found_although_its_parent_succeeds
+  signal_is_a_crash_only_if_the_process_dies
   finds_crash_under_sanitizer
   finds_retry_without_a_pause
   finds_trust_in_a_drain
@@ -204,6 +207,8 @@ clusctl_tests(explore_test.sh
     finding_that_does_not_repeat_is_not_reported
     crash_in_a_script_is_found
     clusctl_in_a_script_is_not_disturbed
+    program_that_always_fails_is_not_clean
+    unknown_message_is_doubtful_until_the_user_decides
     correct_agent_has_no_findings
     loop_over_many_groups_needs_no_more_runs
     what_cannot_be_explored_is_no_success
@@ -215,4 +220,6 @@ if(NOT CMAKE_CROSSCOMPILING)
     add_test(NAME explore.${case} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/explore_test.sh ${case} $<TARGET_FILE:clusctl>)
     set_tests_properties(explore.${case} PROPERTIES ENVIRONMENT REPEATS=20 LABELS "long;no-sanitizer")
   endforeach()
+else()
+  clusctl_tests(explore_test.sh CASES crash_is_found_although_its_parent_succeeds)
 endif()

@@ -131,6 +131,47 @@ crash_in_a_script_is_found() {
   expect_line '^crash'
 }
 
+crash_is_found_although_its_parent_succeeds() {
+  local bug
+  for bug in writes-null aborts; do
+    ctl explore "${on_cluster[@]}" --only OpenCluster:1:ERROR_ACCESS_DENIED -- "$tools" run "$tools monitor $bug"
+    expect_code 1
+    expect_line '^crash: .* process .*is terminated'
+    expect_line "^  at: +monitor, .*explored_tools.c:$(grep -nm1 '= OpenCluster(' "$here/explored_tools.c" | cut -d: -f1)"
+  done
+}
+
+signal_is_a_crash_only_if_the_process_dies() {
+  local opens='import ctypes, faulthandler, os, signal, sys; exec(sys.argv[1])
+ctypes.CDLL("libclusapi.so").OpenCluster(None); signal.raise_signal(signal.SIGSEGV); os._exit(0)'
+  ctl explore --only none -- "$tools" run "python3 -Sc '$opens' 'faulthandler.enable()'"
+  expect_line '^crash: the process python.* signal 11'
+  has_no_findings --only none -- "$tools" run "python3 -Sc '$opens' 'signal.signal(signal.SIGSEGV, print)'"
+}
+
+program_that_always_fails_is_not_clean() {
+  ctl explore --node N1 -- sh -c "'$tools' monitor; exit 4"
+  expect_code 1
+  expect_line '^error: the command fails without a disturbance'
+  has_no_findings --node N1 --expect-status 4 -- sh -c "'$tools' monitor; exit 4"
+}
+
+unknown_message_is_doubtful_until_the_user_decides() {
+  local command=(-- sh -c "'$tools' monitor | sed 's/No answer.*/keine Antwort/'")
+  has_no_findings "${on_cluster[@]}" "${command[@]}"
+  [[ $(head -1 "$out") == 'Findings: 0. Doubtful: 1. '* ]] || fail 'the report does not begin with its summary'
+  ctl explore "${on_cluster[@]}" --only OpenCluster:1:ERROR_ACCESS_DENIED --failure-text FEHLER "${command[@]}"
+  expect_code 1
+}
+
+finds_cluster_without_its_name_or_address() {
+  local part
+  for part in Name Address; do
+    ctl explore --instant --only "CreateCluster:1:${part,}-missing" -- "$(beside table_programs)" installer faulty text
+    expect_line "$part.* in Lab is missing"
+  done
+}
+
 clusctl_in_a_script_is_not_disturbed() {
   ctl explore "${on_cluster[@]}" --only OpenCluster:1:RPC_S_SERVER_UNAVAILABLE -- \
     sh -c "'$clusctl' wait group Db Online; printf %s \$?; '$agent' list; printf %s \$?"
@@ -170,8 +211,8 @@ has_no_findings() {
 }
 
 samples_and_programs_have_no_findings() {
-  has_no_findings --instant -- "$(beside console_caller)"
-  has_no_findings --instant -- "$(beside linked_caller)"
+  has_no_findings --instant --failure-text 'error ' -- "$(beside console_caller)"
+  has_no_findings --instant --failure-text 'error ' -- "$(beside linked_caller)"
   has_no_findings --instant -- "$(beside create_cluster)" --name C1 --node N1 --node N2
   has_no_findings "${on_cluster[@]}" -- "$(beside sample_registry)"
   has_no_findings "${on_cluster[@]}" -- "$(beside registry_example)"
@@ -208,13 +249,14 @@ findings_are_merged_by_place_and_suppressed_singly() {
   expect_out 'Findings: 1.'
   ctl explore "${on_cluster[@]}" --suppress wrong-result:OpenCluster --suppress leak:X -- "$tools" monitor keeps-silent
   expect_line '^  id: +wrong-result:OpenClusterNode:monitor:'
-  expect_out 'Findings: 2.'
+  expect_line '^  also: +wrong-result:GetClusterNodeState:monitor:'
+  expect_out 'Findings: 1.'
   expect_in "$err" -F '"leak:X" matched no finding'
 }
 
 every_run_gets_the_input() {
   echo keeps-silent | clusctl explore "${on_cluster[@]}" -- sh -c "read bug; '$tools' monitor \$bug" >"$out" 2>&1 || :
-  expect_out 'Findings: 3.'
+  expect_out 'Its output lacks: N3 is up'
 }
 
 finding_that_does_not_repeat_is_not_reported() {

@@ -1,5 +1,6 @@
 // Four kinds of program for the tests of `clusctl explore`.
 //   explored_tools monitor|maintain|install|listen [BUG]
+//   explored_tools run COMMAND    ignores how the command ends, like a careless test runner
 #ifdef _WIN32
 #include <windows.h>
 #else
@@ -9,6 +10,7 @@
 #include <clusapi.h>
 #include <stdbool.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
@@ -27,6 +29,8 @@ static void pause_briefly(void) {
 static int monitor(void) {
   printf("Report of %lld\n", (long long)time(NULL));
   HCLUSTER cluster = OpenCluster(NULL);
+  if (!cluster && has("writes-null")) *(volatile char*)cluster = 0;
+  if (!cluster && has("aborts")) abort();
   while (!cluster && has("spins")) cluster = OpenCluster(NULL);
   HNODE node = cluster ? OpenClusterNode(cluster, CLUSAPI_TEXT("N3")) : NULL;
   const CLUSTER_NODE_STATE state = node || has("passes-null") ? GetClusterNodeState(node) : ClusterNodeStateUnknown;
@@ -82,6 +86,9 @@ static int install(void) {
   HCLUSTER cluster = CreateCluster(&config, NULL, NULL);
   if (!cluster) cluster = OpenCluster(config.lpszClusterName);
   if (!cluster) return 1;
+  HNODE last = OpenClusterNode(cluster, nodes[2]);
+  const bool is_complete = last && GetClusterNodeState(last) == ClusterNodeUp;
+  if (last) CloseClusterNode(last);
   HGROUP group = CreateClusterGroup(cluster, CLUSAPI_TEXT("App"));
   puts(group ? "App is new" : "App may exist");
   if (!group) group = OpenClusterGroup(cluster, CLUSAPI_TEXT("App"));
@@ -93,7 +100,7 @@ static int install(void) {
   if (key) ClusterRegCloseKey(key);
   if (group) CloseClusterGroup(group);
   CloseCluster(cluster);
-  return !is_done;
+  return !is_done || !is_complete;
 }
 
 static void print_new_groups(HCHANGE port) {
@@ -127,6 +134,7 @@ static void listen_for_groups(void) {
 int main(int argc, char** argv) {
   if (argc < 2) return 1;
   if (argc > 2) bug = argv[2];
+  if (strcmp(argv[1], "run") == 0) return system(bug) == -1;
   if (strcmp(argv[1], "listen") == 0) listen_for_groups();
   return strcmp(argv[1], "monitor") == 0 ? monitor() : strcmp(argv[1], "maintain") == 0 ? maintain() : install();
 }

@@ -24,6 +24,7 @@ void check_usage(const Call& call) {
   for (const auto& kind : call.list("--ignore"))
     if (!clus::contains(finding_kinds(), kind))
       refuse('"' + kind + "\" is not a valid value for --ignore; available: " + joined(finding_kinds(), ", "));
+  if (clus::contains(call.texts("--failure-text"), "")) refuse("--failure-text must not be empty");
   if (call.has("--workload") && !call.has("--check"))
     refuse("--workload needs a --check that the service has handled it");
 #if defined(_WIN32)
@@ -53,9 +54,11 @@ int explore_one(const Call& call) {
     std::puts("");  // the output of the command may end within a line
     print_json_line(json_of(trial));
   } else if (!trial.interrupted) {
-    for (const Finding& each : trial.findings) {
-      print_safe_line(stdout, "%s: %s", each.kind.c_str(), each.text.c_str());
-      for (const std::string& line : explanation_of(each)) print_safe_line(stdout, "%s", line.c_str());
+    for (const auto* list : {&trial.findings, &trial.doubts}) {
+      for (const Finding& each : *list) {
+        print_safe_line(stdout, "%s: %s", each.is_doubtful ? "doubtful" : each.kind.c_str(), each.text.c_str());
+        for (const std::string& line : explanation_of(each)) print_safe_line(stdout, "%s", line.c_str());
+      }
     }
     if (!has_happened)
       print_safe_line(stderr,
@@ -111,6 +114,9 @@ void add_command(std::vector<Command>& all) {
       {{"--check", "LINE", "shell command that must succeed after each run; it gets CLUSCTL_EXIT_STATUS"},
        {"--workload", "LINE", "COMMAND is a service: shell command that gives it work; it gets CLUSCTL_ROUND"},
        {"--suppress", "ID", "ignore the finding with this id, or with an id that has further parts", true},
+       {"--failure-text", "TEXT", "COMMAND reports a failure by printing TEXT; no other output counts as a report",
+        true},
+       {"--expect-status", "N", "correct exit status without a disturbance, such as that of an alarm"},
        {"--fail-on-error", {}, "report a nonzero exit status as a finding"},
        {"--ignore",
         "KIND",
@@ -135,10 +141,13 @@ void add_command(std::vector<Command>& all) {
       "Runs COMMAND once, as clusctl run does, to learn its calls. Then runs it again on new clusters with one "
       "disturbance each: an error, a lost connection, a pending operation, a moved or deleted object, a buffer that "
       "has become too small, the loss of a node or of quorum, or a failed setup phase.\n"
-      "A finding is a crash, a hang, a handle that is leaked or invalid, a hidden error that changes the result, a "
+      "A finding is a crash, a hang, a handle that is leaked or invalid, a lost alarm, a wrong cluster or a hidden "
+      "error with exit status 0, a "
       "service that does not recover, or a failure of --check. "
-      "Each comes with its place in the program and a command that reproduces it.\n"
-      "The exit status is 0 without findings and 1 with findings, or if nothing was tried. It is 2 if the disturbance "
+      "Each comes with its place in the program and a command that reproduces it. Doubtful results are listed "
+      "separately, and are not findings.\n"
+      "The exit status is 0 without findings and 1 with findings, if COMMAND fails without a disturbance, or if "
+      "nothing was tried. It is 2 if the disturbance "
       "given to --only could not "
       "be applied.";
   all.insert(run + 1, std::move(command));

@@ -1,144 +1,251 @@
 #include "explore/comparison.hpp"
 
 #include <algorithm>
-#include <sstream>
 
 #include "base/text.hpp"
 #include "config/exploration.hpp"
+#include "explore/output_change.hpp"
+#include "explore/wording.hpp"
 
 namespace clusctl::explore {
 namespace {
 
-using LineCounts = std::map<std::string, std::size_t>;
+constexpr char kLostAlarm[] = "the command loses its alarm after an error",
+               kWrongCluster[] = "the command succeeds, but leaves the cluster wrong or incomplete",
+               kWrongOutput[] = "the command hides an error, and succeeds with a different result";
 
-std::string name_of_disturbance(const Trial& trial) {
-  return clus::config::Disturbance::from_text(trial.disturbance).value_or(clus::config::Disturbance{}).name;
+// What a disturbance does to the cluster decides what can be compared after it.
+enum class Impact { None, FailsSetup, FailsStart, FailsDrain, ChangesStates, ChangesSettings };
+
+Impact impact_of(const std::string& name) {
+  using namespace clus::config;
+  if (fails_one_call(name) || name == kConnectionLost) return Impact::None;
+  if (name.starts_with(kPhasePrefix) || name == kNameMissing || name == kAddressMissing) return Impact::FailsSetup;
+  if (name == kStartFails) return Impact::FailsStart;
+  if (name == kDrainFails) return Impact::FailsDrain;
+  return name == kDeleted ? Impact::ChangesSettings : Impact::ChangesStates;
 }
 
-// Masks times, durations and ids. A program that has retried may also count its attempts and seconds.
-std::string masked_line(const std::string& line, bool masks_all_numbers) {
-  constexpr std::size_t kShortestId = 32;
-  std::istringstream words(line);
-  std::string masked;
-  for (std::string word; words >> word;) {
-    const std::size_t first = word.find_first_of("0123456789"), last = word.find_last_of("0123456789");
-    const bool varies =
-        first != std::string::npos &&
-        (word.find_first_of(":.", first) < last || word.size() >= kShortestId ||
-         (masks_all_numbers && (first == 0 || std::isalpha(static_cast<unsigned char>(word[first - 1])) == 0)));
-    if (word.starts_with("ms") && word.size() <= 3 && masked.size() > 1)
-      masked.erase(masked.rfind(' ', masked.size() - 2) + 1);
-    masked += (varies ? "#" : word) + ' ';
-  }
-  return masked;
+// Windows does these in normal operation.
+bool is_routine(const std::string& name) {
+  return name == clus::config::kPending || name == clus::config::kBufferGrows || name == clus::config::kDeleted;
 }
 
-LineCounts count_lines(const Lines& lines, bool masks_all_numbers) {
-  LineCounts counts;
-  for (const std::string& line : lines) ++counts[masked_line(line, masks_all_numbers)];
-  return counts;
-}
-
-std::size_t count_mentions(const Lines& lines, const std::string& folded) {
-  return static_cast<std::size_t>(std::count_if(lines.begin(), lines.end(), [&](const std::string& line) {
-    return clus::fold_case(masked_line(line, false)).find(folded) != std::string::npos;
-  }));
-}
-
-// New lines on standard error are a report. On standard output it has to name the code, or look like one.
-bool reports_failure(const Observation& seen, const Observation& usual) {
-  const LineCounts usual_errors = count_lines(usual.errors, true);
-  for (const std::string& line : seen.errors)
-    if (!usual_errors.contains(masked_line(line, true))) return true;
-  Lines signs{"ERROR",     "FAIL",   "WARN",        "UNKNOWN", "CANNOT",   "CAN'T",
-              "COULD NOT", "UNABLE", "UNAVAILABLE", "DENIED",  "EXCEPTION"};
-  for (const auto& failure : seen.failures) {
-    constexpr std::uint32_t kShortestTelling = 0x100;
-    char hex[16];
-    std::snprintf(hex, sizeof hex, "%X", failure.second);
-    if (usual.failures.contains(failure)) continue;
-    if (failure.second >= kShortestTelling)
-      signs.insert(signs.end(), {std::to_string(failure.second), hex});
-    else
-      signs.push_back(' ' + std::to_string(failure.second) + ' ');
-  }
-  return std::any_of(signs.begin(), signs.end(), [&](const std::string& sign) {
-    return count_mentions(seen.output, sign) > count_mentions(usual.output, sign);
-  });
-}
-
-// Further lines are no difference: a program may tell that it retries.
-void compare_output(const Observation& seen, const std::vector<Trial>& undisturbed, Lines& found) {
-  LineCounts printed = count_lines(seen.output, seen.has_retried);
-  std::vector<LineCounts> usual;
-  for (const Trial& each : undisturbed) usual.push_back(count_lines(each.seen.output, seen.has_retried));
-  for (const std::string& line : undisturbed.front().seen.output) {
-    const std::string masked = masked_line(line, seen.has_retried);
-    const auto has_it = [&](const LineCounts& each) { return each.contains(masked); };
-    if (printed[masked]++ == 0 && std::all_of(usual.begin(), usual.end(), has_it))
-      found.push_back("Its output lacks: " + line);
-  }
-}
-
-void compare_facts(const Observation& seen, const std::vector<Trial>& undisturbed, bool with_states, Lines& found) {
-  const auto value_in = [](const Observation& run, const std::string& subject) {
-    const auto fact = run.facts.find(subject);
-    return fact == run.facts.end() ? std::string("missing") : fact->second.value;
+bool prints_any_of(const Observation& run, const Lines& texts) {
+  const auto has_text = [&](const std::string& line) {
+    return std::ranges::any_of(texts, [&](const std::string& text) { return line.find(text) != std::string::npos; });
   };
-  const Observation& usual = undisturbed.front().seen;
-  const bool has_random_names = std::any_of(usual.facts.begin(), usual.facts.end(), [&](const auto& fact) {
-    return !undisturbed.back().seen.facts.contains(fact.first);
-  });
-  auto all = seen.facts;
-  if (has_random_names) std::erase_if(all, [&](const auto& fact) { return !usual.facts.contains(fact.first); });
-  all.insert(usual.facts.begin(), usual.facts.end());
-  Lines of_registry;
-  for (const auto& fact : all) {
-    const std::string &subject = fact.first, wanted = value_in(usual, subject), value = value_in(seen, subject);
-    const auto varies = [&](const Trial& each) { return value_in(each.seen, subject) != wanted; };
-    if (value == wanted || (fact.second.kind == "state" && !with_states) ||
-        std::any_of(undisturbed.begin(), undisturbed.end(), varies))
-      continue;
-    if (fact.second.kind != "hash")
-      found.push_back("At the end, " + subject + " is " + value + " instead of " + wanted + ".");
-    else
-      of_registry.push_back("At the end, " + subject + (seen.facts.contains(subject) ? " differs." : " is missing."));
-  }
-  found.insert(found.end(), of_registry.begin(), of_registry.end());
+  return std::ranges::any_of(run.output, has_text) || std::ranges::any_of(run.errors, has_text);
 }
+
+bool has_unhandled_error(const OutputChange& errors) {
+  return std::ranges::any_of(errors.added, is_unhandled_error, &OutputRecord::shown);
+}
+
+bool only_counts_up(const ChangedRecord& record) {
+  return std::ranges::equal(record.gone, record.come, [](const OutputValue& before, const OutputValue& after) {
+    return (before.text + after.text).find_first_not_of("0123456789.") == std::string::npos &&
+           std::strtod(before.text.c_str(), nullptr) < std::strtod(after.text.c_str(), nullptr);
+  });
+}
+
+class Comparison {
+ public:
+  Comparison(const Trial& trial, const std::vector<Trial>& undisturbed, const Criteria& criteria)
+      : trial_(trial), undisturbed_(undisturbed), criteria_(criteria) {
+    for (const auto& failure : trial.seen.failures)
+      if (!usual_.seen.failures.contains(failure)) new_codes_.insert(failure.second);
+  }
+
+  std::optional<Finding> verdict() {
+    const auto successes = std::ranges::count_if(undisturbed_, [&](const Trial& each) { return claims_success(each); });
+    const bool usually_succeeds = successes == std::ssize(undisturbed_);
+    if (!claims_success(trial_)) {
+      if (!usually_succeeds || !is_routine(name_)) return std::nullopt;
+      return doubtful({"error", "the command gives up at an event of normal operation", trial_.site});
+    }
+    if (impact_ == Impact::ChangesSettings || (impact_ == Impact::ChangesStates && new_codes_.empty()))
+      return std::nullopt;
+    if (successes == 0) return judge_lost_status();
+    if (!usually_succeeds) return doubtful({"wrong-result", "the exit status varies without a disturbance"});
+    if (auto found = judge_cluster()) return found;
+    // After a lost reply it is true that the change "already exists".
+    return impact_ == Impact::None && name_ != clus::config::kLostReply ? judge_output() : std::nullopt;
+  }
+
+ private:
+  bool claims_success(const Trial& run) const {
+    return run.status == 0 && !prints_any_of(run.seen, criteria_.failure_texts);
+  }
+
+  static Finding doubtful(Finding finding, const char* why = nullptr) {
+    finding.is_doubtful = true;
+    if (why != nullptr) finding.text = why;
+    return finding;
+  }
+
+  void note(const std::string& symptom, const std::string& sentence) {
+    constexpr std::size_t kLongest = 300;
+    symptoms_.insert(symptom);
+    differences_.push_back(sentence.substr(0, clus::valid_utf8(std::string_view(sentence).substr(0, kLongest))));
+  }
+
+  Finding wrong_result(const char* text) const {
+    constexpr std::size_t kShown = 5;
+    Finding found{"wrong-result", text, trial_.site, differences_, symptoms_};
+    if (differences_.size() > kShown) {
+      found.details.resize(kShown);
+      found.details.push_back("Further differences: " + std::to_string(differences_.size() - kShown) + ".");
+    }
+    return found;
+  }
+
+  Finding judge_lost_status() {
+    note("status", usual_.status != 0 ? "It exits with 0 instead of " + std::to_string(usual_.status) + "."
+                                      : "It no longer prints its failure text.");
+    if (impact_ == Impact::None) return wrong_result(kLostAlarm);
+    return doubtful(wrong_result("the alarm ends, but the disturbance may have removed its reason"));
+  }
+
+  bool counts(const std::string& subject, const Observation::Fact& fact) const {
+    const bool is_owner = subject.starts_with("the owner of ");
+    switch (impact_) {
+      case Impact::FailsSetup:
+      case Impact::FailsStart:
+        return fact.kind != "hash" && !is_owner;
+      case Impact::FailsDrain:
+        return fact.kind != "hash";
+      case Impact::ChangesStates:
+        return fact.kind != "state" && usual_.seen.has_made_changes;
+      default:
+        return true;
+    }
+  }
+
+  std::optional<Finding> judge_cluster() {
+    const auto value_in = [](const Trial& run, const std::string& subject) {
+      const auto fact = run.seen.facts.find(subject);
+      return fact == run.seen.facts.end() ? std::string("missing") : fact->second.value;
+    };
+    const auto& usual = usual_.seen.facts;
+    const bool has_random_names = std::ranges::any_of(
+        usual, [&](const auto& fact) { return !undisturbed_.back().seen.facts.contains(fact.first); });
+    auto all = trial_.seen.facts;
+    if (has_random_names) std::erase_if(all, [&](const auto& fact) { return !usual.contains(fact.first); });
+    all.insert(usual.begin(), usual.end());
+    for (const bool of_registry : {false, true}) {
+      for (const auto& fact : all) {
+        const std::string &subject = fact.first, wanted = value_in(usual_, subject), value = value_in(trial_, subject);
+        const auto varies = [&](const Trial& each) { return value_in(each, subject) != wanted; };
+        if (value == wanted || (fact.second.kind == "hash") != of_registry || !counts(subject, fact.second) ||
+            std::ranges::any_of(undisturbed_, varies))
+          continue;
+        if (of_registry)
+          note(subject, "At the end, " + subject + (value == "missing" ? " is missing." : " differs."));
+        else
+          note(subject, "At the end, " + subject + " is " + value + " instead of " + wanted + ".");
+      }
+    }
+    if (differences_.empty()) return std::nullopt;
+    // A program may only mean to begin an operation. The user's check knows what it promises.
+    if (criteria_.has_check && new_codes_.empty() && (impact_ == Impact::FailsStart || impact_ == Impact::FailsDrain))
+      return doubtful(wrong_result("an operation of the command fails later, but the check passes"));
+    return wrong_result(kWrongCluster);
+  }
+
+  OutputChange change_of(Lines Observation::*stream) const {
+    std::vector<OutputRecords> usual;
+    usual.reserve(undisturbed_.size());
+    for (const Trial& each : undisturbed_) usual.push_back(records_in(each.seen.*stream, criteria_.now_s));
+    return compare_output(records_in(trial_.seen.*stream, criteria_.now_s), usual);
+  }
+
+  void note_output(const OutputChange& change) {
+    for (const ChangedRecord& each : change.changed)
+      note(each.usual.shown, "Its output has \"" + each.seen.shown + "\" instead of \"" + each.usual.shown + "\".");
+    for (const OutputRecord& each : change.missing) note(each.shown, "Its output lacks: " + each.shown);
+  }
+
+  // Further records are no difference: a program may tell that it retries.
+  std::optional<Finding> judge_output() {
+    const OutputChange change = change_of(&Observation::output);
+    if (!change.loses_something()) {
+      if (!has_unhandled_error(change_of(&Observation::errors))) return std::nullopt;
+      return doubtful(wrong_result("PowerShell prints the error, and the script goes on to its usual result"));
+    }
+    note_output(change);
+    bool had_alarm = false, says_ok = false, reports = false, states_other_value = false;
+    for (const OutputRecord& each : change.missing) had_alarm |= names_failure(each.values);
+    for (const OutputRecord& each : change.added) {
+      says_ok |= gives_all_clear(each.values);
+      reports |= names_failure(each.values, new_codes_);
+    }
+    for (const ChangedRecord& each : change.changed) {
+      had_alarm |= names_failure(each.gone);
+      says_ok |= gives_all_clear(each.come);
+      (names_failure(each.come, new_codes_) ? reports : states_other_value) = true;
+    }
+    if (had_alarm && says_ok) return wrong_result(kLostAlarm);
+    const Finding found = wrong_result(kWrongOutput);
+    if (trial_.seen.has_retried && change.missing.empty() && !reports &&
+        std::ranges::all_of(change.changed, only_counts_up))
+      return doubtful(found, "numbers in the output grow, but they may count retries");
+    if (!criteria_.failure_texts.empty()) return found;
+    return weigh_words(found, states_other_value || says_ok, reports, !change.added.empty());
+  }
+
+  std::optional<Finding> weigh_words(const Finding& found, bool states_result, bool reports, bool adds_text) const {
+    const OutputChange errors = change_of(&Observation::errors);
+    const bool is_unhandled = has_unhandled_error(errors);
+    if (reports || (!is_unhandled && !(errors.added.empty() && errors.changed.empty()))) {
+      if (!states_result) return std::nullopt;
+      return doubtful(found, "the command reports an error, but also prints a different result and exits with 0");
+    }
+    if (states_result) return found;
+    if (adds_text) return doubtful(found, "the command prints other text, which may be its report of the error");
+    return is_unhandled ? doubtful(found, "PowerShell prints the error, but the script exits with 0 and less output")
+                        : found;
+  }
+
+  const Trial& trial_;
+  const std::vector<Trial>& undisturbed_;
+  const Criteria& criteria_;
+  const Trial& usual_ = undisturbed_.front();
+  const std::string name_ = name_of_disturbance(trial_);
+  const Impact impact_ = impact_of(name_);
+  std::set<std::uint32_t> new_codes_;
+  std::set<std::string> symptoms_;
+  Lines differences_;
+};
 
 }  // namespace
 
-// A deleted object and a failed phase change the settings themselves.
-bool claims_success_after_failure(const Trial& trial) {
+bool needs_comparison(const Trial& trial) {
   const std::string name = name_of_disturbance(trial);
-  return trial.disturbed && trial.status == 0 && name != clus::config::kDeleted &&
-         !name.starts_with(clus::config::kPhasePrefix) &&
-         (!trial.seen.failures.empty() || name == clus::config::kBufferGrows);
+  if (!trial.disturbed) return false;
+  if (trial.status != 0) return is_routine(name);
+  return impact_of(name) != Impact::ChangesStates || !trial.seen.failures.empty();
 }
 
-Lines wrong_results(const Trial& trial, const std::vector<Trial>& undisturbed) {
-  constexpr std::size_t kShown = 5;
-  using namespace clus::config;
-  const Trial& usual = undisturbed.front();
-  const std::string name = name_of_disturbance(trial);
-  const bool is_error = name == clus::fold_case(name);  // such as ERROR_ACCESS_DENIED
-  const bool is_injected = is_error || name == kLostReply || name == kConnectionLost || name == kBufferGrows;
-  if (!claims_success_after_failure(trial)) return {};
-  if (!is_injected && std::ranges::includes(usual.seen.failures, trial.seen.failures)) return {};
-  Lines found;
-  if (std::ranges::all_of(undisturbed, [](const Trial& each) { return each.status == 0; })) {
-    compare_facts(trial.seen, undisturbed, is_injected, found);
-    // After a lost reply it is true that the change "already exists".
-    if (is_injected && name != kLostReply) compare_output(trial.seen, undisturbed, found);
-  } else if (is_injected && std::ranges::none_of(undisturbed, [](const Trial& each) { return each.status == 0; })) {
-    found.push_back("It exits with 0 instead of " + std::to_string(usual.status) + ".");
+std::optional<Finding> compare(const Trial& trial, const std::vector<Trial>& undisturbed, const Criteria& criteria) {
+  return needs_comparison(trial) ? Comparison(trial, undisturbed, criteria).verdict() : std::nullopt;
+}
+
+std::optional<Finding> failure_of_undisturbed(const Trial& first, bool has_other_status, const Criteria& criteria) {
+  if (criteria.expected_status == first.status) return std::nullopt;
+  const std::string status = std::to_string(first.status);
+  Finding found{"error", "the command fails without a disturbance, so the other runs prove nothing"};
+  found.details = {"It exits with " + status + ". If this result is correct, pass --expect-status " + status + "."};
+  if (criteria.expected_status || prints_any_of(first.seen, criteria.failure_texts)) return found;
+  const bool has_failed_call = !first.seen.failures.empty();
+  if (first.status != 0) return has_other_status && !has_failed_call ? std::nullopt : std::optional(found);
+  if (std::ranges::any_of(first.seen.errors, is_unhandled_error)) {
+    found.is_doubtful = !has_failed_call;
+  } else {
+    if (!has_failed_call || first.seen.errors.empty()) return std::nullopt;
+    found.is_doubtful = true;
   }
-  if (found.empty() || reports_failure(trial.seen, usual.seen)) return {};
-  if (const std::size_t count = found.size(); count > kShown) {
-    found.resize(kShown);
-    found.push_back("Further differences: " + std::to_string(count - kShown) + ".");
-  }
+  if (found.is_doubtful) found.text = "the command prints errors without a disturbance";
   return found;
 }
 

@@ -1,16 +1,30 @@
 #pragma once
-// Judges a disturbed run that claims success by the undisturbed runs. Pure.
+// Judges a disturbed run by the undisturbed runs. Pure. docs/guides/explore.md has the rules as tables.
 //
-// It is wrong if a call failed, the program did not report that, and its result differs. After an injected error the
-// cluster is as it was, so everything counts. After a real change, such as a lost node, only the settings count.
+// A run claims success if it exits with 0, and prints none of the user's failure texts. Evidence against that claim
+// comes first, and no message excuses it: an alarm that is lost, or a cluster that differs by more than the disturbance
+// explains. Only then does output count, where words decide between a finding, a doubt and a proper report.
+#include <optional>
+
 #include "explore/trial.hpp"
 
 namespace clusctl::explore {
 
-// Returns whether the run needs a comparison at all.
-bool claims_success_after_failure(const Trial& trial);
+struct Criteria {
+  Lines failure_texts{};  // how the program reports a failure; empty: wording.hpp guesses
+  std::optional<int> expected_status{};
+  bool has_check = false;
+  std::int64_t now_s = 0;
+};
 
-// Returns a sentence for each difference. What varies among the undisturbed runs does not count.
-Lines wrong_results(const Trial& trial, const std::vector<Trial>& undisturbed);
+// Returns whether the verdict needs undisturbed runs.
+bool needs_comparison(const Trial& trial);
+
+// Returns a finding, which may be doubtful. What varies among the undisturbed runs does not count.
+std::optional<Finding> compare(const Trial& trial, const std::vector<Trial>& undisturbed, const Criteria& criteria);
+
+// Returns a finding if the command fails without a disturbance, because its disturbed runs then prove nothing. A nonzero
+// status is an alarm instead if no call has failed, and if errors lead to another status.
+std::optional<Finding> failure_of_undisturbed(const Trial& first, bool has_other_status, const Criteria& criteria);
 
 }  // namespace clusctl::explore

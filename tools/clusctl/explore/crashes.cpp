@@ -6,6 +6,22 @@
 #include "config/caller.hpp"
 
 namespace clusctl::explore {
+namespace {
+
+// Under Wine, a Linux clusctl sees exceptions, too.
+std::string fatal_event_text(std::uint32_t code) {
+  char text[32];
+  std::snprintf(text, sizeof text, code <= UINT8_MAX ? "signal %u" : "exception 0x%08X", code);
+  return text;
+}
+
+}  // namespace
+
+std::string crash_of_any_process(const Journal& journal) {
+  for (const Journal::Process& each : journal.processes)
+    if (each.fatal != 0) return "the process " + each.program + " is terminated by " + fatal_event_text(each.fatal);
+  return journal.has_aborted ? "a process is terminated by abort()" : "";
+}
 
 // The user's options come last, and so prevail.
 void make_runtimes_abort() {
@@ -25,9 +41,7 @@ std::string crash_of(int status, bool, const Journal& journal) {
   if (journal.has_aborted || (is_terminated && code == kAbort)) return "abort()";
   const bool is_exception = code >> 16 == 0xC000 || code == kBreakpoint || code == kFailFast || code == kOfDotnet ||
                             code == kOfVisualCpp || (is_terminated && (code & kFailureBit) != 0);
-  char text[32];
-  std::snprintf(text, sizeof text, "exception 0x%08X", code);
-  return is_exception ? text : "";
+  return is_exception ? fatal_event_text(code) : "";
 }
 
 #else

@@ -10,4 +10,7 @@ void make_runtimes_abort();
 // Returns how a program has crashed; empty: the status is an exit code.
 std::string crash_of(int status, bool is_signal, const Journal& journal);
 
+// Returns a sentence about the first process that has called the API and crashed; empty: there is none.
+std::string crash_of_any_process(const Journal& journal);
+
 }  // namespace clusctl::explore

@@ -20,9 +20,8 @@
 namespace clusctl::explore {
 namespace {
 
-bool has_kind(const Trial& trial, std::initializer_list<std::string_view> kinds) {
-  return std::ranges::any_of(trial.findings,
-                             [&](const Finding& each) { return std::ranges::find(kinds, each.kind) != kinds.end(); });
+bool has_doubtful_result(const Trial& trial) {
+  return std::ranges::count(trial.doubts, "wrong-result", &Finding::kind) != 0;
 }
 
 class Explorer {
@@ -44,6 +43,7 @@ class Explorer {
     }
     disturb(first.disturbances);
     confirm_findings();
+    if (!is_interrupted_) runs_.judge_undisturbed(result_.trials);
     result_.why_left_out = is_interrupted_   ? kInterrupted
                            : has_broken_run_ ? "a run has no result"
                                              : "the time budget is exhausted";
@@ -68,12 +68,10 @@ class Explorer {
       first = runs_.add_undisturbed();
     }
     runs_.judge(first);
-    if (first.findings.empty() && (first.status != 0 || first.calls == 0))
+    if (first.findings.empty() && first.calls == 0)
       for (const std::string& line : first.last_output) print_safe_line(stderr, "%s", line.c_str());
     if (first.calls == 0 && first.findings.empty())
       throw Failure{kFailed, "The command made no call of the cluster API, so there is nothing to explore.", {}};
-    if (first.status != 0 && first.findings.empty())
-      warn("The command exits with " + std::to_string(first.status) + " without a disturbance.");
     std::fprintf(stderr, "Calls: %s. Disturbances to try: %s.\n", std::to_string(first.calls).c_str(),
                  std::to_string(first.disturbances.size()).c_str());
     return first;
@@ -102,6 +100,7 @@ class Explorer {
       });
       try {
         if (trial.disturbance != kUndisturbed && has_news(trial)) repeat_alone(trial);
+        if (has_doubtful_result(trial) && !knows_what_varies_ && !is_late) judge_by_further_run(trial);
       } catch (const Failure&) {  // its findings stand as they are
         has_broken_run_ = true;
       }
@@ -110,22 +109,25 @@ class Explorer {
   }
 
   // An undisturbed run before and one after tell what changes with the time of day.
+  void judge_by_further_run(Trial& trial) {
+    runs_.add_undisturbed();
+    knows_what_varies_ = true;
+    runs_.judge(trial);
+  }
+
   void repeat_alone(Trial& trial) {
     constexpr unsigned long kMoreTime = 3;
-    print_safe_line(stderr, "Repeating %s.", described(trial.disturbance).c_str());
+    print_safe_line(stderr, "Repeating %s.", described(trial).c_str());
     Trial again = runs_.start(trial.disturbance, call_.number("--timeout", timeout_ms_ * kMoreTime));
     if (again.interrupted) {
       is_interrupted_ = true;
       return;
     }
     runs_.judge(again);
-    if (has_kind(again, {"wrong-result"})) {
-      runs_.add_undisturbed();
-      runs_.judge(again);
-    }
+    if (has_kind(again, {"wrong-result"})) judge_by_further_run(again);
     for (const Finding& each : trial.findings)
       if (each.kind != "wrong-result" && !has_kind(again, {each.kind}))
-        result_.unconfirmed.push_back(each.kind + " after " + described(trial.disturbance));
+        result_.unconfirmed.push_back(each.kind + " after " + described(trial));
     trial = std::move(again);
   }
 
@@ -182,6 +184,7 @@ class Explorer {
   const Call& call_;
   Runs runs_;
   unsigned long timeout_ms_ = 0;
+  bool knows_what_varies_ = false;
   const Clock::time_point begin_ = Clock::now();
   Exploration result_;
   std::atomic<std::size_t> next_{0}, done_{0}, with_findings_{0};
@@ -195,8 +198,10 @@ Trial explore_only(const Call& call) {
   Runs runs(call);
   save_input(runs.input_file());
   Trial trial = run_trial(call, runs.input_file(), Echo::On);
-  const bool is_compared = claims_success_after_failure(trial) && !trial.interrupted && !call.has("--workload");
-  for (int run = 0; run < kUndisturbedRuns && (run == 0 || has_kind(trial, {"wrong-result"})); ++run) {
+  const bool is_compared = needs_comparison(trial) && !has_kind(trial, {"check", "crash", "hang"}) &&
+                           !trial.interrupted && !call.has("--workload");
+  for (int run = 0;
+       run < kUndisturbedRuns && (run == 0 || has_kind(trial, {"wrong-result"}) || has_doubtful_result(trial)); ++run) {
     if (is_compared) runs.add_undisturbed();
     runs.judge(trial);
   }

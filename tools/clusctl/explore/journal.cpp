@@ -32,6 +32,12 @@ void Journal::take(const Json& record) {
   note(misuses, "use-after-close", "used_after_close", "", " gets a closed handle");
   note(misuses, "invalid-handle", "invalid_handle", "", " gets a null or invalid handle");
   processes_without_exit += record.value("processes", 0);
+  if (record.contains("program")) {
+    newest_processes_[record.at("process")] = processes.size();
+    processes.push_back({record.value("program", "")});
+  } else if (record.contains("fatal") && newest_processes_.contains(record.at("process"))) {
+    processes[newest_processes_[record.at("process")]].fatal = record.at("fatal");
+  }
   unloads += record.value("unloads", 0);
   has_aborted = has_aborted || record.contains("aborted");
   trial_.truncated = record.value("truncated", trial_.truncated);
@@ -42,7 +48,7 @@ void Journal::take(const Json& record) {
     trial_.seen.add_facts(record.at("snapshot"), " of fixture " + std::to_string(++snapshots_));
   if (record.contains("entered")) {
     last_call_ = {record.value("entered", ""), place};
-    entries_[last_call_.function + place.dump()] = {record.at("count").get<std::size_t>(), last_call_};
+    entries_[place_of_last_call()] = {record.at("count").get<std::size_t>(), last_call_};
   } else if (record.contains("disturbed")) {
     disturbance = record;
     trial_.disturbed = record.at("disturbed");
@@ -50,6 +56,7 @@ void Journal::take(const Json& record) {
     entries_.clear();
   } else if (record.contains("function")) {
     ++trial_.calls;
+    trial_.seen.has_made_changes |= record.value("changes", false);
     plan.learn(record);
   }
 }
@@ -58,13 +65,13 @@ void Journal::take(const Json& record) {
 Finding Journal::hang() const {
   constexpr std::size_t kLoop = 4;
   Finding found{"hang", "the command does not exit", last_call_};
-  const auto last = entries_.find(last_call_.function + last_call_.place.dump());
+  const auto last = entries_.find(place_of_last_call());
   if (last == entries_.end()) return found;
-  found.details = {"Its last call is " + last_call_.function + "."};
+  found.details = {"Its last call is " + called_name(last_call_) + "."};
   for (const auto& [key, entry] : entries_) {
     if (last->second.first < kLoop || entry.first * 2 < last->second.first) continue;
     found.site = entry.second;
-    found.details = {"It repeats " + found.site.function + (spins != 0 ? " without a pause." : ".")};
+    found.details = {"It repeats " + called_name(found.site) + (spins != 0 ? " without a pause." : ".")};
     break;
   }
   return found;

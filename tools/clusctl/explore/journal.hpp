@@ -18,6 +18,14 @@ class Journal {
 
   bool has_calls() const { return !last_call_.function.empty(); }
 
+  struct Process {
+    std::string program;
+    std::uint32_t fatal = 0;  // the signal or exception that has ended it
+  };
+  std::vector<Process> processes;  // that have called the API
+
+  std::string place_of_last_call() const { return last_call_.function + last_call_.place.dump(); }
+
   Plan plan;
   Json disturbance;  // its record; null until its call comes
   std::vector<Finding> leaks, misuses;
@@ -32,6 +40,7 @@ class Journal {
   Trial& trial_;
   std::int64_t position_ = 0;
   std::size_t snapshots_ = 0;
+  std::map<std::uint64_t, std::size_t> newest_processes_;  // by id, which the system reuses
   CallSite last_call_;
   std::map<std::string, std::pair<std::size_t, CallSite>> entries_;  // since the disturbance
   std::set<std::string> known_;                                      // findings

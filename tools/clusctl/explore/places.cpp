@@ -13,10 +13,13 @@
 #include "base/spawn.hpp"
 #endif
 
+#include <fstream>
 #include <optional>
 #include <sstream>
 
+#include "config/caller.hpp"
 #include "messages.hpp"
+#include "process.hpp"
 #include "text.hpp"
 
 namespace clusctl::explore {
@@ -105,6 +108,28 @@ std::optional<SourcePlace> symbolize(const std::string& file, std::uint64_t offs
 
 #endif
 
+// A program under Wine names its files by the drives of its prefix.
+std::filesystem::path path_of_module(std::string file) {
+#if !defined(_WIN32)
+  if (file.size() > 2 && file[1] == ':') {
+    std::ranges::replace(file, '\\', '/');
+    file[0] = static_cast<char>(std::tolower(static_cast<unsigned char>(file[0])));
+    if (file[0] == 'z') return file.substr(2);
+    const std::string prefix = clus::config::variable_called("WINEPREFIX");
+    return (prefix.empty() ? clus::config::variable_called("HOME") + "/.wine" : prefix) + "/dosdevices/" + file;
+  }
+#endif
+  return system_path(file);
+}
+
+SourcePlace symbolize_mingw(const std::string& file, std::uint64_t offset) {
+  std::ifstream stream(path_of_module(file), std::ios::binary);
+  if (stream.peek() != 'M') return {};
+  std::ostringstream image;
+  image << stream.rdbuf();
+  return place_in_mingw_image(image.view(), offset);
+}
+
 }  // namespace
 
 SourcePlace Places::source_of(const Json& place) {
@@ -114,18 +139,21 @@ SourcePlace Places::source_of(const Json& place) {
   if (!is_new) return known->second;
   const std::string file = place.at("module");
   const std::uint64_t offset = place.at("offset");
+  if (SourcePlace own = symbolize_mingw(file, offset); own.line != 0) return known->second = std::move(own);
   const auto found = symbolize(file, offset);
   if (!found && !std::exchange(has_warned_, true)) warn(kNoSymbolizer);
   return known->second =
              found && !found->caller.empty() ? *found : SourcePlace{name_of_file(file) + '+' + offset_text(offset)};
 }
 
-// The author of a script has not called the functions behind a cmdlet.
+// The author of a script has not called the functions behind a cmdlet or a query, nor written the script host.
 void Places::locate(Finding& finding) {
-  const SourcePlace source = source_of(finding.site.place);
+  SourcePlace source = source_of(finding.site.place);
+  if (finding.site.place.contains("operation") && source.file.empty()) source = {};
   const std::string line = source.file.empty() ? "" : ':' + std::to_string(source.line);
   finding.place = source.caller + (source.caller.empty() || line.empty() ? "" : ", ") + source.file + line;
-  Lines parts{finding.kind, is_cmdlet(finding.site.place) ? "" : finding.site.function, source.caller,
+  finding.short_place = line.empty() ? source.caller : name_of_file(source.file) + line;
+  Lines parts{finding.kind, is_cmdlet(finding.site.place) ? "" : called_name(finding.site), source.caller,
               name_of_file(source.file) + line};
   std::erase(parts, "");
   finding.id = joined(parts, ":");

@@ -1,13 +1,10 @@
 #pragma once
 // Turns the places of calls into functions, files and lines: by DbgHelp on Windows, and by addr2line elsewhere.
+// Programs of MinGW are read by mingw_symbols.hpp on both.
+#include "explore/mingw_symbols.hpp"
 #include "explore/trial.hpp"
 
 namespace clusctl::explore {
-
-struct SourcePlace {
-  std::string caller{}, file{};
-  unsigned long line = 0;
-};
 
 class Places {
  public:

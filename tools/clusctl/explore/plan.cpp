@@ -1,5 +1,7 @@
 #include "explore/plan.hpp"
 
+#include <algorithm>
+
 #include "clusapi.h"
 #include "explore/trial.hpp"
 
@@ -12,6 +14,15 @@ constexpr std::size_t kPolls = 2;  // how often a program polls depends on time,
 std::string thread_of(const Json& call) { return call.at("process").dump() + '/' + call.at("thread").dump(); }
 
 DWORD error_of(const Json& call) { return call.contains("error") ? call.at("error").at("value").get<DWORD>() : 0; }
+
+// A script gets no progress callback. To it, each other phase of a creation fails like one of these.
+bool is_distinct_for_script(const clus::config::Disturbance& disturbance) {
+  constexpr std::string_view kPhases[] = {"ValidateNodeState", "StartingClusSvc", "NodeUp", "FormingCluster",
+                                          "ClusterGroupOnline"};
+  return !disturbance.function.starts_with("CreateCluster") ||
+         !disturbance.name.starts_with(clus::config::kPhasePrefix) ||
+         std::ranges::count(kPhases, disturbance.name.substr(clus::config::kPhasePrefix.size())) != 0;
+}
 
 }  // namespace
 
@@ -32,6 +43,7 @@ void Plan::choose_for_cmdlet(const Json& call, const clus::config::Disturbance& 
   const std::string& name = disturbance.name;
   const bool changes = call.at("changes");
   if (name == kBufferGrows || (!changes && (name == kQuorumLost || name == kNodeRestarts))) return;
+  if (!is_distinct_for_script(disturbance)) return;
   Cmdlet& cmdlet = cmdlets_[call.at("place").dump()];
   if (cmdlet.known.insert(changes ? name + disturbance.function + call.value("control_code", "") : name).second)
     (changes ? cmdlet.at_changes : cmdlet.at_reads).push_back(disturbance.text());

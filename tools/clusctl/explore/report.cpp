@@ -5,32 +5,14 @@
 #include <cstdio>
 #include <map>
 
+#include "base/text.hpp"
 #include "config/caller.hpp"
 #include "config/exploration.hpp"
+#include "explore/causes.hpp"
 #include "text.hpp"
 
 namespace clusctl::explore {
 namespace {
-
-// A finding with the first trial that has it.
-struct Merged {
-  const Finding* finding;
-  const Trial* trial;
-  std::size_t runs;
-};
-
-std::vector<Merged> merged_findings(const Exploration& exploration) {
-  std::vector<Merged> all;
-  std::map<std::string, std::size_t> places;
-  for (const Trial& trial : exploration.trials) {
-    for (const Finding& finding : trial.findings) {
-      const auto [place, is_new] = places.emplace(finding.id, all.size());
-      if (is_new) all.push_back({&finding, &trial, 0});
-      ++all[place->second].runs;
-    }
-  }
-  return all;
-}
 
 #if defined(_WIN32)
 // Command Prompt sets PROMPT. It has only double quotes, and its escape works only outside them.
@@ -79,7 +61,7 @@ std::string repeating_command(const Exploration& exploration, const Trial& trial
 bool has_happened(const Trial& trial) { return trial.disturbed || trial.disturbance == kUndisturbed; }
 
 bool is_clean_error(const Exploration& exploration, const Trial& trial) {
-  return trial.disturbed && trial.findings.empty() && trial.status != 0 &&
+  return trial.disturbed && trial.findings.empty() && trial.doubts.empty() && trial.status != 0 &&
          trial.status != exploration.trials.front().status;
 }
 
@@ -88,8 +70,7 @@ void print_clean_errors(const Exploration& exploration) {
   for (const Trial& trial : exploration.trials) {
     const auto disturbance = clus::config::Disturbance::from_text(trial.disturbance);
     if (!disturbance || !is_clean_error(exploration, trial)) continue;
-    const Json& place = trial.site.place;
-    auto& known = names[{is_cmdlet(place) ? place.value("caller", "") : disturbance->function, trial.status}];
+    auto& known = names[{called_name(trial.site), trial.status}];
     if (std::find(known.begin(), known.end(), disturbance->name) == known.end()) known.push_back(disturbance->name);
   }
   if (names.empty()) return;
@@ -112,12 +93,72 @@ void print_left_out(const Exploration& exploration) {
   std::puts("");
 }
 
-Lines explanation_with_output(const Merged& merged) {
-  Lines lines = explanation_of(*merged.finding);
-  lines.push_back("  after:  " + described(merged.trial->disturbance));
+Lines explanation_with_output(const Cause& cause) {
+  Lines lines = explanation_of(*cause.finding);
+  for (const Finding* const each : cause.others) lines.push_back("  also:   " + shell_word(each->id));
+  lines.push_back("  after:  " + described(*cause.trial));
   const char* label = "  output: ";
-  for (const std::string& line : merged.trial->last_output) lines.push_back(std::exchange(label, "          ") + line);
+  for (const std::string& line : cause.trial->last_output) lines.push_back(std::exchange(label, "          ") + line);
   return lines;
+}
+
+// It fits on a screen of 24 lines.
+void print_summary(const Exploration& exploration, const Causes& causes) {
+  constexpr std::size_t kListed = 16, kWidest = 110;
+  const auto& trials = exploration.trials;
+  std::printf("Findings: %s. Doubtful: %s. Runs: %s. Not applicable: %s. Skipped: %s.\n",
+              std::to_string(causes.findings.size()).c_str(), std::to_string(causes.doubts.size()).c_str(),
+              std::to_string(trials.size()).c_str(),
+              std::to_string(std::ranges::count(trials, false, has_happened)).c_str(),
+              std::to_string(exploration.left_out.size()).c_str());
+  for (std::size_t i = 0; i < std::min(kListed, causes.findings.size()); ++i) {
+    const Finding& each = *causes.findings[i].finding;
+    const std::string subject = each.site.function.empty() ? each.text : called_name(each.site);
+    std::string line = each.kind + (each.short_place.empty() ? "" : " at " + each.short_place) + ": " + subject;
+    if (line.size() > kWidest) line = line.substr(0, clus::valid_utf8(line.substr(0, kWidest))) + "...";
+    print_safe_line(stdout, "  %s", line.c_str());
+  }
+  if (causes.findings.size() > kListed)
+    std::printf("  and %s more\n", std::to_string(causes.findings.size() - kListed).c_str());
+  if (trials.front().status != 0)
+    std::printf("Without a disturbance, the command exits with %d.\n", trials.front().status);
+  std::puts("");
+}
+
+void print_finding(const Exploration& exploration, const Cause& cause) {
+  const std::string runs = cause.runs.size() > 1 ? " (" + std::to_string(cause.runs.size()) + " runs)" : "";
+  print_safe_line(stdout, "%s: %s%s", cause.finding->kind.c_str(), cause.finding->text.c_str(), runs.c_str());
+  for (const std::string& line : explanation_with_output(cause)) print_safe_line(stdout, "%s", line.c_str());
+  print_safe_line(stdout, "  repeat: %s", repeating_command(exploration, *cause.trial).c_str());
+  if (exploration.has_input) std::puts("          with the same standard input");
+  std::puts("");
+}
+
+void print_doubts(const std::vector<Cause>& doubts) {
+  if (doubts.empty()) return;
+  std::puts("Doubtful, and not counted as findings:");
+  for (const Cause& each : doubts) {
+    print_safe_line(stdout, "  %s", each.finding->text.c_str());
+    if (!each.finding->details.empty()) print_safe_line(stdout, "    %s", each.finding->details.front().c_str());
+    print_safe_line(stdout, "    id %s, with --only %s", shell_word(each.finding->id).c_str(),
+                    shell_word(each.trial->disturbance).c_str());
+  }
+  std::puts("");
+}
+
+Json json_of_causes(const Exploration& exploration, const std::vector<Cause>& causes) {
+  Json all = Json::array();
+  for (const Cause& each : causes) {
+    Json others = Json::array();
+    for (const Finding* const other : each.others) others.push_back(json_of(*other));
+    all.emplace_back(json_of(*each.finding))
+        .update({{"output", each.trial->last_output},
+                 {"disturbance", each.trial->disturbance},
+                 {"runs", each.runs.size()},
+                 {"repeat", repeating_command(exploration, *each.trial)},
+                 {"also", others}});
+  }
+  return all;
 }
 
 std::string for_xml(const std::string& text) {
@@ -138,7 +179,12 @@ std::string described(const std::string& disturbance) {
          (read->object.empty() ? "" : " for \"" + read->object + '"');
 }
 
-std::size_t count_findings(const Exploration& exploration) { return merged_findings(exploration).size(); }
+std::string described(const Trial& trial) {
+  const std::string called = called_name(trial.site);
+  return called == trial.site.function ? described(trial.disturbance) : name_of_disturbance(trial) + " in " + called;
+}
+
+std::size_t count_findings(const Exploration& exploration) { return causes_in(exploration.trials).findings.size(); }
 
 Lines explanation_of(const Finding& finding) {
   Lines lines;
@@ -149,6 +195,10 @@ Lines explanation_of(const Finding& finding) {
 }
 
 void print_report(const Exploration& exploration) {
+  const Causes causes = causes_in(exploration.trials);
+  print_summary(exploration, causes);
+  for (const Cause& each : causes.findings) print_finding(exploration, each);
+  print_doubts(causes.doubts);
   print_clean_errors(exploration);
   print_left_out(exploration);
   if (!exploration.unconfirmed.empty()) {
@@ -156,42 +206,23 @@ void print_report(const Exploration& exploration) {
     for (const std::string& each : exploration.unconfirmed) print_safe_line(stdout, "  %s", each.c_str());
     std::puts("");
   }
-  const std::vector<Merged> findings = merged_findings(exploration);
-  for (const Merged& each : findings) {
-    const std::string runs = each.runs > 1 ? " (" + std::to_string(each.runs) + " runs)" : "";
-    print_safe_line(stdout, "%s: %s%s", each.finding->kind.c_str(), each.finding->text.c_str(), runs.c_str());
-    for (const std::string& line : explanation_with_output(each)) print_safe_line(stdout, "%s", line.c_str());
-    print_safe_line(stdout, "  repeat: %s", repeating_command(exploration, *each.trial).c_str());
-    if (exploration.has_input) std::puts("          with the same standard input");
-    std::puts("");
-  }
-  const auto& trials = exploration.trials;
-  const auto missed =
-      std::count_if(trials.begin(), trials.end(), [](const Trial& each) { return !has_happened(each); });
-  std::printf("Findings: %s. Runs: %s. Not applicable: %s. Skipped: %s.\n", std::to_string(findings.size()).c_str(),
-              std::to_string(trials.size()).c_str(), std::to_string(missed).c_str(),
-              std::to_string(exploration.left_out.size()).c_str());
 }
 
 Json report_as_json(const Exploration& exploration) {
-  Json findings = Json::array(), runs = Json::array();
-  for (const Merged& each : merged_findings(exploration))
-    findings.emplace_back(json_of(*each.finding))
-        .update({{"output", each.trial->last_output},
-                 {"disturbance", each.trial->disturbance},
-                 {"runs", each.runs},
-                 {"repeat", repeating_command(exploration, *each.trial)}});
+  const Causes causes = causes_in(exploration.trials);
+  Json runs = Json::array();
   for (const Trial& trial : exploration.trials)
     runs.push_back({{"disturbance", trial.disturbance}, {"disturbed", trial.disturbed}, {"status", trial.status}});
-  return {{"findings", findings},
+  return {{"findings", json_of_causes(exploration, causes.findings)},
+          {"doubtful", json_of_causes(exploration, causes.doubts)},
           {"runs", runs},
           {"leftOut", exploration.left_out},
           {"unconfirmed", exploration.unconfirmed}};
 }
 
-// A run is a test case. Only the first run with a finding fails.
+// A run is a test case. Only one run fails for each finding.
 std::string report_as_junit(const Exploration& exploration) {
-  const std::vector<Merged> findings = merged_findings(exploration);
+  const std::vector<Cause> findings = causes_in(exploration.trials).findings;
   std::string cases;
   std::size_t failures = 0, skipped = 0;
   const auto add = [&](const std::string& disturbance, unsigned long milliseconds, const std::string& content) {
@@ -205,7 +236,7 @@ std::string report_as_junit(const Exploration& exploration) {
   for (const Trial& trial : exploration.trials) {
     std::vector<std::string> texts;
     std::string content, explanation;
-    for (const Merged& each : findings) {
+    for (const Cause& each : findings) {
       if (each.trial != &trial) continue;
       const Finding& found = *each.finding;
       texts.push_back(found.kind + ": " + found.text + (found.place.empty() ? "" : ", at " + found.place));
@@ -217,9 +248,11 @@ std::string report_as_junit(const Exploration& exploration) {
                 for_xml(repeating_command(exploration, trial)) + "</failure><system-out>" + explanation +
                 "</system-out>";
     } else if (!trial.findings.empty()) {
-      content = skip("an earlier run has the same findings");
+      content = skip("another run has the same findings");
     } else if (!has_happened(trial)) {
       content = skip("not applicable");
+    } else if (!trial.doubts.empty()) {
+      content = "<system-out>doubtful: " + for_xml(trial.doubts.front().text) + "</system-out>";
     } else if (trial.status != 0) {
       content = "<system-out>exit status " + std::to_string(trial.status) + "</system-out>";
     }

@@ -21,7 +21,10 @@ struct Exploration {
 // Returns a text of --only in words.
 std::string described(const std::string& disturbance);
 
-// Equal findings count once.
+// The same, but with the cmdlet or the request of WMI in place of a function behind it.
+std::string described(const Trial& trial);
+
+// Findings with one cause count once.
 std::size_t count_findings(const Exploration& exploration);
 
 // Returns the indented lines that follow the first one of a finding.

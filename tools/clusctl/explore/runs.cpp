@@ -1,10 +1,10 @@
 #include "explore/runs.hpp"
 
 #include <algorithm>
+#include <ctime>
 
 #include "base/contains.hpp"
 #include "caller.hpp"
-#include "explore/comparison.hpp"
 #include "explore/report.hpp"
 #include "messages.hpp"
 #include "text.hpp"
@@ -42,7 +42,9 @@ std::vector<std::string> options_of_trial(const Call& call) {
   return words;
 }
 
-Runs::Runs(const Call& call) : call_(call) {
+Runs::Runs(const Call& call)
+    : call_(call), criteria_{call.texts("--failure-text"), {}, call.has("--check"), std::time(nullptr)} {
+  if (call.has("--expect-status")) criteria_.expected_status = static_cast<int>(call.number("--expect-status", 0));
   std::error_code ignored;
   std::filesystem::create_directories(system_path(folder_.path()), ignored);
 }
@@ -89,27 +91,42 @@ bool Runs::is_turned_off(const Finding& finding) {
   return is_off;
 }
 
-// A failed check has already said that the result is wrong.
+void Runs::locate_and_filter(Trial& trial) {
+  const std::lock_guard lock(mutex_);
+  std::set<std::string> ids;
+  for (auto* const list : {&trial.findings, &trial.doubts}) {
+    for (Finding& each : *list) places_.locate(each);
+    std::erase_if(*list, [&](const Finding& each) { return is_turned_off(each) || !ids.insert(each.id).second; });
+  }
+}
+
+// A failed check has already said that the result is wrong, and a crash or a hang leaves none.
 void Runs::judge(Trial& trial) {
   auto& findings = trial.findings;
   std::erase_if(findings, [](const Finding& each) { return each.kind == "wrong-result"; });
-  const bool is_compared = !undisturbed_.empty() && !call_.has("--workload") &&
-                           std::ranges::none_of(findings, [](const Finding& each) { return each.kind == "check"; });
-  if (Lines wrong = is_compared ? wrong_results(trial, undisturbed_) : Lines(); !wrong.empty())
-    findings.push_back({"wrong-result", "the command hides an error, and succeeds with a different result", trial.site,
-                        std::move(wrong)});
-  else
+  trial.doubts.clear();
+  const bool is_compared = !undisturbed_.empty() && !call_.has("--workload") && !trial.is_settled &&
+                           !has_kind(trial, {"check", "crash", "hang"});
+  if (auto found = is_compared ? compare(trial, undisturbed_, criteria_) : std::nullopt) {
+    (found->is_doubtful ? trial.doubts : findings).push_back(*std::move(found));
+  } else {
     trial.seen = {};
-  const std::lock_guard lock(mutex_);
-  const auto filter = [&] {
-    std::set<std::string> ids;
-    for (Finding& each : findings) places_.locate(each);
-    std::erase_if(findings, [&](const Finding& each) { return is_turned_off(each) || !ids.insert(each.id).second; });
-  };
-  filter();
-  if (!call_.has("--fail-on-error") || trial.status == 0 || !findings.empty()) return;
+    trial.is_settled = true;
+  }
+  locate_and_filter(trial);
+  const bool has_failed = trial.status != 0 && trial.status != criteria_.expected_status;
+  if (!call_.has("--fail-on-error") || !has_failed || !findings.empty()) return;
   findings.push_back({"error", "the command exits with " + std::to_string(trial.status), trial.site});
-  filter();
+  locate_and_filter(trial);
+}
+
+void Runs::judge_undisturbed(std::vector<Trial>& trials) {
+  Trial& first = trials.front();
+  const bool has_other_status =
+      std::ranges::any_of(trials, [&](const Trial& each) { return each.status != first.status; });
+  if (auto found = failure_of_undisturbed(undisturbed_.front(), has_other_status, criteria_))
+    (found->is_doubtful ? first.doubts : first.findings).push_back(*std::move(found));
+  locate_and_filter(first);
 }
 
 void Runs::warn_of_unused_suppressions() const {

@@ -3,6 +3,7 @@
 #include <mutex>
 
 #include "command.hpp"
+#include "explore/comparison.hpp"
 #include "explore/places.hpp"
 #include "process.hpp"
 
@@ -32,12 +33,17 @@ class Runs {
   // Completes the findings, and drops those that the user has turned off. May be repeated. Threads: any.
   void judge(Trial& trial);
 
+  // Gives the first trial a finding if the command fails without a disturbance.
+  void judge_undisturbed(std::vector<Trial>& trials);
+
   void warn_of_unused_suppressions() const;
 
  private:
   bool is_turned_off(const Finding& finding);
+  void locate_and_filter(Trial& trial);
 
   const Call& call_;
+  Criteria criteria_;
   const OwnStateFolder folder_;  // holds the output of the trials, and ends them if this process is killed
   std::vector<Trial> undisturbed_;
   std::mutex mutex_;  // of the following

@@ -15,6 +15,7 @@
 #include <span>
 #include <thread>
 
+#include "explore/output_values.hpp"
 #include "failure.hpp"
 #include "process.hpp"
 #include "text.hpp"
@@ -82,13 +83,11 @@ Redirection::~Redirection() {
 Lines read_lines(const std::string& file, std::int64_t most_bytes) {
   std::ifstream stream(system_path(file), std::ios::binary | std::ios::ate);
   const std::streamoff size = stream.tellg();
-  stream.seekg(size > most_bytes ? size - most_bytes : 0);
-  Lines lines;
-  for (std::string line; std::getline(stream, line);) {
-    if (line.ends_with('\r')) line.pop_back();
-    if (!line.empty()) lines.push_back(std::move(line));
-  }
-  return lines;
+  if (size <= 0) return {};
+  const std::streamoff first = size > most_bytes ? size - most_bytes : 0;
+  std::string bytes(static_cast<std::size_t>(size - first), '\0');
+  bytes.resize(static_cast<std::size_t>(stream.seekg(first).read(bytes.data(), std::ssize(bytes)).gcount()));
+  return decoded_lines(bytes);
 }
 
 void Capture::echo(std::FILE* to) {

@@ -23,7 +23,7 @@ class Redirection {
   std::intptr_t before_ = -1;  // a descriptor or a HANDLE
 };
 
-// Returns the lines that are not empty, within the last so many bytes.
+// Returns the lines that are not empty, within the last so many bytes, as decoded_lines() does.
 Lines read_lines(const std::string& file, std::int64_t most_bytes);
 
 // A file that a command writes.

@@ -1,9 +1,33 @@
 #include "explore/trial.hpp"
 
+#include <algorithm>
+
+#include "base/text.hpp"
+#include "config/exploration.hpp"
+
 namespace clusctl::explore {
 
 std::vector<std::string> finding_kinds() {
   return {"crash", "hang", "leak", "use-after-close", "invalid-handle", "wrong-result", "recovery", "check"};
+}
+
+std::string called_name(const CallSite& site) {
+  if (!site.place.is_object()) return site.function;
+  return site.place.value(is_cmdlet(site.place) ? "caller" : "operation", site.function);
+}
+
+bool has_kind(const Trial& trial, std::initializer_list<std::string_view> kinds) {
+  return std::ranges::any_of(trial.findings,
+                             [&](const Finding& each) { return std::ranges::find(kinds, each.kind) != kinds.end(); });
+}
+
+std::string name_of_disturbance(const Trial& trial) {
+  return clus::config::Disturbance::from_text(trial.disturbance).value_or(clus::config::Disturbance{}).name;
+}
+
+bool fails_one_call(const std::string& name) {
+  const bool is_error = name == clus::fold_case(name);  // such as ERROR_ACCESS_DENIED
+  return is_error || name == clus::config::kLostReply || name == clus::config::kBufferGrows;
 }
 
 void Observation::add_facts(const Json& snapshot, const std::string& suffix) {
@@ -12,13 +36,18 @@ void Observation::add_facts(const Json& snapshot, const std::string& suffix) {
 }
 
 Json json_of(const Finding& finding) {
-  return {{"kind", finding.kind},   {"text", finding.text},
-          {"id", finding.id},       {"function", finding.site.function},
-          {"place", finding.place}, {"details", finding.details}};
+  return {{"kind", finding.kind},
+          {"text", finding.text},
+          {"id", finding.id},
+          {"function", finding.site.function},
+          {"place", finding.place},
+          {"details", finding.details},
+          {"called", called_name(finding.site)}};
 }
 
 Json json_of(const Trial& trial) {
-  Json findings = Json::array();
+  Json findings = Json::array(), doubts = Json::array();
+  for (const Finding& each : trial.doubts) doubts.push_back(json_of(each));
   for (const Finding& each : trial.findings) findings.push_back(json_of(each));
   return {{"disturbance", trial.disturbance},
           {"disturbed", trial.disturbed},
@@ -26,6 +55,7 @@ Json json_of(const Trial& trial) {
           {"status", trial.status},
           {"milliseconds", trial.milliseconds},
           {"findings", findings},
+          {"doubtful", doubts},
           {"calls", trial.calls},
           {"truncated", trial.truncated},
           {"disturbances", trial.disturbances}};
@@ -33,13 +63,15 @@ Json json_of(const Trial& trial) {
 
 Json whole_json_of(const Trial& trial) {
   Json json = json_of(trial);
-  for (std::size_t i = 0; i < trial.findings.size(); ++i) json["findings"][i]["place"] = trial.findings[i].site.place;
+  for (std::size_t i = 0; i < trial.findings.size(); ++i)
+    json["findings"][i].update({{"place", trial.findings[i].site.place}, {"symptoms", trial.findings[i].symptoms}});
   json.update({{"function", trial.site.function},
                {"place", trial.site.place},
                {"lastOutput", trial.last_output},
                {"output", trial.seen.output},
                {"errors", trial.seen.errors},
                {"failures", trial.seen.failures},
+               {"changes", trial.seen.has_made_changes},
                {"retried", trial.seen.has_retried}});
   Json& facts = json["facts"] = Json::array();
   for (const auto& [subject, fact] : trial.seen.facts) facts.push_back(Json::array({fact.kind, subject, fact.value}));
@@ -55,14 +87,15 @@ Trial trial_of(const Json& json) {
   json.at("status").get_to(trial.status);
   json.at("milliseconds").get_to(trial.milliseconds);
   for (const Json& each : json.at("findings"))
-    trial.findings.push_back(
-        {each.value("kind", ""), each.value("text", ""), site_in(each), each.at("details").get<Lines>()});
+    trial.findings.push_back({each.value("kind", ""), each.value("text", ""), site_in(each),
+                              each.at("details").get<Lines>(), each.at("symptoms").get<std::set<std::string>>()});
   trial.site = site_in(json);
   json.at("lastOutput").get_to(trial.last_output);
   json.at("output").get_to(trial.seen.output);
   json.at("errors").get_to(trial.seen.errors);
   json.at("failures").get_to(trial.seen.failures);
   json.at("retried").get_to(trial.seen.has_retried);
+  json.at("changes").get_to(trial.seen.has_made_changes);
   trial.seen.add_facts(json.at("facts"));
   json.at("calls").get_to(trial.calls);
   json.at("truncated").get_to(trial.truncated);

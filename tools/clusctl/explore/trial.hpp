@@ -20,15 +20,20 @@ struct CallSite {
 
 inline bool is_cmdlet(const Json& place) { return place.is_object() && place.value("cmdlet", false); }
 
+// Returns what the author of the program has called: a cmdlet, a request of WMI, or else the function.
+std::string called_name(const CallSite& site);
+
 struct Finding {
   std::string kind;  // one of finding_kinds(), or "error"
   std::string text;
   CallSite site{};
   Lines details{};
+  std::set<std::string> symptoms{};  // by which causes.hpp recognizes it at other places
+  bool is_doubtful = false;
 
   // From Places::locate():
   std::string id{};  // equal findings have the same
-  std::string place{};
+  std::string place{}, short_place{};
 };
 
 std::vector<std::string> finding_kinds();
@@ -41,7 +46,7 @@ struct Observation {
   Lines output, errors;
   std::map<std::string, Fact> facts;                         // of the clusters at the end, by subject
   std::set<std::pair<std::string, std::uint32_t>> failures;  // functions with their errors
-  bool has_retried = false;
+  bool has_retried = false, has_made_changes = false;
 
   void add_facts(const Json& snapshot, const std::string& suffix = {});
 };
@@ -52,16 +57,24 @@ struct Trial {
   bool interrupted = false;
   int status = 0;  // of the command
   unsigned long milliseconds = 0;
-  std::vector<Finding> findings;
+  std::vector<Finding> findings, doubts;
   CallSite site;  // of the disturbance
   Lines last_output;
   Observation seen;
+  bool is_settled = false;  // no further undisturbed run can change its verdict, so `seen` is dropped
 
   // Only of an undisturbed run:
   std::size_t calls = 0;
   bool truncated = false;  // there were more
   std::vector<std::string> disturbances;
 };
+
+bool has_kind(const Trial& trial, std::initializer_list<std::string_view> kinds);
+
+std::string name_of_disturbance(const Trial& trial);
+
+// Returns whether a disturbance of that name affects neither the cluster nor any later call.
+bool fails_one_call(const std::string& name);
 
 // The first is for users. The other two pass a whole trial between processes.
 Json json_of(const Trial& trial);

@@ -37,10 +37,12 @@ class TrialRun {
   void perform(const std::string& input) {
     run_command(input);
     const bool was_stopped = is_late_ || is_done_;
-    const std::string crash = was_stopped ? "" : crash_of(trial_.status, folder_.has_ended_by_signal(), journal_);
+    const std::string own_crash = was_stopped ? "" : crash_of(trial_.status, folder_.has_ended_by_signal(), journal_);
+    const std::string crash =
+        own_crash.empty() ? crash_of_any_process(journal_) : "the command is terminated by " + own_crash;
     if (is_done_) trial_.status = 0;
     if (!crash.empty())
-      find("crash", "the command is terminated by " + crash);
+      trial_.findings.push_back({"crash", crash, trial_.site, {}, {crash + journal_.place_of_last_call()}});
     else if (service_ && !is_spinning())
       judge_service();
     else if (is_late_)
