@@ -6,7 +6,7 @@ first_ring=(quick docs)
 second_ring=(lint wine-build site install powershell browser wine)
 # Stages with the same preset are adjacent, so that the rest of an interrupted run needs few builds.
 third_ring=(simulators consumers analyzer workflows release asan more-asan tsan system-sqlite more-wine newer-wine wine-pwsh
-  wmi msvc-abi x86 packages package-docs mixed processes more-browser old-library site-docs long-site newer-etcd)
+  wmi msvc-abi x86 packages package-docs mixed processes explore more-browser old-library site-docs long-site newer-etcd)
 # These only compute, and no result of theirs depends on time. They use what the other stages leave of the processors.
 background_stages=(wine-build simulators consumers analyzer)
 # These run in real time, so they wait until the background is done.
@@ -97,6 +97,12 @@ stage_newer-wine() {
   local programs=(api_tests real_cluster_tests resutils_tests state_folder_tests windows_access_tests wine_tests)
   prepare scripts/newer-wine && build mingw64 "${programs[@]}" preload_tests &&
     CLUSAPI_WINE_FOLDER=$(scripts/newer-wine) run_tests mingw64 -R "^($(IFS='|' && echo "${programs[*]}")|preload.node)$"
+}
+
+stage_explore() {
+  command -v dotnet >/dev/null || { skip "explored PowerShell scripts, which need the .NET SDK"; return; }
+  powershell/tests/isolate true || { skip "explored PowerShell scripts, which need namespaces"; return; }
+  build linux clusapi clusctl && prepare powershell/build && check tests/tools/explore/powershell-table
 }
 
 stage_wine-pwsh() {

@@ -1,0 +1,124 @@
+#include "explore/comparison.hpp"
+
+#include <gtest/gtest.h>
+
+#include "explore/output_values.hpp"
+
+namespace clusctl::explore {
+namespace {
+
+using namespace std::string_view_literals;
+
+constexpr char kOfPowerShell[] = "\x1B[31;1mGet-ClusterNode: \x1B[0m/a.ps1:1\nLine |";
+
+Trial usual_run(std::string_view output, int status = 0) {
+  Trial trial;
+  trial.status = status;
+  trial.seen.output = decoded_lines(output);
+  return trial;
+}
+
+Trial disturbed_run(std::string_view output, std::string_view errors = "", const std::string& name = "ERROR_X") {
+  Trial trial = usual_run(output);
+  trial.disturbance = "OpenCluster:1:" + name;
+  trial.disturbed = true;
+  trial.seen.errors = decoded_lines(errors);
+  trial.seen.failures = {{"OpenCluster", 1722}};
+  return trial;
+}
+
+std::string verdict_of(const std::optional<Finding>& found) {
+  return !found ? "clean" : found->is_doubtful ? "doubt" : "finding";
+}
+
+TEST(ExploreComparison, judges_output_by_its_values) {
+  const struct {
+    const char *verdict, *usual, *seen, *errors = "";
+  } rows[] = {
+      {"finding", "address 10.0.0.1", "address 0.0.0.0"},
+      {"finding", "free 12.5", "free 0.0"},
+      {"finding", "mac 00:15:50:01:02:03", "mac 00:00:00:00:00:00"},
+      {"finding", "bytes 1073741824", "bytes 1073741825"},
+      {"finding", "Up\nUp", "Up"},
+      {"finding", "3", "0"},
+      {"finding", R"({"errors":0,"nodes":3})", R"({"errors":0,"nodes":0})"},
+      {"finding", R"([{"n":"A","up":1},{"n":"B","up":0}])", R"([{"n":"A","up":0},{"n":"B","up":1}])"},
+      {"finding", R"(["A"])", "[]"},
+      {"finding", "CRITICAL: N2 is paused", "error 1722\nOK - no errors", "failed"},
+      {"finding", "nodes: 3", "nodes: 0", kOfPowerShell},
+      {"clean", "2026-01-02T03:04:05.678Z took 5 ms at 1800000000", "2026-01-03T04:05:06.7Z took 2.5s at 1800000009"},
+      {"clean", R"({"a":1,"b":2,"elapsedMs":3})", "{\n \"b\": 2,\n \"elapsedMs\": 9,\n \"a\": 1\n}"},
+      {"clean", "name,seconds\nA,1\nB,1", "name,seconds\nB,7\n\"A\",2"},
+      {"clean", "Name  Up\n----  --", "Name Up\n--- -\ntrying again"},
+      {"clean", "OK - 3 nodes", "CRITICAL - no answer"},
+      {"clean", "N3 is up", "0x800706BA"},
+      {"clean", "N3 is up", "", "keine Antwort"},
+      {"clean", R"({"error":null,"nodes":3})", R"({"error":"no answer","nodes":0})"},
+      {"clean", "scrape_success 1\nnodes 3", "scrape_success 0"},
+      {"doubt", "N3 is up", "keine Antwort"},
+      {"doubt", "nodes: 3", "nodes: 2", "skipping N3"},
+      {"doubt", "OK", "OK", kOfPowerShell},
+      {"doubt", "N3 is up", "", kOfPowerShell},
+  };
+  for (const auto& row : rows)
+    EXPECT_EQ(
+        verdict_of(compare(disturbed_run(row.seen, row.errors), {usual_run(row.usual)}, {.now_s = 1'800'000'000})),
+        row.verdict)
+        << row.usual << " -> " << row.seen;
+}
+
+TEST(ExploreComparison, masks_only_the_value_that_varies) {
+  const std::vector<Trial> usual{usual_run("id=a1 nodes=3"), usual_run("id=b2 nodes=3")};
+  EXPECT_EQ(verdict_of(compare(disturbed_run("id=c3 nodes=3"), usual, {})), "clean");
+  EXPECT_EQ(verdict_of(compare(disturbed_run("id=c3 nodes=0"), usual, {})), "finding");
+}
+
+TEST(ExploreComparison, reads_utf16_beside_utf8) {
+  EXPECT_EQ(decoded_lines("x\n\xFF\xFEn\0\xE4\0\r\0\n\0\x16\x04\n\0y\n"sv), (Lines{"x", "n\xC3\xA4", "\xD0\x96", "y"}));
+  EXPECT_EQ(decoded_lines("\xFE\xFF\0n\0\n\0"sv), Lines{"n"});
+}
+
+TEST(ExploreComparison, takes_only_the_users_text_for_a_report) {
+  const Criteria criteria{{"FEHLER"}};
+  EXPECT_EQ(verdict_of(compare(disturbed_run("FEHLER"), {usual_run("3")}, criteria)), "clean");
+  EXPECT_EQ(verdict_of(compare(disturbed_run("error", "error"), {usual_run("3")}, criteria)), "finding");
+}
+
+TEST(ExploreComparison, lets_no_message_excuse_a_lost_alarm) {
+  EXPECT_EQ(verdict_of(compare(disturbed_run("error", "error"), {usual_run("", 2)}, {})), "finding");
+  EXPECT_EQ(verdict_of(compare(disturbed_run("", "", "node-down"), {usual_run("", 2)}, {})), "doubt");
+}
+
+TEST(ExploreComparison, blames_the_program_only_for_what_the_disturbance_does_not_explain) {
+  Trial usual = usual_run("");
+  usual.seen.has_made_changes = true;
+  usual.seen.facts["the state of App"] = {"state", "Online"};
+  for (const auto& [name, verdict] : {std::pair{"ERROR_X", "finding"},
+                                      {"phase-NodeUp", "finding"},
+                                      {"start-fails", "finding"},
+                                      {"node-down", "clean"},
+                                      {"deleted", "clean"}}) {
+    Trial trial = disturbed_run("error", "error", name);
+    trial.seen.facts["the state of App"] = {"state", "Failed"};
+    EXPECT_EQ(verdict_of(compare(trial, {usual}, {})), verdict) << name;
+  }
+}
+
+TEST(ExploreComparison, doubts_a_program_that_gives_up_at_a_pending_operation) {
+  Trial trial = disturbed_run("", "", "pending");
+  trial.status = 1;
+  EXPECT_EQ(verdict_of(compare(trial, {usual_run("")}, {})), "doubt");
+}
+
+TEST(ExploreComparison, tells_an_alarm_from_a_failure_without_a_disturbance) {
+  Trial first = usual_run("", 2);
+  EXPECT_EQ(verdict_of(failure_of_undisturbed(first, true, {})), "clean");
+  EXPECT_EQ(verdict_of(failure_of_undisturbed(first, false, {})), "finding");
+  first.seen.failures = {{"OpenClusterGroup", 5013}};
+  EXPECT_EQ(verdict_of(failure_of_undisturbed(first, true, {})), "finding");
+  EXPECT_EQ(verdict_of(failure_of_undisturbed(first, false, {.expected_status = 2})), "clean");
+  EXPECT_EQ(verdict_of(failure_of_undisturbed(disturbed_run("OK", kOfPowerShell), true, {})), "finding");
+}
+
+}  // namespace
+}  // namespace clusctl::explore
