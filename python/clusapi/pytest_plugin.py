@@ -5,14 +5,12 @@
 from __future__ import annotations
 
 import os
-import shlex
 from typing import Any, Generator, Iterator
 
 import pytest
 
+from . import _turn
 from .testing import Cluster
-
-_SHOWN_LINES = 40
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -41,8 +39,21 @@ def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, Any, None]:
     report = (yield).get_result()
     made = getattr(item, "funcargs", {}).get("cluster")
     if report.failed and isinstance(made, Cluster):
-        folder = str(made.folder)
-        setting = ("$env:CLUSAPI_STATE_DIR = '%s';" % folder.replace("'", "''") if os.name == "nt" else
-                   "CLUSAPI_STATE_DIR=" + shlex.quote(folder))
-        lines = [*made.log().splitlines()[-_SHOWN_LINES:], f"Inspect the cluster with: {setting} clusctl show"]
-        report.sections.append(("Cluster log", "\n".join(lines)))
+        report.sections.append(("Cluster log", made.failure_report()))
+
+
+@pytest.hookimpl(hookwrapper=True)  # type: ignore[misc]
+def pytest_fixture_setup() -> Generator[None, Any, None]:
+    yield from _abandon_cluster_after_failure()
+
+
+@pytest.hookimpl(hookwrapper=True)  # type: ignore[misc]
+def pytest_runtest_call() -> Generator[None, Any, None]:
+    yield from _abandon_cluster_after_failure()
+
+
+def _abandon_cluster_after_failure() -> Generator[None, Any, None]:
+    """pytest keeps the traceback of a failure, and with it a Cluster that the failed step has left open."""
+    before = _turn.holder
+    if (yield).excinfo and _turn.holder and _turn.holder is not before:
+        _turn.holder.abandon()

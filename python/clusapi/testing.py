@@ -15,8 +15,10 @@ import datetime
 import json
 import os
 import pathlib
+import shlex
 import shutil
 import subprocess
+import sys
 import tempfile
 import threading
 import time
@@ -25,6 +27,7 @@ from typing import Any, Dict, List, Mapping, Optional, Sequence, Union
 
 from . import HANDLE, HCLUSTER, ClusterError, Library, _installation, errors, load
 from ._messages import error_of, warnings_in
+from ._turn import Turn
 
 Path = Union[str, "os.PathLike[str]"]
 Names = Union[str, Sequence[str]]
@@ -32,7 +35,7 @@ Names = Union[str, Sequence[str]]
 _TEST_VERSION = 3  # CLUSAPI_TEST_VERSION
 _DEFAULT_NODES = ("N1", "N2", "N3")
 _LASTING = ("connect ", "dll host", "agent start")  # operations that need their session until the test ends
-_turn = threading.Lock()
+_SHOWN_LINES = 40
 
 # Windows starts no such resource without these private properties.
 _REQUIRED = {"generic service": ["ServiceName={}"], "generic script": ["ScriptFilepath={}.vbs"],
@@ -77,6 +80,8 @@ class Call:
     error: int
     outputs: Dict[str, Any]
     process: int
+    computer: str = ""
+    time: Optional[datetime.datetime] = None  # by the clock of the cluster, in UTC
 
 
 class Fault:
@@ -192,18 +197,21 @@ class Cluster:
     release           of Windows Server, such as 2019
     computer_name     the node on which this process and its children run
     config            the keys of a configuration file, in place of CLUSAPI_CONFIG
-    folder            an empty folder, which stays; without it a temporary one is made and deleted
+    folder            an empty folder, which stays; the default is a temporary one, which stays only after a failure
+    fail_on_warnings  close() raises AssertionError if there was a warning
     """
 
     def __init__(self, nodes: Names = _DEFAULT_NODES, *, addresses: Names = (), file: Optional[Path] = None,
                  name: Optional[str] = None, instant: bool = False, config: Optional[Mapping[str, Any]] = None,
                  folder: Optional[Path] = None, computers: Optional[Mapping[str, Mapping[str, Any]]] = None,
                  strict: Optional[bool] = None, release: Union[int, str, None] = None,
-                 computer_name: Optional[str] = None) -> None:
+                 computer_name: Optional[str] = None, fail_on_warnings: bool = False) -> None:
+        self.warnings: List[str] = []
+        self._fails_on_warnings = fail_on_warnings
         if file and (addresses or (nodes and nodes is not _DEFAULT_NODES)):
-            warnings.warn("nodes and addresses have no effect with a file", ClusterWarning, stacklevel=2)
+            self._warn(["nodes and addresses have no effect with a file"])
         elif addresses and not nodes:
-            warnings.warn("addresses have no effect without nodes", ClusterWarning, stacklevel=2)
+            self._warn(["addresses have no effect without nodes"])
         self.api = load()
         self.handle = HCLUSTER()
         self.name = name or ("" if file else "C1")
@@ -214,8 +222,7 @@ class Cluster:
         self._environment: Dict[str, Optional[str]] = {}
         self._session, self._keeps_session, self._requesting = HANDLE(), False, threading.RLock()
         self._is_open, self._has_begun = True, False
-        if not _turn.acquire(blocking=False):
-            raise RuntimeError("a process has one state folder at a time; close the other Cluster first")
+        self._turn = Turn(self._discard)
         try:
             self.folder.mkdir(mode=0o700, parents=True, exist_ok=not self._is_temporary)
             self._begin(config, INSTANT=1 if instant else None, STRICT=None if strict is None else int(strict),
@@ -231,11 +238,19 @@ class Cluster:
                 self.name, self.handle = opened["name"], HCLUSTER(opened["handle"])
             children = self.request("test environment", {"clusctl": self._clusctl})
             self._set_variables({each["name"]: each["value"] or None for each in children["variables"]})
-            for text in children["warnings"]:
-                warnings.warn(text, ClusterWarning, stacklevel=2)
+            self._warn(children["warnings"])
         except BaseException:
-            self._end()
+            self._discard()
             raise
+
+    def __del__(self) -> None:
+        if hasattr(self, "_turn"):
+            self._turn.abandon(self._discard)
+
+    def _warn(self, texts: Sequence[str], stacklevel: int = 2) -> None:
+        self.warnings += texts
+        for text in texts:
+            warnings.warn(text, ClusterWarning, stacklevel=stacklevel + 1)
 
     def _begin(self, config: Optional[Mapping[str, Any]], **settings: object) -> None:
         variables = {"CLUSAPI_" + name: str(value) for name, value in settings.items() if value is not None}
@@ -258,10 +273,27 @@ class Cluster:
             else:
                 os.environ[name] = value
 
-    def close(self) -> None:
-        """Closes all handles of the process, restores the environment, and warns of what the test has left."""
-        for text in self._end() if self._is_open else []:
-            warnings.warn(text, ClusterWarning, stacklevel=2)
+    def close(self, *, failed: bool = False) -> None:
+        """Closes all handles of the process, restores the environment, and warns of what the test has left.
+
+        If the test has `failed`, it prints failure_report() and keeps the folder.
+        """
+        if not self._is_open:
+            return
+        found = self._end()
+        fails_now = self._fails_on_warnings and not failed and bool(self.warnings or found)
+        if (failed or fails_now) and not os.environ.get("CLUSAPI_EXPLORE_FOLDER"):  # explore fails tests on purpose
+            print("Cluster log:", self.failure_report(), sep="\n", file=sys.stderr)
+        else:
+            self._delete_folder()
+        if fails_now:
+            self.warnings += found
+            raise AssertionError("\n".join(["The test has warnings:", *self.warnings]))
+        self._warn(found)
+
+    def _discard(self) -> None:
+        self._end()
+        self._delete_folder()
 
     def _end(self) -> List[str]:
         self._keeps_session = False
@@ -275,15 +307,17 @@ class Cluster:
     def _restore(self) -> None:
         self._is_open = False
         self._set_variables(self._environment)
-        _turn.release()
+        self._turn.release()
+
+    def _delete_folder(self) -> None:
         if self._is_temporary:
             shutil.rmtree(self.folder, ignore_errors=True)
 
     def __enter__(self) -> Cluster:
         return self
 
-    def __exit__(self, *_: object) -> None:
-        self.close()
+    def __exit__(self, kind: Optional[type] = None, *_: object) -> None:
+        self.close(failed=kind is not None and issubclass(kind, Exception) and kind.__name__ != "SkipTest")
 
     # ---- any command -------------------------------------------------------------------------------------------------
 
@@ -301,8 +335,7 @@ class Cluster:
 
     def _run_and_warn(self, words: Sequence[str], variables: Mapping[str, str]) -> str:
         done = self._run(words, variables)
-        for text in warnings_in(done.stderr):
-            warnings.warn(text, ClusterWarning, stacklevel=3)
+        self._warn(warnings_in(done.stderr), stacklevel=3)
         return done.stdout
 
     def _run(self, words: Sequence[str], variables: Mapping[str, str]) -> subprocess.CompletedProcess[str]:
@@ -348,6 +381,14 @@ class Cluster:
         file = self.folder / "cluster.log"
         return file.read_text(encoding="utf-8", errors="replace") if file.exists() else ""
 
+    def failure_report(self) -> str:
+        """Returns the end of the log, and the command that shows the cluster."""
+        folder = str(self.folder)
+        setting = ("$env:CLUSAPI_STATE_DIR = '%s';" % folder.replace("'", "''") if os.name == "nt" else
+                   "CLUSAPI_STATE_DIR=" + shlex.quote(folder))
+        lines = self.log().splitlines()[-_SHOWN_LINES:]
+        return "\n".join([*lines, f"Inspect the cluster with: {setting} clusctl show"])
+
     # ---- groups and states -------------------------------------------------------------------------------------------
 
     def add_group(self, name: str, resources: Optional[Mapping[str, str]] = None, owner: Optional[str] = None) -> None:
@@ -359,12 +400,15 @@ class Cluster:
                 self._set_up("resource", "set", "--private", "--", resource, *required)
         self._set_up("group", "online", "--wait", "--", name, *([owner] if owner else []))
 
+    def _show(self, kind: str, name: str) -> Any:
+        return self.request("test state", {"kind": kind, "name": name}) or self.json(kind, "show", "--", name)
+
     def owner(self, group: str) -> str:
-        return str(self.json("group", "show", "--", group)["owner"])
+        return str(self._show("group", group)["owner"])
 
     def state(self, kind: str, name: str) -> str:
         """Returns the state of a node, group, resource, network or interface, such as "Online"."""
-        return str(self.json(kind, "show", "--", name)["state"])
+        return str(self._show(kind, name)["state"])
 
     def wait(self, kind: str, name: str, state: Optional[str] = None, *, on: Names = (), not_on: Names = (),
              appear: bool = False, timeout_ms: Optional[int] = None) -> None:
@@ -407,7 +451,8 @@ class Cluster:
     def calls(self, function: Optional[str] = None, *, since: int = 0) -> List[Call]:
         """Returns the calls of all processes since a mark. The name of a function includes its Ex forms."""
         return [Call(each["function"], each["arguments"], each["result"], each.get("error", {}).get("value", 0),
-                     each.get("outputs", {}), each["process"])
+                     each.get("outputs", {}), each["process"], each.get("computer", ""),
+                     datetime.datetime.fromisoformat(each["time"].replace("Z", "+00:00")))
                 for each in self.request("calls list", {"function": function, "since": since})]
 
     # ---- computers ---------------------------------------------------------------------------------------------------

@@ -33,6 +33,30 @@ def test_has_the_cluster_of_the_file(cluster):
     assert cluster.api.OpenClusterGroup(cluster.handle, "Instance")
 """
 
+BROKEN = """
+import pytest
+from clusapi.testing import Cluster
+
+
+@pytest.fixture(scope="module")
+def broken():
+    own = Cluster()
+    raise KeyError(own)
+
+
+def test_has_a_broken_fixture(broken):
+    pass
+
+
+def test_fails_before_its_close():
+    own = Cluster()
+    assert not own
+
+
+def test_is_not_affected(cluster):
+    pass
+"""
+
 
 @unittest.skipUnless(shutil.which("pytest-3"), "there is no pytest-3")
 class Fixture(unittest.TestCase):
@@ -52,6 +76,13 @@ class Fixture(unittest.TestCase):
                 'import pytest\n@pytest.mark.cluster("A", "B")\ndef test_it(cluster): cluster.state("node", "B")\n')
             said = subprocess.run(["pytest-3", "--basetemp=kept"], cwd=folder, stdout=subprocess.PIPE, text=True).stdout
             self.assertIn("= 3 passed in", said)
+
+    def test_cluster_that_a_failure_leaves_open_does_not_block_the_next(self):
+        with tempfile.TemporaryDirectory() as folder:
+            pathlib.Path(folder, "test_it.py").write_text(BROKEN, encoding="ascii")
+            said = subprocess.run(["pytest-3", "-p", "clusapi.pytest_plugin", "--basetemp=kept"], cwd=folder,
+                                  stdout=subprocess.PIPE, text=True, check=False).stdout
+            self.assertIn("1 failed, 1 passed, 1 error", said)
 
     def test_cluster_comes_from_a_file_beside_the_test(self):
         with tempfile.TemporaryDirectory() as folder:

@@ -4,7 +4,9 @@
 #include "api/trace/call_log.hpp"
 #include "api/trace/disturbance.hpp"
 #include "api/trace/explored_process.hpp"
+#include "api/trace/names.hpp"
 #include "api/trace/seen_handles.hpp"
+#include "base/text.hpp"
 #include "config/caller.hpp"
 #include "model/snapshot.hpp"
 
@@ -59,6 +61,26 @@ Result<Json> take_snapshot(const TestRequest& request) {
       all.add(Json::array({kKinds[static_cast<int>(each.kind)], each.subject + " in " + name, each.value}));
   }
   return std::move(all).finish();
+}
+
+// Returns null where the API can answer, or can tell better why not.
+Result<Json> show_object_without_quorum(const TestRequest& request) {
+  const std::string kind = request.text("kind"), name = request.text("name"), list = kind + 's';
+  if (kind != "node" && kind != "group" && kind != "resource") return Json();
+  const Operations all = cluster_operations();
+  const auto show = std::ranges::find(all, "cluster show", &Operation::name)->perform;
+  auto shown = show({request.session, request.cluster, Json::object()});
+  if (!shown) cause::forget();
+  if (!shown || shown->at("quorum") == true) return Json();
+  if (kind != "node") shown = show({request.session, request.cluster, Json::object({{"with", Json::array({list})}})});
+  if (!shown) return shown.error();
+  for (Json& each : shown->at(list)) {
+    if (!same_folded(each.value("name", ""), name) && !same_folded(each.value("id", ""), name)) continue;
+    const std::string_view constant = trace::name_of_state("CLUSTER_" + fold_case(kind) + "_STATE", each.at("state"));
+    each["state"] = constant.substr(std::min(constant.size(), ("Cluster" + kind).size()));
+    return each;
+  }
+  return cause::keep(Error::NotFound, "The cluster has no " + kind + ' ' + quoted_name(name) + ".");
 }
 
 // A test may have damaged its state folder. Its handles are closed nevertheless.
@@ -118,7 +140,11 @@ Status begin_test(const Json&) {
 }
 
 Operations fixture_operations() {
-  return {{"test open", {}, open_cluster_of_test}, {"test snapshot", {}, take_snapshot}, {"test end", {}, end_test}};
+  using Type = Parameter::Type;
+  return {{"test open", {}, open_cluster_of_test},
+          {"test snapshot", {}, take_snapshot},
+          {"test state", {{"kind", Type::Text, true}, {"name", Type::Text, true}}, show_object_without_quorum},
+          {"test end", {}, end_test}};
 }
 
 }  // namespace clus::api::testing
