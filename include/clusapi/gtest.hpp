@@ -11,9 +11,12 @@
 #include <clusapi/testing.h>
 #include <gtest/gtest.h>
 
+#include <atomic>
+#include <cctype>
 #include <chrono>
 #include <cstdio>
 #include <cstdlib>
+#include <deque>
 #include <filesystem>
 #include <fstream>
 #include <iostream>
@@ -22,6 +25,7 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <random>
+#include <sstream>
 #include <stdexcept>
 #include <string>
 #include <thread>
@@ -42,7 +46,17 @@ struct ClusterOptions {
   std::string file;                               // a cluster file, instead of nodes and addresses
   std::optional<bool> instant, strict;
   std::string release, computer_name;
-  std::map<std::string, std::string> environment;  // further variables, such as CLUSAPI_CONFIG
+  std::map<std::string, std::string> environment;     // further variables, such as CLUSAPI_ACCOUNT
+  std::map<std::string, nlohmann::json> computers{};  // descriptions by name, as in a cluster file
+  nlohmann::json config{};                            // the keys of a configuration file, instead of CLUSAPI_CONFIG
+  bool fail_on_warnings = false;
+};
+
+// The options of `clusctl wait`.
+struct WaitOptions {
+  std::vector<std::string> on{}, not_on{};  // owners
+  bool appear = false;
+  std::chrono::milliseconds timeout = std::chrono::minutes(1);
 };
 
 // The values are those of the JSON trace.
@@ -50,6 +64,8 @@ struct RecordedCall {
   std::string function;
   nlohmann::json arguments, result, outputs;
   DWORD error = ERROR_SUCCESS;
+  DWORD process = 0;
+  std::string computer{}, time{};  // the time is that of the cluster, in UTC
 };
 
 namespace detail {
@@ -65,6 +81,13 @@ inline Path FromUtf8(const std::string& text) {
   return text;
 #endif
 }
+
+inline std::string ToUtf8(const Path& path) {
+  const auto text = path.u8string();
+  return {text.begin(), text.end()};
+}
+
+inline std::atomic<bool> is_fixture_open{false};
 
 // Sets environment variables for its lifetime. An empty value removes one.
 class Variables {
@@ -109,16 +132,17 @@ inline std::string Quoted(const std::string& word) {
 // The shell sets the variables, because other threads may be reading those of this process.
 inline std::string OutputOf(const std::string& line) {
 #if defined(_WIN32)
-  std::FILE* const pipe =
-      _wpopen(FromUtf8("set CLUSAPI_TRACE=0&& set CLUSCTL_BYPASS_FAULTS=1&& " + line).c_str(), L"r");
+  std::FILE* const pipe = _wpopen(
+      FromUtf8("set CLUSAPI_TRACE=0&& set CLUSCTL_BYPASS_FAULTS=1&& set CLUSCTL_MESSAGES=json&& " + line).c_str(),
+      L"r");
   const auto finish = _pclose;
 #else
-  std::FILE* const pipe = popen(("CLUSAPI_TRACE=0 CLUSCTL_BYPASS_FAULTS=1 " + line).c_str(), "r");
+  std::FILE* const pipe = popen(("CLUSAPI_TRACE=0 CLUSCTL_BYPASS_FAULTS=1 CLUSCTL_MESSAGES=json " + line).c_str(), "r");
   const auto finish = pclose;
 #endif
   std::string output;
   for (int letter = 0; pipe && (letter = std::fgetc(pipe)) != EOF;) output += static_cast<char>(letter);
-  if (!pipe || finish(pipe) != 0) throw std::runtime_error("This command failed; see standard error: " + line);
+  if (!pipe || finish(pipe) != 0) throw std::runtime_error("This command failed: " + line);
   return output;
 }
 
@@ -127,8 +151,8 @@ inline void Check(DWORD code) {
   WCHAR cause[1001];
   DWORD length = 1001;
   if (ClusapiGetErrorCause(cause, &length) != ERROR_SUCCESS) length = 0;
-  const auto text = Path(std::u16string(cause, cause + length)).u8string();
-  throw std::runtime_error("Win32 error " + std::to_string(code) + ": " + std::string(text.begin(), text.end()));
+  throw std::runtime_error("Win32 error " + std::to_string(code) + ": " +
+                           ToUtf8(std::u16string(cause, cause + length)));
 }
 
 }  // namespace detail
@@ -159,24 +183,80 @@ class ClusterTest : public ::testing::Test {
     RequireBegun();
     std::string line = detail::Quoted(CLUSAPI_CLUSCTL) + (name_.empty() ? "" : " --cluster " + detail::Quoted(name_));
     for (const std::string& word : words) line += ' ' + detail::Quoted(word);
-    return detail::OutputOf(line);
+    const detail::Path messages = folder_ / ("clusctl-" + std::to_string(++commands_) + ".jsonl");
+    try {
+      std::string output = detail::OutputOf(line + " 2>" + detail::Quoted(detail::ToUtf8(messages)));
+      std::cerr << TakeMessages(messages);
+      return output;
+    } catch (const std::runtime_error& error) {
+      throw std::runtime_error(TakeMessages(messages) + error.what());
+    }
+  }
+
+  // Returns the contents of cluster.log.
+  std::string Log() const {
+    std::ostringstream text;
+    text << std::ifstream(folder_ / "cluster.log").rdbuf();
+    return text.str();
   }
 
   // Creates a group with a Generic Service of the same name, and brings it online.
-  void AddGroup(const std::string& name, const std::string& owner) {
+  void AddGroup(const std::string& name, const std::string& owner = "") {
+    AddGroup(name, owner, {{name, "Generic Service"}});
+  }
+
+  // The same with these resources, which map names to types.
+  void AddGroup(const std::string& name, const std::string& owner,
+                const std::map<std::string, std::string>& resources) {
     Ctl({"group", "create", "--", name});
-    Ctl({"resource", "create", "--group=" + name, "--type=Generic Service", "--", name});
-    Ctl({"resource", "set", "--private", "--", name, "ServiceName=" + name});
-    Ctl({"group", "online", "--wait", "--", name, owner});
+    for (const auto& each : resources) AddResource(name, each.first, each.second);
+    Words online{"group", "online", "--wait", "--", name};
+    if (!owner.empty()) online.push_back(owner);
+    Ctl(online);
   }
 
   // `kind` is "node", "group", "resource", "network" or "interface".
   std::string State(const std::string& kind, const std::string& name) { return Show(kind, name).at("state"); }
   std::string Owner(const std::string& group) { return Show("group", group).at("owner"); }
-  void Settle() { Ctl({"wait", "settled"}); }
+  void Settle(std::chrono::milliseconds timeout = std::chrono::minutes(1)) {
+    Ctl({"wait", "settled", "--timeout=" + std::to_string(timeout.count())});
+  }
+
+  // Waits until such an object has a state. The default is Online or Up.
+  void Wait(const std::string& kind, const std::string& name, const std::string& state = "",
+            const WaitOptions& wait = {}) {
+    Words words{"wait", kind, "--timeout=" + std::to_string(wait.timeout.count())};
+    for (const std::string& each : wait.on) words.push_back("--on=" + each);
+    for (const std::string& each : wait.not_on) words.push_back("--not-on=" + each);
+    if (wait.appear) words.emplace_back("--appear");
+    words.insert(words.end(), {"--", name});
+    if (!state.empty()) words.push_back(state);
+    Ctl(words);
+  }
 
   void NodeDown(const std::string& node) { Request("node down", {{"node", node}}); }
-  void NodeUp(const std::string& node) { Request("node up", {{"node", node}}); }
+  void NodeUp(const std::string& node, bool clear_quarantine = false) {
+    Request("node up", {{"node", node}, {"clearQuarantine", clear_quarantine}});
+  }
+  void Split(const Words& nodes) { Request("cluster split", {{"nodes", nodes}}); }  // cuts them off from the others
+  void Heal() { Request("cluster heal"); }
+  void CutQuorum() { Request("quorum cut"); }
+  void RestoreQuorum() { Request("quorum restore"); }
+  void FailResource(const std::string& resource) { Ctl({"resource", "fail", "--", resource}); }
+
+  // These act as `clusctl computer` does. A description has the keys of a cluster file.
+  Json ShowComputer(const std::string& name) { return OnComputer("show", name); }
+  void SetComputer(const std::string& name, const Json& description) { OnComputer("set", name, description); }
+  void ComputerOff(const std::string& name) { OnComputer("off", name); }
+  void ComputerOn(const std::string& name) { OnComputer("on", name); }
+  void RebootComputer(const std::string& name) { OnComputer("reboot", name); }
+  void ReinstallComputer(const std::string& name, const Json& description = {}) {
+    OnComputer("reinstall", name, description);
+  }
+  void ClearComputer(const std::string& name) { OnComputer("clear", name); }
+  void ComputerAccount(const std::string& name, bool deletes = false) {
+    OnComputer("account", name, {{"delete", deletes}});
+  }
 
   // Starts a program in the background on a simulated computer, and returns its number. It ends with the test.
   int StartAgent(const std::string& computer, const Words& command) {
@@ -204,6 +284,7 @@ class ClusterTest : public ::testing::Test {
   int Hits(int fault) { return Request("fault hits", {{"number", fault}}).at("hits"); }
   void ClearFault(int fault) { Request("fault end", {{"number", fault}}); }
 
+  std::string Now() { return Request("clock show").at("localTime"); }  // such as "2026-01-31 02:00:00"
   void Advance(std::chrono::milliseconds duration) { Request("clock advance", {{"ms", duration.count()}}); }
   void AdvanceUntil(const std::string& time_of_day) { Request("clock advance", {{"until", time_of_day}}); }
 
@@ -221,7 +302,8 @@ class ClusterTest : public ::testing::Test {
     for (Json& each :
          Request("calls list", {{"function", function.empty() ? Json() : Json(function)}, {"since", since}}))
       calls.push_back({each["function"].get<std::string>(), each["arguments"], each["result"], each["outputs"],
-                       each.contains("error") ? each["error"]["value"].get<DWORD>() : 0});
+                       each.contains("error") ? each["error"]["value"].get<DWORD>() : 0, each["process"].get<DWORD>(),
+                       each.value("computer", ""), each.value("time", "")});
     return calls;
   }
   std::uint64_t Mark() { return Request("calls mark").at("mark"); }
@@ -234,11 +316,17 @@ class ClusterTest : public ::testing::Test {
     const Words nodes = options.nodes.value_or(options.file.empty() ? Words{"N1", "N2", "N3"} : Words());
     if (nodes.empty() ? !options.addresses.empty() : !options.file.empty())
       throw std::runtime_error("Give either a file, or nodes with their addresses.");
+    const detail::Path temporary = std::filesystem::absolute(std::filesystem::temp_directory_path());
+    if (detail::is_fixture_open.exchange(true))
+      throw std::runtime_error("A process has one ClusterTest at a time, and another one is still set up.");
+    variables_.emplace();
+    warnings_.clear();
     name_ = options.name.empty() && options.file.empty() ? "C1" : options.name;
     used_options_ = OptionsAsJson();
-    SetVariables();
-    detail::Check(ClusapiTestRequest(nullptr, nullptr, "test begin", nullptr, nullptr));
+    SetVariables(temporary);
+    Begin();
     detail::Check(ClusapiTestOpen(CLUSAPI_TEST_VERSION, nullptr, nullptr, &session_));
+    for (const auto& each : options.computers) SetComputer(each.first, each.second);
     Words create{"cluster", "create", name_};
     for (const std::string& each : nodes) create.push_back("--node=" + each);
     for (const std::string& each : options.addresses) create.push_back("--ip=" + each);
@@ -261,12 +349,58 @@ class ClusterTest : public ::testing::Test {
   }
 
   Json Show(const std::string& kind, const std::string& name) {
-    return Json::parse(Ctl({"--json", kind, "show", "--", name}));
+    const Json stored = Request("test state", {{"kind", kind}, {"name", name}});
+    return stored.is_null() ? Json::parse(Ctl({"--json", kind, "show", "--", name})) : stored;
+  }
+
+  Json OnComputer(const std::string& verb, const std::string& name, Json arguments = {}) {
+    arguments["name"] = name;
+    return Request(("computer " + verb).c_str(), arguments);
+  }
+
+  // Windows starts no generic resource without these private properties.
+  void AddResource(const std::string& group, const std::string& name, std::string type) {
+    Ctl({"resource", "create", "--group=" + group, "--type=" + type, "--", name});
+    for (char& letter : type) letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+    if (type == "generic service") Ctl({"resource", "set", "--private", "--", name, "ServiceName=" + name});
+    if (type == "generic script") Ctl({"resource", "set", "--private", "--", name, "ScriptFilepath=" + name + ".vbs"});
+    if (type == "generic application")
+      Ctl({"resource", "set", "--private", "--", name, "CommandLine=" + name + ".exe", "CurrentDirectory=C:\\"});
+  }
+
+  // Keeps the warnings of clusctl, and returns its other messages. The scenario is checked at the end.
+  std::string TakeMessages(const detail::Path& file) {
+    const std::lock_guard<std::mutex> lock(requesting_);
+    std::string others, line;
+    for (std::ifstream lines(file); std::getline(lines, line);) {
+      const Json message = Json::parse(line, nullptr, false);
+      if (!message.contains("level"))
+        others += line + '\n';
+      else if (message.at("level") != "warning")
+        others += message.value("text", "") + '\n' + (message.contains("hint") ? message.value("hint", "") + '\n' : "");
+      else if (message.value("topic", "") != "scenario")
+        warnings_.push_back(message.value("text", ""));
+    }
+    std::error_code ignored;
+    std::filesystem::remove(file, ignored);
+    return others;
+  }
+
+  // The library creates the folder, with the right permissions, before the configuration can be written there.
+  void Begin() {
+    const auto begin = [] { detail::Check(ClusapiTestRequest(nullptr, nullptr, "test begin", nullptr, nullptr)); };
+    if (!options.config.is_null()) {
+      variables_->Set("CLUSAPI_CONFIG", "");
+      begin();
+      std::ofstream(folder_ / "config.json") << options.config;
+      variables_->Set("CLUSAPI_CONFIG", folder_ / "config.json");
+    }
+    begin();
   }
 
   Json OptionsAsJson() const {
-    return Json::array(
-        {options.name, options.nodes ? Json(*options.nodes) : Json(), options.addresses, options.file, Settings()});
+    return Json::array({options.name, options.nodes ? Json(*options.nodes) : Json(), options.addresses, options.file,
+                        Settings(), options.computers, options.config});
   }
 
   std::map<std::string, std::string> Settings() const {
@@ -278,11 +412,9 @@ class ClusterTest : public ::testing::Test {
     return all;
   }
 
-  void SetVariables() {
+  void SetVariables(const detail::Path& temporary) {
     std::random_device chance;
-    folder_ = std::filesystem::absolute(std::filesystem::temp_directory_path()) /
-              ("clusapi-" + std::to_string(chance()) + std::to_string(chance()));
-    variables_.emplace();
+    folder_ = temporary / ("clusapi-" + std::to_string(chance()) + std::to_string(chance()));
     for (const auto& each : Settings()) variables_->Set(each.first, detail::FromUtf8(each.second));
     variables_->Set("CLUSAPI_STATE_DIR", folder_);
   }
@@ -291,7 +423,7 @@ class ClusterTest : public ::testing::Test {
     const Json children = Request("test environment", {{"clusctl", CLUSAPI_CLUSCTL}});
     for (const Json& each : children.at("variables"))
       variables_->Set(each.value("name", ""), detail::FromUtf8(each.value("value", "")));
-    children.at("warnings").get_to(warnings_);
+    for (const Json& each : children.at("warnings")) warnings_.push_back(each.get<std::string>());
   }
 
   void End() {
@@ -304,14 +436,41 @@ class ClusterTest : public ::testing::Test {
     session_ = nullptr;
     handle_ = nullptr;
     variables_.reset();
+    detail::is_fixture_open = false;
     for (std::size_t i = 0; i < warnings_.size(); ++i) {
-      std::cerr << "Warning: " << warnings_[i] << '\n';
+      if (options.fail_on_warnings)
+        ADD_FAILURE() << "The test has a warning: " << warnings_[i];
+      else
+        std::cerr << "Warning: " << warnings_[i] << '\n';
       RecordProperty("warning" + std::to_string(i + 1), warnings_[i]);
     }
-    if (std::ifstream log(folder_ / "cluster.log"); HasFailure() && log.peek() != EOF)
-      std::cerr << "Cluster log:\n" << log.rdbuf();
+    const bool has_failed = HasFailure() || (options.fail_on_warnings && !warnings_.empty());
     std::error_code ignored;
-    std::filesystem::remove_all(folder_, ignored);
+    if (has_failed && !IsExplored())
+      ReportFailure();
+    else
+      std::filesystem::remove_all(folder_, ignored);
+  }
+
+  // `clusctl explore` fails tests on purpose.
+  static bool IsExplored() {
+#if defined(_WIN32)
+    return GetEnvironmentVariableW(L"CLUSAPI_EXPLORE_FOLDER", nullptr, 0) != 0;
+#else
+    return std::getenv("CLUSAPI_EXPLORE_FOLDER") != nullptr;
+#endif
+  }
+
+  void ReportFailure() const {
+    constexpr std::size_t kShownLines = 40;
+    std::deque<std::string> last;
+    std::istringstream lines(Log());
+    for (std::string line; std::getline(lines, line); last.push_back(line))
+      if (last.size() == kShownLines) last.pop_front();
+    std::cerr << "Cluster log:\n";
+    for (const std::string& line : last) std::cerr << line << '\n';
+    std::cerr << "To inspect the cluster with clusctl show, set CLUSAPI_STATE_DIR to " << detail::ToUtf8(folder_)
+              << '\n';
   }
 
   std::string name_;
@@ -319,6 +478,7 @@ class ClusterTest : public ::testing::Test {
   std::optional<detail::Variables> variables_;
   Json used_options_;
   std::mutex requesting_;
+  std::atomic<unsigned> commands_{0};
   HCLUSTEST session_ = nullptr;
   HCLUSTER handle_ = nullptr;
   Words warnings_;
