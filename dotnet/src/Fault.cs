@@ -61,7 +61,11 @@ public sealed class FaultOptions
     public bool LostReply { get; set; }
 
     /// <summary>Delays the result.</summary>
+#if POWERSHELL
+    public object? Delay { get; set; } // A TimeSpan would take a number for ticks.
+#else
     public TimeSpan? Delay { get; set; }
+#endif
 
     /// <summary>How often it triggers. The default is until it is cleared.</summary>
     public int? Times { get; set; }
@@ -92,8 +96,8 @@ public sealed class FaultOptions
         return
         [
             ("kind", targets[0].Kind), ("name", targets[0].Name), ("phase", Phase), ("at", At?.ToString()), ("error", (uint?)Error),
-            ("hang", Hang), ("lostReply", LostReply), ("delayMs", (long?)Delay?.TotalMilliseconds), ("times", Times), ("nodes", Nodes),
-            ("program", Program), ("object", ObjectName), ("code", ControlCode), ("nth", Nth),
+            ("hang", Hang), ("lostReply", LostReply), ("delayMs", Delay is null ? null : Durations.Milliseconds(Delay)),
+            ("times", Times), ("nodes", Nodes), ("program", Program), ("object", ObjectName), ("code", ControlCode), ("nth", Nth),
         ];
     }
 }

@@ -1,3 +1,4 @@
+using System;
 using System.Collections.Generic;
 using System.Linq;
 using System.Xml.Linq;
@@ -15,6 +16,8 @@ public sealed class RecordedCall
         Result = TextOf(json.Element("result"));
         Error = unchecked((int)((long?)json.Element("error")?.Element("value") ?? 0));
         ProcessId = (int)json.Element("process");
+        Computer = json.Member("computer") ?? "";
+        Time = (DateTimeOffset)json.Element("time");
     }
 
     /// <summary>The name of the function.</summary>
@@ -34,6 +37,12 @@ public sealed class RecordedCall
 
     /// <summary>The caller.</summary>
     public int ProcessId { get; }
+
+    /// <summary>The computer on which the caller runs.</summary>
+    public string Computer { get; }
+
+    /// <summary>When it began, by the clock of the cluster.</summary>
+    public DateTimeOffset Time { get; }
 
     /// <inheritdoc/>
     public override string ToString() => $"{Function}({string.Join(", ", Arguments.Values.Select(each => each ?? "NULL"))}) = {Result}";

@@ -1,22 +1,25 @@
 using System;
+using System.Collections;
 using System.Collections.Generic;
 using System.Globalization;
 using System.Linq;
 
 namespace Clusapi.Testing;
 
-public sealed partial class TestCluster
+public partial class TestCluster
 {
     /// <summary>The local time of the cluster.</summary>
     public DateTime Now => DateTime.Parse(Send("clock show").Member("localTime"), CultureInfo.InvariantCulture);
 
     /// <summary>Creates a group with a Generic Service of the same name, and brings it online.</summary>
-    public void AddGroup(string name, string? owner = null)
+    public void AddGroup(string name, string? owner = null) => AddGroup(name, owner, new Hashtable { [name] = "Generic Service" });
+
+    /// <summary>Creates a group with these resources, which map names to types, and brings it online.</summary>
+    public void AddGroup(string name, string? owner, IDictionary resources)
     {
         SetUp("group", "create", "--", name);
-        SetUp("resource", "create", "--group=" + name, "--type=Generic Service", "--", name);
-        SetUp("resource", "set", "--private", "--", name, "ServiceName=" + name);
-        SetUp(["group", "online", "--wait", "--", name, .. owner is null ? Array.Empty<string>() : [owner]]);
+        foreach (DictionaryEntry each in resources) AddResource(name, each.Key.ToString(), each.Value.ToString());
+        SetUp(["group", "online", "--wait", "--", name, .. IfAny(owner)]);
     }
 
     /// <summary>Returns the node that owns a group.</summary>
@@ -31,13 +34,30 @@ public sealed partial class TestCluster
     /// <summary>Returns a state such as Up or Paused.</summary>
     public string NodeState(string node) => Show("node", node, "state");
 
+    /// <summary>Returns the state of a node, group, resource, network or interface.</summary>
+    public string State(string kind, string name) => Show(kind, name, "state");
+
+    /// <summary>Waits until such an object has a state, as "clusctl wait" does. The default is Online or Up.</summary>
+    public void Wait(string kind, string name, string? state = null, WaitOptions? options = null) =>
+        Run(["wait", kind, .. (options ?? new()).Arguments(), "--", name, .. IfAny(state)]);
+
     /// <summary>Waits until no group is pending, moving or about to be restarted.</summary>
     public void Settle() => Run("wait", "settled");
+
+    /// <summary>The same, with another timeout than a minute.</summary>
+    public void Settle(int timeoutMs) => Run("wait", "settled", "--timeout=" + Json.Write(timeoutMs));
+
+    /// <summary>Returns a simulated computer, which need not exist yet.</summary>
+    public TestComputer Computer(string name) => new(this, name);
+
+    /// <summary>Leaves an enabled computer account behind, which blocks a new cluster of that name, or deletes it.</summary>
+    public void ComputerAccount(string name, bool delete = false) => Send("computer account", ("name", name), ("delete", delete));
 
     /// <summary>Starts a program in the background on a simulated computer, as "clusctl exec" does.</summary>
     public Agent Start(string computer, params string[] command)
     {
         NativeEnvironment.UpdateAll();
+        hasAgents = true;
         return new(this, (int)Send("agent start", ("computer", computer), ("command", command)).Element("number"));
     }
 
@@ -66,7 +86,14 @@ public sealed partial class TestCluster
     public Fault AddFault(FaultOptions options) => new(this, (int)Send("fault add", options.Arguments()).Element("number"));
 
     /// <summary>Advances the clock. All timers expire in order.</summary>
-    public void Advance(TimeSpan duration) => Send("clock advance", ("ms", (long)duration.TotalMilliseconds));
+    public void Advance(TimeSpan duration) => Send("clock advance", ("ms", Durations.Milliseconds(duration)));
+
+    /// <summary>Advances the clock by a duration such as 500ms, 30s, 15m, 6h or 2d.</summary>
+    public void Advance(string duration) => Advance(Durations.Read(duration));
+
+    /// <summary>Throws. Without this overload, PowerShell would take a number for ticks.</summary>
+    [Obsolete(Durations.NeedsUnit, error: true)]
+    public void Advance(double duration) => Advance(Durations.Read(duration));
 
     /// <summary>Advances the clock to the next such local time, such as "02:00".</summary>
     public void AdvanceUntil(string timeOfDay) => Send("clock advance", ("until", timeOfDay));
@@ -86,5 +113,24 @@ public sealed partial class TestCluster
         Send("calls list", ("function", string.IsNullOrEmpty(function) ? null : function), ("since", since))
             .Elements().Select(each => new RecordedCall(each)).ToList();
 
-    private string Show(string kind, string name, string member) => Json.Read(Run("--json", kind, "show", "--", name)).Member(member)!;
+    // PowerShell passes $null as an empty string.
+    private static string[] IfAny(string? argument) => string.IsNullOrEmpty(argument) ? [] : [argument!];
+
+    // Windows starts no generic resource without these private properties.
+    private void AddResource(string group, string name, string type)
+    {
+        SetUp("resource", "create", "--group=" + group, "--type=" + type, "--", name);
+        string[] required = type.ToUpperInvariant() switch
+        {
+            "GENERIC SERVICE" => ["ServiceName=" + name],
+            "GENERIC SCRIPT" => [$"ScriptFilepath={name}.vbs"],
+            "GENERIC APPLICATION" => [$"CommandLine={name}.exe", @"CurrentDirectory=C:\"],
+            _ => [],
+        };
+        if (required.Length > 0) SetUp(["resource", "set", "--private", "--", name, .. required]);
+    }
+
+    private string Show(string kind, string name, string member) =>
+        (Send("test state", ("kind", kind), ("name", name)) is { HasElements: true } stored ? stored : Json.Read(Run("--json", kind, "show", "--", name)))
+        .Member(member)!;
 }

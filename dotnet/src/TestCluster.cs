@@ -13,13 +13,15 @@ namespace Clusapi.Testing;
 /// A process has one state folder at a time, so a new instance waits until the previous one is disposed.
 /// Methods throw <see cref="ClusctlException"/> or <see cref="Win32Exception"/>, with the cause.
 /// </remarks>
-public sealed partial class TestCluster : IDisposable
+public partial class TestCluster : IDisposable
 {
     private readonly Dictionary<string, string?> previousVariables = [];
     private readonly List<string> warnings = [];
-    private readonly Action<string> output;
-    private readonly Turn turn;
-    private readonly TestSession? session;
+    private readonly TestClusterOptions options;
+    private readonly FailureWatch failure = new();
+    private Turn? turn;
+    private TestSession? session;
+    private bool hasAgents, isMarkedFailed;
     private string? lastLog;
     private int disposed;
 
@@ -32,33 +34,17 @@ public sealed partial class TestCluster : IDisposable
     /// <summary>Forms the cluster that the options describe.</summary>
     public TestCluster(TestClusterOptions options)
     {
-        var variables = options.Variables();
-        variables["CLUSAPI_STATE_DIR"] = Folder;
+        this.options = options;
         Name = options.Name ?? (options.File is null ? "C1" : "");
-        output = options.Output ?? (text => Console.Error.WriteLine("Warning: " + text));
         _ = NativeFiles.FindClusctl(); // Without the package's files, a call could reach the clusapi.dll of Windows.
-        turn = new Turn(Folder, options.IdleTimeout);
-        try
-        {
-            SetVariables(variables);
-            Begin(collectsGarbage: true);
-            session = new TestSession();
-            Create(options);
-            PrepareChildren();
-            CallPlaces.FollowStack(true);
-            if (!Send("cluster list").HasElements) return;
-            var opened = Send("test open");
-            (Name, Handle) = (opened.Member("name")!, new IntPtr((long)opened.Element("handle")));
-        }
-        catch
-        {
-            Dispose();
-            throw;
-        }
+        Enter(Create);
     }
 
+    /// <summary>Lets the next test end a cluster that nobody can dispose, as after a constructor has thrown.</summary>
+    ~TestCluster() => turn?.Abandon(Discard);
+
     /// <summary>The name of the cluster.</summary>
-    public string Name { get; }
+    public string Name { get; private set; }
 
     /// <summary>The state folder. It also holds cluster.log.</summary>
     public string Folder { get; } = Path.Combine(Path.GetTempPath(), "clusapi-" + Guid.NewGuid().ToString("N"));
@@ -94,34 +80,120 @@ public sealed partial class TestCluster : IDisposable
         return session!.Request(Name, operation, arguments);
     }
 
+    /// <summary>Tells <see cref="Dispose"/> that the test has failed, where it cannot see that.</summary>
+    public void MarkFailed() => isMarkedFailed = true;
+
     /// <summary>Closes all handles of the process, restores the environment, deletes the state folder, and warns.</summary>
+    /// <remarks>After a failed test, it prints the end of the log and keeps the folder.</remarks>
+    /// <exception cref="ClusterWarningException">See <see cref="TestClusterOptions.FailOnWarnings"/>.</exception>
     public void Dispose()
     {
+        GC.SuppressFinalize(this);
         if (Interlocked.Exchange(ref disposed, 1) != 0) return;
-        var found = new List<string>();
+        var found = Leave();
+        lastLog = ReadLog();
+        var hasFailed = isMarkedFailed || failure.HasFailed;
+        var failsNow = options.FailOnWarnings && !hasFailed && found.Count + Warnings.Count > 0;
+        if ((hasFailed || failsNow) && !CallPlaces.IsExplored) ReportFailure(); // explore fails tests on purpose
+        else DeleteFolder();
+        found.ForEach(Warn);
+        if (failsNow) throw new ClusterWarningException(string.Join("\n", Warnings.Prepend("The test has warnings:")));
+    }
+
+    internal XElement Send(string operation, params (string, object?)[] arguments) => Json.Read(Request(operation, Json.WriteObject(arguments)));
+
+    /// <summary>Makes way for a nested fixture. The state folder stays, and its warnings are found again at the end.</summary>
+    internal void Suspend()
+    {
+        if (hasAgents) throw new InvalidOperationException("A fixture cannot be nested in one that has started an agent.");
+        Leave();
+    }
+
+    internal void Resume()
+    {
+        if (turn is null && !IsDisposed) Enter(() => { });
+    }
+
+    private void Enter(Action create)
+    {
+        var variables = options.Variables();
+        variables["CLUSAPI_STATE_DIR"] = Folder;
+        turn = new Turn(Folder, options.IdleTimeout, GetType());
+        try
+        {
+            SetVariables(variables);
+            Begin(collectsGarbage: true);
+            if (options.Config != null) Configure(Json.ObjectText(options.Config));
+            session = new TestSession();
+            create();
+            PrepareChildren();
+            CallPlaces.FollowStack(true);
+            if (!Send("cluster list").HasElements) return;
+            var opened = Send("test open");
+            (Name, Handle) = (opened.Member("name")!, new IntPtr((long)opened.Element("handle")));
+        }
+        catch
+        {
+            Discard();
+            throw;
+        }
+    }
+
+    /// <summary>Returns the warnings about the test.</summary>
+    private List<string> Leave()
+    {
+        if (Interlocked.Exchange(ref turn, null) is not { } own) return [];
         try
         {
             CallPlaces.FollowStack(false);
-            using (session) found.AddRange(Json.Read(session?.Request(Name, "test end", "") ?? "[]").Elements().Select(each => each.Value));
-            found.AddRange(NativeEnvironment.Update().Select(name => $"{name} changed during the test, which the library did not see."));
-            lastLog = ReadLog();
+            using var ending = session;
+            var found = Json.Read(ending?.Request(Name, "test end", "") ?? "[]").Elements().Select(each => each.Value);
+            return [.. found, .. NativeEnvironment.Update().Select(name => $"{name} changed during the test, which the library did not see.")];
+        }
+        finally
+        {
+            (session, Handle) = (null, IntPtr.Zero);
+            SetVariables(previousVariables);
+            own.End();
+        }
+    }
+
+    private void Discard()
+    {
+        disposed = 1;
+        Leave();
+        DeleteFolder();
+    }
+
+    private void DeleteFolder()
+    {
+        try
+        {
             Directory.Delete(Folder, recursive: true);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
             // The folder was never created, or a program still has its files open.
         }
-        finally
-        {
-            Handle = IntPtr.Zero;
-            SetVariables(previousVariables);
-            turn.End();
-        }
-
-        found.ForEach(Warn);
     }
 
-    internal XElement Send(string operation, params (string, object?)[] arguments) => Json.Read(Request(operation, Json.WriteObject(arguments)));
+    private void ReportFailure()
+    {
+        const int ShownLines = 40;
+        var lines = Log.TrimEnd().Split('\n');
+        var report = lines.Skip(lines.Length - ShownLines).Prepend("Cluster log:")
+            .Append("To inspect the cluster with clusctl show, set CLUSAPI_STATE_DIR to " + Folder);
+        (options.FailureOutput ?? options.Output ?? Console.Error.WriteLine)(string.Join("\n", report));
+    }
+
+    // The library has created the folder by now, with the right permissions.
+    private void Configure(string json)
+    {
+        var path = Path.Combine(Folder, "config.json");
+        File.WriteAllText(path, json);
+        SetVariables(new() { ["CLUSAPI_CONFIG"] = path });
+        Begin(collectsGarbage: false);
+    }
 
     private void SetVariables(Dictionary<string, string?> variables)
     {
@@ -151,8 +223,9 @@ public sealed partial class TestCluster : IDisposable
         }
     }
 
-    private void Create(TestClusterOptions options)
+    private void Create()
     {
+        foreach (var each in options.Computers) Computer(each.Key).Set(each.Value);
         var nodes = (options.Nodes ?? ["N1", "N2", "N3"]).Select(node => "--node=" + node).ToList();
         if (options.File != null) SetUp("apply", "--", options.File);
         else if (nodes.Count > 0) SetUp(["cluster", "create", .. nodes, .. options.Addresses.Select(each => "--ip=" + each), "--", Name]);
@@ -181,20 +254,28 @@ public sealed partial class TestCluster : IDisposable
     private void NoteUse()
     {
         if (IsDisposed) throw new ObjectDisposedException(nameof(TestCluster));
+        if (turn is null) throw new InvalidOperationException("This fixture is suspended until the nested one is removed.");
         turn.NoteUse();
     }
 
     private string ReadLog()
     {
-        var path = Path.Combine(Folder, "cluster.log");
-        if (!File.Exists(path)) return "";
-        using var reader = new StreamReader(File.Open(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete));
-        return reader.ReadToEnd();
+        try
+        {
+            var path = Path.Combine(Folder, "cluster.log");
+            using var reader = new StreamReader(File.Open(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete));
+            return reader.ReadToEnd();
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            return "";
+        }
     }
 
     private void Warn(string text)
     {
         lock (warnings) warnings.Add(text);
-        output(text);
+        if (options.Output is { } output) output(text);
+        else Console.Error.WriteLine("Warning: " + text);
     }
 }

@@ -30,14 +30,26 @@ public sealed class TestClusterOptions
     /// <summary>The node on which this process and its children run.</summary>
     public string? ComputerName { get; set; }
 
+    /// <summary>Descriptions by name, as for <see cref="TestComputer.Set"/>. The computers exist before the cluster is created.</summary>
+    public IDictionary<string, object> Computers { get; } = new Dictionary<string, object>();
+
+    /// <summary>The keys of a configuration file, instead of CLUSAPI_CONFIG. They are a dictionary, or JSON.</summary>
+    public object? Config { get; set; }
+
+    /// <summary>Whether Dispose throws a <see cref="ClusterWarningException"/> if there was a warning.</summary>
+    public bool FailOnWarnings { get; set; }
+
     /// <summary>Further environment variables for the time of the test, such as CLUSAPI_CONFIG or CLUSAPI_ACCOUNT.</summary>
     public IDictionary<string, string?> Environment { get; } = new Dictionary<string, string?>();
 
-    /// <summary>Receives each warning, such as ITestOutputHelper.WriteLine. The default is standard error.</summary>
+    /// <summary>Receives each warning and the log of a failed test, such as ITestOutputHelper.WriteLine. The default is standard error.</summary>
     public Action<string>? Output { get; set; }
 
     /// <summary>How long another TestCluster may stay unused before this one stops waiting for it.</summary>
     public TimeSpan IdleTimeout { get; set; } = TimeSpan.FromMinutes(10);
+
+    /// <summary>Receives the log of a failed test instead of <see cref="Output"/>.</summary>
+    internal Action<string>? FailureOutput { get; set; }
 
     internal Dictionary<string, string?> Variables()
     {
@@ -49,6 +61,7 @@ public sealed class TestClusterOptions
         if (Strict is { } strict) all["CLUSAPI_STRICT"] = strict ? "1" : "0";
         if (Release != null) all["CLUSAPI_RELEASE"] = Release;
         if (ComputerName != null) all["CLUSAPI_COMPUTER_NAME"] = ComputerName;
+        if (Config != null) all["CLUSAPI_CONFIG"] = null;
         return all;
     }
 }

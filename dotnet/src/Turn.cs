@@ -23,15 +23,20 @@ internal sealed class Turn
     private readonly SynchronizationContext? context = SynchronizationContext.Current;
     private readonly Stopwatch held = new(), unused = new();
     private readonly FileInfo calls;
+    private readonly Type type; // of the TestCluster
     private long callsLength;
+    private TimeSpan nextCollection = TimeSpan.FromSeconds(1);
+    private volatile Action? discard;
 
-    internal Turn(string folder, TimeSpan idleTimeout)
+    internal Turn(string folder, TimeSpan idleTimeout, Type type)
     {
+        this.type = type;
         calls = new FileInfo(Path.Combine(folder, "calls.jsonl"));
         lock (Gate)
         {
             for (; holder != null; Monitor.Wait(Gate, 200))
             {
+                if (holder.EndIfAbandoned(isUrgent: IsWithin(holder))) break;
                 var whose = $"A process has one TestCluster at a time, and that of {holder.Creator}";
                 if (IsWithin(holder)) throw new InvalidOperationException($"{whose} outlives this test. Use it, or dispose it first.");
                 if (!Debugger.IsAttached && (holder.IdleTime() > idleTimeout || holder.held.Elapsed - idleTimeout > LongestTurn))
@@ -51,16 +56,19 @@ internal sealed class Turn
 
     private bool IsOfXunit => context?.GetType().Namespace?.StartsWith("Xunit", StringComparison.Ordinal) == true;
 
-    private string Creator => callers.FirstOrDefault() is { } method ? $"{method.DeclaringType}.{method.Name}" : "another test";
+    private string Creator => callers.FirstOrDefault() is { } method ? $"{method.DeclaringType}.{method.Name}" : type == typeof(TestCluster) ? "another test" : type.Name;
 
     internal void NoteUse()
     {
         lock (Gate) unused.Restart();
     }
 
+    /// <summary>Called by the finalizer of the TestCluster, so it takes no lock.</summary>
+    internal void Abandon(Action end) => discard = end;
+
     internal void End()
     {
-        if (IsOfXunit && thread == Thread.CurrentThread) SynchronizationContext.SetSynchronizationContext(context);
+        if (IsOfXunit && discard is null && thread == Thread.CurrentThread) SynchronizationContext.SetSynchronizationContext(context);
         lock (Gate)
         {
             holder = null;
@@ -79,7 +87,22 @@ internal sealed class Turn
         var fixtures = TypesOf(callers).SelectMany(type => type.GetConstructors()
             .SelectMany(constructor => constructor.GetParameters()).Select(parameter => parameter.ParameterType)
             .Concat(type.GetInterfaces().SelectMany(each => each.GetGenericArguments())));
-        return fixtures.Except(TypesOf(callers)).Intersect(TypesOf(other.callers)).Any();
+        return fixtures.Except(TypesOf(callers)).Intersect(TypesOf(other.callers).Concat(other.type == typeof(TestCluster) ? [] : [other.type])).Any();
+    }
+
+    // Only the garbage collector knows that nobody can dispose the TestCluster. It is asked ever more rarely.
+    private bool EndIfAbandoned(bool isUrgent)
+    {
+        if (!isUrgent && IdleTime() < TimeSpan.FromSeconds(1)) return false;
+        if (isUrgent || held.Elapsed >= nextCollection)
+        {
+            nextCollection = held.Elapsed + held.Elapsed;
+            GC.Collect();
+            if (isUrgent) SpinWait.SpinUntil(() => discard != null, 200); // Another finalizer may be waiting for the gate.
+        }
+
+        discard?.Invoke();
+        return holder is null;
     }
 
     private TimeSpan IdleTime()

@@ -23,12 +23,16 @@ internal static class Json
     internal static string? Member(this XElement json, string name) =>
         json.Element(name) is { } member && member.Attribute("type")?.Value != "null" ? member.Value : null;
 
-    /// <summary>Writes null, a Boolean, a number, a string or a sequence of these.</summary>
+    /// <summary>Writes null, a Boolean, a number, a string or a sequence or dictionary of these.</summary>
     internal static string Write(object? value) => value switch
     {
         null => "null",
         bool flag => flag ? "true" : "false",
         string text => "\"" + string.Concat(text.Select(Escape)) + "\"",
+#if POWERSHELL
+        System.Management.Automation.PSObject wrapped => Write(wrapped.BaseObject),
+#endif
+        IDictionary members => WriteObject(members.Keys.Cast<object>().Select(key => (key.ToString(), (object?)members[key])).ToArray()),
         IEnumerable items => "[" + string.Join(",", items.Cast<object?>().Select(Write)) + "]",
         _ => Convert.ToString(value, CultureInfo.InvariantCulture),
     };
@@ -36,6 +40,11 @@ internal static class Json
     /// <summary>Writes an object with such members.</summary>
     internal static string WriteObject(params (string Name, object? Value)[] members) =>
         "{" + string.Join(",", members.Select(each => Write(each.Name) + ":" + Write(each.Value))) + "}";
+
+    /// <summary>Takes an object as a dictionary, or as its JSON.</summary>
+    internal static string ObjectText(object value) => (value as string ?? Write(value)).Trim() is var text && text.StartsWith("{", StringComparison.Ordinal)
+        ? text
+        : throw new ArgumentException("Give a dictionary, or the text of a JSON object.");
 
     private static string Escape(char character) =>
         character is < ' ' or '"' or '\\' ? "\\u" + ((int)character).ToString("x4", CultureInfo.InvariantCulture) : character.ToString();

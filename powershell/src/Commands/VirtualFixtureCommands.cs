@@ -1,44 +1,124 @@
 using System;
+using System.Collections;
 using System.Collections.Generic;
 using System.ComponentModel;
+using System.Linq;
 using System.Management.Automation;
 using Clusapi.Testing;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
 /// <summary>A cluster for one Pester test. It is the TestCluster of the NuGet package.</summary>
+/// <remarks>
+/// A fixture belongs to the test or block that creates it. One within that block suspends it until that is removed.
+/// The inner entry stays until its test or block is over, so that a Remove too many never reaches the outer fixture.
+/// </remarks>
 public abstract class VirtualFixtureCommand : ClusterCommand
 {
     private protected const string Noun = "VirtualClusterFixture";
 
-    // Of this runspace. A cmdlet can write warnings only while it runs.
     private const string Variable = "global:__VirtualClusterFixture";
+
+    // Of this runspace, with the innermost on top.
+    private Stack<Entry> Entries
+    {
+        get
+        {
+            if (GetVariableValue(Variable) is not Stack<Entry> entries) SessionState.PSVariable.Set(Variable, entries = new());
+            return entries;
+        }
+    }
 
     private protected void Begin(TestClusterOptions options)
     {
-        if (End()) WriteWarning($"The previous fixture was still open, and is now removed. Call Remove-{Noun} in AfterEach.");
-        var warnings = new Queue<string>();
-        options.Output = warnings.Enqueue;
         Library.Prepare();
+        var scopes = new PesterScope(this).Chain;
+        while (Entries.Count > 0 && !(Entries.Peek().IsOpen && scopes.Skip(1).Contains(Entries.Peek().Scope))) DropForgotten();
 
         // A command for a simulated node must not reach a real computer.
         InvokeCommand.InvokeScript("Import-Module $args[0] -Global -Verbose:$false -ErrorAction Stop",
             System.IO.Path.Combine(Library.Folder, "FailoverClusters.Computer.psd1"));
-        var cluster = new TestCluster(options);
-        SessionState.PSVariable.Set(Variable, (cluster, warnings));
-        while (warnings.Count > 0) WriteWarning(warnings.Dequeue());
-        WriteObject(cluster);
+        var entry = new Entry(scopes.FirstOrDefault(), Entries.FirstOrDefault()?.Cluster);
+        Entries.Push(entry);
+        options.Output = entry.Warnings.Enqueue;
+        options.FailureOutput = entry.Reports.Enqueue;
+        entry.Outer?.Suspend();
+        try
+        {
+            entry.Cluster = new TestCluster(options);
+        }
+        catch
+        {
+            entry.Outer?.Resume();
+            throw;
+        }
+
+        WriteWarnings(entry);
+        WriteObject(entry.Cluster);
     }
 
-    /// <summary>Returns whether a fixture was open.</summary>
-    private protected bool End()
+    private protected void End()
     {
-        if (GetVariableValue(Variable) is not ValueTuple<TestCluster, Queue<string>>(var cluster, var warnings)) return false;
-        var wasOpen = !cluster.IsDisposed;
+        if (Entries.Count == 0) return;
         Library.Prepare();
-        cluster.Dispose();
-        while (warnings.Count > 0) WriteWarning(warnings.Dequeue());
-        return wasOpen;
+        var pester = new PesterScope(this);
+        while (Entries.Count > 1 && !pester.Chain.Contains(Entries.Peek().Scope!)) DropForgotten();
+        var entry = Entries.Peek();
+        if (pester.HasFailed) entry.Cluster?.MarkFailed();
+        var error = entry.Close();
+        while (entry.Reports.Count > 0) WriteInformation(new HostInformationMessage { Message = entry.Reports.Dequeue() }, ["PSHOST"]);
+        if (error != null) ThrowTerminatingError(new ErrorRecord(error, CommandName, ErrorCategory.InvalidResult, null));
+        WriteWarnings(entry);
+    }
+
+    // Its warnings must not fail the test that comes after it.
+    private void DropForgotten()
+    {
+        var entry = Entries.Pop();
+        var wasOpen = entry.IsOpen;
+        _ = entry.Close();
+        if (!wasOpen) return;
+        WriteWarnings(entry);
+        WriteWarning($"The previous fixture was still open, and is now removed. Call Remove-{Noun} in AfterEach.");
+    }
+
+    private void WriteWarnings(Entry entry)
+    {
+        while (entry.Warnings.Count > 0) WriteWarning(entry.Warnings.Dequeue());
+    }
+
+    private sealed class Entry(object? scope, TestCluster? outer)
+    {
+        internal object? Scope => scope;
+
+        internal TestCluster? Outer => outer;
+
+        /// <summary>Null if it could not be created.</summary>
+        internal TestCluster? Cluster { get; set; }
+
+        /// <summary>A cmdlet can write warnings only while it runs.</summary>
+        internal Queue<string> Warnings { get; } = new();
+
+        internal Queue<string> Reports { get; } = new();
+
+        internal bool IsOpen => Cluster?.IsDisposed == false;
+
+        internal ClusterWarningException? Close()
+        {
+            try
+            {
+                Cluster?.Dispose();
+                return null;
+            }
+            catch (ClusterWarningException error)
+            {
+                return error;
+            }
+            finally
+            {
+                outer?.Resume();
+            }
+        }
     }
 }
 
@@ -59,6 +139,7 @@ public sealed class NewVirtualClusterFixtureCommand : VirtualFixtureCommand
     public string? Path { get; set; }
 
     [Parameter]
+    [Alias("Computer")] // Scripts may have abbreviated it before there was -Computers.
     public string? ComputerName { get; set; }
 
     [Parameter]
@@ -69,6 +150,15 @@ public sealed class NewVirtualClusterFixtureCommand : VirtualFixtureCommand
 
     [Parameter]
     public SwitchParameter Strict { get; set; }
+
+    [Parameter]
+    public Hashtable? Computers { get; set; }
+
+    [Parameter]
+    public Hashtable? Config { get; set; }
+
+    [Parameter]
+    public SwitchParameter FailOnWarnings { get; set; }
 
     private protected override void Process()
     {
@@ -82,13 +172,16 @@ public sealed class NewVirtualClusterFixtureCommand : VirtualFixtureCommand
             Release = Release,
             Instant = IfGiven(nameof(Instant), Instant.IsPresent),
             Strict = IfGiven(nameof(Strict), Strict.IsPresent),
+            Config = Config,
+            FailOnWarnings = FailOnWarnings,
         };
+        foreach (DictionaryEntry each in Computers ?? []) options.Computers[each.Key.ToString()] = Unwrap(each.Value) ?? "{}";
         foreach (var spelling in ComputerName is null ? [] : NameVariable.Spellings) options.Environment[spelling] = ComputerName;
         try
         {
             Begin(options);
         }
-        catch (Exception error) when (error is ClusctlException or Win32Exception or ArgumentException)
+        catch (Exception error) when (error is ClusctlException or Win32Exception or ArgumentException or InvalidOperationException)
         {
             // The test must not go on with the user's own clusters.
             ThrowTerminatingError(new ErrorRecord(error, CommandName, ErrorCategory.InvalidOperation, null));

@@ -1,0 +1,39 @@
+using System.Collections;
+using System.Collections.Generic;
+using System.Linq;
+using System.Management.Automation;
+
+namespace Microsoft.FailoverClusters.PowerShell;
+
+/// <summary>Where Pester 5 is in its run. It has no public way to tell, so without its variables there are no scopes.</summary>
+internal sealed class PesterScope(PSCmdlet command)
+{
+    /// <summary>The running test, if any, and then the blocks around it.</summary>
+    internal List<object> Chain
+    {
+        get
+        {
+            var state = command.GetVariableValue("____Pester");
+            List<object> chain = Read(state, "CurrentTest") is { } test ? [test] : [];
+            for (var block = Read(state, "CurrentBlock"); block != null; block = Read(block, "Parent")) chain.Add(block);
+            return chain;
+        }
+    }
+
+    /// <summary>Whether the running test has failed or, in AfterAll, any test of the block.</summary>
+    internal bool HasFailed => HasErrors(command.GetVariableValue("______parameters")) || HasErrors(Chain.FirstOrDefault());
+
+    private static bool HasErrors(object? item) =>
+        Items(item, "ErrorRecord").Any(each => Read(each, "FullyQualifiedErrorId") is not ("PesterTestSkipped" or "PesterTestInconclusive" or "PesterTestPending"))
+        || Items(item, "Tests").Concat(Items(item, "Blocks")).Any(HasErrors);
+
+    private static IEnumerable<object> Items(object? from, string name) => (Read(from, name) as IEnumerable)?.Cast<object>() ?? [];
+
+    private static object? Read(object? from, string name)
+    {
+        if (from is null) return null;
+        var wrapped = PSObject.AsPSObject(from);
+        var value = wrapped.BaseObject is IDictionary table ? table[name] : wrapped.Properties[name]?.Value;
+        return value is PSObject { BaseObject: not PSCustomObject } inner ? inner.BaseObject : value;
+    }
+}
