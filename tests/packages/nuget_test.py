@@ -48,6 +48,7 @@ class NuGet(Consumer):
     def xunit_project(self):
         example = self.copy_example("xunit")
         shutil.copy(Path(__file__).parent / "dotnet/TestClusterTests.cs", example)
+        shutil.copy(ROOT / "tests/fixtures/AbilityTests.cs", example)
         return example / "Failover.csproj"
 
     def framework_project(self):
@@ -64,14 +65,14 @@ class NuGet(Consumer):
 
     def test_xunit_example_passes_on_linux(self):
         self.configure_source_with_newer_namesake()
-        self.assertRegex(self.dotnet("test", self.xunit_project()), r"Failed: +0, Passed: +16,")
+        self.assertRegex(self.dotnet("test", self.xunit_project()), r"Failed: +0, Passed: +33,")
 
     def test_suite_example_passes(self):
         self.assertRegex(self.dotnet("test", self.copy_example("suite") / "Web.csproj"), r"Failed: +0, Passed: +2,")
 
     def test_xunit_example_passes_under_wine(self):
         self.dotnet("build", self.xunit_project(), "-p:RuntimeIdentifier=win-x64", "-p:SelfContained=true")
-        self.assertIn("Total: 16, Errors: 0, Failed: 0, Skipped: 0", self.call(WINE, "out/Failover.exe", "-noColor"))
+        self.assertIn("Total: 33, Errors: 0, Failed: 0, Skipped: 0", self.call(WINE, "out/Failover.exe", "-noColor"))
 
     def test_dotnet_test_runs_behind_clusctl_run(self):
         project = self.folder / "plain/plain.csproj"

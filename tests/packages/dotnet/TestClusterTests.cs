@@ -151,6 +151,24 @@ public class ClassFixtureTests : IClassFixture<SharedCluster>
         Assert.Contains(nameof(SharedCluster), Assert.Throws<InvalidOperationException>(() => new TestCluster()).Message);
 }
 
+public class DefaultFixtureTests(ClusterFixture cluster) : IClassFixture<ClusterFixture>
+{
+    [Fact]
+    public void HasItsClusterAndRefusesAnotherAtOnce()
+    {
+        Assert.Throws<InvalidOperationException>(() => new TestCluster());
+        Assert.Equal("Up", cluster.NodeState("N3"));
+    }
+}
+
+public sealed class Lab() : ClusterFixture(new() { Nodes = ["A"] });
+
+public class DerivedFixtureTests(Lab cluster) : IClassFixture<Lab>
+{
+    [Fact]
+    public void HasItsOptions() => Assert.Equal("Up", cluster.NodeState("A"));
+}
+
 public abstract class AwaitingTests
 {
     [Fact]

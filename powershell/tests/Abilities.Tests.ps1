@@ -1,0 +1,167 @@
+# tests/fixtures/abilities.txt for Pester.
+BeforeAll {
+    $env:CLUSAPI_CONFIG = $null
+
+    # Runs tests that may fail in a runspace of their own, and returns those tests.
+    function Invoke-Inner([string] $Tests) {
+        $space = [runspacefactory]::CreateRunspace()
+        $space.Open()
+        try {
+            [powershell]::Create($space).AddScript({
+                    param($pester, $tests)
+                    Import-Module $pester
+                    (Invoke-Pester -Container (New-PesterContainer -ScriptBlock ([scriptblock]::Create($tests))) -PassThru -Output None).Tests
+                }).AddArgument("$((Get-Module Pester).ModuleBase)/Pester.psd1").AddArgument($Tests).Invoke()
+        }
+        finally { $space.Dispose() }
+    }
+}
+
+Describe 'The fixture' {
+    AfterEach { Remove-VirtualClusterFixture }
+
+    It 'describes and switches computers' {
+        $cluster = New-VirtualClusterFixture -Instant -Computers @{ X1 = @{ feature = 'Missing' } }
+        ($cluster.Computer('X1').Show() | ConvertFrom-Json).service | Should -Be Missing
+        $cluster.Computer('N3').Off()
+        $cluster.State('node', 'N3') | Should -Be Down
+        $cluster.Computer('N3').On()
+        $cluster.Wait('node', 'N3')
+        $cluster.Computer('N3').Reinstall()
+        ($cluster.Computer('N3').Show() | ConvertFrom-Json).membership | Should -Be None
+    }
+
+    It 'takes a configuration' {
+        ((New-VirtualClusterFixture -Config @{ strict = $true }).Request('configuration show') | ConvertFrom-Json).strict | Should -BeTrue
+    }
+
+    It 'chooses the resources of a group' {
+        (New-VirtualClusterFixture -Instant -Strict).AddGroup('Web', $null, @{ App = 'Generic Application'; Job = 'Generic Script' })
+        (Get-ClusterResource Job).State | Should -Be Online
+    }
+
+    It 'waits for a state' {
+        $cluster = New-VirtualClusterFixture -Instant
+        $cluster.AddGroup('Web', 'N1')
+        { $cluster.Wait('group', 'Web', 'Online', @{ NotOn = 'N1'; TimeoutMs = 0 }) } | Should -Throw '*Web*'
+        $cluster.NodeDown('N1')
+        $cluster.Wait('group', 'Web', 'Online', @{ NotOn = 'N1' })
+    }
+
+    It 'splits and heals' {
+        $cluster = New-VirtualClusterFixture -Instant
+        $cluster.Split('N3')
+        $cluster.NodeState('N3') | Should -Be Down
+        $cluster.Heal()
+        $cluster.Wait('node', 'N3')
+    }
+
+    It 'reads states without quorum' {
+        $cluster = New-VirtualClusterFixture -Instant
+        $cluster.AddGroup('Web', 'N1')
+        $cluster.CutQuorum()
+        $cluster.NodeState('n3'), $cluster.ResourceState('Web'), $cluster.Owner('Web') | Should -Be Down, Offline, N1
+        $cluster.RestoreQuorum()
+        $cluster.Wait('group', 'Web')
+    }
+
+    It 'holds the restart of a failed resource' {
+        $cluster = New-VirtualClusterFixture -Instant
+        $cluster.AddGroup('Web')
+        $cluster.Hold('Web')
+        $cluster.FailResource('Web')
+        $cluster.ResourceState('Web') | Should -Be OnlinePending
+        $cluster.Release('Web')
+        $cluster.Settle()
+    }
+
+    It 'runs an agent on a node' {
+        $agent = (New-VirtualClusterFixture).Start('N3', 'hostname')
+        $agent.Wait(), $agent.Output.Trim() | Should -Be 0, N3
+    }
+
+    It 'matches later forms of a function' {
+        $cluster = New-VirtualClusterFixture
+        $fault = $cluster.AddFault(@{ Function = 'PauseClusterNodeEx' })
+        { Suspend-ClusterNode N2 -ErrorAction Stop } | Should -Throw
+        $fault.Hits, $cluster.Calls('PauseClusterNodeEx').Function | Should -Be 1, PauseClusterNodeEx2
+    }
+
+    It 'stamps calls and log with computer and clock' {
+        $cluster = New-VirtualClusterFixture -ComputerName N2
+        $cluster.Advance('3653d')
+        $null = Get-ClusterNode
+        $cluster.NodeDown('N3')
+        $call, $last = $cluster.Calls()[0], $cluster.Log.TrimEnd().Split("`n")[-1]
+        $call.Computer | Should -Be N2
+        $last | Should -Match ' N2\] '
+        $call.Time.Year, $cluster.Now.Year, [int]$last.Substring(0, 4) | Should -BeGreaterThan ((Get-Date).Year + 8)
+        $recent = Get-Content (Get-ClusterLog N1 -TimeSpan 60 -Destination $TestDrive).FullName
+        $recent | Should -Contain $last
+        $recent -match 'was created' | Should -BeNullOrEmpty
+    }
+
+    It 'refuses a duration without a unit' {
+        $cluster = New-VirtualClusterFixture
+        foreach ($bare in 3600, 3600000L, 1.5, '3600') {
+            { $cluster.Advance($bare) } | Should -Throw '*unit*'
+            { $cluster.AddFault(@{ Function = 'OpenCluster'; Delay = $bare }) } | Should -Throw '*unit*'
+        }
+        foreach ($hour in '1h', '01:00:00', (New-TimeSpan -Hours 1)) { $cluster.Advance($hour) }
+        ($cluster.Request('clock show') | ConvertFrom-Json).advancedMs | Should -Be (3 * 3600000)
+    }
+
+    It 'fails on warnings' {
+        $cluster = New-VirtualClusterFixture -FailOnWarnings
+        $null = Add-VirtualClusterFault -Function MoveClusterGroup
+        { Remove-VirtualClusterFixture -ErrorAction Continue 6>$null } | Should -Throw '*never triggered*'
+        Remove-Item -Recurse -Force $cluster.Folder
+        $null = New-VirtualClusterFixture -FailOnWarnings
+    }
+
+    It 'keeps log and folder after a failure' {
+        $failed, $passed, $skipped = Invoke-Inner {
+            Describe 'inner' {
+                BeforeEach { (New-VirtualClusterFixture).Folder }
+                AfterEach { Remove-VirtualClusterFixture 6>&1 }
+                It 'fails' { 1 | Should -Be 2 }
+                It 'passes' { }
+                It 'skips' { Set-ItResult -Skipped }
+            }
+        }
+        $folder, $said = $failed.StandardOutput
+        "$said" | Should -BeLike "*C1 was created*$folder"
+        Remove-Item -Recurse -Force $folder -ErrorAction Stop
+        $passed.StandardOutput, $skipped.StandardOutput | Should -Not -Exist
+    }
+
+    It 'survives a nested fixture' {
+        (Invoke-Inner {
+            Describe 'outer' {
+                BeforeAll { ($outer = New-VirtualClusterFixture A -Instant).AddGroup('Web') }
+                AfterAll { Remove-VirtualClusterFixture }
+                Context 'inner' {
+                    AfterEach { Remove-VirtualClusterFixture }
+                    It 'has its own' { New-VirtualClusterFixture B; (Get-ClusterNode).Name | Should -Be B }
+                    It 'removes its own twice' { New-VirtualClusterFixture B; Remove-VirtualClusterFixture }
+                    It 'cannot create its own' { New-VirtualClusterFixture -Path missing.json }
+                }
+                It 'is back' { (Get-ClusterGroup Web).OwnerNode.Name, $outer.Owner('Web') | Should -Be A, A }
+            }
+            Describe 'later' { It 'has none' { "$env:CLUSAPI_INSTANT" | Should -Be '' } }
+        }).Where{ -not $_.Passed }.Name | Should -Be 'cannot create its own'
+    }
+
+    It 'survives a setup that throws' {
+        (Invoke-Inner {
+            Describe 'broken' {
+                BeforeEach { New-VirtualClusterFixture A; throw 'broken' }
+                It 'never runs' { }
+            }
+            Describe 'next' {
+                AfterEach { Remove-VirtualClusterFixture }
+                It 'has its own' { New-VirtualClusterFixture B -FailOnWarnings; (Get-ClusterNode).Name | Should -Be B }
+            }
+        }).Result | Should -Be Failed, Passed
+    }
+}
