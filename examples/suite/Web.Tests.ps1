@@ -7,21 +7,21 @@ BeforeAll {
 }
 
 Describe 'The role Web' {
-    BeforeEach { $cluster = New-VirtualClusterFixture -Path $PSScriptRoot/web.json -Instant -Strict }
-    AfterEach { Remove-VirtualClusterFixture -WarningAction Stop }
+    BeforeEach { $cluster = New-VirtualClusterFixture -Path $PSScriptRoot/web.json -Instant -Strict -FailOnWarnings }
+    AfterEach { Remove-VirtualClusterFixture }
 
     It 'fails back only at night' {
         $cluster.AdvanceUntil('12:00')
         $cluster.NodeDown('N1')
         $cluster.NodeUp('N1')
-        $cluster.Advance((New-TimeSpan -Hours 13))
+        $cluster.Advance('13h')
         (Get-ClusterGroup Web).OwnerNode.Name | Should -Be N2
         $cluster.AdvanceUntil('02:01')
         (Get-ClusterGroup Web).OwnerNode.Name | Should -Be N1
     }
 
     It 'is retried exactly twice' {
-        $fault = Add-VirtualClusterFault -Function MoveClusterGroupEx2 -ErrorCode ERROR_INVALID_STATE -Times 2
+        $fault = Add-VirtualClusterFault -Function MoveClusterGroup -ErrorCode ERROR_INVALID_STATE -Times 2
         Move-Web | Should -BeTrue
         $fault.Hits | Should -Be 2
         $cluster.Calls('MoveClusterGroup').Error | Should -Be 5023, 5023, 0

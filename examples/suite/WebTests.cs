@@ -10,8 +10,10 @@ public sealed class WebTests(ITestOutputHelper output) : IDisposable
 {
     const int InvalidState = 5023, Pending = 997;
 
-    readonly TestCluster cluster =
-        new(new TestClusterOptions { File = "web.json", Instant = true, Strict = true, Output = output.WriteLine });
+    readonly TestCluster cluster = new(new TestClusterOptions
+    {
+        File = "web.json", Instant = true, Strict = true, FailOnWarnings = true, Output = output.WriteLine,
+    });
 
     public void Dispose() => cluster.Dispose();
 

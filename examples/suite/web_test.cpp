@@ -19,6 +19,7 @@ struct Web : clusapi::ClusterTest {
   Web() {
     options.file = "web.json";
     options.instant = options.strict = true;
+    options.fail_on_warnings = true;
   }
 };
 

@@ -9,7 +9,7 @@ public class FailoverTests
     [Fact]
     public void GroupLeavesANodeThatIsLost()
     {
-        using var cluster = new TestCluster(new TestClusterOptions { Nodes = ["N1", "N2", "N3"], Strict = true });
+        using var cluster = new TestCluster(new TestClusterOptions { Nodes = ["N1", "N2", "N3"], Strict = true, FailOnWarnings = true });
         cluster.AddGroup("Web", owner: "N1");
 
         cluster.NodeDown("N1");
