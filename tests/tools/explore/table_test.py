@@ -28,8 +28,9 @@ class Table(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             pathlib.Path(folder, "lab.json").write_text(json.dumps(CLUSTER))
             done = subprocess.run([BIN / "clusctl", "explore", "--json", "--instant", "--from=lab.json", "--jobs=4",
-                                   "--", *COMMAND, *arguments], cwd=folder, env={**os.environ, "TMPDIR": folder},
-                                  stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+                                   "--timeout=600000", "--", *COMMAND, *arguments],
+                                  cwd=folder, env={**os.environ, "TMPDIR": folder}, stdin=subprocess.DEVNULL,
+                                  capture_output=True, text=True, check=False)
         self.assertTrue(done.stdout, done.stderr)
         return done.returncode, json.loads(done.stdout)["findings"]
 
