@@ -45,7 +45,8 @@ CommandComputer::CommandComputer(const Call& call) : call_(call) {
   if (status.at("power") == "Off")
     throw Failure{kFailed, "Computer " + name_ + " is switched off.", "Run \"clusctl computer on " + name_ + "\"."};
   try {
-    session.request("computer attach", {}, {{"name", name_}, {"grace", call.number("--grace", 0) != 0}});
+    if (call.command->words != "explore")  // its command is not killed, so a power loss must not wait for that
+      session.request("computer attach", {}, {{"name", name_}, {"grace", call.number("--grace", 0) != 0}});
   } catch (const Refusal&) {  // the command also runs on a state that cannot be written
   }
   put_variable("CLUSAPI_COMPUTER_NAME", name_);

@@ -207,6 +207,7 @@ clusctl_tests(explore_test.sh
     finding_that_does_not_repeat_is_not_reported
     crash_in_a_script_is_found
     clusctl_in_a_script_is_not_disturbed
+    loss_of_its_own_node_is_no_hang
     program_that_always_fails_is_not_clean
     unknown_message_is_doubtful_until_the_user_decides
     correct_agent_has_no_findings

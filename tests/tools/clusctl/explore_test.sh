@@ -149,6 +149,10 @@ ctypes.CDLL("libclusapi.so").OpenCluster(None); signal.raise_signal(signal.SIGSE
   has_no_findings --only none -- "$tools" run "python3 -Sc '$opens' 'signal.signal(signal.SIGSEGV, print)'"
 }
 
+loss_of_its_own_node_is_no_hang() {
+  has_no_findings "${on_cluster[@]}" --as N1 --only OpenCluster:1:node-down -- "$tools" monitor
+}
+
 program_that_always_fails_is_not_clean() {
   ctl explore --node N1 -- sh -c "'$tools' monitor; exit 4"
   expect_code 1
