@@ -1,8 +1,8 @@
 """The right to the one state folder of the process.
 
-A second Cluster is refused while the first is in use. But the setup of a test can fail after it has created its Cluster,
-and then nothing closes that. So the next Cluster closes one that is abandoned: it is unreachable, or the test or fixture
-that created it is over.
+A second Cluster is refused while the first is in use. But the setup of a test can fail after it has created its
+Cluster, and then nothing closes that. So the next Cluster closes one that is abandoned: it is unreachable, or the test
+or fixture that created it is over.
 """
 from __future__ import annotations
 

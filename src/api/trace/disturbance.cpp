@@ -16,7 +16,7 @@
 #include "engine/faulty_functions.hpp"
 #include "faults/conditions.hpp"
 #include "faults/words.hpp"
-#include "model/state/objects/standard_objects.hpp"
+#include "model/state/objects/plan.hpp"
 #include "setup/phases.hpp"
 
 namespace clus::api::trace {

@@ -1,4 +1,5 @@
 // Every function for which a fault is accepted meets it, and under its own name.
+#include <algorithm>
 #include <cstddef>
 #include <tuple>
 #include <type_traits>

@@ -33,7 +33,7 @@ std::string verdict_of(const std::optional<Finding>& found) {
 
 TEST(ExploreComparison, judges_output_by_its_values) {
   const struct {
-    const char *verdict, *usual, *seen, *errors = "";
+    const char *verdict = "", *usual = "", *seen = "", *errors = "";
   } rows[] = {
       {"finding", "address 10.0.0.1", "address 0.0.0.0"},
       {"finding", "free 12.5", "free 0.0"},

@@ -186,7 +186,7 @@ class Comparison {
       (names_failure(each.come, new_codes_) ? reports : states_other_value) = true;
     }
     if (had_alarm && says_ok) return wrong_result(kLostAlarm);
-    const Finding found = wrong_result(kWrongOutput);
+    Finding found = wrong_result(kWrongOutput);
     if (trial_.seen.has_retried && change.missing.empty() && !reports &&
         std::ranges::all_of(change.changed, only_counts_up))
       return doubtful(found, "numbers in the output grow, but they may count retries");
