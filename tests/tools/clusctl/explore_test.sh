@@ -215,13 +215,14 @@ has_no_findings() {
 }
 
 samples_and_programs_have_no_findings() {
-  has_no_findings --instant --failure-text 'error ' -- "$(beside console_caller)"
-  has_no_findings --instant --failure-text 'error ' -- "$(beside linked_caller)"
+  local in_words=(--failure-text 'error ' --failure-text Unknown) # both callers exit with 0 after a partial success
+  has_no_findings --instant "${in_words[@]}" -- "$(beside console_caller)"
+  has_no_findings --instant "${in_words[@]}" -- "$(beside linked_caller)"
   has_no_findings --instant -- "$(beside create_cluster)" --name C1 --node N1 --node N2
   has_no_findings "${on_cluster[@]}" -- "$(beside sample_registry)"
   has_no_findings "${on_cluster[@]}" -- "$(beside registry_example)"
   has_no_findings "${on_cluster[@]}" -- "$(beside cluster_info)"
-  has_no_findings "${on_cluster[@]}" -- "$(beside spread_groups)" --timeout 50
+  has_no_findings "${on_cluster[@]}" --check true -- "$(beside spread_groups)" --timeout 50 # it only promises owners
   has_no_findings "${on_cluster[@]}" -- "$(beside watch_cluster)" --timeout 50
   ctl explore "${on_cluster[@]}" --only CreateClusterNotifyPortV2:1:RPC_S_SERVER_UNAVAILABLE -- "$(beside sample_events)"
   expect_code 0
