@@ -80,9 +80,10 @@ Json native_caller() {
     const CodeModule code = frame != nullptr ? module_at(frame) : CodeModule{};
     has_entered = has_entered || code.base == own;
     if (!has_entered || code.base == own ||
-        is_one_of_modules(code, {"LIBRESUTILS.", "RESUTILS.", "LIBCLUSAPI-", "CLUSAPI-"}))
+        is_one_of_modules(code,
+                          {"LIBRESUTILS.", "RESUTILS.", "LIBCLUSAPI-", "CLUSAPI-", "OLE32.", "OLEAUT32.", "COMBASE."}))
       continue;
-    if (code.file.empty() || is_one_of_modules(code, {"LIBFFI", "_CTYPES"})) break;
+    if (code.file.empty() || is_one_of_modules(code, {"LIBFFI", "_CTYPES", "VBSCRIPT.", "JSCRIPT."})) break;
     // The frame has the address after the call, which may be on the next line.
     return {{"module", code.file}, {"offset", reinterpret_cast<std::uintptr_t>(frame) - code.base - 1}};
   }

@@ -4,8 +4,8 @@
 
 namespace clus::api::trace {
 
-// Returns the `module` and the `offset` of the first frame outside clusapi and resutils. Null: that code has no file,
-// or only makes calls for an interpreter.
+// Returns the `module` and the `offset` of the first frame outside clusapi, resutils and COM. Null: that code has no
+// file, or only makes calls for an interpreter.
 Json native_caller();
 
 }  // namespace clus::api::trace

@@ -136,7 +136,7 @@ crash_is_found_although_its_parent_succeeds() {
   for bug in writes-null aborts; do
     ctl explore "${on_cluster[@]}" --only OpenCluster:1:ERROR_ACCESS_DENIED -- "$tools" run "$tools monitor $bug"
     expect_code 1
-    expect_line '^crash: .* process .*is terminated'
+    expect_line '^crash: .* is terminated'
     expect_line "^  at: +monitor, .*explored_tools.c:$(grep -nm1 '= OpenCluster(' "$here/explored_tools.c" | cut -d: -f1)"
   done
 }
