@@ -227,8 +227,9 @@ public partial class TestCluster : IDisposable
     {
         foreach (var each in options.Computers) Computer(each.Key).Set(each.Value);
         var nodes = (options.Nodes ?? ["N1", "N2", "N3"]).Select(node => "--node=" + node).ToList();
-        if (options.File != null) SetUp("apply", "--", options.File);
-        else if (nodes.Count > 0) SetUp(["cluster", "create", .. nodes, .. options.Addresses.Select(each => "--ip=" + each), "--", Name]);
+        string[] defaults = options.WindowsDefaults ? ["--windows-defaults"] : [];
+        if (options.File != null) SetUp(["apply", .. defaults, "--", options.File]);
+        else if (nodes.Count > 0) SetUp(["cluster", "create", .. defaults, .. nodes, .. options.Addresses.Select(each => "--ip=" + each), "--", Name]);
     }
 
     private void PrepareChildren()

@@ -39,6 +39,9 @@ public sealed class TestClusterOptions
     /// <summary>Whether Dispose throws a <see cref="ClusterWarningException"/> if there was a warning.</summary>
     public bool FailOnWarnings { get; set; }
 
+    /// <summary>Whether the cluster gets its disks, a witness and sites, as with New-Cluster.</summary>
+    public bool WindowsDefaults { get; set; }
+
     /// <summary>Further environment variables for the time of the test, such as CLUSAPI_CONFIG or CLUSAPI_ACCOUNT.</summary>
     public IDictionary<string, string?> Environment { get; } = new Dictionary<string, string?>();
 

@@ -50,6 +50,7 @@ struct ClusterOptions {
   std::map<std::string, nlohmann::json> computers{};  // descriptions by name, as in a cluster file
   nlohmann::json config{};                            // the keys of a configuration file, instead of CLUSAPI_CONFIG
   bool fail_on_warnings = false;
+  bool windows_defaults = false;  // the cluster gets its disks, a witness and sites, as with New-Cluster
 };
 
 // The options of `clusctl wait`.
@@ -330,8 +331,10 @@ class ClusterTest : public ::testing::Test {
     Words create{"cluster", "create", name_};
     for (const std::string& each : nodes) create.push_back("--node=" + each);
     for (const std::string& each : options.addresses) create.push_back("--ip=" + each);
-    if (!nodes.empty()) Ctl(create);
-    if (!options.file.empty()) Ctl({"apply", "--", options.file});
+    if (!options.file.empty()) create = {"apply"};
+    if (options.windows_defaults) create.emplace_back("--windows-defaults");
+    if (!options.file.empty()) create.insert(create.end(), {"--", options.file});
+    if (!nodes.empty() || !options.file.empty()) Ctl(create);
     PrepareChildren();
     if (Request("cluster list").empty()) return;
     const Json opened = Request("test open");
@@ -400,7 +403,7 @@ class ClusterTest : public ::testing::Test {
 
   Json OptionsAsJson() const {
     return Json::array({options.name, options.nodes ? Json(*options.nodes) : Json(), options.addresses, options.file,
-                        Settings(), options.computers, options.config});
+                        Settings(), options.computers, options.config, options.windows_defaults});
   }
 
   std::map<std::string, std::string> Settings() const {

@@ -31,6 +31,12 @@ Describe 'The fixture' {
         ($cluster.Computer('N3').Show() | ConvertFrom-Json).membership | Should -Be None
     }
 
+    It 'creates with windows defaults' {
+        $disk = @{ disks = @('1') }
+        $null = New-VirtualClusterFixture -Instant -WindowsDefaults -Computers @{ N1 = $disk; N2 = $disk; N3 = $disk }
+        (Get-ClusterQuorum).QuorumResource.Name | Should -Be 'Cluster Disk 1'
+    }
+
     It 'takes a configuration' {
         ((New-VirtualClusterFixture -Config @{ strict = $true }).Request('configuration show') | ConvertFrom-Json).strict | Should -BeTrue
     }

@@ -12,6 +12,12 @@ BeforeDiscovery {
             clusctl = $create
             wmi     = { New-WmiCluster N1, N2 }
             page    = { Send-Page create @{ nodes = 'N1', 'N2'; addresses = @('10.0.0.50'); distributed = $false; windowsDefaults = $true } }
+            fixture = {
+                $fit = @{ domain = 'corp.example'; disks = '1', '2' }
+                New-VirtualClusterFixture N1, N2 -Name LAB -StaticAddress 10.0.0.50 -WindowsDefaults -Computers @{
+                    N1 = $fit; N2 = $fit; N3 = $fit; BARE = @{ domain = 'corp.example'; feature = 'missing' }
+                }
+            }
             file    = { Invoke-Ctl apply "$TestDrive/plain.json" --windows-defaults }
         }
         'create with an unfit node'   = [ordered]@{
@@ -115,6 +121,7 @@ BeforeAll {
         $said = try { & { if ($Way -is [string]) { Invoke-Ctl @words } else { & $Way } } 3>&1 | Where-Object { $_ -is [Management.Automation.WarningRecord] } }
         catch { 'error ' + ($_.Exception.InnerException.NativeErrorCode ?? ("$_" -replace '(?s).*?ERROR_\w+ \((\d+)\).*', '$1')) }
         $export = & $clusctl export --cluster LAB 2>$null
+        if ("$Way" -match 'Fixture') { Remove-VirtualClusterFixture }
         (@($said) + $export) -replace '[0-9a-f]{8}(-?[0-9a-f]{4}){4}[0-9a-f]{8}', 'ID' -join "`n"
     }
 }

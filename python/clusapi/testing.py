@@ -199,13 +199,15 @@ class Cluster:
     config            the keys of a configuration file, in place of CLUSAPI_CONFIG
     folder            an empty folder, which stays; the default is a temporary one, which stays only after a failure
     fail_on_warnings  close() raises AssertionError if there was a warning
+    windows_defaults  the cluster gets its disks, a witness and sites, as with New-Cluster
     """
 
     def __init__(self, nodes: Names = _DEFAULT_NODES, *, addresses: Names = (), file: Optional[Path] = None,
                  name: Optional[str] = None, instant: bool = False, config: Optional[Mapping[str, Any]] = None,
                  folder: Optional[Path] = None, computers: Optional[Mapping[str, Mapping[str, Any]]] = None,
                  strict: Optional[bool] = None, release: Union[int, str, None] = None,
-                 computer_name: Optional[str] = None, fail_on_warnings: bool = False) -> None:
+                 computer_name: Optional[str] = None, fail_on_warnings: bool = False,
+                 windows_defaults: bool = False) -> None:
         self.warnings: List[str] = []
         self._fails_on_warnings = fail_on_warnings
         if file and (addresses or (nodes and nodes is not _DEFAULT_NODES)):
@@ -229,10 +231,11 @@ class Cluster:
                         RELEASE=release, COMPUTER_NAME=computer_name)
             for each, description in (computers or {}).items():
                 self.computer(each).set(**description)
+            defaults = ["--windows-defaults"] if windows_defaults else []
             if file:
-                self.ctl("apply", "--", os.fspath(file))
+                self.ctl("apply", *defaults, "--", os.fspath(file))
             elif nodes:
-                self._set_up("cluster", "create", *_options(node=nodes, ip=addresses), "--", self.name)
+                self._set_up("cluster", "create", *defaults, *_options(node=nodes, ip=addresses), "--", self.name)
             if (file or nodes) and self.request("cluster list"):  # a file may have only computers
                 opened = self.request("test open")
                 self.name, self.handle = opened["name"], HCLUSTER(opened["handle"])

@@ -160,6 +160,9 @@ public sealed class NewVirtualClusterFixtureCommand : VirtualFixtureCommand
     [Parameter]
     public SwitchParameter FailOnWarnings { get; set; }
 
+    [Parameter]
+    public SwitchParameter WindowsDefaults { get; set; }
+
     private protected override void Process()
     {
         var options = new TestClusterOptions
@@ -174,6 +177,7 @@ public sealed class NewVirtualClusterFixtureCommand : VirtualFixtureCommand
             Strict = IfGiven(nameof(Strict), Strict.IsPresent),
             Config = Config,
             FailOnWarnings = FailOnWarnings,
+            WindowsDefaults = WindowsDefaults,
         };
         foreach (DictionaryEntry each in Computers ?? []) options.Computers[each.Key.ToString()] = Unwrap(each.Value) ?? "{}";
         foreach (var spelling in ComputerName is null ? [] : NameVariable.Spellings) options.Environment[spelling] = ComputerName;
