@@ -2,6 +2,7 @@
 
 #include "base/text.hpp"
 #include "model/properties/present_values.hpp"
+#include "model/state/groups/drain_arrival.hpp"
 #include "model/state/groups/start_order.hpp"
 #include "model/state/nodes/resiliency.hpp"
 #include "model/state/objects/objects.hpp"
@@ -55,7 +56,11 @@ void add_concerned(const RowChange& row, Mirror& mirror, std::set<Id>& ids) {
   if (id.first != ObjectType::Group) return;
   using model::value::kDrainedFrom, model::value::kMoveTo, model::value::kOwner;
   // The node looks at all groups, so it is asked only when this one has come further.
-  if (row.number_before(kDrainedFrom) == row.number_after(kDrainedFrom) &&
+  using model::value::kArrivedFrom, model::value::kState;
+  const bool is_arriving =
+      row.number_before(kArrivedFrom) != row.number_before(kDrainedFrom) &&
+      (row.number_after(kArrivedFrom) != 0 || row.number_before(kState) != row.number_after(kState));
+  if (!is_arriving && row.number_before(kDrainedFrom) == row.number_after(kDrainedFrom) &&
       row.number_before(kOwner) == row.number_after(kOwner) &&
       (row.number_before(kMoveTo) != 0) == (row.number_after(kMoveTo) != 0))
     return;

@@ -5,6 +5,7 @@
 #include "model/hosting/journal.hpp"
 #include "model/keys.hpp"
 #include "model/look.hpp"
+#include "model/state/groups/drain_arrival.hpp"
 #include "model/state/groups/running_groups.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
@@ -68,6 +69,7 @@ Prospect verdict_on_drain(Transaction& tx, Context context, const std::string& c
   Prospect verdict;
   for (const Rows& rows : {groups_of_node(tx, cluster_id, node), groups_drained_from(tx, cluster_id, node)}) {
     for (const auto& [key, row] : rows) {
+      if (row.number(value::kArrivedFrom) == node && row.number(value::kOwner) != node) continue;
       const auto group = hosting.load(key.substr(key.rfind('/') + 1));
       if (!group) continue;
       Prospect settling = prospects.of(*group, std::nullopt, Goal::Settled);

@@ -1,9 +1,11 @@
 #include "model/state/groups/group_rows.hpp"
 
+#include <algorithm>
 #include <cstdlib>
 #include <string>
 #include <vector>
 
+#include "model/state/groups/drain_arrival.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/resources/resource_rows.hpp"
 
@@ -52,6 +54,15 @@ State state_in(const Record& row) {
   if (row.number(value::kMoveTo) != 0) return State::Moving;
   if (row.number(value::kStays) != 0) return State::Staying;
   return row.number(value::kReturnTo) != 0 ? State::Arriving : State::Settled;
+}
+
+bool has_arrived_from_drain(const failover::Group& group) {
+  const NodeNumber drained = group.place.memory().drained_from;
+  if (drained == 0 || drained == group.place.owner() || group.place.is_moving()) return false;
+  return failover::group_state(group) == GroupState::Online ||
+         std::ranges::all_of(group.resources, [](const failover::Resource& each) {
+           return each.state == (each.wanted ? ResourceState::Online : ResourceState::Offline);
+         });
 }
 
 }  // namespace
@@ -144,6 +155,7 @@ void write_place(Record& row, const Place& place) {
   put_number(row, value::kAway, memory.away ? 1 : 0);
   put_nodes(row, value::kFailedOn, memory.failed_on);
   put_number(row, value::kDrainedFrom, memory.drained_from);
+  if (memory.drained_from == 0 || memory.drained_from == place.owner()) put_number(row, value::kArrivedFrom, 0);
   put_number(row, value::kExempt, memory.exempt_on);
   put_number(row, value::kActivatedOn, memory.activated_on);
   put_number(row, value::kHeld, memory.held ? 1 : 0);
@@ -177,6 +189,7 @@ void read_running(failover::Group& group, const Record& row) {
 
 void write_running(Record& row, const failover::Group& group) {
   write_place(row, group.place);
+  if (has_arrived_from_drain(group)) row.set_number(value::kArrivedFrom, group.place.memory().drained_from);
   put_tally(row, group.failovers);
   put_time(row, value::kOnlineSince, group.online_since_ms);
   put_number(row, kMovedFrom, group.last_move.from);
