@@ -119,7 +119,7 @@ BeforeAll {
         $PSDefaultParameterValues = @{ '*-Cluster*:ErrorAction' = 'Stop' }
         $words = @(-split "$Way") + $Options
         $said = try { & { if ($Way -is [string]) { Invoke-Ctl @words } else { & $Way } } 3>&1 | Where-Object { $_ -is [Management.Automation.WarningRecord] } }
-        catch { 'error ' + ($_.Exception.InnerException.NativeErrorCode ?? ("$_" -replace '(?s).*?ERROR_\w+ \((\d+)\).*', '$1')) }
+        catch { 'error ' + ($_.Exception.InnerException.ForEach({ $_.MessageId ? $_.ErrorCode : $_.NativeErrorCode })[0] ?? ("$_" -replace '(?s).*?ERROR_\w+ \((\d+)\).*', '$1')) }
         $export = & $clusctl export --cluster LAB 2>$null
         if ("$Way" -match 'Fixture') { Remove-VirtualClusterFixture }
         (@($said) + $export) -replace '[0-9a-f]{8}(-?[0-9a-f]{4}){4}[0-9a-f]{8}', 'ID' -join "`n"

@@ -135,6 +135,10 @@ FaultDomains::FaultDomains(const Handle& cluster) : cluster_(cluster.cluster()) 
     const Texts above = values.texts("FaultDomain");
     const FaultDomain* const parent = above.empty() ? nullptr : find(above.back().substr(above.back().find(':') + 1));
     const std::string id = node->id();
+    if (auto namesake = all_.extract(fold_case(name))) {  // it stays listed, but the name means the node
+      namesake.key() += '\0';
+      all_.insert(std::move(namesake));
+    }
     all_.emplace(fold_case(name), FaultDomain{id, name, FaultDomain::kNode, values.text("Description"),
                                               stored_text(client::open_key(root, "Nodes\\" + id), "Location"),
                                               parent && parent->type < FaultDomain::kNode ? parent : nullptr});

@@ -143,7 +143,7 @@ std::string free_name(const Handle& cluster, const std::string& wanted, const st
 }
 
 Handle create_group(const Handle& cluster, const std::string& name, DWORD type,
-                    const std::function<void(const Handle&)>& fill) {
+                    const std::function<void(const Handle&)>& fill, const std::vector<Handle>& spared) {
   CLUSTER_CREATE_GROUP_INFO info{CLUSTER_CREATE_GROUP_INFO_VERSION, ClusGroupTypeUnknown};
   std::memcpy(&info.groupType, &type, sizeof type);  // also one that the enumeration lacks
   Handle group(cluster.cluster(), CLUS_OBJECT_GROUP,
@@ -151,7 +151,8 @@ Handle create_group(const Handle& cluster, const std::string& name, DWORD type,
   try {
     if (fill) fill(group);
   } catch (...) {
-    DestroyClusterGroup(group.group());
+    const auto is_inside = [&](const Handle& each) { return same_folded(client::group_of(each.resource()), name); };
+    if (std::ranges::none_of(spared, is_inside)) DestroyClusterGroup(group.group());
     throw;
   }
   return group;

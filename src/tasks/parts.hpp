@@ -41,9 +41,9 @@ void ensure_resource_type(const Handle& cluster, const std::string& type, const 
 // Returns that name of a resource, or the same with a number. `own` counts as free.
 std::string free_name(const Handle& cluster, const std::string& wanted, const std::string& own = {});
 
-// If `fill` throws, the group is destroyed with all that is in it.
+// If `fill` throws, the group is destroyed with all that is in it, unless it holds one of the `spared` resources.
 Handle create_group(const Handle& cluster, const std::string& name, DWORD type,
-                    const std::function<void(const Handle&)>& fill = {});
+                    const std::function<void(const Handle&)>& fill = {}, const std::vector<Handle>& spared = {});
 Handle create_resource(const Handle& group, const std::string& type, const std::string& name,
                        const Settings& settings = {}, DWORD flags = 0);
 // `word` is "and" or "or".

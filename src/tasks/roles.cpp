@@ -190,9 +190,9 @@ std::vector<Handle> review_disks(const Caller& caller, const Handle& cluster, co
   return disks;
 }
 
-// A role that fails is destroyed with what is in it, so the disks go back first.
+// A role that fails is destroyed with what is in it, so the disks go back first. A disk takes along what depends on it.
 void take_disks(const Caller& caller, const Handle& group, const std::vector<Handle>& disks,
-                const std::function<void()>& then) {
+                const std::optional<Handle>& dependent) {
   Texts origins;
   try {
     for (const Handle& each : disks) {
@@ -200,11 +200,20 @@ void take_disks(const Caller& caller, const Handle& group, const std::vector<Han
       change_group(caller, each, group);
       origins.push_back(std::move(origin));
     }
-    then();
+    for (const Handle& each : disks)
+      if (dependent) check(AddClusterResourceDependency(dependent->resource(), each.resource()));
   } catch (const Error&) {
-    for (std::size_t i = 0; i < origins.size(); ++i)
-      if (origins[i] != group.name())
-        change_group({caller.command}, disks[i], group.open(CLUS_OBJECT_GROUP, origins[i]));
+    for (std::size_t i = 0; dependent && i < origins.size(); ++i)
+      RemoveClusterResourceDependency(dependent->resource(), disks[i].resource());
+    for (std::size_t i = 0; i < origins.size(); ++i) {
+      try {
+        if (origins[i] != group.name())
+          change_group({caller.command}, disks[i], group.open(CLUS_OBJECT_GROUP, origins[i]));
+      } catch (const Error&) {
+        caller.warn('\'' + disks[i].name() + "' remains in the incomplete role. Move it back to '" + origins[i] +
+                    "' before you delete the role.");
+      }
+    }
     throw;
   }
 }
@@ -226,7 +235,7 @@ void fill_role(const Caller& caller, const Handle& group, const RoleRequest& req
     depend(name, "or", providers);
     providers = {name};
   }
-  if (!plan.main) return take_disks(caller, group, disks, [] {});
+  if (!plan.main) return take_disks(caller, group, disks, std::nullopt);
 
   const Handle main = create(*plan.main, {});
   if (runs_on_machines &&
@@ -236,9 +245,7 @@ void fill_role(const Caller& caller, const Handle& group, const RoleRequest& req
   request.configure(main, plan.main->settings);  // UseNetworkName needs the dependency
   for (const std::string& key : request.checkpoints)
     main.tell(CLCTL_ADD_REGISTRY_CHECKPOINT, property_list::text_bytes(key));
-  take_disks(caller, group, disks, [&] {
-    for (const Handle& each : disks) check(AddClusterResourceDependency(main.resource(), each.resource()));
-  });
+  take_disks(caller, group, disks, main);
 }
 
 }  // namespace
@@ -253,8 +260,9 @@ Handle add_role(const Caller& caller, const Handle& cluster, const RoleRequest& 
                     std::string("Remove that role first.") + kCodeIsOurs);
   if (request.kind == ClusGroupTypeIScsiTarget) ensure_resource_type(cluster, kIscsiType, "wtclusres.dll");
 
-  Handle group = create_group(cluster, request.name, request.group_type.value_or(request.kind),
-                              [&](const Handle& made) { fill_role(caller, made, request, plan, disks); });
+  Handle group = create_group(
+      cluster, request.name, request.group_type.value_or(request.kind),
+      [&](const Handle& made) { fill_role(caller, made, request, plan, disks); }, disks);
   if (request.defaults == Defaults::Windows) start_group(caller, group, request.wait_s);
   return group;
 }

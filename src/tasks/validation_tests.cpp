@@ -115,18 +115,21 @@ TestFinding list_computers(const Examined& it) {
   });
 }
 
+std::size_t network_count(const Examined& it) {
+  return it.cluster ? it.cluster->list(CLUSTER_ENUM_NETWORK).size() : it.findings.at("networks").size();
+}
+
 TestFinding check_addresses(const Examined& it) {
-  return finding_of(TestOutcome::Failure, problems_with(it, "network"));
+  Texts problems = problems_with(it, "network");
+  if (problems.empty() && network_count(it) == 0) return not_run("No adapter is described.");
+  return finding_of(TestOutcome::Failure, std::move(problems));
 }
 
 TestFinding check_communication(const Examined& it) {
   if (TestFinding routes = check_addresses(it); !routes.details.empty()) return routes;
-  const std::size_t count =
-      it.cluster ? it.cluster->list(CLUSTER_ENUM_NETWORK).size() : it.findings.at("networks").size();
-  if (count == 0) return not_run("No adapter is described.");
   return finding_of(
       TestOutcome::Warning,
-      count > 1 ? Texts() : Texts{"The nodes have one network only, which is a single point of failure."});
+      network_count(it) > 1 ? Texts() : Texts{"The nodes have one network only, which is a single point of failure."});
 }
 
 TestFinding list_disks(const Examined& it) {
@@ -230,7 +233,7 @@ constexpr ValidationTest kValidationTests[] = {
     {kSystemCategory, "Validate Memory Dump Settings"},
     {kSystemCategory, "Validate Node Membership", "Checks whether a node belongs to another cluster.",
      check_membership},
-    {kSystemCategory, "Validate Operating System Edition", "Lists the edition and version of each node.", list_systems},
+    {kSystemCategory, "Validate Operating System Edition"},
     {kSystemCategory, "Validate Operating System Installation Option"},
     {kSystemCategory, "Validate Operating System Version",
      "Checks whether the releases of the nodes can share a cluster.", check_release},

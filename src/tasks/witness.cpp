@@ -46,7 +46,7 @@ Handle start_new_witness(const Caller& caller, const Handle& cluster, const std:
     const bool tells_own = error.code == ERROR_RESOURCE_FAILED && is_selected(Leniency{"witness-error"});
     const auto own = static_cast<std::uint32_t>(tells_own ? Properties(witness).number("LastOperationStatusCode") : 0);
     const std::string name = witness.name();
-    delete_resource(caller, witness);
+    delete_resource({caller.command}, witness);
     if (error.kind != Error::Kind::Call) throw;
     raise({own != 0 ? own : error.code, error.cause, Error::Kind::WitnessNotStarted, name});
   }
@@ -92,7 +92,7 @@ Handle install_witness(const Caller& caller, const Handle& cluster, const Witnes
                                    exists && !request.path.empty() ? wide_name(request.path).c_str() : nullptr,
                                    request.is_only_vote ? CLUS_LEGACY_QUORUM : CLUS_HYBRID_QUORUM));
   } catch (const Error&) {
-    if (!exists && witness_of(cluster) != witness.name()) delete_resource(caller, witness);
+    if (!exists && witness_of(cluster) != witness.name()) delete_resource({caller.command}, witness);
     throw;
   }
   return witness;
@@ -110,6 +110,7 @@ void set_witness(const Caller& caller, const Handle& cluster, const WitnessReque
   if (request.defaults == Defaults::Minimal) return;
 
   if (witness) wait_for_resource(caller, *witness, CLUSAPI_GOAL_ONLINE);
+  caller.check_cancelled();  // as by -WarningAction Stop
   if (before && (!witness || before->id() != witness->id())) retire_witness(caller, *before);
   if (!witness || !is_made_for_quorum(*witness)) return;
   const std::string own = witness->name(), name = free_name(cluster, witness->ask_text(CLCTL_GET_RESOURCE_TYPE), own);

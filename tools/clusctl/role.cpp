@@ -113,7 +113,7 @@ int create_group(const Call& call) {
       tasks::set_preferred_owners(tasks::add_virtual_machine(task_caller(), cluster, {role.name}),
                                   role.preferred_owners);
   } catch (Failure& failed) {
-    if (!has_existed && Group(OpenClusterGroup(opened.get(), wide(role.name).c_str())))
+    if (!has_existed && role.disks.empty() && Group(OpenClusterGroup(opened.get(), wide(role.name).c_str())))
       failed.hint = "The group is incomplete. Delete it: clusctl group delete --force " + for_shell(role.name);
     throw;
   }

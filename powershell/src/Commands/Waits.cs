@@ -64,7 +64,7 @@ public abstract partial class ClusterCommand
     private protected void StopRoles(Connection connection)
     {
         const uint ignoreLock = 1;
-        foreach (var role in Kinds.Group.All(connection).Where(group => group.GroupType >= GroupType.FileServer))
+        foreach (var role in Kinds.Group.All(connection).Where(group => group.GroupType is >= GroupType.FileServer and not GroupType.UserManager))
         {
             Attempt($"stopping the clustered role '{role.Name}'", () =>
             {

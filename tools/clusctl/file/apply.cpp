@@ -186,6 +186,9 @@ int apply_file(const Call& call) {
               [&] { update(wanted, manner); });
   }
   if (wanted.present && (!is_dry || changes.empty())) warn_of_old_failures(open_cluster(wanted.name).get(), wanted);
+  if (call.has("--windows-defaults") && (wanted.present || is_dry))
+    task_caller().warn(wanted.present ? "--windows-defaults has no effect on an existing cluster."
+                                      : "--dry-run does not list what --windows-defaults adds.");
   print_changes(call, changes);
   return kDone;
 }
