@@ -93,6 +93,11 @@ Describe 'a session' -Skip:(-not $env:STAND_IN_CALLS) {
         Get-Content $env:STAND_IN_CALLS | Should -Be 'systemctl --failed'
     }
 
+    It 'judges the program that sudo runs' {
+        $guard = [AppDomain]::CurrentDomain.GetAssemblies().Where({ $_.FullName -like 'FailoverClusters*' }).GetExportedTypes() | Where-Object Name -EQ SessionGuard
+        $guard::MayRun('sudo', ('fdisk', '-l')), $guard::MayRun('sudo', ('gem', 'install', 'x', '--version', '1')) | Should -Be $true, $false
+    }
+
     Context 'on Windows' -Skip:(-not $IsWindows) {
         BeforeAll {
             function Get-HostState {
@@ -120,6 +125,7 @@ Describe 'a session' -Skip:(-not $env:STAND_IN_CALLS) {
             { Get-ChildItem HKLM:\Software\OfHost | Remove-Item }
             { mkdir HKCU:\Added }
             { Get-CimInstance Win32_Service -Filter "Name='Spooler'" | Invoke-CimMethod -MethodName StopService }
+            { Invoke-CimMethod -InputObject (Get-CimInstance Win32_Service -Filter "Name='Spooler'") -MethodName StopService -ComputerName localhost }
             { New-Service Added C:\added.exe }
             { Microsoft.PowerShell.Management\Set-Service Spooler -StartupType Disabled }
         ) {

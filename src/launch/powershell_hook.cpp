@@ -30,6 +30,20 @@ std::vector<std::filesystem::path> default_module_folders() {
   return folders;
 }
 
+// A module may have a subfolder for each version. PowerShell loads the highest.
+std::filesystem::path newest_version_in(const std::filesystem::path& module) {
+  std::pair<std::vector<unsigned>, std::filesystem::path> newest{{}, module};
+  std::error_code error;
+  for (const auto& each : std::filesystem::directory_iterator(module, error)) {
+    const std::u8string name = each.path().filename().u8string();
+    std::istringstream text(std::string(name.begin(), name.end()));
+    std::vector<unsigned> version;
+    for (unsigned part = 0; text >> part; text.ignore()) version.push_back(part);
+    if (version > newest.first && exists(each.path() / kHookFile, error)) newest = {version, each.path()};
+  }
+  return newest.second;
+}
+
 }  // namespace
 
 std::string missing_powershell_hook(const Installation& installation) {
@@ -47,7 +61,8 @@ std::string missing_powershell_hook(const Installation& installation) {
   for (const std::filesystem::path& each : default_module_folders()) folders.push_back(each / "FailoverClusters");
 
   for (const std::filesystem::path& folder : folders) {
-    const std::u8string file = canonical(folder / kHookFile, error).u8string();
+    const std::u8string file =
+        canonical((folder == own ? own : newest_version_in(folder)) / kHookFile, error).u8string();
     if (!error && file.find(kListSeparator) == std::u8string::npos) return {file.begin(), file.end()};
   }
   return {};

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "preload/files.hpp"
+#include "preload/image.hpp"
 #include "preload/node/host_keys.hpp"
 #include "preload/node/key_information.hpp"
 #include "preload/node/key_paths.hpp"
@@ -148,11 +149,20 @@ NTSTATUS opened_by_system(NTSTATUS status, const HANDLE* handle, Addressed addre
   return status;
 }
 
+const wchar_t* path_of_root(HKEY root) {
+  if (root == HKEY_USERS) return LR"(\Registry\User)";
+  if (root == HKEY_CLASSES_ROOT) return LR"(\Registry\Machine\Software\Classes)";
+  if (root == HKEY_CURRENT_CONFIG) return LR"(\Registry\Machine\System\CurrentControlSet\Hardware Profiles\Current)";
+  return root == HKEY_LOCAL_MACHINE ? kMachine.data() : nullptr;
+}
+
 HKEY connect_to_own_node(HKEY root) {
-  if (root != HKEY_LOCAL_MACHINE && root != HKEY_USERS) return root;
+  using OpenUser = NTSTATUS(NTAPI*)(ACCESS_MASK, HANDLE*);
+  const wchar_t* const path = path_of_root(root);
+  if (!path && root != HKEY_CURRENT_USER) return root;
   HANDLE handle = nullptr;
-  const NTSTATUS status =
-      open_system_key(&handle, root == HKEY_USERS ? L"\\Registry\\User" : kMachine.data(), KEY_READ);
+  const NTSTATUS status = path ? open_system_key(&handle, path, KEY_READ)
+                               : find_export<OpenUser>(L"ntdll.dll", "RtlOpenCurrentUser")(KEY_READ, &handle);
   if (opened_by_system(status, &handle, Addressed::ByName) < 0) throw Refusal{ERROR_ACCESS_DENIED};
   return static_cast<HKEY>(handle);
 }

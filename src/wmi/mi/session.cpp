@@ -169,7 +169,7 @@ bool goes_to_system(const OwnSession& own, const std::string& name_space, Argume
 // In a PowerShell session, the module judges the cmdlets, whose methods have any names.
 template <auto kEntry, class... Arguments>
 void protect_host_from(const OwnSession& own, [[maybe_unused]] Arguments... arguments) {
-  if (!is_own_node(own.host)) return;
+  if (cim::is_local(own.host) ? GetModuleHandleW(L"pwsh.exe") != nullptr : !is_own_node(own.host)) return;
   if constexpr (std::is_same_v<decltype(kEntry), decltype(&SessionFT::invoke)>) {
     protect_host(own.host, narrow(std::get<1>(std::tuple(arguments...))));
   } else if constexpr (std::is_same_v<decltype(kEntry), decltype(&SessionFT::get_instance)>) {

@@ -117,5 +117,13 @@ public abstract partial class CimCommand : PSCmdlet, IDisposable
     }
 
     private static bool WouldChangeHost(Hashtable parameters) => parameters["MethodName"] is string method
-        && !HostCommands.Lists("Get* Enum* Check* Find* Is* Query* Test*", method) && (parameters["ComputerName"] ?? parameters["CimSession"]) is null;
+        && !HostCommands.Lists("Get* Enum* Check* Find* Is* Query* Test*", method) && IncludesHost(parameters["ComputerName"] ?? parameters["CimSession"]);
+
+    private static bool IncludesHost(object? target) => Unwrap(target) switch
+    {
+        null => true,
+        string name => SimulatedComputer.Find(name) != null,
+        object[] all => Array.Exists(all, IncludesHost),
+        var session => IncludesHost(PSObject.AsPSObject(session).Properties["ComputerName"]?.Value),
+    };
 }

@@ -26,6 +26,7 @@ internal static class HostCommands
     // The words that make a Linux program only read. The restarts of systemctl are simulated beneath PowerShell.
     private const string ReadingWords = "status show list list-* is-* cat --status-all --list --version --help";
     private const string PowerWords = "reboot poweroff halt shutdown";
+    private const string Elevators = "sudo doas pkexec su";
 
     // The usual way to install updates is not a part of Windows. Its Install-WindowsUpdate is an alias of this cmdlet.
     private const string UpdateModule = "PSWindowsUpdate";
@@ -54,7 +55,7 @@ internal static class HostCommands
             "ADDSDeployment Microsoft.PowerShell.LocalAccounts",
             "*-Computer *able-ComputerRestore Reset-ComputerMachinePassword Set-Date Set-TimeZone Clear-EventLog " +
             "Invoke-CimMethod New-CimInstance Remove-CimInstance Set-CimInstance Invoke-WmiMethod Remove-WmiObject Set-WmiInstance " +
-            "Get-ComputerInfo Get-Uptime Get-WinEvent Get-EventLog Get-Counter", "sudo doas pkexec su"),
+            "Get-ComputerInfo Get-Uptime Get-WinEvent Get-EventLog Get-Counter", Elevators),
     ];
 
     /// <summary>Returns what a command reads or changes, or null if it does not concern the host's system.</summary>
@@ -72,8 +73,20 @@ internal static class HostCommands
 
     internal static bool OnlyReads(CommandInfo command) => Lists(ReadingVerbs, command.Name) && command.Name != UpdateCmdlet;
 
-    internal static bool OnlyReads(string program, string[] arguments) => arguments.Length == 0
-        || arguments.Any(word => Lists(ReadingWords, word) || (ReadingOptions.TryGetValue(program, out var own) && own.Contains(word)));
+    internal static bool OnlyReads(string program, string[] arguments)
+    {
+        if (arguments.Length == 0) return true;
+        if (!Lists(Elevators, program))
+        {
+            return arguments.Any(word => Lists(ReadingWords, word) || (ReadingOptions.TryGetValue(program, out var own) && own.Contains(word)));
+        }
+
+        // The words of an unknown program may mean anything.
+        var inner = Path.GetFileName(arguments[0]);
+        return Subjects.Any(each => Lists(each.LinuxPrograms, inner))
+            ? OnlyReads(inner, [.. arguments.Skip(1)])
+            : Lists("cat --list --version --help", inner);
+    }
 
     internal static bool IsSimulated(string program, string[] arguments) => Lists("systemctl sudo doas pkexec", program) && arguments.Any(word => Lists(PowerWords, word));
 
