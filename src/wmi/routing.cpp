@@ -59,7 +59,8 @@ bool mentions(const wchar_t* text, const wchar_t* words) noexcept {
 bool is_own_node(const std::string& host) {
   wchar_t own[256] = L"";
   GetEnvironmentVariableW(L"CLUSAPI_COMPUTER_NAME", own, static_cast<DWORD>(std::size(own)));
-  return own[0] != 0 && same_folded(first_label(host), first_label(narrow(own)));
+  return own[0] != 0 && same_folded(first_label(host), first_label(narrow(own))) &&
+         (host.find('.') == host.npos || cim::is_simulated_computer(host));
 }
 
 // Only the calls of kernelbase.dll are redirected.

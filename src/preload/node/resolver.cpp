@@ -28,6 +28,7 @@ hostent* entry_of(const ComputerStatus& host) {
 
 // To the library, localhost and an address also name a computer. To a resolver they mean themselves.
 std::optional<ComputerStatus> by_name(const std::wstring& name) {
+  if (name.empty() && !own_name().empty()) return look_up_host(own_name());
   const bool is_address = name.find(L':') != name.npos || name.find_first_not_of(L"0123456789.") == name.npos;
   return is_address || matches_any(L"localhost,localhost.*", name) ? std::nullopt : look_up_host(name);
 }

@@ -33,7 +33,7 @@ int resolve(const Char* name, const AddressInfo<Char>* hints, AddressInfo<Char>*
   const int flags = hints ? hints->flags : 0;
   Char* full_name = nullptr;
   const DWORD code = error_of([&] {
-    const auto host = (flags & AI_NUMERICHOST) == 0 ? by_name(decode(name)) : std::nullopt;
+    const auto host = name && (flags & AI_NUMERICHOST) == 0 ? by_name(decode(name)) : std::nullopt;
     if (!host) return;
     name = lasting(encode<Char>(host->loopback));
     full_name = lasting(encode<Char>(host->host_name));
