@@ -1,6 +1,7 @@
 #include "notify/derived_values.hpp"
 
 #include "base/text.hpp"
+#include "model/keys.hpp"
 #include "model/properties/present_values.hpp"
 #include "model/state/groups/drain_arrival.hpp"
 #include "model/state/groups/start_order.hpp"
@@ -54,18 +55,39 @@ void add_concerned(const RowChange& row, Mirror& mirror, std::set<Id>& ids) {
   if (id.first == ObjectType::Resource)
     if (const Object* group = mirror.group_of(id.second)) ids.insert({ObjectType::Group, fold_case(group->id)});
   if (id.first != ObjectType::Group) return;
-  using model::value::kDrainedFrom, model::value::kMoveTo, model::value::kOwner;
-  // The node looks at all groups, so it is asked only when this one has come further.
-  using model::value::kArrivedFrom, model::value::kState;
-  const bool is_arriving =
-      row.number_before(kArrivedFrom) != row.number_before(kDrainedFrom) &&
-      (row.number_after(kArrivedFrom) != 0 || row.number_before(kState) != row.number_after(kState));
-  if (!is_arriving && row.number_before(kDrainedFrom) == row.number_after(kDrainedFrom) &&
-      row.number_before(kOwner) == row.number_after(kOwner) &&
-      (row.number_before(kMoveTo) != 0) == (row.number_after(kMoveTo) != 0))
-    return;
+  using model::value::kDrainedFrom;
+  if (row.number_before(kDrainedFrom) == row.number_after(kDrainedFrom)) return;
   for (const std::uint32_t node : {row.number_before(kDrainedFrom), row.number_after(kDrainedFrom)})
     ids.insert({ObjectType::Node, std::to_string(node)});
+}
+
+// A drained node looks at all its groups, so it is asked only for those that have not arrived elsewhere.
+void add_unfinished_drains(const Changes& changes, Mirror& mirror, std::set<Id>& ids) {
+  std::set<std::string> paused;
+  for (const auto& [id, node] : mirror.all(ObjectType::Node))
+    if (node.state != static_cast<std::uint32_t>(NodeState::Up)) paused.insert(id);
+  if (paused.empty()) return;
+  const auto add = [&](std::uint32_t node) {
+    if (paused.contains(std::to_string(node))) ids.insert({ObjectType::Node, std::to_string(node)});
+  };
+  const auto add_of_group = [&](const auto& number) {
+    using model::value::kArrivedFrom, model::value::kDrainedFrom, model::value::kOwner;
+    add(number(kOwner));
+    if (number(kArrivedFrom) != number(kDrainedFrom)) add(number(kDrainedFrom));
+  };
+  for (const RowChange& row : changes.rows) {
+    if (type_of(row.kind) != ObjectType::Group) continue;
+    add_of_group([&](const char* name) { return row.number_before(name); });
+    add_of_group([&](const char* name) { return row.number_after(name); });
+  }
+  for (const Id& id : std::set<Id>(ids)) {
+    const Object* const group = id.first == ObjectType::Group ? mirror.find(id.first, id.second) : nullptr;
+    if (!group) continue;
+    const model::Record row = mirror.picture().read([&](model::Transaction& tx) {
+      return tx.read(model::keys::run_group(mirror.cluster_id(), group->id)).value_or(model::Record{});
+    });
+    add_of_group([&](const char* name) { return row.number(name); });
+  }
 }
 
 // The row of the quorum has the backlog, in which a drain may end.
@@ -102,6 +124,7 @@ void DerivedValues::expect(const Changes& changes, Mirror& mirror) {
   for (const RowChange& row : changes.rows) add_concerned(row, mirror, concerned);
   for (const KeyChange& key : changes.keys) add_concerned(key, mirror, concerned);
   if (changes.quorum) add_concerned_by_quorum(mirror, concerned);
+  add_unfinished_drains(changes, mirror, concerned);
 
   // Time alone ends the wait of a group. Asked at a later time, it would seem never to have waited.
   Picture& picture = mirror.picture();
