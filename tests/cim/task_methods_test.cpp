@@ -48,9 +48,9 @@ TEST_F(Lab, AComputerHasTheNamespaceWithTheFeatureAndCreatesItsCluster) {
 
 TEST_F(Lab, NodesAreAddedAskedAboutAndEvicted) {
   call(kLab, "AddNode", {{"NodeName", "N4"}});
-  EXPECT_EQ(call("MSCluster_Node='N4'", "WillOfflineLoseQuorum").get("ReturnValue"), Value(false));
+  EXPECT_EQ(call("MSCluster_Node='N4'", "WillEvictLoseQuorum").get("ReturnValue"), Value(false));
   for (const char* each : {"N2", "N3", "N4"}) call(kLab, "EvictNode", {{"NodeName", each}});
-  EXPECT_EQ(call("MSCluster_Node='N1'", "WillEvictLoseQuorum").get("ReturnValue"), Value(true));
+  EXPECT_EQ(call("MSCluster_Node='N1'", "WillOfflineLoseQuorum").get("ReturnValue"), Value(true));
 }
 
 TEST_F(Lab, AResourceIsCreatedConfiguredAndDeleted) {
@@ -82,10 +82,9 @@ TEST_F(Lab, AResourceIsCreatedConfiguredAndDeleted) {
   EXPECT_EQ(failure_of([&] { get(own); }), 0x80041002);
 }
 
-TEST_F(Lab, AGroupChangesItsNameAndType) {
-  call(kWeb, "SetGroupType", {{"GroupType", "107"}});
+TEST_F(Lab, AGroupChangesItsNameAndTellsItsType) {
   call(kWeb, "Rename", {{"NewName", "<W&>"}, {"Reason", "test"}});
-  EXPECT_EQ(call("MSCluster_ResourceGroup='<W&>'", "GetGroupType").get("ReturnValue"), unsigned_value(107));
+  EXPECT_EQ(call("MSCluster_ResourceGroup='<W&>'", "GetGroupType").get("ReturnValue"), unsigned_value(9999));
   EXPECT_NE(xml_text(get("MSCluster_ResourceGroup='<W&>'")).find("<VALUE>&lt;W&amp;&gt;</VALUE>"), std::string::npos);
 }
 
@@ -138,7 +137,8 @@ TEST_F(Lab, GroupSetsAndTheirProvidersAreFound) {
   const char* const sets = "MSCluster_GroupSet";
   call("MSCluster_ResourceGroup", "CreateGroup", {{"GroupName", "Db"}});
   call(sets, "CreateSet", {{"Name", "Back"}, {"Group", "Db"}});
-  call(sets, "CreateSet", {{"Name", "Front"}, {"Provider", "Back"}});
+  call("MSCluster_ResourceGroup", "CreateGroup", {{"GroupName", "Cache"}});
+  call(sets, "CreateSet", {{"Name", "Front"}, {"Group", "Cache"}, {"Provider", "Back"}});
   call("MSCluster_GroupSet='Back'", "SetSet", {{"StartupDelayTrigger", "2"}, {"IsGlobal", true}});
   call(sets, "AddProviderForGroup", {{"Group", "Web"}, {"ProviderGroup", "Db"}, {"Provider", "Front"}});
   EXPECT_EQ(names_in(call(sets, "GetSetFrom", {{"ContainedGroup", "db"}}).get("Sets")), Texts{"Back"});

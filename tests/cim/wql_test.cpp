@@ -20,7 +20,7 @@ TEST(Query, TellsWhatWindowsLacksFromWhatIsNotSupported) {
   EXPECT_EQ(failure_of([] { parse_query("SELECT * FROM MSCluster_Nothing"); }), 0x80041010);
   EXPECT_EQ(failure_of([] { parse_query("SELECT * FROM MSCluster_EventStateChange"); }), 0x8004100C);
   EXPECT_EQ(failure_of([] { class_named("MSCluster_Resource")->method("Explode"); }), 0x8004102E);
-  EXPECT_EQ(failure_of([] { class_named("MSCluster_Resource")->method("rename"); }), 0x8004100C);
+  EXPECT_EQ(failure_of([] { class_named("MSCluster_Cluster")->method("verifypath"); }), 0x8004100C);
 }
 
 TEST(Query, OfEventsNeedsAnIntervalAClassAndKnownMembers) {

@@ -115,11 +115,6 @@ constexpr MethodBody kObjectMethods[] = {
      [](MethodCall& call) {
        call.output.set("ReturnValue", unsigned_value(tasks::group_type_of(call.subject->handle())));
      }},
-    {"ResourceGroup.SetGroupType",
-     [](MethodCall& call) {
-       tasks::set_common(call.subject->handle(),
-                         {{"GroupType", std::to_string(call.need("GroupType").number("GroupType"))}});
-     }},
     {"ResourceGroup.SetPreferredOwners",
      [](MethodCall& call) {
        tasks::set_preferred_owners(call.subject->handle(), call.need("NodeNames").texts("NodeNames"));
