@@ -33,7 +33,7 @@ Describe 'The fixture' {
 
     It 'creates with windows defaults' {
         $disk = @{ disks = @('1') }
-        $null = New-VirtualClusterFixture -Instant -WindowsDefaults -Computers @{ N1 = $disk; N2 = $disk; N3 = $disk }
+        $null = New-VirtualClusterFixture -Strict -WindowsDefaults -Computers @{ N1 = $disk; N2 = $disk; N3 = $disk }
         (Get-ClusterQuorum).QuorumResource.Name | Should -Be 'Cluster Disk 1'
     }
 

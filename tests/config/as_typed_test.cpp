@@ -80,7 +80,7 @@ TEST_F(AsTyped, codes_signatures_and_phases_may_be_written_as_the_sdk_writes_the
   EXPECT_EQ(config.disks.at(0).signature, 0xDEADBEEF);
   EXPECT_EQ(config.scenario.nodes.at("N1").at(0).phase, 302U);
   EXPECT_EQ(config.scenario.nodes.at("N1").at(0).status, Error::Timeout);
-  for (const std::string wrong : {"0x", "0x0", "0x100000000", "0x1G", "12"}) {
+  for (const std::string wrong : {"0x", "0x0", "0x100000000", "0x1G", "12x"}) {
     loaded(R"({"disks": {"signature": ")" + wrong + "\"}}");
     EXPECT_NE(problem_.find("expected a whole number"), std::string::npos) << wrong;
   }

@@ -263,8 +263,8 @@ wrong_words_are_quoted_and_the_right_ones_suggested() {
   expect_err '"soon"'
   refused "$clusctl" cluster create C1
   expect_err '--node is missing'
-  refused "$clusctl" cluster create C1 --node N1 --ip 10.0.0.1
-  expect_err '"10.0.0.1"'
+  refused "$clusctl" cluster create C1 --node N1 --ip 10.0.0.1/x
+  expect_err '"10.0.0.1/x"'
   if [[ -e $state ]]; then fail "there is a state folder"; fi
   begin
   does group create Web

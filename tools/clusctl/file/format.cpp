@@ -119,8 +119,8 @@ constexpr Syntax kNodeServiceSyntax{"Off, Stopped or Started", nullptr,
                                       return service == kStopped ? Canonical("") : service;
                                     },
                                     node_services};
-constexpr Syntax kVersionSyntax{"a version such as 10.0.17763, or a release such as 2019",
-                                "^[0-9]+(\\.[0-9]+\\.[0-9]+)?$", [](const std::string& text) -> Canonical {
+constexpr Syntax kVersionSyntax{"a version such as 10.0.17763, or a release such as 2019", "^[0-9]+\\.[0-9]+\\.[0-9]+$",
+                                [](const std::string& text) -> Canonical {
                                   if (const auto* release = clus::find_release(text))
                                     return clus::version_text(release->os);
                                   Names parts;

@@ -4,6 +4,7 @@
 
 #include "actions.hpp"
 #include "base/visit.hpp"
+#include "base/windows_release.hpp"
 #include "fault_entries.hpp"
 #include "format.hpp"
 #include "values.hpp"
@@ -32,14 +33,21 @@ JsonObject schema_of_text(const Syntax* syntax) {
   return schema;
 }
 
+// A release may be a number or a string.
+JsonObject schema_with_releases(const Syntax* syntax) {
+  JsonArray releases;
+  for (const clus::WindowsRelease& each : clus::kWindowsReleases)
+    if (each.is_offered) releases.insert(releases.end(), {parse_json(each.name), json_text(std::string(each.name))});
+  return {{"anyOf", {JsonArray{{schema_of_text(syntax)}, {JsonObject{{"enum", {std::move(releases)}}}}}}}};
+}
+
 JsonObject schema_of(Sort sort);
 
 JsonObject schema_of(const Field& field) {
   return std::visit(
       clus::overloaded{
           [&](std::string Object::*) {
-            return takes_numbers(field) ? members_of(R"({"type": ["string", "integer"]})")
-                                        : schema_of_text(field.syntax);
+            return takes_numbers(field) ? schema_with_releases(field.syntax) : schema_of_text(field.syntax);
           },
           [](bool Object::*) { return members_of(R"({"type": "boolean"})"); },
           [](std::uint32_t Object::*) { return members_of(R"({"type": "integer", "minimum": 0})"); },

@@ -55,7 +55,7 @@ FILE = {
     "affinityRules": {"R": {"type": "SameNode", "groups": ["A", "B"]}},
     "registry": {"Agent": {"Port": 80, "Text": "0042"}},
 }
-REFUSED = [("node version N1 2019", "is not a version"), ("node version N3 1.2.3", 'no node "N3"'),
+REFUSED = [("node version N1 2018", "is not a version"), ("node version N3 1.2.3", 'no node "N3"'),
            ("network create Other 10.0.0.0/24", "has this subnet"),
            ("network create Net 10.1.0.0/24", "another network"),
            ('interface address "N1 - Team" 10.1.0.1', "is not a host"),
