@@ -1,4 +1,6 @@
 """Agents are probed on all nodes, and new resources get waits that fit them."""
+import time
+
 from agent import PATH, Agent
 from machines import main, soon
 from real_cluster import PERMISSIONS, SCRIPT, RealCluster
@@ -48,6 +50,20 @@ class Probes(RealCluster):
         self.assertEqual(agent.started_on(), [])
         self.on("n1", "clusnode confirm-off n3")
         self.await_state("Lost", "Online n1")
+
+    def test_a_start_that_only_waits_does_not_clear_what_was_found_on_its_node(self):
+        agent = Agent(self, "Kept", "n2")
+        self.file("n3", PERMISSIONS).write_text(self.permissions)
+        self.on("n2", "touch /run/agent-Kept")
+        self.await_finding('"Kept" is running on n2')
+        self.ctl("role online Kept")
+        self.await_wait("Kept", "n3 has not allowed it")
+        time.sleep(3)  # for some rounds of the prober
+        self.assertIn('"Kept" is running on n2', self.ctl("health", None))
+        self.ctl("resource owners Kept --set n1,n2")
+        self.await_state("Kept", "Online n2")
+        self.await_finding("CLUSTER WARNING")  # of the missing fence agents
+        self.assertEqual(agent.started_on(), ["n2"])
 
     def test_standbys_whose_agents_fail_or_hang_stop_them_before_another_node_starts(self):
         agent = Agent(self, "Sick", "n1")

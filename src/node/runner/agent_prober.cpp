@@ -56,6 +56,15 @@ bool AgentProber::make_way(const std::string& lock) {
   return have_ended;
 }
 
+void AgentProber::note_start(const std::string& lock) {
+  const std::lock_guard guard(mutex_);
+  started_.insert(lock);
+  has_taken_lock_ = true;
+  for (auto& [id, job] : jobs_)
+    if (job.lock == lock) job.monitor.due_ms = 0;
+  changed_.notify_one();
+}
+
 std::vector<model::Duty> AgentProber::stuck_since(Millis time_ms) {
   const std::lock_guard lock(mutex_);
   std::vector<model::Duty> stuck;
@@ -78,6 +87,9 @@ void AgentProber::round() try {
   const std::set<std::string> awaited = read_awaited();
   guard.lock();
   if (has_taken_lock_) return;
+  std::erase_if(started_, [&](const std::string& name) {
+    return std::ranges::none_of(locks, [&](const auto& lock) { return lock.name == name && lock.is_of(shift_); });
+  });
   running_ = std::ranges::count_if(jobs_, [](const auto& each) {
     return is_running(each.second.monitor.result) && each.second.monitor.is_in_time();
   });
@@ -208,7 +220,9 @@ void AgentProber::probe_if_due(Job& job, model::AgentProbe& probe, const std::ve
            (lock.name == grant->lock || lock.resource_id == job.duty.resource_id);
   };
   if (std::ranges::none_of(locks, is_own)) return launch_monitor(job, *grant);
-  probe = {.answers = job.asked};
+  const auto is_started = [&](const runner::Lock& lock) { return is_own(lock) && started_.contains(lock.name); };
+  if (!probe.may_run() || std::ranges::any_of(locks, is_started)) probe = {};
+  probe.answers = job.asked;
 }
 
 // Answers the question itself if the agent may not run. The inspector reports that.

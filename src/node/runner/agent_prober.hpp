@@ -4,7 +4,7 @@
 // It also gives a new resource the timeouts that its agent advises.
 //
 //   - Each question gets an answer within the probe's timeout, even if the agent cannot be killed.
-//   - A probe that fails does not undo an earlier "running". Only "not running", a reboot, the lock or root does.
+//   - A probe that fails does not undo an earlier "running". Only "not running", a reboot, a start here or root does.
 //   - After a probe that fails, the state is unknown. While a start elsewhere waits for that, the agent's "stop" settles
 //     it. A stop that fails makes the resource stuck, like one that the cluster has started.
 //   - No probe overlaps a start on this machine, so it never takes the cluster's own resource for a stray one.
@@ -36,6 +36,9 @@ class AgentProber {
 
   // To be called after this machine has taken the lock. Cancels its probes, and returns whether all have ended.
   bool make_way(const std::string& lock);
+
+  // To be called when a start begins. Only from then on does the lock cover what was found: a stop must follow.
+  void note_start(const std::string& lock);
 
   // Returns the resources of unknown state whose stops have failed since that time or longer, while a start waits.
   std::vector<model::Duty> stuck_since(Millis time_ms);
@@ -95,6 +98,7 @@ class AgentProber {
   bool has_taken_lock_ = false;      // since the round has read the locks
   std::ptrdiff_t running_ = 0;       // probes that are not overdue
   std::map<std::string, Job> jobs_;  // by the id of the resource
+  std::set<std::string> started_;    // the locks of this machine under which a start has begun
 
   Rounds rounds_{std::chrono::milliseconds(50), [this] { round(); }};
 };

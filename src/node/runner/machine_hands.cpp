@@ -163,7 +163,10 @@ Status MachineHands::note_wait(const model::Duty& duty, const std::string& why) 
 }
 
 void MachineHands::begin(const model::Duty& duty, runner::Call call) {
-  calls_.begin(duty, holdings_.at(duty.resource_id).grant, call);
+  const runner::Grant& grant = holdings_.at(duty.resource_id).grant;
+  if (call == runner::Call::Start && std::holds_alternative<runner::ScriptGrant>(grant.what))
+    tools_.prober.note_start(grant.lock);
+  calls_.begin(duty, grant, call);
 }
 
 bool MachineHands::has_alternative(const model::Duty& duty, const runner::Outcome& failure) {
