@@ -188,6 +188,31 @@ class Fencing(RealCluster):
         self.assertEqual(self.switches.off(), ["n3"])
         self.await_finding("fenced n3", "may have run there")
 
+    def test_a_standby_with_a_stray_is_not_fenced_after_a_clean_stop(self):
+        agent = Agent(self, "Parked", "n1")
+        self.on("n3", "touch /run/agent-Parked")
+        self.ctl("role online Parked")
+        self.await_finding('"Parked" is running on n3')
+        self.on("n3", "clusnode stop")
+        time.sleep(LONGER_THAN_THE_GRACE_S)
+        self.assertEqual((self.switches.off(), agent.started_on()), ([], []))
+        self.on("n3", "rm /run/agent-Parked")
+        self.on("n3", "clusnode start")
+        soon(agent.started_on)
+
+    def test_a_lost_standby_is_not_fenced_while_another_stray_holds_up_the_start(self):
+        agent = Agent(self, "Twice", "n1")
+        for machine in ("n2", "n3"):
+            self.on(machine, "touch /run/agent-Twice")
+        self.ctl("role online Twice")
+        self.await_finding('"Twice" is running on n2', '"Twice" is running on n3')
+        self.harm("n3", "cut")
+        time.sleep(LONGER_THAN_THE_GRACE_S)
+        self.assertEqual(self.switches.off(), [])
+        self.on("n2", "rm /run/agent-Twice")
+        soon(agent.started_on)
+        self.assertEqual(self.switches.off(), ["n3"])
+
     def test_root_can_keep_a_failed_stop_from_being_fenced(self):
         self.configure({"n2": {"after_failed_stop": False}}, "n2")
         self.assertIn("has no device", self.on("n2", "clusnode test-fence n2", 1))

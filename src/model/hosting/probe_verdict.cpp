@@ -25,6 +25,12 @@ bool answers_probes(Transaction& tx, const std::string& machine) {
   return shift.takes_orders() && (readiness.shares_fencing || readiness.shift != shift.id);
 }
 
+// A runner that closes its own shift, as for a reboot, marks it as ending.
+bool has_lost_its_shift(Transaction& tx, const std::string& machine) {
+  const Shift shift = shift_of(tx, machine).value_or(Shift{});
+  return !shift.is_open && !shift.is_ending;
+}
+
 // Only a first start waits for that. Somebody attends it, and it follows the set-up that leaves disks mounted.
 std::string objection_to_first_start(Transaction& tx, const Duty& duty, const std::vector<std::string>& refusers) {
   if (run_row_of_agent(tx, duty).number(kNeverStarted) == 0) return {};
@@ -48,12 +54,15 @@ Result<ProbeVerdict> judge_by_probes(Context context, const Duty& duty, const st
   return look<ProbeVerdict>(context, duty.cluster_id, [&](Transaction& tx) -> Result<ProbeVerdict> {
     ProbeVerdict verdict;
     std::vector<std::string> refusers;
+    std::string about_lost;
     for (AgentProbes& other : agent_probes_of_nodes(tx, duty.cluster_id)) {
       if (same_folded(other.machine, machine)) continue;
       const AgentProbe& probe = other.by_resource[duty.resource_id];
-      if (probe.may_run()) verdict.objection = "The resource " + describe_stray(tx, other.machine, probe);
-      if (probe.may_run() && !shift_of(tx, other.machine).value_or(Shift{}).is_open)
-        verdict.lost.push_back(other.machine);
+      if (probe.may_run()) {
+        const bool is_lost = has_lost_its_shift(tx, other.machine);
+        (is_lost ? about_lost : verdict.objection) = "The resource " + describe_stray(tx, other.machine, probe);
+        if (is_lost) verdict.lost.push_back(other.machine);
+      }
       if (!answers_probes(tx, other.machine)) continue;
       if (probe.answers < asked)
         verdict.awaited = other.machine;
@@ -61,6 +70,8 @@ Result<ProbeVerdict> judge_by_probes(Context context, const Duty& duty, const st
         refusers.push_back(other.machine);
     }
     if (verdict.objection.empty()) verdict.objection = objection_to_first_start(tx, duty, refusers);
+    if (!verdict.objection.empty() || !verdict.awaited.empty()) verdict.lost.clear();
+    if (verdict.objection.empty()) verdict.objection = about_lost;
     return verdict;
   });
 }

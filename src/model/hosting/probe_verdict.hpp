@@ -8,7 +8,7 @@ namespace clus::model {
 struct ProbeVerdict {
   std::string objection{};          // it may run elsewhere, in whole sentences
   std::string awaited{};            // a machine that is up, and has not answered yet
-  std::vector<std::string> lost{};  // the machines without a lease on which it may run
+  std::vector<std::string> lost{};  // the lost machines on which it may run, if no other node holds up the start
 };
 
 // Judges a start on `machine`, which took the resource's lock at revision `asked`.

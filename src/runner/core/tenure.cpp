@@ -42,8 +42,11 @@ void Tenure::hear(const Renewal& renewal, const store::TxnResult& result, Millis
   until_ms_ = std::max(until_ms_, renewal.until_ms);
 }
 
+// The mark tells this from a shift that others have closed, whose machine is lost.
 store::Txn Tenure::closing() const {
-  return {.guards = guards_before({shift(), pulse_.count + 1}), .then = closing_of(shift())};
+  model::Shift ended = shift();
+  ended.is_ending = true;
+  return {.guards = guards_before({shift(), pulse_.count + 1}), .then = closing_of(ended)};
 }
 
 store::Txn notice_of_end(model::Shift shift) {
