@@ -98,6 +98,15 @@ class Probes(RealCluster):
         self.allow("Above")
         self.ctl("role online Below --wait")
 
+    def test_a_dependency_that_ends_with_its_processes_excuses_no_failed_probe(self):
+        helper = Agent(self, "Helper", "n1", "--ends-with-processes")
+        self.add("Volume", SCRIPT, "Helper", "Helper", ScriptFilepath=PATH, name="Volume")
+        helper.flag("n2", "monitor-fails").with_stem("Volume").touch()
+        self.on("n2", "touch /run/agent-Volume")
+        self.allow("Volume")
+        self.ctl("role online Helper --wait")
+        self.assertNotIn("agent-Volume", self.on("n2", "ls /run").split())
+
     def test_only_the_first_start_waits_for_a_possible_owner_that_has_not_allowed_the_agent(self):
         Agent(self, "New", "n1")
         self.file("n3", PERMISSIONS).write_text(self.permissions)

@@ -87,10 +87,15 @@ bool needs_other_agent(const failover::Group& group, std::size_t agent) {
   });
 }
 
-Result<bool> needs_other_agent(Context context, const Duty& duty) {
-  return look<bool>(context, duty.cluster_id, [&](Transaction& tx) -> Result<bool> {
+Result<std::vector<std::string>> read_needed_resources(Context context, const Duty& duty) {
+  using Needed = std::vector<std::string>;
+  return look<Needed>(context, duty.cluster_id, [&](Transaction& tx) -> Result<Needed> {
     const auto hosted = Hosting(tx, context, duty.cluster_id).load_resource_with_group(duty.resource_id);
-    return hosted && needs_other_agent(hosted->group, hosted->at);
+    Needed needed;
+    if (!hosted) return needed;
+    for (const std::size_t at : failover::with_needs(hosted->group, hosted->at))
+      if (at != hosted->at) needed.push_back(hosted->group.resources[at].id);
+    return needed;
   });
 }
 

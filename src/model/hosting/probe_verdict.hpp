@@ -20,6 +20,8 @@ Result<bool> has_waiting_start(Context context, const Duty& duty);
 
 // Returns whether an agent depends on another one. Its files may then be on a disk that only the owner has.
 bool needs_other_agent(const failover::Group& group, std::size_t agent);
-Result<bool> needs_other_agent(Context context, const Duty& duty);
+
+// Returns the ids of all that the resource depends on, directly or not.
+Result<std::vector<std::string>> read_needed_resources(Context context, const Duty& duty);
 
 }  // namespace clus::model

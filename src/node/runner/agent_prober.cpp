@@ -146,28 +146,34 @@ std::set<std::string> AgentProber::read_awaited() {
 
 // "Unknown" is a safe answer also to a question that came after the probe had begun.
 void AgentProber::note_state(const Job& job, model::AgentProbe& probe, const runner::AgentState& state) {
+  const bool stays_unknown = state.is_unknown && job.excusers.empty();
   probe = {.runs = state.runs.value_or(probe.runs),
            .trouble = state.trouble,
-           .answers = state.is_unknown ? job.asked : std::max(probe.answers, job.monitor.answers),
+           .answers = stays_unknown ? job.asked : std::max(probe.answers, job.monitor.answers),
            .is_unknown = state.is_unknown && job.stopped_for != job.asked};
 }
 
 void AgentProber::note_stopped(Job& job, model::AgentProbe& probe, store::Revision question) {
   if (question != job.asked) return;
   job.stopped_for = question;
+  job.is_absent = job.lingers;
   probe.runs = probe.is_unknown = false;
 }
 
 // A call that cannot be killed counts as failed from its timeout on.
 void AgentProber::collect(Job& job, model::AgentProbe& probe) {
   if (has_result(job.monitor.result)) {
-    const runner::AgentState state = job.monitor.result.get();
+    const auto [state, excusers] = job.monitor.result.get();
     if (!job.monitor.cancel.stop_requested()) {
+      job.excusers = excusers;
+      // An unknown state holds up the role by itself, until a stop has settled it.
+      if (!state.is_unknown) job.is_absent = job.lingers && !state.runs.value_or(true);
       note_state(job, probe, state);
       const bool is_settled = !probe.runs && probe.trouble.empty();
       job.monitor.due_ms = boot_ms() + (is_settled ? kBetweenAgentProbes_ms : kBetweenUnsettledProbes_ms);
     }
   } else if (job.monitor.result.valid() && !job.monitor.is_in_time()) {
+    job.excusers.clear();
     job.monitor.answers = job.asked;
     job.monitor.cancel.request_stop();  // a late result would be older than that question
     note_state(job, probe, {.trouble = "The action \"monitor\" of its agent hangs.", .is_unknown = job.lingers});
@@ -183,6 +189,14 @@ void AgentProber::collect(Job& job, model::AgentProbe& probe) {
   if (!job.stuck_ms) job.stuck_ms = boot_ms();
 }
 
+// An error is usual for an agent whose files are on the role's disk. The agent of that disk answers for both.
+bool AgentProber::is_excused(const Job& job) const {
+  return std::ranges::any_of(job.excusers, [&](const std::string& id) {
+    const auto needed = jobs_.find(id);
+    return needed != jobs_.end() && needed->second.is_absent;
+  });
+}
+
 void AgentProber::tend(const model::Duty& duty, const std::vector<runner::Lock>& locks, bool is_awaited) {
   Job& job = jobs_[duty.resource_id];
   model::AgentProbe& probe = found_.by_resource[duty.resource_id];
@@ -195,6 +209,7 @@ void AgentProber::tend(const model::Duty& duty, const std::vector<runner::Lock>&
     is_held_here = is_held_here || (is_own && (is_its || lock.name == job.lock));
   }
   collect(job, probe);
+  if (is_excused(job)) probe.is_unknown = false;
   if (probe.may_run() && take_stop_confirmation(files_, duty.resource_id) && !probe.trouble.empty())
     note_stopped(job, probe, job.asked);
   const bool needs_stop = is_awaited && is_held_elsewhere && !is_held_here && probe.is_unknown && !probe.runs &&
@@ -230,13 +245,13 @@ std::optional<runner::Grant> AgentProber::grant_for(Job& job, model::AgentProbe&
   const runner::Verdict verdict = permissions_->judge(job.duty, {}, [](const runner::Grant&) { return false; });
   if (const auto* const grant = std::get_if<runner::Grant>(&verdict)) return *grant;
   const auto& refusal = std::get<runner::Outcome>(verdict);
+  job.is_absent = false;
   probe.trouble = probe.may_run() ? refusal.why : "";
   probe.answers = job.asked;
   probe.is_refused = refusal.status == Error::AccessDenied;
   return std::nullopt;
 }
 
-// An error is usual for an agent whose files are on the role's disk. The agent of that disk answers for both.
 void AgentProber::launch_monitor(Job& job, const runner::Grant& grant) {
   const Millis timeout_ms = probe_timeout_of(job.duty);
   job.lock = grant.lock;
@@ -244,11 +259,10 @@ void AgentProber::launch_monitor(Job& job, const runner::Grant& grant) {
   job.monitor = {
       .answers = job.asked, .due_ms = job.monitor.due_ms, .overdue_ms = boot_ms() + timeout_ms + kToKillAgent_ms};
   const auto monitor = [this, grant, timeout_ms, duty = job.duty](const std::stop_token& token) {
-    runner::AgentState state = processes_.probe(grant, timeout_ms, token);
-    if (!state.is_unknown || state.has_timed_out) return state;
-    const auto is_excused = model::needs_other_agent(site_.context(), duty);
-    state.is_unknown = !is_excused || !*is_excused;
-    return state;
+    Monitored found{processes_.probe(grant, timeout_ms, token)};
+    if (!found.state.is_unknown || found.state.has_timed_out) return found;
+    if (const auto needed = model::read_needed_resources(site_.context(), duty)) found.excusers = *needed;
+    return found;
   };
   job.monitor.result = std::async(std::launch::async, monitor, job.monitor.cancel.get_token());
   ++running_;

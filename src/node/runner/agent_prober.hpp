@@ -54,12 +54,19 @@ class AgentProber {
     bool is_in_time() const { return result.valid() && boot_ms() < overdue_ms; }
   };
 
+  struct Monitored {
+    runner::AgentState state{};
+    std::vector<std::string> excusers{};  // the resources whose absence would explain its error
+  };
+
   struct Job {
     model::Duty duty{};
     bool lingers = false;
     std::string lock{};
     store::Revision asked = 0;
-    Call<runner::AgentState> monitor{};
+    bool is_absent = false;               // it lingers, and a probe or a stop has shown that it does not run here
+    std::vector<std::string> excusers{};  // of the last probe
+    Call<Monitored> monitor{};
     Call<runner::Outcome> stop{};
     std::optional<store::Revision> stopped_for{};  // the question that a stop has answered, whatever later probes fail
     std::optional<Millis> stuck_ms{};
@@ -75,6 +82,7 @@ class AgentProber {
   static void note_state(const Job& job, model::AgentProbe& probe, const runner::AgentState& state);
   static void note_stopped(Job& job, model::AgentProbe& probe, store::Revision question);
   static void collect(Job& job, model::AgentProbe& probe);
+  bool is_excused(const Job& job) const;
   void tend(const model::Duty& duty, const std::vector<runner::Lock>& locks, bool is_awaited);
   void probe_if_due(Job& job, model::AgentProbe& probe, const std::vector<runner::Lock>& locks);
   std::optional<runner::Grant> grant_for(Job& job, model::AgentProbe& probe);
