@@ -1,7 +1,7 @@
 # The catalog: the constants, tables and syntax that describe any cluster. It knows no store and has no state, so clusctl
 # can check a cluster file with it.
 set(shown ${PROJECT_BINARY_DIR}/layers/catalog/model)
-foreach(name dependency names object_kind record state/addresses/subnet
+foreach(name dependency names object_kind record state/addresses/subnet state/nodes/release_defaults
     state/objects/common_properties state/objects/plan state/objects/private_properties state/objects/property
     state/objects/standard_objects state/resources/standard_types)
   clus_expose(${CMAKE_CURRENT_SOURCE_DIR}/${name}.hpp ${shown}/${name}.hpp)

@@ -123,6 +123,16 @@ class NetBios(unittest.TestCase):
                 self.assertRegex(lab.ctl("export"), '"EnableNetBIOS": 2')
                 self.assertIn("Nothing to change", lab.ctl("apply", str(lab.folder / "file.json")))
 
+    def test_a_strict_file_keeps_or_overrides_the_defaults_of_the_release(self):
+        given = {"A": {}, "B": {"RestartPeriod": 900000, "RetryPeriodOnFailure": 3600000}}
+        resources = {name: {"type": "IP Address", "offline": True, "properties": own} for name, own in given.items()}
+        with Lab(["N1"], config={"strict": True}) as lab:
+            apply(lab, {"Web": {"resources": resources}})
+            self.assertIn("Nothing to change", lab.ctl("apply", str(lab.folder / "file.json")))
+            exported = json.loads(lab.ctl("export"))["groups"]["Web"]["resources"]
+            self.assertEqual(600000, exported["A"]["properties"]["RestartPeriod"])
+            self.assertNotIn("properties", exported["B"])
+
     def test_a_strict_file_has_none_unless_it_says_so(self):
         given = {"A": {}, "B": {"EnableNetBIOS": 1}, "C": {"EnableNetBIOS": 2}}
         resources = {name: {"type": "IP Address", "offline": True, "private": own} for name, own in given.items()}

@@ -14,6 +14,7 @@
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/release_defaults.hpp"
+#include "model/state/nodes/releases.hpp"
 #include "model/state/objects/object_names.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"

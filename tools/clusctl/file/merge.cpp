@@ -138,6 +138,9 @@ class Merge {
   void keep_settings(Object& object, const Object& present) const {
     keep_values(object.common, present.common, false);
     keep_values(object.own, present.own, false);
+    for (const auto& [folded, usual] : release_defaults(object))
+      if (const Setting* has = setting_in(present.common, usual.name); has && *has == usual)
+        object.common.emplace(folded, usual);
     for (const auto& [folded, setting] : present.own)  // what a program or a resource DLL keeps there
       if (rest_ == Rest::Stays && default_setting(object, Scope::Private, setting.name).data.empty())
         object.own.emplace(folded, setting);

@@ -9,6 +9,7 @@
 #include "base/windows_release.hpp"
 #include "clusapi.h"
 #include "config/config.hpp"
+#include "model/state/nodes/release_defaults.hpp"
 #include "model/state/objects/common_properties.hpp"
 #include "model/state/objects/private_properties.hpp"
 #include "model/state/objects/standard_objects.hpp"
@@ -163,10 +164,24 @@ Settings initial_settings(const Object& object) {
   return settings;
 }
 
+Settings release_defaults(const Object& object) {
+  clus::model::Record key;
+  if (!is_strict()) return {};
+  if (object.sort == Sort::Cluster) clus::model::set_cloud_defaults(key);
+  if (object.sort == Sort::Resource || object.sort == Sort::Volume)
+    clus::model::set_resource_defaults(key, clus::kDefaultRelease.highest_version);
+  Settings settings;
+  for (const clus::model::Value& each : key.values)
+    put(settings, {each.name, static_cast<std::uint32_t>(each.type), each.data});
+  return settings;
+}
+
 // A metric or a functional level that is set differs from one that the cluster chooses, whatever it is. So does a
 // setting of resiliency. An address is leased anew.
 void drop_defaults(Object& object) {
+  const Settings of_release = object.present ? Settings() : release_defaults(object);
   std::erase_if(object.common, [&](const auto& each) {
+    if (each.second.line != 0 && of_release.contains(each.first)) return false;  // the file overrides it
     const std::string& name = each.second.name;
     const bool is_choice = name == "Metric" || name == clus::model::kFunctionalLevel || is_of_resiliency(name);
     return !is_choice && each.second == default_setting(object, Scope::Common, name);

@@ -23,6 +23,8 @@ bool is_strict();
 
 // Returns the private properties that the library stores when it creates the object.
 Settings initial_settings(const Object& object);
+// Returns the common properties that strict mode may give such an object. They stay if a file leaves them out.
+Settings release_defaults(const Object& object);
 
 void drop_defaults(Object& object);
 

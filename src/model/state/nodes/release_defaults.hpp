@@ -2,7 +2,9 @@
 // The defaults in which a release of Windows differs from the documentation. A simulated cluster gets them if it is
 // created in strict mode. They are stored with each object, so released libraries see the same values.
 // Source: the property lists that windows_exporter has recorded on Windows Server 2022 in Azure.
-#include "model/state/nodes/releases.hpp"
+#include "base/strict.hpp"
+#include "base/windows_release.hpp"
+#include "model/record.hpp"
 
 namespace clus::model {
 
