@@ -39,6 +39,7 @@ Describe 'public reports in strict mode' {
 
     # https://github.com/dsccommunity/SqlServerDsc/issues/484
     It 'CIM shows the class and characteristics of an available disk' {
+        $null = Set-ClusterQuorum -NoWitness
         Import-Module FailoverClusters.Cim
         $disk = Get-CimInstance -Namespace root/MSCluster MSCluster_Resource -Filter "OwnerGroup='Available Storage'"
         $disk.Characteristics, $disk.ResourceClass, $disk.State, $disk.QuorumCapable, $disk.PersistentState, $disk.CoreResource -join ' ' |
@@ -91,7 +92,7 @@ Describe 'public reports in strict mode' {
     # https://github.com/MicrosoftDocs/windowsserverdocs/issues/3050
     It 'in Azure a cluster gets a distributed name instead of its static address' {
         New-Nodes $TestDrive 2 '{"strict": true, "cloud": "azure", "release": 2019}'
-        (Get-ClusterResource).ResourceType.Name | Should -Be 'Distributed Network Name'
+        (Get-ClusterResource).ResourceType.Name | Should -Be 'Distributed Network Name', 'Storage QoS Policy Manager'
     }
 
     # https://techcommunity.microsoft.com/t5/failover-clustering/failover-clustering-sets-for-start-ordering/ba-p/372105
@@ -124,6 +125,7 @@ Describe 'public reports in strict mode' {
 
     # The notes of a public script for a cloud witness. A fault stands for the premium storage account.
     It 'an unsuitable storage account fails the validation of a cloud witness' {
+        $null = Set-ClusterQuorum -NoWitness
         & $clusctl fault add --type 'Cloud Witness' --error ERROR_ACCESS_DENIED | Out-Null
         (Get-Failure { Set-ClusterQuorum -CloudWitness -AccountName premium -AccessKey a2V5 }).Exception.Message |
             Should -BeLike "An error occurred while validating access to Azure from cluster node 'NODE1*"

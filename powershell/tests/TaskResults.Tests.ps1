@@ -18,6 +18,8 @@ BeforeAll {
 }
 
 Describe 'tasks' {
+    AfterEach { Remove-VirtualClusterFixture }
+
     It 'removes a new cluster with the groups of its release' {
         $lab = New-Lab -Strict -Release 2025
         (Get-ClusterGroup).Name | Should -Contain 'User Manager Group'

@@ -132,7 +132,7 @@ void ensure_resource_type(const Handle& cluster, const std::string& type, const 
   constexpr DWORD kLooksAlive_ms = 5000, kIsAlive_ms = 60'000;
   const DWORD code = CreateClusterResourceType(cluster.cluster(), wide(type).c_str(), wide(type).c_str(),
                                                wide(dll).c_str(), kLooksAlive_ms, kIsAlive_ms);
-  if (code != ERROR_ALREADY_EXISTS) check(code);
+  if (code != ERROR_OBJECT_ALREADY_EXISTS) check(code);
 }
 
 std::string free_name(const Handle& cluster, const std::string& wanted, const std::string& own) {

@@ -59,7 +59,7 @@ Examined examine(const Caller& caller, const std::optional<Handle>& cluster, con
     nlohmann::json status =
         test_request({}, "computer status", {{"name", name}, {"with", Texts{"system", "features"}}});
     if (!status.at("answers").get<bool>())
-      it.silent.push_back(name + " does not answer, because it is " +
+      it.silent.push_back("Computer " + name + " does not answer, because it is " +
                           (status.at("power") == "Off" ? "switched off." : "cut off."));
     else if (status.at("simulated").get<bool>())
       it.computers.push_back(std::move(status));

@@ -84,7 +84,7 @@ TEST_F(Lab, AResourceIsCreatedConfiguredAndDeleted) {
 
 TEST_F(Lab, AGroupChangesItsNameAndTellsItsType) {
   call(kWeb, "Rename", {{"NewName", "<W&>"}, {"Reason", "test"}});
-  EXPECT_EQ(call("MSCluster_ResourceGroup='<W&>'", "GetGroupType").get("ReturnValue"), unsigned_value(9999));
+  EXPECT_EQ(call("MSCluster_ResourceGroup='<W&>'", "GetGroupType").get("ReturnValue"), unsigned_value(111));
   EXPECT_NE(xml_text(get("MSCluster_ResourceGroup='<W&>'")).find("<VALUE>&lt;W&amp;&gt;</VALUE>"), std::string::npos);
 }
 

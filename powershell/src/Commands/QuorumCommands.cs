@@ -71,23 +71,25 @@ public sealed class SetClusterQuorumCommand : ClusterObjectCommand
             : FileShareWitness != null ? (Witness.FileShare, FileShareWitness)
             : CloudWitness ? (Witness.Cloud, AccountName)
             : (Witness.Resource, One(connection, Kinds.Resource, DiskWitness ?? DiskOnly).Key);
+        ClusterGroup Core() => Kinds.Group.All(connection).First(group => group.GroupType == GroupType.Cluster);
+        var firstOwner = CloudWitness ? Core().OwnerNode.Name : null; // A witness that fails moves its group.
         try
         {
             Perform(connection, "witness set", ("kind", (int)kind), ("target", target), ("endpoint", CloudWitness ? Endpoint : null), ("only", DiskOnly != null));
         }
         catch (Win32Failure failure) when (failure.Kind != TaskError.Call)
         {
-            throw Explain(failure, Kinds.Group.All(connection).First(group => group.GroupType == GroupType.Cluster));
+            throw Explain(failure, Core(), firstOwner);
         }
 
         WriteObject(new ClusterQuorumSettings(connection));
     });
 
-    private ClusterCmdletException Explain(Win32Failure failure, ClusterGroup core)
+    private ClusterCmdletException Explain(Win32Failure failure, ClusterGroup core, string? firstOwner)
     {
         if (failure.Kind == TaskError.WitnessNotCreated) return Errors.Of(failure, $"creating resource '{failure.Subject}' for the clustered role '{core.Label}'");
         var message = CloudWitness
-            ? $"An error occurred while validating access to Azure from cluster node '{core.OwnerNode.Name}'."
+            ? $"An error occurred while validating access to Azure from cluster node '{firstOwner}'."
             : $"There was an error configuring the file share witness '{FileShareWitness}'.";
         return new ClusterCmdletException(null, ErrorCategory.NotSpecified, message, failure.Code, failure.Explanation)
         {
