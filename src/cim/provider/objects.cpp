@@ -350,11 +350,4 @@ Subjects witness_of(Connection& connection) {
   return objects_named(connection, CLUS_OBJECT_RESOURCE, {Quorum(connection).resource});
 }
 
-std::string group_of_type(Connection& connection, CLUSGROUP_TYPE type) {
-  for (const SubjectPtr& group : list_groups(connection))
-    if (group->common("GroupType") == unsigned_value(type)) return group->name;
-  throw Failure(Code::NotFound, "The cluster has no group of type " + std::to_string(type) + '.',
-                ERROR_GROUP_NOT_FOUND);
-}
-
 }  // namespace clus::cim

@@ -16,7 +16,4 @@ Subjects all_objects(Connection& connection, CLUSTER_CONTROL_OBJECT kind);
 // Returns the quorum resource, if there is one.
 Subjects witness_of(Connection& connection);
 
-// Returns the name of the first group of this type.
-std::string group_of_type(Connection& connection, CLUSGROUP_TYPE type);
-
 }  // namespace clus::cim
