@@ -49,6 +49,14 @@ bool only_counts_up(const ChangedRecord& record) {
   });
 }
 
+// A line that changes much counts as one that is missing and one that is added.
+bool has_replaced_alarm(const OutputChange& change) {
+  std::vector<OutputValue> gone;
+  for (const OutputRecord& each : change.missing) gone.insert(gone.end(), each.values.begin(), each.values.end());
+  return std::ranges::any_of(change.added, [&](const auto& each) { return replaces_alarm(gone, each.values); }) ||
+         std::ranges::any_of(change.changed, [](const auto& each) { return replaces_alarm(each.gone, each.come); });
+}
+
 class Comparison {
  public:
   Comparison(const Trial& trial, const std::vector<Trial>& undisturbed, const Criteria& criteria)
@@ -185,7 +193,7 @@ class Comparison {
       says_ok |= gives_all_clear(each.come);
       (names_failure(each.come, new_codes_) ? reports : states_other_value) = true;
     }
-    if (had_alarm && says_ok) return wrong_result(kLostAlarm);
+    if ((had_alarm && says_ok) || has_replaced_alarm(change)) return wrong_result(kLostAlarm);
     Finding found = wrong_result(kWrongOutput);
     if (trial_.seen.has_retried && change.missing.empty() && !reports &&
         std::ranges::all_of(change.changed, only_counts_up))

@@ -61,6 +61,35 @@ bool is_failure_flag(const OutputValue& value) {
   return has_any_of(name, {" SUCCESS ", " REACHABLE "}) || (value.is_field && has_any_of(name, {" OK ", " HEALTHY "}));
 }
 
+bool is_one_of(const std::string& text, Vocabulary all) {
+  return std::ranges::find(all, clus::fold_case(text)) != all.end();
+}
+
+bool is_count(const std::string& text) {
+  return !text.empty() && text.find_first_not_of("0123456789") == std::string::npos;
+}
+
+// In "OK: 0 down", the number is no flag.
+bool is_health_flag(const OutputValue& value) {
+  const std::string name = spaced_words(value.name);
+  return has_any_of(name, {" OK ", " HEALTHY "}) && !has_any_of(name, {" NOT "}) && !has_failure_word(name) &&
+         (value.is_field || !is_count(value.text));
+}
+
+bool is_alarm(const OutputValue& value) {
+  if (is_health_flag(value)) return is_one_of(value.text, {"FALSE", "NO", "0"});
+  return has_failure_word(spaced_words(value.text)) || is_one_of(value.text, {"DOWN", "DEGRADED"});
+}
+
+// Not so in "not OK", "2 ok", "healthy: false" or "cannot tell whether it is OK".
+bool is_all_clear(const OutputValue& value, bool follows_failure, bool is_last) {
+  if (is_health_flag(value)) return is_one_of(value.text, {"TRUE", "YES", "1"});
+  if (!is_one_of(value.text, {"OK", "HEALTHY", "PASSED"})) return false;
+  if (value.is_field || is_one_of(value.name, {"STATUS", "STATE"})) return true;
+  if (follows_failure || is_count(value.name) || is_one_of(value.name, {"NO", "NOT"})) return false;
+  return is_last || value.text == clus::fold_case(value.text);
+}
+
 }  // namespace
 
 bool names_failure(const std::vector<OutputValue>& values, const std::set<std::uint32_t>& codes) {
@@ -78,6 +107,17 @@ bool names_failure(const std::vector<OutputValue>& values, const std::set<std::u
 
 bool gives_all_clear(const std::vector<OutputValue>& values) {
   return !names_failure(values) && has_any_of(stated_words(values), {" OK ", " HEALTHY ", " PASSED "});
+}
+
+bool replaces_alarm(const std::vector<OutputValue>& gone, const std::vector<OutputValue>& come) {
+  bool follows_failure = false;
+  for (const OutputValue& value : come) {
+    const auto was_alarm = [&](const OutputValue& each) { return each.name == value.name && is_alarm(each); };
+    if (is_all_clear(value, follows_failure, &value == &come.back()) && std::ranges::any_of(gone, was_alarm))
+      return true;
+    follows_failure |= has_failure_word(spaced_words(value.text));
+  }
+  return false;
 }
 
 // PowerShell 7 begins with "Verb-Noun:", and Windows PowerShell with "Verb-Noun :".
