@@ -83,6 +83,19 @@ TEST(ExploreComparison, masks_only_the_value_that_varies) {
   EXPECT_EQ(verdict_of(compare(disturbed_run("id=c3 nodes=0"), usual, {})), "finding");
 }
 
+TEST(ExploreComparison, takes_no_count_for_an_error_code) {
+  const auto verdict = [](const char* usual, const char* seen) {
+    Trial trial = disturbed_run(seen);
+    trial.seen.failures = {{"OpenClusterGroup", 5}};
+    return verdict_of(compare(trial, {usual_run(usual)}, {}));
+  };
+  EXPECT_EQ(verdict("groups: 6", "groups: 5"), "finding");
+  EXPECT_EQ(verdict(R"({"groups":6})", R"({"groups":5})"), "finding");
+  EXPECT_EQ(verdict("groups: 6", "groups: Fehler 5"), "clean");
+  EXPECT_EQ(verdict("rc=0", "rc=5"), "clean");
+  EXPECT_EQ(verdict("code=200", "code=5"), "clean");
+}
+
 TEST(ExploreComparison, reads_utf16_beside_utf8) {
   EXPECT_EQ(decoded_lines("x\n\xFF\xFEn\0\xE4\0\r\0\n\0\x16\x04\n\0y\n"sv), (Lines{"x", "n\xC3\xA4", "\xD0\x96", "y"}));
   EXPECT_EQ(decoded_lines("\xFE\xFF\0n\0\n\0"sv), Lines{"n"});

@@ -191,7 +191,8 @@ class Comparison {
     for (const ChangedRecord& each : change.changed) {
       had_alarm |= names_failure(each.gone);
       says_ok |= gives_all_clear(each.come);
-      (names_failure(each.come, new_codes_) ? reports : states_other_value) = true;
+      const auto codes = without_counts(new_codes_, each.gone, each.come);
+      (names_failure(each.come, codes) ? reports : states_other_value) = true;
     }
     if ((had_alarm && says_ok) || has_replaced_alarm(change)) return wrong_result(kLostAlarm);
     Finding found = wrong_result(kWrongOutput);

@@ -105,6 +105,20 @@ bool names_failure(const std::vector<OutputValue>& values, const std::set<std::u
          std::ranges::any_of(codes, is_named);
 }
 
+std::set<std::uint32_t> without_counts(std::set<std::uint32_t> codes, const std::vector<OutputValue>& gone,
+                                       const std::vector<OutputValue>& come) {
+  for (const OutputValue& value : come) {
+    const auto was_count = [&](const OutputValue& each) {
+      return each.name == value.name && is_count(each.text) && each.text != "0";
+    };
+    if (has_any_of(spaced_words(value.name), {" CODE ", " STATUS "})) continue;
+    std::erase_if(codes, [&](std::uint32_t code) {
+      return value.text == std::to_string(code) && std::ranges::any_of(gone, was_count);
+    });
+  }
+  return codes;
+}
+
 bool gives_all_clear(const std::vector<OutputValue>& values) {
   return !names_failure(values) && has_any_of(stated_words(values), {" OK ", " HEALTHY ", " PASSED "});
 }

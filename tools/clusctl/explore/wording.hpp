@@ -9,6 +9,10 @@ namespace clusctl::explore {
 // Returns whether values name a failure or one of its codes. "errors: 0" does not, and "success: false" does.
 bool names_failure(const std::vector<OutputValue>& values, const std::set<std::uint32_t>& codes = {});
 
+// Leaves out a code that only equals a new count, as when "groups: 6" becomes "groups: 5". A 0 may have been a code.
+std::set<std::uint32_t> without_counts(std::set<std::uint32_t> codes, const std::vector<OutputValue>& gone,
+                                       const std::vector<OutputValue>& come);
+
 // Returns whether they say that all is well, and name no failure.
 bool gives_all_clear(const std::vector<OutputValue>& values);
 
