@@ -96,6 +96,16 @@ TEST(ExploreComparison, takes_no_count_for_an_error_code) {
   EXPECT_EQ(verdict("code=200", "code=5"), "clean");
 }
 
+TEST(ExploreComparison, takes_no_varying_line_for_a_report) {
+  Trial first = usual_run("A\nB"), second = first;
+  first.seen.errors = {"[4711] starting"};
+  second.seen.errors = {"[4712] starting"};
+  const Trial silent = disturbed_run("A", "[4713] starting");
+  EXPECT_EQ(verdict_of(compare(silent, {first}, {})), "doubt");
+  EXPECT_EQ(verdict_of(compare(silent, {first, second}, {})), "finding");
+  EXPECT_EQ(verdict_of(compare(disturbed_run("A", "[4713] starting\n[4713] skipping"), {first, second}, {})), "clean");
+}
+
 TEST(ExploreComparison, reads_utf16_beside_utf8) {
   EXPECT_EQ(decoded_lines("x\n\xFF\xFEn\0\xE4\0\r\0\n\0\x16\x04\n\0y\n"sv), (Lines{"x", "n\xC3\xA4", "\xD0\x96", "y"}));
   EXPECT_EQ(decoded_lines("\xFE\xFF\0n\0\n\0"sv), Lines{"n"});

@@ -207,6 +207,9 @@ class Comparison {
     const OutputChange errors = change_of(&Observation::errors);
     const bool is_unhandled = has_unhandled_error(errors);
     if (reports || (!is_unhandled && !(errors.added.empty() && errors.changed.empty()))) {
+      // One run does not tell whether a usual line only varies, as by a process ID. A doubt leads to a further run.
+      if (!states_result && !reports && undisturbed_.size() < 2 && !usual_.seen.errors.empty())
+        return doubtful(found, "the command prints less, and its standard error may differ in every run");
       if (!states_result) return std::nullopt;
       return doubtful(found, "the command reports an error, but also prints a different result and exits with 0");
     }

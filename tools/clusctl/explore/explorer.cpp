@@ -98,9 +98,13 @@ class Explorer {
       std::erase_if(trial.findings, [&](const Finding& each) {
         return !repeated.insert(each.id).second && is_late && !confirmed.contains(each.id);
       });
-      try {
-        if (trial.disturbance != kUndisturbed && has_news(trial)) repeat_alone(trial);
+      const auto resolve_doubt = [&] {
         if (has_doubtful_result(trial) && !knows_what_varies_ && !is_late) judge_by_further_run(trial);
+      };
+      try {
+        resolve_doubt();  // it may become a finding, which is then repeated
+        if (trial.disturbance != kUndisturbed && has_news(trial)) repeat_alone(trial);
+        resolve_doubt();
       } catch (const Failure&) {  // its findings stand as they are
         has_broken_run_ = true;
       }
