@@ -144,8 +144,11 @@ TEST(ExploreComparison, doubts_a_program_that_gives_up_at_a_pending_operation) {
 }
 
 TEST(ExploreComparison, tells_an_alarm_from_a_failure_without_a_disturbance) {
-  Trial first = usual_run("", 2);
-  EXPECT_EQ(verdict_of(failure_of_undisturbed(first, true, {})), "clean");
+  Trial first = usual_run("cannot read settings", 2);
+  const Finding alarm = failure_of_undisturbed(first, true, {}).value_or(Finding{});
+  ASSERT_TRUE(alarm.is_doubtful);
+  EXPECT_NE(alarm.details.at(0).find("cannot read settings"), std::string::npos);
+  EXPECT_EQ(verdict_of(failure_of_undisturbed(first, true, {.expected_status = 2})), "clean");
   EXPECT_EQ(verdict_of(failure_of_undisturbed(first, false, {})), "finding");
   first.seen.failures = {{"OpenClusterGroup", 5013}};
   EXPECT_EQ(verdict_of(failure_of_undisturbed(first, true, {})), "finding");

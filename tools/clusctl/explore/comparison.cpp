@@ -230,6 +230,17 @@ class Comparison {
   Lines differences_;
 };
 
+std::string last_words_of(const Observation& run) {
+  constexpr std::size_t kLongest = 150;
+  std::string text;
+  for (const Lines* const lines : {&run.output, &run.errors}) {
+    if (lines->empty()) continue;
+    const std::string line = lines->back().substr(0, kLongest);
+    text += (text.empty() ? "\"" : " and \"") + line.substr(0, clus::valid_utf8(line)) + '"';
+  }
+  return text.empty() ? "It prints nothing." : "Its output ends with " + text + ".";
+}
+
 }  // namespace
 
 bool needs_comparison(const Trial& trial) {
@@ -250,7 +261,13 @@ std::optional<Finding> failure_of_undisturbed(const Trial& first, bool has_other
   found.details = {"It exits with " + status + ". If this result is correct, pass --expect-status " + status + "."};
   if (criteria.expected_status || prints_any_of(first.seen, criteria.failure_texts)) return found;
   const bool has_failed_call = !first.seen.failures.empty();
-  if (first.status != 0) return has_other_status && !has_failed_call ? std::nullopt : std::optional(found);
+  if (first.status != 0) {
+    if (!has_other_status || has_failed_call) return found;
+    found.is_doubtful = true;
+    found.text = "the status without a disturbance is taken for an alarm, but may be a failure";
+    found.details.front().insert(0, last_words_of(first.seen) + ' ');
+    return found;
+  }
   if (std::ranges::any_of(first.seen.errors, is_unhandled_error)) {
     found.is_doubtful = !has_failed_call;
   } else {

@@ -24,7 +24,7 @@ bool needs_comparison(const Trial& trial);
 std::optional<Finding> compare(const Trial& trial, const std::vector<Trial>& undisturbed, const Criteria& criteria);
 
 // Returns a finding if the command fails without a disturbance, because its disturbed runs then prove nothing. A nonzero
-// status is an alarm instead if no call has failed, and if errors lead to another status.
+// status may be an alarm, and is only doubtful, if no call has failed, and if errors lead to another status.
 std::optional<Finding> failure_of_undisturbed(const Trial& first, bool has_other_status, const Criteria& criteria);
 
 }  // namespace clusctl::explore
