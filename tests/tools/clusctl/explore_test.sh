@@ -157,6 +157,12 @@ program_that_always_fails_is_not_clean() {
   ctl explore --node N1 -- sh -c "'$tools' monitor; exit 4"
   expect_code 1
   expect_line '^error: the command fails without a disturbance'
+  expect_line '^  repeat: .* --only none .* --expect-status 0 -- '
+  ctl explore --node N1 --only none --expect-status 0 -- sh -c "'$tools' monitor; exit 4"
+  expect_code 1
+  expect_line '^error: the command fails without a disturbance'
+  has_no_findings "${on_cluster[@]}" --only none -- sh -c "'$tools' monitor; exit 4"
+  expect_line '^doubtful: .* taken for an alarm'
   has_no_findings --node N1 --expect-status 4 -- sh -c "'$tools' monitor; exit 4"
 }
 

@@ -202,6 +202,10 @@ Trial explore_only(const Call& call) {
   Runs runs(call);
   save_input(runs.input_file());
   Trial trial = run_trial(call, runs.input_file(), Echo::On);
+  if (trial.disturbance == kUndisturbed) {
+    runs.judge_alone(trial);
+    return trial;
+  }
   const bool is_compared = needs_comparison(trial) && !has_kind(trial, {"check", "crash", "hang"}) &&
                            !trial.interrupted && !call.has("--workload");
   for (int run = 0;

@@ -53,6 +53,10 @@ std::string shell_word(const std::string& word) {
 std::string repeating_command(const Exploration& exploration, const Trial& trial) {
   std::string line = "clusctl explore --only " + shell_word(trial.disturbance);
   for (const auto& word : exploration.options) line += ' ' + shell_word(word);
+  // One run alone cannot tell that its status is no alarm.
+  if (trial.disturbance == kUndisturbed && trial.status != 0 && has_kind(trial, {"error"}) &&
+      std::ranges::count(exploration.options, "--expect-status") == 0)
+    line += " --expect-status 0";
   line += " --";
   for (const auto& word : exploration.command) line += ' ' + shell_word(word);
   return line;

@@ -129,6 +129,14 @@ void Runs::judge_undisturbed(std::vector<Trial>& trials) {
   locate_and_filter(first);
 }
 
+void Runs::judge_alone(Trial& trial) {
+  auto found = failure_of_undisturbed(trial, true, criteria_);
+  judge(trial);
+  if (!found || trial.interrupted || has_kind(trial, {"crash", "hang", "check", "recovery", "error"})) return;
+  (found->is_doubtful ? trial.doubts : trial.findings).push_back(*std::move(found));
+  locate_and_filter(trial);
+}
+
 void Runs::warn_of_unused_suppressions() const {
   for (const std::string& id : call_.texts("--suppress"))
     if (!used_suppressions_.contains(id)) warn("--suppress " + for_shell(id) + " matched no finding.");

@@ -36,6 +36,9 @@ class Runs {
   // Gives the first trial a finding if the command fails without a disturbance.
   void judge_undisturbed(std::vector<Trial>& trials);
 
+  // Does both for an undisturbed trial without others, whose nonzero status may therefore be an alarm.
+  void judge_alone(Trial& trial);
+
   void warn_of_unused_suppressions() const;
 
  private:
