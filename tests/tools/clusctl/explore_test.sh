@@ -163,6 +163,7 @@ program_that_always_fails_is_not_clean() {
   expect_line '^error: the command fails without a disturbance'
   has_no_findings "${on_cluster[@]}" --only none -- sh -c "'$tools' monitor; exit 4"
   expect_line '^doubtful: .* taken for an alarm'
+  has_no_findings --node N1 --ignore error -- sh -c "'$tools' monitor; exit 4"
   has_no_findings --node N1 --expect-status 4 -- sh -c "'$tools' monitor; exit 4"
 }
 

@@ -8,7 +8,7 @@
 namespace clusctl::explore {
 
 std::vector<std::string> finding_kinds() {
-  return {"crash", "hang", "leak", "use-after-close", "invalid-handle", "wrong-result", "recovery", "check"};
+  return {"crash", "hang", "leak", "use-after-close", "invalid-handle", "wrong-result", "recovery", "check", "error"};
 }
 
 std::string called_name(const CallSite& site) {
