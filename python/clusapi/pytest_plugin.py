@@ -12,6 +12,8 @@ import pytest
 from . import _turn
 from .testing import Cluster
 
+_HAS_PASSED = pytest.StashKey[bool]()
+
 
 def pytest_configure(config: pytest.Config) -> None:
     config.addinivalue_line("markers", "cluster(*nodes, **options): the arguments of clusapi.testing.Cluster")
@@ -31,12 +33,15 @@ def cluster(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFac
         options["file"] = request.path.parent / os.path.expanduser(options["file"])
     with Cluster(**options) as made:
         yield made
+        if not request.node.stash.get(_HAS_PASSED, True):  # a test that ends early leaves handles and faults
+            made._fails_on_warnings = False
 
 
 @pytest.hookimpl(hookwrapper=True)  # type: ignore[misc]  # pluggy has no types before 1.3
 def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, Any, None]:
     """Adds the end of the log to the report of a test that has failed."""
     report = (yield).get_result()
+    item.stash[_HAS_PASSED] = report.passed
     made = getattr(item, "funcargs", {}).get("cluster")
     if report.failed and isinstance(made, Cluster):
         report.sections.append(("Cluster log", made.failure_report()))

@@ -320,7 +320,11 @@ class Cluster:
         return self
 
     def __exit__(self, kind: Optional[type] = None, *_: object) -> None:
-        self.close(failed=kind is not None and issubclass(kind, Exception) and kind.__name__ != "SkipTest")
+        if kind is not None and kind.__name__ in ("SkipTest", "Skipped", "XFailed"):
+            self._fails_on_warnings = False
+            kind = None
+        # What pytest.fail() raises is no Exception.
+        self.close(failed=kind is not None and (issubclass(kind, Exception) or kind.__name__ == "Failed"))
 
     # ---- any command -------------------------------------------------------------------------------------------------
 

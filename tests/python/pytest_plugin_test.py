@@ -33,6 +33,25 @@ def test_has_the_cluster_of_the_file(cluster):
     assert cluster.api.OpenClusterGroup(cluster.handle, "Instance")
 """
 
+ENDS_EARLY = """
+import pytest
+from clusapi.testing import Cluster
+
+pytestmark = pytest.mark.parametrize("end", [pytest.fail, pytest.skip, print])
+
+
+@pytest.mark.cluster(fail_on_warnings=True)
+def test_fixture(cluster, end):
+    cluster.fault(function="MoveClusterGroup")
+    end("early")
+
+
+def test_block(tmp_path, end):
+    with Cluster(folder=tmp_path, fail_on_warnings=True) as own:
+        own.fault(function="MoveClusterGroup")
+        end("early")
+"""
+
 BROKEN = """
 import pytest
 from clusapi.testing import Cluster
@@ -83,6 +102,14 @@ class Fixture(unittest.TestCase):
             said = subprocess.run(["pytest-3", "-p", "clusapi.pytest_plugin", "--basetemp=kept"], cwd=folder,
                                   stdout=subprocess.PIPE, text=True, check=False).stdout
             self.assertIn("1 failed, 1 passed, 1 error", said)
+
+    def test_warnings_fail_only_a_test_that_has_passed(self):
+        with tempfile.TemporaryDirectory() as folder:
+            pathlib.Path(folder, "test_it.py").write_text(ENDS_EARLY, encoding="ascii")
+            said = subprocess.run(["pytest-3", "-p", "clusapi.pytest_plugin", "--basetemp=kept"], cwd=folder,
+                                  stdout=subprocess.PIPE, text=True, check=False).stdout
+            self.assertRegex(said, "3 failed, 1 passed, 2 skipped, .*1 error in")
+            self.assertIn("test_block[fail] - Failed: early", said)
 
     def test_cluster_comes_from_a_file_beside_the_test(self):
         with tempfile.TemporaryDirectory() as folder:
