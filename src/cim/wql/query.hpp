@@ -11,7 +11,7 @@ struct Selection {
   std::optional<std::set<std::size_t>> columns{};  // with the keys; nothing: all
   Condition condition{};
   std::set<std::size_t> unnamed_keys{};  // columns that the query has not asked for
-  std::string text{};  // empty: it was not parsed
+  std::string text{};                    // empty: it was not parsed
 };
 
 // ASSOCIATORS OF and REFERENCES OF. An empty name restricts nothing.
