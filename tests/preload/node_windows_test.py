@@ -55,8 +55,10 @@ class Name(unittest.TestCase):
 
     def test_the_registry_lists_it_among_the_values_of_the_host(self):
         lines = on_n2(r"tree=System\CurrentControlSet\Services")
-        self.assertLessEqual({"Hostname 1 4e0032000000", "[ClusSvc]", "ClusterName 1 430031000000", "[Tcpip]"}, set(lines))
-        self.assertEqual([line for line in lines if line.startswith(("error", "Hostname"))], ["Hostname 1 4e0032000000"])
+        self.assertLessEqual({"Hostname 1 4e0032000000", "[ClusSvc]", "ClusterName 1 430031000000", "[Tcpip]"},
+                             set(lines))
+        self.assertEqual([line for line in lines if line.startswith(("error", "Hostname"))],
+                         ["Hostname 1 4e0032000000"])
 
 
 class Service(unittest.TestCase):
@@ -85,7 +87,8 @@ class Service(unittest.TestCase):
             ["0", "0", "ClusSvc 2 2 Cluster Service 0", RUNNING])
 
     def test_forces_the_quorum_with_an_argument(self):
-        self.assertEqual(on_n2(ctl("node down N1"), "stop", ctl("node down N3"), "run=sc start ClusSvc /forcequorum >nul",
+        self.assertEqual(on_n2(ctl("node down N1"), "stop", ctl("node down N3"),
+                               "run=sc start ClusSvc /forcequorum >nul",
                                ctl("wait node N2 Up --timeout 0") + "&& echo up"), ["0", "up"])
 
     def test_is_listed_once_whatever_the_size_of_the_pages(self):
@@ -120,7 +123,8 @@ class Power(unittest.TestCase):
         self.assertEqual(on_n2(f"run={line}", "service=ClusSvc"), ["killed", RUNNING])
 
     def test_a_shutdown_triggers_the_faults_of_its_function(self):
-        self.assertEqual(on_n2(ctl("fault add --function InitiateShutdown --error 1115"), "machine=N3", "shut-down"), ["1115"])
+        self.assertEqual(on_n2(ctl("fault add --function InitiateShutdown --error 1115"), "machine=N3", "shut-down"),
+                         ["1115"])
 
     def test_power_loss_ends_the_run(self):
         on_n2(ctl("node down N2"), "sleep", status=137)

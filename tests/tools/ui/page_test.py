@@ -312,7 +312,8 @@ class Actions(Case):
         self.becomes("resource show App", group="Web", type="Generic Service", dependencies="[Disk]")
         page.click("#groups", "New group")
         page.submit({"name": "Mail", "program": "smtp", "addresses": "192.0.2.60"}, "Create")
-        self.becomes("resource show 'Mail Service'", type="Generic Service", dependencies="[Mail IP Address 192.0.2.60]")
+        self.becomes("resource show 'Mail Service'", type="Generic Service",
+                     dependencies="[Mail IP Address 192.0.2.60]")
 
         self.served.ctl("--cluster C8 fault add --call create --phase FormingCluster --delay 100000")
         page.click(".top", "New cluster")
