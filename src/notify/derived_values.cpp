@@ -71,22 +71,18 @@ void add_unfinished_drains(const Changes& changes, Mirror& mirror, std::set<Id>&
     if (paused.contains(std::to_string(node))) ids.insert({ObjectType::Node, std::to_string(node)});
   };
   const auto add_of_group = [&](const auto& number) {
-    using model::value::kArrivedFrom, model::value::kDrainedFrom, model::value::kOwner;
-    add(number(kOwner));
+    using model::value::kArrivedFrom, model::value::kDrainedFrom;
     if (number(kArrivedFrom) != number(kDrainedFrom)) add(number(kDrainedFrom));
   };
   for (const RowChange& row : changes.rows) {
+    // Its group may not be loaded. Other changes of a resource show in the row of its group.
+    constexpr auto kFailed = static_cast<std::uint32_t>(ResourceState::Failed);
+    if (type_of(row.kind) == ObjectType::Resource &&
+        (row.number_before(model::value::kState) == kFailed || row.number_after(model::value::kState) == kFailed))
+      for (const std::string& each : paused) ids.insert({ObjectType::Node, each});
     if (type_of(row.kind) != ObjectType::Group) continue;
     add_of_group([&](const char* name) { return row.number_before(name); });
     add_of_group([&](const char* name) { return row.number_after(name); });
-  }
-  for (const Id& id : std::set<Id>(ids)) {
-    const Object* const group = id.first == ObjectType::Group ? mirror.find(id.first, id.second) : nullptr;
-    if (!group) continue;
-    const model::Record row = mirror.picture().read([&](model::Transaction& tx) {
-      return tx.read(model::keys::run_group(mirror.cluster_id(), group->id)).value_or(model::Record{});
-    });
-    add_of_group([&](const char* name) { return row.number(name); });
   }
 }
 

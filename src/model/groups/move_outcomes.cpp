@@ -40,6 +40,25 @@ Prospect failure_on_arrival(Prospects& prospects, const failover::Group& group, 
                              name_of_node(world, group.place.owner()) + ", but is not online. " + start.why};
 }
 
+Prospect verdict_on_groups(Transaction& tx, Context context, const std::string& cluster_id, failover::NodeNumber node,
+                           const Rows& rows) {
+  Hosting hosting(tx, context, cluster_id);
+  Prospects prospects(tx, cluster_id, hosting);
+  Prospect of_stay, of_arrival;
+  for (const auto& [key, row] : rows) {
+    if (row.number(value::kArrivedFrom) == node && row.number(value::kOwner) != node) continue;
+    const auto group = hosting.load(key.substr(key.rfind('/') + 1));
+    if (!group) continue;
+    Prospect settling = prospects.of(*group, std::nullopt, Goal::Settled);
+    if (settling.outcome == Error::IoPending) return settling;
+    const bool stays = group->place.owner() == node;
+    if (Prospect& first = stays ? of_stay : of_arrival; first.outcome == Error::None)
+      first = stays ? why_it_stays(*group, hosting.world(), settling)
+                    : failure_on_arrival(prospects, *group, hosting.world());
+  }
+  return of_stay.outcome != Error::None ? of_stay : of_arrival;
+}
+
 }  // namespace
 
 Result<Prospect> outcome_of_move(Context context, const std::string& cluster_id, const std::string& group_id,
@@ -64,28 +83,16 @@ Prospect verdict_on_drain(Transaction& tx, Context context, const std::string& c
   if (tx.read(keys::run_node(cluster_id, node)).value_or(Record{}).number(value::kDrained) == 0)
     return Prospect{Error::NodeNotPaused, "The node has not been drained, or it has been resumed since."};
   if (is_draining(tx, cluster_id, node)) return Prospect{Error::IoPending};
-  Hosting hosting(tx, context, cluster_id);
-  Prospects prospects(tx, cluster_id, hosting);
-  Prospect verdict;
-  for (const Rows& rows : {groups_of_node(tx, cluster_id, node), groups_drained_from(tx, cluster_id, node)}) {
-    for (const auto& [key, row] : rows) {
-      if (row.number(value::kArrivedFrom) == node && row.number(value::kOwner) != node) continue;
-      const auto group = hosting.load(key.substr(key.rfind('/') + 1));
-      if (!group) continue;
-      Prospect settling = prospects.of(*group, std::nullopt, Goal::Settled);
-      if (settling.outcome == Error::IoPending) return settling;
-      if (verdict.outcome != Error::None) continue;
-      verdict = group->place.owner() == node ? why_it_stays(*group, hosting.world(), settling)
-                                             : failure_on_arrival(prospects, *group, hosting.world());
-    }
-  }
-  return verdict;
+  return verdict_on_groups(tx, context, cluster_id, node, groups_drained_from(tx, cluster_id, node));
 }
 
 Result<Prospect> outcome_of_drain(Context context, const std::string& cluster_id, failover::NodeNumber node) {
   context.only_looks = true;
   return look<Prospect>(context, cluster_id, [&](Transaction& tx) -> Result<Prospect> {
-    return verdict_on_drain(tx, context, cluster_id, node);
+    Prospect verdict = verdict_on_drain(tx, context, cluster_id, node);
+    if (verdict.outcome != Error::None) return verdict;
+    // The caller wants an empty node, and a group may have come since.
+    return verdict_on_groups(tx, context, cluster_id, node, groups_of_node(tx, cluster_id, node));
   });
 }
 
