@@ -61,12 +61,29 @@ void add_concerned(const RowChange& row, Mirror& mirror, std::set<Id>& ids) {
     ids.insert({ObjectType::Node, std::to_string(node)});
 }
 
+// These do not show in the row of a group. The group of a resource may not be loaded.
+bool may_change_any_drain(const Changes& changes) {
+  constexpr auto kFailed = static_cast<std::uint32_t>(ResourceState::Failed);
+  for (const RowChange& row : changes.rows) {
+    if (row.kind == RowChange::Kind::Node) return true;
+    if (row.kind != RowChange::Kind::Resource) continue;
+    if (row.number_before(model::value::kState) == kFailed || row.number_after(model::value::kState) == kFailed)
+      return true;
+  }
+  for (const KeyChange& key : changes.keys)
+    for (const ValueChange& value : key.values)
+      if (same_folded(value.name, "LockedFromMoving")) return true;
+  return static_cast<bool>(changes.quorum);
+}
+
 // A drained node looks at all its groups, so it is asked only for those that have not arrived elsewhere.
 void add_unfinished_drains(const Changes& changes, Mirror& mirror, std::set<Id>& ids) {
   std::set<std::string> paused;
   for (const auto& [id, node] : mirror.all(ObjectType::Node))
     if (node.state != static_cast<std::uint32_t>(NodeState::Up)) paused.insert(id);
   if (paused.empty()) return;
+  if (may_change_any_drain(changes))
+    for (const std::string& each : paused) ids.insert({ObjectType::Node, each});
   const auto add = [&](std::uint32_t node) {
     if (paused.contains(std::to_string(node))) ids.insert({ObjectType::Node, std::to_string(node)});
   };
@@ -75,11 +92,6 @@ void add_unfinished_drains(const Changes& changes, Mirror& mirror, std::set<Id>&
     if (number(kArrivedFrom) != number(kDrainedFrom)) add(number(kDrainedFrom));
   };
   for (const RowChange& row : changes.rows) {
-    // Its group may not be loaded. Other changes of a resource show in the row of its group.
-    constexpr auto kFailed = static_cast<std::uint32_t>(ResourceState::Failed);
-    if (type_of(row.kind) == ObjectType::Resource &&
-        (row.number_before(model::value::kState) == kFailed || row.number_after(model::value::kState) == kFailed))
-      for (const std::string& each : paused) ids.insert({ObjectType::Node, each});
     if (type_of(row.kind) != ObjectType::Group) continue;
     add_of_group([&](const char* name) { return row.number_before(name); });
     add_of_group([&](const char* name) { return row.number_after(name); });
