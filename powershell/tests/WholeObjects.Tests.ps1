@@ -54,7 +54,7 @@ Describe 'objects' {
         $role = Add-ClusterGroup Stuck | Move-ClusterGroup -Node NODE3
         $role.LockedFromMoving = 1
         $node = Suspend-ClusterNode NODE3 -Drain -Wait
-        "$($node.DrainStatus) $($node.DrainErrorCode)" | Should -Be 'Failed 5005'
+        "$($node.DrainStatus) $($node.DrainErrorCode)" | Should -Be 'Failed 5960'
         ($node | Resume-ClusterNode).DrainErrorCode | Should -Be 0
     }
 
