@@ -1,0 +1,245 @@
+// A cluster that this process creates. Every change goes through the handle that CreateCluster returned, so no other
+// cluster can be changed. Windows PowerShell compiles this file, so it is C# 5.
+using System;
+using System.Collections;
+using System.Collections.Generic;
+using System.IO;
+using System.Linq;
+using System.Runtime.InteropServices;
+using System.Text;
+using System.Threading;
+
+namespace ClusapiCompare
+{
+    public enum ReportType { Start = 1, Continue, End, Report }
+    public enum Severity { Informational = 1, Warning, Fatal }
+
+    public sealed class Report
+    {
+        public int Phase, Percent, Status;
+        public ReportType Type;
+        public Severity Severity;
+        public string Subject;
+    }
+
+    public sealed class SetupCall
+    {
+        public readonly List<Report> Reports = new List<Report>();
+        public bool StayedOnThread = true;
+        public int Status;
+    }
+
+    public sealed class OwnCluster
+    {
+        const string Dll = "clusapi";
+        const int VersionOf2016 = 0x703, Configured = 0x2, JoinedToDomain = 3, SetPrivateProperties = 0x01400086, FirstPendingState = 128;
+        const int NameSyntax = 0x40003, DwordSyntax = 0x10002, StringSyntax = 0x10003, ManagerConnect = 0x1, ServiceQueryStatus = 0x4;
+
+        public readonly SetupCall Creation;
+        readonly string node;
+        readonly Stack<IntPtr> groups = new Stack<IntPtr>();
+        IntPtr cluster;
+
+        public OwnCluster(string name, string node, int accessPoint, string address)
+        {
+            RequireFreeComputer();
+            this.node = node;
+            Creation = Create(name, accessPoint, address, out cluster);
+        }
+
+        public bool Exists { get { return cluster != IntPtr.Zero; } }
+
+        // Throws on a node, even a stopped one, and in a domain, where a cluster could create accounts.
+        public static void RequireFreeComputer()
+        {
+            if (IsNode()) throw new InvalidOperationException("This computer is already a cluster node.");
+            IntPtr domain;
+            int joined;
+            ClusterReader.Check(NetGetJoinInformation(IntPtr.Zero, out domain, out joined));
+            NetApiBufferFree(domain);
+            if (joined == JoinedToDomain) throw new InvalidOperationException("This computer is in a domain.");
+        }
+
+        // Asks for another cluster on the node of this one.
+        public SetupCall CreateSecond(string name)
+        {
+            IntPtr second;
+            SetupCall call = Create(name, 0, "", out second);
+            if (second != IntPtr.Zero) Destroy(second);
+            return call;
+        }
+
+        public SetupCall Destroy()
+        {
+            RemoveGroups();
+            SetupCall call = Destroy(cluster);
+            cluster = IntPtr.Zero;
+            if (!WaitFor(() => !IsNode())) Console.Error.WriteLine("This computer is still a node. DestroyCluster returned {0}.", call.Status);
+            return call;
+        }
+
+        public IntPtr AddGroup(string name)
+        {
+            groups.Push(ClusterReader.Valid(CreateClusterGroup(cluster, name)));
+            return groups.Peek();
+        }
+
+        // A group that stays shows in the result of DestroyCluster.
+        public void RemoveGroups()
+        {
+            while (groups.Count > 0)
+            {
+                DestroyClusterGroup(groups.Peek());
+                CloseClusterGroup(groups.Pop());
+            }
+        }
+
+        public IntPtr AddResource(IntPtr group, string name, string type) { return ClusterReader.Valid(CreateClusterResource(group, name, type, 0)); }
+
+        public int TryAddResource(IntPtr group, string name, string type)
+        {
+            return CreateClusterResource(group, name, type, 0) == IntPtr.Zero ? Marshal.GetLastWin32Error() : 0;
+        }
+
+        public int SetPrivate(IntPtr resource, IDictionary properties)
+        {
+            var list = new MemoryStream();
+            var writer = new BinaryWriter(list);
+            writer.Write(properties.Count);
+            foreach (DictionaryEntry each in properties)
+            {
+                WriteValue(writer, NameSyntax, Encoding.Unicode.GetBytes(each.Key + "\0"));
+                if (each.Value is int) WriteValue(writer, DwordSyntax, BitConverter.GetBytes((int)each.Value));
+                else WriteValue(writer, StringSyntax, Encoding.Unicode.GetBytes(each.Value + "\0"));
+                writer.Write(0);
+            }
+            writer.Write(0);
+            int needed;
+            return ClusterResourceControl(resource, IntPtr.Zero, SetPrivateProperties, list.ToArray(), (int)list.Length, IntPtr.Zero, 0, out needed);
+        }
+
+        // Starts a resource, and describes how that ends.
+        public string Start(IntPtr resource, string name)
+        {
+            int status = OnlineClusterResource(resource);
+            using (var reader = new ClusterReader(null))
+            {
+                Func<string, object> read = member => reader.ReadCommon("resource", name).Last(each => each.Name == member).Value;
+                int state = 0;
+                if (!WaitFor(() => (state = (int)read("State")) < FirstPendingState)) throw new TimeoutException();
+                return string.Format("start: {0}, state {1}, last status {2}", status, state, read("LastOperationStatusCode"));
+            }
+        }
+
+        // Returns the error of reading the cluster service's status into a buffer of this size.
+        public static int QueryService(int size)
+        {
+            IntPtr manager = ClusterReader.Valid(OpenSCManagerW(null, null, ManagerConnect));
+            IntPtr service = ClusterReader.Valid(OpenServiceW(manager, "ClusSvc", ServiceQueryStatus));
+            int status = QueryServiceStatusEx(service, 0, new byte[size], size, out size) ? 0 : Marshal.GetLastWin32Error();
+            CloseServiceHandle(service);
+            CloseServiceHandle(manager);
+            return status;
+        }
+
+        static bool IsNode()
+        {
+            int state;
+            ClusterReader.Check(GetNodeClusterState(IntPtr.Zero, out state));
+            return (state & Configured) != 0;
+        }
+
+        static bool WaitFor(Func<bool> condition)
+        {
+            for (int seconds = 0; seconds < 120; seconds++, Thread.Sleep(1000))
+                if (condition()) return true;
+            return false;
+        }
+
+        static void WriteValue(BinaryWriter writer, int syntax, byte[] data)
+        {
+            writer.Write(syntax);
+            writer.Write(data.Length);
+            writer.Write(data);
+            writer.Write(new byte[-data.Length & 3]);
+        }
+
+        SetupCall Create(string name, int accessPoint, string address, out IntPtr created)
+        {
+            // The array of one node name, followed by a CLUSTER_IP_ENTRY.
+            IntPtr[] arrays = { Marshal.StringToHGlobalUni(node), Marshal.StringToHGlobalUni(address), new IntPtr(24) };
+            GCHandle pinned = GCHandle.Alloc(arrays, GCHandleType.Pinned);
+            var config = new Config { Version = VersionOf2016, Name = name, NodeCount = 1, Nodes = pinned.AddrOfPinnedObject(), AccessPoint = accessPoint };
+            if (address != "")
+            {
+                config.AddressCount = 1;
+                config.Addresses = config.Nodes + IntPtr.Size;
+            }
+            IntPtr handle = IntPtr.Zero;
+            SetupCall call = Observe(progress => (handle = CreateCluster(ref config, progress, IntPtr.Zero)) == IntPtr.Zero ? Marshal.GetLastWin32Error() : 0);
+            pinned.Free();
+            Marshal.FreeHGlobal(arrays[0]);
+            Marshal.FreeHGlobal(arrays[1]);
+            created = handle;
+            return call;
+        }
+
+        static SetupCall Destroy(IntPtr handle) { return Observe(progress => DestroyCluster(handle, progress, IntPtr.Zero, false)); }
+
+        // Makes a setup call in COM's multithreaded apartment, as Microsoft requires.
+        static SetupCall Observe(Func<Progress, int> function)
+        {
+            var call = new SetupCall();
+            Thread thread = null;
+            Progress progress = (argument, phase, type, severity, percent, subject, status) =>
+            {
+                lock (call)
+                {
+                    call.StayedOnThread &= Thread.CurrentThread == thread;
+                    call.Reports.Add(new Report { Phase = phase, Type = type, Severity = severity, Percent = percent, Subject = subject, Status = status });
+                }
+                return true;
+            };
+            thread = new Thread(() => call.Status = function(progress));
+            thread.SetApartmentState(ApartmentState.MTA);
+            thread.Start();
+            thread.Join();
+            GC.KeepAlive(progress);
+            return call;
+        }
+
+        [StructLayout(LayoutKind.Sequential, CharSet = CharSet.Unicode)]
+        public struct Config
+        {
+            public int Version;
+            public string Name;
+            public int NodeCount;
+            public IntPtr Nodes;
+            public int AddressCount;
+            public IntPtr Addresses;
+            public byte IsEmpty;
+            public int AccessPoint, AccessPointResourceType;
+        }
+
+        delegate bool Progress(
+            IntPtr argument, int phase, ReportType type, Severity severity, int percent, [MarshalAs(UnmanagedType.LPWStr)] string subject, int status);
+
+        [DllImport(Dll)] static extern int GetNodeClusterState(IntPtr node, out int state);
+        [DllImport(Dll, SetLastError = true)] static extern IntPtr CreateCluster(ref Config config, Progress progress, IntPtr argument);
+        [DllImport(Dll)] static extern int DestroyCluster(IntPtr cluster, Progress progress, IntPtr argument, bool deleteAccounts);
+        [DllImport(Dll, CharSet = CharSet.Unicode, SetLastError = true)] static extern IntPtr CreateClusterGroup(IntPtr cluster, string name);
+        [DllImport(Dll)] static extern int DestroyClusterGroup(IntPtr group);
+        [DllImport(Dll)] static extern bool CloseClusterGroup(IntPtr group);
+        [DllImport(Dll, CharSet = CharSet.Unicode, SetLastError = true)]
+        static extern IntPtr CreateClusterResource(IntPtr group, string name, string type, int flags);
+        [DllImport(Dll)] static extern int OnlineClusterResource(IntPtr resource);
+        [DllImport(Dll)]
+        static extern int ClusterResourceControl(IntPtr resource, IntPtr host, int code, byte[] input, int inputSize, IntPtr output, int size, out int needed);
+        [DllImport("advapi32", CharSet = CharSet.Unicode, SetLastError = true)] static extern IntPtr OpenSCManagerW(string computer, string database, int access);
+        [DllImport("advapi32", CharSet = CharSet.Unicode, SetLastError = true)] static extern IntPtr OpenServiceW(IntPtr manager, string name, int access);
+        [DllImport("advapi32", SetLastError = true)] static extern bool QueryServiceStatusEx(IntPtr service, int level, byte[] buffer, int size, out int needed);
+        [DllImport("advapi32")] static extern bool CloseServiceHandle(IntPtr handle);
+        [DllImport("netapi32")] static extern int NetGetJoinInformation(IntPtr server, out IntPtr name, out int status);
+        [DllImport("netapi32")] static extern int NetApiBufferFree(IntPtr buffer);
+    }
+}
