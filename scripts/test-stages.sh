@@ -6,7 +6,7 @@ first_ring=(quick docs)
 second_ring=(lint wine-build site install powershell browser wine)
 # Stages with the same preset are adjacent, so that the rest of an interrupted run needs few builds.
 third_ring=(simulators consumers analyzer workflows release asan more-asan tsan system-sqlite more-wine newer-wine wine-pwsh
-  wmi msvc-abi x86 packages package-docs mixed processes explore more-browser old-library site-docs long-site newer-etcd)
+  compare wmi msvc-abi x86 packages package-docs mixed processes explore more-browser old-library site-docs long-site newer-etcd)
 # These only compute, and no result of theirs depends on time. They use what the other stages leave of the processors.
 background_stages=(wine-build simulators consumers analyzer)
 # These run in real time, so they wait until the background is done.
@@ -19,7 +19,7 @@ needs_of() {
     site | more-asan) echo resources ;;
     long-site | site-docs | newer-etcd) echo systemd fencing ;;
     wine | wine-build | more-wine) echo native windows ;;
-    newer-wine | wine-pwsh) echo native newer-wine ;;
+    newer-wine | wine-pwsh | compare) echo native newer-wine ;;
     wmi) echo native newer-wine x86 ;;
     mixed) echo web windows ;;
     msvc-abi) echo msvc ;;
@@ -108,6 +108,13 @@ stage_explore() {
 stage_wine-pwsh() {
   command -v dotnet >/dev/null || { skip "the module in PowerShell for Windows, which needs the .NET SDK"; return; }
   build mingw64 clusapi clusctl && run_counting powershell/test --wine build/mingw64/bin
+}
+
+stage_compare() {
+  command -v dotnet >/dev/null || { skip "the comparison with Windows, which needs the .NET SDK"; return; }
+  powershell/tests/isolate true || { skip "the comparison with Windows, which needs namespaces"; return; }
+  build linux clusapi clusctl && build mingw64 clusapi clusctl && prepare powershell/build &&
+    run_counting tests/compare/run build/linux/bin build/mingw64/bin
 }
 
 stage_wmi() {

@@ -1,0 +1,53 @@
+# The workflow's job. Our DLL outside strict mode plays Microsoft's, so the strict rules must show as differences.
+BeforeAll {
+    . "$PSScriptRoot/Wine.ps1"
+    Copy-Item "$package/compare/new-cluster/computers.json" $TestDrive
+    $job = 'new-cluster/Compare-NewCluster.ps1'
+}
+
+Describe 'the job on a free computer' {
+    BeforeAll {
+        $done = Invoke-UnderWine $job results, -DisposableComputer '--from computers.json --as CMP-NODE'
+        $done.Status | Should -Be 1 -Because $done.Text
+        $recording = Get-Content -Raw "$TestDrive/results/system.tsv"
+    }
+
+    It 'runs every probe' { $done.Text | Should -Match 'not run: 0' }
+
+    It 'records the callbacks' {
+        $done.Lines | Should -Contain 'same      CreateCluster'
+        $recording | Should -Match '\tCreateCluster\tphase 200\treports\tStart Informational 0 cluster, End Informational 0 cluster'
+    }
+
+    It 'provokes the error <Code> by <Cause>' -ForEach @(
+        @{ Cause = 'unreachable computer'; Code = 53 }, @{ Cause = 'account in a workgroup'; Code = 1355 }
+        @{ Cause = 'address in no subnet'; Code = 5894 }, @{ Cause = 'node of a cluster'; Code = 5065 }
+    ) {
+        $recording -split '\r?\n' -match "setup: $Cause\tcall\tresult" | Should -BeLike "*`t$Code"
+    }
+
+    It 'lists other defaults and errors' {
+        $done.Text | Should -Match 'RestartPeriod: Dword 900000 \| Dword 600000'
+        $done.Lines -match '^differs +(malformed|required)-property' | Should -HaveCount 12 -Because $done.Text
+    }
+
+    It 'destroys each cluster that it has created' {
+        $created = $done.Calls -match ' CreateCluster\(.* = cluster#'
+        $created | Should -Not -BeNullOrEmpty
+        $done.Calls -match ' DestroyCluster\(.* = 0' | Should -HaveCount $created.Count
+    }
+}
+
+Describe 'the job elsewhere' {
+    It 'needs a confirmation' { (Invoke-UnderWine $job refused).Text | Should -Match 'Confirm that with -DisposableComputer' }
+
+    It 'refuses a computer that is <Reason>' -ForEach @(
+        @{ Reason = 'already a cluster node'; Run = '--node N1 --as N1' }
+        @{ Reason = 'in a domain'; Run = '--domain corp.invalid --as N1' }
+    ) {
+        $refused = Invoke-UnderWine $job refused, -DisposableComputer $Run
+        $refused.Text | Should -Match "This computer is $Reason"
+        $refused.Status | Should -Be 2
+        $refused.Calls -match ' (Create|Destroy)Cluster' | Should -BeNullOrEmpty
+    }
+}
