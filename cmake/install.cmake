@@ -122,6 +122,10 @@ if(NOT WIN32)  # lets PowerShell find the CIM and service cmdlets without an imp
     DESTINATION ${modules_folder} COMPONENT common OPTIONAL)
 endif()
 
+if(WIN32 AND CLUSAPI_SAMPLES)  # without the workflow's job, so that nothing in the package changes a Windows cluster
+  install(DIRECTORY ${PROJECT_SOURCE_DIR}/tools/compare DESTINATION ${common_folder} COMPONENT common PATTERN new-cluster EXCLUDE)
+endif()
+
 add_custom_target(installed DEPENDS clusapi)   # everything that an installation takes
 if(CLUSAPI_SAMPLES)
   add_dependencies(installed clusctl ${programs})

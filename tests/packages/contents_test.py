@@ -52,6 +52,15 @@ class Contents(Consumer):
             for name in ("mi.dll", "clusapi-cim.dll"):
                 self.assertEqual(f"{folder}/{name}" in listed, pattern not in NUGET, (pattern, folder, name))
 
+    def test_the_zip_has_the_comparison_without_the_job_that_forms_a_cluster(self):
+        def files(folder):
+            return {file.relative_to(folder).as_posix() for file in folder.rglob("*") if file.is_file()}
+
+        packed = files(self.unpack("*.zip") / "compare")
+        self.assertIn("compare.cmd", packed)
+        sources = files(ROOT / "tools/compare")
+        self.assertEqual(packed, {name for name in sources if not name.startswith("new-cluster/")})
+
     def test_windows_binaries_have_a_version_resource_a_matching_pdb_and_a_manifest(self):
         binaries = [file for file in self.unpack("*.zip").glob("x*/bin/*") if file.suffix != ".pdb"]
         self.assertGreater(len(binaries), len(RUNTIME))
