@@ -1,4 +1,5 @@
 # Builds with Visual C++, and tests on Windows itself: the API, and the packages of both compilers.
+# It also compares clusapi with a Windows cluster: see docs/guides/compare.md.
 name: windows
 on:
   push:
@@ -107,6 +108,72 @@ jobs:
           Install-WindowsFeature RSAT-Clustering-PowerShell
           $said = powershell -NoProfile -Command 'Import-Module .\FailoverClusters; New-Cluster -Name LAB -Node N1 -NoStorage'
           if ("$said" -notmatch 'PSModulePath') { throw "There was no warning: $said" }
+
+  pester:
+    needs: powershell-module
+    runs-on: windows-2022
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/download-artifact@v4
+        with:
+          name: powershell-module
+          path: build/powershell/FailoverClusters
+      - name: Fetch Pester
+        run: |
+          $version = (Select-String '^pester_version=(.+)' scripts/versions).Matches[0].Groups[1].Value
+          Save-Module Pester -RequiredVersion $version -Path build -Force
+      - name: The module's tests in Windows PowerShell 5.1
+        shell: cmd
+        run: >
+          powershell -NoProfile -NonInteractive -File powershell\tests\Invoke-Tests.ps1
+          -Pester %CD%\build\Pester -Module %CD%\build\powershell\FailoverClusters
+
+  # Differences are findings, which the summary lists. The job fails only if it cannot compare.
+  compare:
+    needs: [mingw, powershell-module]
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-2022, windows-2025]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 90
+    defaults:
+      run:
+        shell: powershell
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/download-artifact@v4
+        with:
+          name: mingw-stage
+          path: stage
+      - uses: actions/download-artifact@v4
+        with:
+          name: powershell-module
+          path: stage/powershell/FailoverClusters
+      - name: Windows' own clients
+        run: |
+          Copy-Item tools/compare stage -Recurse
+          $null = New-Item results -ItemType Directory
+          stage\compare\compare.cmd -TimeoutSeconds 90 | Tee-Object results/clients.txt
+          exit [int] (-not (Select-String '^works: [1-9]' results/clients.txt))
+      - name: A one-node cluster with Microsoft's DLL
+        if: ${{ !cancelled() }}
+        run: |
+          $feature = Install-WindowsFeature Failover-Clustering -IncludeManagementTools
+          if (-not $feature.Success) { throw 'Cannot install Failover Clustering.' }
+          powershell -NoProfile -File stage\compare\new-cluster\Compare-NewCluster.ps1 results -DisposableComputer |
+            Tee-Object results/differences.txt
+          exit [int] (-not (Select-String '^same: \d+, differs' results/differences.txt))
+      - name: Summary
+        if: ${{ !cancelled() }}
+        run: |
+          @('```text'; Get-Content results/*.txt; '```') | Out-File $env:GITHUB_STEP_SUMMARY -Encoding ascii
+      - uses: actions/upload-artifact@v4
+        if: ${{ always() }}
+        with:
+          name: comparison-${{ matrix.os }}
+          path: results
 
   mingw-tests:
     needs: mingw

@@ -6,10 +6,15 @@ param(
     [Parameter(Mandatory)] [string] $Pester,
     [Parameter(Mandatory)] [string] $Module,
     [string] $Report,
-    [string] $Path = $PSScriptRoot
+    [string] $Path
 )
 
 $ErrorActionPreference = 'Stop'
+if (-not $Path) { $Path = $PSScriptRoot }  # Windows PowerShell does not know it yet in a parameter's default
+if ($PSVersionTable.PSEdition -eq 'Desktop') {
+    Set-Variable IsWindows $true -Scope Global
+    Set-Variable IsLinux $false -Scope Global
+}
 $env:PSModulePath = (Split-Path $Module) + [System.IO.Path]::PathSeparator + $env:PSModulePath
 $manifest = Get-ChildItem -Path $Pester -Filter Pester.psd1 -Recurse | Select-Object -First 1
 Import-Module $manifest.FullName
