@@ -1,4 +1,6 @@
 #pragma once
+// Gives the children of a fixture's own process what `clusctl run` gives its command. The fixture owns the object for
+// the time of one test. Threads: one at a time.
 #include "launch/children.hpp"
 
 namespace clus::launch {

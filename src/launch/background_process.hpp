@@ -1,5 +1,7 @@
 #pragma once
 // What an Agent asks of the system.
+//
+// The Agent owns the object, and calls it from one thread at a time. Destroying it ends the process only on Windows.
 #include <cstdint>
 #include <filesystem>
 #include <memory>

@@ -1,4 +1,5 @@
 #pragma once
+// The Linux part of prepare_children(). The caller owns the folder of links, and deletes it. Threads: any.
 #include <filesystem>
 
 #include "launch/children.hpp"

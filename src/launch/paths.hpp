@@ -1,4 +1,5 @@
 #pragma once
+// Paths and lists of paths, as they stand in environment variables. Pure.
 #include <filesystem>
 #include <string>
 

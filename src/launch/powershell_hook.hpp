@@ -1,4 +1,5 @@
 #pragma once
+// Finds the installed PowerShell module. These functions only read files and variables. Threads: any.
 #include "launch/children.hpp"
 
 namespace clus::launch {

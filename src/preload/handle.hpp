@@ -1,4 +1,5 @@
 #pragma once
+// An owned handle of the kernel.
 #include <windows.h>
 
 #include <memory>

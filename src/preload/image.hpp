@@ -1,5 +1,8 @@
 #pragma once
 // The executable image of a suspended process of our own pointer size. Source: Microsoft, "PE format".
+//
+// An Image borrows its process handle, and serves the thread that has created that process. The free functions work on
+// the modules of this process. Any thread may call them, also under the loader lock.
 #include <windows.h>
 
 #include <cstdint>

@@ -1,5 +1,7 @@
 #pragma once
 // Carries warnings from all processes of a run to clusctl. Their standard error would not do: test runners hide it.
+//
+// clusctl owns the Report, and reads it from one thread. Any thread of any process may call report().
 #include <set>
 #include <string>
 #include <vector>

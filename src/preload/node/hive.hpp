@@ -3,6 +3,8 @@
 //
 // All registry functions end in a few calls from kernelbase.dll to ntdll.dll. A handle of a simulated key is really one
 // of a volatile system key, without the right to read or write it. So the system itself refuses every change.
+//
+// The program owns that handle. A HandleMap holds the simulated key until the hook of NtClose sees it. Threads: any.
 #include <windows.h>
 #include <winternl.h>
 

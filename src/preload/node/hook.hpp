@@ -1,5 +1,9 @@
 #pragma once
 // What the hooks of a node have in common. A template on `Char` serves the ANSI and the Unicode form of a function.
+//
+// A hook runs on whichever thread of the program calls it, possibly under the loader lock or while the process ends. So
+// its static data has no destructor. It does its own work inside error_of() or succeeds(): no exception may reach the
+// program, and a call that succeeds must leave the last error alone.
 #include <windows.h>
 
 #include <atomic>

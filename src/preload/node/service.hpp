@@ -3,6 +3,9 @@
 //
 // A handle of such a service, or of another simulated computer's manager, is really one of the local manager with only the
 // right to connect. So a function without a hook fails, and changes nothing.
+//
+// The program owns the handle. A HandleMap holds its Manager or Service, which never changes, until CloseServiceHandle.
+// Every query asks the library again. Threads: any.
 #include <windows.h>
 #include <winsvc.h>
 

@@ -1,4 +1,5 @@
 #pragma once
+// Stands in for shutdown.exe. DllMain calls it, before the first instruction of the program.
 
 namespace clus::preload {
 

@@ -1,6 +1,8 @@
 #pragma once
 // Makes a process that starts with CLUSAPI_COMPUTER_NAME see that simulated computer. Any other process reaches
 // simulated computers by their names, and loses its ways to shut down a real one. Only import slots change, and no code.
+//
+// become_node() runs in DllMain, and hook_node_module() on the thread that loads a DLL. Hooks are never removed.
 #include <windows.h>
 
 namespace clus::preload {

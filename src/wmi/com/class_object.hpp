@@ -1,5 +1,7 @@
 #pragma once
 // IWbemClassObject: a copy of an instance or a class, which its holder may change.
+//
+// It refers to no connection, so it can outlive that. Changes reach the cluster only through PutInstance. Threads: any.
 #include "wmi/com/unknown.hpp"
 
 namespace clus::wmi {

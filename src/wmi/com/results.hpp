@@ -1,5 +1,8 @@
 #pragma once
 // The three ways in which IWbemServices returns a result: an enumerator, a call result and a sink.
+//
+// Except for events, the work is done on the caller's thread before the call returns, and these functions only hand out
+// its Outcome. An enumerator and its clones share that. An event enumerator owns its subscription.
 #include "cim/subscription.hpp"
 #include "wmi/com/unknown.hpp"
 

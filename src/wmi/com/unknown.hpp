@@ -1,5 +1,8 @@
 #pragma once
 // The base of our COM objects, and the edge between HRESULTs and exceptions.
+//
+// References own an object, and the last Release deletes it. Any thread may call it. A method does its work inside
+// guard() or give(), which stop exceptions and keep the caller's last error. The DLL is never unloaded.
 #include "wmi/routing.hpp"
 // after <windows.h>
 #include <wbemcli.h>

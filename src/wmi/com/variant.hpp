@@ -1,5 +1,7 @@
 #pragma once
 // Values of CIM in the forms of Automation. Source: Microsoft Learn, "MOF data types" and "Numbers".
+//
+// Variant and Bstr own their contents. The caller owns the result of a new_ function. Failures throw a ComError.
 #include "wmi/com/unknown.hpp"
 
 namespace clus::wmi {

@@ -1,5 +1,8 @@
 #pragma once
 // MI_Class.
+//
+// A Description never changes, so classes and instances share it between threads. The strings and sets that a client
+// reads from a class point into it, and are valid until that class is deleted.
 #include "wmi/mi/element.hpp"
 
 namespace clus::wmi::mi {

@@ -1,5 +1,8 @@
 #pragma once
 // MI_Instance. Those of the system are read through their tables, like ours.
+//
+// An operation owns the instances that it returns. The client owns those that it creates or clones. An instance has no
+// lock: several threads may read it, but none while another changes it.
 #include "wmi/mi/class.hpp"
 
 namespace clus::wmi::mi {

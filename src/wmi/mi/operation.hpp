@@ -1,5 +1,9 @@
 #pragma once
 // MI_Operation: the client pulls its results, or a thread gives them to a callback.
+//
+// A table of the process owns each operation until the client closes it. A result is valid until the next one is taken.
+// Without a callback, the work is done by the thread that starts the operation, and one thread at a time may pull. With
+// one, the operation has a thread of its own. Any thread may cancel it.
 #include "cim/subscription.hpp"
 #include "wmi/mi/element.hpp"
 

@@ -1,5 +1,7 @@
 #pragma once
 // The base of the scripting objects. They are dual interfaces over those of COM, described by the system's type library.
+//
+// They only translate: every request goes through IWbemServices. Ownership and threads are as in com/unknown.hpp.
 #include "wmi/com/variant.hpp"
 // after <windows.h>
 #include <wbemdisp.h>

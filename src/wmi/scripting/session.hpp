@@ -1,5 +1,7 @@
 #pragma once
 // SWbemServices, and what all objects that come from one connection share.
+//
+// These objects own the ScriptSession together, so a script may release its connection before its results.
 #include "wmi/scripting/dispatch.hpp"
 
 namespace clus::wmi {
