@@ -39,6 +39,7 @@ add_library(clus_api OBJECT
   edge/call_arguments.cpp
   edge/error_cause.cpp
   edge/handle_table.cpp
+  edge/kept_engine.cpp
   edge/last_error.cpp
   edge/objects.cpp
   edge/process.cpp

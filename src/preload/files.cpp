@@ -1,5 +1,6 @@
 #include "preload/files.hpp"
 
+#include <memory>
 #include <vector>
 
 namespace clus::preload {
@@ -9,9 +10,9 @@ namespace {
 template <class Get>
 std::wstring read_path(Get get) {
   constexpr DWORD kLongest = 32'768;
-  std::wstring buffer(kLongest, L'\0');
-  const DWORD cch = get(buffer.data(), kLongest);
-  return buffer.substr(0, cch < kLongest ? cch : 0);
+  const auto buffer = std::make_unique_for_overwrite<wchar_t[]>(kLongest);  // every hook comes by here
+  const DWORD cch = get(buffer.get(), kLongest);
+  return {buffer.get(), cch < kLongest ? cch : 0};
 }
 
 std::wstring without_file_name(const std::wstring& path) {

@@ -24,6 +24,7 @@ namespace {
 HMODULE this_module = nullptr;
 std::atomic<bool> is_stopped{false};
 bool is_of_fixture = false;  // a fixture has loaded this DLL, for its children only
+const std::wstring* inherited_folder = nullptr;
 
 NTSTATUS(NTAPI* next_create_process)(HANDLE*, HANDLE*, ULONG, ULONG, void*, void*, ULONG, ULONG, void*, void*, void*);
 NTSTATUS(NTAPI* next_load_dll)(void*, void*, UNICODE_STRING*, HMODULE*);
@@ -96,6 +97,7 @@ void attach() {
       report(L"Child processes may use the cluster libraries of Windows: CreateProcess cannot be intercepted.");
     return;
   }
+  inherited_folder = new std::wstring(environment_variable(L"CLUSAPI_STATE_DIR"));
   restore_own_headers();
   replace_shutdown_program();
   session::check_own_program();
@@ -121,6 +123,14 @@ extern "C" __declspec(dllexport) void ClusapiStopPreloading() { clus::preload::i
 // Begins or ends a fixture's test. Under `clusctl run`, children get the libraries in any case.
 extern "C" __declspec(dllexport) void ClusapiAdoptChildren(BOOL adopts) {
   if (clus::preload::is_of_fixture) clus::preload::is_stopped = !adopts;
+}
+
+// Returns whether the state folder is still the one with which this process started. See api/edge/kept_engine.hpp.
+extern "C" __declspec(dllexport) BOOL ClusapiHasInheritedFolder() {
+  using namespace clus::preload;
+  bool is_same = false;
+  run_guarded([&] { is_same = inherited_folder && *inherited_folder == environment_variable(L"CLUSAPI_STATE_DIR"); });
+  return is_same;
 }
 
 extern "C" BOOL WINAPI DllMain(HINSTANCE module, DWORD reason, LPVOID) {

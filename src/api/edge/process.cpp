@@ -3,6 +3,7 @@
 #include <atomic>
 #include <mutex>
 
+#include "api/edge/kept_engine.hpp"
 #include "api/trace/watch.hpp"
 #include "notify/translator.hpp"
 
@@ -68,9 +69,10 @@ Process::~Process() {
 Result<std::shared_ptr<engine::Engine>> Process::engine(engine::Engine::Storage of_new) {
   std::lock_guard lock(mutex_);
   if (auto shared = engine_.lock()) return shared;
-  auto opened = engine::Engine::open(config::system_environment(), of_new);
+  auto opened = open_or_reuse_engine(of_new);
   if (!opened) return opened;
   std::shared_ptr<engine::Engine> shared(opened->get(), [owned = *opened](engine::Engine*) mutable {
+    owned->scenario_names().warn_of_unmatched();  // a kept engine is not destroyed
     owned.reset();
     trace::read_settings_again();
   });
@@ -87,6 +89,7 @@ std::shared_ptr<engine::Engine> Process::current_engine() {
 void Process::leave_engine() {
   std::lock_guard lock(mutex_);
   engine_.reset();
+  drop_kept_engine();
   trace::read_settings_again();
 }
 
