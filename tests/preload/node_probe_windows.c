@@ -46,6 +46,16 @@ static void print_name_details(void) {
          getaddrinfo(buffer.network.HostName, NULL, NULL, &address));
 }
 
+static void resolve_empty_name(void) {
+  WSADATA data;
+  WSAStartup(MAKEWORD(2, 2), &data);
+  const struct hostent* const entry = gethostbyname("");
+  if (entry) printf("%s %d\n", entry->h_name, entry->h_addr_list[0][0]);
+  struct addrinfo hints = {.ai_flags = AI_CANONNAME}, *found = NULL;
+  if (getaddrinfo("", NULL, &hints, &found) == 0) printf("%s %d\n", found->ai_canonname, found->ai_addr->sa_data[2]);
+  freeaddrinfo(found);
+}
+
 static SC_HANDLE open_service(const char* name, DWORD access) {
   const SC_HANDLE manager = OpenSCManagerA(machine, NULL, SC_MANAGER_CONNECT);
   const SC_HANDLE service = manager ? OpenServiceA(manager, name, access) : NULL;
@@ -165,15 +175,28 @@ static void write_and_delete(HKEY root, const char* path) {
   puts("");
 }
 
+/* Prints the results of creating a subkey and a value directly in a root, and of deleting the value. */
+static void write_in_root(HKEY root, const char* name) {
+  HKEY key = NULL;
+  if (machine && RegConnectRegistryA(machine, root, &root) != 0) return;
+  printf("%ld", RegCreateKeyExA(root, name, 0, NULL, REG_OPTION_VOLATILE, KEY_ALL_ACCESS, NULL, &key, NULL));
+  printf(" %ld", RegSetValueExA(root, name, 0, REG_SZ, (const BYTE*)"x", 2));
+  RegDeleteKeyA(root, name);
+  printf(" %ld\n", RegDeleteValueA(root, name));
+}
+
 /* Only the hook is ever called, so that no failure can shut down a real computer. */
 static void shut_down(void) {
   BOOL(WINAPI * initiate)(const char*, char*, DWORD, BOOL, BOOL) = NULL;
   const FARPROC found = GetProcAddress(GetModuleHandleA("advapi32"), "InitiateSystemShutdownA");
   MEMORY_BASIC_INFORMATION code = {0};
   memcpy(&initiate, &found, sizeof found);
-  if (VirtualQuery((void*)(UINT_PTR)found, &code, sizeof code) &&
-      code.AllocationBase == GetModuleHandleA("clusapi_preload"))
-    printf("%lu\n", error_unless(initiate(machine, NULL, 0, FALSE, FALSE)));
+  if (!VirtualQuery((void*)(UINT_PTR)found, &code, sizeof code) ||
+      code.AllocationBase != GetModuleHandleA("clusapi_preload"))
+    return;
+  SetLastError(4711);
+  const DWORD error = error_unless(initiate(machine, NULL, 0, FALSE, FALSE));
+  printf("%lu%s\n", error, error || GetLastError() == 4711 ? "" : ", but the last error has changed");
 }
 
 /* Prints the result of enabling a privilege, and whether the process then holds it. */
@@ -211,6 +234,9 @@ int main(int argc, char** argv) {
     if (IS("save")) printf("%ld\n", RegSaveKeyA(kept_key, value, NULL));
     if (IS("write")) write_and_delete(machine ? open_key("", KEY_READ) : HKEY_LOCAL_MACHINE, value);
     if (IS("write-user")) write_and_delete(HKEY_CURRENT_USER, value);
+    if (IS("user-root")) write_in_root(HKEY_CURRENT_USER, value);
+    if (IS("classes-root")) write_in_root(HKEY_CLASSES_ROOT, value);
+    if (IS("empty-name")) resolve_empty_name();
     if (IS("shut-down")) shut_down();
     if (IS("privilege")) enable_privilege(value);
     if (IS("run")) system(value);

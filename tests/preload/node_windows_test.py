@@ -16,6 +16,7 @@ PROGRAMS = BUILD / "tests/preload/programs"
 CLUSCTL = BUILD / "bin/clusctl.exe"
 RUNNING, STOPPED = "ClusSvc 4 2 Cluster Service 0", "ClusSvc 1 2 Cluster Service 0"
 LISTED = "ClusSvc Cluster Service"
+IN_SESSION = "run=set CLUSAPI_REMOTE_SESSION=1&& "
 
 
 def output(*command, status=0):
@@ -53,6 +54,9 @@ class Name(unittest.TestCase):
         self.assertEqual(on_n2("run=set _CLUSTER_NETWORK_NAME_=WEB&& node_probe names"),
                          ["WEB N2 WEB corp.example N2.corp.example WEB"])
 
+    def test_the_empty_host_name_resolves_to_the_node(self):
+        self.assertEqual(on_n2("empty-name"), ["N2.corp.example 127"] * 2)
+
     def test_the_registry_lists_it_among_the_values_of_the_host(self):
         lines = on_n2(r"tree=System\CurrentControlSet\Services")
         self.assertLessEqual({"Hostname 1 4e0032000000", "[ClusSvc]", "ClusterName 1 430031000000", "[Tcpip]"},
@@ -87,9 +91,10 @@ class Service(unittest.TestCase):
             ["0", "0", "ClusSvc 2 2 Cluster Service 0", RUNNING])
 
     def test_forces_the_quorum_with_an_argument(self):
-        self.assertEqual(on_n2(ctl("node down N1"), "stop", ctl("node down N3"),
-                               "run=sc start ClusSvc /forcequorum >nul",
-                               ctl("wait node N2 Up --timeout 0") + "&& echo up"), ["0", "up"])
+        for start in "run=", IN_SESSION:
+            self.assertEqual(on_n2(ctl("node down N1"), "stop", ctl("node down N3"),
+                                   start + "sc start ClusSvc /forcequorum >nul",
+                                   ctl("wait node N2 Up --timeout 0") + "&& echo up"), ["0", "up"])
 
     def test_is_listed_once_whatever_the_size_of_the_pages(self):
         lines = on_n2("list=200000", "list=700")
@@ -164,6 +169,14 @@ class NoHarm(unittest.TestCase):
         key = uuid.uuid4()
         self.assertEqual(on_n2("machine=N2", rf"write=Software\{key}", rf"run=sc \\N2 create {key} binPath= none >nul",
                                f"service={key}"), ["5", "error 1060"])
+
+    def test_the_roots_of_the_user_and_of_classes_are_protected_too(self):
+        writes = f"user-root={uuid.uuid4()} classes-root={uuid.uuid4()}"
+        plain = output(PROGRAMS / "node_probe.exe", *writes.split())
+        self.assertEqual(plain[0], "0 0 0")
+        self.assertEqual(on_n2(f"{IN_SESSION}node_probe {writes}", f"run=node_probe machine=N2 {writes}",
+                               f"{IN_SESSION}set CLUSAPI_ALLOW_ON_HOST=registry&& node_probe {writes}"),
+                         ["5 5 5"] * 4 + plain)
 
     def test_program_lacks_only_the_privilege_to_shut_down_the_real_computer(self):
         steps = "privilege=SeShutdownPrivilege", "privilege=SeBackupPrivilege", "privilege=SeCreateTokenPrivilege"

@@ -254,6 +254,15 @@ NTSTATUS NTAPI list_value(HANDLE handle, ULONG index, ULONG form, void* buffer, 
   });
 }
 
+NTSTATUS NTAPI set_value(HANDLE handle, UNICODE_STRING* name, ULONG title, ULONG type, void* data, ULONG cb) {
+  if (session::protects_registry(Addressed::Locally)) return kDenied;
+  return call_original<&set_value>(handle, name, title, type, data, cb);
+}
+
+NTSTATUS NTAPI delete_value(HANDLE handle, UNICODE_STRING* name) {
+  return session::protects_registry(Addressed::Locally) ? kDenied : call_original<&delete_value>(handle, name);
+}
+
 HKEY connect_to_simulated(const std::wstring& machine, HKEY root) {
   const auto computer = is_local_machine(machine) ? std::nullopt : reach_simulated(machine, ERROR_BAD_NETPATH);
   if (!computer) return nullptr;

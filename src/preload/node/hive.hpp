@@ -22,6 +22,10 @@ NTSTATUS NTAPI list_subkey(HANDLE handle, ULONG index, ULONG form, void* buffer,
 NTSTATUS NTAPI query_value(HANDLE handle, UNICODE_STRING* name, ULONG form, void* buffer, ULONG cb, ULONG* cb_needed);
 NTSTATUS NTAPI list_value(HANDLE handle, ULONG index, ULONG form, void* buffer, ULONG cb, ULONG* cb_needed);
 
+// The system opens the handle behind HKEY_CURRENT_USER past our hooks, with all rights. So in a session, these refuse.
+NTSTATUS NTAPI set_value(HANDLE handle, UNICODE_STRING* name, ULONG title, ULONG type, void* data, ULONG cb);
+NTSTATUS NTAPI delete_value(HANDLE handle, UNICODE_STRING* name);
+
 bool is_simulated(HANDLE handle);
 
 // Saving needs no access right, so it would save the system key.

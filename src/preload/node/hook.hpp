@@ -70,6 +70,8 @@ DWORD error_of(const Work& work) {
     code = refusal.code;
   } catch (const std::bad_alloc&) {
     code = ERROR_NOT_ENOUGH_MEMORY;
+  } catch (const std::exception&) {  // such as a reply from a library of another release
+    code = ERROR_INTERNAL_ERROR;
   }
   SetLastError(last_error);
   return code;

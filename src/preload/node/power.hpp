@@ -49,7 +49,7 @@ DWORD shut_down(const Char* machine, bool reboots) {
 }
 
 inline BOOL as_boolean(DWORD code) {
-  SetLastError(code);
+  if (code != ERROR_SUCCESS) SetLastError(code);
   return code == ERROR_SUCCESS;
 }
 

@@ -175,6 +175,8 @@ NodeHook node_hooks[] = {
     row<&hive::list_subkey>(ntdll, "NtEnumerateKey"),
     row<&hive::query_value>(ntdll, "NtQueryValueKey"),
     row<&hive::list_value>(ntdll, "NtEnumerateValueKey"),
+    row<&hive::set_value>(ntdll, "NtSetValueKey"),
+    row<&hive::delete_value>(ntdll, "NtDeleteValueKey"),
 };
 
 // Looks up the functions of the DLLs that have been loaded since the last call. These DLLs then stay.
