@@ -88,6 +88,29 @@ static void control_service(const char* action, DWORD access) {
   CloseServiceHandle(service);
 }
 
+/* Makes calls that the reference pages forbid. */
+static void misuse_services(void) {
+  const SC_HANDLE manager = OpenSCManagerA(machine, NULL, GENERIC_READ),
+                  service = open_service("ClusSvc", GENERIC_READ);
+  DWORD cb = 0, count = 0;
+  SERVICE_STATUS status;
+  printf("%lu", error_unless(ControlService(service, SERVICE_CONTROL_PAUSE, &status)));
+  printf(" %lu", error_unless(ControlService(service, 99, &status)));
+  printf(" %lu", error_unless(QueryServiceConfigA(service, &buffer.config, 8193, &cb)));
+  printf(" %lu", error_unless(EnumDependentServicesA(service, 0, NULL, 0, &cb, &count)));
+  printf(" %lu\n", error_unless(EnumServicesStatusExW(manager, (SC_ENUM_TYPE)1, SERVICE_WIN32, SERVICE_ACTIVE,
+                                                      buffer.bytes, 1000, &cb, &count, NULL, NULL)));
+}
+
+static void stop_with_reason(const char* reason) {
+  BOOL(WINAPI * control)(SC_HANDLE, DWORD, DWORD, void*) = NULL;
+  const FARPROC found = GetProcAddress(GetModuleHandleA("advapi32"), "ControlServiceExW");
+  memcpy(&control, &found, sizeof found);
+  SERVICE_CONTROL_STATUS_REASON_PARAMSW parameters = {.dwReason = strtoul(reason, NULL, 16)};
+  if (control)
+    printf("%lu\n", error_unless(control(open_service("ClusSvc", SERVICE_STOP), SERVICE_CONTROL_STOP, 1, &parameters)));
+}
+
 static void list_services(DWORD cb_page, DWORD states) {
   const SC_HANDLE manager = OpenSCManagerA(machine, NULL, SC_MANAGER_ENUMERATE_SERVICE);
   ENUM_SERVICE_STATUS_PROCESSW* const page = malloc(cb_page);
@@ -227,6 +250,8 @@ int main(int argc, char** argv) {
     if (IS("start") || IS("stop") || IS("pause")) control_service(step, value ? GENERIC_READ : GENERIC_EXECUTE);
     if (IS("list")) list_services((DWORD)atoi(value), SERVICE_STATE_ALL);
     if (IS("list-stopped")) list_services(sizeof buffer, SERVICE_INACTIVE);
+    if (IS("misuse")) misuse_services();
+    if (IS("reason")) stop_with_reason(value);
     if (IS("describe")) describe_services();
     if (IS("tree")) print_tree(open_key(value, KEY_READ));
     if (IS("open")) kept_key = open_key(value, KEY_READ | KEY_WOW64_64KEY);

@@ -96,6 +96,17 @@ class Service(unittest.TestCase):
                                    start + "sc start ClusSvc /forcequorum >nul",
                                    ctl("wait node N2 Up --timeout 0") + "&& echo up"), ["0", "up"])
 
+    def test_strict_mode_refuses_invalid_arguments(self):
+        self.assertEqual(run("node_probe", "machine=N3", "misuse"), ["5 87 0 0 0"])
+        self.assertEqual(run("--strict", "node_probe", "machine=N3", "misuse"), ["5 87 1783 87 124"])
+
+    def test_strict_mode_demands_a_reason_for_a_stop(self):
+        lenient = on_n2("reason=0")
+        if not lenient:
+            self.skipTest("this Wine lacks ControlServiceEx")
+        strict = run("--strict", "--as=N2", "node_probe", "reason=0", "reason=20050002", "reason=40050002")
+        self.assertEqual((lenient, strict), (["0"], ["87", "87", "0"]))
+
     def test_is_listed_once_whatever_the_size_of_the_pages(self):
         lines = on_n2("list=200000", "list=700")
         self.assertEqual(lines, lines[:lines.index(LISTED) + 1] * 2)

@@ -41,6 +41,26 @@ void require_cluster_service(const ServiceFacts& service) {
   throw Refusal{ERROR_NOT_SUPPORTED};
 }
 
+// Source: Microsoft, "ControlService".
+DWORD right_to_send(DWORD code) {
+  constexpr DWORD kFirstOfUser = 128, kLastOfUser = 255;
+  if (code == SERVICE_CONTROL_STOP) return SERVICE_STOP;
+  if (code == SERVICE_CONTROL_INTERROGATE) return SERVICE_INTERROGATE;
+  if (code >= kFirstOfUser && code <= kLastOfUser) return SERVICE_USER_DEFINED_CONTROL;
+  if (code == 0 || code == SERVICE_CONTROL_SHUTDOWN || code > SERVICE_CONTROL_NETBINDDISABLE)
+    throw Refusal{ERROR_INVALID_PARAMETER};
+  return SERVICE_PAUSE_CONTINUE;
+}
+
+// Source: Microsoft, "SERVICE_CONTROL_STATUS_REASON_PARAMS".
+bool is_stop_reason(DWORD reason) {
+  const DWORD general = reason & 0xFF00'0000, major = reason & 0x00FF'0000, minor = reason & 0xFFFF;
+  if ((general & SERVICE_STOP_REASON_FLAG_CUSTOM) != 0)
+    return major >= SERVICE_STOP_REASON_MAJOR_MIN_CUSTOM && minor >= SERVICE_STOP_REASON_MINOR_MIN_CUSTOM;
+  return (general == SERVICE_STOP_REASON_FLAG_PLANNED || general == SERVICE_STOP_REASON_FLAG_UNPLANNED) && major != 0 &&
+         major < SERVICE_STOP_REASON_MAJOR_MAX && minor != 0 && minor < SERVICE_STOP_REASON_MINOR_MAX;
+}
+
 }  // namespace
 
 ServiceFacts Service::status(DWORD right) const {
@@ -108,6 +128,23 @@ void require_right_to_list(const Manager& manager) {
                               "Open the manager with SC_MANAGER_ENUMERATE_SERVICE."});
 }
 
+void check_filter(const ListFilter& filter) {
+  if (filter.level == SC_ENUM_PROCESS_INFO && filter.types != 0 && filter.states != 0 &&
+      filter.states <= SERVICE_STATE_ALL)
+    return;
+  const DWORD code = filter.level != SC_ENUM_PROCESS_INFO ? ERROR_INVALID_LEVEL : ERROR_INVALID_PARAMETER;
+  Computers().refuse(Leniency{"service-list-filter", code, "a list of services", "Its level, type or state is invalid.",
+                              "Pass values such as SC_ENUM_PROCESS_INFO, SERVICE_WIN32 and SERVICE_STATE_ALL."});
+}
+
+void check_stop_reason(DWORD reason, const std::wstring& comment) {
+  constexpr std::size_t kLongestComment = 127;
+  if (is_stop_reason(reason) && comment.size() <= kLongestComment) return;
+  Computers().refuse(Leniency{"service-stop-reason", ERROR_INVALID_PARAMETER, "ControlServiceEx",
+                              "The reason or the comment of the stop is invalid.",
+                              "Combine a general, a major and a minor reason, and use fewer than 128 characters."});
+}
+
 // The process ID stays 0: a program might kill any other one.
 SERVICE_STATUS_PROCESS status_of(const ServiceFacts& service) {
   constexpr DWORD kWaitHint_ms = 30'000;
@@ -125,7 +162,7 @@ BOOL send_control(const Service& service, DWORD code, void* status, std::size_t 
   return succeeds([&] {
     if (!status) throw Refusal{ERROR_INVALID_ADDRESS};
     const bool stops = code == SERVICE_CONTROL_STOP, asks = code == SERVICE_CONTROL_INTERROGATE;
-    const ServiceFacts before = service.status(stops ? SERVICE_STOP : asks ? SERVICE_INTERROGATE : 0);
+    const ServiceFacts before = service.status(right_to_send(code));
     if (stops && before.state == SERVICE_RUNNING) {
       require_cluster_service(before);
       service.computers.stop_service(service.computer);
@@ -141,6 +178,10 @@ BOOL send_control(const Service& service, DWORD code, void* status, std::size_t 
 
 void prepare_buffer(void* buffer, DWORD cb, DWORD* cb_needed, std::size_t cb_result) {
   if (!cb_needed) throw Refusal{ERROR_INVALID_ADDRESS};
+  constexpr DWORD kLargestBuffer = 8192;
+  if (cb > kLargestBuffer)
+    Computers().refuse(Leniency{"service-buffer-size", RPC_X_BAD_STUB_DATA, "a query of a service",
+                                "The buffer is larger than 8 KiB.", "Pass the size that the function asks for."});
   *cb_needed = static_cast<DWORD>(cb_result);
   if (!buffer || cb < cb_result) throw Refusal{ERROR_INSUFFICIENT_BUFFER};
   std::memset(buffer, 0, cb_result);

@@ -35,6 +35,12 @@ struct Service {
   ServiceFacts status(DWORD right) const;
 };
 
+struct ListFilter {
+  DWORD types, states;
+  bool names_group = false;
+  int level = SC_ENUM_PROCESS_INFO;
+};
+
 inline HandleMap<Manager>& managers() { return HandleMap<Manager>::instance(); }
 inline HandleMap<Service>& services() { return HandleMap<Service>::instance(); }
 
@@ -44,7 +50,11 @@ SC_HANDLE open_simulated_manager(const Manager& manager, const wchar_t* database
 SC_HANDLE open_simulated(const Manager& manager, const std::wstring& name, DWORD access);
 std::optional<std::wstring> other_name(const Manager& manager, const std::wstring& name, bool is_display_name);
 void start_simulated(const Service& service, const std::vector<std::wstring>& arguments);
+
+// These throw one only in strict mode, and otherwise warn.
 void require_right_to_list(const Manager& manager);
+void check_filter(const ListFilter& filter);
+void check_stop_reason(DWORD reason, const std::wstring& comment);
 
 SERVICE_STATUS_PROCESS status_of(const ServiceFacts& service);
 BOOL send_control(const Service& service, DWORD code, void* status, std::size_t cb_status);
@@ -101,9 +111,14 @@ BOOL WINAPI start(SC_HANDLE handle, DWORD count, const Char** arguments) {
 template <class Char>
 BOOL WINAPI control_ex(SC_HANDLE handle, DWORD code, DWORD level, SERVICE_CONTROL_STATUS_REASON_PARAMSW* parameters) {
   const auto service = services().find(handle);
-  if (!service || !parameters || level != SERVICE_CONTROL_STATUS_REASON_INFO)
-    return call_original<&control_ex<Char>>(handle, code, level, parameters);
-  return send_control(*service, code, &parameters->ServiceStatus, sizeof parameters->ServiceStatus);
+  if (!service) return call_original<&control_ex<Char>>(handle, code, level, parameters);
+  const BOOL is_valid = succeeds([&] {
+    if (level != SERVICE_CONTROL_STATUS_REASON_INFO) throw Refusal{ERROR_INVALID_LEVEL};
+    if (!parameters) throw Refusal{ERROR_INVALID_PARAMETER};
+    if (code == SERVICE_CONTROL_STOP)
+      check_stop_reason(parameters->dwReason, decode(reinterpret_cast<const Char*>(parameters->pszComment)));
+  });
+  return is_valid && send_control(*service, code, &parameters->ServiceStatus, sizeof parameters->ServiceStatus);
 }
 
 template <class Char>
@@ -152,7 +167,10 @@ BOOL WINAPI list_dependents(SC_HANDLE handle, DWORD state, void* buffer, DWORD c
   if (!service || !cb_needed || !count)
     return call_original<&list_dependents<Char>>(handle, state, buffer, cb, cb_needed, count);
   *cb_needed = *count = 0;
-  return succeeds([&] { service->status(SERVICE_ENUMERATE_DEPENDENTS); });
+  return succeeds([&] {
+    service->status(SERVICE_ENUMERATE_DEPENDENTS);
+    check_filter({SERVICE_WIN32, state});
+  });
 }
 
 template <class Char, bool IsDisplayName>

@@ -6,11 +6,6 @@
 
 namespace clus::preload::service {
 
-struct ListFilter {
-  DWORD types, states;
-  bool names_group;
-};
-
 // The output parameters of EnumServicesStatus.
 template <class Entry>
 struct Page {
@@ -26,6 +21,7 @@ class ServiceList {
   ServiceList(const Manager& manager, const ListFilter& filter, const Read& read) {
     if (manager.is_local) add_those_of_windows(read);
     require_right_to_list(manager);
+    check_filter(filter);
     if ((filter.types & SERVICE_WIN32_OWN_PROCESS) == 0 || filter.names_group) return;
     for (const ServiceFacts& each : Computers().services(manager.computer)) {
       if (manager.is_local)
@@ -106,7 +102,8 @@ BOOL WINAPI list_ex(SC_HANDLE of, SC_ENUM_TYPE level, DWORD types, DWORD states,
     return call_original<&list_ex<Char, Entry>>(of, level, types, states, page.entries, page.cb, page.cb_needed,
                                                 page.count, page.resume, group);
   };
-  return fill_page<Char, Entry>(of, {types, states, group && *group}, {entries, cb, cb_needed, count, resume}, read);
+  return fill_page<Char, Entry>(of, {types, states, group && *group, level}, {entries, cb, cb_needed, count, resume},
+                                read);
 }
 
 }  // namespace clus::preload::service
