@@ -127,17 +127,35 @@ TEST_F(Com, TheScriptingObjectsHaveTheirDualInterfaces) {
   EXPECT_EQ(count, 3);
 }
 
+struct Sink final : IWbemObjectSink {
+  STDMETHODIMP QueryInterface(REFIID, void**) override { return E_NOINTERFACE; }
+  STDMETHODIMP_(ULONG) AddRef() override { return 1; }
+  STDMETHODIMP_(ULONG) Release() override { return 1; }
+  STDMETHODIMP Indicate(LONG, IWbemClassObject**) override {
+    indicating_thread = GetCurrentThreadId();
+    return E_NOINTERFACE;
+  }
+  STDMETHODIMP SetStatus(LONG, HRESULT code, BSTR, IWbemClassObject*) override {
+    status = code;
+    SetEvent(ended);
+    return reply;
+  }
+
+  HRESULT reply = S_OK;
+  ULONG status = 0, indicating_thread = 0;
+  HANDLE ended = CreateEventW(nullptr, TRUE, FALSE, nullptr);
+};
+
 TEST_F(Com, ASinkThatCannotBeCalledHearsOfIt) {
-  struct Sink final : IWbemObjectSink {
-    STDMETHODIMP QueryInterface(REFIID, void**) override { return E_NOINTERFACE; }
-    STDMETHODIMP_(ULONG) AddRef() override { return 1; }
-    STDMETHODIMP_(ULONG) Release() override { return 1; }
-    STDMETHODIMP Indicate(LONG, IWbemClassObject**) override { return E_NOINTERFACE; }
-    STDMETHODIMP SetStatus(LONG, HRESULT code, BSTR, IWbemClassObject*) override { return status = code, S_OK; }
-    ULONG status = 0;
-  } sink;
+  Sink sink;
   services->CreateInstanceEnumAsync(text(L"MSCluster_Node"), 0, {}, &sink);
   EXPECT_EQ(sink.status, WBEM_E_NOT_SUPPORTED);
+}
+
+TEST_F(Com, TheCallFailsIfItsSinkCannotHearTheEnd) {
+  Sink sink;
+  sink.reply = RPC_E_DISCONNECTED;
+  EXPECT_EQ(ULONG(services->CreateInstanceEnumAsync(text(L"MSCluster_GroupSet"), 0, {}, &sink)), WBEM_E_NOT_SUPPORTED);
 }
 
 // These run as N1, in strict mode.
@@ -170,6 +188,22 @@ TEST_F(OnNode, AnEventQueryNeedsItsFlags) {
   ComPtr<IEnumWbemClassObject> events;
   const BSTR wql = text(L"SELECT * FROM __InstanceCreationEvent WITHIN 1 WHERE TargetInstance ISA 'MSCluster_Node'");
   EXPECT_EQ(ULONG(services->ExecNotificationQuery(text(L"WQL"), wql, 0, {}, &events)), WBEM_E_INVALID_PARAMETER);
+}
+
+TEST_F(OnNode, ASinkIsCalledInItsOwnApartment) {
+  static Sink sink;
+  std::thread([&] {
+    CoInitializeEx(nullptr, COINIT_APARTMENTTHREADED);
+    const BSTR wql =
+        text(L"SELECT * FROM __InstanceModificationEvent WITHIN 1 WHERE TargetInstance ISA 'MSCluster_Node'");
+    ASSERT_EQ(services->ExecNotificationQueryAsync(text(L"WQL"), wql, 0, {}, &sink), S_OK);
+    ASSERT_EQ(call(L"MSCluster_Node='N3'", L"Pause"), 0U);
+    DWORD index = 0;
+    EXPECT_EQ(CoWaitForMultipleHandles(0, 300'000, 1, &sink.ended, &index), S_OK);
+    EXPECT_EQ(sink.indicating_thread, GetCurrentThreadId());
+    EXPECT_EQ(sink.status, WBEM_E_NOT_SUPPORTED);
+    CoUninitialize();
+  }).join();
 }
 
 TEST_F(OnNode, AResultHasOnlyTheKeysThatWereSelected) {

@@ -30,8 +30,9 @@ class SinkAdapter final : public Unknown<IWbemObjectSink> {
   }
 
   STDMETHODIMP Indicate(LONG count, IWbemClassObject** objects) override {
-    for (LONG i = 0; i < count; ++i) sink_->Indicate(objects[i]);
-    return S_OK;
+    return guard([&] {
+      for (LONG i = 0; i < count; ++i) check(sink_->Indicate(objects[i]));
+    });
   }
 
   STDMETHODIMP SetStatus(LONG flags, HRESULT code, BSTR text, IWbemClassObject* object) override {

@@ -1,5 +1,6 @@
 #include "wmi/com/results.hpp"
 
+#include "wmi/com/apartment.hpp"
 #include "wmi/com/class_object.hpp"
 #include "wmi/com/variant.hpp"
 
@@ -108,6 +109,15 @@ class CallResult final : public Proxy<IWbemCallResult> {
   const Outcome outcome_;
 };
 
+// Throws if a sink's method was not reached. Our objects cannot be marshaled to another process, such as that of an
+// unsecured apartment.
+HRESULT require_reached(HRESULT code) {
+  if (code == E_NOINTERFACE || (FAILED(code) && HRESULT_FACILITY(code) == FACILITY_RPC) ||
+      code == HRESULT_FROM_WIN32(RPC_S_SERVER_UNAVAILABLE))
+    throw cim::not_supported("A sink in another process or apartment");
+  return code;
+}
+
 }  // namespace
 
 HRESULT Outcome::status() const {
@@ -145,12 +155,8 @@ HRESULT return_object(Outcome outcome, LONG flags, IWbemClassObject** object, IW
   });
 }
 
-// Our objects cannot be marshaled to another process, such as that of an unsecured apartment.
 void indicate(IWbemObjectSink& sink, ComPtr<IWbemClassObject> object) {
-  const HRESULT code = sink.Indicate(1, object.GetAddressOf());
-  if (code == E_NOINTERFACE || (FAILED(code) && HRESULT_FACILITY(code) == FACILITY_RPC))
-    throw cim::not_supported("A sink in another process or apartment");
-  check(code);
+  check(require_reached(sink.Indicate(1, object.GetAddressOf())));
 }
 
 HRESULT return_to_sink(const Outcome& outcome, IWbemObjectSink* sink) {
@@ -162,7 +168,7 @@ HRESULT return_to_sink(const Outcome& outcome, IWbemObjectSink* sink) {
     });
     const HRESULT told = sink->SetStatus(WBEM_STATUS_COMPLETE, FAILED(delivered) ? delivered : outcome.status(),
                                          outcome.path.empty() ? nullptr : Bstr(outcome.path).value, nullptr);
-    return FAILED(told) ? delivered : S_OK;
+    return FAILED(require_reached(told)) ? delivered : S_OK;
   });
 }
 
@@ -181,13 +187,24 @@ ComPtr<IEnumWbemClassObject> make_event_list(std::unique_ptr<cim::Subscription> 
 }
 
 void send_events(std::shared_ptr<cim::Subscription> subscription, ComPtr<IWbemObjectSink> sink) {
-  std::thread([events = std::move(subscription), receiver = std::move(sink)]() mutable {
+  std::unique_ptr<Apartment> apartment;
+  if (Apartment::confines(sink.Get()) && cim::is_selected(Leniency{"wmi-sink-apartment"}))
+    apartment = std::make_unique<Apartment>();
+  std::thread([events = std::move(subscription), receiver = std::move(sink), home = std::move(apartment)]() mutable {
     CoInitializeEx(nullptr, COINIT_MULTITHREADED);
+    const auto call = [&](const auto& work) { return require_reached(home ? home->call(work) : work()); };
     const HRESULT end = guard([&] {
-      for (;;) indicate(*receiver.Get(), make_class_object(events->next().value()));
+      for (;;) {
+        auto event = make_class_object(events->next().value());
+        check(call([&] { return receiver->Indicate(1, event.GetAddressOf()); }));
+      }
     });
-    receiver->SetStatus(WBEM_STATUS_COMPLETE, end, nullptr, nullptr);
+    // If this call fails too, the guard's warning is all that tells of it.
+    guard([&] {
+      call([&] { return std::exchange(receiver, nullptr)->SetStatus(WBEM_STATUS_COMPLETE, end, nullptr, nullptr); });
+    });
     receiver.Reset();
+    home.reset();
     CoUninitialize();
   }).detach();
 }

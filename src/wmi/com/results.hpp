@@ -34,7 +34,7 @@ Outcome read_list(IEnumWbemClassObject& list);
 
 ComPtr<IEnumWbemClassObject> make_event_list(std::unique_ptr<cim::Subscription> subscription);
 
-// A thread does that until the subscription ends.
+// Starts a thread that owns both, and gives the events to the sink until the subscription ends or the sink fails.
 void send_events(std::shared_ptr<cim::Subscription> subscription, ComPtr<IWbemObjectSink> sink);
 
 }  // namespace clus::wmi

@@ -108,7 +108,10 @@ class Unknown : public First, public Others... {
 
   STDMETHODIMP_(ULONG) Release() override {
     const ULONG left = --references_;
-    if (left == 0) delete this;
+    if (left == 0) {
+      const KeptLastError kept;
+      delete this;
+    }
     return left;
   }
 

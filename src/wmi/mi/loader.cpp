@@ -31,9 +31,11 @@ Initialize load_engine() {
 Initialize engine() {
   static SRWLOCK lock = SRWLOCK_INIT;
   static Initialize loaded = nullptr;
+  const DWORD last_error = GetLastError();
   AcquireSRWLockExclusive(&lock);
   const Initialize initialize = loaded ? loaded : loaded = load_engine();
   ReleaseSRWLockExclusive(&lock);
+  SetLastError(last_error);
   return initialize;
 }
 
