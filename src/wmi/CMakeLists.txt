@@ -3,8 +3,8 @@ set(shown ${PROJECT_BINARY_DIR}/layers/wmi)
 clus_expose(${CMAKE_CURRENT_SOURCE_DIR} ${shown}/wmi)
 
 add_library(clus_wmi_com OBJECT own_node.cpp routing.cpp server.cpp
-  com/apartment.cpp com/class_object.cpp com/locator.cpp com/net_utils.cpp com/results.cpp com/services.cpp
-  com/unknown.cpp com/variant.cpp
+  com/apartment.cpp com/arguments.cpp com/class_object.cpp com/locator.cpp com/net_utils.cpp com/results.cpp
+  com/services.cpp com/unknown.cpp com/variant.cpp
   scripting/dispatch.cpp scripting/locator.cpp scripting/members.cpp scripting/object.cpp scripting/object_path.cpp
   scripting/session.cpp)
 add_library(clus_wmi_mi OBJECT

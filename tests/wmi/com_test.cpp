@@ -32,10 +32,11 @@ class Com : public testing::Test {
   }
 
   ULONG connect(const wchar_t* path, DWORD level = RPC_C_AUTHN_LEVEL_PKT_PRIVACY,
-                DWORD impersonation = RPC_C_IMP_LEVEL_IMPERSONATE, const wchar_t* user = nullptr) {
+                DWORD impersonation = RPC_C_IMP_LEVEL_IMPERSONATE, const wchar_t* user = nullptr,
+                const wchar_t* authority = nullptr) {
     ComPtr<IWbemLocator> locator;
     CoCreateInstance(__uuidof(WbemLocator), nullptr, CLSCTX_INPROC_SERVER, IID_PPV_ARGS(locator.GetAddressOf()));
-    const HRESULT code = locator->ConnectServer(text(path), text(user), {}, {}, 0, {}, {}, &services);
+    const HRESULT code = locator->ConnectServer(text(path), text(user), {}, {}, 0, text(authority), {}, &services);
     return FAILED(code) ? code
                         : CoSetProxyBlanket(services.Get(), RPC_C_AUTHN_WINNT, 0, {}, level, impersonation, {}, 0);
   }
@@ -45,6 +46,21 @@ class Com : public testing::Test {
     EXPECT_EQ(services->ExecQuery(text(L"WQL"), text(wql), WBEM_FLAG_RETURN_IMMEDIATELY, nullptr, &list), S_OK);
     ULONG returned = 0;
     return list->Next(-1, 1, &first, &returned);
+  }
+
+  // Returns the results of calls that the reference pages forbid.
+  std::vector<ULONG> misuse() {
+    std::vector<ULONG> results;
+    ComPtr<IEnumWbemClassObject> list;
+    results.push_back(services->CreateInstanceEnum(text(L"MSCluster_Node"), WBEM_FLAG_ENSURE_LOCATABLE, {}, &list));
+    results.push_back(services->GetObject(text(L"MSCluster_Node='N1'"), WBEM_FLAG_FORWARD_ONLY, {}, &first, {}));
+    query(L"SELECT * FROM MSCluster_Node");
+    VARIANT weight{};
+    weight.vt = VT_I2;
+    results.push_back(first->Put(L"NodeWeight", 0, &weight, 0));
+    for (const wchar_t* authority : {L"ntlmdomain:CORP", L"CORP"})
+      results.push_back(connect(L"\\\\N2\\root\\MSCluster", 0, 0, L"CORP\\user", authority));
+    return results;
   }
 
   ComPtr<IWbemServices> services;
@@ -60,6 +76,8 @@ TEST_F(Com, FailuresHaveTheCodesOfWmi) {
   EXPECT_EQ(connect(L"root\\MSCluster\\below"), WBEM_E_INVALID_NAMESPACE);
   EXPECT_EQ(connect(L"\\\\NOWHERE\\root\\MSCluster"), 0x800706BA);
 }
+
+TEST_F(Com, ForbiddenArgumentsAreAcceptedByDefault) { EXPECT_EQ(misuse(), std::vector<ULONG>(5)); }
 
 TEST_F(Com, NumbersHaveTheirVariantTypesAndUnselectedMembersAreMissing) {
   ASSERT_EQ(query(L"SELECT FailoverThreshold, CCFEpoch FROM MSCluster_ResourceGroup WHERE Name = 'Cluster Group'"), 0U);
@@ -182,6 +200,13 @@ TEST_F(OnNode, AConnectionNeedsTheSecuritySettingsThatWindowsDemands) {
   EXPECT_EQ(result(L"root\\MSCluster", 0, RPC_C_IMP_LEVEL_IDENTIFY), WBEM_E_ACCESS_DENIED);
   EXPECT_EQ(result(L"\\\\N2\\root\\MSCluster", 0, 0, L"user"), 0U);
   EXPECT_EQ(result(L"\\\\N1\\root\\MSCluster", 0, 0, L"user"), WBEM_E_LOCAL_CREDENTIALS);
+}
+
+TEST_F(OnNode, ForbiddenArgumentsAreRefused) {
+  constexpr ULONG kInvalid = WBEM_E_INVALID_PARAMETER;
+  EXPECT_EQ(misuse(), (std::vector<ULONG>{kInvalid, kInvalid, WBEM_E_TYPE_MISMATCH, kInvalid, kInvalid}));
+  EXPECT_EQ(connect(L"\\\\N2\\root\\MSCluster", 0, 0, L"user", L"ntlmdomain:CORP"), 0U);
+  EXPECT_EQ(connect(L"root\\cimv2", 0, 0, L"user"), WBEM_E_LOCAL_CREDENTIALS);
 }
 
 TEST_F(OnNode, AnEventQueryNeedsItsFlags) {

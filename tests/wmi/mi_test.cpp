@@ -95,6 +95,21 @@ TEST_F(Mi, NoRequestForASimulatedComputerReachesTheSystem) {
   EXPECT_EQ(pull(L"root/virtualization/v2", L"SELECT * FROM Msvm_ComputerSystem"), L"3");
 }
 
+TEST_F(Mi, AnEarlyCloseSucceedsByDefault) {
+  session.ft->enumerate_instances(&session, 0, {}, L"root/MSCluster", L"MSCluster_Node", true, {}, &operation);
+  EXPECT_EQ(operation.ft->close(&operation), kOk);
+}
+
+using StrictMi = Mi;
+
+TEST_F(StrictMi, ACloseThatWouldNeverReturnFails) {
+  session.ft->enumerate_instances(&session, 0, {}, L"root/MSCluster", L"MSCluster_Node", true, {}, &operation);
+  ASSERT_EQ(operation.ft->close(&operation), kFailed);
+  for (Boolean has_more = true; has_more;) operation.ft->get_instance(&operation, {}, &has_more, {}, {}, {});
+  ASSERT_EQ(session.ft->close(&session, nullptr, nullptr), kFailed);
+  EXPECT_EQ(operation.ft->close(&operation), kOk);
+}
+
 using SwitchedOff = Mi;
 
 TEST_F(SwitchedOff, TheSystemGetsTheNamespaceOfTheCluster) {
@@ -110,6 +125,25 @@ TEST_F(MiBesideMock, OtherNamespacesReachTheSystemWithItsOwnHandles) {
     EXPECT_EQ(operation.reserved1, 4711U);
     EXPECT_EQ(operation.reserved2, name);
   }
+}
+
+TEST_F(MiBesideMock, InASessionOnlyMethodsThatReadReachTheHost) {
+  const auto reaches_host = [&](Text method) {
+    session.ft->invoke(&session, 0, {}, L"root/Mock", L"Mock", method, {}, {}, {}, &operation);
+    if (operation.reserved1 == 4711U) return true;
+    Number result = kOk;
+    operation.ft->get_instance(&operation, {}, {}, &result, {}, {});
+    EXPECT_EQ(result, 2U) << "MI_RESULT_ACCESS_DENIED";
+    operation.ft->close(&operation);
+    return false;
+  };
+  EXPECT_TRUE(reaches_host(L"Change"));
+  SetEnvironmentVariableW(L"CLUSAPI_REMOTE_SESSION", L"1");
+  EXPECT_FALSE(reaches_host(L"Change"));
+  EXPECT_TRUE(reaches_host(L"GetOwner"));
+  SetEnvironmentVariableW(L"CLUSAPI_ALLOW_ON_HOST", L"system");
+  EXPECT_TRUE(reaches_host(L"Change"));
+  for (const Text each : {L"CLUSAPI_REMOTE_SESSION", L"CLUSAPI_ALLOW_ON_HOST"}) SetEnvironmentVariableW(each, nullptr);
 }
 
 }  // namespace

@@ -25,9 +25,12 @@ class Native(unittest.TestCase):
     def test_clients_pass_and_run_names_the_unsupported_call(self):
         output = self.clusctl("run --keep never", "Com.*:Mi.*")
         self.assertIn("wmi_client.exe: DeleteInstance is not supported", output)
+        for call in "CreateInstanceEnum", "IWbemClassObject::Put", "a WMI connection", "MI_Operation_Close":
+            self.assertIn("Windows would fail " + call, output)
 
     def test_clients_pass_on_a_node_in_strict_mode(self):
         self.clusctl("run --keep never --strict --instant --as N1", "OnNode.*")
+        self.clusctl("run --keep never --strict --instant --as N1", "StrictMi.*")
 
     def test_the_trace_has_the_calls_behind_a_query_and_no_leak(self):
         output = self.clusctl("run --keep never", "Mi.Returns*", CLUSAPI_TRACE="stderr")

@@ -21,6 +21,12 @@ Number __stdcall query(Session* session, Number, Options* options, Text name_spa
   return kFailed;  // the function is void, so this must not reach the caller
 }
 
+Number __stdcall invoke(Session* session, Number, Options*, Text, Text, Text, const Instance*, const Instance*,
+                        OperationCallbacks*, Operation* operation) {
+  *operation = {session->reserved1, nullptr, nullptr};
+  return kOk;
+}
+
 Number __stdcall new_session(Application* application, Text, Text, Options*, void*, Instance**, Session* session) {
   *session = {application->reserved1, nullptr, &session_table};
   return kOk;
@@ -34,6 +40,7 @@ Number __stdcall new_options(Application* application, Boolean, Options* options
 [[maybe_unused]] const bool kHasTables = [] {
   session_table.close = close_own;
   session_table.query_instances = query;
+  session_table.invoke = invoke;
   application_table.close = close_own;
   application_table.new_session = new_session;
   application_table.new_operation_options = new_options;

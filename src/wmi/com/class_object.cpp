@@ -1,6 +1,7 @@
 #include "wmi/com/class_object.hpp"
 
 #include "cim/metadata.hpp"
+#include "wmi/com/arguments.hpp"
 #include "wmi/com/variant.hpp"
 
 namespace clus::wmi {
@@ -100,8 +101,9 @@ class ClassObject final : public Unknown<IWbemClassObject> {
     assigned_.clear();
   }
 
-  STDMETHODIMP Get(LPCWSTR wide_name, LONG, VARIANT* value, CIMTYPE* cim_type, LONG* flavor) override {
+  STDMETHODIMP Get(LPCWSTR wide_name, LONG flags, VARIANT* value, CIMTYPE* cim_type, LONG* flavor) override {
     return guard([&]() -> HRESULT {
+      check_flags("IWbemClassObject::Get", flags, 0);
       const std::string name = narrow(wide_name);
       const bool is_system = cim::system_class()->find(name).has_value();
       const cim::Class& holder = is_system ? *cim::system_class() : type();
@@ -118,8 +120,11 @@ class ClassObject final : public Unknown<IWbemClassObject> {
     });
   }
 
-  STDMETHODIMP Put(LPCWSTR name, LONG, VARIANT* value, CIMTYPE) override {
+  STDMETHODIMP Put(LPCWSTR name, LONG flags, VARIANT* value, CIMTYPE) override {
     return guard([&] {
+      check_flags("IWbemClassObject::Put", flags, 0);
+      if (const auto index = type().find(narrow(name)); index && value)
+        check_variant_type(type().members[*index], value->vt);
       cim::Value given = value ? from_variant(*value) : cim::Value();
       const std::lock_guard lock(mutex_);
       if (!stored_) stored_ = instance_;

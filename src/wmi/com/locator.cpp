@@ -1,6 +1,7 @@
 #include "wmi/com/locator.hpp"
 
 #include "cim/wql/path.hpp"
+#include "wmi/com/arguments.hpp"
 #include "wmi/com/services.hpp"
 #include "wmi/com/variant.hpp"
 
@@ -17,10 +18,8 @@ class Locator final : public Unknown<IWbemLocator> {
       const cim::Location where(narrow(path));
       const bool is_own = is_own_node(where.host), is_local = is_own || cim::is_local(where.host);
       const bool is_ours = is_served(where.host, where.name_space);
-      if (is_ours && is_local && user != nullptr && *user != 0)
-        cim::refuse(Leniency{"wmi-local-credentials"},
-                    {cim::Code::LocalCredentials, "A local connection takes no credentials.", ERROR_INVALID_PARAMETER},
-                    "a WMI connection", "Pass them only for another computer.");
+      if (is_ours || computer_named(where.host) == Computer::OwnNode)
+        check_credentials(is_local, narrow(user), narrow(authority));
       if (is_ours && (!is_local || is_cluster_namespace(where.name_space)))
         return connect_simulated(where.host, where.name_space);
 

@@ -2,6 +2,7 @@
 
 #include "cim/wql/path.hpp"
 #include "preload/host_access.hpp"
+#include "wmi/com/arguments.hpp"
 #include "wmi/com/class_object.hpp"
 #include "wmi/com/results.hpp"
 #include "wmi/com/variant.hpp"
@@ -44,6 +45,7 @@ class Services final : public Proxy<IWbemServices> {
   STDMETHODIMP GetObject(BSTR path, LONG flags, IWbemContext* context, IWbemClassObject** object,
                          IWbemCallResult** result) override {
     return guard([&] {
+      check_own_flags("GetObject", flags, kGetFlags);
       return is_of_system(path) ? system_->GetObject(for_system(path).value, flags, context, object, result)
                                 : return_object(get(path), flags, object, result);
     });
@@ -51,6 +53,7 @@ class Services final : public Proxy<IWbemServices> {
 
   STDMETHODIMP GetObjectAsync(BSTR path, LONG flags, IWbemContext* context, IWbemObjectSink* sink) override {
     return guard([&] {
+      check_own_flags("GetObjectAsync", flags, with_sink(kGetFlags));
       return is_of_system(path) ? system_->GetObjectAsync(for_system(path).value, flags, context, sink)
                                 : return_to_sink(get(path), sink);
     });
@@ -59,6 +62,7 @@ class Services final : public Proxy<IWbemServices> {
   STDMETHODIMP ExecQuery(BSTR language, BSTR text, LONG flags, IWbemContext* context,
                          IEnumWbemClassObject** list) override {
     return guard([&] {
+      check_own_flags("ExecQuery", flags, kQueryFlags);
       return answer(narrow(language), narrow(text), flags, list,
                     [&](auto** theirs) { return system_->ExecQuery(language, text, flags, context, theirs); });
     });
@@ -67,6 +71,7 @@ class Services final : public Proxy<IWbemServices> {
   STDMETHODIMP ExecQueryAsync(BSTR language, BSTR text, LONG flags, IWbemContext* context,
                               IWbemObjectSink* sink) override {
     return guard([&] {
+      check_own_flags("ExecQueryAsync", flags, with_sink(kQueryFlags));
       return answer(narrow(language), narrow(text), flags, sink,
                     [&] { return system_->ExecQueryAsync(language, text, flags, context, sink); });
     });
@@ -74,6 +79,7 @@ class Services final : public Proxy<IWbemServices> {
 
   STDMETHODIMP CreateInstanceEnum(BSTR name, LONG flags, IWbemContext* context, IEnumWbemClassObject** list) override {
     return guard([&] {
+      check_own_flags("CreateInstanceEnum", flags, kInstanceListFlags);
       return answer("WQL", "SELECT * FROM " + narrow(name), flags, list,
                     [&](auto** theirs) { return system_->CreateInstanceEnum(name, flags, context, theirs); });
     });
@@ -81,29 +87,42 @@ class Services final : public Proxy<IWbemServices> {
 
   STDMETHODIMP CreateInstanceEnumAsync(BSTR name, LONG flags, IWbemContext* context, IWbemObjectSink* sink) override {
     return guard([&] {
+      check_own_flags("CreateInstanceEnumAsync", flags, with_sink(kInstanceListFlags));
       return answer("WQL", "SELECT * FROM " + narrow(name), flags, sink,
                     [&] { return system_->CreateInstanceEnumAsync(name, flags, context, sink); });
     });
   }
 
   STDMETHODIMP CreateClassEnum(BSTR name, LONG flags, IWbemContext* context, IEnumWbemClassObject** list) override {
-    return system_ ? system_->CreateClassEnum(name, flags, context, list)
-                   : return_list(subclasses_of(name, flags), flags, list);
+    return guard([&] {
+      check_own_flags("CreateClassEnum", flags, kClassListFlags);
+      return system_ ? system_->CreateClassEnum(name, flags, context, list)
+                     : return_list(subclasses_of(name, flags), flags, list);
+    });
   }
   STDMETHODIMP CreateClassEnumAsync(BSTR name, LONG flags, IWbemContext* context, IWbemObjectSink* sink) override {
-    return system_ ? system_->CreateClassEnumAsync(name, flags, context, sink)
-                   : return_to_sink(subclasses_of(name, flags), sink);
+    return guard([&] {
+      check_own_flags("CreateClassEnumAsync", flags, with_sink(kClassListFlags));
+      return system_ ? system_->CreateClassEnumAsync(name, flags, context, sink)
+                     : return_to_sink(subclasses_of(name, flags), sink);
+    });
   }
 
   STDMETHODIMP PutInstance(IWbemClassObject* object, LONG flags, IWbemContext* context,
                            IWbemCallResult** result) override {
-    return system_ ? change_system([&] { return system_->PutInstance(object, flags, context, result); })
-                   : return_object(put(object, flags), flags, nullptr, result);
+    return guard([&] {
+      check_own_flags("PutInstance", flags, kPutFlags);
+      return system_ ? change_system([&] { return system_->PutInstance(object, flags, context, result); })
+                     : return_object(put(object, flags), flags, nullptr, result);
+    });
   }
   STDMETHODIMP PutInstanceAsync(IWbemClassObject* object, LONG flags, IWbemContext* context,
                                 IWbemObjectSink* sink) override {
-    return system_ ? change_system([&] { return system_->PutInstanceAsync(object, flags, context, sink); })
-                   : return_to_sink(put(object, flags), sink);
+    return guard([&] {
+      check_own_flags("PutInstanceAsync", flags, with_sink(kPutFlags));
+      return system_ ? change_system([&] { return system_->PutInstanceAsync(object, flags, context, sink); })
+                     : return_to_sink(put(object, flags), sink);
+    });
   }
 
   STDMETHODIMP ExecMethod(BSTR path, BSTR method, LONG flags, IWbemContext* context, IWbemClassObject* input,
@@ -112,6 +131,7 @@ class Services final : public Proxy<IWbemServices> {
       return system_->ExecMethod(for_system(path).value, method, flags, context, input, output, result);
     };
     return guard([&] {
+      check_own_flags("ExecMethod", flags, kMethodFlags);
       return is_of_system(path) ? change_system(forward, method)
                                 : return_object(invoke(path, method, input), flags, output, result);
     });
@@ -122,6 +142,7 @@ class Services final : public Proxy<IWbemServices> {
       return system_->ExecMethodAsync(for_system(path).value, method, flags, context, input, sink);
     };
     return guard([&] {
+      check_own_flags("ExecMethodAsync", flags, with_sink(kMethodFlags));
       return is_of_system(path) ? change_system(forward, method) : return_to_sink(invoke(path, method, input), sink);
     });
   }
@@ -130,6 +151,7 @@ class Services final : public Proxy<IWbemServices> {
                                      IEnumWbemClassObject** list) override {
     if (system_) return system_->ExecNotificationQuery(language, text, flags, context, list);
     return give(list, [&] {
+      check_own_flags("ExecNotificationQuery", flags, kEventFlags);
       if ((flags & WBEM_FLAG_RETURN_IMMEDIATELY) == 0 || (flags & WBEM_FLAG_FORWARD_ONLY) == 0)
         cim::refuse(Leniency{"wmi-event-flags"},
                     {cim::Code::InvalidParameter, "An event query lacks a required flag.", ERROR_INVALID_PARAMETER},
@@ -142,6 +164,7 @@ class Services final : public Proxy<IWbemServices> {
     if (system_) return system_->ExecNotificationQueryAsync(language, text, flags, context, sink);
     if (sink == nullptr) return WBEM_E_INVALID_PARAMETER;
     return guard([&] {
+      check_own_flags("ExecNotificationQueryAsync", flags, with_sink(kEventFlags));
       const std::shared_ptr subscription = subscribe(language, text);
       const std::lock_guard lock(mutex_);
       std::erase_if(subscriptions_, [](const auto& each) { return each.second.expired(); });
@@ -189,6 +212,11 @@ class Services final : public Proxy<IWbemServices> {
   }
 
  private:
+  // The system judges the flags of its own connections.
+  void check_own_flags(const char* method, LONG flags, LONG allowed) const {
+    if (!system_) check_flags(method, flags, allowed);
+  }
+
   bool has_facts_of_node() const { return is_of_own_node_ && target_.name_space == cim::kComputerNamespace; }
 
   bool is_of_system(BSTR path) const {

@@ -54,6 +54,23 @@ class Run {
     }
   }
 
+  // These two are for an operation without a callback.
+  void perform_for_puller() {
+    puller_ = GetCurrentThreadId();
+    has_unread_results_ = true;
+    perform();
+  }
+
+  const Result& pull_next() {
+    puller_ = GetCurrentThreadId();
+    has_unread_results_ = advance().has_more;
+    return result_;
+  }
+
+  // If another thread pulls, Windows only waits for it.
+  bool is_pulled_by_this_thread() const { return puller_ == GetCurrentThreadId(); }
+  bool has_unread_results() const { return has_unread_results_; }
+
   void go_on() { set(awaits_acknowledgement_, false); }
 
   void cancel() {
@@ -112,7 +129,8 @@ class Run {
   std::size_t next_ = 0;
   bool reports_start_ = false;  // by a first result that is empty
   Result result_;
-  std::atomic<bool> is_cancelled_ = false;
+  std::atomic<bool> is_cancelled_ = false, has_unread_results_ = false;
+  std::atomic<DWORD> puller_ = 0;
   std::mutex mutex_;  // of what follows
   std::condition_variable changed_;
   bool awaits_acknowledgement_ = false, is_closed_ = false;
@@ -138,8 +156,16 @@ std::shared_ptr<Run> run_of(const Operation* operation) {
   return found->second;
 }
 
+// Source: Microsoft, "MI_Operation_GetInstance" and "MI_Session_Close".
+void refuse_early_close(const char* call, const char* remedy) {
+  cim::refuse(Leniency{"mi-early-close"}, {cim::Code::Failed, "The call would never return.", ERROR_POSSIBLE_DEADLOCK},
+              call, remedy);
+}
+
 void close_operation(Operation* operation) {
   const auto run = run_of(operation);
+  if (run->is_pulled_by_this_thread() && run->has_unread_results())
+    refuse_early_close("MI_Operation_Close", "Read until moreResults is false, even after cancelling.");
   const std::uint64_t number = operation->reserved1;  // the last callback may free the handle
   run->close();
   const std::lock_guard lock(open_runs().mutex);
@@ -147,7 +173,7 @@ void close_operation(Operation* operation) {
 }
 
 const Result& pull(Operation* operation, Boolean* has_more, Number* code, Text* message, const Instance** details) {
-  const Result& next = run_of(operation)->advance();
+  const Result& next = run_of(operation)->pull_next();
   tell(has_more, next.has_more);
   tell(code, next.code);
   tell(message, text_or_null(next.message));
@@ -185,11 +211,20 @@ void start_operation(const Session& session, Yields yields, Number flags, const 
   if (yields == Yields::Instances ? !to.instance_result
       : yields == Yields::Classes ? !to.class_result
                                   : !to.indication_result)
-    return run->perform();
+    return run->perform_for_puller();
   const Function<Operation*> acknowledge = Entry([](auto* handle) { run_of(handle)->go_on(); });
   run->start([=, handle = *operation] {
     run->deliver(handle, yields, to, (flags & kManualAckResults) != 0 ? acknowledge : nullptr);
   });
+}
+
+void require_closed_operations(const Session& session) {
+  std::unique_lock lock(open_runs().mutex);
+  const bool has_open = std::ranges::any_of(open_runs().by_number, [&](const auto& each) {
+    return each.second->session.reserved2 == session.reserved2 && each.second->is_pulled_by_this_thread();
+  });
+  lock.unlock();
+  if (has_open) refuse_early_close("MI_Session_Close", "Close its operations first.");
 }
 
 void end_operations_of(const Session& session) {

@@ -21,6 +21,9 @@ struct Work {
 void start_operation(const Session& session, Yields yields, Number flags, const OperationCallbacks* callbacks,
                      Operation* operation, const std::function<Work()>& prepare);
 
+// Throws in strict mode, and otherwise warns, if this thread has left an operation of the session open.
+void require_closed_operations(const Session& session);
+
 // Cancels them, and waits for their last callbacks.
 void end_operations_of(const Session& session);
 

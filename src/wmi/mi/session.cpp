@@ -240,6 +240,7 @@ void test_connection(Session* session, Number flags, OperationCallbacks* callbac
 
 // With a completion it must not block, because a callback may call it.
 Number close_session(Session* session, void* context, Completion completion) {
+  if (!completion) require_closed_operations(required(session));
   const std::shared_ptr<OwnSession> own(&session_in(session));
   const auto finish = [=, closing = std::exchange(*session, {0, nullptr, session->ft})] {
     end_operations_of(closing);

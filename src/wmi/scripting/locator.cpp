@@ -7,11 +7,12 @@
 namespace clus::wmi {
 namespace {
 
-ComPtr<ISWbemServices> connect_script(const cim::Location& where, ScriptSecurity security, BSTR user = nullptr) {
+ComPtr<ISWbemServices> connect_script(const cim::Location& where, ScriptSecurity security, BSTR user = nullptr,
+                                      BSTR authority = nullptr) {
   ComPtr<IWbemServices> services;
   const Bstr path("\\\\" + (where.host.empty() ? "." : where.host) + '\\' + where.name_space);
-  check(
-      make_locator()->ConnectServer(path.value, user, nullptr, nullptr, 0, nullptr, nullptr, services.GetAddressOf()));
+  check(make_locator()->ConnectServer(path.value, user, nullptr, nullptr, 0, authority, nullptr,
+                                      services.GetAddressOf()));
   return make_script_services(std::make_shared<ScriptSession>(services, security));
 }
 
@@ -45,7 +46,7 @@ class ScriptLocator final : public Dual<ISWbemLocator> {
         return system_->ConnectServer(server, name_space, user, password, locale, authority, flags, context, services);
       ComPtr<ISWbemSecurity> security;
       check(get_Security_(security.GetAddressOf()));
-      return give(services, [&] { return connect_script(where, settings_in(*security.Get()), user); });
+      return give(services, [&] { return connect_script(where, settings_in(*security.Get()), user, authority); });
     });
   }
 

@@ -207,6 +207,7 @@ void Scripted::put(const std::string& property, const VARIANT& value) const {
     inner.vt = VT_UNKNOWN;
     return put(property, inner);
   }
+  if (plain.vt == VT_I2) check(VariantChangeType(&plain, &plain, 0, VT_I4));  // VBScript's small numbers
   check(object->Put(wide(property).c_str(), 0, &plain, 0));
   if (after_change) after_change();
 }
