@@ -2,7 +2,8 @@
 # It is loaded into other programs, so it uses no other layer.
 if(NOT WIN32)
   add_library(clusapi_preload MODULE
-    lookup_posix.c names_posix.c power_command_posix.c power_posix.c resolver_posix.c startup_hook_posix.c)
+    lookup_posix.c names_posix.c power_command_posix.c power_posix.c resolver_posix.c sanitizer_posix.c
+    startup_hook_posix.c)
   target_link_libraries(clusapi_preload PRIVATE clus_public ${CMAKE_DL_LIBS})
   target_compile_definitions(clusapi_preload PRIVATE _GNU_SOURCE)
   target_compile_options(clusapi_preload PRIVATE ${clus_warnings} -fno-sanitize=all -U_FORTIFY_SOURCE)

@@ -20,16 +20,12 @@ typedef struct {
   char text[HOST_NAME_MAX + 1];
 } Name;
 
-/* An empty name: the process does not run as a node. Shells have a getenv() of their own. */
+/* An empty name: the process does not run as a node. */
 static Name own_name(void) {
-  static const char kVariable[] = "CLUSAPI_COMPUTER_NAME=";
   Name name = {""};
-  for (char** entry = environ; entry && *entry; ++entry) {
-    if (strncmp(*entry, kVariable, sizeof kVariable - 1) != 0) continue;
-    const char* const value = *entry + sizeof kVariable - 1;
-    const size_t length = strcspn(value, ".\r\n");
-    if (length <= HOST_NAME_MAX) memcpy(name.text, value, length);
-  }
+  const char* const value = variable_in(environ, "CLUSAPI_COMPUTER_NAME");
+  const size_t length = value ? strcspn(value, ".\r\n") : 0;
+  if (value && length <= HOST_NAME_MAX) memcpy(name.text, value, length);
   return name;
 }
 
@@ -64,6 +60,11 @@ EXPORTED int getdomainname(char* buffer, size_t size) {
   if (!is_node()) return ORIGINAL(getdomainname)(buffer, size);
   memccpy(buffer, look_up_host("").domain, 0, size);
   return 0;
+}
+
+EXPORTED int __getdomainname_chk(char* buffer, size_t size, size_t capacity) {
+  if (size > capacity) abort();
+  return getdomainname(buffer, size);
 }
 
 /* Allocators and sanitizers call it while they start, when dlsym() is not safe. */

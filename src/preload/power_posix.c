@@ -11,6 +11,7 @@
 
 #include "posix.h"
 #include "power_command_posix.h"
+#include "sanitizer_posix.h"
 
 typedef struct {
   char* words[4]; /* the first is NULL if the environment does not name clusctl */
@@ -55,12 +56,14 @@ __attribute__((constructor)) static void guard_own_program(int count, char** arg
 EXPORTED int execve(const char* file, char* const arguments[], char* const environment[]) {
   const PowerCommand command = power_command(file, false, arguments);
   if (command != kHarmless) return execute_substitute(command, environment);
+  KEEP_LINK_OPTION(environment);
   return (next_execve ? next_execve : ORIGINAL(execve))(file, arguments, environment);
 }
 
 EXPORTED int execvpe(const char* file, char* const arguments[], char* const environment[]) {
   const PowerCommand command = power_command(file, true, arguments);
   if (command != kHarmless) return execute_substitute(command, environment);
+  KEEP_LINK_OPTION(environment);
   return (next_execvpe ? next_execvpe : ORIGINAL(execvpe))(file, arguments, environment);
 }
 
@@ -81,6 +84,7 @@ EXPORTED int posix_spawn(pid_t* id, const char* file, const posix_spawn_file_act
                          const posix_spawnattr_t* attributes, char* const arguments[], char* const environment[]) {
   const PowerCommand command = power_command(file, false, arguments);
   if (command != kHarmless) return spawn_substitute(command, id, actions, attributes, environment);
+  KEEP_LINK_OPTION(environment);
   return ORIGINAL(posix_spawn)(id, file, actions, attributes, arguments, environment);
 }
 
@@ -88,6 +92,7 @@ EXPORTED int posix_spawnp(pid_t* id, const char* file, const posix_spawn_file_ac
                           const posix_spawnattr_t* attributes, char* const arguments[], char* const environment[]) {
   const PowerCommand command = power_command(file, true, arguments);
   if (command != kHarmless) return spawn_substitute(command, id, actions, attributes, environment);
+  KEEP_LINK_OPTION(environment);
   return ORIGINAL(posix_spawnp)(id, file, actions, attributes, arguments, environment);
 }
 

@@ -48,6 +48,12 @@ class Name(unittest.TestCase):
         self.assertEqual(run("--domain=corp.example", "--as=N2", sys.executable, "-c", code).stdout,
                          "N2.corp.example 127. N2.corp.example N2.corp.example\n")
 
+    def test_fortified_programs_get_it(self):
+        code = ("import ctypes as c; b = c.create_string_buffer(99); n = c.c_size_t(99)\n"
+                "for f in 'host', 'domain': c.CDLL(None)[f'__get{f}name_chk'](b, n, n); print(b.value.decode())")
+        self.assertEqual(run("--domain=corp.example", "--as=N2", sys.executable, "-c", code).stdout,
+                         "N2\ncorp.example\n")
+
     def test_package_may_have_a_space_in_its_path(self):
         with tempfile.TemporaryDirectory(suffix=" b") as folder:
             for name in "clusctl", "libclusapi.so.1", "libclusapi-preload.so":

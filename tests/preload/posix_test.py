@@ -35,6 +35,11 @@ class LibraryPath(unittest.TestCase):
     def test_path_of_the_user_is_kept(self):
         self.assertRegex(run("printenv", "LD_LIBRARY_PATH", LD_LIBRARY_PATH="/mine").stdout, "^/[^:]+:/mine\n")
 
+    def test_sanitizer_still_accepts_preloading_after_a_script_has_set_its_options(self):
+        for start in ["sh", "-c", "ASAN_OPTIONS=a=1 printenv"], ["env", "ASAN_OPTIONS=a=1", "env", "printenv"]:
+            options = [line for line in run(*start).stdout.splitlines() if line.startswith("ASAN_OPTIONS=")]
+            self.assertEqual(options, ["ASAN_OPTIONS=verify_asan_link_order=0:a=1"])
+
     def test_option_turns_it_off(self):
         self.assertEqual(run("--no-preload", "printenv", "LD_LIBRARY_PATH", LD_LIBRARY_PATH="/mine").stdout, "/mine\n")
 
