@@ -36,6 +36,7 @@ std::filesystem::path newest_version_in(const std::filesystem::path& module) {
   std::error_code error;
   for (const auto& each : std::filesystem::directory_iterator(module, error)) {
     const std::u8string name = each.path().filename().u8string();
+    if (name.find_first_not_of(u8"0123456789.") != name.npos || name.find(u8'.') == name.npos) continue;
     std::istringstream text(std::string(name.begin(), name.end()));
     std::vector<unsigned> version;
     for (unsigned part = 0; text >> part; text.ignore()) version.push_back(part);

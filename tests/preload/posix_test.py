@@ -48,4 +48,15 @@ class LibraryPath(unittest.TestCase):
             self.assertIn("set TMPDIR", run("true", TMPDIR=folder).stderr)
 
 
+class PowerShellHook(unittest.TestCase):
+    def test_is_that_of_the_highest_version_of_the_module(self):
+        with tempfile.TemporaryDirectory() as folder:
+            module = pathlib.Path(folder, "FailoverClusters").resolve()
+            for version in "0.9.0", "0.10.0", "0.11.0.old", "2024":
+                (module / version).mkdir(parents=True)
+                (module / version / "FailoverClusters.Startup.dll").touch()
+            found = run("printenv", "DOTNET_STARTUP_HOOKS", PSModulePath=folder, DOTNET_STARTUP_HOOKS="").stdout
+            self.assertEqual(found, f"{module}/0.10.0/FailoverClusters.Startup.dll\n")
+
+
 unittest.main(argv=sys.argv[:1])
