@@ -26,20 +26,22 @@ class Mi : public testing::Test {
   }
 
   // Returns the names, and then the result.
-  std::wstring pull(Text name_space, Text query) {
-    EXPECT_EQ(session.ft->query_instances(&session, 0, &options, name_space, L"WQL", query, nullptr, &operation), kOk);
+  std::wstring pull(Text name_space, Text query) { return pull(name_space, query, operation); }
+
+  std::wstring pull(Text name_space, Text query, Operation& handle) {
+    EXPECT_EQ(session.ft->query_instances(&session, 0, &options, name_space, L"WQL", query, nullptr, &handle), kOk);
     std::wstring names;
     Number result = kOk;
     for (Boolean has_more = true; has_more;) {
       const Instance* instance = nullptr;
-      operation.ft->get_instance(&operation, &instance, &has_more, &result, nullptr, nullptr);
+      handle.ft->get_instance(&handle, &instance, &has_more, &result, nullptr, nullptr);
       Value name{};
       name.array.size = 7;
       if (instance && instance->ft->get_element(instance, L"name", &name, {}, {}, {}) == kOk)
         names += name.string + std::wstring(L" ");
       EXPECT_EQ(name.array.size, 7U) << "more than the active member was written";
     }
-    EXPECT_EQ(operation.ft->close(&operation), kOk);
+    EXPECT_EQ(handle.ft->close(&handle), kOk);
     return names + std::to_wstring(result);
   }
 
@@ -108,6 +110,29 @@ TEST_F(StrictMi, ACloseThatWouldNeverReturnFails) {
   for (Boolean has_more = true; has_more;) operation.ft->get_instance(&operation, {}, &has_more, {}, {}, {});
   ASSERT_EQ(session.ft->close(&session, nullptr, nullptr), kFailed);
   EXPECT_EQ(operation.ft->close(&operation), kOk);
+}
+
+// As windows_exporter does: threads share a session, read keys that they have not selected, and ask for Storage.
+TEST_F(StrictMi, ParallelQueriesOfAnExporterFollowAFailover) {
+  const auto scrape = [&] {
+    std::vector<std::future<std::wstring>> parts;
+    for (const Text query :
+         {L"SELECT State FROM MSCluster_Node WHERE State = 0",
+          L"SELECT OwnerNode FROM MSCluster_ResourceGroup WHERE Name = 'Cluster Group' AND OwnerNode = 'N1'",
+          L"SELECT Name, Path, TotalSize, FreeSpace, VolumeLabel, VolumeGuid FROM MSCluster_DiskPartition"})
+      parts.push_back(std::async(std::launch::async, [this, query] {
+        Operation own{};
+        return pull(L"root/MSCluster", query, own);
+      }));
+    std::wstring all = pull(L"root/Microsoft/Windows/Storage", L"SELECT Size FROM MSFT_VirtualDisk");
+    for (auto& each : parts) all += L", " + each.get();
+    return all;
+  };
+  EXPECT_EQ(scrape(), L"3, N1 N2 N3 0, Cluster Group 0, 0");
+  SERVICE_STATUS status{};
+  ASSERT_TRUE(ControlService(OpenServiceW(OpenSCManagerW(L"N1", nullptr, 0), L"ClusSvc", SERVICE_STOP),
+                             SERVICE_CONTROL_STOP, &status));
+  EXPECT_EQ(scrape(), L"3, N2 N3 0, 0, 0");
 }
 
 using SwitchedOff = Mi;

@@ -30,7 +30,7 @@ class Native(unittest.TestCase):
 
     def test_clients_pass_on_a_node_in_strict_mode(self):
         self.clusctl("run --keep never --strict --instant --as N1", "OnNode.*")
-        self.clusctl("run --keep never --strict --instant --as N1", "StrictMi.*")
+        self.clusctl("run --keep never --strict --instant --as N2", "StrictMi.*")
 
     def test_the_trace_has_the_calls_behind_a_query_and_no_leak(self):
         output = self.clusctl("run --keep never", "Mi.Returns*", CLUSAPI_TRACE="stderr")
