@@ -22,7 +22,9 @@ bool serves_wmi(const std::wstring& folder) {
 
 std::wstring wmi_replacement_for(std::wstring_view name, HMODULE hooks) {
   const std::wstring_view file = file_name(name);
-  const bool is_mi = same_path(file, L"mi.dll") && is_in_system_folder(std::wstring(name));
+  // Once ours has loaded the system's mi.dll, the loader may take a plain name for either.
+  const bool is_mi = (same_path(file, L"mi.dll") || same_path(file, L"mi")) &&
+                     (file == name || is_in_system_folder(std::wstring(name)));
   const bool is_com = same_path(file, L"wbemprox.dll") || same_path(file, L"wbemdisp.dll") ||
                       (same_path(file, L"wminet_utils.dll") && !is_file(std::wstring(name)));
   if ((!is_mi && !is_com) || !wants_wmi()) return {};
