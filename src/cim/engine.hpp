@@ -4,6 +4,17 @@
 //   - It knows the cluster only by the public functions of clusapi, so faults, accounts and the trace apply.
 //   - Each function opens the cluster for itself, may be called from any thread, and throws a Failure.
 //   - A path is an instance of which only the keys count.
+//
+//   COM, scripting and MI (src/wmi) --.                .--> wql/       parses queries and paths
+//                                     +--> engine.hpp -+--> schema     the classes of the two tables
+//   PowerShell (requests.cpp) --------'                '--> provider/  reads and changes the cluster
+//
+// The engine keeps nothing between calls. A call creates a Connection and its Subjects on the caller's thread, and
+// closes them before it returns. The caller owns the resulting Instances, which are copies and hold no handle. Only a
+// Subscription has a thread of its own.
+//
+// To add a member, list it in classes.tsv; unless it is a common property, also read it in provider/objects.cpp. To add
+// a method, see provider/method_call.hpp.
 #include "base/leniencies.hpp"
 #include "cim/wql/query.hpp"
 

@@ -1,5 +1,8 @@
 #pragma once
 // What the engine throws. Each front end turns it into the error of its interface.
+//
+// A Failure is a plain value that can be stored and passed to another thread. It carries both a WMI code and the error
+// of the C API, because COM reports an HRESULT, MI a CIM status, and PowerShell all three. Its message is for the user.
 #include <cstdint>
 #include <stdexcept>
 #include <string>

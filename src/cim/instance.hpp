@@ -1,5 +1,9 @@
 #pragma once
 // An instance as it was read, or the description of a class. It needs no connection.
+//
+// An Instance owns its values, and never follows the cluster. It has no lock: a front end that lets several threads
+// change one must guard it. Embedded objects and references are immutable, so copies share them. Write values with
+// set(), because readers rely on each having the type of its member.
 #include "cim/schema.hpp"
 
 namespace clus::cim {

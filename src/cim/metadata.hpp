@@ -1,5 +1,8 @@
 #pragma once
 // What WMI tells about every class and instance: system properties, qualifiers and MOF text.
+//
+// None of this is stored. Pure functions derive it from the schema when a front end or a WHERE clause asks, so that all
+// front ends give the same answers.
 #include "cim/instance.hpp"
 
 namespace clus::cim {

@@ -1,6 +1,9 @@
 #pragma once
 // While one lives, `clusctl explore` attributes the API calls of this thread to a request of WMI, because the author of
 // a client has never called those functions. They are not nested.
+//
+// Each function of engine.hpp keeps one on its stack. The library stores one name for each thread, so an inner
+// operation would erase the name of the outer one.
 #include <nlohmann/json.hpp>
 #include <string>
 

@@ -1,5 +1,9 @@
 #pragma once
 // The classes of classes.tsv. Names of classes, members and methods ignore case.
+//
+// A Class is immutable and shared, so any thread may use it. One name can have several forms: the whole class of the
+// table, and copies without the members that a release lacks or a query has not selected. So compare classes by name,
+// and use the index of a member only with the form that it came from.
 #include <algorithm>
 #include <functional>
 #include <span>

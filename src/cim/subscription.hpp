@@ -1,6 +1,11 @@
 #pragma once
 // Events of instances. As in WMI, a thread reads the instances at the interval of WITHIN and compares them, so a change
 // that is undone meanwhile is not seen. May be used from several threads.
+//
+// The front end owns the Subscription, which owns the thread and a bounded queue. The constructor reads the first
+// snapshot on the caller's thread, so an invalid query fails there. The thread calls no client code, and holds no
+// handle between two readings. cancel() wakes all callers of next(); they must have returned before the destructor,
+// which waits for a reading in progress.
 #include <condition_variable>
 #include <deque>
 #include <map>

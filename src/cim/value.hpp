@@ -1,5 +1,9 @@
 #pragma once
 // The types and values of CIM.
+//
+// A Value owns its data, but does not know its CIM type: all unsigned numbers are held in 64 bits, and times as
+// strings. The Member has the type, and convert() makes a value fit it. Every value of a client or of the cluster
+// passes through convert(). All functions are pure. Strings are UTF-8.
 #include <cstdint>
 #include <memory>
 #include <optional>

@@ -1,5 +1,8 @@
 #pragma once
 // An instance or a class as XML. Source: DMTF, DSP0201, with WMI's element PROPERTY.OBJECT for embedded objects.
+//
+// It serves the clients that ask COM or the scripting interface for the text of an object. Pure; nothing reads XML
+// back.
 #include "cim/instance.hpp"
 
 namespace clus::cim {

@@ -1,6 +1,9 @@
 #pragma once
 // The classes of computer_classes.tsv. They translate the library's facts of a simulated computer, and need no cluster.
 // Functions throw a Failure, also for a computer that is out of reach.
+//
+// The facts come from the test interface, so function faults do not apply. There are no Subjects here: each call
+// returns complete Instances, keeps nothing, and may come from any thread.
 #include "cim/engine.hpp"
 
 namespace clus::cim {

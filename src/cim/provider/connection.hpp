@@ -1,6 +1,10 @@
 #pragma once
 // A computer that is asked, and its cluster, which is opened when it is first needed. The library stays on its state
 // folder while any handle is open, so a connection lasts for one operation.
+//
+// A function of engine.hpp keeps it on its stack, and only that thread uses it. It owns the cluster handle, and must
+// outlive its Subjects. It caches the name, the build and the answering node, so all results of an operation agree on
+// them.
 #include <map>
 
 #include "cim/engine.hpp"

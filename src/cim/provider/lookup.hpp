@@ -1,5 +1,8 @@
 #pragma once
 // Finds the instances of each class.
+//
+// This is the one place that knows which part of provider/ supplies a class, so a new class needs a line in
+// all_subjects(). Results borrow the Connection; see subject.hpp.
 #include "cim/provider/subject.hpp"
 
 namespace clus::cim {

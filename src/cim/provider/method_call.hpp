@@ -1,5 +1,11 @@
 #pragma once
 // One call of a method, with arguments of the right types. A method that fails throws.
+//
+// invoke_method() owns the MethodCall, and runs the body on the caller's thread. A body that waits blocks that thread,
+// and polls `is_cancelled` on it. Cancelling ends the wait, but not the operation.
+//
+// A method is a line in classes.tsv and a MethodBody in one of the lists below. A body only translates arguments; steps
+// that clusctl or a cmdlet also needs belong in src/tasks.
 #include "cim/provider/subject.hpp"
 
 namespace clus::cim {

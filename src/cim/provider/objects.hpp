@@ -1,5 +1,9 @@
 #pragma once
 // The subjects that are objects of the C API.
+//
+// They are the cluster, and its nodes, groups, resources, types, networks, interfaces, group sets and affinity rules.
+// Each opens its handle at the first use, by its ID if the list gave one, so that a rename during a query does not lose
+// it. Results borrow the Connection; see subject.hpp.
 #include "cim/provider/subject.hpp"
 
 namespace clus::cim {

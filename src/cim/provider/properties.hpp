@@ -1,5 +1,8 @@
 #pragma once
 // Property lists as values of CIM.
+//
+// A Properties object owns the bytes of both lists and keeps views into them, so it cannot be copied. It belongs to one
+// Subject. The values that it returns are copies.
 #include "cim/provider/calls.hpp"
 #include "property_list/list_view.hpp"
 

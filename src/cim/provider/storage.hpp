@@ -1,6 +1,9 @@
 #pragma once
 // Disks, partitions and shared volumes. Each has the name of its resource, and the last two the common property
 // PartitionNumber.
+//
+// The C API has no handles for them. They are decoded at once from the control codes of a Physical Disk resource, so
+// their Subjects are complete and read-only. Results borrow the Connection; see subject.hpp.
 #include "cim/provider/subject.hpp"
 #include "tasks/disks.hpp"
 

@@ -1,5 +1,12 @@
 #pragma once
 // An instance while its cluster is open. It reads only what it is asked for, and may be asked again after close().
+//
+// A query first lists cheap Subjects, then reads the members that its condition names, and copies only the matches into
+// Instances. visit_each() closes each Subject before the next, so a large cluster needs few handles. The members are
+// read by separate calls, and need not be from one moment.
+//
+// A Subject owns the handle of its object, and borrows its Connection. It must stay on the thread of that Connection,
+// and never leaves the engine. This holds for all Subjects that the functions of provider/ return.
 #include "cim/provider/connection.hpp"
 
 namespace clus::cim {

@@ -1,5 +1,9 @@
 #pragma once
 // What stands behind WHERE, checked against its class.
+//
+// Parsing finds all errors of names and types, so a wrong query fails even if its class has no instances. The Condition
+// owns its constants and does not refer to the text. Evaluating changes nothing, so any thread may do it. Member
+// indexes are those of the class that was passed to the parser.
 #include <set>
 
 #include "cim/instance.hpp"

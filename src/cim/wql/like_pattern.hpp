@@ -1,5 +1,7 @@
 #pragma once
 // The pattern of LIKE: % is any text, _ any character, [a-c] one of these and [^a-c] any other. Case is ignored.
+//
+// A LikePattern owns a copy of its text and is immutable, so any thread may use it. A character is one UTF-16 unit.
 #include <string>
 
 namespace clus::cim {

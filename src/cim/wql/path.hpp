@@ -1,6 +1,9 @@
 #pragma once
 // Object paths: \\HOST\root\MSCluster:MSCluster_Resource.Name="x". A path becomes an instance that has only its keys and
 // its host, or the description of a class.
+//
+// The functions are pure, and throw a Failure. They check the class and its keys against the schema, but not whether
+// the object exists; provider/lookup.hpp does that.
 #include "cim/instance.hpp"
 #include "cim/wql/scanner.hpp"
 

@@ -1,5 +1,9 @@
 #pragma once
 // The statements of WQL. Functions throw a Failure.
+//
+// Parsing is pure and needs no cluster, so it checks names against the newest release. The engine checks them again for
+// the release of the cluster. A parsed query owns its data: a front end can parse it on the client's thread, and run it
+// later on another.
 #include <chrono>
 
 #include "cim/wql/condition.hpp"

@@ -1,5 +1,8 @@
 #pragma once
 // Reads the words, signs and constants of a query or a path. What fits nothing is refused with its place.
+//
+// One parser keeps the Scanner on its stack, and lends it to the parsers of conditions and paths. It borrows the text.
+// There is no list of tokens, because the rules for quotes differ between queries and paths.
 #include "cim/schema.hpp"
 
 namespace clus::cim {
