@@ -17,13 +17,13 @@ public sealed class ClusterAccessRule
         ClusterRights = rights;
     }
 
-    public string IdentityReference { get; }
+    public Cluster Cluster { get; }
 
     public ClusterAccessControlType AccessControlType { get; }
 
     public ClusterRights ClusterRights { get; }
 
-    public Cluster Cluster { get; }
+    public string IdentityReference { get; }
 
     public override string ToString() => IdentityReference;
 }

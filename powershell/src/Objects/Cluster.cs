@@ -10,11 +10,7 @@ public sealed class Cluster : ClusterObject
     {
     }
 
-    public string Name
-    {
-        get => Label;
-        set => Change($"The cluster '{Label}' cannot be renamed to '{value}'.", (connection, _) => ClusApi.SetClusterName(connection.Handle, value));
-    }
+    public uint AddEvictDelay { get => Number(); set => Set(value); }
 
     /// <summary>Takes the name that the cluster has now.</summary>
     internal void Relabel(string name) => Label = name;
@@ -25,40 +21,23 @@ public sealed class Cluster : ClusterObject
         : Label + TestInterface.Request(null, "cluster list").Elements()
             .Where(item => item.Member("name") == Label && item.Member("domain") != null).Select(item => "." + item.Member("domain")).FirstOrDefault();
 
-    /// <summary>The DNS suffix; empty in a workgroup.</summary>
-    public string Domain => Use((_, cluster) =>
-    {
-        var name = cluster.AskText(Control.GetFullName);
-        var dot = name.IndexOf('.');
-        return dot < 0 ? string.Empty : name.Substring(dot + 1);
-    });
-
-    /// <summary>No property tells it, but the cluster registry does.</summary>
-    public string Id => Use((connection, _) =>
-    {
-        using var root = RegistryKey.Root(connection.Handle);
-        return root.Text("ClusterInstanceID");
-    });
-
-    public string Description { get => Text(); set => Set(value); }
-
-    public uint AcceleratedNetworkingEnabled { get => Number(); set => Set(value); }
-
-    public uint AcceleratedNetworkingNodeReserve { get => Number(); set => Set(value); }
-
-    public uint AddEvictDelay { get => Number(); set => Set(value); }
-
     public AdminAccessPoint AdministrativeAccessPoint => (AdminAccessPoint)Number("AdminAccessPoint");
 
     public uint AutoAssignNodeSite { get => Number(); set => Set(value); }
 
-    public uint AutoBalancerLevel { get => Number(); set => Set(value); }
-
     public uint AutoBalancerMode { get => Number(); set => Set(value); }
+
+    public uint AutoBalancerLevel { get => Number(); set => Set(value); }
 
     public uint BackupInProgress { get => Number(); set => Set(value); }
 
     public uint BlockCacheSize { get => Number(); set => Set(value); }
+
+    public ClusterCloudPlatform DetectedCloudPlatform => (ClusterCloudPlatform)unchecked((int)Number());
+
+    public uint DetectManagedEvents { get => Number(); set => Set(value); }
+
+    public uint DetectManagedEventsThreshold { get => Number(); set => Set(value); }
 
     public uint ClusSvcHangTimeout { get => Number(); set => Set(value); }
 
@@ -70,13 +49,13 @@ public sealed class Cluster : ClusterObject
 
     public uint ClusterFunctionalLevel => Number();
 
+    public uint ClusterUpgradeVersion => Number();
+
     public uint ClusterGroupWaitDelay { get => Number(); set => Set(value); }
 
     public uint ClusterLogLevel { get => Number(); set => Set(value); }
 
     public uint ClusterLogSize { get => Number(); set => Set(value); }
-
-    public uint ClusterUpgradeVersion => Number();
 
     public uint CrossSiteDelay { get => Number(); set => Set(value); }
 
@@ -94,15 +73,15 @@ public sealed class Cluster : ClusterObject
 
     public uint DefaultNetworkRole { get => Number(); set => Set(value); }
 
-    public ClusterCloudPlatform DetectedCloudPlatform => (ClusterCloudPlatform)unchecked((int)Number());
+    public string Description { get => Text(); set => Set(value); }
 
-    public uint DetectManagedEvents { get => Number(); set => Set(value); }
-
-    public uint DetectManagedEventsThreshold { get => Number(); set => Set(value); }
-
-    public uint DpcWatchdogProfileCumulativeDpcThreshold { get => Number(); set => Set(value); }
-
-    public uint DpcWatchdogProfileSingleDpcThreshold { get => Number(); set => Set(value); }
+    /// <summary>The DNS suffix; empty in a workgroup.</summary>
+    public string Domain => Use((_, cluster) =>
+    {
+        var name = cluster.AskText(Control.GetFullName);
+        var dot = name.IndexOf('.');
+        return dot < 0 ? string.Empty : name.Substring(dot + 1);
+    });
 
     public uint DrainOnShutdown { get => Number(); set => Set(value); }
 
@@ -110,17 +89,20 @@ public sealed class Cluster : ClusterObject
 
     public uint DynamicQuorum { get => Number(); set => Set(value); }
 
-    public StringCollection EnabledEventLogs { get => Texts(); set => Set(value); }
-
     public ClusterEnableSharedVolumes EnableSharedVolumes => ClusterEnableSharedVolumes.Enabled;
 
     public uint FixQuorum => Number();
 
-    public StringCollection GlobalWprSessionConfig { get => Texts(); set => Set(value); }
-
     public uint GroupDependencyTimeout { get => Number(); set => Set(value); }
 
     public uint HangRecoveryAction { get => Number(); set => Set(value); }
+
+    /// <summary>No property tells it, but the cluster registry does.</summary>
+    public string Id => Use((connection, _) =>
+    {
+        using var root = RegistryKey.Root(connection.Handle);
+        return root.Text("ClusterInstanceID");
+    });
 
     public uint IgnorePersistentStateOnStartup { get => Number(); set => Set(value); }
 
@@ -135,6 +117,12 @@ public sealed class Cluster : ClusterObject
     public uint MinimumNeverPreemptPriority { get => Number(); set => Set(value); }
 
     public uint MinimumPreemptorPriority { get => Number(); set => Set(value); }
+
+    public string Name
+    {
+        get => Label;
+        set => Change($"The cluster '{Label}' cannot be renamed to '{value}'.", (connection, _) => ClusApi.SetClusterName(connection.Handle, value));
+    }
 
     public uint NetftIPSecEnabled { get => Number(); set => Set(value); }
 
@@ -152,8 +140,6 @@ public sealed class Cluster : ClusterObject
 
     public uint QuorumArbitrationTimeMax { get => Number(); set => Set(value); }
 
-    public uint RdmaConnectionsPerInterfaceForStorage { get => Number(); set => Set(value); }
-
     public DateTime RecentEventsResetTime { get => Get<DateTime>(nameof(RecentEventsResetTime)); set => Set(value); }
 
     public uint RequestReplyTimeout { get => Number(); set => Set(value); }
@@ -165,8 +151,6 @@ public sealed class Cluster : ClusterObject
         get => Number() is uint level && level != 0 ? (ClusterResiliencyLevel)level : null;
         set => Set(value is null ? null : (uint)value);
     }
-
-    public uint RolloutAudience { get => Number(); set => Set(value); }
 
     public uint RouteHistoryLength { get => Number(); set => Set(value); }
 
@@ -186,6 +170,18 @@ public sealed class Cluster : ClusterObject
 
     public uint S2DOptimizations { get => Number(); set => Set(value); }
 
+    public uint WprSessionCount { get => Number(); set => Set(value); }
+
+    public uint WprSessionCoolOffTime { get => Number(); set => Set(value); }
+
+    public uint RolloutAudience { get => Number(); set => Set(value); }
+
+    public uint DpcWatchdogProfileSingleDpcThreshold { get => Number(); set => Set(value); }
+
+    public uint DpcWatchdogProfileCumulativeDpcThreshold { get => Number(); set => Set(value); }
+
+    public StringCollection GlobalWprSessionConfig { get => Texts(); set => Set(value); }
+
     public uint SameSubnetDelay { get => Number(); set => Set(value); }
 
     public uint SameSubnetThreshold { get => Number(); set => Set(value); }
@@ -195,6 +191,8 @@ public sealed class Cluster : ClusterObject
     public uint SecurityLevelForStorage { get => Number(); set => Set(value); }
 
     public uint SetSMBBandwidthLimit { get => Number(); set => Set(value); }
+
+    public uint SMBBandwidthLimitFactor { get => Number(); set => Set(value); }
 
     public StringCollection SharedVolumeCompatibleFilters { get => Texts(); set => Set(value); }
 
@@ -208,11 +206,7 @@ public sealed class Cluster : ClusterObject
 
     public uint ShutdownTimeoutInMinutes { get => Number(); set => Set(value); }
 
-    public uint SMBBandwidthLimitFactor { get => Number(); set => Set(value); }
-
     public uint UseClientAccessNetworksForSharedVolumes { get => Number(); set => Set(value); }
-
-    public uint UseRdmaForStorage { get => Number(); set => Set(value); }
 
     public uint WitnessDatabaseWriteTimeout { get => Number(); set => Set(value); }
 
@@ -220,9 +214,15 @@ public sealed class Cluster : ClusterObject
 
     public uint WitnessRestartInterval { get => Number(); set => Set(value); }
 
-    public uint WprSessionCoolOffTime { get => Number(); set => Set(value); }
+    public StringCollection EnabledEventLogs { get => Texts(); set => Set(value); }
 
-    public uint WprSessionCount { get => Number(); set => Set(value); }
+    public uint UseRdmaForStorage { get => Number(); set => Set(value); }
+
+    public uint RdmaConnectionsPerInterfaceForStorage { get => Number(); set => Set(value); }
+
+    public uint AcceleratedNetworkingNodeReserve { get => Number(); set => Set(value); }
+
+    public uint AcceleratedNetworkingEnabled { get => Number(); set => Set(value); }
 
     internal override IControlled Open(Connection connection) => new Borrowed(connection.Handle);
 

@@ -43,12 +43,12 @@ public sealed class ClusterDiskInfo
 
     public uint Number { get; }
 
-    /// <summary>Packs port, path, target and LUN from the lowest byte up, as CLUS_SCSI_ADDRESS does. The LUN is the low byte of the number.</summary>
-    public uint ScsiAddress => ScsiPort | ((Number & 0xFF00) << 8) | (Number << 24);
-
     public ulong Size { get; }
 
     public ClusterDiskPartitionInfo[] Partitions { get; }
+
+    /// <summary>Packs port, path, target and LUN from the lowest byte up, as CLUS_SCSI_ADDRESS does. The LUN is the low byte of the number.</summary>
+    public uint ScsiAddress => ScsiPort | ((Number & 0xFF00) << 8) | (Number << 24);
 
     internal bool IsGpt { get; }
 
@@ -93,41 +93,41 @@ public sealed class ClusterDiskPartitionInfo
         PartitionNumber = BitConverter.ToUInt32(list, start + SizeAt + 20);
     }
 
-    public string Name { get; }
-
-    /// <summary>No simulated volume is mounted in a folder of another.</summary>
-    public Collection<string> MountPoints { get; } = new Collection<string>();
-
-    public bool HasDriveLetter => Name.Length == 2 && Name[1] == ':';
-
     public string DriveLetter => HasDriveLetter ? Name : string.Empty;
 
     public uint DriveLetterMask => HasDriveLetter ? 1u << (Name[0] - 'A') : 0;
 
-    public bool IsFormatted => FileSystem.Length > 0;
+    public string FileSystem { get; }
 
-    public bool IsNtfs => FileSystem == "NTFS";
+    public ulong FreeSpace { get; }
+
+    public bool HasDriveLetter => Name.Length == 2 && Name[1] == ':';
 
     /// <summary>A simulated volume has no content that could be compressed.</summary>
     public bool IsCompressed => false;
 
     public ClusterDiskDirtyState IsDirty => ClusterDiskDirtyState.Unknown;
 
+    public bool IsFormatted => FileSystem.Length > 0;
+
+    public bool IsNtfs => FileSystem == "NTFS";
+
     public bool IsPartitionNumberValid => PartitionNumber != 0;
 
     public bool IsPartitionSizeValid => Size != 0;
 
-    public string FileSystem { get; }
+    /// <summary>No simulated volume is mounted in a folder of another.</summary>
+    public Collection<string> MountPoints { get; } = new Collection<string>();
+
+    public string Name { get; }
 
     public uint PartitionNumber { get; }
 
+    public float PercentFree => Size == 0 ? 0 : 100f * FreeSpace / Size;
+
     public ulong Size { get; }
 
-    public ulong FreeSpace { get; }
-
     public ulong UsedSpace => Size - FreeSpace;
-
-    public float PercentFree => Size == 0 ? 0 : 100f * FreeSpace / Size;
 
     public override string ToString() => Name;
 

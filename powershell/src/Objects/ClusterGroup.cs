@@ -34,6 +34,34 @@ public sealed class ClusterGroup : ClusterObject
         Keep(Items.Bytes(item.Properties, item.PropertiesSize), Items.Bytes(item.FixedProperties, item.FixedPropertiesSize));
     }
 
+    public StringCollection AntiAffinityClassNames { get => Texts(); set => Set(value); }
+
+    public uint AutoFailbackType { get => Number(); set => Set(value); }
+
+    public uint ColdStartSetting { get => Number(); set => Set(value); }
+
+    public Cluster Cluster => Home;
+
+    public uint DefaultOwner { get => Number(); set => Set(value); }
+
+    public string Description { get => Text(); set => Set(value); }
+
+    public GroupType GroupType => (GroupType)Number();
+
+    public uint FailoverPeriod { get => Number(); set => Set(value); }
+
+    public uint FailoverThreshold { get => Number(); set => Set(value); }
+
+    public uint FailbackWindowEnd { get => Number(); set => Set(value); }
+
+    public uint FailbackWindowStart { get => Number(); set => Set(value); }
+
+    public uint FaultDomain { get => Number(); set => Set(value); }
+
+    public bool IsCoreGroup => ((flags ??= Use((_, group) => group.AskNumber(Control.GetFlags))) & CoreFlag) != 0;
+
+    public uint LockedFromMoving { get => Number(); set => Set(value); }
+
     public string Name { get => Label; set => Rename(value, group => ClusApi.SetClusterGroupName((GroupHandle)group, value)); }
 
     public ClusterNode OwnerNode
@@ -45,6 +73,16 @@ public sealed class ClusterGroup : ClusterObject
         }
     }
 
+    public uint PersistentState { get => Number(); set => Set(value); }
+
+    public uint PlacementOptions { get => Number(); set => Set(value); }
+
+    public string PreferredSite { get => string.Join(",", Texts().Cast<string>()); set => Set(value); }
+
+    public uint Priority { get => Number(); set => Set(value); }
+
+    public uint ResiliencyPeriod { get => Number(); set => Set(value); }
+
     public ClusterGroupState State
     {
         get
@@ -54,11 +92,9 @@ public sealed class ClusterGroup : ClusterObject
         }
     }
 
-    public GroupType GroupType => (GroupType)Number();
+    public ClusterGroupStatusInformation StatusInformation => (ClusterGroupStatusInformation)LargeNumber();
 
-    public bool IsCoreGroup => ((flags ??= Use((_, group) => group.AskNumber(Control.GetFlags))) & CoreFlag) != 0;
-
-    public Cluster Cluster => Home;
+    public uint UpdateDomain { get => Number(); set => Set(value); }
 
     public string Id
     {
@@ -68,42 +104,6 @@ public sealed class ClusterGroup : ClusterObject
             return id!;
         }
     }
-
-    public uint Priority { get => Number(); set => Set(value); }
-
-    public StringCollection AntiAffinityClassNames { get => Texts(); set => Set(value); }
-
-    public uint AutoFailbackType { get => Number(); set => Set(value); }
-
-    public uint ColdStartSetting { get => Number(); set => Set(value); }
-
-    public uint DefaultOwner { get => Number(); set => Set(value); }
-
-    public string Description { get => Text(); set => Set(value); }
-
-    public uint FailbackWindowEnd { get => Number(); set => Set(value); }
-
-    public uint FailbackWindowStart { get => Number(); set => Set(value); }
-
-    public uint FailoverPeriod { get => Number(); set => Set(value); }
-
-    public uint FailoverThreshold { get => Number(); set => Set(value); }
-
-    public uint FaultDomain { get => Number(); set => Set(value); }
-
-    public uint LockedFromMoving { get => Number(); set => Set(value); }
-
-    public uint PersistentState { get => Number(); set => Set(value); }
-
-    public uint PlacementOptions { get => Number(); set => Set(value); }
-
-    public string PreferredSite { get => string.Join(",", Texts().Cast<string>()); set => Set(value); }
-
-    public uint ResiliencyPeriod { get => Number(); set => Set(value); }
-
-    public ClusterGroupStatusInformation StatusInformation => (ClusterGroupStatusInformation)LargeNumber();
-
-    public uint UpdateDomain { get => Number(); set => Set(value); }
 
     public override void Update()
     {

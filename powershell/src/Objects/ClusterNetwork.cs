@@ -12,15 +12,25 @@ public sealed class ClusterNetwork : ClusterObject
         Read(network);
     }
 
-    public string Name { get => Label; set => Rename(value, network => ClusApi.SetClusterNetworkName((NetworkHandle)network, value)); }
-
-    public ClusterNetworkState State => state;
-
     public string Address => Text();
 
     public string AddressMask => Text();
 
-    public ClusterNetworkRole Role { get => (ClusterNetworkRole)Number(); set => Set((uint)value); }
+    public bool AutoMetric { get => Number() != 0; set => Set(value); }
+
+    public Cluster Cluster => Home;
+
+    public string Description { get => Text(); set => Set(value); }
+
+    public string Id { get; }
+
+    public StringCollection Ipv4Addresses => Texts();
+
+    public StringCollection Ipv4PrefixLengths => Texts();
+
+    public StringCollection Ipv6Addresses => Texts();
+
+    public StringCollection Ipv6PrefixLengths => Texts();
 
     /// <summary>One that is set is not chosen by the cluster.</summary>
     public uint Metric
@@ -33,21 +43,11 @@ public sealed class ClusterNetwork : ClusterObject
         }
     }
 
-    public bool AutoMetric { get => Number() != 0; set => Set(value); }
+    public string Name { get => Label; set => Rename(value, network => ClusApi.SetClusterNetworkName((NetworkHandle)network, value)); }
 
-    public Cluster Cluster => Home;
+    public ClusterNetworkRole Role { get => (ClusterNetworkRole)Number(); set => Set((uint)value); }
 
-    public string Id { get; }
-
-    public string Description { get => Text(); set => Set(value); }
-
-    public StringCollection Ipv4Addresses => Texts();
-
-    public StringCollection Ipv4PrefixLengths => Texts();
-
-    public StringCollection Ipv6Addresses => Texts();
-
-    public StringCollection Ipv6PrefixLengths => Texts();
+    public ClusterNetworkState State => state;
 
     public override void Update() => Use((_, network) => Read((NetworkHandle)network));
 

@@ -14,32 +14,32 @@ public sealed class ClusterNetworkInterface : ClusterObject
         Read(networkInterface);
     }
 
-    public string Name => Label;
-
-    /// <summary>The name of the node.</summary>
-    public string Node => Text();
-
-    public ClusterNetwork Network { get; }
-
-    public ClusterNetworkInterfaceState State => state;
-
-    public string Address => Text();
-
     public string Adapter => Text();
 
     public string AdapterId => Text();
 
-    public Cluster Cluster => Home;
+    public string Address => Text();
 
-    public string Id { get; }
+    public Cluster Cluster => Home;
 
     public string Description { get => Text(); set => Set(value); }
 
     public uint DhcpEnabled => Number();
 
+    public string Id { get; }
+
     public StringCollection Ipv4Addresses => Texts();
 
     public StringCollection Ipv6Addresses => Texts();
+
+    public string Name => Label;
+
+    public ClusterNetwork Network { get; }
+
+    /// <summary>The name of the node.</summary>
+    public string Node => Text();
+
+    public ClusterNetworkInterfaceState State => state;
 
     public override void Update() => Use((_, networkInterface) => Read((NetworkInterfaceHandle)networkInterface));
 

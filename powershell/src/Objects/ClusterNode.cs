@@ -20,31 +20,11 @@ public sealed class ClusterNode : ClusterObject
         state = ClusterNodeState.Joining;
     }
 
-    public string Name => Label;
-
-    public string NodeName => Label;
-
-    public string Id
-    {
-        get
-        {
-            Look();
-            return id!;
-        }
-    }
-
-    public ClusterNodeState State
-    {
-        get
-        {
-            Look();
-            return state!.Value;
-        }
-    }
-
-    public NodeType Type => NodeType.Node;
+    public uint BuildNumber => Number();
 
     public Cluster Cluster => Home;
+
+    public string CSDVersion => Text();
 
     public string Description { get => Text(); set => Set(value); }
 
@@ -56,31 +36,36 @@ public sealed class ClusterNode : ClusterObject
 
     public ClusterNodeDrainStatus FailbackStatus => (ClusterNodeDrainStatus)Number("NodeFailbackStatus");
 
-    public uint NodeWeight { get => Number(); set => Set(value); }
-
     public uint DynamicWeight => Number();
 
-    public ClusterNodeStatusInformation StatusInformation => (ClusterNodeStatusInformation)Number();
+    public string Id
+    {
+        get
+        {
+            Look();
+            return id!;
+        }
+    }
 
     public uint MajorVersion => Number();
 
     public uint MinorVersion => Number();
 
-    public uint BuildNumber => Number();
+    public string Name => Label;
 
-    public string CSDVersion => Text();
+    public uint NeedsPreventQuorum => Number();
 
     public uint NodeHighestVersion => Number();
 
-    public uint NodeLowestVersion => Number();
-
     public string NodeInstanceID => Text();
 
+    public uint NodeLowestVersion => Number();
+
+    public string NodeName => Label;
+
+    public uint NodeWeight { get => Number(); set => Set(value); }
+
     public StringCollection FaultDomain => Texts();
-
-    public ClusterCloudPlatform DetectedCloudPlatform => (ClusterCloudPlatform)unchecked((int)Number());
-
-    public uint HyperthreadingEnabled => Number();
 
     public string Model => Text();
 
@@ -88,9 +73,24 @@ public sealed class ClusterNode : ClusterObject
 
     public string SerialNumber => Text();
 
+    public ClusterNodeState State
+    {
+        get
+        {
+            Look();
+            return state!.Value;
+        }
+    }
+
+    public ClusterNodeStatusInformation StatusInformation => (ClusterNodeStatusInformation)Number();
+
+    public NodeType Type => NodeType.Node;
+
     public string UniqueID => NodeInstanceID;
 
-    public uint NeedsPreventQuorum => Number();
+    public ClusterCloudPlatform DetectedCloudPlatform => (ClusterCloudPlatform)unchecked((int)Number());
+
+    public uint HyperthreadingEnabled => Number();
 
     public override void Update()
     {

@@ -28,11 +28,11 @@ public sealed class ClusterParameter
 
     public string Name { get; }
 
-    public object? Value { get; set; }
-
     public bool IsReadOnly { get; }
 
     public ClusterParameterType ParameterType { get; }
+
+    public object? Value { get; set; }
 
     public override string ToString() => Name;
 }

@@ -34,48 +34,42 @@ public sealed class ClusterResource : ClusterObject
         Keep(Items.Bytes(item.Properties, item.PropertiesSize), Items.Bytes(item.FixedProperties, item.FixedPropertiesSize));
     }
 
-    public string Name { get => Label; set => Rename(value, resource => ClusApi.SetClusterResourceName((ResourceHandle)resource, value)); }
-
-    public ClusterResourceState State => state;
-
-    public ClusterGroup OwnerGroup => group;
-
-    public ClusterNode OwnerNode => owner;
-
-    public ClusterResourceType ResourceType => type ??= new ClusterResourceType(Home, Text("Type"));
-
-    public Cluster Cluster => Home;
-
-    public string Id => id;
-
-    public string Description { get => Text(); set => Set(value); }
-
-    public bool IsCoreResource => (Use((_, resource) => resource.AskNumber(Control.GetFlags)) & CoreFlag) != 0;
-
-    public bool IsNetworkClassResource => Class == NetworkClass;
-
-    public bool IsStorageClassResource => Class == StorageClass;
-
-    /// <summary>The private property has it also for a disk that is offline, which the control code does not answer for.</summary>
-    public bool MaintenanceMode => IsStorageClassResource &&
-        Use((_, resource) => PrivateProperties.Read(resource).TryGetValue(nameof(MaintenanceMode), out var mode) && mode.Value is uint and not 0u);
-
     public ClusterCharacteristics Characteristics =>
         (ClusterCharacteristics)Use((_, resource) => resource.AskNumber(Control.GetCharacteristics));
 
-    public bool SeparateMonitor { get => Number() != 0; set => Set(value); }
+    public Cluster Cluster => Home;
 
     public uint DeadlockTimeout { get => Number(); set => Set(value); }
+
+    public string Description { get => Text(); set => Set(value); }
+
+    public string Id => id;
+
+    public bool IsCoreResource => (Use((_, resource) => resource.AskNumber(Control.GetFlags)) & CoreFlag) != 0;
 
     public uint EmbeddedFailureAction { get => Number(); set => Set(value); }
 
     public uint IsAlivePollInterval { get => Number(); set => Set(value); }
 
+    public bool IsNetworkClassResource => Class == NetworkClass;
+
+    public bool IsStorageClassResource => Class == StorageClass;
+
     public ulong LastOperationStatusCode => LargeNumber();
 
     public uint LooksAlivePollInterval { get => Number(); set => Set(value); }
 
+    /// <summary>The private property has it also for a disk that is offline, which the control code does not answer for.</summary>
+    public bool MaintenanceMode => IsStorageClassResource &&
+        Use((_, resource) => PrivateProperties.Read(resource).TryGetValue(nameof(MaintenanceMode), out var mode) && mode.Value is uint and not 0u);
+
     public uint MonitorProcessId => Number();
+
+    public string Name { get => Label; set => Rename(value, resource => ClusApi.SetClusterResourceName((ResourceHandle)resource, value)); }
+
+    public ClusterGroup OwnerGroup => group;
+
+    public ClusterNode OwnerNode => owner;
 
     public uint PendingTimeout { get => Number(); set => Set(value); }
 
@@ -87,6 +81,8 @@ public sealed class ClusterResource : ClusterObject
 
     public string ResourceSpecificStatus => Text();
 
+    public ClusterResourceType ResourceType => type ??= new ClusterResourceType(Home, Text("Type"));
+
     public uint RestartAction { get => Number(); set => Set(value); }
 
     public uint RestartDelay { get => Number(); set => Set(value); }
@@ -96,6 +92,10 @@ public sealed class ClusterResource : ClusterObject
     public uint RestartThreshold { get => Number(); set => Set(value); }
 
     public uint RetryPeriodOnFailure { get => Number(); set => Set(value); }
+
+    public bool SeparateMonitor { get => Number() != 0; set => Set(value); }
+
+    public ClusterResourceState State => state;
 
     public ClusterResourceStatusInformation StatusInformation => (ClusterResourceStatusInformation)LargeNumber();
 

@@ -10,31 +10,33 @@ public sealed class ClusterResourceType : ClusterObject
     {
     }
 
-    public string Name => Label;
-
-    public string DisplayName { get => Text("Name"); set => Set(value, "Name"); }
-
-    public string Id => Label;
-
-    public Cluster Cluster => Home;
-
     public string AdminExtensions => string.Join(",", Texts().Cast<string>());
 
     public ClusterCharacteristics Characteristics => (ClusterCharacteristics)Use((_, type) => type.AskNumber(Control.GetCharacteristics));
+
+    public Cluster Cluster => Home;
 
     public uint DeadlockTimeout { get => Number(); set => Set(value); }
 
     public string Description { get => Text(); set => Set(value); }
 
+    public string DisplayName { get => Text("Name"); set => Set(value, "Name"); }
+
     public string DllName => Text();
 
     public StringCollection DumpLogQuery { get => Texts(); set => Set(value); }
+
+    public ulong DumpPolicy { get => LargeNumber(); set => Set(value); }
 
     public StringCollection DumpServices { get => Texts(); set => Set(value); }
 
     public StringCollection EnabledEventLogs { get => Texts(); set => Set(value); }
 
-    public ulong DumpPolicy { get => LargeNumber(); set => Set(value); }
+    public ulong WprStartAfter { get => LargeNumber(); set => Set(value); }
+
+    public StringCollection WprProfiles { get => Texts(); set => Set(value); }
+
+    public string Id => Label;
 
     public uint IsAlivePollInterval { get => Number(); set => Set(value); }
 
@@ -42,11 +44,9 @@ public sealed class ClusterResourceType : ClusterObject
 
     public uint MaximumMonitors { get => Number(); set => Set(value); }
 
+    public string Name => Label;
+
     public uint PendingTimeout { get => Number(); set => Set(value); }
-
-    public StringCollection WprProfiles { get => Texts(); set => Set(value); }
-
-    public ulong WprStartAfter { get => LargeNumber(); set => Set(value); }
 
     /// <summary>The nodes on which its resources may run.</summary>
     internal IEnumerable<ClusterNode> PossibleOwners(Connection connection)

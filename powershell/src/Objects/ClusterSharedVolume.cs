@@ -13,15 +13,15 @@ public sealed class ClusterSharedVolume : ClusterObject
         Read(connection, resource);
     }
 
-    public string Name { get => Label; set => Rename(value, resource => ClusApi.SetClusterResourceName((ResourceHandle)resource, value)); }
+    public string Id { get; }
 
-    public ClusterResourceState State { get; private set; }
+    public string Name { get => Label; set => Rename(value, resource => ClusApi.SetClusterResourceName((ResourceHandle)resource, value)); }
 
     public ClusterNode OwnerNode { get; private set; } = null!;
 
     public Collection<ClusterSharedVolumeInfo> SharedVolumeInfo { get; private set; } = null!;
 
-    public string Id { get; }
+    public ClusterResourceState State { get; private set; }
 
     public override void Update() => Use((connection, resource) => Read(connection, (ResourceHandle)resource));
 
@@ -87,23 +87,23 @@ public sealed class ClusterSharedVolumeInfo
         Partition = partition;
     }
 
-    public string FriendlyVolumeName { get; }
+    public ClusterSharedVolumeFaultState FaultState { get; }
 
-    public ulong VolumeOffset { get; }
+    public string FriendlyVolumeName { get; }
 
     internal bool BackupInProgress { get; }
 
     internal string VolumeName { get; }
 
-    public uint PartitionNumber { get; }
+    public bool MaintenanceMode => (FaultState & ClusterSharedVolumeFaultState.InMaintenance) != 0;
 
     public ClusterDiskPartitionInfo? Partition { get; }
 
-    public ClusterSharedVolumeFaultState FaultState { get; }
-
-    public bool MaintenanceMode => (FaultState & ClusterSharedVolumeFaultState.InMaintenance) != 0;
+    public uint PartitionNumber { get; }
 
     public bool RedirectedAccess => (FaultState & ClusterSharedVolumeFaultState.NoDirectIO) != 0;
+
+    public ulong VolumeOffset { get; }
 
     public override string ToString() => FriendlyVolumeName;
 
@@ -139,18 +139,18 @@ public sealed class ClusterSharedVolumeStateInfo
         else StateInfo = info.RedirectedAccess ? ClusterSharedVolumeState.FileSystemRedirected : ClusterSharedVolumeState.Direct;
     }
 
-    public string Name { get; }
-
-    public string Node { get; }
-
-    public ClusterSharedVolumeState StateInfo { get; }
+    public ClusterSharedVolumeBlockRedirectedIOReason BlockRedirectedIOReason => ClusterSharedVolumeBlockRedirectedIOReason.NotBlockRedirected;
 
     /// <summary>UserRequest is the only reason that a virtual volume has.</summary>
     public ClusterSharedVolumeFileSystemRedirectedIOReasons FileSystemRedirectedIOReason => StateInfo == ClusterSharedVolumeState.FileSystemRedirected
         ? ClusterSharedVolumeFileSystemRedirectedIOReasons.UserRequest
         : ClusterSharedVolumeFileSystemRedirectedIOReasons.NotFileSystemRedirected;
 
-    public ClusterSharedVolumeBlockRedirectedIOReason BlockRedirectedIOReason => ClusterSharedVolumeBlockRedirectedIOReason.NotBlockRedirected;
+    public string Name { get; }
+
+    public string Node { get; }
+
+    public ClusterSharedVolumeState StateInfo { get; }
 
     public string VolumeFriendlyName { get; }
 
