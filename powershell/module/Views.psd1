@@ -13,7 +13,6 @@
         ClusterQuorumSettings        = 'Cluster', 'QuorumResource'
         ClusterOwnerNodeList         = 'ClusterObject', 'OwnerNodes'
         ClusterSharedVolume          = 'Name', 'State', 'Node=OwnerNode'
-        ClusterSharedVolumeStateInfo = 'Name', 'Node', 'StateInfo', 'VolumeFriendlyName'
         ClusterAccessRule            = 'IdentityReference', 'AccessControlType', 'ClusterRights'
         ClusterFaultDomain           = 'Name', 'Type', 'ParentName', 'ChildrenNames', 'Location'
         ClusterAffinityRule          = 'Name', 'RuleType', 'Groups', 'Enabled'
@@ -26,6 +25,7 @@
     }
     # Table cells that show more than their property.
     Cells = @{
+        'ClusterSharedVolume.State' = 'if ("$($_.State)" -eq "Online" -and $_.SharedVolumeInfo.RedirectedAccess -contains $true) { "Online(Redirected)" } else { $_.State }'
         'ClusterResource.State' = 'if ("$($_.State)" -eq "Online" -and $_.ResourceType -eq "Physical Disk" -and $_.MaintenanceMode) { "Online(Maintenance)" } else { $_.State }'
     }
     Lists = @{

@@ -17,3 +17,68 @@ Describe 'objects' {
         @(Get-ClusterNetwork | ConvertTo-Csv -NoTypeInformation)[0] | Should -BeLike '"Address","AddressMask",*,"Role","State"'
     }
 }
+
+Describe 'values' {
+    It 'have the type <Type>' -ForEach @(
+        @{ Type = 'ClusterCloudType'; Read = { (Get-Cluster).DetectedCloudPlatform } }
+        @{ Type = 'S2DCacheState'; Read = { (Get-Cluster).S2DCacheDesiredState } }
+        @{ Type = 'ClusterNodeFailbackStatus'; Read = { (Get-ClusterNode NODE1).FailbackStatus } }
+        @{ Type = 'ClusterQuorumType'; Read = { (Get-ClusterQuorum).QuorumType } }
+        @{ Type = 'ClusterApplicationStatusInformation'; Read = { (Get-ClusterGroup 'Cluster Group').StatusInformation } }
+        @{ Type = 'ClusterResourceAndResourceTypeCharacteristics'; Read = { (Get-ClusterResource 'Cluster Name').Characteristics } }
+    ) {
+        & $Read | Should -BeOfType "Microsoft.FailoverClusters.PowerShell.$Type"
+    }
+
+    It 'of -MigrationType have the nested type that scripts name' {
+        (Get-Command Move-ClusterVirtualMachineRole).Parameters.MigrationType.ParameterType.FullName |
+            Should -Be 'Microsoft.FailoverClusters.NativeHelp.NativeGroupHelp+VmMigrationType'
+    }
+
+    It 'of an access rule are an account and the enumeration of .NET' {
+        Block-ClusterAccess CORP\ann
+        $rule = Get-ClusterAccess | Where-Object IdentityReference -EQ corp\ann
+        $rule.IdentityReference.Value | Should -BeExactly CORP\ann
+        $rule.AccessControlType | Should -BeOfType System.Security.AccessControl.AccessControlType
+        $rule.AccessControlType | Should -Be Deny
+    }
+
+    It 'of a time that was never set are the first day of year 1' {
+        (Get-ClusterResource 'Cluster IP Address' | Get-ClusterParameter LeaseObtainedTime).Value | Should -Be ([datetime]::MinValue)
+    }
+}
+
+Describe 'listings' {
+    It 'have the parameters in the order of their resource type' {
+        "$(Get-ClusterResource 'Cluster IP Address' | Get-ClusterParameter)" | Should -Be ('Network Address SubnetMask EnableNetBIOS ' +
+            'OverrideAddressMatch EnableDhcp ProbePort ProbeFailureThreshold LeaseObtainedTime LeaseExpiresTime DhcpServer DhcpAddress DhcpSubnetMask')
+        "$(Get-ClusterResource 'Cluster Name' | Get-ClusterParameter)" |
+            Should -BeLike 'Name DnsName Aliases RemapPipeNames HostRecordTTL * ResourceData StatusNetBIOS StatusDNS * ObjectGUID DnsSuffix*'
+    }
+
+    It 'mark a redirected volume, and show its states as a list' {
+        $volume = Add-ClusterSharedVolume 'Cluster Disk 3'
+        ($volume | Get-Screen)[-1] | Should -Match ' Online +NODE'
+        $null = $volume | Suspend-ClusterResource -RedirectedAccess -Force
+        (Get-ClusterSharedVolume | Get-Screen)[-1] | Should -Match ' Online\(Redirected\) '
+        (Get-ClusterSharedVolumeState | Get-Screen)[0] | Should -Match 'BlockRedirectedIOReason +: .*NotBlockRedirected'
+    }
+}
+
+Describe 'errors' {
+    It 'of <_> name the missing object before the missing cluster' -ForEach 'Get-ClusterParameter', 'Set-ClusterParameter' {
+        $cmdlet = $_
+        { & $cmdlet -Cluster NOWHERE -ErrorAction Stop } | Should -Throw -ErrorId 'PSArgument,*'
+    }
+
+    It 'of Remove-ClusterNameAccount end with the name of its class' {
+        { Remove-ClusterNameAccount -Cluster NOWHERE -ErrorAction Stop } | Should -Throw -ErrorId 'ClusterRpcConnection,*.RemoveClusterNameAccount'
+    }
+
+    It 'of New-Cluster come with a report' {
+        New-Cluster LAB -Node OTHER -StaticAddress 10.0.0.51 -ErrorAction Ignore -WarningAction SilentlyContinue -WarningVariable warnings
+        $report = "$($warnings[-1])" -replace '^Report file location: '
+        Get-Content $report -Raw | Should -Match '<td>Create</td><td>LAB</td>'
+        Remove-Item $report
+    }
+}

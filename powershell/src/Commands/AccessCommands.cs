@@ -12,20 +12,21 @@ public sealed class ClusterAccessRule
     internal ClusterAccessRule(Cluster cluster, string account, ClusterAccessControlType type, ClusterRights rights)
     {
         Cluster = cluster;
-        IdentityReference = account;
-        AccessControlType = type;
+        IdentityReference = new ClusterAccount(account);
+        AccessControlType = (Enum)Enum.ToObject(LanguagePrimitives.ConvertTo<Type>("System.Security.AccessControl.AccessControlType"), (int)type);
         ClusterRights = rights;
     }
 
     public Cluster Cluster { get; }
 
-    public ClusterAccessControlType AccessControlType { get; }
+    /// <summary>Every PowerShell has its type, but .NET Standard does not declare it.</summary>
+    public Enum AccessControlType { get; }
 
     public ClusterRights ClusterRights { get; }
 
-    public string IdentityReference { get; }
+    public ClusterAccount IdentityReference { get; }
 
-    public override string ToString() => IdentityReference;
+    public override string ToString() => IdentityReference.Value;
 }
 
 [Cmdlet(VerbsCommon.Get, "ClusterAccess")]
@@ -111,7 +112,7 @@ public sealed class RemoveClusterAccessCommand : ClusterObjectCommand
     private protected override void Process(Connection connection, ClusterObject? input)
     {
         var users = Unwrap(InputObject) is ClusterAccessRule rule
-            ? new[] { rule.IdentityReference }
+            ? new[] { rule.IdentityReference.Value }
             : User?.Cast<string>() ?? throw Errors.Argument("Name the accounts: -User.");
         foreach (var user in users)
         {

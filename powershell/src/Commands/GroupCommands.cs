@@ -2,6 +2,7 @@ using System;
 using System.Collections.Specialized;
 using System.Linq;
 using System.Management.Automation;
+using static Microsoft.FailoverClusters.NativeHelp.NativeGroupHelp;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 

@@ -76,8 +76,9 @@ public sealed class NewClusterNameAccountCommand : ClusterObjectCommand
     }
 }
 
+/// <summary>The name of this class is a part of its error IDs, and has no suffix in Microsoft's module.</summary>
 [Cmdlet(VerbsCommon.Remove, "ClusterNameAccount")]
-public sealed class RemoveClusterNameAccountCommand : ClusterObjectCommand
+public sealed class RemoveClusterNameAccount : ClusterObjectCommand
 {
     [Parameter]
     public SwitchParameter DeleteComputerObjects { get; set; }

@@ -74,7 +74,9 @@ public sealed class NewClusterCommand : ClusterCommand
         }
         catch (Win32Failure failure)
         {
-            Fail(Explain(failure));
+            var error = Explain(failure);
+            if (error.Step != null) WriteReport([["Create", CommonName(), $"{Win32.Describe(failure.Code)} {failure.Explanation}"]]);
+            Fail(error);
         }
     }
 
@@ -84,7 +86,8 @@ public sealed class NewClusterCommand : ClusterCommand
     private void WriteReport(List<string[]> issues)
     {
         var time = DateTime.Now;
-        var file = Path.Combine(Path.GetTempPath(), $"Create Cluster Wizard {CommonName()} on {time:yyyy.MM.dd} At {time:HH.mm.ss}.htm");
+        var name = string.Concat(CommonName().Take(63).Select(each => char.IsLetterOrDigit(each) || each is '-' or '.' ? each : '_')); // it may be invalid
+        var file = Path.Combine(Path.GetTempPath(), $"Create Cluster Wizard {name} on {time:yyyy.MM.dd} At {time:HH.mm.ss}.htm");
         new Report($"Create Cluster {Name}")
             .Table(new[] { "Step", "Object", "Result" }, issues)
             .Save(file);

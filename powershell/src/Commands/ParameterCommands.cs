@@ -14,10 +14,11 @@ public sealed class GetParameterCommand : ClusterObjectCommand
     [Parameter(Position = 0)]
     public StringCollection? Name { get; set; }
 
+    private protected override void Process(ClusterObject? input) => base.Process(input ?? throw Errors.NoObject());
+
     private protected override void Process(Connection connection, ClusterObject? input)
     {
-        if (input is null) throw Errors.NoObject();
-        using var target = input.Open(connection);
+        using var target = input!.Open(connection);
         var properties = PrivateProperties.Read(target);
         foreach (var name in Name?.Cast<string>() ?? properties.Keys.ToList())
         {
@@ -27,7 +28,7 @@ public sealed class GetParameterCommand : ClusterObjectCommand
         }
     }
 
-    private void Write(ClusterObject input, string name, SortedDictionary<string, Property> properties)
+    private void Write(ClusterObject input, string name, Dictionary<string, Property> properties)
     {
         var property = properties[name];
         var spelled = properties.Keys.First(key => string.Equals(key, name, StringComparison.OrdinalIgnoreCase));
@@ -68,13 +69,14 @@ public sealed class SetClusterParameterCommand : ClusterObjectCommand
         }
     }
 
+    private protected override void Process(ClusterObject? input) => base.Process(input ?? throw Errors.NoObject());
+
     private protected override void Process(Connection connection, ClusterObject? input)
     {
-        if (input is null) throw Errors.NoObject();
         var values = Name != null
             ? new List<(string, object?)> { (Name, Value) }
             : Multiple?.Cast<DictionaryEntry>().Select(entry => (LanguagePrimitives.ConvertTo<string>(entry.Key), (object?)entry.Value)).ToList();
-        if (values != null) Attempt(Activity(input), () => Set(connection, input, values));
+        if (values != null) Attempt(Activity(input!), () => Set(connection, input!, values));
         else if (Unwrap(InputObject) is not ClusterParameter) throw Errors.Argument("Name the parameter to set: -Name and -Value, or -Multiple.");
     }
 
@@ -121,9 +123,10 @@ public sealed class SetClusterParameterCommand : ClusterObjectCommand
 /// <summary>Private properties: those that Get- and Set-ClusterParameter are about.</summary>
 internal static class PrivateProperties
 {
-    internal static SortedDictionary<string, Property> Read(IControlled target)
+    /// <summary>Returns them in the order of the cluster, with the read-only ones last.</summary>
+    internal static Dictionary<string, Property> Read(IControlled target)
     {
-        var properties = new SortedDictionary<string, Property>(StringComparer.OrdinalIgnoreCase);
+        var properties = new Dictionary<string, Property>(StringComparer.OrdinalIgnoreCase);
         PropertyList.Read(target.Ask(Control.GetPrivateProperties), isReadOnly: false, properties);
         PropertyList.Read(target.Ask(Control.GetFixedPrivateProperties), isReadOnly: true, properties);
         return properties;

@@ -46,7 +46,7 @@ internal static class Errors
         new ClusterCmdletException("PSArgument", ErrorCategory.InvalidArgument, message);
 
     internal static ClusterCmdletException NetworkNotConfigured(string subnet) => new ClusterCmdletException(
-        "InvalidOperation", ErrorCategory.InvalidOperation, $"Static network {subnet} was not configured. Please use -StaticAddress to use this network or -IgnoreNetwork to ignore it.");
+        "InvalidOperation", ErrorCategory.InvalidOperation, $"Static network {subnet} was not configured. Please use -StaticAddress to use this network or use -IgnoreNetwork to ignore it.");
 
     internal static ClusterCmdletException NoObject() => Argument("No cluster object was specified.");
 

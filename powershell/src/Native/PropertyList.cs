@@ -132,7 +132,7 @@ internal static class PropertyList
     }
 
     private static DateTime ReadTime(long time) =>
-        time >= 0 && time <= DateTime.MaxValue.ToFileTimeUtc() ? DateTime.FromFileTimeUtc(time) : DateTime.MinValue;
+        time > 0 && time <= DateTime.MaxValue.ToFileTimeUtc() ? DateTime.FromFileTimeUtc(time) : DateTime.MinValue;
 
     internal static StringCollection ReadTexts(byte[] data, int start, int size)
     {
@@ -152,7 +152,8 @@ internal static class PropertyList
             case ClusterParameterType.Int64: return BitConverter.GetBytes(LanguagePrimitives.ConvertTo<long>(value));
             case ClusterParameterType.UInt16: return BitConverter.GetBytes(LanguagePrimitives.ConvertTo<ushort>(value));
             case ClusterParameterType.DateTime:
-                return BitConverter.GetBytes(LanguagePrimitives.ConvertTo<DateTime>(value).ToFileTimeUtc());
+                var time = LanguagePrimitives.ConvertTo<DateTime>(value);
+                return BitConverter.GetBytes(time == DateTime.MinValue ? 0 : time.ToFileTimeUtc());
             case ClusterParameterType.String:
             case ClusterParameterType.ExpandString:
             case ClusterParameterType.ExpandedString: return Control.Bytes(LanguagePrimitives.ConvertTo<string>(value));

@@ -33,7 +33,7 @@ public sealed class Cluster : ClusterObject
 
     public uint BlockCacheSize { get => Number(); set => Set(value); }
 
-    public ClusterCloudPlatform DetectedCloudPlatform => (ClusterCloudPlatform)unchecked((int)Number());
+    public ClusterCloudType DetectedCloudPlatform => (ClusterCloudType)unchecked((int)Number());
 
     public uint DetectManagedEvents { get => Number(); set => Set(value); }
 
@@ -89,7 +89,7 @@ public sealed class Cluster : ClusterObject
 
     public uint DynamicQuorum { get => Number(); set => Set(value); }
 
-    public ClusterEnableSharedVolumes EnableSharedVolumes => ClusterEnableSharedVolumes.Enabled;
+    public ClusterSharedVolumesSetting EnableSharedVolumes => ClusterSharedVolumesSetting.Enabled;
 
     public uint FixQuorum => Number();
 
@@ -158,7 +158,7 @@ public sealed class Cluster : ClusterObject
 
     public S2DCacheBehavior S2DCacheBehavior { get => (S2DCacheBehavior)LargeNumber(); set => Set((ulong)value); }
 
-    public CacheStateType S2DCacheDesiredState { get => (CacheStateType)Number(); set => Set((uint)value); }
+    public S2DCacheState S2DCacheDesiredState { get => (S2DCacheState)Number(); set => Set((uint)value); }
 
     public ulong S2DCacheMetadataReserveBytes { get => LargeNumber(); set => Set(value); }
 

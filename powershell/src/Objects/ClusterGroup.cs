@@ -92,7 +92,7 @@ public sealed class ClusterGroup : ClusterObject
         }
     }
 
-    public ClusterGroupStatusInformation StatusInformation => (ClusterGroupStatusInformation)LargeNumber();
+    public ClusterApplicationStatusInformation StatusInformation => (ClusterApplicationStatusInformation)LargeNumber();
 
     public uint UpdateDomain { get => Number(); set => Set(value); }
 

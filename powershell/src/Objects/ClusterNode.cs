@@ -34,7 +34,7 @@ public sealed class ClusterNode : ClusterObject
 
     public uint DrainErrorCode => Number();
 
-    public ClusterNodeDrainStatus FailbackStatus => (ClusterNodeDrainStatus)Number("NodeFailbackStatus");
+    public ClusterNodeFailbackStatus FailbackStatus => (ClusterNodeFailbackStatus)Number("NodeFailbackStatus");
 
     public uint DynamicWeight => Number();
 
@@ -88,7 +88,7 @@ public sealed class ClusterNode : ClusterObject
 
     public string UniqueID => NodeInstanceID;
 
-    public ClusterCloudPlatform DetectedCloudPlatform => (ClusterCloudPlatform)unchecked((int)Number());
+    public NodeCloudType DetectedCloudPlatform => (NodeCloudType)unchecked((int)Number());
 
     public uint HyperthreadingEnabled => Number();
 

@@ -8,7 +8,7 @@ public sealed class ClusterQuorumSettings
     {
         Cluster = connection.Cluster;
         var name = Read(connection, out var kind);
-        QuorumType = kind == DiskOnly ? QuorumType.DiskOnly : QuorumType.Majority;
+        QuorumType = kind == DiskOnly ? ClusterQuorumType.DiskOnly : ClusterQuorumType.Majority;
         if (name.Length == 0) return;
         using var resource = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, name));
         QuorumResource = new ClusterResource(connection, resource);
@@ -18,7 +18,7 @@ public sealed class ClusterQuorumSettings
 
     public ClusterResource? QuorumResource { get; }
 
-    public QuorumType QuorumType { get; }
+    public ClusterQuorumType QuorumType { get; }
 
     /// <summary>The name of the quorum resource, empty without one, and what it is for.</summary>
     internal static string Read(Connection connection, out uint kind)

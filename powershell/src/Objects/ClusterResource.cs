@@ -34,8 +34,8 @@ public sealed class ClusterResource : ClusterObject
         Keep(Items.Bytes(item.Properties, item.PropertiesSize), Items.Bytes(item.FixedProperties, item.FixedPropertiesSize));
     }
 
-    public ClusterCharacteristics Characteristics =>
-        (ClusterCharacteristics)Use((_, resource) => resource.AskNumber(Control.GetCharacteristics));
+    public ClusterResourceAndResourceTypeCharacteristics Characteristics =>
+        (ClusterResourceAndResourceTypeCharacteristics)Use((_, resource) => resource.AskNumber(Control.GetCharacteristics));
 
     public Cluster Cluster => Home;
 

@@ -12,7 +12,8 @@ public sealed class ClusterResourceType : ClusterObject
 
     public string AdminExtensions => string.Join(",", Texts().Cast<string>());
 
-    public ClusterCharacteristics Characteristics => (ClusterCharacteristics)Use((_, type) => type.AskNumber(Control.GetCharacteristics));
+    public ClusterResourceAndResourceTypeCharacteristics Characteristics =>
+        (ClusterResourceAndResourceTypeCharacteristics)Use((_, type) => type.AskNumber(Control.GetCharacteristics));
 
     public Cluster Cluster => Home;
 

@@ -14,7 +14,7 @@ public sealed class ClusterStorageSpacesDirect
         Name = cluster.Name;
         Node = node;
         State = cluster.S2DEnabled == 0 ? StorageSpacesDirectState.Disabled : StorageSpacesDirectState.Enabled;
-        CacheState = cluster.S2DCacheDesiredState;
+        CacheState = (CacheStateType)cluster.S2DCacheDesiredState;
         CacheMetadataReserveBytes = cluster.S2DCacheMetadataReserveBytes;
         CachePageSizeKBytes = cluster.S2DCachePageSizeKBytes;
         CacheModeHDD = (CacheModeType)(((ulong)behavior >> HddShift) & ModeBits);

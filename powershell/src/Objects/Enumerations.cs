@@ -10,6 +10,8 @@ public enum NodeType { Node = 0, StorageNode = 1 }
 
 public enum ClusterNodeDrainStatus { NotInitiated = 0, InProgress = 1, Completed = 2, Failed = 3 }
 
+public enum ClusterNodeFailbackStatus { NotInitiated = 0, InProgress = 1, Completed = 2, Failed = 3 }
+
 [Flags]
 public enum ClusterNodeStatusInformation
 {
@@ -20,6 +22,7 @@ public enum ClusterNodeStatusInformation
     DrainCompleted = 8,
     DrainFailed = 16,
     AvoidPlacement = 32,
+    Unknown = int.MinValue,
 }
 
 public enum ClusterGroupState { Unknown = -1, Online = 0, Offline = 1, Failed = 2, PartialOnline = 3, Pending = 4 }
@@ -51,7 +54,7 @@ public enum GroupType
     ClusterAwareUpdating = 117,
     ScaleoutCluster = 118,
     StorageReplica = 119,
-    VMReplicaCoordinator = 120,
+    VirtualMachineReplicationCoordinator = 120,
     CrossClusterOrchestrator = 121,
     InfrastructureFileServer = 122,
     CoreSddc = 123,
@@ -63,7 +66,7 @@ public enum GroupType
 }
 
 [Flags]
-public enum ClusterGroupStatusInformation : ulong
+public enum ClusterApplicationStatusInformation : ulong
 {
     None = 0,
     Locked = 1,
@@ -102,7 +105,7 @@ public enum ClusterResourceStatusInformation : ulong
     EmbeddedFailure = 2,
     InsufficientCpu = 4,
     InsufficientMemory = 8,
-    InsufficientGenericResources = 16,
+    InsufficientResources = 16,
     NetworkFailure = 32,
     Unmonitored = 64,
     OSHeartbeat = 128,
@@ -111,7 +114,7 @@ public enum ClusterResourceStatusInformation : ulong
 }
 
 [Flags]
-public enum ClusterCharacteristics
+public enum ClusterResourceAndResourceTypeCharacteristics
 {
     None = 0,
     Quorum = 0x1,
@@ -122,8 +125,8 @@ public enum ClusterCharacteristics
     BroadcastDelete = 0x20,
     SingleClusterInstance = 0x40,
     SingleGroupInstance = 0x80,
-    CoexistInSharedVolumeGroup = 0x100,
-    PlacementData = 0x200,
+    SharedVolumeCompatible = 0x100,
+    PlacementAware = 0x200,
     MonitorDetach = 0x400,
     MonitorReattach = 0x800,
     OperationContext = 0x1000,
@@ -132,7 +135,7 @@ public enum ClusterCharacteristics
     NotifyNewOwner = 0x8000,
     SupportsUnmonitoredState = 0x10000,
     Infrastructure = 0x20000,
-    VetoDrain = 0x40000,
+    CheckDrainVeto = 0x40000,
     DrainLocalOffline = 0x80000,
 }
 
@@ -160,21 +163,21 @@ public enum ClusterParameterType
     DateTime = 12,
 }
 
-public enum QuorumType { Unknown = 0, Majority = 1, DiskOnly = 2 }
+public enum ClusterQuorumType { Unknown = 0, Majority = 1, DiskOnly = 2 }
 
 public enum AdminAccessPoint { None = 0, ActiveDirectoryAndDns = 1, Dns = 2, ActiveDirectory = 3 }
 
 public enum AdminAccessPointResType { Automatic = 0, Singleton = 1, Distributed = 2 }
 
-public enum ClusterEnableSharedVolumes { Disabled = 0, Enabled = 1 }
+public enum ClusterSharedVolumesSetting { Disabled = 0, Enabled = 1 }
 
 public enum ClusterResiliencyLevel { IsolateOnSpecialHeartbeat = 1, AlwaysIsolate = 2 }
 
-public enum ClusterCloudPlatform { None = 0, Azure = 1, Mixed = 0x80, Unknown = -1 }
+public enum ClusterCloudType { None = 0, Azure = 1, Mixed = 0x80, Unknown = -1 }
+
+public enum NodeCloudType { None = 0, Azure = 1, Unknown = -1 }
 
 public enum ResumeClusterNodeFailbackType { NoFailback = 0, Immediate = 1, Policy = 2 }
-
-public enum VmMigrationType { Default = -1, TurnOff = 0, Quick = 1, Shutdown = 2, ShutdownForce = 3, Live = 4 }
 
 public enum FaultDomainType { Unknown = 0, Site = 1000, Rack = 2000, Chassis = 3000, Node = 4000, StorageNode = 5000 }
 
@@ -185,6 +188,22 @@ public enum StartupSettingType { Delay = 1, Online = 2, OSHeartbeat = 3, Applica
 public enum StorageSpacesDirectState { Disabled = 0, Enabled = 1 }
 
 public enum CacheStateType { Disabled = 0, Enabled = 2 }
+
+public enum S2DCacheState
+{
+    Disabled = 0,
+    Enabled = 2,
+    ReadOnly = 4,
+    ReadWrite = 12,
+    Provisioning = 14,
+    ProvisioningFlash = 15,
+    ProvisioningSpinningMedia = 20,
+    Disabling = 120,
+    Dormant = 200,
+    IneligibleNoDisks = 1001,
+    IneligibleNoFlash = 1002,
+    IneligibleNotMixedMedia = 1003,
+}
 
 public enum CacheModeType { None = 0, ReadOnly = 4, WriteOnly = 8, ReadWrite = 12 }
 
@@ -216,7 +235,7 @@ public enum ClusterSharedVolumeState { Unavailable = 0, Paused = 1, Direct = 2, 
 [Flags]
 public enum ClusterSharedVolumeFaultState { NoFaults = 0, NoDirectIO = 1, NoAccess = 2, InMaintenance = 4, DismountedWithDirectIO = 8 }
 
-public enum ClusterAccessControlType { Allow = 0, Deny = 1 }
+internal enum ClusterAccessControlType { Allow = 0, Deny = 1 }
 
 [Flags]
 public enum ClusterRights { None = 0, Read = 1, Full = 2 }
