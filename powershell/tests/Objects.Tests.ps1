@@ -26,15 +26,6 @@ Describe 'objects' {
         [int] (Get-ClusterResource WebSvc).State | Should -Be 2
     }
 
-    It 'show how things were when they were read' {
-        $before = Get-ClusterGroup Web
-        $null = Stop-ClusterGroup Web
-        $before.State | Should -Be 'Online'
-        $before.Update()
-        $before.State | Should -Be 'Offline'
-        $null = Start-ClusterGroup Web
-    }
-
     It 'set a common property in the cluster at once' {
         (Get-Cluster).SameSubnetThreshold = 30
         (Get-Cluster).SameSubnetThreshold | Should -Be 30

@@ -46,6 +46,7 @@ public abstract partial class ClusterCommand : PSCmdlet, IDisposable
     protected sealed override void ProcessRecord()
     {
         using var place = CmdletPlace.Enter(MyInvocation);
+        using var hold = Freshness.Hold(true);
         if (MyInvocation.ExpectingInput && ArgumentChecks.Refusal(this) is { } refusal) WriteError(refusal);
         else Attempt($"running {CommandName}", Process);
     }
@@ -53,6 +54,13 @@ public abstract partial class ClusterCommand : PSCmdlet, IDisposable
     protected override void StopProcessing() => stopped.Set();
 
     private protected abstract void Process();
+
+    /// <summary>The rest of the pipeline runs inside this call, and is the script's code.</summary>
+    private protected new void WriteObject(object? value)
+    {
+        using var hold = Freshness.Hold(false);
+        base.WriteObject(value);
+    }
 
     /// <summary>The cluster of this name, or that of this computer; opened once.</summary>
     private protected Connection Connect(string? name)

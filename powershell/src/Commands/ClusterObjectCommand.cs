@@ -21,6 +21,7 @@ public abstract class ClusterObjectCommand : ClusterCommand
         if (InputObject is null && MyInvocation.BoundParameters.ContainsKey(nameof(InputObject))) throw Errors.NoObject();
         foreach (var input in Inputs())
         {
+            using (Freshness.Hold(false)) input?.Follow();
             Attempt($"running {CommandName}", () => Process(input));
         }
     }

@@ -1,5 +1,6 @@
 using System;
 using System.Collections.Specialized;
+using System.Diagnostics;
 using System.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell;
@@ -223,6 +224,9 @@ public sealed class Cluster : ClusterObject
     public uint AcceleratedNetworkingNodeReserve { get => Number(); set => Set(value); }
 
     public uint AcceleratedNetworkingEnabled { get => Number(); set => Set(value); }
+
+    /// <summary>The time since it was last asked to apply the changes that are due.</summary>
+    internal Stopwatch SinceAdvance { get; set; } = Stopwatch.StartNew();
 
     internal override IControlled Open(Connection connection) => new Borrowed(connection.Handle);
 

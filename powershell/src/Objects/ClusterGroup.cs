@@ -144,6 +144,12 @@ public sealed class ClusterGroup : ClusterObject
 
     internal override IControlled Open(Connection connection) => Win32.Check(ClusApi.OpenClusterGroup(connection.Handle, Key));
 
+    private protected override void ReadAgain(Connection connection, IControlled target)
+    {
+        if (state != null) Read(connection, (GroupHandle)target);
+        base.ReadAgain(connection, target);
+    }
+
     private List<string> Listed(Connection connection, uint what)
     {
         using var group = Win32.Check(ClusApi.OpenClusterGroup(connection.Handle, Key));
@@ -162,6 +168,7 @@ public sealed class ClusterGroup : ClusterObject
     private void Look()
     {
         if (state is null || owner is null) Use((connection, group) => Read(connection, (GroupHandle)group));
+        else Follow();
     }
 
     private bool Read(Connection connection, GroupHandle group)

@@ -47,13 +47,15 @@ public sealed class ClusterNetwork : ClusterObject
 
     public ClusterNetworkRole Role { get => (ClusterNetworkRole)Number(); set => Set((uint)value); }
 
-    public ClusterNetworkState State => state;
+    public ClusterNetworkState State => Current(ref state);
 
     public override void Update() => Use((_, network) => Read((NetworkHandle)network));
 
     internal override string Key => Id;
 
     internal override IControlled Open(Connection connection) => Win32.Check(ClusApi.OpenClusterNetwork(connection.Handle, Key));
+
+    private protected override void ReadAgain(Connection connection, IControlled target) => Read((NetworkHandle)target);
 
     private bool Read(NetworkHandle network)
     {

@@ -39,13 +39,15 @@ public sealed class ClusterNetworkInterface : ClusterObject
     /// <summary>The name of the node.</summary>
     public string Node => Text();
 
-    public ClusterNetworkInterfaceState State => state;
+    public ClusterNetworkInterfaceState State => Current(ref state);
 
     public override void Update() => Use((_, networkInterface) => Read((NetworkInterfaceHandle)networkInterface));
 
     internal override string Key => Id;
 
     internal override IControlled Open(Connection connection) => Win32.Check(ClusApi.OpenClusterNetInterface(connection.Handle, Key));
+
+    private protected override void ReadAgain(Connection connection, IControlled target) => Read((NetworkInterfaceHandle)target);
 
     private bool Read(NetworkInterfaceHandle networkInterface)
     {

@@ -100,9 +100,12 @@ public sealed class ClusterNode : ClusterObject
 
     internal override IControlled Open(Connection connection) => Win32.Check(ClusApi.OpenClusterNode(connection.Handle, Label));
 
+    private protected override void ReadAgain(Connection connection, IControlled target) => Read((NodeHandle)target);
+
     private void Look()
     {
         if (state is null) Use((_, node) => Read((NodeHandle)node));
+        else Follow();
     }
 
     private bool Read(NodeHandle node)

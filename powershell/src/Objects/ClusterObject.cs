@@ -8,17 +8,19 @@ using System.Runtime.CompilerServices;
 namespace Microsoft.FailoverClusters.PowerShell;
 
 /// <summary>
-/// What cmdlets return: it prints as its name and equals it. It shows how things were when it was read; a property that is set
-/// takes effect at once.
+/// What cmdlets return: it prints as its name and equals it. Its properties follow the cluster, as <see cref="Freshness"/>
+/// explains, and one that is set takes effect at once. Each class declares them in the order of Microsoft's.
 /// </summary>
 public abstract class ClusterObject
 {
     private readonly Cluster? cluster;
     private Dictionary<string, Property>? properties;
+    private Freshness freshness;
 
     private protected ClusterObject(Cluster? cluster, string name)
     {
         this.cluster = cluster;
+        freshness = cluster?.freshness ?? Freshness.Now();
         Label = name;
     }
 
@@ -52,6 +54,31 @@ public abstract class ClusterObject
         using var connection = Connection.Reopen(Home);
         using var target = Open(connection);
         return use(connection, target);
+    }
+
+    /// <summary>Reads the object again if the cluster has changed.</summary>
+    internal void Follow()
+    {
+        // On Windows these are CIM instances, which are copies.
+        if (this is ClusterGroupSet or ClusterAffinityRule or ClusterFaultDomain) return;
+        freshness = freshness.Renew(Home, connection =>
+        {
+            using var target = Open(connection);
+            ReadAgain(connection, target);
+        });
+    }
+
+    /// <summary>Returns a field that <see cref="ReadAgain"/> keeps up to date.</summary>
+    private protected T Current<T>(ref T field)
+    {
+        Follow();
+        return field;
+    }
+
+    /// <summary>Reads what has been read before. The rest is still read at its first use.</summary>
+    private protected virtual void ReadAgain(Connection connection, IControlled target)
+    {
+        if (properties != null) Keep(target.Ask(Control.GetCommonProperties), target.Ask(Control.GetFixedCommonProperties));
     }
 
     /// <summary>Takes properties that were read with a list.</summary>
@@ -113,6 +140,10 @@ public abstract class ClusterObject
                 Keep(target.Ask(Control.GetCommonProperties), target.Ask(Control.GetFixedCommonProperties));
                 return true;
             });
+        }
+        else
+        {
+            Follow();
         }
 
         return properties!.TryGetValue(name, out var property) ? LanguagePrimitives.ConvertTo<T>(property.Value) : default;

@@ -67,9 +67,9 @@ public sealed class ClusterResource : ClusterObject
 
     public string Name { get => Label; set => Rename(value, resource => ClusApi.SetClusterResourceName((ResourceHandle)resource, value)); }
 
-    public ClusterGroup OwnerGroup => group;
+    public ClusterGroup OwnerGroup => Current(ref group);
 
-    public ClusterNode OwnerNode => owner;
+    public ClusterNode OwnerNode => Current(ref owner);
 
     public uint PendingTimeout { get => Number(); set => Set(value); }
 
@@ -95,7 +95,7 @@ public sealed class ClusterResource : ClusterObject
 
     public bool SeparateMonitor { get => Number() != 0; set => Set(value); }
 
-    public ClusterResourceState State => state;
+    public ClusterResourceState State => Current(ref state);
 
     public ClusterResourceStatusInformation StatusInformation => (ClusterResourceStatusInformation)LargeNumber();
 
@@ -163,6 +163,14 @@ public sealed class ClusterResource : ClusterObject
             group = new string(groupText, 0, (int)groupLength);
             return (ClusterResourceState)state;
         }
+    }
+
+    private protected override void ReadAgain(Connection connection, IControlled target)
+    {
+        Read(connection, (ResourceHandle)target, out var ownerNow, out var groupNow);
+        if (!owner.Equals(ownerNow)) owner = ownerNow;
+        if (!group.Equals(groupNow)) group = groupNow;
+        base.ReadAgain(connection, target);
     }
 
     private static List<string> Related(Connection connection, string key, uint what)

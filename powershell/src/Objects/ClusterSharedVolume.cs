@@ -7,6 +7,10 @@ namespace Microsoft.FailoverClusters.PowerShell;
 /// <summary>A disk that all nodes use at the same time, below C:\ClusterStorage.</summary>
 public sealed class ClusterSharedVolume : ClusterObject
 {
+    private ClusterResourceState state;
+    private ClusterNode owner = null!;
+    private Collection<ClusterSharedVolumeInfo> volumes = null!;
+
     internal ClusterSharedVolume(Connection connection, ResourceHandle resource) : base(connection.Cluster, resource.AskText(Control.GetName))
     {
         Id = resource.AskText(Control.GetId);
@@ -17,11 +21,11 @@ public sealed class ClusterSharedVolume : ClusterObject
 
     public string Name { get => Label; set => Rename(value, resource => ClusApi.SetClusterResourceName((ResourceHandle)resource, value)); }
 
-    public ClusterNode OwnerNode { get; private set; } = null!;
+    public ClusterNode OwnerNode => Current(ref owner);
 
-    public Collection<ClusterSharedVolumeInfo> SharedVolumeInfo { get; private set; } = null!;
+    public Collection<ClusterSharedVolumeInfo> SharedVolumeInfo => Current(ref volumes);
 
-    public ClusterResourceState State { get; private set; }
+    public ClusterResourceState State => Current(ref state);
 
     public override void Update() => Use((connection, resource) => Read(connection, (ResourceHandle)resource));
 
@@ -42,11 +46,13 @@ public sealed class ClusterSharedVolume : ClusterObject
         }
     }
 
+    private protected override void ReadAgain(Connection connection, IControlled target) => Read(connection, (ResourceHandle)target);
+
     private bool Read(Connection connection, ResourceHandle resource)
     {
-        State = ClusterResource.ReadState(resource, out var node, out _);
-        OwnerNode = connection.Node(node);
-        SharedVolumeInfo = ClusterSharedVolumeInfo.Read(resource);
+        state = ClusterResource.ReadState(resource, out var node, out _);
+        owner = connection.Node(node);
+        volumes = ClusterSharedVolumeInfo.Read(resource);
         return true;
     }
 }

@@ -1,0 +1,74 @@
+# An object in a variable follows the cluster.
+
+BeforeAll {
+    Import-Module FailoverClusters
+    . $PSScriptRoot/Cluster.ps1
+}
+
+Describe 'a kept object' {
+    BeforeEach {
+        $fixture = New-VirtualClusterFixture N1, N2, N3 -ComputerName N1 -Config @{ disks = @(@{ signature = 11 }) }
+        Add-Service Web
+        $role = Start-ClusterGroup Web
+        $service = Get-ClusterResource WebSvc
+    }
+
+    AfterEach { Remove-VirtualClusterFixture -WarningAction SilentlyContinue }
+
+    It 'shows the state that a cmdlet has given it' {
+        $null = $service | Stop-ClusterResource
+        "$($service.State) $($role.State)" | Should -Be 'Offline Offline'
+    }
+
+    It 'shows what another process has changed' {
+        $null = $fixture.Run('role', 'move', 'Web', 'N3', '--wait')
+        $service | Get-ClusterNode | Should -Be N3
+        "$($service.OwnerNode) $($role.OwnerNode)" | Should -Be 'N3 N3'
+    }
+
+    It 'shows a property that was set through another object' {
+        $cluster, $network = (Get-Cluster), (Get-ClusterNetwork)
+        "$($cluster.Description)$($network.Description)$($role.Description)" | Should -BeNullOrEmpty
+        (Get-Cluster), (Get-ClusterNetwork), (Get-ClusterGroup Web) | ForEach-Object { $_.Description = 'new' }
+        "$($cluster.Description) $($network.Description) $($role.Description)" | Should -Be 'new new new'
+    }
+
+    It 'of a node, an interface or a volume follows a drain and a failure' {
+        $volume = Get-ClusterAvailableDisk | Add-ClusterDisk | Add-ClusterSharedVolume | Move-ClusterSharedVolume -Node N2
+        $node, $interface = (Get-ClusterNode N2), (Get-ClusterNetworkInterface -Node N2)
+        $null = Suspend-ClusterNode N2 -Drain -TargetNode N3 -Wait
+        "$($node.State) $($node.DrainStatus) $($volume.OwnerNode)" | Should -Be 'Paused Completed N3'
+        $fixture.NodeDown('N2')
+        "$($node.State) $($interface.State)" | Should -Be 'Down Unavailable'
+    }
+
+    It 'ends a loop that waits for its state, also inside a pipeline' {
+        $null = Add-VirtualClusterFault WebSvc -At offline -DelayMilliseconds 500
+        Stop-ClusterGroup Web -Wait 0 | ForEach-Object {
+            for ($left = 1200; $left -and $_.State -ne 'Offline'; $left--) { Start-Sleep -Milliseconds 100 }
+            $_.State
+        } | Should -Be Offline
+    }
+
+    It 'consumes no fault and records no call' {
+        $null = Stop-ClusterGroup Web
+        $fault = Add-VirtualClusterFault -Function GetClusterResourceState -Times 1
+        $calls = $fixture.Calls().Count
+        $service.State | Should -Be Offline
+        $fixture.Calls().Count | Should -Be $calls
+        $fault.Hits | Should -Be 0
+        { Get-ClusterResource WebSvc -ErrorAction Stop } | Should -Throw
+    }
+
+    It 'keeps its last values after its deletion' {
+        Remove-ClusterGroup Web -RemoveResources -Force
+        "$($service.Name) $($service.OwnerGroup)" | Should -Be 'WebSvc Web'
+    }
+
+    It 'does not follow its namesake in the next test' {
+        $node = Get-ClusterNode N2
+        Remove-VirtualClusterFixture
+        (New-VirtualClusterFixture N1, N2, N3).NodeDown('N2')
+        $node.State | Should -Be Up
+    }
+}
