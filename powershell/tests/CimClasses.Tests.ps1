@@ -18,9 +18,11 @@ Describe 'every member of every class' {
             'string[]' = [string[]]; 'uint8[]' = [byte[]]; 'uint32[]' = [uint32[]]; datetime = $isWmi ? [string] : [datetime]
         }
         # Common properties that these clusters do not have, and the GUID of the one available disk, which has a signature.
+        # No resource here requires a class of providers.
         $lacking = '^MSCluster_AvailableDisk.GptGuid$|^MSCluster_Cluster.(\w*AdminExtensions|GracePeriod\w+|MaintenanceFile|NetworkPriorities|' +
             'DisableGroupPreferredOwnerRandomization|QuorumArbitrationTimeMin|ResourceDllDeadlockPeriod|RootMemoryReserved|' +
-            'S2DCacheDeviceModel|Security)$'
+            'AcceleratedNetworking\w+|CsvTimeToWait|DpcWatchdog\w+|GlobalWprSessionConfig|RdmaConnections\w+|RolloutAudience|' +
+            'S2DCacheDeviceModel|Security)$|^MSCluster_Resource.RequiredDependencyClasses$'
         $wrong = foreach ($class in $classes) {
             $instances = @(& $command $class.Name @ns)
             if (-not $instances) { "$($class.Name) has no instance" }

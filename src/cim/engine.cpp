@@ -57,8 +57,8 @@ ClassPtr class_of_result(const ClassPtr& whole, const Selection& query, Unselect
 }
 
 // A namespace of Windows has a child for the descriptions of its classes. Windows Admin Center detects a cluster by it.
-Instance localized_namespace(const Target& target, const ClassPtr& type) {
-  require_namespace(target);
+Instance localized_namespace(Connection& connection, const ClassPtr& type) {
+  if (!connection.has_feature()) connection.cluster();  // which throws
   Instance child(type);
   child.set("Name", "ms_409");
   return child;
@@ -68,11 +68,11 @@ Answer run_selection(const Target& target, const Selection& query, Unselected un
   const NamedOperation operation(query.text.empty() ? "SELECT * FROM " + query.type->name : query.text);
   const ClassPtr& type = query.type;
   const bool is_of_cluster = type->name != kNamespacesClass;
+  Connection connection(target);
   if (!is_of_cluster && is_namespace(target.name_space, kNamespace))
-    return {select_among({localized_namespace(target, type)}, query, unselected)};
+    return {select_among({localized_namespace(connection, type)}, query, unselected)};
   require_namespace_of(*type, target);
   if (is_computer_class(type->name)) return {select_among(computer_instances(target.host, type), query, unselected)};
-  Connection connection(target);
   ClassPtr shown = in_build(type, is_of_cluster ? connection.build() : 0);
   for (const auto& named : {query.condition.members, query.columns.value_or(std::set<std::size_t>())})
     for (const std::size_t each : named) shown->index_of(type->members[each].name);
@@ -172,6 +172,8 @@ Instance get_object(const Target& target, const Instance& path) {
     return path.is_class ? description_for(connection, type, UINT32_MAX) : computer_instance_at(target.host, path);
   }
   if (path.is_class) return description_for(connection, type, build_for_descriptions(connection));
+  if (type->name == kNamespacesClass && is_namespace(target.name_space, kNamespace))
+    if (Instance child = localized_namespace(connection, type); same_path(child, path)) return child;
   const ClassPtr shown = type->name == kNamespacesClass ? type : in_build(type, connection.build());
   return as_instance_of(shown, subject_at(connection, path)->snapshot());
 }

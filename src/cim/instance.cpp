@@ -56,6 +56,8 @@ Instance as_instance_of(const ClassPtr& type, Instance instance) {
 }
 
 bool same_value(const Value& a, const Value& b) {
+  if (const auto* some = std::get_if<Instances>(&a), *others = std::get_if<Instances>(&b); some && others)
+    return std::ranges::equal(*some, *others, same_value);
   const auto *const left = std::get_if<InstancePtr>(&a), *const right = std::get_if<InstancePtr>(&b);
   return left && right ? same_values(**left, **right) : a == b;
 }

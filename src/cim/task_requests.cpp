@@ -166,6 +166,8 @@ Json reply_to_task(const char* text, Caller caller) try {
   return reply_with(error);
 } catch (const Json::exception& wrong) {
   return reply_with({0, wrong.what(), Error::Kind::Argument});
+} catch (const std::exception& unexpected) {  // it would end the PowerShell process
+  return reply_with({ERROR_INTERNAL_ERROR, unexpected.what()});
 }
 
 }  // namespace

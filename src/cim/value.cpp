@@ -85,7 +85,9 @@ std::optional<Value> convert_array(Value value, Scalar scalar) {
   if (scalar == Scalar::Object) return std::holds_alternative<Instances>(value) ? std::optional(value) : std::nullopt;
   if (const auto* text = std::get_if<std::string>(&value)) value = text->empty() ? Texts() : Texts{*text};
   const auto* const texts = std::get_if<Texts>(&value);
-  if (scalar == Scalar::String ? texts != nullptr : std::holds_alternative<Numbers>(value)) return value;
+  if (scalar == Scalar::String) return texts ? std::optional(std::move(value)) : std::nullopt;
+  const auto fits = [scalar](std::uint32_t each) { return fit_integer(each, false, scalar).has_value(); };
+  if (const auto* given = std::get_if<Numbers>(&value); given && std::ranges::all_of(*given, fits)) return value;
   if (texts == nullptr) return std::nullopt;
   Numbers numbers;
   for (const std::string& each : *texts) {

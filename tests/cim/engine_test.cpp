@@ -82,12 +82,40 @@ TEST_F(Lab, AStoppedNodeKeepsItsNamespaceAndItsClasses) {
   EXPECT_EQ(failure_of([] { require_namespace({"NOWHERE"}); }), 0x800706BA);
 }
 
+TEST_F(Lab, TheListedChildNamespaceCanBeRead) {
+  EXPECT_EQ(get(paths("SELECT * FROM __NAMESPACE").at(0).c_str()).get("Name"), Value("ms_409"));
+}
+
+TEST_F(Lab, HasTheMembersOfItsRelease) {
+  EXPECT_EQ(get("MSCluster_Node='N1'").get("DrainErrorCode"), unsigned_value(0));
+  EXPECT_EQ(get("MSCluster_Cluster='LAB'").get("SMBBandwidthLimitFactor"), unsigned_value(2500));
+  EXPECT_FALSE(get("MSCluster_Cluster='LAB'").type->find("CsvTimeToWait"));
+  modify_instance({}, parse_path(kWeb), {{"LockedFromMoving", true}});
+  EXPECT_NE(failure_of([] { move_to("N2"); }), 0U);
+}
+
+TEST_F(Lab, AResourceWithoutRequiredClassesHasNullInsteadOfAnEmptyArray) {
+  EXPECT_TRUE(is_null(get(kMachine).get("RequiredDependencyClasses")));
+}
+
+TEST(CimValue, AnArrayOfBytesRefusesALargerNumber) {
+  EXPECT_TRUE(convert(Numbers{0, 255}, {Scalar::Uint8, true}));
+  EXPECT_FALSE(convert(Numbers{0, 256}, {Scalar::Uint8, true}));
+}
+
+TEST_F(Lab, ArraysOfObjectsAreComparedByValue) {
+  const auto array_of = [](const char* path) { return Instances{share(get(path))}; };
+  EXPECT_TRUE(same_value(array_of(kWeb), array_of(kWeb)));
+  EXPECT_FALSE(same_value(array_of(kWeb), array_of(kMachine)));
+}
+
 struct LabOf2016 : Lab {
   LabOf2016() { set_variable("CLUSAPI_RELEASE", "2016"); }
 };
 
 TEST_F(LabOf2016, LacksLaterMembersAndClasses) {
   EXPECT_FALSE(get("MSCluster_Node='N1'").type->find("DetectedCloudPlatform"));
+  EXPECT_FALSE(get("MSCluster_Node='N1'").type->find("DrainErrorCode"));
   EXPECT_EQ(failure_of([] { paths("SELECT DetectManagedEvents FROM MSCluster_Cluster"); }), 0x80041017);
   EXPECT_EQ(failure_of([] { paths("SELECT * FROM MSCluster_AffinityRule"); }), 0x80041010);
   for (const std::string& name : paths("SELECT * FROM meta_class"))

@@ -26,7 +26,7 @@ class Connection {
   const std::string& cluster_name();
   std::uint32_t build();  // of Windows
 
-  // Returns the node that was named; for the name of the cluster, the node that has the core group.
+  // Returns the node that was named; for the name of the cluster or of a role, the node that owns it.
   const std::string& server();
 
   // These need no running cluster.
@@ -40,7 +40,7 @@ class Connection {
   };
   std::vector<Listed> list(DWORD what);  // CLUSTER_ENUM
 
-  // Both use the test interface, because the API has no such functions.
+  // These use the test interface, because the API has no such functions.
   bool fails_incomplete_moves();
   void warn_of_incomplete_move(const std::string& method, DWORD code, const std::string& group);
   void set_service(const std::string& node, bool runs);

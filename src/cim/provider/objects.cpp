@@ -160,6 +160,7 @@ class TopologySubject final : public ObjectSubject {
   using ObjectSubject::ObjectSubject;
 
   Value own(std::string_view member) override {
+    if (member == "UniqueID") return common("NodeInstanceID");
     if (member == "DeviceID") return name;
     if (member == "SystemName") return handle().ask_text(CLCTL_GET_NODE);
     if (member != "State") return ObjectSubject::own(member);
@@ -245,7 +246,8 @@ class TypeSubject : public ObjectSubject {
       else
         types.push_back(decode_text(each.data));
     }
-    return wants_classes ? Value(classes) : types;
+    if (!wants_classes) return types;
+    return classes.empty() ? Value() : classes;  // as in a listing of Windows Server 2012
   }
 };
 
