@@ -15,7 +15,7 @@ Describe 'every member of every class' {
         $command, $isWmi = $_, ($_ -eq 'Get-WmiObject')
         $types = @{
             string = [string]; boolean = [bool]; sint32 = [int]; uint16 = [uint16]; uint32 = [uint32]; uint64 = [uint64]
-            'string[]' = [string[]]; 'uint8[]' = [byte[]]; 'uint32[]' = [uint32[]]; datetime = $isWmi ? [string] : [datetime]
+            'string[]' = [string[]]; 'uint8[]' = [byte[]]; 'uint32[]' = [uint32[]]; datetime = if ($isWmi) { [string] } else { [datetime] }
         }
         # Common properties that these clusters do not have, and the GUID of the one available disk, which has a signature.
         # No resource here requires a class of providers.

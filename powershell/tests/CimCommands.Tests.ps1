@@ -42,7 +42,7 @@ Describe 'computers' {
         (Get-CimInstance MSCluster_Cluster -CimSession $session, LAB @ns).Name | Should -Be 'FAR', 'LAB'
         ($session | Get-CimInstance -ClassName MSCluster_Cluster @ns).Name | Should -Be 'FAR'
         $session | Remove-CimSession -ErrorAction Stop
-        { Remove-CimSession -Id $session.Id -ErrorAction Stop } | Should -Throw ($IsWindows ? '*CimSession*' : '*no session*')
+        { Remove-CimSession -Id $session.Id -ErrorAction Stop } | Should -Throw $(if ($IsWindows) { '*CimSession*' } else { '*no session*' })
         # On Windows, an unknown computer is left to the system.
         if (-not $IsWindows) { { New-CimSession NOWHERE -ErrorAction Stop } | Should -Throw '*NOWHERE*' }
     }
@@ -55,7 +55,7 @@ Describe 'computers' {
 
     It 'without a cluster have no such namespace' {
         # On Windows, Get-CimInstance also asks the system, which fails under Wine.
-        $get = $IsWindows ? 'Get-WmiObject' : 'Get-CimInstance'
+        $get = if ($IsWindows) { 'Get-WmiObject' } else { 'Get-CimInstance' }
         (& $get __NAMESPACE -Namespace root -Filter "Name='mscluster'").Name | Should -Be 'MSCluster'
         $folder, $env:CLUSAPI_STATE_DIR = $env:CLUSAPI_STATE_DIR, "$TestDrive/empty"
         try {

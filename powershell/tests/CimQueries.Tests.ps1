@@ -1,4 +1,4 @@
-# The query language. Random conditions are written as WQL and as PowerShell, and both must choose the same roles.
+﻿# The query language. Random conditions are written as WQL and as PowerShell, and both must choose the same roles.
 # CLUS_SEEDS says how many seeds are played.
 
 BeforeAll {
@@ -12,7 +12,7 @@ BeforeAll {
         $group.FailbackWindowStart = $index++ % 3
     }
     $groups = Get-CimInstance MSCluster_ResourceGroup @ns
-    $seeds = 1..[int] ($env:CLUS_SEEDS ?? 100)
+    $seeds = 1..$(if ($env:CLUS_SEEDS) { [int] $env:CLUS_SEEDS } else { 100 })
 
     function Get-Any([object[]] $Choices) { $Choices[$random.Next($Choices.Count)] }
 
@@ -59,14 +59,14 @@ BeforeAll {
 
     # WQL gets only the parentheses that it needs: OR (0) binds less than AND (1), and that less than NOT (2).
     function New-Condition([int] $Depth, [int] $Binding = 0) {
-        $kind = $Depth ? $random.Next(4) : 3
+        $kind = if ($Depth) { $random.Next(4) } else { 3 }
         if ($kind -eq 3) { return & (Get-Any 'New-Comparison', 'New-Comparison', 'New-Like', 'New-NullTest') }
         $left = New-Condition ($Depth - 1) $kind
         if ($kind -eq 2) { return "$(Get-Word Not) $($left[0])", "-not ($($left[1]))" }
         $right = New-Condition ($Depth - 1) $kind
         $word = ('Or', 'And')[$kind]
         $wql = "$($left[0]) $(Get-Word $word) $($right[0])"
-        ($kind -lt $Binding ? "($wql)" : $wql), "($($left[1])) -$word ($($right[1]))"
+        $(if ($kind -lt $Binding) { "($wql)" } else { $wql }), "($($left[1])) -$word ($($right[1]))"
     }
 }
 
@@ -77,8 +77,8 @@ Describe 'random conditions' {
             $random = [Random]::new($seed)
             $wql, $code = New-Condition 3
             $expected = $groups.Where([scriptblock]::Create($code))
-            $found = $seed % 2 ? (Get-CimInstance MSCluster_ResourceGroup -Filter $wql -KeyOnly @ns)
-                : (Get-WmiObject -Query "select Name from MSCluster_ResourceGroup where $wql" @ns)
+            $found = if ($seed % 2) { (Get-CimInstance MSCluster_ResourceGroup -Filter $wql -KeyOnly @ns) }
+            else { (Get-WmiObject -Query "select Name from MSCluster_ResourceGroup where $wql" @ns) }
             if ($expected.Count -notin 0, $groups.Count) { ++$telling }
             if (($found.Name -join '|') -cne ($expected.Name -join '|')) { "seed ${seed}: $wql" }
         }
@@ -92,10 +92,10 @@ Describe 'random conditions' {
             $query = "SELECT Name FROM MSCluster_ResourceGroup WHERE $((New-Condition 2)[0])"
             $at = $random.Next($query.Length)
             $mustFail = $seed % 2
-            $query = $mustFail ? "$query " + (Get-Any 'ORDER BY Name', 'AND', ')', ';', '"', 'XOR Name = 1', '+ 1', 'OR Nome = 1')
-                : $query.Remove($at, $random.Next(2) ? 1 : $query.Length - $at).Insert($at, (Get-Any '', '\', "'", '(', '[', '-', '.', "`0"))
+            $query = if ($mustFail) { "$query " + (Get-Any 'ORDER BY Name', 'AND', ')', ';', '"', 'XOR Name = 1', '+ 1', 'OR Nome = 1') }
+            else { $query.Remove($at, $(if ($random.Next(2)) { 1 } else { $query.Length - $at })).Insert($at, (Get-Any '', '\', "'", '(', '[', '-', '.', "`0")) }
             $found = Get-CimInstance -Query $query -Namespace root/MSCluster -ErrorVariable failures -ErrorAction SilentlyContinue
-            $isRight = $failures ? (-not $found -and $failures[0].Exception.StatusCode -in 5, 15) : -not $mustFail
+            $isRight = if ($failures) { (-not $found -and $failures[0].Exception.StatusCode -in 5, 15) } else { -not $mustFail }
             if (-not $isRight) { "seed ${seed}: $query" }
         }
         $wrong -join "`n" | Should -BeNullOrEmpty

@@ -14,7 +14,7 @@ BeforeAll {
     }
 
     function Get-Answer([scriptblock] $Ask) {
-        try { "$(& $Ask)" } catch { "$_" -match 'RPC server is unavailable|RPC_S_SERVER_UNAVAILABLE' ? 'unreachable' : "$_" }
+        try { "$(& $Ask)" } catch { if ("$_" -match 'RPC server is unavailable|RPC_S_SERVER_UNAVAILABLE') { 'unreachable' } else { "$_" } }
     }
 }
 
@@ -22,7 +22,8 @@ Describe 'a simulated computer' {
     AfterEach { Remove-VirtualClusterFixture -WarningAction SilentlyContinue }
 
     It 'gives the same answers as <Names> after "<Change>"' -ForEach @(
-        Get-Content $PSScriptRoot/../../tests/wmi/computer_states.json -Raw | ConvertFrom-Json -AsHashtable
+        (Get-Content $PSScriptRoot/../../tests/wmi/computer_states.json -Raw | ConvertFrom-Json) |
+            ForEach-Object { $row = @{}; $_.PSObject.Properties | ForEach-Object { $row[$_.Name] = $_.Value }; $row }
     ) {
         $cluster = New-WebLab
         $build = (Get-ClusterNode N2).BuildNumber
@@ -45,7 +46,7 @@ Describe 'a simulated computer' {
                     'Installed', { (Get-WindowsFeature Failover-Clustering @at).InstallState }
                 )) {
                 $expected, $questions = $row
-                foreach ($ask in $questions) { Get-Answer $ask | Should -Be ($Service ? "$expected" : 'unreachable') -Because "$name $ask" }
+                foreach ($ask in $questions) { Get-Answer $ask | Should -Be $(if ($Service) { "$expected" } else { 'unreachable' }) -Because "$name $ask" }
             }
         }
     }

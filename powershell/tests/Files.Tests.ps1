@@ -1,4 +1,4 @@
-# The cmdlets for cluster files.
+﻿# The cmdlets for cluster files.
 
 BeforeAll {
     Import-Module FailoverClusters

@@ -3,8 +3,8 @@
 
 BeforeAll {
     $folder = (Import-Module FailoverClusters -PassThru).ModuleBase
-    $clusctl = Join-Path $folder ($IsWindows ? 'clusctl.exe' : 'clusctl')
-    $pwsh = Join-Path $PSHOME ($IsWindows ? 'pwsh.exe' : 'pwsh')
+    $clusctl = Join-Path $folder $(if ($IsWindows) { 'clusctl.exe' } else { 'clusctl' })
+    $pwsh = Join-Path $PSHOME $(if ($IsWindows) { 'pwsh.exe' } else { 'pwsh' })
 
     # The script has no help from PSModulePath.
     function Invoke-UnderRun([string[]] $Options, [scriptblock] $Script) {

@@ -78,7 +78,7 @@ BeforeDiscovery {
 
 BeforeAll {
     . $PSScriptRoot/CimLab.ps1
-    $clusctl = Join-Path (Get-Module FailoverClusters).ModuleBase ($IsWindows ? 'clusctl.exe' : 'clusctl')
+    $clusctl = Join-Path (Get-Module FailoverClusters).ModuleBase $(if ($IsWindows) { 'clusctl.exe' } else { 'clusctl' })
 
     function Invoke-Ctl {
         $said = & $clusctl @args 2>&1 | ForEach-Object { if ("$_" -match '^Warning: (.*)') { Write-Warning $Matches[1] } else { "$_" } }
@@ -119,7 +119,11 @@ BeforeAll {
         $PSDefaultParameterValues = @{ '*-Cluster*:ErrorAction' = 'Stop' }
         $words = @(-split "$Way") + $Options
         $said = try { & { if ($Way -is [string]) { Invoke-Ctl @words } else { & $Way } } 3>&1 | Where-Object { $_ -is [Management.Automation.WarningRecord] } }
-        catch { 'error ' + ($_.Exception.InnerException.ForEach({ $_.MessageId ? $_.ErrorCode : $_.NativeErrorCode })[0] ?? ("$_" -replace '(?s).*?ERROR_\w+ \((\d+)\).*', '$1')) }
+        catch {
+            $code = $_.Exception.InnerException.ForEach({ if ($_.MessageId) { $_.ErrorCode } else { $_.NativeErrorCode } })[0]
+            if ($null -eq $code) { $code = "$_" -replace '(?s).*?ERROR_\w+ \((\d+)\).*', '$1' }
+            "error $code"
+        }
         $export = & $clusctl export --cluster LAB 2>$null
         if ("$Way" -match 'Fixture') { Remove-VirtualClusterFixture }
         (@($said) + $export) -replace '[0-9a-f]{8}(-?[0-9a-f]{4}){4}[0-9a-f]{8}', 'ID' -join "`n"

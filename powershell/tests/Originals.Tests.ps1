@@ -12,8 +12,8 @@ BeforeAll {
     function Get-Outcome([scriptblock] $Use, $Command) {
         $ErrorActionPreference = 'Continue'
         $(try { & $Use $Command 2>&1 } catch { $_ }) | ForEach-Object {
-            $_ -is [Management.Automation.ErrorRecord] ?
-            "$($_.FullyQualifiedErrorId.Split(',')[0] -replace 'NullNotAllowed') $($_.InvocationInfo.ScriptName):$($_.InvocationInfo.ScriptLineNumber)" : "$($_.GetType()) $_"
+            if ($_ -is [Management.Automation.ErrorRecord]) { "$($_.FullyQualifiedErrorId.Split(',')[0] -replace 'NullNotAllowed') $($_.InvocationInfo.ScriptName):$($_.InvocationInfo.ScriptLineNumber)" }
+            else { "$($_.GetType()) $_" }
         }
     }
 

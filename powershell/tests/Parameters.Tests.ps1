@@ -14,7 +14,7 @@ BeforeAll {
 
     function ConvertTo-TypeName([string] $Name) {
         $element = $Name -replace '\[\]$'
-        ($types[$element] ?? $element) + $(if ($Name.EndsWith('[]')) { '[]' })
+        $(if ($types[$element]) { $types[$element] } else { $element }) + $(if ($Name.EndsWith('[]')) { '[]' })
     }
 
     # What the table says of a parameter in one of its sets, in the form that Get-Actual has.
@@ -30,7 +30,7 @@ BeforeAll {
                 $position = if ($rest -match '@\d+') { $Matches[0] }
                 $aliases = if ($rest -match '=([\w,]+)') { '=' + (($Matches[1] -split ',' | Sort-Object) -join ',') }
                 $values = if ($rest -match '\(.+\)') { $Matches[0] }
-                "$set -$name $type $position$($rest.Contains('!') ? '!' : '')$($rest -match '<[vp]' ? $Matches[0] : '')$aliases$values"
+                "$set -$name $type $position$(if ($rest.Contains('!')) { '!' })$(if ($rest -match '<[vp]') { $Matches[0] })$aliases$values"
             }
         }
         if ($Row.cim -eq 'cim') { '-CimSession Object[] =Session', '-ThrottleLimit Int32 ', '-AsJob SwitchParameter ' | ForEach-Object { "__AllParameterSets $_" } }
@@ -48,7 +48,7 @@ BeforeAll {
             foreach ($set in $parameter.ParameterSets.GetEnumerator()) {
                 $position = if ($set.Value.Position -ge 0) { "@$($set.Value.Position)" }
                 $pipe = if ($set.Value.ValueFromPipeline) { '<v' } elseif ($set.Value.ValueFromPipelineByPropertyName) { '<p' }
-                "$($set.Key) -$($parameter.Name) $($parameter.ParameterType.Name) $position$($set.Value.IsMandatory ? '!' : '')$pipe$aliases$values"
+                "$($set.Key) -$($parameter.Name) $($parameter.ParameterType.Name) $position$(if ($set.Value.IsMandatory) { '!' })$pipe$aliases$values"
             }
         }
     }

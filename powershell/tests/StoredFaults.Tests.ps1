@@ -1,4 +1,4 @@
-# The cmdlets for the faults that a cluster keeps.
+﻿# The cmdlets for the faults that a cluster keeps.
 
 BeforeAll {
     Import-Module FailoverClusters

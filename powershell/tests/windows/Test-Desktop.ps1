@@ -1,4 +1,4 @@
-# A failover in Windows PowerShell 5.1, which cannot run the Pester tests. Start it with clusctl run.
+# A failover in Windows PowerShell 5.1, without Pester. Start it with clusctl run.
 param([Parameter(Mandatory = $true)] [string] $Module)
 
 $ErrorActionPreference = 'Stop'
