@@ -34,7 +34,7 @@ Describe 'a kept object' {
     }
 
     It 'of a node, an interface or a volume follows a drain and a failure' {
-        $volume = Get-ClusterAvailableDisk | Add-ClusterDisk | Add-ClusterSharedVolume | Move-ClusterSharedVolume -Node N2
+        $volume = Add-ClusterSharedVolume 'Cluster Disk 1' | Move-ClusterSharedVolume -Node N2
         $node, $interface = (Get-ClusterNode N2), (Get-ClusterNetworkInterface -Node N2)
         $null = Suspend-ClusterNode N2 -Drain -TargetNode N3 -Wait
         "$($node.State) $($node.DrainStatus) $($volume.OwnerNode)" | Should -Be 'Paused Completed N3'
@@ -43,7 +43,7 @@ Describe 'a kept object' {
     }
 
     It 'ends a loop that waits for its state, also inside a pipeline' {
-        $null = Add-VirtualClusterFault WebSvc -At offline -DelayMilliseconds 500
+        $null = Add-VirtualClusterFault WebSvc -At Stop -DelayMilliseconds 500
         Stop-ClusterGroup Web -Wait 0 | ForEach-Object {
             for ($left = 1200; $left -and $_.State -ne 'Offline'; $left--) { Start-Sleep -Milliseconds 100 }
             $_.State
@@ -58,6 +58,16 @@ Describe 'a kept object' {
         $fixture.Calls().Count | Should -Be $calls
         $fault.Hits | Should -Be 0
         { Get-ClusterResource WebSvc -ErrorAction Stop } | Should -Throw
+    }
+
+    It 'hides no fault from another runspace' {
+        $null = Add-VirtualClusterFault -Function OpenClusterNetwork
+        $shell = [powershell]::Create().AddScript('1..200 | ForEach-Object { Get-ClusterNetwork }')
+        $run = $shell.BeginInvoke()
+        while (-not $run.IsCompleted) { $role.Description = "$($service.State) $(Get-Random)" }
+        $shell.EndInvoke($run) | Should -BeNullOrEmpty
+        $shell.Streams.Error.Count | Should -Be 200
+        $shell.Dispose()
     }
 
     It 'keeps its last values after its deletion' {

@@ -36,9 +36,9 @@ Describe 'values' {
     }
 
     It 'of an access rule are an account and the enumeration of .NET' {
-        Block-ClusterAccess CORP\ann
-        $rule = Get-ClusterAccess | Where-Object IdentityReference -EQ corp\ann
-        $rule.IdentityReference.Value | Should -BeExactly CORP\ann
+        Block-ClusterAccess BUILTIN\Users
+        $rule = Get-ClusterAccess | Where-Object IdentityReference -EQ builtin\users
+        $rule.IdentityReference.Value | Should -BeExactly BUILTIN\Users
         $rule.AccessControlType | Should -BeOfType System.Security.AccessControl.AccessControlType
         $rule.AccessControlType | Should -Be Deny
     }

@@ -11,12 +11,19 @@
 #include "engine/computer_name.hpp"
 #include "engine/engine.hpp"
 #include "engine/program_names.hpp"
+#include "engine/thread_bypass.hpp"
 #include "model/faults/function_faults.hpp"
 
 namespace clus::engine {
 namespace {
 
-constinit std::atomic<Bypass> bypassed_calls{Bypass::None};
+constinit std::atomic<Bypass> bypassed_calls{Bypass::None}, bypassed_calls_of_thread{Bypass::None};
+std::atomic<std::thread::id> bypassing_thread;  // with MinGW, a thread-local variable would outlive the library
+
+Bypass bypass_of_caller() {
+  const Bypass of_process = bypassed_calls.load(), of_thread = bypassed_calls_of_thread.load();
+  return of_thread > of_process && bypassing_thread.load() == std::this_thread::get_id() ? of_thread : of_process;
+}
 
 // Another form of the function counts, so that its call is noted as a near miss.
 bool has_fault_of(const model::ClusterView& view, const ExportCall* call) {
@@ -27,7 +34,7 @@ bool has_fault_of(const model::ClusterView& view, const ExportCall* call) {
 
 // Empty: the call bypasses faults.
 std::optional<faults::FunctionCall> facts_of_call(const ExportCall& call, const std::string& node) {
-  const Bypass bypass = bypassed_calls.load();
+  const Bypass bypass = bypass_of_caller();
   if (bypass == Bypass::All) return std::nullopt;
   faults::FunctionCall facts{call.function, program_names(), node};
   if (call.read_arguments) call.read_arguments(call, facts);
@@ -62,7 +69,12 @@ Status suffer(const Result<faults::Effect>& effect, const ExportCall& call) {
 
 void bypass_function_faults(Bypass calls) { bypassed_calls.store(calls); }
 
-bool bypasses_function_faults() { return bypassed_calls.load() != Bypass::None; }
+void bypass_function_faults_of_thread(Bypass calls) {
+  bypassing_thread.store(std::this_thread::get_id());
+  bypassed_calls_of_thread.store(calls);
+}
+
+bool bypasses_function_faults() { return bypass_of_caller() != Bypass::None; }
 
 Status Engine::meet_faults(const model::ClusterView& view, const ExportCall* call, std::string_view played) {
   if (!has_fault_of(view, call)) return {};

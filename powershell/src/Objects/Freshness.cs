@@ -15,7 +15,7 @@ internal readonly struct Freshness
 {
     private const int AdvanceEveryMs = 10;
 
-    private static readonly object Reading = new();
+    private static readonly object Reading = new(); // the library lets one thread at a time bypass faults
 
     [ThreadStatic]
     private static bool isHeld;
@@ -61,7 +61,7 @@ internal readonly struct Freshness
     {
         lock (Reading)
         {
-            _ = TestInterface.TrySend("fault bypass", ("calls", "all"));
+            _ = TestInterface.TrySend("fault bypass", ("calls", "all"), ("thread", true));
             try
             {
                 Try(() =>
@@ -72,7 +72,7 @@ internal readonly struct Freshness
             }
             finally
             {
-                _ = TestInterface.TrySend("fault bypass", ("calls", "none"));
+                _ = TestInterface.TrySend("fault bypass", ("calls", "none"), ("thread", true));
             }
         }
     }

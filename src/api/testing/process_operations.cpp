@@ -2,6 +2,7 @@
 #include "api/testing/operation.hpp"
 #include "api/trace/explored_process.hpp"
 #include "api/trace/watch.hpp"
+#include "engine/thread_bypass.hpp"
 
 namespace clus::api::testing {
 namespace {
@@ -11,7 +12,9 @@ Status set_fault_bypass(const Json& arguments) {
   if (calls != "all" && calls != "reads" && calls != "none")
     return refuse_argument(R"(The argument "calls" must be all, reads or none.)");
   using engine::Bypass;
-  engine::bypass_function_faults(calls == "all" ? Bypass::All : calls == "reads" ? Bypass::Reads : Bypass::None);
+  const auto bypass =
+      arguments.value("thread", false) ? engine::bypass_function_faults_of_thread : engine::bypass_function_faults;
+  bypass(calls == "all" ? Bypass::All : calls == "reads" ? Bypass::Reads : Bypass::None);
   return {};
 }
 
@@ -34,7 +37,7 @@ Status set_operation_of_calls(const Json& arguments) {
 
 std::vector<ProcessOperation> process_operations() {
   using Type = Parameter::Type;
-  return {{"fault bypass", {{"calls", Type::Text, true}}, set_fault_bypass},
+  return {{"fault bypass", {{"calls", Type::Text, true}, {"thread", Type::Flag}}, set_fault_bypass},
           {"trace off", {}, turn_trace_off},
           {"calls from",
            {{"caller", Type::Text}, {"file", Type::Text}, {"line", Type::Number}, {"cmdlet", Type::Flag}},
