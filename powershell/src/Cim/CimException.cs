@@ -70,7 +70,7 @@ public sealed class CimException : Exception
             CimStatus.InvalidParameter or CimStatus.InvalidQuery => ErrorCategory.InvalidArgument,
             CimStatus.NotFound or CimStatus.MethodNotFound => ErrorCategory.ObjectNotFound,
             CimStatus.NotSupported => ErrorCategory.NotImplemented,
-            _ => Win32.IsUnreachable(ErrorCode) ? ErrorCategory.ConnectionError : ErrorCategory.NotSpecified,
+            _ => ErrorCode == Win32.ServerUnavailable ? ErrorCategory.ConnectionError : ErrorCategory.NotSpecified,
         };
         return new ErrorRecord(this, asWmi ? "GetWMIManagementException" : MessageId, category, target);
     }

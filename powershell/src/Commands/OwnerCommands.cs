@@ -53,7 +53,7 @@ public sealed class SetClusterOwnerNodeCommand : ClusterObjectCommand
     public string? Group { get; set; }
 
     /// <summary>For a group the nodes that it prefers, the best first; for a resource all on which it may run.</summary>
-    [Parameter(Mandatory = true)]
+    [Parameter(Mandatory = true, ValueFromRemainingArguments = true)]
     [AllowEmptyCollection]
     public StringCollection? Owners { get; set; }
 

@@ -88,7 +88,9 @@ public abstract partial class ClusterCommand
     private protected void DeleteResource(Connection connection, ResourceHandle resource, string? reason = null)
     {
         TakeOffline(connection, resource, reason);
-        Win32.Check(ClusApi.DeleteClusterResourceEx(resource, reason));
+        var status = ClusApi.DeleteClusterResourceEx(resource, reason);
+        if (status == Alternatives.DependentResourceExists) Alternatives.Delete(connection, resource, reason);
+        else Win32.Check(status);
     }
 
     private static bool Rests(Connection connection, string group)

@@ -10,6 +10,7 @@ public sealed class ClusterResource : ClusterObject
     private const uint StorageClass = 1;
     private const uint NetworkClass = 2;
     private const uint Providers = 1; // CLUSTER_RESOURCE_ENUM
+    private const uint Dependents = 2;
     private const uint Nodes = 4;
 
     private readonly string id;
@@ -143,6 +144,9 @@ public sealed class ClusterResource : ClusterObject
         for (var next = 0; next < found.Count; ++next) found.AddRange(Related(connection, found[next], Providers).Where(seen.Add));
         return found;
     }
+
+    /// <summary>The names of the resources that depend directly on one.</summary>
+    internal static List<string> DependentsOf(Connection connection, string resource) => Related(connection, resource, Dependents);
 
     internal override string Key => id;
 

@@ -40,6 +40,7 @@ public sealed class LookupListener : EventListener
         isBusy = true;
         try
         {
+            if (command.EndsWith("Import-Module", StringComparison.OrdinalIgnoreCase)) WindowsModules.Offer();
             ComputerModule.ImportFor(command);
         }
         finally

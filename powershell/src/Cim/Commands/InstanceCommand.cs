@@ -66,7 +66,7 @@ public abstract class InstanceCommand : CimCommand
         {
             throw new CimException(CimStatus.InvalidNamespace,
                 $"Invalid namespace \"{Namespace ?? @"root\cimv2"}\". This {CommandName} is that of the module " +
-                $"FailoverClusters.Cim, and answers only -Namespace {Schema.Namespace}.");
+                $"FailoverClusters.Cim, and answers only -Namespace {Schema.Namespace}, and a few classes of simulated computers.");
         }
 
         HandOn();
