@@ -67,12 +67,14 @@ public sealed class GetClusterLogCommand : ClusterObjectCommand
         if (!Directory.Exists(folder)) throw Errors.Argument($"The folder '{folder}' does not exist.");
         var nodes = Node is null ? Kinds.Node.All(connection) : Targets(connection, null, Kinds.Node, Node);
         var lines = Lines().ToList();
+        var asOnWindows = StrictMode.Selects("log-format") ? WindowsLog.Lines(SkipClusterState ? null : connection, lines).ToList() : null;
         foreach (var node in nodes)
         {
             var file = Destination is null && StrictMode.Selects("log-folder")
                 ? Path.Combine(Directory.CreateDirectory(Path.Combine(folder, $"{node.Name}_Reports")).FullName, "Cluster.log")
                 : Path.Combine(folder, $"{node.Name}_cluster.log");
-            File.WriteAllLines(file, State(connection, node).Concat(lines));
+            if (asOnWindows != null) WindowsLog.Save(file, asOnWindows);
+            else File.WriteAllLines(file, State(connection, node).Concat(lines));
             WriteObject(new FileInfo(file));
         }
     }

@@ -103,6 +103,13 @@ public abstract partial class ClusterCommand
     {
         var outcome = default(Outcome);
         WaitUntil(seconds, () => !(outcome = Outcome.Of(handle, goal)).GoesOn && rests());
-        if (outcome.IsHopeless) WriteWarning(outcome.Cause ?? Win32.Describe(outcome.Code));
+        if (!outcome.IsHopeless) return;
+        var cause = outcome.Cause ?? Win32.Describe(outcome.Code);
+        if (this is StartClusterResourceCommand or StartClusterGroupCommand)
+        {
+            StrictMode.Refuse("failed-start", outcome.Code, CommandName, cause, "Handle the error of a start that fails.");
+        }
+
+        WriteWarning(cause);
     }
 }
