@@ -97,10 +97,12 @@ BeforeAll {
     function Send-Page($Call, $Body) {
         $server = [Diagnostics.Process]::Start([Diagnostics.ProcessStartInfo]@{
                 FileName = $clusctl; Arguments = 'ui --no-browser'; RedirectStandardOutput = $true; RedirectStandardError = $true
+                UseShellExecute = $false
             })
         try {
             $origin, $secret = $server.StandardOutput.ReadLine() -split '/#secret='
-            Invoke-WebRequest "$origin/api/$Call" -Method Post -NoProxy -Headers @{ Authorization = "Bearer $secret"; Origin = $origin } -Body (
+            $direct = if ($PSVersionTable.PSEdition -eq 'Desktop') { @{ UseBasicParsing = $true } } else { @{ NoProxy = $true } }
+            Invoke-WebRequest "$origin/api/$Call" -Method Post @direct -Headers @{ Authorization = "Bearer $secret"; Origin = $origin } -Body (
                 $Body + @{ cluster = 'LAB' } | ConvertTo-Json -Depth 4)
         }
         finally { $server.Kill(); $server.WaitForExit() }

@@ -13,8 +13,8 @@ $Setup
 1, 2 | ForEach-Object { Get-ClusterNode -Cluster NONE -ErrorAction Ignore -WarningAction Ignore }
 'done'
 "@
-        $program = [Environment]::ProcessPath
-        $assembly = @("$PSHOME/pwsh.dll").Where({ (Split-Path $program -LeafBase) -eq 'dotnet' })
+        $program = (Get-Process -Id $PID).Path
+        $assembly = @("$PSHOME/pwsh.dll").Where({ [IO.Path]::GetFileNameWithoutExtension($program) -eq 'dotnet' })
         $lines = @(& $program @assembly -NoProfile -NonInteractive -File "$TestDrive/admin.ps1")
         $lines[-1] | Should -Be 'done'
         $lines -match 'does not manage Windows clusters'

@@ -6,7 +6,7 @@ Describe 'a session' -Skip:(-not $env:STAND_IN_CALLS) {
         $null = New-VirtualClusterFixture N1, N2, N3 -Name LAB -ComputerName N1
 
         # Neither Linux nor Wine has the module Storage. This one is where Windows has it, and records its changes.
-        $windows = $IsWindows ? $env:SystemRoot : "$TestDrive/windows"
+        $windows = if ($IsWindows) { $env:SystemRoot } else { "$TestDrive/windows" }
         $storage, $changes = (Join-Path $windows System32 Modules Storage Storage.psm1), "$TestDrive/changes"
         $null = New-Item $storage -Force -Value @"
             function New-Helper { 'disk' }
