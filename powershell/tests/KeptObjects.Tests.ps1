@@ -82,3 +82,15 @@ Describe 'a kept object' {
         $node.State | Should -Be Up
     }
 }
+
+Describe 'a kept object outside a fixture' {
+    AfterAll { $env:CLUSAPI_CONFIG = $null }
+
+    It 'sees each change at once, in a tight loop' {
+        New-Nodes $TestDrive 2 '{"instant": true}'
+        $role, $same = (Add-ClusterGroup Web), (Get-ClusterGroup Web)
+        $seen = foreach ($round in 1..20) { $same.Description = $round; $role.Description }
+        $seen | Should -Be (1..20)
+        1..4 | ForEach-Object { $same } | Move-ClusterGroup | ForEach-Object { "$($role.OwnerNode)" } | Should -Be NODE2, NODE1, NODE2, NODE1
+    }
+}

@@ -46,6 +46,7 @@ public abstract class VirtualFixtureCommand : ClusterCommand
         try
         {
             entry.Cluster = new TestCluster(options);
+            if (entry.Outer is null) StoreRevision.Fixture = entry.Cluster;
         }
         catch
         {

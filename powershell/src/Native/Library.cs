@@ -22,6 +22,7 @@ internal static class Library
     /// </summary>
     internal static void Prepare()
     {
+        StoreRevision.EndBurst();
         lock (Loading)
         {
             if (!loaded) Load();

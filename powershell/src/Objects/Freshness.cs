@@ -28,24 +28,25 @@ internal readonly struct Freshness
     private static string ChosenStore => Environment.GetEnvironmentVariable("CLUSAPI_STATE_DIR") ?? $"{Environment.GetEnvironmentVariable("CLUSAPI_CONFIG")}";
 
     /// <summary>Take it before reading an object, so that no change is missed.</summary>
-    internal static Freshness Now() => new(ChosenStore, TestInterface.TrySend("store revision")?.Member("revision"));
+    internal static Freshness Now() => new(ChosenStore, StoreRevision.Read());
 
     /// <summary>Stops or resumes all rereading on this thread, until the result is disposed.</summary>
     internal static Scope Hold(bool held)
     {
         var outer = new Scope(isHeld);
         isHeld = held;
+        StoreRevision.EndBurst();
         return outer;
     }
 
     /// <summary>Calls <paramref name="read"/> if anything has changed. Returns the object's new freshness.</summary>
     internal Freshness Renew(Cluster home, Action<Connection> read)
     {
-        if (isHeld || store != ChosenStore) return this;
-        using var hold = Hold(true);
+        if (isHeld || store != ChosenStore || StoreRevision.IsOfBurst(revision)) return this;
         ApplyDueChanges(home);
         var now = Now();
         if (now.revision != revision) ReadUnobserved(home, read);
+        StoreRevision.BeginBurst(now.revision);
         return now;
     }
 
@@ -59,6 +60,7 @@ internal readonly struct Freshness
 
     private static void ReadUnobserved(Cluster home, Action<Connection> read)
     {
+        using var hold = Hold(true);
         lock (Reading)
         {
             _ = TestInterface.TrySend("fault bypass", ("calls", "all"), ("thread", true));
@@ -91,6 +93,6 @@ internal readonly struct Freshness
 
     internal readonly struct Scope(bool wasHeld) : IDisposable
     {
-        public void Dispose() => isHeld = wasHeld;
+        public void Dispose() => Hold(wasHeld);
     }
 }
