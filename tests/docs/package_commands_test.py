@@ -133,6 +133,10 @@ class PowerShell(Reader):
             "param($Cluster) (Get-ClusterGroup Web -Cluster $Cluster | Where-Object OwnerNode -ne NODE1).Name")
         self.assert_pester_passes(body)
 
+    @runs("powershell", "function Get-VM")
+    def test_a_stub_follows_the_cluster(self, script):
+        self.assertIn("Running", self.pwsh(script))
+
     @runs("testing", "BeforeEach")
     def test_the_fixture_has_the_cluster_of_its_file(self, body):
         (self.folder / "web.json").write_text(find("cluster-files", '"Web App"').text)
