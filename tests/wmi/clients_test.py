@@ -35,7 +35,8 @@ class Clients(unittest.TestCase):
         start = f"& 'Z:{CLUSCTL}' run --keep never --from cluster.json '--' {PWSH[2:]} all.ps1 | Out-String"
         done = subprocess.run([ROOT / "powershell/tests/windows/pwsh", "-NoProfile", "-Command", start], text=True,
                               cwd=self.folder, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=600)
-        return done.stdout.replace("\0", "").strip()
+        # These clients run without our module on purpose.
+        return re.sub(r"Warning: The PowerShell module was not found.*", "", done.stdout.replace("\0", "")).strip()
 
     def test_all_find_the_same_values_and_types_in_every_class(self):
         said = self.run_in_cluster(*(f"{command} list | Set-Content {name}.txt" for name, command in CLIENTS.items()))

@@ -8,12 +8,13 @@ import os
 import pathlib
 import re
 import subprocess
+import sys
 import tempfile
 import unittest
 
 HERE = pathlib.Path(__file__).resolve().parent
 BUILD = pathlib.Path(os.environ["CLUSAPI_BUILD"]).absolute()
-WINE = ["unshare", "--map-root-user", "--net", HERE.parents[1] / "scripts/wine"]
+WINE = HERE.parents[1] / "scripts/wine"
 STATES = json.loads((HERE / "computer_states.json").read_text())
 CHANNELS = "advapi", "netapi32", "reg", "service", "wbemprox", "winsock"
 SETUP = ["group create Web --ip 10.0.0.51 --name Web --service W3SVC", "group move Web N2", "group online Web",
@@ -31,7 +32,7 @@ def ask(change, names, start):
     with tempfile.TemporaryDirectory() as folder:
         pathlib.Path(folder, "steps.cmd").write_text("\n".join(lines), newline="\r\n")
         done = subprocess.run(
-            [*WINE, BUILD / "bin/clusctl.exe", "run", "--keep=never", "--strict", "--instant", "--node=N1,N2,N3",
+            [WINE, BUILD / "bin/clusctl.exe", "run", "--keep=never", "--strict", "--instant", "--node=N1,N2,N3",
              "--cluster=LAB", "--ip=10.0.0.50/24", "--domain=invalid", "--", "cmd", "/c", "steps.cmd"],
             cwd=folder, env=environment, stdin=subprocess.DEVNULL, capture_output=True, encoding="latin-1", timeout=600)
     assert done.returncode == 0, done.stdout + done.stderr[-2000:]
@@ -72,4 +73,9 @@ class Facts(unittest.TestCase):
                               "wbem_locator_ConnectServer", "GetAddrInfoW"}, reached)
 
 
-unittest.main()
+# Wine's server cannot reach the memory of programs in another user namespace. So all runs share one, and a prefix.
+if "CLUS_IN_NAMESPACE" in os.environ:
+    unittest.main()
+with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as prefix:
+    sys.exit(subprocess.call(["unshare", "--map-root-user", "--net", sys.executable, "-B", *sys.argv],
+                             env={**os.environ, "CLUS_IN_NAMESPACE": "1", "CLUSAPI_WINEPREFIX": prefix + "/wine"}))
