@@ -124,8 +124,8 @@ Describe 'a session' -Skip:(-not $env:STAND_IN_CALLS) {
             { Set-ItemProperty HKLM:\Software\OfHost Value new }
             { Get-ChildItem HKLM:\Software\OfHost | Remove-Item }
             { mkdir HKCU:\Added }
-            { Get-CimInstance Win32_Service -Filter "Name='Spooler'" | Invoke-CimMethod -MethodName StopService }
-            { Invoke-CimMethod -InputObject (Get-CimInstance Win32_Service -Filter "Name='Spooler'") -MethodName StopService -ComputerName localhost }
+            { [ciminstance]::new('Win32_Service', 'root/cimv2') | Invoke-CimMethod -MethodName StopService }
+            { Invoke-CimMethod -InputObject ([ciminstance]::new('Win32_Service', 'root/cimv2')) -MethodName StopService -ComputerName localhost }
             { New-Service Added C:\added.exe }
             { Microsoft.PowerShell.Management\Set-Service Spooler -StartupType Disabled }
         ) {
