@@ -13,6 +13,12 @@ BeforeAll {
         $cluster
     }
 
+    # Strict mode refuses -ComputerName in PowerShell 7 for Windows.
+    function Get-ServiceOn([string] $Name, [string] $ComputerName) {
+        if ($IsWindows) { [pscustomobject] @{ Name = $Name; PSComputerName = $ComputerName } | Get-Service }
+        else { Get-Service $Name -ComputerName $ComputerName }
+    }
+
     function Get-Answer([scriptblock] $Ask) {
         try { "$(& $Ask)" } catch { if ("$_" -match 'RPC server is unavailable|RPC_S_SERVER_UNAVAILABLE') { 'unreachable' } else { "$_" } }
     }
@@ -33,9 +39,9 @@ Describe 'a simulated computer' {
             $at = @{ ComputerName = $name }
             Test-Connection $name -Quiet | Should -Be ([bool]$Service) -Because $name
             foreach ($row in @(
-                    $Service, { (Get-Service ClusSvc @at).Status }, { (Get-CimInstance Win32_Service -Filter "Name='ClusSvc'" @at).State }
+                    $Service, { (Get-ServiceOn ClusSvc @at).Status }, { (Get-CimInstance Win32_Service -Filter "Name='ClusSvc'" @at).State }
                 ), @(
-                    $Web, { (Get-Service W3* @at).Status }, { (Get-WmiObject Win32_Service -Filter "Name='W3SVC'" @at).State }
+                    $Web, { (Get-ServiceOn W3* @at).Status }, { (Get-WmiObject Win32_Service -Filter "Name='W3SVC'" @at).State }
                 ), @(
                     'N2', { (Get-CimInstance Win32_ComputerSystem @at).Name }, { (Get-WmiObject Win32_OperatingSystem @at).CSName }
                 ), @(
@@ -80,8 +86,8 @@ Describe 'a simulated computer' {
 
     It 'leaves the service of a role to its resource' {
         $null = New-WebLab
-        { Get-Service W3SVC -ComputerName N2 | Stop-Service } | Should -Throw '*only ClusSvc*'
-        { (Get-Service W3SVC -ComputerName N2).Stop() } | Should -Throw '*follows the resource*'
+        { Get-ServiceOn W3SVC -ComputerName N2 | Stop-Service } | Should -Throw '*only ClusSvc*'
+        { (Get-ServiceOn W3SVC -ComputerName N2).Stop() } | Should -Throw '*follows the resource*'
         { (Get-WmiObject Win32_Service -Filter "Name='W3SVC'" -ComputerName N2).StopService() } | Should -Throw '*follows its resource*'
         (Get-ClusterNode N2).State | Should -Be Up
     }
@@ -104,7 +110,7 @@ Describe 'a simulated computer' {
     It 'is waited for' {
         $null = New-WebLab -Timed
         $before = (Get-CimInstance Win32_OperatingSystem -ComputerName N3).LastBootUpTime
-        Restart-Service -InputObject (Get-Service ClusSvc -ComputerName N3) -PassThru | ForEach-Object Status | Should -Be Running
+        Restart-Service -InputObject (Get-ServiceOn ClusSvc -ComputerName N3) -PassThru | ForEach-Object Status | Should -Be Running
         FailoverClusters.Computer\Restart-Computer N3.invalid -Wait
         (Get-CimInstance Win32_OperatingSystem -ComputerName N3).LastBootUpTime | Should -BeGreaterThan $before
     }

@@ -3,6 +3,7 @@
 #include <chrono>
 
 #include "caller.hpp"
+#include "error_file.hpp"
 #include "launch/agent.hpp"
 #include "launch/children.hpp"
 #include "messages.hpp"
@@ -75,6 +76,7 @@ int CommandComputer::run(const OwnStateFolder& folder) const {
     if (!status.value("shuttingDown", false)) revision = std::move(newest);
   };
   bool is_killed = false;
+  std::optional<ErrorFile> errors(std::in_place, call_.text("--errors"));
   const int status = folder.run(call_.words, preload, [&] {
     lifeline_.report_start();
     try {
@@ -84,6 +86,7 @@ int CommandComputer::run(const OwnStateFolder& folder) const {
     is_killed = (deadline && Clock::now() >= *deadline) || !lifeline_.holds();
     return !is_killed;
   });
+  errors.reset();  // the end of the command does break its session, with this reason
   if (folder.ending() != OwnStateFolder::Ending::NotStarted) lifeline_.report_start();
   if (!is_killed) return status;
   if (deadline) warn("The command was killed, because computer " + name_ + " was switched off or rebooted.");
@@ -109,6 +112,7 @@ Command agent_command() {
   Command command = exec_command();
   command.words = "__agent";
   command.options.push_back({"--lifeline", "FILE", "created when COMMAND has started; deleting it kills COMMAND"});
+  command.options.push_back({"--errors", "FILE", "gets the standard error while COMMAND runs"});
   command.hidden = true;
   return command;
 }

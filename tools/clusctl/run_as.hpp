@@ -24,6 +24,6 @@ class CommandComputer {
 };
 
 Command exec_command();
-Command agent_command();  // its hidden form for fixtures
+Command agent_command();  // its hidden form for fixtures and PowerShell sessions
 
 }  // namespace clusctl

@@ -48,7 +48,7 @@ public abstract partial class ClusterCommand : PSCmdlet, IDisposable
         using var place = CmdletPlace.Enter(MyInvocation);
         using var hold = Freshness.Hold(true);
         if (MyInvocation.ExpectingInput && ArgumentChecks.Refusal(this) is { } refusal) WriteError(refusal);
-        else Attempt($"running {CommandName}", Process);
+        else if (Attempt("connecting", () => SecondHop.CheckCmdlet(CommandName))) Attempt($"running {CommandName}", Process);
     }
 
     protected override void StopProcessing() => stopped.Set();

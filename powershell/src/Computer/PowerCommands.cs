@@ -42,7 +42,7 @@ public abstract class PowerCommand : SystemCommand
             Attempt(name, () =>
             {
                 if (SimulatedComputer.Find(name) is not { } computer) real.Add(UnlessHostOfTest(name));
-                else if (ShouldProcess(computer.Name)) Act(computer.Reach(ErrorId));
+                else if (ShouldProcess(computer.Name)) Act(LogOn(computer.Reach(ErrorId)));
             });
         }
 
@@ -93,9 +93,8 @@ public sealed partial class RestartComputerCommand : PowerCommand
     {
         if (!Wait && Array.Find([nameof(Timeout), nameof(For), nameof(Delay)], name => Given(name) != null) is { } needsWait)
         {
-            var (reason, remedy) = ($"-{needsWait} is valid only with -Wait.", "Add -Wait.");
-            if (StrictMode.Selects("restart-without-wait")) throw new ClusterCmdletException("RestartComputerInvalidParameter", ErrorCategory.InvalidOperation, $"{reason} {remedy}");
-            StrictMode.Warn(Win32.InvalidParameter, CommandName, reason, remedy);
+            StrictMode.RefuseCommand("restart-without-wait", Win32.InvalidParameter, CommandName, "RestartComputerInvalidParameter",
+                $"-{needsWait} is valid only with -Wait.", "Add -Wait.");
         }
 
         if (Wait && computer.IsLocal)

@@ -8,7 +8,10 @@ using System.Threading.Tasks;
 
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
-/// <summary>Replaces the names of simulated computers with sessions.</summary>
+/// <summary>
+/// Replaces the names of simulated computers with sessions, and lets PowerShell's own cmdlet do the rest.
+/// Invoke-Command closes the sessions that it has opened, or their job does. Those of New-PSSession belong to the script.
+/// </summary>
 public abstract class RemotingCommand : SystemCommand, IDynamicParameters
 {
     private static readonly string[] Addresses = { "ComputerName", "HostName", "ConnectionUri" };
@@ -18,6 +21,8 @@ public abstract class RemotingCommand : SystemCommand, IDynamicParameters
 
     /// <summary>The parameter that names computers, if one is given.</summary>
     private protected string? Address => Array.Find(Addresses, name => Given(name) != null);
+
+    private AuthenticationMechanism Mechanism => Given("Authentication") as AuthenticationMechanism? ?? AuthenticationMechanism.Default;
 
     /// <summary>Adds the parameters that this version of PowerShell has beyond the generated ones.</summary>
     public object GetDynamicParameters()
@@ -49,8 +54,14 @@ public abstract class RemotingCommand : SystemCommand, IDynamicParameters
                     return;
                 }
 
-                if (!computer.IsKnown) computer.Send("computer set");
-                opening.Add((name, Task.Factory.StartNew(() => SimulatedConnection.Open(computer, name, Host, script), TaskCreationOptions.LongRunning)));
+                CheckAuthentication(name, errorId);
+                if (!LogOn(computer).IsKnown) computer.Send("computer set");
+                var connection = new SimulatedConnection(computer, name, HasCredentialsOn(computer))
+                {
+                    AuthenticationMechanism = Mechanism,
+                    Credential = Unwrap(Given("Credential")) as PSCredential,
+                };
+                opening.Add((name, Task.Factory.StartNew(() => connection.Open(Host, script), TaskCreationOptions.LongRunning)));
             });
         }
 
@@ -64,6 +75,31 @@ public abstract class RemotingCommand : SystemCommand, IDynamicParameters
         var usable = Original.ParameterSets.Select(set => set.Parameters.Select(each => each.Name)).Where(names => names.Contains("Session"));
         return [.. MyInvocation.BoundParameters.Keys.Except(usable.SelectMany(names => names)).Select(name => (name, (object?)null)), ("Session", session)];
     }
+
+    private void CheckAuthentication(string name, string errorId)
+    {
+        if (Address == "HostName") return; // SSH
+        var (hasAccount, hasCertificate) = (Given("Credential") != null, Given("CertificateThumbprint") != null);
+        var isAddress = Uri.CheckHostName(name) is UriHostNameType.IPv4 or UriHostNameType.IPv6 && !Computer.IsMeantBy(name);
+        var (reason, remedy) = Mechanism switch
+        {
+            _ when hasCertificate && (hasAccount || Mechanism != AuthenticationMechanism.Default) =>
+                ("-CertificateThumbprint excludes -Credential and -Authentication.", "Use one way to authenticate."),
+            AuthenticationMechanism.Basic or AuthenticationMechanism.Credssp or AuthenticationMechanism.Digest when !hasAccount =>
+                ($"{Mechanism} authentication needs a user name and a password.", "Add -Credential."),
+            AuthenticationMechanism.Kerberos when isAddress => ("Kerberos cannot authenticate to an IP address.", "Use the computer's name."),
+            AuthenticationMechanism.Default when isAddress && !hasAccount && !hasCertificate =>
+                ("A session to an IP address needs explicit credentials.", "Add -Credential, or use the computer's name."),
+            _ => ("", ""),
+        };
+        if (reason.Length > 0) StrictMode.RefuseCommand("remoting-authentication", Win32.InvalidParameter, CommandName, errorId, reason, remedy);
+    }
+
+    // SSH without a key logs on with a password. An endpoint that an administrator has registered may have a RunAs account.
+    private bool HasCredentialsOn(SimulatedComputer computer) => Mechanism == AuthenticationMechanism.Credssp
+        || (computer.IsLocal && IsSet("EnableNetworkAccess"))
+        || (Address == "HostName" && Given("KeyFilePath") is null)
+        || (Given("ConfigurationName") is string endpoint && !HostCommands.Lists("*Microsoft.PowerShell* PowerShell.*", endpoint));
 
     private List<PSSession> Collect(List<(string Name, Task<PSSession> Session)> opening, string errorId)
     {
@@ -123,6 +159,11 @@ public sealed partial class InvokeCommandCommand : RemotingCommand, IDisposable
     {
         pipelines.ForEach(pipeline => pipeline.End());
         HostAnswers.TellNoted(WriteWarning);
+        foreach (var session in temporary.Concat(Given("Session") as PSSession[] ?? []))
+        {
+            (session.Runspace.ConnectionInfo as SimulatedConnection)?.Warnings.Tell(WriteWarning);
+        }
+
         if (temporary.Count == 0 || !AsJob) return;
         foreach (var job in JobRepository.Jobs.SelectMany(job => job.ChildJobs))
         {

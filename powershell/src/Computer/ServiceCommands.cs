@@ -149,7 +149,8 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
             return;
         }
 
-        var services = ClusterService.AllOf(Computer.IsMeantBy(machine) ? computer : computer.Reach(), machine)
+        CheckComputerNameExists();
+        var services = ClusterService.AllOf(Computer.IsMeantBy(machine) ? computer : LogOn(computer.Reach()), machine)
             .Where(each => OnlyReads || each.Name == ClusterService.Key).ToList();
         bool Selects(string pattern, ClusterService service) => Matches(pattern, byDisplayName ? service.DisplayName : service.Name);
 
@@ -176,6 +177,14 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
         }
 
         foreach (var service in services.Where(each => ours.Any(pattern => Selects(pattern, each)))) ActUnlessFiltered(service);
+    }
+
+    // Linux has no service cmdlets. There, ours stand for those of Windows PowerShell.
+    private void CheckComputerNameExists()
+    {
+        if (!commandLine.Contains("ComputerName") || Original?.Parameters.ContainsKey("ComputerName") != false) return;
+        StrictMode.RefuseCommand("service-computer-name", Win32.InvalidParameter, CommandName, "NamedParameterNotFound",
+            $"{CommandName} has no parameter ComputerName in PowerShell 7.", "Use Invoke-Command, or Windows PowerShell.");
     }
 
     // A live object would change the host, through its methods or the next cmdlet, although the script has named another computer.

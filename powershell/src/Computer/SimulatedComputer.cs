@@ -1,4 +1,5 @@
 using System;
+using System.IO;
 using System.Linq;
 using System.Management.Automation;
 using System.Xml.Linq;
@@ -15,6 +16,9 @@ internal sealed class SimulatedComputer
     private SimulatedComputer(string asked) => (AskedName, status) = (asked, Status(asked));
 
     internal static bool InSession => Variable(Startup.ComputerModule.SessionVariable) != null;
+
+    /// <summary>The state folder of the test, or null.</summary>
+    internal static string? StateFolder => Variable("CLUSAPI_STATE_DIR") is { } state && Directory.Exists(state) ? Path.GetFullPath(state) : null;
 
     /// <summary>The name that has led here, which may be that of a cluster or a role.</summary>
     internal string AskedName { get; }

@@ -15,6 +15,8 @@ namespace Microsoft.FailoverClusters.PowerShell.Computers;
 /// <summary>
 /// The connection of a session to a simulated computer: a further PowerShell under `clusctl exec`, reached through pipes as by
 /// Start-Job. So PowerShell itself serializes objects, expands $using: and carries the streams.
+/// The runspace owns that process, which ends when the runspace closes or breaks. Each Open runs on a thread of its own, and
+/// PowerShell reports the end on another one, so neither may write to a cmdlet's streams.
 /// </summary>
 public sealed class SimulatedConnection : RunspaceConnectionInfo
 {
@@ -31,7 +33,11 @@ public sealed class SimulatedConnection : RunspaceConnectionInfo
     private readonly object server = Activator.CreateInstance(
         typeof(Runspace).Assembly.GetType("System.Management.Automation.Runspaces.PowerShellProcessInstance"));
 
-    private SimulatedConnection(SimulatedComputer computer, string name) => (this.computer, ComputerName) = (computer, name);
+    internal SimulatedConnection(SimulatedComputer computer, string name, bool hasCredentials)
+    {
+        (this.computer, ComputerName) = (computer, name);
+        SecondHop.MarkSession(Process.StartInfo.Environment, hasCredentials);
+    }
 
     public override string ComputerName { get; set; }
 
@@ -41,10 +47,12 @@ public sealed class SimulatedConnection : RunspaceConnectionInfo
 
     public override string? CertificateThumbprint { get; set; }
 
+    internal SessionWarnings Warnings { get; } = new();
+
     private Process Process => (Process)server.GetType().GetProperty(nameof(Process)).GetValue(server);
 
     /// <summary>Throws a PSRemotingTransportException if the computer is out of reach. The session first runs <paramref name="script"/>.</summary>
-    internal static PSSession Open(SimulatedComputer computer, string name, PSHost host, string? script)
+    internal PSSession Open(PSHost host, string? script)
     {
         try
         {
@@ -53,18 +61,17 @@ public sealed class SimulatedConnection : RunspaceConnectionInfo
         catch (ClusterCmdletException failure)
         {
             const int cannotConnect = unchecked((int)0x80338126);
-            throw new PSRemotingTransportException($"Connecting to remote server {name} failed with the following error message : " +
+            throw new PSRemotingTransportException($"Connecting to remote server {ComputerName} failed with the following error message : " +
                 $"WinRM cannot complete the operation. {failure.Message}") { ErrorCode = cannotConnect };
         }
 
-        var connection = new SimulatedConnection(computer, name);
         try
         {
-            return connection.Start(host, script);
+            return Start(host, script);
         }
         catch
         {
-            connection.EndProcess();
+            EndProcess();
             throw;
         }
     }
@@ -95,7 +102,11 @@ public sealed class SimulatedConnection : RunspaceConnectionInfo
         {
             if (change.RunspaceStateInfo.State is not (RunspaceState.Closed or RunspaceState.Broken)) return;
             EndProcess();
-            HostAnswers.TellNoted(warning => host.UI?.WriteWarningLine(warning)); // of a job or an interactive session
+
+            // Those of a job or an interactive session are still untold.
+            void Warn(string warning) => host.UI?.WriteWarningLine(warning);
+            HostAnswers.TellNoted(Warn);
+            Warnings.Tell(Warn, isLast: true);
         };
         runspace.Open();
         using (var shell = System.Management.Automation.PowerShell.Create())
@@ -136,7 +147,8 @@ public sealed class SimulatedConnection : RunspaceConnectionInfo
     private void RunOnComputer(ProcessStartInfo start)
     {
         (start.GetType().GetProperty("ArgumentList")?.GetValue(start) as IList)?.Clear();
-        start.Arguments = $"exec --as \"{computer.Name}\" --grace {ShutdownGraceMs} -- \"{start.FileName}\" -s -NoLogo -NoProfile";
+        start.Arguments = $"__agent --as \"{computer.Name}\" --grace {ShutdownGraceMs} --errors \"{Warnings.File}\" " +
+            $"-- \"{start.FileName}\" -s -NoLogo -NoProfile";
         start.FileName = Path.Combine(Library.Folder, Library.OnWindows ? "clusctl.exe" : "clusctl");
         start.Environment[Startup.ComputerModule.SessionVariable] = Library.Folder;
     }

@@ -44,6 +44,13 @@ public abstract class SystemCommand : PSCmdlet
     private protected bool ChangesHost(SimulatedComputer computer, string? named, string subject) =>
         ((computer.ExtendsHost && Computer.IsMeantBy(named)) || SessionGuard.Admit(CommandName, subject)) && Original != null;
 
+    /// <summary>Checks that this command has credentials for the computer, and returns it.</summary>
+    private protected SimulatedComputer LogOn(SimulatedComputer computer)
+    {
+        if (!computer.IsLocal && (Given("Credential") ?? Given("CertificateThumbprint") ?? Given("HostName")) is null) SecondHop.Check(CommandName);
+        return computer;
+    }
+
     /// <summary>Returns whether it is done within so many seconds. Null sets no limit.</summary>
     private protected bool WaitUntil(Func<bool> done, double? seconds = null) =>
         Poll.Until(() => Stopping ? throw new PipelineStoppedException() : done(), seconds, System.Threading.CancellationToken.None.WaitHandle);

@@ -1,3 +1,5 @@
+using System.Management.Automation;
+
 namespace Microsoft.FailoverClusters.PowerShell;
 
 /// <summary>Asks the table of src/base/leniencies.hpp, for what a cmdlet judges itself. A rule is the name of a row.</summary>
@@ -16,6 +18,14 @@ internal static class StrictMode
     internal static void Refuse(string rule, uint code, string cmdlet, string reason, string remedy)
     {
         if (Selects(rule)) throw new Win32Failure(code, $"{reason} {remedy}");
+        Warn(code, cmdlet, reason, remedy);
+    }
+
+    /// <summary>The same where PowerShell refuses the command, and not the cluster.</summary>
+    internal static void RefuseCommand(string rule, uint code, string cmdlet, string? errorId, string reason, string remedy)
+    {
+        var category = code == Win32.AccessDenied ? ErrorCategory.PermissionDenied : ErrorCategory.InvalidOperation;
+        if (Selects(rule)) throw new ClusterCmdletException(errorId, category, $"{reason} {remedy}");
         Warn(code, cmdlet, reason, remedy);
     }
 

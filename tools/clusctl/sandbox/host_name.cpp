@@ -45,9 +45,8 @@ clus::Spawned spawn_with_host_name(const std::vector<std::string>& command, cons
   };
   const clus::Spawned child = clus::spawn_program(command, naming);
   if (child.failure.step != kNaming) return child;
-  if (clus::config::variable_called("CLUSAPI_REMOTE_SESSION").empty())  // whose streams carry PowerShell's protocol
-    warn("Go and static programs do not get the name " + name +
-         ", because the system refuses a nested user namespace: " + std::strerror(child.failure.code));
+  warn("Go and static programs do not get the name " + name +
+       ", because the system refuses a nested user namespace: " + std::strerror(child.failure.code));
   return clus::spawn_program(command, options);
 }
 

@@ -14,8 +14,7 @@ internal static class HostAnswers
 {
     private static readonly ConcurrentDictionary<string, bool> ToldHere = new();
 
-    private static string? Folder =>
-        SimulatedComputer.Variable("CLUSAPI_STATE_DIR") is { } state && Directory.Exists(state) ? Path.Combine(state, "host-answers") : null;
+    private static string? Folder => SimulatedComputer.StateFolder is { } state ? Path.Combine(state, "host-answers") : null;
 
     internal static void Note(string name)
     {

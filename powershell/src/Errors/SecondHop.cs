@@ -1,0 +1,40 @@
+using System;
+using System.Collections.Generic;
+
+namespace Microsoft.FailoverClusters.PowerShell;
+
+/// <summary>
+/// A remote session cannot pass its user's credentials on to another computer, unless they were delegated.
+/// The environment of a session's process says whether they were, so its jobs and child shells follow.
+/// </summary>
+internal static class SecondHop
+{
+    private const string BlockedVariable = "CLUSAPI_SESSION_WITHOUT_CREDENTIALS";
+    private const string DelegationVariable = "CLUSAPI_KERBEROS_DELEGATION";
+
+    // Microsoft's page of each says that it cannot be run remotely without CredSSP.
+    private static readonly HashSet<string> Cmdlets =
+    [
+        "Add-ClusterFileServerRole", "Add-ClusterGenericApplicationRole", "Add-ClusterGenericScriptRole", "Add-ClusterGenericServiceRole",
+        "Add-ClusterNode", "Add-ClusterResourceType", "Add-ClusterScaleOutFileServerRole", "Add-ClusterVirtualMachineRole",
+        "Clear-ClusterDiskReservation", "Clear-ClusterNode", "Get-ClusterLog", "Move-ClusterVirtualMachineRole", "New-Cluster",
+        "Remove-Cluster", "Remove-ClusterNode", "Start-Cluster", "Start-ClusterNode", "Stop-ClusterNode",
+    ];
+
+    internal static void MarkSession(IDictionary<string, string> environment, bool hasCredentials) =>
+        environment[BlockedVariable] = hasCredentials || Environment.GetEnvironmentVariable(DelegationVariable) == "1" ? "0" : "1";
+
+    internal static void CheckCmdlet(string cmdlet)
+    {
+        if (Cmdlets.Contains(cmdlet)) Check(cmdlet);
+    }
+
+    /// <summary>For a command that contacts another computer. Without credentials, it throws in strict mode, and otherwise warns.</summary>
+    internal static void Check(string command)
+    {
+        if (Environment.GetEnvironmentVariable(BlockedVariable) != "1") return;
+        StrictMode.RefuseCommand("second-hop", Win32.AccessDenied, command, null,
+            $"{command} needs a second hop, but this remote session has no credentials to pass on.",
+            $"Open the session with -Authentication Credssp. If your domain delegates by Kerberos, set {DelegationVariable}=1.");
+    }
+}

@@ -1,0 +1,84 @@
+# Credentials and warnings of sessions on simulated computers.
+
+BeforeAll {
+    $ErrorActionPreference = 'Stop'
+    $account = [pscredential]::new('CORP\admin', [securestring]::new())
+}
+
+Describe 'remoting in strict mode' {
+    BeforeAll {
+        $null = New-VirtualClusterFixture N1, N2, N3 -Name LAB -ComputerName N1 -Strict
+        $session = New-PSSession N2
+    }
+
+    AfterAll {
+        Remove-PSSession $session
+        Remove-VirtualClusterFixture
+    }
+
+    It 'refuses a second hop: <_>' -ForEach @(
+        { Stop-ClusterNode N3 }
+        { Get-ClusterNode N3 | Remove-ClusterNode -Force }
+        { Invoke-Command N3 { 1 } }
+        { Get-WindowsFeature -ComputerName N3 }
+        { FailoverClusters.Computer\Stop-Computer -ComputerName N3.invalid }
+    ) {
+        $block = $_
+        { Invoke-Command $session $block } | Should -Throw '*second hop*Credssp*'
+        (Get-ClusterNode N3).State | Should -Be Up
+    }
+
+    It 'needs no delegation for the local cluster, or with explicit credentials' {
+        Invoke-Command $session {
+            $own = [pscredential]::new('admin', [securestring]::new())
+            (Get-ClusterNode).Count, (Get-WindowsFeature Failover-Clustering -ComputerName N3 -Credential $own).Installed
+        } | Should -Be 3, $true
+    }
+
+    It 'delegates by CredSSP, for one hop' {
+        Invoke-Command N2 -Authentication Credssp -Credential $account {
+            Invoke-Command N3 { try { Get-WindowsFeature -ComputerName N1 -ErrorAction Stop } catch { "${env:COMPUTERNAME}: $_" } }
+        } | Should -BeLike 'N3: *second hop*'
+    }
+
+    It 'delegates by Kerberos if the test says so' {
+        $env:CLUSAPI_KERBEROS_DELEGATION = '1'
+        try { Invoke-Command N2 { (Get-WindowsFeature Failover-Clustering -ComputerName N3).Installed } | Should -BeTrue }
+        finally { $env:CLUSAPI_KERBEROS_DELEGATION = $null }
+    }
+
+    It 'refuses to connect: <Reason>' -ForEach @(
+        @{ Reason = 'needs a user name'; Use = { New-PSSession N2 -Authentication Credssp } }
+        @{ Reason = 'excludes -Credential'; Use = { New-PSSession N2 -CertificateThumbprint 01 -Credential $account } }
+        @{ Reason = 'needs explicit credentials'; Use = { Invoke-Command $address { 1 } } }
+        @{ Reason = 'Kerberos cannot'; Use = { New-PSSession $address -Authentication Kerberos -Credential $account } }
+    ) {
+        $address = @(Get-ClusterNetworkInterface -Node N2)[0].Address
+        $Use | Should -Throw "*$Reason*"
+    }
+
+    It 'has no Get-Service -ComputerName in PowerShell 7 for Windows' -Skip:(-not $IsWindows) {
+        { Get-Service ClusSvc -ComputerName N2 } | Should -Throw -ErrorId 'NamedParameterNotFound*'
+    }
+}
+
+Describe 'remoting by default' {
+    BeforeEach { $null = New-VirtualClusterFixture N1, N2, N3 -Name LAB -ComputerName N1 }
+    AfterEach { Remove-VirtualClusterFixture -WarningAction SilentlyContinue }
+
+    It 'only warns of a second hop' {
+        Invoke-Command N2 { "$((Stop-ClusterNode N3).State)" } | Should -Be Down
+        "$(Remove-VirtualClusterFixture 3>&1)" | Should -BeLike '*Stop-ClusterNode needs a second hop*'
+    }
+
+    It 'shows standard error as warnings, once, and keeps the session' {
+        $env:CLUSAPI_TRACE = 'stderr'
+        try { $session = New-PSSession N2 } finally { $env:CLUSAPI_TRACE = $null }
+        try {
+            "$(Invoke-Command $session { (Get-Cluster).Name } 3>&1)" | Should -BeLike 'LAB*OpenCluster*'
+            "$(Invoke-Command $session { 'again' } 3>&1)" | Should -Not -BeLike '*OpenCluster*'
+            $session.State | Should -Be Opened
+        }
+        finally { Remove-PSSession $session }
+    }
+}
