@@ -1,6 +1,9 @@
 # One figure per file, each a program that prints its rows of the table; scripts/bench runs them all.
 add_library(bench_figure STATIC figure.cpp)
 target_link_libraries(bench_figure PUBLIC deps::benchmark PRIVATE clus_options)
+if(NOT WIN32)  # gold also applies the --wrap of src/baseline to the references of that shared library
+  target_link_options(bench_figure INTERFACE LINKER:--allow-shlib-undefined)
+endif()
 
 function(figure name)
   add_executable(bench_${name} ${name}.cpp)

@@ -13,13 +13,11 @@ using namespace clus::api;
 namespace {
 
 // NodeDown: an upgrade takes all nodes.
-Status check_upgrade(const ClusterObject& cluster) {
-  const auto view = cluster.look();
-  if (!view) return view.error();
+Status check_upgrade(const model::ClusterView& view) {
   const auto is_up = [](const model::NodeView& node) {
     return node.state == NodeState::Up || node.state == NodeState::Paused;
   };
-  return std::all_of((*view)->nodes.begin(), (*view)->nodes.end(), is_up) ? Error::None : Error::NodeDown;
+  return std::all_of(view.nodes.begin(), view.nodes.end(), is_up) ? Error::None : Error::NodeDown;
 }
 
 }  // namespace
@@ -37,10 +35,11 @@ DWORD WINAPI ClusterUpgradeFunctionalLevel(HCLUSTER hCluster, BOOL perform,
     };
     tell(ClusterUpgradePhaseInitialize);
     tell(ClusterUpgradePhaseValidatingUpgrade);
-    const Status possible = check_upgrade(**cluster);
-    if (!possible && possible.error() != Error::NodeDown) return possible;
+    const auto view = (*cluster)->look();
+    if (!view) return view.error();
+    const Status possible = check_upgrade(**view);
     const model::Context context = (*cluster)->engine->model();
-    const auto planned = model::upgrade_cluster(context, (*cluster)->id(), true);
+    const auto planned = model::foresee_upgrade(context, **view);
     // A forced quorum always has nodes that are down, and is the better reason.
     if (!possible && planned.error() != model::refusal::kQuorumIsForced) return possible;
     if (!planned) return planned.error();

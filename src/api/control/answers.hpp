@@ -16,7 +16,7 @@ struct Request {
 
   model::Context context() const { return target.cluster.engine->model(); }
   const std::string& cluster_id() const { return target.cluster.id(); }
-  Result<std::shared_ptr<const model::Disks>> disks() const { return model::read_disks(context(), cluster_id()); }
+  Result<std::shared_ptr<const model::Disks>> disks() const { return target.cluster.views->disks(context()); }
   const std::string& id() const { return target.object.id; }
 
   // What the store has at a key of it (model/keys.hpp) now; the registry's key of the object; that of its private properties, which

@@ -27,10 +27,10 @@ Result<CLUSTER_GROUP_STATE> state_of(HGROUP hGroup, LPWSTR node, LPDWORD count) 
   const auto group = standing(object_of<GroupObject>(hGroup));
   if (!group) return group.error();
   const auto& cluster = *(*group)->cluster;
-  const auto status = model::group_status(cluster.engine->model(), cluster.id(), (*group)->id);
+  const auto status = cluster.views->status_of_group(cluster.engine->model(), (*group)->id);
   if (!status) return status.error();
-  if (const Status copied = copy_out_optional(status->owner, node, count); !copied) return copied.error();
-  return static_cast<CLUSTER_GROUP_STATE>(status->state);
+  if (const Status copied = copy_out_optional((*status)->owner, node, count); !copied) return copied.error();
+  return static_cast<CLUSTER_GROUP_STATE>((*status)->state);
 }
 
 constexpr std::uint32_t kUnknownType = ClusGroupTypeUnknown;

@@ -41,7 +41,7 @@ Result<Local> local_cluster() {
 // The resource of the shared volume that a path lies on; empty: on none.
 Result<std::string> shared_volume_at(const Local& local, const std::string& path) {
   if (const Status met = meet_faults(*local.engine, *local.view); !met) return met.error();
-  const auto disks = model::read_disks(local.engine->model(), local.id);
+  const auto disks = local.engine->views(local.id)->disks(local.engine->model());
   if (!disks) return disks.error();
   const model::VirtualDisk* disk = (*disks)->of_path(path);
   return disk && !disk->volume.empty() ? disk->resource_id : std::string();

@@ -61,6 +61,13 @@ void move_core_to_first_newer(Context context, const std::string& cluster_id, st
   cause::forget();
 }
 
+Result<Upgrade> foresee_upgrade(Context context, const ClusterView& view) {
+  const auto is_newer = [&](const NodeView& node) { return node.highest_version > view.version; };
+  if (view.complete && view.quorum && std::ranges::none_of(view.nodes, is_newer))
+    return Upgrade{view.version, view.version};
+  return upgrade_cluster(context, view.id, true);
+}
+
 Result<Upgrade> upgrade_cluster(Context context, const std::string& cluster_id, bool only_check) {
   Upgrade upgrade;
   const auto body = [&](Transaction& tx) -> Status {

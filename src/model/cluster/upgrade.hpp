@@ -4,6 +4,7 @@
 #include <string>
 
 #include "base/windows_release.hpp"
+#include "model/cluster/view.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {
@@ -18,5 +19,8 @@ struct Upgrade {
 // Raises the functional level by one if all nodes have a higher version, or only checks that. kNoHigherVersion: only
 // some have. NodeDown: one of them does not run.
 Result<Upgrade> upgrade_cluster(Context context, const std::string& cluster_id, bool only_check);
+
+// The same with `only_check`. It reads nothing if the view shows that no node is newer than the cluster.
+Result<Upgrade> foresee_upgrade(Context context, const ClusterView& view);
 
 }  // namespace clus::model

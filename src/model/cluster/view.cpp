@@ -15,7 +15,9 @@
 #include "model/state/nodes/releases.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/objects.hpp"
+#include "model/state/objects/status.hpp"
 #include "model/state/resources/dll_rows.hpp"
+#include "model/state/resources/virtual_disks.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {
@@ -237,6 +239,18 @@ ViewCache::ViewCache(std::string cluster_id) : cluster_id_(std::move(cluster_id)
 std::shared_ptr<const ClusterView> ViewCache::last() {
   std::shared_lock lock(mutex_);
   return known_.view;
+}
+
+Result<std::shared_ptr<const Disks>> ViewCache::disks(const Context& context) {
+  return answers_.get<Disks>(context.store, "disks", [&] { return read_disks(context, cluster_id_); });
+}
+
+Result<std::shared_ptr<const GroupStatus>> ViewCache::status_of_group(const Context& context, const std::string& group_id) {
+  return answers_.get<GroupStatus>(context.store, "group " + group_id, [&]() -> Result<std::shared_ptr<const GroupStatus>> {
+    auto status = group_status(context, cluster_id_, group_id);
+    if (!status) return status.error();
+    return std::make_shared<const GroupStatus>(*std::move(status));
+  });
 }
 
 Result<ViewCache::Known> ViewCache::read_all(const Context& context, const Known& before) const {

@@ -11,10 +11,14 @@
 #include "base/cluster_types.hpp"
 #include "base/sync.hpp"
 #include "base/windows_release.hpp"
+#include "model/cluster/answer_cache.hpp"
 #include "model/state/nodes/node_facts.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {
+
+class Disks;
+struct GroupStatus;
 
 struct NodeView {
   std::uint32_t number = 0;
@@ -74,6 +78,10 @@ class ViewCache {
   // The view that get() has returned last, which may be old. Null: there is none yet.
   std::shared_ptr<const ClusterView> last();
 
+  // These are kept until the store changes, too.
+  Result<std::shared_ptr<const Disks>> disks(const Context& context);
+  Result<std::shared_ptr<const GroupStatus>> status_of_group(const Context& context, const std::string& group_id);
+
   const std::string& cluster_id() const { return cluster_id_; }
 
  private:
@@ -86,6 +94,7 @@ class ViewCache {
 
   const std::string cluster_id_;
   const store::Txn reads_;
+  AnswerCache answers_;
   SharedMutex mutex_;                          // of the following
   Known known_;
   std::uint64_t change_count_ = 0;             // of the store, before they were read last
