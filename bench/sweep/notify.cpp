@@ -49,6 +49,8 @@ void one_port(Scene& s) {
     return GetClusterNotify(port, &key, &filter, s.text.data(), s.room(), kPatience_ms);
   });
   s.each("GetClusterNotifyV2", [&](int) { return hear_v2(s, port_v2); });
+  s.prepare([&](int i) { return OfflineClusterGroup(groups[i]); });
+  s.each("GetClusterNotifyV2, before any other port", [&](int) { return hear_v2(s, port_v2); });
   s.each("close the registered handles", [&](int i) { return holds(CloseClusterGroup(groups[i])); });
   CloseClusterNotifyPort(port);
   CloseClusterNotifyPort(port_v2);

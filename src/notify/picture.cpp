@@ -6,6 +6,7 @@
 #include "model/state/nodes/witness.hpp"
 #include "model/state/objects/objects.hpp"
 #include "notify/kinds.hpp"
+#include "store/read_session.hpp"
 
 namespace clus::notify {
 namespace {
@@ -64,11 +65,13 @@ Status Picture::read_newest() {
   return {};
 }
 
+// One session reads the change log once. A read at a revision would do so for each range.
 Status Picture::read_past(store::Revision at) {
   revision_ = at;
+  store::ReadSession session(store_, at);
   for (const store::Range& range : kept_) {
-    auto found = store_.range(range, at);
-    if (!found) return found.error();
+    auto found = store_.range(range);
+    if (const Status read = found ? session.rewind(range, *found) : found.error(); !read) return read;
     for (store::Kv& kv : found->kvs) put(std::move(kv.key), std::move(kv.value));
   }
   return {};

@@ -7,8 +7,9 @@
 namespace clus::notify {
 namespace {
 
-// A port that lags further behind the others loads a translator of its own.
-constexpr std::size_t kMostKeptSteps = 256, kMostKeptEvents = 8'192;
+// A port that lags further behind the others loads a translator of its own. Events take the memory; a step without
+// any is small.
+constexpr std::size_t kMostKeptEvents = 8'192, kMostKeptSteps = kMostKeptEvents;
 
 }  // namespace
 

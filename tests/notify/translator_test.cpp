@@ -161,9 +161,19 @@ TEST_F(Translating, further_followers_load_nothing) {
   EXPECT_EQ(count_translators(), 1U);
 }
 
+constexpr int kMoreThanKept = 4'200;  // renames, of at least two events each
+
+TEST_F(Translating, a_follower_that_lags_by_some_hundred_changes_still_shares) {
+  const auto fast = follow(kAll), slow = follow(kAll);
+  rename_core(300);
+  (void)told(*fast);
+  ASSERT_TRUE(slow->next(0));
+  EXPECT_EQ(count_translators(), 1U);
+}
+
 TEST_F(Translating, a_follower_that_lags_misses_nothing_and_shares_again_when_it_has_caught_up) {
   const auto fast = follow(kAll), slow = follow(kAll), measure = follow_alone();
-  rename_core(300);
+  rename_core(kMoreThanKept);
   const Texts expected = told(*measure);
   EXPECT_EQ(told(*fast), expected);
   const auto first = slow->next(0);
@@ -177,7 +187,7 @@ TEST_F(Translating, a_follower_that_lags_misses_nothing_and_shares_again_when_it
 
 TEST_F(Translating, a_follower_that_lags_behind_the_history_loses_events_alone) {
   const auto fast = follow(kAll), slow = follow(kAll);
-  rename_core(300);
+  rename_core(kMoreThanKept);
   (void)told(*fast);
   ASSERT_TRUE(inner().compact(*inner().catch_up()));
   EXPECT_TRUE(slow->next(0)->lost);
