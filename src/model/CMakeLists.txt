@@ -103,5 +103,5 @@ clus_model_room(properties
 
 clus_layer(model
   SOURCES access.cpp copy.cpp describe.cpp enumerate.cpp enumerate_objects.cpp group_settings.cpp history.cpp rename.cpp
-          health.cpp snapshot.cpp
+          draft.cpp health.cpp snapshot.cpp
   USES clus_model_cluster clus_model_faults clus_model_properties clus_model_resources)

@@ -61,26 +61,8 @@ Result<std::string> mark_as_simulated(store::Kv& row) {
   return cluster->text(value::kName);
 }
 
-// The first transaction claims the target.
 Status write_copied_rows(store::Store& target, CopiedRows rows) {
-  store::Txn txn{.guards = {{.key = std::string(keys::kSeq)}}};
-  std::size_t bytes = 0;
-  for (std::size_t i = 0; i < rows.size(); ++i) {
-    bytes += rows[i].key.size() + rows[i].value.size();
-    txn.then.emplace_back(store::Put{std::move(rows[i].key), std::move(rows[i].value)});
-    const bool is_last = i + 1 == rows.size();
-    if (!is_last && txn.then.size() + 1 < store::kMaxOps &&
-        bytes + rows[i + 1].key.size() + rows[i + 1].value.size() < store::kMaxTxnBytes / 2)
-      continue;
-    txn.durable = is_last;
-    const auto written = target.txn(std::exchange(txn, {}));
-    if (!written) return written.error();
-    if (!written->succeeded)
-      return cause::keep(Error::ObjectAlreadyExists,
-                         "The folder has already been used for clusters. Copy into a new one.");
-    bytes = 0;
-  }
-  return {};
+  return write_rows(target, std::move(rows), {{.key = std::string(keys::kSeq)}});
 }
 
 // The ids of the resources that wait for a runner or a timer, by the ids of their groups.
@@ -131,6 +113,27 @@ Status restart_all_simulated(Context context, const std::string& cluster_id, con
 }
 
 }  // namespace
+
+Status write_rows(store::Store& target, CopiedRows rows, std::vector<store::Guard> claim) {
+  store::Txn txn{.guards = std::move(claim)};
+  std::size_t bytes = 0;
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    bytes += rows[i].key.size() + rows[i].value.size();
+    txn.then.emplace_back(store::Put{std::move(rows[i].key), std::move(rows[i].value)});
+    const bool is_last = i + 1 == rows.size();
+    if (!is_last && txn.then.size() + 1 < store::kMaxOps &&
+        bytes + rows[i + 1].key.size() + rows[i + 1].value.size() < store::kMaxTxnBytes / 2)
+      continue;
+    txn.durable = is_last;
+    const auto written = target.txn(std::exchange(txn, {}));
+    if (!written) return written.error();
+    if (!written->succeeded)
+      return cause::keep(Error::ObjectAlreadyExists,
+                         "The folder has already been used for clusters. Copy into a new one.");
+    bytes = 0;
+  }
+  return {};
+}
 
 Status copy_store(store::Store& source, store::Store& target) {
   auto all = source.range({std::string(1, '\0'), std::string(1, '\0')});

@@ -14,4 +14,7 @@ Status copy_cluster(store::Store& source, const std::string& cluster_id, Context
 // Copies every row as it is. ObjectAlreadyExists: the target is not empty.
 Status copy_store(store::Store& source, store::Store& target);
 
+// Writes any number of rows, in several transactions. ObjectAlreadyExists: `claim`, which guards the first, does not hold.
+Status write_rows(store::Store& target, std::vector<store::Kv> rows, std::vector<store::Guard> claim);
+
 }  // namespace clus::model

@@ -193,10 +193,17 @@ Result<Json> buffer_store(const TestRequest& request) {
   if (const Status allowed = request.refuse_on_site("buffer its changes"); !allowed) return allowed.error();
   const auto revision = request.engine().model().store.catch_up();
   if (!revision) return revision.error();
-  if (*revision != setup::kEmptyStore || request.session.buffer || process().handles.all().size() > 1)
+  const bool has_existing = request.flag("existing");
+  if ((*revision != setup::kEmptyStore && !has_existing) || request.session.buffer ||
+      process().handles.all().size() > 1)
     return cause::keep(Error::InvalidState, "Only a new state folder can be buffered, while no other handle is open.");
   process().leave_engine();
   const auto buffer = process().engine(engine::Engine::Storage::Memory);
+  if (buffer && has_existing) {
+    auto draft = model::Draft::begin(request.engine().model().store, (*buffer)->model().store);
+    if (!draft) return draft.error();
+    request.session.draft = *std::move(draft);
+  }
   if (buffer) request.session.buffer = *buffer;
   return empty_reply(buffer.error());
 }
@@ -204,9 +211,15 @@ Result<Json> buffer_store(const TestRequest& request) {
 Result<Json> flush_store(const TestRequest& request) {
   if (!request.session.buffer || process().handles.all().size() > 1)
     return cause::keep(Error::InvalidState, "A flush needs the session that buffers, and no other open handle.");
-  const Status copied = model::copy_store(request.session.buffer->model().store, request.engine().model().store);
-  if (copied) request.session.buffer.reset();
-  return empty_reply(copied);
+  store::Store& memory = request.session.buffer->model().store;
+  const setup::Environment folder = request.engine().setup();
+  auto& draft = request.session.draft;
+  const Status copied =
+      draft ? draft->publish(memory, folder.model(), folder.owners) : model::copy_store(memory, folder.store);
+  if (!copied) return copied.error();
+  request.session.buffer.reset();
+  draft.reset();
+  return Json::object();
 }
 
 Result<Json> tell_folder(const TestRequest& request) {
@@ -264,7 +277,7 @@ Operations cluster_operations() {
           {"cluster copy", {{"folder", Type::Text, true}}, copy_to_folder},
           {"configuration show", {}, show_configuration},
           {"connect as", {{"computer", Type::Text}}, connect_as},
-          {"store buffer", {}, buffer_store},
+          {"store buffer", {{"existing", Type::Flag}}, buffer_store},
           {"store flush", {}, flush_store},
           {"store folder", {}, tell_folder},
           {"store revision", {}, tell_revision},

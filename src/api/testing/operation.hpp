@@ -11,6 +11,7 @@
 
 #include "api/testing/arguments.hpp"
 #include "engine/engine.hpp"
+#include "model/draft.hpp"
 
 namespace clus::api::testing {
 
@@ -24,6 +25,7 @@ struct Session {
   store::Revision revision = 0;
   void* handle = nullptr;                    // its own
   std::shared_ptr<engine::Engine> buffer{};  // in memory, until "store flush"
+  std::optional<model::Draft> draft{};       // if that buffer began with the existing state
   std::unique_ptr<engine::PlayedComputers::Role> role{};
   std::unique_ptr<store::Owners::Hold> program{};  // of "computer attach"
   std::shared_ptr<HostedDlls> dlls{};  // comes last, because it uses the other members until it is destroyed

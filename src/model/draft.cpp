@@ -1,0 +1,126 @@
+#include "model/draft.hpp"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "base/cause.hpp"
+#include "model/cluster/attempt.hpp"
+#include "model/copy.hpp"
+#include "model/keys.hpp"
+#include "model/state/resources/dll_rows.hpp"
+
+namespace clus::model {
+namespace {
+
+store::Range whole_store() { return {std::string(1, '\0'), std::string(1, '\0')}; }
+
+bool needs_the_folder(const store::Kv& row) {
+  constexpr std::array<std::string_view, 4> kPrefixes{keys::kAttempts, kOfferedDlls, "programs/", "faults/create/"};
+  return std::ranges::any_of(kPrefixes, [&](std::string_view prefix) { return row.key.starts_with(prefix); });
+}
+
+Error folder_has_changed() { return cause::keep(Error::Busy, "Another program has changed the state folder."); }
+
+// Returns the revision of the reservation.
+Result<store::Revision> reserve_for_draft(Context folder, const Attempt& attempt, const std::string& name,
+                                          store::Revision of_clusters) {
+  const Status reserved = run(folder, {std::string(keys::kSeq)}, [&](Transaction& tx) -> Status {
+    if (tx.rely_on(std::string(keys::kSeq)) != of_clusters) return folder_has_changed();
+    tx.leave_durability_to_later();
+    Record cluster{name, {}}, row{name, {}};
+    cluster.set_text(value::kName, name);
+    cluster.set_text(value::kAttempt, attempt.id);
+    cluster.set_number(value::kStage, static_cast<std::uint32_t>(Stage::Reserved));
+    tx.write(keys::cluster(attempt.cluster_id), cluster);
+    row.set_number(value::kKind, static_cast<std::uint32_t>(AttemptKind::Create));
+    row.set_text(value::kCluster, attempt.cluster_id);
+    tx.write(keys::attempt(attempt.id), row);
+    return {};
+  });
+  const auto row = reserved ? folder.store.range({keys::attempt(attempt.id)}) : reserved.error();
+  if (!row) return row.error();
+  if (row->kvs.empty()) return folder_has_changed();
+  return row->kvs.front().mod_rev;
+}
+
+}  // namespace
+
+struct Draft::Difference {
+  std::string cluster_id, name;
+  std::vector<store::Kv> ahead;  // rows that nobody reads while the cluster is reserved
+  store::Txn last;
+};
+
+Result<Draft> Draft::begin(store::Store& folder, store::Store& memory) {
+  auto all = folder.range(whole_store());
+  if (!all) return all.error();
+  if (std::ranges::any_of(all->kvs, needs_the_folder))
+    return cause::keep(Error::InvalidState, "Other programs or faults take part in the changes of this state folder.");
+  Draft draft;
+  for (const store::Kv& row : all->kvs) draft.revisions_.emplace_hint(draft.revisions_.end(), row.key, row.mod_rev);
+  const Status written = write_rows(memory, std::move(all->kvs), {});
+  const auto filled = written ? memory.catch_up() : written.error();
+  if (!filled) return filled.error();
+  draft.filled_ = *filled;
+  return draft;
+}
+
+store::Revision Draft::revision_of(const std::string& key) const {
+  const auto found = revisions_.find(key);
+  return found == revisions_.end() ? 0 : found->second;
+}
+
+// The nodes come last, because removing a cluster changes the computers of its nodes.
+Result<Draft::Difference> Draft::compare(store::Store& memory) const {
+  auto all = memory.range(whole_store());
+  if (!all) return all.error();
+  const auto is_new_cluster = [&](const store::Kv& row) {
+    return row.key.starts_with(keys::kClusters) && !revisions_.contains(row.key);
+  };
+  if (std::ranges::count_if(all->kvs, is_new_cluster) != 1)
+    return cause::keep(Error::InvalidState, "A buffer of an existing state must get exactly one new cluster.");
+  const store::Kv cluster = *std::ranges::find_if(all->kvs, is_new_cluster);
+  const std::string id = cluster.key.substr(keys::kClusters.size());
+  Difference found{id, decode(cluster.value).value_or(Record{}).text(value::kName), {}, {}};
+  for (const auto& [key, revision] : revisions_) {
+    if (std::ranges::binary_search(all->kvs, key, {}, &store::Kv::key)) continue;
+    found.last.guards.push_back({.key = key, .number = revision});
+    found.last.then.emplace_back(store::Delete{key});
+  }
+  const std::string node_keys = keys::reg_objects(id, ObjectKind::Node), node_rows = keys::run_nodes(id);
+  for (store::Kv& row : all->kvs) {
+    if (row.mod_rev <= filled_) continue;
+    const bool is_own = keys::cluster_of(row.key) == id;
+    if (is_own && !row.key.starts_with(node_keys) && !row.key.starts_with(node_rows)) {
+      found.ahead.push_back(std::move(row));
+      continue;
+    }
+    if (!is_own && row.key != keys::kSeq && row.key != cluster.key)
+      found.last.guards.push_back({.key = row.key, .number = revision_of(row.key)});
+    found.last.then.emplace_back(store::Put{std::move(row.key), std::move(row.value)});
+  }
+  return found;
+}
+
+Status Draft::publish(store::Store& memory, Context folder, store::Owners& owners) const {
+  auto found = compare(memory);
+  if (!found) return found.error();
+  const Attempt attempt{make_guid(folder.clock, folder.random), found->cluster_id, AttemptKind::Create, {}};
+  const auto hold = owners.hold(attempt.id);
+  if (!hold) return hold.error();
+  const auto reserved = reserve_for_draft(folder, attempt, found->name, revision_of(std::string(keys::kSeq)));
+  if (!reserved) return reserved.error();
+  found->last.guards.push_back({.key = std::string(keys::kSeq), .number = *reserved});
+  found->last.then.emplace_back(store::Delete{keys::attempt(attempt.id)});
+  const Status written = write_rows(folder.store, std::move(found->ahead), {});
+  const auto published = written ? folder.store.txn(found->last) : written.error();
+  if (published && published->succeeded) return {};
+  {
+    const cause::Interlude of_the_failure;
+    (void)undo_create(folder, attempt.id, attempt.cluster_id);  // or else the next program does
+  }
+  return published ? folder_has_changed() : published.error();
+}
+
+}  // namespace clus::model
