@@ -17,6 +17,7 @@
 #include "model/state/computers/validation.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/groups/group_rows.hpp"
+#include "model/state/large_erasure.hpp"
 #include "model/state/nodes/machines.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/real_networks.hpp"
@@ -270,11 +271,17 @@ Status condemn(Context context, const std::string& cluster_id, const std::string
 }
 
 Status forget_condemned(Context context, const std::string& cluster_id, const std::string& attempt_id) {
-  return run(context, both_scopes(cluster_id), [&](Transaction& tx) -> Status {
-    tx.leave_durability_to_later();            // after a power failure, end_abandoned() does it again
-    undo_create(tx, attempt_id, cluster_id);   // what there is to forget is the same
-    return {};
-  });
+  for (bool has_more = true; has_more;) {
+    const Status done = run(context, both_scopes(cluster_id), [&](Transaction& tx) -> Status {
+      tx.leave_durability_to_later();            // after a power failure, end_abandoned() does it again
+      const bool is_condemned = stage_of(tx.read(keys::cluster(cluster_id)).value_or(Record{})) == Stage::Condemned;
+      has_more = is_condemned && erase_surplus(tx, keys::all_of_cluster(cluster_id) + "val/");
+      if (!has_more) undo_create(tx, attempt_id, cluster_id);   // what there is to forget is the same
+      return {};
+    });
+    if (!done) return done;
+  }
+  return {};
 }
 
 Status discard_cluster(Context context, const std::string& cluster_id) {
