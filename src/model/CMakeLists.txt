@@ -3,7 +3,7 @@
 set(shown ${PROJECT_BINARY_DIR}/layers/catalog/model)
 foreach(name dependency names object_kind record state/addresses/subnet state/nodes/release_defaults
     state/objects/common_properties state/objects/plan state/objects/private_properties state/objects/property
-    state/objects/standard_objects state/resources/standard_types)
+    state/objects/standard_objects state/resources/standard_types unverified_record)
   clus_expose(${CMAKE_CURRENT_SOURCE_DIR}/${name}.hpp ${shown}/${name}.hpp)
 endforeach()
 add_library(clus_catalog STATIC dependency.cpp names.cpp record.cpp

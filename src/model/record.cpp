@@ -6,6 +6,7 @@
 
 #include "base/crc32.hpp"
 #include "base/text.hpp"
+#include "model/unverified_record.hpp"
 
 namespace clus::model {
 namespace {
@@ -281,6 +282,12 @@ std::optional<Record> decode(std::string_view bytes) {
   if (reader.number<char>() != kFormat) return std::nullopt;
   const auto sum = reader.number<std::uint32_t>();
   if (!reader.ok() || sum != crc_32(bytes.substr(kHead))) return std::nullopt;
+  return decode_unverified(bytes);
+}
+
+std::optional<Record> decode_unverified(std::string_view bytes) {
+  if (bytes.size() < kHead) return std::nullopt;
+  RecordReader reader(bytes.substr(kHead));
   Record record;
   record.name.append(reader.bytes());     // which does less than an assignment
   const auto flags = reader.number<std::uint8_t>();

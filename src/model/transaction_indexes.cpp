@@ -6,6 +6,7 @@
 #include "base/contains.hpp"
 #include "model/keys.hpp"
 #include "model/transaction.hpp"
+#include "model/unverified_record.hpp"
 
 namespace clus::model {
 namespace {
@@ -13,12 +14,19 @@ namespace {
 constexpr std::size_t kRebuiltPerCommit = 1'024;  // rows
 
 // Sorted, each once. A row that is missing or damaged has none.
-Terms terms_in(const Index& index, std::optional<std::string_view> bytes) {
-  const auto row = bytes ? decode(*bytes) : std::nullopt;
+Terms terms_in(const Index& index, std::optional<std::string_view> bytes, decltype(&decode) read = decode) {
+  const auto row = bytes ? read(*bytes) : std::nullopt;
   Terms terms = row ? index.terms(*row) : Terms();
   std::ranges::sort(terms);
   terms.erase(std::unique(terms.begin(), terms.end()), terms.end());
   return terms;
+}
+
+// Most changes of a row leave its terms alone. Finding that out without two checksums pays off for a large one.
+bool keeps_terms_of_large_row(const Index& index, std::string_view before, std::string_view after) {
+  constexpr std::size_t kLarge = 1'024;
+  return after.size() >= kLarge &&
+         terms_in(index, before, decode_unverified) == terms_in(index, after, decode_unverified);
 }
 
 // Beyond indexes::rebuilt() for an index of names.
@@ -180,7 +188,9 @@ void Transaction::follow_writes(IndexChange& change, const std::function<bool(st
   if (!is_new) foresee(keys);
   for (const std::string& key : keys) {
     const Row* const before = is_new ? nullptr : stored(key);
-    change.replace(key, before ? std::optional(before->value) : std::nullopt, writes_.at(key));
+    const std::optional<std::string>& after = writes_.at(key);
+    if (before && after && keeps_terms_of_large_row(change.index, before->value, *after)) continue;
+    change.replace(key, before ? std::optional(before->value) : std::nullopt, after);
   }
 }
 

@@ -102,8 +102,9 @@ Result<std::string> create_resource(Context context, const std::string& cluster_
   const Status created = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     const auto cluster = complete_cluster(tx, cluster_id);
     if (!cluster) return cluster.error();
-    if (!tx.read(keys::reg_group(cluster_id, group_id))) return Error::GroupNotFound;
-    if (is_of_shared_volume(tx, cluster_id, group_id)) return Error::UseSharedVolumesApi;
+    const auto group = tx.read(keys::reg_group(cluster_id, group_id));
+    if (!group) return Error::GroupNotFound;
+    if (group->number("GroupType") == kGroupTypeSharedVolume) return Error::UseSharedVolumesApi;
     if (const Status free = may_be_called(tx, cluster_id, ObjectKind::Resource, name); !free) return free;
     const bool plain = !type.empty() && type.find('\\') == std::string::npos;
     const auto known = plain ? tx.read(keys::reg_object(cluster_id, ObjectKind::ResourceType, type)) : std::nullopt;
