@@ -1,12 +1,14 @@
 #include "actions.hpp"
 #include "change.hpp"
 #include "clusters.hpp"
+#include "progress.hpp"
 #include "session.hpp"
 
 namespace clusctl {
 namespace {
 
 void cause_fault_at_once(const Call& call, const char* operation, const Json& arguments) {
+  const Progress progress(std::string("Applying \"") + operation + "\" to the groups");
   try {
     Session().request(operation, call.cluster, arguments);
   } catch (const Failure& refused) {

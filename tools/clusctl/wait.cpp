@@ -6,6 +6,7 @@
 
 #include "failure.hpp"
 #include "outcomes.hpp"
+#include "progress.hpp"
 #include "records.hpp"
 #include "text.hpp"
 
@@ -56,6 +57,7 @@ void wait_until(Limit limit, const std::function<bool()>& reached) {
 
 void wait_for_groups(HCLUSTER cluster, const std::vector<std::string>& groups, Limit limit,
                      const std::function<bool()>& reached) {
+  const Progress progress(groups.size() == 1 ? "Waiting for group " + groups.front() : "Waiting for the groups");
   try {
     wait_until(limit, [&] {
       const bool is_settled = !first_on_its_way(cluster, groups);

@@ -1,11 +1,13 @@
 // clusctl apply
 #include <cstdio>
+#include <exception>
 #include <optional>
 
 #include "../clusters.hpp"
 #include "../forming.hpp"
 #include "../messages.hpp"
 #include "../print.hpp"
+#include "../progress.hpp"
 #include "../session.hpp"
 #include "actions.hpp"
 #include "checks.hpp"
@@ -34,6 +36,7 @@ std::string place_in_words(const std::string& file, std::size_t line, const std:
 // Runs a step, and tells its mistake as the configuration does.
 template <class Step>
 void with_file(const std::string& path, const char* hint, Step step) {
+  const Progress progress("Applying " + place_in_words(path, 0, {}));
   try {
     step();
   } catch (const Mistake& mistake) {
@@ -132,6 +135,35 @@ void rehearse_create(const Object& file) {
   create(file, {.is_rehearsal = true});
 }
 
+// A large cluster is built in memory and published whole, which needs no rehearsal and a few commits. A small one
+// gains little, and might cost more to copy the state. Returns false if nothing was done.
+bool create_in_memory(const Object& file, Manner manner, bool has_windows_defaults) {
+  constexpr std::size_t kFewestObjects = 100;
+  std::size_t objects = 0;
+  walk(file, [&](const Object&, const Object&) { ++objects; });
+  if (objects < kFewestObjects) return false;
+  const Session session;
+  const auto succeeds = [&](const char* operation, const Json& arguments) {
+    try {
+      session.request(operation, {}, arguments);
+      return true;
+    } catch (const Refusal&) {
+      return false;
+    }
+  };
+  if (!succeeds("store buffer", {{"existing", true}})) return false;
+  std::exception_ptr timeout;
+  try {
+    create(file, manner, has_windows_defaults);
+  } catch (const Failure& failed) {
+    if (failed.status == kFailed) throw;
+    timeout = std::current_exception();
+  }
+  if (!succeeds("store flush", Json::object())) return false;
+  if (timeout) std::rethrow_exception(timeout);
+  return true;
+}
+
 void print_changes(const Call& call, const std::vector<Change>& changes) {
   constexpr const char *kWords[] = {"add", "change", "remove"}, *kSigns[] = {"+", "~", "-"};
   Json all = Json::array();
@@ -173,13 +205,15 @@ int apply_file(const Call& call) {
     }
     if (!file.nodes.empty()) changes = changes_to(wanted);
     for (Change& each : changes_to_computers(file)) changes.push_back(std::move(each));
+    const bool creates = !wanted.present && !is_dry && !file.nodes.empty();
+    if (creates && create_in_memory(file, manner, call.has("--windows-defaults"))) return;
     if (!changes.empty() && has_test_interface()) {
       if (wanted.present)
         rehearse_changes(wanted);
       else
         rehearse_create(file);
     }
-    if (!wanted.present && !is_dry && !file.nodes.empty()) create(file, manner, call.has("--windows-defaults"));
+    if (creates) create(file, manner, call.has("--windows-defaults"));
   });
   if ((wanted.present || wanted.nodes.empty()) && !is_dry && !changes.empty()) {
     with_file(path, "Some changes may have been made. --dry-run shows those that are left.",

@@ -5,6 +5,7 @@
 
 #include "../messages.hpp"
 #include "../outcomes.hpp"
+#include "../progress.hpp"
 #include "../text.hpp"
 #include "actions.hpp"
 #include "checks.hpp"
@@ -81,7 +82,10 @@ Cluster open_any_cluster(const std::string& name) {
 
 int export_cluster(const Call& call) {
   Names losses;
-  Object cluster = survey(open_any_cluster(call.cluster).get(), &losses);
+  Object cluster = [&] {
+    const Progress progress("Reading the cluster");
+    return survey(open_any_cluster(call.cluster).get(), &losses);
+  }();
   if (!call.has("--secrets")) drop_secrets(cluster, losses);
   drop_what_cannot_be_rebuilt(cluster, losses);
   condense(cluster);

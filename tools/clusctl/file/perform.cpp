@@ -6,6 +6,7 @@
 
 #include "../forming.hpp"
 #include "../messages.hpp"
+#include "../progress.hpp"
 #include "access.hpp"
 #include "base/text.hpp"
 #include "difference.hpp"
@@ -80,7 +81,10 @@ void Performance::all_steps() {
   for (const bool is_new : {false, true})  // a new group may take the name that another gives up
     for (const Object& group : wanted_.groups)
       if (is_new == !group.present) make_group(group);
+  std::size_t number = 0;
   for (const Object& group : wanted_.groups) {
+    const Progress progress((manner_.is_rehearsal ? "Checking group " : "Configuring group ") +
+                            std::to_string(++number) + " of " + std::to_string(wanted_.groups.size()));
     for (const Object& resource : group.resources) {
       const bool stays = resource.present && &before_.container_of(*resource.present) == group.present;
       make_resource(resource, stays ? std::string() : group.name);

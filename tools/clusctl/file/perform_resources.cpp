@@ -5,6 +5,7 @@
 
 #include "../messages.hpp"
 #include "../outcomes.hpp"
+#include "../progress.hpp"
 #include "../relations.hpp"
 #include "base/text.hpp"
 #include "difference.hpp"
@@ -209,7 +210,8 @@ bool Performance::uses_network_name(const Object& resource) { return number_of(r
 void Performance::make_resource(const Object& resource, const std::string& group) {
   at(resource);
   if (!resource.present) {
-    const Group opened = open_group(cluster_, group);
+    if (filled_.first != group) filled_ = {group, open_group(cluster_, group)};
+    const Group& opened = filled_.second;
     if (!Resource(CreateClusterResource(opened.get(), wide(resource.name).c_str(), wide(resource.type).c_str(), 0)))
       throw failure(GetLastError());
   } else {
@@ -342,6 +344,7 @@ void Performance::finish_states(const Object& group) {
 
 // Each step is begun for all groups before any is waited for.
 void Performance::set_states() {
+  const Progress progress("Placing and starting the groups");
   const auto has_providers = [](const Object& each) {
     return each.present && !(each.needed_groups.empty() && each.needed_sets.empty());
   };

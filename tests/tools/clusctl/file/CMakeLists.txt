@@ -29,7 +29,7 @@ if(NOT Python3_FOUND)
 endif()
 set(tests export)
 if(NOT CMAKE_CROSSCOMPILING)
-  list(APPEND tests access apply commands copies hidden mistakes nodes releases round_trip schema)
+  list(APPEND tests access apply commands copies hidden large mistakes nodes releases round_trip schema)
 endif()
 set(environment CLUSCTL=$<TARGET_FILE:clusctl> MICROSOFT_NAMES=$<TARGET_FILE:microsoft_names>
   EMULATOR=${CMAKE_CROSSCOMPILING_EMULATOR})
