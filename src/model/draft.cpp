@@ -1,7 +1,6 @@
 #include "model/draft.hpp"
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 #include "base/cause.hpp"
@@ -15,9 +14,13 @@ namespace {
 
 store::Range whole_store() { return {std::string(1, '\0'), std::string(1, '\0')}; }
 
-bool needs_the_folder(const store::Kv& row) {
-  constexpr std::array<std::string_view, 4> kPrefixes{keys::kAttempts, kOfferedDlls, "programs/", "faults/create/"};
-  return std::ranges::any_of(kPrefixes, [&](std::string_view prefix) { return row.key.starts_with(prefix); });
+// The row of a program outlives it.
+bool needs_the_folder(store::Owners& owners, const store::Kv& row) {
+  if (constexpr std::string_view kPrograms = "programs/"; row.key.starts_with(kPrograms)) {
+    const auto is_alive = owners.held(row.key.substr(kPrograms.size()));
+    return !is_alive || *is_alive;
+  }
+  return row.key.starts_with(keys::kAttempts) || row.key == kOfferedDlls || row.key.starts_with("faults/create/");
 }
 
 Error folder_has_changed() { return cause::keep(Error::Busy, "Another program has changed the state folder."); }
@@ -52,12 +55,13 @@ struct Draft::Difference {
   store::Txn last;
 };
 
-Result<Draft> Draft::begin(store::Store& folder, store::Store& memory) {
+Result<Draft> Draft::begin(store::Store& folder, store::Owners& owners, store::Store& memory) {
   auto all = folder.range(whole_store());
   if (!all) return all.error();
-  if (std::ranges::any_of(all->kvs, needs_the_folder))
+  if (std::ranges::any_of(all->kvs, [&](const store::Kv& row) { return needs_the_folder(owners, row); }))
     return cause::keep(Error::InvalidState, "Other programs or faults take part in the changes of this state folder.");
   Draft draft;
+  draft.copied_ = all->revision;
   for (const store::Kv& row : all->kvs) draft.revisions_.emplace_hint(draft.revisions_.end(), row.key, row.mod_rev);
   const Status written = write_rows(memory, std::move(all->kvs), {});
   const auto filled = written ? memory.catch_up() : written.error();
@@ -112,6 +116,10 @@ Status Draft::publish(store::Store& memory, Context folder, store::Owners& owner
   const auto reserved = reserve_for_draft(folder, attempt, found->name, revision_of(std::string(keys::kSeq)));
   if (!reserved) return reserved.error();
   found->last.guards.push_back({.key = std::string(keys::kSeq), .number = *reserved});
+  const std::string addresses(keys::kAddresses);  // these two can change without that scope
+  found->last.guards.push_back(
+      {.key = addresses, .end = store::prefix_end(addresses), .cmp = store::Guard::Cmp::Lt, .number = copied_ + 1});
+  found->last.guards.push_back({.key = kOfferedDlls});
   found->last.then.emplace_back(store::Delete{keys::attempt(attempt.id)});
   const Status written = write_rows(folder.store, std::move(found->ahead), {});
   const auto published = written ? folder.store.txn(found->last) : written.error();

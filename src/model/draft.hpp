@@ -3,8 +3,8 @@
 //
 // Others see the whole cluster or none of it. Publishing begins as CreateCluster does, with an attempt and a cluster
 // that is only reserved, so any release removes the rows of a publisher that was killed. The last transaction makes
-// the cluster visible and durable. It fails if the rows that the draft has changed, or the list of clusters, have
-// changed in the folder meanwhile.
+// the cluster visible and durable. It fails if the rows that the draft has changed, or what all clusters share
+// (the global scope, and the addresses), have changed in the folder meanwhile.
 //
 // The session that buffers owns the draft and both stores. It is not shared between threads.
 #include <map>
@@ -19,7 +19,7 @@ class Draft {
  public:
   // Fills `memory`, which is empty. InvalidState: the folder has setup calls, programs on computers, resource DLLs or
   // faults of a creation, which only work in the folder itself.
-  static Result<Draft> begin(store::Store& folder, store::Store& memory);
+  static Result<Draft> begin(store::Store& folder, store::Owners& owners, store::Store& memory);
 
   // Busy: others have changed the folder. InvalidState: the draft has not exactly one new cluster.
   // The folder then has nothing of the draft.
@@ -31,6 +31,7 @@ class Draft {
   store::Revision revision_of(const std::string& key) const;  // in the folder; 0: the row was missing
 
   std::map<std::string, store::Revision> revisions_;
+  store::Revision copied_ = 0;  // of the folder
   store::Revision filled_ = 0;  // of the memory
 };
 

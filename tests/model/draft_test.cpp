@@ -12,7 +12,7 @@ class Drafting : public ModelTest {
 
   Drafting() {
     make(plan_of("Old", {"M1"}, {v4("10.0.1.50", "10.0.1.0")}));
-    draft_ = *Draft::begin(inner(), *memory_.store);
+    draft_ = *Draft::begin(inner(), *opened_.owners, *memory_.store);
     const Context in_memory{*memory_.store, random_, clock_};
     new_.given = reserve(in_memory, new_)->given;
     EXPECT_TRUE(form(in_memory, new_, all_up(new_)));
@@ -71,9 +71,21 @@ TEST_F(Drafting, so_does_one_that_is_created_just_before_the_last_commit) {
   EXPECT_TRUE(attempts(context_)->empty());
 }
 
+TEST_F(Drafting, an_address_that_was_taken_meanwhile_is_not_overlooked) {
+  ASSERT_TRUE(inner().txn({.then = {store::Put{keys::addresses("block", "other"), encode(Record{})}}}));
+  EXPECT_EQ(publish(), Error::Busy);
+}
+
+TEST_F(Drafting, only_a_living_program_is_in_the_way) {
+  ASSERT_TRUE(inner().txn({.then = {store::Put{"programs/one", encode(Record{})}}}));
+  EXPECT_TRUE(Draft::begin(inner(), *opened_.owners, *store::open_memory().store));
+  const auto alive = opened_.owners->hold("one");
+  EXPECT_FALSE(Draft::begin(inner(), *opened_.owners, *store::open_memory().store));
+}
+
 TEST_F(Drafting, none_begins_beside_a_setup_call) {
   ASSERT_TRUE(reserve(context_, plan_of("Other", {"O1"})));
-  EXPECT_EQ(Draft::begin(inner(), *store::open_memory().store).error(), Error::InvalidState);
+  EXPECT_EQ(Draft::begin(inner(), *opened_.owners, *store::open_memory().store).error(), Error::InvalidState);
 }
 
 }  // namespace

@@ -200,7 +200,8 @@ Result<Json> buffer_store(const TestRequest& request) {
   process().leave_engine();
   const auto buffer = process().engine(engine::Engine::Storage::Memory);
   if (buffer && has_existing) {
-    auto draft = model::Draft::begin(request.engine().model().store, (*buffer)->model().store);
+    const setup::Environment folder = request.engine().setup();
+    auto draft = model::Draft::begin(folder.store, folder.owners, (*buffer)->model().store);
     if (!draft) return draft.error();
     request.session.draft = *std::move(draft);
   }

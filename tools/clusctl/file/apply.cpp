@@ -36,7 +36,6 @@ std::string place_in_words(const std::string& file, std::size_t line, const std:
 // Runs a step, and tells its mistake as the configuration does.
 template <class Step>
 void with_file(const std::string& path, const char* hint, Step step) {
-  const Progress progress("Applying " + place_in_words(path, 0, {}));
   try {
     step();
   } catch (const Mistake& mistake) {
@@ -85,6 +84,7 @@ tasks::Handle form(const Object& file) {
 }
 
 void update(const Object& wanted, Manner manner) {
+  const Progress progress("Updating the cluster");
   prepare_computers(wanted);
   if (wanted.present) Performance(open_cluster(wanted.name).get(), wanted, manner).run();
   describe_computers(wanted);
@@ -93,6 +93,7 @@ void update(const Object& wanted, Manner manner) {
 // A cluster that cannot be completed is taken back, unless it only takes its time.
 void create(Object file, Manner manner, bool has_windows_defaults = false) {
   if (file.nodes.empty()) return describe_computers(file);
+  const Progress progress("Creating the cluster");
   prepare_computers(file);
   const tasks::Handle cluster = form(file);
   const auto take_back = [&] {
@@ -198,6 +199,7 @@ int apply_file(const Call& call) {
   std::vector<Change> changes;
   with_file(path, kUnchanged, [&] {
     const Object file = load(path, call.cluster);
+    const Progress progress("Applying the file");
     wanted = file;
     if (const Cluster found = file.nodes.empty() ? Cluster() : find_cluster(file.name)) {
       present = survey(found.get());
