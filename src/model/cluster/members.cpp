@@ -270,18 +270,26 @@ Status condemn(Context context, const std::string& cluster_id, const std::string
   });
 }
 
-Status forget_condemned(Context context, const std::string& cluster_id, const std::string& attempt_id) {
-  for (bool has_more = true; has_more;) {
+// Returns when the rest of a condemned cluster's values can be erased at once.
+static Status erase_surplus_values(Context context, const std::string& cluster_id) {
+  for (bool has_more = context.store.is_replicated(); has_more;) {
     const Status done = run(context, both_scopes(cluster_id), [&](Transaction& tx) -> Status {
-      tx.leave_durability_to_later();            // after a power failure, end_abandoned() does it again
       const bool is_condemned = stage_of(tx.read(keys::cluster(cluster_id)).value_or(Record{})) == Stage::Condemned;
       has_more = is_condemned && erase_surplus(tx, keys::all_of_cluster(cluster_id) + "val/");
-      if (!has_more) undo_create(tx, attempt_id, cluster_id);   // what there is to forget is the same
       return {};
     });
     if (!done) return done;
   }
   return {};
+}
+
+Status forget_condemned(Context context, const std::string& cluster_id, const std::string& attempt_id) {
+  if (const Status erased = erase_surplus_values(context, cluster_id); !erased) return erased;
+  return run(context, both_scopes(cluster_id), [&](Transaction& tx) -> Status {
+    tx.leave_durability_to_later();            // after a power failure, end_abandoned() does it again
+    undo_create(tx, attempt_id, cluster_id);   // what there is to forget is the same
+    return {};
+  });
 }
 
 Status discard_cluster(Context context, const std::string& cluster_id) {
@@ -297,6 +305,7 @@ Status discard_cluster(Context context, const std::string& cluster_id) {
 // ---- what others have left ----------------------------------------------------------------------------------------
 
 Result<bool> end_abandoned(Context context, const Attempt& attempt) {
+  if (const Status erased = erase_surplus_values(context, attempt.cluster_id); !erased) return erased.error();
   bool found = false;
   const Status ended = run(context, both_scopes(attempt.cluster_id), [&](Transaction& tx) -> Status {
     found = tx.read(keys::attempt(attempt.id)).has_value();

@@ -110,7 +110,9 @@ Status Tree::make(const std::string& path, bool& is_new) {
 static bool may_be_removed(const std::string& path) { return !path.empty() && !is_holder(path) && !is_object(path); }
 
 bool Tree::remove_surplus_values(const std::string& path) {
-  return may_be_removed(path) && erase_surplus(tx_, keys::reg_values(cluster_id_, path));
+  if (!may_be_removed(path) || !erase_surplus(tx_, keys::reg_values(cluster_id_, path))) return false;
+  touch(path);
+  return true;
 }
 
 Status Tree::remove(const std::string& path) {
