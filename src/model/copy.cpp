@@ -12,6 +12,7 @@
 #include "model/faults/faults.hpp"
 #include "model/hosting/settle.hpp"
 #include "model/keys.hpp"
+#include "model/state/computers/computer.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/nodes/site_voters.hpp"
 #include "model/state/objects/objects.hpp"
@@ -37,7 +38,7 @@ Result<CopiedRows> read_rows_to_copy(store::Store& source, const std::string& cl
       source.txn({.then = {store::Range{std::string(keys::kSeq)}, store::Range{std::string(keys::kLastFault)},
                            store::Range{std::string(keys::kClock)}, store::below(keys::all_of_cluster(cluster_id)),
                            store::below(std::string(keys::kHosts)), store::below(std::string(keys::kNames)),
-                           store::Range{keys::cluster(cluster_id)}}});
+                           store::below(std::string(kComputerRows)), store::Range{keys::cluster(cluster_id)}}});
   if (!answer) return answer.error();
   CopiedRows rows;
   for (store::Response& response : answer->responses)

@@ -181,6 +181,16 @@ class Power(ThreeNodes):
         self.lab.ctl("node", "evict", "N2")
         self.assertEqual(["Off"], self.status("N2", "power"))
 
+    def test_a_node_that_is_evicted_during_its_reboot_misses_the_cleanup(self):
+        self.begin(strict=True)
+        self.lab.computer("N3").reboot()
+        while self.status("N3", "shuttingDown")[0]:
+            self.advance(1)
+        subprocess.run([CLUSCTL, "node", "evict", "N3"], capture_output=True)
+        if self.status("N3", "power") != ["Off"]:
+            self.skipTest("the reboot ended first")
+        self.assertEqual(["Stale"], self.status("N3", "membership"))
+
     def test_a_power_loss_ends_the_drain(self):
         self.begin(strict=True)
         self.lab.computer("N3").reboot()

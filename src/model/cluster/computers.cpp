@@ -307,8 +307,8 @@ Cleanup part_with_computer(Transaction& tx, const std::string& cluster_id, std::
                            const std::string& name) {
   if (facts_in(tx.read(keys::run_node(cluster_id, number)).value_or(Record{}), number).is_cleared)
     return Cleanup::ByName;
-  const bool is_reached = is_reachable(tx, cluster_id, number);
   const ComputerStatus status = Inventory(tx).status(name);
+  const bool is_reached = !status.computer.is_off && is_reachable(tx, cluster_id, number);
   remember_former_node(tx, name, status.computer.booted_ms);
   const bool is_kept = keeps_facts(tx, {status.computer, is_reached});
   if (status.cluster_id != cluster_id) return Cleanup::Possible;  // any program can write NodeName

@@ -28,6 +28,14 @@ class Apply(Case):
                                  in_the_west)
                 self.assertEqual(self.ctl("apply", example), UNCHANGED)
 
+    def test_a_computer_that_is_off_is_found_before_any_node_is_added(self):
+        self.ctl.apply(WEB)
+        self.ctl("computer", "set", "N4")
+        self.ctl("computer", "off", "N4")
+        self.file["nodes"].update(N3={}, N4={})
+        self.assertIn("Nothing was changed", self.ctl.run("apply", self.ctl.save(self.file)).stderr)
+        self.assertEqual(len(self.ctl.shown("node", "list")), 2)
+
     def test_dry_run_shows_the_difference_and_changes_nothing(self):
         self.assertIn("+ resource App\n", self.ctl.apply(WEB, "--dry-run"))
         self.assertEqual(self.ctl.shown("cluster", "list"), [])
