@@ -20,7 +20,8 @@ Describe 'remoting in strict mode' {
         { Stop-ClusterNode N3 }
         { Get-ClusterNode N3 | Remove-ClusterNode -Force }
         { Invoke-Command N3 { 1 } }
-        { Get-WindowsFeature -ComputerName N3 }
+        { Get-WindowsFeature -ComputerName N3 -Credential ([pscredential]::Empty) }
+        { Get-CimInstance Win32_Service -ComputerName N3 }
         { FailoverClusters.Computer\Stop-Computer -ComputerName N3.invalid }
     ) {
         $block = $_

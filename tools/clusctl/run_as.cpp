@@ -17,7 +17,10 @@ int exec_on_computer(const Call& call) {
   hold_signals();
   leave_trace_to_command();
   const OwnStateFolder folder(OwnStateFolder::Clusters::Inherited);
-  const CommandComputer computer(call);
+  const CommandComputer computer = [&] {
+    const ErrorFile errors(call.text("--errors"));  // opening the state can write to the log
+    return CommandComputer(call);
+  }();
   pass_caller_on();
   return computer.run(folder);
 }

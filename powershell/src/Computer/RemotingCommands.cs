@@ -79,7 +79,7 @@ public abstract class RemotingCommand : SystemCommand, IDynamicParameters
     private void CheckAuthentication(string name, string errorId)
     {
         if (Address == "HostName") return; // SSH
-        var (hasAccount, hasCertificate) = (Given("Credential") != null, Given("CertificateThumbprint") != null);
+        var (hasAccount, hasCertificate) = (SecondHop.IsCredential(Given("Credential")), Given("CertificateThumbprint") != null);
         var isAddress = Uri.CheckHostName(name) is UriHostNameType.IPv4 or UriHostNameType.IPv6 && !Computer.IsMeantBy(name);
         var (reason, remedy) = Mechanism switch
         {

@@ -47,7 +47,8 @@ public abstract class SystemCommand : PSCmdlet
     /// <summary>Checks that this command has credentials for the computer, and returns it.</summary>
     private protected SimulatedComputer LogOn(SimulatedComputer computer)
     {
-        if (!computer.IsLocal && (Given("Credential") ?? Given("CertificateThumbprint") ?? Given("HostName")) is null) SecondHop.Check(CommandName);
+        var hasOwn = SecondHop.IsCredential(Given("Credential")) || (Given("CertificateThumbprint") ?? Given("HostName")) != null;
+        if (!computer.IsLocal && !hasOwn) SecondHop.Check(CommandName);
         return computer;
     }
 

@@ -1,5 +1,6 @@
 using System;
 using System.Collections.Generic;
+using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
@@ -23,6 +24,9 @@ internal static class SecondHop
 
     internal static void MarkSession(IDictionary<string, string> environment, bool hasCredentials) =>
         environment[BlockedVariable] = hasCredentials || Environment.GetEnvironmentVariable(DelegationVariable) == "1" ? "0" : "1";
+
+    /// <summary>Wrappers often pass [pscredential]::Empty for none.</summary>
+    internal static bool IsCredential(object? given) => ((given as PSObject)?.BaseObject ?? given) is not (null or PSCredential { UserName: null or "" });
 
     internal static void CheckCmdlet(string cmdlet)
     {

@@ -59,6 +59,21 @@ public abstract partial class CimCommand
 
     private static bool IsService(string className) => SimulatedComputer.Same(className, "Win32_Service");
 
+    private void CheckSecondHop()
+    {
+        var connects = CommandName is not ("Get-CimSession" or "Remove-CimSession");
+        if (!SimulatedComputer.InSession || !connects || SecondHop.IsCredential(Given("Credential"))) return;
+        var names = ((Given("ComputerName") ?? Given("CimSession")) as object?[] ?? []).Select(Unwrap).OfType<string>();
+        try
+        {
+            if (names.Any(name => SimulatedComputer.Find(name) is { IsLocal: false })) SecondHop.Check(CommandName);
+        }
+        catch (ClusterCmdletException refusal)
+        {
+            throw new CimException(CimStatus.AccessDenied, refusal.Message);
+        }
+    }
+
     private void RefuseShutdownOfHost()
     {
         if (!Parse(Given("MethodName") as string, "^(Reboot|(Win32)?Shutdown(Tracker)?)$").Success) return;

@@ -57,6 +57,7 @@ public abstract partial class CimCommand : PSCmdlet, IDisposable
     protected sealed override void ProcessRecord() => Attempt(null, () =>
     {
         using var place = CmdletPlace.Enter(MyInvocation);
+        CheckSecondHop();
         if (!AnswerForComputers()) Process();
     });
 
