@@ -81,6 +81,10 @@ Describe 'a simulated computer' {
         Get-State NODE2 | Should -Be Up
     }
 
+    It 'hands no shutdown method to the system' -Skip:(-not $IsWindows) {
+        { Invoke-CimMethod NoSuchClass -ComputerName localhost -MethodName Reboot } | Should -Throw '*real computer*'
+    }
+
     It 'answers nothing while it is off' {
         Stop-Computer -ComputerName NODE3.invalid
         Get-State NODE3 | Should -Be Down

@@ -96,6 +96,7 @@ Describe 'a session' -Skip:(-not $env:STAND_IN_CALLS) {
     It 'judges the program that sudo runs' {
         $guard = [AppDomain]::CurrentDomain.GetAssemblies().Where({ $_.FullName -like 'FailoverClusters*' }).GetExportedTypes() | Where-Object Name -EQ SessionGuard
         $guard::MayRun('sudo', ('fdisk', '-l')), $guard::MayRun('sudo', ('gem', 'install', 'x', '--version', '1')) | Should -Be $true, $false
+        $guard::MayRun('sudo', ('-n', 'systemctl', 'reboot')), $guard::MayRun('sudo', ('virsh', 'shutdown', 'vm')) | Should -Be $true, $false
     }
 
     Context 'on Windows' -Skip:(-not $IsWindows) {

@@ -74,13 +74,18 @@ public abstract partial class CimCommand
         }
     }
 
+    private bool ShutsDown() => Parse(Given("MethodName") as string, "^(Reboot|(Win32)?Shutdown(Tracker)?)$").Success;
+
+    private static CimException ShutdownOfHost() =>
+        new(CimStatus.NotSupported, "This would shut down the real computer. Use Restart-Computer or Stop-Computer.");
+
     private void RefuseShutdownOfHost()
     {
-        if (!Parse(Given("MethodName") as string, "^(Reboot|(Win32)?Shutdown(Tracker)?)$").Success) return;
+        if (!ShutsDown()) return;
         if (IsGiven("ComputerName") || IsGiven("CimSession")) return;
         var owner = PSObject.AsPSObject(Given("ClassName") ?? Given(Piped) ?? string.Empty).Properties["PSComputerName"]?.Value as string;
         if (SimulatedComputer.Find(owner) is null) return;
-        throw new CimException(CimStatus.NotSupported, "This would shut down the real computer. Use Restart-Computer or Stop-Computer.");
+        throw ShutdownOfHost();
     }
 
     /// <summary>Adds the members that are not simulated, such as the model, where the system can supply them.</summary>

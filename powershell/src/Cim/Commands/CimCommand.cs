@@ -107,6 +107,7 @@ public abstract partial class CimCommand : PSCmdlet, IDisposable
         var input = MyInvocation.ExpectingInput ? parameters[Piped] : null;
         if (input != null) parameters.Remove(Piped);
         if (Unwrap(input) is CimSession own) (parameters["CimSession"], input) = (own.ComputerName, null);
+        if (ShutsDown() && SimulatedComputer.Variable("CLUSAPI_STATE_DIR") != null) throw ShutdownOfHost();
         if (SimulatedComputer.InSession && WouldChangeHost(parameters) && !SessionGuard.Admit(CommandName, "system"))
         {
             ThrowTerminatingError(SessionGuard.Refusal(CommandName));

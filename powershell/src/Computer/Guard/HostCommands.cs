@@ -88,7 +88,13 @@ internal static class HostCommands
             : Lists("cat --list --version --help", inner);
     }
 
-    internal static bool IsSimulated(string program, string[] arguments) => Lists("systemctl sudo doas pkexec", program) && arguments.Any(word => Lists(PowerWords, word));
+    // Only the first word counts: "sudo virsh shutdown" is not ours.
+    internal static bool IsSimulated(string program, string[] arguments)
+    {
+        var words = arguments.SkipWhile(word => word.StartsWith("-", StringComparison.Ordinal)).ToArray();
+        if (words.Length == 0 || !Lists("systemctl sudo doas pkexec", program)) return false;
+        return Lists(PowerWords, words[0]) || (program != "systemctl" && IsSimulated(words[0], [.. words.Skip(1)]));
+    }
 
     /// <summary>Tells whether it works on any drive, so that only its path shows whether it concerns the registry.</summary>
     internal static bool TakesItems(CmdletInfo cmdlet) => Lists(ItemCmdlets, cmdlet.Name) && IsOfSystem(cmdlet);
