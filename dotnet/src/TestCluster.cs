@@ -111,10 +111,10 @@ public partial class TestCluster : IDisposable
 
     internal void Resume()
     {
-        if (turn is null && !IsDisposed) Enter(() => { });
+        if (turn is null && !IsDisposed) Enter(null);
     }
 
-    private void Enter(Action create)
+    private void Enter(Action? create)
     {
         var variables = options.Variables();
         variables["CLUSAPI_STATE_DIR"] = Folder;
@@ -125,10 +125,13 @@ public partial class TestCluster : IDisposable
             Begin(collectsGarbage: true);
             if (options.Config != null) Configure(Json.ObjectText(options.Config));
             session = new TestSession();
-            create();
+            create?.Invoke();
             PrepareChildren();
             CallPlaces.FollowStack(true);
-            if (!Send("cluster list").HasElements) return;
+
+            // Before it is resumed, its test may have renamed the cluster, or created one of another name.
+            bool IsOwn(string? name) => create != null || Name.Split('.')[0].Equals(name, StringComparison.OrdinalIgnoreCase);
+            if (!Send("cluster list").Elements().Any(each => IsOwn(each.Member("name")))) return;
             var opened = Send("test open");
             (Name, Handle) = (opened.Member("name")!, new IntPtr((long)opened.Element("handle")));
         }

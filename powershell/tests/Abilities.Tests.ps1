@@ -154,6 +154,12 @@ Describe 'The fixture' {
                 }
                 It 'is back' { (Get-ClusterGroup Web).OwnerNode.Name, $outer.Owner('Web') | Should -Be A, A }
             }
+            Describe 'outer, with a cluster of its own name' {
+                BeforeAll { New-VirtualClusterFixture -Node @() -Instant; New-Cluster LAB -Node A -StaticAddress 10.0.0.50 }
+                AfterAll { Remove-VirtualClusterFixture }
+                It 'nests' { New-VirtualClusterFixture B; Remove-VirtualClusterFixture }
+                It 'is back, too' { (Get-Cluster LAB).Name | Should -Be LAB }
+            }
             Describe 'later' { It 'has none' { "$env:CLUSAPI_INSTANT" | Should -Be '' } }
         }).Where{ -not $_.Passed }.Name | Should -Be 'cannot create its own'
     }

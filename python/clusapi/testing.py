@@ -320,7 +320,7 @@ class Cluster:
         return self
 
     def __exit__(self, kind: Optional[type] = None, *_: object) -> None:
-        if kind is not None and kind.__name__ in ("SkipTest", "Skipped", "XFailed"):
+        if kind is not None and kind.__name__ in ("SkipTest", "Skipped", "XFailed", "KeyboardInterrupt"):
             self._fails_on_warnings = False
             kind = None
         # What pytest.fail() raises is no Exception.
