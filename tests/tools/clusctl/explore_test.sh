@@ -97,6 +97,7 @@ loop_over_many_groups_needs_no_more_runs() {
 }
 
 results_are_written_as_junit() {
+  sed -i 's/"Db"/"Db\\uffff"/' "$temp/cluster.json"
   explore list leaks-on-error --junit "$(program_path "$temp/report.xml")"
   python3 - "$temp/report.xml" <<'END' || fail 'the report is wrong'
 import sys, xml.etree.ElementTree as tree

@@ -154,6 +154,7 @@ TEST(ExploreComparison, tells_an_alarm_from_a_failure_without_a_disturbance) {
   EXPECT_EQ(verdict_of(failure_of_undisturbed(first, true, {})), "finding");
   EXPECT_EQ(verdict_of(failure_of_undisturbed(first, false, {.expected_status = 2})), "clean");
   EXPECT_EQ(verdict_of(failure_of_undisturbed(disturbed_run("OK", kOfPowerShell), true, {})), "finding");
+  EXPECT_NE(verdict_of(failure_of_undisturbed(disturbed_run("OK", "SQL-A: connected"), true, {})), "finding");
 }
 
 }  // namespace

@@ -170,6 +170,8 @@ std::string for_xml(const std::string& text) {
   for (const char letter : one_line(text)) {
     const bool is_markup = std::string_view("<>&\"").find(letter) != std::string_view::npos;
     escaped += is_markup ? "&#" + std::to_string(letter) + ';' : std::string(1, letter);
+    // XML has no U+FFFE and U+FFFF. They become U+FFFD.
+    if (escaped.ends_with("\xEF\xBF\xBE") || escaped.ends_with("\xEF\xBF\xBF")) escaped.back() = '\xBD';
   }
   return escaped;
 }

@@ -134,13 +134,14 @@ bool replaces_alarm(const std::vector<OutputValue>& gone, const std::vector<Outp
   return false;
 }
 
-// PowerShell 7 begins with "Verb-Noun:", and Windows PowerShell with "Verb-Noun :".
+// PowerShell 7 begins with "Verb-Noun:", and Windows PowerShell with "Verb-Noun :". "SQL-A:" is a computer.
 bool is_unhandled_error(const std::string& line) {
   const std::string command = line.substr(0, line.find_first_of(" :"));
   const std::size_t dash = command.find('-');
   const auto is_capital = [&](std::size_t at) { return std::isupper(static_cast<unsigned char>(command[at])) != 0; };
-  return dash != std::string::npos && is_capital(0) && is_capital(dash + 1) && command != "Write-Error" &&
-         command.find('.') == std::string::npos && line.find(':') <= command.size() + 1;
+  return dash != std::string::npos && is_capital(0) && std::islower(static_cast<unsigned char>(command[1])) != 0 &&
+         is_capital(dash + 1) && command != "Write-Error" && command.find('.') == std::string::npos &&
+         line.find(':') <= command.size() + 1;
 }
 
 }  // namespace clusctl::explore
