@@ -76,6 +76,7 @@ Describe 'roles' {
         @{ Program = '"/opt/my app/run"'; Directory = '/' }
         @{ Program = 'D:\tools\agent.exe'; Directory = 'D:\tools' }
         @{ Program = '//files/tools/agent.exe'; Directory = 'C:\' }
+        @{ Program = '"D:\Agent - Copy\a.exe"'; Directory = 'D:\Agent - Copy' }
         @{ Program = 'notepad.exe'; Directory = 'C:\' }
         @{ Program = '\\files\tools\agent.exe'; Directory = '\\files\tools' }
         @{ Program = '\tools\agent.exe'; Directory = 'C:\' }

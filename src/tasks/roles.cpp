@@ -112,9 +112,11 @@ bool ends_program(std::string_view rest) {
 // Only a full Windows path without variables has a known folder. A runner on Linux cannot enter C:\, and two slashes
 // begin a share of Windows.
 std::string folder_of_program(std::string_view line) {
-  line.remove_prefix(std::min(line.find_first_not_of(" \t\"'"), line.size()));
+  const std::size_t begin = std::min(line.find_first_not_of(" \t\"'"), line.size());
+  const bool is_quoted = line.substr(0, begin).ends_with('"');
+  line.remove_prefix(begin);
   if (line.starts_with('/') && !line.starts_with("//")) return "/";
-  std::size_t end = 0;
+  std::size_t end = is_quoted && line.find('"') != line.npos ? line.find('"') : 0;
   while (!ends_program(line.substr(end))) ++end;
   const std::size_t last = line.substr(0, end).rfind('\\');
   const std::string folder(line.substr(0, last));
