@@ -1,5 +1,6 @@
 #pragma once
 // Starts a program on Linux. May be used from several threads.
+// The caller keeps the descriptors that it passes, and has to reap the child.
 #include <sys/types.h>
 
 #include <array>

@@ -1,6 +1,6 @@
 #pragma once
 // The rule for calls that Windows refuses and earlier releases accept: strict mode refuses them, too. Otherwise they
-// work, and leave a warning in the state folder for the report of a test. leniencies.hpp lists them.
+// work, and leave a warning in the state folder for the report of a test. leniencies.hpp lists them. Threads: any.
 #include <cstdint>
 #include <string>
 #include <string_view>

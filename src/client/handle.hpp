@@ -1,5 +1,6 @@
 #pragma once
 // An open object of a cluster. Copies share the handle, and the cluster's own must outlive them.
+// The last copy closes it. Any thread may call; failures are raised, see error.hpp.
 #include <optional>
 
 #include "client/calls.hpp"

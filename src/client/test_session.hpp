@@ -1,5 +1,6 @@
 #pragma once
 // The library's test interface, which does what no function of the API does. docs/reference/test-interface.md
+// It owns its handle and the last reply, so each thread needs its own session.
 #include "client/calls.hpp"
 #include "clusapi/testing.h"
 

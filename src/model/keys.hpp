@@ -51,7 +51,7 @@
 //   c/<cluster>/run/quorum              whether the nodes that are up are the cluster; the witness and its vote; the backlog,
 //                                       see state/groups/backlog.hpp
 //   c/<cluster>/former/<NODE>           the networks of an evicted node that was not on all
-//   c/<cluster>/history/<group>/<number>   of a real cluster, see hosting/group_history.hpp; its counts stand at the prefix
+//   c/<cluster>/history/<group>/<number>   see hosting/group_history.hpp; its counts stand at the prefix
 //   c/<cluster>/faults                  the faults that were asked for
 //   c/<cluster>/call/<id>               a control code on its way to a resource DLL, or its reply
 //   c/<cluster>/due/<time>/<rank>/<group>   the agenda: groups to be looked at from that time on, in the order of

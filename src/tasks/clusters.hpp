@@ -35,7 +35,7 @@ CreatedCluster create_cluster(const Caller& caller, const ClusterRequest& reques
 // Takes those last steps for a cluster that a file has just created. What it has already stays.
 void complete_cluster(const Caller& caller, const Handle& cluster);
 
-// Raises a RejectedNode.
+// Raises a RejectedNode if AddClusterNode fails. After any other error, the node stays.
 void add_node(const Caller& caller, const Handle& cluster, const std::string& name, Defaults defaults,
               bool takes_disks = true);
 

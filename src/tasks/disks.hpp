@@ -1,5 +1,6 @@
 #pragma once
 // Adds shared disks to a cluster.
+// The resource of an added disk stays if its start fails.
 #include "tasks/task.hpp"
 
 namespace clus::tasks {

@@ -1,5 +1,6 @@
 #pragma once
 // Adds the role of a virtual machine. Nothing runs in it, which is enough for programs that list, move and drain.
+// The role stays if a core resource or its start fails.
 #include "tasks/task.hpp"
 
 namespace clus::tasks {

@@ -1,5 +1,6 @@
 #pragma once
 // Sets the quorum witness. The previous one goes only when the new one works, so a failure changes nothing.
+// A new witness stays if removing the previous one fails.
 #include "tasks/task.hpp"
 
 namespace clus::tasks {

@@ -1,4 +1,5 @@
 #pragma once
+// Applies src/launch to the environment of this process, which its children inherit. For the main thread.
 #include "launch/children.hpp"
 
 namespace clusctl {

@@ -1,4 +1,5 @@
 #pragma once
+// The signals of a run, for process_posix.cpp and the sandbox.
 #include <csignal>
 #include <initializer_list>
 

@@ -1,5 +1,6 @@
 #pragma once
 // On Windows a failed assertion shows a dialog, and then exits with the status 3 like any error. Elsewhere it is a signal.
+// A process has one note. It runs on the thread that aborts, and must be removed before the library is unloaded.
 
 namespace clus::api::trace {
 

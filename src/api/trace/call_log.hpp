@@ -1,6 +1,7 @@
 #pragma once
 // The calls that a test verifies: records of the trace, which all processes append to one file in the state folder.
 // They do so if that file exists when they open the folder. A mark is a position in it.
+// An object holds only the path, and opens the file for each call. Any thread may use it.
 #include <filesystem>
 #include <functional>
 #include <string>

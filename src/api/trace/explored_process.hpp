@@ -1,5 +1,6 @@
 #pragma once
 // What a process of `clusctl explore` keeps between its calls, and writes to the journal. Threads: any.
+// The Trace of watch.cpp owns it. The child of a fork gets its own.
 #include <chrono>
 #include <map>
 #include <set>

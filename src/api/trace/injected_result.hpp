@@ -1,5 +1,6 @@
 #pragma once
 // Replaces the result of an exported function with an error, the way its prototype reports one.
+// Call these on the thread of that call, because the last error and the cause are per thread.
 #include <string_view>
 
 #include "api/trace/watch.hpp"

@@ -1,5 +1,6 @@
 #pragma once
 // The time of a state folder: that of the system, plus what tests have advanced. All its clusters and processes share it.
+// The Engine owns it, and the base clock and the store that it refers to.
 #include <functional>
 #include <optional>
 #include <string>

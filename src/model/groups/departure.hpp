@@ -1,4 +1,5 @@
 #pragma once
+// move_group() fills it, the group's handle keeps it, and outcome_of_move() judges by it. It is not stored.
 #include "failover/group.hpp"
 
 namespace clus::model {

@@ -1,5 +1,5 @@
 #pragma once
-// The last failures, restarts and moves of each group of a real cluster. The transaction that decides an event stores it,
+// The last failures, restarts and moves of each group. The transaction that decides an event stores it,
 // so the order holds across machines.
 #include <cstdint>
 #include <string>

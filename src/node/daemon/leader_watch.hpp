@@ -1,5 +1,6 @@
 #pragma once
 // Takes the leadership of etcd away from a slow machine. It works on voters, in a site with runners.
+// The daemon owns it, and what it is given outlives it. It has a thread of its own, whose round may take seconds.
 #include "node/daemon/rounds.hpp"
 #include "node/site/survey.hpp"
 

@@ -1,5 +1,7 @@
 #pragma once
 // Keeps the machine's model::Readiness true, in a thread of its own. It starts nothing and takes no lock.
+// Readiness is what would keep each resource from starting here, with warnings and counters.
+// The shift owns it, and what it is given outlives it. note_change() is for any thread.
 #include <atomic>
 #include <map>
 #include <set>

@@ -1,5 +1,6 @@
 #pragma once
 // Moves the leadership of etcd, through which every write passes. `members` begins with this machine's own.
+// All three functions block. LeaderWatch calls the last two in its thread, and the Supervisor the first when it ends.
 #include <optional>
 #include <string>
 #include <vector>

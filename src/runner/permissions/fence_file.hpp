@@ -1,6 +1,6 @@
 #pragma once
 // The fence agents that root has named. Their file has passwords, so no error quotes a value of it.
-// docs/operations/resources.md
+// docs/operations/fencing.md
 #include <filesystem>
 #include <map>
 #include <optional>

@@ -1,5 +1,6 @@
 #pragma once
 // What can be known of a start without making it.
+// A Forecaster owns a connection to systemd, and is for one thread.
 #include <optional>
 #include <vector>
 

@@ -1,5 +1,6 @@
 #pragma once
 // Follows what the processes of a run write to its journal: config/exploration.hpp.
+// A trial's run owns it, and calls it in the main thread. What it is given outlives it.
 #include "explore/plan.hpp"
 #include "explore/trial.hpp"
 

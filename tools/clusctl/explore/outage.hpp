@@ -1,6 +1,7 @@
 #pragma once
 // Ends a disturbance that cuts the program off from its cluster, because a correct program may wait for that. It does
 // not end while the program retries without a pause.
+// A trial's run owns it, and calls it in the main thread. What it is given outlives it.
 #include <chrono>
 #include <optional>
 

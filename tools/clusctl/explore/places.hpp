@@ -1,6 +1,7 @@
 #pragma once
 // Turns the places of calls into functions, files and lines: by DbgHelp on Windows, and by addr2line elsewhere.
 // Programs of MinGW are read by mingw_symbols.hpp on both.
+// Runs owns it, and calls it under its mutex: neither the cache nor DbgHelp is thread-safe.
 #include "explore/mingw_symbols.hpp"
 #include "explore/trial.hpp"
 

@@ -30,7 +30,8 @@ class Runs {
   const Trial& add_undisturbed(bool shows_warnings = false);
   void forget_undisturbed() { undisturbed_.clear(); }
 
-  // Completes the findings, and drops those that the user has turned off. May be repeated. Threads: any.
+  // Completes the findings, and drops those that the user has turned off. May be repeated.
+  // Threads: any, but not during add_undisturbed() or forget_undisturbed().
   void judge(Trial& trial);
 
   // Gives the first trial a finding if the command fails without a disturbance.

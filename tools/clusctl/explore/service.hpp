@@ -1,6 +1,7 @@
 #pragma once
 // Exercises a command that does not exit. Each round runs the workload once, and polls the check for a while. A service
 // may miss what happens before it is ready or during an outage, so only a round that begins afterward has to pass.
+// A trial's run owns it, and calls it in the main thread. What it is given outlives it.
 #include <functional>
 
 #include "explore/outage.hpp"

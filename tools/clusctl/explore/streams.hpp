@@ -1,5 +1,6 @@
 #pragma once
 // The standard streams of explored commands. They are files, so that every run gets the same input and nothing blocks.
+// A Redirection replaces the stream of this whole process, so no other thread may print or start a program meanwhile.
 #include <cstdint>
 #include <cstdio>
 #include <string>

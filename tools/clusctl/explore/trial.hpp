@@ -24,7 +24,7 @@ inline bool is_cmdlet(const Json& place) { return place.is_object() && place.val
 std::string called_name(const CallSite& site);
 
 struct Finding {
-  std::string kind;  // one of finding_kinds(), or "error"
+  std::string kind;  // one of finding_kinds()
   std::string text;
   CallSite site{};
   Lines details{};

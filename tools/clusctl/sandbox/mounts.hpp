@@ -1,5 +1,5 @@
 #pragma once
-// Which files a sandbox sees. The rule for the deepest folder wins, and for the same folder the later one:
+// Which files a sandbox sees. The rule for the deepest folder wins. For the same folder, the user's option does:
 //
 //   everything                                read-only
 //   /dev, /proc, /run, /tmp, /var/tmp         new

@@ -1,5 +1,6 @@
 #pragma once
 // Computers as they are now: the description of each, completed by the rows of its node.
+// An Inventory borrows its transaction, and lives within one run of its body.
 #include <cstdint>
 #include <map>
 #include <string>

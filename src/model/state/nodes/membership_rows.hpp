@@ -1,6 +1,7 @@
 #pragma once
 // Reads the facts of a cluster's membership, and writes what was derived from them. A command changes facts(), and then
 // calls reconcile() of hosting/reconcile.hpp. In between, nothing else may write the rows of nodes.
+// It lives within one run of a transaction's body. find() points into facts(), which store() overwrites.
 #include <cstdint>
 #include <set>
 #include <string>
