@@ -52,7 +52,7 @@ stage_docs() { build linux quick_tests && run_tests quick -R "$docs"; }
 stage_site() { build linux site_tests installed && run_tests site; }
 stage_install() { build linux installed && run_tests install; }
 
-stage_wine-build() { build mingw64-debug library_tests lifecycle_tests old_caller_test left_open_test; }
+stage_wine-build() { build mingw64-debug library_tests lifecycle_tests old_caller_test left_open_test clusctl; }
 stage_wine() { stage_wine-build && run_tests mingw64-debug -R "$wine_first"; }
 
 stage_powershell() {
