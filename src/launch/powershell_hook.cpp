@@ -55,7 +55,12 @@ std::string missing_powershell_hook(const Installation& installation) {
   const std::filesystem::path own = canonical(path_from(installation.clusctl), error).parent_path();
   std::vector<std::filesystem::path> folders;
   if (!error) folders.push_back(own);
-  if (own.filename() == "bin") folders.push_back(own.parent_path() / CLUS_POWERSHELL_FOLDER / "FailoverClusters");
+  if (own.filename() == "bin") {
+    const std::filesystem::path prefix = own.parent_path();
+    folders.push_back(prefix / CLUS_POWERSHELL_FOLDER / "FailoverClusters");
+    if (prefix.filename() == "x64" || prefix.filename() == "x86")  // the zip has one module for both
+      folders.push_back(prefix.parent_path() / CLUS_POWERSHELL_FOLDER / "FailoverClusters");
+  }
   std::istringstream module_path(config::variable_called("PSModulePath"));
   for (std::string each; std::getline(module_path, each, kListSeparator);)
     if (!each.empty()) folders.push_back(path_from(each) / "FailoverClusters");

@@ -1,6 +1,7 @@
 """`clusctl run` gives Linux programs its libraries.  posix_test.py CLUSCTL PROBE"""
 import os
 import pathlib
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -57,6 +58,19 @@ class PowerShellHook(unittest.TestCase):
                 (module / version / "FailoverClusters.Startup.dll").touch()
             found = run("printenv", "DOTNET_STARTUP_HOOKS", PSModulePath=folder, DOTNET_STARTUP_HOOKS="").stdout
             self.assertEqual(found, f"{module}/0.10.0/FailoverClusters.Startup.dll\n")
+
+    def test_is_found_beside_the_folder_of_the_architecture(self):
+        with tempfile.TemporaryDirectory() as folder:
+            hook = pathlib.Path(folder, "lib/clusapi/powershell/FailoverClusters/FailoverClusters.Startup.dll").resolve()
+            programs = pathlib.Path(folder, "x64/bin")
+            hook.parent.mkdir(parents=True)
+            hook.touch()
+            pathlib.Path(folder, "lib64").symlink_to("lib")
+            programs.mkdir(parents=True)
+            found = subprocess.check_output(
+                [shutil.copy(CLUSCTL, programs), "run", "printenv", "DOTNET_STARTUP_HOOKS"], text=True,
+                env={**os.environ, "LD_LIBRARY_PATH": str(CLUSCTL.parent), "DOTNET_STARTUP_HOOKS": ""})
+            self.assertEqual(found, f"{hook}\n")
 
 
 unittest.main(argv=sys.argv[:1])
