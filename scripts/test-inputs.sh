@@ -22,11 +22,12 @@ find_readers_of_code() {
     tests/docs/*.py) readers='package-docs wine' ;;
     *.clang-@(tidy|format) | .flake8 | mypy.ini | scripts/lint | bench/*) readers='quick analyzer' ;;
     .ci/* | tests/scripts/*.py) readers=quick ;;
-    powershell/tests/windows/*) readers='wine-pwsh wmi packages' ;;
+    powershell/tests/windows/*) readers='wine-pwsh wmi packages compare' ;;
+    tools/compare/* | tests/compare/*) readers='compare packages' ;;
     powershell/tests/Abilities.Tests.ps1) readers='quick powershell wine-pwsh' ;;
     tests/fixtures/*.cs) readers='quick packages' ;;
     powershell/tests/*.Tests.ps1) readers='powershell wine-pwsh' ;;
-    powershell/* | dotnet/src/* | examples/suite/*) readers='quick install powershell wine-pwsh packages package-docs long-site explore' ;;
+    powershell/* | dotnet/src/* | examples/suite/*) readers='quick install powershell wine-pwsh packages package-docs long-site explore compare' ;;
     dotnet/* | packaging/* | pyproject.toml) readers='quick packages package-docs' ;;
     tests/packages/*) readers='packages package-docs' ;;
     tests/consumers/*) readers='install consumers' ;;
@@ -45,6 +46,7 @@ declare -A subjects=(
   [processes]='src/@(engine|host|model|notify|setup|store|supervisor|api/trace)/* tools/clusctl/@(explore|file)/*
     tests/@(lifecycle|model/large|same|supervisor|tools/clusctl)/*'
   [explore]='src/api/trace/* tools/clusctl/explore/* tests/tools/explore/*'
+  [compare]='src/@(cim|preload|wmi)/* src/base/leniencies.inc tools/clusctl/file/*'
   [old-library]='src/@(model|store|node/site|node/daemon)/* tests/@(old_version|campaign)/*'
   [more-browser]='tools/clusctl/ui/* tests/tools/ui/*'
   [asan]='src/!(node/*|runner/*|keeper/*|preload/*) fuzz/* tests/@(api|store|stress)/*'

@@ -36,6 +36,8 @@ function Write-Object([string] $Kind, [object[]] $Members, [string] $TypePropert
     $lines = foreach ($member in $Members) {
         $key = $member.Name
         $value = $values[$key] = $member.Value
+        # PowerShell shows a getter that throws as null. Its method lets the probe fail.
+        if ($null -eq $value -and $member -is [Management.Automation.PSPropertyInfo]) { $null = $member.get_Value() }
         $form, $text = if ($null -eq $value) { 'shape', 'null' }
         elseif ($value -is [string]) { 'text', $value }
         elseif ($value -is [enum] -or $value -is [bool] -or ($value -is [ValueType] -and "$value" -match '^-?\d+$')) { 'number', "$value" }
@@ -133,7 +135,8 @@ function Read-Cim {
     if ($Cluster) { $target.ComputerName = $Cluster }
     Read-Namespace { Get-CimInstance -Query $args[0] @target } { $args[0].CimInstanceProperties } 'CimType'
     Invoke-Probe 'classes' {
-        foreach ($each in Get-CimClass @target | Where-Object { $_.CimClassName -clike 'MSCluster_*' }) {
+        # The classes of private properties are named after resource types, also after a customer's own.
+        foreach ($each in Get-CimClass @target | Where-Object { $_.CimClassName -cmatch '^MSCluster_(?!Property_)' }) {
             Write-Fields 'object', 'label', $each.CimClassName
             $lines = @(foreach ($property in $each.CimClassProperties) { ">member`t$($property.Name)`t`tshape`t$($property.CimType)" })
             $lines += foreach ($method in $each.CimClassMethods) {

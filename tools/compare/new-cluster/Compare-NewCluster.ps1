@@ -30,12 +30,15 @@ try {
     Add-Type -LiteralPath "$PSScriptRoot/../lib/ClusterReader.cs", "$PSScriptRoot/OwnCluster.cs"
     [ClusapiCompare.OwnCluster]::RequireFreeComputer()
     $Folder = [IO.Directory]::CreateDirectory($PSCmdlet.GetUnresolvedProviderPathFromPSPath($Folder)).FullName
-    if (-not $Inside) { Invoke-SimulatedSide }  # first, while no cluster of the system could answer in its place
+    # First, while no cluster of the system could answer in its place. Windows is worth recording even if this fails.
+    $failure = $null
+    try { if (-not $Inside) { Invoke-SimulatedSide } } catch { $failure = $_ }
 
     $recording = New-Recording
     try { Invoke-Experiments $recording $TimeoutSeconds }
     finally { Save-Recording $recording (Join-Path $Folder $(if ($Inside) { 'simulated.tsv' } else { 'system.tsv' })) }
     if ($Inside) { exit 0 }
+    if ($failure) { throw $failure }
 
     "Left: this computer's $($recording.Source) cluster. Right: the simulation, in strict mode."
     Compare-Recording (Read-Recording "$Folder/system.tsv") (Read-Recording "$Folder/simulated.tsv") | Write-Report 'same', 'differs'
