@@ -28,7 +28,8 @@ def cluster(shape: Shape) -> str:
         return {"type": "Generic Application", "needs": [f"R{group}-{number - 1}"] if number % 2 else [],
                 "private": {"CommandLine": f"app.exe {number}", "CurrentDirectory": "C:\\"}}
     groups = {f"G{group}": {"preferredOwners": [f"N{group % 4}"],
-                            "resources": {f"R{group}-{each}": application(group, each) for each in range(shape.in_group)}}
+                            "resources": {f"R{group}-{each}": application(group, each)
+                                          for each in range(shape.in_group)}}
               for group in range(shape.groups)}
     return json.dumps({"name": "C1", "nodes": {f"N{number}": {} for number in range(4)}, "groups": groups})
 
@@ -68,7 +69,8 @@ def main(rounds: int) -> None:
     def times(shape: Shape, step: str, clock: str) -> list[float]:
         return [run[shape][step, clock] for run in runs]
     for step in "apply", "apply again", "export":
-        print_figure(f"{step}, 10,000 resources / 1,000", times(LARGE, step, "elapsed"), times(SMALL, step, "elapsed"), 12)
+        print_figure(f"{step}, 10,000 resources / 1,000",
+                     times(LARGE, step, "elapsed"), times(SMALL, step, "elapsed"), 12)
     print_figure("CPU time of 10,000 resources, apply / run --from",
                  times(LARGE, "apply", "CPU"), times(LARGE, "run --from", "CPU"), 2)
     print_figure("CPU time of apply, one group of 2,000 resources / 200",

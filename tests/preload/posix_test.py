@@ -61,7 +61,7 @@ class PowerShellHook(unittest.TestCase):
 
     def test_is_found_beside_the_folder_of_the_architecture(self):
         with tempfile.TemporaryDirectory() as folder:
-            hook = pathlib.Path(folder, "lib/clusapi/powershell/FailoverClusters/FailoverClusters.Startup.dll").resolve()
+            hook = pathlib.Path(folder, "lib/clusapi/powershell/FailoverClusters/FailoverClusters.Startup.dll")
             programs = pathlib.Path(folder, "x64/bin")
             hook.parent.mkdir(parents=True)
             hook.touch()
@@ -70,7 +70,7 @@ class PowerShellHook(unittest.TestCase):
             found = subprocess.check_output(
                 [shutil.copy(CLUSCTL, programs), "run", "printenv", "DOTNET_STARTUP_HOOKS"], text=True,
                 env={**os.environ, "LD_LIBRARY_PATH": str(CLUSCTL.parent), "DOTNET_STARTUP_HOOKS": ""})
-            self.assertEqual(found, f"{hook}\n")
+            self.assertEqual(found, f"{hook.resolve()}\n")
 
 
 unittest.main(argv=sys.argv[:1])
