@@ -125,8 +125,9 @@ Describe 'a session' -Skip:(-not $env:STAND_IN_CALLS) {
             { Set-ItemProperty HKLM:\Software\OfHost Value new }
             { Get-ChildItem HKLM:\Software\OfHost | Remove-Item }
             { mkdir HKCU:\Added }
-            { [ciminstance]::new('Win32_Service', 'root/cimv2') | Invoke-CimMethod -MethodName StopService }
-            { Invoke-CimMethod -InputObject ([ciminstance]::new('Win32_Service', 'root/cimv2')) -MethodName StopService -ComputerName localhost }
+            # Wine has no CIM objects. Every object that is not ours would go to the system.
+            { [pscustomobject] @{ Name = 'Spooler' } | Invoke-CimMethod -MethodName StopService }
+            { Invoke-CimMethod -InputObject ([pscustomobject] @{ Name = 'Spooler' }) -MethodName StopService -ComputerName localhost }
             { New-Service Added C:\added.exe }
             { Microsoft.PowerShell.Management\Set-Service Spooler -StartupType Disabled }
         ) {

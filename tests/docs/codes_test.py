@@ -26,6 +26,7 @@ NUMBERS = {name: int(number, 0)
 # The header does not name every code of a refusal. The comment beside the refusal does.
 for number, name in re.findall(rf"from_win32\((\d+)\); +// ({NAME})", REFUSALS):
     NUMBERS.setdefault(name, int(number))
+NUMBERS["ERROR_INVALID_LEVEL"] = 124  # of the service manager, whose hooks take it from windows.h
 
 
 def errors_in_use():

@@ -97,8 +97,8 @@ loop_over_many_groups_needs_no_more_runs() {
 }
 
 results_are_written_as_junit() {
-  sed -i 's/"Db"/"Db\\uffff"/' "$temp/cluster.json"
-  explore list leaks-on-error --junit "$(program_path "$temp/report.xml")"
+  # The command that repeats the finding then has U+FFFF, which XML does not allow.
+  explore list leaks-on-error --junit "$(program_path "$temp/report.xml")" --failure-text $'\xef\xbf\xbf'
   python3 - "$temp/report.xml" <<'END' || fail 'the report is wrong'
 import sys, xml.etree.ElementTree as tree
 suite = tree.parse(sys.argv[1]).getroot()
