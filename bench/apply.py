@@ -56,9 +56,11 @@ def measure(shape: Shape) -> dict[tuple[str, str], float]:
         return seconds
 
 
+def spread(times: list[float]) -> str:
+    return "%.3g s (%.3g - %.3g)" % (statistics.median(times), min(times), max(times))
+
+
 def print_figure(text: str, measured: list[float], peer: list[float], aim: int) -> None:
-    def spread(times: list[float]) -> str:
-        return "%.3g s (%.3g - %.3g)" % (statistics.median(times), min(times), max(times))
     print("figure", f"cluster file: {text}", spread(measured), spread(peer),
           "%.2f" % (statistics.median(measured) / statistics.median(peer)), f"<= {aim}", sep="\t")
 

@@ -42,7 +42,7 @@ def main() -> None:
     options = parser.parse_args()
     jobs = {"explore a script that drains and resumes a node":
             ["explore", "--from", str(ROOT / "examples/suite/web.json"), "--", options.pwsh, "-NoProfile", "drain.ps1"],
-            f"run --from a file of {LARGE:,} resources": ["run", "--from", "large.json", "--", "true"]}
+            "run --from a file of 10,000 resources": ["run", "--from", "large.json", "--", "true"]}
     with tempfile.TemporaryDirectory() as folder:
         pathlib.Path(folder, "drain.ps1").write_text(SCRIPT)
         pathlib.Path(folder, "large.json").write_text(cluster(LARGE))
