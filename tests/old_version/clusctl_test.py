@@ -38,7 +38,8 @@ class Samples(Case):
         for sample in samples:
             self.new_folder()
             self.ctl(OLD, "apply " + shlex.quote(str(sample)))
-            before = json.loads(self.ctl(OLD, "export --secrets")), self.nodes(OLD)
+            # Releases up to 0.3.0 misspell this property, whose name is not case-sensitive.
+            before = json.loads(self.ctl(OLD, "export --secrets").replace('"VmId"', '"VmID"')), self.nodes(OLD)
             exported = json.loads(self.ctl(NEW, "export --secrets"))
             # f502526 stores the cluster versions of a node, but does not export them.
             for name, node in exported["nodes"].items():
