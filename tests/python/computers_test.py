@@ -129,6 +129,17 @@ class Setup(Lab):
                           {**PRIVATE, "nodes": ["N1", "N2"], "properties": {"Role": 1}}],
                          list(self.export()["networks"].values()))
 
+    def test_no_node_and_no_lease_gets_the_address_of_a_gateway_or_of_another_computer(self):
+        lan = {**EAST, "gateway": "10.1.0.254", "dhcp": True}
+        self.describe("N1", "N2", adapters={"Lan": lan})
+        self.describe("SPARE", adapters={"Lan": {**lan, "address": "10.1.0.251"}})
+        self.assertEqual((0, 0), (self.create(["N1"]), self.add("N2")))
+        self.assertEqual(["10.1.0.253", "10.1.0.252"],
+                         [self.shown(name, "adapters")[0]["Lan"]["address"] for name in ("N1", "N2")])
+        lease = {"type": "IP Address", "private": {"EnableDhcp": 1, "Network": "Cluster Network 1"}}
+        self.apply({"name": "C1", "groups": {"Web": {"resources": {"Lease": lease}}}})
+        self.assertIn("10.1.0.250", self.lab.ctl("resource", "show", "Lease"))
+
     def test_an_added_computer_brings_its_subnets_and_release(self):
         self.create()
         self.describe("N4", release="2025", adapters={"Wan": WEST, "Backup": PRIVATE})

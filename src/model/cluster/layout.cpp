@@ -10,6 +10,7 @@
 #include "model/hosting/network_changes.hpp"
 #include "model/hosting/settle.hpp"
 #include "model/keys.hpp"
+#include "model/state/computers/computer.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/object_names.hpp"
@@ -38,6 +39,7 @@ class Layout {
     write_networks();
     if (const Status taken = take_given_addresses(); !taken) return taken;
     for (const std::string& address : reserved) book_.add(address, {cluster_id_, {}, {}});
+    reserve_described_addresses(tx_, book_);
     for (const LaidNetwork& network : networks_)
       for (const LaidInterface& each : network.interfaces) write_laid(network, each);
     for (const auto& [place, left] : stored_) erase(ObjectKind::Interface, left.name);

@@ -8,6 +8,7 @@
 #include "base/contains.hpp"
 #include "failover/subnets.hpp"
 #include "model/keys.hpp"
+#include "model/state/computers/computer.hpp"
 #include "model/state/nodes/network_states.hpp"
 #include "model/state/objects/common_properties.hpp"
 #include "model/state/objects/objects.hpp"
@@ -160,7 +161,9 @@ Objection AddressResources::objection(const std::string& resource_id, const IsOn
   const bool usable = is_usable(*resource, parameters, *network);
   const AddressHolder* const holder = usable ? rival(*address, resource_id, is_online) : nullptr;
   if (is_leased(*resource, parameters, *network)) {
-    if ((usable && !holder) || book_.find_free(*network->subnet)) return {};
+    if (usable && !holder) return {};
+    reserve_described_addresses(tx_, book_);
+    if (book_.find_free(*network->subnet)) return {};
     return {Error::AddressInUse, "Its " + its_network + " has no address left to lease."};
   }
   if (!address) return lacks("Address");
@@ -306,6 +309,7 @@ void AddressResources::lease(const std::string& resource_id, const IsOnline& is_
   const Record before = *parameters;
   const auto address = address_in(*resource, *parameters);
   if (!is_usable(*resource, *parameters, *network) || rival(*address, resource_id, is_online)) {
+    reserve_described_addresses(tx_, book_);
     const std::string leased = book_.take_free(*network->subnet);
     parameters->set_text("Address", leased);
     book_.add(leased, {cluster_id_, {}, resource_id});

@@ -66,6 +66,10 @@ void AddressBook::add(const std::string& address, const AddressHolder& holder) {
   if (const auto ip = parse_ip(address)) holders_[*ip].push_back(holder);
 }
 
+void AddressBook::reserve(const std::string& address) {
+  if (const auto ip = parse_ip(address)) holders_.try_emplace(*ip);
+}
+
 void AddressBook::know(const IpAddress& address) {
   if (has_index() && known_.insert(block_of(address)).second) take_over(read_holders(tx_, block_of(address)));
 }

@@ -35,6 +35,8 @@ class AddressBook {
   // The same as text, which nobody else gets from this book; empty: none is left.
   std::string take_free(const Subnet& subnet);
   void add(const std::string& address, const AddressHolder& holder);
+  // Keeps an address from being given away. It gets no holder, so whoever asks for it by name may still have it.
+  void reserve(const std::string& address);
 
  private:
   bool has_index();  // else it knows all holders from then on

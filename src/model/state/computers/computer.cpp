@@ -151,7 +151,7 @@ std::string why_off(const Computer& computer) {
 void reserve_described_addresses(Transaction& tx, AddressBook& book) {
   for (const auto& [key, row] : tx.list(std::string(kComputerRows)))
     for (std::size_t i = 0; row.find(adapter_value("Address", i)); ++i)
-      book.add(row.text(adapter_value("Address", i)), {{}, row.name, {}});
+      for (const char* value : {"Address", "Gateway"}) book.reserve(row.text(adapter_value(value, i)));
 }
 
 std::optional<DiskId> parse_disk_id(std::string_view text) {

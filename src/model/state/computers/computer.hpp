@@ -82,7 +82,7 @@ Result<bool> has_computers(Context context);
 // Returns the cause for a call that needs the computer to run.
 std::string why_off(const Computer& computer);
 
-// Keeps the book from giving away the fixed addresses of computers.
+// Keeps the book from giving away the fixed addresses of computers, and those of their gateways.
 class AddressBook;
 void reserve_described_addresses(Transaction& tx, AddressBook& book);
 
