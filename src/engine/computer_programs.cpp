@@ -10,10 +10,8 @@
 namespace clus::engine {
 namespace {
 
-constexpr std::string_view kProgramRows = "programs/";
-
 bool is_supervised(Engine& engine, const std::string& key) {
-  const auto held = engine.setup().owners.held(key.substr(kProgramRows.size()));
+  const auto held = engine.setup().owners.held(key.substr(model::keys::kPrograms.size()));
   return held && *held;
 }
 
@@ -28,14 +26,14 @@ Result<std::unique_ptr<store::Owners::Hold>> attach_program(Engine& engine, cons
   if (!hold) return hold;
   const Status written = model::run(context, {std::string(model::keys::kSeq)}, [&](model::Transaction& tx) {
     tx.leave_durability_to_later();
-    for (const auto& [key, row] : tx.list(std::string(kProgramRows)))
+    for (const auto& [key, row] : tx.list(std::string(model::keys::kPrograms)))
       if (!is_supervised(engine, key)) tx.erase(key);
     const model::Shutdowns boot = model::Inventory(tx).status(computer).shutdowns;
     model::Record row{computer, {}};
     row.set_number("OfComputer", boot.of_computer);
     row.set_number("OfNode", boot.of_node);
     row.set_number("Grace", has_grace ? 1 : 0);
-    tx.write(std::string(kProgramRows) + id, row);
+    tx.write(std::string(model::keys::kPrograms) + id, row);
     return Status();
   });
   if (!written) return written.error();
@@ -48,7 +46,7 @@ Status await_killed_programs(Engine& engine) {
   model::Rows doomed;
   const Status read = model::inspect(engine.model(), {std::string(model::keys::kSeq)}, [&](model::Transaction& tx) {
     model::Inventory inventory(tx);
-    doomed = tx.list(std::string(kProgramRows));
+    doomed = tx.list(std::string(model::keys::kPrograms));
     std::erase_if(doomed, [&](const auto& each) {
       const model::Record& row = each.second;
       const auto shutdown = inventory.status(row.name).shutdown_since({row.number("OfComputer"), row.number("OfNode")});

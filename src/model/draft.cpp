@@ -16,11 +16,11 @@ store::Range whole_store() { return {std::string(1, '\0'), std::string(1, '\0')}
 
 // The row of a program outlives it.
 bool needs_the_folder(store::Owners& owners, const store::Kv& row) {
-  if (constexpr std::string_view kPrograms = "programs/"; row.key.starts_with(kPrograms)) {
-    const auto is_alive = owners.held(row.key.substr(kPrograms.size()));
+  if (row.key.starts_with(keys::kPrograms)) {
+    const auto is_alive = owners.held(row.key.substr(keys::kPrograms.size()));
     return !is_alive || *is_alive;
   }
-  return row.key.starts_with(keys::kAttempts) || row.key == kOfferedDlls || row.key.starts_with("faults/create/");
+  return row.key.starts_with(keys::kAttempts) || row.key == kOfferedDlls || row.key.starts_with(keys::kCreateFaults);
 }
 
 Error folder_has_changed() { return cause::keep(Error::Busy, "Another program has changed the state folder."); }

@@ -143,7 +143,7 @@ std::string run_quorum(std::string_view cluster_id) { return within(cluster_id, 
 
 std::string faults(std::string_view cluster_id) { return within(cluster_id, "faults"); }
 
-std::string faults_of_create(std::string_view cluster_name) { return join("faults/create/", name_key(cluster_name)); }
+std::string faults_of_create(std::string_view cluster_name) { return join(kCreateFaults, name_key(cluster_name)); }
 
 std::string agenda(std::string_view cluster_id) { return within(cluster_id, "due/"); }
 

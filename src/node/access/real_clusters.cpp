@@ -19,7 +19,7 @@ namespace {
 
 namespace keys = model::keys;
 
-constexpr std::string_view kInClusters = "c/", kCreateFaults = "faults/create/";
+constexpr std::string_view kInClusters = "c/";
 constexpr std::string_view kNamingACluster[] = {keys::kNames, keys::kHosts, keys::kAttempts};
 
 constexpr char kWhoMayChange[] =
@@ -168,8 +168,8 @@ class Judgement {
       if (key.starts_with(prefix)) return touch_cluster(key.substr(prefix.size()));
     for (const std::string_view prefix : kNamingACluster)
       if (key.starts_with(prefix)) return touch_stored(prefix, std::string(key));
-    if (key.starts_with(kCreateFaults))
-      return touch_stored(keys::kNames, std::string(keys::kNames).append(key.substr(kCreateFaults.size())));
+    if (key.starts_with(keys::kCreateFaults))
+      return touch_stored(keys::kNames, std::string(keys::kNames).append(key.substr(keys::kCreateFaults.size())));
     const std::size_t behind_block = key.find('/', keys::kAddresses.size());
     if (key.starts_with(keys::kAddresses) && behind_block != std::string_view::npos)
       touch_cluster(key.substr(behind_block + 1));
@@ -183,7 +183,7 @@ class Judgement {
         return touch_key(span.key);
     }
     const auto meets = [&](std::string_view prefix) { return meets_prefix(span, prefix); };
-    if (std::ranges::none_of(std::array{kInClusters, keys::kClusters, keys::kAddresses, kCreateFaults}, meets) &&
+    if (std::ranges::none_of(std::array{kInClusters, keys::kClusters, keys::kAddresses, keys::kCreateFaults}, meets) &&
         std::ranges::none_of(kNamingACluster, meets))
       return;
     for (const store::Kv& row : real_clusters())
