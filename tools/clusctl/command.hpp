@@ -1,6 +1,6 @@
 #pragma once
 // What the commands of clusctl are called, what they take and what they do. From this one description come the parser, the help,
-// the manual page, the table in docs/reference/clusctl.md and what a shell completes.
+// the manual page, a table in Markdown and what a shell completes.
 #include <optional>
 #include <string>
 #include <vector>

@@ -8,6 +8,6 @@ namespace clusctl {
 std::string help_text(const std::string& words);
 
 std::string manual_page();    // for man, in troff
-std::string command_table();  // for docs/reference/clusctl.md
+std::string command_table();  // in Markdown
 
 }  // namespace clusctl

@@ -84,7 +84,7 @@ int run_in_own_folder(const Call& call, const std::function<int(const OwnStateFo
   pass_caller_on();
   const int status = start ? start(folder) : computer.run(folder);
   set_caller_aside();
-  return report.finish(status);
+  return report.finish(status, static_cast<int>(call.number("--expect-status", 0)));
 }
 
 }  // namespace clusctl

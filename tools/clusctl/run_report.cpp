@@ -88,12 +88,12 @@ void RunReport::begin() const {
   std::filesystem::create_directory(unused_marker(folder_), ignored);
 }
 
-int RunReport::finish(int status) const {
+int RunReport::finish(int status, int expected) const {
   const bool has_failed = status != 0 && folder_.ending() == OwnStateFolder::Ending::ByItself;
   std::error_code error;
   const bool was_still_marked = std::filesystem::remove(unused_marker(folder_), error);
   const bool is_used = !std::filesystem::is_empty(system_path(folder_.path()), error) && !error;
-  if (has_failed && is_used) {
+  if (has_failed && is_used && status != expected) {
     std::fprintf(stderr, "clusctl: The command failed with exit status %d.\n", status);
     show_end_of_log(log_, log_begin_);
   }

@@ -20,8 +20,8 @@ class RunReport {
   void begin() const;
 
   // Shows the log if the command failed, warns if it never opened the folder, and keeps the folder as --keep says.
-  // Returns the status.
-  int finish(int status) const;
+  // The expected status needs no log. Returns the status.
+  int finish(int status, int expected) const;
 
  private:
   OwnStateFolder& folder_;

@@ -172,7 +172,7 @@ class Explorer {
     for (auto& worker : workers) {
       while (worker.wait_for(kBetweenReports) == std::future_status::timeout) {
         if (const std::size_t done = done_; std::exchange(reported, done) != done)
-          std::fprintf(stderr, "Tried %s of %s, %s with findings.\n", std::to_string(done).c_str(),
+          std::fprintf(stderr, "Tried %s of %s, %s with possible findings.\n", std::to_string(done).c_str(),
                        std::to_string(trials.size()).c_str(), std::to_string(with_findings_.load()).c_str());
       }
       worker.get();
