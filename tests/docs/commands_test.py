@@ -9,10 +9,11 @@ from pathlib import Path
 
 from blocks import blocks_of, find, runs
 from manual import ROOT, pages
+from transcripts import assert_shown, split
 
 WEB = find("cluster-files", '"Web App"').text
 CREATE_APP = f"clusctl apply '{ROOT}/examples/suite/web.json'"
-# The programs of the two transcripts. One ignores an error, and the other leaks a handle.
+# The programs of the transcripts. Two ignore an error, and the third leaks a handle.
 PATCH = """#include <clusapi.h>
 #include <stdio.h>
 
@@ -31,6 +32,24 @@ int main(void) {
   return failed;
 }
 """
+MONITOR = """#include <clusapi.h>
+#include <stdio.h>
+
+int main(void) {
+  HCLUSTER cluster = OpenCluster(NULL);
+  if (!cluster) return 3;
+  PCWSTR names[] = {u"N1", u"N2", u"N3"};
+  int down = 0;
+  for (int i = 0; i < 3; ++i) {
+    HNODE node = OpenClusterNode(cluster, names[i]);
+    %s
+    if (node) CloseClusterNode(node);
+  }
+  CloseCluster(cluster);
+  puts(down ? "CRITICAL" : "OK");
+  return down ? 2 : 0;
+}
+""" % find("explore", "++down").text
 AGENT = """#include <clusapi.h>
 int main(void) {
   HCLUSTER cluster = OpenCluster(u"C1");
@@ -47,7 +66,8 @@ class Commands(unittest.TestCase):
         self.addCleanup(folder.cleanup)
         self.folder, self.bin = Path(folder.name), Path(sys.argv[1]).resolve()
         self.environment = {name: value for name, value in os.environ.items() if not name.startswith("CLUS")}
-        self.environment.update(PATH=f"{self.bin}:{os.environ['PATH']}", CLUSAPI_STATE_DIR=f"{self.folder}/state")
+        self.environment.update(PATH=f"{self.bin}:{os.environ['PATH']}", CLUSAPI_STATE_DIR=f"{self.folder}/state",
+                                TMPDIR=folder.name)
         (self.folder / "web.json").write_text(WEB)
         self.write_script("my_test", "clusctl node list")
 
@@ -66,15 +86,9 @@ class Commands(unittest.TestCase):
         self.sh(f"cc -g -o {name} {name}.c '-I{ROOT}/include' '-L{self.bin}' '-Wl,-rpath,{self.bin}' -lclusapi")
 
     def replay(self, transcript, status=0, program=""):
-        """Runs each command, and expects the lines below it, in order. `...`, times, counts and folders may vary.
-
-        The commands that start with `program` exit with `status`."""
-        for command, *shown in map(str.splitlines, re.split(r"(?m)^\$ ", transcript)[1:]):
-            output = self.sh(command, status if command.startswith(program) else 0)
-            lines = map(str.strip, output.splitlines())
-            for line in shown:
-                pattern = ".*".join(map(re.escape, re.split(r"\.\.\.|\d+(?= us| runs)|/src/", line.strip())))
-                self.assertTrue(any(re.fullmatch(pattern, each) for each in lines), f"{line}\nis not in\n{output}")
+        """The commands that start with `program` exit with `status`."""
+        for command, shown in split(transcript):
+            assert_shown(shown, self.sh(command, status if command.startswith(program) else 0))
 
     @runs("README", "$ console_caller")
     def test_the_demo_forms_a_cluster(self, transcript):
@@ -96,6 +110,24 @@ class Commands(unittest.TestCase):
     def test_explore_finds_the_ignored_error(self, transcript):
         self.compile("patch", PATCH)
         self.replay(transcript, status=1)
+
+    @runs("explore", "./monitor")
+    def test_explore_finds_the_lost_alarm_until_the_monitor_is_corrected(self, transcript):
+        (self.folder / "degraded.json").write_text(find("explore", '"state": "Down"').text)
+        self.compile("monitor", MONITOR)
+        self.replay(transcript, status=1)
+        self.compile("monitor", MONITOR.replace("== ClusterNodeDown", "!= ClusterNodeUp"))
+        self.assertNotIn("The command failed", self.sh(split(transcript)[0][0]))
+
+    @runs("testing", "./installer &&", "--from computers.json", "explore --strict")
+    def test_an_installer_succeeds_fails_and_is_explored(self, success, failure, exploration):
+        (self.folder / "computers.json").write_text(find("testing", '{"computers": {"N3"').text)
+        source = find("create-cluster", "&problems").text
+        self.compile("installer", source)
+        self.replay(success + exploration)
+        self.replay(failure, status=1)
+        self.compile("installer", source.replace("++*(int *)problems;", ""))
+        self.assertIn("wrong-result", self.sh(split(exploration)[0][0], status=1))
 
     @runs("cluster-files", "--dry-run")
     def test_an_exported_file_creates_the_cluster_again(self, commands):

@@ -5,12 +5,14 @@ import shutil
 import sys
 import textwrap
 import unittest
+from pathlib import Path
 
 from blocks import find, runs
 from manual import ROOT
+from transcripts import assert_shown, split
 
 sys.path.append(str(ROOT / "tests/packages"))
-from consumer import PACKAGES, Consumer, main, package  # noqa: E402
+from consumer import PACKAGES, WINE, Consumer, main, package  # noqa: E402
 
 TOOL = find("create-cluster", "&problems").text
 needs_dotnet = unittest.skipUnless(shutil.which("dotnet"), "there is no .NET SDK")
@@ -24,6 +26,10 @@ class Reader(Consumer):
     def sh(self, commands, **options):
         commands = commands.replace("FOLDER", shlex.quote(str(PACKAGES)))
         return self.call("bash", "-eo", "pipefail", "-c", commands, **options)
+
+    def replay(self, transcript):
+        commands, shown = zip(*split(transcript))
+        assert_shown(sum(shown, []), self.sh("\n".join(commands)))
 
     def add_to_path(self, folder):
         self.environment["PATH"] = f"{folder}:{self.environment['PATH']}"
@@ -72,6 +78,13 @@ class Install(Reader):
         self.sh(command, cwd=prefix)
         self.assertIn(b"clusapi.dll", (prefix / "a.exe").read_bytes())
 
+    @runs("create-cluster", "export CLUSAPI=", "-o installer.exe")
+    def test_the_zip_creates_a_cluster_under_wine(self, set_up, commands):
+        prefix = self.unpack("*.zip")
+        (prefix / "installer.c").write_text(TOOL)
+        script = f'wine() {{ "{WINE}" "$@"; }}\n{set_up}{commands}wine "$CLUSAPI/bin/clusctl.exe" node list'
+        self.assertRegex(self.sh(script, cwd=prefix), r"(?s)C1 is ready.*N3 +3 +Up")
+
     @runs("install", "pip install")
     def test_the_wheel_runs_the_pytest_example(self, command):
         self.use_python()
@@ -102,8 +115,8 @@ class Explore(Reader):
         self.add_to_path(self.unpack("*.tar.gz") / "bin")
 
     @runs("README", "clusctl explore")
-    def test_explore_finds_nothing_in_the_sample(self, command):
-        self.sh(command)
+    def test_explore_finds_nothing_in_the_sample(self, transcript):
+        self.replay(transcript)
 
     @runs("explore", "--workload")
     def test_explore_finds_nothing_in_the_service(self, command):
@@ -141,6 +154,15 @@ class PowerShell(Reader):
     def test_the_fixture_has_the_cluster_of_its_file(self, body):
         (self.folder / "web.json").write_text(find("cluster-files", '"Web App"').text)
         self.assert_pester_passes(body + "It owner { $cluster.Owner('Web') | Should -Be N2 }")
+
+    @runs("testing", "Suspend-ClusterNode -Drain", "function Install-WindowsUpdate", "pwsh -File patch.ps1")
+    def test_the_patch_script_patches_each_node(self, script, stubs, transcript):
+        self.assertIn("--sandbox", transcript)
+        (self.folder / "patch.ps1").write_text(script)
+        (self.folder / "stubs.ps1").write_text(stubs)
+        shutil.copy(next(self.folder.glob("*/share/clusapi/clusters/file-server.json")), self.folder)
+        self.add_to_path(Path(self.tool_setting("pwsh")).parent)
+        self.replay(transcript)
 
     @runs("nodes", "stubs.ps1")
     def test_a_session_has_the_stubs(self, script):

@@ -10,7 +10,9 @@ import sys
 import tempfile
 from pathlib import Path
 
+from blocks import find
 from manual import ROOT
+from transcripts import assert_shown
 
 PAGE = "docs/start/quickstart.md"
 # The results that the page describes, in order.
@@ -54,6 +56,8 @@ def main() -> None:
     print(done.stdout)
     if done.returncode != 0:
         sys.exit(f"FAILED: a command exited with {done.returncode}")
+    for excerpt in "NODE3", "Available Storage":
+        assert_shown(find("quickstart", excerpt).text.splitlines(), done.stdout)
     lines = iter(done.stdout.splitlines())
     for pattern in EXPECTED:
         if not any(re.search(pattern, line) for line in lines):
