@@ -21,7 +21,7 @@ Status Connection::post(const Request& request, net::Deadline deadline) {
                          : post("/v3/kv/range", with_leader(), range_request(read.query, read.at), deadline);
           },
           [&](const TxnRequest& change) {
-            return grpc_ ? call("/etcdserverpb.KV/Txn", grpc::txn_request(change.txn), deadline)
+            return grpc_ ? call(grpc::txn_method(change.txn), grpc::txn_request(change.txn), deadline)
                          : post("/v3/kv/txn", with_leader(), txn_request(change.txn), deadline);
           },
           [&](const WatchRequest& watch) {

@@ -61,6 +61,19 @@ TEST_F(OverASocket, reads_transactions_and_watches_pass_the_gateway_by) {
   EXPECT_TRUE(grpc::is_answer(*connection_.line(in_time())));
 }
 
+TEST_F(OverASocket, a_single_deletion_needs_no_transaction_and_has_the_same_result) {
+  const Revision written = result_of({.then = {Put{"a", "1"}, Put{"b", "2"}, Put{"c", "3"}}}).revision;
+  const Txn single{.then = {Delete{"a", "c"}}};
+  EXPECT_EQ(grpc::txn_method(single), "/etcdserverpb.KV/DeleteRange");
+  EXPECT_FALSE(result_of({.guards = {{.key = "a"}}, .then = single.then}).succeeded);
+  for (const std::size_t count : {2U, 0U}) {
+    const TxnResult result = result_of(single);
+    EXPECT_TRUE(result.succeeded);
+    EXPECT_EQ(result.revision, written + 1);
+    EXPECT_EQ(std::get<DeleteResult>(result.responses.at(0)).deleted, count);
+  }
+}
+
 TEST_F(OverASocket, a_read_finds_an_earlier_revision_and_refuses_a_later_one) {
   const Revision first = store_->txn(put_of("a", "1"))->revision;
   ASSERT_TRUE(store_->txn(put_of("a", "2")));

@@ -44,6 +44,17 @@ void add_range(pbf_writer& request, const Range& query) {
   if (query.count_only) request.add_bool(9, true);
 }
 
+void add_delete(pbf_writer& request, const Delete& erase) {
+  request.add_bytes(1, erase.key);
+  if (!erase.end.empty()) request.add_bytes(2, erase.end);
+}
+
+// A transaction that is only this goes as a DeleteRange. For each Txn, every member of etcd 3.4 copies its read buffer,
+// which is large after a large change. Just then, a daemon sends thousands of deletions that change nothing.
+const Delete* single_delete(const Txn& txn) {
+  return txn.guards.empty() && txn.then.size() == 1 ? std::get_if<Delete>(&txn.then.front()) : nullptr;
+}
+
 void add_op(pbf_writer& request, unsigned field, const Op& op) {
   pbf_writer any(request, field);
   std::visit(overloaded{
@@ -58,8 +69,7 @@ void add_op(pbf_writer& request, unsigned field, const Op& op) {
                  },
                  [&](const Delete& erase) {
                    pbf_writer inner(any, 3);
-                   inner.add_bytes(1, erase.key);
-                   if (!erase.end.empty()) inner.add_bytes(2, erase.end);
+                   add_delete(inner, erase);
                  },
              },
              op);
@@ -205,10 +215,18 @@ std::string range_request(const Range& query, Revision at) {
 std::string txn_request(const Txn& txn) {
   std::string bytes;
   pbf_writer request(bytes);
+  if (const Delete* const erase = single_delete(txn)) {
+    add_delete(request, *erase);
+    return bytes;
+  }
   for (const Guard& guard : txn.guards) add_guard(request, 1, guard);
   for (const Op& op : txn.then) add_op(request, 2, op);
   for (const Op& op : txn.otherwise) add_op(request, 3, op);
   return bytes;
+}
+
+std::string_view txn_method(const Txn& txn) {
+  return single_delete(txn) ? "/etcdserverpb.KV/DeleteRange" : "/etcdserverpb.KV/Txn";
 }
 
 std::string watch_request(Revision from, bool with_before) {
@@ -225,6 +243,10 @@ Result<RangeResult> range_answer(const Range& query, std::string_view body) try 
 }
 
 Result<TxnResult> txn_answer(const Txn& txn, std::string_view body) try {
+  if (single_delete(txn)) {
+    const DeleteResult deleted{static_cast<std::size_t>(number_in(body, 2))};
+    return TxnResult{.succeeded = true, .revision = revision_in(body), .responses = {deleted}};
+  }
   TxnResult result{.succeeded = number_in(body, 2) != 0, .revision = revision_in(body), .responses = {}};
   const auto& branch = result.succeeded ? txn.then : txn.otherwise;
   result.responses.reserve(branch.size());

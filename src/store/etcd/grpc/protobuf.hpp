@@ -9,6 +9,7 @@ namespace clus::store::etcd::grpc {
 
 std::string range_request(const Range& query, Revision at);
 std::string txn_request(const Txn& txn);
+std::string_view txn_method(const Txn& txn);  // which takes that request
 std::string watch_request(Revision from, bool with_before);
 
 // Each answer begins with its header, whose tag no JSON of the gateway begins with.
