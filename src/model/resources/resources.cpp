@@ -18,6 +18,7 @@
 #include "model/state/objects/object_names.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
+#include "model/state/resources/group_members.hpp"
 #include "model/state/resources/resource_rows.hpp"
 #include "model/state/resources/standard_types.hpp"
 #include "model/state/standing.hpp"
@@ -102,7 +103,7 @@ Result<std::string> create_resource(Context context, const std::string& cluster_
   const Status created = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     const auto cluster = complete_cluster(tx, cluster_id);
     if (!cluster) return cluster.error();
-    const auto group = tx.read(keys::reg_group(cluster_id, group_id));
+    auto group = tx.read(keys::reg_group(cluster_id, group_id));
     if (!group) return Error::GroupNotFound;
     if (group->number("GroupType") == kGroupTypeSharedVolume) return Error::UseSharedVolumesApi;
     if (const Status free = may_be_called(tx, cluster_id, ObjectKind::Resource, name); !free) return free;
@@ -122,7 +123,8 @@ Result<std::string> create_resource(Context context, const std::string& cluster_
     Record row = new_resource_row(tx, cluster_id, known->name, group_id);
     if (const std::string runner = runner_of_dll(*cluster, known->name); !runner.empty()) row.set_text(kRunnerValue, runner);
     tx.write(keys::run_resource(cluster_id, id), row);
-    put_into_group(tx, cluster_id, {id}, group_id);
+    add_members(*group, {id});
+    tx.write(keys::reg_group(cluster_id, group_id), *group);
     note_offline_member(tx, cluster_id, group_id, context.clock.now());
     touch_holder(tx, cluster_id, ObjectKind::Resource);
     return {};

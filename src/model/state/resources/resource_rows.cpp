@@ -8,6 +8,7 @@
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/nodes/shifts.hpp"
+#include "model/state/resources/group_members.hpp"
 #include "model/state/resources/order_rows.hpp"
 #include "model/state/resources/real_rows.hpp"
 
@@ -63,17 +64,12 @@ void erase_resource(Transaction& tx, const std::string& cluster_id, const std::s
   StoredFaults(tx, cluster_id).remove([&](const faults::Fault& fault) { return fault.id == id; });
 }
 
-// The ids that are there are not decoded: a group may have thousands.
 void put_into_group(Transaction& tx, const std::string& cluster_id, const std::vector<std::string>& ids,
                     const std::string& group_id) {
   const std::string key = keys::reg_group(cluster_id, group_id);
   auto record = tx.read(key);
   if (!record) return;
-  const Value* const there = record->find("Contains");
-  const bool has_any = there && there->type == ValueType::TextList && there->data.size() > sizeof(char16_t);
-  std::string data = has_any ? there->data.substr(0, there->data.size() - sizeof(char16_t)) : std::string();
-  record->set_list("Contains", ids);
-  record->set("Contains", ValueType::TextList, std::move(data.append(record->find("Contains")->data)));
+  add_members(*record, ids);
   tx.write(key, *record);
 }
 

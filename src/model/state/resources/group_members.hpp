@@ -1,0 +1,24 @@
+#pragma once
+// Adds resources to the registry key of a group that the caller has read, and will write. The list may have thousands of
+// ids, so those that are there are not decoded.
+#include <string>
+#include <vector>
+
+#include "model/record.hpp"
+
+namespace clus::model {
+
+inline void add_members(Record& group, const std::vector<std::string>& ids) {
+  constexpr std::size_t kTerminator = sizeof(char16_t);
+  for (Value& each : group.values) {
+    if (!same_name(each.name, "Contains") || each.type != ValueType::TextList || each.data.size() <= kTerminator)
+      continue;
+    Record added;
+    added.set_list(each.name, ids);
+    each.data.replace(each.data.size() - kTerminator, kTerminator, added.values.front().data);
+    return;
+  }
+  group.set_list("Contains", ids);
+}
+
+}  // namespace clus::model
