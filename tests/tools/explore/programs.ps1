@@ -37,4 +37,13 @@ switch ($Program) {
         if (-not $? -and $isCorrect) { exit 1 }
         Write-Result ([ordered]@{ Status = 'OK'; Patched = 1 })
     }
+    rolling {
+        foreach ($node in 'N1', 'N2') {
+            $null = Suspend-ClusterNode $node -Drain -Wait
+            if (-not $?) { exit 1 }
+            $null = Resume-ClusterNode $node # bug: rolling
+            if (-not $? -and $isCorrect) { exit 1 }
+        }
+        Write-Result ([ordered]@{ Status = 'OK'; Patched = 2 })
+    }
 }

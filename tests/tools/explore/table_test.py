@@ -19,7 +19,7 @@ if LANGUAGE == "c":
 else:
     SOURCE = HERE / "programs.ps1"
     COMMAND = [sys.argv[3], "-NoProfile", "-NonInteractive", "-File", SOURCE]
-    STYLES = {"monitor": "nagios json csv table", "installer": "text", "maintenance": "text"}
+    STYLES = {"monitor": "nagios json csv table", "installer": "text", "maintenance": "text", "rolling": "text"}
 CLUSTER = {"name": "C1", "nodes": {"N1": {}, "N2": {}, "N3": {"state": "Paused"}}}
 
 
@@ -52,6 +52,10 @@ class Table(unittest.TestCase):
 
     def test_maintenance_that_leaves_its_node_paused(self):
         self.check("maintenance", "N2 in C1 is paused")
+
+    if "rolling" in STYLES:
+        def test_loop_whose_ignored_error_shows_only_in_its_last_pass(self):
+            self.check("rolling", "N2 in C1 is paused")
 
 
 if __name__ == "__main__":

@@ -45,8 +45,11 @@ void Plan::choose_for_cmdlet(const Json& call, const clus::config::Disturbance& 
   if (name == kBufferGrows || (!changes && (name == kQuorumLost || name == kNodeRestarts))) return;
   if (!is_distinct_for_script(disturbance)) return;
   Cmdlet& cmdlet = cmdlets_[call.at("place").dump()];
-  if (cmdlet.known.insert(changes ? name + disturbance.function + call.value("control_code", "") : name).second)
+  const std::string kind = changes ? name + disturbance.function + call.value("control_code", "") : name;
+  if (cmdlet.known.insert(kind).second)
     (changes ? cmdlet.at_changes : cmdlet.at_reads).push_back(disturbance.text());
+  else if (changes && (name == "RPC_S_SERVER_UNAVAILABLE" || name == kDrainFails || name == kStartFails))
+    cmdlet.at_last_changes[kind] = disturbance.text();
 }
 
 void Plan::learn(const Json& call) {
@@ -85,6 +88,8 @@ void Plan::learn(const Json& call) {
 
 std::vector<std::string> Plan::disturbances() const {
   std::vector<std::string> all;
+  for (const auto& [place, cmdlet] : cmdlets_)
+    for (const auto& [kind, text] : cmdlet.at_last_changes) all.push_back(text);
   for (const auto& [place, cmdlet] : cmdlets_)
     all.insert(all.end(), cmdlet.at_changes.begin(), cmdlet.at_changes.end());
   for (const auto& [place, cmdlet] : cmdlets_)

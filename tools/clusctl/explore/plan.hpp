@@ -14,7 +14,8 @@ namespace clusctl::explore {
 // before them. Of each class the first few calls and the last one are disturbed.
 //
 // A script cannot tell which call of a cmdlet has failed. So a cmdlet gets each disturbance once for each function by
-// which it changes the cluster, or else once in all.
+// which it changes the cluster, or else once in all. In a loop, its last change is made to fail, too: an error that
+// the script ignores in an earlier pass may just make the next pass fail.
 class Plan {
  public:
   // Takes the calls of the journal in their order.
@@ -27,6 +28,7 @@ class Plan {
   struct Cmdlet {
     std::vector<std::string> at_changes, at_reads;
     std::set<std::string> known;
+    std::map<std::string, std::string> at_last_changes;  // by the entry of `known`
   };
 
   bool follows_size_request(const Json& call);
