@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/cause.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/settle.hpp"
 #include "model/keys.hpp"
@@ -57,7 +58,8 @@ Status pause_node(Context context, const std::string& cluster_id, std::uint32_t 
       const failover::World& world = hosting.world();
       if (const Status may = may_take_drained(world, number, drain.target); !may) return may;
       if (drain.wanted && is_draining(tx, cluster_id, number)) return Error::DrainInProgress;
-      if (drain.wanted && !has_other_taker(world, number)) return Error::NodeDown;
+      if (drain.wanted && !has_other_taker(world, number))
+        return cause::keep(Error::NodeDown, "All other nodes are down or paused. Start or resume one to take the roles.");
     }
     const Record before = *row;
     row->set_number(value::kPaused, 1);

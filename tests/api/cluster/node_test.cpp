@@ -1,5 +1,6 @@
 // Opening nodes, what they tell about themselves, pause and resume.
 #include "../cluster_fixture.hpp"
+#include "../failures.hpp"
 #include "../guard_page.hpp"
 
 namespace clus::test {
@@ -140,6 +141,14 @@ TEST_F(Pause, leaves_the_groups_where_they_are) {
 TEST_F(Pause, outlives_the_handles) {
   EXPECT_EQ(PauseClusterNode(open_node(create("C1", {"N1"}), "N1").get()), DWORD{ERROR_SUCCESS});
   EXPECT_EQ(state_of(open("C1"), "N1"), ClusterNodePaused);
+}
+
+TEST_F(Pause, with_a_drain_says_that_no_other_node_can_take_the_roles) {
+  const Cluster cluster = create("C1", {"N1", "N2"});
+  const Node node = open_node(cluster, "N1");
+  ASSERT_EQ(PauseClusterNode(open_node(cluster, "N2").get()), DWORD{ERROR_SUCCESS});
+  EXPECT_EQ(PauseClusterNodeEx(node.get(), TRUE, 0, nullptr), DWORD{ERROR_CLUSTER_NODE_DOWN});
+  EXPECT_NE(clus::test::cause().find("All other nodes are down or paused"), std::string::npos);
 }
 
 TEST_F(Pause, of_a_node_that_is_down_is_refused) {
