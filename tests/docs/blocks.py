@@ -40,4 +40,4 @@ def runs(page: str, *excerpts: str) -> Callable:
     """Decorates a test, which gets the text of each block that an excerpt identifies."""
     found = [find(page, excerpt) for excerpt in excerpts]
     TESTED.update(found)
-    return lambda test: lambda self: test(self, *(block.text for block in found))
+    return lambda test: lambda self, *earlier: test(self, *earlier, *(block.text for block in found))

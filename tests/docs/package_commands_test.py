@@ -79,11 +79,12 @@ class Install(Reader):
         self.assertIn(b"clusapi.dll", (prefix / "a.exe").read_bytes())
 
     @runs("create-cluster", "export CLUSAPI=", "-o installer.exe")
-    def test_the_zip_creates_a_cluster_under_wine(self, set_up, commands):
+    @runs("testing", "cmd /c test.cmd")
+    def test_the_zip_creates_a_cluster_under_wine(self, set_up, commands, test):
         prefix = self.unpack("*.zip")
         (prefix / "installer.c").write_text(TOOL)
-        script = f'wine() {{ "{WINE}" "$@"; }}\n{set_up}{commands}wine "$CLUSAPI/bin/clusctl.exe" node list'
-        self.assertRegex(self.sh(script, cwd=prefix), r"(?s)C1 is ready.*N3 +3 +Up")
+        script = f'wine() {{ "{WINE}" "$@"; }}\n{set_up}{commands}wine clusctl node list\n'
+        self.assertRegex(self.sh(script + test, cwd=prefix), r"(?s)C1 is ready.*N3 +3 +Up.*C1 is ready")
 
     @runs("install", "pip install")
     def test_the_wheel_runs_the_pytest_example(self, command):
@@ -155,7 +156,7 @@ class PowerShell(Reader):
         (self.folder / "web.json").write_text(find("cluster-files", '"Web App"').text)
         self.assert_pester_passes(body + "It owner { $cluster.Owner('Web') | Should -Be N2 }")
 
-    @runs("testing", "Suspend-ClusterNode -Drain", "function Install-WindowsUpdate", "pwsh -File patch.ps1")
+    @runs("testing", "Suspend-ClusterNode $node", "function Install-WindowsUpdate", "pwsh -File patch.ps1")
     def test_the_patch_script_patches_each_node(self, script, stubs, transcript):
         self.assertIn("--sandbox", transcript)
         (self.folder / "patch.ps1").write_text(script)
