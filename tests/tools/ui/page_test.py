@@ -311,9 +311,9 @@ class Actions(Case):
             eventually(lambda: values["name"] in page.texts(".resource strong"))
         self.becomes("resource show App", group="Web", type="Generic Service", dependencies="[Disk]")
         page.click("#groups", "New group")
-        page.submit({"name": "Mail", "program": "smtp", "addresses": "192.0.2.60"}, "Create")
+        page.submit({"name": "Mail", "program": "smtp", "addresses": "10.0.0.60"}, "Create")
         self.becomes("resource show 'Mail Service'", type="Generic Service",
-                     dependencies="[Mail IP Address 192.0.2.60]")
+                     dependencies="[Mail IP Address 10.0.0.60]")
 
         self.served.ctl("--cluster C8 fault add --call create --phase FormingCluster --delay 100000")
         page.click(".top", "New cluster")
