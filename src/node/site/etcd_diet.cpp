@@ -7,8 +7,16 @@
 #include <vector>
 
 namespace clus::node {
+namespace {
 
-Status propose_nothing(store::Store& origin) { return origin.txn({.then = {store::Delete{"site/nothing"}}}).error(); }
+constexpr char kMissingKey[] = "site/nothing";
+
+}  // namespace
+
+// The guard makes it a Txn request, which etcd checks against its quota like any change. A bare deletion is cheaper.
+Status propose_nothing(store::Store& origin) {
+  return origin.txn({.guards = {{.key = kMissingKey}}, .then = {store::Delete{kMissingKey}}}).error();
+}
 
 void EtcdDiet::thin_out(std::int64_t bytes) {
   constexpr std::int64_t kAtOnce = 16;  // they share a write to the disk
@@ -22,7 +30,8 @@ void EtcdDiet::thin_out(std::int64_t bytes) {
   }
   const auto pay = [&] {
     while (owed-- > 0) {
-      if (!propose_nothing(origin_)) owed = 0;  // the change itself will meet the same trouble, and tell it
+      // After a failure, the change itself will meet the same trouble, and report it.
+      if (!origin_.txn({.then = {store::Delete{kMissingKey}}})) owed = 0;
     }
   };
   std::vector<std::jthread> threads;

@@ -49,8 +49,8 @@ void add_delete(pbf_writer& request, const Delete& erase) {
   if (!erase.end.empty()) request.add_bytes(2, erase.end);
 }
 
-// A transaction that is only this goes as a DeleteRange. For each Txn, every member of etcd 3.4 copies its read buffer,
-// which is large after a large change. Just then, a daemon sends thousands of deletions that change nothing.
+// One unguarded deletion is sent as a DeleteRange. For each Txn, every member of etcd 3.4 copies its read buffer, which
+// is large after a large change. That is also when a daemon pads the log with thousands of empty deletions.
 const Delete* single_delete(const Txn& txn) {
   return txn.guards.empty() && txn.then.size() == 1 ? std::get_if<Delete>(&txn.then.front()) : nullptr;
 }
