@@ -182,6 +182,7 @@ Result<std::optional<AddressHolder>> find_holder(Context context, const IpAddres
 
 void give_addresses(Transaction& tx, const std::string& cluster_id) {
   AddressBook book(tx);
+  reserve_described_addresses(tx, book);
   auto interfaces = tx.list(keys::reg_objects(cluster_id, ObjectKind::Interface));
   const auto node_of = [](const auto& interface) {
     return std::strtoul(interface.second.text("Node").c_str(), nullptr, 10);
