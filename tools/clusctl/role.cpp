@@ -93,7 +93,7 @@ std::vector<Option> with_role_options(std::vector<Option> options) {
        {"--set", "PROPERTY=VALUE", "private property of the service, application or agent (repeatable)", true},
        {"--check", "URL", "health check of the service or application, such as http://localhost/"},
        {"--disk", "RESOURCE", "take this disk, on which the service then depends (repeatable)", true, Kind::Resource},
-       windows_defaults_option("add a name, addresses and the resources of --type; start all but a virtual machine"),
+       windows_defaults_option("add a name, addresses and the resources of --type; start the role unless it is a VM"),
        {"--ignore-network", "SUBNET", "with --windows-defaults, add no address on this network (repeatable)", true}});
   return options;
 }

@@ -59,7 +59,7 @@ Status pause_node(Context context, const std::string& cluster_id, std::uint32_t 
       if (const Status may = may_take_drained(world, number, drain.target); !may) return may;
       if (drain.wanted && is_draining(tx, cluster_id, number)) return Error::DrainInProgress;
       if (drain.wanted && !has_other_taker(world, number))
-        return cause::keep(Error::NodeDown, "All other nodes are down or paused. Start or resume one to take the roles.");
+        return cause::keep(Error::NodeDown, "No other node can take the roles. A drain needs one that is up and not paused.");
     }
     const Record before = *row;
     row->set_number(value::kPaused, 1);

@@ -148,7 +148,7 @@ TEST_F(Pause, with_a_drain_says_that_no_other_node_can_take_the_roles) {
   const Node node = open_node(cluster, "N1");
   ASSERT_EQ(PauseClusterNode(open_node(cluster, "N2").get()), DWORD{ERROR_SUCCESS});
   EXPECT_EQ(PauseClusterNodeEx(node.get(), TRUE, 0, nullptr), DWORD{ERROR_CLUSTER_NODE_DOWN});
-  EXPECT_NE(clus::test::cause().find("All other nodes are down or paused"), std::string::npos);
+  EXPECT_NE(clus::test::cause().find("No other node can take the roles"), std::string::npos);
 }
 
 TEST_F(Pause, of_a_node_that_is_down_is_refused) {
