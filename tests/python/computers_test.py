@@ -137,8 +137,8 @@ class Setup(Lab):
         self.assertEqual(["10.1.0.253", "10.1.0.252"],
                          [self.shown(name, "adapters")[0]["Lan"]["address"] for name in ("N1", "N2")])
         lease = {"type": "IP Address", "private": {"EnableDhcp": 1, "Network": "Cluster Network 1"}}
-        self.apply({"name": "C1", "groups": {"Web": {"resources": {"Lease": lease}}}})
-        self.assertIn("10.1.0.250", self.lab.ctl("resource", "show", "Lease"))
+        self.apply({"name": "C1", "nodes": {"N1": {}, "N2": {}}, "groups": {"Web": {"resources": {"Lease": lease}}}})
+        self.assertEqual("10.1.0.250", self.lab.ctl("resource", "get", "Lease", "--private", "Address").strip())
 
     def test_an_added_computer_brings_its_subnets_and_release(self):
         self.create()
