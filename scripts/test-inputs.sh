@@ -31,7 +31,7 @@ find_readers_of_code() {
     dotnet/* | packaging/* | pyproject.toml) readers='quick packages package-docs' ;;
     tests/packages/*) readers='packages package-docs' ;;
     tests/consumers/*) readers='install consumers' ;;
-    tests/sim/*) readers='quick simulators more-asan more-wine' ;;
+    tests/sim/*) readers='core simulators more-asan more-wine' ;;
     tests/node/*.py) readers='quick site site-docs long-site newer-etcd old-library more-asan mixed' ;;
     *) return 1 ;;
   esac

@@ -3,7 +3,7 @@
 # To be sourced by scripts/test, which provides build, run_tests, run_counting, check and skip.
 
 first_ring=(quick docs)
-second_ring=(lint wine-build site install powershell browser wine)
+second_ring=(lint wine-build core site install powershell browser wine)
 # Stages with the same preset are adjacent, so that the rest of an interrupted run needs few builds.
 third_ring=(simulators consumers analyzer workflows release asan more-asan tsan system-sqlite more-wine newer-wine wine-pwsh
   compare wmi msvc-abi x86 packages package-docs mixed processes explore more-browser old-library site-docs long-site newer-etcd)
@@ -49,6 +49,7 @@ stage_docs() { build linux quick_tests && run_tests quick -R "$docs"; }
 
 # ---- the second ring: every submission -------------------------------------------------------------------------------
 
+stage_core() { build linux core_tests && run_tests core; }
 stage_site() { build linux site_tests installed && run_tests site; }
 stage_install() { build linux installed && run_tests install; }
 

@@ -1,3 +1,5 @@
+set_directory_properties(PROPERTIES LABELS core)
+
 # The simulator is a program of its own: a failing seed is played again with a trace. A million seeds:
 #   build/linux/bin/cluster_sim --seeds 1000000
 add_executable(cluster_sim caller.cpp forming.cpp frames.cpp groups.cpp main.cpp referee.cpp reports.cpp rows.cpp run.cpp
