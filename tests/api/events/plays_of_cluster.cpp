@@ -6,14 +6,15 @@
 namespace clus::test {
 namespace {
 
-// No program may compact a site. There, large changes push the history out.
+// No program may compact a site. There, large changes push the history out. Each is small enough to end within
+// the store's timeout under sanitizers on busy cores.
 void forget_history(store::Store& store) {
   const store::Revision newest = *store.catch_up();
   if (!on_site()) {
     EXPECT_TRUE(store.compact(newest));
     return;
   }
-  const store::Txn large{.then = {store::Put{"ballast", std::string(4 << 20, 'b')}}};
+  const store::Txn large{.then = {store::Put{"ballast", std::string(256 << 10, 'b')}}};
   while (store.range({.key = "ballast", .count_only = true}, newest)) ASSERT_TRUE(store.txn(large));
   EXPECT_TRUE(store.txn({.then = {store::Delete{"ballast"}}}));
 }
