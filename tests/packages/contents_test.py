@@ -75,6 +75,8 @@ class Contents(Consumer):
                 self.assertTrue(guid in pdb.read_bytes())
 
     def check_versions(self, programs, *emulator):
+        # Only clusctl starts cluspreload. console_caller is a sample that compiles alone, and has no options.
+        programs = [each for each in programs if each.stem not in ("cluspreload", "console_caller")]
         self.assertTrue(programs)
         commit = r" \([0-9a-f]{12}\)$" if (ROOT / ".git").exists() else ""
         for program in programs:
@@ -84,8 +86,7 @@ class Contents(Consumer):
         self.check_versions(list(self.unpack("*.tar.gz").glob("bin/*")))
 
     def test_windows_programs_print_version_and_commit(self):
-        programs = self.unpack("*.zip").glob("x64/bin/*.exe")
-        self.check_versions([each for each in programs if each.stem != "cluspreload"], WINE)  # only clusctl starts it
+        self.check_versions(self.unpack("*.zip").glob("x64/bin/*.exe"), WINE)
 
 
 if __name__ == "__main__":
