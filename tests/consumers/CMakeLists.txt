@@ -5,7 +5,8 @@ foreach(way pkg_config find_package fetch_content plain_cmake ctest_example pyte
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/consume.sh ${way} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR} ${CLUSAPI_CCACHE})
   set_tests_properties(consumers.${way} PROPERTIES LABELS "native-only;no-sanitizer" SKIP_RETURN_CODE 77)
 endforeach()
-set_tests_properties(consumers.suite_example PROPERTIES LABELS "long;native-only;no-sanitizer")
-# They compile the whole library, and may run in the background of other tests.
-set_tests_properties(consumers.fetch_content consumers.plain_cmake PROPERTIES
-  LABELS "long;native-only;no-sanitizer" TIMEOUT 7200 PROCESSORS 2 COST 300)
+# They may run in the background of other tests.
+set_tests_properties(consumers.fetch_content consumers.plain_cmake consumers.suite_example PROPERTIES
+  LABELS "long;native-only;no-sanitizer" TIMEOUT 7200)
+# They compile the whole library.
+set_tests_properties(consumers.fetch_content consumers.plain_cmake PROPERTIES PROCESSORS 2 COST 300)
