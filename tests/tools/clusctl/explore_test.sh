@@ -82,15 +82,17 @@ correct_agent_has_no_findings() {
   [[ -z $(find "$temp" -name 'clusctl-*') ]] || fail 'state folders are left'
 }
 
-planned_runs() {
+# plan_runs GROUPS VARIABLE: sets it to their number. Under sanitizers on busy cores, the first run outlasts the default timeout.
+plan_runs() {
   write_cluster "$1"
-  ctl explore "${on_cluster[@]}" --budget 0 -- "$agent" list
-  sed -n 's/.*Skipped: \([0-9]*\)\.$/\1/p' "$out"
+  ctl explore "${on_cluster[@]}" --budget 0 --timeout 600000 -- "$agent" list
+  printf -v "$2" %s "$(sed -n 's/.*Skipped: \([0-9]*\)\.$/\1/p' "$out")"
 }
 
 loop_over_many_groups_needs_no_more_runs() {
   local few many
-  few=$(planned_runs 10) many=$(planned_runs 1000)
+  plan_runs 10 few
+  plan_runs 1000 many
   ((few > 0 && many == few)) || fail "$few runs for 10 groups, $many for 1,000"
   expect_out 'Skipped, because the time budget is exhausted:'
   expect_line '^  OpenClusterGroup: [0-9]+$'
