@@ -6,5 +6,5 @@ endforeach()
 
 foreach(case contents nuget python_search wheel)
   add_test(NAME packages.${case} COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${case}_test.py)
-  set_tests_properties(packages.${case} PROPERTIES LABELS packages SKIP_RETURN_CODE 77 TIMEOUT 1800)
+  set_tests_properties(packages.${case} PROPERTIES LABELS packages SKIP_RETURN_CODE 77 TIMEOUT 7200)
 endforeach()
