@@ -149,7 +149,8 @@ Describe 'a simulated computer' {
 
     It 'runs a job, and leaves no process behind' {
         $job = Invoke-Command -ComputerName NODE3 { $env:COMPUTERNAME, $PID } -AsJob
-        $name, $process = Receive-Job $job -Wait -AutoRemoveJob
+        $name, $process = Receive-Job $job -Wait
+        Remove-Job $job  # On busy cores, -AutoRemoveJob can report that the job is already gone.
         "$($job.Location) $name" | Should -Be 'NODE3 NODE3'
         # A zombie has no memory.
         [Threading.SpinWait]::SpinUntil({ -not (Get-Process -Id $process -ErrorAction Ignore).WorkingSet64 }, 60000) | Should -BeTrue
