@@ -6,6 +6,7 @@
 #include "model/cluster/join_faults.hpp"
 #include "model/cluster/shutdown.hpp"
 #include "model/hosting/reconcile.hpp"
+#include "model/hosting/relived_clock.hpp"
 #include "model/keys.hpp"
 #include "model/state/groups/clock_steps.hpp"
 #include "model/state/groups/group_rows.hpp"
@@ -19,25 +20,6 @@ namespace {
 constexpr char kRejoinInterval[] = "RejoinEvery";
 constexpr Millis kNoComeback = std::numeric_limits<Millis>::max();
 constexpr int kWitnessTriesRelived = 1'000;  // that each use up a fault
-
-// Shows a moment of the past.
-class RelivedClock final : public Clock {
- public:
-  RelivedClock(const Clock& real, Millis at_ms) : real_(real), at_ms_(at_ms) {}
-  Millis now() const override { return at_ms_; }
-  Millis utc_offset() const override { return real_.utc_offset(); }
-
- private:
-  const Clock& real_;
-  const Millis at_ms_;
-};
-
-Context looking_at(const Context& context, const Clock& then) {
-  Context looking{context.store, context.random, then, context.simulation, context.whole};
-  looking.strict = context.strict;
-  looking.only_looks = true;
-  return looking;
-}
 
 // Returns the time of the first try after `end_ms`, of those that follow one at `at_ms` at equal intervals.
 Millis first_try_after(Millis end_ms, Millis at_ms, Millis interval_ms) {

@@ -1,8 +1,10 @@
 #include "model/hosting/settle.hpp"
 
 #include <algorithm>
+#include <map>
 #include <new>
 
+#include "model/hosting/relived_clock.hpp"
 #include "model/keys.hpp"
 #include "model/state/standing.hpp"
 
@@ -12,23 +14,32 @@ namespace {
 constexpr std::size_t kGroupsAtOnce = 128;  // in one transaction
 constexpr int kMomentsRelived = 1'000;      // of a past that nobody has seen; all that is left then happens now
 
-// Tells when deadlines recur faster than this caller applies them, so that it would never catch up with the clock. A jump
-// of the clock does not count as that, because the lag then grows only once.
+// Detects a group whose deadlines recur faster than this caller applies them: it comes up again and again, each time
+// further behind the clock. Many groups that are each late once do not count, nor does a jump of the clock or a retry.
 class LagWatch {
  public:
-  void note(Millis lag_ms) {
-    if (lag_ms < worst_ms_ + kStep_ms) return;
-    worst_ms_ = lag_ms;
-    ++steps_;
+  void note(const Agenda& agenda, Millis due_ms, Millis now_ms) {
+    const Millis lag_ms = now_ms - due_ms;
+    if (lag_ms < kStep_ms) return;
+    for (const std::string& entry : agenda.due_by(due_ms, 1)) {
+      Worst& worst = by_group_[keys::agenda_group(entry)];
+      if (due_ms > worst.due_ms && lag_ms >= worst.lag_ms + kStep_ms) worst = {due_ms, lag_ms, worst.steps + 1};
+      if (worst.steps >= kSteps) keeps_growing_ = true;
+    }
   }
-  bool keeps_growing() const { return steps_ >= kSteps; }
+  bool keeps_growing() const { return keeps_growing_; }
 
  private:
   static constexpr Millis kStep_ms = 250;
   static constexpr int kSteps = 8;
 
-  Millis worst_ms_ = 0;
-  int steps_ = 0;
+  struct Worst {
+    Millis due_ms = 0;
+    Millis lag_ms = 0;
+    int steps = 0;
+  };
+  std::map<std::string, Worst> by_group_;
+  bool keeps_growing_ = false;
 };
 
 }  // namespace
@@ -36,31 +47,39 @@ class LagWatch {
 // Whatever a power failure undoes of it is due again.
 Status settle_groups(Context context, const std::string& cluster_id, const OtherChanges& others) {
   context.only_looks = true;
-  const Millis began_ms =
-      context.clock.now();  // others that recur faster than they are applied must not hold the caller
+  // Where the call stops following the clock, so that what recurs faster than it is applied does not hold the caller.
+  Millis end_ms = context.clock.now();
+  bool relives = true;
   int moments = 0;
   LagWatch lag;
   for (bool more = true; more; ++moments) {
     const Status done = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
       const Millis now_ms = context.clock.now();
-      const Agenda::Next next = Agenda(tx, cluster_id).next(now_ms);
+      const Agenda agenda(tx, cluster_id);
+      const Agenda::Next next = agenda.next(now_ms);
       const bool is_due = next.work == Agenda::Work::Due;
-      if (is_due && next.at_ms > began_ms) lag.note(now_ms - next.at_ms);
-      const bool relives = is_due && moments < kMomentsRelived && !lag.keeps_growing();
+      if (is_due && relives) {
+        if (next.at_ms > end_ms) lag.note(agenda, next.at_ms, now_ms);
+        relives = moments < kMomentsRelived && !lag.keeps_growing();
+        if (!relives) end_ms = now_ms;
+      }
+      const Millis until_ms = is_due && relives ? next.at_ms : std::min(end_ms, now_ms);
       const bool has_backlog = next.work == Agenda::Work::Backlog;
-      more = !has_backlog && others && others(tx, relives ? next.at_ms : std::min(began_ms, now_ms));
+      more = !has_backlog && others && others(tx, until_ms);
       if (more || next.work == Agenda::Work::None || !standing_cluster(tx, cluster_id)) return {};
       tx.leave_durability_to_later();
+      if (is_due && !relives) {
+        const RelivedClock then(context.clock, until_ms);
+        more = Hosting(tx, looking_at(context, then), cluster_id).advance_all(kGroupsAtOnce);
+        return {};
+      }
       Hosting hosting(tx, context, cluster_id);
       if (has_backlog) {
         hosting.work_off_backlog();
         more = true;
         return {};
       }
-      if (next.work == Agenda::Work::ClockSetBack)
-        more = hosting.follow_clock(kGroupsAtOnce);
-      else
-        more = relives ? hosting.advance_first(kGroupsAtOnce) : hosting.advance_all(kGroupsAtOnce);
+      more = is_due ? hosting.advance_first(kGroupsAtOnce) : hosting.follow_clock(kGroupsAtOnce);
       return {};
     });
     if (!done) return done;

@@ -1,0 +1,28 @@
+#pragma once
+// A clock that stands at a moment of the past, so that an overdue change is applied as of that moment. It lives on the
+// stack of one transaction, and borrows the real clock for the time zone.
+#include "base/clock.hpp"
+#include "model/transaction.hpp"
+
+namespace clus::model {
+
+class RelivedClock final : public Clock {
+ public:
+  RelivedClock(const Clock& real, Millis at_ms) : real_(real), at_ms_(at_ms) {}
+  Millis now() const override { return at_ms_; }
+  Millis utc_offset() const override { return real_.utc_offset(); }
+
+ private:
+  const Clock& real_;
+  const Millis at_ms_;
+};
+
+// Returns a context that only does what is due, by the clock `then`, which must outlive it.
+inline Context looking_at(const Context& context, const Clock& then) {
+  Context looking{context.store, context.random, then, context.simulation, context.whole};
+  looking.strict = context.strict;
+  looking.only_looks = true;
+  return looking;
+}
+
+}  // namespace clus::model
