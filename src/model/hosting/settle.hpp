@@ -12,7 +12,8 @@ using OtherChanges = std::function<bool(Transaction&, Millis until_ms)>;
 
 // Works off the backlog. Then applies everything that is due on the agenda, one moment after the other, as if somebody had
 // looked all the time. Each of the `others` comes before the groups of its moment.
-// After 1,000 moments, or when the caller keeps falling behind the clock, all that is still due happens now.
+// After 1,000 moments, or when one group keeps falling behind the clock, the groups that are still due advance as of one
+// last moment, after the `others` up to it.
 Status settle_groups(Context context, const std::string& cluster_id, const OtherChanges& others = {});
 
 // The same after something that has been done, which stays done. What cannot be settled now stays due: the disk is full, or

@@ -1,5 +1,7 @@
 #include "model/hosting/settle.hpp"
 
+#include <utility>
+
 #include "hosted.hpp"
 
 namespace clus::model::test {
@@ -67,10 +69,11 @@ class EndlessRestarts : public SlowCaller {
 TEST_F(EndlessRestarts, do_not_overtake_the_timers_of_nodes) {
   Millis nodes_until_ms = 0;
   settle_slowly(700, 700, [&](Transaction&, Millis until_ms) {
-    nodes_until_ms = until_ms;
-    return false;
+    const bool fires = std::exchange(nodes_until_ms, until_ms) < until_ms;
+    if (fires) clock_.now_ms += 700;
+    return fires;
   });
-  EXPECT_EQ(nodes_until_ms, clock_.now_ms - 700);  // when the last transaction began
+  change([&](Transaction& tx) { EXPECT_EQ(Agenda(tx, cluster_).next(nodes_until_ms + 500).work, Agenda::Work::Due); });
 }
 
 TEST_F(EndlessRestarts, do_not_hold_a_caller_that_is_slower_than_they_are) {
