@@ -37,6 +37,12 @@ include(cmake/layer.cmake)
 
 add_subdirectory(src)
 add_library(clusapi::clusapi ALIAS clusapi)  # its name after find_package(clusapi), too
+if(CLUSAPI_SAMPLES OR CLUSAPI_FUZZ)
+  add_subdirectory(management)
+endif()
+if(CMAKE_SYSTEM_NAME STREQUAL Linux AND (CLUSAPI_SAMPLES OR CLUSAPI_TESTS OR CLUSAPI_FUZZ OR CLUSAPI_BENCH))
+  add_subdirectory(clusnode)
+endif()
 if(CLUSAPI_SAMPLES)
   add_subdirectory(samples)
   add_subdirectory(tools)

@@ -101,9 +101,9 @@ if(TARGET clusapi_net)  # beside the library, which loads it. Nobody links it
 endif()
 if(TARGET clusnode)
   install(TARGETS clusnode RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
-  install(DIRECTORY ${PROJECT_SOURCE_DIR}/src/node/systemd/ DESTINATION lib/systemd/system)
-  install(FILES ${PROJECT_SOURCE_DIR}/src/node/metrics/alerts.yml DESTINATION ${CMAKE_INSTALL_DATADIR}/clusapi/prometheus)
-  install(FILES ${PROJECT_SOURCE_DIR}/src/node/cli/clusnode.bash RENAME clusnode
+  install(DIRECTORY ${PROJECT_SOURCE_DIR}/clusnode/node/systemd/ DESTINATION lib/systemd/system)
+  install(FILES ${PROJECT_SOURCE_DIR}/clusnode/node/metrics/alerts.yml DESTINATION ${CMAKE_INSTALL_DATADIR}/clusapi/prometheus)
+  install(FILES ${PROJECT_SOURCE_DIR}/clusnode/node/cli/clusnode.bash RENAME clusnode
     DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions)
 endif()
 

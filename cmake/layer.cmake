@@ -25,7 +25,7 @@ function(clus_expose original path)
 endfunction()
 
 # clus_layer(<name> SOURCES <files> [USES <libraries>] [HIDES <libraries>])
-# A folder below src/ is one static library clus_<name>. USES is what its headers may include and HIDES what only its
+# A source folder is one static library clus_<name>. USES is what its headers may include and HIDES what only its
 # .cpp files may: a layer sees the headers of its own folder's public neighbours through the link line alone, so a
 # wrong include does not compile (each layer exports exactly its own folder under build/<preset>/layers/<name>).
 function(clus_layer name)

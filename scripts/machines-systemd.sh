@@ -89,7 +89,7 @@ await_systemd() {
 install_units() {
   local units=$folder/$1/systemd/units
   if [[ -e $units/clusnode.service ]]; then return; fi
-  cp "$project"/src/node/systemd/* "$units"
+  cp "$project"/clusnode/node/systemd/* "$units"
   (run "$1" install "$programs/clusnode" /usr/local/bin/clusnode)
   (run "$1" systemctl daemon-reload)
 }

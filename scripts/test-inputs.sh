@@ -40,7 +40,7 @@ find_readers_of_code() {
 # What a stage of the third ring tests that the first two do not. `scripts/test changed` selects it for these files.
 on_windows='@(src|tools|tests)/*@(windows|mingw)* scripts/wine'
 declare -A subjects=(
-  [simulators]='src/@(failover|membership|model|setup|runner/core)/* tests/sim/*'
+  [simulators]='src/@(failover|membership|model|setup)/* clusnode/runner/core/* tests/sim/*'
   [consumers]='src/*CMakeLists.txt src/*.cmake scripts/sqlite-source tests/consumers/*'
   [analyzer]='@(src|tools|samples|include|fuzz)/*.[ch]?(pp)'
   [processes]='src/@(engine|host|model|notify|setup|store|supervisor|api/trace)/* tools/clusctl/@(explore|file)/*
@@ -65,7 +65,7 @@ declare -A subjects=(
     scripts/windows-sdk .gitattributes'
   [packages]='python/* examples/* src/baseline/* scripts/@(package|windows-python|*-dependencies|private-apt.sh)'
   [package-docs]='samples/* examples/* scripts/package tests/host/page_test.sh'
-  [site-docs]='src/node/@(cli|commands|systemd)/* tools/clusctl/role* scripts/machines*'
+  [site-docs]='clusnode/node/@(cli|commands|systemd)/* tools/clusctl/role* scripts/machines*'
   [long-site]='src/@(engine|failover|keeper|membership|model|net|node|runner|setup|store|api/groups)/*
     tools/clusctl/@(health|role|outcomes|wait|*_actions)*
     tests/@(net|node|runner|store/etcd)/* scripts/@(machines*|demo-failover)'

@@ -1,7 +1,7 @@
 # Reads classes.tsv: for each class its name, its members and its methods.
 function Read-Classes {
     $classes = [System.Collections.Generic.List[object]]::new()
-    foreach ($line in (Get-Content -Path $PSScriptRoot/../../src/cim/classes.tsv) -match '^[^#]') {
+    foreach ($line in (Get-Content -Path $PSScriptRoot/../../management/cim/classes.tsv) -match '^[^#]') {
         $name, $kind, $what, $list = $line -split "`t"
         if ($name) {
             $classes.Add([pscustomobject]@{ Name = $name; Members = @(); Methods = @() })

@@ -6,7 +6,7 @@
 namespace clus::launch {
 namespace {
 
-// src/preload/hooks.cpp reads the variable. Its value keeps it from affecting a child that another thread starts.
+// management/preload/hooks.cpp reads the variable. Its value keeps it from affecting a child that another thread starts.
 HMODULE load_hooks_for_children(const std::string& file) {
   constexpr wchar_t kVariable[] = L"CLUSCTL_FIXTURE_PROCESS";
   SetEnvironmentVariableW(kVariable, std::to_wstring(GetCurrentProcessId()).c_str());

@@ -28,7 +28,7 @@ struct ChildSetup {
 };
 
 // Returns what gives programs our libraries. On Linux it creates `link_folder`, which the caller must not delete while
-// such a program runs: another user could create that path again. On Windows the caller also preloads (src/preload).
+// such a program runs: another user could create that path again. On Windows the caller also preloads (management/preload).
 ChildSetup prepare_children(const Installation& installation, const std::string& link_folder);
 
 // Returns what a program on a simulated computer gets in addition to CLUSAPI_COMPUTER_NAME.

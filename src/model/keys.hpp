@@ -24,7 +24,7 @@
 //   site/arrived/<NODE>                 the same record, written with it, which stays
 //   site/shift/<NODE>                   the last shift of that machine's runner, see state/nodes/shifts.hpp
 //   site/pulse/<NODE>                   the last renewal of that shift; only in etcd, not in the copies
-//   site/lock/<name>                    the shift that may run an address, a name or a program, see src/runner/core/locks.hpp
+//   site/lock/<name>                    the shift that may run an address, a name or a program, see clusnode/runner/core/locks.hpp
 //   site/interfaces/<NODE>              the interfaces that the machine has
 //   site/readiness/<NODE>               what its runner could not start, see state/nodes/readiness.hpp
 //   site/fence/<NODE>                   the last request to power that machine off, see state/nodes/fences.hpp

@@ -7,14 +7,16 @@ from manual import ROOT, Page, pages
 # The name of a Win32 code
 NAME = r"\b(?:ERROR|RPC_[SX]|EPT_S|DNS_ERROR|CO_E)_[A-Z0-9_]+\b|\bWAIT_TIMEOUT\b"
 NUMBER = r"0x[0-9A-F]+|\d+"
+PRODUCT = "src management clusnode"
 
 
-def read(folder, *patterns):
-    return "\n".join(path.read_text(encoding="utf-8") for each in patterns for path in (ROOT / folder).rglob(each))
+def read(folders, *patterns):
+    paths = [path for folder in folders.split() for each in patterns for path in (ROOT / folder).rglob(each)]
+    return "\n".join(path.read_text(encoding="utf-8") for path in paths)
 
 
 HEADER = read("include", "*.h")
-SOURCES = re.sub(r"//.*", "", read("src", "*.cpp", "*.hpp") + read("src/api", "*.inc"))
+SOURCES = re.sub(r"//.*", "", read(PRODUCT, "*.cpp", "*.hpp") + read("src/api", "*.inc"))
 REFUSALS = read("src", "refusals.hpp")
 ERRORS_PAGE = Page.read(ROOT / "docs/reference/errors.md")
 PHASES = {name: int(number) for name, number in re.findall(r"\bClusterSetupPhase(\w+) *= *(\d+)", HEADER)}
@@ -44,7 +46,7 @@ def errors_in_use():
 
 def codes_of_runners():
     """Returns the codes that the drivers give, and no function of the library."""
-    given = re.findall(r"from_win32\((\d+)\)", read("src/runner", "*.cpp", "*.hpp"))
+    given = re.findall(r"from_win32\((\d+)\)", read("clusnode/runner", "*.cpp", "*.hpp"))
     return set(map(int, given)) - set(errors_in_use().values())
 
 

@@ -8,8 +8,8 @@ WIDTH = 120
 
 
 def source_files():
-    folders = ("bench", "cmake", "examples", "include", "powershell", "python", "samples", "scripts", "src", "tests",
-               "tools")
+    folders = ("bench", "clusnode", "cmake", "examples", "include", "management", "powershell", "python", "samples",
+               "scripts", "src", "tests", "tools")
     return [path for folder in folders for path in (ROOT / folder).rglob("*")
             if path.is_file() and not {"bin", "obj", "node_modules"} & set(path.relative_to(ROOT).parts)]
 

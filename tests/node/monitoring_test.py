@@ -10,7 +10,7 @@ from machines import PROJECT, MachinesTest, main, soon
 from real_cluster import ADDRESS, CORE, RealCluster
 from web import CURL
 
-ALERTS = PROJECT / "src/node/metrics/alerts.yml"
+ALERTS = PROJECT / "clusnode/node/metrics/alerts.yml"
 
 
 class Monitoring(RealCluster):

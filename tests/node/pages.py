@@ -26,7 +26,7 @@ def commands_in(steps):
 
 class PageTest(SystemdTest):
     def install(self, machine, packages):
-        for unit in (PROJECT / "src/node/systemd").iterdir():
+        for unit in (PROJECT / "clusnode/node/systemd").iterdir():
             shutil.copy(unit, self.file(machine, "/systemd/units"))
         self.on(machine, f"install {BIN}/clusnode /usr/local/bin/clusnode")
         for package, name in (("etcd-server", "etcd"), ("nginx", "nginx")):

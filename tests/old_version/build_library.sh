@@ -19,7 +19,7 @@ targets=clusapi programs=OFF
 if [ -e "$folder/source/src/net/module" ]; then  # with which it reaches a site, and the daemon of such a site
   targets="clusapi clusapi_net clusnode" programs=ON
 fi
-if [ -e "$folder/source/src/runner" ]; then  # which make a real cluster
+if [ -e "$folder/source/src/runner" ] || [ -e "$folder/source/clusnode" ]; then  # which make a real cluster
   targets="$targets clusctl create_cluster"
 fi
 # Few large sources, hardly optimised: headers take most of the time.

@@ -48,7 +48,7 @@ class Stages(unittest.TestCase):
         rings = self.stages() + self.stages("wider")
         self.assertEqual(self.affected_by("tools/clusctl/ui/page/app.js"), rings + ["more-wine", "more-browser"])
         self.assertEqual(self.affected_by("src/api/registry/key.cpp"), rings + ["analyzer", "asan"])
-        for name, stage in (("tests/sim/world.cpp", "simulators"), ("src/runner/core/shift.cpp", "simulators"),
+        for name, stage in (("tests/sim/world.cpp", "simulators"), ("clusnode/runner/core/shift.cpp", "simulators"),
                             ("src/engine/engine.cpp", "long-site"), ("src/base/text.cpp", "release")):
             self.assertIn(stage, self.affected_by(name), name)
         self.assertEqual(self.affected_by("cmake/sqlite.cmake"), self.stages("all"))

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Puts ten faults, one at a time, into a copy of the code, and expects the simulator alone to catch each. Those of the world
-# `setup` are in src/membership and src/setup, those of `reports` in src/failover, and those of `shifts` in src/runner/core.
+# `setup` are in src/membership and src/setup, those of `reports` in src/failover, and those of `shifts` in clusnode/runner/core.
 # Those of `members` are in the derivation of src/membership.
 #   faults.sh SOURCE_DIR WORK_DIR [WORLD [SEEDS]]
 set -euo pipefail
@@ -40,22 +40,22 @@ faults_of_reports=(
   'move of a stuck group not given up|src/failover/planner.cpp|    if (place.is_moving() && !may_leave) give_up(group_);|'
 )
 faults_of_shifts=(
-  'start without its lock|src/runner/core/foreman.cpp|claim->kind == Hands::Claim::Kind::Granted|claim->kind != Hands::Claim::Kind::Refused'
-  'lock freed before the stop is confirmed|src/runner/core/foreman.cpp|outcome, run.state == State::Absent)|outcome, run.state != State::Running)'
-  'lock of an open shift taken|src/runner/core/locks.cpp|is_open \|\| !has_outlasted|!has_outlasted'
-  'lock that lingers taken|src/runner/core/locks.cpp|if (lock.watchdog_ms == 0) return false;|'
-  'late freeing not guarded|src/runner/core/locks.cpp|.guards = {{.key = key, .number = lock.revision}}, .then|.then'
-  'hold time counted from the answer|src/runner/core/tenure.cpp|std::max(until_ms_, renewal.until_ms)|now_ms + pulse_.hold_ms'
-  'refused renewal taken for one|src/runner/core/tenure.cpp|if (!result.succeeded) {|if (false) {'
-  'shorter hold time told at once|src/runner/core/tenure.cpp|pulse_.hold_ms = asked_until_ms_ - now_ms;|pulse_.hold_ms = hold_ms;'
-  'closed without a margin|src/runner/core/closer.cpp|pulse->hold_ms + margin_ms(pulse->hold_ms)|pulse->hold_ms'
-  'closing not guarded|src/runner/core/closer.cpp|    closing.txn.guards.push_back({.key = key, .number = seen.revision});|'
-  'locks freed before the power is off|src/runner/core/fences.cpp|  return Attempt{|  for (const Lock& lock : view.locks_of(machine)) (void)free_lock(store_, lock); return Attempt{'
-  'locks read after the power was off|src/runner/core/fences.cpp|lock : attempt.locks|lock : view->locks_of(attempt.machine)'
-  'fence decided alone|src/runner/core/fences.cpp|row->fence.stage == Stage::Begun \|\| row|row'
-  'fence decided on an old view|src/runner/core/fences.cpp|  guards.push_back(unchanged_since(view, all_fences()));|'
-  'failed fence taken for harmless|src/runner/core/fences.cpp|  if (fence.stage == Stage::Begun) fence.is_in_doubt = true;|'
-  'voter that is off counted|src/runner/core/fences.cpp|voters.is_up(voter) && |'
+  'start without its lock|clusnode/runner/core/foreman.cpp|claim->kind == Hands::Claim::Kind::Granted|claim->kind != Hands::Claim::Kind::Refused'
+  'lock freed before the stop is confirmed|clusnode/runner/core/foreman.cpp|outcome, run.state == State::Absent)|outcome, run.state != State::Running)'
+  'lock of an open shift taken|clusnode/runner/core/locks.cpp|is_open \|\| !has_outlasted|!has_outlasted'
+  'lock that lingers taken|clusnode/runner/core/locks.cpp|if (lock.watchdog_ms == 0) return false;|'
+  'late freeing not guarded|clusnode/runner/core/locks.cpp|.guards = {{.key = key, .number = lock.revision}}, .then|.then'
+  'hold time counted from the answer|clusnode/runner/core/tenure.cpp|std::max(until_ms_, renewal.until_ms)|now_ms + pulse_.hold_ms'
+  'refused renewal taken for one|clusnode/runner/core/tenure.cpp|if (!result.succeeded) {|if (false) {'
+  'shorter hold time told at once|clusnode/runner/core/tenure.cpp|pulse_.hold_ms = asked_until_ms_ - now_ms;|pulse_.hold_ms = hold_ms;'
+  'closed without a margin|clusnode/runner/core/closer.cpp|pulse->hold_ms + margin_ms(pulse->hold_ms)|pulse->hold_ms'
+  'closing not guarded|clusnode/runner/core/closer.cpp|    closing.txn.guards.push_back({.key = key, .number = seen.revision});|'
+  'locks freed before the power is off|clusnode/runner/core/fences.cpp|  return Attempt{|  for (const Lock& lock : view.locks_of(machine)) (void)free_lock(store_, lock); return Attempt{'
+  'locks read after the power was off|clusnode/runner/core/fences.cpp|lock : attempt.locks|lock : view->locks_of(attempt.machine)'
+  'fence decided alone|clusnode/runner/core/fences.cpp|row->fence.stage == Stage::Begun \|\| row|row'
+  'fence decided on an old view|clusnode/runner/core/fences.cpp|  guards.push_back(unchanged_since(view, all_fences()));|'
+  'failed fence taken for harmless|clusnode/runner/core/fences.cpp|  if (fence.stage == Stage::Begun) fence.is_in_doubt = true;|'
+  'voter that is off counted|clusnode/runner/core/fences.cpp|voters.is_up(voter) && |'
 )
 faults_of_members=(
   'tie ignores the owner of the witness|src/membership/derive.cpp|is_able && each.has_witness_owner|false'
@@ -87,7 +87,7 @@ replace() {
 }
 
 mkdir -p "$tree"
-for part in CMakeLists.txt CMakePresets.json LICENSE vcpkg.json cmake fuzz src include tests scripts exports.def; do
+for part in CMakeLists.txt CMakePresets.json LICENSE vcpkg.json cmake clusnode fuzz src include tests scripts exports.def; do
   mkdir -p "$tree"
   rm -rf "${tree:?}/$part"
   cp -a "$source/$part" "$tree/$part"

@@ -14,7 +14,7 @@ import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 CLUSCTL = pathlib.Path(os.environ["CLUSAPI_BUILD"]).absolute() / "bin/clusctl.exe"
-CLASSES = re.findall(r"(?m)^MSCluster_\w+", (ROOT / "src/cim/classes.tsv").read_text())
+CLASSES = re.findall(r"(?m)^MSCluster_\w+", (ROOT / "management/cim/classes.tsv").read_text())
 PYTHON = subprocess.check_output([ROOT / "scripts/windows-python"], text=True).strip()
 PWSH = "& $PSHOME/pwsh.exe -NoProfile -File"
 CLIENTS = {"cscript": "cscript //nologo client.vbs", "pywin32": f"& 'Z:{PYTHON}' client.py", "go": "./client.exe",

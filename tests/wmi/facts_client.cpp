@@ -10,7 +10,7 @@
 #include <cstdio>
 #include <string>
 
-#include "../../src/wmi/mi/abi.hpp"
+#include "../../management/wmi/mi/abi.hpp"
 
 namespace {
 

@@ -1,4 +1,4 @@
-"""Compares src/wmi/mi/abi.hpp with mi.h of the Windows SDK: constants, layouts and the parameters of each function."""
+"""Compares management/wmi/mi/abi.hpp with mi.h of the Windows SDK: constants, layouts and the parameters of each function."""
 import pathlib
 import re
 import subprocess
@@ -6,7 +6,7 @@ import tempfile
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-OURS = ROOT / "src/wmi/mi/abi.hpp"
+OURS = ROOT / "management/wmi/mi/abi.hpp"
 SDK = pathlib.Path(subprocess.check_output([ROOT / "scripts/windows-sdk"], text=True).strip())
 THEIRS = re.sub(r"/\*.*?\*/", "", next(SDK.glob("include/um/[Mm][Ii].h")).read_text(errors="replace"), flags=re.S)
 HANDLES = {name: "Options" for name in ("OperationOptions", "DestinationOptions", "SubscriptionDeliveryOptions")}

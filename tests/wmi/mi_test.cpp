@@ -4,7 +4,7 @@
 
 #include <future>
 
-#include "../../src/wmi/mi/abi.hpp"
+#include "../../management/wmi/mi/abi.hpp"
 
 namespace clus::wmi::mi {
 namespace {

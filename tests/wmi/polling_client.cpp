@@ -8,7 +8,7 @@
 #include <cstring>
 #include <utility>
 
-#include "../../src/wmi/mi/abi.hpp"
+#include "../../management/wmi/mi/abi.hpp"
 #include "heap.hpp"
 
 namespace {

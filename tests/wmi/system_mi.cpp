@@ -1,5 +1,5 @@
 // Plays the mi.dll of Windows, which Wine lacks. An operation returns its namespace in its handle.
-#include "../../src/wmi/mi/abi.hpp"
+#include "../../management/wmi/mi/abi.hpp"
 
 using namespace clus::wmi::mi;
 

@@ -3,7 +3,7 @@
 
 namespace clusctl {
 
-// The hidden command that src/preload/power_posix.c runs in place of a shutdown program.
+// The hidden command that management/preload/power_posix.c runs in place of a shutdown program.
 Command power_command();
 
 }  // namespace clusctl

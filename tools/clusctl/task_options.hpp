@@ -1,5 +1,5 @@
 #pragma once
-// What the commands share that perform a task of src/tasks.
+// What the commands share that perform a task of management/tasks.
 #include "command.hpp"
 #include "tasks/task.hpp"
 

@@ -9,7 +9,7 @@ using System.Threading;
 
 namespace Microsoft.FailoverClusters.PowerShell.Cim;
 
-/// <summary>The native engine of the namespace. src/cim/requests.cpp has its operations.</summary>
+/// <summary>The native engine of the namespace. management/cim/requests.cpp has its operations.</summary>
 internal static class Engine
 {
     private const string Name = "clusapi-cim";

@@ -4,7 +4,7 @@ using System.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell.Cim;
 
-/// <summary>The classes of src/cim/classes.tsv. Names of classes, members and methods ignore case.</summary>
+/// <summary>The classes of management/cim/classes.tsv. Names of classes, members and methods ignore case.</summary>
 internal static partial class Schema
 {
     internal const string Namespace = @"root\MSCluster";

@@ -18,7 +18,7 @@ public sealed class GetClusterQuorumCommand : ClusterObjectCommand
 [OutputType(typeof(ClusterQuorumSettings))]
 public sealed class SetClusterQuorumCommand : ClusterObjectCommand
 {
-    /// <summary>WitnessRequest::Kind of src/tasks/witness.hpp.</summary>
+    /// <summary>WitnessRequest::Kind of management/tasks/witness.hpp.</summary>
     private enum Witness { None, Resource, FileShare, Cloud }
 
     [Parameter]

@@ -9,10 +9,10 @@ using System.Xml.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Error::Kind of src/client/error.hpp.</summary>
+/// <summary>Error::Kind of management/client/error.hpp.</summary>
 internal enum TaskError { Call, Argument, Refused, NotFound, Cancelled, UnconfiguredNetwork, RejectedNode, AddressInUse, AddressOnNoNetwork, WitnessNotCreated, WitnessNotStarted }
 
-/// <summary>Performs a task of src/tasks, which has all its rules. src/cim/task_requests.cpp lists the names and arguments.</summary>
+/// <summary>Performs a task of management/tasks, which has all its rules. management/cim/task_requests.cpp lists the names and arguments.</summary>
 internal sealed class ClusterTask(Connection? connection, PSCmdlet? cmdlet = null, SetupBar? bar = null)
 {
     private ExceptionDispatchInfo? interruption;

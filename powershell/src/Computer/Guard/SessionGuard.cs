@@ -9,7 +9,7 @@ namespace Microsoft.FailoverClusters.PowerShell.Computers;
 /// <summary>
 /// Keeps the commands of a session from changing the host, on which the session really runs.
 /// It judges what PowerShell's command lookup has found. So stubs and mocks win, while aliases and qualified names are no way around.
-/// On Windows, src/preload/node/session.hpp covers programs and direct calls of the registry and service functions.
+/// On Windows, management/preload/node/session.hpp covers programs and direct calls of the registry and service functions.
 /// </summary>
 public static class SessionGuard
 {

@@ -2,7 +2,7 @@
 // Warns when a program connects to root\MSCluster while our WMI is off.
 //
 // COM clients, scripts and System.Management all connect through IWbemLocator::ConnectServer. One slot in the method
-// table of the system's locator changes, and each call goes on unchanged. For MI, it is the table of the system's sessions. So this needs no binary of src/wmi.
+// table of the system's locator changes, and each call goes on unchanged. For MI, it is the table of the system's sessions. So this needs no binary of management/wmi.
 #include <windows.h>
 
 #include <string_view>

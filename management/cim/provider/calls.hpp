@@ -1,8 +1,8 @@
 #pragma once
 // The C API for the provider. What it raises is also a Failure.
 //
-// src/client lets each binary define how an error is raised, and calls.cpp does so for this one. Its exception is both
-// a client::Error, which src/tasks catches to roll back, and a Failure, which the front ends catch.
+// management/client lets each binary define how an error is raised, and calls.cpp does so for this one. Its exception is both
+// a client::Error, which management/tasks catches to roll back, and a Failure, which the front ends catch.
 #include "cim/instance.hpp"
 #include "tasks/task.hpp"
 

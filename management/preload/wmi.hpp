@@ -1,5 +1,5 @@
 #pragma once
-// Which of the system's WMI libraries are replaced by those of src/wmi.
+// Which of the system's WMI libraries are replaced by those of management/wmi.
 #include "preload/files.hpp"
 
 namespace clus::preload {

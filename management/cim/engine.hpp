@@ -5,7 +5,7 @@
 //   - Each function opens the cluster for itself, may be called from any thread, and throws a Failure.
 //   - A path is an instance of which only the keys count.
 //
-//   COM, scripting and MI (src/wmi) --.                .--> wql/       parses queries and paths
+//   COM, scripting and MI (management/wmi) --.                .--> wql/       parses queries and paths
 //                                     +--> engine.hpp -+--> schema     the classes of the two tables
 //   PowerShell (requests.cpp) --------'                '--> provider/  reads and changes the cluster
 //

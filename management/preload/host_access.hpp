@@ -1,5 +1,5 @@
 #pragma once
-// Decides whether a request may change the host. The hooks and src/wmi share this rule.
+// Decides whether a request may change the host. The hooks and management/wmi share this rule.
 //
 // A request is meant for a simulated computer if it names one, even the program's own node, or if the process belongs to
 // a PowerShell session on one. Such a request may change the host only as far as CLUSAPI_ALLOW_ON_HOST lists its subject

@@ -5,7 +5,7 @@
 // and polls `is_cancelled` on it. Cancelling ends the wait, but not the operation.
 //
 // A method is a line in classes.tsv and a MethodBody in one of the lists below. A body only translates arguments; steps
-// that clusctl or a cmdlet also needs belong in src/tasks.
+// that clusctl or a cmdlet also needs belong in management/tasks.
 #include "cim/provider/subject.hpp"
 
 namespace clus::cim {

@@ -26,7 +26,7 @@ target_link_libraries(clus_cim_engine PUBLIC clus_cim clus_tasks PRIVATE deps::j
 add_library(clusapi_cim MODULE)
 target_link_libraries(clusapi_cim PRIVATE clus_cim_engine clusapi)
 set_target_properties(clusapi_cim PROPERTIES OUTPUT_NAME clusapi-cim LINKER_LANGUAGE CXX)
-if(WIN32)  # src/wmi adds its front ends and exports
+if(WIN32)  # management/wmi adds its front ends and exports
   set_target_properties(clusapi_cim PROPERTIES PREFIX "")
   clus_windows_binary(clusapi_cim "The WMI namespace of simulated clusters")
 else()
