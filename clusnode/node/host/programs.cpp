@@ -5,15 +5,19 @@
 #include <unistd.h>
 
 #include "node/refusal.hpp"
+#include "runner/permissions/json_file.hpp"
+#include "runner/permissions/rules_file.hpp"
 
 namespace clus::node {
 namespace {
 
 nlohmann::json read_configuration(const Files& files) {
-  auto found = nlohmann::json::parse(read_file(files.configuration()).value_or("{}"), nullptr, false);
-  if (!found.is_object())
-    throw Refusal(files.configuration().string() + " is not a JSON object in UTF-8. Correct or remove it.");
-  return found;
+  const std::string file = files.configuration().string(), text = read_file(files.configuration()).value_or("{}");
+  const auto found = runner::parse_json_file(text);
+  if (!found) throw Refusal(file + " is not valid. " + in_words(found.error()) + " Correct or remove it.");
+  if (!found->is_object()) throw Refusal(file + " is not a JSON object. Correct or remove it.");
+  if (runner::has_comments(text)) throw Refusal(file + " has comments, which rewriting it would lose. Remove them.");
+  return *found;
 }
 
 gid_t group_id(const std::string& name) {

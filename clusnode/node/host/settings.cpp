@@ -6,6 +6,7 @@
 
 #include "base/ip_address.hpp"
 #include "node/refusal.hpp"
+#include "runner/permissions/json_file.hpp"
 
 namespace clus::node {
 
@@ -34,11 +35,12 @@ std::optional<Settings> find_settings(const Files& files) {
   if (!text) return std::nullopt;
   const std::string damaged =
       files.settings().string() + " is damaged. Correct it, or replace this machine like a lost one.";
+  const auto json = runner::parse_json_file(*text);
+  if (!json) throw Refusal(damaged + " " + in_words(json.error()));
   try {
-    const auto json = nlohmann::json::parse(*text);
-    if (json.at("format") != Settings().format)
+    if (json->at("format") != Settings().format)
       throw Refusal(files.settings().string() + " was written by a newer clusnode.");
-    auto settings = json.get<Settings>();
+    auto settings = json->get<Settings>();
     if (settings.roster.voters().empty()) throw Refusal(damaged);
     return settings;
   } catch (const nlohmann::json::exception& e) {

@@ -6,6 +6,7 @@
 #include "node/commands/steps.hpp"
 #include "node/host/settings.hpp"
 #include "node/site/etcd_admin.hpp"
+#include "runner/permissions/json_file.hpp"
 
 namespace clus::node {
 namespace {
@@ -74,8 +75,8 @@ config::Endpoint metrics_endpoint(const Files& files, const std::string& text) {
 std::string wanted_metrics_address(const Files& files) {
   const auto text = read_file(metrics_file(files));
   try {
-    return text ? nlohmann::json::parse(*text).at("listen").get<std::string>() : std::string();
-  } catch (const nlohmann::json::exception&) {
+    return text ? must(runner::parse_json_file(*text)).at("listen").get<std::string>() : std::string();
+  } catch (const std::exception&) {
     throw Refusal(metrics_file(files).string() +
                   " is damaged. \"clusnode metrics --listen\" or \"--off\" replaces it.");
   }

@@ -1,11 +1,11 @@
 #include "runner/permissions/fence_file.hpp"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 #include <stdexcept>
 
 #include "base/cause.hpp"
 #include "base/text.hpp"
+#include "runner/permissions/json_file.hpp"
 #include "runner/permissions/programs.hpp"
 #include "runner/permissions/rules_file.hpp"
 
@@ -94,7 +94,7 @@ FenceEntries fence_entries_in(const nlohmann::json& all) {
 
 Result<FenceEntries> read_fence_file(const std::filesystem::path& file) {
   using std::filesystem::perms;
-  const auto text = read_rules_text(file);
+  const auto text = read_rules_text(file, kMostJsonFileBytes + 1);
   if (text.error() == Error::FileNotFound) return FenceEntries();
   if (!text) return text.error();
   if (std::error_code gone; (status(file, gone).permissions() & (perms::group_all | perms::others_all)) != perms::none)
@@ -102,12 +102,10 @@ Result<FenceEntries> read_fence_file(const std::filesystem::path& file) {
   const auto refuse = [&](const std::string& why) {
     return cause::keep(Error::BadConfiguration, file.string() + " is not valid. " + why);
   };
+  const auto json = parse_json_file(*text);
+  if (!json) return refuse(std::string(cause::kept_for(json.error())));
   try {
-    return fence_entries_in(nlohmann::json::parse(*text, nullptr, true, true));
-  } catch (const nlohmann::json::parse_error& error) {
-    return refuse("It has a JSON syntax error at byte " + std::to_string(error.byte) + ".");
-  } catch (const nlohmann::json::exception&) {
-    return refuse("It has a number that is too large.");
+    return fence_entries_in(*json);
   } catch (const std::invalid_argument& error) {
     return refuse(error.what());
   }

@@ -287,14 +287,16 @@ Result<Rules> parse_rules(std::string_view text, const std::string& file) {
                                (fault->path.empty() ? "the file" : fault->path) + ' ' + fault->what + '.'));
 }
 
-Result<std::string> read_rules_text(const std::filesystem::path& file) {
+Result<std::string> read_rules_text(const std::filesystem::path& file, std::size_t most_bytes) {
   if (const auto flaw = flaw_of_path(file))
     return cause::keep(flaw->is_missing ? Error::FileNotFound : Error::AccessDenied, flaw->why);
   std::ifstream stream;
   if (std::error_code none; is_regular_file(file, none)) stream.open(file, std::ios::binary);
   if (!stream.is_open())
     return cause::keep(Error::AccessDenied, file.string() + " is not a file that this user can read.");
-  return std::string(std::istreambuf_iterator<char>(stream), {});
+  std::string text;
+  for (std::istreambuf_iterator<char> at(stream), end; at != end && text.size() < most_bytes; ++at) text += *at;
+  return text;
 }
 
 std::string text_of(const Rules& rules) {

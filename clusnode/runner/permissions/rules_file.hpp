@@ -13,7 +13,7 @@ namespace clus::runner {
 Result<Rules> parse_rules(std::string_view text, const std::string& file);
 
 // FileNotFound; AccessDenied: others can change the file, or it cannot be read. Each has a cause.
-Result<std::string> read_rules_text(const std::filesystem::path& file);
+Result<std::string> read_rules_text(const std::filesystem::path& file, std::size_t most_bytes = std::string::npos);
 
 // parse_rules() returns the same rules of it.
 std::string text_of(const Rules& rules);

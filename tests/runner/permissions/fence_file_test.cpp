@@ -32,6 +32,21 @@ TEST(FenceFile, WithAnErrorIsRefusedWithoutQuotingAValue) {
   }
 }
 
+TEST(FenceFile, IsRefusedWithARepeatedKeyOrPastItsLimits) {
+  const OwnFolder folder;
+  const std::string entry = R"("n1": {"agent": "x", "options": {}})";
+  const std::map<std::string, std::string> texts{
+      {"On line 2, n1 is a duplicate; the first is on line 1.", '{' + entry + ",\n" + entry + '}'},
+      {"n1.options.plug is a duplicate", R"({"n1": {"agent": "x", "options": {"plug": 1, "plug": 2}}})"},
+      {"nested too deeply", std::string(200'000, '[')},
+      {"larger than 1 MiB", "{}" + std::string(1 << 20, ' ')}};
+  for (const auto& [words, text] : texts) {
+    EXPECT_EQ(read_fence_file(folder.file("f", text, 0600)).error(), Error::BadConfiguration) << words;
+    EXPECT_NE(cause::kept_for(Error::BadConfiguration).find(words), std::string::npos) << words;
+  }
+  EXPECT_TRUE(read_fence_file(folder.file("f", "{ // rack 1\n" + entry + ",}", 0600)));
+}
+
 TEST(FenceFile, NeedsNoDeviceToKeepAFailedStopFromBeingFenced) {
   const OwnFolder folder;
   EXPECT_EQ(*read_fence_file(folder.file("f", R"({"n1": {"after_failed_stop": false}})", 0600)),
