@@ -55,6 +55,7 @@ faults_of_shifts=(
   'fence decided alone|clusnode/runner/core/fences.cpp|row->fence.stage == Stage::Begun \|\| row|row'
   'fence decided on an old view|clusnode/runner/core/fences.cpp|  guards.push_back(unchanged_since(view, all_fences()));|'
   'failed fence taken for harmless|clusnode/runner/core/fences.cpp|  if (fence.stage == Stage::Begun) fence.is_in_doubt = true;|'
+  'lease of the next boot ended|clusnode/runner/core/fences.cpp| \|\| pulse->shift.id != attempt.target_shift|'
   'voter that is off counted|clusnode/runner/core/fences.cpp|voters.is_up(voter) && |'
 )
 faults_of_members=(

@@ -346,6 +346,7 @@ class Process final : public runner::Hands, public std::enable_shared_from_this<
   }
 
   void finish_fence(const runner::Fences::Attempt& attempt) {
+    if (const auto last = fences_.last_renewal(attempt); last && *last) (void)fences_.end_lease(**last);
     if (!fences_.finish(attempt, 0)) return later(300, [this, attempt] { finish_fence(attempt); });
     executing_.erase(attempt.machine);
   }

@@ -13,7 +13,6 @@ namespace clus::node {
 namespace {
 
 constexpr Millis kBetweenDeviceChecks_ms = 60'000;
-constexpr unsigned kDenialsOfWrongDevice = 2;  // one may come from a machine that has just lost its power
 
 }  // namespace
 
@@ -55,13 +54,13 @@ std::string DeviceWatch::mistake() {
 
 bool DeviceWatch::is_wrong(const std::string& machine, const runner::FenceDevice& device) {
   const std::lock_guard lock(mutex_);
-  return watched(mark_of(machine, device)).check.denials >= kDenialsOfWrongDevice;
+  return watched(mark_of(machine, device)).check.is_wrong;
 }
 
 void DeviceWatch::note_wrong(const std::string& machine, const runner::FenceDevice& device) {
   const std::lock_guard lock(mutex_);
   const Path mark = mark_of(machine, device);
-  record(mark, {kWrongDevice, kDenialsOfWrongDevice});
+  record(mark, {kWrongDevice, true});
   watched(mark).is_overruled = watched(mark).checking.valid();
 }
 
@@ -106,7 +105,7 @@ Path DeviceWatch::mark_of(const std::string& machine, const runner::FenceDevice&
 DeviceWatch::Watched& DeviceWatch::watched(const Path& mark) {
   const auto [found, is_new] = watched_.try_emplace(mark, Watched{});
   if (std::error_code ignored; is_new && exists(mark, ignored))
-    found->second.check = {kWrongDevice, kDenialsOfWrongDevice};
+    found->second.check = {kWrongDevice, true};
   return found->second;
 }
 
@@ -114,7 +113,7 @@ void DeviceWatch::record(const Path& mark, const Check& check) try {
   watched(mark).check = check;
   watched(mark).works = check.trouble.empty();
   watched(mark).due_ms = boot_ms() + (check.trouble.empty() ? kBetweenDeviceChecks_ms : kAfterDeviceTrouble_ms);
-  if (check.denials < kDenialsOfWrongDevice) {
+  if (!check.is_wrong) {
     remove(mark);
     return;
   }
@@ -136,10 +135,10 @@ void DeviceWatch::tend(const std::string& machine, const runner::FenceDevice& de
 DeviceWatch::Check DeviceWatch::check(const std::string& machine, const runner::FenceDevice& device, Check last) {
   try {
     if (must(read_roster(site_.origin())).find(machine) == nullptr) return {"It is not a machine of the site."};
-    const bool was_alive = site_.is_alive(machine);
     if (is_powered_on(device)) return {};
-    if (was_alive && site_.is_alive(machine)) return {kWrongDevice, last.denials + 1};
-    return last.denials < kDenialsOfWrongDevice ? Check{} : Check{kWrongDevice, last.denials};
+    // It is asked again, because the machine may have booted since.
+    const bool is_wrong = last.is_wrong || (site_.renews_heartbeat(machine) && !is_powered_on(device));
+    return is_wrong ? Check{kWrongDevice, true} : Check{};
   } catch (const Refusal& refusal) {
     last.trouble = log_and_summarize(refusal);
     return last;

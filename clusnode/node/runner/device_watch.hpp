@@ -40,7 +40,7 @@ class DeviceWatch {
  private:
   struct Check {
     std::string trouble{};
-    unsigned denials = 0;  // in a row: the device said "off" while the machine ran
+    bool is_wrong = false;
   };
 
   struct Watched {

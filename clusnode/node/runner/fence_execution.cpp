@@ -5,13 +5,12 @@
 #include "base/log.hpp"
 #include "model/hosting/group_history.hpp"
 #include "node/host/lease_clock.hpp"
-#include "node/host/process.hpp"
 #include "node/runner/fence_agent.hpp"
 
 namespace clus::node {
 namespace {
 
-constexpr std::chrono::seconds kHeartbeatEnds{10};
+constexpr Millis kBetweenLeasePolls_ms = 250;
 constexpr Millis kLeaseEnds_ms = model::kLongestHold_ms + 10'000;
 constexpr int kTriesToPowerOn = 3;
 
@@ -50,25 +49,34 @@ class FenceExecution {
     return must(attempt);
   }
 
+  // The machine may have been the leader of etcd, so any request can fail. A longer outage ends this process.
   model::Fence finish(const runner::Fences::Attempt& attempt, const runner::FenceDevice& device) {
-    const bool is_silent = soon(kHeartbeatEnds, [&] { return !is_alive(); });
-    for (const Millis last_ms = boot_ms() + kLeaseEnds_ms; is_silent && boot_ms() < last_ms;) {
-      if (const auto done = fences_.finish(attempt, site_.context().clock.now())) return *done;
-      std::this_thread::sleep_for(std::chrono::milliseconds(250));
+    for (;; std::this_thread::sleep_for(std::chrono::milliseconds(kBetweenLeasePolls_ms))) {
+      try {
+        if (!await_silence(attempt)) break;
+        return must(fences_.finish(attempt, site_.context().clock.now()));
+      } catch (const Refusal& refusal) {
+        log::debug(refusal.what());
+      }
     }
     devices_.note_wrong(machine_, device);
     throw Refusal(kWrongDevice);
   }
 
-  // The machine may have been the leader of etcd, so a read can fail. A longer outage ends this process.
-  bool is_alive() {
-    for (;; std::this_thread::sleep_for(std::chrono::milliseconds(250))) {
-      try {
-        return site_.is_alive(machine_);
-      } catch (const Refusal& refusal) {
-        log::debug(refusal.what());
-      }
+  // Returns false if the machine goes on renewing its heartbeat or its lease. A runner outlives its daemon, so the lease
+  // is ended only after it has missed two renewals. Time in which etcd does not answer is not counted.
+  bool await_silence(const runner::Fences::Attempt& attempt) {
+    const Millis last_ms = boot_ms() + kLeaseEnds_ms;
+    store::Revision seen = 0;
+    for (Millis silent_ms = 0; !site_.renews_heartbeat(machine_); silent_ms += kBetweenLeasePolls_ms) {
+      const auto renewal = must(fences_.last_renewal(attempt));
+      if (!renewal) return true;
+      if (seen != 0 && seen != renewal->revision && boot_ms() >= last_ms) return false;
+      if (std::exchange(seen, renewal->revision) != renewal->revision) silent_ms = 0;
+      if (silent_ms > 2 * renewal->pulse.hold_ms / runner::kRenewalsPerHold) must(fences_.end_lease(*renewal));
+      std::this_thread::sleep_for(std::chrono::milliseconds(kBetweenLeasePolls_ms));
     }
+    return false;
   }
 
   // Returns why it has failed. It does not keep trying, because somebody may soon be working on the machine.

@@ -18,7 +18,7 @@ bool report_status(SiteLine& site, const std::string& machine, const runner::Fen
   const std::string label = entry.label_of(at);
   try {
     const bool is_on = is_powered_on(entry.devices[at]);
-    if (!is_on && site.is_alive(machine)) throw Refusal(kWrongDevice);
+    if (!is_on && site.renews_heartbeat(machine)) throw Refusal(kWrongDevice);
     say(label + printable(entry.devices[at].agent) + " reports that " + machine + (is_on ? " is on." : " is off."));
     return true;
   } catch (const FenceAgentFailure& failure) {

@@ -1,8 +1,11 @@
 #include "node/runner/site_line.hpp"
 
+#include <thread>
+
 #include "base/text.hpp"
 #include "model/keys.hpp"
 #include "node/commands/site_state.hpp"
+#include "node/daemon/alive_key.hpp"
 #include "node/refusal.hpp"
 #include "node/site/etcd_admin.hpp"
 #include "node/site/fallback_addresses.hpp"
@@ -12,6 +15,7 @@
 #include "node/site/standing.hpp"
 #include "node/site/stored_voters.hpp"
 #include "node/site/voters.hpp"
+#include "store/etcd/etcd_owners.hpp"
 #include "store/etcd/etcd_store.hpp"
 #include "store/etcd/messages.hpp"
 
@@ -63,6 +67,19 @@ Result<store::TxnResult> SiteLine::send_to(const net::Address& member, const sto
 
 bool SiteLine::is_alive(const std::string& machine) {
   return !must(origin_->range({.key = model::keys::alive(machine)})).kvs.empty();
+}
+
+// An election prolongs all of etcd's leases, so only another lease can measure one. Those that expire during a stall
+// are revoked in any order, which is why a second one follows.
+bool SiteLine::renews_heartbeat(const std::string& machine) {
+  for (int lifetimes = 0; lifetimes < 2; ++lifetimes) {
+    if (!is_alive(machine)) return false;
+    const std::string timer = std::string(store::etcd::kOwners) + make_guid(clock_, random_);
+    must(store::etcd::Lease::take(members_, {.key = timer}, kLeaseTime))->let_run_out();
+    while (is_alive(machine) && !must(origin_->range({.key = timer})).kvs.empty())
+      std::this_thread::sleep_for(std::chrono::milliseconds(100));
+  }
+  return is_alive(machine);
 }
 
 // The stored voters lag by seconds, but know of learners and of members whose disk has stalled, which still answer.

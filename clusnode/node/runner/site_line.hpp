@@ -33,6 +33,10 @@ class SiteLine {
   // Returns whether the daemon of a machine has its heartbeat key. Throws.
   bool is_alive(const std::string& machine);
 
+  // Returns true once that key has provably been renewed since the call began, and false once it is gone. It takes two
+  // lifetimes of the key, and as much longer as etcd is slow. Throws.
+  bool renews_heartbeat(const std::string& machine);
+
   // Returns the voters as they answer now. `spared` is not asked, and counts as down. It may take a second. Throws.
   model::SiteVoters ask_voters_but(const std::string& spared);
 

@@ -184,6 +184,19 @@ Result<Fences::Attempt> Fences::begin(const FenceView& view, const std::string& 
   return Attempt{fence.machine, fence.target_shift, view.locks_of(machine)};
 }
 
+Result<std::optional<Fences::Renewal>> Fences::last_renewal(const Attempt& attempt) const {
+  const auto rows = store_.range({.key = model::keys::pulse(attempt.machine)});
+  if (!rows) return rows.error();
+  const auto pulse = rows->kvs.empty() ? std::nullopt : decode_pulse(rows->kvs.front().value);
+  if (!pulse || pulse->shift.id != attempt.target_shift) return std::optional<Renewal>();
+  return std::optional(Renewal{*pulse, rows->kvs.front().mod_rev});
+}
+
+Status Fences::end_lease(const Renewal& last) const {
+  const store::Guard is_last{.key = model::keys::pulse(last.pulse.shift.machine), .number = last.revision};
+  return store_.txn({.guards = {is_last}, .then = closing_of(last.pulse.shift)}).error();
+}
+
 // A shift that goes on renewing shows that the device has switched something else off.
 Result<Fence> Fences::finish(const Attempt& attempt, Millis site_ms) const {
   const auto view = read_fence_view(store_);

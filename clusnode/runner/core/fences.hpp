@@ -68,6 +68,11 @@ class Fences {
     std::vector<Lock> locks{};
   };
 
+  struct Renewal {
+    Pulse pulse{};
+    store::Revision revision = 0;
+  };
+
   struct Round {
     std::vector<model::Fence> wanted{};  // all that this shift has a reason for now: Announced or Requested
     std::set<std::string> executing{};   // machines, spelled as in their rows, for which this shift has an attempt
@@ -90,6 +95,12 @@ class Fences {
   // that a fence which is Done shows in them. InvalidState: the majority may need the machine's vote. A test may
   // hit any machine, so it needs a majority without any one of them.
   Result<Attempt> begin(const FenceView& view, const std::string& machine, const model::SiteVoters& voters) const;
+
+  // Returns nothing once the shift against which the attempt began is closed.
+  Result<std::optional<Renewal>> last_renewal(const Attempt& attempt) const;
+
+  // Closes that shift before its hold time is over, unless it has renewed again. Only for a machine that is off.
+  Status end_lease(const Renewal& last) const;
 
   // For a device that has confirmed "off" since begin(). Busy: the machine's shift is still open. May be repeated.
   Result<model::Fence> finish(const Attempt& attempt, Millis site_ms) const;

@@ -147,6 +147,19 @@ TEST_F(FenceRequests, AfterAFailedStopWaitForOtherRolesAndThenForTheEndOfTheLeas
   EXPECT_TRUE(view().locks_of("n2").empty());
 }
 
+TEST_F(FenceRequests, EndALeaseEarlyOnlyIfItWasNotRenewedAgain) {
+  second_.tend(view(), {.wanted = {{"n2", Stage::Requested, Cause::FailedStop, "", "two"}}});
+  const Fences::Attempt attempt = *begin(third_, "n2");
+  const Fences::Renewal overtaken = **third_.last_renewal(attempt);
+  apply(n2_.renewal(1, model::kDefaultHold_ms).txn);
+  ASSERT_TRUE(third_.end_lease(overtaken));
+  EXPECT_EQ(third_.finish(attempt, 0).error(), Error::Busy);
+  ASSERT_TRUE(third_.end_lease(**third_.last_renewal(attempt)));
+  EXPECT_TRUE(third_.finish(attempt, 0));
+  open("n2");
+  EXPECT_FALSE(third_.last_renewal(attempt)->has_value());
+}
+
 TEST_F(FenceRequests, ForATestAllowForTheDeviceOfAnyMachine) {
   ASSERT_TRUE(third_.request(view(), {.machine = "n4", .cause = Cause::Test}, 0));
   EXPECT_EQ(third_.begin(view(), "n4", {voters_.all, {"n1"}}).error(), Error::InvalidState);
