@@ -40,6 +40,9 @@ class Driver {
   // Both succeed only when nothing of the resource is left on the machine.
   virtual Outcome stop(std::stop_token token) = 0;
   virtual Outcome terminate(std::stop_token token) = 0;
+
+  // Between calls. Returns whether the kernel holds a process that was killed, so that terminate() could not succeed.
+  virtual bool is_blocked() { return false; }
 };
 
 }  // namespace clus::runner

@@ -92,6 +92,11 @@ void Calls::begin(const model::Duty& duty, const runner::Grant& grant, Call call
 
 void Calls::cancel(const std::string& resource_id) { driven_.at(resource_id).call.request_stop(); }
 
+runner::Driver* Calls::driver_of(const std::string& resource_id) {
+  const auto found = driven_.find(resource_id);
+  return found == driven_.end() ? nullptr : found->second.driver.get();
+}
+
 // A call that was cancelled counts as failed, so terminate() follows on the same driver.
 void Calls::end(const model::Duty& duty, Call call, const Outcome& outcome, runner::Foreman& foreman) {
   if (std::jthread& thread = driven_.at(duty.resource_id).call; thread.joinable()) thread.join();

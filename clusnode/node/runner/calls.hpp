@@ -18,6 +18,7 @@ class Calls {
 
   void begin(const model::Duty& duty, const runner::Grant& grant, runner::Call call);
   void cancel(const std::string& resource_id);
+  runner::Driver* driver_of(const std::string& resource_id);  // null: it has none
 
   // What drivers have found, with the duties of their starts. The caller erases what it has stored.
   struct Finding {

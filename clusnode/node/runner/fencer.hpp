@@ -14,7 +14,7 @@
 
 namespace clus::node {
 
-// From a failed termination to the request. The foreman begins one or two more meanwhile.
+// From the begin of a termination to the request, if it has failed by then. A quick one is repeated meanwhile.
 inline constexpr Millis kFenceAfterStuck_ms = 15'000;
 
 class Fencer {

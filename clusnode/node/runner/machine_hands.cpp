@@ -175,6 +175,11 @@ bool MachineHands::has_alternative(const model::Duty& duty, const runner::Outcom
   return true;
 }
 
+bool MachineHands::is_blocked(const model::Duty& duty) {
+  runner::Driver* const driver = calls_.driver_of(duty.resource_id);
+  return driver != nullptr && driver->is_blocked();
+}
+
 void MachineHands::resolve(const std::vector<model::HostName>& names) {
   std::vector<runner::NameGrant> permitted;
   const auto all = names.empty() ? runner::Reserved{} : read_reserved(site_.context());

@@ -32,6 +32,7 @@ class MachineHands final : public runner::Hands {
   void begin(const model::Duty& duty, runner::Call call) override;
   void cancel(const model::Duty& duty) override { calls_.cancel(duty.resource_id); }
   bool has_alternative(const model::Duty& duty, const runner::Outcome& failure) override;
+  bool is_blocked(const model::Duty& duty) override;
 
   // Has the machine resolve those of the names that root's file permits.
   void resolve(const std::vector<model::HostName>& names);

@@ -5,6 +5,8 @@
 #include <set>
 #include <utility>
 
+#include "base/contains.hpp"
+
 namespace clus::runner {
 namespace {
 
@@ -96,7 +98,7 @@ void Foreman::end_call(const std::string& resource_id, const Outcome& outcome, M
     run.failure = std::exchange(run.is_cancelled, false) ? outcome_of_cancelled(call) : outcome;
     if (call == Call::Start && hands_.has_alternative(run.duty, run.failure)) run.started = 0;
     if (call == Call::Terminate && !run.is_asked) run.rests_until_ms = now_ms + kBetweenTerminations_ms;
-    if (call == Call::Terminate && !run.stuck_ms) run.stuck_ms = now_ms;
+    if (call == Call::Terminate && !run.stuck_ms) run.stuck_ms = run.call_began_ms;
   } else if (call == Call::Stop || call == Call::Terminate) {
     run.state = State::Absent;
     run.failure = not_running();
@@ -128,6 +130,7 @@ Millis Foreman::work(Millis now_ms) {
 }
 
 bool Foreman::tend(Run& run) {
+  run.ending_ms = run.duty.is_to_stop() ? std::optional(run.ending_ms.value_or(now_ms_)) : std::nullopt;
   if (run.is_maintained && run.state == State::Broken) run.state = State::Running;
   if (!run.call && has_come(run.rests_until_ms)) {
     if (!run.is_asked) {
@@ -206,19 +209,35 @@ void Foreman::stop(Run& run) {
   terminate(run);
 }
 
+// On a hung disk the dependents cannot stop either. Its termination then fails when it would have without the wait.
 void Foreman::terminate(Run& run) {
   if (run.state == State::Absent) return report(run, {});
-  if (run.terminated != run.duty.order) return begin(run, Call::Terminate);
+  if (run.terminated == run.duty.order) return report(run, run.failure);
+  if (!awaits_dependents(run)) return begin(run, Call::Terminate);
+  run.ending_ms.reset();
+  if (!run.waits_ms) run.waits_ms = now_ms_;
+  if (!has_come(*run.waits_ms + run.duty.deadlock_ms) || !hands_.is_blocked(run.duty)) return;
+  run.terminated = run.duty.order;
+  run.failure = {Error::Timeout, "Its health check was killed, but still waits for a disk or a file server."};
+  if (!run.stuck_ms) run.stuck_ms = run.waits_ms;
   report(run, run.failure);
 }
 
 bool Foreman::leave(Run& run) {
   if (run.state == State::Absent) return has_store_ && has_worked(hands_.release(run.duty).error());
-  if (run.state == State::Broken)
-    begin(run, Call::Terminate);
-  else if (!is_needed(run))
-    begin(run, Call::Stop);
+  const bool may_be_in_use = run.came_at > run.began_at && !run.stuck_ms;
+  if (awaits_dependents(run) || (may_be_in_use && is_needed(run))) return false;
+  begin(run, run.state == State::Broken ? Call::Terminate : Call::Stop);
   return false;
+}
+
+// One that has stopped counts until its duty is gone, because only then does the next in a chain get its order.
+bool Foreman::awaits_dependents(const Run& run) {
+  return std::ranges::any_of(runs_, [&](const auto& each) {
+    const Run& other = each.second;
+    return other.is_asked && contains(other.duty.providers, run.duty.resource_id) &&
+           !has_come(other.ending_ms.value_or(now_ms_) + other.duty.pending_ms);
+  });
 }
 
 // What needs a resource was started in its group after it had come online.
@@ -243,6 +262,7 @@ void Foreman::begin(Run& run, Call call) {
   if (call == Call::Stop) run.stopped = run.duty.order;
   if (call == Call::Terminate) run.terminated = run.duty.order;
   run.is_maintained = false;
+  run.waits_ms.reset();
   run.call = call;
   run.call_began_ms = now_ms_;
   hands_.begin(run.duty, call);

@@ -10,6 +10,9 @@
 //      '-------------------> Broken ------------'
 //
 // During maintenance a resource stays Running, whatever becomes of it. One check follows.
+//
+// The planner orders a failed resource to terminate while its dependents still stop. The foreman lets them finish first,
+// each for up to its PendingTimeout.
 #include <array>
 #include <cstdint>
 #include <map>
@@ -51,6 +54,8 @@ class Hands {
 
   // Returns whether the next claim may bring what this start could not have, such as another address.
   virtual bool has_alternative(const model::Duty& duty, const Outcome& failure) = 0;
+
+  virtual bool is_blocked(const model::Duty&) { return false; }  // as Driver::is_blocked()
 };
 
 class Foreman {
@@ -74,7 +79,7 @@ class Foreman {
   bool is_online(const std::string& resource_id) const;  // and the cluster knows
   bool is_machine_clear() const;
 
-  // Returns what is still on the machine although its first termination failed at or before that time.
+  // Returns what is still on the machine after a failed termination, which began at or before that time.
   std::vector<model::Duty> stuck_since(Millis time_ms) const;
 
  private:
@@ -85,7 +90,9 @@ class Foreman {
     bool is_asked = true;
     State state = State::Absent;
     Outcome failure{};
-    std::optional<Millis> stuck_ms{};  // when a termination first failed
+    std::optional<Millis> stuck_ms{};   // when the first termination that has failed began
+    std::optional<Millis> ending_ms{};  // since when it is to stop, and has waited for no dependent
+    std::optional<Millis> waits_ms{};   // since when its termination waits for dependents
 
     std::optional<Call> call{};
     Millis call_began_ms = 0;
@@ -111,6 +118,7 @@ class Foreman {
   void begin(Run& run, Call call);
   void report(Run& run, const Outcome& outcome);
   bool has_worked(Error error);
+  bool awaits_dependents(const Run& run);
   bool is_needed(const Run& run) const;
   bool has_come(Millis time_ms);
 

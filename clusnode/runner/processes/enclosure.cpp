@@ -7,6 +7,9 @@
 #include <sys/wait.h>
 
 #include <cerrno>
+#include <filesystem>
+#include <fstream>
+#include <sstream>
 
 #include "base/text.hpp"
 #include "runner/processes/namespaces.hpp"
@@ -123,6 +126,20 @@ void Enclosure::ask_to_end(const Child& child) {
 void Enclosure::kill_group(const Child& child) {
   const std::lock_guard lock(mutex_);
   send(child, SIGKILL, true);
+}
+
+bool Enclosure::is_group_blocked(const Child& child) {
+  if (::kill(-child.id, 0) != 0) return false;
+  std::error_code error;
+  for (std::filesystem::directory_iterator each("/proc", error), end; each != end; each.increment(error)) {
+    std::string stat;
+    std::getline(std::ifstream(each->path() / "stat"), stat, '\0');
+    char state = 0;
+    pid_t parent = 0, group = 0;
+    std::istringstream(stat.substr(stat.rfind(')') + 1)) >> state >> parent >> group;
+    if (state == 'D' && group == child.id) return true;
+  }
+  return false;
 }
 
 void Enclosure::kill() {

@@ -49,6 +49,7 @@ class Enclosure {
   std::optional<Ending> await(const Child& child, const std::stop_token& token);  // nothing: the token is stopped
   void ask_to_end(const Child& child);
   void kill_group(const Child& child);
+  static bool is_group_blocked(const Child& child);  // one of its processes is in uninterruptible sleep
 
   void kill();
   void kill_and_await(const std::stop_token& token);

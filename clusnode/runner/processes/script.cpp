@@ -82,6 +82,8 @@ class ScriptDriver final : public Driver {
     });
   }
 
+  bool is_blocked() override { return timed_out_ && Enclosure::is_group_blocked(*timed_out_); }
+
   AgentState find_state(Millis timeout_ms, const std::stop_token& token) {
     AgentState state;
     bool is_unfit = false;
@@ -129,6 +131,7 @@ class ScriptDriver final : public Driver {
     const auto child = enclosure_->start(ocf::prepare(grant_, lock_, action), token);
     if (const auto ending = enclosure_->await(*child, token)) return *ending;
     enclosure_->kill_group(*child);
+    timed_out_ = child;
     const std::string event = title(action) + " timed out";
     output_.note(event);
     throw Failure(Error::Timeout, event + ". " + output_.whereabouts());
@@ -161,6 +164,7 @@ class ScriptDriver final : public Driver {
   bool needs_stop_ = true;  // without a start, an earlier runner may have left something
   Output output_;
   std::optional<Enclosure> enclosure_;
+  std::shared_ptr<Enclosure::Child> timed_out_;  // the last action that was killed
 };
 
 }  // namespace

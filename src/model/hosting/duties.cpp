@@ -12,6 +12,7 @@
 #include "model/hosting/wishes.hpp"
 #include "model/keys.hpp"
 #include "model/look.hpp"
+#include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/groups/running_groups.hpp"
@@ -47,6 +48,17 @@ std::set<std::string> groups_running_on(Transaction& tx, const std::string& clus
   return ids;
 }
 
+std::vector<std::string> all_providers_of(Transaction& tx, const Duty& duty) {
+  const DependencyGraph graph(tx, duty.cluster_id, kResourceDependencies);
+  std::vector<std::string> all;
+  const auto next = [&](const std::string& id) { return graph.providers(id); };
+  find_nearest(duty.resource_id, next, [&](const std::string& id) {
+    if (id != duty.resource_id) all.push_back(id);
+    return false;
+  });
+  return all;
+}
+
 void complete_duty(Transaction& tx, Wishes& wishes, failover::NodeNumber node, Duty& duty) {
   const Record key = tx.read(keys::reg_resource(duty.cluster_id, duty.resource_id)).value_or(Record{});
   const PollIntervals intervals = poll_intervals(tx, duty.cluster_id, key);
@@ -59,6 +71,7 @@ void complete_duty(Transaction& tx, Wishes& wishes, failover::NodeNumber node, D
   const Record row = tx.read(keys::run_resource(duty.cluster_id, duty.resource_id)).value_or(Record{});
   duty.lacks_timeouts = row.number(kLacksTimeouts) != 0;
   if (row.number(kLimitsFirstCheck) != 0 && !key.find("PendingTimeout")) duty.first_check_ms = kFirstCheck_ms;
+  if (duty.is_to_stop()) duty.providers = all_providers_of(tx, duty);
 }
 
 // Of the resources that neither run here nor are names, only the row is read.

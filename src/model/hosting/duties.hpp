@@ -47,6 +47,8 @@ struct Duty {
   std::uint32_t maintenance_switches = 0;  // see maintenance.hpp
   Millis first_check_ms = 0;               // to pass its health check once it runs; 0: only PendingTimeout limits that
   bool lacks_timeouts = false;             // it is a new agent, see adopt_timeouts()
+  std::vector<std::string> providers{};    // while it is to stop: ids of all that it depends on, directly or not
+  bool is_to_stop() const { return task == failover::Task::Stop || task == failover::Task::Terminate; }
   bool is_in_maintenance() const { return maintenance_switches % 2 == 1; }
   bool operator==(const Duty&) const = default;
 };

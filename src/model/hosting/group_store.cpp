@@ -54,6 +54,19 @@ Millis failback_waits_until(Transaction& tx, const std::string& cluster_id, cons
   return until_ms;
 }
 
+// Returns how long the runner of a machine may wait for dependents before it terminates a resource.
+Millis time_for_dependents(const Group& group, std::size_t provider) {
+  std::vector<bool> needs_it(group.resources.size(), false);
+  Millis time_ms = 0;
+  for (const std::size_t i : failover::in_order_of_needs(group)) {
+    const Resource& each = group.resources[i];
+    for (const auto& part : each.needs)
+      for (const std::size_t needed : part) needs_it[i] = needs_it[i] || needs_it[needed] || needed == provider;
+    if (needs_it[i] && failover::is_active(each)) time_ms += each.pending_limit_ms;
+  }
+  return time_ms;
+}
+
 }  // namespace
 
 GroupStore::GroupStore(Transaction& tx, Context context, std::string cluster_id, const failover::World& world,
@@ -168,6 +181,8 @@ bool GroupStore::save(Group& group) {
     if (!needs_order_number(resource, errand)) resource.order.number = before.resources[i].order.number;
     const bool is_new_order = resource.order.is_open() && resource.order.number != before.resources[i].order.number;
     if (is_new_order && errand.runner == kDllRunner) resource.order.deadline_ms += kHostLead_ms;
+    if (is_new_order && errand.runner == kMachineRunner && resource.order.task == failover::Task::Terminate)
+      resource.order.deadline_ms += time_for_dependents(group, i);
     if (dispatch_.take_change(resource.id) || before.resources[i] != resource)
       save_row(resource, before.resources[i].state);
   }

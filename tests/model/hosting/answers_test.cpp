@@ -1,5 +1,6 @@
 #include "model/groups/explanations.hpp"
 #include "model/hosting/maintenance.hpp"
+#include "model/resources/dependencies.hpp"
 #include "model/state/addresses/addresses.hpp"
 #include "real_cluster.hpp"
 
@@ -26,6 +27,18 @@ TEST_F(Answers, a_report_and_what_goes_beside_it_are_one_commit) {
   EXPECT_EQ(store_.commits, before + 1);
   EXPECT_EQ(stored(app_).state, S::Online);
   EXPECT_EQ(everything()["site/lock/x"], "free");
+}
+
+TEST_F(Answers, a_failed_provider_has_time_for_the_stops_of_all_its_dependents) {
+  const std::string mount = add("Mount"), volume = add("Volume");
+  ASSERT_TRUE(add_dependency(context_, cluster_, app_, mount));
+  ASSERT_TRUE(add_dependency(context_, cluster_, mount, volume));
+  start_app();
+  obey(n1_);
+  const Duty online = duty(n1_, volume);
+  say(n1_, online, Error::GenFailure);
+  EXPECT_EQ(duty(n1_, app_).providers, (std::vector{mount, volume}));
+  EXPECT_EQ(stored(volume).order.deadline_ms, clock_.now_ms + 2 * online.pending_ms + online.deadlock_ms);
 }
 
 TEST_F(Answers, one_of_another_order_node_or_shift_changes_nothing) {

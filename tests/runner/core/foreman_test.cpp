@@ -25,6 +25,7 @@ class ForemanTest : public testing::Test, public Hands {
   }
   void cancel(const model::Duty& duty) override { (void)note("cancel " + duty.resource_id); }
   bool has_alternative(const model::Duty&, const Outcome&) override { return has_alternative_; }
+  bool is_blocked(const model::Duty&) override { return is_blocked_; }
 
   Status note(const std::string& what) {
     done_ += (done_.empty() ? "" : ", ") + what;
@@ -65,7 +66,7 @@ class ForemanTest : public testing::Test, public Hands {
   Millis now_ms_ = 1;
   Claim claim_;
   Error store_error_ = Error::None;
-  bool has_alternative_ = false;
+  bool has_alternative_ = false, is_blocked_ = false;
   std::string done_;
 };
 
@@ -205,6 +206,48 @@ TEST_F(ForemanTest, CountsAResourceAsStuckFromItsFirstFailedTerminationUntilOneS
   ASSERT_EQ(given({duty(Task::Terminate, 3)}), "terminate r");
   ended();
   EXPECT_TRUE(foreman_.stuck_since(now_ms_).empty());
+}
+
+// "r" has failed under a server, which is stopping.
+class FailedProvider : public ForemanTest {
+ protected:
+  FailedProvider() {
+    bring_online();
+    given({duty(Task::None, 1), duty(Task::Start, 1, "server")});
+    ended({}, "server");
+    foreman_.fail("r", kBroken);
+    provider_.deadlock_ms = 30'000;
+    server_.providers = {"r"};
+    EXPECT_EQ(given({provider_, server_}), "stop server");
+  }
+
+  model::Duty provider_ = duty(Task::Terminate, 2), server_ = duty(Task::Stop, 2, "server");
+};
+
+TEST_F(FailedProvider, IsTerminatedAfterItsDependentHasStopped) {
+  EXPECT_EQ(after(100'000), "");
+  EXPECT_EQ(ended({}, "server"), "report 2: 0 and release");
+  EXPECT_EQ(given({provider_}), "terminate r, release server");
+  ended(kBroken);
+  EXPECT_TRUE(foreman_.stuck_since(now_ms_ - 1).empty());
+}
+
+TEST_F(FailedProvider, WaitsNoLongerThanTheStopMayTake) {
+  EXPECT_EQ(after(179'999), "");
+  EXPECT_EQ(after(1), "terminate r, cancel server");
+}
+
+TEST_F(FailedProvider, AlsoWaitsWhenTheRunnerEnds) {
+  foreman_.wind_up();
+  EXPECT_EQ(after(0), "");
+  EXPECT_EQ(ended({}, "server"), "terminate r, release server");
+}
+
+TEST_F(FailedProvider, OnAHungDiskIsStuckAfterItsOwnTimeout) {
+  is_blocked_ = true;
+  EXPECT_EQ(after(29'999), "");
+  EXPECT_EQ(after(1), "report 2: 1460");
+  EXPECT_EQ(foreman_.stuck_since(now_ms_ - 30'000).size(), 1U);
 }
 
 }  // namespace
