@@ -81,6 +81,8 @@ struct Answer {
 
   // Runs in the same transaction, also if the report is late, or the resource or the cluster is gone.
   std::function<void(Transaction&)> beside{};
+
+  bool is_refusal = false;  // of a start, which was not tried
 };
 
 // Takes the report of a shift and does what follows, in one transaction. A report that is late, or comes from a shift

@@ -1,0 +1,31 @@
+#pragma once
+// What the row of a real resource remembers of its starts and fences. No placement depends on it.
+//
+//   - A failed start is remembered until the resource starts on that machine.
+//   - Each fence after a failed stop uses up one of kFencesInARow. Only a stop that somebody has asked for restores
+//     them, so that no loop of failures can.
+//   - Root can clear both.
+#include "model/hosting/duties.hpp"
+
+namespace clus::model {
+
+inline constexpr std::uint32_t kFencesInARow = 3;
+
+struct TrackRecord {
+  bool has_started = false;    // ever; false also for a resource that is gone
+  std::string last_machine{};  // of the last start that has succeeded; empty: unknown
+  std::uint32_t fences_left = kFencesInARow;
+  std::map<std::string, Error> failed_starts{};  // by machine, in folded case
+};
+
+TrackRecord track_record_in(const Record& row);
+Result<TrackRecord> read_track_record(Context context, const Duty& duty);
+
+// Notes in the row what a report that is not late shows. The caller writes the row.
+void extend_track_record(Transaction& tx, Record& row, const std::string& machine, const Duty& duty,
+                         const Answer& answer);
+
+Status count_fence(Context context, const std::string& cluster_id, const std::string& resource_id);
+Status clear_failures(Context context, const std::string& cluster_id, const std::string& resource_id);
+
+}  // namespace clus::model
