@@ -156,37 +156,35 @@ inline void Check(DWORD code) {
                            ToUtf8(std::u16string(cause, cause + length)));
 }
 
-}  // namespace detail
-
-// Set `options` in the constructor of a derived fixture. One that overrides SetUp() or TearDown() calls these, too.
-class ClusterTest : public ::testing::Test {
+// The work behind the fixtures. A member of a fixture, even a private one, hides the user's function of that name in
+// every test. So helpers belong here, and a released fixture gains no member.
+class TestState {
  public:
   using Json = nlohmann::json;
   using Words = std::vector<std::string>;
 
-  ~ClusterTest() override { End(); }
+  explicit TestState(const ClusterOptions& options) : options_(options) {}
 
-  HCLUSTER Handle() const { return handle_; }  // null if no cluster was created
+  HCLUSTER Handle() const { return handle_; }
   const std::string& Name() const { return name_; }
-  const std::filesystem::path& Folder() const { return folder_; }
+  const Path& Folder() const { return folder_; }
+  const Words& Warnings() const { return warnings_; }
 
-  // Performs an operation of the test interface, and returns its reply.
   Json Request(const char* operation, const Json& arguments = Json::object()) {
     RequireBegun();
     const std::lock_guard<std::mutex> lock(requesting_);
     const char* reply = nullptr;
-    detail::Check(ClusapiTestRequest(session_, name_.c_str(), operation, arguments.dump().c_str(), &reply));
+    Check(ClusapiTestRequest(session_, name_.c_str(), operation, arguments.dump().c_str(), &reply));
     return Json::parse(reply);
   }
 
-  // Runs clusctl on this cluster, and returns its output. It triggers no function fault.
   std::string Ctl(const Words& words) {
     RequireBegun();
-    std::string line = detail::Quoted(CLUSAPI_CLUSCTL) + (name_.empty() ? "" : " --cluster " + detail::Quoted(name_));
-    for (const std::string& word : words) line += ' ' + detail::Quoted(word);
-    const detail::Path messages = folder_ / ("clusctl-" + std::to_string(++commands_) + ".jsonl");
+    std::string line = Quoted(CLUSAPI_CLUSCTL) + (name_.empty() ? "" : " --cluster " + Quoted(name_));
+    for (const std::string& word : words) line += ' ' + Quoted(word);
+    const Path messages = folder_ / ("clusctl-" + std::to_string(++commands_) + ".jsonl");
     try {
-      std::string output = detail::OutputOf(line + " 2>" + detail::Quoted(detail::ToUtf8(messages)));
+      std::string output = OutputOf(line + " 2>" + Quoted(ToUtf8(messages)));
       std::cerr << TakeMessages(messages);
       return output;
     } catch (const std::runtime_error& error) {
@@ -194,12 +192,204 @@ class ClusterTest : public ::testing::Test {
     }
   }
 
-  // Returns the contents of cluster.log.
   std::string Log() const {
     std::ostringstream text;
     text << std::ifstream(folder_ / "cluster.log").rdbuf();
     return text.str();
   }
+
+  Json Show(const std::string& kind, const std::string& name) {
+    const Json stored = Request("test state", {{"kind", kind}, {"name", name}});
+    return stored.is_null() ? Json::parse(Ctl({"--json", kind, "show", "--", name})) : stored;
+  }
+
+  Json OnComputer(const std::string& verb, const std::string& name, Json arguments = {}) {
+    arguments["name"] = name;
+    return Request(("computer " + verb).c_str(), arguments);
+  }
+
+  // Windows starts no generic resource without these private properties.
+  void AddResource(const std::string& group, const std::string& name, std::string type) {
+    Ctl({"resource", "create", "--group=" + group, "--type=" + type, "--", name});
+    for (char& letter : type) letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+    if (type == "generic service") Ctl({"resource", "set", "--private", "--", name, "ServiceName=" + name});
+    if (type == "generic script") Ctl({"resource", "set", "--private", "--", name, "ScriptFilepath=" + name + ".vbs"});
+    if (type == "generic application")
+      Ctl({"resource", "set", "--private", "--", name, "CommandLine=" + name + ".exe", "CurrentDirectory=C:\\"});
+  }
+
+  void SetUp() {
+    const Words nodes = options_.nodes.value_or(options_.file.empty() ? Words{"N1", "N2", "N3"} : Words());
+    if (nodes.empty() ? !options_.addresses.empty() : !options_.file.empty())
+      throw std::runtime_error("Give either a file, or nodes with their addresses.");
+    const Path temporary = std::filesystem::absolute(std::filesystem::temp_directory_path());
+    if (is_fixture_open.exchange(true))
+      throw std::runtime_error("A process has one ClusterTest at a time, and another one is still set up.");
+    variables_.emplace();
+    warnings_.clear();
+    name_ = options_.name.empty() && options_.file.empty() ? "C1" : options_.name;
+    used_options_ = OptionsAsJson();
+    SetVariables(temporary);
+    Begin();
+    Check(ClusapiTestOpen(CLUSAPI_TEST_VERSION, nullptr, nullptr, &session_));
+    for (const auto& each : options_.computers) OnComputer("set", each.first, each.second);
+    Words create{"cluster", "create", name_};
+    for (const std::string& each : nodes) create.push_back("--node=" + each);
+    for (const std::string& each : options_.addresses) create.push_back("--ip=" + each);
+    if (!options_.file.empty()) create = {"apply"};
+    if (options_.windows_defaults) create.emplace_back("--windows-defaults");
+    if (!options_.file.empty()) create.insert(create.end(), {"--", options_.file});
+    if (!nodes.empty() || !options_.file.empty()) Ctl(create);
+    PrepareChildren();
+    if (Request("cluster list").empty()) return;
+    const Json opened = Request("test open");
+    name_ = opened.at("name").get<std::string>();
+    handle_ = reinterpret_cast<HCLUSTER>(opened.at("handle").get<std::uintptr_t>());
+  }
+
+  void End() {
+    if (!variables_) return;
+    EXPECT_TRUE(OptionsAsJson() == used_options_) << "The options changed after SetUp(). Set them in the constructor.";
+    const char* reply = nullptr;
+    if (ClusapiTestRequest(session_, nullptr, "test end", nullptr, &reply) == ERROR_SUCCESS)
+      for (const Json& each : Json::parse(reply)) warnings_.push_back(each.get<std::string>());
+    ClusapiTestClose(session_);
+    session_ = nullptr;
+    handle_ = nullptr;
+    variables_.reset();
+    is_fixture_open = false;
+    for (std::size_t i = 0; i < warnings_.size(); ++i) {
+      if (options_.fail_on_warnings)
+        ADD_FAILURE() << "The test has a warning: " << warnings_[i];
+      else
+        std::cerr << "Warning: " << warnings_[i] << '\n';
+      ::testing::Test::RecordProperty("warning" + std::to_string(i + 1), warnings_[i]);
+    }
+    const bool has_failed = ::testing::Test::HasFailure() || (options_.fail_on_warnings && !warnings_.empty());
+    std::error_code ignored;
+    if (has_failed && !IsExplored())
+      ReportFailure();
+    else
+      std::filesystem::remove_all(folder_, ignored);
+  }
+
+ private:
+  void RequireBegun() const {
+    if (!session_) throw std::runtime_error("The cluster exists only between ClusterTest::SetUp() and TearDown().");
+  }
+
+  // Keeps the warnings of clusctl, and returns its other messages. The scenario is checked at the end.
+  std::string TakeMessages(const Path& file) {
+    const std::lock_guard<std::mutex> lock(requesting_);
+    std::string others, line;
+    for (std::ifstream lines(file); std::getline(lines, line);) {
+      const Json message = Json::parse(line, nullptr, false);
+      if (!message.contains("level"))
+        others += line + '\n';
+      else if (message.at("level") != "warning")
+        others += message.value("text", "") + '\n' + (message.contains("hint") ? message.value("hint", "") + '\n' : "");
+      else if (message.value("topic", "") != "scenario")
+        warnings_.push_back(message.value("text", ""));
+    }
+    std::error_code ignored;
+    std::filesystem::remove(file, ignored);
+    return others;
+  }
+
+  // The library creates the folder, with the right permissions, before the configuration can be written there.
+  void Begin() {
+    const auto begin = [] { Check(ClusapiTestRequest(nullptr, nullptr, "test begin", nullptr, nullptr)); };
+    if (!options_.config.is_null()) {
+      variables_->Set("CLUSAPI_CONFIG", "");
+      begin();
+      std::ofstream(folder_ / "config.json") << options_.config;
+      variables_->Set("CLUSAPI_CONFIG", folder_ / "config.json");
+    }
+    begin();
+  }
+
+  Json OptionsAsJson() const {
+    return Json::array({options_.name, options_.nodes ? Json(*options_.nodes) : Json(), options_.addresses,
+                        options_.file, Settings(), options_.computers, options_.config, options_.windows_defaults});
+  }
+
+  std::map<std::string, std::string> Settings() const {
+    auto all = options_.environment;
+    if (options_.instant) all["CLUSAPI_INSTANT"] = *options_.instant ? "1" : "0";
+    if (options_.strict) all["CLUSAPI_STRICT"] = *options_.strict ? "1" : "0";
+    if (!options_.release.empty()) all["CLUSAPI_RELEASE"] = options_.release;
+    if (!options_.computer_name.empty()) all["CLUSAPI_COMPUTER_NAME"] = options_.computer_name;
+    return all;
+  }
+
+  void SetVariables(const Path& temporary) {
+    std::random_device chance;
+    folder_ = temporary / ("clusapi-" + std::to_string(chance()) + std::to_string(chance()));
+    for (const auto& each : Settings()) variables_->Set(each.first, FromUtf8(each.second));
+    variables_->Set("CLUSAPI_STATE_DIR", folder_);
+  }
+
+  void PrepareChildren() {
+    const Json children = Request("test environment", {{"clusctl", CLUSAPI_CLUSCTL}});
+    for (const Json& each : children.at("variables"))
+      variables_->Set(each.value("name", ""), FromUtf8(each.value("value", "")));
+    for (const Json& each : children.at("warnings")) warnings_.push_back(each.get<std::string>());
+  }
+
+  // `clusctl explore` fails tests on purpose.
+  static bool IsExplored() {
+#if defined(_WIN32)
+    return GetEnvironmentVariableW(L"CLUSAPI_EXPLORE_FOLDER", nullptr, 0) != 0;
+#else
+    return std::getenv("CLUSAPI_EXPLORE_FOLDER") != nullptr;
+#endif
+  }
+
+  void ReportFailure() const {
+    constexpr std::size_t kShownLines = 40;
+    std::deque<std::string> last;
+    std::istringstream lines(Log());
+    for (std::string line; std::getline(lines, line); last.push_back(line))
+      if (last.size() == kShownLines) last.pop_front();
+    std::cerr << "Cluster log:\n";
+    for (const std::string& line : last) std::cerr << line << '\n';
+    std::cerr << "To inspect the cluster with clusctl show, set CLUSAPI_STATE_DIR to " << ToUtf8(folder_) << '\n';
+  }
+
+  const ClusterOptions& options_;
+  std::string name_;
+  std::filesystem::path folder_;
+  std::optional<Variables> variables_;
+  Json used_options_;
+  std::mutex requesting_;
+  std::atomic<unsigned> commands_{0};
+  HCLUSTEST session_ = nullptr;
+  HCLUSTER handle_ = nullptr;
+  Words warnings_;
+};
+
+}  // namespace detail
+
+// The members that ClusterTest had in 0.3.0. Use it if a later one, such as Log or Wait, hides a function of yours.
+// Set `options` in the constructor of a derived fixture. One that overrides SetUp() or TearDown() calls these, too.
+class BasicClusterTest : public ::testing::Test {
+ public:
+  using Json = nlohmann::json;
+  using Words = std::vector<std::string>;
+
+  ~BasicClusterTest() override { cluster_test_state_.End(); }
+
+  HCLUSTER Handle() const { return cluster_test_state_.Handle(); }  // null if no cluster was created
+  const std::string& Name() const { return cluster_test_state_.Name(); }
+  const std::filesystem::path& Folder() const { return cluster_test_state_.Folder(); }
+
+  // Performs an operation of the test interface, and returns its reply.
+  Json Request(const char* operation, const Json& arguments = Json::object()) {
+    return cluster_test_state_.Request(operation, arguments);
+  }
+
+  // Runs clusctl on this cluster, and returns its output. It triggers no function fault.
+  std::string Ctl(const Words& words) { return cluster_test_state_.Ctl(words); }
 
   // Creates a group with a Generic Service of the same name, and brings it online.
   void AddGroup(const std::string& name, const std::string& owner = "") {
@@ -210,74 +400,24 @@ class ClusterTest : public ::testing::Test {
   void AddGroup(const std::string& name, const std::string& owner,
                 const std::map<std::string, std::string>& resources) {
     Ctl({"group", "create", "--", name});
-    for (const auto& each : resources) AddResource(name, each.first, each.second);
+    for (const auto& each : resources) cluster_test_state_.AddResource(name, each.first, each.second);
     Words online{"group", "online", "--wait", "--", name};
     if (!owner.empty()) online.push_back(owner);
     Ctl(online);
   }
 
   // `kind` is "node", "group", "resource", "network" or "interface".
-  std::string State(const std::string& kind, const std::string& name) { return Show(kind, name).at("state"); }
-  std::string Owner(const std::string& group) { return Show("group", group).at("owner"); }
+  std::string State(const std::string& kind, const std::string& name) {
+    return cluster_test_state_.Show(kind, name).at("state");
+  }
+  std::string Owner(const std::string& group) { return cluster_test_state_.Show("group", group).at("owner"); }
   void Settle(std::chrono::milliseconds timeout = std::chrono::minutes(1)) {
     Ctl({"wait", "settled", "--timeout=" + std::to_string(timeout.count())});
-  }
-
-  // Waits until such an object has a state. The default is Online or Up.
-  void Wait(const std::string& kind, const std::string& name, const std::string& state = "",
-            const WaitOptions& wait = {}) {
-    Words words{"wait", kind, "--timeout=" + std::to_string(wait.timeout.count())};
-    for (const std::string& each : wait.on) words.push_back("--on=" + each);
-    for (const std::string& each : wait.not_on) words.push_back("--not-on=" + each);
-    if (wait.appear) words.emplace_back("--appear");
-    words.insert(words.end(), {"--", name});
-    if (!state.empty()) words.push_back(state);
-    Ctl(words);
   }
 
   void NodeDown(const std::string& node) { Request("node down", {{"node", node}}); }
   void NodeUp(const std::string& node, bool clear_quarantine = false) {
     Request("node up", {{"node", node}, {"clearQuarantine", clear_quarantine}});
-  }
-  void Split(const Words& nodes) { Request("cluster split", {{"nodes", nodes}}); }  // cuts them off from the others
-  void Heal() { Request("cluster heal"); }
-  void CutQuorum() { Request("quorum cut"); }
-  void RestoreQuorum() { Request("quorum restore"); }
-  void FailResource(const std::string& resource) { Ctl({"resource", "fail", "--", resource}); }
-
-  // These act as `clusctl computer` does. A description has the keys of a cluster file.
-  Json ShowComputer(const std::string& name) { return OnComputer("show", name); }
-  void SetComputer(const std::string& name, const Json& description) { OnComputer("set", name, description); }
-  void ComputerOff(const std::string& name) { OnComputer("off", name); }
-  void ComputerOn(const std::string& name) { OnComputer("on", name); }
-  void RebootComputer(const std::string& name) { OnComputer("reboot", name); }
-  void ReinstallComputer(const std::string& name, const Json& description = {}) {
-    OnComputer("reinstall", name, description);
-  }
-  void ClearComputer(const std::string& name) { OnComputer("clear", name); }
-  void ComputerAccount(const std::string& name, bool deletes = false) {
-    OnComputer("account", name, {{"delete", deletes}});
-  }
-
-  // Starts a program in the background on a simulated computer, and returns its number. It ends with the test.
-  int StartAgent(const std::string& computer, const Words& command) {
-    return Request("agent start", {{"computer", computer}, {"command", command}}).at("number");
-  }
-  void StopAgent(int agent) { Request("agent stop", {{"number", agent}}); }
-  std::string AgentOutput(int agent) { return Request("agent output", {{"number", agent}}).at("output"); }
-
-  // Returns nothing while it runs, and 137 after StopAgent() or after its computer was switched off.
-  std::optional<int> AgentExitCode(int agent) {
-    const Json code = Request("agent status", {{"number", agent}}).at("exitCode");
-    return code.is_null() ? std::nullopt : std::optional<int>(code.get<int>());
-  }
-
-  int WaitForAgent(int agent, std::chrono::milliseconds timeout = std::chrono::minutes(1)) {
-    for (const auto begin = std::chrono::steady_clock::now();;) {
-      if (const auto code = AgentExitCode(agent)) return *code;
-      if (std::chrono::steady_clock::now() - begin >= timeout) throw std::runtime_error("The agent still runs.");
-      std::this_thread::sleep_for(std::chrono::milliseconds(10));
-    }
   }
 
   // Takes the arguments of "fault add", and returns the number of the fault.
@@ -285,7 +425,6 @@ class ClusterTest : public ::testing::Test {
   int Hits(int fault) { return Request("fault hits", {{"number", fault}}).at("hits"); }
   void ClearFault(int fault) { Request("fault end", {{"number", fault}}); }
 
-  std::string Now() { return Request("clock show").at("localTime"); }  // such as "2026-01-31 02:00:00"
   void Advance(std::chrono::milliseconds duration) { Request("clock advance", {{"ms", duration.count()}}); }
   void AdvanceUntil(const std::string& time_of_day) { Request("clock advance", {{"until", time_of_day}}); }
 
@@ -310,181 +449,80 @@ class ClusterTest : public ::testing::Test {
   std::uint64_t Mark() { return Request("calls mark").at("mark"); }
 
   // After TearDown(): open handles, untriggered faults, and calls that Windows would fail. They are printed, too.
-  const Words& Warnings() const { return warnings_; }
+  const Words& Warnings() const { return cluster_test_state_.Warnings(); }
 
  protected:
-  void SetUp() override {
-    const Words nodes = options.nodes.value_or(options.file.empty() ? Words{"N1", "N2", "N3"} : Words());
-    if (nodes.empty() ? !options.addresses.empty() : !options.file.empty())
-      throw std::runtime_error("Give either a file, or nodes with their addresses.");
-    const detail::Path temporary = std::filesystem::absolute(std::filesystem::temp_directory_path());
-    if (detail::is_fixture_open.exchange(true))
-      throw std::runtime_error("A process has one ClusterTest at a time, and another one is still set up.");
-    variables_.emplace();
-    warnings_.clear();
-    name_ = options.name.empty() && options.file.empty() ? "C1" : options.name;
-    used_options_ = OptionsAsJson();
-    SetVariables(temporary);
-    Begin();
-    detail::Check(ClusapiTestOpen(CLUSAPI_TEST_VERSION, nullptr, nullptr, &session_));
-    for (const auto& each : options.computers) SetComputer(each.first, each.second);
-    Words create{"cluster", "create", name_};
-    for (const std::string& each : nodes) create.push_back("--node=" + each);
-    for (const std::string& each : options.addresses) create.push_back("--ip=" + each);
-    if (!options.file.empty()) create = {"apply"};
-    if (options.windows_defaults) create.emplace_back("--windows-defaults");
-    if (!options.file.empty()) create.insert(create.end(), {"--", options.file});
-    if (!nodes.empty() || !options.file.empty()) Ctl(create);
-    PrepareChildren();
-    if (Request("cluster list").empty()) return;
-    const Json opened = Request("test open");
-    name_ = opened.at("name").get<std::string>();
-    handle_ = reinterpret_cast<HCLUSTER>(opened.at("handle").get<std::uintptr_t>());
-  }
-
-  void TearDown() override { End(); }
+  void SetUp() override { cluster_test_state_.SetUp(); }
+  void TearDown() override { cluster_test_state_.End(); }
 
   ClusterOptions options;
 
  private:
-  void RequireBegun() const {
-    if (!session_) throw std::runtime_error("The cluster exists only between ClusterTest::SetUp() and TearDown().");
+  friend class ClusterTest;
+  detail::TestState cluster_test_state_{options};
+};
+
+class ClusterTest : public BasicClusterTest {
+ public:
+  // Returns the contents of cluster.log.
+  std::string Log() const { return cluster_test_state_.Log(); }
+
+  std::string Now() { return Request("clock show").at("localTime"); }  // such as "2026-01-31 02:00:00"
+
+  // Waits until such an object has a state. The default is Online or Up.
+  void Wait(const std::string& kind, const std::string& name, const std::string& state = "",
+            const WaitOptions& wait = {}) {
+    Words words{"wait", kind, "--timeout=" + std::to_string(wait.timeout.count())};
+    for (const std::string& each : wait.on) words.push_back("--on=" + each);
+    for (const std::string& each : wait.not_on) words.push_back("--not-on=" + each);
+    if (wait.appear) words.emplace_back("--appear");
+    words.insert(words.end(), {"--", name});
+    if (!state.empty()) words.push_back(state);
+    Ctl(words);
   }
 
-  Json Show(const std::string& kind, const std::string& name) {
-    const Json stored = Request("test state", {{"kind", kind}, {"name", name}});
-    return stored.is_null() ? Json::parse(Ctl({"--json", kind, "show", "--", name})) : stored;
+  void Split(const Words& nodes) { Request("cluster split", {{"nodes", nodes}}); }  // cuts them off from the others
+  void Heal() { Request("cluster heal"); }
+  void CutQuorum() { Request("quorum cut"); }
+  void RestoreQuorum() { Request("quorum restore"); }
+  void FailResource(const std::string& resource) { Ctl({"resource", "fail", "--", resource}); }
+
+  // These act as `clusctl computer` does. A description has the keys of a cluster file.
+  Json ShowComputer(const std::string& name) { return cluster_test_state_.OnComputer("show", name); }
+  void SetComputer(const std::string& name, const Json& description) {
+    cluster_test_state_.OnComputer("set", name, description);
+  }
+  void ComputerOff(const std::string& name) { cluster_test_state_.OnComputer("off", name); }
+  void ComputerOn(const std::string& name) { cluster_test_state_.OnComputer("on", name); }
+  void RebootComputer(const std::string& name) { cluster_test_state_.OnComputer("reboot", name); }
+  void ReinstallComputer(const std::string& name, const Json& description = {}) {
+    cluster_test_state_.OnComputer("reinstall", name, description);
+  }
+  void ClearComputer(const std::string& name) { cluster_test_state_.OnComputer("clear", name); }
+  void ComputerAccount(const std::string& name, bool deletes = false) {
+    cluster_test_state_.OnComputer("account", name, {{"delete", deletes}});
   }
 
-  Json OnComputer(const std::string& verb, const std::string& name, Json arguments = {}) {
-    arguments["name"] = name;
-    return Request(("computer " + verb).c_str(), arguments);
+  // Starts a program in the background on a simulated computer, and returns its number. It ends with the test.
+  int StartAgent(const std::string& computer, const Words& command) {
+    return Request("agent start", {{"computer", computer}, {"command", command}}).at("number");
+  }
+  void StopAgent(int agent) { Request("agent stop", {{"number", agent}}); }
+  std::string AgentOutput(int agent) { return Request("agent output", {{"number", agent}}).at("output"); }
+
+  // Returns nothing while it runs, and 137 after StopAgent() or after its computer was switched off.
+  std::optional<int> AgentExitCode(int agent) {
+    const Json code = Request("agent status", {{"number", agent}}).at("exitCode");
+    return code.is_null() ? std::nullopt : std::optional<int>(code.get<int>());
   }
 
-  // Windows starts no generic resource without these private properties.
-  void AddResource(const std::string& group, const std::string& name, std::string type) {
-    Ctl({"resource", "create", "--group=" + group, "--type=" + type, "--", name});
-    for (char& letter : type) letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
-    if (type == "generic service") Ctl({"resource", "set", "--private", "--", name, "ServiceName=" + name});
-    if (type == "generic script") Ctl({"resource", "set", "--private", "--", name, "ScriptFilepath=" + name + ".vbs"});
-    if (type == "generic application")
-      Ctl({"resource", "set", "--private", "--", name, "CommandLine=" + name + ".exe", "CurrentDirectory=C:\\"});
-  }
-
-  // Keeps the warnings of clusctl, and returns its other messages. The scenario is checked at the end.
-  std::string TakeMessages(const detail::Path& file) {
-    const std::lock_guard<std::mutex> lock(requesting_);
-    std::string others, line;
-    for (std::ifstream lines(file); std::getline(lines, line);) {
-      const Json message = Json::parse(line, nullptr, false);
-      if (!message.contains("level"))
-        others += line + '\n';
-      else if (message.at("level") != "warning")
-        others += message.value("text", "") + '\n' + (message.contains("hint") ? message.value("hint", "") + '\n' : "");
-      else if (message.value("topic", "") != "scenario")
-        warnings_.push_back(message.value("text", ""));
+  int WaitForAgent(int agent, std::chrono::milliseconds timeout = std::chrono::minutes(1)) {
+    for (const auto begin = std::chrono::steady_clock::now();;) {
+      if (const auto code = AgentExitCode(agent)) return *code;
+      if (std::chrono::steady_clock::now() - begin >= timeout) throw std::runtime_error("The agent still runs.");
+      std::this_thread::sleep_for(std::chrono::milliseconds(10));
     }
-    std::error_code ignored;
-    std::filesystem::remove(file, ignored);
-    return others;
   }
-
-  // The library creates the folder, with the right permissions, before the configuration can be written there.
-  void Begin() {
-    const auto begin = [] { detail::Check(ClusapiTestRequest(nullptr, nullptr, "test begin", nullptr, nullptr)); };
-    if (!options.config.is_null()) {
-      variables_->Set("CLUSAPI_CONFIG", "");
-      begin();
-      std::ofstream(folder_ / "config.json") << options.config;
-      variables_->Set("CLUSAPI_CONFIG", folder_ / "config.json");
-    }
-    begin();
-  }
-
-  Json OptionsAsJson() const {
-    return Json::array({options.name, options.nodes ? Json(*options.nodes) : Json(), options.addresses, options.file,
-                        Settings(), options.computers, options.config, options.windows_defaults});
-  }
-
-  std::map<std::string, std::string> Settings() const {
-    auto all = options.environment;
-    if (options.instant) all["CLUSAPI_INSTANT"] = *options.instant ? "1" : "0";
-    if (options.strict) all["CLUSAPI_STRICT"] = *options.strict ? "1" : "0";
-    if (!options.release.empty()) all["CLUSAPI_RELEASE"] = options.release;
-    if (!options.computer_name.empty()) all["CLUSAPI_COMPUTER_NAME"] = options.computer_name;
-    return all;
-  }
-
-  void SetVariables(const detail::Path& temporary) {
-    std::random_device chance;
-    folder_ = temporary / ("clusapi-" + std::to_string(chance()) + std::to_string(chance()));
-    for (const auto& each : Settings()) variables_->Set(each.first, detail::FromUtf8(each.second));
-    variables_->Set("CLUSAPI_STATE_DIR", folder_);
-  }
-
-  void PrepareChildren() {
-    const Json children = Request("test environment", {{"clusctl", CLUSAPI_CLUSCTL}});
-    for (const Json& each : children.at("variables"))
-      variables_->Set(each.value("name", ""), detail::FromUtf8(each.value("value", "")));
-    for (const Json& each : children.at("warnings")) warnings_.push_back(each.get<std::string>());
-  }
-
-  void End() {
-    if (!variables_) return;
-    EXPECT_TRUE(OptionsAsJson() == used_options_) << "The options changed after SetUp(). Set them in the constructor.";
-    const char* reply = nullptr;
-    if (ClusapiTestRequest(session_, nullptr, "test end", nullptr, &reply) == ERROR_SUCCESS)
-      for (const Json& each : Json::parse(reply)) warnings_.push_back(each.get<std::string>());
-    ClusapiTestClose(session_);
-    session_ = nullptr;
-    handle_ = nullptr;
-    variables_.reset();
-    detail::is_fixture_open = false;
-    for (std::size_t i = 0; i < warnings_.size(); ++i) {
-      if (options.fail_on_warnings)
-        ADD_FAILURE() << "The test has a warning: " << warnings_[i];
-      else
-        std::cerr << "Warning: " << warnings_[i] << '\n';
-      RecordProperty("warning" + std::to_string(i + 1), warnings_[i]);
-    }
-    const bool has_failed = HasFailure() || (options.fail_on_warnings && !warnings_.empty());
-    std::error_code ignored;
-    if (has_failed && !IsExplored())
-      ReportFailure();
-    else
-      std::filesystem::remove_all(folder_, ignored);
-  }
-
-  // `clusctl explore` fails tests on purpose.
-  static bool IsExplored() {
-#if defined(_WIN32)
-    return GetEnvironmentVariableW(L"CLUSAPI_EXPLORE_FOLDER", nullptr, 0) != 0;
-#else
-    return std::getenv("CLUSAPI_EXPLORE_FOLDER") != nullptr;
-#endif
-  }
-
-  void ReportFailure() const {
-    constexpr std::size_t kShownLines = 40;
-    std::deque<std::string> last;
-    std::istringstream lines(Log());
-    for (std::string line; std::getline(lines, line); last.push_back(line))
-      if (last.size() == kShownLines) last.pop_front();
-    std::cerr << "Cluster log:\n";
-    for (const std::string& line : last) std::cerr << line << '\n';
-    std::cerr << "To inspect the cluster with clusctl show, set CLUSAPI_STATE_DIR to " << detail::ToUtf8(folder_)
-              << '\n';
-  }
-
-  std::string name_;
-  std::filesystem::path folder_;
-  std::optional<detail::Variables> variables_;
-  Json used_options_;
-  std::mutex requesting_;
-  std::atomic<unsigned> commands_{0};
-  HCLUSTEST session_ = nullptr;
-  HCLUSTER handle_ = nullptr;
-  Words warnings_;
 };
 
 }  // namespace clusapi
