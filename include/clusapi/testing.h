@@ -18,7 +18,7 @@ extern "C" {
 #endif
 
 /* A later version only adds: operations, optional arguments, and members of replies. */
-#define CLUSAPI_TEST_VERSION 3
+#define CLUSAPI_TEST_VERSION 4
 
 typedef struct ClusapiTestSession* HCLUSTEST;
 
@@ -29,7 +29,8 @@ typedef void(WINAPI* PCLUSAPI_TEST_NOTICE)(PVOID pvContext, const char* pszText)
 
 /* Opens a session on the state folder or the site that OpenCluster would use, with the same rights. It needs no cluster.
  * Like any open handle, it keeps the process on that state folder.
- *   dwVersion  CLUSAPI_TEST_VERSION, or the least version that the caller needs.
+ *   dwVersion  CLUSAPI_TEST_VERSION, or the least version that the caller needs. Up to version 2, a function fault
+ *              is exact by default.
  *   pfnNotice  may be null.
  *   phSession  receives the session, which the caller closes with ClusapiTestClose; null after a failure.
  * Returns ERROR_SUCCESS; ERROR_NOT_SUPPORTED: the library does not have that version; ERROR_INVALID_PARAMETER (null

@@ -5,9 +5,11 @@ namespace clus::client {
 bool has_test_interface() { return CLUS_FIND_FUNCTION(ClusapiTestOpen) != nullptr; }
 
 TestSession::TestSession(PCLUSAPI_TEST_NOTICE notice) : handle_(nullptr, CLUS_NEWER_FUNCTION(ClusapiTestClose)) {
-  constexpr DWORD kLeastVersion = 1;  // an older library refuses only the operations that it lacks
   HCLUSTEST opened = nullptr;
-  check(CLUS_NEWER_FUNCTION(ClusapiTestOpen)(kLeastVersion, notice, nullptr, &opened));
+  DWORD result = ERROR_NOT_SUPPORTED;  // an older library then refuses only the operations that it lacks
+  for (DWORD version = CLUSAPI_TEST_VERSION; version > 0 && result == ERROR_NOT_SUPPORTED; --version)
+    result = CLUS_NEWER_FUNCTION(ClusapiTestOpen)(version, notice, nullptr, &opened);
+  check(result);
   handle_.reset(opened);
 }
 

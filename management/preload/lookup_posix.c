@@ -15,9 +15,10 @@ static void copy_member(const char* reply, const char* start, char* value, size_
 }
 
 static void ask_library(void* library, const char* arguments, Host* host) {
+  enum { kLeastVersion = 3 }; /* the program may have brought an older library */
   const PCLUSAPI_TEST_OPEN open_session = FIND(library, ClusapiTestOpen);
   HCLUSTEST session = NULL;
-  if (!open_session || open_session(CLUSAPI_TEST_VERSION, NULL, NULL, &session) != 0) return;
+  if (!open_session || open_session(kLeastVersion, NULL, NULL, &session) != 0) return;
   const char* reply = NULL;
   if (FIND(library, ClusapiTestRequest)(session, NULL, "computer status", arguments, &reply) == 0) {
     host->is_simulated = strstr(reply, "\"known\":true") != NULL;

@@ -32,7 +32,7 @@ from ._turn import Turn
 Path = Union[str, "os.PathLike[str]"]
 Names = Union[str, Sequence[str]]
 
-_TEST_VERSION = 3  # CLUSAPI_TEST_VERSION
+_TEST_VERSION = 3  # the least CLUSAPI_TEST_VERSION that has all that we use
 _DEFAULT_NODES = ("N1", "N2", "N3")
 _LASTING = ("connect ", "dll host", "agent start")  # operations that need their session until the test ends
 _SHOWN_LINES = 40

@@ -9,6 +9,8 @@
 namespace clus::faults {
 namespace {
 
+constexpr std::string_view kExact = " exact";  // follows the control code, where released libraries skip it
+
 // Removes the first line from the text, and returns it.
 std::string_view take_line(std::string_view& text) {
   const std::string_view line = text.substr(0, text.find('\n'));
@@ -37,6 +39,7 @@ std::string unmet_condition(const Fault& fault, const FunctionCall& call) {
   const auto first = [](const std::vector<std::string>& names) {
     return names.empty() ? "no name" : '"' + printable(names.front()) + '"';
   };
+  if (wanted.is_exact && call.function != fault.name) return "as " + call.function;
   if (!fault.is_on(call.node)) return "on " + (call.node.empty() ? "a computer that is not a node" : call.node);
   if (!wanted.program.empty() && std::ranges::none_of(call.programs, is_program)) return "by " + first(call.programs);
   if (!wanted.object.empty() && std::ranges::none_of(call.objects, is_object)) return "with " + first(call.objects);
@@ -51,7 +54,9 @@ Conditions conditions_of(const Fault& fault) {
   if (fault.kind != Kind::Function || fault.id.empty()) return {};
   std::string_view text = fault.id;
   Conditions conditions;
-  conditions.code = number_in_line(take_line(text));
+  const std::string_view first = take_line(text);
+  conditions.code = number_in_line(first);
+  conditions.is_exact = first.ends_with(kExact);
   conditions.nth = number_in_line(take_line(text));
   conditions.program = take_line(text);
   conditions.object = text;
@@ -61,12 +66,14 @@ Conditions conditions_of(const Fault& fault) {
 void set_conditions(Fault& fault, const Conditions& conditions) {
   fault.id.clear();
   if (conditions == Conditions{}) return;
-  fault.id = std::to_string(conditions.code) + '\n' + std::to_string(conditions.nth) + '\n' + conditions.program +
-             '\n' + conditions.object;
+  fault.id = std::to_string(conditions.code) + std::string(conditions.is_exact ? kExact : "") + '\n' +
+             std::to_string(conditions.nth) + '\n' + conditions.program + '\n' + conditions.object;
 }
 
 bool is_conditional(const Fault& fault) {
-  return fault.kind == Kind::Function && (!fault.id.empty() || !fault.nodes.empty());
+  Conditions conditions = conditions_of(fault);
+  conditions.is_exact = false;
+  return fault.kind == Kind::Function && (conditions != Conditions{} || !fault.nodes.empty());
 }
 
 bool matches(const Fault& fault, const FunctionCall& call) {

@@ -18,6 +18,7 @@ struct Conditions {
   std::string object{};    // name or id
   std::uint32_t code = 0;  // a control code
   std::uint32_t nth = 0;   // the matching call that triggers the fault first, counted from now
+  bool is_exact = false;   // the later forms of the function do not match
 
   bool operator==(const Conditions&) const = default;
 };
@@ -25,7 +26,7 @@ struct Conditions {
 Conditions conditions_of(const Fault& fault);
 void set_conditions(Fault& fault, const Conditions& conditions);
 
-// Returns whether it is a fault of a function that not every call triggers.
+// Returns whether it is a fault of a function that not every call of that function triggers.
 bool is_conditional(const Fault& fault);
 
 // One call of an exported function, as conditions see it.

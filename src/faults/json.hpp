@@ -27,6 +27,7 @@ inline nlohmann::ordered_json json_of_fault(const Fault& fault, PhaseNamer name_
   if (!conditions.object.empty()) json["object"] = conditions.object;
   if (conditions.code != 0) json["code"] = conditions.code;
   if (conditions.nth != 0) json["nth"] = conditions.nth;
+  if (conditions.is_exact) json["exact"] = true;
   if (fault.loses_reply) json["lostReply"] = true;
   return json;
 }
@@ -51,6 +52,7 @@ inline Fault fault_of_json(const nlohmann::ordered_json& json) {
   if (has("object")) json.at("object").get_to(conditions.object);
   if (has("code")) json.at("code").get_to(conditions.code);
   if (has("nth")) json.at("nth").get_to(conditions.nth);
+  if (has("exact")) json.at("exact").get_to(conditions.is_exact);
   set_conditions(fault, conditions);
   return fault;
 }

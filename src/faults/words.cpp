@@ -159,6 +159,7 @@ std::string conditions_in_words(const Conditions& conditions) {
   if (!conditions.object.empty()) text += ", for \"" + conditions.object + '"';
   if (conditions.code != 0) text += ", with control code " + std::to_string(conditions.code);
   if (!conditions.program.empty()) text += ", in program " + conditions.program;
+  if (conditions.is_exact) text += ", not in its later forms";
   if (conditions.nth > 1) text += ", from call " + std::to_string(conditions.nth);
   return text;
 }

@@ -120,6 +120,9 @@ void read_conditions(const Call& call, Fault& fault) {
   }
   clus::faults::Conditions conditions{call.text("--program"), call.text("--object")};
   conditions.nth = static_cast<std::uint32_t>(call.number("--nth", 0, 1));
+  conditions.is_exact = call.has("--exact");
+  if (conditions.is_exact && fault.kind != FaultKind::Function)
+    refuse_fault(call, "--exact applies only to function faults");
   if (call.has("--code")) {
     conditions.code = number_or_name(call, "--code", control_code_at, "CLUSCTL_");
     if (conditions.code == 0) refuse_fault(call, "--code must not be 0");
@@ -158,6 +161,7 @@ std::vector<Option> fault_options() {
       {"--object", "OBJECT", "trigger only in calls that have this object or name as an argument"},
       {"--code", "CODE", "trigger only for this control code, by name or number", false, {}, 0, codes},
       {"--nth", "N", "trigger at the Nth matching call; with --times, from that call on", false, {}, 1},
+      {"--exact", {}, "do not trigger in the later forms of the function, such as its Ex form"},
   };
 }
 

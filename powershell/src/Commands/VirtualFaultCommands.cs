@@ -72,6 +72,9 @@ public sealed class AddVirtualClusterFaultCommand : VirtualFaultCommand
     public uint Nth { get; set; }
 
     [Parameter(ParameterSetName = nameof(Function))]
+    public SwitchParameter Exact { get; set; }
+
+    [Parameter(ParameterSetName = nameof(Function))]
     public SwitchParameter LostReply { get; set; }
 
     [Parameter(Mandatory = true, ValueFromPipeline = true, ParameterSetName = nameof(InputObject))]
@@ -124,6 +127,7 @@ public sealed class AddVirtualClusterFaultCommand : VirtualFaultCommand
             ("at", At),
             ("error", ErrorCode),
             ("hang", Hang.IsPresent),
+            ("exact", Exact.IsPresent),
             ("lostReply", LostReply.IsPresent),
             ("delayMs", IsGiven(nameof(DelayMilliseconds)) ? DelayMilliseconds : null),
             ("times", IsGiven(nameof(Times)) ? Times : null),

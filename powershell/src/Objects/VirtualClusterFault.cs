@@ -26,6 +26,7 @@ public sealed class VirtualClusterFault
         ObjectName = json.Member("object");
         ControlCode = NumberIn(json, "code");
         Nth = NumberIn(json, "nth");
+        Exact = json.Member("exact") == "true";
         Node = json.Element("nodes")!.Elements().Select(node => node.Value).ToArray();
     }
 
@@ -65,6 +66,8 @@ public sealed class VirtualClusterFault
     public uint? ControlCode { get; }
 
     public uint? Nth { get; }
+
+    public bool Exact { get; }
 
     /// <summary>The name by which the cluster was asked, so that the next cmdlet in the pipe asks the same one.</summary>
     public string? Cluster { get; }

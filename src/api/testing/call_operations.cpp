@@ -25,7 +25,9 @@ Result<Json> list_calls(const TestRequest& request) {
   const trace::CallLog recorded(request.engine().config().state_dir);
   const Status read = recorded.read(request.arguments.value("since", std::uint64_t{0}), [&](const Json& call) {
     const std::string function = call.at("function");
-    if (wanted.empty() || faults::includes_function(wanted, function)) calls.add(call);
+    const bool is_wanted = request.includes_later_forms() ? faults::includes_function(wanted, function)
+                                                          : wanted == function || wanted == faults::family_of(function);
+    if (wanted.empty() || is_wanted) calls.add(call);
   });
   if (!read) return read.error();
   return std::move(calls).finish();

@@ -124,7 +124,7 @@ Status resolve_name(Json& fault, const char* member, std::optional<std::uint32_t
   return {};
 }
 
-Result<faults::Fault> fault_in_arguments(Json arguments) {
+Result<faults::Fault> fault_in_arguments(Json arguments, bool includes_later_forms) {
   if (const Status named = resolve_name(arguments, "error", code_called); !named) return named.error();
   if (const Status named = resolve_name(arguments, "phase", phase_called); !named) return named.error();
   if (const Status named = resolve_name(arguments, "code", trace::control_code_called); !named) return named.error();
@@ -135,6 +135,9 @@ Result<faults::Fault> fault_in_arguments(Json arguments) {
     if (arguments.value(member, 1U) == 0)
       return refuse_argument("The argument " + quoted_name(member) + " must not be 0.");
   arguments.erase("number");
+  const bool is_of_function = faults::kind_called(arguments.value("kind", "")) == faults::Kind::Function;
+  if (!is_of_function && arguments.value("exact", false)) return refuse_argument("Only a function fault can be exact.");
+  if (is_of_function && !includes_later_forms) arguments.emplace("exact", true);
   faults::Fault fault = faults::fault_of_json(arguments);
   if (faults::word_of(fault.kind).empty())
     return refuse_argument(R"(The argument "kind" must be resource, type, interface, network, call or function.)");
@@ -147,7 +150,7 @@ Result<faults::Fault> fault_in_arguments(Json arguments) {
 }
 
 Result<Json> add_stored_fault(const TestRequest& request) {
-  const auto fault = fault_in_arguments(request.arguments);
+  const auto fault = fault_in_arguments(request.arguments, request.includes_later_forms());
   if (!fault) return fault.error();
   const auto number = engine::add_fault(request.engine(), request.cluster, *fault);
   if (!number) return number.error();
@@ -264,6 +267,7 @@ Operations fault_operations() {
         {"object", Type::Text},
         {"code", Type::Code},
         {"nth", Type::Number},
+        {"exact", Type::Flag},
         {"number", Type::Number},
         {"description", Type::Text}},
        add_stored_fault},

@@ -21,6 +21,7 @@ class HostedDlls;
 struct Session {
   std::shared_ptr<engine::Engine> engine;
   std::function<void(const std::string&)> notify;
+  std::uint32_t version = 0;                    // of the interface, as the caller has asked for it
   std::optional<std::uint64_t> change_count{};  // of the store, when `revision` was read
   store::Revision revision = 0;
   void* handle = nullptr;                    // its own
@@ -39,6 +40,9 @@ struct TestRequest {
   engine::Engine& engine() const { return *session.engine; }
   std::string text(const char* name) const { return arguments.value(name, std::string()); }
   bool flag(const char* name) const { return arguments.value(name, false); }
+
+  // Returns whether the name of a function includes all its later forms, which began with version 3.
+  bool includes_later_forms() const { return session.version >= 3; }
 
   // Applies what is due, and returns the id of the cluster. Fails without a quorum.
   Result<std::string> running_cluster() const;

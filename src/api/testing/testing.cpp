@@ -119,8 +119,8 @@ DWORD WINAPI ClusapiTestOpen(DWORD dwVersion, PCLUSAPI_TEST_NOTICE pfnNotice, PV
       } catch (...) {  // no call of the application is there to fail
       }
     };
-    const auto handle =
-        process().handles.add(std::make_shared<testing::SessionObject>(testing::Session{*std::move(engine), notify}));
+    const auto handle = process().handles.add(
+        std::make_shared<testing::SessionObject>(testing::Session{*std::move(engine), notify, dwVersion}));
     if (!handle) return handle.error();
     process().handles.find<testing::SessionObject>(*handle)->session.handle = *handle;
     *phSession = static_cast<HCLUSTEST>(*handle);

@@ -22,6 +22,38 @@ TEST_F(GtestFixture, ends_with_what_the_test_has_left_and_lets_the_next_begin) {
   EXPECT_EQ(OpenCluster(nullptr), nullptr);
 }
 
+int AddResource() { return 1; }
+int Begin() { return 2; }
+int Log() { return 3; }
+int Split() { return 4; }
+
+TEST_F(GtestFixture, has_no_helper_that_hides_a_function) { EXPECT_EQ(AddResource() + Begin(), 3); }
+
+using BasicFixture = clusapi::BasicClusterTest;
+TEST_F(BasicFixture, has_no_later_member_that_hides_a_function) {
+  EXPECT_EQ(Log() + Split(), 7);
+  EXPECT_EQ(State("node", "N1"), "Up");
+}
+
+TEST_F(GtestFixture, an_exact_fault_spares_the_later_forms) {
+  Ctl({"fault", "add", "--function=OpenCluster", "--exact", "--nth=2"});
+  EXPECT_EQ(Json::parse(Ctl({"export"})).at("faults").at(0).at("exact"), true);
+  EXPECT_TRUE(CloseCluster(OpenCluster(nullptr)));
+  EXPECT_TRUE(CloseCluster(OpenClusterEx(nullptr, GENERIC_ALL, nullptr)));
+  EXPECT_EQ(OpenCluster(nullptr), nullptr);
+}
+
+TEST_F(GtestFixture, a_fault_of_version_2_of_the_test_interface_is_exact) {
+  HCLUSTEST session = nullptr;
+  ASSERT_EQ(ClusapiTestOpen(2, nullptr, nullptr, &session), 0U);
+  EXPECT_EQ(ClusapiTestRequest(session, "C1", "fault add", R"({"kind":"function","name":"OpenCluster"})", nullptr), 0U);
+  ClusapiTestClose(session);
+  EXPECT_EQ(OpenCluster(nullptr), nullptr);
+  const HCLUSTER later = OpenClusterEx(nullptr, GENERIC_ALL, nullptr);
+  EXPECT_NE(later, nullptr);
+  CloseCluster(later);
+}
+
 TEST_F(GtestFixture, holds_and_releases_a_stop) {
   AddGroup("Web", "N1");
   Hold("Web", "stop");

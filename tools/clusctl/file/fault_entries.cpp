@@ -76,6 +76,7 @@ JsonValue json_of(const FaultEntry& entry) {
   if (!conditions.object.empty()) object.push_back({"object", json_text(conditions.object)});
   if (conditions.code != 0) object.push_back({"code", json_number(conditions.code)});
   if (conditions.nth > 1) object.push_back({"nth", json_number(conditions.nth)});
+  if (conditions.is_exact) object.push_back({"exact", {true}});
   return {std::move(object)};
 }
 

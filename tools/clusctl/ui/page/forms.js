@@ -113,7 +113,7 @@ function optionsOfFault({subject, effect, '--at': at}) {
   if (step[0] === '--at' && at === 'lock') return [subject, ...step];
   if (step[0] === '--at' && at === 'migrate') return [subject, ...step, '--error', '--times', '--node'];
   const how = effect === 'fail' ? ['--error', '--delay'] : effect === 'slow' ? ['--delay'] : [];
-  const conditions = subject === '--function' ? ['--program', '--object', '--code', '--nth'] : [];
+  const conditions = subject === '--function' ? ['--program', '--object', '--code', '--nth', '--exact'] : [];
   return [subject, ...step, 'effect', ...how, '--times', '--node', ...conditions];
 }
 
@@ -156,6 +156,7 @@ export async function addFault(preset = {}) {
         '--object': () => fields.text('--object', 'Only for object', {placeholder: 'Any'}),
         '--code': () => fields.text('--code', 'Only for control code', {placeholder: 'Any'}, of('--code')),
         '--nth': () => fields.text('--nth', 'From call', {type: 'number', min: 1, placeholder: 'The next'}),
+        '--exact': () => fields.choice('--exact', 'Later forms, such as Ex', [['', 'Include'], ['yes', 'Exclude']]),
       };
       return [
         fields.choice('subject', 'Target', SUBJECTS),
@@ -167,6 +168,7 @@ export async function addFault(preset = {}) {
       const given = optionsOfFault(values).filter(option => option !== 'effect' && values[option]);
       /** @type {import('./commands.js').Options} */
       const options = Object.fromEntries(given.map(option => [option, [values[option]]]));
+      if (options['--exact']) options['--exact'] = [];
       if (options['--node']) options['--node'] = listOf(values['--node']);
       if (values.effect === 'hang' && options['--at'] && optionsOfFault(values).includes('effect')) {
         options['--hang'] = [];
