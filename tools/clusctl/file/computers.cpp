@@ -130,6 +130,20 @@ std::map<std::string, Object> descriptions_for(const Object& file) {
   return all;
 }
 
+// No file of 0.3.0 has these keys, so their absence says nothing.
+void keep_later_keys(Object& file) {
+  if (file.computers.empty()) return;
+  const auto described = described_computers();
+  for (Object& computer : file.computers) {
+    const auto found = described.find(name_key(computer.name));
+    if (found == described.end()) continue;
+    const Object stored = computer_in(found->second);
+    if (!computer.places.contains("processors")) computer.processors = stored.processors;
+    if (!computer.places.contains("memoryMb")) computer.memory_mb = stored.memory_mb;
+    if (!computer.places.contains("features")) computer.features = stored.features;
+  }
+}
+
 void compare_computer(const std::string& name, const Json& wanted, const Json& present, std::vector<Change>& changes) {
   Json both = present;
   both.update(wanted);
@@ -146,6 +160,7 @@ void compare_computer(const std::string& name, const Json& wanted, const Json& p
 }  // namespace
 
 void fill_from_computers(Object& file) {
+  keep_later_keys(file);
   const auto descriptions = descriptions_for(file);
   std::set<std::string> wired;
   for (Object& node : file.nodes) {

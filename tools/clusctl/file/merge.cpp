@@ -138,6 +138,8 @@ class Merge {
   void keep_settings(Object& object, const Object& present) const {
     keep_values(object.common, present.common, false);
     keep_values(object.own, present.own, false);
+    if (const Setting* site = setting_in(present.common, "FaultDomain"))  // no file of 0.3.0 has it
+      object.common.emplace(clus::fold_case(site->name), *site);
     for (const auto& [folded, usual] : release_defaults(object))
       if (const Setting* has = setting_in(present.common, usual.name); has && *has == usual)
         object.common.emplace(folded, usual);
