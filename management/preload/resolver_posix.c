@@ -4,9 +4,11 @@
 #include <errno.h>
 #include <link.h>
 #include <netdb.h>
+#include <stdatomic.h>
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "hosts_file.h"
 #include "lookup_posix.h"
 #include "posix.h"
 
@@ -23,20 +25,40 @@ static bool may_ask(void) {
   return dl_iterate_phdr(is_network_module, NULL) == 0;
 }
 
+/* A simulated name has resolved to an address of the user's choice, which the library does not know. */
+static atomic_bool has_chosen_address;
+
+/* Returns the address that the user has chosen for the computer of this process, or an empty string. */
+static const char* own_address(void) {
+  const char* const address = variable_in(environ, "CLUSAPI_OWN_ADDRESS");
+  return address && is_ipv4_loopback(address, strlen(address)) ? address : "";
+}
+
+static bool take_own_address(Host* host) {
+  if (!*own_address()) return false;
+  const Host own = look_up_host("");
+  return strcmp(own.full_name, host->full_name) == 0 && memccpy(host->loopback, own_address(), 0, kAddressSize);
+}
+
 /* To the library, localhost and an address also name a computer. To a resolver they mean themselves. */
 static Host by_name(const char* name) {
   struct in_addr address;
   const bool is_name = name && *name && !strchr(name, ':') && !inet_aton(name, &address) &&
                        !(strncasecmp(name, "localhost", 9) == 0 && (name[9] == 0 || name[9] == '.'));
-  return is_name && may_ask() ? look_up_host(name) : (Host){0};
+  Host host = is_name && may_ask() ? look_up_host(name) : (Host){0};
+  if (host.is_simulated &&
+      (take_own_address(&host) || find_loopback_entry(fopen(_PATH_HOSTS, "re"), name, host.loopback)))
+    has_chosen_address = true;
+  return host;
 }
 
 static Host by_address(const void* address, socklen_t length, int family) {
   char text[INET_ADDRSTRLEN];
-  if (family != AF_INET || length != sizeof(struct in_addr) || !inet_ntop(family, address, text, sizeof text) ||
-      strncmp(text, "127.0.", 6) == 0 || !may_ask())
+  if (family != AF_INET || length != sizeof(struct in_addr) || !inet_ntop(family, address, text, sizeof text))
     return (Host){0};
-  Host host = look_up_host(text);
+  const bool is_own = strcmp(text, own_address()) == 0;
+  if ((!is_own && strncmp(text, "127.0.", 6) == 0) || !may_ask()) return (Host){0};
+  Host host = look_up_host(is_own ? "" : text);
   memcpy(host.loopback, text, sizeof text); /* the answer repeats the address of the question */
   return host;
 }
@@ -65,6 +87,12 @@ EXPORTED int getnameinfo(const struct sockaddr* address, socklen_t length, char*
   return service ? ORIGINAL(getnameinfo)(address, length, NULL, 0, service, service_size, flags & ~NI_NAMEREQD) : 0;
 }
 
+static bool may_be_simulated(const struct sockaddr_in* target) {
+  const bool is_loopback = target->sin_family == AF_INET && ntohl(target->sin_addr.s_addr) >> 24 == IN_LOOPBACKNET;
+  return (is_loopback && has_chosen_address) ||
+         by_address(&target->sin_addr, sizeof target->sin_addr, target->sin_family).is_simulated;
+}
+
 /* "ssh N2 sudo reboot" would reach the host's own SSH server. A sandbox has a loopback interface to itself.
  * The label avoids the C library's prototype, which has a transparent union. */
 EXPORTED int guarded_connect(int descriptor, const struct sockaddr* address, socklen_t length) __asm__("connect");
@@ -72,8 +100,7 @@ int guarded_connect(int descriptor, const struct sockaddr* address, socklen_t le
   enum { kSshPort = 22 };
   const struct sockaddr_in* const target = (const struct sockaddr_in*)address;
   if (address && length >= sizeof *target && target->sin_port == htons(kSshPort) &&
-      !variable_in(environ, "CLUSCTL_SANDBOX") &&
-      by_address(&target->sin_addr, sizeof target->sin_addr, address->sa_family).is_simulated) {
+      !variable_in(environ, "CLUSCTL_SANDBOX") && may_be_simulated(target)) {
     errno = EACCES;
     return -1;
   }

@@ -1,10 +1,12 @@
 """Simulated names resolve, and never to a real namesake.  resolver_posix_test.py CLUSCTL PROGRAMS"""
 import errno
+import os
 import pathlib
 import socket
 import subprocess
 import sys
 import unittest
+from unittest import mock
 
 import mock_host
 
@@ -12,8 +14,8 @@ CLUSCTL, PROGRAMS = sys.argv[1:3]
 mock_host.enter(PROGRAMS)
 NAMES = "N1", "n2", "N2.corp.example", "N2.corp.example.", "C1", "Web"
 REAL = "192.0.2.1"
-for file, text in (("hosts", f"127.0.0.1 localhost\n{REAL} other web.example.org {' '.join(NAMES)}\n"),
-                   ("nsswitch.conf", "hosts: files\n")):
+HOSTS = f"127.0.0.1 localhost\n{REAL} other web.example.org {' '.join(NAMES)}\n 127.0.0.7\tN11 n3 # N1\n"
+for file, text in (("hosts", HOSTS), ("nsswitch.conf", "hosts: files\n")):
     pathlib.Path("/run", file).write_text(text)
     mock_host.or_skip("mount", "--bind", f"/run/{file}", f"/etc/{file}")
 
@@ -52,6 +54,19 @@ class Resolver(unittest.TestCase):
             output = subprocess.check_output([CLUSCTL, "run", "--keep=never", "--instant", "--node=N1,N2",
                                               sys.executable, "-Sc", code], text=True)
         self.assertEqual(output, f"{errno.EACCES} 0 0\n")
+
+    def test_a_loopback_entry_of_the_hosts_file_is_kept_but_does_not_lead_to_ssh(self):
+        code = "import socket as s; print(*(s.socket().connect_ex(a) for a in [('N3', 80), ('N3', 22), ('N1', 80)]))"
+        with socket.create_server(("127.0.0.7", 22)), socket.create_server(("127.0.0.7", 80)):
+            output = subprocess.check_output([CLUSCTL, "run", "--keep=never", "--instant", "--node=N1,N3",
+                                              sys.executable, "-Sc", code], text=True)
+        self.assertEqual(output, f"0 {errno.EACCES} {errno.ECONNREFUSED}\n")
+
+    def test_the_own_address_can_be_any_on_loopback(self):
+        usual = resolve(["N1", "N2"], "--as=N1")
+        for address, own in ("127.0.1.1", ["127.0.1.1", "N1.corp.example"]), (REAL, usual[0]):
+            with mock.patch.dict(os.environ, CLUSAPI_OWN_ADDRESS=address):
+                self.assertEqual(resolve(["N1", "N2"], "--as=N1"), [own, usual[1]])
 
     def test_other_names_are_the_hosts(self):
         self.assertEqual(resolve(["other", "web.example.org", "localhost"], "--as=N1"),

@@ -3,6 +3,7 @@
 #include <cstring>
 
 #include "preload/host_access.hpp"
+#include "preload/hosts_file.h"
 
 namespace clus::preload::resolver {
 namespace {
@@ -14,6 +15,17 @@ std::optional<ComputerStatus> look_up_host(const std::wstring& name) try {
   return host;
 } catch (const Refusal&) {
   return {};
+}
+
+// Wine resolves names by the hosts file of Linux.
+void apply_hosts_file(const std::wstring& name, ComputerStatus& host) {
+  wchar_t folder[MAX_PATH]{};
+  GetSystemDirectoryW(folder, MAX_PATH);
+  const std::wstring files[] = {std::wstring(folder) + LR"(\drivers\etc\hosts)", LR"(\\?\unix\etc\hosts)"};
+  char address[kAddressSize]{};
+  for (const std::wstring& file : files)
+    if (find_loopback_entry(_wfopen(file.c_str(), L"r"), encode<char>(name).c_str(), address))
+      host.loopback = decode(address);
 }
 
 // The entry is the thread's own block of Winsock, which the next call overwrites.
@@ -30,7 +42,9 @@ hostent* entry_of(const ComputerStatus& host) {
 std::optional<ComputerStatus> by_name(const std::wstring& name) {
   if (name.empty() && !own_name().empty()) return look_up_host(own_name());
   const bool is_address = name.find(L':') != name.npos || name.find_first_not_of(L"0123456789.") == name.npos;
-  return is_address || matches_any(L"localhost,localhost.*", name) ? std::nullopt : look_up_host(name);
+  auto host = is_address || matches_any(L"localhost,localhost.*", name) ? std::nullopt : look_up_host(name);
+  if (host) apply_hosts_file(name, *host);
+  return host;
 }
 
 std::optional<ComputerStatus> by_address(const sockaddr* address, int cb) {
