@@ -174,6 +174,8 @@ target_compile_options(explored_agent PRIVATE ${clus_warnings})
 add_executable(explored_tools explored_tools.c)
 target_link_libraries(explored_tools PRIVATE clusapi)
 target_compile_options(explored_tools PRIVATE ${clus_warnings} -O0 $<$<NOT:$<BOOL:${MINGW}>>:-gdwarf-4> -g2)
+add_executable(explored_query explored_query.c)
+target_link_libraries(explored_query PRIVATE clusapi)
 set(bugs
   finds_cluster_without_its_name_or_address
   crash_is_found_although_its_parent_succeeds
@@ -203,6 +205,7 @@ clusctl_tests(explore_test.sh
     error_code_as_exit_status_is_no_crash
     hidden_errors_change_the_result
     findings_are_merged_by_place_and_suppressed_singly
+    finding_of_a_query_is_suppressed_by_its_function_too
     every_run_gets_the_input
     finding_that_does_not_repeat_is_not_reported
     crash_in_a_script_is_found

@@ -269,6 +269,13 @@ findings_are_merged_by_place_and_suppressed_singly() {
   expect_in "$err" -F '"leak:X" matched no finding'
 }
 
+finding_of_a_query_is_suppressed_by_its_function_too() {
+  ctl explore "${on_cluster[@]}" --only none -- "$(beside explored_query)"
+  expect_out 'invalid-handle:Query:main'
+  ctl explore "${on_cluster[@]}" --only none --suppress invalid-handle:GetClusterNodeState:main -- "$(beside explored_query)"
+  expect_code 0
+}
+
 every_run_gets_the_input() {
   echo keeps-silent | clusctl explore "${on_cluster[@]}" -- sh -c "read bug; '$tools' monitor \$bug" >"$out" 2>&1 || :
   expect_out 'Its output lacks: N3 is up'

@@ -130,33 +130,43 @@ SourcePlace symbolize_mingw(const std::string& file, std::uint64_t offset) {
   return place_in_mingw_image(image.view(), offset);
 }
 
+std::string line_of(const SourcePlace& source) { return source.file.empty() ? "" : ':' + std::to_string(source.line); }
+
+std::string id_of(const Finding& finding, const std::string& called, const SourcePlace& source) {
+  Lines parts{finding.kind, is_cmdlet(finding.site.place) ? "" : called, source.caller,
+              name_of_file(source.file) + line_of(source)};
+  std::erase(parts, "");
+  return joined(parts, ":");
+}
+
 }  // namespace
 
-SourcePlace Places::source_of(const Json& place) {
+SourcePlace Places::source_of(const Json& place, bool reads_mingw) {
   if (place.is_null()) return {};
   if (!place.contains("module")) return {place.value("caller", ""), place.value("file", ""), place.value("line", 0UL)};
-  const auto [known, is_new] = known_.try_emplace(place.dump());
-  if (!is_new) return known->second;
   const std::string file = place.at("module");
   const std::uint64_t offset = place.at("offset");
-  if (SourcePlace own = symbolize_mingw(file, offset); own.line != 0) return known->second = std::move(own);
+  const auto [own, is_first] = known_of_mingw_.try_emplace(place.dump());
+  if (is_first) own->second = symbolize_mingw(file, offset);
+  const bool is_of_mingw = own->second.line != 0;
+  if (is_of_mingw && reads_mingw) return own->second;
+  const auto [known, is_new] = known_.try_emplace(place.dump());
+  if (!is_new) return known->second;
   const auto found = symbolize(file, offset);
-  if (!found && !std::exchange(has_warned_, true)) warn(kNoSymbolizer);
+  if (!found && !is_of_mingw && !std::exchange(has_warned_, true)) warn(kNoSymbolizer);
   return known->second =
              found && !found->caller.empty() ? *found : SourcePlace{name_of_file(file) + '+' + offset_text(offset)};
 }
 
 // The author of a script has not called the functions behind a cmdlet or a query, nor written the script host.
 void Places::locate(Finding& finding) {
-  SourcePlace source = source_of(finding.site.place);
+  SourcePlace source = source_of(finding.site.place, true);
   if (finding.site.place.contains("operation") && source.file.empty()) source = {};
-  const std::string line = source.file.empty() ? "" : ':' + std::to_string(source.line);
+  const std::string line = line_of(source);
   finding.place = source.caller + (source.caller.empty() || line.empty() ? "" : ", ") + source.file + line;
   finding.short_place = line.empty() ? source.caller : name_of_file(source.file) + line;
-  Lines parts{finding.kind, is_cmdlet(finding.site.place) ? "" : called_name(finding.site), source.caller,
-              name_of_file(source.file) + line};
-  std::erase(parts, "");
-  finding.id = joined(parts, ":");
+  finding.id = id_of(finding, called_name(finding.site), source);
+  finding.earlier_id = id_of(finding, finding.site.function, source_of(finding.site.place, false));
 }
 
 }  // namespace clusctl::explore

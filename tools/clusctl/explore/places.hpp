@@ -13,9 +13,9 @@ class Places {
   void locate(Finding& finding);
 
  private:
-  SourcePlace source_of(const Json& place);
+  SourcePlace source_of(const Json& place, bool reads_mingw);
 
-  std::map<std::string, SourcePlace> known_;
+  std::map<std::string, SourcePlace> known_, known_of_mingw_;
   bool has_warned_ = false;
 };
 

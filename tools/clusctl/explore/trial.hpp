@@ -34,6 +34,7 @@ struct Finding {
   // From Places::locate():
   std::string id{};  // equal findings have the same
   std::string place{}, short_place{};
+  std::string earlier_id{};  // as 0.3.0 wrote it, for --suppress
 };
 
 std::vector<std::string> finding_kinds();
