@@ -159,7 +159,6 @@ std::string conditions_in_words(const Conditions& conditions) {
   if (!conditions.object.empty()) text += ", for \"" + conditions.object + '"';
   if (conditions.code != 0) text += ", with control code " + std::to_string(conditions.code);
   if (!conditions.program.empty()) text += ", in program " + conditions.program;
-  if (conditions.is_exact) text += ", not in its later forms";
   if (conditions.nth > 1) text += ", from call " + std::to_string(conditions.nth);
   return text;
 }
@@ -231,6 +230,7 @@ std::string describe(const Fault& fault, PhaseNamer name_of_phase) {
     text += (i == 0 ? ", on " : i + 1 == fault.nodes.size() ? " and " : ", ") + fault.nodes[i];
   if (fault.times != kAlways)
     text += ", " + std::to_string(fault.times) + (fault.times == 1 ? " more time" : " more times");
+  if (conditions_of(fault).is_exact) text += " (exact name)";
   return text;
 }
 
