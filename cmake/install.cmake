@@ -95,12 +95,13 @@ if(CLUSAPI_SAMPLES)
 endif()
 
 # ---- several machines ----------------------------------------------------------------------------------------------------
+# On Linux these binaries are the component `site`, so that a build without them can install the rest.
 if(TARGET clusapi_net)  # beside the library, which loads it. Nobody links it
   install(TARGETS clusapi_net RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR}
-    ARCHIVE EXCLUDE_FROM_ALL COMPONENT unused)
+    COMPONENT site ARCHIVE EXCLUDE_FROM_ALL COMPONENT unused)
 endif()
 if(TARGET clusnode)
-  install(TARGETS clusnode RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
+  install(TARGETS clusnode RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT site)
   install(DIRECTORY ${PROJECT_SOURCE_DIR}/clusnode/node/systemd/ DESTINATION lib/systemd/system)
   install(FILES ${PROJECT_SOURCE_DIR}/clusnode/node/metrics/alerts.yml DESTINATION ${CMAKE_INSTALL_DATADIR}/clusapi/prometheus)
   install(FILES ${PROJECT_SOURCE_DIR}/clusnode/node/cli/clusnode.bash RENAME clusnode

@@ -32,14 +32,23 @@ if(clus_quick_build AND NOT WIN32 AND NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   target_link_libraries(tests_pch PRIVATE string_templates)
 endif()
 
-# clus_test(<name> SOURCES <files> USES <libraries>)
+# Precedes the command of a test that uses what users get.
+if(CLUSAPI_INSTALL AND CLUSAPI_SAMPLES AND NOT WIN32 AND NOT CMAKE_CROSSCOMPILING)
+  set(clus_installed ${CMAKE_CURRENT_SOURCE_DIR}/installed ${PROJECT_BINARY_DIR})
+endif()
+
+# clus_test(<name> SOURCES <files> USES <libraries> [UNDER <command>])
 function(clus_test name)
-  cmake_parse_arguments(TEST "" "" "SOURCES;USES" ${ARGN})
+  cmake_parse_arguments(TEST "" "" "SOURCES;USES;UNDER" ${ARGN})
   add_executable(${name} ${TEST_SOURCES})
   target_link_libraries(${name} PRIVATE ${TEST_USES} clus_options deps::gtest_main $<TARGET_NAME_IF_EXISTS:string_templates>)
   target_compile_options(${name} PRIVATE ${test_options})
   target_precompile_headers(${name} REUSE_FROM tests_pch)
-  add_test(NAME ${name} COMMAND ${name})
+  if(TEST_UNDER)
+    add_test(NAME ${name} COMMAND ${TEST_UNDER} $<TARGET_FILE:${name}>)
+  else()
+    add_test(NAME ${name} COMMAND ${name})
+  endif()
 endfunction()
 
 # Tests that create many state folders and do not test durability keep them in memory, where there is room.

@@ -31,7 +31,7 @@ function Get-Failure([scriptblock] $Body) {
     throw "No failure: $Body"
 }
 
-function Add-Fault { $null = & (Join-Path (Get-Module FailoverClusters).ModuleBase clusctl) fault add @args }
+function Add-Fault { $null = clusctl fault add @args }
 
 # Runs a script in a session that has loaded no module, and fails with its first error.
 function Invoke-Fresh([string] $Script) {

@@ -5,7 +5,7 @@ BeforeAll {
     . $PSScriptRoot/CimLab.ps1
     $folder = (Get-Module FailoverClusters).ModuleBase
     Import-Module (Join-Path $folder FailoverClusters.Computer.psd1)
-    function Invoke-Clusctl { & (Join-Path $folder $(if ($IsWindows) { 'clusctl.exe' } else { 'clusctl' })) @args }
+    function Invoke-Clusctl { clusctl @args }
     function Get-State([string] $Node) { "$((Get-ClusterNode $Node -Cluster LAB).State)" }
     $ErrorActionPreference = 'Stop'
 }

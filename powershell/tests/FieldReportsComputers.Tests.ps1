@@ -4,7 +4,7 @@ BeforeAll {
     Import-Module FailoverClusters
     $WarningPreference = 'SilentlyContinue'
     $ErrorActionPreference = 'Stop'
-    $clusctl = Join-Path (Get-Module FailoverClusters).ModuleBase $(if ($IsLinux) { 'clusctl' } else { 'clusctl.exe' })
+    $clusctl = 'clusctl'
     $lan = '10.42.0.0/24,gateway=10.42.0.1'
 
     function Invoke-Computer {

@@ -2,8 +2,8 @@
 # A failure would call shutdown, so these tests run only under the script `isolate`.
 
 BeforeAll {
-    $folder = (Import-Module FailoverClusters -PassThru).ModuleBase
-    $clusctl = Join-Path $folder $(if ($IsWindows) { 'clusctl.exe' } else { 'clusctl' })
+    Import-Module FailoverClusters
+    $clusctl = 'clusctl'
     $pwsh = Join-Path $PSHOME $(if ($IsWindows) { 'pwsh.exe' } else { 'pwsh' })
 
     # The script has no help from PSModulePath.

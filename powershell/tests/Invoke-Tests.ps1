@@ -4,7 +4,7 @@ Runs the tests of the module and prints 'N passed, N failed'.
 #>
 param(
     [Parameter(Mandatory)] [string] $Pester,
-    [Parameter(Mandatory)] [string] $Module,
+    [string] $Module = (Get-Module FailoverClusters -ListAvailable)[0].ModuleBase,
     [string] $Report,
     [string] $Path
 )
@@ -16,6 +16,7 @@ if ($PSVersionTable.PSEdition -eq 'Desktop') {
     Set-Variable IsLinux $false -Scope Global
 }
 $env:PSModulePath = (Split-Path $Module) + [System.IO.Path]::PathSeparator + $env:PSModulePath
+$env:PATH += [System.IO.Path]::PathSeparator + $Module  # its clusctl, where no other is installed
 $manifest = Get-ChildItem -Path $Pester -Filter Pester.psd1 -Recurse | Select-Object -First 1
 Import-Module $manifest.FullName
 $settings = New-PesterConfiguration

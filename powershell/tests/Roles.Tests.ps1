@@ -130,7 +130,7 @@ Describe 'the name and addresses of a role' {
         $null = Import-VirtualCluster "$TestDrive/lab.json"
         if ($_ -eq 'a cmdlet') { $null = Add-ClusterServerRole $name -StaticAddress 10.4.1.9, fd00:6::9 }
         if ($_ -eq 'clusctl') {
-            $null = & "$((Get-Module FailoverClusters).ModuleBase)/clusctl$(if ($IsWindows) { '.exe' } else { '' })" role create $name --name $name --ip 10.4.1.9 --ip fd00:6::9
+            $null = clusctl role create $name --name $name --ip 10.4.1.9 --ip fd00:6::9
         }
         Get-ClusterGroup $role | Get-ClusterResource | Get-ClusterParameter |
             Where-Object Name -In Name, DnsName, Network, SubnetMask, PrefixLength | ForEach-Object { "$($_.Name)=$($_.Value)" } | Sort-Object |

@@ -52,9 +52,14 @@ set_tests_properties(test_interface_test PROPERTIES FIXTURES_REQUIRED test_inter
 
 if(TARGET clusctl)
   set(example ${PROJECT_SOURCE_DIR}/examples/suite)
+  if(clus_installed)
+    set(under ${clus_installed} sh -c [[LD_LIBRARY_PATH=$CLUS_LIBRARIES exec "$0"]])
+  endif()
   clus_test(gtest_fixture_tests SOURCES testing/gtest_fixture_test.cpp ../fixtures/abilities_test.cpp
-    ${example}/web_test.cpp USES clusapi deps::json)
-  target_compile_definitions(gtest_fixture_tests PRIVATE CLUSAPI_CLUSCTL="$<$<BOOL:${CMAKE_CROSSCOMPILING}>:Z:>$<TARGET_FILE:clusctl>")
+    ${example}/web_test.cpp USES clusapi deps::json UNDER ${under})
+  if(NOT clus_installed)
+    target_compile_definitions(gtest_fixture_tests PRIVATE CLUSAPI_CLUSCTL="$<$<BOOL:${CMAKE_CROSSCOMPILING}>:Z:>$<TARGET_FILE:clusctl>")
+  endif()
   set_tests_properties(gtest_fixture_tests PROPERTIES WORKING_DIRECTORY ${example})
   add_dependencies(gtest_fixture_tests clusctl)
 endif()

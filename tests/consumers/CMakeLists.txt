@@ -1,6 +1,6 @@
 # Programs of others, which come to the library by an installed copy or build it with themselves.
 set_directory_properties(PROPERTIES LABELS install)
-foreach(way pkg_config find_package fetch_content plain_cmake ctest_example pytest_example suite_example)
+foreach(way pkg_config find_package fetch_content plain_cmake ctest_example pytest_example agents_example suite_example)
   add_test(NAME consumers.${way}
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/consume.sh ${way} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR} ${CLUSAPI_CCACHE})
   set_tests_properties(consumers.${way} PROPERTIES LABELS "native-only;no-sanitizer" SKIP_RETURN_CODE 77)

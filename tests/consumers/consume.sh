@@ -59,9 +59,12 @@ pytest_example() {
   env -u CLUSAPI_LIBRARY PYTHONPATH="$prefix/share/clusapi/python" pytest-3 --basetemp="$temp/pytest"
 }
 
-suite_example() {
+suite_example() { long_example suite; }
+agents_example() { long_example agents; }
+
+long_example() {
   install_library
-  cp -r "$prefix/share/clusapi/examples/suite" "$temp/example"
+  cp -r "$prefix/share/clusapi/examples/$1" "$temp/example"
   cmake -S "$temp/example" -B "$temp/build" -DCMAKE_PREFIX_PATH="$prefix"
   cmake --build "$temp/build"
   ctest --test-dir "$temp/build" --output-on-failure --no-tests=error

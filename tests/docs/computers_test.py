@@ -30,7 +30,7 @@ class Examples(unittest.TestCase):
     def test_the_test_of_an_agent_passes(self):
         defined = {}
         exec(example("guides/testing.md", "Start an agent on a node", "python"), defined)
-        with Cluster() as lab, mock.patch.dict(os.environ, PATH=os.path.dirname(os.environ["CLUSAPI_LIBRARY"])):
+        with Cluster() as lab, mock.patch.dict(os.environ, PATH=os.environ["CLUS_PREFIX"] + "/bin"):
             defined["test_agent_ends_with_its_node"](lab)
 
     def test_the_commands_and_the_file_describe_computers(self):

@@ -1,11 +1,13 @@
-# The Python package with the built library. Python itself is not built with sanitizers.
+# The Python package in an installation. Python itself is not built with sanitizers.
+if(NOT clus_installed)
+  return()
+endif()
 find_package(Python3 3.9 COMPONENTS Interpreter)
 
 function(python_test name file)
   if(Python3_Interpreter_FOUND)
-    add_test(NAME ${name} COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/${file})
-    set_tests_properties(${name} PROPERTIES
-      ENVIRONMENT "PYTHONPATH=${PROJECT_SOURCE_DIR}/python;PYTHONDONTWRITEBYTECODE=1;CLUSAPI_LIBRARY=$<TARGET_FILE:clusapi>")
+    add_test(NAME ${name} COMMAND ${clus_installed} ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/${file})
+    set_tests_properties(${name} PROPERTIES ENVIRONMENT "PYTHONDONTWRITEBYTECODE=1;CLUS_HELPERS=$<TARGET_FILE_DIR:clusapi>")
   else()
     add_test(NAME ${name} COMMAND ${CMAKE_COMMAND} -E echo "skipped: there is no Python 3.9 or newer")
     set_tests_properties(${name} PROPERTIES SKIP_REGULAR_EXPRESSION "^skipped")

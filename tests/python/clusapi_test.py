@@ -1,4 +1,4 @@
-"""The Python package, against the library that CLUSAPI_LIBRARY names. Each test has a state folder of its own."""
+"""The Python package of an installation. Each test has a state folder of its own."""
 import contextlib
 import csv
 import ctypes

@@ -112,7 +112,7 @@ class Clusctl(Lab):
     def create_with_clusctl(self, on_terminal):
         """Returns the standard output and the standard error."""
         reader, writer = pty.openpty() if on_terminal else os.pipe()
-        program = Path(os.environ["CLUSAPI_LIBRARY"]).with_name("clusctl")
+        program = Path(os.environ["CLUS_PREFIX"], "bin/clusctl")
         command = [program, "cluster", "create", "C1", "--node", "N1,N2,N3", "--ip", "10.1.0.50/24"]
         with subprocess.Popen(command, stdout=writer, stderr=subprocess.PIPE, text=True) as process:
             os.close(writer)

@@ -8,7 +8,7 @@ from pathlib import Path
 from clusapi import ClusterError, errors
 from clusapi.testing import Cluster
 
-CLUSCTL = Path(os.environ["CLUSAPI_LIBRARY"]).with_name("clusctl")
+CLUSCTL = Path(os.environ["CLUS_PREFIX"], "bin/clusctl")
 UNAVAILABLE = errors.RPC_S_SERVER_UNAVAILABLE
 
 

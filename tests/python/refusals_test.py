@@ -12,7 +12,7 @@ from clusapi import constants, errors, properties
 from strict_lab import BothModes
 
 ROOT = pathlib.Path(__file__).parents[2]
-BIN = pathlib.Path(os.environ["CLUSAPI_LIBRARY"]).parent
+BIN = pathlib.Path(os.environ["CLUS_PREFIX"], "bin")
 ROWS = [line.split("\t") for line in (ROOT / "tests/data/refusals.tsv").read_text().splitlines() if line[0].isdigit()]
 OTHERWISE = {int(row[0]): int(row[3]) for row in ROWS if row[2] == "cause"}
 DISK = {"disks": [{"signature": 1}]}
@@ -29,7 +29,7 @@ def cause(code, **options):
 
 @contextlib.contextmanager
 def resource_of_dll(lab, name="R"):
-    with subprocess.Popen([BIN / "clusctl", "dll", "host", f"Diary={BIN / 'diary_resource.so'}"],
+    with subprocess.Popen([BIN / "clusctl", "dll", "host", f"Diary={os.environ['CLUS_HELPERS']}/diary_resource.so"],
                           env={**os.environ, "DIARY": str(lab.folder / "diary")}, stdout=subprocess.PIPE,
                           stderr=subprocess.DEVNULL) as host:
         try:
@@ -123,7 +123,7 @@ class Quick(BothModes):
         lab.api.AddResourceToClusterSharedVolumes(lab.api.OpenClusterResource(lab.handle, "Cluster Disk 1"))
         lab.run("resource offline 'Cluster Disk 1'")
         path = "C:\\ClusterStorage\\Volume1\\\0".encode("utf-16-le")
-        ask = ctypes.CDLL(str(BIN / "libresutils.so")).ClusterGetVolumeNameForVolumeMountPoint
+        ask = ctypes.CDLL(os.environ["CLUS_LIBRARIES"] + "/libresutils.so").ClusterGetVolumeNameForVolumeMountPoint
         return lab.code_of(ask(path, ctypes.create_string_buffer(200), 100))
 
     @cause(5954)

@@ -11,7 +11,7 @@ from clusapi import constants, errors
 from strict_lab import BothModes, Lab
 
 ROOT = pathlib.Path(__file__).parents[2]
-BIN = pathlib.Path(os.environ["CLUSAPI_LIBRARY"]).parent
+BIN = pathlib.Path(os.environ["CLUS_PREFIX"], "bin")
 GUID = "0f8fad5b-d9cb-469f-a165-70867728950e"
 ROLE = "role create Web --ip 10.0.0.20 --name a-long-listener-name --application web.exe"
 UNAVAILABLE = errors.RPC_S_SERVER_UNAVAILABLE
