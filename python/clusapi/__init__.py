@@ -21,7 +21,7 @@ import re
 import sys
 from typing import Any, Dict, Mapping, Optional, Sequence, Union
 
-from . import _installation, _meanings, _places, _windows_search, errors
+from . import _installation, _meanings, _places, _process_copy, _windows_search, errors
 
 __all__ = ["load", "Library", "ClusterError", "TextBuffer", "errors", "CREATE_CLUSTER_CONFIG", "CLUSTER_IP_ENTRY",
            "NOTIFY_FILTER_AND_TYPE", "GUID", "PCLUSTER_SETUP_PROGRESS_CALLBACK", "PCLUSTER_UPGRADE_PROGRESS_CALLBACK",
@@ -250,12 +250,15 @@ class Library(_Loader):
 
 
 def load(path: Union[str, os.PathLike[str], None] = None) -> Library:
-    """Loads the library: from `path`, or else from the environment variable CLUSAPI_LIBRARY, from the folder of the program or
-    of this module, from the installation of this module, or from where the system finds it. The clusapi.dll of Windows
-    is loaded only if `path` or CLUSAPI_LIBRARY names it."""
+    """Loads the library: from `path`, or else from the environment variable CLUSAPI_LIBRARY. Without these it takes the
+    copy that the process already uses, or one from the folder of the program or of this module, from the installation of this
+    module, or from where the system finds it. The clusapi.dll of Windows is loaded only if `path` or CLUSAPI_LIBRARY
+    names it."""
     given = path or os.environ.get("CLUSAPI_LIBRARY")
     if given:
         return Library(os.path.abspath(os.path.expanduser(given)))
+    if in_use := _process_copy.path(_FILES[0]):
+        return Library(in_use)
     for folder in (pathlib.Path(sys.argv[0]).resolve().parent, pathlib.Path(__file__).resolve().parent, *_installation.folders()):
         for name in _FILES:
             if (folder / name).is_file() and not _windows_search.is_system_folder(folder):

@@ -3,6 +3,7 @@
 #include <mutex>
 #include <shared_mutex>
 
+#include "base/cause.hpp"
 #include "base/limit.hpp"
 
 namespace clus::api {
@@ -45,8 +46,13 @@ Result<void*> HandleTable::add(std::shared_ptr<Object> object) {
 HandleTable::Slot* HandleTable::live(const void* handle) {
   const auto bits = reinterpret_cast<std::uintptr_t>(handle);
   const std::size_t index = (bits >> 1) & mask(kIndexBits);
-  if (index >= slots_.size() || !slots_[index].object || encode(index) != bits) return nullptr;
-  return &slots_[index];
+  if (index < slots_.size() && slots_[index].object && encode(index) == bits) return &slots_[index];
+  const std::uintptr_t salt = bits >> (1 + kIndexBits + kUseBits);
+  if ((bits & 1) != 0 && salt != 0 && salt <= mask(kSaltBits) && salt != salt_)
+    cause::keep(Error::InvalidHandle,
+                "This copy of the library did not open the handle. If the process has loaded a second copy, make all its "
+                "parts load the same file.");
+  return nullptr;
 }
 
 std::shared_ptr<Object> HandleTable::find(const void* handle) {
