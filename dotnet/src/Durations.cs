@@ -4,12 +4,12 @@ using System.Text.RegularExpressions;
 
 namespace Clusapi.Testing;
 
-/// <summary>Refuses a duration without a unit, which PowerShell would convert to ticks of 100 ns, or to days.</summary>
+/// <summary>Reads durations. PowerShell converts one without a unit to ticks of 100 ns, or to days, which is rarely meant.</summary>
 internal static class Durations
 {
     internal const string NeedsUnit = "A duration needs a unit. Give a TimeSpan of at least 1 ms, or a string such as 500ms, 30s, 15m, 6h or 2d.";
 
-    internal static TimeSpan Read(object value) => value switch
+    private static TimeSpan? Read(object value) => value switch
     {
 #if POWERSHELL
         System.Management.Automation.PSObject wrapped => Read(wrapped.BaseObject),
@@ -19,8 +19,18 @@ internal static class Durations
             long.Parse(match.Groups[1].Value, CultureInfo.InvariantCulture)
             * match.Groups[2].Value switch { "ms" => 1, "s" => 1_000, "m" => 60_000, "h" => 3_600_000, _ => 86_400_000 }),
         string text when text.Split(':').Length > 1 && TimeSpan.TryParse(text, CultureInfo.InvariantCulture, out var span) => span,
-        _ => throw new ArgumentException(NeedsUnit),
+        _ => null,
     };
 
-    internal static long Milliseconds(object value) => (long)Read(value).TotalMilliseconds;
+    /// <summary>A value without a unit throws in strict mode. Otherwise it means what it meant in 0.3.0, with a warning.</summary>
+    internal static long Milliseconds(object value, Func<bool> isStrict, Action<string> warn)
+    {
+        if (Read(value) is { } span) return (long)span.TotalMilliseconds;
+#if POWERSHELL
+        if (System.Management.Automation.LanguagePrimitives.TryConvertTo(value, out TimeSpan converted)) value = converted;
+#endif
+        if (value is not TimeSpan bare || isStrict()) throw new ArgumentException(NeedsUnit);
+        warn($"{NeedsUnit} This one is taken as {bare}.");
+        return (long)bare.TotalMilliseconds;
+    }
 }

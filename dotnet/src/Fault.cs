@@ -85,7 +85,10 @@ public sealed class FaultOptions
     /// <summary>It triggers at this matching call.</summary>
     public int? Nth { get; set; }
 
-    internal (string, object?)[] Arguments()
+    /// <summary>It does not trigger in the later forms of the function, such as its Ex form.</summary>
+    public bool Exact { get; set; }
+
+    internal (string, object?)[] Arguments(Func<object, long> milliseconds)
     {
         var targets = new (string Kind, string? Name)[]
         {
@@ -96,8 +99,9 @@ public sealed class FaultOptions
         return
         [
             ("kind", targets[0].Kind), ("name", targets[0].Name), ("phase", Phase), ("at", At?.ToString()), ("error", (uint?)Error),
-            ("hang", Hang), ("lostReply", LostReply), ("delayMs", Delay is null ? null : Durations.Milliseconds(Delay)),
+            ("hang", Hang), ("lostReply", LostReply), ("delayMs", Delay is null ? null : milliseconds(Delay)),
             ("times", Times), ("nodes", Nodes), ("program", Program), ("object", ObjectName), ("code", ControlCode), ("nth", Nth),
+            ("exact", Exact),
         ];
     }
 }

@@ -83,17 +83,17 @@ public partial class TestCluster
     public void FailResource(string resource) => SetUp("resource", "fail", "--", resource);
 
     /// <summary>Stores a fault for all programs.</summary>
-    public Fault AddFault(FaultOptions options) => new(this, (int)Send("fault add", options.Arguments()).Element("number"));
+    public Fault AddFault(FaultOptions options) => new(this, (int)Send("fault add", options.Arguments(Milliseconds)).Element("number"));
 
     /// <summary>Advances the clock. All timers expire in order.</summary>
-    public void Advance(TimeSpan duration) => Send("clock advance", ("ms", Durations.Milliseconds(duration)));
+    public void Advance(TimeSpan duration) => AdvanceBy(duration);
 
     /// <summary>Advances the clock by a duration such as 500ms, 30s, 15m, 6h or 2d.</summary>
-    public void Advance(string duration) => Advance(Durations.Read(duration));
+    public void Advance(string duration) => AdvanceBy(duration);
 
-    /// <summary>Throws. Without this overload, PowerShell would take a number for ticks.</summary>
+    /// <summary>Without this overload, PowerShell would take a number for ticks without a warning.</summary>
     [Obsolete(Durations.NeedsUnit, error: true)]
-    public void Advance(double duration) => Advance(Durations.Read(duration));
+    public void Advance(double duration) => AdvanceBy((long)duration);
 
     /// <summary>Advances the clock to the next such local time, such as "02:00".</summary>
     public void AdvanceUntil(string timeOfDay) => Send("clock advance", ("until", timeOfDay));
@@ -112,6 +112,11 @@ public partial class TestCluster
     public IReadOnlyList<RecordedCall> Calls(string? function = null, long since = 0) =>
         Send("calls list", ("function", string.IsNullOrEmpty(function) ? null : function), ("since", since))
             .Elements().Select(each => new RecordedCall(each)).ToList();
+
+    private void AdvanceBy(object duration) => Send("clock advance", ("ms", Milliseconds(duration)));
+
+    private long Milliseconds(object duration) =>
+        Durations.Milliseconds(duration, () => Send("strict check", ("rule", "bare-duration")).Member("selected") == "true", Warn);
 
     // PowerShell passes $null as an empty string.
     private static string[] IfAny(string? argument) => string.IsNullOrEmpty(argument) ? [] : [argument!];

@@ -8,7 +8,7 @@ from codes_test import read
 from manual import ROOT, Page
 
 PAGE = Page.read(ROOT / "docs/reference/strict-mode.md")
-FRONT_ENDS = read("powershell/src", "*.cs") + read("management", "*pp")
+FRONT_ENDS = read("powershell/src", "*.cs") + read("dotnet/src", "*.cs") + read("management", "*pp")
 
 
 class Leniencies(unittest.TestCase):

@@ -54,6 +54,7 @@ public enum GroupType
     ClusterAwareUpdating = 117,
     ScaleoutCluster = 118,
     StorageReplica = 119,
+    VMReplicaCoordinator = VirtualMachineReplicationCoordinator, // see EarlierNames
     VirtualMachineReplicationCoordinator = 120,
     CrossClusterOrchestrator = 121,
     InfrastructureFileServer = 122,
@@ -105,6 +106,7 @@ public enum ClusterResourceStatusInformation : ulong
     EmbeddedFailure = 2,
     InsufficientCpu = 4,
     InsufficientMemory = 8,
+    InsufficientGenericResources = InsufficientResources, // see EarlierNames
     InsufficientResources = 16,
     NetworkFailure = 32,
     Unmonitored = 64,
@@ -125,7 +127,9 @@ public enum ClusterResourceAndResourceTypeCharacteristics
     BroadcastDelete = 0x20,
     SingleClusterInstance = 0x40,
     SingleGroupInstance = 0x80,
+    CoexistInSharedVolumeGroup = SharedVolumeCompatible, // see EarlierNames
     SharedVolumeCompatible = 0x100,
+    PlacementData = PlacementAware, // see EarlierNames
     PlacementAware = 0x200,
     MonitorDetach = 0x400,
     MonitorReattach = 0x800,
@@ -135,6 +139,7 @@ public enum ClusterResourceAndResourceTypeCharacteristics
     NotifyNewOwner = 0x8000,
     SupportsUnmonitoredState = 0x10000,
     Infrastructure = 0x20000,
+    VetoDrain = CheckDrainVeto, // see EarlierNames
     CheckDrainVeto = 0x40000,
     DrainLocalOffline = 0x80000,
 }
