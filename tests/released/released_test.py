@@ -1,0 +1,91 @@
+"""Today's installation has all released names, and leaves released clusters alone. It runs under tests/installed."""
+import json
+import os
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+import names
+import outcomes
+
+ROOT = names.HERE.parents[1]
+
+
+class Case(unittest.TestCase):
+    def expect_all(self, present, of_powershell):
+        wanted = {each for each in names.released() if each[0].startswith("PowerShell") == of_powershell}
+        self.assertTrue(wanted)
+        if gone := sorted(wanted - present):
+            self.fail("These released names are gone:\n" + "\n".join(map(": ".join, gone)))
+
+
+class Names(Case):
+    def test_no_name_is_gone(self):
+        present = {*names.exports(Path(os.environ["CLUS_LIBRARIES"])), *names.clusctl(), *names.python(),
+                   *names.gtest(ROOT), *names.literals(ROOT)}
+        for file in names.DATA.glob("*/exported.db.xz"):
+            present.update(names.json_members(file.parent))
+        self.expect_all(present, of_powershell=False)
+
+    def test_the_gtest_fixture_gains_no_member_that_could_hide_a_function(self):
+        added = set(names.gtest(ROOT, with_private=True)) - names.released()
+        self.assertEqual({name for scope, name in added if scope == "GoogleTest ClusterTest"}, {"cluster_test_state_"})
+
+
+class PowerShell(Case):
+    def test_no_name_is_gone(self):
+        pwsh = names.output_of("bash", "-c", 'root=$0; . "$root/powershell/common.sh"; echo "$pwsh"', ROOT).strip()
+        self.expect_all(set(names.powershell(pwsh)), of_powershell=True)
+
+
+def clusctl(environment, *words, file=None):
+    return subprocess.check_output(["clusctl", *words], env=environment, text=True, input=json.dumps(file))
+
+
+class Files(unittest.TestCase):
+    def test_the_export_of_a_release_changes_nothing_in_its_cluster(self):
+        files = sorted(names.DATA.glob("*/exported.json"))
+        self.assertTrue(files)
+        for file in files:
+            with self.subTest(file.parent.name), names.stored_cluster(file.parent) as state:
+                before = clusctl(state, "dump")
+                for options in [], ["--prune"]:
+                    self.assertEqual(json.loads(clusctl(state, "apply", "--json", *options, file)), [])
+                self.assertEqual(clusctl(state, "dump"), before)
+
+    def test_later_members_are_kept_unless_the_file_resets_them(self):
+        with names.stored_cluster(names.DATA / "8d835bab") as state:
+            clusctl(state, "computer", "set", "N1", "--memory", "4096", "--features", "Hyper-V")
+            file = json.loads(clusctl(state, "export"))
+            node, computer = file["nodes"]["N1"]["properties"], file["computers"]["N1"]
+            del node["FaultDomain"], computer["processors"], computer["memoryMb"], computer["features"]
+            self.assertEqual(json.loads(clusctl(state, "apply", "--json", "-", file=file)), [])
+            without = dict(computer)
+            node.update(FaultDomain=[])
+            computer.update(processors=0, memoryMb=0, features=[])
+            clusctl(state, "apply", "-", file=file)
+            file = json.loads(clusctl(state, "export"))
+            self.assertNotIn("FaultDomain", str(file["nodes"]["N1"]))
+            self.assertEqual(file["computers"]["N1"], without)
+
+
+class Outcomes(unittest.TestCase):
+    def test_a_failed_case_is_named_and_does_not_hide_a_crash(self):
+        output = "[-] a node.is up 12ms (9ms|3ms)\n"
+        self.assertEqual(outcomes.read("p", 1, output + "4 passed, 1 failed\n"), (4, ["p: a node.is up"]))
+        self.assertIn("p", outcomes.read("p", 1, output).failures)
+        self.assertIn("p", outcomes.read("p", -11, output + "4 passed, 1 failed\n").failures)
+
+    def test_a_failure_is_allowed_for_its_releases_and_needs_a_reason(self):
+        with tempfile.TemporaryDirectory() as folder:
+            file = Path(folder, "allowed")
+            file.write_text("a b\tone\twording\twhy\na\ttwo\tcorrected\twhy\n")
+            self.assertEqual(outcomes.allowed_failures("b", file), {"one"})
+            for line in "a\tone\twording\t", "a\tone\tflaky\twhy":
+                file.write_text(line)
+                self.assertRaises(ValueError, outcomes.allowed_failures, "a", file)
+
+
+if __name__ == "__main__":
+    unittest.main()
