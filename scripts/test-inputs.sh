@@ -9,7 +9,7 @@ find_readers() {
     docs/operations/deploy.md | docs/operations/postgresql.md) readers='docs site-docs' ;;
     README.md | docs/guides/create-cluster.md) readers='docs package-docs wine' ;;
     docs/@(start|guides)/*) readers='docs package-docs' ;;
-    docs/* | CONTRIBUTING.md | tests/stored_state/README.md) readers=docs ;;
+    docs/* | CONTRIBUTING.md | tests/*/README.md) readers=docs ;;
     */CMakeLists.txt) readers=all ;;
     *) find_readers_of_code "$1" && readers+=' lint docs' || readers=all ;;  # the manual links to sources
   esac
@@ -27,8 +27,10 @@ find_readers_of_code() {
     powershell/tests/Abilities.Tests.ps1) readers='quick powershell wine-pwsh' ;;
     tests/fixtures/*.cs) readers='quick packages' ;;
     powershell/tests/*.Tests.ps1) readers='powershell wine-pwsh' ;;
-    powershell/* | dotnet/src/* | examples/suite/*) readers='quick install powershell wine-pwsh packages package-docs long-site explore compare' ;;
-    dotnet/* | packaging/* | pyproject.toml) readers='quick packages package-docs' ;;
+    powershell/* | dotnet/src/* | examples/suite/*) readers='quick install powershell wine-pwsh packages package-docs long-site explore compare'
+      readers+=' released earlier-release' ;;
+    dotnet/* | packaging/* | pyproject.toml) readers='quick packages package-docs released earlier-release' ;;
+    tests/released/*) readers='quick powershell released earlier-release' ;;
     tests/packages/*) readers='packages package-docs' ;;
     tests/consumers/*) readers='install consumers' ;;
     tests/sim/*) readers='core simulators more-asan more-wine' ;;

@@ -3,10 +3,11 @@
 # To be sourced by scripts/test, which provides build, run_tests, run_counting, check and skip.
 
 first_ring=(quick docs)
-second_ring=(lint wine-build core site install powershell browser wine)
+second_ring=(lint wine-build core site install powershell released browser wine)
 # Stages with the same preset are adjacent, so that the rest of an interrupted run needs few builds.
 third_ring=(simulators consumers analyzer workflows release asan more-asan tsan system-sqlite more-wine newer-wine wine-pwsh
-  compare wmi msvc-abi x86 packages package-docs mixed processes explore more-browser old-library site-docs long-site newer-etcd)
+  compare wmi msvc-abi x86 packages package-docs mixed processes explore more-browser earlier-release old-library
+  site-docs long-site newer-etcd)
 # These only compute, and no result of theirs depends on time. They use what the other stages leave of the processors.
 background_stages=(wine-build simulators consumers analyzer)
 # These run in real time, so they wait until the background is done.
@@ -42,6 +43,17 @@ docs+='|python_test(\.constants)?)$'
 site_docs='^site\.(deploy|nodes|postgresql)$' package_docs='^(packages\.(tar|zip_.*)|docs\.package_commands)$'
 etcd_update='^site\.etcd_update$'  # takes two versions of etcd
 
+# Adds the PowerShell module to the linux build, once in a run.
+build_module() { ((${has_module-0})) || { prepare powershell/test --build && has_module=1; }; }
+
+test_release() {
+  git cat-file -e "$1^{commit}" 2>/dev/null || { skip "the tests of release $1, which this tree's history lacks"; return; }
+  powershell/tests/isolate true || { skip "the tests of release $1, which need namespaces"; return; }
+  build linux quick_tests || return
+  if command -v dotnet >/dev/null; then build_module || return; else skip "Pester and xUnit, which need the .NET SDK"; fi
+  run_counting tests/released/run "$1"
+}
+
 # ---- the first ring: scripts/test ------------------------------------------------------------------------------------
 
 stage_quick() { build linux quick_tests && run_tests quick -E "$docs"; }
@@ -58,8 +70,11 @@ stage_wine() { stage_wine-build && run_tests mingw64-debug -R "$wine_first"; }
 
 stage_powershell() {
   command -v dotnet >/dev/null || { skip "the PowerShell module, which needs the .NET SDK"; return; }
-  build linux clusapi clusctl && run_counting powershell/test
+  build linux quick_tests && build_module && run_counting powershell/test --built &&
+    check tests/installed build/linux python3 -B tests/released/released_test.py PowerShell
 }
+
+stage_released() { test_release 8d835bab; }
 
 stage_browser() { build linux clusctl && run_tests long -R '^browser\.basics$'; }
 stage_lint() { check scripts/lint; }
@@ -71,6 +86,7 @@ stage_processes() { build linux && run_tests long -E "$simulators|$long_site|$ol
 stage_simulators() { build release cluster_sim && run_tests release -L long -R "$simulators"; }
 stage_long-site() { build linux && run_tests long -R "$long_site" -E "$etcd_update|$site_docs"; }
 stage_site-docs() { build linux && run_tests long -R "$site_docs"; }
+stage_earlier-release() { test_release 3dfd5bd; }
 stage_old-library() { build linux && run_tests long -R "$old_library"; }
 stage_consumers() { build linux clusapi && run_tests long -R "$consumers"; }
 stage_more-browser() { build linux clusctl && run_tests long -R '^browser\.more$'; }

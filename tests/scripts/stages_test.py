@@ -117,6 +117,10 @@ class Stages(unittest.TestCase):
         self.assertEqual(self.run_script("quick", "nonsense"), (2, ""))
         self.assertEqual(self.run_script("changed", "nonsense"), (2, ""))
 
+    def test_released_tests_are_skipped_without_their_history(self):
+        self.assertEqual(self.run_script("released"), (0, "0 passed, 0 failed, 1 skipped"))
+        self.assertIn("history lacks", self.output)
+
     def test_build_that_fails_is_a_failure(self):
         self.fake("build", 1)
         self.assertEqual(self.run_script("quick"), (1, "0 passed, 1 failed, 0 skipped"))
