@@ -115,16 +115,11 @@ Result<Opened> create(Context context, const Key& key, std::string_view subkey) 
 Status remove(Context context, const Key& key, std::string_view subkey) {
   const auto path = subkey_path(key.path, subkey);
   if (!path) return path.error();
-  for (bool has_more = true; has_more;) {
-    const Status done = change(context, key, [&](Tree& tree) -> Status {
-      if (!tree.exists(*path)) return Error::FileNotFound;
-      if (tree.has_subkeys(*path)) return Error::AccessDenied;
-      has_more = tree.remove_surplus_values(*path);
-      return has_more ? Status() : tree.remove(*path);
-    });
-    if (!done) return done;
-  }
-  return {};
+  return change(context, key, [&](Tree& tree) -> Status {
+    if (!tree.exists(*path)) return Error::FileNotFound;
+    if (tree.has_subkeys(*path)) return Error::AccessDenied;
+    return tree.remove(*path);
+  });
 }
 
 Status set_value(Context context, const Key& key, const std::string& name, std::uint32_t type, std::string data) {

@@ -7,7 +7,6 @@
 #include "model/keys.hpp"
 #include "model/registry/implied.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
-#include "model/state/large_erasure.hpp"
 #include "model/state/objects/objects.hpp"
 
 namespace clus::model::registry {
@@ -107,16 +106,8 @@ Status Tree::make(const std::string& path, bool& is_new) {
   return {};
 }
 
-static bool may_be_removed(const std::string& path) { return !path.empty() && !is_holder(path) && !is_object(path); }
-
-bool Tree::remove_surplus_values(const std::string& path) {
-  if (!may_be_removed(path) || !erase_surplus(tx_, keys::reg_values(cluster_id_, path))) return false;
-  touch(path);
-  return true;
-}
-
 Status Tree::remove(const std::string& path) {
-  if (!may_be_removed(path)) return Error::AccessDenied;
+  if (path.empty() || is_holder(path) || is_object(path)) return Error::AccessDenied;
   put_down_subtree(path);
   if (same_name(leaf_of(path), "Parameters")) effects_.note(path, "Address");    // its values are gone, too
   erase_key(tx_, cluster_id_, path);

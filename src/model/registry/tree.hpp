@@ -26,8 +26,6 @@ class Tree {
   Status make(const std::string& path, bool& is_new);
   // With all below it. AccessDenied: a key of the cluster itself.
   Status remove(const std::string& path);
-  // A step towards remove(): see state/large_erasure.hpp.
-  bool remove_surplus_values(const std::string& path);
 
   // Of keys that are there.
   std::optional<Value> value(const std::string& path, const std::string& name);

@@ -1,7 +1,7 @@
 #pragma once
 // etcd answers nobody while it applies a transaction, not even the renewal of a lease, and takes about a second for
-// 75,000 deleted rows. So a deletion of very many rows on a site is made in several transactions. It is then not
-// atomic: after a failure some rows are gone, and repeating the deletion completes it.
+// 75,000 deleted rows. So very many rows on a site are erased in several transactions. That is not atomic, and
+// therefore only for rows that nobody can read any more, such as those of a condemned cluster.
 #include <cstddef>
 #include <string>
 

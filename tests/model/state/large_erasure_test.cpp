@@ -32,11 +32,12 @@ class LargeErasure : public RegistryTest {
   const Context on_site_{site_, random_, clock_};
 };
 
-TEST_F(LargeErasure, a_site_deletes_a_large_key_in_portions) {
+TEST_F(LargeErasure, a_site_deletes_a_large_key_in_one_change) {
   ASSERT_TRUE(copy_store(inner(), site_));
+  const std::size_t all = values_on_site();
   EXPECT_EQ(remove_on_site(), Error::None);
   EXPECT_EQ(values_on_site(), 0U);
-  EXPECT_LE(most_values_in_one_change(), kMostRowsErasedAtOnce);
+  EXPECT_EQ(most_values_in_one_change(), all);
   EXPECT_EQ(remove_on_site(), Error::FileNotFound);
 }
 
