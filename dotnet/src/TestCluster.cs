@@ -90,12 +90,14 @@ public partial class TestCluster : IDisposable
     {
         GC.SuppressFinalize(this);
         if (Interlocked.Exchange(ref disposed, 1) != 0) return;
-        var found = Leave();
+        var advisories = new List<string>();
+        var found = Leave(advisories);
         lastLog = ReadLog();
         var hasFailed = isMarkedFailed || failure.HasFailed;
         var failsNow = options.FailOnWarnings && !hasFailed && found.Count + Warnings.Count > 0;
         if ((hasFailed || failsNow) && !CallPlaces.IsExplored) ReportFailure(); // explore fails tests on purpose
         else DeleteFolder();
+        advisories.ForEach(Show);
         found.ForEach(Warn);
         if (failsNow) throw new ClusterWarningException(string.Join("\n", Warnings.Prepend("The test has warnings:")));
     }
@@ -142,14 +144,15 @@ public partial class TestCluster : IDisposable
         }
     }
 
-    /// <summary>Returns the warnings about the test.</summary>
-    private List<string> Leave()
+    /// <summary>Returns the warnings about the test, and adds its advisories to the list.</summary>
+    private List<string> Leave(List<string>? advisories = null)
     {
         if (Interlocked.Exchange(ref turn, null) is not { } own) return [];
         try
         {
             CallPlaces.FollowStack(false);
             using var ending = session;
+            advisories?.AddRange(Json.Read(ending?.Request(Name, "warning list", "") ?? "{}").Elements("advisories").Elements().Select(each => each.Member("text")!));
             var found = Json.Read(ending?.Request(Name, "test end", "") ?? "[]").Elements().Select(each => each.Value);
             return [.. found, .. NativeEnvironment.Update().Select(name => $"{name} changed during the test, which the library did not see.")];
         }
@@ -279,6 +282,11 @@ public partial class TestCluster : IDisposable
     private void Warn(string text)
     {
         lock (warnings) warnings.Add(text);
+        Show(text);
+    }
+
+    private void Show(string text)
+    {
         if (options.Output is { } output) output(text);
         else Console.Error.WriteLine("Warning: " + text);
     }

@@ -251,6 +251,9 @@ class TestState {
     if (!variables_) return;
     EXPECT_TRUE(OptionsAsJson() == used_options_) << "The options changed after SetUp(). Set them in the constructor.";
     const char* reply = nullptr;
+    if (ClusapiTestRequest(session_, nullptr, "warning list", nullptr, &reply) == ERROR_SUCCESS)
+      for (const Json& each : Json::parse(reply).value("advisories", Json::array()))
+        std::cerr << "Warning: " << each.value("text", "") << '\n';
     if (ClusapiTestRequest(session_, nullptr, "test end", nullptr, &reply) == ERROR_SUCCESS)
       for (const Json& each : Json::parse(reply)) warnings_.push_back(each.get<std::string>());
     ClusapiTestClose(session_);

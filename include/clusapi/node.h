@@ -100,7 +100,7 @@ typedef enum CLUSTER_STORAGENODE_STATE {
  *   ERROR_INVALID_NAME       malformed, or the name of the cluster itself
  *   ERROR_INVALID_HANDLE, ERROR_INVALID_PARAMETER (null name), RPC_S_SERVER_UNAVAILABLE
  * One node is added at a time; another call waits. The documentation asks to wait 30 seconds after CreateCluster; here
- * that is a warning in the log, and an error in strict mode only.
+ * that is a warning, and an error in strict mode only.
  * Source: Microsoft Learn, "AddClusterNode function". Silent there: errors, the form of the name. */
 HNODE WINAPI AddClusterNode(HCLUSTER hCluster, PCWSTR lpszNodeName,
                             PCLUSTER_SETUP_PROGRESS_CALLBACK pfnProgressCallback, PVOID pvCallbackArg);

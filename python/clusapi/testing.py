@@ -50,6 +50,10 @@ class ClusterWarning(UserWarning):
     """A warning of clusctl, or one at the end of a test, such as a fault that was never triggered."""
 
 
+class ClusterAdvisory(UserWarning):
+    """A call that Windows may fail. It is shown, but never fails a test."""
+
+
 def _find_clusctl(api: Library) -> str:
     library = pathlib.Path(api._name).parent
     folders = [library, library.parent / "bin"] if library.is_absolute() else []
@@ -301,11 +305,21 @@ class Cluster:
     def _end(self) -> List[str]:
         self._keeps_session = False
         try:
-            return list(self.request("test end")) if self._has_begun else []
+            if not self._has_begun:
+                return []
+            self._show_advisories()
+            return list(self.request("test end"))
         except (ClusterError, ValueError):  # the test has damaged its state folder or its configuration
             return []
         finally:
             self._restore()
+
+    def _show_advisories(self) -> None:
+        for each in self.request("warning list").get("advisories", []):
+            try:
+                warnings.warn(each["text"], ClusterAdvisory, stacklevel=4)
+            except ClusterAdvisory:  # a filter turns warnings into errors
+                print("Warning:", each["text"], file=sys.stderr)
 
     def _restore(self) -> None:
         self._is_open = False

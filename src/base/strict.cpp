@@ -22,7 +22,10 @@ namespace {
 
 constexpr std::size_t kMostWarningBytes = std::size_t{256} << 10;
 
-std::string warnings_path(std::string_view state_dir) { return std::string(state_dir) + "/warnings"; }
+// Released libraries fail a test for every line of their file, so advisories have their own.
+std::string warnings_path(std::string_view state_dir, WarningKind kind) {
+  return std::string(state_dir) + (kind == WarningKind::Advisory ? "/advisories" : "/warnings");
+}
 
 std::string read_warning_lines(const std::string& path) {
   const auto close = [](std::FILE* file) { (void)std::fclose(file); };
@@ -55,18 +58,24 @@ Error StrictMode::refuse(const Violation& violation, Error lenient) const {
 
 void StrictMode::warn(const Violation& violation) const {
   if (state_dir.empty()) return;
-  const std::string path = warnings_path(state_dir), lines = read_warning_lines(path);
+  const std::string path = warnings_path(state_dir, violation.kind), lines = read_warning_lines(path);
   const std::string rule = std::to_string(to_win32(violation.error)) + '\t' +
                            std::to_string(crc_32(violation.call + violation.remedy)) + '\t';
   if (lines.size() >= kMostWarningBytes || lines.find(rule) != std::string::npos) return;
-  const std::string text = printable("Windows would fail " + violation.call + " with " +
-                                     error_in_words(violation.error) + ": " + violation.cause());
+  const std::string verdict = violation.kind == WarningKind::Advisory
+                                  ? "Windows may fail " + violation.call
+                                  : "Windows would fail " + violation.call + " with " + error_in_words(violation.error);
+  const std::string text = printable(verdict + ": " + violation.cause());
   const ProcessIdentity identity;
   if (auto file = log::system::File::open_log(path)) file->append(rule + text + '\n', false);
 }
 
-std::vector<StrictWarning> read_strict_warnings(std::string_view state_dir) {
-  const std::string lines = state_dir.empty() ? std::string() : read_warning_lines(warnings_path(state_dir));
+void StrictMode::advise(const std::string& call, const std::string& reason, const std::string& remedy) const {
+  warn({.call = call, .reason = reason, .remedy = remedy, .kind = WarningKind::Advisory});
+}
+
+std::vector<StrictWarning> read_strict_warnings(std::string_view state_dir, WarningKind kind) {
+  const std::string lines = state_dir.empty() ? std::string() : read_warning_lines(warnings_path(state_dir, kind));
   std::vector<StrictWarning> warnings;
   std::set<std::string> rules;
   for (std::size_t at = 0, end = 0; (end = lines.find('\n', at)) != std::string::npos; at = end + 1) {
@@ -80,14 +89,17 @@ std::vector<StrictWarning> read_strict_warnings(std::string_view state_dir) {
 
 Status clear_strict_warnings(std::string_view state_dir) {
   if (state_dir.empty()) return {};
-  const std::string path = warnings_path(state_dir);
   const ProcessIdentity identity;
+  for (const WarningKind kind : {WarningKind::Warning, WarningKind::Advisory}) {
+    const std::string path = warnings_path(state_dir, kind);
 #if defined(_WIN32)
-  const bool is_gone = _wremove(long_path(path).c_str()) == 0 || errno == ENOENT;
+    const bool is_gone = _wremove(long_path(path).c_str()) == 0 || errno == ENOENT;
 #else
-  const bool is_gone = std::remove(path.c_str()) == 0 || errno == ENOENT;
+    const bool is_gone = std::remove(path.c_str()) == 0 || errno == ENOENT;
 #endif
-  return is_gone ? Error::None : cause::keep(Error::AccessDenied, "Cannot delete " + path + ".");
+    if (!is_gone) return cause::keep(Error::AccessDenied, "Cannot delete " + path + ".");
+  }
+  return {};
 }
 
 }  // namespace clus

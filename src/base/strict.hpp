@@ -1,6 +1,9 @@
 #pragma once
 // The rule for calls that Windows refuses and earlier releases accept: strict mode refuses them, too. Otherwise they
 // work, and leave a warning in the state folder for the report of a test. leniencies.hpp lists them. Threads: any.
+//
+// An advisory is a warning that fails no test, even one with fail_on_warnings. Use it for a call that a release has
+// accepted in silence, and where no source shows that Windows refuses the call.
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -11,12 +14,15 @@
 
 namespace clus {
 
+enum class WarningKind { Warning, Advisory };
+
 // The error, the call and the remedy identify a rule, so only the reason may name objects.
 struct Violation {
   Leniency leniency{""};
   Error error = Error::None;
   std::string call{};              // completes "Windows would fail ..."
   std::string reason{}, remedy{};  // whole sentences
+  WarningKind kind = WarningKind::Warning;
   std::string cause() const { return reason + " " + remedy; }
 };
 
@@ -32,6 +38,9 @@ struct StrictMode {
 
   // Records the first violation of each rule, so a transaction that is repeated may call it. An I/O error is silent.
   void warn(const Violation& violation) const;
+
+  // Records an advisory in either mode, for a call that Windows is only suspected to refuse.
+  void advise(const std::string& call, const std::string& reason, const std::string& remedy) const;
 };
 
 struct StrictWarning {
@@ -40,7 +49,7 @@ struct StrictWarning {
 };
 
 // Returns one for each rule that any process has broken, the oldest first.
-std::vector<StrictWarning> read_strict_warnings(std::string_view state_dir);
-Status clear_strict_warnings(std::string_view state_dir);
+std::vector<StrictWarning> read_strict_warnings(std::string_view state_dir, WarningKind kind = WarningKind::Warning);
+Status clear_strict_warnings(std::string_view state_dir);  // of both kinds
 
 }  // namespace clus

@@ -60,8 +60,9 @@ Error check_management(const CreateRequest& request, bool strict) {
     return refuse(Error::InvalidParameter, "managementPointType", "not a CLUSTER_MGMT_POINT_TYPE");
   if (request.management_resource > kLastManagementResource)
     return refuse(Error::InvalidParameter, "managementPointResType", "not a CLUSTER_MGMT_POINT_RESTYPE");
-  if (request.management_point != kManagementPointNone || request.addresses.empty()) return Error::None;
-  if (strict) return refuse(Error::InvalidParameter, "cIpEntries", "management point NONE takes no addresses");
+  const auto violation = violation_of_access_point(request);
+  if (!violation) return Error::None;
+  if (strict) return refuse(violation->error, "managementPointType", violation->cause());
   log::warning("CREATE_CLUSTER_CONFIG.managementPointType: NONE takes no addresses, and there are some: taken for CNO");
   return Error::None;
 }
@@ -84,6 +85,14 @@ model::NameResource choose_name_resource(std::uint32_t management_resource, conf
 
 Error refuse(Error error, const std::string& member, const std::string& reason) {
   return cause::tell(error, "CREATE_CLUSTER_CONFIG." + member + ": " + reason);
+}
+
+std::optional<Violation> violation_of_access_point(const CreateRequest& request) {
+  if (request.management_point != kManagementPointNone || request.addresses.empty()) return std::nullopt;
+  return Violation{Leniency{"addresses-without-access-point"}, Error::InvalidParameter, "CreateCluster",
+                   "The management point NONE (0) takes no addresses, but cIpEntries is " + std::to_string(request.addresses.size()) + ".",
+                   "Set managementPointType to CLUSTER_MGMT_POINT_TYPE_CNO, or in a workgroup to CLUSTER_MGMT_POINT_TYPE_DNS_ONLY.",
+                   WarningKind::Advisory};
 }
 
 Error check_node_count(std::size_t nodes, bool strict) {

@@ -40,6 +40,9 @@ Error refuse(Error error, const std::string& member, const std::string& reason);
 // TooManyNodes. Asked before their names are read.
 Error check_node_count(std::size_t nodes, bool strict);
 
+// Judges addresses together with the management point NONE, which contradict each other.
+std::optional<Violation> violation_of_access_point(const CreateRequest& request);
+
 // The plan without ids, or InvalidParameter, InvalidName; the log says which member and why.
 Result<model::Plan> validate(const CreateRequest& request, bool strict, config::Cloud cloud = config::Cloud::None);
 

@@ -38,6 +38,10 @@ void warn(const std::string& text, const char* topic) {
   print_message(message, "Warning: " + one_line(text));
 }
 
+void advise(const std::string& text) {
+  print_message({{"level", "advisory"}, {"text", one_line(text)}}, "Warning: " + one_line(text));
+}
+
 void print_error(const Failure& failed) {
   const std::string text = one_line(failed.text), hint = one_line(failed.hint);
   Json message{{"level", "error"}, {"text", text}};

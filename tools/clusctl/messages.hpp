@@ -13,6 +13,9 @@ bool are_messages_json();
 // `topic` lets a program pick out a kind of warning.
 void warn(const std::string& text, const char* topic = nullptr);
 
+// People read a warning. For programs it has another level, so that it fails no fixture.
+void advise(const std::string& text);
+
 void print_error(const Failure& failed);
 void print_error(const WrongUsage& wrong);
 

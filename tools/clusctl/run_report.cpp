@@ -98,6 +98,8 @@ int RunReport::finish(int status, int expected) const {
     show_end_of_log(log_, log_begin_);
   }
   for (const clus::StrictWarning& each : clus::read_strict_warnings(folder_.path())) warn(each.text, "strict");
+  for (const clus::StrictWarning& each : clus::read_strict_warnings(folder_.path(), clus::WarningKind::Advisory))
+    advise(each.text);
   if ((was_still_marked || !is_used) && folder_.ending() == OwnStateFolder::Ending::ByItself)
     warn(
         "The command never used the clusters of this run. If it calls the cluster API, it loaded another "

@@ -36,9 +36,8 @@ Result<void*> add(HCLUSTER hCluster, PCWSTR lpszNodeName, const setup::Progress&
   if (!view) return view.error();
   auto& engine = *(*cluster)->engine;
   *name = engine.node_name(*name);
-  const bool must_wait = engine.config().strict_mode().selects(Leniency{"early-add"}) && !engine.played_computers().is_direct();
   if (const Status room = check_room_for_node(engine, **view); !room) return room.error();
-  if (const Status ready = check_age(engine.clock().now() - (*view)->created_ms, must_wait); !ready) return ready.error();
+  if (const Status ready = check_age(engine, **view); !ready) return ready.error();
   const auto link = setup::make_link(engine.setup(**view));
   setup::Environment environment = engine.setup(**view);
   environment.is_administrator = is_administrator((*view)->domain);

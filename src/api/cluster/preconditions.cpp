@@ -1,6 +1,5 @@
 #include "api/cluster/preconditions.hpp"
 
-#include "base/cause.hpp"
 #include "base/clock.hpp"
 #include "base/log.hpp"
 #include "model/groups/groups.hpp"
@@ -16,12 +15,10 @@ namespace {
 
 constexpr Millis kSettlingTime = 30'000;
 
-Status object_to(const char* why, Error error, bool strict) {
-  if (!strict) {
-    log::warning(why);
-    return {};
-  }
-  return cause::tell(error, why);
+Status object_to(engine::Engine& engine, Violation violation) {
+  violation.kind = WarningKind::Advisory;
+  log::warning(violation.call + ": " + violation.cause());
+  return engine.config().strict_mode().refuse(violation);
 }
 
 enum class Apartment { None, SingleThreaded, Multithreaded };
@@ -51,17 +48,17 @@ Apartment apartment_of_thread() { return Apartment::Multithreaded; }
 Status check_com(engine::Engine& engine) {
   const Apartment apartment = apartment_of_thread();
   if (apartment == Apartment::Multithreaded || engine.played_computers().is_direct()) return {};
-  return object_to(apartment == Apartment::None
-                       ? "CreateCluster: COM is not initialized on this thread; call "
-                         "CoInitializeEx(NULL, COINIT_MULTITHREADED | COINIT_DISABLE_OLE1DDE) first"
-                       : "CreateCluster: this thread is in a single-threaded apartment; use one that has called "
-                         "CoInitializeEx(NULL, COINIT_MULTITHREADED | COINIT_DISABLE_OLE1DDE)",
-                   Error::CoNotInitialized, engine.config().strict_mode().selects(Leniency{"com-apartment"}));
+  return object_to(engine, {Leniency{"com-apartment"}, Error::CoNotInitialized, "CreateCluster",
+                            apartment == Apartment::None ? "COM is not initialized on this thread."
+                                                         : "This thread is in a single-threaded apartment.",
+                            "Use a thread that has called CoInitializeEx(NULL, COINIT_MULTITHREADED | COINIT_DISABLE_OLE1DDE)."});
 }
 
-Status check_age(std::int64_t age_ms, bool strict) {
-  if (age_ms >= kSettlingTime) return {};
-  return object_to("AddClusterNode: less than 30 seconds after the cluster was created", Error::JoinInProgress, strict);
+Status check_age(engine::Engine& engine, const model::ClusterView& view) {
+  if (engine.clock().now() - view.created_ms >= kSettlingTime || engine.played_computers().is_direct()) return {};
+  return object_to(engine, {Leniency{"early-add"}, Error::JoinInProgress, "AddClusterNode",
+                            "less than 30 seconds after the cluster was created.",
+                            "Wait that long, or pass the node to CreateCluster. A test can advance the clock."});
 }
 
 Status check_room_for_node(engine::Engine& engine, const model::ClusterView& view) {

@@ -1,8 +1,6 @@
 #pragma once
-// What the documentation asks of callers and a real cluster may let pass: a warning in the log, and in strict mode an error,
+// What the documentation asks of callers and a real cluster may let pass: an advisory, and in strict mode an error,
 // so that an author finds it before production does.
-#include <cstdint>
-
 #include "base/result.hpp"
 #include "engine/engine.hpp"
 
@@ -12,7 +10,7 @@ namespace clus::api {
 Status check_com(engine::Engine& engine);
 
 // AddClusterNode: the cluster has existed for 30 seconds. JoinInProgress.
-Status check_age(std::int64_t age_ms, bool strict);
+Status check_age(engine::Engine& engine, const model::ClusterView& view);
 
 // Windows is known to refuse the following, so they go by the rule of base/strict.hpp.
 

@@ -20,6 +20,14 @@ Result<std::shared_ptr<const model::ClusterView>> ClusterObject::look_through_no
   return view;
 }
 
+bool ClusterObject::tolerates_use_after_close() const {
+  if (has_warned_of_close) return true;
+  const Error refused = engine->config().strict_mode().refuse(
+      {Leniency{"closed-cluster-handle"}, Error::InvalidHandle, "a call with the handle of an object", "Its cluster handle is closed.",
+       "Call CloseCluster after the last use of the cluster's objects.", WarningKind::Advisory});
+  return has_warned_of_close = refused == Error::None;
+}
+
 Status ClusterObject::reach() const {
   if (connection.depends_on_nodes()) {
     if (!engine->look(*views)) cause::forget();

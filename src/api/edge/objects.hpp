@@ -36,9 +36,8 @@ struct ClusterObject : Object {
 
   // A real cluster keeps an object usable when its cluster handle has been closed first, though the documentation forbids
   // it. Strict mode takes the documentation at its word, but for a handle by which resutils opens what it returns.
-  bool lets_use_objects() const {
-    return !closed || is_from_object || !engine->config().strict_mode().selects(Leniency{"closed-cluster-handle"});
-  }
+  bool lets_use_objects() const { return !closed || is_from_object || tolerates_use_after_close(); }
+  bool tolerates_use_after_close() const;
 
   const std::shared_ptr<engine::Engine> engine;
   const std::shared_ptr<model::ViewCache> views;
@@ -47,6 +46,7 @@ struct ClusterObject : Object {
   const bool is_from_object;              // made by GetClusterFromResource or its like
   const model::Connection connection;
   std::atomic<bool> closed{false};
+  mutable std::atomic<bool> has_warned_of_close{false};
 };
 
 struct NodeObject : Object {

@@ -6,21 +6,28 @@
 namespace clus::api::testing {
 namespace {
 
+Json warnings_as_json(const std::string& folder, WarningKind kind) {
+  Json all = Json::array();
+  for (const StrictWarning& each : read_strict_warnings(folder, kind))
+    all.push_back(Json::object({{"code", each.code}, {"text", each.text}}));
+  return all;
+}
+
 Result<Json> list_strict_warnings(const TestRequest& request) {
   const std::string& folder = request.engine().config().state_dir;
-  Json warnings = Json::array();
-  for (const StrictWarning& each : read_strict_warnings(folder))
-    warnings.push_back(Json::object({{"code", each.code}, {"text", each.text}}));
+  Json reply = Json::object({{"warnings", warnings_as_json(folder, WarningKind::Warning)},
+                             {"advisories", warnings_as_json(folder, WarningKind::Advisory)}});
   if (const Status cleared = request.flag("clear") ? clear_strict_warnings(folder) : Status(); !cleared)
     return cleared.error();
-  return Json::object({{"warnings", std::move(warnings)}});
+  return reply;
 }
 
 Result<Json> add_strict_warning(const TestRequest& request) {
   const Violation violation{.error = from_win32(request.arguments.at("code").get<std::uint32_t>()),
                             .call = request.text("call"),
                             .reason = request.text("reason"),
-                            .remedy = request.text("remedy")};
+                            .remedy = request.text("remedy"),
+                            .kind = request.flag("advisory") ? WarningKind::Advisory : WarningKind::Warning};
   if (violation.call.size() + violation.cause().size() > 4 * cause::kMost)
     return refuse_argument("A warning has at most " + std::to_string(4 * cause::kMost) + " bytes.");
   request.engine().config().strict_mode().warn(violation);
@@ -62,7 +69,8 @@ Operations strict_operations() {
            {{"code", Type::Number, true},
             {"call", Type::Text, true},
             {"reason", Type::Text, true},
-            {"remedy", Type::Text, true}},
+            {"remedy", Type::Text, true},
+            {"advisory", Type::Flag}},
            add_strict_warning},
           {"strict check", {{"rule", Type::Text, true}}, check_leniency},
           {"connect directly", {}, connect_directly}};

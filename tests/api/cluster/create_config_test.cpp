@@ -322,7 +322,7 @@ TEST_F(CreateConfig, addresses_without_a_management_point_are_refused_in_strict_
   point(CLUSTER_MGMT_POINT_TYPE_NONE)(request);
   EXPECT_EQ(create(request), nullptr);
   EXPECT_EQ(GetLastError(), DWORD{ERROR_INVALID_PARAMETER});
-  EXPECT_NE(log_text().find("CREATE_CLUSTER_CONFIG.cIpEntries: management point NONE"), std::string::npos) << log_text();
+  EXPECT_NE(log_text().find("CREATE_CLUSTER_CONFIG.managementPointType: The management point NONE"), std::string::npos) << log_text();
 }
 
 TEST_F(CreateConfig, each_address_is_a_resource) {

@@ -18,6 +18,8 @@ void pass_on_messages(const Lines& lines, bool only_warnings) {
     const Json message = Json::parse(line, nullptr, false);
     if (message.contains("level") && message.at("level") == "warning")
       warn(message.value("text", ""), message.contains("topic") ? message.value("topic", "").c_str() : nullptr);
+    else if (message.contains("level") && message.at("level") == "advisory")
+      advise(message.value("text", ""));
     else if (message.contains("level"))
       print_error(Failure{kFailed, message.value("text", ""), message.value("hint", "")});
     else if (!only_warnings)
