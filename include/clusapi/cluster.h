@@ -160,7 +160,7 @@ typedef struct CLUSTER_IP_ENTRY {
 /* What CreateCluster is to make. dwVersion tells how much of the structure there is, and nothing beyond is read:
  * CLUSAPI_VERSION fits the form this header declares.
  * managementPointType NONE takes no addresses. It is 0, which source written for the shorter form of Server 2008 leaves there:
- * with addresses it counts as CNO, with a warning in the log; strict mode refuses it. */
+ * with addresses it counts as CNO, with a warning; strict mode refuses it. */
 typedef struct CREATE_CLUSTER_CONFIG {
   DWORD                      dwVersion;
   PCWSTR                     lpszClusterName;        /* 1 to 63 characters */
@@ -333,7 +333,7 @@ typedef HCLUSTER(WINAPI *PCLUSAPI_CREATE_CLUSTER_CNOLESS)(PCREATE_CLUSTER_CONFIG
  *   hCluster                       any handle of it; stays to be closed with CloseCluster, every other use of it and of
  *                                  its kin then fails with RPC_S_SERVER_UNAVAILABLE.
  *   pfnProgressCallback, pvCallbackArg  as in CreateCluster.
- *   fdeleteVirtualComputerObjects  TRUE: directory objects go too. There is no directory here: both do the same.
+ *   fdeleteVirtualComputerObjects  TRUE deletes the cluster's account in the simulated domain; FALSE disables it.
  * Returns ERROR_SUCCESS only if all of it is gone; otherwise the error of the last step that failed, though several may
  * have: ERROR_INVALID_HANDLE, RPC_S_SERVER_UNAVAILABLE, ERROR_CLUSTER_NODE_UNREACHABLE, ERROR_NOT_ENOUGH_MEMORY.
  * Source: Microsoft Learn, "DestroyCluster function". Silent there: the handle afterwards. */
@@ -614,10 +614,10 @@ typedef DWORD(WINAPI *PCLUSTER_SET_ACCOUNT_ACCESS)(HCLUSTER hCluster, LPCWSTR sz
                                                    DWORD dwControlType);
 
 /* Gives a cluster an account for its name. A cluster without a name resource takes the name and gets such a resource, which
- * is online at the return. No directory is asked.
+ * is online at the return. A disabled account of that name is used.
  *   pConfig              dwVersion above CLUSAPI_VERSION_WINDOWSBLUE; dwFlags 0; credentials and domain are not looked at;
  *                        the managementPointType NONE counts as CNO
- *   pfnProgressCallback  may be null; is told the phases 106, 107, 109 and 206
+ *   pfnProgressCallback  may be null; is told the phases 106, 107 or 108, 109 and 206
  * Returns ERROR_SUCCESS, ERROR_INVALID_HANDLE, ERROR_ACCESS_DENIED, ERROR_INVALID_PARAMETER, ERROR_INVALID_NAME,
  * ERROR_CLUSTER_CANT_CREATE_DUP_CLUSTER_NAME, ERROR_OBJECT_ALREADY_EXISTS (5010: the name has an account),
  * ERROR_CLUSTER_NETWORK_NOT_FOUND (no network is for clients) or RPC_S_SERVER_UNAVAILABLE.

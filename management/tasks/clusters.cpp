@@ -195,8 +195,8 @@ CreatedCluster create_cluster(const Caller& caller, const ClusterRequest& reques
   if (!is_windows) return {cluster, std::move(watch.problems)};
 
   if (const auto objection = objection_to(cluster, watch)) {
-    DestroyCluster(cluster.cluster(), nullptr, nullptr,
-                   TRUE);  // it releases every node, even if it returns an error for one
+    // It releases every node, even if it returns an error for one. The account stays, as it may be a prestaged one.
+    DestroyCluster(cluster.cluster(), nullptr, nullptr, FALSE);
     raise(*objection);
   }
   for (const std::string& each : request.takes_disks ? Texts() : resources_of_type(cluster, kDiskType))

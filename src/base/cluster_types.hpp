@@ -19,6 +19,7 @@ enum class Phase : std::uint32_t {
   StartingClusSvc = 105,
   QueryClusterNameAccount = 106,
   ValidateClusterNameAccount = 107,
+  CreateClusterAccount = 108,
   ConfigureClusterAccount = 109,
   FormingCluster = 200,
   AddClusterProperties = 201,

@@ -2,17 +2,19 @@
 
 #include <utility>
 
+#include "base/contains.hpp"
 #include "membership/quorum.hpp"
 
 namespace clus::membership {
 namespace {
 
 constexpr Phase kLastToJoin = kCreateSteps[kStepsToJoin - 1], kFirstToRise = kCreateSteps[kStepsToJoin];
+constexpr std::array kAccountPhases{Phase::QueryClusterNameAccount, Phase::ValidateClusterNameAccount, Phase::CreateClusterAccount};
 
 std::uint64_t count_steps(const FormRequest& request) {
   std::uint64_t steps = 6;                                              // 1, 200, 201, 202, 203, 206
   if (request.addresses > 0) steps += 1;                                // 204
-  if (request.network_name) steps += request.weights.empty() ? 2 : 4;   // 205, 109; 106, 107 are asked of a node
+  if (request.network_name) steps += request.weights.empty() ? 2 : 4;   // 205, 109; 106, 107 or 108 are asked of a node
   if (!request.weights.empty()) steps += kStepsToJoin + kCreateSteps.size() * (request.weights.size() - 1);
   return steps;
 }
@@ -120,7 +122,7 @@ void Form::passed(NodeIndex index) {
   look_for_majority(News::NodeCame);
 }
 
-// The name account is looked for once a node is there to look from. There is no directory, and none is asked.
+// The name account is looked for once a node is there to look from.
 void Form::validated_first() {
   validated_ = true;
   if (request_.network_name) begin_phase(Phase::QueryClusterNameAccount);
@@ -189,25 +191,32 @@ void Form::look_for_majority(News news) {
   if (grace_round_ < round) out_.push_back(ArmGrace{grace_round_ = round});
 }
 
-void Form::begin_phase(Phase phase) {
-  frames_.start(out_, phase);
+void Form::begin_phase(Phase phase, std::uint64_t steps) {
+  frames_.start(out_, phase, kNoNode, steps);
   if (!checks_.put(out_, phase)) checked(phase, Error::None);
+}
+
+void Form::passed_account_phase(Phase phase) {
+  const bool creates = request_.creates_account;
+  if (phase == Phase::QueryClusterNameAccount && (!creates || checks_.has(Phase::ValidateClusterNameAccount)))
+    return begin_phase(Phase::ValidateClusterNameAccount, creates ? 0 : 1);
+  if (creates && phase != Phase::CreateClusterAccount) return begin_phase(Phase::CreateClusterAccount);
+  if (waits_to_form_) form();
 }
 
 void Form::checked(Phase phase, Error status) {
   const bool is_of_resource = phase == Phase::CreateIPAddressResources || phase == Phase::CreateNetworkName ||
                               phase == Phase::ClusterGroupOnline;
   const bool ok = status == Error::None;
-  if (phase == Phase::QueryClusterNameAccount || phase == Phase::ValidateClusterNameAccount) {
+  if (contains(kAccountPhases, phase)) {
     frames_.end(out_, phase, kNoNode, ok ? Severity::Informational : Severity::Fatal, status);
     account_failed_ = !ok;
+    if (ok) return passed_account_phase(phase);
   }
   const bool is_refused = phase == Phase::CreateIPAddressResources && request_.refused_addresses.contains(address_in_hand());
   if (!ok && (!is_of_resource || is_refused)) return give_up(status);
   switch (phase) {
     case Phase::Initialize: return out_.push_back(Commit{Change::Reserve});
-    case Phase::QueryClusterNameAccount: return begin_phase(Phase::ValidateClusterNameAccount);
-    case Phase::ValidateClusterNameAccount: return waits_to_form_ ? form() : void();
     case Phase::FormingCluster: return out_.push_back(Commit{Change::Form, members()});
     case Phase::AddClusterProperties: return out_.push_back(Commit{Change::Complete, members()});
     default:
@@ -315,7 +324,7 @@ void Form::give_up(Error status, Error of_open_phases) {
     else if (node.walk.moving()) frames_.end(out_, node.walk.step, index, Severity::Warning, of_open_phases);
     node.walk.state = Walk::State::Stopped;
   }
-  for (const Phase phase : {Phase::QueryClusterNameAccount, Phase::ValidateClusterNameAccount})
+  for (const Phase phase : kAccountPhases)
     frames_.end(out_, phase, kNoNode, Severity::Warning, of_open_phases);
   if (reserved && !formed && !account_failed_ && !frames_.is_open(Phase::FormingCluster, kNoNode)) {
     frames_.skip_to(steps_before_forming(request_));   // the phase has the percent that it has in a success

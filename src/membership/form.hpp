@@ -27,9 +27,11 @@
 //   left behind  still walking when the call succeeds: a member that is Joining, End Warning 1460
 //   interrupted  still walking when the call fails: End Warning 1235, or 1460 if the deadline is the reason
 // A call that fails has a phase that ends as Fatal: 1, 200 or 201, and while it is Rising that of a node.
-// Checks (checks.hpp): 1, 200 and 201 are asked before their commits. The nodes go on during 106 and 107, but Forming waits
-// for both. The phases after the last commit are asked in Closing, which stands before Done and is left as Done is. A
+// Checks (checks.hpp): 1, 200 and 201 are asked before their commits. The nodes go on during 106 to 108, but Forming waits
+// for them. The phases after the last commit are asked in Closing, which stands before Done and is left as Done is. A
 // failure is a warning in 204 (but for a refused address), 205 and 206, and Fatal in all others.
+// The search for the account (106) is followed by its validation (107) or its creation (108). A 107 that is checked also
+// precedes a creation, and then adds nothing to the percentage.
 // Deadlines: that of the call, armed by the driver, is for a majority to have joined. ArmGrace round 1 begins when it has,
 // round 2 when a majority is up, or at the deadline for one that has joined and is not, round 3 with the cleaning.
 #include <cstdint>
@@ -52,6 +54,7 @@ struct FormRequest {
   std::uint32_t retries = 5;           // repeats of a question that nobody answers
   std::set<Phase> checked{};           // see checks.hpp
   std::set<NodeIndex> refused_addresses{};   // positions of those whose failure in 204 is Fatal
+  bool creates_account = false;
 };
 
 class Form {
@@ -115,7 +118,8 @@ class Form {
   // After a node has come: whether the rest can still come is asked only after something that may have made it worse.
   enum class News { NodeCame, Other };
   void look_for_majority(News news = News::Other);
-  void begin_phase(Phase phase);
+  void begin_phase(Phase phase, std::uint64_t steps = 1);
+  void passed_account_phase(Phase phase);
   void checked(Phase phase, Error status);
   void reserved();
   void form();

@@ -31,14 +31,7 @@ Result<store::Revision> reserve_for_draft(Context folder, const Attempt& attempt
   const Status reserved = run(folder, {std::string(keys::kSeq)}, [&](Transaction& tx) -> Status {
     if (tx.rely_on(std::string(keys::kSeq)) != of_clusters) return folder_has_changed();
     tx.leave_durability_to_later();
-    Record cluster{name, {}}, row{name, {}};
-    cluster.set_text(value::kName, name);
-    cluster.set_text(value::kAttempt, attempt.id);
-    cluster.set_number(value::kStage, static_cast<std::uint32_t>(Stage::Reserved));
-    tx.write(keys::cluster(attempt.cluster_id), cluster);
-    row.set_number(value::kKind, static_cast<std::uint32_t>(AttemptKind::Create));
-    row.set_text(value::kCluster, attempt.cluster_id);
-    tx.write(keys::attempt(attempt.id), row);
+    write_reservation(tx, attempt.id, attempt.cluster_id, Record{name, {}});
     return {};
   });
   const auto row = reserved ? folder.store.range({keys::attempt(attempt.id)}) : reserved.error();

@@ -6,6 +6,7 @@
 //   hosts/<NODE>                        cluster that has, or whose attempt has reserved, the node; IP addresses of the node
 //   computers/<NODE>                    a simulated computer that a test has described, see state/computers/computer.hpp
 //   accounts/<NAME>                     a leftover computer account, by its NetBIOS name
+//   directory/                          disabled accounts, and the right to create one; see state/computers/directory.hpp
 //   former/<NAME>                       a simulated computer that has been a node
 //   programs/<id>                       a program on a simulated computer, see engine/computer_programs.hpp
 //   clusters/<cluster>                  its name and stage

@@ -2,6 +2,7 @@
 
 #include "model/keys.hpp"
 #include "model/state/computers/contradictions.hpp"
+#include "model/state/computers/directory.hpp"
 #include "model/state/refusals.hpp"
 
 namespace clus::setup {
@@ -102,15 +103,15 @@ std::vector<model::DiskId> configured_disks(const config::Config& config) {
   return ids;
 }
 
-Result<Refusals> plan_with_computers(model::Context context, const config::Config& config, const CreateRequest& request,
+Result<Findings> plan_with_computers(model::Context context, const config::Config& config, const CreateRequest& request,
                                      model::Plan& plan) {
   const bool uses_directory = plan.management_point != model::ManagementPoint::DnsOnly;
-  const bool gets_account = uses_directory && plan.name_resource != model::NameResource::None;
+  const bool gets_account = model::gets_account(plan);
   std::optional<model::Validation> found;
-  std::string why_taken;
+  model::AccountSearch account;
   Violations violations;
   const Status read = model::inspect(context, {std::string(model::keys::kSeq)}, [&](model::Transaction& tx) -> Status {
-    if (gets_account) why_taken = model::why_account_is_taken(tx, plan.name);
+    if (gets_account) account = model::search_account(tx, plan.name);
     if (!tx.any(std::string(model::kComputerRows))) return {};
     violations = contradictions_in(tx, request, plan);
     if (!names_described_computer(tx, plan)) return {};
@@ -127,14 +128,15 @@ Result<Refusals> plan_with_computers(model::Context context, const config::Confi
                      {"domain", Error::NoSuchDomain,
                       "The nodes are in a workgroup, so the cluster needs a DNS-only access point."}});
   }
-  if (!why_taken.empty())
-    refusals.insert({{Phase::ValidateClusterNameAccount, membership::kNoNode},
-                     {"domain", model::refusal::kAccountExists, why_taken}});
-  if (!refusals.empty()) return refusals;
+  if (account.refusal != Error::None) {
+    const Phase phase = account.is_found ? Phase::ValidateClusterNameAccount : Phase::CreateClusterAccount;
+    refusals.insert({{phase, membership::kNoNode}, {"domain", account.refusal, account.why}});
+  }
+  if (!refusals.empty()) violations.clear();
   for (const auto& [place, violation] : violations)
     if (context.strict.refuse(violation) != Error::None)
       refusals.insert({place, {"network", violation.error, violation.cause()}});
-  return refusals;
+  return Findings{std::move(refusals), account.is_found};
 }
 
 }  // namespace clus::setup

@@ -14,11 +14,16 @@ namespace clus::setup {
 // The phases that will fail, each with the position of its node or address, or else kNoNode.
 using Refusals = std::map<std::pair<Phase, membership::NodeIndex>, model::Defect>;
 
+struct Findings {
+  Refusals refusals{};
+  bool has_account = false;  // the domain has one with the name of the cluster
+};
+
 std::vector<model::DiskId> configured_disks(const config::Config& config);
 
 // Gives the plan the domain, release, networks and disks of its computers, if any is described. They can outvote the
 // request's default domain.
-Result<Refusals> plan_with_computers(model::Context context, const config::Config& config, const CreateRequest& request,
+Result<Findings> plan_with_computers(model::Context context, const config::Config& config, const CreateRequest& request,
                                      model::Plan& plan);
 
 }  // namespace clus::setup

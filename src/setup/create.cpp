@@ -11,6 +11,7 @@
 #include "model/cluster/real_machines.hpp"
 #include "model/keys.hpp"
 #include "model/look.hpp"
+#include "model/state/computers/directory.hpp"
 #include "model/state/nodes/site_voters.hpp"
 #include "setup/embedded_link.hpp"
 #include "setup/recover.hpp"
@@ -37,15 +38,16 @@ model::Plan with_ids(model::Plan plan, const Environment& environment, const std
 }
 
 membership::FormRequest form_request(const model::Plan& plan, const config::Config& config, const PhaseFaults& stored,
-                                     const Refusals& refusals) {
+                                     const Findings& findings) {
   membership::FormRequest request;
   request.weights.assign(plan.nodes.size(), 1);
   request.addresses = static_cast<std::uint32_t>(plan.addresses.size());
   request.network_name = plan.name_resource != model::NameResource::None;
+  request.creates_account = model::gets_account(plan) && !findings.has_account;
   request.retries = config.timeouts.retries;
   request.checked = stored.phases();
   if (plan.is_real) request.checked.insert({Phase::CreateIPAddressResources, Phase::CreateNetworkName});
-  for (const auto& [place, defect] : refusals) {
+  for (const auto& [place, defect] : findings.refusals) {
     request.checked.insert(place.first);
     if (place.first == Phase::CreateIPAddressResources) request.refused_addresses.insert(place.second);
   }
@@ -72,11 +74,11 @@ faults::Simulation with_present_names(faults::Simulation simulation, const model
 }  // namespace
 
 CreateCall::CreateCall(const Environment& environment, NodeLink& link, model::Plan plan, Progress progress, PhaseFaults stored,
-                       Refusals refusals)
+                       const Findings& findings)
     : Call(environment, link, std::move(progress), std::move(stored)),
       plan_(with_ids(std::move(plan), environment, attempt_id_)),
-      refusals_(std::move(refusals)),
-      machine_(form_request(plan_, environment.config, faults_, refusals_)) {}
+      refusals_(findings.refusals),
+      machine_(form_request(plan_, environment.config, faults_, findings)) {}
 
 const model::Defect* CreateCall::refusal_at(Phase phase, membership::NodeIndex object) const {
   const auto found = refusals_.find({phase, object});
@@ -255,6 +257,7 @@ std::string CreateCall::object_of(const membership::Report& report) const {
 std::string CreateCall::why(Error status) const {
   const bool is_by_fault = is_asked_for(status);
   if (is_by_fault && stopped(status)->node.empty()) return describe_stopped(status);
+  if (status == Error::AccessDenied && !environment_.is_administrator) return describe_stopped(status);
   for (const auto& [place, defect] : refusals_)
     if (defect.status == status && !is_by_fault) return defect.why;
   if (status == Error::ClusterNameExists && !is_by_fault)
@@ -291,10 +294,19 @@ Status carry_out(CreateCall& call, WaitingLink& link, model::Attempt& attempt) {
   return call.status();
 }
 
-// Makes the commits of a call as one. Nobody sees its attempt then, so that needs no owner. Returns false when nothing was
+// Returns whether the call neither reports, waits nor is known to fail, and fits into one commit.
+bool can_create_at_once(const Environment& environment, const WaitingLink& link, const model::Plan& plan, const Progress& progress,
+                        const Findings& findings) {
+  const bool waits = plan.is_real || !link.answers_at_once(plan.nodes);
+  const bool fails = !environment.is_administrator || !findings.refusals.empty();
+  const std::size_t interfaces = plan.nodes.size() * std::max<std::size_t>({plan.addresses.size(), plan.networks.size(), 1});
+  return !progress && !waits && !fails && interfaces <= kMostInterfacesAtOnce;
+}
+
+// Makes the commits of a call as one. Nobody sees its attempt then, so that needs no owner. Returns nothing when nothing was
 // tried, because the index of addresses has to be made first, or because there are faults: their uses outlast a
 // create that fails.
-Result<bool> create_at_once(const Environment& environment, const model::Plan& plan, model::Attempt& attempt) {
+std::optional<Status> create_at_once(const Environment& environment, const model::Plan& plan, model::Attempt& attempt) {
   const auto unseen = store::make_memory_owners();
   bool tried = false;
   const Status made = model::run(environment.model(), {std::string(model::keys::kSeq)}, [&](model::Transaction& tx) -> Status {
@@ -307,8 +319,8 @@ Result<bool> create_at_once(const Environment& environment, const model::Plan& p
     return carry_out(call, *link, attempt);
   }, {{model::keys::faults_of_create(plan.name)}, {}});
   if (made.error() == Error::OutcomeUnknown) (void)model::undo_create(environment.model(), attempt.id, attempt.cluster_id);
-  if (!made) return made.error();
-  return tried;
+  if (made && !tried) return std::nullopt;
+  return made;
 }
 
 // Returns whether the cluster is to be real. IncompatibleVersions: it would be, and the site is not ready for that.
@@ -321,11 +333,11 @@ Result<bool> decide_real(const Environment& environment, const model::Plan& plan
 }
 
 Status create_in_steps(Environment environment, WaitingLink& link, model::Plan plan, const Progress& progress,
-                       const Refusals& refusals, model::Attempt& attempt) {
+                       const Findings& findings, model::Attempt& attempt) {
   environment.is_real = plan.is_real;
   auto stored = PhaseFaults::read(environment.model(), faults::kCreate, plan.name);
   if (!stored) return stored.error();
-  CreateCall call(environment, link, std::move(plan), progress, std::move(*stored), refusals);
+  CreateCall call(environment, link, std::move(plan), progress, std::move(*stored), findings);
   return carry_out(call, link, attempt);
 }
 
@@ -343,17 +355,16 @@ Result<std::string> create_cluster(const Environment& environment, WaitingLink& 
   plan->is_real = *is_real;
   if (const Status recovered = recover(environment); !recovered) return recovered.error();
   if (const Status freed = free_if_cleaned(environment, plan->nodes); !freed) return freed.error();
-  const Result<Refusals> refusals =
-      environment.of_machines ? Refusals() : plan_with_computers(environment.model(), environment.config, request, *plan);
-  if (!refusals) return refusals.error();
-  plan->is_refused = std::ranges::any_of(*refusals, [](const auto& each) { return each.first.first == Phase::CreateIPAddressResources; });
+  const Result<Findings> findings =
+      environment.of_machines ? Findings() : plan_with_computers(environment.model(), environment.config, request, *plan);
+  if (!findings) return findings.error();
+  plan->is_refused = std::ranges::any_of(findings->refusals, [](const auto& each) { return each.first.first == Phase::CreateIPAddressResources; });
   const std::string created = "cluster " + plan->name + " was created with " + std::to_string(plan->nodes.size()) + " nodes";
-  const bool is_small = plan->nodes.size() * std::max<std::size_t>({plan->addresses.size(), plan->networks.size(), 1}) <= kMostInterfacesAtOnce;
   model::Attempt attempt;
   try {
-    const bool may_wait = progress || !environment.is_administrator || plan->is_real || !is_small || !link.answers_at_once(plan->nodes);
-    const auto at_once = may_wait || !refusals->empty() ? false : create_at_once(environment, *plan, attempt);
-    const Status made = !at_once || *at_once ? at_once.error() : create_in_steps(environment, link, std::move(*plan), progress, *refusals, attempt);
+    const auto at_once =
+        can_create_at_once(environment, link, *plan, progress, *findings) ? create_at_once(environment, *plan, attempt) : std::nullopt;
+    const Status made = at_once ? *at_once : create_in_steps(environment, link, std::move(*plan), progress, *findings, attempt);
     if (!made) {
       note_nodes_asked_for(environment.config.scenario, environment.store, request.nodes);
       return made.error();

@@ -13,7 +13,7 @@ class CreateCall final : public Call {
  public:
   // `plan` comes from validate(); its ids are chosen here.
   CreateCall(const Environment& environment, NodeLink& link, model::Plan plan, Progress progress, PhaseFaults stored = {},
-             Refusals refusals = {});
+             const Findings& findings = {});
 
   const model::Plan& plan() const { return plan_; }
 

@@ -28,7 +28,11 @@ DestroyCall::DestroyCall(const Environment& environment, NodeLink& link, std::st
 Committed DestroyCall::commit(const membership::Commit& commit) {
   const auto model = environment_.model();
   switch (commit.change) {
-    case Change::Condemn: return {commit.change, model::condemn(model, cluster_id_, attempt_id_).error()};
+    case Change::Condemn: {
+      const bool deletes = deletes_account_ && !faults_.foresee(Phase::CleanupCOs).has_outcome();
+      const auto account = deletes ? model::AccountFate::Deleted : model::AccountFate::Disabled;
+      return {commit.change, model::condemn(model, cluster_id_, attempt_id_, account).error()};
+    }
     case Change::Undo: return {commit.change, model::forget_condemned(model, cluster_id_, attempt_id_).error()};
     default: return {commit.change, Error::InternalError};
   }
@@ -55,7 +59,7 @@ void DestroyCall::explain() const {
 }
 
 Status destroy_cluster(const Environment& environment, WaitingLink& link, const std::string& cluster_id,
-                       const Progress& progress) {
+                       const Progress& progress, bool deletes_account) {
   if (const Status recovered = recover(environment); !recovered) return recovered;
   const auto view = model::read_view(environment.model(), cluster_id);
   if (!view) return view.error();
@@ -70,6 +74,7 @@ Status destroy_cluster(const Environment& environment, WaitingLink& link, const 
   if (of_cluster->is_real) config.timeouts.grace_ms = config.timeouts.create_ms;     // a real stop takes its time
   DestroyCall call(of_cluster->with(config), link, cluster_id, view->name, std::move(nodes), progress, std::move(*stored));
   if (auto lost = model::computers_out_of_reach(environment.model(), cluster_id)) call.set_out_of_reach(*std::move(lost));
+  call.set_deletes_account(deletes_account);
   run(call, link);
   const std::string status = ": " + error_in_words(call.status());
   if (!call.destroyed()) log::warning("cluster " + view->name + " was not destroyed" + status);

@@ -18,6 +18,9 @@ class DestroyCall final : public Call {
   // These computers, by their folded names, miss their cleanup.
   void set_out_of_reach(std::set<std::string> computers) { out_of_reach_ = std::move(computers); }
 
+  // Otherwise the account is disabled.
+  void set_deletes_account(bool deletes) { deletes_account_ = deletes; }
+
  protected:
   std::optional<Error> known_answer(const membership::AskNode& ask) const override;
   membership::Effects first() override { return machine_.begin(); }
@@ -31,12 +34,13 @@ class DestroyCall final : public Call {
   std::string cluster_id_, name_;
   std::vector<std::string> nodes_;
   std::set<std::string> out_of_reach_;
+  bool deletes_account_ = false;
   membership::Destroy machine_;
 };
 
 // None only when everything is gone; else the code of the last operation that failed. In a real cluster the clean-up
 // of a node waits until its machine has stopped its resources.
 Status destroy_cluster(const Environment& environment, WaitingLink& link, const std::string& cluster_id,
-                       const Progress& progress);
+                       const Progress& progress, bool deletes_account = false);
 
 }  // namespace clus::setup

@@ -25,6 +25,7 @@ constexpr PhaseInCalls kPhasesInCalls[] = {
     {Phase::StartingClusSvc, true, kInCreate | kInAdd},
     {Phase::QueryClusterNameAccount, false, kInCreate},
     {Phase::ValidateClusterNameAccount, false, kInCreate},
+    {Phase::CreateClusterAccount, false, kInCreate},
     {Phase::ConfigureClusterAccount, false, kInCreate},
     {Phase::FormingCluster, false, kInCreate},
     {Phase::AddClusterProperties, false, kInCreate},

@@ -111,6 +111,7 @@ constexpr PhaseRow kPhaseRows[] = {
     {kCreate, 105, "C fatal", 31, ""},
     {kCreate, 106, "CL fatal", 31, ""},
     {kCreate, 107, "CL fatal", 31, ""},
+    {kCreate, 108, "CL fatal", 31, ""},
     {kCreate, 109, "CL fatal", 31, ""},
     {kCreate, 200, "CL fatal", 31, ""},
     {kCreate, 201, "CL fatal", 31, ""},

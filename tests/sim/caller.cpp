@@ -3,10 +3,30 @@
 #include <algorithm>
 
 #include "model/cluster/view.hpp"
+#include "model/keys.hpp"
 #include "model/state/cluster.hpp"
+#include "model/state/refusals.hpp"
 #include "setup/recover.hpp"
 
 namespace clus::sim {
+
+namespace {
+
+Status with_directory(World& world, const std::function<Status(model::Transaction&)>& body) {
+  return model::run(world.environment().model(), {std::string(model::keys::kSeq)}, body);
+}
+
+}  // namespace
+
+std::optional<model::ListedAccount> find_account(World& world, const std::string& name) {
+  std::optional<model::ListedAccount> found;
+  (void)with_directory(world, [&](model::Transaction& tx) {
+    for (const model::ListedAccount& each : model::list_accounts(tx))
+      if (each.name == name) found = each;
+    return Status();
+  });
+  return found;
+}
 
 // ---- the network ------------------------------------------------------------------------------------------------
 
@@ -75,6 +95,8 @@ class Caller::Link final : public setup::NodeLink {
 
 void Caller::start_something() {
   if (busy()) return;
+  of_account_ = Error::None;
+  if (world_.random.chance(20)) administer_domain();
   std::vector<std::string> clusters;
   for (const auto& [id, members] : promises_.members)
     if (!promises_.unsure.contains(id)) clusters.push_back(id);
@@ -144,7 +166,7 @@ void Caller::check_explained(Error status) {
                                  Error::CantEvictActiveNode, Error::NodeNotFound, Error::EvictWithoutCleanup,
                                  Error::JoinAborted};
   const bool by_others = std::find(std::begin(kByOthers), std::end(kByOthers), status) != std::end(kByOthers);
-  world_.check(by_node || by_time || by_others, "status " + std::to_string(to_win32(status)) + " has no cause");
+  world_.check(by_node || by_time || by_others || status == of_account_, "status " + std::to_string(to_win32(status)) + " has no cause");
 }
 
 setup::Progress Caller::progress() {
@@ -163,6 +185,37 @@ setup::Progress Caller::progress() {
   };
 }
 
+void Caller::administer_domain() {
+  using State = model::AccountState;
+  const std::string name = "C" + std::to_string(world_.random.below(4));
+  const State state = world_.random.chance(60) ? State::Disabled : world_.random.chance(60) ? State::Missing : State::Enabled;
+  const bool may_create = world_.random.chance(75);
+  const Status done = with_directory(world_, [&](model::Transaction& tx) -> Status {
+    if (tx.exists(model::keys::name(name))) return Error::InvalidState;
+    if (state == State::Missing) promises_.accounts.erase(name);
+    model::set_may_create_accounts(tx, may_create);
+    return model::set_account(tx, name, state);
+  });
+  if (done && state != State::Missing) promises_.accounts.insert(name);
+  if (done) world_.trace("the account " + name + " gets the state " + std::to_string(static_cast<int>(state)));
+}
+
+void Caller::check_account(const model::Plan& plan, bool was_prestaged, Error status) {
+  if (!model::gets_account(plan)) return;
+  const auto account = find_account(world_, plan.name);
+  if (status != Error::None) {
+    if (status == Error::ClusterNameExists || threw_ || world_.store.faults != faults_before_) return;
+    const bool was_there = was_prestaged || of_account_ == model::refusal::kAccountExists;
+    return world_.check(account.has_value() == was_there && (!account || account->is_enabled != was_prestaged),
+                        "a failed create has changed the account");
+  }
+  world_.check(of_account_ == Error::None, "success although the domain refuses the account");
+  world_.check(frames_->passed(Phase::CreateClusterAccount).empty() == was_prestaged &&
+                   frames_->passed(Phase::ValidateClusterNameAccount).empty() != was_prestaged, "the phases do not fit the account");
+  world_.check(account && account->cluster == plan.name, "success without an account");
+  promises_.accounts.insert(plan.name);
+}
+
 void Caller::create() {
   model::Plan plan;
   plan.name = "C" + std::to_string(world_.random.below(4));
@@ -173,9 +226,18 @@ void Caller::create() {
     plan.name_resource = model::NameResource::NetworkName;
   }
   if (!ready(plan.nodes)) return;
+  plan.domain = "corp.example";
+  if (plan.nodes.empty() || world_.random.chance(15)) plan.management_point = model::ManagementPoint::DnsOnly;
+  const auto account = find_account(world_, plan.name);
+  const bool is_prestaged = account && !account->is_enabled;
+  if (account && account->is_enabled) of_account_ = model::refusal::kAccountExists;
+  if (!account)
+    of_account_ = with_directory(world_, [](model::Transaction& tx) { return model::may_create_accounts(tx) ? Error::None : Error::AccessDenied; }).error();
+  const auto findings = setup::plan_with_computers(world_.environment().model(), world_.config, {}, plan);
+  if (!findings) return;
   link_ = std::make_unique<Link>(*this, incarnation_);
   frames_ = std::make_unique<FrameCheck>(world_);
-  auto call = std::make_unique<setup::CreateCall>(world_.environment(), *link_, std::move(plan), progress());
+  auto call = std::make_unique<setup::CreateCall>(world_.environment(), *link_, std::move(plan), progress(), setup::PhaseFaults(), *findings);
   world_.trace(who() + " creates " + call->plan().name + " of " + std::to_string(call->plan().nodes.size()) + " nodes");
   const setup::CreateCall& made = *call;
   watch_ = [this, &made](const setup::ProgressLine& line) {
@@ -189,7 +251,10 @@ void Caller::create() {
     if (line.phase == Phase::FormingCluster) world_.check(view->exists, "formed is reported before it is so");
     if (line.phase == Phase::ClusterGroupOnline) world_.check(view->complete, "complete is reported before it is so");
   };
-  begin(std::move(call), world_.config.timeouts.create_ms, [this, &made](Error status) { check_created(made, status); });
+  begin(std::move(call), world_.config.timeouts.create_ms, [this, &made, is_prestaged](Error status) {
+    check_created(made, status);
+    check_account(made.plan(), is_prestaged, status);
+  });
 }
 
 void Caller::check_created(const setup::CreateCall& call, Error status) {
@@ -215,7 +280,7 @@ void Caller::check_created(const setup::CreateCall& call, Error status) {
     return;
   }
   const bool by_node = node_statuses_.contains(status) && !threw_ && world_.store.faults == faults_before_;
-  if (by_node && status != Error::ClusterNameExists && !frames_->has_refusal(status)) {
+  if (by_node && status != of_account_ && status != Error::ClusterNameExists && !frames_->has_refusal(status)) {
     const bool formed = !frames_->passed(Phase::FormingCluster).empty();
     const auto& joined = frames_->passed(Phase::StartingClusSvc);
     const auto up = frames_->passed(Phase::NodeUp).size() + 1;
@@ -286,9 +351,16 @@ void Caller::destroy(const std::string& cluster_id) {
   link_ = std::make_unique<Link>(*this, incarnation_);
   frames_ = std::make_unique<FrameCheck>(world_);
   watch_ = nullptr;
-  begin(std::make_unique<setup::DestroyCall>(world_.environment(), *link_, cluster_id, view->name, std::move(nodes),
-                                             progress()),
-        world_.config.timeouts.grace_ms, [](Error) {});
+  auto call = std::make_unique<setup::DestroyCall>(world_.environment(), *link_, cluster_id, view->name, std::move(nodes), progress());
+  const auto account = find_account(world_, view->name);
+  const bool has_account = account && !account->cluster.empty(), deletes = world_.random.chance(50);
+  call->set_deletes_account(deletes);
+  if (deletes) promises_.accounts.erase(view->name);
+  begin(std::move(call), world_.config.timeouts.grace_ms, [this, name = view->name, has_account, deletes](Error status) {
+    if (status != Error::None || !has_account) return;
+    const auto left = find_account(world_, name);
+    world_.check(deletes ? !left : left && !left->is_enabled, "a destroyed cluster leaves the wrong account");
+  });
 }
 
 }  // namespace clus::sim

@@ -7,6 +7,7 @@
 #include <set>
 #include <string>
 
+#include "model/state/computers/directory.hpp"
 #include "setup/add.hpp"
 #include "setup/create.hpp"
 #include "setup/destroy.hpp"
@@ -20,7 +21,10 @@ namespace clus::sim {
 struct Promises {
   std::map<std::string, std::set<std::string>> members;   // of every cluster, by id
   std::set<std::string> unsure;                           // clusters that somebody is changing, or whose change failed
+  std::set<std::string> accounts;                         // that exist, as nobody has tried to delete them
 };
+
+std::optional<model::ListedAccount> find_account(World& world, const std::string& name);
 
 class Caller {
  public:
@@ -34,6 +38,7 @@ class Caller {
  private:
   class Link;                              // the network, as this caller has it
 
+  void administer_domain();
   void create();
   void add(const std::string& cluster_id);
   void evict(const std::string& cluster_id);
@@ -44,6 +49,7 @@ class Caller {
   bool ready(const std::vector<std::string>& nodes);       // what every call does first
   setup::Progress progress();
   void check_created(const setup::CreateCall& call, Error status);
+  void check_account(const model::Plan& plan, bool was_prestaged, Error status);
   void check_explained(Error status);
   std::string who() const { return "caller " + std::to_string(number_); }
 
@@ -60,6 +66,7 @@ class Caller {
   std::uint64_t faults_before_ = 0, questions_ = 0;
   std::uint64_t throw_at_ = 0, reports_ = 0;               // the callback throws at this report
   bool threw_ = false;
+  Error of_account_ = Error::None;                         // with which the domain has to refuse this call
   std::set<Error> node_statuses_;                          // heard in this call
   std::map<std::pair<std::string, Phase>, unsigned> asked_;
   std::set<std::string> uncleaned_;                        // nodes whose clean-up may not have reached them

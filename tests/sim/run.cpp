@@ -136,6 +136,7 @@ class Run {
         world_.check(node.state == NodeState::Up, node.name + " does not come up");
     }
     check_hosts();
+    for (const std::string& name : promises_.accounts) world_.check(find_account(world_, name).has_value(), "the account " + name + " is lost");
   }
 
   // A node that is taken is a member of a cluster, or was evicted and waits for its clean-up.

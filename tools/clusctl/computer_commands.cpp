@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/text.hpp"
 #include "base/windows_release.hpp"
 #include "messages.hpp"
 #include "model/state/addresses/subnet.hpp"
@@ -106,12 +107,34 @@ int show_computer(const Call& call) {
   return kDone;
 }
 
+Json account_changes_in(const Call& call) {
+  Json changes = Json::object();
+  if (!call.words.empty()) changes["name"] = call.word(0);
+  for (const std::string key : {"delete", "disabled"}) {
+    if (!call.has("--" + key)) continue;
+    if (call.words.empty()) throw WrongUsage{"--" + key + " needs a NAME", call.command->words};
+    changes[key] = true;
+  }
+  if (!call.has("--creation")) return changes;
+  const bool is_allowed = clus::same_folded(call.text("--creation"), "allowed");
+  if (!is_allowed && !clus::same_folded(call.text("--creation"), "denied"))
+    throw WrongUsage{"--creation takes allowed or denied", call.command->words};
+  changes["mayCreate"] = is_allowed;
+  return changes;
+}
+
 int change_or_list_accounts(const Call& call) {
-  if (call.has("--delete") && call.words.empty()) throw WrongUsage{"--delete needs a NAME", call.command->words};
-  if (call.words.empty())
-    print_names(Session().request("computer account"));
-  else
-    Session().request("computer account", {}, {{"name", call.word(0)}, {"delete", call.has("--delete")}});
+  Json arguments = account_changes_in(call);
+  if (call.has("--all")) arguments["all"] = true;
+  const Json reply = Session().request("computer account", {}, arguments);
+  if (call.has("--json")) {
+    print_json(reply);
+  } else if (call.has("--all")) {
+    print_table({{"Account", "name"}, {"State", "state"}, {"Cluster", "cluster"}}, reply.at("accounts"));
+    if (reply.at("mayCreate") == false) print_names({"Callers may not create accounts."});
+  } else if (arguments.empty()) {
+    print_names(reply);
+  }
   return kDone;
 }
 
@@ -162,9 +185,14 @@ std::vector<Command> computer_commands() {
       {"computer account",
        {},
        {{"NAME", Count::Optional}},
-       {{"--delete", {}, "delete the account"}},
-       "Create, delete or list leftover computer accounts",
-       "An account prevents the creation of a cluster with its name. Without NAME, lists the accounts.",
+       {{"--delete", {}, "delete the account"},
+        {"--disabled", {}, "prestage the account, or disable it"},
+        {"--creation", "RIGHT", "whether setup may create an account: allowed or denied"},
+        {"--all", {}, "also list disabled accounts, and those of clusters"},
+        json},
+       "Create, prestage, delete or list computer accounts",
+       "An enabled account prevents the creation of a cluster with its name; a disabled one is used for it. Without "
+       "NAME, lists the leftover enabled accounts.",
        change_or_list_accounts},
   };
 }

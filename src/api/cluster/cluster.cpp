@@ -173,7 +173,7 @@ HCLUSTER WINAPI CreateClusterCNOless(PCREATE_CLUSTER_CONFIG pConfig,
 }
 
 DWORD WINAPI DestroyCluster(HCLUSTER hCluster, PCLUSTER_SETUP_PROGRESS_CALLBACK pfnProgressCallback,
-                            PVOID pvCallbackArg, BOOL) {
+                            PVOID pvCallbackArg, BOOL fdeleteVirtualComputerObjects) {
   return guard([&]() -> Status {
     const auto cluster = changeable_cluster(hCluster);
     if (!cluster) return cluster.error();
@@ -184,7 +184,7 @@ DWORD WINAPI DestroyCluster(HCLUSTER hCluster, PCLUSTER_SETUP_PROGRESS_CALLBACK 
     if (const Status empty = check_no_roles(engine, **view); !empty) return empty;
     const auto link = setup::make_link(engine.setup(**view));
     return setup::destroy_cluster(engine.setup(**view), *link, (*cluster)->id(),
-                                  progress_to(pfnProgressCallback, pvCallbackArg));
+                                  progress_to(pfnProgressCallback, pvCallbackArg), fdeleteVirtualComputerObjects != FALSE);
   });
 }
 

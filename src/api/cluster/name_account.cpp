@@ -1,4 +1,4 @@
-// The account of a cluster's name. As in a create, no directory is asked: only the cluster changes.
+// The account of a cluster's name.
 #include <string>
 #include <utility>
 
@@ -95,10 +95,14 @@ Status create_account(HCLUSTER hCluster, const CREATE_CLUSTER_NAME_ACCOUNT* conf
   if (!cluster) return cluster.error();
   engine::Engine& engine = *(*cluster)->engine;
   AccountPhases phases(progress);
-  for (const Phase phase : {Phase::QueryClusterNameAccount, Phase::ValidateClusterNameAccount}) {
-    phases.start(phase, request->name);
-    phases.end();
-  }
+  phases.start(Phase::QueryClusterNameAccount, request->name);
+  const auto account = model::search_account(engine.model(), (*cluster)->id(), request->name);
+  if (!account) return phases.fail(account.error());
+  phases.end();
+  const bool creates = model::has_account(request->kind) && !account->is_found;
+  phases.start(creates ? Phase::CreateClusterAccount : Phase::ValidateClusterNameAccount, request->name);
+  if (creates && account->refusal != Error::None) return phases.fail(cause::keep(account->refusal, account->why));
+  phases.end();
   phases.start(Phase::ConfigureClusterAccount, request->name);
   const auto made = model::give_access_point(
       engine.model(), (*cluster)->id(),
@@ -110,9 +114,9 @@ Status create_account(HCLUSTER hCluster, const CREATE_CLUSTER_NAME_ACCOUNT* conf
   return {};
 }
 
-Status remove_account(HCLUSTER hCluster) {
+Status remove_account(HCLUSTER hCluster, bool deletes) {
   const auto cluster = standing(changeable_cluster(hCluster));
-  return cluster ? model::remove_name_account((*cluster)->engine->model(), (*cluster)->id()) : cluster.error();
+  return cluster ? model::remove_name_account((*cluster)->engine->model(), (*cluster)->id(), deletes) : cluster.error();
 }
 
 // All that it would change is in the directory.
@@ -133,8 +137,8 @@ DWORD WINAPI CreateClusterNameAccount(HCLUSTER hCluster, PCREATE_CLUSTER_NAME_AC
   return guard([&] { return create_account(hCluster, pConfig, progress_to(pfnProgressCallback, pvCallbackArg)); });
 }
 
-DWORD WINAPI RemoveClusterNameAccount(HCLUSTER hCluster, BOOL) {
-  return guard([&] { return remove_account(hCluster); });
+DWORD WINAPI RemoveClusterNameAccount(HCLUSTER hCluster, BOOL bDeleteComputerObjects) {
+  return guard([&] { return remove_account(hCluster, bDeleteComputerObjects != FALSE); });
 }
 
 DWORD WINAPI RepairClusterNameAccount(HCLUSTER hCluster, PREPAIR_CLUSTER_NAME_ACCOUNT_CONFIG pConfig,

@@ -11,6 +11,7 @@
 #include "model/cluster/computers.hpp"
 #include "model/keys.hpp"
 #include "model/names.hpp"
+#include "model/state/computers/directory.hpp"
 #include "setup/computer_plan.hpp"
 #include "setup/recover.hpp"
 
@@ -24,11 +25,15 @@ Result<std::string> checked_computer_name(const TestRequest& request, const std:
   return name;
 }
 
+Status check_simulated(const TestRequest& request) {
+  if (!request.engine().setup().of_machines) return {};
+  return cause::keep(Error::InvalidRequest, "The nodes of this site are machines, not simulated computers.");
+}
+
 // Returns the name, after applying what is due in the computer's cluster.
 Result<std::string> prepare_change(const TestRequest& request) {
   engine::Engine& engine = request.engine();
-  if (engine.setup().of_machines)
-    return cause::keep(Error::InvalidRequest, "The nodes of this site are machines, not simulated computers.");
+  if (const Status simulated = check_simulated(request); !simulated) return simulated.error();
   auto name = checked_computer_name(request, request.text("name"));
   if (!name) return name;
   if (const auto id = engine.find(*name)) (void)engine.look(*engine.views(*id));
@@ -181,13 +186,36 @@ Result<Json> clear_one(const TestRequest& request) {
   return act_on_computer(request, " was cleared", nullptr, model::clear_computer);
 }
 
+Status change_accounts(const TestRequest& request) {
+  using State = model::AccountState;
+  const bool deletes = request.flag("delete"), disables = request.flag("disabled");
+  const bool has_name = request.arguments.contains("name") || deletes || disables;
+  const bool has_right = request.arguments.contains("mayCreate");
+  if (!has_name && !has_right) return {};
+  if (deletes && disables) return refuse_argument("Either delete the account, or disable it.");
+  if (const Status simulated = check_simulated(request); !simulated) return simulated;
+  const auto name = has_name ? prepare_change(request) : Result<std::string>(std::string());
+  if (!name) return name.error();
+  (void)setup::recover(request.engine().setup());  // a caller that has died may hold the account
+  return model::run(request.engine().model(), {std::string(model::keys::kSeq)}, [&](model::Transaction& tx) -> Status {
+    if (has_right) model::set_may_create_accounts(tx, request.flag("mayCreate"));
+    if (!has_name) return {};
+    return model::set_account(tx, *name, deletes ? State::Missing : disables ? State::Disabled : State::Enabled);
+  });
+}
+
+Json directory_as_json(model::Transaction& tx) {
+  Json accounts = Json::array();
+  for (const model::ListedAccount& each : model::list_accounts(tx))
+    accounts.push_back({{"name", each.name},
+                        {"state", each.is_enabled ? "Enabled" : "Disabled"},
+                        {"cluster", each.cluster.empty() ? Json() : Json(each.cluster)}});
+  return {{"mayCreate", model::may_create_accounts(tx)}, {"accounts", std::move(accounts)}};
+}
+
 Result<Json> change_and_list_accounts(const TestRequest& request) {
-  if (request.arguments.contains("name") || request.flag("delete")) {
-    const auto name = prepare_change(request);
-    if (!name) return name.error();
-    const Status done = model::set_leftover_account(request.engine().model(), *name, !request.flag("delete"));
-    if (!done) return done.error();
-  }
+  if (const Status changed = change_accounts(request); !changed) return changed.error();
+  if (request.flag("all")) return read_reply(request, directory_as_json);
   return read_reply(request, [](model::Transaction& tx) {
     Json names = Json::array();
     for (const auto& [key, row] : tx.list(std::string(model::kAccountRows))) names.push_back(row.name);
@@ -246,7 +274,13 @@ Operations computer_operations() {
       {"computer reboot", {name, administrator}, reboot_one, kCutsPower},
       {"computer clear", {name, administrator}, clear_one},
       {"computer features", {name, {"features", Type::Texts, true}, {"installed", Type::Flag, true}}, install_features},
-      {"computer account", {{"name", Type::Text}, {"delete", Type::Flag}}, change_and_list_accounts},
+      {"computer account",
+       {{"name", Type::Text},
+        {"delete", Type::Flag},
+        {"disabled", Type::Flag},
+        {"mayCreate", Type::Flag},
+        {"all", Type::Flag}},
+       change_and_list_accounts},
       {"computer validate", {{"names", Type::Texts, true}, {"existing", Type::Flag}}, validate_computers}};
 }
 

@@ -4,9 +4,9 @@
 
 #include "base/cause.hpp"
 #include "model/keys.hpp"
+#include "model/look.hpp"
 #include "model/state/addresses/addresses.hpp"
 #include "model/state/cluster.hpp"
-#include "model/state/computers/computer.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/objects/common_properties.hpp"
 #include "model/state/objects/object_names.hpp"
@@ -18,13 +18,6 @@ namespace clus::model {
 namespace {
 
 constexpr char kAccessPointValue[] = "AdminAccessPoint", kNameResourceValue[] = "ClusterNameResource";
-
-ManagementPoint access_point_in(const Record& root) {
-  if (root.text(kNameResourceValue).empty()) return ManagementPoint::None;
-  return static_cast<ManagementPoint>(root.number(kAccessPointValue, static_cast<std::uint32_t>(ManagementPoint::Cno)));
-}
-
-bool has_account(ManagementPoint kind) { return kind == ManagementPoint::Cno || kind == ManagementPoint::CnoOnly; }
 
 void write_access_point(Transaction& tx, const std::string& cluster_id, ManagementPoint kind,
                         const std::string& new_resource_id) {
@@ -80,7 +73,23 @@ void add_name_resource(Transaction& tx, const Plan& plan) {
   touch_holder(tx, plan.cluster_id, ObjectKind::Resource);
 }
 
+Status obtain_account(Transaction& tx, const std::string& cluster_id, const std::string& name) {
+  if (const AccountSearch found = search_account(tx, name); found.refusal != Error::None)
+    return cause::keep(found.is_found ? Error::ObjectAlreadyExists : found.refusal, found.why);
+  Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
+  take_disabled_account(tx, name, cluster);
+  tx.write(keys::cluster(cluster_id), cluster);
+  return {};
+}
+
 }  // namespace
+
+Result<AccountSearch> search_account(Context context, const std::string& cluster_id, const std::string& name) {
+  return look<AccountSearch>(context, cluster_id, [&](Transaction& tx) -> Result<AccountSearch> {
+    const bool has_one = has_account(access_point_in(tx.read(keys::reg(cluster_id, "")).value_or(Record{})));
+    return has_one ? AccountSearch{true} : search_account(tx, name);
+  });
+}
 
 Result<Plan> give_access_point(Context context, const std::string& cluster_id, const AccessPoint& wanted) {
   Plan made;
@@ -90,8 +99,8 @@ Result<Plan> give_access_point(Context context, const std::string& cluster_id, c
     const ManagementPoint present = access_point_in(tx.read(keys::reg(cluster_id, "")).value_or(Record{}));
     if (has_account(present) || present == wanted.kind)
       return cause::keep(Error::ObjectAlreadyExists, "The cluster already has such an access point.");
-    if (const std::string why = has_account(wanted.kind) ? why_account_is_taken(tx, wanted.name) : ""; !why.empty())
-      return cause::keep(Error::ObjectAlreadyExists, why);
+    if (const Status taken = has_account(wanted.kind) ? obtain_account(tx, cluster_id, wanted.name) : Status(); !taken)
+      return taken;
     const Status renamed = rename_cluster(tx, cluster_id, wanted.name);
     if (!renamed && renamed.error() != Error::ResourcePropertiesStored) return renamed;
     if (present == ManagementPoint::None) {
@@ -106,17 +115,16 @@ Result<Plan> give_access_point(Context context, const std::string& cluster_id, c
   return made;
 }
 
-bool has_name_account(Transaction& tx, const std::string& cluster_id) {
-  const Record root = tx.read(keys::reg(cluster_id, "")).value_or(Record{});
-  return has_account(access_point_in(root)) && !root.text(kDnsDomain).empty();
-}
-
-Status remove_name_account(Context context, const std::string& cluster_id) {
-  return run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
-    if (const auto cluster = complete_cluster(tx, cluster_id); !cluster) return cluster.error();
+Status remove_name_account(Context context, const std::string& cluster_id, bool deletes) {
+  return run(context, {std::string(keys::kSeq), keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+    auto cluster = complete_cluster(tx, cluster_id);
+    if (!cluster) return cluster.error();
     const ManagementPoint present = access_point_in(tx.read(keys::reg(cluster_id, "")).value_or(Record{}));
     if (present == ManagementPoint::None) return refusal::kNoAccessPoint;
     if (!has_account(present)) return cause::keep(Error::NoSuchDomain, "The cluster name has no domain.");
+    retire_account(tx, cluster_id, *cluster, deletes);
+    give_back_account(tx, *cluster);
+    tx.write(keys::cluster(cluster_id), *cluster);
     write_access_point(tx, cluster_id, ManagementPoint::DnsOnly, {});
     return {};
   });

@@ -11,6 +11,7 @@
 #include "model/hosting/site_witness.hpp"
 #include "model/keys.hpp"
 #include "model/state/addresses/addresses.hpp"
+#include "model/state/computers/directory.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/nodes/machines.hpp"
 #include "model/state/nodes/node_rows.hpp"
@@ -81,6 +82,18 @@ void forget_cluster(Transaction& tx, const std::string& cluster_id) {
 
 }  // namespace
 
+void write_reservation(Transaction& tx, const std::string& attempt_id, const std::string& cluster_id, Record cluster) {
+  cluster.set_text(value::kName, cluster.name);
+  cluster.set_text(value::kAttempt, attempt_id);
+  cluster.set_number(value::kStage, static_cast<std::uint32_t>(Stage::Reserved));
+  tx.write(keys::cluster(cluster_id), cluster);
+
+  Record attempt{cluster.name, {}};
+  attempt.set_number(value::kKind, static_cast<std::uint32_t>(AttemptKind::Create));
+  attempt.set_text(value::kCluster, cluster_id);
+  tx.write(keys::attempt(attempt_id), attempt);
+}
+
 Result<Reservation> reserve(Context context, const Plan& plan) {
   Reservation reservation;
   auto& refused = reservation.refused;
@@ -102,19 +115,12 @@ Result<Reservation> reserve(Context context, const Plan& plan) {
     tx.write(keys::name(plan.name), name);
 
     Record cluster{plan.name, {}};
-    cluster.set_text(value::kName, plan.name);
-    cluster.set_text(value::kAttempt, plan.attempt_id);
-    cluster.set_number(value::kStage, static_cast<std::uint32_t>(Stage::Reserved));
     if (plan.of_machines) cluster.set_number(value::kOfMachines, 1);
     if (plan.is_real) cluster.set_number(kRealValue, 1);
     if (plan.release) cluster.set_number(kCreatedWithRelease, 1);
     if (gets_release_defaults(tx.context().strict, plan.is_real)) cluster.set_number(kHasReleaseDefaults, 1);
-    tx.write(keys::cluster(plan.cluster_id), cluster);
-
-    Record attempt{plan.name, {}};
-    attempt.set_number(value::kKind, static_cast<std::uint32_t>(AttemptKind::Create));
-    attempt.set_text(value::kCluster, plan.cluster_id);
-    tx.write(keys::attempt(plan.attempt_id), attempt);
+    if (gets_account(plan) && !plan.of_machines) take_disabled_account(tx, plan.name, cluster);
+    write_reservation(tx, plan.attempt_id, plan.cluster_id, std::move(cluster));
 
     reservation.given = plan_addresses(tx, plan);
     for (std::size_t i = 0; i < plan.nodes.size(); ++i) {
@@ -255,8 +261,9 @@ Result<std::vector<Error>> complete(Context context, const Plan& plan, const std
 }
 
 void undo_create(Transaction& tx, const std::string& attempt_id, const std::string& cluster_id) {
-  const auto cluster = tx.read(keys::cluster(cluster_id));
+  auto cluster = tx.read(keys::cluster(cluster_id));
   if (!cluster || cluster->text(value::kAttempt) != attempt_id) return;
+  give_back_account(tx, *cluster);
   forget_cluster(tx, cluster_id);
   tx.erase(keys::attempt(attempt_id));
 }

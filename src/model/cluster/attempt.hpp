@@ -2,7 +2,7 @@
 // The commits of a CreateCluster. Each is whole or absent; until the last one the attempt can be undone as if it had
 // never been, by its owner or by whoever meets it once its owner is dead.
 //
-//   reserve    the name and the nodes are taken; no cluster is to be seen
+//   reserve    the name, the nodes and a disabled account are taken; no cluster is to be seen
 //   form       the cluster is to be seen, with its nodes, networks and interfaces
 //   complete   it has its properties, types, groups and resources; the attempt is over. That of a refused plan stays, so
 //              that the cluster does not outlive a caller who dies before it has reported the refusal
@@ -24,6 +24,9 @@ struct Reservation {
 };
 // ClusterNameExists: the name is a cluster's, or taken by an attempt under way.
 Result<Reservation> reserve(Context context, const Plan& plan);
+
+// Writes the two rows by which a creation can be undone. `cluster` is named after the cluster, and may have further values.
+void write_reservation(Transaction& tx, const std::string& attempt_id, const std::string& cluster_id, Record cluster);
 
 // `members`: all nodes of the plan, in its order and by their position there.
 struct PlannedMember {

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "base/cause.hpp"
-#include "model/cluster/access_point.hpp"
 #include "model/cluster/attempt.hpp"
 #include "model/cluster/shutdown.hpp"
 #include "model/hosting/reconcile.hpp"
@@ -13,6 +12,7 @@
 #include "model/names.hpp"
 #include "model/state/addresses/address_index.hpp"
 #include "model/state/cluster.hpp"
+#include "model/state/computers/directory.hpp"
 #include "model/state/nodes/node_facts.hpp"
 #include "model/state/nodes/node_power.hpp"
 #include "model/state/nodes/node_rows.hpp"
@@ -152,8 +152,7 @@ void erase_if_forgotten(Transaction& tx, const std::string& cluster_id) {
   for (const auto& [key, row] : tx.list(keys::run_nodes(cluster_id)))
     if (!facts_in(row, number_at(key)).is_cleared) return;
   const Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
-  const std::string name = cluster.text(value::kName);
-  if (has_name_account(tx, cluster_id)) tx.write(account_key(name), Record{netbios_name(name), {}});
+  abandon_account(tx, cluster_id);
   undo_create(tx, cluster.text(value::kAttempt), cluster_id);
 }
 
@@ -284,15 +283,6 @@ Status reinstall_computer(Context context, const std::string& name) {
     status.computer.is_described = true;
     status.computer.booted_ms = tx.context().clock.now();
     return forget_configuration(tx, status);
-  });
-}
-
-Status set_leftover_account(Context context, const std::string& name, bool exists) {
-  return run(context, {std::string(keys::kSeq)}, [&](Transaction& tx) -> Status {
-    const std::string key = account_key(name);
-    if (exists && !tx.exists(key)) tx.write(key, Record{netbios_name(name), {}});
-    if (!exists && tx.exists(key)) tx.erase(key);
-    return {};
   });
 }
 

@@ -39,8 +39,6 @@ Status clear_computer(Context context, const std::string& name);
 // Switches it off, clears it, and switches it on.
 Status reinstall_computer(Context context, const std::string& name);
 
-Status set_leftover_account(Context context, const std::string& name, bool exists);
-
 // Makes the computer forget its cluster. The caller marks the node as cleared.
 void free_computer_of_node(Transaction& tx, const std::string& cluster_id, std::uint32_t number, bool is_off);
 

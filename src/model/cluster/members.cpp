@@ -14,6 +14,7 @@
 #include "model/keys.hpp"
 #include "model/names.hpp"
 #include "model/state/addresses/addresses.hpp"
+#include "model/state/computers/directory.hpp"
 #include "model/state/computers/validation.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/groups/group_rows.hpp"
@@ -255,12 +256,13 @@ Status end_eviction(Context context, const std::string& attempt_id) {
   });
 }
 
-Status condemn(Context context, const std::string& cluster_id, const std::string& attempt_id) {
+Status condemn(Context context, const std::string& cluster_id, const std::string& attempt_id, AccountFate account) {
   return run(context, both_scopes(cluster_id), [&](Transaction& tx) -> Status {
     auto cluster = complete_cluster(tx, cluster_id);
     if (!cluster) return cluster.error();
     cluster->set_number(value::kStage, static_cast<std::uint32_t>(Stage::Condemned));
     cluster->set_text(value::kAttempt, attempt_id);
+    if (account != AccountFate::Restored) retire_account(tx, cluster_id, *cluster, account == AccountFate::Deleted);
     tx.write(keys::cluster(cluster_id), *cluster);
     Record attempt{cluster->name, {}};
     attempt.set_number(value::kKind, static_cast<std::uint32_t>(AttemptKind::Destroy));

@@ -42,8 +42,12 @@ Status release_host(Context context, const std::string& node, const std::string&
 // The attempt is over, and the node stays taken.
 Status end_eviction(Context context, const std::string& attempt_id);
 
+// What becomes of the account of a cluster. A rollback restores what there was before the creation.
+enum class AccountFate { Restored, Disabled, Deleted };
+
 // From here on nobody finds the cluster; forget_condemned() lets its nodes go and erases it.
-Status condemn(Context context, const std::string& cluster_id, const std::string& attempt_id);
+Status condemn(Context context, const std::string& cluster_id, const std::string& attempt_id,
+               AccountFate account = AccountFate::Restored);
 Status forget_condemned(Context context, const std::string& cluster_id, const std::string& attempt_id);
 
 // Erases a cluster without quorum, which no call can destroy. InvalidState: it has its quorum.

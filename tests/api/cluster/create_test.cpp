@@ -18,7 +18,7 @@ TEST_F(Create, of_one_node_with_an_address_has_sixteen_phases) {
   const Cluster cluster = create(request, &recorder);
   ASSERT_NE(cluster, nullptr) << GetLastError();
   EXPECT_EQ(recorder.order(),
-            (Phases{1, 100, 106, 107, 102, 103, 104, 105, 200, 201, 202, 203, 204, 205, 109, 206}));
+            (Phases{1, 100, 106, 108, 102, 103, 104, 105, 200, 201, 202, 203, 204, 205, 109, 206}));
   expect_frames(recorder.lines);
   std::vector<DWORD> percents;
   for (const Line& line : recorder.lines) {
@@ -35,7 +35,7 @@ TEST_F(Create, names_the_object_of_each_phase) {
   ASSERT_NE(create(request, &recorder), nullptr) << GetLastError();
   const auto object = [&](DWORD phase) { return recorder.end_of(phase).object; };
   for (const DWORD phase : {100, 102, 103, 104, 105}) EXPECT_EQ(object(phase), "N1") << phase;
-  for (const DWORD phase : {1, 106, 107, 109, 200, 201, 202}) EXPECT_EQ(object(phase), "C1") << phase;
+  for (const DWORD phase : {1, 106, 108, 109, 200, 201, 202}) EXPECT_EQ(object(phase), "C1") << phase;
   EXPECT_EQ(object(ClusterSetupPhaseCreateGroups), "Cluster Group");
   EXPECT_EQ(object(ClusterSetupPhaseCreateIPAddressResources), "Cluster IP Address");
   EXPECT_EQ(object(ClusterSetupPhaseCreateNetworkName), "Cluster Name");
@@ -304,7 +304,7 @@ TEST_P(CreateCallbackThrows, and_the_call_is_undone) {
 
 INSTANTIATE_TEST_SUITE_P(
     Moments, CreateCallbackThrows,
-    ::testing::Values(Moment{1, 1}, Moment{1, 3}, Moment{100, 1}, Moment{100, 3}, Moment{106, 1}, Moment{107, 3},
+    ::testing::Values(Moment{1, 1}, Moment{1, 3}, Moment{100, 1}, Moment{100, 3}, Moment{106, 1}, Moment{108, 3},
                       Moment{104, 1}, Moment{104, 3}, Moment{105, 3}, Moment{200, 1}, Moment{200, 3}, Moment{300, 1},
                       Moment{301, 3}, Moment{302, 3}, Moment{201, 1}, Moment{201, 3}, Moment{202, 1}, Moment{203, 3},
                       Moment{204, 1}, Moment{205, 3}, Moment{109, 3}, Moment{206, 1}, Moment{206, 3}),

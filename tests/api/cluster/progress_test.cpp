@@ -13,7 +13,7 @@ struct SetupStep {
 };
 
 // As the logs of real clusters have them: for one node and one address, and for a node that is added.
-constexpr SetupStep kStepsOfCreate[] = {{1, 6},    {100, 12}, {106, 18}, {107, 25}, {102, 31}, {103, 37},
+constexpr SetupStep kStepsOfCreate[] = {{1, 6},    {100, 12}, {106, 18}, {108, 25}, {102, 31}, {103, 37},
                                         {104, 43}, {105, 50}, {200, 56}, {201, 62}, {202, 68}, {203, 75},
                                         {204, 81}, {205, 87}, {109, 93}, {206, 100}};
 constexpr SetupStep kStepsOfAdd[] = {{100, 12}, {300, 25}, {301, 37}, {102, 50},

@@ -212,7 +212,7 @@ constexpr Statement kAccessPoints[] = {
        Account account;
        ASSERT_EQ(account.give(second()), kSuccess);
        expect_frames(account.recorder.lines);
-       EXPECT_EQ(account.recorder.order(), (std::vector<DWORD>{106, 107, 109, 206}));
+       EXPECT_EQ(account.recorder.order(), (std::vector<DWORD>{106, 108, 109, 206}));
        EXPECT_EQ(account.recorder.end_of(ClusterSetupPhaseClusterGroupOnline).percent, 100U);
      }},
     {"page CreateClusterNameAccount", "a call that fails tells the callback, and changes nothing",

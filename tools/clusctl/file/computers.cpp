@@ -157,6 +157,45 @@ void compare_computer(const std::string& name, const Json& wanted, const Json& p
   }
 }
 
+bool has_surroundings(const Object& file) {
+  return !file.computers.empty() || !file.accounts.empty() || !file.prestaged_accounts.empty() ||
+         !file.account_creation.empty();
+}
+
+struct AccountChange {
+  const char* key;
+  Change shown;
+  Json arguments;
+};
+
+// A prestaged account that a cluster has taken stays with it.
+std::vector<AccountChange> changes_to_accounts(const Session& session, const Object& file) {
+  std::vector<AccountChange> changes;
+  const auto add_missing = [&](const char* key, const Names& wanted, const Names& present, bool is_disabled) {
+    for (const std::string& name : wanted) {
+      if (std::string why; !clus::model::check_name(name, why)) refuse(file.place_of(key), name + ": " + why);
+      if (is_disabled && has_name(file.accounts, name))
+        refuse(file.place_of(key), name + " is in computerAccounts, too");
+      if (has_name(present, clus::model::netbios_name(name))) continue;
+      changes.push_back({key,
+                         {Change::Action::Add, is_disabled ? "prestaged account" : "computer account", name, {}},
+                         {{"name", name}, {"disabled", is_disabled}}});
+    }
+  };
+  const Json directory = session.request("computer account", {}, {{"all", true}});
+  Names prestaged;
+  for (const Json& each : directory.at("accounts"))
+    if (each.at("state") == "Disabled" || !each.at("cluster").is_null()) prestaged.push_back(each.at("name"));
+  add_missing("computerAccounts", file.accounts, session.request("computer account"), false);
+  add_missing("prestagedAccounts", file.prestaged_accounts, prestaged, true);
+  const std::string right = directory.at("mayCreate") == true ? "Allowed" : "Denied";
+  if (!file.account_creation.empty() && file.account_creation != right)
+    changes.push_back({"accountCreation",
+                       {Change::Action::Change, "right", "accountCreation", right + " -> " + file.account_creation},
+                       Json::object({{"mayCreate", file.account_creation == "Allowed"}})});
+  return changes;
+}
+
 }  // namespace
 
 void fill_from_computers(Object& file) {
@@ -183,7 +222,7 @@ void fill_from_computers(Object& file) {
 
 std::vector<Change> changes_to_computers(const Object& file) {
   std::vector<Change> changes;
-  if (!has_test_interface() || (file.computers.empty() && file.accounts.empty())) return changes;
+  if (!has_test_interface() || !has_surroundings(file)) return changes;
   const Session session;
   const auto described = described_computers();
   const auto nodes = keys_of_nodes(file);
@@ -200,13 +239,7 @@ std::vector<Change> changes_to_computers(const Object& file) {
     if (nodes.contains(found->first)) present.erase("power");
     compare_computer(computer.name, wanted, present, changes);
   }
-  const Names accounts = session.request("computer account");
-  for (const std::string& name : file.accounts) {
-    if (std::string why; !clus::model::check_name(name, why))
-      refuse(file.place_of("computerAccounts"), name + ": " + why);
-    if (!has_name(accounts, clus::model::netbios_name(name)))
-      changes.push_back({Change::Action::Add, "computer account", name, {}});
-  }
+  for (const AccountChange& each : changes_to_accounts(session, file)) changes.push_back(each.shown);
   return changes;
 }
 
@@ -230,7 +263,7 @@ void prepare_computers(const Object& file) {
 }
 
 void describe_computers(const Object& file) {
-  if (file.computers.empty() && file.accounts.empty()) return;
+  if (!has_surroundings(file)) return;
   const Session session;
   const auto nodes = keys_of_nodes(file);
   for (const Object& each : file.computers) {
@@ -238,8 +271,8 @@ void describe_computers(const Object& file) {
     arguments["power"] = nodes.contains(name_key(each.name)) ? Json() : Json(each.power.empty() ? "On" : each.power);
     request_at(session, each.place, "computer set", arguments);
   }
-  for (const std::string& name : file.accounts)
-    request_at(session, file.place_of("computerAccounts"), "computer account", {{"name", name}});
+  for (const AccountChange& each : changes_to_accounts(session, file))
+    request_at(session, file.place_of(each.key), "computer account", each.arguments);
 }
 
 void survey_computers(Object& cluster) {

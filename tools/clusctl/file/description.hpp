@@ -112,7 +112,8 @@ struct Object {
   std::string release{}, feature{}, power{}, gateway{};
   bool dhcp = false;
   std::uint32_t processors = 0, memory_mb = 0;
-  Names disks{}, accounts{}, features{};
+  Names disks{}, accounts{}, prestaged_accounts{}, features{};
+  std::string account_creation{};
   Objects computers{}, adapters{};
 
   // Returns the place of a member, or that of the object if the file does not have the member.

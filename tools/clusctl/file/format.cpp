@@ -151,6 +151,7 @@ constexpr Syntax kDriveSyntax{"a letter from D to Z", "^[D-Zd-z]:?$", [](const s
 
 Names feature_states() { return {"Installed", "Missing"}; }
 Names power_states() { return {"On", "Off"}; }
+Names right_states() { return {"Allowed", "Denied"}; }
 Names release_names() {
   Names names;
   for (const clus::WindowsRelease& each : clus::kWindowsReleases)
@@ -164,6 +165,7 @@ constexpr Syntax choice_of(const char* expected) {
 }
 constexpr Syntax kFeatureSyntax = choice_of<feature_states>("Installed or Missing");
 constexpr Syntax kPowerSyntax = choice_of<power_states>("On or Off");
+constexpr Syntax kRightSyntax = choice_of<right_states>("Allowed or Denied");
 constexpr Syntax kReleaseSyntax = choice_of<release_names>("a Windows Server release such as 2022");
 
 constexpr bool kRequired = true;
@@ -191,6 +193,9 @@ constexpr Field kClusterFields[] = {
     {"nodes", &Object::nodes, "The nodes by name, in the order of their ids.", Sort::Node, nullptr, kRequired},
     {"computers", &Object::computers, "Simulated computers by name, whether or not they are nodes.", Sort::Computer},
     {"computerAccounts", &Object::accounts, "Leftover computer accounts, which block new clusters of these names."},
+    {"prestagedAccounts", &Object::prestaged_accounts,
+     "Disabled computer accounts, which new clusters of these names use."},
+    {"accountCreation", &Object::account_creation, "Whether setup may create a computer account.", {}, &kRightSyntax},
     {"types", &Object::types, "Resource types by name: your own, and standard ones that differ.", Sort::Type},
     {"groups", &Object::groups, "The groups by name, with their resources.", Sort::Group},
     {"sharedVolumes", &Object::volumes, "The disks that are cluster shared volumes, by name.", Sort::Volume},
@@ -333,7 +338,9 @@ std::span<const Field> fields_of(Sort sort) {
   return kAll[static_cast<std::size_t>(sort)];
 }
 
-bool is_outside_cluster(std::string_view key) { return key == "computers" || key == "computerAccounts"; }
+bool is_outside_cluster(std::string_view key) {
+  return key == "computers" || key == "computerAccounts" || key == "prestagedAccounts" || key == "accountCreation";
+}
 
 void each_own_field(Sort sort, const std::function<void(const Field&)>& visit) {
   for (const Field& field : fields_of(sort)) {

@@ -172,16 +172,4 @@ std::string why_disk_is_missing(Transaction& tx, const std::string& cluster_id, 
   return "Computer " + node + " does not see disk " + disk_id_text(*id) + ".";
 }
 
-std::string account_key(std::string_view name) { return std::string(kAccountRows) + netbios_name(name); }
-
-std::string why_account_is_taken(Transaction& tx, const std::string& name) {
-  if (tx.exists(account_key(name))) {
-    return "An enabled computer account named " + netbios_name(name) +
-           " already exists. Choose another name, or run \"clusctl computer account --delete " + name + "\".";
-  }
-  if (!read_computer(tx, name).domain.value_or("").empty())
-    return "The account " + netbios_name(name) + " belongs to a computer. Choose another name.";
-  return {};
-}
-
 }  // namespace clus::model

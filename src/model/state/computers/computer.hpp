@@ -94,10 +94,4 @@ std::string disk_id_text(const DiskId& id);
 std::string why_disk_is_missing(Transaction& tx, const std::string& cluster_id, const std::string& resource_id,
                                 const std::string& node);
 
-// The directory knows an account by its NetBIOS name.
-std::string account_key(std::string_view name);
-
-// Returns why a cluster cannot get an account of this name. Empty: it can.
-std::string why_account_is_taken(Transaction& tx, const std::string& name);
-
 }  // namespace clus::model

@@ -1,6 +1,8 @@
 #include "model/state/objects/private_values.hpp"
 
 #include "model/keys.hpp"
+#include "model/names.hpp"
+#include "model/state/computers/directory.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/objects/common_properties.hpp"
 #include "model/state/objects/objects.hpp"
@@ -81,6 +83,14 @@ std::optional<Value> PrivateValues::inherited(const Property& property) const {
   if (same_name(property.name, "DnsSuffix")) {
     Record told;
     told.set_text(property.name, tx_.read(keys::reg(cluster_id_, "")).value_or(Record{}).text(kDnsDomain));
+    return std::move(told.values.front());
+  }
+  if (const bool is_guid = same_name(property.name, "ObjectGUID"); is_guid || same_name(property.name, "CreatingDC")) {
+    const Record root = tx_.read(keys::reg(cluster_id_, "")).value_or(Record{});
+    const std::string guid = root.text("ClusterNameResource") == id_ ? account_guid(tx_, cluster_id_) : std::string();
+    if (guid.empty()) return std::nullopt;
+    Record told;
+    told.set_text(property.name, is_guid ? guid : "\\\\" + qualified_name("DC1", root.text(kDnsDomain)));
     return std::move(told.values.front());
   }
   if (!find_property(private_properties_of_type(type_), property.name)) return std::nullopt;

@@ -1,0 +1,71 @@
+#pragma once
+// The computer accounts of the simulated domain, as far as the names of clusters use them.
+//
+//               create                          all its computers forget it
+//   missing  <---------->  a cluster's account  --------------------------->  enabled, and in the way
+//            destroy with        ^    |
+//            deletion     create |    | destroy without deletion, or a rollback
+//                                |    v
+//                               disabled
+//
+// An account in use has no row. Its cluster stands for it, so it follows a new name or domain, also in released
+// libraries. A cluster that has taken a disabled account, or is to leave one, has its GUID in its own row.
+// Disabled accounts have their own prefix, because released libraries take every row of accounts/ for an enabled one.
+//
+// All that write need the scope keys::kSeq.
+// Source: Microsoft, "Prestage cluster computer objects in Active Directory Domain Services".
+#include <string>
+#include <vector>
+
+#include "model/state/objects/plan.hpp"
+#include "model/transaction.hpp"
+
+namespace clus::model {
+
+enum class AccountState { Missing, Disabled, Enabled };
+
+inline bool has_account(ManagementPoint kind) {
+  return kind == ManagementPoint::Cno || kind == ManagementPoint::CnoOnly;
+}
+inline bool gets_account(const Plan& plan) {
+  return plan.name_resource != NameResource::None && has_account(plan.management_point);
+}
+ManagementPoint access_point_in(const Record& root);
+
+// What setup finds for a new name. It validates an account that it has found, and otherwise creates one.
+struct AccountSearch {
+  bool is_found = false;
+  Error refusal = Error::None;  // of that step
+  std::string why{};
+};
+AccountSearch search_account(Transaction& tx, const std::string& name);
+
+// Gives the disabled account of this name, if there is one, to a cluster. The caller writes the cluster's row.
+void take_disabled_account(Transaction& tx, const std::string& name, Record& cluster);
+
+// Decides whether give_back_account() leaves the account disabled. The caller writes the cluster's row.
+void retire_account(Transaction& tx, const std::string& cluster_id, Record& cluster, bool deletes);
+
+// For a cluster that is erased, or gives up its account: disables the account that it has taken or retired.
+void give_back_account(Transaction& tx, Record& cluster);
+
+// Leaves the account of a cluster enabled, because nobody has destroyed that cluster.
+void abandon_account(Transaction& tx, const std::string& cluster_id);
+
+// Returns the 32 hexadecimal digits of a cluster's account. Empty: it has none.
+std::string account_guid(Transaction& tx, const std::string& cluster_id);
+
+struct ListedAccount {
+  std::string name;
+  bool is_enabled = true;
+  std::string cluster{};  // that uses it
+};
+std::vector<ListedAccount> list_accounts(Transaction& tx);
+
+// What the domain's administrator does. InvalidState: the account of a cluster is to be disabled.
+Status set_account(Transaction& tx, const std::string& name, AccountState state);
+
+bool may_create_accounts(Transaction& tx);
+void set_may_create_accounts(Transaction& tx, bool may);
+
+}  // namespace clus::model
