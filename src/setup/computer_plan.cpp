@@ -19,12 +19,12 @@ void plan_networks(const model::Validation& found, model::Plan& plan) {
   }
   model::Computer usual;
   for (std::size_t i = 0; i < found.computers.size() && usual.adapters.empty(); ++i)
-    if (found.defects[i].empty()) usual = found.computers[i];
+    if (!found.refusal_of(i)) usual = found.computers[i];
   for (model::Adapter& each : usual.adapters) each.address.clear();
   for (std::size_t i = 0; i < found.computers.size(); ++i) {
     const model::Computer& computer = found.computers[i].adapters.empty() ? usual : found.computers[i];
     for (const model::FoundNetwork& network : found.networks) {
-      const model::Adapter* const adapter = found.defects[i].empty() ? computer.adapter_on(network.subnet) : nullptr;
+      const model::Adapter* const adapter = found.refusal_of(i) ? nullptr : computer.adapter_on(network.subnet);
       plan.adapters.push_back(adapter ? model::PlannedAdapter{adapter->name, adapter->address, adapter->dhcp}
                                       : model::PlannedAdapter{});
     }
@@ -39,7 +39,8 @@ std::optional<model::Defect> place_address(const std::vector<model::FoundNetwork
     if (each.subnet.contains(ip) && (!home || each.subnet.prefix > home->subnet.prefix)) home = &each;
   if (!home) {
     return model::Defect{"network", model::refusal::kNoNetworkForAddress,
-                         "No node has an adapter in the subnet of the address " + address.text + "."};
+                         "No node has an adapter in the subnet of the address " + address.text +
+                             ". Choose an address in a subnet of the nodes."};
   }
   address.network = ip_text(home->subnet.network);
   address.prefix = home->subnet.prefix;
@@ -49,16 +50,21 @@ std::optional<model::Defect> place_address(const std::vector<model::FoundNetwork
     return model::Defect{"network", model::refusal::kUnsuitableNetwork,
                          network +
                              " has no gateway, so it is not a ClusterAndClient network and cannot host the address " +
-                             address.text + "."};
+                             address.text + ". Give an adapter on it a gateway."};
   }
   if (!address.dhcp || address.v6 || home->dhcp) return std::nullopt;
-  return model::Defect{"network", model::refusal::kUnsuitableNetwork,
-                       network + " has no DHCP. Specify a static address."};
+  return model::Defect{"network", model::refusal::kUnsuitableNetwork, network + " has no DHCP.",
+                       "Specify a static address."};
 }
 
-void take_from_computers(const model::Validation& found, model::Plan& plan, Refusals& refusals) {
-  for (NodeIndex i = 0; i < found.defects.size(); ++i)
-    if (!found.defects[i].empty()) refusals.insert({{Phase::ValidateNodeState, i}, found.defects[i].front()});
+void take_from_computers(const model::Validation& found, const StrictMode& strict, model::Plan& plan,
+                         Refusals& refusals) {
+  for (NodeIndex i = 0; i < found.computers.size(); ++i) {
+    if (const model::Defect* const refusal = found.refusal_of(i))
+      refusals.insert({{Phase::ValidateNodeState, i}, *refusal});
+    plan.node_releases.push_back(found.computers[i].release);
+  }
+  found.advise(strict, "CreateCluster");
   plan.is_of_described = true;
   plan.domain = found.domain.value_or("");
   plan.release = found.release;
@@ -66,9 +72,13 @@ void take_from_computers(const model::Validation& found, model::Plan& plan, Refu
   if (found.networks.empty()) return;
   plan_networks(found, plan);
   if (plan.name_resource == model::NameResource::DistributedNetworkName) return;
-  for (NodeIndex i = 0; i < plan.addresses.size(); ++i)
-    if (const auto defect = place_address(found.networks, plan.addresses[i]))
+  for (NodeIndex i = 0; i < plan.addresses.size(); ++i) {
+    const auto defect = place_address(found.networks, plan.addresses[i]);
+    if (defect && defect->advice)
+      strict.advise("CreateCluster", defect->why, defect->advice);
+    else if (defect)
       refusals.insert({{Phase::CreateIPAddressResources, i}, *defect});
+  }
 }
 
 bool names_described_computer(model::Transaction& tx, const model::Plan& plan) {
@@ -87,7 +97,8 @@ Violations contradictions_in(model::Transaction& tx, const CreateRequest& reques
   if (!tx.context().strict.selects(Leniency{"contradicted-computer"}) ||
       plan.name_resource == model::NameResource::None || plan.nodes.empty())
     return found;
-  if (const auto violation = model::violation_of_network_name(tx, plan.name, "CreateCluster"))
+  if (const auto violation = model::violation_of_network_name(tx, plan.name, "CreateCluster");
+      violation && model::gets_account(plan))
     found[{Phase::ValidateClusterNameAccount, membership::kNoNode}] = *violation;
   for (NodeIndex i = 0; i < plan.addresses.size() && plan.name_resource == model::NameResource::NetworkName; ++i)
     if (const auto violation = model::violation_of_address(tx, plan.addresses[i].text, "CreateCluster"))
@@ -115,18 +126,19 @@ Result<Findings> plan_with_computers(model::Context context, const config::Confi
     if (!tx.any(std::string(model::kComputerRows))) return {};
     violations = contradictions_in(tx, request, plan);
     if (!names_described_computer(tx, plan)) return {};
-    found = model::validate_for_new_cluster(
-        tx, plan.nodes,
-        {plan.domain, plan.domain != request.default_domain, uses_directory, config.release, configured_disks(config)});
+    found = model::validate_for_new_cluster(tx, plan.nodes,
+                                            {plan.domain, plan.domain != request.default_domain, uses_directory,
+                                             gets_account, config.release, configured_disks(config)});
     return {};
   });
   if (!read) return read.error();
   Refusals refusals;
-  if (found) take_from_computers(*found, plan, refusals);
+  if (found) take_from_computers(*found, context.strict, plan, refusals);
   if (gets_account && found && found->domain == "") {
     refusals.insert({{Phase::QueryClusterNameAccount, membership::kNoNode},
                      {"domain", Error::NoSuchDomain,
-                      "The nodes are in a workgroup, so the cluster needs a DNS-only access point."}});
+                      "The nodes are in a workgroup, so the cluster needs a DNS-only access point. In C, set "
+                      "managementPointType to CLUSTER_MGMT_POINT_TYPE_DNS_ONLY."}});
   }
   if (account.refusal != Error::None) {
     const Phase phase = account.is_found ? Phase::ValidateClusterNameAccount : Phase::CreateClusterAccount;

@@ -349,7 +349,6 @@ Result<std::string> create_cluster(const Environment& environment, WaitingLink& 
   auto plan = validate(request, strict.selects(Leniency{"addresses-without-access-point"}), environment.config.cloud);
   if (!plan) return plan.error();
   if (const auto violation = violation_of_access_point(request)) strict.warn(*violation);
-  if (const Status global = check_ipv6_scopes(*plan, strict); !global) return global.error();
   const auto is_real = decide_real(environment, *plan);
   if (!is_real) return is_real.error();
   plan->is_real = *is_real;

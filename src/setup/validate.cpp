@@ -7,8 +7,6 @@
 #include "base/log.hpp"
 #include "base/text.hpp"
 #include "model/names.hpp"
-#include "model/state/addresses/address_resources.hpp"
-#include "model/state/refusals.hpp"
 
 namespace clus::setup {
 namespace {
@@ -116,15 +114,6 @@ Result<model::Address> parse_address(const IpEntry& entry, std::string& reason) 
   address.network = ip_text(network);
   address.dhcp = *ip == network && entry.prefix < bits;
   return address;
-}
-
-Status check_ipv6_scopes(const model::Plan& plan, const StrictMode& strict) {
-  if (plan.name_resource != model::NameResource::NetworkName) return {};
-  for (const model::Address& each : plan.addresses)
-    if (each.v6 && !model::is_global_v6(parse_ip(each.text).value_or(IpAddress{})))
-      return strict.refuse({Leniency{"unsuitable-address"}, model::refusal::kBadIpv6Address, "CreateCluster", "The address " + each.text + " is not global.",
-                            "Use a global or unique local IPv6 address."});
-  return {};
 }
 
 std::string domain_of_request(const CreateRequest& request) {

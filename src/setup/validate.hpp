@@ -49,7 +49,4 @@ Result<model::Plan> validate(const CreateRequest& request, bool strict, config::
 // One address: its network, and whether it asks for a lease (host bits zero).
 Result<model::Address> parse_address(const IpEntry& entry, std::string& reason);
 
-// Applies strict mode to the IPv6 addresses that get a resource, which must be global.
-Status check_ipv6_scopes(const model::Plan& plan, const StrictMode& strict);
-
 }  // namespace clus::setup

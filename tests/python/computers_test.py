@@ -83,7 +83,6 @@ class Lab(unittest.TestCase):
 class Setup(Lab):
     def test_an_unfit_computer_is_refused_by_create_and_add_until_it_is_mended(self):
         self.describe("N2", "N3", **SERVER)
-        self.describe("N2", adapters={"Lan": {**EAST, "address": "10.1.0.2"}})
         for defect, code, word in [
             ({"power": "Off"}, errors.ERROR_BAD_NETPATH, "switched off"),
             ({"feature": "Missing"}, errors.ERROR_SERVICE_DOES_NOT_EXIST, "feature"),
@@ -91,12 +90,10 @@ class Setup(Lab):
             ({"domain": "other.example"}, errors.ERROR_NO_SUCH_DOMAIN, "other.example"),
             ({"domain": "WORKGROUP"}, errors.ERROR_NO_SUCH_DOMAIN, "workgroup"),
             ({"adapters": {"Lan": PRIVATE}}, errors.ERROR_BAD_NETPATH, "no gateway"),
-            ({"adapters": {"Lan": {**EAST, "address": "10.1.0.2"}}}, errors.ERROR_CLUSTER_IPADDR_IN_USE, "10.1.0.2"),
         ]:
             with self.subTest(defect):
                 self.describe("N1", **{**SERVER, **defect})
-                order = ["N2", "N1", "N3"] if code == errors.ERROR_CLUSTER_IPADDR_IN_USE else THREE
-                self.assertEqual(code, self.create(order))
+                self.assertEqual(code, self.create())
                 self.assertEqual([(100, "N1", code), (200, "C1", code)], self.fatal)
                 self.assertIn(word, self.explanations[0])
                 self.assertEqual(0, self.create(["N2", "N3"]))
@@ -151,7 +148,6 @@ class Setup(Lab):
     def test_an_address_needs_a_client_network(self):
         self.describe("N1", adapters={"Lan": EAST, "Heartbeat": PRIVATE})
         for address, code in [("172.16.0.9", errors.ERROR_CLUSTER_INVALID_NETWORK),
-                              ("10.1.0.0", errors.ERROR_CLUSTER_INVALID_NETWORK),
                               ("10.9.0.9", errors.ERROR_CLUSTER_NETWORK_NOT_FOUND_FOR_IP)]:
             self.assertEqual(code, self.create(addresses={**ADDRESS, address: 24}))
             self.assertEqual([(204, "Cluster IP Address " + address, code)], self.fatal)

@@ -24,11 +24,9 @@ class Contradictions(Lab):
 
     def test_create_refuses_them_in_strict_mode_and_else_warns(self):
         for request, code, phases in [
-            ({"nodes": ["N1", "N2", "N33"]}, errors.ERROR_BAD_NETPATH, [100, 200]),
             ({"nodes": ["N1.corp.example", "N2", "N3.crop.example"]}, errors.ERROR_BAD_NETPATH, [100, 200]),
             ({"name": "files"}, errors.ERROR_CLUSTER_OBJECT_ALREADY_USED, [107]),
             ({"addresses": {"10.1.0.9": 24}}, errors.ERROR_CLUSTER_IPADDR_IN_USE, [204]),
-            ({"nodes": ["M1"], "addresses": {"fe80::1": 64}}, errors.ERROR_INVALID_CLUSTER_IPV6_ADDRESS, []),
         ]:
             with self.subTest(request):
                 self.begin_with_computers(strict=True)
@@ -49,9 +47,8 @@ class Contradictions(Lab):
         self.begin_with_computers(strict=True)
         self.create(["N1", "N2"])
         self.lab.ctl("clock", "advance", "30s")
-        for name in "N33", "N3.crop.example":
-            self.assertEqual(errors.ERROR_BAD_NETPATH, self.add(name))
-            self.assertIn("There is no computer " + name, self.explanations[0])
+        self.assertEqual(errors.ERROR_BAD_NETPATH, self.add("N3.crop.example"))
+        self.assertIn("There is no computer N3.crop.example", self.explanations[0])
         self.assertEqual(0, self.add("N3.corp.example"))
 
     def test_a_role_cannot_start_with_the_name_or_address_of_a_computer(self):

@@ -163,7 +163,8 @@ Status form(Context context, const Plan& plan, const std::vector<PlannedMember>&
     for (std::size_t n = 0; n < plan.networks.size(); ++n) write_network(tx, plan.cluster_id, plan.networks[n], n);
     std::vector<NodeRow> real_nodes;
     for (const auto& member : members) {
-      const NodeRow row{number_of_member(member), plan.nodes[member.node], member.state, member.due_ms, 0, plan.release};
+      const WindowsRelease* const release = plan.node_releases.empty() ? plan.release : plan.node_releases[member.node];
+      const NodeRow row{number_of_member(member), plan.nodes[member.node], member.state, member.due_ms, 0, release};
       write_node(tx, plan.cluster_id, row);
       for (std::size_t n = 0; n < plan.networks.size(); ++n)
         if (const Interface planned = planned_interface(plan, member.node, n); !planned.adapter.empty())

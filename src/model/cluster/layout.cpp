@@ -10,7 +10,7 @@
 #include "model/hosting/network_changes.hpp"
 #include "model/hosting/settle.hpp"
 #include "model/keys.hpp"
-#include "model/state/computers/computer.hpp"
+#include "model/state/computers/validation.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/object_names.hpp"
@@ -115,13 +115,29 @@ class Layout {
     return true;
   }
 
+  // As in setup, the NAT adapters of several nodes may have one address. Across clusters, that takes a described
+  // computer: otherwise one file was probably applied under two names.
+  bool share_with_nodes(const LaidInterface& laid) {
+    const auto ip = parse_ip(laid.address);
+    if (!ip) return false;
+    const bool is_described = read_computer(tx_, laid.node).is_described;
+    for (const AddressHolder& holder : book_.holders(*ip)) {
+      const bool may_share = !holder.node.empty() && (is_described || holder.cluster_id == cluster_id_);
+      if (!may_share && has_online(tx_, holder)) return false;
+    }
+    tx_.context().strict.advise("CreateCluster",
+                                "Node " + laid.node + " has the address " + laid.address + ", which is in use.",
+                                kDuplicateAddressAdvice);
+    return true;
+  }
+
   // Those that are asked for go before those that interfaces have.
   Status take_given_addresses() {
     for (const LaidNetwork& network : networks_)
       for (const LaidInterface& each : network.interfaces) {
         if (!nodes_.contains(fold_case(each.node)))
           return cause::keep(Error::NodeNotFound, each.node + " is not a node of the cluster.");
-        if (!each.address.empty() && !take(each.address, each.node))
+        if (!each.address.empty() && !take(each.address, each.node) && !share_with_nodes(each))
           return cause::keep(Error::AddressInUse, "The address " + each.address + " of node " + each.node +
                                                       " is in use by another node or resource. Choose another one.");
       }

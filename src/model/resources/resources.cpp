@@ -135,6 +135,11 @@ Result<std::string> create_resource(Context context, const std::string& cluster_
 
 namespace {
 
+// The addresses of the cluster have the core flag, but can be replaced. Source: Microsoft, "SharePoint Intranet Farm in Azure Phase 3".
+bool is_protected_core(Transaction& tx, const std::string& cluster_id, const std::string& id) {
+  return is_core(tx, cluster_id, id) && !is_address_type(tx.read(keys::reg_resource(cluster_id, id)).value_or(Record{}).text("Type"));
+}
+
 // None: as far as its group is concerned, the resource may be deleted.
 Error objection_to_deletion(Hosting& hosting, const std::string& id) {
   const auto member = hosting.load_resource_with_group(id);
@@ -151,7 +156,7 @@ Error objection_to_deletion(Hosting& hosting, const std::string& id) {
 Status delete_resource(Context context, const std::string& cluster_id, const std::string& id) {
   return run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     if (const auto cluster = complete_cluster(tx, cluster_id); !cluster) return cluster.error();
-    if (is_core(tx, cluster_id, id)) return Error::CoreResource;
+    if (is_protected_core(tx, cluster_id, id)) return Error::CoreResource;
     if (is_witness(tx, cluster_id, id)) return Error::QuorumResource;
     if (is_shared_volume(tx, cluster_id, id)) return Error::UseSharedVolumesApi;
     Hosting hosting(tx, context, cluster_id);
@@ -238,12 +243,18 @@ Status change_resource_group(Context context, const std::string& cluster_id, con
     std::vector<std::string> moved;
     for (const std::size_t each : tree) moved.push_back(source.resources[each].id);
     for (const std::string& each : moved) {
-      if (is_core(tx, cluster_id, each)) return Error::CoreResource;
+      if (is_protected_core(tx, cluster_id, each)) return Error::CoreResource;
       if (is_witness(tx, cluster_id, each)) return Error::QuorumResource;
     }
     for (const std::size_t each : tree) {
       const Error another = has_another(tx, cluster_id, group_id, source.resources[each].type);
       if (another == Error::GroupSingletonResource) return another;
+    }
+    for (const std::string& each : moved) {
+      auto row = tx.read(keys::run_resource(cluster_id, each));
+      if (!row || row->number(value::kCore) == 0) continue;
+      row->remove(value::kCore);   // only the core group has core resources
+      tx.write(keys::run_resource(cluster_id, each), *row);
     }
     move_to_group(tx, cluster_id, moved, source.id, group_id);
     hosting.put_on_agenda(source.id);

@@ -31,9 +31,9 @@ std::optional<Violation> violation_of_node_name(Transaction& tx, const std::stri
                                                 const char* call) {
   const Computer computer = read_computer(tx, name);
   if (!computer.is_described && !spare.empty() && !tx.exists(keys::host(name))) {
-    return Violation{Leniency{"contradicted-computer"}, refusal::kNoNetworkPath, call,
-                     "There is no computer " + name + ", although the other nodes and " + spare + " are described.",
-                     "Correct the name, or describe that computer."};
+    tx.context().strict.advise(
+        call, "There is no computer " + name + ", although the other nodes and " + spare + " are described.",
+        "Correct the name, or describe that computer.");
   }
   const std::string domain = computer.domain.value_or("");
   if (domain.empty() || domain_of(name).empty() || same_folded(domain_of(name), domain)) return std::nullopt;
@@ -47,16 +47,25 @@ std::optional<Violation> violation_of_node_name(Transaction& tx, const std::stri
 std::optional<Violation> violation_of_address(Transaction& tx, const std::string& address, const char* call) {
   const auto wanted = parse_ip(address);
   if (!wanted) return std::nullopt;
+  std::optional<Violation> of_gateway;
   for (const auto& [key, row] : tx.list(std::string(kComputerRows))) {
     const Computer computer = read_computer(tx, row.name);
     for (const Adapter& each : computer.adapters) {
+      if (parse_ip(each.gateway) == wanted) {
+        of_gateway = Violation{Leniency{"contradicted-computer"},
+                               Error::AddressInUse,
+                               call,
+                               "The gateway of computer " + row.name + " has the address " + address + ".",
+                               "Choose an address that no gateway has.",
+                               WarningKind::Advisory};
+      }
       if (parse_ip(each.address) != wanted || computer.is_off) continue;
       if (const auto host = tx.read(keys::host(row.name)); host && host->number(value::kEvicted) == 0) continue;
       return Violation{Leniency{"contradicted-computer"}, Error::AddressInUse, call,
                        "Computer " + row.name + " has the address " + address + ".", "Choose another address."};
     }
   }
-  return std::nullopt;
+  return of_gateway;
 }
 
 std::optional<Violation> violation_of_network_name(Transaction& tx, const std::string& name, const char* call) {

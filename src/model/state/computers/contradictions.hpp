@@ -14,8 +14,8 @@
 
 namespace clus::model {
 
-// Judges a static address for a resource: no described computer that is on may have it. The addresses of nodes are in
-// the AddressBook, which applies in every mode.
+// Judges a static address for a resource: no gateway and no described computer that is on may have it. The addresses
+// of nodes are in the AddressBook, which applies in every mode.
 std::optional<Violation> violation_of_address(Transaction& tx, const std::string& address, const char* call);
 
 // Judges the name of a cluster or a role: no node and no described computer may have it.
@@ -25,7 +25,7 @@ std::optional<Violation> violation_of_network_name(Transaction& tx, const std::s
 // name must not have another domain than its computer.
 //
 // An undescribed name is normally a healthy computer. It counts as mistyped if the test describes the domain or the
-// adapters of all other nodes, and of a computer that is left over.
+// adapters of all other nodes, and of a computer that is left over. That is a guess, so it only leaves an advisory.
 std::map<std::size_t, Violation> violations_of_node_names(Transaction& tx, const std::vector<std::string>& names);
 
 // The same for a node that is to be added to a cluster.

@@ -8,6 +8,7 @@
 #include "model/keys.hpp"
 #include "model/names.hpp"
 #include "model/state/addresses/addresses.hpp"
+#include "model/state/computers/directory.hpp"
 #include "model/state/nodes/releases.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
@@ -27,10 +28,14 @@ std::size_t most_frequent(const std::vector<std::string>& texts) {
 
 std::string domain_in_words(const std::string& domain) { return domain.empty() ? "a workgroup" : "domain " + domain; }
 
-// Empty: the node can join a cluster that operates at this version.
-std::string why_incompatible(const std::string& node, const WindowsRelease& release, std::uint32_t version) {
+// Returns whether a node can join a cluster that operates at this version.
+bool can_join(const WindowsRelease& release, std::uint32_t version) {
   const std::uint32_t level = functional_level_of(version), own = functional_level_of(release.highest_version);
-  if (own == level || own == level + 1) return {};
+  return own == level || own == level + 1;
+}
+
+std::string why_incompatible(const std::string& node, const WindowsRelease& release, std::uint32_t version) {
+  if (can_join(release, version)) return {};
   return "Node " + node + " has Windows Server " + std::string(release.name) +
          ", and the cluster has the functional level of " + std::string(release_of_cluster_version(version).name) +
          ". A node needs that release or the next one.";
@@ -57,14 +62,15 @@ class ComputerValidator {
   }
 
  private:
-  void refuse(std::size_t at, const char* subject, Error status, const std::string& what) {
-    found_.defects[at].push_back({subject, status, "Computer " + found_.computers[at].name + " " + what});
+  void add_defect(std::size_t at, const char* subject, Error status, const std::string& what,
+                  const char* advice = nullptr) {
+    found_.defects[at].push_back({subject, status, "Computer " + found_.computers[at].name + " " + what, advice});
   }
 
   std::vector<Computer> fit() const {
     std::vector<Computer> computers;
     for (std::size_t i = 0; i < size(); ++i)
-      if (found_.defects[i].empty()) computers.push_back(found_.computers[i]);
+      if (!found_.refusal_of(i)) computers.push_back(found_.computers[i]);
     return computers;
   }
 
@@ -78,11 +84,11 @@ class ComputerValidator {
     found_.defects.emplace_back();
     if (is_node) computer.release = inventory_.full_status(name).computer.release;
     if (!computer.release) computer.release = expected_.release;
-    if (computer.is_off && computer.is_described) refuse(at, "power", refusal::kNoNetworkPath, "is switched off.");
+    if (computer.is_off && computer.is_described) add_defect(at, "power", refusal::kNoNetworkPath, "is switched off.");
     if (!computer.has_feature)
-      refuse(at, "feature", refusal::kNoClusterService, "does not have the Failover Clustering feature.");
+      add_defect(at, "feature", refusal::kNoClusterService, "does not have the Failover Clustering feature.");
     if (const std::string why = is_node ? std::string() : why_taken(status); !why.empty())
-      refuse(at, "membership", Error::NodeAlreadyMember, why);
+      add_defect(at, "membership", Error::NodeAlreadyMember, why);
   }
 
   std::string why_taken(const ComputerStatus& status) {
@@ -103,14 +109,24 @@ class ComputerValidator {
     std::vector<std::string> votes;
     for (const Computer& each : voters) votes.emplace_back((each.release ? *each.release : kDefaultRelease).name);
     if (votes.empty()) return;
-    const std::string& chosen = votes[most_frequent(votes)];
+    const WindowsRelease* const named = voters[most_frequent(votes)].release;
+    const WindowsRelease& usual = named ? *named : kDefaultRelease;
+    const WindowsRelease* oldest = &usual;
+    for (const Computer& each : voters) {
+      const WindowsRelease* const own = each.release;
+      if (own && own->highest_version <= oldest->highest_version && can_join(usual, own->highest_version))
+        found_.release = oldest = own;
+    }
     for (std::size_t i = 0; i < size(); ++i) {
-      const WindowsRelease* const own = found_.computers[i].release;
-      if (own && own->name == chosen) found_.release = own;
-      if (!own || own->name == chosen) continue;
-      refuse(i, "release", Error::IncompatibleVersions,
-             "has Windows Server " + std::string(own->name) + ", but the other nodes of the new cluster have " +
-                 chosen + ".");
+      const WindowsRelease*& own = found_.computers[i].release;
+      if (!own && found_.release) own = &usual;
+      if (!own || own->name == usual.name) continue;
+      add_defect(i, "release", Error::IncompatibleVersions,
+                 "has Windows Server " + std::string(own->name) + ", but the other nodes of the new cluster have " +
+                     std::string(usual.name) + ".",
+                 can_join(*own, oldest->highest_version)
+                     ? "Create the cluster on the older nodes, and then add the newer ones."
+                     : nullptr);
     }
   }
 
@@ -127,6 +143,7 @@ class ComputerValidator {
     if (!root.text(kDnsDomain).empty()) found_.domain = root.text(kDnsDomain);
     expected_.needs_one_domain =
         root.number("AdminAccessPoint") != static_cast<std::uint32_t>(ManagementPoint::DnsOnly);
+    expected_.has_account = has_account(access_point_in(root));
     for (std::size_t i = 0; i < size(); ++i) {
       const Computer& each = found_.computers[i];
       std::string why = each.release ? why_incompatible(each.name, *each.release, cluster_version_in(root)) : "";
@@ -138,8 +155,9 @@ class ComputerValidator {
     for (std::size_t i = 0; i < size(); ++i) {
       const std::string own = found_.computers[i].domain.value_or(domain);
       if (same_folded(own, domain)) continue;
-      refuse(i, "domain", Error::NoSuchDomain,
-             "is in " + domain_in_words(own) + ", but the cluster is in " + domain_in_words(domain) + ".");
+      add_defect(i, "domain", Error::NoSuchDomain,
+                 "is in " + domain_in_words(own) + ", but the cluster is in " + domain_in_words(domain) + ".",
+                 expected_.has_account ? nullptr : "Use one domain, or a DNS-only access point.");
     }
   }
 
@@ -160,10 +178,11 @@ class ComputerValidator {
       for (const Adapter& each : found_.computers[i].adapters)
         has_route = has_route || !each.gateway.empty() || users[each.subnet] > 1;
       if (!has_route)
-        refuse(i, "network", refusal::kNoNetworkPath, "has no gateway, and shares no subnet with the other nodes.");
+        add_defect(i, "network", refusal::kNoNetworkPath, "has no gateway, and shares no subnet with the other nodes.");
     }
   }
 
+  // In a lab of Vagrant or QEMU, all NAT adapters have one address, and Windows creates the cluster.
   void check_addresses() {
     AddressBook book(tx_);
     for (std::size_t i = 0; i < size(); ++i) {
@@ -175,7 +194,8 @@ class ComputerValidator {
         for (const AddressHolder& holder : book.holders(*address))
           is_used = is_used || (!same_folded(holder.node, computer.name) && has_online(tx_, holder));
         if (is_used)
-          refuse(i, "network", Error::AddressInUse, "has the address " + each.address + ", which is in use.");
+          add_defect(i, "network", Error::AddressInUse, "has the address " + each.address + ", which is in use.",
+                     kDuplicateAddressAdvice);
         if (!computer.is_off) book.add(each.address, {cluster_id_, computer.name, {}});
       }
     }
@@ -204,6 +224,18 @@ class ComputerValidator {
 
 }  // namespace
 
+const Defect* Validation::refusal_of(std::size_t computer) const {
+  for (const Defect& each : defects[computer])
+    if (!each.advice) return &each;
+  return nullptr;
+}
+
+void Validation::advise(const StrictMode& strict, const char* call) const {
+  for (const auto& of_computer : defects)
+    for (const Defect& each : of_computer)
+      if (each.advice) strict.advise(call, each.why, each.advice);
+}
+
 Validation validate_for_new_cluster(Transaction& tx, const std::vector<std::string>& names,
                                     const Expectations& expected) {
   return ComputerValidator(tx, {}, expected).run(names);
@@ -220,8 +252,8 @@ Status check_newcomer(Transaction& tx, const std::string& cluster_id, const std:
   const Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
   if (cluster.number(value::kOfMachines) == 0 && read_computer(tx, name).is_described) {
     const Validation found = validate_for_cluster(tx, cluster_id, {name}, {.release = configured});
-    if (const auto& defects = found.defects.front(); !defects.empty())
-      return cause::keep(defects.front().status, defects.front().why);
+    if (const Defect* const refusal = found.refusal_of(0)) return cause::keep(refusal->status, refusal->why);
+    found.advise(tx.context().strict, "AddClusterNode");
     configured = nullptr;
   }
   if (tx.read(keys::host(name))) return Error::NodeAlreadyMember;

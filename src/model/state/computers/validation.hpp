@@ -1,6 +1,9 @@
 #pragma once
 // Decides which computers can be nodes of one cluster, and what that cluster gets from them. CreateCluster,
 // AddClusterNode and Test-Cluster all ask here.
+//
+// Validation reports every defect. Setup refuses one only if a source shows Windows doing so, and otherwise advises of it.
+// docs/reference/setup-refusals.md has each rule with its source.
 #include <string>
 #include <vector>
 
@@ -12,13 +15,17 @@ struct Defect {
   const char* subject;  // power, feature, membership, release, domain or network
   Error status;
   std::string why;
+  const char* advice = nullptr;  // not null: setup goes on, and gives this remedy
 };
+
+inline constexpr char kDuplicateAddressAdvice[] = "Give each node its own address, unless the adapter is behind NAT.";
 
 // What the caller's request and configuration say.
 struct Expectations {
   std::string domain{};          // of computers that name none; empty: not known
   bool is_domain_fixed = false;  // the computers cannot outvote it
   bool needs_one_domain = true;
+  bool has_account = true;                  // the name of the cluster
   const WindowsRelease* release = nullptr;  // of computers that name none
   std::vector<DiskId> disks{};              // the same
 };
@@ -31,16 +38,21 @@ struct FoundNetwork {
 
 struct Validation {
   std::vector<Computer> computers;
-  std::vector<std::vector<Defect>> defects;  // of each computer; setup reports the first
+  std::vector<std::vector<Defect>> defects;  // of each computer
 
-  // The rest is about the computers without a defect.
+  // The rest is about the computers that setup does not refuse.
   std::optional<std::string> domain{};  // empty: a workgroup
   const WindowsRelease* release = nullptr;
   std::vector<FoundNetwork> networks{};  // none: no adapter is described
   SeenDisks disks{};
+
+  // Returns the first defect for which setup refuses a computer. Null: there is none.
+  const Defect* refusal_of(std::size_t computer) const;
+  void advise(const StrictMode& strict, const char* call) const;
 };
 
-// A new cluster has the release and the domain of most of its computers, or in a tie those that come first.
+// A new cluster has the release and the domain of most of its computers, or in a tie those that come first. If
+// some have the previous release, it has that one, as during a rolling upgrade.
 Validation validate_for_new_cluster(Transaction& tx, const std::vector<std::string>& names,
                                     const Expectations& expected);
 
@@ -48,7 +60,7 @@ Validation validate_for_new_cluster(Transaction& tx, const std::vector<std::stri
 Validation validate_for_cluster(Transaction& tx, const std::string& cluster_id, const std::vector<std::string>& names,
                                 const Expectations& expected);
 
-// Returns the first defect of a computer that is to be added, with its cause. Being a node already is one.
+// Returns the refusal of a computer that is to be added, with its cause, and advises of its other defects.
 Status check_newcomer(Transaction& tx, const std::string& cluster_id, const std::string& name,
                       const WindowsRelease* configured);
 

@@ -54,6 +54,7 @@ struct Plan {
   std::uint32_t cloud = 0;                  // CLUSTER_CLOUD_TYPE of the nodes
   std::string domain;                       // in DNS; empty: it has none
   const WindowsRelease* release = nullptr;  // of the nodes; null: none was chosen
+  std::vector<const WindowsRelease*> node_releases;   // of described computers, as `nodes`; none: all have `release`
   std::vector<Address> addresses;           // of the networks; after complete_plan(), those that get a resource
   std::vector<PlannedDisk> disks;
   NameResource name_resource = NameResource::None;
