@@ -9,6 +9,8 @@
 //   console_caller CLUSTER NODE...  forms a cluster of these nodes, which has no address and so no resources
 #ifdef _WIN32
 #include <windows.h>
+#elif !defined(_GNU_SOURCE)
+#define _GNU_SOURCE  // for dlinfo
 #endif
 
 #include <clusapi.h>
@@ -39,13 +41,28 @@ static void load_library(void) {
   library = LoadLibraryW(L"clusapi.dll");
   if (!library) fail("cannot load the library:", "put clusapi.dll beside this program.");
 }
+static void tell_of_other_library(void) {
+  char path[MAX_PATH + 1] = "";
+  GetModuleFileNameA(library, path, MAX_PATH);
+  fprintf(stderr,
+          "console_caller: loaded %s, which is not this project's library. Put its %d-bit clusapi.dll beside this "
+          "program.\n",
+          path, (int)sizeof library * 8);
+}
 #else
 #include <dlfcn.h>
+#include <link.h>
 static Function find(const char* name) { return (Function)(uintptr_t)dlsym(library, name); }
 static DWORD last_error(void) { return ((DWORD(*)(void))find("GetLastError"))(); }  // On Linux the library has it.
 static void load_library(void) {
   library = dlopen("libclusapi.so", RTLD_NOW);
   if (!library) fail("cannot load the library:", dlerror());
+}
+static void tell_of_other_library(void) {
+  struct link_map* map = NULL;
+  if (dlinfo(library, RTLD_DI_LINKMAP, (void*)&map) != 0) return;
+  fprintf(stderr, "console_caller: loaded %s, which is not this project's library. Check LD_LIBRARY_PATH.\n",
+          map->l_name);
 }
 #endif
 
@@ -159,6 +176,7 @@ int main(int argc, char** argv) {
       .managementPointType = CLUSTER_MGMT_POINT_TYPE_CNO,  // The default is NONE, which permits no address.
   };
   load_library();
+  if (!find("ClusapiGetErrorCause")) tell_of_other_library();
   const PCLUSAPI_CREATE_CLUSTER create_cluster = (PCLUSAPI_CREATE_CLUSTER)require("CreateCluster");
   const HCLUSTER cluster = create_cluster(&config, show_progress, NULL);
   if (!cluster) return fail_in("CreateCluster");

@@ -45,13 +45,16 @@ constexpr std::array kNodePhases{Phase::ValidateNodeState, Phase::ValidateNetft,
                                  Phase::ConfigureClusSvc,  Phase::StartingClusSvc, Phase::GettingCurrentMembership,
                                  Phase::AddNodeToCluster,  Phase::NodeUp,          Phase::CleanupNode};
 
+std::string text_or_nothing(const JsonCursor& at) { return at.is_text() && !at.is_text("") ? at.text() : std::string(); }
+
 std::uint32_t read_phase(const JsonCursor& at) {
   std::string known;
   std::vector<std::string_view> names;
+  const std::string given = text_or_nothing(at);
   for (const Phase phase : kNodePhases) {
     const auto number = static_cast<std::uint32_t>(phase);
     const std::string_view name = phase_name(phase);
-    if (at.is_text(name) || at.is_text("ClusterSetupPhase" + std::string(name)) || at.is_number(number)) return number;
+    if (same_folded(given, name) || same_folded(given, "ClusterSetupPhase" + std::string(name)) || at.is_number(number)) return number;
     names.push_back(name);
     known += (known.empty() ? "" : ", ") + std::to_string(number) + " " + std::string(name);
   }
@@ -60,7 +63,10 @@ std::uint32_t read_phase(const JsonCursor& at) {
   return 0;
 }
 
-Error read_status(const JsonCursor& at) { return from_win32(at.code(1)); }
+Error read_status(const JsonCursor& at) {
+  const std::uint32_t named = code_called(text_or_nothing(at)).value_or(0);
+  return from_win32(named != 0 ? named : at.code(1));
+}
 
 // Appends what the entry makes happen to its node.
 void read_fault(const JsonCursor& at, std::vector<Fault>& faults) {

@@ -21,10 +21,12 @@ bool may_stand_in_label(char c) {
 
 std::string check_label(std::string_view label) {
   const std::size_t characters = to_utf16(label).size();
-  if (label.empty()) return "a label is empty";
+  if (label.empty()) return "a label is empty; remove the surplus dot";
   if (characters > kMaxLabel) return "a label has more than 63 characters";
-  if (!std::all_of(label.begin(), label.end(), may_stand_in_label)) return "a character is not allowed in a name";
   if (has_unseen(label)) return "a character is invisible (control, format, bidi or zero-width)";
+  if (const auto wrong = std::find_if_not(label.begin(), label.end(), may_stand_in_label); wrong != label.end())
+    return (*wrong == ' ' ? "a space" : "the character '" + std::string(1, *wrong) + "'") +
+           " is not allowed in a name; give one name of letters, digits, hyphens and underscores";
   if (label.front() == '-' || label.back() == '-') return "a label begins or ends with a hyphen";
   return {};
 }
@@ -42,7 +44,7 @@ Result<std::string> check_name(std::string_view name, std::string& reason) {
     rest.remove_prefix(label.size() + 1);
   }
   const auto first = first_label(name);
-  if (reason.empty() && std::all_of(first.begin(), first.end(), is_digit)) reason = "it has digits only";
+  if (reason.empty() && std::all_of(first.begin(), first.end(), is_digit)) reason = "it has digits only; give a name with a letter, not a number or an address";
   if (!reason.empty()) return Error::InvalidName;
   return std::string(first);
 }

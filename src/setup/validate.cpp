@@ -14,9 +14,14 @@ namespace {
 constexpr std::uint32_t kManagementPointNone = 0, kLastManagementPoint = 3, kLastManagementResource = 2;
 constexpr std::uint32_t kResourceAuto = 0, kResourceDnn = 2;
 
+// Where wchar_t has 32 bits, L"..." reads as its first character.
+std::string hint_at_wide_literal(const std::string& text) {
+  return sizeof(wchar_t) > sizeof(char16_t) && text.size() == 1 ? ". If the string was longer, write CLUSAPI_TEXT(\"...\") for L\"...\"" : "";
+}
+
 // With the text that the member has.
 Error refuse_text(Error error, const std::string& member, const std::string& text, const std::string& reason) {
-  return refuse(error, member + " is \"" + text + "\"", reason);
+  return refuse(error, member + " is \"" + text + "\"", reason + hint_at_wide_literal(text));
 }
 
 std::string indexed(const char* member, std::size_t index) {
@@ -24,17 +29,9 @@ std::string indexed(const char* member, std::size_t index) {
 }
 
 Error check_nodes(const CreateRequest& request, model::Plan& plan) {
-  std::set<std::string> seen;
-  for (std::size_t i = 0; i < request.nodes.size(); ++i) {
-    std::string reason;
-    auto name = model::check_name(request.nodes[i], reason);
-    if (!name) return refuse_text(name.error(), indexed("ppszNodeNames", i), request.nodes[i], reason);
-    if (!seen.insert(model::name_key(*name)).second)
-      return refuse_text(Error::InvalidName, indexed("ppszNodeNames", i), *name, "the node is named twice");
-    if (model::name_key(*name) == model::name_key(plan.name))
-      return refuse_text(Error::InvalidName, indexed("ppszNodeNames", i), *name, "the node has the name of the cluster");
-    plan.nodes.push_back(*name);
-  }
+  if (const auto wrong = find_wrong_node(request.nodes, plan.name))
+    return refuse_text(Error::InvalidName, indexed("ppszNodeNames", wrong->at), request.nodes[wrong->at], wrong->reason);
+  for (const std::string& node : request.nodes) plan.nodes.emplace_back(first_label(node));
   return Error::None;
 }
 
@@ -45,7 +42,7 @@ Error check_addresses(const CreateRequest& request, model::Plan& plan) {
     auto address = parse_address(request.addresses[i], reason);
     if (!address) return refuse_text(address.error(), indexed("pIpEntries", i), request.addresses[i].text, reason);
     if (!seen.insert(address->text).second)
-      return refuse_text(Error::InvalidParameter, indexed("pIpEntries", i), address->text, "the address is given twice");
+      return refuse_text(Error::InvalidParameter, indexed("pIpEntries", i), address->text, "the address is given twice; remove this entry");
     plan.addresses.push_back(std::move(*address));
   }
   return Error::None;
@@ -55,9 +52,11 @@ Error check_addresses(const CreateRequest& request, model::Plan& plan) {
 // Server 2008, cleared it, and is compiled with a newer header.
 Error check_management(const CreateRequest& request, bool strict) {
   if (request.management_point > kLastManagementPoint)
-    return refuse(Error::InvalidParameter, "managementPointType", "not a CLUSTER_MGMT_POINT_TYPE");
+    return refuse(Error::InvalidParameter, "managementPointType",
+                  std::to_string(request.management_point) + " is not a CLUSTER_MGMT_POINT_TYPE; set it to CLUSTER_MGMT_POINT_TYPE_CNO, for example");
   if (request.management_resource > kLastManagementResource)
-    return refuse(Error::InvalidParameter, "managementPointResType", "not a CLUSTER_MGMT_POINT_RESTYPE");
+    return refuse(Error::InvalidParameter, "managementPointResType",
+                  std::to_string(request.management_resource) + " is not a CLUSTER_MGMT_POINT_RESTYPE; set it to 0 for the automatic choice");
   const auto violation = violation_of_access_point(request);
   if (!violation) return Error::None;
   if (strict) return refuse(violation->error, "managementPointType", violation->cause());
@@ -93,17 +92,30 @@ std::optional<Violation> violation_of_access_point(const CreateRequest& request)
                    WarningKind::Advisory};
 }
 
+std::optional<WrongNode> find_wrong_node(const std::vector<std::string>& nodes, const std::string& cluster) {
+  std::set<std::string> seen;
+  for (std::size_t i = 0; i < nodes.size(); ++i) {
+    if (std::string reason; !model::check_name(nodes[i], reason)) return WrongNode{i, reason};
+    const std::string key = model::name_key(nodes[i]);
+    if (!seen.insert(key).second) return WrongNode{i, "the node is named twice; name each node once"};
+    if (key == model::name_key(cluster)) return WrongNode{i, "the node has the name of the cluster; change lpszClusterName"};
+  }
+  return std::nullopt;
+}
+
 Error check_node_count(std::size_t nodes, bool strict) {
   const std::size_t most = strict ? kMaxSupportedNodes : kMaxNodes;
-  return nodes <= most ? Error::None : refuse(Error::TooManyNodes, "cNodes", "more than " + std::to_string(most) + " nodes");
+  return nodes <= most ? Error::None : refuse(Error::TooManyNodes, "cNodes", "more than " + std::to_string(most) + " nodes; name fewer");
 }
 
 Result<model::Address> parse_address(const IpEntry& entry, std::string& reason) {
   const auto ip = parse_ip(entry.text);
   const std::uint32_t bits = ip ? ip->bits() : 0;
-  if (!ip) reason = "lpszIpAddress is not a numeric IPv4 or IPv6 address";
-  else if (entry.prefix == 0 || entry.prefix > bits) reason = "dwPrefixLength is not between 1 and " + std::to_string(bits);
-  else if (const char* why = why_no_host(*ip, entry.prefix)) reason = why;
+  if (!ip) reason = "lpszIpAddress is not a numeric IPv4 or IPv6 address; write it like 10.0.0.10, and put the prefix into dwPrefixLength";
+  else if (entry.prefix == 0 || entry.prefix > bits)
+    reason = "dwPrefixLength is not between 1 and " + std::to_string(bits) + "; give the number of network bits, such as " +
+             (ip->v6 ? "64" : "24 for 255.255.255.0");
+  else if (const char* why = why_no_host(*ip, entry.prefix)) reason = std::string(why) + "; choose a free address of the nodes' subnet";
   else reason.clear();
   if (!reason.empty()) return Error::InvalidParameter;
   const IpAddress network = network_of(*ip, entry.prefix);

@@ -40,6 +40,13 @@ Error refuse(Error error, const std::string& member, const std::string& reason);
 // TooManyNodes. Asked before their names are read.
 Error check_node_count(std::size_t nodes, bool strict);
 
+// Returns the first name that is invalid, repeated, or that of the cluster. Validation asks this, too.
+struct WrongNode {
+  std::size_t at;
+  std::string reason;
+};
+std::optional<WrongNode> find_wrong_node(const std::vector<std::string>& nodes, const std::string& cluster = {});
+
 // Judges addresses together with the management point NONE, which contradict each other.
 std::optional<Violation> violation_of_access_point(const CreateRequest& request);
 

@@ -105,13 +105,18 @@ unsigned long Call::number(const std::string& option, unsigned long otherwise, u
   if (!has(option)) return otherwise;
   const std::string value = text(option);
   const Option* const known = find_option(command->options, option);
-  const auto duration = known && known->value == "MS" ? clus::read_duration(value) : std::nullopt;
+  const bool is_time = known && known->value == "MS";
+  const auto duration = is_time ? clus::read_duration(value) : std::nullopt;
   if (duration && std::cmp_greater_equal(*duration, least) && std::cmp_less_equal(*duration, kMost))
     return static_cast<unsigned long>(*duration);
   unsigned long number = 0;
   const auto read = std::from_chars(value.data(), value.data() + value.size(), number);
   if (read.ec != std::errc() || read.ptr != value.data() + value.size() || number < least || number > kMost) {
-    throw WrongUsage{option + " needs a number of at least " + std::to_string(least) + ", not \"" + value + "\"",
+    const std::string unit = is_time ? " milliseconds, or a whole number with ms, s, m, h or d, up to 24d"
+                             : known && known->value == "MB" ? " megabytes, without a unit"
+                                                             : "";
+    throw WrongUsage{option + " needs a number of at least " + std::to_string(least) + " and at most " +
+                         std::to_string(kMost) + unit + ", not \"" + value + "\"",
                      command->words};
   }
   return number;

@@ -23,14 +23,14 @@ DWORD form_of(DWORD version) {
 Result<std::string> read_member(LPCWSTR text, const std::string& member) {
   auto read = read_text(text, kNameLimit);
   if (read) return read;
-  if (read.error() == Error::InvalidParameter) return refuse(read.error(), member, "it is null");
-  return refuse(read.error(), member, "it has an unpaired surrogate, or no end within 1024 characters");
+  if (read.error() == Error::InvalidParameter) return refuse(read.error(), member, "it is null; point it to a string");
+  return refuse(read.error(), member, "it has an unpaired surrogate, or no end within 1024 characters; pass UTF-16 that ends with a null character");
 }
 
 Error read_nodes(const CREATE_CLUSTER_CONFIG& config, bool strict, setup::CreateRequest& request) {
-  if (config.cNodes == 0) return refuse(Error::InvalidParameter, "cNodes", "a cluster that is not empty has nodes");
+  if (config.cNodes == 0) return refuse(Error::InvalidParameter, "cNodes", "it is 0; set it to the number of names in ppszNodeNames, or set fEmptyCluster");
   if (const Error error = setup::check_node_count(config.cNodes, strict); error != Error::None) return error;
-  if (!config.ppszNodeNames) return refuse(Error::InvalidParameter, "ppszNodeNames", "it is null");
+  if (!config.ppszNodeNames) return refuse(Error::InvalidParameter, "ppszNodeNames", "it is null; point it to an array of cNodes names");
   for (DWORD i = 0; i < config.cNodes; ++i) {
     auto node = read_member(config.ppszNodeNames[i], "ppszNodeNames[" + std::to_string(i) + "]");
     if (!node) return node.error();
@@ -43,8 +43,9 @@ constexpr DWORD kMaxAddresses = 1'024;
 
 Error read_addresses(const CREATE_CLUSTER_CONFIG& config, setup::CreateRequest& request) {
   if (config.cIpEntries > kMaxAddresses)
-    return refuse(Error::InvalidParameter, "cIpEntries", "more than " + std::to_string(kMaxAddresses));
-  if (config.cIpEntries > 0 && !config.pIpEntries) return refuse(Error::InvalidParameter, "pIpEntries", "it is null");
+    return refuse(Error::InvalidParameter, "cIpEntries", "more than " + std::to_string(kMaxAddresses) + "; set it to the number of entries in pIpEntries");
+  if (config.cIpEntries > 0 && !config.pIpEntries)
+    return refuse(Error::InvalidParameter, "pIpEntries", "it is null; point it to an array of CLUSTER_IP_ENTRY, or set cIpEntries to 0");
   for (DWORD i = 0; i < config.cIpEntries; ++i) {
     const CLUSTER_IP_ENTRY& entry = config.pIpEntries[i];
     auto text = read_member(entry.lpszIpAddress, "pIpEntries[" + std::to_string(i) + "].lpszIpAddress");
@@ -56,7 +57,8 @@ Error read_addresses(const CREATE_CLUSTER_CONFIG& config, setup::CreateRequest& 
 
 // Of nodes and addresses, that is: an empty cluster takes neither. Its page asks nothing of ppszNodeNames.
 Error expect_nothing(const CREATE_CLUSTER_CONFIG& config) {
-  constexpr char kNoNodes[] = "an empty cluster has no nodes", kNoAddresses[] = "an empty cluster has no addresses";
+  constexpr char kNoNodes[] = "an empty cluster has no nodes; set fEmptyCluster to FALSE, or cNodes to 0",
+                 kNoAddresses[] = "an empty cluster has no addresses; set fEmptyCluster to FALSE, or clear cIpEntries and pIpEntries";
   if (config.cNodes != 0) return refuse(Error::InvalidParameter, "cNodes", kNoNodes);
   if (config.pIpEntries) return refuse(Error::InvalidParameter, "pIpEntries", kNoAddresses);
   if (config.cIpEntries != 0) return refuse(Error::InvalidParameter, "cIpEntries", kNoAddresses);
@@ -68,10 +70,10 @@ Error expect_nothing(const CREATE_CLUSTER_CONFIG& config) {
 bool is_known_config_version(DWORD version) { return form_of(version) != 0; }
 
 Result<setup::CreateRequest> read_config(const CREATE_CLUSTER_CONFIG* config, bool strict) {
-  if (!config) return refuse(Error::InvalidParameter, "(itself)", "the pointer is null");
+  if (!config) return refuse(Error::InvalidParameter, "(itself)", "the pointer is null; pass the address of the structure");
   const DWORD version = form_of(config->dwVersion);
   if (version == 0)
-    return refuse(Error::InvalidParameter, "dwVersion", std::to_string(config->dwVersion) + " is not a supported version");
+    return refuse(Error::InvalidParameter, "dwVersion", std::to_string(config->dwVersion) + " is not a supported version; set it to CLUSAPI_VERSION");
   setup::CreateRequest request;
   auto name = read_member(config->lpszClusterName, "lpszClusterName");
   if (!name) return name.error();

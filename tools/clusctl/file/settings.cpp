@@ -123,7 +123,9 @@ Objection objection_to_value(const clus::model::Property& property, Setting& set
   const bool is_none = property.or_none && number == 0xFFFF'FFFF;
   const bool fits = (number >= property.least && number <= property.most) || is_none || number == property.fallback;
   if (setting.type == type && fits) return {};
-  return {"takes a number from " + std::to_string(property.least) + " to " + std::to_string(property.most), true};
+  return {"takes a number from " + std::to_string(property.least) + " to " + std::to_string(property.most) +
+              (is_text(setting.type) ? ", without quotation marks" : ""),
+          true};
 }
 
 }  // namespace
