@@ -61,7 +61,8 @@ Json answer_new_role(const Request& it) {
 }
 
 Json answer_validation(const Request& it) {
-  const ValidationRequest request{it.texts("nodes"), it.texts("included"), it.texts("ignored")};
+  const ValidationRequest request{it.texts("nodes"), it.texts("included"), it.texts("ignored"),
+                                  it.texts("disks"), it.texts("pools"),    it.flag("force")};
   const Validation done =
       it.flag("list")
           ? Validation{{}, list_tests(request)}

@@ -57,6 +57,7 @@ std::vector<Network> described_networks(const Texts& nodes) try {
 
 // Each client network that is not ignored gets a static address, or else a lease, which its own address stands for.
 std::vector<Address> plan_cluster_addresses(const ClusterRequest& request, const std::vector<Network>& networks) {
+  const std::vector<Address> ignored = read_addresses(request.ignored_networks);
   if (request.access_point == CLUSTER_MGMT_POINT_TYPE_NONE && request.defaults == Defaults::Windows) return {};
   std::vector<Address> addresses = read_addresses(request.addresses);
   if (request.defaults == Defaults::Minimal) return addresses;
@@ -70,13 +71,15 @@ std::vector<Address> plan_cluster_addresses(const ClusterRequest& request, const
   };  // CreateCluster refuses it
   if (request.name_type == CLUSTER_MGMT_POINT_RESTYPE_DNN || std::ranges::any_of(addresses, is_misplaced))
     return addresses;
-  const std::vector<Address> ignored = read_addresses(request.ignored_networks);
   for (const Network& each : networks) {
     if (!each.is_for_clients || contains_any(each.subnet, addresses) || contains_any(each.subnet, ignored)) continue;
     if (!each.has_dhcp && !each.subnet.network.v6) refuse_unconfigured(each.subnet);
     addresses.push_back(read_address(each.subnet.text()));
   }
-  if (addresses.empty()) refuse_argument("No network with a gateway is left for the address of the cluster.");
+  if (addresses.empty())
+    refuse_argument(
+        "No network with a gateway is left for the address of the cluster. Ignore fewer networks, or use a distributed "
+        "name.");
   return addresses;
 }
 
@@ -184,6 +187,8 @@ CreatedCluster create_cluster(const Caller& caller, const ClusterRequest& reques
   const bool is_windows = request.defaults == Defaults::Windows;
   const std::vector<Network> networks = is_windows ? described_networks(request.nodes) : std::vector<Network>();
   const std::vector<Address> addresses = plan_cluster_addresses(request, networks);
+  if (addresses.empty() && !request.addresses.empty())
+    caller.warn("The addresses have no effect, because the cluster gets no access point.");
   SetupWatch watch{caller};
   const Handle cluster = [&] {
     try {

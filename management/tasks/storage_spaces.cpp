@@ -8,7 +8,7 @@
 namespace clus::tasks {
 namespace {
 
-constexpr char kPoolType[] = "Storage Pool", kManagementType[] = "SDDC Management";
+constexpr char kManagementType[] = "SDDC Management";
 
 // S2DCacheBehavior has two bits for each kind of drive, and one for storage class memory.
 void store_cache_settings(const Handle& cluster, const StorageSpacesSettings& given) {

@@ -4,6 +4,8 @@
 
 namespace clus::tasks {
 
+inline constexpr char kPoolType[] = "Storage Pool";
+
 // What is missing stays as it is.
 struct StorageSpacesSettings {
   std::optional<std::uint64_t> cache_state{}, metadata_bytes{}, page_kb{}, mode_of_hdd{}, mode_of_ssd{}, scm_use{};

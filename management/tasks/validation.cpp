@@ -2,9 +2,13 @@
 
 #include <algorithm>
 
+#include "base/guid_text.hpp"
 #include "base/text.hpp"
+#include "base/user_values.hpp"
 #include "model/names.hpp"
+#include "tasks/disks.hpp"
 #include "tasks/parts.hpp"
+#include "tasks/storage_spaces.hpp"
 #include "tasks/validation_tests.hpp"
 
 namespace clus::tasks {
@@ -48,9 +52,67 @@ Texts with_running_nodes(Texts nodes, const Handle& cluster) {
   return nodes;
 }
 
+// Source: a public transcript of April 2025, in which Test-Cluster passes only after Install-WindowsFeature.
+void require_feature(const Caller& caller, const Examined& it) {
+  constexpr char kRemedy[] = "Run Install-WindowsFeature Failover-Clustering there first.";
+  for (const auto& each : it.findings.at("problems")) {
+    if (each.at("subject") != "feature") continue;
+    const auto code = each.at("error").get<DWORD>();
+    const auto reason = each.at("text").get<std::string>();
+    if (is_selected(Leniency{"validation-without-feature"})) raise({code, reason + ' ' + kRemedy});
+    test_request(
+        {}, "warning add",
+        {{"code", code}, {"call", caller.command}, {"reason", reason}, {"remedy", kRemedy}, {"advisory", true}});
+  }
+}
+
+// Returns one spelling of a name, a signature or a GUID.
+std::string storage_key(const std::string& text) {
+  const auto signature = read_dword(text);
+  return signature ? std::to_string(*signature) : fold_case(plain_guid(text).value_or(text));
+}
+
+std::optional<Handle> find_storage(const Handle& cluster, const char* type, const std::string& key) {
+  for (const std::string& name : resources_of_type(cluster, type)) {
+    Handle resource = cluster.open(CLUS_OBJECT_RESOURCE, name);
+    const Properties own(resource, {CLCTL_GET_PRIVATE_PROPERTIES});
+    const std::uint64_t signature = own.number("DiskSignature");
+    for (const std::string& each :
+         {name, own.text("Name"), own.text("DiskIdGuid"), signature != 0 ? std::to_string(signature) : ""})
+      if (!each.empty() && storage_key(each) == key) return resource;
+  }
+  return std::nullopt;
+}
+
+bool is_used_by_role(const Handle& resource) {
+  if (GetClusterResourceState(resource.resource(), nullptr, nullptr, nullptr, nullptr) != ClusterResourceOnline)
+    return false;
+  const DWORD type = group_type_of(resource.open(CLUS_OBJECT_GROUP, client::group_of(resource.resource())));
+  return type != ClusGroupTypeAvailableStorage && type != ClusGroupTypeStoragePool;
+}
+
+// Returns a sentence for each that cannot be tested. Source: Microsoft, "Test-Cluster", -Disk and -Pool.
+Texts choose_storage(Examined& it, const ValidationRequest& request) {
+  Texts chosen, untested;
+  const auto choose = [&](const char* type, const std::string& given, const Texts& unclustered) {
+    const std::string key = storage_key(given), subject = std::string(type) + " '" + printable(given) + "' ";
+    const auto resource = it.cluster ? find_storage(*it.cluster, type, key) : std::nullopt;
+    if (!resource && std::ranges::count(unclustered, key, storage_key) == 0)
+      untested.push_back(subject + "was not tested, because the nodes do not share it.");
+    else if (resource && !request.includes_used_storage && is_used_by_role(*resource))
+      untested.push_back(subject + "was not tested, because it is in use. Take it offline, or use -Force.");
+    else
+      chosen.push_back(subject + "is available for the tests.");
+  };
+  for (const std::string& each : request.disks) choose(kDiskType, each, it.findings.at("disks").get<Texts>());
+  for (const std::string& each : request.pools) choose(kPoolType, each, {});
+  if (!request.disks.empty() || !request.pools.empty()) it.chosen_storage = chosen;
+  return untested;
+}
+
 Examined examine(const Caller& caller, const std::optional<Handle>& cluster, const Texts& nodes) {
   Examined it{cluster, test_request(cluster ? client::name_of_cluster(cluster->cluster()) : "", "computer validate",
-                                    {{"names", nodes}, {"existing", cluster.has_value()}})};
+                                    {{"names", nodes}, {"existing", cluster.has_value()}, {"checkNames", true}})};
   if (!it.findings.value("administrator", true))
     caller.refuse(Leniency{"validation-rights"}, ERROR_ACCESS_DENIED,
                   "You do not have administrative privileges on the server '" + nodes.front() + "'.",
@@ -120,7 +182,9 @@ Validation validate(const Caller& caller, std::optional<Handle> cluster, const V
     cluster = cluster_of_any(done.nodes);
     if (cluster) done.nodes = with_running_nodes(done.nodes, *cluster);
   }
-  const Examined it = examine(caller, cluster, done.nodes);
+  Examined it = examine(caller, cluster, done.nodes);
+  require_feature(caller, it);
+  done.unexamined = choose_storage(it, request);
 
   for (const ValidationTest& test : validation_tests()) {
     if (!is_wanted(test, request)) continue;
@@ -128,7 +192,7 @@ Validation validate(const Caller& caller, std::optional<Handle> cluster, const V
     done.outcome = std::max(done.outcome, finding.outcome);
     done.results.push_back({test.category, test.name, test.description, finding.outcome, std::move(finding.details)});
   }
-  done.unexamined = it.silent;
+  done.unexamined.insert(done.unexamined.begin(), it.silent.begin(), it.silent.end());
   for (const std::string& name : request.included)
     if (std::string why = why_unexamined(name, done.results); !why.empty()) done.unexamined.push_back(std::move(why));
   if (!done.unexamined.empty() && done.outcome == TestOutcome::Success) done.outcome = TestOutcome::Warning;

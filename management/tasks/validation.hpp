@@ -11,6 +11,8 @@ namespace clus::tasks {
 struct ValidationRequest {
   Texts nodes{};                // none: those of the cluster
   Texts included{}, ignored{};  // tests or categories, by name or ID; nothing included: all
+  Texts disks{}, pools{};       // for the storage tests, by resource name, signature, GUID or pool name; none: all
+  bool includes_used_storage = false;  // even if a role has one of those online
 };
 
 enum class TestOutcome { NotRun, Success, Warning, Failure };
@@ -35,6 +37,7 @@ struct Validation {
 // Returns the selected tests without running them.
 std::vector<TestResult> list_tests(const ValidationRequest& request);
 
+// It first refuses the names that CreateCluster refuses.
 // Without a cluster it takes that of the first node that has one, and adds its running nodes.
 Validation validate(const Caller& caller, std::optional<Handle> cluster, const ValidationRequest& request);
 

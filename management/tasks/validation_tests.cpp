@@ -133,6 +133,8 @@ TestFinding check_communication(const Examined& it) {
 }
 
 TestFinding list_disks(const Examined& it) {
+  if (it.chosen_storage && it.chosen_storage->empty()) return not_run("None of the named storage can be tested.");
+  if (it.chosen_storage) return {TestOutcome::Success, *it.chosen_storage};
   const std::size_t count =
       std::max(it.findings.at("disks").size(), it.cluster ? resources_of_type(*it.cluster, kDiskType).size() : 0);
   if (count == 0) return not_run("No disk is visible to all nodes.");

@@ -13,6 +13,7 @@ struct Examined {
   nlohmann::json findings;                  // of "computer validate"
   std::vector<nlohmann::json> computers{};  // "computer status" of the simulated ones that answer
   Texts silent{};                           // a sentence for each that does not
+  std::optional<Texts> chosen_storage{};    // the same for each disk or pool of the request that can be tested
 };
 
 struct TestFinding {

@@ -141,7 +141,7 @@ Describe 'public reports of ordinary tasks' {
 
     # A question in Microsoft Q&A about a datacenter switchover of Exchange
     It 'the survivor of a lost datacenter has no endpoint' {
-        $null = New-Cluster DAG -Node M1, M2, M3 -AdministrativeAccessPoint None
+        $null = New-Cluster DAG -Node M1, M2, M3 -AdministrativeAccessPoint None -Force
         & $clusctl quorum cut --cluster DAG | Out-Null
         Get-Code { Get-Cluster M1 } | Should -Be 0x6d9
     }

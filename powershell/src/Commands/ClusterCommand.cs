@@ -138,10 +138,25 @@ public abstract partial class ClusterCommand : PSCmdlet, IDisposable
     /// <summary>
     /// Asks before something that cannot be undone; -Force answers yes. Without anybody to ask it is an error, never a wait.
     /// </summary>
-    private protected bool Confirmed(string target, string question, bool force)
+    private protected bool Confirmed(string target, string question, bool force) => ShouldProcess(target) && (force || Asks(question));
+
+    /// <summary>Asks a question of Windows that released scripts do not expect, so only in strict mode.</summary>
+    private protected bool ConfirmedStrictly(string reason)
     {
-        if (!ShouldProcess(target)) return false;
-        if (force) return true;
+        Library.Prepare();
+        if (StrictMode.Selects("unconfirmed-setup")) return Asks($"{reason} Do you want to continue?");
+        StrictMode.Advise(CommandName, $"{reason} The cmdlet asks for confirmation.", "Add -Force to an unattended script.");
+        return true;
+    }
+
+    /// <summary>For parameters whose subject is not simulated.</summary>
+    private protected void WarnOfNoEffect(string why, params string[] parameters)
+    {
+        foreach (var name in Array.FindAll(parameters, IsGiven)) WriteWarning($"-{name} has no effect, because {why}.");
+    }
+
+    private bool Asks(string question)
+    {
         try
         {
             return ShouldContinue(question, CommandName);

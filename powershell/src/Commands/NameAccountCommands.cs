@@ -4,7 +4,7 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Gives a cluster without an access point a name. No directory is asked.</summary>
+/// <summary>Gives a cluster without an access point a name.</summary>
 [Cmdlet(VerbsCommon.New, "ClusterNameAccount", DefaultParameterSetName = Piped)]
 public sealed class NewClusterNameAccountCommand : ClusterObjectCommand
 {

@@ -51,6 +51,10 @@ public sealed class NewClusterCommand : ClusterCommand
 
     private protected override void Process()
     {
+        // Source: github.com/git-cgallagher/ansible-collection-windows, lab notes on Windows Server 2022.
+        var asks = AdministrativeAccessPoint == AdminAccessPoint.None && !Force;
+        if (asks && !ConfirmedStrictly($"The cluster {Name} will have no administrative access point.")) return;
+        WarnOfNoEffect("the account is created in the domain of the nodes, without a logon", nameof(Credentials), nameof(Domain));
         using var bar = new SetupBar(this, $"Creating the cluster {Name}");
         try
         {
@@ -80,7 +84,7 @@ public sealed class NewClusterCommand : ClusterCommand
         }
     }
 
-    /// <summary>A distinguished name also says where the account is to be. There is no directory.</summary>
+    /// <summary>A distinguished name also says where the account is to be. Organizational units are not simulated.</summary>
     private string CommonName() => Name!.StartsWith("CN=", StringComparison.OrdinalIgnoreCase) ? Name.Substring(3).Split(',')[0].Trim() : Name;
 
     private void WriteReport(List<string[]> issues)

@@ -122,6 +122,8 @@ public sealed class ResumeClusterNodeCommand : NodeCommand
 [Cmdlet(VerbsCommon.Remove, "ClusterNode", SupportsShouldProcess = true)]
 public sealed class RemoveClusterNodeCommand : NodeCommand
 {
+    private const uint EvictedWithoutCleanup = 5896, TimedOut = 1460;
+
     [Parameter]
     public SwitchParameter Force { get; set; }
 
@@ -145,6 +147,9 @@ public sealed class RemoveClusterNodeCommand : NodeCommand
     private protected override void Act(Connection connection, ClusterNode node)
     {
         if (!Confirmed(node.Name, $"Are you sure you want to evict node {node.Name}?", Force)) return;
+        var asks = !Force && !IgnoreStorageConnectivityLoss && connection.Cluster.S2DEnabled != 0;
+        if (asks && !ConfirmedStrictly($"Storage Spaces Direct will lose the storage of node {node.Name}.")) return;
+        if (CleanupDisks) WarnOfNoEffect("simulated nodes have no drives of their own", nameof(CleanupDisks));
         var groups = GroupsOf(connection, node);
         Evict(connection, node, Wait, Reason);
         WaitForGroups(connection, groups, Wait);
@@ -154,7 +159,9 @@ public sealed class RemoveClusterNodeCommand : NodeCommand
     {
         using var handle = Win32.Check(ClusApi.OpenClusterNode(connection.Handle, node.Name));
         var limit = seconds == NoLimit ? uint.MaxValue : (uint)Math.Min(seconds * 1000L, uint.MaxValue - 1);
-        Win32.Check(ClusApi.EvictClusterNodeEx2(handle, limit, out _, reason));
+        var status = ClusApi.EvictClusterNodeEx2(handle, limit, out var cleanup, reason);
+        var isOnlyLate = seconds != NoLimit && status == EvictedWithoutCleanup && (cleanup & 0xFFFF) == TimedOut;
+        if (!isOnlyLate) Win32.Check(status);
     }
 }
 

@@ -61,7 +61,11 @@ public sealed class TestClusterCommand : ClusterCommand
 
     private protected override void Process()
     {
-        (string, object?)[] request = [("nodes", Node), ("included", Include), ("ignored", Ignore), ("list", List.IsPresent)];
+        (string, object?)[] request =
+        [
+            ("nodes", Node), ("included", Include), ("ignored", Ignore), ("list", List.IsPresent),
+            ("disks", NamesOf(Disk)), ("pools", NamesOf(Pool)), ("force", Force.IsPresent),
+        ];
         if (List)
         {
             foreach (var test in new ClusterTask(null).Run("validate", request).Element("tests").Elements()) WriteObject(new ClusterTestInfo(test));
@@ -80,6 +84,14 @@ public sealed class TestClusterCommand : ClusterCommand
 
         WriteWarning(string.Join(Environment.NewLine, string.Empty, "Test Result:", done.Member("verdict"), done.Member("summary"), $"Test report file path: {file.FullName}"));
         WriteObject(file);
+    }
+
+    /// <summary>Also reads the objects of Get-Disk and Get-StoragePool.</summary>
+    private static StringCollection NamesOf(object[]? storage)
+    {
+        string[] members = ["Guid", "Signature", "FriendlyName"];
+        string NameOf(PSObject each) => members.Select(name => $"{each.Properties[name]?.Value}").FirstOrDefault(text => text.Length > 0) ?? $"{each}";
+        return [.. (storage ?? []).Select(PSObject.AsPSObject).Select(NameOf)];
     }
 
     private FileInfo Save(XElement done)

@@ -32,4 +32,8 @@ internal static class StrictMode
     /// <summary>Leaves a warning for the report of the test. The remedy must name no object.</summary>
     internal static void Warn(uint code, string cmdlet, string reason, string remedy) =>
         _ = TestInterface.TrySend("warning add", ("code", code), ("call", cmdlet), ("reason", reason), ("remedy", remedy));
+
+    /// <summary>The same for a warning that fails no test.</summary>
+    internal static void Advise(string cmdlet, string reason, string remedy) =>
+        _ = TestInterface.TrySend("warning add", ("code", 0), ("call", cmdlet), ("reason", reason), ("remedy", remedy), ("advisory", true));
 }

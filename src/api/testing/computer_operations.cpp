@@ -240,9 +240,26 @@ Json validation_as_json(const model::Validation& found) {
           {"disks", disks_as_json(found.disks.shared)}};
 }
 
+Status check_as_request(const TestRequest& request, const std::vector<std::string>& names) {
+  if (const auto wrong = setup::find_wrong_node(names))
+    return cause::keep(Error::InvalidName,
+                       "Cannot validate " + quoted_name(names[wrong->at]) + ": " + wrong->reason + ".");
+  if (names.size() <= setup::kMaxSupportedNodes) return {};
+  const Violation violation{Leniency{"too-many-nodes"},
+                            Error::TooManyNodes,
+                            "a validation",
+                            "It names " + std::to_string(names.size()) + " nodes.",
+                            "Use at most 64.",
+                            WarningKind::Advisory};
+  if (names.size() > setup::kMaxNodes) return cause::keep(violation.error, violation.cause());
+  return request.engine().config().strict_mode().refuse(violation);
+}
+
 Result<Json> validate_computers(const TestRequest& request) {
   std::vector<std::string> names;
   for (const Json& each : request.arguments.at("names")) names.push_back(request.engine().node_name(each));
+  if (const Status valid = request.flag("checkNames") ? check_as_request(request, names) : Status(); !valid)
+    return valid.error();
   const auto id =
       request.flag("existing") ? request.engine().find(request.cluster) : Result<std::string>(std::string());
   if (!id) return id.error();
@@ -281,7 +298,9 @@ Operations computer_operations() {
         {"mayCreate", Type::Flag},
         {"all", Type::Flag}},
        change_and_list_accounts},
-      {"computer validate", {{"names", Type::Texts, true}, {"existing", Type::Flag}}, validate_computers}};
+      {"computer validate",
+       {{"names", Type::Texts, true}, {"existing", Type::Flag}, {"checkNames", Type::Flag}},
+       validate_computers}};
 }
 
 }  // namespace clus::api::testing
