@@ -21,6 +21,13 @@ class Leniencies(unittest.TestCase):
         rows = [row[0].strip("`") for row in PAGE.table("Rule", "Situation", "Strict mode", "Default")]
         self.assertCountEqual(set(named), rows)
 
+    def test_every_refusal_warns_by_default_and_a_client_provokes_it(self):
+        rows = PAGE.table("Rule", "Situation", "Strict mode", "Default")
+        refusals = {row[0].strip("`"): row[3] for row in rows if re.match(r"An error|`?[A-Z]+_", row[2])}
+        self.assertEqual([], [rule for rule, default in refusals.items() if not re.search("warning|advisory", default)])
+        provoked = (ROOT / "tests/data/strict-warnings.tsv").read_text().splitlines()[1:]
+        self.assertCountEqual(refusals, [line.split("\t")[0] for line in provoked])
+
     def test_no_front_end_asks_for_the_mode(self):
         self.assertNotIn('"strict"', re.findall(r'"\w+"', FRONT_ENDS))
 

@@ -1,0 +1,93 @@
+# The parameters of the cmdlets that validate, create and destroy, and the warnings of a default "clusctl run".
+
+BeforeAll {
+    Import-Module FailoverClusters
+    . $PSScriptRoot/Cluster.ps1
+    $ErrorActionPreference = 'Stop'
+    $WarningPreference = 'SilentlyContinue'
+
+    function Get-Account {
+        (clusctl computer account --all --json | Out-String | ConvertFrom-Json).accounts | ForEach-Object { "$($_.name) $($_.state)" }
+    }
+
+    function Get-Verdict {
+        $null = Test-Cluster -Include 'List Disks' -ReportName "$TestDrive/report" -WarningVariable said @args
+        "$said"
+    }
+}
+
+Describe 'setup in strict mode' {
+    BeforeEach { New-Nodes $TestDrive 3 '{"instant": true, "strict": true, "disks": [{"signature": 17}]}' }
+    AfterEach { $env:CLUSAPI_CONFIG = $null }
+
+    It 'New-Cluster without an access point needs -Force, and warns of what has no effect' {
+        { New-Cluster BARE -Node M1 -AdministrativeAccessPoint None } | Should -Throw '*Use -Force*'
+        $null = New-Cluster BARE -Node M1 -AdministrativeAccessPoint None -Force -StaticAddress 10.0.0.9 -Domain corp.example -WarningVariable said
+        "$said" | Should -BeLike '-Domain has no effect*addresses have no effect*'
+    }
+
+    It 'Remove-Cluster disables the account, and -CleanupAD deletes it' {
+        New-Cluster C2.corp.example -Node M1 -NoStorage | Remove-Cluster -Force
+        Get-Account | Should -Be 'C2 Disabled'
+        { New-Cluster C2.corp.example -Node M1 -StaticAddress 10.0.0.50 } | Should -Throw
+        Get-Account | Should -Be 'C2 Disabled'
+        New-Cluster C2.corp.example -Node M1 -NoStorage | Remove-Cluster -Force -CleanupAD
+        Get-Account | Should -BeNullOrEmpty
+    }
+
+    It 'a name account is disabled, used again and deleted' {
+        $null = clusctl cluster domain corp.example
+        clusctl computer account --creation denied
+        $null = Stop-ClusterResource 'Cluster Name'
+        Remove-ClusterNameAccount
+        Get-Account | Should -Be 'LAB Disabled'
+        New-ClusterNameAccount -Name LAB
+        Get-Account | Should -Be 'LAB Enabled'
+        Remove-ClusterNameAccount -DeleteComputerObjects
+        $failure = { New-ClusterNameAccount -Name LAB } | Should -Throw -PassThru
+        "$failure" | Should -BeLike '*may not create*'
+    }
+
+    It 'Remove-ClusterNode -Wait 0 returns before the cleanup' {
+        $null = Add-VirtualClusterFault -Call Evict -Phase CleanupNode -DelayMilliseconds 3600000
+        Remove-ClusterNode NODE3 -Force -Wait 0 -CleanupDisks -WarningVariable said
+        (Get-ClusterNode).Name | Should -Be 'NODE1', 'NODE2'
+        "$said" | Should -BeLike '-CleanupDisks has no effect*'
+    }
+
+    It 'Test-Cluster fails for a node without the feature' {
+        clusctl computer set M2 --feature missing
+        { Test-Cluster M1, M2 } | Should -Throw -ErrorId 'Test-Cluster,*'
+    }
+
+    It 'Test-Cluster takes the named disks, and that of a role only with -Force' {
+        Get-Verdict -Disk 17, '0x11' | Should -BeLike '*ClusterApproved*'
+        Get-Verdict -Disk 17, 18 -Pool Nope | Should -BeLike "*'18' was not tested*'Nope' was not tested*Conditionally*"
+        $disk = Get-ClusterAvailableDisk | Add-ClusterDisk
+        $null = $disk | Move-ClusterResource -Group (Add-ClusterGroup Web).Name
+        Get-Verdict -Disk $disk | Should -BeLike '*is in use*NotApplicable*'
+        Get-Verdict -Disk 17 -Force | Should -BeLike '*ClusterApproved*'
+    }
+}
+
+Describe 'outside strict mode' {
+    It 'a fixture shows an advisory, and does not fail' {
+        $null = New-VirtualClusterFixture -FailOnWarnings
+        $null = New-Cluster BARE -Node M1 -AdministrativeAccessPoint None
+        Remove-VirtualClusterFixture -WarningVariable said
+        "$said" | Should -BeLike 'Windows may fail New-Cluster*'
+    }
+
+    # The script restarts a simulated computer.
+    It 'clusctl run warns of each refusal of strict mode' -Skip:(-not $env:STAND_IN_CALLS) {
+        $ErrorActionPreference = 'Continue'
+        $program = (Get-Process -Id $PID).Path
+        $assembly = @("$PSHOME/pwsh.dll").Where({ [IO.Path]::GetFileNameWithoutExtension($program) -eq 'dotnet' })
+        $said = clusctl run --keep never --node 'N1,N2,N3' --ip 10.0.0.10/24 --as N1 '--' `
+            $program @assembly -NoProfile -NonInteractive -File $PSScriptRoot/Invoke-Carelessly.ps1 2>&1 | ForEach-Object { "$_" }
+        $clients = @('PowerShell'; if ($IsWindows -and $PSEdition -eq 'Core') { 'PowerShell 7 for Windows' })
+        $rules = Import-Csv $PSScriptRoot/../../tests/data/strict-warnings.tsv -Delimiter "`t" | Where-Object client -In $clients
+        $rules | Should -Not -BeNullOrEmpty
+        $rules.Where({ -not ($said -like "Warning: Windows *$($_.words)*") }).rule | Should -BeNullOrEmpty -Because "$said"
+    }
+}

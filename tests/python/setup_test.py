@@ -1,0 +1,226 @@
+"""Setup: the cluster's account, what it only advises of, and what its causes say."""
+import contextlib
+import io
+import subprocess
+import sys
+import unittest
+import warnings
+from pathlib import Path
+
+import clusapi
+from clusapi import ClusterError, constants, errors
+from clusapi.testing import ClusterAdvisory
+from computers_test import ADDRESS, EAST, SERVER, THREE, Lab
+
+sys.path.append(str(Path(__file__).parents[1]))
+import strict_warnings  # noqa: E402
+
+NAT = {"subnet": "10.0.2.0/24", "address": "10.0.2.15", "gateway": "10.0.2.2", "dhcp": True}
+
+
+def validate(nodes):
+    return subprocess.run(["clusctl", "cluster", "validate", "--node", ",".join(nodes)], capture_output=True, text=True)
+
+
+class Accounts(Lab):
+    def setUp(self):
+        super().setUp()
+        self.describe(*THREE, **SERVER)
+
+    def callback(self):
+        self.phases = []
+
+        @clusapi.PCLUSTER_SETUP_PROGRESS_CALLBACK
+        def progress(argument, phase, kind, severity, percent, name, status):
+            if kind == constants.ClusterSetupPhaseEnd and 106 <= phase <= 109:
+                self.phases.append(phase)
+            return True
+        return progress
+
+    def accounts(self, *changes):
+        listed = self.lab.json("computer", "account", "--all", *changes)["accounts"]
+        return {each["name"]: each["cluster"] or each["state"] for each in listed}
+
+    def of_name(self, name="ObjectGUID"):
+        return self.lab.ctl("--cluster", "N1", "resource", "get", "Cluster Name", "--private", name).strip()
+
+    def destroy(self, deletes):
+        return self.api.DestroyCluster(self.handle, None, None, deletes)
+
+    def fail_once(self, call, phase):
+        self.lab.ctl("--cluster", "C1", "fault", "add", "--call", call, "--phase", str(phase), "--times", "1")
+
+    def test_one_is_created_disabled_used_again_and_deleted(self):
+        self.assertEqual((0, [106, 108, 109], {"C1": "C1"}), (self.create(), self.phases, self.accounts()))
+        guid = self.of_name()
+        self.assertRegex(guid, "^[0-9a-f]{32}$")
+        self.assertEqual(r"\\DC1.corp.example", self.of_name("CreatingDC"))
+        self.assertRaisesRegex(ClusterError, "uses this account", self.accounts, "C1", "--disabled")
+        self.assertEqual((0, {"C1": "Disabled"}), (self.destroy(False), self.accounts()))
+        self.assertEqual((0, [106, 107, 109], guid), (self.create(), self.phases, self.of_name()))
+        self.assertEqual((0, {}), (self.destroy(True), self.accounts()))
+
+    def test_without_the_right_to_create_one_it_must_be_prestaged(self):
+        self.accounts("--creation", "denied")
+        self.assertEqual((errors.ERROR_ACCESS_DENIED, [106, 108]), (self.create(), self.phases))
+        self.assertIn("--disabled", self.api.error().cause)
+        self.accounts("c1")
+        self.assertEqual((errors.ERROR_CLUSTER_OBJECT_ALREADY_USED, [106, 107]), (self.create(), self.phases))
+        self.accounts("c1", "--disabled")
+        self.assertEqual(0, self.create())
+        self.lab.ctl("cluster", "create", "C2", "--node", "M1", "--ip", "10.2.0.9/24", "--access-point", "dns")
+
+    def test_each_phase_has_its_fault_and_a_rollback_restores_the_domain(self):
+        for before, phases in ([], [106, 107, 108, 109]), (["C1", "--disabled"], [106, 107, 109]):
+            accounts = self.accounts(*before)
+            for phase in phases:
+                self.fail_once("create", phase)
+                self.assertEqual((31, phase, accounts), (self.create(), self.phases[-1], self.accounts()))
+
+    def test_it_follows_a_new_name_and_outlasts_a_failed_cleanup(self):
+        self.accounts("C1", "--disabled")
+        self.create()
+        self.fail_once("destroy", 402)
+        self.api.SetClusterName(self.handle, "C2")
+        for verb in "offline", "online":
+            self.lab.ctl("resource", verb, "Cluster Name")
+        self.assertEqual({"C2": "C2"}, self.accounts())
+        self.assertEqual((31, {"C2": "Disabled"}), (self.destroy(True), self.accounts()))
+
+    def test_a_file_prestages_one_once(self):
+        file = {"prestagedAccounts": ["C1"], "accountCreation": "denied"}
+        self.assertEqual(2, len(self.apply(file)))
+        self.assertEqual([errors.ERROR_ACCESS_DENIED, 0], [self.create(name="C2"), self.create()])
+        self.assertEqual([], self.apply(file))
+
+
+class Advisories(Lab):
+    def setUp(self):
+        super().setUp()
+        self.begin(strict=True, fail_on_warnings=True)
+
+    def tearDown(self):
+        self.api.CloseCluster(self.handle)
+
+    def assert_advised(self, words):
+        self.assertIn(words, str(self.lab.request("warning list", {"clear": True})["advisories"]))
+
+    def test_equal_nat_addresses_fail_only_validation(self):
+        self.describe(*THREE, adapters={"Lan": EAST, "Nat": NAT})
+        self.assertIn("HadFailures", validate(["N1", "N2"]).stdout)
+        self.assertEqual(0, self.create(["N1", "N2"]))
+        self.lab.ctl("node", "add", "N3")
+        self.assertEqual([NAT["address"]] * 3, [self.shown(name, "adapters")[0]["Nat"]["address"] for name in THREE])
+        exported = self.export()
+        self.lab.ctl("cluster", "destroy", "C1")
+        self.apply(exported)
+        self.assertEqual(exported, self.export())
+        self.assert_advised("10.0.2.15")
+
+    def test_two_successive_releases_form_a_cluster_of_the_older_one(self):
+        self.describe("N1", "N2", release="2022")
+        self.describe("N3", release="2019")
+        self.assertEqual(0, self.create())
+        self.assertEqual(["2022", "2022", "2019"], [self.shown(name, "release")[0] for name in THREE])
+        self.assertEqual("10", self.lab.ctl("cluster", "get", "ClusterFunctionalLevel").strip())
+        self.assert_advised("2019")
+
+    def test_a_cluster_without_an_account_may_span_domains(self):
+        for name in THREE:
+            self.describe(name, domain=name + ".example")
+        self.assertEqual(0, self.create(["N1", "N2"], {}))
+        self.lab.ctl("node", "add", "N3")
+        self.assert_advised("N3.example")
+
+    def test_a_lease_without_dhcp(self):
+        self.describe(*THREE, **SERVER)
+        self.assertEqual(0, self.create(addresses={"10.1.0.0": 24}))
+        self.assert_advised("no DHCP")
+
+    def test_a_name_that_looks_mistyped(self):
+        self.describe(*THREE, **SERVER)
+        self.assertEqual(0, self.create(["N1", "N2", "N33"]))
+        self.assert_advised("no computer N33")
+
+    def test_an_address_that_is_not_global_fails_only_its_resource(self):
+        self.assertEqual(0, self.create(addresses={"fe80::1": 64}))
+        self.assertIn("is not global", self.lab.ctl("resource", "show", "Cluster IP Address"))
+
+    def test_a_fixture_shows_one_and_does_not_fail(self):
+        for action in "always", "error":
+            self.begin(strict=False, fail_on_warnings=True)
+            self.create()
+            self.api.CloseClusterNode(self.api.AddClusterNode(self.handle, "N4", None, None))
+            self.api.CloseCluster(self.handle)
+            with warnings.catch_warnings(record=True) as shown, contextlib.redirect_stderr(io.StringIO()) as printed:
+                warnings.simplefilter(action, ClusterAdvisory)
+                self.lab.close()
+            self.assertIn("30 seconds", str(shown[0].message) if action == "always" else printed.getvalue())
+            self.assertEqual([], self.lab.warnings)
+
+
+class Requests(Lab):
+    def test_the_addresses_of_the_cluster_can_be_deleted_or_moved_and_its_name_cannot(self):
+        self.create(addresses={**ADDRESS, "10.1.0.51": 24})
+        self.lab.ctl("group", "offline", "Cluster Group")
+        role = self.api.CreateClusterGroup(self.handle, "Role")
+        name, first, second = (self.api.OpenClusterResource(self.handle, "Cluster " + each)
+                               for each in ("Name", "IP Address", "IP Address 10.1.0.51"))
+        self.assertEqual(errors.ERROR_DEPENDENT_RESOURCE_EXISTS, self.api.DeleteClusterResource(first))
+        self.api.SetClusterResourceDependencyExpression(name, "")
+        for deleted, moved, code in (name, name, errors.ERROR_CORE_RESOURCE), (first, second, 0):
+            self.assertEqual(code, self.api.DeleteClusterResource(deleted))
+            self.assertEqual(code, self.api.ChangeClusterResourceGroup(moved, role))
+        self.assertEqual([], self.apply(self.export()))
+
+    def test_strict_mode_refuses_the_address_of_the_gateway(self):
+        self.begin(strict=True)
+        self.describe(*THREE, **SERVER)
+        self.assertEqual(errors.ERROR_CLUSTER_IPADDR_IN_USE, self.create(addresses={EAST["gateway"]: 24}))
+
+    def test_a_cause_says_what_to_change(self):
+        self.begin(strict=True)
+        for change, words in [
+            ({"dwVersion": 88}, "CLUSAPI_VERSION"), ({"cNodes": 0}, "number of names"),
+            ({"fEmptyCluster": 1}, "set fEmptyCluster to FALSE"), ({"managementPointResType": 9}, "set it to 0"),
+            ({"managementPointType": 0}, "Set managementPointType"), ({"managementPointType": 9}, "TYPE_CNO"),
+            ({"name": "My Cluster"}, "a space"), ({"nodes": ["N1,N2"]}, "','"), ({"nodes": ["N", "N"]}, "CLUSAPI_TEXT"),
+            ({"nodes": ["10.0.0.1"]}, "not a number or an address"), ({"name": "N1"}, "change lpszClusterName"),
+            ({"addresses": {"10.0.0.9/24": 24}}, "into dwPrefixLength"), ({"addresses": {"10.0.0.9": 0}}, "such as 24"),
+        ]:
+            config = clusapi.CREATE_CLUSTER_CONFIG.of(change.pop("name", "C1"), change.pop("nodes", THREE),
+                                                      change.pop("addresses", ADDRESS))
+            config.dwVersion = constants.CLUSAPI_VERSION_RS3
+            config.managementPointType = constants.CLUSTER_MGMT_POINT_TYPE_CNO
+            for member, value in change.items():
+                setattr(config, member, value)
+            self.assertFalse(self.api.CreateCluster(config, None, None))
+            self.assertIn(words, self.api.error().cause)
+
+    def test_an_option_names_its_unit_and_limit(self):
+        for command, words in [("computer set N1 --memory 16GB", "megabytes"), ("wait node N1 Up --timeout 50d", "24d"),
+                               ("cluster create C1 --node N1 --ignore-network lan", "not an IP address")]:
+            self.assertRaisesRegex(Exception, words, self.lab.ctl, *command.split())
+        self.assertRaisesRegex(Exception, "without quotation marks", self.apply, {
+            "name": "C1", "nodes": {"N1": {}}, "groups": {"G": {"properties": {"FailoverPeriod": "6"}}}})
+
+    def test_a_scenario_takes_the_spellings_of_a_fault(self):
+        self.begin(config={"scenario": {"nodes": {"N1": {"phase": "STARTINGCLUSSVC", "status": "ERROR_DISK_FULL"}}}})
+        self.assertEqual(errors.ERROR_DISK_FULL, self.create(["N1"]))
+
+    def test_validation_refuses_the_nodes_that_creation_refuses(self):
+        self.begin(strict=True)
+        for nodes in ["N1 N2"], ["N1;N2"], [r"\\N1"], ["N1", "n1"], [f"N{number}" for number in range(65)]:
+            self.assertIn(f"({self.create(nodes)})", validate(nodes).stderr)
+
+
+class Run(unittest.TestCase):
+    def test_it_shows_each_refusal_of_strict_mode_by_default(self):
+        client = Path(__file__).with_name("careless_client.py")
+        done = subprocess.run(["clusctl", "run", "--keep", "never", "--", sys.executable, client], capture_output=True,
+                              text=True)
+        self.assertEqual((0, []), (done.returncode, strict_warnings.unseen("API", done.stderr)), done.stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()
