@@ -7,7 +7,7 @@ BeforeAll {
 
 Describe 'the job on a free computer' {
     BeforeAll {
-        $done = Invoke-UnderWine $job results, -DisposableComputer '--from computers.json --as CMP-NODE'
+        $done = Invoke-UnderWine $job results, -DisposableComputer, -SecondComputer, OTHER '--from computers.json --as CMP-NODE'
         $done.Status | Should -Be 1 -Because $done.Text
         $recording = Get-Content -Raw "$TestDrive/results/system.tsv"
     }
@@ -18,6 +18,12 @@ Describe 'the job on a free computer' {
         $done.Lines | Should -Contain 'same      CreateCluster'
         $recording | Should -Match '\tCreateCluster\tphase 200\treports\tStart Informational 0 cluster, End Informational 0 cluster'
     }
+
+    It 'records <_>' -ForEach @(
+        'two nodes.call.order.Start 1, End 1, Start 100, Start 100', 'two nodes.call.reports 300 to 302.True'
+        'CreateCluster.call.reports 300 to 302.False', 'core resources.IP Address.is core.True'
+        'IP Address.removal.dependencies: 0, move: 0, deletion: 0', 'read before the move.OwnerNode follows.True'
+    ) { $recording | Should -Match $_ }
 
     It 'provokes the error <Code> by <Cause>' -ForEach @(
         @{ Cause = 'unreachable computer'; Code = 53 }, @{ Cause = 'account in a workgroup'; Code = 1355 }

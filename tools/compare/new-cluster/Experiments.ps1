@@ -24,17 +24,21 @@ $WrongResources = [ordered] @{
 
 $WrongClusters = [ordered] @{
     'setup: unreachable computer' = @{ Node = 'CMP-NO-SUCH-PC.invalid' }
-    'setup: account in a workgroup' = @{ AccessPoint = $AccessPoint.Directory; Address = '198.51.100.10' }
-    'setup: address in no subnet' = @{ AccessPoint = $AccessPoint.Dns; Address = '198.51.100.10' }
+    'setup: account in a workgroup' = @{ AccessPoint = $AccessPoint.Directory; Address = '198.51.100.10/24' }
+    'setup: address in no subnet' = @{ AccessPoint = $AccessPoint.Dns; Address = '198.51.100.10/24' }
+    'setup: link-local address' = @{ AccessPoint = $AccessPoint.Dns; Address = 'fe80::10/64' }
+    'setup: address without an access point' = @{ Address = '198.51.100.10/24' }
+    'setup: node named twice' = @{ Node = $env:COMPUTERNAME, $env:COMPUTERNAME }
     'setup: other domain' = @{ Node = "$env:COMPUTERNAME.compare.invalid" }
     'setup: name of the node' = @{ Name = $env:COMPUTERNAME }
 }
 
 $OutOfReach = [ordered] @{
-    'online-name-account; setup with a leftover account' = 'a domain'
+    'online-name-account; setup with a leftover or prestaged account' = 'a domain'
     'early-cloud-witness' = 'Windows Server 2012 R2'
     'singleton, through the cmdlets' = 'a storage account, and shared storage'
-    'contradicted-computer; setup with a missing feature, another release, or an address in use' = 'a second computer'
+    'contradicted-computer; validation-without-feature' = 'a second computer'
+    'setup with a missing feature, the previous release, another domain, or an equal address' = 'such a computer as -SecondComputer'
     'setup on a subnet without a gateway' = 'a second network'
 }
 
@@ -42,6 +46,8 @@ function Add-Callbacks([hashtable] $Recording, [string] $Probe, [object] $Call, 
     $reports = @($Call.Reports | Where-Object { $_.Type -ne 'Continue' })  # those depend on time
     Add-Fact $Recording $Probe 'call' 'result' $Call.Status
     Add-Fact $Recording $Probe 'call' 'phases' "$($reports | Where-Object { $_.Type -eq 'Start' } | ForEach-Object { $_.Phase })"
+    Add-Fact $Recording $Probe 'call' 'order' (($reports | ForEach-Object { "$($_.Type) $($_.Phase)" }) -join ', ')  # shows overlaps
+    Add-Fact $Recording $Probe 'call' 'reports 300 to 302' ([bool] ($reports | Where-Object { $_.Phase -in 300..302 }))
     Add-Fact $Recording $Probe 'call' 'on the calling thread' $Call.StayedOnThread
     foreach ($phase in $reports | Group-Object Phase) {
         $steps = foreach ($each in $phase.Group) {
@@ -89,27 +95,73 @@ function Invoke-OnOwnCluster([hashtable] $Recording, [object] $Own, [int] $Secon
     catch { Add-Failure $Recording 'service-buffer-size' (Get-ErrorCode $_) }
 }
 
-function Invoke-Experiments([hashtable] $Recording, [int] $Seconds) {
+# Returns the name and the common properties of each object of a kind.
+function Get-OwnObject([string] $Kind) {
+    $reader = [ClusapiCompare.ClusterReader]::new('')
+    try {
+        foreach ($name in $reader.List($Kind)) {
+            $object = @{ Name = $name }
+            foreach ($member in $reader.ReadCommon($Kind, $name)) { $object[$member.Name] = $member.Value }
+            $object
+        }
+    } finally { $reader.Dispose() }
+}
+
+# Returns the subnet of a client network, which as an address asks for a lease.
+function Get-OwnSubnet {
+    Get-OwnObject 'network' | Where-Object { $_.Role -eq 3 -and $_.Address } | Select-Object -First 1 |
+        ForEach-Object { "$($_.Address)/$(@($_.IPv4PrefixLengths)[0])" }
+}
+
+function Add-CoreResources([hashtable] $Recording, [object] $Own) {
+    $resources = @(Get-OwnObject 'resource')
+    foreach ($each in $resources) { Add-Fact $Recording 'core resources' $each.Type 'is core' ([bool] ($each.Flags -band 1)) }
+    $group = $Own.AddGroup('Other')
+    foreach ($type in 'Network Name', 'IP Address') {
+        foreach ($each in $resources | Where-Object { $_.Type -eq $type }) {
+            Add-Fact $Recording 'core resources' $type 'removal' $Own.TryToRemove($each.Name, $group)
+        }
+    }
+}
+
+function Add-KeptGroup([hashtable] $Recording, [object] $Own) {
+    $group = $Own.AddGroup('Kept')
+    $read, $unread = (Get-ClusterGroup -Name Kept), (Get-ClusterGroup -Name Kept)
+    $before = $read.OwnerNode.Name
+    if (-not $Own.Move($group, 'Kept')) { throw [TimeoutException]::new() }
+    Add-Fact $Recording 'kept group' 'read before the move' 'OwnerNode follows' ($read.OwnerNode.Name -ne $before)
+    Add-Fact $Recording 'kept group' 'first read after it' 'OwnerNode follows' ($unread.OwnerNode.Name -ne $before)
+}
+
+# Records a creation that differs from the plain one by Changes. Examine gets the recording and the cluster, if there is one.
+function Add-Creation([hashtable] $Recording, [string] $Probe, [hashtable] $Changes, [scriptblock] $Examine = {}) {
+    $request = @{ Name = 'CMP{0:X8}' -f (Get-Random); Node = $env:COMPUTERNAME; AccessPoint = $AccessPoint.None; Address = '' }
+    foreach ($each in $Changes.GetEnumerator()) { $request[$each.Key] = $each.Value }
+    try {
+        $own = [ClusapiCompare.OwnCluster]::new($request.Name, $request.Node, $request.AccessPoint, $request.Address)
+        try {
+            Add-Callbacks $Recording $Probe $own.Creation $request.Name
+            if ($own.Exists) { & $Examine $Recording $own }
+        } finally { if ($own.Exists) { $null = $own.Destroy() } }
+    } catch {
+        Add-Failure $Recording $Probe (Get-ErrorCode $_)
+        Write-Warning "${Probe}: $_"
+    }
+}
+
+function Invoke-Experiments([hashtable] $Recording, [int] $Seconds, [string] $SecondComputer) {
     $name = 'CMP{0:X8}' -f (Get-Random)
     $own = [ClusapiCompare.OwnCluster]::new($name, $env:COMPUTERNAME, $AccessPoint.None, '')
     try {
         Add-Callbacks $Recording 'CreateCluster' $own.Creation $name
         if (-not $own.Exists) { throw "CreateCluster failed with error $($own.Creation.Status)." }
+        $subnet = Get-OwnSubnet
         Invoke-OnOwnCluster $Recording $own $Seconds
         Add-Callbacks $Recording 'setup: node of a cluster' $own.CreateSecond("${name}B") "${name}B"
     } finally {
         if ($own.Exists) { Add-Callbacks $Recording 'DestroyCluster' $own.Destroy() $name }
     }
-    foreach ($probe in $WrongClusters.Keys) {
-        $request = @{ Name = 'CMP{0:X8}' -f (Get-Random); Node = $env:COMPUTERNAME; AccessPoint = $AccessPoint.None; Address = '' }
-        foreach ($each in $WrongClusters[$probe].GetEnumerator()) { $request[$each.Key] = $each.Value }
-        try {
-            $own = [ClusapiCompare.OwnCluster]::new($request.Name, $request.Node, $request.AccessPoint, $request.Address)
-            if ($own.Exists) { $null = $own.Destroy() }
-            Add-Callbacks $Recording $probe $own.Creation $request.Name
-        } catch {
-            Add-Failure $Recording $probe (Get-ErrorCode $_)
-            Write-Warning "${probe}: $_"
-        }
-    }
+    foreach ($probe in $WrongClusters.Keys) { Add-Creation $Recording $probe $WrongClusters[$probe] }
+    Add-Creation $Recording 'setup: leased address' @{ AccessPoint = $AccessPoint.Dns; Address = "$subnet" } ${function:Add-CoreResources}
+    if ($SecondComputer) { Add-Creation $Recording 'setup: two nodes' @{ Node = $env:COMPUTERNAME, $SecondComputer } ${function:Add-KeptGroup} }
 }

@@ -32,18 +32,19 @@ namespace ClusapiCompare
     public sealed class OwnCluster
     {
         const string Dll = "clusapi";
-        const int VersionOf2016 = 0x703, Configured = 0x2, JoinedToDomain = 3, SetPrivateProperties = 0x01400086, FirstPendingState = 128;
+        const int VersionOf2016 = 0x703, Configured = 0x2, JoinedToDomain = 3, SetPrivateProperties = 0x01400086, FirstPendingState = 128, IoPending = 997;
         const int NameSyntax = 0x40003, DwordSyntax = 0x10002, StringSyntax = 0x10003, ManagerConnect = 0x1, ServiceQueryStatus = 0x4;
 
         public readonly SetupCall Creation;
-        readonly string node;
+        readonly string[] nodes;
         readonly Stack<IntPtr> groups = new Stack<IntPtr>();
         IntPtr cluster;
 
-        public OwnCluster(string name, string node, int accessPoint, string address)
+        // The address is empty, or has its prefix length after a slash.
+        public OwnCluster(string name, string[] nodes, int accessPoint, string address)
         {
             RequireFreeComputer();
-            this.node = node;
+            this.nodes = nodes;
             Creation = Create(name, accessPoint, address, out cluster);
         }
 
@@ -131,6 +132,31 @@ namespace ClusapiCompare
             }
         }
 
+        // Moves a group to another node, and returns whether it has arrived.
+        public bool Move(IntPtr group, string name)
+        {
+            using (var reader = new ClusterReader(null))
+            {
+                Func<object> owner = () => reader.ReadCommon("group", name).Last(each => each.Name == "OwnerNode").Value;
+                object before = owner();
+                return WaitFor(() =>
+                {
+                    if (!owner().Equals(before)) return true;
+                    MoveClusterGroup(group, IntPtr.Zero);  // again, because the other node may still be joining
+                    return false;
+                });
+            }
+        }
+
+        // Stops a core resource, removes its dependencies, and describes the attempts to move and to delete it.
+        public string TryToRemove(string name, IntPtr otherGroup)
+        {
+            IntPtr resource = ClusterReader.Valid(OpenClusterResource(cluster, name));
+            WaitFor(() => OfflineClusterResource(resource) != IoPending);
+            int freed = SetClusterResourceDependencyExpression(resource, "");
+            return string.Format("dependencies: {0}, move: {1}, deletion: {2}", freed, ChangeClusterResourceGroup(resource, otherGroup), DeleteClusterResource(resource));
+        }
+
         // Returns the error of reading the cluster service's status into a buffer of this size.
         public static int QueryService(int size)
         {
@@ -166,20 +192,21 @@ namespace ClusapiCompare
 
         SetupCall Create(string name, int accessPoint, string address, out IntPtr created)
         {
-            // The array of one node name, followed by a CLUSTER_IP_ENTRY.
-            IntPtr[] arrays = { Marshal.StringToHGlobalUni(node), Marshal.StringToHGlobalUni(address), new IntPtr(24) };
+            // The array of node names, followed by a CLUSTER_IP_ENTRY.
+            string[] parts = address.Split('/');
+            IntPtr[] texts = nodes.Concat(parts.Take(1)).Select(each => Marshal.StringToHGlobalUni(each)).ToArray();
+            IntPtr[] arrays = texts.Concat(parts.Skip(1).Select(each => new IntPtr(int.Parse(each)))).ToArray();
             GCHandle pinned = GCHandle.Alloc(arrays, GCHandleType.Pinned);
-            var config = new Config { Version = VersionOf2016, Name = name, NodeCount = 1, Nodes = pinned.AddrOfPinnedObject(), AccessPoint = accessPoint };
+            var config = new Config { Version = VersionOf2016, Name = name, NodeCount = nodes.Length, Nodes = pinned.AddrOfPinnedObject(), AccessPoint = accessPoint };
             if (address != "")
             {
                 config.AddressCount = 1;
-                config.Addresses = config.Nodes + IntPtr.Size;
+                config.Addresses = config.Nodes + nodes.Length * IntPtr.Size;
             }
             IntPtr handle = IntPtr.Zero;
             SetupCall call = Observe(progress => (handle = CreateCluster(ref config, progress, IntPtr.Zero)) == IntPtr.Zero ? Marshal.GetLastWin32Error() : 0);
             pinned.Free();
-            Marshal.FreeHGlobal(arrays[0]);
-            Marshal.FreeHGlobal(arrays[1]);
+            Array.ForEach(texts, Marshal.FreeHGlobal);
             created = handle;
             return call;
         }
@@ -232,6 +259,12 @@ namespace ClusapiCompare
         [DllImport(Dll)] static extern bool CloseClusterGroup(IntPtr group);
         [DllImport(Dll, CharSet = CharSet.Unicode, SetLastError = true)]
         static extern IntPtr CreateClusterResource(IntPtr group, string name, string type, int flags);
+        [DllImport(Dll)] static extern int MoveClusterGroup(IntPtr group, IntPtr node);
+        [DllImport(Dll, CharSet = CharSet.Unicode, SetLastError = true)] static extern IntPtr OpenClusterResource(IntPtr cluster, string name);
+        [DllImport(Dll, CharSet = CharSet.Unicode)] static extern int SetClusterResourceDependencyExpression(IntPtr resource, string expression);
+        [DllImport(Dll)] static extern int ChangeClusterResourceGroup(IntPtr resource, IntPtr group);
+        [DllImport(Dll)] static extern int DeleteClusterResource(IntPtr resource);
+        [DllImport(Dll)] static extern int OfflineClusterResource(IntPtr resource);
         [DllImport(Dll)] static extern int OnlineClusterResource(IntPtr resource);
         [DllImport(Dll)]
         static extern int ClusterResourceControl(IntPtr resource, IntPtr host, int code, byte[] input, int inputSize, IntPtr output, int size, out int needed);
