@@ -15,8 +15,9 @@ import outcomes
 
 ROOT = Path(__file__).resolve().parents[2]
 PREFIX, LIBRARIES = Path(os.environ["CLUS_PREFIX"]), Path(os.environ["CLUS_LIBRARIES"])
-FRONT_ENDS = r"^(python_test|clusctl\.|programs\.|preload\.|sandbox$)"
-MICROSOFT_NAMES = "tests/tools/clusctl/file/microsoft_names"
+# preload.posix needs a clusctl that was installed without the PowerShell module.
+FRONT_ENDS = r"^(python_test|clusctl\.|programs\.|preload\.(agents|node|power|resolver)$|sandbox$)"
+HELPER_FOLDERS = "tests/preload/programs", "tests/tools/clusctl/file/microsoft_names"
 LINK = '-I"$CLUS_PREFIX/include" -L"$CLUS_LIBRARIES" -Wl,-rpath,"$CLUS_LIBRARIES" -lclusapi'
 # The tests observe these programs, so they are compiled from the release's source.
 CALLERS = {"bin/explored_agent": "tests/tools/clusctl/explored_agent.c",
@@ -47,15 +48,15 @@ def replace_product(tree: Path) -> None:
         shutil.rmtree(tree / name)
         (tree / name).symlink_to(PREFIX / installed)
     build = tree / "build/linux"
+    for folder in HELPER_FOLDERS:
+        shutil.copytree(ROOT / "build/linux" / folder, build / folder, symlinks=True, dirs_exist_ok=True)
     for program, source in CALLERS.items():
         (build / program).parent.mkdir(parents=True, exist_ok=True)
         subprocess.run(script("cc", f'cc -gdwarf-4 "$1" -o "$2" {LINK}', tree / source, build / program).command,
                        check=True)
     link_missing(PREFIX / "bin", build / "bin")
     link_missing(LIBRARIES, build / "bin")
-    for helpers in "bin", "tests/preload/programs", "tests/tools/programs":
-        link_missing(ROOT / "build/linux" / helpers, build / helpers)
-    shutil.copytree(ROOT / "build/linux" / MICROSOFT_NAMES, build / MICROSOFT_NAMES, symlinks=True, dirs_exist_ok=True)
+    link_missing(ROOT / "build/linux/bin", build / "bin")
     version = re.findall(r"project\(clusapi VERSION (\S+)", (tree / "CMakeLists.txt").read_text())[0]
     if not (library := build / f"bin/libclusapi.so.{version}").exists():
         library.symlink_to("libclusapi.so.1")
