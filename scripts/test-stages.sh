@@ -3,7 +3,7 @@
 # To be sourced by scripts/test, which provides build, run_tests, run_counting, check and skip.
 
 first_ring=(quick docs)
-second_ring=(lint wine-build core site install powershell released browser wine)
+second_ring=(lint wine-build core site install powershell released wine)
 # Stages with the same preset are adjacent, so that the rest of an interrupted run needs few builds.
 third_ring=(simulators consumers analyzer workflows release asan more-asan tsan system-sqlite more-wine newer-wine wine-pwsh
   compare wmi msvc-abi x86 packages package-docs mixed processes explore more-browser earlier-release old-library
@@ -27,7 +27,7 @@ needs_of() {
     x86) echo native newer-wine x86 ;;
     packages | package-docs) echo package x86 ;;
     lint | workflows | analyzer | system-sqlite) echo lint ;;
-    browser | more-browser) echo browser ;;
+    more-browser) echo browser ;;
     *) echo native ;;
   esac
 }
@@ -36,6 +36,7 @@ needs_of() {
 wine_first='^(.*exports_test|function_test_.*|not_implemented_test|(api|resutils)_tests|c_caller_.*|test_interface_.*|old_caller_test|left_open_test'
 wine_first+='|trace_test|lifecycle_tests|create_contract_tests|docs\.c_programs)$'
 asan_first='^(api_tests|state_folder_tests|store_tests|fuzz\..*|stress\..*)$'
+site_first='^(site\..*|runner_core_tests)$'
 simulators='^sim\.' long_site='^(site\.|store_etcd_|net_etcd_)' old_library='^old_version' consumers='^consumers\.'
 # The tests that read the manual. Name a new one docs.*.
 docs='^(docs\..*|every_function_is_tested_and_on_its_page|clusctl\.(pages_are_.*|file\.schema)|host_contract_tests|host\.page_.*'
@@ -62,7 +63,10 @@ stage_docs() { build linux quick_tests && run_tests quick -R "$docs"; }
 # ---- the second ring: every submission -------------------------------------------------------------------------------
 
 stage_core() { build linux core_tests && run_tests core; }
-stage_site() { build linux site_tests installed && run_tests site; }
+stage_site() {
+  build linux quick_tests installed runner_core_tests site_program skewed_clock slewed_clock &&
+    run_tests site -R "$site_first"
+}
 stage_install() { build linux installed && run_tests install; }
 
 stage_wine-build() { build mingw64-debug library_tests lifecycle_tests old_caller_test left_open_test clusctl; }
@@ -76,7 +80,6 @@ stage_powershell() {
 
 stage_released() { test_release 8d835bab; }
 
-stage_browser() { build linux clusctl && run_tests long -R '^browser\.basics$'; }
 stage_lint() { check scripts/lint; }
 
 # ---- the third ring: scripts/test all --------------------------------------------------------------------------------
@@ -84,12 +87,11 @@ stage_lint() { check scripts/lint; }
 stage_release() { build release api_tests unload_test && run_tests release -R '^(api_tests|unload_test)$'; }
 stage_processes() { build linux && run_tests long -E "$simulators|$long_site|$old_library|$consumers|^browser\."; }
 stage_simulators() { build release cluster_sim && run_tests release -L long -R "$simulators"; }
-stage_long-site() { build linux && run_tests long -R "$long_site" -E "$etcd_update|$site_docs"; }
 stage_site-docs() { build linux && run_tests long -R "$site_docs"; }
 stage_earlier-release() { test_release 3dfd5bd; }
 stage_old-library() { build linux && run_tests long -R "$old_library"; }
 stage_consumers() { build linux clusapi && run_tests long -R "$consumers"; }
-stage_more-browser() { build linux clusctl && run_tests long -R '^browser\.more$'; }
+stage_more-browser() { build linux clusctl && run_tests long -R '^browser\.'; }
 stage_analyzer() { check scripts/lint --analyze; }
 stage_more-asan() { build asan && run_tests asan -E "$asan_first"; }
 stage_tsan() { build tsan && run_tests tsan; }
@@ -97,6 +99,10 @@ stage_more-wine() { build mingw64 && run_tests mingw64 -E '^(wmi|docs)\.'; }
 stage_mixed() { build linux && build mingw64 && run_tests mixed; }
 stage_packages() { prepare scripts/package && run_tests packages -E "$package_docs"; }
 stage_package-docs() { prepare scripts/package && run_tests packages -R "$package_docs"; }
+
+stage_long-site() {
+  build linux && run_tests site -E "$site_first" && run_tests long -R "$long_site" -E "$etcd_update|$site_docs"
+}
 
 stage_asan() {
   build asan api_tests state_folder_tests store_tests fuzz api_stress && run_tests asan -R "$asan_first"

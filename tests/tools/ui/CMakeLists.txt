@@ -23,7 +23,7 @@ if(TARGET clusnode)
   ui_test(site.ui_server "long;no-sanitizer"
     ${python} ${PROJECT_SOURCE_DIR}/tests/node/loopback_site.py ${python} ${here}/server_test.py Following)
 endif()
-if(NOT CMAKE_CROSSCOMPILING)  # the stages `browser` and `more-browser`
+if(NOT CMAKE_CROSSCOMPILING)  # the stage `more-browser`
   ui_test(browser.basics "long;no-sanitizer" ${python} ${here}/page_test.py Basics)
   ui_test(browser.more "long;no-sanitizer" ${python} ${here}/page_test.py Actions Use)
 endif()
