@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/contains.hpp"
+#include "base/error_names.hpp"
 #include "base/text.hpp"
 #include "failover/candidates.hpp"
 #include "failover/needs.hpp"
@@ -15,6 +16,7 @@
 #include "model/hosting/maintenance.hpp"
 #include "model/hosting/probe_verdict.hpp"
 #include "model/hosting/prospects.hpp"
+#include "model/hosting/track_record.hpp"
 #include "model/look.hpp"
 #include "model/state/nodes/agent_probes.hpp"
 #include "model/state/nodes/connectivity.hpp"
@@ -89,6 +91,7 @@ class RoleExaminer {
     std::optional<std::size_t> missing;
     for (std::size_t i = 0; i < group->resources.size(); ++i) {
       const failover::Resource& each = group->resources[i];
+      if (view_.is_real) examine_fences_left(each);
       if (each.state == ResourceState::Online) {
         examine_maintenance(each);
         continue;
@@ -198,6 +201,33 @@ class RoleExaminer {
     return {};
   }
 
+  TrackRecord track_record_of(const failover::Resource& resource) {
+    return track_record_in(tx_.read(keys::run_resource(view_.id, resource.id)).value_or(Record{}));
+  }
+
+  void examine_failed_starts(const failover::Group& group, const failover::Node& node) {
+    const std::vector<bool> standby = failover::on_standby(group, node.number);
+    for (std::size_t i = 0; i < standby.size(); ++i) {
+      const failover::Resource& each = group.resources[i];
+      if (!each.wanted || standby[i]) continue;
+      const auto failed = track_record_of(each).failed_starts;
+      if (const auto found = failed.find(fold_case(node.name)); found != failed.end())
+        add_warning(health_, "standby", group.name,
+                    "Role " + in_quotes(group.name) + " may be unable to fail over to " + node.name +
+                        ", where the last start of resource " + in_quotes(each.name) + " failed with " +
+                        error_in_words(found->second) +
+                        ". After the repair, move the role there, or run \"clusnode clear-failures\" for the resource.");
+    }
+  }
+
+  void examine_fences_left(const failover::Resource& resource) {
+    if (track_record_of(resource).fences_left != 0) return;
+    add_warning(health_, "fence", resource.name,
+                "Failed stops of resource " + in_quotes(resource.name) + " caused " + std::to_string(kFencesInARow) +
+                    " fences in a row, so the next one causes none. After the repair, run \"clusnode clear-failures\" " +
+                    "for the resource.");
+  }
+
   void examine_fencing(const failover::Group& group, const failover::Node& standby) {
     const Readiness& owner = readiness_[group.place.owner()];
     const auto is_owner = [&](const std::string& machine) { return same_folded(machine, owner.machine); };
@@ -239,6 +269,7 @@ class RoleExaminer {
       if (!view_.is_real) break;
       if (const std::string why = reported_obstacle(group, node); !why.empty())
         add_warning(health_, "standby", group.name, why);
+      examine_failed_starts(group, node);
       examine_fencing(group, node);
     }
     if (has_standby && view_.is_real && !obstacles.empty())

@@ -1,5 +1,7 @@
 #include <unistd.h>
 
+#include "base/text.hpp"
+#include "model/hosting/track_record.hpp"
 #include "model/state/nodes/agent_probes.hpp"
 #include "node/cli/cli.hpp"
 #include "node/commands/listed_units.hpp"
@@ -29,15 +31,22 @@ void confirm_off(const Files& files, const std::string& machine) {
   }
 }
 
-void declare_stop_confirmation(CommandLine& line) {
+void clear_failures(const Files& files, const std::string& resource) {
+  SiteLine site(files);
+  const model::Duty duty = site.find_resource(resource);
+  must(model::clear_failures(site.context(), duty.cluster_id, duty.resource_id));
+  say("The failed starts and fences of resource \"" + printable(duty.name) + "\" are cleared.");
+}
+
+void declare_resource_command(CommandLine& line, const char* name, const char* help,
+                              void (*command)(const Files&, const std::string&)) {
   const auto resource = std::make_shared<std::string>();
-  const auto run = [resource](const Files& files) {
-    confirm_stopped(files, *resource);
+  const auto run = [resource, command](const Files& files) {
+    if (::geteuid() != 0) throw Refusal("Run this command as root.");
+    command(files, *resource);
     return 0;
   };
-  line.add("confirm-stopped", "Confirm that a resource that cannot be probed is not running on this machine", run)
-      .add_option("resource", *resource, "Name of the resource")
-      ->required();
+  line.add(name, help, run).add_option("resource", *resource, "Name of the resource")->required();
 }
 
 void declare_fence_test(CommandLine& line) {
@@ -80,7 +89,11 @@ void declare_runner(CommandLine& line) {
            })
       .add_option("machine", *machine, "Name of the lost machine")
       ->required();
-  declare_stop_confirmation(line);
+  declare_resource_command(line, "confirm-stopped",
+                           "Confirm that a resource that cannot be probed is not running on this machine",
+                           confirm_stopped);
+  declare_resource_command(line, "clear-failures", "Forget the failed starts and fences of a resource after a repair",
+                           clear_failures);
   declare_fence_test(line);
 }
 

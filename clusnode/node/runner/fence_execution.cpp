@@ -4,6 +4,7 @@
 
 #include "base/log.hpp"
 #include "model/hosting/group_history.hpp"
+#include "model/hosting/track_record.hpp"
 #include "node/host/lease_clock.hpp"
 #include "node/runner/fence_agent.hpp"
 
@@ -133,6 +134,9 @@ void record_fence(SiteLine& site, const model::Fence& fence, const std::vector<r
   const std::string text = describe_fence(fence);
   log::warning(text);
   if (fence.cluster_id.empty()) return;
+  if (fence.stage == model::Fence::Stage::Done && fence.cause == model::Fence::Cause::FailedStop)
+    if (const Status counted = model::count_fence(site.context(), fence.cluster_id, fence.resource_id); !counted)
+      log::warning("Cannot count that fence. " + in_words(counted.error()));
   std::vector<std::string> resources{fence.resource_id};
   for (const runner::Lock& lock : locks)
     if (lock.lingers || fence.cause == model::Fence::Cause::FailedStop) resources.push_back(lock.resource_id);

@@ -17,6 +17,7 @@ bool execute_fence(SiteLine& site, DeviceWatch& devices, const runner::Fences& f
 void undo_fence_test(DeviceWatch& devices, const model::Fence& test);
 
 // Writes the stage of a request to the log, and to the history of its role and of those that have one of the locks.
+// A finished fence after a failed stop counts against its resource.
 void record_fence(SiteLine& site, const model::Fence& fence, const std::vector<runner::Lock>& locks = {});
 
 }  // namespace clus::node

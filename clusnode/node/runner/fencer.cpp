@@ -2,6 +2,7 @@
 
 #include "base/log.hpp"
 #include "base/text.hpp"
+#include "model/hosting/track_record.hpp"
 #include "model/keys.hpp"
 #include "node/refusal.hpp"
 #include "node/runner/fence_execution.hpp"
@@ -118,23 +119,41 @@ std::vector<model::Fence> Fencer::wanted_for_starts(const runner::FenceView& vie
   return wanted;
 }
 
-// The roles leave only once the request is stored, so that everybody can see why. A request that nobody could carry out
-// would move them for nothing.
+// A request that nobody could carry out would move the other roles for nothing. And after a first start that has failed,
+// there is no service to rescue.
+bool Fencer::fences_for(const runner::FenceView& view, const model::Duty& stuck) {
+  if (!devices_.permits_own_fence() ||
+      !is_offered(view, fence_for(shift_.machine, model::Fence::Cause::FailedStop, stuck)) ||
+      !runner::keeps_majority(view, shift_.machine, stored_voters(site_.store())))
+    return false;
+  const model::TrackRecord record = must(model::read_track_record(site_.context(), stuck));
+  return record.fences_left != 0 && (record.has_started || !view.holds(shift_.machine, stuck.resource_id));
+}
+
+std::string Fencer::announce(const model::Duty& duty) try {
+  if (!fences_for(must(runner::read_fence_view(site_.store())), duty)) return {};
+  return " If it cannot be terminated, " + shift_.machine + " will be fenced (powered off) as soon as " +
+         std::to_string(kFenceAfterStuck_ms / 1'000) + " seconds after the first attempt.";
+} catch (const Refusal&) {
+  return {};
+}
+
+// The roles leave only once the request is stored, so that everybody can see why.
 std::optional<model::Fence> Fencer::wanted_for_stops(const runner::FenceView& view) {
   std::unique_lock lock(mutex_);
-  const std::vector<model::Duty> stuck = stuck_;
+  const std::vector<model::Duty> all_stuck = stuck_;
   lock.unlock();
-  if (stuck.empty() || !devices_.permits_own_fence()) return std::nullopt;
+  std::vector<model::Duty> stuck = all_stuck;
+  std::erase_if(stuck, [&](const model::Duty& each) { return !fences_for(view, each); });
+  if (stuck.empty()) return std::nullopt;
   const auto* const row = view.find(shift_.machine);
   const bool is_open = row != nullptr && row->fence.is_open();
   const auto named =
       is_open ? std::ranges::find(stuck, row->fence.resource_id, &model::Duty::resource_id) : stuck.end();
   const bool is_stored = named != stuck.end();
   model::Fence fence = fence_for(shift_.machine, model::Fence::Cause::FailedStop, is_stored ? *named : stuck.front());
-  if (!is_offered(view, fence) || !runner::keeps_majority(view, shift_.machine, stored_voters(site_.store())))
-    return std::nullopt;
   if (!is_stored) evacuation_ = {};
-  if (!is_stored || !evacuation_.advance(site_.context(), shift_, stuck)) fence.stage = model::Fence::Stage::Announced;
+  if (!is_stored || !evacuation_.advance(site_.context(), shift_, all_stuck)) fence.stage = model::Fence::Stage::Announced;
   return fence;
 }
 

@@ -32,6 +32,9 @@ class Fencer {
   // Sets all resources that have been stuck on this machine for kFenceAfterStuck_ms.
   void set_stuck(std::vector<model::Duty> stuck);
 
+  // Returns a sentence to append to the error of a failed stop; empty: no fence would follow.
+  std::string announce(const model::Duty& duty);
+
   void describe(model::Readiness& readiness) { devices_.describe(readiness); }
 
  private:
@@ -52,6 +55,7 @@ class Fencer {
   void follow_own_request();
   bool has_work();
   std::vector<model::Fence> wanted_for_starts(const runner::FenceView& view);
+  bool fences_for(const runner::FenceView& view, const model::Duty& stuck);
   std::optional<model::Fence> wanted_for_stops(const runner::FenceView& view);
   bool is_offered(const runner::FenceView& view, const model::Fence& fence);
   void execute(const model::Fence& fence);

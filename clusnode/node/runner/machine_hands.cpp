@@ -140,6 +140,7 @@ Status MachineHands::release(const model::Duty& duty) { return free_holding(duty
 
 Status MachineHands::report(const model::Duty& duty, const runner::Outcome& outcome, bool releases) {
   model::Answer answer{{duty.order, outcome.status, outcome.why}};
+  answer.is_refusal = duty.task == failover::Task::Start && releases;
   model::Duty as_started = duty;
   if (const auto holding = holdings_.find(duty.resource_id); holding != holdings_.end()) {
     as_started.wish = holding->second.wish;

@@ -65,6 +65,12 @@ Result<store::TxnResult> SiteLine::send_to(const net::Address& member, const sto
   return Error::OutcomeUnknown;
 }
 
+model::Duty SiteLine::find_resource(const std::string& name) {
+  for (const model::Duty& each : must(model::read_possible_duties(context(), self().name)))
+    if (same_folded(each.name, name)) return each;
+  throw Refusal("Resource \"" + printable(name) + "\" is not a real resource of this machine's cluster.");
+}
+
 bool SiteLine::is_alive(const std::string& machine) {
   return !must(origin_->range({.key = model::keys::alive(machine)})).kvs.empty();
 }

@@ -65,6 +65,10 @@ std::vector<Lock> FenceView::locks_of(const std::string& machine) const {
   return own;
 }
 
+bool FenceView::holds(const std::string& machine, const std::string& resource_id) const {
+  return std::ranges::count(locks_of(machine), resource_id, &Lock::resource_id) != 0;
+}
+
 bool keeps_majority(const FenceView& view, const std::string& machine, const model::SiteVoters& voters) {
   const auto stays = [&](const std::string& voter) {
     const FenceView::Row* const row = view.find(voter);

@@ -50,6 +50,7 @@ struct FenceView {
   model::Shift shift_of(const std::string& machine) const;  // a closed one without an id if it has none
   model::Shift shift_with(const std::string& id) const;     // likewise, if that is not the last of a machine
   std::vector<Lock> locks_of(const std::string& machine) const;
+  bool holds(const std::string& machine, const std::string& resource_id) const;  // a lock of it
 };
 
 // Returns whether the site can lose the machine, beside those that are down or may go off by another request.

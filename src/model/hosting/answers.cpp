@@ -9,6 +9,7 @@
 #include "model/hosting/journal.hpp"
 #include "model/hosting/maintenance.hpp"
 #include "model/hosting/reports.hpp"
+#include "model/hosting/track_record.hpp"
 #include "model/hosting/wishes.hpp"
 #include "model/keys.hpp"
 #include "model/state/groups/backlog.hpp"
@@ -126,6 +127,7 @@ Status answer(Context context, const Shift& shift, const Duty& duty, const Answe
     if (maintenance_switches_in(found->row) != duty.maintenance_switches) return {};
     if (found->resource.order.task == failover::Task::Start && report.status == Error::None)
       note_taken(tx, duty, *found, answer.results);
+    extend_track_record(tx, found->row, shift.machine, duty, answer);
     store_results(tx, duty, found->row, answer.results);
     tx.write(found->key, found->row);
     return take_report(tx, looking, duty.cluster_id, duty.resource_id, report);

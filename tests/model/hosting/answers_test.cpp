@@ -1,5 +1,7 @@
 #include "model/groups/explanations.hpp"
+#include "model/health.hpp"
 #include "model/hosting/maintenance.hpp"
+#include "model/hosting/track_record.hpp"
 #include "model/resources/dependencies.hpp"
 #include "model/state/addresses/addresses.hpp"
 #include "real_cluster.hpp"
@@ -12,6 +14,23 @@ class Answers : public RealCluster {
   static void free_lock(Transaction& tx) { tx.write_bytes("site/lock/x", "free"); }
 
   Prospect prospect() { return *prospect_of(context_, cluster_, {false, group_}, Goal::Online); }
+  bool health_says(const std::string& words) {
+    const Health health = *read_health(context_, cluster_);
+    return std::ranges::any_of(health.findings, [&](const auto& each) { return each.text.find(words) != words.npos; });
+  }
+  void move_app(const Shift& from, failover::NodeNumber to) {
+    EXPECT_EQ(move_group(context_, cluster_, group_, {to}).error(), Error::IoPending);
+    obey(from);
+  }
+  // Ends each start on N1 in that way, until the group is online on N2.
+  void fail_over(const std::function<void(const Duty&)>& end_start) {
+    for (int round = 0; round < 10 && obey(n2_) == 0; ++round) {
+      end_start(duty(n1_, app_));
+      obey(n1_);
+      pass(1'000);
+    }
+    ASSERT_EQ(stored(app_).state, S::Online);
+  }
   std::string dns_status() {
     const auto all = read_properties(context_, cluster_, {ObjectKind::Resource, plan_.name_resource_id}, {false, true});
     for (const ListedProperty& each : *all)
@@ -39,6 +58,51 @@ TEST_F(Answers, a_failed_provider_has_time_for_the_stops_of_all_its_dependents) 
   say(n1_, online, Error::GenFailure);
   EXPECT_EQ(duty(n1_, app_).providers, (std::vector{mount, volume}));
   EXPECT_EQ(stored(volume).order.deadline_ms, clock_.now_ms + 2 * online.pending_ms + online.deadlock_ms);
+}
+
+TEST_F(Answers, health_remembers_a_failed_start_until_one_succeeds_there) {
+  start_app();
+  fail_over([&](const Duty& start) { say(n1_, start, Error::FileNotFound); });
+  EXPECT_TRUE(health_says("N1, where the last start of resource \"App\" failed with ERROR_FILE_NOT_FOUND"));
+  move_app(n2_, 1);
+  obey(n1_);
+  move_app(n1_, 2);
+  obey(n2_);
+  EXPECT_FALSE(health_says("last start"));
+}
+
+TEST_F(Answers, health_remembers_a_start_that_timed_out_until_root_clears_it) {
+  start_app();
+  fail_over([&](const Duty& start) { pass(start.pending_ms); });
+  EXPECT_TRUE(health_says("failed with ERROR_TIMEOUT"));
+  ASSERT_TRUE(clear_failures(context_, cluster_, app_));
+  EXPECT_FALSE(health_says("last start"));
+}
+
+TEST_F(Answers, health_does_not_remember_a_refusal) {
+  start_app();
+  fail_over([&](const Duty& start) {
+    EXPECT_TRUE(answer(context_, n1_, start, {.report = {start.order, Error::AccessDenied}, .is_refusal = true}));
+  });
+  EXPECT_FALSE(health_says("last start"));
+}
+
+TEST_F(Answers, only_a_requested_stop_restores_the_fences_of_a_resource) {
+  const std::string disk = add("Disk");
+  ASSERT_TRUE(add_dependency(context_, cluster_, app_, disk));
+  start_app();
+  obey(n1_);
+  for (std::uint32_t count = 0; count < kFencesInARow; ++count) {
+    EXPECT_FALSE(health_says("fences in a row"));
+    ASSERT_TRUE(count_fence(context_, cluster_, app_));
+  }
+  say(n1_, duty(n1_, disk), Error::GenFailure);
+  obey(n1_);
+  pass(1'000);
+  obey(n1_);
+  EXPECT_TRUE(health_says("fences in a row"));
+  move_app(n1_, 2);
+  EXPECT_FALSE(health_says("fences in a row"));
 }
 
 TEST_F(Answers, one_of_another_order_node_or_shift_changes_nothing) {
