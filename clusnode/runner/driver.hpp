@@ -43,6 +43,9 @@ class Driver {
 
   // Between calls. Returns whether the kernel holds a process that was killed, so that terminate() could not succeed.
   virtual bool is_blocked() { return false; }
+
+  // Also during a call. Root has stopped the resource, which the next terminate() believes unless it finds it running.
+  virtual void confirm_stopped() {}
 };
 
 }  // namespace clus::runner

@@ -56,6 +56,8 @@ faults_of_shifts=(
   'fence decided on an old view|clusnode/runner/core/fences.cpp|  guards.push_back(unchanged_since(view, all_fences()));|'
   'failed fence taken for harmless|clusnode/runner/core/fences.cpp|  if (fence.stage == Stage::Begun) fence.is_in_doubt = true;|'
   'lease of the next boot ended|clusnode/runner/core/fences.cpp| \|\| pulse->shift.id != attempt.target_shift|'
+  'fence wanted after the stop|clusnode/runner/core/foreman.cpp|    run.stuck_ms.reset();|'
+  'fence begun after the stop|clusnode/runner/core/fences.cpp|  if (const auto reason = guard_of_reason(view, fence)) guards.push_back(*reason);|'
   'voter that is off counted|clusnode/runner/core/fences.cpp|voters.is_up(voter) && |'
 )
 faults_of_members=(

@@ -146,6 +146,7 @@ struct Machine {
   std::shared_ptr<Process> process;
   std::map<std::string, model::Duty> duties;
   std::set<std::string> used;  // the things of which it has anything
+  std::set<std::string> unreleased;  // the duties that have had a call since the site last heard of their end
   std::uint32_t orders = 0;
 };
 
@@ -214,6 +215,7 @@ class Process final : public runner::Hands, public std::enable_shared_from_this<
     if (const Status freed = is_left || is_held ? runner::free_lock(machine_.line, **lock) : Status{}; !freed)
       return freed;
     holdings_.erase(duty.resource_id);
+    machine_.unreleased.erase(duty.resource_id);
     return {};
   }
 
@@ -247,6 +249,8 @@ class Process final : public runner::Hands, public std::enable_shared_from_this<
       stage_.begin_use(machine_, thing_of(id));
       started_.insert(id);
     }
+    machine_.unreleased.insert(id);
+    stopped_.erase(id);
     const unsigned number = ++count_;
     calls_[id] = number;
     later(stage_.faults(5) ? 8'000 : stage_.random.between(0, 200), [this, id, call, number] {
@@ -255,6 +259,7 @@ class Process final : public runner::Hands, public std::enable_shared_from_this<
       if (!fails && (call == Call::Stop || call == Call::Terminate)) {
         machine_.used.erase(thing_of(id).id);
         started_.erase(id);
+        stopped_.insert(id);
       }
       end(id, fails ? Error::GenFailure : Error::None);
     });
@@ -315,11 +320,15 @@ class Process final : public runner::Hands, public std::enable_shared_from_this<
     runner::Fences::Round round{.executing = executing_, .now_ms = machine_.clock()};
     for (const auto& [lock, until_ms] : awaited_until_ms_)
       if (stage_.now_ms < until_ms) round.wanted.push_back({.machine = lock.first, .lock = lock.second});
-    for (const model::Duty& stuck : foreman_.stuck_since(machine_.clock()))
+    for (const model::Duty& stuck : foreman_.stuck_since(machine_.clock())) {
+      if (stopped_.contains(stuck.resource_id))
+        throw Violation(machine_.name + " wants its fence for " + stuck.resource_id + ", which it has stopped");
       for (const runner::Lock& lock : view->locks_of(machine_.name))
         if (stuck.resource_id == lock.resource_id || stuck.resource_id == lock.name)
           round.wanted.push_back(
               {.machine = machine_.name, .cause = model::Fence::Cause::FailedStop, .resource_id = lock.resource_id});
+      if (stage_.faults(10)) foreman_.retry(stuck.resource_id, machine_.clock());
+    }
     fences_.tend(*view, round);
     model::SiteVoters voters;
     for (const Machine& each : *stage_.machines) {
@@ -335,6 +344,11 @@ class Process final : public runner::Hands, public std::enable_shared_from_this<
   void execute_fence(Machine& target, const runner::FenceView& view, const model::SiteVoters& voters) {
     const auto attempt = fences_.begin(view, target.name, voters);
     if (!attempt) return void(executing_.erase(target.name));
+    if (const model::Fence& fence = view.find(target.name)->fence; fence.cause == model::Fence::Cause::FailedStop) {
+      const Thing& thing = thing_of(fence.resource_id);
+      if (!target.unreleased.contains(thing.id) && !target.unreleased.contains(thing.lock))
+        throw Violation(target.name + " is fenced for " + thing.id + ", which is known to have stopped");
+    }
     const bool fails = stage_.faults(25);
     const Millis delay_ms = stage_.random.between(0, 4'000);
     if (!fails || stage_.random.chance(50)) stage_.after(delay_ms, [&target] { target.power_off(); });
@@ -407,7 +421,7 @@ class Process final : public runner::Hands, public std::enable_shared_from_this<
   std::map<std::pair<std::string, store::Revision>, Millis> awaited_until_ms_;  // by a lost machine and its lock
   std::set<std::string> executing_;
   runner::Foreman foreman_{*this};
-  std::set<std::string> holdings_, started_;
+  std::set<std::string> holdings_, started_, stopped_;
   std::map<std::string, unsigned> calls_;
   unsigned count_ = 0;
   store::Revision left_revision_ = 0;

@@ -15,7 +15,7 @@ namespace clus::node {
 namespace {
 
 constexpr Millis kBetweenAgentProbes_ms = 20'000, kBetweenUnsettledProbes_ms = 5'000, kBetweenAgentLists_ms = 5'000;
-constexpr Millis kToKillAgent_ms = 1'000;
+constexpr Millis kToKillAgent_ms = 1'000, kConfirmationLasts_ms = 60'000;
 constexpr std::ptrdiff_t kMostRoutineProbes = 2, kMostProbes = 16;
 
 // PendingTimeout covers the start and the stop. DeadlockTimeout covers a check, and the stop of a termination.
@@ -73,6 +73,18 @@ std::vector<model::Duty> AgentProber::stuck_since(Millis time_ms) {
   return stuck;
 }
 
+void AgentProber::set_confirmed(const std::string& resource_id, bool is_confirmed) {
+  const std::lock_guard lock(mutex_);
+  if (const auto job = jobs_.find(resource_id); job != jobs_.end())
+    job->second.confirmed_ms = is_confirmed ? std::optional(boot_ms()) : std::nullopt;
+}
+
+bool AgentProber::is_confirmed(const std::string& resource_id) {
+  const std::lock_guard lock(mutex_);
+  const auto job = jobs_.find(resource_id);
+  return job != jobs_.end() && job->second.confirmed_ms;
+}
+
 // Others tell when the site does not answer.
 void AgentProber::round() try {
   std::unique_lock guard(mutex_);
@@ -84,7 +96,7 @@ void AgentProber::round() try {
   const store::Range of_agents = store::below(std::string(model::keys::kLocks) + runner::kAgentLocks);
   const auto locks = must(runner::decode_locks(must(site_.store().range(of_agents)).kvs));
   read_agents(locks);
-  const std::set<std::string> awaited = read_awaited();
+  const auto awaited = read_awaited();
   guard.lock();
   if (has_taken_lock_) return;
   std::erase_if(started_, [&](const std::string& name) {
@@ -93,7 +105,8 @@ void AgentProber::round() try {
   running_ = std::ranges::count_if(jobs_, [](const auto& each) {
     return is_running(each.second.monitor.result) && each.second.monitor.is_in_time();
   });
-  for (const model::Duty& duty : agents_) tend(duty, locks, awaited.contains(duty.resource_id));
+  for (const model::Duty& duty : agents_)
+    tend(duty, locks, awaited.contains(duty.resource_id) ? &awaited.at(duty.resource_id) : nullptr);
   for (auto& [id, job] : jobs_) {
     if (!awaited.contains(id)) job.stuck_ms.reset();
     if (!job.stop.is_in_time()) job.stop.cancel.request_stop();
@@ -132,14 +145,14 @@ void AgentProber::read_agents(const std::vector<runner::Lock>& locks) {
   for (const model::Duty& duty : agents_) found_.by_resource[duty.resource_id] = before[duty.resource_id];
 }
 
-// Returns the ids of the resources whose unknown state on this machine holds up a start. One that was seen running is
+// Returns, by id, the resources whose unknown state on this machine holds up a start. One that was seen running is
 // left alone, because somebody may be using it.
-std::set<std::string> AgentProber::read_awaited() {
-  std::set<std::string> awaited;
+std::map<std::string, model::TrackRecord> AgentProber::read_awaited() {
+  std::map<std::string, model::TrackRecord> awaited;
   for (const model::Duty& duty : agents_) {
     const model::AgentProbe& probe = found_.by_resource[duty.resource_id];
     if (probe.is_unknown && !probe.runs && must(model::has_waiting_start(site_.context(), duty)))
-      awaited.insert(duty.resource_id);
+      awaited[duty.resource_id] = must(model::read_track_record(site_.context(), duty));
   }
   return awaited;
 }
@@ -168,6 +181,7 @@ void AgentProber::collect(Job& job, model::AgentProbe& probe) {
       job.excusers = excusers;
       // An unknown state holds up the role by itself, until a stop has settled it.
       if (!state.is_unknown) job.is_absent = job.lingers && !state.runs.value_or(true);
+      if (state.runs.has_value()) job.confirmed_ms.reset();
       note_state(job, probe, state);
       const bool is_settled = !probe.runs && probe.trouble.empty();
       job.monitor.due_ms = boot_ms() + (is_settled ? kBetweenAgentProbes_ms : kBetweenUnsettledProbes_ms);
@@ -186,6 +200,7 @@ void AgentProber::collect(Job& job, model::AgentProbe& probe) {
   } else if (!job.stop.result.valid() || job.stop.is_in_time()) {
     return;
   }
+  job.stop_hangs = boot_ms() >= job.stop.overdue_ms;
   if (!job.stuck_ms) job.stuck_ms = boot_ms();
 }
 
@@ -197,24 +212,26 @@ bool AgentProber::is_excused(const Job& job) const {
   });
 }
 
-void AgentProber::tend(const model::Duty& duty, const std::vector<runner::Lock>& locks, bool is_awaited) {
+void AgentProber::tend(const model::Duty& duty, const std::vector<runner::Lock>& locks, const model::TrackRecord* awaited) {
   Job& job = jobs_[duty.resource_id];
   model::AgentProbe& probe = found_.by_resource[duty.resource_id];
   job.duty = duty;
-  bool is_held_elsewhere = false, is_held_here = false;
+  bool is_held_elsewhere = false, is_held_here = false, stays = false;
   for (const runner::Lock& lock : locks) {
     const bool is_own = same_folded(lock.machine, shift_.machine), is_its = lock.resource_id == duty.resource_id;
     if (is_its) job.asked = std::max(job.asked, lock.revision);
     is_held_elsewhere = is_held_elsewhere || (is_its && !is_own);
     is_held_here = is_held_here || (is_own && (is_its || lock.name == job.lock));
+    stays = stays || (is_its && awaited != nullptr && same_folded(lock.machine, awaited->last_machine));
   }
   collect(job, probe);
   if (is_excused(job)) probe.is_unknown = false;
   if (probe.may_run() && take_stop_confirmation(files_, duty.resource_id) && !probe.trouble.empty())
-    note_stopped(job, probe, job.asked);
-  const bool needs_stop = is_awaited && is_held_elsewhere && !is_held_here && probe.is_unknown && !probe.runs &&
+    job.confirmed_ms = boot_ms();
+  if (job.confirmed_ms && boot_ms() - *job.confirmed_ms < kConfirmationLasts_ms) note_stopped(job, probe, job.asked);
+  const bool needs_stop = awaited != nullptr && is_held_elsewhere && !is_held_here && probe.is_unknown && !probe.runs &&
                           !probe.is_refused && probe.answers == job.asked;
-  if (!needs_stop) job.stuck_ms.reset();
+  if (!needs_stop || stays || !(awaited->has_started || job.stop_hangs)) job.stuck_ms.reset();
   if (job.monitor.is_in_time() || job.stop.is_in_time()) return;
   if (!needs_stop || job.stop.result.valid() || boot_ms() < job.stop.due_ms) return probe_if_due(job, probe, locks);
   job.stop.due_ms = boot_ms() + kBetweenUnsettledProbes_ms;

@@ -6,7 +6,8 @@
 //   - Each question gets an answer within the probe's timeout, even if the agent cannot be killed.
 //   - A probe that fails does not undo an earlier "running". Only "not running", a reboot, a start here or root does.
 //   - After a probe that fails, the state is unknown. While a start elsewhere waits for that, the agent's "stop" settles
-//     it. A stop that fails makes the resource stuck, like one that the cluster has started.
+//     it. A stop that fails makes the resource stuck, like one that the cluster has started, if the start is on
+//     another machine than the last. Before a first start it does so only if it hangs.
 //   - No probe overlaps a start on this machine, so it never takes the cluster's own resource for a stray one.
 //
 // The shift owns it. It has a thread of its own, and one for each call. The public methods are for any other.
@@ -15,6 +16,7 @@
 #include <map>
 #include <set>
 
+#include "model/hosting/track_record.hpp"
 #include "model/state/nodes/agent_probes.hpp"
 #include "node/daemon/rounds.hpp"
 #include "node/host/lease_clock.hpp"
@@ -43,6 +45,11 @@ class AgentProber {
   // Returns the resources of unknown state whose stops have failed since that time or longer, while a start waits.
   std::vector<model::Duty> stuck_since(Millis time_ms);
 
+  // Root's word that a resource has stopped. It answers for the agent for a minute, and spares the machine a fence until
+  // the agent works again.
+  void set_confirmed(const std::string& resource_id, bool is_confirmed);
+  bool is_confirmed(const std::string& resource_id);
+
  private:
   template <class T>
   struct Call {
@@ -69,7 +76,8 @@ class AgentProber {
     Call<Monitored> monitor{};
     Call<runner::Outcome> stop{};
     std::optional<store::Revision> stopped_for{};  // the question that a stop has answered, whatever later probes fail
-    std::optional<Millis> stuck_ms{};
+    std::optional<Millis> stuck_ms{}, confirmed_ms{};
+    bool stop_hangs = false;
     std::future<Status> timeouts{};
 
     bool has_calls() const { return is_running(monitor.result) || is_running(stop.result); }
@@ -78,12 +86,12 @@ class AgentProber {
   void round();
   void load();
   void read_agents(const std::vector<runner::Lock>& locks);
-  std::set<std::string> read_awaited();
+  std::map<std::string, model::TrackRecord> read_awaited();
   static void note_state(const Job& job, model::AgentProbe& probe, const runner::AgentState& state);
   static void note_stopped(Job& job, model::AgentProbe& probe, store::Revision question);
   static void collect(Job& job, model::AgentProbe& probe);
   bool is_excused(const Job& job) const;
-  void tend(const model::Duty& duty, const std::vector<runner::Lock>& locks, bool is_awaited);
+  void tend(const model::Duty& duty, const std::vector<runner::Lock>& locks, const model::TrackRecord* awaited);
   void probe_if_due(Job& job, model::AgentProbe& probe, const std::vector<runner::Lock>& locks);
   std::optional<runner::Grant> grant_for(Job& job, model::AgentProbe& probe);
   void launch_monitor(Job& job, const runner::Grant& grant);

@@ -7,6 +7,7 @@
 #include "node/daemon/alive_key.hpp"
 #include "node/refusal.hpp"
 #include "node/runner/kill_timer.hpp"
+#include "node/runner/stop_confirmation.hpp"
 #include "node/site/reserved.hpp"
 
 namespace clus::node {
@@ -20,7 +21,8 @@ constexpr Millis kLeftoverLimit_ms = 300'000;  // the default of DeadlockTimeout
 }  // namespace
 
 MachineHands::MachineHands(const Files& files, SiteLine& site, const model::Shift& shift, Tools tools, Inbox& inbox)
-    : site_(site),
+    : files_(files),
+      site_(site),
       shift_(shift),
       tools_(tools),
       permissions_(runner::open_permissions(files.permissions(), shift.machine)),
@@ -141,6 +143,10 @@ Status MachineHands::release(const model::Duty& duty) { return free_holding(duty
 Status MachineHands::report(const model::Duty& duty, const runner::Outcome& outcome, bool releases) {
   model::Answer answer{{duty.order, outcome.status, outcome.why}};
   answer.is_refusal = duty.task == failover::Task::Start && releases;
+  if (duty.task == failover::Task::Start && outcome.status == Error::None)
+    tools_.prober.set_confirmed(duty.resource_id, false);
+  if (duty.is_to_stop() && !releases && !tools_.prober.is_confirmed(duty.resource_id))
+    answer.report.why += tools_.fencer.announce(duty);
   model::Duty as_started = duty;
   if (const auto holding = holdings_.find(duty.resource_id); holding != holdings_.end()) {
     as_started.wish = holding->second.wish;
@@ -239,17 +245,39 @@ void MachineHands::disarm_left_watchdog() {
   }
 }
 
-void MachineHands::tidy(const runner::Foreman& foreman) {
+void MachineHands::tidy(runner::Foreman& foreman) {
   std::erase_if(calls_.findings(), [&](const auto& each) {
     return foreman.is_online(each.first) && model::note_results(site_.context(), each.second.duty, each.second.values);
   });
   if (std::ranges::none_of(holdings_, [](const auto& each) { return each.second.grant.lingers; }))
     tools_.watchdog.disarm();
+  follow_confirmations(foreman);
   std::vector<model::Duty> stuck = foreman.stuck_since(boot_ms() - kFenceAfterStuck_ms);
-  for (model::Duty& duty : stuck)
-    if (const auto& left = holdings_.at(duty.resource_id).left) duty.resource_id = left->resource_id;
+  for (model::Duty& duty : stuck) duty.resource_id = resource_of(duty);
   std::ranges::move(tools_.prober.stuck_since(boot_ms() - kFenceAfterStuck_ms), std::back_inserter(stuck));
+  std::erase_if(stuck, [this](const model::Duty& each) { return tools_.prober.is_confirmed(each.resource_id); });
   tools_.fencer.set_stuck(std::move(stuck));
+}
+
+std::string MachineHands::resource_of(const model::Duty& duty) const {
+  const auto& left = holdings_.at(duty.resource_id).left;
+  return left ? left->resource_id : duty.resource_id;
+}
+
+// The prober hears only of one that the driver has accepted.
+void MachineHands::follow_confirmations(runner::Foreman& foreman) {
+  for (const model::Duty& duty : foreman.stuck_since(boot_ms())) {
+    runner::Driver* const driver = calls_.driver_of(duty.resource_id);
+    if (driver == nullptr || !take_stop_confirmation(files_, resource_of(duty))) continue;
+    driver->confirm_stopped();
+    foreman.retry(duty.resource_id, boot_ms());
+    confirmed_[duty.resource_id] = resource_of(duty);
+  }
+  std::erase_if(confirmed_, [&](const auto& each) {
+    if (foreman.is_on_machine(each.first)) return false;
+    tools_.prober.set_confirmed(each.second, true);
+    return true;
+  });
 }
 
 void MachineHands::report_recovered(const model::Duties& duties, const runner::Foreman& foreman) {

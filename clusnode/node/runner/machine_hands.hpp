@@ -45,8 +45,8 @@ class MachineHands final : public runner::Hands {
   bool awaits_leftovers() const { return !has_swept_ || is_watched_for_leftovers_; }
 
   // To be called after the foreman has worked: stores what drivers have found, tells the fencer what is stuck,
-  // and disarms a watchdog that is idle.
-  void tidy(const runner::Foreman& foreman);
+  // passes on root's confirmations, and disarms a watchdog that is idle.
+  void tidy(runner::Foreman& foreman);
 
   // Lets the groups go on whose stuck resources the foreman has terminated since, by its own retries.
   void report_recovered(const model::Duties& duties, const runner::Foreman& foreman);
@@ -68,9 +68,12 @@ class MachineHands final : public runner::Hands {
   Result<Claim> face(const runner::Locks::Obstacle& obstacle, const model::Duty& duty, const runner::Grant& grant);
   Status free_holding(const std::string& resource_id);
   model::Duty duty_to_clean_up(const runner::Lock& left);
+  std::string resource_of(const model::Duty& duty) const;
+  void follow_confirmations(runner::Foreman& foreman);
   void disarm_left_watchdog();
   void tell_once(const std::string& warning);
 
+  const Files files_;
   SiteLine& site_;
   const model::Shift shift_;
   const Tools tools_;
@@ -80,6 +83,7 @@ class MachineHands final : public runner::Hands {
   Calls calls_;
   std::map<std::string, Holding> holdings_;    // by resource, from before its lock is taken until that is freed
   std::map<std::string, Millis> answered_ms_;  // when a probe has met another machine, by the lock of the address
+  std::map<std::string, std::string> confirmed_;  // resources that root says it has stopped, by the ids of their duties
   std::set<std::string> told_;
   bool has_swept_ = false;
   bool is_watched_for_leftovers_ = false;  // others count on the watchdog of an earlier shift

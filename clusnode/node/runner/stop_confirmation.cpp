@@ -1,9 +1,5 @@
 #include "node/runner/stop_confirmation.hpp"
 
-#include <unistd.h>
-
-#include <algorithm>
-
 #include "base/text.hpp"
 #include "model/hosting/duties.hpp"
 #include "model/keys.hpp"
@@ -11,6 +7,7 @@
 #include "node/commands/steps.hpp"
 #include "node/host/process.hpp"
 #include "node/runner/site_line.hpp"
+#include "runner/core/fences.hpp"
 #include "runner/permissions/entry.hpp"
 
 namespace clus::node {
@@ -27,26 +24,49 @@ model::AgentProbe read_own_probe(SiteLine& site, const std::string& resource_id)
   return model::agent_probes_in(row.value_or(model::Record{})).by_resource[resource_id];
 }
 
+// A fence cannot begin once its lock or its finding is gone. So one that has not begun by now is withdrawn.
+void await_end_of_fence(SiteLine& site) {
+  model::Fence fence;
+  const auto is_called_off = [&] {
+    const runner::FenceView view = must(runner::read_fence_view(site.origin()));
+    const auto* const row = view.find(site.self().name);
+    if (row != nullptr) fence = row->fence;
+    return row == nullptr || !(fence.is_open() || fence.is_in_doubt);
+  };
+  if (!soon(std::chrono::seconds(5), is_called_off))
+    throw Refusal("This machine may lose power nevertheless. " + describe_fence(fence));
+}
+
 }  // namespace
 
 void confirm_stopped(const Files& files, const std::string& resource) {
-  if (::geteuid() != 0) throw Refusal("Run this command as root.");
   SiteLine site(files);
+  const model::Duty duty = site.find_resource(resource);
   const std::string subject = "Resource \"" + printable(resource) + '"', machine = site.self().name;
-  const auto duties = must(model::read_possible_duties(site.context(), machine));
-  const auto duty =
-      std::ranges::find_if(duties, [&](const model::Duty& each) { return same_folded(each.name, resource); });
-  if (duty == duties.end()) throw Refusal(subject + " is not a real resource of this machine's cluster.");
-  const model::AgentProbe probe = read_own_probe(site, duty->resource_id);
-  if (probe.may_run()) {
-    if (probe.trouble.empty())
-      throw Refusal(subject + " is running on " + machine + ", says its agent. Stop it first.");
-    const Path file = stop_confirmation_of(files, duty->resource_id);
-    write_file(file, "", 0600);
-    soon(std::chrono::seconds(15), [&] { return !exists(file); });
-    if (take_stop_confirmation(files, duty->resource_id))
+  const auto own_lock = [&]() -> store::Revision {
+    for (const runner::Lock& lock : must(runner::read_locks(site.origin())))
+      if (same_folded(lock.machine, machine) && lock.resource_id == duty.resource_id) return lock.revision;
+    return 0;
+  };
+  const model::AgentProbe probe = read_own_probe(site, duty.resource_id);
+  if (probe.may_run() && probe.trouble.empty())
+    throw Refusal(subject + " is running on " + machine + ", says its agent. Stop it first.");
+  const store::Revision lock = probe.may_run() ? 0 : own_lock();
+  if (lock != 0 && must(model::is_online(site.context(), duty.cluster_id, duty.resource_id)))
+    throw Refusal(subject + " is online on " + machine + ". Take it offline instead.");
+  if (lock != 0 || probe.may_run()) {
+    write_file(stop_confirmation_of(files, duty.resource_id), "", 0600);
+    const bool is_accepted = soon(std::chrono::seconds(14), [&] {
+      return lock != 0 ? own_lock() != lock : !read_own_probe(site, duty.resource_id).may_run();
+    });
+    take_stop_confirmation(files, duty.resource_id);
+    if (!is_accepted && lock == 0)
       throw Refusal("The runner of " + machine + " does not answer. See \"clusnode status\".");
+    if (!is_accepted)
+      throw Refusal(subject + " is still running or stopping on " + machine +
+                    ", so no fence is called off. See \"clusctl resource show\".");
   }
+  await_end_of_fence(site);
   say(subject + " counts as stopped on " + machine + ".");
 }
 

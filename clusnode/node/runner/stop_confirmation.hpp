@@ -1,8 +1,8 @@
 #pragma once
 // `clusnode confirm-stopped`: root says that a resource does not run on this machine, where no probe can tell.
 //
-// Only the runner writes the machine's findings. So the command leaves a file for its AgentProber, and waits until that
-// has taken it.
+// Only the runner writes the machine's findings and frees its locks. So the command leaves a file for it, and waits
+// until the site shows the result. It succeeds only if no fence is pending then.
 #include <string>
 
 #include "node/host/files.hpp"

@@ -93,7 +93,12 @@ void Foreman::end_call(const std::string& resource_id, const Outcome& outcome, M
   Run& run = runs_.at(resource_id);
   const Call call = *std::exchange(run.call, {});
   run.rests_until_ms = 0;
-  if (run.is_cancelled || outcome.status != Error::None) {
+  run.was_late = !run.was_late && call == Call::Terminate && run.is_cancelled && outcome.status == Error::None;
+  if (run.was_late) {  // that proves nothing, but is worth another call before it counts as stuck
+    run.state = State::Broken;
+    run.is_cancelled = false;
+    run.terminated = 0;
+  } else if (run.is_cancelled || outcome.status != Error::None) {
     run.state = State::Broken;
     run.failure = std::exchange(run.is_cancelled, false) ? outcome_of_cancelled(call) : outcome;
     if (call == Call::Start && hands_.has_alternative(run.duty, run.failure)) run.started = 0;
@@ -119,6 +124,14 @@ void Foreman::fail(const std::string& resource_id, const Outcome& outcome) {
   run.state = State::Broken;
   run.failure = outcome;
   run.rests_until_ms = 0;
+}
+
+void Foreman::retry(const std::string& resource_id, Millis now_ms) {
+  Run& run = runs_.at(resource_id);
+  run.stuck_ms = now_ms;
+  run.terminated = 0;
+  run.rests_until_ms = 0;
+  if (run.call && !std::exchange(run.is_cancelled, true)) hands_.cancel(run.duty);
 }
 
 Millis Foreman::work(Millis now_ms) {

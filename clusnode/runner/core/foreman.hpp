@@ -68,6 +68,9 @@ class Foreman {
   void end_call(const std::string& resource_id, const Outcome& outcome, Millis now_ms);
   void fail(const std::string& resource_id, const Outcome& outcome);  // as Voice::fails
 
+  // For a stuck resource: terminates it again at once, and counts it as stuck only from now.
+  void retry(const std::string& resource_id, Millis now_ms);
+
   // Does what is to be done. Returns when there is more, unless something happens before.
   Millis work(Millis now_ms);
 
@@ -97,6 +100,7 @@ class Foreman {
     std::optional<Call> call{};
     Millis call_began_ms = 0;
     bool is_cancelled = false;
+    bool was_late = false;  // the last call was a termination that succeeded after it was cancelled
 
     std::uint32_t checked_switches = 0;  // of the maintenance mode, at the last check after maintenance
     bool is_maintained = false;          // from the begin of a maintenance until that check, or a stop

@@ -1,6 +1,7 @@
 #include "runner/processes/script.hpp"
 
 #include <algorithm>
+#include <atomic>
 
 #include "base/text.hpp"
 #include "runner/processes/enclosure.hpp"
@@ -8,6 +9,9 @@
 
 namespace clus::runner::processes {
 namespace {
+
+constexpr Millis kLastProbe_ms = 10'000;  // also after the timeout of a termination
+constexpr Millis kToExit_ms = 2'000;  // for processes that were killed
 
 // What is left of the timeout of a call.
 class TimeLeft {
@@ -66,22 +70,14 @@ class ScriptDriver final : public Driver {
     });
   }
 
+  // An agent whose parameters are wrong often fails to stop what it has never started.
   Outcome terminate(std::stop_token token) override {
-    return outcome_of([&] {
-      const TimeLeft left(timing_.deadlock_ms);
-      const bool has_processes = enclosure_ && enclosure_->is_open();
-      if (has_processes || !lingers_)
-        try_stop({"stop", std::min(grace_ms_, left.ms())}, Patience(grace_ms_, token).token());
-      clear(token);
-      if (!lingers_) return;
-
-      // The processes may have been in its way. Now it keeps none alive, and so it may take its time.
-      const Outcome outcome = try_stop({"stop", left.ms()}, token);
-      clear(token);
-      if (outcome.status != Error::None) throw Failure(outcome.status, outcome.why);
-    });
+    if (is_confirmed_ && has_ended()) return {};
+    const Outcome outcome = outcome_of([&] { stop_by_force(token); });
+    return outcome.status != Error::None && lingers_ && has_ended() ? Outcome{} : outcome;
   }
 
+  void confirm_stopped() override { is_confirmed_ = true; }
   bool is_blocked() override { return timed_out_ && Enclosure::is_group_blocked(*timed_out_); }
 
   AgentState find_state(Millis timeout_ms, const std::stop_token& token) {
@@ -105,6 +101,31 @@ class ScriptDriver final : public Driver {
   }
 
  private:
+  void stop_by_force(const std::stop_token& token) {
+    const TimeLeft left(timing_.deadlock_ms);
+    const bool has_processes = enclosure_ && enclosure_->is_open();
+    if (has_processes || !lingers_)
+      try_stop({"stop", std::min(grace_ms_, left.ms())}, Patience(grace_ms_, token).token());
+    clear(token);
+    if (!lingers_) return;
+
+    // The processes may have been in its way. Now it keeps none alive, and so it may take its time.
+    const Outcome outcome = try_stop({"stop", left.ms()}, token);
+    clear(token);
+    if (outcome.status != Error::None) throw Failure(outcome.status, outcome.why);
+  }
+
+  // The processes go first: a blocked umount has left the mount table, and may still write.
+  bool has_ended() {
+    const auto has_no_processes = [this] {
+      return outcome_of([this] { clear(Patience(kToExit_ms, {}).token()); }).status == Error::None;
+    };
+    const bool is_confirmed = is_confirmed_.exchange(false);
+    if (!has_no_processes()) return false;
+    if (!find_state(kLastProbe_ms, {}).runs.value_or(!is_confirmed)) needs_stop_ = false;
+    return has_no_processes() && !needs_stop_;
+  }
+
   Outcome try_stop(const ocf::Action& action, const std::stop_token& token) {
     if (!needs_stop_) return {};
     return outcome_of([&] {
@@ -162,6 +183,7 @@ class ScriptDriver final : public Driver {
   const Timing& timing_;
   const Millis grace_ms_;
   bool needs_stop_ = true;  // without a start, an earlier runner may have left something
+  std::atomic<bool> is_confirmed_{false};
   Output output_;
   std::optional<Enclosure> enclosure_;
   std::shared_ptr<Enclosure::Child> timed_out_;  // the last action that was killed

@@ -96,6 +96,7 @@ void store_lease(Transaction& tx, const Duty& duty, const IpAddress& address) {
 void note_taken(Transaction& tx, const Duty& duty, DutyRow& found, const PropertyTexts& results) {
   found.row.remove(kNeverStarted);
   if (same_name(duty.wish.type, "Network Name")) put_taken(found.row, {{}, duty.wish.name.label, found.node});
+  if (same_name(duty.wish.type, "Generic Script")) put_taken(found.row, {.node = found.node});
   if (!is_address_type(duty.wish.type)) return;
   const auto leased = wants_lease(duty.wish) ? parse_ip(text_among(results, "Address")) : std::nullopt;
   if (leased) store_lease(tx, duty, *leased);

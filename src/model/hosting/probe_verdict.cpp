@@ -6,6 +6,7 @@
 #include "failover/candidates.hpp"
 #include "failover/needs.hpp"
 #include "model/hosting/hosting.hpp"
+#include "model/hosting/track_record.hpp"
 #include "model/look.hpp"
 #include "model/state/nodes/agent_probes.hpp"
 #include "model/state/nodes/readiness.hpp"
@@ -55,13 +56,19 @@ Result<ProbeVerdict> judge_by_probes(Context context, const Duty& duty, const st
     ProbeVerdict verdict;
     std::vector<std::string> refusers;
     std::string about_lost;
+    // A restart in place is no more dangerous than the run before it, so an unknown state does not hold it up.
+    const Record row = run_row_of_agent(tx, duty);
+    const bool stays = same_folded(track_record_in(row).last_machine, machine);
+    const bool restarts = stays && taken_in(row).node != 0;
     for (AgentProbes& other : agent_probes_of_nodes(tx, duty.cluster_id)) {
       if (same_folded(other.machine, machine)) continue;
       const AgentProbe& probe = other.by_resource[duty.resource_id];
-      if (probe.may_run()) {
+      if (restarts ? probe.runs : probe.may_run()) {
         const bool is_lost = has_lost_its_shift(tx, other.machine);
         (is_lost ? about_lost : verdict.objection) = "The resource " + describe_stray(tx, other.machine, probe);
         if (is_lost) verdict.lost.push_back(other.machine);
+        if (!stays && !probe.runs && answers_probes(tx, other.machine))
+          verdict.objection += " If its stop fails there too, " + other.machine + " may be fenced (powered off).";
       }
       if (!answers_probes(tx, other.machine)) continue;
       if (probe.answers < asked)

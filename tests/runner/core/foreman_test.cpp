@@ -208,6 +208,16 @@ TEST_F(ForemanTest, CountsAResourceAsStuckFromItsFirstFailedTerminationUntilOneS
   EXPECT_TRUE(foreman_.stuck_since(now_ms_).empty());
 }
 
+TEST_F(ForemanTest, RepeatsOnceATerminationThatSucceedsTooLate) {
+  bring_online();
+  given({duty(Task::Terminate, 2)});
+  EXPECT_EQ(after(300'000), "cancel r");
+  EXPECT_EQ(ended(), "terminate r");
+  EXPECT_TRUE(foreman_.stuck_since(now_ms_).empty());
+  EXPECT_EQ(after(300'000), "cancel r");
+  EXPECT_EQ(ended(), "report 2: 1460");
+}
+
 // "r" has failed under a server, which is stopping.
 class FailedProvider : public ForemanTest {
  protected:

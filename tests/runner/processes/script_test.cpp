@@ -160,10 +160,30 @@ TEST_F(Script, LeavesNoProcessThatItsStopForgets) {
 TEST_F(Script, ThatLingersIsNotTerminatedUntilItsStopSucceeds) {
   const auto driver = agent(stubborn_start() + "stop) [ -e mended ];;");
   ASSERT_EQ(driver->start({}), Outcome{});
+  folder_.write("on", "");
   EXPECT_TRUE(fails_with(driver->stop({}), 31, "stop\""));
   EXPECT_TRUE(fails_with(driver->terminate({}), 31, "stop\""));
   EXPECT_FALSE(has_stubborn_child());
   folder_.write("mended", "");
+  EXPECT_EQ(driver->terminate({}), Outcome{});
+}
+
+TEST_F(Script, WhoseStopFailsIsTerminatedOnlyIfItSaysThatItDoesNotRun) {
+  for (const std::string status : {"0", "1", "5", "6"})
+    EXPECT_TRUE(fails_with(agent("stop) exit 1;; monitor) exit " + status + ";;")->terminate({}), 31, "stop\""));
+  EXPECT_EQ(agent("stop) exit 1;;")->terminate({}), Outcome{});
+  std::stop_source timed_out;
+  timed_out.request_stop();
+  EXPECT_EQ(agent("stop) sleep 600;;")->terminate(timed_out.get_token()), Outcome{});
+}
+
+TEST_F(Script, BelievesRootOnceUnlessItSaysThatItRuns) {
+  const auto driver = agent("stop) exit 1;; monitor) [ ! -e broken ];;");
+  driver->confirm_stopped();
+  EXPECT_NE(driver->terminate({}), Outcome{});
+  folder_.write("broken", "");
+  EXPECT_NE(driver->terminate({}), Outcome{});
+  driver->confirm_stopped();
   EXPECT_EQ(driver->terminate({}), Outcome{});
 }
 
@@ -179,6 +199,7 @@ TEST_F(Script, ThatLingersLosesItsProcessesWhileItsStopHangs) {
   grace_ms_ = 50;
   const auto driver = agent(stubborn_start() + "stop) sleep 600;;");
   ASSERT_EQ(driver->start({}), Outcome{});
+  folder_.write("on", "");
   std::stop_source source;
   auto terminate = std::async(std::launch::async, [&] { return driver->terminate(source.get_token()); });
   EXPECT_TRUE(soon([&] { return !has_stubborn_child(); }));
