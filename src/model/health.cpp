@@ -212,20 +212,22 @@ class RoleExaminer {
       if (!each.wanted || standby[i]) continue;
       const auto failed = track_record_of(each).failed_starts;
       if (const auto found = failed.find(fold_case(node.name)); found != failed.end())
-        add_warning(health_, "standby", group.name,
-                    "Role " + in_quotes(group.name) + " may be unable to fail over to " + node.name +
-                        ", where the last start of resource " + in_quotes(each.name) + " failed with " +
-                        error_in_words(found->second) +
-                        ". After the repair, move the role there, or run \"clusnode clear-failures\" for the resource.");
+        add_warning(
+            health_, "standby", group.name,
+            "Role " + in_quotes(group.name) + " may be unable to fail over to " + node.name +
+                ", where the last start of resource " + in_quotes(each.name) + " failed with " +
+                error_in_words(found->second) +
+                ". After the repair, move the role there, or run \"clusnode clear-failures\" for the resource.");
     }
   }
 
   void examine_fences_left(const failover::Resource& resource) {
     if (track_record_of(resource).fences_left != 0) return;
-    add_warning(health_, "fence", resource.name,
-                "Failed stops of resource " + in_quotes(resource.name) + " caused " + std::to_string(kFencesInARow) +
-                    " fences in a row, so the next one causes none. After the repair, run \"clusnode clear-failures\" " +
-                    "for the resource.");
+    add_warning(
+        health_, "fence", resource.name,
+        "Failed stops of resource " + in_quotes(resource.name) + " caused " + std::to_string(kFencesInARow) +
+            " fences in a row, so the next one causes none. After the repair, run \"clusnode clear-failures\" " +
+            "for the resource.");
   }
 
   void examine_fencing(const failover::Group& group, const failover::Node& standby) {

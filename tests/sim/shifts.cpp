@@ -145,7 +145,7 @@ struct Machine {
   runner::Closer closer;
   std::shared_ptr<Process> process;
   std::map<std::string, model::Duty> duties;
-  std::set<std::string> used;  // the things of which it has anything
+  std::set<std::string> used;        // the things of which it has anything
   std::set<std::string> unreleased;  // the duties that have had a call since the site last heard of their end
   std::uint32_t orders = 0;
 };

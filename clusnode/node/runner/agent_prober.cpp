@@ -212,7 +212,8 @@ bool AgentProber::is_excused(const Job& job) const {
   });
 }
 
-void AgentProber::tend(const model::Duty& duty, const std::vector<runner::Lock>& locks, const model::TrackRecord* awaited) {
+void AgentProber::tend(const model::Duty& duty, const std::vector<runner::Lock>& locks,
+                       const model::TrackRecord* awaited) {
   Job& job = jobs_[duty.resource_id];
   model::AgentProbe& probe = found_.by_resource[duty.resource_id];
   job.duty = duty;

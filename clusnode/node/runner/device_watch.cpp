@@ -104,8 +104,7 @@ Path DeviceWatch::mark_of(const std::string& machine, const runner::FenceDevice&
 
 DeviceWatch::Watched& DeviceWatch::watched(const Path& mark) {
   const auto [found, is_new] = watched_.try_emplace(mark, Watched{});
-  if (std::error_code ignored; is_new && exists(mark, ignored))
-    found->second.check = {kWrongDevice, true};
+  if (std::error_code ignored; is_new && exists(mark, ignored)) found->second.check = {kWrongDevice, true};
   return found->second;
 }
 

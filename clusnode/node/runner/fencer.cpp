@@ -132,8 +132,8 @@ bool Fencer::fences_for(const runner::FenceView& view, const model::Duty& stuck)
 
 std::string Fencer::announce(const model::Duty& duty) try {
   if (!fences_for(must(runner::read_fence_view(site_.store())), duty)) return {};
-  return " If it cannot be terminated, " + shift_.machine + " will be fenced (powered off) as soon as " +
-         std::to_string(kFenceAfterStuck_ms / 1'000) + " seconds after the first attempt.";
+  return " If it cannot be terminated, " + shift_.machine + " will be powered off as soon as " +
+         std::to_string(kFenceAfterStuck_ms / 1'000) + " seconds after the first attempt, by fencing.";
 } catch (const Refusal&) {
   return {};
 }
@@ -153,7 +153,8 @@ std::optional<model::Fence> Fencer::wanted_for_stops(const runner::FenceView& vi
   const bool is_stored = named != stuck.end();
   model::Fence fence = fence_for(shift_.machine, model::Fence::Cause::FailedStop, is_stored ? *named : stuck.front());
   if (!is_stored) evacuation_ = {};
-  if (!is_stored || !evacuation_.advance(site_.context(), shift_, all_stuck)) fence.stage = model::Fence::Stage::Announced;
+  if (!is_stored || !evacuation_.advance(site_.context(), shift_, all_stuck))
+    fence.stage = model::Fence::Stage::Announced;
   return fence;
 }
 

@@ -81,8 +81,8 @@ class MachineHands final : public runner::Hands {
   runner::Locks locks_;
   runner::Dlls dlls_;
   Calls calls_;
-  std::map<std::string, Holding> holdings_;    // by resource, from before its lock is taken until that is freed
-  std::map<std::string, Millis> answered_ms_;  // when a probe has met another machine, by the lock of the address
+  std::map<std::string, Holding> holdings_;       // by resource, from before its lock is taken until that is freed
+  std::map<std::string, Millis> answered_ms_;     // when a probe has met another machine, by the lock of the address
   std::map<std::string, std::string> confirmed_;  // resources that root says it has stopped, by the ids of their duties
   std::set<std::string> told_;
   bool has_swept_ = false;

@@ -11,7 +11,7 @@ namespace clus::runner::processes {
 namespace {
 
 constexpr Millis kLastProbe_ms = 10'000;  // also after the timeout of a termination
-constexpr Millis kToExit_ms = 2'000;  // for processes that were killed
+constexpr Millis kToExit_ms = 2'000;      // for processes that were killed
 
 // What is left of the timeout of a call.
 class TimeLeft {

@@ -68,7 +68,7 @@ Result<ProbeVerdict> judge_by_probes(Context context, const Duty& duty, const st
         (is_lost ? about_lost : verdict.objection) = "The resource " + describe_stray(tx, other.machine, probe);
         if (is_lost) verdict.lost.push_back(other.machine);
         if (!stays && !probe.runs && answers_probes(tx, other.machine))
-          verdict.objection += " If its stop fails there too, " + other.machine + " may be fenced (powered off).";
+          verdict.objection += " If its stop fails there too, " + other.machine + " may be fenced.";
       }
       if (!answers_probes(tx, other.machine)) continue;
       if (probe.answers < asked)
