@@ -1,7 +1,8 @@
 """The commands of docs/operations/postgresql.md, and then each fault of that page under a client that writes.
 
 With CLUS_SITE_SECONDS, the faults go on for so long, in random order. The worst gap of each kind is printed. Nobody
-repairs anything: the cluster has to power the machines on again.
+repairs anything: the cluster has to power the machines on again. Before each round of faults, other roles
+make mistakes, which must cost no machine.
 """
 import collections
 import json
@@ -25,6 +26,11 @@ SHELL = "import os, signal; os.chdir('/srv/db'); signal.signal(signal.SIGTERM, s
 PIN = ("import os, socket; pair = socket.socketpair(); held = os.open('/srv/db', os.O_RDONLY); "
        "socket.send_fds(pair[0], [b'x'], [held]); os.close(held)")  # fuser does not see a descriptor in flight
 
+MISTAKES = {"Route": ("/usr/lib/ocf/resource.d/heartbeat/Route", "destination=192.0.2.0/24 device=eht0"),
+            "Mount": ("/usr/lib/ocf/resource.d/heartbeat/Filesystem", "device=/dev/typo directory=/srv/x fstype=ext4"),
+            "Broken": ("/usr/bin/false", "name=broken")}
+LONGER_THAN_A_FENCE_S = 35
+
 
 class SwitchesWithDisk(PowerSwitches):
     def power_off(self, machine):
@@ -41,6 +47,7 @@ class SwitchesWithDisk(PowerSwitches):
 
 class Recipe(PageTest):
     NODES = ("n1", "n2")
+    power_cuts = 0
 
     def install(self, machine, packages):
         if "postgresql" not in packages:
@@ -79,6 +86,7 @@ class Recipe(PageTest):
         soon(lambda: "CLUSTER OK" in self.ctl("health", None))
 
     def cut_power(self, machine):
+        self.power_cuts += 1
         self.finish(self.spawn("cut", machine), None)  # so that it reports no disk error
         self.disk.set(machine, "off")
         self.finish(self.spawn("kill", machine), None)
@@ -123,6 +131,22 @@ class Recipe(PageTest):
         self.await_write()
         self.disk.set(standby, "well")
 
+    def make_mistakes(self):
+        owner, power_cuts = self.listed("n3", "group", "owner")["DB"], self.power_cuts
+        for role, (agent, parameters) in MISTAKES.items():
+            self.ctl(f"role create {role} --agent {agent}")
+            self.ctl(f"resource set '{role} Service' --private {parameters}")
+            for machine in self.NODES:
+                self.on(machine, f"clusnode allow --role {role} --yes")
+            self.ctl(f"role online {role} {owner}")
+        time.sleep(LONGER_THAN_A_FENCE_S)
+        self.assertIn("failed to come online", self.ctl("role history Route"))
+        for role in MISTAKES:
+            soon(lambda: "rror" not in self.ctl(f"role offline {role} --wait", None))
+            self.ctl(f"role delete {role} --force")
+        self.await_ok()
+        self.assertEqual((self.listed("n3", "group", "owner")["DB"], self.power_cuts), (owner, power_cuts))
+
     def follow_recipe(self):
         self.disk = SharedDisk(self.NODES)
         self.addCleanup(self.disk.close)
@@ -147,6 +171,7 @@ class Recipe(PageTest):
                   "hung disk": lambda owner: self.disk.set(owner, "hung")}
         gaps, dice, end = collections.defaultdict(list), random.Random(SEED), time.monotonic() + SECONDS
         while not gaps or time.monotonic() < end:
+            self.make_mistakes()
             for kind in dice.sample(list(faults), len(faults)):
                 gaps[kind].append(self.survive(faults[kind]))
                 print(f"{kind}: {gaps[kind][-1]:.1f} s", flush=True)

@@ -2,10 +2,10 @@
 import shutil
 import time
 
-from agent import Agent
+from agent import PATH, Agent
 from machines import RUNS, main, skip, soon
 from power_switches import FENCING, PASSWORD, PowerSwitches
-from real_cluster import CORE, DAEMONS, RealCluster
+from real_cluster import CORE, DAEMONS, SCRIPT, RealCluster
 
 LONGER_THAN_THE_GRACE_S = 25
 MOUNT = """#!/bin/sh
@@ -213,6 +213,109 @@ class Fencing(RealCluster):
         soon(agent.started_on)
         self.assertEqual(self.switches.off(), ["n3"])
 
+    def expect_power_stays_on(self):
+        time.sleep(LONGER_THAN_THE_GRACE_S)
+        self.assertEqual(self.switches.off(), [])
+
+    def break_agent(self, agent, machine, actions=("monitor", "stop")):
+        for action in actions:
+            agent.flag(machine, action + "-fails").touch()
+            self.addCleanup(agent.flag(machine, action + "-fails").unlink)
+
+    def test_a_resource_that_has_never_started_costs_no_machine(self):
+        typo, own, other = (Agent(self, name, "n2") for name in ("Typo", "Own", "Others"))
+        self.break_agent(typo, "n2", ("start", "stop"))
+        self.break_agent(own, "n2")
+        self.break_agent(other, "n3")
+        for agent in (typo, own, other):
+            self.ctl("role online " + agent.name, None)
+        self.await_state("Typo", "Online n[13]")
+        self.expect_power_stays_on()
+        self.await_finding('n2, where the last start of resource "Typo" failed', "It may still run")
+        self.on("n1", "clusnode clear-failures typo")
+        soon(lambda: '"Typo"' not in self.ctl("health", None))
+
+    def test_the_first_error_announces_the_fence_and_root_calls_it_off(self):
+        agent = Agent(self, "Manual", "n2")
+        self.ctl("role online Manual --wait")
+        self.assertIn("is online", self.on("n2", "clusnode confirm-stopped Manual", 1))
+        self.break_agent(agent, "n2")
+        self.await_finding("n2 will be powered off")
+        self.on("n2", "rm /run/agent-Manual")
+        self.on("n2", "clusnode confirm-stopped Manual")
+        self.expect_power_stays_on()
+
+    def test_root_cannot_confirm_the_stop_of_what_still_runs(self):
+        self.block_stop()
+        self.await_finding("It may still run")
+        self.assertIn("no fence is called off", self.on("n2", "clusnode confirm-stopped 'Disk Service'", 1))
+        self.await_failover("n2")
+
+    def test_a_broken_standby_keeps_its_power_while_the_resource_stays_on_its_owner(self):
+        agent = Agent(self, "Stays", "n1")
+        self.ctl("role online Stays --wait")
+        self.break_agent(agent, "n3")
+        self.ctl("resource fail Stays")
+        soon(lambda: len(agent.calls("n1", "start")) == 2)
+        self.await_state("Stays", "Online n1")
+        self.ctl("role offline Stays --wait")
+        self.ctl("role online Stays")
+        self.expect_power_stays_on()
+        self.assertEqual(len(agent.calls("n1", "start")), 2)
+        self.on("n3", "clusnode confirm-stopped Stays")
+        self.await_state("Stays", "Online n1")
+
+    def test_a_failed_volume_is_stopped_after_its_server(self):
+        volume = Agent(self, "Volume", "n2")
+        self.add("Server", SCRIPT, "Volume", "Volume", ScriptFilepath=PATH, name="Server")
+        self.allow("Server")
+        self.ctl("resource set Volume DeadlockTimeout=8000")
+        self.ctl("role online Volume --wait")
+        hang = volume.flag("n2", "stop-hangs").with_stem("Server")
+        hang.touch()
+        self.ctl("resource fail Volume")
+        self.expect_power_stays_on()
+        self.assertEqual(volume.calls("n2", "stop"), [])
+        hang.unlink()
+        self.signal("n2", self.running("n2", "sleep 1000"), "KILL")
+        self.await_state("Server", "Online n2")
+
+    def test_a_resource_that_stops_nowhere_causes_three_fences(self):
+        self.configure({each: self.switches.entry(each) | {"power_on": True} for each in self.NODES})
+        self.ctl("role offline Disk --wait")
+        agent = Agent(self, "Loop", "n2")
+        self.ctl("resource owners Loop --set n2,n3")
+        self.ctl("role online Loop --wait")
+        for machine in ("n2", "n3"):
+            self.break_agent(agent, machine, ["stop"])
+        for heir in ("n3", "n2", "n3"):
+            self.await_finding("CLUSTER OK")
+            self.ctl("resource fail Loop")
+            self.await_state("Loop", "Online " + heir)
+        self.await_finding("3 fences in a row")
+        soon(self.is_at_rest)
+        self.ctl("resource fail Loop")
+        self.expect_power_stays_on()
+        self.assertTrue(agent.is_on("n3"))
+        self.on("n1", "clusnode clear-failures Loop")
+        self.await_state("Loop", "Online n2")
+        soon(self.is_at_rest)
+
+    def test_a_stall_of_etcd_does_not_condemn_the_device(self):
+        def power_off_and_stall(machine):
+            power_off(machine)
+            self.signal("n3", member, "STOP")
+        self.ctl("cluster set SameSubnetDelay=1000 SameSubnetThreshold=40")
+        self.addCleanup(self.hold_for, 5000)
+        member, power_off = self.daemons("n3", "etcd"), self.switches.power_off
+        self.switches.power_off = power_off_and_stall
+        self.block_stop()
+        soon(self.switches.off)
+        time.sleep(14)
+        self.signal("n3", member, "CONT")
+        self.await_failover("n2")
+        self.assertNotIn("although the machine was running", self.ctl("health", None))
+
     def test_root_can_keep_a_failed_stop_from_being_fenced(self):
         self.configure({"n2": {"after_failed_stop": False}}, "n2")
         self.assertIn("has no device", self.on("n2", "clusnode test-fence n2", 1))
@@ -232,9 +335,8 @@ class Fencing(RealCluster):
     def expect_no_fence_after_a_failed_stop(self):
         self.block_stop()
         self.await_finding("It may still run")
-        time.sleep(LONGER_THAN_THE_GRACE_S)
+        self.expect_power_stays_on()
         self.assertNotIn("fence", self.ctl("role history Disk"))
-        self.assertEqual(self.switches.off(), [])
 
     def test_the_command_tells_what_is_wrong_with_an_entry(self):
         self.assertIn("n2 is on", self.on("n1", "clusnode test-fence N2"))

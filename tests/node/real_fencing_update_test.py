@@ -1,4 +1,4 @@
-"""A real cluster of 0.3.0 with fencing is upgraded machine by machine while a role serves, and its backup is restored.
+"""A released real cluster with fencing is upgraded machine by machine while a role serves, and its backup is restored.
 CLUS_RELEASE names the folder with the programs and the library of that release."""
 import json
 import os

@@ -178,6 +178,7 @@ class Roles(RealCluster):
                 print(f"{fault.__name__} on {machine}, owner {owner}: served after {waited:.1f} s", flush=True)
                 self.assertLess(waited, 60)
                 self.await_rest()
+                self.on("n1", "clusnode clear-failures 'Shop Service'")
         self.expect_one_owner_of_role(client)
 
     # ---- why did it move? --------------------------------------------------------------------------------------------
