@@ -22,8 +22,10 @@ fi
 if [ -e "$folder/source/src/runner" ] || [ -e "$folder/source/clusnode" ]; then  # which make a real cluster
   targets="$targets clusctl create_cluster"
 fi
-# Few large sources, hardly optimised: headers take most of the time.
-cmake -S "$folder/source" -B "$folder" -G Ninja -DCMAKE_BUILD_TYPE=None -DCMAKE_CXX_FLAGS="-O0 -w" \
-  -DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=27 -DCLUSAPI_TESTS=OFF -DCLUSAPI_SAMPLES=$programs "$@"
+# Few large sources, hardly optimised: headers take most of the time. Debug builds of later releases precompile them.
+if [ ! -e "$folder/build.ninja" ]; then
+  cmake -S "$folder/source" -B "$folder" -G Ninja -DCMAKE_BUILD_TYPE=Debug -DCMAKE_CXX_FLAGS_DEBUG="-O0 -w" -DCMAKE_C_FLAGS_DEBUG= \
+    -DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=27 -DCLUSAPI_TESTS=OFF -DCLUSAPI_SAMPLES=$programs "$@"
+fi
 # shellcheck disable=SC2086  # several words
 cmake --build "$folder" --target $targets
