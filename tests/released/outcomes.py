@@ -8,7 +8,7 @@ FRAMEWORKS = {r"^Ran (\d+) tests? in ": r"^(?:FAIL|ERROR): (\w+) \(\S+\)(.*)",
               r"^\[=+\] (\d+) tests? from .* ran\.": r"^\[  FAILED  \] (\w+\.\w+)",
               r" Total: (\d+), Errors: 0,": r"^ +(\S.*) \[FAIL\]$",
               r"^(\d+) passed, (\d+) failed$": r"^ *\[-\] (.*?)(?: [\d.]+m?s \(.*\))?$"}
-KINDS = "corrected", "wording"
+KINDS = "corrected", "wording", "option"
 
 
 class Outcome(NamedTuple):

@@ -126,7 +126,7 @@ def main() -> int:
     passed = failed = 0
     with concurrent.futures.ThreadPoolExecutor(4) as pool:
         for program, outcome in zip(programs, pool.map(lambda each: run(each, options.tree, logs), programs)):
-            breaks = [case for case in outcome.failures if case not in allowed]
+            breaks = [case for case in outcome.failures if allowed.isdisjoint((case, case.split(" [")[0]))]
             passed, failed = passed + outcome.passed, failed + len(breaks)
             if breaks:
                 print((logs / f"{program.name}.log").read_text(errors="replace")[-8000:])
