@@ -2,7 +2,7 @@ if(WIN32)
   set(system sqlite/file_windows.cpp sqlite/state_folder_windows.cpp sqlite/vfs_windows.cpp sqlite/wake_events_windows.cpp)
 else()
   set(system sqlite/file_posix.cpp sqlite/state_folder_posix.cpp sqlite/fork_posix.cpp
-             sqlite/vfs_posix.cpp sqlite/wal_file.cpp sqlite/wal_index.cpp sqlite/range_locks.cpp)
+             sqlite/vfs_posix.cpp sqlite/wal_index.cpp sqlite/range_locks.cpp)
 endif()
 
 clus_layer(store

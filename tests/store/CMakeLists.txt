@@ -7,7 +7,7 @@ add_executable(store_peer peer.cpp)
 target_link_libraries(store_peer PRIVATE clus_store clus_options)
 
 if(NOT WIN32)  # starts and kills processes by POSIX; store_peer.exe takes part from there
-  list(APPEND sources ../child.cpp abandoned_commit_test.cpp descriptors_test.cpp processes_test.cpp wal_file_test.cpp)
+  list(APPEND sources ../child.cpp abandoned_commit_test.cpp descriptors_test.cpp processes_test.cpp)
 else()
   list(APPEND sources readers_windows_test.cpp wake_events_windows_test.cpp)
 endif()

@@ -11,7 +11,6 @@
 #include "base/sync.hpp"
 #include "store/sqlite/fork.hpp"
 #include "store/sqlite/vfs.hpp"
-#include "store/sqlite/wal_file.hpp"
 
 namespace clus::store {
 namespace {
@@ -96,24 +95,6 @@ std::string describe(sqlite3* database, int code, int system, const char* doing)
   if (path != nullptr) text += std::string(" in ") + path;
   return text;
 }
-
-// Tells the write-ahead log how long a commit lasts. The log of another VFS ignores it.
-class Committing {
- public:
-  explicit Committing(sqlite3* database) noexcept : database_(database) { tell(kWalCommitBegins); }
-  Committing(const Committing&) = delete;
-  Committing& operator=(const Committing&) = delete;
-  ~Committing() { tell(kWalCommitEnds); }
-
- private:
-  void tell(int code) const noexcept {
-    sqlite3_file* log = nullptr;
-    sqlite3_file_control(database_, nullptr, SQLITE_FCNTL_JOURNAL_POINTER, &log);
-    if (log && log->pMethods && log->pMethods->xFileControl) log->pMethods->xFileControl(log, code, nullptr);
-  }
-
-  sqlite3* const database_;
-};
 
 // In the order of locks the last one; no fork comes in between.
 #if defined(_WIN32)
@@ -277,7 +258,6 @@ Transaction::~Transaction() {
 
 void Transaction::commit() {
   try {
-    const Committing committing(database_.handle());
     Query(commit_).run();
   } catch (const Failure& failure) {
     const bool disk = failure.error == Error::WriteFault || failure.error == Error::ReadFault;

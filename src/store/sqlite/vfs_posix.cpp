@@ -2,7 +2,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <atomic>
 #include <cerrno>
 #include <cstdio>
@@ -11,7 +10,6 @@
 
 #include "store/sqlite/checkpoint_guard.hpp"
 #include "store/sqlite/vfs.hpp"
-#include "store/sqlite/wal_file.hpp"
 #include "store/sqlite/wal_index.hpp"
 
 namespace clus::store {
@@ -176,8 +174,7 @@ const sqlite3_io_methods kDatabaseMethods = {
 
 // SQLite tries to open for reading what it cannot make, and tells of that failure alone.
 int open_other(const char* path, sqlite3_file* file, int flags, int* opened) {
-  const int code = flags & SQLITE_OPEN_WAL ? open_wal_file(g_vfs.real, path, file, flags, opened)
-                                           : g_vfs.real->xOpen(g_vfs.real, path, file, flags, opened);
+  const int code = g_vfs.real->xOpen(g_vfs.real, path, file, flags, opened);
   if ((code & 0xFF) != SQLITE_CANTOPEN || path == nullptr || !(flags & SQLITE_OPEN_CREATE)) return code;
   const int probe = ::open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
   if (probe >= 0) ::close(probe);
@@ -216,7 +213,7 @@ void register_vfs() {
   std::snprintf(g_vfs.name, sizeof g_vfs.name, "clusapi-%p", static_cast<void*>(&g_vfs));
   g_vfs.zName = g_vfs.name;
   g_vfs.pNext = nullptr;
-  g_vfs.szOsFile = std::max(static_cast<int>(kFileFront) + real->szOsFile, wal_file_size(*real));
+  g_vfs.szOsFile = static_cast<int>(kFileFront) + real->szOsFile;
   g_vfs.xOpen = &open;
   sqlite3_vfs_register(&g_vfs, 0);
 }
