@@ -9,4 +9,4 @@ add_library(clus_store_etcd STATIC EXCLUDE_FROM_ALL
 set(shown ${PROJECT_BINARY_DIR}/layers/etcd)
 clus_expose(${CMAKE_CURRENT_SOURCE_DIR} ${shown}/store/etcd)
 target_include_directories(clus_store_etcd PUBLIC ${shown})
-target_link_libraries(clus_store_etcd PUBLIC clus_store clus_net PRIVATE deps::json deps::nghttp2 deps::protozero)
+target_link_libraries(clus_store_etcd PUBLIC clus_store clus_net PRIVATE deps::json deps::nghttp2 deps::openssl deps::protozero)

@@ -1,5 +1,7 @@
 #include "cim/subscription.hpp"
 
+#include "base/file_time.hpp"
+
 namespace clus::cim {
 namespace {
 
@@ -7,9 +9,7 @@ constexpr std::size_t kMostQueuedEvents = 10'000;
 
 std::uint64_t filetime_now() {
   using Ticks = std::chrono::duration<std::uint64_t, std::ratio<1, 10'000'000>>;
-  constexpr Ticks kFrom1601To1970 = std::chrono::seconds(11'644'473'600);
-  return (std::chrono::duration_cast<Ticks>(std::chrono::system_clock::now().time_since_epoch()) + kFrom1601To1970)
-      .count();
+  return file_time(0) + std::chrono::duration_cast<Ticks>(std::chrono::system_clock::now().time_since_epoch()).count();
 }
 
 }  // namespace

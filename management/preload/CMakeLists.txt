@@ -1,5 +1,5 @@
 # How `clusctl run` gives programs our libraries (preload.hpp) and a simulated computer (node/table.hpp, names_posix.c).
-# It is loaded into other programs, so it uses no other layer.
+# It is loaded into other programs, so it links no other layer.
 if(NOT WIN32)
   add_library(clusapi_preload MODULE
     lookup_posix.c names_posix.c power_command_posix.c power_posix.c resolver_posix.c sanitizer_posix.c
@@ -17,6 +17,8 @@ clus_layer(preload SOURCES files.cpp handle.cpp host_access.cpp image.cpp preloa
 add_library(clusapi_preload MODULE hooks.cpp wmi_watch.cpp
   node/computer.cpp node/hive.cpp node/host_keys.cpp node/key_information.cpp node/key_paths.cpp node/resolver.cpp
   node/servers.cpp node/service.cpp node/session.cpp node/shutdown_program.cpp node/table.cpp)
+clus_expose(${PROJECT_SOURCE_DIR}/src/base/file_time.hpp ${CMAKE_CURRENT_BINARY_DIR}/shown/base/file_time.hpp)
+target_include_directories(clusapi_preload PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/shown)
 target_link_libraries(clusapi_preload PRIVATE clus_preload clus_public deps::json)
 set_target_properties(clusapi_preload PROPERTIES PREFIX "")
 clus_windows_binary(clusapi_preload "Preloads the cluster libraries into child processes")

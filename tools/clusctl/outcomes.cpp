@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <cstdio>
 
+#include "base/file_time.hpp"
 #include "failure.hpp"
 #include "messages.hpp"
 #include "text.hpp"
@@ -37,9 +38,7 @@ bool judge_goal(HANDLE object, DWORD goal, bool is_online, bool has_failed) {
 }
 
 std::int64_t unix_ms_of(const FILETIME& time) {
-  constexpr std::int64_t kFrom1601To1970_ms = 11'644'473'600'000, kTicksInMs = 10'000;
-  const auto ticks = static_cast<std::int64_t>(std::uint64_t{time.dwHighDateTime} << 32U | time.dwLowDateTime);
-  return ticks / kTicksInMs - kFrom1601To1970_ms;
+  return clus::unix_ms_of_file_time(std::uint64_t{time.dwHighDateTime} << 32U | time.dwLowDateTime);
 }
 
 }  // namespace

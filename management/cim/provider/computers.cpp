@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "base/file_time.hpp"
 #include "cim/provider/calls.hpp"
 #include "cim/wql/path.hpp"
 #include "clusapi/resource_platform.h"
@@ -16,10 +17,7 @@ Facts status_of_computer(const std::string& host, Facts arguments = Facts::objec
   return test_request({}, "computer status", arguments);
 }
 
-std::string time_of_fact(const Facts& unix_ms) {
-  constexpr std::uint64_t kFrom1601_ms = 11'644'473'600'000, kTicksPerMs = 10'000;
-  return time_of_filetime((unix_ms.get<std::uint64_t>() + kFrom1601_ms) * kTicksPerMs);
-}
+std::string time_of_fact(const Facts& unix_ms) { return time_of_filetime(file_time(unix_ms.get<std::int64_t>())); }
 
 Facts members_of_computer_system(const Facts& status) {
   constexpr int kStandaloneServer = 2, kMemberServer = 3;

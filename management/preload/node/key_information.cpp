@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "base/file_time.hpp"
+
 namespace clus::preload::hive {
 namespace {
 
@@ -19,8 +21,7 @@ std::string ulongs(std::initializer_list<std::uint64_t> numbers) {
 }
 
 std::string file_time(std::int64_t ms) {
-  constexpr std::int64_t kFrom1601Ms = 11'644'473'600'000;
-  const auto ticks = static_cast<std::uint64_t>((ms + kFrom1601Ms) * 10'000);
+  const std::uint64_t ticks = clus::file_time(ms);
   return ulongs({ticks, ticks >> 32});
 }
 

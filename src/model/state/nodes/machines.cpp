@@ -66,11 +66,6 @@ std::string why_absent(const std::string& machine, const Presence& presence) {
   return "The machine " + machine + " does not respond. Start it and its clusnode daemon, and check its network.";
 }
 
-bool is_of_machines(Transaction& tx, const std::string& cluster_id) {
-  const auto cluster = tx.read(keys::cluster(cluster_id));
-  return cluster && cluster->number(value::kOfMachines) != 0;
-}
-
 void put_presence(Record& row, const Presence& presence) {
   put_text(row, value::kBoot, presence.boot_mark);
   put_text(row, kNodeShift, presence.shift ? presence.shift->id : std::string());

@@ -44,8 +44,6 @@ Result<Presence> find_presence(Context context, const std::string& machine);
 // Returns in words why a machine is not there, with the remedy.
 std::string why_absent(const std::string& machine, const Presence& presence);
 
-bool is_of_machines(Transaction& tx, const std::string& cluster_id);
-
 // The row of a node keeps the boot and the shift with which it is up. An empty id: it has no shift.
 void put_presence(Record& row, const Presence& presence);
 std::string shift_id_in(const Record& row);
