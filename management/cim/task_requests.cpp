@@ -10,6 +10,7 @@
 #include "tasks/storage_spaces.hpp"
 #include "tasks/validation.hpp"
 #include "tasks/virtual_machines.hpp"
+#include "tasks/waiting.hpp"
 #include "tasks/witness.hpp"
 
 namespace clus::tasks {
@@ -81,6 +82,16 @@ Json answer_validation(const Request& it) {
           {"summary", done.summary()}};
 }
 
+// The object is the caller's open handle, too.
+Json answer_wait(const Request& it) {
+  const std::shared_ptr<void> borrowed(std::bit_cast<void*>(it.arguments.at("object").get<std::intptr_t>()),
+                                       [](void*) {});
+  const Handle object(it.cluster().cluster(), static_cast<CLUSTER_CONTROL_OBJECT>(it.number("kind")), borrowed);
+  const auto limit = it.given("seconds") ? WaitLimit(std::chrono::seconds(it.number("seconds"))) : std::nullopt;
+  const Error outcome = (it.flag("rest") ? await_rest : await_outcome)(it.caller, object, it.number("goal"), limit);
+  return {{"code", outcome.code}, {"cause", outcome.cause}};
+}
+
 Json answer_fault_domains(const Request& it) {
   const FaultDomains tree(it.cluster());
   Json all = Json::array();
@@ -136,6 +147,7 @@ void perform_without_answer(const std::string& task, const Request& it) {
 Json perform_task(const std::string& task, const Request& it) {
   if (task == "cluster create") return answer_new_cluster(it);
   if (task == "validate") return answer_validation(it);
+  if (task == "wait") return answer_wait(it);
   if (task == "role add") return answer_new_role(it);
   if (task == "vm add")
     return add_virtual_machine(it.caller, it.cluster(),

@@ -16,6 +16,7 @@ class Handle {
   // Refers to a cluster that the caller closes.
   explicit Handle(HCLUSTER cluster);
 
+  CLUSTER_CONTROL_OBJECT kind() const { return kind_; }
   template <class Raw>
   Raw as() const {
     return static_cast<Raw>(raw_.get());

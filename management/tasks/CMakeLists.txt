@@ -13,5 +13,6 @@ clus_layer(tasks
     validation.cpp
     validation_tests.cpp
     virtual_machines.cpp
+    waiting.cpp
     witness.cpp
   USES clus_catalog clus_client deps::json)

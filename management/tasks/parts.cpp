@@ -33,24 +33,10 @@ std::string words_of(const Error& error) {
   return error.cause.empty() ? error_in_words(from_win32(error.code)) : error.cause;
 }
 
-// Microsoft's DLL tells no outcome, so there only `is_pending` counts.
-Error await_outcome(const Caller& caller, const Handle& object, DWORD goal, const std::function<bool()>& is_pending,
-                    std::optional<std::uint32_t> seconds = {}) {
-  Error outcome;
-  caller.wait_until([&] { return (outcome = outcome_of(object, goal)).code != ERROR_IO_PENDING && !is_pending(); },
-                    seconds);
-  return outcome.code == ERROR_IO_PENDING ? Error() : outcome;
-}
-
-bool is_group_pending(const Handle& group) {
-  if (CLUS_FIND_FUNCTION(ClusapiGetOutcome)) return outcome_of(group, CLUSAPI_GOAL_SETTLED).code == ERROR_IO_PENDING;
-  return client::group_state(group.group()).first == ClusterGroupPending;
-}
-
 void move_storage_to(const Caller& caller, const Handle& storage, const std::string& node) {
   check_started(CLUS_NEWER_FUNCTION(MoveClusterGroupEx2)(storage.group(), storage.open(CLUS_OBJECT_NODE, node).node(),
                                                          0, nullptr, 0, nullptr));
-  const Error outcome = await_outcome(caller, storage, CLUSAPI_GOAL_MOVED, [&] { return is_group_pending(storage); });
+  const Error outcome = await_rest(caller, storage, CLUSAPI_GOAL_MOVED);
   if (outcome.code == ERROR_SUCCESS) return;
   caller.refuse(Leniency{"incomplete-move"}, outcome.code, words_of(outcome),
                 "Handle the error of a role that stays on its node.", client::name_of_cluster(storage.cluster()));
@@ -179,23 +165,16 @@ void depend(const Handle& resource, const char* word, const std::vector<Handle>&
   if (!providers.empty()) check(SetClusterResourceDependencyExpression(resource.resource(), wide(expression).c_str()));
 }
 
-Error outcome_of(const Handle& object, DWORD goal) {
-  const auto ask = CLUS_FIND_FUNCTION(ClusapiGetOutcome);
-  const DWORD code = ask ? ask(object.as<HANDLE>(), goal) : ERROR_SUCCESS;
-  return code == ERROR_SUCCESS || code == ERROR_IO_PENDING ? Error{code} : client::error_of_call(code);
-}
-
 void wait_for_group(const Caller& caller, const Handle& group, DWORD goal, std::optional<std::uint32_t> seconds) {
-  const Error outcome = await_outcome(
-      caller, group, goal, [&] { return is_group_pending(group); }, seconds);
-  if (outcome.code != ERROR_SUCCESS && goal != CLUSAPI_GOAL_SETTLED) caller.warn(words_of(outcome));
+  const Error outcome =
+      await_rest(caller, group, goal, seconds ? WaitLimit(std::chrono::seconds(*seconds)) : WaitLimit());
+  if (outcome.code != ERROR_SUCCESS && outcome.code != ERROR_IO_PENDING && goal != CLUSAPI_GOAL_SETTLED)
+    caller.warn(words_of(outcome));
 }
 
 void wait_for_resource(const Caller& caller, const Handle& resource, DWORD goal) {
-  const Error outcome = await_outcome(caller, resource, goal, [&] {
-    return GetClusterResourceState(resource.resource(), nullptr, nullptr, nullptr, nullptr) >= ClusterResourcePending;
-  });
-  if (outcome.code != ERROR_SUCCESS) caller.warn(words_of(outcome));
+  if (const Error outcome = await_rest(caller, resource, goal); outcome.code != ERROR_SUCCESS)
+    caller.warn(words_of(outcome));
 }
 
 void start_group(const Caller& caller, const Handle& group, std::optional<std::uint32_t> seconds) {

@@ -2,7 +2,7 @@
 // The steps of which tasks are made: properties, groups, resources, and waiting for them.
 #include <map>
 
-#include "tasks/task.hpp"
+#include "tasks/waiting.hpp"
 
 namespace clus::tasks {
 
@@ -55,9 +55,6 @@ void wait_for_resource(const Caller& caller, const Handle& resource, DWORD goal)
 void start_group(const Caller& caller, const Handle& group, std::optional<std::uint32_t> seconds = {});
 void start_resource(const Caller& caller, const Handle& resource);
 void stop_resource(const Caller& caller, const Handle& resource);
-
-// Returns how far it has come: success, ERROR_IO_PENDING, or why it never will.
-Error outcome_of(const Handle& object, DWORD goal);
 
 // Stops it first.
 void delete_resource(const Caller& caller, const Handle& resource);

@@ -1,8 +1,6 @@
 #include "tasks/task.hpp"
 
-#include <chrono>
 #include <nlohmann/json.hpp>
-#include <thread>
 
 #include "base/guid.hpp"
 #include "client/test_session.hpp"
@@ -17,16 +15,6 @@ void Caller::warn(const std::string& text) const {
 void Caller::check_cancelled() const {
   if (is_cancelled && is_cancelled())
     raise({0, "The call was cancelled. The operation continues.", Error::Kind::Cancelled});
-}
-
-void Caller::wait_until(const std::function<bool()>& is_done, std::optional<std::uint32_t> seconds) const {
-  using namespace std::chrono_literals;
-  const auto began = std::chrono::steady_clock::now();
-  for (auto pause = 1ms; !is_done(); pause = std::min(2 * pause, 50ms)) {
-    check_cancelled();
-    if (seconds && std::chrono::steady_clock::now() - began >= std::chrono::seconds(*seconds)) return;
-    std::this_thread::sleep_for(pause);
-  }
 }
 
 void Caller::refuse(Leniency leniency, DWORD code, const std::string& reason, const std::string& remedy,

@@ -31,8 +31,6 @@ struct Caller {
 
   void warn(const std::string& text) const;
   void check_cancelled() const;
-  // Polls until it is done, or for so many seconds. 0 looks once.
-  void wait_until(const std::function<bool()>& is_done, std::optional<std::uint32_t> seconds = {}) const;
   // Fails in strict mode, and otherwise leaves a warning for the test's report. The remedy names no object.
   void refuse(Leniency leniency, DWORD code, const std::string& reason, const std::string& remedy,
               const std::string& cluster = {}) const;

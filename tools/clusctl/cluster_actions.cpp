@@ -66,9 +66,9 @@ int destroy_cluster(const Call& call) {
       if (failed.code != ERROR_INVALID_STATE) fail_to_open_cluster(failed, call.word(0));
     }
   }
-  const Cluster cluster = open_cluster(call.word(0));
+  const Handle cluster = open_cluster(call.word(0));
   const FromAnywhere anywhere;  // so that roles are no obstacle
-  check(DestroyCluster(cluster.get(), nullptr, nullptr, TRUE));
+  check(DestroyCluster(cluster.cluster(), nullptr, nullptr, TRUE));
   return kDone;
 }
 

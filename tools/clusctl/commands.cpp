@@ -372,7 +372,8 @@ std::vector<Command> resource_commands() {
        {resource, {"GROUP", Count::One, Kind::Group}},
        {},
        "Move a resource to another group",
-       "The resource's dependencies and dependents move with it.",
+       "The resource's dependencies and dependents move with it. If one of the two groups is Available Storage, "
+       "that group first moves to the node of the other.",
        move_resource},
       {"resource owners",
        {},

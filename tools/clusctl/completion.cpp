@@ -115,7 +115,7 @@ Words objects(const Before& before, std::optional<Kind> kind) {
     for (const auto& each : known_clusters()) names.push_back(each.name);
     return names;
   }
-  return names_of(open_cluster(before.cluster).get(), *kind);
+  return names_of(open_cluster(before.cluster).cluster(), *kind);
 }
 
 Words candidates(const Before& before, const std::string& last) {

@@ -15,15 +15,15 @@ void cause_fault_at_once(const Call& call, const char* operation, const Json& ar
     if (refused.code == ERROR_CLUSTER_NODE_NOT_FOUND && !arguments.contains("node")) throw;
     const bool has_hint = refused.code == ERROR_CLUSTER_NODE_NOT_FOUND;  // which tells more than the cause
     const Failure failed = has_hint ? failure_for(refused.code, nullptr) : refused;
-    const Cluster cluster = try_open_cluster(call.cluster);
-    if (cluster) fail_to_open(failed, cluster.get(), Kind::Node, call.word(0));
+    const auto cluster = try_open_cluster(call.cluster);
+    if (cluster) fail_to_open(failed, cluster->cluster(), Kind::Node, call.word(0));
     fail_to_open_cluster(failed, call.cluster);
   }
 }
 
 int wait_if_asked(const Call& call) {
   if (!call.has("--wait")) return kDone;
-  return finish_change(call, open_cluster(call.cluster).get(), ERROR_SUCCESS, {}, [] { return true; });
+  return finish_change(call, open_cluster(call.cluster).cluster(), ERROR_SUCCESS, {}, [] { return true; });
 }
 
 // A fault happens at once; what follows from it takes its time.

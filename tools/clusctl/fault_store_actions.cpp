@@ -18,7 +18,7 @@ using clus::faults::Fault;
 
 std::string first_unknown_node(HCLUSTER cluster, const Fault& fault) {
   for (const std::string& name : fault.nodes)
-    if (!Node(OpenClusterNode(cluster, wide(name).c_str()))) return name;
+    if (!open_if_possible(cluster, Kind::Node, name)) return name;
   return {};
 }
 
@@ -31,10 +31,10 @@ std::string first_unknown_node(HCLUSTER cluster, const Fault& fault) {
   }
   for (const Kind kind : {Kind::Resource, Kind::Type, Kind::Interface, Kind::Network, Kind::Node}) {
     if (failed.code != info(kind).not_found) continue;
-    const Cluster cluster = try_open_cluster(call.cluster);
+    const auto cluster = try_open_cluster(call.cluster);
     if (!cluster) break;
-    const std::string name = kind == Kind::Node ? first_unknown_node(cluster.get(), fault) : fault.name;
-    fail_to_open(failed, cluster.get(), kind, name);
+    const std::string name = kind == Kind::Node ? first_unknown_node(cluster->cluster(), fault) : fault.name;
+    fail_to_open(failed, cluster->cluster(), kind, name);
   }
   fail_to_open_cluster(failed, call.cluster);
 }
@@ -62,7 +62,7 @@ int finish_faults(const Call& call, const std::vector<Fault>& changed) {
   const auto acts_at_once = [](const Fault& fault) { return clus::faults::takes_down(fault.kind); };
   if (!call.has("--wait") || std::none_of(changed.begin(), changed.end(), acts_at_once)) return kDone;
   std::fflush(stdout);
-  return finish_change(call, open_cluster(call.cluster).get(), ERROR_SUCCESS, {}, [] { return true; });
+  return finish_change(call, open_cluster(call.cluster).cluster(), ERROR_SUCCESS, {}, [] { return true; });
 }
 
 }  // namespace

@@ -74,17 +74,18 @@ tasks::Caller reporting_caller(PCLUSTER_SETUP_PROGRESS_CALLBACK report, void* ar
 std::vector<std::string> unfinished_parts(HCLUSTER cluster, const std::vector<tasks::SetupProblem>& problems) {
   std::vector<std::string> parts;
   for (const std::string& name : names_of(cluster, Kind::Node)) {
-    const CLUSTER_NODE_STATE state = GetClusterNodeState(open_node(cluster, name).get());
+    const CLUSTER_NODE_STATE state = GetClusterNodeState(open_node(cluster, name).node());
     if (state != ClusterNodeUp) parts.push_back("node " + name + " is " + state_name(state));
   }
   for (const auto& [phase, name, status] : problems) {
     if (phase != ClusterSetupPhaseCreateIPAddressResources && phase != ClusterSetupPhaseCreateNetworkName) continue;
-    const Resource resource(OpenClusterResource(cluster, wide(name).c_str()));
+    const auto resource = open_if_possible(cluster, Kind::Resource, name);
     if (!resource) {
       parts.push_back("resource \"" + name + "\" is missing");
       continue;
     }
-    const CLUSTER_RESOURCE_STATE state = GetClusterResourceState(resource.get(), nullptr, nullptr, nullptr, nullptr);
+    const CLUSTER_RESOURCE_STATE state =
+        GetClusterResourceState(resource->resource(), nullptr, nullptr, nullptr, nullptr);
     if (state != ClusterResourceOnline) parts.push_back("resource \"" + name + "\" is " + state_name(state));
   }
   return parts;

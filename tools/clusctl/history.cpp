@@ -2,7 +2,7 @@
 #include <cstdio>
 
 #include "actions.hpp"
-#include "outcomes.hpp"
+#include "explanations.hpp"
 #include "print.hpp"
 #include "session.hpp"
 #include "text.hpp"

@@ -5,22 +5,22 @@
 #include "clusters.hpp"
 #include "failure.hpp"
 #include "forming.hpp"
-#include "outcomes.hpp"
 #include "session.hpp"
+#include "tasks/waiting.hpp"
 #include "text.hpp"
 
 namespace clusctl {
 
 int add_node(const Call& call) {
-  const Cluster cluster = open_cluster(call.cluster);
-  join_node(cluster.get(), call.word(0), defaults_asked_for(call));
+  const Handle cluster = open_cluster(call.cluster);
+  join_node(cluster.cluster(), call.word(0), defaults_asked_for(call));
   return kDone;
 }
 
 int evict_node(const Call& call) {
-  const Cluster cluster = open_cluster(call.cluster);
+  const Handle cluster = open_cluster(call.cluster);
   const std::string name = call.word(0);
-  const DWORD result = EvictClusterNode(open_node(cluster.get(), name).get());
+  const DWORD result = EvictClusterNode(open_node(cluster.cluster(), name).node());
   if (result != ERROR_CLUSTER_EVICT_WITHOUT_CLEANUP) {
     check(result);
     return kDone;
@@ -38,19 +38,19 @@ int evict_node(const Call& call) {
 }
 
 int pause_node(const Call& call) {
-  const Cluster cluster = open_cluster(call.cluster);
-  const Node node = open_node(cluster.get(), call.word(0));
-  const DWORD result = PauseClusterNodeEx(node.get(), call.has("--drain"),
+  const Handle cluster = open_cluster(call.cluster);
+  const Handle node = open_node(cluster.cluster(), call.word(0));
+  const DWORD result = PauseClusterNodeEx(node.node(), call.has("--drain"),
                                           CLUSAPI_NODE_PAUSE_REMAIN_ON_PAUSED_NODE_ON_MOVE_ERROR, nullptr);
-  return finish_change(call, cluster.get(), result, {},
-                       [&] { return !call.has("--drain") || has_left(node.get(), CLUSAPI_GOAL_DRAINED); });
+  return finish_change(call, cluster.cluster(), result, {},
+                       [&] { return !call.has("--drain") || clus::tasks::has_reached(node, CLUSAPI_GOAL_DRAINED); });
 }
 
 int resume_node(const Call& call) {
-  const Cluster cluster = open_cluster(call.cluster);
-  const Node node = open_node(cluster.get(), call.word(0));
+  const Handle cluster = open_cluster(call.cluster);
+  const Handle node = open_node(cluster.cluster(), call.word(0));
   const auto failback = call.has("--failback") ? FailbackGroupsPerPolicy : DoNotFailbackGroups;
-  return finish_change(call, cluster.get(), ResumeClusterNodeEx(node.get(), failback, 0), {}, [] { return true; });
+  return finish_change(call, cluster.cluster(), ResumeClusterNodeEx(node.node(), failback, 0), {}, [] { return true; });
 }
 
 }  // namespace clusctl

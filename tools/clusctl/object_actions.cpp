@@ -73,8 +73,8 @@ std::optional<WORD> stated_format(const Call& call) {
 }  // namespace
 
 int list_objects(const Call& call) {
-  const Cluster cluster = open_cluster(call.cluster);
-  const Json objects = read_objects(cluster.get(), call.command->kind);
+  const Handle cluster = open_cluster(call.cluster);
+  const Json objects = read_objects(cluster.cluster(), call.command->kind);
   if (call.has("--json"))
     print_json(objects);
   else
@@ -83,8 +83,8 @@ int list_objects(const Call& call) {
 }
 
 int show_object(const Call& call) {
-  const Cluster cluster = open_cluster(call.cluster);
-  const Json object = read_object(cluster.get(), call.command->kind, call.word(0));
+  const Handle cluster = open_cluster(call.cluster);
+  const Json object = read_object(cluster.cluster(), call.command->kind, call.word(0));
   if (call.has("--json"))
     print_json(object);
   else
@@ -93,9 +93,9 @@ int show_object(const Call& call) {
 }
 
 int get_properties(const Call& call) {
-  const Cluster cluster = open_cluster(call.cluster);
+  const Handle cluster = open_cluster(call.cluster);
   const std::vector<Property> all =
-      read_properties(Target(cluster.get(), call.command->kind, object_name(call)), which(call));
+      read_properties(Target(cluster.cluster(), call.command->kind, object_name(call)), which(call));
   const std::vector<std::string> names = behind_name(call);
   std::vector<Property> wanted;
   for (const auto& name : names) wanted.push_back(find(all, name));
@@ -111,28 +111,28 @@ int get_properties(const Call& call) {
 
 int set_properties(const Call& call) {
   const std::optional<WORD> format = stated_format(call);
-  const Cluster cluster = open_cluster(call.cluster);
-  const Target target(cluster.get(), call.command->kind, object_name(call));
+  const Handle cluster = open_cluster(call.cluster);
+  const Target target(cluster.cluster(), call.command->kind, object_name(call));
   if (!set_properties(target, which(call), behind_name(call), format)) tell_stored();
   return kDone;
 }
 
 int rename_object(const Call& call) {
-  const Cluster cluster = open_cluster(call.cluster);
+  const Handle cluster = open_cluster(call.cluster);
   const Wide name = wide(call.words.back());
   DWORD result = ERROR_SUCCESS;
   switch (call.command->kind) {
     case Kind::Group:
-      result = SetClusterGroupName(open_group(cluster.get(), call.word(0)).get(), name.c_str());
+      result = SetClusterGroupName(open_group(cluster.cluster(), call.word(0)).group(), name.c_str());
       break;
     case Kind::Resource:
-      result = SetClusterResourceName(open_resource(cluster.get(), call.word(0)).get(), name.c_str());
+      result = SetClusterResourceName(open_resource(cluster.cluster(), call.word(0)).resource(), name.c_str());
       break;
     case Kind::Network:
-      result = SetClusterNetworkName(open_network(cluster.get(), call.word(0)).get(), name.c_str());
+      result = SetClusterNetworkName(open_network(cluster.cluster(), call.word(0)).as<HNETWORK>(), name.c_str());
       break;
     default:
-      result = SetClusterName(cluster.get(), name.c_str());
+      result = SetClusterName(cluster.cluster(), name.c_str());
   }
   if (result == ERROR_RESOURCE_PROPERTIES_STORED)
     tell_stored();

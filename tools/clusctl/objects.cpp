@@ -36,16 +36,6 @@ bool is_id_in_braces(const std::string& word) {
          word.find_first_not_of("0123456789abcdefABCDEF-", 1) == word.size() - 1;
 }
 
-template <class Handle, class Open>
-Handle open_object(HCLUSTER cluster, Kind kind, const std::string& name, Open open) {
-  Handle handle(open(cluster, wide(name).c_str()));
-  if (handle) return handle;
-  Failure failed = failure(GetLastError());
-  if (is_id_in_braces(name)) handle.reset(open(cluster, wide(name.substr(1, name.size() - 2)).c_str()));
-  if (!handle) fail_to_open(std::move(failed), cluster, kind, name);
-  return handle;
-}
-
 // The cause of such a failure names the clusters that there are.
 std::string hint_for_cluster(DWORD code, const std::string& name) {
   std::vector<std::string> names;
@@ -88,47 +78,48 @@ void fail_to_open_cluster(Failure failed, const std::string& name) {
   throw Failure(std::move(failed));
 }
 
-Cluster try_open_cluster(const std::string& name, Failure* failed) {
-  try {
-    const FromAnywhere anywhere;
-    Cluster cluster(OpenCluster(name.empty() ? nullptr : wide(name).c_str()));
-    if (!cluster) throw failure(GetLastError());
-    return cluster;
-  } catch (const Failure& refused) {
-    if (failed != nullptr) *failed = refused;
-    return {};
-  }
+std::optional<Handle> try_open_cluster(const std::string& name, Failure* failed) try {
+  const FromAnywhere anywhere;
+  return Handle(nullptr, CLUS_OBJECT_CLUSTER, name);
+} catch (const Failure& refused) {
+  if (failed != nullptr) *failed = refused;
+  return std::nullopt;
 }
 
-Cluster open_cluster(const std::string& name) {
+Handle open_cluster(const std::string& name) {
   Failure failed{};
-  Cluster cluster = try_open_cluster(name, &failed);
+  auto cluster = try_open_cluster(name, &failed);
   if (!cluster) fail_to_open_cluster(std::move(failed), name);
-  return cluster;
+  return *std::move(cluster);
 }
 
-Node open_node(HCLUSTER cluster, const std::string& name) {
-  return open_object<Node>(cluster, Kind::Node, name, OpenClusterNode);
+std::optional<Handle> open_if_possible(HCLUSTER cluster, Kind kind, const std::string& name) try {
+  return Handle(cluster, info(kind).controlled, name);
+} catch (const Failure&) {
+  return std::nullopt;
 }
 
-Group open_group(HCLUSTER cluster, const std::string& name) {
-  return open_object<Group>(cluster, Kind::Group, name, OpenClusterGroup);
+Handle open_object(HCLUSTER cluster, Kind kind, const std::string& name) try {
+  if (kind == Kind::Cluster) return Handle(cluster);
+  Handle object(cluster, info(kind).controlled, name);
+  if (kind == Kind::Type) check(object.send(CLCTL_UNKNOWN, {}));  // no function opens one
+  return object;
+} catch (const Failure& failed) {
+  if (kind != Kind::Type && is_id_in_braces(name))
+    if (auto by_id = open_if_possible(cluster, kind, name.substr(1, name.size() - 2))) return *std::move(by_id);
+  fail_to_open(failed, cluster, kind, name);
 }
 
-Resource open_resource(HCLUSTER cluster, const std::string& name) {
-  return open_object<Resource>(cluster, Kind::Resource, name, OpenClusterResource);
-}
+Handle open_node(HCLUSTER cluster, const std::string& name) { return open_object(cluster, Kind::Node, name); }
 
-Network open_network(HCLUSTER cluster, const std::string& name) {
-  return open_object<Network>(cluster, Kind::Network, name, OpenClusterNetwork);
-}
+Handle open_group(HCLUSTER cluster, const std::string& name) { return open_object(cluster, Kind::Group, name); }
 
-Interface open_interface(HCLUSTER cluster, const std::string& name) {
-  return open_object<Interface>(cluster, Kind::Interface, name, OpenClusterNetInterface);
-}
+Handle open_resource(HCLUSTER cluster, const std::string& name) { return open_object(cluster, Kind::Resource, name); }
 
-std::vector<std::string> names_of(HCLUSTER cluster, Kind kind) {
-  return take_names(ClusterOpenEnum(cluster, info(kind).listed), ClusterEnum, ClusterCloseEnum);
-}
+Handle open_network(HCLUSTER cluster, const std::string& name) { return open_object(cluster, Kind::Network, name); }
+
+Handle open_interface(HCLUSTER cluster, const std::string& name) { return open_object(cluster, Kind::Interface, name); }
+
+std::vector<std::string> names_of(HCLUSTER cluster, Kind kind) { return Handle(cluster).list(info(kind).listed); }
 
 }  // namespace clusctl

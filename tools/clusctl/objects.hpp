@@ -1,48 +1,42 @@
 #pragma once
-// The objects of a cluster, opened by name through the public API.
-#include <memory>
+// Opens the objects that a user names. The handles are the client's; this adds the hints for a wrong name.
+#include <optional>
 #include <string>
 #include <vector>
 
-#include "clusapi.h"
+#include "client/handle.hpp"
 #include "failure.hpp"
 
 namespace clusctl {
 
-enum class Kind { Cluster, Node, Group, Resource, Type, Network, Interface };
+using clus::client::Handle, clus::client::owned;
 
-template <class Handle, auto kClose>
-struct Closer {
-  using pointer = Handle;
-  void operator()(Handle handle) const { kClose(handle); }
-};
-using Cluster = std::unique_ptr<HCLUSTER, Closer<HCLUSTER, CloseCluster>>;
-using Node = std::unique_ptr<HNODE, Closer<HNODE, CloseClusterNode>>;
-using Group = std::unique_ptr<HGROUP, Closer<HGROUP, CloseClusterGroup>>;
-using Resource = std::unique_ptr<HRESOURCE, Closer<HRESOURCE, CloseClusterResource>>;
-using Network = std::unique_ptr<HNETWORK, Closer<HNETWORK, CloseClusterNetwork>>;
-using Interface = std::unique_ptr<HNETINTERFACE, Closer<HNETINTERFACE, CloseClusterNetInterface>>;
+enum class Kind { Cluster, Node, Group, Resource, Type, Network, Interface };
 
 struct KindInfo {
   const char *noun, *nouns;  // as people say
   DWORD listed;              // CLUSTER_ENUM; 0: there is one of it
-  DWORD controlled;          // CLUS_OBJECT_TYPE of its control codes
-  DWORD not_found;           // with which opening ends
+  CLUSTER_CONTROL_OBJECT controlled;
+  DWORD not_found;  // with which opening ends
 };
 const KindInfo& info(Kind kind);
 
 // An empty name: the cluster of this computer. A failure says how to name one, or which one may have been meant.
-Cluster open_cluster(const std::string& name);
+Handle open_cluster(const std::string& name);
 
-// Returns null instead, and the failure without a hint.
-Cluster try_open_cluster(const std::string& name, Failure* failed = nullptr);
+// Returns nothing instead, and the failure without a hint.
+std::optional<Handle> try_open_cluster(const std::string& name, Failure* failed = nullptr);
 
 // A failure says which objects there are, or which one may have been meant.
-Node open_node(HCLUSTER cluster, const std::string& name);
-Group open_group(HCLUSTER cluster, const std::string& name);
-Resource open_resource(HCLUSTER cluster, const std::string& name);
-Network open_network(HCLUSTER cluster, const std::string& name);
-Interface open_interface(HCLUSTER cluster, const std::string& name);
+Handle open_object(HCLUSTER cluster, Kind kind, const std::string& name);
+Handle open_node(HCLUSTER cluster, const std::string& name);
+Handle open_group(HCLUSTER cluster, const std::string& name);
+Handle open_resource(HCLUSTER cluster, const std::string& name);
+Handle open_network(HCLUSTER cluster, const std::string& name);
+Handle open_interface(HCLUSTER cluster, const std::string& name);
+
+// Returns nothing after any failure.
+std::optional<Handle> open_if_possible(HCLUSTER cluster, Kind kind, const std::string& name);
 
 // What there is of a kind, by name.
 std::vector<std::string> names_of(HCLUSTER cluster, Kind kind);

@@ -21,24 +21,7 @@ namespace clusctl {
 
 // ---- opening --------------------------------------------------------------------------------------------------------
 
-namespace {
-
-clus::client::Handle open_named(HCLUSTER cluster, Kind kind, const std::string& name) {
-  const auto object = static_cast<CLUSTER_CONTROL_OBJECT>(info(kind).controlled);
-  if (kind == Kind::Cluster) return clus::client::Handle(cluster);
-  if (kind == Kind::Node) return {cluster, object, open_node(cluster, name)};
-  if (kind == Kind::Group) return {cluster, object, open_group(cluster, name)};
-  if (kind == Kind::Resource) return {cluster, object, open_resource(cluster, name)};
-  if (kind == Kind::Network) return {cluster, object, open_network(cluster, name)};
-  if (kind == Kind::Interface) return {cluster, object, open_interface(cluster, name)};
-  clus::client::Handle type(cluster, object, name);
-  if (const DWORD result = type.send(CLCTL_UNKNOWN, {})) fail_to_open(failure(result), cluster, kind, name);
-  return type;
-}
-
-}  // namespace
-
-Target::Target(HCLUSTER cluster, Kind kind, const std::string& name) : Handle(open_named(cluster, kind, name)) {}
+Target::Target(HCLUSTER cluster, Kind kind, const std::string& name) : Handle(open_object(cluster, kind, name)) {}
 
 // ---- reading --------------------------------------------------------------------------------------------------------
 

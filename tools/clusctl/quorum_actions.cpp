@@ -13,8 +13,8 @@
 namespace clusctl {
 
 int show_quorum(const Call& call) {
-  const Cluster cluster = open_cluster(call.cluster);
-  const Json quorum = read_quorum(cluster.get());
+  const Handle cluster = open_cluster(call.cluster);
+  const Json quorum = read_quorum(cluster.cluster());
   if (call.has("--json")) {
     print_json(quorum);
     return kDone;
@@ -36,14 +36,14 @@ int set_witness(const Call& call) {
     throw WrongUsage{"give one of RESOURCE, --share and --cloud", call.command->words};
   if (call.words.empty() && (call.has("--path") || call.has("--only")))
     throw WrongUsage{"--path and --only need RESOURCE", call.command->words};
-  const Cluster cluster = open_cluster(call.cluster);
+  const Handle cluster = open_cluster(call.cluster);
   tasks::WitnessRequest request{WitnessKind::Resource, call.word(0), call.text("--path"), call.has("--only"),
                                 defaults_asked_for(call)};
   if (call.has("--share")) request = {WitnessKind::FileShare, call.text("--share")};
   if (call.has("--cloud")) request = {WitnessKind::Cloud, call.text("--cloud")};
-  if (!call.words.empty()) request.target = Target(cluster.get(), Kind::Resource, call.word(0)).id();
+  if (!call.words.empty()) request.target = Target(cluster.cluster(), Kind::Resource, call.word(0)).id();
   try {
-    tasks::set_witness(task_caller(), tasks::Handle(cluster.get()), request);
+    tasks::set_witness(task_caller(), cluster, request);
   } catch (Failure& failed) {
     if (failed.code == ERROR_RESOURCE_NOT_ONLINE)
       failed.hint = waiting_command(call, "resource online") + " brings it online.";
@@ -53,8 +53,7 @@ int set_witness(const Call& call) {
 }
 
 int set_majority(const Call& call) {
-  tasks::set_witness(task_caller(), tasks::Handle(open_cluster(call.cluster).get()),
-                     {.defaults = defaults_asked_for(call)});
+  tasks::set_witness(task_caller(), open_cluster(call.cluster), {.defaults = defaults_asked_for(call)});
   return kDone;
 }
 

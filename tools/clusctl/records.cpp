@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "clusters.hpp"
+#include "explanations.hpp"
 #include "failure.hpp"
-#include "outcomes.hpp"
 #include "properties.hpp"
 #include "relations.hpp"
 #include "session.hpp"
@@ -68,14 +68,13 @@ struct Named {
 };
 
 Json read_node(HCLUSTER cluster, const Named& named) {
-  const Node node(OpenClusterNode(cluster, wide(named.name).c_str()));
-  if (!node) check(GetLastError());
+  const Handle node(cluster, CLUS_OBJECT_NODE, named.name);
   std::string id;
-  check(read_text(id, [&](WCHAR* buffer, DWORD* cch) { return GetClusterNodeId(node.get(), buffer, cch); }));
-  const CLUSTER_NODE_STATE state = GetClusterNodeState(node.get());
+  check(read_text(id, [&](WCHAR* buffer, DWORD* cch) { return GetClusterNodeId(node.node(), buffer, cch); }));
+  const CLUSTER_NODE_STATE state = GetClusterNodeState(node.node());
   if (state == ClusterNodeStateUnknown) check(GetLastError());
   const auto properties = read_only_properties(CLUSCTL_NODE_GET_RO_COMMON_PROPERTIES, [&](DWORD code, auto... out) {
-    return ClusterNodeControl(node.get(), nullptr, code, nullptr, 0, out...);
+    return ClusterNodeControl(node.node(), nullptr, code, nullptr, 0, out...);
   });
   Json record = {
       {"name", named.name}, {"id", id}, {"state", state_name(state)}, {"vote", property(properties, "DynamicWeight")}};
@@ -164,21 +163,19 @@ void add_explanations(Json& record, HANDLE object) {
 Json read_type(HCLUSTER, const Named& named) { return Json::object({{"name", named.name}}); }
 
 Json read_network(HCLUSTER cluster, const Named& named) {
-  const Network network(OpenClusterNetwork(cluster, wide(named.name).c_str()));
-  if (!network) check(GetLastError());
-  const CLUSTER_NETWORK_STATE state = GetClusterNetworkState(network.get());
+  const Handle network(cluster, CLUS_OBJECT_NETWORK, named.name);
+  const CLUSTER_NETWORK_STATE state = GetClusterNetworkState(network.as<HNETWORK>());
   if (state == ClusterNetworkStateUnknown) check(GetLastError());
   return {{"name", named.name}, {"id", named.id}, {"state", state_name(state)}};
 }
 
 Json read_interface(HCLUSTER cluster, const Named& named) {
-  const Interface adapter(OpenClusterNetInterface(cluster, wide(named.name).c_str()));
-  if (!adapter) check(GetLastError());
-  const CLUSTER_NETINTERFACE_STATE state = GetClusterNetInterfaceState(adapter.get());
+  const Handle adapter(cluster, CLUS_OBJECT_NETINTERFACE, named.name);
+  const CLUSTER_NETINTERFACE_STATE state = GetClusterNetInterfaceState(adapter.as<HNETINTERFACE>());
   if (state == ClusterNetInterfaceStateUnknown) check(GetLastError());
   const auto properties =
       read_only_properties(CLUSCTL_NETINTERFACE_GET_RO_COMMON_PROPERTIES, [&](DWORD code, auto... out) {
-        return ClusterNetInterfaceControl(adapter.get(), nullptr, code, nullptr, 0, out...);
+        return ClusterNetInterfaceControl(adapter.as<HNETINTERFACE>(), nullptr, code, nullptr, 0, out...);
       });
   return {{"name", named.name},
           {"id", named.id},
@@ -201,9 +198,7 @@ void append_unless_gone(Json& all, Read read) {
 
 template <class Read>
 Json read_plain(HCLUSTER cluster, Kind kind, Read read) {
-  const std::unique_ptr<HCLUSENUMEX, Closer<HCLUSENUMEX, ClusterCloseEnumEx>> list(
-      ClusterOpenEnumEx(cluster, info(kind).listed, nullptr));
-  if (!list) check(GetLastError());
+  const auto list = owned(ClusterOpenEnumEx(cluster, info(kind).listed, nullptr), ClusterCloseEnumEx);
   Json all = Json::array();
   ItemBuffer<CLUSTER_ENUM_ITEM> item;
   DWORD index = 0, result = ERROR_SUCCESS;
@@ -216,9 +211,7 @@ Json read_plain(HCLUSTER cluster, Kind kind, Read read) {
 }
 
 Json read_groups(HCLUSTER cluster) {
-  const std::unique_ptr<HGROUPENUMEX, Closer<HGROUPENUMEX, ClusterGroupCloseEnumEx>> list(
-      ClusterGroupOpenEnumEx(cluster, nullptr, 0, nullptr, 0, 0));
-  if (!list) check(GetLastError());
+  const auto list = owned(ClusterGroupOpenEnumEx(cluster, nullptr, 0, nullptr, 0, 0), ClusterGroupCloseEnumEx);
   Json all = Json::array();
   ItemBuffer<CLUSTER_GROUP_ENUM_ITEM> item;
   DWORD index = 0, result = ERROR_SUCCESS;
@@ -234,18 +227,16 @@ Json read_groups(HCLUSTER cluster) {
 }
 
 Json read_listed_resource(HCLUSTER cluster, const CLUSTER_RESOURCE_ENUM_ITEM& item) {
-  const Resource resource(OpenClusterResource(cluster, item.lpszId));
-  if (!resource) check(GetLastError());
+  const Handle resource(cluster, CLUS_OBJECT_RESOURCE, narrow(item.lpszId));
   const Json type = property(decode_properties(item.pRoProperties, item.cbRoProperties, true), "Type");
   return read_resource({narrow(item.lpszName), narrow(item.lpszId)}, narrow(item.lpszOwnerGroupName),
-                       type.is_string() ? type.get<std::string>() : std::string(), resource.get());
+                       type.is_string() ? type.get<std::string>() : std::string(), resource.resource());
 }
 
 Json read_resources(HCLUSTER cluster) {
   const Wide type = multi_text(CLUSAPI_TEXT("Type"));
-  const std::unique_ptr<HRESENUMEX, Closer<HRESENUMEX, ClusterResourceCloseEnumEx>> list(
-      ClusterResourceOpenEnumEx(cluster, nullptr, 0, type.data(), size_of(type), 0));
-  if (!list) check(GetLastError());
+  const auto list =
+      owned(ClusterResourceOpenEnumEx(cluster, nullptr, 0, type.data(), size_of(type), 0), ClusterResourceCloseEnumEx);
   Json all = Json::array();
   ItemBuffer<CLUSTER_RESOURCE_ENUM_ITEM> item;
   DWORD index = 0, result = ERROR_SUCCESS;

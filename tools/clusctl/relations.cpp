@@ -4,10 +4,10 @@ namespace clusctl {
 namespace {
 
 std::string resource_name(HCLUSTER cluster, const std::string& id) {
-  const Resource resource(OpenClusterResource(cluster, wide(id).c_str()));
+  const auto resource = open_if_possible(cluster, Kind::Resource, id);
   if (!resource) return id;
   Wide name(512, 0);  // twice the longest
-  const DWORD result = ClusterResourceControl(resource.get(), nullptr, CLUSCTL_RESOURCE_GET_NAME, nullptr, 0,
+  const DWORD result = ClusterResourceControl(resource->resource(), nullptr, CLUSCTL_RESOURCE_GET_NAME, nullptr, 0,
                                               name.data(), static_cast<DWORD>(name.size() * sizeof(WCHAR)), nullptr);
   return result == ERROR_SUCCESS ? narrow(name.c_str()) : id;
 }

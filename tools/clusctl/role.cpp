@@ -100,11 +100,10 @@ std::vector<Option> with_role_options(std::vector<Option> options) {
 
 int create_group(const Call& call) {
   tasks::RoleRequest role = role_asked_for(call);
-  const Cluster opened = open_cluster(call.cluster);
-  const tasks::Handle cluster(opened.get());
+  const Handle cluster = open_cluster(call.cluster);
   for (const std::string& each : role.preferred_owners)
-    open_node(opened.get(), each);  // with hints, and before anything is made
-  for (std::string& each : role.disks) each = Target(opened.get(), Kind::Resource, each).id();
+    open_node(cluster.cluster(), each);  // with hints, and before anything is made
+  for (std::string& each : role.disks) each = Target(cluster.cluster(), Kind::Resource, each).id();
   const bool has_existed = cluster.try_open(CLUS_OBJECT_GROUP, role.name).has_value();
   try {
     if (role.kind != ClusGroupTypeVirtualMachine)
@@ -113,7 +112,7 @@ int create_group(const Call& call) {
       tasks::set_preferred_owners(tasks::add_virtual_machine(task_caller(), cluster, {role.name}),
                                   role.preferred_owners);
   } catch (Failure& failed) {
-    if (!has_existed && role.disks.empty() && Group(OpenClusterGroup(opened.get(), wide(role.name).c_str())))
+    if (!has_existed && role.disks.empty() && open_if_possible(cluster.cluster(), Kind::Group, role.name))
       failed.hint = "The group is incomplete. Delete it: clusctl group delete --force " + for_shell(role.name);
     throw;
   }

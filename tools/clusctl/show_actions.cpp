@@ -36,8 +36,8 @@ void tell_of_others(const std::string& shown) {
 int show_all(const Call& call) {
   Json all;
   try {
-    const Cluster cluster = open_cluster(call.cluster);
-    all = read_all(cluster.get());
+    const Handle cluster = open_cluster(call.cluster);
+    all = read_all(cluster.cluster());
   } catch (const Failure&) {
     if (!cluster_without_quorum(call.cluster).empty()) print(call, read_all_without_quorum(call.cluster));
     throw;
@@ -53,16 +53,16 @@ int watch(const Call& call) {
   options.count = call.number("--count", 0);
   options.limited = call.has("--timeout");
   options.timeout_ms = call.number("--timeout", 0);
-  const Cluster cluster = open_cluster(call.cluster);
+  const Handle cluster = open_cluster(call.cluster);
   DWORD error = ERROR_SUCCESS;
-  const WatchEnd end = watch_cluster(cluster.get(), &options, &error);
+  const WatchEnd end = watch_cluster(cluster.cluster(), &options, &error);
   if (end == WatchFailed) throw failure(error);
   return end;
 }
 
 int dump(const Call& call) {
-  const Cluster cluster = open_cluster(call.cluster);
-  check(dump_registry(cluster.get(), call.words.empty() ? nullptr : call.words.front().c_str()));
+  const Handle cluster = open_cluster(call.cluster);
+  check(dump_registry(cluster.cluster(), call.words.empty() ? nullptr : call.words.front().c_str()));
   return kDone;
 }
 

@@ -42,9 +42,9 @@ int validate_cluster(const Call& call) {
       print_table({{"Category", "category"}, {"Test", "name"}, {"Description", "description"}}, all);
     return kDone;
   }
-  const Cluster cluster = request.nodes.empty() || !call.cluster.empty() ? open_cluster(call.cluster) : Cluster();
-  const tasks::Validation done =
-      tasks::validate(task_caller(), cluster ? std::optional(tasks::Handle(cluster.get())) : std::nullopt, request);
+  const auto cluster =
+      request.nodes.empty() || !call.cluster.empty() ? std::optional(open_cluster(call.cluster)) : std::nullopt;
+  const tasks::Validation done = tasks::validate(task_caller(), cluster, request);
   for (const std::string& each : done.unexamined) warn(each);
   if (call.has("--json"))
     print_json({{"nodes", done.nodes}, {"verdict", done.verdict()}, {"tests", records_of_tests(done.results)}});

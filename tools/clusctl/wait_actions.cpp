@@ -72,13 +72,13 @@ bool is_reached_without_quorum(const Call& call) {
 
 // Keeps the cluster open, and outlasts a loss of its quorum.
 int wait_in_cluster(const Call& call, const std::function<std::string(HCLUSTER)>& obstacle) {
-  Cluster cluster;
+  std::optional<Handle> cluster;
   bool may_retry = true;  // the quorum may have come back between a failure and the look at its reason
   return wait_while(call, [&]() -> std::string {
     for (;;) {
       try {
         if (!cluster) cluster = open_cluster(call.cluster);
-        std::string found = obstacle(cluster.get());
+        std::string found = obstacle(cluster->cluster());
         may_retry = true;
         return found;
       } catch (const Failure& failed) {

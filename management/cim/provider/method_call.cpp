@@ -1,6 +1,6 @@
 #include "cim/provider/method_call.hpp"
 
-#include <thread>
+#include "tasks/waiting.hpp"
 
 namespace clus::cim {
 
@@ -57,21 +57,17 @@ const MethodCall& MethodCall::need(const char* parameter) const {
   return *this;
 }
 
-void MethodCall::await(DWORD code, HANDLE object, DWORD goal) const {
-  using namespace std::chrono;
+void MethodCall::await(DWORD code, const Handle& object, DWORD goal) const {
   if ((!check_started(code) && goal != CLUSAPI_GOAL_MOVED) || input.get("TimeOut") == unsigned_value(0)) return;
-  const seconds limit(number("TimeOut"));
-  const auto began = steady_clock::now();
-  for (auto pause = 1ms; check_started(ClusapiGetOutcome(object, goal)); pause = std::min(2 * pause, 50ms)) {
-    if (is_cancelled && is_cancelled())
-      throw Failure(Code::Cancelled, "The call was cancelled. The operation continues.");
-    if (limit > 0s && steady_clock::now() - began >= limit)
-      throw Failure(Code::Failed,
-                    "It timed out after " + std::to_string(limit.count()) +
-                        " s. The operation continues. Specify a longer TimeOut.",
-                    ERROR_TIMEOUT);
-    std::this_thread::sleep_for(pause);
-  }
+  const DWORD limit_s = number("TimeOut");
+  const auto limit = limit_s != 0 ? tasks::WaitLimit(std::chrono::seconds(limit_s)) : std::nullopt;
+  const client::Error outcome = tasks::await_outcome(caller(), object, goal, limit);
+  if (outcome.code == ERROR_IO_PENDING)
+    throw Failure(
+        Code::Failed,
+        "It timed out after " + std::to_string(limit_s) + " s. The operation continues. Specify a longer TimeOut.",
+        ERROR_TIMEOUT);
+  if (outcome.code != ERROR_SUCCESS) client::raise(outcome);
 }
 
 void perform(const Class& type, MethodCall& call) {

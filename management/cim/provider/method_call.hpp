@@ -42,7 +42,7 @@ struct MethodCall {
   const WCHAR* reason();  // null: none was given
 
   // Takes the result of the function that has begun a change. TimeOut 0 does not wait, and without one there is no limit.
-  void await(DWORD code, HANDLE object, DWORD goal) const;
+  void await(DWORD code, const Handle& object, DWORD goal) const;
 };
 
 struct MethodBody {

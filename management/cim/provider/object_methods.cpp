@@ -39,38 +39,38 @@ DWORD begin_move(MethodCall& call, HGROUP group, const char* parameter) {
 }
 
 // Released tests expect a move that comes back to succeed.
-void move_group(MethodCall& call, HGROUP group, const char* parameter) {
+void move_group(MethodCall& call, const Handle& group, const char* parameter) {
   const DWORD goal = call.connection.fails_incomplete_moves() ? CLUSAPI_GOAL_MOVED : CLUSAPI_GOAL_SETTLED;
-  call.await(begin_move(call, group, parameter), group, goal);
+  call.await(begin_move(call, group.group(), parameter), group, goal);
   if (goal == CLUSAPI_GOAL_MOVED) return;
-  if (const DWORD outcome = ClusapiGetOutcome(group, CLUSAPI_GOAL_MOVED);
+  if (const DWORD outcome = ClusapiGetOutcome(group.group(), CLUSAPI_GOAL_MOVED);
       outcome != ERROR_SUCCESS && outcome != ERROR_IO_PENDING)
     call.connection.warn_of_incomplete_move(call.method.name, outcome, call.subject->name);
 }
 
 void move_volume(MethodCall& call) {
   const std::string group = object_named(call.connection, CLUS_OBJECT_RESOURCE, call.subject->name)->text("OwnerGroup");
-  move_group(call, call.connection.open(CLUS_OBJECT_GROUP, group).as<HGROUP>(), "HostName");
+  move_group(call, call.connection.open(CLUS_OBJECT_GROUP, group), "HostName");
 }
 
 void start_group(MethodCall& call) {
-  const auto group = call.handle<HGROUP>();
-  call.await(with_parameters(call, OnlineClusterGroupEx2, group, nullptr), group, CLUSAPI_GOAL_ONLINE);
+  const Handle& group = call.subject->handle();
+  call.await(with_parameters(call, OnlineClusterGroupEx2, group.group(), nullptr), group, CLUSAPI_GOAL_ONLINE);
 }
 
 void stop_group(MethodCall& call) {
-  const auto group = call.handle<HGROUP>();
-  call.await(with_parameters(call, OfflineClusterGroupEx2, group), group, CLUSAPI_GOAL_OFFLINE);
+  const Handle& group = call.subject->handle();
+  call.await(with_parameters(call, OfflineClusterGroupEx2, group.group()), group, CLUSAPI_GOAL_OFFLINE);
 }
 
 void start_resource(MethodCall& call) {
-  const auto resource = call.handle<HRESOURCE>();
-  call.await(with_parameters(call, OnlineClusterResourceEx2, resource), resource, CLUSAPI_GOAL_ONLINE);
+  const Handle& resource = call.subject->handle();
+  call.await(with_parameters(call, OnlineClusterResourceEx2, resource.resource()), resource, CLUSAPI_GOAL_ONLINE);
 }
 
 void stop_resource(MethodCall& call) {
-  const auto resource = call.handle<HRESOURCE>();
-  call.await(with_parameters(call, OfflineClusterResourceEx2, resource), resource, CLUSAPI_GOAL_OFFLINE);
+  const Handle& resource = call.subject->handle();
+  call.await(with_parameters(call, OfflineClusterResourceEx2, resource.resource()), resource, CLUSAPI_GOAL_OFFLINE);
 }
 
 void get_dependencies(MethodCall& call) {
@@ -99,7 +99,7 @@ constexpr MethodBody kObjectMethods[] = {
     {"Node.Resume", resume_node},
     {"ResourceGroup.BringOnline", start_group},
     {"ResourceGroup.TakeOffline", stop_group},
-    {"ResourceGroup.MoveToNewNode", [](MethodCall& call) { move_group(call, call.handle<HGROUP>(), "NodeName"); }},
+    {"ResourceGroup.MoveToNewNode", [](MethodCall& call) { move_group(call, call.subject->handle(), "NodeName"); }},
     {"ResourceGroup.MoveToNewNodeEx",
      [](MethodCall& call) { check_started(begin_move(call, call.handle<HGROUP>(), "NodeName")); }},
     {"ResourceGroup.GetPreferredOwners",

@@ -13,7 +13,7 @@ namespace {
 void add_disk(MethodCall& call) {
   const std::string name = call.text("ResourceName").empty() ? call.subject->name : call.text("ResourceName");
   const Handle disk = tasks::add_disk(call.caller(), call.connection.cluster(), call.subject->text("Id"), name);
-  call.await(ERROR_IO_PENDING, disk.resource(), CLUSAPI_GOAL_SETTLED);
+  call.await(ERROR_IO_PENDING, disk, CLUSAPI_GOAL_SETTLED);
   call.output.set("Path", object_named(call.connection, CLUS_OBJECT_RESOURCE, name)->keys().relative_path());
 }
 

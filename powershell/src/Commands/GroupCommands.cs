@@ -33,7 +33,7 @@ public abstract class GroupStateCommand : ClusterObjectCommand
                 using var handle = Win32.Check(ClusApi.OpenClusterGroup(connection.Handle, group.Key));
                 var goesOn = Win32.CheckStarted(Act(connection, handle));
                 if (Goal == Goal.Moved) WaitForMove(connection, handle, Wait); // one that is complete at once may have come back
-                else if (goesOn) WaitFor(handle, Goal, Wait);
+                else if (goesOn) WaitFor(connection, handle, Goal, Wait);
                 if (Goal != Goal.Offline) connection.FollowRename();
                 WriteObject(One(connection, Kinds.Group, group.Key));
             });

@@ -74,7 +74,7 @@ public sealed class SuspendClusterNodeCommand : NodeCommand
         var drain = Drain || ForceDrain || TargetNode != null;
         var flags = (ForceDrain ? 0 : StayOnError) | (AvoidPlacement ? NoPlacement : 0) | (RetryDrainOnFailure ? RetryOnFailure : 0);
         Win32.CheckStarted(ClusApi.PauseClusterNodeEx2(handle, drain ? 1 : 0, drain ? flags : 0, target ?? NodeHandle.None, Reason));
-        if (drain && Wait && Await(handle, Goal.Drained, NoLimit) is { IsHopeless: true } outcome)
+        if (drain && Wait && Await(connection, handle, Goal.Drained, NoLimit) is { IsHopeless: true } outcome)
         {
             // For Windows, a drain is complete even if a role does not start on its new node.
             if (GroupsOf(connection, node).Count > 0) ReportStay(connection, outcome);

@@ -10,31 +10,35 @@ public abstract partial class ClusterCommand
     /// <summary>Waits until something is done, at most so many seconds; 0 looks once. Returns whether it is done.</summary>
     private protected bool WaitUntil(int seconds, Func<bool> done) => Poll.Until(done, seconds == NoLimit ? null : seconds, stopped.WaitHandle);
 
-    /// <summary>Waits until a role has reached its goal or never will, and all its resources rest. Warns if it never will.</summary>
-    private protected void WaitFor(GroupHandle group, Goal goal, int seconds) =>
-        WaitFor(group, goal, seconds, () => !Outcome.Of(group, Goal.Settled).GoesOn);
-
-    /// <summary>Does the same for a resource. It can be online while one of several addresses, of which it needs any, still starts.</summary>
-    private protected void WaitFor(Connection connection, ResourceHandle resource, Goal goal, int seconds)
+    /// <summary>Waits until a role or a resource has reached its goal or never will, and rests. Warns if it never will.</summary>
+    private protected void WaitFor(Connection connection, ObjectHandle handle, Goal goal, int seconds)
     {
-        var providers = goal == Goal.Online ? ClusterResource.AllProviders(connection, resource.AskText(Control.GetId)) : new List<string>();
-        WaitFor(resource, goal, seconds, () =>
-            ClusterResource.ReadState(resource, out _, out _) < ClusterResourceState.Pending &&
-            providers.TrueForAll(name => Kinds.Resource.Find(connection, name) is not { State: >= ClusterResourceState.Pending }));
+        var outcome = Await(connection, handle, goal, seconds, rests: true);
+        if (!outcome.IsHopeless) return;
+        var cause = outcome.Cause ?? Win32.Describe(outcome.Code);
+        if (this is StartClusterResourceCommand or StartClusterGroupCommand)
+        {
+            StrictMode.Refuse("failed-start", outcome.Code, CommandName, cause, "Handle the error of a start that fails.");
+        }
+
+        WriteWarning(cause);
     }
 
     private protected void WaitForMove(Connection connection, GroupHandle group, int seconds)
     {
-        if (Await(group, Goal.Moved, seconds) is { IsHopeless: true } outcome) ReportFailedMove(connection, group, outcome);
+        if (Await(connection, group, Goal.Moved, seconds) is { IsHopeless: true } outcome) ReportFailedMove(connection, group, outcome);
     }
 
     private protected virtual void ReportFailedMove(Connection connection, GroupHandle group, Outcome outcome) => ReportStay(connection, outcome);
 
-    private protected Outcome Await(ObjectHandle handle, Goal goal, int seconds)
+    /// <summary>Waits by management/tasks/waiting.hpp.</summary>
+    private protected Outcome Await(Connection connection, ObjectHandle handle, Goal goal, int seconds, bool rests = false)
     {
-        var outcome = default(Outcome);
-        WaitUntil(seconds, () => !(outcome = Outcome.Of(handle, goal)).GoesOn);
-        return outcome;
+        var reply = new ClusterTask(connection, this).Run(
+            "wait", ("object", handle.DangerousGetHandle().ToInt64()), ("kind", (uint)handle.Object), ("goal", (uint)goal), ("rest", rests),
+            ("seconds", seconds == NoLimit ? null : Math.Max(seconds, 0)));
+        GC.KeepAlive(handle);
+        return new Outcome((uint)reply.Element("code"), reply.Member("cause") is { Length: > 0 } cause ? cause : null);
     }
 
     /// <summary>Tells that a role has not left its node. Windows fails the cmdlet, but released tests expect it to return.</summary>
@@ -96,20 +100,6 @@ public abstract partial class ClusterCommand
     private static bool Rests(Connection connection, string group)
     {
         using var handle = ClusApi.OpenClusterGroup(connection.Handle, group);
-        return handle.IsInvalid || !Outcome.Of(handle, Goal.Settled).GoesOn;
-    }
-
-    private void WaitFor(ObjectHandle handle, Goal goal, int seconds, Func<bool> rests)
-    {
-        var outcome = default(Outcome);
-        WaitUntil(seconds, () => !(outcome = Outcome.Of(handle, goal)).GoesOn && rests());
-        if (!outcome.IsHopeless) return;
-        var cause = outcome.Cause ?? Win32.Describe(outcome.Code);
-        if (this is StartClusterResourceCommand or StartClusterGroupCommand)
-        {
-            StrictMode.Refuse("failed-start", outcome.Code, CommandName, cause, "Handle the error of a start that fails.");
-        }
-
-        WriteWarning(cause);
+        return handle.IsInvalid || ClusApi.ClusapiGetOutcome(handle, (uint)Goal.Settled) != Win32.IoPending;
     }
 }

@@ -15,10 +15,10 @@ internal readonly struct Outcome
 {
     private const int LongestCause = 1000;
 
-    private Outcome(uint code)
+    internal Outcome(uint code, string? cause)
     {
         Code = code;
-        Cause = code == Win32.Success ? null : LastCause();
+        Cause = cause;
     }
 
     internal uint Code { get; }
@@ -30,8 +30,6 @@ internal readonly struct Outcome
 
     /// <summary>The goal will not be reached until somebody acts.</summary>
     internal bool IsHopeless => Code != Win32.Success && !GoesOn;
-
-    internal static Outcome Of(ObjectHandle handle, Goal goal) => new Outcome(ClusApi.ClusapiGetOutcome(handle, (uint)goal));
 
     internal Win32Failure AsFailure() => new Win32Failure(Code, Cause);
 

@@ -38,6 +38,17 @@ role_is_created_with_address_name_and_service() {
   prints $'/usr/lib/agent\n/dev/a,b' resource get 'Data Service' --private ScriptFilepath device
 }
 
+free_disk_moves_to_a_role_on_another_node() {
+  succeeds cluster create C1 --node N1,N2
+  succeeds resource create Disk --group 'Available Storage' --type 'Physical Disk' --set DiskSignature=1
+  succeeds group online 'Available Storage' N1 --wait
+  succeeds role create Web --service nginx
+  succeeds group online Web N2 --wait
+  does resource move Disk Web
+  succeeds resource list
+  expect_line 'Disk  *Online  *Web  *N2'
+}
+
 role_that_cannot_be_created_leaves_nothing() {
   local words before
   succeeds cluster create C1 --node N1,N2 --ip 10.0.0.10/24

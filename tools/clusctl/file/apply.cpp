@@ -62,11 +62,11 @@ Object load(const std::string& path, const std::string& name) {
   return file;
 }
 
-// Returns null if there is none. The name of a node does not count.
-Cluster find_cluster(const std::string& name) {
+// Returns nothing if there is none. The name of a node does not count.
+std::optional<Handle> find_cluster(const std::string& name) {
   Failure failed{};
-  Cluster cluster = try_open_cluster(name, &failed);
-  if (cluster) return same_name(name_of(cluster.get()), name) ? std::move(cluster) : Cluster();
+  auto cluster = try_open_cluster(name, &failed);
+  if (cluster) return same_name(name_of(cluster->cluster()), name) ? std::move(cluster) : std::nullopt;
   if (failed.code != RPC_S_SERVER_UNAVAILABLE || !has_test_interface()) throw Failure(failed);
   for (const KnownCluster& each : read_clusters())
     if (same_name(each.name, name)) throw Failure(failed);
@@ -86,7 +86,7 @@ tasks::Handle form(const Object& file) {
 void update(const Object& wanted, Manner manner) {
   const Progress progress("Updating the cluster");
   prepare_computers(wanted);
-  if (wanted.present) Performance(open_cluster(wanted.name).get(), wanted, manner).run();
+  if (wanted.present) Performance(open_cluster(wanted.name).cluster(), wanted, manner).run();
   describe_computers(wanted);
 }
 
@@ -201,8 +201,8 @@ int apply_file(const Call& call) {
     const Object file = load(path, call.cluster);
     const Progress progress("Applying the file");
     wanted = file;
-    if (const Cluster found = file.nodes.empty() ? Cluster() : find_cluster(file.name)) {
-      present = survey(found.get());
+    if (const auto found = file.nodes.empty() ? std::nullopt : find_cluster(file.name)) {
+      present = survey(found->cluster());
       merge(wanted, present, rest);
     }
     if (!file.nodes.empty()) changes = changes_to(wanted);
@@ -221,7 +221,7 @@ int apply_file(const Call& call) {
     with_file(path, "Some changes may have been made. --dry-run shows those that are left.",
               [&] { update(wanted, manner); });
   }
-  if (wanted.present && (!is_dry || changes.empty())) warn_of_old_failures(open_cluster(wanted.name).get(), wanted);
+  if (wanted.present && (!is_dry || changes.empty())) warn_of_old_failures(open_cluster(wanted.name).cluster(), wanted);
   if (call.has("--windows-defaults") && (wanted.present || is_dry))
     task_caller().warn(wanted.present ? "--windows-defaults has no effect on an existing cluster."
                                       : "--dry-run does not list what --windows-defaults adds.");

@@ -14,6 +14,7 @@
 #include "property_list/property_list.hpp"
 #include "releases.hpp"
 #include "settings.hpp"
+#include "tasks/networks.hpp"
 #include "values.hpp"
 #include "writer.hpp"
 
@@ -53,16 +54,26 @@ void drop_keys_on_the_way(Keys& keys) {
   }
 }
 
+// An address that does not change stays on its network.
 std::vector<Setting> implied_by_address(const Object& cluster, const Object& resource) {
   const auto address = clus::parse_ip(text_of(resource.own, "Address"));
-  for (const Object& network : cluster.networks) {
-    const auto subnet = parse_subnet(network.subnet);
-    if (!address || !subnet || !subnet->contains(*address)) continue;
-    return {text_setting("Network", network.name), address->v6
-                                                       ? number_setting("PrefixLength", subnet->prefix)
-                                                       : text_setting("SubnetMask", clus::netmask(subnet->prefix))};
+  if (!address) return {};
+  std::vector<clus::tasks::Network> networks;
+  for (const Object& each : cluster.networks) {
+    const bool is_for_clients =
+        !setting_in(each.common, "Role") || (number_of(each.common, "Role") & ClusterNetworkRoleClientAccess) != 0;
+    if (const auto subnet = parse_subnet(each.subnet); subnet && subnet->contains(*address))
+      networks.push_back({each.name, *subnet, is_for_clients});
   }
-  return {};
+  if (networks.empty()) return {};
+  const clus::tasks::Network* network = clus::tasks::client_network_of(networks, *address);
+  if (resource.present && clus::parse_ip(text_of(resource.present->own, "Address")) == address)
+    for (const auto& each : networks)
+      if (same_name(each.name, text_of(resource.present->own, "Network"))) network = &each;
+  if (!network) network = &networks.front();
+  const auto prefix = network->subnet.prefix;
+  return {text_setting("Network", network->name),
+          address->v6 ? number_setting("PrefixLength", prefix) : text_setting("SubnetMask", clus::netmask(prefix))};
 }
 
 std::vector<Setting> implied_properties(const Object& cluster, const Object& object) {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "../outcomes.hpp"
+#include "../explanations.hpp"
 #include "access.hpp"
 #include "actions.hpp"
 #include "base/accounts.hpp"
@@ -36,14 +36,14 @@ template <class Change>
 int edit(const Call& call, Change change) {
   if (!has_test_interface())
     throw Failure{kFailed, "This command changes only the clusters of this project's library.", {}};
-  const Cluster cluster = open_cluster(call.cluster);
-  const Object present = survey(cluster.get());
+  const Handle cluster = open_cluster(call.cluster);
+  const Object present = survey(cluster.cluster());
   Object wanted = present;
   return as_command([&] {
-    change(wanted, cluster.get());
+    change(wanted, cluster.cluster());
     check_references(wanted);
     merge(wanted, present, Rest::Goes);
-    Performance(cluster.get(), wanted, {}).run();
+    Performance(cluster.cluster(), wanted, {}).run();
   });
 }
 
@@ -96,7 +96,7 @@ void define(const Call& call, Object object, Objects& all) {
   all.push_back(std::move(object));
 }
 
-OpenKey root_key(const Cluster& cluster) { return Opened(cluster.get(), Sort::Cluster, {}).key(KEY_ALL_ACCESS); }
+OpenKey root_key(const Handle& cluster) { return Opened(cluster.cluster(), Sort::Cluster, {}).key(KEY_ALL_ACCESS); }
 
 }  // namespace
 
@@ -104,18 +104,18 @@ int create_type(const Call& call) {
   const std::string name = call.word(0);
   const std::string display = call.has("--display-name") ? call.text("--display-name") : name;
   const std::string dll = call.has("--dll") ? call.text("--dll") : name + ".dll";
-  const Cluster cluster = open_cluster(call.cluster);
-  check(CreateClusterResourceType(cluster.get(), wide(name).c_str(), wide(display).c_str(), wide(dll).c_str(),
+  const Handle cluster = open_cluster(call.cluster);
+  check(CreateClusterResourceType(cluster.cluster(), wide(name).c_str(), wide(display).c_str(), wide(dll).c_str(),
                                   clus::model::kLooksAliveInterval_ms, clus::model::kIsAliveInterval_ms));
   return kDone;
 }
 
 int delete_type(const Call& call) {
-  const Cluster cluster = open_cluster(call.cluster);
-  const DWORD result = DeleteClusterResourceType(cluster.get(), wide(call.word(0)).c_str());
+  const Handle cluster = open_cluster(call.cluster);
+  const DWORD result = DeleteClusterResourceType(cluster.cluster(), wide(call.word(0)).c_str());
   if (result == ERROR_DIR_NOT_EMPTY)
     throw failure(result, "Delete its resources first; clusctl resource list shows them.");
-  if (result != ERROR_SUCCESS) fail_to_open(failure(result), cluster.get(), Kind::Type, call.word(0));
+  if (result != ERROR_SUCCESS) fail_to_open(failure(result), cluster.cluster(), Kind::Type, call.word(0));
   return kDone;
 }
 
@@ -219,8 +219,9 @@ int add_volume(const Call& call) {
 }
 
 int remove_volume(const Call& call) {
-  const Cluster cluster = open_cluster(call.cluster);
-  const DWORD result = RemoveResourceFromClusterSharedVolumes(open_resource(cluster.get(), call.word(0)).get());
+  const Handle cluster = open_cluster(call.cluster);
+  const DWORD result =
+      RemoveResourceFromClusterSharedVolumes(open_resource(cluster.cluster(), call.word(0)).resource());
   if (result != ERROR_IO_PENDING) check(result);
   return kDone;
 }
@@ -271,7 +272,7 @@ int set_values(const Call& call) {
     const auto [name, text] = name_and_value(call, *word);
     values.push_back(call.has("--json") ? setting_of_json(call, *word) : text_setting(name, text));
   }
-  const Cluster cluster = open_cluster(call.cluster);
+  const Handle cluster = open_cluster(call.cluster);
   const OpenKey key = create_key(root_key(cluster).get(), call.word(0));
   for (const Setting& value : values) write_value(key.get(), value);
   return kDone;
@@ -279,7 +280,7 @@ int set_values(const Call& call) {
 
 int delete_key_or_values(const Call& call) {
   const std::string path = call.word(0);
-  const Cluster cluster = open_cluster(call.cluster);
+  const Handle cluster = open_cluster(call.cluster);
   const OpenKey root = root_key(cluster), key = open_key(root.get(), path, KEY_ALL_ACCESS);
   for (auto name = call.words.begin() + 1; name != call.words.end(); ++name)
     check(ClusterRegDeleteValue(key.get(), wide(*name).c_str()));

@@ -3,8 +3,8 @@
 #include <set>
 #include <utility>
 
+#include "../explanations.hpp"
 #include "../messages.hpp"
-#include "../outcomes.hpp"
 #include "../progress.hpp"
 #include "../text.hpp"
 #include "actions.hpp"
@@ -70,12 +70,14 @@ void warn_if_refused(const std::string& text) {
 }
 
 // The hints of open_cluster() would make a state folder on a server of somebody else.
-Cluster open_any_cluster(const std::string& name) {
+Handle open_any_cluster(const std::string& name) {
   if (library_explains()) return open_cluster(name);
-  Cluster cluster(OpenCluster(name.empty() ? nullptr : wide(name).c_str()));
-  if (!cluster)
-    throw failure(GetLastError(), "Run it as an administrator of the cluster, on a node or with --cluster NAME.");
-  return cluster;
+  try {
+    return {nullptr, CLUS_OBJECT_CLUSTER, name};
+  } catch (Failure& failed) {
+    failed.hint = "Run it as an administrator of the cluster, on a node or with --cluster NAME.";
+    throw;
+  }
 }
 
 }  // namespace
@@ -84,7 +86,7 @@ int export_cluster(const Call& call) {
   Names losses;
   Object cluster = [&] {
     const Progress progress("Reading the cluster");
-    return survey(open_any_cluster(call.cluster).get(), &losses);
+    return survey(open_any_cluster(call.cluster).cluster(), &losses);
   }();
   if (!call.has("--secrets")) drop_secrets(cluster, losses);
   drop_what_cannot_be_rebuilt(cluster, losses);

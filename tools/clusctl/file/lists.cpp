@@ -18,14 +18,14 @@ int print_rows(const Call& call, const std::vector<Column>& columns, const Json&
 }  // namespace
 
 int list_volumes(const Call& call) {
-  const Cluster cluster = open_cluster(call.cluster);
-  Json rows = read_volumes(cluster.get());
-  for (Json& row : rows) row["folder"] = folder_of_volume(cluster.get(), row.at("name"));
+  const Handle cluster = open_cluster(call.cluster);
+  Json rows = read_volumes(cluster.cluster());
+  for (Json& row : rows) row["folder"] = folder_of_volume(cluster.cluster(), row.at("name"));
   return print_rows(call, {{"Name", "name"}, {"State", "state"}, {"Owner", "owner"}, {"Folder", "folder"}}, rows);
 }
 
 int list_sets(const Call& call) {
-  const Object cluster = survey(open_cluster(call.cluster).get());
+  const Object cluster = survey(open_cluster(call.cluster).cluster());
   Json rows = Json::array();
   for (const Object& set : cluster.sets)
     rows.push_back(Json::object({{"name", set.name}, {"groups", set.members}, {"needsSets", set.needed_sets}}));
@@ -33,7 +33,7 @@ int list_sets(const Call& call) {
 }
 
 int list_rules(const Call& call) {
-  const Object cluster = survey(open_cluster(call.cluster).get());
+  const Object cluster = survey(open_cluster(call.cluster).cluster());
   Json rows = Json::array();
   for (const Object& rule : cluster.rules)
     rows.push_back(Json::object({{"name", rule.name}, {"type", rule.type}, {"groups", rule.members}}));

@@ -29,10 +29,7 @@ Opened::Opened(HCLUSTER cluster, Sort sort, const std::string& name)
     : Handle(open_sort(cluster, sort, name)), sort_(sort), type_name_(name) {}
 
 OpenKey Opened::key(REGSAM access) const {
-  const auto checked = [](HKEY key) {
-    if (!key) throw failure(GetLastError());
-    return OpenKey(key);
-  };
+  const auto checked = [](HKEY key) { return owned(key, ClusterRegCloseKey); };
   switch (sort_) {
     case Sort::Node:
       return checked(GetClusterNodeKey(node(), access));

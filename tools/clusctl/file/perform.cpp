@@ -99,7 +99,7 @@ void Performance::all_steps() {
     for (const Object* gone : left_over_) {
       if (gone->sort != sort) continue;
       at(*gone);
-      check(sort == Sort::Group ? DeleteClusterGroup(open_group(cluster_, gone->name).get())
+      check(sort == Sort::Group ? DeleteClusterGroup(open_group(cluster_, gone->name).group())
                                 : DeleteClusterResourceType(cluster_, wide(gone->name).c_str()));
     }
   set_states();
@@ -245,7 +245,8 @@ void Performance::lay_networks() {
   for (const Object& network : wanted_.networks) {
     if (!network.present || network.present->name == network.name) continue;
     at(network);
-    check(SetClusterNetworkName(open_network(cluster_, network.present->name).get(), wide(network.name).c_str()));
+    check(SetClusterNetworkName(open_network(cluster_, network.present->name).as<HNETWORK>(),
+                                wide(network.name).c_str()));
   }
   at(wanted_, "nodes");
   if (is_other && !(present_.is_real && wanted_.place.line != 0)) beyond_.lay_networks(wanted_);
@@ -285,7 +286,8 @@ void Performance::release_witness() {
   if (present_.witness.empty()) return;
   if (!differs(wanted_, "witness") && std::none_of(left_over_.begin(), left_over_.end(), is_witness)) return;
   at(wanted_, "witness");
-  check(SetClusterQuorumResource(open_resource(cluster_, present_.witness).get(), nullptr, CLUS_NODE_MAJORITY_QUORUM));
+  check(SetClusterQuorumResource(open_resource(cluster_, present_.witness).resource(), nullptr,
+                                 CLUS_NODE_MAJORITY_QUORUM));
   has_released_witness_ = true;
 }
 
@@ -302,9 +304,9 @@ void Performance::choose_witness() {
   const bool is_other = differs(wanted_, "witness") || differs(wanted_, "witnessOnly") || differs(wanted_, "folder");
   if (wanted_.witness.empty() || (!is_other && !has_released_witness_)) return;
   at(wanted_, "witness");
-  const Resource witness = open_resource(cluster_, wanted_.witness);
-  if (const DWORD result = OnlineClusterResource(witness.get()); result != ERROR_IO_PENDING) check(result);
-  wait_for(group_of(witness.get()));
+  const Handle witness = open_resource(cluster_, wanted_.witness);
+  if (const DWORD result = OnlineClusterResource(witness.resource()); result != ERROR_IO_PENDING) check(result);
+  wait_for(group_of(witness.resource()));
   tasks::set_witness(task_caller(), tasks::Handle(cluster_),
                      {tasks::WitnessRequest::Kind::Resource, wanted_.witness, wanted_.folder, wanted_.witness_only,
                       tasks::Defaults::Minimal});
@@ -315,13 +317,13 @@ void Performance::retire_nodes() {
   for (const Object* gone : left_over_) {
     if (gone->sort != Sort::Node) continue;
     at(*gone);
-    check(EvictClusterNode(open_node(cluster_, gone->name).get()));
+    check(EvictClusterNode(open_node(cluster_, gone->name).node()));
   }
   for (const Object& node : wanted_.nodes) {
     at(node, "state");
-    const Node opened = open_node(cluster_, node.name);
-    if ((node.state == kPaused || node.paused) && GetClusterNodeState(opened.get()) == ClusterNodeUp)
-      check(PauseClusterNode(opened.get()));
+    const Handle opened = open_node(cluster_, node.name);
+    if ((node.state == kPaused || node.paused) && GetClusterNodeState(opened.node()) == ClusterNodeUp)
+      check(PauseClusterNode(opened.node()));
     if (node.state != kDown || !differs(node, "state")) continue;
     if (node.isolated && !present_.is_real) continue;  // set_membership() has it fail
     beyond_.set_down(node.name, true);

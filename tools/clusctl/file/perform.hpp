@@ -74,10 +74,11 @@ class Performance {
   const Index before_;
   const std::vector<const Object*> left_over_;
   bool has_new_nodes_ = false, has_released_witness_ = false;
-  std::set<std::string> disturbed_;       // groups that a step has stopped, moved or taken from; folded
-  std::set<const Object*> untied_;        // present resources whose dependencies a step has cleared
-  Place place_;                           // of the step that is being done
-  std::pair<std::string, Group> filled_;  // the group of the last new resource: opening a large one reads its list
+  std::set<std::string> disturbed_;  // groups that a step has stopped, moved or taken from; folded
+  std::set<const Object*> untied_;   // present resources whose dependencies a step has cleared
+  Place place_;                      // of the step that is being done
+  // The group of the last new resource: opening a large one reads its list.
+  std::optional<std::pair<std::string, Handle>> filled_;
   bool spares_providers_ = false;  // resources are started singly, because a group would start those that it depends on
 };
 

@@ -52,10 +52,10 @@ void Performance::release_order() {
     const bool has_providers = !old->needed_groups.empty() || !old->needed_sets.empty();
     if (has_providers && (wanted == &none || has_other_providers(*wanted))) set_providers(cluster_, *old, none);
     for (const std::string& name : missing_in(wanted->members, old->members)) {
-      const Group group = open_group(cluster_, name);
-      check(old->sort == Sort::Set ? CLUS_FIND_FUNCTION(ClusterRemoveGroupFromGroupSet)(group.get())
+      const Handle group = open_group(cluster_, name);
+      check(old->sort == Sort::Set ? CLUS_FIND_FUNCTION(ClusterRemoveGroupFromGroupSet)(group.group())
                                    : CLUS_FIND_FUNCTION(ClusterRemoveGroupFromAffinityRule)(
-                                         cluster_, wide(old->name).c_str(), group.get()));
+                                         cluster_, wide(old->name).c_str(), group.group()));
     }
   }
   for (const Object* gone : left_over_) {
@@ -81,7 +81,7 @@ void Performance::set_order() {
     at(set, "groups");
     const Opened opened(cluster_, Sort::Set, set.name);
     for (const std::string& name : new_members(set))
-      check(CLUS_FIND_FUNCTION(ClusterAddGroupToGroupSet)(opened.set(), open_group(cluster_, name).get()));
+      check(CLUS_FIND_FUNCTION(ClusterAddGroupToGroupSet)(opened.set(), open_group(cluster_, name).group()));
   }
   for (const Object& rule : wanted_.rules) {
     at(rule);
@@ -99,8 +99,8 @@ void Performance::set_order() {
     set_all(rule, rule.name);
     at(rule, "groups");
     for (const std::string& group : new_members(rule))
-      check(
-          CLUS_FIND_FUNCTION(ClusterAddGroupToAffinityRule)(cluster_, name.c_str(), open_group(cluster_, group).get()));
+      check(CLUS_FIND_FUNCTION(ClusterAddGroupToAffinityRule)(cluster_, name.c_str(),
+                                                              open_group(cluster_, group).group()));
   }
   for (const Objects* all : {&wanted_.sets, &wanted_.groups})
     for (const Object& each : *all) {

@@ -3,8 +3,8 @@
 #include <cstdio>
 #include <cstring>
 
+#include "../explanations.hpp"
 #include "../messages.hpp"
-#include "../outcomes.hpp"
 #include "../progress.hpp"
 #include "../relations.hpp"
 #include "base/text.hpp"
@@ -57,16 +57,17 @@ std::span<const Object> resources_in(const Object& group) {
 }
 
 std::string group_name(HCLUSTER cluster, const Object& group) {
-  return group.sort == Sort::Volume ? group_of(open_resource(cluster, group.name).get()) : group.name;
+  return group.sort == Sort::Volume ? group_of(open_resource(cluster, group.name).resource()) : group.name;
 }
 
 bool was_failed(const Object& resource) { return !resource.offline && resource.present && resource.present->is_failed; }
 
 void warn_if_resource_failed(HCLUSTER cluster, const Object& resource) {
-  const Resource opened(OpenClusterResource(cluster, wide(resource.name).c_str()));
-  if (!opened || GetClusterResourceState(opened.get(), nullptr, nullptr, nullptr, nullptr) != ClusterResourceFailed)
+  const auto opened = open_if_possible(cluster, Kind::Resource, resource.name);
+  if (!opened ||
+      GetClusterResourceState(opened->resource(), nullptr, nullptr, nullptr, nullptr) != ClusterResourceFailed)
     return;
-  const auto last = explanation_of(opened.get(), CLUSAPI_EXPLAIN_LAST_FAILURE);
+  const auto last = explanation_of(opened->resource(), CLUSAPI_EXPLAIN_LAST_FAILURE);
   const std::string text = "Resource \"" + resource.name + "\" stays Failed." + (last ? " " + last->text : "");
   warn(text);
 }
@@ -102,11 +103,11 @@ void Performance::stop(const Opened& resource) {
 
 // It only begins the move. A paused node takes no group, so it is resumed until retire_nodes().
 void Performance::move_group(const std::string& group, const std::string& node) {
-  const Group opened = open_group(cluster_, group);
-  if (same_name(owner_of(opened.get()), node)) return;
-  const Node target = open_node(cluster_, node);
-  if (GetClusterNodeState(target.get()) == ClusterNodePaused) check(ResumeClusterNode(target.get()));
-  check_begun(MoveClusterGroup(opened.get(), target.get()));
+  const Handle opened = open_group(cluster_, group);
+  if (same_name(owner_of(opened.group()), node)) return;
+  const Handle target = open_node(cluster_, node);
+  if (GetClusterNodeState(target.node()) == ClusterNodePaused) check(ResumeClusterNode(target.node()));
+  check_begun(MoveClusterGroup(opened.group(), target.node()));
 }
 
 // Both groups have to be on one node. They find their places later.
@@ -114,10 +115,10 @@ void Performance::move_resource(const Opened& resource, const std::string& group
   const std::string from = group_of(resource.resource());
   if (same_name(from, group)) return;
   disturbed_.insert({clus::fold_case(from), clus::fold_case(group)});
-  const Group target = open_group(cluster_, group);
-  move_group(from, owner_of(target.get()));
+  const Handle target = open_group(cluster_, group);
+  move_group(from, owner_of(target.group()));
   wait_for(from);
-  check(ChangeClusterResourceGroup(resource.resource(), target.get()));
+  check(ChangeClusterResourceGroup(resource.resource(), target.group()));
 }
 
 // Takes from a resource what it is not going to have, so that others can take it. Null: the resource is to go.
@@ -165,15 +166,15 @@ void Performance::remove_resources() {
                [](const Object* each) { return each->sort == Sort::Resource || each->sort == Sort::Volume; });
   for (const Object* each : gone) {  // all at once, because each takes its time
     at(*each);
-    check_begun(OfflineClusterResource(open_resource(cluster_, each->name).get()));
+    check_begun(OfflineClusterResource(open_resource(cluster_, each->name).resource()));
   }
   for (const Object* each : gone) {
     at(*each);
-    const Resource resource = open_resource(cluster_, each->name);
-    const std::string group = group_of(resource.get());
+    const Handle resource = open_resource(cluster_, each->name);
+    const std::string group = group_of(resource.resource());
     disturbed_.insert(clus::fold_case(group));
     wait_for(group);
-    check(DeleteClusterResource(resource.get()));
+    check(DeleteClusterResource(resource.resource()));
   }
 }
 
@@ -183,9 +184,9 @@ void Performance::make_group(const Object& group) {
     CLUSTER_CREATE_GROUP_INFO info{CLUSTER_CREATE_GROUP_INFO_VERSION, ClusGroupTypeUnknown};
     const std::uint32_t type = group_type_number(group.type);  // also one that the enumeration lacks
     std::memcpy(&info.groupType, &type, sizeof type);
-    if (!Group(CreateClusterGroupEx(cluster_, wide(group.name).c_str(), &info))) throw failure(GetLastError());
+    owned(CreateClusterGroupEx(cluster_, wide(group.name).c_str(), &info), CloseClusterGroup);
   } else if (!same_name(group.present->name, group.name)) {
-    check(SetClusterGroupName(open_group(cluster_, group.present->name).get(), wide(group.name).c_str()));
+    check(SetClusterGroupName(open_group(cluster_, group.present->name).group(), wide(group.name).c_str()));
   }
   if (!differs(group)) return;
   const Opened opened(cluster_, Sort::Group, group.name);
@@ -194,9 +195,10 @@ void Performance::make_group(const Object& group) {
   at(group, "node");
   if (!group.present || group.present->resources.empty()) move_group(group.name, group.node);  // before it is locked
   if (differs(group, "preferredOwners")) {
-    std::vector<Node> nodes;
+    std::vector<Handle> nodes;
     std::vector<HNODE> handles;
-    for (const std::string& name : group.owners) handles.push_back(nodes.emplace_back(open_node(cluster_, name)).get());
+    for (const std::string& name : group.owners)
+      handles.push_back(nodes.emplace_back(open_node(cluster_, name)).node());
     at(group, "preferredOwners");
     check(SetClusterGroupNodeList(opened.group(), static_cast<DWORD>(handles.size()), handles.data()));
   }
@@ -210,10 +212,10 @@ bool Performance::uses_network_name(const Object& resource) { return number_of(r
 void Performance::make_resource(const Object& resource, const std::string& group) {
   at(resource);
   if (!resource.present) {
-    if (filled_.first != group) filled_ = {group, open_group(cluster_, group)};
-    const Group& opened = filled_.second;
-    if (!Resource(CreateClusterResource(opened.get(), wide(resource.name).c_str(), wide(resource.type).c_str(), 0)))
-      throw failure(GetLastError());
+    if (!filled_ || filled_->first != group) filled_.emplace(group, open_group(cluster_, group));
+    const Handle& opened = filled_->second;
+    owned(CreateClusterResource(opened.group(), wide(resource.name).c_str(), wide(resource.type).c_str(), 0),
+          CloseClusterResource);
   } else {
     set_owners(resource, true);
     if (!group.empty()) move_resource(Opened(cluster_, Sort::Resource, resource.name), group);
@@ -254,7 +256,7 @@ void Performance::make_volumes() {
     make_resource(volume, is_new(volume) ? storage->name : std::string());
     if (!is_new(volume)) continue;
     disturbed_.insert(clus::fold_case(storage->name));
-    check_begun(OnlineClusterResource(open_resource(cluster_, volume.name).get()));
+    check_begun(OnlineClusterResource(open_resource(cluster_, volume.name).resource()));
   }
   for (const bool has_folder : {true, false})  // the others take the names that are left
     for (const Object& volume : wanted_.volumes) {
@@ -274,12 +276,13 @@ void Performance::make_volumes() {
 void Performance::set_owners(const Object& resource, bool adds) {
   if (!differs(resource, "possibleOwners") && !(has_new_nodes_ && resource.present)) return;
   at(resource, "possibleOwners");
-  const Resource opened = open_resource(cluster_, resource.name);
-  const Names present = possible_owners(opened.get());
+  const Handle opened = open_resource(cluster_, resource.name);
+  const Names present = possible_owners(opened.resource());
   for (const std::string& node : names_of(cluster_, Kind::Node)) {
     const bool is_wanted = resource.owners.empty() || has_name(resource.owners, node);
     if (is_wanted != adds || has_name(present, node) == adds) continue;
-    check((adds ? AddClusterResourceNode : RemoveClusterResourceNode)(opened.get(), open_node(cluster_, node).get()));
+    check((adds ? AddClusterResourceNode : RemoveClusterResourceNode)(opened.resource(),
+                                                                      open_node(cluster_, node).node()));
   }
 }
 
@@ -320,8 +323,8 @@ void Performance::start(const Object& group) {
   for (const Object& each : resources) {
     at(each);
     if (each.offline) continue;
-    const Resource resource = open_resource(cluster_, each.name);
-    const DWORD result = OnlineClusterResource(resource.get());
+    const Handle resource = open_resource(cluster_, each.name);
+    const DWORD result = OnlineClusterResource(resource.resource());
     if (result != ERROR_NETWORK_NOT_AVAILABLE) warn_unless_begun(result);  // else it is for another subnet
   }
 }

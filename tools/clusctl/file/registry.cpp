@@ -63,13 +63,13 @@ void read_tree(HKEY above, const std::string& name, const std::string& path, Key
 OpenKey open_key(HKEY key, const std::string& path, REGSAM access) {
   HKEY opened = nullptr;
   check_registry(ClusterRegOpenKey(key, wide(path).c_str(), access, &opened));
-  return OpenKey(opened);
+  return owned(opened, ClusterRegCloseKey);
 }
 
 OpenKey create_key(HKEY key, const std::string& path) {
   HKEY opened = nullptr;
   check_registry(ClusterRegCreateKey(key, wide(path).c_str(), 0, KEY_ALL_ACCESS, nullptr, &opened, nullptr));
-  return OpenKey(opened);
+  return owned(opened, ClusterRegCloseKey);
 }
 
 void write_value(HKEY key, const Setting& value) {

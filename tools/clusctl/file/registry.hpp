@@ -5,7 +5,7 @@
 
 namespace clusctl::file {
 
-using OpenKey = std::unique_ptr<HKEY, Closer<HKEY, ClusterRegCloseKey>>;
+using OpenKey = clus::client::RegistryKey;
 
 // Return whether a key has the private properties of its object, and whether one below the root is the cluster's own.
 bool is_parameters(std::string_view path);

@@ -6,7 +6,7 @@
 #include <set>
 #include <utility>
 
-#include "../outcomes.hpp"
+#include "../explanations.hpp"
 #include "../relations.hpp"
 #include "base/text.hpp"
 #include "beyond_api.hpp"
@@ -308,10 +308,10 @@ class Survey {
     for (const std::string& name : volumes) {
       const Opened opened(handle_, Sort::Volume, name);
       Object volume = read_resource(opened, Sort::Volume, name, true);
-      const Group group = open_group(handle_, group_of(opened.resource()));
+      const Handle group = open_group(handle_, group_of(opened.resource()));
       volume.folder = folder_of(opened);
-      volume.node = owner_of(group.get());
-      if (resources_of(group.get()).size() > 1) lose(volume, "the other resources of its group.");
+      volume.node = owner_of(group.group());
+      if (resources_of(group.group()).size() > 1) lose(volume, "the other resources of its group.");
       cluster_.volumes.push_back(std::move(volume));
     }
     std::map<std::string, ReportedGroup> reported;

@@ -37,7 +37,7 @@ Json read_graph(HCLUSTER cluster, const Json& names) {
   for (const Json& name : names) {
     if (graph.size() == kResourcesInGraph) break;
     Json resource = read_object(cluster, Kind::Resource, name);
-    resource["needs"] = needs_of(open_resource(cluster, name).get());
+    resource["needs"] = needs_of(open_resource(cluster, name).resource());
     graph.push_back(std::move(resource));
   }
   return graph;
@@ -47,13 +47,13 @@ Json read_graph(HCLUSTER cluster, const Json& names) {
 
 Json read_details(const std::string& cluster_name, const std::string& kind_name, const std::string& name) {
   const Kind kind = kind_called(kind_name);
-  const Cluster cluster = open_cluster(cluster_name);
-  const Target target(cluster.get(), kind, name);
-  Json details = read_object(cluster.get(), kind, name);
+  const Handle cluster = open_cluster(cluster_name);
+  const Target target(cluster.cluster(), kind, name);
+  Json details = read_object(cluster.cluster(), kind, name);
   details["common"] = property_rows(target, Which::Common);
   details["private"] = property_rows(target, Which::Private);
   if (kind == Kind::Group) {
-    Json graph = read_graph(cluster.get(), details["resources"]);
+    Json graph = read_graph(cluster.cluster(), details["resources"]);
     details["graph"] = std::move(graph);
   }
   return details;

@@ -69,7 +69,7 @@ Json Observer::next_change() {
       was_renamed_ = true;
     }
     note_differences(picture);
-    timeline_.add(fetched, picture["nodes"], is_in_step_ ? cluster_.get() : nullptr);
+    timeline_.add(fetched, picture["nodes"], is_in_step_ && cluster_ ? cluster_->cluster() : nullptr);
   } else {
     timeline_ = {};
   }
@@ -157,14 +157,14 @@ void Observer::read(Json& picture, std::optional<Json>& groups) {
 void Observer::read_through_api(const std::string& name, Json& picture, std::optional<Json>& groups) {
   const bool knows_groups = is_in_step_ && port_;
   if (!cluster_) cluster_ = open_cluster(name);
-  if (!port_) port_.emplace(cluster_.get());
-  picture["cluster"] = read_cluster(cluster_.get());
-  picture["quorum"] = read_quorum(cluster_.get());
-  picture["nodes"] = read_objects(cluster_.get(), Kind::Node);
-  picture["networks"] = read_objects(cluster_.get(), Kind::Network);
-  picture["networkInterfaces"] = read_objects(cluster_.get(), Kind::Interface);
-  picture["volumes"] = read_volumes(cluster_.get());
-  if (!knows_groups) groups = read_objects(cluster_.get(), Kind::Group);
+  if (!port_) port_.emplace(cluster_->cluster());
+  picture["cluster"] = read_cluster(cluster_->cluster());
+  picture["quorum"] = read_quorum(cluster_->cluster());
+  picture["nodes"] = read_objects(cluster_->cluster(), Kind::Node);
+  picture["networks"] = read_objects(cluster_->cluster(), Kind::Network);
+  picture["networkInterfaces"] = read_objects(cluster_->cluster(), Kind::Interface);
+  picture["volumes"] = read_volumes(cluster_->cluster());
+  if (!knows_groups) groups = read_objects(cluster_->cluster(), Kind::Group);
   is_in_step_ = true;
 }
 

@@ -52,7 +52,7 @@ class Observer {
   std::optional<Clock::time_point> retry_at_ = Clock::time_point();
   Clock::time_point rested_at_;
 
-  Cluster cluster_;
+  std::optional<Handle> cluster_;
   std::optional<EventPort> port_;
   bool is_in_step_ = false;  // the groups were read through the API, and the port has told every change since
 

@@ -4,8 +4,8 @@
 #include <cstring>
 #include <utility>
 
+#include "explanations.hpp"
 #include "failure.hpp"
-#include "outcomes.hpp"
 #include "state_names.h"
 #include "states.hpp"
 #include "text.hpp"
@@ -35,13 +35,13 @@ bool has_reason(const Event& event) {
 std::string reason_for(HCLUSTER cluster, const Event& event, const std::string& owner) try {
   std::optional<Explanation> told;
   if (event.object == "Resource") {
-    const Resource resource(OpenClusterResource(cluster, wide(event.id).c_str()));
-    if (resource) told = explanation_of(resource.get(), CLUSAPI_EXPLAIN_LAST_FAILURE);
-  } else if (const Group group{OpenClusterGroup(cluster, wide(event.name).c_str())}) {
-    told = explanation_of(group.get(), CLUSAPI_EXPLAIN_LAST_MOVE);
+    const auto resource = open_if_possible(cluster, Kind::Resource, event.id);
+    if (resource) told = explanation_of(resource->resource(), CLUSAPI_EXPLAIN_LAST_FAILURE);
+  } else if (const auto group = open_if_possible(cluster, Kind::Group, event.name)) {
+    told = explanation_of(group->group(), CLUSAPI_EXPLAIN_LAST_MOVE);
     std::string present;
     (void)read_text(present, [&](WCHAR* buffer, DWORD* cch) {
-      return GetClusterGroupState(group.get(), buffer, cch) == ClusterGroupStateUnknown ? GetLastError() : DWORD{0};
+      return GetClusterGroupState(group->group(), buffer, cch) == ClusterGroupStateUnknown ? GetLastError() : DWORD{0};
     });
     if (present != owner) told.reset();
   }
@@ -65,9 +65,9 @@ EventPort::EventPort(HCLUSTER cluster) : name_(64), id_(64), parent_(64), carrie
                                      {CLUSTER_OBJECT_TYPE_RESOURCE, CLUSTER_CHANGE_RESOURCE_ALL_V2},
                                      {CLUSTER_OBJECT_TYPE_NETWORK, CLUSTER_CHANGE_NETWORK_ALL_V2},
                                      {CLUSTER_OBJECT_TYPE_NETWORK_INTERFACE, CLUSTER_CHANGE_NETINTERFACE_ALL_V2}};
-  port_.reset(CreateClusterNotifyPortV2(static_cast<HCHANGE>(INVALID_HANDLE_VALUE), cluster, wanted,
-                                        static_cast<DWORD>(std::size(wanted)), 0));
-  if (!port_) throw failure(GetLastError());
+  port_ = owned(CreateClusterNotifyPortV2(static_cast<HCHANGE>(INVALID_HANDLE_VALUE), cluster, wanted,
+                                          static_cast<DWORD>(std::size(wanted)), 0),
+                CloseClusterNotifyPort);
 }
 
 bool EventPort::fetch(std::chrono::milliseconds patience, Fetched& fetched) {

@@ -47,7 +47,7 @@ class EventPort {
   DWORD fetch_one(DWORD timeout_ms, Fetched& fetched);
   void note(Event event, std::string parent_id, Fetched& fetched);
 
-  std::unique_ptr<HCHANGE, Closer<HCHANGE, CloseClusterNotifyPort>> port_;
+  std::shared_ptr<std::remove_pointer_t<HCHANGE>> port_;
   std::vector<WCHAR> name_, id_, parent_, carried_;
   std::unordered_map<std::string, std::string> group_states_;  // by id; a move reports the same state again
 };

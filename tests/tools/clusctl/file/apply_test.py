@@ -28,6 +28,18 @@ class Apply(Case):
                                  in_the_west)
                 self.assertEqual(self.ctl("apply", example), UNCHANGED)
 
+    def test_a_new_address_is_on_the_smallest_network_and_an_old_one_stays(self):
+        self.file["networks"] = {"Campus": {"subnet": "10.0.0.0/16"}, "Lab": {"subnet": "10.0.5.0/24"}}
+        old = {"Address": "10.0.5.8", "Network": "Campus", "SubnetMask": "255.255.0.0"}
+        self.web["resources"].update(New={"type": "IP Address", "private": {"Address": "10.0.5.9"}},
+                                     Old={"type": "IP Address", "private": old})
+        self.ctl.apply(self.file)
+        self.assertEqual(self.ctl("resource", "get", "New", "--private", "Network", "SubnetMask").split(),
+                         ["Lab", "255.255.255.0"])
+        self.assertEqual(self.ctl.exported()["groups"]["Web"]["resources"]["Old"]["private"], old)
+        del old["Network"], old["SubnetMask"]
+        self.assertEqual(self.ctl.apply(self.file), UNCHANGED)
+
     def test_a_computer_that_is_off_is_found_before_any_node_is_added(self):
         self.ctl.apply(WEB)
         self.ctl("computer", "set", "N4")

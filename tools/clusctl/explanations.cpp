@@ -1,4 +1,4 @@
-#include "outcomes.hpp"
+#include "explanations.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -15,26 +15,9 @@ extern "C" {
 namespace clusctl {
 namespace {
 
-PCLUSAPI_GET_OUTCOME outcome_function() {
-  static const auto function = reinterpret_cast<PCLUSAPI_GET_OUTCOME>(find_own_function("ClusapiGetOutcome"));
-  return function;
-}
-
 PCLUSAPI_GET_EXPLANATION explanation_function() {
   static const auto function = reinterpret_cast<PCLUSAPI_GET_EXPLANATION>(find_own_function("ClusapiGetExplanation"));
   return function;
-}
-
-// `is_online` and `has_failed` are what the state of the object says.
-bool judge_goal(HANDLE object, DWORD goal, bool is_online, bool has_failed) {
-  if (const auto ask = outcome_function()) {
-    const DWORD outcome = ask(object, goal);
-    if (outcome != ERROR_IO_PENDING) check(outcome);
-    return outcome == ERROR_SUCCESS;
-  }
-  if (goal != CLUSAPI_GOAL_ONLINE) return true;
-  if (has_failed) throw failure_for(ERROR_RESOURCE_FAILED, nullptr);
-  return is_online;
 }
 
 std::int64_t unix_ms_of(const FILETIME& time) {
@@ -42,29 +25,6 @@ std::int64_t unix_ms_of(const FILETIME& time) {
 }
 
 }  // namespace
-
-bool has_reached(HGROUP group, DWORD goal) {
-  const auto state = GetClusterGroupState(group, nullptr, nullptr);
-  return judge_goal(group, goal, state == ClusterGroupOnline, state == ClusterGroupFailed);
-}
-
-bool has_reached(HRESOURCE resource, DWORD goal) {
-  const auto state = GetClusterResourceState(resource, nullptr, nullptr, nullptr, nullptr);
-  return judge_goal(resource, goal, state == ClusterResourceOnline, state == ClusterResourceFailed);
-}
-
-// The state is much cheaper to ask for, and it is enough unless the group has failed.
-bool is_on_its_way(HGROUP group) {
-  const auto state = GetClusterGroupState(group, nullptr, nullptr);
-  if (state == ClusterGroupStateUnknown) check(GetLastError());
-  const auto ask = outcome_function();
-  if (state != ClusterGroupFailed || !ask) return state == ClusterGroupPending;
-  const DWORD outcome = ask(group, CLUSAPI_GOAL_SETTLED);
-  if (outcome != ERROR_IO_PENDING && outcome != ERROR_RESOURCE_FAILED) check(outcome);
-  return outcome == ERROR_IO_PENDING;
-}
-
-bool has_left(HANDLE group_or_node, DWORD goal) { return judge_goal(group_or_node, goal, false, false); }
 
 void warn_if_failed(HGROUP group) {
   if (GetClusterGroupState(group, nullptr, nullptr) != ClusterGroupFailed) return;

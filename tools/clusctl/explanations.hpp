@@ -10,16 +10,6 @@
 
 namespace clusctl {
 
-// Returns whether the goal is reached, CLUSAPI_GOAL_ONLINE or _OFFLINE. Throws the reason if it never will be.
-bool has_reached(HGROUP group, DWORD goal);
-bool has_reached(HRESOURCE resource, DWORD goal);
-
-// Returns whether something of the group is pending, or has failed and is about to be restarted or moved.
-bool is_on_its_way(HGROUP group);
-
-// Returns whether a move or drain is over: CLUSAPI_GOAL_MOVED or _DRAINED. Throws the reason if it has failed.
-bool has_left(HANDLE group_or_node, DWORD goal);
-
 // Prints the last failure on standard error if the group is Failed.
 void warn_if_failed(HGROUP group);
 
