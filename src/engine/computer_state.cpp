@@ -1,7 +1,6 @@
 #include "engine/computer_state.hpp"
 
 #include "base/cause.hpp"
-#include "engine/name_resolution.hpp"
 #include "model/keys.hpp"
 #include "model/state/computers/inventory.hpp"
 
@@ -26,6 +25,15 @@ Result<ComputerState> state_in(Engine& engine, const std::string& cluster_id, co
   return (*view)->quorum ? state_of(choose(**view)) : ComputerState::NotRunning;
 }
 
+// A name that strict mode would not open is as good as unknown.
+Result<ComputerState> state_behind_access_point(Engine& engine, const NameMatch& match, const ReachedCluster& reached) {
+  return state_in(engine, *match.cluster, reached, [&](const model::ClusterView& view) {
+    const bool is_judged =
+        engine.config().strict_mode().is_on && view.complete && !engine.played_computers().is_direct();
+    return is_judged && !check_access_point(engine, match, "GetNodeClusterState") ? nullptr : view.first_running();
+  });
+}
+
 // Nothing: the computer has no description. RpcServerUnavailable: it is another one, and off.
 Result<std::optional<model::ComputerStatus>> ask_described(Engine& engine, const std::string& name, bool is_here) {
   std::optional<model::ComputerStatus> status;
@@ -44,24 +52,25 @@ Result<std::optional<model::ComputerStatus>> ask_described(Engine& engine, const
 
 }  // namespace
 
-Status check_described_computer(Engine& engine, const std::string& name) {
-  const bool is_here = name.empty() || engine.is_own_name(name);
-  const std::string computer = is_here ? engine.played_computers().of_this_thread().value_or(engine.own_name()) : name;
-  const auto status = ask_described(engine, computer, is_here);
+Status check_described_computer(Engine& engine, const NameMatch& match) {
+  if (match.computer.empty()) return {};
+  const std::string computer =
+      match.is_own ? engine.played_computers().of_this_thread().value_or(engine.own_name()) : match.computer;
+  const auto status = ask_described(engine, computer, match.is_own);
   if (!status || !*status || (*status)->node != 0) return status.error();
   return cause::keep(Error::EndpointNotRegistered, "Computer " + computer + " is not a node of a cluster.");
 }
 
 // A computer that no cluster knows has none. One that was evicted and not cleaned up still believes it has.
-Result<ComputerState> computer_state(Engine& engine, const std::string& name, const ReachedCluster& reached) {
-  auto id = resolve_name(engine, name);
-  if (!id && id.error() != Error::RpcServerUnavailable && id.error() != Error::EndpointNotRegistered) return id.error();
-  const bool is_here = name.empty() || engine.is_own_name(name);
-  std::string computer = name.empty() ? engine.own_name() : name;
-  auto host = model::find_host(engine.model(), computer);
-  if (host && !*host && is_here) host = model::find_host(engine.model(), computer = engine.own_name());
+Result<ComputerState> computer_state(Engine& engine, const NameMatch& match, const ReachedCluster& reached) {
+  const Result<std::string>& id = match.cluster;
+  if (!id && id.error() != Error::RpcServerUnavailable && id.error() != Error::EndpointNotRegistered)
+    return cause::keep(id.error(), match.cause);
+  const std::string& computer = match.computer;
+  if (computer.empty()) return id ? state_behind_access_point(engine, match, reached) : ComputerState::NotConfigured;
+  const auto host = model::find_host(engine.model(), computer);
   if (!host) return host.error();
-  const auto described = ask_described(engine, computer, is_here);
+  const auto described = ask_described(engine, computer, match.is_own);
   if (!described) return described.error();
   if (*described && !*host)
     return (*described)->computer.has_feature ? ComputerState::NotConfigured : ComputerState::NotInstalled;
@@ -69,13 +78,8 @@ Result<ComputerState> computer_state(Engine& engine, const std::string& name, co
   if (*host)
     return state_in(engine, (*host)->cluster_id, reached,
                     [&](const model::ClusterView& view) { return view.find(computer); });
-  if (is_here) id = engine.find({});
-  if (!id) return ComputerState::NotConfigured;
-  return state_in(engine, *id, reached, [&](const model::ClusterView& view) {
-    if (is_here) return engine.local_node(view);
-    const model::NodeView* const node = engine.find_node(view, name);
-    return node ? node : view.first_running();  // which answers by the name or an address of the cluster
-  });
+  if (!id || !match.is_own) return ComputerState::NotConfigured;
+  return state_in(engine, *id, reached, [&](const model::ClusterView& view) { return engine.local_node(view); });
 }
 
 }  // namespace clus::engine

@@ -1,4 +1,5 @@
 """The names, facts and power of simulated computers, as the library tells them to all front ends."""
+import ctypes
 import os
 import signal
 import subprocess
@@ -10,6 +11,7 @@ from clusapi.testing import Cluster
 
 CLUSCTL = Path(os.environ["CLUS_PREFIX"], "bin/clusctl")
 UNAVAILABLE = errors.RPC_S_SERVER_UNAVAILABLE
+RUNNING = 19  # ClusterStateRunning
 
 
 class ThreeNodes(unittest.TestCase):
@@ -58,6 +60,45 @@ class Names(ThreeNodes):
                 self.assertEqual([True, True, *expected], self.status(name, "known", "answers", "name", "kind"), name)
         for name in "N4", "Web", "shop.example.org", "10.0.0.52":
             self.assertEqual([False], self.status(name, "known"), name)
+
+    def verdicts_on(self, name):
+        """Returns whether the name answers for the front ends, OpenCluster and GetNodeClusterState."""
+        api, state = self.lab.api, ctypes.c_uint32()
+        reaches = self.status(name, "known") == [True] and not self.code_of("computer status", name=name, connect="x")
+        handle = api.OpenCluster(name)
+        if handle:
+            api.CloseCluster(handle)
+        return [reaches, bool(handle), api.GetNodeClusterState(name, state) == 0 and state.value == RUNNING]
+
+    def test_the_api_and_the_front_ends_agree_on_every_kind_of_name(self):
+        self.begin(instant=True, strict=True)
+        self.lab.ctl("node", "add", "a-very-long-server-name")
+        node = ["n3", "N3.corp.example", *self.fact("N3", "addresses"), *self.status("N3", "loopback")]
+        long = ["a-very-long-server-name", "A-VERY-LONG-SER", *self.status("A-VERY-LONG-SER", "loopback")]
+        cluster = ["lab", "LAB.corp.example.", "10.0.0.50", *self.status("LAB", "loopback")]
+        role = ["SHOP", "shop.corp.example", "10.0.0.51", *self.status("shop", "loopback")]
+        silent = ["N4", "Web", "10.0.0.52", "shop.example.org", "LAB.example.org"]
+        for command, lost in [(["wait", "settled"], []), (["node", "down", "N3"], node),
+                              (["computer", "off", long[0]], long), (["group", "offline", "Web", "--wait"], role),
+                              (["group", "offline", "Cluster Group", "--wait"], cluster)]:
+            self.lab.ctl(*command)
+            silent += lost
+            for name in {*node, *long, *cluster, *role, *silent, "N1"}:
+                self.assertEqual([name not in silent] * 3, self.verdicts_on(name), (command, name))
+
+    def test_outside_strict_mode_a_name_in_another_domain_only_warns(self):
+        self.begin(instant=True)
+        for name, verdicts in ("shop.example.org", [False, True, True]), ("LAB.example.org", [True, False, True]):
+            self.assertEqual(verdicts, self.verdicts_on(name))
+            self.assertIn(name + " is not in the domain", "".join(self.warnings()))
+
+    def test_an_online_role_takes_over_the_name_of_a_former_node(self):
+        self.begin(instant=True)
+        self.lab.ctl("node", "evict", "N3")
+        self.lab.ctl("role", "create", "Files", "--ip", "10.0.0.53", "--name", "N3")
+        self.lab.ctl("group", "online", "Files", "N1", "--wait")
+        self.assertEqual(["N1", "Role"], self.status("N3", "name", "kind"))
+        self.assertEqual([True] * 3, self.verdicts_on("N3"))
 
     def test_a_name_stays_simulated_while_nothing_answers(self):
         self.begin(instant=True)

@@ -14,7 +14,7 @@
 #include "api/security/rights.hpp"
 #include "base/cause.hpp"
 #include "engine/computer_state.hpp"
-#include "engine/name_resolution.hpp"
+#include "engine/name_match.hpp"
 #include "model/names.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
@@ -76,20 +76,23 @@ Result<void*> open_cluster(LPCWSTR lpszClusterName, const Access& asked, DWORD* 
   if (!name) return name.error();
   auto engine = process().engine();
   if (!engine) return engine.error();
-  auto id = engine::resolve_name(**engine, *name);
-  if (id ? name->empty() || (*engine)->is_own_name(*name) : id.error() == Error::RpcServerUnavailable) {
-    if (const Status serves = engine::check_described_computer(**engine, *name); !serves) return serves.error();
+  const engine::NameMatch match = match_for_caller(**engine, *name);
+  const Result<std::string>& id = match.cluster;
+  if (id ? match.is_own : id.error() == Error::RpcServerUnavailable) {
+    if (const Status serves = engine::check_described_computer(**engine, match); !serves) return serves.error();
   }
-  if (!id) return id.error();
-  const auto connected = engine::connect_to(**engine, *id, *name);
+  if (!id) return match.cause.empty() ? id.error() : cause::keep(id.error(), match.cause);
+  const auto connected = engine::connect_to(**engine, *id, match.name);
   if (!connected) return connected.error();
   const model::ClusterView& view = *connected->view;
   if (const Status found = check_resolves(**engine, view, *name); !found) return found.error();
-  if (const Status online = engine::check_name_is_online(**engine, view, *name); !online) return online.error();
+  if (view.complete && !(*engine)->played_computers().is_direct()) {
+    if (const Status leads = engine::check_access_point(**engine, match, "OpenCluster"); !leads) return leads.error();
+  }
   if (const Status met = meet_faults(**engine, view); !met) return met.error();
   const auto access = grant_access(**engine, *id, asked);
   if (!access) return access.error();
-  const model::NodeView* node = name->empty() ? nullptr : (*engine)->find_node(view, *name);
+  const model::NodeView* node = name->empty() ? nullptr : (*engine)->find_node(view, match.name);
   auto handle = open_handle<ClusterObject>(*engine, *id, access->writable, connected->connection,
                                            node ? node->name : std::string());
   if (handle && granted) *granted = access->granted;
@@ -241,7 +244,7 @@ DWORD WINAPI GetNodeClusterState(LPCWSTR lpszNodeName, LPDWORD pdwClusterState) 
     auto engine = process().engine();
     if (!engine) return engine.error();
     const auto state = engine::computer_state(
-        **engine, *node, [&](const model::ClusterView& view) { return meet_faults(**engine, view); });
+        **engine, match_for_caller(**engine, *node), [&](const model::ClusterView& view) { return meet_faults(**engine, view); });
     if (!state) return state.error();
     *pdwClusterState = cluster_state_of(*state);
     return {};

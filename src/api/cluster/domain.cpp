@@ -16,6 +16,11 @@ Result<std::string> domain_of_caller() {
 }
 
 // Only the cluster's domain is stored, and a node may be of another. So a node needs it only if the caller has a domain.
+engine::NameMatch match_for_caller(engine::Engine& engine, const std::string& name) {
+  const auto domain = domain_of_caller();
+  return engine::match_name(engine, name, domain ? *domain : std::string());
+}
+
 Status check_resolves(engine::Engine& engine, const model::ClusterView& view, const std::string& name) {
   const auto own = domain_of_caller();
   if (!own) return own.error();

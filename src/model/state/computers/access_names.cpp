@@ -3,12 +3,14 @@
 #include <map>
 
 #include "model/keys.hpp"
+#include "model/look.hpp"
 #include "model/names.hpp"
 #include "model/state/addresses/address_index.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/quorum.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/objects/plan.hpp"
+#include "model/state/objects/status.hpp"
 #include "model/state/resources/resource_rows.hpp"
 #include "model/state/standing.hpp"
 
@@ -16,6 +18,33 @@ namespace clus::model {
 namespace {
 
 Record row_or_empty(Transaction& tx, const std::string& key) { return tx.read(key).value_or(Record{}); }
+
+std::string resource_behind(Transaction& tx, const std::string& cluster_id, const AccessName& named) {
+  return named.resource_id.empty() ? row_or_empty(tx, keys::reg(cluster_id, "")).text("ClusterNameResource")
+                                   : named.resource_id;
+}
+
+// A cluster that was to have an access point but got no addresses stands for one whose name works.
+bool answers_clients(Transaction& tx, const std::string& cluster_id, const std::optional<Record>& resource) {
+  return resource ? static_cast<ResourceState>(resource->number(value::kState)) == ResourceState::Online
+                  : row_or_empty(tx, keys::cluster(cluster_id)).number(kDeclinedName) == 0;
+}
+
+AccessPointState read_access_point(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
+  const std::string core = group_of_type(tx, cluster_id, kGroupTypeCore);
+  const auto resource = resource_id.empty() ? std::nullopt : tx.read(keys::run_resource(cluster_id, resource_id));
+  const std::string group = resource ? resource->text(value::kGroup) : core;
+  const std::uint32_t owner = row_or_empty(tx, keys::run_group(cluster_id, group)).number(value::kOwner);
+  AccessPointState state{row_or_empty(tx, keys::reg(cluster_id, node_path(owner))).text("NodeName")};
+  state.is_in_core_group = group == core;
+  state.is_online = has_quorum(tx, cluster_id) && answers_clients(tx, cluster_id, resource);
+  for (const std::string& id : row_or_empty(tx, keys::reg_group(cluster_id, group)).list("Contains")) {
+    if (!is_address_type(row_or_empty(tx, keys::reg_resource(cluster_id, id)).text("Type"))) continue;
+    const std::string address = row_or_empty(tx, keys::reg_parameters(cluster_id, id)).text("Address");
+    if (!address.empty()) state.addresses.push_back(address);
+  }
+  return state;
+}
 
 }  // namespace
 
@@ -27,28 +56,30 @@ std::vector<AccessName> access_names(Transaction& tx, const std::string& cluster
     const Record values = row_or_empty(tx, keys::reg_parameters(cluster_id, each.name));
     const std::string name = values.text(values.text("DnsName").empty() ? "Name" : "DnsName");
     if (!name.empty())
-      all.push_back({std::string(first_label(name)), values.text("Name"), each.name, each.name == core});
+      all.push_back(
+          {std::string(first_label(name)), values.text("Name"), each.name, each.name == core, each.text("Name")});
   }
   return all;
 }
 
-// A cluster that was to have an access point but got no addresses stands for one whose name works.
-AccessPointState access_point_state(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
-  const std::string core = group_of_type(tx, cluster_id, kGroupTypeCore);
-  const auto resource = resource_id.empty() ? std::nullopt : tx.read(keys::run_resource(cluster_id, resource_id));
-  const std::string group = resource ? resource->text(value::kGroup) : core;
-  const std::uint32_t owner = row_or_empty(tx, keys::run_group(cluster_id, group)).number(value::kOwner);
-  AccessPointState state{row_or_empty(tx, keys::reg(cluster_id, node_path(owner))).text("NodeName")};
-  state.is_in_core_group = group == core;
-  state.is_online = has_quorum(tx, cluster_id) &&
-                    (resource ? static_cast<ResourceState>(resource->number(value::kState)) == ResourceState::Online
-                              : row_or_empty(tx, keys::cluster(cluster_id)).number(kDeclinedName) == 0);
-  for (const std::string& id : row_or_empty(tx, keys::reg_group(cluster_id, group)).list("Contains")) {
-    if (!is_address_type(row_or_empty(tx, keys::reg_resource(cluster_id, id)).text("Type"))) continue;
-    const std::string address = row_or_empty(tx, keys::reg_parameters(cluster_id, id)).text("Address");
-    if (!address.empty()) state.addresses.push_back(address);
-  }
-  return state;
+Result<AccessPointState> access_point_state(Context context, const std::string& cluster_id, const AccessName& named) {
+  return look<AccessPointState>(context, cluster_id, [&](Transaction& tx) -> Result<AccessPointState> {
+    return read_access_point(tx, cluster_id, resource_behind(tx, cluster_id, named));
+  });
+}
+
+// Refusing during the milliseconds of a simulated failover would make tests fail by chance.
+Result<std::string> why_silent(Context context, const std::string& cluster_id, const AccessName& named) {
+  return look<std::string>(context, cluster_id, [&](Transaction& tx) -> Result<std::string> {
+    const std::string id = resource_behind(tx, cluster_id, named);
+    const auto row = id.empty() ? std::nullopt : tx.read(keys::run_resource(cluster_id, id));
+    if (answers_clients(tx, cluster_id, row)) return std::string();
+    if (!row) return "Cluster " + named.name + " has no administrative access point, so its name is not in DNS.";
+    const auto group = tx.read(keys::reg_group(cluster_id, row->text(value::kGroup)));
+    if (group && group_state(tx, cluster_id, *group) == GroupState::Pending) return std::string();
+    return named.name + " belongs to resource \"" + row_or_empty(tx, keys::reg_resource(cluster_id, id)).text("Name") +
+           "\", which is not online.";
+  });
 }
 
 std::vector<RoleService> role_services(Transaction& tx, const std::string& cluster_id, std::uint32_t node) {

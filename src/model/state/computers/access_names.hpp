@@ -11,8 +11,9 @@ namespace clus::model {
 
 struct AccessName {
   std::string name{}, netbios_name{};  // of an address: the address, and nothing
-  std::string resource_id{};           // empty: the cluster has no name resource
+  std::string resource_id{};           // empty: the cluster's own name, with its resource if it has one
   bool is_core = false;
+  std::string resource{};  // its name
 };
 
 // Returns the cluster's own name first, and then those of its other name resources.
@@ -23,7 +24,10 @@ struct AccessPointState {
   bool is_online = false, is_in_core_group = false;
   std::vector<std::string> addresses{};  // of the address resources in its group
 };
-AccessPointState access_point_state(Transaction& tx, const std::string& cluster_id, const std::string& resource_id);
+Result<AccessPointState> access_point_state(Context context, const std::string& cluster_id, const AccessName& named);
+
+// Returns why it does not answer clients. Empty: it does, or its group is still pending.
+Result<std::string> why_silent(Context context, const std::string& cluster_id, const AccessName& named);
 
 // The service of a Generic Service resource is installed on every node, and runs on the owner.
 struct RoleService {
