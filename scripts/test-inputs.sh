@@ -40,38 +40,45 @@ find_readers_of_code() {
 }
 
 # What a stage of the third ring tests that the first two do not. `scripts/test changed` selects it for these files.
+# The products on top of the library are selected as a whole, so that a new folder or dependency in them needs no change.
+declare -A stages_of_folder=(
+  [clusnode]='more-asan old-library site-docs long-site newer-etcd'
+  [management]='asan more-asan more-wine newer-wine wine-pwsh compare wmi x86 mixed processes explore site-docs long-site'
+  [tools]='more-asan more-wine compare mixed processes explore more-browser site-docs long-site'
+)
+# Each folder of src needs a pattern that names it, which tests/scripts/stages_test.py checks.
 on_windows='@(src|tools|tests)/*@(windows|mingw)* scripts/wine'
 declare -A subjects=(
-  [simulators]='src/@(failover|membership|model|setup)/* clusnode/runner/core/* tests/sim/*'
+  [simulators]='src/@(failover|faults|membership|model|setup)/* clusnode/runner/core/* tests/sim/*'
   [consumers]='src/*CMakeLists.txt src/*.cmake scripts/sqlite-source tests/consumers/*'
-  [analyzer]='@(src|tools|samples|include|fuzz)/*.[ch]?(pp)'
-  [processes]='src/@(engine|host|model|notify|setup|store|supervisor|api/trace)/* tools/clusctl/@(explore|file)/*
+  [analyzer]='@(src|management|clusnode|tools|samples|include|fuzz)/*.[ch]?(pp)'
+  [processes]='src/@(engine|host|model|notify|setup|store|supervisor|api/trace)/*
     tests/@(lifecycle|model/large|same|supervisor|tools/clusctl)/*'
-  [explore]='src/api/trace/* tools/clusctl/explore/* tests/tools/explore/*'
-  [compare]='src/@(cim|preload|wmi)/* src/base/leniencies.inc tools/clusctl/file/*'
-  [old-library]='src/@(model|store|node/site|node/daemon)/* tests/@(old_version|campaign)/*'
-  [more-browser]='tools/clusctl/ui/* tests/tools/ui/*'
-  [asan]='src/!(node/*|runner/*|keeper/*|preload/*) fuzz/* tests/@(api|store|stress)/*'
-  [more-asan]='@(src|tests)/@(host|keeper|net|node|resutils|runner|supervisor)/*pp tools/*.[ch]?(pp)'
+  [explore]='src/@(api/trace|faults|launch)/* tests/tools/explore/*'
+  [compare]='src/base/leniencies.inc'
+  [old-library]='src/@(model|store)/* tests/@(old_version|campaign)/*'
+  [more-browser]='tests/tools/ui/*'
+  [asan]='src/* fuzz/* tests/@(api|store|stress)/*'
+  [more-asan]='src/@(host|net|property_list|resutils|supervisor)/*
+    tests/@(host|keeper|net|node|resutils|runner|supervisor)/*pp'
   [tsan]='src/@(base|engine|net|notify|setup|store|api/edge|api/notify)/* tests/stress/*'
   [system-sqlite]='@(src|tests)/store/sqlite/*'
   [release]='src/@(base|baseline|api/edge)/* tests/lifecycle/*'
-  [more-wine]="$on_windows @(src|tests)/@(base|config|host|net|preload|store/sqlite|supervisor)/*
-    ?(tests/)@(samples|tools)/*"
-  [mixed]='src/@(net|store/sqlite|store/remote)/* scripts/@(wine|machines*) tools/clusctl/sandbox/* tests/preload/*'
-  [newer-wine]="$on_windows scripts/newer-wine src/launch/* @(src|tests)/preload/*"
+  [more-wine]="$on_windows @(src|tests)/@(base|config|error_table|host|net|store/sqlite|supervisor)/*
+    samples/* tests/@(preload|samples|tools)/*"
+  [mixed]='src/@(net|store/sqlite|store/remote)/* scripts/@(wine|machines*) tests/preload/*'
+  [newer-wine]="$on_windows scripts/newer-wine src/launch/* tests/preload/*"
   [wine-pwsh]='scripts/*wine src/base/callback*'
-  [wmi]='src/@(cim|preload|wmi)/* tests/wmi/* scripts/@(*wine|windows-*)'
-  [x86]="$on_windows include/* *exports.def src/api/*.cmake @(src|tests)/@(preload|wmi)/* tests/abi/*"
+  [wmi]='tests/wmi/* scripts/@(*wine|windows-*)'
+  [x86]="$on_windows include/* *exports.def src/api/*.cmake tests/@(abi|preload|wmi)/*"
   [msvc-abi]='include/* *exports.def src/api/*.cmake src/base/callback* src/host/program/* samples/*.c tests/abi/*
     scripts/windows-sdk .gitattributes'
-  [packages]='python/* examples/* src/baseline/* scripts/@(package|windows-python|*-dependencies|private-apt.sh)'
+  [packages]='python/* examples/* src/@(baseline|version)/* scripts/@(package|windows-python|*-dependencies|private-apt.sh)'
   [package-docs]='samples/* examples/* scripts/package tests/host/page_test.sh'
-  [site-docs]='clusnode/node/@(cli|commands|systemd)/* tools/clusctl/role* scripts/machines*'
-  [long-site]='src/@(engine|failover|keeper|membership|model|net|node|runner|setup|store|api/groups)/*
-    tools/clusctl/@(health|role|outcomes|wait|*_actions)*
+  [site-docs]='scripts/machines*'
+  [long-site]='src/@(engine|failover|membership|model|net|setup|store|api/groups)/*
     tests/@(net|node|runner|store/etcd)/* scripts/@(machines*|demo-failover)'
-  [newer-etcd]='@(src|tests)/@(store/etcd|node/site)/* scripts/newer-etcd'
+  [newer-etcd]='tests/@(store/etcd|node/site)/* scripts/newer-etcd'
 )
 
 # Prints the stages that a change of a file can break.
@@ -79,7 +86,7 @@ stages_affected_by() {
   local readers stage pattern patterns
   find_readers "$1"
   if [[ $readers != all ]]; then echo "$readers"; return; fi
-  echo "${first_ring[*]} ${second_ring[*]}"
+  echo "${first_ring[*]} ${second_ring[*]} ${stages_of_folder[${1%%/*}]-}"
   case $1 in
     cmake/@(install|package|debian)* | cmake/*.in | tests/packages/*) echo packages package-docs long-site ;;
     CMake* | cmake/* | tests/CMakeLists.txt | scripts/@(versions|test-stages.sh)) echo "${third_ring[*]}" ;;

@@ -2,6 +2,9 @@
 #   IMPLEMENTED(Name), IMPLEMENTED_ON_X64(Name), or NOT_IMPLEMENTED(Name) for one that src/api/not_implemented defines.
 function(clus_exported_names folder)
   file(GLOB stubs ${PROJECT_SOURCE_DIR}/src/api/not_implemented/*.cpp)
+  if(NOT stubs)
+    message(FATAL_ERROR "src/api/not_implemented has no sources.")
+  endif()
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/exports.def ${stubs})
   set(refusals "")
   foreach(stub IN LISTS stubs)

@@ -18,6 +18,7 @@ EXCUSED = {
 def names_in(folder):
     """Returns the words of the code in a folder, without comments and texts."""
     code = "".join(path.read_text(encoding="utf-8") for path in sorted((ROOT / folder).glob("*.cpp")))
+    assert code, f"{folder} has no sources"
     return set(re.findall(r"\w+", re.sub(r'"(?:\\.|[^"\\\n])*"|//.*', " ", code)))
 
 

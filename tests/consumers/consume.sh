@@ -79,9 +79,14 @@ offline() {
   fi
 }
 
-# As on a computer that has never run our scripts, and has no network: SQLite is the system's.
+# As on a computer that has never run our scripts, and has no network: SQLite is the system's. The copy has only
+# the library, which so cannot depend on management, clusnode or tools.
 plain_cmake() {
-  CLUSAPI_CACHE=$temp/cache offline cmake -S "$source" -B "$temp/build" -DCLUSAPI_TESTS=OFF 2>&1 | tee "$temp/configured"
+  CLUSAPI_CACHE=$temp/cache offline cmake -S "$source" -B "$temp/whole" -DCLUSAPI_TESTS=OFF
+  mkdir "$temp/source"
+  cp -r "$source"/{CMakeLists.txt,LICENSE,exports.def,cmake,include,scripts,src} "$temp/source"
+  CLUSAPI_CACHE=$temp/cache offline cmake -S "$temp/source" -B "$temp/build" \
+    -DCLUSAPI_{TESTS,SAMPLES,INSTALL}=OFF 2>&1 | tee "$temp/configured"
   grep -q 'There is no source of SQLite' "$temp/configured" || { echo "FAILED: no word of the system's SQLite"; exit 1; }
   cmake --build "$temp/build" --parallel "$(nproc)" --target clusapi
   cc -I"$source/include" "$here/form_cluster.c" -o "$temp/form_cluster" -L"$temp/build/bin" -lclusapi

@@ -2,7 +2,7 @@
 import re
 import unittest
 
-from manual import ROOT, Page, pages
+from manual import ROOT, Page, files_in, pages
 
 # The name of a Win32 code
 NAME = r"\b(?:ERROR|RPC_[SX]|EPT_S|DNS_ERROR|CO_E)_[A-Z0-9_]+\b|\bWAIT_TIMEOUT\b"
@@ -11,7 +11,7 @@ PRODUCT = "src management clusnode"
 
 
 def read(folders, *patterns):
-    paths = [path for folder in folders.split() for each in patterns for path in (ROOT / folder).rglob(each)]
+    paths = [path for folder in folders.split() for each in patterns for path in files_in(folder, each)]
     return "\n".join(path.read_text(encoding="utf-8") for path in paths)
 
 

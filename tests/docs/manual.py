@@ -47,6 +47,13 @@ class Page:
         return found
 
 
+def files_in(folder: str, pattern: str) -> list[Path]:
+    """Returns the matches below a folder of the project. Fails if there are none, as after a move."""
+    found = sorted((ROOT / folder).rglob(pattern))
+    assert found, f"{folder} has no {pattern}"
+    return found
+
+
 def pages() -> list[Page]:
-    paths = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *sorted((ROOT / "docs").rglob("*.md"))]
+    paths = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *files_in("docs", "*.md")]
     return [Page.read(path) for path in paths]

@@ -2,7 +2,7 @@
 import re
 import unittest
 
-from manual import ROOT, Page, pages
+from manual import ROOT, Page, files_in, pages
 
 WIDTH = 120
 
@@ -10,7 +10,7 @@ WIDTH = 120
 def source_files():
     folders = ("bench", "clusnode", "cmake", "examples", "include", "management", "powershell", "python", "samples",
                "scripts", "src", "tests", "tools")
-    return [path for folder in folders for path in (ROOT / folder).rglob("*")
+    return [path for folder in folders for path in files_in(folder, "*")
             if path.is_file() and not {"bin", "obj", "node_modules"} & set(path.relative_to(ROOT).parts)]
 
 

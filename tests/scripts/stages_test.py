@@ -1,6 +1,8 @@
 """Which stages scripts/test chooses, and how it ends. It runs in a repository that has only the scripts."""
+import collections
 import os
 import pathlib
+import re
 import shutil
 import subprocess
 import tempfile
@@ -46,12 +48,34 @@ class Stages(unittest.TestCase):
 
     def test_change_runs_two_rings_and_what_its_folders_affect(self):
         rings = self.stages() + self.stages("wider")
-        self.assertEqual(self.affected_by("tools/clusctl/ui/page/app.js"), rings + ["more-wine", "more-browser"])
+        self.assertIn("more-browser", self.affected_by("tools/clusctl/ui/page/app.js"))
+        self.assertLess({"wmi", "long-site", "site-docs"}, set(self.affected_by("management/tasks/roles.cpp")))
         self.assertEqual(self.affected_by("src/api/registry/key.cpp"), rings + ["analyzer", "asan"])
         for name, stage in (("tests/sim/world.cpp", "simulators"), ("clusnode/runner/core/shift.cpp", "simulators"),
                             ("src/engine/engine.cpp", "long-site"), ("src/base/text.cpp", "release")):
             self.assertIn(stage, self.affected_by(name), name)
         self.assertEqual(self.affected_by("cmake/sqlite.cmake"), self.stages("all"))
+
+    def has_rule(self, folder, files):
+        """Returns whether one of the files selects other stages than it would in a new folder."""
+        new = str(pathlib.PurePath(folder).with_name("new"))
+        script = '''. scripts/test-stages.sh; . scripts/test-inputs.sh
+            for file in "${@:3}"; do
+              [[ $(stages_affected_by "$1/$file") == "$(stages_affected_by "$2/$file")" ]] || exit 0
+            done; exit 1'''
+        return subprocess.run(["bash", "-c", script, "-", folder, new, *files], cwd=self.root).returncode == 0
+
+    def test_every_folder_has_a_rule(self):
+        listed = subprocess.run(["git", "ls-files"], cwd=SCRIPTS.parent, env=ENVIRONMENT, capture_output=True, text=True)
+        if not listed.stdout:
+            self.skipTest("this is not a git checkout")
+        folders = collections.defaultdict(list)
+        for folder, file in re.findall(r"(?m)^((?:src/)?[^/\n]+)/(.+)", listed.stdout):
+            folders[folder].append(file)
+        self.assertIn("src/api", folders)
+        folders.update({"planted": ["a.cpp"], "src/planted": ["a.cpp", "a_windows.cpp", "CMakeLists.txt"]})
+        self.assertEqual([name for name, files in folders.items() if not self.has_rule(name, files)],
+                         ["planted", "src/planted"], "add the folder to scripts/test-inputs.sh")
 
     def test_change_of_docs_runs_only_their_tests(self):
         self.assertEqual(self.affected_by("docs/page.md"), ["docs"])

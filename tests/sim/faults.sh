@@ -97,6 +97,7 @@ for part in CMakeLists.txt CMakePresets.json LICENSE vcpkg.json cmake clusnode f
 done
 for fault in "${faults[@]}"; do
   IFS='|' read -r _ file _ <<<"$fault"
+  [[ -f $tree/$file ]] || { echo "There is no $file to plant a fault in." >&2; exit 1; }
   touch "$tree/$file"                # which an earlier run has left built with the fault
   # A fault then costs the compilation of one file, and not of its whole batch.
   echo "set_source_files_properties(${file##*/} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)" >>"$tree/${file%/*}/CMakeLists.txt"
