@@ -38,8 +38,13 @@ RangeResult select(const Range& query, const std::optional<Kv>& kv, Revision rev
 
 void ReadCache::forget_keys() noexcept {
   bytes_ = 0;
-  keys_.clear();
+  keys_.reset();    // even an empty map may have memory in the arena, as Microsoft's does
   room_.release();
+}
+
+void ReadCache::renew_keys() {
+  forget_keys();
+  keys_ = std::make_unique<Keys>(&room_);
 }
 
 void ReadCache::forget() noexcept {
@@ -54,10 +59,10 @@ const ReadCache::Found* ReadCache::find(const Range& query) const {
 }
 
 std::optional<RangeResult> ReadCache::answer(const Range& query, std::uint64_t count) const {
-  if (revision_ == 0 || count != count_) return std::nullopt;
+  if (!keys_ || revision_ == 0 || count != count_) return std::nullopt;
   if (span_of(query).single()) {
-    const auto known = keys_.find(query.key);
-    return known == keys_.end() ? std::nullopt : std::optional(select(query, known->second, revision_));
+    const auto known = keys_->find(query.key);
+    return known == keys_->end() ? std::nullopt : std::optional(select(query, known->second, revision_));
   }
   const Found* const found = find(query);
   if (!found) return std::nullopt;
@@ -67,10 +72,10 @@ std::optional<RangeResult> ReadCache::answer(const Range& query, std::uint64_t c
 }
 
 bool ReadCache::answer(const std::vector<Op>& reads, std::uint64_t count, TxnResult& result) const {
-  if (revision_ == 0 || count != count_) return false;
+  if (!keys_ || revision_ == 0 || count != count_) return false;
   std::vector<Response> responses;
   responses.reserve(reads.size());
-  auto next = keys_.end();        // behind the last one: keys that are asked for together are often neighbours
+  auto next = keys_->end();        // behind the last one: keys that are asked for together are often neighbours
   for (const Op& op : reads) {
     const Range& query = std::get<Range>(op);
     if (!span_of(query).single()) {
@@ -79,8 +84,8 @@ bool ReadCache::answer(const std::vector<Op>& reads, std::uint64_t count, TxnRes
       responses.emplace_back(*std::move(known));
       continue;
     }
-    if (next == keys_.end() || next->first != query.key) next = keys_.find(query.key);
-    if (next == keys_.end()) return false;
+    if (next == keys_->end() || next->first != query.key) next = keys_->find(query.key);
+    if (next == keys_->end()) return false;
     responses.emplace_back(select(query, next->second, revision_));
     ++next;
   }
@@ -91,15 +96,16 @@ bool ReadCache::answer(const std::vector<Op>& reads, std::uint64_t count, TxnRes
 }
 
 KnownRow ReadCache::find(const Bytes& key, Revision revision, std::uint64_t count) const {
-  if (revision != revision_ || count != count_) return {};
-  const auto known = keys_.find(key);
-  if (known == keys_.end()) return {};
+  if (!keys_ || revision != revision_ || count != count_) return {};
+  const auto known = keys_->find(key);
+  if (known == keys_->end()) return {};
   return {true, known->second ? std::optional(with_key(key, *known->second)) : std::nullopt};
 }
 
 void ReadCache::keep(const std::vector<Op>& reads, const TxnResult& result, std::uint64_t count) {
   if (count < count_) return;     // of before our last transaction
   if (count != count_ || result.revision != revision_) forget();
+  if (!keys_) renew_keys();
   count_ = count;
   revision_ = result.revision;
   for (std::size_t i = 0; i < reads.size(); ++i)
@@ -115,19 +121,20 @@ void ReadCache::keep(const Range& query, const RangeResult& result) {
     return;
   }
   if (query.count_only || (query.keys_only && !result.kvs.empty())) return;               // not all of it
-  if (bytes_ > kMaxBytes) forget_keys();
-  const auto next = keys_.lower_bound(query.key);
-  if (next != keys_.end() && next->first == query.key) return;
+  if (bytes_ > kMaxBytes) renew_keys();
+  const auto next = keys_->lower_bound(query.key);
+  if (next != keys_->end() && next->first == query.key) return;
   auto kv = result.kvs.empty() ? std::nullopt : std::optional(with_key({}, result.kvs.front()));
   bytes_ += query.key.size() + size_of(kv);
   char* const key = static_cast<char*>(room_.allocate(query.key.size(), 1));
-  keys_.emplace_hint(next, std::string_view(key, query.key.copy(key, query.key.size())), std::move(kv));
+  keys_->emplace_hint(next, std::string_view(key, query.key.copy(key, query.key.size())), std::move(kv));
 }
 
 void ReadCache::follow(const std::vector<Op>& changes, Revision revision, std::uint64_t count,
                        RevisionPage::Move moved) noexcept {
+  if (!keys_) return forget();
   const bool alone = revision_ + 1 == revision && count_ == count && moved.from == count;
-  if (!alone || changes.size() > std::max(kMaxChanges, keys_.size())) return forget();   // less is lost than followed
+  if (!alone || changes.size() > std::max(kMaxChanges, keys_->size())) return forget();   // less is lost than followed
   if (changes.size() > kMaxChanges) ranges_.clear();
   try {
     apply(changes, revision);
@@ -141,15 +148,15 @@ void ReadCache::follow(const std::vector<Op>& changes, Revision revision, std::u
 void ReadCache::apply(const std::vector<Op>& changes, Revision revision) {
   // Most puts come in the order of their keys. No key that is known lies between these two.
   const Bytes* passed = nullptr;
-  auto next = keys_.end();
+  auto next = keys_->end();
   for (const Op& op : changes) {
     std::visit(overloaded{
         [&](const Put& put) {
           std::erase_if(ranges_, [&](const Found& found) { return span_of(found.query).contains(put.key); });
-          const bool is_near = passed && *passed < put.key && (next == keys_.end() || put.key <= next->first);
-          if (!is_near) next = keys_.lower_bound(put.key);
+          const bool is_near = passed && *passed < put.key && (next == keys_->end() || put.key <= next->first);
+          if (!is_near) next = keys_->lower_bound(put.key);
           passed = &put.key;
-          if (next != keys_.end() && next->first == put.key) change(next++, put, revision);
+          if (next != keys_->end() && next->first == put.key) change(next++, put, revision);
         },
         [&](const Delete& erase) { change(erase); },
         [](const Range&) {},
@@ -161,7 +168,7 @@ void ReadCache::change(Keys::iterator known, const Put& put, Revision revision) 
   std::optional<Kv>& kv = known->second;
   bytes_ -= size_of(kv);
   if (put.key.size() + put.value.size() > kMaxAnswer) {
-    keys_.erase(known);
+    keys_->erase(known);
     return;
   }
   if (!kv) kv = Kv{{}, {}, revision, 0, 0};
@@ -178,7 +185,7 @@ void ReadCache::change(const Delete& erase) {
   } else {
     std::erase_if(ranges_, [&](const Found& found) { return span_of(found.query).contains(erase.key); });
   }
-  for (auto known = keys_.lower_bound(span.key); known != keys_.end() && span.contains(known->first); ++known) {
+  for (auto known = keys_->lower_bound(span.key); known != keys_->end() && span.contains(known->first); ++known) {
     bytes_ -= size_of(known->second);
     known->second.reset();
   }

@@ -6,6 +6,7 @@
 // the store. A transaction of this process takes it along to its own revision, unless somebody else came in between.
 // It locks nothing.
 #include <map>
+#include <memory>
 #include <memory_resource>
 #include <optional>
 #include <string_view>
@@ -49,6 +50,7 @@ class ReadCache {
   };
 
   void forget_keys() noexcept;
+  void renew_keys();
   void forget() noexcept;
   void apply(const std::vector<Op>& changes, Revision revision);
   const Found* find(const Range& query) const;
@@ -59,7 +61,7 @@ class ReadCache {
   std::uint64_t count_ = 0;
   Revision revision_ = 0;                                        // 0: nothing is known
   std::pmr::monotonic_buffer_resource room_;                     // of the keys and their nodes: a search finds them close together
-  Keys keys_{&room_};                                            // none: there is no such key
+  std::unique_ptr<Keys> keys_;                                   // null: nothing is known. No Kv: there is no such key
   std::vector<Found> ranges_;                                    // the oldest first
   std::size_t bytes_ = 0;                                        // of the keys in room_, and of the values
 };
