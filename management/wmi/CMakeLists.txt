@@ -11,7 +11,8 @@ add_library(clus_wmi_mi OBJECT
   mi/application.cpp mi/class.cpp mi/element.cpp mi/errors.cpp mi/instance.cpp mi/operation.cpp mi/options.cpp mi/session.cpp)
 foreach(part clus_wmi_com clus_wmi_mi)
   target_include_directories(${part} PRIVATE ${shown})
-  target_link_libraries(${part} PRIVATE clus_cim clus_tasks clus_public clus_preload ntdll ole32 oleaut32 uuid)
+  # oleaut32 comes first, because MinGW's ole32 also offers the error info functions, which are undocumented there.
+  target_link_libraries(${part} PRIVATE clus_cim clus_tasks clus_public clus_preload ntdll oleaut32 ole32 uuid)
   target_link_libraries(clusapi_cim PRIVATE ${part})
 endforeach()
 target_sources(clusapi_cim PRIVATE exports.def)
