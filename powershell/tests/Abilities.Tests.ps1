@@ -4,16 +4,15 @@ BeforeAll {
 
     # Runs tests that may fail in a runspace of their own, and returns those tests.
     function Invoke-Inner([string] $Tests) {
-        $space = [runspacefactory]::CreateRunspace()
-        $space.Open()
+        $shell = [powershell]::Create()
         try {
-            [powershell]::Create($space).AddScript({
+            $shell.AddScript({
                     param($pester, $tests)
                     Import-Module $pester
                     (Invoke-Pester -Container (New-PesterContainer -ScriptBlock ([scriptblock]::Create($tests))) -PassThru -Output None).Tests
                 }).AddArgument("$((Get-Module Pester).ModuleBase)/Pester.psd1").AddArgument($Tests).Invoke()
         }
-        finally { $space.Dispose() }
+        finally { $shell.Dispose() }
     }
 }
 

@@ -140,7 +140,8 @@ foreach ($name in 'Get-CimInstance', 'Get-CimAssociatedInstance', 'Invoke-CimMet
 Describe 'the module' {
     It 'has help, and needs nothing that Windows PowerShell 5.1 lacks' {
         (Get-Help Invoke-CimMethod).Synopsis | Should -BeLike 'Calls a method*'
-        (Get-Command Get-*WmiObject -ListImported -CommandType Cmdlet).ImplementingType.Assembly.GetReferencedAssemblies() |
+        $ours = Get-Command Get-*WmiObject -ListImported -CommandType Cmdlet | Where-Object ModuleName -NE Microsoft.PowerShell.Management
+        $ours.ImplementingType.Assembly.GetReferencedAssemblies() |
             Where-Object Name -NotIn 'FailoverClusters', 'FailoverClusters.Computer' | ForEach-Object { "$($_.Name) $($_.Version)" } |
             Should -Be 'netstandard 2.0.0.0', 'System.Management.Automation 3.0.0.0'
     }

@@ -94,8 +94,10 @@ Describe 'a simulated computer' {
 
     It 'answers pings with its simulated address' {
         (New-WebLab).NodeDown('N3')
-        Test-Connection Web, N3 -Count 2 | ForEach-Object { "$($_.Status) $($_.DisplayAddress)" } |
-            Should -Be 'Success 10.0.0.51', 'Success 10.0.0.51', 'TimedOut *', 'TimedOut *'
+        $lost = if ($PSEdition -eq 'Desktop') { 'ResourceUnavailable' } else { 'TimedOut *' }
+        Test-Connection Web, N3 -Count 2 -ErrorAction Continue 2>&1 | ForEach-Object {
+            if ($_ -is [Management.Automation.ErrorRecord]) { "$($_.CategoryInfo.Category)" } else { "$($_.Status) $($_.DisplayAddress)" }
+        } | Should -Be 'Success 10.0.0.51', 'Success 10.0.0.51', $lost, $lost
         Test-Connection -ComputerName N2, N3 -TcpPort 5985 | Should -Be $true, $false
     }
 

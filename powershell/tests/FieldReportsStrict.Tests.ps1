@@ -40,7 +40,7 @@ Describe 'public reports in strict mode' {
     # https://github.com/dsccommunity/SqlServerDsc/issues/484
     It 'CIM shows the class and characteristics of an available disk' {
         $null = Set-ClusterQuorum -NoWitness
-        Import-Module FailoverClusters.Cim
+        Import-Module (Join-Path (Get-Module FailoverClusters).ModuleBase FailoverClusters.Cim.psd1)
         $disk = Get-CimInstance -Namespace root/MSCluster MSCluster_Resource -Filter "OwnerGroup='Available Storage'"
         $disk.Characteristics, $disk.ResourceClass, $disk.State, $disk.QuorumCapable, $disk.PersistentState, $disk.CoreResource -join ' ' |
             Should -Be '2081 1 2 True True False'

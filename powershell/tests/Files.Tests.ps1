@@ -20,7 +20,7 @@ Describe 'a cluster file' {
 
     It 'makes the cluster again in an empty state folder' {
         $text = Export-VirtualCluster
-        $text | Should -BeExactly (Get-Content $file -Raw).ReplaceLineEndings()
+        $text | Should -BeExactly ((Get-Content $file -Raw -Encoding UTF8) -replace '\r?\n', [Environment]::NewLine)
         $env:CLUSAPI_STATE_DIR = "$TestDrive/$(New-Guid)"
         ($file | Import-VirtualCluster).Action | Should -Contain 'add'
         (Get-ClusterResource 'spüler').State | Should -Be 'Online'

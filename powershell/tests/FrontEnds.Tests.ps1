@@ -81,6 +81,7 @@ BeforeAll {
     $clusctl = Join-Path (Get-Module FailoverClusters).ModuleBase $(if ($IsWindows) { 'clusctl.exe' } else { 'clusctl' })
 
     function Invoke-Ctl {
+        $ErrorActionPreference = 'Continue'  # before PowerShell 7.2, redirected standard error counts as an error
         $said = & $clusctl @args 2>&1 | ForEach-Object { if ("$_" -match '^Warning: (.*)') { Write-Warning $Matches[1] } else { "$_" } }
         if ($LASTEXITCODE) { throw "$said" }
         $said
@@ -126,7 +127,7 @@ BeforeAll {
             if ($null -eq $code) { $code = "$_" -replace '(?s).*?ERROR_\w+ \((\d+)\).*', '$1' }
             "error $code"
         }
-        $export = & $clusctl export --cluster LAB 2>$null
+        $export = & { $ErrorActionPreference = 'Continue'; & $clusctl export --cluster LAB 2>$null }
         if ("$Way" -match 'Fixture') { Remove-VirtualClusterFixture }
         (@($said) + $export) -replace '[0-9a-f]{8}(-?[0-9a-f]{4}){4}[0-9a-f]{8}', 'ID' -join "`n"
     }

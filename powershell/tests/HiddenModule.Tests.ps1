@@ -17,7 +17,8 @@ $Setup
         $assembly = @("$PSHOME/pwsh.dll").Where({ [IO.Path]::GetFileNameWithoutExtension($program) -eq 'dotnet' })
         $lines = @(& $program @assembly -NoProfile -NonInteractive -File "$TestDrive/admin.ps1")
         $lines[-1] | Should -Be 'done'
-        $lines -match 'does not manage Windows clusters'
+        # Windows PowerShell wraps a warning at the width of the console, so the result has no white space.
+        [regex]::Matches(("$lines" -replace '\s'), 'doesnotmanageWindowsclusters.*?PSModulePath') | ForEach-Object { $_.Value }
     }
 }
 
@@ -25,7 +26,7 @@ Describe 'a module of the same name' {
     It 'is named once, whatever the WarningAction' {
         $warnings = @(Get-Warning "$TestDrive/system")
         $warnings | Should -HaveCount 1
-        $warnings[0] | Should -Match 'hides the module in .*system.FailoverClusters'
+        $warnings[0] | Should -Match 'hidesthemodulein.*system.FailoverClusters'
     }
 
     It 'is not named to a test that has chosen its state folder' {

@@ -27,7 +27,8 @@ Describe 'objects' {
         # Other names, and what Windows Server 2022 does not show.
         $hidden = 'AdminAccessPoint', 'DynamicQuorumEnabled', 'S2DCacheFlashReservePercent', 'UseNetftForSharedVolumes',
             'ClusSvcRegroupOpeningTimeout', 'ClusSvcRegroupPruningTimeout', 'RecentEventsResetTime'
-        $numbers = (& $clusctl cluster get --json | ConvertFrom-Json).PSObject.Properties | Where-Object { $_.Value -is [long] -and $_.Name -notin $hidden }
+        $numbers = (& $clusctl cluster get --json | ConvertFrom-Json).PSObject.Properties |
+            Where-Object { ($_.Value -is [int] -or $_.Value -is [long]) -and $_.Name -notin $hidden }
         $numbers.Count | Should -BeGreaterThan 60
         $numbers | Where-Object { $null -eq $cluster.($_.Name) -or [long] $cluster.($_.Name) -ne $_.Value } | ForEach-Object Name | Should -BeNullOrEmpty
     }
