@@ -47,7 +47,7 @@ Describe 'The fixture' {
 
 Describe 'clusctl explore' -Skip:(-not $IsLinux) {
     It 'names the cmdlet and its line' {
-        $pwsh = @([Environment]::ProcessPath)
+        $pwsh = @((Get-Process -Id $PID).Path)
         if ($pwsh[0] -notmatch 'pwsh$') { $pwsh += "$PSHOME/pwsh.dll" }
         Set-Content $TestDrive/pause.ps1 '', 'Get-ClusterNode N2 | Suspend-ClusterNode'
         $said = & "$((Get-Module FailoverClusters).ModuleBase)/clusctl" explore --node 'N1,N2' --check false --json --no-preload `

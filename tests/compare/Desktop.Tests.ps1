@@ -1,4 +1,4 @@
-# The comparison may use only what Windows PowerShell 5.1 has: its syntax, C# 5, and .NET Framework 4.6.2.
+# The comparison and the module's tests may use only what Windows PowerShell 5.1 has: its syntax, C# 5, and .NET Framework 4.6.2.
 using namespace Microsoft.CodeAnalysis
 using namespace Microsoft.CodeAnalysis.CSharp
 using namespace System.Management.Automation.Language
@@ -24,7 +24,7 @@ BeforeAll {
         foreach ($use in $Script.FindAll({ $args[0] -is [TypeExpressionAst] -or $args[0] -is [TypeConstraintAst] }, $true)) {
             $name = $use.TypeName.FullName -replace '\[\]$' -replace '\[\w+\]$', '`1'
             if ($name -notlike '*.*' -and $name -ne 'ordered') { $name = ([type] $name).FullName }
-            if ($name -match '^ordered$|^ClusapiCompare\.|Management\.Automation\.') { continue }
+            if ($name -match '^ordered$|^ClusapiCompare\.|^Microsoft\.FailoverClusters\.|Management\.Automation\.') { continue }
             $type = $framework.GetTypeByMetadataName($name) ?? $framework.GetTypeByMetadataName("System.$name")
             $member = if ($use.Parent.Static) { $use.Parent.Member.Value -replace '^new$', '.ctor' }
             if (-not $type -or ($member -and $member -notin [INamedTypeSymbol].GetProperty('MemberNames').GetValue($type))) { $use.Parent.Extent.Text }
@@ -42,6 +42,16 @@ Describe 'the comparison' {
 
     It 'compiles as C# 5 without a warning, which Add-Type takes for an error' {
         Get-Complaints (Get-ChildItem $tool -Recurse -Filter *.cs | Get-Content -Raw) | Should -BeNullOrEmpty
+    }
+}
+
+Describe 'the Pester suite of the module' {
+    BeforeAll { $suite = (Get-ChildItem "$PSScriptRoot/../../powershell/tests" -Recurse -Filter *.ps1).FullName }
+
+    It 'has the syntax of 5.1' { & "$PSScriptRoot/Find-NewerSyntax.ps1" $suite | Should -BeNullOrEmpty }
+
+    It 'names only types and static members of the .NET Framework' {
+        $suite | ForEach-Object { Find-NewerApi ([Parser]::ParseFile($_, [ref] $null, [ref] $null)) } | Should -BeNullOrEmpty
     }
 }
 
