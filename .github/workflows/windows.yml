@@ -1,9 +1,11 @@
 # Builds with Visual C++, and tests on Windows itself: the API, and the packages of both compilers.
 # It also compares clusapi with a Windows cluster: see docs/guides/compare.md.
+# A tag vVERSION also attaches all packages to the release of that name.
 name: windows
 on:
   push:
     branches: [main]
+    tags: ["v[0-9]*"]
   pull_request:
   workflow_dispatch:
 permissions:
@@ -302,3 +304,53 @@ jobs:
       - name: Wheel
         if: ${{ !cancelled() }}
         run: pip install pytest && pip install --no-index --find-links dist clusapi && pytest examples/pytest
+
+  release-packages:
+    if: github.ref_type == 'tag'
+    runs-on: ubuntu-latest
+    container: debian:12  # packages from a newer system would need a newer glibc
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v4
+      - name: Compare the tag with the version
+        run: |
+          version=$(sed -n 's/^project(clusapi VERSION \([^ ]*\) .*/\1/p' CMakeLists.txt)
+          if [ "$GITHUB_REF_NAME" != "v$version" ]; then
+            echo "The tag is $GITHUB_REF_NAME, but the version in CMakeLists.txt requires v$version." >&2
+            exit 1
+          fi
+      - name: Install what the .NET SDK needs
+        run: apt-get update && apt-get install --yes --no-install-recommends ca-certificates curl libicu72
+      - uses: actions/setup-dotnet@v4
+        with:
+          dotnet-version: 10.0.x
+      - run: scripts/package
+      - uses: actions/upload-artifact@v4
+        with:
+          name: release-packages
+          path: build/packages
+          if-no-files-found: error
+
+  # Only this job may write to the repository, and it runs none of the project's code.
+  release:
+    needs: release-packages
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          name: release-packages
+          path: packages
+      - name: Attach the packages
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+        run: |
+          if gh release view "$GITHUB_REF_NAME" >/dev/null 2>&1; then
+            gh release upload "$GITHUB_REF_NAME" packages/* --clobber
+          else
+            gh release create "$GITHUB_REF_NAME" packages/* --verify-tag --title "clusapi ${GITHUB_REF_NAME#v}" \
+              --notes "See docs/start/install.md to choose a package, and docs/reference/upgrading.md for what has changed."
+          fi
