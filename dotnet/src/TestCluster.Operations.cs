@@ -18,7 +18,8 @@ public partial class TestCluster
     public void AddGroup(string name, string? owner, IDictionary resources)
     {
         SetUp("group", "create", "--", name);
-        foreach (DictionaryEntry each in resources) AddResource(name, each.Key.ToString(), each.Value.ToString());
+        foreach (DictionaryEntry each in resources)
+            SetUp("resource", "create", "--placeholders", "--group=" + name, "--type=" + each.Value, "--", each.Key.ToString());
         SetUp(["group", "online", "--wait", "--", name, .. IfAny(owner)]);
     }
 
@@ -120,20 +121,6 @@ public partial class TestCluster
 
     // PowerShell passes $null as an empty string.
     private static string[] IfAny(string? argument) => string.IsNullOrEmpty(argument) ? [] : [argument!];
-
-    // Windows starts no generic resource without these private properties.
-    private void AddResource(string group, string name, string type)
-    {
-        SetUp("resource", "create", "--group=" + group, "--type=" + type, "--", name);
-        string[] required = type.ToUpperInvariant() switch
-        {
-            "GENERIC SERVICE" => ["ServiceName=" + name],
-            "GENERIC SCRIPT" => [$"ScriptFilepath={name}.vbs"],
-            "GENERIC APPLICATION" => [$"CommandLine={name}.exe", @"CurrentDirectory=C:\"],
-            _ => [],
-        };
-        if (required.Length > 0) SetUp(["resource", "set", "--private", "--", name, .. required]);
-    }
 
     private string Show(string kind, string name, string member) =>
         (Send("test state", ("kind", kind), ("name", name)) is { HasElements: true } stored ? stored : Json.Read(Run("--json", kind, "show", "--", name)))

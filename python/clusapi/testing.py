@@ -37,10 +37,6 @@ _DEFAULT_NODES = ("N1", "N2", "N3")
 _LASTING = ("connect ", "dll host", "agent start")  # operations that need their session until the test ends
 _SHOWN_LINES = 40
 
-# Windows starts no such resource without these private properties.
-_REQUIRED = {"generic service": ["ServiceName={}"], "generic script": ["ScriptFilepath={}.vbs"],
-             "generic application": ["CommandLine={}.exe", "CurrentDirectory=C:\\"]}
-
 # What clusctl says becomes an exception, and a trace is to show the code under test.
 _QUIET = {"CLUSAPI_LOG": "", "CLUSAPI_TRACE": "", "CLUSCTL_MESSAGES": "json"}
 _SETTING_UP = {"CLUSCTL_BYPASS_FAULTS": "1"}
@@ -416,9 +412,7 @@ class Cluster:
         """Makes a group and brings it online. `resources` maps names to types; the default is a service of its name."""
         self._set_up("group", "create", "--", name)
         for resource, kind in ({name: "Generic Service"} if resources is None else resources).items():
-            self._set_up("resource", "create", *_options(group=name, type=kind), "--", resource)
-            if required := [each.format(resource) for each in _REQUIRED.get(kind.lower(), [])]:
-                self._set_up("resource", "set", "--private", "--", resource, *required)
+            self._set_up("resource", "create", "--placeholders", *_options(group=name, type=kind), "--", resource)
         self._set_up("group", "online", "--wait", "--", name, *([owner] if owner else []))
 
     def _show(self, kind: str, name: str) -> Any:

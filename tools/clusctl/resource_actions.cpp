@@ -34,6 +34,14 @@ std::vector<Handle> open_all(HCLUSTER cluster, const std::vector<std::string>& w
   return resources;
 }
 
+// Windows starts no generic resource without these private properties. The fixtures' AddGroup relies on the values.
+tasks::Settings placeholders_for(const std::string& type, const std::string& name) {
+  if (same_name(type, "Generic Service")) return {{"ServiceName", name}};
+  if (same_name(type, "Generic Script")) return {{"ScriptFilepath", name + ".vbs"}};
+  if (same_name(type, "Generic Application")) return {{"CommandLine", name + ".exe"}, {"CurrentDirectory", "C:\\"}};
+  return {};
+}
+
 void let_run_on(HCLUSTER cluster, HRESOURCE resource, const std::string& node) {
   const DWORD result = AddClusterResourceNode(resource, open_node(cluster, node).node());
   if (result != ERROR_OBJECT_ALREADY_EXISTS) check(result);
@@ -58,6 +66,7 @@ int create_resource(const Call& call) {
   }();
   try {
     for (const auto& each : needs) check(AddClusterResourceDependency(resource.resource(), each.resource()));
+    if (call.has("--placeholders")) tasks::set_private(resource, placeholders_for(type, call.word(0)));
     if (call.has("--set"))
       set_properties(Target(cluster.cluster(), Kind::Resource, call.word(0)), Which::Private, call.texts("--set"));
   } catch (...) {
