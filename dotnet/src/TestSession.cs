@@ -13,8 +13,14 @@ internal sealed class TestSession : IDisposable
 
     private readonly object requesting = new();
     private readonly IntPtr handle;
+    private readonly Action<uint> check;
 
-    internal TestSession() => Check(ClusapiTestOpen(Version, IntPtr.Zero, IntPtr.Zero, out handle));
+    /// <summary><paramref name="check"/> gets each result instead, and throws its own exception for a failure.</summary>
+    internal TestSession(Action<uint>? check = null)
+    {
+        this.check = check ?? Check;
+        this.check(ClusapiTestOpen(Version, IntPtr.Zero, IntPtr.Zero, out handle));
+    }
 
     public void Dispose() => _ = ClusapiTestClose(handle);
 
@@ -25,7 +31,7 @@ internal sealed class TestSession : IDisposable
     {
         lock (requesting)
         {
-            Check(ClusapiTestRequest(handle, Utf8(cluster), Utf8(operation), Utf8(arguments), out var reply));
+            check(ClusapiTestRequest(handle, Utf8(cluster), Utf8(operation), Utf8(arguments), out var reply));
             var length = 0;
             while (Marshal.ReadByte(reply, length) != 0) length++;
             var bytes = new byte[length];
@@ -34,20 +40,20 @@ internal sealed class TestSession : IDisposable
         }
     }
 
-    private static void Check(int code)
+    private static void Check(uint code)
     {
         if (code == 0) return;
         var cause = new char[1001];
         var length = cause.Length;
         var isKnown = ClusapiGetErrorCause(cause, ref length) == 0 && length > 0;
-        throw new Win32Exception(code, isKnown ? new string(cause, 0, length) : $"The request failed with the Win32 error {code}.");
+        throw new Win32Exception((int)code, isKnown ? new string(cause, 0, length) : $"The request failed with the Win32 error {code}.");
     }
 
     [DllImport("clusapi")]
-    private static extern int ClusapiTestOpen(uint version, IntPtr notice, IntPtr context, out IntPtr session);
+    private static extern uint ClusapiTestOpen(uint version, IntPtr notice, IntPtr context, out IntPtr session);
 
     [DllImport("clusapi")]
-    private static extern int ClusapiTestRequest(IntPtr session, byte[] cluster, byte[] operation, byte[] arguments, out IntPtr reply);
+    private static extern uint ClusapiTestRequest(IntPtr session, byte[] cluster, byte[] operation, byte[] arguments, out IntPtr reply);
 
     [DllImport("clusapi")]
     private static extern int ClusapiTestClose(IntPtr session);
