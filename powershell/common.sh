@@ -7,7 +7,7 @@ export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 DOTNET_SKIP_FIRST_TIME_EXPE
 export POWERSHELL_TELEMETRY_OPTOUT=1 POWERSHELL_UPDATECHECK=Off
 export HOME=${HOME:-/root}
 
-module_folder=$root/build/powershell/FailoverClusters
+module_folder=${CLUSAPI_MODULES:-$root/build/powershell}/FailoverClusters
 pwsh=$clusapi_cache/powershell-$powershell_version/pwsh
 
 install_powershell() {
