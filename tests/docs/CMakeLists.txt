@@ -24,6 +24,11 @@ if(Python3_Interpreter_FOUND AND CMAKE_SIZEOF_VOID_P EQUAL 8 AND (CMAKE_CROSSCOM
   add_test(NAME docs.c_programs COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/c_programs_test.py
     $<TARGET_FILE:clusapi> $<TARGET_LINKER_FILE:clusapi> ${CMAKE_CROSSCOMPILING_EMULATOR})
   set_tests_properties(docs.c_programs PROPERTIES LABELS no-sanitizer)
+  if(CLUSAPI_SAMPLES AND CLUSAPI_INSTALL AND PROJECT_IS_TOP_LEVEL)
+    add_test(NAME docs.first_steps COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/first_steps_test.py
+      $<IF:$<BOOL:${WIN32}>,wine,linux> ${CMAKE_COMMAND} ${PROJECT_BINARY_DIR})
+    set_tests_properties(docs.first_steps PROPERTIES LABELS no-sanitizer)
+  endif()
 endif()
 
 # The commands of the manual, with the built programs and with the packages.

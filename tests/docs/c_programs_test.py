@@ -28,7 +28,7 @@ class Programs(unittest.TestCase):
                 (folder / link).symlink_to(target)
             environment = {key: value for key, value in os.environ.items() if key != "CLUSAPI_CONFIG"}
             environment.update(CLUSAPI=name, CLUSAPI_STRICT="1", CLUSAPI_STATE_DIR=f"{'Z:' * len(wine)}{name}/state")
-            script = f'wine() {{ "{wine[0]}" "$@"; }}\n{commands}' if wine else commands + "./installer"
+            script = commands + (f'"{wine[0]}" ./installer.exe' if wine else "./installer")
             done = subprocess.run(["sh", "-ec", script.replace("installer.c", "-Wall -Werror installer.c")], cwd=folder,
                                   env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True)
             log = folder / "state/cluster.log"

@@ -94,7 +94,7 @@ class Commands(unittest.TestCase):
     def test_the_demo_forms_a_cluster(self, transcript):
         self.replay(transcript)
 
-    @runs("create-cluster", "C1 is ready.\n", "--delay", "--at create", "--feature")
+    @runs("create-cluster", "C1 is ready.\n", "--delay", "--at create", "--feature missing")
     def test_the_installer_reports_success_partial_success_and_failure(self, *transcripts):
         self.environment["CLUSAPI_STRICT"] = "1"
         self.compile("installer", find("create-cluster", "&problems").text)

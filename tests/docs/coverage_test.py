@@ -3,6 +3,7 @@ import unittest
 
 import c_programs_test  # noqa: F401 (its tests register their blocks)
 import commands_test  # noqa: F401
+import first_steps_test  # noqa: F401
 import package_commands_test  # noqa: F401
 from blocks import BLOCKS, TESTED, blocks_of, find
 from manual import Page
@@ -16,8 +17,7 @@ RUN_ELSEWHERE = {
     *(find("resource-dlls", excerpt) for excerpt in ("-o my.so", "-o my.dll", "set dll=")),
 }
 EXEMPT = {
-    find("README", "scripts/demo"): "installs system packages, and runs these tests",
-    find("README", "scripts/build linux"): "builds what these tests run",
+    find("README", "scripts/test"): "installs system packages, and runs these tests",
     find("install", "scripts/package linux"): "the stage packages runs it",
     find("install", "ctest --test-dir"): "runs these tests; scripts.plain_ctest checks which",
     find("install", "apt install"): "changes the system; packages.deb checks and extracts the file",

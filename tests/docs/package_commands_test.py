@@ -78,12 +78,12 @@ class Install(Reader):
         self.sh(command, cwd=prefix)
         self.assertIn(b"clusapi.dll", (prefix / "a.exe").read_bytes())
 
-    @runs("create-cluster", "export CLUSAPI=", "-o installer.exe")
+    @runs("create-cluster", "export WINEPATH", "-o installer.exe")
     @runs("testing", "cmd /c test.cmd")
     def test_the_zip_creates_a_cluster_under_wine(self, set_up, commands, test):
         prefix = self.unpack("*.zip")
         (prefix / "installer.c").write_text(TOOL)
-        script = f'wine() {{ "{WINE}" "$@"; }}\n{set_up}{commands}wine clusctl node list\n'
+        script = f'wine() {{ "{WINE}" "$@"; }}\n{set_up}{commands}wine ./installer.exe\nwine clusctl node list\n'
         self.assertRegex(self.sh(script + test, cwd=prefix), r"(?s)C1 is ready.*N3 +3 +Up.*C1 is ready")
 
     @runs("install", "pip install")

@@ -31,7 +31,7 @@ def read_steps(page: Path, language: str) -> tuple[list[str], dict[str, str]]:
 def prepare_linux(package: Path) -> list[str]:
     commands, files = read_steps(package / "share/doc/clusapi" / PAGE, "sh")
     for name, text in files.items():
-        (package / "share/clusapi" / name).write_text(text)
+        (package / name).write_text(text)
     return ["sh", "-exc", "\n".join(commands)]
 
 
