@@ -243,7 +243,8 @@ class Limit : public Sizes, public testing::WithParamInterface<SizeRow> {};
 
 TEST_P(Limit, is_reached_and_named_when_it_is_exceeded) {
   const SizeRow& row = GetParam();
-  if (row.tried == Tried::Embedded && on_site()) GTEST_SKIP() << "the row is tried on a state folder only";
+  if (row.tried == Tried::Embedded && on_site())
+    GTEST_SKIP() << "not applicable: the row is tried on a state folder only";
   EXPECT_EQ((this->*row.attempt)(row.most + 1), row.error);
   EXPECT_NE(cause().find(row.cause), std::string::npos) << cause();
   if (row.tried == Tried::Past) return;

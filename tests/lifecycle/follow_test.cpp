@@ -25,7 +25,7 @@ class Follow : public testing::TestWithParam<Row> {
  protected:
   void SetUp() override {
     const bool mixed = GetParam().writer == Kind::Foreign || GetParam().follower == Kind::Foreign;
-    if (mixed && !test::has_foreign(kGuestVariable)) GTEST_SKIP() << "It needs the Windows build: see the stage mixed.";
+    if (mixed && !test::has_foreign(kGuestVariable)) GTEST_SKIP() << "not applicable: it needs the Windows build: see the stage mixed.";
     state_ = test::utf8(folder_ / "state");
     set_variable("CLUSAPI_STATE_DIR", state_.c_str());
     cluster_ = create(kApi, "k", {"n1"});

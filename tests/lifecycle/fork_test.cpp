@@ -29,7 +29,7 @@ class Fork : public testing::Test {
   }
   void SetUp() override {
 #if defined(__SANITIZE_THREAD__)
-    GTEST_SKIP() << "the thread sanitizer does not follow locks into the child of a fork";
+    GTEST_SKIP() << "not applicable: the thread sanitizer does not follow locks into the child of a fork";
 #endif
   }
   ~Fork() override {
@@ -159,7 +159,7 @@ TEST_F(Fork, database_that_cannot_be_opened_afterwards_is_an_error_until_it_can)
 
 TEST_F(Fork, of_a_process_that_is_at_work_waits_for_it) {
 #if defined(__SANITIZE_ADDRESS__)
-  GTEST_SKIP() << "a child finds the locks of the address sanitizer's own allocator as the parent's threads held them";
+  GTEST_SKIP() << "not applicable: a child finds the locks of the address sanitizer's own allocator as the parent's threads held them";
 #endif
   std::atomic<bool> stop{false};
   std::vector<std::thread> workers;

@@ -26,7 +26,7 @@ constexpr int kChanges = 1'000;
 class Processes : public testing::TestWithParam<Kind> {
  protected:
   void SetUp() override {
-    if (GetParam() == Kind::Foreign && !test::has_foreign(kGuestVariable)) GTEST_SKIP() << "It needs the Windows build: see the stage mixed.";
+    if (GetParam() == Kind::Foreign && !test::has_foreign(kGuestVariable)) GTEST_SKIP() << "not applicable: it needs the Windows build: see the stage mixed.";
     state_ = test::utf8(folder_ / "state");
     set_variable("CLUSAPI_STATE_DIR", state_.c_str());
   }

@@ -22,7 +22,7 @@ class Clients : public testing::TestWithParam<Kind> {
  protected:
   void SetUp() override {
     if (GetParam() == Kind::Foreign && !clus::test::has_foreign(kClientVariable))
-      GTEST_SKIP() << kClientVariable << " names no program for Windows";
+      GTEST_SKIP() << "not applicable: " << kClientVariable << " names no program for Windows";
   }
 
   std::unique_ptr<Child> start(const Identity& identity) const {

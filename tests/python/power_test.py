@@ -229,7 +229,7 @@ class Power(ThreeNodes):
             self.advance(1)
         subprocess.run([CLUSCTL, "node", "evict", "N3"], capture_output=True)
         if self.status("N3", "power") != ["Off"]:
-            self.skipTest("the reboot ended first")
+            self.skipTest("not applicable: the reboot ended first")
         self.assertEqual("Stale", self.lab.request("computer show", {"name": "N3"})["membership"])
 
     def test_a_power_loss_ends_the_drain(self):

@@ -90,7 +90,8 @@ TEST_F(ResutilsServices, are_started_verified_and_stopped) {
 TEST_F(ResutilsServices, one_that_gives_up_has_never_started) {
   change(SERVICE_NO_CHANGE, command_ + L" fail");
   const DWORD code = ResUtilStartResourceService(name(), nullptr);
-  if (code == ERROR_SERVICE_REQUEST_TIMEOUT) GTEST_SKIP() << "the manager of Wine has seen it stop first";
+  if (code == ERROR_SERVICE_REQUEST_TIMEOUT)
+    GTEST_SKIP() << "not applicable: the manager of Wine has seen it stop first";
   EXPECT_CODE(code, 1077);
 }
 

@@ -115,6 +115,15 @@ class Stages(unittest.TestCase):
         self.assertNotIn("good", self.output)
         self.assertIn("good", (self.root / "build/logs/one-tests.log").read_text())
 
+    def test_skips_that_nobody_can_help_are_only_counted(self):
+        (self.root / "said").write_text("a ... skipped 'not applicable: odd'\nb ... skipped 'no git'\n"
+                                        "Ran 3 tests in 1s\n\nOK (skipped=2)\n")
+        (self.root / "CTestTestfile.cmake").write_text("add_test(some cat said)")
+        self.define_ring(one='ctest() { command ctest "${@:3}"; }; run_tests any')
+        self.assertEqual(self.run_script("one"), (0, "1 passed, 0 failed, 2 skipped"))
+        self.assertRegex(self.output, "(?s)one: some\n  no git\n.*1 of the skipped cases do not apply")
+        self.assertNotIn("odd", self.output)
+
     def test_named_stage_always_runs_and_its_last_result_counts(self):
         self.define_ring(one="check mkdir build/once")
         self.run_script("one")

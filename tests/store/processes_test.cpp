@@ -29,7 +29,7 @@ class Processes : public testing::TestWithParam<Kind> {
  protected:
   void SetUp() override {
     if (GetParam() == Kind::Foreign && !clus::test::has_foreign(kPeerVariable))
-      GTEST_SKIP() << "It needs the Windows build: see the stage mixed.";
+      GTEST_SKIP() << "not applicable: it needs the Windows build: see the stage mixed.";
   }
   Opened open() {
     auto opened = open_sqlite(state_in(folder_));

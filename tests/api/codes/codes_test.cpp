@@ -67,7 +67,7 @@ TEST_P(Codes, are_those_of_a_real_cluster) {
   const Row& row = GetParam();
   const auto matches = [&](const auto& known) { return is_of(row, known); };
   const auto impossible = std::find_if(std::begin(kImpossible), std::end(kImpossible), matches);
-  if (impossible != std::end(kImpossible)) GTEST_SKIP() << impossible->reason;
+  if (impossible != std::end(kImpossible)) GTEST_SKIP() << "not applicable: " << impossible->reason;
   const auto all = all_conditions();
   const auto condition = std::find_if(all.begin(), all.end(), matches);
   ASSERT_NE(condition, all.end()) << "nothing brings this condition about";

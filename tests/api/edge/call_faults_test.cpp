@@ -73,7 +73,7 @@ TEST_F(FunctionFaults, ThreadsShareTheCount) {
 
 #if !defined(_WIN32)
 TEST_F(FunctionFaults, ProcessesShareTheCount) {
-  if (on_site()) GTEST_SKIP() << "a child of a fork cannot use the threads that talk to the site";
+  if (on_site()) GTEST_SKIP() << "not applicable: a child of a fork cannot use the threads that talk to the site";
   make();
   inject(fault_of("GetClusterNodeState", kWrongState, 25));
   cluster_.reset();

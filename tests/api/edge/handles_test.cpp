@@ -396,7 +396,7 @@ int in_the_child(HCLUSTER cluster, HNODE node) {
 
 TEST_F(Handles, are_refused_in_the_child_of_a_fork_which_opens_its_own) {
 #if defined(__SANITIZE_THREAD__)
-  GTEST_SKIP() << "the thread sanitizer takes a lock that the child makes anew for one that it still holds";
+  GTEST_SKIP() << "not applicable: the thread sanitizer takes a lock that the child makes anew for one that it still holds";
 #endif
   const Cluster cluster = create("C1", {"N1"});
   const Node node = open_node(cluster, "N1");

@@ -674,7 +674,7 @@ TEST_F(EventHandle, of_what_is_no_port_is_refused) {
 
 TEST_F(EventHandle, and_its_port_are_none_of_a_forked_childs) {
 #if defined(__SANITIZE_THREAD__) || defined(__SANITIZE_ADDRESS__)
-  GTEST_SKIP() << "sanitizers do not carry their own locks over a fork, and the port's thread may hold one";
+  GTEST_SKIP() << "not applicable: sanitizers do not carry their own locks over a fork, and the port's thread may hold one";
 #endif
   const Cluster cluster = make();
   const Port port = port_on(cluster, CLUSTER_CHANGE_NODE_STATE);

@@ -11,7 +11,7 @@ import unittest
 
 from served import CLUSCTL, PATIENCE_S, Served, eventually
 
-linux_only = unittest.skipIf(CLUSCTL[-1].endswith(".exe"), "of Linux")
+linux_only = unittest.skipIf(CLUSCTL[-1].endswith(".exe"), "not applicable: of Linux")
 
 
 def command(words, *arguments, **options):

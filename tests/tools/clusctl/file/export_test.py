@@ -99,7 +99,7 @@ class Export(Case):
                         "registry": {"Agent": {**plain, **secret}, "Tokens": {"Web": "hunter2"}}})
         self.assertEqual(self.ctl.exported()["registry"], {"Agent": plain, "Tokens": {}})
 
-    @unittest.skipIf(EMULATOR, "it is about links and modes")
+    @unittest.skipIf(EMULATOR, "not applicable: it is about links and modes")
     def test_output_touches_no_other_file_and_is_private_also_behind_a_link(self):
         self.ctl.apply(SECRETS)
         others = [self.ctl.folder / name for name in ("out.json.new", "out.json.new1")]
@@ -126,7 +126,7 @@ class Export(Case):
         file = json.loads(done.stdout)
         self.assertEqual((file["types"], file["registry"]), ({"Own": {}}, {"B": {"V": 1}}))
 
-    @unittest.skipIf(EMULATOR, "it takes many commands")
+    @unittest.skipIf(EMULATOR, "not applicable: it takes many commands")
     def test_what_only_windows_allows_is_told_and_the_rest_is_rebuilt(self):
         self.ctl.apply({"name": "C1", "nodes": {"N1": {}}, "groups": {"G": {"offline": True, "resources": {
             "IP": {"type": "IP Address"}, **{name: {"type": "Physical Disk"} for name in ("D1", "D2", "D3")}}}}})
