@@ -209,15 +209,6 @@ class TestState {
   }
 
   // Windows starts no generic resource without these private properties.
-  void AddResource(const std::string& group, const std::string& name, std::string type) {
-    Ctl({"resource", "create", "--group=" + group, "--type=" + type, "--", name});
-    for (char& letter : type) letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
-    if (type == "generic service") Ctl({"resource", "set", "--private", "--", name, "ServiceName=" + name});
-    if (type == "generic script") Ctl({"resource", "set", "--private", "--", name, "ScriptFilepath=" + name + ".vbs"});
-    if (type == "generic application")
-      Ctl({"resource", "set", "--private", "--", name, "CommandLine=" + name + ".exe", "CurrentDirectory=C:\\"});
-  }
-
   void SetUp() {
     const Words nodes = options_.nodes.value_or(options_.file.empty() ? Words{"N1", "N2", "N3"} : Words());
     if (nodes.empty() ? !options_.addresses.empty() : !options_.file.empty())
@@ -403,7 +394,8 @@ class BasicClusterTest : public ::testing::Test {
   void AddGroup(const std::string& name, const std::string& owner,
                 const std::map<std::string, std::string>& resources) {
     Ctl({"group", "create", "--", name});
-    for (const auto& each : resources) cluster_test_state_.AddResource(name, each.first, each.second);
+    for (const auto& each : resources)
+      Ctl({"resource", "create", "--placeholders", "--group=" + name, "--type=" + each.second, "--", each.first});
     Words online{"group", "online", "--wait", "--", name};
     if (!owner.empty()) online.push_back(owner);
     Ctl(online);
