@@ -52,7 +52,7 @@
 {"name-in-other-domain",
  "Opening a cluster by the name of a role in another DNS domain than the cluster's, or connecting to a computer by the cluster's name in another domain",
  "`RPC_S_SERVER_UNAVAILABLE`",
- "Succeeds with a warning"},
+ "Succeeds with an advisory"},
 {"closed-cluster-handle",
  "Using an object after closing its cluster handle, unless that came from `GetClusterFrom...`",
  "`ERROR_INVALID_HANDLE`",

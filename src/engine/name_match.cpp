@@ -173,9 +173,10 @@ Status check_access_point(Engine& engine, const NameMatch& match, const std::str
   const StrictMode strict = engine.config().strict_mode();
   const auto view = match.views->last();
   if (match.is_in_other_domain && view && !view->domain.empty()) {  // without one, any may be the right one
-    const Status refused = strict.refuse({Leniency{"name-in-other-domain"}, Error::RpcServerUnavailable, call,
-                                          printable(match.name) + " is not in the domain of its cluster.",
-                                          "Use the cluster's domain, or set it with \"clusctl cluster domain\"."});
+    const Status refused =
+        strict.refuse({Leniency{"name-in-other-domain"}, Error::RpcServerUnavailable, call,
+                       printable(match.name) + " is not in the domain of its cluster.",
+                       "Use the cluster's domain, or set it with \"clusctl cluster domain\".", WarningKind::Advisory});
     if (!refused) return refused;
   }
   const auto why = model::why_silent(engine.model(), match.views->cluster_id(), *match.access_point);
