@@ -7,8 +7,7 @@ shopt -s extglob
 find_readers() {
   case $1 in
     docs/operations/deploy.md | docs/operations/postgresql.md) readers='docs site-docs' ;;
-    README.md | docs/guides/create-cluster.md) readers='docs package-docs wine' ;;
-    docs/@(start|guides)/*) readers='docs package-docs' ;;
+    README.md | docs/@(start|guides)/*) readers='docs package-docs wine' ;;
     docs/* | CONTRIBUTING.md | tests/*/README.md) readers=docs ;;
     */CMakeLists.txt) readers=all ;;
     *) find_readers_of_code "$1" && readers+=' lint docs' || readers=all ;;  # the manual links to sources
@@ -24,9 +23,9 @@ find_readers_of_code() {
     .ci/* | tests/scripts/*.py) readers=quick ;;
     powershell/tests/windows/*) readers='wine-pwsh wmi packages compare' ;;
     tools/compare/* | tests/compare/*) readers='compare packages' ;;
-    powershell/tests/Abilities.Tests.ps1) readers='quick powershell wine-pwsh' ;;
+    powershell/tests/Abilities.Tests.ps1) readers='quick powershell wine-pwsh compare' ;;
     tests/fixtures/*.cs) readers='quick packages' ;;
-    powershell/tests/*.Tests.ps1) readers='powershell wine-pwsh' ;;
+    powershell/tests/*.Tests.ps1) readers='powershell wine-pwsh compare' ;;
     powershell/* | dotnet/src/* | examples/suite/*) readers='quick install powershell wine-pwsh packages package-docs long-site explore compare'
       readers+=' released earlier-release' ;;
     dotnet/* | packaging/* | pyproject.toml) readers='quick packages package-docs released earlier-release' ;;
@@ -43,8 +42,8 @@ find_readers_of_code() {
 # The products on top of the library are selected as a whole, so that a new folder or dependency in them needs no change.
 declare -A stages_of_folder=(
   [clusnode]='more-asan old-library site-docs long-site newer-etcd'
-  [management]='asan more-asan more-wine newer-wine wine-pwsh compare wmi x86 mixed processes explore site-docs long-site'
-  [tools]='more-asan more-wine compare mixed processes explore more-browser site-docs long-site'
+  [management]='asan more-asan more-wine newer-wine wine-pwsh compare wmi x86 mixed processes explore earlier-release site-docs long-site'
+  [tools]='more-asan more-wine compare mixed processes explore more-browser earlier-release site-docs long-site'
 )
 # Each folder of src needs a pattern that names it, which tests/scripts/stages_test.py checks.
 on_windows='@(src|tools|tests)/*@(windows|mingw)* scripts/wine'
@@ -57,6 +56,7 @@ declare -A subjects=(
   [explore]='src/@(api/trace|faults|launch)/* tests/tools/explore/*'
   [compare]='src/base/leniencies.inc'
   [old-library]='src/@(model|store)/* tests/@(old_version|campaign)/*'
+  [earlier-release]='src/@(engine|faults|launch|setup|api/testing)/* include/* python/*'
   [more-browser]='tests/tools/ui/*'
   [asan]='src/* fuzz/* tests/@(api|store|stress)/*'
   [more-asan]='src/@(host|net|property_list|resutils|supervisor)/*

@@ -34,7 +34,7 @@ needs_of() {
 
 # A stage takes the tests that match such a pattern, and another stage the rest.
 wine_first='^(.*exports_test|function_test_.*|not_implemented_test|(api|resutils)_tests|c_caller_.*|test_interface_.*|old_caller_test|left_open_test'
-wine_first+='|trace_test|lifecycle_tests|create_contract_tests|docs\.c_programs)$'
+wine_first+='|trace_test|lifecycle_tests|create_contract_tests|docs\.(c_programs|first_steps))$'
 asan_first='^(api_tests|state_folder_tests|store_tests|fuzz\..*|stress\..*)$'
 site_first='^(site\..*|runner_core_tests)$'
 simulators='^sim\.' long_site='^(site\.|store_etcd_|net_etcd_)' old_library='^old_version' consumers='^consumers\.'
@@ -69,7 +69,7 @@ stage_site() {
 }
 stage_install() { build linux installed && run_tests install; }
 
-stage_wine-build() { build mingw64-debug library_tests lifecycle_tests old_caller_test left_open_test clusctl; }
+stage_wine-build() { build mingw64-debug library_tests lifecycle_tests old_caller_test left_open_test demo demo_tools; }
 stage_wine() { stage_wine-build && run_tests mingw64-debug -R "$wine_first"; }
 
 stage_powershell() {
