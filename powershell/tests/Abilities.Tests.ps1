@@ -107,7 +107,7 @@ Describe 'The fixture' {
     }
 
     It 'refuses a duration without a unit' {
-        $cluster = New-VirtualClusterFixture
+        $cluster = New-VirtualClusterFixture -Strict
         foreach ($bare in 3600, 3600000L, 1.5, '3600') {
             { $cluster.Advance($bare) } | Should -Throw '*unit*'
             { $cluster.AddFault(@{ Function = 'OpenCluster'; Delay = $bare }) } | Should -Throw '*unit*'

@@ -5,7 +5,7 @@ BeforeAll {
     . $PSScriptRoot/Cluster.ps1
     $ErrorActionPreference = 'Stop'
     $WarningPreference = 'SilentlyContinue'
-    $clusctl = Join-Path (Get-Module FailoverClusters).ModuleBase $(if ($IsLinux) { 'clusctl' } else { 'clusctl.exe' })
+    $clusctl = 'clusctl'
 
     function Get-Failure([scriptblock] $Command) {
         try { $null = & $Command } catch { return $_ }

@@ -19,7 +19,7 @@ Describe 'The fixture' {
         $env:COMPUTERNAME, (hostname) | Should -Be N2, N2
         $agent = $cluster.Start('N3', 'hostname')
         $agent.Wait(), $agent.Output.Trim() | Should -Be 0, N3
-        $agent = $cluster.Start('N1', "$((Get-Module FailoverClusters).ModuleBase)/clusctl", 'watch')
+        $agent = $cluster.Start('N1', 'clusctl', 'watch')
         { $agent.Wait(0) } | Should -Throw '*still runs*'
         $agent.Stop()
         $agent.ExitCode | Should -Be 137
@@ -50,7 +50,7 @@ Describe 'clusctl explore' -Skip:(-not $IsLinux) {
         $pwsh = @((Get-Process -Id $PID).Path)
         if ($pwsh[0] -notmatch 'pwsh$') { $pwsh += "$PSHOME/pwsh.dll" }
         Set-Content $TestDrive/pause.ps1 '', 'Get-ClusterNode N2 | Suspend-ClusterNode'
-        $said = & "$((Get-Module FailoverClusters).ModuleBase)/clusctl" explore --node 'N1,N2' --check false --json --no-preload `
+        $said = clusctl explore --node 'N1,N2' --check false --json --no-preload `
             --only PauseClusterNodeEx2:1:pending:N2 '--' @pwsh -NoProfile -File $TestDrive/pause.ps1
         ($said[-1] | ConvertFrom-Json).findings.id | Should -Be 'check:Suspend-ClusterNode:pause.ps1:2'
     }

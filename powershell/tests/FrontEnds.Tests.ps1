@@ -78,7 +78,7 @@ BeforeDiscovery {
 
 BeforeAll {
     . $PSScriptRoot/CimLab.ps1
-    $clusctl = Join-Path (Get-Module FailoverClusters).ModuleBase $(if ($IsWindows) { 'clusctl.exe' } else { 'clusctl' })
+    $clusctl = 'clusctl'
 
     function Invoke-Ctl {
         $ErrorActionPreference = 'Continue'  # before PowerShell 7.2, redirected standard error counts as an error

@@ -12,7 +12,7 @@ Describe 'objects' {
         New-Nodes $TestDrive 3 $threeDisks -WithDisks
         $null = Add-ClusterSharedVolume 'Cluster Disk 3'
         $null = Add-ClusterVirtualMachineRole web1
-        $clusctl = Join-Path (Get-Module FailoverClusters).ModuleBase clusctl
+        $clusctl = 'clusctl'
     }
 
     It 'have a value for every property' {
