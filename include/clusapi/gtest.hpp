@@ -208,7 +208,6 @@ class TestState {
     return Request(("computer " + verb).c_str(), arguments);
   }
 
-  // Windows starts no generic resource without these private properties.
   void SetUp() {
     const Words nodes = options_.nodes.value_or(options_.file.empty() ? Words{"N1", "N2", "N3"} : Words());
     if (nodes.empty() ? !options_.addresses.empty() : !options_.file.empty())

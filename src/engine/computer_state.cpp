@@ -30,7 +30,8 @@ Result<ComputerState> state_behind_access_point(Engine& engine, const NameMatch&
   return state_in(engine, *match.cluster, reached, [&](const model::ClusterView& view) {
     const bool is_judged =
         engine.config().strict_mode().is_on && view.complete && !engine.played_computers().is_direct();
-    return is_judged && !check_access_point(engine, match, "GetNodeClusterState") ? nullptr : view.first_running();
+    const Status leads = is_judged ? check_access_point(engine, match, "GetNodeClusterState") : Status();
+    return leads.error() == Error::RpcServerUnavailable ? nullptr : view.first_running();
   });
 }
 
@@ -67,7 +68,8 @@ Result<ComputerState> computer_state(Engine& engine, const NameMatch& match, con
   if (!id && id.error() != Error::RpcServerUnavailable && id.error() != Error::EndpointNotRegistered)
     return cause::keep(id.error(), match.cause);
   const std::string& computer = match.computer;
-  if (computer.empty()) return id ? state_behind_access_point(engine, match, reached) : ComputerState::NotConfigured;
+  if (computer.empty() || match.access_point)
+    return id ? state_behind_access_point(engine, match, reached) : ComputerState::NotConfigured;
   const auto host = model::find_host(engine.model(), computer);
   if (!host) return host.error();
   const auto described = ask_described(engine, computer, match.is_own);

@@ -75,7 +75,7 @@ class NameMatcher {
     if (model::name_key(name) != model::name_key(view.name)) {
       if (const model::NodeView* const node = view.find(name)) return take_computer(node->name);
       if (const model::NodeView* const node = view.find_by_netbios_name(name)) return take_computer(node->name);
-      if (engine_.is_own_name(name)) return false;
+      if (model::name_key(name) != model::name_key(model::netbios_name(view.name))) return false;
     }
     match_.access_point = {.name = view.name, .is_core = true};
     match_.is_in_other_domain = !view.domain.empty() && names_other_domain(view);
@@ -92,6 +92,8 @@ class NameMatcher {
 
   bool by_own_name() {
     if (!match_.name.empty() && !engine_.is_own_name(match_.name)) return false;
+    if (!match_.cluster && by_online_role()) return true;
+    drop_silent_access_point();
     const std::string own = engine_.own_name();
     if ((match_.name.empty() || !by_computer(match_.name)) && !by_computer(own)) match_.computer = own;
     match_.is_own = true;
@@ -145,9 +147,13 @@ class NameMatcher {
     match_.computer = name;
     match_.is_own = engine_.is_own_name(match_.name);
     match_.is_stored = true;
-    match_.access_point.reset();
-    match_.is_in_other_domain = false;
+    drop_silent_access_point();
     return true;
+  }
+
+  // An online role in another domain stays beside the computer, because only the API follows it.
+  void drop_silent_access_point() {
+    if (!match_.cluster) match_.access_point.reset();
   }
 
   // The names of a real cluster are in a real DNS.

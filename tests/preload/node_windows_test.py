@@ -200,7 +200,8 @@ class NoHarm(unittest.TestCase):
         self.assertEqual(run("node_probe", "shut-down", "machine=localhost", "shut-down", "machine=N3", "shut-down"),
                          ["5", "5", "0"])
 
-    @unittest.skipIf(os.name == "nt", "not applicable: Wine's shutdown.exe does nothing, but that of Windows would if the guard broke")
+    @unittest.skipIf(os.name == "nt",
+                     "not applicable: Wine's shutdown.exe does nothing, but that of Windows would if the guard broke")
     def test_shutdown_program_acts_on_a_simulated_computer_or_fails(self):
         run("shutdown", "/r", "/t", "0", status=5)
         run("--as=N2", "shutdown", "/h", status=50)

@@ -103,7 +103,8 @@ class Preload(Case):
     def test_descendants_without_the_environment(self):
         self.assertEqual(self.run_command("probe", "bare", 'probe start "probe load resutils"'), ["ours"])
 
-    @unittest.skipIf(ON_WINDOWS, "not applicable: Windows loads its own mscoree.dll, which rejects the simulated assembly")
+    @unittest.skipIf(ON_WINDOWS,
+                     "not applicable: Windows loads its own mscoree.dll, which rejects the simulated assembly")
     def test_dotnet_framework_program(self):
         mark_as_managed(self.work / "probe.exe")
         self.assertEqual(self.run_command("probe"), ["managed ours"])

@@ -90,7 +90,8 @@ class Names(ThreeNodes):
         self.begin(instant=True)
         for name, verdicts in ("shop.example.org", [False, True, True]), ("LAB.example.org", [True, False, True]):
             self.assertEqual(verdicts, self.verdicts_on(name))
-            self.assertIn(name + " is not in the domain", "".join(self.warnings()))
+            self.assertIn(name + " is not in the domain",
+                          self.lab.request("warning list", {"clear": True})["advisories"][0]["text"])
 
     def test_an_online_role_takes_over_the_name_of_a_former_node(self):
         self.begin(instant=True)
@@ -99,6 +100,7 @@ class Names(ThreeNodes):
         self.lab.ctl("group", "online", "Files", "N1", "--wait")
         self.assertEqual(["N1", "Role"], self.status("N3", "name", "kind"))
         self.assertEqual([True] * 3, self.verdicts_on("N3"))
+        self.assertEqual([True] * 3, self.verdicts_on("N3.example.org"))
 
     def test_a_name_stays_simulated_while_nothing_answers(self):
         self.begin(instant=True)

@@ -66,7 +66,8 @@ class Stages(unittest.TestCase):
         return subprocess.run(["bash", "-c", script, "-", folder, new, *files], cwd=self.root).returncode == 0
 
     def test_every_folder_has_a_rule(self):
-        listed = subprocess.run(["git", "ls-files"], cwd=SCRIPTS.parent, env=ENVIRONMENT, capture_output=True, text=True)
+        listed = subprocess.run(["git", "ls-files"], cwd=SCRIPTS.parent, env=ENVIRONMENT, capture_output=True,
+                                text=True)
         if not listed.stdout:
             self.skipTest("this is not a git checkout")
         folders = collections.defaultdict(list)

@@ -15,12 +15,11 @@ Result<std::string> domain_of_caller() {
                      "CLUSAPI_DOMAIN is \"" + printable(domain) + "\", which is not a DNS name: " + why);
 }
 
-// Only the cluster's domain is stored, and a node may be of another. So a node needs it only if the caller has a domain.
 engine::NameMatch match_for_caller(engine::Engine& engine, const std::string& name) {
-  const auto domain = domain_of_caller();
-  return engine::match_name(engine, name, domain ? *domain : std::string());
+  return engine::match_name(engine, name, config::caller_domain());
 }
 
+// Only the cluster's domain is stored, and a node may be of another. So a node needs it only if the caller has a domain.
 Status check_resolves(engine::Engine& engine, const model::ClusterView& view, const std::string& name) {
   const auto own = domain_of_caller();
   if (!own) return own.error();
