@@ -15,10 +15,11 @@ foreach(kind Folder Site)
   endif()
 endforeach()
 
-# The daemon's library takes minutes to build, so this test has its own copy of the three sources that it needs.
+# The daemon's library takes minutes to build, so this test has its own copy of the sources that it needs.
 set(node ${PROJECT_SOURCE_DIR}/clusnode/node)
 clus_test(stored_state.machines
   SOURCES machines_test.cpp ${node}/host/files.cpp ${node}/host/settings.cpp ${node}/site/roster.cpp
-  USES clus_model_state deps::json)
+          ${node}/../runner/permissions/json_file.cpp
+  USES clus_config clus_model_state deps::json)
 target_include_directories(stored_state.machines PRIVATE ${PROJECT_SOURCE_DIR}/clusnode ${PROJECT_SOURCE_DIR}/src)
 target_compile_definitions(stored_state.machines PRIVATE CLUS_STORED_SITE="${PROJECT_SOURCE_DIR}/tests/data/e3a016d")
