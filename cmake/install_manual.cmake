@@ -1,5 +1,5 @@
 # Installs the manual. Its links to source files become plain text, because an installation has other folders, or none of them.
-set(source_link "\\[([^]]*)\\]\\((\\.\\./\\.\\./)?(clusnode|examples|include|management|powershell|samples|src)/[^)]*\\)")
+set(source_link "\\[([^]]*)\\]\\((\\.\\./\\.\\./)?(clusnode|examples|include|management|powershell|samples|src|tests)/[^)]*\\)")
 file(GLOB pages RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS
   ${PROJECT_SOURCE_DIR}/README.md ${PROJECT_SOURCE_DIR}/CONTRIBUTING.md ${PROJECT_SOURCE_DIR}/docs/*/*.md)
 foreach(page IN LISTS pages)
