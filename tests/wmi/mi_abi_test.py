@@ -1,4 +1,4 @@
-"""Compares management/wmi/mi/abi.hpp with mi.h of the Windows SDK: constants, layouts and the parameters of each function."""
+"""Compares management/wmi/mi/abi.hpp with mi.h of the Windows SDK: constants, layouts and parameters."""
 import pathlib
 import re
 import subprocess
