@@ -14,7 +14,7 @@ Suspend-ClusterNode N1 -Drain -Wait
 Resume-ClusterNode N1
 $broken = Add-ClusterGroup Broken | Add-ClusterResource Failing -Type 'Generic Service'
 $broken.RestartAction = 0
-clusctl fault add --resource Failing --error 31 --delay 1s
+clusctl fault add --resource Failing --error 31 --delay 1000
 $broken | Start-ClusterResource
 
 clusctl computer off N3

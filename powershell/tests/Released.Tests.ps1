@@ -13,9 +13,11 @@ BeforeAll {
 Describe 'one copy of the library' -Skip:$IsWindows {
     It 'serves the cmdlets after a CIM query, and the imports of a script' {
         Invoke-UnderRun '--as', N1 {
+            $ErrorActionPreference = 'Stop'
             $null = Get-CimInstance Win32_ComputerSystem
             (Set-ClusterQuorum -FileShareWitness \\FILES\Witness).QuorumResource.Name
-            $null = [Runtime.InteropServices.NativeLibrary]::Load('libclusapi.dll.so')
+            $loader = 'Runtime.InteropServices.NativeLibrary' -as [type]  # which 5.1 lacks
+            $null = $loader::Load('libclusapi.dll.so')
             @((Get-Process -Id $PID).Modules.FileName -match '/libclusapi\.so\.' | Select-Object -Unique).Count
         } | Should -Be 'File Share Witness', 1
     }
