@@ -70,7 +70,8 @@ def _record(contents: dict[str, bytes]) -> bytes:
 def write_wheel(output: Path, installation: Installation, others: Sequence[Installation] = ()) -> Path:
     """Returns the new file. A Windows wheel also gets the other bitness from `others`, for `clusctl run`."""
     files = {**tree(ROOT / "python/clusapi", "clusapi/"), **installation.manual("clusapi/manual/"),
-             **installation.samples("clusapi/")}
+             **installation.samples("clusapi/"),
+             **tree(ROOT / "include", "clusapi/include/")}  # the manual refers to their comments
     files.update({"clusapi/manual/" + file.name: file for file in installation.prefix.glob("wheel/LICENSE*")})
     for each in [installation, *(other for other in others if other.is_windows and installation.is_windows)]:
         files.update(_binaries(each))
