@@ -20,7 +20,7 @@ Settings = Optional[dict[str, str]]
 
 
 def _run(program: str, *arguments: Union[str, Path]) -> None:
-    advice = "Install a wheel, or what docs/start/install.md lists for a build from source."
+    advice = "Install a wheel, or what docs/contributing/building.md lists for a build from source."
     if not shutil.which(program):
         raise SystemExit(f"Building clusapi needs {program}, which is not in PATH. {advice}")
     if subprocess.run([program, *arguments], cwd=ROOT, check=False).returncode != 0:

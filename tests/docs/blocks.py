@@ -25,8 +25,8 @@ def blocks_of(page: Page) -> list[Block]:
             for found in re.finditer(r"(?ms)^ *```(\w*)[^\n]*\n(.*?)^ *```$", page.text)]
 
 
-BLOCKS = [block for page in pages() if page.name.startswith(("README", "docs/start/", "docs/guides/"))
-          for block in blocks_of(page)]
+WITH_STEPS = "README", "docs/start/", "docs/guides/", "docs/contributing/building"
+BLOCKS = [block for page in pages() if page.name.startswith(WITH_STEPS) for block in blocks_of(page)]
 TESTED: set[Block] = set()
 
 

@@ -117,7 +117,7 @@ class Codes(unittest.TestCase):
         self.assert_no(fault for page in pages() for fault in wrong_phases(page))
 
     def test_the_phases_of_a_scenario_are_those_that_the_configuration_takes(self):
-        rows = Page.read(ROOT / "docs/guides/fault-injection.md").table("number", "name")
+        rows = Page.read(ROOT / "docs/reference/configuration.md").table("number", "name")
         listed = (ROOT / "src/config/config.cpp").read_text(encoding="utf-8").split("kNodePhases{")[1].split("}")[0]
         taken = re.findall(r"Phase::(\w+)", listed)
         self.assertEqual([(int(number), name) for number, name in rows], [(PHASES[name], name) for name in taken])

@@ -94,7 +94,7 @@ class Commands(unittest.TestCase):
     def test_the_demo_forms_a_cluster(self, transcript):
         self.replay(transcript)
 
-    @runs("create-cluster", "C1 is ready.\n", "--delay", "--at create", "--feature missing")
+    @runs("create-cluster", "phase 201", "--delay", "--at create", "--feature missing")
     def test_the_installer_reports_success_partial_success_and_failure(self, *transcripts):
         self.environment["CLUSAPI_STRICT"] = "1"
         self.compile("installer", find("create-cluster", "&problems").text)
@@ -119,9 +119,9 @@ class Commands(unittest.TestCase):
         self.compile("monitor", MONITOR.replace("== ClusterNodeDown", "!= ClusterNodeUp"))
         self.assertNotIn("The command failed", self.sh(split(transcript)[0][0]))
 
-    @runs("testing", "./installer &&", "--from computers.json", "explore --strict")
+    @runs("create-cluster", "./installer &&", "--from computers.json", "explore --strict")
     def test_an_installer_succeeds_fails_and_is_explored(self, success, failure, exploration):
-        (self.folder / "computers.json").write_text(find("testing", '{"computers": {"N3"').text)
+        (self.folder / "computers.json").write_text(find("create-cluster", '{"computers": {"N3"').text)
         source = find("create-cluster", "&problems").text
         self.compile("installer", source)
         self.replay(success + exploration)

@@ -22,7 +22,8 @@ class Examples(unittest.TestCase):
     @unittest.skipUnless(shutil.which("pytest-3") or shutil.which("pytest"), "pytest is not installed")
     def test_the_test_of_an_installer_passes(self):
         with tempfile.TemporaryDirectory() as folder:
-            Path(folder, "test_installer.py").write_text(example("guides/testing.md", "Test an installer", "python"))
+            test = example("guides/create-cluster.md", "Test an installer", "python")
+            Path(folder, "test_installer.py").write_text(test)
             command = [shutil.which("pytest-3") or "pytest", "-p", "clusapi.pytest_plugin", "--basetemp=temp"]
             done = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
         self.assertIn("1 passed", done.stdout, done.stdout + done.stderr)

@@ -68,7 +68,7 @@ class FirstSteps(unittest.TestCase):
         self.replay("create-cluster", "$ ./first")
         self.assertRegex(self.type("./first", status=1), r"failed with error 5900\. .*FIRST")
         self.compile("installer", "create-cluster", "&problems")
-        for excerpt, status in ("C1 is ready.\n", 0), ("--delay", 2), ("--at create", 2), ("--feature missing", 1):
+        for excerpt, status in ("phase 201", 0), ("--delay", 2), ("--at create", 2), ("--feature missing", 1):
             self.replay("create-cluster", excerpt, status)
         self.type(clean_up)
 
@@ -90,9 +90,9 @@ class FirstSteps(unittest.TestCase):
         self.assertIn("Passed.", self.type(block("quickstart", "failover.cmd" if UNDER_WINE else "failover.sh")))
         self.type(block("quickstart", "destroy FSCLUSTER"))
         if UNDER_WINE:
-            self.assertIn("C1 is ready", self.type(block("testing", "cmd /c test.cmd")))
+            self.assertIn("C1 is ready", self.type(block("create-cluster", "cmd /c test.cmd")))
         else:
-            self.replay("testing", "./installer &&")
+            self.replay("create-cluster", "./installer &&")
 
     @runs("create-cluster", "destroy FIRST", "$ ./first", "-o first\n", "-o first.exe")
     @runs("README", "destroy LAB")

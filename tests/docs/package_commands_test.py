@@ -79,7 +79,7 @@ class Install(Reader):
         self.assertIn(b"clusapi.dll", (prefix / "a.exe").read_bytes())
 
     @runs("create-cluster", "export WINEPATH", "-o installer.exe")
-    @runs("testing", "cmd /c test.cmd")
+    @runs("create-cluster", "cmd /c test.cmd")
     def test_the_zip_creates_a_cluster_under_wine(self, set_up, commands, test):
         prefix = self.unpack("*.zip")
         (prefix / "installer.c").write_text(TOOL)

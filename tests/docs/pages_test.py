@@ -48,14 +48,15 @@ class Pages(unittest.TestCase):
     def test_pages_named_in_the_sources_exist(self):
         for path in source_files():
             if path.parent != ROOT / "tests/docs":
-                named = re.findall(rb"(?<![\w/])docs/\w+/[\w-]+\.md", path.read_bytes())
-                self.assert_no(f"{path}: there is no {name}" for name in map(bytes.decode, named)
-                               if not (ROOT / name).exists())
+                named = re.findall(rb"(?<![\w/])docs/\w+/[\w-]+\.md(?:#[\w-]+)?", path.read_bytes())
+                self.assert_no(broken_links(Page(path.name, " ".join(f"[]({name.decode()})" for name in named))))
 
     def test_a_link_leads_to_every_page(self):
-        linked = {target for page in pages() for _, target, _ in links(page) if target != ROOT / page.name}
-        linked.add(ROOT / "README.md")
-        self.assert_no(f"no link leads to {page.name}" for page in pages() if ROOT / page.name not in linked)
+        targets = {ROOT / page.name: {target for _, target, _ in links(page)} for page in pages()}
+        reached = [ROOT / "README.md"]
+        for path in reached:
+            reached += targets.get(path, set()) - set(reached)
+        self.assert_no(f"no links lead from the README to {path}" for path in targets if path not in reached)
 
     def test_prose_is_wrapped(self):
         self.assert_no(fault for page in pages() for fault in long_lines(page))

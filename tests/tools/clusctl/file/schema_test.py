@@ -1,5 +1,6 @@
 """The schema for editors is that of the program, and agrees with its reader."""
 import json
+import runpy
 import unittest
 
 from cluster_files import EXAMPLES, PROJECT, Case, without_comments
@@ -31,7 +32,9 @@ class Schema(Case):
         self.assertEqual(self.ctl("schema"), SCHEMA, "clusctl schema >tools/clusctl/file/cluster.schema.json writes it")
 
     def test_manual_has_every_key(self):
-        manual = (PROJECT / "docs/guides/cluster-files.md").read_text()
+        manual = (PROJECT / "docs/reference/file-keys.md").read_text()
+        written = runpy.run_path(str(PROJECT / "tools/write-file-keys"))["page"]()
+        self.assertEqual(manual, written, "run tools/write-file-keys")
         self.assertEqual([key for key in keys_in(json.loads(SCHEMA)) if f"`{key}`" not in manual], [])
 
     @unittest.skipUnless(jsonschema, "it takes python3-jsonschema")
