@@ -51,22 +51,20 @@ def codes_of_runners():
 
 
 def listed_errors(page):
-    """Returns the number, the Win32 name and the `Error` of each code in the table."""
-    rows = page.table("code", "name", "when", "`Error`")
-    return [(int(code, 0), name, error) for code, name, _, error in rows if code]
+    """Returns the number and the Win32 name of each code in the first table."""
+    return [(int(code, 0), name) for code, name, _ in page.table("code", "name", "when")]
 
 
 def faults_of_table(page):
     in_use, listed = errors_in_use(), listed_errors(page)
-    for number, name, error in listed:
+    for number, name in listed:
         if NUMBERS.get(name) != number:
             yield f"{name} is not {number} in the header"
-        if error not in in_use:
-            yield f"no source uses {error}"
-        elif in_use[error] != number:
-            yield f"{error} is {in_use[error]}, not {number}"
-    for error in sorted(in_use.keys() - {error for _, _, error in listed}):
-        yield f"{error} ({in_use[error]}) has no row"
+        if number not in in_use.values():
+            yield f"no source uses {number}"
+    for error, number in sorted(in_use.items()):
+        if number not in dict(listed):
+            yield f"{error} ({number}) has no row"
 
 
 def wrong_codes(page):
@@ -76,7 +74,7 @@ def wrong_codes(page):
         elif pair[2] and NUMBERS[pair[1]] != int(pair[2], 0):
             yield f"{page.place(pair)}: {pair[1]} is {NUMBERS[pair[1]]}, not {pair[2]}"
     # A bare number from 5001 to 5999 is a code of clusters: figures of this size are written with a comma.
-    listed = {number for number, _, _ in listed_errors(ERRORS_PAGE)}
+    listed = {number for number, _ in listed_errors(ERRORS_PAGE)}
     for code in re.finditer(rf"(?:{NAME})`?\s+\(\d+|(?<![\w.-])(?!5000)(5\d\d\d)(?![\w-])", page.prose()):
         if code[1] and int(code[1]) not in listed:
             yield f"{page.place(code)}: the library never returns {code[1]}"
@@ -102,12 +100,12 @@ class Codes(unittest.TestCase):
         self.assert_no(faults_of_table(ERRORS_PAGE))
 
     def test_the_table_of_real_resources_has_the_codes_of_the_runners_by_their_names(self):
-        rows = ERRORS_PAGE.table("code", "name", "when")
+        rows = Page("", ERRORS_PAGE.text.split("## Real resource errors")[1]).table("code", "name", "when")
         self.assertEqual([(int(code), NUMBERS.get(name)) for code, name, _ in rows],
                          [(code, code) for code in sorted(codes_of_runners())])
 
     def test_the_table_of_errors_is_in_order(self):
-        numbers = [number for number, _, _ in listed_errors(ERRORS_PAGE)]
+        numbers = [number for number, _ in listed_errors(ERRORS_PAGE)]
         self.assertEqual(numbers, sorted(numbers))
 
     def test_codes_in_the_pages_are_those_of_the_header(self):
@@ -124,11 +122,12 @@ class Codes(unittest.TestCase):
 
     def test_a_planted_wrong_number_is_found_in_the_table(self):
         self.assertEqual(faults_planted_by("| 5007 |", "| 5008 |"),
-                         {"ERROR_RESOURCE_NOT_FOUND is not 5008 in the header", "ResourceNotFound is 5007, not 5008"})
+                         {"ERROR_RESOURCE_NOT_FOUND is not 5008 in the header", "no source uses 5008",
+                          "ResourceNotFound (5007) has no row"})
 
     def test_a_planted_unknown_error_and_a_missing_row_are_found(self):
-        self.assertEqual(faults_planted_by("`kGroupGone`", "`kGone`"),
-                         {"no source uses kGone", "kGroupGone (5012) has no row"})
+        self.assertEqual(faults_planted_by("5012 | `ERROR_GROUP_NOT_AVAILABLE`", "0 | `ERROR_SUCCESS`"),
+                         {"no source uses 0", "kGroupGone (5012) has no row"})
 
     def test_planted_wrong_codes_and_phases_are_found_in_prose(self):
         page = Page("planted.md", "`ERROR_BUSY` (170), 5023, `NodeUp` (302)\n`ERROR_BUSY`\n(171)\n"
