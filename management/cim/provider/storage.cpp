@@ -57,6 +57,10 @@ std::vector<NamedValues> partitions_in(const std::string& list, Subject& resourc
     const auto info = structure_in<CLUS_PARTITION_INFO_EX>(data);
     std::string path = field_text(info.szDeviceName);
     if (path.ends_with('}') && is_shared_volume(resource)) path += '\\';  // scripts compare it with VolumeName
+    Value mount_points;
+    if (info.PartitionNumber != 0)  // it has none while the disk is not online
+      mount_points = try_ask_texts(resource.handle(), CLCTL_STORAGE_GET_MOUNTPOINTS,
+                                   property_list::number_bytes(info.PartitionNumber));
     partitions.push_back({{"Path", path},
                           {"VolumeLabel", field_text(info.szVolumeLabel)},
                           {"FileSystem", field_text(info.szFileSystem)},
@@ -67,8 +71,7 @@ std::vector<NamedValues> partitions_in(const std::string& list, Subject& resourc
                           {"TotalSize", unsigned_value(info.TotalSizeInBytes.QuadPart >> 20)},
                           {"FreeSpace", unsigned_value(info.FreeSizeInBytes.QuadPart >> 20)},
                           {"VolumeGuid", guid_text(info.VolumeGuid)},
-                          {"MountPoints", try_ask_texts(resource.handle(), CLCTL_STORAGE_GET_MOUNTPOINTS,
-                                                        property_list::number_bytes(info.PartitionNumber))}});
+                          {"MountPoints", mount_points}});
   }
   return partitions;
 }
