@@ -22,10 +22,10 @@ Function library_function(const char* name) {
 }
 
 std::shared_ptr<void> open_session() {
+  constexpr DWORD kLeastVersion = 3;  // the program may have brought an older library
   const auto close = library_function<PCLUSAPI_TEST_CLOSE>("ClusapiTestClose");
   HCLUSTEST session = nullptr;
-  const DWORD code =
-      library_function<PCLUSAPI_TEST_OPEN>("ClusapiTestOpen")(CLUSAPI_TEST_VERSION, nullptr, nullptr, &session);
+  const DWORD code = library_function<PCLUSAPI_TEST_OPEN>("ClusapiTestOpen")(kLeastVersion, nullptr, nullptr, &session);
   if (code != ERROR_SUCCESS) throw Refusal{code};
   return {session, close};
 }
