@@ -39,6 +39,7 @@ TEST_F(Journal, has_each_failure_restart_and_move_with_its_reason) {
   ASSERT_TRUE(take_nodes_down(context_, cluster_, {2}));
   pass(1);
   Lines lines = logged();
+  EXPECT_EQ(std::erase_if(lines, [](const std::string& line) { return line.starts_with("Node N2 left unex"); }), 1U);
   std::erase_if(
       lines, [](const std::string& line) { return line.starts_with("Group \"") && !line.starts_with("Group \"Web"); });
   EXPECT_EQ(

@@ -161,6 +161,7 @@ void MembershipRows::store(const membership::Derived& derived) {
   for (std::size_t i = 0; i < rows_.size(); ++i) store_node(stored_.nodes[i], facts_.nodes[i]);
   store_sides();
   store_quorum();
+  log_losses(derived);
   if (derived.quorum_lost) log_quorum("lost", *derived.quorum_lost);
   if (const auto& votes = derived.quorum_regained)
     log_quorum(votes->suffices() || facts_.has_site_votes ? "regained" : "forced", *votes);
@@ -215,6 +216,22 @@ void MembershipRows::store_quorum() {
   Record root = tx_.read(keys::reg(cluster_id_, "")).value_or(Record{});
   put_number(root, kForcedQuorum, facts_.is_forced ? 1 : 0);
   tx_.write(keys::reg(cluster_id_, ""), root);
+}
+
+// powershell/readers/EventLog.psm1 turns these lines into the events of the remaining nodes.
+void MembershipRows::log_losses(const membership::Derived& derived) {
+  if (derived.gone.empty() && !derived.quorum_lost) return;
+  std::string remaining;
+  for (const Node& node : facts_.nodes)
+    if (node.is_member) remaining += (remaining.empty() ? "" : ", ") + name_of(node);
+  if (remaining.empty()) return;
+  const auto log = [&](const std::string& what) {
+    tx_.log_when_done(cluster_.text(value::kName) + ": " + what + ". Remaining nodes: " + remaining + ".");
+  };
+  for (const Node& node : facts_.nodes)
+    if (node.service != membership::Service::Stopped && std::ranges::count(derived.gone, node.number) != 0)
+      log("Node " + name_of(node) + " left unexpectedly");
+  if (derived.quorum_lost) log("The cluster stops");
 }
 
 void MembershipRows::log_quorum(const char* what, membership::Tally votes) {

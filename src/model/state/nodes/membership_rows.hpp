@@ -57,6 +57,7 @@ class MembershipRows {
   void store_node(const Node& before, const Node& node);
   void store_sides();
   void store_quorum();
+  void log_losses(const membership::Derived& derived);
   void log_quorum(const char* what, membership::Tally votes);
 
   Transaction& tx_;
