@@ -2,6 +2,7 @@
 #include "api/testing/operation.hpp"
 #include "base/cause.hpp"
 #include "base/strict.hpp"
+#include "launch/gaps.hpp"
 
 namespace clus::api::testing {
 namespace {
@@ -17,6 +18,10 @@ Result<Json> list_strict_warnings(const TestRequest& request) {
   const std::string& folder = request.engine().config().state_dir;
   Json reply = Json::object({{"warnings", warnings_as_json(folder, WarningKind::Warning)},
                              {"advisories", warnings_as_json(folder, WarningKind::Advisory)}});
+  for (const launch::Gap kind : launch::kGaps)
+    if (const auto names = launch::read_gaps(folder, kind); !names.empty())
+      reply["advisories"].push_back(Json::object({{"code", 0}, {"text", launch::describe_gaps(kind, names)}}));
+  if (request.flag("clear")) launch::clear_gaps(folder);
   if (const Status cleared = request.flag("clear") ? clear_strict_warnings(folder) : Status(); !cleared)
     return cleared.error();
   return reply;

@@ -1,0 +1,93 @@
+#include "launch/gaps.hpp"
+
+#include <charconv>
+#include <fstream>
+
+#include "base/text.hpp"
+#include "config/caller.hpp"
+#include "launch/paths.hpp"
+
+namespace clus::launch {
+namespace {
+
+std::filesystem::path folder_of_gaps(const std::string& state_dir, Gap kind) {
+  constexpr std::array kFolders{"missing", "changed", "unguarded", "desktop"};
+  return path_from(state_dir) / "gaps" / kFolders.at(static_cast<std::size_t>(kind));
+}
+
+std::string file_of_gap(const std::string& name) {
+  constexpr char kDigits[] = "0123456789ABCDEF";
+  std::string file;
+  for (const char letter : name) {
+    const auto byte = static_cast<unsigned char>(letter);
+    if (byte > ' ' && byte <= '~' && std::string_view(R"(%/\:*?"<>|)").find(letter) == std::string_view::npos)
+      file += letter;
+    else
+      file += {'%', kDigits[byte / 16], kDigits[byte % 16]};
+  }
+  return file;
+}
+
+std::string name_of_gap(const std::u8string& file) {
+  std::string name(file.begin(), file.end());
+  for (std::size_t at = 0; at + 2 < name.size(); ++at) {
+    unsigned char byte = 0;
+    if (name[at] == '%' && std::from_chars(&name[at + 1], &name[at + 3], byte, 16).ptr == &name[at + 3])
+      name.replace(at, 3, 1, static_cast<char>(byte));
+  }
+  return printable(name.substr(0, valid_utf8(name)));
+}
+
+// PowerShell ignores the case of a command.
+std::string list_of_gaps(const std::set<std::string>& names) {
+  std::string list;
+  std::set<std::string> listed;
+  for (const std::string& name : names)
+    if (listed.insert(fold_case(name)).second) list += (list.empty() ? "" : ", ") + name;
+  return list;
+}
+
+}  // namespace
+
+void note_gap(const std::string& state_dir, Gap kind, const std::string& name) {
+  std::error_code ignored;
+  if (!is_directory(path_from(state_dir), ignored)) return;
+  create_directories(folder_of_gaps(state_dir, kind), ignored);
+  std::ofstream(folder_of_gaps(state_dir, kind) / file_of_gap(name)).close();
+}
+
+std::set<std::string> read_gaps(const std::string& state_dir, Gap kind) {
+  const bool is_contained = kind == Gap::Changed && !config::variable_called("CLUSCTL_SANDBOX").empty();
+  if (state_dir.empty() || is_contained) return {};
+  std::set<std::string> names;
+  std::error_code error;
+  for (std::filesystem::directory_iterator each(folder_of_gaps(state_dir, kind), error), end; each != end;
+       each.increment(error))
+    names.insert(name_of_gap(each->path().filename().u8string()));
+  return names;
+}
+
+void clear_gaps(const std::string& state_dir) {
+  std::error_code ignored;
+  if (!state_dir.empty()) remove_all(path_from(state_dir) / "gaps", ignored);
+}
+
+std::string describe_gaps(Gap kind, const std::set<std::string>& names) {
+  switch (kind) {
+    case Gap::Missing:
+      return "The script's result may be wrong, because these are missing or not simulated: " + list_of_gaps(names) +
+             R"(. See "Write your own command" in docs/guides/scripts.md.)";
+    case Gap::Changed:
+      return "A program on a simulated computer ran commands that change the host: " + list_of_gaps(names) +
+             ". Stub them, use --sandbox on Linux, or allow them with CLUSAPI_ALLOW_ON_HOST.";
+    case Gap::Unguarded:
+      return "These programs ran on Windows, outside WSL, where nothing is simulated or guarded: " +
+             list_of_gaps(names) + ". Stub them, or allow them with CLUSAPI_ALLOW_ON_HOST.";
+    case Gap::Desktop:
+      break;
+  }
+  return "Windows PowerShell ran without the module of clusapi, so commands such as Restart-Computer and "
+         R"(Invoke-Command were not simulated. Begin each script with "Import-Module FailoverClusters".)";
+}
+
+}  // namespace clus::launch
