@@ -3,16 +3,18 @@
 if(NOT WIN32)
   add_library(clusapi_preload MODULE
     lookup_posix.c names_posix.c power_command_posix.c power_posix.c resolver_posix.c sanitizer_posix.c
-    startup_hook_posix.c)
+    host_changes_posix.c programs_posix.c startup_hook_posix.c)
   target_link_libraries(clusapi_preload PRIVATE clus_public ${CMAKE_DL_LIBS})
   target_compile_definitions(clusapi_preload PRIVATE _GNU_SOURCE)
   target_compile_options(clusapi_preload PRIVATE ${clus_warnings} -fno-sanitize=all -U_FORTIFY_SOURCE)
   target_link_options(clusapi_preload PRIVATE -fno-sanitize=all)
   set_target_properties(clusapi_preload PROPERTIES OUTPUT_NAME clusapi-preload)
+  clus_layer(preload SOURCES windows_programs.cpp)  # for clusctl
   return()
 endif()
 
-clus_layer(preload SOURCES files.cpp handle.cpp host_access.cpp image.cpp preload.cpp report.cpp wmi.cpp HIDES advapi32 ntdll)
+clus_layer(preload SOURCES files.cpp handle.cpp host_access.cpp image.cpp preload.cpp report.cpp windows_programs.cpp wmi.cpp
+  HIDES advapi32 ntdll)
 
 add_library(clusapi_preload MODULE hooks.cpp wmi_watch.cpp
   node/computer.cpp node/hive.cpp node/host_keys.cpp node/key_information.cpp node/key_paths.cpp node/resolver.cpp

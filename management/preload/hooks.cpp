@@ -101,6 +101,7 @@ void attach() {
   restore_own_headers();
   replace_shutdown_program();
   session::check_own_program();
+  session::mark_windows_powershell();
   become_node();
   watch_system_mi();
   const std::wstring program = program_of(GetCurrentProcess());

@@ -1,27 +1,9 @@
 #include "preload/host_access.hpp"
 
 #include "preload/files.hpp"
+#include "preload/handle.hpp"
 
 namespace clus::preload {
-
-bool matches(std::wstring_view pattern, std::wstring_view text) {
-  for (; !pattern.empty() && pattern[0] != L'*' && pattern[0] != L'%'; pattern.remove_prefix(1), text.remove_prefix(1))
-    if (text.empty() || !same_path(pattern.substr(0, 1), text.substr(0, 1))) return false;
-  if (pattern.empty()) return text.empty();
-  for (; !matches(pattern.substr(1), text); text.remove_prefix(1))
-    if (text.empty() || (pattern[0] == L'%' && text[0] == L' ')) return false;
-  return true;
-}
-
-bool matches_any(std::wstring_view patterns, std::wstring_view text, std::wstring_view separators) {
-  for (std::size_t begin = 0, end = 0; end != std::wstring_view::npos; begin = end + 1) {
-    end = patterns.find_first_of(separators, begin);
-    if (matches(patterns.substr(begin, end - begin), text)) return true;
-  }
-  return false;
-}
-
-std::wstring without_extension(std::wstring_view file) { return std::wstring(file.substr(0, file.rfind(L'.'))); }
 
 bool is_in_session() { return !environment_variable(L"CLUSAPI_REMOTE_SESSION").empty(); }
 
@@ -36,6 +18,25 @@ bool is_allowed(std::wstring_view subject) {
 
 bool protects_host(std::wstring_view subject, Addressed addressed) {
   return (addressed == Addressed::ByName || is_in_session()) && !is_allowed(subject);
+}
+
+std::wstring note_gap(const wchar_t* kind, const std::wstring& name) {
+  std::wstring path = environment_variable(L"CLUSAPI_STATE_DIR");
+  if (path.empty()) return {};
+  for (const wchar_t* folder : {L"gaps", kind}) CreateDirectoryW(path.append(L"\\").append(folder).c_str(), nullptr);
+  path += L'\\' + name;
+  return file_handle(CreateFileW(path.c_str(), 0, 0, nullptr, OPEN_ALWAYS, 0, nullptr)) ? path : std::wstring();
+}
+
+void note_change_of_host(std::wstring_view subject) noexcept {
+  const DWORD error = GetLastError();
+  try {
+    if (!environment_variable(L"CLUSAPI_COMPUTER_NAME").empty() && !is_in_session() && !is_allowed(subject))
+      note_gap(L"changed",
+               std::wstring(file_name(program_of(GetCurrentProcess()))).append(L" (").append(subject) + L')');
+  } catch (const std::bad_alloc&) {  // the call itself must not fail
+  }
+  SetLastError(error);
 }
 
 }  // namespace clus::preload

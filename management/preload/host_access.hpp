@@ -7,6 +7,8 @@
 #include <string>
 #include <string_view>
 
+#include "preload/windows_programs.hpp"
+
 namespace clus::preload {
 
 inline constexpr wchar_t kAllowVariable[] = L"CLUSAPI_ALLOW_ON_HOST";
@@ -17,10 +19,10 @@ bool is_in_session();
 bool is_allowed(std::wstring_view subject);
 bool protects_host(std::wstring_view subject, Addressed addressed);
 
-// Both ignore case. * stands for any text, and % for any without a space.
-bool matches(std::wstring_view pattern, std::wstring_view text);
-bool matches_any(std::wstring_view patterns, std::wstring_view text, std::wstring_view separators = L",");
+// Records a gap of src/launch/gaps.hpp. Returns its file, or an empty string if there is no state folder.
+std::wstring note_gap(const wchar_t* kind, const std::wstring& name);
 
-std::wstring without_extension(std::wstring_view file);
+// Records that this program changes the host, if it runs on a node and nobody has allowed that. It keeps the last error.
+void note_change_of_host(std::wstring_view subject) noexcept;
 
 }  // namespace clus::preload

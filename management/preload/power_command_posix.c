@@ -1,13 +1,9 @@
 #include "power_command_posix.h"
 
-#include <limits.h>
-#include <sys/stat.h>
-#include <unistd.h>
-
 #include "posix.h"
+#include "programs_posix.h"
 
 /* Each list has the form of PATH. */
-static const char kSystemFolders[] = "/sbin:/usr/sbin:/bin:/usr/bin:/usr/local/sbin:/run/current-system/sw/bin";
 static const char kPowerPrograms[] = "shutdown:reboot:poweroff:halt:init:telinit:systemctl";
 /* What these start does not load this library. */
 static const char kWrappers[] = "sudo:doas:pkexec:su:busybox:systemd-run";
@@ -15,23 +11,6 @@ static const char kShells[] = "sh:bash:dash:ash:ksh:zsh:su";
 /* Behind a wrapper, the command follows these words. */
 static const char kPrefixes[] = "env:nohup:nice:setsid:timeout:exec:command:then:else:do:{:KILL:TERM:INT";
 static const char kOptionsWithValue[] = "--user:--group:--prompt:--chdir:--unit";
-
-static const char* next_entry(const char* list) {
-  const char* const colon = strchr(list, ':');
-  return colon ? colon + 1 : NULL;
-}
-
-static bool is_among(const char* word, const char* list) {
-  const size_t length = strlen(word);
-  for (; list; list = next_entry(list))
-    if (strcspn(list, ":") == length && strncmp(list, word, length) == 0) return true;
-  return false;
-}
-
-static bool has_word(char* const* words, const char* list) {
-  while (*words && !is_among(*words, list)) ++words;
-  return *words != NULL;
-}
 
 static bool is_short_option(const char* word, const char* letters) {
   return word[0] == '-' && word[1] != '-' && strpbrk(word, letters);
@@ -41,35 +20,6 @@ static bool has_option(char* const* words, const char* letters, const char* long
   while (*words && !is_short_option(*words, letters) && !is_among(*words, long_forms)) ++words;
   return *words != NULL;
 }
-
-/* ---- which program it is ----------------------------------------------------------------------------------------- */
-
-static bool is_in_first_folder(const char* folders, const char* name, struct stat* found) {
-  char path[PATH_MAX];
-  const size_t length = strcspn(folders, ":");
-  if (length + strlen(name) + sizeof "./" > sizeof path) return false;
-  stpcpy(stpcpy(mempcpy(path, folders, length), length == 0 ? "./" : "/"), name);
-  return access(path, X_OK) == 0 && stat(path, found) == 0 && S_ISREG(found->st_mode);
-}
-
-static bool is_of_system(const char* file, bool searches) {
-  struct stat given, installed;
-  if (searches && !strchr(file, '/')) {
-    const char* path = variable_in(environ, "PATH");
-    if (!path) path = kSystemFolders;
-    while (path && !is_in_first_folder(path, file, &given)) path = next_entry(path);
-    if (!path) return false;
-  } else if (stat(file, &given) != 0) {
-    return false;
-  }
-  for (const char* folder = kSystemFolders; folder; folder = next_entry(folder))
-    if (is_in_first_folder(folder, basename(file), &installed) && installed.st_dev == given.st_dev &&
-        installed.st_ino == given.st_ino)
-      return true;
-  return false;
-}
-
-/* ---- what it is asked to do -------------------------------------------------------------------------------------- */
 
 static PowerCommand of_systemctl(char* const* words) {
   const bool starts = has_word(words, "start:restart:isolate");
@@ -90,6 +40,27 @@ static PowerCommand of_systemctl(char* const* words) {
   return has_option(words, "hHM", "--help:--dry-run:--when=cancel:--when=show") ? kNotSimulated : command;
 }
 
+static bool is_linux_option(const char* word, const char* letters) {
+  return is_among(word, "--:--halt:--poweroff:--reboot:--no-wall:--show:--help") ||
+         (word[0] == '-' && word[1] && !word[1 + strspn(word + 1, letters)]);
+}
+
+/* Linux has options, a time and a message. Windows has no time, and its switches may begin with a dash, too. */
+static bool has_linux_syntax(char* const* words) {
+  if (has_word(words, "-m:-M:/m:/M")) return false;
+  bool needs_time = false;
+  for (; *words; ++words) {
+    if (is_among(*words, "now") || (**words && strchr("+0123456789", **words))) return true;
+    if (is_linux_option(*words, "HPrhkcfF")) continue;
+    needs_time = true; /* as the other options of sysvinit do */
+    if (is_among(*words, "-t") && words[1])
+      ++words;
+    else if (!is_linux_option(*words, "HPrhkcfFant0123456789"))
+      return false;
+  }
+  return !needs_time;
+}
+
 static PowerCommand of_power_program(const char* name, char* const* words) {
   if (is_among(name, "systemctl")) return of_systemctl(words);
   if (words[0] && !words[1] && is_among(words[0], "--help:--version")) return kHarmless;
@@ -97,6 +68,7 @@ static PowerCommand of_power_program(const char* name, char* const* words) {
     if (has_word(words, "0:6")) return has_word(words, "6") ? kReboot : kPowerOff;
     return has_word(words, "1:s:S") ? kNotSimulated : kHarmless;
   }
+  if (is_among(name, "shutdown") && !has_linux_syntax(words)) return kWindowsSyntax;
   if (has_option(words, "ckw", "--show:--wtmp-only:--help")) return kNotSimulated;
   if (has_option(words, "r", "--reboot")) return kReboot;
   return is_among(name, "reboot") && !has_option(words, "p", "--poweroff:--halt") ? kReboot : kPowerOff;
@@ -124,9 +96,11 @@ static char* const* wrapped_command(char* const* words) {
 
 /* A wrapper has its own PATH, so a plain name is the system's program. */
 static PowerCommand of_wrapped(char* const* words) {
+  if (*words && strcasecmp(basename(*words), "shutdown.exe") == 0) return kNotSimulated;
   if (!*words || !is_among(basename(*words), kPowerPrograms)) return kHarmless;
   if (strchr(*words, '/') && !is_of_system(*words, false)) return kHarmless;
-  return of_power_program(basename(*words), words + 1);
+  const PowerCommand command = of_power_program(basename(*words), words + 1);
+  return command == kWindowsSyntax ? kNotSimulated : command;
 }
 
 /* Looks at the first words of each command, without interpreting quotes. */

@@ -9,7 +9,8 @@ typedef enum {
   kHarmless,
   kReboot,
   kPowerOff,
-  kNotSimulated, /* it would affect a real computer in another way, such as "systemctl suspend" or "shutdown -c" */
+  kNotSimulated,  /* it would affect a real computer in another way, such as "systemctl suspend" or "shutdown -c" */
+  kWindowsSyntax, /* "shutdown" with arguments that Linux does not have */
 } PowerCommand;
 
 /* `arguments` begins with the name of the program. With `searches`, a `file` without a slash is looked up in PATH. */

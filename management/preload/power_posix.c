@@ -1,4 +1,5 @@
-/* Keeps a Linux process from shutting down the host. `clusctl __power` runs in place of a shutdown program.
+/* Keeps a Linux process from shutting down the host. `clusctl __power` runs in place of a shutdown program,
+ * and of a program that WSL would pass to Windows.
  *
  * There are two guards, because each misses some starts. That in the parent also covers static and setuid programs,
  * and an emptied environment. That in the program itself covers a parent without this library, such as a fixture. */
@@ -9,17 +10,60 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "host_changes_posix.h"
 #include "posix.h"
 #include "power_command_posix.h"
+#include "programs_posix.h"
 #include "sanitizer_posix.h"
 
 typedef struct {
-  char* words[4]; /* the first is NULL if the environment does not name clusctl */
+  char* verb;             /* of tools/clusctl/power_command.hpp; NULL: the program itself runs */
+  char program[PATH_MAX]; /* if it is not empty, it follows the verb, with the arguments */
+  char* const* arguments;
 } Substitute;
 
-static Substitute substitute_for(PowerCommand command, char* const* environment) {
-  static char* const kVerbs[] = {[kReboot] = "reboot", [kPowerOff] = "off", [kNotSimulated] = "other"};
-  return (Substitute){{variable_in(environment, "CLUSCTL_PROGRAM"), "__power", kVerbs[command], NULL}};
+static bool replaces_linux_program(const char* file, bool searches, char* const* arguments, char* const* environment,
+                                   Substitute* substitute) {
+  static char* const kVerbs[] = {
+      [kReboot] = "reboot", [kPowerOff] = "off", [kNotSimulated] = "other", [kWindowsSyntax] = "windows"};
+  if (!file || !arguments || !arguments[0]) return false;
+  const PowerCommand command = power_command(file, searches, arguments);
+  if (command == kHarmless) note_change_of_host(file, searches, arguments, environment);
+  substitute->verb = kVerbs[command];
+  substitute->arguments = arguments + 1;
+  stpcpy(substitute->program, command == kWindowsSyntax ? "shutdown.exe" : "");
+  return command != kHarmless;
+}
+
+/* A program of Windows never loads this library, so only its parent can guard it. */
+static bool replaces_child(const char* file, bool searches, char* const* arguments, char* const* environment,
+                           Substitute* substitute) {
+  if (!file || !arguments || !arguments[0]) return false;
+  if (replaces_linux_program(file, searches, arguments, environment, substitute)) return true;
+  const WindowsProgram found = find_windows_program(file, searches, substitute->program);
+  if (found == kNotOfWindows) return false;
+  substitute->verb = found == kPartOfWindows ? "windows" : "foreign";
+  return variable_in(environment, "CLUSCTL_PROGRAM") || strcasecmp(basename(file), "shutdown.exe") == 0;
+}
+
+enum { kLeadingWords = 4 };
+
+static size_t count_arguments(const Substitute* substitute) {
+  size_t count = 0;
+  while (substitute->program[0] && substitute->arguments[count]) ++count;
+  return count;
+}
+
+/* Returns false if the environment does not name clusctl. */
+static bool write_command_line(Substitute* substitute, char* const* environment, char** words) {
+  const size_t count = count_arguments(substitute);
+  words[0] = variable_in(environment, "CLUSCTL_PROGRAM");
+  words[1] = "__power";
+  words[2] = substitute->verb;
+  words[3] = substitute->program[0] ? substitute->program : NULL;
+  for (size_t i = 0; i < count; ++i) words[kLeadingWords + i] = substitute->arguments[i];
+  words[kLeadingWords + count] = NULL;
+  return words[0] != NULL;
 }
 
 static int refuse_shutdown(void) {
@@ -29,9 +73,9 @@ static int refuse_shutdown(void) {
   return -1;
 }
 
-static int execute_substitute(PowerCommand command, char* const* environment) {
-  const Substitute substitute = substitute_for(command, environment);
-  if (substitute.words[0]) syscall(SYS_execve, substitute.words[0], substitute.words, environment);
+static int execute_substitute(Substitute* substitute, char* const* environment) {
+  char* words[kLeadingWords + count_arguments(substitute) + 1];
+  if (write_command_line(substitute, environment, words)) syscall(SYS_execve, words[0], words, environment);
   return refuse_shutdown();
 }
 
@@ -46,23 +90,25 @@ __attribute__((constructor)) static void guard_own_program(int count, char** arg
   int first = 0;                                              /* a script follows its interpreter and one option */
   for (int i = 1; file && i < count && i <= 2; ++i)
     if (strcmp(arguments[i], file) == 0) first = i;
-  const PowerCommand command = power_command(file, false, arguments + first);
-  if (command == kHarmless) return;
-  execute_substitute(command, environ);
+  Substitute substitute;
+  if (!replaces_linux_program(file, false, arguments + first, environ, &substitute)) return;
+  execute_substitute(&substitute, environ);
   _exit(1);
 }
 #endif
 
 EXPORTED int execve(const char* file, char* const arguments[], char* const environment[]) {
-  const PowerCommand command = power_command(file, false, arguments);
-  if (command != kHarmless) return execute_substitute(command, environment);
+  Substitute substitute;
+  if (replaces_child(file, false, arguments, environment, &substitute))
+    return execute_substitute(&substitute, environment);
   KEEP_LINK_OPTION(environment);
   return (next_execve ? next_execve : ORIGINAL(execve))(file, arguments, environment);
 }
 
 EXPORTED int execvpe(const char* file, char* const arguments[], char* const environment[]) {
-  const PowerCommand command = power_command(file, true, arguments);
-  if (command != kHarmless) return execute_substitute(command, environment);
+  Substitute substitute;
+  if (replaces_child(file, true, arguments, environment, &substitute))
+    return execute_substitute(&substitute, environment);
   KEEP_LINK_OPTION(environment);
   return (next_execvpe ? next_execvpe : ORIGINAL(execvpe))(file, arguments, environment);
 }
@@ -71,27 +117,29 @@ EXPORTED int execv(const char* file, char* const arguments[]) { return execve(fi
 
 EXPORTED int execvp(const char* file, char* const arguments[]) { return execvpe(file, arguments, environ); }
 
-static int spawn_substitute(PowerCommand command, pid_t* id, const posix_spawn_file_actions_t* actions,
+static int spawn_substitute(Substitute* substitute, pid_t* id, const posix_spawn_file_actions_t* actions,
                             const posix_spawnattr_t* attributes, char* const* environment) {
-  const Substitute substitute = substitute_for(command, environment);
-  if (substitute.words[0])
-    return ORIGINAL(posix_spawn)(id, substitute.words[0], actions, attributes, substitute.words, environment);
+  char* words[kLeadingWords + count_arguments(substitute) + 1];
+  if (write_command_line(substitute, environment, words))
+    return ORIGINAL(posix_spawn)(id, words[0], actions, attributes, words, environment);
   refuse_shutdown();
   return EPERM;
 }
 
 EXPORTED int posix_spawn(pid_t* id, const char* file, const posix_spawn_file_actions_t* actions,
                          const posix_spawnattr_t* attributes, char* const arguments[], char* const environment[]) {
-  const PowerCommand command = power_command(file, false, arguments);
-  if (command != kHarmless) return spawn_substitute(command, id, actions, attributes, environment);
+  Substitute substitute;
+  if (replaces_child(file, false, arguments, environment, &substitute))
+    return spawn_substitute(&substitute, id, actions, attributes, environment);
   KEEP_LINK_OPTION(environment);
   return ORIGINAL(posix_spawn)(id, file, actions, attributes, arguments, environment);
 }
 
 EXPORTED int posix_spawnp(pid_t* id, const char* file, const posix_spawn_file_actions_t* actions,
                           const posix_spawnattr_t* attributes, char* const arguments[], char* const environment[]) {
-  const PowerCommand command = power_command(file, true, arguments);
-  if (command != kHarmless) return spawn_substitute(command, id, actions, attributes, environment);
+  Substitute substitute;
+  if (replaces_child(file, true, arguments, environment, &substitute))
+    return spawn_substitute(&substitute, id, actions, attributes, environment);
   KEEP_LINK_OPTION(environment);
   return ORIGINAL(posix_spawnp)(id, file, actions, attributes, arguments, environment);
 }

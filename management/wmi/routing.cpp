@@ -41,9 +41,8 @@ cim::Target simulated_target(const std::string& host, const std::string& name_sp
 
 void protect_host(const std::string& host, const std::string& method) {
   const auto addressed = cim::is_local(host) ? preload::Addressed::Locally : preload::Addressed::ByName;
-  if (!preload::protects_host(L"system", addressed) ||
-      preload::matches_any(L"Get*,Enum*,Check*,Find*,Is*,Query*,Test*,Interrogate*", wide(method)))
-    return;
+  if (preload::matches_any(L"Get*,Enum*,Check*,Find*,Is*,Query*,Test*,Interrogate*", wide(method))) return;
+  if (!preload::protects_host(L"system", addressed)) return preload::note_change_of_host(L"system");
   const std::string why = (method.empty() ? "Changing this WMI object" : "The WMI method " + cim::excerpt(method)) +
                           " is not simulated, and would change the host. Allow it with CLUSAPI_ALLOW_ON_HOST=system.";
   preload::report(wide(why));

@@ -28,9 +28,11 @@ void ChildSetup::prepend(const std::string& name, const std::string& entry) {
 
 ChildSetup prepare_children(const Installation& installation, [[maybe_unused]] const std::string& link_folder) {
   ChildSetup setup;
-  if (const std::string hook = missing_powershell_hook(installation); !hook.empty())
-    setup.prepend("DOTNET_STARTUP_HOOKS", hook);
-#if !defined(_WIN32)
+  const std::string hook = missing_powershell_hook(installation);
+  if (!hook.empty()) setup.prepend("DOTNET_STARTUP_HOOKS", hook);
+#if defined(_WIN32)
+  if (const std::string path = module_path_with(hook); !path.empty()) setup.variables["PSModulePath"] = path;
+#else
   offer_libraries(installation, link_folder, setup);
 #endif
   return setup;

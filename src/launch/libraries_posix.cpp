@@ -3,6 +3,8 @@
 #include <fstream>
 #include <stdexcept>
 
+#include "config/caller.hpp"
+
 namespace clus::launch {
 namespace {
 
@@ -35,15 +37,21 @@ void preload_hooks(const std::filesystem::path& library, const std::filesystem::
 
 // A setuid program ignores LD_PRELOAD, so only its parent can see "sudo reboot". A fixture's own process and a Go
 // program have no hooks, so a shell goes in between.
+// The same holds for the programs of Windows under WSL.
 void interpose_shell(const std::filesystem::path& folder, ChildSetup& setup) {
-  for (const std::string name : {"sudo", "doas", "pkexec"}) {
-    const std::string program = locate_program(name);
-    if (program != "/usr/bin/" + name && program != "/bin/" + name) continue;
+  const auto interpose = [&](const std::string& name, const std::string& program) {
     create_directory(folder);
-    std::ofstream(folder / name) << "#!/bin/sh\nexec " << program << " \"$@\"\n";
+    std::ofstream(folder / name) << "#!/bin/sh\nexec '" << program << "' \"$@\"\n";
     permissions(folder / name, std::filesystem::perms::owner_all);
     setup.prepend("PATH", folder);
-  }
+  };
+  for (const std::string name : {"sudo", "doas", "pkexec"})
+    if (const std::string program = locate_program(name); program == "/usr/bin/" + name || program == "/bin/" + name)
+      interpose(name, program);
+  if (!is_under_wsl()) return;
+  for (const std::string name : {"shutdown.exe", "cmd.exe", "powershell.exe", "pwsh.exe"})
+    if (const std::string program = locate_program(name); !program.empty() && program.find('\'') == std::string::npos)
+      interpose(name, program);
 }
 
 void link_libraries(const std::filesystem::path& source, const std::filesystem::path& folder) {
@@ -64,6 +72,8 @@ void link_libraries(const std::filesystem::path& source, const std::filesystem::
 }
 
 }  // namespace
+
+bool is_under_wsl() { return !config::variable_called("WSL_DISTRO_NAME").empty(); }
 
 void offer_libraries(const Installation& installation, const std::filesystem::path& folder, ChildSetup& setup) try {
   if (installation.library_folder.empty()) throw std::runtime_error("their folder is unknown");

@@ -1,10 +1,13 @@
 """Linux's shutdown programs act on the simulated computer, or fail.  power_posix_test.py CLUSCTL PROGRAMS"""
 import os
 import pathlib
+import re
+import shutil
 import subprocess
 import sys
 import tempfile
 import unittest
+from unittest import mock
 
 import mock_host
 from clusapi.testing import Cluster
@@ -15,10 +18,14 @@ mock_host.enter(PROGRAMS)
 REBOOTS = ["reboot", "/sbin/reboot -f", "/sbin/shutdown -r now", "shutdown --reboot +5 patching", "init 6",
            "systemctl --no-wall reboot", "systemctl start reboot.target", "sudo reboot", "nohup reboot",
            "sudo -n -u root env A=b /sbin/shutdown -fr now", "sudo -Hu root reboot",
-           "sudo timeout -s KILL 5 reboot"]
-STOPS = ["poweroff", "halt", "shutdown -h now", "shutdown", "reboot -p", "telinit 0", "doas systemctl poweroff"]
+           "sudo timeout -s KILL 5 reboot", "shutdown /r /t 0", "shutdown -r -f -t 0 -c patching", "shutdown /G /m N2",
+           "shutdown -t 5 -r now"]
+STOPS = ["poweroff", "halt", "shutdown -h now", "shutdown", "reboot -p", "telinit 0", "doas systemctl poweroff",
+         "shutdown /s /d p:2:17"]
 REFUSED = ["shutdown -c", "shutdown -k now", "systemctl suspend", "systemctl -H other reboot", "env -i /sbin/reboot",
-           "sudo sh -c 'sleep 1 && reboot'", "su root -c poweroff"]
+           "sudo sh -c 'sleep 1 && reboot'", "su root -c poweroff", "shutdown /a", "shutdown -a", "shutdown /l",
+           "shutdown /r /t soon", "shutdown /r /s", "shutdown --rebot now", "shutdown restart", "sudo shutdown /r",
+           "shutdown -r -m stranger", r"shutdown /r /m '\\'"]
 OTHERS = ["systemctl restart nginx", "systemctl status reboot", "sudo grep reboot log", "sudo sh -c 'echo reboot'",
           "shutdown --help", "sudo ./shutdown"]
 
@@ -85,6 +92,60 @@ class Guard(unittest.TestCase):
             done = call([CLUSCTL, "run", "sh", "-c", "reboot; sudo reboot"],
                         env={**os.environ, "PATH": f"{folder}:/bin"})
         self.assertEqual(done.stdout, "stub\nstub\n")
+
+    def test_change_of_the_host_warns_once(self):
+        line = "systemctl status cups; sh -c 'service cups stop'; CLUSAPI_ALLOW_ON_HOST=services systemctl stop cups"
+        errors = call([CLUSCTL, "run", "--node=N1", "--as=N1", "sh", "-c", line]).stderr
+        self.assertEqual(re.findall(r"change the host: (.*?)\.", errors), ["service"])
+        self.assertEqual(len(mock_host.take_calls()), 3)
+
+    def test_explore_merges_the_gaps_of_its_runs(self):
+        code = ("import ctypes, os; os.system('service a stop');"
+                "ctypes.CDLL('libclusapi.so').OpenCluster(None) or os.system('systemctl stop b')")
+        errors = call([CLUSCTL, "explore", "--node=N1", "--as=N1", sys.executable, "-Sc", code]).stderr
+        self.assertEqual(re.findall(r"change the host: (.*?)\.", errors), ["service, systemctl"])
+        mock_host.take_calls()
+
+
+class Wsl(unittest.TestCase):
+    """Static stand-ins play the programs of Windows, which ignore LD_PRELOAD, too."""
+    SYSTEM = pathlib.Path("/run/c/WINDOWS/system32")
+
+    def setUp(self):
+        self.SYSTEM.mkdir(parents=True, exist_ok=True)
+        for name in "shutdown", "reg", "net", "cmd", "powershell":
+            shutil.copy(pathlib.Path(PROGRAMS, "static_stand_in"), self.SYSTEM / f"{name}.exe")
+        self.enterContext(mock.patch.dict(os.environ, WSL_DISTRO_NAME="D", PATH=f"{os.environ['PATH']}:{self.SYSTEM}"))
+
+    def tearDown(self):
+        self.assertEqual(mock_host.take_calls(), [])
+
+    def on_node(self, *command):
+        return call([CLUSCTL, "run", "--keep=never", "--node=N1,N2,N3", "--as=N2", *command])
+
+    def test_shutdown_acts_on_its_target(self):
+        with Cluster(computer_name="N2", instant=True) as cluster:
+            call(["shutdown.exe", "/s", "/m", r"\\N3"], check=True)
+            call(f"env sh -c '{self.SYSTEM}/shutdown.exe -s -m N1'", check=True)
+            self.assertEqual([cluster.request("computer status", {"name": each})["power"]
+                              for each in ("N1", "N2", "N3")], ["Off", "On", "Off"])
+        self.assertIn("--as NODE", call([CLUSCTL, "run", "--keep=never", self.SYSTEM / "shutdown.exe", "/r"]).stderr)
+
+    def test_shutdown_behind_another_program_is_refused(self):
+        for line in ("cmd.exe /c 'echo a& shutdown /r'", "powershell.exe -Version 5 -Command Restart-Computer",
+                     "sudo shutdown.exe /r", f"env -i {self.SYSTEM}/shutdown.exe /r"):
+            self.assertIn("may not shut down", self.on_node("sh", "-c", line).stderr, line)
+
+    def test_session_refuses_changes(self):
+        os.environ["CLUSAPI_REMOTE_SESSION"] = "1"
+        for line in "reg.exe add key", "net.exe stop ClusSvc", "cmd.exe /c reg add key":
+            self.assertEqual(self.on_node("sh", "-c", line).returncode, 5, line)
+        self.on_node("sh", "-c", "reg.exe query key; CLUSAPI_ALLOW_ON_HOST=registry reg.exe add key")
+        self.assertEqual(len(mock_host.take_calls()), 2)
+
+    def test_other_commands_run_unchanged_with_a_warning(self):
+        self.assertIn("guarded: reg.exe.", self.on_node("reg.exe", "add", "--help", "--", "/?").stderr)
+        self.assertEqual(mock_host.take_calls(), [f"{self.SYSTEM}/reg.exe add --help -- /?"])
 
 
 unittest.main(argv=sys.argv[:1])

@@ -135,6 +135,10 @@ class Linux(Host):
             output = self.contained(f"'{STATIC}'; clusctl exec --as N3 '{STATIC}'", "--as", node, "--readable", STATIC)
             self.assertEqual(output, "N2\nN3\n")
 
+    def test_server_binds_a_low_port(self):
+        self.contained("""clusctl exec --as N2 python3 -Sc 'import socket; socket.create_server(("127.0.0.1", 25))'""")
+        self.assertEqual(pathlib.Path("/proc/sys/net/ipv4/ip_unprivileged_port_start").read_text(), "1024\n")
+
     def test_named_folders(self):
         other = self.folder / "other"
         other.mkdir()

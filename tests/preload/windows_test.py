@@ -114,6 +114,26 @@ class Preload(Case):
         self.package = self.install(BUILD, "Zoë の tools")
         self.assertEqual(self.run_command("probe", "start", "probe_imports"), BOTH_OURS)
 
+    def test_windows_powershell_without_the_module_warns(self):
+        shutil.copy(self.work / "probe_imports.exe", self.work / "powershell.exe")
+        self.run_command("probe", "start", r".\powershell.exe")
+        self.assertEqual(self.errors.count("Import-Module FailoverClusters"), 1, self.errors)
+
+    def test_module_comes_before_that_of_windows(self):
+        module = self.root / "powershell/FailoverClusters"
+        module.mkdir(parents=True)
+        (module / "FailoverClusters.Startup.dll").touch()
+        self.environment["PSModulePath"] = r"C:\own;C:\Windows\System32\WindowsPowerShell\v1.0\Modules"
+        self.assertRegex(self.run_command("cmd", "/c", "set PSModulePath")[0], r"=C:\\own;[^;]*powershell;C:\\Windows")
+
+    @unittest.skipIf(ON_WINDOWS, "not applicable: it would change the registry of a real host")
+    def test_change_of_the_host_on_a_node_warns(self):
+        key = rf"Software\{self.root.name}"
+        self.run_command("--as=N1", "node_probe", "names", r"run=reg query HKLM\Software")
+        self.assertNotIn("change the host", self.errors)
+        self.run_command("--as=N1", "node_probe", f"write={key}", rf"run=reg delete HKLM\{key} /f")
+        self.assertIn("change the host: node_probe.exe (registry), reg.exe (registry).", self.errors)
+
     def test_option_turns_it_off(self):
         self.assertEqual(self.run_command("--no-preload", "probe_imports"), ["system", "system"])
         self.assertIn("never used the clusters", self.errors)

@@ -38,8 +38,10 @@ void warn(const std::string& text, const char* topic) {
   print_message(message, "Warning: " + one_line(text));
 }
 
-void advise(const std::string& text) {
-  print_message({{"level", "advisory"}, {"text", one_line(text)}}, "Warning: " + one_line(text));
+void advise(const std::string& text, const Json& more_members) {
+  Json message{{"level", "advisory"}, {"text", one_line(text)}};
+  message.update(more_members);
+  print_message(message, "Warning: " + one_line(text));
 }
 
 void print_error(const Failure& failed) {

@@ -3,6 +3,7 @@
 #include <string>
 
 #include "failure.hpp"
+#include "json.hpp"
 
 namespace clusctl {
 
@@ -14,7 +15,7 @@ bool are_messages_json();
 void warn(const std::string& text, const char* topic = nullptr);
 
 // People read a warning. For programs it has another level, so that it fails no fixture.
-void advise(const std::string& text);
+void advise(const std::string& text, const Json& more_members = Json::object());
 
 void print_error(const Failure& failed);
 void print_error(const WrongUsage& wrong);

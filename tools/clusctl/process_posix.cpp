@@ -14,8 +14,10 @@
 
 #include "base/descriptor.hpp"
 #include "base/spawn.hpp"
+#include "base/text.hpp"
 #include "child_environment.hpp"
 #include "failure.hpp"
+#include "launch/libraries_posix.hpp"
 #include "launch/processes_posix.hpp"
 #include "process.hpp"
 #include "sandbox/host_name.hpp"
@@ -172,6 +174,10 @@ int OwnStateFolder::run_clusctl(std::vector<std::string> arguments, const std::s
 int OwnStateFolder::run(std::vector<std::string> command, Preload preload, const std::function<bool()>& goes_on) const {
   std::optional<ChildEnvironment> environment;
   if (preload == Preload::On) environment.emplace(keeper_->folder + kLibraries);
+  const std::string program = clus::fold_case(command[0]);
+  const auto has_extension = [&](const char* extension) { return program.ends_with(clus::fold_case(extension)); };
+  if (environment && clus::launch::is_under_wsl() && (has_extension(".exe") || has_extension(".com")))
+    command.insert(command.begin(), {"/bin/sh", "-c", R"(exec "$0" "$@")"});  // this process has no hooks to guard it
   const auto [child, why] = sandbox::spawn_with_host_name(
       command, {.searches_path = true, .inherits_files = true, .signal_mask = mask_before()});
   keeper_->ending = child == 0 ? Ending::NotStarted : Ending::ByItself;

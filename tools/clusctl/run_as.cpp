@@ -3,7 +3,9 @@
 #include <chrono>
 
 #include "caller.hpp"
+#include "config/caller.hpp"
 #include "error_file.hpp"
+#include "gap_report.hpp"
 #include "launch/agent.hpp"
 #include "launch/children.hpp"
 #include "messages.hpp"
@@ -11,6 +13,19 @@
 
 namespace clusctl {
 namespace {
+
+// Warns at the first change of the host, while the user can still interrupt the command.
+class HostChangeWatch {
+ public:
+  explicit HostChangeWatch(const Call& call)
+      : is_over_(call.command->hidden || !clus::launch::read_gaps(folder_, clus::launch::Gap::Changed).empty()) {}
+
+  void poll() { is_over_ = is_over_ || advise_of_gaps(folder_, clus::launch::Gap::Changed); }
+
+ private:
+  const std::string folder_ = clus::config::variable_called("CLUSAPI_STATE_DIR");
+  bool is_over_;  // the streams of an agent or a session belong to its program
+};
 
 int exec_on_computer(const Call& call) {
   if (!call.has("--as")) throw WrongUsage{"--as NODE is required", call.command->words};
@@ -78,10 +93,12 @@ int CommandComputer::run(const OwnStateFolder& folder) const {
     // The end of a drain is a timer, which happens only if somebody looks.
     if (!status.value("shuttingDown", false)) revision = std::move(newest);
   };
+  HostChangeWatch host(call_);
   bool is_killed = false;
   std::optional<ErrorFile> errors(std::in_place, call_.text("--errors"));
   const int status = folder.run(call_.words, preload, [&] {
     lifeline_.report_start();
+    host.poll();
     try {
       poll();
     } catch (const Refusal&) {  // a store that fails is no power loss; the command gets the error itself
@@ -89,6 +106,7 @@ int CommandComputer::run(const OwnStateFolder& folder) const {
     is_killed = (deadline && Clock::now() >= *deadline) || !lifeline_.holds();
     return !is_killed;
   });
+  host.poll();
   errors.reset();  // the end of the command does break its session, with this reason
   if (folder.ending() != OwnStateFolder::Ending::NotStarted) lifeline_.report_start();
   if (!is_killed) return status;

@@ -11,6 +11,7 @@
 #include "config/scenario_tag.hpp"
 #include "config/use_marker.hpp"
 #include "failure.hpp"
+#include "gap_report.hpp"
 #include "messages.hpp"
 #include "session.hpp"
 #include "text.hpp"
@@ -100,6 +101,7 @@ int RunReport::finish(int status, int expected) const {
   for (const clus::StrictWarning& each : clus::read_strict_warnings(folder_.path())) warn(each.text, "strict");
   for (const clus::StrictWarning& each : clus::read_strict_warnings(folder_.path(), clus::WarningKind::Advisory))
     advise(each.text);
+  for (const clus::launch::Gap kind : clus::launch::kGaps) advise_of_gaps(folder_.path(), kind);
   if ((was_still_marked || !is_used) && folder_.ending() == OwnStateFolder::Ending::ByItself)
     warn(
         "The command never used the clusters of this run. If it calls the cluster API, it loaded another "

@@ -237,7 +237,9 @@ BOOL WINAPI query_status_ex(SC_HANDLE handle, SC_STATUS_TYPE level, BYTE* buffer
 
 BOOL WINAPI control(SC_HANDLE handle, DWORD code, SERVICE_STATUS* status) {
   const auto service = services().find(handle);
-  return service ? send_control(*service, code, status, sizeof *status) : call_original<&control>(handle, code, status);
+  if (service) return send_control(*service, code, status, sizeof *status);
+  const BOOL result = call_original<&control>(handle, code, status);
+  return code == SERVICE_CONTROL_INTERROGATE ? result : changes::of_service(result);
 }
 
 }  // namespace clus::preload::service

@@ -2,49 +2,13 @@
 
 #include <winsvc.h>
 
-#include <algorithm>
-
 #include "preload/files.hpp"
 #include "preload/node/arguments.hpp"
 #include "preload/node/hook.hpp"
+#include "preload/report.hpp"
 
 namespace clus::preload::session {
 namespace {
-
-// The patterns are for the arguments, joined by spaces and without quotes. Harmless ones concern only files, or what is
-// simulated. Arguments that match neither list are refused.
-struct SystemProgram {
-  std::wstring_view names, subject;
-  std::wstring_view reads = L"/?", harmless = L"/?";
-};
-
-constexpr SystemProgram kSystemPrograms[] = {
-    {L"net,net1", L"services",
-     L",start,share,use,user,user %,localgroup,localgroup %,accounts,session,file,time,config %,view*,stat*,help*",
-     L"% clussvc,% clussvc *,% cluster service*"},
-    {L"sc", L"services", L",q*,enumdepend *,get*,sdshow *,\\\\% q*",
-     L"% clussvc,\\\\% % clussvc,start clussvc *,\\\\% start clussvc *"},
-    {L"iisreset", L"services", L"/status"},
-    {L"reg", L"registry", L"query *,export *,compare *,save *",
-     L"query HKLM\\Cluster*,query HKEY_LOCAL_MACHINE\\Cluster*,export HKLM\\Cluster*"},
-    {L"regedit,regedt32,regini,regsvr32,setx", L"registry", L"/e *"},
-    {L"diskpart,diskraid,diskshadow,format,label,convert,chkdsk,chkntfs,defrag,refsutil", L"disks"},
-    {L"mountvol", L"disks", L",% /l"},
-    {L"fsutil", L"disks", L"fsinfo *,% query*,volume diskfree *", L"file *,hardlink *,sparse *"},
-    {L"iscsicli,mpclaim,vssadmin,manage-bde", L"disks", L"list*,sessionlist,report*,-s *,-e,-h,-status*"},
-    {L"netsh", L"networks", L"show *,% show *,% % show *,% % % show *,*dump"},
-    {L"ipconfig", L"networks", L",/all,-all,/displaydns"},
-    {L"route", L"networks", L"print*,-% print*"},
-    {L"arp,netcfg,netdom", L"networks", L"-a*,-g*,-q *,-s n,query *"},
-    {L"dism", L"features", L"*/get-*,*/checkhealth*"},
-    {L"msiexec,wusa,pkgmgr,ocsetup,servermanagercmd,sfc,usoclient,wuauclt", L"features"},
-    {L"pnputil", L"features", L"/enum-*,-e"},
-    {L"bcdedit,schtasks", L"system", L",/enum*,/v,/query*"},
-    {L"powercfg,tzutil,w32tm,auditpol", L"system", L"/q*,-q*,/l*,-l*,/g*,-g*,/monitor*,/stripchart*"},
-    {L"wevtutil", L"system", L"q*,g*,e*"},
-    {L"bcdboot,djoin,gpupdate,secedit", L"system"},
-    {L"wmic", L"system", L"%,* get,* get *,* list,* list *", L"*MSCluster*"},
-};
 
 bool protects(std::wstring_view subject, Addressed addressed) {
   bool is_protected = true;
@@ -69,10 +33,7 @@ void note_answer_of_host(const std::wstring& name) {
 }
 
 void refuse_program(const std::wstring& name) {
-  const std::string line =
-      encode<char>(name + L" is not simulated, and would change the host instead of " + own_name() +
-                   L". Stub it with a function in the script that CLUSAPI_SESSION_SCRIPT names, or allow it with " +
-                   kAllowVariable + L"=" + name + L".\r\n");
+  const std::string line = encode<char>(refusal_of_program(name, own_name()) + L"\r\n");
   DWORD written = 0;
   WriteFile(GetStdHandle(STD_ERROR_HANDLE), line.data(), static_cast<DWORD>(line.size()), &written, nullptr);
   TerminateProcess(GetCurrentProcess(), ERROR_ACCESS_DENIED);
@@ -89,23 +50,31 @@ bool is_of_windows(const std::wstring& program) {
 }  // namespace
 
 void check_own_program() {
-  if (!is_in_session()) return;
+  if (!is_in_session() && own_name().empty()) return;
   const std::wstring path = program_of(GetCurrentProcess()), name = without_extension(file_name(path));
-  const auto* const program =
-      std::ranges::find_if(kSystemPrograms, [&](const SystemProgram& each) { return matches_any(each.names, name); });
-  if (program == std::end(kSystemPrograms) || !is_of_windows(path)) return;
-  if (is_allowed(program->subject)) {
+  const ProgramUse use = use_of_program(name, own_arguments());
+  if (use.subject.empty() || !is_of_windows(path)) return;
+  if (is_allowed(use.subject)) {
     SetEnvironmentVariableW(kAllowVariable, L"*");  // for the programs that do its work, as net1 does for net
     return;
   }
-  const std::vector<std::wstring> words = own_arguments();
-  std::wstring arguments;
-  for (std::size_t i = 1; i < words.size(); ++i) arguments.append(i > 1 ? L" " : L"").append(words[i]);
-  if (arguments == L"/?" || matches_any(program->harmless, arguments)) return;
-  if (matches_any(program->reads, arguments) || (matches(L"share %", arguments) && !matches(L"*=*", arguments)))
-    note_answer_of_host(name);
-  else
+  if (use.is_harmless_with_hooks) return;
+  if (is_in_session() && use.changes)
     refuse_program(name);
+  else if (is_in_session())
+    note_answer_of_host(name);
+  else if (use.changes)
+    note_change_of_host(use.subject);
+}
+
+void mark_windows_powershell() {
+  if (!matches_any(L"powershell.exe,powershell_ise.exe", file_name(program_of(GetCurrentProcess())))) return;
+  const std::wstring mark = note_gap(L"desktop", std::to_wstring(GetCurrentProcessId()));
+  SetEnvironmentVariableW(L"CLUSCTL_DESKTOP_MARK", mark.c_str());
+  if (mark.empty())
+    report(
+        L"In Windows PowerShell, commands such as Restart-Computer are simulated only after "
+        L"\"Import-Module FailoverClusters\".");
 }
 
 bool protects_registry(Addressed addressed) { return protects(L"registry", addressed); }

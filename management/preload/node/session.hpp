@@ -13,8 +13,12 @@
 
 namespace clus::preload::session {
 
-// Ends this process with a message and ERROR_ACCESS_DENIED, if its command line would change the host.
+// Ends this process with a message and ERROR_ACCESS_DENIED, if its command line would change the host. On a node outside
+// a session, it only records the change.
 void check_own_program();
+
+// Windows PowerShell takes no startup hook, so it counts as a gap. powershell/computer/Protect-Children.ps1 ends that.
+void mark_windows_powershell();
 
 bool protects_registry(Addressed addressed);
 

@@ -5,6 +5,7 @@
 
 #include "preload/image.hpp"
 #include "preload/node/hive.hpp"
+#include "preload/node/host_changes.hpp"
 #include "preload/node/host_keys.hpp"
 #include "preload/node/names.hpp"
 #include "preload/node/power.hpp"
@@ -148,6 +149,26 @@ NodeHook node_hooks[] = {
     row<&power::initiate<wchar_t>>(services, "InitiateShutdownW"),
     row<&power::exit_windows>(user32, "ExitWindowsEx"),
     row<&power::adjust_privileges>(advapi32, "AdjustTokenPrivileges"),
+
+    of_node<&changes::create_key<char>>(advapi32, "RegCreateKeyExA"),
+    of_node<&changes::create_key<wchar_t>>(advapi32, "RegCreateKeyExW"),
+    of_node<changes::kHook<__LINE__, LSTATUS, 2>>(advapi32, "RegDeleteKeyA"),
+    of_node<changes::kHook<__LINE__, LSTATUS, 2>>(advapi32, "RegDeleteKeyW"),
+    of_node<changes::kHook<__LINE__, LSTATUS, 4>>(advapi32, "RegDeleteKeyExA"),
+    of_node<changes::kHook<__LINE__, LSTATUS, 4>>(advapi32, "RegDeleteKeyExW"),
+    of_node<changes::kHook<__LINE__, LSTATUS, 2>>(advapi32, "RegDeleteTreeA"),
+    of_node<changes::kHook<__LINE__, LSTATUS, 2>>(advapi32, "RegDeleteTreeW"),
+    of_node<changes::kHook<__LINE__, LSTATUS, 2>>(advapi32, "RegDeleteValueA"),
+    of_node<changes::kHook<__LINE__, LSTATUS, 2>>(advapi32, "RegDeleteValueW"),
+    of_node<changes::kHook<__LINE__, LSTATUS, 6>>(advapi32, "RegSetKeyValueA"),
+    of_node<changes::kHook<__LINE__, LSTATUS, 6>>(advapi32, "RegSetKeyValueW"),
+    of_node<changes::kHook<__LINE__, LSTATUS, 6>>(advapi32, "RegSetValueExA"),
+    of_node<changes::kHook<__LINE__, LSTATUS, 6>>(advapi32, "RegSetValueExW"),
+    of_node<changes::kHook<__LINE__, BOOL, 11>>(services, "ChangeServiceConfigA"),
+    of_node<changes::kHook<__LINE__, BOOL, 11>>(services, "ChangeServiceConfigW"),
+    of_node<changes::kHook<__LINE__, SC_HANDLE, 13>>(services, "CreateServiceA"),
+    of_node<changes::kHook<__LINE__, SC_HANDLE, 13>>(services, "CreateServiceW"),
+    of_node<changes::kHook<__LINE__, BOOL, 1>>(services, "DeleteService"),
 
     row<&hive::connect<char>>(advapi32, "RegConnectRegistryA"),
     row<&hive::connect<wchar_t>>(advapi32, "RegConnectRegistryW"),

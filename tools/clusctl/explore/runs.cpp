@@ -69,6 +69,7 @@ Trial Runs::start(const std::string& disturbance, unsigned long timeout_ms, std:
     throw Failure{status != 0 ? status : kFailed, "The run with " + described(disturbance) + " has no result.", {}};
   }
   output.pop_back();
+  gaps_.take_from(output);
   if (shows_warnings) pass_on_messages(output, reply.at("status") == 0);
   return trial_of(reply);
 }

@@ -5,6 +5,7 @@
 #include "command.hpp"
 #include "explore/comparison.hpp"
 #include "explore/places.hpp"
+#include "gap_report.hpp"
 #include "process.hpp"
 
 namespace clusctl::explore {
@@ -49,6 +50,7 @@ class Runs {
   const Call& call_;
   Criteria criteria_;
   const OwnStateFolder folder_;  // holds the output of the trials, and ends them if this process is killed
+  const MergedGaps gaps_{folder_.path()};
   std::vector<Trial> undisturbed_;
   std::mutex mutex_;  // of the following
   Places places_;

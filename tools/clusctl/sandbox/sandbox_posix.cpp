@@ -16,6 +16,7 @@
 #include "model/names.hpp"
 #include "process.hpp"
 #include "sandbox/host_name.hpp"
+#include "sandbox/low_ports.hpp"
 #include "sandbox/mounts.hpp"
 #include "sandbox/sandbox.hpp"
 #include "signals_posix.hpp"
@@ -83,7 +84,7 @@ struct Started {
 };
 
 // The socket is the standard error of bwrap. The clusctl inside sends a null character on it, to which the kernel adds
-// its process ID as we see it.
+// its process ID as we see it. It then waits until we close the socket.
 void await_arrival(int socket, Started& started) {
   while (started.inside == 0) {
     std::array<char, 1024> text{};
@@ -125,7 +126,10 @@ Started start_bwrap(const Call& call, const std::string& shared, const Arguments
   theirs = {};
   Started started{child};
   await_arrival(*ours, started);
-  if (started.inside == 0) waitpid(child, nullptr, 0);
+  if (started.inside == 0)
+    waitpid(child, nullptr, 0);
+  else
+    open_low_ports(started.inside);
   return started;
 }
 
@@ -139,11 +143,13 @@ Started start_sandbox(const Call& call, const std::string& shared, const std::st
   started = start_bwrap(call, shared, mount_arguments(call, shared, file, overlays));
   if (started.inside == 0)
     refuse_to_run(started.complaint.substr(0, started.complaint.find('\n')),
-                  lacks_overlays() ? kForOverlays
-                                   : "Allow unprivileged user namespaces: see the sysctls user.max_user_namespaces and "
-                                     "kernel.apparmor_restrict_unprivileged_userns. A Docker container needs "
-                                     "--security-opt with seccomp=unconfined, apparmor=unconfined and "
-                                     "systempaths=unconfined. Sandboxes cannot be nested.");
+                  lacks_overlays()
+                      ? kForOverlays
+                      : "Allow unprivileged user namespaces: see the sysctl user.max_user_namespaces. Ubuntu "
+                        "needs the AppArmor profile of \"Ubuntu and hosted runners\" in docs/guides/nodes.md. A Docker "
+                        "container needs "
+                        "--security-opt with seccomp=unconfined, apparmor=unconfined and "
+                        "systempaths=unconfined. Sandboxes cannot be nested.");
   if (overlays == Overlays::OnlyNamed && !wine_prefix().empty() && !call.has("--writable"))
     warn("Wine cannot change its prefix " + wine_prefix() + ". " + kForOverlays + " Or name a copy with --writable.");
   return started;
@@ -190,7 +196,7 @@ void arrive() {
   if (getpid() != 2 || !(given >> errors)) return;
   std::getline(given, folder_of_arrival, '\0');
   put_variable(kArrivalVariable, {});
-  if (write(STDERR_FILENO, "", 1) != 1) _exit(kFailed);
+  if (char end = 0; write(STDERR_FILENO, "", 1) != 1 || read(STDERR_FILENO, &end, 1) < 0) _exit(kFailed);
   dup2(errors, STDERR_FILENO);
   close(errors);
   const sigset_t blocked = passed_on();
