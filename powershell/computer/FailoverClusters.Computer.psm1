@@ -1,6 +1,7 @@
 # Of two cmdlets with one name, the one that is loaded later wins. Functions, such as the stubs of a test, still come first.
 Import-Module -Name Microsoft.PowerShell.Management -Global -Verbose:$false -WarningAction SilentlyContinue  # it may be a snap-in
 Import-Module -Name ([System.IO.Path]::Combine($PSScriptRoot, 'FailoverClusters.Computer.dll'))
+& ([System.IO.Path]::Combine($PSScriptRoot, 'Protect-Children.ps1'))
 
 $short = @{ 'Add-WindowsFeature' = 'Install-WindowsFeature'; 'Remove-WindowsFeature' = 'Uninstall-WindowsFeature' }
 foreach ($name in $short.Keys) {

@@ -54,6 +54,7 @@ public abstract class VirtualFixtureCommand : ClusterCommand
             throw;
         }
 
+        _ = InvokeCommand.GetCommand("Out-Null", CommandTypes.Cmdlet); // Any lookup sets $env:TEMP: see LookupListener.
         WriteWarnings(entry);
         WriteObject(entry.Cluster);
     }

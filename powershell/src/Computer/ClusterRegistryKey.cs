@@ -1,6 +1,7 @@
 using System;
 using System.Collections.Generic;
 using System.Linq;
+using System.Runtime.CompilerServices;
 using System.Text;
 using System.Xml.Linq;
 
@@ -12,6 +13,8 @@ public sealed class ClusterRegistryKey
     internal const string Machine = "HKEY_LOCAL_MACHINE";
     private const string Hive = "Cluster";
     private const int FileNotFound = 2;
+
+    private static readonly ConditionalWeakTable<object, Dictionary<string, ClusterRegistryKey?>> OpenedBy = new();
 
     private readonly SimulatedComputer? computer;
     private readonly string[] path; // below HKLM
@@ -59,11 +62,29 @@ public sealed class ClusterRegistryKey
 
     public override string ToString() => Name;
 
+    /// <summary>PowerShell asks for a path and its parents many times, so the answers hold for one call of a cmdlet.</summary>
     internal static ClusterRegistryKey? Open(string providerPath)
     {
         var names = providerPath.Split(['\\', '/'], StringSplitOptions.RemoveEmptyEntries);
-        if (!SimulatedComputer.Same(names.FirstOrDefault(), Machine)) return null;
-        return new ClusterRegistryKey(SimulatedComputer.Find(null), []).OpenSubKey(string.Join(@"\", names.Skip(1)));
+        if (names.FirstOrDefault()?.ToUpperInvariant() is not (Machine or "HKLM")) return NotSimulated();
+        var below = string.Join(@"\", names.Skip(1));
+        var opened = Startup.RunningScript.Cmdlet is { MyInvocation.ExpectingInput: false } cmdlet ? OpenedBy.GetOrCreateValue(cmdlet) : [];
+        if (opened.TryGetValue(below, out var key)) return key;
+
+        // The connection keeps the state folder open between the reads.
+        Library.Prepare();
+        return opened[below] = TestInterface.ConnectAs(string.Empty, () =>
+        {
+            if (!opened.TryGetValue(string.Empty, out var root)) opened[string.Empty] = root = new(SimulatedComputer.Find(null), []);
+            var isSimulated = SimulatedComputer.Same(names.ElementAtOrDefault(1), Hive) || SimulatedComputer.Same(names.Last(), ClusterService.Key);
+            return root!.OpenSubKey(below) ?? (isSimulated ? null : NotSimulated());
+        });
+    }
+
+    private static ClusterRegistryKey? NotSimulated()
+    {
+        Gaps.NoteMissing(@"registry keys outside HKLM:\Cluster");
+        return null;
     }
 
     private static object Decode(XElement value)

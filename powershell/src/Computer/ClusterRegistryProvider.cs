@@ -11,6 +11,8 @@ namespace Microsoft.FailoverClusters.PowerShell.Computers;
 [CmdletProvider("ClusterRegistry", ProviderCapabilities.None)]
 public sealed class ClusterRegistryProvider : NavigationCmdletProvider, IPropertyCmdletProvider
 {
+    private const string WindowsName = "Registry";
+
     public void GetProperty(string path, Collection<string>? providerSpecificPickList)
     {
         var values = Open(path).Values;
@@ -38,8 +40,22 @@ public sealed class ClusterRegistryProvider : NavigationCmdletProvider, IPropert
 
     public object? ClearPropertyDynamicParameters(string path, Collection<string> propertyToClear) => null;
 
+    /// <summary>
+    /// Adds this provider again as Microsoft.PowerShell.Core\Registry, for paths that begin with Registry::. A second class would
+    /// also load on Windows, and make that name ambiguous, so this uses internals of PowerShell.
+    /// </summary>
+    internal static void AddUnderWindowsName(SessionState state)
+    {
+        if (Library.OnWindows || state.Provider.GetAll().Any(each => each.Name == WindowsName)) return;
+        static void Call(object? owner, string method, object argument) =>
+            owner?.GetType().GetMethod(method, SimulatedConnection.AnyMember, null, [argument.GetType()], null)?.Invoke(owner, [argument]);
+        var entry = new System.Management.Automation.Runspaces.SessionStateProviderEntry(WindowsName, typeof(ClusterRegistryProvider), null);
+        if (PSObject.AsPSObject(state.Provider.GetOne("FileSystem")).Properties["PSSnapIn"]?.Value is { } core) Call(entry, "SetPSSnapIn", core);
+        Call(Startup.RunningScript.Member(Startup.RunningScript.Context, "TopLevelSessionState"), "AddSessionStateEntry", entry);
+    }
+
     protected override Collection<PSDriveInfo> InitializeDefaultDrives() =>
-        Library.OnWindows ? [] : [new PSDriveInfo("HKLM", ProviderInfo, ClusterRegistryKey.Machine, "The cluster registry", null)];
+        Library.OnWindows || ProviderInfo.Name == WindowsName ? [] : [new PSDriveInfo("HKLM", ProviderInfo, ClusterRegistryKey.Machine, "The cluster registry", null)];
 
     protected override bool IsValidPath(string path) => true;
 

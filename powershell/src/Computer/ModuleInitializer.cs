@@ -11,6 +11,7 @@ public sealed class ModuleInitializer : IModuleAssemblyInitializer
     {
         LookupListener.Start(always: SimulatedComputer.InSession);
         if (ComputerModule.Engine?.InvokeCommand is not { } commands) return;
+        ClusterRegistryProvider.AddUnderWindowsName(ComputerModule.Engine.SessionState);
         commands.PostCommandLookupAction -= AfterLookup;
         commands.PostCommandLookupAction += AfterLookup;
     }

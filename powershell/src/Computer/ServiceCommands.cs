@@ -159,7 +159,7 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
         var ours = patterns.Where(pattern => Matches(pattern, reserved) || services.Any(each => Selects(pattern, each))).ToList();
         var literal = patterns.Where(pattern => !WildcardPattern.ContainsWildcardCharacters(pattern)).ToList();
         var others = patterns.Except(literal.Intersect(ours)).ToArray();
-        var readsHost = computer.ExtendsHost || SessionGuard.IsAllowed(CommandName, HostCommands.Services);
+        var readsHost = computer.ExtendsHost || HostCommands.IsAllowed(CommandName, HostCommands.Services);
         var asksHost = others.Length > 0 && (OnlyReads ? readsHost && Original != null : ChangesHost(computer, machine, HostCommands.Services));
         if (asksHost)
         {
@@ -171,6 +171,7 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
 
         foreach (var name in literal.Where(name => ours.Contains(name) ? !services.Any(each => Selects(name, each)) : !asksHost))
         {
+            if (!ours.Contains(name)) Gaps.NoteMissing($"{CommandName} {name}");
             var remedy = OnlyReads || ours.Contains(name) ? "" : $" {CommandName} simulates only {ClusterService.Key}. {SessionGuard.Remedy(CommandName)}";
             Attempt(name, () => throw new ClusterCmdletException($"NoServiceFoundForGiven{parameter}", ErrorCategory.ObjectNotFound,
                 $"Cannot find any service with {(byDisplayName ? "display" : "service")} name '{name}'.{remedy}"));
@@ -190,7 +191,7 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
     // A live object would change the host, through its methods or the next cmdlet, although the script has named another computer.
     private void WriteCopiesOfHost(string machine, params (string, object?)[] changes)
     {
-        if (!SessionGuard.IsAllowed(CommandName, HostCommands.Services)) HostAnswers.Tell(CommandName, WriteWarning);
+        if (!HostCommands.IsAllowed(CommandName, HostCommands.Services)) HostAnswers.Tell(CommandName, WriteWarning);
         var parameters = ParametersWith([(nameof(InputObject), null), ("ComputerName", null), ("ErrorAction", "Continue"), .. changes]);
         foreach (var found in InvokeCommand.InvokeScript("param($command, $parameters) & $command @parameters 2>&1", Original, parameters))
         {

@@ -1,5 +1,4 @@
 using System;
-using System.IO;
 using System.Linq;
 using System.Management.Automation;
 using System.Xml.Linq;
@@ -18,7 +17,7 @@ internal sealed class SimulatedComputer
     internal static bool InSession => Variable(Startup.ComputerModule.SessionVariable) != null;
 
     /// <summary>The state folder of the test, or null.</summary>
-    internal static string? StateFolder => Variable("CLUSAPI_STATE_DIR") is { } state && Directory.Exists(state) ? Path.GetFullPath(state) : null;
+    internal static string? StateFolder => TestFolder.Current;
 
     /// <summary>The name that has led here, which may be that of a cluster or a role.</summary>
     internal string AskedName { get; }
@@ -69,7 +68,7 @@ internal sealed class SimulatedComputer
 
     internal static bool Same(string? a, string? b) => string.Equals(a, b, StringComparison.OrdinalIgnoreCase);
 
-    internal static string? Variable(string name) => Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;
+    internal static string? Variable(string name) => TestFolder.Variable(name);
 
     /// <summary>Returns the items of a further part of its status, as they are now.</summary>
     internal XElement[] Facts(string part) => Status(AskedName, ("with", new[] { part })).Element(part)!.Elements().ToArray();

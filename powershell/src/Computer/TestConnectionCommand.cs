@@ -81,6 +81,7 @@ public sealed partial class TestConnectionCommand : SystemCommand
     {
         if (Array.Find([nameof(Traceroute), nameof(MtuSize), nameof(AsJob)], IsSet) is { } option)
         {
+            Gaps.NoteMissing($"{CommandName} -{option}");
             throw new ClusterCmdletException("NotSupported", ErrorCategory.NotImplemented, $"-{option} is not supported for the simulated name {name}.");
         }
 

@@ -62,8 +62,11 @@ internal static class Errors
             : new ClusterCmdletException(null, ErrorCategory.NotSpecified, message, code, explanation);
     }
 
-    internal static ClusterCmdletException NotSupported(string cmdlet) => new ClusterCmdletException(
-        "NotSupported", ErrorCategory.NotImplemented, $"{cmdlet} is not supported for virtual clusters.");
+    internal static ClusterCmdletException NotSupported(string cmdlet)
+    {
+        Gaps.NoteMissing(cmdlet);
+        return new ClusterCmdletException("NotSupported", ErrorCategory.NotImplemented, $"{cmdlet} is not supported for virtual clusters.");
+    }
 
     /// <summary>The record for it; <paramref name="cmdlet"/> is the id of failures that have none of their own.</summary>
     internal static ErrorRecord Record(ClusterCmdletException error, string cmdlet)

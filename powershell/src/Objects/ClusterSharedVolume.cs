@@ -53,6 +53,7 @@ public sealed class ClusterSharedVolume : ClusterObject
         state = ClusterResource.ReadState(resource, out var node, out _);
         owner = connection.Node(node);
         volumes = ClusterSharedVolumeInfo.Read(resource);
+        foreach (var each in volumes) TestFolder.AddVolume(each.FriendlyVolumeName.Split('\\').Last());
         return true;
     }
 }

@@ -4,7 +4,6 @@ using System.IO;
 using System.Linq;
 using System.Management.Automation;
 using System.Management.Automation.Runspaces;
-using System.Reflection;
 using System.Text.RegularExpressions;
 
 namespace Microsoft.FailoverClusters.PowerShell.Startup;
@@ -23,7 +22,7 @@ public static class ComputerModule
     private static readonly HashSet<string> Triggers = new(ReadCommands().Append("Get-Command"), StringComparer.OrdinalIgnoreCase);
 
     /// <summary>The $ExecutionContext of this thread's runspace. The public way to it fails while a pipeline runs.</summary>
-    public static EngineIntrinsics? Engine => Member(Member(Runspace.DefaultRunspace, "ExecutionContext"), "EngineIntrinsics") as EngineIntrinsics;
+    public static EngineIntrinsics? Engine => RunningScript.Member(RunningScript.Context, "EngineIntrinsics") as EngineIntrinsics;
 
     /// <summary>Returns a cmdlet of the module, even a hidden one. Null: there is none, or the runspace has not imported it.</summary>
     public static CommandInfo? Find(string cmdlet) =>
@@ -35,13 +34,24 @@ public static class ComputerModule
 
         // In a session, the module checks every command.
         if (Environment.GetEnvironmentVariable(SessionVariable) is null && !IsTrigger(commands, command)) return;
-        if (Find("Restart-Computer") != null) return;
+        if (!IsImported) ImportNow();
+    }
 
+    /// <summary>On Linux, the module also has the registry.</summary>
+    internal static void ImportIfRegistryIsMentioned()
+    {
+        if (Path.DirectorySeparatorChar == '/' && !IsImported && RunningScript.Mentions("HKLM", "HKEY_LOCAL_MACHINE")) ImportNow();
+    }
+
+    private static bool IsImported => Find("Restart-Computer") != null;
+
+    private static void ImportNow()
+    {
         // An execution policy can block the module's script, but not its assembly.
         var path = Path.Combine(FindFolder(), Name);
         if (Import(path + ".psd1") is { } failure && Import("Microsoft.PowerShell.Management", path + ".dll") != null)
         {
-            Engine.Host.UI?.WriteWarningLine($"{Name} cannot be loaded, so commands act on real computers. {failure}");
+            Engine?.Host.UI?.WriteWarningLine($"{Name} cannot be loaded, so commands act on real computers. {failure}");
         }
     }
 
@@ -88,7 +98,4 @@ public static class ComputerModule
         using var manifest = new StreamReader(typeof(ComputerModule).Assembly.GetManifestResourceStream("manifest"));
         return Regex.Matches(manifest.ReadToEnd(), @"'(\w+-\w+)'").Cast<Match>().Select(each => each.Groups[1].Value);
     }
-
-    private static object? Member(object? owner, string name) =>
-        owner?.GetType().GetProperty(name, BindingFlags.Instance | BindingFlags.NonPublic)?.GetValue(owner);
 }

@@ -1,5 +1,8 @@
 using System;
+using System.Collections.Generic;
 using System.Diagnostics.Tracing;
+using System.Management.Automation;
+using System.Runtime.CompilerServices;
 
 namespace Microsoft.FailoverClusters.PowerShell.Startup;
 
@@ -12,14 +15,28 @@ public sealed class LookupListener : EventListener
     private const int CommandLookupStart = 1;
 
     private static readonly Lazy<LookupListener> Instance = new(() => new LookupListener());
+    private static readonly ConditionalWeakTable<EngineIntrinsics, SystemDrive> Drives = new();
+    private static readonly HashSet<string> NounsOfPaths =
+        ["Item", "ChildItem", "ItemProperty", "ItemPropertyValue", "Path", "Location", "Content", "File", "Csv", "Clixml", "Transcript"];
+
     private static volatile bool actsAlways;
 
     [ThreadStatic]
     private static bool isBusy; // An import looks up commands, too.
 
-    private LookupListener()
+    private LookupListener() => AppDomain.CurrentDomain.FirstChanceException += (_, thrown) => DuringTest(() =>
     {
-    }
+        try
+        {
+            GapWatch.OnException(thrown.Exception);
+        }
+        catch (SystemException)
+        {
+            // An exception that left this handler would end the process.
+        }
+    });
+
+    private static bool IsInTest => TestFolder.Variable("CLUSAPI_STATE_DIR") != null;
 
     /// <summary>Listens until the process ends. Unless <paramref name="always"/> was set once, it acts only during a test.</summary>
     public static void Start(bool always)
@@ -36,12 +53,57 @@ public sealed class LookupListener : EventListener
     protected override void OnEventWritten(EventWrittenEventArgs eventData)
     {
         if (isBusy || eventData.EventId != CommandLookupStart || eventData.Payload[0] is not string command) return;
-        if (!actsAlways && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("CLUSAPI_STATE_DIR"))) return;
+        if (ComputerModule.Engine is not { } engine) return;
+        Exclusively(() =>
+        {
+            if (!actsAlways && !IsInTest) return;
+            WindowsModules.Offer();
+            ComputerModule.ImportFor(command);
+            GapWatch.BeforeLookup(command);
+            Subscribe(engine.InvokeCommand);
+        });
+        Exclusively(() => Drives.GetOrCreateValue(engine).Update(engine.SessionState, NodeFolders.Update(), command));
+    }
+
+    // A script may have assigned handlers of its own since the last lookup. Those come first.
+    private static void Subscribe(CommandInvocationIntrinsics commands)
+    {
+        commands.PreCommandLookupAction = commands.PreCommandLookupAction - BeforeSearch + BeforeSearch;
+        commands.CommandNotFoundAction = commands.CommandNotFoundAction - AfterFailedSearch + AfterFailedSearch;
+        commands.PostCommandLookupAction = commands.PostCommandLookupAction - AfterSearch + AfterSearch;
+    }
+
+    private static void BeforeSearch(object sender, CommandLookupEventArgs lookup) => DuringTest(() =>
+    {
+        if (lookup.Command is null && Readers.FindQualified(lookup.CommandName) is { } reader) (lookup.Command, lookup.StopSearch) = (reader, true);
+    });
+
+    private static void AfterFailedSearch(object sender, CommandLookupEventArgs lookup) => DuringTest(() =>
+    {
+        if (lookup.Command is null && !GapWatch.IsRetry(lookup.CommandName)) lookup.Command = Readers.Import(lookup.CommandName);
+    });
+
+    private static void AfterSearch(object sender, CommandLookupEventArgs lookup) => DuringTest(() =>
+    {
+        if (((lookup.Command as AliasInfo)?.ResolvedCommand ?? lookup.Command) is not { } found) return;
+        GapWatch.AfterLookup(found);
+        if (Readers.FindInPlaceOf(lookup.CommandName, found) is { } function) lookup.Command = function;
+        if (found is not CmdletInfo cmdlet || !NounsOfPaths.Contains(cmdlet.Noun)) return;
+        ComputerModule.ImportIfRegistryIsMentioned();
+        NodeFolders.AddVolumesIfMentioned();
+    });
+
+    private static void DuringTest(Action action)
+    {
+        if (!isBusy && IsInTest) Exclusively(action);
+    }
+
+    private static void Exclusively(Action action)
+    {
         isBusy = true;
         try
         {
-            if (command.EndsWith("Import-Module", StringComparison.OrdinalIgnoreCase)) WindowsModules.Offer();
-            ComputerModule.ImportFor(command);
+            action();
         }
         finally
         {

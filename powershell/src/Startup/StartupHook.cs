@@ -13,6 +13,7 @@ internal static class StartupHook
         var assemblies = AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES") as string;
         if (assemblies?.Contains("System.Management.Automation.dll") != true) return;
         foreach (var spelling in NameVariable.Spellings) Environment.SetEnvironmentVariable(spelling, Environment.GetEnvironmentVariable(NameVariable.Name));
+        NodeFolders.Update();
         LookupListener.Start(always: true);
     }
 }

@@ -47,11 +47,18 @@ public abstract partial class CimCommand
                 else if (isSimulatedClass) Answer(computer, name, className, condition);
                 else if (computer.IsOff && !computer.IsLocal) throw Unreachable(name);
                 else if (AsksHost(computer, name)) HandOnLocally();
-                else throw new CimException(CimStatus.InvalidClass, $"Invalid class. The simulated computer {computer.Name} has no {className} in {space}.");
+                else throw NotSimulated(CimStatus.InvalidClass, $"Invalid class. The simulated computer {computer.Name} has no {className} in {space}.");
             });
         }
 
         return true;
+    }
+
+    /// <summary>Also records the class of this request as missing.</summary>
+    private protected CimException NotSimulated(CimStatus status, string message)
+    {
+        Gaps.NoteMissing($"{CommandName} {Given("ClassName") ?? Given("Class") ?? Parse(Given("Query") as string, @"\bFROM\s+(\w+)").Groups[1]}".Trim());
+        return new CimException(status, message);
     }
 
     private static CimException Unreachable(string? name) =>
@@ -126,7 +133,7 @@ public abstract partial class CimCommand
         }
         else if (isStatic)
         {
-            throw new CimException(CimStatus.NotSupported, "The classes of a simulated computer have no static methods.");
+            throw NotSimulated(CimStatus.NotSupported, "The classes of a simulated computer have no static methods.");
         }
 
         found.ForEach(Deliver);
@@ -134,7 +141,7 @@ public abstract partial class CimCommand
 
     private void Deliver(ComputerInstance instance)
     {
-        if (this is GetCimAssociatedInstanceCommand) throw new CimException(CimStatus.NotSupported, $"{instance} has no simulated associations.");
+        if (this is GetCimAssociatedInstanceCommand) throw NotSimulated(CimStatus.NotSupported, $"{instance} has no simulated associations.");
         if (Given("MethodName") is not string method) WriteObject(WithHardware(instance));
         else if (ShouldProcess(instance.ToString(), method)) WriteObject(instance.Call(method, Given("Arguments") as System.Collections.IDictionary));
     }

@@ -59,12 +59,13 @@ public abstract class InstanceCommand : CimCommand
         if (isOurs)
         {
             if (Array.Find(unsupported, IsGiven) is not string parameter) return true;
+            Gaps.NoteMissing($"{CommandName} -{parameter}");
             throw new CimException(CimStatus.NotSupported, $"-{parameter} is not supported for {Schema.Namespace}. Leave it out.");
         }
 
         if (!HasSystem)
         {
-            throw new CimException(CimStatus.InvalidNamespace,
+            throw NotSimulated(CimStatus.InvalidNamespace,
                 $"Invalid namespace \"{Namespace ?? @"root\cimv2"}\". This {CommandName} is that of the module " +
                 $"FailoverClusters.Cim, and answers only -Namespace {Schema.Namespace}, and a few classes of simulated computers.");
         }

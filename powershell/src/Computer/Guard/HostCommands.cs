@@ -4,15 +4,17 @@ using System.Collections.Generic;
 using System.IO;
 using System.Linq;
 using System.Management.Automation;
+using System.Text.RegularExpressions;
 
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
 /// <summary>
 /// Knows the system's commands that act on the computer itself. A command of the same name from elsewhere is a user's stub.
-/// Whole modules are listed, so that a later Windows can add commands. management/preload/node/session.cpp has the programs of Windows.
+/// Whole modules are listed, so that a later Windows can add commands. management/preload/windows_programs.cpp has the programs of Windows.
 /// </summary>
 internal static class HostCommands
 {
+    internal const string AllowVariable = "CLUSAPI_ALLOW_ON_HOST";
     internal const string Registry = "registry";
     internal const string Services = "services";
 
@@ -23,33 +25,26 @@ internal static class HostCommands
 
     private const string ItemCmdlets = "*-Item *-ItemProperty Get-ItemPropertyValue Get-ChildItem Test-Path ?et-Acl";
 
-    // The words that make a Linux program only read. The restarts of systemctl are simulated beneath PowerShell.
-    private const string ReadingWords = "status show list list-* is-* cat --status-all --list --version --help";
+    // The restarts of systemctl are simulated beneath PowerShell.
     private const string PowerWords = "reboot poweroff halt shutdown";
-    private const string Elevators = "sudo doas pkexec su";
 
     // The usual way to install updates is not a part of Windows. Its Install-WindowsUpdate is an alias of this cmdlet.
     private const string UpdateModule = "PSWindowsUpdate";
     private const string UpdateCmdlet = "Get-WindowsUpdate";
 
-    private static readonly Dictionary<string, string[]> ReadingOptions = new()
-    {
-        ["systemctl"] = ["--failed"],
-        ["iptables"] = ["-L", "-nL", "-nvL", "-vnL", "-S"],
-        ["fdisk"] = ["-l"],
-        ["sfdisk"] = ["-l"],
-        ["parted"] = ["-l"],
-    };
+    // The programs of a subject, and the words with which a program only reads.
+    private static readonly Dictionary<string, string> Linux = ReadLinuxLists();
+    private static readonly string Elevators = Linux["system"];
 
     private static readonly (string Subject, string Modules, string Cmdlets, string LinuxPrograms)[] Subjects =
     [
         ("disks", "Storage StorageBusCache StorageQoS StorageReplica iSCSI IscsiTarget MPIO BitLocker Deduplication FileServerResourceManager",
-            "Clear-RecycleBin", "mount umount mkfs mkfs.* fdisk sfdisk parted wipefs"),
+            "Clear-RecycleBin", Linux["disks"]),
         (Services, "WebAdministration IISAdministration",
-            "New-Service Remove-Service Res*-Service Set-Service St*-Service Suspend-Service", "systemctl service"),
+            "New-Service Remove-Service Res*-Service Set-Service St*-Service Suspend-Service", Linux[Services]),
         (Registry, "", "New-EventLog Remove-EventLog Limit-EventLog", ""),
         ("networks", "Net* DnsClient DnsServer DhcpServer DcbQos Smb* NFS DFS? VpnClient HostNetworkingService Microsoft.WSMan.Management",
-            "*able-PSRemoting *able-PSSessionConfiguration *register-PSSessionConfiguration Set-PSSessionConfiguration", "iptables nft nmcli"),
+            "*able-PSRemoting *able-PSSessionConfiguration *register-PSSessionConfiguration Set-PSSessionConfiguration", Linux["networks"]),
         ("features", "ServerManager ServerManagerTasks Dism Appx *WindowsUpdate* ClusterAwareUpdating", "Get-HotFix", ""),
         ("system", "Hyper-V ScheduledTasks PSScheduledJob PSDesiredStateConfiguration *Defender PnpDevice MsDtc International " +
             "ADDSDeployment Microsoft.PowerShell.LocalAccounts",
@@ -78,7 +73,7 @@ internal static class HostCommands
         if (arguments.Length == 0) return true;
         if (!Lists(Elevators, program))
         {
-            return arguments.Any(word => Lists(ReadingWords, word) || (ReadingOptions.TryGetValue(program, out var own) && own.Contains(word)));
+            return arguments.Any(word => Lists(Linux["*"], word) || (Linux.TryGetValue(program, out var own) && own.Split(' ').Contains(word)));
         }
 
         // The words of an unknown program may mean anything.
@@ -102,6 +97,16 @@ internal static class HostCommands
     internal static bool Lists(string patterns, string name) => patterns.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries)
         .Any(pattern => new WildcardPattern(pattern, WildcardOptions.IgnoreCase).IsMatch(name));
 
+    internal static bool IsAllowed(string command, string subject) =>
+        TestFolder.Variable(AllowVariable) is { } allowed && (Lists(allowed, command) || Lists(allowed, subject));
+
+    private static Dictionary<string, string> ReadLinuxLists()
+    {
+        using var header = new StreamReader(typeof(HostCommands).Assembly.GetManifestResourceStream("linux_programs.h"));
+        return Regex.Matches(header.ReadToEnd(), "{\"(.+?)\", \"(.+?)\"}").Cast<Match>()
+            .ToDictionary(row => row.Groups[1].Value, row => row.Groups[2].Value.Replace(':', ' '));
+    }
+
     private static bool IsOfSystem(CommandInfo command)
     {
         if (command is CmdletInfo && Lists($"Microsoft.PowerShell.* {UpdateModule}", command.ModuleName)) return true;
@@ -116,5 +121,5 @@ internal static class HostCommands
         return (isProxy || isInstalled || module.Name == "CimCmdlets") && (command is CmdletInfo || module.ExportedFunctions.ContainsKey(command.Name));
     }
 
-    private static string? SystemFolder(string name) => SimulatedComputer.Variable("SystemRoot") is { } root ? Path.Combine(root, name) : null;
+    private static string? SystemFolder(string name) => TestFolder.Variable("SystemRoot") is { } root ? Path.Combine(root, name) : null;
 }

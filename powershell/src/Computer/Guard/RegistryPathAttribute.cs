@@ -36,10 +36,11 @@ internal sealed class RegistryPathAttribute(string command, bool onlyReads) : Va
         if (!(arguments as object[] ?? [arguments]).Any(path => IsOfHost($"{path}", engineIntrinsics.SessionState.Path))) return;
         if (onlyReads)
         {
-            if (Library.OnWindows && !SessionGuard.IsAllowed(command, HostCommands.Registry)) HostAnswers.Note(HostCommands.Registry);
+            if (Library.OnWindows && !HostCommands.IsAllowed(command, HostCommands.Registry)) HostAnswers.Note(HostCommands.Registry);
         }
         else if (!SessionGuard.Admit(command, HostCommands.Registry))
         {
+            Gaps.NoteMissing($"{command} in the registry");
             throw new ValidationMetadataException(
                 $"The key is not simulated, so {command} would change the host instead of {Computer.Name}. {SessionGuard.Remedy(command)}");
         }

@@ -16,15 +16,19 @@ public static class SessionGuard
     internal const string ScriptVariable = "CLUSAPI_SESSION_SCRIPT";
     internal const string ErrorId = "CommandNotSimulated";
 
-    private const string AllowVariable = "CLUSAPI_ALLOW_ON_HOST";
+    private const string AllowVariable = HostCommands.AllowVariable;
 
     // A loop looks the same command up again and again.
     private static readonly ConditionalWeakTable<CommandInfo, string?> Subjects = new();
 
     /// <summary>For the function that stands in for a cmdlet.</summary>
-    public static ErrorRecord Refusal(string command) => new(
-        new InvalidOperationException($"{command} is not simulated, and would change the host instead of {Computer.Name}. {Remedy(command)}"),
-        ErrorId, ErrorCategory.PermissionDenied, command);
+    public static ErrorRecord Refusal(string command)
+    {
+        Gaps.NoteMissing(command);
+        return new(
+            new InvalidOperationException($"{command} is not simulated, and would change the host instead of {Computer.Name}. {Remedy(command)}"),
+            ErrorId, ErrorCategory.PermissionDenied, command);
+    }
 
     /// <summary>For the function that stands in for a Linux program.</summary>
     public static bool MayRun(string program, string[] arguments)
@@ -38,13 +42,10 @@ public static class SessionGuard
         $"Stub it with a function{(SimulatedComputer.InSession ? $" in the script that {ScriptVariable} names" : "")}, " +
         $"or allow it with {AllowVariable}={command}.";
 
-    internal static bool IsAllowed(string command, string subject) =>
-        SimulatedComputer.Variable(AllowVariable) is { } allowed && (HostCommands.Lists(allowed, command) || HostCommands.Lists(allowed, subject));
-
     /// <summary>Returns whether a cmdlet may change the host. If so, this process gets back the rights that it needs.</summary>
     internal static bool Admit(string command, string subject)
     {
-        if (!IsAllowed(command, subject)) return false;
+        if (!HostCommands.IsAllowed(command, subject)) return false;
         if (!Library.OnWindows || !SimulatedComputer.InSession) return true;
         using var process = Process.GetCurrentProcess();
         var allowed = SimulatedComputer.Variable(AllowVariable)!;
@@ -58,7 +59,7 @@ public static class SessionGuard
         if (Subjects.GetValue(found, Examine) is not { } subject) return;
         if (HostCommands.OnlyReads(found))
         {
-            if (!IsAllowed(found.Name, subject)) HostAnswers.Note(found.Name);
+            if (!HostCommands.IsAllowed(found.Name, subject)) HostAnswers.Note(found.Name);
         }
         else if (!Admit(found.Name, subject))
         {

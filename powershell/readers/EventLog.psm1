@@ -1,0 +1,103 @@
+# Get-WinEvent, with the best-known events of FailoverClustering. They come from cluster.log in the state folder.
+# Source of the IDs and levels: Microsoft, "Failover Clustering system log events".
+. $PSScriptRoot/Common.ps1
+
+$provider = 'Microsoft-Windows-FailoverClustering'
+$levels = 'LogAlways', 'Critical', 'Error', 'Warning', 'Information'
+
+# The group "on" has the nodes that log the event. Values names the groups that fill the message.
+$rules = @(
+    @{ Id = 1069; Level = 2; Log = 'System'; Line = '^Resource "(?<resource>.+?)" failed (?:[a-z ]+ )?on (?<on>\S+) with '
+        Values = 'resource', 'role'; Message = "Cluster resource '{0}' in clustered role '{1}' failed." }
+    @{ Id = 1205; Level = 2; Log = 'System'; Line = '^Resource "(?<resource>.+?)" failed to \w+ \w+ on (?<on>\S+) with '
+        Values = , 'role'; Message = "The Cluster service failed to bring clustered role '{0}' completely online or offline." }
+    @{ Id = 1135; Level = 1; Log = 'System'; Line = '^Node (?<node>\S+) left unexpectedly\. Remaining nodes: (?<on>.+)\.$'
+        Values = , 'node'; Message = "Cluster node '{0}' was removed from the active failover cluster membership." }
+    @{ Id = 1177; Level = 1; Log = 'System'; Line = '^The cluster stops\. Remaining nodes: (?<on>.+)\.$|^Node (?<on>\S+) is down: no network'
+        Values = @(); Message = 'The Cluster service is shutting down because quorum was lost.' }
+    @{ Id = 1641; Level = 4; Log = "$provider/Operational"; Line = '^Group "(?<role>.+)" moved from (?<on>\S+) to (?<to>[^\s,]+?)(,|\.$)'
+        Values = 'role', 'on', 'to'; Message = "Clustered role '{0}' is moving from cluster node '{1}' to cluster node '{2}'." }
+)
+
+# Returns the events of a node, the oldest first.
+function Read-Event([string] $Node, [string] $Cluster) {
+    $roles = @{}
+    if ($Cluster) { foreach ($each in (Send-Request 'cluster show' @{ with = , 'resources' } $Cluster).resources) { $roles[$each.name] = $each.group } }
+    $log = Join-Path (Send-Request 'store folder').folder cluster.log
+    $lines = @("$log.1", $log | Where-Object { Test-Path -LiteralPath $_ } | ForEach-Object { Get-Content -LiteralPath $_ -Encoding UTF8 })
+    if (-not ($lines -like '*] INFO *')) { Add-Gap 'Get-WinEvent without the default cluster log' }
+    $number = 0
+    foreach ($line in $lines) {
+        if ($line -notmatch '^(\S+) (\S+) \[.*?\] \w+ \S+: (.*)') { continue }
+        $time, $text = [datetime] "$($Matches[1])T$($Matches[2])Z", $Matches[3]
+        foreach ($rule in $rules) {
+            if ($text -notmatch $rule.Line -or $Node -notin $Matches.on.Split(',').Trim()) { continue }
+            if ($Matches.resource) { $Matches.role = $roles[$Matches.resource] }
+            $values = @(foreach ($name in $rule.Values) { "$($Matches[$name])" })
+            New-Answer Event ([ordered] @{
+                    TimeCreated = $time; Id = $rule.Id; LevelDisplayName = $levels[$rule.Level]; Message = $rule.Message -f $values
+                    Level = $rule.Level; LogName = $rule.Log; ProviderName = $provider; MachineName = $Node; RecordId = (++$number)
+                    Properties = @(foreach ($value in $values) { [pscustomobject] @{ Value = $value } })
+                })
+        }
+    }
+}
+
+function Test-Like([string] $Value, $Patterns) { $null -eq $Patterns -or @($Patterns | Where-Object { $Value -like $_ }).Count -gt 0 }
+
+# XPath 1.0 has no timediff() and compares no dates, so both become numbers of milliseconds.
+function Test-XPath($Entry, [string] $XPath) {
+    $now, $time = (Send-Request 'clock show').time, ([DateTimeOffset] $Entry.TimeCreated).ToUnixTimeMilliseconds()
+    $XPath = $XPath -replace 'timediff\(\s*@SystemTime\s*\)', "($now - @SystemTime)"
+    $XPath = [regex]::Replace($XPath, '[''"](\d{4}-\d\d-\d\dT[^''"]+)[''"]', { ([DateTimeOffset] $args[0].Groups[1].Value).ToUnixTimeMilliseconds() })
+    $xml = [xml] ("<Event><System><Provider Name='$provider'/><EventID>$($Entry.Id)</EventID><Level>$($Entry.Level)</Level>" +
+        "<TimeCreated SystemTime='$time'/><Channel>$($Entry.LogName)</Channel><Computer>$($Entry.MachineName)</Computer></System></Event>")
+    $xml.CreateNavigator().Evaluate("boolean($XPath)")
+}
+
+function Test-Filter($Entry, [hashtable] $Filter) {
+    foreach ($key in 'LogName', 'ProviderName', 'Id', 'Level') { if (-not (Test-Like $Entry.$key $Filter[$key])) { return $false } }
+    if (($Filter.StartTime -and $Entry.TimeCreated -lt $Filter.StartTime) -or ($Filter.EndTime -and $Entry.TimeCreated -gt $Filter.EndTime)) { return $false }
+    -not $Filter.XPath -or (Test-XPath $Entry $Filter.XPath)
+}
+
+# Returns what a filter asks for that no rule can produce.
+function Find-NotSimulated([hashtable] $Filter) {
+    $Filter.Keys | Where-Object { $_ -notin 'LogName', 'ProviderName', 'Id', 'Level', 'StartTime', 'EndTime', 'XPath' }
+    $Filter.LogName | Where-Object { $_ -and -not ($rules.Log -like $_) }
+    $inXPath = { param($pattern) [regex]::Matches("$($Filter.XPath)", $pattern) | ForEach-Object { $_.Groups[1].Value } }
+    @($Filter.ProviderName; & $inXPath '@Name\s*=\s*.([^''"]+)') | Where-Object { $_ -and $provider -notlike $_ }
+    @($Filter.Id; & $inXPath 'EventID\s*=\s*[''"]?(\d+)') | Where-Object { $_ -and $_ -notin $rules.Id }
+    & $inXPath '(EventData|UserData|Keywords)'
+}
+
+function ConvertFrom-QueryList([xml] $List, [string] $Element) {
+    foreach ($each in $List.SelectNodes("//$Element")) {
+        @{ LogName = $each.SelectSingleNode('ancestor-or-self::*[@Path][1]').Path; XPath = $each.InnerText }
+    }
+}
+
+function Get-WinEvent {
+    param(
+        [Parameter(Position = 0)] [object[]] $LogName,
+        [string[]] $ProviderName, [hashtable[]] $FilterHashtable, [xml] $FilterXml, [string] $FilterXPath,
+        [long] $MaxEvents = [int]::MaxValue, [switch] $Oldest, [switch] $Force, [Alias('Cn')] [string] $ComputerName, $Credential
+    )
+    $wanted = if ($FilterXml) { ConvertFrom-QueryList $FilterXml Select }
+    elseif ($FilterHashtable) { $FilterHashtable }
+    elseif ($LogName -and $LogName[0] -is [hashtable]) { $LogName }
+    else { @{ LogName = $LogName; ProviderName = $ProviderName; XPath = $FilterXPath } }
+    $unwanted = if ($FilterXml) { ConvertFrom-QueryList $FilterXml Suppress }
+    foreach ($filter in $wanted) { foreach ($gap in Find-NotSimulated $filter) { Add-Gap "Get-WinEvent $gap" } }
+
+    Invoke-OnComputer $PSCmdlet $ComputerName {
+        param($node, $cluster)
+        $found = foreach ($entry in Read-Event $node $cluster) {
+            if (($wanted | Where-Object { Test-Filter $entry $_ }) -and -not ($unwanted | Where-Object { Test-Filter $entry $_ })) { $entry }
+        }
+        if (-not $found) { Write-NotFound $PSCmdlet 'No events were found that match the specified selection criteria.' NoMatchingEventsFound }
+        $found | Sort-Object RecordId -Descending:(-not $Oldest) | Select-Object -First $MaxEvents
+    }
+}
+
+Export-ModuleMember -Function Get-WinEvent

@@ -1,0 +1,17 @@
+using Clusapi.Testing;
+
+namespace Microsoft.FailoverClusters.PowerShell;
+
+/// <summary>What a command that is written in PowerShell needs beyond the cmdlets.</summary>
+public static class Simulation
+{
+    /// <summary>Performs an operation of the test interface from this computer. Its arguments and its reply are JSON.</summary>
+    public static string Request(string cluster, string operation, string arguments) => TestInterface.AsThisComputer(() =>
+    {
+        using var session = new TestSession();
+        return session.Request(cluster, operation, arguments);
+    });
+
+    /// <summary>Adds a name to the test's warning about what is not simulated.</summary>
+    public static void NoteMissing(string name) => Gaps.NoteMissing(name);
+}

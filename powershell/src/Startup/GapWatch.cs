@@ -1,0 +1,75 @@
+using System;
+using System.Collections.Concurrent;
+using System.Management.Automation;
+using System.Runtime.CompilerServices;
+using System.Text.RegularExpressions;
+using Microsoft.FailoverClusters.PowerShell.Computers;
+
+namespace Microsoft.FailoverClusters.PowerShell.Startup;
+
+/// <summary>
+/// Records what a script misses, and where a script on a node reaches the host. It sees each exception when that is thrown, so
+/// neither a catch block nor -ErrorAction hides one. Sessions have the stricter SessionGuard for the host.
+/// </summary>
+internal static class GapWatch
+{
+    private static readonly ConcurrentDictionary<string, string> OnlyAskedFor = new(StringComparer.OrdinalIgnoreCase);
+    private static readonly ConditionalWeakTable<CommandInfo, string?> Subjects = new();
+
+    [ThreadStatic]
+    private static (string? Last, string? Retry) lookups;
+
+    /// <summary>PowerShell also looks for each unknown name with the prefix "get-".</summary>
+    internal static bool IsRetry(string command) => command == lookups.Retry;
+
+    internal static void BeforeLookup(string command)
+    {
+        if (command == "get-" + lookups.Last) lookups.Retry = command;
+        else if (command == lookups.Retry) lookups.Retry = null;
+        lookups.Last = command;
+    }
+
+    internal static void AfterLookup(CommandInfo found)
+    {
+        // A test that defines a stub where the command is missing has no gap.
+        if (OnlyAskedFor.TryRemove(found.Name, out var asked)) Gaps.ForgetMissing(asked);
+        if (TestFolder.Variable("CLUSAPI_COMPUTER_NAME") is null || TestFolder.Variable(ComputerModule.SessionVariable) != null) return;
+
+        // The preloaded library sees the arguments of a program.
+        if (found is ApplicationInfo || Subjects.GetValue(found, HostCommands.SubjectOf) is not { } subject) return;
+        if (HostCommands.IsAllowed(found.Name, subject) || RunningScript.IsPester) return;
+        if (HostCommands.OnlyReads(found)) Gaps.NoteMissing($"{found.Name} (the host answered)");
+        else Gaps.NoteChangeOfHost(found.Name);
+    }
+
+    internal static void OnException(Exception thrown)
+    {
+        var missing = thrown switch
+        {
+            CommandNotFoundException command => NameOf(command.CommandName),
+            DriveNotFoundException drive when Matches(drive.ItemName, "^([A-Z]|HKLM|HKCU|Cert|WSMan)$") => $"drive {drive.ItemName}:",
+            ParameterBindingException { ErrorId: "NamedParameterNotFound", CommandInvocation.MyCommand: { } reader } binding
+                when Readers.Includes(reader) => $"{reader.Name} -{binding.ParameterName}",
+            PlatformNotSupportedException { Source: { } assembly } when RunningScript.Cmdlet is null or { MyInvocation.MyCommand.Name: "New-Object" }
+                && RunningScript.Statement != null => assembly,
+            _ => null,
+        };
+        if (missing != null && !RunningScript.IsPester) Gaps.NoteMissing(missing);
+    }
+
+    private static string? NameOf(string? command)
+    {
+        if (command is null || IsRetry(command)) return null;
+        var isQuestion = RunningScript.Cmdlet?.MyInvocation.MyCommand?.Name == "Get-Command";
+
+        // Our cmdlets ask for their originals by qualified names. A missing script is no part of Windows.
+        var pattern = isQuestion ? @"^(\w+-\w+|[\w-]+\.exe)$" : @"^(\w[\w.-]*\\)?[\w-]+$|[\w-]+\.(exe|com)$";
+        var name = Regex.Match(command, pattern, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant).Value;
+        if (name.Length == 0 || RunningScript.Statement is null) return null;
+        if (isQuestion) OnlyAskedFor[name] = name;
+        else OnlyAskedFor.TryRemove(name, out _);
+        return name;
+    }
+
+    private static bool Matches(string text, string pattern) => Regex.IsMatch(text, pattern, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
+}

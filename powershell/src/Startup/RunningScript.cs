@@ -1,0 +1,32 @@
+using System;
+using System.Linq;
+using System.Management.Automation;
+using System.Management.Automation.Language;
+using System.Management.Automation.Runspaces;
+using System.Reflection;
+
+namespace Microsoft.FailoverClusters.PowerShell.Startup;
+
+/// <summary>What the runspace of this thread is doing. Should PowerShell's internals change, the answers are null or false.</summary>
+internal static class RunningScript
+{
+    internal static object? Context => Member(Runspace.DefaultRunspace, "ExecutionContext");
+
+    /// <summary>The cmdlet whose code runs now.</summary>
+    internal static PSCmdlet? Cmdlet => Member(Member(Context, "CurrentCommandProcessor"), "Command") as PSCmdlet;
+
+    internal static IScriptExtent? Statement => Runspace.DefaultRunspace?.Debugger?.GetCallStack().FirstOrDefault()?.Position;
+
+    /// <summary>Pester looks for commands that it does not run.</summary>
+    internal static bool IsPester => Statement?.File?.EndsWith("Pester.psm1", StringComparison.OrdinalIgnoreCase) == true;
+
+    /// <summary>Searches the script and the command line, because a lookup does not show the arguments of its command.</summary>
+    internal static bool Mentions(params string[] words) =>
+        !IsPester && Contains(Statement?.StartScriptPosition.GetFullScript() + Environment.CommandLine, words);
+
+    internal static bool Contains(string? text, params string[] words) =>
+        Array.Exists(words, word => text?.IndexOf(word, StringComparison.OrdinalIgnoreCase) >= 0);
+
+    internal static object? Member(object? owner, string name) =>
+        owner?.GetType().GetProperty(name, BindingFlags.Instance | BindingFlags.NonPublic)?.GetValue(owner);
+}

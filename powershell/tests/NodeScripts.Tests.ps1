@@ -1,0 +1,83 @@
+# What an admin script finds on a node under Linux, and what it is told about the rest.
+
+BeforeAll {
+    Import-Module FailoverClusters
+    $pwsh = Join-Path $PSHOME pwsh
+}
+
+Describe 'a node of a fixture' -Skip:$IsWindows {
+    BeforeEach { $lab = New-VirtualClusterFixture N1, N2, N3 -Name LAB -ComputerName N1 -Instant -FailOnWarnings }
+    AfterEach { Remove-VirtualClusterFixture -WarningAction SilentlyContinue }
+
+    It 'has its own drive and variables, and shares ClusterStorage' {
+        $write = { Add-Content C:\own, "$env:temp\own", "$env:SystemDrive\ClusterStorage\shared" $env:COMPUTERNAME }
+        & $write
+        Invoke-Command N2 $write
+        Get-Content C:\own, "$env:temp\own", "$($lab.Folder)/computers/N2/C/own" | Should -Be N1, N1, N2
+        Get-Content "$($lab.Folder)/ClusterStorage/shared" | Should -Be N1, N2
+        Remove-VirtualClusterFixture
+        (Get-PSDrive).Name | Should -Not -Contain C
+        $env:SystemDrive | Should -BeNullOrEmpty
+    }
+
+    It 'has its registry at <_>' -ForEach 'Registry::HKEY_LOCAL_MACHINE', 'Microsoft.PowerShell.Core\Registry::HKLM' {
+        (Get-ItemProperty $_\Cluster).ClusterName | Should -Be LAB
+        (Get-ChildItem $_\Cluster\Nodes | Get-ItemProperty).NodeName | Should -Be N1, N2, N3
+        Stop-Service ClusSvc
+        Test-Path $_\Cluster | Should -BeFalse
+    }
+
+    It 'ends with one warning about all that was missed, which fails no test' {
+        try { Get-SmbShare } catch { }
+        try { cluster.exe } catch { }
+        $null = Test-Path D:\Logs
+        Get-ClusterPerformanceHistory -ErrorAction Ignore
+        Get-CimInstance Win32_Fan -ComputerName N2 -ErrorAction Ignore
+        if (-not (Get-Command Get-Stubbed -ErrorAction Ignore)) { function Get-Stubbed { } }
+        Get-Stubbed
+        Remove-VirtualClusterFixture -WarningVariable warnings -WarningAction SilentlyContinue
+        $warnings | Should -HaveCount 1
+        $warnings | Should -BeLike '*: Get-CimInstance Win32_Fan, Get-ClusterPerformanceHistory, Get-SmbShare, cluster.exe, drive D:. *scripts.md.'
+    }
+}
+
+Describe 'a script under clusctl run' -Skip:($IsWindows -or -not $env:STAND_IN_CALLS) {
+    BeforeAll {
+        $env:CLUSAPI_STATE_DIR = $env:CLUSAPI_CONFIG = $null
+        $null = New-Item $TestDrive/modules/Own/Own.psm1 -Force -Value 'function Get-VHD { "module" }'
+        Set-Content $TestDrive/script.ps1 @'
+#Requires -Modules Hyper-V
+Test-Path HKLM:\Cluster, C:\ClusterStorage\Volume2
+$env:PSModulePath += ":$PSScriptRoot/modules"
+function Get-VMHardDiskDrive { 'function' }
+Import-Module Hyper-V
+(Get-VM).Name; Get-VHD; Get-VMHardDiskDrive
+New-PSDrive C FileSystem $PSScriptRoot | Out-Null
+Test-Path C:\script.ps1
+shutdown.exe /s /t 0 /m \\HV3
+"$((Get-ClusterNode HV3).State)"
+1 | ForEach-Object -Parallel { try { Get-NetAdapter } catch { } }
+try { Set-Date -NoSuchParameter } catch { }
+'@
+        $file = "$PSScriptRoot/../../samples/clusters/hyper-v.json"
+        $output = clusctl run --keep never --instant --from $file --as HV1 '--' $pwsh -NoProfile -File $TestDrive/script.ps1 2>$TestDrive/errors
+        $errors = Get-Content $TestDrive/errors
+    }
+
+    It 'has the registry and the shared volumes in its first line' { $output[0, 1] | Should -Be True, True }
+    It 'keeps its own modules, functions and drive' { $output[2..5] | Should -Be DC1, module, function, True }
+    It 'shuts down the computer that it names' { $output[6] | Should -Be Down }
+    It 'is warned once of each kind of gap' {
+        $errors -replace '^Warning: .*?: (.*?)\. .*', '$1' | Sort-Object | Should -Be Get-NetAdapter, Set-Date
+    }
+}
+
+Describe 'a job of a shell without the startup hook' -Skip:$IsWindows {
+    It 'is guarded by the means of the edition <_>' -ForEach Core, Desktop {
+        $mark = New-Item $TestDrive/mark -Force
+        $script = "& '$((Get-Module FailoverClusters).ModuleBase)/Protect-Children.ps1' $_; Start-Job { (Get-Command Stop-Computer).Source } | Receive-Job -Wait"
+        env -u DOTNET_STARTUP_HOOKS -u PSModulePath CLUSAPI_STATE_DIR=$TestDrive CLUSCTL_DESKTOP_MARK=$mark $pwsh -NoProfile -Command $script |
+            Should -Be FailoverClusters.Computer
+        Test-Path $mark | Should -Be ($_ -eq 'Core')
+    }
+}

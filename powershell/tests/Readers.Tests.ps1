@@ -1,0 +1,111 @@
+# Each reader answers from the cluster. On Windows, the system's commands of these names come first.
+
+Describe 'the readers' -Skip:$IsWindows {
+    BeforeAll {
+        function Stop-ForGood([string] $Name) {
+            (Get-ClusterResource $Name).RestartAction = 0
+            $null = Test-ClusterResourceFailure $Name
+        }
+        function Get-Gaps { @(($lab.Request('warning list') | ConvertFrom-Json).advisories.text) -like '*missing*' }
+    }
+    BeforeEach { $lab = New-VirtualClusterFixture -Path $PSScriptRoot/../../samples/clusters/hyper-v.json -ComputerName HV1 -Instant }
+    AfterEach { Remove-VirtualClusterFixture -WarningAction SilentlyContinue }
+
+    It 'let a virtual machine follow its role' {
+        $read = {
+            $vm = Get-ClusterGroup Web1 | Get-VM
+            $drive = $vm | Get-VMHardDiskDrive
+            "$($vm.State) $($drive.ComputerName) $(($drive | Get-VHD).Attached) $(($vm | Get-VMNetworkAdapter).Status)"
+        }
+        & $read | Should -Be 'Running HV3 True Ok'
+        (Hyper-V\Get-VM).Name | Should -Be DC1
+        { Get-VM Web1 -ErrorAction Stop } | Should -Throw '*Web1*'
+        $null = Stop-ClusterGroup Web1 | Move-ClusterGroup -Node HV1
+        & $read | Should -Be 'Off HV1 False '
+        (Get-VM -ComputerName (Get-ClusterNode)).ComputerName | Should -Be HV1, HV1, HV2
+        (Get-VMNetworkAdapter -ManagementOS).Status | Should -Be Ok, Ok, Ok
+        $null = $lab.Request('fault add', '{"kind": "network", "name": "Storage"}')
+        (Get-VMNetworkAdapter -ManagementOS -Name Storage).Status | Should -Be LostCommunication
+    }
+
+    It 'do not call a failed disk healthy' {
+        $read = { $disk = Get-Disk 1; ($disk, ($disk | Get-Volume), ($disk | Get-PhysicalDisk), (Get-StorageSubSystem Cluster*)).HealthStatus }
+        & $read | Should -Be (, 'Healthy' * 4)
+        (Get-Partition 1).AccessPaths | Should -Contain 'C:\ClusterStorage\Volume1\'
+        Get-HealthFault | Should -BeNullOrEmpty
+        Stop-ForGood 'Cluster Disk 1'
+        & $read | Should -Be (, 'Unhealthy' * 4)
+        (Get-Partition).DiskNumber | Should -Be 2
+        (Get-VM DC1).State | Should -Be RunningCritical
+        Get-ClusterSharedVolume 'Cluster Disk 2' | Set-ClusterParameter -Create SimulatedFreeSpace ([uint64] 1GB) -WarningAction SilentlyContinue
+        (Get-Disk 2 | Get-Volume).SizeRemaining | Should -Be 1GB
+        (Get-HealthFault).FaultType -replace '.*\.' | Should -Be Detached, Capacity
+    }
+
+    It 'show a pool as degraded while a node is down' {
+        Get-StoragePool | Should -BeNullOrEmpty
+        $null = Enable-ClusterS2D -Confirm:$false -WarningAction SilentlyContinue
+        $read = { ((Get-StoragePool -IsPrimordial $false), (Get-VirtualDisk 'Cluster Disk 1'), (Get-PhysicalDisk '*HV3')).HealthStatus }
+        & $read | Should -Be (, 'Healthy' * 3)
+        Get-StorageJob | Should -BeNullOrEmpty
+        $null = Stop-VirtualClusterNode HV3
+        & $read | Should -Be (, 'Warning' * 3)
+        (Get-StorageJob -CimSession HVCLUSTER).JobState | Should -Contain Suspended
+        (Get-HealthFault).FaultType | Should -Be Microsoft.Health.FaultType.Server.Down
+    }
+
+    It 'give each node the events that it has seen' {
+        $null = Stop-ClusterNode HV3 | Start-ClusterNode
+        { Get-WinEvent System -ErrorAction Stop } | Should -Throw -ErrorId 'NoMatchingEventsFound*'
+        $null = Add-VirtualClusterFault 'Virtual Machine DC1' -ErrorCode 31 -Times 1
+        $null = Stop-ClusterGroup DC1 | Start-ClusterGroup -WarningAction SilentlyContinue
+        $null = Stop-VirtualClusterNode HV3
+        (Get-WinEvent System -ComputerName HV2).Id | Should -Be 1135
+        $null = Start-VirtualClusterNode HV3
+        (Get-WinEvent *Clustering/Operational -ComputerName HV3).Message | Should -BeLike "*'Web1' is moving from cluster node 'HV3'*"
+        $null = Block-VirtualClusterQuorum
+        (Get-WinEvent System -Oldest).Id | Should -Be 1069, 1205, 1135, 1135, 1135, 1177
+        (Get-WinEvent @{ LogName = 'System'; Id = 1069; StartTime = (Get-Date).AddDays(-1) }).Properties.Value | Should -Be 'Virtual Machine DC1', DC1
+        $query = "<QueryList><Query Path='System'><Select>*[System[Level=2 and TimeCreated[timediff(@SystemTime) &lt; 86400000]]]</Select></Query></QueryList>"
+        (Get-WinEvent -FilterXml $query -MaxEvents 1).Id | Should -Be 1205
+        $null = $lab.Run('clock', 'advance', '25h')
+        Get-WinEvent -FilterXml $query -ErrorAction SilentlyContinue | Should -BeNullOrEmpty
+    }
+
+    It 'follow a computer' {
+        Test-NetConnection HV3 -Port 3343 -InformationLevel Quiet | Should -BeTrue
+        Test-WSMan HV3 | Should -Not -BeNullOrEmpty
+        $null = Invoke-WmiMethod -Path "Win32_Service.Name='ClusSvc'" -Name StopService -ComputerName HV3
+        $test = tnc HV3 -Port 3343 -WarningAction SilentlyContinue
+        $test.PingSucceeded, $test.TcpTestSucceeded | Should -Be $true, $false
+        $null = $lab.Run('computer', 'off', 'HV3')
+        { Test-WSMan HV3 -ErrorAction Stop } | Should -Throw '*HV3*'
+        (Get-VM -ComputerName HV3, HV2 -ErrorAction SilentlyContinue).Name | Should -Contain DC2
+        (Get-ComputerInfo).CsNumberOfLogicalProcessors | Should -Be 4
+        $null = $lab.Request('computer set', '{"name": "HV1", "processors": 6}')
+        (Get-ComputerInfo CsNumber*).CsNumberOfLogicalProcessors | Should -Be 6
+    }
+
+    It 'report what they do not simulate' {
+        Get-VM | Get-VM | Out-String | Should -Match Running
+        (Get-Partition 1 | ConvertTo-Json | ConvertFrom-Json).DiskNumber | Should -Be (Get-VM).Count
+        Get-Gaps | Should -BeNullOrEmpty
+        (Get-VM).ReplicationHealth, (Get-VM | Select-Object Notes).Notes -ne $null | Should -BeNullOrEmpty
+        Get-WinEvent @{ LogName = 'System'; Id = 5120 } -ErrorAction SilentlyContinue
+        { Get-Disk -SerialNumber 1 } | Should -Throw
+        Get-Gaps | Should -BeLike '*: Get-Disk -SerialNumber, Get-WinEvent 5120, VM.Notes, VM.ReplicationHealth. *'
+    }
+
+    It 'can be mocked' {
+        Mock Get-VM { 'mock' } -ParameterFilter { $Name -eq 'DC1' }
+        Get-VM DC1 | Should -Be mock
+    }
+
+    It 'leave the calls that are meant for Linux to its programs' {
+        (Get-ClusterNode | sort Name -Descending).Name | Should -Be HV3, HV2, HV1
+        '10', '9' | sort -n | Should -Be 9, 10
+        (mkdir C:\Logs\Old).Name | Should -Be Old
+        mkdir -p $TestDrive/a/b | Should -BeNullOrEmpty
+        "$TestDrive/a/b" | Should -Exist
+    }
+}
