@@ -27,6 +27,7 @@ EXEMPT = {
     find("install", "cl tool.c"): "needs Visual C++; the stage msvc-abi uses clang-cl",
     find("building", "--preset msvc-x64"): "needs Visual C++",
     find("powershell", "Set-ExecutionPolicy"): "needs Windows, and changes the user's settings",
+    find("sandbox", "apparmor_parser"): "needs Ubuntu, and changes the system",
     find("sandbox", "patch.cmd"): "needs Wine and the reader's script; mixed.sandbox runs one",
     find("wmi", "inventory.vbs"): "needs Wine 10 and the reader's script; wmi.clients runs one with cscript",
 }

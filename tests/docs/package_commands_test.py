@@ -147,9 +147,16 @@ class PowerShell(Reader):
             "param($Cluster) (Get-ClusterGroup Web -Cluster $Cluster | Where-Object OwnerNode -ne NODE1).Name")
         self.assert_pester_passes(body)
 
-    @runs("powershell", "function Get-VM")
-    def test_a_stub_follows_the_cluster(self, script):
-        self.assertIn("Running", self.pwsh(script))
+    @runs("scripts", "param([string] $Node)", "function Get-VMReplication", "Describe", "clusctl run")
+    def test_the_admin_script_gets_a_warning_and_then_passes(self, script, stubs, tests, transcript):
+        for name, text in {"drain.ps1": script, "stubs.ps1": stubs, "Drain.Tests.ps1": tests}.items():
+            (self.folder / name).write_text(text)
+        shutil.copy(next(self.folder.glob("*/share/clusapi/clusters/hyper-v.json")), self.folder)
+        self.add_to_path(Path(self.tool_setting("pwsh")).parent)
+        self.replay(transcript.replace("HV3\n", "HV3 2>&1\n", 1))
+        output = self.pwsh("Invoke-Pester Drain.Tests.ps1 -CI", pester=True)
+        self.assertIn("Tests Passed: 2,", output)
+        self.assertNotIn("not simulated", output)
 
     @runs("testing", "BeforeEach")
     def test_the_fixture_has_the_cluster_of_its_file(self, body):
