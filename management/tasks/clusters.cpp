@@ -27,10 +27,12 @@ struct SetupWatch {
       rejection{};  // of the first node that has failed validation; one that is only slow does not count
   std::string last_explanation{};
   std::map<std::string, DWORD> retried{};
+  bool creates_account = false;
 
   static BOOL WINAPI call(PVOID self, CLUSTER_SETUP_PHASE phase, CLUSTER_SETUP_PHASE_TYPE type,
                           CLUSTER_SETUP_PHASE_SEVERITY severity, DWORD percent, PCWSTR object, DWORD status) {
     SetupWatch& watch = *static_cast<SetupWatch*>(self);
+    if (phase == ClusterSetupPhaseCreateClusterAccount) watch.creates_account = true;
     if (type == ClusterSetupPhaseEnd && status != ERROR_SUCCESS)
       watch.problems.push_back({phase, client::narrow(object), status});
     if (phase == ClusterSetupPhaseValidateNodeState && object && !watch.rejection)
@@ -200,8 +202,8 @@ CreatedCluster create_cluster(const Caller& caller, const ClusterRequest& reques
   if (!is_windows) return {cluster, std::move(watch.problems)};
 
   if (const auto objection = objection_to(cluster, watch)) {
-    // It releases every node, even if it returns an error for one. The account stays, as it may be a prestaged one.
-    DestroyCluster(cluster.cluster(), nullptr, nullptr, FALSE);
+    // It releases every node, even if it returns an error for one. A prestaged account stays.
+    DestroyCluster(cluster.cluster(), nullptr, nullptr, watch.creates_account ? TRUE : FALSE);
     raise(*objection);
   }
   for (const std::string& each : request.takes_disks ? Texts() : resources_of_type(cluster, kDiskType))

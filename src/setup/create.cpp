@@ -259,7 +259,7 @@ std::string CreateCall::why(Error status) const {
   if (is_by_fault && stopped(status)->node.empty()) return describe_stopped(status);
   if (status == Error::AccessDenied && !environment_.is_administrator) return describe_stopped(status);
   for (const auto& [place, defect] : refusals_)
-    if (defect.status == status && !is_by_fault) return defect.why;
+    if (defect.status == status && !is_by_fault) return defect.with_remedy();
   if (status == Error::ClusterNameExists && !is_by_fault)
     return "A cluster named " + plan_.name + " already exists, or is being created. Choose another name, or destroy that cluster.";
   if (status == Error::Timeout && !is_by_fault)

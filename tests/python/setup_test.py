@@ -1,5 +1,6 @@
 """Setup: the cluster's account, what it only advises of, and what its causes say."""
 import contextlib
+import ctypes
 import io
 import subprocess
 import sys
@@ -16,6 +17,11 @@ sys.path.append(str(Path(__file__).parents[1]))
 import strict_warnings  # noqa: E402
 
 NAT = {"subnet": "10.0.2.0/24", "address": "10.0.2.15", "gateway": "10.0.2.2", "dhcp": True}
+
+
+class NameAccount(ctypes.Structure):
+    """CREATE_CLUSTER_NAME_ACCOUNT, with zeros after the name."""
+    _fields_ = [("dwVersion", clusapi.DWORD), ("lpszClusterName", ctypes.c_char_p), ("rest", ctypes.c_void_p * 8)]
 
 
 def validate(nodes):
@@ -93,6 +99,57 @@ class Accounts(Lab):
         self.assertEqual([errors.ERROR_ACCESS_DENIED, 0], [self.create(name="C2"), self.create()])
         self.assertEqual([], self.apply(file))
 
+    def advisories(self):
+        return str(self.lab.request("warning list", {"clear": True})["advisories"])
+
+    def test_the_cluster_of_a_file_takes_a_disabled_one_and_is_advised_of_obstacles(self):
+        self.create()
+        guid, file = self.of_name(), self.export()
+        self.destroy(False)
+        self.accounts("--creation", "denied")
+        self.apply(file)
+        self.assertEqual(guid, self.of_name())
+        self.lab.ctl("cluster", "destroy", "C1")
+        self.apply({**file, "prestagedAccounts": ["C1"]})
+        self.assertNotIn("account", self.advisories())
+        for change, words in ([], "may not create"), (["C1"], "already exists"):
+            self.lab.ctl("cluster", "destroy", "C1")
+            self.assertEqual({}, self.accounts())
+            self.accounts(*change)
+            self.apply(file)
+            self.assertIn(words, self.advisories())
+
+    def test_it_replaces_the_one_that_has_its_new_name(self):
+        for options in [], ["--disabled"]:
+            self.accounts("C2", *options)
+            self.create()
+            guid = self.of_name()
+            self.api.SetClusterName(self.handle, "C2")
+            self.assertIn("C2 already exists", self.advisories())
+            for verb in "offline", "online":
+                self.lab.ctl("resource", verb, "Cluster Name")
+            self.assertEqual((guid, 0, {}), (self.of_name(), self.destroy(True), self.accounts()))
+
+    def test_one_in_use_is_known_by_its_short_name(self):
+        self.create(name="SqlFailoverCluster")
+        self.assertRaisesRegex(ClusterError, "uses this account", self.accounts, "SqlFailoverClus", "--disabled")
+        self.assertEqual(["SQLFAILOVERCLUS"], list(self.accounts("SqlFailoverClus", "--delete")))
+        self.assertIn("not deleted", self.advisories())
+
+    def test_destroying_a_cluster_without_quorum_deletes_it(self):
+        self.accounts("C1", "--disabled")
+        self.create()
+        self.lab.ctl("quorum", "cut")
+        self.lab.ctl("cluster", "destroy", "C1", "--force")
+        self.assertEqual({}, self.accounts())
+
+    def test_an_enabled_one_fails_the_validation_of_a_name_account(self):
+        self.create(addresses={})
+        self.accounts("C1")
+        config = NameAccount(constants.CLUSAPI_VERSION_RS3, "C1\0".encode("utf-16-le"))
+        code = self.api.CreateClusterNameAccount(self.handle, ctypes.byref(config), self.callback(), None)
+        self.assertEqual((errors.ERROR_OBJECT_ALREADY_EXISTS, [106, 107]), (code, self.phases))
+
 
 class Advisories(Lab):
     def setUp(self):
@@ -142,9 +199,10 @@ class Advisories(Lab):
         self.assertEqual(0, self.create(["N1", "N2", "N33"]))
         self.assert_advised("no computer N33")
 
-    def test_an_address_that_is_not_global_fails_only_its_resource(self):
+    def test_an_address_that_is_not_global(self):
         self.assertEqual(0, self.create(addresses={"fe80::1": 64}))
-        self.assertIn("is not global", self.lab.ctl("resource", "show", "Cluster IP Address"))
+        self.assertIn("Online", self.lab.ctl("resource", "show", "Cluster IP Address"))
+        self.assert_advised("is not global")
 
     def test_a_fixture_shows_one_and_does_not_fail(self):
         for action in "always", "error":
@@ -196,6 +254,20 @@ class Requests(Lab):
                 setattr(config, member, value)
             self.assertFalse(self.api.CreateCluster(config, None, None))
             self.assertIn(words, self.api.error().cause)
+
+    def test_the_cause_of_an_unfit_computer_has_a_remedy(self):
+        for defect, words in [({"power": "Off"}, "computer on"), ({"feature": "Missing"}, "--feature installed"),
+                              ({"domain": "other.example"}, "one domain"),
+                              ({"adapters": {"Lan": {"subnet": "172.16.0.0/24"}}}, "Give it a gateway")]:
+            self.describe(*THREE, reset=True, power="On", **SERVER)
+            self.describe("N1", **defect)
+            self.assertNotEqual(0, self.create())
+            self.assertIn(words, self.api.error().cause)
+
+    def test_two_files_may_describe_the_same_nat_address(self):
+        for name, node in ("C1", "N1"), ("C2", "N2"):
+            self.apply({"name": name, "nodes": {node: {}}, "computers": {node: {"adapters": {"Nat": NAT}}}})
+            self.assertEqual(NAT["address"], self.shown(node, "adapters")[0]["Nat"]["address"])
 
     def test_an_option_names_its_unit_and_limit(self):
         for command, words in [("computer set N1 --memory 16GB", "megabytes"), ("wait node N1 Up --timeout 50d", "24d"),

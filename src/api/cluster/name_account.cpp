@@ -101,7 +101,8 @@ Status create_account(HCLUSTER hCluster, const CREATE_CLUSTER_NAME_ACCOUNT* conf
   phases.end();
   const bool creates = model::has_account(request->kind) && !account->is_found;
   phases.start(creates ? Phase::CreateClusterAccount : Phase::ValidateClusterNameAccount, request->name);
-  if (creates && account->refusal != Error::None) return phases.fail(cause::keep(account->refusal, account->why));
+  if (model::has_account(request->kind) && account->refusal != Error::None)
+    return phases.fail(cause::keep(account->refusal, account->why));
   phases.end();
   phases.start(Phase::ConfigureClusterAccount, request->name);
   const auto made = model::give_access_point(
@@ -119,7 +120,7 @@ Status remove_account(HCLUSTER hCluster, bool deletes) {
   return cluster ? model::remove_name_account((*cluster)->engine->model(), (*cluster)->id(), deletes) : cluster.error();
 }
 
-// All that it would change is in the directory.
+// It would reset the password of the account, and simulated accounts have none.
 Status repair_account(HCLUSTER hCluster, const REPAIR_CLUSTER_NAME_ACCOUNT_CONFIG* config) {
   if (!config) return Error::InvalidParameter;
   const auto cluster = standing(changeable_cluster(hCluster));
@@ -127,7 +128,7 @@ Status repair_account(HCLUSTER hCluster, const REPAIR_CLUSTER_NAME_ACCOUNT_CONFI
   const auto resource = model::name_resource((*cluster)->engine->model(), (*cluster)->id());
   if (!resource) return resource.error();
   if (*resource == model::NameResource::None) return model::refusal::kNoAccessPoint;
-  return cause::keep(Error::NoSuchDomain, "No domain is available: this library does not simulate Active Directory.");
+  return cause::keep(Error::NoSuchDomain, "No domain is available for a repair: simulated accounts have no password.");
 }
 
 }  // namespace

@@ -14,11 +14,11 @@ namespace {
 
 Result<model::LaidInterface> interface_in(Json json, const model::Subnet& subnet, std::size_t network) {
   using Type = Parameter::Type;
-  const Status checked =
-      check_members(json, {{"node", Type::Text, true}, {"adapter", Type::Text}, {"address", Type::Text}});
+  const Status checked = check_members(
+      json, {{"node", Type::Text, true}, {"adapter", Type::Text}, {"address", Type::Text}, {"described", Type::Flag}});
   if (!checked) return checked.error();
   model::LaidInterface laid{json.value("node", ""), json.value("adapter", model::adapter_name(network)),
-                            json.value("address", "")};
+                            json.value("address", ""), json.value("described", false)};
   if (!model::check_object_name(laid.node + " - " + laid.adapter))
     return refuse_argument("Invalid adapter name " + quoted_name(laid.adapter) + ".");
   if (laid.address.empty()) return laid;

@@ -73,9 +73,16 @@ void add_name_resource(Transaction& tx, const Plan& plan) {
   touch_holder(tx, plan.cluster_id, ObjectKind::Resource);
 }
 
+// CreateClusterNameAccount has its own code for an account that is in the way.
+AccountSearch search_name_account(Transaction& tx, const std::string& name) {
+  AccountSearch found = search_account(tx, name);
+  if (found.is_found && found.refusal != Error::None) found.refusal = Error::ObjectAlreadyExists;
+  return found;
+}
+
 Status obtain_account(Transaction& tx, const std::string& cluster_id, const std::string& name) {
-  if (const AccountSearch found = search_account(tx, name); found.refusal != Error::None)
-    return cause::keep(found.is_found ? Error::ObjectAlreadyExists : found.refusal, found.why);
+  if (const AccountSearch found = search_name_account(tx, name); found.refusal != Error::None)
+    return cause::keep(found.refusal, found.why);
   Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
   take_disabled_account(tx, name, cluster);
   tx.write(keys::cluster(cluster_id), cluster);
@@ -87,7 +94,7 @@ Status obtain_account(Transaction& tx, const std::string& cluster_id, const std:
 Result<AccountSearch> search_account(Context context, const std::string& cluster_id, const std::string& name) {
   return look<AccountSearch>(context, cluster_id, [&](Transaction& tx) -> Result<AccountSearch> {
     const bool has_one = has_account(access_point_in(tx.read(keys::reg(cluster_id, "")).value_or(Record{})));
-    return has_one ? AccountSearch{true} : search_account(tx, name);
+    return has_one ? AccountSearch{true} : search_name_account(tx, name);
   });
 }
 

@@ -10,6 +10,7 @@
 #include "model/hosting/network_changes.hpp"
 #include "model/hosting/settle.hpp"
 #include "model/keys.hpp"
+#include "model/state/computers/directory.hpp"
 #include "model/state/computers/validation.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/nodes/shifts.hpp"
@@ -120,7 +121,7 @@ class Layout {
   bool share_with_nodes(const LaidInterface& laid) {
     const auto ip = parse_ip(laid.address);
     if (!ip) return false;
-    const bool is_described = read_computer(tx_, laid.node).is_described;
+    const bool is_described = laid.is_described || read_computer(tx_, laid.node).is_described;
     for (const AddressHolder& holder : book_.holders(*ip)) {
       const bool may_share = !holder.node.empty() && (is_described || holder.cluster_id == cluster_id_);
       if (!may_share && has_online(tx_, holder)) return false;
@@ -190,7 +191,7 @@ Status lay_networks(Context context, const std::string& cluster_id, const std::v
 }
 
 Status set_core(Context context, const std::string& cluster_id, const std::string& resource_id, bool is_core) {
-  return run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+  return run(context, {std::string(keys::kSeq), keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     if (const auto cluster = complete_cluster(tx, cluster_id); !cluster) return cluster.error();
     const auto resource = tx.read(keys::reg_resource(cluster_id, resource_id));
     auto row = tx.read(keys::run_resource(cluster_id, resource_id));
@@ -202,11 +203,13 @@ Status set_core(Context context, const std::string& cluster_id, const std::strin
     tx.write(keys::run_resource(cluster_id, resource_id), *row);
     if (!is_name_type(resource->text("Type"))) return {};
     Record root = tx.read(keys::reg(cluster_id, "")).value_or(Record{});
+    const bool had_account = has_account(access_point_in(root));
     if (is_core)
       root.set_text("ClusterNameResource", resource_id);
     else if (root.text("ClusterNameResource") == resource_id)
       root.remove("ClusterNameResource");
     tx.write(keys::reg(cluster_id, ""), root);
+    if (!had_account && has_account(access_point_in(root))) adopt_account(tx, cluster_id);
     return {};
   });
 }

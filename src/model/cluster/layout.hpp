@@ -12,6 +12,8 @@ namespace clus::model {
 struct LaidInterface {
   std::string node, adapter;
   std::string address;  // empty: the one that it has, or else a free one
+
+  bool is_described = false;  // the caller is about to describe the computer
 };
 
 struct LaidNetwork {

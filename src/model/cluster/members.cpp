@@ -296,9 +296,11 @@ Status forget_condemned(Context context, const std::string& cluster_id, const st
 
 Status discard_cluster(Context context, const std::string& cluster_id) {
   return run(context, both_scopes(cluster_id), [&](Transaction& tx) -> Status {
-    const auto cluster = standing_cluster(tx, cluster_id);
+    auto cluster = standing_cluster(tx, cluster_id);
     if (!cluster) return cluster.error();
     if (has_quorum(tx, cluster_id)) return Error::InvalidState;
+    retire_account(tx, cluster_id, *cluster, true);
+    tx.write(keys::cluster(cluster_id), *cluster);
     undo_create(tx, cluster->text(value::kAttempt), cluster_id);
     return {};
   });

@@ -7,6 +7,7 @@
 #include "model/keys.hpp"
 #include "model/names.hpp"
 #include "model/state/addresses/addresses.hpp"
+#include "model/state/computers/directory.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/standing.hpp"
 
@@ -159,6 +160,11 @@ std::vector<std::string> keys_of_names(Transaction& tx, const std::string& clust
   return all;
 }
 
+bool renames_account(const Record& cluster, const Record& root, const std::string& name) {
+  return has_account(access_point_in(root)) && cluster.number(value::kOfMachines) == 0 &&
+         netbios_name(name) != netbios_name(cluster.text(value::kName));
+}
+
 Status store_name(Transaction& tx, const std::string& cluster_id, const std::string& name) {
   auto cluster = complete_cluster(tx, cluster_id);
   if (!cluster) return cluster.error();
@@ -168,6 +174,7 @@ Status store_name(Transaction& tx, const std::string& cluster_id, const std::str
   if (taken && taken->text(value::kCluster) != cluster_id) return Error::ClusterNameExists;
   const auto node = tx.read(keys::host(name));
   if (node && node->text(value::kCluster) == cluster_id) return Error::InvalidName;  // a node of it is called so
+  if (renames_account(*cluster, *root, name)) advise_of_replaced_account(tx, name);
 
   const std::string resource = root->text("ClusterNameResource");
   const bool stored = !resource.empty();
@@ -244,6 +251,7 @@ void take_new_name(Transaction& tx, const std::string& cluster_id, const std::st
   taken->name = name;
   taken->remove(value::kPending);
   tx.write(keys::name(name), *taken);
+  if (renames_account(*cluster, *root, name)) replace_account(tx, cluster_id, name, *cluster);
   cluster->set_text(value::kName, name);
   cluster->remove(value::kNewName);
   tx.write(keys::cluster(cluster_id), *cluster);

@@ -69,6 +69,19 @@ TEST_F(GtestFixture, fails_a_test_that_sets_an_option_too_late) {
   EXPECT_NONFATAL_FAILURE(TearDown(), "after SetUp()");
 }
 
+struct GtestFixtureWithoutWarnings : GtestFixture {
+  GtestFixtureWithoutWarnings() { options.fail_on_warnings = true; }
+};
+
+TEST_F(GtestFixtureWithoutWarnings, shows_an_advisory_and_does_not_fail) {
+  Ctl({"cluster", "create", "C2.corp.example", "--node=M1", "--ip=10.9.0.9/24"});
+  Ctl({"computer", "account", "C2", "--delete"});
+  testing::internal::CaptureStderr();
+  TearDown();
+  EXPECT_NE(testing::internal::GetCapturedStderr().find("C2 uses this account"), std::string::npos);
+  EXPECT_EQ(Warnings(), Words());
+}
+
 TEST_F(GtestFixture, runs_agents_on_nodes) {
   const int brief = StartAgent("N3", {"hostname"});
   EXPECT_EQ(WaitForAgent(brief), 0);

@@ -95,19 +95,22 @@ void create(Object file, Manner manner, bool has_windows_defaults = false) {
   if (file.nodes.empty()) return describe_computers(file);
   const Progress progress("Creating the cluster");
   prepare_computers(file);
+  const bool keeps_account = is_prestaged(file.name);
   const tasks::Handle cluster = form(file);
   const auto take_back = [&] {
     if (manner.is_rehearsal) return;
     try {
       Session().request("cluster discard", file.name);
+      if (keeps_account) Session().request("computer account", {}, {{"name", file.name}, {"disabled", true}});
     } catch (const Failure&) {  // it has a quorum
       const FromAnywhere anywhere;
-      DestroyCluster(cluster.cluster(), nullptr, nullptr, TRUE);
+      DestroyCluster(cluster.cluster(), nullptr, nullptr, keeps_account ? FALSE : TRUE);
     }
   };
   try {
     const Object present = survey(cluster.cluster());
     merge(file, present, Rest::IsOfCreate);
+    prestage_own_account(file);
     Performance(cluster.cluster(), file, manner).run();
     describe_computers(file);
     if (has_windows_defaults) tasks::complete_cluster(task_caller(), cluster);

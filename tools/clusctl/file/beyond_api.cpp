@@ -114,8 +114,10 @@ void BeyondApi::lay_networks(const Object& cluster) const {
   for (const Object& network : cluster.networks) {
     Json links = Json::array();
     for (const Object& node : cluster.nodes)
-      if (const Object* link = named(node.interfaces, network.name))
+      if (const Object* link = named(node.interfaces, network.name)) {
         links.push_back({{"node", node.name}, {"adapter", link->adapter}, {"address", link->address}});
+        if (named(cluster.computers, node.name)) links.back()["described"] = true;
+      }
     networks.push_back({{"id", network.present ? network.present->id : ""},
                         {"name", network.name},
                         {"subnet", network.subnet},

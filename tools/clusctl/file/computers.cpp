@@ -275,6 +275,22 @@ void describe_computers(const Object& file) {
     request_at(session, file.place_of(each.key), "computer account", each.arguments);
 }
 
+bool is_prestaged(const std::string& name) try {
+  const Json directory = Session().request("computer account", {}, {{"all", true}});
+  for (const Json& each : directory.at("accounts"))
+    if (each.at("name").get<std::string>() == clus::model::netbios_name(name)) return each.at("state") == "Disabled";
+  return false;
+} catch (const Refusal&) {
+  return false;  // older libraries have no such accounts
+}
+
+void prestage_own_account(const Object& file) {
+  for (const std::string& name : file.prestaged_accounts)
+    if (clus::model::netbios_name(name) == clus::model::netbios_name(file.name))
+      request_at(Session(), file.place_of("prestagedAccounts"), "computer account",
+                 {{"name", name}, {"disabled", true}});
+}
+
 void survey_computers(Object& cluster) {
   const auto described = described_computers();
   for (const Object& node : cluster.nodes) {

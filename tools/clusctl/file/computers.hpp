@@ -18,6 +18,12 @@ std::vector<Change> changes_to_computers(const Object& file);
 void prepare_computers(const Object& file);
 void describe_computers(const Object& file);
 
+// Returns whether the domain has a disabled account of this name.
+bool is_prestaged(const std::string& name);
+
+// Creates the account that a file prestages for its own cluster, so that the cluster's name can take it.
+void prestage_own_account(const Object& file);
+
 // Adds the descriptions of the cluster's nodes.
 void survey_computers(Object& cluster);
 

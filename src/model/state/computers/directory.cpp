@@ -70,6 +70,37 @@ void take_disabled_account(Transaction& tx, const std::string& name, Record& clu
   tx.erase(key);
 }
 
+void adopt_account(Transaction& tx, const std::string& cluster_id) {
+  Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
+  if (cluster.find(kAccountGuid) || cluster.number(value::kOfMachines) != 0) return;
+  const std::string name = cluster.text(value::kName);
+  const AccountSearch found = search_account(tx, name);
+  if (found.refusal != Error::None) {
+    tx.context().strict.advise("CreateCluster", "Cluster " + name + " needs an account.", found.why);
+  } else if (found.is_found) {
+    take_disabled_account(tx, name, cluster);
+    tx.write(keys::cluster(cluster_id), cluster);
+  }
+}
+
+void advise_of_replaced_account(Transaction& tx, const std::string& name) {
+  if (tx.exists(account_key(name, AccountState::Enabled)) || tx.exists(account_key(name, AccountState::Disabled)))
+    tx.context().strict.advise("SetClusterName", "A computer account named " + netbios_name(name) + " already exists.",
+                               "Delete that account first, or choose another name.");
+}
+
+void replace_account(Transaction& tx, const std::string& cluster_id, const std::string& name, Record& cluster) {
+  for (const AccountState each : {AccountState::Disabled, AccountState::Enabled}) {
+    const std::string key = account_key(name, each);
+    if (!tx.exists(key)) continue;
+    tx.rely_on(key);
+    if (!account_guid(tx, cluster_id).empty())
+      tx.erase(key);
+    else if (each == AccountState::Disabled)
+      take_disabled_account(tx, name, cluster);
+  }
+}
+
 void retire_account(Transaction& tx, const std::string& cluster_id, Record& cluster, bool deletes) {
   if (deletes)
     cluster.remove(kAccountGuid);
@@ -113,9 +144,13 @@ std::vector<ListedAccount> list_accounts(Transaction& tx) {
 }
 
 Status set_account(Transaction& tx, const std::string& name, AccountState state) {
-  const auto user = state == AccountState::Disabled ? tx.read(keys::name(name)) : std::nullopt;
-  if (user && !account_guid(tx, user->text(value::kCluster)).empty())
-    return cause::keep(Error::InvalidState, "Cluster " + name + " uses this account. Destroy the cluster first.");
+  for (const ListedAccount& each : list_accounts(tx)) {
+    if (each.cluster.empty() || each.name != netbios_name(name)) continue;
+    const std::string used = "Cluster " + each.cluster + " uses this account.", remedy = "Destroy the cluster first.";
+    if (state == AccountState::Disabled) return cause::keep(Error::InvalidState, used + " " + remedy);
+    if (state == AccountState::Missing)
+      tx.context().strict.advise("a cluster name whose account is deleted", used + " It was not deleted.", remedy);
+  }
   std::string guid;
   for (const AccountState each : {AccountState::Disabled, AccountState::Enabled})
     if (const auto row = tx.read(account_key(name, each))) guid = row->text(kAccountGuid);

@@ -43,6 +43,15 @@ AccountSearch search_account(Transaction& tx, const std::string& name);
 // Gives the disabled account of this name, if there is one, to a cluster. The caller writes the cluster's row.
 void take_disabled_account(Transaction& tx, const std::string& name, Record& cluster);
 
+// For a cluster that gets its name without setup: takes a disabled account, and only advises of what setup refuses.
+// A cluster file does not tell how its cluster came by an account, or whether its access point is DNS-only.
+void adopt_account(Transaction& tx, const std::string& cluster_id);
+
+// A cluster's account replaces the one that has its new name. The first function advises of that when the name is
+// stored. The second does it when the name takes effect, and needs no keys::kSeq. Its caller writes the cluster's row.
+void advise_of_replaced_account(Transaction& tx, const std::string& name);
+void replace_account(Transaction& tx, const std::string& cluster_id, const std::string& name, Record& cluster);
+
 // Decides whether give_back_account() leaves the account disabled. The caller writes the cluster's row.
 void retire_account(Transaction& tx, const std::string& cluster_id, Record& cluster, bool deletes);
 
@@ -63,6 +72,7 @@ struct ListedAccount {
 std::vector<ListedAccount> list_accounts(Transaction& tx);
 
 // What the domain's administrator does. InvalidState: the account of a cluster is to be disabled.
+// Deleting that account has no effect but an advisory, because released tests may do so as they clean up.
 Status set_account(Transaction& tx, const std::string& name, AccountState state);
 
 bool may_create_accounts(Transaction& tx);

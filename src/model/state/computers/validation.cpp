@@ -63,8 +63,9 @@ class ComputerValidator {
 
  private:
   void add_defect(std::size_t at, const char* subject, Error status, const std::string& what,
-                  const char* advice = nullptr) {
-    found_.defects[at].push_back({subject, status, "Computer " + found_.computers[at].name + " " + what, advice});
+                  const char* advice = nullptr, const char* remedy = nullptr) {
+    found_.defects[at].push_back(
+        {subject, status, "Computer " + found_.computers[at].name + " " + what, advice, remedy});
   }
 
   std::vector<Computer> fit() const {
@@ -84,9 +85,12 @@ class ComputerValidator {
     found_.defects.emplace_back();
     if (is_node) computer.release = inventory_.full_status(name).computer.release;
     if (!computer.release) computer.release = expected_.release;
-    if (computer.is_off && computer.is_described) add_defect(at, "power", refusal::kNoNetworkPath, "is switched off.");
+    if (computer.is_off && computer.is_described)
+      add_defect(at, "power", refusal::kNoNetworkPath, "is switched off.", nullptr,
+                 R"(Switch it on with "clusctl computer on".)");
     if (!computer.has_feature)
-      add_defect(at, "feature", refusal::kNoClusterService, "does not have the Failover Clustering feature.");
+      add_defect(at, "feature", refusal::kNoClusterService, "does not have the Failover Clustering feature.", nullptr,
+                 R"(Install it, or run "clusctl computer set" with --feature installed.)");
     if (const std::string why = is_node ? std::string() : why_taken(status); !why.empty())
       add_defect(at, "membership", Error::NodeAlreadyMember, why);
   }
@@ -157,7 +161,8 @@ class ComputerValidator {
       if (same_folded(own, domain)) continue;
       add_defect(i, "domain", Error::NoSuchDomain,
                  "is in " + domain_in_words(own) + ", but the cluster is in " + domain_in_words(domain) + ".",
-                 expected_.has_account ? nullptr : "Use one domain, or a DNS-only access point.");
+                 expected_.has_account ? nullptr : "Use one domain, or a DNS-only access point.",
+                 "Put all nodes into one domain.");
     }
   }
 
@@ -178,7 +183,8 @@ class ComputerValidator {
       for (const Adapter& each : found_.computers[i].adapters)
         has_route = has_route || !each.gateway.empty() || users[each.subnet] > 1;
       if (!has_route)
-        add_defect(i, "network", refusal::kNoNetworkPath, "has no gateway, and shares no subnet with the other nodes.");
+        add_defect(i, "network", refusal::kNoNetworkPath, "has no gateway, and shares no subnet with the other nodes.",
+                   nullptr, "Give it a gateway, or an adapter in one of their subnets.");
     }
   }
 
@@ -252,7 +258,7 @@ Status check_newcomer(Transaction& tx, const std::string& cluster_id, const std:
   const Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
   if (cluster.number(value::kOfMachines) == 0 && read_computer(tx, name).is_described) {
     const Validation found = validate_for_cluster(tx, cluster_id, {name}, {.release = configured});
-    if (const Defect* const refusal = found.refusal_of(0)) return cause::keep(refusal->status, refusal->why);
+    if (const Defect* const refusal = found.refusal_of(0)) return cause::keep(refusal->status, refusal->with_remedy());
     found.advise(tx.context().strict, "AddClusterNode");
     configured = nullptr;
   }

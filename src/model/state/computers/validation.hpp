@@ -16,6 +16,9 @@ struct Defect {
   Error status;
   std::string why;
   const char* advice = nullptr;  // not null: setup goes on, and gives this remedy
+  const char* remedy = nullptr;  // of a refusal. Released tests compare `why` in the reports of CreateCluster
+
+  std::string with_remedy() const { return remedy ? why + " " + remedy : why; }
 };
 
 inline constexpr char kDuplicateAddressAdvice[] = "Give each node its own address, unless the adapter is behind NAT.";

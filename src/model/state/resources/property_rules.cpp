@@ -11,7 +11,6 @@
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/objects/common_properties.hpp"
 #include "model/state/objects/private_values.hpp"
-#include "model/state/refusals.hpp"
 #include "model/state/resources/resource_rows.hpp"
 #include "model/state/resources/standard_types.hpp"
 
@@ -149,12 +148,8 @@ std::optional<Violation> violation_of_start(Transaction& tx, const std::string& 
   constexpr char kCall[] = "the start of a resource";
   const Record values = tx.read(keys::reg_parameters(cluster_id, resource_id)).value_or(Record{});
   if (const auto ip = is_address ? parse_ip(values.text("Address")) : std::nullopt; ip && ip->v6 && !is_global_v6(*ip))
-    return Violation{Leniency{"unsuitable-address"},
-                     refusal::kBadIpv6Address,
-                     kCall,
-                     "The address " + values.text("Address") + " is not global.",
-                     "Use a global or unique local IPv6 address.",
-                     WarningKind::Advisory};
+    tx.context().strict.advise(kCall, "The address " + values.text("Address") + " is not global.",
+                               "Use a global or unique local IPv6 address.");
   if (is_address)
     return values.number("EnableDhcp") == 0 ? violation_of_address(tx, values.text("Address"), kCall) : std::nullopt;
   for (const char* property : {"Name", "DnsName"})
