@@ -55,6 +55,21 @@ Describe 'setup in strict mode' {
         "$said" | Should -BeLike '-CleanupDisks has no effect*'
     }
 
+    # On Windows, a prompt may read the console instead of the pipe.
+    It 'Remove-ClusterNode asks again with Storage Spaces Direct, unless it may lose the storage' -Skip:($env:OS -eq 'Windows_NT') {
+        (Enable-ClusterS2D -Confirm:$false).EnableReportName | Remove-Item
+        $program = (Get-Process -Id $PID).Path
+        $assembly = @("$PSHOME/pwsh.dll").Where({ [IO.Path]::GetFileNameWithoutExtension($program) -eq 'dotnet' })
+        $null = 'y', 'n', 'y', 'n' |
+            & $program @assembly -NoProfile -Command 'Remove-ClusterNode NODE2; Remove-ClusterNode NODE3 -IgnoreStorageConnectivityLoss'
+        (Get-ClusterNode).Name | Should -Be 'NODE1', 'NODE2'
+    }
+
+    It 'Clear-ClusterNode warns of -CleanupDisks' {
+        Clear-ClusterNode NODE3 -Force -CleanupDisks -WarningVariable said
+        "$said" | Should -BeLike '-CleanupDisks has no effect*'
+    }
+
     It 'Test-Cluster fails for a node without the feature' {
         clusctl computer set M2 --feature missing
         { Test-Cluster M1, M2 } | Should -Throw -ErrorId 'Test-Cluster,*'
@@ -71,6 +86,13 @@ Describe 'setup in strict mode' {
 }
 
 Describe 'outside strict mode' {
+    It 'New-Cluster takes back the account that it has created' {
+        New-Nodes $TestDrive 1 '{"instant": true}'
+        { New-Cluster C2.corp.example -Node M1 -StaticAddress 10.0.0.50 } | Should -Throw
+        Get-Account | Should -BeNullOrEmpty
+        $env:CLUSAPI_CONFIG = $null
+    }
+
     It 'a fixture shows an advisory, and does not fail' {
         $null = New-VirtualClusterFixture -FailOnWarnings
         $null = New-Cluster BARE -Node M1 -AdministrativeAccessPoint None
