@@ -1,5 +1,6 @@
 #include "node/runner/fence_execution.hpp"
 
+#include <algorithm>
 #include <thread>
 
 #include "base/log.hpp"
@@ -13,7 +14,23 @@ namespace {
 
 constexpr Millis kBetweenLeasePolls_ms = 250;
 constexpr Millis kLeaseEnds_ms = model::kLongestHold_ms + 10'000;
-constexpr int kTriesToPowerOn = 3;
+constexpr int kTriesToPowerOn = 3, kTriesToCount = 5;
+
+// Only silence shows that the device has switched this machine off, and not another. A long lease is cut short, but
+// never on less evidence than the default lease gives.
+constexpr Millis silence_after_off_ms(Millis hold_ms) {
+  return std::max(model::kDefaultHold_ms, 2 * hold_ms / runner::kRenewalsPerHold);
+}
+
+// After an unknown outcome the fence may count twice, which spares a machine.
+void count_against_resource(SiteLine& site, const model::Fence& fence) {
+  for (int tries = 1;; ++tries) {
+    const Status counted = model::count_fence(site.context(), fence.cluster_id, fence.resource_id);
+    if (counted) return;
+    if (tries == kTriesToCount) return log::warning("Cannot count that fence. " + in_words(counted.error()));
+    std::this_thread::sleep_for(std::chrono::seconds(1));
+  }
+}
 
 class FenceExecution {
  public:
@@ -64,20 +81,24 @@ class FenceExecution {
     throw Refusal(kWrongDevice);
   }
 
-  // Returns false if the machine goes on renewing its heartbeat or its lease. A runner outlives its daemon, so the lease
-  // is ended only after it has missed two renewals. Time in which etcd does not answer is not counted.
+  // Returns false if the machine goes on renewing its heartbeat or its lease. A runner outlives its daemon, so both must
+  // end. Time in which etcd does not answer is not counted.
   bool await_silence(const runner::Fences::Attempt& attempt) {
     const Millis last_ms = boot_ms() + kLeaseEnds_ms;
     store::Revision seen = 0;
-    for (Millis silent_ms = 0; !site_.renews_heartbeat(machine_); silent_ms += kBetweenLeasePolls_ms) {
+    for (Millis silent_ms = 0;; silent_ms += kBetweenLeasePolls_ms) {
       const auto renewal = must(fences_.last_renewal(attempt));
-      if (!renewal) return true;
-      if (seen != 0 && seen != renewal->revision && boot_ms() >= last_ms) return false;
-      if (std::exchange(seen, renewal->revision) != renewal->revision) silent_ms = 0;
-      if (silent_ms > 2 * renewal->pulse.hold_ms / runner::kRenewalsPerHold) must(fences_.end_lease(*renewal));
+      if (!renewal) return !site_.renews_heartbeat(machine_);
+      if (seen != renewal->revision) {
+        if (seen != 0 && (boot_ms() >= last_ms || site_.renews_heartbeat(machine_))) return false;
+        seen = renewal->revision;
+        silent_ms = 0;
+      } else if (silent_ms > silence_after_off_ms(renewal->pulse.hold_ms)) {
+        if (site_.renews_heartbeat(machine_)) return false;
+        must(fences_.end_lease(*renewal));
+      }
       std::this_thread::sleep_for(std::chrono::milliseconds(kBetweenLeasePolls_ms));
     }
-    return false;
   }
 
   // Returns why it has failed. It does not keep trying, because somebody may soon be working on the machine.
@@ -135,8 +156,7 @@ void record_fence(SiteLine& site, const model::Fence& fence, const std::vector<r
   log::warning(text);
   if (fence.cluster_id.empty()) return;
   if (fence.stage == model::Fence::Stage::Done && fence.cause == model::Fence::Cause::FailedStop)
-    if (const Status counted = model::count_fence(site.context(), fence.cluster_id, fence.resource_id); !counted)
-      log::warning("Cannot count that fence. " + in_words(counted.error()));
+    count_against_resource(site, fence);
   std::vector<std::string> resources{fence.resource_id};
   for (const runner::Lock& lock : locks)
     if (lock.lingers || fence.cause == model::Fence::Cause::FailedStop) resources.push_back(lock.resource_id);

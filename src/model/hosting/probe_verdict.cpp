@@ -32,6 +32,14 @@ bool has_lost_its_shift(Transaction& tx, const std::string& machine) {
   return !shift.is_open && !shift.is_ending;
 }
 
+// A prompt restart in place is no more dangerous than the run before it, so an unknown state does not hold it up. After
+// a longer outage, somebody may have started the resource elsewhere by hand.
+bool has_just_run(const Record& row, Millis now_ms) {
+  constexpr Millis kRestartWithin_ms = 120'000;  // a probe that hangs takes half of it
+  const Millis stopped_ms = track_record_in(row).stopped_ms;
+  return taken_in(row).node != 0 && stopped_ms != 0 && now_ms - stopped_ms < kRestartWithin_ms;
+}
+
 // Only a first start waits for that. Somebody attends it, and it follows the set-up that leaves disks mounted.
 std::string objection_to_first_start(Transaction& tx, const Duty& duty, const std::vector<std::string>& refusers) {
   if (run_row_of_agent(tx, duty).number(kNeverStarted) == 0) return {};
@@ -56,10 +64,9 @@ Result<ProbeVerdict> judge_by_probes(Context context, const Duty& duty, const st
     ProbeVerdict verdict;
     std::vector<std::string> refusers;
     std::string about_lost;
-    // A restart in place is no more dangerous than the run before it, so an unknown state does not hold it up.
     const Record row = run_row_of_agent(tx, duty);
     const bool stays = same_folded(track_record_in(row).last_machine, machine);
-    const bool restarts = stays && taken_in(row).node != 0;
+    const bool restarts = stays && has_just_run(row, context.clock.now());
     for (AgentProbes& other : agent_probes_of_nodes(tx, duty.cluster_id)) {
       if (same_folded(other.machine, machine)) continue;
       const AgentProbe& probe = other.by_resource[duty.resource_id];

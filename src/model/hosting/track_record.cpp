@@ -6,6 +6,7 @@
 #include "failover/subnets.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/look.hpp"
+#include "model/state/nodes/fences.hpp"
 #include "model/state/resources/order_rows.hpp"
 #include "model/state/resources/real_rows.hpp"
 
@@ -13,9 +14,13 @@ namespace clus::model {
 namespace {
 
 constexpr char kLastStartedOn[] = "LastStartedOn", kFencesLeft[] = "FencesLeft", kFailedStarts[] = "FailedStarts";
+constexpr char kLastStoppedAt[] = "LastStoppedAt";
 
 void put_result_of_start(Record& row, const std::string& machine, Error status) {
-  if (status == Error::None) row.set_text(kLastStartedOn, machine);
+  if (status == Error::None) {
+    row.set_text(kLastStartedOn, machine);
+    row.remove(kLastStoppedAt);
+  }
   auto results = track_record_in(row).failed_starts;
   results[fold_case(machine)] = status;
   std::vector<std::string> pairs;
@@ -25,9 +30,10 @@ void put_result_of_start(Record& row, const std::string& machine, Error status) 
   if (!pairs.empty()) row.set_list(kFailedStarts, pairs);
 }
 
-bool is_moved_on_request(Transaction& tx, const Duty& duty) {
+// A machine that awaits its fence sends its roles away by the same command as a user.
+bool is_moved_on_request(Transaction& tx, const Duty& duty, const std::string& machine) {
   const auto group = Hosting(tx, tx.context(), duty.cluster_id).load(duty.group_id);
-  if (!group || !group->place.is_moving()) return false;
+  if (!group || !group->place.is_moving() || awaits_fence(tx, machine)) return false;
   const failover::MoveReason reason = group->place.memory().reason;
   return reason == failover::MoveReason::Command || reason == failover::MoveReason::Drain;
 }
@@ -49,6 +55,7 @@ Status amend_track_record(Context context, const std::string& cluster_id, const 
 TrackRecord track_record_in(const Record& row) {
   TrackRecord record{.has_started = is_real_resource(row) && row.number(kNeverStarted) == 0,
                      .last_machine = row.text(kLastStartedOn),
+                     .stopped_ms = static_cast<Millis>(row.big(kLastStoppedAt)),
                      .fences_left = row.number(kFencesLeft, kFencesInARow)};
   const std::vector<std::string> pairs = row.list(kFailedStarts);
   for (std::size_t i = 0; i + 1 < pairs.size(); i += 2) {
@@ -70,11 +77,14 @@ void extend_track_record(Transaction& tx, Record& row, const std::string& machin
   const failover::Resource resource = running_in(row);
   const failover::Failure& last = resource.last_failure;
   const Error status = answer.report.status;
+  const bool has_stopped = duty.is_to_stop() && status == Error::None;
+  if (has_stopped && same_folded(row.text(kLastStartedOn), machine) && !row.find(kLastStoppedAt))
+    row.set_big(kLastStoppedAt, static_cast<std::uint64_t>(tx.context().clock.now()));
   if (resource.order.task == failover::Task::Start) {
     if (!answer.is_refusal && status != failover::kNetworkNotAvailable) put_result_of_start(row, machine, status);
   } else if (resource.order.task == failover::Task::Stop) {
     if (status == Error::None && !row.find(kFencesLeft)) return;
-    if (resource.wanted && !is_moved_on_request(tx, duty)) return;
+    if (resource.wanted && !is_moved_on_request(tx, duty, machine)) return;
     row.remove(kFencesLeft);
     if (status != Error::None) row.set_number(kFencesLeft, kFencesInARow + 1);  // the fence for this stop is no loop
   } else if (resource.state == ResourceState::Failed && last.in == failover::Failure::In::Start) {

@@ -14,6 +14,7 @@ inline constexpr std::uint32_t kFencesInARow = 3;
 struct TrackRecord {
   bool has_started = false;    // ever; false also for a resource that is gone
   std::string last_machine{};  // of the last start that has succeeded; empty: unknown
+  Millis stopped_ms = 0;       // when that machine stopped it again; 0: it has not, or was lost with it
   std::uint32_t fences_left = kFencesInARow;
   std::map<std::string, Error> failed_starts{};  // by machine, in folded case
 };

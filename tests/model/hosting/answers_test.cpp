@@ -1,9 +1,12 @@
 #include "model/groups/explanations.hpp"
 #include "model/health.hpp"
 #include "model/hosting/maintenance.hpp"
+#include "model/hosting/probe_verdict.hpp"
 #include "model/hosting/track_record.hpp"
 #include "model/resources/dependencies.hpp"
 #include "model/state/addresses/addresses.hpp"
+#include "model/state/nodes/agent_probes.hpp"
+#include "model/state/nodes/fences.hpp"
 #include "real_cluster.hpp"
 
 namespace clus::model::test {
@@ -30,6 +33,16 @@ class Answers : public RealCluster {
       pass(1'000);
     }
     ASSERT_EQ(stored(app_).state, S::Online);
+  }
+  // Makes the application an agent that is online on N1, and broken on N2.
+  void run_agent_with_broken_standby() {
+    app_ = add("Disk", "Generic Script");
+    start_app();
+    obey(n1_);
+    put(keys::agent_probes("N2"), encode_agent_probes({"N2", "boot", {{app_, {.is_unknown = true}}}}));
+  }
+  bool may_start_app_on(const std::string& machine) {
+    return judge_by_probes(context_, {cluster_, app_, group_}, machine, 0)->objection.empty();
   }
   std::string dns_status() {
     const auto all = read_properties(context_, cluster_, {ObjectKind::Resource, plan_.name_resource_id}, {false, true});
@@ -103,6 +116,34 @@ TEST_F(Answers, only_a_requested_stop_restores_the_fences_of_a_resource) {
   EXPECT_TRUE(health_says("fences in a row"));
   move_app(n1_, 2);
   EXPECT_FALSE(health_says("fences in a row"));
+}
+
+TEST_F(Answers, an_evacuation_restores_no_fence) {
+  const Duty start = start_app();
+  obey(n1_);
+  ASSERT_TRUE(count_fence(context_, cluster_, app_));
+  put(keys::fence("N1"), encode_fence({"N1", Fence::Stage::Announced, Fence::Cause::FailedStop}));
+  move_app(n1_, 2);
+  EXPECT_EQ(read_track_record(context_, start)->fences_left, kFencesInARow - 1);
+}
+
+TEST_F(Answers, only_a_prompt_restart_ignores_a_broken_standby) {
+  run_agent_with_broken_standby();
+  say(n1_, duty(n1_, app_), Error::GenFailure);
+  obey(n1_);
+  EXPECT_TRUE(may_start_app_on("N1"));
+  EXPECT_FALSE(may_start_app_on("N3"));
+  clock_.now_ms += 120'000;
+  EXPECT_FALSE(may_start_app_on("N1"));
+}
+
+TEST_F(Answers, a_start_without_a_stop_before_it_is_no_restart) {
+  run_agent_with_broken_standby();
+  say(n1_, duty(n1_, app_), Error::GenFailure);
+  obey(n1_);
+  pass(1'000);
+  ASSERT_EQ(obey(n1_), 1);
+  EXPECT_FALSE(may_start_app_on("N1"));  // as after a crash of N1
 }
 
 TEST_F(Answers, one_of_another_order_node_or_shift_changes_nothing) {
