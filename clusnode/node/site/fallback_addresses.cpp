@@ -5,13 +5,14 @@
 
 #include "node/refusal.hpp"
 #include "runner/ip.hpp"
+#include "runner/permissions/json_file.hpp"
 
 namespace clus::node {
 namespace {
 
 net::Fallbacks stored_fallbacks(const Files& files) {
   try {
-    return nlohmann::json::parse(read_file(fallbacks_file(files)).value_or("{}")).get<net::Fallbacks>();
+    return must(runner::parse_json_file(read_file(fallbacks_file(files)).value_or("{}"))).get<net::Fallbacks>();
   } catch (const std::exception&) {  // this user may not read it, or the daemon writes it anew
     return {};
   }

@@ -7,6 +7,7 @@
 #include "node/site/lineage.hpp"
 #include "node/site/member.hpp"
 #include "node/site/status.hpp"
+#include "runner/permissions/json_file.hpp"
 #include "store/etcd/etcd_store.hpp"
 
 namespace clus::node {
@@ -77,9 +78,9 @@ std::optional<Dismissal> find_dismissal(const Files& files, const Settings& sett
   const auto text = read_file(dismissal_file(files));
   if (!text) return std::nullopt;
   try {
-    auto found = nlohmann::json::parse(*text).get<Dismissal>();
+    auto found = must(runner::parse_json_file(*text)).get<Dismissal>();
     if (found.machine_id == settings.self.id) return found;
-  } catch (const nlohmann::json::exception&) {  // the daemon finds out again
+  } catch (const std::exception&) {  // the daemon finds out again
   }
   return std::nullopt;
 }
