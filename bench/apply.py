@@ -3,12 +3,12 @@ import json
 import os
 import pathlib
 import resource
-import statistics
 import subprocess
 import sys
 import tempfile
-import time
 from typing import NamedTuple
+
+from growth import print_growth
 
 CLUSCTL = pathlib.Path(os.environ.get("CLUSAPI_BIN", "build/linux/bin"), "clusctl").resolve()
 STEPS = {"apply": ["apply", "c.json"], "apply again": ["apply", "c.json"], "export": ["export"],
@@ -20,7 +20,8 @@ class Shape(NamedTuple):
     in_group: int
 
 
-SMALL, LARGE, SMALL_GROUP, LARGE_GROUP = Shape(100, 10), Shape(1_000, 10), Shape(1, 200), Shape(1, 2_000)
+SERIES = {"groups of ten": [Shape(groups, 10) for groups in (100, 300, 1_000)],
+          "one group": [Shape(1, resources) for resources in (500, 2_000, 8_000)]}
 
 
 def cluster(shape: Shape) -> str:
@@ -34,13 +35,13 @@ def cluster(shape: Shape) -> str:
     return json.dumps({"name": "C1", "nodes": {f"N{number}": {} for number in range(4)}, "groups": groups})
 
 
-def clocks() -> dict[str, float]:
+def processor_seconds() -> float:
     usage = resource.getrusage(resource.RUSAGE_CHILDREN)
-    return {"elapsed": time.monotonic(), "CPU": usage.ru_utime + usage.ru_stime}
+    return usage.ru_utime + usage.ru_stime
 
 
-def measure(shape: Shape) -> dict[tuple[str, str], float]:
-    """Returns the seconds by step and clock. The state folder already has another cluster."""
+def measure(shape: Shape) -> dict[str, float]:
+    """Returns the processor time of each step. The state folder already has another cluster."""
     with tempfile.TemporaryDirectory(dir=".") as folder:
         def clusctl(*words: str) -> None:
             subprocess.run([str(CLUSCTL), *words], cwd=folder, env={**os.environ, "CLUSAPI_STATE_DIR": "state"},
@@ -50,33 +51,18 @@ def measure(shape: Shape) -> dict[tuple[str, str], float]:
         pathlib.Path(folder, "c.json").write_text(cluster(shape))
         seconds = {}
         for step, words in STEPS.items():
-            begin = clocks()
+            begin = processor_seconds()
             clusctl("--cluster", "C1", *words)
-            seconds.update({(step, clock): now - begin[clock] for clock, now in clocks().items()})
+            seconds[step] = processor_seconds() - begin
         return seconds
 
 
-def spread(times: list[float]) -> str:
-    return "%.3g s (%.3g - %.3g)" % (statistics.median(times), min(times), max(times))
-
-
-def print_figure(text: str, measured: list[float], peer: list[float], aim: int) -> None:
-    print("figure", f"cluster file: {text}", spread(measured), spread(peer),
-          "%.2f" % (statistics.median(measured) / statistics.median(peer)), f"<= {aim}", sep="\t")
-
-
 def main(rounds: int) -> None:
-    runs = [{shape: measure(shape) for shape in (SMALL, LARGE, SMALL_GROUP, LARGE_GROUP)} for _ in range(rounds)]
-
-    def times(shape: Shape, step: str, clock: str) -> list[float]:
-        return [run[shape][step, clock] for run in runs]
-    for step in "apply", "apply again", "export":
-        print_figure(f"{step}, 10,000 resources / 1,000",
-                     times(LARGE, step, "elapsed"), times(SMALL, step, "elapsed"), 12)
-    print_figure("CPU time of 10,000 resources, apply / run --from",
-                 times(LARGE, "apply", "CPU"), times(LARGE, "run --from", "CPU"), 2)
-    print_figure("CPU time of apply, one group of 2,000 resources / 200",
-                 times(LARGE_GROUP, "apply", "CPU"), times(SMALL_GROUP, "apply", "CPU"), 13)
+    for title, shapes in SERIES.items():
+        runs = [{shape: measure(shape) for shape in shapes} for _ in range(rounds)]
+        for step in STEPS:
+            print_growth(f"cluster file, CPU time: {step} of N resources in {title}",
+                         {shape.groups * shape.in_group: [run[shape][step] for run in runs] for shape in shapes})
 
 
 if __name__ == "__main__":

@@ -101,6 +101,15 @@ void print_row(const Figure& figure, const Times& times) {
               (limited ? value_text(figure, theirs.median) : spread_text(figure, theirs)).c_str(), ratio, aim_text(figure).c_str());
 }
 
+void print_row(const Growth& growth, const Times& times) {
+  for (const auto& [size, measured] : growth.by_size)
+    if (!times.contains(measured.benchmark)) return;
+  std::printf("growth\t%s\ts", growth.text.c_str());
+  for (const auto& [size, measured] : growth.by_size)
+    std::printf("\t%d\t%g", size, spread_of(times.at(measured.benchmark), measured.items).median);
+  std::printf("\n");
+}
+
 }  // namespace
 
 benchmark::internal::Benchmark* add_benchmark(const char* name, const std::function<void(benchmark::State&)>& body) {
@@ -114,7 +123,7 @@ benchmark::internal::Benchmark* measure(const char* name, const std::function<do
   return add_benchmark(name, repeat)->UseManualTime()->Unit(benchmark::kMillisecond);
 }
 
-int run_figures(int argc, char** argv, const std::vector<Figure>& figures) {
+int run_figures(int argc, char** argv, const std::vector<Figure>& figures, const std::vector<Growth>& growths) {
   std::vector<char*> arguments{argv[0]};
   for (const char* option : kOptions) arguments.push_back(const_cast<char*>(option));   // read only
   arguments.insert(arguments.end(), argv + 1, argv + argc);
@@ -125,6 +134,7 @@ int run_figures(int argc, char** argv, const std::vector<Figure>& figures) {
   benchmark::RunSpecifiedBenchmarks(&reporter);
   for (auto& [name, times] : reporter.times()) std::sort(times.begin(), times.end());
   for (const Figure& figure : figures) print_row(figure, reporter.times());
+  for (const Growth& growth : growths) print_row(growth, reporter.times());
   return reporter.failed() ? 1 : 0;
 }
 

@@ -5,6 +5,7 @@
 #include <benchmark/benchmark.h>
 
 #include <functional>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -28,6 +29,12 @@ struct Figure {
   double aimed = 1;
 };
 
+// One job at three or more sizes. It has no aim: scripts/bench prints the exponent from each size to the next.
+struct Growth {
+  std::string text{};
+  std::map<int, Measured> by_size{};
+};
+
 benchmark::internal::Benchmark* add_benchmark(const char* name, const std::function<void(benchmark::State&)>& body);
 
 // Registers one whose time is the seconds that `once` returns.
@@ -35,7 +42,8 @@ benchmark::internal::Benchmark* measure(const char* name, const std::function<do
 
 // Runs what is registered, in random turns and repeatedly, and prints the rows of the figures whose benchmarks have run
 // (--benchmark_filter may leave some out): "figure", text, measured with its quartiles, peer, ratio, aim, split by tabs.
+// The row of a growth is "growth", text, the unit "s" or "B", and each size with its median.
 // Returns what main() returns.
-int run_figures(int argc, char** argv, const std::vector<Figure>& figures);
+int run_figures(int argc, char** argv, const std::vector<Figure>& figures, const std::vector<Growth>& growths = {});
 
 }  // namespace clus::bench

@@ -1,5 +1,4 @@
-// How groups scale: ten resources each, the second half of which need the first. Time per resource or group, against a cluster
-// with a tenth of them; linear growth is a ratio of 1.
+// How groups scale: ten resources each, the second half of which need the first.
 #include <fstream>
 #include <map>
 #include <memory>
@@ -11,7 +10,7 @@ using namespace clus::bench;
 
 namespace {
 
-constexpr int kFew = 100, kMany = 1'000;      // groups
+constexpr int kSizes[] = {100, 300, 1'000};   // groups
 constexpr int kResources = 10;                // of a group
 
 void check(DWORD error, const char* function) {
@@ -137,22 +136,21 @@ void fail_over(benchmark::State& state) {
   }
 }
 
-Figure growth(const std::string& what, const std::string& benchmark, double few, double many) {
-  return {.text = what + ": " + std::to_string(kMany) + " groups of " + std::to_string(kResources) + " / " + std::to_string(kFew),
-          .measured = {benchmark + "/" + std::to_string(kMany), many},
-          .peer = {benchmark + "/" + std::to_string(kFew), few}, .aimed = 1};
+Growth growth(const std::string& what, const std::string& benchmark, double items = 1) {
+  Growth all{"N groups of " + std::to_string(kResources) + " resources: " + what};
+  for (const int groups : kSizes) all.by_size[groups] = {benchmark + "/" + std::to_string(groups), items};
+  return all;
 }
 
 }  // namespace
 
 int main(int argc, char** argv) {
-  for (const int groups : {kFew, kMany}) {
+  for (const int groups : kSizes) {
     benchmark::RegisterBenchmark("enumerate", enumerate)->Arg(groups)->UseRealTime()->Unit(benchmark::kMillisecond);
     benchmark::RegisterBenchmark("move", move)->Arg(groups)->UseRealTime()->Unit(benchmark::kMillisecond);
     benchmark::RegisterBenchmark("fail_over", fail_over)->Arg(groups)->UseManualTime()->Unit(benchmark::kMillisecond)->Iterations(1);
   }
-  return run_figures(argc, argv,
-                     {growth("open every resource, time per resource", "enumerate", kFew * kResources, kMany * kResources),
-                      growth("move a group, time per group", "move", 2 * kMoved, 2 * kMoved),
-                      growth("fail over all of a node, time per group", "fail_over", kFew, kMany)});
+  return run_figures(argc, argv, {},
+                     {growth("open every resource", "enumerate"), growth("move one group", "move", 2 * kMoved),
+                      growth("drain their node", "fail_over")});
 }

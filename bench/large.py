@@ -1,4 +1,4 @@
-"""Measures a cluster of 8,000 virtual machines beside one of 800, and beside an earlier build.
+"""Measures clusters of 800 to 8,000 virtual machines, and the largest beside an earlier build.
 
 It uses existing builds, and keeps its state folders below the current folder. Rows are as figure.hpp says.
 """
@@ -15,6 +15,7 @@ import sys
 import tempfile
 from typing import Iterator, NamedTuple, Optional
 
+from growth import print_growth
 from large_jobs import ALONE, BESIDE_A_WRITER, JOBS
 
 HERE = pathlib.Path(__file__).resolve().parent
@@ -37,7 +38,7 @@ def parse_options() -> argparse.Namespace:
     add("--bin", type=pathlib.Path, default=os.environ.get("CLUSAPI_BIN", "build/release/bin"),
         help="the folder with libclusapi.so and clusctl; for a site also clusnode and libclusapi_net.so")
     add("--before", type=pathlib.Path, help="the same of an earlier build, measured in a state folder at the last size")
-    add("--guests", type=int, nargs="+", default=[800, 8_000], help="the sizes; the last is compared with the first")
+    add("--guests", type=int, nargs="+", default=[800, 2_500, 8_000], help="the sizes, in ascending order")
     add("--engines", nargs="+", choices=["folder", "site"], default=["folder", "site"])
     add("--rows", default="", metavar="REGEX", help="only these jobs: " + "; ".join(JOBS))
     add("--rows-before", default="", metavar="REGEX", help="of those, only these for the earlier build")
@@ -121,11 +122,10 @@ def measure(job: str, runners: list[Runner], rounds: int) -> dict[Subject, list[
 
 
 def report(job: str, results: dict[str, dict[Subject, list[float]]], options: argparse.Namespace) -> None:
-    values, unit, small, large = results[job], JOBS[job].unit, options.guests[0], options.guests[-1]
+    values, unit, large = results[job], JOBS[job].unit, options.guests[-1]
     for engine in options.engines:
         title, measured = f"{engine}: {job}, {large:,} guests", values[Subject(engine, large)]
-        print_figure(f"{title} / {small:,}", measured, values[Subject(engine, small)],
-                     "<= 2" if JOBS[job].is_local else "-", unit)
+        print_growth(f"{engine}, N guests: {job}", {n: values[Subject(engine, n)] for n in options.guests}, unit)
         if before := values[Subject(engine, large, is_before=True)]:
             print_figure(f"{title} / before", measured, before, JOBS[job].aim_of_before, unit)
         if job == BESIDE_A_WRITER and ALONE in results:

@@ -227,33 +227,32 @@ def apply(scene: Scene, changes: bool) -> None:
 
 class Job(NamedTuple):
     run: Callable[[Scene], None]
-    is_local: bool = False  # it concerns one node or one group
     aim_of_before: str = "-"
     unit: str = "s"
 
 
 ALONE, BESIDE_A_WRITER = "list groups with all properties", f"the same list beside {WRITES_A_SECOND} writes a second"
 JOBS = {
-    "open, and read one state": Job(read_one_state, is_local=True),
+    "open, and read one state": Job(read_one_state),
     "list groups": Job(lambda scene: list_objects(scene, "Group")),
     ALONE: Job(lambda scene: list_objects(scene, "Group", "*"), aim_of_before="<= 0.2"),
     BESIDE_A_WRITER: Job(list_beside_a_writer),
     "list resources with all properties": Job(lambda scene: list_objects(scene, "Resource", "*")),
     "open everything, and read its state": Job(open_everything),
-    "list one node's groups": Job(list_groups_of_node, is_local=True),
+    "list one node's groups": Job(list_groups_of_node),
     "read one node's properties": Job(lambda scene: read_properties(
-        scene, scene.node(), constants.CLUSCTL_NODE_GET_RO_COMMON_PROPERTIES), is_local=True),
+        scene, scene.node(), constants.CLUSCTL_NODE_GET_RO_COMMON_PROPERTIES)),
     "read one group's properties": Job(lambda scene: read_properties(
-        scene, scene.group(), constants.CLUSCTL_GROUP_GET_RO_COMMON_PROPERTIES), is_local=True),
-    "open a port for one node": Job(lambda scene: open_port(scene, in_bytes=False), is_local=True),
-    "memory of a port for one node": Job(lambda scene: open_port(scene, in_bytes=True), True, "<= 0.1", "B"),
+        scene, scene.group(), constants.CLUSCTL_GROUP_GET_RO_COMMON_PROPERTIES)),
+    "open a port for one node": Job(lambda scene: open_port(scene, in_bytes=False)),
+    "memory of a port for one node": Job(lambda scene: open_port(scene, in_bytes=True), "<= 0.1", "B"),
     "export": Job(export, aim_of_before="<= 0.2"),
     "apply no change": Job(lambda scene: apply(scene, changes=False)),
     "apply one property": Job(lambda scene: apply(scene, changes=True)),
-    "move one group": Job(move_one_group, is_local=True),
-    "drain one node": Job(lambda scene: drain(scene, hears=False), is_local=True),
-    "hear the events of that drain": Job(lambda scene: drain(scene, hears=True), is_local=True),
-    "take one node down": Job(lambda scene: lose_node(scene, waits=False), is_local=True),
+    "move one group": Job(move_one_group),
+    "drain one node": Job(lambda scene: drain(scene, hears=False)),
+    "hear the events of that drain": Job(lambda scene: drain(scene, hears=True)),
+    "take one node down": Job(lambda scene: lose_node(scene, waits=False)),
     "wait until all groups have settled": Job(lambda scene: lose_node(scene, waits=True)),
     "cut and restore quorum": Job(lose_quorum),
 }

@@ -353,10 +353,6 @@ std::vector<Figure> figures() {
 #else
   figures.push_back({.text = "ClusterRegQueryValue / 1 us", .measured = {"ClusterRegQueryValue"}, .limit_ns = 1'000});
 #endif
-  figures.push_back({.text = "open and query, key of 1000000 values / of 10000", .measured = {"open_and_query/1000000"},
-                     .peer = {"open_and_query/10000"}, .aimed = 2});
-  figures.push_back({.text = "enumerate, time per value: 1000000 values / 10000", .measured = {"enumerate/1000000", kMany},
-                     .peer = {"enumerate/10000", kFew}});
   figures.push_back({.text = "memory that enumerating 1000000 values takes / 64 MB", .measured = {"enumerate_in_memory:growth"},
                      .limit_bytes = 64e6});
   return figures;
@@ -387,8 +383,11 @@ int main(int argc, char** argv) {
   benchmark::RegisterBenchmark("RegQueryValueExW", [&](benchmark::State& state) { windows.query(state); });
 #endif
 
-  ManyValues few(root.get(), kFew), many(root.get(), kMany);
-  for (ManyValues* values : {&few, &many}) {
+  ManyValues few(root.get(), kFew), some(root.get(), kMany / 10), many(root.get(), kMany);
+  Growth query{"a key of N values: open it and query one"}, listing{"a key of N values: enumerate it"};
+  for (ManyValues* values : {&few, &some, &many}) {
+    query.by_size[values->count()] = {"open_and_query/" + std::to_string(values->count())};
+    listing.by_size[values->count()] = {"enumerate/" + std::to_string(values->count())};
     benchmark::RegisterBenchmark("open_and_query", [&root, values](benchmark::State& state) {
       open_and_query(state, root.get(), values->name());
     })->Arg(values->count())->Unit(benchmark::kMicrosecond);
@@ -399,5 +398,5 @@ int main(int argc, char** argv) {
   benchmark::RegisterBenchmark("enumerate_in_memory", [&](benchmark::State& state) {
     enumerate_in_memory(state, root.get(), many.name());
   })->Unit(benchmark::kMillisecond)->Iterations(1)->Repetitions(1);
-  return run_figures(argc, argv, figures());
+  return run_figures(argc, argv, figures(), {query, listing});
 }

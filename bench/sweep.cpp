@@ -1,4 +1,4 @@
-// Time grows with the work: every function that adds, removes, starts or asks, N and 10 N times. The scenes are in sweep/.
+// How time grows: every function that adds, removes, starts or asks, N, 3 N and 10 N times. The scenes are in sweep/.
 // --benchmark_filter chooses among them, and CLUS_SWEEP_N sets another N.
 // Under tests/node/loopback_site.py it uses that site, with a smaller N.
 #include <cstdio>
@@ -14,9 +14,8 @@ using namespace clus::bench;
 
 namespace {
 
-constexpr int kTimes = 10;
+constexpr int kMultiples[] = {1, 3, 10};
 constexpr int kFewerOnSite = 3;  // where each change takes ten times as long
-constexpr double kAim = 15;
 
 double processor_seconds() { return static_cast<double>(std::clock()) / CLOCKS_PER_SEC; }
 
@@ -43,7 +42,8 @@ class Rows {
 
   void play(const Script& script, benchmark::State& state) {
     while (state.KeepRunning()) {
-      for (const int n : {script.n, kTimes * script.n}) {
+      for (const int multiple : kMultiples) {
+        const int n = multiple * script.n;
         Scene scene(n, on_site_ ? wall_seconds : processor_seconds);  // on a site the daemons do most of the work
         script.play(scene);
         for (const Step& step : scene.steps()) note(script, n, step, state);
@@ -51,7 +51,7 @@ class Rows {
     }
   }
 
-  const std::vector<Figure>& figures() const { return figures_; }
+  const std::vector<Growth>& growths() const { return growths_; }
   bool failed() const { return failed_; }
 
  private:
@@ -67,18 +67,14 @@ class Rows {
     state.counters[counter(n)] = step.seconds;
     if (!titles_.insert(title).second) return;
     std::string text = (on_site_ ? "site, " : "") + title;
-    text += ", " + std::to_string(kTimes * script.n) + " / " + std::to_string(script.n);
     if (step.grows) text.append(" (").append(step.grows) += ')';
-    figures_.push_back({.text = text,
-                        .measured = measured(kTimes * script.n),
-                        .peer = measured(script.n),
-                        .aim = step.grows ? Figure::Aim::None : Figure::Aim::AtMost,
-                        .aimed = kAim});
+    growths_.push_back({text});
+    for (const int multiple : kMultiples) growths_.back().by_size[multiple * script.n] = measured(multiple * script.n);
   }
 
   const bool on_site_;
   std::set<std::string> titles_;
-  std::vector<Figure> figures_;
+  std::vector<Growth> growths_;
   bool failed_ = false;
 };
 
@@ -103,6 +99,6 @@ int main(int argc, char** argv) {
   std::vector<char*> arguments(argv, argv + argc);
   arguments.insert(arguments.begin() + 1, repetitions.data());
   std::cout.setstate(std::ios::failbit);  // the library's own table would have a column for each step
-  const int status = run_figures(static_cast<int>(arguments.size()), arguments.data(), rows.figures());
+  const int status = run_figures(static_cast<int>(arguments.size()), arguments.data(), {}, rows.growths());
   return rows.failed() ? 1 : status;
 }

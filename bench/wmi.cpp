@@ -99,10 +99,11 @@ struct Scene {
 
 int main(int argc, char** argv) {
   const StateFolder folder;
-  const Scene few(800), many(8000);
+  const Scene few(800), some(2500), many(8000);
   measure("select_all", [&] { return seconds_of([&] { many.select_all(); }); });
   measure("list_all", [&] { return seconds_of([&] { many.list_all(); }); });
   measure("by_key_of_8000", [&] { return seconds_of([&] { many.find_one(); }); });
+  measure("by_key_of_2500", [&] { return seconds_of([&] { some.find_one(); }); });
   measure("by_key_of_800", [&] { return seconds_of([&] { few.find_one(); }); });
   add_benchmark("queries", [&](benchmark::State& state) {
     few.find_one();
@@ -116,9 +117,7 @@ int main(int argc, char** argv) {
         .measured = {"select_all"},
         .peer = {"list_all"},
         .aimed = 3},
-       {.text = "WMI: a query by key, 8000 groups / 800",
-        .measured = {"by_key_of_8000"},
-        .peer = {"by_key_of_800"},
-        .aimed = 2},
-       {.text = "WMI: memory that 10000 queries leave / 10 kB", .measured = {"queries:growth"}, .limit_bytes = 10e3}});
+       {.text = "WMI: memory that 10000 queries leave / 10 kB", .measured = {"queries:growth"}, .limit_bytes = 10e3}},
+      {{"WMI: a query by key among N groups",
+        {{800, {"by_key_of_800"}}, {2500, {"by_key_of_2500"}}, {8000, {"by_key_of_8000"}}}}});
 }

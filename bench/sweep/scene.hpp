@@ -1,5 +1,5 @@
 #pragma once
-// A scene is a script of steps in a cluster of its own. It is played with N objects and with 10 N, and each of its steps
+// A scene is a script of steps in a cluster of its own. It is played with three numbers of objects, and each of its steps
 // is one row of the sweep. The forms of a function with Ex take turns with the plain one.
 #include <functional>
 #include <memory>
@@ -11,8 +11,7 @@
 
 namespace clus::bench {
 
-// Why the work of one call grows with N: the job is larger, or it is this library's way of doing it. A row that has such
-// a reason has no aim.
+// Why the work of one call grows with N: the job is larger, or it is this library's way of doing it.
 namespace grows {
 inline constexpr char kDescriptor[] = "larger job: each call rewrites one security descriptor with N entries";
 inline constexpr char kRule[] = "larger job: the place of a group depends on those of all N groups of its rule";
