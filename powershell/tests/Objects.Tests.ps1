@@ -26,6 +26,21 @@ Describe 'objects' {
         [int] (Get-ClusterResource WebSvc).State | Should -Be 2
     }
 
+    It 'keep their values with CLUSAPI_SNAPSHOT_OBJECTS' {
+        $env:CLUSAPI_SNAPSHOT_OBJECTS = '1'
+        try {
+            $before = Get-ClusterGroup Web
+            $null = Stop-ClusterGroup Web
+            $before.State | Should -Be 'Online'
+            $before.Update()
+            $before.State | Should -Be 'Offline'
+        }
+        finally {
+            $env:CLUSAPI_SNAPSHOT_OBJECTS = $null
+            $null = Start-ClusterGroup Web
+        }
+    }
+
     It 'set a common property in the cluster at once' {
         (Get-Cluster).SameSubnetThreshold = 30
         (Get-Cluster).SameSubnetThreshold | Should -Be 30

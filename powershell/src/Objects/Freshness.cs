@@ -27,6 +27,9 @@ internal readonly struct Freshness
 
     private static string ChosenStore => Environment.GetEnvironmentVariable("CLUSAPI_STATE_DIR") ?? $"{Environment.GetEnvironmentVariable("CLUSAPI_CONFIG")}";
 
+    // Scripts for 0.3.0 rely on objects that keep their values.
+    private static bool KeepsSnapshots => Environment.GetEnvironmentVariable("CLUSAPI_SNAPSHOT_OBJECTS") == "1";
+
     /// <summary>Take it before reading an object, so that no change is missed.</summary>
     internal static Freshness Now() => new(ChosenStore, StoreRevision.Read());
 
@@ -42,7 +45,7 @@ internal readonly struct Freshness
     /// <summary>Calls <paramref name="read"/> if anything has changed. Returns the object's new freshness.</summary>
     internal Freshness Renew(Cluster home, Action<Connection> read)
     {
-        if (isHeld || store != ChosenStore || StoreRevision.IsOfBurst(revision)) return this;
+        if (isHeld || KeepsSnapshots || store != ChosenStore || StoreRevision.IsOfBurst(revision)) return this;
         ApplyDueChanges(home);
         var now = Now();
         if (now.revision != revision) ReadUnobserved(home, read);
