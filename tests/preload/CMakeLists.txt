@@ -47,7 +47,7 @@ elseif(CMAKE_CROSSCOMPILING)
   add_executable(node_probe node_probe_windows.c)
   add_library(node_plugin SHARED node_probe_windows.c)
   foreach(target node_probe node_plugin)
-    target_link_libraries(${target} PRIVATE iphlpapi ws2_32)
+    target_link_libraries(${target} PRIVATE clus_public iphlpapi ws2_32)
   endforeach()
   set_target_properties(node_plugin probe_plugin probe_runtime PROPERTIES PREFIX "")
   add_custom_target(preload_tests DEPENDS clusctl probe probe_imports probe_plugin_user probe_runtime

@@ -1,6 +1,7 @@
 /* Prints what a program sees of its computer. Each argument is a step, "NAME" or "NAME=VALUE": see main(). */
 #include <winsock2.h>
 /* These need winsock2.h. */
+#include <clusapi.h>
 #include <iphlpapi.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -56,6 +57,13 @@ static void resolve_empty_name(void) {
   freeaddrinfo(found);
 }
 
+static void resolve(const char* name) {
+  WSADATA data;
+  WSAStartup(MAKEWORD(2, 2), &data);
+  const struct hostent* const entry = gethostbyname(name);
+  if (entry) puts(inet_ntoa(*(const struct in_addr*)entry->h_addr_list[0]));
+}
+
 static SC_HANDLE open_service(const char* name, DWORD access) {
   const SC_HANDLE manager = OpenSCManagerA(machine, NULL, SC_MANAGER_CONNECT);
   const SC_HANDLE service = manager ? OpenServiceA(manager, name, access) : NULL;
@@ -100,6 +108,18 @@ static void misuse_services(void) {
   printf(" %lu", error_unless(EnumDependentServicesA(service, 0, NULL, 0, &cb, &count)));
   printf(" %lu\n", error_unless(EnumServicesStatusExW(manager, (SC_ENUM_TYPE)1, SERVICE_WIN32, SERVICE_ACTIVE,
                                                       buffer.bytes, 1000, &cb, &count, NULL, NULL)));
+  EnumServicesStatusA(OpenSCManagerA(machine, NULL, SC_MANAGER_CONNECT), SERVICE_WIN32, SERVICE_ACTIVE, NULL, 0, &cb,
+                      &count, NULL);
+}
+
+static void create_cluster_without_com(void) {
+  PCWSTR node = L"M1";
+  CREATE_CLUSTER_CONFIG config = {
+      .dwVersion = CLUSAPI_VERSION, .lpszClusterName = L"NEW", .cNodes = 1, .ppszNodeNames = &node};
+  PCLUSAPI_CREATE_CLUSTER create = NULL;
+  const FARPROC found = GetProcAddress(LoadLibraryA("clusapi"), "CreateCluster");
+  memcpy(&create, &found, sizeof found);
+  printf("%lu\n", error_unless(create(&config, NULL, NULL) != NULL));
 }
 
 static void stop_with_reason(const char* reason) {
@@ -250,7 +270,9 @@ int main(int argc, char** argv) {
     if (IS("start") || IS("stop") || IS("pause")) control_service(step, value ? GENERIC_READ : GENERIC_EXECUTE);
     if (IS("list")) list_services((DWORD)atoi(value), SERVICE_STATE_ALL);
     if (IS("list-stopped")) list_services(sizeof buffer, SERVICE_INACTIVE);
+    if (IS("resolve")) resolve(value);
     if (IS("misuse")) misuse_services();
+    if (IS("create")) create_cluster_without_com();
     if (IS("reason")) stop_with_reason(value);
     if (IS("describe")) describe_services();
     if (IS("tree")) print_tree(open_key(value, KEY_READ));

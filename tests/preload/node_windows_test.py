@@ -10,6 +10,9 @@ import tempfile
 import unittest
 import uuid
 
+sys.path.append(str(pathlib.Path(__file__).absolute().parents[1]))
+import strict_warnings  # noqa: E402
+
 WINE, BUILD = (pathlib.Path(each).absolute() for each in sys.argv[1:3])
 START = [] if os.name == "nt" else [WINE]
 PROGRAMS = BUILD / "tests/preload/programs"
@@ -19,12 +22,13 @@ LISTED = "ClusSvc Cluster Service"
 IN_SESSION = "run=set CLUSAPI_REMOTE_SESSION=1&& "
 
 
-def output(*command, status=0):
+def output(*command, status=0, warnings_of=None):
     environment = {**os.environ, "WINEPATH": f"Z:{CLUSCTL.parent}",
                    "PATH": f"{CLUSCTL.parent}{os.pathsep}{os.environ['PATH']}"}
     done = subprocess.run([*START, *command], cwd=PROGRAMS, env=environment, stdin=subprocess.DEVNULL,
                           capture_output=True, encoding="latin-1", timeout=90)
     assert done.returncode == status, f"exit status {done.returncode}\n{done.stdout}{done.stderr}"
+    assert not warnings_of or not strict_warnings.unseen(warnings_of, done.stderr), done.stderr
     return done.stdout.splitlines()
 
 
@@ -38,6 +42,11 @@ def on_n2(*steps, **options):
 
 def ctl(line):
     return f"run=clusctl {line} >nul"
+
+
+class Setup(unittest.TestCase):
+    def test_a_creation_without_com_gets_a_warning(self):
+        self.assertEqual(run("node_probe", "create", warnings_of="Windows API"), ["0"])
 
 
 class Name(unittest.TestCase):
@@ -56,6 +65,11 @@ class Name(unittest.TestCase):
 
     def test_the_empty_host_name_resolves_to_the_node(self):
         self.assertEqual(on_n2("empty-name"), ["N2.corp.example 127"] * 2)
+
+    @unittest.skipUnless(START, "it writes the hosts file, which only under Wine belongs to the tests")
+    def test_a_loopback_entry_of_the_hosts_file_is_kept(self):
+        write = r"run=echo 127.0.0.7 Listed>C:\windows\system32\drivers\etc\hosts"
+        self.assertEqual(run("--node=Listed", "node_probe", write, "resolve=Listed"), ["127.0.0.7"])
 
     def test_the_registry_lists_it_among_the_values_of_the_host(self):
         lines = on_n2(r"tree=System\CurrentControlSet\Services")
@@ -97,13 +111,14 @@ class Service(unittest.TestCase):
                                    ctl("wait node N2 Up --timeout 0") + "&& echo up"), ["0", "up"])
 
     def test_strict_mode_refuses_invalid_arguments(self):
-        self.assertEqual(run("node_probe", "machine=N3", "misuse"), ["5 87 0 0 0"])
+        self.assertEqual(run("node_probe", "machine=N3", "misuse", warnings_of="services"), ["5 87 0 0 0"])
         self.assertEqual(run("--strict", "node_probe", "machine=N3", "misuse"), ["5 87 1783 87 124"])
 
     def test_strict_mode_demands_a_reason_for_a_stop(self):
         lenient = on_n2("reason=0")
         if not lenient:
             self.skipTest("this Wine lacks ControlServiceEx")
+        on_n2("reason=0", warnings_of="ControlServiceEx")
         strict = run("--strict", "--as=N2", "node_probe", "reason=0", "reason=20050002", "reason=40050002")
         self.assertEqual((lenient, strict), (["0"], ["87", "87", "0"]))
 

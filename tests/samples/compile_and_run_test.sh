@@ -113,7 +113,7 @@ console_caller_says_when_the_library_is_not_usable() {
   run "$program"
   expect_code 1
   expect_empty "$out"
-  expect_in "$err" -E 'cannot load the library: .*clusapi|has no function CreateCluster'
+  expect_in "$err" -E 'cannot load the library: .*clusapi|loaded .*system32.clusapi.dll, which is not'
 }
 
 # ---- events and registry --------------------------------------------------------------------------------------------

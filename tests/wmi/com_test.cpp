@@ -79,6 +79,15 @@ TEST_F(Com, FailuresHaveTheCodesOfWmi) {
 
 TEST_F(Com, ForbiddenArgumentsAreAcceptedByDefault) { EXPECT_EQ(misuse(), std::vector<ULONG>(5)); }
 
+TEST_F(Com, WeakSecurityAndMissingEventFlagsAreAcceptedByDefault) {
+  ComPtr<IEnumWbemClassObject> events;
+  const BSTR wql = text(L"SELECT * FROM __InstanceCreationEvent WITHIN 1 WHERE TargetInstance ISA 'MSCluster_Node'");
+  EXPECT_EQ(services->ExecNotificationQuery(text(L"WQL"), wql, 0, {}, &events), S_OK);
+  EXPECT_EQ(connect(L"root\\MSCluster", 0, 0, L"user"), 0U);
+  ASSERT_EQ(connect(L"\\\\N2\\root\\MSCluster", RPC_C_AUTHN_LEVEL_CALL, RPC_C_IMP_LEVEL_IDENTIFY), 0U);
+  EXPECT_EQ(query(L"SELECT * FROM MSCluster_Node"), 0U);
+}
+
 TEST_F(Com, NumbersHaveTheirVariantTypesAndUnselectedMembersAreMissing) {
   ASSERT_EQ(query(L"SELECT FailoverThreshold, CCFEpoch FROM MSCluster_ResourceGroup WHERE Name = 'Cluster Group'"), 0U);
   VARIANT value{};

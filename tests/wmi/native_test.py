@@ -3,8 +3,12 @@ import os
 import pathlib
 import shutil
 import subprocess
+import sys
 import tempfile
 import unittest
+
+sys.path.append(str(pathlib.Path(__file__).absolute().parents[1]))
+import strict_warnings  # noqa: E402
 
 BUILD = pathlib.Path(os.environ["CLUSAPI_BUILD"]).absolute()
 PROGRAMS = BUILD / "tests/wmi/programs"
@@ -27,6 +31,7 @@ class Native(unittest.TestCase):
         self.assertIn("wmi_client.exe: DeleteInstance is not supported", output)
         for call in "CreateInstanceEnum", "IWbemClassObject::Put", "a WMI connection", "MI_Operation_Close":
             self.assertIn("Windows would fail " + call, output)
+        self.assertEqual([], strict_warnings.unseen("WMI", output))
 
     def test_clients_pass_on_a_node_in_strict_mode(self):
         self.clusctl("run --keep never --strict --instant --as N1", "OnNode.*")
