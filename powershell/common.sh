@@ -5,6 +5,7 @@
 export NUGET_PACKAGES=$clusapi_cache/nuget
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 DOTNET_SKIP_FIRST_TIME_EXPERIENCE=1
 export POWERSHELL_TELEMETRY_OPTOUT=1 POWERSHELL_UPDATECHECK=Off
+export DOTNET_TieredPGO=0 DOTNET_EnableWriteXorExecute=0  # short processes spend most of their time compiling
 export HOME=${HOME:-/root}
 
 module_folder=${CLUSAPI_MODULES:-$root/build/powershell}/FailoverClusters
