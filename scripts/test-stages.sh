@@ -3,11 +3,11 @@
 # To be sourced by scripts/test, which provides build, run_tests, run_counting, check and skip.
 
 first_ring=(quick docs)
-second_ring=(lint wine-build core site install powershell released wine)
+second_ring=(lint wine-build core install powershell released wine)
 # Stages with the same preset are adjacent, so that the rest of an interrupted run needs few builds.
 third_ring=(simulators consumers analyzer workflows release asan more-asan tsan system-sqlite more-wine newer-wine wine-pwsh
   compare wmi msvc-abi x86 packages package-docs mixed processes explore more-browser earlier-release old-library
-  site-docs long-site newer-etcd)
+  site site-docs long-site newer-etcd)
 # These only compute, and no result of theirs depends on time. They use what the other stages leave of the processors.
 background_stages=(wine-build simulators consumers analyzer)
 # These run in real time, so they wait until the background is done.
@@ -63,11 +63,7 @@ stage_docs() { build linux quick_tests && run_tests quick -R "$docs"; }
 # ---- the second ring: every submission -------------------------------------------------------------------------------
 
 stage_core() { build linux core_tests && run_tests core; }
-stage_site() {
-  build linux quick_tests installed runner_core_tests site_program skewed_clock slewed_clock &&
-    run_tests site -R "$site_first"
-}
-stage_install() { build linux installed && run_tests install; }
+stage_install() { build linux quick_tests && run_tests install; }
 
 stage_wine-build() { build mingw64-debug library_tests lifecycle_tests old_caller_test left_open_test demo demo_tools; }
 stage_wine() { stage_wine-build && run_tests mingw64-debug -R "$wine_first"; }
@@ -90,7 +86,7 @@ stage_simulators() { build release cluster_sim && run_tests release -L long -R "
 stage_site-docs() { build linux && run_tests long -R "$site_docs"; }
 stage_earlier-release() { test_release 3dfd5bd; }
 stage_old-library() { build linux && run_tests long -R "$old_library"; }
-stage_consumers() { build linux clusapi && run_tests long -R "$consumers"; }
+stage_consumers() { build linux quick_tests && run_tests long -R "$consumers"; }
 stage_more-browser() { build linux clusctl && run_tests long -R '^browser\.'; }
 stage_analyzer() { check scripts/lint --analyze; }
 stage_more-asan() { build asan && run_tests asan -E "$asan_first"; }
@@ -99,6 +95,11 @@ stage_more-wine() { build mingw64 && run_tests mingw64 -E '^(wmi|docs)\.'; }
 stage_mixed() { build linux && build mingw64 && run_tests mixed; }
 stage_packages() { prepare scripts/package && run_tests packages -E "$package_docs"; }
 stage_package-docs() { prepare scripts/package && run_tests packages -R "$package_docs"; }
+
+stage_site() {
+  build linux quick_tests installed runner_core_tests site_program skewed_clock slewed_clock &&
+    run_tests site -R "$site_first"
+}
 
 stage_long-site() {
   build linux && run_tests site -E "$site_first" && run_tests long -R "$long_site" -E "$etcd_update|$site_docs"

@@ -12,7 +12,9 @@ trap 'rm -rf "$temp"' EXIT
 prefix=$temp/installed
 for variable in ${!GIT_*}; do unset "$variable"; done   # of a hook that runs the tests
 
-install_library() { cmake --install "$build" --prefix "$prefix" >/dev/null; }
+install_library() {  # without the daemon, which need not be built
+  for component in system common; do cmake --install "$build" --prefix "$prefix" --component "$component" >/dev/null; done
+}
 
 expect_nodes() {
   local printed
