@@ -75,7 +75,7 @@ declare -A subjects=(
     scripts/windows-sdk .gitattributes'
   [packages]='python/* examples/* src/@(baseline|version)/* scripts/@(package|windows-python|*-dependencies|private-apt.sh)'
   [package-docs]='samples/* examples/* scripts/package tests/host/page_test.sh'
-  [site]='src/* tests/@(node|runner/core)/* scripts/machines*'
+  [site]='src/@(engine|failover|membership|model|net|setup|store)/* tests/@(node|runner/core)/* scripts/machines*'
   [site-docs]='scripts/machines*'
   [long-site]='src/@(engine|failover|membership|model|net|setup|store|api/groups)/*
     tests/@(net|node|runner|store/etcd)/* scripts/@(machines*|demo-failover)'
