@@ -122,7 +122,7 @@ TEST_F(Answers, an_evacuation_restores_no_fence) {
   const Duty start = start_app();
   obey(n1_);
   ASSERT_TRUE(count_fence(context_, cluster_, app_));
-  put(keys::fence("N1"), encode_fence({"N1", Fence::Stage::Announced, Fence::Cause::FailedStop}));
+  put(keys::fence("N1"), encode_fence({.machine = "N1", .stage = Fence::Stage::Announced, .target_shift = n1_.id}));
   move_app(n1_, 2);
   EXPECT_EQ(read_track_record(context_, start)->fences_left, kFencesInARow - 1);
 }
