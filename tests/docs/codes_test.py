@@ -1,5 +1,6 @@
 """The error codes and setup phases of the manual against those of the sources and the public header."""
 import re
+import runpy
 import unittest
 
 from manual import ROOT, Page, files_in, pages
@@ -135,6 +136,12 @@ class Codes(unittest.TestCase):
         self.assertEqual([*wrong_codes(page), *wrong_phases(page)], [
             "planted.md:2: ERROR_BUSY is 170, not 171", "planted.md:4: the header has no ERROR_NONE",
             "planted.md:5: the library never returns 5999", "planted.md:6: phase 301 is not NodeUp"])
+
+
+class WmiClasses(unittest.TestCase):
+    def test_the_page_is_that_of_the_tables(self):
+        written = runpy.run_path(str(ROOT / "tools/write-wmi-classes"))["page"]()
+        self.assertEqual(Page.read(ROOT / "docs/reference/wmi-classes.md").text, written, "run tools/write-wmi-classes")
 
 
 if __name__ == "__main__":

@@ -151,7 +151,7 @@ class Commands(unittest.TestCase):
         for status in (1, 0):
             self.sh("clusctl cluster create C2 --node M1", status)
 
-    @runs("nodes", "--as N2")
+    @runs("nodes", "--as N2 -- ./agent")
     def test_a_program_gets_the_name_of_its_node(self, command):
         self.write_script("agent", "uname -n")
         self.assertIn("N2", self.sh(command).splitlines())

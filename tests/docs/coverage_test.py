@@ -12,7 +12,7 @@ RUN_ELSEWHERE = {
     # quickstart_test.py
     *(block for block in BLOCKS if block.page == "quickstart" and block.language in ("sh", "shell", "bat")),
     # tests/preload/sandbox_test.py
-    find("sandbox", "hostname"),
+    find("nodes", "hostname"),
     # tests/host/page_test.sh
     *(find("resource-dlls", excerpt) for excerpt in ("-o my.so", "-o my.dll", "set dll=")),
 }
@@ -27,8 +27,8 @@ EXEMPT = {
     find("install", "cl tool.c"): "needs Visual C++; the stage msvc-abi uses clang-cl",
     find("building", "--preset msvc-x64"): "needs Visual C++",
     find("powershell", "Set-ExecutionPolicy"): "needs Windows, and changes the user's settings",
-    find("sandbox", "apparmor_parser"): "needs Ubuntu, and changes the system",
-    find("sandbox", "patch.cmd"): "needs Wine and the reader's script; mixed.sandbox runs one",
+    find("nodes", "apparmor_parser"): "needs Ubuntu, and changes the system",
+    find("nodes", "patch.cmd"): "needs Wine and the reader's script; mixed.sandbox runs one",
     find("wmi", "inventory.vbs"): "needs Wine 10 and the reader's script; wmi.clients runs one with cscript",
 }
 

@@ -121,7 +121,7 @@ class Linux(Host):
         self.assertEqual(mock_host.take_calls(), ["systemctl stop spooler"] * 3)
 
     def test_example_of_the_guide(self):
-        page = (pathlib.Path(__file__).parents[2] / "docs/guides/sandbox.md").read_text()
+        page = (pathlib.Path(__file__).parents[2] / "docs/guides/nodes.md").read_text()
         command, shown = re.search(r"(?ms)^\$ (.*?)\n(.*?)^\.\.\.", page).groups()
         self.assertIn(shown, self.call("sh", "-c", command + " 2>&1", status=1))
 
