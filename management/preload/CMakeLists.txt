@@ -9,11 +9,11 @@ if(NOT WIN32)
   target_compile_options(clusapi_preload PRIVATE ${clus_warnings} -fno-sanitize=all -U_FORTIFY_SOURCE)
   target_link_options(clusapi_preload PRIVATE -fno-sanitize=all)
   set_target_properties(clusapi_preload PROPERTIES OUTPUT_NAME clusapi-preload)
-  clus_layer(preload SOURCES windows_programs.cpp)  # for clusctl
+  clus_layer(preload SOURCES portable/windows_programs.cpp)  # for clusctl
   return()
 endif()
 
-clus_layer(preload SOURCES files.cpp handle.cpp host_access.cpp image.cpp preload.cpp report.cpp windows_programs.cpp wmi.cpp
+clus_layer(preload SOURCES files.cpp handle.cpp host_access.cpp image.cpp preload.cpp report.cpp portable/windows_programs.cpp wmi.cpp
   HIDES advapi32 ntdll)
 
 add_library(clusapi_preload MODULE hooks.cpp wmi_watch.cpp

@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "preload/windows_programs.hpp"
+#include "preload/portable/windows_programs.hpp"
 
 namespace clus::preload {
 

@@ -12,7 +12,7 @@
 #include "failure.hpp"
 #include "launch/gaps.hpp"
 #include "power_command.hpp"
-#include "preload/windows_programs.hpp"
+#include "preload/portable/windows_programs.hpp"
 #include "text.hpp"
 
 namespace clusctl {

@@ -3,7 +3,7 @@
 // decides:
 //
 // - shutdown.exe acts on a simulated computer instead.
-// - A program that changes the system is refused in a session, by the lists of preload/windows_programs.hpp.
+// - A program that changes the system is refused in a session, by the lists of preload/portable/windows_programs.hpp.
 // - The command line of a shell is searched for both, and is refused as a whole.
 // - All else runs, and is recorded as a gap.
 #include <string>

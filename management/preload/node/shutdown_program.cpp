@@ -3,8 +3,8 @@
 #include "preload/files.hpp"
 #include "preload/node/arguments.hpp"
 #include "preload/node/power.hpp"
+#include "preload/portable/windows_programs.hpp"
 #include "preload/report.hpp"
-#include "preload/windows_programs.hpp"
 
 namespace clus::preload {
 namespace {

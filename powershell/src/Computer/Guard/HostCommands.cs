@@ -10,7 +10,7 @@ namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
 /// <summary>
 /// Knows the system's commands that act on the computer itself. A command of the same name from elsewhere is a user's stub.
-/// Whole modules are listed, so that a later Windows can add commands. management/preload/windows_programs.cpp has the programs of Windows.
+/// Whole modules are listed, so that a later Windows can add commands. management/preload/portable/windows_programs.cpp has the programs of Windows.
 /// </summary>
 internal static class HostCommands
 {

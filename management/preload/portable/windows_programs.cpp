@@ -1,4 +1,4 @@
-#include "preload/windows_programs.hpp"
+#include "preload/portable/windows_programs.hpp"
 
 #include <algorithm>
 
