@@ -101,7 +101,7 @@ public sealed class FaultOptions
             ("kind", targets[0].Kind), ("name", targets[0].Name), ("phase", Phase), ("at", At?.ToString()), ("error", (uint?)Error),
             ("hang", Hang), ("lostReply", LostReply), ("delayMs", Delay is null ? null : milliseconds(Delay)),
             ("times", Times), ("nodes", Nodes), ("program", Program), ("object", ObjectName), ("code", ControlCode), ("nth", Nth),
-            ("exact", Exact),
+            ("exact", Exact ? true : null),
         ];
     }
 }
@@ -129,4 +129,7 @@ public enum ResourceStep
 
     /// <summary>CreateCluster creates it, in the phase CreateIPAddressResources or CreateNetworkName.</summary>
     Create,
+
+    /// <summary>The nodes of the fault have no path to this disk while it lasts.</summary>
+    Path,
 }

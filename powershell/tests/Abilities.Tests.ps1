@@ -106,6 +106,22 @@ Describe 'The fixture' {
         $recent -match 'was created' | Should -BeNullOrEmpty
     }
 
+    It 'keeps a node down after a reboot' {
+        $cluster = New-VirtualClusterFixture -Instant
+        $null = $cluster.AddFault(@{ Function = 'Boot'; ObjectName = 'N2' })
+        $null = Add-VirtualClusterFault -Function StartService -ObjectName N3
+        'N2', 'N3' | ForEach-Object { $cluster.Computer($_).Reboot(); ($cluster.Computer($_).Show() | ConvertFrom-Json).power } | Should -Be Off, On
+        $cluster.NodeState('N3') | Should -Be Down
+    }
+
+    It 'cuts the path to a shared volume' {
+        Set-Content $TestDrive/lab.json '{"name": "C1", "nodes": {"N1": {}, "N2": {}, "N3": {}}, "sharedVolumes": {"Data": {"private": {"DiskSignature": 1}}}}'
+        $null = New-VirtualClusterFixture -Path $TestDrive/lab.json -Instant -ComputerName N1
+        $null = Add-VirtualClusterFault Data -At Path -Node N2
+        (Get-ClusterSharedVolumeState).StateInfo | Should -Be Direct, BlockRedirected, Direct
+        (Get-ClusterSharedVolumeState -Node N2).BlockRedirectedIOReason | Should -Be NoDiskConnectivity
+    }
+
     It 'refuses a duration without a unit' {
         $cluster = New-VirtualClusterFixture -Strict
         foreach ($bare in 3600, 3600000L, 1.5, '3600') {

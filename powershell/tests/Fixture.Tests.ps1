@@ -14,6 +14,20 @@ Describe 'The fixture' {
         $env:CLUSAPI_STATE_DIR | Should -Be $before
     }
 
+    It 'keeps a quarantined node down after Stop-ClusterNode' {
+        $cluster = New-VirtualClusterFixture -Instant -Strict -ComputerName N1
+        $null = $cluster.Request('membership set', '{"nodes": [{"name": "N3", "service": "Started", "quarantined": true}]}')
+        $null = Stop-ClusterNode N3
+        $cluster.Advance('3h')
+        $cluster.NodeState('N3') | Should -Be Down
+    }
+
+    It 'evicts no node by Clear-ClusterNode in strict mode' {
+        $cluster = New-VirtualClusterFixture -Instant -Strict -ComputerName N1
+        Clear-ClusterNode N3 -Force
+        $cluster.NodeState('N3') | Should -Be Down
+    }
+
     It 'runs its children and its agents as nodes' {
         $cluster = New-VirtualClusterFixture -ComputerName N2
         $env:COMPUTERNAME, (hostname) | Should -Be N2, N2

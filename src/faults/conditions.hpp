@@ -60,6 +60,9 @@ bool only_reads(const FunctionCall& call);
 // start and the stop of its cluster service.
 inline constexpr char kShutdownFunction[] = "InitiateShutdown", kStartFunction[] = "StartService",
                       kStopFunction[] = "ControlService";
-inline constexpr std::string_view kSystemFunctions[] = {kShutdownFunction, kStartFunction, kStopFunction};
+// No program calls this one. It stands for the start of a node's computer in a reboot.
+inline constexpr char kBootFunction[] = "Boot";
+inline constexpr std::string_view kSystemFunctions[] = {kShutdownFunction, kStartFunction, kStopFunction,
+                                                        kBootFunction};
 
 }  // namespace clus::faults

@@ -23,7 +23,8 @@ enum class Step : std::uint32_t {
   Health = 4,
   Migrate = 5,
   Lock = 6,
-  Create = 7  // only in the phases in which CreateCluster creates an address or the name
+  Create = 7,  // only in the phases in which CreateCluster creates an address or the name
+  Path = 8     // from a node to a disk
 };
 
 inline constexpr std::uint32_t kAlways = 0;
@@ -60,7 +61,12 @@ struct Fault {
 constexpr bool takes_down(Kind kind) { return kind == Kind::Interface || kind == Kind::Network; }
 
 // Returns whether the fault is a lasting state, so that nothing triggers it.
-inline bool is_state(const Fault& fault) { return takes_down(fault.kind) || fault.step == Step::Lock; }
+inline bool is_state(const Fault& fault) {
+  return takes_down(fault.kind) || fault.step == Step::Lock || fault.step == Step::Path;
+}
+
+// Returns the fault that cuts a node's path to a disk, or null.
+const Fault* fault_of_path(const std::vector<Fault>& all, std::string_view disk_id, std::string_view node);
 
 // Returns whether a create meets the fault. Such a fault has to be there before its cluster.
 bool is_of_create(const Fault& fault);

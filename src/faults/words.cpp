@@ -50,8 +50,8 @@ std::string objection_to_subject(const Fault& fault) {
   if (fault.step == Step::Create) return objection_to_creation(fault);
   if (!is_of_resources(fault) && fault.step != Step::None)
     return "Only resources have a start, a stop, a terminate and a health check; " + noun + " has none.";
-  if (is_of_resources(fault) && (fault.step < Step::Start || fault.step > Step::Lock))
-    return "A fault of " + noun + " needs a step: start, stop, terminate, health, migrate or lock.";
+  if (is_of_resources(fault) && (fault.step < Step::Start || fault.step > Step::Path))
+    return "A fault of " + noun + " needs a step: start, stop, terminate, health, migrate, lock or path.";
   if (fault.kind != Kind::Phase) return fault.phase == 0 ? "" : "Only setup calls have phases; " + noun + " has none.";
   if (fault.name != kCreate && fault.name != kAdd && fault.name != kEvict && fault.name != kDestroy)
     return '"' + fault.name + "\" is not a setup call. The calls are create, add, evict and destroy.";
@@ -75,7 +75,13 @@ std::string objection_to_lock(const Fault& fault) {
   return "A resource is locked until its fault is cleared. A lock has no error code, hang, delay, count or nodes.";
 }
 
+std::string objection_to_path(const Fault& fault) {
+  if (!fault.has_outcome() && !fault.delay_ms && fault.times == kAlways) return {};
+  return "A path is lost until its fault is cleared. It has no error code, hang, delay or count.";
+}
+
 std::string objection_to_effect(const Fault& fault) {
+  if (fault.step == Step::Path) return objection_to_path(fault);
   if (fault.step == Step::Lock) return objection_to_lock(fault);
   if (fault.step == Step::Migrate && (fault.hangs || fault.delay_ms))
     return "A live migration can only fail. To slow a move down, delay the stop or the start.";
@@ -147,6 +153,7 @@ std::string subject_in_words(const Fault& fault, PhaseNamer name_of_phase) {
 std::string effect_in_words(const Fault& fault) {
   if (takes_down(fault.kind)) return "is down";
   if (fault.step == Step::Lock) return "is locked";
+  if (fault.step == Step::Path) return "has no path";
   if (fault.hangs) return "hangs";
   const std::string time = std::to_string(fault.delay_ms.value_or(0)) + " ms";
   if (fault.status == Error::None) return (is_of_resources(fault) ? "takes " : "is delayed by ") + time;
@@ -178,6 +185,7 @@ const char* step_in_words(Step step) {
     case Step::Create:
       return " before its resource is created";
     case Step::Lock:
+    case Step::Path:
     case Step::None:
       break;
   }

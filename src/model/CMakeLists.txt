@@ -44,7 +44,7 @@ endfunction()
 
 clus_model_room(state
   SOURCES addresses/address_index.cpp addresses/address_resources.cpp addresses/addresses.cpp cluster.cpp
-          computers/access_names.cpp computers/directory.cpp
+          computers/access_names.cpp computers/directory.cpp computers/volume_paths.cpp
           computers/computer.cpp computers/contradictions.cpp computers/inventory.cpp computers/validation.cpp
           dependencies/dependency_graph.cpp
           dependencies/resource_dependents.cpp

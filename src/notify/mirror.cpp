@@ -144,7 +144,10 @@ void Mirror::read_node(std::string_view id) {
 }
 
 bool Mirror::read_faults(const Record& record) {
-  const model::NetworkFaults before = std::exchange(network_faults_, model::NetworkFaults(model::faults_in(record)));
+  std::vector<faults::Fault> all = model::faults_in(record);
+  const model::NetworkFaults before = std::exchange(network_faults_, model::NetworkFaults(all));
+  std::erase_if(all, [](const faults::Fault& each) { return each.step != faults::Step::Path; });
+  path_faults_ = std::move(all);
   return before != network_faults_;
 }
 

@@ -60,6 +60,7 @@ class Mirror {
   void set_quorum(bool quorum) { quorum_ = quorum; }
 
   const model::NetworkFaults& network_faults() const { return network_faults_; }
+  const std::vector<faults::Fault>& path_faults() const { return path_faults_; }
   bool read_faults(const model::Record& record);     // returns whether those of networks have changed
   void derive_routes();                              // before the states of interfaces are derived
   bool has_route(const Object& interface) const { return !without_route_.contains(interface.id); }
@@ -85,6 +86,7 @@ class Mirror {
   std::unique_ptr<Picture> picture_;
   bool quorum_ = true;
   model::NetworkFaults network_faults_;
+  std::vector<faults::Fault> path_faults_;
   std::set<std::string> without_route_;              // ids of interfaces
   std::array<Objects, kObjectTypes> objects_;        // by ObjectType
   Objects evicted_;

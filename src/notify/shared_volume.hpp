@@ -14,4 +14,7 @@ std::uint32_t volume_state_in(const RowChange& row);
 // Of a resource that is, or has been, a shared volume: its volume, the node it is coordinated by, and its state.
 std::string volume_info(Mirror& mirror, const Object& resource);
 
+// The same as another node sees it. One without a path to the disk has block redirection in place of direct access.
+std::string volume_info_on(const std::string& node, const Object& resource, bool has_path);
+
 }  // namespace clus::notify

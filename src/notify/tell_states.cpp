@@ -59,24 +59,45 @@ void tell_owners_without_groups(Transition& transition) {
   }
 }
 
+Event& tell_of_volume(Transition& transition, const Object& volume, std::uint64_t flag) {
+  Event& event = transition.tell(0, ObjectType::Resource, flag, volume);
+  event.type = ObjectType::SharedVolume;
+  return event;
+}
+
+void tell_volume_state(Transition& transition, const Object& volume, const std::string& state_info) {
+  Event& event = tell_of_volume(transition, volume, shared_volume_flag::kState);
+  event.parent_id.clear();
+  event.type_name.clear();
+  const model::Value info{volume.volume, model::ValueType::Binary, state_info};
+  event.buffer = model::write_property_list({{info.name, {model::listed_value(info, model::Format::Binary)}}});
+}
+
 // No source tells the name of the property, or what the other two events carry.
 void tell_volume(Transition& transition, const Touched& disk) {
   const bool was = disk.before && !disk.before->volume.empty(), is = disk.after && !disk.after->volume.empty();
   if (!was && !is) return;
   const Object& volume = is ? *disk.after : *disk.before;
-  const auto tell = [&](std::uint64_t flag) -> Event& {
-    Event& event = transition.tell(0, ObjectType::Resource, flag, volume);
-    event.type = ObjectType::SharedVolume;
-    event.buffer = volume_info(transition.mirror(), volume);
-    return event;
-  };
-  if (was != is) tell(is ? shared_volume_flag::kAdded : shared_volume_flag::kRemoved);
+  if (was != is)
+    tell_of_volume(transition, volume, is ? shared_volume_flag::kAdded : shared_volume_flag::kRemoved).buffer =
+        volume_info(transition.mirror(), volume);
   if (!is || !disk.before || disk.before->volume_state == disk.after->volume_state) return;
-  Event& event = tell(shared_volume_flag::kState);
-  event.parent_id.clear();
-  event.type_name.clear();
-  const model::Value info{disk.after->volume, model::ValueType::Binary, event.buffer};
-  event.buffer = model::write_property_list({{info.name, {model::listed_value(info, model::Format::Binary)}}});
+  tell_volume_state(transition, volume, volume_info(transition.mirror(), volume));
+}
+
+// Each node that loses or regains its path tells its own state of the volume.
+void tell_paths(Transition& transition) {
+  const Mirror& mirror = transition.mirror();
+  if (mirror.path_faults() == transition.earlier_path_faults()) return;
+  for (const auto& [id, disk] : mirror.all(ObjectType::Resource)) {
+    if (disk.volume.empty()) continue;
+    for (const auto& [number, node] : mirror.all(ObjectType::Node)) {
+      const bool had_path = faults::fault_of_path(transition.earlier_path_faults(), disk.id, node.name) == nullptr;
+      const bool has_path = faults::fault_of_path(mirror.path_faults(), disk.id, node.name) == nullptr;
+      if (had_path != has_path && is_up(node))
+        tell_volume_state(transition, disk, volume_info_on(node.name, disk, has_path));
+    }
+  }
 }
 
 void tell_upgrade(Transition& transition, const Touched& resource) {
@@ -120,6 +141,7 @@ void tell_states(Transition& transition) {
     tell_owners(transition);
   else
     tell_owners_without_groups(transition);
+  tell_paths(transition);
   for (const Touched& resource : transition.touched(ObjectType::Resource)) {
     tell_volume(transition, resource);
     tell_upgrade(transition, resource);

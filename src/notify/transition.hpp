@@ -36,6 +36,7 @@ class Transition {
 
   bool has_other_nodes() const;  // one has come or gone
   bool has_other_quorum() const { return other_quorum_; }
+  const std::vector<faults::Fault>& earlier_path_faults() const { return earlier_path_faults_; }
 
   // Each of these adds an event. The result is valid until the next one is added.
 
@@ -62,6 +63,7 @@ class Transition {
 
   const Changes& changes_;
   Mirror& mirror_;
+  const std::vector<faults::Fault> earlier_path_faults_ = mirror_.path_faults();
   std::array<std::vector<Touched>, kObjectTypes> touched_;  // in the order of the batch
   std::map<Id, std::size_t> positions_;
   std::map<std::string, std::string> former_groups_;  // folded ids, by those of resources that are gone

@@ -452,7 +452,7 @@ std::vector<Command> network_commands() {
 }
 
 std::vector<Command> fault_commands() {
-  const Option wait{"--wait", {}, "wait for groups to reach a stable state (interface and network faults)"};
+  const Option wait{"--wait", {}, "wait for groups to reach a stable state (interface, network and path faults)"};
   std::vector<Option> options = fault_options();
   options.insert(options.end(), {wait, kTimeout});
   return {

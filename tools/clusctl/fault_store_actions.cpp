@@ -57,9 +57,11 @@ void warn_if_cluster_is_missing(const Session& session, const Call& call, const 
   }
 }
 
-// Only interfaces and networks change at once. To wait for another fault could use it up.
+// Only interfaces, networks and paths change at once. To wait for another fault could use it up.
 int finish_faults(const Call& call, const std::vector<Fault>& changed) {
-  const auto acts_at_once = [](const Fault& fault) { return clus::faults::takes_down(fault.kind); };
+  const auto acts_at_once = [](const Fault& fault) {
+    return clus::faults::takes_down(fault.kind) || fault.step == clus::faults::Step::Path;
+  };
   if (!call.has("--wait") || std::none_of(changed.begin(), changed.end(), acts_at_once)) return kDone;
   std::fflush(stdout);
   return finish_change(call, open_cluster(call.cluster).cluster(), ERROR_SUCCESS, {}, [] { return true; });

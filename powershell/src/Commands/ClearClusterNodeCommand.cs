@@ -44,7 +44,7 @@ public sealed class ClearClusterNodeCommand : ClusterCommand
         if (!Computer.IsNode(name)) return;
         var computer = Computer.Show(name);
         var isPlainNode = computer.Member("description") is null && (Computer.RunsInCluster(name) || computer.Member("power") == "Off");
-        if (computer.Member("simulated") == "true" && !isPlainNode)
+        if (computer.Member("simulated") == "true" && (!isPlainNode || StrictMode.Selects("clear-evicts")))
         {
             TestInterface.RequestAsAccount(name, "computer clear", ("name", name));
             return;

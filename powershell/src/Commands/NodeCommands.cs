@@ -182,7 +182,8 @@ public sealed class StopClusterNodeCommand : NodeCommand
         var groups = GroupsOf(connection, node);
         try
         {
-            if (node.State != ClusterNodeState.Down) TestInterface.RequestAsAccount(connection.Cluster.Name, "node down", ("node", node.Name), ("graceful", true));
+            if (node.State != ClusterNodeState.Down || Computer.WaitsToJoin(node.Name))
+                TestInterface.RequestAsAccount(connection.Cluster.Name, "node down", ("node", node.Name), ("graceful", true));
         }
         catch (ClusterCmdletException failure) when (failure.Code == Win32.InvalidState)
         {

@@ -35,12 +35,27 @@ public sealed class GetClusterSharedVolumeStateCommand : ClusterObjectCommand
             ? Kinds.SharedVolume.All(connection)
             : Targets(connection, input, Kinds.SharedVolume, Name);
         var all = nodes.ToList();
+        var lostOn = LostPaths(connection).ToLookup(node => node.Parent!.Parent!.Member("name"), node => node.Value);
         foreach (var volume in volumes)
         {
             foreach (var node in all)
             {
-                foreach (var info in volume.SharedVolumeInfo) WriteObject(new ClusterSharedVolumeStateInfo(volume, info, node));
+                var hasPath = !lostOn[volume.Name].Contains(node.Name);
+                foreach (var info in volume.SharedVolumeInfo) WriteObject(new ClusterSharedVolumeStateInfo(volume, info, node, hasPath));
             }
+        }
+    }
+
+    private static System.Xml.Linq.XElement[] LostPaths(Connection connection)
+    {
+        const uint UnknownOperation = 1; // to the library of 0.4.0
+        try
+        {
+            return [.. TestInterface.Send(connection.Cluster.Address, "volume paths").Elements().SelectMany(each => each.Element("lostOn")!.Elements())];
+        }
+        catch (ClusterCmdletException failure) when (failure.Code == UnknownOperation)
+        {
+            return [];
         }
     }
 }

@@ -81,7 +81,7 @@ public sealed class AddVirtualClusterFaultCommand : VirtualFaultCommand
     public ClusterObject? InputObject { get; set; }
 
     [Parameter]
-    [ValidateSet("Start", "Stop", "Terminate", "Health", "Migrate", "Lock", "Create")]
+    [ValidateSet("Start", "Stop", "Terminate", "Health", "Migrate", "Lock", "Create", "Path")]
     public string? At { get; set; }
 
     /// <summary>A number, or a name such as ERROR_TIMEOUT.</summary>
@@ -127,7 +127,7 @@ public sealed class AddVirtualClusterFaultCommand : VirtualFaultCommand
             ("at", At),
             ("error", ErrorCode),
             ("hang", Hang.IsPresent),
-            ("exact", Exact.IsPresent),
+            ("exact", Exact.IsPresent ? true : null),
             ("lostReply", LostReply.IsPresent),
             ("delayMs", IsGiven(nameof(DelayMilliseconds)) ? DelayMilliseconds : null),
             ("times", IsGiven(nameof(Times)) ? Times : null),

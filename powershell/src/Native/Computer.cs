@@ -29,6 +29,11 @@ internal static class Computer
 
     internal static bool RunsInCluster(string name) => StateOf(name) == Running;
 
+    /// <summary>Tells whether the service of a node that is Down runs and can be reached, as in a quarantine.</summary>
+    internal static bool WaitsToJoin(string name) =>
+        TestInterface.AsThisComputer(() => TestInterface.TrySend("computer status", ("name", name))) is { } status &&
+        status.Member("service") == "Running" && status.Member("answers") == "true";
+
     /// <summary>Returns the simulated computer, as the test interface shows it.</summary>
     internal static XElement Show(string name) => TestInterface.Send(string.Empty, "computer show", ("name", name));
 

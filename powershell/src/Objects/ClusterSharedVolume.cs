@@ -134,7 +134,7 @@ public sealed class ClusterSharedVolumeInfo
 /// <summary>How a node reaches a shared volume.</summary>
 public sealed class ClusterSharedVolumeStateInfo
 {
-    internal ClusterSharedVolumeStateInfo(ClusterSharedVolume volume, ClusterSharedVolumeInfo info, ClusterNode node)
+    internal ClusterSharedVolumeStateInfo(ClusterSharedVolume volume, ClusterSharedVolumeInfo info, ClusterNode node, bool hasPath)
     {
         Volume = volume;
         Name = volume.Name;
@@ -143,10 +143,12 @@ public sealed class ClusterSharedVolumeStateInfo
         VolumeName = info.VolumeName;
         if (node.State == ClusterNodeState.Down || volume.State != ClusterResourceState.Online) StateInfo = ClusterSharedVolumeState.Unavailable;
         else if (info.MaintenanceMode) StateInfo = ClusterSharedVolumeState.Paused;
-        else StateInfo = info.RedirectedAccess ? ClusterSharedVolumeState.FileSystemRedirected : ClusterSharedVolumeState.Direct;
+        else if (info.RedirectedAccess) StateInfo = ClusterSharedVolumeState.FileSystemRedirected;
+        else StateInfo = hasPath ? ClusterSharedVolumeState.Direct : ClusterSharedVolumeState.BlockRedirected;
+        if (!hasPath) BlockRedirectedIOReason = ClusterSharedVolumeBlockRedirectedIOReason.NoDiskConnectivity;
     }
 
-    public ClusterSharedVolumeBlockRedirectedIOReason BlockRedirectedIOReason => ClusterSharedVolumeBlockRedirectedIOReason.NotBlockRedirected;
+    public ClusterSharedVolumeBlockRedirectedIOReason BlockRedirectedIOReason { get; }
 
     /// <summary>UserRequest is the only reason that a virtual volume has.</summary>
     public ClusterSharedVolumeFileSystemRedirectedIOReasons FileSystemRedirectedIOReason => StateInfo == ClusterSharedVolumeState.FileSystemRedirected

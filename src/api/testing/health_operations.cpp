@@ -4,6 +4,7 @@
 #include "model/health.hpp"
 #include "model/hosting/group_history.hpp"
 #include "model/look.hpp"
+#include "model/state/computers/volume_paths.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/object_names.hpp"
 #include "store/rules.hpp"
@@ -60,10 +61,22 @@ Result<Json> tell_group_history(const TestRequest& request) {
   });
 }
 
+Result<Json> tell_volume_paths(const TestRequest& request) {
+  const auto id = request.running_cluster();
+  if (!id) return id.error();
+  return model::look<Json>(request.engine().model(), *id, [&](model::Transaction& tx) -> Result<Json> {
+    Json all = Json::array();
+    for (const model::VolumePaths& each : model::read_volume_paths(tx, *id))
+      all.push_back({{"name", each.name}, {"id", each.id}, {"lostOn", each.lost_on}});
+    return all;
+  });
+}
+
 }  // namespace
 
 Operations health_operations() {
   return {{"cluster health", {}, tell_health},
+          {"volume paths", {}, tell_volume_paths},
           {"group history", {{"group", Parameter::Type::Text, true}}, tell_group_history}};
 }
 

@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <limits>
 
+#include "base/contains.hpp"
 #include "model/cluster/join_faults.hpp"
 #include "model/cluster/shutdown.hpp"
 #include "model/hosting/reconcile.hpp"
 #include "model/hosting/relived_clock.hpp"
 #include "model/keys.hpp"
+#include "model/state/faults/stored_faults.hpp"
 #include "model/state/groups/clock_steps.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/node_power.hpp"
@@ -53,11 +55,26 @@ bool Comebacks::apply_first(Transaction& tx, Millis until_ms) {
     NodePower(tx, looking_at(context_, then), cluster_id_, number_at(key)).check_drain();
     return true;
   }
+  if (finish_faulty_boot(tx, rows, until_ms, at_ms)) return true;
   MembershipRows members(tx, cluster_id_);
   for (const auto& [key, row] : rows)
     if (due_in(row, until_ms) <= at_ms) try_node(members, number_at(key), row, at_ms);
   reconcile_at(members, {}, at_ms);
   return true;
+}
+
+// Without such a fault, the nodes that are due together also join together.
+bool Comebacks::finish_faulty_boot(Transaction& tx, const Rows& nodes, Millis until_ms, Millis at_ms) const {
+  if (!contains(faulty_functions(tx.read(keys::cluster(cluster_id_)).value_or(Record{})), faults::kStartFunction))
+    return false;
+  const RelivedClock then(context_.clock, at_ms);
+  for (const auto& [key, row] : nodes) {
+    NodePower node(tx, looking_at(context_, then), cluster_id_, number_at(key));
+    if (due_in(row, until_ms) > at_ms || !node.is_booting()) continue;
+    node.finish_boot();
+    return true;
+  }
+  return false;
 }
 
 // What waits for a clock that has been set back since is due at once.

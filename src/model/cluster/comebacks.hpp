@@ -24,6 +24,7 @@ class Comebacks {
  private:
   Millis due_in(const Record& row, Millis until_ms) const;
   Millis witness_due(Transaction& tx, Millis until_ms) const;
+  bool finish_faulty_boot(Transaction& tx, const Rows& nodes, Millis until_ms, Millis at_ms) const;
   void try_node(MembershipRows& members, std::uint32_t number, const Record& row, Millis at_ms) const;
   void retry_witness(Transaction& tx, Millis at_ms);
   void reconcile_at(MembershipRows& members, membership::Occasion occasion, Millis at_ms) const;

@@ -266,7 +266,8 @@ Status reboot_computer(Context context, const std::string& name) {
   const Status begun = shut_down(context, name, true);
   if (!begun || power_takes_time(context)) return begun;
   return operate(context, name, [](Transaction& tx, const ComputerStatus& status) {
-    return status.is_starting ? power_of(tx, status).start_service() : Status();
+    if (status.is_starting && power_of(tx, status).is_booting()) power_of(tx, status).finish_boot();
+    return Status();
   });
 }
 

@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/error_names.hpp"
 #include "faults/fault.hpp"
 #include "model/groups/drain.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/reconcile.hpp"
 #include "model/keys.hpp"
+#include "model/state/faults/stored_faults.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/node_power.hpp"
 #include "model/state/nodes/node_rows.hpp"
@@ -110,15 +112,38 @@ void NodePower::check_drain() {
   if (is_wanted) go_down(restarts, true);
 }
 
+faults::Effect NodePower::meet_faults_of(const char* function) {
+  const std::string name = tx_.read(keys::reg(cluster_id_, node_path(number_))).value_or(Record{}).text("NodeName");
+  faults::Effect effect = StoredFaults(tx_, cluster_id_).meet_call({function, {}, name, {name}});
+  if (effect.loses_reply) effect.status = Error::None;  // nobody waits for one
+  if (effect.has_outcome())
+    tx_.warn_when_done("Node " + name + " does not return from its reboot: " + function + " failed with " +
+                       error_in_words(effect.status) + ". " + faults::origin_of(effect));
+  return effect;
+}
+
+bool NodePower::is_booting() const {
+  const Record now = row();
+  return now.find(power::kStarting) != nullptr && service_in(now) == membership::Service::Retrying;
+}
+
+void NodePower::finish_boot() {
+  const faults::Effect effect = meet_faults_of(faults::kStartFunction);
+  if (effect.has_outcome() || !start_service(effect.delay_ms.value_or(0))) set_service(membership::Service::Stopped);
+}
+
 void NodePower::go_down(bool restarts, bool takes_time) {
-  const Millis on_ms = context_.clock.now() + (takes_time ? kReboot_ms : 0);
+  const faults::Effect boot = restarts ? meet_faults_of(faults::kBootFunction) : faults::Effect{};
+  if (boot.has_outcome()) restarts = false;
+  const Millis off_ms = (takes_time ? kReboot_ms : 0) + boot.delay_ms.value_or(0);
+  const Millis on_ms = context_.clock.now() + off_ms;
   stop_service();
   cut_power();
   if (restarts) set_service(membership::Service::Retrying, on_ms + (takes_time ? kServiceStart_ms : 1));
   Record down = row();
   down.set_number(power::kLastGraceful, down.number(kShutdowns));
   if (restarts) put_time(down, power::kBootedAt, on_ms);
-  if (restarts && takes_time) put_time(down, power::kOffUntil, on_ms);
+  if (restarts && off_ms != 0) put_time(down, power::kOffUntil, on_ms);
   tx_.write(key_, down);
 }
 

@@ -8,9 +8,13 @@
 //
 // The times and the drain apply only if power_takes_time(). Otherwise the roles are lost with the node, and it is due
 // back a millisecond later, so that observers still see it leave.
+//
+// A reboot triggers two function faults. That of Boot keeps the computer off, and that of StartService keeps its service
+// stopped. A delay lengthens the step instead. Nothing tries again after an error.
 #include <cstdint>
 #include <string>
 
+#include "faults/fault.hpp"
 #include "membership/facts.hpp"
 #include "model/transaction.hpp"
 
@@ -37,7 +41,12 @@ class NodePower {
   // Applies the timer power::kDrainCheckAt.
   void check_drain();
 
+  // Returns whether it is in a reboot, and has not yet tried to start its service.
+  bool is_booting() const;
+  void finish_boot();
+
  private:
+  faults::Effect meet_faults_of(const char* function);
   void set_service(membership::Service service, Millis due_ms = 0);
   void go_down(bool restarts, bool takes_time);
   Record row() const { return tx_.read(key_).value_or(Record{}); }

@@ -18,6 +18,7 @@
 #include "model/state/objects/object_names.hpp"
 #include "model/state/resources/dll_rows.hpp"
 #include "model/state/resources/real_rows.hpp"
+#include "model/state/resources/virtual_disks.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {
@@ -106,6 +107,16 @@ Status check_simulated(Transaction& tx, const FaultTarget& target, const Fault& 
   return {};
 }
 
+Status check_has_path(Transaction& tx, const FaultTarget& target, const Fault& fault) {
+  if (fault.step != faults::Step::Path) return {};
+  const std::string type =
+      fault.kind == Kind::Type
+          ? fault.name
+          : tx.read(keys::reg_resource(target.cluster_id, fault.id)).value_or(Record{}).text("Type");
+  if (same_name(type, kDiskType)) return {};
+  return cause::keep(Error::InvalidParameter, "Only a Physical Disk has a path to lose, and not a " + type + ".");
+}
+
 std::uint32_t take_number(Transaction& tx) {
   Record row = tx.read(std::string(keys::kLastFault)).value_or(Record{});
   row.set_number(kLastNumber, row.number(kLastNumber) + 1);
@@ -141,6 +152,7 @@ Result<std::uint32_t> add_fault(Context context, const FaultTarget& target, cons
     fault = asked;  // the body may run again, after the object has been renamed
     if (const Status resolved = resolve_names(tx, target, fault); !resolved) return resolved;
     if (const Status simulated = check_simulated(tx, target, fault); !simulated) return simulated;
+    if (const Status has_path = check_has_path(tx, target, fault); !has_path) return has_path;
     StoredFaults stored = is_of_create ? StoredFaults::of_create(tx, target.name) : StoredFaults(tx, target.cluster_id);
     std::vector<Fault> all = stored.all();
     if (all.size() >= kMostFaults)

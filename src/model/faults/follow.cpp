@@ -16,7 +16,7 @@ namespace {
 void follow_resource_faults(Transaction& tx, Context context, const std::string& cluster_id,
                             const std::vector<faults::Fault>& changed) {
   const auto needs_look = [](const faults::Fault& fault) {
-    return fault.step == faults::Step::Health || fault.step == faults::Step::Lock;
+    return fault.step == faults::Step::Health || fault.step == faults::Step::Lock || fault.step == faults::Step::Path;
   };
   if (std::none_of(changed.begin(), changed.end(), needs_look)) return;
   Hosting hosting(tx, context, cluster_id);

@@ -2,40 +2,20 @@
 
 #include "base/cause.hpp"
 #include "model/keys.hpp"
-#include "model/state/faults/fault_history.hpp"
 #include "model/state/faults/stored_faults.hpp"
 
 namespace clus::model {
 namespace {
 
-// Counts the call for the faults that wait for a later one.
-void count_early_call(StoredFaults& stored, const faults::FunctionCall& call) {
-  std::vector<faults::Fault> all = stored.all();
-  for (faults::Fault& fault : all) {
-    faults::Conditions conditions = faults::conditions_of(fault);
-    if (conditions.nth <= 1 || !faults::matches(fault, call)) continue;
-    --conditions.nth;
-    faults::set_conditions(fault, conditions);
-  }
-  if (all != stored.all()) stored.replace(std::move(all));
-}
-
 template <class Open>
 Result<faults::Effect> meet_in_scope(Context context, const std::string& scope, const faults::FunctionCall& call,
                                      const Open& open) {
-  const auto is_due = [&](const faults::Fault& fault) {
-    return faults::matches(fault, call) && faults::conditions_of(fault).nth <= 1;
-  };
   faults::Effect effect;
   const auto meet = [&](bool keeps_history) {
     return run(context, {scope}, [&](Transaction& tx) -> Status {
       StoredFaults stored = open(tx);
       const std::vector<faults::Fault> before = stored.all();
-      for (const faults::Fault& fault : before)
-        if (const std::string miss = faults::near_miss(fault, call); keeps_history && !miss.empty())
-          note_near_miss(tx, fault.number, miss);
-      effect = keeps_history ? stored.meet(is_due) : stored.meet_uncounted(is_due);
-      count_early_call(stored, call);
+      effect = stored.meet_call(call, keeps_history);
       if (stored.all() == before) tx.leave_durability_to_later();
       return {};
     });

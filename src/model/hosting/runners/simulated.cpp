@@ -89,6 +89,8 @@ class SimulatedRunner final : public Runner {
     if (faults_.all().empty()) return pledge.report ? pledge : Pledge{};
     if (pledge.report) return pledge;
     if (is_in_maintenance(job)) return {};
+    if (std::string why = why_no_path(job); !why.empty())
+      return pledge_after(0, job, refusal::kDiskNotConnected, std::move(why));
     if ((pledge.at_ms != 0 && pledge.at_ms <= job.now_ms) || takes_instant_check(job)) {
       if (Pledge failure = check(job); failure.report) return failure;
     }
@@ -141,8 +143,15 @@ class SimulatedRunner final : public Runner {
                                                                  : addresses_.outage(job.resource.id, job.node.number);
   }
 
+  std::string why_no_path(const Job& job) {
+    const Fault* const fault = faults::fault_of_path(faults_.all(), job.resource.id, job.node.name);
+    if (fault == nullptr || !same_name(job.resource.type, kDiskType)) return {};
+    return "Node " + job.node.name + " has no path to the disk. " + faults::origin_of({.fault = fault->number});
+  }
+
   std::string why_no_disk(const Job& job) {
     if (!same_name(job.resource.type, kDiskType)) return {};
+    if (std::string why = why_no_path(job); !why.empty()) return why;
     return why_disk_is_missing(tx_, cluster_id_, job.resource.id, job.node.name);
   }
 

@@ -41,6 +41,18 @@ void put_faulty_functions(Record& cluster, const std::vector<faults::Fault>& all
     cluster.set_list(kFaultyFunctions, names);
 }
 
+// Counts the call for the faults that wait for a later one.
+void count_early_call(StoredFaults& stored, const faults::FunctionCall& call) {
+  std::vector<faults::Fault> all = stored.all();
+  for (faults::Fault& fault : all) {
+    faults::Conditions conditions = faults::conditions_of(fault);
+    if (conditions.nth <= 1 || !faults::matches(fault, call)) continue;
+    --conditions.nth;
+    faults::set_conditions(fault, conditions);
+  }
+  if (all != stored.all()) stored.replace(std::move(all));
+}
+
 }  // namespace
 
 Record record_of_fault(const faults::Fault& fault) {
@@ -139,6 +151,18 @@ faults::Effect StoredFaults::meet(const faults::Applies& applies) {
 faults::Effect StoredFaults::meet_uncounted(const faults::Applies& applies) {
   const faults::Effect effect = faults::effect_of(loaded(), applies);
   if (faults::use_up(loaded(), applies)) save();
+  return effect;
+}
+
+faults::Effect StoredFaults::meet_call(const faults::FunctionCall& call, bool keeps_history) {
+  const auto is_due = [&](const faults::Fault& fault) {
+    return faults::matches(fault, call) && faults::conditions_of(fault).nth <= 1;
+  };
+  for (const faults::Fault& fault : loaded())
+    if (const std::string miss = faults::near_miss(fault, call); keeps_history && !miss.empty())
+      note_near_miss(tx_, fault.number, miss);
+  const faults::Effect effect = keeps_history ? meet(is_due) : meet_uncounted(is_due);
+  count_early_call(*this, call);
   return effect;
 }
 

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "faults/conditions.hpp"
 #include "faults/fault.hpp"
 #include "model/transaction.hpp"
 
@@ -40,6 +41,9 @@ class StoredFaults {
   // Returns what the faults do that apply, uses them up, and counts their hits.
   faults::Effect meet(const faults::Applies& applies);
   faults::Effect meet_uncounted(const faults::Applies& applies);
+
+  // The same for a call of a function, which also counts for the faults that wait for a later call.
+  faults::Effect meet_call(const faults::FunctionCall& call, bool keeps_history = true);
 
   // Removes those that apply, and returns them.
   std::vector<faults::Fault> remove(const faults::Applies& applies);

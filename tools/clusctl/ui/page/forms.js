@@ -111,6 +111,7 @@ function optionsOfFault({subject, effect, '--at': at}) {
   if (subject === '--network') return [subject, '--node'];
   const step = subject === '--call' ? ['--phase'] : subject === '--function' ? [] : ['--at'];
   if (step[0] === '--at' && at === 'lock') return [subject, ...step];
+  if (step[0] === '--at' && at === 'path') return [subject, ...step, '--node'];
   if (step[0] === '--at' && at === 'migrate') return [subject, ...step, '--error', '--times', '--node'];
   const how = effect === 'fail' ? ['--error', '--delay'] : effect === 'slow' ? ['--delay'] : [];
   const conditions = subject === '--function' ? ['--program', '--object', '--code', '--nth', '--exact'] : [];

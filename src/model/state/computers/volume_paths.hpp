@@ -1,0 +1,19 @@
+#pragma once
+// Which nodes reach a Cluster Shared Volume only through its owner. Windows calls that block redirection.
+//
+// A node lacks the path while a fault cuts it, or while the `disks` of its computer omit the disk. Nothing is stored.
+#include <string>
+#include <vector>
+
+#include "model/transaction.hpp"
+
+namespace clus::model {
+
+struct VolumePaths {
+  std::string id, name;                // of the resource
+  std::vector<std::string> lost_on{};  // names of nodes that are up
+};
+
+std::vector<VolumePaths> read_volume_paths(Transaction& tx, const std::string& cluster_id);
+
+}  // namespace clus::model
