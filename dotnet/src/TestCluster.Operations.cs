@@ -38,6 +38,13 @@ public partial class TestCluster
     /// <summary>Returns the state of a node, group, resource, network or interface.</summary>
     public string State(string kind, string name) => Show(kind, name, "state");
 
+    /// <summary>Returns a common property of such an object, of a "type", or of the "cluster", for which the name is ignored.</summary>
+    /// <remarks>A number is in decimal, and the strings of a list are on separate lines.</remarks>
+    public string Property(string kind, string name, string property) => ReadProperty(kind, name, property);
+
+    /// <summary>The same for a private property.</summary>
+    public string PrivateProperty(string kind, string name, string property) => ReadProperty(kind, name, property, "--private");
+
     /// <summary>Waits until such an object has a state, as "clusctl wait" does. The default is Online or Up.</summary>
     public void Wait(string kind, string name, string? state = null, WaitOptions? options = null) =>
         Run(["wait", kind, .. (options ?? new()).Arguments(), "--", name, .. IfAny(state)]);
@@ -113,6 +120,17 @@ public partial class TestCluster
     public IReadOnlyList<RecordedCall> Calls(string? function = null, long since = 0) =>
         Send("calls list", ("function", string.IsNullOrEmpty(function) ? null : function), ("since", since))
             .Elements().Select(each => new RecordedCall(each)).ToList();
+
+    /// <summary>Returns those of <see cref="Calls"/> that changed something.</summary>
+    public IReadOnlyList<RecordedCall> Changes(long since = 0) =>
+        Send("calls list", ("changes", true), ("since", since)).Elements().Select(each => new RecordedCall(each)).ToList();
+
+    private string ReadProperty(string kind, string name, string property, params string[] switches)
+    {
+        string[] names = kind == "cluster" ? [property] : [name, property];
+        var value = Json.Read(Run(["--json", kind, "get", .. switches, "--", .. names])).Elements().Single();
+        return value.HasElements ? string.Join("\n", value.Elements().Select(each => each.Value)) : value.Value;
+    }
 
     private void AdvanceBy(object duration) => Send("clock advance", ("ms", Milliseconds(duration)));
 

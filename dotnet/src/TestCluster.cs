@@ -21,7 +21,8 @@ public partial class TestCluster : IDisposable
     private readonly FailureWatch failure = new();
     private Turn? turn;
     private TestSession? session;
-    private bool hasAgents, isMarkedFailed;
+    private bool hasAgents, isMarkedFailed, follows;
+    private string givenName;
     private string? lastLog;
     private int disposed;
 
@@ -35,7 +36,7 @@ public partial class TestCluster : IDisposable
     public TestCluster(TestClusterOptions options)
     {
         this.options = options;
-        Name = options.Name ?? (options.File is null ? "C1" : "");
+        givenName = options.Name ?? (options.File is null ? "C1" : "");
         _ = NativeFiles.FindClusctl(); // Without the package's files, a call could reach the clusapi.dll of Windows.
         Enter(Create);
     }
@@ -43,8 +44,21 @@ public partial class TestCluster : IDisposable
     /// <summary>Lets the next test end a cluster that nobody can dispose, as after a constructor has thrown.</summary>
     ~TestCluster() => turn?.Abandon(Discard);
 
-    /// <summary>The name of the cluster.</summary>
-    public string Name { get; private set; }
+    /// <summary>The name of the cluster. Without nodes and a name in the options, it is the one that the program creates.</summary>
+    public string Name
+    {
+        get
+        {
+            try
+            {
+                return follows && session is { } open ? Json.Read(open.Request(givenName, "test follow", "")).Member("name")! : givenName;
+            }
+            catch (Win32Exception)
+            {
+                return givenName; // The library is 0.4.0, or the request that needs the name tells why.
+            }
+        }
+    }
 
     /// <summary>The state folder. It also holds cluster.log.</summary>
     public string Folder { get; } = Path.Combine(Path.GetTempPath(), "clusapi-" + Guid.NewGuid().ToString("N"));
@@ -128,6 +142,7 @@ public partial class TestCluster : IDisposable
             if (options.Config != null) Configure(Json.ObjectText(options.Config));
             session = new TestSession();
             create?.Invoke();
+            if (create != null && options.Name is null && !Send("cluster list").HasElements) (givenName, follows) = ("C1", true);
             PrepareChildren();
             CallPlaces.FollowStack(true);
 
@@ -135,7 +150,7 @@ public partial class TestCluster : IDisposable
             bool IsOwn(string? name) => create != null || Name.Split('.')[0].Equals(name, StringComparison.OrdinalIgnoreCase);
             if (!Send("cluster list").Elements().Any(each => IsOwn(each.Member("name")))) return;
             var opened = Send("test open");
-            (Name, Handle) = (opened.Member("name")!, new IntPtr((long)opened.Element("handle")));
+            (givenName, Handle) = (follows ? givenName : opened.Member("name")!, new IntPtr((long)opened.Element("handle")));
         }
         catch
         {
@@ -152,8 +167,8 @@ public partial class TestCluster : IDisposable
         {
             CallPlaces.FollowStack(false);
             using var ending = session;
-            advisories?.AddRange(Json.Read(ending?.Request(Name, "warning list", "") ?? "{}").Elements("advisories").Elements().Select(each => each.Member("text")!));
-            var found = Json.Read(ending?.Request(Name, "test end", "") ?? "[]").Elements().Select(each => each.Value);
+            advisories?.AddRange(Json.Read(ending?.Request(givenName, "warning list", "") ?? "{}").Elements("advisories").Elements().Select(each => each.Member("text")!));
+            var found = Json.Read(ending?.Request(givenName, "test end", "") ?? "[]").Elements().Select(each => each.Value);
             return [.. found, .. NativeEnvironment.Update().Select(name => $"{name} changed during the test, which the library did not see.")];
         }
         finally

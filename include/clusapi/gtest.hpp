@@ -25,6 +25,7 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <random>
+#include <set>
 #include <sstream>
 #include <stdexcept>
 #include <string>
@@ -40,7 +41,7 @@ namespace clusapi {
 
 // A setting without a value keeps that of its environment variable.
 struct ClusterOptions {
-  std::string name;                               // default: that of the file, or C1
+  std::string name;                               // default: that of the file, or C1; without nodes, the program's
   std::optional<std::vector<std::string>> nodes;  // default: N1, N2 and N3. An empty list creates no cluster
   std::vector<std::string> addresses;             // such as 10.0.0.10/24
   std::string file;                               // a cluster file, instead of nodes and addresses
@@ -166,21 +167,29 @@ class TestState {
   explicit TestState(const ClusterOptions& options) : options_(options) {}
 
   HCLUSTER Handle() const { return handle_; }
-  const std::string& Name() const { return name_; }
   const Path& Folder() const { return folder_; }
   const Words& Warnings() const { return warnings_; }
 
-  Json Request(const char* operation, const Json& arguments = Json::object()) {
-    RequireBegun();
+  const std::string& Name() const {
     const std::lock_guard<std::mutex> lock(requesting_);
     const char* reply = nullptr;
-    Check(ClusapiTestRequest(session_, name_.c_str(), operation, arguments.dump().c_str(), &reply));
+    if (!follows_ || ClusapiTestRequest(session_, name_.c_str(), "test follow", nullptr, &reply) != ERROR_SUCCESS)
+      return name_;
+    return *followed_names_.insert(Json::parse(reply).value("name", "")).first;
+  }
+
+  Json Request(const char* operation, const Json& arguments = Json::object()) {
+    RequireBegun();
+    const std::string& name = Name();
+    const std::lock_guard<std::mutex> lock(requesting_);
+    const char* reply = nullptr;
+    Check(ClusapiTestRequest(session_, name.c_str(), operation, arguments.dump().c_str(), &reply));
     return Json::parse(reply);
   }
 
   std::string Ctl(const Words& words) {
     RequireBegun();
-    std::string line = Quoted(CLUSAPI_CLUSCTL) + (name_.empty() ? "" : " --cluster " + Quoted(name_));
+    std::string line = Quoted(CLUSAPI_CLUSCTL) + (name_.empty() ? "" : " --cluster " + Quoted(Name()));
     for (const std::string& word : words) line += ' ' + Quoted(word);
     const Path messages = folder_ / ("clusctl-" + std::to_string(++commands_) + ".jsonl");
     try {
@@ -203,6 +212,26 @@ class TestState {
     return stored.is_null() ? Json::parse(Ctl({"--json", kind, "show", "--", name})) : stored;
   }
 
+  std::vector<RecordedCall> Calls(const std::string& function, std::uint64_t since, bool only_changes) {
+    std::vector<RecordedCall> calls;
+    for (Json& each : Request(
+             "calls list",
+             {{"function", function.empty() ? Json() : Json(function)}, {"since", since}, {"changes", only_changes}}))
+      calls.push_back({each["function"].get<std::string>(), each["arguments"], each["result"], each["outputs"],
+                       each.contains("error") ? each["error"]["value"].get<DWORD>() : 0, each["process"].get<DWORD>(),
+                       each.value("computer", ""), each.value("time", "")});
+    return calls;
+  }
+
+  Json Property(const std::string& kind, const std::string& name, const std::string& property, bool is_private) {
+    Words words{"--json", kind, "get"};
+    if (is_private) words.emplace_back("--private");
+    words.emplace_back("--");
+    if (kind != "cluster") words.push_back(name);
+    words.push_back(property);
+    return Json::parse(Ctl(words)).front();
+  }
+
   Json OnComputer(const std::string& verb, const std::string& name, Json arguments = {}) {
     arguments["name"] = name;
     return Request(("computer " + verb).c_str(), arguments);
@@ -217,6 +246,7 @@ class TestState {
       throw std::runtime_error("A process has one ClusterTest at a time, and another one is still set up.");
     variables_.emplace();
     warnings_.clear();
+    follows_ = false;
     name_ = options_.name.empty() && options_.file.empty() ? "C1" : options_.name;
     used_options_ = OptionsAsJson();
     SetVariables(temporary);
@@ -231,7 +261,12 @@ class TestState {
     if (!options_.file.empty()) create.insert(create.end(), {"--", options_.file});
     if (!nodes.empty() || !options_.file.empty()) Ctl(create);
     PrepareChildren();
-    if (Request("cluster list").empty()) return;
+    if (Request("cluster list").empty()) {
+      follows_ = options_.name.empty();
+      if (follows_) name_ = "C1";
+      Name();
+      return;
+    }
     const Json opened = Request("test open");
     name_ = opened.at("name").get<std::string>();
     handle_ = reinterpret_cast<HCLUSTER>(opened.at("handle").get<std::uintptr_t>());
@@ -354,11 +389,20 @@ class TestState {
   std::filesystem::path folder_;
   std::optional<Variables> variables_;
   Json used_options_;
-  std::mutex requesting_;
+  bool follows_ = false;
+  mutable std::set<std::string> followed_names_;  // Name() returns references
+  mutable std::mutex requesting_;
   std::atomic<unsigned> commands_{0};
   HCLUSTEST session_ = nullptr;
   HCLUSTER handle_ = nullptr;
   Words warnings_;
+};
+
+struct FixtureAccess {
+  template <class Fixture>
+  static TestState& StateOf(Fixture& test) {
+    return test.cluster_test_state_;
+  }
 };
 
 }  // namespace detail
@@ -432,13 +476,7 @@ class BasicClusterTest : public ::testing::Test {
 
   // Returns the calls of all processes since a mark. The name of a function includes its Ex forms.
   std::vector<RecordedCall> Calls(const std::string& function = "", std::uint64_t since = 0) {
-    std::vector<RecordedCall> calls;
-    for (Json& each :
-         Request("calls list", {{"function", function.empty() ? Json() : Json(function)}, {"since", since}}))
-      calls.push_back({each["function"].get<std::string>(), each["arguments"], each["result"], each["outputs"],
-                       each.contains("error") ? each["error"]["value"].get<DWORD>() : 0, each["process"].get<DWORD>(),
-                       each.value("computer", ""), each.value("time", "")});
-    return calls;
+    return cluster_test_state_.Calls(function, since, false);
   }
   std::uint64_t Mark() { return Request("calls mark").at("mark"); }
 
@@ -453,6 +491,7 @@ class BasicClusterTest : public ::testing::Test {
 
  private:
   friend class ClusterTest;
+  friend struct detail::FixtureAccess;
   detail::TestState cluster_test_state_{options};
 };
 
@@ -518,6 +557,25 @@ class ClusterTest : public BasicClusterTest {
     }
   }
 };
+
+// These are not members, which would hide functions of yours. In a test, pass `*this`.
+
+// Returns a common property of a "node", "group", "resource", "type", "network" or "interface". For the "cluster",
+// `name` is ignored.
+inline nlohmann::json Property(BasicClusterTest& test, const std::string& kind, const std::string& name,
+                               const std::string& property) {
+  return detail::FixtureAccess::StateOf(test).Property(kind, name, property, false);
+}
+
+inline nlohmann::json PrivateProperty(BasicClusterTest& test, const std::string& kind, const std::string& name,
+                                      const std::string& property) {
+  return detail::FixtureAccess::StateOf(test).Property(kind, name, property, true);
+}
+
+// Returns those of Calls() that changed something.
+inline std::vector<RecordedCall> Changes(BasicClusterTest& test, std::uint64_t since = 0) {
+  return detail::FixtureAccess::StateOf(test).Calls("", since, true);
+}
 
 }  // namespace clusapi
 

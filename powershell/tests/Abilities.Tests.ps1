@@ -122,6 +122,26 @@ Describe 'The fixture' {
         (Get-ClusterSharedVolumeState -Node N2).BlockRedirectedIOReason | Should -Be NoDiskConnectivity
     }
 
+    It 'follows the cluster of an installer' {
+        $cluster = New-VirtualClusterFixture -Node @() -Instant
+        $null = Add-VirtualClusterFault -Call Create -Phase FormingCluster -Times 1
+        { New-Cluster SHOP -Node A -StaticAddress 10.0.0.50 -ErrorAction Stop } | Should -Throw
+        $null = New-Cluster SHOP -Node A -StaticAddress 10.0.0.50
+        $cluster.Name, $cluster.NodeState('A') | Should -Be SHOP, Up
+    }
+
+    It 'reads a property' {
+        $cluster = New-VirtualClusterFixture
+        $null = $cluster.Run('node', 'set', 'N1', '--private', 'Rack=top')
+        $cluster.PrivateProperty('node', 'N1', 'Rack'), $cluster.Property('cluster', '', 'DynamicQuorumEnabled') | Should -Be top, 1
+    }
+
+    It 'lists the changes' {
+        $cluster = New-VirtualClusterFixture -ComputerName N1
+        (Get-ClusterNode N2).Description = 'patched'
+        $cluster.Changes().Function | Should -Be ClusterNodeControl
+    }
+
     It 'refuses a duration without a unit' {
         $cluster = New-VirtualClusterFixture -Strict
         foreach ($bare in 3600, 3600000L, 1.5, '3600') {

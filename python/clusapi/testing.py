@@ -9,6 +9,7 @@ It uses the library's test interface, and the program clusctl for what takes tha
 """
 from __future__ import annotations
 
+import contextlib
 import ctypes
 import dataclasses
 import datetime
@@ -32,7 +33,7 @@ from ._turn import Turn
 Path = Union[str, "os.PathLike[str]"]
 Names = Union[str, Sequence[str]]
 
-_TEST_VERSION = 3  # the least CLUSAPI_TEST_VERSION that has all that we use
+_TEST_VERSION = 3  # of library 0.4.0, which lacks only changes() and the following of a cluster
 _DEFAULT_NODES = ("N1", "N2", "N3")
 _LASTING = ("connect ", "dll host", "agent start")  # operations that need their session until the test ends
 _SHOWN_LINES = 40
@@ -191,7 +192,8 @@ class Cluster:
     nodes, addresses  those of the cluster; without nodes there is no cluster yet, and `handle` is null
     file              a cluster file, in place of nodes and addresses
     computers         descriptions by name, as in a cluster file; they exist before the cluster is created
-    name              of the cluster; the default is that of the file, or C1
+    name              of the cluster; the default is that of the file, or C1. Without nodes and a name, the
+                      fixture follows the cluster that the program creates
     instant           nothing takes time, so nothing is pending
     strict            whether calls fail as on Windows instead of warning; the default is that of the environment
     release           of Windows Server, such as 2019
@@ -216,14 +218,16 @@ class Cluster:
             self._warn(["addresses have no effect without nodes"])
         self.api = load()
         self.handle = HCLUSTER()
-        self.name = name or ("" if file else "C1")
+        self._name: str = name or ("" if file else "C1")
+        self._follows: bool = False
         self._clusctl = _find_clusctl(self.api)
         self._is_temporary = folder is None
         temporary = pathlib.Path(tempfile.gettempdir(), "clusapi-" + os.urandom(8).hex())
         self.folder = pathlib.Path(folder or temporary).expanduser().resolve()
         self._environment: Dict[str, Optional[str]] = {}
         self._session, self._keeps_session, self._requesting = HANDLE(), False, threading.RLock()
-        self._is_open, self._has_begun = True, False
+        self._is_open: bool = True
+        self._has_begun = False
         self._turn = Turn(self._discard)
         try:
             self.folder.mkdir(mode=0o700, parents=True, exist_ok=not self._is_temporary)
@@ -239,12 +243,26 @@ class Cluster:
             if (file or nodes) and self.request("cluster list"):  # a file may have only computers
                 opened = self.request("test open")
                 self.name, self.handle = opened["name"], HCLUSTER(opened["handle"])
+            elif not name:
+                self._name, self._follows = "C1", True
             children = self.request("test environment", {"clusctl": self._clusctl})
             self._set_variables({each["name"]: each["value"] or None for each in children["variables"]})
             self._warn(children["warnings"])
         except BaseException:
             self._discard()
             raise
+
+    @property
+    def name(self) -> str:
+        """The name of the cluster that the methods act on."""
+        if self._follows and self._is_open:
+            with contextlib.suppress(ClusterError, ValueError):  # the request that needs the name tells why
+                self._name = self._request("C1", "test follow", None)["name"]
+        return self._name
+
+    @name.setter
+    def name(self, name: str) -> None:
+        self._name, self._follows = name, False
 
     def __del__(self) -> None:
         if hasattr(self, "_turn"):
@@ -376,8 +394,11 @@ class Cluster:
         """
         if not self._is_open:
             raise RuntimeError("the Cluster is closed")
+        return self._request(self.name, operation, arguments)
+
+    def _request(self, cluster: str, operation: str, arguments: Optional[Mapping[str, Any]]) -> Any:
         reply = ctypes.c_char_p()
-        texts = [text.encode() for text in (self.name, operation, json.dumps(dict(arguments or {})))]
+        texts = [text.encode() for text in (cluster, operation, json.dumps(dict(arguments or {})))]
         with self._requesting:
             session = self._session
             try:
@@ -425,6 +446,12 @@ class Cluster:
         """Returns the state of a node, group, resource, network or interface, such as "Online"."""
         return str(self._show(kind, name)["state"])
 
+    def get_property(self, kind: str, name: str, property_name: str, *, private: bool = False) -> Any:
+        """Returns a property of such an object, of a "type", or of the "cluster", for which `name` is ignored."""
+        names = [property_name] if kind == "cluster" else [name, property_name]
+        value, = self.json(kind, "get", *_options(private=private), "--", *names).values()
+        return value
+
     def wait(self, kind: str, name: str, state: Optional[str] = None, *, on: Names = (), not_on: Names = (),
              appear: bool = False, timeout_ms: Optional[int] = None) -> None:
         """Waits until such an object has a state, as `clusctl wait` does. The default is Online or Up."""
@@ -465,10 +492,17 @@ class Cluster:
 
     def calls(self, function: Optional[str] = None, *, since: int = 0) -> List[Call]:
         """Returns the calls of all processes since a mark. The name of a function includes its Ex forms."""
+        return self._calls(function=function, since=since)
+
+    def changes(self, *, since: int = 0) -> List[Call]:
+        """Returns those of calls() that changed something."""
+        return self._calls(changes=True, since=since)
+
+    def _calls(self, **selection: Any) -> List[Call]:
         return [Call(each["function"], each["arguments"], each["result"], each.get("error", {}).get("value", 0),
                      each.get("outputs", {}), each["process"], each.get("computer", ""),
                      datetime.datetime.fromisoformat(each["time"].replace("Z", "+00:00")))
-                for each in self.request("calls list", {"function": function, "since": since})]
+                for each in self.request("calls list", selection)]
 
     # ---- computers ---------------------------------------------------------------------------------------------------
 

@@ -12,6 +12,7 @@
 #include "engine/engine.hpp"
 #include "engine/program_names.hpp"
 #include "engine/thread_bypass.hpp"
+#include "model/faults/followed_name.hpp"
 #include "model/faults/function_faults.hpp"
 
 namespace clus::engine {
@@ -84,6 +85,7 @@ Status Engine::meet_faults(const model::ClusterView& view, const ExportCall* cal
 }
 
 Status Engine::meet_faults_of_create(const std::string& cluster_name, const ExportCall* call) {
+  if (const Status followed = model::follow_creation(model(), cluster_name); !followed) return followed;
   const std::string played = played_computers().of_this_thread().value_or("");
   auto facts = call ? facts_of_call(*call, played.empty() ? own_name() : played) : std::nullopt;
   if (!facts) return {};

@@ -3,7 +3,9 @@
 #include "base/cause.hpp"
 #include "engine/faulty_functions.hpp"
 #include "faults/words.hpp"
+#include "model/faults/followed_name.hpp"
 #include "model/names.hpp"
+#include "model/state/cluster.hpp"
 #include "setup/phases.hpp"
 
 namespace clus::engine {
@@ -12,6 +14,11 @@ namespace {
 // What is due by now has happened before faults come or go, also in a cluster without quorum.
 Result<model::FaultTarget> find_target(Engine& engine, const std::string& cluster, bool must_exist) {
   const auto id = engine.find(cluster);
+  if (id.error() == Error::EndpointNotRegistered && !must_exist) {
+    const auto followed = model::followed_name(engine.model());
+    if (followed && !followed->empty() && !model::find_cluster(engine.model(), *followed))
+      return model::FaultTarget{{}, *followed};
+  }
   std::string why_no_name;
   const bool may_be_created = id.error() == Error::RpcServerUnavailable && model::check_name(cluster, why_no_name);
   if (!id && (must_exist || !may_be_created)) return id.error();
@@ -47,7 +54,8 @@ Result<std::uint32_t> add_fault(Engine& engine, const std::string& cluster, cons
     return cause::keep(Error::InvalidParameter, why);
   return on_target(engine, cluster, faults::is_state(fault),
                    [&](model::Context context, const auto& target) -> Result<std::uint32_t> {
-                     if (faults::is_of_create(fault) && model::name_key(cluster) != model::name_key(target.name))
+                     if (faults::is_of_create(fault) && !target.cluster_id.empty() &&
+                         model::name_key(cluster) != model::name_key(target.name))
                        return cause::keep(
                            Error::InvalidParameter,
                            "Creation faults are stored by cluster name. Specify the name with --cluster.");

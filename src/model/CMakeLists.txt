@@ -77,7 +77,7 @@ clus_model_room(hosting
           migration.cpp site_witness.cpp wishes.cpp ${runner_sources} maintenance.cpp probe_verdict.cpp track_record.cpp
   USES clus_model_state)
 clus_model_room(faults
-  SOURCES faults.cpp follow.cpp function_faults.cpp
+  SOURCES faults.cpp follow.cpp followed_name.cpp function_faults.cpp
   USES clus_model_hosting)
 clus_model_room(groups
   SOURCES affinity.cpp drain.cpp explanations.cpp group_dependencies.cpp group_sets.cpp groups.cpp owners.cpp

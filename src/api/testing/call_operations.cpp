@@ -1,9 +1,13 @@
 // Operations that record and list the calls of the programs under test.
+#include <algorithm>
+
 #include "api/testing/operation.hpp"
 #include "api/trace/call_log.hpp"
 #include "api/trace/watch.hpp"
+#include "clusapi.h"
 #include "engine/faulty_functions.hpp"
 #include "faults/conditions.hpp"
+#include "faults/words.hpp"
 
 namespace clus::api::testing {
 namespace {
@@ -14,6 +18,19 @@ Result<Json> mark_calls(const TestRequest& request) {
   if (!mark) return mark.error();
   trace::read_settings_again();
   return Json::object({{"mark", *mark}});
+}
+
+// A call whose reply was lost has taken effect.
+bool has_made_change(const Json& call) {
+  faults::FunctionCall facts{call.value("function", "")};
+  const Json& arguments = call.at("arguments");
+  if (arguments.contains("dwControlCode")) facts.code = arguments.at("dwControlCode").value("value", 0U);
+  if (faults::only_reads(facts)) return false;
+  if (arguments.contains("bCommit") && (arguments.at("bCommit") == false || arguments.at("bCommit") == 0)) return false;
+  const std::uint32_t error = call.contains("error") ? call.at("error").value("value", 0U) : 0;
+  constexpr std::uint32_t kWithEffect[] = {ERROR_SUCCESS, ERROR_IO_PENDING, ERROR_RESOURCE_PROPERTIES_STORED,
+                                           ERROR_CLUSTER_EVICT_WITHOUT_CLEANUP, faults::kLostReplyCode};
+  return std::ranges::count(kWithEffect, error) != 0;
 }
 
 Result<Json> list_calls(const TestRequest& request) {
@@ -27,7 +44,7 @@ Result<Json> list_calls(const TestRequest& request) {
     const std::string function = call.at("function");
     const bool is_wanted = request.includes_later_forms() ? faults::includes_function(wanted, function)
                                                           : wanted == function || wanted == faults::family_of(function);
-    if (wanted.empty() || is_wanted) calls.add(call);
+    if ((wanted.empty() || is_wanted) && (!request.flag("changes") || has_made_change(call))) calls.add(call);
   });
   if (!read) return read.error();
   return std::move(calls).finish();
@@ -38,7 +55,7 @@ Result<Json> list_calls(const TestRequest& request) {
 Operations call_operations() {
   using Type = Parameter::Type;
   return {{"calls mark", {}, mark_calls},
-          {"calls list", {{"since", Type::Revision}, {"function", Type::Text}}, list_calls}};
+          {"calls list", {{"since", Type::Revision}, {"function", Type::Text}, {"changes", Type::Flag}}, list_calls}};
 }
 
 }  // namespace clus::api::testing

@@ -8,6 +8,8 @@
 #include "api/trace/seen_handles.hpp"
 #include "base/text.hpp"
 #include "config/caller.hpp"
+#include "model/faults/followed_name.hpp"
+#include "model/names.hpp"
 #include "model/snapshot.hpp"
 
 namespace clus::api::testing {
@@ -41,6 +43,15 @@ Result<Json> open_cluster_of_test(const TestRequest& request) {
   fixture.cluster = *handle;
   for (const char* name : kVariablesReadOnce) fixture.variables[name] = config::variable_called(name);
   return Json::object({{"handle", reinterpret_cast<std::uintptr_t>(*handle)}, {"name", (*view)->name}});
+}
+
+Result<Json> follow_cluster_of_test(const TestRequest& request) {
+  if (const Status allowed = request.refuse_on_site("serve a fixture"); !allowed) return allowed.error();
+  if (std::string why; !model::check_name(request.cluster, why))
+    return refuse_argument(quoted_name(request.cluster) + " is not a cluster name: " + why + ".");
+  const auto name = model::follow_cluster(request.engine().model(), request.cluster);
+  if (!name) return name.error();
+  return Json::object({{"name", *name}});
 }
 
 // A program may end while its last operation is pending, so that gets its time first.
@@ -142,6 +153,7 @@ Status begin_test(const Json&) {
 Operations fixture_operations() {
   using Type = Parameter::Type;
   return {{"test open", {}, open_cluster_of_test},
+          {"test follow", {}, follow_cluster_of_test},
           {"test snapshot", {}, take_snapshot},
           {"test state", {{"kind", Type::Text, true}, {"name", Type::Text, true}}, show_object_without_quorum},
           {"test end", {}, end_test}};
