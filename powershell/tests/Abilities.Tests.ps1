@@ -142,6 +142,16 @@ Describe 'The fixture' {
         $cluster.Changes().Function | Should -Be ClusterNodeControl
     }
 
+    It 'runs on a workstation' {
+        $null = New-VirtualClusterFixture -ComputerName ADMIN -Computers @{ ADMIN = @{} }
+        { Get-ClusterNode -ErrorAction Stop } | Should -Throw
+        (Get-ClusterNode -Cluster C1).Count | Should -Be 3
+        Remove-VirtualClusterFixture 3>&1 | Should -BeNullOrEmpty
+        $null = New-VirtualClusterFixture -ComputerName ADMIN -Strict -FailOnWarnings
+        (Get-ClusterNode).Count | Should -Be 3
+        "$(Remove-VirtualClusterFixture 3>&1)" | Should -BeLike '*without -Cluster: Get-ClusterNode used C1*'
+    }
+
     It 'refuses a duration without a unit' {
         $cluster = New-VirtualClusterFixture -Strict
         foreach ($bare in 3600, 3600000L, 1.5, '3600') {

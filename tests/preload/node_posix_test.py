@@ -62,6 +62,7 @@ class Name(unittest.TestCase):
 
     def test_unknown_one_is_a_new_computer_for_run_and_an_error_for_exec(self):
         self.assertIn("N4 is not a node", run("--as=N4", "true").stderr)
+        self.assertNotIn("ADMIN", run("--as=ADMIN", "true").stderr)
         self.assertIn("no simulated computer named N4", run(CLUSCTL, "exec", "--as=N4", "true", status=1).stderr)
 
     def test_wrong_usage(self):

@@ -1,9 +1,11 @@
 #include "run_as.hpp"
 
+#include <algorithm>
 #include <chrono>
 
 #include "caller.hpp"
 #include "config/caller.hpp"
+#include "config/nearest.hpp"
 #include "error_file.hpp"
 #include "gap_report.hpp"
 #include "launch/agent.hpp"
@@ -26,6 +28,16 @@ class HostChangeWatch {
   const std::string folder_ = clus::config::variable_called("CLUSAPI_STATE_DIR");
   bool is_over_;  // the streams of an agent or a session belong to its program
 };
+
+// A name far from all others, such as ADMIN, is meant for a workstation.
+bool seems_mistyped(const std::string& name, const Json& computers) {
+  const std::string key = clus::model::name_key(name);
+  const std::size_t most_edits = key.size() > 4 ? 2 : 1;
+  return std::any_of(computers.begin(), computers.end(), [&](const Json& each) {
+    const std::string other = clus::model::name_key(each.value("name", ""));
+    return clus::config::edit_distance(key, other, clus::config::Swap::OneEdit) <= most_edits;
+  });
+}
 
 int exec_on_computer(const Call& call) {
   if (!call.has("--as")) throw WrongUsage{"--as NODE is required", call.command->words};
@@ -51,12 +63,12 @@ CommandComputer::CommandComputer(const Call& call) : call_(call) {
   const Session& session = session_.emplace();
   Json status = session.request("computer status", {}, {{"name", given}});
   if (status.at("known") == false) {
-    const bool has_others = !session.request("computer list").empty();
+    const bool is_suspect = seems_mistyped(given, session.request("computer list"));
     if (call.command->run == exec_on_computer)
       throw Failure{kFailed, "There is no simulated computer named " + given + ".",
                     R"(See "clusctl computer list", or describe it with "clusctl computer set".)"};
     session.request("computer set", {}, {{"name", given}});
-    if (has_others) warn(given + " is not a node. The command runs on a new computer of that name.");
+    if (is_suspect) warn(given + " is not a node. The command runs on a new computer of that name.");
     status = session.request("computer status", {}, {{"name", given}});
   }
   name_ = status.at("name").get<std::string>();

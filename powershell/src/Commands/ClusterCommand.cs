@@ -69,6 +69,7 @@ public abstract partial class ClusterCommand : PSCmdlet, IDisposable
         {
             connections[name ?? string.Empty] = connection = WorksFromAnywhere ? Connection.OpenFromAnywhere(name) : Connection.Open(name);
             connection.Report = Fail;
+            if (Computer.IsMeantBy(name) && !CommandName.Contains("-VirtualCluster")) Workstation.AdviseOfFallback(CommandName, connection.Cluster.Label);
         }
 
         return connection;
