@@ -51,10 +51,11 @@ bool only_counts_up(const ChangedRecord& record) {
 
 // A line that changes much counts as one that is missing and one that is added.
 bool has_replaced_alarm(const OutputChange& change) {
-  std::vector<OutputValue> gone;
-  for (const OutputRecord& each : change.missing) gone.insert(gone.end(), each.values.begin(), each.values.end());
+  std::set<std::string> gone;
+  for (const OutputRecord& each : change.missing) gone.merge(names_of_alarms(each.values));
   return std::ranges::any_of(change.added, [&](const auto& each) { return replaces_alarm(gone, each.values); }) ||
-         std::ranges::any_of(change.changed, [](const auto& each) { return replaces_alarm(each.gone, each.come); });
+         std::ranges::any_of(change.changed,
+                             [](const auto& each) { return replaces_alarm(names_of_alarms(each.gone), each.come); });
 }
 
 class Comparison {
@@ -162,10 +163,11 @@ class Comparison {
   }
 
   OutputChange change_of(Lines Observation::*stream) const {
+    if (trial_.seen.*stream == usual_.seen.*stream) return {};
     std::vector<OutputRecords> usual;
     usual.reserve(undisturbed_.size());
     for (const Trial& each : undisturbed_) usual.push_back(records_in(each.seen.*stream, criteria_.now_s));
-    return compare_output(records_in(trial_.seen.*stream, criteria_.now_s), usual);
+    return compare_output(records_in(trial_.seen.*stream, criteria_.now_s), std::move(usual));
   }
 
   void note_output(const OutputChange& change) {

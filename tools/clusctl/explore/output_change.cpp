@@ -1,6 +1,7 @@
 #include "explore/output_change.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <list>
 #include <map>
 #include <optional>
@@ -55,6 +56,7 @@ std::vector<OutputValue> values_not_in(const OutputRecord& other, const OutputRe
 
 // Returns 0 for records that are about different things.
 std::size_t likeness(const OutputRecord& a, const OutputRecord& b) {
+  if (a.values.size() > 2 * b.values.size() || b.values.size() > 2 * a.values.size()) return 0;
   const std::size_t shared = a.values.size() - values_not_in(b, a).size();
   const bool has_same_names = std::ranges::equal(a.values, b.values, {}, &OutputValue::name, &OutputValue::name);
   const bool has_same_label = a.values.size() == b.values.size() && a.values[0].text == b.values[0].text;
@@ -70,6 +72,7 @@ std::optional<OutputRecord> take_most_alike(LeftRecords& seen, const OutputRecor
     if (const std::size_t found = likeness(record, *each); found > most) {
       most = found;
       best = each;
+      if (most >= record.values.size() && each->values.size() == record.values.size()) break;  // one value differs
     }
   }
   if (best == seen.end()) return std::nullopt;
@@ -78,8 +81,8 @@ std::optional<OutputRecord> take_most_alike(LeftRecords& seen, const OutputRecor
   return taken;
 }
 
-void learn_what_varies(std::vector<UsualRecord>& usual, const OutputRecords& run) {
-  LeftRecords left(run.begin(), run.end());
+void learn_what_varies(std::vector<UsualRecord>& usual, OutputRecords run) {
+  LeftRecords left(std::make_move_iterator(run.begin()), std::make_move_iterator(run.end()));
   for (UsualRecord* const each : remove_matches(usual, left)) {
     const auto other = take_most_alike(left, each->record);
     if (!other || other->values.size() != each->varying.size()) {
@@ -105,12 +108,15 @@ ChangedRecord change_of_record(const UsualRecord& usual, const OutputRecord& see
 
 }  // namespace
 
-OutputChange compare_output(const OutputRecords& seen, const std::vector<OutputRecords>& usual) {
+OutputChange compare_output(OutputRecords seen, std::vector<OutputRecords> usual) {
   std::vector<UsualRecord> expected;
-  for (const OutputRecord& each : usual.front()) expected.push_back({each, VaryingValues(each.values.size())});
-  for (std::size_t run = 1; run < usual.size(); ++run) learn_what_varies(expected, usual[run]);
+  for (OutputRecord& each : usual.front()) {
+    VaryingValues none(each.values.size());
+    expected.push_back({std::move(each), std::move(none)});
+  }
+  for (std::size_t run = 1; run < usual.size(); ++run) learn_what_varies(expected, std::move(usual[run]));
   OutputChange change;
-  LeftRecords left(seen.begin(), seen.end());
+  LeftRecords left(std::make_move_iterator(seen.begin()), std::make_move_iterator(seen.end()));
   for (const UsualRecord* const each : remove_matches(expected, left)) {
     if (each->is_optional) continue;
     const auto other = take_most_alike(left, each->record);

@@ -20,6 +20,6 @@ struct OutputChange {
 };
 
 // `usual` has at least one run.
-OutputChange compare_output(const OutputRecords& seen, const std::vector<OutputRecords>& usual);
+OutputChange compare_output(OutputRecords seen, std::vector<OutputRecords> usual);
 
 }  // namespace clusctl::explore

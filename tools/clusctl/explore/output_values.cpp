@@ -97,6 +97,63 @@ Lines fields_of_row(const std::string& line, char separator) {
   return fields;
 }
 
+// Takes the events of the JSON parser. A tree that keeps the order of its members would take quadratic time to build.
+class JsonRecords {
+ public:
+  explicit JsonRecords(std::int64_t now_s) : now_s_(now_s) {}
+
+  bool null() { return string("null"); }
+  bool boolean(bool value) { return string(value ? "true" : "false"); }
+  bool number_integer(std::int64_t value) { return string(std::to_string(value)); }
+  bool number_unsigned(std::uint64_t value) { return string(std::to_string(value)); }
+  bool number_float(double value, const std::string&) { return string(Json(value).dump()); }
+  bool start_object(std::size_t) { return begin_level(false); }
+  bool start_array(std::size_t) { return begin_level(true); }
+  bool end_array() { return end_object(); }
+  static bool binary(const Json::binary_t&) { return false; }
+  static bool parse_error(std::size_t, const std::string&, const Json::exception&) { return false; }
+
+  bool key(const std::string& member) {
+    const std::string& path = levels_.back().path;
+    name_ = path + (path.empty() || member.empty() ? "" : ".") + member;
+    return true;
+  }
+
+  bool string(const std::string& text) {
+    OutputRecord& record = levels_.back().is_array ? records.emplace_back() : levels_.back().record;
+    record.shown += (record.shown.empty() ? "" : ", ") + name_ + (name_.empty() ? "" : ": ") + text;
+    record.values.push_back(named_value(name_, without_times(text, now_s_), true));
+    return true;
+  }
+
+  bool end_object() {
+    OutputRecord& record = records.emplace_back(std::move(levels_.back().record));
+    std::ranges::sort(record.values, {}, &OutputValue::name);  // a hash table has another order in each process
+    name_ = std::move(levels_.back().path);
+    levels_.pop_back();
+    return true;
+  }
+
+  OutputRecords records;  // some are empty
+
+ private:
+  struct Level {
+    std::string path;
+    bool is_array = false;
+    OutputRecord record{};
+  };
+
+  bool begin_level(bool is_array) {
+    constexpr std::size_t kDeepest = 64;
+    levels_.push_back({name_, is_array});
+    return levels_.size() <= kDeepest;
+  }
+
+  const std::int64_t now_s_;
+  std::vector<Level> levels_;
+  std::string name_;  // of the next value
+};
+
 class RecordReader {
  public:
   RecordReader(const Lines& lines, std::int64_t now_s) : lines_(lines), now_s_(now_s) {}
@@ -128,40 +185,16 @@ class RecordReader {
 
   // An indented document ends at its next line that is not indented.
   bool take_json() {
-    constexpr int kDeepest = 64;
     std::string text = lines_[next_];
     if (!text.starts_with('{') && !text.starts_with('[')) return false;
     std::size_t end = next_ + 1;
     for (bool goes_on = !Json::accept(text); goes_on && end < lines_.size(); text += lines_[end++])
       goes_on = leading(lines_[end], " \t") != 0;
-    bool is_too_deep = false;
-    const auto keeps = [&](int depth, Json::parse_event_t, Json&) { return !(is_too_deep |= depth > kDeepest); };
-    const Json document = Json::parse(text, keeps, false);
-    if (document.is_discarded() || is_too_deep) return false;
-    add_json(document, "");
+    JsonRecords document(now_s_);
+    if (!Json::sax_parse(text, &document)) return false;
+    for (OutputRecord& each : document.records) add(std::move(each));
     next_ = end;
     return true;
-  }
-
-  void add_json(const Json& json, const std::string& path) {  // NOLINT(misc-no-recursion): take_json() limits the depth
-    if (json.is_array()) {
-      for (const Json& each : json) add_json(each, path);
-      return;
-    }
-    OutputRecord record;
-    for (const auto& member : json.items()) {
-      const Json& value = member.value();
-      const std::string name = path + (path.empty() || member.key().empty() ? "" : ".") + member.key();
-      if (value.is_structured()) {
-        add_json(value, name);
-        continue;
-      }
-      const std::string text = value.is_string() ? value.get<std::string>() : value.dump();
-      record.shown += (record.shown.empty() ? "" : ", ") + name + (name.empty() ? "" : ": ") + text;
-      record.values.push_back(named_value(name, without_times(text, now_s_), true));
-    }
-    std::ranges::sort(record.values, {}, &OutputValue::name);  // a hash table has another order in each process
-    add(std::move(record));
   }
 
   // A heading has only names, and no space after a separator, as a sentence would.

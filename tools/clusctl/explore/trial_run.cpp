@@ -4,6 +4,7 @@
 #include <list>
 
 #include "actions.hpp"
+#include "base/contains.hpp"
 #include "caller.hpp"
 #include "config/caller.hpp"
 #include "explore/crashes.hpp"
@@ -14,6 +15,8 @@
 
 namespace clusctl::explore {
 namespace {
+
+constexpr std::int64_t kCompared = 16 << 20;  // bytes of each stream
 
 // Sanitizers and runtimes name the cause at the beginning of a long report.
 void add_excerpt(Lines& excerpt, const Lines& lines, std::size_t first, std::size_t last) {
@@ -50,7 +53,10 @@ class TrialRun {
     if (crash.empty()) trial_.findings.insert(trial_.findings.end(), journal_.leaks.begin(), journal_.leaks.end());
     trial_.findings.insert(trial_.findings.end(), journal_.misuses.begin(), journal_.misuses.end());
     trial_.disturbances = journal_.plan.disturbances();
-    if (!service_ && !was_stopped && crash.empty() && !trial_.interrupted) examine_clusters();
+    if (!service_ && !was_stopped && crash.empty() && !trial_.interrupted) {
+      refuse_long_output();
+      examine_clusters();
+    }
     read_output();
   }
 
@@ -133,6 +139,20 @@ class TrialRun {
       find("recovery", "the service exits with " + std::to_string(trial_.status));
   }
 
+  void refuse_long_output() const {
+    if ((trial_.status != 0 && trial_.disturbance != kUndisturbed) ||
+        clus::contains(call_.list("--ignore"), "wrong-result"))
+      return;
+    for (const Capture* const each : {&output_, &errors_}) {
+      std::error_code missing;
+      if (std::filesystem::file_size(system_path(each->file), missing) <= std::uintmax_t{kCompared} || missing)
+        continue;
+      throw Failure{kFailed,
+                    "The command printed more than 16 MiB to one stream, which is the limit for comparing output.",
+                    "Make it print less, or pass --ignore wrong-result and test its result with --check."};
+    }
+  }
+
   void examine_clusters() {
     if (outage_.lasts()) outage_.undo();
     put_variable("CLUSCTL_EXIT_STATUS", std::to_string(trial_.status));
@@ -169,7 +189,6 @@ class TrialRun {
   }
 
   void read_output() {
-    constexpr std::int64_t kCompared = 4 << 20;
     constexpr std::size_t kShown = 8;
     trial_.seen.output = read_lines(output_.file, kCompared);
     trial_.seen.errors = read_lines(errors_.file, kCompared);

@@ -107,14 +107,13 @@ bool names_failure(const std::vector<OutputValue>& values, const std::set<std::u
 
 std::set<std::uint32_t> without_counts(std::set<std::uint32_t> codes, const std::vector<OutputValue>& gone,
                                        const std::vector<OutputValue>& come) {
+  std::set<std::string> counts;
+  for (const OutputValue& each : gone)
+    if (is_count(each.text) && each.text != "0") counts.insert(each.name);
   for (const OutputValue& value : come) {
-    const auto was_count = [&](const OutputValue& each) {
-      return each.name == value.name && is_count(each.text) && each.text != "0";
-    };
     if (has_any_of(spaced_words(value.name), {" CODE ", " STATUS "})) continue;
-    std::erase_if(codes, [&](std::uint32_t code) {
-      return value.text == std::to_string(code) && std::ranges::any_of(gone, was_count);
-    });
+    std::erase_if(
+        codes, [&](std::uint32_t code) { return value.text == std::to_string(code) && counts.contains(value.name); });
   }
   return codes;
 }
@@ -123,12 +122,17 @@ bool gives_all_clear(const std::vector<OutputValue>& values) {
   return !names_failure(values) && has_any_of(stated_words(values), {" OK ", " HEALTHY ", " PASSED "});
 }
 
-bool replaces_alarm(const std::vector<OutputValue>& gone, const std::vector<OutputValue>& come) {
+std::set<std::string> names_of_alarms(const std::vector<OutputValue>& values) {
+  std::set<std::string> names;
+  for (const OutputValue& each : values)
+    if (is_alarm(each)) names.insert(each.name);
+  return names;
+}
+
+bool replaces_alarm(const std::set<std::string>& alarms, const std::vector<OutputValue>& come) {
   bool follows_failure = false;
   for (const OutputValue& value : come) {
-    const auto was_alarm = [&](const OutputValue& each) { return each.name == value.name && is_alarm(each); };
-    if (is_all_clear(value, follows_failure, &value == &come.back()) && std::ranges::any_of(gone, was_alarm))
-      return true;
+    if (is_all_clear(value, follows_failure, &value == &come.back()) && alarms.contains(value.name)) return true;
     follows_failure |= has_failure_word(spaced_words(value.text));
   }
   return false;

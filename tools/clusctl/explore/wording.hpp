@@ -16,8 +16,11 @@ std::set<std::uint32_t> without_counts(std::set<std::uint32_t> codes, const std:
 // Returns whether they say that all is well, and name no failure.
 bool gives_all_clear(const std::vector<OutputValue>& values);
 
-// Returns whether a value such as "OK" has the place of one such as "CRITICAL" or "DOWN", whatever else has come.
-bool replaces_alarm(const std::vector<OutputValue>& gone, const std::vector<OutputValue>& come);
+// Returns the names of values such as "CRITICAL" or "DOWN".
+std::set<std::string> names_of_alarms(const std::vector<OutputValue>& values);
+
+// Returns whether a value such as "OK" has one of those names, whatever else has come.
+bool replaces_alarm(const std::set<std::string>& alarms, const std::vector<OutputValue>& come);
 
 // Returns whether it is the first line of an error that PowerShell prints because the script has not handled it.
 bool is_unhandled_error(const std::string& line);
