@@ -7,6 +7,9 @@
 //   truncated         a process has made more than kMostLearnedCalls
 //   disturbed         the chosen call has come; false if the disturbance was not possible then. With the state `folder`,
 //                     the `cluster`, the `nodes` that it has failed, its `faults`, and whether the program is `cut_off`
+//                     After a reboot that fails, `stays_away` is true
+//   action            "shutdown" or "stop" (of its cluster service) for a computer, "offline" or "create" for a role.
+//                     With the `object`. For a node, with the `roles` that it ran, and the `unready` other nodes
 //   entered           a function that is called for the `count`th time at a place; only some counts are written
 //   failed            a function that has returned the error `code`, once for each pair
 //   retried           the disturbed function has succeeded for the same object since
@@ -38,7 +41,9 @@ inline constexpr std::string_view kLostReply = "lost-reply", kConnectionLost = "
                                   kBufferGrows = "buffer-grows", kNodeRestarts = "node-restarts",
                                   kQuorumLost = "quorum-lost", kDeleted = "deleted", kPhasePrefix = "phase-",
                                   kPending = "pending", kStartFails = "start-fails", kDrainFails = "drain-fails",
-                                  kNameMissing = "name-missing", kAddressMissing = "address-missing";
+                                  kNameMissing = "name-missing", kAddressMissing = "address-missing",
+                                  kBootFails = "boot-fails", kServiceFails = "service-fails", kPathLost = "path-lost";
+inline constexpr std::string_view kRebootAccidents[] = {kBootFails, kServiceFails, kPathLost};
 
 // What happens at which call. As a text it is FUNCTION:NUMBER:NAME[:OBJECT].
 struct Disturbance {

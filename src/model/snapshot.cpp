@@ -6,8 +6,11 @@
 #include "base/crc32.hpp"
 #include "base/text.hpp"
 #include "model/look.hpp"
+#include "model/state/computers/volume_paths.hpp"
 #include "model/state/groups/group_rows.hpp"
+#include "model/state/groups/running_groups.hpp"
 #include "model/state/nodes/node_rows.hpp"
+#include "model/state/objects/objects.hpp"
 #include "model/state/resources/resource_rows.hpp"
 
 namespace clus::model {
@@ -26,6 +29,9 @@ class SnapshotReader {
                                      {ObjectKind::GroupSet, "group set"},
                                      {ObjectKind::AffinityRule, "rule"}})
       for (const auto& [key, object] : tx_.list(keys::reg_objects(id_, kind))) read_object(kind, noun, object);
+    for (const VolumePaths& volume : read_volume_paths(tx_, id_))
+      for (const std::string& node : volume.lost_on)
+        facts_.push_back({Kind::State, "the path of node " + node + " to \"" + volume.name + '"', "lost"});
     read_registry("reg/", true);
     read_registry("val/", false);
     return std::move(facts_);
@@ -107,7 +113,47 @@ class SnapshotReader {
   std::vector<SnapshotFact> facts_;
 };
 
+bool is_running_role(Transaction& tx, const std::string& cluster_id, const Record& group) {
+  const std::uint32_t type = group.number("GroupType");
+  if (type == kGroupTypeCore || type == kGroupTypeStorage || type == kGroupTypeSharedVolume) return false;
+  bool runs = false;
+  for (const std::string& id : group.list("Contains")) {
+    const ResourceState state = resource_state(tx.read(keys::run_resource(cluster_id, id)).value_or(Record{}));
+    if (state == ResourceState::Failed || state == ResourceState::OnlinePending) return false;
+    runs = runs || state == ResourceState::Online || state == ResourceState::OfflinePending;
+  }
+  return runs;
+}
+
+std::vector<std::string> roles_running_on(Transaction& tx, const std::string& cluster_id, std::uint32_t node) {
+  std::vector<std::string> names;
+  for (const auto& [key, row] : groups_of_node(tx, cluster_id, node)) {
+    const auto group = tx.read(keys::reg_group(cluster_id, key.substr(key.rfind('/') + 1)));
+    if (group && row.number(value::kOwner) == node && is_running_role(tx, cluster_id, *group))
+      names.push_back(group->text("Name"));
+  }
+  return names;
+}
+
 }  // namespace
+
+Result<NodeDuties> read_node_duties(Context context, const std::string& cluster_id, const std::string& node) {
+  return look<NodeDuties>(context, cluster_id, [&](Transaction& tx) {
+    NodeDuties duties;
+    for (const auto& [key, row] : tx.list(keys::run_nodes(cluster_id))) {
+      const std::string name =
+          tx.read(keys::reg(cluster_id, node_path(number_at(key)))).value_or(Record{}).text("NodeName");
+      if (same_folded(name, node))
+        duties.roles = roles_running_on(tx, cluster_id, number_at(key));
+      else if (state_of(row) != NodeState::Up)
+        duties.unready[name] = "is down";
+    }
+    for (const VolumePaths& volume : read_volume_paths(tx, cluster_id))
+      for (const std::string& name : volume.lost_on)
+        if (!same_folded(name, node)) duties.unready[name] = "has no path to \"" + volume.name + '"';
+    return duties;
+  });
+}
 
 Result<std::vector<SnapshotFact>> read_snapshot(Context context, const std::string& cluster_id) {
   return look<std::vector<SnapshotFact>>(context, cluster_id,

@@ -1,5 +1,6 @@
 #pragma once
 // A cluster as facts that can be compared with those of another run: names replace ids, and registry values are hashed.
+#include <map>
 #include <string>
 #include <vector>
 
@@ -15,5 +16,13 @@ struct SnapshotFact {
 };
 
 Result<std::vector<SnapshotFact>> read_snapshot(Context context, const std::string& cluster_id);
+
+// What it would mean to take a node down now.
+struct NodeDuties {
+  std::vector<std::string> roles;              // that run there, and are neither starting nor failed
+  std::map<std::string, std::string> unready;  // other nodes, each with a predicate such as "is down"
+};
+
+Result<NodeDuties> read_node_duties(Context context, const std::string& cluster_id, const std::string& node);
 
 }  // namespace clus::model

@@ -15,7 +15,7 @@ target_sources(clusctl PRIVATE explore/commands.cpp explore/explorer.cpp explore
   explore/service.cpp explore/streams.cpp explore/trial_run.cpp sandbox/options.cpp time_commands.cpp)
 target_include_directories(clusctl PRIVATE .)
 # The pure parts of explore, which have unit tests.
-add_library(clusctl_verdicts STATIC explore/causes.cpp explore/comparison.cpp explore/mingw_symbols.cpp
+add_library(clusctl_verdicts STATIC explore/causes.cpp explore/comparison.cpp explore/conduct.cpp explore/mingw_symbols.cpp
   explore/output_change.cpp explore/output_values.cpp explore/trial.cpp explore/wording.cpp)
 target_include_directories(clusctl_verdicts PUBLIC .)
 target_link_libraries(clusctl_verdicts PUBLIC clus_config deps::json PRIVATE clus_options)

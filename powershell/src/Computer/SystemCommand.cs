@@ -59,6 +59,7 @@ public abstract class SystemCommand : PSCmdlet
     /// <summary>Does something and writes its failure, so that the next computer or object goes on.</summary>
     private protected void Attempt(object? target, Action action)
     {
+        using var place = CmdletPlace.Enter(MyInvocation);
         try
         {
             action();

@@ -1,5 +1,8 @@
 using System;
+using System.IO;
+using System.Linq;
 using System.Management.Automation;
+using System.Management.Automation.Runspaces;
 using Clusapi.Testing;
 
 namespace Microsoft.FailoverClusters.PowerShell;
@@ -27,10 +30,17 @@ internal sealed class CmdletPlace : IDisposable
     {
         if (!CallPlaces.IsExplored) return null;
         Library.Prepare();
-        current = new CmdletPlace(invocation);
+        current = new CmdletPlace(IsInOurModule(invocation) ? CommandOfUser() ?? invocation : invocation);
         current.Report("");
         return current;
     }
+
+    private static bool IsInOurModule(InvocationInfo invocation) =>
+        invocation.ScriptName?.StartsWith(Library.Folder + Path.DirectorySeparatorChar, StringComparison.OrdinalIgnoreCase) == true;
+
+    // Some of our commands are functions that call cmdlets.
+    private static InvocationInfo? CommandOfUser() => Runspace.DefaultRunspace?.Debugger?.GetCallStack()
+        .Select(frame => frame.InvocationInfo).FirstOrDefault(each => each?.MyCommand is FunctionInfo && !IsInOurModule(each));
 
     private void Report(string prefix) =>
         CallPlaces.Report(prefix + invocation.MyCommand.Name, invocation.ScriptName, invocation.ScriptLineNumber, isCmdlet: true);

@@ -124,6 +124,22 @@ class OtherProgram {
   // A locked resource keeps its group on the node.
   bool fail_drain() const { return add_resource_fault(true, {{"at", "lock"}}); }
 
+  // No program can wait for its own computer.
+  bool fail_reboot(const std::string& accident) const {
+    const std::string& node = call_.computer;
+    const std::string own = engine_->played_computers().of_this_thread().value_or(engine_->own_name());
+    if (same_folded(first_label(own), node) || !running_nodes().contains(node)) return false;
+    if (accident != config::kPathLost) {
+      const char* const function = accident == config::kBootFails ? faults::kBootFunction : faults::kStartFunction;
+      return add_fault({{"kind", "function"}, {"name", function}, {"object", node}, {"times", 1}});
+    }
+    const Json volumes = request("volume paths", Json::object());
+    return !volumes.empty() && add_fault({{"kind", "resource"},
+                                          {"name", volumes.front().at("name")},
+                                          {"at", "path"},
+                                          {"nodes", Json::array({node})}});
+  }
+
   bool cut_quorum() const { return !request("quorum cut", Json::object()).is_null(); }
 
   // In a creation only the last node fails, so that the others can reach quorum.
@@ -307,7 +323,10 @@ class OtherProgram {
   mutable Json faults_ = Json::array();  // the numbers of those that it has added
 };
 
+bool is_reboot_accident(std::string_view name) { return std::ranges::count(config::kRebootAccidents, name) != 0; }
+
 bool change_cluster(const OtherProgram& other, const std::string& name) {
+  if (is_reboot_accident(name)) return other.fail_reboot(name);
   if (name.starts_with(kPhasePrefix)) return other.fail_phase(std::string_view(name).substr(kPhasePrefix.size()));
   if (name == config::kNameMissing) return other.prevent_creation("CreateNetworkName");
   if (name == config::kAddressMissing) return other.prevent_creation("CreateIPAddressResources");
@@ -341,6 +360,7 @@ PlannedCall::PlannedCall(std::string_view its_prototype, std::span<const Word> i
   opens_local_cluster =
       faults::family_of(prototype.name) == "OpenCluster" && (words[0] == 0 || arguments.front() == "");
   Json about = arguments.front();
+  if (arguments.contains("lpMachineName") && about.is_string()) computer = about.get<std::string>();
   if (about.contains("ppszNodeNames")) {
     const Json& nodes = about.at("ppszNodeNames");
     if (nodes.is_array() && !nodes.empty() && nodes.back().is_string()) last_new_node = nodes.back().get<std::string>();
@@ -370,6 +390,8 @@ std::vector<std::string> disturbances_of(const PlannedCall& call) {
   for (const std::uint32_t error : errors_of(function)) names.emplace_back(name_of_error(error));
   if (call.changes_cluster) names.emplace_back(config::kLostReply);
   if (call.buffer && call.buffer->capacity != 0) names.emplace_back(config::kBufferGrows);
+  if (function == faults::kShutdownFunction)
+    for (const std::string_view each : config::kRebootAccidents) names.emplace_back(each);
   if (call.drains) names.insert(names.end(), {"pending", "start-fails", "drain-fails"});
   if (call.kind == "group" || call.kind == "resource") {
     if (starts_with_any(function, {"Online", "Offline", "Move"})) names.emplace_back("pending");
@@ -415,6 +437,10 @@ std::optional<Interference> disturb(const PlannedCall& call, const std::string& 
   if (!change_cluster(other, name)) return std::nullopt;
   record["folder"] = is_of_run ? state_folder : config.state_dir;
   other.note_changes(std::move(running), record);
+  if (is_reboot_accident(name)) {
+    record["stays_away"] = true;
+    record["nodes"].push_back(call.computer);
+  }
   return Interference{};
 }
 

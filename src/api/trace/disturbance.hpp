@@ -28,6 +28,7 @@ struct PlannedCall {
   std::string kind, object;   // "node", "group" or "resource", and its name; empty: it is about none of these
   std::string control_code;   // its name, if the call has one
   std::string last_new_node;  // of a cluster that the call creates
+  std::string computer;       // that a shutdown or a command for a service is about
   std::optional<GrowingBuffer> buffer;
   bool changes_cluster = false, drains = false, opens_local_cluster = false;
 };

@@ -1,6 +1,7 @@
 #include "api/trace/explored_call.hpp"
 
 #include "api/edge/objects.hpp"
+#include "api/trace/action.hpp"
 #include "api/trace/call_log.hpp"
 #include "api/trace/injected_result.hpp"
 #include "base/cause.hpp"
@@ -57,6 +58,7 @@ ExploredCall::ExploredCall(ExploredProcess& explored, std::string_view prototype
         needs_connection(call_))
       interference_ = {RPC_S_SERVER_UNAVAILABLE};
   }
+  if (call_.changes_cluster) action_ = action_of(call_, arguments);
   explored.note_entry(seen_);
 }
 
@@ -102,8 +104,10 @@ std::optional<Word> ExploredCall::answer() const noexcept {
   return interference_.error != 0 && !interference_.takes_effect ? std::optional(fail()) : std::nullopt;
 }
 
-Word ExploredCall::deliver(Word result) const noexcept {
+Word ExploredCall::deliver(Word result) noexcept {
   if (!interference_.takes_effect) return result;
+  has_lost_success_ =
+      call_.prototype.result == "DWORD" ? result == ERROR_SUCCESS || result == ERROR_IO_PENDING : result != 0;
   discard_reply(prototype_, call_.words, result);
   return fail();
 }
@@ -112,6 +116,8 @@ void ExploredCall::end(Json record) const {
   const std::uint32_t error = record.contains("error") ? record.at("error").at("value").get<std::uint32_t>() : 0;
   check_handles(record, error);
   explored_.note_result(seen_, error);
+  if (!action_.is_null() && (error == ERROR_SUCCESS || error == ERROR_IO_PENDING || has_lost_success_))
+    explored_.write(action_);
   if (explored_.setting.chosen) return;
   record["place"] = place();
   record["changes"] = call_.changes_cluster;

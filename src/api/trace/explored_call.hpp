@@ -20,7 +20,7 @@ class ExploredCall {
   std::optional<Word> answer() const noexcept;
 
   // Returns what the program gets for the result of the call.
-  Word deliver(Word result) const noexcept;
+  Word deliver(Word result) noexcept;
 
   // Takes the finished record of the trace.
   void end(Json record) const;
@@ -37,6 +37,8 @@ class ExploredCall {
   const PlannedCall call_;
   const ExploredProcess::Call seen_;
   Interference interference_;
+  Json action_;
+  bool has_lost_success_ = false;           // in a lost reply
   std::shared_ptr<engine::Engine> engine_;  // of the role
   std::optional<engine::PlayedComputers::Role> role_;
 };

@@ -3,9 +3,11 @@ clus_test(explore_tests SOURCES causes_test.cpp comparison_test.cpp USES clusctl
 
 find_package(Python3 3.9 COMPONENTS Interpreter)
 if(Python3_Interpreter_FOUND AND NOT WIN32)
-  add_executable(table_programs programs.c)
-  target_link_libraries(table_programs PRIVATE clusapi)
-  target_compile_options(table_programs PRIVATE ${clus_warnings} -O0 -g2)
+  foreach(name programs patch)
+    add_executable(table_${name} ${name}.c)
+    target_link_libraries(table_${name} PRIVATE clusapi)
+    target_compile_options(table_${name} PRIVATE ${clus_warnings} -O0 -g2)
+  endforeach()
   add_test(NAME explore.table
     COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/table_test.py $<TARGET_FILE_DIR:clusctl> c)
   set_tests_properties(explore.table PROPERTIES LABELS "long;no-sanitizer")

@@ -137,6 +137,25 @@ TEST(ExploreComparison, blames_the_program_only_for_what_the_disturbance_does_no
   }
 }
 
+TEST(ExploreComparison, lets_no_exit_status_excuse_a_reboot_under_a_role) {
+  for (const auto& [name, verdict] :
+       {std::pair{"drain-fails", "finding"}, {"pending", "finding"}, {"moved", "clean"}}) {
+    Trial trial = disturbed_run("", "", name), usual = usual_run("");
+    trial.status = 1;
+    trial.seen.actions[{Observation::Action::Interruption, "Web"}] = {"It shuts down N1."};
+    EXPECT_EQ(verdict_of(compare(trial, {usual}, {})), verdict) << name;
+    usual.seen.actions = trial.seen.actions;
+    EXPECT_NE(verdict_of(compare(trial, {usual}, {})), "finding") << name;
+  }
+}
+
+TEST(ExploreComparison, doubts_a_program_that_outwaits_a_failed_boot) {
+  Trial trial = disturbed_run("", "", "boot-fails");
+  EXPECT_EQ(verdict_of(compare(trial, {usual_run("")}, {})), "clean");
+  trial.seen.has_outwaited = true;
+  EXPECT_EQ(verdict_of(compare(trial, {usual_run("")}, {})), "doubt");
+}
+
 TEST(ExploreComparison, doubts_a_program_that_gives_up_at_a_pending_operation) {
   Trial trial = disturbed_run("", "", "pending");
   trial.status = 1;

@@ -140,9 +140,10 @@ void add_command(std::vector<Command>& all) {
   command.details =
       "Runs COMMAND once, as clusctl run does, to learn its calls. Then runs it again on new clusters with one "
       "disturbance each: an error, a lost connection, a pending operation, a moved or deleted object, a buffer that "
-      "has become too small, the loss of a node or of quorum, or a failed setup phase.\n"
+      "has become too small, the loss of a node or of quorum, a failed reboot, or a failed setup phase.\n"
       "A finding is a crash, a hang, a handle that is leaked or invalid, a lost alarm, a wrong cluster or a hidden "
       "error with exit status 0, a "
+      "reboot under a running role, a "
       "service that does not recover, or a failure of --check. "
       "Each comes with its place in the program and a command that reproduces it. Doubtful results are listed "
       "separately, and are not findings.\n"

@@ -4,6 +4,7 @@
 
 #include "base/text.hpp"
 #include "config/exploration.hpp"
+#include "explore/conduct.hpp"
 #include "explore/output_change.hpp"
 #include "explore/wording.hpp"
 
@@ -15,7 +16,7 @@ constexpr char kLostAlarm[] = "the command loses its alarm after an error",
                kWrongOutput[] = "the command hides an error, and succeeds with a different result";
 
 // What a disturbance does to the cluster decides what can be compared after it.
-enum class Impact { None, FailsSetup, FailsStart, FailsDrain, ChangesStates, ChangesSettings };
+enum class Impact { None, FailsSetup, FailsStart, FailsDrain, FailsReboot, ChangesStates, ChangesSettings };
 
 Impact impact_of(const std::string& name) {
   using namespace clus::config;
@@ -23,6 +24,7 @@ Impact impact_of(const std::string& name) {
   if (name.starts_with(kPhasePrefix) || name == kNameMissing || name == kAddressMissing) return Impact::FailsSetup;
   if (name == kStartFails) return Impact::FailsStart;
   if (name == kDrainFails) return Impact::FailsDrain;
+  if (std::ranges::count(kRebootAccidents, name) != 0) return Impact::FailsReboot;
   return name == kDeleted ? Impact::ChangesSettings : Impact::ChangesStates;
 }
 
@@ -67,6 +69,7 @@ class Comparison {
   }
 
   std::optional<Finding> verdict() {
+    if (auto found = judge_harm()) return found;
     const auto successes = std::ranges::count_if(undisturbed_, [&](const Trial& each) { return claims_success(each); });
     const bool usually_succeeds = successes == std::ssize(undisturbed_);
     if (!claims_success(trial_)) {
@@ -78,6 +81,8 @@ class Comparison {
     if (successes == 0) return judge_lost_status();
     if (!usually_succeeds) return doubtful({"wrong-result", "the exit status varies without a disturbance"});
     if (auto found = judge_cluster()) return found;
+    if (auto found = judge_actions()) return found;
+    if (impact_ == Impact::FailsReboot) return judge_return();
     // After a lost reply it is true that the change "already exists".
     return impact_ == Impact::None && name_ != clus::config::kLostReply ? judge_output() : std::nullopt;
   }
@@ -116,12 +121,53 @@ class Comparison {
     return doubtful(wrong_result("the alarm ends, but the disturbance may have removed its reason"));
   }
 
+  void note_all(const ActionDifferences& found) {
+    for (const auto& [symptom, sentence] : found) note(symptom, sentence);
+  }
+
+  // The others can put a role on a node at the last moment, or give the program a reason for other steps.
+  bool leaves_roles_in_place() const {
+    return (impact_ != Impact::ChangesStates && impact_ != Impact::ChangesSettings) || name_ == clus::config::kPending;
+  }
+
+  std::optional<Finding> judge_harm() {
+    if (impact_ == Impact::FailsReboot) note_all(further_actions(Action::Overlap, trial_, undisturbed_));
+    if (!differences_.empty()) return wrong_result("the command takes another node down before the last one is ready");
+    if (leaves_roles_in_place()) note_all(further_actions(Action::Interruption, trial_, undisturbed_));
+    if (!differences_.empty()) return wrong_result("the command takes a node down under a running role");
+    return std::nullopt;
+  }
+
+  // After a lost reply or a failed operation, a further restart may be the remedy.
+  std::optional<Finding> judge_actions() {
+    if (!leaves_roles_in_place()) return std::nullopt;
+    note_all(omitted_shutdowns(trial_, undisturbed_));
+    if ((impact_ == Impact::None && name_ != clus::config::kLostReply) || impact_ == Impact::FailsDrain)
+      for (const Action each : {Action::Shutdown, Action::Offline})
+        note_all(further_actions(each, trial_, undisturbed_));
+    if (differences_.empty()) return std::nullopt;
+    return wrong_result("the command succeeds, but with other restarts or outages than usual");
+  }
+
+  std::optional<Finding> judge_return() {
+    if (trial_.seen.has_outwaited)
+      return doubtful(wrong_result("the command waits until the node is brought back, and may have no timeout"));
+    for (const auto& [subject, fact] : trial_.seen.facts)
+      if (is_path(subject) && !usual_.seen.facts.contains(subject))
+        note(subject, "At the end, " + subject + " is lost.");
+    if (differences_.empty()) return std::nullopt;
+    return doubtful(wrong_result("the command succeeds while a shared volume is redirected"));
+  }
+
+  static bool is_path(const std::string& subject) { return subject.starts_with("the path of "); }
+
   bool counts(const std::string& subject, const Observation::Fact& fact) const {
     const bool is_owner = subject.starts_with("the owner of ");
     switch (impact_) {
       case Impact::FailsSetup:
       case Impact::FailsStart:
-        return fact.kind != "hash" && !is_owner;
+      case Impact::FailsReboot:
+        return fact.kind != "hash" && !is_owner && !is_path(subject);
       case Impact::FailsDrain:
         return fact.kind != "hash";
       case Impact::ChangesStates:
@@ -157,7 +203,8 @@ class Comparison {
     }
     if (differences_.empty()) return std::nullopt;
     // A program may only mean to begin an operation. The user's check knows what it promises.
-    if (criteria_.has_check && new_codes_.empty() && (impact_ == Impact::FailsStart || impact_ == Impact::FailsDrain))
+    if (criteria_.has_check && new_codes_.empty() &&
+        (impact_ == Impact::FailsStart || impact_ == Impact::FailsDrain || impact_ == Impact::FailsReboot))
       return doubtful(wrong_result("an operation of the command fails later, but the check passes"));
     return wrong_result(kWrongCluster);
   }
@@ -248,6 +295,7 @@ std::string last_words_of(const Observation& run) {
 bool needs_comparison(const Trial& trial) {
   const std::string name = name_of_disturbance(trial);
   if (!trial.disturbed) return false;
+  if (!trial.seen.actions.empty()) return true;
   if (trial.status != 0) return is_routine(name);
   return impact_of(name) != Impact::ChangesStates || !trial.seen.failures.empty();
 }

@@ -1,6 +1,7 @@
 #pragma once
 // Judges a disturbed run by the undisturbed runs. Pure. docs/guides/explore.md has the rules as tables.
 //
+// Harm that the program has done on its way counts whatever it says afterwards: see conduct.hpp.
 // A run claims success if it exits with 0, and prints none of the user's failure texts. Evidence against that claim
 // comes first, and no message excuses it: an alarm that is lost, or a cluster that differs by more than the disturbance
 // explains. Only then does output count, where words decide between a finding, a doubt and a proper report.

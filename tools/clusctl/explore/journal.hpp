@@ -1,6 +1,7 @@
 #pragma once
 // Follows what the processes of a run write to its journal: config/exploration.hpp.
 // A trial's run owns it, and calls it in the main thread. What it is given outlives it.
+#include "explore/conduct.hpp"
 #include "explore/plan.hpp"
 #include "explore/trial.hpp"
 
@@ -42,6 +43,7 @@ class Journal {
   std::int64_t position_ = 0;
   std::size_t snapshots_ = 0;
   std::map<std::uint64_t, std::size_t> newest_processes_;  // by id, which the system reuses
+  Conduct conduct_;
   CallSite last_call_;
   std::map<std::string, std::pair<std::size_t, CallSite>> entries_;  // since the disturbance
   std::set<std::string> known_;                                      // findings

@@ -6,14 +6,15 @@
 
 namespace clusctl::explore {
 
-std::chrono::seconds Outage::length() const {
+std::chrono::milliseconds Outage::length() const {
   constexpr std::chrono::seconds kWithoutNodes{2}, kWithoutConnection{5};
   if (!since_) return {};
+  if (keeps_node_away()) return timeout_ / 2;
   return journal_.disturbance.contains("nodes") ? kWithoutNodes : kWithoutConnection;
 }
 
 void Outage::end_if_due() {
-  if (!lasts()) return;
+  if (!lasts() && !keeps_node_away()) return;
   if (std::exchange(spins_, journal_.spins) != journal_.spins || !since_) since_ = Clock::now();
   if (Clock::now() > *since_ + length()) undo();
 }

@@ -71,6 +71,8 @@ Json whole_json_of(const Trial& trial) {
                {"output", trial.seen.output},
                {"errors", trial.seen.errors},
                {"failures", trial.seen.failures},
+               {"actions", trial.seen.actions},
+               {"outwaited", trial.seen.has_outwaited},
                {"changes", trial.seen.has_made_changes},
                {"retried", trial.seen.has_retried}});
   Json& facts = json["facts"] = Json::array();
@@ -94,6 +96,8 @@ Trial trial_of(const Json& json) {
   json.at("output").get_to(trial.seen.output);
   json.at("errors").get_to(trial.seen.errors);
   json.at("failures").get_to(trial.seen.failures);
+  json.at("actions").get_to(trial.seen.actions);
+  json.at("outwaited").get_to(trial.seen.has_outwaited);
   json.at("retried").get_to(trial.seen.has_retried);
   json.at("changes").get_to(trial.seen.has_made_changes);
   trial.seen.add_facts(json.at("facts"));

@@ -44,10 +44,16 @@ struct Observation {
   struct Fact {
     std::string kind, value;  // see the operation "test snapshot"
   };
+  // What the program did on its way: see conduct.hpp.
+  enum class Action { Shutdown, Interruption, Offline, Overlap };
+  using Actions = std::map<std::pair<Action, std::string>, Lines>;  // by computer or role; a sentence for each time
+
   Lines output, errors;
+  Actions actions;
   std::map<std::string, Fact> facts;                         // of the clusters at the end, by subject
   std::set<std::pair<std::string, std::uint32_t>> failures;  // functions with their errors
   bool has_retried = false, has_made_changes = false;
+  bool has_outwaited = false;  // a node that stayed away was brought back, because the program still ran
 
   void add_facts(const Json& snapshot, const std::string& suffix = {});
 };

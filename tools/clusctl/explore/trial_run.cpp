@@ -154,6 +154,7 @@ class TrialRun {
   }
 
   void examine_clusters() {
+    trial_.seen.has_outwaited = outage_.has_brought_node_back();
     if (outage_.lasts()) outage_.undo();
     put_variable("CLUSCTL_EXIT_STATUS", std::to_string(trial_.status));
     if (call_.has("--check") && !passes("--check"))
@@ -211,7 +212,7 @@ class TrialRun {
   Capture output_{file_called("explore.stdout")}, errors_{file_called("explore.stderr")},
       of_line_{file_called("explore.check")};
   Journal journal_{folder_.path(), trial_};
-  Outage outage_{folder_, journal_};
+  Outage outage_{folder_, journal_, timeout_};
   std::optional<ServiceRounds> service_;
   bool is_running_ = false, is_late_ = false, is_line_late_ = false;
   bool is_done_ = false;  // the service is no longer needed

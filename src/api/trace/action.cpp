@@ -1,0 +1,51 @@
+#include "api/trace/action.hpp"
+
+#include "api/edge/objects.hpp"
+#include "base/cause.hpp"
+#include "faults/conditions.hpp"
+#include "model/snapshot.hpp"
+#include "model/state/objects/status.hpp"
+
+namespace clus::api::trace {
+namespace {
+
+Json action_on_computer(const char* action, const std::string& name) {
+  const cause::Interlude interlude;
+  Json record{{"action", action}, {"object", name}};
+  const auto engine = process().engine();
+  const auto id = engine ? (*engine)->find(name) : engine.error();
+  if (!id) return record;
+  if (const auto duties = model::read_node_duties((*engine)->model(), *id, name)) {
+    record["roles"] = duties->roles;
+    record["unready"] = duties->unready;
+  }
+  return record;
+}
+
+// Returns the name of the role, if the group or resource of the call is online.
+std::string online_role_of(const PlannedCall& call) {
+  const cause::Interlude interlude;
+  const auto* const handle = reinterpret_cast<const void*>(static_cast<std::uintptr_t>(call.words[0]));
+  if (const auto group = process().handles.find<GroupObject>(handle)) {
+    const auto status = model::group_status(group->cluster->engine->model(), group->cluster->id(), group->id);
+    return status && status->state == GroupState::Online ? call.object : std::string();
+  }
+  const auto resource = process().handles.find<ResourceObject>(handle);
+  if (!resource) return {};
+  const auto status = model::resource_status(resource->cluster->engine->model(), resource->cluster->id(), resource->id);
+  return status && status->state == ResourceState::Online ? status->group : std::string();
+}
+
+}  // namespace
+
+Json action_of(const PlannedCall& call, const Json& arguments) {
+  const std::string_view function = faults::family_of(call.prototype.name);
+  if (function == faults::kShutdownFunction) return action_on_computer("shutdown", call.computer);
+  if (function == faults::kStopFunction) return action_on_computer("stop", call.computer);
+  if (function == "CreateClusterGroup") return {{"action", "create"}, {"object", *std::next(arguments.begin())}};
+  if (function != "OfflineClusterGroup" && function != "OfflineClusterResource") return {};
+  const std::string role = online_role_of(call);
+  return role.empty() ? Json() : Json{{"action", "offline"}, {"object", role}};
+}
+
+}  // namespace clus::api::trace
