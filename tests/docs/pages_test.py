@@ -1,5 +1,7 @@
 """The form of the manual: its links lead somewhere, and its prose is wrapped."""
 import re
+import subprocess
+import sys
 import unittest
 
 from manual import ROOT, Page, files_in, pages
@@ -57,6 +59,10 @@ class Pages(unittest.TestCase):
         for path in reached:
             reached += targets.get(path, set()) - set(reached)
         self.assert_no(f"no links lead from the README to {path}" for path in targets if path not in reached)
+
+    def test_the_page_of_the_test_interface_is_that_of_its_sources(self):
+        written = subprocess.check_output([sys.executable, ROOT / "tools/write-test-interface", "--print"], text=True)
+        self.assertEqual((ROOT / "docs/reference/test-interface.md").read_text(), written, "run that script")
 
     def test_prose_is_wrapped(self):
         self.assert_no(fault for page in pages() for fault in long_lines(page))

@@ -462,7 +462,13 @@ std::vector<Command> fault_commands() {
        options,
        "Inject a failure, hang or delay",
        "Injects a fault and prints its number. The fault affects all programs until it is cleared or consumed.\n"
-       "--program, --object, --code and --nth restrict a --function fault to matching calls.\n"
+       "--program, --object, --code and --nth restrict a --function fault to matching calls. A program is named with"
+       " or without .exe; for a script, name its interpreter. An object matches if an argument is this name, or a "
+       "handle that was opened under it. With --node, a function fault triggers only in programs that run as this "
+       "node.\n"
+       "--error takes a nonzero Win32 code: 1460, 0x5B4 or, for cluster, RPC and other common codes, ERROR_TIMEOUT "
+       "or timeout. Only functions accept ERROR_IO_PENDING, and only resources and types can hang. Resources of a "
+       "type share the count of --times. --node takes up to 64 nodes.\n"
        "Select the target with one of --resource, --type, --interface, --network, --call or --function. With --call "
        "create, use --cluster to name the cluster that will be created.\n"
        "Without --error, --hang or --delay, a resource or setup phase fails with ERROR_GEN_FAILURE, and a function "

@@ -55,6 +55,11 @@ Result<Json> replace_access(const TestRequest& request) {
 
 }  // namespace
 
+/// ## Access
+///
+/// - access list: the entries of the cluster's descriptor: `account`, `sid`, `level` (`full`, `read`, `none` or
+///   `other`) and `default`
+/// - access set: replaces the descriptor with the default entries and these arrays of accounts
 Operations access_operations() {
   constexpr auto kTexts = Parameter::Type::Texts;
   return {{"access list", {}, list_access},

@@ -52,6 +52,38 @@ Result<Json> list_calls(const TestRequest& request) {
 
 }  // namespace
 
+/// ## Calls
+///
+/// - calls mark: starts recording the calls of this process, and of those that open the state folder later. Returns a
+///   `mark` to pass to `calls list` as `since`
+/// - calls list: an array of [trace records](#trace-format), without processes that bypass faults. With `changes`, only
+///   the calls that changed something
+///
+/// Sites refuse to record calls.
+///
+/// ### Trace format
+///
+/// | text, in order | JSON keys | notes |
+/// | --- | --- | --- |
+/// | start time | `time` | UTC, by the [cluster's clock](../guides/testing.md#control-time) |
+/// | `[4711/4712]` | `process`, `thread` | |
+/// | | `computer` | where the caller runs |
+/// | the call | `function`, `arguments` | omitted pointer contents are `...` (JSON: `{}`) |
+/// | `= result` | `result` | |
+/// | `, error` | `error` | only on failure. The text form has it only if the function reports its error through
+///   `GetLastError` |
+/// | `-> outputs` | `outputs` | if any; required sizes after `ERROR_MORE_DATA` |
+/// | `<12 us>` | `microseconds` | duration |
+/// | [cause](errors.md#error-causes) | `cause` | if known |
+///
+/// Quotes, backslashes and control characters are escaped. A handle appears as `group#2 "Web"`: its kind, a per-process
+/// number, and the object's name when opened. The last 1,000 closed handles are marked `closed`; older ones appear as
+/// `invalid handle`. At exit or unload, each leaked handle gets a `leaked` line. In JSON, that line has the keys
+/// `never_closed` and `opened_by` instead of `function` and the keys after it.
+///
+/// In JSON, arguments and outputs are keyed by parameter name, and null pointers are `null`. A handle is `{"kind":
+/// "group", "name": "Web", "handle": 2}`, possibly with `"closed": true`, or `{"kind": "invalid"}`. Errors, states,
+/// control codes and `INVALID_HANDLE_VALUE` have a numeric `value` and, if the header names it, a `constant`.
 Operations call_operations() {
   using Type = Parameter::Type;
   return {{"calls mark", {}, mark_calls},

@@ -52,6 +52,12 @@ Result<Json> advance_the_clock(const TestRequest& request) {
 
 }  // namespace
 
+/// ## Time
+///
+/// - clock show: `time` in milliseconds since 1970, `localTime` and `advancedMs`
+/// - clock advance: [as in `clusctl`](../guides/testing.md#control-time); the same reply
+///
+/// Sites refuse to control time.
 Operations clock_operations() {
   using Type = Parameter::Type;
   return {{"clock show", {}, show_clock},

@@ -271,6 +271,48 @@ Result<Json> check_scenario(const TestRequest& request) {
 
 }  // namespace
 
+/// ## Clusters and the store
+///
+/// - cluster list: an array of `name`, `id`, `quorum`, `nodes`, `nodesUp` and, if any, `domain`
+/// - cluster show: the [stored state](#stored-state)
+/// - cluster copy: copies the cluster, with its IDs, into a new state folder. The copy is fully simulated and has no
+///   faults. Pending and real resources restart in it at once
+/// - configuration show: the configured `release`, with `name`, `version` and `functionalLevel`, or null; and `strict`
+/// - connect as: until the session closes, the calling thread [connects](clusters.md#connections) as if it ran on that
+///   computer. Without `computer`, its connections depend on no node
+/// - store buffer: after `store buffer`, changes through the process's other handles stay in memory until `store flush`
+///   writes them. The state folder must be new, and no other handle may be open during either request. With `existing`,
+///   `store buffer` accepts a used folder; create exactly one cluster, and expect `store flush` to fail if another
+///   program has interfered
+/// - store flush: after `store buffer`, changes through the process's other handles stay in memory until `store flush`
+///   writes them. The state folder must be new, and no other handle may be open during either request. With `existing`,
+///   `store buffer` accepts a used folder; create exactly one cluster, and expect `store flush` to fail if another
+///   program has interfered
+/// - store folder: the state `folder` that the library uses; empty on a site. A change of `CLUSAPI_STATE_DIR` takes
+///   effect only after all handles are closed
+/// - store revision: a `revision` that grows with every change; cheap enough to poll
+/// - scenario begin: stops the library from logging scenario names that match no object, so that the caller can report
+///   them. Returns `since` for `scenario check`: the revision at which the library opened the store, or 0 if the
+///   scenario has no names
+/// - scenario check: an array of warnings about scenario names that have matched no object since that revision or,
+///   without `since`, at any time
+///
+/// ### Stored state
+///
+/// `cluster show` returns `name`, `id`, `real`, `quorum`, `faultyFunctions` and `nodes`. `with` adds any of the lists
+/// `groups`, `resources`, `resourceTypes`, `networks` and `networkInterfaces`; each is read separately. A `state` is
+/// the number from the API's enumeration, such as `CLUSTER_GROUP_STATE`.
+///
+/// A Down node has a [`reason`](clusters.md#nodes). A node of a real cluster can have
+/// [`lastFence`](../operations/fencing.md#see-what-was-fenced), timed in milliseconds. During a split, `cutOff` names
+/// the nodes of the stopped side. The list `resiliency` names the properties of [quarantine and
+/// isolation](clusters.md#quarantine-and-isolation) that are set.
+///
+/// A real cluster also has `site`: its `voters`, how many are `needed`, how many `mayFail`, and `warnings`. A voter has
+/// a `name`, a `role` (`Node`, `Witness` or `Other`) and a `state` (`Up` or `Down`).
+///
+/// Pass `id` to select the cluster by its ID instead of its name. Like any call, the operation first applies changes
+/// that are due, unless `advance` is false.
 Operations cluster_operations() {
   using Type = Parameter::Type;
   return {{"cluster list", {}, list_all_clusters},

@@ -276,6 +276,34 @@ Result<Json> validate_computers(const TestRequest& request) {
 
 }  // namespace
 
+/// ## Computers
+///
+/// - computer list: an array of the replies of `computer show` for all described computers and simulated nodes. With
+///   `described`, only for the former
+/// - computer show: the current [keys](computers.md#describe-a-computer), `service` (`Missing`, `Disabled`, `Stopped`
+///   or `Running`), `membership` (`None`, `Node` or `Stale`), `cluster`, `simulated`, and the `description` or null
+/// - computer set: changes the given keys. With `reset`, all other keys except `power` return to their defaults. With
+///   `dryRun`, nothing changes, and the reply has the checked and normalized keys
+/// - computer reinstall: as in `clusctl`, with the arguments of `computer set`
+/// - computer off: as in `clusctl`. With `graceful`, `off` stops the service first
+/// - computer on: as in `clusctl`
+/// - computer reboot: as in `clusctl`
+/// - computer clear: as in `clusctl`
+/// - computer features: installs or removes these features, and keeps the others
+/// - computer account: changes an [account](computers.md#computer-accounts) or the right to create one, and returns the
+///   names of the leftover enabled accounts. With `all`, it returns `mayCreate` and `accounts` (`name`, `state`,
+///   `cluster`)
+/// - computer validate: for a new cluster, or the request's existing one: `problems` (`computer`, `subject`, `error`,
+///   `text`), `networks` (`subnet`, `clients`, `dhcp`), shared `disks`, and whether they form a `workgroup` and the
+///   caller is their `administrator`. `checkNames` refuses the names that `CreateCluster` refuses
+///
+/// These operations on [simulated computers](computers.md) need no cluster.
+///
+/// With the flag `administrator`, the request counts as [a program's command](computers.md#commands-of-a-program): it
+/// needs a reachable computer, and can be recorded and trigger faults.
+///
+/// `computer off`, `computer on`, `computer reboot` and `computer clear` reply with a `warning` if the name seems
+/// mistyped.
 Operations computer_operations() {
   using Type = Parameter::Type;
   const Parameter name{"name", Type::Text, true}, administrator{"administrator", Type::Flag};

@@ -161,6 +161,47 @@ Result<Json> read_hive(const TestRequest& request) {
 
 }  // namespace
 
+/// ## The system of a computer
+///
+/// - computer status: the [status](#status-of-a-computer) of the computer that answers to a name or address, by default
+///   the local one
+/// - computer names: an array of all [simulated names](computers.md#names)
+/// - computer service: starts or stops the cluster service, as an administrator
+/// - computer attach: marks the session as a program that runs on this computer. An operation that cuts the computer's
+///   power then waits for the session to close. With `grace`, a graceful shutdown does not wait
+/// - computer registry: `values` (`name`, `type`, hexadecimal `data`) and `subkeys` (`name`, `time`) in `HKLM\Cluster`
+///
+/// ### Status of a computer
+///
+/// | member | meaning |
+/// | --- | --- |
+/// | `known` | true if the name is simulated. The caller must then not pass requests for it to the operating system |
+/// | `simulated` | false on a site, whose nodes are machines |
+/// | `name`, `netbiosName`, `domain`, `power` | of the computer that answers |
+/// | `service`, `serviceConfig` | its cluster service |
+/// | `boot` | an opaque value that identifies the current boot. If you pass it in a later request, the reply's
+///   `shutdown` says how the computer has gone down since: `Graceful`, `PowerLoss`, or null if it has not |
+/// | `kind`, `hostName` | `Computer`, `Cluster` or `Role`, and its full name |
+/// | `loopback` | an address in 127.0.0.0/8 that stands for the name |
+/// | `answers` | a ping would be answered |
+/// | `starting` | the cluster service is still starting |
+/// | `shuttingDown` | the node is draining before a shutdown |
+///
+/// To check whether a command could reach the computer, pass the command's name as `connect`. If it could not, the
+/// request fails with `RPC_S_SERVER_UNAVAILABLE`. For an unknown name that resembles a simulated one, it records and
+/// returns a `warning`. `with` adds any of these members:
+///
+/// | member | contents |
+/// | --- | --- |
+/// | `system` | `product`, `version`, `major`, `minor`, `build`, `processors` and `memoryMb`; `bootTime` and `time` in
+///   milliseconds since 1970 |
+/// | `addresses` | the simulated IP addresses of the name |
+/// | `features` | the names of the installed features |
+/// | `services` | `ClusSvc` and the services of Generic Service resources: `name`, `displayName`, `description`,
+///   `path`, `account`, `startType`, `state` (`Stopped`, `StartPending`, `Running` or `StopPending`) and, if any,
+///   `resource` |
+/// | `registry` | the values of the keys in `HKLM` that give the computer's name, its Windows version and its cluster
+///   service, by path |
 Operations computer_system_operations() {
   using Type = Parameter::Type;
   const Parameter name{"name", Type::Text};

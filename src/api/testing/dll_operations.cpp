@@ -143,6 +143,13 @@ Result<Json> forget_dll_type(const TestRequest& request) {
 
 }  // namespace
 
+/// ## Resource DLLs
+///
+/// - dll host: hosts [resource DLLs](../guides/resource-dlls.md) for a state folder until the session closes, and
+///   reports their failures to its callback. It needs [`clushost`](configuration.md#environment-variables). Each of the
+///   `types` has a `type` and a `file`
+/// - dll register: registers the hosted types in all clusters that lack them
+/// - dll forget: as `clusctl dll forget`
 Operations dll_operations() {
   using Type = Parameter::Type;
   return {{"dll host", {{"types", Type::Objects, true}}, host_dlls},

@@ -239,6 +239,33 @@ Result<Json> clear_stored_faults(const TestRequest& request) {
 
 }  // namespace
 
+/// ## Faults
+///
+/// - node down: [as in `clusctl`](../guides/fault-injection.md#immediate-failures), without waiting
+/// - node up: as in `clusctl`, without waiting
+/// - cluster split: as in `clusctl`, without waiting
+/// - cluster heal: as in `clusctl`, without waiting
+/// - quorum cut: as in `clusctl`, without waiting
+/// - quorum restore: as in `clusctl`, without waiting
+/// - cluster discard: deletes a cluster without quorum; `ERROR_INVALID_STATE` if it has one
+/// - fault add: stores a [fault](#faults); returns its `number`
+/// - fault list: an array of faults, as `clusctl fault list --json` prints it
+/// - fault hits: `hits`: how often the fault has triggered. Counts are kept for the last 10,000 faults. Read-only
+///   callers are not counted
+/// - fault check: an array of warnings about faults that never triggered
+/// - fault end: clears a fault if it is still stored
+/// - resource hold: as in `clusctl`
+/// - resource release: as in `clusctl`
+/// - fault clear: clears the faults with these `numbers`, or `all`. If any number is unknown, it clears none
+///
+/// `kind` is `resource`, `type`, `interface`, `network`, `call` or `function`, and `name` is the target. The other
+/// arguments and their defaults follow [`clusctl fault add`](../guides/fault-injection.md). `error`, `phase` and `code`
+/// take a number or a name. An entry of `fault list` can be added again; `number`, `hits` and `description` are
+/// ignored.
+///
+/// ```json
+/// {"kind": "function", "name": "MoveClusterGroup", "error": "ERROR_INVALID_STATE", "times": 2}
+/// ```
 Operations fault_operations() {
   using Type = Parameter::Type;
   const Parameter administrator{"administrator", Type::Flag};

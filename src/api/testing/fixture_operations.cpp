@@ -150,6 +150,15 @@ Status begin_test(const Json&) {
   return trace::CallLog(wanted->state_dir).mark().error();
 }
 
+/// ## Fixtures
+///
+/// - test open: the cluster's `name`, and a `handle` with all rights
+/// - test follow: the `name` of the cluster that the program has created, or else that of the request. From the first
+///   request on, faults that wait under this name pass to the first cluster that is created
+/// - test snapshot: advances the clock by 30 seconds, and returns what `explore` compares
+/// - test state: reads an object while the cluster has no quorum. `kind` is `node`, `group` or `resource`, and the
+///   reply has the name of its `state`. Returns null if the cluster has quorum: use the API then
+/// - test end: closes all other handles of the process; an array of warnings
 Operations fixture_operations() {
   using Type = Parameter::Type;
   return {{"test open", {}, open_cluster_of_test},

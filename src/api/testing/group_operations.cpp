@@ -50,6 +50,23 @@ Result<Json> tell_settings(const TestRequest& request) {
 
 }  // namespace
 
+/// ## Group settings
+///
+/// - group settings: the settings of groups and their resources, at one moment
+///
+/// `group settings` returns in one read what the API reports in about forty calls for each group. It omits a group that
+/// has more to report: registry keys other than `Parameters`, a dependency on another group or set, or a resource that
+/// a DLL runs. Read those through the API.
+///
+/// Each group has `name`, `id`, `type`, `owner` and `resources`. Each resource has `name`, `id`, `type` and `state`.
+/// These members appear only when set:
+///
+/// | member | value |
+/// | --- | --- |
+/// | `properties`, `privateProperties` | a property list in hexadecimal; a writable property that is missing has its
+///   default |
+/// | `owners` | the preferred owners of a group, or the possible owners of a resource |
+/// | `dependencies` | the dependency expression of a resource, with IDs |
 Operations group_operations() { return {{"group settings", {}, tell_settings}}; }
 
 }  // namespace clus::api::testing

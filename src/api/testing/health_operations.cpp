@@ -74,6 +74,14 @@ Result<Json> tell_volume_paths(const TestRequest& request) {
 
 }  // namespace
 
+/// ## Health
+///
+/// - cluster health: what [`clusctl health --json`](../operations/monitoring.md#check-the-cluster) prints. It fails
+///   where that reports UNKNOWN
+/// - volume paths: an array of the Cluster Shared Volumes: `name`, `id`, and in `lostOn` the running nodes that have
+///   [no path](../guides/fault-injection.md#lost-disk-paths) to the disk
+/// - group history: what [`clusctl role history --json`](../operations/monitoring.md#find-out-why-a-role-moved) prints,
+///   with `time` in milliseconds since 1970
 Operations health_operations() {
   return {{"cluster health", {}, tell_health},
           {"volume paths", {}, tell_volume_paths},

@@ -76,6 +76,22 @@ Result<Json> set_core_resource(const TestRequest& request) {
 
 }  // namespace
 
+/// ## Networks
+///
+/// - layout networks: replaces the [networks](#networks) of a simulated cluster
+/// - layout core: makes a resource a core resource, or an ordinary one
+///
+/// `layout networks` takes the complete list of networks. To keep a network, list it with its `id` and its current
+/// `name` and `subnet`. An entry without an `id` creates a network, and networks that you omit are deleted. An
+/// interface without an `address` keeps its own, or gets a free one that is not in `reserved`.
+///
+/// An interface with `described: true` may share its address with a node of another cluster, as that of a described
+/// computer may.
+///
+/// ```json
+/// {"networks": [{"name": "Lan", "subnet": "10.0.0.0/24",
+///                "interfaces": [{"node": "N1", "adapter": "eth0", "address": "10.0.0.1"}, {"node": "N2"}]}]}
+/// ```
 Operations layout_operations() {
   using Type = Parameter::Type;
   return {{"layout networks", {{"networks", Type::Objects, true}, {"reserved", Type::Texts}}, set_networks},

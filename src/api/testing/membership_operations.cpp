@@ -107,6 +107,13 @@ Result<Json> set_membership(const TestRequest& request) {
 
 }  // namespace
 
+/// ## Membership
+///
+/// - membership show: `nodes` with `name`, `vote` and their [conditions](file-keys.md#nodesname)
+///   (`service` can also be `Starting`); `split`, `witnessVotes`, `witnessFailed`, `votesDependOnHistory`,
+///   `createdWithRelease`
+/// - membership set: sets `service`, `splitOff`, `quarantined`, `cleared` and `failures` of nodes by `name`, in a
+///   simulated cluster
 Operations membership_operations() {
   using Type = Parameter::Type;
   return {{"membership show", {}, show_membership},

@@ -1,8 +1,9 @@
 #pragma once
 // The operations of the test interface. docs/reference/test-interface.md
 //
-// To add an operation or an argument, extend the table of its subject and that page, and raise CLUSAPI_TEST_VERSION once
-// for each release. Nothing that a released version has may change.
+// To add an operation or an argument, extend the table of its subject and the /// comment above it, from which
+// tools/write-test-interface generates that page. Raise CLUSAPI_TEST_VERSION once for each release.
+// Nothing that a released version has may change.
 #include <functional>
 #include <memory>
 #include <optional>

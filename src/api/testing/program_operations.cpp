@@ -133,6 +133,18 @@ std::vector<std::string> end_programs_of_test() {
   return warnings;
 }
 
+/// ## Programs of a test
+///
+/// - test environment: prepares the [children](../guides/testing.md#fixtures) of this process. Returns `warnings`, and
+///   the `variables` (`name`, `value`) that the caller must set; an empty value removes one. `clusctl` is its path or
+///   name
+/// - agent start: starts an [agent](../guides/testing.md#start-an-agent-on-a-node), after `test environment`; returns
+///   its `number`. `command` is an array
+/// - agent status: its `exitCode`, or null while it runs
+/// - agent output: the last MiB of its `output`
+/// - agent stop: kills it and its child processes, and waits for their end
+///
+/// The effect of these operations lasts until `test end`.
 Operations program_operations() {
   using Type = Parameter::Type;
   const Parameter number{"number", Type::Number, true};

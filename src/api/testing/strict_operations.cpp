@@ -67,6 +67,15 @@ Result<Json> connect_directly(const TestRequest& request) {
 
 }  // namespace
 
+/// ## Strict mode
+///
+/// - warning list: `warnings`, each with `code` and `text`: what [strict mode](configuration.md#strict-mode) would have
+///   rejected; and `advisories`
+/// - warning add: records such a warning
+/// - strict check: returns `selected`, which is true if the library behaves like Windows for that
+///   [rule](strict-mode.md)
+/// - connect directly: until the session ends, this thread has the same [exemptions from strict mode](strict-mode.md)
+///   as `clusctl` when it opens a cluster, adds a node or destroys a cluster
 Operations strict_operations() {
   using Type = Parameter::Type;
   return {{"warning list", {{"clear", Type::Flag}}, list_strict_warnings},

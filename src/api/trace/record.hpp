@@ -1,5 +1,5 @@
 #pragma once
-// One line of the trace, as docs/guides/testing.md describes its JSON. The form for people is made of the same record.
+// One line of the trace, as docs/reference/test-interface.md describes its JSON. The text form is made from it.
 #include <chrono>
 #include <nlohmann/json.hpp>
 #include <string>
