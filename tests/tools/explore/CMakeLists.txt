@@ -10,5 +10,7 @@ if(Python3_Interpreter_FOUND AND NOT WIN32)
   endforeach()
   add_test(NAME explore.table
     COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/table_test.py $<TARGET_FILE_DIR:clusctl> c)
-  set_tests_properties(explore.table PROPERTIES LABELS "long;no-sanitizer")
+  add_test(NAME explore.output
+    COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/output_test.py $<TARGET_FILE_DIR:clusctl>)
+  set_tests_properties(explore.table explore.output PROPERTIES LABELS "long;no-sanitizer")
 endif()
