@@ -116,7 +116,7 @@ public partial class TestCluster : IDisposable
         if (failsNow) throw new ClusterWarningException(string.Join("\n", Warnings.Prepend("The test has warnings:")));
     }
 
-    internal XElement Send(string operation, params (string, object?)[] arguments) => Json.Read(Request(operation, Json.WriteObject(arguments)));
+    internal XElement Send(string operation, params (string, object?)[] arguments) => Json.Read(Request(operation, Json.WriteArguments(arguments)));
 
     /// <summary>Makes way for a nested fixture. The state folder stays, and its warnings are found again at the end.</summary>
     internal void Suspend()

@@ -41,6 +41,9 @@ internal static class Json
     internal static string WriteObject(params (string Name, object? Value)[] members) =>
         "{" + string.Join(",", members.Select(each => Write(each.Name) + ":" + Write(each.Value))) + "}";
 
+    /// <summary>The same without those that are null, which an older library may not know.</summary>
+    internal static string WriteArguments((string Name, object? Value)[] members) => WriteObject(Array.FindAll(members, each => each.Value != null));
+
     /// <summary>Takes an object as a dictionary, or as its JSON.</summary>
     internal static string ObjectText(object value) => (value as string ?? Write(value)).Trim() is var text && text.StartsWith("{", StringComparison.Ordinal)
         ? text

@@ -23,7 +23,7 @@ internal static class TestInterface
         if (name.Contains('\0')) throw Errors.Argument("The name of a cluster cannot contain a null character.");
         Library.Prepare();
         using var session = new TestSession(Check);
-        return Json.Read(session.Request(name, operation, Json.WriteObject(arguments)));
+        return Json.Read(session.Request(name, operation, Json.WriteArguments(arguments)));
     }
 
     /// <summary>The same for a cmdlet that Windows has, too, and that needs full access there.</summary>
