@@ -260,7 +260,7 @@ typedef DWORD(WINAPI *PCLUSAPI_SET_CLUSTER_GROUP_NAME_EX)(HGROUP hGroup, LPCWSTR
 
 /* What a group has, as it is now.
  *   dwType  CLUSTER_GROUP_ENUM: CONTAINS its resources, NODES the nodes it prefers, the best first; at least one bit.
- * Returns a list to be closed with ClusterGroupCloseEnum, or null; GetLastError: ERROR_INVALID_PARAMETER (no or unknown
+ * Returns a list to be closed with ClusterGroupCloseEnum, or null; GetLastError: ERROR_INVALID_PARAMETER (no
  * bits), ERROR_GROUP_NOT_FOUND, ERROR_INVALID_HANDLE, RPC_S_SERVER_UNAVAILABLE, ERROR_NOT_ENOUGH_MEMORY.
  * Source: Microsoft Learn, "ClusterGroupOpenEnum function". Silent there: whether it is a snapshot. */
 HGROUPENUM WINAPI ClusterGroupOpenEnum(HGROUP hGroup, DWORD dwType);

@@ -96,8 +96,8 @@ typedef BOOL(WINAPI *PCLUSAPI_CLOSE_CLUSTER_GROUP_GROUPSET)(HGROUPSET hGroupSet)
 HCLUSTER WINAPI GetClusterFromGroupSet(HGROUPSET hGroupSet);
 typedef HCLUSTER(WINAPI *PCLUSAPI_GET_CLUSTER_FROM_GROUP_GROUPSET)(HGROUPSET hGroupSet);
 
-/* Deletes a group set that has no groups; whatever depended on it does so no more. The handle stays to be closed.
- * Returns ERROR_SUCCESS, ERROR_DIR_NOT_EMPTY (145: it has groups), ERROR_GROUPSET_NOT_AVAILABLE (5991: it is gone),
+/* Deletes a group set that has no groups, and on which nothing depends. The handle stays to be closed.
+ * Returns ERROR_SUCCESS, ERROR_DIR_NOT_EMPTY (145: it is in use), ERROR_GROUPSET_NOT_AVAILABLE (5991: it is gone),
  * ERROR_INVALID_HANDLE, ERROR_ACCESS_DENIED (a handle for reading), RPC_S_SERVER_UNAVAILABLE, ERROR_INVALID_STATE. Ex:
  * the reason goes to the log. Source: Microsoft Learn, "DeleteClusterGroupSet function". Silent there: the codes; 145
  * is that of a group with resources in MS-CMRP. */
@@ -108,7 +108,7 @@ typedef DWORD(WINAPI *PCLUSAPI_DELETE_CLUSTER_GROUP_GROUPSET_EX)(HGROUPSET hGrou
 
 /* Puts a group into a set, at its end. In an availability set it gets the domains with the fewest groups.
  *   hGroup  a group of the same cluster that is in no set.
- * Returns ERROR_SUCCESS, ERROR_OBJECT_ALREADY_EXISTS (5010: it is in a set), ERROR_CIRCULAR_DEPENDENCY (1059: it would
+ * Returns ERROR_SUCCESS, ERROR_OBJECT_ALREADY_EXISTS (5010: in another set), ERROR_CIRCULAR_DEPENDENCY (1059: it would
  * wait for itself), ERROR_GROUPSET_NOT_AVAILABLE (5991), ERROR_GROUP_NOT_FOUND (they are gone), ERROR_INVALID_PARAMETER
  * (of two clusters), ERROR_INVALID_HANDLE, ERROR_ACCESS_DENIED (one of the handles is for reading),
  * RPC_S_SERVER_UNAVAILABLE, ERROR_INVALID_STATE.
@@ -163,8 +163,8 @@ DWORD WINAPI ClusterGroupSetCloseEnum(HGROUPSETENUM hGroupSetEnum);
 /* ---- dependencies --------------------------------------------------------------------------------------------- */
 
 /* A group does not start before what it depends on is online or ready: groups and sets of its own, and those of the set
- * it is in. Groups that are in no global set (property IsGlobal) wait for all that are. Nothing is brought online for
- * it, and nothing goes offline with what it depends on.
+ * it is in. Groups that are in no global set (property IsGlobal) wait for all that are. Providers are started only for
+ * a virtual machine or in strict mode, and nothing goes offline with what it depends on.
  *
  * All functions that add and remove return ERROR_SUCCESS or
  *   ERROR_GROUP_NOT_FOUND (5013), ERROR_GROUPSET_NOT_AVAILABLE (5991)  one of both is gone
@@ -174,7 +174,7 @@ DWORD WINAPI ClusterGroupSetCloseEnum(HGROUPSETENUM hGroupSetEnum);
  * The forms with a reason write it to the log. From any thread. */
 
 /* One group depends on another.
- * Also: ERROR_DEPENDENCY_ALREADY_EXISTS (5003), ERROR_CIRCULAR_DEPENDENCY (1059: the provider waits for the dependent).
+ * Also: ERROR_DEPENDENCY_ALREADY_EXISTS (5003), ERROR_INVALID_PARAMETER (the provider waits for the dependent).
  * Source: Microsoft Learn, "AddClusterGroupDependency function". Silent there: the codes. */
 DWORD WINAPI AddClusterGroupDependency(HGROUP hDependentGroup, HGROUP hProviderGroup);
 typedef DWORD(WINAPI *PCLUSAPI_ADD_CLUSTER_GROUP_DEPENDENCY)(HGROUP hDependentGroup, HGROUP hProviderGroup);
@@ -190,7 +190,7 @@ typedef DWORD(WINAPI *PCLUSAPI_REMOVE_CLUSTER_GROUP_DEPENDENCY_EX)(HGROUP hGroup
                                                                    LPCWSTR lpszReason);
 
 /* A group depends on a set, one at most.
- * Also: ERROR_DEPENDENCY_ALREADY_EXISTS (on this set, or on another one), ERROR_CIRCULAR_DEPENDENCY.
+ * Also: ERROR_DEPENDENCY_ALREADY_EXISTS (on this set, or on another one), ERROR_INVALID_PARAMETER (circular).
  * Source: Microsoft Learn, "AddClusterGroupToGroupSetDependency function". Silent there: the codes. */
 DWORD WINAPI AddClusterGroupToGroupSetDependency(HGROUP hDependentGroup, HGROUPSET hProviderGroupSet);
 typedef DWORD(WINAPI *PCLUSAPI_ADD_CLUSTER_GROUP_TO_GROUP_GROUPSET_DEPENDENCY)(HGROUP hDependentGroup,
@@ -235,8 +235,8 @@ typedef DWORD(WINAPI *PCLUSAPI_REMOVE_CLUSTER_GROUP_GROUPSET_DEPENDENCY_EX)(HGRO
  *   square
  *                             brackets, with the word "and" between; round brackets count for nothing, and there is no
  *                             "or". Null, empty or blank: it depends on nothing any more.
- * Returns ERROR_SUCCESS, ERROR_INVALID_PARAMETER (no such expression), ERROR_GROUP_NOT_FOUND (the group is gone, or a
- * name is that of none), ERROR_CIRCULAR_DEPENDENCY, ERROR_INVALID_NAME (no UTF-16, too long), ERROR_INVALID_HANDLE,
+ * Returns ERROR_SUCCESS, ERROR_INVALID_PARAMETER (malformed, circular), ERROR_GROUP_NOT_FOUND (the group is gone, or a
+ * name is that of none), ERROR_INVALID_NAME (no UTF-16, too long), ERROR_INVALID_HANDLE,
  * ERROR_ACCESS_DENIED, RPC_S_SERVER_UNAVAILABLE, ERROR_INVALID_STATE. Ex: the reason goes to the log.
  * Source: Microsoft Learn, "SetGroupDependencyExpression function"; MS-CMRP, ApiSetGroupDependencyExpression. */
 DWORD WINAPI SetGroupDependencyExpression(HGROUP hGroup, LPCWSTR lpszDependencyExpression);

@@ -255,7 +255,7 @@ LONG WINAPI ClusterRegSyncDatabase(HCLUSTER hCluster, DWORD flags);
 typedef LONG(WINAPI *PCLUSAPI_CLUSTER_REG_SYNC_DATABASE)(HCLUSTER hCluster, DWORD flags);
 
 /* The library also exports ClusterRegCreateKeyForceSync, ClusterRegDeleteKeyForceSync, ClusterRegSetValueForceSync and
- * ClusterRegDeleteValueForceSync, on 64-bit systems. No public header declares them; they take what the plain forms
+ * ClusterRegDeleteValueForceSync. No public header declares them; they take what the plain forms
  * take. */
 
 /* ---- values ------------------------------------------------------------------------------------------------------ */
@@ -498,7 +498,7 @@ typedef LONG(WINAPI *PCLUSTER_REG_CLOSE_READ_BATCH_REPLY)(HREGREADBATCHREPLY hRe
 LONG WINAPI ClusterRegCreateBatchNotifyPort(HKEY hKey, HREGBATCHPORT *phBatchNotifyPort);
 typedef LONG(WINAPI *PCLUSTER_REG_CREATE_BATCH_NOTIFY_PORT)(HKEY hKey, HREGBATCHPORT *phBatchNotifyPort);
 
-/* Closes a port. Who waits at it gets ERROR_INVALID_HANDLE; its notifications stay. Returns ERROR_SUCCESS or
+/* Closes a port. Who waits at it gets ERROR_NO_MORE_ITEMS; its notifications stay. Returns ERROR_SUCCESS or
  * ERROR_INVALID_HANDLE.
  * Source: Microsoft Learn, "ClusterRegCloseBatchNotifyPort function". */
 LONG WINAPI ClusterRegCloseBatchNotifyPort(HREGBATCHPORT hBatchNotifyPort);
@@ -507,7 +507,7 @@ typedef LONG(WINAPI *PCLUSTER_REG_CLOSE_BATCH_NOTIFY_PORT)(HREGBATCHPORT hBatchN
 /* The next batch, in the order in which they were committed. Waits for it, without an end.
  *   phBatchNotification  receives a notification, to be closed with ClusterRegBatchCloseNotification.
  * Returns ERROR_SUCCESS, ERROR_INVALID_PARAMETER,
- *   ERROR_INVALID_HANDLE          no port, or one that was closed meanwhile
+ *   ERROR_INVALID_HANDLE          no port; ERROR_NO_MORE_ITEMS if it was closed meanwhile
  *   ERROR_NOTIFY_ENUM_DIR (1022)  so many changes have not been fetched (100,000, or 64 MiB) that some are forgotten:
  *                                 read the registry anew; the port goes on from now
  *   RPC_S_SERVER_UNAVAILABLE      the cluster was destroyed

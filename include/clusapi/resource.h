@@ -308,7 +308,7 @@ DWORD WINAPI SetClusterResourceDependencyExpression(HRESOURCE hResource, LPCWSTR
 typedef DWORD(WINAPI *PCLUSAPI_SET_CLUSTER_RESOURCE_DEPENDENCY_EXPRESSION)(HRESOURCE hResource,
     LPCWSTR lpszDependencyExpression);
 
-/* That expression, over ids in square brackets; round ones only where they are needed.
+/* That expression, over ids in square brackets; alternatives are always in round ones.
  *   lpszDependencyExpression   receives UTF-16 text with its terminator; null: only the length is stored, a success.
  *   lpcchDependencyExpression  characters. In: capacity with the terminator. Out: length without it. Not null.
  * Returns ERROR_SUCCESS, ERROR_MORE_DATA, ERROR_INVALID_PARAMETER, ERROR_RESOURCE_NOT_FOUND, ERROR_INVALID_HANDLE,
@@ -322,7 +322,7 @@ typedef DWORD(WINAPI *PCLUSAPI_GET_CLUSTER_RESOURCE_DEPENDENCY_EXPRESSION)(HRESO
 /* Whether the first resource may be made to depend on the second: both in one group, not the other way round already, and
  * neither the quorum resource.
  * Returns TRUE or FALSE. FALSE with a last error: ERROR_INVALID_HANDLE, ERROR_INVALID_PARAMETER (two clusters),
- * ERROR_RESOURCE_NOT_FOUND, RPC_S_SERVER_UNAVAILABLE; an answer leaves it alone.
+ * ERROR_RESOURCE_NOT_FOUND, RPC_S_SERVER_UNAVAILABLE; or the reason why it may not depend on it.
  * Source: Microsoft Learn, "CanResourceBeDependent function". */
 BOOL WINAPI CanResourceBeDependent(HRESOURCE hResource, HRESOURCE hResourceDependent);
 typedef BOOL(WINAPI *PCLUSAPI_CAN_RESOURCE_BE_DEPENDENT)(HRESOURCE hResource, HRESOURCE hResourceDependent);

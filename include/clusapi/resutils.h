@@ -126,7 +126,7 @@ typedef struct _WitnessTagUpdateHelper {
 
 /* All functions may be called from any thread. Errors, texts and names are as in clusapi.h, but counts of characters
  * include the terminator, also on return. The caller frees returned texts and bytes with LocalFree. The page
- * docs/guides/resource-dlls.md has the details. Source: Microsoft Learn, "resapi.h header". */
+ * docs/reference/resource-api.md has the details. Source: Microsoft Learn, "resapi.h header". */
 
 /* ---- shared volumes -------------------------------------------------------------------------------------------- */
 

@@ -1,6 +1,6 @@
 #pragma once
 // What MS-CMRP and the pages of the API say about outputs and side effects, held against the library. Each file of this
-// folder is the table of one subject. What the library does not do stands in docs/reference/limits.md.
+// folder is the table of one subject. What the library does not do stands in docs/reference/differences.md.
 #include <ostream>
 
 #include "../world.hpp"
