@@ -18,7 +18,7 @@ constexpr EventRow kEventRows[] = {
 #include "events.inc"
 };
 
-// A port takes these flags, but nothing raises them. docs/reference/limits.md says why.
+// A port takes these flags, but nothing raises them. docs/reference/differences.md says why.
 constexpr std::string_view kNeverRaised[] = {
     "CLUSTER_CHANGE_RESOURCE_TERMINAL_STATE_V2", "CLUSTER_RESOURCE_TYPE_SPECIFIC_V2",
     "CLUSTER_CHANGE_SPACEPORT_CUSTOM_PNP_V2",    "CLUSTER_CHANGE_UPGRADE_NODE_PREPARE",
