@@ -133,6 +133,7 @@ class Wsl(unittest.TestCase):
 
     def test_shutdown_behind_another_program_is_refused(self):
         for line in ("cmd.exe /c 'echo a& shutdown /r'", "powershell.exe -Version 5 -Command Restart-Computer",
+                     "powershell.exe -ExecutionPolicy Bypass Stop-Computer", "cmd.exe /c if exist a @shutdown /r",
                      "sudo shutdown.exe /r", f"env -i {self.SYSTEM}/shutdown.exe /r"):
             self.assertIn("may not shut down", self.on_node("sh", "-c", line).stderr, line)
 

@@ -75,9 +75,20 @@ std::vector<WideWords> commands_of_shell(const WideWords& words) {
   return commands;
 }
 
+// It need not be the first word, as in "-ExecutionPolicy Bypass Restart-Computer" and "if exist a shutdown /r".
+bool has_power_command(const WideWords& command) {
+  for (std::size_t i = 0; i < command.size(); ++i) {
+    const std::wstring name = program_name(command[i]);
+    const bool has_switch = i + 1 < command.size() && matches_any(L"-*,/*", command[i + 1]);
+    if (matches_any(L"Restart-Computer,Stop-Computer", name)) return true;
+    if ((i == 0 || has_switch) && matches_any(L"shutdown,@shutdown", name)) return true;
+  }
+  return false;
+}
+
 void check_shell(const WideWords& words) {
   for (const WideWords& command : commands_of_shell(words)) {
-    if (matches_any(L"shutdown,Restart-Computer,Stop-Computer", program_name(command[0])))
+    if (has_power_command(command))
       throw Failure{kFailed, "A test may not shut down a real computer, and a shell of Windows is not simulated.",
                     "Call shutdown.exe directly, or use PowerShell for Linux."};
     if (!is_allowed_on_windows(words)) refuse_change_in_session(command);
