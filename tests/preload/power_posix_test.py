@@ -113,7 +113,7 @@ class Wsl(unittest.TestCase):
 
     def setUp(self):
         self.SYSTEM.mkdir(parents=True, exist_ok=True)
-        for name in "shutdown", "reg", "net", "cmd", "powershell":
+        for name in "shutdown", "reg", "net", "cmd", "powershell", "wmic":
             shutil.copy(pathlib.Path(PROGRAMS, "static_stand_in"), self.SYSTEM / f"{name}.exe")
         self.enterContext(mock.patch.dict(os.environ, WSL_DISTRO_NAME="D", PATH=f"{os.environ['PATH']}:{self.SYSTEM}"))
 
@@ -134,6 +134,7 @@ class Wsl(unittest.TestCase):
     def test_shutdown_behind_another_program_is_refused(self):
         for line in ("cmd.exe /c 'echo a& shutdown /r'", "powershell.exe -Version 5 -Command Restart-Computer",
                      "powershell.exe -ExecutionPolicy Bypass Stop-Computer", "cmd.exe /c if exist a @shutdown /r",
+                     "wmic.exe os call reboot", "powershell.exe '(gwmi Win32_OperatingSystem).Win32Shutdown(6)'",
                      "sudo shutdown.exe /r", f"env -i {self.SYSTEM}/shutdown.exe /r"):
             self.assertIn("may not shut down", self.on_node("sh", "-c", line).stderr, line)
 

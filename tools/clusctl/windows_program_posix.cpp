@@ -76,11 +76,14 @@ std::vector<WideWords> commands_of_shell(const WideWords& words) {
 }
 
 // It need not be the first word, as in "-ExecutionPolicy Bypass Restart-Computer" and "if exist a shutdown /r".
+// The methods are those of Win32_OperatingSystem.
 bool has_power_command(const WideWords& command) {
   for (std::size_t i = 0; i < command.size(); ++i) {
     const std::wstring name = program_name(command[i]);
     const bool has_switch = i + 1 < command.size() && matches_any(L"-*,/*", command[i + 1]);
     if (matches_any(L"Restart-Computer,Stop-Computer", name)) return true;
+    const bool is_method = i > 0 && matches_any(L"call,-MethodName,-Name", command[i - 1]);
+    if (matches_any(L"*.Reboot,*.Shutdown,*.Win32Shutdown*", (is_method ? L"." : L"") + command[i])) return true;
     if ((i == 0 || has_switch) && matches_any(L"shutdown,@shutdown", name)) return true;
   }
   return false;
@@ -103,7 +106,7 @@ int guard_windows_program(std::vector<std::string> words, bool is_part_of_window
   const std::wstring name = program_name(wide_words[0]);
   if (is_part_of_windows && matches_any(L"shutdown", name)) return simulate_shutdown(wide_words);
   if (is_part_of_windows) refuse_change_in_session(wide_words);
-  if (matches_any(L"cmd,powershell,pwsh", name)) check_shell(wide_words);
+  if (matches_any(L"cmd,powershell,pwsh,wmic", name)) check_shell(wide_words);
   if (!is_allowed_on_windows(wide_words))
     clus::launch::note_gap(variable_called("CLUSAPI_STATE_DIR"), clus::launch::Gap::Unguarded,
                            words[0].substr(words[0].rfind('/') + 1));
