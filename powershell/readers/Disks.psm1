@@ -190,7 +190,7 @@ function Get-StorageSubSystem {
     process {
         Read-Storage $PSCmdlet FriendlyName, Model, HealthStatus {
             param($storage)
-            $works = $storage.Disks.State -notcontains 'Failed' -and $storage.Pool.State -ne 'Failed'
+            $works = $storage.Disks.State -notcontains 'Failed' -and (-not $storage.Pool -or $storage.Pool.State -eq 'Online')
             New-Answer StorageSubSystem ([ordered] @{ FriendlyName = "Clustered Windows Storage on $($storage.Cluster)" } +
                 (Get-Health $works Error $storage.IsDegraded) + [ordered] @{ Name = $storage.Cluster; Model = 'Clustered Windows Storage' })
         }

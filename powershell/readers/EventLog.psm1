@@ -69,6 +69,7 @@ function Find-NotSimulated([hashtable] $Filter) {
     @($Filter.ProviderName; & $inXPath '@Name\s*=\s*.([^''"]+)') | Where-Object { $_ -and $provider -notlike $_ }
     @($Filter.Id; & $inXPath 'EventID\s*=\s*[''"]?(\d+)') | Where-Object { $_ -and $_ -notin $rules.Id }
     & $inXPath '(EventData|UserData|Keywords)'
+    if (-not $Filter.Id -and "$($Filter.XPath)" -notmatch 'EventID') { "IDs other than $($rules.Id -join '/')" }
 }
 
 function ConvertFrom-QueryList([xml] $List, [string] $Element) {

@@ -96,6 +96,16 @@ Describe 'the readers' -Skip:$IsWindows {
         Get-Gaps | Should -BeLike '*: Get-Disk -SerialNumber, Get-WinEvent 5120, VM.Notes, VM.ReplicationHealth. *'
     }
 
+    It 'do not call a log free of errors without a warning' {
+        Get-WinEvent @{ LogName = '*Clustering/Operational'; Level = 2 } -ErrorAction SilentlyContinue | Should -BeNullOrEmpty
+        Get-Gaps | Should -BeLike '*Get-WinEvent IDs other than 1069*'
+    }
+
+    It 'make way for a stub that is defined only if its command is missing' {
+        $script = { if (-not (Get-Command Get-VHD -ErrorAction Ignore)) { function Get-VHD { 'own' } }; Get-VHD; [bool] (Get-Command Get-VM) }
+        Start-Job $script | Receive-Job -Wait -AutoRemoveJob | Should -Be 'own', $true
+    }
+
     It 'can be mocked' {
         Mock Get-VM { 'mock' } -ParameterFilter { $Name -eq 'DC1' }
         Get-VM DC1 | Should -Be mock

@@ -20,8 +20,9 @@ internal static class Readers
 
     internal static bool Includes(CommandInfo command) => command.Module?.ModuleBase == Folder;
 
-    /// <summary>Returns null if no reader has this name.</summary>
-    internal static CommandInfo? Import(string name) => Load(name, intoScript: true);
+    /// <summary>Returns null if no reader has this name, or the script has a stub for it.</summary>
+    internal static CommandInfo? Import(string name) =>
+        Files.Value.Contains(name) && !RunningScript.LooksBeforeDefining(name) ? Load(name, intoScript: true) : null;
 
     /// <summary>Serves a name such as Hyper-V\Get-VM, unless the system or the user has that module.</summary>
     internal static CommandInfo? FindQualified(string qualified) =>

@@ -4,6 +4,7 @@ using System.Management.Automation;
 using System.Management.Automation.Language;
 using System.Management.Automation.Runspaces;
 using System.Reflection;
+using System.Text.RegularExpressions;
 
 namespace Microsoft.FailoverClusters.PowerShell.Startup;
 
@@ -23,6 +24,11 @@ internal static class RunningScript
     /// <summary>Searches the script and the command line, because a lookup does not show the arguments of its command.</summary>
     internal static bool Mentions(params string[] words) =>
         !IsPester && Contains(Statement?.StartScriptPosition.GetFullScript() + Environment.CommandLine, words);
+
+    /// <summary>Returns whether the script asks for a command that it would otherwise define itself.</summary>
+    internal static bool LooksBeforeDefining(string name) =>
+        !IsPester && Statement is { } statement && Contains(statement.Text, "Get-Command") &&
+        Regex.IsMatch($"{statement.StartScriptPosition.GetFullScript()}", $@"(?i)function(\s+|:\\?)(\w+:)?({Regex.Escape(name)}\b|\$)");
 
     internal static bool Contains(string? text, params string[] words) =>
         Array.Exists(words, word => text?.IndexOf(word, StringComparison.OrdinalIgnoreCase) >= 0);
