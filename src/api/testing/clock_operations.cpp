@@ -55,7 +55,7 @@ Result<Json> advance_the_clock(const TestRequest& request) {
 /// ## Time
 ///
 /// - clock show: `time` in milliseconds since 1970, `localTime` and `advancedMs`
-/// - clock advance: [as in `clusctl`](../guides/testing.md#control-time); the same reply
+/// - clock advance: takes `ms` or `until`, [as in `clusctl`](../guides/testing.md#control-time); the same reply
 ///
 /// Sites refuse to control time.
 Operations clock_operations() {

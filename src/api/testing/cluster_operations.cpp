@@ -284,10 +284,7 @@ Result<Json> check_scenario(const TestRequest& request) {
 ///   writes them. The state folder must be new, and no other handle may be open during either request. With `existing`,
 ///   `store buffer` accepts a used folder; create exactly one cluster, and expect `store flush` to fail if another
 ///   program has interfered
-/// - store flush: after `store buffer`, changes through the process's other handles stay in memory until `store flush`
-///   writes them. The state folder must be new, and no other handle may be open during either request. With `existing`,
-///   `store buffer` accepts a used folder; create exactly one cluster, and expect `store flush` to fail if another
-///   program has interfered
+/// - store flush: writes the changes that `store buffer` has kept in memory
 /// - store folder: the state `folder` that the library uses; empty on a site. A change of `CLUSAPI_STATE_DIR` takes
 ///   effect only after all handles are closed
 /// - store revision: a `revision` that grows with every change; cheap enough to poll

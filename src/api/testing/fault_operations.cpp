@@ -248,7 +248,7 @@ Result<Json> clear_stored_faults(const TestRequest& request) {
 /// - quorum cut: as in `clusctl`, without waiting
 /// - quorum restore: as in `clusctl`, without waiting
 /// - cluster discard: deletes a cluster without quorum; `ERROR_INVALID_STATE` if it has one
-/// - fault add: stores a [fault](#faults); returns its `number`
+/// - fault add: stores a fault; returns its `number`
 /// - fault list: an array of faults, as `clusctl fault list --json` prints it
 /// - fault hits: `hits`: how often the fault has triggered. Counts are kept for the last 10,000 faults. Read-only
 ///   callers are not counted

@@ -78,7 +78,7 @@ Result<Json> set_core_resource(const TestRequest& request) {
 
 /// ## Networks
 ///
-/// - layout networks: replaces the [networks](#networks) of a simulated cluster
+/// - layout networks: replaces the networks of a simulated cluster
 /// - layout core: makes a resource a core resource, or an ordinary one
 ///
 /// `layout networks` takes the complete list of networks. To keep a network, list it with its `id` and its current
