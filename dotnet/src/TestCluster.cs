@@ -266,7 +266,9 @@ public partial class TestCluster : IDisposable
     private string RunClusctl(string[] arguments, bool bypassesFaults)
     {
         NoteUse();
-        var run = new ClusctlRun(NativeFiles.FindClusctl(), Name.Length == 0 ? arguments : ["--cluster", Name, .. arguments], bypassesFaults);
+        // After a file with only computers, an applied file keeps its own name, which --cluster would replace.
+        var name = follows && options.File != null && arguments.Contains("apply") ? "" : Name;
+        var run = new ClusctlRun(NativeFiles.FindClusctl(), name.Length == 0 ? arguments : ["--cluster", name, .. arguments], bypassesFaults);
         if (run.ExitCode != 0) throw new ClusctlException(run.ExitCode, run.Error);
         // A later command may create what the scenario names, so Dispose checks that.
         foreach (var warning in run.Warnings.Where(each => each.Topic != "scenario")) Warn(warning.Text);

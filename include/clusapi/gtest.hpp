@@ -11,6 +11,7 @@
 #include <clusapi/testing.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <atomic>
 #include <cctype>
 #include <chrono>
@@ -189,7 +190,9 @@ class TestState {
 
   std::string Ctl(const Words& words) {
     RequireBegun();
-    std::string line = Quoted(CLUSAPI_CLUSCTL) + (name_.empty() ? "" : " --cluster " + Quoted(Name()));
+    // After a file with only computers, an applied file keeps its own name, which --cluster would replace.
+    const bool keeps_name = follows_ && !options_.file.empty() && std::count(words.begin(), words.end(), "apply") != 0;
+    std::string line = Quoted(CLUSAPI_CLUSCTL) + (name_.empty() || keeps_name ? "" : " --cluster " + Quoted(Name()));
     for (const std::string& word : words) line += ' ' + Quoted(word);
     const Path messages = folder_ / ("clusctl-" + std::to_string(++commands_) + ".jsonl");
     try {

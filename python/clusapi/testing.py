@@ -220,6 +220,7 @@ class Cluster:
         self.handle = HCLUSTER()
         self._name: str = name or ("" if file else "C1")
         self._follows: bool = False
+        self._has_file: bool = bool(file)
         self._clusctl = _find_clusctl(self.api)
         self._is_temporary = folder is None
         temporary = pathlib.Path(tempfile.gettempdir(), "clusapi-" + os.urandom(8).hex())
@@ -376,7 +377,9 @@ class Cluster:
     def _run(self, words: Sequence[str], variables: Mapping[str, str]) -> subprocess.CompletedProcess[str]:
         if not self._is_open:
             raise RuntimeError("the Cluster is closed")
-        done = subprocess.run([self._clusctl, *_options(cluster=self.name or None), *words], stdin=subprocess.DEVNULL,
+        # After a file with only computers, an applied file keeps its own name, which --cluster would replace.
+        name = "" if self._follows and self._has_file and "apply" in words else self.name
+        done = subprocess.run([self._clusctl, *_options(cluster=name or None), *words], stdin=subprocess.DEVNULL,
                               capture_output=True, encoding="utf-8", errors="replace", check=False,
                               env={**os.environ, "CLUSAPI_STATE_DIR": str(self.folder), **_QUIET, **variables})
         if done.returncode != 0:

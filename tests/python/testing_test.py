@@ -1,6 +1,7 @@
 """The cluster of a test: its isolation, its faults and its errors."""
 import ctypes
 import os
+import pathlib
 import re
 import tempfile
 import unittest
@@ -46,6 +47,15 @@ class Isolation(unittest.TestCase):
         with Cluster(nodes=[]) as empty, self.assertRaisesRegex(RuntimeError, "close the other"):
             self.assertFalse(empty.handle)
             Cluster()
+
+    def test_a_file_keeps_its_name_after_one_with_only_computers(self):
+        with tempfile.TemporaryDirectory() as folder:
+            computers, shop = pathlib.Path(folder, "computers.json"), pathlib.Path(folder, "shop.json")
+            computers.write_text('{"computers": {"SPARE": {}}}')
+            shop.write_text('{"name": "SHOP", "nodes": {"N1": {}}}')
+            with Cluster(file=computers, instant=True) as lab:
+                lab.ctl("apply", str(shop))
+                self.assertEqual("SHOP", lab.name)
 
     def test_folder_may_be_at_home(self):
         with tempfile.TemporaryDirectory() as home, unittest.mock.patch.dict(os.environ, HOME=home, USERPROFILE=home):
