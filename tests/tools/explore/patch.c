@@ -1,10 +1,11 @@
 // The patch program of table_test.py. Each bug shows after a disturbance at the line that is marked with its name.
-//   table_patch none|BUG
+//   table_patch none|retire|BUG
 #include <clusapi.h>
 #include <clusapi/testing.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 static const char* bug;
 static HCLUSTEST session;  // does what a script does by remote commands
@@ -42,9 +43,18 @@ static bool reboot_and_resume(HNODE node, int number) {
   return has("twice") && replies("computer reboot", command, "") && ResumeClusterNode(node) == ERROR_SUCCESS;
 }
 
+// Shuts N1 down, and waits until explore has ended its disturbance.
+static bool retire(void) {
+  if (!replies("computer off", "{\"name\": \"N1\", \"administrator\": true}", "")) return false;
+  while (replies("fault list", NULL, "Boot")) sleep(1);
+  sleep(2);
+  return true;
+}
+
 int main(int argc, char** argv) {
   if (argc != 2 || ClusapiTestOpen(CLUSAPI_TEST_VERSION, NULL, NULL, &session) != ERROR_SUCCESS) return 64;
   bug = argv[1];
+  if (has("retire")) return !retire();
   HCLUSTER cluster = OpenCluster(CLUSAPI_TEXT("C1"));
   HGROUP role = cluster ? OpenClusterGroup(cluster, CLUSAPI_TEXT("Web")) : NULL;
   bool goes_on = role != NULL;

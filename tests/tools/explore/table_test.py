@@ -41,12 +41,12 @@ RUNS = int(os.environ.get("CLUS_EXPLORE_RUNS", "1"))
 
 
 class Table(unittest.TestCase):
-    def explore(self, *arguments, command=COMMAND, cluster=CLUSTER, only=None):
+    def explore(self, *arguments, command=COMMAND, cluster=CLUSTER, only=None, timeout_ms=600_000):
         scope = "--only=" + only if only else "--jobs=4"
         with tempfile.TemporaryDirectory() as folder:
             pathlib.Path(folder, "lab.json").write_text(json.dumps(cluster))
             done = subprocess.run([BIN / "clusctl", "explore", "--json", "--instant", "--from=lab.json", scope,
-                                   "--timeout=600000", "--", *command, *arguments],
+                                   f"--timeout={timeout_ms}", "--", *command, *arguments],
                                   cwd=folder, env={**os.environ, "TMPDIR": folder}, stdin=subprocess.DEVNULL,
                                   capture_output=True, text=True, check=False)
         self.assertTrue(done.stdout, done.stderr)
@@ -103,6 +103,11 @@ class Table(unittest.TestCase):
 
     def test_patch_that_ignores_a_lost_path(self):
         self.check_patch("path", "reboot", "N2 while N1 has no path")
+
+    if LANGUAGE == "c":
+        def test_node_that_is_meant_to_stay_off_is_not_started(self):
+            self.assertEqual((0, []), self.explore("retire", command=PATCH, cluster=PATCHED, timeout_ms=60_000,
+                                                   only="InitiateShutdown:1:boot-fails"))
 
     if "rolling" in STYLES:
         def test_loop_whose_ignored_error_shows_only_in_its_last_pass(self):
