@@ -9,7 +9,7 @@ import statistics
 import subprocess
 import tempfile
 
-from apply import LARGE, cluster, spread
+from apply import Shape, cluster
 
 ROOT = pathlib.Path(__file__).resolve().parents[1]
 SCRIPT = """$ErrorActionPreference = 'Stop'
@@ -32,6 +32,10 @@ def seconds(project: pathlib.Path, build: str, words: list[str], folder: str) ->
     return end.elapsed - begin.elapsed, sum(end[:4]) - sum(begin[:4])
 
 
+def spread(times: list[float]) -> str:
+    return "%.3g s (%.3g - %.3g)" % (statistics.median(times), min(times), max(times))
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("before", type=pathlib.Path, help="the project at the earlier commit")
@@ -45,7 +49,7 @@ def main() -> None:
             "run --from a file of 10,000 resources": ["run", "--from", "large.json", "--", "true"]}
     with tempfile.TemporaryDirectory() as folder:
         pathlib.Path(folder, "drain.ps1").write_text(SCRIPT)
-        pathlib.Path(folder, "large.json").write_text(cluster(LARGE))
+        pathlib.Path(folder, "large.json").write_text(cluster(Shape(1_000, 10)))
         for name, words in jobs.items():
             if options.only not in (None, words[0]):
                 continue
