@@ -12,11 +12,17 @@ import outcomes
 ROOT = names.HERE.parents[1]
 
 
+def still_binds(scope, name, present):
+    """PowerShell ignores the case of a parameter, and accepts a letter with which only one begins."""
+    begun = {each.lower() for its, each in present if its == scope and each.lower().startswith(name.lower())}
+    return scope.startswith("PowerShell cmdlet") and (name.lower() in begun or (len(name) == 2 and len(begun) == 1))
+
+
 class Case(unittest.TestCase):
     def expect_all(self, present, of_powershell):
         wanted = {each for each in names.released() if each[0].startswith("PowerShell") == of_powershell}
         self.assertTrue(wanted)
-        if gone := sorted(wanted - present):
+        if gone := sorted(each for each in wanted - present if not still_binds(*each, present)):
             self.fail("These released names are gone:\n" + "\n".join(map(": ".join, gone)))
 
 
