@@ -44,9 +44,7 @@ public abstract partial class ClusterCommand
     /// <summary>Tells that a role has not left its node. Windows fails the cmdlet, but released tests expect it to return.</summary>
     private protected void ReportStay(Connection connection, Outcome outcome)
     {
-        // explore must not blame a script for missing an error that it never got.
-        var isInjected = System.Environment.GetEnvironmentVariable("CLUSAPI_EXPLORE_ONLY")?.Contains(":drain-fails") == true;
-        if (isInjected || StrictMode.SelectsFor("incomplete-move", connection.Cluster.Name)) throw outcome.AsFailure();
+        if (StrictMode.SelectsFor("incomplete-move", connection.Cluster.Name)) throw outcome.AsFailure();
         StrictMode.Warn(outcome.Code, CommandName, outcome.Cause ?? Win32.Describe(outcome.Code), "Handle the error of a role that stays on its node.");
         WriteWarning($"{outcome.Cause ?? Win32.Describe(outcome.Code)} On Windows, and in strict mode, this is an error.");
     }

@@ -2,6 +2,7 @@
 #include "api/testing/operation.hpp"
 #include "base/cause.hpp"
 #include "base/strict.hpp"
+#include "config/exploration.hpp"
 #include "launch/gaps.hpp"
 
 namespace clus::api::testing {
@@ -39,6 +40,13 @@ Result<Json> add_strict_warning(const TestRequest& request) {
   return Json::object();
 }
 
+// explore must not blame a script for missing an error that a lenient front end would not give it.
+bool is_needed_by_explore(std::string_view rule) {
+  if (rule != "incomplete-move") return false;
+  const auto setting = config::exploration_setting();
+  return setting && setting->chosen && setting->chosen->name == config::kDrainFails;
+}
+
 // Of the circumstances, front ends need only that of their cluster.
 bool is_selected_for(const TestRequest& request, const LeniencyRow& row) {
   engine::Engine& engine = request.engine();
@@ -56,7 +64,7 @@ Result<Json> check_leniency(const TestRequest& request) {
   const std::string name = request.text("rule");
   const LeniencyRow* const row = find_row(Leniency{name});
   if (row == nullptr) return refuse_argument("Strict mode has no rule " + quoted_name(name) + ".");
-  return Json::object({{"selected", is_selected_for(request, *row)}});
+  return Json::object({{"selected", is_selected_for(request, *row) || is_needed_by_explore(name)}});
 }
 
 Result<Json> connect_directly(const TestRequest& request) {
