@@ -1,10 +1,8 @@
 // Operations that record and list the calls of the programs under test.
-#include <algorithm>
-
 #include "api/testing/operation.hpp"
 #include "api/trace/call_log.hpp"
+#include "api/trace/injected_result.hpp"
 #include "api/trace/watch.hpp"
-#include "clusapi.h"
 #include "engine/faulty_functions.hpp"
 #include "faults/conditions.hpp"
 #include "faults/words.hpp"
@@ -20,7 +18,6 @@ Result<Json> mark_calls(const TestRequest& request) {
   return Json::object({{"mark", *mark}});
 }
 
-// A call whose reply was lost has taken effect.
 bool has_made_change(const Json& call) {
   faults::FunctionCall facts{call.value("function", "")};
   const Json& arguments = call.at("arguments");
@@ -28,9 +25,7 @@ bool has_made_change(const Json& call) {
   if (faults::only_reads(facts)) return false;
   if (arguments.contains("bCommit") && (arguments.at("bCommit") == false || arguments.at("bCommit") == 0)) return false;
   const std::uint32_t error = call.contains("error") ? call.at("error").value("value", 0U) : 0;
-  constexpr std::uint32_t kWithEffect[] = {ERROR_SUCCESS, ERROR_IO_PENDING, ERROR_RESOURCE_PROPERTIES_STORED,
-                                           ERROR_CLUSTER_EVICT_WITHOUT_CLEANUP, faults::kLostReplyCode};
-  return std::ranges::count(kWithEffect, error) != 0;
+  return trace::takes_effect(error) || call.contains("took_effect");
 }
 
 Result<Json> list_calls(const TestRequest& request) {
@@ -72,6 +67,7 @@ Result<Json> list_calls(const TestRequest& request) {
 /// | `= result` | `result` | |
 /// | `, error` | `error` | only on failure. The text form has it only if the function reports its error through
 ///   `GetLastError` |
+/// | | `took_effect` | only if the call succeeded, and a fault lost its reply |
 /// | `-> outputs` | `outputs` | if any; required sizes after `ERROR_MORE_DATA` |
 /// | `<12 us>` | `microseconds` | duration |
 /// | [cause](errors.md#error-causes) | `cause` | if known |

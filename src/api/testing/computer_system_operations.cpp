@@ -169,7 +169,8 @@ Result<Json> read_hive(const TestRequest& request) {
 /// - computer service: starts or stops the cluster service, as an administrator
 /// - computer attach: marks the session as a program that runs on this computer. An operation that cuts the computer's
 ///   power then waits for the session to close. With `grace`, a graceful shutdown does not wait
-/// - computer registry: `values` (`name`, `type`, hexadecimal `data`) and `subkeys` (`name`, `time`) in `HKLM\Cluster`
+/// - computer registry: `values` (`name`, `type`, hexadecimal `data`) and `subkeys` (`name`, `time`) in
+///   `HKLM\Cluster`. Pass either `value` or `list`
 ///
 /// ### Status of a computer
 ///

@@ -47,14 +47,14 @@ Status as_call_of(const char* function, const TestRequest& request, const engine
   const std::string prototype = std::string("DWORD ") + function + "(LPCWSTR lpMachineName)";
   const std::u16string name = to_utf16(named.status.computer.name);
   const std::array<trace::Word, 1> words{reinterpret_cast<std::uintptr_t>(name.c_str())};
+  trace::Watch watch(prototype.c_str(), words);
   const auto perform = [&]() -> trace::Word {
     const engine::ExportCall call{function, prototype.c_str(), words, read_call_arguments};
     Status done = meet_faults_at(request, named.status, call);
     if (done) done = act();
     cause::end_call(done.error());
-    return call.lost_reply_code != 0 ? trace::lose_reply(call, to_win32(done.error())) : to_win32(done.error());
+    return call.lost_reply_code != 0 ? trace::lose_reply(call, to_win32(done.error()), &watch) : to_win32(done.error());
   };
-  trace::Watch watch(prototype.c_str(), words);
   const auto answer = watch.answer();
   const Error error = from_win32(static_cast<std::uint32_t>(watch.end(answer ? *answer : perform())));
   return error == Error::None ? error : cause::keep(error, std::string(cause::of_last_failure()));

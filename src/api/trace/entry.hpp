@@ -33,12 +33,12 @@ T result_in(Word word) noexcept {
 }
 
 template <auto Body, class... Arguments>
-auto named(const char* function, const char* prototype, Arguments... arguments) {
+auto named(Watch* watch, const char* function, const char* prototype, Arguments... arguments) {
   const std::array<Word, sizeof...(Arguments)> words{word_of(arguments)...};
   const Call call(function, prototype, words);
   auto result = Body(arguments...);
   if (call.get().lost_reply_code != 0) [[unlikely]]
-    return result_in<decltype(result)>(lose_reply(call.get(), word_of(result)));
+    return result_in<decltype(result)>(lose_reply(call.get(), word_of(result), watch));
   return result;
 }
 
@@ -47,7 +47,7 @@ template <auto Body, class... Arguments>
   const std::array<Word, sizeof...(Arguments)> words{word_of(arguments)...};
   Watch watch(prototype, words);
   const auto answer = watch.answer();
-  const Word delivered = watch.end(answer ? *answer : word_of(named<Body>(function, prototype, arguments...)));
+  const Word delivered = watch.end(answer ? *answer : word_of(named<Body>(&watch, function, prototype, arguments...)));
   return result_in<decltype(Body(arguments...))>(delivered);
 }
 
@@ -63,10 +63,10 @@ template <auto Body, class... Arguments>
 #define CLUS_DECLARE_BODY(Name) extern "C" decltype(Name) body_of_##Name __asm__("clus_body_" #Name);
 #endif
 
-#define CLUS_ENTRY(Result, Name, Parameters, ...)                                                            \
-  CLUS_DECLARE_BODY(Name)                                                                                    \
-  extern "C" Result WINAPI CLUS_ENTRY_OF(Name) Parameters {                                                  \
-    if (!clus::api::trace::may_be_watched()) [[likely]]                                                      \
-      return clus::api::trace::named<CLUS_BODY_OF(Name)>(#Name, #Result " " #Name #Parameters, __VA_ARGS__); \
-    return clus::api::trace::watched<CLUS_BODY_OF(Name)>(#Name, #Result " " #Name #Parameters, __VA_ARGS__); \
+#define CLUS_ENTRY(Result, Name, Parameters, ...)                                                                     \
+  CLUS_DECLARE_BODY(Name)                                                                                             \
+  extern "C" Result WINAPI CLUS_ENTRY_OF(Name) Parameters {                                                           \
+    if (!clus::api::trace::may_be_watched()) [[likely]]                                                               \
+      return clus::api::trace::named<CLUS_BODY_OF(Name)>(nullptr, #Name, #Result " " #Name #Parameters, __VA_ARGS__); \
+    return clus::api::trace::watched<CLUS_BODY_OF(Name)>(#Name, #Result " " #Name #Parameters, __VA_ARGS__);          \
   }

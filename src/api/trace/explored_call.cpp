@@ -104,10 +104,9 @@ std::optional<Word> ExploredCall::answer() const noexcept {
   return interference_.error != 0 && !interference_.takes_effect ? std::optional(fail()) : std::nullopt;
 }
 
-Word ExploredCall::deliver(Word result) noexcept {
+Word ExploredCall::deliver(Word result, Watch& watch) noexcept {
   if (!interference_.takes_effect) return result;
-  has_lost_success_ =
-      call_.prototype.result == "DWORD" ? result == ERROR_SUCCESS || result == ERROR_IO_PENDING : result != 0;
+  if (takes_effect(prototype_, result)) watch.note_lost_success();
   discard_reply(prototype_, call_.words, result);
   return fail();
 }
@@ -116,8 +115,7 @@ void ExploredCall::end(Json record) const {
   const std::uint32_t error = record.contains("error") ? record.at("error").at("value").get<std::uint32_t>() : 0;
   check_handles(record, error);
   explored_.note_result(seen_, error);
-  if (!action_.is_null() && (error == ERROR_SUCCESS || error == ERROR_IO_PENDING || has_lost_success_))
-    explored_.write(action_);
+  if (!action_.is_null() && (takes_effect(error) || record.contains("took_effect"))) explored_.write(action_);
   if (explored_.setting.chosen) return;
   record["place"] = place();
   record["changes"] = call_.changes_cluster;

@@ -20,7 +20,7 @@ class ExploredCall {
   std::optional<Word> answer() const noexcept;
 
   // Returns what the program gets for the result of the call.
-  Word deliver(Word result) noexcept;
+  Word deliver(Word result, Watch& watch) noexcept;
 
   // Takes the finished record of the trace.
   void end(Json record) const;
@@ -38,7 +38,6 @@ class ExploredCall {
   const ExploredProcess::Call seen_;
   Interference interference_;
   Json action_;
-  bool has_lost_success_ = false;           // in a lost reply
   std::shared_ptr<engine::Engine> engine_;  // of the role
   std::optional<engine::PlayedComputers::Role> role_;
 };

@@ -15,6 +15,16 @@ Word failed_result(std::string_view prototype, std::uint32_t error, std::string_
   return type.ends_with("_STATE") ? UINT32_MAX : 0;
 }
 
+bool takes_effect(std::uint32_t code) noexcept {
+  return code == ERROR_SUCCESS || code == ERROR_IO_PENDING || code == ERROR_RESOURCE_PROPERTIES_STORED ||
+         code == ERROR_CLUSTER_EVICT_WITHOUT_CLEANUP;
+}
+
+bool takes_effect(std::string_view prototype, Word result) noexcept {
+  const bool is_code = prototype.starts_with("DWORD ") || prototype.starts_with("LONG ");
+  return is_code ? takes_effect(static_cast<std::uint32_t>(result)) : result != 0;
+}
+
 void discard_reply(std::string_view prototype, std::span<const Word> arguments, Word result) noexcept {
   const auto pointer = [](Word word) { return reinterpret_cast<void*>(static_cast<std::uintptr_t>(word)); };
   (void)guard([&]() -> Status {
@@ -27,7 +37,8 @@ void discard_reply(std::string_view prototype, std::span<const Word> arguments, 
   });
 }
 
-Word lose_reply(const engine::ExportCall& call, Word result) noexcept {
+Word lose_reply(const engine::ExportCall& call, Word result, Watch* watch) noexcept {
+  if (watch && takes_effect(call.prototype, result)) watch->note_lost_success();
   std::string why;
   (void)guard([&]() -> Status {
     why =

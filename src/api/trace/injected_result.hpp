@@ -14,7 +14,11 @@ Word failed_result(std::string_view prototype, std::uint32_t error, std::string_
 // Closes the handles of a reply that the program does not get.
 void discard_reply(std::string_view prototype, std::span<const Word> arguments, Word result) noexcept;
 
-// Does both for a call that has triggered a fault with a lost reply.
-Word lose_reply(const engine::ExportCall& call, Word result) noexcept;
+// Does both for a call that has triggered a fault with a lost reply. `watch` may be null.
+Word lose_reply(const engine::ExportCall& call, Word result, Watch* watch) noexcept;
+
+// Returns whether a call with this result has done its work, or begun it.
+bool takes_effect(std::uint32_t code) noexcept;
+bool takes_effect(std::string_view prototype, Word result) noexcept;
 
 }  // namespace clus::api::trace

@@ -175,7 +175,7 @@ std::optional<Word> Watch::answer() const noexcept {
 
 Word Watch::end(Word result) noexcept {
   if (!begun_) return result;
-  if (begun_->explored) result = begun_->explored->deliver(result);
+  if (begun_->explored) result = begun_->explored->deliver(result, *this);
   const KeptLastError kept;
   const DWORD error = last_error();  // first: on Windows, finding the cause clears it
   const auto took = std::chrono::steady_clock::now() - begun_->start;
@@ -184,6 +184,7 @@ Word Watch::end(Word result) noexcept {
                                       begun_->explored ? begun_->explored->place() : Json());
     record["time"] = time_in_record(begun_->began_at);  // the call may have opened the state folder
     record["computer"] = begun_->computer;
+    if (has_lost_success_) record["took_effect"] = true;
     record["microseconds"] = std::chrono::duration_cast<std::chrono::microseconds>(took).count();
     begun_->trace.write(begun_->outputs.setting, record);
     if (begun_->outputs.calls) begun_->outputs.calls->append(record);

@@ -29,9 +29,13 @@ class Watch {
   // Returns the result that the program gets.
   Word end(Word result) noexcept;
 
+  // The call has succeeded, although end() gets the error of a lost reply.
+  void note_lost_success() noexcept { has_lost_success_ = true; }
+
  private:
   struct Begun;
   std::unique_ptr<Begun> begun_;  // null: there is no trace
+  bool has_lost_success_ = false;
 };
 
 // The next call reads CLUSAPI_TRACE again, and looks whether its state folder records calls.
