@@ -81,6 +81,23 @@ std::optional<OutputRecord> take_most_alike(LeftRecords& seen, const OutputRecor
   return taken;
 }
 
+// Each pattern costs one pass over the output. Many patterns come from a table whose columns change now and then.
+void merge_many_patterns(std::vector<UsualRecord>& usual) {
+  constexpr std::size_t kMostPatterns = 32;
+  std::map<std::size_t, std::map<VaryingValues, std::vector<UsualRecord*>>> by_length;
+  for (UsualRecord& each : usual)
+    if (std::count(each.varying.begin(), each.varying.end(), true) != 0)
+      by_length[each.varying.size()][each.varying].push_back(&each);
+  for (const auto& [length, patterns] : by_length) {
+    if (patterns.size() <= kMostPatterns) continue;
+    VaryingValues merged(length);
+    for (const auto& pattern : patterns)
+      for (std::size_t i = 0; i < length; ++i) merged[i] = merged[i] || pattern.first[i];
+    for (const auto& pattern : patterns)
+      for (UsualRecord* const each : pattern.second) each->varying = merged;
+  }
+}
+
 void learn_what_varies(std::vector<UsualRecord>& usual, OutputRecords run) {
   LeftRecords left(std::make_move_iterator(run.begin()), std::make_move_iterator(run.end()));
   for (UsualRecord* const each : remove_matches(usual, left)) {
@@ -92,6 +109,7 @@ void learn_what_varies(std::vector<UsualRecord>& usual, OutputRecords run) {
     for (std::size_t i = 0; i < each->varying.size(); ++i)
       if (key_of_value(each->record.values[i]) != key_of_value(other->values[i])) each->varying[i] = true;
   }
+  merge_many_patterns(usual);
 }
 
 ChangedRecord change_of_record(const UsualRecord& usual, const OutputRecord& seen) {

@@ -2,7 +2,8 @@
 // Compares the output of a disturbed run with that of the undisturbed ones, value by value. Pure.
 //
 // The order of records does not count, but their number does. A value that differs among the undisturbed runs matches
-// anything, and a record that only some of them have may be missing.
+// anything, and a record that only some of them have may be missing. If the records of one length vary in more than 32
+// patterns, a position that varies in one of them matches anything in all that vary.
 #include "explore/output_values.hpp"
 
 namespace clusctl::explore {
