@@ -167,6 +167,7 @@ public partial class TestCluster : IDisposable
         {
             CallPlaces.FollowStack(false);
             using var ending = session;
+            givenName = Name;
             advisories?.AddRange(Json.Read(ending?.Request(givenName, "warning list", "") ?? "{}").Elements("advisories").Elements().Select(each => each.Member("text")!));
             var found = Json.Read(ending?.Request(givenName, "test end", "") ?? "[]").Elements().Select(each => each.Value);
             return [.. found, .. NativeEnvironment.Update().Select(name => $"{name} changed during the test, which the library did not see.")];

@@ -278,6 +278,7 @@ class TestState {
   void End() {
     if (!variables_) return;
     EXPECT_TRUE(OptionsAsJson() == used_options_) << "The options changed after SetUp(). Set them in the constructor.";
+    name_ = Name();
     const char* reply = nullptr;
     if (ClusapiTestRequest(session_, nullptr, "warning list", nullptr, &reply) == ERROR_SUCCESS)
       for (const Json& each : Json::parse(reply).value("advisories", Json::array()))
