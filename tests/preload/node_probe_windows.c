@@ -127,8 +127,8 @@ static void stop_with_reason(const char* reason) {
   const FARPROC found = GetProcAddress(GetModuleHandleA("advapi32"), "ControlServiceExW");
   memcpy(&control, &found, sizeof found);
   SERVICE_CONTROL_STATUS_REASON_PARAMSW parameters = {.dwReason = strtoul(reason, NULL, 16)};
-  if (control)
-    printf("%lu\n", error_unless(control(open_service("ClusSvc", SERVICE_STOP), SERVICE_CONTROL_STOP, 1, &parameters)));
+  if (parameters.dwReason == 0) control = ControlServiceExW; /* the import is tested, too */
+  printf("%lu\n", error_unless(control(open_service("ClusSvc", SERVICE_STOP), SERVICE_CONTROL_STOP, 1, &parameters)));
 }
 
 static void list_services(DWORD cb_page, DWORD states) {

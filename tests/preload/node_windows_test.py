@@ -115,10 +115,7 @@ class Service(unittest.TestCase):
         self.assertEqual(run("--strict", "node_probe", "machine=N3", "misuse"), ["5 87 1783 87 124"])
 
     def test_strict_mode_demands_a_reason_for_a_stop(self):
-        lenient = on_n2("reason=0")
-        if not lenient:
-            self.skipTest("this Wine lacks ControlServiceEx")
-        on_n2("reason=0", warnings_of="ControlServiceEx")
+        lenient = on_n2("reason=0", warnings_of="ControlServiceEx")
         strict = run("--strict", "--as=N2", "node_probe", "reason=0", "reason=20050002", "reason=40050002")
         self.assertEqual((lenient, strict), (["0"], ["87", "87", "0"]))
 

@@ -112,6 +112,8 @@ BOOL WINAPI start(SC_HANDLE handle, DWORD count, const Char** arguments) {
 template <class Char>
 BOOL WINAPI control_ex(SC_HANDLE handle, DWORD code, DWORD level, SERVICE_CONTROL_STATUS_REASON_PARAMSW* parameters) {
   const auto service = services().find(handle);
+  if (!service && !original_address<&control_ex<Char>>)
+    return succeeds([] { throw Refusal{ERROR_CALL_NOT_IMPLEMENTED}; });
   if (!service) return changes::of_service(call_original<&control_ex<Char>>(handle, code, level, parameters));
   const BOOL is_valid = succeeds([&] {
     if (level != SERVICE_CONTROL_STATUS_REASON_INFO) throw Refusal{ERROR_INVALID_LEVEL};

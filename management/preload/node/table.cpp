@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <set>
+#include <string_view>
 
 #include "preload/image.hpp"
 #include "preload/node/hive.hpp"
@@ -222,8 +223,19 @@ void* hook_or_same(void* function) {
   return function;
 }
 
+// Wine lacks ControlServiceEx, so there is no address to compare. Its hooks work without it, and are found by name.
+bool replaces_missing_function(const NodeHook& hook) {
+  return hook.exporter.is_resolved && !hook.original && std::string_view(hook.function).starts_with("ControlServiceEx");
+}
+
 void* WINAPI find_function(HMODULE module, const char* name) {
-  return hook_or_same(call_original<&find_function>(module, name));
+  void* const found = call_original<&find_function>(module, name);
+  if (found || IS_INTRESOURCE(name)) return hook_or_same(found);
+  for (const NodeHook& hook : node_hooks)
+    if (replaces_missing_function(hook) && std::string_view(name) == hook.function &&
+        (module == GetModuleHandleW(hook.exporter.classic) || module == GetModuleHandleW(hook.exporter.of_api_set)))
+      return hook.replacement;
+  return nullptr;
 }
 
 // The library locks its state folder with the real name of the computer, and resolves the machines of a site.
@@ -240,6 +252,9 @@ bool keeps_originals(HMODULE module) {
 
 void hook_with_dependencies(HMODULE module, std::set<HMODULE>& seen) {
   if (!module || !seen.insert(module).second || keeps_originals(module)) return;
+  for (const NodeHook& hook : node_hooks)
+    if (void** const slot = replaces_missing_function(hook) ? import_slot(module, hook.function) : nullptr)
+      set_import_slot(slot, hook.replacement);
   for (const BoundImport& dll : bound_imports(module)) {
     for (void** slot = dll.slots; *slot; ++slot)
       if (void* const hook = hook_or_same(*slot); hook != *slot) set_import_slot(slot, hook);
