@@ -123,6 +123,7 @@ def main() -> int:
     programs = [each for each in (*longest, *compiled_programs(), *listed_programs(options.tree))
                 if re.search(options.only, each.name)]
     allowed = outcomes.allowed_failures(options.commit)
+    unused = set(allowed)
     passed = failed = 0
     with concurrent.futures.ThreadPoolExecutor(4) as pool:
         for program, outcome in zip(programs, pool.map(lambda each: run(each, options.tree, logs), programs)):
@@ -134,6 +135,10 @@ def main() -> int:
                 print("skipped:", program.name)
             for case in outcome.failures:
                 print("FAILED:" if case in breaks else "allowed:", case, flush=True)
+                unused -= {case, case.split(" [")[0]}
+            if outcome != outcomes.SKIPPED:
+                for case in sorted(each for each in unused if each.split(": ")[0] == program.name):
+                    print("listed in allowed-failures.tsv, but did not fail:", case)
     print(f"The output of each program is in {logs}.\n{passed} passed, {failed} failed")
     return int(failed > 0 or passed == 0)
 
