@@ -18,5 +18,9 @@ install_powershell() {
   # An installation that was interrupted is not taken for a whole one.
   rm -rf "$folder" "$folder.new"
   dotnet tool install powershell --version "$powershell_version" --tool-path "$folder.new" >&2
+  # The tests start PowerShell hundreds of times.
+  dotnet publish "$root/powershell/tests/Precompiled.csproj" --disable-build-servers --verbosity quiet \
+    -p:PSHome="$(dirname "$(find "$folder.new" -path '*/unix/pwsh.dll')")" >&2 ||
+    echo "PowerShell could not be precompiled, so it starts more slowly." >&2
   mv "$folder.new" "$folder"
 }
