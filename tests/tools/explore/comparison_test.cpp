@@ -162,19 +162,19 @@ TEST(ExploreComparison, doubts_a_program_that_gives_up_at_a_pending_operation) {
   EXPECT_EQ(verdict_of(compare(trial, {usual_run("")}, {})), "doubt");
 }
 
-TEST(ExploreComparison, takes_counters_that_change_now_and_then_for_varying_columns) {
-  const auto table = [](int mask, const char* last_state) {
+TEST(ExploreComparison, knows_for_each_row_which_counters_vary) {
+  const auto table = [](const char* counted, const char* last_state) {
     std::string text = "name,state,a,b,c,d,e,f\n";
-    for (int row = 1; row < 64; ++row) {
+    for (int row = 0; row < 64; ++row) {
       text += "role" + std::to_string(row) + ',' + (row == 63 ? last_state : "Online");
-      for (int column = 0; column < 6; ++column) text += mask < 0 || ((row & mask) >> column & 1) != 0 ? ",7" : ",3";
+      for (int column = 0; column < 6; ++column) text += (row >> column & 1) != 0 ? counted : ",3";
       text += '\n';
     }
     return text;
   };
-  const std::vector<Trial> usual{usual_run(table(0, "Online")), usual_run(table(63, "Online"))};
-  EXPECT_EQ(verdict_of(compare(disturbed_run(table(-1, "Online")), usual, {})), "clean");
-  EXPECT_EQ(verdict_of(compare(disturbed_run(table(-1, "Pending")), usual, {})), "finding");
+  const std::vector<Trial> usual{usual_run(table(",4", "Online")), usual_run(table(",5", "Online"))};
+  EXPECT_EQ(verdict_of(compare(disturbed_run(table(",6", "Online")), usual, {})), "clean");
+  EXPECT_EQ(verdict_of(compare(disturbed_run(table(",6", "Pending")), usual, {})), "finding");
 }
 
 TEST(ExploreComparison, tells_an_alarm_from_a_failure_without_a_disturbance) {

@@ -29,18 +29,37 @@ std::string key_of_record(const OutputRecord& record, const VaryingValues& varyi
   return key;
 }
 
-// Removes the records that match from `seen`, and returns the usual ones that have found none.
-std::vector<UsualRecord*> remove_matches(std::vector<UsualRecord>& usual, LeftRecords& seen) {
-  std::map<VaryingValues, std::multimap<std::string, UsualRecord*>> waiting;
-  for (UsualRecord& each : usual) waiting[each.varying].emplace(key_of_record(each.record, each.varying), &each);
-  std::vector<UsualRecord*> left;
-  for (auto& group : waiting) {
-    seen.remove_if([&](const OutputRecord& each) {
-      return each.values.size() == group.first.size() &&
-             !group.second.extract(key_of_record(each, group.first)).empty();
-    });
-    for (const auto& each : group.second) left.push_back(each.second);
+// Returns, for each length of records, the positions that vary in any of them.
+std::map<std::size_t, VaryingValues> varying_by_length(const std::vector<UsualRecord>& usual) {
+  std::map<std::size_t, VaryingValues> all;
+  for (const UsualRecord& each : usual) {
+    VaryingValues& merged = all.try_emplace(each.varying.size(), each.varying).first->second;
+    for (std::size_t i = 0; i < merged.size(); ++i) merged[i] = merged[i] || each.varying[i];
   }
+  return all;
+}
+
+// Removes the records that match from `seen`, and returns the usual ones that have found none.
+// In a table of counters, each row may vary in its own pattern. The values that never vary select the few to try.
+std::vector<UsualRecord*> remove_matches(std::vector<UsualRecord>& usual, LeftRecords& seen) {
+  auto ever_varying = varying_by_length(usual);
+  const auto label_of = [&](const OutputRecord& record) {
+    return key_of_record(record, ever_varying[record.values.size()]);
+  };
+  std::map<std::string, std::map<VaryingValues, std::multimap<std::string, UsualRecord*>>> waiting;
+  for (UsualRecord& each : usual)
+    waiting[label_of(each.record)][each.varying].emplace(key_of_record(each.record, each.varying), &each);
+  seen.remove_if([&](const OutputRecord& each) {
+    const auto patterns = waiting.find(label_of(each));
+    return patterns != waiting.end() && std::ranges::any_of(patterns->second, [&](auto& group) {
+             return each.values.size() == group.first.size() &&
+                    !group.second.extract(key_of_record(each, group.first)).empty();
+           });
+  });
+  std::vector<UsualRecord*> left;
+  for (const auto& patterns : waiting)
+    for (const auto& group : patterns.second)
+      for (const auto& each : group.second) left.push_back(each.second);
   std::ranges::sort(left);
   return left;
 }
@@ -81,23 +100,6 @@ std::optional<OutputRecord> take_most_alike(LeftRecords& seen, const OutputRecor
   return taken;
 }
 
-// Each pattern costs one pass over the output. Many patterns come from a table whose columns change now and then.
-void merge_many_patterns(std::vector<UsualRecord>& usual) {
-  constexpr std::size_t kMostPatterns = 32;
-  std::map<std::size_t, std::map<VaryingValues, std::vector<UsualRecord*>>> by_length;
-  for (UsualRecord& each : usual)
-    if (std::count(each.varying.begin(), each.varying.end(), true) != 0)
-      by_length[each.varying.size()][each.varying].push_back(&each);
-  for (const auto& [length, patterns] : by_length) {
-    if (patterns.size() <= kMostPatterns) continue;
-    VaryingValues merged(length);
-    for (const auto& pattern : patterns)
-      for (std::size_t i = 0; i < length; ++i) merged[i] = merged[i] || pattern.first[i];
-    for (const auto& pattern : patterns)
-      for (UsualRecord* const each : pattern.second) each->varying = merged;
-  }
-}
-
 void learn_what_varies(std::vector<UsualRecord>& usual, OutputRecords run) {
   LeftRecords left(std::make_move_iterator(run.begin()), std::make_move_iterator(run.end()));
   for (UsualRecord* const each : remove_matches(usual, left)) {
@@ -109,7 +111,6 @@ void learn_what_varies(std::vector<UsualRecord>& usual, OutputRecords run) {
     for (std::size_t i = 0; i < each->varying.size(); ++i)
       if (key_of_value(each->record.values[i]) != key_of_value(other->values[i])) each->varying[i] = true;
   }
-  merge_many_patterns(usual);
 }
 
 ChangedRecord change_of_record(const UsualRecord& usual, const OutputRecord& seen) {

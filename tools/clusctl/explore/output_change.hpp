@@ -2,8 +2,7 @@
 // Compares the output of a disturbed run with that of the undisturbed ones, value by value. Pure.
 //
 // The order of records does not count, but their number does. A value that differs among the undisturbed runs matches
-// anything, and a record that only some of them have may be missing. If the records of one length vary in more than 32
-// patterns, a position that varies in one of them matches anything in all that vary.
+// anything, and a record that only some of them have may be missing.
 #include "explore/output_values.hpp"
 
 namespace clusctl::explore {
