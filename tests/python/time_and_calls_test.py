@@ -186,6 +186,18 @@ class WithoutCluster(unittest.TestCase):
             cluster.add_group("Web")
             self.assertEqual([1, 1, 1], [fault.hits for fault in early])
 
+    def test_a_failed_call_is_a_change_only_if_it_took_effect(self):
+        with Cluster(instant=True) as cluster:
+            api = cluster.api
+            node = api.OpenClusterNode(cluster.handle, "N2")
+            cluster.fault(function="ResumeClusterNode", lost_reply=True)
+            cluster.fault(function="EvictClusterNode", error=1726)
+            cluster.fault(function="PauseClusterNode", lost_reply=True, error=1722)
+            self.assertEqual([1726, 1726, 1722],
+                             [api.ResumeClusterNode(node), api.EvictClusterNode(node), api.PauseClusterNode(node)])
+            api.CloseClusterNode(node)
+            self.assertEqual(["PauseClusterNode"], [each.function for each in cluster.changes()])
+
     def test_each_test_chooses_its_trace(self):
         for name in "first", "second":
             with Cluster([]) as cluster, unittest.mock.patch.dict(os.environ, CLUSAPI_TRACE=str(cluster.folder / "t")):
