@@ -100,6 +100,14 @@ Describe 'outside strict mode' {
         "$said" | Should -BeLike 'Windows may fail New-Cluster*'
     }
 
+    It 'a test that stops at warnings does not stop at an advisory' {
+        $null = New-VirtualClusterFixture -ComputerName ADMIN
+        $null = Get-ClusterNode
+        { Remove-VirtualClusterFixture -WarningAction Stop } | Should -Not -Throw
+        $null = (New-VirtualClusterFixture).AddFault(@{ Function = 'EvictClusterNode' })
+        { Remove-VirtualClusterFixture -WarningAction Stop } | Should -Throw '*EvictClusterNode*'
+    }
+
     # The script restarts a simulated computer.
     It 'clusctl run warns of each refusal of strict mode' -Skip:(-not $env:STAND_IN_CALLS) {
         $ErrorActionPreference = 'Continue'

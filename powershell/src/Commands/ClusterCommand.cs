@@ -153,7 +153,7 @@ public abstract partial class ClusterCommand : PSCmdlet, IDisposable
     /// <summary>For parameters whose subject is not simulated.</summary>
     private protected void WarnOfNoEffect(string why, params string[] parameters)
     {
-        foreach (var name in Array.FindAll(parameters, IsGiven)) WriteWarning($"-{name} has no effect, because {why}.");
+        foreach (var name in Array.FindAll(parameters, IsGiven)) this.WriteAdvisory($"-{name} has no effect, because {why}.");
     }
 
     private bool Asks(string question)

@@ -86,7 +86,12 @@ public abstract class VirtualFixtureCommand : ClusterCommand
 
     private void WriteWarnings(Entry entry)
     {
-        while (entry.Warnings.Count > 0) WriteWarning(entry.Warnings.Dequeue());
+        while (entry.Warnings.Count > 0)
+        {
+            var text = entry.Warnings.Dequeue();
+            if (entry.Cluster?.Warnings.Contains(text) == false) this.WriteAdvisory(text);
+            else WriteWarning(text);
+        }
     }
 
     private sealed class Entry(object? scope, TestCluster? outer)

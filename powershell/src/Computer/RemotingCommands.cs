@@ -158,7 +158,7 @@ public sealed partial class InvokeCommandCommand : RemotingCommand, IDisposable
     protected override void EndProcessing()
     {
         pipelines.ForEach(pipeline => pipeline.End());
-        HostAnswers.TellNoted(WriteWarning);
+        HostAnswers.TellNoted(this.WriteAdvisory);
         foreach (var session in temporary.Concat(Given("Session") as PSSession[] ?? []))
         {
             (session.Runspace.ConnectionInfo as SimulatedConnection)?.Warnings.Tell(WriteWarning);

@@ -191,7 +191,7 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
     // A live object would change the host, through its methods or the next cmdlet, although the script has named another computer.
     private void WriteCopiesOfHost(string machine, params (string, object?)[] changes)
     {
-        if (!HostCommands.IsAllowed(CommandName, HostCommands.Services)) HostAnswers.Tell(CommandName, WriteWarning);
+        if (!HostCommands.IsAllowed(CommandName, HostCommands.Services)) HostAnswers.Tell(CommandName, this.WriteAdvisory);
         var parameters = ParametersWith([(nameof(InputObject), null), ("ComputerName", null), ("ErrorAction", "Continue"), .. changes]);
         foreach (var found in InvokeCommand.InvokeScript("param($command, $parameters) & $command @parameters 2>&1", Original, parameters))
         {
