@@ -91,6 +91,7 @@ class FirstSteps(unittest.TestCase):
         self.type(block("quickstart", "destroy FSCLUSTER"))
         if UNDER_WINE:
             self.assertIn("C1 is ready", self.type(block("create-cluster", "cmd /c test.cmd")))
+            self.type("clusctl run --node N1 --keep never -- cmd /c test.cmd", 1)  # the installer finds C1 taken
         else:
             self.replay("create-cluster", "./installer &&")
 

@@ -44,6 +44,11 @@ def ctl(line):
     return f"run=clusctl {line} >nul"
 
 
+def echo_if_n2_is(state):
+    """In Wine 8, cmd continues after && even if the first command has failed."""
+    return ctl(f"wait node N2 {state.title()} --timeout 0") + f"& if not errorlevel 1 echo {state}"
+
+
 class Setup(unittest.TestCase):
     def test_a_creation_without_com_gets_a_warning(self):
         self.assertEqual(run("node_probe", "create", warnings_of="Windows API"), ["0"])
@@ -83,7 +88,7 @@ class Service(unittest.TestCase):
     def test_stops_and_starts_the_node(self):
         self.assertEqual(
             on_n2("service=ClusSvc", "start", "pause", "stop=without the right", "stop", "stop", "service=ClusSvc",
-                  ctl("wait node N2 Down --timeout 0") + "&& echo down", "start", "service=ClusSvc"),
+                  echo_if_n2_is("down"), "start", "service=ClusSvc"),
             [RUNNING, "1056", "1052", "5", "0", "1062", STOPPED, "down", "0", RUNNING])
 
     def test_follows_another_computer_which_has_no_other_service(self):
@@ -108,7 +113,7 @@ class Service(unittest.TestCase):
         for start in "run=", IN_SESSION:
             self.assertEqual(on_n2(ctl("node down N1"), "stop", ctl("node down N3"),
                                    start + "sc start ClusSvc /forcequorum >nul",
-                                   ctl("wait node N2 Up --timeout 0") + "&& echo up"), ["0", "up"])
+                                   echo_if_n2_is("up")), ["0", "up"])
 
     def test_strict_mode_refuses_invalid_arguments(self):
         self.assertEqual(run("node_probe", "machine=N3", "misuse", warnings_of="services"), ["5 87 0 0 0"])
