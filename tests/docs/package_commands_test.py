@@ -164,13 +164,21 @@ class PowerShell(Reader):
         self.assert_pester_passes(body + "It owner { $cluster.Owner('Web') | Should -Be N2 }")
 
     @runs("testing", "Suspend-ClusterNode $node", "function Install-WindowsUpdate", "pwsh -File patch.ps1")
-    def test_the_patch_script_patches_each_node(self, script, stubs, transcript):
+    @runs("testing", "stops if a node stays down")
+    def test_the_patch_script_patches_each_node(self, script, stubs, transcript, tests):
         self.assertIn("--sandbox", transcript)
         (self.folder / "patch.ps1").write_text(script)
         (self.folder / "stubs.ps1").write_text(stubs)
         shutil.copy(next(self.folder.glob("*/share/clusapi/clusters/file-server.json")), self.folder)
         self.add_to_path(Path(self.tool_setting("pwsh")).parent)
         self.replay(transcript)
+        (self.folder / "Patch.Tests.ps1").write_text(tests)
+        output = self.pwsh('$env:CLUSAPI_SESSION_SCRIPT = "$PWD/stubs.ps1"\n'
+                           "Copy-Item (Get-Module Pester).ModuleBase Pester -Recurse\n"
+                           "clusctl run --sandbox -- pwsh -Command 'Import-Module ./Pester; Invoke-Pester' 2>&1",
+                           pester=True)
+        self.assertIn("Tests Passed: 1,", output)
+        self.assertNotIn("may be wrong", output)
 
     @runs("nodes", "stubs.ps1")
     def test_a_session_has_the_stubs(self, script):
