@@ -71,7 +71,6 @@ Describe 'a simulated computer' {
     It 'has its facts in the registry' -Skip:$IsWindows {
         $null = New-WebLab
         (Get-ItemProperty 'HKLM:\Software\Microsoft\Windows NT\CurrentVersion').CurrentBuild | Should -Be (Get-ClusterNode N1).BuildNumber
-        (Get-ItemProperty 'HKLM:\Software\Microsoft\Windows NT\CurrentVersion\Server\ServerLevels').'Server-Gui-Shell' | Should -Be 1
         Get-ItemPropertyValue HKLM:\System\CurrentControlSet\Services\ClusSvc Start | Should -Be 2
         (Get-Item HKLM:\System\CurrentControlSet\Services\ClusSvc\Parameters).GetValue('clustername') | Should -Be LAB
         (Get-ChildItem HKLM:\System\CurrentControlSet\Services).PSChildName | Sort-Object | Should -Be ClusSvc, Tcpip

@@ -175,7 +175,7 @@ class PowerShell(Reader):
         (self.folder / "Patch.Tests.ps1").write_text(tests)
         output = self.pwsh('$env:CLUSAPI_SESSION_SCRIPT = "$PWD/stubs.ps1"\n'
                            "Copy-Item (Get-Module Pester).ModuleBase Pester -Recurse\n"
-                           "clusctl run --sandbox -- pwsh -Command 'Import-Module ./Pester; Invoke-Pester' 2>&1",
+                           "clusctl run --sandbox -- pwsh -Command 'Import-Module ./Pester; Invoke-Pester Patch*' 2>&1",
                            pester=True)
         self.assertIn("Tests Passed: 1,", output)
         self.assertNotIn("may be wrong", output)

@@ -16,8 +16,7 @@ namespace {
 
 // These and their subkeys are wholly the node's.
 constexpr std::wstring_view kOwnKeys[] = {kCluster, LR"(SYSTEM\CurrentControlSet\Services\ClusSvc)",
-                                          LR"(SOFTWARE\Microsoft\Windows NT\CurrentVersion\Cluster Server)",
-                                          LR"(SOFTWARE\Microsoft\Windows NT\CurrentVersion\Server)"};
+                                          LR"(SOFTWARE\Microsoft\Windows NT\CurrentVersion\Cluster Server)"};
 constexpr auto kNotFound = static_cast<NTSTATUS>(0xC000'0034), kDenied = static_cast<NTSTATUS>(0xC000'0022),
                kDeleted = static_cast<NTSTATUS>(0xC000'017C), kNoMore = static_cast<NTSTATUS>(0x8000'001A);
 

@@ -116,8 +116,6 @@ Json registry_facts(const engine::NamedComputer& named, const OsVersion& version
                    {"CurrentBuildNumber", build},
                    {"CurrentMajorVersionNumber", version.major_version},
                    {"CurrentMinorVersionNumber", version.minor_version}};
-  // Pester reads this key. Source: Microsoft, "Determining Whether Server Core Is Running".
-  keys[windows + R"(\Server\ServerLevels)"] = {{"ServerCore", 1}, {"Server-Gui-Mgmt", 1}, {"Server-Gui-Shell", 1}};
   if (status.service == model::ClusterService::Missing) return keys;
   constexpr int kOwnProcess = 0x10, kAutomatic = 2, kDisabled = 4, kFilesCopied = 1, kConfigured = 2;
   const bool is_configured = status.service != model::ClusterService::Disabled;
