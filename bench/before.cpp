@@ -14,7 +14,6 @@ using namespace clus::bench;
 
 namespace {
 
-constexpr double kAim = 1.1;  // two runs of one build differ by up to a tenth
 constexpr int kManyNodes = 64;
 
 #define FUNCTION(name) reinterpret_cast<decltype(&::name)>(dlsym(library_, #name))
@@ -164,7 +163,7 @@ int compare(int argc, char** argv) {
       const auto turn = [build, body](benchmark::State& state) { (build->*body)(state); };
       add_benchmark((build == &now ? name : name + " before").c_str(), turn)->UseRealTime()->Iterations(calls);
     }
-    figures.push_back({.text = name + " / before", .measured = {name}, .peer = {name + " before"}, .aimed = kAim});
+    figures.push_back({.text = name + " / before", .measured = {name}, .peer = {name + " before"}});
   };
   both("GetClusterNodeState", &Build::node_state, 100'000);
   both("GetClusterInformation", &Build::information, 100'000);

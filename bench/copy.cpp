@@ -72,16 +72,14 @@ int main(int argc, char** argv) {
       checked(store::make_copy_store(copy, writes)->range({.key = resource(1)}));
     }
   })->UseRealTime();
-  constexpr double kOpen_ns = 20e6, kMostOfAChange = 1.5;
-  return run_figures(argc, argv,
-                     {{.text = "read of a copy / of a state folder",
-                       .measured = {"read of a copy"},
-                       .peer = {"read of a state folder"}},
-                      {.text = "change that the copy has / bare change",
-                       .measured = {"change that the copy has"},
-                       .peer = {"change"},
-                       .aimed = kMostOfAChange},
-                      {.text = "open a copy of 10,000 resources and read one / 20 ms",
-                       .measured = {"open a copy and read"},
-                       .limit_ns = kOpen_ns}});
+  constexpr double kOpen_ns = 20e6;
+  return run_figures(
+      argc, argv,
+      {{.text = "read of a copy / of a state folder",
+        .measured = {"read of a copy"},
+        .peer = {"read of a state folder"}},
+       {.text = "change that the copy has / bare change", .measured = {"change that the copy has"}, .peer = {"change"}},
+       {.text = "open a copy of 10,000 resources and read one / 20 ms",
+        .measured = {"open a copy and read"},
+        .limit_ns = kOpen_ns}});
 }

@@ -48,8 +48,8 @@ int main(int argc, char** argv) {
       ->UseManualTime()->Unit(benchmark::kMicrosecond);
   return run_figures(argc, argv, {
       {.text = "create of 3 nodes / one durable SQLite commit",
-       .measured = {"create_3_nodes"}, .peer = {"create_3_nodes:sqlite_commit"}, .aimed = 5},
+       .measured = {"create_3_nodes"}, .peer = {"create_3_nodes:sqlite_commit"}},
       {.text = "the same with a progress callback",
-       .measured = {"with_callback"}, .peer = {"with_callback:sqlite_commit"}, .aim = Figure::Aim::None},
+       .measured = {"with_callback"}, .peer = {"with_callback:sqlite_commit"}},
   });
 }

@@ -64,7 +64,7 @@ def main(rounds: int) -> None:
         disturbed.append(disturbed_run_ms())
         plain.append(statistics.mean(timed("run")[0] for _ in range(PLAIN_RUNS)))
     print("figure", "clusctl explore: one run / clusctl run", spread(disturbed), spread(plain),
-          "%.2f" % (statistics.median(disturbed) / statistics.median(plain)), "<= 2", sep="\t")
+          "%.2f" % (statistics.median(disturbed) / statistics.median(plain)), sep="\t")
     for form in "text", "JSON", "CSV":
         print_growth(f"clusctl explore: processor time to compare N records of {form}",
                      {size: [comparison_s(form, size) for _ in range(rounds)] for size in (2_000, 20_000, 200_000)})

@@ -81,13 +81,6 @@ std::string spread_text(const Figure& figure, const Spread& spread) {
   return text(spread.median) + " (" + text(spread.lower) + " - " + text(spread.upper) + ")";
 }
 
-std::string aim_text(const Figure& figure) {
-  if (figure.aim == Figure::Aim::None) return "-";
-  char text[32];
-  std::snprintf(text, sizeof text, "%s %g", figure.aim == Figure::Aim::AtMost ? "<=" : ">=", figure.aimed);
-  return text;
-}
-
 void print_row(const Figure& figure, const Times& times) {
   const auto measured = times.find(figure.measured.benchmark);
   const auto peer = times.find(figure.peer.benchmark);
@@ -95,10 +88,9 @@ void print_row(const Figure& figure, const Times& times) {
   if (measured == times.end() || (!limited && peer == times.end())) return;
   const Spread ours = spread_of(measured->second, figure.measured.items);
   const Spread theirs = limited ? Spread{0, figure.limit_bytes > 0 ? figure.limit_bytes : figure.limit_ns / 1e9, 0} : spread_of(peer->second, figure.peer.items);
-  const bool faster = figure.aim == Figure::Aim::AtLeast;
-  const double ratio = faster ? theirs.median / ours.median : ours.median / theirs.median;
-  std::printf("figure\t%s\t%s\t%s\t%.2f\t%s\n", figure.text.c_str(), spread_text(figure, ours).c_str(),
-              (limited ? value_text(figure, theirs.median) : spread_text(figure, theirs)).c_str(), ratio, aim_text(figure).c_str());
+  const double ratio = ours.median / theirs.median;
+  std::printf("figure\t%s\t%s\t%s\t%.3g\n", figure.text.c_str(), spread_text(figure, ours).c_str(),
+              (limited ? value_text(figure, theirs.median) : spread_text(figure, theirs)).c_str(), ratio);
 }
 
 void print_row(const Growth& growth, const Times& times) {

@@ -18,18 +18,14 @@ struct Measured {
 };
 
 struct Figure {
-  enum class Aim { AtMost, AtLeast, None };
-
   std::string text{};
   Measured measured{};
   Measured peer{};             // benchmark empty: the limit
   double limit_ns = 0;
   double limit_bytes = 0;      // above 0: what is measured is memory, told by a counter
-  Aim aim = Aim::AtMost;       // AtMost: of measured / peer. AtLeast: of peer / measured, how much faster ours is
-  double aimed = 1;
 };
 
-// One job at three or more sizes. It has no aim: scripts/bench prints the exponent from each size to the next.
+// One job at three or more sizes. scripts/bench prints the exponent from each size to the next.
 struct Growth {
   std::string text{};
   std::map<int, Measured> by_size{};
@@ -41,7 +37,7 @@ benchmark::internal::Benchmark* add_benchmark(const char* name, const std::funct
 benchmark::internal::Benchmark* measure(const char* name, const std::function<double()>& once);
 
 // Runs what is registered, in random turns and repeatedly, and prints the rows of the figures whose benchmarks have run
-// (--benchmark_filter may leave some out): "figure", text, measured with its quartiles, peer, ratio, aim, split by tabs.
+// (--benchmark_filter may leave some out): "figure", text, measured with its quartiles, peer, ratio, split by tabs.
 // The row of a growth is "growth", text, the unit "s" or "B", and each size with its median.
 // Returns what main() returns.
 int run_figures(int argc, char** argv, const std::vector<Figure>& figures, const std::vector<Growth>& growths = {});

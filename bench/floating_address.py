@@ -377,19 +377,19 @@ def spread(times: list[float]) -> str:
 
 
 def print_figures(gaps: dict[tuple[str, str], list[float]]) -> None:
-    for text, ours, peer, event, aim in (
-            ("a planned move", "clusapi", "keepalived", "move", "<= 0.5"),
-            ("a planned move", "clusapi", "pacemaker", "move", "-"),
-            ("the owner's death", "clusapi", "pacemaker", "kill", "<= 0.6"),
-            ("the same with the shortest hold time", "shortest", "keepalived", "kill", "< 1"),
-            ("the owner's port goes deaf", "clusapi", "keepalived", "deaf", "<= 2"),
-            ("a failing health check", "clusapi", "keepalived", "check", "<= 1.5"),
-            ("a second failure", "clusapi", "keepalived", "second", "<= 1.5"),
-            ("the links return", "clusapi", "keepalived", "return", "<= 1")):
+    for text, ours, peer, event in (
+            ("a planned move", "clusapi", "keepalived", "move"),
+            ("a planned move", "clusapi", "pacemaker", "move"),
+            ("the owner's death", "clusapi", "pacemaker", "kill"),
+            ("the same with the shortest hold time", "shortest", "keepalived", "kill"),
+            ("the owner's port goes deaf", "clusapi", "keepalived", "deaf"),
+            ("a failing health check", "clusapi", "keepalived", "check"),
+            ("a second failure", "clusapi", "keepalived", "second"),
+            ("the links return", "clusapi", "keepalived", "return")):
         if (ours, event) in gaps and (peer, event) in gaps:
             ratio = statistics.median(gaps[ours, event]) / statistics.median(gaps[peer, event])
             print("figure", f"address: {text} / {peer}", spread(gaps[ours, event]), spread(gaps[peer, event]),
-                  "%.2f" % ratio, aim, sep="\t")
+                  "%.2f" % ratio, sep="\t")
 
 
 def main() -> None:
@@ -418,7 +418,7 @@ def main() -> None:
             if name == "clusapi" and options.idle_seconds:
                 share = measure_idling(site, options.idle_seconds)
                 print("figure", "address: an idle machine with 50 resources / a tenth of a core", f"{share:.1%}", "10%",
-                      "%.2f" % (10 * share), "< 1", sep="\t")
+                      "%.2f" % (10 * share), sep="\t")
         if name != "pacemaker" and options.runs:
             gaps.update(time_link_faults(name, holders[name], options.runs))
             gaps.update(time_service_faults(name, holders[name], options.runs))

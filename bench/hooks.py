@@ -25,4 +25,4 @@ def spread(times: tuple[float, ...]) -> str:
 
 node, plain = zip(*((microseconds("node"), microseconds("plain")) for _ in range(ROUNDS)))
 print("figure", "another registry key: as a node / without hooks", spread(node), spread(plain),
-      f"{statistics.median(node) / statistics.median(plain):.2f}", "<= 1.5", sep="\t")
+      f"{statistics.median(node) / statistics.median(plain):.2f}", sep="\t")

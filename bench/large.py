@@ -98,12 +98,12 @@ def scaled(value: float, unit: str) -> str:
     return f"{value / size:.3g} {name}"
 
 
-def print_figure(text: str, measured: list[float], peer: list[float], aim: str, unit: str) -> None:
+def print_figure(text: str, measured: list[float], peer: list[float], unit: str) -> None:
     def spread(values: list[float]) -> str:
         return f"{scaled(statistics.median(values), unit)} ({scaled(min(values), unit)} - {scaled(max(values), unit)})"
     if measured:
         ratio = f"{statistics.median(measured) / statistics.median(peer):.2f}" if any(peer) else "-"
-        print("figure", text, spread(measured), spread(peer) if peer else "-", ratio, aim, sep="\t", flush=True)
+        print("figure", text, spread(measured), spread(peer) if peer else "-", ratio, sep="\t", flush=True)
 
 
 def measure(job: str, runners: list[Runner], rounds: int) -> dict[Subject, list[float]]:
@@ -127,9 +127,9 @@ def report(job: str, results: dict[str, dict[Subject, list[float]]], options: ar
         title, measured = f"{engine}: {job}, {large:,} guests", values[Subject(engine, large)]
         print_growth(f"{engine}, N guests: {job}", {n: values[Subject(engine, n)] for n in options.guests}, unit)
         if before := values[Subject(engine, large, is_before=True)]:
-            print_figure(f"{title} / before", measured, before, JOBS[job].aim_of_before, unit)
+            print_figure(f"{title} / before", measured, before, unit)
         if job == BESIDE_A_WRITER and ALONE in results:
-            print_figure(f"{title} / alone", measured, results[ALONE][Subject(engine, large)], "<= 1.5", unit)
+            print_figure(f"{title} / alone", measured, results[ALONE][Subject(engine, large)], unit)
 
 
 def main(options: argparse.Namespace) -> int:

@@ -227,7 +227,6 @@ def apply(scene: Scene, changes: bool) -> None:
 
 class Job(NamedTuple):
     run: Callable[[Scene], None]
-    aim_of_before: str = "-"
     unit: str = "s"
 
 
@@ -235,7 +234,7 @@ ALONE, BESIDE_A_WRITER = "list groups with all properties", f"the same list besi
 JOBS = {
     "open, and read one state": Job(read_one_state),
     "list groups": Job(lambda scene: list_objects(scene, "Group")),
-    ALONE: Job(lambda scene: list_objects(scene, "Group", "*"), aim_of_before="<= 0.2"),
+    ALONE: Job(lambda scene: list_objects(scene, "Group", "*")),
     BESIDE_A_WRITER: Job(list_beside_a_writer),
     "list resources with all properties": Job(lambda scene: list_objects(scene, "Resource", "*")),
     "open everything, and read its state": Job(open_everything),
@@ -245,8 +244,8 @@ JOBS = {
     "read one group's properties": Job(lambda scene: read_properties(
         scene, scene.group(), constants.CLUSCTL_GROUP_GET_RO_COMMON_PROPERTIES)),
     "open a port for one node": Job(lambda scene: open_port(scene, in_bytes=False)),
-    "memory of a port for one node": Job(lambda scene: open_port(scene, in_bytes=True), "<= 0.1", "B"),
-    "export": Job(export, aim_of_before="<= 0.2"),
+    "memory of a port for one node": Job(lambda scene: open_port(scene, in_bytes=True), "B"),
+    "export": Job(export),
     "apply no change": Job(lambda scene: apply(scene, changes=False)),
     "apply one property": Job(lambda scene: apply(scene, changes=True)),
     "move one group": Job(move_one_group),

@@ -45,8 +45,7 @@ int main(int argc, char** argv) {
   std::vector<Figure> figures;
   const auto against = [&](const char* peer, const char* library, const char* text) {
     benchmark::RegisterBenchmark(peer, load_and_unload, library)->UseRealTime();
-    figures.push_back({.text = std::string("load and unload / ") + text, .measured = {"clusapi"}, .peer = {peer},
-                       .aim = Figure::Aim::None});
+    figures.push_back({.text = std::string("load and unload / ") + text, .measured = {"clusapi"}, .peer = {peer}});
   };
   benchmark::RegisterBenchmark("clusapi", load_and_unload, CLUS_LIBRARY)->UseRealTime();
   against("empty", EMPTY_LIBRARY, "of an empty C++ library");

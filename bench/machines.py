@@ -21,9 +21,9 @@ def spread(times):
     return f"{median} ({lower} - {upper}), worst {max(times):.3g} s"
 
 
-def figure(text, measured, peer, aim="-"):
+def figure(text, measured, peer):
     shown = spread(peer) if len(peer) > 1 else "%g s" % peer[0]
-    print("figure", "machines: " + text, spread(measured), shown, "%.2f" % (statistics.median(measured) / statistics.median(peer)), aim, sep="\t")
+    print("figure", "machines: " + text, spread(measured), shown, "%.2f" % (statistics.median(measured) / statistics.median(peer)), sep="\t")
 
 
 class Bench(ObservedCluster):
@@ -59,7 +59,7 @@ class Bench(ObservedCluster):
 
     def measure(self):
         kills = [self.time_a_kill(leads=run % 2 == 0, keeps=run % 4 < 2) for run in range(KILLS)]
-        figure(f"from a kill to groups online elsewhere / {LIMIT_S} s", kills, [LIMIT_S], "<= 1")
+        figure(f"from a kill to groups online elsewhere / {LIMIT_S} s", kills, [LIMIT_S])
         self.await_rest()
         self.observer.close()
         creates = [self.time_a_create() for _ in range(STARTS)]

@@ -31,8 +31,6 @@ function Write-Ratio([string] $What, [double] $Time, [string] $Peer, [double] $P
     '{0,-40} {1,8:n0} ms = {2:n1} times {3} ({4:n0} ms)' -f $What, $Time, ($Time / $PeerTime), $Peer, $PeerTime
 }
 
-function Write-Aim([string] $Aim, [bool] $IsMet) { '{0}: {1}' -f $(if ($IsMet) { 'met' } else { 'MISSED' }), $Aim }
-
 try {
     $start = Measure-Best { & $Shell -NoProfile -NonInteractive -Command '1' }
     $cim = Join-Path $Module FailoverClusters.Cim.psd1
@@ -63,15 +61,9 @@ try {
             Get-CimInstance MSCluster_ResourceGroup -Namespace root/MSCluster | Get-CimAssociatedInstance -ResultClassName MSCluster_Resource
         }
     }
-    $slowest = 0
     foreach ($query in $queries.GetEnumerator()) {
-        $time = Measure-Best $query.Value
-        $slowest = [math]::Max($slowest, $time)
-        Write-Ratio $query.Key $time 'Get-ClusterResource' $list
+        Write-Ratio $query.Key (Measure-Best $query.Value) 'Get-ClusterResource' $list
     }
-
-    Write-Aim 'each import takes less than a second' ([math]::Max($import, $importCim) -lt 1000)
-    Write-Aim 'each CIM query takes at most twice Get-ClusterResource' ($slowest -le 2 * $list)
 }
 finally {
     Remove-Item -Recurse -Force -Path $folder

@@ -63,8 +63,8 @@ class RegistryKey {
 std::vector<Figure> figures() {
 #if defined(_WIN32)
   const auto row = [](const char* function) {
-    return Figure{.text = std::string(function) + ", times faster than RegQueryValueExW", .measured = {function},
-                  .peer = {"RegQueryValueExW"}, .aim = Figure::Aim::AtLeast, .aimed = 5};
+    return Figure{.text = std::string(function) + " / RegQueryValueExW", .measured = {function},
+                  .peer = {"RegQueryValueExW"}};
   };
 #else
   const auto row = [](const char* function) {

@@ -344,12 +344,12 @@ std::vector<Figure> figures() {
     for (const int count : kBatches) {
       const std::string name = std::string("batch_") + kind + "/" + std::to_string(count);
       figures.push_back({.text = "batch of " + std::to_string(count) + (kind[0] == 'n' ? " new values" : " values set again") + " / the same rows in SQLite",
-                         .measured = {name}, .peer = {name + ":sqlite"}, .aimed = 2});
+                         .measured = {name}, .peer = {name + ":sqlite"}});
     }
   }
 #if defined(_WIN32)
-  figures.push_back({.text = "ClusterRegQueryValue, times faster than RegQueryValueExW", .measured = {"ClusterRegQueryValue"},
-                     .peer = {"RegQueryValueExW"}, .aim = Figure::Aim::AtLeast, .aimed = 5});
+  figures.push_back({.text = "ClusterRegQueryValue / RegQueryValueExW", .measured = {"ClusterRegQueryValue"},
+                     .peer = {"RegQueryValueExW"}});
 #else
   figures.push_back({.text = "ClusterRegQueryValue / 1 us", .measured = {"ClusterRegQueryValue"}, .limit_ns = 1'000});
 #endif

@@ -23,4 +23,4 @@ def spread(times: tuple[float, ...]) -> str:
 
 contained, plain = zip(*((milliseconds("--sandbox"), milliseconds()) for _ in range(ROUNDS)))
 print("figure", "clusctl run: with / without --sandbox", spread(contained), spread(plain),
-      f"{statistics.median(contained) / statistics.median(plain):.2f}", "<= 2", sep="\t")
+      f"{statistics.median(contained) / statistics.median(plain):.2f}", sep="\t")

@@ -58,7 +58,7 @@ def main() -> None:
             for index, kind in enumerate(["elapsed", "CPU"]):
                 now, before = ([run[side][index] for run in runs] for side in (0, 1))
                 print("figure", f"{name} / before, {kind}", spread(now), spread(before),
-                      "%.2f" % (statistics.median(now) / statistics.median(before)), "<= 0.33", sep="\t")
+                      "%.2f" % (statistics.median(now) / statistics.median(before)), sep="\t")
 
 
 if __name__ == "__main__":

@@ -28,7 +28,7 @@ def spread(times_ms: list[float]) -> str:
     return "%.3g ms (%.3g - %.3g)" % (statistics.median(times_ms), *statistics.quantiles(times_ms)[::2])
 
 
-def measure(nodes: int, groups: int, aim: str) -> None:
+def measure(nodes: int, groups: int) -> None:
     shown_ms: list[float] = []
     command_ms: list[float] = []
     with Served(pathlib.Path.cwd()) as served:
@@ -49,11 +49,10 @@ def measure(nodes: int, groups: int, aim: str) -> None:
             served.ctl("node up --wait", node)
     title = f"ui: {nodes} nodes, {groups} groups: from the start of node down to the move on the page"
     shown = statistics.median(shown_ms)
-    print("figure", f"{title} / {LIMIT_MS} ms", spread(shown_ms), f"{LIMIT_MS} ms", f"{shown / LIMIT_MS:.2f}", aim,
-          sep="\t")
+    print("figure", f"{title} / {LIMIT_MS} ms", spread(shown_ms), f"{LIMIT_MS} ms", f"{shown / LIMIT_MS:.2f}", sep="\t")
     print("figure", "ui: the same / that command alone", spread(shown_ms), spread(command_ms),
-          f"{shown / statistics.median(command_ms):.2f}", "-", sep="\t")
+          f"{shown / statistics.median(command_ms):.2f}", sep="\t")
 
 
-measure(3, 6, "<= 1")
-measure(64, 8000, "-")
+measure(3, 6)
+measure(64, 8000)

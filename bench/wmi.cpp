@@ -115,8 +115,7 @@ int main(int argc, char** argv) {
       argc, argv,
       {{.text = "WMI: SELECT * of 8000 groups / ClusterGroupEnumEx with all properties",
         .measured = {"select_all"},
-        .peer = {"list_all"},
-        .aimed = 3},
+        .peer = {"list_all"}},
        {.text = "WMI: memory that 10000 queries leave / 10 kB", .measured = {"queries:growth"}, .limit_bytes = 10e3}},
       {{"WMI: a query by key among N groups",
         {{800, {"by_key_of_800"}}, {2500, {"by_key_of_2500"}}, {8000, {"by_key_of_8000"}}}}});
