@@ -7,6 +7,7 @@
 #include "store/etcd/etcd_owners.hpp"
 #include "store/etcd/members.hpp"
 #include "store/etcd/messages.hpp"
+#include "store/etcd/read_buffer.hpp"
 #include "store/etcd/watch.hpp"
 #include "store/rules.hpp"
 
@@ -28,6 +29,7 @@ class EtcdStore final : public Store {
       if (!body) return body.error();
       auto answer = txn_answer(txn, *body);
       if (!answer) return changes ? Error::OutcomeUnknown : Error::ReadFault;
+      if (has_inflated_buffers(*answer)) shrink_buffers(members_->all());
       return answer;
     });
   }

@@ -8,7 +8,7 @@ clus_test(store_etcd_tests
   SOURCES ../../child.cpp ../../loopback.cpp connection_test.cpp etcd_owners_test.cpp members.cpp needs_etcd.cpp
           relay.cpp answers_test.cpp faults_test.cpp lease_test.cpp majority_test.cpp ../store_test.cpp
           ../history_test.cpp ../watch_test.cpp ../owners_test.cpp ../random_test.cpp ../read_session_test.cpp
-          stall_detector_test.cpp
+          read_buffer_test.cpp stall_detector_test.cpp
   USES clus_store_etcd)
 target_compile_definitions(store_etcd_tests PRIVATE CLUS_STORE_ETCD)
 

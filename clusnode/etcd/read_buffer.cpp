@@ -1,0 +1,43 @@
+#include "store/etcd/read_buffer.hpp"
+
+#include <thread>
+
+#include "store/contain.hpp"
+#include "store/etcd/members.hpp"
+#include "store/etcd/messages.hpp"
+
+namespace clus::store::etcd {
+
+bool has_inflated_buffers(const TxnResult& result) {
+  std::size_t rows = 0;
+  for (const Response& response : result.responses) {
+    if (const auto* deletion = std::get_if<DeleteResult>(&response)) rows += deletion->deleted;
+  }
+  return rows > kMaxOps;
+}
+
+// A lease is a write without a key. It frees the buffer for writes, which would otherwise become the next one for reads.
+// A physical compaction makes the member that is asked commit, even if the revision does not exist. Two commits must
+// follow the lease with no renewal between them, so several are requested at once, and then again.
+void shrink_buffers(const std::vector<net::Address>& members) noexcept {
+  constexpr int kAtOnce = 3, kRounds = 2;
+  const net::Deadline deadline = net::Clock::now() + kPatience;
+  const auto ask = [deadline](const net::Address& member, std::string_view path, const std::string& body, int times) {
+    (void)contain(Error::NoSystemResources, [&]() -> Status {
+      net::HttpConnection connection(member);
+      while (times > 0 && net::ask_over(connection, path, body, deadline)) --times;
+      return {};
+    });
+  };
+  (void)contain(Error::NoSystemResources, [&]() -> Status {
+    std::vector<std::jthread> threads;
+    for (const net::Address& member : members) {
+      threads.emplace_back(ask, member, "/v3/lease/grant", grant_request(std::chrono::seconds(1)), 1);
+      for (int i = 0; i < kAtOnce; ++i)
+        threads.emplace_back(ask, member, "/v3/kv/compaction", R"({"revision":"-1","physical":true})", kRounds);
+    }
+    return {};
+  });
+}
+
+}  // namespace clus::store::etcd

@@ -1,0 +1,22 @@
+#pragma once
+// Undoes the lasting cost of a large deletion in etcd 3.4 and 3.5.
+//
+// A member keeps recent writes in a buffer, which grows to the rows of the largest transaction. Reads copy the whole
+// buffer, even its unused part, and so do guarded writes in 3.4 (etcd-io/etcd, pull request 16508). After 100,000 rows,
+// that is 5 MB for each request, which can delay renewals until leases expire. The member frees the buffer only when it
+// commits without having written a key, and renewals keep that from happening.
+#include <vector>
+
+#include "net/address.hpp"
+#include "store/store.hpp"
+
+namespace clus::store::etcd {
+
+// Returns whether a transaction has deleted more rows than any transaction can write.
+bool has_inflated_buffers(const TxnResult& result);
+
+// Makes the members commit without a key. This changes no key, revision or history. It waits up to kPatience, and ignores
+// errors: a member that is missed only stays slow.
+void shrink_buffers(const std::vector<net::Address>& members) noexcept;
+
+}  // namespace clus::store::etcd
