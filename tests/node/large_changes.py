@@ -1,6 +1,10 @@
-"""Makes the largest changes of the registry that a site takes, in the cluster C1. They are those of bench/stall.cpp."""
+"""Fills a registry key of the cluster C1, and deletes it. bench/stall.cpp has the largest sizes that a site takes.
+
+large_changes.py BATCHES VALUES_OF_A_BATCH BYTES_OF_A_VALUE
+"""
 import ctypes
 import itertools
+import sys
 
 import clusapi
 
@@ -24,9 +28,9 @@ def add(key, values, size):
     check(api.ClusterRegCloseBatch(batch, True, None))
 
 
-for batches, values, size in ((1, 16_000, 300), (1, 2, 3_000_000), (6, 16_000, 4)):
-    key = clusapi.HKEY()
-    check(api.ClusterRegCreateKey(root, "Data", 0, KEY_ALL_ACCESS, None, ctypes.byref(key), None))
-    for _ in range(batches):
-        add(key, values, size)
-    check(api.ClusterRegDeleteKey(root, "Data"))
+batches, values, size = map(int, sys.argv[1:])
+key = clusapi.HKEY()
+check(api.ClusterRegCreateKey(root, "Data", 0, KEY_ALL_ACCESS, None, ctypes.byref(key), None))
+for _ in range(batches):
+    add(key, values, size)
+check(api.ClusterRegDeleteKey(root, "Data"))

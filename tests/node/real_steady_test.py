@@ -82,12 +82,24 @@ class Steady(RealCluster):
                 self.assertLessEqual(set(re.findall(r"Voter (\w+) is down", self.on(owner, "clusctl health", None))),
                                      {slow})
 
-    def test_the_largest_changes_lose_no_request_on_busy_cores(self):
+    def fill_and_delete_key(self, batches, values, size):
+        self.on("n1", f"env PYTHONPATH='{PROJECT}/python' CLUSAPI_LIBRARY='{BIN}/libclusapi.so' "
+                      f"python3 -B tests/node/large_changes.py {batches} {values} {size}")
+
+    def test_the_largest_deletion_loses_no_request_with_the_timeout_that_the_manual_advises(self):
+        """Whether the default is enough depends on the processor, which three members share here."""
+        self.addCleanup(self.hold_for, HOLD_MS or 5000)
+        self.ctl("cluster set SameSubnetDelay=1000 SameSubnetThreshold=30")
+        for _ in range(RUNS):
+            with self.undisturbed("n1"), busy_cores():
+                self.fill_and_delete_key(6, 16_000, 4)
+
+    def test_the_largest_writes_lose_no_request_on_busy_cores(self):
         self.simulate_on("n1")
         for _ in range(RUNS):
             with self.undisturbed("n1"), busy_cores():
-                self.on("n1", f"env PYTHONPATH='{PROJECT}/python' CLUSAPI_LIBRARY='{BIN}/libclusapi.so' "
-                              "python3 -B tests/node/large_changes.py")
+                self.fill_and_delete_key(1, 16_000, 300)
+                self.fill_and_delete_key(1, 2, 3_000_000)
                 nodes = ",".join(f"S{number}" for number in range(2000))
                 self.on("n1", f"env {SIMULATED} clusctl cluster create Large --node {nodes}")
                 self.on("n1", f"env {SIMULATED} clusctl cluster destroy Large")
