@@ -29,7 +29,7 @@ class EtcdStore final : public Store {
       if (!body) return body.error();
       auto answer = txn_answer(txn, *body);
       if (!answer) return changes ? Error::OutcomeUnknown : Error::ReadFault;
-      if (has_inflated_buffers(*answer)) shrink_buffers(members_->all());
+      if (has_inflated_buffers(*answer)) shrinker_.start(members_->all());
       return answer;
     });
   }
@@ -104,6 +104,7 @@ class EtcdStore final : public Store {
 
   const std::shared_ptr<Members> members_;
   mutable std::atomic<std::uint64_t> unknown_{0};
+  BufferShrinker shrinker_;
 };
 
 }  // namespace

@@ -1,7 +1,5 @@
 #include "store/etcd/read_buffer.hpp"
 
-#include <thread>
-
 #include "store/contain.hpp"
 #include "store/etcd/members.hpp"
 #include "store/etcd/messages.hpp"
@@ -17,10 +15,12 @@ bool has_inflated_buffers(const TxnResult& result) {
 }
 
 // A lease is a write without a key. It frees the buffer for writes, which would otherwise become the next one for reads.
-// A physical compaction makes the member that is asked commit, even if the revision does not exist. Two commits must
+// A physical compaction makes the member that is asked commit, even if there is nothing to compact. Two commits must
 // follow the lease with no renewal between them, so several are requested at once, and then again.
-void shrink_buffers(const std::vector<net::Address>& members) noexcept {
+void BufferShrinker::start(const std::vector<net::Address>& members) noexcept {
   constexpr int kAtOnce = 3, kRounds = 2;
+  const std::lock_guard lock(mutex_);
+  requests_.clear();
   const net::Deadline deadline = net::Clock::now() + kPatience;
   const auto ask = [deadline](const net::Address& member, std::string_view path, const std::string& body, int times) {
     (void)contain(Error::NoSystemResources, [&]() -> Status {
@@ -30,11 +30,10 @@ void shrink_buffers(const std::vector<net::Address>& members) noexcept {
     });
   };
   (void)contain(Error::NoSystemResources, [&]() -> Status {
-    std::vector<std::jthread> threads;
     for (const net::Address& member : members) {
-      threads.emplace_back(ask, member, "/v3/lease/grant", grant_request(std::chrono::seconds(1)), 1);
+      requests_.emplace_back(ask, member, "/v3/lease/grant", grant_request(std::chrono::seconds(1)), 1);
       for (int i = 0; i < kAtOnce; ++i)
-        threads.emplace_back(ask, member, "/v3/kv/compaction", R"({"revision":"-1","physical":true})", kRounds);
+        requests_.emplace_back(ask, member, "/v3/kv/compaction", R"({"revision":"-1","physical":true})", kRounds);
     }
     return {};
   });

@@ -5,6 +5,8 @@
 // buffer, even its unused part, and so do guarded writes in 3.4 (etcd-io/etcd, pull request 16508). After 100,000 rows,
 // that is 5 MB for each request, which can delay renewals until leases expire. The member frees the buffer only when it
 // commits without having written a key, and renewals keep that from happening.
+#include <mutex>
+#include <thread>
 #include <vector>
 
 #include "net/address.hpp"
@@ -15,8 +17,16 @@ namespace clus::store::etcd {
 // Returns whether a transaction has deleted more rows than any transaction can write.
 bool has_inflated_buffers(const TxnResult& result);
 
-// Makes the members commit without a key. This changes no key, revision or history. It waits up to kPatience, and ignores
-// errors: a member that is missed only stays slow.
-void shrink_buffers(const std::vector<net::Address>& members) noexcept;
+// Makes the members commit without a key. This changes no key, revision or history. It works in the background for up to
+// kPatience, and ignores errors: a member that is missed only stays slow. May be used from several threads.
+class BufferShrinker {
+ public:
+  // Waits for the previous run, as the destructor does.
+  void start(const std::vector<net::Address>& members) noexcept;
+
+ private:
+  std::mutex mutex_;
+  std::vector<std::jthread> requests_;
+};
 
 }  // namespace clus::store::etcd

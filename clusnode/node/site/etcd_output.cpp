@@ -28,6 +28,8 @@ std::string EtcdOutput::take(const std::string& line) {
   if (entry.is_object()) {
     const std::string level = log_field(entry, "level");
     text = log_text(entry);
+    // etcd 3.4 warns of a compaction that has nothing to do, which daemons request on purpose.
+    if (text == "failed to apply request: mvcc: required revision has been compacted") return {};
     is_fatal = level == "fatal" || level == "panic" || log_field(entry, "msg") == "server error";
   } else {
     dumps_ = dumps_ || line.starts_with("Usage:");

@@ -47,6 +47,12 @@ TEST_F(Troubles, with_a_flag_name_the_flag_and_not_the_usage) {
   EXPECT_TRUE(says(diagnose(output.last_words(), files_, settings_).value_or(Trouble{}).text(), "-pre-vote"));
 }
 
+TEST_F(Troubles, do_not_include_a_repeated_compaction) {
+  const std::string start = R"({"level":"warn","msg":"failed to apply request","error":"mvcc: required revision )";
+  EXPECT_EQ(EtcdOutput().take(start + R"(has been compacted"})"), "");
+  EXPECT_NE(EtcdOutput().take(start + R"(is a future revision"})"), "");
+}
+
 TEST_F(Troubles, with_data_have_a_remedy_that_fits_the_number_of_voters) {
   EXPECT_TRUE(says(missing_data(files_, settings_).remedy, "clusnode restore"));
   settings_.roster.admit({.name = "n2", .id = "2", .host = "host2", .port = 4000});

@@ -46,7 +46,7 @@ class LargeDeletion : public testing::Test {
 TEST_F(LargeDeletion, leaves_later_requests_cheap_on_every_member) {
   constexpr double kBufferBytes = 48 * kRows;  // two slices of Go for each row
   add_rows();
-  erase(*store_, "a", "b");
+  erase(*members_->open().store, "a", "b");  // closing the store waits for its background work
   for (std::size_t member = 0; member < EtcdMembers::kCount; ++member)
     EXPECT_LT(bytes_of_a_write_and_a_read(member), kBufferBytes / 2) << "member " << member;
 }
@@ -54,7 +54,7 @@ TEST_F(LargeDeletion, leaves_later_requests_cheap_on_every_member) {
 TEST_F(LargeDeletion, takes_one_revision_and_keeps_the_history_while_a_member_hangs) {
   const Revision first = put(*store_, "a", "old"), last = add_rows();
   members_->stop(members_->leader() == 1 ? 2 : 1);
-  EXPECT_EQ(erase(*store_, "a", "b"), last + 1);
+  EXPECT_EQ(erase(*members_->open().store, "a", "b"), last + 1);
   EXPECT_EQ(revision(*store_), last + 1);
   EXPECT_EQ(keys_of(read(*store_, everything(), first)), "a");
 }
