@@ -37,7 +37,8 @@ $OutOfReach = [ordered] @{
     'online-name-account; setup with a leftover or prestaged account' = 'a domain'
     'early-cloud-witness' = 'Windows Server 2012 R2'
     'singleton, through the cmdlets' = 'a storage account, and shared storage'
-    'contradicted-computer; validation-without-feature' = 'a second computer'
+    'contradicted-computer' = 'a second computer'
+    'validation-without-feature' = 'a second computer that lacks the feature'
     'setup with a missing feature, the previous release, another domain, or an equal address' = 'such a computer as -SecondComputer'
     'setup on a subnet without a gateway' = 'a second network'
 }
