@@ -145,7 +145,11 @@ std::string write(DWORD count, const std::string& name, DWORD keys) {
 std::string flood(const std::string& name) {
   for (int i = 1;; ++i) {
     const std::string cluster = name + "-" + std::to_string(i);
-    if (auto answer = create_cluster(cluster, {cluster + "-a", cluster + "-b"}); answer != kOk) return answer;
+    std::string answer;
+    // A test may suspend the writers for longer than they wait for each other's lock.
+    do answer = create_cluster(cluster, {cluster + "-a", cluster + "-b"});
+    while (answer == failed("CreateCluster", ERROR_BUSY));
+    if (answer != kOk) return answer;
     std::cout << cluster << std::endl;
   }
 }
