@@ -344,7 +344,7 @@ def add_idle_resources(site: Any) -> None:
             site.add(name, real_cluster.APPLICATION, CORE, CommandLine=command, CurrentDirectory="/")
         else:
             site.add(name, real_cluster.SCRIPT, CORE, ScriptFilepath=DUMMY, state=f"/run/dummy{number}")
-        site.allow(name, machines=[site.shown("group", CORE)["owner"]])
+        site.allow(name)
     site.ctl(f"group online '{CORE}' --wait")
     assert list(site.states("resource").values()) == ["Online"] * 50
 
