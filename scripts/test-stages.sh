@@ -74,7 +74,7 @@ stage_powershell() {
     check tests/installed build/linux python3 -B tests/released/released_test.py PowerShell
 }
 
-stage_released() { test_release 8d835bab; }
+stage_released() { test_release adbdb89c; }
 
 stage_lint() { check scripts/lint; }
 
@@ -84,7 +84,7 @@ stage_release() { build release api_tests unload_test && run_tests release -R '^
 stage_processes() { build linux && run_tests long -E "$simulators|$long_site|$old_library|$consumers|^browser\."; }
 stage_simulators() { build release cluster_sim && run_tests release -L long -R "$simulators"; }
 stage_site-docs() { build linux && run_tests long -R "$site_docs"; }
-stage_earlier-release() { test_release 3dfd5bd; }
+stage_earlier-release() { test_release 3dfd5bd && test_release 8d835bab; }
 stage_old-library() { build linux && run_tests long -R "$old_library"; }
 stage_consumers() { build linux quick_tests && run_tests long -R "$consumers"; }
 stage_more-browser() { build linux clusctl && run_tests long -R '^browser\.'; }
